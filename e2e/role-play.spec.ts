@@ -1,6 +1,5 @@
 /** Tests role-plays, in which the learner makes one node's decisions. `every-lesson.spec.ts` plays all of them. */
 import { expect, test } from "@playwright/test";
-import { measureDrawing } from "./pages/drawing.ts";
 import { Lab } from "./pages/lab.ts";
 import { Reader } from "./pages/reader.ts";
 import { axeViolations } from "./pages/scan.ts";
@@ -31,7 +30,7 @@ test("a wrong choice shows its consequence, and the right ones earn a star", asy
   expect((await lab.state()).hash).toBe(before.hash);
   await choose("Hold it back");
   await expect(reader.button("Continue")).toBeVisible();
-  expect((await measureDrawing(page)).texts).toContain("held: Where?");
+  await expect(page.locator("[data-illustration]")).toHaveAccessibleName(/holds back “Where\?”/);
 
   for (const name of ["Continue", "Two", "Continue", "“Where?”"]) await choose(name);
   await expect(page.getByRole("banner")).toContainText(/0\/\d+ stars/);
@@ -67,6 +66,6 @@ test("a click on a node makes the choice that names it", async ({ page }) => {
   for (const name of ["Ping it again", "Continue", "Unplug A", "Continue"])
     await choices.getByRole("button", { name }).click();
   await expect(new Reader(page).caption).toContainText("Who gets the crown?");
-  await new Lab(page).node("n3").click();
+  await page.locator('[data-subject="node n3"]').click();
   await expect(new Reader(page).button("Continue")).toBeVisible();
 });

@@ -43,3 +43,9 @@ test("a photo isn't lost just because a replaced primary doesn't have it", () =>
 test("the lab has no picture of five servers", () => {
   expect(labAt("set servers 5", 1)).toBeNull();
 });
+
+test("the operator's pings go unanswered until it chooses another primary", () => {
+  const at = (seconds: number) => figureOf(play(scenario, "4-failover.txt", seconds), "sides");
+  expect(at(3.1)).toMatchObject({ facts: { watch: { isSuspicious: true } } });
+  expect(at(3.6)).toMatchObject({ facts: { watch: null } });
+});

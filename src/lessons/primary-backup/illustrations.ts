@@ -29,6 +29,7 @@ const operators = nodeSelectors<OperatorContext, Partial<OperatorContext>>(OPERA
 /** The most servers, photos per album, and writes that a picture has room for. */
 const MAX_SHOWN = 3;
 const MAX_HOPS = 12;
+const MAX_PINGS = 4;
 /** How many acknowledged photos the picture checks for losses, and how far back it searches a log for a new write. */
 const RECENT = 24;
 
@@ -63,6 +64,13 @@ interface Saved {
   readonly isLost: boolean;
 }
 
+/** What the operator knows about the first primary. */
+export interface Watch {
+  /** Whether each of the latest pings was answered. */
+  readonly pings: readonly boolean[];
+  readonly isSuspicious: boolean;
+}
+
 export interface Albums {
   readonly albums: readonly Album[];
   readonly screens: Readonly<Record<NodeId, Screen>>;
@@ -72,6 +80,10 @@ export interface Albums {
   readonly step: number | null;
   /** The recently acknowledged photos that the current primary doesn't have. */
   readonly lost: readonly string[];
+  /** It's null once the operator has chosen another primary. */
+  readonly watch: Watch | null;
+  /** Whether the operator can cut the first primary's power. */
+  readonly hasPlug: boolean;
   readonly isLab: boolean;
 }
 
@@ -83,7 +95,7 @@ interface Upload {
   readonly indexes: readonly number[];
 }
 
-interface Story extends Pick<Albums, "screens"> {
+interface Story extends Pick<Albums, "screens" | "watch"> {
   /** The acknowledged uploads, with the newest one last. */
   readonly uploads: readonly Upload[];
   readonly reports: Readonly<Record<NodeId, LogPosition>>;
@@ -147,10 +159,27 @@ const RULES: Readonly<Record<string, string>> = {
 };
 const modeOf = ({ settings }: World) => settings.parameters["replication"]!;
 
-function albumsOf(id: string, { hasSteps = false, isLab = false } = {}) {
+/** Changes the record of pings, unless the operator has given up on the first primary. */
+function withPings(story: Story, change: (pings: Watch["pings"]) => Watch["pings"]): Story {
+  const { watch } = story;
+  return watch === null || watch.isSuspicious
+    ? story
+    : { ...story, watch: { ...watch, pings: change(watch.pings).slice(-MAX_PINGS) } };
+}
+
+function albumsOf(
+  id: string,
+  { hasSteps = false, isLab = false, hasSides = false, hasPlug = false } = {},
+) {
   return defineMetric<Story>({
     id,
-    start: () => ({ screens: {}, uploads: [], reports: {}, isServing: true }),
+    start: () => ({
+      screens: {},
+      uploads: [],
+      reports: {},
+      isServing: true,
+      watch: { pings: [], isSuspicious: false },
+    }),
     on: {
       call(story, { node, data: { operation } }) {
         const isUpload = operation.f === "write";
@@ -175,15 +204,25 @@ function albumsOf(id: string, { hasSteps = false, isLab = false } = {}) {
           isServing: story.isServing || isOk,
         };
       },
+      deliver: {
+        Pong: (story, { primary }) =>
+          primary ? withPings(story, (pings) => [...pings.slice(0, -1), true]) : story,
+      },
       send: {
+        Ping: (story, { primary }, { peer }) =>
+          peer === primary ? withPings(story, (pings) => [...pings, false]) : story,
         Sealed: (story, { synced, length }, { node }) => ({
           ...story,
           reports: { ...story.reports, [node]: { synced, length } },
         }),
       },
       log: {
-        suspects: (story) => ({ ...story, reports: {} }),
-        chose: (story) => ({ ...story, isServing: false }),
+        suspects: (story) => ({
+          ...story,
+          reports: {},
+          watch: story.watch && { ...story.watch, isSuspicious: true },
+        }),
+        chose: (story) => ({ ...story, isServing: false, watch: null }),
       },
     },
     read: () => [],
@@ -206,7 +245,7 @@ function albumsOf(id: string, { hasSteps = false, isLab = false } = {}) {
       });
       return {
         type: "illustration",
-        name: "primary-backup/albums",
+        ...(hasSides ? { name: "primary-backup/sides" } : { name: "primary-backup/albums" }),
         title: isLab ? "Each log’s latest three writes" : RULES[modeOf(world)]!,
         facts: {
           albums: albumsIn(world, story),
@@ -214,6 +253,8 @@ function albumsOf(id: string, { hasSteps = false, isLab = false } = {}) {
           saved,
           step: hasSteps ? stepIn(world, story) : null,
           lost: story.uploads.filter(isLost).map(({ photo }) => photo),
+          watch: story.watch,
+          hasPlug,
           isLab,
         },
       };
@@ -316,6 +357,8 @@ export const illustrations = [
   albumsOf("albums"),
   albumsOf("failover", { hasSteps: true }),
   albumsOf("lab-albums", { isLab: true }),
+  albumsOf("sides", { hasSides: true }),
+  albumsOf("plug", { hasSides: true, hasPlug: true }),
   waitsOf("waits", MAX_SHOWN),
   waitsOf("last-wait", 1),
   designsOf("passive", false),

@@ -37,8 +37,7 @@ import { replicationLegend, replicationRenderers } from "../../protocols/primary
 import { OPERATOR, SERVER } from "../../protocols/primary-backup/selectors.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, presetTexts, rules } from "./text.ts";
-import { uploads } from "../../protocols/primary-backup/close-ups.ts";
-import { pings, plug } from "../../protocols/primary-backup/operator-close-ups.ts";
+import { pings } from "../../protocols/primary-backup/operator-close-ups.ts";
 import { illustrations } from "./illustrations.ts";
 import { lab } from "./lab.ts";
 import { backupsIn, crashAfterTheAnswer, primaryIn } from "./presets.ts";
@@ -129,9 +128,7 @@ function clusterOf({ servers, delay = "160ms" }: Choices) {
       writeLatency,
       staleReads,
       primaries,
-      uploads,
       pings,
-      plug,
       ...illustrations,
     ],
   };
@@ -207,9 +204,7 @@ export const scenario = lesson({
     stranded: "stuck",
     crashed: "is asleep",
     Pings: "Calls",
-    "Its guess": "Best guess",
     operator: "ranger",
-    "is up": "is awake",
   },
   parameters,
   rules,

@@ -36,8 +36,7 @@ import { DISK, SERVER } from "../../protocols/fenced-failover/selectors.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, presetTexts, rules } from "./text.ts";
 import { cutOff, isolateAll, pausePrimary, primaryIn, serversIn } from "./presets.ts";
-import { ballots } from "../../protocols/fenced-failover/close-ups.ts";
-import { album, labAlbum, reigns } from "../../protocols/fenced-failover/pictures.ts";
+import { album, labAlbum, reigns, voters } from "../../protocols/fenced-failover/pictures.ts";
 import { lab } from "./lab.ts";
 
 const serving: ServerConfig = {
@@ -113,7 +112,7 @@ function clusterOf({ servers }: Choices) {
       rejections,
       availability("client", layout),
       failovers,
-      ballots,
+      voters,
       album,
       labAlbum,
       reigns,

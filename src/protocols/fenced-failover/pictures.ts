@@ -1,6 +1,7 @@
 /** Collects the facts for the pictures of the album behind its fence, and of who was the primary when. */
 import {
   defineChecks,
+  figureMetric,
   formatValue,
   nodeSelectors,
   ruleOn,
@@ -8,6 +9,7 @@ import {
   type Illustration,
   type Micros,
   type NodeId,
+  type NodeState,
 } from "#sdk";
 import { FENCING, type DiskContext } from "./disk.ts";
 import type { Epoch, FailoverMessage } from "./messages.ts";
@@ -59,6 +61,33 @@ export interface Album extends Pick<Writes, "rejected" | "erased"> {
   readonly isLab: boolean;
 }
 
+function keeperOf(node: NodeState): Keeper {
+  const role = node.status === "crashed" ? "down" : node.stateName.split(".")[0]!;
+  const { epoch = 1 } = servers.contextOrDisk(node);
+  const server = serverIn(node);
+  const isRunning = server && (role === "asking" || role === "claiming");
+  return {
+    id: node.spec.id,
+    role,
+    epoch: isRunning ? server.candidacy : epoch,
+    votes: server && (isRunning || role === "primary") ? server.votes : [],
+  };
+}
+
+/** The size of the cluster whose votes are drawn without the disk. */
+const VOTERS = 5;
+
+export const voters = figureMetric("voters", (world): Illustration<readonly Keeper[]> | null =>
+  servers.all(world).length === VOTERS
+    ? {
+        type: "illustration",
+        name: "split-brain/voters",
+        title: "Who can get a majority?",
+        facts: servers.all(world).map(keeperOf),
+      }
+    : null,
+);
+
 const albumOf = (id: string, isLab: boolean) =>
   defineMetric<Writes>({
     id,
@@ -102,18 +131,7 @@ const albumOf = (id: string, isLab: boolean) =>
     figure({ rejected, erased, rejectedAt, erasedAt, written }, world): Illustration<Album> | null {
       const all = servers.all(world);
       if (all.length !== SERVERS) return null;
-      const keepers = all.map((node): Keeper => {
-        const role = node.status === "crashed" ? "down" : node.stateName.split(".")[0]!;
-        const { epoch = 1 } = servers.contextOrDisk(node);
-        const server = serverIn(node);
-        const isRunning = server && (role === "asking" || role === "claiming");
-        return {
-          id: node.spec.id,
-          role,
-          epoch: isRunning ? server.candidacy : epoch,
-          votes: server && (isRunning || role === "primary") ? server.votes : [],
-        };
-      });
+      const keepers = all.map(keeperOf);
       const first = isLab ? Math.max(0, written - BLOCKS) : 0;
       const blocks = Array.from({ length: BLOCKS }, (_, i) => {
         const entry = blocksOf(world)[first + i];

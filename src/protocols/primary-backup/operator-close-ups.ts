@@ -1,11 +1,10 @@
-/** Close-ups of what the operator knows about the primary, and of the order in which it replaces one. */
+/** A close-up of what the operator knows about the primary. */
 import {
   defineChecks,
   formatSeconds,
   nodeSelectors,
   type Card,
   type Micros,
-  type NodeId,
   type World,
 } from "#sdk";
 import type { ReplicationMessage } from "./messages.ts";
@@ -18,13 +17,12 @@ const configOf = (world: World) => nodeSelectors(OPERATOR).one(world).spec.confi
 /** The most pings that a close-up has room for. */
 const MAX_PINGS = 4;
 
-/** The operator's dealings with the first primary, and with the failover that replaces it. */
+/** The operator's dealings with the first primary. */
 interface Failover {
   /** Whether each of the latest pings was answered. */
   readonly pings: readonly boolean[];
   readonly heardAt: Micros;
   readonly suspected: boolean;
-  readonly chosen: NodeId | null;
 }
 
 function silenceOf({ heardAt, suspected }: Failover, world: World): Card {
@@ -34,15 +32,14 @@ function silenceOf({ heardAt, suspected }: Failover, world: World): Card {
   return { emblem: "stopwatch", value: seconds, meter: { value, max }, tone: "candidate" };
 }
 
-/** Follows the first failover, for the close-ups below. */
-const failover = defineChecks<typeof logEvents, ReplicationMessage>().defineMetric<Failover>({
-  id: "failover",
+/** Shows everything that the operator knows about the first primary: which pings it answered, and how long it has been silent. */
+export const pings = defineChecks<typeof logEvents, ReplicationMessage>().defineMetric<Failover>({
+  id: "pings",
   current: true,
   start: () => ({
     pings: [],
     heardAt: 0,
     suspected: false,
-    chosen: null,
   }),
   on: {
     send: {
@@ -59,16 +56,9 @@ const failover = defineChecks<typeof logEvents, ReplicationMessage>().defineMetr
     },
     log: {
       suspects: (state) => ({ ...state, suspected: true }),
-      chose: (state, { primary }) => (state.chosen ? state : { ...state, chosen: primary }),
     },
   },
   read: () => [],
-});
-
-/** Shows everything that the operator knows about the first primary: which pings it answered, and how long it has been silent. */
-export const pings: typeof failover = {
-  ...failover,
-  id: "pings",
   figure(state, world) {
     const { first } = configOf(world);
     const tokens = state.pings.map((answered) => ({
@@ -89,32 +79,4 @@ export const pings: typeof failover = {
     ];
     return { type: "cards", title: "What the operator knows", rows: [{ cards }] };
   },
-};
-
-/** Shows whether the first primary still has power, and which server the operator has promoted in its place. */
-export const plug: typeof failover = {
-  ...failover,
-  id: "plug",
-  figure({ chosen }, world) {
-    const { first } = configOf(world);
-    const isOff = world.node(first).status === "crashed";
-    const cards: Card[] = [
-      {
-        title: `1. Unplug ${first}`,
-        tone: "candidate",
-        emblem: "electric-plug",
-        value: isOff ? "off" : "still on",
-        severity: isOff ? "good" : chosen ? "bad" : "plain",
-      },
-      {
-        title: "2. Promote",
-        tone: "candidate",
-        emblem: "crown",
-        value: chosen ?? "?",
-        link: { sign: "to", text: "then" },
-        ...(!chosen && { state: "open" }),
-      },
-    ];
-    return { type: "cards", title: "Power first, crown second", rows: [{ cards }] };
-  },
-};
+});

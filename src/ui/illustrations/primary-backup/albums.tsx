@@ -1,25 +1,20 @@
 /** The lesson's main scene: three albums on shelves, the phones that use them, and the operator who watches them. */
-import type { Album, Albums } from "../../../lessons/primary-backup/illustrations.ts";
+import type { Albums } from "../../../lessons/primary-backup/illustrations.ts";
 import {
-  along,
   At,
   Chip,
-  Link,
   SCENERY,
   useEnvironment,
   type Drawing,
   type PictureProps,
-  type Point,
   type Traveler,
 } from "../kit/index.ts";
-import { Book } from "./parts/Book.tsx";
+import { Book, coverOf } from "./parts/Book.tsx";
 import { Client, Operator } from "./parts/People.tsx";
-import { Photo } from "./parts/Photo.tsx";
+import { Wire } from "./parts/Wire.tsx";
 
 const CLIENTS = ["c1", "c2"];
 const STEPS = ["1. Detect", "2. Fence", "3. Promote", "4. Redirect"];
-/** A report that has come this far has reached the operator. */
-const ARRIVING = 0.7;
 
 function layoutOf(width: number, height: number) {
   const [isWide, isTall] = [width > 500, height > 200];
@@ -39,72 +34,6 @@ function layoutOf(width: number, height: number) {
     /** How far the cable between the first and last albums bulges. */
     bulge: isWide ? 76 : 20,
   };
-}
-
-/** Returns the photo that a message carries, if it has exactly one. */
-const photoIn = ({ label }: Traveler) =>
-  /^(?:upload |Update: )(\w+)$/.exec(label)?.[1] ??
-  /^(?!Ping|Pong)[A-Z][a-z]+\d*$/.exec(label)?.[0];
-
-const SHORTER: readonly (readonly [RegExp, string])[] = [
-  [/^done$/, "Saved"],
-  [/^get cover$/, "cover?"],
-  [/^get back cover$/, "back?"],
-  [/^(?:sealed, )?has (\d+).*/, "has $1"],
-  [/^Seal, epoch (\d+)/, "seal e$1"],
-  [/^refused.* (\d+)$/, "no: e$1"],
-  [/.*: (\w+) is primary/, "$1 leads"],
-  [/.*full log|^Update, .*/, "log"],
-  [/^not the leader$/, "not me"],
-];
-const shorten = (message: Traveler): Traveler => ({
-  ...message,
-  label: SHORTER.reduce((label, [long, short]) => label.replace(long, short), message.label),
-});
-
-interface WireProps {
-  readonly a: string;
-  readonly b: string;
-  readonly from: Point;
-  readonly to: Point;
-  readonly bend?: number;
-  readonly messages: readonly Traveler[];
-  readonly size: number;
-  readonly hasLabel?: boolean;
-}
-
-/** Draws a link on which photos travel as themselves. Of the messages that have ended, only a lost one is labeled. */
-function Wire({ messages, size, hasLabel = true, ...link }: WireProps) {
-  const { isForChild } = useEnvironment();
-  const { a, b, from, to, bend } = link;
-  const own = messages.filter((one) => [a, b].includes(one.from) && [a, b].includes(one.to));
-  const flying = own.filter(({ fate }) => fate === "flying");
-  const photos = flying.filter(photoIn);
-  const words =
-    photos.length > 0
-      ? []
-      : flying.length > 0
-        ? flying
-        : own.filter(({ fate }) => fate === "arrived");
-  const last = words.at(-1);
-  return (
-    <>
-      <Link
-        {...link}
-        messages={words.map(shorten)}
-        hasLabel={hasLabel && !isForChild && last !== undefined && !photoIn(last)}
-      />
-      {photos.map((one) => {
-        const [x, y] = along(
-          from,
-          to,
-          0.1 + 0.8 * (one.from === a ? one.progress : 1 - one.progress),
-          bend,
-        );
-        return <Photo key={one.id} x={x} y={y} photo={photoIn(one)!} size={size} />;
-      })}
-    </>
-  );
 }
 
 /** Says how safe an acknowledged photo is. A lost one comes first. */
@@ -131,14 +60,12 @@ function alertOf({ lost }: Albums, doing = "watching") {
   return { text: `Saved but lost: ${lost.slice(0, 2).join(", ")}${more}`, hue: "bad" } as const;
 }
 
-/** Returns what the operator knows about an album. */
-function coverOf({ id, report, isDown }: Album, messages: readonly Traveler[]): string {
-  const isFar = messages.some(
-    (one) => one.from === id && one.label.startsWith("sealed") && one.progress < ARRIVING,
-  );
-  if (isDown) return "no answer";
-  if (!report || isFar) return "?";
-  return `${report.length} ${report.length === 1 ? "write" : "writes"}\nlog from epoch ${report.synced}`;
+/** Whether a message between two servers matters to the story. A failover's routine traffic doesn't. */
+function isNews({ label, to, fate }: Traveler, albums: Albums["albums"]): boolean {
+  const recipient = albums.find(({ id }) => id === to);
+  if (label.startsWith("refused")) return recipient?.isPrimary ?? false;
+  if (label.startsWith("has")) return albums.every(({ epoch }) => epoch === 1);
+  return fate === "flying";
 }
 
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Albums>) {
@@ -160,7 +87,11 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   /** Returns a caller's messages: a client's newest one, or the operator's that are still in flight. */
   const callsOf = (id: string) => {
     const own = known.filter((one) => one.from === id || one.to === id);
-    return id === "op" ? own.filter(({ fate }) => fate === "flying") : own.slice(-1);
+    if (id === "op") return own.filter(({ fate }) => fate === "flying");
+    // An old reply from a server that has since crashed would cross the newer ones.
+    return own
+      .slice(-1)
+      .filter((one) => one.fate === "flying" || nodeOf(one.from)?.status !== "crashed");
   };
   // The middle of the operator's wire to the first album is also the middle of the second client's wire.
   const isCrossed = callsOf("c2").some(({ from, to }) => [from, to].includes(albums[1]?.id ?? ""));
@@ -184,6 +115,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             album={album}
             {...book}
             hasEpochs={albums.some(({ epoch }) => epoch > 1)}
+            lost={isLab ? [] : facts.lost}
             cover={deciding === null ? null : coverOf(album, messages)}
           />
         </At>
@@ -217,7 +149,9 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
                 from={[right, row(i) + inset]}
                 to={[right, row(i + 1 + skipped) - inset]}
                 bend={skipped > 0 ? bulge : 0.3 * bulge}
-                messages={isTall ? known : known.filter(({ fate }) => fate === "flying")}
+                messages={known.filter(
+                  (one) => isLab || (isNews(one, albums) && (isTall || one.fate === "flying")),
+                )}
                 size={size}
                 // On a phone, the outer cable is too close to the edge for a label.
                 hasLabel={!isLab && (width > 500 || skipped === 0)}

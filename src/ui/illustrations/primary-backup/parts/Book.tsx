@@ -15,10 +15,23 @@ import {
   Text,
   tint,
   useEnvironment,
+  type Traveler,
 } from "../../kit/index.ts";
-import { Photo } from "./Photo.tsx";
+import { ErasedPhoto, Photo } from "./Photo.tsx";
 
 const SLOTS = [0, 1, 2];
+/** A report that has come this far has reached the operator. */
+const ARRIVING = 0.7;
+
+/** Returns what the operator knows about an album. */
+export function coverOf({ id, report, isDown }: Album, messages: readonly Traveler[]): string {
+  const isFar = messages.some(
+    (one) => one.from === id && one.label.startsWith("sealed") && one.progress < ARRIVING,
+  );
+  if (isDown) return "no answer";
+  if (!report || isFar) return "?";
+  return `${report.length} ${report.length === 1 ? "write" : "writes"}\nlog from epoch ${report.synced}`;
+}
 
 interface BookProps {
   readonly album: Album;
@@ -28,14 +41,19 @@ interface BookProps {
   readonly hasEpochs: boolean;
   /** The words on the cover, if the album is closed because the learner can't see inside it. */
   readonly cover: string | null;
+  /** The acknowledged photos that are lost. An album that erased them shows them crossed out. */
+  readonly lost?: readonly string[];
+  /** Whether it's the operator who takes this server down. */
+  readonly hasPlug?: boolean;
 }
 
 function statusOf(
   { isDown, isSealed, isWaiting, erased }: Album,
   isWide: boolean,
   isPaused: boolean,
+  hasPlug: boolean,
 ) {
-  if (isDown) return { text: "crashed", hue: "bad" } as const;
+  if (isDown) return { text: hasPlug ? "unplugged" : "crashed", hue: "bad" } as const;
   if (isPaused) return { text: "paused", hue: "gray" } as const;
   if (isSealed) return { text: "sealed", hue: "purple" } as const;
   if (isWaiting)
@@ -44,9 +62,18 @@ function statusOf(
 }
 
 /** Draws a server as a photo album on a shelf, with its log in order. The origin is the middle of its left edge. */
-export function Book({ album, width, height, hasEpochs, cover }: BookProps) {
+export function Book({
+  album,
+  width,
+  height,
+  hasEpochs,
+  cover,
+  lost = [],
+  hasPlug = false,
+}: BookProps) {
   const { isForChild, nodeOf } = useEnvironment();
   const { id, epoch, photos } = album;
+  const erased = album.erased > 0 ? lost : [];
   const isOpen = cover === null;
   const isDown = album.isDown && isOpen;
   const [top, spine] = [-height / 2, 0.22 * width];
@@ -54,7 +81,7 @@ export function Book({ album, width, height, hasEpochs, cover }: BookProps) {
   const size = Math.min(pitch - 5, height - 14);
   const isRoomy = height > 60;
   const isPaused = nodeOf(id)?.status === "paused";
-  const status = isOpen && isRoomy ? statusOf(album, width > 200, isPaused) : null;
+  const status = isOpen && isRoomy ? statusOf(album, width > 200, isPaused, hasPlug) : null;
   const hue = isDown ? "gray" : album.isPrimary ? "orange" : "blue";
   return (
     <Clickable
@@ -111,7 +138,7 @@ export function Book({ album, width, height, hasEpochs, cover }: BookProps) {
         <Text
           x={(width + spine) / 2}
           text={width > 200 ? cover : cover.replace("from ", "from\n")}
-          size={width > 200 ? 20 : 14}
+          size={width > 200 ? 18 : 13}
         />
       )}
       {isOpen &&
@@ -119,6 +146,8 @@ export function Book({ album, width, height, hasEpochs, cover }: BookProps) {
           <At key={i} x={spine + 2 + (i + 0.5) * pitch} opacity={isDown ? 0.55 : 1}>
             {photos[i] ? (
               <Photo photo={photos[i].photo} size={size} />
+            ) : erased[i - photos.length] ? (
+              <ErasedPhoto photo={erased[i - photos.length]!} size={size} />
             ) : (
               <rect
                 x={-size / 2}

@@ -24,20 +24,22 @@ interface ClientProps {
   /** The height of the phone. The origin is its center. */
   readonly size: number;
   readonly isLab: boolean;
+  /** What the story calls the photo that a read returns. */
+  readonly readName?: string;
 }
 
-function wordsOn({ isUpload, isCover, photo, outcome }: Screen, isLab: boolean) {
+function wordsOn({ isUpload, isCover, photo, outcome }: Screen, isLab: boolean, readName: string) {
   if (outcome === null) return { text: isUpload ? "Saving…" : "Wait…", hue: "gray" } as const;
   if (outcome === "unknown") return { text: "Gave up", hue: "warning" } as const;
   if (outcome !== "ok") return { text: "Failed", hue: "bad" } as const;
   if (isUpload) return { text: "Saved", hue: "good" } as const;
   // Only the lesson explains that x is the album's cover.
   if (isLab) return { text: isCover || photo ? "Read" : "Done", hue: "blue" } as const;
-  return { text: isCover ? "Cover" : "Done", hue: "blue" } as const;
+  return { text: isCover ? readName : "Done", hue: "blue" } as const;
 }
 
 /** Draws a client beside a phone that shows their latest request. */
-export function Client({ id, isRobbed, size, isLab, ...props }: ClientProps) {
+export function Client({ id, isRobbed, size, isLab, readName = "Cover", ...props }: ClientProps) {
   const node = useEnvironment().nodeOf(id);
   const isDown = node?.status === "crashed";
   const screen = isDown ? undefined : props.screen;
@@ -76,7 +78,7 @@ export function Client({ id, isRobbed, size, isLab, ...props }: ClientProps) {
       {screen && (
         <Chip
           y={size / 2 - 0.17 * size}
-          {...wordsOn(screen, isLab)}
+          {...wordsOn(screen, isLab, readName)}
           look={screen.outcome ? "solid" : "open"}
           size={13}
         />

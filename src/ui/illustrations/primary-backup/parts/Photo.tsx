@@ -1,4 +1,4 @@
-import { At, EDGE, Emblem, hueOf, SURFACE, Text, tint } from "../../kit/index.ts";
+import { At, color, EDGE, Emblem, hueOf, SURFACE, Text, tint } from "../../kit/index.ts";
 
 const SUBJECTS: Readonly<Record<string, string>> = {
   Puppy: "dog-face",
@@ -58,6 +58,23 @@ export function Photo({ photo, size, ...place }: PhotoProps) {
       />
       <Emblem name={subjectOf(photo)} y={-strip / 2} size={size - 9 - strip} />
       {strip > 0 && <Text y={half - 10} text={photo} size={13} />}
+    </At>
+  );
+}
+
+/** Draws a faded photo that is crossed out. */
+export function ErasedPhoto({ photo, size, ...place }: PhotoProps) {
+  const arm = 0.3 * size;
+  return (
+    <At {...place}>
+      <At opacity={0.6}>
+        <Photo photo={photo} size={size} />
+      </At>
+      <path
+        d={`M${-arm} ${-1.3 * arm} l${2 * arm} ${2 * arm} m0 ${-2 * arm} l${-2 * arm} ${2 * arm}`}
+        strokeWidth={4}
+        style={{ stroke: color("bad") }}
+      />
     </At>
   );
 }

@@ -1,0 +1,68 @@
+import { along, Link, useEnvironment, type Point, type Traveler } from "../../kit/index.ts";
+import { Photo } from "./Photo.tsx";
+
+/** Returns the photo that a message carries, if it has exactly one. */
+export const photoIn = ({ label }: Traveler) =>
+  /^(?:upload |Update: )(\w+)$/.exec(label)?.[1] ??
+  /^(?!Ping|Pong)[A-Z][a-z]+\d*$/.exec(label)?.[0];
+
+const SHORTER: readonly (readonly [RegExp, string])[] = [
+  [/^done$/, "Saved"],
+  [/^get cover$/, "cover?"],
+  [/^get back cover$/, "back?"],
+  [/^(?:sealed, )?has (\d+).*/, "has $1"],
+  [/^Seal, epoch (\d+)/, "seal e$1"],
+  [/^refused.* (\d+)$/, "no: e$1"],
+  [/.*: (\w+) is primary/, "$1 leads"],
+  [/.*full log|^Update, .*/, "log"],
+  [/^not the leader$/, "not me"],
+];
+const shorten = (message: Traveler): Traveler => ({
+  ...message,
+  label: SHORTER.reduce((label, [long, short]) => label.replace(long, short), message.label),
+});
+
+interface WireProps {
+  readonly a: string;
+  readonly b: string;
+  readonly from: Point;
+  readonly to: Point;
+  readonly bend?: number;
+  readonly messages: readonly Traveler[];
+  readonly size: number;
+  readonly hasLabel?: boolean;
+}
+
+/** Draws a link on which photos travel as themselves. It leaves out lost messages. */
+export function Wire({ messages, size, hasLabel = true, ...link }: WireProps) {
+  const { isForChild } = useEnvironment();
+  const { a, b, from, to, bend } = link;
+  const own = messages.filter((one) => [a, b].includes(one.from) && [a, b].includes(one.to));
+  const flying = own.filter(({ fate }) => fate === "flying");
+  const photos = flying.filter(photoIn);
+  const words =
+    photos.length > 0
+      ? []
+      : flying.length > 0
+        ? flying
+        : own.filter(({ fate }) => fate === "arrived");
+  const last = words.at(-1);
+  return (
+    <>
+      <Link
+        {...link}
+        messages={words.map(shorten)}
+        hasLabel={hasLabel && !isForChild && last !== undefined && !photoIn(last)}
+      />
+      {photos.map((one) => {
+        const [x, y] = along(
+          from,
+          to,
+          0.1 + 0.8 * (one.from === a ? one.progress : 1 - one.progress),
+          bend,
+        );
+        return <Photo key={one.id} x={x} y={y} photo={photoIn(one)!} size={size} />;
+      })}
+    </>
+  );
+}

@@ -1,0 +1,321 @@
+/** The albums of the split brain lesson: A and Alice in one corner, which a partition can cut off from everyone else. */
+import type { Albums } from "../../../lessons/primary-backup/illustrations.ts";
+import {
+  along,
+  Arrow,
+  At,
+  Chip,
+  color,
+  Emblem,
+  FAINT,
+  SCENERY,
+  SURFACE,
+  tint,
+  useEnvironment,
+  type Drawing,
+  type PictureProps,
+  type Point,
+  type Traveler,
+} from "../kit/index.ts";
+import { Book, coverOf } from "./parts/Book.tsx";
+import { Client, Operator } from "./parts/People.tsx";
+import { ErasedPhoto, Photo } from "./parts/Photo.tsx";
+import { Cord, Pings } from "./parts/Watch.tsx";
+import { photoIn, Wire } from "./parts/Wire.tsx";
+
+interface Layout {
+  readonly book: { readonly width: number; readonly height: number };
+  /** The size of a phone and of the operator, and the size of a photo in flight. */
+  readonly person: number;
+  readonly photo: number;
+  readonly places: Readonly<Record<string, Point>>;
+  /** The bottom right corner of A's side. */
+  readonly corner: Point;
+  readonly erased: Point;
+  readonly links: readonly (readonly [a: string, b: string, from: Point, to: Point])[];
+}
+
+const WIDE: Layout = {
+  book: { width: 284, height: 84 },
+  person: 96,
+  photo: 44,
+  places: {
+    c1: [116, 60],
+    c2: [570, 60],
+    n1: [14, 204],
+    n2: [422, 204],
+    n3: [422, 384],
+    op: [240, 376],
+  },
+  corner: [360, 300],
+  erased: [262, 36],
+  links: [
+    ["op", "n1", [190, 342], [250, 256]],
+    ["op", "n2", [300, 376], [540, 256]],
+    ["op", "n3", [300, 396], [418, 396]],
+    ["c1", "n1", [154, 84], [230, 158]],
+    ["c1", "n2", [154, 66], [420, 170]],
+    ["c2", "n2", [608, 70], [670, 158]],
+    ["c1", "n3", [154, 72], [470, 338]],
+    ["n1", "n2", [302, 200], [418, 200]],
+    ["n1", "n3", [302, 226], [418, 346]],
+    ["n2", "n3", [650, 256], [650, 338]],
+  ],
+};
+const NARROW: Layout = {
+  book: { width: 150, height: 62 },
+  person: 64,
+  photo: 28,
+  places: {
+    c1: [78, 38],
+    c2: [286, 38],
+    n1: [9, 142],
+    n2: [211, 142],
+    n3: [211, 282],
+    op: [136, 264],
+  },
+  corner: [185, 210],
+  erased: [134, 20],
+  links: [
+    ["op", "n1", [108, 244], [148, 182]],
+    ["op", "n2", [166, 264], [290, 182]],
+    ["op", "n3", [164, 290], [209, 290]],
+    ["c1", "n1", [80, 72], [104, 110]],
+    ["c1", "n2", [108, 56], [210, 114]],
+    ["c2", "n2", [316, 56], [344, 110]],
+    ["c1", "n3", [108, 60], [250, 248]],
+    ["n1", "n2", [161, 136], [209, 136]],
+    ["n1", "n3", [161, 160], [209, 256]],
+    ["n2", "n3", [340, 182], [340, 248]],
+  ],
+};
+const CORNER = ["c1", "n1"];
+const STEPS = Array.from({ length: 21 }, (_, i) => i / 20);
+
+/** Whether a message is part of the story. The rest is routine, such as confirmations and the pings to a backup. */
+function matters(message: Traveler, { albums, watch }: Albums): boolean {
+  const { label, from, to, fate } = message;
+  const recipient = albums.find(({ id }) => id === to);
+  if (/^P[io]ng$/.test(label)) return [from, to].includes("n1") && watch !== null;
+  if (label.endsWith("is primary"))
+    return label.includes(to) && watch === null && albums[0]!.epoch === 1;
+  if (label.startsWith("refused")) return recipient?.isPrimary ?? false;
+  if (label.startsWith("Update: "))
+    return (
+      fate !== "arrived" &&
+      to !== "n1" &&
+      !recipient?.photos.some(({ photo }) => photo === photoIn(message))
+    );
+  return from.startsWith("c") || to.startsWith("c");
+}
+
+/** Draws the partition around A's corner, which is a snowstorm for a child. */
+function Partition({ corner: [x, y] }: { readonly corner: Point }) {
+  const { isForChild } = useEnvironment();
+  const d = `M${x} 0 V${y - 50} q0 50 -50 50 H0`;
+  return (
+    <>
+      <g strokeLinecap="butt" style={{ fill: "none" }}>
+        <path
+          d={d}
+          strokeWidth={x / 14}
+          style={{ stroke: isForChild ? SURFACE : tint("bad", 0.25) }}
+        />
+        {!isForChild && (
+          <path d={d} strokeWidth={3} strokeDasharray="9 6" style={{ stroke: color("bad") }} />
+        )}
+      </g>
+      {isForChild ? (
+        [0.1, 0.3, 0.5, 0.7].map((at) => (
+          <g key={at}>
+            <Emblem name="snowflake" x={x} y={at * y} size={x / 12} />
+            <Emblem name="snowflake" x={at * x} y={y} size={x / 12} />
+          </g>
+        ))
+      ) : (
+        <Chip x={x} y={0.16 * y} text="partition" hue="bad" look="solid" size={x > 200 ? 16 : 13} />
+      )}
+    </>
+  );
+}
+
+interface NetworkProps {
+  readonly layout: Layout;
+  readonly messages: readonly Traveler[];
+  readonly isSplit: boolean;
+  /** Hides the cuts, which the operator can't see. */
+  readonly isHidden: boolean;
+}
+
+/** Draws the links with their messages. A link across the partition shows only the last message that it lost. */
+function Network({
+  layout: { links, corner, photo: size },
+  messages,
+  isSplit,
+  isHidden,
+}: NetworkProps) {
+  const { isForChild, isCutEitherWay, nodeOf } = useEnvironment();
+  const isInCorner = ([x, y]: Point) => x < corner[0] + 6 && y < corner[1] + 6;
+  return links.map(([a, b, from, to]) => {
+    const own = messages
+      .filter((one) => [a, b].includes(one.from) && [a, b].includes(one.to))
+      // A link that has healed forgets what it lost.
+      .filter(
+        (one) =>
+          one.fate !== "lost" || isCutEitherWay(a, b) || nodeOf(one.to)?.status === "crashed",
+      );
+    if (a === "c1" && b === "n3" && !own.some(({ fate }) => fate === "flying")) return null;
+    if (isHidden)
+      return (
+        <polyline
+          key={a + b}
+          points={[from, to].join(" ")}
+          strokeWidth={2}
+          style={{ stroke: FAINT }}
+        />
+      );
+    const isCrossing = isSplit && CORNER.includes(a) !== CORNER.includes(b);
+    const last = own.at(-1);
+    const isStopped = last?.fate === "lost" || (isCrossing && last?.fate === "flying");
+    const [start, end] = last?.from === b ? [to, from] : [from, to];
+    const border = STEPS.find((t) => isInCorner(along(start, end, t)) !== isInCorner(start)) ?? 0.5;
+    const limit = isCrossing ? border : isCutEitherWay(a, b) ? 0.33 : 0.9;
+    const progress = last?.fate === "lost" ? limit : Math.min(limit, last?.progress ?? 0);
+    const [x, y] = along(start, end, 0.3 * progress);
+    const photo = last && photoIn(last);
+    return (
+      <g key={a + b}>
+        {!isCrossing && (
+          <Wire
+            a={a}
+            b={b}
+            from={from}
+            to={to}
+            messages={isStopped ? [] : own.slice(-1)}
+            size={size}
+            hasLabel={!a.startsWith("c")}
+          />
+        )}
+        {isStopped && (
+          <>
+            <Arrow
+              from={start}
+              to={end}
+              hue="bad"
+              progress={progress}
+              isLost={last.fate === "lost"}
+            />
+            {photo ? (
+              <Photo x={x} y={y} photo={photo} size={0.7 * size} />
+            ) : (
+              a === "op" &&
+              !isForChild && (
+                <Chip x={x + 16} y={y} anchor="start" text={last.label} hue="bad" size={13} />
+              )
+            )}
+          </>
+        )}
+      </g>
+    );
+  });
+}
+
+function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Albums>) {
+  const { isForChild, isCut } = useEnvironment();
+  const isWide = width > 500;
+  const layout = isWide ? WIDE : NARROW;
+  const { book, person, photo, places, corner } = layout;
+  const { albums, screens, saved, lost, watch, hasPlug } = facts;
+  const at = (id: string) => ({ x: places[id]![0], y: places[id]![1] });
+  const isHidden = deciding !== null;
+  const isSplit = !isHidden && CORNER.every((a) => ["n2", "n3", "op"].every((b) => isCut(a, b)));
+  const erased = lost.filter(
+    (name) => !albums.some(({ photos }) => photos.some((one) => one.photo === name)),
+  );
+  return (
+    <>
+      <rect
+        width={width}
+        height={height}
+        rx={12}
+        style={{ fill: isForChild ? SCENERY.sky : SCENERY.wall }}
+      />
+      {isSplit && <Partition corner={corner} />}
+      {hasPlug && (
+        <Cord
+          from={[at("op").x - person, at("op").y + 0.22 * person + 11]}
+          to={[at("n1").x + 14, at("n1").y + book.height / 2 + 8]}
+          isOff={albums[0]!.isDown}
+          isWide={isWide}
+        />
+      )}
+      {albums.map((album) => (
+        <At key={album.id} {...at(album.id)}>
+          <Book
+            album={album}
+            {...book}
+            hasEpochs={false}
+            hasPlug={hasPlug}
+            cover={isHidden ? coverOf(album, messages) : null}
+          />
+        </At>
+      ))}
+      {["c1", "c2"].map((id) => (
+        <At key={id} {...at(id)} opacity={isHidden ? 0.4 : 1}>
+          <Client
+            id={id}
+            screen={isHidden ? undefined : screens[id]}
+            isRobbed={
+              !isHidden &&
+              saved.some((one) => one.client === id && one.isLost && (hasPlug || one.copies === 0))
+            }
+            size={person}
+            isLab={false}
+            readName="Newest"
+          />
+        </At>
+      ))}
+      <At {...at("op")}>
+        <Operator size={person} time={time} />
+        {watch && <Pings watch={watch} size={person} hasGuess={!hasPlug} />}
+      </At>
+      <Network
+        layout={layout}
+        messages={messages.filter((one) => matters(one, facts))}
+        isSplit={isSplit}
+        isHidden={isHidden}
+      />
+      {erased.length > 0 && !isHidden && (
+        <At x={layout.erased[0]} y={layout.erased[1]}>
+          {erased.map((name, i) => (
+            <ErasedPhoto key={name} x={1.3 * photo * i} photo={name} size={1.2 * photo} />
+          ))}
+          <Chip
+            x={0.65 * photo * (erased.length - 1)}
+            y={0.6 * photo + 10}
+            text="erased"
+            hue="bad"
+            look="solid"
+            size={isWide ? 15 : 13}
+          />
+        </At>
+      )}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: ({ facts, messages, deciding }) =>
+    facts.albums
+      .map((album) =>
+        deciding === null
+          ? `${album.id} is ${album.isDown ? "down" : album.isPrimary ? "a primary" : "a backup"} and has ${album.photos.map(({ photo }) => photo).join(", ") || "no photos"}.`
+          : `${album.id}: ${coverOf(album, messages)}.`,
+      )
+      .join(" "),
+  Picture,
+} satisfies Drawing<Albums>;
