@@ -58,6 +58,7 @@ export interface Board {
 
 /** An answer that Bob got. It's right if that gate was the committed one at some point between his question and the reply. */
 interface Direction {
+  readonly from: NodeId;
   readonly gate: string;
   readonly isRight: boolean;
 }
@@ -166,7 +167,7 @@ function gatesFor({ gates, heard }: Directions, plane: string | null, world: Wor
   }, gates);
 }
 
-const airportOf = (id: string, isLab: boolean) =>
+const airportOf = (id: string, { isLab = false, hasVersions = false } = {}) =>
   defineChecks<typeof logEvents, ChainMessage>().defineMetric<Directions>({
     id,
     start: () => ({ sent: null, heard: [], valid: [], gates: GATES }),
@@ -174,11 +175,11 @@ const airportOf = (id: string, isLab: boolean) =>
       call: (state, { node }, world) =>
         node === "c2" ? { ...state, sent: null, valid: [planeIn(world)] } : state,
       send: {
-        ClientReply(state, { ok, reads, value }, { peer }, world) {
+        ClientReply(state, { ok, reads, value }, { node, peer }, world) {
           if (!ok || reads !== GATE || peer !== "c2" || value === null) return state;
           const gate = formatValue(value);
           const isRight = gate === planeIn(world) || state.valid.includes(gate);
-          return { ...state, sent: { gate, isRight } };
+          return { ...state, sent: { from: node, gate, isRight } };
         },
       },
       return: (state, { node, data: { outcome, value } }) =>
@@ -201,19 +202,37 @@ const airportOf = (id: string, isLab: boolean) =>
         type: "illustration",
         name: "chain-replication/airport",
         title: isLab ? "Gates (baggage belts not shown)" : "Which gate is the flight at?",
-        facts: { ...airportIn(world, isLab ? heard.slice(-1) : heard, isLab), gates },
+        facts: {
+          ...airportIn(world, isLab ? heard.slice(-1) : heard, isLab),
+          gates,
+          ...(hasVersions && { isCraq: true }),
+        },
       };
     },
   });
 
-export const airport = airportOf("airport", false);
-export const labAirport = airportOf("lab-airport", true);
+export const airport = airportOf("airport");
+/** Keeps CRAQ's labels in a run where a server answers without checking. */
+export const craqAirport = airportOf("craq-airport", { hasVersions: true });
+export const labAirport = airportOf("lab-airport", { isLab: true });
 
 export const countdowns = figureMetric("countdowns", (world): Illustration<Airport> => ({
   type: "illustration",
   name: "chain-replication/countdowns",
   title: "Which runs out first?",
   facts: airportIn(world, []),
+}));
+
+/** The most boards that fit in two rows. */
+const MAX_FOLDED = 10;
+
+export const longChain = figureMetric("long-chain", (world): Illustration<readonly Board[]> => ({
+  type: "illustration",
+  name: "chain-replication/long-chain",
+  title: "How many hops does each request take?",
+  facts: chainIn(world)
+    .slice(0, MAX_FOLDED)
+    .map((id) => boardOf(id, world, false)),
 }));
 
 /** The most servers that the pictures of a long chain have room for. */

@@ -24,7 +24,16 @@ import {
 import type { logEvents } from "./text.ts";
 import type { ChainMessage } from "./messages.ts";
 import { chainIn, LIMITS, servers } from "./invariants.ts";
-import { airport, countdowns, labAirport, MAX_SERVERS, tradeOff, type Desks } from "./airport.ts";
+import {
+  airport,
+  countdowns,
+  craqAirport,
+  labAirport,
+  longChain,
+  MAX_SERVERS,
+  tradeOff,
+  type Desks,
+} from "./airport.ts";
 import { offeredLoad } from "./clients.ts";
 import { READ_TIME } from "./read-queue.ts";
 import { readsAnywhere } from "./server.ts";
@@ -269,7 +278,9 @@ export const metrics = [
   desks,
   staleReads,
   airport,
+  craqAirport,
   labAirport,
+  longChain,
   countdowns,
   tradeOff,
 ];

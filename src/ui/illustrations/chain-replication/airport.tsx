@@ -141,7 +141,11 @@ function LabClients({ alice, bob, person, width, height }: LabClientsProps) {
 
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Airport>) {
   const { isCut, isCutEitherWay, actionOn, isForChild, nodeOf } = useEnvironment();
-  const { boards, chain, plane, directions, isCraq, isLab } = facts;
+  const { boards, plane, isCraq, isLab } = facts;
+  // A server doesn't know where Bob went, or what a master that it can't reach has decided.
+  const directions = deciding === null ? facts.directions : [];
+  const isUninformed = deciding !== null && isCut(MASTER, deciding);
+  const chain = isUninformed ? boards.map(({ id }) => id) : facts.chain;
   const { row, hall, floor, person, hasStaff } = layoutOf(width, height);
   const isLarge = height > 400;
   const board =
@@ -166,6 +170,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
 
   const known = messages
     .filter((one) => deciding === null || one.from === deciding || one.to === deciding)
+    .filter(({ fate }) => deciding === null || fate !== "lost")
     .filter(({ fate }) => !isLab || fate === "flying")
     .map(shorten);
   const flying = known.filter(({ fate }) => fate === "flying");
@@ -198,7 +203,15 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
       />
       {gates.map((gate) => (
         <At key={gate} x={gateAt(gate)} y={hall.top}>
-          <Gate gate={gate} width={pitch - 8} height={hall.height} />
+          <Clickable
+            subject={{ type: "choice", label: `Say ${gate}` }}
+            x={1 - pitch / 2}
+            y={-4}
+            width={pitch - 2}
+            height={hall.height + 8}
+          >
+            <Gate gate={gate} width={pitch - 8} height={hall.height} />
+          </Clickable>
           {deciding !== null && <Mark kind="unknown" y={0.6 * hall.height} size={22} />}
           {deciding === null &&
             gate !== plane &&
@@ -224,10 +237,12 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
       )}
       {first && last && first.gate !== last.gate && (
         <Arrow
-          from={[gateAt(first.gate), height - 12]}
-          to={[bob[0], height - 12]}
+          from={[gateAt(first.gate), height - 14]}
+          to={[bob[0], height - 14]}
           gap={0.45 * person}
           hue={first.isRight ? "gray" : "bad"}
+          label={first.isRight || width < 500 ? undefined : `${first.from} said ${first.gate}`}
+          labelAt={0.15}
           isDashed
         />
       )}
@@ -277,7 +292,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             );
           })}
           <At x={master[0]} y={master[1]}>
-            <Master chain={chain} width={isLarge ? 170 : 134} />
+            <Master chain={isUninformed ? ["?"] : chain} width={isLarge ? 170 : 134} />
           </At>
           {overdue?.timeout && deciding === null && (
             <At x={master[0] + (isLarge ? 116 : 88)} y={26}>

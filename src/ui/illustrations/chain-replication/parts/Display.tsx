@@ -120,7 +120,9 @@ export function Display({
                       ? sent.length > 0
                         ? "Sent list"
                         : "Sent list: empty"
-                      : "Sent"
+                      : width > 60 || sent.length === 0
+                        ? "Sent"
+                        : ""
               }
             />
           )}
