@@ -1,7 +1,6 @@
 /** The facts for the pictures of the bus stop, of a lease on two clocks, and of the gap between a check and a write. */
 import {
   defineChecks,
-  figureMetric,
   nodeSelectors,
   parseDuration,
   readMonotonic,
@@ -61,15 +60,27 @@ interface Check {
   readonly time: Micros;
 }
 
-/** What the storage has done. */
+/** What the storage has done, and the faults that explain it. */
 interface Sales {
   readonly check: Check | null;
   /** The latest accepted writes, and the number of all of them. A write of n takes seat n. */
   readonly tickets: readonly { readonly client: NodeId; readonly seat: number }[];
   readonly writes: number;
+  /** Each client's latest pause. It has no end while it lasts. */
+  readonly pauses: Readonly<Record<NodeId, { readonly from: Micros; readonly to: Micros | null }>>;
+  readonly hasServiceRestarted: boolean;
+  /** How the first lease ended. */
+  readonly ending: "expired" | "released" | null;
 }
 
-const NO_SALES: Sales = { check: null, tickets: [], writes: 0 };
+const NO_SALES: Sales = {
+  check: null,
+  tickets: [],
+  writes: 0,
+  pauses: {},
+  hasServiceRestarted: false,
+  ending: null,
+};
 const MAX_TICKETS = 60;
 
 export interface Service {
@@ -106,7 +117,13 @@ function serviceIn(world: World): Service {
   };
 }
 
-function depotIn(world: World, count: number, sales: Sales, isLab = false): Depot {
+function depotIn(
+  world: World,
+  count: number,
+  sales: Sales,
+  isLab = false,
+  keepsFence = false,
+): Depot {
   const { value = 0, newest = 0 } = storages.contextOrDisk(storages.one(world));
   const riders = holders
     .all(world)
@@ -127,7 +144,7 @@ function depotIn(world: World, count: number, sales: Sales, isLab = false): Depo
     sold: value,
     ...sales,
     hasTokens: world.settings.parameters["tokens"] !== "hidden",
-    fence: world.settings.rules[FENCING_TOKEN] === false ? null : newest,
+    fence: world.settings.rules[FENCING_TOKEN] === false && !keepsFence ? null : newest,
     isLab,
   };
 }
@@ -143,12 +160,23 @@ const decide =
     check: { client, token, newest, isAccepted, time },
   });
 
-const depotOf = (id: string, riders: number, isLab = false) =>
+/** With `keepsFence`, the fence stays even if the storage ignores it, as it does after a wrong choice. */
+const depotOf = (id: string, riders: number, { isLab = false, keepsFence = false } = {}) =>
   defineMetric<Sales>({
     id,
     start: () => NO_SALES,
     on: {
+      intervention(sales, { time, data: { what } }) {
+        if (what.type === "restart" && what.node === "lock")
+          return { ...sales, hasServiceRestarted: true };
+        if (what.type !== "pause" && what.type !== "resume") return sales;
+        const from = what.type === "pause" ? time : (sales.pauses[what.node]?.from ?? time);
+        const pause = { from, to: what.type === "pause" ? null : time };
+        return { ...sales, pauses: { ...sales.pauses, [what.node]: pause } };
+      },
       log: {
+        expired: (sales) => ({ ...sales, ending: sales.ending ?? "expired" }),
+        released: (sales) => ({ ...sales, ending: sales.ending ?? "released" }),
         read: decide(true),
         refused: decide(false),
         wrote: (sales, write, event) => ({
@@ -165,16 +193,19 @@ const depotOf = (id: string, riders: number, isLab = false) =>
       type: "illustration",
       name: "lock-lease/depot",
       title: isLab ? "The night bus (latest seats)" : "The night bus",
-      facts: depotIn(world, riders, sales, isLab),
+      facts: depotIn(world, riders, sales, isLab, keepsFence),
     }),
   });
 
-const clocks = figureMetric("stopwatches", (world): Illustration<Depot> => ({
-  type: "illustration",
-  name: "lock-lease/clocks",
-  title: "alice’s lease on two clocks",
-  facts: depotIn(world, 1, NO_SALES),
-}));
+const clocks: ReturnType<typeof depotOf> = {
+  ...depotOf("stopwatches", 1),
+  figure: (sales, world): Illustration<Depot> => ({
+    type: "illustration",
+    name: "lock-lease/clocks",
+    title: "alice’s lease on two clocks",
+    facts: depotIn(world, 1, sales),
+  }),
+};
 
 /** The first turn's milestones, in simulated µs. Each is null until it happens. */
 export interface Gap {
@@ -227,8 +258,8 @@ const gap = defineMetric<Gap>({
 
 export const illustrations = [
   depotOf("bus", 2),
-  depotOf("full-bus", 3),
-  depotOf("lab-bus", 3, true),
+  depotOf("full-bus", 3, { keepsFence: true }),
+  depotOf("lab-bus", 3, { isLab: true }),
   clocks,
   gap,
 ];

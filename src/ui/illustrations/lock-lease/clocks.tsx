@@ -3,16 +3,20 @@ import type { Depot } from "../../../protocols/lease-lock/depot.ts";
 import { At, Text, Timer, type Drawing, type PictureProps } from "../kit/index.ts";
 import { leftOn, seconds } from "./parts/Props.tsx";
 
-function dialsOf({ facts: { service, riders }, time }: PictureProps<Depot>) {
+function dialsOf({ facts: { service, riders, ending }, time }: PictureProps<Depot>) {
   const rider = riders[0]!;
   const dials = [
     { id: "lock", countdown: service.holder === rider.id ? service.countdown : null },
     rider,
   ];
+  const endings = {
+    lock: ending ?? "over",
+    [rider.id]: ending === "released" ? "in time" : "too late",
+  };
   return dials.map(({ id, countdown }) => ({
     id,
     share: countdown ? leftOn(countdown, time) / countdown.span : 0,
-    text: countdown ? `${seconds(leftOn(countdown, time))} left` : "over",
+    text: countdown ? `${seconds(leftOn(countdown, time))} left` : endings[id]!,
     speed: countdown ? `speed × ${countdown.rate.toFixed(1)}` : "",
   }));
 }
@@ -20,10 +24,10 @@ function dialsOf({ facts: { service, riders }, time }: PictureProps<Depot>) {
 function Picture(props: PictureProps<Depot>) {
   const { width, height } = props;
   const dials = dialsOf(props);
-  const isFooled = dials[0]!.share === 0 && dials[1]!.share > 0;
   const [dial, size] = width > 500 ? [112, 20] : [62, 13];
   return dials.map(({ id, share, text, speed }, i) => {
-    const hue = isFooled && i > 0 ? "bad" : "orange";
+    const { ending } = props.facts;
+    const hue = ending === "released" ? "good" : ending === "expired" ? "bad" : "orange";
     return (
       <At key={id} x={(i * width) / 2 + (width > 500 ? 100 : 40)} y={0.55 * height}>
         <Timer left={share} size={dial} hue={hue} />

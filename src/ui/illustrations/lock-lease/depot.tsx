@@ -15,7 +15,7 @@ import {
 } from "../kit/index.ts";
 import { Bus, Fence, Jar } from "./parts/Bus.tsx";
 import { Booth, Passenger } from "./parts/People.tsx";
-import { Square } from "./parts/Props.tsx";
+import { seconds, Square } from "./parts/Props.tsx";
 
 /** A message that has come this far is visible to the node that the learner plays. */
 const ARRIVING = 0.65;
@@ -76,6 +76,29 @@ function Unseen({ id }: { readonly id: string }) {
   );
 }
 
+interface ThawProps {
+  readonly pause: Depot["pauses"][string] | undefined;
+  /** The client's size. The origin is the client's center. */
+  readonly size: number;
+  readonly isBeside: boolean;
+}
+
+/** Says how long a client was frozen, after the ice is gone. */
+function Thaw({ pause, size, isBeside }: ThawProps) {
+  const { isForChild } = useEnvironment();
+  if (!pause?.to) return null;
+  return (
+    <Chip
+      x={isBeside ? 0.5 * size : 0}
+      y={isBeside ? -0.1 * size : -0.5 * size - 10}
+      anchor={isBeside ? "start" : "middle"}
+      text={isForChild ? "dozed off" : `froze ${seconds(pause.to - pause.from)}`}
+      hue="cyan"
+      size={size > 70 ? 15 : 13}
+    />
+  );
+}
+
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Depot>) {
   const { isForChild, you, nodeOf } = useEnvironment();
   const { booth, riders: x, person, bus, fence, ground } = layoutOf(width, height);
@@ -87,6 +110,13 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const known = messages
     .filter((one) => deciding === null || (one.to === deciding && one.progress > ARRIVING))
     .filter(({ fate }) => !isLab || fate === "flying")
+    // A request that has been granted, or a reply to a client who has crashed, is old news.
+    .filter(
+      ({ fate, from, to, label }) =>
+        fate === "flying" ||
+        (nodeOf(to)?.status !== "crashed" &&
+          !(label === "Acquire" && from === facts.service.holder)),
+    )
     .map(shorten);
   const isLarge = height > 400;
   /** Returns a link's messages. Of those that have ended, only the rider's latest one stays. */
@@ -210,6 +240,9 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             size={person}
             isHidden={deciding !== null}
           />
+          {deciding === null && !isLab && (booth || rider.token === null) && (
+            <Thaw pause={facts.pauses[rider.id]} size={person} isBeside={!booth} />
+          )}
         </At>
       ))}
       {!isLab && wires}

@@ -26,7 +26,12 @@ interface BoothProps extends Scene {
 }
 
 /** Draws the lock service as a booth with its lock, holder, and timer. The origin is its top center. */
-export function Booth({ facts: { service, hasTokens }, time, width, height }: BoothProps) {
+export function Booth({
+  facts: { service, hasTokens, hasServiceRestarted, isLab },
+  time,
+  width,
+  height,
+}: BoothProps) {
   const { isForChild, you, nodeOf } = useEnvironment();
   const { isDown, holder, token, next, countdown } = service;
   const isTall = height > 150;
@@ -69,6 +74,9 @@ export function Booth({ facts: { service, hasTokens }, time, width, height }: Bo
       <Text y={height - 11} text={you === "lock" ? "You" : "lock"} size={size} />
       {nodeOf("lock")?.status === "paused" && (
         <Chip y={8} text="frozen" hue="cyan" look="solid" size={13} />
+      )}
+      {hasServiceRestarted && !isDown && !isLab && you !== "lock" && (
+        <Chip y={isTall ? -14 : height + 12} text="crashed, restarted" hue="bad" size={13} />
       )}
       {isDown ? (
         <Mark kind="cross" y={0.45 * height} size={prop} />
