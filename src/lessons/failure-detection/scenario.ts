@@ -14,7 +14,8 @@ import {
   mistakesEnd,
 } from "../../protocols/failure-detection/invariants.ts";
 import { member, MEMBER } from "../../protocols/failure-detection/machine.ts";
-import { mountain } from "../../protocols/failure-detection/mountain.ts";
+import { mountain, storm } from "../../protocols/failure-detection/mountain.ts";
+import { notebook } from "./notebook.ts";
 import { timeline } from "../../protocols/failure-detection/timeline.ts";
 import { legend, rendererFor } from "../../protocols/failure-detection/view.ts";
 
@@ -89,7 +90,20 @@ export const scenario = lesson({
   lab,
   rules,
   monitors: [completeness, mistakesEnd, accuracy],
-  metrics: [alarms, timeline, mountain, mesh, forecast, odds, gaps, suspicion, club, climbers],
+  metrics: [
+    alarms,
+    timeline,
+    mountain,
+    storm,
+    notebook,
+    mesh,
+    forecast,
+    odds,
+    gaps,
+    suspicion,
+    club,
+    climbers,
+  ],
   presets,
   board: { figure: "timeline", side: "below" },
   legend,

@@ -1,5 +1,5 @@
 /** Collects the facts for the picture of two climbers: what n2 is doing, what n1 hears, and what n1 concludes. */
-import { defineChecks, type Illustration, type Micros } from "#sdk";
+import { defineChecks, SECOND, type Illustration, type Micros } from "#sdk";
 import { members, timeoutOf } from "./machine.ts";
 import { BILL, mistakesOf } from "./view.ts";
 
@@ -20,6 +20,8 @@ interface Lines {
 export interface Mountain extends Lines {
   /** What n1 has paid for false alarms, in dollars. */
   readonly bill: number;
+  /** How much time the timeline shows. */
+  readonly shown: Micros;
 }
 
 const KEPT = 30;
@@ -33,33 +35,38 @@ const marked = (lines: Lines, at: Micros, isLost: boolean): Lines => ({
   beats: [...lines.beats.slice(-KEPT), { at, isLost }],
 });
 
-export const mountain = defineChecks().defineMetric<Lines>({
-  id: "mountain",
-  start: () => ({ truth: [], opinion: [], beats: [], timeout: 0 }),
-  on: {
-    deliver: (lines, { node, peer, time }) =>
-      node === "n1" && peer === "n2" ? marked(lines, time, false) : lines,
-    drop: (lines, { node, peer, time }) =>
-      node === "n2" && peer === "n1" ? marked(lines, time, true) : lines,
-  },
-  step(lines, _, { nodes: [n1, n2], time }) {
-    const watcher = members.getContext(n1!);
-    const watch = watcher?.watches[0];
-    const truth = continued(lines.truth, n2!.status, time);
-    const opinion = continued(lines.opinion, watch?.suspected ? "suspects" : "trusts", time);
-    const timeout = watcher && watch ? timeoutOf(watcher, watch) : lines.timeout;
-    return truth === lines.truth && opinion === lines.opinion && timeout === lines.timeout
-      ? lines
-      : { ...lines, truth, opinion, timeout };
-  },
-  read: () => [],
-  figure(lines, { nodes: [n1] }): Illustration<Mountain> {
-    const watcher = members.getContext(n1!);
-    return {
-      type: "illustration",
-      name: "failure-detection/mountain",
-      title: "Is he all right?",
-      facts: { ...lines, bill: watcher ? 1_000 * BILL * mistakesOf(watcher) : 0 },
-    };
-  },
-});
+const mountainOf = (id: string, shown: Micros) =>
+  defineChecks().defineMetric<Lines>({
+    id,
+    start: () => ({ truth: [], opinion: [], beats: [], timeout: 0 }),
+    on: {
+      deliver: (lines, { node, peer, time }) =>
+        node === "n1" && peer === "n2" ? marked(lines, time, false) : lines,
+      drop: (lines, { node, peer, time }) =>
+        node === "n2" && peer === "n1" ? marked(lines, time, true) : lines,
+    },
+    step(lines, _, { nodes: [n1, n2], time }) {
+      const watcher = members.getContext(n1!);
+      const watch = watcher?.watches[0];
+      const truth = continued(lines.truth, n2!.status, time);
+      const opinion = continued(lines.opinion, watch?.suspected ? "suspects" : "trusts", time);
+      const timeout = watcher && watch ? timeoutOf(watcher, watch) : lines.timeout;
+      return truth === lines.truth && opinion === lines.opinion && timeout === lines.timeout
+        ? lines
+        : { ...lines, truth, opinion, timeout };
+    },
+    read: () => [],
+    figure(lines, { nodes: [n1] }): Illustration<Mountain> {
+      const watcher = members.getContext(n1!);
+      return {
+        type: "illustration",
+        name: "failure-detection/mountain",
+        title: "Is he all right?",
+        facts: { ...lines, shown, bill: watcher ? 1_000 * BILL * mistakesOf(watcher) : 0 },
+      };
+    },
+  });
+
+export const mountain = mountainOf("mountain", 11 * SECOND);
+/** Keeps a whole round of the final challenge in view. */
+export const storm = mountainOf("storm", 34 * SECOND);

@@ -41,7 +41,7 @@ function stateOf({ facts, time, deciding }: Props) {
 
 function placesOf({ width, height }: Props) {
   const isStrip = height < 250;
-  const ground = height - (isStrip ? 76 : width < 500 ? 90 : 114);
+  const ground = height - (isStrip ? 76 : width < 500 ? 102 : 128);
   const size = isStrip ? 56 : width < 500 ? 64 : 104;
   const margin = isStrip ? 48 : 0.9 * size;
   return {
@@ -197,6 +197,9 @@ function Rescue(props: Props) {
   const { size, margin, y, font, isStrip } = placesOf(props);
   if (!suspects) return null;
   const isRight = status === "crashed";
+  const wait = props.facts.opinion.at(-1)!.from - (props.facts.truth.at(-1)?.from ?? 0);
+  const rescue =
+    wait > 0 && props.width > 500 && !isStrip ? `Rescue after ${seconds(wait)}` : "Rescue!";
   return (
     <At
       x={isStrip ? margin + 1.6 * size : margin + (props.width < 500 ? -0.12 : 0.1) * size}
@@ -206,7 +209,7 @@ function Rescue(props: Props) {
       {!isBlind && (
         <Text
           y={0.34 * size + 12}
-          text={!isRight ? "False alarm!" : isForChild ? "Good guess!" : "Rescue!"}
+          text={!isRight ? "False alarm!" : isForChild ? "Good guess!" : rescue}
           hue={isRight ? "good" : "bad"}
           size={1.15 * font}
           weight={800}

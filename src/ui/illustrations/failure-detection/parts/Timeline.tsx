@@ -3,10 +3,12 @@ import type { Mountain, Phase } from "../../../../protocols/failure-detection/mo
 import { At, color, SCENERY, Text, tint, useEnvironment, type Hue } from "../../kit/index.ts";
 import { Heart, seconds } from "./Scenery.tsx";
 
-/** How much time the timeline shows, and how much of it stays ahead of the present, in µs. */
-const [SHOWN, AHEAD] = [11e6, 1e6];
+/** How much of the timeline stays ahead of the present, in µs. */
+const AHEAD = 1e6;
 /** A phone keeps more time ahead, so that the timeout's length fits beside the present. */
 const NARROW_AHEAD = 2e6;
+/** The height of the row of seconds, which a short timeline leaves out. */
+const AXIS = 16;
 
 const LOOKS: Readonly<Record<string, readonly [text: string, hue: Hue]>> = {
   up: ["running", "green"],
@@ -28,11 +30,19 @@ interface TimelineProps {
 export function Timeline({ facts, width, height, time, isBlind }: TimelineProps) {
   const { measure } = useEnvironment();
   const isNarrow = width < 500;
-  const [left, size, row] = [isNarrow ? 80 : 96, isNarrow ? 13 : 15, (height - 8) / 3];
+  const { shown } = facts;
+  const axis = height > 100 ? AXIS : 0;
+  const [left, size, row] = [isNarrow ? 80 : 96, isNarrow ? 13 : 15, (height - axis - 8) / 3];
   const last = facts.beats.findLast(({ isLost }) => !isLost)?.at ?? 0;
-  const from = Math.max(0, time + (isNarrow ? NARROW_AHEAD : AHEAD) - SHOWN);
+  const from = Math.max(0, time + (isNarrow ? NARROW_AHEAD : AHEAD) - shown);
   const xOf = (at: number) =>
-    left + (width - left - 10) * Math.max(0, Math.min(1, (at - from) / SHOWN));
+    left + (width - left - 10) * Math.max(0, Math.min(1, (at - from) / shown));
+  const second = (1e6 * (width - left - 10)) / shown;
+  const every = second > 40 ? 1 : second > 20 ? 2 : second > 10 ? 5 : 10;
+  const ticks = Array.from(
+    { length: axis && shown / 1e6 + 1 },
+    (_, i) => Math.ceil(from / 1e6) + i,
+  ).filter((tick) => tick % every === 0 && 1e6 * tick < from + shown - 3e5);
   const yOf = (i: number) => 4 + (i + 0.5) * row;
   const half = Math.min(13, row / 2 - 2);
   const band = (phases: readonly Phase<string>[], y: number) =>
@@ -67,6 +77,12 @@ export function Timeline({ facts, width, height, time, isBlind }: TimelineProps)
       {["n2 is", "n1 hears", "n1 thinks"].map((text, i) => (
         <Text key={text} x={left - 8} y={yOf(i)} anchor="end" text={text} size={size} />
       ))}
+      {ticks.map((tick) => (
+        <At key={tick} x={xOf(1e6 * tick)} y={height - axis}>
+          <path d="M0 -5 v4" style={{ stroke: color("gray") }} />
+          <Text y={6} text={`${tick} s`} size={13} hue="gray" />
+        </At>
+      ))}
       {isBlind ? (
         <Text x={left + 6} y={yOf(0)} text="?" size={size} hue="gray" />
       ) : (
@@ -95,10 +111,14 @@ export function Timeline({ facts, width, height, time, isBlind }: TimelineProps)
         .filter(({ at, isLost }) => at >= from && !(isLost && isBlind))
         .map(({ at, isLost }, i) => (
           <At key={`${at} ${isLost ? i : ""}`} x={xOf(at)} y={yOf(1)}>
-            <Heart size={1.6 * half} isLost={isLost} />
+            <Heart size={Math.min(1.6 * half, second)} isLost={isLost} />
           </At>
         ))}
-      <path d={`M${xOf(time)} 3 V${height - 3}`} strokeWidth={2} style={{ stroke: color("ink") }} />
+      <path
+        d={`M${xOf(time)} 3 V${height - axis - 3}`}
+        strokeWidth={2}
+        style={{ stroke: color("ink") }}
+      />
     </>
   );
 }

@@ -1,0 +1,31 @@
+/** A worked example of gossip-style heartbeating, which this lesson's nodes don't run. */
+import { figureMetric, type Illustration, type NodeId } from "#sdk";
+
+/** One climber's heartbeat count, as n1 had it and as n3 reports it. Times are in seconds on n1's clock. */
+interface Row {
+  readonly id: NodeId;
+  readonly had: number;
+  readonly roseAt: number;
+  readonly heard: number;
+}
+
+export interface Notebook {
+  readonly now: number;
+  readonly timeout: number;
+  readonly rows: readonly Row[];
+}
+
+export const notebook = figureMetric("notebook", (): Illustration<Notebook> => ({
+  type: "illustration",
+  name: "failure-detection/notebook",
+  title: "What if the club gossiped instead?",
+  facts: {
+    now: 20,
+    timeout: 5,
+    rows: [
+      { id: "n4", had: 15, roseAt: 17, heard: 18 },
+      { id: "n5", had: 18, roseAt: 19, heard: 16 },
+      { id: "n2", had: 12, roseAt: 14, heard: 12 },
+    ],
+  },
+}));
