@@ -23,8 +23,19 @@ interface SeatProps {
 /** Draws a node of the ring at the origin. A large one has its mascot, and a tiny one is only a dot. */
 export function Seat({ member: { id, rank, state }, radius, isHidden }: SeatProps) {
   const { you, isForChild, nodeOf } = useEnvironment();
+  if (isHidden)
+    return (
+      <>
+        <circle
+          r={radius}
+          strokeWidth={3}
+          style={{ fill: tint("gray", 0.25), stroke: color("gray") }}
+        />
+        <Text text="?" size={Math.max(13, radius)} hue="gray" />
+      </>
+    );
   const isDown = state === "down";
-  const hue = isDown || isHidden ? "gray" : hueOfRank(rank);
+  const hue = isDown ? "gray" : hueOfRank(rank);
   const mascot = radius > 20 || isForChild ? mascotOf(rank) : undefined;
   const hasTag = radius > 20;
   return (
@@ -41,7 +52,7 @@ export function Seat({ member: { id, rank, state }, radius, isHidden }: SeatProp
         style={{ fill: tint(hue, 0.25), stroke: color(hue) }}
       />
       {mascot && (
-        <At y={hasTag ? -4 : 0} opacity={isDown || isHidden ? 0.35 : 1}>
+        <At y={hasTag ? -4 : 0} opacity={isDown ? 0.35 : 1}>
           <Emblem name={mascot} size={1.4 * radius} />
         </At>
       )}
@@ -55,9 +66,7 @@ export function Seat({ member: { id, rank, state }, radius, isHidden }: SeatProp
         />
       )}
       {!mascot && !hasTag && radius > 10 && <Text text={String(rank)} size={14} />}
-      {state === "leader" && !isHidden && (
-        <Crown y={-radius - 4} size={Math.max(22, 1.15 * radius)} />
-      )}
+      {state === "leader" && <Crown y={-radius - 4} size={Math.max(22, 1.15 * radius)} />}
       {nodeOf(id)?.status === "paused" && (
         <Mark kind="waiting" x={0.7 * radius} y={-0.7 * radius} size={0.8 * radius} />
       )}
