@@ -14,6 +14,7 @@ import {
   numeral,
   valueColor,
   type Card,
+  type Illustration,
   type Micros,
   type World,
   type Network,
@@ -24,10 +25,14 @@ import { versions } from "./close-ups.ts";
 import { busyOcean, ocean, topologies } from "./illustrations.ts";
 import { undoneRemovals } from "./undone-removals.ts";
 import { leaders } from "./invariants.ts";
-import { EMPTY, rowAt, withRow, type Table, type Write } from "./rows.ts";
+import { EMPTY, loadKey, rowAt, withRow, type Table, type Write } from "./rows.ts";
 
 /** The number of writes to remember per row. Conflicts with older writes aren't counted. */
 const RECENT = 1_000;
+
+/** The most trips that the picture has room for, and the most conflicts that it remembers. */
+const MAX_TRIPS = 100;
+const MAX_CLASHES = 300;
 
 export interface Conflicts {
   readonly recent: Table;
@@ -35,6 +40,8 @@ export interface Conflicts {
   readonly pairs: number;
   /** The most recent of those pairs. */
   readonly latest?: { readonly key: string; readonly writes: readonly Write[] };
+  /** The rows and times of the latest conflicts. */
+  readonly clashes: readonly { readonly key: string; readonly time: Micros }[];
   /** The measurement window. It starts one network delay after the last intervention and ends at the last write. */
   readonly from: Micros;
   readonly to: Micros;
@@ -126,7 +133,7 @@ function conflictCard({ latest }: Conflicts): Card {
 
 export const conflicts = defineChecks<typeof logEvents>().defineMetric<Conflicts>({
   id: "conflicts",
-  start: (world) => ({ recent: EMPTY, pairs: 0, ...resetWindow(world, 0) }),
+  start: (world) => ({ recent: EMPTY, pairs: 0, clashes: [], ...resetWindow(world, 0) }),
   on: {
     intervention: (state, event, world) =>
       isDisturbance(event) ? { ...state, ...resetWindow(world, state.pairs, state.faulty) } : state,
@@ -145,7 +152,10 @@ export const conflicts = defineChecks<typeof logEvents>().defineMetric<Conflicts
           ...state,
           recent: withRow(state.recent, key, [...earlier, write].slice(-RECENT)),
           pairs,
-          ...(missed.length > 0 && { latest: { key, writes: [missed.at(-1)!, write] } }),
+          ...(missed.length > 0 && {
+            latest: { key, writes: [missed.at(-1)!, write] },
+            clashes: [...state.clashes, { key, time }].slice(-MAX_CLASHES),
+          }),
           to: time,
           pairsBefore: time < state.from ? pairs : state.pairsBefore,
         };
@@ -194,4 +204,45 @@ export const conflicts = defineChecks<typeof logEvents>().defineMetric<Conflicts
   },
 });
 
-export const metrics = [conflicts, ocean, busyOcean, versions, undoneRemovals, topologies];
+export interface Trips {
+  /** For each row, the times of its latest writes and of its latest conflict. */
+  readonly trips: readonly { readonly writes: readonly Micros[]; readonly clash: Micros | null }[];
+  readonly leaders: number;
+  /** The writes per second at each leader. */
+  readonly load: number;
+  readonly delay: Micros;
+  readonly measured: number | null;
+}
+
+const MAX_DOTS = 4;
+
+const trips: typeof conflicts = {
+  ...conflicts,
+  id: "trips",
+  read: () => [],
+  plots: () => [],
+  figure(state, world): Illustration<Trips> | null {
+    const rows = Number(world.settings.parameters["rows"]);
+    if (rows > MAX_TRIPS) return null;
+    const clashes = new Map(state.clashes.map(({ key, time }) => [key, time]));
+    return {
+      type: "illustration",
+      name: "multi-leader/trips",
+      title: "Which trips have a conflict?",
+      facts: {
+        trips: Array.from({ length: rows }, (_, i) => loadKey(i + 1)).map((key) => ({
+          writes: rowAt(state.recent, key)
+            .slice(-MAX_DOTS)
+            .map(({ at }) => at),
+          clash: clashes.get(key) ?? null,
+        })),
+        leaders: leaders.all(world).length,
+        load: writeRateOf(world.settings),
+        delay: delaysIn(world).mean,
+        measured: rateOf(state, world),
+      },
+    };
+  },
+};
+
+export const metrics = [conflicts, trips, ocean, busyOcean, versions, undoneRemovals, topologies];

@@ -17,7 +17,8 @@ import {
 import { Busy } from "./parts/Busy.tsx";
 import { Card, LEADER_HUES } from "./parts/Card.tsx";
 import { Coasts } from "./parts/Coasts.tsx";
-import { Building, BUILDING, hasArrivals, Ticket } from "./parts/Shore.tsx";
+import { Building, BUILDING, hasArrivals, MOODS, Ticket } from "./parts/Shore.tsx";
+import { Strip } from "./parts/Strip.tsx";
 import { Verdict } from "./parts/Verdict.tsx";
 
 /** Distances from the west edge are mirrored in the east. `tracks` are the postcards’ offsets from the cable. */
@@ -46,8 +47,6 @@ const NARROW = {
   tracks: [-26, 52],
 } as const;
 
-const MOODS = { kept: undefined, contested: "worried", replaced: "worried", lost: "sad" } as const;
-
 function Trip({ facts, width, height, time, messages, deciding }: PictureProps<Ocean>) {
   const { nodeOf, isCut } = useEnvironment();
   const { sites, rule, flights } = facts;
@@ -66,6 +65,11 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
   const news = messages.filter(({ label }) => label !== "no news");
   const flying = news.filter(({ fate }) => fate === "flying");
   const unlanded = news.filter(({ fate }) => fate !== "arrived");
+  // The island's cables have no room for postcards, so a write in flight has its vector in its label.
+  const stamped = news.map((one) => {
+    const card = one.fate === "flying" ? cardOf(one.label, one.from) : undefined;
+    return card ? { ...one, label: `${one.label} (${card.vector.join(", ")})` } : one;
+  });
   const featured =
     rule === "merge" ? (sites.find(({ row }) => row.length > 1) ?? sites[0]) : sites[1];
 
@@ -132,15 +136,6 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
         const hasNutsBack = heard.includes("nuts") && nodeOf(client)?.annotation === "wrong";
         return (
           <g key={client}>
-            {hasIsland && (
-              <Link
-                a={leader}
-                b="n3"
-                from={mirror(side, [wall, base - 20])}
-                to={mirror(side, [width / 2 - 36 * props, islandY - 72 * props])}
-                messages={news}
-              />
-            )}
             <Link
               a={client}
               b={leader}
@@ -149,6 +144,15 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
               messages={unlanded}
               hasLabel={false}
             />
+            {hasIsland && (
+              <Link
+                a={leader}
+                b="n3"
+                from={mirror(side, [wall, base - 20])}
+                to={mirror(side, [width / 2 - 36 * props, islandY - 72 * props])}
+                messages={stamped}
+              />
+            )}
             {usesFar && (
               <Link
                 a={client}
@@ -179,7 +183,7 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
               ) : (
                 <Speech id={client} {...bubble} size={size} max={106} />
               ))}
-            {flight && (
+            {flight && isKnown && (
               <At x={ticketX} y={ticketY} scale={props}>
                 <Ticket flight={flight} />
               </At>
@@ -190,6 +194,11 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
       {!hasIsland && !deciding && featured && (
         <At x={width / 2} y={seaY} scale={scale}>
           <Verdict site={featured} rule={rule} />
+        </At>
+      )}
+      {hasIsland && isWide && (
+        <At x={width / 2} y={cableY + 74} scale={1.05}>
+          <Verdict site={sites[2]!} rule={rule} />
         </At>
       )}
       {!hasIsland &&
@@ -220,6 +229,8 @@ export default {
   sizes: [
     [720, 450],
     [370, 330],
+    [720, 190],
+    [360, 170],
   ],
   describe: ({ facts: { sites }, deciding }) =>
     sites
@@ -229,5 +240,12 @@ export default {
           `${id} has ${row.map(({ value }) => value).join(" and ") || "no plan yet"}.`,
       )
       .join(" "),
-  Picture: (props) => (props.facts.targets ? <Busy {...props} /> : <Trip {...props} />),
+  Picture: (props) =>
+    props.height < 200 ? (
+      <Strip {...props} />
+    ) : props.facts.targets ? (
+      <Busy {...props} />
+    ) : (
+      <Trip {...props} />
+    ),
 } satisfies Drawing<Ocean>;

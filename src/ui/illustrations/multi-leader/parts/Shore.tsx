@@ -32,9 +32,9 @@ interface BuildingProps {
   readonly isLab?: boolean;
 }
 
-/** Returns whether a leader lists its last two writes. Between siblings, the arrow would suggest a replacement. */
+/** Returns whether a leader lists its last two writes. Vectors and lists are compared instead, so their order is left out. */
 export const hasArrivals = ({ row, got }: Site, rule: Ocean["rule"]): boolean =>
-  rule !== "merge" && got.length > 1 && row.length < 2;
+  rule !== "merge" && rule !== "vectors" && got.length > 1 && row.length < 2;
 
 /** Draws a leader with the versions that it holds. Under it are the last two writes that it got, in order. */
 export function Building({ site, rule, hue, time, isHidden, isLab }: BuildingProps) {
@@ -130,6 +130,14 @@ export function Building({ site, rule, hue, time, isHidden, isLab }: BuildingPro
     </>
   );
 }
+
+/** How a traveler feels about each fate of their flight. */
+export const MOODS = {
+  kept: undefined,
+  contested: "worried",
+  replaced: "worried",
+  lost: "sad",
+} as const;
 
 const STAMPS = {
   kept: null,

@@ -40,7 +40,7 @@ export function Verdict({ site, rule }: { readonly site: Site; readonly rule: Oc
     site.row.length > 1
       ? `Concurrent:\nkeep ${cards.length > 2 ? site.row.length : "both"}`
       : rule === "vectors"
-        ? `${winner} replaces\nthe rest`
+        ? `${winner} replaces\n${cards.length > 2 ? "both" : (cards.find(({ isKept }) => !isKept)?.value ?? "it")}`
         : `${winner} has the\nhigher time`;
   return (
     <>

@@ -1,0 +1,66 @@
+/** The ocean at half height, for two runs together: both leaders, and what the first traveler finds. */
+import type { Ocean } from "../../../../protocols/multi-leader/illustrations.ts";
+import { At, Person, Speech, type PictureProps } from "../../kit/index.ts";
+import { LEADER_HUES } from "./Card.tsx";
+import { Coasts } from "./Coasts.tsx";
+import { Building, MOODS, Ticket } from "./Shore.tsx";
+
+const WIDE = {
+  coast: 300,
+  site: [206, 112],
+  scale: 1.25,
+  person: [62, 46],
+  ticket: [62, 124],
+} as const;
+const NARROW = {
+  coast: 142,
+  site: [66, 76],
+  scale: 1,
+  person: [28, 146],
+  ticket: [180, 72],
+} as const;
+
+export function Strip({
+  facts: { sites, rule, flights },
+  width,
+  height,
+  time,
+}: PictureProps<Ocean>) {
+  const isWide = width > 500;
+  const { coast, site, scale, person, ticket } = isWide ? WIDE : NARROW;
+  return (
+    <>
+      <Coasts width={width} height={height} coast={coast} />
+      {sites.slice(0, 2).map((one, side) => {
+        const mirror = (x: number) => (side ? width - x : x);
+        const client = `c${side + 1}`;
+        const flight = flights[client];
+        return (
+          <g key={one.id}>
+            <At x={mirror(site[0])} y={site[1]} scale={scale}>
+              <Building
+                site={{ ...one, got: [] }}
+                {...{ rule, time }}
+                hue={LEADER_HUES[side]!}
+                isHidden={false}
+              />
+            </At>
+            <Person
+              id={client}
+              x={mirror(person[0])}
+              y={person[1]}
+              size={isWide ? 72 : 44}
+              mood={flight && MOODS[flight.fate]}
+            />
+            {flight && (isWide || side === 0) && (
+              <At x={mirror(ticket[0])} y={ticket[1]} scale={scale}>
+                <Ticket flight={flight} />
+              </At>
+            )}
+          </g>
+        );
+      })}
+      {!isWide && <Speech id="c1" x={50} y={145} side="right" size={13} />}
+    </>
+  );
+}

@@ -1,0 +1,130 @@
+/** Every trip as a square, with the writes that are still spreading and the ones that collided. Beside it is the formula. */
+import type { Trips } from "../../../protocols/multi-leader/metrics.ts";
+import {
+  At,
+  Chip,
+  color,
+  Emblem,
+  Panel,
+  SURFACE,
+  Text,
+  tint,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+import { Coasts } from "./parts/Coasts.tsx";
+
+const COLUMNS = 10;
+const SECOND = 1e6;
+/** How long a trip stays red after its conflict. */
+const AFTERGLOW = 5 * SECOND;
+
+function Picture({ facts, width, height, time }: PictureProps<Trips>) {
+  const { trips, leaders, load, delay, measured } = facts;
+  const isWide = width > 500;
+  const [cell, left, top, size] = isWide ? [38, 20, 16, 16] : [22, 6, 30, 13];
+  const [writes, rivals] = [leaders * load, ((leaders - 1) * load * delay) / SECOND];
+  const short = (value: number) => String(Number(value.toFixed(1)));
+  const formula = [
+    [short(writes), "writes per second"],
+    [`× ${short(rivals)}`, "rivals for each"],
+    [`÷ ${trips.length}`, "trips"],
+    [`= ${short((writes * rivals) / trips.length)}`, "conflicts per second"],
+  ] as const;
+  const edge = 2 * left + COLUMNS * cell;
+  const panel = { x: edge, y: top, width: width - edge - left, height: isWide ? 380 : 250 };
+  const step = panel.height / 5.4;
+  return (
+    <>
+      <Coasts width={width} height={height} coast={isWide ? 222 : 128} />
+      {trips.map(({ writes: times, clash }, i) => {
+        const age = clash === null ? Infinity : time - clash;
+        return (
+          <At
+            key={i}
+            x={left + cell * ((i % COLUMNS) + 0.5)}
+            y={top + cell * (Math.floor(i / COLUMNS) + 0.5)}
+          >
+            <rect
+              x={1 - cell / 2}
+              y={1 - cell / 2}
+              width={cell - 2}
+              height={cell - 2}
+              rx={4}
+              style={
+                age < AFTERGLOW
+                  ? { fill: tint("bad", 0.3), stroke: color("bad") }
+                  : { fill: SURFACE }
+              }
+            />
+            {age < delay ? (
+              <Emblem name="collision" size={0.85 * cell} />
+            ) : (
+              times
+                .filter((at) => time - at < delay)
+                .map((_, j, all) => (
+                  <circle
+                    key={j}
+                    cx={0.2 * cell * (j - (all.length - 1) / 2)}
+                    r={0.17 * cell}
+                    style={{ fill: color("blue"), stroke: SURFACE }}
+                  />
+                ))
+            )}
+          </At>
+        );
+      })}
+      <Chip
+        x={left}
+        y={height - 28}
+        anchor="start"
+        text="● a write"
+        hue="blue"
+        look="open"
+        size={size}
+      />
+      <Chip
+        x={left + 6 * size}
+        y={height - 28}
+        anchor="start"
+        text="a conflict in the last 5 s"
+        hue="bad"
+        size={size}
+      />
+      <Panel {...panel} />
+      <At x={panel.x + panel.width / 2} y={top}>
+        <Text
+          y={0.4 * step}
+          text={`${leaders} leaders`}
+          size={size + 3}
+          hue="indigo"
+          weight={800}
+        />
+        {formula.map(([number, words], i) => (
+          <At key={words} y={(i + 1.05) * step}>
+            <Text
+              text={number}
+              size={isWide ? 30 : 19}
+              weight={800}
+              hue={i === 3 ? "bad" : undefined}
+            />
+            <Text y={0.38 * step} text={words} size={size} hue="gray" weight={isWide ? 680 : 500} />
+          </At>
+        ))}
+        {measured !== null && (
+          <Chip y={5 * step} text={`Measured: ${short(measured)}`} hue="bad" size={size} />
+        )}
+      </At>
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: ({ facts: { leaders, trips, measured } }) =>
+    `${leaders} leaders write to ${trips.length} trips. Conflicts per second: ${measured?.toFixed(1) ?? "not measured yet"}.`,
+  Picture,
+} satisfies Drawing<Trips>;
