@@ -22,9 +22,12 @@ export interface Parcel {
   readonly isPoison: boolean;
 }
 
-export interface Queued extends Parcel {
-  readonly id: number;
+export interface DeadLetter extends Parcel {
   readonly tries: number;
+}
+
+export interface Queued extends DeadLetter {
+  readonly id: number;
   /** When its visibility timeout expires, or null if it's ready. */
   readonly visibleAt: Micros | null;
 }
@@ -34,6 +37,8 @@ export interface Desk {
   /** The job that the worker has, or had last. */
   readonly job: Parcel | null;
   readonly work: "idle" | "busy" | "stuck" | "sent" | "dropped";
+  /** Whether the ack for the job that it finished last was lost. */
+  readonly isAckLost: boolean;
 }
 
 export interface Fan {
@@ -51,7 +56,7 @@ export interface Mailroom {
   readonly visibility: Micros;
   readonly isOutOfMemory: boolean;
   /** The latest dead letters, or null if the picture has no dead-letter queue. */
-  readonly dead: readonly Parcel[] | null;
+  readonly dead: readonly DeadLetter[] | null;
   readonly desks: readonly Desk[];
   /** The latest fans. Those who are inside come in the order of their tickets. */
   readonly fans: readonly Fan[];
@@ -61,7 +66,12 @@ export interface Mailroom {
 
 interface History {
   readonly orders: readonly { readonly job: string; readonly tickets: number }[];
-  readonly last: Readonly<Record<NodeId, { readonly job: Job; readonly isSent: boolean } | null>>;
+  readonly last: Readonly<
+    Record<
+      NodeId,
+      { readonly job: Job; readonly isSent: boolean; readonly isAckLost?: boolean } | null
+    >
+  >;
   readonly admitted: number;
   readonly isOutOfMemory: boolean;
 }
@@ -106,7 +116,7 @@ function lastAfter(last: History["last"], world: World): History["last"] {
 }
 
 function desksIn(world: World, last: History["last"]): Desk[] {
-  return workers.all(world).map((node): Desk => {
+  const desks = workers.all(world).map((node): Omit<Desk, "isAckLost"> => {
     const { id } = node.spec;
     const task = workers.getContext(node)?.tasks[0]?.body;
     if (task) return { id, job: parcelOf(task), work: task.poison ? "stuck" : "busy" };
@@ -116,6 +126,7 @@ function desksIn(world: World, last: History["last"]): Desk[] {
       ? { id, job: parcelOf(old.job), work: "dropped" }
       : { id, job: null, work: "idle" };
   });
+  return desks.map((desk) => ({ ...desk, isAckLost: last[desk.id]?.isAckLost === true }));
 }
 
 /** Keeps everyone who is still waiting, and only the latest few of the others. */
@@ -155,7 +166,7 @@ function factsOf(history: History, hasBin: boolean, isLab: boolean, world: World
     dead: hasBin
       ? deadOf(world)
           .slice(-MAX_DEAD)
-          .map(({ body }) => parcelOf(body))
+          .map(({ body, receiveCount }) => ({ ...parcelOf(body), tries: receiveCount }))
       : null,
     desks: desksIn(world, last),
     fans: isLab ? recentOf(fans) : fans,
@@ -179,6 +190,17 @@ export const mailroom = (id: string, { hasBin = false, isLab = false } = {}) =>
                 ...state,
                 orders: [...state.orders, { job: body.id, tickets: 0 }].slice(-MAX_FANS),
               },
+      },
+      drop: {
+        "basic.ack"(state, _, { node, peer }) {
+          // A producer's ack has the same type, but it involves no worker.
+          const id = [node, peer].find((one) => state.last[one]?.isSent);
+          if (id === undefined) return state;
+          return {
+            ...state,
+            last: { ...state.last, [id]: { ...state.last[id]!, isAckLost: true } },
+          };
+        },
       },
       log: {
         done(state, { job }, { node }) {

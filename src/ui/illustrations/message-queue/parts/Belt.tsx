@@ -1,5 +1,5 @@
 /** The inside of the broker: a conveyor belt with the oldest job at its front, and the bin for dead letters. */
-import type { Mailroom, Parcel, Queued } from "../../../../protocols/message-queue/mailroom.ts";
+import type { DeadLetter, Mailroom, Queued } from "../../../../protocols/message-queue/mailroom.ts";
 import {
   At,
   Chip,
@@ -17,7 +17,7 @@ import {
 import { Box, BOX_HEIGHT } from "./Box.tsx";
 
 interface BinProps {
-  readonly dead: readonly Parcel[];
+  readonly dead: readonly DeadLetter[];
   readonly width: number;
   readonly isDeciding: boolean;
 }
@@ -36,6 +36,7 @@ function Bin({ dead, width, isDeciding }: BinProps) {
       {dead.slice(-1).map((parcel) => (
         <At key={parcel.name} y={-height - 0.27 * width}>
           <Box parcel={parcel} width={0.8 * width} isDeciding={isDeciding} />
+          <Text y={-0.29 * width - 9} text={`${parcel.tries} tries`} size={13} hue="bad" />
         </At>
       ))}
       <path

@@ -51,7 +51,12 @@ interface WorkerProps {
 }
 
 /** Draws a worker whose desk is centered on x = 0 and stands on y = 0. */
-export function Worker({ desk: { id, job, work }, time, isWide, isUnseen }: WorkerProps) {
+export function Worker({
+  desk: { id, job, work, isAckLost },
+  time,
+  isWide,
+  isUnseen,
+}: WorkerProps) {
   const { nodeOf, isForChild } = useEnvironment();
   const node = nodeOf(id);
   const status = node?.status ?? "up";
@@ -110,6 +115,9 @@ export function Worker({ desk: { id, job, work }, time, isWide, isUnseen }: Work
             hue="good"
           />
         </At>
+      )}
+      {isAckLost && !isUnseen && !isForChild && status === "up" && isWide && (
+        <Chip x={item + 12} y={top - 76} text="ack lost" hue="bad" look="solid" size={13} />
       )}
       {job && !isUnseen && work !== "sent" && (
         <At x={item} y={top - 23 * zoom}>
