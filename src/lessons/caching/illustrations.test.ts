@@ -9,6 +9,8 @@ test.each([
   ["4-a-lease", 1.08, "cafeteria", "kiosks.0.lease", 1],
   ["4-a-lease", 1.08, "cafeteria", "validFrom", 2],
   ["4-a-lease", 1.115, "story", "3.verdict", "refused"],
+  ["4-a-lease", 1.115, "cafeteria", "refused.lease", 1],
+  ["8-write-back", 1.4, "cafeteria", "isWiped", true],
   ["8-write-back", 1.52, "cafeteria", "kiosks.0.isLost", true],
   ["8-write-through", 1.52, "cafeteria", "kiosks.0.isLost", false],
   ["8-write-back", 1.52, "cafeteria", "kiosks.1.isOld", true],

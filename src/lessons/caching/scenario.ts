@@ -16,6 +16,7 @@ import {
 import { cache } from "../../protocols/caching/cache.ts";
 import { cafeteria } from "../../protocols/caching/cafeteria.ts";
 import { waits } from "../../protocols/caching/close-ups.ts";
+import { eviction } from "../../protocols/caching/eviction.ts";
 import { story } from "../../protocols/caching/story.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { database } from "../../protocols/caching/database.ts";
@@ -104,7 +105,8 @@ function variantOf({ servers, policy }: Choices) {
       issued: "given",
       "under 1 s ago": "just now",
       "over 1 s ago": "long ago",
-      "Valid lease": "Good ticket",
+      "May store": "Good ticket",
+      "wiped by a crash": "It fell down!",
       "The noon rush": "Lunchtime",
       Write: "Change",
       Delete: "Erase",
@@ -136,7 +138,7 @@ export const scenario = lesson({
   lab,
   rules,
   monitors: [noStaleReads, boundedStaleness, oneLoad, durable, progress],
-  metrics: [herd, hits, staleness, lostWrites, waits, story, cafeteria, crowd, thousand],
+  metrics: [herd, hits, staleness, lostWrites, waits, story, cafeteria, crowd, thousand, eviction],
   operations: dataOperations,
   keys: [KEY],
   object: { initially: [{ operation: { f: "write", key: KEY, value: FIRST.value } }] },

@@ -9,7 +9,7 @@ import {
 } from "#sdk";
 import { LOADING, type Cache } from "./cache.ts";
 import type { Database } from "./database.ts";
-import { LEASE, type CachingMessage, type Lease } from "./messages.ts";
+import { LEASE, SINGLE_FLIGHT, type CachingMessage, type Lease } from "./messages.ts";
 import type { logEvents } from "./text.ts";
 import type { WebServer } from "./web-server.ts";
 import { notWriteBack } from "./writes.ts";
@@ -33,7 +33,11 @@ export interface Cafeteria {
   readonly isDirty: boolean;
   /** Whether the cache talks to the database. */
   readonly hasCacheLink: boolean;
-  readonly refused: string | null;
+  readonly refused: Refusal | null;
+  /** Whether a crash emptied the cache, and nothing has been stored since. */
+  readonly isWiped: boolean;
+  /** The number of queries that the database has received. */
+  readonly queries: number;
   readonly menu: string;
   /** The answers that the database has looked up but not yet sent. */
   readonly answers: readonly Answer[];
@@ -41,6 +45,13 @@ export interface Cafeteria {
   readonly validFrom: number | null;
   /** The valid lease that other readers wait for, and until when. */
   readonly loader: { readonly lease: number; readonly from: Micros; readonly until: Micros } | null;
+}
+
+/** A value that the cache refused, with its sender and the number of its lease. */
+interface Refusal {
+  readonly dish: string;
+  readonly by: NodeId;
+  readonly lease: number | null;
 }
 
 interface Answer {
@@ -54,7 +65,11 @@ interface Notes {
   readonly issuedAt: Micros;
   readonly held: readonly { readonly by: NodeId; readonly lease: Lease; readonly number: number }[];
   readonly answers: readonly Answer[];
-  readonly refused: string | null;
+  readonly refused: Refusal | null;
+  /** The sender and the lease of the last value that reached the cache. */
+  readonly offered: Omit<Refusal, "dish">;
+  readonly isWiped: boolean;
+  readonly queries: number;
   /** The web server whose write reached the cache last. */
   readonly writer: NodeId | null;
   /** The last write that the database or a write-back cache stored. */
@@ -81,6 +96,9 @@ export const cafeteria = defineChecks<typeof logEvents, CachingMessage>().define
     held: [],
     answers: [],
     refused: null,
+    offered: { by: "", lease: null },
+    isWiped: false,
+    queries: 0,
     writer: null,
     latest: null,
     behind: [],
@@ -101,22 +119,28 @@ export const cafeteria = defineChecks<typeof logEvents, CachingMessage>().define
         ...notes,
         answers: notes.answers.filter(({ to }) => to !== peer),
       }),
-      Hit: (notes) => (notes.refused === null ? notes : { ...notes, refused: null }),
     },
     deliver: {
       Query: (notes, _, { peer: to }, world) => ({
         ...notes,
+        queries: notes.queries + 1,
         answers: [...notes.answers, { to, dish: dishOn(world.node("db").disk) }].slice(-SHOWN),
       }),
-      Put: (notes, _, { peer: writer }) => ({ ...notes, writer }),
-      Set: (notes, { lease }) => ({
+      Put: (notes, _, { peer: writer }) => ({ ...notes, writer, isWiped: false }),
+      Set: (notes, { lease }, { peer: by }) => ({
         ...notes,
+        refused: null,
+        isWiped: false,
+        offered: { by, lease: notes.held.find((one) => one.lease === lease)?.number ?? null },
         held: notes.held.filter((one) => one.lease !== lease),
       }),
     },
     log: {
       deleted: (notes) => ({ ...notes, revoked: notes.issued }),
-      refused: (notes, { value }) => ({ ...notes, refused: String(value) }),
+      refused: (notes, { value }) => ({
+        ...notes,
+        refused: { ...notes.offered, dish: String(value) },
+      }),
       committed: (notes, { value }, { time }, { settings }) =>
         notWriteBack(settings) ? { ...notes, latest: { value, at: time } } : notes,
       "kept-back": (notes, { value }, { time }) => ({ ...notes, latest: { value, at: time } }),
@@ -128,7 +152,8 @@ export const cafeteria = defineChecks<typeof logEvents, CachingMessage>().define
       return { ...notes, behind: isOld ? [...others, node].slice(-SHOWN) : others };
     },
     crash(notes, { node }) {
-      if (node === "cache") return { ...notes, revoked: notes.issued, refused: null };
+      if (node === "cache")
+        return { ...notes, revoked: notes.issued, refused: null, isWiped: true };
       return node === "db" ? { ...notes, answers: [] } : notes;
     },
   },
@@ -168,7 +193,8 @@ export const cafeteria = defineChecks<typeof logEvents, CachingMessage>().define
         isOld: isDone && behind.includes(id),
       };
     });
-    const isLoading = hasLeases && !!cache?.loader && issued > revoked;
+    const isLoading =
+      hasLeases && ruleOn(world.settings, SINGLE_FLIGHT) && !!cache?.loader && issued > revoked;
     return {
       type: "illustration",
       name: "caching/cafeteria",
@@ -179,6 +205,8 @@ export const cafeteria = defineChecks<typeof logEvents, CachingMessage>().define
         isDirty: cache?.copy?.version === null,
         hasCacheLink: policy !== "cache-aside",
         refused,
+        isWiped: notes.isWiped,
+        queries: notes.queries,
         menu,
         answers,
         validFrom: hasLeases && cache ? revoked + 1 : null,

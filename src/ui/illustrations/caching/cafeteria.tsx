@@ -1,9 +1,10 @@
 /** The cafeteria: the cache is a chalkboard, the database is the kitchen, and the web servers stand in the hall. */
 import type { Cafeteria } from "../../../protocols/caching/cafeteria.ts";
-import { along, Arrow, At, Chip, Clickable, color, Emblem, FAINT, hueOf } from "../kit/index.ts";
+import { along, At, Chip, Clickable, color, Emblem, FAINT, hueOf } from "../kit/index.ts";
 import { Link, Mark, Text, Timer } from "../kit/index.ts";
 import { useEnvironment, type Drawing, type PictureProps, type Point } from "../kit/index.ts";
-import { Chalkboard, Dish, Hall, Kitchen, Ticket } from "./parts/Props.tsx";
+import { latestOf, Messages } from "./parts/Messages.tsx";
+import { Chalkboard, Dish, Hall, Kitchen, Slips, Ticket } from "./parts/Props.tsx";
 import { WebServer } from "./parts/WebServer.tsx";
 
 type Props = PictureProps<Cafeteria>;
@@ -11,8 +12,8 @@ type Props = PictureProps<Cafeteria>;
 const WIDE = { margin: 24, top: 14, width: 270, height: 178, row: 356, dish: 92, text: 17 };
 const NARROW = { margin: 6, top: 6, width: 164, height: 128, row: 252, dish: 46, text: 13 };
 const SECOND = 1e6;
-/** The labels of the acknowledgments that the picture leaves out. */
-const ACKS = ["written", "deleted"];
+/** The number of queries from which the kitchen shows their order slips. */
+const RUSH = 3;
 
 const layoutOf = (width: number) => (width > 500 ? WIDE : NARROW);
 
@@ -24,7 +25,7 @@ function countdownOf(left: number): string {
 
 /** Draws what's written on the chalkboard, with the origin at its center. */
 function Chalk({ facts, width, time }: Props) {
-  const { copy, menu, isDirty, refused, validFrom, loader } = facts;
+  const { copy, menu, isDirty, refused, validFrom, loader, isWiped } = facts;
   const { nodeOf, isForChild } = useEnvironment();
   const box = layoutOf(width);
   const { text: size } = box;
@@ -54,7 +55,16 @@ function Chalk({ facts, width, time }: Props) {
           {!isForChild && <Text y={size} size={size} text={countdownOf(timer.due - time)} />}
         </At>
       )}
-      {!copy && !refused && !loader && <Text y={4} text="empty" size={1.4 * size} />}
+      {!copy && !refused && !loader && (
+        <>
+          {isWiped && <Emblem name="collision" y={-0.16 * box.dish} size={0.7 * box.dish} />}
+          <Text
+            y={isWiped ? 0.36 * box.dish : 4}
+            text={isWiped ? "wiped by a crash" : "empty"}
+            size={isWiped ? size : 1.4 * size}
+          />
+        </>
+      )}
       {!copy && !refused && loader && (
         <>
           <Ticket x={-0.25 * box.width} y={-size} number={loader.lease} />
@@ -68,15 +78,14 @@ function Chalk({ facts, width, time }: Props) {
           <Text y={size} text={waits ? "under 1 s ago" : "over 1 s ago"} size={size} />
         </>
       )}
-      {refused && (
-        <At x={copy ? side : 0} y={copy ? box.height / 2 + 12 : 0}>
-          {!copy && <Dish dish={refused} size={0.75 * box.dish} y={-0.17 * box.dish} />}
-          {!copy && <Mark kind="cross" x={0.35 * box.dish} y={-0.3 * box.dish} size={26} />}
-          <Chip y={copy ? 0 : 0.33 * box.dish} text={`${refused} refused`} hue="good" size={size} />
-        </At>
+      {refused && !copy && (
+        <>
+          <Text y={-size} text="still empty" size={1.2 * size} />
+          <Chip y={0.25 * box.dish} text={`${refused.dish} refused`} hue="good" size={size} />
+        </>
       )}
       {validFrom !== null && (
-        <Text y={low + 1} text={`Valid lease: #${validFrom} or up`} size={size} />
+        <Text y={low + 1} text={`May store: #${validFrom} or up`} size={size} />
       )}
     </>
   );
@@ -133,7 +142,7 @@ function Wire({ a, b, from, to }: { a: string; b: string; from: Point; to: Point
 
 function Picture(props: Props) {
   const { facts, width, height, messages, deciding } = props;
-  const { nodeOf, isForChild, you } = useEnvironment();
+  const { nodeOf, isLab, you } = useEnvironment();
   const box = layoutOf(width);
   const isWide = box === WIDE;
   const board = { x: box.margin, y: box.top, width: box.width, height: box.height };
@@ -152,19 +161,10 @@ function Picture(props: Props) {
   };
   const links = facts.kiosks.flatMap(({ id }) => ["cache", "db"].map((b) => ({ a: id, b })));
   if (facts.hasCacheLink) links.push({ a: "cache", b: "db" });
-  const pairOf = ({ from, to }: (typeof messages)[number]) => [from, to].toSorted().join();
-  const known = messages.filter(
-    ({ from, to, label }) =>
-      !ACKS.includes(label) && (!deciding || from === deciding || to === deciding),
-  );
-  const shown = known
-    .filter((one, i) => !known.slice(i + 1).some((later) => pairOf(later) === pairOf(one)))
-    .slice(-2);
-  const middles = shown.map(({ from, to }) => (portOf(from, to)[0] + portOf(to, from)[0]) / 2);
-  const labeled = Math.abs(middles[0]! - middles.at(-1)!) > 125 ? shown : shown.slice(-1);
+  const shown = latestOf(messages, you === "cache" ? you : deciding);
   const isRevoked = (lease: number): boolean => !deciding && lease < (facts.validFrom ?? 0);
   const isSetting = (id: string): boolean =>
-    labeled.some((one) => one.from === id && one.fate === "flying" && one.label.startsWith("set"));
+    shown.some((one) => one.from === id && one.fate === "flying" && one.label.startsWith("set"));
   return (
     <>
       <Hall width={width} height={height} floor={floor + 12} />
@@ -181,9 +181,23 @@ function Picture(props: Props) {
         <Kitchen
           {...kitchen}
           isDown={nodeOf("db")?.status === "crashed"}
-          mood={facts.answers.length > 0 ? "neutral" : "happy"}
+          mood={
+            facts.queries >= 3 * RUSH && !isLab
+              ? "worried"
+              : facts.answers.length > 0
+                ? "neutral"
+                : "happy"
+          }
         >
           <Counter {...props} />
+          {facts.queries >= RUSH && !deciding && !isLab && (
+            <Slips
+              x={0.3 * box.width}
+              y={box.height / 2 - 12}
+              count={facts.queries}
+              width={0.36 * box.width}
+            />
+          )}
         </Kitchen>
         {nodeOf("db")?.status === "paused" && <Emblem name="zzz" {...cornerOf(kitchen)} />}
         {nodeOf("db")?.status === "crashed" && <Mark kind="cross" {...cornerOf(kitchen)} />}
@@ -193,7 +207,14 @@ function Picture(props: Props) {
       )}
       {facts.kiosks.map((kiosk, i) => (
         <At key={kiosk.id} x={xOf(i)} y={box.row}>
-          <WebServer kiosk={kiosk} menu={facts.menu} isWide={isWide} />
+          {deciding && nodeOf(kiosk.id)?.status === "crashed" ? (
+            <>
+              <Mark kind="unknown" size={0.6 * box.dish} />
+              <Chip y={0.3 * box.dish + 24} text={`${kiosk.id} is silent`} size={box.text} />
+            </>
+          ) : (
+            <WebServer kiosk={kiosk} menu={facts.menu} isWide={isWide} />
+          )}
           {kiosk.lease !== null && !isSetting(kiosk.id) && (
             <Ticket
               x={isWide ? 66 : 18}
@@ -204,48 +225,14 @@ function Picture(props: Props) {
           )}
         </At>
       ))}
-      {/* Clicks pass through the messages to their links. */}
-      <g pointerEvents="none">
-        {shown.map(({ id, from, to, fate, progress, value }) => (
-          <Arrow
-            key={id}
-            from={portOf(from, to)}
-            to={portOf(to, from)}
-            hue={value ? hueOf(value) : "blue"}
-            width={3.5}
-            isDashed={fate === "flying"}
-            isLost={fate === "lost"}
-            progress={fate === "lost" ? progress : 1}
-          />
-        ))}
-        {labeled.map(({ id, from, to, fate, progress, label, value }) => {
-          const t = fate === "flying" ? 0.3 + 0.4 * progress : 0.5;
-          const [start, end] = [portOf(from, to), portOf(to, from)];
-          // On a phone, the last web server's path to the kitchen passes a waiting answer, so its label stays below that.
-          const isByAnswer =
-            !isWide && facts.answers.length > 0 && Math.min(start[0], end[0]) > kitchen.x;
-          const [x, y] = along(start, end, isByAnswer ? (from === "db" ? 0.65 : 0.35) : t);
-          const lease = facts.kiosks.find((one) => one.id === from)?.lease;
-          const size = isWide ? 48 : 30;
-          return (
-            <At key={id} x={x} y={y}>
-              {value && <Dish dish={value} size={size} y={-0.3 * size} />}
-              {(!isForChild || !value) && (
-                <Chip
-                  y={value ? 0.36 * size : 0}
-                  text={isForChild ? forChild(label) : label}
-                  hue={value ? hueOf(value) : "blue"}
-                  look="solid"
-                  size={isWide ? 16 : 13}
-                />
-              )}
-              {lease && isSetting(from) && (
-                <Ticket x={size + 6} y={-0.36 * size} number={lease} isRevoked={isRevoked(lease)} />
-              )}
-            </At>
-          );
-        })}
-      </g>
+      <Messages
+        facts={facts}
+        shown={shown}
+        portOf={portOf}
+        isRevoked={isRevoked}
+        kitchenX={kitchen.x}
+        isWide={isWide}
+      />
     </>
   );
 }
@@ -259,15 +246,6 @@ function cornerOf({ x, y, width }: Record<"x" | "y" | "width", number>) {
 function around({ x, y, width, height }: Record<"x" | "y" | "width" | "height", number>) {
   return { x: x - 4, y: y - 4, width: width + 8, height: height + 8 };
 }
-
-const CHILD_LABELS: Readonly<Record<string, string>> = {
-  "get menu": "Lunch?",
-  "query menu": "Lunch?",
-  miss: "Nothing here",
-  "delete menu": "Erase!",
-  wait: "Wait!",
-};
-const forChild = (label: string): string => CHILD_LABELS[label] ?? "OK!";
 
 export default {
   sizes: [

@@ -2,6 +2,7 @@
 import type { ReactNode } from "react";
 import {
   At,
+  Chip,
   color,
   EDGE,
   Emblem,
@@ -66,6 +67,34 @@ export function Ticket(props: Spot & { number: number; isRevoked?: boolean }) {
       />
       <Text text={`#${number}`} size={number < 100 ? 16 : 13} />
       {isRevoked && <Mark kind="cross" x={23} y={-14} size={18} />}
+    </At>
+  );
+}
+
+const MOST_SLIPS = 12;
+
+/** Draws an order slip for each query, and their number. */
+export function Slips({ count, width, ...spot }: Spot & { count: number; width: number }) {
+  return (
+    <At {...spot}>
+      {Array.from({ length: Math.min(count, MOST_SLIPS) }, (_, i) => (
+        <Emblem
+          key={i}
+          name="receipt"
+          x={width * ((i % 6) / 6 - 0.42)}
+          y={-width * (0.16 + 0.16 * Math.floor(i / 6))}
+          size={0.26 * width}
+        />
+      ))}
+      <Chip
+        x={width / 2}
+        y={6}
+        anchor="end"
+        text={`${count} queries`}
+        hue="purple"
+        look="solid"
+        size={13}
+      />
     </At>
   );
 }

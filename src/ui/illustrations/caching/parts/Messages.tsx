@@ -1,0 +1,113 @@
+/** The messages that cross the cafeteria's floor. */
+import type { Cafeteria } from "../../../../protocols/caching/cafeteria.ts";
+import { along, Arrow, At, Chip, hueOf, useEnvironment } from "../../kit/index.ts";
+import type { Point, Traveler } from "../../kit/index.ts";
+import { Dish, Ticket } from "./Props.tsx";
+
+/** The labels of the acknowledgments that the picture leaves out, unless they're lost. */
+const ACKS = ["written", "deleted"];
+/** The distance that two labels need between their centers. */
+const ROOM = 125;
+
+const CHILD_LABELS: Readonly<Record<string, string>> = {
+  "get menu": "Lunch?",
+  "query menu": "Lunch?",
+  miss: "Nothing here",
+  "delete menu": "Erase!",
+  wait: "Wait!",
+};
+const forChild = (label: string): string => CHILD_LABELS[label] ?? "OK!";
+
+const pairOf = ({ from, to }: Traveler): string => [from, to].toSorted().join();
+const isWebServer = (id: string): boolean => id !== "cache" && id !== "db";
+
+/** Picks the last two messages that `viewer` knows about, on different links. A lost reply stays in view. */
+export function latestOf(messages: readonly Traveler[], viewer: string | null): Traveler[] {
+  const known = messages.filter(
+    ({ from, to, label, fate }) =>
+      (fate === "lost" || !ACKS.includes(label)) && (!viewer || from === viewer || to === viewer),
+  );
+  const latest = known.filter(
+    (one, i) => !known.slice(i + 1).some((later) => pairOf(later) === pairOf(one)),
+  );
+  const lost = latest.slice(0, -1).findLast(({ label }) => ACKS.includes(label));
+  return lost ? [lost, ...latest.slice(-1)] : latest.slice(-2);
+}
+
+interface Props {
+  readonly facts: Cafeteria;
+  readonly shown: readonly Traveler[];
+  /** Returns where the link between two nodes meets the first one. */
+  readonly portOf: (id: string, other: string) => Point;
+  readonly isRevoked: (lease: number) => boolean;
+  readonly kitchenX: number;
+  readonly isWide: boolean;
+}
+
+/** Draws each message as an arrow with its dish and its lease. Clicks pass through to the links. */
+export function Messages({ facts, shown, portOf, isRevoked, kitchenX, isWide }: Props) {
+  const { isForChild } = useEnvironment();
+  const { refused, kiosks, answers } = facts;
+  const middles = shown.map(({ from, to }) => (portOf(from, to)[0] + portOf(to, from)[0]) / 2);
+  const isCrowded = shown.length > 1 && Math.abs(middles[0]! - middles[1]!) <= ROOM;
+  // Of two crossing arrows, only a lost reply stays. The labels then move toward the web servers, where there's room.
+  const isSpread = isCrowded && ACKS.includes(shown[0]!.label);
+  const drawn = isCrowded && !isSpread ? shown.slice(-1) : shown;
+  const isRefused = ({ from, fate, label }: Traveler): boolean =>
+    from === refused?.by && fate === "arrived" && label.startsWith("set");
+  const size = isWide ? 48 : 30;
+  return (
+    <g pointerEvents="none">
+      {drawn.map((one) => (
+        <Arrow
+          key={one.id}
+          from={portOf(one.from, one.to)}
+          to={portOf(one.to, one.from)}
+          hue={one.fate === "lost" ? "bad" : one.value ? hueOf(one.value) : "blue"}
+          width={3.5}
+          isDashed={one.fate === "flying"}
+          isLost={one.fate === "lost" || isRefused(one)}
+          progress={one.fate === "lost" ? one.progress : 1}
+        />
+      ))}
+      {drawn.map((one) => {
+        const { id, from, to, fate, progress, label, value } = one;
+        const [start, end] = [portOf(from, to), portOf(to, from)];
+        // On a phone, the last web server's path to the kitchen passes a waiting answer, so its label stays below that.
+        const isByAnswer = !isWide && answers.length > 0 && Math.min(start[0], end[0]) > kitchenX;
+        const low = isSpread ? 0.8 : isByAnswer ? 0.65 : null;
+        const usual = fate === "flying" ? 0.3 + 0.4 * progress : 0.5;
+        const [x, y] = along(start, end, low === null ? usual : isWebServer(to) ? low : 1 - low);
+        const isSetting = fate === "flying" && label.startsWith("set");
+        const lease = isRefused(one)
+          ? refused?.lease
+          : isSetting && kiosks.find((kiosk) => kiosk.id === from)?.lease;
+        const isLostReply = ACKS.includes(label);
+        const words = isLostReply
+          ? "reply lost"
+          : isRefused(one)
+            ? "refused"
+            : isForChild
+              ? forChild(label)
+              : label;
+        return (
+          <At key={id} x={x} y={y}>
+            {value && <Dish dish={value} size={size} y={-0.3 * size} />}
+            {(!isForChild || !value) && (
+              <Chip
+                y={value ? 0.36 * size : 0}
+                text={words}
+                hue={fate === "lost" ? "bad" : value ? hueOf(value) : "blue"}
+                look="solid"
+                size={isWide ? 16 : 13}
+              />
+            )}
+            {typeof lease === "number" && (
+              <Ticket x={size + 6} y={-0.36 * size} number={lease} isRevoked={isRevoked(lease)} />
+            )}
+          </At>
+        );
+      })}
+    </g>
+  );
+}
