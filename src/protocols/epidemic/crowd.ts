@@ -184,6 +184,8 @@ export interface Rounds {
   readonly total: number;
   /** How many members had the first update after each round, from round 0 to the latest change. */
   readonly informed: readonly number[];
+  /** Whether each member has an update, if the picture shows the members too. */
+  readonly seats?: readonly boolean[];
 }
 
 const rounds = defineMetric<readonly number[]>({
@@ -207,6 +209,18 @@ const rounds = defineMetric<readonly number[]>({
     facts: { total: nodes.length, informed },
   }),
 });
+
+/** Shows every member above the rounds. */
+const stadium: VisualMetric<readonly number[]> = {
+  ...rounds,
+  id: "stadium",
+  figure: (informed, { nodes }): Illustration<Rounds> => ({
+    type: "illustration",
+    name: "gossip/rounds",
+    title: "Who has the update, round by round",
+    facts: { total: nodes.length, informed, seats: nodes.map(({ state }) => !!newsOf(state)) },
+  }),
+};
 
 export interface Field extends Audience {
   /** The value of the newest update that any fan has, or null if there is none. */
@@ -258,4 +272,5 @@ export const illustrations = [
   doubling,
   venues,
   rounds,
+  stadium,
 ];

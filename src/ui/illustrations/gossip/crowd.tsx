@@ -8,6 +8,7 @@ import {
   color,
   Envelope,
   hueOf,
+  Mark,
   SCENERY,
   SURFACE,
   Text,
@@ -23,6 +24,9 @@ import { ORDER, placesOf } from "./parts/places.ts";
 
 type Props = PictureProps<Crowd>;
 
+/** How far a reply's arrow curves away from the message that it answers. */
+const REPLY_BEND = 40;
+
 const roundAt = ({ facts, time }: Props): number =>
   Math.max(0, Math.floor((time - 1 - facts.start) / facts.period));
 
@@ -37,9 +41,21 @@ function Trace(props: { call: Call; isNamed: boolean; from: Point; to: Point; be
     case "asked":
       return <Arrow {...path} hue="orange" width={1.5} label={named("any news?")} />;
     case "wasted":
-      return (
-        <g opacity={isNamed ? 1 : 0.45}>
-          <Arrow {...path} width={isNamed ? 3 : 1.5} label={named(`${call.to} already knew`)} />
+      return isNamed ? (
+        <>
+          <Arrow {...path} hue={hue} width={3} label={named(call.city)} labelAt={0.25} />
+          <Arrow
+            from={path.to}
+            to={path.from}
+            bend={REPLY_BEND - path.bend}
+            width={3}
+            label="already knew"
+            labelAt={0.3}
+          />
+        </>
+      ) : (
+        <g opacity={0.3}>
+          <Arrow {...path} width={1.5} />
         </g>
       );
     case "repair":
@@ -158,6 +174,7 @@ function Picture(props: Props) {
   const fence = ORDER.map((number) => `n${number}`)
     .filter((id) => facts.fans.length === ORDER.length && isCut("n1", id))
     .map((id) => along(edge(id), [cx, cy], 0.08));
+  const isDead = facts.newest !== null && facts.fans.every(({ state }) => state !== "infective");
   const player = facts.fans.find(({ id }) => id === you);
   return (
     <g>
@@ -209,6 +226,9 @@ function Picture(props: Props) {
         return (
           <At key={fan.id} x={x} y={y}>
             <FanWithPhone fan={fan} audience={facts} size={size} isHidden={isHidden} />
+            {isDead && !deciding && fan.state !== "down" && fan.news?.written !== facts.newest && (
+              <Mark kind="alert" x={-0.45 * size} y={-0.35 * size} size={0.45 * size} />
+            )}
             {isFew && !isHidden && <Chip y={size / 2 + 29} text={screenOf(fan)} size={13} />}
           </At>
         );

@@ -3,11 +3,11 @@ import type { Rounds } from "../../../protocols/epidemic/crowd.ts";
 import {
   At,
   color,
-  Head,
   hueOf,
   SCENERY,
   Text,
   tint,
+  useEnvironment,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
@@ -32,15 +32,19 @@ function Phase(props: { from: number; to: number; y: number; text: string; hue: 
   );
 }
 
-function Picture({ facts: { total, informed }, width, height }: PictureProps<Rounds>) {
-  const [isTall, isWide] = [height > 250, width > 500];
+function Chart({
+  facts: { total, informed },
+  width,
+  height,
+  hasPhases,
+}: PictureProps<Rounds> & { hasPhases: boolean }) {
+  const isWide = width > 500;
   const left = isWide ? 76 : 6;
   const step = (width - left - 6) / Math.max(usualFor(total), informed.length);
-  const [top, bottom] = [26, height - (isTall ? 100 : 42)];
+  const [top, bottom] = [26, height - (hasPhases ? 100 : 42)];
   const unit = (bottom - top) / total;
   const half = informed.findIndex((count) => 2 * count > total);
   const turn = left + step * (half + 1);
-  const hasFaces = isTall && total <= 20;
   const fits = (count: number, round: number) =>
     8.2 * `${count}`.length < step || (round === informed.length - 1 && count === 0);
   return (
@@ -56,23 +60,11 @@ function Picture({ facts: { total, informed }, width, height }: PictureProps<Rou
       {informed.map((count, round) => {
         const level = bottom - unit * Math.min(count, total);
         const bar = { x: -0.42 * step, width: 0.84 * step, rx: 4 };
-        const size = isTall ? 17 : 13;
+        const size = hasPhases && total <= 20 ? 17 : 13;
         return (
           <At key={round} x={left + step * (round + 0.5)}>
             <rect {...bar} y={top} height={bottom - top} style={{ fill: tint("orange", 0.25) }} />
             <rect {...bar} y={level} height={bottom - level} style={{ fill: color(KNOWS) }} />
-            {hasFaces &&
-              Array.from({ length: total }, (_, i) => (
-                <At key={i} opacity={i < count || round >= half ? 1 : 0.45}>
-                  <Head
-                    x={(i % 2 ? 0.18 : -0.18) * step}
-                    y={bottom - unit * (i + 0.5)}
-                    look={i}
-                    mood={i < count ? "happy" : "worried"}
-                    size={1.15 * unit}
-                  />
-                </At>
-              ))}
             {fits(total - count, round) && (
               <Text y={14} text={`${total - count}`} hue="orange" size={size} />
             )}
@@ -83,7 +75,7 @@ function Picture({ facts: { total, informed }, width, height }: PictureProps<Rou
           </At>
         );
       })}
-      {isTall && half > 0 && (
+      {hasPhases && half > 0 && (
         <g>
           <Phase
             from={left}
@@ -105,13 +97,45 @@ function Picture({ facts: { total, informed }, width, height }: PictureProps<Rou
   );
 }
 
+const COLUMNS = 72;
+
+/** Draws the chart, and above it a dot for each member if the facts have them. */
+function Picture(props: PictureProps<Rounds>) {
+  const { facts, width, height } = props;
+  const { seats } = facts;
+  // The phases' labels are formulas, which children don't see.
+  const hasPhases = !useEnvironment().isForChild && height > 250;
+  if (!seats) return <Chart {...props} hasPhases={hasPhases} />;
+  const pitch = (width - 20) / COLUMNS;
+  const top = Math.min(0.4 * height, pitch * Math.ceil(seats.length / COLUMNS) + 24);
+  const dots = (knows: boolean): string =>
+    seats
+      .map((seat, i) =>
+        seat === knows
+          ? `M${10 + pitch * ((i % COLUMNS) + 0.5)} ${10 + pitch * (Math.floor(i / COLUMNS) + 0.5)}h0.01`
+          : "",
+      )
+      .join("");
+  return (
+    <>
+      <rect width={width} height={height} rx={14} style={{ fill: SCENERY.paper }} />
+      <g strokeWidth={0.8 * pitch}>
+        <path d={dots(false)} style={{ stroke: tint("orange", 0.45) }} />
+        <path d={dots(true)} style={{ stroke: color(KNOWS) }} />
+      </g>
+      <At y={top}>
+        <Chart {...props} height={height - top} hasPhases={hasPhases} />
+      </At>
+    </>
+  );
+}
+
 export default {
   sizes: [
     [720, 450],
     [370, 330],
     [720, 170],
     [360, 170],
-    [360, 115],
   ],
   describe: ({ facts }) =>
     `Of ${facts.total} nodes, this many know after each round: ${facts.informed.join(", ")}.`,
