@@ -13,6 +13,7 @@ import type { Rows } from "./messages.ts";
 import { formatRange, rangeAt, slotOf } from "./ranges.ts";
 import { mapIn, shards } from "./selectors.ts";
 import { EMPTY } from "./shard.ts";
+import type { logEvents } from "./text.ts";
 import { HOT_KEY } from "./web.ts";
 
 /** The most counters that a picture has room for. */
@@ -51,6 +52,8 @@ export interface Depot {
   readonly map: readonly Route[];
   readonly cache: readonly Route[];
   readonly panda: Panda;
+  /** The shard that acknowledged the panda's latest write and then deleted the only copy, if any. */
+  readonly discardedBy: NodeId | null;
 }
 
 /** Returns what the first few shards store. */
@@ -91,14 +94,20 @@ const routesOf = (map: Cache["cache"]): Route[] =>
 
 /** Defines a picture of the counters with these IDs. */
 const depotOf = (id: string, title: string, shown: readonly NodeId[]) =>
-  defineChecks().defineMetric<Omit<Panda, "dinner">>({
+  defineChecks<typeof logEvents>().defineMetric<
+    Omit<Panda, "dinner"> & { readonly storedBy: NodeId | null }
+  >({
     id,
     current: true,
-    start: () => ({ city: null, isSaved: false }),
+    start: () => ({ city: null, isSaved: false, storedBy: null }),
     on: {
+      log: {
+        stored: (state, { key }, { node }) =>
+          key === String(HOT_KEY) ? { ...state, storedBy: node } : state,
+      },
       call: (state, { data: { operation } }) =>
         operation.f === "write" && operation.key === String(HOT_KEY)
-          ? { city: formatValue(operation.value), isSaved: false }
+          ? { city: formatValue(operation.value), isSaved: false, storedBy: null }
           : state,
       return: (state, { data: { operation, outcome } }) =>
         outcome === "ok" &&
@@ -108,11 +117,14 @@ const depotOf = (id: string, title: string, shown: readonly NodeId[]) =>
           : state,
     },
     read: () => [],
-    figure(state, world): Illustration<Depot> {
+    figure({ storedBy, ...state }, world): Illustration<Depot> {
       const counters = countersIn(world);
       const served = counters
         .flatMap(({ rows }) => rows)
         .findLast(({ key, standing }) => key === String(HOT_KEY) && standing === "served");
+      const isKept = counters.some(({ rows }) =>
+        rows.some(({ key, city }) => key === String(HOT_KEY) && city === state.city),
+      );
       return {
         type: "illustration",
         name: "sharding/depot",
@@ -122,6 +134,7 @@ const depotOf = (id: string, title: string, shown: readonly NodeId[]) =>
           map: routesOf(mapIn(world)),
           cache: routesOf(contextOf<Cache>(world.node("c1"))?.cache ?? []),
           panda: { ...state, dinner: served?.city ?? null },
+          discardedBy: state.isSaved && served && !isKept ? storedBy : null,
         },
       };
     },

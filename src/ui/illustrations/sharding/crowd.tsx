@@ -48,7 +48,7 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
               y={top}
               width={track - (isWide ? 16 : 4)}
               height={booth}
-              mood={isSwamped ? "sad" : percent > 35 ? "worried" : "happy"}
+              mood={isSwamped ? "sad" : percent > 40 ? "worried" : "happy"}
             >
               {chart > 0 && (
                 <Ranges

@@ -7,6 +7,7 @@ import {
   Emblem,
   Link,
   Machine,
+  Mark,
   Person,
   Speech,
   Text,
@@ -21,9 +22,11 @@ import { Islands, verdictOn } from "./parts/Islands.tsx";
 /** Draws a shard's ranges, and its rows as parcels. */
 function Shelves({
   counter,
+  facts: { panda, discardedBy },
   width,
   isWide,
 }: {
+  readonly facts: Depot;
   readonly counter: Counter;
   readonly width: number;
   readonly isWide: boolean;
@@ -51,9 +54,18 @@ function Shelves({
               hue={standing === "fenced" ? "gray" : undefined}
             />
             {key === "420" && box >= 100 && <Emblem name="panda" x={4 - box / 2} size={step} />}
+            {key === "420" && panda.isSaved && city !== panda.city && (
+              <Mark kind="alert" x={box / 2 - 2} size={0.75 * step} />
+            )}
           </Clickable>
         </At>
       ))}
+      {discardedBy === counter.id && (
+        <At y={step * (counter.ranges.length + counter.rows.length + 1)}>
+          <Emblem name="wastebasket" x={8 - box / 2} size={1.1 * step} />
+          <Chip x={12} text={`420 ${panda.city}`} look="gone" size={isWide ? 16 : 13} />
+        </At>
+      )}
     </>
   );
 }
@@ -89,7 +101,7 @@ function Strip({ facts, width, height, messages }: PictureProps<Depot>) {
           width={booth}
           height={height - 24}
         >
-          <Shelves counter={counter} width={booth} isWide={isWide} />
+          <Shelves counter={counter} facts={facts} width={booth} isWide={isWide} />
         </Booth>
       ))}
       {isWide && (
@@ -131,6 +143,13 @@ function Picture(props: PictureProps<Depot>) {
   const [dirX, aliceX] = [directory / 2 + 8, width / 2 - 4];
   // On a phone, the directory's links keep far enough from the edge for their labels.
   const wireX = isWide ? dirX : 74;
+  // The client still sends a whole range to a shard that has stopped serving part of it.
+  const isOutdated =
+    facts.cache.length === 1 &&
+    facts.counters.some(
+      ({ id, ranges }) =>
+        id === facts.cache[0]!.owner && !ranges.some(({ text }) => text === facts.cache[0]!.range),
+    );
   const flying = messages.filter(({ fate }) => fate === "flying");
   // A confirmation that is still far away would tell the learner that the handover arrived.
   const known = messages.filter(
@@ -167,12 +186,20 @@ function Picture(props: PictureProps<Depot>) {
           y={12}
           width={boothWidth}
           height={booth}
-          mood="happy"
+          mood={
+            deciding
+              ? "neutral"
+              : verdictOn(facts.panda).hue === "bad"
+                ? "sad"
+                : counter.ranges.some(({ standing }) => standing !== "served")
+                  ? "neutral"
+                  : "happy"
+          }
         >
           {deciding && deciding !== counter.id ? (
             <Text y={40} text="?" size={34} hue="gray" />
           ) : (
-            <Shelves counter={counter} width={boothWidth} isWide={isWide} />
+            <Shelves counter={counter} facts={facts} width={boothWidth} isWide={isWide} />
           )}
         </Booth>
       ))}
@@ -195,6 +222,16 @@ function Picture(props: PictureProps<Depot>) {
         <Text text={facts.cache.length > 0 ? "c1 remembers" : "c1 knows no ranges"} size={13} />
         <At y={20}>
           <Routes routes={facts.cache.slice(0, isWide ? 3 : 2)} step={22} />
+          {isOutdated && !deciding && (
+            <Chip
+              x={isWide ? 50 : 0}
+              y={isWide ? 0 : 22}
+              anchor={isWide ? "start" : "middle"}
+              text="out of date"
+              hue="warning"
+              size={13}
+            />
+          )}
         </At>
       </At>
       {facts.counters.map(({ id }, i) => [

@@ -18,6 +18,8 @@ function Picture({ facts: { counters, parcels, isHashed }, width, height }: Pict
   const [belt, mixer, slots, top] = [0.17 * height, 0.29 * height, 0.41 * height, 0.66 * height];
   const [box, size] = isWide ? [70, 20] : [44, 14];
   const track = width / 4;
+  // In a scan, all the keys on one shard share a request.
+  const isScan = parcels.length > counters.length;
   return (
     <>
       <Room width={width} height={height} floor={height - 40} />
@@ -40,7 +42,8 @@ function Picture({ facts: { counters, parcels, isHashed }, width, height }: Pict
         const x = (width * (i + 1)) / (parcels.length + 1);
         const hue = hueOfShard(owner);
         const target =
-          track * (counters.findIndex(({ id }) => id === owner) + 0.5) + (x - width / 2) / 7;
+          track * (counters.findIndex(({ id }) => id === owner) + 0.5) +
+          (isScan ? 0 : (x - width / 2) / 7);
         return (
           <g key={key}>
             <At x={x} y={belt - 0.36 * box}>
@@ -49,7 +52,7 @@ function Picture({ facts: { counters, parcels, isHashed }, width, height }: Pict
             {isHashed && <Arrow from={[x, belt + 18]} to={[x, slots - 14]} />}
             <Arrow
               from={[x, isHashed ? slots + 10 : belt + 20]}
-              to={[target, top - 6]}
+              to={[target, top - (isScan ? 24 : 6)]}
               hue={hue}
               width={3.5}
             />
@@ -86,6 +89,15 @@ function Picture({ facts: { counters, parcels, isHashed }, width, height }: Pict
             height={height - top - 14}
             mood={count > 0 ? "happy" : "asleep"}
           >
+            {isScan && count > 0 && (
+              <Chip
+                y={-44}
+                text="1 request"
+                hue={hueOfShard(counter.id)}
+                look="solid"
+                size={isWide ? 16 : 13}
+              />
+            )}
             <Text y={12} text={isHashed ? "hashes" : "keys"} size={13} hue="gray" />
             <At y={20}>
               <Ranges counter={counter} size={isWide ? 16 : 13} step={isWide ? 29 : 21} />

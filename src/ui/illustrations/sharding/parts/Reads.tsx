@@ -30,6 +30,10 @@ export function Chart({ facts, width, height, unit = "keys", headroom = 4 }: Cha
   const { isForChild } = useEnvironment();
   const step = width / facts.bars.length;
   const most = Math.max(18, ...facts.bars.map(({ percent }) => percent));
+  // The label moves aside for a tall bar.
+  const isMiddleTall = facts.bars.some(
+    ({ percent }, i) => percent > most / 2 && Math.abs(i / facts.bars.length - 0.3) < 0.18,
+  );
   const base = height - 28;
   return (
     <>
@@ -58,7 +62,7 @@ export function Chart({ facts, width, height, unit = "keys", headroom = 4 }: Cha
         <Text key={slot} x={(width * slot) / SLOTS} y={base + 21} text={String(slot)} size={13} />
       ))}
       <Text
-        x={0.14 * width}
+        x={(isMiddleTall ? 0.5 : 0.14) * width}
         y={8}
         anchor="start"
         text={isForChild ? "Popular cards" : `Reads per 25 ${unit}`}
@@ -66,7 +70,14 @@ export function Chart({ facts, width, height, unit = "keys", headroom = 4 }: Cha
         hue="gray"
       />
       {facts.move && (
-        <Chip x={width} y={32} anchor="end" text={`Moving ${facts.move}`} look="solid" size={13} />
+        <Chip
+          x={width}
+          y={32}
+          anchor="end"
+          text={`dir: move ${facts.move}`}
+          look="solid"
+          size={13}
+        />
       )}
     </>
   );
