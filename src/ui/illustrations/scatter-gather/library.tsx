@@ -25,14 +25,19 @@ import {
   type Traveler,
 } from "../kit/index.ts";
 import { Board, Screen } from "./parts/Desk.tsx";
+import { Hedge } from "./parts/Hedge.tsx";
 import { Bookcase, Room, seconds, shardHue, SmallBookcase } from "./parts/props.tsx";
 
 /** With more leaves than this, they're drawn small, in rows. */
 const [FEW, COLUMNS] = [4, 20];
 
-function moodOf({ asked, waited, isAnswered, hits, waits }: Library, time: number): Mood {
+/** A response that takes longer than this many simulated µs marks its leaf as a straggler. */
+const LATE = 1_000_000;
+
+function moodOf({ asked, waited, isAnswered, hits, waits, searched }: Library, time: number): Mood {
   if (waited === null) return time - (asked ?? time) > 600_000 ? "worried" : "neutral";
   if (!isAnswered || hits.length === 0 || waits.some((wait) => wait.isCountedTwice)) return "sad";
+  if (searched < waits.length) return "neutral";
   return waited > 1e6 ? "worried" : "happy";
 }
 
@@ -76,12 +81,13 @@ interface LeavesProps extends PictureProps<Library> {
   readonly desk: Point;
 }
 
-function FewLeaves({ facts: { leaves }, width, height, messages, deciding, desk }: LeavesProps) {
+function FewLeaves({ facts, width, height, messages, deciding, desk }: LeavesProps) {
+  const { leaves, waits, began } = facts;
   const isWide = width > 500;
   const [lot, tall] = [(width - 8) / leaves.length, isWide ? 128 : 92];
   const top = height - tall - 14;
   // On a phone, books stop farther from the desk, where their paths are far enough apart.
-  const near = isWide ? 0.2 : 0.6;
+  const near = isWide ? 0.36 : 0.6;
   return leaves.map((leaf, i) => {
     const x = 4 + (i + 0.5) * lot;
     const ends: [Point, Point] = [
@@ -106,9 +112,13 @@ function FewLeaves({ facts: { leaves }, width, height, messages, deciding, desk 
           style={{ stroke: color("gray") }}
         />
         <Link a="root" b={leaf.id} from={ends[0]} to={ends[1]} isBare />
+        {flying.length === 0 && (
+          <Hedge facts={facts} index={i} ends={ends} isWide={isWide} isHidden={deciding !== null} />
+        )}
         <At x={x} y={top}>
           <Bookcase
             leaf={leaf}
+            wasSlow={began !== null && (waits[i]?.original ?? began) - began > LATE}
             width={Math.min(136, lot - 10)}
             height={tall}
             isHidden={deciding !== null}

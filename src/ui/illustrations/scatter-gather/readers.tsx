@@ -43,6 +43,9 @@ function Curve({
       />
       <path d={`M0 ${half} H${width}`} strokeDasharray="5 5" style={{ stroke: EDGE }} />
       <Text x={-5} y={half} anchor="end" text="50%" />
+      {[25, 50, 75, MAX_FAN_OUT].map((n) => (
+        <Text key={n} x={at(n)[0]} y={-10} text={String(n)} size={13} hue="gray" />
+      ))}
       <polyline
         points={Array.from({ length: MAX_FAN_OUT + 1 }, (_, n) => at(n)).join(" ")}
         strokeWidth={4}

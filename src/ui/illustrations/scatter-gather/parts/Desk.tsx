@@ -111,7 +111,8 @@ export function Screen({
   const { isForChild } = useEnvironment();
   const wait = waited ?? time - (asked ?? time);
   const cell = (width - 10) / 3;
-  const coverage = `${searched} of ${waits.length}`;
+  const hasUnit = width > 120 && !isForChild && hasResults && waits.length < 10;
+  const coverage = `${searched} of ${waits.length}${hasUnit ? " shards" : ""}`;
   return (
     <>
       <rect
@@ -163,7 +164,7 @@ export function Screen({
               ? `${seconds(wait)}, ${coverage}`
               : seconds(wait)
         }
-        size={width > 120 ? 16 : 13}
+        size={width > 120 && !hasUnit ? 16 : 13}
         hue={wait > 1e6 ? "bad" : undefined}
       />
     </>

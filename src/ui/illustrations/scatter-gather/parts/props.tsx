@@ -36,6 +36,8 @@ export function Room({ width, height }: { readonly width: number; readonly heigh
 
 interface BookcaseProps {
   readonly leaf: Shelf;
+  /** Whether its response to this search was late. */
+  readonly wasSlow: boolean;
   readonly width: number;
   readonly height: number;
   /** Hides whether the leaf is slow or down, which the root can't see. */
@@ -45,7 +47,13 @@ interface BookcaseProps {
 const SPINES = [0.8, 0.66, 0.86, 0.72, 0.8, 0.62, 0.84, 0.7];
 
 /** Draws a leaf below the origin, with a shelf for each of its shards. */
-export function Bookcase({ leaf: { id, shards, isSlow }, width, height, isHidden }: BookcaseProps) {
+export function Bookcase({
+  leaf: { id, shards, isSlow },
+  wasSlow,
+  width,
+  height,
+  isHidden,
+}: BookcaseProps) {
   const { nodeOf, isForChild } = useEnvironment();
   const isDown = !isHidden && nodeOf(id)?.status === "crashed";
   const isPaused = nodeOf(id)?.status === "paused";
@@ -121,6 +129,8 @@ export function Bookcase({ leaf: { id, shards, isSlow }, width, height, isHidden
           size={13}
         />
       )}
+      {wasSlow && !isAsleep && <Chip y={height + 2} text="was slow" hue="bad" size={13} />}
+      {isHidden && <Mark kind="unknown" x={-left - 8} y={6} size={isRoomy ? 28 : 20} />}
       {isDown && <Mark kind="cross" x={-left - 8} y={6} size={isRoomy ? 34 : 22} />}
     </Clickable>
   );
