@@ -63,11 +63,8 @@ test("the previous step's text is shown whole or not at all", async ({ page }) =
 test("a space-time diagram is redrawn, not shrunk, when the window gets narrow", async ({
   page,
 }) => {
-  const reader = new Reader(page);
-  const clocks = scenesOf("vector-clocks");
   await page.emulateMedia({ reducedMotion: "reduce" });
-  await page.goto("./#/vector-clocks?scene=2.1");
-  await reader.waitForBeat(beat(clocks, 2, 1).caption);
+  await new Lab(page).open("vector-clocks");
   const diagram = page.locator("[data-board] [data-spacetime] svg");
   const width = async () => Number(await diagram.getAttribute("width"));
   await expect.poll(width).toBeGreaterThan(390);

@@ -15,6 +15,12 @@ test("the overwritten bread is lost", () => {
   });
 });
 
+test("a crash stays in the picture after the restart", () => {
+  expect(figureOf(play(scenario, "7-it-forgets.txt", 1.75), "store")).toMatchObject({
+    facts: { roommates: [{ hasRestarted: false }, { hasRestarted: true }, {}] },
+  });
+});
+
 test("a list in flight has no verdict yet", () => {
   expect(figureOf(play(scenario, "4-late-and-old.txt", 1.54), "store")).toMatchObject({
     facts: { latest: null, coming: { arriving: { p: 0, q: 1, r: 0 } } },

@@ -14,6 +14,7 @@ import { strongClockCondition } from "../../protocols/vector-clocks/invariants.t
 import { processNode, type ProcessConfig } from "../../protocols/vector-clocks/machine.ts";
 import { clocks } from "../../protocols/vector-clocks/clocks.ts";
 import { historyPictures } from "../../protocols/vector-clocks/history.ts";
+import { household } from "../../protocols/vector-clocks/household.ts";
 import { store } from "../../protocols/vector-clocks/store.ts";
 import { lostItems } from "../../protocols/vector-clocks/metrics.ts";
 import { legend, rendererFor } from "../../protocols/vector-clocks/view.ts";
@@ -91,7 +92,7 @@ export const scenario = lesson({
   parameters,
   rules,
   monitors: [strongClockCondition],
-  metrics: [lostItems, store, clocks, ...historyPictures],
+  metrics: [lostItems, store, clocks, household, ...historyPictures],
   board: { figure: "spacetime", side: "below" },
   faults: { ...DEFAULT_FAULTS, loss: 0.3, duplication: 0.3, down: 2 },
   legend,

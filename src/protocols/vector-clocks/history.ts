@@ -31,7 +31,7 @@ export interface History extends Omit<Events, "delivered"> {
   readonly people: readonly NodeId[];
   readonly until: Micros;
   /** What the picture explains. A `quiz` shows letters in place of the vectors. */
-  readonly topic: "merge" | "compare" | "past" | "quiz" | "answers";
+  readonly topic: "merge" | "compare" | "past" | "lamport" | "quiz" | "answers";
 }
 
 const [PEOPLE, MAX_MOMENTS] = [3, 20];
@@ -81,11 +81,14 @@ const history = (id: string, title: string, seconds: number, topic: History["top
   });
 
 const MERGE = "One block for each event that you know about";
+const COMPARE = "Who knows something that the other doesn’t?";
 
 export const historyPictures = [
   history("merge", MERGE, 1.4, "merge"),
-  history("long-merge", MERGE, 3, "merge"),
-  history("compare", "Who knows something that the other doesn’t?", 1.7, "compare"),
+  history("long-merge", MERGE, 3.25, "merge"),
+  history("compare", COMPARE, 1.7, "compare"),
+  history("long-compare", COMPARE, 3.25, "compare"),
+  history("one-counter", "What if everyone had just one counter?", 1.7, "lamport"),
   history("past", "A vector counts its causal history", 1.7, "past"),
   history("quiz", "Dots are events, and arrows are messages", 1.7, "quiz"),
   history("solution", "Which events know about a?", 1.7, "answers"),

@@ -18,6 +18,7 @@ export interface Roommate {
   readonly clock: Vector | null;
   /** Whether a restart has left the clock behind this person's own edits. */
   readonly isReset: boolean;
+  readonly hasRestarted: boolean;
   readonly versions: readonly Version[];
   /** The items that the latest event threw away. */
   readonly lost: readonly string[];
@@ -52,20 +53,36 @@ function choiceOf(versions: readonly Version[] = [], arriving: Vector): Choice |
   return rival ? { stored: rival.vector, arriving } : null;
 }
 
-export const store = defineChecks<typeof logEvents>().defineMetric<{ latest: Choice | null }>({
+interface Memory {
+  readonly latest: Choice | null;
+  readonly restarted: readonly NodeId[];
+}
+
+export const store = defineChecks<typeof logEvents>().defineMetric<Memory>({
   id: "store",
   current: true,
-  start: () => ({ latest: null }),
+  start: () => ({ latest: null, restarted: [] }),
+  on: {
+    log: {
+      woke: (memory, _, { node }) => ({
+        ...memory,
+        restarted: [...new Set([...memory.restarted, node])],
+      }),
+    },
+  },
   // Every step returns a new object, because the picture also depends on the nodes and the messages.
-  step({ latest }, step) {
-    if (step.node?.spec.id !== SHOPPER) return { latest };
-    if (step.events.some(({ type }) => type === "send")) return { latest: null };
+  step(memory, step) {
+    if (step.node?.spec.id !== SHOPPER) return { ...memory };
+    if (step.events.some(({ type }) => type === "send")) return { ...memory, latest: null };
     const letter = step.events.find((one) => one.type === "deliver")?.data.message;
-    if (!letter) return { latest };
-    return { latest: choiceOf(processes.contextBefore(step)?.versions, (letter as Letter).vector) };
+    if (!letter) return { ...memory };
+    return {
+      ...memory,
+      latest: choiceOf(processes.contextBefore(step)?.versions, (letter as Letter).vector),
+    };
   },
   read: () => [],
-  figure({ latest }, { nodes, packets, settings }): Illustration<Store> | null {
+  figure({ latest, restarted }, { nodes, packets, settings }): Illustration<Store> | null {
     if (nodes.length !== ROOMMATES) return null;
     const roommates = nodes.map((node): Roommate => {
       const { id } = node.spec;
@@ -77,6 +94,7 @@ export const store = defineChecks<typeof logEvents>().defineMetric<{ latest: Cho
         isDown: node.status === "crashed",
         clock: vector,
         isReset: vector !== null && versions.some((one) => one.vector[id]! > vector[id]!),
+        hasRestarted: restarted.includes(id),
         versions,
         lost: ignored?.items.filter((item) => !kept.includes(item)) ?? [],
       };

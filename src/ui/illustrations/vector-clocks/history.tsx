@@ -19,7 +19,7 @@ import {
   type Point,
 } from "../kit/index.ts";
 import { formatVector, hasNews, hueFor, signOf, Stamp } from "./parts/Vectors.tsx";
-import { focusOf, pairOf, Workbench } from "./parts/Workbench.tsx";
+import { countersOf, focusOf, pairOf, trioOf, Workbench } from "./parts/Workbench.tsx";
 
 type Props = PictureProps<History>;
 
@@ -137,7 +137,9 @@ function Event({ index, ...props }: Props & { readonly index: number }) {
   const { topic, moments, flights } = facts;
   const { pointOf, yOf, cell, isLarge } = placesOf(props);
   const moment = moments[index]!;
-  const marked = topic === "compare" ? pairOf(facts) : topic === "past" ? [focusOf(facts)] : [];
+  const marked: readonly (Moment | undefined)[] =
+    { compare: pairOf(facts), past: [focusOf(facts)], lamport: trioOf(facts) }[topic as string] ??
+    [];
   const relation = signOf(moments[0]!.vector, moment.vector) === "<" ? "→" : "∥";
   const sendsDown = flights.some(({ send, to }) => send === index && yOf(to) > yOf(moment.node));
   return (
@@ -160,6 +162,12 @@ function Event({ index, ...props }: Props & { readonly index: number }) {
           />
           <Stamp vector={moment.vector} cell={cell} />
         </>
+      )}
+      {topic === "lamport" && (
+        <At y={(sendsDown || moment.node === facts.people[0] ? -1 : 1) * (0.58 * cell + 14)}>
+          <circle r={isLarge ? 13 : 10} style={{ fill: tint("gray"), stroke: EDGE }} />
+          <Text text={String(countersOf(facts)[index])} size={isLarge ? 17 : 13} />
+        </At>
       )}
       {topic === "answers" && (
         <Chip

@@ -11,11 +11,12 @@ import {
   SCENERY,
   SURFACE,
   tint,
+  useEnvironment,
   type Drawing,
 } from "../kit/index.ts";
 import { Comparison } from "./parts/Comparison.tsx";
 import { Cart, Items, List, Shelves } from "./parts/Groceries.tsx";
-import { Lists, Someone } from "./parts/Roommates.tsx";
+import { lacksOf, Lists, Someone } from "./parts/Roommates.tsx";
 import { placesOf, routeOf, type Props } from "./parts/store-layout.ts";
 import { formatVector, hueFor } from "./parts/Vectors.tsx";
 
@@ -23,6 +24,7 @@ import { formatVector, hueFor } from "./parts/Vectors.tsx";
 const [SLOW, SOON] = [550_000, 450_000];
 
 function Home({ side, ...props }: Props & { readonly side: 1 | 2 }) {
+  const { isForChild } = useEnvironment();
   const { home, ceiling, size, isLarge } = placesOf(props);
   const who = props.facts.roommates[side]!;
   const xOf = (x: number) => (side === 1 ? x : props.width - x);
@@ -43,6 +45,16 @@ function Home({ side, ...props }: Props & { readonly side: 1 | 2 }) {
       <At x={xOf(0.74 * home)} y={ceiling / 2 + 4}>
         <Lists who={who} hasRoom={false} {...props} />
       </At>
+      {who.hasRestarted && (
+        <Chip
+          x={xOf(isLarge ? 4 : home + 4)}
+          y={isLarge ? ceiling + 16 : 14}
+          anchor={side === 1 ? "start" : "end"}
+          text={isForChild ? "took a nap" : "crashed once"}
+          hue="bad"
+          size={isLarge ? 15 : 13}
+        />
+      )}
     </>
   );
 }
@@ -58,6 +70,7 @@ function Shop(props: Props) {
   const coming = facts.coming && facts.coming.arrives - time < SOON ? facts.coming : null;
   const latest = deciding === null ? facts.latest : null;
   const choice = facts.hasVersions ? (latest ?? coming) : null;
+  const lacks = lacksOf(props);
   const stripe = width / STRIPES;
   const lists = isLarge ? 352 : 182;
   return (
@@ -80,10 +93,10 @@ function Shop(props: Props) {
       <At x={lists} y={height / 2 + 6}>
         <Lists who={who} hasRoom={isLarge} {...props} />
       </At>
-      {who.lost.length > 0 && (
+      {lacks.length > 0 && (
         <At x={isLarge ? cart : 78} y={isLarge ? 34 : 30}>
           <Chip
-            text={`No ${who.lost.join(" or ")}!`}
+            text={`No ${lacks.join(" or ")}!`}
             hue="bad"
             look="solid"
             size={isLarge ? 18 : 13}

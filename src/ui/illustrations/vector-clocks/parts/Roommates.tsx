@@ -7,11 +7,20 @@ import { hueFor, Stamp } from "./Vectors.tsx";
 
 const itemsOf = ({ versions }: Roommate) => versions.flatMap(({ items }) => items);
 
-/** Draws a person with their name and their clock. */
+/** Returns the items that the shopper threw away, or else the ones that no list in flight will bring her. */
+export function lacksOf({ facts: { roommates, mail }, deciding }: Props): readonly string[] {
+  const shopper = roommates[0]!;
+  if (shopper.lost.length > 0) return shopper.lost;
+  if (deciding !== null || mail.length > 0 || shopper.versions.length === 0) return [];
+  const wanted = new Set(roommates.flatMap(itemsOf));
+  return [...wanted].filter((item) => !itemsOf(shopper).includes(item));
+}
+
+/** Draws a person with their name. Their clock appears only if it's the learner's, or if a crash put it at risk. */
 export function Someone({ who, ...props }: Props & { readonly who: Roommate }) {
   const { you, isForChild } = useEnvironment();
   const { size, isLarge } = placesOf(props);
-  const { id, isDown, clock, isReset, lost, versions } = who;
+  const { id, isDown, clock, isReset, hasRestarted, lost, versions } = who;
   const isHidden = props.deciding !== null && props.deciding !== id;
   const { roommates } = props.facts;
   // During a role-play's choice, the shopper's face must not reveal what's on the hidden lists.
@@ -20,8 +29,10 @@ export function Someone({ who, ...props }: Props & { readonly who: Roommate }) {
     props.deciding === null &&
     roommates.flatMap(itemsOf).some((item) => !itemsOf(who).includes(item));
   const isHappy = versions.length === 1 && !isMissingItem;
-  const content = isReset ? "worried" : isHappy ? "happy" : "neutral";
-  const mood = isDown ? "asleep" : lost.length > 0 ? "sad" : isHidden ? "neutral" : content;
+  const isUpset = lost.length > 0 || (id === roommates[0]!.id && lacksOf(props).length > 0);
+  const isToBlame = hasRestarted && roommates[0]!.lost.length > 0;
+  const content = isReset || isToBlame ? "worried" : isHappy ? "happy" : "neutral";
+  const mood = isDown ? "asleep" : isUpset ? "sad" : isHidden ? "neutral" : content;
   const name = isDown ? (isForChild ? "asleep" : "crashed") : you === id ? "You" : id;
   return (
     <>
@@ -33,7 +44,7 @@ export function Someone({ who, ...props }: Props & { readonly who: Roommate }) {
         look="solid"
         size={13}
       />
-      {props.facts.hasVersions && clock && !isHidden && (
+      {props.facts.hasVersions && clock && (you === id || hasRestarted) && (
         <At x={isLarge ? 20 : 0} y={size / 2 + 30}>
           {isLarge && (
             <Text

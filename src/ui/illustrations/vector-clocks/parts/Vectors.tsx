@@ -2,7 +2,14 @@
 import type { Vector } from "../../../../protocols/vector-clocks/vector.ts";
 import { At, color, EDGE, Head, shade, SURFACE, Text, tint, type Hue } from "../../kit/index.ts";
 
-const HUES: Readonly<Record<string, Hue>> = { p: "blue", q: "purple", r: "orange" };
+const HUES: Readonly<Record<string, Hue>> = {
+  p: "blue",
+  q: "purple",
+  r: "orange",
+  s: "green",
+  t: "brown",
+  u: "cyan",
+};
 
 /** Returns the color of a person's shirt and of their entry. */
 export const hueFor = (id: string): Hue => HUES[id] ?? "gray";
@@ -28,12 +35,12 @@ interface StampProps {
   readonly other?: Vector | undefined;
 }
 
-/** Draws a vector's three entries, each `cell` wide. A zero is pale. */
+/** Draws a vector's entries, each `cell` wide. A zero is pale. */
 export function Stamp({ vector, cell, width = cell, other }: StampProps) {
   const half = 0.58 * cell;
   const isSolid = (id: string) => vector[id]! >= Math.max(1, other?.[id] ?? 0);
-  return Object.entries(vector).map(([id, count], i) => (
-    <g key={id} transform={`translate(${(i - 1) * width} 0)`}>
+  return Object.entries(vector).map(([id, count], i, { length }) => (
+    <g key={id} transform={`translate(${(i - (length - 1) / 2) * width} 0)`}>
       <rect
         x={-width / 2}
         y={-half}
@@ -74,7 +81,6 @@ export function Towers({ vector, label, cell, block, other, added, hasHeads }: T
         <At key={id} x={(i - 1) * cell}>
           {Array.from({ length: count }, (_, k) => {
             const isShared = k < (other?.[id] ?? 0);
-            const isAdded = id === added && k === count - 1;
             const own = isShared ? tint(hueFor(id), 0.14) : color(hueFor(id));
             return (
               <rect
@@ -86,7 +92,7 @@ export function Towers({ vector, label, cell, block, other, added, hasHeads }: T
                 rx={2}
                 strokeWidth={1.4}
                 style={{
-                  fill: isAdded ? "var(--star)" : own,
+                  fill: own,
                   stroke: isShared ? color(hueFor(id)) : EDGE,
                 }}
               />

@@ -1,7 +1,7 @@
 /** The table under the timelines, on which vectors are merged, compared, and counted as towers of blocks. */
 import type { History, Moment } from "../../../../protocols/vector-clocks/history.ts";
-import { Arrow, At, Text, useEnvironment, type PictureProps } from "../../kit/index.ts";
-import { blockFor, signOf, Towers } from "./Vectors.tsx";
+import { Arrow, At, Chip, Text, useEnvironment, type PictureProps } from "../../kit/index.ts";
+import { blockFor, signOf, Stamp, Towers } from "./Vectors.tsx";
 
 /** The origin is the middle of the table's top. `room` is the height that a tower can have. */
 type Props = PictureProps<History> & { readonly cell: number; readonly room: number };
@@ -13,6 +13,24 @@ export const focusOf = ({ moments }: History): Moment | undefined =>
 /** Returns the two events to compare: the latest that aren't receives. */
 export const pairOf = ({ moments }: History): Moment[] =>
   moments.filter(({ send }) => send === null).slice(-2);
+
+/** Returns the timestamp that a Lamport clock would give to each event. */
+export function countersOf({ moments }: History): number[] {
+  const counters: number[] = [];
+  const latest = new Map<string, number>();
+  for (const { node, send } of moments) {
+    const counter = Math.max(latest.get(node) ?? 0, send === null ? 0 : counters[send]!) + 1;
+    counters.push(counter);
+    latest.set(node, counter);
+  }
+  return counters;
+}
+
+/** Returns the first and the latest event that isn't a receive, and between them the one to compare both with. */
+export function trioOf({ moments }: History): Moment[] {
+  const own = moments.filter(({ send }) => send === null);
+  return own.length < 3 ? [] : [own[0]!, ...own.slice(-2)];
+}
 
 /** Returns the receive to work out: the one that is about to happen, or else the latest one. */
 function mergeOf({ facts, deciding }: Props) {
@@ -77,23 +95,69 @@ const RELATIONS = {
   "∥": "concurrent",
 };
 
-function Compare({ facts, width, cell, room }: Props) {
+function Compare({ facts, width, cell, room, deciding }: Props) {
   const [a, b] = pairOf(facts);
   if (!a || !b) return null;
   const sizes = { cell, block: blockFor(room, a.vector, b.vector), hasHeads: width > 500 };
-  const sign = signOf(a.vector, b.vector);
+  const sign = deciding === null ? signOf(a.vector, b.vector) : null;
   return (
     <>
       <At x={-0.28 * width}>
-        <Towers vector={a.vector} other={b.vector} label={`${a.node}’s event`} {...sizes} />
+        <Towers
+          vector={a.vector}
+          other={sign ? b.vector : undefined}
+          label={`${a.node}’s event`}
+          {...sizes}
+        />
       </At>
-      <Text y={-16} text={sign} size={1.6 * cell} />
-      <Text y={cell} text={RELATIONS[sign]} size={width > 500 ? 20 : 14} />
+      <Text y={-16} text={sign ?? "?"} size={1.6 * cell} />
+      {sign && <Text y={cell} text={RELATIONS[sign]} size={width > 500 ? 20 : 14} />}
       <At x={0.28 * width}>
-        <Towers vector={b.vector} other={a.vector} label={`${b.node}’s event`} {...sizes} />
+        <Towers
+          vector={b.vector}
+          other={sign ? a.vector : undefined}
+          label={`${b.node}’s event`}
+          {...sizes}
+        />
       </At>
     </>
   );
+}
+
+/** Compares two pairs of events, first by their Lamport timestamps and then by their vectors. */
+function Rivals({ facts, width }: Props) {
+  const [first, middle, last] = trioOf(facts);
+  if (!first || !middle || !last) return null;
+  const counters = countersOf(facts);
+  const counterOf = (moment: Moment) => counters[facts.moments.indexOf(moment)]!;
+  const [cell, line, size] = width > 500 ? [26, 35, 17] : [17, 26, 13];
+  return [first, last].map((one, i) => {
+    const sign = signOf(one.vector, middle.vector);
+    const order = ["<", "=", ">"][Math.sign(counterOf(one) - counterOf(middle)) + 1]!;
+    return (
+      <At key={i} x={(i - 0.5) * 0.5 * width} y={-0.56 * line}>
+        <Text y={-1.5 * line} text={`${one.node} and ${middle.node}`} size={size} />
+        <Chip
+          y={-0.6 * line}
+          text={`Lamport: ${counterOf(one)} ${order} ${counterOf(middle)}`}
+          size={size}
+        />
+        <At x={-2.3 * cell} y={0.5 * line}>
+          <Stamp vector={one.vector} cell={cell} />
+        </At>
+        <Text y={0.5 * line} text={sign} size={cell} />
+        <At x={2.3 * cell} y={0.5 * line}>
+          <Stamp vector={middle.vector} cell={cell} />
+        </At>
+        <Text
+          y={1.5 * line}
+          text={RELATIONS[sign]}
+          size={size}
+          hue={sign === "∥" ? "warning" : "good"}
+        />
+      </At>
+    );
+  });
 }
 
 function Count({ facts, width, cell, room }: Props) {
@@ -124,5 +188,6 @@ function Count({ facts, width, cell, room }: Props) {
 export function Workbench(props: Props) {
   const { topic } = props.facts;
   if (topic === "merge") return <Merge {...props} />;
+  if (topic === "lamport") return <Rivals {...props} />;
   return topic === "compare" ? <Compare {...props} /> : <Count {...props} />;
 }

@@ -1,0 +1,101 @@
+/** Six roommates with their clocks, under a close-up of a message whose timestamp has an entry for each of them. */
+import type { Household } from "../../../protocols/vector-clocks/household.ts";
+import {
+  Arrow,
+  At,
+  Chip,
+  Envelope,
+  Head,
+  Panel,
+  Person,
+  SCENERY,
+  Text,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+import { formatVector, hueFor, Stamp } from "./parts/Vectors.tsx";
+
+type Props = PictureProps<Household>;
+
+/** Where the floor is, a person's size, and the sizes of an entry in a clock and in the close-up. */
+const WIDE = { floor: 370, size: 84, cell: 18, entry: 56 };
+const NARROW = { floor: 280, size: 48, cell: 0, entry: 40 };
+
+const layoutOf = ({ width }: Props) => (width > 500 ? WIDE : NARROW);
+
+const xOf = ({ facts: { people }, width }: Props, id: string) =>
+  (width * (people.findIndex((one) => one.id === id) + 0.5)) / people.length;
+
+/** Draws the message on its way, and its timestamp with a face above each entry. */
+function Message(props: Props) {
+  const { facts, width, messages } = props;
+  const { floor, size, entry } = layoutOf(props);
+  const flight = messages.find(({ id }) => id === facts.letter?.id);
+  if (!facts.letter || !flight) return null;
+  const { from, to, progress } = flight;
+  const [start, end, y] = [xOf(props, from), xOf(props, to), floor - size - 26];
+  const x = start + progress * (end - start);
+  const half = 3.6 * entry;
+  const bottom = 16 + 3.2 * entry;
+  return (
+    <>
+      <path
+        d={`M${x} ${y} L${width / 2 - half + 4} ${bottom} h${2 * half - 8} Z`}
+        style={{ fill: SCENERY.sun, opacity: 0.55 }}
+      />
+      <Arrow from={[start, y]} to={[end, y]} hue={hueFor(from)} isDashed />
+      <Envelope x={x} y={y} hue={hueFor(from)} size={0.5 * size} />
+      <At x={width / 2} y={16}>
+        <Panel x={-half} y={0} width={2 * half} height={bottom - 16} />
+        <Text y={0.42 * entry} text={`The timestamp from ${from} to ${to}`} size={0.36 * entry} />
+        {facts.people.map(({ id }, i, { length }) => (
+          <Head
+            key={id}
+            id={id}
+            look={i}
+            mood="neutral"
+            x={(i - (length - 1) / 2) * entry}
+            y={1.25 * entry}
+            size={0.7 * entry}
+          />
+        ))}
+        <At y={2.35 * entry}>
+          <Stamp vector={facts.letter.vector} cell={entry} />
+        </At>
+      </At>
+    </>
+  );
+}
+
+function Picture(props: Props) {
+  const { facts, width, height } = props;
+  const { floor, size, cell } = layoutOf(props);
+  return (
+    <>
+      <rect width={width} height={height} style={{ fill: SCENERY.wall }} />
+      <rect y={floor} width={width} height={height - floor} style={{ fill: SCENERY.sand }} />
+      {facts.people.map(({ id, clock }, i) => (
+        <At key={id} x={xOf(props, id)} y={floor}>
+          <Person id={id} look={i} y={-size / 2} size={size} shirt={hueFor(id)} mood="neutral" />
+          <Chip y={16} text={id} hue={hueFor(id)} look="solid" size={13} />
+          {cell > 0 && (
+            <At y={50}>
+              <Stamp vector={clock} cell={cell} />
+            </At>
+          )}
+        </At>
+      ))}
+      <Message {...props} />
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: ({ facts: { people, letter } }) =>
+    `There are ${people.length} roommates.${letter ? ` A message carries ${formatVector(letter.vector)}.` : ""}`,
+  Picture,
+} satisfies Drawing<Household>;
