@@ -102,13 +102,15 @@ function moodOf(bank: Bank, { isLab, banks }: Banks): Mood {
   return isRoutine ? "neutral" : "worried";
 }
 
-/** Draws a person with their piggy bank. In a role-play, only the learner's own balance is known. */
+/** Draws a person with their piggy bank. In a role-play, the others' balances are hidden until the learner is done. */
 function Saver({ bank, ...props }: Props & { readonly bank: Bank }) {
   const { you, isForChild } = useEnvironment();
   const { people, size, counter, piggy, isLarge, isStrip } = placesOf(props);
   const { id, error, isDown } = bank;
   const { queue, hasStamps, isLab } = props.facts;
-  const isHidden = you !== null && you !== id;
+  const mine = props.facts.banks.find((one) => one.id === you);
+  const isDone = mine && mine.applied > 0 && mine.waiting === 0 && mine.error === 0;
+  const isHidden = you !== null && you !== id && (props.deciding !== null || !isDone);
   const isWrong = (error !== 0 || bank.isOutOfOrder) && !isHidden;
   const complaint =
     error === 0 ? "Out of order!" : `$${Math.abs(error)} ${error < 0 ? "short" : "too much"}!`;

@@ -72,7 +72,11 @@ function Walker({ id, offset, ...props }: TrailProps & Trails["people"][number])
   const knows =
     facts.labels === "secret" && (id === facts.people[0]!.id || own.at(-1)?.knowsSecret);
   const count = deciding !== null && deciding !== id ? "?" : String(own.at(-1)?.stamp ?? 0);
-  const isUpset = own.some((stone) => isTooLow(stone, facts));
+  const isLeaked =
+    facts.labels === "secret" &&
+    facts.stones.some(({ node, knowsSecret }) => knowsSecret && node === facts.people.at(-1)!.id);
+  const isUpset =
+    own.some((stone) => isTooLow(stone, facts)) || (isLeaked && id === facts.people[0]!.id);
   return (
     <At y={yOf(id)}>
       <Clickable

@@ -52,13 +52,18 @@ function Links({ facts: { people }, width }: TrailProps) {
 }
 
 /** Returns the path, or else how the latest event of `who` (or of anyone) got its timestamp. */
-function sentenceOf({ facts }: TrailProps, who: string | null, isForChild: boolean): string {
+function sentenceOf(
+  { facts, deciding }: TrailProps,
+  who: string | null,
+  isForChild: boolean,
+): string {
   const { stones, path, labels, tracesPath } = facts;
   if (tracesPath && path.length > 0)
     return path.map((i) => (labels === "stamps" ? stones[i]!.stamp : letterOf(i))).join(" → ");
   const last = stones.findLast(({ node }) => who === null || node === who);
   if (labels === "letters" || !last) return "Time runs from left to right →";
   const { node, stamp, previous, send } = last;
+  if (deciding !== null) return `Your counter is ${stamp}. What comes next?`;
   const own = previous === null ? 0 : stones[previous]!.stamp;
   if (send === null) return `${node} counts: ${own} + 1 = ${stamp}`;
   const theirs = stones[send]!.stamp;

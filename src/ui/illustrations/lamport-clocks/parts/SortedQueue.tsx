@@ -1,5 +1,5 @@
 import type { Queue } from "../../../../protocols/lamport-clocks/banks.ts";
-import { At, color, FAINT, Head, Mark, Panel, Text, tint } from "../../kit/index.ts";
+import { At, Chip, color, FAINT, Head, Mark, Panel, Text, tint } from "../../kit/index.ts";
 import { Slip } from "./Money.tsx";
 import { hueFor } from "./people.ts";
 
@@ -20,6 +20,14 @@ export function SortedQueue({ queue, width, height }: SortedQueueProps) {
   const safe = Math.min(...queue.peers.map(({ clears }) => clears));
   const edgeOf = (count: number) => left + count * slot;
   const labelX = left / 2;
+  const next = queue.entries.findIndex(({ balance }) => balance === null);
+  const rushed = queue.entries.find(({ balance }, i) => balance !== null && i >= safe);
+  /** Returns a peer's latest timestamp and, if there's room, the update that it holds up. */
+  function labelOf({ ts, clears }: Queue["peers"][number]): string {
+    const latest = ts === 0 ? "nothing yet" : `${isLarge ? "stamp " : ""}${ts}`;
+    const blocked = isLarge && clears === next && next < 3 && queue.entries[next];
+    return blocked ? `${latest}, so ${blocked.operation} waits` : latest;
+  }
   return (
     <>
       <Panel x={0} y={0} width={width} height={height} />
@@ -54,6 +62,16 @@ export function SortedQueue({ queue, width, height }: SortedQueueProps) {
           />
         </At>
       ))}
+      {rushed && isLarge && (
+        <Chip
+          x={edgeOf(queue.entries.length)}
+          y={shelf / 2 + 4}
+          anchor="start"
+          text={`${rushed.operation} went too soon`}
+          hue="bad"
+          size={15}
+        />
+      )}
       {queue.peers.map(({ id, ts, clears }, i) => (
         <At key={id} y={shelf + (i + 0.5) * track}>
           <Text x={labelX} text={isLarge ? `Latest from\n${id}` : id} size={13} hue={hueFor(id)} />
@@ -65,11 +83,7 @@ export function SortedQueue({ queue, width, height }: SortedQueueProps) {
           <path d={`M${left} ${track / 2} H${width - 10}`} style={{ stroke: FAINT }} />
           <At x={edgeOf(clears) + 14}>
             <Head id={id} mood="neutral" size={0.72 * track} />
-            <Text
-              x={0.5 * track}
-              anchor="start"
-              text={ts === 0 ? "nothing yet" : `${isLarge ? "stamp " : ""}${ts}`}
-            />
+            <Text x={0.5 * track} anchor="start" text={labelOf({ id, ts, clears })} />
           </At>
         </At>
       ))}
