@@ -3,14 +3,14 @@ import { figureOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
 test("a partition makes two hosts", () => {
-  expect(figureOf(play(scenario, "6-halves.txt", 11.3), "games")).toMatchObject({
-    rows: [{ cards: [{ value: "n1" }, { value: "n5" }] }],
+  expect(figureOf(play(scenario, "6-halves.txt", 11.3), "hosts")).toMatchObject({
+    facts: { hops: ["n1", "n1", "n1", "n1", "n5", "n5", "n5", "n5"].map((to) => ({ to })) },
   });
 });
 
 test("all eight players pay after the partition heals", () => {
-  expect(figureOf(play(scenario, "6-halves.txt", 17.5), "games")).toMatchObject({
-    rows: [{ cards: [{ value: "n1" }, { value: "$160" }] }],
+  expect(figureOf(play(scenario, "6-halves.txt", 17.5), "hosts")).toMatchObject({
+    facts: { players: Array.from({ length: 8 }, () => ({ rejoins: 1 })) },
   });
 });
 

@@ -1,6 +1,6 @@
 /** A SWIM group, in which each member pings one other at a time and piggybacks updates on its messages. */
 import { circleLayout, lesson, DEFAULT_FAULTS, numberOf } from "#sdk";
-import { beliefs, disputeAt, followers, games, load } from "../../protocols/swim/close-ups.ts";
+import { beliefs, disputeAt, load } from "../../protocols/swim/close-ups.ts";
 import { opinions } from "../../protocols/swim/figure.ts";
 import { accuracy, noFalseSuspicion, strongCompleteness } from "../../protocols/swim/invariants.ts";
 import { failures, firstPings } from "../../protocols/swim/metrics.ts";
@@ -93,18 +93,7 @@ export const scenario = lesson({
   lab,
   rules,
   monitors: [strongCompleteness, accuracy, noFalseSuspicion],
-  metrics: [
-    firstPings,
-    failures,
-    opinions,
-    load,
-    beliefs,
-    disputeAt("n6"),
-    games,
-    followers,
-    outages,
-    ...tables,
-  ],
+  metrics: [firstPings, failures, opinions, load, beliefs, disputeAt("n6"), outages, ...tables],
   faults: { ...DEFAULT_FAULTS, loss: 0.3, drift: 0, down: 3 },
   timers: swimTimers,
   renderers: { [MEMBER]: memberRenderer },

@@ -1,13 +1,5 @@
 /** Close-ups of what the group believes about one member, of two conflicting updates, and of who follows which host. */
-import {
-  defineChecks,
-  figureMetric,
-  type Card,
-  type Illustration,
-  type NodeId,
-  type Token,
-  type World,
-} from "#sdk";
+import { defineChecks, figureMetric, type Illustration, type NodeId, type World } from "#sdk";
 import type { MemberStatus, Status, SwimMessage, Update } from "./messages.ts";
 import { overrides } from "./overrides.ts";
 import { believedStatus, getContext } from "./selectors.ts";
@@ -98,56 +90,11 @@ export const disputeAt = (id: NodeId) =>
     figure: (dispute) => dispute && drawDispute(id, dispute, dispute.arrived),
   });
 
-/** What it costs to rejoin the lesson's game, in dollars. */
-const FEE = 20;
-
 /** Returns the host that a player follows, which is the first one on their list that hasn't failed. */
 export const hostIn =
   ({ nodes }: World) =>
   ({ members }: MemberContext): NodeId =>
     nodes.find(({ spec }) => members[spec.id]?.status !== "confirm")!.spec.id;
-
-/** Draws an arrow from each player to their host. */
-export const followers = figureMetric("followers", (world) => ({
-  type: "arrows",
-  arrows: world.nodes
-    .map(getContext)
-    .filter((player) => player !== null)
-    .map((player) => ({ from: player.id, to: hostIn(world)(player), tone: "leader" as const }))
-    .filter(({ from, to }) => from !== to),
-}));
-
-/** Groups the players by their host. */
-export const games = figureMetric("games", (world) => {
-  if (world.nodes.length > MAX_PLAYERS) return null;
-  const players = world.nodes.map(getContext).filter((player) => player !== null);
-  const hostOf = hostIn(world);
-  const byHost = new Map(
-    players.map(hostOf).map((host) => [host, players.filter((one) => hostOf(one) === host)]),
-  );
-  const severity = byHost.size > 1 ? "bad" : "good";
-  const hosts = [...byHost].map(([host, group], i): Card => ({
-    title: `Game ${i + 1}`,
-    emblem: "crown",
-    value: host,
-    epoch: i + 1,
-    tokens: group.map(({ id }) => ({ text: id, epoch: i + 1 })),
-    tokensPerLine: byHost.size > 1 ? 2 : 4,
-    severity,
-    ...(i > 0 && { link: { sign: "broken" } }),
-  }));
-  const fees = players.flatMap(({ life }) =>
-    Array.from({ length: life - 1 }, (): Token => ({ emblem: "money-with-wings" })),
-  );
-  const bill = { title: "Paid to rejoin", value: `$${FEE * fees.length}`, tokens: fees };
-  return {
-    type: "cards",
-    title: "Who keeps the score?",
-    rows: [{ cards: fees.length > 0 ? [...hosts, { ...bill, tokensPerLine: 4 }] : hosts }],
-    below: byHost.size > 1 ? `${byHost.size} hosts keep different scores.` : "One host, one score.",
-    severity,
-  };
-});
 
 export interface Load {
   readonly ids: readonly NodeId[];

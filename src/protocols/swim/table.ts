@@ -146,7 +146,7 @@ function tell(
 const NEWS_LINGERS = 2 * SECOND;
 
 /** Follows who told whom the latest piece of news. */
-const rumorMetric = (id: string, watched: readonly NodeId[] = [], isLab = false) =>
+const rumorMetric = (id: string, isLab = false) =>
   defineMetric<readonly Hop[]>({
     id,
     current: true,
@@ -168,7 +168,7 @@ const rumorMetric = (id: string, watched: readonly NodeId[] = [], isLab = false)
     read: () => [],
     figure(hops, world) {
       const shown = isLab ? hops.filter(({ at = 0 }) => world.time - at < NEWS_LINGERS) : hops;
-      return tableOf(world, shown, watched, isLab);
+      return tableOf(world, shown, [], isLab);
     },
   });
 
@@ -184,9 +184,8 @@ export const tables = [
   probeMetric("amy-probes", "n1"),
   probeMetric("cleo-probes", "n3", ["n1", "n2", "n3", "n4"]),
   rumorMetric("rumor"),
-  rumorMetric("group", [], true),
+  rumorMetric("group", true),
   snapshot("lists", () => []),
-  rumorMetric("late-ack", ["n1", "n2"]),
   snapshot("finn-hears", () => [], ["n2", "n5", "n6"]),
   snapshot("pings", (world) =>
     membersIn(world).flatMap(({ id, probe }): Hop[] =>

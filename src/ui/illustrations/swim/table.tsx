@@ -1,6 +1,7 @@
 /** The players on both sides of a long table, each with a membership list. In the child's story, it's a campground. */
 import type { Table } from "../../../protocols/swim/table.ts";
 import {
+  along,
   At,
   Chip,
   color,
@@ -108,11 +109,18 @@ function Picture(props: PictureProps<Table>) {
     ? pairs.filter(
         ([a, b]) => sides.get(a) === sides.get(b) && (isBroken(a, b) || xOf(a) === xOf(b)),
       )
-    : cuts;
+    : cuts.filter(([a, b]) => sides.get(a) === sides.get(b));
   const isSplit =
     !facts.isLab &&
     cuts.length > 0 &&
     pairs.every(([a, b]) => isCut(a, b) === (isFar(a) !== isFar(b)));
+  // Many cut links are hard to tell apart, so they get names until the messages need the room.
+  const namesLinks =
+    !facts.isLab &&
+    !isNarrow &&
+    links.length > 2 &&
+    facts.hops.length <= 1 &&
+    facts.hops[0]?.fate === "lost";
   const crack = Array.from({ length: 25 }, (_, i) => [
     8 + ((width - 16) * i) / 24,
     height / 2 + (i % 2 ? 7 : -7),
@@ -165,6 +173,7 @@ function Picture(props: PictureProps<Table>) {
             ))}
         </g>
       )}
+      {!facts.isLab && !isSplit && deciding === null && <Walls {...props} sides={sides} />}
       {isSplit && (
         <g>
           <polyline
@@ -181,6 +190,21 @@ function Picture(props: PictureProps<Table>) {
         ))}
       <g pointerEvents="none">
         <Messages {...props} pathOf={pathOf} />
+        {namesLinks &&
+          links.map(([a, b]) => {
+            const isAlong = isFar(a) === isFar(b);
+            const { from, to, bend } = pathOf(a, b, isAlong ? 0 : 1);
+            const [x, y] = along(from, to, 0.5, bend);
+            return (
+              <Chip
+                key={a + b}
+                x={x + (isAlong ? 0 : 12)}
+                y={y + (isAlong ? -26 : 28)}
+                text={`${a}–${b}`}
+                size={13}
+              />
+            );
+          })}
       </g>
       {facts.players.map((player) => {
         const { id } = player;
