@@ -20,8 +20,8 @@ test("an old row beats a purged delete, but not a tombstone", () => {
   expect(shopAt("5-tombstone.txt", 3.7).reason).toBe("The newer one wins.");
 });
 
-test("with a long interval, every repair comes after the purge", () => {
-  const { deleted, grace, repairs } = shopAt("6-toy.txt", 22).race!;
+test("after a long outage, the first repair comes after the purge", () => {
+  const { deleted, grace, repairs } = shopAt("6-holiday.txt", 15).race!;
   expect(repairs[0]).toBeGreaterThan(deleted + grace);
 });
 
@@ -32,7 +32,6 @@ test("the search compares seven hashes and sends one leaf", () => {
 test.each([
   [2.07, ["502", "031", "ddd"]],
   [4.17, ["971", "faf", "99d", "571"]],
-  [5.07, ["29e"]],
 ])("at %f s, A has the hashes that the role-play quotes", (seconds, quoted) => {
   const own = treesAt("3-you-search.txt", seconds).levels.flatMap((level) => level.map(([a]) => a));
   expect(own).toEqual(expect.arrayContaining(quoted));

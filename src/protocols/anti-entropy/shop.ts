@@ -43,6 +43,10 @@ interface Story {
   readonly cargo: Version | null;
   /** Why the latest version to be copied replaced the one that was there. */
   readonly reason: string | null;
+  /** The replica that received that version. */
+  readonly receiver: NodeId | null;
+  /** When n2 last crashed, and when it came back. */
+  readonly outage: readonly [from: Micros, until: Micros | null] | null;
   readonly race: Race | null;
 }
 
@@ -92,6 +96,8 @@ const shopMetric = (id: string, extra?: "grace" | "checksums") =>
       shippedTo: null,
       cargo: null,
       reason: null,
+      receiver: null,
+      outage: null,
       race: null,
       before: copiesIn(world),
     }),
@@ -110,11 +116,16 @@ const shopMetric = (id: string, extra?: "grace" | "checksums") =>
           const { race, before } = state;
           return {
             ...state,
+            receiver: node,
             reason: reasonFor(row, before[PAIR.indexOf(node)], settings),
             race: race && row.value === null ? { ...race, spread: race.spread ?? time } : race,
           };
         },
       },
+      crash: (state, { node, time }) =>
+        node === "n2" ? { ...state, outage: [time, null] } : state,
+      restart: (state, { node, time }) =>
+        node === "n2" && state.outage ? { ...state, outage: [state.outage[0], time] } : state,
       send: { Write: load, Leaves: load },
       deliver: {
         ClientReply: (state, { reads, value }) =>
@@ -131,7 +142,10 @@ const shopMetric = (id: string, extra?: "grace" | "checksums") =>
       return before.every((row, i) => row === state.before[i]) ? state : { ...state, before };
     },
     read: () => [],
-    figure({ wanted, shippedTo, cargo, reason, race }, world): Illustration<Shop> {
+    figure(
+      { wanted, shippedTo, cargo, reason, receiver, outage, race },
+      world,
+    ): Illustration<Shop> {
       const copies = copiesIn(world)
         .map((row) => copyOf(row, world.settings))
         .map((copy) => (copy && extra !== "checksums" ? { ...copy, checksums: null } : copy));
@@ -139,7 +153,17 @@ const shopMetric = (id: string, extra?: "grace" | "checksums") =>
         type: "illustration",
         name: "anti-entropy/shop",
         title: "Where does Fay live?",
-        facts: { wanted, shippedTo, cargo, reason, race, copies, isTimed: extra === "grace" },
+        facts: {
+          wanted,
+          shippedTo,
+          cargo,
+          reason,
+          receiver,
+          outage,
+          race,
+          copies,
+          isTimed: extra === "grace",
+        },
       };
     },
   });
@@ -185,7 +209,54 @@ const branches = figureMetric("branches", (world): Illustration<Branches> | null
   };
 });
 
+/** A way to catch up, and what it does for each of two rows that n2 missed. */
+export interface Remedy {
+  readonly name: string;
+  readonly method: string;
+  readonly rows: readonly {
+    readonly name: string;
+    readonly isFixed: boolean;
+    readonly why: string;
+  }[];
+}
+
+const REMEDIES: readonly Remedy[] = [
+  {
+    name: "Hinted handoff",
+    method: "n1 saves a note and resends the update.",
+    rows: [
+      { name: "Fay", isFixed: true, why: "resent" },
+      { name: "Max", isFixed: false, why: "note lost in a crash" },
+    ],
+  },
+  {
+    name: "Read repair",
+    method: "Each read compares both copies.",
+    rows: [
+      { name: "Fay", isFixed: true, why: "Bob reads it" },
+      { name: "Max", isFixed: false, why: "nobody reads it" },
+    ],
+  },
+  {
+    name: "Anti-entropy",
+    method: "The replicas compare every row.",
+    rows: [
+      { name: "Fay", isFixed: true, why: "compared" },
+      { name: "Max", isFixed: true, why: "compared" },
+    ],
+  },
+];
+
+/** A what-if. The simulated replicas use only anti-entropy. */
+const remedies = figureMetric("remedies", (): Illustration<readonly Remedy[]> => ({
+  type: "illustration",
+  name: "anti-entropy/remedies",
+  title: "What if n2 misses two moves from Rome to Oslo?",
+  facts: REMEDIES,
+}));
+
 export const shops = [
+  remedies,
   branches,
   shopMetric("shop"),
   shopMetric("grace", "grace"),

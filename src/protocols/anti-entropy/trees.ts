@@ -66,7 +66,8 @@ const treesMetric = (id: string, view: Trees["view"], title: string) =>
     current: true,
     start: () => NO_SEARCH,
     on: {
-      log: { written: () => NO_SEARCH },
+      // The view of both trees has no search to restart, so it keeps the rows of every repair.
+      log: { written: (search) => (view === "both" ? search : NO_SEARCH) },
       send: {
         Hashes(search, { level, hashes }, { node: from }, world) {
           if (!isSmall(world)) return search;
@@ -74,10 +75,10 @@ const treesMetric = (id: string, view: Trees["view"], title: string) =>
           const checks = hashes.map(([index]): Check => {
             return { level, index, from, hashes: hashesIn(world, level, index), hasArrived: false };
           });
-          return { checks: [...earlier, ...checks], sent: [] };
+          return { checks: [...earlier, ...checks], sent: view === "both" ? search.sent : [] };
         },
         Leaves: (search, { leaves }, _, world) =>
-          isSmall(world) ? { ...search, sent: leaves } : search,
+          isSmall(world) ? { ...search, sent: [...new Set([...search.sent, ...leaves])] } : search,
       },
       deliver: {
         Hashes: (search) => ({

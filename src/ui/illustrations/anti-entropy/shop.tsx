@@ -1,6 +1,7 @@
 /** The shop's two replicas with Fay's row in each, and below them her street or the tombstone's grace period. */
 import type { Shop } from "../../../protocols/anti-entropy/shop.ts";
 import {
+  Arrow,
   Chip,
   Link,
   Machine,
@@ -54,6 +55,9 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const [inner, y] = [margin + box[0], top + box[1] / 2];
   const mirror = (x: number, side: number) => (side === 0 ? x : width - x);
   const { cargo, reason } = facts;
+  const receiver = facts.receiver === "n1" ? 0 : 1;
+  const copied = facts.copies[receiver]?.value ?? null;
+  const above = y - (isWide ? 52 : 44);
   // A lost message is shown only for as long as its cause lasts, and Fay's row travels with its timestamp.
   const shown = messages
     .filter(({ fate, from, to }) =>
@@ -86,6 +90,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
       {facts.isTimed ? (
         <Grace
           race={facts.race}
+          outage={facts.outage}
           time={time}
           left={0.2 * width}
           right={0.8 * width}
@@ -143,6 +148,23 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         );
       })}
       <Link a="n1" b="n2" from={[inner, y]} to={[width - inner, y]} messages={shown} />
+      {reason && deciding === null && (
+        <>
+          <Arrow
+            from={[mirror(inner + 4, 1 - receiver), above]}
+            to={[mirror(inner + 4, receiver), above]}
+            hue={copied === facts.wanted ? "good" : "bad"}
+            width={5}
+          />
+          <Text
+            x={width / 2}
+            y={above - 19}
+            text={copied === null ? "delete copied" : `${copied} copied`}
+            hue={copied === facts.wanted ? "good" : "bad"}
+            size={isWide ? 18 : 13}
+          />
+        </>
+      )}
       {reason && deciding === null && (
         <Chip
           x={width / 2}

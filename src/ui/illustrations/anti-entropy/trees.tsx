@@ -27,6 +27,8 @@ interface Fork {
   readonly verdict: "good" | "bad" | null;
   /** Whether a hash above it matched, so that no one has to look at it. */
   readonly isSkipped: boolean;
+  /** Whether the hashes differed when they were compared, and match now. */
+  readonly isRepaired?: boolean;
 }
 
 function forkAt(props: Props, level: number, index: number): Fork {
@@ -37,6 +39,11 @@ function forkAt(props: Props, level: number, index: number): Fork {
   if (view === "both") return { hashes: both, verdict: compare(both), isSkipped: false };
   const check = checks.find((one) => one.level === level && one.index === index);
   const isKnown = props.deciding === null ? check?.hasArrived : check?.from === "n2";
+  if (check?.hasArrived && compare(check.hashes) === "bad" && compare(both) === "good")
+    return { hashes: both, verdict: "good", isSkipped: false, isRepaired: true };
+  // The peer's reply tells n1 which of its hashes differ, but not what the peer has there.
+  if (check?.hasArrived && !isKnown)
+    return { hashes: [both[0]], verdict: compare(check.hashes), isSkipped: false };
   if (check && isKnown)
     return {
       hashes: check.hashes,
@@ -101,7 +108,7 @@ function Rows(props: Props & { readonly top: number }) {
     const isSent = facts.sent.includes(leaf);
     const isOpen = facts.view !== "compared" || isSent;
     const { isSkipped, verdict } = forkAt(props, LEAF_LEVEL, leaf);
-    const isRuledOut = isSkipped || (verdict === "good" && facts.view !== "both");
+    const isRuledOut = isSkipped || (verdict === "good" && !isSent && facts.view !== "both");
     const differs = showsBoth && isOpen && cities[0] !== cities[1];
     const [w, h] = isWide ? [42, showsBoth ? 62 : 46] : [42, 21];
     return (
@@ -173,7 +180,7 @@ function Picture(props: Props) {
         d={`M0 ${last + 26} H${width} V${height - 14} q0 14 -14 14 H14 q-14 0 -14 -14 Z`}
         style={{ fill: SCENERY.wood }}
       />
-      {forks.slice(1).map(({ level, index, key, verdict, isSkipped }) => {
+      {forks.slice(1).map(({ level, index, key, verdict, isSkipped, isRepaired }) => {
         const [from, to] = [place(level - 1, index >> 1), place(level, index)];
         return (
           <path
@@ -181,7 +188,10 @@ function Picture(props: Props) {
             d={`M${from.x} ${from.y} Q${to.x} ${from.y} ${to.x} ${to.y}`}
             strokeWidth={(isWide ? 4 : 2.5) * (4.5 - level)}
             opacity={isSkipped ? 0.3 : 1}
-            style={{ fill: "none", stroke: verdict === "bad" ? color("bad") : SCENERY.wood }}
+            style={{
+              fill: "none",
+              stroke: verdict === "bad" ? color("bad") : isRepaired ? color("good") : SCENERY.wood,
+            }}
           />
         );
       })}
@@ -196,16 +206,19 @@ function Picture(props: Props) {
           >
             <Plate fork={fork} isLeaf={level === LEAF_LEVEL} isWide={isWide} />
           </Clickable>
-          {facts.view === "compared" && fork.verdict === "bad" && level < LEAF_LEVEL && isWide && (
-            <Chip
-              x={44}
-              y={level === 0 ? -20 : 0}
-              anchor="start"
-              text={`${16 >> level} suspects`}
-              hue="bad"
-              size={13}
-            />
-          )}
+          {facts.view === "compared" &&
+            (fork.verdict === "bad" || fork.isRepaired) &&
+            level < LEAF_LEVEL &&
+            isWide && (
+              <Chip
+                x={44}
+                y={level === 0 ? -20 : 0}
+                anchor="start"
+                text={`${16 >> level} suspects`}
+                hue={fork.isRepaired ? "gray" : "bad"}
+                size={13}
+              />
+            )}
         </At>
       ))}
       <Rows {...props} top={last + (isWide ? 38 : 34)} />
@@ -228,7 +241,9 @@ function Picture(props: Props) {
             from={[edge, wire]}
             to={[width - edge, wire]}
             messages={messages.filter(
-              ({ fate }) => fate === "flying" || (fate === "lost" && facts.view === "both"),
+              ({ fate }) =>
+                fate === "flying" ||
+                (fate === "lost" && facts.view === "both" && forks[0]!.verdict === "bad"),
             )}
           />
         </g>

@@ -1,16 +1,19 @@
 /** The tombstone's grace period as a stretch of safe ground, and each repair as a pin before or after its end. */
-import type { Race } from "../../../../protocols/anti-entropy/shop.ts";
-import { At, color, EDGE, Mark, Text, tint } from "../../kit/index.ts";
+import type { Race, Shop } from "../../../../protocols/anti-entropy/shop.ts";
+import { At, color, EDGE, Mark, Text, tint, useEnvironment } from "../../kit/index.ts";
+import { formatTime } from "./Record.tsx";
 
 interface GraceProps {
   readonly race: Race | null;
+  readonly outage: Shop["outage"];
   readonly time: number;
   readonly left: number;
   readonly right: number;
   readonly y: number;
 }
 
-export function Grace({ race, time, left, right, y }: GraceProps) {
+export function Grace({ race, outage, time, left, right, y }: GraceProps) {
+  const { isForChild } = useEnvironment();
   const middle = (left + right) / 2;
   const xOf = (at: number) =>
     race
@@ -32,12 +35,47 @@ export function Grace({ race, time, left, right, y }: GraceProps) {
         style={{ stroke: color("blue") }}
       />
       <At x={xOf(time)} y={y + 32}>
-        <Text text="now" hue="blue" size={13} />
+        <Text text={isForChild ? "now" : `now ${formatTime(time)}`} hue="blue" size={13} />
       </At>
+      {race && !isForChild && (
+        <>
+          <Text
+            x={left}
+            y={y + 56}
+            anchor="start"
+            text={`deleted ${formatTime(race.deleted)}`}
+            size={13}
+          />
+          <Text
+            x={middle}
+            y={y + 56}
+            anchor="start"
+            text={`purge at ${formatTime(purge)}`}
+            size={13}
+          />
+        </>
+      )}
+      {race && outage && (
+        <>
+          <path
+            d={`M${xOf(outage[0])} ${y - 20} H${xOf(outage[1] ?? time)}`}
+            strokeWidth={8}
+            style={{ stroke: color("gray") }}
+          />
+          <Text
+            x={left}
+            y={y - 36}
+            anchor="start"
+            text={isForChild ? "n2 naps" : "n2 is down"}
+            hue="gray"
+            size={13}
+          />
+        </>
+      )}
       <Text
-        x={middle}
-        y={y - 60}
-        text={race?.repairs.length ? "repairs" : "no repair yet"}
+        x={race?.repairs.length ? xOf(race.repairs[0]!) : middle}
+        y={y - 58}
+        text={race?.repairs.length ? "repair" : "no repair yet"}
         hue="gray"
       />
       {race?.repairs.map((at, i) => {
