@@ -34,3 +34,9 @@ test("night falls even while Alice is down", () => {
     facts: { night: 2, attackers: null },
   });
 });
+
+test("losing ack 2 leaves two levels of knowledge", () => {
+  expect(figureOf(play(scenario, "3-two-confirmations.txt", 2.6), "knowledge")).toMatchObject({
+    facts: { received: 1 },
+  });
+});

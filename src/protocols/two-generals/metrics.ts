@@ -12,6 +12,7 @@ import {
   numberOf,
   type Card,
   type Figure,
+  type Illustration,
   type TableRow,
   type World,
   type Micros,
@@ -254,3 +255,25 @@ export const tally = defineMetric<Tally>({
     };
   },
 });
+
+/** Draws the percentage of nights that ended in each way. */
+export const calendar = {
+  ...tally,
+  id: "calendar",
+  read: () => [],
+  plots: () => [],
+  figure({ tried }: Tally): Illustration<Probabilities> | null {
+    const now = tried.at(-1);
+    if (!now) return null;
+    return {
+      type: "illustration",
+      name: "two-generals/calendar",
+      title: plural(nightsOf(now), "{n} night", "{n} nights"),
+      facts: {
+        both: percentOf(now, "both"),
+        alone: percentOf(now, "alone"),
+        nobody: percentOf(now, "nobody"),
+      },
+    };
+  },
+};

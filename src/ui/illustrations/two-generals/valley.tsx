@@ -114,6 +114,7 @@ function General({ side, ...props }: PictureProps<Valley> & { readonly side: num
   const isDown = nodeOf(id)?.status === "crashed";
   const isAway = isForChild && !isDown && props.facts.attackers?.includes(id) === true;
   if (isAway) return null;
+  const isAlone = props.facts.attackers?.length === 1 && props.facts.attackers[0] === id;
   return (
     <At x={camps[side]!} y={road - size / 2 + 8}>
       <Clickable
@@ -128,7 +129,7 @@ function General({ side, ...props }: PictureProps<Valley> & { readonly side: num
             id={id}
             size={size}
             shirt={isDown ? "gray" : undefined}
-            mood={isHidden ? "neutral" : undefined}
+            mood={isHidden ? "neutral" : isAlone && !isDown ? "sad" : undefined}
           />
         </At>
         {isDown && <Mark kind="cross" x={0.4 * size} y={-0.4 * size} size={0.36 * size} />}
