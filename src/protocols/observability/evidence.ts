@@ -39,7 +39,8 @@ export type Evidence = Readonly<
   | { type: "none"; reason: string }
   | { type: "notes"; tracks: readonly Track[] }
   | { type: "timelines"; timelines: readonly Timeline[]; showsSelfTime: boolean }
-  | { type: "budget"; orders: number; bad: number; rate: number | null }
+  | { type: "budget"; orders: number; bad: number; rate: number | null; showsRate: boolean }
+  | { type: "sampled"; orders: number; bad: number; kept: number }
   | {
       type: "times";
       orders: readonly { ms: number; isBad: boolean }[];
@@ -121,12 +122,13 @@ const timelinesOf =
   });
 
 const budgetOf =
-  (hasRate: boolean) =>
+  (topic: "sli" | "slo" | "burn") =>
   (ops: Collector): Evidence => ({
     type: "budget",
     orders: total(ops, FRONT, "calls"),
     bad: total(ops, FRONT, "bad"),
-    rate: hasRate ? (burnRate(ops) ?? 0) : null,
+    rate: topic === "sli" ? null : (burnRate(ops) ?? 0),
+    showsRate: topic === "burn",
   });
 
 const countsOf =
@@ -175,8 +177,15 @@ export const pictures = [
     type: "notes",
     tracks: tracksOf(traces.slice(-SERVICES.length).flat()),
   })),
-  shopWith("sli", "The last 10 seconds", budgetOf(false)),
-  shopWith("budget", "The last 10 seconds", budgetOf(true)),
+  shopWith("sli", "The last 10 seconds", budgetOf("sli")),
+  shopWith("slo", "The last 10 seconds", budgetOf("slo")),
+  shopWith("budget", "The last 10 seconds", budgetOf("burn")),
+  shopWith("sampled", "Which orders leave a trace?", (ops) => ({
+    type: "sampled",
+    orders: total(ops, FRONT, "calls"),
+    bad: total(ops, FRONT, "bad"),
+    kept: ops.traces.filter((trace) => trace.some(isBad)).length,
+  })),
   shopWith("order-times", "How long each order took", timesOf),
   shopWith("good-trace", "Follow the order", timelinesOf(["good"])),
   shopWith("bad-trace", "Who did it?", timelinesOf(["bad"])),

@@ -16,7 +16,7 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { Floor } from "./parts/Floor.tsx";
-import { Budget, Counts, Logs, Times } from "./parts/Metrics.tsx";
+import { Budget, Counts, Logs, Sampled, Times } from "./parts/Metrics.tsx";
 import { Paper } from "./parts/Paper.tsx";
 import { Notes, Pieces, Timelines } from "./parts/Traces.tsx";
 
@@ -61,6 +61,7 @@ function Board({
         )}
         {evidence.type === "pieces" && <Pieces {...sheet} evidence={evidence} />}
         {evidence.type === "budget" && <Budget {...sheet} evidence={evidence} />}
+        {evidence.type === "sampled" && <Sampled {...sheet} evidence={evidence} />}
         {evidence.type === "times" && <Times {...sheet} evidence={evidence} />}
         {evidence.type === "counts" && <Counts {...sheet} evidence={evidence} />}
         {evidence.type === "logs" && <Logs {...sheet} evidence={evidence} />}
@@ -163,6 +164,7 @@ function Picture(props: PictureProps<Shop>) {
       <Floor
         facts={facts}
         messages={messages}
+        isDeciding={props.deciding !== null}
         width={width}
         height={floor}
         collector={isWide ? [70, floor + 110] : [100, floor]}
@@ -186,6 +188,8 @@ function summarize(evidence: Evidence, services: Shop["services"]): string {
         .join(" ");
     case "budget":
       return `${evidence.bad} of ${evidence.orders} orders were bad.`;
+    case "sampled":
+      return `${evidence.bad} of ${evidence.orders} orders were bad, and ${evidence.kept} of those left a trace.`;
     case "times":
       return `The average order took ${evidence.mean} ms.`;
     case "counts":

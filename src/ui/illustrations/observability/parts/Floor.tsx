@@ -41,11 +41,13 @@ interface CustomerProps {
 
 /** Draws a customer, centered on the origin. A narrow picture has no room for two speech bubbles. */
 function Customer({ id, isWide, isLab }: CustomerProps) {
+  const { nodeOf } = useEnvironment();
+  const isAnxious = !isLab && nodeOf("ops")?.stateName === "alerting";
   const size = !isWide ? 42 : isLab ? 56 : 76;
   const [name, bubble] = isLab ? [size / 2 + 8, size / 2 + 2] : isWide ? [50, 42] : [31, 24];
   const person = (
     <>
-      <Person id={id} size={size} />
+      <Person id={id} size={size} mood={isAnxious ? "worried" : undefined} />
       <Text y={name} text={id} />
     </>
   );
@@ -76,18 +78,19 @@ interface DeskProps {
   readonly look: number;
   readonly isWide: boolean;
   readonly hasTag: boolean;
+  readonly isDeciding: boolean;
   readonly isLab: boolean;
 }
 
 /** Draws a service as a worker behind a desk, with the tag of its latest span. Its face never gives a bug away. */
-function Desk({ service: { id, emblem }, look, isWide, hasTag, isLab }: DeskProps) {
+function Desk({ service: { id, emblem }, look, isWide, hasTag, isDeciding, isLab }: DeskProps) {
   const { nodeOf, isCut } = useEnvironment();
   const view = nodeOf(id)?.view;
   // The lesson makes the learner find faults in the evidence, but in the lab, they're the learner's own doing.
   const isDown = isLab && nodeOf(id)?.status === "crashed";
-  const isMuted = isLab && isCut(id, "ops");
+  const isMuted = !isDeciding && isCut(id, "ops");
   const [half, size] = isWide ? [50, 58] : [35, 36];
-  const tag = hasTag ? view?.rows?.[0] : undefined;
+  const tag = hasTag && !isMuted ? view?.rows?.[0] : undefined;
   return (
     <Clickable
       subject={{ type: "node", id }}
@@ -151,6 +154,7 @@ function Desk({ service: { id, emblem }, look, isWide, hasTag, isLab }: DeskProp
 interface FloorProps {
   readonly facts: Shop;
   readonly messages: readonly Traveler[];
+  readonly isDeciding: boolean;
   readonly width: number;
   readonly height: number;
   /** Where the reports go. */
@@ -160,6 +164,7 @@ interface FloorProps {
 export function Floor({
   facts: { services, evidence, isLab },
   messages,
+  isDeciding,
   width,
   height,
   collector,
@@ -199,6 +204,7 @@ export function Floor({
             look={i + 2}
             isWide={isWide}
             hasTag={followsOrder}
+            isDeciding={isDeciding}
             isLab={isLab}
           />
         </At>

@@ -16,7 +16,11 @@ const MAX_PARCELS = 24;
 const DAYS = 30;
 
 /** Draws the recent orders, and how much of the month the error budget would last at their rate. */
-export function Budget({ evidence: { orders, bad, rate }, width, height }: SheetProps<"budget">) {
+export function Budget({
+  evidence: { orders, bad, rate, showsRate },
+  width,
+  height,
+}: SheetProps<"budget">) {
   const { isForChild } = useEnvironment();
   const size = width > 450 ? 18 : 13;
   const count = Math.min(orders, MAX_PARCELS);
@@ -38,7 +42,9 @@ export function Budget({ evidence: { orders, bad, rate }, width, height }: Sheet
               ? `Late pizzas: ${bad}`
               : rate === null
                 ? `SLI: ${100 - percent}% good orders`
-                : `${percent}% bad ÷ 1% budget = burn rate ${rate}×`
+                : showsRate
+                  ? `${percent}% bad ÷ 1% budget = burn rate ${rate}×`
+                  : `${percent}% bad, with a budget of 1%`
           }
         />
         {Array.from({ length: count }, (_, i) => (
@@ -80,6 +86,40 @@ export function Budget({ evidence: { orders, bad, rate }, width, height }: Sheet
           />
         </At>
       )}
+    </>
+  );
+}
+
+/** Draws the recent orders, the bad ones that head sampling kept, and the ones that tail sampling would keep. */
+export function Sampled({ evidence: { orders, bad, kept }, width, height }: SheetProps<"sampled">) {
+  const [left, size] = width > 450 ? [130, 15] : [104, 13];
+  const step = Math.min(34, (width - left - 8) / Math.min(MAX_PARCELS, orders || 1));
+  const rows = [
+    { label: "Recent orders", count: orders },
+    { label: "Head sampling\nkept", count: Math.min(kept, bad) },
+    { label: "Tail sampling\nwould keep", count: bad },
+  ];
+  return (
+    <>
+      <Paper width={width} height={height} />
+      {rows.map(({ label, count }, row) => (
+        <At key={label} y={(height * (row + 0.55)) / 3.1}>
+          <Text x={8} anchor="start" text={label} size={size} />
+          {count === 0 && (
+            <Text x={left} anchor="start" text="no bad orders" hue="bad" size={size} />
+          )}
+          {Array.from({ length: Math.min(count, MAX_PARCELS) }, (_, i) => (
+            <At key={i} x={left + step * (i + 0.5)} y={-0.2 * step}>
+              <Emblem name="package" size={0.95 * step} />
+              <Mark
+                kind={i < bad ? "cross" : "check"}
+                y={0.55 * step}
+                size={Math.max(12, 0.6 * step)}
+              />
+            </At>
+          ))}
+        </At>
+      ))}
     </>
   );
 }

@@ -75,6 +75,7 @@ function Waterfall({
     rx: 3,
   });
   const hasFailed = tracks.some(({ failed }) => failed);
+  const splits = showsSelfTime && !hasFailed;
   return (
     <>
       <Paper width={width} height={height} />
@@ -85,7 +86,7 @@ function Waterfall({
         text={`A ${kind} order${id ? `: trace ${id}` : ""}`}
         size={size}
       />
-      {showsSelfTime && id && !hasFailed && (
+      {splits && id && (
         <Text x={width - 6} y={top / 2 + 2} anchor="end" text="self time" size={13} hue="gray" />
       )}
       {!id && (
@@ -97,8 +98,24 @@ function Waterfall({
           size={size + 2}
         />
       )}
-      {tracks.map(({ service, spans, waits, ms, selfMs, failed }, i) => {
-        const splits = showsSelfTime && !hasFailed;
+      {splits &&
+        id &&
+        services.map(
+          ({ id: service }, i) =>
+            !tracks.some((one) => one.service === service) && (
+              <Text
+                key={service}
+                x={8 + depthOf(service) * (isWide ? 12 : 6)}
+                y={top + step * (i + 0.5)}
+                anchor="start"
+                text={`${service}: span missing`}
+                size={size}
+                hue="warning"
+              />
+            ),
+        )}
+      {tracks.map(({ service, spans, waits, ms, selfMs, failed }, position) => {
+        const i = splits ? services.findIndex((one) => one.id === service) : position;
         const hue = failed || (splits && selfMs === most) ? "bad" : "blue";
         const indent = 8 + depthOf(service) * (isWide ? 12 : 6);
         const row = (
