@@ -8,6 +8,6 @@ const figureAt = (run: string, seconds: number, id: string) =>
 
 test("a table of IDs would skip only the repeated order", () => {
   expect(figureAt("5-pause", 8, "saved-ids")).toMatchObject({
-    rows: ["$20", "$20", "skip"].map((value) => ({ cards: [{}, {}, { value }] })),
+    facts: [false, false, true].map((isRepeat) => ({ isRepeat })),
   });
 });

@@ -2,6 +2,7 @@
 import { defineChecks, type Illustration, type NodeId, type Outcome } from "#sdk";
 import type { Stored } from "./replica.ts";
 import { logAt, partitionIn, replicasIn } from "./selectors.ts";
+import type { logEvents } from "./text.ts";
 
 /** The most orders that the picture has room for. */
 const SHOWN = 3;
@@ -13,7 +14,13 @@ interface Order {
   readonly outcome: Outcome | null;
 }
 
-export interface Copies {
+interface History {
+  readonly orders: readonly Order[];
+  /** The items that each replica last erased to match its leader. */
+  readonly erased: Readonly<Record<NodeId, readonly string[]>>;
+}
+
+export interface Copies extends Pick<History, "erased"> {
   /** The first entries of each log. */
   readonly logs: readonly { readonly id: NodeId; readonly items: readonly string[] }[];
   /** An order is lost if it was confirmed and the leader lacks it. */
@@ -27,20 +34,28 @@ export interface Copies {
 
 /** Creates a picture of the replicas. */
 export const copies = (id: string, focus: "watermark" | "controller") =>
-  defineChecks().defineMetric<readonly Order[]>({
+  defineChecks<typeof logEvents>().defineMetric<History>({
     id,
     current: true,
-    start: () => [],
+    start: () => ({ orders: [], erased: {} }),
     on: {
-      call: (orders, { data: { op, operation } }) => [
-        ...orders.slice(1 - SHOWN),
-        { op, item: operation.key ?? "", outcome: null },
-      ],
-      return: (orders, { data: { op, outcome } }) =>
-        orders.map((order) => (order.op === op ? { ...order, outcome } : order)),
+      call: (all, { data: { op, operation } }) => ({
+        ...all,
+        orders: [...all.orders.slice(1 - SHOWN), { op, item: operation.key ?? "", outcome: null }],
+      }),
+      return: (all, { data: { op, outcome } }) => ({
+        ...all,
+        orders: all.orders.map((order) => (order.op === op ? { ...order, outcome } : order)),
+      }),
+      log: {
+        truncated: (all, { keys }, { node }) => ({
+          ...all,
+          erased: { ...all.erased, [node]: keys.slice(0, SHOWN) },
+        }),
+      },
     },
     read: () => [],
-    figure(orders, world): Illustration<Copies> {
+    figure({ orders, erased }, world): Illustration<Copies> {
       const { leader, isr } = partitionIn(world);
       const disk = (leader === null ? {} : world.node(leader).disk) as Partial<Stored>;
       const isMissing = (op: number): boolean =>
@@ -60,6 +75,7 @@ export const copies = (id: string, focus: "watermark" | "controller") =>
             ...order,
             isLost: order.outcome === "ok" && isMissing(order.op),
           })),
+          erased,
           leader,
           watermark: focus === "watermark" ? Math.min(SHOWN, disk.highWatermark ?? 0) : null,
           isr: focus === "controller" ? isr : null,

@@ -1,13 +1,21 @@
-/** A close-up of what deduplication would do with the processed events. */
-import { defineChecks, valueColor, type Card, type NodeId, type Token } from "#sdk";
+/** Collects the facts for a picture of what deduplication would do with the processed events. */
+import { defineChecks, type Illustration, type NodeId } from "#sdk";
 import type { Entry } from "./messages.ts";
 import { MAIL } from "./metrics.ts";
 import type { logEvents } from "./text.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents>();
 
-/** The most attempts that the close-up has room for. */
+/** The most attempts that the picture has room for. */
 const MAX_TRIES = 3;
+
+/** One time that a mailer processed an event, and whether the table would already have had its ID. */
+export interface Attempt {
+  readonly node: NodeId;
+  readonly offset: number;
+  readonly key: string;
+  readonly isRepeat: boolean;
+}
 
 /** Shows what a shared table of order IDs would do with the first few processed events. The protocol keeps no table. */
 export const savedIds = defineMetric<readonly (Entry & { readonly node: NodeId })[]>({
@@ -20,28 +28,15 @@ export const savedIds = defineMetric<readonly (Entry & { readonly node: NodeId }
     },
   },
   read: () => [],
-  figure(tries) {
-    if (tries.length === 0) return null;
-    const idOf = ({ offset, key }: Entry): Token => ({
-      text: `${offset}: ${key}`,
-      epoch: valueColor(key),
-    });
-    const link = { sign: "to" } as const;
-    const rows = tries.map((one, i) => {
-      const before = tries.slice(0, i);
-      const saved = before.map((it): Token =>
-        it.op === one.op ? { ...idOf(it), state: "current" } : idOf(it),
-      );
-      const result: Card = before.some(({ op }) => op === one.op)
-        ? { title: "Seen it", value: "skip", severity: "warning" }
-        : { title: "New", value: "$20", severity: "good" };
-      const cards: Card[] = [
-        { title: one.node, tone: "follower", tokens: [idOf(one)] },
-        { title: "Saved IDs", tokens: i > 0 ? saved : [{ text: "none", state: "open" }], link },
-        { ...result, link },
-      ];
-      return { cards };
-    });
-    return { type: "cards", title: "Check the ID before each coupon", rows };
-  },
+  figure: (tries): Illustration<readonly Attempt[]> => ({
+    type: "illustration",
+    name: "publish-subscribe/ledger",
+    title: "What if each mailer checks the order’s ID first?",
+    facts: tries.map(({ node, offset, key, op }, i) => ({
+      node,
+      offset,
+      key,
+      isRepeat: tries.slice(0, i).some((one) => one.op === op),
+    })),
+  }),
 });

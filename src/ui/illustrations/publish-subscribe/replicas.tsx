@@ -32,6 +32,7 @@ const emblemOf = (item: string): string => EMBLEMS[item] ?? "wrapped-gift";
 
 interface ShelfProps {
   readonly log: Copies["logs"][number];
+  readonly erased: readonly string[];
   readonly isLeader: boolean;
   readonly width: number;
   readonly height: number;
@@ -40,11 +41,12 @@ interface ShelfProps {
 }
 
 /** Draws a broker from its top left corner. */
-function Shelf({ log: { id, items }, isLeader, width, height, isUnseen }: ShelfProps) {
+function Shelf({ log: { id, items }, erased, isLeader, width, height, isUnseen }: ShelfProps) {
   const { nodeOf, isForChild } = useEnvironment();
   const isDown = nodeOf(id)?.status === "crashed";
   const head = height > 80 ? 26 : 17;
   const [pitch, room] = [width / SLOTS, height - head - 5];
+  const gone = erased.find((item) => !items.includes(item));
   return (
     <Clickable subject={{ type: "node", id }} x={-4} y={-4} width={width + 8} height={height + 8}>
       <g strokeWidth={2} style={{ stroke: EDGE }}>
@@ -94,6 +96,18 @@ function Shelf({ log: { id, items }, isLeader, width, height, isUnseen }: ShelfP
             size={0.88 * Math.min(pitch, room)}
           />
         ))
+      )}
+      {gone && !isUnseen && items.length < SLOTS && (
+        <At x={pitch * (items.length + 0.5)} y={head + room / 2}>
+          <At opacity={0.3}>
+            <Emblem name={emblemOf(gone)} size={0.88 * Math.min(pitch, room)} />
+          </At>
+          {pitch > 60 ? (
+            <Chip text="erased" hue="bad" look="solid" size={13} />
+          ) : (
+            <Mark kind="cross" />
+          )}
+        </At>
       )}
       {isLeader && !isDown && <Crown x={width - head} y={head / 2 - 3} size={1.5 * head} />}
       {isDown && <Mark kind="cross" x={width - head} y={head / 2} size={head + 3} />}
@@ -235,6 +249,7 @@ function Picture({ facts, width, height, messages: all, deciding }: PictureProps
           <At x={left} y={yOf(i)}>
             <Shelf
               log={log}
+              erased={facts.erased[log.id] ?? []}
               isLeader={log.id === leader}
               width={shelf}
               height={tall}

@@ -194,15 +194,18 @@ export function Log({ facts: { batch, focus }, shelf, partition, width, height }
       )}
       {focus === "lag" && (
         <At x={width - end} y={floor}>
-          {Array.from({ length: Math.min(MAX_PILE, lag) }, (_, i) => (
-            <Emblem
-              key={i}
-              name="package"
-              x={parcel * ((i % 5) + 0.7)}
-              y={-Math.min(parcel, (floor - 26) / 4) * (Math.floor(i / 5) + 0.5)}
-              size={1.1 * parcel}
-            />
-          ))}
+          {Array.from(
+            { length: Math.max(0, Math.min(MAX_PILE, length - first - SLOTS)) },
+            (_, i) => (
+              <Emblem
+                key={i}
+                name="package"
+                x={parcel * ((i % 5) + 0.7)}
+                y={-Math.min(parcel, (floor - 26) / 4) * (Math.floor(i / 5) + 0.5)}
+                size={1.1 * parcel}
+              />
+            ),
+          )}
           <Chip
             x={end / 2 - 3}
             y={14 - floor}

@@ -20,7 +20,7 @@ import {
 const COMMITS = { open: "gray", saved: "good", refused: "bad" } as const;
 
 /** Draws a mailbox that is 48 by 62 units and stands on y = 0. */
-function Mailbox({ isOn }: { readonly isOn: boolean }) {
+export function Mailbox({ isOn }: { readonly isOn: boolean }) {
   return (
     <g strokeWidth={2} style={{ stroke: EDGE, fill: tint(isOn ? "blue" : "gray", 0.55) }}>
       <path d="M-24 0 V-40 a24 22 0 0 1 48 0 V0 h-7 v-7 h-34 v7 Z" />
@@ -155,7 +155,10 @@ export function Station(props: StationProps) {
 const COUPON = "M-23 -13 H23 v8 a5 5 0 0 0 0 10 v8 H-23 v-8 a5 5 0 0 0 0 -10 Z";
 
 interface CustomerProps {
-  readonly order: Topic["orders"][number];
+  readonly order: Pick<
+    Topic["orders"][number],
+    "key" | "coupons" | "isSkipped" | "placed" | "served"
+  >;
   readonly width: number;
   /** The time, if the scene is about how long the customer waits. */
   readonly now: number | null;
