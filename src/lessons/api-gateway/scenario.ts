@@ -13,7 +13,7 @@ import {
 import { API_KEYS, CANARY, ROUTES, STABLE } from "../../protocols/api-gateway/api.ts";
 import { appConfig, appNode, botNode } from "../../protocols/api-gateway/callers.ts";
 import { intruders, rejected, versions } from "../../protocols/api-gateway/close-ups.ts";
-import { lobby, theater } from "../../protocols/api-gateway/theater.ts";
+import { leakyBucket, lobby, theater } from "../../protocols/api-gateway/theater.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/api-gateway/text.ts";
 import { presets } from "./text.ts";
@@ -131,7 +131,7 @@ export const scenario = lesson({
   rules,
   presets,
   monitors: [onlyKnownClients, withinLimit, appsServed],
-  metrics: [worst, allowance, intruders, versions, rejected, theater, lobby],
+  metrics: [worst, allowance, intruders, versions, rejected, theater, lobby, leakyBucket],
   dashboard: ["allowance", "worst", "versions"],
   operations: [{ f: "request", label: "request", arguments: ["key"] }],
   keys: [...Object.keys(ROUTES), "admin"],

@@ -1,5 +1,6 @@
 /** Collects the facts for the picture of the theater: its callers, entrances, queues, and limiters. */
 import {
+  figureMetric,
   contextOf,
   defineChecks,
   MINUTE,
@@ -207,3 +208,10 @@ export const lobby: VisualMetric<Notes> = {
     return drawTheater(present, world, true);
   },
 };
+
+export const leakyBucket = figureMetric("leaky", (): Illustration<null> => ({
+  type: "illustration",
+  name: "api-gateway/leaky",
+  title: "What if four requests come at once?",
+  facts: null,
+}));

@@ -31,6 +31,13 @@ const NEWS: Readonly<Record<string, readonly [string, string, Hue, Mood]>> = {
   silence: ["no reply", "no reply", "bad", "sad"],
 };
 
+/** What each error means, for a picture that has room to say it. */
+const MEANINGS: Readonly<Record<string, string>> = {
+  "401": "401 bad key",
+  "429": "429 too many",
+  "504": "504 timeout",
+};
+
 /** Draws a caller with the answer to its latest request. */
 export function Caller({ id, facts, size }: { id: string; facts: Theater; size: number }) {
   const { isForChild, nodeOf } = useEnvironment();
@@ -60,7 +67,7 @@ export function Caller({ id, facts, size }: { id: string; facts: Theater; size: 
       {text && (
         <Chip
           y={0.25 * size + 26}
-          text={isForChild ? simple! : text}
+          text={isForChild ? simple! : ((size > 50 ? MEANINGS[text] : undefined) ?? text)}
           hue={hue}
           look="solid"
           size={13}

@@ -1,6 +1,16 @@
 /** What the gateway consults. The origin is the panel's top left corner. */
 import type { Theater } from "../../../../protocols/api-gateway/theater.ts";
-import { Arrow, At, Chip, color, Emblem, Mark, Text, type PictureProps } from "../../kit/index.ts";
+import {
+  Arrow,
+  At,
+  Chip,
+  color,
+  Emblem,
+  hueOf,
+  Mark,
+  Text,
+  type PictureProps,
+} from "../../kit/index.ts";
 import { Buckets, Meters, Windows } from "./Limiters.tsx";
 
 type Props = PictureProps<Theater>;
@@ -98,13 +108,43 @@ function Versions({ facts: { booths, canary, isLab }, width, height }: Props) {
   });
 }
 
+/** Draws how many requests each key has sent through a gateway that has no limit. */
+function Unlimited({ facts: { bursts }, width, height }: Props) {
+  const size = width > 500 ? 17 : 13;
+  const rows = ["alice", "bot"].map((client) => ({
+    client,
+    count: bursts.reduce((sum, one) => sum + (one.client === client ? one.count : 0), 0),
+  }));
+  const unit = (width - 9 * size) / Math.max(250, ...rows.map(({ count }) => count));
+  return (
+    <>
+      <Text x={width / 2} y={0.17 * height} text="No limit: everything gets in" size={size} />
+      {rows.map(({ client, count }, i) => (
+        <At key={client} x={4.5 * size} y={(0.46 + 0.31 * i) * height}>
+          <Text x={-8} anchor="end" text={client} size={size} />
+          <rect
+            y={-0.8 * size}
+            width={unit * count}
+            height={1.6 * size}
+            rx={3}
+            style={{ fill: color(hueOf(client)) }}
+          />
+          <Text x={unit * count + 8} anchor="start" text={String(count)} size={size} />
+        </At>
+      ))}
+    </>
+  );
+}
+
 /** Draws the part of the gateway's state that matters under the run's settings. */
 export function Desk(props: Props) {
-  const { canary, limiter, visits, keys, isLab } = props.facts;
-  const isAboutKeys = isLab
-    ? keys === null
-    : ["waiting", "200"].includes(visits["eve"]?.status ?? "");
+  const { canary, limiter, visits, keys, bursts, isLab } = props.facts;
+  const eve = visits["eve"]?.status;
+  const isEveRefused = eve === "401" && bursts.length === 0 && props.deciding === null;
+  const isAboutKeys = isLab ? keys === null : eve === "waiting" || eve === "200" || isEveRefused;
   if (canary !== null) return <Versions {...props} />;
+  if (limiter === null && !isLab && bursts.some(({ client }) => client === "bot"))
+    return <Unlimited {...props} />;
   if (limiter === null || isAboutKeys) return <Lists {...props} />;
   if (limiter === "bucket") return <Buckets {...props} />;
   return isLab ? <Meters {...props} /> : <Windows {...props} />;

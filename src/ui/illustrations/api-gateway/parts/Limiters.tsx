@@ -169,7 +169,11 @@ export function Windows({ facts, width, height, time, deciding }: Props) {
           <At key={name} y={top + ((axis - top) * (row + 0.5)) / 2}>
             <Text x={6} text={name} anchor="start" size={13} />
             {own.map(({ first, last, count }, i) => {
-              const [a, b] = [xOf(first / SECOND), xOf(last / SECOND)];
+              const a = xOf(first / SECOND);
+              const b = Math.max(
+                xOf(last / SECOND),
+                limit > FEW && count > 9 && own.length === 1 ? a + 12 : a,
+              );
               // A label goes on the right if the previous bar or the window's edge is in its way.
               const isAtEdge = isEdgeInTheWay && a >= xOf(start) && a - xOf(start) < 36;
               const isCrowded = isAtEdge || (i > 0 && a - xOf(own[i - 1]!.last / SECOND) < 30);
