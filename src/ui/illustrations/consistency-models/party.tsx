@@ -78,7 +78,7 @@ function Park({ width, height, horizon }: Record<"width" | "height" | "horizon",
 }
 
 function Picture({ facts, width, height, messages, deciding }: PictureProps<Party>) {
-  const { nodeOf, isForChild, isCut } = useEnvironment();
+  const { nodeOf, isForChild, isCut, measure } = useEnvironment();
   const { replicas, requests, isLab } = facts;
   const { inset, signY, scale, arc, guestY, guest, size } = {
     ...LAYOUTS[height as keyof typeof LAYOUTS],
@@ -90,6 +90,8 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
   const xOf = (id: string) => width / 2 + sideOf(id) * (width / 2 - inset);
   const isVan = requests.some(({ key }) => key === "bob");
   const drivers = driversIn(requests);
+  const isStranded =
+    requests.filter(({ f, value }) => f === "read" && value === "Yes").length === 2;
   const news = messages.filter(
     ({ label, from, to, fate }) =>
       !label.startsWith("ack") &&
@@ -126,26 +128,46 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
     const notes = flying.filter(
       (one, i) => flying.findIndex(({ label }) => label === one.label) === i,
     );
+    // With two boards, there's room to leave the last two updates beside the boards that they reached.
+    const landed =
+      replicas.length === 2 && arc > 0 && flying.length === 0 && !isCut(a, b)
+        ? ended
+            .filter((one, i) => ended.findLastIndex(({ label }) => label === one.label) === i)
+            .slice(-2)
+        : [];
+    const labelOf = ({ label }: Traveler) =>
+      label.replace(isForChild ? / ?write| day/ : /(?<=\d) write/, "").trim();
+    const hueFor = ({ value }: Traveler) => (value === undefined ? "blue" : hueOf(value));
     return (
       <g key={a + b}>
         <Link
           {...{ a, b, from, to, bend }}
-          messages={flying.length > 0 ? [] : ended}
+          messages={flying.length + landed.length > 0 ? [] : ended}
           hasLabel={ended.at(-1)?.fate === "lost"}
         />
+        {landed.map((one, i) => {
+          const isForward = one.from === a;
+          const t = i > 0 && landed[0]!.from === one.from ? 0.44 : 0.86;
+          const [x, y] = along(from, to, isForward ? t : 1 - t, bend);
+          const text = isForward ? `${labelOf(one)} › ✓` : `✓ ‹ ${labelOf(one)}`;
+          return <Chip key={one.id} {...{ x, y, text, size }} hue={hueFor(one)} />;
+        })}
         {notes.map((one) => {
           const isForward = one.from === a;
           const margin = isLocal ? 0.32 : arc > 0 ? 0.14 : 0.25;
           const t = margin + (1 - 2 * margin) * one.progress;
           const [x, y] = along(from, to, isForward ? t : 1 - t, bend);
-          const hue = one.value === undefined ? "blue" : hueOf(one.value);
+          const hue = hueFor(one);
           const isCrossing = flying.some((other) => other.from !== one.from);
           // The middle board has no room for a second line, and it never has to wait in these scenes.
           const causes = isLocal || one.to === "n2" ? "" : causesOf(facts, one.label);
-          const label = one.label.replace(isForChild ? / ?write| day/ : /(?<=\d) write/, "").trim();
+          const label = labelOf(one);
           if (isLocal && arc === 0)
             return <circle key={one.id} cx={x} cy={y} r={6} style={{ fill: tint(hue, 1) }} />;
           const text = isLocal ? label : isForward ? `${label} ›` : `‹ ${label}`;
+          const reach =
+            Math.max(measure(text, size), causes ? measure(`after ${causes}`, size) : 0) / 2 + 10;
+          const rise = (causes ? 1.2 : 0.6) * size + 7;
           return (
             <At key={one.id} x={x} y={y + (isCrossing ? (isForward ? -1.3 : 1.3) * size : 0)}>
               {isForChild && !isLocal && (
@@ -156,12 +178,20 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
                   style={{ fill: SURFACE, stroke: EDGE }}
                 />
               )}
-              <Chip
-                text={causes ? `${text}\nafter ${causes}` : text}
-                hue={hue}
-                look="solid"
-                size={size}
-              />
+              <Clickable
+                subject={{ type: "message", id: one.id }}
+                x={-reach}
+                y={-rise}
+                width={2 * reach}
+                height={2 * rise}
+              >
+                <Chip
+                  text={causes ? `${text}\nafter ${causes}` : text}
+                  hue={hue}
+                  look="solid"
+                  size={size}
+                />
+              </Clickable>
             </At>
           );
         })}
@@ -209,6 +239,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
               />
             ))}
           </Van>
+          {isStranded && <Chip y={-42} text="No driver!" hue="warning" look="solid" size={13} />}
           {drivers.length > 1 && (
             <Chip y={-42} text="Two drivers!" hue="bad" look="solid" size={13} />
           )}
