@@ -23,6 +23,8 @@ const clients = nodeSelectors<Session & ClientContext>("client");
 /** A successful read or write. */
 export interface Step {
   readonly client: NodeId;
+  /** Null if another client has sent a request since. */
+  readonly server: NodeId | null;
   readonly f: string;
   readonly key: string;
   readonly value: string;
@@ -49,8 +51,8 @@ type Harm = "backward" | "mismatch" | "lost";
 
 export interface Street {
   readonly counters: readonly Counter[];
-  /** Whether any guarantee is on. Otherwise, no request is checked against a vector. */
-  readonly usesTokens: boolean;
+  /** The kinds of operation that a token remembers, under the guarantees that are on. */
+  readonly remembers: readonly string[];
   readonly visit: Visit | null;
   /** The visitor's token, latest steps, and what went wrong with the last of them. */
   readonly token: VersionVector;
@@ -117,6 +119,7 @@ export const street = defineChecks<Record<never, never>, SessionRequest>().defin
       const { f, key = "day" } = operation;
       const step = {
         client: node,
+        server: visit?.client === node ? visit.server : null,
         f,
         key,
         value: formatValue(f === "read" ? value : operation.value),
@@ -134,13 +137,14 @@ export const street = defineChecks<Record<never, never>, SessionRequest>().defin
     const counters = servers.all(world).slice(0, MAX_SERVERS).map(counterOf);
     const trail = steps.filter(({ client }) => client === visit?.client);
     const counter = counters.find(({ id }) => id === visit?.server);
+    const active = GUARANTEES.filter(({ id }) => ruleOn(world.settings, id));
     return {
       type: "illustration",
       name: "session-guarantees/street",
       title: "When is the party?",
       facts: {
         counters,
-        usesTokens: GUARANTEES.some(({ id }) => ruleOn(world.settings, id)),
+        remembers: [...new Set(active.map(({ past }) => past))],
         visit,
         token: tokenOf(visit && clients.getContext(world.node(visit.client))),
         trail: trail.map((step, i) => ({

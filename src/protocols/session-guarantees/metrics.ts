@@ -9,12 +9,12 @@ import {
   anyFault,
   computedValue,
   figureMetric,
-  formulaNote,
   MILLISECOND,
   numberOf,
-  type Card,
+  ruleOn,
   type ClientContext,
   type Figure,
+  type Illustration,
   type NodeId,
   type TableRow,
   type VersionVector,
@@ -23,7 +23,7 @@ import {
   type Micros,
   type Tag,
 } from "#sdk";
-import type { Session } from "./guarantees.ts";
+import { READ_YOUR_WRITES, type Session } from "./guarantees.ts";
 import { SERVER } from "./invariants.ts";
 import { SPREADING } from "./machine.ts";
 import type { Server, ReplyDetails } from "./state.ts";
@@ -67,10 +67,6 @@ function formulaFault(world: World): string | null {
   return anyFault(world, { maxDelay: 250 * MILLISECOND });
 }
 
-/** How many dots the close-up divides between the reads that missed and the others. */
-const DOTS = 100;
-
-const percent = (part: number): string => `${Math.round(100 * part)}%`;
 const serversIn = (world: World): number => servers.all(world).length;
 
 /** Returns whether the server that answered a read lacked the preceding write. */
@@ -88,6 +84,15 @@ function afterRead(count: Count, client: NodeId, { key = "", stamp }: Last): Cou
     newest: { ...count.newest, [client]: { ...count.newest[client], [key]: stamp } },
   };
 }
+
+export interface Reloads {
+  readonly servers: readonly NodeId[];
+  readonly reads: number;
+  readonly missed: number;
+  readonly usesTokens: boolean;
+}
+
+const MAX_BOOTHS = 5;
 
 export const own: VisualMetric<Count> = defineChecks().defineMetric<Count>({
   id: "own",
@@ -153,44 +158,18 @@ export const own: VisualMetric<Count> = defineChecks().defineMetric<Count>({
         ]
       : []),
   ],
-  figure(count, world) {
-    const { reads, missed, failed } = count;
-    if (reads === 0) return null;
-    const fault = count.fault ?? formulaFault(world);
-    const n = serversIn(world);
-    const odds: Card = {
-      title: "Servers without it",
-      tone: "follower",
-      value: percent(missing(n)),
-      tokens: Array.from({ length: n }, (_, i) =>
-        i === 0
-          ? { emblem: "file-cabinet", severity: "good" }
-          : { emblem: "file-cabinet", state: "open" },
-      ),
-      tokensPerLine: 3,
-      stamp: `${n - 1} of ${n}`,
-    };
-    const measured: Card = {
-      title: "Reads that miss it",
-      value: percent(missed / reads),
-      tokens: Array.from({ length: DOTS }, (_, i) => ({
-        severity: i < Math.round((DOTS * missed) / reads) ? "bad" : "good",
-      })),
-      tokensPerLine: 10,
-      severity: missed > 0 ? "bad" : "good",
-      stamp: `${missed} of ${reads}`,
-    };
-    const notes = [
-      ...(failed > 0 ? [`${failed} more timed out.`] : []),
-      ...(fault === null ? [] : [formulaNote(fault)]),
-    ];
+  figure({ reads, missed }, world): Illustration<Reloads> | null {
+    if (reads === 0 || serversIn(world) > MAX_BOOTHS) return null;
     return {
-      type: "cards",
-      title: "Right after your own write",
-      rows: [
-        { cards: fault === null ? [odds, { ...measured, link: { sign: "to" } }] : [measured] },
-      ],
-      below: notes.join(" "),
+      type: "illustration",
+      name: "session-guarantees/reloads",
+      title: "Reloading right after your own write",
+      facts: {
+        servers: servers.names(world),
+        reads,
+        missed,
+        usesTokens: ruleOn(world.settings, READ_YOUR_WRITES.id),
+      },
     };
   },
 });

@@ -1,6 +1,7 @@
 /** A street of servers. The latest client stands at the one that it's using, and holds its token under that server's vector. */
 import type {
   BusyStreet,
+  Counter,
   Step,
   Street,
   Visit,
@@ -25,12 +26,12 @@ import { Booth, BOOTH } from "./parts/Booth.tsx";
 import { Busy } from "./parts/Busy.tsx";
 import { Token, Vector } from "./parts/Props.tsx";
 
-const WIDE = { boothY: 172, scale: 1.5, arc: 54, personY: 362, person: 80, size: 17, trail: 5 };
-const NARROW = { boothY: 112, scale: 1, arc: 33, personY: 252, person: 58, size: 13, trail: 3 };
+const WIDE = { boothY: 172, scale: 1.5, arc: 54, personY: 362, person: 80, size: 17 };
+const NARROW = { boothY: 112, scale: 1, arc: 33, personY: 252, person: 58, size: 13 };
 const CURB = 40;
 
-const labelOf = ({ f, key, value }: Step) =>
-  `${f === "read" ? "saw" : "wrote"} ${key === "day" ? "" : `${key} `}${value}`;
+const labelOf = ({ f, key, value, server }: Step) =>
+  `${f === "read" ? "saw" : "wrote"} ${key === "day" ? "" : `${key} `}${value}${server ? ` at ${server}` : ""}`;
 
 /** Returns what the visitor says and feels. */
 function reactionOf(
@@ -63,19 +64,30 @@ function reactionOf(
 }
 
 /** Draws the visitor's latest reads and writes, from left to right. Those that went wrong are red. */
-function Trail({ facts, client, layout }: { facts: Street; client: string; layout: typeof WIDE }) {
-  const { size } = layout;
+function Trail({
+  facts,
+  client,
+  size,
+  width,
+}: {
+  facts: Street;
+  client: string;
+  size: number;
+  width: number;
+}) {
   const { measure } = useEnvironment();
-  const steps = facts.trail.slice(-layout.trail);
-  const startOf = (i: number) =>
-    steps.slice(0, i).reduce((x, step) => x + measure(labelOf(step), size) + 2 * size, 4.2 * size);
+  const endOf = (steps: readonly Step[]) =>
+    steps.reduce((x, step) => x + measure(labelOf(step), size) + 2 * size, 4.2 * size);
+  // A phone has no room for the servers' names.
+  const all = facts.trail.map((step) => (width > 500 ? step : { ...step, server: null }));
+  const steps = all.filter((_, i) => endOf(all.slice(i)) < width + size);
   return (
     <>
       <Text x={10} text={`${client}:`} anchor="start" size={size} />
       {steps.map((step, i) => {
         const isHarmed = step.isBadRead || (facts.harm !== null && i === steps.length - 1);
         return (
-          <At key={i} x={startOf(i)}>
+          <At key={i} x={endOf(steps.slice(0, i))}>
             {i > 0 && <Text x={6 - size} text="›" size={size} />}
             <Chip
               text={labelOf(step)}
@@ -111,6 +123,14 @@ function OneVisit({ facts, width, height, messages, deciding }: PictureProps<Str
       (host!.seen[id] ?? 0) >= needed ? "good" : "warning",
     ]),
   );
+  /** Marks what a server that the visitor has given up on still lacks. */
+  const gapsOf = ({ isBehind, seen }: Counter): Record<string, Hue> =>
+    Object.fromEntries(
+      Object.entries(isBehind && visit ? visit.needs : {})
+        .filter(([id, needed]) => (seen[id] ?? 0) < needed)
+        .map(([id]) => [id, "warning"]),
+    );
+  const tokenName = facts.remembers.length === 1 ? `token:\n${facts.remembers[0]} vector` : "token";
   const isSaved = visit?.f === "write" && visit.status === "served";
   const reaction = visit && reactionOf(facts, visit, nodeOf(visit.client)?.annotation === "stale");
   const isOnRight = visit && xOf(visit.server) > width / 2;
@@ -139,11 +159,11 @@ function OneVisit({ facts, width, height, messages, deciding }: PictureProps<Str
         return (
           <At key={counter.id} x={xOf(counter.id)} y={boothY} scale={scale}>
             <Booth counter={counter} isHidden={isHidden}>
-              {facts.usesTokens && (
+              {facts.remembers.length > 0 && (
                 <Vector
                   ids={ids}
                   vector={isHidden ? null : counter.seen}
-                  hues={counter === host && !isSaved ? hues : {}}
+                  hues={counter === host && !isSaved ? hues : gapsOf(counter)}
                 />
               )}
             </Booth>
@@ -181,7 +201,7 @@ function OneVisit({ facts, width, height, messages, deciding }: PictureProps<Str
                 <Vector ids={ids} vector={token} hues={isSaved ? {} : hues} />
                 <Text
                   x={63 * inward}
-                  text={isForChild ? "ticket" : "token"}
+                  text={isForChild ? "ticket" : tokenName}
                   anchor={isOnRight ? "end" : "start"}
                   size={13}
                 />
@@ -212,7 +232,7 @@ function OneVisit({ facts, width, height, messages, deciding }: PictureProps<Str
             />
           </At>
           <At y={height - CURB / 2}>
-            <Trail facts={facts} client={visit.client} layout={layout} />
+            <Trail facts={facts} client={visit.client} size={size} width={width} />
           </At>
         </>
       )}

@@ -26,6 +26,8 @@ interface BoothProps {
   readonly isHidden: boolean;
   /** Lists all three keys, which are too many for a picture each. */
   readonly hasList?: boolean;
+  /** Narrows the walls to this fraction, for a crowded street. */
+  readonly squeeze?: number;
   /** The version vector. */
   readonly children: ReactNode;
 }
@@ -34,6 +36,7 @@ export function Booth({
   counter: { id, copies, isBehind },
   isHidden,
   hasList,
+  squeeze = 1,
   children,
 }: BoothProps) {
   const { nodeOf, you } = useEnvironment();
@@ -42,7 +45,7 @@ export function Booth({
   const name = you === id ? `${id} (you)` : id;
   return (
     <Clickable subject={{ type: "node", id }} x={-60} y={BOOTH.top - 4} width={120} height={130}>
-      <g strokeWidth={1.3} style={{ stroke: EDGE }}>
+      <g strokeWidth={1.3} transform={`scale(${squeeze} 1)`} style={{ stroke: EDGE }}>
         <rect
           x={-54}
           y={BOOTH.top}

@@ -1,0 +1,94 @@
+/** The booths right after a write at the first one, above a crowd that shows how many reloads missed their write. */
+import type { Reloads } from "../../../protocols/session-guarantees/metrics.ts";
+import {
+  At,
+  Chip,
+  Mark,
+  Person,
+  SCENERY,
+  Text,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+import { Booth, BOOTH } from "./parts/Booth.tsx";
+
+const CROWD = 20;
+const PER_ROW = 10;
+
+function Picture({
+  facts: { servers, reads, missed, usesTokens },
+  width,
+  height,
+}: PictureProps<Reloads>) {
+  const isWide = width > 500;
+  const n = servers.length;
+  const [boothY, ground, row, size] = isWide ? [104, 176, 72, 18] : [72, 126, 48, 13];
+  const scale = isWide ? 1.2 : 1;
+  const xOf = (i: number) => (width * (i + 0.5)) / n;
+  const sad = Math.round((CROWD * missed) / reads);
+  return (
+    <>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <rect
+        y={ground - 12}
+        width={width}
+        height={height - ground + 12}
+        rx={12}
+        style={{ fill: SCENERY.sand }}
+      />
+      {servers.map((id, i) => {
+        const day = i === 0 ? { value: "Sun", number: 2 } : { value: "Fri", number: 1 };
+        return (
+          <At key={id} x={xOf(i)} y={boothY} scale={scale}>
+            <Booth
+              counter={{ id, seen: {}, copies: { day }, isBehind: false }}
+              isHidden={false}
+              squeeze={Math.min(1, width / n / scale / 116)}
+            >
+              <Text text={i === 0 ? "has it" : "behind"} size={13} />
+            </Booth>
+          </At>
+        );
+      })}
+      <Text
+        x={width / 2}
+        y={boothY + scale * BOOTH.bottom + 1.2 * size}
+        text={`After a write at ${servers[0]}, ${n - 1} of ${n} servers ${n > 2 ? "are" : "is"} behind (${Math.round((100 * (n - 1)) / n)}%).`}
+        size={size}
+      />
+      {Array.from({ length: CROWD }, (_, i) => (
+        <At
+          key={i}
+          x={(width * ((i % PER_ROW) + 1)) / (PER_ROW + 1)}
+          y={ground + row * (1.1 + Math.floor(i / PER_ROW))}
+        >
+          <Person
+            look={i}
+            size={0.85 * row}
+            mood={i < sad ? "sad" : "happy"}
+            shirt={i < sad ? "bad" : "good"}
+          />
+          <Mark kind={i < sad ? "cross" : "check"} y={0.3 * row} size={0.28 * row} />
+        </At>
+      ))}
+      <Chip
+        x={width / 2}
+        y={height - 2.4 * size}
+        text={`${usesTokens ? "With tokens, " : ""}${missed} of ${reads} reloads missed it (${Math.round((100 * missed) / reads)}%)`}
+        hue={missed > 0 ? "bad" : "good"}
+        look="solid"
+        size={isWide ? 22 : size}
+      />
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: ({ facts: { servers, reads, missed } }) =>
+    `Right after a write, one of ${servers.length} servers has it. ${missed} of ${reads} reloads missed it.`,
+  Picture,
+} satisfies Drawing<Reloads>;
