@@ -19,7 +19,17 @@ import { FRIENDS, isBroken, Stakes, storyOf } from "./parts/Stakes.tsx";
 const RULES = { CP: "ask a majority", AP: "answer alone", CA: "ask the primary" };
 
 /** Draws a guarantee: checked while the mode promises it and it holds, and crossed once it has been violated. */
-function Guarantee({ facts, letter, size }: { facts: Town; letter: "C" | "A"; size: number }) {
+function Guarantee({
+  facts,
+  letter,
+  size,
+  hasRoom,
+}: {
+  facts: Town;
+  letter: "C" | "A";
+  size: number;
+  hasRoom: boolean;
+}) {
   const [text, isViolated] =
     letter === "C" ? ["Consistent", facts.wasStale] : ["Available", facts.wasRefused];
   const kind = isViolated ? "cross" : facts.mode.includes(letter) ? "check" : "unknown";
@@ -34,6 +44,9 @@ function Guarantee({ facts, letter, size }: { facts: Town; letter: "C" | "A"; si
         hue={isViolated ? "bad" : undefined}
         isStruck={isViolated}
       />
+      {kind === "unknown" && hasRoom && (
+        <Text x={size} y={size} anchor="start" text="no guarantee" size={13} hue="gray" />
+      )}
     </>
   );
 }
@@ -57,9 +70,9 @@ function Friends({
     const isHurt = isBroken(facts) && deciding === null && (i === 0 || storyOf(facts) !== "cart");
     // A replica that is deciding hears only from its own client.
     const isHeard = deciding === null || deciding === facts.copies.at(-i)!.id;
-    // A refusal quotes the request, which a child can't read.
+    // A refusal quotes the request, which is too terse for a bubble.
     const node = nodeOf(id);
-    const isToldNo = isForChild && !node?.waitingSince && node?.outcomes?.latest.text === "Refused";
+    const isToldNo = !node?.waitingSince && node?.outcomes?.latest.text === "Refused";
     return (
       <At key={id} x={at(id)[0]} y={at(id)[1]}>
         <Person
@@ -71,8 +84,10 @@ function Friends({
         {isHeard &&
           (hasSeat ? (
             <Bubble {...bubble} text="That’s my seat!" hue={isHurt ? "bad" : "good"} />
+          ) : storyOf(facts) === "seat" && node?.waitingSince ? (
+            <Bubble {...bubble} text="One seat, please!" />
           ) : isToldNo ? (
-            <Bubble {...bubble} text="Not now" hue="bad" />
+            <Bubble {...bubble} text={isForChild ? "Not now" : "I got an error!"} hue="bad" />
           ) : (
             <Speech id={id} {...bubble} />
           ))}
@@ -117,10 +132,10 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Town
           <At
             key={letter}
             {...(hasNetwork
-              ? { x: width - 124, y: 24 + 29 * i }
+              ? { x: width - 124, y: 22 + 40 * i }
               : { x: width / 2 - 116 + 140 * i, y: 13 })}
           >
-            <Guarantee facts={facts} letter={letter} size={isWide ? 17 : 14} />
+            <Guarantee facts={facts} letter={letter} size={isWide ? 17 : 14} hasRoom={hasNetwork} />
           </At>
         ))}
       <At y={top}>

@@ -113,6 +113,8 @@ function Replica({ copy: { id, values, version }, isWide, isHidden, hasVersion }
       id={id}
       width={isWide ? 98 : 78}
       height={isWide || lines > 1 ? 76 : 56}
+      // A crash looks like silence to the replica that is deciding.
+      {...(isHidden && { isDown: false })}
       isLeader={view?.role === "primary"}
       hue={view?.severity === "bad" && !isHidden ? "bad" : undefined}
     >
@@ -154,6 +156,17 @@ export function Network({ facts, width, height, messages, deciding }: NetworkPro
       ? [{ ...count, hue: i === 0 ? "orange" : "blue" } as const]
       : [];
   });
+  /** Returns whether a crash or a partition has broken up a majority since its request finished. */
+  const isPast = (heard: readonly string[]): boolean =>
+    2 * heard.length > ids.length && heard.some((id) => isDown(id) || isCut(heard[0]!, id));
+  // Alice's write has been erased if her own replica has replaced it and no other has it.
+  const saved = facts.places["c1"];
+  const isErased =
+    facts.mode === "AP" &&
+    deciding === null &&
+    !facts.wasStale &&
+    isBroken(facts) &&
+    !copies.some(({ values }) => values.includes(saved!));
   const known = [deciding, ...counts.flatMap(({ heard }) => heard)];
   const shown = messages.filter(
     ({ from, to, fate, label, progress }) =>
@@ -182,7 +195,7 @@ export function Network({ facts, width, height, messages, deciding }: NetworkPro
           key={hue}
           d={`M${[0, 1, 3, 4, 2].flatMap((i) => (heard.includes(ids[i]!) ? at(ids[i]!).join(" ") : [])).join(" L")} Z`}
           strokeWidth={isWide ? 116 : 80}
-          opacity={0.22}
+          opacity={isPast(heard) ? 0.09 : 0.22}
           style={{ fill: color(hue), stroke: color(hue) }}
         />
       ))}
@@ -235,12 +248,20 @@ export function Network({ facts, width, height, messages, deciding }: NetworkPro
           />
         </At>
       ))}
+      {isErased && (
+        <Chip
+          x={at("n1")[0]}
+          y={at("n1")[1] - (isWide ? 54 : 40)}
+          text={`${saved} erased`}
+          hue="bad"
+          look="solid"
+          size={isWide ? 16 : 13}
+        />
+      )}
       {isSplit && <Chip x={width / 2} y={height - 16} text="partition" hue="bad" size={13} />}
       {counts.map(({ heard, hue, isRefused }) => {
         const hasMajority = 2 * heard.length > ids.length;
-        // A crash or a partition can break up a majority after its request has finished.
-        const isPast = hasMajority && heard.some((id) => isDown(id) || isCut(heard[0]!, id));
-        const verdict = isPast
+        const verdict = isPast(heard)
           ? " earlier"
           : hasMajority
             ? ": majority"
@@ -254,7 +275,7 @@ export function Network({ facts, width, height, messages, deciding }: NetworkPro
             x={isWide ? x : hue === "orange" ? 28 : width - 28}
             y={isWide ? y - 52 : height - 16}
             text={`${heard.length} of ${ids.length}${isWide ? verdict : ""}`}
-            hue={isPast ? "gray" : hasMajority ? "good" : isRefused ? "bad" : hue}
+            hue={isPast(heard) ? "gray" : hasMajority ? "good" : isRefused ? "bad" : hue}
             look="solid"
             size={13}
           />
