@@ -19,7 +19,7 @@ import {
 import { Postcard } from "./parts/City.tsx";
 import { layOut, type Layout } from "./parts/layout.ts";
 import { Mail } from "./parts/Mail.tsx";
-import { Overlap, overlapOf, Quorums } from "./parts/Quorums.tsx";
+import { compare, Overlap, Quorums } from "./parts/Quorums.tsx";
 import { Street } from "./parts/Street.tsx";
 
 interface ReplicaProps {
@@ -131,7 +131,11 @@ function Clients({ facts: { clients, rounds }, layout }: { facts: Store; layout:
 /** Writes the quorum sizes beside the replicas, with the sum that decides whether they must overlap. */
 function Sizes({ facts: { sizes, rounds, lab }, y }: { facts: Store; y: number }) {
   const { n, w } = sizes;
-  const [letter, r] = !lab && rounds[1]?.isWrite && rounds.length === 2 ? ["W", w] : ["R", sizes.r];
+  // A read keeps the quorum size that it started with.
+  const last = rounds.at(-1);
+  const readSize = !lab && last && !last.isWrite ? last.need : sizes.r;
+  const [letter, r] =
+    !lab && rounds[1]?.isWrite && rounds.length === 2 ? ["W", w] : ["R", readSize];
   const sign = r + w > n ? ">" : r + w === n ? "=" : "<";
   return (
     <At x={62} y={y}>
@@ -159,9 +163,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Stor
   const compared = layout.isLab
     ? rounds.filter(({ isWrite, stage }, i) => (isWrite ? stage === "done" : i === lastRead))
     : rounds;
-  const shared = overlapOf(compared);
-  const isMissed =
-    compared.length > 1 && compared.every(({ stage }) => stage === "done") && shared.length === 0;
+  const { shared, verdict } = compare(compared, layout);
   return (
     <>
       <rect
@@ -171,7 +173,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Stor
         style={{ fill: SCENERY.paper }}
       />
       <Overlap shared={shared} rows={layout.isLab ? lastRead + 1 : rounds.length} layout={layout} />
-      <Mail facts={facts} layout={layout} messages={messages} />
+      <Mail facts={{ ...facts, rounds: known }} layout={layout} messages={messages} />
       {facts.copies.map((copy) => (
         <Replica
           key={copy.id}
@@ -182,12 +184,11 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Stor
       ))}
       <Quorums rounds={rounds} layout={layout} />
       {isWide && !isForChild && deciding === null && <Sizes facts={facts} y={top + tall / 2} />}
-      {(isMissed || shared.length > 0) && (
+      {verdict && (
         <Chip
           x={isWide ? right + 42 : layout.left / 2}
           y={top + tall / 2}
-          text={`${isMissed ? "No one" : layout.isLab && shared.length > 3 ? shared.length : shared.slice(0, 3).join(", ")}\nin both`}
-          hue={isMissed ? "bad" : "good"}
+          {...verdict}
           look="solid"
           max={layout.isLab && !isWide ? 56 : 70}
           size={isWide ? 16 : 13}

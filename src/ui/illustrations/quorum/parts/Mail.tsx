@@ -4,9 +4,11 @@ import {
   along,
   Arrow,
   At,
+  Chip,
   hueOf,
   Link,
   Mark,
+  Panel,
   useEnvironment,
   type Point,
   type Traveler,
@@ -58,9 +60,30 @@ export function Mail({ facts: { copies, clients, rounds }, layout, messages }: M
   const pairs = ids
     .flatMap((a, i) => cast.slice(i + 1).map((b) => [a, b] as const))
     .filter(([a, b]) => (ids.includes(b) || isInUse(a, b)) && isDrawn(a, b));
+  // Many cut links would be a tangle, so neighbors that are all cut off from the first replica get one fence instead.
+  const far = ids.filter((id) => id !== ids[0] && isCut(ids[0]!, id) && isUp(id));
+  const [first, final] = [far[0] ?? "", far.at(-1) ?? ""];
+  const middle = (layout.xOf(first) + layout.xOf(final)) / 2;
+  const hasFence =
+    !layout.isLab &&
+    pairs.length > 3 &&
+    far.length > 0 &&
+    layout.columnOf(final) - layout.columnOf(first) === far.length - 1;
   const last = rounds.at(-1);
   return (
     <>
+      {hasFence && (
+        <At x={middle} y={layout.top}>
+          <Panel
+            x={(-far.length * layout.step) / 2}
+            y={-26}
+            width={far.length * layout.step}
+            height={layout.tall + 30}
+            hue="bad"
+            isDashed
+          />
+        </At>
+      )}
       {last &&
         !(layout.isLab && last.stage === "failed") &&
         cast.includes(last.client) &&
@@ -73,9 +96,11 @@ export function Mail({ facts: { copies, clients, rounds }, layout, messages }: M
             isDashed={!last.isOver}
           />
         )}
-      {pairs.map(([a, b]) => (
-        <Link key={a + b} a={a} b={b} {...routeOf(a, b, layout)} />
-      ))}
+      {!hasFence &&
+        pairs.map(([a, b]) => <Link key={a + b} a={a} b={b} {...routeOf(a, b, layout)} />)}
+      {hasFence && (
+        <Chip x={middle} y={layout.top - 22} text="cut off" hue="bad" look="solid" size={13} />
+      )}
       {flying.map((message) => {
         const route = routeOf(message.from, message.to, layout);
         const progress = 0.12 + 0.72 * message.progress;

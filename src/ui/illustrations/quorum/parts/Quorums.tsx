@@ -1,6 +1,17 @@
 /** The quorums, as one tray per request under the replicas. A postcard in a tray is a response. */
 import type { Round } from "../../../../protocols/dynamo/pictures.ts";
-import { At, Chip, color, Head, hueOf, Mark, Text, tint, useEnvironment } from "../../kit/index.ts";
+import {
+  At,
+  Chip,
+  color,
+  Head,
+  hueOf,
+  Mark,
+  Text,
+  tint,
+  useEnvironment,
+  type Hue,
+} from "../../kit/index.ts";
 import { Postcard } from "./City.tsx";
 import type { Layout } from "./layout.ts";
 
@@ -9,13 +20,29 @@ interface QuorumsProps {
   readonly layout: Layout;
 }
 
-/** Returns the replicas that are in both the last request's quorum and that of the latest write before it. */
-export function overlapOf(rounds: readonly Round[]): string[] {
-  const write = rounds.slice(0, -1).findLast(({ isWrite }) => isWrite);
-  if (!write) return [];
-  return Object.keys(write.heard)
-    .filter((id) => id in rounds.at(-1)!.heard)
+interface Comparison {
+  /** The replicas that are in both quorums. */
+  readonly shared: readonly string[];
+  readonly verdict?: { readonly text: string; readonly hue: Hue };
+}
+
+/** Compares the last request's quorum with that of the latest write before it. */
+export function compare(rounds: readonly Round[], { isLab, isWide }: Layout): Comparison {
+  const [write, last] = [rounds.slice(0, -1).findLast(({ isWrite }) => isWrite), rounds.at(-1)];
+  if (!write || !last) return { shared: [] };
+  if (write.stage === "failed" && !last.isWrite)
+    return { shared: [], verdict: { text: "No write quorum", hue: "warning" } };
+  const shared = Object.keys(write.heard)
+    .filter((id) => id in last.heard)
     .toSorted();
+  if (shared.length > 0) {
+    const names = isLab && shared.length > 3 ? shared.length : shared.slice(0, 3).join(", ");
+    return { shared, verdict: { text: `${names}\nin both`, hue: "good" } };
+  }
+  if (write.stage !== "done" || last.stage !== "done") return { shared };
+  return !last.isWrite && last.city === write.city
+    ? { shared, verdict: { text: `No one\nin both${isWide ? ":\nlucky" : ""}`, hue: "gray" } }
+    : { shared, verdict: { text: "No one\nin both", hue: "bad" } };
 }
 
 interface OverlapProps {
