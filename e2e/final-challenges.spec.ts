@@ -99,3 +99,53 @@ test("the keyboard plays a challenge, and the child's story leaves it", async ({
   await expect(page.getByRole("region", { name: "Your stars" })).toBeVisible();
   await expect(reader.button("Take the final challenge")).toHaveCount(0);
 });
+
+test.describe("a move on the schedule", () => {
+  const MOVE = "Crash the coordinator";
+  test.use({ hasTouch: true });
+
+  /** Opens a challenge, and returns where the move's token is parked and where its earliest time is. */
+  async function openSchedule(page: Page) {
+    await page.goto("./#/two-phase-commit?scene=final");
+    const track = page.getByRole("group", { name: MOVE, exact: true });
+    await track.scrollIntoViewIfNeeded();
+    const { x, y, width, height } = (await track.boundingBox())!;
+    return [x + width - 20, x + 20].map((left) => ({ x: left, y: y + height / 2 }));
+  }
+
+  async function expectEarliestCrash(page: Page): Promise<void> {
+    await expect(option(page, MOVE, "Before it decides")).toBeChecked();
+    await expect(page.getByRole("timer")).toHaveText(/1\.25/);
+  }
+
+  test("follows the mouse, even off its track, and the stage shows its moment", async ({
+    page,
+  }) => {
+    const [from, to] = await openSchedule(page);
+    await page.mouse.move(from!.x, from!.y);
+    await page.mouse.down();
+    await page.mouse.move(from!.x - 10, from!.y);
+    await page.mouse.move(to!.x, to!.y + 60, { steps: 5 });
+    await page.mouse.up();
+    await expectEarliestCrash(page);
+    await option(page, MOVE, "Before it decides").press("ArrowRight");
+    await expect(option(page, MOVE, "After it decides")).toBeChecked();
+    expect(await axeViolations(page)).toEqual([]);
+  });
+
+  test("follows a finger on a phone", async ({ page, browserName }) => {
+    test.skip(browserName !== "chromium", "Only Chromium can simulate a finger that moves.");
+    await page.setViewportSize(SCREENS.phone);
+    const [from, to] = await openSchedule(page);
+    const session = await page.context().newCDPSession(page);
+    const touch = (type: "touchStart" | "touchMove" | "touchEnd", ...xs: number[]) =>
+      session.send("Input.dispatchTouchEvent", {
+        type,
+        touchPoints: xs.map((x) => ({ x, y: from!.y })),
+      });
+    await touch("touchStart", from!.x);
+    for (let x = from!.x; x > to!.x; x -= 20) await touch("touchMove", x);
+    await touch("touchEnd");
+    await expectEarliestCrash(page);
+  });
+});

@@ -7,7 +7,7 @@ import type { Plan } from "../sdk/teaching/final-challenge.ts";
 import { medalOf, optionsOf, roundScript } from "../sdk/teaching/plan.ts";
 import { gradeRound } from "../sdk/teaching/round.ts";
 import { scenario } from "./quorum/scenario.ts";
-import { findFlaws, tryEveryPlan } from "./testing/plans.ts";
+import { findFalseMarks, findFlaws, tryEveryPlan } from "./testing/plans.ts";
 
 const FILE = fileURLToPath(new URL("quorum/final-challenge.md", import.meta.url));
 const TEXT = readFileSync(FILE, "utf8");
@@ -71,6 +71,18 @@ test.each([
 });
 
 test.each([
+  ["1s", []],
+  ["1.1s", ["Alice writes"]],
+])("a mark for a write at 1 s that says %s is reported as %j", (time, expected) => {
+  const mark = `\`ends 2.5s\` \`mark Alice writes: ${time} c1 CALLS write\``;
+  const challenge = parseWith("`ends 2.5s`", mark);
+  const found = findFalseMarks(scenario, challenge, tryEveryPlan(scenario, challenge));
+  expect(found.map((text) => text.split(": ")[1])).toEqual(expected);
+});
+
+test.each([
+  ["`ends 2.5s`", "`ends 2.5s` `mark Alice writes`", "a time, and an event"],
+  ["- [x] _1_", "`timed`\n\n- [x] _1_", "needs its own time"],
   ["## Gold", "## Solved", "the sections must be"],
   ["`gold 0.24 s`", "", "give a score and its medals"],
   ["wait RETURNS", "delay RETURNS", "must be count EVENT"],

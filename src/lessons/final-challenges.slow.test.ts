@@ -7,7 +7,7 @@
 import { expect, test } from "vitest";
 import { finalChallengeLoader } from "./catalog/final-challenges.ts";
 import { scenarioNamedIn } from "./testing/load-scenario.ts";
-import { describeTrials, findFlaws, tryEveryPlan } from "./testing/plans.ts";
+import { describeTrials, findFalseMarks, findFlaws, tryEveryPlan } from "./testing/plans.ts";
 
 const ids = Object.keys(import.meta.glob("./*/final-challenge.md")).map(
   (path) => path.split("/")[1]!,
@@ -15,12 +15,11 @@ const ids = Object.keys(import.meta.glob("./*/final-challenge.md")).map(
 
 test.each(ids)("%s", async (id) => {
   const challenge = await finalChallengeLoader(id)!();
-  const trials = tryEveryPlan(
-    await scenarioNamedIn(challenge.rounds[0]!.lines[0]!.text),
-    challenge,
-  );
+  const scenario = await scenarioNamedIn(challenge.rounds[0]!.lines[0]!.text);
+  const trials = tryEveryPlan(scenario, challenge);
   await expect(describeTrials(challenge, trials)).toMatchFileSnapshot(
     `./${id}/golden/plans.golden.txt`,
   );
   expect(findFlaws(challenge, trials)).toEqual([]);
+  expect(findFalseMarks(scenario, challenge, trials)).toEqual([]);
 });

@@ -6,9 +6,11 @@ import type {
   PlanQuestion,
   Round,
   RoundCheck,
+  ScheduleMark,
   Scoring,
   ScriptLine,
 } from "../../sdk/teaching/final-challenge.ts";
+import { moveTimeOf } from "../../sdk/teaching/plan.ts";
 import type { Setting } from "../../sdk/teaching/scenes.ts";
 import { SECOND, type Micros } from "../../sim/time.ts";
 import { LessonError } from "./error.ts";
@@ -32,7 +34,7 @@ import { DEFAULT_SETTING, parseSetting } from "./staging.ts";
 import { splitExerciseText } from "./text.ts";
 
 /** The lengths, in characters, that fit on a phone. `options` is for all the labels of one question together. */
-const MAX_LENGTH = { options: 44, help: 90, round: 20, check: 70, hint: 130, watch: 130 };
+const MAX_LENGTH = { options: 44, help: 90, round: 20, mark: 18, check: 70, hint: 130, watch: 130 };
 /** The least and the most items in each list. */
 const COUNTS = { questions: [2, 4], options: [2, 5], rounds: [2, 4], checks: [1, 3] } as const;
 /** Unless a round sets its pace, it takes this many wall seconds. */
@@ -42,6 +44,7 @@ const ROUND_SECONDS = 5;
 interface Shared {
   readonly setting: Setting;
   readonly lines: readonly ScriptLine[];
+  readonly marks: readonly ScheduleMark[];
   readonly linger: Micros | null;
   readonly measure: Measure | null;
 }
@@ -58,16 +61,22 @@ export function readFinalChallenge(root: Node): FinalChallenge {
   const top = whole.body.slice(0, whole.body.indexOf(plan.heading));
   const words = new Map<string, string>();
   const keep = (word: string) => (rest: string) => void words.set(word, rest);
+  const marks: ScheduleMark[] = [];
   const setting = parseSetting(
     whole,
     () => null,
     // The script stands in for the one that each plan will supply, and a pace of 0 leaves the pace to each round.
     { ...DEFAULT_SETTING, script: "\n", pace: 0 },
-    Object.fromEntries(["score", "silver", "gold", "linger"].map((word) => [word, keep(word)])),
+    {
+      ...Object.fromEntries(
+        ["score", "silver", "gold", "linger"].map((word) => [word, keep(word)]),
+      ),
+      mark: (rest, at) => void marks.push(parseMark(rest, at)),
+    },
   );
   const { scoring, measure } = parseScoring(words, line);
   const linger = words.has("linger") ? duration(words.get("linger")!, line) : null;
-  const shared = { setting, lines: scriptIn(top), linger, measure };
+  const shared = { setting, lines: scriptIn(top), marks, linger, measure };
   if (!shared.lines[0]?.text.startsWith("scenario "))
     throw new LessonError(line, "the briefing needs a script that starts like: scenario quorum");
   return {
@@ -120,13 +129,29 @@ function parseMeasure(text: string, line: number): Measure {
   return { type: type as "count" | "time" | "wait", event };
 }
 
-function parseQuestion({ heading, title, body }: Section): PlanQuestion {
+/** Parses `mark Bob votes: 1.2s p1 note voted`. */
+function parseMark(rest: string, line: number): ScheduleMark {
+  const [, text, time, event] = /^([^:]+): (\S+) (.+)$/.exec(rest) ?? [];
+  if (!text || text.length > MAX_LENGTH.mark)
+    throw new LessonError(
+      line,
+      `a mark has a label of at most ${MAX_LENGTH.mark} characters, a time, and an event, like: mark A crashes: 2s n1 CRASHES`,
+    );
+  return { at: duration(time!, line), text, event: event! };
+}
+
+function parseQuestion(section: Section): PlanQuestion {
+  const { heading, title, body } = section;
+  let isTimed = false;
+  applyDirectives(section, { timed: () => void (isTimed = true) });
   const items = counted("options", body[0]?.children ?? [], heading);
   const initial = items.findIndex(({ checked }) => checked);
   if (initial < 0) throw new LessonError(lineOf(heading), "mark the initial option with [x]");
   const options = items.map(parseOption);
   checkLength("options", options.map(({ label }) => label).join("  "), heading);
-  return { label: title, options, initial };
+  if (isTimed && new Set(options.map(moveTimeOf)).size < options.length)
+    throw new LessonError(lineOf(heading), "each option of a timed question needs its own time");
+  return { label: title, options, initial, isTimed };
 }
 
 /** Parses an option's label in italics, its directives, and its help. */
@@ -152,9 +177,11 @@ function parseRound(section: Section, shared: Shared): Round {
   const { heading, title } = section;
   let { linger, measure } = shared;
   let ends = 0;
+  const marks = [...shared.marks];
   const setting = parseSetting(section, () => null, shared.setting, {
     ends: (rest, at) => void (ends = duration(rest, at)),
     linger: (rest, at) => void (linger = duration(rest, at)),
+    mark: (rest, at) => void marks.push(parseMark(rest, at)),
     measure: (rest, at) => void (measure = rest === "none" ? null : parseMeasure(rest, at)),
   });
   if (ends <= setting.opens)
@@ -182,6 +209,7 @@ function parseRound(section: Section, shared: Shared): Round {
     lines: [...shared.lines, ...scriptIn(section.body)],
     ends,
     linger,
+    marks,
     checks: counted("checks", checks.children!, heading).map(parseCheck),
     hints: parseHints(hints),
     measure,

@@ -2,6 +2,7 @@
 import type { FinalChallenge, Plan, RoundResult } from "../../sdk/teaching/final-challenge.ts";
 import { formatScore, medalOf, optionsOf, reaches, scoreOf } from "../../sdk/teaching/plan.ts";
 import { gradeRound } from "../../sdk/teaching/round.ts";
+import { MILLISECOND } from "../../sim/time.ts";
 import type { LessonScenario } from "#sdk";
 
 /** With fewer plans, a learner could try them all. With more, this search would take too long. */
@@ -33,6 +34,23 @@ export function tryEveryPlan(
     }
     return { plan, results, score: scoreOf(challenge, plan, results) };
   });
+}
+
+/** Returns the labels of the schedule's marks whose events don't occur at the marked times with any plan. */
+export function findFalseMarks(
+  scenario: LessonScenario,
+  challenge: FinalChallenge,
+  trials: readonly Trial[],
+): readonly string[] {
+  return challenge.rounds.flatMap((round) =>
+    round.marks.flatMap(({ at, text, event }) => {
+      const goal = { after: at, before: at + MILLISECOND, events: [event] };
+      const checked = { ...round, checks: [{ type: "goal", event: goal, text } as const] };
+      const occurs = ({ plan }: Trial): boolean =>
+        gradeRound(scenario, checked, optionsOf(challenge, plan)).passed;
+      return trials.some(occurs) ? [] : `${round.title}: ${text}`;
+    }),
+  );
 }
 
 /** Returns a text that lists the passing plans from best to worst, and then the plans that get each hint. */

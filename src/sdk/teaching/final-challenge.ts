@@ -21,6 +21,8 @@ export interface PlanQuestion {
   readonly options: readonly PlanOption[];
   /** The index of the option that is selected at first. */
   readonly initial: number;
+  /** Whether the options are times for one move, which the learner drags along the schedule. */
+  readonly isTimed: boolean;
 }
 
 export interface PlanOption {
@@ -51,10 +53,20 @@ export interface Round {
   readonly ends: Micros;
   /** How long a finished message stays in the picture, in simulated µs, or null for the whole round. */
   readonly linger: Micros | null;
+  readonly marks: readonly ScheduleMark[];
   readonly checks: readonly RoundCheck[];
   readonly hints: readonly Hint[];
   /** What this round adds to the score, or null if it adds nothing. */
   readonly measure: Measure | null;
+}
+
+/** An event of a round that the schedule shows, so that the learner can time a move around it. */
+export interface ScheduleMark {
+  /** In simulated µs. */
+  readonly at: Micros;
+  readonly text: string;
+  /** The event as the CLI prints it. The tests check that it occurs at this time. */
+  readonly event: string;
 }
 
 /** A requirement of a round, with a plain sentence that states it. */

@@ -1,4 +1,5 @@
 /** Turns a plan for a final challenge into scripts, and its results into a score. */
+import type { Micros } from "../../sim/time.ts";
 import type {
   FinalChallenge,
   Plan,
@@ -10,6 +11,11 @@ import type {
 
 export function optionsOf({ questions }: FinalChallenge, plan: Plan): readonly PlanOption[] {
   return questions.map(({ options }, i) => options[plan[i]!]!);
+}
+
+/** Returns when an option of a timed question makes its move, in simulated µs, or null if it makes none. */
+export function moveTimeOf({ lines }: PlanOption): Micros | null {
+  return lines[0]?.at ?? null;
 }
 
 /**

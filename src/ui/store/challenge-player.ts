@@ -4,6 +4,7 @@ import { finalChallengeLoader } from "../../lessons/catalog/final-challenges.ts"
 import type { Beat, LessonScene } from "../../lessons/catalog/lesson-scenes.ts";
 import {
   medalOf,
+  moveTimeOf,
   optionsOf,
   roundScript,
   scoreOf,
@@ -79,17 +80,26 @@ export class ChallengePlayer {
     return this.challenge.rounds.some(({ setting }) => setting.flags?.length);
   }
 
-  /** Changes one answer of the plan, which ends any attempt in progress. */
+  /** Changes one answer of the plan, which ends any attempt in progress. The stage shows a timed move's moment. */
   choose(question: number, option: number): Promise<void> {
     const { plan, round } = this.state.getState();
-    return this.preview(round, plan.with(question, option));
+    const { isTimed, options } = this.challenge.questions[question]!;
+    const at = isTimed ? moveTimeOf(options[option]!) : null;
+    return this.preview(round, plan.with(question, option), at);
   }
 
-  /** Shows the beginning of a round with a plan, and waits for the learner to run it. */
-  async preview(round: number, plan = this.state.getState().plan): Promise<void> {
+  /**
+   * Shows a round with a plan, and waits for the learner to run it.
+   * @param at The moment to show, in simulated µs. The round's beginning is shown if it's null or outside the round.
+   */
+  async preview(
+    round: number,
+    plan = this.state.getState().plan,
+    at: number | null = null,
+  ): Promise<void> {
     const isCurrent = this.#begin();
     this.state.setState({ plan, round, phase: "planning", results: [], played: 0 });
-    await this.#stage(round, isCurrent);
+    await this.#stage(round, isCurrent, at);
     if (isCurrent()) this.session.state.setState({ settled: true });
   }
 
@@ -159,11 +169,11 @@ export class ChallengePlayer {
     return isCurrent;
   }
 
-  /** Opens a round with the current plan, at its beginning. */
-  async #stage(index: number, isCurrent: () => boolean): Promise<void> {
+  /** Opens a round with the current plan, at its beginning or at the given moment. */
+  async #stage(index: number, isCurrent: () => boolean, at: number | null = null): Promise<void> {
     const round = this.challenge.rounds[index]!;
     const script = roundScript(round, optionsOf(this.challenge, this.state.getState().plan));
-    await this.beats.play(sceneOf(round, script), 0, "end");
+    await this.beats.play(sceneOf(round, script, at), 0, "end");
     const { page } = this.session.lab;
     const { staged } = page.getState();
     // Any link may carry a message later in the round.
@@ -172,8 +182,8 @@ export class ChallengePlayer {
   }
 }
 
-/** Returns a scene whose first beat shows a round's beginning, and whose second one reaches its end. */
-function sceneOf({ setting, ends }: Round, script: string): LessonScene {
+/** Returns a scene whose first beat shows a round's beginning or the moment `at`, and whose second one reaches its end. */
+function sceneOf({ setting, ends }: Round, script: string, at: number | null): LessonScene {
   const still: Beat = {
     type: "beat",
     caption: "",
@@ -184,6 +194,7 @@ function sceneOf({ setting, ends }: Round, script: string): LessonScene {
     light: null,
     figures: null,
   };
-  const parts = [still, { ...still, moves: [{ to: { at: ends }, pace: null }] }];
+  const until = (time: number): Beat => ({ ...still, moves: [{ to: { at: time }, pace: null }] });
+  const parts = [at !== null && at > setting.opens && at < ends ? until(at) : still, until(ends)];
   return { ...setting, script, title: "", parts, turn: null };
 }

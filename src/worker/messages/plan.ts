@@ -3,12 +3,15 @@ export type {
   FinalChallenge,
   Plan,
   PlanOption,
+  PlanQuestion,
   Round,
   RoundResult,
+  ScheduleMark,
 } from "../../sdk/teaching/final-challenge.ts";
 export {
   formatScore,
   medalOf,
+  moveTimeOf,
   optionsOf,
   reaches,
   roundScript,

@@ -6,6 +6,8 @@ import { Text } from "../scenes/Text.tsx";
 import { Solved, TurnHeading } from "../scenes/TurnText.tsx";
 import styles from "./ChallengeCard.module.css";
 import { Medal, MEDALS, useBestMedal } from "./Medal.tsx";
+import { OptionHelp } from "./OptionHelp.tsx";
+import { Schedule } from "./Schedule.tsx";
 
 /** How many of the latest attempts are listed. */
 const MAX_ATTEMPTS = 4;
@@ -21,6 +23,7 @@ export function ChallengeCard({ player }: Props) {
   const score = phase === "finished" ? attempts.at(-1)!.score : null;
   const isGold = score !== null && reaches(scoring, score, scoring.gold);
   const chosen = optionsOf(player.challenge, plan);
+  const untimed = [...questions.entries()].filter(([, { isTimed }]) => !isTimed);
   const cost = chosen.reduce((sum, option) => sum + option.cost, 0);
   return (
     <section className={styles.card} aria-label="Final challenge">
@@ -32,7 +35,8 @@ export function ChallengeCard({ player }: Props) {
       )}
       <Solved html={isGold ? done : null} />
       <div className={styles.plan} role="group" aria-label="Your plan">
-        {questions.map(({ label, options }, i) => (
+        {questions.some(({ isTimed }) => isTimed) && <Schedule player={player} />}
+        {untimed.map(([i, { label, options }]) => (
           <div key={label}>
             <p className={styles.label}>
               <b aria-hidden="true">{label}</b>
@@ -51,16 +55,7 @@ export function ChallengeCard({ player }: Props) {
               value={String(plan[i])}
               onChange={(value) => void player.choose(i, Number(value))}
             />
-            {options.some(({ help }) => help !== "") && (
-              <p className={styles.help}>
-                {/* The other options' help takes up room, so that the controls below hold still. */}
-                {options.map(({ help }, option) => (
-                  <span key={option} data-chosen={option === plan[i]}>
-                    {help}
-                  </span>
-                ))}
-              </p>
-            )}
+            <OptionHelp options={options} chosen={plan[i]!} />
           </div>
         ))}
         {scoring.type === "cost" && (

@@ -1,22 +1,15 @@
 import { Check, ChevronLeft, Circle, Lightbulb, Play, X } from "lucide-react";
 import { useStore } from "zustand";
-import {
-  formatScore,
-  medalOf,
-  optionsOf,
-  type FinalChallenge,
-} from "../../../worker/messages/plan.ts";
+import { formatScore, medalOf, type FinalChallenge } from "../../../worker/messages/plan.ts";
 import { useLab, useRun } from "../../components/lab-context.ts";
 import { useTap } from "../../components/use-tap.ts";
 import type { ChallengePlayer } from "../../store/challenge-player.ts";
 import bar from "../scenes/SceneCaption.module.css";
 import { Text } from "../scenes/Text.tsx";
 import { Timeline } from "../scenes/Timeline.tsx";
-import { MoveMark } from "../scenes/TimelineMarks.tsx";
 import { useLessonPlayer } from "../scenes/use-lesson-player.ts";
 import styles from "./ChallengeControls.module.css";
 import { Medal, MEDALS } from "./Medal.tsx";
-import { roundMarks } from "./round-marks.ts";
 
 interface Props {
   readonly player: ChallengePlayer;
@@ -74,23 +67,11 @@ export function ChallengeControls({ player }: Props) {
   );
 }
 
-/** Shows when the round's faults and requests happen, and the plan's. A finished round can be replayed by dragging. */
+/** Shows the round's time. A finished round can be replayed by dragging. */
 function RoundTimeline({ player }: Props) {
   const lab = useLab();
-  const { plan, round, phase, results } = useStore(player.state);
+  const { round, phase, results } = useStore(player.state);
   const shown = player.challenge.rounds[round]!;
-  const marks = roundMarks(shown, optionsOf(player.challenge, plan)).map(
-    ({ at, verb, isPlanned }) => ({
-      at,
-      title: isPlanned ? "From your plan" : "Part of this round",
-      mark: (
-        <span className={styles.mark} data-planned={isPlanned}>
-          <MoveMark type={verb} />
-          {!isPlanned && <small aria-hidden="true">{Number((at / 1e6).toFixed(2))}</small>}
-        </span>
-      ),
-    }),
-  );
   const seek = (time: number) => lab.playbackControls.seek(Math.min(time, results[round]!.stops));
   return (
     <div className={styles.timeline}>
@@ -98,7 +79,6 @@ function RoundTimeline({ player }: Props) {
         from={shown.setting.opens}
         to={shown.ends}
         seek={phase === "finished" ? seek : null}
-        marks={marks}
       />
     </div>
   );

@@ -6,13 +6,13 @@ import { Button } from "../../components/Button.tsx";
 import { LazyBoundary } from "../../components/LazyBoundary.tsx";
 import { asWritten, NamesContext } from "../../components/names-context.ts";
 import { Segmented } from "../../components/Segmented.tsx";
+import { useWidth } from "../../components/use-width.ts";
 import { markProblemSeen } from "../../store/practice/seen.ts";
 import { requestGrade } from "../../store/practice/worker.ts";
 import { loadProblem } from "./load-problem.ts";
 import pictureStyles from "./Picture.module.css";
 import styles from "./Problem.module.css";
 import { RunViewContext } from "./run-view.ts";
-import { useWidth } from "./use-width.ts";
 
 interface ProblemProps {
   readonly type: ProblemTypeId;

@@ -11,7 +11,7 @@ interface TimelineProps {
   readonly to: number;
   /** Moves the playhead. Without it, the learner can't. */
   readonly seek: ((time: number) => Promise<void>) | null;
-  readonly marks: readonly {
+  readonly marks?: readonly {
     readonly at: number;
     readonly title?: string;
     readonly mark: ReactNode;
@@ -19,7 +19,7 @@ interface TimelineProps {
 }
 
 /** The clock and timeline of an exercise or a round, with a playhead that the learner can drag. */
-export function Timeline({ from, to, seek, marks }: TimelineProps) {
+export function Timeline({ from, to, seek, marks = [] }: TimelineProps) {
   const time = useRun((run) => run.time);
   const slider = useTimeSlider({ from, to, seek: async (wanted) => seek?.(wanted) });
   const left = (at: number): string =>

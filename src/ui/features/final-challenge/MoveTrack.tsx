@@ -1,0 +1,75 @@
+import { ChevronsLeftRight } from "lucide-react";
+import { useId, useRef, type PointerEvent } from "react";
+import { moveTimeOf, type PlanQuestion } from "../../../worker/messages/plan.ts";
+import styles from "./Schedule.module.css";
+
+/** How far the pointer must move before a press becomes a drag, in CSS pixels. */
+const DRAG_THRESHOLD = 4;
+
+interface Props {
+  readonly question: PlanQuestion;
+  /** The index of the chosen option. */
+  readonly chosen: number;
+  /** Returns the distance from the track's left edge to a time in simulated µs, or to the spot for no move. */
+  readonly xOf: (time: number | null) => number;
+  /** The track's length, in CSS pixels. */
+  readonly width: number;
+  readonly onChoose: (option: number) => void;
+}
+
+/** Shows a timed move as a token that snaps to its possible times. It's built from radio buttons, so keys work too. */
+export function MoveTrack({ question: { label, options }, chosen, xOf, width, onChoose }: Props) {
+  const group = useId();
+  const pressedAt = useRef<number | null>(null);
+  const stops = options
+    .map((option, index) => ({ option, index, x: xOf(moveTimeOf(option)) }))
+    .toSorted((a, b) => a.x - b.x);
+  // Each stop takes the clicks that are closer to it than to its neighbors.
+  const borders = [0, ...stops.slice(1).map(({ x }, i) => (x + stops[i]!.x) / 2), width];
+  const drag = (event: PointerEvent<HTMLElement>): void => {
+    const track = event.currentTarget;
+    if (pressedAt.current === null || event.buttons !== 1) return;
+    if (!track.hasPointerCapture(event.pointerId)) {
+      if (Math.abs(event.clientX - pressedAt.current) < DRAG_THRESHOLD) return;
+      track.setPointerCapture(event.pointerId);
+    }
+    const x = event.clientX - track.getBoundingClientRect().left;
+    const { index } = stops.findLast((_, i) => borders[i]! <= x) ?? stops[0]!;
+    if (index !== chosen) onChoose(index);
+  };
+  const release = (): void => void (pressedAt.current = null);
+  return (
+    <fieldset
+      className={styles.track}
+      aria-label={label}
+      onPointerDown={(event) => void (pressedAt.current = event.clientX)}
+      onPointerMove={drag}
+      onPointerUp={release}
+      onPointerCancel={release}
+    >
+      {stops.map(({ option, index, x }, i) => (
+        <label
+          key={index}
+          title={option.label}
+          style={{ left: borders[i], width: borders[i + 1]! - borders[i]! }}
+        >
+          <input
+            type="radio"
+            name={group}
+            aria-label={option.label}
+            checked={index === chosen}
+            onChange={() => onChoose(index)}
+          />
+          <span data-parking={moveTimeOf(option) === null} style={{ left: x - borders[i]! }} />
+        </label>
+      ))}
+      <span
+        className={styles.token}
+        data-parked={moveTimeOf(options[chosen]!) === null}
+        style={{ left: xOf(moveTimeOf(options[chosen]!)) }}
+      >
+        <ChevronsLeftRight aria-hidden="true" />
+      </span>
+    </fieldset>
+  );
+}

@@ -1,0 +1,92 @@
+import { useStore } from "zustand";
+import { moveTimeOf, optionsOf } from "../../../worker/messages/plan.ts";
+import { useRun } from "../../components/lab-context.ts";
+import { useWidth } from "../../components/use-width.ts";
+import type { ChallengePlayer } from "../../store/challenge-player.ts";
+import { timeTicks } from "../scenes/figures/time-ticks.ts";
+import { MoveTrack } from "./MoveTrack.tsx";
+import { OptionHelp } from "./OptionHelp.tsx";
+import { axisOf, markRows, placeMarks, shareOf, type Axis } from "./schedule-layout.ts";
+import styles from "./Schedule.module.css";
+
+/** These sizes are in CSS pixels. A token is parked to the right of the axis when its move isn't made. */
+const PARKING_WIDTH = 44;
+const TICK_SPACING = 48;
+const LINE_HEIGHT = 21;
+
+/** Shows every round's events on one time axis, above the plan's timed moves, which the learner drags along it. */
+export function Schedule({ player }: { readonly player: ChallengePlayer }) {
+  const { challenge } = player;
+  const { plan, round: current } = useStore(player.state);
+  const [box, width] = useWidth();
+  const chosen = optionsOf(challenge, plan);
+  const timed = [...challenge.questions.entries()].filter(([, { isTimed }]) => isTimed);
+  const canPark = timed.some(([, { options }]) => options.some((o) => moveTimeOf(o) === null));
+  const axis = axisOf(challenge);
+  const length = canPark ? width - PARKING_WIDTH : width;
+  const xOf = (time: number | null): number =>
+    time === null ? width - PARKING_WIDTH / 2 : length * shareOf(axis, time);
+  return (
+    <div ref={box} className={styles.schedule} role="group" aria-label="Schedule">
+      <div className={styles.axis} aria-hidden="true">
+        {timeTicks(axis.from, axis.to, length / TICK_SPACING).map(({ at, text }) => (
+          <span key={at} style={{ left: xOf(at) }}>
+            <small>{text}</small>
+          </span>
+        ))}
+        {timed.map(([i]) => {
+          const at = moveTimeOf(chosen[i]!);
+          return at !== null && <span key={`move ${i}`} data-move style={{ left: xOf(at) }} />;
+        })}
+        <Playhead axis={axis} length={length} />
+      </div>
+      {markRows(challenge.rounds).map(({ round, marks }) => {
+        const title = round === null ? "Every round" : challenge.rounds[round]!.title;
+        const placed = placeMarks(marks, axis, length, width);
+        const lines = 1 + Math.max(...placed.map(({ line }) => line));
+        return (
+          <div key={title} className={styles.row} data-current={(round ?? current) === current}>
+            <small>{round === null ? title : `${round + 1}. ${title}`}</small>
+            <ol aria-label={title} style={{ height: lines * LINE_HEIGHT }}>
+              {placed.map(({ at, text, line, isFlipped }) => (
+                <li
+                  key={`${at} ${text}`}
+                  title={`${at / 1e6} s`}
+                  data-flipped={isFlipped}
+                  style={{ left: xOf(at), top: line * LINE_HEIGHT }}
+                >
+                  {text}
+                  <span className="hidden"> at {at / 1e6} seconds</span>
+                </li>
+              ))}
+            </ol>
+          </div>
+        );
+      })}
+      {timed.map(([i, question]) => (
+        <div key={question.label} className={styles.move}>
+          <p aria-hidden="true">
+            <b>
+              {question.label}: <strong>{chosen[i]!.label}</strong>
+            </b>
+            <small>{question.options.find((option) => moveTimeOf(option) === null)?.label}</small>
+          </p>
+          <MoveTrack
+            question={question}
+            chosen={plan[i]!}
+            xOf={xOf}
+            width={width}
+            onChoose={(option) => void player.choose(i, option)}
+          />
+          <OptionHelp options={question.options} chosen={plan[i]!} />
+        </div>
+      ))}
+    </div>
+  );
+}
+
+/** Marks the moment that the stage shows, if it's on the axis. */
+function Playhead({ axis, length }: { readonly axis: Axis; readonly length: number }) {
+  const share = useRun((run) => shareOf(axis, run.time));
+  return share >= 0 && share <= 1 && <i style={{ left: length * share }} />;
+}
