@@ -31,6 +31,8 @@ export interface Desk {
   readonly promised: number;
   /** Its entries for the slots in the picture. */
   readonly bags: readonly (Bag | null)[];
+  /** The passenger whose booking it had in slot 1 before another command replaced it. */
+  readonly replaced: string | null;
   /** The last slot in its log. */
   readonly last: number;
   readonly applied: number;
@@ -75,15 +77,23 @@ interface History {
   readonly heard: readonly NodeId[];
   /** The servers whose promises elected a later leader, if there is one. */
   readonly electors: readonly NodeId[] | null;
+  /** The first command that each server accepted for slot 1. */
+  readonly originals: Readonly<Record<NodeId, string>>;
 }
 
-const NO_HISTORY: History = { ballot: Infinity, accepted: [], heard: [], electors: null };
+const NO_HISTORY: History = {
+  ballot: Infinity,
+  accepted: [],
+  heard: [],
+  electors: null,
+  originals: {},
+};
 
 function airportIn(
   world: World,
   hasPassengers: boolean,
   isLab = false,
-  { ballot, accepted, electors } = NO_HISTORY,
+  { ballot, accepted, electors, originals } = NO_HISTORY,
 ): Illustration<Airport> {
   const nodes = servers.all(world);
   const logs = nodes.map((node) => servers.contextOrDisk(node).log ?? EMPTY.log);
@@ -92,8 +102,12 @@ function airportIn(
   const desks = nodes.slice(0, DESKS).map((node, i): Desk => {
     const { applied, store } = logs[i]!.machine;
     const role = (["leader", "candidate"] as const).find((name) => node.stateName.startsWith(name));
+    const [verb, , original] = originals[node.spec.id]?.split(" ") ?? [];
+    const current = entryAt(logs[i]!, 1);
+    const isReplaced = verb === "write" && current && shortName(current.command) !== original;
     return {
       id: node.spec.id,
+      replaced: isReplaced ? original! : null,
       role: node.status === "crashed" ? "down" : (role ?? "follower"),
       promised: ruleOn(world.settings, PHASE_1) ? (servers.contextOrDisk(node).promised ?? 0) : 0,
       bags: slots.map((slot) => {
@@ -138,10 +152,13 @@ export const airport = defineChecks<typeof logEvents, MultiPaxosMessage>().defin
       preparing: (history, _, { node }) => ({ ...history, heard: [node] }),
       leading: (history, { ballot }) =>
         ballot > history.ballot ? { ...history, electors: history.heard } : history,
-      accepted: (history, { ballot, slot }, { node }) =>
-        slot > 1 || ballot > history.ballot
-          ? history
-          : { ...history, ballot, accepted: [...history.accepted, node] },
+      accepted: (history, { ballot, slot, command }, { node }) => {
+        if (slot > 1) return history;
+        const next = { ...history, originals: { [node]: command, ...history.originals } };
+        return ballot > history.ballot
+          ? next
+          : { ...next, ballot, accepted: [...history.accepted, node] };
+      },
     },
   },
   // A figure is redrawn only when its metric's state changes, and any step can change the logs.

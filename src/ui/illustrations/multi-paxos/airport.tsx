@@ -16,9 +16,10 @@ import {
   type Drawing,
   type Hue,
   type PictureProps,
+  type Traveler,
 } from "../kit/index.ts";
 import { inkOf } from "./parts/hues.ts";
-import { Belt, Cabin, SeatList, Suitcase } from "./parts/Luggage.tsx";
+import { Belt, Cabin, LostBag, SeatList, Suitcase } from "./parts/Luggage.tsx";
 import { CLIENTS, Terminal } from "./parts/Terminal.tsx";
 import { Quorums, Wires } from "./parts/Wires.tsx";
 
@@ -77,14 +78,17 @@ interface RowProps {
   readonly isHidden: boolean;
   /** For each slot, the ballot that beats a rival value, if there is one. */
   readonly winners: readonly (number | null)[];
+  /** The messages to this server that were lost. */
+  readonly losses: readonly Traveler[];
 }
 
 /** Draws a server, its log, and its chart, around their vertical center. */
 function Row({
-  desk: { id, role, promised, bags, last, applied, chart },
+  desk: { id, role, promised, bags, last, applied, chart, replaced },
   layout,
   isHidden,
   winners,
+  losses,
 }: RowProps) {
   const { isForChild } = useEnvironment();
   const { server, serverWidth, left, right, span, pitch, slots, skipped, first, isWide, isLab } =
@@ -92,6 +96,7 @@ function Row({
   const Chart = isLab ? SeatList : Cabin;
   const ballot = `${isWide || promised < 10 ? "ballot " : "b"}${promised}`;
   const bag = Math.min(52, pitch - (pitch < 50 ? 9 : 20));
+  const wide = span - (isWide ? 14 : 3);
   const x = server + serverWidth / 2;
   const hue =
     role === "down"
@@ -145,15 +150,13 @@ function Row({
           <At key={first + i} x={left + (i + 0.5) * span} y={-4}>
             {isHidden ? (
               <Mark kind="unknown" />
+            ) : one ? (
+              <Suitcase bag={one} hasBallots={promised > 0} width={wide} height={bag} />
             ) : (
-              one && (
-                <Suitcase
-                  bag={one}
-                  hasBallots={promised > 0}
-                  width={span - (isWide ? 14 : 3)}
-                  height={bag}
-                />
-              )
+              <LostBag losses={losses} slot={first + i} width={wide} height={bag} />
+            )}
+            {first + i === 1 && replaced !== null && !isHidden && layout.hasCharts && (
+              <Chip y={bag / 2 + 10} text={replaced} look="gone" size={13} />
             )}
             {!isHidden && role !== "down" && one?.ballot === winners[skipped + i] && (
               <Chip y={bag / 2 + 10} text="highest" hue="purple" look="solid" size={13} />
@@ -200,7 +203,13 @@ function Picture(props: PictureProps<Airport>) {
         (fate === "flying" || (isRunning(from) && isRunning(to))) &&
         (deciding === null || from === deciding || (to === deciding && fate !== "lost")),
     );
-  const internal = news.filter(({ from, to }) => rowOf(from) >= 0 && rowOf(to) >= 0);
+  // A lesson leaves out the notices of a result that get through, which would hide the messages that decided it.
+  const internal = news.filter(
+    ({ from, to, label, fate }) =>
+      rowOf(from) >= 0 &&
+      rowOf(to) >= 0 &&
+      (isLab || fate === "lost" || !label.startsWith("chosen")),
+  );
   const hasReported = (id: string) =>
     internal.some(
       ({ from, label, fate }) => from === id && fate === "flying" && label.startsWith("promise"),
@@ -210,18 +219,23 @@ function Picture(props: PictureProps<Airport>) {
     desks.map(({ id }) => id).filter((id) => isCutEitherWay(client, id)),
   );
   const hasHeadline = (!isWide || isCrowded) && unreachable.flat().length === 0;
-  const headline = hasHeadline ? internal.at(-1) : undefined;
+  const headline = hasHeadline
+    ? internal.findLast(({ label }) => isLab || !label.startsWith("chosen"))
+    : undefined;
   const shortened = (verdict: string) =>
     verdict === "not chosen"
       ? "open"
       : isLab && !isForChild
         ? verdict.replace("two", "2")
         : verdict;
+  const isBumped = !isLab && desks.every(({ chart }) => chart[0]?.passenger === "Bob");
   const column = { facts, x: server, yOf };
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
-      {terminal > 0 && <Terminal width={width} height={terminal} isLab={isLab} />}
+      {terminal > 0 && (
+        <Terminal width={width} height={terminal} isLab={isLab} isBumped={isBumped} />
+      )}
       {facts.verdicts.slice(skipped, skipped + slots).map((truth, i) => {
         const verdict = deciding === null ? truth : null;
         const hue = verdict ? VERDICT_HUES[verdict] : "gray";
@@ -279,9 +293,14 @@ function Picture(props: PictureProps<Airport>) {
             desk={desk}
             layout={layout}
             winners={winnersIn(facts)}
+            losses={
+              isLab || desk.role === "down"
+                ? []
+                : messages.filter(({ to, fate }) => to === desk.id && fate === "lost")
+            }
             isHidden={deciding !== null && desk.id !== deciding && !hasReported(desk.id)}
           />
-          {isStrip && !isForChild && desk.role === "candidate" && (
+          {(isStrip || isCrowded) && !isForChild && desk.role === "candidate" && (
             <Chip
               x={right}
               y={-4}
@@ -310,7 +329,7 @@ function Picture(props: PictureProps<Airport>) {
       {terminal > 0 &&
         !isLab &&
         news
-          .filter((one) => one.fate === "flying" && !internal.includes(one))
+          .filter((one) => one.fate === "flying" && Math.min(rowOf(one.from), rowOf(one.to)) < 0)
           .map((one) => {
             const [client, desk] = rowOf(one.from) < 0 ? [one.from, one.to] : [one.to, one.from];
             return (

@@ -12,6 +12,7 @@ import {
   Text,
   tint,
   useEnvironment,
+  type Traveler,
 } from "../../kit/index.ts";
 import { commandHue } from "./hues.ts";
 
@@ -61,6 +62,39 @@ export function Suitcase({
           fill={fill}
         />
       )}
+    </>
+  );
+}
+
+/** Draws the outline of an entry whose message was lost on the way to this slot, if there is one. */
+export function LostBag({
+  losses,
+  slot,
+  width,
+  height,
+}: Size & { readonly losses: readonly Traveler[]; readonly slot: number }) {
+  const isLost = losses.some(
+    ({ label }) => label.startsWith("accept ") && label.endsWith(` in slot ${slot}`),
+  );
+  if (!isLost) return null;
+  return (
+    <>
+      <rect
+        x={-width / 2}
+        y={-height / 2}
+        width={width}
+        height={height}
+        rx={8}
+        strokeWidth={2}
+        strokeDasharray="2 5"
+        style={{ fill: "none", stroke: color("bad") }}
+      />
+      <Text
+        text={height >= 32 && width > 64 ? "message\nlost" : "lost"}
+        hue="bad"
+        size={13}
+        weight={500}
+      />
     </>
   );
 }

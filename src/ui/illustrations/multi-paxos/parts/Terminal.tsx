@@ -33,9 +33,11 @@ interface TerminalProps {
   readonly height: number;
   /** Whether the clients can be clicked. */
   readonly isLab: boolean;
+  /** Whether every chart gives Alice’s seat to Bob. */
+  readonly isBumped: boolean;
 }
 
-export function Terminal({ width, height, isLab }: TerminalProps) {
+export function Terminal({ width, height, isLab, isBumped }: TerminalProps) {
   const { isForChild } = useEnvironment();
   const isWide = width > 500;
   const size = height - 22;
@@ -67,7 +69,11 @@ export function Terminal({ width, height, isLab }: TerminalProps) {
               <Person id={id} size={size} />
             </Clickable>
           ) : (
-            <Person id={id} size={size} />
+            <Person
+              id={id}
+              size={size}
+              mood={isBumped && i === 0 && !isForChild ? "sad" : undefined}
+            />
           )}
           <Text y={size / 2 + 6} text={id} size={13} />
           <Speech
