@@ -126,7 +126,11 @@ function doubleVoter(servers: readonly Server[]): string | undefined {
 
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Hall>) {
   const { you, isCut, isLab } = useEnvironment();
-  const layout = layOut(facts, width, height, (id) => isLab && isCut("c1", id));
+  const reachable = facts.servers.filter(({ id }) => !isCut("c1", id));
+  // A lesson moves a server only if a partition separates it from Alice.
+  const isFar = (id: string): boolean =>
+    isCut("c1", id) && (isLab || reachable.every((other) => isCut(other.id, id)));
+  const layout = layOut(facts, width, height, isFar);
   const { seated, floor, isWide, arc, xOf } = layout;
   const { front, longest } = facts;
   const isHeard = (id: string): boolean =>

@@ -7,7 +7,6 @@ import {
   EDGE,
   Envelope,
   Link,
-  Mark,
   SURFACE,
   Text,
   tint,
@@ -32,12 +31,18 @@ const KINDS: readonly Kind[] = [
   { name: "new plan", label: /^(copy|book|pick)/i, hue: "blue" },
 ];
 
+/** What is written on each kind of slip. */
+const SIGNS: Readonly<Record<string, string>> = {
+  "vote for me?": "M-4 -3 C-4 -9 7 -8 3 -2 L0 1.5 M0 6 V6.2",
+  vote: "M-5 0 L-1.5 4.5 L5 -5",
+  no: "M-4 -4 L4 4 M4 -4 L-4 4",
+};
+
 const kindOf = ({ label }: Traveler): Kind | undefined =>
   KINDS.find((kind) => kind.label.test(label));
 
 function Token({ kind, size }: { readonly kind: Kind | undefined; readonly size: number }) {
   if (!kind) return <circle r={size / 7} style={{ fill: color("gray") }} />;
-  if (kind.name === "no") return <Mark kind="cross" size={0.8 * size} />;
   if (kind.name === "new plan") return <Envelope size={size} />;
   const ink = color(kind.hue);
   return (
@@ -47,15 +52,7 @@ function Token({ kind, size }: { readonly kind: Kind | undefined; readonly size:
       ) : (
         <g strokeWidth={1.4} style={{ fill: SURFACE, stroke: kind.name === "vote" ? EDGE : ink }}>
           <rect x={-9} y={-11} width={18} height={22} rx={2.5} />
-          <path
-            d={
-              kind.name === "vote"
-                ? "M-5 0 L-1.5 4.5 L5 -5"
-                : "M-4 -3 C-4 -9 7 -8 3 -2 L0 1.5 M0 6 V6.2"
-            }
-            strokeWidth={2.8}
-            style={{ fill: "none", stroke: ink }}
-          />
+          <path d={SIGNS[kind.name]} strokeWidth={2.8} style={{ fill: "none", stroke: ink }} />
         </g>
       )}
     </At>
@@ -70,6 +67,26 @@ function routeOf(a: string, b: string, { xOf, seatOf, top, arc, isWide }: Layout
   return { from: port(a), to: port(b), bend: span * arc };
 }
 
+/** Leaves out the routine messages that would hide the ones that decide an election. */
+function decisive(messages: readonly Traveler[], { seated }: Layout): readonly Traveler[] {
+  const serverOf = (id: string) => seated.find((server) => server.id === id);
+  const isAboutVotes = (one: Traveler): boolean => (kindOf(one)?.name ?? "") in SIGNS;
+  const areRivals = ({ from, to }: Traveler): boolean =>
+    [from, to].every((id) => serverOf(id)?.vote === id) &&
+    serverOf(from)?.term === serverOf(to)?.term;
+  const kept = messages.filter(
+    (one) =>
+      one.fate === "lost" ||
+      (kindOf(one) && serverOf(one.to)?.role !== "down" && !(isAboutVotes(one) && areRivals(one))),
+  );
+  const flying = kept.filter(({ fate }) => fate === "flying");
+  const without = (...names: string[]) =>
+    kept.filter((one) => !names.includes(kindOf(one)?.name ?? ""));
+  if (flying.some((one) => kindOf(one)?.name === "vote for me?")) return without("heartbeat", "no");
+  if (flying.some(isAboutVotes)) return without("heartbeat");
+  return flying.length > 0 ? kept.filter(({ fate }) => fate !== "arrived") : kept;
+}
+
 interface MailProps {
   readonly layout: Layout;
   readonly messages: readonly Traveler[];
@@ -78,7 +95,7 @@ interface MailProps {
 }
 
 export function Mail({ layout, messages, deciding, isLab }: MailProps) {
-  const { isCut, isCutEitherWay, actionOn, you } = useEnvironment();
+  const { isCut, isCutEitherWay, actionOn, you, isForChild } = useEnvironment();
   const { seated, isWide, width, top, floor, xOf, seatOf, step } = layout;
   const ids = seated.map(({ id }) => id);
   const isSevered = (a: string, b: string): boolean => isCut(a, b) && isCut(b, a);
@@ -95,16 +112,18 @@ export function Mail({ layout, messages, deciding, isLab }: MailProps) {
   // A lesson has intact links only in an exercise, until the learner has cut one.
   const pairs = isLab
     ? [...links.filter(([a, b]) => seatOf(a) >= wall || seatOf(b) < wall), ...alices]
-    : wall >= 0
-      ? []
-      : cut.length > 0
-        ? cut
-        : links.filter(([from, to]) => actionOn({ type: "link", from, to }));
+    : alices.length === ids.length
+      ? alices
+      : wall >= 0
+        ? []
+        : cut.length > 0
+          ? cut
+          : links.filter(([from, to]) => actionOn({ type: "link", from, to }));
   const wallX = wall < 0 ? null : xOf(ids[wall]!) - step / 2;
   const isLatest = (one: Traveler, i: number): boolean =>
     !messages.slice(i + 1).some(({ from, to }) => from === one.from && to === one.to);
   // A role-play is about the learner's messages. Of those that have ended, only losses and refusals leave a mark.
-  const shown = messages.filter(
+  const current = messages.filter(
     (one, i) =>
       (deciding === null
         ? you === null || one.from === you || one.to === you
@@ -114,6 +133,7 @@ export function Mail({ layout, messages, deciding, isLab }: MailProps) {
           isLatest(one, i) &&
           (one.fate === "lost" ? isCut(one.from, one.to) : kindOf(one)?.name === "no"))),
   );
+  const shown = isLab || you !== null ? current : decisive(current, layout);
   // Every arrow is drawn before any token, so that no arrow crosses over one.
   const flights = shown.map((message) => {
     const { id, from, to, fate } = message;
@@ -181,7 +201,12 @@ export function Mail({ layout, messages, deciding, isLab }: MailProps) {
       {kinds.slice(0, isWide ? 3 : 2).map((kind, i) => (
         <At key={i} x={width - (isWide ? 128 : 104)} y={(isWide ? 25 : 21) * (i + 0.8)}>
           <Token kind={kind} size={isWide ? 22 : 18} />
-          <Text x={16} anchor="start" text={kind?.name ?? "reply"} size={isWide ? 15 : 13} />
+          <Text
+            x={16}
+            anchor="start"
+            text={kind?.name === "new plan" && !isForChild ? "booking" : (kind?.name ?? "reply")}
+            size={isWide ? 15 : 13}
+          />
         </At>
       ))}
     </>
