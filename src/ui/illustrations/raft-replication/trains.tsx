@@ -26,9 +26,9 @@ const MIN_COLUMNS = 5;
 /** The width of one count of copies. */
 const TALLY = 116;
 
-/** Returns the indexes whose copies matter: the leader's last write, and a no-op that follows it. */
+/** Returns the indexes whose copies matter: the leader's last write if it's recent, and a no-op that follows it. */
 function countedBy({ log }: Train): number[] {
-  const write = log.findLast(({ isWrite }) => isWrite);
+  const write = log.slice(-3).findLast(({ isWrite }) => isWrite);
   const last = log.at(-1);
   return [write, last?.text === "no-op" ? last : undefined].flatMap((entry) => entry?.index ?? []);
 }
@@ -103,10 +103,9 @@ function Footer({
 }
 
 function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard>) {
-  const { isForChild, isCut } = useEnvironment();
+  const { isForChild, isCut, isLab } = useEnvironment();
   const { trains } = facts;
   const ids = trains.map(({ id }) => id);
-  const { isLab } = useEnvironment();
   const cuts = useCuts(
     ids,
     facts.clients.map(({ id }) => id),
@@ -125,9 +124,12 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
   const xOf = (index: number) => left + (index - first + 0.5) * pitch;
   const layout: Layout = { isWide, engine: sizes.engine, pitch, car: sizes.car, first, trunk, xOf };
 
+  const hasRoutine = isLab || facts.focus === "copies" || facts.focus === "check";
   const known = messages.filter(
-    ({ from, to }) =>
-      !(isLab && isCut(from, to)) && (deciding === null || from === deciding || to === deciding),
+    ({ from, to, label }) =>
+      (hasRoutine || (label !== "heartbeat" && label !== "ok")) &&
+      !(isLab && isCut(from, to)) &&
+      (deciding === null || from === deciding || to === deciding),
   );
   const shown = trains.map((train) =>
     train.role === "down" || train.isCutOff

@@ -104,12 +104,14 @@ function Signal({ train, yard, layout, message, deciding }: RowProps) {
 
 /** Draws a track. The origin is at its left end, level with the middle of the cars. */
 export function Row(props: RowProps) {
-  const { train, yard, layout, counted, deciding } = props;
+  const { train, yard, layout, message, counted, deciding } = props;
   const { isForChild, you } = useEnvironment();
   const { isWide, engine, pitch, car, first, trunk, xOf } = layout;
   const hub = yard.trains.find(({ id }) => id === yard.hub);
   const leader = hub?.role === "leader" && deciding === null ? hub : undefined;
   const isUnknown = deciding !== null && deciding !== train.id;
+  // A request for a vote, or a rejection, tells the learner the term at the end of its sender's log.
+  const told = (train.role === "asking" || message?.label === "no match") && train.log.at(-1);
   const width = pitch - (isWide ? 7 : 3);
   const isLeftBehind = useEnvironment().isLab && first > 1 && endOf(train) < first;
   const compacted = train.baseIndex - first + 1;
@@ -131,7 +133,20 @@ export function Row(props: RowProps) {
       <At x={engine / 2 + 6}>
         <Engine server={train} width={engine} height={car} />
       </At>
-      {isUnknown && <Text x={xOf(first + 1)} text="log unknown" hue="gray" />}
+      {isUnknown &&
+        (told ? (
+          <At x={xOf(told.index)}>
+            <Car
+              entry={{ ...told, text: "?" }}
+              width={width}
+              height={car}
+              isCommitted={false}
+              conflicts={false}
+            />
+          </At>
+        ) : (
+          <Text x={xOf(first + 1)} text="log unknown" hue="gray" />
+        ))}
       {isLeftBehind && (
         <Chip
           x={xOf(first) - width / 2}
