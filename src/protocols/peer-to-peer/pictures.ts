@@ -56,8 +56,8 @@ export interface Ledger {
 }
 
 export interface Room {
-  /** What the picture counts under the desks. */
-  readonly focus: "uplinks" | "copies" | "favors";
+  /** What the picture counts under the desks. `bill` is `copies` with the countdown and the server's uploads. */
+  readonly focus: "uplinks" | "copies" | "bill" | "favors";
   readonly size: number;
   /** When the tournament starts. It's null in the lab, which has no deadline and can restart any node. */
   readonly kickoff: Micros | null;
@@ -154,6 +154,7 @@ function roomMetric(
 export const rooms = [
   roomMetric("room", "uplinks", "Who’s uploading?"),
   roomMetric("copies", "copies", "Who has which chunk?"),
+  roomMetric("bill", "bill", "Who has which chunk?"),
   roomMetric("free-play", "copies", "Who has which chunk?", { kickoff: null }),
   roomMetric("favors", "favors", "Who gets the next turn?", { owner: "p3" }),
   roomMetric("own-favors", "favors", "Who gets the next turn?", { owner: "p1" }),

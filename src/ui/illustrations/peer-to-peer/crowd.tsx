@@ -2,6 +2,7 @@
 import type { Crowd } from "../../../protocols/peer-to-peer/pictures.ts";
 import {
   At,
+  Chip,
   color,
   EDGE,
   FAINT,
@@ -111,6 +112,16 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
           </g>
         );
       })}
+      {isTall && (
+        <Chip
+          x={width - 6}
+          y={bed + (unit * serverRate) / 2}
+          anchor="end"
+          text="to everyone ↑"
+          hue="orange"
+          size={13}
+        />
+      )}
       <path d={`M0 ${floor} H${width}`} strokeWidth={2} style={{ stroke: EDGE }} />
       <Text
         x={width / 2}

@@ -26,6 +26,9 @@ function Picture({ facts: { hops, missed }, width, height }: PictureProps<Flood>
     const angle = (2 * Math.PI * (index + 0.5)) / hops[hop]!.length;
     return [cx + RADII[hop]! * rx * Math.sin(angle), cy - RADII[hop]! * ry * Math.cos(angle)];
   };
+  /** Returns whether a peer got the query by way of the first neighbor. More lines than those would be a tangle. */
+  const isTraced = (hop: number, index: number): boolean =>
+    hop === 0 ? index === 0 : isTraced(hop - 1, hops[hop]![index]!);
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
@@ -40,14 +43,17 @@ function Picture({ facts: { hops, missed }, width, height }: PictureProps<Flood>
         />
       ))}
       {hops.flatMap((askers, hop) =>
-        askers.map((asker, i) => (
-          <polyline
-            key={`${hop} ${i}`}
-            points={[placeOf(hop - 1, asker), placeOf(hop, i)].join(" ")}
-            strokeWidth={3 - hop * 0.9}
-            style={{ stroke: color(HUES[hop]!) }}
-          />
-        )),
+        askers.map(
+          (asker, i) =>
+            (hop === 0 || isTraced(hop, i)) && (
+              <polyline
+                key={`${hop} ${i}`}
+                points={[placeOf(hop - 1, asker), placeOf(hop, i)].join(" ")}
+                strokeWidth={3 - hop * 0.9}
+                style={{ stroke: color(HUES[hop]!) }}
+              />
+            ),
+        ),
       )}
       {hops.flatMap((askers, hop) =>
         askers.map((_, i) => {

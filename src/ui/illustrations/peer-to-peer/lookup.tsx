@@ -1,4 +1,4 @@
-/** A lookup in a DHT: the ring of peers, the first peer's shortcuts, and the route to the key's owner. */
+/** A lookup in a DHT: the ring of peers, one peer's finger table, and the route to the key's owner. */
 import type { Lookup } from "../../../protocols/peer-to-peer/searches.ts";
 import {
   Arrow,
@@ -17,24 +17,32 @@ import {
 } from "../kit/index.ts";
 
 function Picture({ facts, width, height }: PictureProps<Lookup>) {
-  const { size, peers, key, shortcuts, route } = facts;
+  const { size, peers, key, owner, table, route } = facts;
   const isWide = width > 500;
   const [cx, cy, radius, disc] = isWide ? [290, 225, 196, 22] : [132, 180, 116, 14];
   const placeOf = (number: number, r = radius): Point => {
     const angle = (2 * Math.PI * number) / size;
     return [cx + r * Math.sin(angle), cy - r * Math.cos(angle)];
   };
-  const start = route[0]!;
+  const start = table?.peer ?? route[0]!;
+  const fingers = table?.fingers ?? [];
+  const next = route[route.indexOf(start) + 1];
+  const before = peers[peers.indexOf(owner) - 1]!;
   const [keyX, keyY] = placeOf(key, radius + (isWide ? 62 : 0));
   const [dotX, dotY] = placeOf(key);
   const photo: Point = isWide ? [keyX, keyY] : [32, 40];
-  const [table, row, font] = isWide ? [width - 104, 44, 17] : [width - 52, 34, 13];
+  const [column, row, font] = isWide ? [width - 104, 44, 17] : [width - 52, 34, 13];
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
       <circle cx={cx} cy={cy} r={radius} strokeWidth={8} style={{ fill: SURFACE, stroke: FAINT }} />
-      {[...new Set(shortcuts.map(([, peer]) => peer))]
-        .filter((peer) => peer !== route[1])
+      <path
+        d={`M${placeOf(before).join(" ")} A${radius} ${radius} 0 0 1 ${placeOf(owner).join(" ")}`}
+        strokeWidth={10}
+        style={{ fill: "none", stroke: tint("good", 0.6) }}
+      />
+      {[...new Set(fingers.map(([, peer]) => peer))]
+        .filter((peer) => peer !== next)
         .map((peer) => (
           <Arrow
             key={peer}
@@ -71,7 +79,7 @@ function Picture({ facts, width, height }: PictureProps<Lookup>) {
       </At>
       {peers.map((peer) => {
         const [x, y] = placeOf(peer);
-        const hue = peer === route.at(-1) ? "good" : route.includes(peer) ? "orange" : "gray";
+        const hue = peer === owner ? "good" : route.includes(peer) ? "orange" : "gray";
         return (
           <At key={peer} x={x} y={y}>
             <circle
@@ -83,21 +91,34 @@ function Picture({ facts, width, height }: PictureProps<Lookup>) {
           </At>
         );
       })}
-      <Text x={table} y={cy - 3.6 * row} text={`Peer ${start}’s\nshortcuts`} size={font} />
-      {shortcuts.map(([distance, peer], i) => (
+      {table ? (
+        <Text x={column} y={cy - 3.6 * row} text={`Peer ${start}’s\nfinger table`} size={font} />
+      ) : (
+        <>
+          <Text x={cx} y={cy - row} text={`hash(“update”) = ${key}`} size={font + 2} />
+          <Chip
+            x={cx}
+            y={cy + row / 3}
+            text={`Peer ${owner} owns ${before + 1} to ${owner}`}
+            hue="good"
+            size={font}
+          />
+        </>
+      )}
+      {fingers.map(([distance, peer], i) => (
         <Chip
           key={distance}
-          x={table}
+          x={column}
           y={cy + (i - 2.4) * row}
           text={
             isWide
-              ? `${start} + ${distance} = ${(start + distance) % size} → peer ${peer}`
+              ? `${start} + ${distance} ${start + distance < size ? `= ${start + distance}` : "wraps"} → peer ${peer}`
               : `+${distance} → ${peer}`
           }
           width={isWide ? 188 : 86}
           size={isWide ? 15 : font}
-          hue={peer === route[1] ? "orange" : "blue"}
-          look={peer === route[1] ? "solid" : "soft"}
+          hue={peer === next ? "orange" : "blue"}
+          look={peer === next ? "solid" : "soft"}
         />
       ))}
     </>
@@ -109,6 +130,7 @@ export default {
     [720, 450],
     [370, 330],
   ],
-  describe: ({ facts }) => `The lookup of ${facts.key} visits peers ${facts.route.join(", ")}.`,
+  describe: ({ facts }) =>
+    `Peer ${facts.owner} owns ${facts.key}. So far, the lookup has visited peers ${facts.route.join(", ")}.`,
   Picture,
 } satisfies Drawing<Lookup>;

@@ -119,12 +119,24 @@ function Picture({ facts: room, width, height, time }: PictureProps<Room>) {
         desks.map(({ id: b }, j) =>
           i < j &&
           (isCutEitherWay(a, b) ||
-            (j - i <= maxSpan && actionOn({ type: "link", from: a, to: b }))) ? (
+            (j - i <= maxSpan &&
+              (!followed || [a, b].includes(followed)) &&
+              actionOn({ type: "link", from: a, to: b }))) ? (
             <Link key={a + b} a={a} b={b} {...arcOf(layout, i, j)} />
           ) : null,
         ),
       )}
-      {focus === "uplinks" && !isShort && kickoff !== null && (
+      {focus === "bill" && (
+        <Chip
+          x={10}
+          y={22}
+          anchor="start"
+          text={`Server uploads: ${desks[0]!.sent}`}
+          hue="orange"
+          size={isWide ? 17 : 13}
+        />
+      )}
+      {(focus === "uplinks" || focus === "bill") && !isShort && kickoff !== null && (
         <At x={width - (isWide ? 52 : 36)} y={isWide ? 34 : 22}>
           <Timer left={1 - time / kickoff} size={isWide ? 42 : 24} />
           <Chip
@@ -140,7 +152,9 @@ function Picture({ facts: room, width, height, time }: PictureProps<Room>) {
       ))}
       <Transfers uploads={uploads} ids={desks.map(({ id }) => id)} layout={layout} time={time} />
       {!isShort && focus === "uplinks" && <Uplinks room={room} layout={layout} />}
-      {!isShort && focus === "copies" && <Copies room={room} layout={layout} />}
+      {!isShort && (focus === "copies" || focus === "bill") && (
+        <Copies room={room} layout={layout} />
+      )}
       {!isShort && ledger && <Favors room={room} layout={layout} ledger={ledger} />}
     </>
   );

@@ -1,6 +1,6 @@
 /** The three things that the room can count on its floor. */
 import type { Ledger, Room } from "../../../../protocols/peer-to-peer/pictures.ts";
-import { At, Chip, Clickable, color, Emblem, SURFACE, Text, tint } from "../../kit/index.ts";
+import { At, Chip, color, Emblem, SURFACE, Panel, Text, tint } from "../../kit/index.ts";
 import { Chunk } from "./Chunk.tsx";
 import { numbersTo, stockOf, type Layout } from "./layout.ts";
 
@@ -57,37 +57,28 @@ export function Copies({ room, layout }: CountProps) {
       {numbersTo(room.size).map((n) => {
         const { copies, isLost } = stockOf(room, n);
         const base = -10 - 0.7 * size;
-        const reach = 1.2 * size + 3 * rise + 12;
         return (
           <At key={n} x={left + (n - 0.5) * pitch} y={height - 14}>
-            <Clickable
-              subject={{ type: "choice", label: `Chunk ${n}` }}
-              x={2 - pitch / 2}
-              y={-reach}
-              width={pitch - 4}
-              height={reach + 11}
-            >
-              {copies === 0 && (
-                <Chunk number={n} y={base} size={size} look={isLost ? "lost" : "missing"} />
-              )}
-              {copies === 0 && !isLost && (
-                <Text y={base} text={String(n)} hue="gray" size={Math.max(13, size / 2)} />
-              )}
-              {numbersTo(copies).map((copy) => (
-                <Chunk
-                  key={copy}
-                  number={n}
-                  y={base - (copy - 1) * rise}
-                  size={size}
-                  look={copy === copies ? "held" : "blank"}
-                />
-              ))}
-              <Text
-                text={isLost ? lost : `× ${copies}`}
-                hue={isLost ? "bad" : undefined}
-                size={isWide ? 16 : 13}
+            {copies === 0 && (
+              <Chunk number={n} y={base} size={size} look={isLost ? "lost" : "missing"} />
+            )}
+            {copies === 0 && !isLost && (
+              <Text y={base} text={String(n)} hue="gray" size={Math.max(13, size / 2)} />
+            )}
+            {numbersTo(copies).map((copy) => (
+              <Chunk
+                key={copy}
+                number={n}
+                y={base - (copy - 1) * rise}
+                size={size}
+                look={copy === copies ? "held" : "blank"}
               />
-            </Clickable>
+            ))}
+            <Text
+              text={isLost ? lost : `× ${copies}`}
+              hue={isLost ? "bad" : undefined}
+              size={isWide ? 16 : 13}
+            />
           </At>
         );
       })}
@@ -103,7 +94,7 @@ export function Favors({ room, layout, ledger }: CountProps & { readonly ledger:
   const { width, height, floor, isWide, xOf } = layout;
   const { owner, givers, offers, count } = ledger;
   const made = count === 0 ? 0 : ((count - 1) % CYCLE) + 1;
-  const left = isWide ? 120 : 0;
+  const left = isWide ? 270 : 0;
   const pitch = (width - left) / CYCLE;
   const size = isWide ? 15 : 13;
   return (
@@ -125,7 +116,15 @@ export function Favors({ room, layout, ledger }: CountProps & { readonly ledger:
           </At>
         );
       })}
-      {isWide && <Text x={62} y={height - 28} text={`Offers by\n${owner}`} size={size} />}
+      <Panel x={2} y={height - (isWide ? 51 : 35)} width={width - 4} height={isWide ? 47 : 32} />
+      {isWide && (
+        <Text
+          x={width / 4 - 20}
+          y={height - 28}
+          text={`${owner}’s offers, in order:`}
+          size={size}
+        />
+      )}
       {numbersTo(CYCLE).map((n) => {
         const offer = n <= made ? offers.at(n - 1 - made) : undefined;
         const number = count - made + n;
@@ -139,7 +138,7 @@ export function Favors({ room, layout, ledger }: CountProps & { readonly ledger:
               look={n === made ? "solid" : offer ? "soft" : "open"}
             />
             {offer?.why === "optimistic" && (
-              <At x={pitch / 2 - 16} y={isWide ? -6 : -14}>
+              <At x={pitch / 2 - 16} y={isWide ? -20 : -14}>
                 <circle r={size} style={{ fill: SURFACE, stroke: tint("orange", 0.8) }} />
                 <Emblem name="game-die" size={1.6 * size} />
               </At>
