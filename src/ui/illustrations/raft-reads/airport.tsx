@@ -168,6 +168,12 @@ function Links({
   const isClient = (id: string) => facts.clients.some((client) => client.id === id);
   const isOn = (one: Traveler, id: string) => one.from === id || one.to === id;
   const isBrief = plan === NARROW || isForChild;
+  const deskOf = (id: string) => facts.desks.find((desk) => desk.id === id);
+  // A lost heartbeat stays in the picture while a read is waiting for its reply.
+  const matters = ({ fate, from, to }: Traveler): boolean =>
+    fate === "flying"
+      ? isLab || (deskOf(to)?.role !== "down" && (!isCut(from, to) || Boolean(deskOf(from)?.check)))
+      : fate === "lost" && !isLab && !isBrief && isCut(from, to) && Boolean(deskOf(from)?.check);
   // On a phone, the props leave no room for a label on the links to the bottom board.
   const isCrowded =
     plan === NARROW &&
@@ -185,7 +191,7 @@ function Links({
             .slice(-1)
             .filter((one) => isOn(one, b) && one.fate !== "lost")
         : messages
-            .filter((one) => one.fate === "flying" && isOn(one, a) && isOn(one, b))
+            .filter((one) => isOn(one, a) && isOn(one, b) && matters(one))
             .toSorted((x, y) => Number(isReply(x)) - Number(isReply(y)) || y.id - x.id)
             .slice(-1)
             .map((one) => ({
@@ -208,7 +214,12 @@ function Links({
           from={from}
           to={to}
           messages={isMove && isCut(a, b) ? [] : shown}
-          hasLabel={!isClient(a) && !isMove && !isCut(a, b) && !(isCrowded && b === "n3")}
+          hasLabel={
+            !isClient(a) &&
+            !isMove &&
+            (!isCut(a, b) || shown[0]?.fate === "lost") &&
+            !(isCrowded && b === "n3")
+          }
         />
       );
     });
