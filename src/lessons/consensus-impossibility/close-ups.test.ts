@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
-import type { Cards } from "#sdk";
+import type { Cards, Illustration } from "#sdk";
+import type { Mountain } from "../../protocols/consensus-impossibility/mountain.ts";
 import { figureOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
 const closeUp = (id: string, script: string, seconds: number) =>
   figureOf(play(scenario, `${script}.txt`, seconds), id) as Cards;
-const stamps = ({ rows }: Cards) => rows.flatMap(({ cards }) => cards.map((card) => card?.stamp));
 
 test("the scheduler restores the votes by delaying three messages", () => {
   expect(closeUp("trick", "3-hostile", 1.11).rows[0]!.cards[1]!.tokens).toHaveLength(2);
@@ -35,12 +35,13 @@ test("the rule that applies to Bob stands out", () => {
 });
 
 test("Bob’s phone looks the same whether Alice is down or slow", () => {
-  const phone = closeUp("phone", "2-crashed", 1.61);
-  expect(stamps(phone)).toEqual(["nothing", undefined, "Bridge"]);
-  expect(closeUp("phone", "2-slow", 1.61)).toEqual(phone);
+  const bob = (script: string) =>
+    (figureOf(play(scenario, script, 1.11), "quiet-mountain") as Illustration<Mountain>).facts
+      .hikers[1];
+  expect(bob("2-slow.txt")).toEqual(bob("2-crashed.txt"));
 });
 
 test("the hikers outwait the scheduler only if its delays are limited", () => {
-  expect(stamps(closeUp("standoff", "5-patient", 2))).toEqual([undefined, "wins"]);
-  expect(stamps(closeUp("standoff", "5-limited", 2))).toEqual(["long enough", undefined]);
+  expect(closeUp("standoff", "5-patient", 2)).toMatchObject({ facts: { wait: 200, delay: 240 } });
+  expect(closeUp("standoff", "5-limited", 2)).toMatchObject({ facts: { wait: 200, delay: 150 } });
 });

@@ -13,12 +13,7 @@ import {
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/consensus-impossibility/text.ts";
 import { childNames, presetTexts } from "./text.ts";
-import {
-  phone,
-  rulebook,
-  standoff,
-  trick,
-} from "../../protocols/consensus-impossibility/close-ups.ts";
+import { rulebook, standoff, trick } from "../../protocols/consensus-impossibility/close-ups.ts";
 import {
   endless,
   flip,
@@ -83,7 +78,6 @@ export const scenario = lesson({
     mountain,
     quietMountain,
     labMountain,
-    phone,
     endless,
     pivot,
     swap,

@@ -41,5 +41,4 @@ export const childNames = {
   "How many proposals name a place?": "How many friends saw a winner?",
   "decide it": "go there",
   "emblem helicopter": "party-popper",
-  "emblem mobile-phone": "open-mailbox-with-lowered-flag",
 };

@@ -1,21 +1,13 @@
-/** Close-ups of the scheduler's trick and of waiting it out, and of what one node can see. */
-import { defineChecks, figureMetric, MILLISECOND, type Card, type NodeId, type World } from "#sdk";
+/** Close-ups of the scheduler's trick and of waiting it out. */
+import { figureMetric, MILLISECOND, type Card, type Illustration, type World } from "#sdk";
 import { heard, waitOf, type BenOrMessage } from "./machine.ts";
 import { EMPTY_ROUND, roundsFigure, type Round } from "./recent-rounds.ts";
-import type { Proposed } from "./round.ts";
 import { hostileDelay, peers } from "./scheduler.ts";
-import { formatValue, type logEvents } from "./text.ts";
+import { formatValue } from "./text.ts";
 import { lookOf } from "./view.ts";
 
-const SCHEDULER = {
-  title: "Scheduler",
-  emblem: "smiling-face-with-horns",
-  tone: "candidate",
-} as const;
 /** The most nodes or messages that a card lists by name. */
 const MAX_NAMED = 3;
-/** The time that fills a meter, in ms. */
-const LONG_WAIT = 450;
 
 /** Returns a card with each node's vote in a round. */
 function roundCard({ round, votes, decided }: Omit<Round, "instance">, world: World): Card {
@@ -59,11 +51,10 @@ export const trick = roundsFigure("trick", (rounds, world) => {
   const delayed = delayedIn(before, world);
   const [sender, ...otherSenders] = new Set(delayed.map(({ from }) => from));
   const isOneSender = sender !== undefined && otherSenders.length === 0;
-  const mode = world.settings.parameters["scheduler"];
-  const isHostile = mode === "hostile" || (mode === "prompt" && delayed.length > 0);
   const scheduler: Card = {
-    ...SCHEDULER,
-    ...(!isHostile && { emblem: "incoming-envelope" }),
+    title: "Scheduler",
+    emblem: "incoming-envelope",
+    tone: "candidate",
     stamp: isOneSender ? `delays ${sender}` : `${delayed.length} delayed`,
     ...(delayed.length <= MAX_NAMED && {
       tokens: delayed.map(({ from, to, type }) => ({
@@ -108,78 +99,15 @@ export const rulebook = figureMetric("rulebook", (world) => {
   return { type: "cards", title: "How many proposals name a place?", rows: [{ cards }] };
 });
 
-/** Compares how long the nodes wait for a straggler with how long the hostile scheduler holds it. */
-export const standoff = figureMetric("standoff", ({ settings }) => {
-  const [wait, delay] = [waitOf(settings) / MILLISECOND, hostileDelay(settings) / MILLISECOND];
-  const amount = (ms: number) => ({
-    tokens: [{ text: `${ms} ms` }],
-    meter: { value: ms, max: Math.max(LONG_WAIT, wait, delay) },
-  });
-  const cards: Card[] = [
-    {
-      title: "Hikers wait",
-      emblem: "hourglass-not-done",
-      tone: "follower",
-      ...amount(wait),
-      ...(wait > delay && { severity: "good", stamp: "long enough" }),
-    },
-    {
-      ...SCHEDULER,
-      title: "Scheduler delays",
-      ...amount(delay),
-      link: { sign: wait === delay ? "=" : wait < delay ? "<" : ">" },
-      ...(wait < delay && { severity: "bad", stamp: "wins" }),
-    },
-  ];
-  return { type: "cards", title: "Who can hold out longer?", rows: [{ cards }] };
-});
+/** How long the nodes wait for a straggler, and how long the hostile scheduler holds it, in ms. */
+export interface Standoff {
+  readonly wait: number;
+  readonly delay: number;
+}
 
-/** The node whose phone the close-up shows, and the number of messages that it has room for. */
-const [OWNER, MAX_TEXTS] = ["n2", 8];
-
-type Texts = readonly { readonly from: NodeId; readonly type: string; readonly value: Proposed }[];
-
-/** Shows the votes and proposals that one node has received from each peer, and what it decided. */
-export const phone = defineChecks<typeof logEvents, BenOrMessage>().defineMetric<Texts>({
-  id: "phone",
-  start: () => [],
-  on: {
-    deliver: (texts, { node, peer, data }) => {
-      const { type, value } = data.message as BenOrMessage;
-      return node === OWNER && type !== "Decided"
-        ? [...texts.slice(1 - MAX_TEXTS), { from: peer!, type, value }]
-        : texts;
-    },
-  },
-  read: () => [],
-  figure(texts, world) {
-    const owner = peers.getContext(world.node(OWNER));
-    if (!owner) return null;
-    const cards = owner.peers.map((id): Card => {
-      const fields = texts
-        .filter(({ from }) => from === id)
-        .map(({ type, value }) => ({
-          label: type.toLowerCase(),
-          epoch: lookOf(value).epoch,
-          text: formatValue(value),
-        }));
-      return fields.length > 0
-        ? { title: `From ${id}`, fields }
-        : {
-            title: `From ${id}`,
-            emblem: "mobile-phone",
-            state: "open",
-            stamp: "nothing",
-          };
-    });
-    const decision: Card =
-      owner.step === "decided"
-        ? { ...lookOf(owner.value), severity: "good", stamp: formatValue(owner.value) }
-        : { value: "?", state: "open" };
-    return {
-      type: "cards",
-      title: `Everything ${OWNER} can see`,
-      rows: [{ cards: [...cards, { title: "Decision", link: { sign: "to" }, ...decision }] }],
-    };
-  },
-});
+export const standoff = figureMetric("standoff", ({ settings }): Illustration<Standoff> => ({
+  type: "illustration",
+  name: "consensus-impossibility/standoff",
+  title: "Who can hold out longer?",
+  facts: { wait: waitOf(settings) / MILLISECOND, delay: hostileDelay(settings) / MILLISECOND },
+}));

@@ -27,8 +27,8 @@ import { Bridge, Cabin, hueFor, Imp, nameOf, Pine, Token } from "./parts/Places.
 
 interface Layout {
   readonly hikers: readonly Point[];
-  /** A strip has no phones or texts. */
-  readonly phones?: readonly Point[];
+  /** A strip has room for only the second hiker's phone. */
+  readonly phones: readonly (Point | null)[];
   readonly imp: Point;
   readonly horizon: number;
   readonly person: number;
@@ -72,27 +72,29 @@ const NARROW: Layout = {
 };
 const STRIP: Layout = {
   hikers: [
-    [360, 120],
-    [480, 120],
-    [240, 120],
+    [335, 116],
+    [490, 116],
+    [180, 116],
   ],
-  imp: [360, 36],
+  phones: [null, [566, 96], null],
+  imp: [335, 36],
   horizon: 110,
   person: 60,
-  row: 0,
-  props: 0.85,
+  row: 24,
+  props: 0.7,
 };
 const NARROW_STRIP: Layout = {
   hikers: [
-    [180, 112],
-    [290, 112],
-    [70, 112],
+    [142, 112],
+    [248, 112],
+    [40, 112],
   ],
+  phones: [null, [322, 120], null],
   imp: [180, 36],
-  horizon: 62,
+  horizon: 46,
   person: 40,
-  row: 0,
-  props: 0.5,
+  row: 17,
+  props: 0.4,
 };
 /** From this round on, a hiker who hasn't decided looks worried. */
 const LONG = 4;
@@ -267,10 +269,10 @@ function Picture(picture: PictureProps<Mountain>) {
             />
           );
         })}
-      {phones && <Texts {...picture} layout={layout} />}
+      <Texts {...picture} layout={layout} />
       {facts.isHostile && deciding === null && (
         <At x={imp[0]} y={imp[1]}>
-          <At scale={phones ? Math.max(0.7, props) : 0.8 * props}>
+          <At scale={phones[0] ? Math.max(0.7, props) : 0.8 * props}>
             <Imp isBeaten={facts.decisions.length > 0} />
           </At>
           {layout === WIDE && <Chip y={50} text="Scheduler" hue="orange" size={13} />}
@@ -279,12 +281,13 @@ function Picture(picture: PictureProps<Mountain>) {
       {facts.hikers.map((hiker, i) => {
         const { id, step } = hiker;
         const [x, y] = layout.hikers[i]!;
+        const phone = phones[i];
         const isHidden = deciding !== null && deciding !== id;
         const isSpeaking = step !== "idle" && !isHidden && nodeOf(id)?.status === "up";
         return (
           <g key={id}>
-            {phones && (
-              <At x={phones[i]![0]} y={phones[i]![1]}>
+            {phone && (
+              <At x={phone[0]} y={phone[1]}>
                 <Phone
                   hiker={hiker}
                   senders={facts.hikers.map((one) => one.id)}
@@ -303,10 +306,13 @@ function Picture(picture: PictureProps<Mountain>) {
               >
                 <Person id={id} size={person} mood={isHidden ? "neutral" : moodOf(hiker)} />
               </Clickable>
+              {!phone && nodeOf(id)?.status === "crashed" && (
+                <Mark kind="cross" x={0.45 * person} y={-0.35 * person} size={0.45 * person} />
+              )}
               <Chip y={person / 2 + 6} text={id === you ? "You" : id} size={13} />
-              {isSpeaking && layout !== NARROW && (
+              {isSpeaking && width > 500 && (
                 <Chip
-                  y={i === 0 && phones ? -person / 2 - 16 : person / 2 + 28}
+                  y={i === 0 && phone ? -person / 2 - 16 : person / 2 + 28}
                   {...wordsOf(hiker)}
                   look="solid"
                   size={13}

@@ -61,6 +61,7 @@ export function Phone({
             style={{ fill: "none", stroke: color("bad") }}
           />
         ))}
+      {isHidden && <Text y={height / 2} text={"You\ncan’t\nsee this"} size={13} />}
       {isOn && round > 0 && <Text y={14} text={`Round ${round}`} size={13} hue="gray" />}
       {isOn && heading !== "" && <Text y={30} text={heading} size={13} />}
       {isOn && step === "decided" && <Token y={(height + 36) / 2} value={value} size={1.9 * row} />}

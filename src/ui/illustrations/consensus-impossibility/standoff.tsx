@@ -1,0 +1,75 @@
+/** The hikers' wait and the scheduler's delay, as two bars that start together. The longer one wins. */
+import type { Standoff } from "../../../protocols/consensus-impossibility/close-ups.ts";
+import {
+  At,
+  Chip,
+  color,
+  Person,
+  SCENERY,
+  Text,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+import { Imp } from "./parts/Places.tsx";
+
+/** The time that fills the picture, unless one of the two is longer, in ms. */
+const LONG_WAIT = 450;
+const LEFT = 76;
+
+const verdictOf = ({ wait, delay }: Standoff): string =>
+  wait > delay
+    ? "The text arrives in time."
+    : wait < delay
+      ? "The text is too late."
+      : "It’s a close call.";
+
+function Picture({ facts, width, height }: PictureProps<Standoff>) {
+  const { wait, delay } = facts;
+  const isInTime = wait > delay;
+  const scale = (width - LEFT - 16) / Math.max(LONG_WAIT, wait, delay);
+  const [top, low] = [0.24 * height, 0.6 * height];
+  const size = width > 500 ? 16 : 13;
+  const bars = [
+    { y: top, ms: wait, text: "The hikers wait", hue: "blue" },
+    { y: low, ms: delay, text: "The scheduler holds a text for", hue: "orange" },
+  ] as const;
+  return (
+    <g>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <Person
+        id="n2"
+        x={LEFT / 2}
+        y={top}
+        size={0.32 * height}
+        mood={isInTime ? "happy" : "worried"}
+      />
+      <At x={LEFT / 2} y={low + 6} scale={height / 270}>
+        <Imp isBeaten={isInTime} />
+      </At>
+      {bars.map(({ y, ms, text, hue }) => (
+        <At key={text} x={LEFT} y={y}>
+          <Text y={-14} text={`${text} ${ms} ms`} anchor="start" size={size} />
+          <rect width={ms * scale} height={0.12 * height} rx={5} style={{ fill: color(hue) }} />
+        </At>
+      ))}
+      <Chip
+        x={width / 2}
+        y={0.88 * height}
+        text={verdictOf(facts)}
+        hue={isInTime ? "good" : "bad"}
+        size={size}
+      />
+    </g>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 190],
+    [360, 170],
+    [360, 140],
+  ],
+  describe: ({ facts }) =>
+    `The hikers wait ${facts.wait} ms, and the scheduler delays a text by ${facts.delay} ms. ${verdictOf(facts)}`,
+  Picture,
+} satisfies Drawing<Standoff>;
