@@ -116,7 +116,7 @@ function Proposal({
 }
 
 function Picture({ facts, width, height, messages, deciding }: PictureProps<BoxOffice>) {
-  const { isForChild, isCut } = useEnvironment();
+  const { actionOn, isForChild, isCut } = useEnvironment();
   const { booths, first } = facts;
   const { isLab } = useEnvironment();
   const cuts = useCuts(
@@ -129,13 +129,27 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<BoxO
   const ground = top + booth[1];
   const clientX = (i: number) => width / 2 + ((i - 0.5) * (width + row[0])) / 2;
   const isUp = (id: string) => booths.find((one) => one.id === id)?.state !== "down";
+  const isInCharge = (id: string) =>
+    booths.some(
+      (one) => one.id === id && ["discovery", "synchronisation", "broadcast"].includes(one.state),
+    );
+  // A lesson leaves out old acknowledgments, and what a new leader sends to a crashed server.
+  const isRoutine = ({ label, fate, from, to }: Traveler) =>
+    fate === "arrived" ? label.startsWith("stored") : isInCharge(from) && !isUp(to);
+  /** Returns the answers to a client's reads, which stay in the picture to show who gave them. */
+  const answersTo = (client: string) =>
+    !isLab && messages.findLast(({ from }) => from === client)?.label.includes("?")
+      ? messages.filter(({ to, fate }) => to === client && fate === "arrived")
+      : [];
   // A lost proposal leaves its trace in the booth that it was meant for.
-  const shown = messages.filter(
-    ({ label, fate, from, to }) =>
-      label !== "ping" &&
-      (fate === "flying" ||
-        (fate === "arrived" && isUp(from) && isUp(to) && booths.some(({ id }) => id === to))),
-  );
+  const shown = messages
+    .filter((one) => isLab || !isRoutine(one))
+    .filter(
+      ({ label, fate, from, to }) =>
+        label !== "ping" &&
+        (fate === "flying" ||
+          (fate === "arrived" && isUp(from) && isUp(to) && booths.some(({ id }) => id === to))),
+    );
   const isCompared = booths.some(({ state }) => state === "discovery");
   const hasReported = (id: string) =>
     !isCompared || shown.some(({ from, label }) => from === id && label.startsWith("my history"));
@@ -220,13 +234,18 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<BoxO
           const proposals = own.filter(
             ({ fate, value }) => !isLab && fate === "flying" && value !== undefined,
           );
+          const isTarget = !isLab && actionOn({ type: "link", from: a, to: b }) !== null;
           const isBusy = proposals.length > 0;
           const rest = own.filter(
             (one) => !isBusy || (one.fate === "flying" && !proposals.includes(one)),
           );
           return (
             <g key={a + b}>
-              <Link {...wire} messages={rest} hasLabel={hasRoom && !isBusy && !isForChild} />
+              <Link
+                {...wire}
+                messages={rest}
+                hasLabel={hasRoom && !isBusy && !isForChild && !isTarget}
+              />
               {proposals.map((one) => (
                 <Proposal key={one.id} message={one} wire={wire} isBrief={!isWide} />
               ))}
@@ -236,7 +255,10 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<BoxO
       {hasHall &&
         CLIENTS.flatMap((client, i) =>
           booths.map(({ id }, j) => {
-            const own = shown.filter((one) => one.fate === "flying" && isBetween(one, client, id));
+            const own = [
+              ...answersTo(client),
+              ...shown.filter(({ fate }) => fate === "flying"),
+            ].filter((one) => isBetween(one, client, id));
             if (own.length === 0) return null;
             const key = client + id;
             const from: Point = [clientX(i), top - (isWide ? 34 : 10)];
