@@ -1,6 +1,7 @@
 /** Tests what the pictures show at the decisive moments of the lesson's runs. */
 import { expect, test } from "vitest";
-import type { Cards, Illustration } from "#sdk";
+import type { Illustration } from "#sdk";
+import type { Funnel } from "../../protocols/saga/funnel.ts";
 import type { Agency } from "../../protocols/saga/trip.ts";
 import { figureOf, metricValueOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
@@ -32,9 +33,9 @@ test("the hotel ignores a booking that arrives after its cancellation", () => {
   });
 });
 
-test("every trip gets one picture", () => {
-  const { title, rows } = figureOf(play(scenario, "4-toy.txt", 60), "outcomes") as Cards;
-  expect(title).toBe(`${rows.flatMap(({ cards }) => cards[0]!.tokens!).length} trips so far`);
+test("fewer trips get past the last step than the first", () => {
+  const { stops } = factsAt("4-toy", 60, "funnel") as Funnel;
+  expect(stops.at(-1)!.booked).toBeLessThan(stops[0]!.booked);
 });
 
 test.each([

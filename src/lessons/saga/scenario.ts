@@ -22,7 +22,7 @@ import { parameters, rules, SERVICES } from "../../protocols/saga/text.ts";
 import { presetTexts } from "./text.ts";
 import { lab } from "./lab.ts";
 import { ORCHESTRATOR, SERVICE } from "../../protocols/saga/messages.ts";
-import { outcomes } from "../../protocols/saga/close-ups.ts";
+import { funnel } from "../../protocols/saga/funnel.ts";
 import { choreography, race } from "../../protocols/saga/diagrams.ts";
 import { labTrips, trip } from "../../protocols/saga/trip.ts";
 import { sequence, tally } from "../../protocols/saga/metrics.ts";
@@ -170,7 +170,7 @@ export const scenario = lesson({
       ? `A trip of ${steps} steps has no ${soldOut}; choose one of ${SERVICES.slice(0, numberOf(steps)).join(", ")}`
       : null,
   monitors: [...invariants, assuming(progress, disksSurvive)],
-  metrics: [tally, sequence, trip, labTrips, outcomes, race, choreography],
+  metrics: [tally, sequence, trip, labTrips, funnel, race, choreography],
   dashboard: ["sequence", "tally"],
   operations: [{ f: "book", label: "book a trip", arguments: [] }],
   renderers,

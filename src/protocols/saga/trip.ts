@@ -49,6 +49,8 @@ export interface Agent {
   /** The saga log on its disk, in words. */
   readonly log: string;
   readonly isCalledOff: boolean;
+  /** Whether it has crashed during the latest trip. The lab leaves this out. */
+  readonly hasCrashed?: boolean;
   /** The services whose state it can tell from that log. */
   readonly knows: readonly NodeId[];
 }
@@ -70,7 +72,8 @@ type Deed =
   | "too-late"
   | "cancelled"
   | "nothing-to-cancel"
-  | "failed";
+  | "failed"
+  | "crashed";
 type Entries = readonly { readonly node: NodeId; readonly deed: Deed }[];
 
 /** The first traveler has the trips A1, A2, and so on, and the second has B1 and B2. */
@@ -144,6 +147,8 @@ export const trip = defineChecks<typeof logEvents>().defineMetric<Entries>({
   id: "trip",
   start: () => [],
   on: {
+    crash: (entries, { node }) =>
+      [...entries, { node, deed: "crashed" as const }].slice(-MAX_ENTRIES),
     log: {
       begun: (entries, data) => (travelerOf(data.trip) === "c1" ? [] : entries),
       booked: record("booked"),
@@ -175,7 +180,10 @@ export const trip = defineChecks<typeof logEvents>().defineMetric<Entries>({
       name: "saga/agency",
       title: isContested ? "Two travelers, one seat" : "The whole trip, or a full refund",
       facts: {
-        agents: (isContested ? [1, 2] : [1]).map((number) => agentOf(number, world)),
+        agents: (isContested ? [1, 2] : [1]).map((number) => ({
+          ...agentOf(number, world),
+          hasCrashed: countOf(entries, `o${number}`, "crashed") > 0,
+        })),
         stops: services.map(({ spec }, i) => stopOf(spec.id, PRICES[i]!, entries, world)),
         paid: owed(entries),
         isOvercharged: isOvercharged(entries),

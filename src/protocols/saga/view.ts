@@ -22,7 +22,7 @@ import type { Orchestrator, Saga } from "./orchestrator.ts";
 import type { Service, Stored } from "./service.ts";
 
 /** The values that color each answer. Consecutive integers always get different colors. */
-export const INKS = { Cancelled: "0", Refused: "1", pending: "2", Booked: "5" };
+const INKS = { Cancelled: "0", Refused: "1", pending: "2", Booked: "5" };
 
 const style = (
   glyph: Glyph,

@@ -38,7 +38,7 @@ function Backdrop(props: PictureProps<Agency>) {
   );
 }
 
-/** Draws an agent's wires. Of the messages that have ended, only the latest stays. A node that is deciding can't see losses. */
+/** Draws an agent's wires. Of the messages that have ended, only the latest and the latest loss stay. A node that is deciding can't see losses. */
 function Wires({ side, ...props }: PictureProps<Agency> & { readonly side: number }) {
   const { facts, deciding } = props;
   const { desks, clients, deskTop, deskWidth, person, roof, ground, scale, xOf, isNarrow } =
@@ -48,11 +48,14 @@ function Wires({ side, ...props }: PictureProps<Agency> & { readonly side: numbe
     ({ from, to, fate }) =>
       (from === id || to === id) &&
       (!facts.isLab || fate === "flying") &&
-      (deciding === null ||
-        (fate !== "lost" && (to === deciding || (from === deciding && fate === "flying")))),
+      (deciding === null || (fate === "flying" && (to === deciding || from === deciding))),
   );
   const latest = own.at(-1);
   const messages = own.filter((message) => message.fate === "flying" || message === latest);
+  const loss = own.findLast(({ fate }) => fate === "lost");
+  const losses = own.filter(
+    ({ fate, from, label }) => fate === "lost" && from === loss?.from && label === loss.label,
+  );
   const inward = side === 0 ? 1 : -1;
   const [desk, level] = [desks[side]!, deskTop + 10];
   const wires = facts.stops.slice(0, side === 0 || facts.isLab ? undefined : 1).map((stop, i) => {
@@ -64,7 +67,10 @@ function Wires({ side, ...props }: PictureProps<Agency> & { readonly side: numbe
     const to: Point = facts.isLab
       ? [xOf(i) + x, ground + y]
       : [xOf(i) + 0.3 * side * deskWidth, roof];
-    const lost = latest?.fate === "lost" && [latest.from, latest.to].includes(stop.id) && latest;
+    const isOnWire = (message: (typeof own)[number]) =>
+      [message.from, message.to].includes(stop.id);
+    const isCovered = messages.some((message) => message !== loss && isOnWire(message));
+    const lost = loss && isOnWire(loss) && !isCovered && loss;
     return { stop: stop.id, from, to, lost };
   });
   return (
@@ -91,7 +97,7 @@ function Wires({ side, ...props }: PictureProps<Agency> & { readonly side: numbe
       {wires.map(({ stop, from, to, lost }) => {
         if (!lost) return null;
         const [x, y] = along(from, to, lost.progress < 0.5 === (lost.from === id) ? 0.8 : 0.2);
-        const text = `Lost: ${lost.label}`;
+        const text = `Lost: ${lost.label}${losses.length > 1 ? ` ×${losses.length}` : ""}`;
         return <Chip key={stop} x={x} y={y} text={text} hue="bad" size={isNarrow ? 13 : 14} />;
       })}
     </>

@@ -60,7 +60,7 @@ export function Traveler({ side, ...props }: Props) {
 export function Desk({ side, ...props }: Props) {
   const { nodeOf, you, isForChild } = useEnvironment();
   const { desks, deskTop, deskWidth, person, isNarrow, isPair } = layoutOf(props);
-  const { id, log } = props.facts.agents[side]!;
+  const { id, log, hasCrashed } = props.facts.agents[side]!;
   const isHidden = (props.deciding ?? id) !== id;
   const node = isHidden ? undefined : nodeOf(id);
   const [isDown, isPaused] = [node?.status === "crashed", node?.status === "paused"];
@@ -86,7 +86,11 @@ export function Desk({ side, ...props }: Props) {
             mood={isDown || isPaused ? "asleep" : "neutral"}
           />
         </At>
-        {!isNarrow && <Emblem name="globe-with-meridians" x={-0.68 * half} y={-18} size={36} />}
+        {hasCrashed && !isNarrow && !isDown && !isHidden && !isForChild ? (
+          <Chip x={-0.36 * person} y={-14} anchor="end" text="restarted" hue="bad" size={13} />
+        ) : (
+          !isNarrow && <Emblem name="globe-with-meridians" x={-0.68 * half} y={-18} size={36} />
+        )}
         <At
           x={(props.facts.isLab && isNarrow && side === 1 ? -0.66 : 0.66) * half}
           y={-0.24 * person}

@@ -1,0 +1,38 @@
+/** Counts how many trips get past each step. */
+import { defineChecks, nodeSelectors, type Illustration, type NodeId } from "#sdk";
+import { SERVICE } from "./messages.ts";
+import type { logEvents } from "./text.ts";
+
+export interface Funnel {
+  readonly stops: readonly { id: NodeId; booked: number; refused: number }[];
+}
+
+type Counts = Readonly<Record<"booked" | "refused", Readonly<Record<NodeId, number>>>>;
+
+/** The picture has room for this many steps. */
+const MAX_STOPS = 5;
+
+const count =
+  (answer: keyof Counts) =>
+  (counts: Counts, _: unknown, { node }: { readonly node: NodeId }): Counts => ({
+    ...counts,
+    [answer]: { ...counts[answer], [node]: (counts[answer][node] ?? 0) + 1 },
+  });
+
+export const funnel = defineChecks<typeof logEvents>().defineMetric<Counts>({
+  id: "funnel",
+  start: () => ({ booked: {}, refused: {} }),
+  on: { log: { booked: count("booked"), refused: count("refused") } },
+  read: () => [],
+  figure: ({ booked, refused }, world): Illustration<Funnel> => ({
+    type: "illustration",
+    name: "saga/funnel",
+    title: "How many trips get past each step?",
+    facts: {
+      stops: nodeSelectors(SERVICE)
+        .names(world)
+        .slice(0, MAX_STOPS)
+        .map((id) => ({ id, booked: booked[id] ?? 0, refused: refused[id] ?? 0 })),
+    },
+  }),
+});
