@@ -35,7 +35,7 @@ export interface Teller {
 }
 
 export interface Letter extends Entry {
-  readonly state: "unread" | "read" | "repeat" | "late" | "missing";
+  readonly state: "unread" | "read" | "repeat" | "skipped" | "late" | "missing";
 }
 
 export interface Pipeline {
@@ -63,10 +63,13 @@ export interface Branch {
   readonly snapshot: number;
   readonly hasFolded: boolean;
   readonly pipeline: Pipeline | null;
+  /** The nodes that have crashed so far, and the queue's acknowledgments that were lost. The lab leaves both out. */
+  readonly crashed: readonly NodeId[];
+  readonly lostAcks: number;
   readonly isLab: boolean;
 }
 
-interface History {
+interface History extends Pick<Branch, "crashed" | "lostAcks"> {
   /** The client whose event the store is checking. */
   readonly client: NodeId;
   readonly checks: Readonly<Record<NodeId, Check | null>>;
@@ -114,8 +117,9 @@ function lettersOf(queued: readonly Entry[], offset: number): Letter[] {
     .flatMap(({ version, amount }, i): Letter[] => {
       const earlier = versions.slice(0, first + i - start);
       const progress = first + i < offset ? "read" : "unread";
+      const copy = progress === "read" ? "skipped" : "repeat";
       const isLate = earlier.some((other) => other > version);
-      const state = earlier.includes(version) ? "repeat" : isLate ? "late" : progress;
+      const state = earlier.includes(version) ? copy : isLate ? "late" : progress;
       const letter: Letter = { version, amount, state };
       const isAfterGap = i > 0 && state === progress && !versions.includes(version - 1);
       return isAfterGap
@@ -164,8 +168,16 @@ export const branch = (id: string, title: string, cast: Cast) =>
   defineChecks<typeof logEvents, Message>().defineMetric<History>({
     id,
     current: true,
-    start: () => ({ client: "", checks: {}, hasFolded: false }),
+    start: () => ({ client: "", checks: {}, hasFolded: false, crashed: [], lostAcks: 0 }),
     on: {
+      crash: (state, { node }) =>
+        cast.isLab || state.crashed.includes(node)
+          ? state
+          : { ...state, crashed: [...state.crashed, node] },
+      drop: (state, { data }) =>
+        !cast.isLab && (data.message as Message).type === "Published"
+          ? { ...state, lostAcks: state.lostAcks + 1 }
+          : state,
       // In the lab, an old check would seem to be about the new request.
       call: (state, { node }) => (cast.isLab ? withCheck(state, node, null) : state),
       send: { Append: (state, { event }) => withCheck(state, event.client, null) },
@@ -191,7 +203,7 @@ export const branch = (id: string, title: string, cast: Cast) =>
     // Any event can change the picture, and a new state makes the page redraw it.
     step: (state, { events }) => (events.length > 0 ? { ...state } : state),
     read: () => [],
-    figure: ({ checks, hasFolded }, world): Illustration<Branch> => ({
+    figure: ({ checks, hasFolded, crashed, lostAcks }, world): Illustration<Branch> => ({
       type: "illustration",
       name: "event-sourcing/branch",
       title,
@@ -201,6 +213,8 @@ export const branch = (id: string, title: string, cast: Cast) =>
         lines: linesOf(logOf(world)),
         snapshot: (world.node(STORE).disk as Partial<Stored>).snapshot?.version ?? 0,
         hasFolded,
+        crashed,
+        lostAcks,
         isLab: cast.isLab === true,
         pipeline: cast.showsQueue ? pipelineIn(world, cast.showsOutbox === true) : null,
       },

@@ -78,6 +78,16 @@ function Publishing({ facts, pipeline, width, height, messages, deciding }: Prop
               height={floor - page - 5}
             />
           </At>
+          {facts.lostAcks > 0 && !isUnseen && (
+            <Chip
+              x={relay - (isWide ? 124 : 48)}
+              y={(floor + lower) / 2}
+              anchor="end"
+              text={`ack lost${facts.lostAcks > 1 ? ` ×${facts.lostAcks}` : ""}`}
+              hue="bad"
+              size={13}
+            />
+          )}
           {isWide && (
             <Text x={relay - 70} y={(floor + lower) / 2} text="Relay" anchor="end" size={16} />
           )}
@@ -191,6 +201,32 @@ function Strip({ facts, pipeline, width, height, messages }: Props) {
   );
 }
 
+/** Labels the store, the projection, and a lone handler if they have crashed and come back. */
+function Restarts({ facts: { crashed, store, tellers, pipeline }, width }: PictureProps<Branch>) {
+  const { nodeOf, isForChild } = useEnvironment();
+  const isWide = width > 500;
+  const { ledger, floor, lower, board } = isWide ? WIDE : NARROW;
+  const { handler } = isWide ? COUNTER.wide : COUNTER.narrow;
+  const places = [
+    { id: store, x: ledger - 42, y: 16 },
+    {
+      id: tellers.length === 1 && tellers[0]!.handler,
+      x: handler,
+      y: 0.58 * floor - (isWide ? 82 : 52),
+    },
+    { id: pipeline?.view, x: board - (isWide ? 40 : 16), y: lower - 11 },
+  ];
+  return places.map(
+    ({ id, ...place }) =>
+      id &&
+      !isForChild &&
+      crashed.includes(id) &&
+      nodeOf(id)?.status !== "crashed" && (
+        <Chip key={id} {...place} text="restarted" hue="bad" size={13} />
+      ),
+  );
+}
+
 function Picture(all: PictureProps<Branch>) {
   const { facts, width, height, deciding } = all;
   const { store, tellers, pipeline } = facts;
@@ -237,6 +273,7 @@ function Picture(all: PictureProps<Branch>) {
           />
         </At>
       ))}
+      {pipeline && deciding === null && <Restarts {...props} />}
       {!pipeline && !isShort && (
         <At y={floor + 6}>
           <Fold facts={facts} width={width} height={height - floor - 6} />

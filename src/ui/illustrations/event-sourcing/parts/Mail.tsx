@@ -74,11 +74,18 @@ function Slip({
   const hue =
     state === "missing"
       ? "bad"
-      : state === "repeat" || state === "late"
+      : state === "repeat" || state === "skipped" || state === "late"
         ? "warning"
         : hueOfAmount(amount);
   const size = width > 50 ? 17 : 13;
-  const note = { missing: "gap", repeat: "again", late: "late", read: null, unread: null }[state];
+  const note = {
+    missing: "gap",
+    repeat: "again",
+    skipped: width > 50 ? "skipped" : "skip",
+    late: "late",
+    read: null,
+    unread: null,
+  }[state];
   return (
     <>
       <path
@@ -91,7 +98,12 @@ function Slip({
         }}
       />
       <Text y={-0.7 * height} text={`v${version}`} size={size} weight={800} />
-      <Text y={-0.28 * height} text={note ?? signed(amount)} size={size} hue={hue} />
+      <Text
+        y={-0.28 * height}
+        text={note ?? signed(amount)}
+        size={state === "skipped" ? 13 : size}
+        hue={hue}
+      />
       {state === "read" && <Mark kind="check" x={3 - width / 2} y={-height} size={size} />}
     </>
   );
@@ -153,7 +165,7 @@ export function Belt({
         !isPile &&
         letters.slice(-slots).map((letter, i) => (
           <At
-            key={`${letter.version} ${letter.state === "repeat" && i}`}
+            key={`${letter.version} ${(letter.state === "repeat" || letter.state === "skipped") && i}`}
             x={6 + pitch * (i + 0.5)}
             y={floor - 2}
           >
