@@ -9,7 +9,12 @@ import { keysMoved, loadSpread } from "../../protocols/consistent-hashing/metric
 import { hashingOperations } from "../../protocols/consistent-hashing/cluster.ts";
 import { progress } from "../../protocols/consistent-hashing/progress.ts";
 import { hashingLegend, hashingRenderers } from "../../protocols/consistent-hashing/view.ts";
-import { counter, kitchen, replicas, spares } from "../../protocols/consistent-hashing/kitchen.ts";
+import {
+  counter,
+  kitchen,
+  replicas,
+  withSpares,
+} from "../../protocols/consistent-hashing/kitchen.ts";
 import { remainder } from "../../protocols/consistent-hashing/close-ups.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { lab } from "./lab.ts";
@@ -35,7 +40,7 @@ export const scenario = lesson({
     assuming(invariants.loadBound, disksSurvive),
     progress(CLIENT_TIMEOUT),
   ],
-  metrics: [keysMoved, loadSpread, ring, remainder, kitchen, spares, replicas, counter],
+  metrics: [keysMoved, loadSpread, ring, remainder, kitchen, ...withSpares, replicas, counter],
   hashRing: "ring",
   faults: { ...DEFAULT_FAULTS, stall: true, down: 2 },
   operations: hashingOperations,

@@ -15,7 +15,7 @@ import { awaited, ringOf } from "./figure.ts";
 import { PLACEMENT_NAMES } from "./placement.ts";
 import { changeIn, keysIn, nodesIn, storeOf } from "./selectors.ts";
 import type { NodeContext } from "./state.ts";
-import { emblemOf, emblemOfValue, firstValue, isMenu } from "./values.ts";
+import { emblemOfValue, firstValue, isMenu } from "./values.ts";
 import { colorOf } from "./view.ts";
 
 /** The key of the story's pizza recipe. */
@@ -27,6 +27,8 @@ export interface Server {
   readonly id: NodeId;
   readonly epoch: number;
   readonly isMember: boolean;
+  /** Whether the latest change retired it. */
+  readonly hasLeft: boolean;
   /** Its number under mod N, or its only position on the ring. */
   readonly label: string | null;
   /** Its positions on the ring, from 0 to 1, if there are few enough to label. */
@@ -39,6 +41,10 @@ export interface Server {
 export interface Kitchen extends Pick<Ring, "points" | "keys" | "lookup"> {
   readonly headline: NonNullable<Ring["headline"]>;
   readonly servers: readonly Server[];
+  /** The keys that aren't on any disk or in flight. */
+  readonly lost: readonly string[];
+  /** The recipes that have moved twice, if the picture is about that. */
+  readonly movedTwice: readonly string[];
   /** The clients whose latest request is about a recipe. */
   readonly cooks: readonly NodeId[];
   /** The arithmetic for the pizza under mod N, or null under any other placement. */
@@ -51,13 +57,14 @@ export interface Kitchen extends Pick<Ring, "points" | "keys" | "lookup"> {
   readonly replicas: readonly NodeId[];
 }
 
-function serversIn(world: World, ring: Ring, hasSpares: boolean): Server[] {
+function serversIn(world: World, ring: Ring, spares: readonly NodeId[]): Server[] {
   const { now, before } = changeIn(world);
   const isOnRing = now.placement === "ring";
   return nodesIn(world).flatMap((node, i) => {
     const { id } = node.spec;
     const isMember = now.members.includes(id);
-    if (!hasSpares && !isMember && !before?.members.includes(id)) return [];
+    const hasLeft = !isMember && !!before?.members.includes(id);
+    if (!isMember && !hasLeft && !spares.includes(id)) return [];
     const stored = Object.keys(storeOf(node));
     const sent = Object.values((node.disk as Partial<NodeContext>).sending ?? {}).flat();
     const length = isOnRing && now.virtual <= MAX_LABELED ? now.virtual : 0;
@@ -65,11 +72,15 @@ function serversIn(world: World, ring: Ring, hasSpares: boolean): Server[] {
       id,
       epoch: colorOf(id),
       isMember,
+      hasLeft,
       label: ring.nodes[i]!.label ?? null,
       seats: Array.from({ length }, (_, n) => (fingerprint(`${id}#${n}`) >>> 0) / 0x1_0000_0000),
       count: stored.length,
       shelf: isMenu(keysIn(world))
-        ? stored.map((key) => ({ emblem: emblemOf(key), isSent: sent.includes(key) }))
+        ? stored.map((key) => ({
+            emblem: emblemOfValue(storeOf(node)[key]!.value),
+            isSent: sent.includes(key),
+          }))
         : [],
     };
   });
@@ -87,28 +98,50 @@ function stockIn(world: World, { keys, headline }: Ring) {
 interface Requests {
   readonly asked: string | null;
   readonly cooks: readonly NodeId[];
+  /** The servers that each recipe has been stored on. */
+  readonly trips: Readonly<Record<string, readonly NodeId[]>>;
 }
 
-const kitchenOf = (id: string, title: string, { hasSpares = false, copies = 1 } = {}) =>
+interface Options {
+  /** The servers to draw even while they aren't members. */
+  readonly spares?: readonly NodeId[];
+  readonly copies?: number;
+  readonly countsMoves?: boolean;
+}
+
+const kitchenOf = (
+  id: string,
+  title: string,
+  { spares = [], copies = 1, countsMoves = false }: Options = {},
+) =>
   defineChecks().defineMetric<Requests>({
     id,
     current: true,
-    start: () => ({ asked: null, cooks: [] }),
+    start: () => ({ asked: null, cooks: [], trips: {} }),
     on: {
-      call({ cooks }, { node, data: { operation } }) {
+      call({ cooks, trips }, { node, data: { operation } }) {
         const others = cooks.filter((cook) => cook !== node);
         return ["read", "write"].includes(operation.f)
-          ? { asked: operation.key ?? null, cooks: [...others, node!] }
-          : { asked: null, cooks: others };
+          ? { asked: operation.key ?? null, cooks: [...others, node!], trips }
+          : { asked: null, cooks: others, trips };
       },
     },
+    step(requests, _, world) {
+      if (!countsMoves || !isMenu(keysIn(world))) return requests;
+      const trips = { ...requests.trips };
+      for (const node of nodesIn(world))
+        for (const key of Object.keys(storeOf(node)))
+          trips[key] = [...new Set([...(trips[key] ?? []), node.spec.id])];
+      return { ...requests, trips };
+    },
     read: () => [],
-    figure({ asked, cooks }, world): Illustration<Kitchen> | null {
+    figure({ asked, cooks, trips }, world): Illustration<Kitchen> | null {
       const view = changeIn(world)?.now;
       if (!view) return null;
       const ring = ringOf(world, copies > 1 ? PIZZA : (awaited(world) ?? asked), copies);
       const { points, keys, lookup } = ring;
       const hash = fingerprint(PIZZA) >>> 0;
+      const { kept, headline } = stockIn(world, ring);
       const by = view.members.length;
       return {
         type: "illustration",
@@ -116,11 +149,19 @@ const kitchenOf = (id: string, title: string, { hasSpares = false, copies = 1 } 
         title,
         facts: {
           points,
-          keys,
-          headline: stockIn(world, ring).headline,
+          keys: keys.map((key) => {
+            const stored = key.emblem && storeOf(world.node(key.node))[key.id];
+            return stored ? { ...key, emblem: emblemOfValue(stored.value) } : key;
+          }),
+          headline,
+          lost:
+            kept.length < keys.length
+              ? keys.filter((key) => !kept.includes(key)).map((key) => key.id)
+              : [],
+          movedTwice: Object.keys(trips).filter((key) => trips[key]!.length > 2),
           ...(lookup && { lookup }),
           cooks,
-          servers: serversIn(world, ring, hasSpares),
+          servers: serversIn(world, ring, spares),
           division:
             view.placement === "mod" ? { hash: numeral(hash), by, remainder: hash % by } : null,
           replicas:
@@ -160,13 +201,21 @@ export const counter = figureMetric("counter", (world): Illustration<Counter> | 
     facts: {
       placement: PLACEMENT_NAMES[view.placement],
       headline,
-      servers: serversIn(world, ring, true),
+      servers: serversIn(
+        world,
+        ring,
+        nodesIn(world).map(({ spec }) => spec.id),
+      ),
       keys: kept.map((key) => ({ ...key, emblem: emblemOfValue(valueOf(key.id, key.node)) })),
     },
   };
 });
 
 export const kitchen = kitchenOf("kitchen", "Who has which recipe?");
-export const spares = kitchenOf("spares", "Who has which recipe?", { hasSpares: true });
+export const withSpares = [
+  kitchenOf("spares", "Who has which recipe?", { spares: ["s4", "s5", "s6"] }),
+  kitchenOf("spare-e", "Who has which recipe?", { spares: ["s4", "s5"], countsMoves: true }),
+  kitchenOf("spare-f", "Who has which recipe?", { spares: ["s4", "s6"] }),
+];
 /** Shows where a store with three replicas would keep the pizza. The protocol itself keeps one copy. */
 export const replicas = kitchenOf("replicas", "What if there were three copies?", { copies: 3 });

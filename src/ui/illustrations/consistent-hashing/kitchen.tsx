@@ -31,10 +31,10 @@ const WIDE = {
   seats: 196,
   shelves: 480,
   shelvesEnd: 330,
-  cook: 58,
+  cook: 52,
   cooks: [
-    [540, 398],
-    [650, 398],
+    [512, 360],
+    [512, 418],
   ],
 } as const;
 const NARROW = {
@@ -57,27 +57,25 @@ function Cook({
   at: [x, y],
   size,
   facts,
-  side,
+  isNameBeside = false,
 }: {
   readonly id: string;
   readonly at: Point;
   readonly size: number;
   readonly facts: Kitchen;
-  readonly side: "above" | "right";
+  readonly isNameBeside?: boolean;
 }) {
   const isCooking = facts.cooks.includes(id);
   return (
     <At x={x} y={y}>
       <Person id={id} size={size} mood={isCooking ? undefined : "neutral"} />
-      <Text y={size / 2 + 10} text={id} size={13} />
+      <Text
+        {...(isNameBeside ? { x: size / 2 + 20, y: 8 } : { y: size / 2 + 10 })}
+        text={id}
+        size={13}
+      />
       {isCooking && (
-        <Speech
-          id={id}
-          side={side}
-          {...(side === "above" ? { y: -size / 2 - 2 } : { x: size / 2 })}
-          size={13}
-          max={side === "above" ? 90 : 110}
-        />
+        <Speech id={id} side="right" x={size / 2 + (isNameBeside ? 42 : 0)} size={13} max={105} />
       )}
     </At>
   );
@@ -114,13 +112,13 @@ function Numbered({ facts, width, height, messages }: Props) {
         }
       />
       <Stations facts={facts} messages={messages} width={width} top={top} plate={plate} />
-      <Cook id="c1" at={alice} size={3.2 * size} facts={facts} side="right" />
+      <Cook id="c1" at={alice} size={3.2 * size} facts={facts} />
       {facts.servers.map(({ id }) => (
         <Link
           key={id}
           a="c1"
           b={id}
-          from={[0.42 * width, alice[1]]}
+          from={[alice[0] + size, alice[1] - 1.6 * size]}
           to={[stationX(facts, id, width), edge - plate / 2]}
           messages={messages}
           isBare={!messages.some(({ from, to }) => from === "c1" && to === id)}
@@ -134,7 +132,9 @@ function Numbered({ facts, width, height, messages }: Props) {
 function Round({ facts, width, messages, deciding }: Props) {
   const { center, radius, seats, shelves, shelvesEnd, cook, cooks } = width > 500 ? WIDE : NARROW;
   const { servers } = facts;
-  const stocked = servers.filter(({ isMember, count }) => isMember || count > 0);
+  const stocked = servers.filter(
+    ({ isMember, hasLeft, count }) => isMember || hasLeft || count > 0,
+  );
   const step = Math.min(76, (shelvesEnd - 10) / stocked.length);
   /** Returns a server's seat, or its shelf if it has many seats. */
   const placeOf = (id: string): Point => {
@@ -161,7 +161,7 @@ function Round({ facts, width, messages, deciding }: Props) {
     const at = cooks[COOKS.indexOf(id)];
     if (at) return width > 500 ? [shelves, at[1]] : [at[0], at[1] - 20];
     // A link ends inside the rim, where it doesn't cross a chef's name.
-    return along(center, placeOf(id), 0.92);
+    return along(center, placeOf(id), 0.8);
   };
   return (
     <>
@@ -227,13 +227,7 @@ function Round({ facts, width, messages, deciding }: Props) {
           width={cook}
           height={cook}
         >
-          <Cook
-            id={id}
-            at={cooks[i]!}
-            size={cook}
-            facts={facts}
-            side={width > 500 ? "above" : "right"}
-          />
+          <Cook id={id} at={cooks[i]!} size={cook} facts={facts} isNameBeside={width > 500} />
         </Clickable>
       ))}
     </>

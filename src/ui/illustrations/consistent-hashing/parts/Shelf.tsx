@@ -26,6 +26,8 @@ interface ShelfProps {
 export function Shelf({ server, facts, width, height, isHidden }: ShelfProps) {
   const isDown = useEnvironment().nodeOf(server.id)?.status === "crashed";
   const hue = isDown ? "gray" : hueOf(server.epoch);
+  const isGone = server.hasLeft && server.count === 0;
+  const arrivals = facts.keys.filter(({ moved, node }) => moved && node === server.id);
   const isWide = width > 150;
   const items = facts.replicas.includes(server.id)
     ? [...server.shelf, { emblem: "pizza", isSent: false }]
@@ -48,9 +50,13 @@ export function Shelf({ server, facts, width, height, isHidden }: ShelfProps) {
       <Chip
         y={labelY}
         anchor="start"
-        text={`${server.id}${isWide ? " has" : ":"} ${isHidden ? "?" : server.count}`}
+        text={
+          isGone
+            ? `${server.id} left`
+            : `${server.id}${isWide ? " has" : ":"} ${isHidden ? "?" : server.count}`
+        }
         hue={hue}
-        look="solid"
+        look={isGone ? "open" : "solid"}
         size={13}
       />
       {!isHidden && isWide && (isDown || isOverloaded(server, facts)) && (
@@ -77,6 +83,13 @@ export function Shelf({ server, facts, width, height, isHidden }: ShelfProps) {
                 strokeWidth={2}
                 strokeDasharray="4 3"
                 style={{ fill: tint("good"), stroke: color("good") }}
+              />
+            )}
+            {arrivals.some((dish) => dish.emblem === emblem) && (
+              <circle
+                r={0.55 * size}
+                strokeWidth={1.5}
+                style={{ fill: tint(hue, 0.35), stroke: color(hue) }}
               />
             )}
             <Emblem name={emblem} size={size} />

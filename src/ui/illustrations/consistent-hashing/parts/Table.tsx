@@ -7,6 +7,7 @@ import {
   color,
   EDGE,
   hueOf,
+  Mark,
   SCENERY,
   Text,
   useEnvironment,
@@ -94,6 +95,13 @@ export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
           ) : (
             <circle r={plate / 10} style={{ fill: color(hueIn(facts, dish.node)) }} />
           )}
+          {dish.emblem && facts.lost.includes(dish.id) && <Mark kind="cross" size={0.7 * plate} />}
+          {facts.movedTwice.includes(dish.id) &&
+            (isWide ? (
+              <Chip y={0.42 * plate} text="2×" hue="bad" look="solid" size={13} />
+            ) : (
+              <Mark kind="alert" y={0.42 * plate} size={12} />
+            ))}
         </At>
       ))}
       {asked && stop !== undefined && (
