@@ -73,6 +73,8 @@ export interface Round {
 }
 
 export interface Rounds {
+  /** The proposers, which own the ballots in turn. */
+  readonly proposers: readonly NodeId[];
   readonly acceptors: readonly NodeId[];
   readonly rounds: readonly Round[];
 }
@@ -199,6 +201,7 @@ const factory = (id: string, change: (facts: Factory, world: World) => Partial<F
   });
 
 const roundsIn = ({ rounds }: Records, world: World): Rounds => ({
+  proposers: proposers.names(world),
   acceptors: acceptors.names(world).slice(0, ACCEPTORS),
   rounds: rounds.slice(-ROUNDS),
 });

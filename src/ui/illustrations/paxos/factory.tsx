@@ -4,8 +4,6 @@ import {
   At,
   Chip,
   Clickable,
-  hueOf,
-  Link,
   SCENERY,
   Text,
   useEnvironment,
@@ -16,6 +14,7 @@ import {
 import { Batch } from "./parts/Batch.tsx";
 import { Listener, Partner, Station } from "./parts/Cast.tsx";
 import { Fruit } from "./parts/Fruit.tsx";
+import { chipOf, Wire } from "./parts/Wire.tsx";
 
 const LEARNER_EMBLEMS = ["cooking", "convenience-store"];
 
@@ -46,17 +45,14 @@ function layoutOf({ facts, width, height }: PictureProps<Factory>) {
   };
 }
 
-/** Keeps the messages in flight. If there are none, it keeps the last ones to arrive, which have the same label. */
+/** Keeps the messages in flight. If there are none, it keeps the last ones to arrive, which have the same label, or else the lost ones. */
 function newsIn(messages: readonly Traveler[]): readonly Traveler[] {
   const flying = messages.filter(({ fate }) => fate === "flying");
   if (flying.length > 0) return flying;
   const last = messages.findLast(({ fate }) => fate === "arrived");
-  return messages.filter(({ label, fate }) => fate === "arrived" && label === last?.label);
+  if (!last) return messages;
+  return messages.filter(({ label, fate }) => fate === "arrived" && label === last.label);
 }
-
-/** Breaks a message's label into short lines. */
-const wrapped = (label: string) =>
-  label.replace(", has", ",\nhas").replace(": promised", ":\npromised");
 
 /** Says what is chosen. No node can see this. */
 function Verdict({ chosen }: { readonly chosen: readonly string[] }) {
@@ -131,8 +127,8 @@ function Picture(props: PictureProps<Factory>) {
         (deciding === null || isOn(deciding)(one)),
     ),
   );
-  // In a role-play or the lab, the proposers' faces show the damage, even though they can't know about it.
-  const isDismayed = (you !== null || isLab) && (chosen?.length ?? 0) > 1;
+  // The proposers' faces show the damage, even though they can't know about it.
+  const isDismayed = (chosen?.length ?? 0) > 1;
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
@@ -167,7 +163,7 @@ function Picture(props: PictureProps<Factory>) {
       )}
       {ends.flatMap(({ id, sign, y, isProposer }) =>
         acceptors.map((acceptor, row) => (
-          <Link
+          <Wire
             key={id + acceptor.id}
             a={id}
             b={acceptor.id}
@@ -176,7 +172,7 @@ function Picture(props: PictureProps<Factory>) {
               isProposer ? middle + 0.45 * (yOf(row) - middle) : y + 0.1 * (yOf(row) - middle),
             ]}
             to={[width / 2 + (sign * station[0]) / 2, yOf(row)]}
-            messages={news.map((one) => ({ ...one, label: wrapped(one.label) }))}
+            messages={news}
             hasLabel={isWide && !isShort && isProposer && !(isForChild && hasBallots)}
           />
         )),
@@ -186,7 +182,7 @@ function Picture(props: PictureProps<Factory>) {
           <Station
             acceptor={acceptor}
             width={station[0]}
-            height={station[1]}
+            height={isWide && you !== null ? Math.min(80, station[1]) : station[1]}
             hasBallots={hasBallots}
             isHidden={
               (deciding !== null && deciding !== acceptor.id) ||
@@ -239,9 +235,7 @@ function Picture(props: PictureProps<Factory>) {
                 x={i === 0 ? 4 : width - 4}
                 y={48}
                 anchor={i === 0 ? "start" : "end"}
-                text={wrapped(last.label)}
-                hue={last.value === undefined ? "blue" : hueOf(last.value)}
-                size={13}
+                {...chipOf(last)}
               />
             )
           );

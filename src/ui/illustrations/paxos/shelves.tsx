@@ -5,6 +5,7 @@ import {
   Chip,
   color,
   EDGE,
+  Head,
   SCENERY,
   Text,
   tint,
@@ -27,7 +28,7 @@ function Bars({ width, height }: { readonly width: number; readonly height: numb
   ));
 }
 
-function Picture({ facts: { acceptors, rounds }, width, height }: PictureProps<Rounds>) {
+function Picture({ facts: { proposers, acceptors, rounds }, width, height }: PictureProps<Rounds>) {
   const isWide = width > 500;
   const [left, right] = isWide ? [110, width - 150] : [60, width - 68];
   const [span, pitch] = [(right - left) / acceptors.length, (height - HEADER - 8) / SHELVES];
@@ -78,9 +79,16 @@ function Picture({ facts: { acceptors, rounds }, width, height }: PictureProps<R
               strokeWidth={1.5}
               style={{ fill: SCENERY.wood, stroke: EDGE }}
             />
+            <Head
+              id={proposers[(ballot - 1) % proposers.length]!}
+              mood="neutral"
+              x={left / 2 + 3}
+              y={-0.56 * pitch}
+              size={0.36 * pitch}
+            />
             <Text
               x={left / 2 + 3}
-              y={-0.4 * pitch}
+              y={-0.16 * pitch}
               text={`Ballot ${ballot}`}
               size={isWide ? 19 : 13}
             />

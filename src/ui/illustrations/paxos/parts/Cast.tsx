@@ -20,7 +20,7 @@ import {
 } from "../../kit/index.ts";
 import { Fruit } from "./Fruit.tsx";
 
-/** Draws a ballot as a round sign. */
+/** Draws a ballot in a circle. */
 function Sign({ ballot, radius }: { readonly ballot: number; readonly radius: number }) {
   const r = Math.max(12, radius);
   // Three digits need a wider sign.
@@ -57,6 +57,7 @@ export function Station({
   hasBallots,
   isHidden,
 }: StationProps) {
+  const { you } = useEnvironment();
   const room = height - 32;
   const [isTall, isWide] = [room >= 44, width > 150];
   const sign = !hasBallots ? 0 : isTall && isWide ? 66 : 32;
@@ -71,7 +72,7 @@ export function Station({
         ? `${accepted.value}\nballot ${accepted.number}`
         : `${accepted.number}: ${accepted.value}`);
   return (
-    <Machine id={id} width={width} height={height}>
+    <Machine id={id} width={width} height={height} hue={id === you ? "orange" : undefined}>
       {isHidden ? (
         <Mark kind="unknown" size={Math.min(30, room)} />
       ) : (
@@ -121,7 +122,7 @@ function statusOf(
   return state === "preparing" && hasBallots ? `promises: ${promises.length}` : `wants ${wants}`;
 }
 
-/** Draws the promises that a proposer has collected, from the top center. Once it proposes, the deciding report is marked. */
+/** Draws the promises that a proposer has collected, from the top center. Once it proposes, the deciding report is marked, in red if it was ignored. */
 function Notepad({
   proposer: { promises, highest, proposal },
   width,
@@ -157,7 +158,7 @@ function Notepad({
               width={width - 6}
               height={pitch - 2}
               rx={4}
-              style={{ fill: SCENERY.sun }}
+              style={{ fill: accepted.value === proposal ? SCENERY.sun : tint("bad", 0.35) }}
             />
           )}
           <Text

@@ -1,0 +1,80 @@
+/** A link between a person and an acceptor, on which each kind of message has its own look. */
+import {
+  along,
+  Arrow,
+  Chip,
+  Envelope,
+  hueOf,
+  Link,
+  useEnvironment,
+  type Point,
+  type Traveler,
+} from "../../kit/index.ts";
+
+/** The looks of the messages that carry no fruit. Phase 1 has the color of the ballots' circles. */
+const LOOKS = [
+  { start: "prepare", hue: "orange", look: "open" },
+  { start: "promise", hue: "orange", look: "solid" },
+  { start: "reject", hue: "bad", look: "solid" },
+] as const;
+
+const lookOf = ({ label }: Traveler) => LOOKS.find(({ start }) => label.startsWith(start));
+
+/** Breaks a message's label into short lines. */
+const wrapped = (label: string) =>
+  label.replace(", has", ",\nhas").replace(": promised", ":\npromised");
+
+/** Returns the chip that names a message. */
+export function chipOf(message: Traveler) {
+  const { hue, look } = lookOf(message) ?? {
+    hue: hueOf(message.value ?? ""),
+    look: "solid" as const,
+  };
+  return { text: wrapped(message.label), hue, look, size: 13 };
+}
+
+interface WireProps {
+  readonly a: string;
+  readonly b: string;
+  readonly from: Point;
+  readonly to: Point;
+  readonly messages: readonly Traveler[];
+  readonly hasLabel: boolean;
+}
+
+export function Wire({ messages, ...link }: WireProps) {
+  const { actionOn, isCutEitherWay, isLab } = useEnvironment();
+  const { a, b, from, to } = link;
+  if (isLab)
+    return (
+      <Link {...link} messages={messages.map((one) => ({ ...one, label: wrapped(one.label) }))} />
+    );
+  // A label would cover the scissors, or the place where the learner cuts the link.
+  const hasLabel =
+    link.hasLabel && !isCutEitherWay(a, b) && !actionOn({ type: "link", from: a, to: b });
+  const own = messages.filter((one) => [a, b].includes(one.from) && [a, b].includes(one.to));
+  const styled = own.filter((one) => one.fate !== "lost" && lookOf(one));
+  return (
+    <>
+      <Link {...link} hasLabel={hasLabel} messages={own.filter((one) => !styled.includes(one))} />
+      {styled.map((one) => {
+        const [start, end] = one.from === a ? [from, to] : [to, from];
+        const isFlying = one.fate === "flying";
+        const margin = hasLabel ? 0.36 : 0.12;
+        const [x, y] = along(start, end, isFlying ? margin + (1 - 2 * margin) * one.progress : 0.5);
+        const chip = chipOf(one);
+        const text = end[0] > start[0] ? `${chip.text} ›` : `‹ ${chip.text}`;
+        return (
+          <g key={one.id}>
+            {!isFlying && <Arrow from={start} to={end} gap={3} hue={chip.hue} />}
+            {hasLabel && one === own.at(-1) ? (
+              <Chip {...chip} x={x} y={y} text={text} />
+            ) : (
+              isFlying && <Envelope x={x} y={y} hue={chip.hue} />
+            )}
+          </g>
+        );
+      })}
+    </>
+  );
+}
