@@ -6,6 +6,7 @@ import {
   At,
   Chip,
   color,
+  Link,
   SCENERY,
   useEnvironment,
   type Drawing,
@@ -48,6 +49,7 @@ function Benches({
         down={down}
         width={room}
         isLarge={isLarge}
+        marksBackers={facts.isCounted || isCounted}
         isCounted={isCounted}
         isLeaderless={isLeaderless}
       />
@@ -120,6 +122,14 @@ function Messages({
   );
 }
 
+/** Returns the servers to which the first one's links are drawn, which is only while the learner can heal one. */
+function useHealable(ids: readonly string[]): readonly string[] {
+  const { actionOn, isLab } = useEnvironment();
+  const [first = "", ...others] = ids;
+  const canHeal = others.some((to) => actionOn({ type: "link", from: first, to }));
+  return canHeal && !isLab ? others : [];
+}
+
 function Picture(props: PictureProps<Assembly>) {
   const { width, height, deciding } = props;
   const { isCut, isForChild } = useEnvironment();
@@ -137,6 +147,7 @@ function Picture(props: PictureProps<Assembly>) {
   // In the lab, one cut link isn't a wall, because another server may still reach both ends.
   const hasWall = (a: string, b: string) =>
     isLab ? ids.every((id) => isCut(a, id) || isCut(id, b)) : isCut(a, b);
+  const linked = useHealable(ids);
   const backdrop = <rect width={width} height={height} rx={10} style={{ fill: SCENERY.wall }} />;
   if (height < 250)
     return (
@@ -172,7 +183,9 @@ function Picture(props: PictureProps<Assembly>) {
                 opacity={0.7}
                 style={{ stroke: color("bad") }}
               />
-              {isWide && !isLab && <Chip y={banner + 14} text="partition" hue="bad" size={13} />}
+              {isWide && !isLab && linked.length === 0 && (
+                <Chip y={banner + 14} text="partition" hue="bad" size={13} />
+              )}
             </At>
           ),
       )}
@@ -186,7 +199,21 @@ function Picture(props: PictureProps<Assembly>) {
           />
         </At>
       ))}
-      <Messages {...props} facts={facts} hasLabels={isWide || cuts === null} />
+      <Messages
+        {...props}
+        facts={facts}
+        hasLabels={(isWide || cuts === null) && linked.length === 0}
+      />
+      {linked.map((id, i) => (
+        <Link
+          key={id}
+          a={ids[0]!}
+          b={id}
+          from={[pitch / 2 + 8, top - 3]}
+          to={[(i + 1.5) * pitch + 8, top - 3]}
+          bend={isWide ? 12 + 15 * i : 10 + 6 * i}
+        />
+      ))}
       <Cuts text={cuts} x={width / 2} y={banner + 14} />
       <Benches
         facts={facts}

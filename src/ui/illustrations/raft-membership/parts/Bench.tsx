@@ -22,13 +22,23 @@ interface BenchProps {
   readonly down: readonly string[];
   readonly width: number;
   readonly isLarge: boolean;
+  /** Whether the voters that count are marked, and whether the table adds them up. */
+  readonly marksBackers: boolean;
   readonly isCounted: boolean;
   /** Whether to say that there's no leader, without which a majority can't commit anything. */
   readonly isLeaderless: boolean;
 }
 
 /** Draws the seats behind a table. A voter that counts raises its hand. The origin is the middle of the table's top. */
-export function Bench({ council, down, width, isLarge, isCounted, isLeaderless }: BenchProps) {
+export function Bench({
+  council,
+  down,
+  width,
+  isLarge,
+  marksBackers,
+  isCounted,
+  isLeaderless,
+}: BenchProps) {
   const { isForChild } = useEnvironment();
   const { owner, age, voters, subject, backers } = council;
   const hue = hueOfList(voters);
@@ -47,7 +57,7 @@ export function Bench({ council, down, width, isLarge, isCounted, isLeaderless }
   return (
     <>
       {voters.map((id, i) => {
-        const isBacker = isCounted && backers.includes(id);
+        const isBacker = marksBackers && backers.includes(id);
         const side = Math.min(pitch - 5, seat + 2);
         return (
           <At key={id} x={(i - (voters.length - 1) / 2) * pitch}>
