@@ -101,6 +101,8 @@ export interface Replica {
   readonly held: number;
   /** The value that the client last added or assigned, if a replica that has seen that update no longer has it. */
   readonly lost: string | null;
+  /** Whether the replica has an item that its client failed to remove. */
+  readonly hasUnwanted: boolean;
 }
 
 export interface Party {
@@ -111,13 +113,15 @@ export interface Party {
 
 /** The party in the lab, where a copy shows a summary of its long history. */
 export interface BusyParty {
-  readonly replicas: readonly Omit<Replica, "lost">[];
+  readonly replicas: readonly Omit<Replica, "lost" | "hasUnwanted">[];
 }
 
 interface Mail {
   readonly letters: readonly Letter<Payloads>[];
   /** Each client's latest acknowledged update. */
   readonly requests: Readonly<Record<NodeId, Operation>>;
+  /** The item that each client last tried to remove before its replica had it. */
+  readonly unwanted: Readonly<Record<NodeId, string>>;
 }
 
 /** Returns whether a replica has seen all of another's updates. */
@@ -163,16 +167,19 @@ const TITLES: Readonly<Record<ObjectType, string>> = {
 function partyOf(id: string, ids: readonly NodeId[], links: readonly string[]) {
   return defineMetric<Mail>({
     id,
-    start: () => ({ letters: [], requests: {} }),
+    start: () => ({ letters: [], requests: {}, unwanted: {} }),
     on: {
       deliver: {
         ClientRequest: (mail, { operation }, { node }, world) =>
           withoutReplaced(mail, node, operation, world),
       },
-      return: (mail, { node, data: { operation, outcome } }) =>
-        outcome === "ok" && operation.f !== "read" && ids.includes(node.replace("c", "n"))
-          ? { ...mail, requests: { ...mail.requests, [node]: operation } }
-          : mail,
+      return(mail, { node, data: { operation, outcome } }) {
+        if (operation.f === "read" || !ids.includes(node.replace("c", "n"))) return mail;
+        if (outcome === "ok") return { ...mail, requests: { ...mail.requests, [node]: operation } };
+        return operation.f === "remove"
+          ? { ...mail, unwanted: { ...mail.unwanted, [node]: formatValue(operation.value) } }
+          : mail;
+      },
     },
     step(mail, step, world) {
       let { letters } = mail;
@@ -192,7 +199,7 @@ function partyOf(id: string, ids: readonly NodeId[], links: readonly string[]) {
       return letters === mail.letters ? mail : { ...mail, letters };
     },
     read: () => [],
-    figure({ letters, requests }, world): Illustration<Party> {
+    figure({ letters, requests, unwanted }, world): Illustration<Party> {
       const replicas = ids.map((home) => {
         const client = home.replace("n", "c");
         const { waiting = [] }: Partial<ReplicaContext> = contextOrDisk(world.node(home));
@@ -203,6 +210,7 @@ function partyOf(id: string, ids: readonly NodeId[], links: readonly string[]) {
           copy,
           held: waiting.length,
           lost: lostBy(requests[client], home, ids, world),
+          hasUnwanted: copy.items.some(({ text, isGone }) => !isGone && text === unwanted[client]),
         };
       });
       const opened = letters.map(({ sent, merge, ...letter }): Letter => ({

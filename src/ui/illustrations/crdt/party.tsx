@@ -19,6 +19,7 @@ import {
 } from "../kit/index.ts";
 import { Busy } from "./parts/Busy.tsx";
 import { Contents, emblemOf, emblemOfWord, isSame } from "./parts/Contents.tsx";
+import { Operations, operationsIn } from "./parts/Operations.tsx";
 import { Board, HEADING, Room, Sheet } from "./parts/Props.tsx";
 
 const RULES: Readonly<Record<Copy["type"], string>> = {
@@ -65,6 +66,12 @@ function isGarbled(replicas: readonly Replica[]): boolean {
   return type === "rga" && items.length > 0 && isAgreed && !emblemOfWord(value);
 }
 
+/** Returns the replica whose board the learner can see, whether they play it or its client. */
+const replicaOf = (player: string | null) => player?.replace("c", "n") ?? null;
+
+const isEqual = (a: Copy, b: Copy) =>
+  a.items.length === b.items.length && a.items.every((item, i) => isSame(item, b.items[i]!));
+
 interface GuestProps {
   readonly replica: Replica;
   /** Overrides the client's own mood when the merged result is bad for everyone. */
@@ -108,12 +115,20 @@ function Exchange({
   width,
   height,
   messages,
-  deciding,
+  deciding: player,
 }: PictureProps<Party>) {
+  const deciding = replicaOf(player);
   const { isForChild, isCut } = useEnvironment();
   const { isWide, isPair, board, tops, sheet, person } = layoutOf(width, height, replicas.length);
   const ids = replicas.map(({ id }) => id);
-  const opened = openedOf(letters, messages);
+  const { copy: first } = replicas[0]!;
+  const isMatch = first.items.length > 0 && replicas.every(({ copy }) => isEqual(copy, first));
+  const latest = openedOf(letters, messages);
+  // Once the boards match, an older copy between them would look like a disagreement.
+  const opened =
+    isMatch && latest?.message.fate === "arrived" && !isEqual(latest.sent, first)
+      ? undefined
+      : latest;
   const merge = opened?.message.fate === "arrived" ? opened.merge : null;
   const news = merge
     ? merge[1].items.filter((item) => !merge[0].items.some((one) => isSame(one, item)))
@@ -124,7 +139,14 @@ function Exchange({
       (one) => isOpBased || one.id === opened?.id || (one.fate === "flying" && one.label !== "ack"),
     )
     .filter((one) => deciding === null || one.to === deciding)
-    .map((one) => ({ ...one, label: one.label.replace(/^n\d:\d+: assign title /, "") }));
+    .filter((one) => one.label !== "ack" || one.fate !== "arrived")
+    .map((one) => ({
+      ...one,
+      label: one.label
+        .replace(/^n\d:\d+: assign title /, "")
+        .replace(/^n\d:\d+: insert story (\w+).*/, "type $1"),
+    }));
+  const operations = isOpBased && isPair ? operationsIn(shown) : [];
   const inside = { width: board.width - 16, height: board.height - HEADING - 11, ids };
   const edge = (i: number, dx: number, dy: number): Point => [
     tops[i]![0] + dx * board.width,
@@ -154,7 +176,7 @@ function Exchange({
           {held > 0 && (
             <Chip
               y={board.height - 18}
-              text={`${held} held`}
+              text={`${held} on hold`}
               hue="warning"
               look="solid"
               size={16}
@@ -168,7 +190,13 @@ function Exchange({
           <At key={replica.id} x={i === 0 ? x : width - x} y={height - 0.5 * person - 22}>
             <Guest
               replica={replica}
-              mood={isOversold ? "sad" : isGarbled(replicas) ? "worried" : undefined}
+              mood={
+                isOversold
+                  ? "sad"
+                  : isGarbled(replicas) || replica.hasUnwanted
+                    ? "worried"
+                    : undefined
+              }
               size={person}
               inward={i === 0 ? 1 : -1}
               hasRoom={isPair && (deciding === null || deciding === replica.id)}
@@ -184,6 +212,16 @@ function Exchange({
           <Chip x={44} y={42} text="no cake" hue="bad" look="solid" size={13} />
         </At>
       )}
+      <At x={width / 2} y={sheet.y}>
+        <Operations
+          operations={operations}
+          width={width - 2 * board.width - (isWide ? 40 : 12)}
+          row={sheet.height / 4}
+        />
+        {isMatch && !opened && operations.length === 0 && deciding === null && (
+          <Chip y={sheet.height / 2} text={"The copies\nmatch"} hue="ink" size={isWide ? 22 : 14} />
+        )}
+      </At>
       {opened && (
         <At key={opened.id} x={width / 2} y={sheet.y}>
           <Sheet
@@ -221,7 +259,11 @@ function Exchange({
               const [x, y] = along(wire.from, wire.to, at);
               return <Emblem key={at} name="snowflake" x={x} y={y} size={isWide ? 36 : 22} />;
             })}
-          <Link {...wire} messages={shown} hasLabel={isOpBased} />
+          <Link
+            {...wire}
+            messages={isOpBased && isPair ? shown.filter(({ fate }) => fate === "flying") : shown}
+            hasLabel={isOpBased}
+          />
         </g>
       ))}
     </>
@@ -235,7 +277,7 @@ export default {
   ],
   describe: ({ facts, deciding }) =>
     facts.replicas
-      .filter(({ id }) => deciding === null || id === deciding)
+      .filter(({ id }) => deciding === null || id === replicaOf(deciding))
       .map(({ id, copy }) => `${id} shows ${copy.value || "nothing"}.`)
       .join(" "),
   Picture: ({ facts, ...props }) =>

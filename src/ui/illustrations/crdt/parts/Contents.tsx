@@ -23,15 +23,16 @@ const EMBLEMS: Readonly<Record<string, string>> = {
   Picnic: "sandwich",
   Gala: "trophy",
   baked: "birthday-cake",
-  sold: "person-running",
+  sold: "shopping-bags",
   cat: "cat-face",
+  cats: "cat-face",
   chat: "speech-balloon",
   chart: "bar-chart",
 };
 export const emblemOf = (name: string) => EMBLEMS[name] ?? "party-popper";
 
-/** Returns the emblem of a word or its plural, if the invitation could say it. */
-export const emblemOfWord = (word: string): string | undefined => EMBLEMS[word.replace(/s$/, "")];
+/** Returns the emblem of a word, if someone could have meant the invitation to say it. */
+export const emblemOfWord = (word: string): string | undefined => EMBLEMS[word];
 
 /** Returns the color of everything that a replica wrote. */
 export const hueOfReplica = (id: string): Hue =>
@@ -196,6 +197,14 @@ function Word({ copy: { items, value }, width, height, news }: ContentsProps) {
         y={0.17 * height}
         size={0.3 * height}
       />
+      {value === "chat" && (
+        <Text
+          y={0.155 * height}
+          text="Hi!"
+          size={Math.max(13, 0.09 * height)}
+          fill={color("blue")}
+        />
+      )}
       {items.map((item, i) => {
         // Letters that follow the same one are sorted newest first, so that one is the nearest older letter.
         const parent = items.slice(0, i).findLastIndex(({ count }) => count < item.count);

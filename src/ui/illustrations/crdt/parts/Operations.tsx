@@ -1,0 +1,34 @@
+/** The latest operations between two replicas, oldest first, so that a lost message or a repeat stays visible. */
+import { Arrow, At, Chip, Mark, type Traveler } from "../../kit/index.ts";
+import { hueOfReplica } from "./Contents.tsx";
+
+const MAX_ROWS = 4;
+
+/** Returns the messages worth listing. An acknowledgment matters only if it's lost. */
+export const operationsIn = (messages: readonly Traveler[]): readonly Traveler[] =>
+  messages
+    .filter(({ from, to }) => [from, to].every((id) => id === "n1" || id === "n2"))
+    .filter(({ fate, label }) => fate === "lost" || (fate === "arrived" && label !== "ack"))
+    .slice(-MAX_ROWS);
+
+interface OperationsProps {
+  readonly operations: readonly Traveler[];
+  readonly width: number;
+  readonly row: number;
+}
+
+/** Draws one arrow per message. The origin is the top center. */
+export function Operations({ operations, width, row }: OperationsProps) {
+  return operations.map(({ id, from, fate, label }, i) => {
+    const end = ((from === "n1" ? 1 : -1) * width) / 2;
+    const isLost = fate === "lost";
+    const hue = isLost ? "bad" : hueOfReplica(from);
+    return (
+      <At key={id} y={(i + 0.5) * row}>
+        <Arrow from={[-end, 0]} to={[isLost ? 0.8 * end : end, 0]} hue={hue} isDashed={isLost} />
+        {isLost && <Mark kind="cross" x={0.8 * end} size={18} />}
+        <Chip text={label} hue={hue} size={width > 150 ? 16 : 13} />
+      </At>
+    );
+  });
+}
