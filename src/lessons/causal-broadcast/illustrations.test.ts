@@ -9,6 +9,12 @@ test("Ann’s entry holds both messages back", () => {
   });
 });
 
+test("a held message keeps its lost cause in the picture", () => {
+  expect(figureOf(play(scenario, "5-lost.txt", 1.55), "phones")).toMatchObject({
+    facts: { phones: [{ lost: [] }, { lost: [] }, { lost: [{ text: "Friday?" }] }] },
+  });
+});
+
 test("one arrival releases both held messages", () => {
   const delivered = { state: "delivered", failing: [] };
   expect(figureOf(play(scenario, "3-two-conditions.txt", 1.95), "rule")).toMatchObject({

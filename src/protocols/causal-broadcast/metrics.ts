@@ -16,7 +16,7 @@ import {
   valueColor,
   wipeFault,
   withFirstFault,
-  type Card,
+  type Illustration,
   type Micros,
   type NodeId,
   type TableCell,
@@ -208,32 +208,22 @@ export const overtaking = defineChecks<typeof logEvents, ChatMessage>().defineMe
   },
 });
 
-/** The number of faces that stand for all of the races. */
-const FACES = 20;
+export interface Races {
+  /** The fraction of the races in which a member saw the answer before its question. */
+  readonly overtaken: number;
+}
 
-/** Draws the share of the races in which a member saw the answer before its question. */
 export const races: typeof overtaking = {
   ...overtaking,
   id: "races",
   read: () => [],
-  figure({ delivered: { races: all, overtaken } }) {
+  figure({ delivered: { races: all, overtaken } }): Illustration<Races> | null {
     if (all === 0) return null;
-    const cardOf = (
-      title: string,
-      emblem: string,
-      count: number,
-      severity: "good" | "bad",
-    ): Card => ({
-      title,
-      value: `${Math.round((100 * count) / all)}%`,
-      tokens: Array.from({ length: Math.round((FACES * count) / all) }, () => ({ emblem })),
-      tokensPerLine: count > all * 0.75 ? 7 : 5,
-      ...(count === 0 ? { state: "idle" } : { severity }),
-    });
-    const cards = [
-      cardOf("Question first", "slightly-smiling-face", all - overtaken, "good"),
-      cardOf("Answer first", "loudly-crying-face", overtaken, "bad"),
-    ];
-    return { type: "cards", title: "What the readers saw", rows: [{ cards }] };
+    return {
+      type: "illustration",
+      name: "causal-broadcast/readers",
+      title: "What the readers saw",
+      facts: { overtaken: overtaken / all },
+    };
   },
 };

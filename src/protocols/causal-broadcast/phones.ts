@@ -24,6 +24,8 @@ export interface Phone {
   /** The first messages in the hold-back queue, and how many it has in all. */
   readonly held: readonly Line[];
   readonly queued: number;
+  /** The messages that its held ones are waiting for, and that aren't on their way. */
+  readonly lost: readonly Line[];
   readonly ticket: { readonly day: string; readonly isRight: boolean } | null;
 }
 
@@ -57,6 +59,24 @@ const [MEMBERS, MAX_HELD] = [3, 2];
 const lineOf = ({ sender, text, vector }: Post): Line => ({ sender, text, vector });
 
 function factsOf({ nodes, packets, settings }: World): Phones {
+  const flying = [...packets.values()];
+  /** Returns the posts that a member's queue needs, but that it doesn't have and isn't about to get. */
+  function lostFor(index: number, { queue, vector }: Member): Line[] {
+    const [first] = queue;
+    if (!first) return [];
+    const coming = flying
+      .flatMap(({ to, message }) => (to === index ? [message as ChatMessage] : []))
+      .filter((message) => message.type === "Post");
+    const isSame = (a: Line, b: Line) =>
+      a.sender === b.sender && a.vector[a.sender] === b.vector[b.sender];
+    return nodes
+      .flatMap((node) =>
+        (members.contextOrDisk(node).chat ?? []).filter(({ sender }) => sender === node.spec.id),
+      )
+      .filter((post) => counts(first.vector, post) && !counts(vector, post))
+      .filter((post) => ![...queue, ...coming].some((other) => isSame(post, other)))
+      .map(lineOf);
+  }
   const phones = nodes.map((node): Phone => {
     const member = members.getContext(node);
     const { chat = [], vector = null } = members.contextOrDisk(node);
@@ -71,10 +91,11 @@ function factsOf({ nodes, packets, settings }: World): Phones {
       })),
       held: member?.queue.slice(0, MAX_HELD).map(lineOf) ?? [],
       queued: member?.queue.length ?? 0,
+      lost: member && node.status === "up" ? lostFor(node.index, member) : [],
       ticket: ticket ? { day: ticket.text, isRight: ticket.severity === "good" } : null,
     };
   });
-  const mail = [...packets.values()].map(({ id, sent, arrives, ...packet }) => {
+  const mail = flying.map(({ id, sent, arrives, ...packet }) => {
     const message = packet.message as ChatMessage;
     const post = message.type === "Post" ? lineOf(message) : null;
     return { id, post, vector: message.vector, duration: arrives - sent };

@@ -135,8 +135,15 @@ function Message({
     (one) => one.fate === "flying" && one.from === to && one.to === from,
   );
   const direction = Math.sign(b - a);
+  // A short route has room for one message, so a slow one moves up to let a newer one pass.
+  const isOvertaken =
+    bend === 0 &&
+    props.messages.some(
+      (one) => one.fate === "flying" && one.from === from && one.to === to && one.id > id,
+    );
+  const lift = (isCrossing ? direction * (height / 2 + 1) : 0) + (isOvertaken ? height + 5 : 0);
   return (
-    <At x={x} y={y - (isCrossing ? direction * (height / 2 + 1) : 0)}>
+    <At x={x} y={y - lift}>
       {content.duration >= SLOW && (isLarge || bend !== 0) && (
         <g transform={`scale(${-direction} 1)`}>
           <Emblem name="snail" x={width / 2 + 18} y={4} size={isLarge ? 32 : 22} />
@@ -169,9 +176,33 @@ function Message({
   );
 }
 
-function Picture(props: Props) {
-  const { isForChild } = useEnvironment();
-  const { facts, height } = props;
+/** Marks the route of each lost message that a phone is still waiting for. */
+function Losses(props: Props) {
+  const { phones } = props.facts;
+  const { isLarge } = placesOf(props);
+  const marked = props.messages.filter(({ fate }) => fate === "lost");
+  return phones.flatMap(({ id, lost: [line] }, b) => {
+    if (!line || marked.some(({ to, value }) => to === id && value === line.text)) return [];
+    const a = phones.findIndex((one) => one.id === line.sender);
+    const [start, end, bend] = routeOf(props, a, b);
+    const [x, y] = along(start, end, bend === 0 ? 0.5 : 0.72, bend);
+    return (
+      <Chip
+        key={id}
+        x={x}
+        y={bend === 0 ? y - 26 : y}
+        text={`Lost: ${line.text}`}
+        hue="bad"
+        size={isLarge ? 16 : 13}
+      />
+    );
+  });
+}
+
+function Picture(all: Props) {
+  const { isForChild, you } = useEnvironment();
+  const props = { ...all, messages: all.messages.filter(({ to }) => you === null || to === you) };
+  const { facts, height, deciding } = props;
   const { xOf, top, phone: width, size } = placesOf(props);
   const checks = isForChild ? null : facts.checks;
   const last = facts.phones.at(-1)!;
@@ -200,6 +231,7 @@ function Picture(props: Props) {
           {(!checks || phone === last) && (
             <Handset
               phone={phone}
+              isHidden={deciding !== null && deciding !== phone.id}
               hasStamps={facts.hasStamps}
               hasTray={facts.hasStamps || facts.isLab === true}
               width={width}
@@ -213,6 +245,7 @@ function Picture(props: Props) {
           <Gates phone={last} checks={checks} width={xOf(1) - xOf(0) + width + 2} height={tall} />
         </At>
       )}
+      {!facts.isLab && <Losses {...props} />}
       {/* In the lab, a click goes through a message to its link. */}
       <g pointerEvents={facts.isLab && "none"}>
         {[...props.messages.filter((one) => !open.includes(one)), ...open].map((message) => (
@@ -234,8 +267,9 @@ export default {
     [720, 450],
     [370, 330],
   ],
-  describe: ({ facts }) =>
+  describe: ({ facts, deciding }) =>
     facts.phones
+      .filter(({ id }) => deciding === null || deciding === id)
       .map(({ id, chat, held, ticket }) => {
         const [shown, hidden] = [chat, held].map((lines) =>
           lines.map(({ text }) => `“${text}”`).join(" "),

@@ -3,6 +3,7 @@ import type { Phone } from "../../../../protocols/causal-broadcast/phones.ts";
 import {
   At,
   Chip,
+  Clickable,
   color,
   EDGE,
   Mark,
@@ -45,6 +46,8 @@ interface HandsetProps {
   readonly phone: Phone;
   readonly hasStamps: boolean;
   readonly hasTray: boolean;
+  /** Blanks the screen, for a phone that the learner can't see. */
+  readonly isHidden?: boolean;
   readonly width: number;
   readonly height: number;
 }
@@ -80,13 +83,27 @@ function Tray({ phone, hasStamps, width, height }: HandsetProps) {
         const shift = 1.5 * (entryWidth(vector, 18) - 18);
         return (
           <At key={keyOf(line)} y={20 + (i + 0.5) * row}>
-            <Balloon width={width - 30} height={row - 4} hue={hueFor(sender)} side={-1} isDashed />
-            <Text x={hasStamp ? -30 - shift : 0} text={text} size={isLarge ? 15 : 13} />
-            {hasStamp && (
-              <At x={width / 2 - 48 - shift}>
-                <Stamp vector={vector} cell={18} />
-              </At>
-            )}
+            <Clickable
+              subject={{ type: "choice", label: `“${text}”` }}
+              x={11 - width / 2}
+              y={-row / 2}
+              width={width - 22}
+              height={row}
+            >
+              <Balloon
+                width={width - 30}
+                height={row - 4}
+                hue={hueFor(sender)}
+                side={-1}
+                isDashed
+              />
+              <Text x={hasStamp ? -30 - shift : 0} text={text} size={isLarge ? 15 : 13} />
+              {hasStamp && (
+                <At x={width / 2 - 48 - shift}>
+                  <Stamp vector={vector} cell={18} />
+                </At>
+              )}
+            </Clickable>
           </At>
         );
       })}
@@ -97,11 +114,12 @@ function Tray({ phone, hasStamps, width, height }: HandsetProps) {
 /** Draws the phone downward from the middle of its top edge. A ticket covers the empty tray. */
 export function Handset(props: HandsetProps) {
   const { isForChild, you, measure } = useEnvironment();
-  const { phone, hasStamps, hasTray, width, height } = props;
-  const { id, status, vector, chat, held, ticket } = phone;
+  const { phone, hasStamps, isHidden, width, height } = props;
+  const { id, status, vector, held, ticket } = phone;
+  const [chat, hasTray] = isHidden ? [[], false] : [phone.chat, props.hasTray];
   const isLarge = width > 150;
   const [row, size, tray] = isLarge ? [36, 16, 88] : [24, 13, 68];
-  const hasVector = hasStamps && !isForChild && vector !== null;
+  const hasVector = hasStamps && !isForChild && !isHidden && vector !== null;
   const top = (isLarge ? 32 : 24) + (hasVector ? row - 2 : 0);
   // A full chat has tighter rows, so that it ends above the tray.
   const chatRow = Math.min(row, (height - tray - 7 - top) / chat.length);
@@ -127,6 +145,7 @@ export function Handset(props: HandsetProps) {
         size={size}
         width={0.5 * width}
       />
+      {isHidden && <Mark kind="unknown" y={height / 2} size={2 * size} />}
       {hasVector && (
         <At x={hasLabel ? (isLarge ? 20 : 18) : 0} y={top - row / 2 + 1}>
           {hasLabel && (
