@@ -16,7 +16,7 @@ import { presetTexts } from "./text.ts";
 import { lab } from "./lab.ts";
 import { latestSnapshot, tally } from "../../protocols/global-snapshot/metrics.ts";
 import { history } from "../../protocols/global-snapshot/history.ts";
-import { labTown, town } from "../../protocols/global-snapshot/town.ts";
+import { closeUp, labTown, town } from "../../protocols/global-snapshot/town.ts";
 import { cutDiagram } from "../../protocols/global-snapshot/figure.ts";
 import { conservation, consistentCut } from "../../protocols/global-snapshot/invariants.ts";
 import { bankNode } from "../../protocols/global-snapshot/machine.ts";
@@ -47,7 +47,7 @@ export const scenario = lesson({
   rules,
   faults: { ...DEFAULT_FAULTS, stall: true },
   monitors: [consistentCut, conservation],
-  metrics: [latestSnapshot, tally, cutDiagram, town, labTown, history],
+  metrics: [latestSnapshot, tally, cutDiagram, town, closeUp, labTown, history],
   board: { figure: "cut", side: "below" },
   names: Object.fromEntries(IDS.map((id, i) => [id, `Bank ${"ABCDEFGHI"[i]}`])),
   childNames: {

@@ -41,12 +41,18 @@ export interface Town {
   readonly diagram: Spacetime;
   /** Whether this is the lab's picture, which is too busy to label every event. */
   readonly isLab: boolean;
+  /** Whether the diagram fills the picture. */
+  readonly isCloseUp: boolean;
 }
 
 const MAX_BANKS = 3;
 const selectors = nodeSelectors<Bank>(BANK);
 
-function pictureOf(draw: () => Spacetime, world: World, isLab: boolean): Illustration<Town> | null {
+function pictureOf(
+  draw: () => Spacetime,
+  world: World,
+  use: "town" | "lab" | "close-up",
+): Illustration<Town> | null {
   if (world.nodes.length > MAX_BANKS) return null;
   const number = latestNumber(world);
   const { parts, sum, isComplete } = recordedTotal(world, number);
@@ -81,9 +87,12 @@ function pictureOf(draw: () => Spacetime, world: World, isLab: boolean): Illustr
     type: "illustration",
     name: "global-snapshot/town",
     title: number > 1 ? `Snapshot ${number}` : "Count every coin exactly once",
-    facts: { banks, audit, diagram: draw(), isLab },
+    facts: { banks, audit, diagram: draw(), isLab: use === "lab", isCloseUp: use === "close-up" },
   };
 }
 
-export const town = diagramMetric("town", (draw, world) => pictureOf(draw, world, false));
-export const labTown = diagramMetric("lab-town", (draw, world) => pictureOf(draw, world, true));
+export const town = diagramMetric("town", (draw, world) => pictureOf(draw, world, "town"));
+export const labTown = diagramMetric("lab-town", (draw, world) => pictureOf(draw, world, "lab"));
+export const closeUp = diagramMetric("close-up", (draw, world) =>
+  pictureOf(draw, world, "close-up"),
+);

@@ -1,9 +1,12 @@
 /** Two or three banks, the pipes between them, their photos, and the auditor's paperwork. */
 import type { Town } from "../../../protocols/global-snapshot/town.ts";
 import {
+  along,
   At,
+  Chip,
   Link,
   SCENERY,
+  Text,
   useEnvironment,
   type Drawing,
   type PictureProps,
@@ -161,6 +164,7 @@ function Strip({ facts, width, height, time }: Props) {
         time={time}
         only={null}
         hasLabels={!facts.isLab}
+        hasMarkers
       />
       <At x={width / 2} y={top + 22}>
         <Sum audit={facts.audit} size={16} />
@@ -169,10 +173,63 @@ function Strip({ facts, width, height, time }: Props) {
   );
 }
 
+/** Draws a large diagram with only the payments and the cut. */
+function CloseUp({ facts, width, height, time }: Props) {
+  const { isForChild } = useEnvironment();
+  const [zoom, band] = width < 500 ? [1, 34] : [1.4, 44];
+  const bottom = height - 66 * zoom;
+  const [inside, outside] = isForChild
+    ? ["← counted", "later →"]
+    : ["← in the snapshot", "after it →"];
+  return (
+    <>
+      <rect width={width} height={height} style={{ fill: SCENERY.grass }} />
+      <Text x={12} y={band / 2} anchor="start" text={inside} size={15 * zoom} />
+      <Text x={width - 12} y={band / 2} anchor="end" text={outside} size={15 * zoom} />
+      <At y={band} scale={zoom}>
+        <Diagram
+          diagram={facts.diagram}
+          width={width / zoom}
+          height={(bottom - band) / zoom}
+          time={time}
+          only={null}
+          hasLabels
+          hasMarkers={false}
+        />
+      </At>
+      <At x={width / 2} y={bottom + 32 * zoom}>
+        <Sum audit={facts.audit} size={18 * zoom} />
+      </At>
+    </>
+  );
+}
+
+/** Labels the pipe whose payments made the total wrong. */
+function Culprit({
+  facts: { diagram, audit },
+  sender,
+  receiver,
+  at,
+}: Props & { readonly sender: string; readonly receiver: string; readonly at: Point }) {
+  const error = (audit.total ?? audit.money) - audit.money;
+  const count = diagram.messages.filter(
+    ({ sending, to, crosses }) =>
+      crosses === (error > 0 ? "backward" : "forward") &&
+      to === receiver &&
+      diagram.events[sending]!.node === sender,
+  ).length;
+  if (error === 0 || count === 0) return null;
+  const missed = count > 1 ? `${count} payments missed` : "missed here";
+  return (
+    <Chip x={at[0]} y={at[1]} text={error > 0 ? "counted twice" : missed} hue="bad" size={14} />
+  );
+}
+
 function Picture(props: Props) {
   const { facts, width, height, time, messages, deciding } = props;
   const { isCut } = useEnvironment();
   if (height < 250) return <Strip {...props} />;
+  if (facts.isCloseUp) return <CloseUp {...props} />;
   const isNarrow = width < 500;
   const layout = (isNarrow ? NARROW : WIDE)[facts.banks.length > 2 ? 1 : 0]!;
   const { scale, radius, horizon, desk, sum } = layout;
@@ -180,6 +237,7 @@ function Picture(props: Props) {
   const pipes = facts.banks.flatMap(({ id, inlets }, receiver) =>
     inlets.map((inlet) => ({
       name: `${inlet.from} ${id}`,
+      receiver: id,
       ...endsOf(
         layout,
         facts.banks.findIndex((bank) => bank.id === inlet.from),
@@ -234,6 +292,16 @@ function Picture(props: Props) {
           isBrief={isNarrow && facts.banks.length > 2}
         />
       ))}
+      {!facts.isLab &&
+        pipes.map(({ name, inlet, receiver, from, to }) => (
+          <Culprit
+            key={name}
+            {...props}
+            sender={inlet.from}
+            receiver={receiver}
+            at={along(from, to, 0.35)}
+          />
+        ))}
       {deciding === null && (
         <At x={sum[0]} y={sum[1]}>
           <Sum audit={facts.audit} size={isNarrow ? 17 : 24 * scale} />
@@ -248,6 +316,7 @@ function Picture(props: Props) {
             time={time}
             only={deciding}
             hasLabels={!facts.isLab}
+            hasMarkers={facts.banks.length === 2}
           />
         </At>
       )}

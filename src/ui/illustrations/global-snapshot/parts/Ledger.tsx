@@ -51,10 +51,19 @@ interface DiagramProps {
   /** Draws only this bank's own events. */
   readonly only: string | null;
   readonly hasLabels: boolean;
+  readonly hasMarkers: boolean;
 }
 
 /** Draws a timeline for each bank, with an arrow for each message. Everything before the cut is shaded. */
-export function Diagram({ diagram, width, height, time, only, hasLabels }: DiagramProps) {
+export function Diagram({
+  diagram,
+  width,
+  height,
+  time,
+  only,
+  hasLabels,
+  hasMarkers,
+}: DiagramProps) {
   const { processes, events, messages, from } = diagram;
   const { isForChild } = useEnvironment();
   const isNarrow = width < 500;
@@ -84,7 +93,7 @@ export function Diagram({ diagram, width, height, time, only, hasLabels }: Diagr
     hasLabels && cut.length === 2 && cut[0]![0] - cut[1]![0] < cut[1]![1] - cut[0]![1];
   // The arrows that cross the cut go on top, with their labels.
   const layered = [
-    ...messages.filter(({ crosses }) => !crosses),
+    ...messages.filter(({ crosses, control }) => !crosses && (hasMarkers || !control)),
     ...messages.filter(({ crosses }) => crosses),
   ];
   const shown = events.filter(({ node }) => only === null || only === node);
