@@ -145,7 +145,7 @@ export const scenario = lesson({
     "The later timestamp wins": "The bigger number wins",
     write: "plan",
     "Wall clock": "Clock",
-    Request: "Note",
+    Message: "Note",
     receiving: "note in",
     sending: "note out",
     "counts every message": "counts every note",

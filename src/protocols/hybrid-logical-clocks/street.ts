@@ -36,6 +36,8 @@ export interface Shop {
   readonly price: Price | null;
   /** The reading of the hybrid clock, or null if the replica uses only its wall clock. */
   readonly memory: string | null;
+  /** How far its wall clock has been set back. */
+  readonly setBack: Micros;
   /** The last price that the replica discarded. */
   readonly discarded: Discarded | null;
 }
@@ -56,8 +58,8 @@ interface Tick {
 export interface Street {
   readonly shops: readonly Shop[];
   readonly clients: readonly NodeId[];
-  /** What the board under the shops explains. */
-  readonly topic: "stamps" | "counter" | "times";
+  /** What the board under the shops explains. A `timeline` is the board without the shops. */
+  readonly topic: "stamps" | "timeline" | "counter" | "times";
   /** The latest writes, oldest first. `rank` orders them by timestamp, and one `wins` if no write has a higher one. */
   readonly writes: readonly (Price & {
     at: Micros;
@@ -85,6 +87,8 @@ interface Seen {
   readonly event: EventId | null;
   readonly writes: readonly Write[];
   readonly ticks: readonly Tick[];
+  /** The most that each replica's wall clock has been set ahead. */
+  readonly leads: Readonly<Record<NodeId, Micros>>;
   readonly receipts: Readonly<Record<NodeId, Receipt>>;
   /** The receive event of the latest write's request. */
   readonly receipt: Receipt | null;
@@ -140,11 +144,16 @@ function afterTick(seen: Seen, label: string, clock: HLC): Seen {
   return { ...seen, ticks: [...seen.ticks, { label, clock }].slice(-MAX_TICKS) };
 }
 
+function leadsAfter(leads: Seen["leads"], node: NodeState | null | undefined): Seen["leads"] {
+  const isAhead = node && node.clock.set > (leads[node.spec.id] ?? 0);
+  return isAhead ? { ...leads, [node.spec.id]: node.clock.set } : leads;
+}
+
 function choiceOf({ receipt, writes }: Seen): Street["choice"] {
   if (!receipt) return null;
   return {
     times: [{ l: receipt.pt, c: 0 }, receipt.own, receipt.at].map((time) => ({
-      text: time ? describeHLC(time) : "none",
+      text: time && time.l > 0 ? describeHLC(time) : "none",
       isLatest: time?.l === receipt.l,
     })),
     received: receipt.c,
@@ -166,6 +175,7 @@ function watch(
       event: null,
       writes: [],
       ticks: [],
+      leads: {},
       receipts: {},
       receipt: null,
       discarded: {},
@@ -191,6 +201,7 @@ function watch(
     step: (seen, step, world) => ({
       ...seen,
       event: world.lastEvent,
+      leads: leadsAfter(seen.leads, step.node),
       knowledge: follow(seen.knowledge, step, world),
     }),
     read: () => [],
@@ -222,6 +233,7 @@ function factsOf(
         id,
         price: version ? priceOf(version) : null,
         memory: clock && isHybrid(world.settings) ? describeMemory(clock) : null,
+        setBack: Math.max(0, (seen.leads[id] ?? 0) - node.clock.set),
         discarded: seen.discarded[id]?.at(-1) ?? null,
       };
     }),
@@ -286,6 +298,7 @@ function plazaOf(seen: Seen, world: World): Illustration<Plaza> | null {
 
 export const streets = [
   streetOf("street", "stamps", ["n1", "n2"], ["c1", "c2"]),
+  streetOf("timeline", "timeline", ["n1", "n2"], ["c1", "c2"]),
   streetOf("counter", "counter", ["n1", "n2"], ["c1", "c2"]),
   streetOf("times", "times", ["n1", "n2"], ["c1", "c2"]),
   streetOf("alice-roams", "stamps", ["n2", "n3"], ["c1"]),

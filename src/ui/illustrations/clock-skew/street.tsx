@@ -4,6 +4,7 @@ import {
   At,
   Chip,
   Clickable,
+  hueOf,
   Link,
   Person,
   SCENERY,
@@ -14,12 +15,12 @@ import {
   type PictureProps,
   type Point,
 } from "../kit/index.ts";
-import { Counter, Stamps, Times } from "./parts/Boards.tsx";
+import { Counter, Stamps, Times, Undecided } from "./parts/Boards.tsx";
 import { heightOf, readout, Shop, SHOP, Trash } from "./parts/Shop.tsx";
 
 type Props = PictureProps<Street>;
 
-const BOARDS = { stamps: Stamps, counter: Counter, times: Times };
+const BOARDS = { stamps: Stamps, timeline: Stamps, counter: Counter, times: Times };
 const TOP = 9;
 
 function placesOf({ width, height }: Props) {
@@ -112,6 +113,13 @@ function Wire(props: Props) {
     deciding === null
       ? undefined
       : shown.findLast(({ from, to, value }) => from === a && to === b && value !== undefined);
+  // A link labels only its newest message, so a price that this one crosses gets a label of its own.
+  const prices = shown.filter(
+    ({ from, to, fate, value }) =>
+      fate === "flying" && value !== undefined && [from, to].every((id) => id === a || id === b),
+  );
+  const crossed =
+    offered || isSmall ? undefined : prices.find(({ to }) => to !== prices.at(-1)!.to);
   return (
     <Clickable
       subject={{ type: "choice", label: offered?.value ?? "" }}
@@ -120,18 +128,50 @@ function Wire(props: Props) {
       width={right - left}
       height={48}
     >
-      <Link a={a} b={b} from={[left, y]} to={[right, y]} messages={offered ? [offered] : shown} />
+      <Link
+        a={a}
+        b={b}
+        from={[left, y]}
+        to={[right, y]}
+        messages={offered ? [offered] : shown.filter((one) => one !== crossed)}
+      />
+      {crossed && (
+        <Chip
+          x={
+            left +
+            66 +
+            (crossed.from === a ? crossed.progress : 1 - crossed.progress) * (right - left - 132)
+          }
+          y={y - 30}
+          text={crossed.from === a ? `${crossed.label} ›` : `‹ ${crossed.label}`}
+          hue={hueOf(crossed.value!)}
+          look="solid"
+          size={13}
+        />
+      )}
     </Clickable>
   );
+}
+
+/** Draws the board under the shops. During a choice, it shows only what the learner's replica knows. */
+function Board({ height, ...props }: Props) {
+  const { facts, width, time, messages, deciding } = props;
+  const area = { facts, width, height };
+  const Topic = deciding === null ? BOARDS[facts.topic] : Counter;
+  if (deciding === null || facts.topic !== "times") return <Topic {...area} />;
+  const { memory } = facts.shops.find(({ id }) => id === deciding) ?? {};
+  const next = messages.find(({ to, fate }) => to === deciding && fate === "flying");
+  const texts = [readout(time), memory ?? "nothing", next?.label.split(" · ")[1] ?? "none"];
+  return <Undecided texts={texts} width={width} height={height} />;
 }
 
 function Picture(props: Props) {
   const { facts, width, height, time, deciding } = props;
   const { isForChild } = useEnvironment();
   const { isStrip, isSmall, measures, xs, half, curb, ground } = placesOf(props);
-  const Board = deciding === null ? BOARDS[facts.topic] : Counter;
   const isHidden = (id: string) => deciding !== null && deciding !== id;
-  if (height < ground) return <Stamps facts={facts} width={width} height={height} />;
+  if (height < ground || facts.topic === "timeline")
+    return <Stamps facts={facts} width={width} height={height} />;
   const isWide = width >= 500;
   const strip = { x: 2 * half + 16, width: width - 4 * half - 110 };
   return (
@@ -194,7 +234,7 @@ function Picture(props: Props) {
           <Sidewalk {...props} />
           <At y={curb}>
             <rect width={width} height={height - curb} style={{ fill: SCENERY.paper }} />
-            <Board facts={facts} width={width} height={height - curb - 2} />
+            <Board {...props} height={height - curb - 2} />
           </At>
         </>
       )}

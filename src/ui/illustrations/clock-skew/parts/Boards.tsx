@@ -45,10 +45,18 @@ export function Stamps({ facts: { writes }, width, height }: BoardProps) {
   const xOf = (seconds: number) => left + ((right - left) * (seconds - from)) / span;
   // Each digit of the time makes the labels wider.
   const gap = (7.3 + 0.8 * (String(Math.floor(Math.max(0, ...times))).length - 1)) * size;
-  const place = (xs: number[]) => spread(xs, gap, left + gap / 2 - 8, right - gap / 2 + 10);
+  const longest = Math.max(0, ...writes.map(({ stamp }) => stamp.length));
+  const place = (xs: number[], room: number) =>
+    spread(xs, room, left + gap / 2 - 8, right - gap / 2 + 10);
   const ranked = writes.toSorted((a, b) => a.rank - b.rank);
-  const above = place(writes.map(({ at }) => xOf(at / 1e6)));
-  const below = place(ranked.map(({ seconds }) => xOf(seconds)));
+  const above = place(
+    writes.map(({ at }) => xOf(at / 1e6)),
+    gap,
+  );
+  const below = place(
+    ranked.map(({ seconds }) => xOf(seconds)),
+    Math.min(gap, (0.55 * longest + 2.6) * size),
+  );
   const notches = Array.from({ length: Math.min(span, 20) + 1 }, (_, i) => xOf(from + i));
   return (
     <>
@@ -134,43 +142,68 @@ export function Counter({ facts: { ticks, shops }, width, height }: BoardProps) 
 const SOURCES = [
   ["Wall clock", "alarm-clock"],
   ["Memory", "brain"],
-  ["Request", "envelope"],
+  ["Message", "envelope"],
 ] as const;
 
-/** Shows the three times that a hybrid clock chooses from, and the timestamp that results. */
+interface SourcesProps extends Omit<BoardProps, "facts"> {
+  readonly times: NonNullable<Street["choice"]>["times"];
+}
+
+const stepOf = (width: number) => (width < 500 ? 82 : 140);
+
+/** Shows the three times that a hybrid clock chooses from. */
+function Sources({ times, width, height }: SourcesProps) {
+  const isNarrow = width < 500;
+  const size = isNarrow ? 13 : 15;
+  return times.map(({ text, isLatest }, i) => (
+    <At key={i} x={(i + 0.55) * stepOf(width)} y={height / 2}>
+      {!isNarrow && <Emblem name={SOURCES[i]![1]} x={-46} y={-0.28 * height} size={26} />}
+      <Text x={isNarrow ? 0 : 12} y={-0.28 * height} text={SOURCES[i]![0]} size={size} />
+      <Chip
+        y={2}
+        text={text}
+        size={isNarrow ? 14 : 18}
+        hue={isLatest ? "blue" : "gray"}
+        look={isLatest ? "solid" : "open"}
+      />
+      {isLatest && (
+        <At y={0.33 * height}>
+          <Mark kind="check" x={-26} size={15} />
+          <Text x={6} text="latest" size={size} hue="good" />
+        </At>
+      )}
+    </At>
+  ));
+}
+
+/** Shows the three times while the learner is choosing among them. */
+export function Undecided({
+  texts,
+  width,
+  height,
+}: Omit<BoardProps, "facts"> & { readonly texts: readonly string[] }) {
+  const times = texts.map((text) => ({ text, isLatest: false }));
+  const y = height / 2;
+  return (
+    <>
+      <Sources times={times} width={width} height={height} />
+      <Arrow from={[3.05 * stepOf(width), y]} to={[0.85 * width - 20, y]} hue="blue" width={3} />
+      <Mark kind="unknown" x={0.88 * width} y={y} size={0.42 * height} />
+    </>
+  );
+}
+
+/** Shows the three times, and the timestamp that results. */
 export function Times(props: BoardProps) {
   const { facts, width, height } = props;
   if (!facts.choice) return <Stamps {...props} />;
   const { times, received, price } = facts.choice;
   const isNarrow = width < 500;
-  const [step, size] = isNarrow ? [82, 13] : [140, 17];
+  const step = stepOf(width);
   const result = width - (isNarrow ? 50 : 80);
   return (
     <>
-      {times.map(({ text, isLatest }, i) => (
-        <At key={i} x={(i + 0.55) * step} y={height / 2}>
-          {!isNarrow && <Emblem name={SOURCES[i]![1]} x={-46} y={-0.28 * height} size={26} />}
-          <Text
-            x={isNarrow ? 0 : 12}
-            y={-0.28 * height}
-            text={SOURCES[i]![0]}
-            size={isNarrow ? 13 : 15}
-          />
-          <Chip
-            y={2}
-            text={text}
-            size={size + 1}
-            hue={isLatest ? "blue" : "gray"}
-            look={isLatest ? "solid" : "open"}
-          />
-          {isLatest && (
-            <At y={0.33 * height}>
-              <Mark kind="check" x={-26} size={15} />
-              <Text x={6} text="latest" size={isNarrow ? 13 : 15} hue="good" />
-            </At>
-          )}
-        </At>
-      ))}
+      <Sources times={times} width={width} height={height} />
       <Arrow
         from={[3.05 * step, height / 2]}
         to={[result - (isNarrow ? 42 : 64), height / 2]}

@@ -94,14 +94,22 @@ interface ShopProps {
 }
 
 /** Draws a shop that hangs from its origin. */
-export function Shop({ shop: { id, price, memory }, time, measures: m, isHidden }: ShopProps) {
+export function Shop({
+  shop: { id, price, memory, setBack },
+  time,
+  measures: m,
+  isHidden,
+}: ShopProps) {
   const { nodeOf, isForChild, you, measure } = useEnvironment();
   const [isSmall, isTiny] = [m.width < SHOP.large.width, m === SHOP.tiny];
   const { clock, status = "up" } = nodeOf(id) ?? {};
   const reading = clock ? clock.local + ((time - clock.since) * clock.rate) / 1e6 : time;
   const error = Math.round((reading - time) / 1e5) / 10;
   const isWrong = error !== 0 && !isHidden;
-  const verdict = isWrong ? `${Math.abs(error)} s ${error > 0 ? "fast" : "slow"}` : "";
+  const jump = Math.round(setBack / 1e5) / 10;
+  const correction = isForChild ? "fixed" : isSmall ? "set back" : `set back ${jump} s`;
+  const history = jump > 0 && !isHidden && !isTiny ? correction : "";
+  const verdict = isWrong ? `${Math.abs(error)} s ${error > 0 ? "fast" : "slow"}` : history;
   const [half, height, eaves] = [m.width / 2, heightOf(m), m.clock + m.fascia];
   const [glass, stripe] = [eaves + m.awning, (m.width + 8) / STRIPES];
   const isDown = status === "crashed";
