@@ -50,7 +50,7 @@ export const childNames = {
   "Who gets the job?": "Who bakes the cake?",
   hired: "picked",
   "A task’s life cycle": "How’s the cake?",
-  final: "all done",
+  terminal: "all done",
   "(each dot is 2%)": "in all",
   translate: "cakes",
   draw: "pictures",

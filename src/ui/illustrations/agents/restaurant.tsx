@@ -1,11 +1,13 @@
 /** Alice in her restaurant, the agents that she can only send messages to, and a table with the step's detail. */
 import type { Restaurant } from "../../../protocols/agents/restaurant.ts";
 import {
+  Arrow,
   At,
   Chip,
   Clickable,
   color,
   EDGE,
+  FAINT,
   Link,
   Mark,
   Person,
@@ -105,6 +107,7 @@ function Front({ facts, width, height, time, deciding }: Props) {
 
 function Picture(props: Props) {
   const { facts, messages, width, height, deciding } = props;
+  const { isCutEitherWay } = useEnvironment();
   const isWide = width > 500;
   const Detail = height < 250 ? null : DETAILS[facts.detail];
   const scene = Detail ? (isWide ? 280 : 204) : height;
@@ -113,14 +116,29 @@ function Picture(props: Props) {
   const size = Math.min(isWide ? 124 : 52, 0.8 * row);
   const x = width - room - size / 2 - 16;
   // Once the work has started, the auction's leftover arrows would only distract.
-  const isStale = ({ fate, label }: Traveler) =>
-    facts.state !== null && fate !== "flying" && label.startsWith("bid");
+  const isLeftover = ({ fate, label }: Traveler) =>
+    facts.state !== null &&
+    /^(bid|your price)/.test(label) &&
+    (fate === "arrived" || (fate === "lost" && facts.detail !== "none"));
+  // A message that hasn't moved yet would hide the one that caused it.
+  const isStale = (one: Traveler) =>
+    isLeftover(one) || (one.fate === "flying" && one.progress === 0);
   const known = messages.filter(
     (one) => !isStale(one) && (!deciding || (one.to === deciding && one.fate !== "lost")),
   );
   // With four links, the label of a lost message would cover the next link's label.
   const hasLoss = (id: string): boolean =>
     facts.isLab && known.some(({ from, to, fate }) => fate === "lost" && [from, to].includes(id));
+  // Each award can start a task, so the ones that arrived stay in view as the cause of the bill.
+  const awards =
+    isWide && facts.detail === "bill" && facts.contractors.length === 1
+      ? known
+          .filter(
+            (one) =>
+              one.fate === "arrived" && one.label.startsWith("translate") && one !== known.at(-1),
+          )
+          .slice(-2)
+      : [];
   const restaurant = <Front {...props} width={front} height={scene - 18} />;
   return (
     <>
@@ -149,6 +167,8 @@ function Picture(props: Props) {
       </At>
       {facts.contractors.map((agent, i) => {
         const y = row * (i + 0.5) + 2;
+        const from = [front + 6, facts.isLab ? y : (scene / 2 + 2 * y) / 3] as const;
+        const to = [x - size / 2 - 2, y] as const;
         return (
           <g key={agent.id}>
             <At x={x} y={y}>
@@ -162,14 +182,31 @@ function Picture(props: Props) {
                 isHidden={deciding === "c1"}
               />
             </At>
-            <Link
-              a="c1"
-              b={agent.id}
-              from={[front + 6, facts.isLab ? y : (scene / 2 + 2 * y) / 3]}
-              to={[x - size / 2 - 2, y]}
-              messages={known}
-              hasLabel={isWide && !hasLoss(agent.id)}
-            />
+            {deciding !== null && isCutEitherWay("c1", agent.id) ? (
+              // The learner can't tell a broken link from a silent agent.
+              <polyline points={[from, to].join(" ")} strokeWidth={2} style={{ stroke: FAINT }} />
+            ) : (
+              <Link
+                a="c1"
+                b={agent.id}
+                {...{ from, to }}
+                messages={known}
+                hasLabel={isWide && !hasLoss(agent.id)}
+              />
+            )}
+            {awards.map(({ id, label }, k) => {
+              const level = y - 16 - 28 * (awards.length - k);
+              return (
+                <Arrow
+                  key={id}
+                  from={[from[0], level]}
+                  to={[to[0], level]}
+                  gap={3}
+                  hue="blue"
+                  label={label}
+                />
+              );
+            })}
           </g>
         );
       })}

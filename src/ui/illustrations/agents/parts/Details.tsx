@@ -43,7 +43,7 @@ export function States({ facts, width, height }: Props) {
   return (
     <>
       <Panel x={0} y={0} width={width} height={height} />
-      <Text x={0.86 * width} y={0.1 * height} text="final" size={13} hue="gray" />
+      <Text x={0.86 * width} y={0.1 * height} text="terminal" size={13} hue="gray" />
       <Arrow from={at("submitted", 3.1)} to={at("working", -2.7)} />
       <Arrow from={at("working", -1, 1)} to={at("input-required", -1, -1)} />
       <Arrow from={at("input-required", 1, -1)} to={at("working", 1, 1)} />
@@ -219,8 +219,8 @@ export function Race({ facts: { save, cancel, state }, width, height, time }: Pr
   const xOf = (moment: number) =>
     Math.max(14, Math.min(width - 30, 14 + (moment - (save?.from ?? 0)) * scale));
   const tracks = [
-    { text: "The cancellation is in flight", span: cancel, end: "canceled" },
-    { text: "b1 is saving the work", span: save, end: "completed" },
+    { text: "The cancellation’s trip", span: cancel, end: "canceled" },
+    { text: "b1’s save", span: save, end: "completed" },
   ] as const;
   return (
     <>
@@ -229,7 +229,11 @@ export function Race({ facts: { save, cancel, state }, width, height, time }: Pr
         const to = Math.min(time, span?.to ?? time);
         return (
           <At key={end} y={height * (0.15 + 0.46 * i)}>
-            <Text x={14} anchor="start" text={text} />
+            <Text
+              x={14}
+              anchor="start"
+              text={span && to < time ? `${text}: ${state === end ? "first" : "too late"}` : text}
+            />
             {span && (
               <rect
                 x={xOf(span.from)}
