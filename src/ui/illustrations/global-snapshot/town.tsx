@@ -205,7 +205,7 @@ function CloseUp({ facts, width, height, time }: Props) {
 }
 
 /** Labels the pipe whose payments made the total wrong. */
-function Culprit({
+function Miscount({
   facts: { diagram, audit },
   sender,
   receiver,
@@ -294,7 +294,7 @@ function Picture(props: Props) {
       ))}
       {!facts.isLab &&
         pipes.map(({ name, inlet, receiver, from, to }) => (
-          <Culprit
+          <Miscount
             key={name}
             {...props}
             sender={inlet.from}
