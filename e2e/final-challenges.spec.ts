@@ -133,6 +133,14 @@ test.describe("a move on the schedule", () => {
     expect(await axeViolations(page)).toEqual([]);
   });
 
+  test("doesn't make the picture disappear while its run loads", async ({ page }) => {
+    await openSchedule(page);
+    const picture = await page.locator("[data-illustration]").elementHandle();
+    await option(page, MOVE, "Before it decides").check();
+    await expectEarliestCrash(page);
+    expect(await picture!.evaluate((svg) => svg.isConnected)).toBe(true);
+  });
+
   test("follows a finger on a phone", async ({ page, browserName }) => {
     test.skip(browserName !== "chromium", "Only Chromium can simulate a finger that moves.");
     await page.setViewportSize(SCREENS.phone);
@@ -147,5 +155,6 @@ test.describe("a move on the schedule", () => {
     for (let x = from!.x; x > to!.x; x -= 20) await touch("touchMove", x);
     await touch("touchEnd");
     await expectEarliestCrash(page);
+    await expect(option(page, MOVE, "Before it decides")).toBeInViewport();
   });
 });

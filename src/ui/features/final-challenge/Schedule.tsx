@@ -69,7 +69,9 @@ export function Schedule({ player }: { readonly player: ChallengePlayer }) {
             <b>
               {question.label}: <strong>{chosen[i]!.label}</strong>
             </b>
-            <small>{question.options.find((option) => moveTimeOf(option) === null)?.label}</small>
+            {moveTimeOf(chosen[i]!) !== null && (
+              <small>{question.options.find((option) => moveTimeOf(option) === null)?.label}</small>
+            )}
           </p>
           <MoveTrack
             question={question}

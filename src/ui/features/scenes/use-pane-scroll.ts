@@ -32,8 +32,10 @@ export function usePaneScroll(
       box.scrollTo(0, text.offsetTop - shown - padding);
     };
     scroll();
+    // Without earlier text, a resize moves nothing, and scrolling again would lose the learner's place.
+    if (!earlier) return;
     const observer = new ResizeObserver(scroll);
-    for (const element of [box, earlier]) if (element) observer.observe(element);
+    for (const element of [box, earlier]) observer.observe(element);
     return () => observer.disconnect();
   }, [pane, position]);
   return current;

@@ -10,6 +10,7 @@ import { FitBox } from "./FitBox.tsx";
 import { Stacked } from "./stacked.ts";
 import { isCanvasFigure } from "./canvas-figure.ts";
 import { LazyFigure } from "./LazyFigure.tsx";
+import { useHeldPicture } from "./use-held-picture.ts";
 
 const PartitionLayer = lazy(() =>
   import("./PartitionLayer.tsx").then((file) => ({ default: file.PartitionLayer })),
@@ -61,11 +62,13 @@ function useSmallFigures(): {
 
 /** Shows the large figure that replaces the canvas, if the scene has one. With two runs, each shows its own. */
 export function ShownFigure({ run }: { readonly run: Run }) {
-  const name = usePage((page) => page.staged?.shows ?? null);
+  const shown = useHeldPicture(run);
   const takesLine = usePage((page) => page.staged?.exercise?.takesLine);
-  return name === null ? null : (
+  if (!shown?.view.shows) return null;
+  const name = shown.view.shows;
+  return (
     <FitBox key={name} className={styles.large}>
-      <NamedFigures names={[name]} className={styles.shown} of={run} />
+      <LazyFigure name={name} {...shown} className={styles.shown} />
       {takesLine && run.figures[name]?.type === "illustration" && (
         <LazyBoundary>
           <PartitionLayer />
@@ -78,15 +81,12 @@ export function ShownFigure({ run }: { readonly run: Run }) {
 function NamedFigures({
   names,
   className,
-  of,
 }: {
   readonly names: readonly string[];
-  /** The run to draw. Defaults to the main one. */
-  readonly of?: Run;
   readonly className: string | undefined;
 }) {
   const staged = usePage((page) => page.staged);
-  const run = usePage((page) => of ?? page.shown);
+  const run = usePage((page) => page.shown);
   if (!staged) return null;
   return names.map((name) => (
     <LazyFigure key={name} name={name} run={run} view={staged} className={className} />
