@@ -72,7 +72,7 @@ export interface Street {
 /** The street has room for the hall, the bakery, and the band. */
 const SHOPS = 3;
 const STATES = { began: "free", yes: "prepared", commit: "committed", abort: "aborted" } as const;
-const RECORDS = { began: "no vote", yes: "voted yes", commit: "commit", abort: "abort" };
+const RECORDS = { began: "started", yes: "voted yes", commit: "commit", abort: "abort" };
 
 const logOf = <Entry>({ disk }: NodeState) => (disk["log"] as readonly Entry[] | undefined) ?? [];
 
