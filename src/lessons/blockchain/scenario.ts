@@ -141,7 +141,7 @@ export const scenario = lesson({
     Block: "Page",
     "Each miner’s latest hash": "What did each friend roll?",
     "Only a hash below 0100 wins.": "It takes two zeros in front to win.",
-    "Hash power (top) and blocks won (bottom)": "More dice, more pages",
+    "Who found each block?": "More dice, more pages",
     previous: "last page",
     "Honest miners": "The friends",
     "emblem pick": "game-die",

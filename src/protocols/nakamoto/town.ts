@@ -21,15 +21,32 @@ import { inkOf } from "./view.ts";
 export interface Miner {
   readonly id: NodeId;
   readonly ink: number;
+  readonly neighbors: readonly NodeId[];
   /** Its share of all hash power, in percent. */
   readonly share: number;
   /** The last block of its branch. */
   readonly tip: { readonly height: number; readonly ink: number | null };
+  /** The blocks in the picture that it doesn't have. */
+  readonly lacks: readonly string[];
   /** Its latest hash, in the lottery's picture. A winner stays in view until the other miners have its block. */
   readonly ticket: { readonly hash: string; readonly hasWon: boolean } | null;
 }
 
+export interface OpenBlock {
+  readonly height: number;
+  readonly ink: number;
+  readonly previous: string;
+  readonly pays: NodeId;
+  readonly nonce: number;
+  readonly hash: string;
+  readonly isValid: boolean;
+}
+
 export interface Town {
+  /** Blocks whose insides take the chain's place. */
+  readonly opened?: readonly OpenBlock[];
+  /** The number of blocks that each miner found, whose piles take the chain's place. */
+  readonly won?: readonly number[];
   readonly blocks: readonly TreeBlock[];
   readonly headline: string | null;
   readonly miners: readonly Miner[];
@@ -50,7 +67,7 @@ const MAX_MINERS = 5;
 /** How long one hash would take with all of the hash power, in µs. */
 const HASH_TIME = 20 * MILLISECOND;
 
-function minersIn(world: World, hasTickets: boolean): Miner[] {
+function minersIn(world: World, blocks: readonly TreeBlock[], hasTickets: boolean): Miner[] {
   const lowest = Math.min(...miners.contexts(world).map(({ chain }) => heightOf(chain)));
   return miners.all(world).map((node) => {
     const { id } = node.spec;
@@ -66,8 +83,12 @@ function minersIn(world: World, hasTickets: boolean): Miner[] {
     return {
       id,
       ink: valueColor(inkOf(id)),
+      neighbors: (node.spec.config as PeerConfig).neighbors,
       share: Math.round(100 * share),
       tip: { height: tip?.height ?? 0, ink: tip ? valueColor(inkOf(tip.miner)) : null },
+      lacks: blocks.flatMap((block) =>
+        block.height === 0 || chain.blocks[block.id] ? [] : block.id,
+      ),
       ticket: hasTickets ? { hash: draw().hash, hasWon } : null,
     };
   });
@@ -81,7 +102,7 @@ function townIn(found: Found, world: World): Town {
   return {
     blocks,
     headline: sale?.state === "reversed" ? "The bike is gone, and so is the coin." : below,
-    miners: minersIn(world, false),
+    miners: minersIn(world, blocks, false),
     shop: shops.names(world)[0]!,
     customer: customer.spec.id,
     customerShare: customer.status === "crashed" ? 0 : Math.round(100 * shareIn(world.settings)),
@@ -93,7 +114,7 @@ function townIn(found: Found, world: World): Town {
 const salesIn = (world: World): readonly Sale[] =>
   shops.contextOrDisk(shops.one(world)).sales ?? [];
 
-const pictureOf = (title: string, facts: Town): Illustration<Town> => ({
+export const pictureOf = (title: string, facts: Town): Illustration<Town> => ({
   type: "illustration",
   name: "blockchain/town",
   title,
@@ -101,7 +122,7 @@ const pictureOf = (title: string, facts: Town): Illustration<Town> => ({
 });
 
 /** Defines a view of the town. It has no picture if there are too many miners. */
-const viewOf = (
+export const viewOf = (
   id: string,
   draw: (facts: Town, world: World) => Illustration<Town>,
 ): typeof blockTree => ({
@@ -130,7 +151,7 @@ export const lottery = viewOf("lottery", (facts, world) =>
   pictureOf("Each miner’s latest hash", {
     ...facts,
     headline: "Only a hash below 0100 wins.",
-    miners: minersIn(world, true),
+    miners: minersIn(world, facts.blocks, true),
   }),
 );
 

@@ -14,6 +14,7 @@ import {
   Link,
   Machine,
   Mark,
+  Panel,
   Person,
   SCENERY,
   Text,
@@ -24,6 +25,8 @@ import {
   type Traveler,
 } from "../kit/index.ts";
 import { Chain } from "./parts/Chain.tsx";
+import { OpenBlocks } from "./parts/OpenBlocks.tsx";
+import { Pile } from "./parts/Pile.tsx";
 import { Cube, Goods, hueFor, Storefront } from "./parts/Props.tsx";
 
 /** `street` is where the ground starts, `middle` is the miners' height, and `mines` is the width that they share. */
@@ -255,9 +258,20 @@ function Cables({ links, xs, y, sag }: CablesProps) {
   );
 }
 
+/** Returns the shop and the miners that it can reach, directly or through other miners. */
+function useConnected({ shop, miners }: Town): ReadonlySet<string> {
+  const { isCutEitherWay } = useEnvironment();
+  const reached = new Set([shop]);
+  for (const from of reached)
+    for (const { id, neighbors } of miners)
+      if (neighbors.includes(from) && !isCutEitherWay(from, id)) reached.add(id);
+  return reached;
+}
+
 function Picture(picture: PictureProps<Town>) {
   const { facts, width, height, messages, deciding } = picture;
-  const { miners, headline, sale, links } = facts;
+  const { miners, headline, sale, links, opened, won } = facts;
+  const connected = useConnected(facts);
   const isWide = width > 500;
   const layout = links ? (isWide ? WIDE_LAB : NARROW_LAB) : isWide ? WIDE : NARROW;
   const { street, middle, mines, rig, scale } = layout;
@@ -289,7 +303,7 @@ function Picture(picture: PictureProps<Town>) {
       {links && (
         <Cables links={links} xs={xs} y={height - (isWide ? 46 : 34)} sag={isWide ? 28 : 21} />
       )}
-      {headline !== null && (
+      {headline !== null && deciding === null && (
         <Chip
           x={width / 2}
           y={scale < 1 ? 14 : 19}
@@ -298,8 +312,31 @@ function Picture(picture: PictureProps<Town>) {
           size={scale < 1 ? 13 : 16}
         />
       )}
-      {miners.map((miner) => (
+      {miners.map((miner, i) => (
         <At key={miner.id} x={xs.get(miner.id)!} y={middle}>
+          {!links && !connected.has(miner.id) && (
+            <>
+              <Panel
+                x={-0.58 * rig}
+                y={street - middle}
+                width={1.16 * rig}
+                height={height - street - 2}
+                hue="bad"
+                isDashed
+              />
+              <Text
+                y={height - middle - 12}
+                text={isWide ? "cut off" : "cut"}
+                hue="bad"
+                size={13}
+              />
+            </>
+          )}
+          {won && (
+            <At y={street - middle}>
+              <Pile count={won[i]!} size={layout.block} hue={hueOf(miner.ink)} />
+            </At>
+          )}
           <Rig miner={miner} layout={layout} />
         </At>
       ))}
@@ -325,7 +362,10 @@ function Picture(picture: PictureProps<Town>) {
           scale={scale}
         />
       ))}
-      <Chain facts={facts} width={width} heights={layout.rows} largest={layout.block} />
+      {opened && <OpenBlocks blocks={opened} width={width} height={street} />}
+      {!opened && !won && (
+        <Chain {...{ facts, width, deciding }} heights={layout.rows} largest={layout.block} />
+      )}
     </g>
   );
 }
@@ -335,7 +375,7 @@ export default {
     [720, 450],
     [370, 330],
   ],
-  describe: ({ facts }) =>
-    `${facts.miners.map(({ id, tip }) => `${id} is at block ${tip.height}`).join(", ")}. ${facts.headline ?? ""}`,
+  describe: ({ facts, deciding }) =>
+    `${facts.miners.map(({ id, tip }) => `${id} is at block ${tip.height}`).join(", ")}. ${(deciding === null && facts.headline) || ""}`,
   Picture,
 } satisfies Drawing<Town>;

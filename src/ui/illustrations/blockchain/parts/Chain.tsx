@@ -61,9 +61,10 @@ interface ChainProps {
   readonly width: number;
   readonly heights: readonly number[];
   readonly largest: number;
+  readonly deciding: string | null;
 }
 
-export function Chain({ facts, width, heights, largest }: ChainProps) {
+export function Chain({ facts, width, heights, largest, deciding }: ChainProps) {
   const { measure } = useEnvironment();
   const isLab = facts.links !== null;
   const rows = isLab ? labRowsOf(facts) : rowsOf(facts);
@@ -74,7 +75,14 @@ export function Chain({ facts, width, heights, largest }: ChainProps) {
   const names = 1.9 * largest;
   const pitch = (width - names - 12) / columns;
   const size = Math.min(largest, 0.7 * pitch);
-  const shown = facts.blocks.filter(({ id, height }) => height >= first && rows.has(id));
+  const lacks = facts.miners.find(({ id }) => id === deciding)?.lacks ?? [];
+  /** The learner sees no secret blocks, and of the blocks that they lack, only the newest, which is arriving. */
+  const isUnknown = ({ id, state }: Block): boolean =>
+    (deciding !== null && state === "open") ||
+    (lacks.includes(id) && facts.blocks.some(({ parent }) => parent === id));
+  const shown = facts.blocks.filter(
+    (one) => one.height >= first && rows.has(one.id) && !isUnknown(one),
+  );
   const placeOf = ({ id, height }: Block) => ({
     x: 6 + pitch * (height - first + 0.5),
     y: heights[rows.get(id)!]!,
