@@ -131,7 +131,7 @@ function Picture({ facts: room, width, height, time }: PictureProps<Room>) {
           x={10}
           y={22}
           anchor="start"
-          text={`Server uploads: ${desks[0]!.sent}`}
+          text={`Server uploads this round: ${desks[0]!.sent}`}
           hue="orange"
           size={isWide ? 17 : 13}
         />
