@@ -1,5 +1,6 @@
 import { useState } from "react";
 import { usePage } from "../../../components/lab-context.ts";
+import { Rows } from "../../../store/rows.ts";
 import type { Run } from "../../../store/run.ts";
 import type { SceneView } from "../../../store/slices/scene.ts";
 
@@ -23,5 +24,5 @@ export function useHeldPicture(run: Run): Shown | null {
   if (!last || last.scenario !== scenario) return null;
   if (last.run.figures[last.view.shows ?? ""]?.type !== "illustration") return null;
   // The lab changes its lists of events in place, so they already belong to the next run.
-  return { view: last.view, run: { ...last.run, rows: { all: [], notable: [] } } };
+  return { view: last.view, run: { ...last.run, rows: new Rows() } };
 }
