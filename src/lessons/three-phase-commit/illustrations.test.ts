@@ -24,6 +24,12 @@ test.each([
   });
 });
 
+test("a backup that aborts counts no committable participant", () => {
+  expect(factsAt("3-no-pre-commit", 3.5, "street")).toMatchObject({
+    tally: { verdict: "0 committable" },
+  });
+});
+
 test.each([
   [1.7, "tm", "1 of 3: too few"],
   [2.7, "p2", "2 of 3 replied"],

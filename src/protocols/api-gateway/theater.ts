@@ -212,6 +212,6 @@ export const lobby: VisualMetric<Notes> = {
 export const leakyBucket = figureMetric("leaky", (): Illustration<null> => ({
   type: "illustration",
   name: "api-gateway/leaky",
-  title: "What if four requests come at once?",
+  title: "What if four requests arrive together?",
   facts: null,
 }));

@@ -1,4 +1,4 @@
-/** Close-ups of what the group believes about one member, of two conflicting updates, and of who follows which host. */
+/** Close-ups of what the group believes about one member, of two conflicting updates, and of the load. */
 import { defineChecks, figureMetric, type Illustration, type NodeId, type World } from "#sdk";
 import type { MemberStatus, Status, SwimMessage, Update } from "./messages.ts";
 import { overrides } from "./overrides.ts";

@@ -11,7 +11,7 @@ function dialsOf({ facts: { service, riders, ending }, time }: PictureProps<Depo
   ];
   const endings = {
     lock: ending ?? "over",
-    [rider.id]: ending === "released" ? "in time" : "too late",
+    [rider.id]: ending === null ? "over" : ending === "released" ? "in time" : "too late",
   };
   return dials.map(({ id, countdown }) => ({
     id,
