@@ -46,7 +46,7 @@ export function Schedule({ player }: { readonly player: ChallengePlayer }) {
         const lines = 1 + Math.max(...placed.map(({ line }) => line));
         return (
           <div key={title} className={styles.row} data-current={(round ?? current) === current}>
-            <small>{round === null ? title : `${round + 1}. ${title}`}</small>
+            <small>{round === null ? title : `Round ${round + 1}: ${title}`}</small>
             <ol aria-label={title} style={{ height: lines * LINE_HEIGHT }}>
               {placed.map(({ at, text, line, isFlipped }) => (
                 <li
