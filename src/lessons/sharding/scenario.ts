@@ -14,7 +14,16 @@ import {
   type NodeSpec,
 } from "#sdk";
 import { clientConfig, clientNode, keys } from "../../protocols/sharding/client.ts";
-import { crowd, hall, hashing, lobby, modulo, scan } from "../../protocols/sharding/crowds.ts";
+import {
+  ceiling,
+  crowd,
+  hall,
+  hashing,
+  lobby,
+  modulo,
+  partitions,
+  scan,
+} from "../../protocols/sharding/crowds.ts";
 import { depot, globalIndex, handover, localIndexes } from "../../protocols/sharding/depot.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { directoryNode } from "../../protocols/sharding/directory.ts";
@@ -128,6 +137,8 @@ export const scenario = lesson({
     hall,
     hashing,
     modulo,
+    partitions,
+    ceiling,
     scan,
     localIndexes,
     globalIndex,

@@ -170,16 +170,57 @@ export const scan = sortingOf(
   SCANNED,
 );
 
-export interface Modulo {
-  readonly keys: readonly number[];
-  /** The number of shards before one is added. */
-  readonly before: number;
+export interface Joining {
+  /** What the numbered boxes stand for. */
+  readonly unit: "keys" | "partitions";
+  /** The index of each box's shard, before and after a shard is added. */
+  readonly boxes: readonly { readonly before: number; readonly after: number }[];
+  readonly captions: readonly [before: string, after: string];
 }
 
-/** Shows where “key mod N” would put twenty keys, which is one full cycle for four and five shards. */
-export const modulo = figureMetric("modulo", (): Illustration<Modulo> => ({
+/** Twenty boxes are one full cycle for four and five shards. */
+const BOXES = Array.from({ length: 20 }, (_, i) => i);
+
+/** Shows where “key mod N” would put twenty keys. */
+export const modulo = figureMetric("modulo", (): Illustration<Joining> => ({
   type: "illustration",
-  name: "sharding/modulo",
+  name: "sharding/joining",
   title: "What if the remainder picked the shard?",
-  facts: { keys: Array.from({ length: 20 }, (_, i) => i), before: MAX_COUNTERS },
+  facts: {
+    unit: "keys",
+    boxes: BOXES.map((key) => ({ before: key % 4, after: key % 5 })),
+    captions: ["key mod 4", "key mod 5"],
+  },
 }));
+
+/** Shows a fifth shard taking one of twenty fixed partitions from each of the others. */
+export const partitions = figureMetric("partitions", (): Illustration<Joining> => ({
+  type: "illustration",
+  name: "sharding/joining",
+  title: "What if the directory assigned 20 fixed partitions?",
+  facts: {
+    unit: "partitions",
+    boxes: BOXES.map((i) => ({ before: i % 4, after: i < 16 ? i % 4 : 4 })),
+    captions: ["Five partitions each", "Four each"],
+  },
+}));
+
+export interface Ceiling {
+  /** How many machines' work a cluster of each size can do, and the value that no size exceeds. */
+  readonly sizes: readonly { readonly shards: number; readonly worth: number }[];
+  readonly limit: number;
+}
+
+export const ceiling = figureMetric("ceiling", (world): Illustration<Ceiling> => {
+  const hot = numberOf(world.settings.parameters["hot-share"]);
+  const sizes = [1, 2, 5, 10, 100, 1_000].map((n) => ({
+    shards: n,
+    worth: 1 / (hot + (1 - hot) / n),
+  }));
+  return {
+    type: "illustration",
+    name: "sharding/ceiling",
+    title: "How many machines’ work can the cluster do?",
+    facts: { sizes, limit: hot > 0 ? 1 / hot : sizes.at(-1)!.worth },
+  };
+});

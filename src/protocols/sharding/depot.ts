@@ -25,6 +25,8 @@ type Standing = "served" | "fenced" | "copy";
 
 export interface Counter {
   readonly id: NodeId;
+  /** How many keys, or hashes, the shard serves. */
+  readonly size: number;
   readonly ranges: readonly { readonly text: string; readonly standing: Standing }[];
   readonly rows: readonly {
     readonly key: string;
@@ -74,6 +76,7 @@ export function countersIn(world: World): Counter[] {
       const isFenced = outgoing && !rangeAt(ranges, outgoing.range.low);
       return {
         id: spec.id,
+        size: ranges.reduce((total, { low, high }) => total + high + 1 - low, 0),
         ranges: [
           ...ranges.map((range) => ({ text: formatRange(range), standing: "served" as const })),
           ...(isFenced ? [{ text: formatRange(outgoing.range), standing: "fenced" as const }] : []),

@@ -186,10 +186,10 @@ const directoryDisk = ({ version = 0, map = [] }: Partial<Directory>) => ({
 
 const client: NodeRenderer = {
   ...clientRenderer(shared.message, describeRequest),
-  // On a phone, a bubble with a note such as “lost” has no room for the key.
+  // On a phone, a bubble with a note such as “lost” has no room for more words.
   answer({ operation, outcome, value }) {
     if (outcome !== "ok") return {};
-    if (operation.f === "write") return { text: `Saved: ${formatValue(operation.value)}` };
+    if (operation.f === "write") return { text: describeRequest(operation) };
     if (operation.f !== "read") return {};
     const place = value === null ? "isn’t listed" : `is in ${formatValue(value)}`;
     return { text: `${operation.key} ${place}` };

@@ -1,7 +1,7 @@
 /** The counters with their crowds, under a chart of the keys that the visitors ask about. */
 import type { Crowd } from "../../../protocols/sharding/crowds.ts";
 import { At, Chip, Emblem, Text, type Drawing, type PictureProps } from "../kit/index.ts";
-import { Booth, hueOfShard, Ranges, Room } from "./parts/Booth.tsx";
+import { Booth, hueOfShard, Ranges, Room, Stock } from "./parts/Booth.tsx";
 import { Chart, Visitors } from "./parts/Reads.tsx";
 
 /** The percentage of the reads that one visitor stands for, and the one at which a shard is swamped. */
@@ -50,6 +50,11 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
               height={booth}
               mood={isSwamped ? "sad" : percent > 40 ? "worried" : "happy"}
             >
+              {chart > 0 && isWide && (
+                <At y={booth - 37}>
+                  <Stock counter={counter} width={track - 16} />
+                </At>
+              )}
               {chart > 0 && (
                 <Ranges
                   counter={{ ...counter, ranges: counter.ranges.slice(0, MAX_RANGES) }}

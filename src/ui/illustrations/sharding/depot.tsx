@@ -16,7 +16,7 @@ import {
   type PictureProps,
   type Point,
 } from "../kit/index.ts";
-import { Booth, hueOfShard, Parcel, Ranges, Room } from "./parts/Booth.tsx";
+import { Booth, hueOfShard, Parcel, Ranges, Room, Stock } from "./parts/Booth.tsx";
 import { Islands, verdictOn } from "./parts/Islands.tsx";
 
 /** Draws a shard's ranges, and its rows as parcels. */
@@ -196,6 +196,11 @@ function Picture(props: PictureProps<Depot>) {
                   : "happy"
           }
         >
+          {!isPair && (
+            <At y={booth - 37}>
+              <Stock counter={counter} width={boothWidth} />
+            </At>
+          )}
           {deciding && deciding !== counter.id ? (
             <Text y={40} text="?" size={34} hue="gray" />
           ) : (

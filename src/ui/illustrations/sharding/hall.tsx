@@ -2,6 +2,7 @@
 import type { Hall } from "../../../protocols/sharding/crowds.ts";
 import {
   At,
+  color,
   EDGE,
   Emblem,
   Head,
@@ -49,7 +50,7 @@ function Counters({
   ));
 }
 
-/** Draws one visitor for each percent of the reads. The first `hot` of them are pandas. */
+/** Draws one visitor for each percent of the reads. The first `hot` of them are highlighted as the panda's fans. */
 function Line({
   percent,
   hot,
@@ -69,11 +70,17 @@ function Line({
       x={step * ((i % 20) + 0.5)}
       y={height / 2 + Math.min(step, height / 3) * (Math.floor(i / 20) - (rows - 1) / 2)}
     >
-      {i < Math.round(hot) ? (
-        <Emblem name="panda" size={1.15 * step} />
-      ) : (
-        <Head look={i} mood={percent > 10 ? "worried" : "happy"} size={step} />
+      {i < Math.round(hot) && (
+        <rect
+          x={-step / 2}
+          y={-0.6 * step}
+          width={step}
+          height={1.2 * step}
+          rx={4}
+          style={{ fill: color(hueOfShard("s2")) }}
+        />
       )}
+      <Head look={i} mood={percent > 10 ? "worried" : "happy"} size={0.9 * step} />
     </At>
   ));
 }
@@ -119,6 +126,14 @@ function Picture({ facts, width, height }: PictureProps<Hall>) {
           </Booth>
           <At x={booth + 14}>
             <Line percent={percent} hot={hot} width={width - booth - 22} height={track - 8} />
+            {hot >= 0.5 && percent < 20.5 && (
+              <Text
+                y={track / 2 - 1.9 * size}
+                anchor="start"
+                text={isForChild ? "Panda fans" : `Panda fans: ${Math.round(hot)}%`}
+                size={size}
+              />
+            )}
           </At>
         </At>
       ))}

@@ -152,7 +152,7 @@ export function Ranges({
 }
 
 interface ParcelProps {
-  readonly text: string;
+  readonly text?: string;
   readonly width: number;
   readonly height: number;
   readonly size?: number;
@@ -182,7 +182,21 @@ export function Parcel({ text, width, height, size = 14, hue, isDashed }: Parcel
         height={height / 6}
         style={{ fill: SCENERY.paper }}
       />
-      <Text y={1} text={text} size={size} />
+      {text && <Text y={1} text={text} size={size} />}
     </>
   );
+}
+
+/** The keys that one small parcel stands for, and the most parcels that a counter holds. */
+const [KEYS_PER_PARCEL, MAX_STOCK] = [25, 20];
+
+/** Piles up a shard's keys in the two bottom corners of its counter. The origin is the middle of the shelf. */
+export function Stock({ counter, width }: { readonly counter: Counter; readonly width: number }) {
+  const step = width / 10;
+  const count = Math.min(MAX_STOCK, Math.round(counter.size / KEYS_PER_PARCEL));
+  return Array.from({ length: count }, (_, i) => (
+    <At key={i} x={step * [-4, 4, -3, 3][i % 4]!} y={-0.9 * step * (Math.floor(i / 4) + 0.5)}>
+      <Parcel width={step} height={0.9 * step} />
+    </At>
+  ));
 }

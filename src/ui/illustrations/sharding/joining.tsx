@@ -1,28 +1,27 @@
-/** The same packages, placed by their remainders before and after a shard is added. */
-import type { Modulo } from "../../../protocols/sharding/crowds.ts";
+/** The same keys or partitions, before and after a shard is added. */
+import type { Joining } from "../../../protocols/sharding/crowds.ts";
 import { At, Text, type Drawing, type PictureProps } from "../kit/index.ts";
 import { Booth, hueOfShard, Parcel, Room } from "./parts/Booth.tsx";
 
-const movedIn = ({ keys, before }: Modulo) =>
-  keys.filter((key) => key % before !== key % (before + 1)).length;
+const SHARDS = 4;
 
-function Picture({ facts, width, height }: PictureProps<Modulo>) {
-  const { keys, before } = facts;
+const summary = ({ boxes, unit }: Joining) =>
+  `${boxes.filter(({ before, after }) => before !== after).length} of ${boxes.length} ${unit} move`;
+
+function Picture({ facts, width, height }: PictureProps<Joining>) {
+  const { captions } = facts;
+  const boxes = facts.boxes.map((box, key) => ({ ...box, key }));
   const isWide = width > 500;
-  const [track, half] = [width / (before + 1), height / 2];
+  const [track, half] = [width / (SHARDS + 1), height / 2];
   const [box, tall] = isWide ? [52, 38] : [29, 26];
-  return [before, before + 1].map((count, row) => (
+  return [SHARDS, SHARDS + 1].map((count, row) => (
     <At key={count} y={row * half}>
       <Room width={width} height={half - 4} floor={half - 28} />
       <Text
         x={width / 2}
         y={17}
         size={isWide ? 18 : 14}
-        text={
-          row === 0
-            ? `key mod ${count}`
-            : `key mod ${count}: ${movedIn(facts)} of ${keys.length} keys move`
-        }
+        text={row === 0 ? captions[0] : `${captions[1]}: ${summary(facts)}`}
       />
       {Array.from({ length: count }, (_, i) => (
         <Booth
@@ -34,9 +33,9 @@ function Picture({ facts, width, height }: PictureProps<Modulo>) {
           width={track - 6}
           height={half - 42}
         >
-          {keys
-            .filter((key) => key % count === i)
-            .map((key, n) => (
+          {boxes
+            .filter(({ before, after }) => (row === 0 ? before : after) === i)
+            .map(({ key, before }, n) => (
               <At
                 key={key}
                 x={((n % 2) - 0.5) * (box + 2)}
@@ -47,7 +46,7 @@ function Picture({ facts, width, height }: PictureProps<Modulo>) {
                   width={box}
                   height={tall}
                   size={isWide ? 18 : 13}
-                  hue={hueOfShard(`s${(key % before) + 1}`)}
+                  hue={hueOfShard(`s${before + 1}`)}
                 />
               </At>
             ))}
@@ -62,7 +61,6 @@ export default {
     [720, 450],
     [370, 330],
   ],
-  describe: ({ facts }) =>
-    `With one more shard, ${movedIn(facts)} of ${facts.keys.length} keys move.`,
+  describe: ({ facts }) => `With one more shard, ${summary(facts)}.`,
   Picture,
-} satisfies Drawing<Modulo>;
+} satisfies Drawing<Joining>;

@@ -1,0 +1,64 @@
+/** The work that clusters of several sizes can do, as stacks of parcels under the hot key's ceiling. */
+import type { Ceiling } from "../../../protocols/sharding/crowds.ts";
+import { At, Chip, color, Emblem, Text, type Drawing, type PictureProps } from "../kit/index.ts";
+import { Parcel, Room } from "./parts/Booth.tsx";
+
+const MAX_PARCELS = 20;
+
+function Picture({ facts: { sizes, limit }, width, height }: PictureProps<Ceiling>) {
+  const size = width > 500 ? 18 : 13;
+  const [top, floor, track] = [3.4 * size, height - 4 * size, width / sizes.length];
+  const each = Math.ceil(limit / MAX_PARCELS);
+  const unit = (floor - top) / limit;
+  return (
+    <>
+      <Room width={width} height={height} floor={floor} />
+      <path
+        d={`M8 ${top} H${width - 8}`}
+        strokeWidth={3}
+        strokeDasharray="8 6"
+        style={{ stroke: color("bad") }}
+      />
+      <Emblem name="panda" x={2 * size} y={top - 1.5 * size} size={2.6 * size} />
+      <Text
+        x={3.8 * size}
+        y={top - 1.3 * size}
+        anchor="start"
+        text={`The hot key’s limit: ${Math.round(limit)} machines`}
+        hue="bad"
+        size={size}
+      />
+      {sizes.map(({ shards, worth }, i) => (
+        <At key={shards} x={track * (i + 0.5)} y={floor}>
+          {Array.from({ length: Math.ceil(worth / each - 0.01) }, (_, n) => {
+            const tall = unit * Math.min(each, worth - n * each);
+            return (
+              <At key={n} y={-n * each * unit - tall / 2}>
+                <Parcel width={0.7 * track} height={tall} />
+              </At>
+            );
+          })}
+          <Chip
+            y={Math.min(-size, 1.1 * size - worth * unit)}
+            text={worth.toFixed(1)}
+            size={size}
+          />
+          <Text y={1.2 * size} text={shards.toLocaleString("en-US")} size={size} />
+        </At>
+      ))}
+      <Text x={width / 2} y={height - 1.2 * size} text="Number of shards" size={size} />
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: ({ facts }) =>
+    facts.sizes
+      .map(({ shards, worth }) => `With ${shards}, the capacity is ${worth.toFixed(1)}.`)
+      .join(" "),
+  Picture,
+} satisfies Drawing<Ceiling>;
