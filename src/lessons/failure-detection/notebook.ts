@@ -1,4 +1,4 @@
-/** A worked example of gossip-style heartbeating, which this lesson's nodes don't run. */
+/** Worked examples of gossip-style heartbeating and SWIM, which this lesson's nodes don't run. */
 import { figureMetric, type Illustration, type NodeId } from "#sdk";
 
 /** One climber's heartbeat count, as n1 had it and as n3 reports it. Times are in seconds on n1's clock. */
@@ -28,4 +28,18 @@ export const notebook = figureMetric("notebook", (): Illustration<Notebook> => (
       { id: "n2", had: 12, roseAt: 14, heard: 12 },
     ],
   },
+}));
+
+/** A climber who gets no answer from a peer, and the helper who tries for her. */
+export interface Detour {
+  readonly asker: NodeId;
+  readonly helper: NodeId;
+  readonly peer: NodeId;
+}
+
+export const detour = figureMetric("detour", (): Illustration<Detour> => ({
+  type: "illustration",
+  name: "failure-detection/detour",
+  title: "What if Amy got a second opinion?",
+  facts: { asker: "n1", helper: "n3", peer: "n2" },
 }));

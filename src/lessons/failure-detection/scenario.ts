@@ -2,7 +2,14 @@
 import { circleLayout, lesson, MILLISECOND, SECOND, numberOf } from "#sdk";
 import { alarms } from "../../protocols/failure-detection/alarms.ts";
 import { climbers } from "../../protocols/failure-detection/climbers.ts";
-import { club, gaps, mesh, odds, suspicion } from "../../protocols/failure-detection/club.ts";
+import {
+  club,
+  gaps,
+  mesh,
+  odds,
+  piles,
+  suspicion,
+} from "../../protocols/failure-detection/club.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/failure-detection/text.ts";
 import { presets } from "./presets.ts";
@@ -15,7 +22,7 @@ import {
 } from "../../protocols/failure-detection/invariants.ts";
 import { member, MEMBER } from "../../protocols/failure-detection/machine.ts";
 import { mountain, storm } from "../../protocols/failure-detection/mountain.ts";
-import { notebook } from "./notebook.ts";
+import { detour, notebook } from "./notebook.ts";
 import { timeline } from "../../protocols/failure-detection/timeline.ts";
 import { legend, rendererFor } from "../../protocols/failure-detection/view.ts";
 
@@ -96,9 +103,11 @@ export const scenario = lesson({
     mountain,
     storm,
     notebook,
+    detour,
     mesh,
     forecast,
     odds,
+    piles,
     gaps,
     suspicion,
     club,

@@ -88,7 +88,8 @@ export interface Gaps {
     readonly gaps: readonly Micros[];
     readonly mean: Micros;
     readonly deviation: Micros;
-    readonly timeout: Micros;
+    /** Null if the picture shows only the gaps. */
+    readonly timeout: Micros | null;
     /** The silences at which φ reaches 1, 2, and 3. Empty unless the picture is about φ. */
     readonly levels: readonly Micros[];
   }[];
@@ -99,8 +100,8 @@ const [MAX_PEERS, MAX_GAPS] = [2, 30];
 /** When each peer's latest heartbeats arrived. */
 type Heard = Readonly<Record<NodeId, readonly Micros[]>>;
 
-const gapsOf = (id: string, title: string, thresholds: readonly number[]) => {
-  const detectors = thresholds.map((threshold) => phi(threshold));
+const gapsOf = (id: string, title: string, thresholds: readonly number[] | null) => {
+  const detectors = (thresholds ?? []).map((threshold) => phi(threshold));
   return defineChecks().defineMetric<Heard>({
     id,
     current: true,
@@ -122,7 +123,7 @@ const gapsOf = (id: string, title: string, thresholds: readonly number[]) => {
           gaps: times.slice(1).map((time, i) => time - times[i]!),
           mean: watch.sample.mean,
           deviation: Math.max(MIN_DEVIATION, watch.sample.deviation),
-          timeout: timeoutOf(watcher, watch),
+          timeout: thresholds && timeoutOf(watcher, watch),
           levels: detectors.map((detector) => detector(watch.sample)),
         };
       });
@@ -131,5 +132,6 @@ const gapsOf = (id: string, title: string, thresholds: readonly number[]) => {
   });
 };
 
+export const piles = gapsOf("piles", "Each heart is one gap between heartbeats", null);
 export const gaps = gapsOf("gaps", "Each heart is one gap between heartbeats", []);
 export const suspicion = gapsOf("suspicion", "How rare is a silence this long?", [1, 2, 3]);

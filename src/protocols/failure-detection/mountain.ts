@@ -15,6 +15,8 @@ interface Lines {
   readonly beats: readonly { readonly at: Micros; readonly isLost: boolean }[];
   /** How long n1 waits for n2. */
   readonly timeout: Micros;
+  /** The timeout over time, if the picture plots it. */
+  readonly timeouts: readonly Phase<Micros>[] | null;
 }
 
 export interface Mountain extends Lines {
@@ -35,10 +37,16 @@ const marked = (lines: Lines, at: Micros, isLost: boolean): Lines => ({
   beats: [...lines.beats.slice(-KEPT), { at, isLost }],
 });
 
-const mountainOf = (id: string, shown: Micros) =>
+const mountainOf = (id: string, shown: Micros, plotsTimeout = false) =>
   defineChecks().defineMetric<Lines>({
     id,
-    start: () => ({ truth: [], opinion: [], beats: [], timeout: 0 }),
+    start: () => ({
+      truth: [],
+      opinion: [],
+      beats: [],
+      timeout: 0,
+      timeouts: plotsTimeout ? [] : null,
+    }),
     on: {
       deliver: (lines, { node, peer, time }) =>
         node === "n1" && peer === "n2" ? marked(lines, time, false) : lines,
@@ -53,7 +61,13 @@ const mountainOf = (id: string, shown: Micros) =>
       const timeout = watcher && watch ? timeoutOf(watcher, watch) : lines.timeout;
       return truth === lines.truth && opinion === lines.opinion && timeout === lines.timeout
         ? lines
-        : { ...lines, truth, opinion, timeout };
+        : {
+            ...lines,
+            truth,
+            opinion,
+            timeout,
+            timeouts: lines.timeouts && continued(lines.timeouts, timeout, time),
+          };
     },
     read: () => [],
     figure(lines, { nodes: [n1] }): Illustration<Mountain> {
@@ -69,4 +83,4 @@ const mountainOf = (id: string, shown: Micros) =>
 
 export const mountain = mountainOf("mountain", 11 * SECOND);
 /** Keeps a whole round of the final challenge in view. */
-export const storm = mountainOf("storm", 34 * SECOND);
+export const storm = mountainOf("storm", 34 * SECOND, true);

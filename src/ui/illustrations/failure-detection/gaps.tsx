@@ -38,24 +38,27 @@ function Row({ peer: { id, gaps, mean, deviation, timeout, levels }, width, heig
   const heart = isNarrow ? 9 : 16;
   const rise = Math.min(0.85 * heart, (ground - 44) / Math.max(1, ...below));
   // The flags get taller toward the left, so that their labels clear the next poles.
-  const flags = levels.length > 0 ? levels : [timeout];
-  const isLeftward = xOf(timeout) > 0.62 * width;
+  const flags = levels.length > 0 || timeout === null ? levels : [timeout];
+  const alarm = timeout === null ? width : xOf(timeout);
+  const isLeftward = alarm > 0.62 * width;
   const topOf = (i: number) => 18 + (isLeftward ? flags.length - 1 - i : i) * 1.9 * size;
   return (
     <>
       <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
       <rect
-        x={xOf(timeout)}
-        width={width - xOf(timeout)}
+        x={alarm}
+        width={width - alarm}
         height={ground}
         style={{ fill: tint("orange", 0.16) }}
       />
       <rect y={ground} width={width} height={height - ground} style={{ fill: SCENERY.grass }} />
-      <path
-        d={`M${left} ${ground} ${curve.join(" ")} V${ground} Z`}
-        strokeWidth={2}
-        style={{ fill: SURFACE, stroke: color("gray") }}
-      />
+      {timeout !== null && (
+        <path
+          d={`M${left} ${ground} ${curve.join(" ")} V${ground} Z`}
+          strokeWidth={2}
+          style={{ fill: SURFACE, stroke: color("gray") }}
+        />
+      )}
       <At x={left / 2} y={ground - figure / 2}>
         <Climber id={id} mood="happy" size={figure} />
         <Text y={figure / 2 + size} text={id} size={size} />
@@ -74,9 +77,11 @@ function Row({ peer: { id, gaps, mean, deviation, timeout, levels }, width, heig
           <Heart size={heart} />
         </At>
       ))}
-      <At x={(xOf(timeout) + width) / 2} y={ground - 0.4 * figure}>
-        <Helicopter size={figure} />
-      </At>
+      {timeout !== null && (
+        <At x={(alarm + width) / 2} y={ground - 0.4 * figure}>
+          <Helicopter size={figure} />
+        </At>
+      )}
       {flags.map((at, i) => (
         <path
           key={i}
@@ -123,7 +128,7 @@ export default {
     facts.peers
       .map(
         ({ id, mean, timeout }) =>
-          `${id}: average gap ${seconds(mean)}, timeout ${seconds(timeout)}.`,
+          `${id}: average gap ${seconds(mean)}${timeout === null ? "" : `, timeout ${seconds(timeout)}`}.`,
       )
       .join(" "),
   Picture,

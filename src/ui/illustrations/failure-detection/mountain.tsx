@@ -39,9 +39,9 @@ function stateOf({ facts, time, deciding }: Props) {
   return { status, suspects, silence: Math.max(0, time - last), isBlind: deciding !== null };
 }
 
-function placesOf({ width, height }: Props) {
+function placesOf({ facts, width, height }: Props) {
   const isStrip = height < 250;
-  const ground = height - (isStrip ? 76 : width < 500 ? 102 : 128);
+  const ground = height - (isStrip ? 76 : width < 500 ? 102 : facts.timeouts ? 168 : 128);
   const size = isStrip ? 56 : width < 500 ? 64 : 104;
   const margin = isStrip ? 48 : 0.9 * size;
   return {

@@ -41,7 +41,7 @@ function Picture({ facts, width, height }: PictureProps<Notebook>) {
         { at: HAD, text: "n1\nhad" },
         { at: HEARD, text: "n3\nsays" },
         { at: KEPT, text: "n1\nkeeps" },
-        { at: AGE, text: "It last\nrose" },
+        { at: AGE, text: "Last\nchanged" },
       ].map(({ at, text }) => (
         <Text key={at} x={at * width} y={top + header / 2 + 4} text={text} size={font} />
       ))}

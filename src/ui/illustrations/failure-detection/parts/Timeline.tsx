@@ -9,6 +9,8 @@ const AHEAD = 1e6;
 const NARROW_AHEAD = 2e6;
 /** The height of the row of seconds, which a short timeline leaves out. */
 const AXIS = 16;
+/** The timeout that fills its row, in µs. */
+const TALLEST = 5.5e6;
 
 const LOOKS: Readonly<Record<string, readonly [text: string, hue: Hue]>> = {
   up: ["running", "green"],
@@ -30,9 +32,14 @@ interface TimelineProps {
 export function Timeline({ facts, width, height, time, isBlind }: TimelineProps) {
   const { measure } = useEnvironment();
   const isNarrow = width < 500;
-  const { shown } = facts;
+  const { shown, timeouts } = facts;
+  const rows = ["n2 is", "n1 hears", "n1 thinks", ...(timeouts ? ["Timeout"] : [])];
   const axis = height > 100 ? AXIS : 0;
-  const [left, size, row] = [isNarrow ? 80 : 96, isNarrow ? 13 : 15, (height - axis - 8) / 3];
+  const [left, size, row] = [
+    isNarrow ? 80 : 96,
+    isNarrow ? 13 : 15,
+    (height - axis - 8) / rows.length,
+  ];
   const last = facts.beats.findLast(({ isLost }) => !isLost)?.at ?? 0;
   const from = Math.max(0, time + (isNarrow ? NARROW_AHEAD : AHEAD) - shown);
   const xOf = (at: number) =>
@@ -67,14 +74,15 @@ export function Timeline({ facts, width, height, time, isBlind }: TimelineProps)
     });
   const [start, end] = [xOf(last), xOf(isBlind ? time : last + facts.timeout)];
   const span = seconds(isBlind ? Math.max(0, time - last) : facts.timeout);
-  const label = isBlind ? `${span} of silence` : isNarrow ? span : `timeout ${span}`;
+  const label = isBlind ? `${span} of silence` : `timeout ${span}`;
   const labelX = Math.max(end, xOf(time)) + 12;
-  // When the timeline is full, only the number fits, at the right edge.
-  const spanWidth = measure(span, size) + 6;
+  // When the timeline is full, the label is stacked on two rows.
+  const word = isBlind ? "silence" : "timeout";
+  const spanX = Math.min(labelX - 2, width - measure(span, size) - 6);
   return (
     <>
       <rect width={width} height={height} style={{ fill: SCENERY.paper }} />
-      {["n2 is", "n1 hears", "n1 thinks"].map((text, i) => (
+      {rows.map((text, i) => (
         <Text key={text} x={left - 8} y={yOf(i)} anchor="end" text={text} size={size} />
       ))}
       {ticks.map((tick) => (
@@ -89,6 +97,30 @@ export function Timeline({ facts, width, height, time, isBlind }: TimelineProps)
         band(facts.truth, yOf(0))
       )}
       {band(facts.opinion, yOf(2))}
+      {timeouts?.map(({ from: since, state }, i) => {
+        const tall = row * Math.min(1, state / TALLEST);
+        const until = Math.max(since, timeouts[i + 1]?.from ?? time);
+        return (
+          <rect
+            key={i}
+            x={xOf(since)}
+            y={yOf(3.5) - tall}
+            width={xOf(until) - xOf(since)}
+            height={tall}
+            style={{ fill: tint("orange", 0.45) }}
+          />
+        );
+      })}
+      {ticks.map((tick) => {
+        const phase = timeouts?.findLast(({ from: since }) => since <= 1e6 * tick);
+        return (
+          phase &&
+          tick > 0 &&
+          1e6 * tick < time - 1e6 && (
+            <Text key={tick} x={xOf(1e6 * tick)} y={yOf(3)} text={seconds(phase.state)} size={13} />
+          )
+        );
+      })}
       <rect
         x={start}
         y={yOf(1) - half}
@@ -102,9 +134,17 @@ export function Timeline({ facts, width, height, time, isBlind }: TimelineProps)
       {labelX + measure(label, size) < width ? (
         <Text x={labelX} y={yOf(1)} anchor="start" text={label} size={size} hue="orange" />
       ) : (
-        <At x={width - spanWidth} y={yOf(1)}>
-          <rect y={-row / 2} width={spanWidth} height={row} style={{ fill: SCENERY.paper }} />
+        <At x={spanX} y={yOf(1)}>
+          <rect y={-row / 2} width={width - spanX} height={row} style={{ fill: SCENERY.paper }} />
           <Text x={2} y={0} anchor="start" text={span} size={size} hue="orange" />
+          <Text
+            x={Math.min(2, width - spanX - measure(word, 13) - 2)}
+            y={-Math.min(row, 22)}
+            anchor="start"
+            text={word}
+            size={13}
+            hue="orange"
+          />
         </At>
       )}
       {facts.beats
