@@ -13,6 +13,7 @@ import {
   littlesLaw,
   monolith,
   paymentLine,
+  scoredStore,
   store,
   storeNow,
   threadPool,
@@ -99,6 +100,7 @@ export const scenario = lesson({
     monolith,
     storeNow,
     threadPool,
+    scoredStore,
   ],
   // Calls use TCP, which never delivers a message twice.
   faults: { ...DEFAULT_FAULTS, stall: true, duplication: 0 },

@@ -6,10 +6,14 @@ import {
   metricValue,
   readMonotonic,
   SECOND,
+  slidingWindow,
+  totalsAt,
+  withSample,
   type Illustration,
   type Micros,
   type NodeId,
   type QueueContext,
+  type SlidingWindow,
   type World,
 } from "#sdk";
 import type { Service } from "./messages.ts";
@@ -21,6 +25,8 @@ const { defineMetric } = defineChecks();
 
 /** The most threads, queued calls, and finished requests that the pictures show. */
 const [MAX_THREADS, MAX_QUEUED, MAX_ENDED] = [16, 8, 10];
+/** The line's picture counts the orders that ended within this time. */
+const LATELY = 10 * SECOND;
 const SERVICES = ["stock", "pay", "recs"] as const;
 
 /** A request that has ended. */
@@ -35,6 +41,10 @@ interface Visits {
   readonly recent: readonly Visit[];
   readonly orders: number;
   readonly failedOrders: number;
+  readonly paidOrders: number;
+  readonly failedPages: number;
+  /** One sample per order: 1 if it was paid in time. */
+  readonly lately: SlidingWindow;
 }
 
 export interface Stall {
@@ -45,7 +55,7 @@ export interface Stall {
   readonly speed: number;
 }
 
-export interface Store extends Omit<Visits, "pool"> {
+export interface Store extends Omit<Visits, "pool" | "lately"> {
   /** What each thread is waiting for, or null if it's free. */
   readonly threads: readonly ({ readonly service: Service; readonly began: Micros } | null)[];
   readonly timeout: Micros;
@@ -55,6 +65,8 @@ export interface Store extends Omit<Visits, "pool"> {
   readonly hasBus: boolean;
   /** Whether to show the links and the bulkhead's use. In the lab, `orders` counts only the recent ones. */
   readonly isLab: boolean;
+  /** Whether to count the failed page views, which are the final challenge's score. */
+  readonly isScored: boolean;
 }
 
 const serverAt = (world: World, id: NodeId) => contextOf<QueueContext>(world.node(id));
@@ -66,7 +78,15 @@ const following = (id: string, figure: (visits: Visits, world: World) => Illustr
     figure,
     current: true,
     read: () => [],
-    start: () => ({ pool: [], recent: [], orders: 0, failedOrders: 0 }),
+    start: () => ({
+      pool: [],
+      recent: [],
+      orders: 0,
+      failedOrders: 0,
+      paidOrders: 0,
+      failedPages: 0,
+      lately: slidingWindow(LATELY),
+    }),
     on: {
       call(all, { time: began, data: { op } }) {
         const free = [...all.pool, null].indexOf(null);
@@ -74,7 +94,7 @@ const following = (id: string, figure: (visits: Visits, world: World) => Illustr
           ? { ...all, pool: all.pool.toSpliced(free, 1, { op, began }) }
           : all;
       },
-      return(all, { data: { op, operation, outcome, value } }) {
+      return(all, { time, data: { op, operation, outcome, value } }) {
         const isOrder = operation.f === "order";
         const success = value === "bestsellers" ? "fallback" : "served";
         const result = outcome === "ok" ? success : outcome === "fail" ? "failed" : "unknown";
@@ -83,6 +103,9 @@ const following = (id: string, figure: (visits: Visits, world: World) => Illustr
           recent: [...all.recent.slice(1 - MAX_ENDED), { isOrder, result }],
           orders: all.orders + Number(isOrder),
           failedOrders: all.failedOrders + Number(isOrder && result === "failed"),
+          paidOrders: all.paidOrders + Number(isOrder && result === "served"),
+          failedPages: all.failedPages + Number(!isOrder && result === "failed"),
+          lately: isOrder ? withSample(all.lately, time, Number(result === "served")) : all.lately,
         };
       },
       crash: (all, { node }) => (node === "shop" ? { ...all, pool: [], recent: [] } : all),
@@ -91,7 +114,11 @@ const following = (id: string, figure: (visits: Visits, world: World) => Illustr
 
 const hasBus = ({ settings }: World): boolean => settings.parameters["wiring"] === "bus";
 
-function drawStore({ pool, ...visits }: Visits, world: World, isLab: boolean): Illustration<Store> {
+function drawStore(
+  { pool, lately: _, ...visits }: Visits,
+  world: World,
+  { isLab = false, isScored = false } = {},
+): Illustration<Store> {
   const { settings } = world;
   const tasks = contextOf<Shop>(world.node("shop"))?.tasks ?? [];
   const count = Math.min(MAX_THREADS, threadsOf(settings));
@@ -126,14 +153,19 @@ function drawStore({ pool, ...visits }: Visits, world: World, isLab: boolean): I
       bulkhead: settings.rules[BULKHEAD] ? bulkheadOf(settings) : null,
       hasBus: hasBus(world),
       isLab,
+      isScored,
     },
   };
 }
 
-export const store = following("store", (visits, world) => drawStore(visits, world, false));
+export const store = following("store", (visits, world) => drawStore(visits, world));
+
+export const scoredStore = following("store-score", (visits, world) =>
+  drawStore(visits, world, { isScored: true }),
+);
 
 export const threadPool = following("pool", (visits, world) => ({
-  ...drawStore(visits, world, false),
+  ...drawStore(visits, world),
   name: "microservices/pool",
 }));
 
@@ -142,8 +174,14 @@ export const storeNow = following("store-now", (visits, world) => {
   if (threadsOf(world.settings) > MAX_THREADS || hasBus(world)) return null;
   const orders = visits.recent.filter(({ isOrder }) => isOrder);
   const failedOrders = orders.filter(({ result }) => result !== "served").length;
-  return drawStore({ ...visits, orders: orders.length, failedOrders }, world, true);
+  return drawStore({ ...visits, orders: orders.length, failedOrders }, world, { isLab: true });
 });
+
+/** How many orders succeeded in time, and how many were rejected or timed out. */
+export interface Tally {
+  readonly served: number;
+  readonly lost: number;
+}
 
 export interface Line {
   /** How many orders are queued, and how many of those have timed out. */
@@ -154,12 +192,14 @@ export interface Line {
   /** How long the order in service has waited, or null if there is none. */
   readonly waited: Micros | null;
   readonly timeout: Micros;
-  readonly recent: readonly Visit[];
+  readonly lately: Tally;
+  readonly total: Tally;
 }
 
 /** Counts and draws the payment queue. */
 export const paymentLine: typeof store = {
-  ...following("line", ({ recent }, world): Illustration<Line> => {
+  ...following("line", ({ lately, orders, paidOrders }, world): Illustration<Line> => {
+    const { sum, count } = totalsAt(lately, world.time);
     const { queue = [], served: [job] = [] } = serverAt(world, "pay") ?? {};
     const now = readMonotonic(world.node("pay").clock, world.time);
     const timeout = timeoutOf(world.settings);
@@ -175,7 +215,8 @@ export const paymentLine: typeof store = {
         limit: limit === Infinity ? null : limit,
         waited: job ? now - (job.queued ?? now) : null,
         timeout,
-        recent,
+        lately: { served: sum, lost: count - sum },
+        total: { served: paidOrders, lost: orders - paidOrders },
       },
     };
   }),

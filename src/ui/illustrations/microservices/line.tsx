@@ -1,5 +1,5 @@
 /** The line at Payments, with one figure for each order. It winds away from the counter, front first. */
-import type { Line } from "../../../protocols/microservices/pictures.ts";
+import type { Line, Tally } from "../../../protocols/microservices/pictures.ts";
 import {
   At,
   Chip,
@@ -15,7 +15,7 @@ import {
   type PictureProps,
   type Point,
 } from "../kit/index.ts";
-import { Floor, hueAt, Leaving, Storefront, Waiting } from "./parts/props.tsx";
+import { Floor, hueAt, Storefront, Waiting } from "./parts/props.tsx";
 
 /** The numbers of columns to try, from the largest figures to the smallest. */
 const COLUMNS = [11, 16, 22, 28, 34, 40];
@@ -80,8 +80,32 @@ function Counter({
   );
 }
 
+/** Draws the served and lost orders as one bar, under a title. */
+function Results({
+  title,
+  tally: { served, lost },
+  width,
+}: {
+  readonly title: string;
+  readonly tally: Tally;
+  readonly width: number;
+}) {
+  const [size, step] = width > 150 ? [16, 22] : [13, 16];
+  const split = (width * served) / Math.max(1, served + lost);
+  const bar = { y: 0.6 * step, height: 0.55 * step };
+  return (
+    <>
+      <Text anchor="start" text={title} size={size} />
+      <rect {...bar} width={width} style={{ fill: color(lost > 0 ? "bad" : "gray") }} />
+      <rect {...bar} width={split} style={{ fill: color("good") }} />
+      <Text y={1.75 * step} anchor="start" text={`${served} served`} size={size} hue="good" />
+      <Text x={width} y={2.7 * step} anchor="end" text={`${lost} lost`} size={size} hue="bad" />
+    </>
+  );
+}
+
 function Picture({ facts, width, height, messages, deciding }: PictureProps<Line>) {
-  const { length, newestFirst, recent } = facts;
+  const { length, newestFirst, lately, total } = facts;
   const isHidden = deciding !== null;
   // The limit is the answer to the first decision, so it shows only once the line has reached it.
   const limit = isHidden && length !== facts.limit ? null : facts.limit;
@@ -118,7 +142,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Line
         x={14}
         y={19}
         anchor="start"
-        text={`${length} in line${gone > 0 ? `, ${gone} gave up` : ""}`}
+        text={`${length} in line${gone > 0 ? `, ${gone} ${gone === 1 ? "ghost" : "ghosts"}` : ""}`}
         size={size}
         hue={gone > 0 ? "bad" : undefined}
       />
@@ -172,23 +196,11 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Line
       )}
       <At x={width - counter.width - 10} y={12}>
         <Counter facts={facts} {...counter} isHidden={isHidden} />
-        {isTall && !isHidden && recent.length > 0 && (
-          <Text x={counter.width / 2} y={counter.height + 22} text="Latest results" size={size} />
-        )}
         {isTall &&
           !isHidden &&
-          recent.slice(-9).map((visit, i) => (
-            <At
-              key={i}
-              x={(((i % 3) + 0.45) * counter.width) / 3}
-              y={
-                counter.height +
-                0.135 * height +
-                Math.floor(i / 3) * 0.115 * height +
-                (isWide ? 0 : 8)
-              }
-            >
-              <Leaving visit={visit} look={i} size={0.21 * counter.width} />
+          Object.entries({ "Last 10 s": lately, "Whole sale": total }).map(([title, tally], i) => (
+            <At key={title} y={counter.height + (0.055 + 0.21 * i) * height}>
+              <Results title={title} tally={tally} width={counter.width} />
             </At>
           ))}
       </At>

@@ -1,12 +1,13 @@
 /** The Shop's threads in one row, with the latest customers below, so that two runs can be compared. */
 import type { Store } from "../../../protocols/microservices/pictures.ts";
-import { At, color, Text, tint, type Drawing, type PictureProps } from "../kit/index.ts";
-import { Clerk, seated } from "./parts/Clerk.tsx";
+import { At, Text, type Drawing, type PictureProps } from "../kit/index.ts";
+import { Clerk } from "./parts/Clerk.tsx";
+import { Passes } from "./parts/Passes.tsx";
 import { Floor, hueAt, Leaving, Storefront } from "./parts/props.tsx";
 
 function Picture({ facts, width, height, time }: PictureProps<Store>) {
-  const { bulkhead, timeout, recent } = facts;
-  const threads = seated(facts);
+  const { bulkhead, timeout, recent, threads } = facts;
+  const pages = threads.filter((thread) => thread?.service === "recs").length;
   const isWide = width > 500;
   const shop = { width: width - 28, height: 0.62 * height };
   const seat = shop.width / threads.length;
@@ -19,15 +20,14 @@ function Picture({ facts, width, height, time }: PictureProps<Store>) {
       <At x={14} y={10}>
         <Storefront {...shop} hue="orange" isAlarmed={free === 0} />
         {bulkhead !== null && (
-          <rect
-            y={16}
-            width={Math.min(bulkhead, threads.length) * seat}
-            height={shop.height - 16}
-            strokeWidth={4}
-            style={{ fill: tint(hueAt("recs")), stroke: color(hueAt("recs")) }}
-          />
+          <At x={shop.width / 2} y={words.y}>
+            <Text x={-8} anchor="end" text="Passes" size={words.size} hue={hueAt("recs")} />
+            <At x={0.12 * shop.width}>
+              <Passes count={bulkhead} taken={pages} width={0.24 * shop.width} size={26} />
+            </At>
+          </At>
         )}
-        <Text {...words} x={10} anchor="start" text={bulkhead === null ? "shop" : "Bulkhead"} />
+        <Text {...words} x={10} anchor="start" text="shop" />
         <Text
           {...words}
           x={shop.width - 10}
@@ -43,6 +43,7 @@ function Picture({ facts, width, height, time }: PictureProps<Store>) {
               size={Math.min(62, 0.8 * seat)}
               time={time}
               timeout={timeout}
+              hasBulkhead={bulkhead !== null}
             />
           </At>
         ))}

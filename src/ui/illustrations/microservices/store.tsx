@@ -13,13 +13,13 @@ import {
   Person,
   SURFACE,
   Text,
-  tint,
   useEnvironment,
   type Drawing,
   type PictureProps,
   type Point,
 } from "../kit/index.ts";
-import { Clerk, seated } from "./parts/Clerk.tsx";
+import { Clerk } from "./parts/Clerk.tsx";
+import { Passes } from "./parts/Passes.tsx";
 import { Floor, hueAt, Leaving, Storefront } from "./parts/props.tsx";
 import { Stall } from "./parts/Stall.tsx";
 
@@ -32,7 +32,7 @@ const PAGES = {
 
 /** Draws the latest customers below the origin. The only visitor so far gets a whole phone, if it's a page view. */
 function Customers({
-  facts: { recent, threads, orders, failedOrders, isLab },
+  facts: { recent, threads, orders, failedOrders, paidOrders, failedPages, isScored },
   width,
   height,
 }: {
@@ -72,15 +72,11 @@ function Customers({
   }
   return (
     <>
-      <Text
-        y={26}
-        text={isLab ? `Latest\n${isForChild ? "kids" : "customers"}` : "Customers"}
-        size={isRoomy ? 16 : 13}
-      />
+      <Text y={26} text={`Latest\n${isForChild ? "kids" : "customers"}`} size={isRoomy ? 16 : 13} />
       {busy.length > 0 && recent.length === 0 && (
         <Person look={2} y={0.45 * height} size={2.2 * size} mood="neutral" />
       )}
-      {recent.map((visit, i) => (
+      {recent.slice(isScored ? -8 : 0).map((visit, i) => (
         <At
           key={i}
           x={((i % 2) - 0.55) * 1.42 * size}
@@ -89,7 +85,23 @@ function Customers({
           <Leaving visit={visit} look={i + 2} size={size} />
         </At>
       ))}
-      {failedOrders > 0 && (
+      {isScored && (
+        <>
+          <Chip
+            y={0.73 * height}
+            text={`${paidOrders} orders\npaid`}
+            hue="good"
+            size={isRoomy ? 16 : 13}
+          />
+          <Chip
+            y={0.89 * height}
+            text={`${failedPages} page\nviews\nfailed`}
+            hue={hueAt("recs")}
+            size={isRoomy ? 16 : 13}
+          />
+        </>
+      )}
+      {!isScored && failedOrders > 0 && (
         <Chip
           y={0.88 * height}
           text={`${failedOrders} of ${orders}\norders\nfailed`}
@@ -102,16 +114,9 @@ function Customers({
   );
 }
 
-/** Returns the outline of the first `count` seats. */
-function wallAround(count: number, columns: number, width: number, row: number): string {
-  const [full, rest] = [Math.floor(count / columns) * row, ((count % columns) * width) / columns];
-  return `M0 0 H${full > 0 ? width : rest} V${full} ${rest > 0 ? `H${rest} v${row}` : ""} H0 Z`;
-}
-
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Store>) {
   const { nodeOf, you, isCutEitherWay } = useEnvironment();
-  const { stalls, hasBus, bulkhead, timeout, isLab } = facts;
-  const threads = seated(facts);
+  const { stalls, hasBus, bulkhead, timeout, isLab, threads } = facts;
   const isWide = width > 500;
   const shop = { x: isWide ? 136 : 84, y: 16, width: isWide ? 196 : 104, height: height - 30 };
   const stall = { width: isWide ? 188 : 124, height: isWide ? 96 : 66 };
@@ -123,7 +128,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   ];
   const columns = threads.length > 8 ? 3 : 2;
   const row =
-    (shop.height - (isLab || bulkhead !== null ? 110 : 84)) /
+    (shop.height - (isLab || bulkhead !== null ? 126 : 84)) /
     Math.max(4, Math.ceil(threads.length / columns));
   const size = Math.min(0.78 * row, (0.72 * shop.width) / columns);
   const seatOf = (i: number): Point => [
@@ -172,24 +177,25 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           text={you === "shop" ? "You" : "shop"}
           size={isWide ? 19 : 14}
         />
-        {bulkhead !== null && (
-          <path
-            d={wallAround(Math.min(bulkhead, threads.length), columns, shop.width, row)}
-            transform="translate(0 40)"
-            strokeWidth={isWide ? 5 : 3}
-            pointerEvents="none"
-            style={{ fill: tint(hueAt("recs")), stroke: color(hueAt("recs")) }}
-          />
-        )}
         {(isLab || bulkhead !== null) && (
-          <Chip
-            x={shop.width / 2}
-            y={shop.height - (isWide ? 50 : 45)}
-            text={bulkhead === null ? "No bulkhead" : `Bulkhead ${pages}/${bulkhead}`}
-            hue={bulkhead === null ? "gray" : hueAt("recs")}
-            look={bulkhead !== null && pages >= bulkhead ? "solid" : "soft"}
-            size={isWide ? 15 : 13}
-          />
+          <At x={shop.width / 2} y={shop.height - 48}>
+            <Text
+              y={-22}
+              text={
+                bulkhead === null
+                  ? "No bulkhead"
+                  : `${isWide ? "Bulkhead passes" : "Passes"}: ${Math.max(0, bulkhead - pages)} left`
+              }
+              hue={bulkhead === null ? "gray" : hueAt("recs")}
+              size={isWide ? 15 : 13}
+            />
+            <Passes
+              count={bulkhead ?? 0}
+              taken={pages}
+              width={shop.width - 12}
+              size={isWide ? 30 : 22}
+            />
+          </At>
         )}
         <Chip
           x={shop.width / 2}
@@ -221,7 +227,14 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         ))}
       {threads.map((thread, i) => (
         <At key={i} x={seatOf(i)[0]} y={seatOf(i)[1]} opacity={isDown("shop") ? 0.25 : 1}>
-          <Clerk thread={thread} look={i} size={size} time={time} timeout={timeout} />
+          <Clerk
+            thread={thread}
+            look={i}
+            size={size}
+            time={time}
+            timeout={timeout}
+            hasBulkhead={bulkhead !== null}
+          />
         </At>
       ))}
       {stalls.map((one, i) => (

@@ -1,20 +1,11 @@
 /** One of the Shop's threads: a clerk at a desk. */
 import type { Store } from "../../../../protocols/microservices/pictures.ts";
-import { color, EDGE, Person, SCENERY, Timer } from "../../kit/index.ts";
+import { At, color, EDGE, Person, SCENERY, Timer } from "../../kit/index.ts";
+import { Pass } from "./Passes.tsx";
 import { hueAt } from "./props.tsx";
 
 /** A thread that has waited this long, in simulated µs, is drawn as stuck. */
 const STUCK = 500_000;
-
-/** Returns the threads by seat. With a bulkhead, page views fill the first seats, and orders fill the last ones. */
-export function seated({ threads, bulkhead }: Store): Store["threads"] {
-  if (bulkhead === null) return threads;
-  return [
-    ...threads.filter((thread) => thread?.service === "recs"),
-    ...threads.filter((thread) => thread === null),
-    ...threads.filter((thread) => thread !== null && thread.service !== "recs").toReversed(),
-  ];
-}
 
 interface ClerkProps {
   readonly thread: Store["threads"][number];
@@ -22,9 +13,10 @@ interface ClerkProps {
   readonly size: number;
   readonly time: number;
   readonly timeout: number;
+  readonly hasBulkhead: boolean;
 }
 
-export function Clerk({ thread, look, size, time, timeout }: ClerkProps) {
+export function Clerk({ thread, look, size, time, timeout, hasBulkhead }: ClerkProps) {
   const waited = time - (thread?.began ?? time);
   const hue = thread ? hueAt(thread.service) : "gray";
   return (
@@ -44,6 +36,11 @@ export function Clerk({ thread, look, size, time, timeout }: ClerkProps) {
         strokeWidth={1.5}
         style={{ fill: thread ? color(hue) : SCENERY.wood, stroke: EDGE }}
       />
+      {hasBulkhead && thread?.service === "recs" && (
+        <At x={-0.36 * size} y={0.22 * size}>
+          <Pass size={0.52 * size} />
+        </At>
+      )}
       {thread && (
         <Timer
           x={0.48 * size}
