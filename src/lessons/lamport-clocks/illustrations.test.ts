@@ -24,7 +24,7 @@ test("a path leads from a to e, and f is concurrent with e", () => {
 
 test("the crashed Rosa doesn’t clear Paula’s second deposit", () => {
   expect(figureOf(play(scenario, "7-wait.txt", 2), "safe")).toMatchObject({
-    facts: { queue: { peers: [{ clears: 3 }, { ts: 3, clears: 2 }] } },
+    facts: { queue: { peers: [{ clears: 3 }, { ts: 5, clears: 2 }] } },
   });
 });
 

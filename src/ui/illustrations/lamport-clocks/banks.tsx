@@ -21,6 +21,7 @@ import {
 import { Piggy, Receipt, Slip } from "./parts/Money.tsx";
 import { hueFor } from "./parts/people.ts";
 import { SortedQueue } from "./parts/SortedQueue.tsx";
+import { Counter } from "./parts/Timepieces.tsx";
 
 type Props = PictureProps<Banks>;
 
@@ -133,6 +134,11 @@ function Saver({ bank, ...props }: Props & { readonly bank: Bank }) {
           />
         </Clickable>
       </At>
+      {queue && !isStrip && !isDown && (
+        <At y={people - size / 2 - (isLarge ? 28 : 22)} scale={isLarge ? 0.8 : 0.6}>
+          <Counter text={isHidden ? "?" : String(bank.clock)} hue={hueFor(id)} />
+        </At>
+      )}
       <At y={counter - 43 * piggy} opacity={isHidden || isDown ? 0.6 : 1}>
         <Piggy text={isHidden ? "?" : bank.balance} scale={piggy} isCracked={isWrong} />
       </At>

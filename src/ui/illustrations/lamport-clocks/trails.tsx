@@ -112,15 +112,18 @@ function Walker({ id, offset, ...props }: TrailProps & Trails["people"][number])
 
 /** Draws a message's arrow. While it's in flight, an envelope at the tip shows what it carries. */
 function Message({ post, ...props }: TrailProps & { readonly post: Post }) {
-  const { stones, labels } = props.facts;
+  const { stones, labels, people } = props.facts;
   const { pointOf, xAt, yOf, radius, isLarge } = layOutTrails(props);
   const sent = stones[post.send]!;
   const from = pointOf(post.send);
   const receive = stones.findIndex(({ send }) => send === post.send);
   const now = post.lostAt ?? props.time;
   const share = Math.min(1, (now - sent.time) / Math.max(1, post.arrives - sent.time));
+  const hasStamps = labels === "stamps" || labels === "both";
+  // A stamped message that crosses the middle trail starts slowly, so that it doesn't seem to end there.
+  const isCrossing = hasStamps && ![sent.node, post.to].includes(people[1]!.id);
   // A lost message ends near its sender, so that it doesn't seem to reach someone else's trail.
-  const reach = post.lostAt === null ? share : 0.33;
+  const reach = post.lostAt === null ? share * (isCrossing ? Math.sqrt(share) : 1) : 0.33;
   const tip: Point = [Math.max(from[0] + 8, xAt(now)), from[1] + reach * (yOf(post.to) - from[1])];
   const hue = labels === "secret" && !sent.knowsSecret ? "gray" : hueFor(sent.node);
   const isSecret = labels === "secret" && sent.knowsSecret;
@@ -130,10 +133,13 @@ function Message({ post, ...props }: TrailProps & { readonly post: Post }) {
       <>
         <Arrow from={from} to={pointOf(receive)} gap={radius + 2} hue={hue} width={3.5} />
         {labels === "clocks" && <Chip x={x} y={y} text={wordsOf(post.send)} hue={hue} />}
+        {hasStamps && receive === stones.length - 1 && !props.facts.tracesPath && (
+          <Chip x={x} y={y} text={String(sent.stamp)} hue={hue} size={isLarge ? 15 : 13} />
+        )}
       </>
     );
   }
-  const stamp = labels === "stamps" || labels === "both" ? String(sent.stamp) : undefined;
+  const stamp = hasStamps ? String(sent.stamp) : undefined;
   const caption = { clocks: wordsOf(post.send), letters: `to ${post.to}` }[labels as string];
   const font = isLarge ? 15 : 13;
   const isOut = Math.hypot(tip[0] - from[0], tip[1] - from[1]) > 1.6 * radius;
@@ -145,6 +151,15 @@ function Message({ post, ...props }: TrailProps & { readonly post: Post }) {
           <Envelope hue={hue} size={isLarge ? 44 : 30} />
           {isSecret && <Emblem name="key" size={26} />}
           {stamp && isOut && <Chip text={stamp} hue={hue} look="solid" size={font} />}
+          {isCrossing && isOut && tip[0] < 0.78 * props.width && (
+            <Chip
+              x={isLarge ? 26 : 18}
+              anchor="start"
+              text={`to ${post.to}`}
+              hue={hue}
+              size={font}
+            />
+          )}
           {caption && isOut && <Chip y={isLarge ? 30 : 23} text={caption} hue={hue} size={font} />}
         </At>
       )}

@@ -1,5 +1,5 @@
 /** The strip under the trails, which spells out what the picture is about. */
-import { Chip, Link, Text, useEnvironment } from "../../kit/index.ts";
+import { At, Chip, Clickable, Text, useEnvironment } from "../../kit/index.ts";
 import { hueFor } from "./people.ts";
 import { formatReading } from "./Timepieces.tsx";
 import { layOutTrails, type TrailProps } from "./trail-layout.ts";
@@ -37,16 +37,29 @@ function SortedByClock(props: TrailProps) {
   );
 }
 
-/** Draws the three links, which the learner can cut, as a chain that starts and ends with the first person. */
+/** Draws a button for each of the three links, which the learner can cut. */
 function Links({ facts: { people }, width }: TrailProps) {
-  const chain = [...people, people[0]!].map(({ id }, i) => ({ id, x: 0.27 * width * (i - 1.5) }));
-  return chain.map(({ id, x }, i) => {
-    const next = chain[i + 1];
+  const { isCutEitherWay } = useEnvironment();
+  const [reach, size] = width > 500 ? [0.145 * width, 15] : [0.155 * width, 13];
+  return people.map(({ id }, i) => {
+    const [from, to] = [id, people[(i + 1) % people.length]!.id].toSorted() as [string, string];
+    const isCut = isCutEitherWay(from, to);
     return (
-      <g key={i}>
-        {next && <Link a={id} b={next.id} from={[x, 0]} to={[next.x, 0]} />}
-        <Chip text={id} x={x} hue={hueFor(id)} look="solid" size={width > 500 ? 18 : 13} />
-      </g>
+      <At key={id} x={0.325 * width * (i - 1)}>
+        <Clickable
+          subject={{ type: "link", from, to }}
+          x={-reach}
+          y={-21}
+          width={2 * reach}
+          height={42}
+        >
+          <Text
+            text={`${isCut ? "Link cut:" : "Cut the link"}\n${from} – ${to}`}
+            hue={isCut ? "bad" : undefined}
+            size={size}
+          />
+        </Clickable>
+      </At>
     );
   });
 }

@@ -3,6 +3,9 @@ import { At, Chip, color, FAINT, Head, Mark, Panel, Text, tint } from "../../kit
 import { Slip } from "./Money.tsx";
 import { hueFor } from "./people.ts";
 
+/** A bar stops growing when it's this many timestamps past the last update. */
+const LONGEST_LEAD = 12;
+
 interface SortedQueueProps {
   readonly queue: Queue;
   readonly width: number;
@@ -19,6 +22,12 @@ export function SortedQueue({ queue, width, height }: SortedQueueProps) {
   const [shelf, track] = [0.44 * height, 0.27 * height];
   const safe = Math.min(...queue.peers.map(({ clears }) => clears));
   const edgeOf = (count: number) => left + count * slot;
+  /** Returns where a peer's bar ends. Past the last update, it keeps growing with the timestamp. */
+  function endOf({ ts, clears }: Queue["peers"][number]): number {
+    const lead = clears === queue.entries.length ? ts - (queue.entries.at(-1)?.ts ?? 0) : 0;
+    const room = Math.max(0, Math.min(slot, width - edgeOf(clears) - (isLarge ? 114 : 56)));
+    return edgeOf(clears) + 14 + room * Math.min(1, lead / LONGEST_LEAD);
+  }
   const labelX = left / 2;
   const next = queue.entries.findIndex(({ balance }) => balance === null);
   const rushed = queue.entries.find(({ balance }, i) => balance !== null && i >= safe);
@@ -76,12 +85,12 @@ export function SortedQueue({ queue, width, height }: SortedQueueProps) {
         <At key={id} y={shelf + (i + 0.5) * track}>
           <Text x={labelX} text={isLarge ? `Latest from\n${id}` : id} size={13} hue={hueFor(id)} />
           <path
-            d={`M${left} 0 H${edgeOf(clears) + 14}`}
+            d={`M${left} 0 H${endOf({ id, ts, clears })}`}
             strokeWidth={14}
             style={{ stroke: color(hueFor(id)) }}
           />
           <path d={`M${left} ${track / 2} H${width - 10}`} style={{ stroke: FAINT }} />
-          <At x={edgeOf(clears) + 14}>
+          <At x={endOf({ id, ts, clears })}>
             <Head id={id} mood="neutral" size={0.72 * track} />
             <Text x={0.5 * track} anchor="start" text={labelOf({ id, ts, clears })} />
           </At>
