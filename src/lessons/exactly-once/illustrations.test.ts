@@ -54,6 +54,13 @@ test("a crash stays on the receipt that it followed", () => {
   });
 });
 
+test("a pause stays in the picture after the bank resumes", () => {
+  const run = play(scenario, "set workload off; at 1s pause bank; at 2s resume bank", 3);
+  expect(figureOf(run, "alice-pays")).toMatchObject({
+    facts: { outage: { status: "paused", from: 1_000_000, until: 2_000_000 } },
+  });
+});
+
 const alice = (script: string, seconds: number) => {
   const start = "set workload off; set mode at-least-once; latency all 200ms";
   const run = play(scenario, `${start}; ${script}`, seconds);

@@ -4,6 +4,7 @@ import {
   figureMetric,
   nodeSelectors,
   type Illustration,
+  type Micros,
   type NodeId,
   type Outcome,
   type World,
@@ -39,6 +40,13 @@ export interface Change {
   readonly state: "writing" | "saved" | "lost";
 }
 
+/** A time during which the bank wasn't running. */
+export interface Outage {
+  readonly status: "crashed" | "paused";
+  readonly from: Micros;
+  readonly until: Micros | null;
+}
+
 export interface Bank {
   readonly id: NodeId;
   readonly accounts: readonly { owner: NodeId; coins: number; opening: number }[];
@@ -55,6 +63,8 @@ export interface Bank {
 export interface Street {
   readonly customers: readonly Customer[];
   readonly bank: Bank;
+  /** The bank's latest outage. */
+  readonly outage: Outage | null;
   readonly isLab: boolean;
 }
 
@@ -68,6 +78,7 @@ type Writing = {
 interface History {
   readonly attempts: Attempts;
   readonly writing: Writing;
+  readonly outage: Outage | null;
   /** Each client's latest payment for which “Pay” was tapped again while it was still waiting. */
   readonly retapped: Readonly<Record<NodeId, number>>;
 }
@@ -85,6 +96,12 @@ function writingAfter(old: Writing, world: World): Writing {
     return job === old?.job && savesId === old.savesId ? old : { job, phase: "writing", savesId };
   }
   return old?.phase === "writing" ? { ...old, phase: bank ? "done" : "crashed" } : old;
+}
+
+function outageAfter(old: Outage | null, time: Micros, world: World): Outage | null {
+  const { status } = world.node(bankIn(world));
+  if (status === "up") return old?.until === null ? { ...old, until: time } : old;
+  return old?.until === null && old.status === status ? old : { status, from: time, until: null };
 }
 
 function changesOf(writing: Writing): Change[] {
@@ -174,10 +191,11 @@ export const street = (
   defineMetric<History>({
     id,
     current: true,
-    start: () => ({ attempts: [], writing: null, retapped: {} }),
-    step: ({ attempts, writing, retapped }, step, world) => ({
+    start: () => ({ attempts: [], writing: null, outage: null, retapped: {} }),
+    step: ({ attempts, writing, outage, retapped }, step, world) => ({
       attempts: attemptsAfter(attempts, step, world),
       writing: writingAfter(writing, world),
+      outage: outageAfter(outage, world.time, world),
       retapped: retappedAfter(retapped, cast, world),
     }),
     read: () => [],
@@ -188,6 +206,7 @@ export const street = (
       facts: {
         customers: cast.map((client) => customerOf(client, history, isLab, world)),
         isLab,
+        outage: history.outage,
         bank: bankAfter(history.writing, showsWrites, world),
       },
     }),

@@ -30,13 +30,15 @@ const PILE = 3;
 /** Returns when a request reached the bank or was lost. One that is still in flight comes last. */
 const endOf = ({ request }: Attempt): number => request.ended ?? Number.MAX_SAFE_INTEGER;
 
-/** Returns the latest attempts that fit. The two charges for one payment are the last to go. */
+/** Returns the latest attempts that fit. Repeats of earlier payments go first, and a double charge last. */
 function latest(attempts: readonly Attempt[], room: number): Attempt[] {
   const doubled = attempts.findLast(({ result }) => result === "twice");
   const isEvidence = (one: Attempt): boolean =>
     one === doubled || (one.op === doubled?.op && one.result === "paid");
+  const rankOf = (one: Attempt): number =>
+    isEvidence(one) ? 2 : one.result === "seen" && one.op !== attempts.at(-1)!.op ? 0 : 1;
   const kept = attempts
-    .toSorted((a, b) => +isEvidence(a) - +isEvidence(b) || endOf(a) - endOf(b))
+    .toSorted((a, b) => rankOf(a) - rankOf(b) || endOf(a) - endOf(b))
     .slice(-room);
   return attempts.filter((one) => kept.includes(one));
 }
@@ -57,7 +59,7 @@ interface RowProps extends PictureProps<Street> {
 function Row({
   customer,
   band,
-  facts: { bank, customers, isLab },
+  facts: { bank, customers, isLab, outage },
   width,
   time,
   messages,
@@ -75,7 +77,7 @@ function Row({
   const isNear = ({ request }: Attempt): boolean =>
     request.fate === "arrived" || request.message === newest;
   const known = viewer === "bank" ? customer.attempts.filter(isNear) : customer.attempts;
-  const room = Math.max(1, Math.min(5, Math.floor((band - 4) / TRIP)));
+  const room = Math.max(1, Math.min(outage ? 4 : 5, Math.floor((band - 4) / TRIP)));
   const shown = isLab ? known.slice(-room) : latest(known, room);
   const pitch = Math.min(1.3 * TRIP * layout.zoom, (band - 8) / Math.max(1, shown.length));
   const zoom = Math.max(1, Math.min(layout.zoom, pitch / (TRIP + 6)));
@@ -108,7 +110,7 @@ function Row({
         )}
         {isCrossing && (
           <Crossing
-            {...{ left, right, messages }}
+            {...{ left, right, messages, outage }}
             attempts={shown}
             height={band}
             isGhost={(one) => isOvertaken(one, customer.attempts)}

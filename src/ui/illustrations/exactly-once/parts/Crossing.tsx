@@ -1,5 +1,6 @@
 /** Attempts that overlap in time, as a sequence diagram in which time runs down and the arrows can cross. */
 import type { Attempt, Leg } from "../../../../protocols/exactly-once/attempts.ts";
+import type { Outage } from "../../../../protocols/exactly-once/street.ts";
 import {
   along,
   Arrow,
@@ -8,6 +9,8 @@ import {
   Emblem,
   Envelope,
   Text,
+  tint,
+  useEnvironment,
   type Point,
   type Traveler,
 } from "../../kit/index.ts";
@@ -16,6 +19,8 @@ import { nameOf, Result } from "./Trip.tsx";
 /** The least distance between two events on one side, and the least drop of an arrow, before zooming. */
 const GAPS = { client: 24, bank: 50 };
 const DROP = 9;
+/** The least height of an outage's band. */
+const BAND = 18;
 
 /** Returns whether a request was sent while an earlier one, or its response, was still going to get through. */
 export function isOverlapping(attempts: readonly Attempt[]): boolean {
@@ -27,8 +32,8 @@ export function isOverlapping(attempts: readonly Attempt[]): boolean {
   });
 }
 
-/** Returns the height of each attempt's send, arrival, and answer. Events keep their order, but not their spacing. */
-function levelsOf(attempts: readonly Attempt[]) {
+/** Returns the height of each attempt's send, arrival, and answer, and of an outage's ends. Only their order is to scale. */
+function levelsOf(attempts: readonly Attempt[], outage: Outage | null) {
   const levels = attempts.map(() => [0, 0, 0]);
   const events = attempts.flatMap(({ sent, request, response }, i) =>
     [sent, request.ended, ...(response ? [response.ended] : [])].map((time, step) => ({
@@ -37,19 +42,32 @@ function levelsOf(attempts: readonly Attempt[]) {
       time: time ?? Number.MAX_SAFE_INTEGER,
     })),
   );
+  const ends = (outage ? [outage.from, outage.until] : []).map((time, step) => ({
+    i: null,
+    step,
+    time: time ?? Number.MAX_SAFE_INTEGER,
+  }));
+  const band: number[] = [];
   const last = { client: -Infinity, bank: -Infinity };
   let level = 0;
-  for (const { i, step } of events.toSorted((a, b) => a.time - b.time)) {
+  for (const { i, step } of [...ends, ...events].toSorted((a, b) => a.time - b.time)) {
+    if (i === null) {
+      level = Math.max(level, step === 0 ? last.bank + GAPS.bank / 2 : band[0]! + BAND);
+      band.push(level);
+      last.bank = level - GAPS.bank / 2;
+      continue;
+    }
     const side = step === 1 ? "bank" : "client";
     const cause = step > 0 ? levels[i]![step - 1]! + DROP : 0;
     level = Math.max(level, cause, last[side] + GAPS[side]);
     levels[i]![step] = last[side] = level;
   }
-  return { levels, span: level };
+  return { levels, band, span: level };
 }
 
 interface CrossingProps {
   readonly attempts: readonly Attempt[];
+  readonly outage: Outage | null;
   readonly left: number;
   readonly right: number;
   readonly height: number;
@@ -58,8 +76,17 @@ interface CrossingProps {
 }
 
 /** Draws the diagram, centered on y = 0. */
-export function Crossing({ attempts, left, right, height, messages, isGhost }: CrossingProps) {
-  const { levels, span } = levelsOf(attempts);
+export function Crossing({
+  attempts,
+  outage,
+  left,
+  right,
+  height,
+  messages,
+  isGhost,
+}: CrossingProps) {
+  const { isForChild } = useEnvironment();
+  const { levels, band, span } = levelsOf(attempts, outage);
   const [isWide, isTall] = [right - left > 200, height > 250];
   const zoom = isWide && isTall ? 1.25 : 1;
   const stretch = Math.min(2.6, (height - (isTall ? 110 : 36)) / span);
@@ -78,8 +105,30 @@ export function Crossing({ attempts, left, right, height, messages, isGhost }: C
       </>
     );
   };
+  const [top = 0, bottom = 0] = band.map(yOf);
+  const alarm = outage?.status === "paused" ? "warning" : "bad";
   return (
     <>
+      {outage && (
+        <>
+          <rect
+            x={left - 4}
+            y={top}
+            width={right - left + 8}
+            height={bottom - top}
+            style={{ fill: tint(alarm, 0.25) }}
+          />
+          <Text
+            x={right}
+            y={(top + bottom) / 2}
+            anchor="end"
+            text={isForChild ? "asleep" : outage.status}
+            size={size}
+            hue={alarm}
+            weight={800}
+          />
+        </>
+      )}
       {isTall && <Text x={(left + right) / 2} y={20 - height / 2} text="time ↓" hue="gray" />}
       {attempts.map((attempt, i) => {
         const { id, request, response } = attempt;
@@ -101,7 +150,7 @@ export function Crossing({ attempts, left, right, height, messages, isGhost }: C
               />
             )}
             <At x={right - 25 * zoom} y={arrived} scale={zoom}>
-              <Result attempt={attempt} hasRoom={isTall && isWide} />
+              <Result attempt={attempt} />
             </At>
           </g>
         );

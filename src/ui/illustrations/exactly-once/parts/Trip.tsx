@@ -92,15 +92,9 @@ const RESULTS = {
 } as const;
 
 /** Draws a receipt if the bank moved coins, and otherwise a round stamp. It's 48 units wide. */
-export function Result({
-  attempt,
-  hasRoom,
-}: {
-  readonly attempt: Attempt;
-  readonly hasRoom: boolean;
-}) {
-  const { result, amount, isHalfDone, precedesCrash } = attempt;
-  const { isForChild, isLab } = useEnvironment();
+export function Result({ attempt }: { readonly attempt: Attempt }) {
+  const { result, amount, isHalfDone } = attempt;
+  const { isForChild } = useEnvironment();
   if (!result) return null;
   if (result === "crashed") return <Emblem name={isForChild ? "zzz" : "collision"} size={42} />;
   const { hue, text } = RESULTS[result];
@@ -122,12 +116,6 @@ export function Result({
         size={13}
         hue={hue === "gray" ? undefined : hue}
       />
-      {precedesCrash && !isLab && (
-        <>
-          {hasRoom && !isForChild && <Chip x={-6} y={36} text="crash" hue="bad" size={13} />}
-          <Emblem name={isForChild ? "zzz" : "collision"} x={22} y={hasRoom ? 28 : 20} size={24} />
-        </>
-      )}
     </>
   );
 }
@@ -161,7 +149,7 @@ export function Trip({
   isGhost,
   hasRoom,
 }: TripProps) {
-  const { isForChild } = useEnvironment();
+  const { isForChild, isLab } = useEnvironment();
   const { request, response, retransmissions } = attempt;
   const end = right - 52 * zoom;
   const [offset, size] = [6.5 * zoom, Math.max(13, 11.5 * zoom)];
@@ -191,6 +179,15 @@ export function Trip({
       {request.fate === "stalled" && !isForChild && (
         <Text x={(left + right) / 2} y={label} text={stall} size={size} hue="warning" />
       )}
+      {request.fate !== "stalled" && retransmissions > 0 && !isForChild && !isLab && (
+        <Chip
+          x={(left + right) / 2}
+          y={-label - size - 22}
+          text={`Stalled by an outage\n${stall}`}
+          hue="warning"
+          size={13}
+        />
+      )}
       {response && answer && !isBlind && (
         <>
           <Flight
@@ -214,7 +211,18 @@ export function Trip({
       {isGhost && <Emblem name="ghost" x={left + 12 * zoom} y={-label} size={22 * zoom} />}
       {viewer !== "client" && (
         <At x={right - 25 * zoom} scale={zoom}>
-          <Result attempt={attempt} hasRoom={hasRoom ?? false} />
+          <Result attempt={attempt} />
+          {attempt.precedesCrash && attempt.result !== "crashed" && !isLab && (
+            <>
+              {hasRoom && !isForChild && <Chip x={-6} y={36} text="crash" hue="bad" size={13} />}
+              <Emblem
+                name={isForChild ? "zzz" : "collision"}
+                x={22}
+                y={hasRoom ? 28 : 20}
+                size={24}
+              />
+            </>
+          )}
         </At>
       )}
     </>
