@@ -82,6 +82,7 @@ const history = (id: string, title: string, seconds: number, topic: History["top
 
 const MERGE = "One block for each event that you know about";
 const COMPARE = "Who knows something that the other doesn’t?";
+const PAST = "A vector counts its causal history";
 
 export const historyPictures = [
   history("merge", MERGE, 1.4, "merge"),
@@ -89,7 +90,8 @@ export const historyPictures = [
   history("compare", COMPARE, 1.7, "compare"),
   history("long-compare", COMPARE, 3.25, "compare"),
   history("one-counter", "What if everyone had just one counter?", 1.7, "lamport"),
-  history("past", "A vector counts its causal history", 1.7, "past"),
+  history("past", PAST, 1.7, "past"),
+  history("long-past", PAST, 3.25, "past"),
   history("quiz", "Dots are events, and arrows are messages", 1.7, "quiz"),
   history("solution", "Which events know about a?", 1.7, "answers"),
 ];

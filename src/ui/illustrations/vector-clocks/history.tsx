@@ -35,7 +35,7 @@ function placesOf({ facts, width, height, time }: Props) {
   const hasBench = topic !== "quiz" && topic !== "answers";
   const bottom = hasBench ? height - (isLarge ? 160 : 118) : height;
   const cell = isLarge ? 23 : 14;
-  const gap = 3 * cell + 6;
+  const gap = 3 * cell + (isLarge ? 26 : 6);
   const [left, right] = isLarge ? [122, width - 50] : [84, width - 30];
   const span = Math.max(facts.until, time) - START;
   const xAt = (moment: number) => left + ((right - left) * Math.max(0, moment - START)) / span;

@@ -161,7 +161,12 @@ function Mail(props: Props) {
             <Emblem name="snail" x={48} y={12} size={32} />
           </g>
         )}
-        <List version={version} hasStamp={hasVersions} isLarge={false} />
+        <List
+          version={version}
+          hasStamp={hasVersions}
+          isLarge={false}
+          isSealed={props.deciding !== null}
+        />
       </At>
     );
   });

@@ -1,6 +1,6 @@
 /** A shopping list, a cart, and the store's shelves. */
 import type { Version } from "../../../../protocols/vector-clocks/shopping-list.ts";
-import { At, color, EDGE, Emblem, SCENERY, SHADOW, Text } from "../../kit/index.ts";
+import { At, color, EDGE, Emblem, Mark, SCENERY, SHADOW, Text } from "../../kit/index.ts";
 import { Stamp } from "./Vectors.tsx";
 
 const EMBLEMS: Readonly<Record<string, string>> = {
@@ -29,10 +29,12 @@ interface ListProps {
   readonly hasStamp: boolean;
   /** A large list also names its items. */
   readonly isLarge: boolean;
+  /** Whether the learner has to decide without seeing the items. */
+  readonly isSealed?: boolean;
 }
 
 /** Draws a list as a note, with its version stamped at the bottom. */
-export function List({ version: { items, vector }, hasStamp, isLarge }: ListProps) {
+export function List({ version: { items, vector }, hasStamp, isLarge, isSealed }: ListProps) {
   const [x, y] = isLarge ? [55, 54] : [33, 27];
   const drop = hasStamp ? 0 : 10;
   return (
@@ -44,7 +46,11 @@ export function List({ version: { items, vector }, hasStamp, isLarge }: ListProp
         style={{ fill: SCENERY.paper, stroke: EDGE }}
       />
       <At y={drop + (isLarge ? -30 : -11)}>
-        <Items items={items} size={isLarge ? 36 : 26} width={2 * x - 8} />
+        {isSealed ? (
+          <Mark kind="unknown" size={20} />
+        ) : (
+          <Items items={items} size={isLarge ? 36 : 26} width={2 * x - 8} />
+        )}
       </At>
       {isLarge && <Text y={drop + 5} text={items.join(", ")} max={100} size={14} />}
       {hasStamp && (

@@ -31,7 +31,11 @@ export function Someone({ who, ...props }: Props & { readonly who: Roommate }) {
   const isHappy = versions.length === 1 && !isMissingItem;
   const isUpset = lost.length > 0 || (id === roommates[0]!.id && lacksOf(props).length > 0);
   const isToBlame = hasRestarted && roommates[0]!.lost.length > 0;
-  const content = isReset || isToBlame ? "worried" : isHappy ? "happy" : "neutral";
+  const isFalseConflict =
+    versions.length > 1 &&
+    versions.every(({ items }) => items.length === new Set(itemsOf(who)).size);
+  const content =
+    isReset || isToBlame || isFalseConflict ? "worried" : isHappy ? "happy" : "neutral";
   const mood = isDown ? "asleep" : isUpset ? "sad" : isHidden ? "neutral" : content;
   const name = isDown ? (isForChild ? "asleep" : "crashed") : you === id ? "You" : id;
   return (

@@ -81,7 +81,7 @@ export function Towers({ vector, label, cell, block, other, added, hasHeads }: T
         <At key={id} x={(i - 1) * cell}>
           {Array.from({ length: count }, (_, k) => {
             const isShared = k < (other?.[id] ?? 0);
-            const own = isShared ? tint(hueFor(id), 0.14) : color(hueFor(id));
+            const own = isShared ? SURFACE : color(hueFor(id));
             return (
               <rect
                 key={k}
