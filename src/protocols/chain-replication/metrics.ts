@@ -35,6 +35,7 @@ import {
   type Desks,
 } from "./airport.ts";
 import { offeredLoad } from "./clients.ts";
+import { dirtyTimes } from "./dirty-times.ts";
 import { READ_TIME } from "./read-queue.ts";
 import { readsAnywhere } from "./server.ts";
 
@@ -281,6 +282,7 @@ export const metrics = [
   craqAirport,
   labAirport,
   longChain,
+  dirtyTimes,
   countdowns,
   tradeOff,
 ];

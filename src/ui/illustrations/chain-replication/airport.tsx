@@ -194,6 +194,9 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
       : "neutral";
   };
   const elapsed = time - facts.now;
+  const isBobAway = deciding !== null && facts.directions.length > 0 && !nodeOf("c2")?.waitingSince;
+  /** Whether the clients' wires have room to run level, under the links between the servers. */
+  const isRoomy = isLarge && !isLab;
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
@@ -308,13 +311,23 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         </>
       )}
       <At x={bob[0]} y={bob[1]}>
-        <Person
-          id="c2"
-          size={person}
-          mood={deciding === null ? (moodOfBob(facts) ?? moodWhileWaiting("c2")) : "neutral"}
-        />
-        {hasStaff && <Text y={0.5 * person + 8} text="c2" size={13} />}
-        {hasStaff && !isLab && inReach.length === 1 && (
+        {isBobAway ? (
+          <Mark kind="unknown" size={0.5 * person} />
+        ) : (
+          <Person
+            id="c2"
+            size={person}
+            mood={deciding === null ? (moodOfBob(facts) ?? moodWhileWaiting("c2")) : "neutral"}
+          />
+        )}
+        {hasStaff && (
+          <Text
+            y={0.5 * person + 8}
+            text={isBobAway && isLarge ? "c2 is out of sight" : "c2"}
+            size={13}
+          />
+        )}
+        {hasStaff && !isLab && !isBobAway && inReach.length === 1 && (
           <Text
             x={92}
             y={0.5 * person + 8}
@@ -327,8 +340,17 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           <Bubble x={0.32 * person} y={8} side="right" text="Which gate?" size={13} />
         )}
       </At>
-      {boards.map((one) => (
+      {boards.map((one, i) => (
         <At key={one.id} x={xOf(one.id)} y={row.top}>
+          {!isLab && hasStaff && i > 0 && boards[i - 1]!.id > one.id && chain.at(-1) === one.id && (
+            <Chip
+              y={-14}
+              text={isLarge ? `${one.id} moved to the end` : "moved"}
+              hue="blue"
+              look="solid"
+              size={13}
+            />
+          )}
           <Display
             board={one}
             width={board}
@@ -337,6 +359,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             isCraq={isCraq && !isLab}
             isCrowded={boards.length > 3}
             isHidden={deciding !== null && deciding !== one.id}
+            leaked={directions.find(({ from, isRight }) => from === one.id && !isRight)?.gate}
           >
             {one.lease && isLeaseEnding(one) && (
               <Stopwatch
@@ -388,7 +411,10 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
       {(hasStaff ? ["c1", "c2"] : ["c2"]).map((client) => {
         const [x, y] = client === "c1" ? alice : bob;
         // The wire rises past the gates first, so that no message covers a sign.
-        const elbow = Math.max(hall.top - 8, bottom + 16);
+        const elbow = Math.max(hall.top - (isRoomy ? 16 : 8), bottom + 16);
+        // From a gate, Bob's wire rises through the gap on its left.
+        const riser =
+          client === "c2" && last && hasStaff && !isLab ? gateAt(last.gate) - pitch / 2 : x;
         const message = known.findLast(
           (one) => (one.from === client || one.to === client) && one.fate !== "lost",
         );
@@ -398,28 +424,37 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         );
         if (wired.length === 0) return null;
         // Alice's old message makes way for Bob's.
-        if (client === "c1" && message?.fate === "arrived" && known.some(({ to }) => to === "c2"))
-          return null;
+        const isOld = client === "c1" && message?.fate === "arrived";
+        if (isOld && (deciding !== null || known.some(({ to }) => to === "c2"))) return null;
         const hasLabel =
           hasStaff && !isLab && (!isForChild || /^(\d+|done|gate\?)$/.test(message?.label ?? ""));
         return (
           <g key={client}>
             <path
-              d={`M${x} ${y - 0.56 * person} V${elbow}`}
+              d={`M${riser} ${y - (riser === x ? 0.56 : 0.36) * person} V${elbow}`}
               strokeWidth={2}
               style={{ stroke: color("blue") }}
             />
-            {wired.map(({ id }) => (
-              <Link
-                key={id}
-                a={client}
-                b={id}
-                from={[x, elbow]}
-                to={[xOf(id), bottom + 2]}
-                messages={message ? [message] : []}
-                hasLabel={hasLabel}
-              />
-            ))}
+            {wired.map(({ id }) => {
+              const end = isRoomy && Math.abs(xOf(id) - riser) > 1.3 * person ? elbow : bottom + 2;
+              return (
+                <g key={id}>
+                  <path
+                    d={`M${xOf(id)} ${bottom + 2} V${end}`}
+                    strokeWidth={2}
+                    style={{ stroke: color("blue") }}
+                  />
+                  <Link
+                    a={client}
+                    b={id}
+                    from={[riser, elbow]}
+                    to={[xOf(id), end]}
+                    messages={message ? [message] : []}
+                    hasLabel={hasLabel}
+                  />
+                </g>
+              );
+            })}
           </g>
         );
       })}

@@ -27,6 +27,8 @@ interface DisplayProps {
   readonly isCrowded: boolean;
   /** Whether the learner plays another server, and so can't see this one's data. */
   readonly isHidden: boolean;
+  /** An uncommitted gate that this server gave Bob. */
+  readonly leaked?: string | undefined;
   /** Takes the place of an empty Sent list. */
   readonly children?: ReactNode;
 }
@@ -39,6 +41,7 @@ export function Display({
   isCraq,
   isCrowded,
   isHidden,
+  leaked,
   children,
 }: DisplayProps) {
   const { isForChild, you } = useEnvironment();
@@ -133,8 +136,8 @@ export function Display({
               anchor="end"
               text={hasVersions && (isWide || sent.length < 2) ? `v${seq}: ${gate}` : gate}
               width={0.36 * width}
-              hue={hueOf(gate)}
-              look="open"
+              hue={gate === leaked ? "bad" : hueOf(gate)}
+              look={gate === leaked ? "solid" : "open"}
               size={isWide && tray > 30 ? (hasVersions ? 15 : 19) : 13}
             />
           ))}
