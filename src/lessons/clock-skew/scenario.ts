@@ -150,6 +150,8 @@ export const scenario = lesson({
     sending: "note out",
     "counts every message": "counts every note",
     stamp: "note",
+    receipt: "remembers",
+    "zoomed in": "up close",
     "true\ntime": "real\ntime",
     "Hybrid clock": "Count up from notes",
   },

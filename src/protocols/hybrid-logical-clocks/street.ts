@@ -14,7 +14,7 @@ import { compare, describeHLC, unpack, type HLC } from "./clock.ts";
 import { afterStep, NOTHING_KNOWN, type Knowledge } from "./lost-updates.ts";
 import type { StoreMessage } from "./messages.ts";
 import { contextOrDisk, replicasOf } from "./selectors.ts";
-import { isHybrid } from "./state.ts";
+import { CLIENT_STAMP, isHybrid } from "./state.ts";
 import type { Compared, logEvents, Receipt } from "./text.ts";
 
 /** A value and its timestamp, as text. */
@@ -58,6 +58,8 @@ interface Tick {
 export interface Street {
   readonly shops: readonly Shop[];
   readonly clients: readonly NodeId[];
+  /** The timestamp that the first client sent with their latest write, or else the one that they hold, if clients carry them. */
+  readonly carried: { readonly stamp: string; readonly isSent: boolean } | null;
   /** What the board under the shops explains. A `timeline` is the board without the shops. */
   readonly topic: "stamps" | "timeline" | "counter" | "times";
   /** The latest writes, oldest first. `rank` orders them by timestamp, and one `wins` if no write has a higher one. */
@@ -214,6 +216,13 @@ function storedAt(node: NodeState) {
   return version && { ...version, stamp: unpack(version.stamp.counter) };
 }
 
+function carriedBy(id: NodeId, { writes, receipt }: Seen, world: World): Street["carried"] {
+  if (world.settings.rules[CLIENT_STAMP] === false || !isHybrid(world.settings)) return null;
+  const sent = writes.at(-1)?.client === id ? receipt?.at : null;
+  const stamp = sent ?? contextOf<ClientContext>(world.node(id))?.seen;
+  return stamp ? { stamp: describeHLC(stamp), isSent: stamp === sent } : null;
+}
+
 function factsOf(
   seen: Seen,
   world: World,
@@ -226,6 +235,7 @@ function factsOf(
   return {
     topic,
     clients,
+    carried: carriedBy(clients[0]!, seen, world),
     shops: shops.map((id) => {
       const node = world.node(id);
       const [version, { clock }] = [storedAt(node), contextOrDisk(node)];

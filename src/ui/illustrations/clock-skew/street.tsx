@@ -90,6 +90,17 @@ function Sidewalk(props: Props) {
           );
         })}
         <Client {...props} id={id} at={[x, y]} size={size} />
+        {isAlone && facts.carried && (
+          <Chip
+            x={x + (isSmall ? 26 : 42)}
+            y={y + size / 2 + (isSmall ? 3 : 0)}
+            anchor="start"
+            text={`${facts.carried.isSent ? "sent" : isSmall ? "has" : "receipt:"} ${facts.carried.stamp}`}
+            size={isSmall ? 13 : 16}
+            hue="blue"
+            look="solid"
+          />
+        )}
         {deciding === null && (!isSmall || isAlone) && (
           <Speech id={id} x={x} y={y - size / 2 - 2} size={isSmall ? 13 : 14} max={100} />
         )}

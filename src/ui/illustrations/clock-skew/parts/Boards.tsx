@@ -11,6 +11,7 @@ import {
   hueOf,
   Mark,
   Text,
+  tint,
 } from "../../kit/index.ts";
 import { readout } from "./Shop.tsx";
 
@@ -33,6 +34,11 @@ function spread(xs: readonly number[], gap: number, low: number, high: number): 
   const leftward = mirror(pushRight(mirror(xs), gap, -high, -low));
   return pushRight(xs, gap, low, high).map((x, i) => (x + leftward[i]!) / 2);
 }
+
+/** How far the band of a tie reaches past its arrows. */
+const TIE_MARGIN = 34;
+/** The room that a number on the top axis needs, under its notch and to each side. */
+const NUMBER = { depth: 24, reach: 19 };
 
 /** Links each write's true time to its timestamp. Where arrows cross, the later write has the earlier timestamp. */
 export function Stamps({ facts: { writes }, width, height }: BoardProps) {
@@ -58,8 +64,37 @@ export function Stamps({ facts: { writes }, width, height }: BoardProps) {
     Math.min(gap, (0.55 * longest + 2.6) * size),
   );
   const notches = Array.from({ length: Math.min(span, 20) + 1 }, (_, i) => xOf(from + i));
+  // Where times tie, a band stretches that point of the axis, so that each counter gets its own place.
+  const tied = ranked.filter((a) => ranked.some((b) => a !== b && a.seconds === b.seconds));
+  const labelOf = (write: (typeof writes)[number]) => below[ranked.indexOf(write)]!;
+  const band = tied[0] && {
+    from: labelOf(tied[0]) - TIE_MARGIN,
+    to: labelOf(tied.at(-1)!) + TIE_MARGIN,
+    top: bottom - (isNarrow ? 5 : 15),
+    text: `${tied[0].seconds.toFixed(1)} s, zoomed in`,
+  };
+  const tipOf = (write: (typeof writes)[number]): [number, number] => {
+    const x = xOf(write.seconds);
+    if (band && tied.includes(write)) return [labelOf(write), band.top];
+    return [band && x > band.from && x < band.to ? labelOf(write) : x, bottom];
+  };
+  /** Returns whether an arrow passes through the number under this point of the top axis. */
+  const isCrossed = (x: number) =>
+    writes.some((write) => {
+      const [start, tip] = [xOf(write.at / 1e6), tipOf(write)];
+      const end = start + ((tip[0] - start) * NUMBER.depth) / (tip[1] - top);
+      return x > Math.min(start, end) - NUMBER.reach && x < Math.max(start, end) + NUMBER.reach;
+    });
+  const isNumbered = !isNarrow && span <= 10 && bottom - top > 2 * NUMBER.depth;
   return (
     <>
+      {notches.map(
+        (x, i) =>
+          isNumbered &&
+          !isCrossed(x) && (
+            <Text key={i} x={x} y={top + 14} text={`${from + i} s`} size={13} hue="gray" />
+          ),
+      )}
       {[top, bottom].map((y, i) => (
         <g key={i}>
           <Text
@@ -77,13 +112,28 @@ export function Stamps({ facts: { writes }, width, height }: BoardProps) {
           />
         </g>
       ))}
+      {band && (
+        <>
+          <rect
+            x={band.from}
+            y={band.top}
+            width={band.to - band.from}
+            height={bottom + 3 - band.top}
+            rx={5}
+            style={{ fill: tint("blue", 0.25) }}
+          />
+          {!isNarrow && (
+            <Text x={(band.from + band.to) / 2} y={bottom - 6} text={band.text} size={13} />
+          )}
+        </>
+      )}
       {writes.map((write, i) => {
-        const { value, stamp, at, seconds } = write;
+        const { value, stamp, at } = write;
         const [hue, x] = [hueOf(value), xOf(at / 1e6)];
         const wins = writes.length > 1 && write.wins;
         return (
           <g key={`${at} ${value}`}>
-            <Arrow from={[x, top]} to={[xOf(seconds), bottom]} hue={hue} width={3} />
+            <Arrow from={[x, top]} to={tipOf(write)} hue={hue} width={3} />
             <circle cx={x} cy={top} r={5} style={{ fill: color(hue) }} />
             <Text
               x={above[i]!}
@@ -93,7 +143,7 @@ export function Stamps({ facts: { writes }, width, height }: BoardProps) {
               hue={hue}
             />
             <Chip
-              x={below[ranked.indexOf(write)]!}
+              x={labelOf(write)}
               y={bottom + size}
               text={wins ? `${stamp} wins` : stamp}
               size={size - (isNarrow ? 0 : 1)}
