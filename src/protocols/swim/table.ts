@@ -157,6 +157,9 @@ const rumorMetric = (id: string, isLab = false) =>
           tell(hops, from, event, "suspect", `${member} suspected #${incarnation}`),
         "hears-failure": (hops, { member, from }, event) =>
           tell(hops, from, event, "confirm", `${member} out`),
+        // A member whose own countdown expires is its own source.
+        confirms: (hops, { member, hasty }, event) =>
+          hasty ? hops : tell(hops, event.node, event, "confirm", `${member} out`),
         "hears-refutation": (hops, { member, from, incarnation }, event) =>
           tell(hops, from, event, "alive", `${member} alive #${incarnation}`),
         refutes: (_, { from, incarnation }, event) =>

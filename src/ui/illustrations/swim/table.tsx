@@ -14,6 +14,7 @@ import {
   type Point,
 } from "../kit/index.ts";
 import { Campfire, RandomPick } from "./parts/Centerpiece.tsx";
+import { OneWayCut, WorkingLink } from "./parts/Cuts.tsx";
 import { HUES } from "./parts/hues.ts";
 import { Messages, Traffic, type Path } from "./parts/Messages.tsx";
 import { Seat } from "./parts/Seat.tsx";
@@ -115,12 +116,13 @@ function Picture(props: PictureProps<Table>) {
     cuts.length > 0 &&
     pairs.every(([a, b]) => isCut(a, b) === (isFar(a) !== isFar(b)));
   // Many cut links are hard to tell apart, so they get names until the messages need the room.
-  const namesLinks =
-    !facts.isLab &&
-    !isNarrow &&
-    links.length > 2 &&
-    facts.hops.length <= 1 &&
-    facts.hops[0]?.fate === "lost";
+  const isPuzzle =
+    !facts.isLab && links.length > 2 && facts.hops.length <= 1 && facts.hops[0]?.fate === "lost";
+  const namesLinks = isPuzzle && !isNarrow;
+  const target = facts.hops[0]?.to ?? "";
+  const reachesTarget = isPuzzle
+    ? seats.filter((id) => id !== target && links.flat().includes(id) && !isCut(id, target))
+    : [];
   const crack = Array.from({ length: 25 }, (_, i) => [
     8 + ((width - 16) * i) / 24,
     height / 2 + (i % 2 ? 7 : -7),
@@ -152,7 +154,12 @@ function Picture(props: PictureProps<Table>) {
           style={{ fill: SCENERY.paper }}
         />
       )}
-      <At x={width / 2} y={height / 2} scale={isNarrow ? 0.6 : 1} opacity={0.4}>
+      <At
+        x={width / 2}
+        y={height / 2}
+        scale={isNarrow ? 0.6 : 1}
+        opacity={cuts.length > 0 ? 0 : 0.4}
+      >
         {isForChild ? <Campfire /> : <RandomPick />}
       </At>
       {facts.isLab && (
@@ -184,12 +191,25 @@ function Picture(props: PictureProps<Table>) {
           <Chip x={width - 56} y={height / 2} text="partition" hue="bad" look="solid" />
         </g>
       )}
+      {reachesTarget.map((id) => (
+        <WorkingLink key={id} {...pathOf(id, target)} />
+      ))}
       {!isSplit &&
         links.map(([a, b]) => (
           <Link key={`${a} ${b}`} a={a} b={b} {...pathOf(a, b, isFar(a) === isFar(b) ? 0 : 1)} />
         ))}
       <g pointerEvents="none">
         <Messages {...props} pathOf={pathOf} />
+        {facts.isLab &&
+          links.map(([a, b]) => (
+            <OneWayCut
+              key={a + b}
+              a={a}
+              b={b}
+              path={pathOf(a, b, isFar(a) === isFar(b) ? 0 : 1)}
+              isNamed={!isNarrow && seats.length < EIGHT.length}
+            />
+          ))}
         {namesLinks &&
           links.map(([a, b]) => {
             const isAlong = isFar(a) === isFar(b);
@@ -219,6 +239,9 @@ function Picture(props: PictureProps<Table>) {
               isNarrow={isNarrow}
               isHidden={isHidden}
               isHost={facts.hops.some(({ kind, to }) => kind === "host" && to === id)}
+              hasTimedOut={facts.hops.some(
+                ({ kind, from, to }) => kind === "confirm" && from === id && to === id,
+              )}
               isAccused={isAccused && deciding === null}
               isUpset={player.rejoins > 0 && !facts.isLab}
               time={time}

@@ -57,9 +57,16 @@ function Flight({ label, progress, path, isNamed, width }: Traveler & FlightProp
 
 type MessagesProps = PictureProps<Table> & { readonly pathOf: (from: string, to: string) => Path };
 
+/** Returns the four hops, in order, of the detour that ends with this ack. It returns none for any other hop. */
+function detourTo(last: Hop | undefined, hops: readonly Hop[]): readonly Hop[] {
+  if (last?.kind !== "ack" || last.fate !== "arrived") return [];
+  const detour = hops.filter(({ from, to }) => from === last.from || to === last.from);
+  return detour.length === DETOUR_LENGTH ? detour : [];
+}
+
 /** Draws an arrow for each of the table's hops, and the messages in flight among the watched players. */
 export function Messages({ facts, messages, deciding, width, pathOf }: MessagesProps) {
-  const { you, isCut } = useEnvironment();
+  const { you, isCut, isCutEitherWay, isForChild } = useEnvironment();
   const touches = (id: string | null, { from, to }: Pick<Hop, "from" | "to">) =>
     id === null || from === id || to === id;
   // The lab has other traffic, so it shows only the last two hops of a piece of news.
@@ -86,48 +93,82 @@ export function Messages({ facts, messages, deciding, width, pathOf }: MessagesP
     hop.kind !== "ack" &&
     hops.some(({ from, to, kind }) => kind === "ack" && from === hop.to && to === hop.from);
   const last = flying.length === 0 ? ended.at(-1) : undefined;
-  // A forwarded ack is labeled on both of its legs.
-  const firstLeg =
-    last?.kind === "ack" && deciding === null
-      ? ended.find(({ kind, to }) => kind === "ack" && to === last.from)
-      : undefined;
+  const detour = deciding === null ? detourTo(last, ended) : [];
+  const request = ended.findLast(({ kind, fate }) => kind === "ping-req" && fate === "arrived");
+  // A rumor with many hops gets numbers, which show their order.
+  const isNumbered = last?.kind === "suspect" && ended.length > 3 && width > 500 && !isForChild;
   const named = flying.findLast(({ label }) => label.includes(" + ")) ?? flying.at(-1);
   return (
     <g>
-      {ended
-        .filter(
-          (hop) =>
-            !isAnswered(hop) && !(deciding === null && ended.length > 2 && isCut(hop.from, hop.to)),
-        )
-        .map((hop) => {
-          // A sender never learns that its message was lost.
-          const isLost = hop.fate === "lost" && deciding === null;
-          return (
-            <Arrow
-              key={`${hop.from} ${hop.to}`}
-              {...pathOf(hop.from, hop.to)}
-              hue={HUES[hop.kind]}
-              width={3}
-              isDashed={deciding !== null ? hop.kind !== "ack" : hop.fate === "flying"}
-              isLost={isLost}
-              progress={!isLost ? 1 : isCut(hop.from, hop.to) ? 0.4 : 0.85}
+      <g opacity={detour.length > 0 ? 0.18 : 1}>
+        {ended
+          .filter(
+            (hop) =>
+              !detour.includes(hop) &&
+              !isAnswered(hop) &&
+              !(deciding === null && ended.length > 2 && isCut(hop.from, hop.to)),
+          )
+          .map((hop) => {
+            // A sender never learns that its message was lost.
+            const isLost = hop.fate === "lost" && deciding === null;
+            return (
+              <Arrow
+                key={`${hop.from} ${hop.to}`}
+                {...pathOf(hop.from, hop.to)}
+                hue={HUES[hop.kind]}
+                width={3}
+                isDashed={deciding !== null ? hop.kind !== "ack" : hop.fate === "flying"}
+                isLost={isLost}
+                progress={!isLost ? 1 : isCut(hop.from, hop.to) ? 0.4 : 0.85}
+              />
+            );
+          })}
+      </g>
+      {detour.map(({ from, to, kind }) => (
+        <Arrow key={from + to} {...pathOf(from, to)} hue={HUES[kind]} width={3} />
+      ))}
+      {detour.map(({ from, to, kind }, i) => (
+        <Label
+          key={from + to}
+          kind={kind}
+          text={`${i + 1}. ${kind}`}
+          at={0.28}
+          path={pathOf(from, to)}
+          width={width}
+        />
+      ))}
+      {isNumbered &&
+        ended
+          .slice(0, -1)
+          .map(({ from, to, kind }, i) => (
+            <Label
+              key={from + to}
+              kind={kind}
+              text={String(i + 1)}
+              path={pathOf(from, to)}
+              width={width}
             />
-          );
-        })}
+          ))}
+      {request && last?.kind === "ping" && deciding === null && (
+        <Label
+          kind={request.kind}
+          text={request.kind}
+          path={pathOf(request.from, request.to)}
+          width={width}
+        />
+      )}
       {last &&
+        detour.length === 0 &&
         (last.news !== undefined || last.kind === "ack" || ended.length <= 2) &&
         last.fate !== "lost" &&
         (deciding === null || last.kind === "ack") && (
-          <>
-            {firstLeg && (
-              <Label hop={firstLeg} path={pathOf(firstLeg.from, firstLeg.to)} width={width} />
-            )}
-            <Label
-              hop={firstLeg ? { ...last, news: `ack from ${firstLeg.from}` } : last}
-              path={pathOf(last.from, last.to)}
-              width={width}
-            />
-          </>
+          <Label
+            kind={last.kind}
+            text={`${isNumbered ? `${ended.length}. ` : ""}${last.news ?? last.kind}`}
+            at={isCutEitherWay(last.from, last.to) ? 0.15 : 0.5}
+            path={pathOf(last.from, last.to)}
+            width={width}
+          />
         )}
       {flying.map((message) => (
         <Flight
@@ -178,9 +219,16 @@ export function Traffic({ messages, width, pathOf }: MessagesProps) {
   });
 }
 
-function Label({ hop, path, width }: Omit<FlightProps, "isNamed"> & { readonly hop: Hop }) {
-  const [x, y] = along(path.from, path.to, 0.5, path.bend);
+interface LabelProps extends Omit<FlightProps, "isNamed"> {
+  readonly kind: Hop["kind"];
+  readonly text: string;
+  /** Where the label sits, as a fraction of the path. */
+  readonly at?: number;
+}
+
+function Label({ kind, text, at = 0.5, path, width }: LabelProps) {
+  const [x, y] = along(path.from, path.to, at, path.bend);
   return (
-    <Chip x={inside(x, width)} y={y} text={hop.news ?? hop.kind} hue={HUES[hop.kind]} size={13} />
+    <Chip x={text.length > 1 ? inside(x, width) : x} y={y} text={text} hue={HUES[kind]} size={13} />
   );
 }

@@ -19,10 +19,16 @@ import {
   type Hue,
   type Mood,
 } from "../../kit/index.ts";
-import { HUES } from "./hues.ts";
 
 /** The fee for rejoining, in dollars. */
 const FEE = 20;
+
+/** The colors of an initial on a membership list. */
+const CELLS = {
+  alive: { fill: tint("good", 0.25), ink: shade("good") },
+  suspect: { fill: tint("warning", 0.55), ink: color("ink") },
+  confirm: { fill: shade("bad"), ink: SURFACE },
+};
 
 /** Returns the most serious news on a player's list. */
 function headlineOf({ list, awaits, incarnation: own }: Player): { text: string; hue: Hue } | null {
@@ -55,6 +61,8 @@ interface SeatProps {
   /** Hides everything that another member can't know. */
   readonly isHidden: boolean;
   readonly isHost: boolean;
+  /** Whether the latest news came from the player's own countdown instead of a message. */
+  readonly hasTimedOut: boolean;
   /** Whether anyone suspects the player, or has declared them failed. */
   readonly isAccused: boolean;
   /** Whether the player just had to pay to rejoin. */
@@ -106,13 +114,9 @@ function Screen({ player, isNarrow, isHidden, time, timeout }: SeatProps) {
               width={pitch - 2}
               height={cell - 1}
               rx={4}
-              style={{ fill: status === "alive" ? tint("good", 0.25) : shade(HUES[status]) }}
+              style={{ fill: CELLS[status].fill }}
             />
-            <Text
-              text={nameOf(member).slice(0, 1)}
-              size={13}
-              fill={status === "alive" ? shade("good") : SURFACE}
-            />
+            <Text text={nameOf(member).slice(0, 1)} size={13} fill={CELLS[status].ink} />
           </At>
         ))}
       {!isBlank && headline && <Text y={height - (isNarrow ? 10 : 14)} size={13} {...headline} />}
@@ -136,7 +140,9 @@ export function Seat(props: SeatProps) {
       ? "frozen"
       : rejoins > 0 && !isForChild
         ? `−$${FEE * rejoins}`
-        : null;
+        : props.hasTimedOut
+          ? "time’s up"
+          : null;
   const [width, height] = isNarrow ? [90, 100] : [172, 112];
   return (
     <Clickable
@@ -189,7 +195,7 @@ export function Seat(props: SeatProps) {
           x={isNarrow ? 8 : 18}
           y={isNarrow ? -44 : -46}
           text={note}
-          hue={isFrozen ? "cyan" : "bad"}
+          hue={isFrozen ? "cyan" : rejoins > 0 && !isForChild ? "bad" : "warning"}
           look="solid"
           size={13}
         />

@@ -1,0 +1,46 @@
+/** The marks that tell links apart: the direction of a one-way cut, and a link that still works. */
+import { along, Arrow, Chip, color, useEnvironment } from "../../kit/index.ts";
+import type { Path } from "./Messages.tsx";
+
+interface OneWayCutProps {
+  readonly a: string;
+  readonly b: string;
+  /** The path from `a` to `b`. */
+  readonly path: Path;
+  readonly isNamed: boolean;
+}
+
+/** Draws an arrow from the sender into the scissors, if the link is cut in only one direction. */
+export function OneWayCut({ a, b, path, isNamed }: OneWayCutProps) {
+  const { isCut } = useEnvironment();
+  if (isCut(a, b) === isCut(b, a)) return null;
+  const { from, to, bend } = path;
+  const blocked = isCut(a, b) ? path : { from: to, to: from, bend: -bend };
+  const [x, y] = along(from, to, 0.5, bend);
+  const length = Math.hypot(to[0] - from[0], to[1] - from[1]);
+  return (
+    <g>
+      <Arrow {...blocked} hue="bad" progress={0.5 - 13 / length} />
+      {isNamed && (
+        <Chip
+          x={x}
+          y={y + (from[1] === to[1] ? -25 : 25)}
+          text={isCut(a, b) ? `${a} to ${b}` : `${b} to ${a}`}
+          hue="bad"
+          size={13}
+        />
+      )}
+    </g>
+  );
+}
+
+/** Draws a working link among cut ones. */
+export function WorkingLink({ from, to }: Path) {
+  const [x, y] = along(from, to, 0.5);
+  return (
+    <g>
+      <polyline points={[from, to].join(" ")} strokeWidth={3} style={{ stroke: color("gray") }} />
+      <Chip x={x} y={y} text="works" size={13} />
+    </g>
+  );
+}
