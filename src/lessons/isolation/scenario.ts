@@ -123,8 +123,6 @@ export const scenario = lesson({
     committed: "inked",
     aborted: "erased",
     "Precedence graph": "Who’s counting on whom?",
-    "read before": "counts on",
-    " wrote": " to stay",
     "a cycle": "a circle",
     "no cycle": "no circle",
     "lost update": "missing treat",

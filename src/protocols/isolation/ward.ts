@@ -62,7 +62,7 @@ interface Seen extends Pick<Ward, "table" | "admitted" | "steps"> {
 const stores = nodeSelectors<Database>("database");
 const clients = nodeSelectors<Doctor>("client");
 const FRESH: Attempt = { number: 0, reads: [], write: null, outcome: "running" };
-const MAX_STEPS = 6;
+const MAX_STEPS = 9;
 
 function tableOf(values: Values): Table {
   if ("patients" in values) return "count";

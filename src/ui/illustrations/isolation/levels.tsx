@@ -84,13 +84,16 @@ function Picture({ facts, width, height }: PictureProps<Levels>) {
                     <Text text="yes" hue="bad" size={size} weight={800} />
                   </>
                 ) : (
-                  <At scale={row / 60}>
-                    <path
-                      d="M0 -17 Q8 -11 15 -12 Q17 10 0 18 Q-17 10 -15 -12 Q-8 -11 0 -17 Z M-6 0 L-2 5 L7 -5"
-                      strokeWidth={2.5}
-                      style={{ fill: tint("good", 0.2), stroke: color("good") }}
-                    />
-                  </At>
+                  <>
+                    <At scale={row / 46}>
+                      <path
+                        d="M0 -17 Q8 -11 15 -12 Q17 10 0 18 Q-17 10 -15 -12 Q-8 -11 0 -17 Z"
+                        strokeWidth={2}
+                        style={{ fill: tint("good", 0.2), stroke: color("good") }}
+                      />
+                    </At>
+                    <Text text="no" hue="good" size={size} weight={800} />
+                  </>
                 )}
               </At>
             ))}

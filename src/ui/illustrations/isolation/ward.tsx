@@ -134,6 +134,7 @@ function Doctor({ side, ...props }: Props & { readonly side: number }) {
       )}
       {layout === LAYOUTS.wide &&
         deciding === null &&
+        !facts.precede &&
         (answer ? <Bubble text={answer} {...bubble} /> : <Speech id={id} {...bubble} />)}
     </At>
   );
@@ -189,6 +190,7 @@ function shorten(label: string, isRequest: boolean, isNarrow: boolean): string {
 function Graph(props: Props) {
   const { facts, width } = props;
   const { size, doctor, floor } = layoutOf(props);
+  const { isForChild } = useEnvironment();
   const isCycle = facts.precede!.length === facts.doctors.length;
   const font = width < 500 ? 13 : 18;
   const [y, bend] = [0.47 * floor, 0.22 * floor];
@@ -211,7 +213,11 @@ function Graph(props: Props) {
               <Chip
                 x={width / 2}
                 y={y + lift * (bend + 14)}
-                text={`${id} read before ${other} wrote`}
+                text={
+                  isForChild
+                    ? `${id} counts on ${other} to stay`
+                    : `${id} read ${other}’s row before it changed`
+                }
                 hue={HUES[side]}
                 look="solid"
                 size={font}

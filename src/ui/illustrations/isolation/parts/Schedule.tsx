@@ -1,10 +1,23 @@
 /** The latest steps in the order that the database ran them, with a track for each doctor. */
 import type { Ward } from "../../../../protocols/isolation/ward.ts";
-import { Arrow, Chip, Head, SCENERY, Text, tint, type Hue, type Point } from "../../kit/index.ts";
+import {
+  Arrow,
+  Chip,
+  Head,
+  SCENERY,
+  Text,
+  tint,
+  useEnvironment,
+  type Hue,
+  type Point,
+} from "../../kit/index.ts";
 
 /** The colors of Ann and Bob, and of everything that they write. */
 export const HUES: readonly Hue[] = ["cyan", "indigo"];
+/** How many steps fit on a phone. */
 const SLOTS = 6;
+/** The least and the most room around a step's text. */
+const [PADDING, MAX_SPACING] = [20, 36];
 
 interface ScheduleProps {
   readonly facts: Ward;
@@ -12,13 +25,39 @@ interface ScheduleProps {
   readonly height: number;
 }
 
-export function Schedule({ facts: { steps, doctors, precede }, width, height }: ScheduleProps) {
+function wordsOf({ text, anomaly }: Ward["steps"][number], isNarrow: boolean): string {
+  if (isNarrow) return text.replace(" ", "\n").replace(", ", "+");
+  return anomaly ? `${text}\n${anomaly.replace("able read", "able")}` : text;
+}
+
+const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
+
+export function Schedule({ facts, width, height }: ScheduleProps) {
+  const { doctors, precede } = facts;
+  const { measure } = useEnvironment();
   const isNarrow = width < 500;
   const left = isNarrow ? 30 : 84;
-  const slot = (width - left - 4) / SLOTS;
+  const room = width - left - 4;
+  const slot = Math.floor(room / SLOTS);
+  const widthOf = (step: Ward["steps"][number]) =>
+    isNarrow
+      ? slot
+      : PADDING +
+        Math.max(
+          ...wordsOf(step, false)
+            .split("\n")
+            .map((line) => measure(line, 15)),
+        );
+  // The schedule shows as many of the latest steps as fit.
+  const steps = facts.steps.filter((_, i) => sum(facts.steps.slice(i).map(widthOf)) <= room);
+  const widths = steps.map(widthOf);
+  const spacing = isNarrow ? 0 : Math.min(MAX_SPACING, (room - sum(widths)) / steps.length);
   const sideOf = (id: string) => doctors.findIndex((doctor) => doctor.id === id);
   const yOf = (side: number) => height * (0.25 + 0.5 * side);
-  const placeOf = (i: number): Point => [left + (i + 0.5) * slot, yOf(sideOf(steps[i]!.by))];
+  const placeOf = (i: number): Point => [
+    left + sum(widths.slice(0, i)) + widths[i]! / 2 + (i + 0.5) * spacing,
+    yOf(sideOf(steps[i]!.by)),
+  ];
   return (
     <>
       <rect width={width} height={height} style={{ fill: SCENERY.paper }} />
@@ -56,19 +95,15 @@ export function Schedule({ facts: { steps, doctors, precede }, width, height }: 
           )
         );
       })}
-      {steps.map(({ by, kind, text, anomaly }, i) => {
+      {steps.map((step, i) => {
+        const { by, kind, anomaly } = step;
         const [x, y] = placeOf(i);
-        const words = isNarrow
-          ? text.replace(" ", "\n").replace(", ", "+")
-          : anomaly
-            ? `${text}\n${anomaly.replace("able read", "able")}`
-            : text;
         return (
           <Chip
             key={i}
             x={x}
             y={y}
-            text={words}
+            text={wordsOf(step, isNarrow)}
             size={isNarrow ? 13 : 15}
             hue={anomaly ? "bad" : kind === "abort" ? "warning" : HUES[sideOf(by)]!}
             look={
