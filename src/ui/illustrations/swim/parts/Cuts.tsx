@@ -25,7 +25,7 @@ export function OneWayCut({ a, b, path, isNamed }: OneWayCutProps) {
         <Chip
           x={x}
           y={y + (from[1] === to[1] ? -25 : 25)}
-          text={isCut(a, b) ? `${a} to ${b}` : `${b} to ${a}`}
+          text={isCut(a, b) ? `cut: ${a} to ${b}` : `cut: ${b} to ${a}`}
           hue="bad"
           size={13}
         />
