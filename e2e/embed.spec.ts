@@ -233,7 +233,7 @@ test.describe("in an iframe", () => {
     await whole.ready("raft-election");
     await expect.poll(async () => (await whole.state()).time).toBe(7_500_000);
     expect((await whole.state()).hash).toBe(hash);
-    await expect(whole.page.getByRole("banner")).toBeVisible();
+    await expect(whole.page.locator("#root").getByRole("banner")).toBeVisible();
   });
 
   test("a shared run plays from the start if the embedding page asks for that", async ({

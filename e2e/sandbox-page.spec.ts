@@ -129,7 +129,7 @@ test("links, examples, and new designs never destroy the user’s own design", a
   await expect.poll(() => sandbox.nodeIds()).toContain("cdn");
 
   await visit(page, `#/sandbox?example=${EXAMPLE}`);
-  await expect(page.getByRole("banner")).toContainText("Example:");
+  await expect(page.locator("#root").getByRole("banner")).toContainText("Example:");
   await sandbox.button("Add Raft store").click();
   await expect.poll(() => sandbox.saved(`example.${EXAMPLE}`)).toContain("add raft");
   await sandbox.button("Share").click();
