@@ -197,7 +197,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
                 x={from[0] + 4}
                 y={isAlone ? phoneY - 0.42 * phone : phoneY + 0.3 * phone + 6}
                 anchor="start"
-                text={isUnserved ? "Paid, no ticket!" : "Paid twice!"}
+                text={!isUnserved ? "Paid twice!" : isWide ? "Paid, no ticket!" : "No ticket!"}
                 hue="bad"
                 look="solid"
                 size={isWide ? 18 : 13}

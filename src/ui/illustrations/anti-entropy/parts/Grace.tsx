@@ -3,6 +3,9 @@ import type { Race, Shop } from "../../../../protocols/anti-entropy/shop.ts";
 import { At, color, EDGE, Mark, Text, tint, useEnvironment } from "../../kit/index.ts";
 import { formatTime } from "./Record.tsx";
 
+/** The label of the current time keeps its center this far from the ends, where Fay and Bob stand. */
+const NOW_MARGIN = 30;
+
 interface GraceProps {
   readonly race: Race | null;
   readonly outage: Shop["outage"];
@@ -34,7 +37,7 @@ export function Grace({ race, outage, time, left, right, y }: GraceProps) {
         strokeWidth={5}
         style={{ stroke: color("blue") }}
       />
-      <At x={xOf(time)} y={y + 32}>
+      <At x={Math.max(left + NOW_MARGIN, Math.min(right - NOW_MARGIN, xOf(time)))} y={y + 32}>
         <Text text={isForChild ? "now" : `now ${formatTime(time)}`} hue="blue" size={13} />
       </At>
       {race && !isForChild && (
