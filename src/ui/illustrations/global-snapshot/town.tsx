@@ -293,15 +293,20 @@ function Picture(props: Props) {
         />
       ))}
       {!facts.isLab &&
-        pipes.map(({ name, inlet, receiver, from, to }) => (
-          <Miscount
-            key={name}
-            {...props}
-            sender={inlet.from}
-            receiver={receiver}
-            at={along(from, to, 0.35)}
-          />
-        ))}
+        pipes.map(({ name, inlet, receiver, from, to, messages: inside }) => {
+          const [x, y] = along(from, to, 0.35);
+          // The label steps out of a pipe that has something in it, away from the pipe beside it.
+          const shift = inside.length === 0 ? 0 : Math.sign(from[0] - to[0]) * (radius + 16);
+          return (
+            <Miscount
+              key={name}
+              {...props}
+              sender={inlet.from}
+              receiver={receiver}
+              at={[x, y + shift]}
+            />
+          );
+        })}
       {deciding === null && (
         <At x={sum[0]} y={sum[1]}>
           <Sum audit={facts.audit} size={isNarrow ? 17 : 24 * scale} />

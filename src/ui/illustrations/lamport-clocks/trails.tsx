@@ -129,12 +129,20 @@ function Message({ post, ...props }: TrailProps & { readonly post: Post }) {
   const isSecret = labels === "secret" && sent.knowsSecret;
   if (receive >= 0) {
     const [x, y] = along(from, pointOf(receive), 0.5);
+    // The middle of a crossing arrow is on the middle trail, where a stone could cover its stamp.
+    const [stampX, stampY] = isCrossing ? along(from, pointOf(receive), 0.75) : [x, y];
     return (
       <>
         <Arrow from={from} to={pointOf(receive)} gap={radius + 2} hue={hue} width={3.5} />
         {labels === "clocks" && <Chip x={x} y={y} text={wordsOf(post.send)} hue={hue} />}
         {hasStamps && receive === stones.length - 1 && !props.facts.tracesPath && (
-          <Chip x={x} y={y} text={String(sent.stamp)} hue={hue} size={isLarge ? 15 : 13} />
+          <Chip
+            x={stampX}
+            y={stampY}
+            text={String(sent.stamp)}
+            hue={hue}
+            size={isLarge ? 15 : 13}
+          />
         )}
       </>
     );
