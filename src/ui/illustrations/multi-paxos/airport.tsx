@@ -155,7 +155,7 @@ function Row({
             ) : (
               <LostBag losses={losses} slot={first + i} width={wide} height={bag} />
             )}
-            {first + i === 1 && replaced !== null && !isHidden && layout.hasCharts && (
+            {first + i === 1 && replaced !== null && !isHidden && layout.hasCharts && isWide && (
               <Chip y={bag / 2 + 10} text={replaced} look="gone" size={13} />
             )}
             {!isHidden && role !== "down" && one?.ballot === winners[skipped + i] && (
