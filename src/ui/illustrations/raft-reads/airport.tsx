@@ -217,7 +217,7 @@ function Links({
           hasLabel={
             !isClient(a) &&
             !isMove &&
-            (!isCut(a, b) || shown[0]?.fate === "lost") &&
+            (!isCut(a, b) || (shown[0]?.fate === "lost" && shown[0].label === "heartbeat")) &&
             !(isCrowded && b === "n3")
           }
         />
