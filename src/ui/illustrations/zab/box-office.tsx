@@ -136,9 +136,9 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<BoxO
   // A lesson leaves out old acknowledgments, and what a new leader sends to a crashed server.
   const isRoutine = ({ label, fate, from, to }: Traveler) =>
     fate === "arrived" ? label.startsWith("stored") : isInCharge(from) && !isUp(to);
-  /** Returns the answers to a client's reads, which stay in the picture to show who gave them. */
+  /** Returns the answers to a client's reads, which stay in a wide picture to show who gave them. */
   const answersTo = (client: string) =>
-    !isLab && messages.findLast(({ from }) => from === client)?.label.includes("?")
+    !isLab && isWide && messages.findLast(({ from }) => from === client)?.label.includes("?")
       ? messages.filter(({ to, fate }) => to === client && fate === "arrived")
       : [];
   // A lost proposal leaves its trace in the booth that it was meant for.
