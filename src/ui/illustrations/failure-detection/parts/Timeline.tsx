@@ -137,14 +137,17 @@ export function Timeline({ facts, width, height, time, isBlind }: TimelineProps)
         <At x={spanX} y={yOf(1)}>
           <rect y={-row / 2} width={width - spanX} height={row} style={{ fill: SCENERY.paper }} />
           <Text x={2} y={0} anchor="start" text={span} size={size} hue="orange" />
-          <Text
-            x={Math.min(2, width - spanX - measure(word, 13) - 2)}
-            y={-Math.min(row, 22)}
-            anchor="start"
-            text={word}
-            size={13}
-            hue="orange"
-          />
+          {/* A fourth row leaves no room for the word, and that row already names the timeout. */}
+          {!timeouts && (
+            <Text
+              x={Math.min(2, width - spanX - measure(word, 13) - 2)}
+              y={-Math.min(row, 22)}
+              anchor="start"
+              text={word}
+              size={13}
+              hue="orange"
+            />
+          )}
         </At>
       )}
       {facts.beats
