@@ -141,8 +141,7 @@ test.describe("a move on the schedule", () => {
     expect(await picture!.evaluate((svg) => svg.isConnected)).toBe(true);
   });
 
-  test("follows a finger on a phone", async ({ page, browserName }) => {
-    test.skip(browserName !== "chromium", "Only Chromium can simulate a finger that moves.");
+  test("follows a finger on a phone", async ({ page }) => {
     await page.setViewportSize(SCREENS.phone);
     const [from, to] = await openSchedule(page);
     const session = await page.context().newCDPSession(page);
