@@ -313,8 +313,11 @@ test("the forecast picks a moment, and crosses out what a move prevents", async 
   expect(await axeViolations(page)).toEqual([]);
 
   // A move in the past replaces the later one, and the exercise's own crash still happens.
-  await timeline.press("Home");
-  await timeline.press("ArrowLeft");
+  // Both keys arrive before the worker can answer the first one.
+  await timeline.evaluate((slider) => {
+    for (const key of ["Home", "ArrowLeft"])
+      slider.dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true }));
+  });
   await expect(page.getByRole("timer")).toHaveText(/^1\.00\ss$/);
   await cutAndFinish();
   await expect(reader.caption).toHaveText("Solved!");

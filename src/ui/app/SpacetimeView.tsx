@@ -37,6 +37,7 @@ function mount(element: HTMLElement, lab: Lab, heard: DiagramListeners): Diagram
       if (wasPlaying) lab.playbackControls.play();
       wasPlaying = false;
     },
+    destination: () => lab.playbackControls.destination,
     visit: (event) => void lab.playbackControls.visit(event),
     why: (event) => lab.explanations.showCauses(event),
     ...heard,

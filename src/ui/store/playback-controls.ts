@@ -20,7 +20,9 @@ export function createPlaybackControls(
   { select }: Pick<SelectionActions, "select">,
 ) {
   const { playback, live } = simulation;
+  /** The target of the latest seek, until the playhead gets there. */
   let seekTo: number | null = null;
+  let isSeekQueued = false;
   let seeking: Promise<void> | null = null;
   let pendingRange: TimeRange | null = null;
 
@@ -48,15 +50,16 @@ export function createPlaybackControls(
   const seek = (to: number): Promise<void> => {
     if (seeking && page.getState().progress) simulation.stop();
     seekTo = Math.max(0, Math.round(to));
+    isSeekQueued = true;
     return (seeking ??= seekLatest());
   };
 
   const seekLatest = async (): Promise<void> => {
-    while (seekTo !== null) {
-      const to: number = seekTo;
-      seekTo = null;
-      await simulation.request({ type: "seek", to });
+    while (isSeekQueued) {
+      isSeekQueued = false;
+      await simulation.request({ type: "seek", to: seekTo! });
     }
+    seekTo = null;
     seeking = null;
   };
 
@@ -70,6 +73,14 @@ export function createPlaybackControls(
     /** The seek in progress, or null if there is none. */
     get seeking(): Promise<void> | null {
       return seeking;
+    },
+
+    /**
+     * Where the playhead will be once the pending seeks have finished, in simulated µs. Measure a relative move from
+     * here, because a key can be pressed again before the worker has answered.
+     */
+    get destination(): number {
+      return seekTo ?? live.getState().time;
     },
 
     get playing(): boolean {

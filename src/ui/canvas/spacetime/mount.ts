@@ -320,8 +320,8 @@ class MountedSpacetime implements Spacetime {
       point: (target) => this.#point(target),
       why: (event) => this.handlers.why(event),
       move: (by) => {
-        const { time, end } = this.#scene ?? { time: 0, end: 0 };
-        const to = by === "first" ? 0 : by === "last" ? end : time + by;
+        const end = this.#scene?.end ?? 0;
+        const to = by === "first" ? 0 : by === "last" ? end : this.handlers.destination() + by;
         this.handlers.seek(Math.max(0, to));
         this.handlers.rest();
       },

@@ -46,6 +46,8 @@ export interface SpacetimeHandlers {
   /** Called with a time in simulated µs as the user drags the playhead. `rest` is called when the drag ends. */
   seek(time: number): void;
   rest(): void;
+  /** Returns where the playhead will be once the pending seeks have finished, in simulated µs. */
+  destination(): number;
   /** Seeks to just after an event. */
   visit(event: number): void;
   /** Asks the page to show the chain of events that caused this event. */

@@ -50,7 +50,8 @@ export function useTimeSlider({ from, to, seek }: TimeSlider) {
       wasPlaying.current = false;
     },
     onKeyDown(event: KeyboardEvent) {
-      const { time, end } = lab.live.getState();
+      const { end } = lab.live.getState();
+      const time = lab.playbackControls.destination;
       const by = KEYS[event.key];
       const next = event.key === "Home" ? from : event.key === "End" ? end : by && time + by;
       if (next === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
