@@ -47,3 +47,24 @@ test("the search loses a write, plays that run, and stops finding it after the f
   );
   expect(lab.consoleErrors).toEqual([]);
 });
+
+test("an edit that arrives while the result is opening stays in the design", async ({ page }) => {
+  const lab = new Lab(page);
+  await page.goto("./#/sandbox");
+  await lab.ready("sandbox");
+  const search = page.getByRole("region", { name: "Break my design" });
+  await search.evaluate((region) => {
+    new MutationObserver((_, observer) => {
+      if (!region.textContent.includes("One fault breaks it")) return;
+      observer.disconnect();
+      void window.netsplit.do("set db.replication sync");
+    }).observe(region, { childList: true, subtree: true });
+  });
+  await search.getByRole("button", { name: "Find a way to break my design" }).click();
+  await expect(search).toContainText("One fault breaks it", LONG_TIMEOUT);
+  await page.evaluate(() => window.netsplit.ready);
+  await expect(search.getByRole("button", { name: "Try to break it again" })).toBeVisible();
+  await expect
+    .poll(() => page.evaluate(() => localStorage.getItem("netsplit.design.own")))
+    .toContain("replication=sync");
+});

@@ -82,7 +82,7 @@ function createDesigns(lab: Lab) {
 
   /** Runs one change at a time, so that each one sees the design that the previous one left. */
   function inTurn<T>(change: () => Promise<T>): Promise<T> {
-    const result = queue.then(change);
+    const result = lab.openings.track(() => queue.then(change));
     queue = result.catch(() => undefined);
     return result;
   }
@@ -243,13 +243,14 @@ function createDesigns(lab: Lab) {
 
     /**
      * Replaces the run with a script whose timed lines never become part of the design. Nothing is saved until the user
-     * makes an edit. `change` names the action for Undo.
+     * makes an edit. `change` names the action for Undo. `script` is called after the pending edits have been applied,
+     * so that it can include them.
      */
-    showRun(script: string, change: string, home = homeNow()): Promise<Rejection | null> {
+    showRun(script: () => string, change: string, home = homeNow()): Promise<Rejection | null> {
       return inTurn(async () => {
         const before = last;
         last = null;
-        const rejection = await replaceRun(script, home, change);
+        const rejection = await replaceRun(script(), home, change);
         if (rejection) last = before;
         return reported(rejection);
       });

@@ -137,15 +137,23 @@ function createFaultSearch(lab: Lab) {
   async function play(): Promise<void> {
     const finding = state.getState().result?.finding;
     if (!finding) return;
-    const { script, until } = subject();
+    const isTimed = (line: string): boolean => line.startsWith("at ");
     // The result's own header would undo any moves since the search.
-    const timed = finding.script.split("\n").filter((line) => line.startsWith("at "));
-    const header = script.split("\n").filter((line) => !line.startsWith("at "));
-    if (await designs.showRun([...header, ...timed].join("\n"), "breaking the design")) return;
-    playbackControls.pause();
-    await playbackControls.seek((finding.faults[0]?.at ?? finding.violations[0].at ?? 0) - LEAD_IN);
-    const { reducedMotion, speed } = page.getState();
-    if (!reducedMotion) void playbackControls.playTo(until, speed);
+    const script = (): string =>
+      [
+        ...subject()
+          .script.split("\n")
+          .filter((line) => !isTimed(line)),
+        ...finding.script.split("\n").filter(isTimed),
+      ].join("\n");
+    await lab.openings.track(async () => {
+      if (await designs.showRun(script, "breaking the design")) return;
+      playbackControls.pause();
+      const { at } = finding.faults[0] ?? finding.violations[0];
+      await playbackControls.seek((at ?? 0) - LEAD_IN);
+      const { reducedMotion, speed } = page.getState();
+      if (!reducedMotion) void playbackControls.playTo(subject().until, speed);
+    });
   }
 
   /** Leaves out exactly these goals, given by their labels. */

@@ -63,7 +63,7 @@ function Card({ example }: { readonly example: Example }) {
   async function run(index: number, withFix: boolean): Promise<void> {
     const experiment = example.experiments[index]!;
     const name = changeName(experiment, withFix);
-    const script = trialScript(example, trialsOf(experiment, withFix));
+    const script = () => trialScript(example, trialsOf(experiment, withFix));
     setOpening(name);
     const rejection = await getDesigns(lab).showRun(script, name, {
       designSource: { type: "example", id: example.id },
