@@ -1,6 +1,7 @@
 /** Checks the illustrations on a page, as the browser has laid them out. */
 import type { Page } from "@playwright/test";
 import type { Exercise } from "../../src/sdk/teaching/scenes.ts";
+import { numberOf } from "../../src/sim/parameter-range.ts";
 
 /** Returns a sentence for each text that is under 13 px, cut off, overlapped, covered, or crossed by a line. */
 export function findIllustrationProblems(page: Page): Promise<string[]> {
@@ -102,8 +103,12 @@ export function findIllustrationProblems(page: Page): Promise<string[]> {
 const IN_PANE = /^((client|lie|rule|set) |heal$)/;
 const ON_NODE = /^(?:crash|restart|pause|resume|fire|traitor) (\S+)/;
 const ON_LINK = /^(?:cut|heal|stall) ([^\s>-]+)[>-](\S+)$/;
+const BY_HANDLE = /^((?:clock|drift|latency) \S+) (\S+)$/;
 /** One line makes two groups. */
 const BY_LINE = /^(?:partition|stall) ([^|]+) \| ([^|]+)$/;
+
+const signedNumberOf = (text: string): number =>
+  (text.startsWith("-") ? -1 : 1) * numberOf(text.replace(/^[+-]/, ""));
 
 /**
  * Returns a sentence for each move in the open exercise's solution that its illustration has no way to make. A move on a
@@ -129,6 +134,7 @@ export async function findUnreachableMoves(
     if (IN_PANE.test(move)) continue;
     const [, node] = ON_NODE.exec(move) ?? [];
     const [, a, b] = ON_LINK.exec(move) ?? [];
+    const [, setting, value] = BY_HANDLE.exec(move) ?? [];
     const divided = BY_LINE.exec(move)?.slice(1).join(" ").split(" ");
     let isReachable = false;
     if (divided) {
@@ -141,7 +147,14 @@ export async function findUnreachableMoves(
       isReachable = await has(
         `:is([data-subject="link ${a} ${b}"], [data-subject="link ${b} ${a}"])`,
       );
-    else if (/^(drop|deliver|duplicate) /.test(move)) {
+    else if (setting) {
+      const stops = page.locator(`#stage [data-setting="${setting}"]`);
+      isReachable =
+        (await appears(`[data-setting="${setting}"]`)) &&
+        (await stops.first().getAttribute("data-stops"))!
+          .split(" ")
+          .some((stop) => Math.abs(Number(stop) - signedNumberOf(value!)) < 1e-6);
+    } else if (/^(drop|deliver|duplicate) /.test(move)) {
       if (i > 0) continue;
       const time = amount ? Math.round(Number(amount) * (unit === "s" ? 1e6 : 1e3)) : opens;
       await page.evaluate((to) => window.netsplit.seek(to), time);

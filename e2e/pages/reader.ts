@@ -124,7 +124,12 @@ export class Reader {
    */
   async playRole({ decisions }: RolePlay, atStep: (step: string) => Promise<void>): Promise<void> {
     const bar = this.page.getByRole("group", { name: "Choices" });
-    for (const [d, { ask, choices }] of decisions.entries()) {
+    for (const [d, { ask, choices, isTyped }] of decisions.entries()) {
+      if (isTyped) {
+        await this.waitForBeat(ask);
+        await atStep(`the blanks of decision ${d + 1}`);
+        await bar.getByRole("button", { name: "Show choices" }).click();
+      }
       const detours = choices.filter(({ right, outcome }) => !right && outcome.run);
       for (const choice of [...detours, choices.find(({ right }) => right)!]) {
         await expect(bar.getByRole("button")).toHaveCount(choices.length);

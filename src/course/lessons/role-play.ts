@@ -1,4 +1,5 @@
 /** Parses a role-play, which is a “Your turn” section that has a `you` directive and a `####` heading for each decision. */
+import { fills, numbersIn } from "../../sdk/teaching/blanks.ts";
 import type { Choice, Decision, RolePlay, Setting } from "../../sdk/teaching/scenes.ts";
 import { LessonError } from "./error.ts";
 import {
@@ -21,6 +22,7 @@ import { EXERCISE_PREFIX, parseAnswer, SOLVED_LABEL } from "./text.ts";
 const MAX_LENGTH = { question: 110, choice: 20, reply: 130 };
 const MAX_DECISIONS = 8;
 const MAX_CHOICES = 4;
+const MAX_BLANKS = 4;
 
 /** Parses a role-play, which keeps its scene's setting unless it says otherwise. @throws LessonError */
 export function parseRolePlay(section: Section, scene: Setting, runs: ReadRun): RolePlay {
@@ -63,11 +65,30 @@ function parseDecision(section: Section, setting: Setting, runs: ReadRun): Decis
   if (choices.filter(({ right }) => right).length !== 1)
     throw new LessonError(line, "exactly one choice must be correct; mark it with [x]");
   checkLength("question", section.title, line);
-  return {
-    ask: bindUnits(section.title),
-    lead: parseStep(section, line, setting.opens, runs),
-    choices,
+  let isTyped = false;
+  const typed = (): void => {
+    checkBlanks(choices, line);
+    isTyped = true;
   };
+  const lead = parseStep(section, line, setting.opens, runs, { typed });
+  return { ask: bindUnits(section.title), lead, choices, ...(isTyped && { isTyped }) };
+}
+
+/** Checks that the right choice makes a form, and that no other choice has the same numbers. */
+function checkBlanks(choices: readonly Choice[], line: number): void {
+  const answer = choices.find(({ right }) => right)!.text;
+  const numbers = numbersIn(answer);
+  if (numbers.length === 0 || numbers.length > MAX_BLANKS || /\d,\d{3}/.test(answer))
+    throw new LessonError(
+      line,
+      `“typed” needs a right choice with 1 to ${MAX_BLANKS} numbers, without thousands separators`,
+    );
+  const twin = choices.find(({ right, text }) => !right && fills(text, numbers));
+  if (twin)
+    throw new LessonError(
+      line,
+      `“typed” can’t tell “${twin.text}” from “${answer}” by its numbers`,
+    );
 }
 
 /** Parses an answer that has directives between its label and its reply. */

@@ -60,8 +60,8 @@ export interface Street {
   readonly clients: readonly NodeId[];
   /** The timestamp that the first client sent with their latest write, or else the one that they hold, if clients carry them. */
   readonly carried: { readonly stamp: string; readonly isSent: boolean } | null;
-  /** What the board under the shops explains. A `timeline` is the board without the shops. */
-  readonly topic: "stamps" | "timeline" | "counter" | "times";
+  /** What the board under the shops explains. */
+  readonly topic: "stamps" | "counter" | "times";
   /** The latest writes, oldest first. `rank` orders them by timestamp, and one `wins` if no write has a higher one. */
   readonly writes: readonly (Price & {
     at: Micros;
@@ -308,7 +308,6 @@ function plazaOf(seen: Seen, world: World): Illustration<Plaza> | null {
 
 export const streets = [
   streetOf("street", "stamps", ["n1", "n2"], ["c1", "c2"]),
-  streetOf("timeline", "timeline", ["n1", "n2"], ["c1", "c2"]),
   streetOf("counter", "counter", ["n1", "n2"], ["c1", "c2"]),
   streetOf("times", "times", ["n1", "n2"], ["c1", "c2"]),
   streetOf("alice-roams", "stamps", ["n2", "n3"], ["c1"]),

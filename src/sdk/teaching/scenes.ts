@@ -371,6 +371,8 @@ export interface Decision {
   /** Plays up to the moment before the node decides. */
   readonly lead: Step;
   readonly choices: readonly Choice[];
+  /** Set if the learner types the right choice's numbers, and sees the choices only on request. */
+  readonly isTyped?: true;
 }
 
 export interface Choice extends Answer {

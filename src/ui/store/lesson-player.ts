@@ -368,7 +368,8 @@ export class LessonPlayer {
 
   choose(option: number): void {
     const { answer, role } = this.state.getState();
-    if (role) return void this.role!.choose(option);
+    if (role && !this.role!.wantsTyping) void this.role!.choose(option);
+    if (role) return;
     const here = this.#session.part;
     if (here?.type !== "question" || answer?.shown || here.answers[option] === undefined) return;
     if (answer === null || !here.answers[answer.option]!.right) this.#answer(here, option, false);

@@ -61,6 +61,8 @@ export interface LessonPlayerState extends Position {
     readonly tried: readonly (readonly number[])[];
     /** The index of the choice whose outcome or reply is on the screen, or null while the question is. */
     readonly choice: number | null;
+    /** The index of the latest decision at which the learner asked for the choices instead of typing. */
+    readonly revealed?: number;
   } | null;
   /** The final challenge in progress, or null if there is none. */
   readonly challenge: ChallengePlayer | null;

@@ -37,6 +37,19 @@ export class RolePlayer {
     else this.session.state.setState({ role: next });
   }
 
+  /** Whether the current decision hides its choices, so that the learner has to type the answer. */
+  get wantsTyping(): boolean {
+    const { role } = this.session.state.getState();
+    if (!role || role.revealed === role.decision) return false;
+    return this.#rolePlay.decisions[role.decision]?.isTyped === true;
+  }
+
+  /** Offers the current decision's choices in place of its blanks. */
+  showChoices(): void {
+    const { role } = this.session.state.getState();
+    if (role) this.session.state.setState({ role: { ...role, revealed: role.decision } });
+  }
+
   /** Whether a role-play is open and has decisions left. */
   get isUnsolved(): boolean {
     const { role } = this.session.state.getState();

@@ -10,8 +10,7 @@ const TOY_REST = 3_000;
 const SLIDER_INTERVAL = 120;
 
 export class ToyPlayer {
-  /** The time to return to while a slider's change is being simulated, in simulated µs. */
-  #resumeAt: number | null = null;
+  #isSimulating = false;
 
   constructor(
     private readonly session: LessonSession,
@@ -20,7 +19,14 @@ export class ToyPlayer {
 
   /** Whether a slider's change is being simulated. */
   get isSimulating(): boolean {
-    return this.#resumeAt !== null;
+    return this.#isSimulating;
+  }
+
+  /** The toy's only move, which ends at a time in simulated µs. */
+  get #move(): { readonly end: number; readonly pace: number | null } | null {
+    const { part } = this.session;
+    const [move] = part?.type === "beat" ? part.moves : [];
+    return move && "to" in move && "at" in move.to ? { end: move.to.at, pace: move.pace } : null;
   }
 
   /** Starts the toy once its beat has settled, with any values that the learner chose in the meantime. */
@@ -31,13 +37,13 @@ export class ToyPlayer {
 
   /** Forgets a simulation in progress, after the session has been interrupted. */
   cancel(): void {
-    this.#resumeAt = null;
+    this.#isSimulating = false;
   }
 
   /**
    * Sets one of the toy's sliders. The runs are simulated again from the start with the new value, so this also works
-   * for a parameter that can't change during a run. Playback continues from the same time. Of the values that arrive
-   * during a simulation, as they do while a slider is dragged, only the latest is simulated next.
+   * for a parameter that can't change during a run. The outcome shows right away, and the replay follows. Of the values
+   * that arrive during a simulation, as they do while a slider is dragged, only the latest is simulated next.
    */
   async setSlider(parameter: string, value: string): Promise<void> {
     const { toy, settled } = this.session.state.getState();
@@ -50,9 +56,10 @@ export class ToyPlayer {
   /** Simulates the runs until they have the sliders' latest values, and then resumes the loop. */
   async #simulate(): Promise<void> {
     const { part, lab } = this.session;
-    if (part?.type !== "beat" || !part.run) return;
+    const time = this.#move?.end;
+    if (part?.type !== "beat" || !part.run || time === undefined) return;
     const isCurrent = this.session.interrupt();
-    const time = (this.#resumeAt = lab.live.getState().time);
+    this.#isSimulating = true;
     const { script, beside } = part.run;
     this.runs.forget();
     let values: Readonly<Record<string, string>> = {};
@@ -78,7 +85,7 @@ export class ToyPlayer {
       await wait(SLIDER_INTERVAL);
       if (!isCurrent()) return;
     }
-    this.#resumeAt = null;
+    this.#isSimulating = false;
     void this.#loop();
   }
 
@@ -98,19 +105,18 @@ export class ToyPlayer {
     const isCurrent = this.session.watch();
     const { lesson, scene } = this.session.state.getState();
     const { part, lab } = this.session;
-    if (part?.type !== "beat" || !part.run) return;
-    const [move] = part.moves;
-    if (!move || !("to" in move && "at" in move.to)) return;
+    const move = this.#move;
+    if (part?.type !== "beat" || !part.run || !move) return;
     const isPlaying = (): boolean =>
       isCurrent() && this.session.state.getState().toy?.paused === false;
     for (let rest = firstRest; isPlaying(); rest = TOY_REST) {
-      if (lab.live.getState().time >= move.to.at) {
+      if (lab.live.getState().time >= move.end) {
         await wait(rest);
         if (isPlaying()) await lab.playbackControls.seek(part.run.opens);
       }
       if (!isPlaying()) return;
       const arrived = await lab.playbackControls.playTo(
-        move.to.at,
+        move.end,
         move.pace ?? lesson!.scenes[scene]!.pace,
       );
       // Something else paused the run, such as a press on the canvas.

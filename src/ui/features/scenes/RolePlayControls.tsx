@@ -2,6 +2,7 @@ import { Check, Lightbulb, RotateCcw } from "lucide-react";
 import { useEffect, useRef } from "react";
 import { useStore } from "zustand";
 import { useTap } from "../../components/use-tap.ts";
+import { Blanks } from "./Blanks.tsx";
 import styles from "./RolePlay.module.css";
 import bar from "./SceneCaption.module.css";
 import { StarBurst } from "./Stars.tsx";
@@ -70,6 +71,8 @@ export function RolePlayControls() {
               Next
             </button>
           </>
+        ) : isAsking && settled && player.role!.wantsTyping ? (
+          <Blanks key={role.decision} choices={decision.choices} tried={role.tried.at(-1)!} />
         ) : isAsking && settled ? (
           decision.choices.map(({ text }, i) => (
             <button

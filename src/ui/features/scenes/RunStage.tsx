@@ -5,6 +5,7 @@ import type { Run } from "../../store/run.ts";
 import { Board } from "./figures/Board.tsx";
 import styles from "./figures/Board.module.css";
 import { ShownFigure } from "./figures/Figures.tsx";
+import { WhichRun } from "./figures/which-run.ts";
 import { Flags } from "./Flags.tsx";
 
 interface RunStageProps {
@@ -27,10 +28,12 @@ export function RunStage({ store, paired, children }: RunStageProps) {
   return (
     <div className={styles.split} data-side={board?.side} data-paired={paired || undefined}>
       {children}
-      {staged && board && (
-        <Board key={board.figure + board.side} name={board.figure} run={run} view={staged} />
-      )}
-      <ShownFigure run={run} />
+      <WhichRun value={store ? "bottom" : "top"}>
+        {staged && board && (
+          <Board key={board.figure + board.side} name={board.figure} run={run} view={staged} />
+        )}
+        <ShownFigure run={run} />
+      </WhichRun>
       <Flags run={run} ids={staged?.flags} />
     </div>
   );

@@ -69,6 +69,19 @@ const TOOLS: Readonly<Record<string, readonly [MenuAction["type"], string, strin
   slow: ["slow", "Click a node to slow it down.", "Click someone to slow them down."],
 };
 
+/** The instructions for the tools that have a handle in a picture, each with the child's version. */
+const HANDLES: Readonly<Record<string, readonly [string, string]>> = {
+  latency: [
+    "Drag a blue handle to change a latency.",
+    "Drag a blue dot to make the trip slower or faster.",
+  ],
+  clock: ["Drag a blue handle to set a clock.", "Drag a blue dot to change a clock."],
+  drift: [
+    "Drag a blue handle to change a clock’s rate.",
+    "Drag a blue dot to make a clock run fast or slow.",
+  ],
+};
+
 /** Returns an instruction for each tool that is used on the canvas. */
 export function instructionsOf({ exercise, manifest, isChild }: Playing): readonly Instruction[] {
   const click = isChild ? "Click someone" : "Click a node";
@@ -82,6 +95,8 @@ export function instructionsOf({ exercise, manifest, isChild }: Playing): readon
     if (trigger && !isChild)
       return { type: "fire", text: `${click} to have it ${trigger.action}.` };
     const known = TOOLS[tool] ?? TOOLS[tool.split(" ")[0]!];
+    const handle = exercise.shows ? HANDLES[tool] : undefined;
+    if (known && handle) return { type: known[0], text: handle[isChild ? 1 : 0] };
     const divides = tool === "partition" || tool === "stall |";
     return known ? { type: known[0], text: known[isChild ? 2 : 1], divides } : [];
   });

@@ -13,6 +13,7 @@ import {
   Person,
   SCENERY,
   Text,
+  Token,
   useEnvironment,
   type Drawing,
   type PictureProps,
@@ -142,6 +143,8 @@ function Message({
       (one) => one.fate === "flying" && one.from === from && one.to === to && one.id > id,
     );
   const lift = (isCrossing ? direction * (height / 2 + 1) : 0) + (isOvertaken ? height + 5 : 0);
+  const isNext = props.messages.every((one) => one.fate !== "flying" || one.progress <= progress);
+  const area = { x: -width / 2 - 5, y: -height / 2 - 4, width: width + 10, height: height + 8 };
   return (
     <At x={x} y={y - lift}>
       {content.duration >= SLOW && (isLarge || bend !== 0) && (
@@ -153,24 +156,20 @@ function Message({
         d={`M${direction * (width / 2 + 3)} -7 l${direction * 8} 7 l${-direction * 8} 7 Z`}
         style={{ fill: color("ink") }}
       />
-      <Clickable
-        subject={{ type: "message", id }}
-        x={-width / 2 - 5}
-        y={-height / 2 - 4}
-        width={width + 10}
-        height={height + 8}
-      >
-        <Balloon width={width} height={height} hue={hue} side={-direction} />
-        <Text
-          y={hasStamp ? -0.24 * height : 0}
-          text={content.post?.text ?? (isForChild ? "My wall" : "I’ve seen")}
-          size={isLarge ? 16 : 13}
-        />
-        {hasStamp && (
-          <At y={0.23 * height}>
-            <Stamp vector={content.vector} cell={cell} />
-          </At>
-        )}
+      <Clickable subject={{ type: "message", id }} {...area}>
+        <Token choices={isNext ? ["Deliver it", "Hold it back"] : []} {...area}>
+          <Balloon width={width} height={height} hue={hue} side={-direction} />
+          <Text
+            y={hasStamp ? -0.24 * height : 0}
+            text={content.post?.text ?? (isForChild ? "My wall" : "I’ve seen")}
+            size={isLarge ? 16 : 13}
+          />
+          {hasStamp && (
+            <At y={0.23 * height}>
+              <Stamp vector={content.vector} cell={cell} />
+            </At>
+          )}
+        </Token>
       </Clickable>
     </At>
   );

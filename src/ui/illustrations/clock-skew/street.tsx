@@ -4,6 +4,7 @@ import {
   At,
   Chip,
   Clickable,
+  Handle,
   hueOf,
   Link,
   Person,
@@ -20,8 +21,10 @@ import { heightOf, readout, Shop, SHOP, Trash } from "./parts/Shop.tsx";
 
 type Props = PictureProps<Street>;
 
-const BOARDS = { stamps: Stamps, timeline: Stamps, counter: Counter, times: Times };
+const BOARDS = { stamps: Stamps, counter: Counter, times: Times };
 const TOP = 9;
+/** How wrong an exercise can make a clock, in simulated µs. */
+const OFFSETS = Array.from({ length: 61 }, (_, i) => (i - 30) * 100_000);
 
 function placesOf({ width, height }: Props) {
   const isStrip = height < 250;
@@ -176,13 +179,28 @@ function Board({ height, ...props }: Props) {
   return <Undecided texts={texts} width={width} height={height} />;
 }
 
+/** Lets the learner wind each shop's clock along the bottom of its front. */
+function Winders(props: Props) {
+  const { xs, half, ground, measures } = placesOf(props);
+  return props.facts.shops.map(({ id }, side) => (
+    <Handle
+      key={id}
+      setting={`clock ${id}`}
+      stops={OFFSETS}
+      at={(offset) => [
+        xs[side]! + ((half - 18) * offset) / OFFSETS.at(-1)!,
+        ground - measures.sill / 2,
+      ]}
+    />
+  ));
+}
+
 function Picture(props: Props) {
   const { facts, width, height, time, deciding } = props;
   const { isForChild } = useEnvironment();
   const { isStrip, isSmall, measures, xs, half, curb, ground } = placesOf(props);
   const isHidden = (id: string) => deciding !== null && deciding !== id;
-  if (height < ground || facts.topic === "timeline")
-    return <Stamps facts={facts} width={width} height={height} />;
+  if (height < ground) return <Stamps facts={facts} width={width} height={height} />;
   const isWide = width >= 500;
   const strip = { x: 2 * half + 16, width: width - 4 * half - 110 };
   return (
@@ -243,6 +261,7 @@ function Picture(props: Props) {
         <>
           <Wire {...props} />
           <Sidewalk {...props} />
+          <Winders {...props} />
           <At y={curb}>
             <rect width={width} height={height - curb} style={{ fill: SCENERY.paper }} />
             <Board {...props} height={height - curb - 2} />

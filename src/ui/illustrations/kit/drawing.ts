@@ -57,6 +57,20 @@ interface Action {
   openMenu?(at: { x: number; y: number }): void;
 }
 
+/** A number that the learner can change. Durations are in simulated µs, and 50% is 0.5. */
+export interface Dial {
+  readonly label: string;
+  /** The values that it can have, in ascending order. */
+  readonly stops: readonly number[];
+  readonly value: number;
+  /** Whether every value takes effect during a drag. Otherwise, only the last one does. */
+  readonly isLive: boolean;
+  format(this: void, value: number): string;
+  /** Called when a drag starts. */
+  grab(): void;
+  set(value: number): Promise<unknown>;
+}
+
 /** What the kit's parts need to know about the page. */
 export interface Environment {
   /** Returns the width of text as it will be shown, with display names, in the drawing's units. */
@@ -83,6 +97,8 @@ export interface Environment {
   isCutEitherWay(this: void, a: string, b: string): boolean;
   /** Returns what a click on the subject does right now, if anything. */
   actionOn(this: void, subject: Subject): Action | null;
+  /** Returns the dial for a setting such as `set ttl`, if the learner can change it right now. */
+  dialFor(this: void, setting: string, stops?: readonly number[]): Dial | null;
 }
 
 export const EnvironmentContext = createContext<Environment | null>(null);

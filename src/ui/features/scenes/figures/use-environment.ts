@@ -1,7 +1,6 @@
 /** Connects an illustration to the page: its display names, its run, and the open exercise or role-play. */
-import { useContext, useEffect, useReducer, useState } from "react";
+import { useContext, useEffect, useReducer } from "react";
 import { useStore } from "zustand";
-import { keepTrying } from "../../../../loading/download.ts";
 import { namesAt } from "../../../../worker/messages/names.ts";
 import { siteUrl } from "../../../components/address.ts";
 import { useLab, usePage } from "../../../components/lab-context.ts";
@@ -10,6 +9,8 @@ import type { Subject, Environment } from "../../../illustrations/kit/drawing.ts
 import type { Run } from "../../../store/run.ts";
 import { withWrongAnswers, wrongAnswersIn } from "../../overlays/wrong-answers.ts";
 import { useLessonPlayer } from "../use-lesson-player.ts";
+import { useCode } from "./use-code.ts";
+import { useDials } from "./use-dials.ts";
 
 let ruler: CanvasRenderingContext2D | undefined;
 let family = "";
@@ -33,15 +34,6 @@ function useFontChanges(): void {
 
 const loadMoves = () => import("../../../store/exercise-moves.ts");
 
-/** Returns the code that lists an exercise's moves, once an exercise has needed it and it has loaded. */
-function useMoves(isNeeded: boolean) {
-  const [moves, setMoves] = useState<Awaited<ReturnType<typeof loadMoves>> | null>(null);
-  useEffect(() => {
-    if (isNeeded) void keepTrying(loadMoves).then(setMoves);
-  }, [isNeeded]);
-  return moves;
-}
-
 /** Returns what the kit needs, and the learner's node if it has yet to make the current choice. */
 export function usePageEnvironment(run: Run): [Environment, deciding: string | null] {
   useFontChanges();
@@ -52,10 +44,12 @@ export function usePageEnvironment(run: Run): [Environment, deciding: string | n
   const lab = useLab();
   const player = useLessonPlayer();
   const { lesson, scene, role, settled, exercise } = useStore(player.state);
-  const code = useMoves(exercise !== null);
+  const code = useCode(loadMoves, exercise !== null);
+  const dialFor = useDials(run);
   const rolePlay = role ? lesson?.scenes[scene]?.rolePlay : undefined;
   const isAsking = player.role?.isAsking === true;
-  const offered = isAsking && settled ? (rolePlay?.decisions[role!.decision]?.choices ?? []) : [];
+  const isChoosing = isAsking && settled && !player.role!.wantsTyping;
+  const offered = isChoosing ? (rolePlay?.decisions[role!.decision]?.choices ?? []) : [];
   const names = namesAt(manifest, level);
   const isForChild = level === "five";
   const you = rolePlay?.you ?? null;
@@ -101,6 +95,7 @@ export function usePageEnvironment(run: Run): [Environment, deciding: string | n
     isCut,
     isCutEitherWay: (a, b) => isCut(a, b) || isCut(b, a),
     actionOn,
+    dialFor,
   };
   return [environment, isAsking ? you : null];
 }

@@ -159,6 +159,15 @@ export function Handset(props: HandsetProps) {
           <Stamp vector={vector} cell={cell} />
         </At>
       )}
+      {you === id && (
+        <Clickable
+          subject={{ type: "choice", label: "Deliver it" }}
+          x={10 - width / 2}
+          y={top + 3}
+          width={width - 20}
+          height={height - tray - top - 17}
+        />
+      )}
       {chat.map((line, i) => {
         const { sender, text, isEarly } = line;
         const words = sender === id ? text : `${sender}: ${text}`;
@@ -189,6 +198,15 @@ export function Handset(props: HandsetProps) {
         hasTray && (
           <At y={height - tray - 7}>
             <Tray {...props} height={tray} />
+            {you === id && (
+              <Clickable
+                subject={{ type: "choice", label: "Hold it back" }}
+                x={10 - width / 2}
+                y={0}
+                width={width - 20}
+                height={tray - 2}
+              />
+            )}
           </At>
         )
       )}

@@ -8,6 +8,7 @@ import {
   Emblem,
   Envelope,
   FAINT,
+  Handle,
   hueOf,
   Mark,
   Text,
@@ -41,7 +42,7 @@ const TIE_MARGIN = 34;
 const NUMBER = { depth: 24, reach: 19 };
 
 /** Links each write's true time to its timestamp. Where arrows cross, the later write has the earlier timestamp. */
-export function Stamps({ facts: { writes }, width, height }: BoardProps) {
+export function Stamps({ facts: { writes, shops }, width, height }: BoardProps) {
   const isNarrow = width < 500;
   const [left, right, size] = isNarrow ? [58, width - 12, 13] : [104, width - 24, 15];
   const [top, bottom] = [size + 13, height - size - 13];
@@ -153,6 +154,13 @@ export function Stamps({ facts: { writes }, width, height }: BoardProps) {
           </g>
         );
       })}
+      {writes[0] && shops[0]!.memory === null && (
+        <Handle
+          setting="set skew"
+          at={(skew) => [xOf((writes[0]!.at + skew) / 1e6), bottom - 5]}
+          isBare
+        />
+      )}
     </>
   );
 }

@@ -1,0 +1,101 @@
+/** Tests acting directly on a picture: dragging a handle, carrying a token, and typing an answer. */
+import { expect, test, type Page } from "@playwright/test";
+import { centerOf, dragWithMouse } from "./pages/drag.ts";
+import { Lab } from "./pages/lab.ts";
+import { Reader } from "./pages/reader.ts";
+import { axeViolations } from "./pages/scan.ts";
+
+test.use({ contextOptions: { reducedMotion: "reduce" } });
+
+const knobOf = (page: Page, setting: string) =>
+  centerOf(page.locator(`[data-setting="${setting}"] circle`).first());
+
+test("a toy's handle shows each value's outcome during the drag", async ({ page }) => {
+  const lab = new Lab(page);
+  await page.goto("./#/clock-skew?scene=3.4");
+  const top = page.locator("[data-run=top]");
+  const slider = page.getByRole("slider", { name: "Clock skew", exact: true });
+  await expect(top).toContainText("Lost updates: 1");
+  const knob = await knobOf(page, "set skew");
+  await dragWithMouse(page, knob, { x: knob.x - 200, y: knob.y + 40 });
+  await expect(top).toContainText("Lost updates: 0");
+  await expect(slider).toHaveAttribute("aria-valuetext", "0 s");
+
+  await page.keyboard.press("Escape");
+  await page.mouse.up();
+  await expect(slider).toHaveAttribute("aria-valuetext", "1 s");
+  await expect(top).toContainText("Lost updates: 1");
+
+  await page.getByRole("slider", { name: "Clock skew, in the picture" }).press("ArrowLeft");
+  await expect(slider).toHaveAttribute("aria-valuetext", "990 ms");
+  await expect(page).toHaveURL(/scene=3\.4$/);
+  expect(await axeViolations(page)).toEqual([]);
+  expect(lab.consoleErrors).toEqual([]);
+});
+
+test("in an exercise, a drag is one move, which can fail or win", async ({ page }) => {
+  const lab = new Lab(page);
+  const reader = new Reader(page);
+  await page.goto("./#/clock-skew?scene=1.exercise");
+  const moves = reader.text.getByRole("button", { name: /clock is now/ });
+  const windAndFinish = async (by: number): Promise<void> => {
+    const knob = await knobOf(page, "clock n2");
+    await dragWithMouse(page, knob, { x: knob.x + by, y: knob.y });
+    await expect(moves).toHaveCount(0);
+    await page.mouse.up();
+    await expect(moves).toHaveCount(1);
+    await page.evaluate(() => window.netsplit.seek(6_800_001));
+  };
+  await windAndFinish(-25);
+  await expect(reader.caption).toContainText("Right direction");
+  await reader.button("Rewind").click();
+  await expect(moves).toHaveCount(0);
+  await windAndFinish(-90);
+  await expect(reader.caption).toHaveText("Solved!");
+  await expect(page.locator("[data-setting]")).toHaveCount(0);
+  expect(lab.consoleErrors).toEqual([]);
+});
+
+test("a token makes the choice that it's dropped on, and otherwise goes back", async ({ page }) => {
+  const reader = new Reader(page);
+  await page.goto("./#/causal-broadcast?scene=4.exercise");
+  const token = page.locator("[data-token] rect").first();
+  const home = await centerOf(token);
+  await dragWithMouse(page, home, { x: home.x - 120, y: home.y + 200 });
+  await page.mouse.up();
+  await expect.poll(() => centerOf(token)).toEqual(home);
+  await expect(reader.caption).toContainText("Drag it");
+
+  await dragWithMouse(page, home, await centerOf(reader.button("Choose Hold it back")));
+  await page.mouse.up();
+  await expect(reader.caption).toContainText("nothing to wait for");
+  await expect.poll(() => centerOf(token)).toEqual(home);
+  await dragWithMouse(page, home, await centerOf(reader.button("Choose Deliver it")));
+  await page.mouse.up();
+  await expect(reader.button("Continue")).toBeVisible();
+});
+
+test("a typed answer plays out as the choice that has its numbers", async ({ page }) => {
+  const reader = new Reader(page);
+  const choices = page.getByRole("group", { name: "Choices" });
+  await page.goto("./#/clock-skew?scene=5.exercise");
+  await choices.getByRole("button", { name: "6.1 s" }).click();
+  await reader.button("Continue").click();
+  const answer = async (...numbers: string[]): Promise<void> => {
+    for (const [i, number] of numbers.entries())
+      await page.getByRole("textbox", { name: `Number ${i + 1} of 2` }).fill(number);
+    await page.keyboard.press("Enter");
+  };
+  await expect(page.getByRole("textbox").first()).toBeFocused();
+  expect(await axeViolations(page)).toEqual([]);
+
+  // The digit keys must not pick a choice that is hidden.
+  await reader.text.press("3");
+  await answer("6.1", "4");
+  await expect(choices).toContainText("Not quite");
+  await answer("1.8", "1");
+  await expect(page.getByText(/^Violated/)).toBeVisible();
+  await reader.button("Try again").click();
+  await answer("6,1", "5");
+  await expect(reader.button("Continue")).toBeVisible();
+});

@@ -1,0 +1,50 @@
+import { use } from "react";
+import { useStore } from "zustand";
+import { useLab, usePage } from "../../../components/lab-context.ts";
+import type { Environment } from "../../../illustrations/kit/drawing.ts";
+import type { Run } from "../../../store/run.ts";
+import { useLessonPlayer } from "../use-lesson-player.ts";
+import { useCode } from "./use-code.ts";
+import { WhichRun } from "./which-run.ts";
+
+const loadDials = () => import("./dials.ts");
+
+/** Connects a picture's handles to the open toy or exercise. */
+export function useDials(run: Run): Environment["dialFor"] {
+  const lab = useLab();
+  const player = useLessonPlayer();
+  const which = use(WhichRun);
+  const manifest = usePage((page) => page.manifest);
+  const { lesson, scene, part, toy, exercise, settled } = useStore(player.state);
+  const code = useCode(loadDials, (toy ?? exercise) !== null);
+  return (setting, stops = []) => {
+    if (!code || !manifest) return null;
+    const { playing } = player.exercise;
+    if (playing) {
+      const scale = !exercise?.status?.met && code.exerciseScale(setting, stops, playing, run);
+      if (!scale) return null;
+      return {
+        ...scale,
+        isLive: false,
+        grab: () => void player.exercise.seek(lab.playbackControls.destination),
+        set: (value) => lab.interventions.tryIntervene(`${setting} ${scale.write(value)}`),
+      };
+    }
+    const beat = lesson?.scenes[scene]?.parts[part];
+    const sliders = toy && settled && beat?.type === "beat" ? beat.sliders : undefined;
+    const slider = sliders?.find(
+      ({ parameter, runs }) => setting === `set ${parameter}` && [which, "both"].includes(runs),
+    );
+    if (!slider) return null;
+    const id = slider.parameter;
+    const scale = code.toyScale(slider, manifest, toy!.values[id] ?? run.settings.parameters[id]);
+    return (
+      scale && {
+        ...scale,
+        isLive: true,
+        grab: () => undefined,
+        set: (value) => player.toy.setSlider(id, scale.write(value)),
+      }
+    );
+  };
+}

@@ -1,0 +1,92 @@
+/** Something that the learner can carry to one of a role-play's choices. */
+import { useState, type PointerEvent, type ReactNode } from "react";
+import type { Point } from "./Arrow.tsx";
+import { useEnvironment } from "./drawing.ts";
+import { followDrag } from "./follow-drag.ts";
+import styles from "./kit.module.css";
+
+interface TokenProps {
+  /** The labels of the choices that it can be carried to. */
+  readonly choices: readonly string[];
+  /** The area that can be grabbed, from its top left corner. */
+  readonly x: number;
+  readonly y: number;
+  readonly width: number;
+  readonly height: number;
+  readonly children: ReactNode;
+}
+
+/** A shorter drag is a slip of the hand, in CSS pixels. */
+const MIN_DRAG = 16;
+/** A drop counts this far outside a choice's area, in CSS pixels. */
+const MARGIN = 10;
+
+/** Returns the smallest of the picture's open choices that is under a point of the window. */
+function choiceAt(picture: SVGSVGElement, { x, y }: DOMPoint): SVGElement | undefined {
+  return [...picture.querySelectorAll<SVGElement>(`.${styles.target}`)]
+    .map((target) => ({ target, box: target.getBoundingClientRect() }))
+    .filter(({ box }) => Math.abs(x - box.x - box.width / 2) <= box.width / 2 + MARGIN)
+    .filter(({ box }) => Math.abs(y - box.y - box.height / 2) <= box.height / 2 + MARGIN)
+    .toSorted((a, b) => a.box.width * a.box.height - b.box.width * b.box.height)[0]?.target;
+}
+
+/**
+ * Makes its children draggable while a role-play offers one of `choices`. Dropping them on a `Clickable` choice makes
+ * that choice, and anywhere else they go back. Draw it last, so that it passes over the rest of the picture.
+ */
+export function Token({ choices, children, ...area }: TokenProps) {
+  const { actionOn } = useEnvironment();
+  const [offset, setOffset] = useState<Point | null>(null);
+  if (!choices.some((label) => actionOn({ type: "choice", label }))) return children;
+
+  function onPointerDown(event: PointerEvent<SVGGElement>): void {
+    if (event.button !== 0) return;
+    const picture = event.currentTarget.ownerSVGElement!;
+    const toPicture = event.currentTarget.getScreenCTM()!.inverse();
+    const pressed = new DOMPoint(event.clientX, event.clientY);
+    const start = pressed.matrixTransform(toPicture);
+    let target: SVGElement | undefined;
+    followDrag(event, {
+      move(pointer) {
+        const { x, y } = pointer.matrixTransform(toPicture);
+        setOffset([x - start.x, y - start.y]);
+        target?.removeAttribute("data-under-token");
+        const isFar = Math.hypot(pointer.x - pressed.x, pointer.y - pressed.y) >= MIN_DRAG;
+        target = isFar ? choiceAt(picture, pointer) : undefined;
+        target?.setAttribute("data-under-token", "");
+      },
+      end(isDropped) {
+        setOffset(null);
+        target?.removeAttribute("data-under-token");
+        if (isDropped) target?.dispatchEvent(new MouseEvent("click", { bubbles: true }));
+      },
+    });
+  }
+
+  return (
+    // The choices are buttons of their own, so the keyboard doesn't need the token.
+    // oxlint-disable-next-line jsx-a11y/no-static-element-interactions, jsx-a11y/click-events-have-key-events
+    <g
+      data-token
+      className={styles.draggable}
+      onPointerDown={onPointerDown}
+      onClick={(event) => event.stopPropagation()}
+    >
+      <g
+        className={offset ? styles.carried : styles.moves}
+        style={{ transform: `translate(${offset?.[0] ?? 0}px, ${offset?.[1] ?? 0}px)` }}
+      >
+        <rect {...area} rx={10} className={styles.plate} />
+        {children}
+        <g transform={`translate(${area.x + area.width} ${area.y})`}>
+          {!offset && <circle r={10} className={styles.ripple} />}
+          <circle r={10} className={styles.knob} />
+          <path
+            d="M-4 -2 L-6 0 L-4 2 M4 -2 L6 0 L4 2 M-2 -4 L0 -6 L2 -4 M-2 4 L0 6 L2 4"
+            className={styles.arrows}
+          />
+        </g>
+      </g>
+    </g>
+  );
+}
