@@ -2,6 +2,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { expect, test, type Page } from "@playwright/test";
 import { readFinalChallengeFile } from "../tools/vite/lessons.ts";
+import { swipe } from "./pages/drag.ts";
 import { Lab } from "./pages/lab.ts";
 import { expectLegibleCloseUps, SCREENS } from "./pages/legibility.ts";
 import { LESSONS } from "./pages/lessons.ts";
@@ -144,15 +145,7 @@ test.describe("a move on the schedule", () => {
   test("follows a finger on a phone", async ({ page }) => {
     await page.setViewportSize(SCREENS.phone);
     const [from, to] = await openSchedule(page);
-    const session = await page.context().newCDPSession(page);
-    const touch = (type: "touchStart" | "touchMove" | "touchEnd", ...xs: number[]) =>
-      session.send("Input.dispatchTouchEvent", {
-        type,
-        touchPoints: xs.map((x) => ({ x, y: from!.y })),
-      });
-    await touch("touchStart", from!.x);
-    for (let x = from!.x; x > to!.x; x -= 20) await touch("touchMove", x);
-    await touch("touchEnd");
+    await swipe(page, from!, to!);
     await expectEarliestCrash(page);
     await expect(option(page, MOVE, "Before it decides")).toBeInViewport();
   });

@@ -1,4 +1,5 @@
 import { expect, test } from "@playwright/test";
+import { swipe } from "./pages/drag.ts";
 import { Lab } from "./pages/lab.ts";
 
 test("on a phone, the canvas is on top, the playback bar is at the bottom, and panels open as sheets", async ({
@@ -50,17 +51,7 @@ test("a partition can be drawn with a finger @fast", async ({ page }) => {
   const [n1, n2, n3, n4] = [await box("n1"), await box("n2"), await box("n3"), await box("n4")];
   const y = (Math.max(n1.y + n1.height, n2.y + n2.height) + Math.min(n3.y, n4.y)) / 2;
   const stage = (await page.locator("canvas").first().boundingBox())!;
-  const finger = await page.context().newCDPSession(page);
-  const touch = async (type: "touchStart" | "touchMove" | "touchEnd", x?: number) =>
-    finger.send("Input.dispatchTouchEvent", {
-      type,
-      touchPoints: x === undefined ? [] : [{ x, y }],
-    });
-  await touch("touchStart", stage.x + stage.width - 4);
-  for (let share = 0.9; share > 0.05; share -= 0.1)
-    await touch("touchMove", stage.x + stage.width * share);
-  await touch("touchMove", stage.x + 4);
-  await touch("touchEnd");
+  await swipe(page, { x: stage.x + stage.width - 4, y }, { x: stage.x + 4, y });
   await expect(lab.link("n1", "n3")).toHaveAccessibleName(/cut/);
   await expect(lab.link("n1", "n2")).not.toHaveAccessibleName(/cut/);
 });

@@ -31,6 +31,12 @@ test.each([
   [/`does bob note delivered: text=Friday\?`/, "", "the right choice continues the run"],
   ["`run 4-bob-never-waits` `opens 1.13s`", "", "to show where a wrong choice leads"],
   ["_Neither_", "_Neither of those two messages_", "at most 20 characters"],
+  ["`to 0.73s`", "`to 0.73s` `typed`", "needs a right choice with 1 to 4 numbers"],
+  [
+    /`to 1.53s`([^]*)_One_([^]*)_Two_/,
+    "`to 1.53s` `typed`$1_2 more_$2_2_",
+    "can’t tell “2 more” from “2”",
+  ],
   ["**Solved:** You put", "You put", "ends with a **Solved:** paragraph"],
   ["**Solved:** You put", "**Solved:** Yes.\n\n### Your turn: Again.\n\n", "only one “Your turn”"],
 ])("replacing %s with “%s” is an error", (old, text, message) => {

@@ -1,7 +1,7 @@
 import { useStore } from "zustand";
-import { moveTimeOf, optionsOf } from "../../../worker/messages/plan.ts";
+import { formatScore, moveTimeOf, optionsOf } from "../../../worker/messages/plan.ts";
 import { useRun } from "../../components/lab-context.ts";
-import { useWidth } from "../../components/use-width.ts";
+import { useWidth } from "../../components/use-measurement.ts";
 import type { ChallengePlayer } from "../../store/challenge-player.ts";
 import { timeTicks } from "../scenes/figures/time-ticks.ts";
 import { MoveTrack } from "./MoveTrack.tsx";
@@ -63,11 +63,15 @@ export function Schedule({ player }: { readonly player: ChallengePlayer }) {
           </div>
         );
       })}
+      <p className={styles.hint}>
+        Drag {timed.length > 1 ? "each move" : "the move"} to its moment:
+      </p>
       {timed.map(([i, question]) => (
         <div key={question.label} className={styles.move}>
           <p aria-hidden="true">
             <b>
               {question.label}: <strong>{chosen[i]!.label}</strong>
+              {chosen[i]!.cost !== 0 && ` (${formatScore(challenge.scoring, chosen[i]!.cost)})`}
             </b>
             {moveTimeOf(chosen[i]!) !== null && (
               <small>{question.options.find((option) => moveTimeOf(option) === null)?.label}</small>

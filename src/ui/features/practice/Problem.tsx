@@ -6,7 +6,7 @@ import { Button } from "../../components/Button.tsx";
 import { LazyBoundary } from "../../components/LazyBoundary.tsx";
 import { asWritten, NamesContext } from "../../components/names-context.ts";
 import { Segmented } from "../../components/Segmented.tsx";
-import { useWidth } from "../../components/use-width.ts";
+import { useWidth } from "../../components/use-measurement.ts";
 import { markProblemSeen } from "../../store/practice/seen.ts";
 import { requestGrade } from "../../store/practice/worker.ts";
 import { loadProblem } from "./load-problem.ts";

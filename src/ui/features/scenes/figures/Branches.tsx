@@ -3,7 +3,7 @@ import type { Tree, TreeBlock } from "../../../../worker/messages/frame.ts";
 import { usePage } from "../../../components/lab-context.ts";
 import { NamesContext } from "../../../components/names-context.ts";
 import styles from "./Branches.module.css";
-import { fontSizeOf, useMeasurement } from "./use-measurement.ts";
+import { fontSizeOf, useMeasurement } from "../../../components/use-measurement.ts";
 import { colors } from "./colors.ts";
 import { layOut, longest, type Placed } from "./tree-layout.ts";
 

@@ -5,7 +5,7 @@ import { NamesContext } from "../../../components/names-context.ts";
 import { seconds } from "../../times.ts";
 import { colors, isPlain } from "./colors.ts";
 import styles from "./Lines.module.css";
-import { fontSizeOf, useMeasurement } from "./use-measurement.ts";
+import { fontSizeOf, useMeasurement } from "../../../components/use-measurement.ts";
 import { placeLabels } from "./span-labels.ts";
 import { timeTicks } from "./time-ticks.ts";
 

@@ -7,7 +7,7 @@ import { colors } from "./colors.ts";
 import { overlap, placeLabels } from "./spacetime-labels.ts";
 import { layOutSpacetime } from "./spacetime-layout.ts";
 import styles from "./Spacetime.module.css";
-import { fontSizeOf, useMeasurement } from "./use-measurement.ts";
+import { fontSizeOf, useMeasurement } from "../../../components/use-measurement.ts";
 
 /** The order in which processes take the theme's numbered colors, so that neighbors differ the most. */
 const PALETTE = [1, 4, 2, 8, 6, 7, 5, 3];

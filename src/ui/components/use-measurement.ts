@@ -26,6 +26,13 @@ export function useMeasurement<E extends Element, T>(
   return [ref, value];
 }
 
+const widthOf = (element: Element): number => element.clientWidth;
+
+/** Returns a ref for an element, and the element's width in CSS pixels, which is 0 until it has been measured. */
+export function useWidth() {
+  return useMeasurement<HTMLDivElement, number>(widthOf, 0);
+}
+
 /** Returns an element's font size in CSS pixels. */
 export function fontSizeOf(element: Element): number {
   return Number.parseFloat(getComputedStyle(element).fontSize);
