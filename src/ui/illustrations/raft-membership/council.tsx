@@ -6,7 +6,9 @@ import {
   At,
   Chip,
   color,
+  Handle,
   Link,
+  Panel,
   SCENERY,
   useEnvironment,
   type Drawing,
@@ -132,9 +134,8 @@ function useHealable(ids: readonly string[]): readonly string[] {
 
 function Picture(props: PictureProps<Assembly>) {
   const { width, height, deciding } = props;
-  const { isCut, isForChild } = useEnvironment();
+  const { isCut, isForChild, isLab, dialFor } = useEnvironment();
   const isWide = width > 500;
-  const { isLab } = useEnvironment();
   // In the lab, the servers that Alice can reach come first, so that a partition needs only one wall.
   const sideOf = ({ id }: Member) => Number(isLab && isCut("c1", id));
   const members = props.facts.members.toSorted((a, b) => sideOf(a) - sideOf(b));
@@ -159,6 +160,9 @@ function Picture(props: PictureProps<Assembly>) {
     );
   const { banner, top, board, floor, bench } = isWide ? WIDE : NARROW;
   const pitch = width / facts.members.length;
+  // The toy's voters are the first servers in the row.
+  const voters = dialFor("set voters")?.value;
+  const rail = top - (isWide ? 44 : 27);
   return (
     <>
       {backdrop}
@@ -171,6 +175,20 @@ function Picture(props: PictureProps<Assembly>) {
         style={{ fill: isForChild ? SCENERY.grass : SCENERY.sand }}
       />
       <Banner tour={facts} width={width} height={banner} isHidden={false} />
+      {voters && (
+        <>
+          <Panel x={1} y={rail} width={voters * pitch - 2} height={floor - rail - 4} hue="blue" />
+          <Chip
+            x={10}
+            y={rail}
+            anchor="start"
+            text={`${voters} ${isForChild ? "players" : "voters"}`}
+            hue="blue"
+            look="solid"
+            size={isWide ? 16 : 13}
+          />
+        </>
+      )}
       {facts.members.slice(1).map(
         ({ id }, i) =>
           hasWall(ids[i]!, id) && (
@@ -222,6 +240,7 @@ function Picture(props: PictureProps<Assembly>) {
         isLarge={isWide}
         isCounted={facts.isCounted && deciding === null}
       />
+      <Handle setting="set voters" at={(count) => [Math.min(count * pitch, width - 14), rail]} />
     </>
   );
 }
