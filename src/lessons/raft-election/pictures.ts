@@ -37,6 +37,11 @@ export interface Cluster {
   readonly longest: Micros;
 }
 
+export interface Race extends Cluster {
+  /** Whether the track's length shows the timeout. Otherwise, the track fills the picture. */
+  readonly isToScale: boolean;
+}
+
 export interface Hall extends Cluster {
   /** What the picture shows in front of the servers. */
   readonly front: "ballots" | "majorities" | "logs" | "tour";
@@ -80,6 +85,14 @@ const hallOf = (
   facts: { ...clusterIn(world), front, booked },
 });
 
+const raceMetric = (id: string, isToScale: boolean) =>
+  figureMetric(id, (world): Illustration<Race> => ({
+    type: "illustration",
+    name: "raft-election/race",
+    title: "The election timers",
+    facts: { ...clusterIn(world), isToScale },
+  }));
+
 export const pictures = [
   figureMetric("hall", (world) =>
     serversOf(world).length > SEATS ? null : hallOf(world, "ballots"),
@@ -96,12 +109,8 @@ export const pictures = [
     read: () => [],
     figure: (booked, world) => hallOf(world, "tour", booked),
   }),
-  figureMetric("race", (world) => ({
-    type: "illustration",
-    name: "raft-election/race",
-    title: "The election timers",
-    facts: clusterIn(world),
-  })),
+  raceMetric("race", false),
+  raceMetric("race-to-scale", true),
   figureMetric("states", (world) => ({
     type: "illustration",
     name: "raft-election/states",

@@ -1,5 +1,5 @@
 /** The election timers as a race. A server that reaches the bell starts an election, and a reset sends it back. */
-import type { Cluster } from "../../../lessons/raft-election/pictures.ts";
+import type { Race } from "../../../lessons/raft-election/pictures.ts";
 import {
   At,
   Chip,
@@ -7,6 +7,7 @@ import {
   color,
   Crown,
   EDGE,
+  Handle,
   Head,
   hueOf,
   Person,
@@ -24,6 +25,12 @@ import { roleOf } from "./parts/layout.ts";
 
 /** How long a runner's pair of steps takes, in simulated µs. */
 const STRIDE = 160_000;
+/** The longest timer that a track can show to scale, in simulated µs. */
+const FULL_TRACK = 8e6;
+/** The height of the strip under a track that is drawn to scale. */
+const RULER = 38;
+
+const seconds = (micros: number): number => Number((micros / 1e6).toFixed(2));
 
 interface RunnerProps {
   readonly id: string;
@@ -77,14 +84,20 @@ function Bell({ size, isRinging }: { readonly size: number; readonly isRinging: 
   );
 }
 
-function Picture({ facts: { servers, longest }, width, height, time }: PictureProps<Cluster>) {
+function Picture({ facts, width, height, time }: PictureProps<Race>) {
+  const { servers, longest, isToScale } = facts;
   const { nodeOf, isForChild } = useEnvironment();
   const isWide = width > 500;
   const isFull = height > 250;
   const top = isFull ? (isWide ? 74 : 56) : 2;
-  const track = (height - top - 2) / servers.length;
+  const track = (height - top - (isToScale ? RULER : 2)) / servers.length;
   const size = Math.min(isWide ? 54 : 36, track - 5);
-  const [start, finish] = [size / 2 + 8, width - (isWide ? 250 : 116)];
+  const [start, end] = [size / 2 + 8, width - (isWide ? 250 : 116)];
+  const finishOf = (timer: number): number =>
+    size + 8 + (end - size - 8) * Math.min(1, timer / FULL_TRACK);
+  const finish = isToScale ? finishOf(longest) : end;
+  const bell = finish + (isWide ? 32 : 21);
+  const hasRoomForCrown = finish > start + 1.8 * size;
   const alice = nodeOf("c1");
   return (
     <>
@@ -95,7 +108,9 @@ function Picture({ facts: { servers, longest }, width, height, time }: PicturePr
           <Speech id="c1" x={0.36 * top} side="right" size={isWide ? 16 : 13} />
         </At>
       )}
-      {isFull && <Text x={finish + 20} y={top - 16} text="Time’s up!" size={isWide ? 19 : 14} />}
+      {isFull && !isToScale && (
+        <Text x={finish + 20} y={top - 16} text="Time’s up!" size={isWide ? 19 : 14} />
+      )}
       {servers.map((server, i) => {
         const { id, role, term, due } = server;
         const left = due === null ? null : Math.max(0, due - time);
@@ -103,6 +118,7 @@ function Picture({ facts: { servers, longest }, width, height, time }: PicturePr
           left === null
             ? start
             : finish - size / 2 - (finish - size / 2 - start) * Math.min(1, left / longest);
+        const isNearStart = x < (isWide ? 84 : 64);
         const hue =
           role === "leader"
             ? "orange"
@@ -156,21 +172,25 @@ function Picture({ facts: { servers, longest }, width, height, time }: PicturePr
                 />
               </Clickable>
             </g>
-            {role === "leader" && <Crown x={start + 1.2 * size} size={size} />}
-            {left !== null && isFull && (
+            {role === "leader" && (
+              <Crown x={hasRoomForCrown ? start + 1.2 * size : bell} size={size} />
+            )}
+            {left !== null && isFull && (!isNearStart || finish - x > size + 30) && (
               <Text
-                x={x + (x < 110 ? 1 : -1) * (size / 2 + 9)}
+                x={x + (isNearStart ? 1 : -1) * (size / 2 + 9)}
                 y={-4}
-                anchor={x < 110 ? "start" : "end"}
+                anchor={isNearStart ? "start" : "end"}
                 text={isForChild ? "" : `${(left / 1e6).toFixed(1)} s`}
                 size={isWide ? 16 : 13}
               />
             )}
-            <At x={finish + (isWide ? 32 : 21)}>
-              <Bell size={0.8 * size} isRinging={role === "candidate"} />
-            </At>
+            {(role !== "leader" || hasRoomForCrown) && (
+              <g transform={`translate(${bell} 0)`}>
+                <Bell size={0.8 * size} isRinging={role === "candidate"} />
+              </g>
+            )}
             <Chip
-              x={finish + (isWide ? 104 : 76)}
+              x={end + (isWide ? 104 : 76)}
               y={isFull && !isWide ? -10 : 0}
               text={`term ${term}`}
               hue={term === 0 ? "gray" : hueOf(term)}
@@ -179,7 +199,7 @@ function Picture({ facts: { servers, longest }, width, height, time }: PicturePr
             />
             {(isWide || isFull) && (
               <Text
-                x={finish + (isWide ? 198 : 76)}
+                x={end + (isWide ? 198 : 76)}
                 y={isWide ? 0 : 12}
                 text={roleOf(server)}
                 hue={hue}
@@ -189,6 +209,23 @@ function Picture({ facts: { servers, longest }, width, height, time }: PicturePr
           </At>
         );
       })}
+      {isToScale && (
+        <At y={height - RULER / 2}>
+          <path
+            d={`M${finish} ${-RULER / 2} V0 H8`}
+            strokeWidth={4}
+            style={{ fill: "none", stroke: EDGE }}
+          />
+          <Text
+            x={width - 10}
+            anchor="end"
+            text={`timers:${isWide ? " " : "\n"}${seconds(longest / 2)} to ${seconds(longest)} s`}
+            size={isWide ? 17 : 13}
+          />
+          {/* A timer can be up to twice as long as the timeout. */}
+          <Handle setting="set election-timeout" at={(timeout) => [finishOf(2 * timeout), 0]} />
+        </At>
+      )}
     </>
   );
 }
@@ -211,4 +248,4 @@ export default {
       })
       .join(" "),
   Picture,
-} satisfies Drawing<Cluster>;
+} satisfies Drawing<Race>;
