@@ -23,6 +23,7 @@ import {
 import { Cuts, useCuts } from "../raft-replication/parts/lab.tsx";
 import { Booth } from "./parts/Booth.tsx";
 import { FrontRow } from "./parts/FrontRow.tsx";
+import { Losses } from "./parts/Losses.tsx";
 
 const CLIENTS = ["c1", "c2"];
 /** The booths that each wire joins. The first wire hangs below the other two. */
@@ -42,7 +43,7 @@ function layoutOf(width: number, height: number) {
   return {
     ...full,
     top: 18,
-    booth: [full.booth[0], height - 22] as const,
+    booth: [width > 500 ? full.booth[0] : 100, height - 22] as const,
     seats: 4,
     hasHall: false,
   };
@@ -116,7 +117,7 @@ function Proposal({
 }
 
 function Picture({ facts, width, height, messages, deciding }: PictureProps<BoxOffice>) {
-  const { actionOn, isForChild, isCut } = useEnvironment();
+  const { actionOn, isForChild, isCut, dialFor } = useEnvironment();
   const { booths, first } = facts;
   const { isLab } = useEnvironment();
   const cuts = useCuts(
@@ -125,7 +126,11 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<BoxO
   );
   const { row, top, booth, sag, person, seats, hasHall } = layoutOf(width, height);
   const isWide = width > 500;
-  const xOf = (i: number) => width / 2 + (i - 1) * (width / 2 - booth[0] / 2 - (isWide ? 26 : 8));
+  const loss = dialFor("set loss")?.value;
+  const spacing = width / 2 - booth[0] / 2 - (isWide ? 26 : hasHall ? 8 : 5);
+  // On a phone, the middle booth moves over to make room for the lost messages.
+  const shift = loss === undefined || isWide ? 0 : 16;
+  const xOf = (i: number) => width / 2 + (i - 1) * spacing + (i === 1 ? shift : 0);
   const ground = top + booth[1];
   const clientX = (i: number) => width / 2 + ((i - 0.5) * (width + row[0])) / 2;
   const isUp = (id: string) => booths.find((one) => one.id === id)?.state !== "down";
@@ -280,6 +285,11 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<BoxO
             return !isCut(client, id) && <Arrow key={key} {...ends} hue="blue" width={2} />;
           }),
         )}
+      {loss !== undefined && (
+        <At x={(xOf(0) + xOf(1)) / 2}>
+          <Losses loss={loss} width={isWide ? 46 : 26} height={height} />
+        </At>
+      )}
       <Cuts text={cuts} x={width / 2} y={row[1] + 16} />
     </>
   );
