@@ -14,7 +14,7 @@ import {
 import { FENCING, type DiskContext } from "./disk.ts";
 import type { Epoch, FailoverMessage } from "./messages.ts";
 import { actingPrimaries, blocksOf, DISK, SERVER, serverIn } from "./selectors.ts";
-import type { ServerContext } from "./state.ts";
+import { minElectionTimeout, type ServerContext } from "./state.ts";
 import type { logEvents } from "./text.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents, FailoverMessage>();
@@ -171,9 +171,14 @@ interface History {
     readonly from: Micros;
     readonly to: Micros | null;
   } | null;
+  /** When a standby last got a heartbeat before the fault took effect, and when the first timeout after that fired. */
+  readonly heard: Micros | null;
+  readonly fired: Micros | null;
 }
 
 export interface Reigns extends History {
+  /** The least time that a standby waits for a heartbeat. */
+  readonly timeout: Micros;
   readonly servers: readonly NodeId[];
 }
 
@@ -182,8 +187,13 @@ const MAX_PERIODS = 20;
 export const reigns = defineMetric<History>({
   id: "reigns",
   current: true,
-  start: () => ({ periods: [], fault: null }),
+  start: () => ({ periods: [], fault: null, heard: null, fired: null }),
   on: {
+    deliver: {
+      Heartbeat: (state, _, { time }) =>
+        state.fired === null && !state.fault?.to ? { ...state, heard: time } : state,
+    },
+    log: { "hears-nobody": (state, _, { time }) => ({ ...state, fired: state.fired ?? time }) },
     intervention(state, { data, time }) {
       const { type } = data.what;
       if (type === "crash" || type === "partition")
@@ -205,6 +215,10 @@ export const reigns = defineMetric<History>({
     type: "illustration",
     name: "split-brain/reigns",
     title: "Who wears the crown?",
-    facts: { ...state, servers: servers.names(world) },
+    facts: {
+      ...state,
+      servers: servers.names(world),
+      timeout: minElectionTimeout(world.settings.parameters),
+    },
   }),
 });

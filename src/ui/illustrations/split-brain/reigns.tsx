@@ -5,10 +5,12 @@ import {
   color,
   Crown,
   FAINT,
+  Handle,
   SCENERY,
   Text,
   tint,
   type Drawing,
+  type Hue,
   type PictureProps,
 } from "../kit/index.ts";
 
@@ -18,14 +20,14 @@ const MIN_SPAN = 9e6;
 const [LEFT, TOP, BOTTOM] = [34, 30, 46];
 
 function Picture({
-  facts: { servers, periods, fault },
+  facts: { servers, periods, fault, heard, fired, timeout },
   width,
   height,
   time,
 }: PictureProps<Reigns>) {
   const span = Math.max(MIN_SPAN, time);
   const xOf = (at: number) => LEFT + ((width - LEFT - 16) * at) / span;
-  const row = (height - TOP - BOTTOM) / servers.length;
+  const row = (height - TOP - BOTTOM) / (servers.length + 1);
   const foot = height - BOTTOM;
   const spans = periods.map(({ from, primaries }, i) => {
     const x = xOf(from);
@@ -38,6 +40,13 @@ function Picture({
   });
   const problems = spans.filter(({ primaries }) => primaries.length !== 1);
   const worst = problems.toSorted((a, b) => b.length - a.length)[0];
+  const [isWide, waitY] = [width > 500, foot - row / 2 - 2];
+  const won = fired && periods.find(({ from }) => from >= fired)?.from;
+  const waits: { name: string; hue: Hue; from: number; to: number }[] = [];
+  if (heard) waits.push({ name: "timeout", hue: "blue", from: heard, to: heard + timeout });
+  if (heard && fired)
+    waits.push({ name: "extra wait", hue: "gray", from: heard + timeout, to: fired });
+  if (fired && won) waits.push({ name: "voting", hue: "purple", from: fired, to: won });
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
@@ -76,6 +85,17 @@ function Picture({
           </g>
         );
       })}
+      <Text x={8} y={waitY} anchor="start" text="timeout" hue="blue" size={isWide ? 16 : 13} />
+      {waits.map(({ name, hue, from, to }) => (
+        <rect
+          key={name}
+          x={xOf(from)}
+          y={waitY - 7}
+          width={Math.max(0, xOf(to) - xOf(from))}
+          height={14}
+          style={{ fill: tint(hue, 0.6), stroke: color(hue) }}
+        />
+      ))}
       {worst && (
         <Chip
           x={worst.x + worst.length / 2}
@@ -103,6 +123,17 @@ function Picture({
           />
         </>
       )}
+      {waits.slice(1).map(({ name, hue, from, to }, i) => (
+        <Chip
+          key={name}
+          x={width - (isWide ? 112 : 70) + 4 * i}
+          y={foot + 12}
+          anchor={i === 0 ? "end" : "start"}
+          text={isWide ? `${name}: ${((to - from) / 1e6).toFixed(1)} s` : name}
+          hue={hue}
+          size={13}
+        />
+      ))}
       {[0, 1, 2, 3].map((third) => (
         <Text
           key={third}
@@ -113,6 +144,9 @@ function Picture({
           hue="gray"
         />
       ))}
+      {heard && (
+        <Handle setting="set silence" at={(wait) => [xOf(heard + wait), waitY + 4]} isBare />
+      )}
     </>
   );
 }
