@@ -5,6 +5,7 @@ import {
   At,
   Chip,
   color,
+  Handle,
   hueOf,
   SCENERY,
   Text,
@@ -103,7 +104,7 @@ function Footer({
 }
 
 function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard>) {
-  const { isForChild, isCut, isLab } = useEnvironment();
+  const { isForChild, isCut, isLab, dialFor } = useEnvironment();
   const { trains } = facts;
   const ids = trains.map(({ id }) => id);
   const cuts = useCuts(
@@ -144,10 +145,32 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
     [tailOf(trains[ids.indexOf(deciding ?? id)]!, layout), yOf(ids.indexOf(id))] as const;
   const leader = trains.find(({ id, role }) => id === facts.hub && role === "leader");
   const counted = leader && facts.focus === "copies" && deciding === null ? countedBy(leader) : [];
+  // In the toy, the last server has two entries, so its first batch starts at index 3.
+  const batch = dialFor("set batch")?.value;
+  const dock = yOf(trains.length - 1) - sizes.car / 2 - 6;
   return (
     <>
       <rect width={width} height={height} rx={10} style={{ fill: SCENERY.wall }} />
       <Banner tour={facts} width={width} height={banner} isHidden={deciding !== null} />
+      {batch && (
+        <>
+          <rect
+            x={xOf(2.5)}
+            y={dock}
+            width={batch * pitch}
+            height={sizes.car + 15}
+            rx={8}
+            style={{ fill: tint("orange", 0.6) }}
+          />
+          <Text
+            x={xOf(2.5)}
+            y={height - 10}
+            anchor="start"
+            text={`message 1 of ${Math.ceil((last - 2) / batch)}`}
+            hue="orange"
+          />
+        </>
+      )}
       {counted.map((index) => (
         <rect
           key={index}
@@ -204,6 +227,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
           />
         </At>
       ))}
+      <Handle setting="set batch" at={(size) => [xOf(2.5 + size), dock]} />
       <Cuts text={cuts} x={width / 2} y={height - 12} />
       {!isShort && !isForChild && deciding === null && cuts === null && (
         <At y={height - sizes.footer / 2}>
