@@ -12,6 +12,7 @@ import {
   SURFACE,
   Text,
   Timer,
+  Token,
   useEnvironment,
   type Drawing,
   type PictureProps,
@@ -219,6 +220,39 @@ function Rescue(props: Props) {
   );
 }
 
+const CALL = "Call for help";
+const WAITS = ["Wait", "Wait for proof"];
+
+/** Draws the helicopter on the mountain while the learner can send it to Bo or keep it waiting. */
+function Dispatch(props: Props) {
+  const { actionOn } = useEnvironment();
+  const { size, margin, y, font } = placesOf(props);
+  const isOffered = (label: string) => actionOn({ type: "choice", label }) !== null;
+  if (![CALL, ...WAITS].some(isOffered)) return null;
+  const places = [
+    { label: CALL, x: margin },
+    ...WAITS.map((label) => ({ label, x: props.width - margin - 1.3 * size })),
+  ].filter(({ label }) => isOffered(label));
+  const area = { x: -0.65 * size, y: -0.65 * size, width: 1.3 * size, height: 1.15 * size };
+  return (
+    <>
+      {places.map(({ label, x }) => (
+        <At key={label} x={x} y={y}>
+          <Clickable subject={{ type: "choice", label }} {...area}>
+            {label !== CALL && <Emblem name="hourglass-not-done" size={0.6 * size} />}
+            <Chip y={area.y} text={label} hue="blue" size={font} />
+          </Clickable>
+        </At>
+      ))}
+      <At x={0.46 * props.width} y={y - 1.4 * size}>
+        <Token choices={[CALL, ...WAITS]} {...area} y={-0.4 * size} height={0.8 * size}>
+          <Helicopter size={1.1 * size} />
+        </Token>
+      </At>
+    </>
+  );
+}
+
 function Picture(props: Props) {
   const { facts, width, height, time, deciding } = props;
   const { ground } = placesOf(props);
@@ -239,6 +273,7 @@ function Picture(props: Props) {
           isBlind={deciding !== null}
         />
       </At>
+      <Dispatch {...props} />
     </>
   );
 }

@@ -1,6 +1,15 @@
 /** Compares what Bo is really doing with what Amy hears and thinks. */
 import type { Mountain, Phase } from "../../../../protocols/failure-detection/mountain.ts";
-import { At, color, SCENERY, Text, tint, useEnvironment, type Hue } from "../../kit/index.ts";
+import {
+  At,
+  color,
+  Handle,
+  SCENERY,
+  Text,
+  tint,
+  useEnvironment,
+  type Hue,
+} from "../../kit/index.ts";
 import { Heart, seconds } from "./Scenery.tsx";
 
 /** How much of the timeline stays ahead of the present, in µs. */
@@ -30,7 +39,9 @@ interface TimelineProps {
 }
 
 export function Timeline({ facts, width, height, time, isBlind }: TimelineProps) {
-  const { measure } = useEnvironment();
+  const { dialFor, measure } = useEnvironment();
+  const dial = dialFor("set detector");
+  const isToy = dial?.isLive === true;
   const isNarrow = width < 500;
   const { shown, timeouts } = facts;
   const rows = ["n2 is", "n1 hears", "n1 thinks", ...(timeouts ? ["Timeout"] : [])];
@@ -40,8 +51,10 @@ export function Timeline({ facts, width, height, time, isBlind }: TimelineProps)
     isNarrow ? 13 : 15,
     (height - axis - 8) / rows.length,
   ];
-  const last = facts.beats.findLast(({ isLost }) => !isLost)?.at ?? 0;
-  const from = Math.max(0, time + (isNarrow ? NARROW_AHEAD : AHEAD) - shown);
+  // A toy keeps the timeout on Bo's silence, even after it ends, so that the knob holds still.
+  const stop = (isToy && facts.truth.find(({ state }) => state !== "up")?.from) || Infinity;
+  const last = facts.beats.findLast(({ at, isLost }) => !isLost && at <= stop)?.at ?? 0;
+  const from = isToy ? 0 : Math.max(0, time + (isNarrow ? NARROW_AHEAD : AHEAD) - shown);
   const xOf = (at: number) =>
     left + (width - left - 10) * Math.max(0, Math.min(1, (at - from) / shown));
   const second = (1e6 * (width - left - 10)) / shown;
@@ -75,7 +88,9 @@ export function Timeline({ facts, width, height, time, isBlind }: TimelineProps)
   const [start, end] = [xOf(last), xOf(isBlind ? time : last + facts.timeout)];
   const span = seconds(isBlind ? Math.max(0, time - last) : facts.timeout);
   const label = isBlind ? `${span} of silence` : `timeout ${span}`;
-  const labelX = Math.max(end, xOf(time)) + 12;
+  const labelX = Math.max(end + (dial ? 6 : 0), xOf(time)) + 12;
+  const toyLabel = isNarrow ? span : label;
+  const isInside = measure(toyLabel, size) + 30 < end - start;
   // When the timeline is full, the label is stacked on two rows.
   const word = isBlind ? "silence" : "timeout";
   const spanX = Math.min(labelX - 2, width - measure(span, size) - 6);
@@ -131,7 +146,16 @@ export function Timeline({ facts, width, height, time, isBlind }: TimelineProps)
         strokeDasharray="5 3"
         style={{ fill: tint("orange", 0.12), stroke: color("orange") }}
       />
-      {labelX + measure(label, size) < width ? (
+      {isToy ? (
+        <Text
+          x={isInside ? start + 14 : end + 17}
+          y={yOf(1)}
+          anchor="start"
+          text={toyLabel}
+          size={size}
+          hue="orange"
+        />
+      ) : labelX + measure(label, size) < width ? (
         <Text x={labelX} y={yOf(1)} anchor="start" text={label} size={size} hue="orange" />
       ) : (
         <At x={spanX} y={yOf(1)}>
@@ -162,6 +186,7 @@ export function Timeline({ facts, width, height, time, isBlind }: TimelineProps)
         strokeWidth={2}
         style={{ stroke: color("ink") }}
       />
+      <Handle setting="set detector" at={(timeout) => [xOf(last + timeout), yOf(1)]} isBare />
     </>
   );
 }
