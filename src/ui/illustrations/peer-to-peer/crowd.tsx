@@ -6,6 +6,7 @@ import {
   color,
   EDGE,
   FAINT,
+  Handle,
   Head,
   Person,
   SCENERY,
@@ -33,11 +34,15 @@ function averagesOf({ members }: Crowd): string {
 }
 
 function Picture({ facts, width, height }: PictureProps<Crowd>) {
-  const { isForChild } = useEnvironment();
+  const { isForChild, dialFor } = useEnvironment();
   const { members, serverRate } = facts;
   const [isWide, isTall] = [width > 500, height > 250];
   const left = isWide ? 100 : 56;
-  const pitch = (width - left - 10) / members.length;
+  // While the learner can add peers, the row keeps a place for each one, and room for the knob.
+  const places = dialFor("set peers")?.stops.at(-1);
+  const pitch = places ? (width - left - 30) / places : (width - left - 10) / members.length;
+  const riders = members.filter(({ isRider }) => isRider).length;
+  const fence = left + (members.length - riders) * pitch;
   const head = Math.max(14, Math.min(isTall ? 40 : 24, 1.15 * pitch));
   const [goal, floor] = [head + (isTall ? 38 : 22), (isTall ? 0.66 : 0.63) * height];
   const pipe = floor + (isTall ? 16 : 8);
@@ -81,6 +86,32 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
       <At x={left / 2} y={floor - 0.46 * rack}>
         {isForChild ? <Person id="server" size={rack} /> : <Rack size={rack} />}
       </At>
+      {Array.from({ length: (places ?? 0) - members.length }, (_, i) => (
+        <At
+          key={i}
+          x={left + (members.length + i + 0.5) * pitch}
+          y={floor - 0.45 * head}
+          opacity={0.2}
+        >
+          <Head look={members.length + i} size={head} mood="neutral" />
+        </At>
+      ))}
+      {dialFor("set riders") && (
+        <g>
+          <rect
+            x={fence}
+            y={goal}
+            width={riders * pitch}
+            height={floor - goal}
+            style={{ fill: tint("purple", 0.14) }}
+          />
+          <path
+            d={`M${fence} ${goal} V${floor}`}
+            strokeWidth={3}
+            style={{ stroke: color("purple") }}
+          />
+        </g>
+      )}
       {members.map(({ share, isRider, canUpload }, i) => {
         const x = left + (i + 0.5) * pitch;
         const top = floor - share * (floor - goal);
@@ -128,6 +159,12 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
         y={height - (isTall ? 17 : 11)}
         text={isForChild ? `Pencils at work: ${1 + helpers}` : `Upload rate: ${formula} = ${sum}`}
         size={size}
+      />
+      <Handle setting="set peers" at={(peers) => [left + peers * pitch + 12, floor - 12]} isBare />
+      <Handle
+        setting="set riders"
+        at={(share) => [left + (1 - share) * members.length * pitch, floor]}
+        isBare
       />
     </>
   );

@@ -10,6 +10,7 @@ import {
   Link,
   SCENERY,
   Timer,
+  Token,
   useEnvironment,
   type Drawing,
   type PictureProps,
@@ -17,7 +18,7 @@ import {
 } from "../kit/index.ts";
 import { Chunk } from "./parts/Chunk.tsx";
 import { Copies, Favors, Uplinks } from "./parts/Counts.tsx";
-import { layOut, type Layout } from "./parts/layout.ts";
+import { layOut, stockOf, type Layout } from "./parts/layout.ts";
 import { Station } from "./parts/Station.tsx";
 
 /** Returns the arc from one desk to another. Longer arcs are higher, so that each has its own middle. An outer arc passes over the regular one. */
@@ -35,19 +36,22 @@ interface TransfersProps {
   readonly ids: readonly string[];
   readonly layout: Layout;
   readonly time: number;
+  /** The chunk that the learner can carry to a player. */
+  readonly gift: Upload | undefined;
 }
 
 /** How far a chunk may slide along its arc to stay clear of another one, in order of preference. */
 const DODGES = [0, 0.15, -0.15, 0.3, -0.3, 0.45, -0.45, 0.6, -0.6];
 
 /** Draws each chunk about as far along its arc as its upload has come. An offer is a dashed arrow. */
-function Transfers({ uploads, ids, layout, time }: TransfersProps) {
+function Transfers({ uploads, ids, layout, time, gift }: TransfersProps) {
   const { nodeOf } = useEnvironment();
   const size = layout.isWide && !layout.isShort ? 34 : 22;
   const taken: Point[] = [];
   const isFree = ([x, y]: Point) =>
     taken.every((it) => Math.max(Math.abs(it[0] - x), Math.abs(it[1] - y)) > size);
-  const transfers = uploads.map(({ from, to, chunk, isSent }) => {
+  const transfers = uploads.map((upload) => {
+    const { from, to, chunk, isSent } = upload;
     const [a, b] = [ids.indexOf(from), ids.indexOf(to)];
     const isTrade = uploads.some((other) => other.from === to && other.to === from);
     const arc = arcOf(layout, a, b, isTrade && a > b);
@@ -58,7 +62,7 @@ function Transfers({ uploads, ids, layout, time }: TransfersProps) {
       .map((t) => along(arc.from, arc.to, t, arc.bend))
       .find(isFree);
     if (place && chunk !== null) taken.push(place);
-    return { key: `${from} ${to} ${chunk}`, arc, chunk, place };
+    return { key: `${from} ${to} ${chunk}`, arc, chunk, place, isGift: upload === gift };
   });
   return (
     <g pointerEvents="none">
@@ -70,9 +74,23 @@ function Transfers({ uploads, ids, layout, time }: TransfersProps) {
         ),
       )}
       {transfers.map(
-        ({ key, chunk, place }) =>
+        ({ key, chunk, place, isGift }) =>
           chunk !== null &&
-          place && <Chunk key={key} number={chunk} x={place[0]} y={place[1]} size={size} />,
+          place && (
+            <At key={key} x={place[0]} y={place[1]}>
+              <g pointerEvents={isGift ? "auto" : undefined}>
+                <Token
+                  choices={isGift ? ids : []}
+                  x={-size}
+                  y={-0.8 * size}
+                  width={2 * size}
+                  height={1.6 * size}
+                >
+                  <Chunk number={chunk} size={size} />
+                </Token>
+              </g>
+            </At>
+          ),
       )}
     </g>
   );
@@ -87,6 +105,9 @@ function Picture({ facts: room, width, height, time }: PictureProps<Room>) {
   const uploads = room.uploads.filter(
     ({ from, to, chunk }) =>
       !isCut(from, to) && (followed ? [from, to].includes(followed) : chunk !== null),
+  );
+  const gift = uploads.find(
+    ({ to, chunk }) => to === you && chunk !== null && stockOf(room, chunk).copies === 0,
   );
   // On a phone, the buttons of all the lab's links would overlap, so it offers only those between adjacent desks.
   const maxSpan = kickoff === null && !isWide ? 1 : desks.length;
@@ -150,7 +171,13 @@ function Picture({ facts: room, width, height, time }: PictureProps<Room>) {
       {desks.map((desk, i) => (
         <Station key={desk.id} {...{ room, desk, layout }} x={layout.xOf(i)} isLate={left <= 0} />
       ))}
-      <Transfers uploads={uploads} ids={desks.map(({ id }) => id)} layout={layout} time={time} />
+      <Transfers
+        uploads={uploads}
+        ids={desks.map(({ id }) => id)}
+        layout={layout}
+        time={time}
+        gift={gift}
+      />
       {!isShort && focus === "uplinks" && <Uplinks room={room} layout={layout} />}
       {!isShort && (focus === "copies" || focus === "bill") && (
         <Copies room={room} layout={layout} />
