@@ -13,11 +13,13 @@ import {
   Speech,
   SURFACE,
   Text,
+  Token,
   useEnvironment,
   type Drawing,
   type PictureProps,
   type Point,
 } from "../kit/index.ts";
+import { Cards, VIRTUAL } from "./parts/Cards.tsx";
 import { hueIn, Tiles } from "./parts/Props.tsx";
 import { Shelf } from "./parts/Shelf.tsx";
 import { counterDepth, Stations, stationX } from "./parts/Stations.tsx";
@@ -36,6 +38,7 @@ const WIDE = {
     [512, 360],
     [512, 418],
   ],
+  cards: [480, 396],
 } as const;
 const NARROW = {
   center: [142, 143],
@@ -48,8 +51,11 @@ const NARROW = {
     [24, 294],
     [204, 294],
   ],
+  cards: [14, 311],
 } as const;
 const COOKS = ["c1", "c2"];
+/** The role-play offers these servers only when it asks where Alice's request goes. */
+const ASKED = ["s1", "s6"];
 
 /** Draws a client, with their words if they're asking for a recipe. */
 function Cook({
@@ -130,7 +136,9 @@ function Numbered({ facts, width, height, messages }: Props) {
 
 /** The ring: the round table, the shelves, and everything that travels between them. */
 function Round({ facts, width, messages, deciding }: Props) {
-  const { center, radius, seats, shelves, shelvesEnd, cook, cooks } = width > 500 ? WIDE : NARROW;
+  const { center, radius, seats, shelves, shelvesEnd, cook, cooks, cards } =
+    width > 500 ? WIDE : NARROW;
+  const { actionOn, dialFor } = useEnvironment();
   const { servers } = facts;
   const stocked = servers.filter(
     ({ isMember, hasLeft, count }) => isMember || hasLeft || count > 0,
@@ -218,18 +226,32 @@ function Round({ facts, width, messages, deciding }: Props) {
           hasLabel={one.fate === "flying"}
         />
       ))}
-      {COOKS.map((id, i) => (
-        <Clickable
-          key={id}
-          subject={{ type: "node", id }}
-          x={cooks[i]![0] - cook / 2}
-          y={cooks[i]![1] - cook / 2}
-          width={cook}
-          height={cook}
-        >
-          <Cook id={id} at={cooks[i]!} size={cook} facts={facts} isNameBeside={width > 500} />
-        </Clickable>
-      ))}
+      {dialFor(VIRTUAL) ? (
+        <At x={cards[0]} y={cards[1]}>
+          <Cards width={width - cards[0] - 8} />
+        </At>
+      ) : (
+        COOKS.map((id, i) => (
+          <Clickable
+            key={id}
+            subject={{ type: "node", id }}
+            x={cooks[i]![0] - cook / 2}
+            y={cooks[i]![1] - cook / 2}
+            width={cook}
+            height={cook}
+          >
+            <Cook id={id} at={cooks[i]!} size={cook} facts={facts} isNameBeside={width > 500} />
+          </Clickable>
+        ))
+      )}
+      {ASKED.some((label) => actionOn({ type: "choice", label })) && (
+        <At x={cooks[0][0] + (width > 500 ? 130 : 84)} y={cooks[0][1] + 8}>
+          <Token choices={ASKED} x={-50} y={-18} width={100} height={36}>
+            <Emblem name="receipt" x={-33} size={24} />
+            <Text x={13} text="request" />
+          </Token>
+        </At>
+      )}
     </>
   );
 }
