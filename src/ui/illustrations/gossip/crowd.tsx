@@ -20,6 +20,7 @@ import {
   type Point,
 } from "../kit/index.ts";
 import { FanWithPhone } from "./parts/Fan.tsx";
+import { FanOut } from "./parts/FanOut.tsx";
 import { ORDER, placesOf } from "./parts/places.ts";
 
 type Props = PictureProps<Crowd>;
@@ -234,6 +235,9 @@ function Picture(props: Props) {
         );
       })}
       <Messages {...props} />
+      <At x={cx - (width > 500 ? 180 : 110)} y={cy + 0.35 * iy}>
+        <FanOut pitch={width > 500 ? 66 : 36} size={width > 500 ? 34 : 17} />
+      </At>
     </g>
   );
 }

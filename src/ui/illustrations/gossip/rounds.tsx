@@ -11,6 +11,7 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { FAN_OUT, FanOut } from "./parts/FanOut.tsx";
 
 const KNOWS = hueOf("Oslo");
 
@@ -98,13 +99,28 @@ function Chart({
 }
 
 const COLUMNS = 72;
+/** The height of the row of peers in the toy. */
+const PEERS = 46;
 
 /** Draws the chart, and above it a dot for each member if the facts have them. */
 function Picture(props: PictureProps<Rounds>) {
   const { facts, width, height } = props;
   const { seats } = facts;
+  const { isForChild, dialFor } = useEnvironment();
   // The phases' labels are formulas, which children don't see.
-  const hasPhases = !useEnvironment().isForChild && height > 250;
+  const hasPhases = !isForChild && height > 250;
+  if (dialFor(FAN_OUT))
+    return (
+      <>
+        <rect width={width} height={height} rx={14} style={{ fill: SCENERY.paper }} />
+        <At y={PEERS}>
+          <Chart {...props} height={height - PEERS} hasPhases={false} />
+        </At>
+        <At x={width > 500 ? 200 : 24} y={PEERS - 13}>
+          <FanOut pitch={width > 500 ? 64 : 52} size={24} />
+        </At>
+      </>
+    );
   if (!seats) return <Chart {...props} hasPhases={hasPhases} />;
   const pitch = (width - 20) / COLUMNS;
   const top = Math.min(0.4 * height, pitch * Math.ceil(seats.length / COLUMNS) + 24);
@@ -134,7 +150,7 @@ export default {
   sizes: [
     [720, 450],
     [370, 330],
-    [720, 170],
+    [720, 190],
     [360, 170],
   ],
   describe: ({ facts }) =>
