@@ -3,10 +3,13 @@ import type { Reloads } from "../../../protocols/session-guarantees/metrics.ts";
 import {
   At,
   Chip,
+  color,
+  Handle,
   Mark,
   Person,
   SCENERY,
   Text,
+  useEnvironment,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
@@ -14,6 +17,8 @@ import { Booth, BOOTH } from "./parts/Booth.tsx";
 
 const CROWD = 20;
 const PER_ROW = 10;
+/** The room for the knob at the end of the street. */
+const MARGIN = 26;
 
 function Picture({
   facts: { servers, reads, missed, usesTokens },
@@ -24,7 +29,10 @@ function Picture({
   const n = servers.length;
   const [boothY, ground, row, size] = isWide ? [104, 176, 72, 18] : [72, 126, 48, 13];
   const scale = isWide ? 1.2 : 1;
-  const xOf = (i: number) => (width * (i + 0.5)) / n;
+  // The toy's street has a lot for every server that the learner can add.
+  const lots = useEnvironment().dialFor("set servers")?.stops.at(-1);
+  const pitch = lots ? (width - MARGIN) / lots : width / n;
+  const xOf = (i: number) => pitch * (i + 0.5);
   const sad = Math.round((CROWD * missed) / reads);
   return (
     <>
@@ -36,6 +44,18 @@ function Picture({
         rx={12}
         style={{ fill: SCENERY.sand }}
       />
+      {Array.from({ length: (lots ?? n) - n }, (_, i) => (
+        <rect
+          key={i}
+          x={(n + i) * pitch + 6}
+          y={boothY + scale * BOOTH.top}
+          width={pitch - 12}
+          height={scale * (BOOTH.bottom - BOOTH.top)}
+          rx={6}
+          strokeDasharray="5 5"
+          style={{ fill: "none", stroke: color("gray") }}
+        />
+      ))}
       {servers.map((id, i) => {
         const day = i === 0 ? { value: "Sun", number: 2 } : { value: "Fri", number: 1 };
         return (
@@ -43,13 +63,14 @@ function Picture({
             <Booth
               counter={{ id, seen: {}, copies: { day }, isBehind: false }}
               isHidden={false}
-              squeeze={Math.min(1, width / n / scale / 116)}
+              squeeze={Math.min(1, pitch / scale / 116)}
             >
               <Text text={i === 0 ? "has it" : "behind"} size={13} />
             </Booth>
           </At>
         );
       })}
+      <Handle setting="set servers" at={(count) => [count * pitch + 8, boothY]} isBare />
       <Text
         x={width / 2}
         y={boothY + scale * BOOTH.bottom + 1.2 * size}

@@ -16,6 +16,7 @@ import {
   Person,
   SCENERY,
   Text,
+  Token,
   useEnvironment,
   type Drawing,
   type Hue,
@@ -24,7 +25,8 @@ import {
 } from "../kit/index.ts";
 import { Booth, BOOTH } from "./parts/Booth.tsx";
 import { Busy } from "./parts/Busy.tsx";
-import { Token, Vector } from "./parts/Props.tsx";
+import { Choices, CHOICES } from "./parts/Choices.tsx";
+import { Ticket, Vector } from "./parts/Props.tsx";
 
 const WIDE = { boothY: 172, scale: 1.5, arc: 54, personY: 362, person: 80, size: 17 };
 const NARROW = { boothY: 112, scale: 1, arc: 33, personY: 252, person: 58, size: 13 };
@@ -194,10 +196,16 @@ function OneVisit({ facts, width, height, messages, deciding }: PictureProps<Str
       )}
       {visit && reaction && (
         <>
+          <Choices
+            booth={[xOf(visit.server), boothY]}
+            bench={width > 500 ? [240, 320] : [58, 201]}
+            exit={width > 500 ? [78, 320] : [58, 260]}
+            scale={width > 500 ? 1.3 : 1}
+          />
           <At key={visit.client} x={xOf(visit.server)}>
             {hasToken && (
               <At y={ground + 22 * scale} scale={scale}>
-                <Token />
+                <Ticket />
                 <Vector ids={ids} vector={token} hues={isSaved ? {} : hues} />
                 <Text
                   x={63 * inward}
@@ -215,12 +223,6 @@ function OneVisit({ facts, width, height, messages, deciding }: PictureProps<Str
                 )}
               </At>
             )}
-            <Person
-              id={visit.client}
-              y={personY}
-              size={person}
-              mood={host.isBehind ? "worried" : reaction.mood}
-            />
             <Bubble
               x={0.42 * person * inward}
               y={personY}
@@ -230,6 +232,20 @@ function OneVisit({ facts, width, height, messages, deciding }: PictureProps<Str
               size={size}
               max={9.5 * size}
             />
+            <Token
+              choices={CHOICES}
+              x={-0.4 * person}
+              y={personY - 0.54 * person}
+              width={0.8 * person}
+              height={1.08 * person}
+            >
+              <Person
+                id={visit.client}
+                y={personY}
+                size={person}
+                mood={host.isBehind ? "worried" : reaction.mood}
+              />
+            </Token>
           </At>
           <At y={height - CURB / 2}>
             <Trail facts={facts} client={visit.client} size={size} width={width} />

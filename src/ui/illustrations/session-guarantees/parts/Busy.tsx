@@ -14,7 +14,7 @@ import {
   type PictureProps,
 } from "../../kit/index.ts";
 import { Booth, BOOTH } from "./Booth.tsx";
-import { Token, Vector } from "./Props.tsx";
+import { Ticket, Vector } from "./Props.tsx";
 
 /** `shift` is how far a client stands from the middle of its column. */
 const WIDE = {
@@ -110,7 +110,7 @@ export function Busy({ facts, width, height, messages }: PictureProps<BusyStreet
           </At>
           {Object.keys(token).length > 0 && (
             <At x={shift / 2.5} y={tokenY} scale={isWide ? 1.25 : 1}>
-              <Token />
+              <Ticket />
               <Vector ids={ids} vector={token} hues={huesOf(lacks[i]!)} />
               {isWide && (
                 <Text x={63} text={isForChild ? "ticket" : "token"} anchor="start" size={13} />

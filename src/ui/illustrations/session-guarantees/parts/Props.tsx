@@ -64,7 +64,7 @@ export function Cake({ value, number }: Dated) {
 }
 
 /** Draws the ticket that a session's vector is written on. */
-export function Token() {
+export function Ticket() {
   return (
     <path
       d="M-58 -15 H58 v10 a5 5 0 0 0 0 10 v10 H-58 v-10 a5 5 0 0 0 0 -10 Z"

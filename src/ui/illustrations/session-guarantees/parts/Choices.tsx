@@ -1,0 +1,43 @@
+/** The places where the learner's server can send a visitor: its window, a bench to wait on, or the exit. */
+import { At, Chip, Clickable, EDGE, SCENERY, useEnvironment, type Point } from "../../kit/index.ts";
+
+const AT_WINDOW = ["Answer now", "Accept it now"];
+const [WAIT, REJECT] = ["Catch up first", "Reject it"];
+export const CHOICES = [...AT_WINDOW, WAIT, REJECT];
+
+const BENCH = "M-36 -24 h72 v9 h-72 Z M-40 -10 h80 v7 h-80 Z M-32 -3 v9 h5 v-9 M27 -3 v9 h5 v-9";
+const DOOR = "M-12 6 v-30 h24 v30 Z M5 -9 h2";
+
+interface ChoicesProps {
+  readonly booth: Point;
+  readonly bench: Point;
+  readonly exit: Point;
+  readonly scale: number;
+}
+
+export function Choices({ booth, bench, exit, scale }: ChoicesProps) {
+  const { actionOn } = useEnvironment();
+  return CHOICES.filter((label) => actionOn({ type: "choice", label })).map((label) => {
+    const isWindow = AT_WINDOW.includes(label);
+    const [x, y] = isWindow ? booth : label === WAIT ? bench : exit;
+    return (
+      <At key={label} x={x} y={y} scale={scale}>
+        <Clickable
+          subject={{ type: "choice", label }}
+          {...(isWindow
+            ? { x: -60, y: -46, width: 120, height: 78 }
+            : { x: -55, y: -28, width: 110, height: 56 })}
+        >
+          {!isWindow && (
+            <path
+              d={label === WAIT ? BENCH : DOOR}
+              strokeWidth={1.3}
+              style={{ fill: SCENERY.wood, stroke: EDGE }}
+            />
+          )}
+          <Chip y={isWindow ? -33 : 15} text={label} hue="blue" size={13} />
+        </Clickable>
+      </At>
+    );
+  });
+}
