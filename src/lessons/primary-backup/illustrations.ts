@@ -3,6 +3,7 @@ import {
   defineChecks,
   figureMetric,
   formatValue,
+  meanDelay,
   nodeSelectors,
   type Illustration,
   type Micros,
@@ -262,6 +263,34 @@ function albumsOf(
   });
 }
 
+/** The links of the node that is waiting for replies: the first primary, or the operator once that server is down. */
+export interface Roads extends Albums {
+  readonly hub: NodeId;
+  readonly roads: readonly { readonly peer: NodeId; readonly latency: Micros }[];
+}
+
+const albums = albumsOf("albums");
+
+const roads: typeof albums = {
+  ...albums,
+  id: "roads",
+  figure(story, world): Illustration<Roads> {
+    const figure = albums.figure!(story, world) as Illustration<Albums>;
+    const [first, ...backups] = figure.facts.albums;
+    const [hub, near] = first!.isDown ? ["op", first!.id] : [first!.id, "c1"];
+    const peers = [near, ...backups.map(({ id }) => id)];
+    return {
+      ...figure,
+      name: "primary-backup/roads",
+      facts: {
+        ...figure.facts,
+        hub,
+        roads: peers.map((peer) => ({ peer, latency: meanDelay(world, hub, peer) })),
+      },
+    };
+  },
+};
+
 /** A message on a write's behalf. Times are simulated µs since the write began. */
 interface Hop {
   readonly from: NodeId;
@@ -276,6 +305,8 @@ export interface Write {
   readonly photo: string;
   readonly mode: string;
   readonly began: Micros;
+  /** How long the request takes to reach the first server. */
+  readonly trip: Micros;
   readonly hops: readonly Hop[];
   /** When the client got its reply, and when a second server had the photo. */
   readonly saved: Micros | null;
@@ -313,7 +344,8 @@ function waitsOf(id: string, count: number) {
       call(all, { node: client, time: began, data: { op, operation } }, world) {
         if (operation.f !== "write") return all;
         const [photo, mode] = [formatValue(operation.value), modeOf(world)];
-        const write = { client, op, photo, mode, began, hops: [], saved: null, copied: null };
+        const trip = meanDelay(world, client, "n1");
+        const write = { client, op, photo, mode, began, trip, hops: [], saved: null, copied: null };
         return [...all, write].slice(-count);
       },
       return: (all, { node, time, data: { op, outcome } }) =>
@@ -354,7 +386,8 @@ const designsOf = (id: string, hasActive: boolean) =>
   }));
 
 export const illustrations = [
-  albumsOf("albums"),
+  albums,
+  roads,
   albumsOf("failover", { hasSteps: true }),
   albumsOf("lab-albums", { isLab: true }),
   albumsOf("sides", { hasSides: true }),

@@ -3,7 +3,9 @@ import type { Albums } from "../../../lessons/primary-backup/illustrations.ts";
 import {
   At,
   Chip,
+  Crown,
   SCENERY,
+  Token,
   useEnvironment,
   type Drawing,
   type PictureProps,
@@ -11,6 +13,7 @@ import {
 } from "../kit/index.ts";
 import { Book, coverOf } from "./parts/Book.tsx";
 import { Client, Operator } from "./parts/People.tsx";
+import { verdictOf } from "./parts/verdict.ts";
 import { Wire } from "./parts/Wire.tsx";
 
 const CLIENTS = ["c1", "c2"];
@@ -36,22 +39,6 @@ function layoutOf(width: number, height: number) {
   };
 }
 
-/** Says how safe an acknowledged photo is. A lost one comes first. */
-function verdictOf({ saved, screens, isLab }: Albums) {
-  const lost = saved.filter(({ isLost }) => isLost);
-  const last = lost.at(-1) ?? saved.at(-1);
-  if (!last || (!last.isLost && !isLab && screens[last.client]?.photo !== last.photo)) return null;
-  const { photo, copies, reachable } = last;
-  if (lost.length > 1)
-    return { text: `${lost.map((one) => one.photo).join(" and ")} are lost`, hue: "bad" } as const;
-  if (copies === 0) return { text: `${photo} is gone forever`, hue: "bad" } as const;
-  if (reachable === 0) return { text: `${photo} is stranded`, hue: "bad" } as const;
-  if (last.isLost) return { text: `The primary doesn’t have ${photo}`, hue: "bad" } as const;
-  return reachable === 1
-    ? ({ text: `${photo}: only 1 ${copies > 1 ? "reachable " : ""}copy`, hue: "warning" } as const)
-    : ({ text: `${photo}: ${reachable} copies`, hue: "good" } as const);
-}
-
 /** Reports lost photos, or else a failover that is in progress. `doing` is the operator's status line. */
 function alertOf({ lost }: Albums, doing = "watching") {
   if (lost.length === 0)
@@ -69,7 +56,7 @@ function isNews({ label, to, fate }: Traveler, albums: Albums["albums"]): boolea
 }
 
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Albums>) {
-  const { isForChild, isCutEitherWay, nodeOf } = useEnvironment();
+  const { isForChild, isCutEitherWay, nodeOf, actionOn } = useEnvironment();
   const { isTall, floor, phone, row, seat, phoneX, left, book, bulge } = layoutOf(width, height);
   const { albums, screens, saved, step, isLab } = facts;
   const right = left + book.width + 2;
@@ -198,6 +185,13 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             size={width > 500 ? 16 : 13}
           />
         ))}
+      {actionOn({ type: "choice", label: "n1" }) && (
+        <At x={phoneX + 0.6 * phone} y={row(2) + 0.15 * phone} scale={phone / 72}>
+          <Token choices={albums.map(({ id }) => id)} x={-22} y={-18} width={44} height={36}>
+            <Crown size={34} />
+          </Token>
+        </At>
+      )}
     </>
   );
 }

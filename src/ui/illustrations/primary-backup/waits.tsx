@@ -5,6 +5,7 @@ import {
   At,
   color,
   FAINT,
+  Handle,
   Head,
   hueOf,
   Mark,
@@ -24,32 +25,59 @@ const MODES: Readonly<Record<string, string>> = {
 };
 /** The least time that a write's panel covers, in simulated µs. */
 const SPAN = 900_000;
-const MARGIN = 48;
 
 const seconds = (micros: number) => `${(micros / 1e6).toFixed(2).replace(/0$/, "")} s`;
 
 function Picture({ facts: writes, width, height, time, messages }: PictureProps<readonly Write[]>) {
-  const { isForChild } = useEnvironment();
+  const { isForChild, dialFor } = useEnvironment();
   const isTall = height > 200;
-  const [top, bottom] = isTall ? [0.27 * height, 0.86 * height] : [32, height - 14];
+  const last = writes.at(-1);
+  // Only a primary that waits for a backup sends its update as soon as the request arrives.
+  const dial = last?.mode === "semi-synchronous" ? dialFor("set delay") : null;
+  const [top, bottom] = isTall ? [0.27 * height, 0.86 * height] : [32, height - (dial ? 38 : 14)];
+  const margin = isTall ? 48 : 34;
   const trackOf = (id: string) => top + (Math.max(0, TRACKS.indexOf(id)) * (bottom - top)) / 3;
-  const panel = (width - MARGIN) / Math.max(1, writes.length);
+  const panel = (width - margin) / Math.max(1, writes.length);
   const isRoomy = isTall && width > 500;
   const photoSize = isRoomy ? 32 : 20;
   const span = Math.max(
     SPAN,
     ...writes.flatMap(({ hops }) => hops.map((hop) => hop.arrived ?? hop.sent)),
   );
-  const xOf = (at: number) => 6 + (Math.min(at, span) / span) * (panel - 24);
+  const xOf = (at: number) => 6 + (Math.min(at, span) / span) * (panel - (isTall ? 24 : 12));
   return (
     <>
+      {dial && last && (
+        <At x={margin}>
+          <rect
+            x={xOf(last.trip)}
+            y={trackOf("n1")}
+            width={xOf(last.trip + dial.value) - xOf(last.trip)}
+            height={height - 14 - trackOf("n1")}
+            style={{ fill: tint("blue", 0.2) }}
+          />
+          <path
+            d={`M${xOf(last.trip)} ${height - 14} H${xOf(last.trip + dial.value)}`}
+            strokeWidth={7}
+            style={{ stroke: color("blue") }}
+          />
+          <Text
+            x={xOf(last.trip + dial.stops.at(-1)!) + 18}
+            y={height - 14}
+            anchor="start"
+            text={isForChild ? "travel time" : `average delay: ${dial.format(dial.value)}`}
+            hue="blue"
+          />
+          <Handle setting="set delay" at={(delay) => [xOf(last.trip + delay), height - 14]} />
+        </At>
+      )}
       {TRACKS.map((id) => (
         <At key={id} y={trackOf(id)}>
-          <path d={`M${MARGIN} 0 H${width}`} strokeWidth={2} style={{ stroke: FAINT }} />
+          <path d={`M${margin} 0 H${width}`} strokeWidth={2} style={{ stroke: FAINT }} />
           {id === "c1" || isForChild ? (
-            <Head id={id} x={22} size={isTall ? 34 : 22} mood="neutral" />
+            <Head id={id} x={margin / 2} size={isTall ? 34 : 22} mood="neutral" />
           ) : (
-            <Text x={22} text={id} size={isTall ? 24 : 16} />
+            <Text x={margin / 2} text={id} size={isTall ? 24 : 16} />
           )}
         </At>
       ))}
@@ -58,7 +86,7 @@ function Picture({ facts: writes, width, height, time, messages }: PictureProps<
         const now = Math.max(0, time - began);
         const [waited, safe] = [saved ?? now, copied ?? now];
         return (
-          <At key={`${client} ${op}`} x={MARGIN + i * panel}>
+          <At key={`${client} ${op}`} x={margin + i * panel}>
             {isTall && (
               <Text
                 x={6}

@@ -1,0 +1,17 @@
+import type { Albums } from "../../../../lessons/primary-backup/illustrations.ts";
+
+/** Says how safe an acknowledged photo is. A lost one comes first. */
+export function verdictOf({ saved, screens, isLab }: Albums) {
+  const lost = saved.filter(({ isLost }) => isLost);
+  const last = lost.at(-1) ?? saved.at(-1);
+  if (!last || (!last.isLost && !isLab && screens[last.client]?.photo !== last.photo)) return null;
+  const { photo, copies, reachable } = last;
+  if (lost.length > 1)
+    return { text: `${lost.map((one) => one.photo).join(" and ")} are lost`, hue: "bad" } as const;
+  if (copies === 0) return { text: `${photo} is gone forever`, hue: "bad" } as const;
+  if (reachable === 0) return { text: `${photo} is stranded`, hue: "bad" } as const;
+  if (last.isLost) return { text: `The primary doesn’t have ${photo}`, hue: "bad" } as const;
+  return reachable === 1
+    ? ({ text: `${photo}: only 1 ${copies > 1 ? "reachable " : ""}copy`, hue: "warning" } as const)
+    : ({ text: `${photo}: ${reachable} copies`, hue: "good" } as const);
+}

@@ -1,0 +1,120 @@
+/** One node's links as roads. The slower a link is, the farther away the album or the phone at its end. */
+import type { Roads } from "../../../lessons/primary-backup/illustrations.ts";
+import {
+  At,
+  Chip,
+  color,
+  Handle,
+  SCENERY,
+  Text,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+import { Book } from "./parts/Book.tsx";
+import { Client, Operator } from "./parts/People.tsx";
+import { verdictOf } from "./parts/verdict.ts";
+import { Wire } from "./parts/Wire.tsx";
+
+const LATENCIES = [10, 25, 50, 100, 200, 300, 400].map((ms) => 1000 * ms);
+/** `near` and `far` are where the fastest road and the slowest road end. */
+const WIDE = { book: { width: 250, height: 76 }, phone: 92, near: 200, far: 440, size: 16 };
+const NARROW = { book: { width: 160, height: 61 }, phone: 66, near: 100, far: 186, size: 13 };
+
+const inMs = (latency: number) => `${Math.round(latency / 1000)} ms`;
+
+function Picture({ facts, width, height, time, messages }: PictureProps<Roads>) {
+  const { hub, roads, albums, screens, saved, lost } = facts;
+  const isWide = width > 500;
+  const { book, phone, near, far, size } = isWide ? WIDE : NARROW;
+  const row = (i: number) => 10 + ((i + 0.5) * (height - 18)) / 4;
+  // The square root spreads out the fast links.
+  const endOf = (latency: number) =>
+    near +
+    (far - near) *
+      Math.min(
+        1,
+        (Math.sqrt(latency / LATENCIES[0]!) - 1) /
+          (Math.sqrt(LATENCIES.at(-1)! / LATENCIES[0]!) - 1),
+      );
+  const news = messages.filter(({ label }) => !/^P[io]ng$/.test(label));
+  const verdict = verdictOf(facts);
+  /** Draws a node from the middle of its left edge. */
+  const draw = (id: string) => {
+    const album = albums.find((one) => one.id === id);
+    if (album) return <Book album={album} {...book} hasEpochs={false} cover={null} lost={lost} />;
+    const isRobbed = saved.some(({ client, isLost }) => client === id && isLost);
+    return (
+      <At x={1.05 * phone}>
+        {id === "op" ? (
+          <Operator size={phone} time={time} />
+        ) : (
+          <Client id={id} screen={screens[id]} isRobbed={isRobbed} size={phone} isLab={false} />
+        )}
+      </At>
+    );
+  };
+  return (
+    <>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      {roads.map(({ peer, latency }, i) => {
+        const [x, y, end] = [42 - 12 * i, row(i + 1), endOf(latency)];
+        return (
+          <g key={peer}>
+            <path
+              d={`M${x} ${row(0)} V${y} H${end}`}
+              strokeWidth={8}
+              style={{ fill: "none", stroke: color("gray"), opacity: 0.35 }}
+            />
+            <Text x={50} y={y - 22} anchor="start" text={inMs(latency)} size={size} />
+            <At x={end + 16} y={y}>
+              {draw(peer)}
+            </At>
+            <Wire
+              a={hub}
+              b={peer}
+              from={[x, y]}
+              to={[end - 10, y]}
+              messages={news}
+              size={isWide ? 40 : 26}
+              hasLabel={isWide}
+            />
+            <Handle
+              setting={`latency ${hub}-${peer}`}
+              stops={LATENCIES}
+              at={(value) => [endOf(value), y]}
+              isBare
+            />
+          </g>
+        );
+      })}
+      <At x={10} y={row(0)}>
+        {draw(hub)}
+      </At>
+      {hub === "op" && (
+        <At x={width - 1.5 * phone - 8} y={row(0)}>
+          {draw("c2")}
+        </At>
+      )}
+      {verdict && (
+        <Chip
+          x={(hub === "op" ? 0.5 : 0.73) * width}
+          y={row(0)}
+          {...verdict}
+          look="solid"
+          size={size}
+          max={0.32 * width}
+        />
+      )}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: ({ facts: { hub, roads } }) =>
+    roads.map(({ peer, latency }) => `${peer} is ${inMs(latency)} from ${hub}.`).join(" "),
+  Picture,
+} satisfies Drawing<Roads>;
