@@ -8,6 +8,8 @@ import {
   type Micros,
   type NodeId,
   type NodeState,
+  type VisualMetric,
+  type World,
 } from "#sdk";
 import { leaseEnd, leaseLength } from "../../protocols/raft/reads.ts";
 import { raftOf, serversOf } from "../../protocols/raft/selectors.ts";
@@ -25,9 +27,18 @@ export interface Desk extends TourServer {
   readonly speed: number;
 }
 
+/** The last lease and the last promise of term 1, and the first leader after that. */
+export interface Handover {
+  readonly lease: Desk["timer"];
+  readonly promise: Desk["timer"];
+  readonly successor: { readonly id: NodeId; readonly elected: Micros } | null;
+}
+
 export interface Airport extends Tour {
   readonly desks: readonly Desk[];
   readonly usesLeases: boolean;
+  /** A timeline of this takes the window's place. */
+  readonly handover?: Handover;
 }
 
 function checkOf({ id, reads, served, answeredRound }: RaftContext): Desk["check"] {
@@ -79,6 +90,35 @@ const airport = tourMetric("airport", (world, tour): Illustration<Airport> | nul
   };
 });
 
+function updated(
+  handover: Handover,
+  node: NodeState | null | undefined,
+  { time }: World,
+): Handover {
+  const raft = node?.spec.kind === "server" && raftOf(node);
+  if (!raft || handover.successor) return handover;
+  const isLeader = node.stateName === "leader";
+  if (raft.currentTerm > 1)
+    return isLeader ? { ...handover, successor: { id: node.spec.id, elected: time } } : handover;
+  const timer = timerOf(node, raft, time);
+  return timer ? { ...handover, [isLeader ? "lease" : "promise"]: timer } : handover;
+}
+
+const handover: VisualMetric<readonly [ReturnType<typeof airport.start>, Handover]> = {
+  id: "handover",
+  current: true,
+  start: (...args) => [airport.start(...args), { lease: null, promise: null, successor: null }],
+  observe: ([tour, times], step, world) => [
+    airport.observe(tour, step, world),
+    updated(times, step.node, world),
+  ],
+  read: () => [],
+  figure([tour, times], world) {
+    const picture = airport.figure!(tour, world) as Illustration<Airport> | null;
+    return picture && { ...picture, facts: { ...picture.facts, handover: times } };
+  },
+};
+
 /** The lengths of a promise and a lease on their own clocks, and the extreme speeds that a clock can have. */
 export interface Margin {
   readonly promise: Micros;
@@ -105,4 +145,4 @@ const margin = figureMetric("margin", (world): Illustration<Margin> | null => {
   };
 });
 
-export const illustrations = [airport, margin];
+export const illustrations = [airport, handover, margin];

@@ -2,11 +2,13 @@
 import type { Airport, Desk } from "../../../lessons/raft-reads/illustrations.ts";
 import {
   At,
+  Clickable,
   color,
   EDGE,
   Emblem,
   Link,
   SCENERY,
+  Token,
   useEnvironment,
   type Drawing,
   type PictureProps,
@@ -16,6 +18,8 @@ import {
 import { Bandmate, describeTour, Skyline } from "../raft-replication/parts/Skyline.tsx";
 import { isReply, wordFor } from "../raft-replication/parts/traffic.ts";
 import { Board, Checklist, Hourglass } from "./parts/Board.tsx";
+import { BOBS_CHOICES, Gates, useGates } from "./parts/Gates.tsx";
+import { Timeline } from "./parts/Timeline.tsx";
 
 interface Plan {
   readonly window: number;
@@ -242,7 +246,8 @@ function Wall({ path }: { path: string }) {
 }
 
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Airport>) {
-  const { actionOn, isCut, isForChild } = useEnvironment();
+  const { actionOn, isCut, isForChild, nameOf } = useEnvironment();
+  const gates = useGates();
   const isWide = width > 500;
   const plan = isWide ? WIDE : NARROW;
   const ids = facts.desks.map(({ id }) => id);
@@ -273,7 +278,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         width={width}
         height={plan.window}
         from={isWide ? 150 : 110}
-        isHidden={deciding !== null}
+        isHidden={deciding !== null || facts.handover !== undefined}
       />
       {!isForChild && (
         <path
@@ -283,7 +288,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           style={{ stroke: EDGE }}
         />
       )}
-      {facts.clients.every(({ state }) => state !== "misled") && (
+      {gates.length === 0 && facts.clients.every(({ state }) => state !== "misled") && (
         <Emblem
           name={isForChild ? "minibus" : "airplane-departure"}
           x={0.14 * width}
@@ -291,15 +296,24 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           size={0.6 * plan.window}
         />
       )}
+      <Gates labels={gates} width={width} height={plan.window} />
       {hasWalls && ids.map((id, i) => isAlone(id) && <Wall key={id} path={plan.walls[i]!} />)}
       {facts.desks.map((desk, i) => (
         <At key={desk.id} x={plan.desks[i]![0]} y={plan.desks[i]![1]}>
-          <Board
-            desk={desk}
-            width={plan.board[0]}
-            height={plan.board[1]}
-            isUnknown={deciding !== null && deciding !== desk.id}
-          />
+          <Clickable
+            subject={{ type: "choice", label: `Send him to ${nameOf(desk.id)}` }}
+            x={-plan.board[0] / 2 - 5}
+            y={-plan.board[1] / 2 - 5}
+            width={plan.board[0] + 10}
+            height={plan.board[1] + 10}
+          >
+            <Board
+              desk={desk}
+              width={plan.board[0]}
+              height={plan.board[1]}
+              isUnknown={deciding !== null && deciding !== desk.id}
+            />
+          </Clickable>
         </At>
       ))}
       <Links plan={plan} facts={facts} messages={messages} deciding={deciding} />
@@ -309,20 +323,31 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         </At>
       ))}
       {facts.clients.map((client, i) => (
-        <Bandmate
+        <Token
           key={client.id}
-          client={
-            deciding === null || client.state === "waiting"
-              ? client
-              : { ...client, says: null, state: "idle" }
-          }
-          x={plan.clients[i]![0]}
-          y={plan.clients[i]![1]}
-          size={plan.person}
-          side="above"
-          shift={(i === 0 ? 1 : -1) * (isWide ? 4 : 26)}
-        />
+          choices={client.id === "c2" && gates.length > 0 ? BOBS_CHOICES : []}
+          x={plan.clients[i]![0] - 0.42 * plan.person}
+          y={plan.clients[i]![1] - 0.5 * plan.person}
+          width={0.7 * plan.person}
+          height={plan.person}
+        >
+          <Bandmate
+            client={
+              deciding === null || client.state === "waiting"
+                ? client
+                : { ...client, says: null, state: "idle" }
+            }
+            x={plan.clients[i]![0]}
+            y={plan.clients[i]![1]}
+            size={plan.person}
+            side="above"
+            shift={(i === 0 ? 1 : -1) * (isWide ? 4 : 26)}
+          />
+        </Token>
       ))}
+      {facts.handover && (
+        <Timeline handover={facts.handover} width={width} height={plan.window - 2} time={time} />
+      )}
     </>
   );
 }

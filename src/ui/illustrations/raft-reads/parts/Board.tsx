@@ -8,6 +8,7 @@ import {
   Crown,
   EDGE,
   Emblem,
+  Handle,
   Head,
   hueOf,
   Mark,
@@ -21,6 +22,8 @@ import {
 import { Landmark } from "../../raft-replication/parts/Skyline.tsx";
 
 const ROLE_HUES = { leader: "orange", follower: "blue", asking: "purple", down: "gray" } as const;
+/** The speeds that an exercise can give a clock. */
+const RATES = [0.7, 0.8, 0.9, 1, 1.1, 1.2, 1.3];
 
 interface BoardProps {
   readonly desk: Desk;
@@ -31,36 +34,21 @@ interface BoardProps {
 }
 
 /** Draws the end of a log as a row of tickets, each in its term's color. */
-function Tickets({ desk: { id, log, commitIndex }, width }: Pick<BoardProps, "desk" | "width">) {
-  const { isForChild, you } = useEnvironment();
+function Tickets({ desk: { log, commitIndex }, width }: Pick<BoardProps, "desk" | "width">) {
+  const { isForChild } = useEnvironment();
   const isWide = width > 150;
   const shown = log.slice(isWide ? -3 : -2);
   const pitch = (width - 6) / (isWide ? 3 : 2);
   return shown.map(({ index, term, text }, i) => {
-    const ticket = (
-      <Chip
-        text={text}
-        width={pitch - 4}
-        hue={hueOf(term)}
-        look={index <= commitIndex ? "solid" : "open"}
-        size={13}
-      />
-    );
     return (
       <At key={index} x={3 - width / 2 + (i + 0.5) * pitch}>
-        {you === id ? (
-          <Clickable
-            subject={{ type: "choice", label: text }}
-            x={-pitch / 2}
-            y={-16}
-            width={pitch}
-            height={32}
-          >
-            {ticket}
-          </Clickable>
-        ) : (
-          ticket
-        )}
+        <Chip
+          text={text}
+          width={pitch - 4}
+          hue={hueOf(term)}
+          look={index <= commitIndex ? "solid" : "open"}
+          size={13}
+        />
         {isWide && !isForChild && (
           <Text y={21} text={`#${index} t${term}`} size={13} weight={500} />
         )}
@@ -69,10 +57,30 @@ function Tickets({ desk: { id, log, commitIndex }, width }: Pick<BoardProps, "de
   });
 }
 
+/** Draws the lever that sets the speed of a server's clock, from slow to fast. */
+function Throttle({ desk: { id, speed }, width }: Pick<BoardProps, "desk" | "width">) {
+  const isWide = width > 150;
+  const [reach, icon] = isWide ? [48, 22] : [40, 17];
+  const end = width / 2 - icon / 2 - 3;
+  return (
+    <>
+      <Emblem name="snail" x={-end} size={icon} />
+      <Emblem name="high-voltage" x={end} size={icon} />
+      {isWide && <Text y={22} text={`clock speed: ${speed}%`} size={13} />}
+      <Handle
+        setting={`drift ${id}`}
+        stops={RATES}
+        at={(rate) => [(reach * (rate - 1)) / 0.3, 0]}
+      />
+    </>
+  );
+}
+
 /** Draws a server. Its screen shows the city that it has applied, and its log is underneath. */
 export function Board({ desk, width, height, isUnknown }: BoardProps) {
-  const { isForChild, you, nodeOf } = useEnvironment();
+  const { isForChild, you, nodeOf, dialFor } = useEnvironment();
   const { id, term, city } = desk;
+  const Shelf = dialFor(`drift ${id}`, RATES) ? Throttle : Tickets;
   const role = isUnknown ? "follower" : desk.role;
   const hue = isUnknown ? "gray" : ROLE_HUES[role];
   const isWide = width > 150;
@@ -149,7 +157,7 @@ export function Board({ desk, width, height, isUnknown }: BoardProps) {
       </Clickable>
       {!isUnknown && (
         <At y={header + screen + 15 - low} opacity={role === "down" ? 0.6 : 1}>
-          <Tickets desk={desk} width={width} />
+          <Shelf desk={desk} width={width} />
         </At>
       )}
       {role === "leader" && <Crown y={-low - 9} size={isWide ? 36 : 26} />}
