@@ -3,8 +3,10 @@ import {
   defineChecks,
   figureMetric,
   formatValue,
+  meanDelay,
   nodeSelectors,
   type Illustration,
+  type Micros,
   type NodeId,
   type NodeState,
   type VisualMetric,
@@ -55,7 +57,7 @@ function copyIn(node: NodeState): Copy {
 
 const copiesIn = (world: World): Copy[] => replicas.all(world).map(copyIn);
 
-/** Counts a reply, unless it's late: the request has moved on, or it already has a majority. */
+/** Counts a reply, unless it's late: the request has moved on, been refused, or already has a majority. */
 const countReply =
   (phase: Count["phase"]) =>
   (
@@ -67,7 +69,7 @@ const countReply =
     const count = counts[reply.client];
     if (count?.op !== reply.op || count.phase !== phase || count.heard.includes(peer))
       return counts;
-    if (2 * count.heard.length > replicas.names(world).length) return counts;
+    if (count.isRefused || 2 * count.heard.length > replicas.names(world).length) return counts;
     return { ...counts, [reply.client]: { ...count, heard: [...count.heard, peer] } };
   };
 
@@ -128,6 +130,33 @@ const town: VisualMetric<readonly [Meeting, Counts]> = {
   }),
 };
 
+export interface Distances extends Town {
+  /** How each client's latest request went, such as “took 0.6 s.” */
+  readonly results: Readonly<Record<NodeId, string | undefined>>;
+  /** The mean latency between Bob's replica and each of its peers, starting with Bob. */
+  readonly roads: readonly { readonly peer: NodeId; readonly latency: Micros }[];
+}
+
+const distances: typeof town = {
+  ...town,
+  id: "distances",
+  figure(state, world): Illustration<Distances> {
+    const { facts } = town.figure!(state, world) as Illustration<Town>;
+    const all = replicas.all(world);
+    const roads = [world.node("c2"), ...all.slice(0, -1)].map(({ spec }) => ({
+      peer: spec.id,
+      latency: meanDelay(world, all.at(-1)!.spec.id, spec.id),
+    }));
+    const { c1, c2 } = state[0].results;
+    return {
+      type: "illustration",
+      name: "cap/distances",
+      title: "How far apart are the replicas?",
+      facts: { ...facts, roads, results: { c1: c1?.stamp, c2: c2?.stamp } },
+    };
+  },
+};
+
 export interface Cluster extends Majorities {
   readonly mode: Mode;
   /** The replica that each client last sent a request to, or null while the client is down. */
@@ -170,4 +199,4 @@ const guarantees = figureMetric("guarantees", (): Illustration<null> => ({
   facts: null,
 }));
 
-export const pictures = [town, majorities, cluster, proof, guarantees];
+export const pictures = [town, distances, majorities, cluster, proof, guarantees];

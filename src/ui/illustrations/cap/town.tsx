@@ -9,12 +9,13 @@ import {
   SCENERY,
   Speech,
   Text,
+  Token,
   useEnvironment,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
 import { Network, placesIn } from "./parts/Network.tsx";
-import { FRIENDS, isBroken, Stakes, storyOf } from "./parts/Stakes.tsx";
+import { ERROR, FRIENDS, isBroken, Stakes, storyOf } from "./parts/Stakes.tsx";
 
 const RULES = { CP: "ask a majority", AP: "answer alone", CA: "ask the primary" };
 
@@ -75,11 +76,19 @@ function Friends({
     const isToldNo = !node?.waitingSince && node?.outcomes?.latest.text === "Refused";
     return (
       <At key={id} x={at(id)[0]} y={at(id)[1]}>
-        <Person
-          id={id}
-          size={size}
-          mood={!isHeard ? "neutral" : isHurt && storyOf(facts) !== "meeting" ? "sad" : undefined}
-        />
+        <Token
+          choices={i === 0 ? [] : [ERROR]}
+          x={-0.36 * size}
+          y={-0.47 * size}
+          width={0.7 * size}
+          height={0.97 * size}
+        >
+          <Person
+            id={id}
+            size={size}
+            mood={!isHeard ? "neutral" : isHurt && storyOf(facts) !== "meeting" ? "sad" : undefined}
+          />
+        </Token>
         {isWide && <Chip y={size / 2 + 12} text={id} size={13} />}
         {isHeard &&
           (hasSeat ? (
@@ -106,6 +115,9 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Town
   const area = { facts, width, height: top - 6, deciding };
   return (
     <>
+      <At y={top}>
+        <Stakes facts={facts} width={width} height={height - top} deciding={deciding} />
+      </At>
       {hasNetwork && (
         <>
           <rect width={width} height={area.height} rx={12} style={{ fill: SCENERY.paper }} />
@@ -138,9 +150,6 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Town
             <Guarantee facts={facts} letter={letter} size={isWide ? 17 : 14} hasRoom={hasNetwork} />
           </At>
         ))}
-      <At y={top}>
-        <Stakes facts={facts} width={width} height={height - top} deciding={deciding} />
-      </At>
     </>
   );
 }

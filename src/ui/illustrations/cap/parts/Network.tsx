@@ -63,7 +63,7 @@ function crossing([ax, ay]: Point, [bx, by]: Point, [[cx, cy], [dx, dy]]: readon
   return cross(cx - ax, cy - ay) / (cross(bx - ax, by - ay) || 1);
 }
 
-function Letter({ message: { value, label }, size }: { message: Traveler; size: number }) {
+export function Letter({ message: { value, label }, size }: { message: Traveler; size: number }) {
   if (useEnvironment().isForChild) {
     const hue = value === undefined ? "gray" : hueOf(value);
     // The child's animals throw paper airplanes.

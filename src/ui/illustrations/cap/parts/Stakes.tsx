@@ -12,12 +12,15 @@ import {
   Person,
   SCENERY,
   tint,
+  useEnvironment,
   type Mood,
 } from "../../kit/index.ts";
 import { Thing } from "./Things.tsx";
 
 export const FRIENDS = ["c1", "c2"];
 const PLACES = ["Park", "Zoo", "Lake"];
+/** The role-play's choice that sends Bob nowhere. */
+export const ERROR = "An error";
 
 interface StakesProps {
   readonly facts: Town;
@@ -44,6 +47,13 @@ export function isBroken(facts: Town): boolean {
 /** Draws a place's grounds, standing on the origin. */
 function Grounds({ place }: { readonly place: string }) {
   const edge = { stroke: EDGE, strokeWidth: 1.5 };
+  if (place === ERROR)
+    return (
+      <>
+        <path d="M-3 0 V-24 H3 V0 Z" style={{ ...edge, fill: SCENERY.metal }} />
+        <Mark kind="alert" y={-42} size={42} />
+      </>
+    );
   if (place === "Zoo")
     return (
       <>
@@ -73,15 +83,16 @@ function Grounds({ place }: { readonly place: string }) {
 function Meeting({ facts, width, height, deciding }: StakesProps) {
   const { places } = facts;
   const ground = height - 23;
-  const scale = Math.min(width / 560, (ground - 4) / 66);
-  const xOf = (place: string): number => (width * (PLACES.indexOf(place) + 0.5)) / PLACES.length;
+  const stops = useEnvironment().you === facts.copies.at(-1)!.id ? [...PLACES, ERROR] : PLACES;
+  const scale = Math.min(width / stops.length / 187, (ground - 4) / 66);
+  const xOf = (place: string): number => (width * (stops.indexOf(place) + 0.5)) / stops.length;
   const isTogether = places["c1"] === places["c2"];
   const mood: Mood = isTogether ? "happy" : isBroken(facts) ? "sad" : "neutral";
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
       <rect y={ground - 4} width={width} height={27} rx={10} style={{ fill: SCENERY.grass }} />
-      {PLACES.map((place) => (
+      {stops.map((place) => (
         <At key={place} x={xOf(place)} y={ground}>
           <Clickable
             subject={{ type: "choice", label: place }}
@@ -93,7 +104,13 @@ function Meeting({ facts, width, height, deciding }: StakesProps) {
             <At scale={scale}>
               <Grounds place={place} />
             </At>
-            <Chip y={11} text={place} hue={hueOf(place)} look="solid" size={13} />
+            <Chip
+              y={11}
+              text={place}
+              hue={place === ERROR ? "gray" : hueOf(place)}
+              look="solid"
+              size={13}
+            />
           </Clickable>
         </At>
       ))}
