@@ -4,7 +4,6 @@ import {
   At,
   Chip,
   Clickable,
-  Emblem,
   hueOf,
   Machine,
   Mark,
@@ -17,9 +16,10 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { Postcard } from "./parts/City.tsx";
+import { Clock } from "./parts/Clock.tsx";
 import { layOut, type Layout } from "./parts/layout.ts";
 import { Mail } from "./parts/Mail.tsx";
-import { compare, Overlap, Quorums } from "./parts/Quorums.tsx";
+import { compare, Edges, Overlap, Quorums } from "./parts/Quorums.tsx";
 import { Street } from "./parts/Street.tsx";
 
 interface ReplicaProps {
@@ -30,10 +30,8 @@ interface ReplicaProps {
 
 /** Draws a replica with its address, and under that its timestamp or its hints. */
 function Replica({ copy: { id, city, stamp, owes, isStandIn }, layout, isHidden }: ReplicaProps) {
-  const { isForChild, nodeOf } = useEnvironment();
+  const { isForChild } = useEnvironment();
   const { xOf, top, tall, body, isLab } = layout;
-  const clock = nodeOf(id)?.clock;
-  const skew = clock ? Math.round((clock.local - clock.since) / 1e6) : 0;
   const isRoomy = body > 88;
   const seconds = `${(stamp / 1e6).toFixed(1)} s`;
   const hint =
@@ -78,17 +76,9 @@ function Replica({ copy: { id, city, stamp, owes, isStandIn }, layout, isHidden 
           </>
         )}
       </Machine>
-      {skew !== 0 && (
-        <At x={body / 2} y={-tall / 2 - 4}>
-          <Emblem name="alarm-clock" y={layout.isWide ? 4 : 8} size={layout.isWide ? 44 : 28} />
-          <Chip
-            y={layout.isWide ? -28 : -16}
-            text={`${Math.abs(skew)} s ${skew > 0 ? "fast" : "slow"}`}
-            hue="bad"
-            size={13}
-          />
-        </At>
-      )}
+      <At y={-tall / 2}>
+        <Clock id={id} layout={layout} />
+      </At>
     </At>
   );
 }
@@ -183,6 +173,8 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Stor
         />
       ))}
       <Quorums rounds={rounds} layout={layout} />
+      {/* With five replicas, the quorums have gaps where replicas have crashed, so they have no single edge. */}
+      {facts.copies.length === 3 && <Edges rounds={rounds} layout={layout} />}
       {isWide && !isForChild && deciding === null && <Sizes facts={facts} y={top + tall / 2} />}
       {verdict && (
         <Chip

@@ -4,6 +4,7 @@ import {
   At,
   Chip,
   color,
+  Handle,
   Head,
   hueOf,
   Mark,
@@ -80,23 +81,38 @@ function runsOf(columns: readonly number[]): (readonly [number, number])[] {
     });
 }
 
+function Label({
+  isWrite,
+  need,
+  hue,
+  layout,
+}: Pick<Round, "isWrite" | "need"> & { readonly hue: Hue; readonly layout: Layout }) {
+  const { isForChild } = useEnvironment();
+  const { isWide } = layout;
+  const size = `${isWrite ? "W" : "R"} = ${need}`;
+  return (
+    <Text
+      x={32}
+      anchor="start"
+      size={isWide ? 15 : 13}
+      hue={hue}
+      text={isWide && !isForChild ? `${isWrite ? "Write" : "Read"}, ${size}` : size}
+    />
+  );
+}
+
 function Tray({ round, layout }: { readonly round: Round; readonly layout: Layout }) {
   const { left, right, step, row, body, isWide, xOf, columnOf } = layout;
-  const { isForChild } = useEnvironment();
   const { client, isWrite, need, heard, stage, city } = round;
   const hue = isWrite ? "orange" : "blue";
   const members = Object.keys(heard).filter((id) => columnOf(id) >= 0);
-  const size = `${isWrite ? "W" : "R"} = ${need}`;
   const half = row / 2 - 2;
   return (
     <>
       <Head id={client} x={17} size={row - 8} mood="neutral" />
-      <Text
-        x={32}
-        anchor="start"
-        size={isWide ? 15 : 13}
+      <Label
+        {...{ isWrite, need, layout }}
         hue={layout.isLab && stage === "failed" ? "bad" : hue}
-        text={isWide && !isForChild ? `${isWrite ? "Write" : "Read"}, ${size}` : size}
       />
       <path
         d={`M${left + 8} 0 H${right}`}
@@ -148,4 +164,38 @@ export function Quorums({ rounds, layout }: QuorumsProps) {
       <Tray round={round} layout={layout} />
     </At>
   ));
+}
+
+/**
+ * Outlines the size of each quorum, with a knob on its edge, while the learner can change it. The write's quorum grows
+ * from the first replica and the read's from the last, because those are their coordinators.
+ */
+export function Edges({ rounds, layout }: QuorumsProps) {
+  const { dialFor } = useEnvironment();
+  const { left, right, step, body, trays, row } = layout;
+  return [true, false].map((isWrite, i) => {
+    const setting = isWrite ? "set w" : "set r";
+    const need = dialFor(setting)?.value;
+    if (need === undefined) return null;
+    const hue = isWrite ? "orange" : "blue";
+    const inset = (step - body) / 2 + 3;
+    const edgeOf = (size: number) =>
+      isWrite ? left + size * step - inset : right - size * step + inset;
+    return (
+      <At key={setting} y={trays + (i + 0.5) * row}>
+        {!rounds[i] && <Label {...{ isWrite, need, hue, layout }} />}
+        <rect
+          x={isWrite ? left + inset : edgeOf(need)}
+          y={2 - row / 2}
+          width={need * step - 2 * inset}
+          height={row - 4}
+          rx={row / 2 - 2}
+          strokeWidth={2.2}
+          strokeDasharray="6 5"
+          style={{ fill: "none", stroke: color(hue) }}
+        />
+        <Handle setting={setting} at={(size) => [edgeOf(size), 0]} isBare />
+      </At>
+    );
+  });
 }

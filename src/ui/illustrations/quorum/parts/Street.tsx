@@ -9,6 +9,7 @@ import {
   Mark,
   Person,
   SCENERY,
+  Token,
   useEnvironment,
 } from "../../kit/index.ts";
 import { Landmark } from "./City.tsx";
@@ -16,6 +17,8 @@ import { Landmark } from "./City.tsx";
 const CITIES = ["Rome", "Oslo", "Lima"];
 /** The role-play's choices that are worded differently from their city. */
 const CHOICES: Readonly<Record<string, string>> = { Rome: "Rome, two to one" };
+/** The choices that ship nothing. Each takes the place of a city that its decision doesn't offer. */
+const HOLDS: Readonly<Record<string, string>> = { Rome: "An error", Lima: "Wait for D" };
 
 interface StreetProps {
   readonly facts: Store;
@@ -26,7 +29,7 @@ interface StreetProps {
 }
 
 export function Street({ facts: { rounds, home }, width, height, isDeciding }: StreetProps) {
-  const { isForChild } = useEnvironment();
+  const { isForChild, actionOn } = useEnvironment();
   const sent = rounds.flatMap(({ isWrite, stage, isOver, city }) =>
     !isWrite && stage === "done" && isOver && !isDeciding ? city : [],
   );
@@ -42,26 +45,43 @@ export function Street({ facts: { rounds, home }, width, height, isDeciding }: S
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
       <rect y={ground} width={width} height={22} rx={8} style={{ fill: SCENERY.grass }} />
-      {CITIES.map((city) => (
-        <At key={city} x={xOf(city)} y={ground}>
-          <Clickable
-            subject={{ type: "choice", label: CHOICES[city] ?? city }}
-            x={-0.7 * size}
-            y={3 - ground}
-            width={1.4 * size}
-            height={height - 4}
-          >
-            <Landmark city={city} y={-0.33 * size} size={size} />
-            <Chip y={10} text={city} hue={hueOf(city)} look="solid" size={13} />
-          </Clickable>
-          {sent.includes(city) && (
-            <At x={-0.72 * size} y={-0.2 * size}>
-              <Emblem name={isForChild ? "envelope" : "package"} size={0.55 * size} />
-              <Mark kind={city === home ? "check" : "cross"} y={-0.36 * size} size={0.3 * size} />
-            </At>
-          )}
-        </At>
-      ))}
+      {CITIES.map((city) => {
+        const hold = actionOn({ type: "choice", label: HOLDS[city] ?? "" }) && HOLDS[city];
+        return (
+          <At key={city} x={xOf(city)} y={ground}>
+            <Clickable
+              subject={{ type: "choice", label: hold ?? CHOICES[city] ?? city }}
+              x={-0.7 * size}
+              y={3 - ground}
+              width={1.4 * size}
+              height={height - 4}
+            >
+              {hold ? (
+                <Mark
+                  kind={city === "Rome" ? "alert" : "waiting"}
+                  y={-0.36 * size}
+                  size={0.55 * size}
+                />
+              ) : (
+                <Landmark city={city} y={-0.33 * size} size={size} />
+              )}
+              <Chip
+                y={10}
+                text={hold ?? city}
+                hue={hold ? "gray" : hueOf(city)}
+                look="solid"
+                size={13}
+              />
+            </Clickable>
+            {sent.includes(city) && (
+              <At x={-0.72 * size} y={-0.2 * size}>
+                <Emblem name={isForChild ? "envelope" : "package"} size={0.55 * size} />
+                <Mark kind={city === home ? "check" : "cross"} y={-0.36 * size} size={0.3 * size} />
+              </At>
+            )}
+          </At>
+        );
+      })}
       {isWide && (
         <At x={latest === undefined ? 40 : xOf(latest) - 108} y={ground - 14}>
           <g transform="scale(-1 1)">
@@ -77,6 +97,19 @@ export function Street({ facts: { rounds, home }, width, height, isDeciding }: S
           size={0.68 * size}
           mood={mood}
         />
+      )}
+      {actionOn({ type: "choice", label: "Oslo" }) && (
+        <At x={(xOf("Rome") + xOf("Oslo")) / 2} y={ground - 0.2 * size}>
+          <Token
+            choices={CITIES}
+            x={-0.34 * size}
+            y={-0.34 * size}
+            width={0.68 * size}
+            height={0.68 * size}
+          >
+            <Emblem name="package" size={0.55 * size} />
+          </Token>
+        </At>
       )}
     </>
   );
