@@ -216,12 +216,15 @@ export const airport = airportOf("airport");
 export const craqAirport = airportOf("craq-airport", { hasVersions: true });
 export const labAirport = airportOf("lab-airport", { isLab: true });
 
-export const countdowns = figureMetric("countdowns", (world): Illustration<Airport> => ({
-  type: "illustration",
-  name: "chain-replication/countdowns",
-  title: "Which runs out first?",
-  facts: airportIn(world, []),
-}));
+export const countdowns: typeof airport = {
+  ...airport,
+  id: "countdowns",
+  figure: (heard, world): Illustration<Airport> => ({
+    ...(airport.figure!(heard, world) as Illustration<Airport>),
+    name: "chain-replication/countdowns",
+    title: "Which runs out first?",
+  }),
+};
 
 /** The most boards that fit in two rows. */
 const MAX_FOLDED = 10;

@@ -18,6 +18,7 @@ import {
   SCENERY,
   Speech,
   Text,
+  Token,
   useEnvironment,
   type Drawing,
   type Mood,
@@ -32,6 +33,8 @@ import { layoutOf } from "./parts/layout.ts";
 const MASTER = "master";
 /** In the lab, a longer label would cover the boards on each side of it. */
 const MAX_LABEL = 10;
+/** The role-plays' choices that pass Bob's question to the last board. */
+const TO_THE_TAIL = ["Ask the tail", "Send him to D"];
 
 const isBetween = (a: string, b: string) => (one: Traveler) =>
   (one.from === a && one.to === b) || (one.from === b && one.to === a);
@@ -98,6 +101,20 @@ function Words({ id, ...bubble }: ComponentProps<typeof Speech>) {
   if (!command || node?.status === "crashed") return <Speech id={id} {...bubble} />;
   const text = command[1] ? `Saving belt${command[1]}…` : "Which belt?";
   return <Bubble {...bubble} text={text} hue={node?.overdue ? "warning" : undefined} />;
+}
+
+/** Draws a place for a choice that isn't a gate, while a role-play offers it. */
+function Sign({ label }: { readonly label: string }) {
+  const { actionOn, measure } = useEnvironment();
+  const subject = { type: "choice", label } as const;
+  const width = measure(label, 13) + 24;
+  return (
+    actionOn(subject) && (
+      <Clickable subject={subject} x={-width / 2} y={-18} width={width} height={36}>
+        <Chip text={label} hue="blue" size={13} />
+      </Clickable>
+    )
+  );
 }
 
 interface LabClientsProps {
@@ -310,36 +327,6 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           )}
         </>
       )}
-      <At x={bob[0]} y={bob[1]}>
-        {isBobAway ? (
-          <Mark kind="unknown" size={0.5 * person} />
-        ) : (
-          <Person
-            id="c2"
-            size={person}
-            mood={deciding === null ? (moodOfBob(facts) ?? moodWhileWaiting("c2")) : "neutral"}
-          />
-        )}
-        {hasStaff && (
-          <Text
-            y={0.5 * person + 8}
-            text={isBobAway && isLarge ? "c2 is out of sight" : "c2"}
-            size={13}
-          />
-        )}
-        {hasStaff && !isLab && !isBobAway && inReach.length === 1 && (
-          <Text
-            x={92}
-            y={0.5 * person + 8}
-            text={`can reach only ${inReach[0]}`}
-            size={13}
-            hue="bad"
-          />
-        )}
-        {isLarge && !isLab && nodeOf("c2")?.waitingSince && (
-          <Bubble x={0.32 * person} y={8} side="right" text="Which gate?" size={13} />
-        )}
-      </At>
       {boards.map((one, i) => (
         <At key={one.id} x={xOf(one.id)} y={row.top}>
           {!isLab && hasStaff && i > 0 && boards[i - 1]!.id > one.id && chain.at(-1) === one.id && (
@@ -458,6 +445,52 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           </g>
         );
       })}
+      {TO_THE_TAIL.map((label) => (
+        <At key={label} x={Math.min(xOf(boards.at(-1)!.id), width - 56)} y={bottom - 12}>
+          <Sign label={label} />
+        </At>
+      ))}
+      <At x={alice[0] + 2} y={hall.top + 18}>
+        <Sign label="Refuse" />
+      </At>
+      <At x={bob[0]} y={bob[1]}>
+        {hasStaff && (
+          <Text
+            y={0.5 * person + 8}
+            text={isBobAway && isLarge ? "c2 is out of sight" : "c2"}
+            size={13}
+          />
+        )}
+        {hasStaff && !isLab && !isBobAway && inReach.length === 1 && (
+          <Text
+            x={92}
+            y={0.5 * person + 8}
+            text={`can reach only ${inReach[0]}`}
+            size={13}
+            hue="bad"
+          />
+        )}
+        {isLarge && !isLab && nodeOf("c2")?.waitingSince && (
+          <Bubble x={0.32 * person} y={8} side="right" text="Which gate?" size={13} />
+        )}
+        {isBobAway ? (
+          <Mark kind="unknown" size={0.5 * person} />
+        ) : (
+          <Token
+            choices={gates.map((gate) => `Say ${gate}`)}
+            x={-0.36 * person}
+            y={-0.52 * person}
+            width={0.72 * person}
+            height={person}
+          >
+            <Person
+              id="c2"
+              size={person}
+              mood={deciding === null ? (moodOfBob(facts) ?? moodWhileWaiting("c2")) : "neutral"}
+            />
+          </Token>
+        )}
+      </At>
       {isLab && hasStaff && (
         <LabClients alice={alice} bob={bob} person={person} width={width} height={height} />
       )}

@@ -1,49 +1,90 @@
-/** The race between the last server's lease and the master's timeout, each on its own clock. */
+/** The airport, above the race between the last server's lease and the master's timeout, each on its own clock. */
 import type { Airport } from "../../../protocols/chain-replication/airport.ts";
-import { At, Text, Timer, type Drawing, type PictureProps } from "../kit/index.ts";
+import {
+  At,
+  FAINT,
+  Handle,
+  Text,
+  Timer,
+  useEnvironment,
+  type Drawing,
+  type PictureProps,
+  type Point,
+} from "../kit/index.ts";
+import airport from "./airport.tsx";
 
-function dialsOf({ facts: { boards, now }, time }: PictureProps<Airport>) {
+const RATES = [0.25, 0.5, 0.75, 1, 1.5, 2, 4];
+/** `hall` is the airport's height, `arc` is the radius of a knob's track, and `middle` is a stopwatch's center. */
+const WIDE = { hall: 190, middle: 304, arc: 88, size: 20 };
+const NARROW = { hall: 170, middle: 234, arc: 47, size: 13 };
+
+function watchesOf({ facts: { boards, now }, time }: PictureProps<Airport>) {
   const { id, lease, timeout } = boards.at(-1)!;
-  const dials = [
-    { name: `${id}’s lease`, countdown: lease, over: "expired" },
-    { name: "master’s timeout", countdown: timeout, over: `${id} removed` },
+  const watches = [
+    { owner: id, name: `${id}’s lease`, countdown: lease, over: "expired" },
+    { owner: "master", name: "master’s timeout", countdown: timeout, over: `${id} removed` },
   ];
-  return dials.map(({ name, countdown, over }) => {
+  return watches.map(({ owner, name, countdown, over }) => {
     const left = countdown ? countdown.left - (time - now) * countdown.rate : 0;
     return {
+      owner,
       name,
       share: left / (countdown?.span ?? 1),
       text: left > 0 ? `${(left / 1e6).toFixed(1)} s left` : over,
-      speed: countdown ? `speed × ${countdown.rate.toFixed(1)}` : "",
     };
   });
 }
 
 function Picture(props: PictureProps<Airport>) {
-  const { width, height } = props;
-  const dials = dialsOf(props);
-  const hue = dials[0]!.share > 0 && dials[1]!.share <= 0 ? "bad" : "orange";
-  const [dial, size, margin] = width > 500 ? [112, 20, 90] : [54, 13, 30];
-  return dials.map(({ name, share, text, speed }, i) => (
-    <At key={name} x={i * 0.47 * width + margin} y={0.55 * height}>
-      <Timer left={share} size={dial} hue={hue} />
-      <At x={0.62 * dial}>
-        <Text y={-1.7 * size} anchor="start" text={name} size={size} />
-        <Text anchor="start" text={text} size={1.4 * size} hue={hue} weight={800} />
-        <Text y={1.7 * size} anchor="start" text={speed} size={size} hue="gray" />
-      </At>
-    </At>
-  ));
+  const { nodeOf } = useEnvironment();
+  const { width } = props;
+  const { hall, middle, arc, size } = width > 500 ? WIDE : NARROW;
+  const watches = watchesOf(props);
+  const hue = watches[0]!.share > 0 && watches[1]!.share <= 0 ? "bad" : "orange";
+  /** The normal speed is at the top of the arc, and each doubling is an eighth of a turn. */
+  const onArc = (rate: number): Point => {
+    const angle = (Math.log2(rate) * Math.PI) / 4;
+    return [arc * Math.sin(angle), -arc * Math.cos(angle)];
+  };
+  return (
+    <>
+      <airport.Picture {...props} height={hall} />
+      {watches.map(({ owner, name, share, text }, i) => (
+        <At key={name} x={(0.25 + 0.5 * i) * width} y={middle}>
+          <path
+            d={`M${-arc} 0 A${arc} ${arc} 0 0 1 ${arc} 0`}
+            strokeWidth={6}
+            style={{ fill: "none", stroke: FAINT }}
+          />
+          <Timer left={share} size={1.1 * arc} hue={hue} />
+          <Text x={-arc - 2} y={size + 8} text="slow" size={size} hue="gray" />
+          <Text x={arc + 2} y={size + 8} text="fast" size={size} hue="gray" />
+          <At y={0.55 * arc + 1.1 * size}>
+            <Text text={name} size={size} />
+            <Text y={1.5 * size} text={text} size={1.4 * size} hue={hue} weight={800} />
+            <Text
+              y={3 * size}
+              text={`clock speed × ${(nodeOf(owner)?.clock?.rate ?? 1e6) / 1e6}`}
+              size={size}
+              hue="gray"
+            />
+          </At>
+          <Handle setting={`drift ${owner}`} stops={RATES} at={onArc} isBare />
+        </At>
+      ))}
+    </>
+  );
 }
 
 export default {
   sizes: [
-    [720, 170],
-    [360, 115],
+    [720, 450],
+    [370, 330],
   ],
   describe: (props) =>
-    dialsOf(props)
-      .map(({ name, text }) => `${name}: ${text}.`)
-      .join(" "),
+    [
+      airport.describe(props),
+      ...watchesOf(props).map(({ name, text }) => `${name}: ${text}.`),
+    ].join(" "),
   Picture,
 } satisfies Drawing<Airport>;

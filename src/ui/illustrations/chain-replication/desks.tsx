@@ -3,12 +3,15 @@ import type { Desks } from "../../../protocols/chain-replication/airport.ts";
 import {
   At,
   Chip,
+  color,
   EDGE,
   Emblem,
+  Handle,
   Person,
   SCENERY,
   Text,
   tint,
+  useEnvironment,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
@@ -17,10 +20,12 @@ const numeral = (count: number) => count.toLocaleString("en-US");
 
 function Picture({ facts: { load, capacity, desks }, width, height }: PictureProps<Desks>) {
   const isTall = height > 200;
-  const pitch = (width - 12) / Math.max(10, desks.length);
+  // The toy's row has a spot for every desk that the learner can add, and room for the knob at its end.
+  const spots = useEnvironment().dialFor("set replicas")?.stops.at(-1);
+  const pitch = (width - (spots ? 32 : 12)) / Math.max(10, desks.length);
   const person = Math.min(1.15 * pitch, isTall ? 76 : 46);
   const counter = (isTall ? 0.24 : 0.14) * height;
-  const left = (width - pitch * desks.length) / 2;
+  const left = spots ? 6 : (width - pitch * desks.length) / 2;
   const waiting = Math.max(
     0,
     Math.round((load - desks.reduce((sum, { rate }) => sum + rate, 0)) / capacity),
@@ -34,6 +39,18 @@ function Picture({ facts: { load, capacity, desks }, width, height }: PicturePro
         d={`M0 ${counter + 12} H${width} V${height - 12} q0 12 -12 12 H12 q-12 0 -12 -12 Z`}
         style={{ fill: SCENERY.stone }}
       />
+      {Array.from({ length: (spots ?? 0) - desks.length }, (_, i) => (
+        <rect
+          key={i}
+          x={left + (desks.length + i) * pitch + 3}
+          y={counter - 16}
+          width={pitch - 6}
+          height={32}
+          rx={5}
+          strokeDasharray="4 4"
+          style={{ fill: "none", stroke: color("gray") }}
+        />
+      ))}
       {desks.map(({ id, rate }, i) => {
         const isBusy = rate > capacity / 2;
         return (
@@ -59,6 +76,7 @@ function Picture({ facts: { load, capacity, desks }, width, height }: PicturePro
           </At>
         );
       })}
+      <Handle setting="set replicas" at={(count) => [left + count * pitch + 10, counter]} isBare />
       {Array.from({ length: waiting }, (_, i) => (
         <Person
           key={i}
