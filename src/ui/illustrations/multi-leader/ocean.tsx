@@ -20,6 +20,7 @@ import { Coasts } from "./parts/Coasts.tsx";
 import { Building, BUILDING, hasArrivals, MOODS, Ticket } from "./parts/Shore.tsx";
 import { Strip } from "./parts/Strip.tsx";
 import { Verdict } from "./parts/Verdict.tsx";
+import { Winder } from "./parts/Winder.tsx";
 
 /** Distances from the west edge are mirrored in the east. `tracks` are the postcards’ offsets from the cable. */
 const WIDE = {
@@ -188,6 +189,9 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
                 <Ticket flight={flight} />
               </At>
             )}
+            <At x={mirror(side, site)[0]} y={base + 26 * scale + 32}>
+              <Winder id={leader} isWide={isWide} />
+            </At>
           </g>
         );
       })}

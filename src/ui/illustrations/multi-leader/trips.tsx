@@ -5,10 +5,12 @@ import {
   Chip,
   color,
   Emblem,
+  Handle,
   Panel,
   SURFACE,
   Text,
   tint,
+  useEnvironment,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
@@ -18,6 +20,26 @@ const COLUMNS = 10;
 const SECOND = 1e6;
 /** How long a trip stays red after its conflict. */
 const AFTERGLOW = 5 * SECOND;
+
+/** The distance between two dots in the row of writes. */
+const DOT = 6.6;
+
+/** Draws a dot for each write in one second, in a row that the learner can lengthen. */
+function Writes({ facts: { leaders, load } }: { readonly facts: Trips }) {
+  const most = useEnvironment().dialFor("set load")?.stops.at(-1);
+  if (!most) return null;
+  const count = Math.round(leaders * load);
+  return (
+    <>
+      <Panel x={-8} y={-13} width={362} height={26} />
+      {Array.from({ length: count }, (_, i) => (
+        <circle key={i} cx={DOT * i} r={3} style={{ fill: color("blue") }} />
+      ))}
+      <Text x={348} anchor="end" text={`${count} writes per second`} size={13} weight={500} />
+      <Handle setting="set load" at={(rate) => [DOT * leaders * rate + 6, 0]} isBare />
+    </>
+  );
+}
 
 function Picture({ facts, width, height, time }: PictureProps<Trips>) {
   const { trips, leaders, load, delay, measured } = facts;
@@ -92,6 +114,16 @@ function Picture({ facts, width, height, time }: PictureProps<Trips>) {
         size={size}
       />
       <Panel {...panel} />
+      <Handle
+        setting="set rows"
+        at={(rows) => [
+          left + (cell * COLUMNS) / 2,
+          top + (cell * rows) / COLUMNS + (isWide ? 0 : 8),
+        ]}
+      />
+      <At x={isWide ? width - 374 : 12} y={isWide ? height - 28 : 14}>
+        <Writes facts={facts} />
+      </At>
       <At x={panel.x + panel.width / 2} y={top}>
         <Text
           y={0.4 * step}
