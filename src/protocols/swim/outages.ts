@@ -1,5 +1,5 @@
 /** Collects the facts for the race between a member's silence and the suspicion timeout. */
-import { defineChecks, type Illustration, type Micros, type NodeId } from "#sdk";
+import { defineChecks, numberOf, type Illustration, type Micros, type NodeId } from "#sdk";
 import { suspicionTimeout } from "./parameters.ts";
 import type { logEvents } from "./text.ts";
 
@@ -16,6 +16,8 @@ export interface Outage {
 export interface Outages {
   readonly outages: readonly Outage[];
   readonly timeout: Micros;
+  /** The setting that the timeout is proportional to. */
+  readonly multiplier: number;
 }
 
 type All = readonly Outage[];
@@ -55,6 +57,10 @@ export const outages = defineChecks<typeof logEvents>().defineMetric<All>({
     type: "illustration",
     name: "swim/countdowns",
     title: "Which ends first, the silence or the timeout?",
-    facts: { outages: all, timeout: suspicionTimeout(settings, nodes.length) },
+    facts: {
+      outages: all,
+      timeout: suspicionTimeout(settings, nodes.length),
+      multiplier: numberOf(settings.parameters["multiplier"]),
+    },
   }),
 });

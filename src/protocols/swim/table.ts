@@ -160,6 +160,8 @@ const rumorMetric = (id: string, isLab = false) =>
         // A member whose own countdown expires is its own source.
         confirms: (hops, { member, hasty }, event) =>
           hasty ? hops : tell(hops, event.node, event, "confirm", `${member} out`),
+        "joins-again": (hops, { from }, event) =>
+          tell(hops, from, event, "confirm", `${event.node} out`),
         "hears-refutation": (hops, { member, from, incarnation }, event) =>
           tell(hops, from, event, "alive", `${member} alive #${incarnation}`),
         refutes: (_, { from, incarnation }, event) =>

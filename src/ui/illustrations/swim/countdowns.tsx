@@ -5,6 +5,7 @@ import {
   Chip,
   color,
   FAINT,
+  Handle,
   Mark,
   Person,
   SCENERY,
@@ -20,6 +21,7 @@ const SECOND = 1_000_000;
 /** The length of the time axis, in seconds. */
 const SPAN = 20;
 const LEFT = 70;
+const SETTING = "set multiplier";
 
 const seconds = (micros: number): string => `${+(micros / SECOND).toFixed(1)} s`;
 
@@ -33,7 +35,7 @@ interface TrackProps {
 }
 
 function Track({ outage, time, width, row, xOf }: TrackProps) {
-  const { isForChild } = useEnvironment();
+  const { isForChild, dialFor } = useEnvironment();
   const { member, kind, from, to, countdown, verdict } = outage;
   const isMistake = kind === "paused" && verdict?.isOut === true;
   const burned = countdown ? Math.min(verdict?.at ?? time, countdown.to) : 0;
@@ -83,7 +85,13 @@ function Track({ outage, time, width, row, xOf }: TrackProps) {
             style={{ stroke: color("orange") }}
           />
           {verdict ? (
-            <Mark x={xOf(verdict.at)} kind={isMistake ? "cross" : "check"} size={26} />
+            // The mark moves up to make room for the knob.
+            <Mark
+              x={xOf(verdict.at)}
+              y={dialFor(SETTING) ? -row : 0}
+              kind={isMistake ? "cross" : "check"}
+              size={26}
+            />
           ) : (
             <Timer
               x={xOf(burned)}
@@ -120,6 +128,12 @@ function Picture({ facts, time, width, height }: PictureProps<Outages>) {
   const xOf = (at: number) => LEFT + (width - LEFT - 22) * Math.min(1, at / SECOND / SPAN);
   const isTall = height > 250;
   const track = (height - 26) / (isTall ? 2 : 1);
+  const outages = facts.outages.slice(isTall ? -2 : -1);
+  const hasKnob = useEnvironment().dialFor(SETTING) !== null;
+  const [row, top] = [0.27 * track, 0.53 * track];
+  // Until someone is suspected, the timeout is drawn as if it started now.
+  const start = outages[0]?.countdown?.from ?? time;
+  const step = facts.timeout / facts.multiplier;
   return (
     <g>
       <rect width={width} height={height} rx={14} style={{ fill: SCENERY.paper }} />
@@ -134,29 +148,33 @@ function Picture({ facts, time, width, height }: PictureProps<Outages>) {
         strokeWidth={3}
         style={{ stroke: color("gray") }}
       />
-      {facts.outages.length === 0 && (
-        <At x={xOf(0)} y={0.45 * height}>
+      {outages.length === 0 && (
+        <Text x={LEFT} y={top - row} anchor="start" text="No one is silent yet." size={16} />
+      )}
+      {(outages.length === 0 || (hasKnob && !outages[0]!.countdown)) && (
+        <g>
           <path
-            d={`M0 0 H${xOf(facts.timeout) - xOf(0)}`}
+            d={`M${xOf(start)} ${top} H${xOf(start + facts.timeout)}`}
             strokeWidth={9}
             style={{ stroke: color("orange") }}
           />
-          <Timer left={1} size={40} />
+          <Timer x={xOf(start)} y={top} left={1} size={24} />
           <Text
-            y={36}
+            x={xOf(start) - 12}
+            y={top + 0.8 * row}
             anchor="start"
             hue="orange"
-            text={`timeout: ${seconds(facts.timeout)}`}
-            size={18}
+            text={`timeout: ${seconds(facts.timeout)}, not started`}
+            size={13}
           />
-          <Text y={-44} anchor="start" text="No one is silent yet." size={18} />
-        </At>
+        </g>
       )}
-      {facts.outages.slice(isTall ? -2 : -1).map((outage, i) => (
-        <At key={outage.member} y={track * (i + 0.53)}>
-          <Track outage={outage} time={time} width={width} row={0.27 * track} xOf={xOf} />
+      {outages.map((outage, i) => (
+        <At key={outage.member} y={top + track * i}>
+          <Track outage={outage} time={time} width={width} row={row} xOf={xOf} />
         </At>
       ))}
+      <Handle setting={SETTING} at={(multiplier) => [xOf(start + multiplier * step), top]} />
     </g>
   );
 }

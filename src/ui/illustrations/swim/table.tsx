@@ -18,6 +18,7 @@ import { OneWayCut, WorkingLink } from "./parts/Cuts.tsx";
 import { HUES } from "./parts/hues.ts";
 import { Messages, Traffic, type Path } from "./parts/Messages.tsx";
 import { Seat } from "./parts/Seat.tsx";
+import { Verdicts } from "./parts/Verdicts.tsx";
 
 /** The seats along the far side, and then along the near side. Amy and Bo are far apart, so their link is easy to see. */
 const EIGHT = ["n1", "n3", "n4", "n2", "n5", "n6", "n8", "n7"];
@@ -250,6 +251,9 @@ function Picture(props: PictureProps<Table>) {
           </At>
         );
       })}
+      <At x={width / 2} y={depth + (isNarrow ? 32 : 52)}>
+        <Verdicts isNarrow={isNarrow} />
+      </At>
     </g>
   );
 }

@@ -132,8 +132,8 @@ export function Messages({ facts, messages, deciding, width, pathOf }: MessagesP
           key={from + to}
           kind={kind}
           text={`${i + 1}. ${kind}`}
-          // The second and last hops both start at the helper, and a phone has no room for both labels there.
-          at={width <= 500 && i === detour.length - 1 ? 0.45 : 0.28}
+          // The second and last hops both start at the helper, and a phone or a small group has no room for both labels there.
+          at={(width <= 500 || facts.players.length <= 4) && i === detour.length - 1 ? 0.45 : 0.28}
           path={pathOf(from, to)}
           width={width}
         />
