@@ -10,14 +10,16 @@ import {
   SCENERY,
   Text,
   tint,
+  Token,
   useEnvironment,
   type Drawing,
   type PictureProps,
   type Point,
   type Traveler,
 } from "../kit/index.ts";
-import { Belt } from "./parts/Belt.tsx";
-import { Box } from "./parts/Box.tsx";
+import { Belt, FATES } from "./parts/Belt.tsx";
+import { Box, gripOf } from "./parts/Box.tsx";
+import { Spot } from "./parts/Spot.tsx";
 import { Website, Worker } from "./parts/Staff.tsx";
 import { Theater } from "./parts/Theater.tsx";
 
@@ -38,12 +40,14 @@ interface ChuteProps {
   readonly messages: readonly Traveler[];
   readonly parcel: number;
   readonly isDeciding: boolean;
+  /** The choices of a role-play to which its parcels can be carried. */
+  readonly choices?: readonly string[];
   /** The messages that get a label. In the lab, more labels would cover the belt. */
   readonly labels: "replies and losses" | "replies" | "none";
 }
 
 /** Draws a link on which jobs travel as parcels, from `a` to `b`. */
-function Chute({ messages, parcel, isDeciding, labels, ...ends }: ChuteProps) {
+function Chute({ messages, parcel, isDeciding, labels, choices = [], ...ends }: ChuteProps) {
   const { a, b, from, to } = ends;
   const own = messages.filter((one) => [a, b].includes(one.from) && [a, b].includes(one.to));
   const jobs = own.filter(isJob);
@@ -74,11 +78,13 @@ function Chute({ messages, parcel, isDeciding, labels, ...ends }: ChuteProps) {
               width={1.2 * parcel}
               height={0.92 * parcel}
             >
-              <Box
-                parcel={{ name, ink: value, isPoison: names.length === 1 && label.endsWith("!") }}
-                width={parcel}
-                isDeciding={isDeciding}
-              />
+              <Token choices={choices} {...gripOf(parcel)}>
+                <Box
+                  parcel={{ name, ink: value, isPoison: names.length === 1 && label.endsWith("!") }}
+                  width={parcel}
+                  isDeciding={isDeciding}
+                />
+              </Token>
             </Clickable>
           </At>
         );
@@ -102,6 +108,60 @@ function Strip({ facts, width, height, time }: PictureProps<Mailroom>) {
   );
 }
 
+/** Marks where a job can go when its timeout expires. The belt has the dead-letter queue. */
+function Exits({ width }: PictureProps<Mailroom>) {
+  const { actionOn } = useEnvironment();
+  if (!FATES.some((label) => actionOn({ type: "choice", label }))) return null;
+  const { belt, heads, floor } = width > 500 ? WIDE : NARROW;
+  const corner = { y: belt + 4, width: 100, height: heads - belt - 8 };
+  const tag = [50, corner.height - 11] as const;
+  return (
+    <>
+      <Spot
+        label="Redeliver it"
+        x={4}
+        y={heads}
+        width={width - 8}
+        height={floor - heads + 2}
+        tag={[width / 2 - 4, 0]}
+      />
+      <Spot label="Delete it" emblem="wastebasket" x={4} {...corner} tag={tag} />
+      <Spot
+        label="Keep waiting"
+        emblem="hourglass-not-done"
+        x={width - 104}
+        {...corner}
+        tag={tag}
+      />
+    </>
+  );
+}
+
+/** Marks where a new job can go when the queue is full. */
+function Entrances({ facts: { capacity }, width }: PictureProps<Mailroom>) {
+  const { roof, belt, site } = width > 500 ? WIDE : NARROW;
+  const slot = { y: roof + 4, width: width / capacity - 2, height: belt - roof - 26 };
+  return (
+    <>
+      <Spot
+        label="Reject it"
+        x={2}
+        y={3}
+        width={2 * site + 10}
+        height={roof - 2}
+        tag={[site + 5, 9]}
+      />
+      <Spot label="Drop the oldest" x={4} {...slot} tag={[58, slot.height + 34]} />
+      <Spot
+        label="Squeeze it in"
+        x={0.86 * width - slot.width}
+        {...slot}
+        tag={[slot.width / 2, slot.height + 34]}
+      />
+    </>
+  );
+}
+
 function Picture(props: PictureProps<Mailroom>) {
   const { facts, width, height, time, deciding } = props;
   const { isForChild, you } = useEnvironment();
@@ -117,50 +177,53 @@ function Picture(props: PictureProps<Mailroom>) {
   const chute = { messages, parcel, isDeciding, labels } as const;
   const [middle, street] = [width / 2, isWide ? 32 : 30];
   const hasFace = isForChild && isWide;
+  const house = (
+    <Clickable
+      subject={{ type: "node", id: broker }}
+      x={2}
+      y={roof - 3}
+      width={width - 4}
+      height={belt - roof + 6}
+    >
+      <path
+        d={`M${middle - sign} ${roof + 2} V20 L${middle} 4 L${middle + sign} 20 V${roof + 2} Z`}
+        strokeWidth={2}
+        style={{ fill: tint("orange", 0.3), stroke: EDGE }}
+      />
+      {hasFace && (
+        <Head
+          id={broker}
+          x={middle - 28}
+          y={37}
+          size={38}
+          mood={facts.isOutOfMemory ? "sad" : "happy"}
+        />
+      )}
+      <Text
+        x={middle + (hasFace ? 22 : 0)}
+        y={street + 4}
+        text={you === broker ? "You" : broker}
+        size={isWide ? 20 : 14}
+        weight={800}
+      />
+      <At x={5} y={roof}>
+        <Belt
+          facts={facts}
+          width={width - 10}
+          height={belt - roof}
+          time={time}
+          isDeciding={isDeciding}
+        />
+      </At>
+    </Clickable>
+  );
   return (
     <>
       <rect width={width} height={floor + 8} rx={10} style={{ fill: SCENERY.wall }} />
       <At y={floor + 3}>
         <Theater facts={facts} width={width} height={height - floor - 3} isUnseen={isDeciding} />
       </At>
-      <Clickable
-        subject={{ type: "node", id: broker }}
-        x={2}
-        y={roof - 3}
-        width={width - 4}
-        height={belt - roof + 6}
-      >
-        <path
-          d={`M${middle - sign} ${roof + 2} V20 L${middle} 4 L${middle + sign} 20 V${roof + 2} Z`}
-          strokeWidth={2}
-          style={{ fill: tint("orange", 0.3), stroke: EDGE }}
-        />
-        {hasFace && (
-          <Head
-            id={broker}
-            x={middle - 28}
-            y={37}
-            size={38}
-            mood={facts.isOutOfMemory ? "sad" : "happy"}
-          />
-        )}
-        <Text
-          x={middle + (hasFace ? 22 : 0)}
-          y={street + 4}
-          text={you === broker ? "You" : broker}
-          size={isWide ? 20 : 14}
-          weight={800}
-        />
-        <At x={5} y={roof}>
-          <Belt
-            facts={facts}
-            width={width - 10}
-            height={belt - roof}
-            time={time}
-            isDeciding={isDeciding}
-          />
-        </At>
-      </Clickable>
+      {!isDeciding && house}
       {desks.map((desk, i) => {
         const x = (width * (i + 0.5)) / desks.length;
         return (
@@ -178,6 +241,13 @@ function Picture(props: PictureProps<Mailroom>) {
           </g>
         );
       })}
+      {/* The learner's parcel has to pass over the workers. */}
+      {isDeciding && (
+        <>
+          <Exits {...props} />
+          {house}
+        </>
+      )}
       {producers.map((id, i) => {
         const side = i === 0 ? -1 : 1;
         const x = middle + side * (middle - site - 6);
@@ -188,6 +258,7 @@ function Picture(props: PictureProps<Mailroom>) {
             </At>
             <Chute
               {...chute}
+              choices={["Reject it"]}
               a={id}
               b={broker}
               from={[x - side * (site + 1), street + 3]}
@@ -196,6 +267,7 @@ function Picture(props: PictureProps<Mailroom>) {
           </g>
         );
       })}
+      <Entrances {...props} />
     </>
   );
 }

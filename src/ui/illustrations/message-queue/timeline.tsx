@@ -7,6 +7,7 @@ import {
   color,
   Emblem,
   FAINT,
+  Handle,
   Mark,
   Person,
   Text,
@@ -174,6 +175,7 @@ function Picture({
           isDetailed={isTall}
         />
       ))}
+      <Handle setting="set visibility" at={(timeout) => [xAt(start + timeout), top - half - 6]} />
       {!isTall && (
         <At x={(right + width) / 2 + 3} y={height / 2}>
           <Person

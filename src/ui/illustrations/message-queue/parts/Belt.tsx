@@ -12,9 +12,13 @@ import {
   Text,
   Timer,
   tint,
+  Token,
   useEnvironment,
 } from "../../kit/index.ts";
-import { Box, BOX_HEIGHT } from "./Box.tsx";
+import { Box, BOX_HEIGHT, gripOf } from "./Box.tsx";
+
+/** A role-play offers one of these choices when a job's timeout is about to expire. */
+export const FATES = ["Redeliver it", "Dead-letter it"];
 
 interface BinProps {
   readonly dead: readonly DeadLetter[];
@@ -98,6 +102,7 @@ export function Belt({ facts, width, height, time, isDeciding }: BeltProps) {
   const top = height - 22;
   const tall = BOX_HEIGHT * box;
   const fullness = `${queue.length} of ${capacity}${queue.length === capacity ? ": full" : ""}`;
+  const expiring = queue.find(({ visibleAt }) => visibleAt !== null);
   const fault = isOutOfMemory ? "Out of memory" : "Crashed";
   return (
     <>
@@ -148,31 +153,33 @@ export function Belt({ facts, width, height, time, isDeciding }: BeltProps) {
         anchor="end"
         hue={queue.length > capacity ? "bad" : undefined}
       />
+      {dead && (
+        <At x={width - 6 - bin / 2} y={height - 5}>
+          <Bin dead={dead} width={bin} isDeciding={isDeciding} />
+        </At>
+      )}
       {queue.slice(0, 2 * capacity).map((job, i) => {
         const isOnTop = i >= capacity;
         const place = isOnTop ? 2 * capacity - 1 - i : i;
         const isCovered = !isOnTop && 2 * capacity - 1 - i < queue.length;
         return (
           <At key={job.id} x={8 + slot * (place + 0.5)} y={top - 2 - tall * (isOnTop ? 1.5 : 0.5)}>
-            <Box
-              parcel={job}
-              width={box}
-              isHidden={job.visibleAt !== null}
-              isDeciding={isDeciding}
-            />
             {!isOnTop && !isCovered && (
               <At y={-tall / 2 - (isWide ? 14 : 12)}>
                 <Countdown {...{ job, visibility, time }} isWide={isWide && slot > 60} />
               </At>
             )}
+            <Token choices={job === expiring ? FATES : []} {...gripOf(box)}>
+              <Box
+                parcel={job}
+                width={box}
+                isHidden={job.visibleAt !== null}
+                isDeciding={isDeciding}
+              />
+            </Token>
           </At>
         );
       })}
-      {dead && (
-        <At x={width - 6 - bin / 2} y={height - 5}>
-          <Bin dead={dead} width={bin} isDeciding={isDeciding} />
-        </At>
-      )}
       {isDown && (
         <At x={width / 2} y={height - 12}>
           <Emblem

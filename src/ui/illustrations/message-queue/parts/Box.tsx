@@ -25,6 +25,12 @@ export const BOX_HEIGHT = 0.72;
 /** A narrower parcel has room for only an initial. */
 const NAME_WIDTH = 32;
 
+/** Returns the area by which the learner can grab a parcel of this width. */
+export function gripOf(width: number) {
+  const height = BOX_HEIGHT * width;
+  return { x: -width / 2 - 4, y: -height / 2 - 4, width: width + 8, height: height + 8 };
+}
+
 /** Draws a job as a taped parcel, or as an order slip in the child's story. */
 export function Box({ parcel, width, isHidden = false, isDeciding = false }: BoxProps) {
   const { isForChild } = useEnvironment();
@@ -67,13 +73,7 @@ export function Box({ parcel, width, isHidden = false, isDeciding = false }: Box
   );
   if (!isDeciding) return shape;
   return (
-    <Clickable
-      subject={{ type: "choice", label: `${parcel.name}’s job` }}
-      x={area.x - 4}
-      y={area.y - 4}
-      width={width + 8}
-      height={height + 8}
-    >
+    <Clickable subject={{ type: "choice", label: `${parcel.name}’s job` }} {...gripOf(width)}>
       {shape}
     </Clickable>
   );

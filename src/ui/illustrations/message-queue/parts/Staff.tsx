@@ -57,7 +57,7 @@ export function Worker({
   isWide,
   isUnseen,
 }: WorkerProps) {
-  const { nodeOf, isForChild } = useEnvironment();
+  const { nodeOf, isForChild, isLab } = useEnvironment();
   const node = nodeOf(id);
   const status = node?.status ?? "up";
   const [half, zoom, top] = isWide ? [100, 1, -24] : [57, 0.68, -19];
@@ -116,8 +116,15 @@ export function Worker({
           />
         </At>
       )}
-      {isAckLost && !isUnseen && !isForChild && status === "up" && isWide && (
-        <Chip x={item + 12} y={top - 76} text="ack lost" hue="bad" look="solid" size={13} />
+      {isAckLost && !isUnseen && !isForChild && status === "up" && (isWide || !isLab) && (
+        <Chip
+          x={item + (isWide ? 12 : 10)}
+          y={top - (isWide ? 76 : 63)}
+          text={isWide ? "ack lost" : "ack\nlost"}
+          hue="bad"
+          look="solid"
+          size={13}
+        />
       )}
       {job && !isUnseen && work !== "sent" && (
         <At x={item} y={top - 23 * zoom}>
