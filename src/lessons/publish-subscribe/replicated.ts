@@ -25,7 +25,12 @@ export const replicated: LessonVariant = {
   ],
   links: (from, to) => (from.kind === REPLICA || to.kind === REPLICA ? { latency } : null),
   monitors,
-  metrics: [replication, copies("copies", "controller"), copies("watermark", "watermark")],
+  metrics: [
+    replication,
+    copies("copies", "controller"),
+    copies("watermark", "watermark"),
+    copies("minimum", "minimum"),
+  ],
   timers: [...clientTimers, "heartbeat", "sessionTimeout", "isrCheck", "fetchRetry"],
   renderers,
   legend,

@@ -1,5 +1,5 @@
 /** Collects the facts for the picture of the replicas' logs and of the producer's latest orders. */
-import { defineChecks, type Illustration, type NodeId, type Outcome } from "#sdk";
+import { defineChecks, numberOf, type Illustration, type NodeId, type Outcome } from "#sdk";
 import type { Stored } from "./replica.ts";
 import { logAt, partitionIn, replicasIn } from "./selectors.ts";
 import type { logEvents } from "./text.ts";
@@ -30,10 +30,12 @@ export interface Copies extends Pick<History, "erased"> {
   readonly watermark: number | null;
   /** The in-sync replicas, or null if the picture is about the watermark instead. */
   readonly isr: readonly NodeId[] | null;
+  /** The number of in-sync replicas that a write needs, if the picture is about that. */
+  readonly minimum: number | null;
 }
 
 /** Creates a picture of the replicas. */
-export const copies = (id: string, focus: "watermark" | "controller") =>
+export const copies = (id: string, focus: "watermark" | "controller" | "minimum") =>
   defineChecks<typeof logEvents>().defineMetric<History>({
     id,
     current: true,
@@ -78,7 +80,8 @@ export const copies = (id: string, focus: "watermark" | "controller") =>
           erased,
           leader,
           watermark: focus === "watermark" ? Math.min(SHOWN, disk.highWatermark ?? 0) : null,
-          isr: focus === "controller" ? isr : null,
+          isr: focus === "watermark" ? null : isr,
+          minimum: focus === "minimum" ? numberOf(world.settings.parameters["min-isr"]) : null,
         },
       };
     },

@@ -9,6 +9,7 @@ import {
   EDGE,
   Emblem,
   FAINT,
+  Handle,
   Head,
   Link,
   Mark,
@@ -16,6 +17,7 @@ import {
   SCENERY,
   Text,
   tint,
+  Token,
   useEnvironment,
   type Drawing,
   type PictureProps,
@@ -209,9 +211,53 @@ function Clipboard({
   );
 }
 
+/** The choices in a role-play that leave the partition without a leader. */
+const VACANCIES = ["No one", "Wait for Broker 3"];
+
+/** Draws the crown that the learner carries to the next leader, and a safe for keeping it. */
+function Election({
+  x,
+  width,
+  height,
+}: {
+  readonly x: number;
+  readonly width: number;
+  readonly height: number;
+}) {
+  const { actionOn } = useEnvironment();
+  const isOffered = (label: string) => actionOn({ type: "choice", label }) !== null;
+  const choices = [...VACANCIES, "b3"];
+  if (!choices.some(isOffered)) return null;
+  const label = VACANCIES.find(isOffered);
+  const size = 0.13 * height;
+  return (
+    <At x={x}>
+      {label && (
+        <At y={0.73 * height}>
+          <Clickable
+            subject={{ type: "choice", label }}
+            x={-width / 2}
+            y={0}
+            width={width}
+            height={0.25 * height}
+          >
+            <Emblem name="locked" y={0.07 * height} size={0.1 * height} />
+            <Text y={0.18 * height} text={label} max={width - 8} size={width > 100 ? 15 : 13} />
+          </Clickable>
+        </At>
+      )}
+      <At y={0.11 * height}>
+        <Token choices={choices} x={-0.6 * size} y={-size / 2} width={1.2 * size} height={size}>
+          <Crown size={0.9 * size} />
+        </Token>
+      </At>
+    </At>
+  );
+}
+
 function Picture({ facts, width, height, messages: all, deciding }: PictureProps<Copies>) {
   const { isForChild } = useEnvironment();
-  const { logs, leader, watermark, isr } = facts;
+  const { logs, leader, watermark, isr, minimum } = facts;
   const [isWide, isTall] = [width > 500, height > 250];
   const { orders, left, shelf, panel } = isWide ? WIDE : NARROW;
   const [top, gap] = isTall ? (isWide ? [16, 54] : [12, 44]) : [7, 6];
@@ -222,6 +268,9 @@ function Picture({ facts, width, height, messages: all, deciding }: PictureProps
   const readable = logs.find(({ id }) => id === leader)?.items.slice(0, watermark ?? 0) ?? [];
   const right = left + shelf + 2;
   const [first, , last] = logs;
+  const edgeOf = (count: number): number => yOf(count - 1) + tall + 12;
+  const isEnough = (isr?.length ?? 0) >= (minimum ?? 0);
+  const hue = isEnough ? "good" : "bad";
   return (
     <>
       <rect width={width} height={height} rx={10} style={{ fill: SCENERY.wall }} />
@@ -243,6 +292,17 @@ function Picture({ facts, width, height, messages: all, deciding }: PictureProps
             size={isWide ? 15 : 13}
           />
         </>
+      )}
+      {minimum !== null && (
+        <rect
+          x={left - 9}
+          y={top - 9}
+          width={shelf + 18}
+          height={edgeOf(minimum) - top + 9}
+          rx={10}
+          strokeWidth={2.5}
+          style={{ fill: tint(hue, 0.2), stroke: color(hue) }}
+        />
       )}
       {logs.map((log, i) => (
         <g key={log.id}>
@@ -317,6 +377,28 @@ function Picture({ facts, width, height, messages: all, deciding }: PictureProps
           </At>
         )}
       </At>
+      {minimum !== null && (
+        <>
+          <Chip
+            x={left + 8}
+            y={edgeOf(minimum)}
+            anchor="start"
+            text={`${isWide ? "Minimum" : "Min"}: ${minimum}`}
+            hue={hue}
+            look="solid"
+            size={isWide ? 16 : 13}
+          />
+          <Text
+            x={width - panel / 2 - 4}
+            y={0.78 * height}
+            text={`${isr?.length} in sync:\n${isEnough ? "enough" : "too few"}`}
+            hue={hue}
+            size={isWide ? 18 : 13}
+          />
+          <Handle setting="set min-isr" at={(count) => [left - 9, edgeOf(count)]} />
+        </>
+      )}
+      <Election x={width - panel / 2 - 4} width={panel} height={height} />
     </>
   );
 }

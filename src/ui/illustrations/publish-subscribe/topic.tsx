@@ -5,6 +5,7 @@ import {
   Clickable,
   color,
   EDGE,
+  Emblem,
   Head,
   Link,
   Mark,
@@ -12,11 +13,13 @@ import {
   SURFACE,
   Text,
   tint,
+  Token,
   useEnvironment,
   type Drawing,
   type PictureProps,
   type Traveler,
 } from "../kit/index.ts";
+import { Crate } from "./parts/Crate.tsx";
 import { Log } from "./parts/Log.tsx";
 import { Customer, Station } from "./parts/Subscribers.tsx";
 
@@ -85,15 +88,26 @@ function Logs({ facts, width, height }: Pick<PictureProps<Topic>, "facts" | "wid
   );
 }
 
-/** Draws the logs alone, or above two mailers and their customer, to compare two runs. */
+/** Draws the logs alone, above a batch, or above two mailers and their customer, to compare two runs. */
 function Strip({ facts, width, height }: PictureProps<Topic>) {
   const hasMailers = facts.focus === "steps";
+  const hasCrate = facts.focus === "lag";
   const order = facts.orders.at(-1);
+  const { length, flags } = facts.shelves[0]!;
   return (
     <>
       <At x={2} y={2}>
-        <Logs facts={facts} width={width - 4} height={hasMailers ? 0.45 * height : height - 4} />
+        <Logs
+          facts={facts}
+          width={width - 4}
+          height={hasMailers ? 0.45 * height : height - (hasCrate ? 46 : 4)}
+        />
       </At>
+      {hasCrate && (
+        <At y={height - 21}>
+          <Crate batch={facts.batch} lag={length - flags[0]!.offset} width={width} />
+        </At>
+      )}
       {hasMailers &&
         facts.readers.slice(0, 2).map((reader, i) => (
           <At key={reader.id} x={(width * (i + 0.52)) / 3} y={height - 3}>
@@ -106,6 +120,18 @@ function Strip({ facts, width, height }: PictureProps<Topic>) {
         </At>
       )}
     </>
+  );
+}
+
+/** Draws a bookmark that the learner carries to the event at which the second mailer starts. */
+function Bookmark() {
+  const label = "1: Bob";
+  if (!useEnvironment().actionOn({ type: "choice", label })) return null;
+  return (
+    <Token choices={[label]} x={-62} y={-16} width={124} height={32}>
+      <Emblem name="bookmark" x={-44} size={24} />
+      <Text x={10} text="Start here" size={15} />
+    </Token>
   );
 }
 
@@ -195,6 +221,9 @@ function Picture(props: PictureProps<Topic>) {
           </g>
         );
       })}
+      <At x={width / 2} y={(base + heads) / 2 + 2}>
+        <Bookmark />
+      </At>
       {(isUnseen || orders.length === 0) && (
         <Text
           x={width / 2}

@@ -1,0 +1,46 @@
+import { color, EDGE, FAINT, Handle, SCENERY, Text, tint } from "../../kit/index.ts";
+
+interface CrateProps {
+  readonly batch: number;
+  /** The number of events that the group hasn't committed. */
+  readonly lag: number;
+  readonly width: number;
+}
+
+/** The largest batch size. */
+const SLOTS = 20;
+
+/** Draws a batch as a crate that is centered on y = 0, with one slot for each event. Uncommitted events fill it. */
+export function Crate({ batch, lag, width }: CrateProps) {
+  const left = width > 500 ? 96 : 72;
+  const pitch = (width - left - 32) / SLOTS;
+  return (
+    <>
+      <Text x={left - 8} text={`Batch: ${batch}`} anchor="end" size={width > 500 ? 16 : 13} />
+      <rect
+        x={left - 3}
+        y={-16}
+        width={batch * pitch + 6}
+        height={32}
+        rx={5}
+        strokeWidth={2.5}
+        style={{ fill: tint("orange", 0.2), stroke: color("orange") }}
+      />
+      {Array.from({ length: batch }, (_, i) => (
+        <rect
+          key={i}
+          x={left + i * pitch + 1.5}
+          y={-11}
+          width={pitch - 3}
+          height={22}
+          rx={2}
+          strokeWidth={1.2}
+          style={
+            i < lag ? { fill: SCENERY.wood, stroke: EDGE } : { fill: SCENERY.paper, stroke: FAINT }
+          }
+        />
+      ))}
+      <Handle setting="set batch" at={(size) => [left + size * pitch + 13, 0]} />
+    </>
+  );
+}
