@@ -4,7 +4,7 @@ import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/two-generals/text.ts";
 import { knowledge } from "../../protocols/two-generals/knowledge.ts";
 import { proofSteps } from "../../protocols/two-generals/proof.ts";
-import { valley } from "../../protocols/two-generals/valley.ts";
+import { timetable, valley } from "../../protocols/two-generals/valley.ts";
 import { calendar, lastNights, tally } from "../../protocols/two-generals/metrics.ts";
 import {
   allArrive,
@@ -38,7 +38,7 @@ export const scenario = lesson({
   rules,
   monitors: [coordinatedAttack, onlyTheLast, allArrive],
   // Only three nights fit in the lab on a phone.
-  metrics: [tally, lastNights("recent", 3), valley, knowledge, calendar, ...proofSteps],
+  metrics: [tally, lastNights("recent", 3), valley, timetable, knowledge, calendar, ...proofSteps],
   faults: { ...DEFAULT_FAULTS, drift: 0 },
   presets: [
     {

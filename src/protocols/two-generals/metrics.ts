@@ -256,13 +256,15 @@ export const tally = defineMetric<Tally>({
   },
 });
 
+export type Calendar = Omit<Tried, "loss" | "fault">;
+
 /** Draws the percentage of nights that ended in each way. */
 export const calendar = {
   ...tally,
   id: "calendar",
   read: () => [],
   plots: () => [],
-  figure({ tried }: Tally): Illustration<Probabilities> | null {
+  figure({ tried }: Tally): Illustration<Calendar> | null {
     const now = tried.at(-1);
     if (!now) return null;
     return {
@@ -273,6 +275,8 @@ export const calendar = {
         both: percentOf(now, "both"),
         alone: percentOf(now, "alone"),
         nobody: percentOf(now, "nobody"),
+        confirmations: now.confirmations,
+        copies: now.copies,
       },
     };
   },

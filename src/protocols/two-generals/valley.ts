@@ -1,5 +1,5 @@
 /** Collects the facts for the picture of the valley: tonight's captured messengers, and who marched at dawn. */
-import { defineChecks, type Illustration, type Micros, type NodeId } from "#sdk";
+import { defineChecks, meanDelay, type Illustration, type Micros, type NodeId } from "#sdk";
 import type { Letter } from "./machine.ts";
 import { atDawn, BEFORE_DAWN, type Dawn } from "./outcome.ts";
 import { dawnOf, duskOf, nightAt } from "./schedule.ts";
@@ -15,55 +15,83 @@ export interface Capture {
 interface Tonight extends Dawn {
   readonly night: number;
   readonly captures: readonly Capture[];
+  /** The travel times of the plan and the first ack, once each has left. */
+  readonly departed: readonly Micros[];
   /** The generals who attacked at dawn, or null until then. */
   readonly attackers: readonly NodeId[] | null;
 }
 
-export interface Valley extends Omit<Tonight, "first"> {
+export interface Valley extends Omit<Tonight, "first" | "departed"> {
   readonly generals: readonly NodeId[];
   readonly dusk: Micros;
   readonly dawn: Micros;
+  /** The travel times of the plan and the first ack, if the picture has a timetable. */
+  readonly trips?: readonly [plan: Micros, ack: Micros];
 }
 
-export const valley = defineChecks<typeof logEvents>().defineMetric<Tonight>({
-  id: "valley",
-  start: () => ({ ...BEFORE_DAWN, night: 1, captures: [], attackers: null }),
-  on: {
-    drop(state, { data }) {
-      const { night, number } = data.message as Letter;
-      if (night !== state.night) return state;
-      return { ...state, captures: [...state.captures, { number, progress: data.at }] };
+const valleyMetric = (id: string, hasTimetable: boolean) =>
+  defineChecks<typeof logEvents>().defineMetric<Tonight>({
+    id,
+    start: () => ({ ...BEFORE_DAWN, night: 1, captures: [], departed: [], attackers: null }),
+    on: {
+      drop(state, { data }) {
+        const { night, number } = data.message as Letter;
+        if (night !== state.night) return state;
+        return { ...state, captures: [...state.captures, { number, progress: data.at }] };
+      },
+      log: {
+        planned: (state, { night }, _, world) => ({
+          ...state,
+          night,
+          captures: [],
+          departed: [meanDelay(world, "g1", "g2")],
+          attackers: null,
+        }),
+        received: (state, _, __, world) =>
+          state.departed.length === 1
+            ? { ...state, departed: [...state.departed, meanDelay(world, "g2", "g1")] }
+            : state,
+        ...atDawn<Tonight, never>((state, { night, attackers }) => ({
+          ...state,
+          night,
+          attackers,
+          ...(night !== state.night && { captures: [] }),
+        })),
+      },
     },
-    log: {
-      planned: (state, { night }) => ({ ...state, night, captures: [], attackers: null }),
-      ...atDawn<Tonight, never>((state, { night, attackers }) => ({
-        ...state,
+    // A night normally begins with the plan, but it also begins while the first general is down.
+    step(state, _, { nodes, time, settings }) {
+      const night = nightAt(time, settings);
+      const hasBegun = night > state.night && time >= duskOf(night, settings);
+      return hasBegun && nodes[0]!.status === "crashed"
+        ? { ...state, night, captures: [], attackers: null }
+        : hasTimetable
+          ? { ...state }
+          : state;
+    },
+    read: () => [],
+    figure: ({ night, captures, departed, attackers }, world): Illustration<Valley> => ({
+      type: "illustration",
+      name: "two-generals/valley",
+      title: "It takes both armies",
+      facts: {
         night,
+        captures,
         attackers,
-        ...(night !== state.night && { captures: [] }),
-      })),
-    },
-  },
-  // A night normally begins with the plan, but it also begins while the first general is down.
-  step(state, _, { nodes, time, settings }) {
-    const night = nightAt(time, settings);
-    const hasBegun = night > state.night && time >= duskOf(night, settings);
-    return hasBegun && nodes[0]!.status === "crashed"
-      ? { ...state, night, captures: [], attackers: null }
-      : state;
-  },
-  read: () => [],
-  figure: ({ night, captures, attackers }, { nodes, settings }): Illustration<Valley> => ({
-    type: "illustration",
-    name: "two-generals/valley",
-    title: "It takes both armies",
-    facts: {
-      night,
-      captures,
-      attackers,
-      generals: nodes.map(({ spec }) => spec.id),
-      dusk: duskOf(night, settings),
-      dawn: dawnOf(night, settings),
-    },
-  }),
-});
+        generals: world.nodes.map(({ spec }) => spec.id),
+        dusk: duskOf(night, world.settings),
+        dawn: dawnOf(night, world.settings),
+        ...(hasTimetable && {
+          trips: [
+            departed[0] ?? meanDelay(world, "g1", "g2"),
+            departed[1] ?? meanDelay(world, "g2", "g1"),
+          ],
+        }),
+      },
+    }),
+  });
+
+export const valley = valleyMetric("valley", false);
+
+/** Adds a timetable, which is redrawn after every step because the learner can change a latency. */
+export const timetable = valleyMetric("timetable", true);

@@ -1,7 +1,18 @@
 /** The three ways that a night can end, above a calendar in which each square is 1% of the nights. */
-import type { Probabilities } from "../../../protocols/two-generals/probabilities.ts";
-import { At, Chip, color, SCENERY, tint, type Drawing, type PictureProps } from "../kit/index.ts";
+import type { Calendar } from "../../../protocols/two-generals/metrics.ts";
+import {
+  At,
+  Chip,
+  color,
+  Handle,
+  SCENERY,
+  Text,
+  tint,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
 import { Army, City, Tent } from "./parts/Armies.tsx";
+import { Messenger } from "./parts/Messenger.tsx";
 
 const ENDS = [
   { end: "both", name: "Both attack", hue: "good", prop: <City flags={["cyan", "indigo"]} /> },
@@ -9,7 +20,61 @@ const ENDS = [
   { end: "nobody", name: "Neither", hue: "gray", prop: <Tent hue="cyan" /> },
 ] as const;
 
-function Picture({ facts, width, height }: PictureProps<Probabilities>) {
+/** Draws two roads: one with the plan and its chain of acks, and one with the copies of each message. */
+function Runners({
+  facts,
+  width,
+  height,
+}: Pick<PictureProps<Calendar>, "facts" | "width" | "height">) {
+  const { confirmations, copies } = facts;
+  const [left, size] = width < 500 ? [76, 13] : [110, 16];
+  const pitch = (width - left - 30) / Math.max(11, confirmations + 1, copies);
+  // The chain has one runner more than its number of acks, because it starts with the plan.
+  const roads = [
+    { setting: "set confirmations", count: confirmations, extra: 1, words: ["ack", "acks"] },
+    { setting: "set copies", count: copies, extra: 0, words: ["copy", "copies"] },
+  ];
+  return roads.map(({ setting, count, extra, words }, row) => {
+    const y = (0.28 + 0.47 * row) * height;
+    const endOf = (value: number) => left + (value + extra) * pitch + 12;
+    return (
+      <g key={setting}>
+        <Text
+          x={8}
+          y={y}
+          anchor="start"
+          text={`${count} ${words[count === 1 ? 0 : 1]}`}
+          size={size}
+        />
+        <rect
+          x={left - 2}
+          y={y + 0.08 * height}
+          width={endOf(count) - left + 2}
+          height={0.13 * height}
+          rx={4}
+          style={{ fill: SCENERY.sand, stroke: SCENERY.wood }}
+        />
+        {Array.from({ length: count + extra }, (_, i) => {
+          const number = i * extra;
+          const direction = number % 2 === 0 ? 1 : -1;
+          return (
+            <At
+              key={i}
+              x={left + (i + 0.5 - 0.15 * direction) * pitch}
+              y={y + 0.17 * height}
+              scale={height / 115}
+            >
+              <Messenger hue={number === 0 ? "orange" : "blue"} direction={direction} />
+            </At>
+          );
+        })}
+        <Handle setting={setting} at={(value) => [endOf(value), y + 0.06 * height]} />
+      </g>
+    );
+  });
+}
+
+function Picture({ facts, width, height }: PictureProps<Calendar>) {
   const [isTall, isNarrow] = [height > 250, width < 500];
   const rows = isTall ? 5 : isNarrow ? 4 : 2;
   const cell = ((width - 16) * rows) / 100;
@@ -26,11 +91,14 @@ function Picture({ facts, width, height }: PictureProps<Probabilities>) {
         height={height - ground + 14}
         style={{ fill: SCENERY.grass }}
       />
+      {!isTall && <Runners facts={facts} width={width} height={ground} />}
       {ENDS.map(({ end, name, hue, prop }, i) => (
         <At key={end} x={(width * (i + 0.5)) / ENDS.length} y={ground}>
-          <At y={-4} scale={scale}>
-            {prop}
-          </At>
+          {isTall && (
+            <At y={-4} scale={scale}>
+              {prop}
+            </At>
+          )}
           <Chip
             y={1.5 * size}
             text={`${name}\n${facts[end]}%`}
@@ -67,4 +135,4 @@ export default {
   ],
   describe: ({ facts }) => ENDS.map(({ end, name }) => `${name}: ${facts[end]}%.`).join(" "),
   Picture,
-} satisfies Drawing<Probabilities>;
+} satisfies Drawing<Calendar>;

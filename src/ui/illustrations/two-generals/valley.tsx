@@ -16,6 +16,7 @@ import {
 import { Army, City, Tent } from "./parts/Armies.tsx";
 import { Messenger, Roadblock } from "./parts/Messenger.tsx";
 import { House, Seesaw } from "./parts/Playground.tsx";
+import { Timetable } from "./parts/Timetable.tsx";
 
 /** The generals' shirts, which their armies wear too. */
 const HUES: readonly Hue[] = ["cyan", "indigo"];
@@ -24,18 +25,17 @@ const nameOf = (number: number): string => (number === 0 ? "plan" : `ack ${numbe
 
 const hueOfNote = (label: string): Hue => (label.startsWith("ack") ? "blue" : "orange");
 
-/** Returns where things go. A strip sits under the canvas, which already shows the generals and their messages. */
+/** Returns where things go. */
 function placesOf({ width, height }: PictureProps<Valley>) {
-  const isStrip = height < 250;
-  const scale = isStrip ? height / 175 : Math.max(0.62, width / 620);
-  const field = isStrip ? height - 34 : 0.54 * height;
+  const scale = Math.max(0.62, width / 620);
+  const field = 0.54 * height;
   const margin = width < 500 ? 58 : 84;
-  return { isStrip, scale, field, margin, road: height - 52, camps: [margin, width - margin] };
+  return { scale, field, margin, road: height - 52, camps: [margin, width - margin] };
 }
 
 function Landscape(props: PictureProps<Valley>) {
   const { facts, width, height, time } = props;
-  const { isStrip, field, road } = placesOf(props);
+  const { field, road } = placesOf(props);
   const isDay = facts.attackers !== null;
   const late = Math.max(0, Math.min(1, (time - facts.dusk) / (facts.dawn - facts.dusk)));
   const [top, low] = [field - 0.16 * height, field - 0.07 * height];
@@ -57,13 +57,11 @@ function Landscape(props: PictureProps<Valley>) {
         d={`M0 ${field - 8} Q${width / 2} ${field - 26} ${width} ${field - 8} V${height} H0 Z`}
         style={{ fill: SCENERY.grass }}
       />
-      {!isStrip && (
-        <path
-          d={`M40 ${road - 4} H${width - 40}`}
-          strokeWidth={26}
-          style={{ stroke: SCENERY.sand }}
-        />
-      )}
+      <path
+        d={`M40 ${road - 4} H${width - 40}`}
+        strokeWidth={26}
+        style={{ stroke: SCENERY.sand }}
+      />
     </>
   );
 }
@@ -261,7 +259,7 @@ function Road(props: PictureProps<Valley>) {
 function Picture(props: PictureProps<Valley>) {
   const { isForChild } = useEnvironment();
   const { generals, attackers } = props.facts;
-  const { isStrip, scale, field } = placesOf(props);
+  const { scale, field } = placesOf(props);
   return (
     <>
       <Landscape {...props} />
@@ -275,10 +273,11 @@ function Picture(props: PictureProps<Valley>) {
       {generals.map((id, side) => (
         <g key={id}>
           <Camp side={side} {...props} />
-          {!isStrip && <General side={side} {...props} />}
+          <General side={side} {...props} />
         </g>
       ))}
-      {!isStrip && <Road {...props} />}
+      <Road {...props} />
+      <Timetable {...props} />
     </>
   );
 }
@@ -286,9 +285,7 @@ function Picture(props: PictureProps<Valley>) {
 export default {
   sizes: [
     [720, 450],
-    [720, 170],
     [370, 330],
-    [360, 115],
   ],
   describe({ facts: { night, attackers, captures }, messages, deciding }) {
     if (attackers?.length === 0) return "Both armies stay in camp.";
