@@ -167,6 +167,11 @@ export const scenario = lesson({
     branch("fold", "What’s the balance?", { tellers: 1 }),
     branch("race", "Who gets the money?", { tellers: 2 }),
     branch("publishing", "Do the two sums agree?", { tellers: 1, showsQueue: true }),
+    branch("rates", "Can the projection catch up?", {
+      tellers: 1,
+      showsQueue: true,
+      showsSpeed: true,
+    }),
     branch("outbox", "Does the news get through?", {
       tellers: 1,
       showsQueue: true,

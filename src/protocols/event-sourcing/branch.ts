@@ -1,5 +1,12 @@
 /** Collects the facts for the picture of the bank: its handlers, its ledger, and the path to the projection. */
-import { defineChecks, nodeSelectors, type Illustration, type NodeId, type World } from "#sdk";
+import {
+  defineChecks,
+  nodeSelectors,
+  numberOf,
+  type Illustration,
+  type NodeId,
+  type World,
+} from "#sdk";
 import type { AccountEvent } from "./account.ts";
 import type { Handler } from "./handler.ts";
 import { HANDLER, QUEUE, STORE, VIEW, type Message } from "./messages.ts";
@@ -66,6 +73,8 @@ export interface Branch {
   /** The nodes that have crashed so far, and the queue's acknowledgments that were lost. The lab leaves both out. */
   readonly crashed: readonly NodeId[];
   readonly lostAcks: number;
+  /** How many events the projection can apply per second, if the picture compares that with steady traffic. */
+  readonly speed: number | null;
   readonly isLab: boolean;
 }
 
@@ -80,6 +89,7 @@ interface Cast {
   readonly tellers: number;
   readonly showsQueue?: boolean;
   readonly showsOutbox?: boolean;
+  readonly showsSpeed?: boolean;
   readonly isLab?: boolean;
 }
 
@@ -215,6 +225,10 @@ export const branch = (id: string, title: string, cast: Cast) =>
         hasFolded,
         crashed,
         lostAcks,
+        speed:
+          cast.showsSpeed && world.settings.parameters["traffic"] === "steady"
+            ? numberOf(world.settings.parameters["speed"])
+            : null,
         isLab: cast.isLab === true,
         pipeline: cast.showsQueue ? pipelineIn(world, cast.showsOutbox === true) : null,
       },

@@ -11,9 +11,11 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { Calculator, Counter, COUNTER, hasRoomForLabel } from "./parts/Counter.tsx";
+import { Decision, useIsChoosing } from "./parts/Decision.tsx";
 import { Fold, Ledger } from "./parts/Ledger.tsx";
 import { Belt, Board, Tray } from "./parts/Mail.tsx";
 import { money, signed } from "./parts/money.ts";
+import { Rates } from "./parts/Rates.tsx";
 
 /** The ledger's left edge and bottom, the counter's bottom, and where the parts below it begin and end. */
 const WIDE = { ledger: 492, page: 238, floor: 278, lower: 336, board: 196, belt: 330, relay: 650 };
@@ -230,9 +232,19 @@ function Restarts({ facts: { crashed, store, tellers, pipeline }, width }: Pictu
 function Picture(all: PictureProps<Branch>) {
   const { facts, width, height, deciding } = all;
   const { store, tellers, pipeline } = facts;
+  const isChoosing = useIsChoosing();
+  const event = isChoosing
+    ? all.messages.find(
+        ({ to, fate, label }) => to === store && fate === "flying" && label.includes("after"),
+      )
+    : undefined;
+  // The token replaces its handler's messages.
   // The projection's polls would only clutter the picture, and a node can't see that a message was lost.
   const messages = all.messages.filter(
-    ({ label, fate }) => label !== "what’s new?" && (deciding === null || fate !== "lost"),
+    ({ from, to, label, fate }) =>
+      !(event && [from, to].includes(event.from)) &&
+      label !== "what’s new?" &&
+      (deciding === null || fate !== "lost"),
   );
   const props = { ...all, messages };
   const isShort = height < 250;
@@ -273,7 +285,20 @@ function Picture(all: PictureProps<Branch>) {
           />
         </At>
       ))}
-      {pipeline && deciding === null && <Restarts {...props} />}
+      {pipeline && deciding === null && facts.speed === null && <Restarts {...props} />}
+      {facts.speed !== null && (
+        <At x={width > 500 ? 290 : 138} y={(floor + layout.lower) / 2 + 1}>
+          <Rates speed={facts.speed} isWide={width > 500} />
+        </At>
+      )}
+      {event && (
+        <Decision
+          event={event}
+          row={tellers.findIndex(({ handler }) => handler === event.from)}
+          {...{ width, page, floor }}
+          ledger={layout.ledger}
+        />
+      )}
       {!pipeline && !isShort && (
         <At y={floor + 6}>
           <Fold facts={facts} width={width} height={height - floor - 6} />

@@ -1,0 +1,53 @@
+import { At, color, Envelope, Handle, Text, tint } from "../../kit/index.ts";
+
+/** Steady traffic adds this many events per second. */
+const ARRIVALS = 1;
+
+/** Compares the events that arrive each second with those that the projection can apply, above and below y = 0. */
+export function Rates({ speed, isWide }: { readonly speed: number; readonly isWide: boolean }) {
+  const [unit, tall, size] = isWide ? [84, 20, 15] : [42, 17, 13];
+  const rows = [
+    { text: "Arriving", rate: ARRIVALS, y: -tall / 2 - 2 },
+    { text: "Speed", rate: speed, y: tall / 2 + 2 },
+  ];
+  return (
+    <>
+      {rows.map(({ text, rate, y }) => (
+        <At key={text} y={y}>
+          <Text
+            x={-6}
+            text={`${text}: ${rate}${isWide ? " per second" : "/s"}`}
+            anchor="end"
+            size={size}
+          />
+          <rect
+            y={-tall / 2}
+            width={rate * unit}
+            height={tall}
+            rx={4}
+            style={{ fill: color("good") }}
+          />
+          <rect
+            y={-tall / 2}
+            width={Math.min(rate, ARRIVALS) * unit}
+            height={tall}
+            rx={4}
+            style={{ fill: tint("orange", 0.5), stroke: color("orange") }}
+          />
+          {Array.from({ length: Math.floor(rate) }, (_, i) => (
+            <Envelope key={i} x={(i + 0.4) * unit} hue="orange" size={tall} />
+          ))}
+        </At>
+      ))}
+      <Text
+        x={ARRIVALS * unit + 16}
+        y={rows[0]!.y - 3}
+        text={`${Number((speed - ARRIVALS).toFixed(2))} to spare`}
+        anchor="start"
+        hue={speed > ARRIVALS ? "good" : "bad"}
+        size={size}
+      />
+      <Handle setting="set speed" at={(rate) => [rate * unit, rows[1]!.y]} />
+    </>
+  );
+}
