@@ -24,9 +24,11 @@ import {
 } from "../../protocols/consensus-impossibility/valence.ts";
 import { lengths, odds, roundCounter } from "../../protocols/consensus-impossibility/metrics.ts";
 import {
+  inboxes,
   labMountain,
   mountain,
   quietMountain,
+  stormyMountain,
 } from "../../protocols/consensus-impossibility/mountain.ts";
 import { agreement, validity } from "../../protocols/consensus-impossibility/invariants.ts";
 import { peer, PEER } from "../../protocols/consensus-impossibility/machine.ts";
@@ -77,6 +79,8 @@ export const scenario = lesson({
     standoff,
     mountain,
     quietMountain,
+    stormyMountain,
+    inboxes,
     labMountain,
     endless,
     pivot,

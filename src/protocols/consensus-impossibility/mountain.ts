@@ -1,5 +1,13 @@
 /** Collects the facts for the picture of the mountain: what each hiker's phone shows, and what the scheduler holds. */
-import type { Illustration, NodeId, World } from "#sdk";
+import {
+  meanDelay,
+  numberOf,
+  SECOND,
+  type Illustration,
+  type Micros,
+  type NodeId,
+  type World,
+} from "#sdk";
 import { delayedIn } from "./close-ups.ts";
 import { heard, type Durable } from "./machine.ts";
 import { roundsFigure, type Round } from "./recent-rounds.ts";
@@ -23,6 +31,13 @@ export interface Mountain {
   /** The values that were decided in the latest instance. */
   readonly decisions: readonly Bit[];
   readonly hasLinks: boolean;
+  /** When the blizzard hits, if there's one, and how long the hikers wait for a straggler, in ms. */
+  readonly blizzard?: { readonly at: Micros; readonly wait: number };
+}
+
+export interface Inboxes {
+  readonly hikers: readonly Hiker[];
+  readonly links: readonly { readonly from: NodeId; readonly to: NodeId; readonly delay: Micros }[];
 }
 
 /** The picture has room for this many hikers. */
@@ -80,6 +95,30 @@ export const mountain = roundsFigure("mountain", mountainIn);
 export const quietMountain = roundsFigure("quiet-mountain", (rounds, world) => {
   const picture = mountainIn(rounds, world);
   return { ...picture, facts: { ...picture.facts, isHostile: false, delayed: [] } };
+});
+
+/** Adds the deadline of the exercise in which the learner picks the wait. */
+export const stormyMountain = roundsFigure("stormy-mountain", (rounds, world) => {
+  const picture = mountainIn(rounds, world);
+  const blizzard = { at: 2.5 * SECOND, wait: numberOf(world.settings.parameters["wait"]) };
+  return { ...picture, facts: { ...picture.facts, blizzard } };
+});
+
+/** Shows how long the texts to each hiker take. */
+export const inboxes = roundsFigure("inboxes", (rounds, world): Illustration<Inboxes> => {
+  const { hikers } = mountainIn(rounds, world).facts;
+  const ids = hikers.map(({ id }) => id);
+  const links = ids.flatMap((to) =>
+    ids
+      .filter((from) => from !== to)
+      .map((from) => ({ from, to, delay: meanDelay(world, from, to) })),
+  );
+  return {
+    type: "illustration",
+    name: "consensus-impossibility/inboxes",
+    title: "How long does each text take?",
+    facts: { hikers, links },
+  };
 });
 
 /** In the lab, texts can be late for many reasons, so the scheduler appears only while it's hostile. */

@@ -20,10 +20,10 @@ import {
   type Mood,
   type PictureProps,
   type Point,
-  type Traveler,
 } from "../kit/index.ts";
+import { Blizzard } from "./parts/Blizzard.tsx";
 import { Phone } from "./parts/Phone.tsx";
-import { Bridge, Cabin, hueFor, Imp, nameOf, Pine, Token } from "./parts/Places.tsx";
+import { Bridge, Cabin, hueFor, Imp, nameOf, Pine, Token, valueOf } from "./parts/Places.tsx";
 
 interface Layout {
   readonly hikers: readonly Point[];
@@ -189,9 +189,6 @@ function wordsOf({ step, value, proposal, hasFlipped }: Hiker) {
   };
 }
 
-const valueOf = ({ label }: Traveler) =>
-  label.endsWith("Cabin") ? 1 : label.endsWith("Bridge") ? 0 : null;
-
 /** Draws the texts in flight. The scheduler reaches out to each one that it's delaying. */
 function Texts({
   facts,
@@ -256,6 +253,14 @@ function Picture(picture: PictureProps<Mountain>) {
   return (
     <g>
       <Landscape {...picture} layout={layout} />
+      {facts.blizzard && (
+        <Blizzard
+          {...facts.blizzard}
+          time={picture.time}
+          horizon={layout.horizon}
+          {...{ width, height }}
+        />
+      )}
       {facts.hasLinks &&
         facts.hikers.map(({ id }, i) => {
           const next = (i + 1) % facts.hikers.length;

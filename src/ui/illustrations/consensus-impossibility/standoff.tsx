@@ -4,6 +4,7 @@ import {
   At,
   Chip,
   color,
+  Handle,
   Person,
   SCENERY,
   Text,
@@ -59,6 +60,7 @@ function Picture({ facts, width, height }: PictureProps<Standoff>) {
         hue={isInTime ? "good" : "bad"}
         size={size}
       />
+      <Handle setting="set wait" at={(ms) => [LEFT + ms * scale, top + 0.06 * height]} />
     </g>
   );
 }

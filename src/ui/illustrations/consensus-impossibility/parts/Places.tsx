@@ -12,6 +12,7 @@ import {
   tint,
   useEnvironment,
   type Hue,
+  type Traveler,
 } from "../../kit/index.ts";
 
 const OUTLINE = { stroke: EDGE, strokeWidth: 1.6 };
@@ -23,6 +24,10 @@ const ICONS = [
 export const nameOf = (value: Proposed): string =>
   value === null ? "Unsure" : value === 1 ? "Cabin" : "Bridge";
 export const hueFor = (value: Proposed): Hue => (value === null ? "gray" : hueOf(nameOf(value)));
+
+/** Returns the place that a text names. */
+export const valueOf = ({ label }: Traveler) =>
+  label.endsWith("Cabin") ? 1 : label.endsWith("Bridge") ? 0 : null;
 
 interface TokenProps {
   readonly x?: number;
