@@ -32,6 +32,8 @@ export interface Siege {
   readonly isSigned: boolean;
   /** The lieutenant whose reports the votes are versions of, if they aren't about the commander's order. */
   readonly about?: NodeId;
+  /** How many lieutenants the row has room for, if the learner can add some. */
+  readonly posts?: number;
 }
 
 function votesOf(lieutenant: LieutenantContext): Vote[] {
@@ -87,6 +89,18 @@ export const siege = figureMetric("siege", (world): Illustration<Siege> | null =
         name: "byzantine-generals/siege",
         title: "All attack, or all retreat",
         facts: siegeIn(world),
+      },
+);
+
+/** Leaves room in the row for four lieutenants. */
+export const recruits = figureMetric("recruits", (world): Illustration<Siege> | null =>
+  world.nodes.length > 5
+    ? null
+    : {
+        type: "illustration",
+        name: "byzantine-generals/siege",
+        title: "All attack, or all retreat",
+        facts: { ...siegeIn(world), posts: 4 },
       },
 );
 

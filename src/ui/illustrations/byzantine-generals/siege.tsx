@@ -8,8 +8,10 @@ import {
   Clickable,
   Crown,
   Emblem,
+  Handle,
   Link,
   Mark,
+  Person,
   SCENERY,
   Text,
   tint,
@@ -21,6 +23,7 @@ import {
   type Traveler,
 } from "../kit/index.ts";
 import { Decision } from "./parts/Decision.tsx";
+import { Marching } from "./parts/Marching.tsx";
 import { City, HUES, Officer, Token, Troops, Village } from "./parts/Props.tsx";
 import { Votes } from "./parts/Votes.tsx";
 
@@ -203,13 +206,22 @@ function Picture(picture: PictureProps<Siege>) {
   const layout = width > 500 ? WIDE : NARROW;
   const { horizon, person, props } = layout;
   const count = lieutenants.length;
-  const inset = Math.min(layout.inset, width / count / 2);
-  const places = new Map<string, Point>([[commander.id, [width / 2, layout.top]]]);
-  lieutenants.forEach(({ id }, i) => {
-    const t = i / Math.max(1, count - 1);
-    const dip = count === 2 ? 0.6 : 4 * t * (1 - t);
-    places.set(id, [inset + t * (width - 2 * inset), layout.row + dip * layout.dip]);
-  });
+  const posts = facts.posts ?? count;
+  const inset = Math.min(layout.inset, width / posts / 2);
+  const postOf = (i: number): Point => {
+    const t = i / Math.max(1, posts - 1);
+    const dip = posts === 2 ? 0.6 : 4 * t * (1 - t);
+    return [inset + t * (width - 2 * inset), layout.row + dip * layout.dip];
+  };
+  const places = new Map<string, Point>([
+    [commander.id, [width / 2, layout.top]],
+    ...lieutenants.map(({ id }, i) => [id, postOf(i)] as const),
+  ]);
+  /** Returns where the row ends in an army of this size, which includes the commander. */
+  const endOf = (size: number): Point => {
+    const [x, y] = postOf(size - 2);
+    return [x + 0.66 * person, y + 0.25 * person];
+  };
   const generals = [commander, ...lieutenants];
   const isKnown = ({ id }: General): boolean => deciding === null || id === deciding;
   const isCrushed = ({ obeys }: General): boolean => outcome === "split" && obeys === "attack";
@@ -233,6 +245,23 @@ function Picture(picture: PictureProps<Siege>) {
   return (
     <g>
       <Landscape {...picture} layout={layout} />
+      {facts.posts && (
+        <>
+          <polyline
+            points={[
+              [inset - person / 2, layout.row + 0.25 * person],
+              ...lieutenants.map((_, i) => endOf(i + 2)),
+            ].join(" ")}
+            strokeWidth={0.45 * person}
+            style={{ fill: "none", stroke: SCENERY.sand }}
+          />
+          {Array.from({ length: posts - count }, (_, i) => postOf(count + i)).map(([x, y]) => (
+            <At key={x} x={x} y={y} opacity={0.2}>
+              <Person size={person} shirt="gray" />
+            </At>
+          ))}
+        </>
+      )}
       <Links places={places} />
       {generals.map((general) => {
         if (general.isTraitor && deciding === null) return null;
@@ -241,7 +270,7 @@ function Picture(picture: PictureProps<Siege>) {
         const [x, y] = places.get(general.id)!;
         const offset = (34 + 48 * rank) * props;
         const camp = x + (x > width / 2 ? 1 : -1) * Math.min(0.82 * person, inset - 22 * props);
-        if (!plan && count >= FEW) return null;
+        if (!plan && posts >= FEW) return null;
         return (
           <At
             key={general.id}
@@ -301,12 +330,12 @@ function Picture(picture: PictureProps<Siege>) {
       {shown.map((message) => {
         const [from, to] = [places.get(message.from)!, places.get(message.to)!];
         const isOrder = message.from === commander.id;
-        const bend = isOrder ? 0 : bendOf(to[0] - from[0], count, width);
+        const bend = isOrder ? 0 : bendOf(to[0] - from[0], posts, width);
         return (
           <Courier
             key={message.id}
             {...{ message, from, to, bend, layout }}
-            hasLabel={count === 2 && (props === 1 || (isOrder && !outcome))}
+            hasLabel={posts === 2 && (props === 1 || (isOrder && !outcome))}
           />
         );
       })}
@@ -328,6 +357,10 @@ function Picture(picture: PictureProps<Siege>) {
           <Text x={i === 0 ? 14 : -14} text={plan} anchor={i === 0 ? "start" : "end"} size={13} />
         </At>
       ))}
+      {facts.posts && <Handle setting="set generals" at={endOf} isBare />}
+      {deciding !== null && (
+        <Marching id={deciding} scale={props} {...{ width, height, horizon }} />
+      )}
     </g>
   );
 }
