@@ -1,6 +1,7 @@
 /** Collects the facts for the picture of the shop. The evidence on its board is only what the collector has received. */
 import {
   figureMetric,
+  maxLatency,
   MILLISECOND,
   nodeSelectors,
   type Illustration,
@@ -12,7 +13,7 @@ import { finishedTraces } from "./close-ups.ts";
 import { burnRate, total, type Collector, type Trace } from "./collector.ts";
 import { latestTrace, panel } from "./dashboard.ts";
 import { CALLS, EMBLEMS, FRONT, SERVICES } from "./shop.ts";
-import { formatId, isBad, SLO, traceInk } from "./telemetry.ts";
+import { formatId, isBad, rateIn, SLO, traceInk } from "./telemetry.ts";
 
 /** An interval, in milliseconds since the trace's start. */
 type Interval = readonly [from: number, to: number];
@@ -52,6 +53,13 @@ export type Evidence = Readonly<
   | { type: "pieces"; traces: readonly { id: string; ink: string; services: readonly NodeId[] }[] }
 >;
 
+/** The way from a caller to the service that it calls. */
+export interface Road {
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly latency: Micros;
+}
+
 export interface Shop {
   readonly services: readonly {
     readonly id: NodeId;
@@ -60,6 +68,9 @@ export interface Shop {
   }[];
   readonly evidence: Evidence;
   readonly isLab: boolean;
+  /** The sampling rate and the roads, if the learner can change them. */
+  readonly rate?: number;
+  readonly roads?: readonly Road[];
 }
 
 const MAX_ORDERS = 24;
@@ -102,12 +113,13 @@ const shopWith = (
   id: string,
   title: string,
   evidenceOf: (ops: Collector, world: World) => Evidence,
+  settingsOf?: (world: World) => Pick<Shop, "rate" | "roads">,
 ) =>
   panel(id, (ops, world): Illustration<Shop> => ({
     type: "illustration",
     name: "observability/shop",
     title,
-    facts: { services, evidence: evidenceOf(ops, world), isLab: false },
+    facts: { services, evidence: evidenceOf(ops, world), isLab: false, ...settingsOf?.(world) },
   }));
 
 const timelinesOf =
@@ -155,6 +167,25 @@ function timesOf(ops: Collector): Evidence {
 
 const tagOf = (trace: number) => ({ id: formatId(trace), ink: traceInk(trace) });
 
+const piecesOf = (ops: Collector, world: World): Evidence => ({
+  type: "pieces",
+  traces: finishedTraces(ops, world).map((trace) => ({
+    ...tagOf(trace[0]!.trace),
+    services: trace.map(({ service }) => service),
+  })),
+});
+
+const withRate = ({ settings }: World) => ({ rate: rateIn(settings) });
+
+function withRoads(world: World) {
+  const roadsTo = (from: NodeId, to: NodeId): Road[] => {
+    const { conditions } = world.network.link(world.node(from).index, world.node(to).index)!;
+    const road = { from, to, latency: maxLatency(conditions.latency) };
+    return [road, ...CALLS[to]!.flatMap((next) => roadsTo(to, next))];
+  };
+  return { roads: roadsTo("c1", FRONT) };
+}
+
 const collectors = nodeSelectors<Collector>("collector");
 
 /** Returns the latest bad trace while orders are going wrong, and otherwise the latest good one. */
@@ -199,11 +230,8 @@ export const pictures = [
       .toSorted((a, b) => a.at - b.at)
       .map(({ trace, node, text }) => ({ ...tagOf(trace), service: node, text })),
   })),
-  shopWith("pieces", "Spans in the latest traces", (ops, world) => ({
-    type: "pieces",
-    traces: finishedTraces(ops, world).map((trace) => ({
-      ...tagOf(trace[0]!.trace),
-      services: trace.map(({ service }) => service),
-    })),
-  })),
+  shopWith("pieces", "Spans in the latest traces", piecesOf),
+  shopWith("kept-pieces", "Spans in the latest traces", piecesOf, withRate),
+  shopWith("last-case", "Who did it?", timelinesOf(["bad"]), withRate),
+  shopWith("roads", "How long does each call travel?", timelinesOf(["bad"], true), withRoads),
 ];

@@ -18,18 +18,26 @@ import {
 import { Floor } from "./parts/Floor.tsx";
 import { Budget, Counts, Logs, Sampled, Times } from "./parts/Metrics.tsx";
 import { Paper } from "./parts/Paper.tsx";
+import { Roads } from "./parts/Roads.tsx";
+import { Sampler } from "./parts/Sampler.tsx";
 import { Notes, Pieces, Timelines } from "./parts/Traces.tsx";
 
 const MARGIN = 8;
+/** The height of the sampling rate, under the evidence. */
+const SAMPLER = 26;
 
 /** Draws the cork board with the evidence. */
 function Board({
-  facts: { evidence, services, isLab },
+  facts: { evidence, services, isLab, rate },
   width,
   height,
   deciding,
 }: PictureProps<Shop>) {
-  const sheet = { services, width: width - 2 * MARGIN, height: height - 2 * MARGIN };
+  const sheet = {
+    services,
+    width: width - 2 * MARGIN,
+    height: height - 2 * MARGIN - (rate === undefined ? 0 : SAMPLER),
+  };
   return (
     <>
       <rect
@@ -66,6 +74,11 @@ function Board({
         {evidence.type === "counts" && <Counts {...sheet} evidence={evidence} />}
         {evidence.type === "logs" && <Logs {...sheet} evidence={evidence} />}
       </At>
+      {rate !== undefined && (
+        <At y={height - SAMPLER / 2 - 5}>
+          <Sampler rate={rate} width={width} />
+        </At>
+      )}
     </>
   );
 }
@@ -160,15 +173,21 @@ function Picture(props: PictureProps<Shop>) {
       <At x={office} y={floor + 4}>
         <Board {...props} width={width - office - (isWide ? 4 : 0)} height={height - floor - 8} />
       </At>
-      <Office floor={floor} isWide={isWide} isAlerting={isAlerting} isLab={facts.isLab} />
-      <Floor
-        facts={facts}
-        messages={messages}
-        isDeciding={props.deciding !== null}
-        width={width}
-        height={floor}
-        collector={isWide ? [70, floor + 110] : [100, floor]}
-      />
+      {(isWide || !facts.roads) && (
+        <Office floor={floor} isWide={isWide} isAlerting={isAlerting} isLab={facts.isLab} />
+      )}
+      {facts.roads ? (
+        <Roads facts={facts} messages={messages} width={width} height={floor} />
+      ) : (
+        <Floor
+          facts={facts}
+          messages={messages}
+          isDeciding={props.deciding !== null}
+          width={width}
+          height={floor}
+          collector={isWide ? [70, floor + 110] : [100, floor]}
+        />
+      )}
     </>
   );
 }

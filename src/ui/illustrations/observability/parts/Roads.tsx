@@ -1,0 +1,79 @@
+/** The shop's five calls, each on a road whose length shows its latency. */
+import type { Shop } from "../../../../protocols/observability/evidence.ts";
+import {
+  At,
+  EDGE,
+  Emblem,
+  Handle,
+  Head,
+  Link,
+  SCENERY,
+  Text,
+  type Traveler,
+} from "../../kit/index.ts";
+
+/** The latencies that an exercise offers, in simulated µs. */
+const DELAYS = [40, 100, 200, 300, 500, 700, 1_000, 1_500, 2_000, 3_000].map((ms) => ms * 1_000);
+
+interface RoadsProps {
+  readonly facts: Shop;
+  readonly messages: readonly Traveler[];
+  readonly width: number;
+  readonly height: number;
+}
+
+export function Roads({ facts: { roads = [], services }, messages, width, height }: RoadsProps) {
+  const isWide = width > 500;
+  const [left, right, size] = isWide ? [150, 180, 16] : [102, 112, 13];
+  const row = (height - 6) / roads.length;
+  const face = 0.8 * row;
+  // A square root leaves room for the short latencies.
+  const endOf = (latency: number): number =>
+    left + 42 + (width - left - right - 42) * Math.sqrt(Math.min(1, latency / DELAYS.at(-1)!));
+  const lookOf = (id: string): number => services.findIndex((one) => one.id === id) + 2;
+  const flying = messages.filter(({ fate }) => fate === "flying");
+  return roads.map(({ from, to, latency }, i) => {
+    const end = endOf(latency);
+    return (
+      <At key={to} y={4 + row * (i + 0.5)}>
+        <Text x={left - face - 9} text={from} anchor="end" size={size} />
+        <Head id={from} look={lookOf(from)} x={left - face / 2 - 3} size={face} mood="happy" />
+        <rect
+          x={left}
+          y={-0.32 * row}
+          width={end - left}
+          height={0.64 * row}
+          rx={4}
+          style={{ fill: SCENERY.stone, stroke: EDGE }}
+        />
+        <Text
+          x={(left + end) / 2 - 5}
+          text={latency < 1e6 ? `${latency / 1e3} ms` : `${latency / 1e6} s`}
+          size={size}
+        />
+        <Link
+          a={from}
+          b={to}
+          from={[left, 0.32 * row]}
+          to={[end, 0.32 * row]}
+          messages={flying}
+          hasLabel={false}
+          isBare
+        />
+        <At x={end + 14}>
+          <Head id={to} look={lookOf(to)} x={face / 2} size={face} mood="happy" />
+          {isWide && (
+            <Emblem name={services.find(({ id }) => id === to)!.emblem} x={face + 18} size={26} />
+          )}
+          <Text x={face + (isWide ? 36 : 4)} text={to} anchor="start" size={size} />
+        </At>
+        <Handle
+          setting={`latency ${from}>${to}`}
+          stops={DELAYS}
+          at={(delay) => [endOf(delay), 0]}
+          isBare
+        />
+      </At>
+    );
+  });
+}
