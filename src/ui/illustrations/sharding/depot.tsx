@@ -11,6 +11,7 @@ import {
   Person,
   Speech,
   Text,
+  Token,
   useEnvironment,
   type Drawing,
   type PictureProps,
@@ -124,12 +125,35 @@ function Strip({ facts, width, height, messages }: PictureProps<Depot>) {
   );
 }
 
+/** The role-play's choice that sends a write back to the client. */
+const REFUSE = "Refuse it";
+
+interface SpotProps {
+  readonly label: string;
+  /** The middle of the top edge. */
+  readonly x: number;
+  readonly y: number;
+  readonly width: number;
+  readonly height: number;
+  /** The label's center, from that point. */
+  readonly tag: Point;
+}
+
+/** Marks a place to which the learner can carry a write. */
+function Spot({ label, x, y, width, height, tag }: SpotProps) {
+  return (
+    <Clickable subject={{ type: "choice", label }} x={x - width / 2} {...{ y, width, height }}>
+      <Chip x={x + tag[0]} y={y + tag[1]} text={label} hue="blue" size={13} />
+    </Clickable>
+  );
+}
+
 const WIDE = { booth: 176, directory: 112, islands: 180, alice: 78, aliceY: 335, lower: 285 };
 const NARROW = { booth: 132, directory: 98, islands: 104, alice: 46, aliceY: 238, lower: 190 };
 
 function Picture(props: PictureProps<Depot>) {
   const { facts, width, height, messages, deciding } = props;
-  const { you } = useEnvironment();
+  const { you, actionOn } = useEnvironment();
   if (height < 250) return <Strip {...props} />;
   const isWide = width > 500;
   const { booth, directory, islands, alice, aliceY, lower } = isWide ? WIDE : NARROW;
@@ -158,8 +182,13 @@ function Picture(props: PictureProps<Depot>) {
       from === deciding ||
       (to === deciding && (label !== "accepted" || progress > 0.85)),
   );
+  const write = actionOn({ type: "choice", label: REFUSE })
+    ? flying.find(({ from }) => from === "c1")
+    : undefined;
   const shown =
-    flying.length > 0 ? known.filter(({ fate }) => fate !== "arrived") : known.slice(-1);
+    flying.length > 0
+      ? known.filter((one) => one.fate !== "arrived" && one !== write)
+      : known.slice(-1);
   const hasMessage = (a: string, b: string) =>
     shown.some(({ from, to }) => [from, to].includes(a) && [from, to].includes(b));
   const link = (a: string, b: string, from: Point, to: Point, isKept = false) =>
@@ -258,6 +287,31 @@ function Picture(props: PictureProps<Depot>) {
         ) : (
           <Speech id="c1" x={aliceX} y={floor + 4} max={100} size={13} />
         ))}
+      {write && (
+        <>
+          <Spot
+            label="Store it"
+            x={xOf(0)}
+            y={8}
+            width={boothWidth + 4}
+            height={booth + 6}
+            tag={[boothWidth / 2 + 30, 0.7 * booth]}
+          />
+          <Spot
+            label={REFUSE}
+            x={aliceX}
+            y={aliceY - alice / 2 - 24}
+            width={alice + 36}
+            height={alice + 24}
+            tag={[0, 10]}
+          />
+          <At x={xOf(0) + (isWide ? 80 : 100)} y={floor + (isWide ? 46 : 24)}>
+            <Token choices={[REFUSE]} x={-60} y={-17} width={120} height={34}>
+              <Parcel text={write.label.replace("write ", "")} width={110} height={26} />
+            </Token>
+          </At>
+        </>
+      )}
     </>
   );
 }

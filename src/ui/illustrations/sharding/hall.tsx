@@ -5,6 +5,7 @@ import {
   color,
   EDGE,
   Emblem,
+  Handle,
   Head,
   SURFACE,
   Text,
@@ -50,32 +51,27 @@ function Counters({
   ));
 }
 
+/** The visitors stand this many abreast, in at most this many columns. */
+const [ROWS, COLUMNS] = [3, 20];
+
 /** Draws one visitor for each percent of the reads. The first `hot` of them are highlighted as the panda's fans. */
 function Line({
   percent,
   hot,
-  width,
-  height,
+  step,
 }: {
   readonly percent: number;
   readonly hot: number;
-  readonly width: number;
-  readonly height: number;
+  readonly step: number;
 }) {
-  const rows = Math.round(percent) > 20 ? 3 : 1;
-  const step = width / 20;
-  return Array.from({ length: Math.min(60, Math.round(percent)) }, (_, i) => (
-    <At
-      key={i}
-      x={step * ((i % 20) + 0.5)}
-      y={height / 2 + Math.min(step, height / 3) * (Math.floor(i / 20) - (rows - 1) / 2)}
-    >
+  return Array.from({ length: Math.min(ROWS * COLUMNS, Math.round(percent)) }, (_, i) => (
+    <At key={i} x={step * (Math.floor(i / ROWS) + 0.5)} y={step * ((i % ROWS) + 0.5)}>
       {i < Math.round(hot) && (
         <rect
           x={-step / 2}
-          y={-0.6 * step}
+          y={-step / 2}
           width={step}
-          height={1.2 * step}
+          height={step}
           rx={4}
           style={{ fill: color(hueOfShard("s2")) }}
         />
@@ -93,8 +89,10 @@ const summary = ({ shards, worth }: Hall) =>
 function Picture({ facts, width, height }: PictureProps<Hall>) {
   const { isForChild } = useEnvironment();
   const isWide = width > 500;
-  const [wall, booth, size] = isWide ? [200, 104, 17] : [140, 64, 14];
+  const [wall, booth, size] = isWide ? [180, 104, 17] : [140, 64, 14];
   const track = (height - wall - 10) / 2;
+  const step = (width - booth - 22) / COLUMNS;
+  const rail = ROWS * step + 9;
   const { busiest, typical } = facts;
   const hasPanda = facts.shards.some((shard) => shard.hasPanda && shard.id === busiest.id);
   const lines = [
@@ -124,15 +122,27 @@ function Picture({ facts, width, height }: PictureProps<Hall>) {
               />
             )}
           </Booth>
-          <At x={booth + 14}>
-            <Line percent={percent} hot={hot} width={width - booth - 22} height={track - 8} />
-            {hot >= 0.5 && percent < 20.5 && (
-              <Text
-                y={track / 2 - 1.9 * size}
-                anchor="start"
-                text={isForChild ? "Panda fans" : `Panda fans: ${Math.round(hot)}%`}
-                size={size}
-              />
+          <At x={booth + 14} y={16}>
+            <Line percent={percent} hot={hot} step={step} />
+            {hot >= 0.5 && (
+              <>
+                <Text
+                  y={-0.7 * size}
+                  anchor="start"
+                  text={isForChild ? "Panda fans" : `Panda fans: ${Math.round(hot)}%`}
+                  size={size}
+                />
+                <rect
+                  y={rail - 3}
+                  width={(hot * step) / ROWS}
+                  height={6}
+                  rx={3}
+                  style={{ fill: color(hueOfShard("s2")) }}
+                />
+              </>
+            )}
+            {i === 0 && (
+              <Handle setting="set hot-share" at={(share) => [(100 * share * step) / ROWS, rail]} />
             )}
           </At>
         </At>
