@@ -195,18 +195,27 @@ export interface Diners {
   readonly right: number;
   readonly wrong: number;
   readonly failed: number;
+  /** The emblem of each dish on a menu. */
+  readonly menu: readonly string[];
 }
+
+const menuOf = (steps: number) => Array.from({ length: steps }, (_, i) => dishAt(i).emblem);
 
 const diners = {
   ...tally,
   id: "diners",
   read: () => [],
   plots: () => [],
-  figure: (count: Tally | null): Illustration<Diners> => ({
+  figure: (count: Tally | null, { settings }: World): Illustration<Diners> => ({
     type: "illustration",
     name: "agents/diners",
     title: "Each face is 2% of the menus",
-    facts: { right: count?.right ?? 0, wrong: count?.wrong ?? 0, failed: count?.failed ?? 0 },
+    facts: {
+      right: count?.right ?? 0,
+      wrong: count?.wrong ?? 0,
+      failed: count?.failed ?? 0,
+      menu: menuOf(workOf(settings.parameters).steps),
+    },
   }),
 };
 
@@ -224,7 +233,7 @@ const lengths = figureMetric("lengths", ({ settings }): Illustration<Lengths> =>
       percent: Math.round(
         100 * qualityProbabilities({ ...workOf(settings.parameters), steps }).right,
       ),
-      emblems: Array.from({ length: steps }, (_, i) => dishAt(i).emblem),
+      emblems: menuOf(steps),
     })),
   },
 }));

@@ -1,12 +1,14 @@
-/** A dining room in which each diner stands for 2% of the menus. */
+/** A dining room in which each diner stands for 2% of the menus, above one of those menus. */
 import type { Diners } from "../../../protocols/agents/restaurant.ts";
 import {
   At,
   Chip,
   EDGE,
   Emblem,
+  Handle,
   Head,
   SCENERY,
+  Text,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
@@ -18,6 +20,45 @@ const OUTCOMES = [
   ["failed", "warning"],
 ] as const;
 
+/** The most dishes that fit on the menu, and the height of its strip. */
+const [MAX_DISHES, MENU] = [50, 36];
+
+/** Draws the menu as a scroll that is centered on y = 0 and unrolls by one dish for each step. */
+function Scroll({ menu, width }: { readonly menu: Diners["menu"]; readonly width: number }) {
+  const left = width > 500 ? 92 : 70;
+  const pitch = (width - left - 44) / MAX_DISHES;
+  const dishes = menu.slice(0, MAX_DISHES);
+  const endOf = (steps: number): number => left + 14 + pitch * steps;
+  return (
+    <>
+      <Text
+        x={left - 6}
+        text={`${menu.length} step${menu.length > 1 ? "s" : ""}`}
+        anchor="end"
+        size={width > 500 ? 16 : 13}
+      />
+      <rect
+        x={left}
+        y={-16}
+        width={endOf(dishes.length) - left}
+        height={32}
+        rx={4}
+        style={{ fill: SCENERY.paper, stroke: EDGE }}
+      />
+      {dishes.map((name, i) => (
+        <Emblem
+          key={i}
+          name={name}
+          x={left + 7 + pitch * (i + 0.5)}
+          y={i % 2 ? 7 : -7}
+          size={Math.min(17, 2.2 * pitch)}
+        />
+      ))}
+      <Handle setting="set steps" at={(steps) => [endOf(steps) + 10, 0]} />
+    </>
+  );
+}
+
 function Picture({ facts, width, height }: PictureProps<Diners>) {
   const total = facts.right + facts.wrong + facts.failed;
   const [happy, served] = [facts.right, facts.right + facts.wrong].map((count) =>
@@ -25,7 +66,7 @@ function Picture({ facts, width, height }: PictureProps<Diners>) {
   ) as [number, number];
   const columns = height > 250 ? 10 : 17;
   const rows = Math.ceil(SEATS / columns);
-  const [step, row] = [(width - 20) / columns, (height - 42) / rows];
+  const [step, row] = [(width - 20) / columns, (height - 42 - MENU) / rows];
   const size = Math.min(0.9 * step, 0.62 * row);
   return (
     <>
@@ -75,6 +116,9 @@ function Picture({ facts, width, height }: PictureProps<Diners>) {
           )}
         </At>
       ))}
+      <At y={height - MENU / 2 - 2}>
+        <Scroll menu={facts.menu} width={width} />
+      </At>
     </>
   );
 }
