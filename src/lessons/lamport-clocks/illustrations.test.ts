@@ -34,3 +34,12 @@ test("a long run lists positions, because its latest updates don’t add up to a
   expect(balances.length).toBeGreaterThan(3);
   for (const balance of balances) expect(balance).toMatch(/^\d+(st|nd|rd|th| updates)$/);
 });
+
+test.each(["eager", "sorted"])(
+  "in the %s toy, the dragged update takes the average delay",
+  (run) => {
+    expect(figureOf(play(scenario, `6-toy-${run}.txt`, 1.1), "race")).toMatchObject({
+      facts: { delay: 350_000, flights: [{}, { to: "r", arrives: expect.closeTo(1_350_000, -4) }] },
+    });
+  },
+);

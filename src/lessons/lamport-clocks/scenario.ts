@@ -18,6 +18,7 @@ import { processNode } from "../../protocols/lamport-clocks/machine.ts";
 import {
   labBanks,
   piggyBanks,
+  race,
   sortedQueueAt,
   targetBanks,
 } from "../../protocols/lamport-clocks/banks.ts";
@@ -117,6 +118,7 @@ export const scenario = lesson({
     orderingCosts,
     updateLists,
     piggyBanks,
+    race,
     labBanks,
     targetBanks,
     sortedQueueAt("q"),

@@ -1,5 +1,13 @@
 /** Collects the facts for the picture of the piggy banks: what each process has applied, and what it's waiting for. */
-import { figureMetric, type Illustration, type NodeId, type World } from "#sdk";
+import {
+  defineChecks,
+  figureMetric,
+  numberOf,
+  type Illustration,
+  type Micros,
+  type NodeId,
+  type World,
+} from "#sdk";
 import { compare } from "./clock.ts";
 import type { Letter, ProcessMessage, Update } from "./messages.ts";
 import { formatDollars, operationOf, valueAfter } from "./operations.ts";
@@ -49,6 +57,23 @@ export interface Banks {
   readonly queue: Queue | null;
   /** Whether this is the lab's picture, which also shows the clocks. */
   readonly isLab: boolean;
+}
+
+/** An update's trip from one process to another. */
+interface Flight {
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly operation: string;
+  readonly sent: Micros;
+  readonly arrives: Micros;
+}
+
+export interface Race {
+  readonly banks: readonly Bank[];
+  /** The trips of the first two updates. */
+  readonly flights: readonly Flight[];
+  /** The average time that a trip takes. */
+  readonly delay: Micros;
 }
 
 /** The picture has room for this many processes, and for this many updates of each. */
@@ -147,3 +172,38 @@ export const labBanks = figureMetric("lab-banks", (world) =>
 export const targetBanks = figureMetric("target-banks", (world) =>
   pictureOf(world, "Will every piggy bank reach $310?", { isLab: true, target: 310 }),
 );
+
+/** Two updates make this many trips. */
+const MAX_FLIGHTS = 4;
+
+/** Shows when the first two updates leave and arrive, next to each balance. */
+export const race = defineChecks().defineMetric<Pick<Race, "flights">>({
+  id: "race",
+  current: true,
+  start: () => ({ flights: [] }),
+  // Every step returns a new object, because the picture also depends on the nodes.
+  step({ flights }, _, { nodes, packets }) {
+    if (flights.length >= MAX_FLIGHTS) return { flights };
+    const added = [...packets.values()].flatMap(({ sent, arrives, ...packet }) => {
+      const message = packet.message as ProcessMessage | Letter;
+      const [from, to] = [nodes[packet.from]!.spec.id, nodes[packet.to]!.spec.id];
+      const isNew = !flights.some((one) => one.from === from && one.to === to);
+      return message.type === "Multicast" && isNew
+        ? [{ from, to, sent, arrives, operation: operationOf(message.update) }]
+        : [];
+    });
+    return { flights: [...flights, ...added] };
+  },
+  read: () => [],
+  figure({ flights }, world): Illustration<Race> | null {
+    const picture = pictureOf(world, "What happens first?");
+    const delay = numberOf(world.settings.parameters["delay"]);
+    return (
+      picture && {
+        ...picture,
+        name: "lamport-clocks/race",
+        facts: { banks: picture.facts.banks, flights, delay },
+      }
+    );
+  },
+});

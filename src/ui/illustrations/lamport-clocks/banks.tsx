@@ -11,6 +11,7 @@ import {
   Link,
   Person,
   SCENERY,
+  Token,
   useEnvironment,
   type Drawing,
   type Mood,
@@ -29,24 +30,25 @@ type Props = PictureProps<Banks>;
 const LAYOUTS = {
   wide: { people: 112, size: 84, counter: 262, piggy: 1 },
   narrow: { people: 86, size: 52, counter: 192, piggy: 0.72 },
-  strip: { people: 46, size: 40, counter: 136, piggy: 0.62 },
 };
 
-function placesOf({ width, height }: Props) {
-  const isStrip = height < 250;
-  const isLarge = width > 500 && !isStrip;
-  const layout = LAYOUTS[isStrip ? "strip" : isLarge ? "wide" : "narrow"];
-  return { ...layout, isStrip, isLarge, xOf: (i: number) => (width * (2 * i + 1)) / 6 };
+/** The role-play's choices that have a place in the picture: the learner's piggy bank, and their list. */
+const [APPLY, WAIT] = ["Double now", "Wait"];
+
+function placesOf({ width }: Props) {
+  const isLarge = width > 500;
+  const layout = LAYOUTS[isLarge ? "wide" : "narrow"];
+  return { ...layout, isLarge, xOf: (i: number) => (width * (2 * i + 1)) / 6 };
 }
 
 /** Returns the ends and the bend of the route between two people. The outer two are joined over the middle one. */
 function routeOf(props: Props, a: number, b: number): [Point, Point, number] {
-  const { xOf, people, size, isStrip, isLarge } = placesOf(props);
+  const { xOf, people, size, isLarge } = placesOf(props);
   const direction = Math.sign(b - a);
   const isOuter = Math.abs(b - a) > 1;
   const y = isOuter ? people - size / 2 - (isLarge ? 16 : 10) : people + 4;
   const gap = direction * (isOuter ? 0 : size / 2 + (isLarge ? 36 : 24));
-  const bend = isOuter ? direction * (isStrip ? 4 : 22) : 0;
+  const bend = isOuter ? direction * 22 : 0;
   return [[xOf(a) + gap, y], [xOf(b) - gap, y], bend];
 }
 
@@ -106,7 +108,7 @@ function moodOf(bank: Bank, { isLab, banks }: Banks): Mood {
 /** Draws a person with their piggy bank. In a role-play, the others' balances are hidden until the learner is done. */
 function Saver({ bank, ...props }: Props & { readonly bank: Bank }) {
   const { you, isForChild } = useEnvironment();
-  const { people, size, counter, piggy, isLarge, isStrip } = placesOf(props);
+  const { people, size, counter, piggy, isLarge } = placesOf(props);
   const { id, error, isDown } = bank;
   const { queue, hasStamps, isLab } = props.facts;
   const mine = props.facts.banks.find((one) => one.id === you);
@@ -134,13 +136,22 @@ function Saver({ bank, ...props }: Props & { readonly bank: Bank }) {
           />
         </Clickable>
       </At>
-      {queue && !isStrip && !isDown && (
+      {queue && !isDown && (
         <At y={people - size / 2 - (isLarge ? 28 : 22)} scale={isLarge ? 0.8 : 0.6}>
           <Counter text={isHidden ? "?" : String(bank.clock)} hue={hueFor(id)} />
         </At>
       )}
       <At y={counter - 43 * piggy} opacity={isHidden || isDown ? 0.6 : 1}>
         <Piggy text={isHidden ? "?" : bank.balance} scale={piggy} isCracked={isWrong} />
+        {you === id && (
+          <Clickable
+            subject={{ type: "choice", label: APPLY }}
+            x={-70 * piggy}
+            y={-44 * piggy}
+            width={140 * piggy}
+            height={88 * piggy}
+          />
+        )}
       </At>
       <Chip
         y={people + size / 2 + 7}
@@ -149,19 +160,7 @@ function Saver({ bank, ...props }: Props & { readonly bank: Bank }) {
         look="solid"
         size={isLarge ? 16 : 13}
       />
-      {isStrip &&
-        bank.entries.map(({ operation, origin, balance }, i, { length }) => (
-          <Chip
-            key={i}
-            x={(i - (length - 1) / 2) * 54}
-            y={counter + 17}
-            text={operation}
-            size={13}
-            hue={hueFor(origin)}
-            look={balance === null ? "open" : "solid"}
-          />
-        ))}
-      {!isStrip && !queue && (
+      {!queue && (
         <At y={counter + 16}>
           <Receipt bank={bank} hasStamps={hasStamps} isLab={isLab} isLarge={isLarge} />
         </At>
@@ -173,7 +172,7 @@ function Saver({ bank, ...props }: Props & { readonly bank: Bank }) {
 /** Draws the updates in flight, or everything that is heading for the queue's owner. The first on each route is open. */
 function Mail(props: Props) {
   const { banks, mail, queue } = props.facts;
-  const { isLarge, isStrip } = placesOf(props);
+  const { isLarge } = placesOf(props);
   const indexOf = (id: string) => banks.findIndex((bank) => bank.id === id);
   const flying = props.messages.flatMap((message) => {
     const content = mail.find(({ id }) => id === message.id);
@@ -193,18 +192,23 @@ function Mail(props: Props) {
     const [x, y] = along(start, end, progress, bend);
     const isFirst = isFirstOnRoute(message);
     const isCrossing = flying.some((one) => one.from === to && one.to === from);
-    const passing = isCrossing && !isStrip ? Math.sign(a - b) * (isLarge ? 16 : 12) : 0;
+    const passing = isCrossing ? Math.sign(a - b) * (isLarge ? 16 : 12) : 0;
     const tip = Math.sign(b - a);
     return (
-      <At key={id} x={x} y={y + (isFirst || isStrip ? passing : -32)}>
-        {isFirst && !isStrip ? (
-          <>
+      <At key={id} x={x} y={y + (isFirst ? passing : -32)}>
+        {isFirst ? (
+          <Token
+            choices={[APPLY, WAIT]}
+            {...(isLarge
+              ? { x: -46, y: -27, width: 92, height: 54 }
+              : { x: -37, y: -22, width: 74, height: 44 })}
+          >
             <Slip text={operation ?? "ack"} ts={queue && ts} hue={hueFor(from)} isLarge={isLarge} />
             <path
               d={`M${tip * (isLarge ? 44 : 35)} -6 l${tip * 7} 6 l${-tip * 7} 6 Z`}
               style={{ fill: EDGE }}
             />
-          </>
+          </Token>
         ) : (
           <Envelope hue={hueFor(from)} />
         )}
@@ -215,7 +219,7 @@ function Mail(props: Props) {
 
 function Picture(props: Props) {
   const { facts, width, height } = props;
-  const { xOf, counter, isStrip } = placesOf(props);
+  const { xOf, counter } = placesOf(props);
   return (
     <>
       <Room {...props} />
@@ -224,12 +228,19 @@ function Picture(props: Props) {
           <Saver bank={bank} {...props} />
         </At>
       ))}
-      {facts.queue && !isStrip && (
+      {facts.queue && (
         <At x={6} y={counter + 10}>
           <SortedQueue queue={facts.queue} width={width - 12} height={height - counter - 16} />
+          <Clickable
+            subject={{ type: "choice", label: WAIT }}
+            x={0}
+            y={0}
+            width={width - 12}
+            height={height - counter - 16}
+          />
         </At>
       )}
-      <g pointerEvents="none">
+      <g pointerEvents={props.deciding === null ? "none" : undefined}>
         <Mail {...props} />
       </g>
     </>
@@ -239,9 +250,7 @@ function Picture(props: Props) {
 export default {
   sizes: [
     [720, 450],
-    [720, 170],
     [370, 330],
-    [360, 170],
   ],
   describe: ({ facts, deciding }) =>
     facts.banks

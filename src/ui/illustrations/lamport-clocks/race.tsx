@@ -1,0 +1,119 @@
+/** A timeline for each friend, with the updates that race between them, and the piggy bank that results. */
+import type { Bank, Race } from "../../../protocols/lamport-clocks/banks.ts";
+import {
+  Arrow,
+  At,
+  Chip,
+  color,
+  FAINT,
+  Handle,
+  Head,
+  SCENERY,
+  Text,
+  type Drawing,
+  type PictureProps,
+  type Point,
+} from "../kit/index.ts";
+import { Piggy } from "./parts/Money.tsx";
+import { hueFor } from "./parts/people.ts";
+
+/** The length of the timelines, in simulated µs. */
+const SPAN = 800_000;
+
+/** Draws a friend's updates in the order that they apply them, and their balance. The origin is the piggy bank. */
+function Outcome({ bank, isWide }: { readonly bank: Bank; readonly isWide: boolean }) {
+  return (
+    <>
+      {bank.entries.map(({ origin, operation, balance }, i) => (
+        <Chip
+          key={origin}
+          x={isWide ? 54 * i - 126 : -58}
+          y={isWide ? 0 : 23 * i - 11}
+          width={44}
+          text={operation}
+          size={13}
+          hue={hueFor(origin)}
+          look={balance === null ? "open" : "solid"}
+        />
+      ))}
+      <Piggy text={bank.balance} scale={isWide ? 0.6 : 0.52} isCracked={bank.error !== 0} />
+    </>
+  );
+}
+
+function Picture({ facts: { banks, flights, delay }, width, height, time }: PictureProps<Race>) {
+  const isWide = width > 500;
+  const [left, right] = isWide ? [110, width - 208] : [66, width - 122];
+  const start = flights[0]?.sent ?? time;
+  const placeOf = (id: string, elapsed: number): Point => [
+    left + ((right - left) * elapsed) / SPAN,
+    31 + (banks.findIndex((bank) => bank.id === id) * (height - 66)) / 2,
+  ];
+  const [first, last] = [banks[0]!.id, banks.at(-1)!.id];
+  const made = flights.filter((one, i) => flights.findIndex(({ from }) => from === one.from) === i);
+  return (
+    <>
+      <rect width={width} height={height} style={{ fill: SCENERY.wall }} />
+      <Text x={right} y={14} anchor="end" text="time →" size={13} hue="gray" />
+      {banks.map((bank) => {
+        const { id, error, applied, waiting } = bank;
+        const mood = error !== 0 ? "sad" : applied > 0 && waiting === 0 ? "happy" : "neutral";
+        return (
+          <At key={id} y={placeOf(id, 0)[1]}>
+            <Head id={id} x={24} y={isWide ? 0 : -8} size={isWide ? 36 : 26} mood={mood} />
+            <Text x={isWide ? 70 : 24} y={isWide ? 0 : 15} text={id} size={13} hue={hueFor(id)} />
+            <path d={`M${left} 0 H${right}`} strokeWidth={3} style={{ stroke: FAINT }} />
+            <At x={width - (isWide ? 48 : 37)}>
+              <Outcome bank={bank} isWide={isWide} />
+            </At>
+          </At>
+        );
+      })}
+      <Arrow from={placeOf(first, 0)} to={placeOf(last, delay)} gap={11} width={1.5} isDashed />
+      {flights.map(({ from, to, sent, arrives }) => {
+        const isKey = from === first && to === last;
+        return (
+          <Arrow
+            key={from + to}
+            from={placeOf(from, sent - start)}
+            to={placeOf(to, arrives - start)}
+            progress={(time - sent) / (arrives - sent)}
+            gap={isKey ? 11 : 0}
+            width={isKey ? 4.5 : 1.6}
+            hue={hueFor(from)}
+          />
+        );
+      })}
+      {made.map(({ from, sent, operation }) => {
+        const [x, y] = placeOf(from, sent - start);
+        const hue = hueFor(from);
+        return (
+          <g key={from}>
+            <circle cx={x} cy={y} r={6} style={{ fill: color(hue) }} />
+            <Chip
+              x={x + (from === first ? 8 : 0)}
+              y={y + (from === first ? -18 : 23)}
+              text={operation}
+              size={13}
+              hue={hue}
+            />
+          </g>
+        );
+      })}
+      <Handle setting="set delay" at={(value) => placeOf(last, value)} isBare />
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 190],
+    [360, 170],
+  ],
+  describe: ({ facts: { banks, delay } }) =>
+    [
+      `An update takes about ${delay / 1000} ms to arrive.`,
+      ...banks.map(({ id, balance }) => `${id} has ${balance}.`),
+    ].join(" "),
+  Picture,
+} satisfies Drawing<Race>;
