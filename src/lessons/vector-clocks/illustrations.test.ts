@@ -48,3 +48,10 @@ test("the lab’s picture shows a receive that didn’t merge", () => {
     facts: { owners: [{ receipt: null }, { receipt }, { receipt: null }] },
   });
 });
+
+test("in the toy, the dragged message takes the average delay", () => {
+  const dragged = { to: "r", arrives: expect.closeTo(1_450_000, -4) };
+  expect(figureOf(play(scenario, "5-toy.txt", 1.1), "race")).toMatchObject({
+    facts: { race: { delay: 450_000, texts: [{}, dragged] } },
+  });
+});

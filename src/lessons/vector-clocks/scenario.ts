@@ -15,7 +15,7 @@ import { processNode, type ProcessConfig } from "../../protocols/vector-clocks/m
 import { clocks } from "../../protocols/vector-clocks/clocks.ts";
 import { historyPictures } from "../../protocols/vector-clocks/history.ts";
 import { household } from "../../protocols/vector-clocks/household.ts";
-import { store } from "../../protocols/vector-clocks/store.ts";
+import { storePictures } from "../../protocols/vector-clocks/store.ts";
 import { lostItems } from "../../protocols/vector-clocks/metrics.ts";
 import { legend, rendererFor } from "../../protocols/vector-clocks/view.ts";
 import { parameters, rules } from "../../protocols/vector-clocks/text.ts";
@@ -92,7 +92,7 @@ export const scenario = lesson({
   parameters,
   rules,
   monitors: [strongClockCondition],
-  metrics: [lostItems, store, clocks, household, ...historyPictures],
+  metrics: [lostItems, ...storePictures, clocks, household, ...historyPictures],
   board: { figure: "spacetime", side: "below" },
   faults: { ...DEFAULT_FAULTS, loss: 0.3, duplication: 0.3, down: 2 },
   legend,

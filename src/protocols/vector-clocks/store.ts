@@ -3,9 +3,11 @@ import {
   covers,
   defineChecks,
   nodeSelectors,
+  numberOf,
   type Illustration,
   type Micros,
   type NodeId,
+  type World,
 } from "#sdk";
 import type { Letter, Process, ProcessDisk } from "./machine.ts";
 import type { Version } from "./shopping-list.ts";
@@ -30,6 +32,18 @@ export interface Choice {
   readonly arriving: Vector;
 }
 
+export interface Race {
+  /** The run's first messages. */
+  readonly texts: readonly (Version & {
+    readonly from: NodeId;
+    readonly to: NodeId;
+    readonly sent: Micros;
+    readonly arrives: Micros;
+  })[];
+  /** The average time that a message takes. */
+  readonly delay: Micros;
+}
+
 export interface Store {
   /** The shopper comes first. */
   readonly roommates: readonly Roommate[];
@@ -38,10 +52,12 @@ export interface Store {
   /** The shopper's next choice, and the latest one since she last wrote. */
   readonly coming: (Choice & { readonly arrives: Micros }) | null;
   readonly latest: Choice | null;
+  /** If this is set, timelines take the place of the homes. */
+  readonly race: Race | null;
 }
 
 const SHOPPER = "p";
-const ROOMMATES = 3;
+const [ROOMMATES, MAX_TEXTS] = [3, 3];
 const processes = nodeSelectors<Process, Partial<ProcessDisk>>("process");
 
 /** Pairs an arriving list with the stored one that decides its fate: one that covers it, or else a concurrent one. */
@@ -56,67 +72,85 @@ function choiceOf(versions: readonly Version[] = [], arriving: Vector): Choice |
 interface Memory {
   readonly latest: Choice | null;
   readonly restarted: readonly NodeId[];
+  readonly texts: Race["texts"];
 }
 
-export const store = defineChecks<typeof logEvents>().defineMetric<Memory>({
-  id: "store",
-  current: true,
-  start: () => ({ latest: null, restarted: [] }),
-  on: {
-    log: {
-      woke: (memory, _, { node }) => ({
-        ...memory,
-        restarted: [...new Set([...memory.restarted, node])],
-      }),
-    },
-  },
-  // Every step returns a new object, because the picture also depends on the nodes and the messages.
-  step(memory, step) {
-    if (step.node?.spec.id !== SHOPPER) return { ...memory };
-    if (step.events.some(({ type }) => type === "send")) return { ...memory, latest: null };
-    const letter = step.events.find((one) => one.type === "deliver")?.data.message;
-    if (!letter) return { ...memory };
-    return {
-      ...memory,
-      latest: choiceOf(processes.contextBefore(step)?.versions, (letter as Letter).vector),
-    };
-  },
-  read: () => [],
-  figure({ latest, restarted }, { nodes, packets, settings }): Illustration<Store> | null {
-    if (nodes.length !== ROOMMATES) return null;
-    const roommates = nodes.map((node): Roommate => {
-      const { id } = node.spec;
-      const { versions = [] } = processes.contextOrDisk(node);
-      const { vector = null, ignored } = processes.getContext(node) ?? {};
-      const kept = versions.flatMap(({ items }) => items);
-      return {
-        id,
-        isDown: node.status === "crashed",
-        clock: vector,
-        isReset: vector !== null && versions.some((one) => one.vector[id]! > vector[id]!),
-        hasRestarted: restarted.includes(id),
-        versions,
-        lost: ignored?.items.filter((item) => !kept.includes(item)) ?? [],
-      };
-    });
-    const flying = [...packets.values()].toSorted((a, b) => a.arrives - b.arrives);
-    const mail = flying.map(({ id, message, sent, arrives }) => {
-      const { items = [], vector } = message as Letter;
-      return { id, items, vector, duration: arrives - sent };
-    });
-    const next = flying.find(({ to }) => nodes[to]!.spec.id === SHOPPER);
-    const choice = next && choiceOf(roommates[0]!.versions, (next.message as Letter).vector);
-    return {
-      type: "illustration",
-      name: "vector-clocks/store",
-      title: "What ends up in the cart?",
-      facts: {
-        roommates,
-        hasVersions: settings.parameters["payload"] !== "overwrite",
-        mail,
-        coming: choice ? { ...choice, arrives: next.arrives } : null,
-        latest,
+/** Adds the messages in flight on links that haven't carried one before. */
+function withNewTexts(texts: Race["texts"], { nodes, packets }: World): Race["texts"] {
+  if (texts.length >= MAX_TEXTS) return texts;
+  const added = [...packets.values()].flatMap(({ sent, arrives, ...packet }) => {
+    const { items = [], vector } = packet.message as Letter;
+    const [from, to] = [nodes[packet.from]!.spec.id, nodes[packet.to]!.spec.id];
+    const isNew = !texts.some((one) => one.from === from && one.to === to);
+    return isNew ? [{ from, to, sent, arrives, items, vector }] : [];
+  });
+  return [...texts, ...added];
+}
+
+const pictureOf = (view: "store" | "race") =>
+  defineChecks<typeof logEvents>().defineMetric<Memory>({
+    id: view,
+    current: true,
+    start: () => ({ latest: null, restarted: [], texts: [] }),
+    on: {
+      log: {
+        woke: (memory, _, { node }) => ({
+          ...memory,
+          restarted: [...new Set([...memory.restarted, node])],
+        }),
       },
-    };
-  },
-});
+    },
+    // Every step returns a new object, because the picture also depends on the nodes and the messages.
+    step(before, step, world) {
+      const memory = { ...before, texts: withNewTexts(before.texts, world) };
+      if (step.node?.spec.id !== SHOPPER) return memory;
+      if (step.events.some(({ type }) => type === "send")) return { ...memory, latest: null };
+      const letter = step.events.find((one) => one.type === "deliver")?.data.message;
+      if (!letter) return memory;
+      return {
+        ...memory,
+        latest: choiceOf(processes.contextBefore(step)?.versions, (letter as Letter).vector),
+      };
+    },
+    read: () => [],
+    figure({ latest, restarted, texts }, { nodes, packets, settings }): Illustration<Store> | null {
+      if (nodes.length !== ROOMMATES) return null;
+      const roommates = nodes.map((node): Roommate => {
+        const { id } = node.spec;
+        const { versions = [] } = processes.contextOrDisk(node);
+        const { vector = null, ignored } = processes.getContext(node) ?? {};
+        const kept = versions.flatMap(({ items }) => items);
+        return {
+          id,
+          isDown: node.status === "crashed",
+          clock: vector,
+          isReset: vector !== null && versions.some((one) => one.vector[id]! > vector[id]!),
+          hasRestarted: restarted.includes(id),
+          versions,
+          lost: ignored?.items.filter((item) => !kept.includes(item)) ?? [],
+        };
+      });
+      const flying = [...packets.values()].toSorted((a, b) => a.arrives - b.arrives);
+      const mail = flying.map(({ id, message, sent, arrives }) => {
+        const { items = [], vector } = message as Letter;
+        return { id, items, vector, duration: arrives - sent };
+      });
+      const next = flying.find(({ to }) => nodes[to]!.spec.id === SHOPPER);
+      const choice = next && choiceOf(roommates[0]!.versions, (next.message as Letter).vector);
+      return {
+        type: "illustration",
+        name: "vector-clocks/store",
+        title: "What ends up in the cart?",
+        facts: {
+          roommates,
+          hasVersions: settings.parameters["payload"] !== "overwrite",
+          mail,
+          coming: choice ? { ...choice, arrives: next.arrives } : null,
+          latest,
+          race: view === "race" ? { texts, delay: numberOf(settings.parameters["delay"]) } : null,
+        },
+      };
+    },
+  });
+
+export const storePictures = [pictureOf("store"), pictureOf("race")];

@@ -11,11 +11,14 @@ import {
   SCENERY,
   SURFACE,
   tint,
+  Token,
   useEnvironment,
   type Drawing,
 } from "../kit/index.ts";
 import { Comparison } from "./parts/Comparison.tsx";
 import { Cart, Items, List, Shelves } from "./parts/Groceries.tsx";
+import { CHOICES, Places, useIsSorting } from "./parts/Places.tsx";
+import { Race } from "./parts/Race.tsx";
 import { lacksOf, Lists, Someone } from "./parts/Roommates.tsx";
 import { placesOf, routeOf, type Props } from "./parts/store-layout.ts";
 import { formatVector, hueFor } from "./parts/Vectors.tsx";
@@ -64,7 +67,8 @@ const STRIPES = 18;
 /** Draws the store, from its top left corner. The cart holds whatever is on the shopper's lists. */
 function Shop(props: Props) {
   const { facts, width, time, deciding } = props;
-  const { top, cart, panel, isLarge } = placesOf(props);
+  const { top, cart, lists, panel, isLarge } = placesOf(props);
+  const isSorting = useIsSorting();
   const height = props.height - top;
   const who = facts.roommates[0]!;
   const coming = facts.coming && facts.coming.arrives - time < SOON ? facts.coming : null;
@@ -72,7 +76,6 @@ function Shop(props: Props) {
   const choice = facts.hasVersions ? (latest ?? coming) : null;
   const lacks = lacksOf(props);
   const stripe = width / STRIPES;
-  const lists = isLarge ? 352 : 182;
   return (
     <>
       <rect width={width} height={height} style={{ fill: SCENERY.wall }} />
@@ -87,12 +90,15 @@ function Shop(props: Props) {
       <At x={isLarge ? 54 : 31} y={height - (isLarge ? 86 : 66)}>
         <Someone who={who} {...props} />
       </At>
-      <At x={cart + 10} y={height - 10} scale={isLarge ? 1 : 0.6}>
-        <Cart items={[...new Set(who.versions.flatMap(({ items }) => items))]} />
-      </At>
+      {!isSorting && (
+        <At x={cart + 10} y={height - 10} scale={isLarge ? 1 : 0.6}>
+          <Cart items={[...new Set(who.versions.flatMap(({ items }) => items))]} />
+        </At>
+      )}
       <At x={lists} y={height / 2 + 6}>
         <Lists who={who} hasRoom={isLarge} {...props} />
       </At>
+      {isSorting && <Places {...props} />}
       {lacks.length > 0 && (
         <At x={isLarge ? cart : 78} y={isLarge ? 34 : 30}>
           <Chip
@@ -147,6 +153,9 @@ function Mail(props: Props) {
   const { roommates, mail, hasVersions } = props.facts;
   const indexOf = (id: string) => roommates.findIndex((one) => one.id === id);
   const flying = props.messages.filter(({ fate }) => fate === "flying");
+  const next = mail.find(({ id }) =>
+    flying.some((one) => one.id === id && one.to === props.deciding),
+  );
   return flying.map(({ id, from, to, progress }) => {
     const version = mail.find((one) => one.id === id);
     if (!version) return null;
@@ -161,12 +170,14 @@ function Mail(props: Props) {
             <Emblem name="snail" x={48} y={12} size={32} />
           </g>
         )}
-        <List
-          version={version}
-          hasStamp={hasVersions}
-          isLarge={false}
-          isSealed={props.deciding !== null}
-        />
+        <Token choices={version === next ? CHOICES : []} x={-38} y={-32} width={76} height={64}>
+          <List
+            version={version}
+            hasStamp={hasVersions}
+            isLarge={false}
+            isSealed={props.deciding !== null}
+          />
+        </Token>
       </At>
     );
   });
@@ -176,6 +187,15 @@ function Picture(props: Props) {
   const { facts, width, height } = props;
   const { top, isStrip, isLarge } = placesOf(props);
   if (isStrip) return <Shop {...props} />;
+  if (facts.race)
+    return (
+      <>
+        <At y={top}>
+          <Shop {...props} />
+        </At>
+        <Race race={facts.race} {...props} />
+      </>
+    );
   return (
     <>
       <rect width={width} height={height} style={{ fill: SCENERY.grass }} />
@@ -207,8 +227,8 @@ function Picture(props: Props) {
           />
         );
       })}
-      {/* The lists cover the links' outlines, but let clicks through. */}
-      <g pointerEvents="none">
+      {/* The lists cover the links' outlines, but let clicks through, unless the learner can drag one. */}
+      <g pointerEvents={props.deciding === null ? "none" : undefined}>
         <Mail {...props} />
       </g>
     </>

@@ -4,9 +4,9 @@ import type { PictureProps, Point } from "../../kit/index.ts";
 
 export type Props = PictureProps<Store>;
 
-/** The sizes of a home, a person, and the store, and where the cart and the comparison are. */
-const WIDE = { home: 236, ceiling: 146, size: 76, store: 180, cart: 160, panel: 478 };
-const NARROW = { home: 138, ceiling: 100, size: 46, store: 140, cart: 96, panel: 222 };
+/** The sizes of a home, a person, and the store, and where the cart, the lists, and the comparison are. */
+const WIDE = { home: 236, ceiling: 146, size: 76, store: 180, cart: 160, lists: 352, panel: 478 };
+const NARROW = { home: 138, ceiling: 100, size: 46, store: 140, cart: 96, lists: 182, panel: 222 };
 
 export function placesOf({ width, height }: Props) {
   const isLarge = width > 500;

@@ -1,0 +1,92 @@
+/** The two writers' timelines, above the store. They show whether one heard from the other before writing. */
+import type { Race as Facts } from "../../../../protocols/vector-clocks/store.ts";
+import {
+  Arrow,
+  At,
+  Chip,
+  color,
+  Handle,
+  SCENERY,
+  Text,
+  tint,
+  type Point,
+} from "../../kit/index.ts";
+import { List } from "./Groceries.tsx";
+import { Someone } from "./Roommates.tsx";
+import { placesOf, type Props } from "./store-layout.ts";
+import { hueFor } from "./Vectors.tsx";
+
+/** The length of the timelines, in simulated µs. */
+const SPAN = 1_100_000;
+
+export function Race({ race: { texts, delay }, ...props }: Props & { readonly race: Facts }) {
+  const { facts, width, time } = props;
+  const { top, isLarge } = placesOf(props);
+  const [shopper, first, second] = facts.roommates.map(({ id }) => id) as [string, string, string];
+  const [left, right, size] = isLarge ? [128, width - 130, 15] : [72, width - 76, 13];
+  const lanes = { [first]: 0.23 * top, [second]: 0.66 * top, [shopper]: top };
+  const start = texts[0]?.sent ?? time;
+  const placeOf = (id: string, elapsed: number): Point => [
+    left + ((right - left) * elapsed) / SPAN,
+    lanes[id]!,
+  ];
+  const written = texts.filter(({ to }) => to === shopper);
+  return (
+    <>
+      <rect width={width} height={top} style={{ fill: SCENERY.wall }} />
+      {facts.roommates.slice(1).map((who) => (
+        <At key={who.id} y={lanes[who.id]!}>
+          <path
+            d={`M${left} 0 H${right}`}
+            strokeWidth={4}
+            style={{ stroke: tint(hueFor(who.id), 0.4) }}
+          />
+          <At x={isLarge ? 54 : 31} y={-8}>
+            <Someone who={who} {...props} />
+          </At>
+        </At>
+      ))}
+      <Text x={(left + right) / 2} y={lanes[first]! - size} text="time →" size={size} hue="gray" />
+      <Arrow from={placeOf(first, 0)} to={placeOf(second, delay)} gap={11} width={1.5} isDashed />
+      {texts.map(({ from, to, sent, arrives }) => (
+        <Arrow
+          key={from + to}
+          from={placeOf(from, sent - start)}
+          to={placeOf(to, arrives - start)}
+          progress={(time - sent) / (arrives - sent)}
+          gap={to === second ? 11 : 0}
+          width={to === second ? 5 : 2}
+          hue={hueFor(from)}
+        />
+      ))}
+      {written.map((text) => {
+        const [x, y] = placeOf(text.from, text.sent - start);
+        const hue = hueFor(text.from);
+        return (
+          <g key={text.from}>
+            <circle cx={x} cy={y} r={7} style={{ fill: color(hue) }} />
+            <Chip
+              x={x + (text.from === first ? 12 : 0)}
+              y={y + (text.from === first ? -22 : 26)}
+              text="writes"
+              size={size}
+              hue={hue}
+            />
+            <Text
+              x={right}
+              y={y - size}
+              anchor="end"
+              text={`for ${shopper}:`}
+              size={size}
+              hue={hue}
+            />
+            <At x={(right + width) / 2} y={y}>
+              <List version={text} hasStamp isLarge={isLarge} />
+            </At>
+          </g>
+        );
+      })}
+      <Handle setting="set delay" at={(value) => placeOf(second, value)} isBare />
+    </>
+  );
+}
