@@ -39,6 +39,8 @@ export interface Town {
     readonly money: number;
   };
   readonly diagram: Spacetime;
+  /** The IDs of the messages in flight, in the order that they will arrive. */
+  readonly arrivals: readonly number[];
   /** Whether this is the lab's picture, which is too busy to label every event. */
   readonly isLab: boolean;
   /** Whether the diagram fills the picture. */
@@ -83,11 +85,21 @@ function pictureOf(
     total: isComplete ? sum : null,
     money: CAPITAL * ids.length,
   };
+  const arrivals = [...world.packets.values()]
+    .toSorted((a, b) => a.arrives - b.arrives)
+    .map(({ id }) => id);
   return {
     type: "illustration",
     name: "global-snapshot/town",
     title: number > 1 ? `Snapshot ${number}` : "Count every coin exactly once",
-    facts: { banks, audit, diagram: draw(), isLab: use === "lab", isCloseUp: use === "close-up" },
+    facts: {
+      banks,
+      audit,
+      arrivals,
+      diagram: draw(),
+      isLab: use === "lab",
+      isCloseUp: use === "close-up",
+    },
   };
 }
 

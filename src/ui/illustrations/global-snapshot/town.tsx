@@ -15,6 +15,7 @@ import {
 import { Bank, Photo } from "./parts/Bank.tsx";
 import { Diagram, Sum } from "./parts/Ledger.tsx";
 import { Contents, Pipe } from "./parts/Pipe.tsx";
+import { Place } from "./parts/Place.tsx";
 
 type Props = PictureProps<Town>;
 
@@ -256,6 +257,13 @@ function Picture(props: Props) {
       ),
     })),
   );
+  const own = facts.banks.findIndex(({ id }) => id === deciding);
+  const coming = pipes.flatMap((pipe) => (pipe.receiver === deciding ? pipe.messages : []));
+  const next = facts.arrivals.find((id) => coming.some((one) => one.id === id));
+  // The coin that the learner can drag goes on top of the other pipes' contents.
+  const hasNext = (pipe: (typeof pipes)[number]) => pipe.messages.some(({ id }) => id === next);
+  const layered = pipes.toSorted((a, b) => Number(hasNext(a)) - Number(hasNext(b)));
+  const photoScale = Math.max(0.72, scale);
   return (
     <>
       <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
@@ -279,14 +287,37 @@ function Picture(props: Props) {
             <Bank id={id} balance={isHidden(id) ? null : balance} scale={scale} />
           </At>
           <At x={layout.photos[i]![0]} y={layout.photos[i]![1]}>
-            <Photo photo={photo} scale={Math.max(0.72, scale)} isHidden={isHidden(id)} />
+            <Photo photo={photo} scale={photoScale} isHidden={isHidden(id)} />
           </At>
         </g>
       ))}
-      {pipes.map((pipe) => (
+      {own >= 0 && (
+        <>
+          <Place
+            name="vault"
+            center={[layout.banks[own]![0], layout.banks[own]![1] + 11 - 9 * scale]}
+            width={140 * scale}
+            height={126 * scale + 22}
+          />
+          <Place
+            name="photo"
+            center={layout.photos[own]!}
+            width={94 * photoScale}
+            height={86 * photoScale}
+          />
+          <Place
+            name="audit"
+            center={sum}
+            width={isNarrow ? 160 : 200}
+            height={isNarrow ? 48 : 60}
+          />
+        </>
+      )}
+      {layered.map((pipe) => (
         <Contents
           key={pipe.name}
           {...pipe}
+          next={next}
           isLab={facts.isLab}
           isAsking={deciding !== null}
           isBrief={isNarrow && facts.banks.length > 2}

@@ -11,10 +11,12 @@ import {
   SURFACE,
   Text,
   tint,
+  Token,
   useEnvironment,
   type Point,
   type Traveler,
 } from "../../kit/index.ts";
+import { CHOICES } from "./Place.tsx";
 
 const HUES = { idle: "gray", recording: "orange", closed: "good" } as const;
 
@@ -93,13 +95,15 @@ interface ContentsProps extends PipeProps {
   readonly isBrief: boolean;
   /** Leaves out the count, which a role-play may be asking for. */
   readonly isAsking: boolean;
+  /** The ID of the message that the learner is deciding about. */
+  readonly next: number | undefined;
   /** Counts the waiting messages beside the pipe, where the lab's traffic can't cover them. */
   readonly isLab: boolean;
 }
 
 /** Draws what's in a pipe, and beside its mouth, what the receiver has recorded for it. */
 export function Contents(props: ContentsProps) {
-  const { from, to, inlet, radius, messages, isBrief, isAsking, isLab } = props;
+  const { from, to, inlet, radius, messages, isBrief, isAsking, next, isLab } = props;
   const length = Math.hypot(to[0] - from[0], to[1] - from[1]);
   const edge = (0.5 * radius) / length;
   const { state, coins, waiting } = inlet;
@@ -126,9 +130,10 @@ export function Contents(props: ContentsProps) {
   const brief = `${isAsking ? "" : coins}${state === "closed" ? " ✓" : "…"}`;
   const full = isAsking ? state : `${state}: ${coins}`;
   const size = isBrief ? 13 : 14;
+  const grip = radius + 7;
   const waits = { hue: "warning", look: "solid" } as const;
   return (
-    <g pointerEvents="none">
+    <g pointerEvents={isAsking ? undefined : "none"}>
       {items.map(({ key, amount, position }, i) => {
         const [left, top] = along(from, to, position);
         return (
@@ -136,7 +141,15 @@ export function Contents(props: ContentsProps) {
             {amount === null ? (
               <Marker radius={radius} />
             ) : (
-              <Coin text={isCovered(i) ? "" : String(amount)} radius={radius} />
+              <Token
+                choices={key === String(next) ? CHOICES : []}
+                x={-grip}
+                y={-grip}
+                width={2 * grip}
+                height={2 * grip}
+              >
+                <Coin text={isCovered(i) ? "" : String(amount)} radius={radius} />
+              </Token>
             )}
           </At>
         );
