@@ -2,7 +2,10 @@
 import {
   defineChecks,
   figureMetric,
+  meanDelay,
+  MILLISECOND,
   nodeSelectors,
+  numberOf,
   type Illustration,
   type Micros,
   type NodeId,
@@ -49,6 +52,11 @@ export interface Phones {
   readonly checks: readonly Check[] | null;
   /** Whether this is the lab's picture, which has too many messages in flight to spell them all out. */
   readonly isLab?: true;
+}
+
+export interface Concerts extends Phones {
+  /** How long a question takes to reach the last member, and the three parts of an answer's way through the middle one. */
+  readonly race: Readonly<Record<"direct" | "there" | "thinking" | "onward", Micros>>;
 }
 
 const members = nodeSelectors<Member, Partial<MemberDisk>>(MEMBER);
@@ -155,14 +163,24 @@ export const deliveryRules = defineChecks<typeof logEvents>().defineMetric<{
   },
 });
 
+function raceIn(world: World): Concerts["race"] {
+  const [first, middle, last] = world.nodes.map(({ spec }) => spec.id) as [NodeId, NodeId, NodeId];
+  return {
+    direct: meanDelay(world, first, last),
+    there: meanDelay(world, first, middle),
+    thinking: numberOf(world.settings.parameters["thinking"]) * MILLISECOND,
+    onward: meanDelay(world, middle, last),
+  };
+}
+
 /** Shows which concert each member has a ticket for. */
-export const concerts = figureMetric("concerts", (world): Illustration<Phones> | null =>
+export const concerts = figureMetric("concerts", (world): Illustration<Concerts> | null =>
   world.nodes.length === MEMBERS
     ? {
         type: "illustration",
         name: "causal-broadcast/concerts",
         title: "Who goes to which show?",
-        facts: factsOf(world),
+        facts: { ...factsOf(world), race: raceIn(world) },
       }
     : null,
 );

@@ -1,5 +1,5 @@
 /** The shows on Thursday and Friday, with everyone who has a ticket, next to the last member's phone. */
-import type { Phone, Phones } from "../../../protocols/causal-broadcast/phones.ts";
+import type { Concerts, Phone } from "../../../protocols/causal-broadcast/phones.ts";
 import {
   At,
   Chip,
@@ -14,6 +14,7 @@ import {
 } from "../kit/index.ts";
 import { Handset, moodOf } from "./parts/Handset.tsx";
 import { hueFor } from "./parts/Messages.tsx";
+import { Race, RACE } from "./parts/Race.tsx";
 
 const DAYS = ["Thursday", "Friday"];
 
@@ -77,19 +78,26 @@ function Hall({ day, guests, width, height }: HallProps) {
   );
 }
 
-function Picture({ facts, width, height }: PictureProps<Phones>) {
-  const isStrip = height < 250;
-  const phone = isStrip ? (width > 500 ? 140 : 116) : 0;
-  const hall = (width - phone) / DAYS.length;
+/** A wide strip draws the race this much larger. */
+const ZOOM = 1.3;
+
+function Picture(props: PictureProps<Concerts>) {
+  const { facts, width, height } = props;
+  const [isStrip, isWide] = [height < 250, width > 500];
+  const phone = isStrip ? (isWide ? 140 : 116) : 0;
+  // In a strip, the race goes to the left of the halls if there's room, and otherwise above them.
+  const left = isStrip && isWide ? ZOOM * RACE.width + 6 : 0;
+  const top = isStrip && !isWide ? RACE.height : 0;
+  const hall = (width - left - phone) / DAYS.length;
   return (
     <>
       {DAYS.map((day, i) => (
-        <At key={day} x={(i + 0.5) * hall} y={3}>
+        <At key={day} x={left + (i + 0.5) * hall} y={top + 3}>
           <Hall
             day={day}
             guests={facts.phones.filter(({ ticket }) => ticket?.day === day)}
             width={hall - 6}
-            height={height - 6}
+            height={height - top - 6}
           />
         </At>
       ))}
@@ -102,6 +110,11 @@ function Picture({ facts, width, height }: PictureProps<Phones>) {
             width={phone - 6}
             height={height - 8}
           />
+        </At>
+      )}
+      {isStrip && (
+        <At y={isWide ? (height - ZOOM * RACE.height) / 2 : 0} scale={isWide ? ZOOM : 1}>
+          <Race {...props} />
         </At>
       )}
     </>
@@ -120,4 +133,4 @@ export default {
       .map(({ id, ticket }) => (ticket ? `${id} goes on ${ticket.day}.` : `${id} has no ticket.`))
       .join(" "),
   Picture,
-} satisfies Drawing<Phones>;
+} satisfies Drawing<Concerts>;

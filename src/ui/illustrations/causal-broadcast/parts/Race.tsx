@@ -1,0 +1,77 @@
+/** The question and the answer on their way to the last member, on one time scale. */
+import type { Concerts } from "../../../../protocols/causal-broadcast/phones.ts";
+import { Arrow, color, Envelope, Handle, Text, type PictureProps } from "../../kit/index.ts";
+import { hueFor } from "./Messages.tsx";
+
+export const RACE = { width: 244, height: 68 };
+/** The length of the time scale, in simulated µs. */
+const SPAN = 900_000;
+/** The heights of the question's path and of the answer's. */
+const [TOP, BOTTOM] = [24, 42];
+
+const xOf = (time: number): number => 10 + ((RACE.width - 16) * time) / SPAN;
+
+/** Draws both paths from the moment of the question, with a finish line where the question arrives. */
+export function Race({ facts: { phones, race }, messages }: PictureProps<Concerts>) {
+  const [asker, answerer, reader] = phones.map(({ id }) => id) as [string, string, string];
+  const { direct, there, thinking, onward } = race;
+  const answered = there + thinking;
+  const legs = [
+    { from: asker, to: reader, start: 0, length: direct, y: TOP },
+    { from: asker, to: answerer, start: 0, length: there, y: BOTTOM },
+    { from: answerer, to: reader, start: answered, length: onward, y: BOTTOM },
+  ];
+  return (
+    <>
+      <Text
+        x={xOf(0)}
+        y={9}
+        anchor="start"
+        text={`${asker}’s question goes to ${reader}`}
+        size={13}
+        hue={hueFor(asker)}
+      />
+      <Text
+        x={xOf(0)}
+        y={61}
+        anchor="start"
+        text={`${answerer} thinks, and then answers ${reader}`}
+        size={13}
+        hue={hueFor(answerer)}
+      />
+      <path
+        d={`M${xOf(direct)} ${TOP - 7} V${BOTTOM + 10}`}
+        strokeWidth={2}
+        strokeDasharray="3 4"
+        style={{ stroke: color("ink") }}
+      />
+      <rect
+        x={xOf(there)}
+        y={BOTTOM - 7}
+        width={xOf(answered) - xOf(there)}
+        height={14}
+        rx={4}
+        style={{ fill: color(hueFor(answerer)) }}
+      />
+      {legs.map(({ from, to, start, length, y }) => {
+        const flying = messages.find(
+          (one) => one.from === from && one.to === to && one.fate === "flying",
+        );
+        return (
+          <g key={from + to}>
+            <Arrow from={[xOf(start), y]} to={[xOf(start + length), y]} hue={hueFor(from)} />
+            {flying && (
+              <Envelope
+                x={xOf(start + flying.progress * length)}
+                y={y}
+                size={18}
+                hue={hueFor(from)}
+              />
+            )}
+          </g>
+        );
+      })}
+      <Handle setting="set thinking" at={(ms) => [xOf(there + 1000 * ms), BOTTOM]} isBare />
+    </>
+  );
+}
