@@ -195,6 +195,20 @@ function Winders(props: Props) {
   ));
 }
 
+/** Lets the learner wind the first shop's clock forward, in a toy that has no room for the board of timestamps. */
+function SkewWinder(props: Props) {
+  const { xs, half, ground, measures } = placesOf(props);
+  return (
+    <Handle
+      setting="set skew"
+      at={(skew) => [
+        xs[0]! + (half - 16) * ((2 * skew) / OFFSETS.at(-1)! - 1),
+        ground - measures.sill / 2,
+      ]}
+    />
+  );
+}
+
 function Picture(props: Props) {
   const { facts, width, height, time, deciding } = props;
   const { isForChild } = useEnvironment();
@@ -250,6 +264,7 @@ function Picture(props: Props) {
             at={[isWide ? width - 2 * half - 50 : width / 2, ground - 40]}
             size={60}
           />
+          {!isWide && facts.shops[0]!.memory === null && <SkewWinder {...props} />}
           {isWide && (
             <At x={strip.x} y={24}>
               <rect width={strip.width} height={126} rx={10} style={{ fill: SCENERY.paper }} />
