@@ -53,3 +53,10 @@ test("after a long run, the lab’s cart lists exactly the items that it has", (
     expect(present.join(" ")).toBe(copy.value);
   }
 });
+
+test("in the toy, Disco takes the average delay", () => {
+  const [sent, arrives] = [expect.closeTo(1_019_000, -4), expect.closeTo(1_469_000, -4)];
+  expect(figureOf(play(scenario, "1-toy.txt", 1.1), "race")).toMatchObject({
+    facts: { race: { delay: 450_000, writes: [{ text: "Disco", sent, arrives }] } },
+  });
+});

@@ -3,10 +3,12 @@ import {
   defineChecks,
   figureMetric,
   formatValue,
+  numberOf,
   type ClientRequest,
   type GCounter,
   type Illustration,
   type LWWRegister,
+  type Micros,
   type NodeId,
   type Operation,
   type ORSet,
@@ -105,10 +107,18 @@ export interface Replica {
   readonly hasUnwanted: boolean;
 }
 
+export interface Race {
+  /** Each replica's first write, with the times at which it leaves for the other replica and arrives. */
+  readonly writes: readonly (Item & { readonly sent: Micros; readonly arrives: Micros })[];
+  /** The average delay between replicas. */
+  readonly delay: Micros;
+}
+
 export interface Party {
   readonly replicas: readonly Replica[];
   readonly letters: readonly Letter[];
   readonly isOpBased: boolean;
+  readonly race: Race | null;
 }
 
 /** The party in the lab, where a copy shows a summary of its long history. */
@@ -117,6 +127,7 @@ export interface BusyParty {
 }
 
 interface Mail {
+  readonly writes: Race["writes"];
   readonly letters: readonly Letter<Payloads>[];
   /** Each client's latest acknowledged update. */
   readonly requests: Readonly<Record<NodeId, Operation>>;
@@ -163,11 +174,24 @@ const TITLES: Readonly<Record<ObjectType, string>> = {
   rga: "The invitation: “Come for the…”",
 };
 
+/** Returns the writes in flight between the first two replicas, unless their sender already has one in the race. */
+function newWrites({ writes }: Mail, world: World): Race["writes"] {
+  if (writes.length >= PAIR.length) return [];
+  return [...world.packets.values()].flatMap(({ from, to, message, sent, arrives }) => {
+    const [by, receiver] = [world.nodes[from]!.spec.id, world.nodes[to]!.spec.id];
+    if ((message as ReplicaMessage).type !== "Downstream") return [];
+    if (!PAIR.includes(by) || !PAIR.includes(receiver) || writes.some((one) => one.by === by))
+      return [];
+    const item = copyOf(world, payloadsAt(world, by)).items.find((one) => one.by === by);
+    return item ? [{ ...item, sent, arrives }] : [];
+  });
+}
+
 /** Creates the picture of these replicas. It opens the letters on the listed links, such as `n2>n1`. */
-function partyOf(id: string, ids: readonly NodeId[], links: readonly string[]) {
+function partyOf(id: string, ids: readonly NodeId[], links: readonly string[], hasRace = false) {
   return defineMetric<Mail>({
     id,
-    start: () => ({ letters: [], requests: {}, unwanted: {} }),
+    start: () => ({ writes: [], letters: [], requests: {}, unwanted: {} }),
     on: {
       deliver: {
         ClientRequest: (mail, { operation }, { node }, world) =>
@@ -182,6 +206,8 @@ function partyOf(id: string, ids: readonly NodeId[], links: readonly string[]) {
       },
     },
     step(mail, step, world) {
+      const added = hasRace ? newWrites(mail, world) : [];
+      if (added.length > 0) return { ...mail, writes: [...mail.writes, ...added] };
       let { letters } = mail;
       for (const event of step.events) {
         if (event.type !== "send" && event.type !== "deliver") continue;
@@ -199,7 +225,7 @@ function partyOf(id: string, ids: readonly NodeId[], links: readonly string[]) {
       return letters === mail.letters ? mail : { ...mail, letters };
     },
     read: () => [],
-    figure({ letters, requests, unwanted }, world): Illustration<Party> {
+    figure({ writes, letters, requests, unwanted }, world): Illustration<Party> {
       const replicas = ids.map((home) => {
         const client = home.replace("n", "c");
         const { waiting = [] }: Partial<ReplicaContext> = contextOrDisk(world.node(home));
@@ -226,6 +252,7 @@ function partyOf(id: string, ids: readonly NodeId[], links: readonly string[]) {
           replicas,
           letters: opened,
           isOpBased: world.settings.parameters[SPREAD] === OP_BASED,
+          race: hasRace ? { writes, delay: numberOf(world.settings.parameters["delay"]) } : null,
         },
       };
     },
@@ -329,6 +356,7 @@ const mergeable = figureMetric("mergeable", (): Illustration<object> => ({
 
 export const illustrations = [
   partyOf("party", PAIR, ["n2>n1"]),
+  partyOf("race", PAIR, [], true),
   partyOf("a-into-b", PAIR, ["n1>n2"]),
   partyOf("relay", TRIO, ["n1>n2", "n2>n3"]),
   partyOf("a-into-c", TRIO, ["n1>n3"]),

@@ -21,6 +21,7 @@ import { Busy } from "./parts/Busy.tsx";
 import { Contents, emblemOf, emblemOfWord, isSame } from "./parts/Contents.tsx";
 import { Operations, operationsIn } from "./parts/Operations.tsx";
 import { Board, HEADING, Room, Sheet } from "./parts/Props.tsx";
+import { Race } from "./parts/Race.tsx";
 
 const RULES: Readonly<Record<Copy["type"], string>> = {
   "g-counter": "Keep the larger number in each entry",
@@ -111,9 +112,10 @@ function Guest({ replica: { client, lost }, mood, size, inward, hasRoom }: Guest
 }
 
 function Exchange({
-  facts: { replicas, letters, isOpBased },
+  facts: { replicas, letters, isOpBased, race },
   width,
   height,
+  time,
   messages,
   deciding: player,
 }: PictureProps<Party>) {
@@ -134,7 +136,8 @@ function Exchange({
     ? merge[1].items.filter((item) => !merge[0].items.some((one) => isSame(one, item)))
     : [];
   const isOversold = replicas.some(({ copy }) => copy.value.startsWith("−"));
-  const shown = messages
+  // A race draws its own messages.
+  const shown = (race ? [] : messages)
     .filter(
       (one) => isOpBased || one.id === opened?.id || (one.fate === "flying" && one.label !== "ack"),
     )
@@ -218,7 +221,7 @@ function Exchange({
           width={width - 2 * board.width - (isWide ? 40 : 12)}
           row={sheet.height / 4}
         />
-        {isMatch && !opened && operations.length === 0 && deciding === null && (
+        {isMatch && !opened && !race && operations.length === 0 && deciding === null && (
           <Chip y={sheet.height / 2} text={"The copies\nmatch"} hue="ink" size={isWide ? 22 : 14} />
         )}
       </At>
@@ -266,6 +269,16 @@ function Exchange({
           />
         </g>
       ))}
+      {race && (
+        <At x={width / 2} y={sheet.y + 26}>
+          <Race
+            race={race}
+            time={time}
+            width={width - 2 * board.width - (isWide ? 64 : 30)}
+            height={0.74 * height - sheet.y - 26}
+          />
+        </At>
+      )}
     </>
   );
 }
