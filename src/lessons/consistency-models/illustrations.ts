@@ -3,7 +3,9 @@ import {
   defineChecks,
   figureMetric,
   formatValue,
+  numberOf,
   type Illustration,
+  type Micros,
   type NodeId,
   type VersionVector,
 } from "#sdk";
@@ -22,13 +24,15 @@ export interface Party {
   readonly replicas: readonly NodeId[];
   readonly requests: readonly Request[];
   readonly updates: readonly Update[];
+  /** The average delay between replicas, if the picture shows it as the length of their link. */
+  readonly delay?: Micros;
   /** In the lab, guests speak as they do on the canvas, because their reactions assume a short script. */
   readonly isLab?: true;
 }
 
 const MAX_UPDATES = 12;
 
-function partyOf(id: string, replicas: readonly NodeId[]) {
+function partyOf(id: string, replicas: readonly NodeId[], hasDelay = false) {
   return defineChecks<Record<never, never>, CausalUpdate>().defineMetric<
     Requests & Pick<Party, "updates">
   >({
@@ -53,7 +57,12 @@ function partyOf(id: string, replicas: readonly NodeId[]) {
         type: "illustration",
         name: "consistency-models/party",
         title: `Consistency model: ${store[0]!.toUpperCase()}${store.slice(1)}`,
-        facts: { replicas, requests, updates },
+        facts: {
+          replicas,
+          requests,
+          updates,
+          ...(hasDelay && { delay: numberOf(settings.parameters["delay"]) }),
+        },
       };
     },
   });
@@ -62,6 +71,7 @@ function partyOf(id: string, replicas: readonly NodeId[]) {
 export const illustrations = [
   partyOf("party", ["n1", "n2", "n3"]),
   partyOf("pair", ["n1", "n3"]),
+  partyOf("slack", ["n1", "n3"], true),
   figureMetric("park", ({ settings }): Illustration<Party> | null =>
     settings.parameters["servers"] === "3"
       ? {

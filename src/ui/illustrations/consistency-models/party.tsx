@@ -8,6 +8,7 @@ import {
   Chip,
   Clickable,
   EDGE,
+  Handle,
   Head,
   hueOf,
   Link,
@@ -15,7 +16,9 @@ import {
   SCENERY,
   Speech,
   SURFACE,
+  Text,
   tint,
+  Token,
   useEnvironment,
   type Drawing,
   type PictureProps,
@@ -28,7 +31,7 @@ import { Sign, SIGN } from "./parts/Sign.tsx";
 
 /**
  * The layouts, by height. `inset` is how far the outer boards are from the edges, `arc` is the height of the longest
- * link, and `guest` is a person's height. The two short layouts have straight links.
+ * link, and `guest` is a person's height. The two short layouts have no arcs.
  */
 const LAYOUTS = {
   450: { inset: 125, signY: 200, scale: 1.5, arc: 84, guestY: 386, guest: 92, size: 16 },
@@ -38,6 +41,33 @@ const LAYOUTS = {
 } as const;
 
 const FLAGS = ["orange", "purple", "cyan", "lime"] as const;
+
+/** Returns how far a link sags if messages take this many µs to cross it. A slower link is longer. */
+const sagOf = (delay: number) => (delay - 20_000) / 3_200;
+
+/** The role-play's choice to keep an update waiting, and the place of its basket, by height. */
+const HOLD = "Hold it";
+const BASKETS = {
+  450: { x: 594, y: 300, width: 112, height: 52 },
+  330: { x: 216, y: 206, width: 62, height: 48 },
+};
+
+/** Draws the basket for updates that have to wait, while the learner can put one there. */
+function Basket(area: Record<"x" | "y" | "width" | "height", number>) {
+  const subject = { type: "choice", label: HOLD } as const;
+  if (!useEnvironment().actionOn(subject)) return null;
+  const { x, y, width, height } = area;
+  return (
+    <Clickable subject={subject} {...area}>
+      <path
+        d={`M${x + 5} ${y + 14} h${width - 10} l-6 ${height - 20} H${x + 11} Z`}
+        strokeWidth={1.5}
+        style={{ fill: SCENERY.wood, stroke: EDGE }}
+      />
+      <Text x={x + width / 2} y={y + height / 2 + 4} text="hold" />
+    </Clickable>
+  );
+}
 
 const guestOf = (replica: string) => replica.replace("n", "c");
 
@@ -79,7 +109,7 @@ function Park({ width, height, horizon }: Record<"width" | "height" | "horizon",
 
 function Picture({ facts, width, height, messages, deciding }: PictureProps<Party>) {
   const { nodeOf, isForChild, isCut, measure } = useEnvironment();
-  const { replicas, requests, isLab } = facts;
+  const { replicas, requests, delay, isLab } = facts;
   const { inset, signY, scale, arc, guestY, guest, size } = {
     ...LAYOUTS[height as keyof typeof LAYOUTS],
     // On a phone, the lab's speech bubbles need a third line.
@@ -168,8 +198,15 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
           const reach =
             Math.max(measure(text, size), causes ? measure(`after ${causes}`, size) : 0) / 2 + 10;
           const rise = (causes ? 1.2 : 0.6) * size + 7;
+          const area = { x: -reach, y: -rise, width: 2 * reach, height: 2 * rise };
+          // A tall note that the learner can drag has a frame, which must clear the name on their board.
+          const lift = causes && one.to === deciding ? 8 : 0;
           return (
-            <At key={one.id} x={x} y={y + (isCrossing ? (isForward ? -1.3 : 1.3) * size : 0)}>
+            <At
+              key={one.id}
+              x={x}
+              y={y - lift + (isCrossing ? (isForward ? -1.3 : 1.3) * size : 0)}
+            >
               {isForChild && !isLocal && (
                 <path
                   d="M24 -20 L-22 -32 L-12 -20 L-22 -8 Z M24 -20 H-12"
@@ -178,19 +215,15 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
                   style={{ fill: SURFACE, stroke: EDGE }}
                 />
               )}
-              <Clickable
-                subject={{ type: "message", id: one.id }}
-                x={-reach}
-                y={-rise}
-                width={2 * reach}
-                height={2 * rise}
-              >
-                <Chip
-                  text={causes ? `${text}\nafter ${causes}` : text}
-                  hue={hue}
-                  look="solid"
-                  size={size}
-                />
+              <Clickable subject={{ type: "message", id: one.id }} {...area}>
+                <Token choices={one.to === deciding ? [`Apply ${one.value}`] : []} {...area}>
+                  <Chip
+                    text={causes ? `${text}\nafter ${causes}` : text}
+                    hue={hue}
+                    look="solid"
+                    size={size}
+                  />
+                </Token>
               </Clickable>
             </At>
           );
@@ -220,6 +253,21 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
           )}
         </At>
       ))}
+      {deciding !== null && (
+        <>
+          {[...new Set(news.map(({ value }) => value))].map((value = "") => (
+            <Clickable
+              key={value}
+              subject={{ type: "choice", label: `Apply ${value}` }}
+              x={xOf(deciding) - halfWidth - 3}
+              y={signY - halfHeight - 3}
+              width={2 * halfWidth + 6}
+              height={2 * halfHeight + 6}
+            />
+          ))}
+          <Basket {...BASKETS[height as 450]} />
+        </>
+      )}
       {replicas.length === 2 && isCut("n1", "n3") && (
         <At x={width / 2} y={signY + halfHeight + 12} scale={scale}>
           <Wall rows={arc > 0 ? 11 : 3} />
@@ -313,7 +361,13 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
           .toReversed()
           .map((b) => {
             if (arc === 0)
-              return route(a, b, [xOf(a) + halfWidth, signY], [xOf(b) - halfWidth, signY], 0);
+              return route(
+                a,
+                b,
+                [xOf(a) + halfWidth, signY],
+                [xOf(b) - halfWidth, signY],
+                delay === undefined ? 0 : -sagOf(delay),
+              );
             const isLong = sideOf(b) - sideOf(a) === 2;
             const [offset, y] = [
               isLong ? 0 : halfWidth / 3,
@@ -327,6 +381,12 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
               isLong ? 0.85 * arc : arc / 4,
             );
           }),
+      )}
+      {delay !== undefined && (
+        <>
+          <Text x={width / 2} y={signY - 26} text={`about ${delay / 1000} ms`} size={size} />
+          <Handle setting="set delay" at={(value) => [width / 2, signY + sagOf(value)]} />
+        </>
       )}
     </>
   );
