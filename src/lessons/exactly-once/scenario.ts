@@ -99,6 +99,7 @@ export const scenario = lesson({
     street("both-pay", ["alice", "bob"]),
     street("alice-pays", ["alice"]),
     street("bob-pays", ["bob"]),
+    street("patience", ["bob"], { isTimeline: true }),
     street("writes", ["bob"], { showsWrites: true }),
     street("free-play", ACCOUNTS, { isLab: true }),
   ],

@@ -3,6 +3,7 @@ import {
   defineChecks,
   figureMetric,
   nodeSelectors,
+  numberOf,
   type Illustration,
   type Micros,
   type NodeId,
@@ -65,6 +66,8 @@ export interface Street {
   readonly bank: Bank;
   /** The bank's latest outage. */
   readonly outage: Outage | null;
+  /** How long a client waits for a response before it retries. */
+  readonly timeout: Micros;
   readonly isLab: boolean;
 }
 
@@ -182,11 +185,11 @@ function bankAfter(writing: Writing, showsWrites: boolean, world: World): Bank {
 
 const { defineMetric } = defineChecks();
 
-/** Creates a picture of these clients and the bank. */
+/** Creates a picture of these clients and the bank. With `isTimeline`, it draws the first client's attempts to scale. */
 export const street = (
   id: string,
   cast: readonly NodeId[],
-  { showsWrites = false, isLab = false } = {},
+  { showsWrites = false, isLab = false, isTimeline = false } = {},
 ) =>
   defineMetric<History>({
     id,
@@ -201,12 +204,13 @@ export const street = (
     read: () => [],
     figure: (history, world): Illustration<Street> => ({
       type: "illustration",
-      name: "exactly-once/street",
+      name: isTimeline ? "exactly-once/patience" : "exactly-once/street",
       title: `Did the payment go through?${isLab ? " (latest tries)" : ""}`,
       facts: {
         customers: cast.map((client) => customerOf(client, history, isLab, world)),
         isLab,
         outage: history.outage,
+        timeout: numberOf(world.settings.parameters["resend"]),
         bank: bankAfter(history.writing, showsWrites, world),
       },
     }),

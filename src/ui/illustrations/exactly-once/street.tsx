@@ -181,15 +181,14 @@ function Pile({ facts: { customers }, width }: PictureProps<Street>) {
 function Picture(props: PictureProps<Street>) {
   const { facts, width, height, deciding } = props;
   const { bank } = width > 500 ? WIDE : NARROW;
-  const ground = height > 250 ? GROUND : 0;
-  const band = (height - ground) / facts.customers.length;
+  const band = (height - GROUND) / facts.customers.length;
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
       <rect
-        y={height - ground}
+        y={height - GROUND}
         width={width}
-        height={ground}
+        height={GROUND}
         rx={6}
         style={{ fill: SCENERY.grass }}
       />
@@ -197,11 +196,11 @@ function Picture(props: PictureProps<Street>) {
         <Building
           bank={facts.bank}
           width={bank}
-          height={height - 6 - ground / 2}
+          height={height - 6 - GROUND / 2}
           isShut={deciding !== null && deciding !== facts.bank.id}
         />
       </At>
-      {ground > 0 && deciding === null && !facts.isLab && facts.customers.length > 1 && (
+      {deciding === null && !facts.isLab && facts.customers.length > 1 && (
         <At x={width - bank / 2 - 5} y={width > 500 ? 96 : 70}>
           <Pile {...props} />
         </At>
@@ -219,8 +218,6 @@ export default {
   sizes: [
     [720, 450],
     [370, 330],
-    [720, 190],
-    [360, 172],
   ],
   describe: ({ facts: { customers, bank }, deciding }) =>
     deciding !== null && deciding !== bank.id

@@ -87,12 +87,12 @@ export function Crossing({
 }: CrossingProps) {
   const { isForChild } = useEnvironment();
   const { levels, band, span } = levelsOf(attempts, outage);
-  const [isWide, isTall] = [right - left > 200, height > 250];
-  const zoom = isWide && isTall ? 1.25 : 1;
-  const stretch = Math.min(2.6, (height - (isTall ? 110 : 36)) / span);
-  const yOf = (level: number): number => (level - span / 2) * stretch - (isTall ? 0 : 5);
+  const isWide = right - left > 200;
+  const zoom = isWide ? 1.25 : 1;
+  const stretch = Math.min(2.6, (height - 110) / span);
+  const yOf = (level: number): number => (level - span / 2) * stretch;
   const [near, far] = [left + (isWide ? 80 * zoom : 46), right - 52 * zoom];
-  const size = isWide && isTall ? 15 : 13;
+  const size = isWide ? 15 : 13;
   const flight = (leg: Leg, from: Point, to: Point, hue: "blue" | "green", isHaunted = false) => {
     const flown = messages.find(({ id }) => id === leg.message)?.progress ?? 0;
     const progress = { arrived: 1, lost: 0.5, flying: flown, stalled: flown }[leg.fate];
@@ -129,7 +129,7 @@ export function Crossing({
           />
         </>
       )}
-      {isTall && <Text x={(left + right) / 2} y={20 - height / 2} text="time ↓" hue="gray" />}
+      <Text x={(left + right) / 2} y={20 - height / 2} text="time ↓" hue="gray" />
       {attempts.map((attempt, i) => {
         const { id, request, response } = attempt;
         const [sent, arrived, answered] = levels[i]!.map(yOf) as [number, number, number];
