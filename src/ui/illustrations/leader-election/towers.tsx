@@ -3,8 +3,10 @@ import type { Towers } from "../../../protocols/leader-election/pictures.ts";
 import {
   At,
   color,
+  Crown,
   EDGE,
   SCENERY,
+  Token,
   useEnvironment,
   type Drawing,
   type PictureProps,
@@ -16,7 +18,7 @@ import { Cost, Votes } from "./parts/Tallies.tsx";
 import { Tower } from "./parts/Tower.tsx";
 
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Towers>) {
-  const { isCut, you, isForChild } = useEnvironment();
+  const { isCut, you, isForChild, actionOn } = useEnvironment();
   const { members, focus, rent } = facts;
   const isWide = width > 500;
   const floor = isWide ? 292 : 214;
@@ -89,6 +91,13 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         {focus === "cost" && <Cost facts={facts} isWide={isWide} />}
         {focus === "votes" && <Votes facts={facts} isWide={isWide} />}
       </At>
+      {ids.some((label) => actionOn({ type: "choice", label })) && (
+        <At x={isWide ? 72 : 44} y={isWide ? 56 : 42} scale={isWide ? 1.3 : 1}>
+          <Token choices={ids} x={-30} y={-22} width={60} height={44}>
+            <Crown size={42} />
+          </Token>
+        </At>
+      )}
     </>
   );
 }

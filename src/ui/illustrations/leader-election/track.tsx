@@ -6,17 +6,20 @@ import {
   Chip,
   color,
   Emblem,
+  Handle,
   Link,
   Mark,
   SCENERY,
   SURFACE,
   Text,
+  Token,
   useEnvironment,
   type Drawing,
   type PictureProps,
   type Point,
 } from "../kit/index.ts";
 import { describeMembers, hueOfRank, leadersOf, rankIn } from "./parts/members.ts";
+import { MOVE_LABELS, Moves } from "./parts/Moves.tsx";
 import { Seat } from "./parts/Seat.tsx";
 import { Stakes } from "./parts/Stakes.tsx";
 
@@ -24,11 +27,13 @@ import { Stakes } from "./parts/Stakes.tsx";
 const PLANS = {
   large: { cx: 456, cy: 232, rx: 216, ry: 172, seat: 34, orbits: 72 },
   phone: { cx: 185, cy: 184, rx: 152, ry: 114, seat: 22, orbits: 48 },
-  short: { cx: 456, cy: 101, rx: 236, ry: 70, seat: 15, orbits: 46 },
-  tiny: { cx: 180, cy: 100, rx: 160, ry: 54, seat: 12, orbits: 36 },
+  short: { cx: 448, cy: 101, rx: 226, ry: 70, seat: 15, orbits: 46 },
+  tiny: { cx: 168, cy: 100, rx: 150, ry: 54, seat: 12, orbits: 36 },
 };
 /** Larger rings have dots for seats, and no labels. */
 const FEW_SEATS = 12;
+/** With two runs on the stage, a ring grows to the right until it has this many seats. */
+const FULL_RING = 10;
 
 /** Says how the latest ID to arrive compares with its receiver's. */
 function verdictOf(
@@ -51,8 +56,12 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Trac
   const { members, trips, compared, rent } = facts;
   const [isWide, isTall] = [width > 500, height > 250];
   const plan = PLANS[isTall ? (isWide ? "large" : "phone") : isWide ? "short" : "tiny"];
-  const { cx, cy, rx, ry } = plan;
+  const { cy, ry } = plan;
   const count = members.length;
+  const left = plan.cx - plan.rx;
+  const radiusOf = (seats: number) => plan.rx * Math.min(1, 0.35 + (0.65 * seats) / FULL_RING);
+  const rx = isTall ? plan.rx : radiusOf(count);
+  const cx = left + rx;
   const isCrowd = count > FEW_SEATS;
   const seat = isCrowd ? plan.seat / 7 : plan.seat;
   const orbits = isCrowd ? 0.7 * ry : plan.orbits;
@@ -142,18 +151,34 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Trac
           </At>
         );
       })}
+      <At x={cx} y={cy}>
+        <Moves isWide={isWide} />
+      </At>
+      <Handle
+        setting="set nodes"
+        at={(seats) => [left + 2 * radiusOf(seats) + seat + 13, cy]}
+        isBare
+      />
       {(isCrowd || !isTall ? [] : flying).map(({ id, from, label, progress }) => {
         const [x, y] = placeOf(indexOf(from) + 0.42 + 0.16 * progress);
         const isElection = label.startsWith("election");
         const card = isForChild ? label.slice("election ".length) : `ID ${rankIn(label)}`;
         return (
           <At key={id} x={x} y={y}>
-            <Chip
-              text={isElection ? card : label.replace(" ", "\n")}
-              hue={hueOfRank(rankIn(label))}
-              look="solid"
-              size={isElection ? font + 3 : 13}
-            />
+            <Token
+              choices={MOVE_LABELS}
+              x={-1.2 * font - 12}
+              y={-font - 2}
+              width={2.4 * font + 24}
+              height={2 * font + 4}
+            >
+              <Chip
+                text={isElection ? card : label.replace(" ", "\n")}
+                hue={hueOfRank(rankIn(label))}
+                look="solid"
+                size={isElection ? font + 3 : 13}
+              />
+            </Token>
           </At>
         );
       })}
