@@ -4,6 +4,7 @@ import { downFrom, EMPTY, heightOf, newest, type Chain } from "./chain.ts";
 import type { Block } from "./messages.ts";
 import { hashOf, isWinner, winningTicket } from "./puzzle.ts";
 import { honestChains } from "./selectors.ts";
+import { shareIn } from "./settings.ts";
 import type { logEvents } from "./text.ts";
 import { pictureOf, viewOf, type OpenBlock } from "./town.ts";
 import { inkOf } from "./view.ts";
@@ -51,10 +52,12 @@ export const winnings = viewOf("winnings", (facts, world) => {
 export interface Takings {
   readonly sold: number;
   readonly lost: number;
+  /** The attacker's fraction of all hash power. */
+  readonly share: number;
 }
 
 /** Counts the coins of all delivered sales: those that the shop still has, and those that the attacker took back. */
-export const takings = defineMetric<Takings>({
+export const takings = defineMetric<Omit<Takings, "share">>({
   id: "takings",
   start: () => ({ sold: 0, lost: 0 }),
   on: {
@@ -64,10 +67,10 @@ export const takings = defineMetric<Takings>({
     },
   },
   read: () => [],
-  figure: (facts): Illustration<Takings> => ({
+  figure: (count, { settings }): Illustration<Takings> => ({
     type: "illustration",
     name: "blockchain/takings",
     title: "One coin for each bike",
-    facts,
+    facts: { ...count, share: shareIn(settings) },
   }),
 });

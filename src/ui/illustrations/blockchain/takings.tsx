@@ -1,11 +1,18 @@
-/** The shop and its customer at the two ends of the street, each with the coins that they ended up with. */
+/** The shop and its customer at the two ends of the street, each with their coins, over a bar of all hash power. */
 import type { Takings } from "../../../protocols/nakamoto/close-ups.ts";
 import {
   At,
   Chip,
+  color,
+  EDGE,
   Emblem,
+  Handle,
   Person,
   SCENERY,
+  SURFACE,
+  Text,
+  tint,
+  useEnvironment,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
@@ -14,9 +21,52 @@ import { Storefront } from "./parts/Props.tsx";
 /** Each pile has room for this many coins. The count above it is always exact. */
 const [COLUMNS, ROWS] = [6, 4];
 
-function Picture({ facts: { sold, lost }, width, height }: PictureProps<Takings>) {
+/** The number of picks that stand for all hash power. */
+const PICKS = 20;
+
+/** Draws all hash power as a row of picks, or of dice for a child. Mallory's part is on the left. */
+function HashPower({ share, width }: { readonly share: number; readonly width: number }) {
+  const { isForChild } = useEnvironment();
+  const [left, picks] = width > 500 ? [150, PICKS] : [112, PICKS / 2];
+  const length = width - left - 12;
+  const bar = { x: left, y: -13, height: 26, rx: 5 };
+  return (
+    <>
+      <Text
+        x={left - 14}
+        anchor="end"
+        text={`mallory: ${Math.round(100 * share)}%\nof ${isForChild ? "the dice" : "hash power"}`}
+        hue="purple"
+        size={13}
+      />
+      <rect {...bar} width={length} strokeWidth={1.5} style={{ fill: SURFACE, stroke: EDGE }} />
+      <rect
+        {...bar}
+        width={share * length}
+        strokeWidth={2}
+        style={{ fill: tint("purple", 0.55), stroke: color("purple") }}
+      />
+      {Array.from({ length: picks }, (_, i) => (
+        <Emblem
+          key={i}
+          name={isForChild ? "game-die" : "pick"}
+          x={left + (length * (i + 0.5)) / picks}
+          size={17}
+        />
+      ))}
+      <path
+        d={`M${left + length / 2} -17 v34`}
+        strokeWidth={2.5}
+        style={{ stroke: color("ink") }}
+      />
+      <Handle setting="set share" at={(value) => [left + value * length, 0]} isBare />
+    </>
+  );
+}
+
+function Picture({ facts: { sold, lost, share }, width, height }: PictureProps<Takings>) {
   const scale = width > 500 ? 1.1 : 0.6;
-  const [floor, coin] = [height - 16, 30 * scale * (width > 500 ? 1 : 0.9)];
+  const [floor, coin] = [height - 42, width > 500 ? 27 : 16];
   const sides = [
     { count: sold - lost, edge: 0, way: 1, text: `shop keeps ${sold - lost}`, hue: "good" },
     {
@@ -30,7 +80,13 @@ function Picture({ facts: { sold, lost }, width, height }: PictureProps<Takings>
   return (
     <g>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
-      <rect y={floor - 14} width={width} height={30} rx={12} style={{ fill: SCENERY.sand }} />
+      <rect
+        y={floor - 14}
+        width={width}
+        height={height - floor + 14}
+        rx={12}
+        style={{ fill: SCENERY.sand }}
+      />
       <At x={68 * scale} y={floor}>
         <Storefront scale={scale} />
         <Person
@@ -62,6 +118,9 @@ function Picture({ facts: { sold, lost }, width, height }: PictureProps<Takings>
           ))}
         </g>
       ))}
+      <At y={height - 21}>
+        <HashPower share={share} width={width} />
+      </At>
     </g>
   );
 }

@@ -18,6 +18,7 @@ import {
   Person,
   SCENERY,
   Text,
+  Token,
   useEnvironment,
   type Drawing,
   type PictureProps,
@@ -122,7 +123,7 @@ function Rig({
 /** Draws the shop and its customer, each with the goods and the coin if it has them. */
 function Trade({ facts, messages, layout }: PictureProps<Town> & { readonly layout: Layout }) {
   const { shop, customer, customerShare, sale } = facts;
-  const { nodeOf, you } = useEnvironment();
+  const { actionOn, nodeOf, you } = useEnvironment();
   const { middle, scale } = layout;
   const isDown = (id: string): boolean => nodeOf(id)?.status === "crashed";
   const isShipping = messages.some(({ label, fate }) => label === "Bike" && fate === "flying");
@@ -180,12 +181,44 @@ function Trade({ facts, messages, layout }: PictureProps<Town> & { readonly layo
         <Text y={floor + 15} text={customer} size={13} />
         {customerShare > 0 && <Text y={floor + 31} text={`${customerShare}%`} size={13} />}
       </At>
+      {[
+        { label: "Wait", x: layout.shop, half: 62 * scale },
+        { label: "Deliver", x: layout.customer, half: 48 * scale },
+      ].map(
+        ({ label, x, half }) =>
+          actionOn({ type: "choice", label }) && (
+            <At key={label} x={x} y={middle}>
+              <Clickable
+                subject={{ type: "choice", label }}
+                x={-half}
+                y={-64 * scale}
+                width={2 * half}
+                height={108 * scale}
+              >
+                <Chip
+                  y={scale < 1 ? -60 : -72}
+                  text={label}
+                  hue="blue"
+                  size={scale < 1 ? 13 : 16}
+                />
+              </Clickable>
+            </At>
+          ),
+      )}
       {!isShipping && (
         <At
           x={isSold ? layout.customer + (scale < 1 ? 12 : 46) : layout.shop + 22 * scale}
           y={middle + (isSold ? 20 : 6) * scale}
         >
-          <Goods size={(isSold ? 62 : 48) * scale} />
+          <Token
+            choices={["Deliver", "Wait"]}
+            x={-28 * scale}
+            y={-26 * scale}
+            width={56 * scale}
+            height={52 * scale}
+          >
+            <Goods size={(isSold ? 62 : 48) * scale} />
+          </Token>
         </At>
       )}
       <At
