@@ -25,7 +25,7 @@ import { monitors } from "../../protocols/isolation/invariants.ts";
 import { DOCTORS } from "../../protocols/isolation/settings.ts";
 import { tester } from "../../protocols/isolation/tester.ts";
 import { legend, renderers } from "../../protocols/isolation/view.ts";
-import { labWard, precedence, schedule, ward } from "../../protocols/isolation/ward.ts";
+import { hallway, labWard, precedence, schedule, ward } from "../../protocols/isolation/ward.ts";
 
 const STORE: NodeSpec = { id: "db", kind: "database", behavior: database };
 
@@ -81,7 +81,7 @@ export const scenario = lesson({
       : null,
   rules,
   monitors,
-  metrics: [anomalies, orders, schedule, ward, labWard, precedence, levels, nights],
+  metrics: [anomalies, orders, schedule, ward, hallway, labWard, precedence, levels, nights],
   operations: TASKS.map((f) => ({
     f,
     label: f.replace("icu", "ICU").replace("-", " "),

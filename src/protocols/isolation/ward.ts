@@ -2,8 +2,10 @@
 import {
   defineChecks,
   nodeSelectors,
+  numberOf,
   type EventId,
   type Illustration,
+  type Micros,
   type NodeId,
   type World,
 } from "#sdk";
@@ -51,6 +53,8 @@ export interface Ward {
   readonly precede: readonly NodeId[] | null;
   /** Whether to show all of the tables at the same time, because the lab's doctors keep switching among them. */
   readonly showsAll?: true;
+  /** The average network delay, if the picture shows it as the distance to the database. */
+  readonly delay?: Micros;
 }
 
 interface Seen extends Pick<Ward, "table" | "admitted" | "steps"> {
@@ -195,6 +199,12 @@ const wardOf = (id: string, draw: (seen: Seen, world: World) => Illustration<War
 
 export const ward = wardOf("ward", (seen, world) => {
   const facts = factsOf(seen, world, false);
+  return { type: "illustration", name: "isolation/ward", title: facts.level, facts };
+});
+
+export const hallway = wardOf("hallway", (seen, world) => {
+  const delay = numberOf(world.settings.parameters["delay"]);
+  const facts: Ward = { ...factsOf(seen, world, false), delay };
   return { type: "illustration", name: "isolation/ward", title: facts.level, facts };
 });
 

@@ -8,18 +8,21 @@ import {
   Clickable,
   EDGE,
   Emblem,
+  Handle,
   Link,
   Mark,
   Person,
   SCENERY,
   Speech,
   SURFACE,
+  Text,
   useEnvironment,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
 import { Beds, verdictOf } from "./parts/Beds.tsx";
 import { Clipboard, rowsIn, Sticky, Whiteboard, wordsFor } from "./parts/Papers.tsx";
+import { Request, useIsRuling } from "./parts/Request.tsx";
 import { HUES, Schedule } from "./parts/Schedule.tsx";
 
 type Props = PictureProps<Ward>;
@@ -72,7 +75,28 @@ const LAYOUTS = {
   },
 } as const;
 
-function layoutOf({ width, height }: Props) {
+/** The shortest and the longest network delay, in µs. */
+const DELAYS = [20_000, 180_000] as const;
+
+/** Returns where the left doctor stands, if the delay is the distance to the database. */
+function standAt(delay: number, width: number): number {
+  const [near, far] = width < 500 ? [106, 24] : [236, 40];
+  return near + ((far - near) * (delay - DELAYS[0])) / (DELAYS[1] - DELAYS[0]);
+}
+
+function layoutOf({ facts: { delay }, width, height }: Props) {
+  if (delay !== undefined) {
+    const doctor = [standAt(delay, width), 44] as const;
+    return width < 500
+      ? ({ ...LAYOUTS.narrowStrip, doctor, size: 44, wire: 44, board: [72, 6, 116] } as const)
+      : ({
+          ...LAYOUTS.wideStrip,
+          doctor,
+          size: 52,
+          clipboard: [132, 126],
+          sticky: [246, 126],
+        } as const);
+  }
   if (height < 250) return width < 500 ? LAYOUTS.narrowStrip : LAYOUTS.wideStrip;
   return width < 500 ? LAYOUTS.narrow : LAYOUTS.wide;
 }
@@ -240,8 +264,14 @@ function Graph(props: Props) {
 
 function Picture(props: Props) {
   const { facts, width, height } = props;
-  const { board, floor, beds, desk } = layoutOf(props);
+  const { size, board, wire, floor, beds, desk } = layoutOf(props);
   const { text, isBad } = verdictOf(facts);
+  const isRuling = useIsRuling();
+  // The learner carries the commit that is about to reach the database.
+  const request = props.messages
+    .filter(({ to, fate }) => isRuling && to === "db" && fate === "flying")
+    .toSorted((a, b) => b.progress - a.progress)[0];
+  const messages = props.messages.filter((one) => one !== request);
   return (
     <>
       <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
@@ -256,7 +286,7 @@ function Picture(props: Props) {
       {facts.doctors.map(({ id }, side) => (
         <g key={id}>
           <Doctor side={side} {...props} />
-          {!facts.precede && <Transaction side={side} {...props} />}
+          {!facts.precede && <Transaction side={side} {...props} messages={messages} />}
         </g>
       ))}
       <Chip
@@ -276,6 +306,23 @@ function Picture(props: Props) {
             <Schedule facts={facts} width={width} height={height - desk} />
           </At>
         </>
+      )}
+      {facts.delay !== undefined && (
+        <Text
+          x={(width - board[0]) / 2 - 6}
+          y={12}
+          anchor="end"
+          text={`${facts.delay / 1000} ms away`}
+          size={width < 500 ? 13 : 15}
+        />
+      )}
+      <Handle setting="set delay" at={(delay) => [standAt(delay, width) + size / 2 + 10, wire]} />
+      {request && (
+        <Request
+          from={request.from}
+          side={facts.doctors.findIndex(({ id }) => id === request.from)}
+          {...{ width, board, wire, floor }}
+        />
       )}
     </>
   );
