@@ -4,10 +4,12 @@ import {
   At,
   color,
   EDGE,
+  Handle,
   SCENERY,
   SURFACE,
   Text,
   tint,
+  useEnvironment,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
@@ -55,6 +57,31 @@ function Shelves({ facts, width, height }: PictureProps<Shipment>) {
   });
 }
 
+/** Draws one crate that the learner can stretch. Each doubling of its rows adds the same length. */
+function Crate({ facts, width, height }: PictureProps<Shipment>) {
+  const dial = useEnvironment().dialFor("set table");
+  if (!dial) return null;
+  const [least, most] = [dial.stops[0]!, dial.stops.at(-1)!];
+  const [left, half, size] = width > 500 ? [0.04 * width, 14, 15] : [0.04 * width, 9, 13];
+  const shortest = 8.6 * size;
+  const lengthOf = (rows: number) =>
+    shortest + ((0.9 * width - shortest) * Math.log(rows / least)) / Math.log(most / least);
+  return (
+    <At x={left} y={0.482 * height}>
+      <rect
+        y={-half}
+        width={lengthOf(facts.perLeaf)}
+        height={2 * half}
+        rx={3}
+        strokeWidth={1.5}
+        style={{ fill: SURFACE, stroke: EDGE }}
+      />
+      <Text x={6} anchor="start" text={`Leaf: ${count(facts.perLeaf)} rows`} size={size} />
+      <Handle setting="set table" at={(rows) => [lengthOf(rows), 0]} />
+    </At>
+  );
+}
+
 /** Draws a truck whose trailer could hold the whole table. */
 function Truck({ facts, width, height }: PictureProps<Shipment>) {
   const [left, length, top, bottom] = [0.04 * width, 0.76 * width, 0.59 * height, 0.8 * height];
@@ -64,7 +91,12 @@ function Truck({ facts, width, height }: PictureProps<Shipment>) {
   return (
     <g strokeWidth={2} style={{ stroke: EDGE }}>
       <rect {...trailer} width={length} style={{ fill: SURFACE }} />
-      <rect {...trailer} width={length * share} style={{ fill: tint("orange", 0.55) }} />
+      <rect
+        {...trailer}
+        width={length * share}
+        style={{ fill: tint("orange", 0.55), stroke: "none" }}
+      />
+      <rect {...trailer} width={length} style={{ fill: "none" }} />
       {facts.sent && (
         <rect
           {...trailer}
@@ -133,6 +165,7 @@ function Picture(props: PictureProps<Shipment>) {
         size={size}
         text={`So far: ${count(facts.hashes)} ${facts.hashes === 1 ? "hash" : "hashes"} and ${count(sent?.rows ?? 0)} rows`}
       />
+      <Crate {...props} />
     </g>
   );
 }

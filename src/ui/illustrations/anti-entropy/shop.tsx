@@ -9,12 +9,14 @@ import {
   SCENERY,
   SURFACE,
   Text,
+  Token,
   useEnvironment,
   type Drawing,
   type Mood,
   type PictureProps,
 } from "../kit/index.ts";
 import { Grace } from "./parts/Grace.tsx";
+import { choicesFor, Merge } from "./parts/Merge.tsx";
 import { formatTime, Record } from "./parts/Record.tsx";
 import { Street } from "./parts/Street.tsx";
 
@@ -55,6 +57,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const [inner, y] = [margin + box[0], top + box[1] / 2];
   const mirror = (x: number, side: number) => (side === 0 ? x : width - x);
   const { cargo, reason } = facts;
+  const card = { width: box[0] - (isWide ? 30 : 12), height: box[1] - (isWide ? 54 : 44) };
   const receiver = facts.receiver === "n1" ? 0 : 1;
   const copied = facts.copies[receiver]?.value ?? null;
   const above = y - (isWide ? 52 : 44);
@@ -104,8 +107,10 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             strokeDasharray="20 18"
             style={{ stroke: SURFACE }}
           />
-          {deciding === null && (
+          {deciding === null ? (
             <Street facts={facts} width={width} ground={ground} scale={scale} />
+          ) : (
+            <Merge facts={facts} width={width} ground={ground} />
           )}
         </g>
       )}
@@ -121,12 +126,14 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
               width={box[0]}
               height={box[1]}
             >
-              <Record
-                copy={facts.copies[side] ?? null}
-                isHidden={isHidden}
-                width={box[0] - (isWide ? 30 : 12)}
-                height={box[1] - (isWide ? 54 : 44)}
-              />
+              <Token
+                choices={deciding === replica ? choicesFor(facts).map(({ label }) => label) : []}
+                x={-card.width / 2}
+                y={-card.height / 2}
+                {...card}
+              >
+                <Record copy={facts.copies[side] ?? null} isHidden={isHidden} {...card} />
+              </Token>
             </Machine>
             <Person
               id={client}
