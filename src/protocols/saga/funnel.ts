@@ -1,10 +1,12 @@
 /** Counts how many trips get past each step. */
-import { defineChecks, nodeSelectors, type Illustration, type NodeId } from "#sdk";
+import { defineChecks, nodeSelectors, numberOf, type Illustration, type NodeId } from "#sdk";
 import { SERVICE } from "./messages.ts";
 import type { logEvents } from "./text.ts";
 
 export interface Funnel {
   readonly stops: readonly { id: NodeId; booked: number; refused: number }[];
+  /** The chance that a service refuses a booking, in percent. */
+  readonly failureRate: number;
 }
 
 type Counts = Readonly<Record<"booked" | "refused", Readonly<Record<NodeId, number>>>>;
@@ -29,6 +31,7 @@ export const funnel = defineChecks<typeof logEvents>().defineMetric<Counts>({
     name: "saga/funnel",
     title: "How many trips get past each step?",
     facts: {
+      failureRate: numberOf(world.settings.parameters["failures"]),
       stops: nodeSelectors(SERVICE)
         .names(world)
         .slice(0, MAX_STOPS)

@@ -3,8 +3,11 @@ import type { Agency } from "../../../protocols/saga/trip.ts";
 import {
   along,
   Chip,
+  Envelope,
   Link,
   SCENERY,
+  Token,
+  useEnvironment,
   type Drawing,
   type PictureProps,
   type Point,
@@ -104,6 +107,20 @@ function Wires({ side, ...props }: PictureProps<Agency> & { readonly side: numbe
   );
 }
 
+/** Draws the agent's next message under its desk, while the learner has to choose a recipient. */
+function Letter(props: PictureProps<Agency>) {
+  const { actionOn } = useEnvironment();
+  const { desks, deskTop } = layoutOf(props);
+  const choices = props.facts.stops.map(({ id }) => id);
+  if (!choices.some((label) => actionOn({ type: "choice", label }))) return null;
+  const [x, y] = [desks[0]!, deskTop + DESK_HEIGHT + 34];
+  return (
+    <Token choices={choices} x={x - 30} y={y - 20} width={60} height={40}>
+      <Envelope x={x} y={y} size={36} />
+    </Token>
+  );
+}
+
 function Picture(props: PictureProps<Agency>) {
   const { facts, deciding } = props;
   const { isFull, isPair } = layoutOf(props);
@@ -125,6 +142,7 @@ function Picture(props: PictureProps<Agency>) {
       {isFull &&
         deciding === null &&
         facts.stops.map(({ id }, index) => <Progress key={id} index={index} {...props} />)}
+      <Letter {...props} />
     </>
   );
 }

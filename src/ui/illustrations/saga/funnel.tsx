@@ -4,6 +4,7 @@ import {
   At,
   Chip,
   color,
+  Handle,
   SCENERY,
   Text,
   tint,
@@ -20,12 +21,17 @@ function summaryOf({ stops }: Funnel): string {
 
 function Picture({ facts, width, height }: PictureProps<Funnel>) {
   const isNarrow = width < 500;
-  const column = width / facts.stops.length;
+  const margin = isNarrow ? 48 : 76;
+  const column = (width - margin) / facts.stops.length;
   const scale = Math.min(1, column / 175);
   const ground = height - 56;
   const [top, base] = [isNarrow ? 66 : 84, ground - 100 * scale - 4];
   const most = Math.max(10, ...facts.stops.map(({ booked, refused }) => booked + refused));
   const [unit, half] = [(base - top) / most, 0.36 * column];
+  const edge = margin + column / 2 - half;
+  /** Returns how far down the first column a failure rate reaches, on average. */
+  const levelOf = (percent: number) => top + ((base - top) * percent) / 100;
+  const level = levelOf(facts.failureRate);
   const undone = facts.stops.slice(1).reduce((sum, { refused }) => sum + refused, 0);
   return (
     <>
@@ -40,7 +46,7 @@ function Picture({ facts, width, height }: PictureProps<Funnel>) {
         size={isNarrow ? 16 : 22}
       />
       {facts.stops.map(({ id, booked, refused }, i) => (
-        <At key={id} x={column * (i + 0.5)}>
+        <At key={id} x={margin + column * (i + 0.5)}>
           <g strokeWidth={1.5}>
             <rect
               x={-half}
@@ -78,6 +84,21 @@ function Picture({ facts, width, height }: PictureProps<Funnel>) {
           </At>
         </At>
       ))}
+      <path
+        d={`M${edge} ${level} h${2 * half}`}
+        strokeWidth={2.5}
+        strokeDasharray="6 5"
+        style={{ stroke: color("bad") }}
+      />
+      <Text
+        x={edge - 20}
+        y={level}
+        anchor="end"
+        text={`${facts.failureRate}%\nfail`}
+        hue="bad"
+        size={isNarrow ? 14 : 20}
+      />
+      <Handle setting="set failures" at={(percent) => [edge - 4, levelOf(percent)]} />
       <Chip
         x={width / 2}
         y={height - 17}
