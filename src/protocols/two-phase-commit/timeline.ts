@@ -3,9 +3,11 @@ import {
   defineChecks,
   MILLISECOND,
   nodeSelectors,
+  numberOf,
   type Illustration,
   type Micros,
   type NodeId,
+  type World,
 } from "#sdk";
 import { COORDINATOR, participantsOf } from "./selectors.ts";
 import { recordsOf, shopOf } from "./street.ts";
@@ -42,6 +44,8 @@ export interface Sequence extends History {
   readonly tracks: readonly NodeId[];
   /** How much time the diagram covers. */
   readonly span: Micros;
+  /** How long the coordinator is willing to wait for votes, if the diagram is about that. */
+  readonly timeout?: Micros;
 }
 
 const MAX_ITEMS = 40;
@@ -72,7 +76,7 @@ function finished(history: History, id: number, ended: Micros, lostAt: number | 
 export function sequenceMetric(
   id: string,
   span: Micros,
-  draw: (facts: Sequence) => Illustration<Sequence>,
+  draw: (facts: Sequence, world: World) => Illustration<Sequence>,
 ) {
   return defineChecks().defineMetric<History>({
     id,
@@ -99,14 +103,17 @@ export function sequenceMetric(
     },
     read: () => [],
     figure: (history, world) =>
-      draw({
-        ...history,
-        span,
-        tracks: [
-          nodeSelectors(COORDINATOR).one(world).spec.id,
-          ...participantsOf(world).slice(0, MAX_PARTICIPANTS),
-        ],
-      }),
+      draw(
+        {
+          ...history,
+          span,
+          tracks: [
+            nodeSelectors(COORDINATOR).one(world).spec.id,
+            ...participantsOf(world).slice(0, MAX_PARTICIPANTS),
+          ],
+        },
+        world,
+      ),
   });
 }
 
@@ -120,8 +127,9 @@ const titled =
   });
 
 export const rounds = sequenceMetric("rounds", 400 * MILLISECOND, titled("Two round trips"));
-export const lockTimes = sequenceMetric(
-  "lock-times",
-  2_300 * MILLISECOND,
-  titled("How long is Monday locked?"),
+export const lockTimes = sequenceMetric("lock-times", 2_300 * MILLISECOND, (facts, { settings }) =>
+  titled("How long is Monday locked?")({
+    ...facts,
+    timeout: numberOf(settings.parameters["vote-timeout"]) * MILLISECOND,
+  }),
 );

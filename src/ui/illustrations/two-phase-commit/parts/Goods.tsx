@@ -1,4 +1,4 @@
-/** What the three shops sell, the padlock that reserves it, and the colors of the protocol's words. */
+/** What the shops sell, the padlock that reserves it, and the colors of the protocol's words. */
 import { At, color, EDGE, SCENERY, SURFACE, Text, tint, type Hue } from "../../kit/index.ts";
 
 const HUES: Readonly<Record<string, Hue>> = {
@@ -83,7 +83,27 @@ function Drum() {
   );
 }
 
-const GOODS = [Room, Cake, Drum];
+function Tent() {
+  return (
+    <>
+      <path d="M0 -28 L31 26 H-31 Z" style={{ fill: tint("orange", 0.6) }} />
+      <path d="M0 -2 L11 26 H-11 Z" style={{ fill: SCENERY.paper }} />
+    </>
+  );
+}
+
+function Clown() {
+  return (
+    <>
+      <circle cy={10} r={20} style={{ fill: SCENERY.paper }} />
+      <path d="M0 -32 L17 -4 H-17 Z" style={{ fill: tint("purple", 0.7) }} />
+      <path d="M-11 19 Q0 28 11 19" fill="none" />
+      <circle cy={10} r={6} style={{ fill: color("bad") }} />
+    </>
+  );
+}
+
+const GOODS = [Room, Cake, Drum, Tent, Clown];
 
 interface GoodProps {
   /** The shop's position on the street. */
@@ -94,7 +114,7 @@ interface GoodProps {
   readonly isFaded?: boolean;
 }
 
-/** Draws the room, the cake, or the drum. */
+/** Draws what a shop sells. */
 export function Good({ index, size, isFaded, ...place }: GoodProps) {
   const Shape = GOODS[index % GOODS.length]!;
   return (

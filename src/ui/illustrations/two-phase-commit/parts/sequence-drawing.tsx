@@ -7,6 +7,7 @@ import {
   color,
   EDGE,
   FAINT,
+  Handle,
   Head,
   SCENERY,
   SURFACE,
@@ -34,22 +35,37 @@ const KINDS: Readonly<Record<string, readonly [string, Hue]>> = {
 const OPENERS = ["VoteReq", "PreCommit", "Commit"];
 /** A diagram that covers more time than this, in µs, is about the locks and has no room to label messages. */
 const DETAILED = 1_000_000;
+/** A diagram in which the learner adds participants keeps a row for this many. */
+const ROSTER = 5;
+/** The least distance between two stops of the knob that adds them. */
+const MIN_STEP = 27;
 
 function scalesOf({ facts: { hops, tracks, span }, width, height, time }: Props) {
   const [isTall, isNarrow] = [height > 250, width < 500];
   const start = hops[0]?.sent ?? time;
-  const left = isNarrow ? 44 : 132;
-  const [top, bottom] = isTall ? [0.24 * height, height - 52] : [38, height - 20];
+  const isDetailed = span < DETAILED;
+  const isRoster = isDetailed && !isTall;
+  const left = isNarrow ? (isRoster ? 66 : 44) : 132;
+  const [top, bottom] = isTall
+    ? [0.24 * height, height - 52]
+    : isRoster
+      ? [32, height - 14]
+      : [38, height - 20];
   // The coordinator's track gets extra room below it, where the arrows fan out.
-  const gap = (bottom - top) / (tracks.length - 0.6);
+  const fan = isRoster ? 0 : 0.4;
+  const gap = (bottom - top) / (isRoster ? ROSTER : tracks.length - 1 + fan);
+  const rowAt = (i: number) => (i === 0 ? top : top + gap * (i + fan));
   return {
     isTall,
     isNarrow,
     left,
     gap,
-    isDetailed: span < DETAILED,
+    isDetailed,
+    isRoster,
+    start,
+    rowAt,
     xOf: (at: number) => left + (width - left - 16) * Math.max(0, Math.min(1, (at - start) / span)),
-    yOf: (id: string) => (id === tracks[0] ? top : top + gap * (tracks.indexOf(id) + 0.4)),
+    yOf: (id: string) => rowAt(tracks.indexOf(id)),
   };
 }
 
@@ -149,6 +165,54 @@ function Wait(props: Props) {
   );
 }
 
+/** Outlines all the time that the coordinator is willing to wait for votes. */
+function Timeout({ timeout, ...props }: Props & { readonly timeout: number }) {
+  const { xOf, rowAt, start, left } = scalesOf(props);
+  const end = xOf(start + timeout);
+  return (
+    <>
+      <rect
+        x={left}
+        y={rowAt(0) - 9}
+        width={end - left}
+        height={18}
+        rx={5}
+        strokeWidth={1.5}
+        strokeDasharray="5 4"
+        style={{ fill: SURFACE, stroke: color("orange") }}
+      />
+      {end + 80 < props.width && (
+        <Chip x={end + 16} y={rowAt(0)} anchor="start" text="timeout" hue="orange" size={13} />
+      )}
+    </>
+  );
+}
+
+/** Draws an empty row for each participant that could still join, and a knob on the last one that has. */
+function Roster(props: Props) {
+  const { rowAt, left, gap } = scalesOf(props);
+  const { length } = props.facts.tracks;
+  return (
+    <>
+      {Array.from({ length: ROSTER + 1 - length }, (_, i) => (
+        <At key={length + i} y={rowAt(length + i)}>
+          <path
+            d={`M${left} 0 H${props.width - 8}`}
+            strokeWidth={2}
+            strokeDasharray="2 7"
+            style={{ stroke: FAINT }}
+          />
+          <Good index={length + i - 1} x={22} size={gap - 3} isFaded />
+        </At>
+      ))}
+      <Handle
+        setting="set participants"
+        at={(count) => [left - 16, rowAt(ROSTER) - (ROSTER - count) * Math.max(gap, MIN_STEP)]}
+      />
+    </>
+  );
+}
+
 function Message({ hop, ...props }: Props & { readonly hop: Hop }) {
   const { xOf, yOf, isTall, isDetailed } = scalesOf(props);
   const kind = KINDS[hop.type];
@@ -183,9 +247,9 @@ const isEssential = (hop: Hop, hops: readonly Hop[]): boolean =>
 
 function Picture(props: Props) {
   const { facts, width } = props;
-  const { tracks, decision } = facts;
-  const { xOf, yOf, left, gap, isTall, isNarrow, isDetailed } = scalesOf(props);
-  const size = Math.min(isNarrow ? 32 : 36, gap - 5);
+  const { tracks, decision, timeout } = facts;
+  const { xOf, yOf, start, left, gap, isTall, isNarrow, isDetailed, isRoster } = scalesOf(props);
+  const size = Math.min(isNarrow ? 32 : 36, gap - 3);
   return (
     <>
       {isDetailed && <Phases {...props} />}
@@ -193,10 +257,11 @@ function Picture(props: Props) {
         <At key={id} y={yOf(id)}>
           <path d={`M${left} 0 H${width - 8}`} strokeWidth={3} style={{ stroke: FAINT }} />
           {i === 0 && <Head id={id} look={3} mood="neutral" x={22} size={size} />}
-          {i > 0 && i <= 3 && <Good index={i - 1} x={22} size={size} />}
+          {i > 0 && <Good index={i - 1} x={22} size={size} />}
           {!isNarrow && <Text x={46} anchor="start" text={id} size={13} />}
         </At>
       ))}
+      {timeout !== undefined && <Timeout timeout={timeout} {...props} />}
       {facts.hops
         .filter((hop) => isDetailed || isEssential(hop, facts.hops))
         .map((hop) => (
@@ -224,6 +289,12 @@ function Picture(props: Props) {
           )}
         </At>
       )}
+      {isRoster && <Roster {...props} />}
+      <Handle
+        setting="set vote-timeout"
+        at={(ms) => [xOf(start + 1000 * ms), yOf(tracks[0]!)]}
+        isBare
+      />
     </>
   );
 }

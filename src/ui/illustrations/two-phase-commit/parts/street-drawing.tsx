@@ -9,6 +9,7 @@ import {
   type Drawing,
   type PictureProps,
 } from "../../kit/index.ts";
+import { Decision } from "./Decision.tsx";
 import { DESK_HEIGHT, layoutOf } from "./layout.ts";
 import { Client, Clipboard, CutNotes, Desk, Visitor } from "./People.tsx";
 import { Storefront } from "./Storefront.tsx";
@@ -112,6 +113,7 @@ function Picture(props: PictureProps<Street>) {
       {isFull && <Wires {...props} />}
       {isFull && <Visitor {...props} />}
       {isFull && facts.isLab && <CutNotes {...props} />}
+      <Decision {...props} />
     </>
   );
 }
