@@ -28,7 +28,13 @@ import {
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { NOT_BOTH, parameters, rules } from "../../protocols/multi-paxos/text.ts";
 import { presetTexts } from "./text.ts";
-import { airport, belts, duel, latestSlots, trips } from "../../protocols/multi-paxos/airport.ts";
+import {
+  airport,
+  duel,
+  latestSlots,
+  quorumSizes,
+  trips,
+} from "../../protocols/multi-paxos/airport.ts";
 import { logs } from "../../protocols/multi-paxos/close-ups.ts";
 import { metrics } from "../../protocols/multi-paxos/metrics.ts";
 import { monitors } from "../../protocols/multi-paxos/invariants.ts";
@@ -191,7 +197,7 @@ export const scenario = lesson({
   rules,
   validateSettings,
   monitors: [...monitors, assuming(progress, disksSurvive)],
-  metrics: [...metrics, staleReads, logs, airport, belts, latestSlots, duel, trips],
+  metrics: [...metrics, staleReads, logs, airport, quorumSizes, latestSlots, duel, trips],
   board: { figure: "logs", side: "below" },
   dashboard: ["gap", "drill"],
   operations: dataOperations,

@@ -49,8 +49,6 @@ export interface Airport {
   readonly quorums: readonly [phase1: number, phase2: number];
   /** The servers that accepted slot 1 in its first ballot, and the phase 1 quorum of a later ballot. */
   readonly members: { readonly accepted: readonly NodeId[]; readonly promised: readonly NodeId[] };
-  /** Whether the picture has the passengers and the seating charts, or only the logs. */
-  readonly hasPassengers: boolean;
   /** Whether this is the lab's picture, which follows the end of the log. */
   readonly isLab: boolean;
 }
@@ -91,7 +89,6 @@ const NO_HISTORY: History = {
 
 function airportIn(
   world: World,
-  hasPassengers: boolean,
   isLab = false,
   { ballot, accepted, electors, originals } = NO_HISTORY,
 ): Illustration<Airport> {
@@ -131,11 +128,8 @@ function airportIn(
   return {
     type: "illustration",
     name: "multi-paxos/airport",
-    title:
-      hasPassengers && nodes.length <= 3
-        ? "Each log fills its own seating chart"
-        : "Each server’s log",
-    facts: { desks, first, verdicts, quorums, members, hasPassengers, isLab },
+    title: nodes.length <= 3 ? "Each log fills its own seating chart" : "Each server’s log",
+    facts: { desks, first, verdicts, quorums, members, isLab },
   };
 }
 
@@ -164,16 +158,21 @@ export const airport = defineChecks<typeof logEvents, MultiPaxosMessage>().defin
   // A figure is redrawn only when its metric's state changes, and any step can change the logs.
   step: (history) => ({ ...history }),
   read: () => [],
-  figure: (history, world) => airportIn(world, true, false, history),
+  figure: (history, world) => airportIn(world, false, history),
 });
 
-export const belts = figureMetric("belts", (world) => airportIn(world, false));
+export const quorumSizes = figureMetric("quorum-sizes", (world): Illustration<Airport> => ({
+  type: "illustration",
+  name: "multi-paxos/quorums",
+  title: "Are there enough servers for each quorum?",
+  facts: airportIn(world).facts,
+}));
 
 /** The lab's picture. With more than three servers, there is no room for their links. */
 export const latestSlots = figureMetric("latest-slots", (world) =>
   servers.all(world).length > 3
     ? null
-    : { ...airportIn(world, true, true), title: "The latest slots in each log" },
+    : { ...airportIn(world, true), title: "The latest slots in each log" },
 );
 
 export interface Booking {

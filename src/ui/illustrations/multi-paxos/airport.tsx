@@ -30,28 +30,24 @@ const VERDICT_HUES: Readonly<Record<NonNullable<Verdict>, Hue>> = {
   "two values": "bad",
 };
 
-/** Returns the edges of the picture's columns and rows. A low strip has only the logs. */
+/** Returns the edges of the picture's columns and rows. */
 function layoutOf({ facts, width, height }: PictureProps<Airport>) {
-  const [isWide, isStrip, isCrowded] = [width > 500, height < 200, facts.desks.length > 3];
-  const hasCharts = facts.hasPassengers && !isStrip && !isCrowded;
-  const terminal = facts.hasPassengers && !isStrip ? (isWide ? 92 : 58) : 0;
-  const server = isStrip ? (isWide ? 90 : 20) : isWide ? 188 : 46;
+  const [isWide, isCrowded] = [width > 500, facts.desks.length > 3];
+  const hasCharts = !isCrowded;
+  const terminal = isWide ? 92 : 58;
+  const server = isWide ? 188 : 46;
   const serverWidth = isWide ? 72 : 54;
-  const [left, right] = [
-    server + serverWidth + 6,
-    width - (hasCharts ? (isWide ? 122 : 84) : isStrip ? server : 8),
-  ];
+  const [left, right] = [server + serverWidth + 6, width - (hasCharts ? (isWide ? 122 : 84) : 8)];
   const hasFourth = facts.verdicts[3] !== null;
   const slots = isWide || (hasFourth && !facts.isLab) ? 4 : 3;
   // On a phone, the lab leaves out the oldest slot instead of squeezing in a fourth.
   const skipped = slots === 3 && hasFourth ? 1 : 0;
-  const top = terminal + (isStrip ? 18 : isWide ? 36 : 44);
-  const bottom = height - (isStrip ? 20 : 26);
+  const top = terminal + (isWide ? 36 : 44);
+  const bottom = height - 26;
   const pitch = (bottom - top) / facts.desks.length;
   const yOf = (row: number) => top + (row + 0.5) * pitch;
   return {
     isWide,
-    isStrip,
     isCrowded,
     hasCharts,
     terminal,
@@ -109,26 +105,18 @@ function Row({
   const leads = role === "leader" && !isHidden;
   return (
     <>
-      {layout.isStrip ? (
-        <>
-          <Chip x={x} text={id} hue={hue} width={40} />
-          {leads && <Crown x={server - 6} size={22} />}
-          {role === "down" && <Mark kind="cross" x={server - 6} />}
-        </>
-      ) : (
-        <Machine
-          id={id}
-          x={x}
-          width={serverWidth}
-          height={Math.min(58, pitch - 6)}
-          hue={hue}
-          isLeader={leads && !layout.isCrowded}
-        >
-          {!isHidden && !isForChild && pitch > 44 && (
-            <Text text={promised > 0 ? ballot : isWide ? role : ""} size={13} />
-          )}
-        </Machine>
-      )}
+      <Machine
+        id={id}
+        x={x}
+        width={serverWidth}
+        height={Math.min(58, pitch - 6)}
+        hue={hue}
+        isLeader={leads && !layout.isCrowded}
+      >
+        {!isHidden && !isForChild && pitch > 44 && (
+          <Text text={promised > 0 ? ballot : isWide ? role : ""} size={13} />
+        )}
+      </Machine>
       {leads && layout.isCrowded && <Crown x={server + 4} y={10 - pitch / 2} size={24} />}
       <At opacity={role === "down" ? 0.55 : 1}>
         <At x={left} y={bag / 2 - 3}>
@@ -189,8 +177,7 @@ function Picture(props: PictureProps<Airport>) {
   const { facts, width, height, messages, deciding } = props;
   const { isForChild, isCut, isCutEitherWay } = useEnvironment();
   const layout = layoutOf(props);
-  const { isWide, isStrip, isCrowded, terminal, server, left, right, span, top, bottom, yOf } =
-    layout;
+  const { isWide, isCrowded, terminal, server, left, right, span, top, bottom, yOf } = layout;
   const { desks, isLab } = facts;
   const { first, skipped, slots } = layout;
   const rowOf = (id: string) => desks.findIndex((desk) => desk.id === id);
@@ -233,9 +220,7 @@ function Picture(props: PictureProps<Airport>) {
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
-      {terminal > 0 && (
-        <Terminal width={width} height={terminal} isLab={isLab} isBumped={isBumped} />
-      )}
+      <Terminal width={width} height={terminal} isLab={isLab} isBumped={isBumped} />
       {facts.verdicts.slice(skipped, skipped + slots).map((truth, i) => {
         const verdict = deciding === null ? truth : null;
         const hue = verdict ? VERDICT_HUES[verdict] : "gray";
@@ -266,12 +251,11 @@ function Picture(props: PictureProps<Airport>) {
         );
       })}
       {layout.hasCharts && <Text x={(right + width) / 2} y={top - 8} text="Chart" size={13} />}
-      {!isStrip &&
-        (isCrowded ? (
-          <Quorums {...column} />
-        ) : (
-          <Wires {...column} messages={internal} hasLabels={isWide && !isForChild} />
-        ))}
+      {isCrowded ? (
+        <Quorums {...column} />
+      ) : (
+        <Wires {...column} messages={internal} hasLabels={isWide && !isForChild} />
+      )}
       {isCrowded &&
         desks
           .slice(1)
@@ -300,7 +284,7 @@ function Picture(props: PictureProps<Airport>) {
             }
             isHidden={deciding !== null && desk.id !== deciding && !hasReported(desk.id)}
           />
-          {(isStrip || isCrowded) && !isForChild && desk.role === "candidate" && (
+          {isCrowded && !isForChild && desk.role === "candidate" && (
             <Chip
               x={right}
               y={-4}
@@ -326,8 +310,7 @@ function Picture(props: PictureProps<Airport>) {
             />
           ),
       )}
-      {terminal > 0 &&
-        !isLab &&
+      {!isLab &&
         news
           .filter((one) => one.fate === "flying" && Math.min(rowOf(one.from), rowOf(one.to)) < 0)
           .map((one) => {
@@ -345,7 +328,7 @@ function Picture(props: PictureProps<Airport>) {
               />
             );
           })}
-      {headline && !isStrip && !isForChild && (
+      {headline && !isForChild && (
         <Chip
           x={isWide ? 8 : width / 2}
           anchor={isWide ? "start" : "middle"}
@@ -369,8 +352,6 @@ export default {
   sizes: [
     [720, 450],
     [370, 330],
-    [720, 170],
-    [360, 115],
   ],
   describe: ({ facts, deciding }) =>
     facts.desks
