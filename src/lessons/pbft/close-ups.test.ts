@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Bars, Cards } from "#sdk";
+import type { Cards } from "#sdk";
 import { figureOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
@@ -44,9 +44,8 @@ test("D rejects the forged state and accepts the signed one", () => {
   ]);
 });
 
-const barTexts = (id: string, script: string, seconds: number) =>
-  (figureOf(play(scenario, `${script}.txt`, seconds), id) as Bars).bars.map(({ text }) => text);
-
 test("the backups wait for the stall and three hops", () => {
-  expect(barTexts("waits", "8-toy", 3)).toEqual(["500 ms", "800 ms"]);
+  expect(closeUp("waits", "8-toy", 3)).toMatchObject({
+    facts: { stall: 500_000, arrived: 1_100_000, ended: 1_900_000, isLate: false },
+  });
 });

@@ -75,7 +75,7 @@ const DOWN = {
   hasCertificate: false,
 };
 
-function banksIn(world: World, isLab: boolean): Illustration<Banks> {
+export function banksIn(world: World, isLab: boolean): Illustration<Banks> {
   const nodes = replicas.all(world).slice(0, SHOWN);
   const executed = nodes
     .filter(({ traitor }) => traitor === null)

@@ -1,7 +1,7 @@
-/** A close-up of the time for which a primary can delay a request. */
-import { defineChecks, MILLISECOND, type Bar, type Micros } from "#sdk";
-import { TIMEOUT } from "./replica.ts";
-import { replicas } from "./selectors.ts";
+/** Collects the facts for the picture of the time for which a primary can delay a request. */
+import { defineChecks, type Illustration, type Micros } from "#sdk";
+import { banksIn, type Bank } from "./banks.ts";
+import { stallOf, TIMEOUT } from "./replica.ts";
 import type { logEvents } from "./text.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents>();
@@ -12,6 +12,12 @@ interface Wait {
   readonly proposed?: Micros;
   readonly ended?: Micros;
   readonly isLate?: boolean;
+}
+
+export interface Stall extends Wait {
+  readonly banks: readonly Bank[];
+  readonly stall: Micros;
+  readonly timeout: Micros;
 }
 
 /** Compares the primary's stall and the backups' wait for the first request with the timeout. */
@@ -27,26 +33,18 @@ export const waits = defineMetric<Wait>({
       timeout: (wait, _, { time }) => ({ ended: time, isLate: true, ...wait }),
     },
   },
+  // A figure is redrawn only when its metric's state changes, and any step can move the crown.
+  step: (wait) => ({ ...wait }),
   read: () => [],
-  figure({ arrived, proposed, ended, isLate }, world) {
-    const bar = (label: string, until: Micros): Bar => {
-      const value = until - (arrived ?? until);
-      return { label, value, text: `${Math.round(value / MILLISECOND)} ms` };
-    };
-    const end = ended ?? world.time;
-    const stall = bar(`${replicas.names(world)[0]} stalls`, Math.min(proposed ?? end, end));
-    const outcome: Partial<Bar> =
-      isLate === undefined ? { tone: "follower" } : { severity: isLate ? "bad" : "good" };
-    return {
-      type: "bars",
-      title: isLate ? "Too slow. Time for a new primary!" : "Will the backups wait?",
-      direction: "columns",
-      max: TIMEOUT,
-      bars: [
-        { ...stall, tone: "leader" },
-        { ...bar("Backups wait", end), ...outcome },
-      ],
-      line: { at: TIMEOUT, text: "timeout" },
-    };
-  },
+  figure: (wait, world): Illustration<Stall> => ({
+    type: "illustration",
+    name: "pbft/stall",
+    title: "Will the backups wait?",
+    facts: {
+      ...wait,
+      banks: banksIn(world, false).facts.banks,
+      stall: stallOf(world.settings),
+      timeout: TIMEOUT,
+    },
+  }),
 });

@@ -5,6 +5,7 @@ import {
   Chip,
   color,
   Emblem,
+  Handle,
   hueOf,
   Mark,
   SCENERY,
@@ -25,6 +26,8 @@ const LOOPS = {
   ],
 } as const;
 
+const LOTS = 8;
+
 function verdictOf({ topic, shared }: Overlap): string {
   if (topic === "handover")
     return shared.length > 0 ? `${shared[0]} passes its certificate on` : "The certificate is lost";
@@ -36,9 +39,13 @@ function verdictOf({ topic, shared }: Overlap): string {
 function Picture({ facts, width, height }: PictureProps<Overlap>) {
   const { topic, first, shared, second, neither, liars } = facts;
   const street = [...first, ...liars, ...shared, ...second, ...neither];
-  const room = (width - 20) / street.length;
+  // With two liars, the street has empty lots on which the learner can build.
+  const hasLots = liars.length > 1;
+  const lots = Math.max(street.length, hasLots ? LOTS : 0);
+  const room = (width - (hasLots ? 28 : 20)) / lots;
   const size = Math.min(0.72 * room, 0.26 * height);
   const both = liars.length + shared.length;
+  const road = 0.38 * height + 0.55 * size + 54;
   const font = width > 500 ? 20 : 14;
   return (
     <g>
@@ -87,6 +94,25 @@ function Picture({ facts, width, height }: PictureProps<Overlap>) {
             ))}
         </At>
       ))}
+      {Array.from({ length: lots - street.length }, (_, i) => (
+        <At key={i} x={10 + room * (street.length + i + 0.5)} y={0.38 * height} opacity={0.18}>
+          <Building width={size} height={0.55 * size} roof={0.42 * size} hasHorns={false} />
+        </At>
+      ))}
+      {hasLots && (
+        <>
+          <rect
+            x={16}
+            y={road - 12}
+            width={room * street.length - 6}
+            height={24}
+            rx={6}
+            style={{ fill: SCENERY.sand, stroke: color("gray") }}
+          />
+          <Text x={26} y={road} anchor="start" text={`${street.length} banks`} />
+          <Handle setting="set replicas" at={(count) => [10 + room * count, road]} />
+        </>
+      )}
       <Chip
         x={width / 2}
         y={0.91 * height}
