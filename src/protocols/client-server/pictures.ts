@@ -44,6 +44,9 @@ export interface Office {
   /** The front of the queue, and the length of all of it. */
   readonly queue: readonly Order[];
   readonly waiting: number;
+  /** How long the queue takes on average, and how many requests a call sends if it waits that long. */
+  readonly wait: Micros;
+  readonly requests: number;
   readonly sold: number;
   /** The load from first requests in percent, or 0 on a night without steady traffic. */
   readonly load: number;
@@ -67,6 +70,7 @@ const officeMetric = (id: string, showsAll: boolean) =>
         const { sent = 0, sold = 0, lost = [] } = latest[node.spec.id] ?? {};
         return { id: node.spec.id, open: calls.length, last, sent, sold, lost };
       });
+    const wait = queue.length * SERVICE;
     return {
       type: "illustration",
       name: "client-server/office",
@@ -77,6 +81,8 @@ const officeMetric = (id: string, showsAll: boolean) =>
         serving: served[0] ? orderOf(served[0]) : null,
         queue: queue.slice(0, MAX_SHOWN).map(orderOf),
         waiting: queue.length,
+        wait,
+        requests: wait > timeoutIn(settings.parameters) ? attemptsIn(settings) : 1,
         sold: sales,
         load: Math.round(100 * loadIn(settings.parameters)),
       },

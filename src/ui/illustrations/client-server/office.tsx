@@ -18,6 +18,8 @@ import {
   type Traveler,
 } from "../kit/index.ts";
 import { Booth, Pile } from "./parts/Booth.tsx";
+import { Dilemma } from "./parts/Dilemma.tsx";
+import { Gauges, GAUGES } from "./parts/Gauges.tsx";
 import { Phone } from "./parts/Phone.tsx";
 import { Note, Street, Ticket } from "./parts/props.tsx";
 
@@ -103,8 +105,11 @@ function moodOf({ open, last, sold, sent }: Customer, time: number): Mood {
   return open > 1 || time - sent > LONG_WAIT ? "worried" : "neutral";
 }
 
-function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Office>) {
-  const { you, nodeOf } = useEnvironment();
+function Picture(props: PictureProps<Office>) {
+  const { facts, width, time, messages, deciding } = props;
+  const { you, nodeOf, dialFor } = useEnvironment();
+  const hasGauges = dialFor("set timeout") !== null;
+  const height = props.height - (hasGauges ? GAUGES : 0);
   const { customers, timeout, load } = facts;
   const [isWide, isTall, isAlone] = [width > 500, height > 250, customers.length === 1];
   const isBlind = deciding !== null && deciding !== "s1";
@@ -124,6 +129,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const hasNames = isAlone || isTall;
   const phone = isAlone && isTall ? Math.max(size, 112) : isAlone && isWide ? size : 0.92 * size;
   const phoneX = 14 + 0.8 * size + 0.33 * phone;
+  const jack = phoneX + 0.31 * phone + 6;
   const wicket: Point = [
     boothX - booth.width / 2 - 4,
     ground - (isTall ? 0.55 : 0.6) * booth.height,
@@ -138,7 +144,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           ? ground - size / 2 - (isTall ? 22 : 14)
           : (i + 0.5) * row - (isTall ? 4 : -4);
         const phoneY = isAlone && isTall ? wicket[1] : y;
-        const from: Point = [phoneX + 0.31 * phone + 6, phoneY];
+        const from: Point = [jack, phoneY];
         const end = hasPile && !isAlone ? wicket[0] - pile.width - 12 : wicket[0];
         const to: Point = [end, isAlone ? wicket[1] : (y + wicket[1]) / 2];
         const mine = messages.filter((one) => one.from === id || one.to === id);
@@ -223,6 +229,12 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
       {hasPile && !isBlind && (
         <At x={wicket[0] - pile.width / 2 - 8} y={ground}>
           <Pile facts={facts} {...pile} />
+        </At>
+      )}
+      <Dilemma from={[jack, wicket[1]]} to={wicket} isWide={isWide} />
+      {hasGauges && (
+        <At y={height}>
+          <Gauges facts={facts} width={width} />
         </At>
       )}
       {load > 0 && isTall && (
