@@ -13,6 +13,7 @@ import {
 } from "../kit/index.ts";
 import { Batch } from "./parts/Batch.tsx";
 import { Listener, Partner, Station } from "./parts/Cast.tsx";
+import { Desk } from "./parts/Desk.tsx";
 import { Fruit } from "./parts/Fruit.tsx";
 import { chipOf, Wire } from "./parts/Wire.tsx";
 
@@ -21,23 +22,22 @@ const LEARNER_EMBLEMS = ["cooking", "convenience-store"];
 /** How far a promise must have traveled before a proposer who is deciding can read it. */
 const READABLE = 0.35;
 
-/** Returns the picture's main measures. Two runs together leave no room for the belt or the notepads. */
+/** Returns the picture's main measures. */
 function layoutOf({ facts, width, height }: PictureProps<Factory>) {
-  const [isWide, isShort] = [width > 500, height < 250];
-  const hasBelt = facts.batch !== null && !isShort && facts.acceptors.length <= 3;
+  const isWide = width > 500;
+  const hasBelt = facts.batch !== null && facts.acceptors.length <= 3;
   const floor = height - (hasBelt ? (isWide ? 96 : 80) : 4);
-  const top = isShort ? 4 : isWide ? 36 : 52;
+  const top = isWide ? 36 : 52;
   const pitch = (floor - top) / facts.acceptors.length;
   return {
     isWide,
-    isShort,
     hasBelt,
     floor,
     top,
     pitch,
     station: [
       isWide ? 176 : 98,
-      Math.max(44, Math.min(isWide ? 86 : 60, pitch - (isWide && !isShort ? 16 : 4))),
+      Math.max(44, Math.min(isWide ? 86 : 60, pitch - (isWide ? 16 : 4))),
     ] as const,
     side: isWide ? 68 : 44,
     person: isWide ? 88 : 56,
@@ -92,17 +92,16 @@ function Picture(props: PictureProps<Factory>) {
   const { facts, width, height, messages, deciding } = props;
   const { isForChild, isCut, you } = useEnvironment();
   const { acceptors, proposers, learners, batch, chosen, hasBallots, isLab } = facts;
-  const { isWide, isShort, hasBelt, floor, top, pitch, station, side, person, middle } =
-    layoutOf(props);
+  const { isWide, hasBelt, floor, top, pitch, station, side, person, middle } = layoutOf(props);
   // On a phone, the learner's station and those above it move up, to make room for the “You” under it.
-  const lastRaised = isWide || isShort ? -1 : acceptors.findIndex(({ id }) => id === you);
+  const lastRaised = isWide ? -1 : acceptors.findIndex(({ id }) => id === you);
   const yOf = (row: number) => top + (row + 0.5) * pitch - (row <= lastRaised ? 16 : 0);
   // The nodes whose links to the acceptors are drawn.
   const ends = [
     ...proposers.map(({ id }, i) => ({
       id,
       sign: i === 0 ? -1 : 1,
-      y: middle - (isShort ? 0 : 0.3 * person),
+      y: middle - 0.3 * person,
       isProposer: true,
     })),
     ...(isLab ? [] : learners).map(({ id }, i) => ({
@@ -141,22 +140,14 @@ function Picture(props: PictureProps<Factory>) {
             rx={12}
             style={{ fill: SCENERY.sky }}
           />
-          {deciding === null ? (
+          {deciding === null && (
             <At x={12} y={height - 18}>
               <Batch batch={batch!} width={width - 16} scale={isWide ? 1.12 : 0.9} />
             </At>
-          ) : (
-            <Text
-              x={width / 2}
-              y={(floor + height) / 2}
-              text="You can’t see the jars from here."
-              hue="gray"
-              size={16}
-            />
           )}
         </>
       )}
-      {chosen && deciding === null && !isShort && (
+      {chosen && deciding === null && (
         <At x={width / 2} y={isWide ? 20 : 15}>
           <Verdict chosen={chosen} />
         </At>
@@ -173,7 +164,7 @@ function Picture(props: PictureProps<Factory>) {
             ]}
             to={[width / 2 + (sign * station[0]) / 2, yOf(row)]}
             messages={news}
-            hasLabel={isWide && !isShort && isProposer && !(isForChild && hasBallots)}
+            hasLabel={isWide && isProposer && !(isForChild && hasBallots)}
           />
         )),
       )}
@@ -196,7 +187,7 @@ function Picture(props: PictureProps<Factory>) {
           <Partner
             proposer={proposer}
             size={person}
-            pad={isShort ? 0 : 2 * side - 8}
+            pad={2 * side - 8}
             needed={(acceptors.length >> 1) + 1}
             hasBallots={hasBallots}
             isHidden={deciding !== null && deciding !== proposer.id}
@@ -222,7 +213,6 @@ function Picture(props: PictureProps<Factory>) {
         </At>
       ))}
       {!isWide &&
-        !isShort &&
         !isLab &&
         !isForChild &&
         proposers.map(({ id }, i) => {
@@ -240,6 +230,15 @@ function Picture(props: PictureProps<Factory>) {
             )
           );
         })}
+      {hasBelt && deciding !== null && (
+        <At y={floor}>
+          <Desk
+            messages={messages.filter(({ to }) => to === deciding)}
+            width={width}
+            height={height - floor}
+          />
+        </At>
+      )}
     </>
   );
 }
@@ -248,8 +247,6 @@ export default {
   sizes: [
     [720, 450],
     [370, 330],
-    [720, 190],
-    [360, 170],
   ],
   describe: ({ facts, deciding }) =>
     facts.acceptors

@@ -21,7 +21,7 @@ import {
 import { Fruit } from "./Fruit.tsx";
 
 /** Draws a ballot in a circle. */
-function Sign({ ballot, radius }: { readonly ballot: number; readonly radius: number }) {
+export function Sign({ ballot, radius }: { readonly ballot: number; readonly radius: number }) {
   const r = Math.max(12, radius);
   // Three digits need a wider sign.
   const half = ballot > 99 ? 1.25 * r : r;
