@@ -10,6 +10,7 @@ import {
   EDGE,
   Emblem,
   FAINT,
+  Handle,
   Link,
   Mark,
   Person,
@@ -17,6 +18,7 @@ import {
   SURFACE,
   Text,
   tint,
+  Token,
   useEnvironment,
   type Drawing,
   type PictureProps,
@@ -133,12 +135,18 @@ function Message({
 }
 
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Store>) {
-  const { you, nodeOf, isLab } = useEnvironment();
+  const { you, nodeOf, isLab, dialFor } = useEnvironment();
   const { counters, picked, compared, algorithm, charges } = facts;
   const [isWide, isTall] = [width > 500, height > 250];
   const [checkoutsX, usher] = isWide ? [216, isTall ? 92 : 56] : [122, isTall ? 56 : 40];
-  const row = (height - 16) / counters.length;
-  const yOf = (i: number) => 8 + (i + 0.5) * row;
+  const hasLever = dialFor("set speed") !== null;
+  const top = hasLever ? 29 : 8;
+  const row = (height - top - 8) / counters.length;
+  const yOf = (i: number) => top + (i + 0.5) * row;
+  const leverAt = (speed: number): Point => [
+    checkoutsX + 76 + speed * (width - checkoutsX - 94),
+    16,
+  ];
   const checkout = { width: width - checkoutsX - 8, height: row };
   const { size, front } = checkoutLayout(checkout.width, row);
   const post = 0.32 * checkoutsX;
@@ -168,6 +176,8 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const shown = messages.filter(
     (one) =>
       isTall &&
+      // A response that is leaving would cover the customer whom the learner has to place.
+      !(deciding && one.to === "c1") &&
       (one.fate === "flying" ||
         (one.fate === "lost" &&
           deciding === null &&
@@ -305,11 +315,20 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           const [x, y] = placeOf(message);
           // A customer's label would pass under the signs on the way to the checkouts.
           const isNamed = isQuiet && !(isLab && x > checkoutsX - 76 && x < checkoutsX + 46);
+          const half = isNamed ? 46 : 25;
           return (
             <At key={message.id} x={x} y={y}>
-              <g pointerEvents="none">
-                <Message message={message} size={0.48 * size} isNamed={isNamed} />
-              </g>
+              <Token
+                choices={message.from === "c1" ? ["s1", "s2", "s3"] : []}
+                x={-half}
+                y={isNamed ? -48 : -25}
+                width={2 * half}
+                height={isNamed ? 74 : 50}
+              >
+                <g pointerEvents="none">
+                  <Message message={message} size={0.48 * size} isNamed={isNamed} />
+                </g>
+              </Token>
             </At>
           );
         })}
@@ -333,6 +352,18 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           )}
         </At>
       ))}
+      {hasLever && (
+        <>
+          <Text
+            x={checkoutsX + 62}
+            y={16}
+            anchor="end"
+            text={`s1: ${Math.round(100 * counters[0]!.speed)}% speed`}
+          />
+          <Arrow from={leverAt(0)} to={leverAt(counters[0]!.speed)} hue="warning" width={7} />
+          <Handle setting="set speed" at={leverAt} />
+        </>
+      )}
     </>
   );
 }

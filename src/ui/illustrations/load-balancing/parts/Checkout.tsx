@@ -118,6 +118,7 @@ export function Checkout({ counter, width, height, time, isHidden }: CheckoutPro
     line.length > 3 ? 0.55 * size : 52,
   );
   const hasNames = height > 52 && step >= 44;
+  const hasSpeed = speed < 1 && height > 28;
   const isSwamped = counter.length > LONG_LINE && !isHidden;
   const moodAt = (i: number): Mood => (isLost || i > 4 ? "sad" : i > 0 ? "worried" : "happy");
   return (
@@ -162,11 +163,11 @@ export function Checkout({ counter, width, height, time, isHidden }: CheckoutPro
           <Server id={id} size={size} isHidden={isHidden} isSwamped={isSwamped} />
           <Text
             x={(size + label) / 2 - 1}
-            y={speed < 1 ? -7 : 0}
+            y={hasSpeed ? -7 : 0}
             text={id}
             size={isForChild || height < 50 ? 13 : 20}
           />
-          {speed < 1 && (
+          {hasSpeed && (
             <Text
               x={(size + label) / 2 - 1}
               y={width <= 350 && height < 50 ? 5 : 11}
