@@ -25,7 +25,14 @@ import { presetTexts } from "./text.ts";
 import { lab } from "./lab.ts";
 import { KEY } from "../../protocols/caching/messages.ts";
 import { lostWrites } from "../../protocols/caching/lost-writes.ts";
-import { crowd, herd, hits, staleness, thousand } from "../../protocols/caching/metrics.ts";
+import {
+  crowd,
+  herd,
+  hits,
+  lifetimes,
+  staleness,
+  thousand,
+} from "../../protocols/caching/metrics.ts";
 import {
   boundedStaleness,
   durable,
@@ -138,7 +145,19 @@ export const scenario = lesson({
   lab,
   rules,
   monitors: [noStaleReads, boundedStaleness, oneLoad, durable, progress],
-  metrics: [herd, hits, staleness, lostWrites, waits, story, cafeteria, crowd, thousand, eviction],
+  metrics: [
+    herd,
+    hits,
+    staleness,
+    lostWrites,
+    waits,
+    story,
+    cafeteria,
+    crowd,
+    thousand,
+    lifetimes,
+    eviction,
+  ],
   operations: dataOperations,
   keys: [KEY],
   object: { initially: [{ operation: { f: "write", key: KEY, value: FIRST.value } }] },

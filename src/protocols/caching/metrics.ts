@@ -22,6 +22,7 @@ import {
   type Annotation,
   type Card,
   type Illustration,
+  type Micros,
   type Token,
   type ThinkTime,
   type World,
@@ -165,15 +166,19 @@ interface Reads {
   readonly all: number;
   readonly hits: number;
   readonly queries: number;
+  /** When the first queries were sent. */
+  readonly asked: readonly Micros[];
   /** Has a sample of 1 for each recent hit and 0 for each other read. */
   readonly recent: SlidingWindow;
   readonly fault: string | null;
 }
 
+const MOST_ASKED = 12;
 const NO_READS: Reads = {
   all: 0,
   hits: 0,
   queries: 0,
+  asked: [],
   recent: slidingWindow(10 * SECOND),
   fault: null,
 };
@@ -193,7 +198,15 @@ function hitFormulaFault({ fault }: Reads, world: World): string | null {
 export const hits = defineMetric<Reads>({
   id: "hits",
   start: () => NO_READS,
-  on: { send: { Query: (reads) => ({ ...reads, queries: reads.queries + 1 }) } },
+  on: {
+    send: {
+      Query: (reads, _, { time }) => ({
+        ...reads,
+        queries: reads.queries + 1,
+        asked: [...reads.asked, time].slice(0, MOST_ASKED),
+      }),
+    },
+  },
   step(reads, step, world) {
     const { events } = step;
     if (changesSettings(step)) return { ...NO_READS, fault: faultAtStart(world, DELAYS) };
@@ -308,20 +321,39 @@ export interface Thousand {
   readonly queries: number;
 }
 
+function perThousand(reads: Reads): Thousand {
+  const scaled = (count: number): number => Math.round((1_000 * count) / (reads.all || 1));
+  return { hits: scaled(reads.hits), queries: scaled(reads.queries) };
+}
+
 /** Draws the hit rate for the lesson's scenes. */
 export const thousand: VisualMetric<Reads> = {
   ...hits,
   id: "thousand",
   read: () => [],
-  figure(reads): Illustration<Thousand> {
-    const scaled = (count: number): number => Math.round((1_000 * count) / (reads.all || 1));
-    return {
-      type: "illustration",
-      name: "caching/reads",
-      title: "For every 1,000 reads",
-      facts: { hits: scaled(reads.hits), queries: scaled(reads.queries) },
-    };
-  },
+  figure: (reads): Illustration<Thousand> => ({
+    type: "illustration",
+    name: "caching/reads",
+    title: "For every 1,000 reads",
+    facts: perThousand(reads),
+  }),
+};
+
+export interface Lifetimes extends Thousand, Pick<Reads, "asked"> {
+  /** The time to live, in seconds. */
+  readonly ttl: number;
+}
+
+/** Draws the hit rate together with the copies that produce it. */
+export const lifetimes: VisualMetric<Reads> = {
+  ...thousand,
+  id: "lifetimes",
+  figure: (reads, { settings }): Illustration<Lifetimes> => ({
+    type: "illustration",
+    name: "caching/lifetimes",
+    title: "For every 1,000 reads",
+    facts: { ...perThousand(reads), asked: reads.asked, ttl: ttlIn(settings) / SECOND },
+  }),
 };
 
 interface Staleness {

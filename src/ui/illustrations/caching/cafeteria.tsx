@@ -140,6 +140,41 @@ function Wire({ a, b, from, to }: { a: string; b: string; from: Point; to: Point
   );
 }
 
+/** Draws the two places where a learner who plays the cache can put a value: the chalkboard and a trash can. */
+function Places({ width }: { readonly width: number }) {
+  const { actionOn } = useEnvironment();
+  const box = layoutOf(width);
+  const [store, refuse] = [
+    { type: "choice", label: "Store it" },
+    { type: "choice", label: "Refuse it" },
+  ] as const;
+  const size = 0.5 * box.dish + 8;
+  const board = { x: box.margin, y: box.top, width: box.width, height: box.height };
+  return (
+    <>
+      {actionOn(store) && (
+        <Clickable subject={store} {...around(board)}>
+          <Chip
+            x={board.x + box.width - 3}
+            y={box.top + 12}
+            anchor="end"
+            text={store.label}
+            size={13}
+          />
+        </Clickable>
+      )}
+      {actionOn(refuse) && (
+        <At x={0.66 * width} y={box.top + box.height + size + 2}>
+          <Clickable subject={refuse} x={-42} y={-0.7 * size} width={84} height={1.2 * size + 24}>
+            <Emblem name="wastebasket" y={-0.1 * size} size={size} />
+            <Chip y={0.5 * size + 9} text={refuse.label} size={13} />
+          </Clickable>
+        </At>
+      )}
+    </>
+  );
+}
+
 function Picture(props: Props) {
   const { facts, width, height, messages, deciding } = props;
   const { nodeOf, isLab, you } = useEnvironment();
@@ -225,6 +260,7 @@ function Picture(props: Props) {
           )}
         </At>
       ))}
+      <Places width={width} />
       <Messages
         facts={facts}
         shown={shown}

@@ -1,6 +1,16 @@
 /** The noon crowd. A reader stands at the kitchen while it queries, and by the chalkboard while it's told to wait. */
 import type { Crowd } from "../../../protocols/caching/metrics.ts";
-import { At, Chip, Emblem, Head, Text, Timer, useEnvironment } from "../kit/index.ts";
+import {
+  At,
+  Chip,
+  color,
+  Emblem,
+  Handle,
+  Head,
+  Text,
+  Timer,
+  useEnvironment,
+} from "../kit/index.ts";
 import type { Drawing, PictureProps } from "../kit/index.ts";
 import { Chalkboard, Dish, Hall, Kitchen } from "./parts/Props.tsx";
 
@@ -9,7 +19,9 @@ const MOODS = { hall: "happy", board: "neutral", kitchen: "worried" } as const;
 const SWAMPED = 20;
 
 function Picture({ facts: { places, copy, queries }, width, height, time }: PictureProps<Crowd>) {
-  const timer = useEnvironment().nodeOf("cache")?.timers[0];
+  const { nodeOf, dialFor, isForChild } = useEnvironment();
+  const timer = nodeOf("cache")?.timers[0];
+  const hasRope = dialFor("set servers") !== null;
   const isTall = height > 300;
   const box = isTall
     ? { y: 12, width: 0.38 * width, height: 0.36 * height }
@@ -18,19 +30,21 @@ function Picture({ facts: { places, copy, queries }, width, height, time }: Pict
   const floor = isTall
     ? { x: margin, y: box.height + 52, width: width - 2 * margin }
     : { x: box.width + 12, y: 12, width: width - 2 * box.width - 24 };
-  const depth = height - floor.y - 8;
+  const depth = height - floor.y - (hasRope ? 30 : 8);
+  /** Returns how far the first readers reach across the floor. */
+  const edgeOf = (count: number) => (floor.width * (count + 3)) / 110;
   const size = Math.min(floor.width / 17, depth / 7.5);
   const counts = { hall: 0, board: 0, kitchen: 0 };
   const heads = places.map((place, i) => {
     const n = counts[place]++;
     // A mob is packed into columns from its own side, and everyone else has a fixed spot.
     const column = size * (0.6 + 0.85 * Math.floor(n / 9) + 0.25 * ((n % 9) % 2));
-    const home = (floor.width * (0.5 + ((i * 7) % 20))) / 20;
-    const x = { hall: home, board: column, kitchen: floor.width - column }[place];
-    const row =
-      place === "hall" ? (Math.floor(i / 20) + 0.3 + 0.4 * (i % 2)) / 5 : ((n % 9) + 0.5) / 9.5;
+    const x = { hall: edgeOf(i), board: column, kitchen: floor.width - column }[place];
+    const row = place === "hall" ? (((2 * i) % 5) + 0.5) / 5 : ((n % 9) + 0.5) / 9.5;
     return { place, x: floor.x + x, y: floor.y + depth * row };
   });
+  const ropeAt = (count: number) => [floor.x + edgeOf(count + 4), floor.y + depth / 2] as const;
+  const reader = isForChild ? "kid" : "web server";
   const isSwamped = counts.kitchen > SWAMPED;
   const dish = Math.min(0.4 * box.width, 0.55 * box.height);
   const label = { y: box.y + box.height + 14, size: isTall && width > 500 ? 20 : 14 };
@@ -89,6 +103,21 @@ function Picture({ facts: { places, copy, queries }, width, height, time }: Pict
         hue={queries > 1 ? "bad" : "good"}
         look="solid"
       />
+      {hasRope && (
+        <>
+          <path
+            d={`M${ropeAt(places.length)[0]} ${floor.y} v${depth}`}
+            strokeWidth={4}
+            style={{ stroke: color("brown") }}
+          />
+          <Chip
+            x={width / 2}
+            y={label.y}
+            text={`${places.length} ${reader}${places.length === 1 ? "" : "s"}`}
+          />
+          <Handle setting="set servers" at={ropeAt} isBare />
+        </>
+      )}
     </>
   );
 }

@@ -1,6 +1,6 @@
 /** The messages that cross the cafeteria's floor. */
 import type { Cafeteria } from "../../../../protocols/caching/cafeteria.ts";
-import { along, Arrow, At, Chip, hueOf, useEnvironment } from "../../kit/index.ts";
+import { along, Arrow, At, Chip, hueOf, Token, useEnvironment } from "../../kit/index.ts";
 import type { Point, Traveler } from "../../kit/index.ts";
 import { Dish, Ticket } from "./Props.tsx";
 
@@ -46,7 +46,7 @@ interface Props {
 
 /** Draws each message as an arrow with its dish and its lease. Clicks pass through to the links. */
 export function Messages({ facts, shown, portOf, isRevoked, kitchenX, isWide }: Props) {
-  const { isForChild } = useEnvironment();
+  const { isForChild, you } = useEnvironment();
   const { refused, kiosks, answers } = facts;
   const middles = shown.map(({ from, to }) => (portOf(from, to)[0] + portOf(to, from)[0]) / 2);
   const isCrowded = shown.length > 1 && Math.abs(middles[0]! - middles[1]!) <= ROOM;
@@ -92,19 +92,34 @@ export function Messages({ facts, shown, portOf, isRevoked, kitchenX, isWide }: 
               : label;
         return (
           <At key={id} x={x} y={y}>
-            {value && <Dish dish={value} size={size} y={-0.3 * size} />}
-            {(!isForChild || !value) && (
-              <Chip
-                y={value ? 0.36 * size : 0}
-                text={words}
-                hue={fate === "lost" ? "bad" : value ? hueOf(value) : "blue"}
-                look="solid"
-                size={isWide ? 16 : 13}
-              />
-            )}
-            {typeof lease === "number" && (
-              <Ticket x={size + 6} y={-0.36 * size} number={lease} isRevoked={isRevoked(lease)} />
-            )}
+            <g pointerEvents={isSetting && you === "cache" ? "auto" : undefined}>
+              <Token
+                choices={isSetting ? ["Store it", "Refuse it"] : []}
+                x={-size - 6}
+                y={-0.9 * size}
+                width={2 * size + 42}
+                height={1.3 * size + 15}
+              >
+                {value && <Dish dish={value} size={size} y={-0.3 * size} />}
+                {(!isForChild || !value) && (
+                  <Chip
+                    y={value ? 0.36 * size : 0}
+                    text={words}
+                    hue={fate === "lost" ? "bad" : value ? hueOf(value) : "blue"}
+                    look="solid"
+                    size={isWide ? 16 : 13}
+                  />
+                )}
+                {typeof lease === "number" && (
+                  <Ticket
+                    x={size + 6}
+                    y={-0.36 * size}
+                    number={lease}
+                    isRevoked={isRevoked(lease)}
+                  />
+                )}
+              </Token>
+            </g>
           </At>
         );
       })}
