@@ -4,6 +4,7 @@ import { along, At, Chip, EDGE, Emblem, Envelope, hueOf, Link, Machine } from ".
 import { Panel, SCENERY, useEnvironment } from "../kit/index.ts";
 import type { Drawing, PictureProps, Point, Traveler } from "../kit/index.ts";
 import { Caller, Entrance, Queue } from "./parts/Cast.tsx";
+import { Allowance, Verdicts, VERDICTS } from "./parts/Controls.tsx";
 import { Desk } from "./parts/Desk.tsx";
 
 const WIDE = { caller: 56, person: 58, wall: 300, gate: 112, booth: 100, queue: 200, desk: 140 };
@@ -88,8 +89,15 @@ function Path({ messages, ...link }: PathProps) {
 }
 
 function Picture(props: PictureProps<Theater>) {
-  const { facts, width, messages } = props;
-  const { isForChild } = useEnvironment();
+  const { facts, width } = props;
+  const { isForChild, actionOn } = useEnvironment();
+  // The request that the learner decides about is drawn as a token instead.
+  const pending = VERDICTS.some((label) => actionOn({ type: "choice", label }))
+    ? props.messages.findLast(({ fate, to }) => fate === "flying" && to === props.deciding)
+    : undefined;
+  const messages = props.messages.filter(
+    (one) => !pending || (one !== pending && one.fate === "flying"),
+  );
   const box = width > 500 ? WIDE : NARROW;
   const hasDesk = props.height > 300;
   const height = hasDesk ? props.height - box.desk - 8 : props.height;
@@ -105,6 +113,9 @@ function Picture(props: PictureProps<Theater>) {
     facts.gates.every(({ isShut }) => !isShut) && booths.every(({ waiting }) => waiting < 2);
   const inside =
     isCalm && props.deciding === null ? messages : messages.filter(({ fate }) => fate === "flying");
+  const [street, lobby] = [box.wall - box.gate / 2, box.wall + box.gate / 2];
+  const doorY = rowOf(0, facts.gates.length);
+  const slotX = street - (box === WIDE ? 60 : 30);
   const heap = Math.min(MOST_REJECTED, Math.ceil(facts.throttled / 7));
   return (
     <>
@@ -199,6 +210,21 @@ function Picture(props: PictureProps<Theater>) {
           </Machine>
         </At>
       ))}
+      <At x={lobby + 10}>
+        <Allowance facts={facts} length={width - lobby - 26} />
+      </At>
+      {pending && (
+        <Verdicts
+          sender={pending.from}
+          door={[street - 26, doorY + (facts.gates.length > 1 ? 28 : 0)]}
+          places={[
+            [(lobby + counter) / 2, doorY],
+            [slotX, height - 26],
+            [slotX, 26],
+          ]}
+          isWide={box === WIDE}
+        />
+      )}
       {hasDesk && (
         <At y={height + 7}>
           <Panel x={1} y={0} width={width - 2} height={box.desk} />
