@@ -82,6 +82,9 @@ export interface Store extends Pick<Notes, "tries" | "trip" | "since" | "past" |
   /** The same for each worker's attempt, or null for an idle worker. */
   readonly workers: readonly (boolean | null)[];
   readonly speed: number;
+  /** The new requests as a fraction of the server's capacity, and the most retries that each one gets. */
+  readonly load: number;
+  readonly retries: number;
   /** The fraction of the first caller's requests that the network loses. */
   readonly loss: number;
   /** Per second, over the last four seconds. */
@@ -133,6 +136,8 @@ function factsOf(notes: Notes, world: World): Store {
       return job ? job.attempt > 1 : null;
     }),
     speed: speedOf(settings),
+    load: loadIn(settings.parameters),
+    retries: mostAttempts(settings.parameters) - 1,
     loss: world.network.link(world.node(FIRST).index, serverIn(world).index)?.conditions.loss ?? 0,
     rates: { first: rate("first"), retries: rate("retries"), served: rate("served") },
   };

@@ -3,6 +3,7 @@ import type { Store } from "../../../protocols/circuit-breaker/store.ts";
 import { At, Chip, Emblem, Link, Machine, Mark, Panel, SCENERY, Text } from "../kit/index.ts";
 import { useEnvironment, type Drawing, type PictureProps } from "../kit/index.ts";
 import { Attempts, Herd, Load } from "./parts/Charts.tsx";
+import { Demand, DEMAND } from "./parts/Demand.tsx";
 import { Shoppers, SWAMPED, Switch, Warehouse } from "./parts/Floor.tsx";
 import { STATES, States, Tally } from "./parts/States.tsx";
 
@@ -32,10 +33,11 @@ function Chart(props: PictureProps<Store>) {
 function Picture(props: PictureProps<Store>) {
   const { facts, width, time, messages, deciding } = props;
   const { clients, config, isBusy } = facts;
-  const { isForChild, nodeOf } = useEnvironment();
+  const { isForChild, nodeOf, dialFor } = useEnvironment();
   const box = width > 500 ? WIDE : NARROW;
   const hasDesk = props.height > 300;
-  const height = hasDesk ? props.height - box.desk - 8 : props.height;
+  const hasDemand = dialFor("set load") !== null;
+  const height = props.height - (hasDesk ? box.desk + 8 : 0) - (hasDemand ? DEMAND : 0);
   const pitch = height / clients.length;
   const wire = box.client + box.box;
   const dock = width - box.server - 6;
@@ -111,7 +113,7 @@ function Picture(props: PictureProps<Store>) {
               id={id}
               x={box.client + box.box / 2}
               width={box.box}
-              height={Math.min(pitch - 8, 66)}
+              height={Math.min(pitch - (hasDemand ? 3 : 8), 66)}
               hue={waiting > SWAMPED ? "bad" : "green"}
             >
               {isRejecting ? (
@@ -167,8 +169,13 @@ function Picture(props: PictureProps<Store>) {
           size={13}
         />
       )}
+      {hasDemand && (
+        <At y={height}>
+          <Demand facts={facts} width={width} />
+        </At>
+      )}
       {hasDesk && (
-        <At y={height + 7}>
+        <At y={props.height - box.desk - 1}>
           <Panel x={1} y={0} width={width - 2} height={box.desk} />
           <Chart {...props} facts={piled} height={box.desk} />
         </At>
