@@ -15,6 +15,7 @@ import {
   type PictureProps,
   type Point,
 } from "../kit/index.ts";
+import { Arrival } from "./parts/Arrival.tsx";
 import { Floor, hueAt, Storefront, Waiting } from "./parts/props.tsx";
 
 /** The numbers of columns to try, from the largest figures to the smallest. */
@@ -203,6 +204,9 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Line
               <Results title={title} tally={tally} width={counter.width} />
             </At>
           ))}
+      </At>
+      <At x={12} y={0.43 * height}>
+        <Arrival width={area.width} height={0.54 * height} />
       </At>
     </>
   );

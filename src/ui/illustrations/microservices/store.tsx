@@ -20,6 +20,7 @@ import {
 } from "../kit/index.ts";
 import { Clerk } from "./parts/Clerk.tsx";
 import { Passes } from "./parts/Passes.tsx";
+import { Patience } from "./parts/Patience.tsx";
 import { Floor, hueAt, Leaving, Storefront } from "./parts/props.tsx";
 import { Stall } from "./parts/Stall.tsx";
 
@@ -115,7 +116,7 @@ function Customers({
 }
 
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Store>) {
-  const { nodeOf, you, isCutEitherWay } = useEnvironment();
+  const { nodeOf, you, isCutEitherWay, dialFor } = useEnvironment();
   const { stalls, hasBus, bulkhead, timeout, isLab, threads } = facts;
   const isWide = width > 500;
   const shop = { x: isWide ? 136 : 84, y: 16, width: isWide ? 196 : 104, height: height - 30 };
@@ -126,9 +127,11 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
     stallX,
     stallY(stalls.findIndex((one) => one.id === id)) + 0.6 * stall.height,
   ];
+  const hasPasses = isLab || bulkhead !== null;
+  const hasTimeout = !hasPasses && dialFor("set timeout") !== null;
   const columns = threads.length > 8 ? 3 : 2;
   const row =
-    (shop.height - (isLab || bulkhead !== null ? 126 : 84)) /
+    (shop.height - (hasPasses || hasTimeout ? 126 : 84)) /
     Math.max(4, Math.ceil(threads.length / columns));
   const size = Math.min(0.78 * row, (0.72 * shop.width) / columns);
   const seatOf = (i: number): Point => [
@@ -177,7 +180,12 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           text={you === "shop" ? "You" : "shop"}
           size={isWide ? 19 : 14}
         />
-        {(isLab || bulkhead !== null) && (
+        {hasTimeout && (
+          <At x={shop.width / 2} y={shop.height - 48}>
+            <Patience facts={facts} width={shop.width - (isWide ? 36 : 14)} time={time} />
+          </At>
+        )}
+        {hasPasses && (
           <At x={shop.width / 2} y={shop.height - 48}>
             <Text
               y={-22}
