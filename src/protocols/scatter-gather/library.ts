@@ -31,6 +31,8 @@ export interface Library {
   readonly ended: Micros | null;
   /** How long the client waited, once it has stopped waiting. */
   readonly waited: Micros | null;
+  /** How long the root waits before it hedges, if it does. */
+  readonly hedgeDelay: Micros;
   /** How long the root waits at most, or null if it has no deadline. */
   readonly deadline: Micros | null;
   /** Whether the client got a response. */
@@ -74,6 +76,7 @@ export const library: typeof timeline = {
         ended,
         waited,
         isAnswered,
+        hedgeDelay: timeTo("hedge", world.settings),
         deadline: ruleOn(world.settings, DEADLINE) ? timeTo("deadline", world.settings) : null,
         hits: hits.map(({ shard, score }) => ({
           shard,

@@ -17,6 +17,7 @@ import {
   SCENERY,
   Text,
   Timer,
+  Token,
   useEnvironment,
   type Drawing,
   type Mood,
@@ -30,6 +31,9 @@ import { Bookcase, Room, seconds, shardHue, SmallBookcase } from "./parts/props.
 
 /** With more leaves than this, they're drawn small, in rows. */
 const [FEW, COLUMNS] = [4, 20];
+
+/** A role-play's choices for a response that arrives. */
+const [MERGE, DISCARD] = ["Merge it and reply", "Discard it"];
 
 /** A response that takes longer than this many simulated µs marks its leaf as a straggler. */
 const LATE = 1_000_000;
@@ -87,6 +91,7 @@ function FewLeaves({ facts, width, height, messages, deciding, desk }: LeavesPro
   const [lot, tall] = [(width - 8) / leaves.length, isWide ? 128 : 92];
   const top = height - tall - 14;
   // On a phone, books stop farther from the desk, where their paths are far enough apart.
+  const half = isWide ? 46 : 35;
   const near = isWide ? 0.36 : 0.6;
   return leaves.map((leaf, i) => {
     const x = 4 + (i + 0.5) * lot;
@@ -132,7 +137,15 @@ function FewLeaves({ facts, width, height, messages, deciding, desk }: LeavesPro
           );
           return (
             <At key={message.id} x={left} y={y}>
-              <Parcel message={message} isWide={isWide} isAlone={flying.length === 1} />
+              <Token
+                choices={message.to === "root" ? [MERGE, DISCARD] : []}
+                x={-half}
+                y={-0.55 * half}
+                width={2 * half}
+                height={1.1 * half}
+              >
+                <Parcel message={message} isWide={isWide} isAlone={flying.length === 1} />
+              </Token>
             </At>
           );
         })}
@@ -291,6 +304,28 @@ function Librarian({
   );
 }
 
+interface PlaceProps {
+  readonly label: string;
+  readonly emblem: string;
+  readonly at: Point;
+  readonly isWide: boolean;
+}
+
+/** Draws a place for a response, while a role-play offers that choice. */
+function Place({ label, emblem, at: [x, y], isWide }: PlaceProps) {
+  const subject = { type: "choice", label } as const;
+  if (!useEnvironment().actionOn(subject)) return null;
+  const [half, size] = isWide ? [44, 52] : [29, 26];
+  return (
+    <At x={x} y={y}>
+      <Clickable subject={subject} x={-half} y={-size / 2 - 14} width={2 * half} height={size + 28}>
+        <Emblem name={emblem} y={-11} size={size} />
+        <Chip y={size / 2 + 1} text={label.split(" ")[0]!} size={13} />
+      </Clickable>
+    </At>
+  );
+}
+
 function Picture(props: PictureProps<Library>) {
   const { facts, width, height, time, messages } = props;
   const [isWide, isTall, isFew] = [width > 500, height > 250, facts.leaves.length <= FEW];
@@ -304,7 +339,11 @@ function Picture(props: PictureProps<Library>) {
   const desk: Point = [isWide ? 346 : 160, floor];
   const alice = isWide ? { x: 50, y: 92, size: 100 } : { x: 36, y: 120, size: 54 };
   const answered = facts.waits.filter((wait) => wait.answered !== null).length;
-  const status = useEnvironment().nodeOf("c1")?.status ?? "up";
+  const { nodeOf, actionOn } = useEnvironment();
+  const leafIds = facts.leaves.map(({ id }) => id);
+  const isPickingLeaf = leafIds.some((label) => actionOn({ type: "choice", label }));
+  const [inset, shelf] = isWide ? [52, 222] : [33, 182];
+  const status = nodeOf("c1")?.status ?? "up";
   const wire: [Point, Point] = isWide
     ? [
         [244, 88],
@@ -352,6 +391,16 @@ function Picture(props: PictureProps<Library>) {
         <Librarian facts={facts} time={time} size={isWide ? 96 : 60} />
       </At>
       {isTall && <Leaves {...props} desk={desk} />}
+      <Place label={MERGE} emblem="outbox-tray" at={[width - 2.9 * inset, shelf]} isWide={isWide} />
+      <Place label={DISCARD} emblem="wastebasket" at={[width - inset, shelf]} isWide={isWide} />
+      {isPickingLeaf && (
+        <At x={desk[0]} y={desk[1] + 30}>
+          <Token choices={leafIds} x={-30} y={-23} width={60} height={46}>
+            <Envelope y={-7} hue="warning" size={28} />
+            <Text y={13} text="hedge" size={13} />
+          </Token>
+        </At>
+      )}
       {messages
         .filter(({ fate, from, to }) => fate === "flying" && (from === "c1" || to === "c1"))
         .map(({ id, from, progress }) => {

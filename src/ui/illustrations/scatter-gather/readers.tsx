@@ -5,6 +5,7 @@ import {
   Chip,
   color,
   EDGE,
+  Handle,
   Head,
   SCENERY,
   Text,
@@ -57,6 +58,7 @@ function Curve({
         y={16}
         text={`Fan-out ${fanOut}: the formula gives ${Math.round(100 * oddsAt(fanOut))}%`}
       />
+      <Handle setting="set fan-out" at={at} isBare />
     </>
   );
 }

@@ -6,6 +6,8 @@ import {
   color,
   EDGE,
   Emblem,
+  FAINT,
+  Handle,
   Mark,
   SCENERY,
   SURFACE,
@@ -27,13 +29,19 @@ interface Props {
 const MIN_SPAN = 1_300_000;
 
 /** Draws the root's board, from its top left corner. Each shard has a bar, and a hedge races it on a second one. */
-export function Board({ facts: { waits, began, hedged, ended }, time, width, height }: Props) {
+export function Board({ facts, time, width, height }: Props) {
+  const { waits, began, hedged, ended, hedgeDelay } = facts;
+  const { dialFor, isForChild } = useEnvironment();
+  const hasDelay = dialFor("set hedge-after") !== null;
+  const top = hasDelay ? 32 : 5;
   const now = ended ?? time;
   const span = Math.max(MIN_SPAN, now - (began ?? now));
   const isRoomy = width > 250;
-  const [left, row] = [isRoomy ? 68 : 22, (height - 10) / waits.length];
-  const xOf = (at: number) =>
-    left + ((width - left - (isRoomy ? 76 : 62)) * Math.max(0, at - (began ?? at))) / span;
+  const [left, row] = [isRoomy ? 68 : 20, (height - top - 5) / waits.length];
+  const xAfter = (delay: number) => left + ((width - left - (isRoomy ? 76 : 56)) * delay) / span;
+  const xOf = (at: number) => xAfter(Math.max(0, at - (began ?? at)));
+  const mark = xAfter(hedgeDelay);
+  const isEarly = mark < width / 2;
   return (
     <>
       <rect
@@ -56,7 +64,7 @@ export function Board({ facts: { waits, began, hedged, ended }, time, width, hei
               ? "waiting"
               : seconds(answered - (began ?? 0));
         return (
-          <At key={shard} y={5 + (i + 0.5) * row}>
+          <At key={shard} y={top + (i + 0.5) * row}>
             <Text
               x={8}
               anchor="start"
@@ -97,6 +105,29 @@ export function Board({ facts: { waits, began, hedged, ended }, time, width, hei
           </At>
         );
       })}
+      {hasDelay && (
+        <>
+          <path
+            d={`M${mark} 18 V${hedgeDelay < span ? height - 5 : top}`}
+            strokeWidth={2.5}
+            strokeDasharray="4 5"
+            style={{ stroke: EDGE }}
+          />
+          <path
+            d={`M${left} 18 H${Math.max(mark, xAfter(span))}`}
+            strokeWidth={3}
+            style={{ stroke: FAINT }}
+          />
+          <Chip
+            size={13}
+            x={mark + (isEarly ? 16 : -16)}
+            y={18}
+            anchor={isEarly ? "start" : "end"}
+            text={isForChild ? "Help!" : isRoomy ? `hedge: ${hedgeDelay / 1e3} ms` : "hedge"}
+          />
+          <Handle setting="set hedge-after" at={(delay) => [xAfter(delay), 18]} isBare />
+        </>
+      )}
     </>
   );
 }
