@@ -71,7 +71,7 @@ export function Desk({ messages, width, height }: DeskProps) {
             height={height - 10}
           >
             <Emblem name={EMBLEMS[label]} y={isWide ? 38 : 24} size={isWide ? 44 : 28} />
-            <Text y={height - 23} text={label} max={pitch - 10} size={isWide ? 15 : 13} />
+            <Text y={height - 23} text={label} max={pitch - 18} size={isWide ? 15 : 13} />
           </Clickable>
         </At>
       ))}
