@@ -136,6 +136,7 @@ export const scenario = lesson({
     Read: "How many?",
     Rejected: "Too late!",
     "From the check to the write": "Was it still her turn?",
+    "Does the lease outlast the pause?": "Is the turn longer than the nap?",
     "write gets in": "adds her coin",
     "the gap": "nap",
     expired: "over",

@@ -1,6 +1,7 @@
-/** The facts for the pictures of the bus stop, of a lease on two clocks, and of the gap between a check and a write. */
+/** The facts for the pictures of the bus stop, its clocks, its delays, and the gap between a check and a write. */
 import {
   defineChecks,
+  maxLatency,
   nodeSelectors,
   parseDuration,
   readMonotonic,
@@ -30,14 +31,18 @@ export interface Countdown {
   readonly rate: number;
 }
 
-function countdownOf({ clock }: NodeState, until: Micros, { time, settings }: World): Countdown {
-  const now = readMonotonic(clock, time);
-  const rate = (readMonotonic(clock, time + SECOND) - now) / SECOND;
+const leaseIn = ({ settings }: World): Micros => parseDuration(settings.parameters["lease"]!)!;
+
+const rateOf = ({ clock }: NodeState, time: Micros): number =>
+  (readMonotonic(clock, time + SECOND) - readMonotonic(clock, time)) / SECOND;
+
+function countdownOf(node: NodeState, until: Micros, world: World): Countdown {
+  const { time } = world;
   return {
-    left: until - now,
+    left: until - readMonotonic(node.clock, time),
     since: time,
-    span: parseDuration(settings.parameters["lease"]!)!,
-    rate,
+    span: leaseIn(world),
+    rate: rateOf(node, time),
   };
 }
 
@@ -69,6 +74,9 @@ interface Sales {
   /** Each client's latest pause. It has no end while it lasts. */
   readonly pauses: Readonly<Record<NodeId, { readonly from: Micros; readonly to: Micros | null }>>;
   readonly hasServiceRestarted: boolean;
+  /** When the first lease began, and what became of the first client's first write. */
+  readonly granted: Micros | null;
+  readonly firstWrite: Check | null;
   /** How the first lease ended. */
   readonly ending: "expired" | "released" | null;
 }
@@ -79,6 +87,8 @@ const NO_SALES: Sales = {
   writes: 0,
   pauses: {},
   hasServiceRestarted: false,
+  granted: null,
+  firstWrite: null,
   ending: null,
 };
 const MAX_TICKETS = 60;
@@ -160,6 +170,12 @@ const decide =
     check: { client, token, newest, isAccepted, time },
   });
 
+/** Remembers the storage's latest decision, if it's about the first client's first write. */
+function withFirstWrite(sales: Sales, world: World): Sales {
+  const isFirst = !sales.firstWrite && sales.check?.client === holders.names(world)[0];
+  return isFirst ? { ...sales, firstWrite: sales.check } : sales;
+}
+
 /** With `keepsFence`, the fence stays even if the storage ignores it, as it does after a wrong choice. */
 const depotOf = (id: string, riders: number, { isLab = false, keepsFence = false } = {}) =>
   defineMetric<Sales>({
@@ -175,12 +191,14 @@ const depotOf = (id: string, riders: number, { isLab = false, keepsFence = false
         return { ...sales, pauses: { ...sales.pauses, [what.node]: pause } };
       },
       log: {
+        granted: (sales, _, { time }) => ({ ...sales, granted: sales.granted ?? time }),
         expired: (sales) => ({ ...sales, ending: sales.ending ?? "expired" }),
         released: (sales) => ({ ...sales, ending: sales.ending ?? "released" }),
         read: decide(true),
-        refused: decide(false),
-        wrote: (sales, write, event) => ({
-          ...decide(true)(sales, write, event),
+        refused: (sales, request, event, world) =>
+          withFirstWrite(decide(false)(sales, request, event), world),
+        wrote: (sales, write, event, world) => ({
+          ...withFirstWrite(decide(true)(sales, write, event), world),
           tickets: [...sales.tickets, { client: write.client, seat: write.value! }].slice(
             -MAX_TICKETS,
           ),
@@ -197,13 +215,57 @@ const depotOf = (id: string, riders: number, { isLab = false, keepsFence = false
     }),
   });
 
+export interface Clocks extends Depot {
+  /** How fast the lock service's clock and the first client's clock run. */
+  readonly rates: readonly [service: number, rider: number];
+}
+
 const clocks: ReturnType<typeof depotOf> = {
-  ...depotOf("stopwatches", 1),
-  figure: (sales, world): Illustration<Depot> => ({
+  ...depotOf("stopwatches", 2),
+  figure: (sales, world): Illustration<Clocks> => ({
     type: "illustration",
     name: "lock-lease/clocks",
     title: "alice’s lease on two clocks",
-    facts: depotIn(world, 1, sales),
+    facts: {
+      ...depotIn(world, 2, sales),
+      rates: [rateOf(lockNode(world), world.time), rateOf(holders.all(world)[0]!, world.time)],
+    },
+  }),
+};
+
+export interface Delays extends Depot {
+  /** How long each rider's messages take to reach the storage. */
+  readonly latencies: readonly Micros[];
+}
+
+const delays: ReturnType<typeof depotOf> = {
+  ...depotOf("delays", 2),
+  figure(sales, world): Illustration<Delays> {
+    const depot = depotIn(world, 2, sales);
+    const latencies = depot.riders.map(({ id }) => {
+      const link = world.network.link(world.node(id).index, storages.one(world).index)!;
+      return maxLatency(link.conditions.latency);
+    });
+    return {
+      type: "illustration",
+      name: "lock-lease/delays",
+      title: "The way to the bus",
+      facts: { ...depot, latencies },
+    };
+  },
+};
+
+export interface Freeze extends Depot {
+  readonly lease: Micros;
+}
+
+const freeze: ReturnType<typeof depotOf> = {
+  ...depotOf("freeze", 2),
+  figure: (sales, world): Illustration<Freeze> => ({
+    type: "illustration",
+    name: "lock-lease/freeze",
+    title: "Does the lease outlast the pause?",
+    facts: { ...depotIn(world, 2, sales), lease: leaseIn(world) },
   }),
 };
 
@@ -261,5 +323,7 @@ export const illustrations = [
   depotOf("full-bus", 3, { keepsFence: true }),
   depotOf("lab-bus", 3, { isLab: true }),
   clocks,
+  delays,
+  freeze,
   gap,
 ];

@@ -4,9 +4,11 @@ import {
   At,
   Chip,
   Clickable,
+  Emblem,
   Link,
   Mark,
   Text,
+  Token,
   useEnvironment,
   type Drawing,
   type PictureProps,
@@ -99,8 +101,52 @@ function Thaw({ pause, size, isBeside }: ThawProps) {
   );
 }
 
+const RULINGS = ["Accept it", "Reject it"] as const;
+
+interface RulingProps {
+  readonly write: Traveler;
+  /** Where the write waits. */
+  readonly at: Point;
+  readonly bus: ReturnType<typeof layoutOf>["bus"];
+  readonly isLarge: boolean;
+}
+
+/** Draws a write that the learner can carry onto the bus or into a wastebasket. */
+function Ruling({ write, at: [x, y], bus, isLarge }: RulingProps) {
+  const [size, half] = isLarge ? [16, 44] : [13, 34];
+  const bin = isLarge
+    ? { x: 540, y: 384, width: 130, height: 56 }
+    : { x: 262, y: 116, width: 100, height: 42 };
+  const middle = bin.y + bin.height / 2;
+  return (
+    <>
+      <Chip x={bus.x + bus.width / 2} y={bus.y + 0.89 * bus.height} text="Accept" size={size} />
+      <Clickable
+        subject={{ type: "choice", label: RULINGS[0] }}
+        {...bus}
+        x={bus.x - 4}
+        y={bus.y - 4}
+        width={bus.width + 8}
+        height={bus.height + 8}
+      />
+      <Clickable subject={{ type: "choice", label: RULINGS[1] }} {...bin}>
+        <Emblem
+          name="wastebasket"
+          x={bin.x + 0.55 * bin.height}
+          y={middle}
+          size={0.75 * bin.height}
+        />
+        <Text x={bin.x + bin.height} y={middle} anchor="start" text="Reject" size={size} />
+      </Clickable>
+      <Token choices={RULINGS} x={x - half} y={y - 1.6 * size} width={2 * half} height={3.2 * size}>
+        <Text x={x} y={y} text={write.label.replace(", ", "\n")} size={size} />
+      </Token>
+    </>
+  );
+}
+
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Depot>) {
-  const { isForChild, you, nodeOf } = useEnvironment();
+  const { isForChild, you, nodeOf, actionOn } = useEnvironment();
   const { booth, riders: x, person, bus, fence, ground } = layoutOf(width, height);
   const { riders, check, isLab } = facts;
   const storageStatus = nodeOf("storage")?.status;
@@ -119,6 +165,10 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
     )
     .map(shorten);
   const isLarge = height > 400;
+  const isRuling = RULINGS.some((label) => actionOn({ type: "choice", label }));
+  const write = isRuling
+    ? known.findLast(({ fate, label }) => fate === "flying" && label.startsWith("Write"))
+    : undefined;
   /** Returns a link's messages. Of those that have ended, only the rider's latest one stays. */
   const messagesOf = (id: string, end: string) => {
     const own = known.filter((one) => one.from === id || one.to === id);
@@ -126,7 +176,9 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
     const isKept =
       deciding !== null ||
       (end === "storage" ? last?.label !== "Done" : last?.label.startsWith("Grant"));
-    return own.filter((one) => one.fate === "flying" || (one === last && isKept));
+    return own.filter(
+      (one) => one !== write && (one.fate === "flying" || (one === last && isKept)),
+    );
   };
   // On a phone, the third rider's messages to the booth pass through the verdict's place.
   const isCrossed =
@@ -246,6 +298,13 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         </At>
       ))}
       {!isLab && wires}
+      {write && (
+        <Ruling
+          write={write}
+          at={[x + (isLarge ? 104 : 72), rowOf(riders.findIndex(({ id }) => id === write.from))]}
+          {...{ bus, isLarge }}
+        />
+      )}
     </>
   );
 }

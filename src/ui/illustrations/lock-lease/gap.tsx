@@ -22,7 +22,7 @@ function Picture({ facts, width, height, time }: PictureProps<Gap>) {
   const now = Math.max(arrived ?? time, ended ?? time);
   const xOf = (at: number) =>
     MARGIN + ((at - granted) / Math.max(SPAN, now - granted)) * (width - 2 * MARGIN);
-  const [bar, line, size] = [0.2 * height, 0.62 * height, width > 500 ? 18 : 14];
+  const [bar, line, size] = [0.2 * height, 0.62 * height, 14];
   const isLate = ended !== null && ended < (arrived ?? time);
   const hue = isLate ? "bad" : "blue";
   return (
@@ -95,11 +95,7 @@ function Picture({ facts, width, height, time }: PictureProps<Gap>) {
 }
 
 export default {
-  sizes: [
-    [720, 170],
-    [360, 140],
-    [360, 115],
-  ],
+  sizes: [[360, 140]],
   describe: ({ facts: { ended, arrived } }) =>
     arrived === null
       ? "The write hasn’t arrived yet."
