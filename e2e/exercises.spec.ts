@@ -1,7 +1,10 @@
 /** Tests the “Your turn” exercises in lessons. */
+import { readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "@playwright/test";
+import { formatLessonFile } from "../src/course/lessons/source.ts";
 import { formatPosition } from "../src/ui/store/scene-positions.ts";
 import { parseScriptTime } from "../src/ui/store/scripts.ts";
+import { linkTo } from "./pages/custom-link.ts";
 import { measureDrawing } from "./pages/drawing.ts";
 import { Lab } from "./pages/lab.ts";
 import { LESSONS } from "./pages/lessons.ts";
@@ -166,13 +169,26 @@ test("a failed attempt that matches no hint gets a neutral message", async ({ pa
   await expect(reader.caption).toContainText("That didn’t work.");
 });
 
+/** Returns a link to a copy of the lock lesson that has its clock and latency exercises on the canvas. */
+function lockLeaseOnCanvas(): string {
+  const folder = "src/lessons/lock-lease";
+  const paths = ["lesson.md", ...readdirSync(`${folder}/runs`).map((name) => `runs/${name}`)];
+  const read = (path: string): string =>
+    readFileSync(`${folder}/${path}`, "utf8").replaceAll(
+      /`show (stopwatches|delays)`/g,
+      "`show stage`",
+    );
+  return linkTo(formatLessonFile(new Map(paths.map((path) => [path, read(path)]))));
+}
+
 test("for a tool that takes an amount, a click selects the target and the amount is set next to the canvas", async ({
   page,
 }) => {
   const lab = new Lab(page);
   const reader = new Reader(page);
   await page.emulateMedia({ reducedMotion: "reduce" });
-  await page.goto("./#/lock-lease?scene=3.2");
+  const link = lockLeaseOnCanvas();
+  await page.goto(`./${link}?scene=3.2`);
   await reader.waitForBeat("Alice checks her clock, sees time left, and keeps going.");
   await reader.button("Your turn").click();
   await lab.node("alice").click();
@@ -182,7 +198,7 @@ test("for a tool that takes an amount, a click selects the target and the amount
   await lab.goTo(9);
   await expect(reader.caption).toHaveText("Solved!");
 
-  await visit(page, "#/lock-lease?scene=5.3");
+  await visit(page, `${link}?scene=5.3`);
   await reader.button("Your turn").click();
   await lab.link("alice", "storage").click();
   await expect(page.getByRole("slider", { name: "Latency Alice → Storage" })).toBeVisible();

@@ -1,10 +1,10 @@
 import { readFile } from "node:fs/promises";
-import { deflateRawSync } from "node:zlib";
 import AxeBuilder from "@axe-core/playwright";
 import { expect, test, type Page } from "@playwright/test";
 import { newLesson } from "../src/course/lessons/add-scene.ts";
 import { formatLessonFile } from "../src/course/lessons/source.ts";
 import type { Beat } from "../src/sdk/teaching/scenes.ts";
+import { linkTo } from "./pages/custom-link.ts";
 import { Lab } from "./pages/lab.ts";
 import { LessonEditor } from "./pages/lesson-editor.ts";
 import { Reader, scenesOf } from "./pages/reader.ts";
@@ -12,7 +12,6 @@ import { visit } from "./pages/visit.ts";
 
 const LABEL = "It isn’t part of Netsplit";
 const FILE = formatLessonFile(newLesson());
-const linkTo = (file: string): string => `#/custom:${deflateRawSync(file).toString("base64url")}`;
 const savedProgress = (page: Page) =>
   page.evaluate(() => localStorage.getItem("netsplit.progress"));
 

@@ -186,7 +186,7 @@ test("a toy's slider changes both runs, and the toy plays by itself", async ({ p
   const [top, bottom] = [page.locator("[data-run=top]"), page.locator("[data-run=bottom]")];
   await expect(top).toContainText(/Write: 0\.[5-8]\d s/);
   await expect(bottom).toContainText("Read: Zoo (stale)");
-  await page.getByRole("slider", { name: "Delay between replicas" }).fill("30");
+  await page.getByRole("slider", { name: "Delay between replicas", exact: true }).fill("30");
   await expect(top).toContainText(/Write: 0\.1\d s/);
   await expect(bottom).toContainText("Read: Park");
   expect(await axeViolations(page)).toEqual([]);

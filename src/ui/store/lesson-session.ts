@@ -36,6 +36,8 @@ export interface LessonPlayerState extends Position {
     readonly values: Readonly<Record<string, string>>;
     readonly paused: boolean;
   } | null;
+  /** Whether a change to one of the toy's sliders is being simulated. */
+  readonly isToyBusy: boolean;
   /** Whether the simulation is playing the current step (beat) of the lesson. */
   readonly moving: boolean;
   /** Whether the run has reached the state that the caption describes. */
@@ -119,6 +121,7 @@ export class LessonSession {
     lesson: null,
     second: null,
     toy: null,
+    isToyBusy: false,
     startsItself: false,
     scene: 0,
     part: 0,

@@ -10,8 +10,6 @@ const TOY_REST = 3_000;
 const SLIDER_INTERVAL = 120;
 
 export class ToyPlayer {
-  #isSimulating = false;
-
   constructor(
     private readonly session: LessonSession,
     private readonly runs: SceneRuns,
@@ -19,7 +17,7 @@ export class ToyPlayer {
 
   /** Whether a slider's change is being simulated. */
   get isSimulating(): boolean {
-    return this.#isSimulating;
+    return this.session.state.getState().isToyBusy;
   }
 
   /** The toy's only move, which ends at a time in simulated µs. */
@@ -37,7 +35,7 @@ export class ToyPlayer {
 
   /** Forgets a simulation in progress, after the session has been interrupted. */
   cancel(): void {
-    this.#isSimulating = false;
+    this.session.state.setState({ isToyBusy: false });
   }
 
   /**
@@ -59,7 +57,7 @@ export class ToyPlayer {
     const time = this.#move?.end;
     if (part?.type !== "beat" || !part.run || time === undefined) return;
     const isCurrent = this.session.interrupt();
-    this.#isSimulating = true;
+    this.session.state.setState({ isToyBusy: true });
     const { script, beside } = part.run;
     this.runs.forget();
     let values: Readonly<Record<string, string>> = {};
@@ -85,7 +83,7 @@ export class ToyPlayer {
       await wait(SLIDER_INTERVAL);
       if (!isCurrent()) return;
     }
-    this.#isSimulating = false;
+    this.session.state.setState({ isToyBusy: false });
     void this.#loop();
   }
 

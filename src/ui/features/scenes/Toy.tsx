@@ -8,8 +8,9 @@ import { useIsChildTrack, useLessonPlayer } from "./use-lesson-player.ts";
 /** The sliders of a toy, which change the running system. */
 export function Toy({ sliders }: { readonly sliders: readonly Slider[] }) {
   const child = useIsChildTrack();
+  const isBusy = useStore(useLessonPlayer().state, (state) => state.isToyBusy);
   return (
-    <section className={styles.toy} aria-label="Experiment">
+    <section className={styles.toy} aria-label="Experiment" aria-busy={isBusy}>
       <h3>{child ? "Play with it" : "Experiment"}</h3>
       {sliders.map((slider) => (
         <ToySlider key={slider.parameter} slider={slider} />

@@ -39,6 +39,17 @@ function nearest<T>(items: readonly T[], cost: (item: T) => number): number {
   return costs.indexOf(Math.min(...costs));
 }
 
+/** Returns whether an arrow key would move the knob against its arrow, because the track runs left or down. */
+function isReversed(key: string, points: readonly Point[]): boolean {
+  const [dx, dy] = [0, 1].map((axis) => points.at(-1)![axis]! - points[0]![axis]!) as [
+    number,
+    number,
+  ];
+  return Math.abs(dx) >= Math.abs(dy)
+    ? dx < 0 && /Left|Right/.test(key)
+    : dy > 0 && /Arrow(Up|Down)/.test(key);
+}
+
 /** Draws the knob while a toy or an exercise lets the learner change its setting, and otherwise nothing. */
 export function Handle({ setting, stops, ...props }: HandleProps) {
   const dial = useEnvironment().dialFor(setting, stops);
@@ -99,7 +110,8 @@ function Knob({ dial, setting, at, isBare }: HandleProps & { readonly dial: Dial
     const by = KEYS[event.key];
     if (by === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
     event.preventDefault();
-    const chosen = stops[Math.max(0, Math.min(stops.length - 1, index + by))]!;
+    const step = isReversed(event.key, points) ? -by : by;
+    const chosen = stops[Math.max(0, Math.min(stops.length - 1, index + step))]!;
     if (chosen === value) return;
     setTouched(true);
     setDraft(chosen);
