@@ -221,7 +221,8 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           from={right}
           to={door}
           messages={messagesOf(id, "storage")}
-          hasLabel={!isLab}
+          // On a phone, the strip has no room for a label between the riders and the fence.
+          hasLabel={!isLab && (booth !== null || width > 500)}
           isBare={!(isLarge || isLab) || deciding === "lock"}
         />
       </g>
