@@ -45,7 +45,7 @@ function scalesOf({ facts: { hops, tracks, span }, width, height, time }: Props)
   const start = hops[0]?.sent ?? time;
   const isDetailed = span < DETAILED;
   const isRoster = isDetailed && !isTall;
-  const left = isNarrow ? (isRoster ? 66 : 44) : 132;
+  const left = isNarrow ? (isRoster ? 60 : 44) : 132;
   const [top, bottom] = isTall
     ? [0.24 * height, height - 52]
     : isRoster
@@ -78,7 +78,10 @@ function Phases(props: Props) {
     const [label, hue] = KINDS[type]!;
     const own = facts.hops.filter((hop) => KINDS[hop.type]?.[1] === hue);
     const [from, to] = [xOf(sent), xOf(Math.max(...own.map(({ ended }) => ended ?? time)))];
-    const count = isTall && !isNarrow ? `${own.length} messages` : `${label}: ${own.length}`;
+    const count =
+      isTall && !isNarrow
+        ? `${own.length} messages`
+        : `${label}${isNarrow && !isTall ? "" : ":"} ${own.length}`;
     return (
       <g key={type}>
         <rect
@@ -99,7 +102,7 @@ function Phases(props: Props) {
           />
         )}
         <Text
-          x={from + (isTall ? 10 : 4)}
+          x={from + (isTall ? 10 : 2)}
           y={isTall ? height - 18 : 15}
           anchor="start"
           text={count}
@@ -169,6 +172,7 @@ function Wait(props: Props) {
 function Timeout({ timeout, ...props }: Props & { readonly timeout: number }) {
   const { xOf, rowAt, start, left } = scalesOf(props);
   const end = xOf(start + timeout);
+  const { decision } = props.facts;
   return (
     <>
       <rect
@@ -181,8 +185,8 @@ function Timeout({ timeout, ...props }: Props & { readonly timeout: number }) {
         strokeDasharray="5 4"
         style={{ fill: SURFACE, stroke: color("orange") }}
       />
-      {end + 80 < props.width && (
-        <Chip x={end + 16} y={rowAt(0)} anchor="start" text="timeout" hue="orange" size={13} />
+      {(!decision || end - xOf(decision.at) > 66) && (
+        <Chip x={end} y={rowAt(0) - 24} text="timeout" hue="orange" size={13} />
       )}
     </>
   );
@@ -207,7 +211,7 @@ function Roster(props: Props) {
       ))}
       <Handle
         setting="set participants"
-        at={(count) => [left - 16, rowAt(ROSTER) - (ROSTER - count) * Math.max(gap, MIN_STEP)]}
+        at={(count) => [left - 14, rowAt(ROSTER) - (ROSTER - count) * Math.max(gap, MIN_STEP)]}
       />
     </>
   );
