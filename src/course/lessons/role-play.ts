@@ -65,11 +65,8 @@ function parseDecision(section: Section, setting: Setting, runs: ReadRun): Decis
   if (choices.filter(({ right }) => right).length !== 1)
     throw new LessonError(line, "exactly one choice must be correct; mark it with [x]");
   checkLength("question", section.title, line);
-  let isTyped = false;
-  const typed = (): void => {
-    checkBlanks(choices, line);
-    isTyped = true;
-  };
+  const isTyped = section.directives.some(({ word }) => word === "typed");
+  const typed = (): void => checkBlanks(choices, line);
   const lead = parseStep(section, line, setting.opens, runs, { typed });
   return { ask: bindUnits(section.title), lead, choices, ...(isTyped && { isTyped }) };
 }

@@ -45,7 +45,7 @@ export function useTest(challenge: Challenge) {
 
   async function play({ script, seed }: GradedRun, at: number | null): Promise<void> {
     const { speed } = lab.page.getState();
-    if (await designs.showRun(script, changeName(challenge, seed))) return;
+    if (await designs.showRun(() => script, changeName(challenge, seed))) return;
     if (at !== null) await lab.playbackControls.seek(at - LEAD_IN);
     await lab.playbackControls.playTo(at === null ? endOf(challenge) : at + AFTERMATH, speed);
   }
