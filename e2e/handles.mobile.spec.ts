@@ -7,8 +7,8 @@ test.use({ contextOptions: { reducedMotion: "reduce" } });
 
 test("a finger can set a clock", async ({ page }) => {
   await page.goto("./#/clock-skew?scene=1.exercise");
-  const knob = await centerOf(page.locator('[data-setting="clock n2"] circle').first());
-  await swipe(page, knob, { x: knob.x - 70, y: knob.y - 30 });
+  const thumb = await centerOf(page.locator('[data-setting="clock n2"] circle').first());
+  await swipe(page, thumb, { x: thumb.x - 70, y: thumb.y - 30 });
   await expect(new Reader(page).text).toContainText("B’s clock is now 3.0 s behind.");
 });
 

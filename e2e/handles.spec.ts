@@ -7,7 +7,7 @@ import { axeViolations } from "./pages/scan.ts";
 
 test.use({ contextOptions: { reducedMotion: "reduce" } });
 
-const knobOf = (page: Page, setting: string) =>
+const thumbOf = (page: Page, setting: string) =>
   centerOf(page.locator(`[data-setting="${setting}"] circle`).first());
 
 test("a toy's handle shows each value's outcome during the drag", async ({ page }) => {
@@ -16,8 +16,8 @@ test("a toy's handle shows each value's outcome during the drag", async ({ page 
   const top = page.locator("[data-run=top]");
   const slider = page.getByRole("slider", { name: "Clock skew", exact: true });
   await expect(top).toContainText("Lost updates: 1");
-  const knob = await knobOf(page, "set skew");
-  await dragWithMouse(page, knob, { x: knob.x - 200, y: knob.y + 40 });
+  const thumb = await thumbOf(page, "set skew");
+  await dragWithMouse(page, thumb, { x: thumb.x - 200, y: thumb.y + 40 });
   await expect(top).toContainText("Lost updates: 0");
   await expect(slider).toHaveAttribute("aria-valuetext", "0 s");
 
@@ -39,8 +39,8 @@ test("in an exercise, a drag is one move, which can fail or win", async ({ page 
   await page.goto("./#/clock-skew?scene=1.exercise");
   const moves = reader.text.getByRole("button", { name: /clock is now/ });
   const windAndFinish = async (by: number): Promise<void> => {
-    const knob = await knobOf(page, "clock n2");
-    await dragWithMouse(page, knob, { x: knob.x + by, y: knob.y });
+    const thumb = await thumbOf(page, "clock n2");
+    await dragWithMouse(page, thumb, { x: thumb.x + by, y: thumb.y });
     await expect(moves).toHaveCount(0);
     await page.mouse.up();
     await expect(moves).toHaveCount(1);

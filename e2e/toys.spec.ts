@@ -10,10 +10,10 @@ test.use({ contextOptions: { reducedMotion: "reduce" } });
 
 /** A toy has a handle if its caption tells the learner to use one. */
 const INVITES_DRAG = /\b(Drag|Pull|Stretch) /;
-/** The least distance between a knob's two extremes, in CSS pixels. */
+/** The least distance between a handle's two extremes, in CSS pixels. */
 const MIN_TRAVEL = 40;
 
-const knobOf = (handle: Locator) => centerOf(handle.locator("circle").first());
+const thumbOf = (handle: Locator) => centerOf(handle.locator("circle").first());
 
 /** Waits until the runs have the latest values. */
 async function settle(page: Page): Promise<void> {
@@ -37,18 +37,18 @@ for (const lesson of LESSONS)
         const inPane = page.getByRole("region", { name: "Experiment" }).getByRole("slider");
         const values = () =>
           inPane.evaluateAll((all) => all.map((one) => one.ariaValueText).join());
-        // The phone starts where the laptop has left the knob, which saves simulating that value again.
+        // The phone starts where the laptop has left the handle, which saves simulating that value again.
         await handle.press("End");
         await settle(page);
         await expectLegibleCloseUps(page, "at the maximum on a laptop");
         await page.setViewportSize(SCREENS.phone);
         await expectLegibleCloseUps(page, "at the maximum on a phone");
-        const [high, highValues] = [await knobOf(handle), await values()];
+        const [high, highValues] = [await thumbOf(handle), await values()];
 
         await handle.press("Home");
         await settle(page);
         await expectLegibleCloseUps(page, "at the minimum on a phone");
-        const [low, lowValues] = [await knobOf(handle), await values()];
+        const [low, lowValues] = [await thumbOf(handle), await values()];
         expect(lowValues).not.toBe(highValues);
         expect(Math.hypot(high.x - low.x, high.y - low.y)).toBeGreaterThan(MIN_TRAVEL);
 

@@ -20,7 +20,7 @@ const numeral = (count: number) => count.toLocaleString("en-US");
 
 function Picture({ facts: { load, capacity, desks }, width, height }: PictureProps<Desks>) {
   const isTall = height > 200;
-  // The toy's row has a spot for every desk that the learner can add, and room for the knob at its end.
+  // The toy's row has a spot for every desk that the learner can add, and room for the handle at its end.
   const spots = useEnvironment().dialFor("set replicas")?.stops.at(-1);
   const pitch = (width - (spots ? 32 : 12)) / Math.max(10, desks.length);
   const person = Math.min(1.15 * pitch, isTall ? 76 : 46);

@@ -1,4 +1,4 @@
-/** A knob that changes a number of the run when the learner drags it across the picture. */
+/** A point that changes a number of the run when the learner drags it across the picture. */
 import { useState, type KeyboardEvent, type PointerEvent } from "react";
 import type { Point } from "./Arrow.tsx";
 import { useEnvironment, type Dial } from "./drawing.ts";
@@ -9,7 +9,7 @@ import { Chip } from "./Text.tsx";
 interface HandleProps {
   /** The start of the script line that it writes: `set ttl`, `clock n2`, `drift n2`, `latency a>b`, or `latency a-b`. */
   readonly setting: string;
-  /** Returns the knob's place for a value. Durations are in simulated µs, and 50% is 0.5. */
+  /** Returns the handle's place for a value. Durations are in simulated µs, and 50% is 0.5. */
   readonly at: (value: number) => Point;
   /** The values that a clock or a latency can have, in ascending order. A parameter has its own. */
   readonly stops?: readonly number[];
@@ -28,9 +28,9 @@ const KEYS: Readonly<Record<string, number>> = {
   Home: -Infinity,
   End: Infinity,
 };
-/** The knob's radius, and the radius within which a press grabs it. */
+/** The handle's radius, and the radius within which a press grabs it. */
 const RADIUS = { drawn: 12, grabbed: 24 };
-/** A knob that is closer than this to the top of the picture shows its value underneath. */
+/** A handle that is closer than this to the top of the picture shows its value underneath. */
 const LABEL_ROOM = 52;
 
 /** Returns the index of the item with the lowest cost. */
@@ -39,7 +39,7 @@ function nearest<T>(items: readonly T[], cost: (item: T) => number): number {
   return costs.indexOf(Math.min(...costs));
 }
 
-/** Returns whether an arrow key would move the knob against its arrow, because the track runs left or down. */
+/** Returns whether an arrow key would move the handle against its arrow, because the track runs left or down. */
 function isReversed(key: string, points: readonly Point[]): boolean {
   const [dx, dy] = [0, 1].map((axis) => points.at(-1)![axis]! - points[0]![axis]!) as [
     number,
@@ -50,13 +50,13 @@ function isReversed(key: string, points: readonly Point[]): boolean {
     : dy > 0 && /Arrow(Up|Down)/.test(key);
 }
 
-/** Draws the knob while a toy or an exercise lets the learner change its setting, and otherwise nothing. */
+/** Draws the handle while a toy or an exercise lets the learner change its setting, and otherwise nothing. */
 export function Handle({ setting, stops, ...props }: HandleProps) {
   const dial = useEnvironment().dialFor(setting, stops);
-  return dial && <Knob dial={dial} setting={setting} {...props} />;
+  return dial && <Thumb dial={dial} setting={setting} {...props} />;
 }
 
-function Knob({ dial, setting, at, isBare }: HandleProps & { readonly dial: Dial }) {
+function Thumb({ dial, setting, at, isBare }: HandleProps & { readonly dial: Dial }) {
   const { stops } = dial;
   /** The value that the learner has chosen, until the run has it too. */
   const [draft, setDraft] = useState<number | null>(null);
@@ -79,8 +79,8 @@ function Knob({ dial, setting, at, isBare }: HandleProps & { readonly dial: Dial
     if (event.button !== 0) return;
     event.stopPropagation();
     const toWindow = event.currentTarget.getScreenCTM()!;
-    const knob = new DOMPoint(x, y).matrixTransform(toWindow);
-    const grip = { x: event.clientX - knob.x, y: event.clientY - knob.y };
+    const thumb = new DOMPoint(x, y).matrixTransform(toWindow);
+    const grip = { x: event.clientX - thumb.x, y: event.clientY - thumb.y };
     const places = points.map((point) => new DOMPoint(...point).matrixTransform(toWindow));
     const { top } = event.currentTarget.ownerSVGElement!.getBoundingClientRect();
     let chosen = index;
@@ -132,14 +132,14 @@ function Knob({ dial, setting, at, isBare }: HandleProps & { readonly dial: Dial
       className={styles.draggable}
       onPointerDown={onPointerDown}
       onKeyDown={onKeyDown}
-      // The knob can be inside a clickable area.
+      // The handle can be inside a clickable area.
       onClick={(event) => event.stopPropagation()}
     >
       {!isBare && <polyline points={points.join(" ")} className={styles.track} />}
       <g transform={`translate(${x} ${y})`}>
         <circle r={RADIUS.grabbed} className={styles.reach} />
         {!isTouched && <circle r={RADIUS.drawn} className={styles.ripple} />}
-        <circle r={RADIUS.drawn} className={styles.knob} />
+        <circle r={RADIUS.drawn} className={styles.thumb} />
         <path
           d="M-3 -4 L-7 0 L-3 4 M3 -4 L7 0 L3 4"
           transform={`rotate(${heading})`}

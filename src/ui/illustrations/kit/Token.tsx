@@ -80,7 +80,7 @@ export function Token({ choices, children, ...area }: TokenProps) {
         {children}
         <g transform={`translate(${area.x + area.width} ${area.y})`}>
           {!offset && <circle r={10} className={styles.ripple} />}
-          <circle r={10} className={styles.knob} />
+          <circle r={10} className={styles.thumb} />
           <path
             d="M-4 -2 L-6 0 L-4 2 M4 -2 L6 0 L4 2 M-2 -4 L0 -6 L2 -4 M-2 4 L0 6 L2 4"
             className={styles.arrows}

@@ -20,7 +20,7 @@ import {
 } from "../kit/index.ts";
 import { Clerk } from "./parts/Clerk.tsx";
 import { Passes } from "./parts/Passes.tsx";
-import { Patience } from "./parts/Patience.tsx";
+import { Timeout } from "./parts/Timeout.tsx";
 import { Floor, hueAt, Leaving, Storefront } from "./parts/props.tsx";
 import { Stall } from "./parts/Stall.tsx";
 
@@ -182,7 +182,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         />
         {hasTimeout && (
           <At x={shop.width / 2} y={shop.height - 48}>
-            <Patience facts={facts} width={shop.width - (isWide ? 36 : 14)} time={time} />
+            <Timeout facts={facts} width={shop.width - (isWide ? 36 : 14)} time={time} />
           </At>
         )}
         {hasPasses && (

@@ -38,7 +38,7 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
   const { members, serverRate } = facts;
   const [isWide, isTall] = [width > 500, height > 250];
   const left = isWide ? 100 : 56;
-  // While the learner can add peers, the row keeps a place for each one, and room for the knob.
+  // While the learner can add peers, the row keeps a place for each one, and room for the handle.
   const places = dialFor("set peers")?.stops.at(-1);
   const pitch = places ? (width - left - 30) / places : (width - left - 10) / members.length;
   const riders = members.filter(({ isRider }) => isRider).length;

@@ -17,7 +17,7 @@ import { Booth, BOOTH } from "./parts/Booth.tsx";
 
 const CROWD = 20;
 const PER_ROW = 10;
-/** The room for the knob at the end of the street. */
+/** The room for the handle at the end of the street. */
 const MARGIN = 26;
 
 function Picture({

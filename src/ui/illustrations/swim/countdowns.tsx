@@ -85,7 +85,7 @@ function Track({ outage, time, width, row, xOf }: TrackProps) {
             style={{ stroke: color("orange") }}
           />
           {verdict ? (
-            // The mark moves up to make room for the knob.
+            // The mark moves up to make room for the handle.
             <Mark
               x={xOf(verdict.at)}
               y={dialFor(SETTING) ? -row : 0}
@@ -129,7 +129,7 @@ function Picture({ facts, time, width, height }: PictureProps<Outages>) {
   const isTall = height > 250;
   const track = (height - 26) / (isTall ? 2 : 1);
   const outages = facts.outages.slice(isTall ? -2 : -1);
-  const hasKnob = useEnvironment().dialFor(SETTING) !== null;
+  const hasHandle = useEnvironment().dialFor(SETTING) !== null;
   const [row, top] = [0.27 * track, 0.53 * track];
   // Until someone is suspected, the timeout is drawn as if it started now.
   const start = outages[0]?.countdown?.from ?? time;
@@ -151,7 +151,7 @@ function Picture({ facts, time, width, height }: PictureProps<Outages>) {
       {outages.length === 0 && (
         <Text x={LEFT} y={top - row} anchor="start" text="No one is silent yet." size={16} />
       )}
-      {(outages.length === 0 || (hasKnob && !outages[0]!.countdown)) && (
+      {(outages.length === 0 || (hasHandle && !outages[0]!.countdown)) && (
         <g>
           <path
             d={`M${xOf(start)} ${top} H${xOf(start + facts.timeout)}`}

@@ -8,7 +8,7 @@ export const GAUGES = 44;
 /** The time, in simulated µs, and the load, in percent, at a gauge's right end. */
 const FULL = { time: 30e6, load: 200 };
 const BAR = { y: 24, height: 12, rx: 3 };
-const KNOB_Y = BAR.y + BAR.height / 2;
+const THUMB_Y = BAR.y + BAR.height / 2;
 
 interface GaugeProps {
   readonly title: string;
@@ -35,7 +35,7 @@ function Gauge({ title, note, length, tray, fill, hue, children }: GaugeProps) {
         size={size}
         hue={isOver ? "bad" : "gray"}
       />
-      <path d={`M0 ${KNOB_Y} H${length}`} strokeWidth={3} style={{ stroke: FAINT }} />
+      <path d={`M0 ${THUMB_Y} H${length}`} strokeWidth={3} style={{ stroke: FAINT }} />
       <rect {...BAR} width={Math.min(length, fill)} style={{ fill: color("bad") }} />
       <rect {...BAR} width={tray} style={{ fill: SURFACE }} />
       <rect {...BAR} width={Math.min(tray, fill)} style={{ fill: color(hue) }} />
@@ -63,7 +63,7 @@ export function Gauges({ facts, width }: { readonly facts: Office; readonly widt
           fill={xOfTime(wait)}
           hue="good"
         >
-          <Handle setting="set timeout" at={(time) => [xOfTime(time), KNOB_Y]} isBare />
+          <Handle setting="set timeout" at={(time) => [xOfTime(time), THUMB_Y]} isBare />
         </Gauge>
       </At>
       <At x={width - length - 12}>
@@ -82,7 +82,7 @@ export function Gauges({ facts, width }: { readonly facts: Office; readonly widt
             height={BAR.height - 2}
             style={{ fill: color(hueOf("request")) }}
           />
-          <Handle setting="set load" at={(share) => [xOfLoad(100 * share), KNOB_Y]} isBare />
+          <Handle setting="set load" at={(share) => [xOfLoad(100 * share), THUMB_Y]} isBare />
         </Gauge>
       </At>
     </>

@@ -51,7 +51,7 @@ export function Timeline({ facts, width, height, time, isBlind }: TimelineProps)
     isNarrow ? 13 : 15,
     (height - axis - 8) / rows.length,
   ];
-  // A toy keeps the timeout on Bo's silence, even after it ends, so that the knob holds still.
+  // A toy keeps the timeout on Bo's silence, even after it ends, so that the handle holds still.
   const stop = (isToy && facts.truth.find(({ state }) => state !== "up")?.from) || Infinity;
   const last = facts.beats.findLast(({ at, isLost }) => !isLost && at <= stop)?.at ?? 0;
   const from = isToy ? 0 : Math.max(0, time + (isNarrow ? NARROW_AHEAD : AHEAD) - shown);

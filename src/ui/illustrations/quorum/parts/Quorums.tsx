@@ -167,7 +167,7 @@ export function Quorums({ rounds, layout }: QuorumsProps) {
 }
 
 /**
- * Outlines the size of each quorum, with a knob on its edge, while the learner can change it. The write's quorum grows
+ * Outlines the size of each quorum, with a handle on its edge, while the learner can change it. The write's quorum grows
  * from the first replica and the read's from the last, because those are their coordinators.
  */
 export function Edges({ rounds, layout }: QuorumsProps) {

@@ -37,7 +37,7 @@ const OPENERS = ["VoteReq", "PreCommit", "Commit"];
 const DETAILED = 1_000_000;
 /** A diagram in which the learner adds participants keeps a row for this many. */
 const ROSTER = 5;
-/** The least distance between two stops of the knob that adds them. */
+/** The least distance between two stops of the handle that adds them. */
 const MIN_STEP = 27;
 
 function scalesOf({ facts: { hops, tracks, span }, width, height, time }: Props) {
@@ -192,7 +192,7 @@ function Timeout({ timeout, ...props }: Props & { readonly timeout: number }) {
   );
 }
 
-/** Draws an empty row for each participant that could still join, and a knob on the last one that has. */
+/** Draws an empty row for each participant that could still join, and a handle on the last one that has. */
 function Roster(props: Props) {
   const { rowAt, left, gap } = scalesOf(props);
   const { length } = props.facts.tracks;

@@ -24,18 +24,18 @@ export function Race({ race: { texts, delay }, ...props }: Props & { readonly ra
   const { top, isLarge } = placesOf(props);
   const [shopper, first, second] = facts.roommates.map(({ id }) => id) as [string, string, string];
   const [left, right, size] = isLarge ? [128, width - 130, 15] : [72, width - 76, 13];
-  const lanes = { [first]: 0.23 * top, [second]: 0.66 * top, [shopper]: top };
+  const rows = { [first]: 0.23 * top, [second]: 0.66 * top, [shopper]: top };
   const start = texts[0]?.sent ?? time;
   const placeOf = (id: string, elapsed: number): Point => [
     left + ((right - left) * elapsed) / SPAN,
-    lanes[id]!,
+    rows[id]!,
   ];
   const written = texts.filter(({ to }) => to === shopper);
   return (
     <>
       <rect width={width} height={top} style={{ fill: SCENERY.wall }} />
       {facts.roommates.slice(1).map((who) => (
-        <At key={who.id} y={lanes[who.id]!}>
+        <At key={who.id} y={rows[who.id]!}>
           <path
             d={`M${left} 0 H${right}`}
             strokeWidth={4}
@@ -46,7 +46,7 @@ export function Race({ race: { texts, delay }, ...props }: Props & { readonly ra
           </At>
         </At>
       ))}
-      <Text x={(left + right) / 2} y={lanes[first]! - size} text="time →" size={size} hue="gray" />
+      <Text x={(left + right) / 2} y={rows[first]! - size} text="time →" size={size} hue="gray" />
       <Arrow from={placeOf(first, 0)} to={placeOf(second, delay)} gap={11} width={1.5} isDashed />
       {texts.map(({ from, to, sent, arrives }) => (
         <Arrow

@@ -14,7 +14,7 @@ interface Props {
 }
 
 /** Draws the tray in a width that is centered on the origin. */
-export function Patience({ facts: { threads, timeout }, width, time }: Props) {
+export function Timeout({ facts: { threads, timeout }, width, time }: Props) {
   const lengthOf = (duration: number) => (width * Math.min(duration, LONGEST)) / LONGEST;
   const [oldest] = threads.filter((one) => one !== null).toSorted((a, b) => a.began - b.began);
   const tray = { ...BAR, x: -width / 2, width: lengthOf(timeout) };
