@@ -46,6 +46,15 @@ test("in an exercise, a drag is one move, which can fail or win", async ({ page 
     await expect(moves).toHaveCount(1);
     await page.evaluate(() => window.netsplit.seek(6_800_001));
   };
+  // Restarting the exercise in the middle of a drag discards that drag.
+  const held = await thumbOf(page, "clock n2");
+  await dragWithMouse(page, held, { x: held.x + 50, y: held.y });
+  await page.keyboard.press("t");
+  await page.evaluate(() => window.netsplit.ready);
+  await page.mouse.up();
+  await page.evaluate(() => window.netsplit.ready);
+  await expect(moves).toHaveCount(0);
+
   await windAndFinish(-25);
   await expect(reader.caption).toContainText("Right direction");
   await reader.button("Rewind").click();
@@ -91,7 +100,10 @@ test("a typed answer plays out as the choice that has its numbers", async ({ pag
 
   // The digit keys must not pick a choice that is hidden.
   await reader.text.press("3");
+  await answer("6.1", "1");
+  await expect(reader.caption).toContainText("That only ties");
   await answer("6.1", "4");
+  await expect(reader.caption).toContainText("What’s its stamp?");
   await expect(choices).toContainText("Not quite");
   await answer("1.8", "1");
   await expect(page.getByText(/^Violated/)).toBeVisible();

@@ -4,6 +4,7 @@ import { fills, textAround } from "./blanks.ts";
 test("a label has a blank for each of its numbers", () => {
   expect(textAround("(2,0,1)")).toEqual(["(", ",", ",", ")"]);
   expect(textAround("6.1 s #5")).toEqual(["", " s #", ""]);
+  expect(textAround("n12 gets 3")).toEqual(["n12 gets ", ""]);
 });
 
 test.each([

@@ -1,7 +1,7 @@
 /** Turns the label of a role-play's choice into a form with a blank for each number. */
 
-/** A comma separates two numbers, as in a vector, so a label can't use it to group digits. */
-const NUMBER = /\d+(?:\.\d+)?/g;
+/** A comma separates two numbers, as in a vector, so a label can't use it to group digits. An ID such as `n2` isn't a number. */
+const NUMBER = /(?<![A-Za-z\d])\d+(?:\.\d+)?/g;
 
 export function numbersIn(label: string): string[] {
   return label.match(NUMBER) ?? [];

@@ -38,6 +38,7 @@ const environmentFor = (isForChild: boolean, shown: ShownRun): Environment => ({
   isCutEitherWay: () => isForChild,
   isIntroduced: () => isForChild,
   actionOn: () => null,
+  isOffered: () => false,
   dialFor: () => null,
   emblemUrl(name) {
     expect(existsSync(`public/emblems/${name}.svg`), `the emblem “${name}”`).toBe(true);

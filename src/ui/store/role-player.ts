@@ -44,6 +44,13 @@ export class RolePlayer {
     return this.#rolePlay.decisions[role.decision]?.isTyped === true;
   }
 
+  /** Brings the question back in place of the reply to a wrong choice that played nothing. */
+  dismissReply(): void {
+    const { role } = this.session.state.getState();
+    if (role && role.choice !== null && this.isAsking)
+      this.session.state.setState({ role: { ...role, choice: null } });
+  }
+
   /** Offers the current decision's choices in place of its blanks. */
   showChoices(): void {
     const { role } = this.session.state.getState();

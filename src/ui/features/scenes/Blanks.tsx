@@ -58,6 +58,7 @@ export function Blanks({ choices, tried }: BlanksProps) {
               onChange={({ target }) => {
                 setEntries(entries.with(i, target.value));
                 setWrong(false);
+                player.role!.dismissReply();
               }}
             />
           </Fragment>

@@ -6,7 +6,7 @@ import { followDrag } from "./follow-drag.ts";
 import styles from "./kit.module.css";
 
 interface TokenProps {
-  /** The labels of the choices that it can be carried to. */
+  /** It can be dragged during any decision that has a choice with one of these labels. */
   readonly choices: readonly string[];
   /** The area that can be grabbed, from its top left corner. */
   readonly x: number;
@@ -16,7 +16,9 @@ interface TokenProps {
   readonly children: ReactNode;
 }
 
-/** A shorter drag is a slip of the hand, in CSS pixels. */
+/** Six dots, which are the usual sign for something that can be dragged. */
+const GRIP = [-4, 0, 4].map((y) => `M-2.5 ${y} h0.5 M2 ${y} h0.5`).join(" ");
+/** A drag that is shorter than this chooses nothing, in CSS pixels. */
 const MIN_DRAG = 16;
 /** A drop counts this far outside a choice's area, in CSS pixels. */
 const MARGIN = 10;
@@ -35,9 +37,9 @@ function choiceAt(picture: SVGSVGElement, { x, y }: DOMPoint): SVGElement | unde
  * that choice, and anywhere else they go back. Draw it last, so that it passes over the rest of the picture.
  */
 export function Token({ choices, children, ...area }: TokenProps) {
-  const { actionOn } = useEnvironment();
+  const { isOffered } = useEnvironment();
   const [offset, setOffset] = useState<Point | null>(null);
-  if (!choices.some((label) => actionOn({ type: "choice", label }))) return children;
+  if (!choices.some(isOffered)) return children;
 
   function onPointerDown(event: PointerEvent<SVGGElement>): void {
     if (event.button !== 0) return;
@@ -81,10 +83,7 @@ export function Token({ choices, children, ...area }: TokenProps) {
         <g transform={`translate(${area.x + area.width} ${area.y})`}>
           {!offset && <circle r={10} className={styles.ripple} />}
           <circle r={10} className={styles.thumb} />
-          <path
-            d="M-4 -2 L-6 0 L-4 2 M4 -2 L6 0 L4 2 M-2 -4 L0 -6 L2 -4 M-2 4 L0 6 L2 4"
-            className={styles.arrows}
-          />
+          <path d={GRIP} className={styles.arrows} />
         </g>
       </g>
     </g>

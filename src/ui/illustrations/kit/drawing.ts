@@ -97,6 +97,8 @@ export interface Environment {
   isCutEitherWay(this: void, a: string, b: string): boolean;
   /** Returns what a click on the subject does right now, if anything. */
   actionOn(this: void, subject: Subject): Action | null;
+  /** Returns whether a role-play is waiting for a decision that has this choice, even if the learner has tried it. */
+  isOffered(this: void, label: string): boolean;
   /** Returns the dial for a setting such as `set ttl`, if the learner can change it right now. */
   dialFor(this: void, setting: string, stops?: readonly number[]): Dial | null;
 }

@@ -23,11 +23,17 @@ export function useDials(run: Run): Environment["dialFor"] {
     if (playing) {
       const scale = !exercise?.status?.met && code.exerciseScale(setting, stops, playing, run);
       if (!scale) return null;
+      // A key or a presenter's clicker can end the attempt in the middle of a drag.
+      const isSameAttempt = (): boolean => {
+        const now = player.state.getState();
+        return now.scene === scene && now.exercise?.attempt === exercise!.attempt;
+      };
       return {
         ...scale,
         isLive: false,
         grab: () => void player.exercise.seek(lab.playbackControls.destination),
-        set: (value) => lab.interventions.tryIntervene(`${setting} ${scale.write(value)}`),
+        set: async (value) =>
+          isSameAttempt() && lab.interventions.tryIntervene(`${setting} ${scale.write(value)}`),
       };
     }
     const beat = lesson?.scenes[scene]?.parts[part];
@@ -43,7 +49,8 @@ export function useDials(run: Run): Environment["dialFor"] {
         ...scale,
         isLive: true,
         grab: () => undefined,
-        set: (value) => player.toy.setSlider(id, scale.write(value)),
+        set: async (value) =>
+          player.state.getState().scene === scene && player.toy.setSlider(id, scale.write(value)),
       }
     );
   };

@@ -95,6 +95,7 @@ export function usePageEnvironment(run: Run): [Environment, deciding: string | n
     isCut,
     isCutEitherWay: (a, b) => isCut(a, b) || isCut(b, a),
     actionOn,
+    isOffered: (label) => offered.some(({ text }) => text === label),
     dialFor,
   };
   return [environment, isAsking ? you : null];
