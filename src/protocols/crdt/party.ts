@@ -176,7 +176,7 @@ const TITLES: Readonly<Record<ObjectType, string>> = {
 
 /** Returns the writes in flight between the first two replicas, unless their sender already has one in the race. */
 function newWrites({ writes }: Mail, world: World): Race["writes"] {
-  if (writes.length >= PAIR.length) return [];
+  if (writes.length >= PAIR.length || world.settings.parameters[OBJECT] !== "title") return [];
   return [...world.packets.values()].flatMap(({ from, to, message, sent, arrives }) => {
     const [by, receiver] = [world.nodes[from]!.spec.id, world.nodes[to]!.spec.id];
     if ((message as ReplicaMessage).type !== "Downstream") return [];
