@@ -66,9 +66,6 @@ function Picture({ facts, width, height, time, messages }: PictureProps<Roads>) 
               style={{ fill: "none", stroke: color("gray"), opacity: 0.35 }}
             />
             <Text x={50} y={y - 22} anchor="start" text={inMs(latency)} size={size} />
-            <At x={end + 16} y={y}>
-              {draw(peer)}
-            </At>
             <Wire
               a={hub}
               b={peer}
@@ -87,6 +84,12 @@ function Picture({ facts, width, height, time, messages }: PictureProps<Roads>) 
           </g>
         );
       })}
+      {/* An album's status hangs over the album below it, so the upper ones are drawn last. */}
+      {[...roads.entries()].toReversed().map(([i, { peer, latency }]) => (
+        <At key={peer} x={endOf(latency) + 16} y={row(i + 1)}>
+          {draw(peer)}
+        </At>
+      ))}
       <At x={10} y={row(0)}>
         {draw(hub)}
       </At>

@@ -123,7 +123,10 @@ export function Contents(props: ContentsProps) {
   }));
   const items =
     first === undefined ? rolling : [{ key: "waiting", amount: first, position: 1 }, ...rolling];
+  // The coin that the learner can drag reaches into the pipe next to its own.
+  const isBesideToken = isAsking && next !== undefined && !messages.some(({ id }) => id === next);
   const isCovered = (i: number) =>
+    isBesideToken ||
     items
       .slice(i + 1)
       .some(({ position }) => Math.abs(position - items[i]!.position) * length < radius + 9);

@@ -2,9 +2,11 @@
 import {
   Arrow,
   At,
+  FAINT,
   Handle,
   Head,
   hueOf,
+  SURFACE,
   Text,
   useEnvironment,
   type Point,
@@ -12,16 +14,34 @@ import {
 
 export const FAN_OUT = "set fan-out";
 
+interface FanOutProps {
+  readonly pitch: number;
+  readonly size: number;
+  /** Puts the row on a plate, for a picture whose arrows pass behind it. */
+  readonly hasPlate?: boolean;
+}
+
 /** Draws the row to the right of the origin, and nothing unless the learner can change the fan-out. */
-export function FanOut({ pitch, size }: { readonly pitch: number; readonly size: number }) {
+export function FanOut({ pitch, size, hasPlate }: FanOutProps) {
   const { dialFor, isForChild } = useEnvironment();
   const dial = dialFor(FAN_OUT);
   if (!dial) return null;
   const { value, stops } = dial;
   const [contact, round] = isForChild ? ["call", "turn"] : ["peer", "round"];
   const above = (slot: number): Point => [slot * pitch, -size / 2 - 2];
+  const labelX = (stops.at(-1)! + 0.5) * pitch + 18;
   return (
     <>
+      {hasPlate && (
+        <rect
+          x={-size}
+          y={-size / 2 - 24}
+          width={labelX + size + 68}
+          height={size + 32}
+          rx={10}
+          style={{ fill: SURFACE, stroke: FAINT }}
+        />
+      )}
       <Head look={0} size={size} mood="happy" />
       {stops.map((slot) => (
         <At key={slot} opacity={slot <= value ? 1 : 0.2}>
@@ -38,7 +58,7 @@ export function FanOut({ pitch, size }: { readonly pitch: number; readonly size:
         </At>
       ))}
       <Text
-        x={(stops.at(-1)! + 0.5) * pitch + 18}
+        x={labelX}
         y={-4}
         anchor="start"
         text={`${value} ${contact}${value > 1 ? "s" : ""}\nper ${round}`}
