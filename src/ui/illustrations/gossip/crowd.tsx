@@ -20,7 +20,7 @@ import {
   type Point,
 } from "../kit/index.ts";
 import { FanWithPhone } from "./parts/Fan.tsx";
-import { FanOut } from "./parts/FanOut.tsx";
+import { FAN_OUT, FanOut } from "./parts/FanOut.tsx";
 import { ORDER, placesOf } from "./parts/places.ts";
 
 type Props = PictureProps<Crowd>;
@@ -69,7 +69,7 @@ function Trace(props: { call: Call; isNamed: boolean; from: Point; to: Point; be
 /** Draws the messages that have ended, and then the ones in flight. */
 function Messages(props: Props) {
   const { facts, messages } = props;
-  const { you } = useEnvironment();
+  const { you, dialFor } = useEnvironment();
   const { path, cx, cy } = placesOf(props);
   const focus = you ?? facts.focus;
   const matters = ({ from, to }: { from: string; to: string }) =>
@@ -116,7 +116,7 @@ function Messages(props: Props) {
       {hasCount && (
         <Chip
           x={cx}
-          y={cy}
+          y={dialFor(FAN_OUT) ? cy - 24 : cy}
           text={`Round ${roundAt(props)}: ${wasted} of ${calls.length} wasted`}
           size={props.width > 500 ? 17 : 13}
         />
@@ -236,7 +236,7 @@ function Picture(props: Props) {
       })}
       <Messages {...props} />
       <At x={cx - (width > 500 ? 180 : 110)} y={cy + 0.35 * iy}>
-        <FanOut pitch={width > 500 ? 66 : 36} size={width > 500 ? 34 : 17} />
+        <FanOut pitch={width > 500 ? 66 : 36} size={width > 500 ? 34 : 17} hasPlate />
       </At>
     </g>
   );

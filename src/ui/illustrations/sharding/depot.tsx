@@ -281,7 +281,8 @@ function Picture(props: PictureProps<Depot>) {
       {link("dir", "c1", [directory + 10, aliceY + 10], [aliceX - alice / 2, aliceY + 10], true)}
       {isPair &&
         link("s2", "s3", [xOf(0) + boothWidth / 2, 54], [xOf(1) - boothWidth / 2, 54], true)}
-      {(isWide || (isPair && !you)) &&
+      {!write &&
+        (isWide || (isPair && !you)) &&
         (isWide ? (
           <Speech id="c1" x={aliceX + 32} y={aliceY - 4} side="right" max={116} />
         ) : (
