@@ -64,7 +64,7 @@ export function Blanks({ choices, tried }: BlanksProps) {
           </Fragment>
         ))}
         {around.at(-1)}
-        <output>{isWrong && "Not quite. Try again."}</output>
+        {isWrong && <small role="alert">Not quite. Try again.</small>}
       </span>
       <div className={bar.steps}>
         <button type="submit" className={bar.next}>
