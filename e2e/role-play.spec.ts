@@ -16,7 +16,7 @@ test("a wrong choice shows its consequence, and the right ones earn a star", asy
   // A wrong choice that has no run of its own leaves the others open.
   await choose("Hold it back");
   await expect(reader.caption).toContainText("nothing to wait for");
-  await expect(reader.button("Hold it back")).toBeDisabled();
+  await expect(page.getByRole("button", { name: "Hold it back", exact: true })).toBeDisabled();
   expect(await axeViolations(page)).toEqual([]);
   await choose("Deliver it");
   await choose("Continue");
@@ -26,7 +26,7 @@ test("a wrong choice shows its consequence, and the right ones earn a star", asy
   await choose("Deliver it");
   await expect(page.getByText("Violated: “Causal delivery”")).toBeVisible();
   await choose("Try again");
-  await expect(reader.button("Hold it back")).toBeVisible();
+  await expect(page.getByRole("button", { name: "Hold it back", exact: true })).toBeVisible();
   expect((await lab.state()).hash).toBe(before.hash);
   await choose("Hold it back");
   await expect(reader.button("Continue")).toBeVisible();
@@ -53,7 +53,7 @@ test("a role-play ends when the learner goes back or switches to the child's sto
   await reader.button("Back to lesson").click();
   await expect(choices).toHaveCount(0);
   await reader.button("Your turn").click();
-  await expect(reader.button("Hold it back")).toBeVisible();
+  await expect(page.getByRole("button", { name: "Hold it back", exact: true })).toBeVisible();
   await reader.setLevel("Like I’m five");
   await expect(choices).toHaveCount(0);
   expect(lab.consoleErrors).toEqual([]);
