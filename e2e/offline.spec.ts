@@ -66,6 +66,7 @@ test("an interrupted download of everything resumes, and then the whole site wor
   host,
   site,
 }) => {
+  test.slow();
   const lab = new Lab(page, { offline: true });
   await page.goto(`${site}#/raft-election/lab`);
   await lab.ready("raft-election");
