@@ -214,7 +214,7 @@ export class Host {
       from === "start" ? null : arrived ? replayWarning(script, scenario, run) : stopped;
     if (withTraffic) {
       startTraffic(run);
-      if (script.until !== undefined && !continues(scenario, run)) {
+      if (script.until !== undefined && !continues(run)) {
         const fresh = formatScript(emptyScript(scenario.id, script.seed));
         const reply = await this.open({ type: "open", script: fresh, withTraffic });
         return reply.type === "opened" ? { ...reply, notice: RUN_HAS_ENDED } : reply;

@@ -4,11 +4,11 @@ import { testSize } from "../../tools/vite/test-tiers.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import type { SceneLesson } from "../sdk/teaching/scenes.ts";
 import { splitIntoSegments } from "../sdk/teaching/stops.ts";
-import { Run } from "../sim/run.ts";
 import { formatScript } from "../sim/script-text.ts";
 import { parseActions, parseScript } from "../sim/script.ts";
 import { SECOND, type Micros } from "../sim/time.ts";
 import { scriptSchemaOf } from "../sim/script-schema.ts";
+import { withoutEnd } from "./change-script.ts";
 import { rowsIn } from "./messages/activity.ts";
 import { nextRequest } from "./messages/click-request.ts";
 import { nextSuggestion } from "./messages/situation.ts";
@@ -47,12 +47,13 @@ function activitySince(session: LabSession, from: number): number {
  */
 function entriesOf(scenario: LessonScenario, text: string, opens: Micros): ReadonlySet<string> {
   const script = parseScript(text, scriptSchemaOf(scenario));
-  const ends = script.until ?? 0;
-  const run = new Run(scenario, script);
-  const entries = [opens, ends].map((time) => {
-    run.seek(time);
-    return formatScript(run.record());
-  });
+  const entries = [opens, script.until ?? 0].map((until) =>
+    formatScript({
+      ...withoutEnd(script),
+      steps: script.steps.filter(({ at }) => at <= until),
+      until,
+    }),
+  );
   return new Set(entries);
 }
 

@@ -2,11 +2,12 @@
  * Makes sure that messages are flowing when the lab opens. It does so with ordinary commands that appear in the run's
  * script.
  */
-import { ActionError, Run } from "../sim/run.ts";
+import { ActionError, type Run } from "../sim/run.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { parseActions, ScriptError } from "../sim/script.ts";
 import { SECOND } from "../sim/time.ts";
 import { scriptSchemaOf } from "../sim/script-schema.ts";
+import type { World } from "../sim/world.ts";
 
 /** If no message or request is sent for this long, the run is considered finished. In simulated µs. */
 const MAX_SILENCE = 5 * SECOND;
@@ -42,11 +43,12 @@ export function startTraffic(run: Run<LessonScenario>): void {
 }
 
 /** Plays a copy of the run a few seconds past the playhead, and returns whether any node sends a message or makes a request. */
-export function continues(scenario: LessonScenario, run: Run<LessonScenario>): boolean {
-  const copy = new Run(scenario, run.scriptOf(run.branch.id));
-  copy.seek(run.time);
-  const count = ({ world }: Run<LessonScenario>): number =>
-    world.counters.sent + world.counters.calls;
-  copy.seek(run.time + MAX_SILENCE, () => count(copy) > count(run));
-  return count(copy) > count(run);
+export function continues(run: Run<LessonScenario>): boolean {
+  const copy = run.replay(
+    () => true,
+    () => undefined,
+  );
+  const count = ({ counters }: World): number => counters.sent + counters.calls;
+  while (copy.step(run.time + MAX_SILENCE)) if (count(copy.world) > count(run.world)) return true;
+  return false;
 }

@@ -242,17 +242,31 @@ function formatLines(lines: readonly Line[]): string {
  * formatted as text. Only whole words match, and differences in spacing are ignored.
  */
 export function matchesClaim(line: string, claim: string): boolean {
-  // Most lines lack even the claim's first word, and checking that is much cheaper than normalizing both texts.
-  if (!line.includes(/\w+/.exec(claim)?.[0] ?? "")) return false;
-  const [text, ...parts] = [line, ...claim.split(/, |: (?=\w+=)/)].map((text) =>
-    text.replace(/\s+/g, " ").replaceAll(" :", ":").trim(),
-  ) as [string, ...string[]];
+  // Most lines lack one of the claim's words, and checking that is much cheaper than normalizing the line.
+  const { words, parts } = parseClaim(claim);
+  if (!words.every((word) => line.includes(word))) return false;
+  const text = normalize(line);
   return parts.every((part) => {
     let at = text.indexOf(part);
     while (at >= 0 && !(isEdge(text, at) && isEdge(text, at + part.length)))
       at = text.indexOf(part, at + 1);
     return at >= 0;
   });
+}
+
+const normalize = (text: string): string => text.replace(/\s+/g, " ").replaceAll(" :", ":").trim();
+
+const MAX_PARSED_CLAIMS = 1_000;
+/** Each claim is compared with thousands of lines, so it's parsed only once. */
+const parsedClaims = new Map<string, Readonly<Record<"words" | "parts", readonly string[]>>>();
+
+function parseClaim(claim: string) {
+  if (!parsedClaims.has(claim)) {
+    if (parsedClaims.size >= MAX_PARSED_CLAIMS) parsedClaims.clear();
+    const parts = claim.split(/, |: (?=\w+=)/).map(normalize);
+    parsedClaims.set(claim, { words: claim.match(/\w+/g) ?? [], parts });
+  }
+  return parsedClaims.get(claim)!;
 }
 
 /** Returns whether `text` can be split at the index `at` without cutting a word in two. */

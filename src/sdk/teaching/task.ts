@@ -80,17 +80,14 @@ export class ForecastObserver {
   readonly #conditions: readonly Condition[];
 
   constructor(
-    private readonly forecast: readonly Prediction[],
+    forecast: readonly Prediction[],
     private readonly scenario: LessonScenario,
   ) {
     this.#conditions = forecast.map(({ event }) => new Condition(event));
   }
 
   observe(event: TraceEvent): void {
-    const { time } = event;
-    // Formatting an event is slow, and most events are outside every window.
-    if (this.forecast.some(({ event: { after, before } }) => after <= time && time < before))
-      observeAll(this.#conditions, event, this.scenario);
+    observeAll(this.#conditions, event, this.scenario);
   }
 
   /** Whether each event has happened, in the order of the forecast. */
@@ -110,10 +107,15 @@ class Condition {
     return this.#reached === this.sequence.events.length;
   }
 
-  observe(time: Micros, spellings: readonly string[]): void {
-    const { events, after, before = Infinity } = this.sequence;
-    const next = events[this.#reached];
-    if (next === undefined || time < after || time >= before) return;
+  /** Returns whether an event at this time could be the next one of the sequence. */
+  isWaitingAt(time: Micros): boolean {
+    const { after, before = Infinity } = this.sequence;
+    return !this.occurred && after <= time && time < before;
+  }
+
+  /** Call this only while the condition is waiting. */
+  observe(spellings: readonly string[]): void {
+    const next = this.sequence.events[this.#reached]!;
     if (spellings.some((text) => matchesClaim(text, next))) this.#reached++;
   }
 }
@@ -123,9 +125,11 @@ function observeAll(
   event: TraceEvent,
   scenario: LessonScenario,
 ): void {
-  if (conditions.length === 0) return;
-  const spellings = spellingsOf(event, scenario);
-  for (const condition of conditions) condition.observe(event.time, spellings);
+  // Formatting an event is slow, so it waits until a condition needs it.
+  let spellings: readonly string[] | undefined;
+  for (const condition of conditions)
+    if (condition.isWaitingAt(event.time))
+      condition.observe((spellings ??= spellingsOf(event, scenario)));
 }
 
 /**

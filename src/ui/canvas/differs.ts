@@ -14,6 +14,7 @@ export function differs(a: Scene, b: Scene): boolean {
     a.hashRing !== b.hashRing ||
     a.nameOf !== b.nameOf ||
     a.quiet !== b.quiet ||
+    a.isHidden !== b.isHidden ||
     a.network !== b.network ||
     !sameList(a.dropped, b.dropped) ||
     a.trails !== b.trails ||

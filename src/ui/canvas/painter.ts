@@ -94,7 +94,9 @@ export class Painter {
       before.hashRing?.keys.length !== scene.hashRing?.keys.length
     )
       for (const part of loadMissingParts(scene)) void this.awaitPart(part);
-    if (before) this.addPulses(before, scene);
+    // A hidden scene isn't drawn, so the canvas is out of date until the next visible scene has been drawn.
+    if (scene.isHidden) this.canvas.style.opacity = "0";
+    else if (before) this.addPulses(before, scene);
     this.dropAnimations.notice(scene.dropped, this.updated);
     const changed = before === null || differs(before, scene);
     if (changed) this.dirty = true;
@@ -239,7 +241,7 @@ export class Painter {
     const { scene, beforeFrame } = this;
     this.beforeFrame = null;
     beforeFrame?.();
-    if (!scene || !this.plan) return this.stopLoop();
+    if (!scene || scene.isHidden || !this.plan) return this.stopLoop();
     if (this.taps.answering) {
       this.stopLoop();
       return this.taps.after(() => this.startLoop());
@@ -286,7 +288,8 @@ export class Painter {
 
   private draw(now: number): void {
     const { scene, plan, palette } = this;
-    if (!scene || !plan || !palette) return;
+    if (!scene || scene.isHidden || !plan || !palette) return;
+    this.canvas.style.opacity = "";
     const steps = scene.reducedMotion ? STEPS.messages : null;
     const time = this.timeAt(now, scene);
     this.ghosts = this.dropAnimations.ghosts(scene, plan, now);

@@ -94,7 +94,7 @@ export interface Scene {
   readonly lagging?: boolean;
   /** Whether the user is dragging the playhead, which shows transitions as playback does. */
   readonly scrubbing?: boolean;
-  /** Whether a figure has replaced the canvas, which then downloads nothing. */
+  /** Whether a figure has replaced the canvas, which then downloads and draws nothing. */
   readonly isHidden?: boolean;
   /** The URL of the folder that has the emblems, ending in a slash. */
   readonly emblemFolder: string;

@@ -14,13 +14,26 @@ import { useDials } from "./use-dials.ts";
 
 let ruler: CanvasRenderingContext2D | undefined;
 let family = "";
+/** Text widths by font and text. A picture measures all of its labels again in every frame. */
+const widths = new Map<string, number>();
+const MAX_CACHED = 5_000;
+
+function createRuler(): CanvasRenderingContext2D {
+  family = getComputedStyle(document.body).fontFamily;
+  // The first picture renders before it subscribes, so this listener runs before any picture renders again.
+  document.fonts.addEventListener("loadingdone", () => widths.clear());
+  return document.createElement("canvas").getContext("2d")!;
+}
 
 function measureText(text: string, size: number, weight: number): number {
-  ruler ??= document.createElement("canvas").getContext("2d")!;
-  family ||= getComputedStyle(document.body).fontFamily;
-  const font = `${weight} ${size}px ${family}`;
-  if (ruler.font !== font) ruler.font = font;
-  return ruler.measureText(text).width;
+  const key = `${weight} ${size} ${text}`;
+  if (!widths.has(key)) {
+    if (widths.size >= MAX_CACHED) widths.clear();
+    ruler ??= createRuler();
+    ruler.font = `${weight} ${size}px ${family}`;
+    widths.set(key, ruler.measureText(text).width);
+  }
+  return widths.get(key)!;
 }
 
 /** Renders the component again when a font has loaded, because text then has other widths. */
