@@ -73,18 +73,25 @@ export default defineConfig({
       { extends: true, test: { name: "isolated", include: MOCKING } },
       {
         extends: true,
+        // React's development build records a stack trace for every element, which makes drawing five times slower.
+        oxc: { jsx: { development: false } },
         test: {
           name: "slow",
           isolate: false,
-          env: { NETSPLIT_TIER: "slow" },
+          env: { NETSPLIT_TIER: "slow", NODE_ENV: "production" },
           include: [SLOW, ...findSizedTests()],
           exclude: NOT_TESTS,
         },
       },
     ],
     reporters: ["default", noSkips()],
-    // Simulations create a lot of short-lived garbage. In a large young generation, it dies before it has to be copied.
-    execArgv: ["--min-semi-space-size=64", "--max-semi-space-size=64"],
+    execArgv: [
+      // Simulations create a lot of short-lived garbage. In a large young generation, it dies before it has to be copied.
+      "--min-semi-space-size=64",
+      "--max-semi-space-size=64",
+      // V8 compiles the simulator again for each protocol. With less inlining, that takes half as long.
+      "--max-inlined-bytecode-size-cumulative=150",
+    ],
     setupFiles: ["tools/vite/property-seed.ts"],
     // Use every core. By default, Vitest leaves one free.
     maxWorkers: "100%",

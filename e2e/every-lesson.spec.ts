@@ -2,13 +2,19 @@
  * Runs the same browser checks on every lesson. New lessons are found automatically from their folders. The lesson
  * player itself is tested in `scenes.spec.ts`. Each lesson's claims, solutions, and rules are tested without a browser.
  */
+import { existsSync } from "node:fs";
 import { expect, test, type Page } from "@playwright/test";
 import type { SceneLesson } from "../src/sdk/teaching/scenes.ts";
+import { checkFinalChallenge } from "./lesson-steps/final-challenge.ts";
+import { checkLabPicture } from "./lesson-steps/lab-picture.ts";
+import { checkToys } from "./lesson-steps/toys.ts";
+import { challengeFileOf } from "./pages/final-challenge.ts";
 import { findUnreachableMoves } from "./pages/illustrations.ts";
 import { Lab } from "./pages/lab.ts";
 import { expectPhoneFirstScreen, expectQuietFirstScreen } from "./pages/lab-checks.ts";
 import { expectLegible, expectLegibleCloseUps, SCREENS } from "./pages/legibility.ts";
 import { LESSONS } from "./pages/lessons.ts";
+import { setPainting } from "./pages/painting.ts";
 import { Reader, scenesOf } from "./pages/reader.ts";
 import { axeViolations } from "./pages/scan.ts";
 
@@ -25,9 +31,13 @@ const SAMPLE = process.env["NETSPLIT_ALL_STEPS"]
 
 async function expectLegibleBeat(page: Page, where: string): Promise<void> {
   // A beat can show a figure in place of the canvas, which then stays behind it and is inert.
-  if (await page.evaluate(() => !document.querySelector("#stage [inert] canvas")))
-    await expectLegible(page, where);
-  else await expect(page.locator("#stage [data-canvas][inert]")).toHaveCSS("opacity", "0");
+  const inertOpacity = await page.evaluate(() => {
+    const canvas = document.querySelector("#stage [data-canvas][inert]");
+    return canvas && getComputedStyle(canvas).opacity;
+  });
+  if (inertOpacity === null) await expectLegible(page, where);
+  else if (inertOpacity !== "0")
+    await expect(page.locator("#stage [data-canvas][inert]")).toHaveCSS("opacity", "0");
   await expectLegibleCloseUps(page, where);
 }
 
@@ -101,6 +111,7 @@ for (const lesson of LESSONS) {
       await test.step("has no accessibility violations", async () =>
         expect(await axeViolations(page)).toEqual([]));
     await page.emulateMedia({ colorScheme: "light" });
+    await setPainting(page, false);
 
     await test.step("can be read to the end with one key, and every beat is legible", () =>
       read(reader, scenes, (caption) => expectLegibleBeat(page, `on a laptop: ${caption}`)));
@@ -119,7 +130,9 @@ for (const lesson of LESSONS) {
     await test.step("its lab matches the approved screenshot", async () => {
       await lab.open(lesson);
       await lab.goTo(6);
+      await setPainting(page, true);
       await expect(lab.canvas).toHaveScreenshot(`${lesson}.png`);
+      await setPainting(page, false);
     });
 
     await test.step("its lab opens with a quiet first screen", () => expectQuietFirstScreen(lab));
@@ -148,7 +161,7 @@ for (const lesson of LESSONS) {
       for (const [s, { parts }] of scenes.scenes.entries()) {
         for (const [b, { caption }] of parts.filter((part) => part.type === "beat").entries()) {
           const beat = `${s + 1}.${b + 1}`;
-          await page.evaluate((hash) => (location.hash = hash), `#/${lesson}?scene=${beat}`);
+          await reader.goTo(lesson, beat);
           await reader.waitForBeat(caption);
           await expectLegibleBeat(page, `beat ${beat} on a phone`);
         }
@@ -160,10 +173,7 @@ for (const lesson of LESSONS) {
         await page.setViewportSize(SCREENS[screen]);
         for (const [s, { turn }] of scenes.scenes.entries()) {
           if (!turn) continue;
-          await page.evaluate(
-            (hash) => (location.hash = hash),
-            `#/${lesson}?scene=${s + 1}.exercise`,
-          );
+          await reader.goTo(lesson, `${s + 1}.exercise`);
           await expect(reader.text.getByRole("group", { name: "Tools" })).toBeAttached();
           await page.evaluate(() => window.netsplit.ready);
           await expectLegibleBeat(page, `the start of exercise ${s + 1} on a ${screen}`);
@@ -191,18 +201,24 @@ for (const lesson of LESSONS) {
         await page.setViewportSize(SCREENS[screen]);
         for (const [s, { rolePlay }] of scenes.scenes.entries()) {
           if (!rolePlay) continue;
-          await page.evaluate(
-            (hash) => (location.hash = hash),
-            `#/${lesson}?scene=${s + 1}.exercise`,
-          );
+          await reader.goTo(lesson, `${s + 1}.exercise`);
           await reader.playRole(rolePlay, (step) =>
             expectLegibleBeat(page, `role-play ${s + 1} on a ${screen}, ${step}`),
           );
-          await page.evaluate((hash) => (location.hash = hash), `#/${lesson}?scene=start`);
+          await reader.goTo(lesson, "start");
           await reader.waitForBeat(scenes.opening.caption);
         }
       }
     });
+
+    await page.setViewportSize(SCREENS.laptop);
+    await checkToys(reader, lesson, scenes);
+    if (existsSync(challengeFileOf(lesson)))
+      await test.step("its final challenge fails the initial plan, and gives gold to the best one", () =>
+        checkFinalChallenge(reader, lesson));
+    if (existsSync(`src/ui/illustrations/${lesson}`))
+      await test.step("its lab's picture shows a crash, and stays legible", () =>
+        checkLabPicture(lab, lesson));
     expect(lab.consoleErrors).toEqual([]);
   });
 }

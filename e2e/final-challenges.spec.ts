@@ -1,53 +1,13 @@
-/** Tests final challenges. Every plan of every challenge is tested without a browser. */
-import { existsSync, readFileSync } from "node:fs";
+/**
+ * Tests how final challenges are played. `every-lesson.spec.ts` wins each one, and every plan of every challenge is
+ * tested without a browser.
+ */
 import { expect, test, type Page } from "@playwright/test";
-import { readFinalChallengeFile } from "../tools/vite/lessons.ts";
 import { swipe } from "./pages/drag.ts";
-import { Lab } from "./pages/lab.ts";
-import { expectLegibleCloseUps, SCREENS } from "./pages/legibility.ts";
-import { LESSONS } from "./pages/lessons.ts";
+import { choose, option } from "./pages/final-challenge.ts";
+import { SCREENS } from "./pages/legibility.ts";
 import { Reader } from "./pages/reader.ts";
 import { axeViolations } from "./pages/scan.ts";
-
-const fileOf = (lesson: string): string => `src/lessons/${lesson}/final-challenge.md`;
-
-const option = (page: Page, question: string, name: string) =>
-  page
-    .getByRole("group", { name: question, exact: true })
-    .getByRole("radio", { name, exact: true });
-
-/** Picks an option for each question, by their labels. */
-async function choose(page: Page, lesson: string, labels: readonly string[]): Promise<void> {
-  const { questions } = readFinalChallengeFile(fileOf(lesson));
-  for (const [i, { label }] of questions.entries()) await option(page, label, labels[i]!).check();
-}
-
-async function runPlan(reader: Reader): Promise<void> {
-  await reader.button("Run my plan").click();
-  await expect(reader.button("Watch again")).toBeVisible();
-}
-
-for (const lesson of LESSONS.filter((id) => existsSync(fileOf(id))))
-  test(`${lesson}: the initial plan gets a hint, and the best one wins gold`, async ({ page }) => {
-    const lab = new Lab(page);
-    const reader = new Reader(page);
-    await page.emulateMedia({ reducedMotion: "reduce" });
-    await page.goto(`./#/${lesson}?scene=final`);
-    await runPlan(reader);
-    await expect(page.locator("[data-outcome=failed]")).toBeVisible();
-    await expectLegibleCloseUps(page, "failed, on a laptop");
-
-    // The best plan is on the fourth line, followed by its score.
-    const golden = readFileSync(`src/lessons/${lesson}/golden/plans.golden.txt`, "utf8");
-    const [, plan, score] = /^ +(.+): (.+) \(gold\)$/.exec(golden.split("\n")[3]!)!;
-    await page.setViewportSize(SCREENS.phone);
-    await choose(page, lesson, plan!.split(" | "));
-    await runPlan(reader);
-    await expect(reader.caption).toContainText("Gold!");
-    await expect(reader.caption).toContainText(score!);
-    await expectLegibleCloseUps(page, "gold, on a phone");
-    expect(lab.consoleErrors).toEqual([]);
-  });
 
 test("a learner improves a plan, and keeps the medal after a reload", async ({ page }) => {
   const reader = new Reader(page);

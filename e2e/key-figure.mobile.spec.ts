@@ -2,8 +2,8 @@
 import { expect, test } from "@playwright/test";
 import { formatPosition } from "../src/ui/store/scene-positions.ts";
 import { LESSONS } from "./pages/lessons.ts";
+import { setPainting } from "./pages/painting.ts";
 import { Reader, scenesOf } from "./pages/reader.ts";
-import { visit } from "./pages/visit.ts";
 
 /**
  * Runs in the page. Returns how many pixels of the first figure are cut off by the screen or by a box that clips or
@@ -32,7 +32,8 @@ function pixelsCutOff(): number {
   return worst;
 }
 
-test.use({ serviceWorkers: "block" });
+// The layout is the same at any pixel density, and a lower one is faster to draw.
+test.use({ serviceWorkers: "block", deviceScaleFactor: 1 });
 
 for (const id of LESSONS) {
   const lesson = scenesOf(id);
@@ -53,8 +54,10 @@ for (const id of LESSONS) {
     const reader = new Reader(page);
     await page.setViewportSize({ width: 375, height: 667 });
     await page.emulateMedia({ reducedMotion: "reduce" });
-    for (const { at, caption } of stops) {
-      await visit(page, `#/${id}?scene=${at}`);
+    await page.goto(`./#/${id}?scene=${stops[0]!.at}`);
+    await setPainting(page, false);
+    for (const [i, { at, caption }] of stops.entries()) {
+      if (i > 0) await reader.goTo(id, at);
       await reader.waitForBeat(caption);
       // Wait for the figure to be drawn and fitted.
       await page.evaluate(

@@ -43,7 +43,7 @@ export function findIllustrationProblems(page: Page): Promise<string[]> {
             return { ...part, size, ink, name: `“${part.element.textContent}”` };
           });
         /** Returns a test for what a part paints at a point. It reads the style once, because that's the slow part. */
-        const probeOf = ({ element, style, box, order }: (typeof parts)[number]) => {
+        const probeOf = ({ element, style, box }: (typeof parts)[number], ink: DOMRect) => {
           const inverse = element.getScreenCTM()!.inverse();
           const width = style.stroke === "none" ? 0 : Number.parseFloat(style.strokeWidth);
           const isFilled = style.fill !== "none" && Number(style.fillOpacity) > 0.2;
@@ -60,19 +60,29 @@ export function findIllustrationProblems(page: Page): Promise<string[]> {
             if (width > 0 && shape.isPointInStroke(local)) return width < 14 ? "line" : "fill";
             return isFilled && shape.isPointInFill(local) ? "fill" : null;
           };
-          return { order, paintAt };
+          // Exact tests are slow, and most text is on a card. If a convex shape has all four corners of the text inside
+          // its solid outline, it has the whole text there.
+          const isInside = (x: number, y: number): boolean => {
+            const local = new DOMPoint(x, y).matrixTransform(inverse);
+            return shape!.isPointInFill(local) && !(width > 0 && shape!.isPointInStroke(local));
+          };
+          const surrounds =
+            ["rect", "circle", "ellipse"].includes(element.tagName) &&
+            style.strokeDasharray === "none" &&
+            [ink.left, ink.right].every((x) => isInside(x, ink.top) && isInside(x, ink.bottom));
+          return { paintAt: surrounds ? () => (isFilled ? "fill" : null) : paintAt };
         };
         const found = texts.flatMap(({ ink, size, name, order }) => {
           const padded = new DOMRect(ink.x - 8, ink.y - 8, ink.width + 16, ink.height + 16);
           const topFirst = parts
             .filter((part) => intersect(padded, part.box) && part.element.tagName !== "text")
-            .map(probeOf)
             .toReversed();
+          const probes: ReturnType<typeof probeOf>[] = [];
           const culprits: string[] = [];
           for (let x = ink.left; x < ink.right; x += 3)
             for (const y of [ink.top + 1, ink.top + ink.height / 2, ink.bottom - 1])
-              for (const part of topFirst) {
-                const paint = part.paintAt(x, y);
+              for (const [i, part] of topFirst.entries()) {
+                const paint = (probes[i] ??= probeOf(part, ink)).paintAt(x, y);
                 if (paint === null) continue;
                 if (part.order > order) culprits.push("covered");
                 else if (paint === "line") culprits.push("crossed by a line");

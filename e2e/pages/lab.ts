@@ -40,6 +40,22 @@ export class Lab {
     await this.goTo(0);
   }
 
+  /** Opens a lesson's lab as `open` does, and switches to its illustration. */
+  async openPicture(lesson: string): Promise<void> {
+    await this.open(lesson);
+    await this.button("Show picture").click();
+    await expect(this.picture).toHaveCount(1);
+  }
+
+  /** The illustration that is shown in place of the canvas. */
+  get picture(): Locator {
+    return this.page.locator("#stage > * [data-illustration]:visible");
+  }
+
+  async statusOf(id: string): Promise<string | undefined> {
+    return (await this.state()).nodes.find((node) => node.id === id)?.status;
+  }
+
   async ready(lesson: string): Promise<void> {
     await expect.poll(async () => (await this.state())?.scenario).toBe(lesson);
     await this.page.evaluate(() => window.netsplit.ready);

@@ -54,10 +54,10 @@ function findCloseUpProblems(page: Page): Promise<string[]> {
 
 /** Fails the test, without ending it, if a close-up or an illustration is hard to read or has a broken picture. */
 export async function expectLegibleCloseUps(page: Page, where: string): Promise<void> {
+  const find = async () =>
+    (await Promise.all([findCloseUpProblems(page), findIllustrationProblems(page)])).flat();
+  if ((await find()).length === 0) return;
   await expect
-    .soft(async () => {
-      expect(await findCloseUpProblems(page)).toEqual([]);
-      expect(await findIllustrationProblems(page)).toEqual([]);
-    }, where)
+    .soft(async () => expect(await find()).toEqual([]), where)
     .toPass({ timeout: 10_000, intervals: [50, 100, 250] });
 }

@@ -64,6 +64,11 @@ export class Reader {
     return this.page.getByRole("button", { name });
   }
 
+  /** Follows a link to a position in a lesson, such as `2.3` or `final`. The app must be open. */
+  async goTo(lesson: string, position: string): Promise<void> {
+    await this.page.evaluate((hash) => (location.hash = hash), `#/${lesson}?scene=${position}`);
+  }
+
   async setLevel(name: string): Promise<void> {
     await this.page.getByRole("radio", { name }).check();
   }
@@ -95,6 +100,19 @@ export class Reader {
     }
   }
 
+  /**
+   * Waits until an element that matches a CSS selector has this text. An assertion that has to wait takes a snapshot of
+   * the page after each attempt, which is slow in a loop over every lesson.
+   */
+  private async waitForText(selector: string, text: string): Promise<void> {
+    await this.page.waitForFunction(
+      ([all, wanted]) =>
+        [...document.querySelectorAll(all)].some((one) => one.textContent.trim() === wanted),
+      [selector, text] as const,
+      { timeout: BEAT_TIMEOUT, polling: 20 },
+    );
+  }
+
   /** Enters moves in the open exercise, and goes to just after `ends`, in simulated µs. */
   async attempt(moves: readonly string[], ends: number): Promise<void> {
     await this.page.evaluate(
@@ -109,6 +127,7 @@ export class Reader {
   /** Enters the open exercise's solution, and moves to the moment at which playback would stop. */
   async solve({ solution, ends, afterWin }: Exercise): Promise<void> {
     await this.attempt(solution, ends);
+    await this.waitForText("main [role=status]", "Solved!");
     await expect(this.caption).toHaveText("Solved!");
     if (afterWin === undefined) return;
     // Playing past the end makes the page go back to it.
@@ -132,8 +151,8 @@ export class Reader {
       }
       const detours = choices.filter(({ right, outcome }) => !right && outcome.run);
       for (const choice of [...detours, choices.find(({ right }) => right)!]) {
-        await expect(bar.getByRole("button")).toHaveCount(choices.length);
         await this.waitForBeat(ask);
+        await expect(bar.getByRole("button")).toHaveCount(choices.length);
         await atStep(`decision ${d + 1}`);
         await this.page.keyboard.press(String(choices.indexOf(choice) + 1));
         await expect(bar).toHaveText(choice.right ? "Continue" : "Try again");
