@@ -14,7 +14,7 @@ import { Lab } from "./pages/lab.ts";
 import { expectPhoneFirstScreen, expectQuietFirstScreen } from "./pages/lab-checks.ts";
 import { expectLegible, expectLegibleCloseUps, SCREENS } from "./pages/legibility.ts";
 import { LESSONS } from "./pages/lessons.ts";
-import { setPainting } from "./pages/painting.ts";
+import { whilePainting } from "./pages/painting.ts";
 import { Reader, scenesOf } from "./pages/reader.ts";
 import { axeViolations } from "./pages/scan.ts";
 
@@ -111,7 +111,6 @@ for (const lesson of LESSONS) {
       await test.step("has no accessibility violations", async () =>
         expect(await axeViolations(page)).toEqual([]));
     await page.emulateMedia({ colorScheme: "light" });
-    await setPainting(page, false);
 
     await test.step("can be read to the end with one key, and every beat is legible", () =>
       read(reader, scenes, (caption) => expectLegibleBeat(page, `on a laptop: ${caption}`)));
@@ -130,9 +129,7 @@ for (const lesson of LESSONS) {
     await test.step("its lab matches the approved screenshot", async () => {
       await lab.open(lesson);
       await lab.goTo(6);
-      await setPainting(page, true);
-      await expect(lab.canvas).toHaveScreenshot(`${lesson}.png`);
-      await setPainting(page, false);
+      await whilePainting(page, () => expect(lab.canvas).toHaveScreenshot(`${lesson}.png`));
     });
 
     await test.step("its lab opens with a quiet first screen", () => expectQuietFirstScreen(lab));

@@ -2,7 +2,7 @@
 import { expect, test } from "@playwright/test";
 import { formatPosition } from "../src/ui/store/scene-positions.ts";
 import { LESSONS } from "./pages/lessons.ts";
-import { setPainting } from "./pages/painting.ts";
+import { skipPainting } from "./pages/painting.ts";
 import { Reader, scenesOf } from "./pages/reader.ts";
 
 /**
@@ -54,8 +54,8 @@ for (const id of LESSONS) {
     const reader = new Reader(page);
     await page.setViewportSize({ width: 375, height: 667 });
     await page.emulateMedia({ reducedMotion: "reduce" });
+    await skipPainting(page);
     await page.goto(`./#/${id}?scene=${stops[0]!.at}`);
-    await setPainting(page, false);
     for (const [i, { at, caption }] of stops.entries()) {
       if (i > 0) await reader.goTo(id, at);
       await reader.waitForBeat(caption);

@@ -7,6 +7,7 @@ import type { Beat } from "../src/sdk/teaching/scenes.ts";
 import { linkTo } from "./pages/custom-link.ts";
 import { Lab } from "./pages/lab.ts";
 import { LessonEditor } from "./pages/lesson-editor.ts";
+import { whilePainting } from "./pages/painting.ts";
 import { Reader, scenesOf } from "./pages/reader.ts";
 import { visit } from "./pages/visit.ts";
 
@@ -77,7 +78,8 @@ test("mistakes are shown at their lines, and the preview keeps the last good ver
   page,
 }) => {
   const editor = await startNewLesson(page);
-  expect((await new AxeBuilder({ page }).exclude("iframe").analyze()).violations).toEqual([]);
+  const scan = new AxeBuilder({ page }).exclude("iframe");
+  expect((await whilePainting(page, () => scan.analyze())).violations).toEqual([]);
   await editor.replaceLine("`to 1s`", "`to soon`");
   await expect(editor.problems).toContainText("lesson.md, line 20: “soon” isn’t a stopping point");
   await expect(page.locator("[data-mark=error]")).toHaveText("`to soon`");

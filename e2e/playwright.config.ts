@@ -20,7 +20,8 @@ export default defineConfig({
   fullyParallel: true,
   forbidOnly: !!process.env["CI"],
   retries: 0,
-  workers: 2,
+  // A test spends part of its time waiting, so it takes three to keep two cores busy.
+  workers: 3,
   // No test depends on how fast the machine is. These timeouts only stop tests that hang, so they are generous.
   timeout: 300_000,
   reporter: [["list"], ["./no-skips.ts"]],
@@ -70,7 +71,7 @@ export default defineConfig({
   ],
   webServer: {
     // The site is built with relative URLs (base "./"), so `--base` only changes the path at which it's served.
-    command: `npx vite preview --base /some/sub/path/ --host 127.0.0.1 --port ${port} --strictPort --outDir ${dist}`,
+    command: `npx vite preview --config e2e/preview.config.ts --base /some/sub/path/ --host 127.0.0.1 --port ${port} --strictPort --outDir ${dist}`,
     cwd: "..",
     url: baseURL,
     reuseExistingServer: false,

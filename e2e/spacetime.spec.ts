@@ -1,6 +1,7 @@
 import { expect, test } from "@playwright/test";
 import { readFile } from "node:fs/promises";
 import { Lab } from "./pages/lab.ts";
+import { whilePainting } from "./pages/painting.ts";
 import { SpacetimeView } from "./pages/spacetime.ts";
 import { axeViolations } from "./pages/scan.ts";
 
@@ -242,7 +243,9 @@ for (const lesson of ["cap", "raft-election"]) {
     await faults(lab);
     await view.open();
     await page.evaluate(() => document.fonts.ready);
-    await expect(view.diagram).toHaveScreenshot(`spacetime-${lesson}.png`);
+    await whilePainting(page, () =>
+      expect(view.diagram).toHaveScreenshot(`spacetime-${lesson}.png`),
+    );
   });
 }
 

@@ -5,6 +5,7 @@
  */
 import { expect, test } from "@playwright/test";
 import { Lab } from "./pages/lab.ts";
+import { whilePainting } from "./pages/painting.ts";
 
 const SCREENS = { laptop: [1440, 900], projector: [1024, 768], phone: [390, 844] } as const;
 
@@ -42,13 +43,15 @@ for (const lesson of ["cap", "raft-election"]) {
             `${id} lies on the stage`,
           ).toBe(true);
         }
-        if (screen === "laptop") {
-          await expect(page.getByRole("group", { name: "Canvas", exact: true })).toHaveScreenshot(
-            `stage-${lesson}-${colorScheme}.png`,
-          );
-        }
-        await page.screenshot({
-          path: `test-results/looks/${lesson}-${screen}-${colorScheme}.png`,
+        await whilePainting(page, async () => {
+          if (screen === "laptop") {
+            await expect(page.getByRole("group", { name: "Canvas", exact: true })).toHaveScreenshot(
+              `stage-${lesson}-${colorScheme}.png`,
+            );
+          }
+          await page.screenshot({
+            path: `test-results/looks/${lesson}-${screen}-${colorScheme}.png`,
+          });
         });
         expect(lab.consoleErrors).toEqual([]);
       });

@@ -1,6 +1,7 @@
 /** Page object for the lab. */
 import { expect, type Locator, type Page } from "@playwright/test";
 import type { PageState } from "../../src/ui/app/page-object.ts";
+import { skipPainting } from "./painting.ts";
 import { visit } from "./visit.ts";
 
 const SECOND = 1_000_000;
@@ -20,6 +21,7 @@ export class Lab {
     readonly page: Page,
     { offline = false }: { readonly offline?: boolean } = {},
   ) {
+    void skipPainting(page);
     if (!offline) {
       void page.addInitScript(() => {
         Reflect.deleteProperty(Navigator.prototype, "serviceWorker");

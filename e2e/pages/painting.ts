@@ -1,14 +1,24 @@
-import type { Page } from "@playwright/test";
-
 /**
- * Turns the page's pixels on or off. Without a GPU, painting takes a fifth of a test's time, and a test that measures
- * positions doesn't need it. A transparent page has the same layout, and it still gets input.
+ * Turns the page's pixels on and off. Without a GPU, painting takes a sixth of a test's time, and only screenshots and
+ * contrast checks need it. A transparent page has the same layout, and it still gets input.
  */
-export async function setPainting(page: Page, isOn: boolean): Promise<void> {
-  await page.evaluate(
-    (opacity) => {
-      document.documentElement.style.opacity = opacity;
-    },
-    isOn ? "" : "0",
-  );
+import { test, type Page } from "@playwright/test";
+
+/** Makes the pages that load from now on transparent, unless someone is watching the browser. */
+export async function skipPainting(page: Page): Promise<void> {
+  if (test.info().project.use.headless === false) return;
+  await page.addInitScript(() => {
+    if (window !== top) return;
+    const sheet = new CSSStyleSheet();
+    sheet.replaceSync("html { opacity: 0 }");
+    document.adoptedStyleSheets = [sheet];
+  });
+}
+
+/** Returns the result of `look`, and paints the open page while it runs. */
+export async function whilePainting<T>(page: Page, look: () => Promise<T>): Promise<T> {
+  await page.evaluate(() => void (document.documentElement.style.opacity = "1"));
+  const result = await look();
+  await page.evaluate(() => void (document.documentElement.style.opacity = ""));
+  return result;
 }

@@ -1,6 +1,7 @@
 /** Runs axe accessibility scans on the page. */
 import AxeBuilder from "@axe-core/playwright";
 import type { Page } from "@playwright/test";
+import { whilePainting } from "./painting.ts";
 
 /** A selector for open dialogs, menus, and flyouts. */
 export const OVERLAY = 'dialog[open], [role="dialog"], [role="menu"], [popover]:popover-open';
@@ -37,7 +38,7 @@ export async function axeViolations(page: Page, { within, frames }: Scope = {}):
     );
     if (within !== undefined) scan.include(within);
     if (colorScheme === "light") scan.withRules(["color-contrast"]);
-    const { violations } = await scan.analyze();
+    const { violations } = await whilePainting(page, () => scan.analyze());
     for (const { id, nodes } of violations)
       found.push(
         `${colorScheme}: ${id}: ${nodes
