@@ -344,15 +344,15 @@ test("the forecast picks a moment, and crosses out what a move prevents", async 
 });
 
 test("a message that is dropped before the run starts is marked as lost", async ({ page }) => {
-  const [first] = LESSONS.flatMap((id) =>
-    scenesOf(id).scenes.flatMap(({ turn }, i) => {
-      const [, at, move] = /^at (\S+) (drop m\d+)$/.exec(turn?.solution[0] ?? "") ?? [];
-      return at && parseScriptTime(at) === turn!.opens ? { id, scene: i + 1, move: move! } : [];
-    }),
-  );
+  const { opens, solution } = scenesOf("byzantine-generals").scenes[0]!.turn!;
+  const [, at, move] = /^at (\S+) (drop m\d+)$/.exec(solution[0]!)!;
+  expect(parseScriptTime(at!)).toBe(opens);
   await page.emulateMedia({ reducedMotion: "reduce" });
-  await page.goto(`./#/${first!.id}?scene=${first!.scene}.exercise`);
+  await page.goto("./#/byzantine-generals?scene=1.exercise");
   await expect(new Reader(page).button("Play")).toBeVisible();
-  await page.evaluate((line) => window.netsplit.do(line), first!.move);
-  await expect.poll(async () => (await measureDrawing(page)).texts.join()).toContain("Lost");
+  const picture = page.locator("#stage [data-illustration]");
+  await expect(picture).toBeVisible();
+  await expect(picture.locator("[data-mark=cross]")).toHaveCount(0);
+  await page.evaluate((line) => window.netsplit.do(line), move!);
+  await expect(picture.locator("[data-mark=cross]")).toHaveCount(1);
 });

@@ -3,6 +3,7 @@ import { expect, test, type Page } from "@playwright/test";
 import { Home } from "./pages/home.ts";
 import { Lab } from "./pages/lab.ts";
 import { LESSONS } from "./pages/lessons.ts";
+import { whilePainting } from "./pages/painting.ts";
 import { axeViolations, OVERLAY } from "./pages/scan.ts";
 import { visit } from "./pages/visit.ts";
 
@@ -305,7 +306,7 @@ test("the teaching notes link to each beat and print without the surrounding pag
   await page.emulateMedia({ media: "print", colorScheme: "dark" });
   const text = page.locator("main h3").first();
   expect(await text.evaluate((one) => getComputedStyle(one).color)).toBe("rgb(0, 0, 0)");
-  expect((await page.pdf()).length).toBeGreaterThan(10_000);
+  expect((await whilePainting(page, () => page.pdf())).length).toBeGreaterThan(10_000);
   await page.emulateMedia({ media: "screen" });
   // Scene 2 answers scene 1's question, so only the version with answers lists its steps.
   await page.getByRole("switch", { name: "Include answers" }).click();

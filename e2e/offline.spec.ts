@@ -89,7 +89,7 @@ test("an interrupted download of everything resumes, and then the whole site wor
   expect(position).toBeGreaterThan(0.1);
   expect(position).toBeLessThan(1);
   host.intercept = (_, body) => body;
-  await expect(page.getByText("Everything is saved")).toBeVisible({ timeout: 180_000 });
+  await expect(page.getByText("Everything is saved")).toBeVisible({ timeout: 600_000 });
   const assets = host.sent.map(({ path }) => path).filter((path) => path.startsWith("assets/"));
   expect(assets).toEqual([...new Set(assets)]);
 

@@ -60,6 +60,8 @@ function groups(): Rolldown.CodeSplittingGroup[] {
     },
     { name: "simulator", test: (id) => SIMULATOR.includes(id) },
     { name: "sdk", test: FRAMEWORK, minShareCount: POPULAR },
+    // This module is smaller than the headers of a file of its own.
+    { name: "sdk", test: (id) => id === source("sdk/leader-fault.ts") },
     { name: "design", test: (id) => id === source("sandbox/design/edit.ts") },
     { name: "components", test: (id) => COMPONENTS.includes(id) },
     { name: "page", test: (id) => id === MAIN },

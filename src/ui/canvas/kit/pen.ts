@@ -4,6 +4,7 @@ import type { Countdown, Ink, Severity } from "../../../worker/messages/frame.ts
 import { inkColor, type Palette } from "../colors.ts";
 import { circle, type DrawContext } from "../draw-context.ts";
 import { grow, type Box, type Point } from "../geometry.ts";
+import { textWidth } from "./text-widths.ts";
 
 /** The smallest font size on the canvas, in px. */
 export const MIN_FONT_SIZE = 13;
@@ -43,14 +44,8 @@ export interface Dial extends Point {
 }
 
 const MAX_CACHED = 5_000;
-const widths = new Map<string, number>();
 const tints = new Map<string, string>();
 const outlines = new Map<string, readonly (readonly [string, number[]])[]>();
-
-/** Discards the cached text widths, which are wrong once a font has loaded. */
-export function forgetTextWidths(): void {
-  widths.clear();
-}
 
 /** The part of a pen that draws people and animals. An illustration has one that draws SVG. */
 export interface CharacterPen extends Pick<Pen, "tint" | "at" | "rect" | "disc" | "oval" | "path"> {
@@ -169,14 +164,10 @@ export class Pen {
   }
 
   measure(text: string, { size = MIN_FONT_SIZE, weight = WEIGHT }: TextStyle = {}): number {
-    const key = `${weight} ${size} ${text}`;
-    const known = widths.get(key);
-    if (known !== undefined) return known;
-    this.setFont(size, weight);
-    const { width } = this.ctx.measureText(text);
-    if (widths.size >= MAX_CACHED) widths.clear();
-    widths.set(key, width);
-    return width;
+    return textWidth(text, size, weight, () => {
+      this.setFont(size, weight);
+      return this.ctx.measureText(text).width;
+    });
   }
 
   /** Shortens text with an ellipsis until it's at most `style.max` wide. */

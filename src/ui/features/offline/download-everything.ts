@@ -15,6 +15,9 @@ export interface Everything {
 
 export const everything = createStore<Everything>(() => ({ phase: "unknown", saved: 0, total: 0 }));
 
+/** The site has over a thousand small files, and drawing the progress bar takes longer than saving one of them. */
+const FILES_PER_UPDATE = 10;
+
 let running: AbortController | null = null;
 
 /** Updates the sizes, and returns the paths of the files that aren't saved yet. */
@@ -45,9 +48,11 @@ export async function downloadEverything(): Promise<void> {
       await offlineCache.setWantsEverything(true);
       // A release may have replaced the files that were lost.
       const site = await (failures === 1 ? siteFiles() : offlineCache.latestRelease());
+      const unreported = new Set<string>();
       const onSaved = (path: string): void => {
-        if (signal.aborted) return;
-        const saved = everything.getState().saved + sizeOf(site, new Set([path]));
+        if (signal.aborted || unreported.add(path).size < FILES_PER_UPDATE) return;
+        const saved = everything.getState().saved + sizeOf(site, unreported);
+        unreported.clear();
         everything.setState({ phase: "downloading", saved });
       };
       await offlineCache.save(await findMissing(site), { signal, onSaved });

@@ -24,7 +24,7 @@ export function Mark({ kind, size = 20, ...place }: Sized & { readonly kind: key
   return (
     <At {...place} scale={size / 20}>
       <circle r={10} strokeWidth={1.5} style={{ fill: color(hue), stroke: SURFACE }} />
-      <path d={path} strokeWidth={2.4} style={{ fill: "none", stroke: SURFACE }} />
+      <path data-mark={kind} d={path} strokeWidth={2.4} style={{ fill: "none", stroke: SURFACE }} />
     </At>
   );
 }

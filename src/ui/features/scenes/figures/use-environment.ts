@@ -2,6 +2,7 @@
 import { useContext, useEffect, useReducer } from "react";
 import { useStore } from "zustand";
 import { namesAt } from "../../../../worker/messages/names.ts";
+import { forgetTextWidths, textWidth } from "../../../canvas/kit/text-widths.ts";
 import { siteUrl } from "../../../components/address.ts";
 import { useLab, usePage } from "../../../components/lab-context.ts";
 import { NamesContext } from "../../../components/names-context.ts";
@@ -14,34 +15,26 @@ import { useDials } from "./use-dials.ts";
 
 let ruler: CanvasRenderingContext2D | undefined;
 let family = "";
-/** Text widths by font and text. A picture measures all of its labels again in every frame. */
-const widths = new Map<string, number>();
-const MAX_CACHED = 5_000;
-
-function createRuler(): CanvasRenderingContext2D {
-  family = getComputedStyle(document.body).fontFamily;
-  // The first picture renders before it subscribes, so this listener runs before any picture renders again.
-  document.fonts.addEventListener("loadingdone", () => widths.clear());
-  return document.createElement("canvas").getContext("2d")!;
-}
 
 function measureText(text: string, size: number, weight: number): number {
-  const key = `${weight} ${size} ${text}`;
-  if (!widths.has(key)) {
-    if (widths.size >= MAX_CACHED) widths.clear();
-    ruler ??= createRuler();
+  return textWidth(text, size, weight, () => {
+    ruler ??= document.createElement("canvas").getContext("2d")!;
+    family ||= getComputedStyle(document.body).fontFamily;
     ruler.font = `${weight} ${size}px ${family}`;
-    widths.set(key, ruler.measureText(text).width);
-  }
-  return widths.get(key)!;
+    return ruler.measureText(text).width;
+  });
 }
 
 /** Renders the component again when a font has loaded, because text then has other widths. */
 function useFontChanges(): void {
   const [, rerender] = useReducer((count: number) => count + 1, 0);
   useEffect(() => {
-    document.fonts.addEventListener("loadingdone", rerender);
-    return () => document.fonts.removeEventListener("loadingdone", rerender);
+    const remeasure = (): void => {
+      forgetTextWidths();
+      rerender();
+    };
+    document.fonts.addEventListener("loadingdone", remeasure);
+    return () => document.fonts.removeEventListener("loadingdone", remeasure);
   }, []);
 }
 
