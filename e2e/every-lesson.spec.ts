@@ -5,6 +5,7 @@
 import { existsSync } from "node:fs";
 import { expect, test, type Page } from "@playwright/test";
 import type { SceneLesson } from "../src/sdk/teaching/scenes.ts";
+import { sweep } from "../tools/vite/sweep.ts";
 import { checkFinalChallenge } from "./lesson-steps/final-challenge.ts";
 import { checkLabPicture } from "./lesson-steps/lab-picture.ts";
 import { checkToys } from "./lesson-steps/toys.ts";
@@ -21,13 +22,8 @@ import { axeViolations } from "./pages/scan.ts";
 /** The moments at which a lab's picture is measured, in simulated seconds. A partition starts at 4 s. */
 const LAB_MOMENTS = [1.03, 3.37, 4.1, 9.4];
 
-/**
- * The lessons that also get an accessibility scan and a reading of the child's story. Those steps mostly test the player,
- * which all lessons share. Set NETSPLIT_ALL_STEPS to include every lesson.
- */
-const SAMPLE = process.env["NETSPLIT_ALL_STEPS"]
-  ? LESSONS
-  : LESSONS.filter((id, i) => id === "cap" || i % 6 === 0);
+/** The lessons that also get an accessibility scan, a reading of the child's story, and a play of every activity. */
+const SAMPLE = sweep(LESSONS);
 
 async function expectLegibleBeat(page: Page, where: string): Promise<void> {
   // A beat can show a figure in place of the canvas, which then stays behind it and is inert.
@@ -86,6 +82,67 @@ async function read(
     }
   }
   await expect(reader.text.getByRole("heading", { name: "Key takeaways" })).toBeVisible();
+}
+
+/** Plays a lesson's exercises, role-plays, toys, final challenge, and lab picture. */
+async function playActivities(
+  lab: Lab,
+  reader: Reader,
+  lesson: string,
+  scenes: SceneLesson,
+): Promise<void> {
+  const { page } = reader;
+  await test.step("every exercise is legible at its start, after a mistake, and when solved", async () => {
+    for (const screen of ["phone", "laptop"] as const) {
+      await page.setViewportSize(SCREENS[screen]);
+      for (const [s, { turn }] of scenes.scenes.entries()) {
+        if (!turn) continue;
+        await reader.goTo(lesson, `${s + 1}.exercise`);
+        await expect(reader.text.getByRole("group", { name: "Tools" })).toBeAttached();
+        await page.evaluate(() => window.netsplit.ready);
+        await expectLegibleBeat(page, `the start of exercise ${s + 1} on a ${screen}`);
+        if (turn.shows) expect.soft(await findUnreachableMoves(page, turn)).toEqual([]);
+        const wrong = turn.hints.find(({ type, tries }) => type !== "reject" && tries[0]);
+        if (wrong && screen === "phone") {
+          await reader.attempt(wrong.tries[0]!, turn.ends);
+          await expect(reader.button("Rewind")).toBeVisible();
+          await expectLegibleBeat(page, `failed exercise ${s + 1} on a phone`);
+          await reader.text.focus();
+          await page.keyboard.press("t");
+          await expect(page.getByRole("button", { name: "Play", exact: true })).toBeVisible();
+          await page.evaluate(() => window.netsplit.ready);
+        }
+        await reader.solve(turn);
+        await expectLegibleBeat(page, `solved exercise ${s + 1} on a ${screen}`);
+      }
+      await reader.button("Back to lesson").click();
+      await expect(reader.button("Your turn")).toBeVisible();
+    }
+  });
+
+  await test.step("every role-play can be finished, and is legible at each step", async () => {
+    for (const screen of ["phone", "laptop"] as const) {
+      await page.setViewportSize(SCREENS[screen]);
+      for (const [s, { rolePlay }] of scenes.scenes.entries()) {
+        if (!rolePlay) continue;
+        await reader.goTo(lesson, `${s + 1}.exercise`);
+        await reader.playRole(rolePlay, (step) =>
+          expectLegibleBeat(page, `role-play ${s + 1} on a ${screen}, ${step}`),
+        );
+        await reader.goTo(lesson, "start");
+        await reader.waitForBeat(scenes.opening.caption);
+      }
+    }
+  });
+
+  await page.setViewportSize(SCREENS.laptop);
+  await checkToys(reader, lesson, scenes);
+  if (existsSync(challengeFileOf(lesson)))
+    await test.step("its final challenge fails the initial plan, and gives gold to the best one", () =>
+      checkFinalChallenge(reader, lesson));
+  if (existsSync(`src/ui/illustrations/${lesson}`))
+    await test.step("its lab's picture shows a crash, and stays legible", () =>
+      checkLabPicture(lab, lesson));
 }
 
 for (const lesson of LESSONS) {
@@ -165,57 +222,7 @@ for (const lesson of LESSONS) {
       }
     });
 
-    await test.step("every exercise is legible at its start, after a mistake, and when solved", async () => {
-      for (const screen of ["phone", "laptop"] as const) {
-        await page.setViewportSize(SCREENS[screen]);
-        for (const [s, { turn }] of scenes.scenes.entries()) {
-          if (!turn) continue;
-          await reader.goTo(lesson, `${s + 1}.exercise`);
-          await expect(reader.text.getByRole("group", { name: "Tools" })).toBeAttached();
-          await page.evaluate(() => window.netsplit.ready);
-          await expectLegibleBeat(page, `the start of exercise ${s + 1} on a ${screen}`);
-          if (turn.shows) expect.soft(await findUnreachableMoves(page, turn)).toEqual([]);
-          const wrong = turn.hints.find(({ type, tries }) => type !== "reject" && tries[0]);
-          if (wrong && screen === "phone") {
-            await reader.attempt(wrong.tries[0]!, turn.ends);
-            await expect(reader.button("Rewind")).toBeVisible();
-            await expectLegibleBeat(page, `failed exercise ${s + 1} on a phone`);
-            await reader.text.focus();
-            await page.keyboard.press("t");
-            await expect(page.getByRole("button", { name: "Play", exact: true })).toBeVisible();
-            await page.evaluate(() => window.netsplit.ready);
-          }
-          await reader.solve(turn);
-          await expectLegibleBeat(page, `solved exercise ${s + 1} on a ${screen}`);
-        }
-        await reader.button("Back to lesson").click();
-        await expect(reader.button("Your turn")).toBeVisible();
-      }
-    });
-
-    await test.step("every role-play can be finished, and is legible at each step", async () => {
-      for (const screen of ["phone", "laptop"] as const) {
-        await page.setViewportSize(SCREENS[screen]);
-        for (const [s, { rolePlay }] of scenes.scenes.entries()) {
-          if (!rolePlay) continue;
-          await reader.goTo(lesson, `${s + 1}.exercise`);
-          await reader.playRole(rolePlay, (step) =>
-            expectLegibleBeat(page, `role-play ${s + 1} on a ${screen}, ${step}`),
-          );
-          await reader.goTo(lesson, "start");
-          await reader.waitForBeat(scenes.opening.caption);
-        }
-      }
-    });
-
-    await page.setViewportSize(SCREENS.laptop);
-    await checkToys(reader, lesson, scenes);
-    if (existsSync(challengeFileOf(lesson)))
-      await test.step("its final challenge fails the initial plan, and gives gold to the best one", () =>
-        checkFinalChallenge(reader, lesson));
-    if (existsSync(`src/ui/illustrations/${lesson}`))
-      await test.step("its lab's picture shows a crash, and stays legible", () =>
-        checkLabPicture(lab, lesson));
+    if (SAMPLE.includes(lesson)) await playActivities(lab, reader, lesson, scenes);
     expect(lab.consoleErrors).toEqual([]);
   });
 }

@@ -1,5 +1,5 @@
 /**
- * Tests how final challenges are played. `every-lesson.spec.ts` wins each one, and every plan of every challenge is
+ * Tests how final challenges are played. `every-lesson.spec.ts` wins them, and every plan of every challenge is
  * tested without a browser.
  */
 import { expect, test, type Page } from "@playwright/test";

@@ -1,6 +1,7 @@
 /** Measures that the key figure of every beat is entirely on a phone's screen, without any scrolling. */
 import { expect, test } from "@playwright/test";
 import { formatPosition } from "../src/ui/store/scene-positions.ts";
+import { sweep } from "../tools/vite/sweep.ts";
 import { LESSONS } from "./pages/lessons.ts";
 import { skipPainting } from "./pages/painting.ts";
 import { Reader, scenesOf } from "./pages/reader.ts";
@@ -35,7 +36,7 @@ function pixelsCutOff(): number {
 // The layout is the same at any pixel density, and a lower one is faster to draw.
 test.use({ serviceWorkers: "block", deviceScaleFactor: 1 });
 
-for (const id of LESSONS) {
+for (const id of sweep(LESSONS)) {
   const lesson = scenesOf(id);
   // A figure grows as its run goes on, so this visits the last beat of each scene that shows it.
   const stops = lesson.scenes.flatMap(({ parts, figures, shows }, scene) => {

@@ -1,4 +1,4 @@
-/** Tests the illustrations that can take the canvas's place in a lab. `every-lesson.spec.ts` opens each one. */
+/** Tests the illustrations that can take the canvas's place in a lab. `every-lesson.spec.ts` opens them. */
 import { expect, test, type Page } from "@playwright/test";
 import { Lab } from "./pages/lab.ts";
 import { expectLegibleCloseUps } from "./pages/legibility.ts";

@@ -1,5 +1,6 @@
 /** Loses each file that a lesson loads, one at a time, and checks that the damage is limited and repairs itself. */
 import { expect, type Locator, type Page } from "@playwright/test";
+import { sweep } from "../tools/vite/sweep.ts";
 import { test } from "./pages/hosted.ts";
 import { Reader } from "./pages/reader.ts";
 
@@ -99,7 +100,7 @@ test("losing any one file affects only the part that needs it, and it comes back
   expect(lazy.length).toBeGreaterThan(20);
 
   const context = await browser.newContext({ reducedMotion: "reduce", serviceWorkers: "block" });
-  for (const [path, part] of lazy) {
+  for (const [path, part] of sweep(lazy)) {
     await test.step(`${path} (${part.name})`, async () => {
       const tab = await context.newPage();
       await (await context.newCDPSession(tab)).send("Network.clearBrowserCache");

@@ -1,5 +1,6 @@
 /** Checks that every lab opens with activity, reacts to faults, and has a guide that matches its scenario. */
 import { describe, expect, test } from "vitest";
+import { sweep } from "../../tools/vite/sweep.ts";
 import { testSize } from "../../tools/vite/test-tiers.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import type { SceneLesson } from "../sdk/teaching/scenes.ts";
@@ -110,23 +111,6 @@ describe.each(labIds)("the %s lab", (id) => {
     }
   });
 
-  test("is alive when it's entered from the start or end of any scene", async () => {
-    const lesson = await lessonFiles[`/src/lessons/${id}/lesson.md`]!();
-    for (const [i, scene] of lesson.scenes.entries())
-      for (const { script, opens } of splitIntoSegments(scene)) {
-        const scenario = (await loadScenario(/^scenario (\S+)/m.exec(script)![1]!))!;
-        for (const entry of entriesOf(scenario, script, opens)) {
-          const session = await LabSession.open(scenario, entry);
-          const { time } = session.run;
-          const isWaiting = (): boolean =>
-            [...session.run.nodes.values()].some(({ waitingSince }) => waitingSince);
-          const isAlive = (): boolean => activitySince(session, time) > 0 || isWaiting();
-          const waited = await session.timeUntil(isAlive, 5 * SECOND);
-          expect(waited, `scene ${i + 1} at ${time} µs`).toBeLessThan(Infinity);
-        }
-      }
-  });
-
   test("names a crash or a cut immediately, and shows its effect within three seconds", async () => {
     const first = await open();
     const { links } = first.manifest;
@@ -175,6 +159,26 @@ describe.each(labIds)("the %s lab", (id) => {
     expect(session.situation().outcome).not.toBe("working");
   });
 });
+
+test.each(testSize(labIds, sweep(labIds)))(
+  "the %s lab is alive when it's entered from the start or end of any scene",
+  async (id) => {
+    const lesson = await lessonFiles[`/src/lessons/${id}/lesson.md`]!();
+    for (const [i, scene] of lesson.scenes.entries())
+      for (const { script, opens } of splitIntoSegments(scene)) {
+        const scenario = (await loadScenario(/^scenario (\S+)/m.exec(script)![1]!))!;
+        for (const entry of entriesOf(scenario, script, opens)) {
+          const session = await LabSession.open(scenario, entry);
+          const { time } = session.run;
+          const isWaiting = (): boolean =>
+            [...session.run.nodes.values()].some(({ waitingSince }) => waitingSince);
+          const isAlive = (): boolean => activitySince(session, time) > 0 || isWaiting();
+          const waited = await session.timeUntil(isAlive, 5 * SECOND);
+          expect(waited, `scene ${i + 1} at ${time} µs`).toBeLessThan(Infinity);
+        }
+      }
+  },
+);
 
 /** Returns what the event log calls a request, which is the story's wording if the client's view has one. */
 function wordsForRequest(scenario: LessonScenario, client: string, request: string): string {

@@ -2,6 +2,7 @@
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { readLessonFile, readLessonSource } from "../../tools/vite/lessons.ts";
+import { sweep } from "../../tools/vite/sweep.ts";
 import { testSize } from "../../tools/vite/test-tiers.ts";
 import { addScene, newLesson } from "../course/lessons/add-scene.ts";
 import { findRunProblems } from "../course/lessons/check-runs.ts";
@@ -25,7 +26,7 @@ const fileOf = (id: string): string =>
 /** Returns a lesson's files as the editor gets them from the build. */
 const sourceOf = (id: string) => parseLessonFile(formatLessonFile(readLessonSource(fileOf(id))));
 
-test.each(testSize(["quorum"], scenarioIds))(
+test.each(testSize(["quorum"], sweep(scenarioIds)))(
   "%s opens in the editor without problems",
   async (id) => {
     expect(await problemsOf(sourceOf(id))).toEqual([]);
