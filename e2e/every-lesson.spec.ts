@@ -5,7 +5,7 @@
 import { existsSync } from "node:fs";
 import { expect, test, type Page } from "@playwright/test";
 import type { SceneLesson } from "../src/sdk/teaching/scenes.ts";
-import { sweep } from "../tools/vite/sweep.ts";
+import { sweep } from "../tools/vite/test-tiers.ts";
 import { checkFinalChallenge } from "./lesson-steps/final-challenge.ts";
 import { checkLabPicture } from "./lesson-steps/lab-picture.ts";
 import { checkToys } from "./lesson-steps/toys.ts";

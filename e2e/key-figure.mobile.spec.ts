@@ -1,7 +1,7 @@
 /** Measures that the key figure of every beat is entirely on a phone's screen, without any scrolling. */
 import { expect, test } from "@playwright/test";
 import { formatPosition } from "../src/ui/store/scene-positions.ts";
-import { sweep } from "../tools/vite/sweep.ts";
+import { sweep } from "../tools/vite/test-tiers.ts";
 import { LESSONS } from "./pages/lessons.ts";
 import { skipPainting } from "./pages/painting.ts";
 import { Reader, scenesOf } from "./pages/reader.ts";

@@ -1,6 +1,6 @@
 /** Loses each file that a lesson loads, one at a time, and checks that the damage is limited and repairs itself. */
 import { expect, type Locator, type Page } from "@playwright/test";
-import { sweep } from "../tools/vite/sweep.ts";
+import { sweep } from "../tools/vite/test-tiers.ts";
 import { test } from "./pages/hosted.ts";
 import { Reader } from "./pages/reader.ts";
 

@@ -1,7 +1,6 @@
 /** Checks that every lab opens with activity, reacts to faults, and has a guide that matches its scenario. */
 import { describe, expect, test } from "vitest";
-import { sweep } from "../../tools/vite/sweep.ts";
-import { testSize } from "../../tools/vite/test-tiers.ts";
+import { sweep, testSize } from "../../tools/vite/test-tiers.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import type { SceneLesson } from "../sdk/teaching/scenes.ts";
 import { splitIntoSegments } from "../sdk/teaching/stops.ts";

@@ -2,8 +2,7 @@
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { readLessonFile, readLessonSource } from "../../tools/vite/lessons.ts";
-import { sweep } from "../../tools/vite/sweep.ts";
-import { testSize } from "../../tools/vite/test-tiers.ts";
+import { sweep, testSize } from "../../tools/vite/test-tiers.ts";
 import { addScene, newLesson } from "../course/lessons/add-scene.ts";
 import { findRunProblems } from "../course/lessons/check-runs.ts";
 import { compileLesson } from "../course/lessons/custom.ts";

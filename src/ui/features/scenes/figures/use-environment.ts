@@ -2,28 +2,16 @@
 import { useContext, useEffect, useReducer } from "react";
 import { useStore } from "zustand";
 import { namesAt } from "../../../../worker/messages/names.ts";
-import { forgetTextWidths, textWidth } from "../../../canvas/kit/text-widths.ts";
 import { siteUrl } from "../../../components/address.ts";
 import { useLab, usePage } from "../../../components/lab-context.ts";
 import { NamesContext } from "../../../components/names-context.ts";
 import type { Subject, Environment } from "../../../illustrations/kit/drawing.ts";
+import { forgetTextWidths, measureText } from "../../../illustrations/kit/measure-text.ts";
 import type { Run } from "../../../store/run.ts";
 import { withWrongAnswers, wrongAnswersIn } from "../../overlays/wrong-answers.ts";
 import { useLessonPlayer } from "../use-lesson-player.ts";
 import { useCode } from "./use-code.ts";
 import { useDials } from "./use-dials.ts";
-
-let ruler: CanvasRenderingContext2D | undefined;
-let family = "";
-
-function measureText(text: string, size: number, weight: number): number {
-  return textWidth(text, size, weight, () => {
-    ruler ??= document.createElement("canvas").getContext("2d")!;
-    family ||= getComputedStyle(document.body).fontFamily;
-    ruler.font = `${weight} ${size}px ${family}`;
-    return ruler.measureText(text).width;
-  });
-}
 
 /** Renders the component again when a font has loaded, because text then has other widths. */
 function useFontChanges(): void {

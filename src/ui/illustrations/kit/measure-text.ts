@@ -1,0 +1,16 @@
+import { textWidth } from "../../canvas/kit/text-widths.ts";
+
+export { forgetTextWidths } from "../../canvas/kit/text-widths.ts";
+
+let ruler: CanvasRenderingContext2D | undefined;
+let family = "";
+
+/** Returns the width of a text in the page's font, in CSS pixels. */
+export function measureText(text: string, size: number, weight: number): number {
+  return textWidth(text, size, weight, () => {
+    ruler ??= document.createElement("canvas").getContext("2d")!;
+    family ||= getComputedStyle(document.body).fontFamily;
+    ruler.font = `${weight} ${size}px ${family}`;
+    return ruler.measureText(text).width;
+  });
+}
