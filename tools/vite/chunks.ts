@@ -60,8 +60,6 @@ function groups(): Rolldown.CodeSplittingGroup[] {
     },
     { name: "simulator", test: (id) => SIMULATOR.includes(id) },
     { name: "sdk", test: FRAMEWORK, minShareCount: POPULAR },
-    // This module is smaller than the headers of a file of its own.
-    { name: "sdk", test: (id) => id === source("sdk/leader-fault.ts") },
     { name: "design", test: (id) => id === source("sandbox/design/edit.ts") },
     { name: "components", test: (id) => COMPONENTS.includes(id) },
     { name: "page", test: (id) => id === MAIN },
@@ -69,7 +67,7 @@ function groups(): Rolldown.CodeSplittingGroup[] {
     {
       name: "illustration-kit",
       // Only the lab and a few exercises draw lines.
-      test: /\/src\/ui\/illustrations\/kit\/(?!strokes)|\/Illustrated\.module\.css/,
+      test: /\/src\/ui\/illustrations\/kit\/(?!strokes)|\/Illustrated\.(tsx|module\.css)/,
     },
     // The Raft lessons share these small modules, and Raft replication has the largest first visit.
     {
