@@ -73,7 +73,7 @@ export default defineConfig({
       { extends: true, test: { name: "isolated", include: MOCKING } },
       {
         extends: true,
-        // React's development build records a stack trace for every element, which makes drawing five times slower.
+        // React's development build records a stack trace for every element, which makes drawing much slower.
         oxc: { jsx: { development: false } },
         test: {
           name: "slow",
@@ -89,7 +89,7 @@ export default defineConfig({
       // Simulations create a lot of short-lived garbage. In a large young generation, it dies before it has to be copied.
       "--min-semi-space-size=64",
       "--max-semi-space-size=64",
-      // V8 compiles the simulator again for each protocol. With less inlining, that takes half as long.
+      // V8 compiles the simulator again for each protocol. Less inlining makes that faster.
       "--max-inlined-bytecode-size-cumulative=150",
     ],
     setupFiles: ["tools/vite/property-seed.ts"],

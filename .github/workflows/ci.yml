@@ -62,7 +62,8 @@ jobs:
   slow:
     name: ${{ matrix.stage }} ${{ matrix.shard }}/3
     runs-on: ubuntu-latest
-    timeout-minutes: 30
+    # One shard gets all of the lessons' browser tests.
+    timeout-minutes: 60
     strategy:
       fail-fast: false
       matrix:

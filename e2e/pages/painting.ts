@@ -1,5 +1,5 @@
 /**
- * Turns the page's pixels on and off. Without a GPU, painting takes a sixth of a test's time, and only screenshots and
+ * Turns the page's pixels on and off. Without a GPU, painting is slow, and only screenshots and
  * contrast checks need it. A transparent page has the same layout, and it still gets input.
  */
 import { test, type Page } from "@playwright/test";

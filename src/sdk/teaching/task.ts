@@ -125,7 +125,7 @@ function observeAll(
   event: TraceEvent,
   scenario: LessonScenario,
 ): void {
-  // Formatting an event is slow, so it waits until a condition needs it.
+  // Formatting an event is slow, so it's done only if a condition needs the text.
   let spellings: readonly string[] | undefined;
   for (const condition of conditions)
     if (condition.isWaitingAt(event.time))

@@ -15,7 +15,7 @@ export interface Everything {
 
 export const everything = createStore<Everything>(() => ({ phase: "unknown", saved: 0, total: 0 }));
 
-/** The site has over a thousand small files, and drawing the progress bar takes longer than saving one of them. */
+/** The site has over a thousand small files, so the progress bar isn't redrawn after each one. */
 const FILES_PER_UPDATE = 10;
 
 let running: AbortController | null = null;
