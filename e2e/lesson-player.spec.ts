@@ -40,24 +40,27 @@ test("the lesson opens with its card, and earlier text stays readable", async ({
   await expect(reader.text.getByRole("heading", { level: 2 })).toBeInViewport();
 });
 
-test("the previous step's text is shown whole or not at all", async ({ page }) => {
+test("each step's text starts at the same height, and a button goes to the earlier text", async ({
+  page,
+}) => {
   const reader = await openStill(page, "");
   await reader.waitForBeat(cap.opening.caption);
-  const shares = new Set<number>();
-  for (const [s, { parts }] of cap.scenes.slice(0, 3).entries())
-    for (const [b, { caption }] of parts.filter((part) => part.type === "beat").entries()) {
-      await page.evaluate((hash) => (location.hash = hash), `#/cap?scene=${s + 1}.${b + 1}`);
-      await reader.waitForBeat(caption);
-      const visible = await page.locator("[aria-label^=Earlier] > *").evaluateAll((entries) =>
-        entries.map((entry) => {
-          const { bottom, height } = entry.getBoundingClientRect();
-          const { top } = entry.closest("aside")!.getBoundingClientRect();
-          return Math.max(0, Math.min(1, (bottom - top) / height));
-        }),
-      );
-      for (const share of visible) shares.add(share);
-    }
-  expect(shares).toEqual(new Set([0, 1]));
+  const previous = page.locator("[aria-label^=Earlier] > :last-child");
+  const tops: number[] = [];
+  for (const [s, b] of [
+    [1, 1],
+    [1, 2],
+    [2, 1],
+    [3, 2],
+  ] as const) {
+    await page.evaluate((hash) => (location.hash = hash), `#/cap?scene=${s}.${b}`);
+    await reader.waitForBeat(beat(cap, s, b).caption);
+    await expect(previous).not.toBeInViewport();
+    tops.push((await reader.text.getByRole("heading", { level: 2 }).boundingBox())!.y);
+  }
+  expect(Math.max(...tops) - Math.min(...tops)).toBeLessThanOrEqual(1);
+  await reader.button("Earlier").click();
+  await expect(previous).toBeInViewport({ ratio: 1 });
 });
 
 test("a space-time diagram is redrawn, not shrunk, when the window gets narrow", async ({
@@ -241,8 +244,6 @@ for (const [at, ...invariants] of [
   });
 
 test("a scene of a hundred dots has a legend", async ({ page }) => {
-  await page.goto("./#/caching?scene=5.2");
-  await expect(page.getByRole("list", { name: "Legend" })).toContainText(
-    "waiting for the database",
-  );
+  await page.goto("./#/distributed-hash-table?scene=7.1");
+  await expect(page.getByRole("list", { name: "Legend" })).toContainText("peer");
 });

@@ -1,4 +1,4 @@
-import { Check, Eye, X } from "lucide-react";
+import { Check, ChevronUp, Eye, X } from "lucide-react";
 import { useEffect, useRef, type ReactNode } from "react";
 import { useStore } from "zustand";
 import type { Question, SceneLesson, ScenePart } from "../../../lessons/catalog/lesson-scenes.ts";
@@ -116,6 +116,7 @@ function CurrentPart({ lesson, here, brief, notes }: CurrentPartProps) {
         <>
           <p className={styles.where}>
             Scene {number} of {total}
+            {!brief && <EarlierButton />}
           </p>
           <h2>{title}</h2>
           <div className={styles.meaning} aria-busy={!settled}>
@@ -123,6 +124,8 @@ function CurrentPart({ lesson, here, brief, notes }: CurrentPartProps) {
               <Eye aria-hidden="true" />
               {here.watch}
             </p>
+            {/* The caption is read out under the stage, so screen readers skip this copy. */}
+            <p className={styles.outcome} aria-hidden="true" data-text={player.caption} />
             <BeatText texts={here.texts} level={level} />
           </div>
         </>
@@ -142,6 +145,23 @@ function CurrentPart({ lesson, here, brief, notes }: CurrentPartProps) {
         </p>
       )}
     </>
+  );
+}
+
+/** Scrolls the pane up to the earlier text, which nothing else shows is there. */
+function EarlierButton() {
+  return (
+    <button
+      type="button"
+      className={styles.reread}
+      onClick={({ currentTarget }) => {
+        const pane = currentTarget.closest("aside")!;
+        pane.scrollBy(0, -0.6 * pane.clientHeight);
+      }}
+    >
+      <ChevronUp aria-hidden="true" />
+      Earlier
+    </button>
   );
 }
 
