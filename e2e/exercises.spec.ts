@@ -111,13 +111,14 @@ test("a solved exercise stops at its deadline and shows the messages that decide
   const lab = new Lab(page);
   const reader = new Reader(page);
   await page.emulateMedia({ reducedMotion: "reduce" });
-  await page.goto("./#/caching?scene=1.exercise");
-  await lab.node("cache").click();
+  await page.goto("./#/system-models?scene=2.exercise");
+  await lab.node("s1").click();
+  await lab.node("s2").click();
   await reader.button("Play").click();
   await expect(reader.caption).toHaveText("Solved!");
   await expect
     .poll(async () => (await measureDrawing(page)).texts.join())
-    .toMatch(/^(?=.*Lost: get menu)(?=.*query menu)/);
+    .toMatch(/Lost: save Beach/);
   expect(lab.consoleErrors).toEqual([]);
 });
 
@@ -339,6 +340,7 @@ test("the forecast picks a moment, and crosses out what a move prevents", async 
   await expect(reader.caption).toHaveText("Solved!");
   await expect(copy).toHaveAccessibleName(/\(didn’t happen then\)$/);
   await expect(reader.text.getByRole("button", { name: "You cut" })).toHaveCount(1);
+  await expect(reader.text.getByRole("button", { name: "(goal)" })).toHaveCount(1);
   await expect(reader.text.getByRole("button", { name: "A crashes. (happened)" })).toBeVisible();
   expect(lab.consoleErrors).toEqual([]);
 });

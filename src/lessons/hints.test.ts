@@ -203,6 +203,13 @@ describe("a forecast", () => {
     expect(parse(`${READ}\n`.repeat(6))).toThrow("at most 5 events");
   });
 
+  test("can end with a sentence for the win, which isn't one of its events", () => {
+    const win = "- `goal` c2 reads Zoo.";
+    const exercise = exerciseWith(`${READ}\n${win}\n\n${SOLVED}`);
+    expect(exercise).toMatchObject({ forecast: [{ text: "c2 asks." }], win: "c2 reads Zoo." });
+    expect(() => exerciseWith(`${win}\n${READ}\n\n${SOLVED}`)).toThrow("write a forecast’s item");
+  });
+
   test("reports the events that a move has prevented", () => {
     const list = `- \`at 1s c1 CALLS write\` c1 asks.\n${READ}`;
     expect(statusAfter(list, "").happened).toEqual([true, true]);

@@ -30,6 +30,7 @@ const LESSON_PARTS = [
   "sdk/teaching/round.ts",
   "sdk/teaching/attempt.ts",
   "ui/store/exercise-moves.ts",
+  "ui/features/scenes/figures/picture-moves.tsx",
   "ui/features/scenes/EndOfLesson.tsx",
   "ui/features/scenes/figures/Curve.tsx",
   "ui/features/scenes/Dials.tsx",

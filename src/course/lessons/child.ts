@@ -245,7 +245,7 @@ function childExercise(exercise: Exercise, quote: Section | null): Exercise | nu
   const [done, ...more] = body.slice(hints.length > 0 ? 1 : 0);
   if (!done || !hasLabel(done, SOLVED_LABEL))
     throw new LessonError(line, `the child’s version needs a **${SOLVED_LABEL}** paragraph`);
-  const { forecast: _, ...shared } = exercise;
+  const { forecast: _forecast, win: _win, ...shared } = exercise;
   return {
     ...shared,
     title: quote.title.slice(EXERCISE_PREFIX.length),

@@ -12,18 +12,21 @@ const MAX_WORDS = 10;
 const TOLERANCE = 50_000;
 
 /**
- * Parses a list whose items look like ``- `at 1.2s n1 CRASHES` A crashes.``
+ * Parses a list whose items look like ``- `at 1.2s n1 CRASHES` A crashes.`` The last one can describe a win instead, as
+ * in ``- `goal` B takes over.``
  * @throws LessonError if an item is malformed, out of order, or outside the exercise's time.
  */
 export function parseForecast(
   list: Node,
   { opens, ends }: Pick<Exercise, "opens" | "ends">,
-): readonly Prediction[] {
-  const items = list.children!;
+): Pick<Exercise, "forecast" | "win"> {
+  const last = parseItem(list.children!.at(-1)!);
+  const hasWin = last.code === "goal";
+  const items = hasWin ? list.children!.slice(0, -1) : list.children!;
   if (items.length > MAX_PREDICTIONS)
     throw new LessonError(lineOf(list), `a forecast can have at most ${MAX_PREDICTIONS} events`);
   let earliest = opens;
-  return items.map((item) => {
+  const forecast = items.map((item) => {
     const prediction = parsePrediction(item);
     if (prediction.at < earliest || prediction.at > ends)
       throw new LessonError(
@@ -33,17 +36,24 @@ export function parseForecast(
     earliest = prediction.at;
     return prediction;
   });
+  return { forecast, ...(hasWin && { win: last.text }) };
+}
+
+function parseItem(item: Node): { readonly code: string; readonly text: string } {
+  const line = lineOf(item);
+  const [code, ...sentence] = item.children?.[0]?.children ?? [];
+  const text = sentence.map(textOf).join("").trim();
+  if (code?.type !== "inlineCode" || text === "") throw new LessonError(line, USAGE);
+  if (text.split(/\s+/).length > MAX_WORDS)
+    throw new LessonError(line, `a forecast’s sentence can have at most ${MAX_WORDS} words`);
+  return { code: code.value!, text };
 }
 
 function parsePrediction(item: Node): Prediction {
   const line = lineOf(item);
-  const [code, ...sentence] = item.children?.[0]?.children ?? [];
-  const [, time, event] = /^at (\S+) (.+)$/.exec(code?.value ?? "") ?? [];
-  const text = sentence.map(textOf).join("").trim();
-  if (code?.type !== "inlineCode" || !time || !event || text === "")
-    throw new LessonError(line, USAGE);
-  if (text.split(/\s+/).length > MAX_WORDS)
-    throw new LessonError(line, `a forecast’s sentence can have at most ${MAX_WORDS} words`);
+  const { code, text } = parseItem(item);
+  const [, time, event] = /^at (\S+) (.+)$/.exec(code) ?? [];
+  if (!time || !event) throw new LessonError(line, USAGE);
   const at = duration(time, line);
   return { at, event: { after: at - TOLERANCE, before: at + TOLERANCE, events: [event] }, text };
 }

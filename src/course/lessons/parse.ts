@@ -183,7 +183,7 @@ export function parseHints(list: Node | undefined): readonly Hint[] {
 function parseExerciseText(
   section: Section,
   span: Pick<Exercise, "opens" | "ends">,
-): Pick<Exercise, "task" | "watch" | "forecast" | "hints" | "done"> {
+): Pick<Exercise, "task" | "watch" | "forecast" | "win" | "hints" | "done"> {
   const { heading } = section;
   const { watch, rest } = splitExerciseText(section.body);
   const bullets = rest[0]?.type === "list" && !rest[0].ordered ? rest[0] : undefined;
@@ -211,7 +211,7 @@ function parseExerciseText(
   return {
     task: renderParagraph(heading.children!, EXERCISE_PREFIX.length),
     watch,
-    ...(bullets && { forecast: parseForecast(bullets, span) }),
+    ...(bullets && parseForecast(bullets, span)),
     hints,
     done: renderParagraph(done.children!.slice(1)) + renderHtml(more),
   };

@@ -281,6 +281,8 @@ export interface Task {
   readonly hints: readonly Hint[];
   /** What will happen if the learner does nothing, in order. */
   readonly forecast?: readonly Prediction[];
+  /** What happens when the goal is met, as a plain sentence that joins the forecast's events after a win. */
+  readonly win?: string;
 }
 
 /** One event in an exercise's forecast. */

@@ -30,6 +30,8 @@ export function LabPicture() {
       label: description.charAt(0).toUpperCase() + description.slice(1),
       run: () =>
         void lab.interventions.tryIntervene(line).then((done) => done && recordGesture(line)),
+      // Nearly everything in the lab can be clicked, so outlines would crowd the picture.
+      isQuiet: true,
       handle: subject.type === "link" && <circle r={4.5} className={styles.dot} />,
       openMenu: (at) => lab.selection.openMenu(subject, at),
     };

@@ -16,13 +16,14 @@ export function ExerciseControls() {
   const player = useLessonPlayer();
   const { id, lesson, scene, exercise, startsItself } = useStore(player.state);
   const { status = null, isShown, began = 0 } = exercise ?? {};
-  const { ends = Infinity, hints, forecast } = lesson?.scenes[scene]?.turn ?? {};
+  const { ends = Infinity, hints, forecast, tools } = lesson?.scenes[scene]?.turn ?? {};
   const child = useIsChildTrack();
   const late = useRun(({ time }) => time > ends);
   // On a phone, the forecast is often out of view, so its next event takes the place of the prompt.
   const upcoming = useRun(({ time }) =>
     time > began && !status?.actions ? forecast?.find(({ at }) => at > time) : undefined,
   );
+  const isUntouched = useRun(({ time }) => time <= began) && !status?.actions;
   const playing = usePhase() === "playing";
   const isAssigned = useStore(assignedTask, (task) => task?.id === id && task.scene === scene + 1);
   const met = status?.met != null;
@@ -38,6 +39,8 @@ export function ExerciseControls() {
     if (playing) return child ? "Here we go!" : "Running. You can act at any time.";
     if (status?.actions && !child) return "Make another move, or press Play.";
     if (child) return startsItself ? "Go ahead and try!" : "Try something, and then press Play.";
+    if (tools?.every((tool) => /^(set|rule) /.test(tool)))
+      return startsItself ? "Choose a setting to test." : "Choose a setting, and then press Play.";
     return "Act now, or drag the timeline to your moment.";
   };
   return (
@@ -71,6 +74,7 @@ export function ExerciseControls() {
           <button
             type="button"
             className={styles.again}
+            disabled={isUntouched}
             onClick={tap(() => player.exercise.start())}
           >
             <RotateCcw aria-hidden="true" />

@@ -1,7 +1,7 @@
 import { usePage } from "../../components/lab-context.ts";
 import { describeMove } from "./attempt-events.ts";
 import styles from "./Timeline.module.css";
-import { ForecastMark, MoveMark } from "./TimelineMarks.tsx";
+import { ForecastMark, GoalMark, MoveMark } from "./TimelineMarks.tsx";
 import { useAttemptEvents } from "./use-attempt-events.ts";
 import { useLessonPlayer } from "./use-lesson-player.ts";
 
@@ -10,29 +10,39 @@ const ROUNDING = 1_000;
 /** Only the latest moves are listed, so that the list stays short. */
 const MAX_MOVES = 4;
 
-const SPOKEN = { upcoming: "", happened: " (happened)", prevented: " (didn’t happen then)" };
+const SPOKEN: Readonly<Record<string, string>> = {
+  happened: " (happened)",
+  prevented: " (didn’t happen then)",
+  goal: " (goal)",
+};
 
 /**
  * Lists what will happen in an exercise, with the learner's moves in between. An event that a move prevents is crossed
- * out, and a click on a row goes to that moment.
+ * out, and the event that wins is added. A click on a row goes to that moment.
  */
 export function ExerciseForecast() {
   const player = useLessonPlayer();
   const attempt = useAttemptEvents();
   const rows = usePage((page) => page.shown.rows);
   if (!attempt) return null;
-  const { exercise, forecast, moves, isSolved } = attempt;
+  const { exercise, forecast, moves, solvedAt } = attempt;
+  const isSolved = solvedAt !== null;
+  const { win = "You reached the goal." } = exercise;
+  if (forecast.length === 0) return null;
   const items = [
     ...forecast
       .filter(({ state }) => !isSolved || state !== "upcoming")
-      .map((event) => ({ ...event, mark: <ForecastMark state={event.state} /> })),
+      .map((event) => ({
+        ...event,
+        mark: <ForecastMark state={event.state} number={event.number} />,
+      })),
     ...moves.slice(-MAX_MOVES).flatMap((move) => {
       const text = describeMove(move, exercise, rows.all);
       const mark = <MoveMark type={move.type} />;
       return text === null ? [] : { at: move.at, text, state: "move" as const, mark };
     }),
+    ...(isSolved ? [{ at: solvedAt, text: win, state: "goal", mark: <GoalMark /> }] : []),
   ].toSorted((a, b) => a.at - b.at);
-  if (items.every(({ state }) => state === "move")) return null;
   const title = isSolved
     ? "What happened"
     : moves.length > 0
@@ -53,7 +63,7 @@ export function ExerciseForecast() {
               {mark}
               <span className={styles.what}>
                 {text}
-                {state !== "move" && <span className="hidden">{SPOKEN[state]}</span>}
+                {state in SPOKEN && <span className="hidden">{SPOKEN[state]}</span>}
               </span>
             </button>
           </li>

@@ -16,10 +16,11 @@ export function ExerciseTimeline() {
       to={exercise.ends + 1}
       seek={(time) => player.exercise.seek(time)}
       marks={[
-        ...forecast.map(({ at, state, text }) => ({
+        // Marks can overlap, and the last one is on top, so the earliest event goes last.
+        ...forecast.toReversed().map(({ at, state, number, text }) => ({
           at,
           title: text,
-          mark: <ForecastMark state={state} />,
+          mark: <ForecastMark state={state} number={number} />,
         })),
         ...moves.map(({ at, type }) => ({ at, mark: <MoveMark type={type} /> })),
       ]}

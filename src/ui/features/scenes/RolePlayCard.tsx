@@ -31,17 +31,23 @@ export function RolePlayCard({ rolePlay, role }: RolePlayCardProps) {
         </div>
       )}
       <Solved html={isSolved ? done : null} />
-      <ol className={styles.decisions} aria-label="Your decisions" data-compact={hasFigure}>
+      <ol className={styles.decisions} aria-label="Your decisions">
         {decisions.map(({ ask, choices }, i) => {
           // A choice isn't marked as right or wrong until its outcome has played.
           const tried = (role.tried[i] ?? [])
             .filter((choice) => settled || i !== role.decision || choice !== role.choice)
             .map((choice) => choices[choice]!);
           const isMade = tried.at(-1)?.right === true;
+          const isCompact = hasFigure || (i > role.decision && tried.length === 0);
           return (
-            <li key={i} data-made={isMade} aria-current={i === role.decision ? "step" : undefined}>
+            <li
+              key={i}
+              data-made={isMade}
+              data-compact={isCompact}
+              aria-current={i === role.decision ? "step" : undefined}
+            >
               <b aria-hidden="true">{isMade ? <Check /> : i + 1}</b>
-              <div className={hasFigure ? "hidden" : undefined}>
+              <div className={isCompact ? "hidden" : undefined}>
                 {tried.length > 0 ? ask : i === role.decision ? "Your call…" : `Decision ${i + 1}`}
                 <p>
                   {tried.map(({ text, right }) =>

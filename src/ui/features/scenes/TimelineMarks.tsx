@@ -1,14 +1,23 @@
 /** The marks that an exercise's timeline and its forecast have in common. */
-import { Check, Settings2, X } from "lucide-react";
+import { Check, Settings2, Star, X } from "lucide-react";
 import { ACTION_ICONS } from "../../components/action-icons.ts";
 import type { ForecastEvent } from "./attempt-events.ts";
 import styles from "./Timeline.module.css";
 
-export function ForecastMark({ state }: Pick<ForecastEvent, "state">) {
+export function ForecastMark({ state, number }: Pick<ForecastEvent, "state" | "number">) {
   return (
     <span className={styles.event} data-state={state} aria-hidden="true">
+      {state === "upcoming" && number}
       {state === "happened" && <Check />}
       {state === "prevented" && <X />}
+    </span>
+  );
+}
+
+export function GoalMark() {
+  return (
+    <span className={`${styles.move} ${styles.goal}`} aria-hidden="true">
+      <Star />
     </span>
   );
 }

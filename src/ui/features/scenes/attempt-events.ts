@@ -8,6 +8,8 @@ export type Move = Interventions[number];
 export interface ForecastEvent {
   /** The event's time, in simulated µs. */
   readonly at: number;
+  /** Its place in the forecast, from 1. The list and the timeline both show it. */
+  readonly number: number;
   readonly text: string;
   readonly state: "upcoming" | "happened" | "prevented";
 }
@@ -20,6 +22,7 @@ export function forecastAt(
 ): readonly ForecastEvent[] {
   return forecast.map(({ at, event, text }, i) => ({
     at,
+    number: i + 1,
     text,
     state: happened[i] ? "happened" : time >= event.before ? "prevented" : "upcoming",
   }));

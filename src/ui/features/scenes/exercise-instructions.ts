@@ -16,7 +16,7 @@ const TOOLS: Readonly<Record<string, readonly [MenuAction["type"], string, strin
   stall: ["stall", "Click a link to stall it.", "Click a line to make its messages wait."],
   "stall |": [
     "stall",
-    "Drag between nodes to stall the links you cross.",
+    "Draw a line across links to stall them.",
     "Draw a wall that makes messages wait.",
   ],
   heal: ["heal", "Click a cut link to heal it.", "Click a snipped line to fix it."],
@@ -34,7 +34,7 @@ const TOOLS: Readonly<Record<string, readonly [MenuAction["type"], string, strin
   ],
   partition: [
     "isolate",
-    "Drag between nodes to partition the network.",
+    "Draw a line between the nodes to partition the network.",
     "Draw a wall across the picture.",
   ],
   fire: ["fire", "Click a node to fire its timer.", "Click someone to ring their alarm clock."],

@@ -15,7 +15,7 @@ export function useAttemptEvents() {
     exercise,
     began,
     time,
-    isSolved: status?.met != null,
+    solvedAt: status?.met?.at ?? null,
     forecast: forecastAt(exercise.forecast ?? [], status?.happened ?? [], time),
     moves: movesAmong(branch?.interventions ?? [], setup),
   };

@@ -20,7 +20,7 @@ function centerOf({ currentTarget }: SyntheticEvent) {
 }
 
 /**
- * Makes an area a button, with a dashed outline, for as long as the learner can do something with its subject. The area
+ * Makes an area a button, with a blue outline, for as long as the learner can do something with its subject. The area
  * also glows while the opening card points out its node.
  */
 export function Clickable({ subject, children, ...area }: ClickableProps) {
@@ -56,7 +56,7 @@ export function Clickable({ subject, children, ...area }: ClickableProps) {
         <rect {...area} rx={14} className={styles.spotlight} />
       )}
       {action && (
-        <rect {...area} rx={10} className={styles.target}>
+        <rect {...area} rx={10} className={styles.target} data-quiet={action.isQuiet}>
           <title>{action.label}</title>
         </rect>
       )}

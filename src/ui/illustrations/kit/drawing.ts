@@ -53,6 +53,8 @@ interface Action {
   run(at: { x: number; y: number }): void;
   /** Drawn at the center of the clickable area, under its contents. */
   readonly handle?: ReactNode;
+  /** Whether the area has an outline only under the pointer or the focus. */
+  readonly isQuiet?: boolean;
   /** Handles a right-click. */
   openMenu?(at: { x: number; y: number }): void;
 }

@@ -26,7 +26,7 @@ function useFontChanges(): void {
   }, []);
 }
 
-const loadMoves = () => import("../../../store/exercise-moves.ts");
+const loadMoves = () => import("./picture-moves.tsx");
 
 /** Returns what the kit needs, and the learner's node if it has yet to make the current choice. */
 export function usePageEnvironment(run: Run): [Environment, deciding: string | null] {
@@ -59,18 +59,7 @@ export function usePageEnvironment(run: Run): [Environment, deciding: string | n
     const { playing } = player.exercise;
     // Beside the canvas, a picture isn't the place for moves.
     if (!playing || !code || subject.type === "choice" || !staged?.shows) return null;
-    const moves = code.describeMoves(code.movesFor(subject, run, playing));
-    if (moves === null) return null;
-    const name =
-      subject.type === "link"
-        ? `Link from ${subject.from} to ${subject.to}`
-        : subject.type === "node"
-          ? subject.id
-          : `Message ${run.packets.get(subject.id)?.view.label}`;
-    return {
-      label: `${name}: ${moves}`,
-      run: (at) => code.makeOrOffer(lab, playing, { target: subject, at }, "click"),
-    };
+    return code.moveOn(subject, { lab, run, playing, isSolved: exercise?.status?.met != null });
   };
   const isCut = (from: string, to: string): boolean =>
     run.network.cut.some((link) => link.from === from && link.to === to);

@@ -1,0 +1,49 @@
+/** Turns an exercise's moves into the actions of an illustration's clickable parts. It loads with the first exercise. */
+import { ACTION_ICONS } from "../../../components/action-icons.ts";
+import type { Environment, Subject } from "../../../illustrations/kit/drawing.ts";
+import { describeMoves, makeOrOffer, movesFor } from "../../../store/exercise-moves.ts";
+import type { Playing } from "../../../store/exercise-player.ts";
+import type { Lab } from "../../../store/lab.ts";
+import type { MenuAction } from "../../../store/menu-actions.ts";
+import type { Run } from "../../../store/run.ts";
+
+interface Situation {
+  readonly lab: Lab;
+  readonly run: Run;
+  readonly playing: Playing;
+  readonly isSolved: boolean;
+}
+
+/** Marks a link with the icon of what a click does to it. */
+function Badge({ type }: Pick<MenuAction, "type">) {
+  const Icon = ACTION_ICONS[type];
+  return (
+    <>
+      <circle r={13.5} strokeWidth={2} style={{ fill: "var(--act)", stroke: "var(--raised)" }} />
+      <Icon x={-7.5} y={-7.5} size={15} strokeWidth={2.5} color="var(--raised)" />
+    </>
+  );
+}
+
+/** Returns what a click on a node, link, or message does, or null if the exercise has no move for it. */
+export function moveOn(
+  subject: Exclude<Subject, { type: "choice" }>,
+  { lab, run, playing, isSolved }: Situation,
+): ReturnType<Environment["actionOn"]> {
+  const moves = movesFor(subject, run, playing);
+  const [first] = moves;
+  if (!first) return null;
+  const isLink = subject.type === "link";
+  const name = isLink
+    ? `Link from ${subject.from} to ${subject.to}`
+    : subject.type === "node"
+      ? subject.id
+      : `Message ${run.packets.get(subject.id)?.view.label}`;
+  return {
+    label: `${name}: ${describeMoves(moves)}`,
+    run: (at) => makeOrOffer(lab, playing, { target: subject, at }, "click"),
+    // A solved exercise still takes moves, but its picture is left clear to show the result.
+    isQuiet: isLink || isSolved,
+    handle: isLink && !isSolved && <Badge type={first.type} />,
+  };
+}
