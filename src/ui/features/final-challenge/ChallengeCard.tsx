@@ -41,7 +41,7 @@ export function ChallengeCard({ player }: Props) {
             <p className={styles.label}>
               <b aria-hidden="true">{label}</b>
               {options.some((option) => option.cost !== 0) && (
-                <span>{formatScore(scoring, chosen[i]!.cost)}</span>
+                <span className={styles.cost}>Cost: {formatScore(scoring, chosen[i]!.cost)}</span>
               )}
             </p>
             <Segmented
@@ -88,10 +88,8 @@ function Targets({ player }: Props) {
           <li key={target} data-won={i < best}>
             <Medal rank={i + 1} isWon={i < best} />
             <span>
-              <span className="hidden">
-                {MEDALS[i + 1]}
-                {i < best && " (won)"}:{" "}
-              </span>
+              <b>{MEDALS[i + 1]}</b>
+              <span className="hidden">{i < best && " (won)"}: </span>
               {target}
             </span>
           </li>
