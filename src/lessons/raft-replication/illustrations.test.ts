@@ -28,10 +28,16 @@ test("the servers whose logs end later refuse the candidate", () => {
   ]);
 });
 
+test("a repair carries every entry after the last match", () => {
+  const { after, cargo, city } = factsAt("5-found-and-overwritten", 9.58).trains[2]!;
+  expect([after?.index, city]).toEqual([2, "Rome"]);
+  expect(cargo.map(({ text }) => text)).toEqual(["no-op", "Paris", "no-op"]);
+});
+
 test("Figure 8 has four leaders and runs without the commit rule", () => {
   const { leaders, ruleOff } = factsAt("6-an-old-entry", 7.59);
   expect(leaders.map(({ id }) => id)).toEqual(["n1", "n5", "n1", "n5"]);
-  expect(ruleOff).toBe("commit rule");
+  expect(ruleOff).toBe("Broken Raft: old entries count");
 });
 
 test("steady reads and writes of two keys mislead no one", () => {

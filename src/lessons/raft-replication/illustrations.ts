@@ -1,6 +1,7 @@
 /** Collects the facts for the pictures of the logs as trains, and of the two majorities that overlap. */
 import {
   figureMetric,
+  formatValue,
   ruleOn,
   termAt,
   type Illustration,
@@ -8,7 +9,7 @@ import {
   type NodeState,
   type World,
 } from "#sdk";
-import type { RaftMessage } from "../../protocols/raft/messages.ts";
+import type { AppendEntries, RaftMessage } from "../../protocols/raft/messages.ts";
 import { logIn, raftOf, serversOf } from "../../protocols/raft/selectors.ts";
 import {
   hubOf,
@@ -16,8 +17,10 @@ import {
   tourServerOf,
   type Groups,
   type Tour,
+  type TourEntry,
   type TourServer,
 } from "../../protocols/raft/tour.ts";
+import { nameOf } from "../../protocols/raft/view.ts";
 
 export interface Train extends TourServer {
   /** The last index that a snapshot has replaced, or 0. */
@@ -31,13 +34,20 @@ export interface Train extends TourServer {
   readonly isCutOff: boolean;
   /** The entry that the new entries on their way to it must follow. */
   readonly after: { readonly index: number; readonly term: number } | null;
+  /** Those new entries. */
+  readonly cargo: readonly Pick<TourEntry, "term" | "text">[];
+  /** The city that it has applied. */
+  readonly city: string | null;
 }
 
 export interface Yard extends Tour {
   readonly trains: readonly Train[];
   /** The newest leader or, without one, the server that is asking for votes. */
   readonly hub: NodeId | null;
+  /** What a switched-off rule allows, in plain words. */
   readonly ruleOff: string | null;
+  /** Whether a leader counts copies of entries from earlier terms. */
+  readonly countsOld: boolean;
   /** What the picture points out: the leader's count of copies, or the consistency check. */
   readonly focus: "copies" | "check" | null;
 }
@@ -46,9 +56,9 @@ export interface Yard extends Tour {
 const TRACKS = 5;
 
 const RULES = {
-  "log-up-to-date-vote": "election restriction",
-  "commit-own-term-only": "commit rule",
-  "empty-entry": "no-ops",
+  "log-up-to-date-vote": "Broken Raft: any log can win",
+  "commit-own-term-only": "Broken Raft: old entries count",
+  "empty-entry": "No-ops are off",
 };
 
 function voteOf(node: NodeState, hub: NodeState | undefined): Train["vote"] {
@@ -61,14 +71,15 @@ function voteOf(node: NodeState, hub: NodeState | undefined): Train["vote"] {
 function yardOf(world: World, tour: Tour, focus: Yard["focus"]): Yard {
   const hub = hubOf(world);
   const leader = hub?.stateName === "leader" ? raftOf(hub) : null;
-  const checks = new Map<number, Train["after"]>();
+  const checks = new Map<number, AppendEntries>();
   for (const packet of world.packets.values()) {
     const message = packet.message as RaftMessage;
     if (message.type === "AppendEntries" && message.entries.length > 0)
-      checks.set(packet.to, { index: message.prevLogIndex, term: message.prevLogTerm });
+      checks.set(packet.to, message);
   }
   const trains = serversOf(world).map((node): Train => {
     const link = hub && hub !== node ? world.network.link(hub.index, node.index) : null;
+    const [append, city] = [checks.get(node.index), raftOf(node)?.machine.store["x"]];
     return {
       ...tourServerOf(node),
       baseIndex: logIn(node).baseIndex,
@@ -76,12 +87,22 @@ function yardOf(world: World, tour: Tour, focus: Yard["focus"]): Yard {
       nextIndex: leader?.nextIndex[node.spec.id] ?? 0,
       vote: voteOf(node, hub),
       isCutOff: link !== null && (link.cut || link.conditions.loss >= 1),
-      after: checks.get(node.index) ?? null,
+      after: append ? { index: append.prevLogIndex, term: append.prevLogTerm } : null,
+      cargo: append?.entries.map(({ term, command }) => ({ term, text: nameOf(command) })) ?? [],
+      city: city === undefined ? null : formatValue(city),
     };
   });
   const running = serversOf(world).map(raftOf).find(Boolean);
   const ruleOff = Object.entries(RULES).find(([rule]) => running && !ruleOn(running, rule));
-  return { ...tour, trains, hub: hub?.spec.id ?? null, ruleOff: ruleOff?.[1] ?? null, focus };
+  const countsOld = running ? !ruleOn(running, "commit-own-term-only") : false;
+  return {
+    ...tour,
+    trains,
+    countsOld,
+    hub: hub?.spec.id ?? null,
+    ruleOff: ruleOff?.[1] ?? null,
+    focus,
+  };
 }
 
 function trainsMetric(id: string, focus: Yard["focus"], only?: readonly NodeId[]) {

@@ -1,10 +1,9 @@
 /** Draws each server's log as a train, with the cars lined up by index and the tour's stakes above them. */
 import type { Train, Yard } from "../../../lessons/raft-replication/illustrations.ts";
 import {
-  Arrow,
   At,
   Chip,
-  color,
+  EDGE,
   Handle,
   hueOf,
   SCENERY,
@@ -16,16 +15,16 @@ import {
   type Traveler,
 } from "../kit/index.ts";
 import { Cuts, useCuts } from "./parts/lab.tsx";
-import { endOf, Row, tailOf, type Layout } from "./parts/Row.tsx";
+import { endOf, Row, type Layout } from "./parts/Row.tsx";
 import { Banner, describeTour } from "./parts/Skyline.tsx";
-import { hueOfMessage, messageAt } from "./parts/traffic.ts";
+import { messageAt } from "./parts/traffic.ts";
 
-const WIDE = { engine: 96, banner: 92, header: 28, footer: 26, pitch: 76, siding: 150, car: 40 };
+const WIDE = { engine: 96, banner: 84, header: 26, footer: 32, pitch: 68, siding: 140, car: 38 };
 const NARROW = { engine: 46, banner: 66, header: 20, footer: 20, pitch: 48, siding: 62, car: 31 };
 const SHORT_BANNER = 66;
 const MIN_COLUMNS = 5;
-/** The width of one count of copies. */
-const TALLY = 116;
+/** The room for the calendars, and the height of the chasm between the sides of a partition. */
+const [LEAD, CHASM] = [64, 28];
 
 /** Returns the indexes whose copies matter: the leader's last write if it's recent, and a no-op that follows it. */
 function countedBy({ log }: Train): number[] {
@@ -45,41 +44,15 @@ function isRepeat({ label, from }: Traveler, { id, log, after }: Train): boolean
   );
 }
 
-/** Draws a message's way from the back of one train, along the trunk line, to the back of another. */
-function Route({
-  message,
-  from,
-  to,
-  trunk,
-}: {
-  message: Traveler;
-  from: readonly [number, number];
-  to: readonly [number, number];
-  trunk: number;
-}) {
-  const hue = hueOfMessage(message);
-  return (
-    <>
-      <path
-        d={`M${from[0] + 4} ${from[1]} H${trunk} V${to[1]}`}
-        strokeWidth={2.5}
-        style={{ fill: "none", stroke: color(hue) }}
-      />
-      <Arrow from={[trunk, to[1]]} to={[to[0] + 3, to[1]]} hue={hue} />
-    </>
-  );
-}
-
 /** Draws who led each term, and the rule that is switched off. */
 function Footer({
-  facts: { leaders, ruleOff, focus, trains },
+  facts: { leaders, ruleOff: note, focus, trains },
   width,
 }: {
   facts: Yard;
   width: number;
 }) {
   const isWide = width > 500;
-  const note = ruleOff === null ? null : `Rule off: ${ruleOff}`;
   return (
     <>
       {isWide && <Text x={10} text="Leaders" anchor="start" hue="gray" size={13} />}
@@ -95,17 +68,23 @@ function Footer({
               size={13}
             />
           ))}
-      {note !== null && <Chip x={width - 8} anchor="end" text={note} hue="warning" size={13} />}
+      {note !== null && (
+        <Chip x={width - 8} anchor="end" text={note} hue="ink" look="solid" size={13} />
+      )}
       {note === null && focus === "check" && trains.some(({ nextIndex }) => nextIndex > 0) && (
-        <Text x={width - 8} anchor="end" text="▼ nextIndex" size={13} />
+        <Text x={width - 8} anchor="end" text="▼ next entry to send" size={13} />
       )}
     </>
   );
 }
 
 function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard>) {
-  const { isForChild, isCut, isLab, dialFor } = useEnvironment();
-  const { trains } = facts;
+  const { isForChild, isCut, isLab, dialFor, you } = useEnvironment();
+  // In a scene, the servers on Alice's side of a partition come first.
+  const isFar = ({ id }: Train) => !isLab && you === null && isCut("c1", id);
+  const trains = facts.trains.toSorted((a, b) => Number(isFar(a)) - Number(isFar(b)));
+  const border = trains.findIndex(isFar);
+  const isSplit = border > 0;
   const ids = trains.map(({ id }) => id);
   const cuts = useCuts(
     ids,
@@ -116,14 +95,31 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
   const banner = isShort ? SHORT_BANNER : sizes.banner;
   const top = banner + (isShort ? 8 : sizes.header);
   const bottom = height - (isShort || (isForChild && !isLab) ? 2 : sizes.footer);
-  const yOf = (i: number) => top - 1 + ((i + 0.5) * (bottom - top)) / trains.length;
+  const gap = isSplit ? CHASM : 0;
+  const row = (bottom - top - gap) / trains.length;
+  const yOf = (i: number) => top - 1 + (i + 0.5) * row + (i < border ? 0 : gap);
+  const lead = isWide && !isLab && !isForChild ? LEAD : 0;
   const last = Math.max(MIN_COLUMNS, ...trains.map(endOf));
   // The lab's places have longer names, so a phone fits fewer of them.
   const columns = Math.min(last, isWide ? 7 : isLab ? 5 : 6);
-  const [left, first, trunk] = [sizes.engine + 9, last - columns + 1, width - 8];
+  const [left, first, trunk] = [
+    lead + sizes.engine + 9,
+    last - columns + 1,
+    width - (isWide ? 12 : 6),
+  ];
   const pitch = Math.min(sizes.pitch, (width - left - sizes.siding) / columns);
   const xOf = (index: number) => left + (index - first + 0.5) * pitch;
-  const layout: Layout = { isWide, engine: sizes.engine, pitch, car: sizes.car, first, trunk, xOf };
+  const layout: Layout = {
+    isWide,
+    isSplit,
+    lead,
+    engine: sizes.engine,
+    pitch,
+    car: sizes.car,
+    first,
+    trunk,
+    xOf,
+  };
 
   const hasRoutine = isLab || facts.focus === "copies" || facts.focus === "check";
   const known = messages.filter(
@@ -141,12 +137,15 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
           known.filter((message) => !isRepeat(message, train)),
         ),
   );
-  const pointOf = (id: string) =>
-    [tailOf(trains[ids.indexOf(deciding ?? id)]!, layout), yOf(ids.indexOf(id))] as const;
   const leader = trains.find(({ id, role }) => id === facts.hub && role === "leader");
   const counted = leader && facts.focus === "copies" && deciding === null ? countedBy(leader) : [];
+  const isOld = (index: number) =>
+    !facts.countsOld &&
+    index > leader!.commitIndex &&
+    leader!.log.some((entry) => entry.index === index && entry.term < leader!.term);
   // In the toy, the last server has two entries, so its first batch starts at index 3.
   const batch = dialFor("set batch")?.value;
+  const trips = batch ? Math.ceil((last - 2) / batch) : 0;
   const dock = yOf(trains.length - 1) - sizes.car / 2 - 6;
   return (
     <>
@@ -154,20 +153,22 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
       <Banner tour={facts} width={width} height={banner} isHidden={deciding !== null} />
       {batch && (
         <>
-          <rect
-            x={xOf(2.5)}
-            y={dock}
-            width={batch * pitch}
-            height={sizes.car + 15}
-            rx={8}
-            style={{ fill: tint("orange", 0.6) }}
-          />
+          {Array.from({ length: trips }, (_, i) => (
+            <rect
+              key={i}
+              x={xOf(2.5 + i * batch) + 1}
+              y={dock}
+              width={Math.min(batch, last - 2 - i * batch) * pitch - 2}
+              height={sizes.car + 15}
+              rx={8}
+              style={{ fill: SCENERY.sun, stroke: EDGE }}
+            />
+          ))}
           <Text
-            x={xOf(2.5)}
-            y={height - 10}
-            anchor="start"
-            text={`message 1 of ${Math.ceil((last - 2) / batch)}`}
-            hue="orange"
+            x={xOf((last + 3) / 2)}
+            y={height - sizes.footer / 2}
+            text={isForChild ? "" : `${trips} round trip${trips > 1 ? "s" : ""} to catch up`}
+            size={isWide ? 18 : 13}
           />
         </>
       )}
@@ -179,41 +180,46 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
           width={pitch}
           height={bottom - banner}
           rx={8}
-          style={{ fill: tint(index <= leader!.commitIndex ? "good" : "warning", 0.22) }}
+          style={{ fill: tint(index <= leader!.commitIndex ? "good" : "gray", 0.16) }}
         />
       ))}
       {!isShort && (
         <At y={banner + sizes.header / 2}>
-          <Text x={10} anchor="start" text="index" hue="gray" size={13} />
+          {lead > 0 && <Text x={36} text="calendar" hue="gray" size={13} />}
+          <Text x={lead + 10} anchor="start" text="index" hue="gray" size={13} />
           {Array.from({ length: columns }, (_, i) => (
             <Text key={i} x={xOf(first + i)} text={String(first + i)} size={isWide ? 16 : 13} />
           ))}
-          {leader &&
-            counted
-              .slice(isWide ? 0 : -1)
-              .map((index, i, { length }) => (
-                <Tally
-                  key={index}
-                  trains={trains}
-                  leader={leader}
-                  index={index}
-                  x={trunk - TALLY * (length - 1 - i)}
-                  isWide={isWide}
-                />
-              ))}
         </At>
       )}
-      {shown.map(
-        (message) =>
-          message && (
-            <Route
-              key={message.id}
-              message={message}
-              from={pointOf(message.from)}
-              to={pointOf(message.to)}
-              trunk={trunk}
-            />
-          ),
+      {counted.slice(isWide ? 0 : -1).map((index, i, { length }) => (
+        <At
+          key={index}
+          x={trunk}
+          y={
+            isWide
+              ? yOf(trains.indexOf(leader!)) + 25 * (i - length / 2) + 10
+              : top - sizes.header / 2
+          }
+        >
+          <Tally
+            trains={trains}
+            leader={leader!}
+            index={index}
+            isOld={isOld(index)}
+            isWide={isWide}
+          />
+        </At>
+      ))}
+      {isSplit && (
+        <At y={top + border * row + CHASM / 2}>
+          <path
+            d={`M0 -6 ${`l${width / 20} -5 l${width / 20} 5`.repeat(10)} v14 ${`l${-width / 16} 4 l${-width / 16} -4`.repeat(8)} Z`}
+            style={{ fill: EDGE }}
+          />
+          <Chip x={0.45 * width} anchor="end" text="↑ c1’s side" size={13} />
+          <Chip x={0.55 * width} anchor="start" text="c2’s side ↓" size={13} />
+        </At>
       )}
       {trains.map((train, i) => (
         <At key={train.id} y={yOf(i)}>
@@ -222,7 +228,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
             yard={facts}
             layout={layout}
             message={shown[i]}
-            counted={counted}
+            counted={counted.filter((index) => !isOld(index))}
             deciding={deciding}
           />
         </At>
@@ -238,29 +244,29 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
   );
 }
 
-/** Draws how many copies of an entry the leader knows about. */
+/** Draws how many copies of an entry the leader knows about, unless the entry is too old to be counted. */
 function Tally({
   trains,
   leader,
   index,
-  x,
+  isOld,
   isWide,
 }: {
   trains: readonly Train[];
   leader: Train;
   index: number;
-  x: number;
+  isOld: boolean;
   isWide: boolean;
 }) {
   const count = trains.filter((train) => train === leader || train.matchIndex >= index).length;
   const name = isWide ? `${leader.log.find((entry) => entry.index === index)!.text}: ` : "";
+  const old = !useEnvironment().isLab && isWide ? "old term, doesn’t count" : "old term";
   return (
     <Chip
-      x={x}
       anchor="end"
-      text={`${name}${count} of ${trains.length}`}
-      hue={index <= leader.commitIndex ? "good" : "warning"}
-      size={isWide ? 15 : 13}
+      text={name + (isOld ? old : `${count} of ${trains.length}`)}
+      hue={index <= leader.commitIndex ? "good" : "gray"}
+      size={isWide ? 14 : 13}
     />
   );
 }

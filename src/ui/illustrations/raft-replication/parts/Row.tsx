@@ -1,6 +1,7 @@
 /** One server's track: its train, what the leader knows about it, and the message that is on it. */
 import type { Train, Yard } from "../../../../lessons/raft-replication/illustrations.ts";
 import {
+  Arrow,
   At,
   Chip,
   Clickable,
@@ -11,18 +12,22 @@ import {
   useEnvironment,
   type Traveler,
 } from "../../kit/index.ts";
-import { Car, Engine, Track } from "./Stock.tsx";
+import { Calendar, Car, Engine, Track } from "./Stock.tsx";
 import { hueOfMessage, isReply, wordFor } from "./traffic.ts";
 
 export interface Layout {
   readonly isWide: boolean;
   readonly engine: number;
+  /** The room for the calendar in front of the engine, or 0. */
+  readonly lead: number;
+  /** Whether a chasm already shows which servers are cut off. */
+  readonly isSplit: boolean;
   /** The distance between two cars, and a car's height. */
   readonly pitch: number;
   readonly car: number;
   /** The first index in view. */
   readonly first: number;
-  /** The x coordinate of the line that connects the tracks. */
+  /** The x coordinate of the end of the tracks. */
   readonly trunk: number;
   /** Returns the x coordinate of the middle of an index's column. */
   xOf(this: void, index: number): number;
@@ -32,7 +37,7 @@ export interface Layout {
 export const endOf = ({ log, baseIndex }: Train): number => log.at(-1)?.index ?? baseIndex;
 
 /** Returns the x coordinate just behind a train's last car. */
-export const tailOf = (train: Train, { xOf, pitch, first }: Layout): number =>
+const tailOf = (train: Train, { xOf, pitch, first }: Layout): number =>
   xOf(Math.max(endOf(train), first - 1)) + pitch / 2;
 
 interface RowProps {
@@ -45,39 +50,67 @@ interface RowProps {
   readonly deciding: string | null;
 }
 
-/** Draws the message on a track or, without one, the server's vote or the reason for its silence. */
-function Signal({ train, yard, layout, message, deciding }: RowProps) {
-  const { measure, isForChild, nodeOf } = useEnvironment();
-  const { isWide, trunk } = layout;
-  const size = isWide ? 14 : 13;
-  const place = { x: trunk - 6, anchor: "end", size } as const;
-  if (nodeOf(train.id)?.status === "paused") return <Chip {...place} text="paused" />;
-  if (message && !train.isCutOff) {
-    const label =
-      isWide && (!isForChild || message.label.startsWith("copy"))
-        ? message.label
-        : wordFor(message);
-    const after =
-      yard.focus === "check" && isWide && !isForChild && !isReply(message) && train.after;
-    const text = after ? `${label}\nafter ${after.index} · t${after.term}` : label;
-    const half = Math.max(...text.split("\n").map((line) => measure(line, size))) / 2 + 6;
-    const far = trunk - half - 3;
-    const near = Math.min(far, tailOf(train, layout) + half + 16);
-    const share = isReply(message) ? message.progress : 1 - message.progress;
-    return (
+/** Draws a message on its follower's track. Entries roll in as cars if there's room for them. */
+function Delivery({ train, yard, layout, message }: RowProps & { message: Traveler }) {
+  const { measure, isForChild, you } = useEnvironment();
+  const { isWide, trunk, pitch, car } = layout;
+  const [isBack, isCopy] = [isReply(message), message.label.startsWith("copy")];
+  const [tail, last, size] = [tailOf(train, layout), train.log.at(-1), isWide ? 14 : 13];
+  const cars =
+    isWide && isCopy && tail + train.cargo.length * pitch + 120 < trunk ? train.cargo : [];
+  const isFull = isWide && !isForChild;
+  const peer = isBack ? `to ${message.to}` : `from ${message.from}`;
+  const label = isBack && message.label.includes("vote") ? wordFor(message) : message.label;
+  const lines = cars.length > 0 ? [peer] : isFull ? [label, peer] : [wordFor(message)];
+  if (isFull && yard.focus === "check") {
+    if (isCopy && train.after) lines.push(`after ${train.after.index} · t${train.after.term}`);
+    if (message.label === "no match" && last && !you)
+      lines[1] = `I end at ${last.index} · t${last.term}`;
+  }
+  const shown = lines.length > 2 ? lines.toSpliced(1, 1) : lines;
+  const length = cars.length * pitch + Math.max(...shown.map((line) => measure(line, size))) + 12;
+  const far = trunk - length - (isBack && isWide ? 26 : 0);
+  const near = Math.min(far, tail + 26);
+  const x = near + (far - near) * (isBack ? message.progress : 1 - message.progress);
+  const hue = isBack ? hueOfMessage(message) : "ink";
+  const reach = isBack ? Math.min(26, trunk - x - length) : Math.min(26, x - tail);
+  return (
+    <At key={message.id} x={x}>
+      {reach > 12 && (
+        <Arrow
+          from={[isBack ? length : 0, 0]}
+          to={[isBack ? length + reach : -reach, 0]}
+          hue={hue}
+        />
+      )}
+      {cars.map((entry, i) => (
+        <At key={i} x={(i + 0.5) * pitch}>
+          <Car entry={entry} width={pitch - 7} height={car} isCommitted={false} conflicts={false} />
+        </At>
+      ))}
       <Chip
-        key={message.id}
-        x={near + (far - near) * share}
-        text={text}
-        hue={hueOfMessage(message)}
-        look="solid"
+        x={cars.length * pitch}
+        anchor="start"
+        text={shown.join("\n")}
+        hue={isBack ? hue : "gray"}
+        look={isBack ? "solid" : "soft"}
         size={size}
       />
-    );
-  }
+    </At>
+  );
+}
+
+/** Draws the message on a track or, without one, the server's vote or the reason for its silence. */
+function Signal(props: RowProps) {
+  const { train, yard, layout, message, deciding } = props;
+  const { isWide, trunk } = layout;
+  const place = { x: trunk - 6, anchor: "end", size: isWide ? 14 : 13 } as const;
+  if (useEnvironment().nodeOf(train.id)?.status === "paused")
+    return <Chip {...place} text="paused" />;
+  if (message) return <Delivery {...props} message={message} />;
   if (train.role === "down") return <Chip {...place} text="down" />;
   if (deciding !== null) return null;
-  if (train.isCutOff)
+  if (train.isCutOff && !layout.isSplit)
     return (
       <Chip
         {...place}
@@ -97,7 +130,7 @@ function Signal({ train, yard, layout, message, deciding }: RowProps) {
     );
   return (
     train.role === "asking" && (
-      <Chip {...place} text={isWide ? "wants votes" : "asks"} hue="purple" />
+      <Chip {...place} text={isWide ? "wants votes" : "asks"} hue="ink" look="solid" />
     )
   );
 }
@@ -106,7 +139,7 @@ function Signal({ train, yard, layout, message, deciding }: RowProps) {
 export function Row(props: RowProps) {
   const { train, yard, layout, message, counted, deciding } = props;
   const { isForChild, you } = useEnvironment();
-  const { isWide, engine, pitch, car, first, trunk, xOf } = layout;
+  const { isWide, engine, lead, pitch, car, first, trunk, xOf } = layout;
   const hub = yard.trains.find(({ id }) => id === yard.hub);
   const leader = hub?.role === "leader" && deciding === null ? hub : undefined;
   const isUnknown = deciding !== null && deciding !== train.id;
@@ -130,7 +163,12 @@ export function Row(props: RowProps) {
   return (
     <>
       <Track width={trunk} height={car} />
-      <At x={engine / 2 + 6}>
+      {lead > 0 && !isUnknown && (
+        <At x={36} opacity={train.role === "down" ? 0.4 : 1}>
+          <Calendar city={train.city} />
+        </At>
+      )}
+      <At x={lead + engine / 2 + 6}>
         <Engine server={train} width={engine} height={car} />
       </At>
       {isUnknown &&
@@ -212,7 +250,7 @@ export function Row(props: RowProps) {
           height={car + 11}
           rx={8}
           strokeWidth={3}
-          style={{ fill: "none", stroke: color("purple") }}
+          style={{ fill: "none", stroke: color("ink") }}
         />
       )}
       {isChecking && isBehind && !isForChild && (

@@ -18,8 +18,6 @@ import {
   useEnvironment,
 } from "../../kit/index.ts";
 
-const ROLE_HUES = { leader: "orange", follower: "blue", asking: "purple", down: "gray" } as const;
-
 interface Box {
   readonly width: number;
   readonly height: number;
@@ -38,14 +36,18 @@ function Wheels({ xs, y, r }: { xs: readonly number[]; y: number; r: number }) {
   ));
 }
 
-/** Draws a server, with its name on the cab and its term on the boiler. */
+/** Draws a server, with its name on the cab and its term on the boiler, which has that term’s color. */
 export function Engine({
   server: { id, role, term },
   width,
   height,
 }: Box & { server: TourServer }) {
   const { isForChild, you } = useEnvironment();
-  const [right, low, hue] = [width / 2, height / 2, ROLE_HUES[role]];
+  const [right, low, hue] = [
+    width / 2,
+    height / 2,
+    role === "down" ? "gray" : hueOf(term),
+  ] as const;
   const isWide = width > 80;
   const cab = isWide ? 34 : 22;
   const crownX = isForChild ? (isWide ? 20 - right : 0) : right - cab / 2;
@@ -65,7 +67,7 @@ export function Engine({
             mood={role === "down" ? "asleep" : "happy"}
             size={0.85 * height}
           />
-          {isWide && <Text x={22} text={id} hue={hue} size={15} />}
+          {isWide && <Text x={22} text={id} size={15} />}
         </>
       ) : (
         <>
@@ -83,14 +85,21 @@ export function Engine({
               rx={isWide ? 12 : 7}
               style={{ fill: tint(hue, 0.2) }}
             />
-            <rect x={right - cab} y={-low} width={cab} height={height - 2} rx={4} />
+            <rect
+              x={right - cab}
+              y={-low}
+              width={cab}
+              height={height - 2}
+              rx={4}
+              style={{ fill: role === "leader" ? SURFACE : SCENERY.stone }}
+            />
           </g>
           <Wheels xs={[-0.28 * width, 0, 0.3 * width]} y={low} r={isWide ? 6 : 4} />
           <Text x={crownX} y={-1} text={id} size={isWide ? 22 : 16} />
           <Text x={1 - cab / 2} y={2} text={isWide ? `term ${term}` : `t${term}`} size={13} />
         </>
       )}
-      {role === "leader" && <Crown x={crownX} y={-low - 5} size={isWide ? 28 : 20} />}
+      {role === "leader" && <Crown x={crownX} y={-low - 4} size={isWide ? 22 : 18} />}
       {role === "down" && !isForChild && <Mark kind="cross" x={right - 2} y={-low} size={17} />}
       {you === id && (
         <Chip x={-cab / 2} y={-low - 8} text="You" hue="blue" look="solid" size={13} />
@@ -100,7 +109,7 @@ export function Engine({
 }
 
 interface CarProps extends Box {
-  readonly entry: TourEntry;
+  readonly entry: Pick<TourEntry, "term" | "text">;
   readonly isCommitted: boolean;
   /** Whether the newest leader has a different entry at this index. */
   readonly conflicts: boolean;
@@ -139,6 +148,19 @@ export function Car({ entry: { term, text }, isCommitted, conflicts, width, heig
       {!isForChild && (
         <Text y={isWide ? 9 : 7.5} text={`t${term}`} size={13} weight={500} fill={ink} />
       )}
+    </>
+  );
+}
+
+/** Draws a server's state machine as a tear-off calendar. */
+export function Calendar({ city }: { city: string | null }) {
+  return (
+    <>
+      <g strokeWidth={1.5} style={{ stroke: EDGE }}>
+        <rect x={-24} y={-17} width={48} height={36} rx={4} style={{ fill: SURFACE }} />
+        <path d="M-24 -7 v-10 h48 v10 Z M-12 -21 v8 M12 -21 v8" style={{ fill: SCENERY.velvet }} />
+      </g>
+      <Text y={6} text={city ?? ""} />
     </>
   );
 }
