@@ -41,7 +41,7 @@ export function ChallengeCard({ player }: Props) {
             <p className={styles.label}>
               <b aria-hidden="true">{label}</b>
               {options.some((option) => option.cost !== 0) && (
-                <span className={styles.cost}>Cost: {formatScore(scoring, chosen[i]!.cost)}</span>
+                <span className={styles.cost}>Adds {formatScore(scoring, chosen[i]!.cost)}</span>
               )}
             </p>
             <Segmented

@@ -7,6 +7,7 @@ import { ExerciseTimeline } from "./ExerciseTimeline.tsx";
 import styles from "./SceneCaption.module.css";
 import { StarBurst } from "./Stars.tsx";
 import { Text } from "./Text.tsx";
+import { useAttemptEvents } from "./use-attempt-events.ts";
 import { useIsChildTrack, useLessonPlayer } from "./use-lesson-player.ts";
 
 /** The controls for an exercise, where the learner plays, pauses, and restarts the run. Also reports success or failure. */
@@ -23,7 +24,8 @@ export function ExerciseControls() {
   const upcoming = useRun(({ time }) =>
     time > began && !status?.actions ? forecast?.find(({ at }) => at > time) : undefined,
   );
-  const isUntouched = useRun(({ time }) => time <= began) && !status?.actions;
+  const attempt = useAttemptEvents();
+  const isUntouched = attempt !== null && attempt.time <= began && attempt.moves.length === 0;
   const playing = usePhase() === "playing";
   const isAssigned = useStore(assignedTask, (task) => task?.id === id && task.scene === scene + 1);
   const met = status?.met != null;

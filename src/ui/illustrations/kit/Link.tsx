@@ -42,7 +42,7 @@ function withHeading(label: string, start: Point, end: Point): string {
  */
 export function Link(props: LinkProps) {
   const { a, b, from, to, bend = 0, messages = [], hasLabel = true } = props;
-  const { isCutEitherWay, measure } = useEnvironment();
+  const { isCutEitherWay, measure, actionOn, isLab } = useEnvironment();
   const cut = isCutEitherWay(a, b);
   const own = messages.filter(
     (one) => (one.from === a && one.to === b) || (one.from === b && one.to === a),
@@ -62,6 +62,9 @@ export function Link(props: LinkProps) {
   const line = Array.from({ length: SEGMENTS + 1 }, (_, i) => along(from, to, i / SEGMENTS, bend));
   const named = hasLabel ? (flying.at(-1) ?? ended) : undefined;
   const lost = ended?.fate === "lost" ? place(ended, CLEARANCE) : null;
+  const subject = { type: "link", from: a, to: b } as const;
+  // An arrived message's label would cover the icon of an exercise's move.
+  const isMiddleFree = !cut && (isLab || !actionOn(subject)?.handle);
   return (
     <g>
       {(cut || !props.isBare) && (
@@ -79,13 +82,7 @@ export function Link(props: LinkProps) {
           hue={hueFor(ended)}
         />
       )}
-      <Clickable
-        subject={{ type: "link", from: a, to: b }}
-        x={x - 18}
-        y={y - 18}
-        width={36}
-        height={36}
-      >
+      <Clickable subject={subject} x={x - 18} y={y - 18} width={36} height={36}>
         {cut && (
           <g
             transform={`translate(${x} ${y})`}
@@ -98,7 +95,7 @@ export function Link(props: LinkProps) {
         )}
       </Clickable>
       {lost && <Mark kind="cross" x={lost[0]} y={lost[1]} size={17} />}
-      {ended && named && (lost || !cut) && (
+      {ended && named && (lost || isMiddleFree) && (
         <Chip
           x={x}
           y={lost ? Math.min(y, lost[1]) - 23 : y}

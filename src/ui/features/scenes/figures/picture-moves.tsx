@@ -33,17 +33,19 @@ export function moveOn(
   const moves = movesFor(subject, run, playing);
   const [first] = moves;
   if (!first) return null;
-  const isLink = subject.type === "link";
-  const name = isLink
-    ? `Link from ${subject.from} to ${subject.to}`
-    : subject.type === "node"
-      ? subject.id
-      : `Message ${run.packets.get(subject.id)?.view.label}`;
+  // A cut link already has a mark in the middle, so it gets an outline instead.
+  const hasBadge = subject.type === "link" && first.type !== "heal";
+  const name =
+    subject.type === "link"
+      ? `Link from ${subject.from} to ${subject.to}`
+      : subject.type === "node"
+        ? subject.id
+        : `Message ${run.packets.get(subject.id)?.view.label}`;
   return {
     label: `${name}: ${describeMoves(moves)}`,
     run: (at) => makeOrOffer(lab, playing, { target: subject, at }, "click"),
     // A solved exercise still takes moves, but its picture is left clear to show the result.
-    isQuiet: isLink || isSolved,
-    handle: isLink && !isSolved && <Badge type={first.type} />,
+    isQuiet: hasBadge || isSolved,
+    handle: hasBadge && !isSolved && <Badge type={first.type} />,
   };
 }
