@@ -9,8 +9,8 @@ test.each([
   ["2-slow", 15.1, "order-times", "mean", 827],
   ["5-errors", 15.1, "errors", "counts", [7, 0, 0, 7, 7]],
   ["8-case", 15.1, "calls", "counts.2", 43],
-  ["6-no-context", 2.1, "pieces", "traces.4.services.length", 1],
-  ["1-one-order", 2.1, "pieces", "traces.0.services.length", 5],
+  ["6-no-context", 2.1, "pieces", "traces.4.tracks.length", 1],
+  ["1-one-order", 2.1, "pieces", "traces.0.tracks.length", 5],
 ])("%s at %d s: the picture “%s” has the right %s", (run, time, id, path, value) => {
   expect(figureOf(play(scenario, `${run}.txt`, time), id)).toHaveProperty(
     `facts.evidence.${path}`,

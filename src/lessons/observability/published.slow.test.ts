@@ -47,7 +47,7 @@ test.each(CASES)(
   },
 );
 
-// The claims in scene 7's runs cover the rate of 1%.
+// The claims in scene 8's runs cover the rate of 1%.
 test("in the running shop, independent sampling at 50% leaves one trace in 32 complete", () => {
   const { orders, whole } = played("50%", false, 120);
   expect(Math.abs(whole - orders / 32)).toBeLessThan(2.5 * Math.sqrt(orders / 32));

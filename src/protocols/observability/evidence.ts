@@ -14,6 +14,7 @@ import { burnRate, total, type Collector, type Trace } from "./collector.ts";
 import { latestTrace, panel } from "./dashboard.ts";
 import { CALLS, EMBLEMS, FRONT, SERVICES } from "./shop.ts";
 import { formatId, isBad, rateIn, SLO, traceInk } from "./telemetry.ts";
+import { logTexts } from "./text.ts";
 
 /** An interval, in milliseconds since the trace's start. */
 type Interval = readonly [from: number, to: number];
@@ -36,9 +37,15 @@ export interface Timeline {
   readonly tracks: readonly Track[];
 }
 
+/** A trace's ID, and the value that decides its color. */
+interface Tag {
+  readonly id: string;
+  readonly ink: string;
+}
+
 export type Evidence = Readonly<
   | { type: "none"; reason: string }
-  | { type: "notes"; tracks: readonly Track[] }
+  | { type: "notes"; tracks: readonly Track[]; hasTags: boolean; tag: Tag | null }
   | { type: "timelines"; timelines: readonly Timeline[]; showsSelfTime: boolean }
   | { type: "budget"; orders: number; bad: number; rate: number | null; showsRate: boolean }
   | { type: "sampled"; orders: number; bad: number; kept: number }
@@ -49,8 +56,8 @@ export type Evidence = Readonly<
       limit: number;
     }
   | { type: "counts"; counter: "calls" | "errors"; counts: readonly number[] }
-  | { type: "logs"; lines: readonly { id: string; ink: string; service: NodeId; text: string }[] }
-  | { type: "pieces"; traces: readonly { id: string; ink: string; services: readonly NodeId[] }[] }
+  | { type: "logs"; lines: readonly (Tag & { service: NodeId; text: string; isCause: boolean })[] }
+  | { type: "pieces"; traces: readonly (Tag & { tracks: readonly Track[] })[] }
 >;
 
 /** The way from a caller to the service that it calls. */
@@ -171,9 +178,18 @@ const piecesOf = (ops: Collector, world: World): Evidence => ({
   type: "pieces",
   traces: finishedTraces(ops, world).map((trace) => ({
     ...tagOf(trace[0]!.trace),
-    services: trace.map(({ service }) => service),
+    tracks: tracksOf(trace),
   })),
 });
+
+/** Returns the latest reports. The first scene comes before trace IDs, and only a note about a span shows one. */
+const notesOf =
+  (topic: "reports" | "tags" | "spans") =>
+  ({ traces }: Collector): Evidence => {
+    const spans = traces.slice(-SERVICES.length).flat();
+    const tag = topic === "spans" && spans[0] ? tagOf(spans[0].trace) : null;
+    return { type: "notes", tracks: tracksOf(spans), hasTags: topic !== "reports", tag };
+  };
 
 const withRate = ({ settings }: World) => ({ rate: rateIn(settings) });
 
@@ -204,13 +220,12 @@ export const pictures = [
     title: "What do the reports say?",
     facts: { services, evidence: currentEvidence(world), isLab: true },
   })),
-  shopWith("notes", "Follow the order", ({ traces }) => ({
-    type: "notes",
-    tracks: tracksOf(traces.slice(-SERVICES.length).flat()),
-  })),
+  shopWith("reports", "Follow the order", notesOf("reports")),
+  shopWith("notes", "Follow the order", notesOf("tags")),
+  shopWith("spans", "Follow the order", notesOf("spans")),
   shopWith("sli", "The last 10 seconds", budgetOf("sli")),
-  shopWith("slo", "The last 10 seconds", budgetOf("slo")),
-  shopWith("budget", "The last 10 seconds", budgetOf("burn")),
+  shopWith("slo", "How long will the budget last?", budgetOf("slo")),
+  shopWith("budget", "How long will the budget last?", budgetOf("burn")),
   shopWith("sampled", "Which orders leave a trace?", (ops) => ({
     type: "sampled",
     orders: total(ops, FRONT, "calls"),
@@ -228,7 +243,12 @@ export const pictures = [
     type: "logs",
     lines: lines
       .toSorted((a, b) => a.at - b.at)
-      .map(({ trace, node, text }) => ({ ...tagOf(trace), service: node, text })),
+      .map(({ trace, node, text }) => ({
+        ...tagOf(trace),
+        service: node,
+        text,
+        isCause: text === logTexts.bug,
+      })),
   })),
   shopWith("pieces", "Spans in the latest traces", piecesOf),
   shopWith("kept-pieces", "Spans in the latest traces", piecesOf, withRate),

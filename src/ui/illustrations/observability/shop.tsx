@@ -158,7 +158,11 @@ function Picture(props: PictureProps<Shop>) {
   if (height < 250 || (facts.evidence.type === "timelines" && facts.evidence.timelines.length > 1))
     return <Board {...props} />;
   const isWide = width > 500;
-  const [floor, office] = isWide ? [232, 112] : [156, 0];
+  const { evidence } = facts;
+  // A chart needs the whole stage, and it says nothing about any one service.
+  const isChart =
+    evidence.type === "times" || (evidence.type === "budget" && evidence.rate !== null);
+  const [floor, office] = isWide ? [isChart ? 0 : 232, 112] : [isChart ? 34 : 156, 0];
   const isAlerting = nodeOf("ops")?.stateName === "alerting";
   return (
     <>
@@ -174,9 +178,14 @@ function Picture(props: PictureProps<Shop>) {
         <Board {...props} width={width - office - (isWide ? 4 : 0)} height={height - floor - 8} />
       </At>
       {(isWide || !facts.roads) && (
-        <Office floor={floor} isWide={isWide} isAlerting={isAlerting} isLab={facts.isLab} />
+        <Office
+          floor={isChart && isWide ? 110 : floor}
+          isWide={isWide}
+          isAlerting={isAlerting}
+          isLab={facts.isLab}
+        />
       )}
-      {facts.roads ? (
+      {isChart ? null : facts.roads ? (
         <Roads facts={facts} messages={messages} width={width} height={floor} />
       ) : (
         <Floor
@@ -219,7 +228,7 @@ function summarize(evidence: Evidence, services: Shop["services"]): string {
         "The log is empty."
       );
     case "pieces":
-      return `Spans per trace: ${evidence.traces.map((trace) => trace.services.length).join(", ") || "none"}.`;
+      return `Spans per trace: ${evidence.traces.map((trace) => trace.tracks.length).join(", ") || "none"}.`;
   }
 }
 

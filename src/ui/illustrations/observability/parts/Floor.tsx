@@ -1,7 +1,8 @@
 /** The shop floor: a customer, five workers at their desks, and the calls and reports that they send. */
-import type { Shop } from "../../../../protocols/observability/evidence.ts";
+import type { Evidence, Shop } from "../../../../protocols/observability/evidence.ts";
 import {
   along,
+  Arrow,
   At,
   Chip,
   Clickable,
@@ -16,6 +17,7 @@ import {
   Speech,
   Text,
   useEnvironment,
+  type Mood,
   type Point,
   type Traveler,
 } from "../../kit/index.ts";
@@ -73,7 +75,16 @@ function Customer({ id, isWide, isLab }: CustomerProps) {
   );
 }
 
+/** Returns the service that the evidence on the board has exposed, if any. */
+function culpritIn(evidence: Evidence): string | undefined {
+  if (evidence.type === "logs") return evidence.lines.findLast(({ isCause }) => isCause)?.service;
+  if (evidence.type !== "timelines" || !evidence.showsSelfTime) return undefined;
+  return evidence.timelines[0]?.tracks.toSorted((a, b) => b.selfMs - a.selfMs)[0]?.service;
+}
+
 interface DeskProps {
+  readonly mood: Mood;
+  readonly isCaught: boolean;
   readonly service: Shop["services"][number];
   readonly look: number;
   readonly isWide: boolean;
@@ -82,8 +93,10 @@ interface DeskProps {
   readonly isLab: boolean;
 }
 
-/** Draws a service as a worker behind a desk, with the tag of its latest span. Its face never gives a bug away. */
-function Desk({ service: { id, emblem }, look, isWide, hasTag, isDeciding, isLab }: DeskProps) {
+/** Draws a service as a worker behind a desk, with the tag of its latest span. Its face shows only what the board does. */
+function Desk(props: DeskProps) {
+  const { service, look, mood, isCaught, isWide, hasTag, isDeciding, isLab } = props;
+  const { id, emblem } = service;
   const { nodeOf, isCut } = useEnvironment();
   const view = nodeOf(id)?.view;
   // The lesson makes the learner find faults in the evidence, but in the lab, they're the learner's own doing.
@@ -99,10 +112,13 @@ function Desk({ service: { id, emblem }, look, isWide, hasTag, isDeciding, isLab
       width={2 * half + 8}
       height={size + 24}
     >
+      {isCaught && (
+        <ellipse cy={10 - size / 2} rx={half + 14} ry={0.75 * size} style={{ fill: SCENERY.sun }} />
+      )}
       <Person
         id={id}
         look={look}
-        mood={isDown ? "asleep" : "happy"}
+        mood={isDown ? "asleep" : mood}
         shirt={isDown ? "gray" : "blue"}
         x={-half / 3}
         y={4 - size / 2}
@@ -122,7 +138,7 @@ function Desk({ service: { id, emblem }, look, isWide, hasTag, isDeciding, isLab
         <Chip
           y={isWide ? 33 : -9}
           text={tag.text ?? ""}
-          hue={hueOf(tag.value)}
+          hue={tag.value === "not kept" ? "gray" : hueOf(tag.value)}
           look={tag.pending ? "open" : "solid"}
           size={13}
         />
@@ -144,7 +160,8 @@ function Desk({ service: { id, emblem }, look, isWide, hasTag, isDeciding, isLab
           />
         </Clickable>
       )}
-      {!tag && !isMuted && !isDown && view?.caption && (
+      {isCaught && isWide && <Chip y={33} text="Caught!" hue="bad" look="solid" size={15} />}
+      {!tag && !isMuted && !isDown && !isCaught && view?.caption && (
         <Chip y={isWide ? 33 : -9} text={view.caption} hue="warning" size={13} />
       )}
     </Clickable>
@@ -169,11 +186,20 @@ export function Floor({
   height,
   collector,
 }: FloorProps) {
-  const { you } = useEnvironment();
+  const { you, nodeOf } = useEnvironment();
   const isWide = width > 500;
   const half = isWide ? 52 : 36;
-  const followsOrder =
-    evidence.type === "notes" || evidence.type === "pieces" || evidence.type === "logs";
+  const followsOrder = evidence.type === "notes" || evidence.type === "pieces";
+  const hasTags = evidence.type === "notes" ? evidence.hasTags : followsOrder;
+  const isAlerting = !isLab && nodeOf("ops")?.stateName === "alerting";
+  const culprit = culpritIn(evidence);
+  const failing = services
+    .filter(
+      (_, i) => evidence.type === "counts" && evidence.counter === "errors" && evidence.counts[i],
+    )
+    .map(({ id }) => id);
+  const moodOf = (id: string): Mood =>
+    id === culprit ? "sad" : failing.includes(id) ? "worried" : isAlerting ? "neutral" : "happy";
   const spots = isLab ? LAB_SPOTS : SPOTS;
   const customers = isLab ? ["c1", "c2"] : ["c1"];
   const at = (id: string): Point => [
@@ -181,7 +207,14 @@ export function Floor({
     spots[id]![1] * height - (isWide ? 6 : 0),
   ];
   const lift = isLab && !isWide ? 10 : 0;
-  const flying = you ? [] : messages.filter(({ fate }) => fate !== "arrived");
+  // During an alert, an unrelated order's message would look like a clue. The first scene keeps each call's arrow.
+  const flying = you
+    ? []
+    : messages.filter(({ fate, label, from }) =>
+        fate === "arrived"
+          ? followsOrder && !hasTags && (label.startsWith("call") || customers.includes(from))
+          : fate === "lost" || !isAlerting,
+      );
   const pairs = [
     ...customers.map((id) => [id, "web"] as const),
     ...services.flatMap(({ id, calls }) => calls.map((callee) => [id, callee] as const)),
@@ -203,7 +236,9 @@ export function Floor({
             service={service}
             look={i + 2}
             isWide={isWide}
-            hasTag={followsOrder}
+            mood={moodOf(service.id)}
+            isCaught={service.id === culprit}
+            hasTag={hasTags}
             isDeciding={isDeciding}
             isLab={isLab}
           />
@@ -217,9 +252,20 @@ export function Floor({
           from={startOf(a, b)}
           to={[at(b)[0] - half, at(b)[1] + 10]}
           messages={flying}
-          hasLabel={followsOrder && isWide}
+          hasLabel={hasTags && isWide}
         />
       ))}
+      {pairs
+        .filter((pair) => pair.every((id) => failing.includes(id)))
+        .map(([a, b]) => (
+          <Arrow
+            key={b}
+            from={[at(b)[0] - half, at(b)[1] + 10]}
+            to={startOf(a, b)}
+            hue="bad"
+            width={4}
+          />
+        ))}
       {flying
         .filter(({ to, fate }) => to === "ops" && fate === "flying" && followsOrder)
         .map(({ id, from, progress }) => {

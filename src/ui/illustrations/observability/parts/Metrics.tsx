@@ -3,6 +3,7 @@ import {
   At,
   Chip,
   color,
+  EDGE,
   Emblem,
   hueOf,
   Mark,
@@ -15,75 +16,101 @@ import { Paper, type SheetProps } from "./Paper.tsx";
 const MAX_PARCELS = 24;
 const DAYS = 30;
 
-/** Draws the recent orders, and how much of the month the error budget would last at their rate. */
+/** Draws how the error budget would drain over a month at this burn rate, next to the rate that the SLO allows. */
+function Drain({
+  rate,
+  width,
+  height,
+}: {
+  readonly rate: number;
+  readonly width: number;
+  readonly height: number;
+}) {
+  const size = width > 450 ? 16 : 13;
+  const [left, right, bottom] = [3.6 * size, width - 2 * size, height - 2.2 * size];
+  const lasts = DAYS / Math.max(1, rate);
+  const xOf = (day: number): number => left + ((right - left) * day) / DAYS;
+  const end = `${xOf(lasts)} ${bottom * Math.min(1, rate)}`;
+  const hue = rate > 1 ? "bad" : "good";
+  return (
+    <>
+      <path d={`M${left} 0 L${end} V${bottom} H${left} Z`} style={{ fill: tint(hue, 0.2) }} />
+      <path
+        d={`M${left} 0 V${bottom} H${right}`}
+        strokeWidth={2}
+        style={{ fill: "none", stroke: EDGE }}
+      />
+      <path
+        d={`M${left} 0 L${right} ${bottom}`}
+        strokeWidth={2}
+        strokeDasharray="6 6"
+        style={{ stroke: color("gray") }}
+      />
+      <path d={`M${left} 0 L${end}`} strokeWidth={5} style={{ stroke: color(hue) }} />
+      <Text x={left - 6} anchor="end" text="full" size={size} />
+      <Text x={left - 6} y={bottom - 6} anchor="end" text="empty" size={size} />
+      {[0, 10, 20, DAYS].map((day) => (
+        <Text key={day} x={xOf(day)} y={bottom + size} text={`day ${day}`} size={size} hue="gray" />
+      ))}
+      <Chip x={xOf(18)} y={0.6 * bottom} text="if 1% are bad" size={size} />
+      {rate > 1 && (
+        <Emblem name="fire" x={xOf(lasts) + size} y={bottom - 1.2 * size} size={2.4 * size} />
+      )}
+      <Chip
+        x={rate > 1 ? xOf(lasts) + 2.4 * size : right - 6}
+        y={rate > 1 ? bottom - 1.2 * size : 1.4 * size}
+        anchor={rate > 1 ? "start" : "end"}
+        text={rate > 1 ? `gone in ${lasts.toFixed(1)} days` : "budget left at this rate"}
+        hue={hue}
+        look="solid"
+        size={size}
+      />
+    </>
+  );
+}
+
+/** Draws the recent orders, and what their rate would do to the error budget. */
 export function Budget({
   evidence: { orders, bad, rate, showsRate },
   width,
   height,
 }: SheetProps<"budget">) {
   const { isForChild } = useEnvironment();
-  const size = width > 450 ? 18 : 13;
+  const size = width > 450 ? 20 : 13;
   const count = Math.min(orders, MAX_PARCELS);
-  const step = Math.min(44, (width - 16) / (count || 1));
+  const step = Math.min(width > 450 ? 56 : 36, (width - 24) / (count || 1));
   const percent = Math.round((100 * bad) / (orders || 1));
-  const lasts = DAYS / Math.max(1, rate ?? 0);
-  const day = (width - 20) / DAYS;
-  const hasBudget = rate !== null && !isForChild;
+  const top = rate === null ? height : 0.34 * height;
   return (
     <>
       <Paper width={width} height={height} />
-      <At y={hasBudget ? 0 : 0.2 * height}>
-        <Text
-          x={width / 2}
-          y={0.13 * height}
-          size={size}
-          text={
-            isForChild
-              ? `Late pizzas: ${bad}`
-              : rate === null
-                ? `SLI: ${100 - percent}% good orders`
-                : showsRate
-                  ? `${percent}% bad ÷ 1% budget = burn rate ${rate}×`
-                  : `${percent}% bad, with a budget of 1%`
-          }
-        />
-        {Array.from({ length: count }, (_, i) => (
-          <At key={i} x={width / 2 + step * (i - (count - 1) / 2)} y={0.34 * height}>
-            <Emblem name={isForChild ? "pizza" : "package"} size={0.9 * step} />
-            <Mark
-              kind={i < Math.round((bad * count) / orders) ? "cross" : "check"}
-              y={0.45 * step}
-              size={Math.max(12, 0.5 * step)}
-            />
-          </At>
-        ))}
-      </At>
-      {hasBudget && (
-        <At x={10} y={0.62 * height}>
-          {Array.from({ length: DAYS }, (_, i) => (
-            <rect
-              key={i}
-              x={i * day}
-              width={day - 2}
-              height={0.15 * height}
-              rx={2}
-              style={{ fill: i < Math.round(lasts) ? color("good") : tint("bad", 0.25) }}
-            />
-          ))}
-          {lasts < DAYS && (
-            <Emblem name="fire" x={(lasts + 0.6) * day} y={0.05 * height} size={0.2 * height} />
-          )}
-          <Text
-            x={width / 2 - 10}
-            y={0.26 * height}
-            size={size}
-            hue={lasts < DAYS ? "bad" : undefined}
-            text={
-              lasts < DAYS
-                ? `The 30-day budget lasts ${lasts.toFixed(1)} days`
-                : "The budget lasts all 30 days"
-            }
+      <Text
+        x={width / 2}
+        y={0.22 * top}
+        size={size}
+        text={
+          isForChild
+            ? `Late pizzas: ${bad}`
+            : rate === null
+              ? `SLI: ${100 - percent}% good orders`
+              : showsRate
+                ? `${percent}% bad ÷ 1% allowed = burn rate ${rate}×`
+                : `Right now, ${percent}% are bad`
+        }
+      />
+      {Array.from({ length: count }, (_, i) => (
+        <At key={i} x={width / 2 + step * (i - (count - 1) / 2)} y={0.53 * top}>
+          <Emblem name={isForChild ? "pizza" : "package"} size={0.9 * step} />
+          <Mark
+            kind={i < Math.round((bad * count) / orders) ? "cross" : "check"}
+            y={0.5 * step}
+            size={Math.max(12, 24 * Math.min(1, step / 36))}
           />
+        </At>
+      ))}
+      {rate !== null && (
+        <At y={top + 8}>
+          <Drain rate={rate} width={width} height={height - top - 8} />
         </At>
       )}
     </>
@@ -128,8 +155,9 @@ export function Sampled({ evidence: { orders, bad, kept }, width, height }: Shee
 export function Times({ evidence: { orders, mean, limit }, width, height }: SheetProps<"times">) {
   const p99 =
     orders.map(({ ms }) => ms).toSorted((a, b) => a - b)[Math.ceil(0.99 * orders.length) - 1] ?? 0;
-  const yOf = (ms: number) => height - 8 - ((height - 26) * ms) / Math.max(p99, limit);
-  const chart = width - 108;
+  const yOf = (ms: number) => height - 12 - ((height - 44) * ms) / Math.max(p99, limit);
+  const size = width > 450 ? 18 : 13;
+  const chart = width - 8.3 * size;
   const step = (chart - 10) / (orders.length || 1);
   const lines = [
     ["p99", p99],
@@ -162,7 +190,7 @@ export function Times({ evidence: { orders, mean, limit }, width, height }: Shee
             x={chart + 5}
             anchor="start"
             text={`${name} ${(ms / 1000).toFixed(1)} s`}
-            size={13}
+            size={size}
           />
         </At>
       ))}
@@ -204,19 +232,40 @@ export function Counts({
   );
 }
 
+/** Draws the latest log lines. If one names a cause, the lines about other orders fade. */
 export function Logs({ evidence: { lines }, width, height }: SheetProps<"logs">) {
   const step = (height - 12) / 6;
-  const size = width > 450 ? 15 : 13;
+  const size = width > 450 ? 16 : 13;
+  const cause = lines.findLast(({ isCause }) => isCause);
   return (
     <>
       <Paper width={width} height={height} />
       {lines.length === 0 && (
         <Text x={width / 2} y={height / 2} text="No errors in the log" hue="gray" size={17} />
       )}
-      {lines.map(({ id, ink, service, text }, i) => (
-        <At key={i} y={8 + step * (i + 0.5)}>
-          <Chip x={6} anchor="start" text={id} hue={hueOf(ink)} size={13} />
-          <Text x={66} anchor="start" text={`${service}: ${text}`} size={size} weight={550} />
+      {lines.map((line, i) => (
+        <At key={i} y={8 + step * (i + 0.5)} opacity={cause && cause.id !== line.id ? 0.4 : 1}>
+          {line === cause && (
+            <>
+              <rect
+                x={3}
+                y={-step / 2}
+                width={width - 6}
+                height={step}
+                rx={5}
+                style={{ fill: tint("bad") }}
+              />
+              <Chip x={width - 10} anchor="end" text="the cause" hue="bad" look="solid" size={13} />
+            </>
+          )}
+          <Chip x={8} anchor="start" text={line.id} hue={hueOf(line.ink)} size={13} />
+          <Text
+            x={70}
+            anchor="start"
+            text={`${line.service}: ${line.text}`}
+            size={size}
+            weight={line === cause ? 800 : 550}
+          />
         </At>
       ))}
     </>

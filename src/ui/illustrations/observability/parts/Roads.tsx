@@ -26,7 +26,7 @@ export function Roads({ facts: { roads = [], services }, messages, width, height
   const isWide = width > 500;
   const [left, right, size] = isWide ? [150, 180, 16] : [102, 112, 13];
   const row = (height - 6) / roads.length;
-  const face = 0.8 * row;
+  const face = 0.68 * row;
   // A square root leaves room for the short latencies.
   const endOf = (latency: number): number =>
     left + 42 + (width - left - right - 42) * Math.sqrt(Math.min(1, latency / DELAYS.at(-1)!));

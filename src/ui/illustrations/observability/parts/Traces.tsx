@@ -5,11 +5,12 @@ import {
   Chip,
   Clickable,
   color,
+  EDGE,
   Emblem,
   FAINT,
   hueOf,
   Mark,
-  SURFACE,
+  SCENERY,
   Text,
   tint,
   useEnvironment,
@@ -17,22 +18,37 @@ import {
 import { Paper, type SheetProps } from "./Paper.tsx";
 
 /** Draws one note for each service that has reported, and an empty spot for the others. */
-export function Notes({ evidence, services, width, height }: SheetProps<"notes">) {
+export function Notes({ evidence: { tracks, tag }, services, width, height }: SheetProps<"notes">) {
+  const { isForChild } = useEnvironment();
   const step = width / services.length;
-  const tall = Math.min(height - 16, 130);
+  const [tall, x, size] = [height - 8, step / 2 - 2, step > 80 ? 16 : 13];
   return services.map(({ id, emblem }, i) => {
-    const track = evidence.tracks.find(({ service }) => service === id);
+    const track = tracks.find(({ service }) => service === id);
+    const caller = services.find(({ calls }) => calls.includes(id))?.id ?? "c1";
+    const isSpan = track && tag && !isForChild;
     return (
-      <At key={id} x={i * step + 2} y={(height - tall) / 2} opacity={track ? 1 : 0.3}>
+      <At key={id} x={i * step + 2} y={4} opacity={track ? 1 : 0.3}>
         <Paper width={step - 5} height={tall} />
-        <Emblem name={emblem} x={step / 2 - 2} y={0.32 * tall} size={0.36 * tall} />
-        {track && (
-          <Text
-            x={step / 2 - 2}
-            y={0.75 * tall}
-            text={`took\n${track.ms} ms`}
-            size={step > 80 ? 17 : 13}
-          />
+        <Text x={x} y={0.12 * tall} text={id} size={size} weight={800} />
+        {track && tag ? (
+          <Chip x={x} y={0.3 * tall} text={tag.id} hue={hueOf(tag.ink)} look="solid" size={size} />
+        ) : (
+          <Emblem name={emblem} x={x} y={0.4 * tall} size={0.28 * tall} />
+        )}
+        {isSpan && (
+          <>
+            <Text x={x} y={0.53 * tall} text={`called by\n${caller}`} size={size} weight={550} />
+            <Text
+              x={x}
+              y={0.82 * tall}
+              text={`${track.spans[0]!.join("–")} ms`}
+              max={step - 12}
+              size={size}
+            />
+          </>
+        )}
+        {track && !isSpan && (
+          <Text x={x} y={0.76 * tall} text={`took\n${track.ms} ms`} size={size} />
         )}
       </At>
     );
@@ -48,6 +64,12 @@ interface WaterfallProps extends Omit<SheetProps<"timelines">, "evidence"> {
   readonly isClickable: boolean;
 }
 
+/** Returns up to five round times, in milliseconds, from 0 to `length`. */
+function ticksOf(length: number): number[] {
+  const gap = [50, 200, 500, 1_000, 2_000].find((ms) => length < 5 * ms) ?? length;
+  return Array.from({ length: Math.floor(length / gap) + 1 }, (_, i) => i * gap);
+}
+
 function Waterfall({
   timeline: { kind, id, tracks },
   services,
@@ -60,7 +82,9 @@ function Waterfall({
   const isWide = width > 450;
   const [left, right, size] = isWide ? [140, 90, 15] : [88, 62, 13];
   const top = height > 130 ? 32 : 22;
-  const step = (height - top - 4) / services.length;
+  const hasAxis = isWide && height > 170 && id !== null;
+  const bottom = height - (hasAxis ? 22 : 4);
+  const step = (bottom - top) / services.length;
   const scale = (width - left - right) / length;
   const most = Math.max(...tracks.map(({ selfMs }) => selfMs));
   const depthOf = (service: string): number => {
@@ -86,6 +110,13 @@ function Waterfall({
         text={`A ${kind} order${id ? `: trace ${id}` : ""}`}
         size={size}
       />
+      {hasAxis &&
+        ticksOf(length).map((ms) => (
+          <At key={ms} x={left + ms * scale}>
+            <path d={`M0 ${top} V${bottom + 2}`} style={{ stroke: FAINT }} />
+            <Text y={bottom + 11} text={`${ms} ms`} size={13} hue="gray" weight={500} />
+          </At>
+        ))}
       {splits && id && (
         <Text x={width - 6} y={top / 2 + 2} anchor="end" text="self time" size={13} hue="gray" />
       )}
@@ -202,50 +233,56 @@ export function Timelines({
   ));
 }
 
-/** Draws each trace as a sheet with the shop's call tree, in which a missing span is a question mark. */
-export function Pieces({ evidence, services, width, height }: SheetProps<"pieces">) {
+/** Draws each trace as a small waterfall, in which a missing span is a question mark. */
+export function Pieces({ evidence: { traces }, services, width, height }: SheetProps<"pieces">) {
   const step = width / 5;
-  const size = Math.min(step / 2.6, (height - 56) / 3.2);
-  const spots = [
-    [0, 0],
-    [-1, 1],
-    [-1, 2],
-    [1, 1],
-    [1, 2],
-  ].map(([x, y]) => ({ x: step / 2 - 2 + 0.62 * size * x!, y: 32 + size * (0.5 + 1.07 * y!) }));
-  if (evidence.traces.length === 0)
-    return <Text x={width / 2} y={height / 2} text="Nothing has arrived yet." size={16} />;
-  return evidence.traces.map(({ id, ink, services: found }, i) => {
-    const count = new Set(found).size;
+  const row = (height - 52) / services.length;
+  const icon = Math.min(20, row);
+  const ends = traces.flatMap(({ tracks }) => tracks.flatMap(({ spans }) => spans.flat()));
+  const scale = (step - icon - 20) / Math.max(600, ...ends);
+  if (traces.length === 0)
     return (
-      <At key={id} x={i * step + 2}>
-        <Paper width={step - 4} height={height} />
-        <Chip x={step / 2 - 2} y={18} text={id} hue={hueOf(ink)} size={13} />
-        {services.map((service, n) => (
-          <At key={service.id} {...spots[n]!}>
-            {found.includes(service.id) ? (
-              <>
-                <circle
-                  r={size / 2}
-                  strokeWidth={2}
-                  style={{ fill: SURFACE, stroke: color("good") }}
-                />
-                <Emblem name={service.emblem} size={0.7 * size} />
-              </>
-            ) : (
-              <At opacity={0.35}>
-                <Mark kind="unknown" size={0.8 * size} />
-              </At>
-            )}
-          </At>
-        ))}
-        <Text
-          x={step / 2 - 2}
-          y={height - 12}
-          text={`${count} of ${services.length}`}
-          hue={count === services.length ? "good" : "bad"}
-        />
+      <At x={width / 2} y={height / 2 - 12}>
+        <g strokeWidth={2} style={{ stroke: EDGE, fill: SCENERY.metal }}>
+          <path
+            d="M-16 -22 l-5 -14 l12 -6 l9 7 l10 -8 l11 8 l-4 13 Z"
+            style={{ fill: SCENERY.paper }}
+          />
+          <path d="M-26 -22 h52 l-7 50 h-38 Z M-11 -14 l2 34 M0 -14 v34 M11 -14 l-2 34" />
+        </g>
+        <Text y={46} text="No trace has been kept yet." size={16} />
       </At>
     );
-  });
+  return traces.map(({ id, ink, tracks }, i) => (
+    <At key={id} x={i * step + 2}>
+      <Paper width={step - 4} height={height} />
+      <Chip x={step / 2 - 2} y={18} text={id} hue={hueOf(ink)} size={13} />
+      {services.map((service, n) => {
+        const spans = tracks.find((one) => one.service === service.id)?.spans;
+        return (
+          <At key={service.id} x={icon + 9} y={31 + row * (n + 0.5)} opacity={spans ? 1 : 0.35}>
+            <Emblem name={service.emblem} x={-icon / 2 - 4} size={icon} />
+            {!spans && <Mark kind="unknown" x={(step - icon - 20) / 2} size={0.85 * icon} />}
+            {spans?.map(([from, to]) => (
+              <rect
+                key={from}
+                x={from * scale}
+                y={-0.36 * row}
+                width={Math.max(3, (to - from) * scale)}
+                height={0.72 * row}
+                rx={2}
+                style={{ fill: color("blue") }}
+              />
+            ))}
+          </At>
+        );
+      })}
+      <Text
+        x={step / 2 - 2}
+        y={height - 11}
+        text={`${tracks.length} of ${services.length}`}
+        hue={tracks.length === services.length ? "good" : "bad"}
+      />
+    </At>
+  ));
 }
