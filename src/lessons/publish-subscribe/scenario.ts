@@ -13,7 +13,7 @@ import {
   type Position,
 } from "#sdk";
 import { brokerNode, emptyTopic } from "../../protocols/publish-subscribe/broker.ts";
-import { savedIds } from "../../protocols/publish-subscribe/close-ups.ts";
+import { filters, savedIds } from "../../protocols/publish-subscribe/close-ups.ts";
 import { topic } from "../../protocols/publish-subscribe/topic.ts";
 import { consumerNode } from "../../protocols/publish-subscribe/consumer.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
@@ -99,6 +99,9 @@ export const scenario = lesson({
     processed,
     rebalanceDowntime,
     savedIds,
+    filters,
+    topic("fan-out", "Who hears about the order?", "fan-out"),
+    topic("group", "Which mailer serves whom?", "group"),
     topic("topic", "Who gets a coupon?"),
     topic("steps", "Who did which step?", "steps"),
     topic("generations", "Which generation owns P0?", "generations"),

@@ -1,7 +1,7 @@
 /** Collects the facts for a picture of what deduplication would do with the processed events. */
-import { defineChecks, type Illustration, type NodeId } from "#sdk";
+import { figureMetric, defineChecks, type Illustration, type NodeId } from "#sdk";
 import type { Entry } from "./messages.ts";
-import { MAIL } from "./metrics.ts";
+import { MAIL, topicIn } from "./metrics.ts";
 import type { logEvents } from "./text.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents>();
@@ -40,3 +40,13 @@ export const savedIds = defineMetric<readonly (Entry & { readonly node: NodeId }
     })),
   }),
 });
+
+/** Lists the customers in the first log, for a picture of what other subscriptions would deliver. */
+export const filters = figureMetric("filters", (world): Illustration<readonly string[]> => ({
+  type: "illustration",
+  name: "publish-subscribe/filters",
+  title: "What if there were other subscriptions?",
+  facts: topicIn(world)
+    .logs[0]!.slice(0, 3)
+    .map(({ key }) => key),
+}));

@@ -64,7 +64,7 @@ export interface Topic {
   readonly batch: number;
   readonly commitsFirst: boolean;
   /** The extra detail that the scene is about. The lab shows both lag and stalls. */
-  readonly focus: "steps" | "generations" | "lag" | "stalls" | "lab" | null;
+  readonly focus: "fan-out" | "group" | "steps" | "generations" | "lag" | "stalls" | "lab" | null;
 }
 
 interface History {

@@ -13,13 +13,6 @@ function Picture({ facts, width, height }: PictureProps<readonly Attempt[]>) {
     <>
       <rect width={width} height={height} rx={10} style={{ fill: SCENERY.sky }} />
       <rect
-        x={middle}
-        width={width - middle}
-        height={height}
-        rx={10}
-        style={{ fill: SCENERY.grass }}
-      />
-      <rect
         x={left}
         y={10}
         width={right - left}

@@ -11,6 +11,7 @@ import {
   FAINT,
   Handle,
   Head,
+  hueOf,
   Link,
   Mark,
   Person,
@@ -24,7 +25,7 @@ import {
 } from "../kit/index.ts";
 
 /** The width of the producer's column, the left edge and width of a shelf, and the width of the right column. */
-const WIDE = { orders: 150, left: 240, shelf: 280, panel: 138 };
+const WIDE = { orders: 150, left: 236, shelf: 280, panel: 138 };
 const NARROW = { orders: 98, left: 124, shelf: 132, panel: 84 };
 const SLOTS = 3;
 const SHOP = "shop";
@@ -48,6 +49,7 @@ function Shelf({ log: { id, items }, erased, isLeader, width, height, isUnseen }
   const isDown = nodeOf(id)?.status === "crashed";
   const head = height > 80 ? 26 : 17;
   const [pitch, room] = [width / SLOTS, height - head - 5];
+  const [across, down] = [0.39 * pitch, 0.4 * room];
   const gone = erased.find((item) => !items.includes(item));
   return (
     <Clickable subject={{ type: "node", id }} x={-4} y={-4} width={width + 8} height={height + 8}>
@@ -55,14 +57,15 @@ function Shelf({ log: { id, items }, erased, isLeader, width, height, isUnseen }
         <rect
           width={width}
           height={height}
-          rx={4}
-          style={{ fill: isDown ? SCENERY.metal : isLeader ? tint("orange", 0.4) : SCENERY.wood }}
+          rx={height > 80 ? 10 : 6}
+          style={{ fill: isDown ? SCENERY.metal : tint("orange", isLeader ? 0.45 : 0.2) }}
         />
         <rect
           x={4}
           y={head}
           width={width - 8}
           height={room}
+          rx={6}
           strokeWidth={1}
           style={{ fill: isDown ? SCENERY.stone : SCENERY.paper }}
         />
@@ -90,13 +93,16 @@ function Shelf({ log: { id, items }, erased, isLeader, width, height, isUnseen }
         <Mark kind="unknown" x={width / 2} y={head + room / 2} size={0.6 * room} />
       ) : (
         items.map((item, i) => (
-          <Emblem
-            key={i}
-            name={emblemOf(item)}
-            x={pitch * (i + 0.5)}
-            y={head + room / 2}
-            size={0.88 * Math.min(pitch, room)}
-          />
+          <At key={i} x={pitch * (i + 0.5)} y={head + room / 2}>
+            {room > 40 && (
+              <path
+                d={`M${-across} ${-down} H${across} V${down} H${-across} Z M${across} ${-down} L0 0 L${-across} ${-down}`}
+                strokeWidth={1.4}
+                style={{ fill: tint(hueOf(item), 0.2), stroke: EDGE }}
+              />
+            )}
+            <Emblem name={emblemOf(item)} size={(room > 40 ? 0.7 : 0.88) * Math.min(pitch, room)} />
+          </At>
         ))
       )}
       {gone && !isUnseen && items.length < SLOTS && (
@@ -261,6 +267,7 @@ function Picture({ facts, width, height, messages: all, deciding }: PictureProps
   const [isWide, isTall] = [width > 500, height > 250];
   const { orders, left, shelf, panel } = isWide ? WIDE : NARROW;
   const [top, gap] = isTall ? (isWide ? [16, 54] : [12, 44]) : [7, 6];
+  const margin = isWide ? 12 : 4;
   const tall = (height - top - (isTall ? 36 : 5) - 2 * gap) / 3;
   const yOf = (i: number): number => top + i * (tall + gap);
   const messages = deciding === null ? all.filter(({ value }) => value !== undefined) : [];
@@ -273,8 +280,8 @@ function Picture({ facts, width, height, messages: all, deciding }: PictureProps
   const hue = isEnough ? "good" : "bad";
   return (
     <>
-      <rect width={width} height={height} rx={10} style={{ fill: SCENERY.wall }} />
-      <rect width={orders + 4} height={height} rx={10} style={{ fill: SCENERY.sky }} />
+      <rect width={width} height={height} rx={10} style={{ fill: SCENERY.sky }} />
+      <rect width={orders + 8} height={height} rx={10} style={{ fill: SCENERY.grass }} />
       <Producer facts={facts} width={orders} height={height} />
       {watermark !== null && isTall && (
         <>
@@ -356,7 +363,7 @@ function Picture({ facts, width, height, messages: all, deciding }: PictureProps
           hasLabel={false}
         />
       )}
-      <At x={width - panel - 4} y={isTall ? 0.28 * height : isr ? 34 : 0.13 * height}>
+      <At x={width - panel - margin} y={isTall ? 0.28 * height : isr ? 34 : 0.13 * height}>
         {isr && <Clipboard facts={facts} width={panel} isTall={isTall} />}
         {watermark !== null && (
           <At x={panel / 2}>
@@ -389,7 +396,7 @@ function Picture({ facts, width, height, messages: all, deciding }: PictureProps
             size={isWide ? 16 : 13}
           />
           <Text
-            x={width - panel / 2 - 4}
+            x={width - panel / 2 - margin}
             y={0.78 * height}
             text={`${isr?.length} in sync:\n${isEnough ? "enough" : "too few"}`}
             hue={hue}
@@ -398,7 +405,7 @@ function Picture({ facts, width, height, messages: all, deciding }: PictureProps
           <Handle setting="set min-isr" at={(count) => [left - 9, edgeOf(count)]} />
         </>
       )}
-      <Election x={width - panel / 2 - 4} width={panel} height={height} />
+      <Election x={width - panel / 2 - margin} width={panel} height={height} />
     </>
   );
 }

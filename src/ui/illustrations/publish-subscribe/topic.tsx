@@ -2,13 +2,15 @@
 import type { Topic } from "../../../protocols/publish-subscribe/topic.ts";
 import {
   At,
+  Chip,
   Clickable,
   color,
   EDGE,
-  Emblem,
+  Envelope,
   Head,
   Link,
   Mark,
+  Panel,
   SCENERY,
   SURFACE,
   Text,
@@ -24,7 +26,7 @@ import { Log } from "./parts/Log.tsx";
 import { Customer, Station } from "./parts/Subscribers.tsx";
 
 /** The broker's top and bottom, the subscribers' top, and the floor. Then the widths of the shop, the sign, and a station. */
-const WIDE = { roof: 58, base: 222, heads: 284, floor: 376, shop: 124, sign: 250, station: 224 };
+const WIDE = { roof: 62, base: 224, heads: 284, floor: 376, shop: 124, sign: 250, station: 208 };
 const NARROW = { roof: 42, base: 166, heads: 208, floor: 276, shop: 72, sign: 170, station: 116 };
 const SHOP = "shop";
 const STRIPES = 6;
@@ -123,16 +125,52 @@ function Strip({ facts, width, height }: PictureProps<Topic>) {
   );
 }
 
-/** Draws a bookmark that the learner carries to the event at which the second mailer starts. */
-function Bookmark() {
+/** Draws a flag that the learner carries to the event at which the second mailer starts. */
+function StartFlag() {
   const label = "1: Bob";
   if (!useEnvironment().actionOn({ type: "choice", label })) return null;
   return (
     <Token choices={[label]} x={-62} y={-16} width={124} height={32}>
-      <Emblem name="bookmark" x={-44} size={24} />
+      <path
+        d="M-52 12 V-12 h16 l6 6 l-6 6 h-16"
+        strokeWidth={3}
+        style={{ fill: color("ink"), stroke: color("ink") }}
+      />
       <Text x={10} text="Start here" size={15} />
     </Token>
   );
+}
+
+/** Returns the orders to draw, and where. In a scene about the group, customers stand under their own mailer. */
+function queueOf({ orders, readers, shelves, focus }: Topic, width: number) {
+  if (focus !== "group" && focus !== "stalls") {
+    const room = width / Math.max(3, orders.length);
+    return orders.map((order, i) => ({
+      id: String(order.op),
+      x: width / 2 + room * (i - (orders.length - 1) / 2),
+      room,
+      order,
+      earlier: undefined,
+    }));
+  }
+  const room = width / readers.length;
+  return shelves.flatMap(({ flags }, p) => {
+    const [order, earlier] = orders.filter(({ partition }) => partition === p).toReversed();
+    const owner = readers.findIndex(({ id }) => id === flags[0]!.owner);
+    const isShared = shelves.some((one, q) => q !== p && one.flags[0]!.owner === flags[0]!.owner);
+    const place = focus === "stalls" || isShared || owner < 0 ? p : owner;
+    const isRepeat = focus === "group" && earlier?.key === order?.key;
+    const spot = { id: `P${p}`, x: room * (place + 0.5), room };
+    return order ? [{ ...spot, order, earlier: isRepeat ? earlier : undefined }] : [];
+  });
+}
+
+/** Draws the events of a batch in flight, next to its link. */
+function Convoy({ message, size }: { readonly message: Traveler; readonly size: number }) {
+  const count = Number(/^(\d+) events/.exec(message.label)?.[1] ?? 0);
+  return Array.from({ length: Math.min(count, 5) }, (_, i) => (
+    <Envelope key={i} x={56 + 1.1 * size * (i + 0.5)} size={size} hue="orange" />
+  ));
 }
 
 function Picture(props: PictureProps<Topic>) {
@@ -143,14 +181,18 @@ function Picture(props: PictureProps<Topic>) {
   const isWide = width > 500;
   const { roof, base, heads, floor, shop, sign, station } = isWide ? WIDE : NARROW;
   const isUnseen = deciding !== null;
-  const messages = shown(props.messages, isUnseen);
-  const [left, street] = [width - sign - 20, 0.6 * roof];
+  // Commits would distract from the copies in the first scene, and from the flags in the one about stalls.
+  const hasCommits = facts.focus !== "fan-out" && facts.focus !== "stalls";
+  const messages = shown(props.messages, isUnseen).filter(
+    ({ from, to }) => hasCommits || to !== broker || from === SHOP,
+  );
+  const margin = isWide ? 12 : 5;
+  const [left, street] = [width - sign - margin - 14, 0.6 * roof];
   const name = you === broker ? "You" : broker;
-  const room = width / Math.max(3, orders.length);
   const counter = Math.min(station, width / readers.length - 6);
-  // In the lab's steady traffic, the label of a lost message would cover the logs.
+  // In steady traffic, the label of a lost message would cover the logs.
   const hasLabel = (id: string): boolean =>
-    facts.focus !== "lab" ||
+    (facts.focus !== "lab" && facts.focus !== "stalls") ||
     (isWide && !messages.some(({ from, to, fate }) => fate === "lost" && [from, to].includes(id)));
   return (
     <>
@@ -162,14 +204,29 @@ function Picture(props: PictureProps<Topic>) {
         rx={10}
         style={{ fill: SCENERY.grass }}
       />
-      <At x={10} y={4}>
-        <Shop width={shop} height={roof - 9} />
+      {facts.focus === "group" && (
+        <>
+          <Panel
+            x={margin / 2}
+            y={heads - 6}
+            width={width - margin}
+            height={floor - heads + 12}
+            hue="blue"
+            isDashed
+          />
+          {isWide && !isForChild && (
+            <Chip x={width / 3} y={heads - 8} text="consumer group" hue="blue" look="solid" />
+          )}
+        </>
+      )}
+      <At x={margin + 12} y={margin - 1}>
+        <Shop width={shop} height={roof - margin - 4} />
       </At>
       <Clickable
         subject={{ type: "node", id: broker }}
-        x={2}
+        x={margin - 3}
         y={roof - 3}
-        width={width - 4}
+        width={width - 2 * margin + 6}
         height={base - roof + 6}
       >
         <rect
@@ -191,14 +248,14 @@ function Picture(props: PictureProps<Topic>) {
           size={isWide ? 18 : 13}
           weight={800}
         />
-        <At x={5} y={roof}>
-          <Logs facts={facts} width={width - 10} height={base - roof} />
+        <At x={margin} y={roof}>
+          <Logs facts={facts} width={width - 2 * margin} height={base - roof} />
         </At>
       </Clickable>
       <Link
         a={SHOP}
         b={broker}
-        from={[shop + 10, street]}
+        from={[shop + margin + 12, street]}
         to={[left - 2, street]}
         messages={messages}
         hasLabel={hasLabel(SHOP)}
@@ -218,11 +275,20 @@ function Picture(props: PictureProps<Topic>) {
               messages={reader.isInSetup ? [] : messages}
               hasLabel={hasLabel(reader.id)}
             />
+            {facts.focus === "lag" &&
+              readers.length === 1 &&
+              messages
+                .filter(({ to, fate }) => to === reader.id && fate === "flying")
+                .map((message) => (
+                  <At key={message.id} x={x} y={base + 14 + (heads - base - 26) * message.progress}>
+                    <Convoy message={message} size={isWide ? 40 : 20} />
+                  </At>
+                ))}
           </g>
         );
       })}
       <At x={width / 2} y={(base + heads) / 2 + 2}>
-        <Bookmark />
+        <StartFlag />
       </At>
       {(isUnseen || orders.length === 0) && (
         <Text
@@ -233,13 +299,9 @@ function Picture(props: PictureProps<Topic>) {
         />
       )}
       {!isUnseen &&
-        orders.map((order, i) => (
-          <At
-            key={order.op}
-            x={width / 2 + room * (i - (orders.length - 1) / 2)}
-            y={(floor + height) / 2 + 2}
-          >
-            <Customer order={order} width={room} now={facts.focus === "lag" ? time : null} />
+        queueOf(facts, width).map(({ id, x, room, ...customer }) => (
+          <At key={id} x={x} y={(floor + height) / 2 + (isWide ? 4 : 2)}>
+            <Customer {...customer} width={room} now={facts.focus === "lag" ? time : null} />
           </At>
         ))}
     </>

@@ -6,7 +6,7 @@ import {
   Clickable,
   color,
   EDGE,
-  Emblem,
+  Envelope,
   FAINT,
   hueOf,
   SCENERY,
@@ -20,17 +20,25 @@ import {
 interface PennantProps {
   readonly flag: Flag;
   readonly showsGeneration: boolean;
+  /** Whether the owner isn't reading. */
+  readonly isIdle: boolean;
   /** The length of the pole. A negative one hangs down from the shelf. */
   readonly pole: number;
   readonly size: number;
 }
 
-function Pennant({ flag: { owner, generation }, showsGeneration, pole, size }: PennantProps) {
+function Pennant({
+  flag: { owner, generation },
+  showsGeneration,
+  isIdle,
+  pole,
+  size,
+}: PennantProps) {
   const text = `${owner ?? "no owner"}${showsGeneration && owner ? `, generation ${generation}` : ""}`;
   const length = useEnvironment().measure(text, size) + 12;
   const tall = size + 3;
   const top = pole > 0 ? -pole : -pole - tall;
-  const ink = shade(owner ? (pole > 0 ? "ink" : "brown") : "gray");
+  const ink = shade(owner && !isIdle ? (pole > 0 ? "ink" : "brown") : "gray");
   return (
     <>
       <path d={`M0 0 V${-pole}`} strokeWidth={3} style={{ stroke: ink }} />
@@ -52,15 +60,25 @@ const SLOTS = 6;
 const MAX_PILE = 20;
 
 /** Draws a partition from its top left corner. Events that don't fit on the shelf pile up at its end. */
-export function Log({ facts: { batch, focus }, shelf, partition, width, height }: LogProps) {
+export function Log({
+  facts: { batch, focus, shelves },
+  shelf,
+  partition,
+  width,
+  height,
+}: LogProps) {
   const { entries, flags, length, isStalled } = shelf;
   const isWide = width > 500;
-  const left = isWide ? 66 : 36;
+  const { isForChild } = useEnvironment();
+  // The first scene comes before logs and flags, and the second comes before partitions.
+  const isBare = focus === "fan-out";
+  const name = focus === null && shelves.length === 1 && !isForChild ? "Log" : `P${partition}`;
+  const left = isBare ? 14 : isWide ? 66 : 36;
   const showsStalls = focus === "stalls" || focus === "lab";
   const end = focus === "lag" || showsStalls ? (isWide ? 130 : 66) : 8;
   const pitch = (width - left - end) / SLOTS;
   const size = height > 100 && isWide ? 16 : 13;
-  const floor = height - (height > 100 ? 30 : 4);
+  const floor = height - (isBare ? 0.3 * height : height > 100 ? 30 : 4);
   const tall = Math.min(isWide ? 66 : 48, floor - size - (height > 45 ? 8 : 4));
   const first = entries[0]?.offset ?? 0;
   const xAt = (offset: number): number =>
@@ -92,7 +110,7 @@ export function Log({ facts: { batch, focus }, shelf, partition, width, height }
       <Text
         x={left / 2}
         y={floor - tall / 2}
-        text={`P${partition}`}
+        text={isBare ? "" : name}
         size={isWide ? 17 : 13}
         max={left - 4}
         weight={800}
@@ -123,7 +141,7 @@ export function Log({ facts: { batch, focus }, shelf, partition, width, height }
       )}
       {entries.map(({ offset, key }) => {
         const area = { x: 3, y: -tall, width: pitch - 6, height: tall - 1 };
-        const isDone = offset < committed;
+        const isDone = offset < committed && !isBare;
         return (
           <At key={offset} x={xAt(offset)} y={floor}>
             <Clickable
@@ -149,25 +167,26 @@ export function Log({ facts: { batch, focus }, shelf, partition, width, height }
                   style={{ fill: "none", stroke: isDone ? FAINT : EDGE }}
                 />
               )}
-              {tall > 40 && (
+              {tall > 40 && !isBare && (
                 <Text x={pitch / 2} y={-0.81 * tall} text={String(offset)} size={size} />
               )}
               <Text
                 x={pitch / 2}
                 y={tall > 40 ? -0.23 * tall : -tall / 2}
-                text={key}
-                size={isWide ? Math.min(20, 0.62 * tall) : 13}
+                text={focus === "stalls" && isWide ? `${offset}: ${key}` : key}
+                size={isWide ? Math.min(focus === "stalls" ? 16 : 20, 0.62 * tall) : 13}
                 weight={800}
               />
             </Clickable>
           </At>
         );
       })}
-      {flags.slice(0, height > 100 ? 2 : 1).map((flag, i) => (
+      {flags.slice(0, isBare ? 0 : height > 100 ? 2 : 1).map((flag, i) => (
         <At key={i} x={xAt(flag.offset)} y={floor}>
           <Pennant
             flag={flag}
             showsGeneration={focus === "generations" && isWide}
+            isIdle={isRed}
             pole={i === 0 ? tall + size + (height > 45 ? 7 : 3) : -27}
             size={size}
           />
@@ -197,12 +216,12 @@ export function Log({ facts: { batch, focus }, shelf, partition, width, height }
           {Array.from(
             { length: Math.max(0, Math.min(MAX_PILE, length - first - SLOTS)) },
             (_, i) => (
-              <Emblem
+              <Envelope
                 key={i}
-                name="package"
+                hue="brown"
                 x={parcel * ((i % 5) + 0.7)}
-                y={-Math.min(parcel, (floor - 26) / 4) * (Math.floor(i / 5) + 0.5)}
-                size={1.1 * parcel}
+                y={-Math.min(0.7 * parcel, (floor - 26) / 4) * (Math.floor(i / 5) + 0.5)}
+                size={0.92 * parcel}
               />
             ),
           )}

@@ -30,6 +30,37 @@ export function Mailbox({ isOn }: { readonly isOn: boolean }) {
   );
 }
 
+/** Draws a monitor that stands on y = 0. */
+export function Monitor({ isOn }: { readonly isOn: boolean }) {
+  return (
+    <g strokeWidth={2} style={{ stroke: EDGE, fill: SCENERY.metal }}>
+      <path d="M-15 0 l4 -6 h6 v-8 h10 v8 h6 l4 6 Z" />
+      <rect x={-30} y={-58} width={60} height={45} rx={6} />
+      <rect
+        x={-25}
+        y={-53}
+        width={50}
+        height={35}
+        rx={3}
+        style={{ fill: tint(isOn ? "cyan" : "gray", 0.3) }}
+      />
+      {isOn && <path d="M-18 -44 h26 M-18 -36 h36 M-18 -28 h18" />}
+    </g>
+  );
+}
+
+/** Draws three boxes of stock that stand on y = 0. */
+function Boxes() {
+  return ["M-29 -28", "M1 -28", "M-14 -56"].map((corner) => (
+    <path
+      key={corner}
+      d={`${corner} h28 v28 h-28 Z m10 0 v10 h8 v-10`}
+      strokeWidth={2}
+      style={{ fill: SCENERY.sand, stroke: EDGE }}
+    />
+  ));
+}
+
 interface StationProps {
   readonly facts: Topic;
   readonly reader: Reader;
@@ -79,7 +110,8 @@ export function Station(props: StationProps) {
   const isWide = width > 150;
   const [half, top, zoom] = isWide ? [width / 2, -24, 1] : [width / 2, -19, 0.72];
   const held = facts.focus === "generations" && `generation ${generation}`;
-  const role = kind !== "mailer" ? null : isInSetup ? "setup" : generation === null ? "idle" : held;
+  const role =
+    kind !== "mailer" ? null : isInSetup ? "setting up" : generation === null ? "idle" : held;
   const note =
     status === "up" ? role : [status, status === "paused" && role].filter(Boolean).join(", ");
   // A mailer discards any event that arrives after it has lost its partition.
@@ -91,8 +123,10 @@ export function Station(props: StationProps) {
     <Head id={id} y={-28} size={54} mood={status === "up" ? "happy" : "asleep"} />
   ) : kind === "mailer" ? (
     <Mailbox isOn={status === "up"} />
+  ) : kind === "stock" ? (
+    <Boxes />
   ) : (
-    <Emblem name={kind === "stock" ? "abacus" : "television"} y={-30} size={60} />
+    <Monitor isOn={status === "up"} />
   );
   return (
     <Clickable
@@ -154,57 +188,68 @@ export function Station(props: StationProps) {
 
 const COUPON = "M-23 -13 H23 v8 a5 5 0 0 0 0 10 v8 H-23 v-8 a5 5 0 0 0 0 -10 Z";
 
+/** The looks of the customers whose names the kit doesn't know. */
+const LOOKS: Readonly<Record<string, number>> = { Cam: 3, Dan: 5, Gus: 5, Ivy: 6, Joe: 2 };
+
+type Purchase = Pick<
+  Topic["orders"][number],
+  "key" | "coupons" | "isSkipped" | "placed" | "served"
+>;
+
+/** Draws one coupon, or its outline if it's missing. A narrow one shows how many there are. */
+function Coupon({
+  order: { coupons, isSkipped },
+  isWide,
+}: {
+  readonly order: Purchase;
+  readonly isWide: boolean;
+}) {
+  const prize = useEnvironment().isForChild ? "card" : "$20";
+  const hue = isSkipped || coupons > 1 ? "bad" : coupons === 1 ? "good" : "gray";
+  const count = coupons > 1 && !isWide ? `× ${coupons}` : prize;
+  return (
+    <>
+      <path
+        d={COUPON}
+        strokeWidth={1.8}
+        strokeDasharray={coupons === 0 ? "4 3" : undefined}
+        style={{ fill: coupons === 0 ? SURFACE : tint(hue, 0.3), stroke: color(hue) }}
+      />
+      <Text
+        text={isSkipped ? "none" : coupons === 0 ? "…" : count}
+        size={isWide ? 15 : 13}
+        hue={hue}
+        weight={800}
+      />
+    </>
+  );
+}
+
 interface CustomerProps {
-  readonly order: Pick<
-    Topic["orders"][number],
-    "key" | "coupons" | "isSkipped" | "placed" | "served"
-  >;
+  readonly order: Purchase;
+  /** The same customer's previous order, whose coupon is drawn first. */
+  readonly earlier?: Purchase | undefined;
   readonly width: number;
   /** The time, if the scene is about how long the customer waits. */
   readonly now: number | null;
 }
 
-/** Draws a customer and their coupons, centered on the origin. A missing coupon is an outline. */
-export function Customer({
-  order: { key, coupons, isSkipped, placed, served },
-  width,
-  now,
-}: CustomerProps) {
-  const { isForChild } = useEnvironment();
+/** Draws a customer and their coupons, centered on the origin. */
+export function Customer({ order, earlier, width, now }: CustomerProps) {
+  const { key, coupons, isSkipped, placed, served } = order;
   const isWide = width > 150;
-  const hue = isSkipped || coupons > 1 ? "bad" : coupons === 1 ? "good" : "gray";
   const mood = isSkipped ? "sad" : ((["neutral", "happy"] as const)[coupons] ?? "worried");
   const wait = now === null ? "" : `: ${(((served ?? now) - placed) / 1e6).toFixed(1)} s`;
-  const face = isWide ? 52 : 30;
-  const shown = Math.max(1, Math.min(2, coupons));
-  const prize = isForChild ? "card" : "$20";
+  const shown = earlier ? [earlier, order] : isWide && coupons > 1 ? [order, order] : [order];
+  const face = isWide ? -52 : earlier ? -44 : -27;
   return (
     <>
-      <Head id={key} look={key.charCodeAt(0)} x={isWide ? -52 : -27} size={face} mood={mood} />
-      <At x={isWide ? 30 : 16}>
+      <Head id={key} look={LOOKS[key] ?? 0} x={face} size={isWide ? 52 : 30} mood={mood} />
+      <At x={isWide ? 30 : earlier ? 20 : 16}>
         <Text y={-15} text={`${key}${isWide ? wait : ""}`} size={isWide ? 16 : 13} weight={800} />
-        {Array.from({ length: isWide ? shown : 1 }, (_, i) => (
-          <At key={i} x={isWide ? 50 * (i - (shown - 1) / 2) : 0} y={10}>
-            <path
-              d={COUPON}
-              strokeWidth={1.8}
-              strokeDasharray={coupons === 0 ? "4 3" : undefined}
-              style={{ fill: coupons === 0 ? SURFACE : tint(hue, 0.3), stroke: color(hue) }}
-            />
-            <Text
-              text={
-                isSkipped
-                  ? "none"
-                  : coupons === 0
-                    ? "…"
-                    : coupons > 1 && !isWide
-                      ? `× ${coupons}`
-                      : prize
-              }
-              size={isWide ? 15 : 13}
-              hue={hue}
-              weight={800}
-            />
+        {shown.map((one, i) => (
+          <At key={i} x={(isWide ? 50 : 47) * (i - (shown.length - 1) / 2)} y={10}>
+            <Coupon order={one} isWide={isWide} />
           </At>
         ))}
       </At>

@@ -1,0 +1,105 @@
+/** A what-if: the events that two topic-based subscriptions and a content-based one would deliver. */
+import { Arrow, At, Chip, EDGE, Head, hueOf, SCENERY, Text, tint } from "../kit/index.ts";
+import type { Drawing, PictureProps } from "../kit/index.ts";
+import { Mailbox, Monitor } from "./parts/Subscribers.tsx";
+
+const FILTER = "Bob";
+
+/** Draws a row of envelopes that is centered on the origin. */
+function Letters({ names, pitch }: { readonly names: readonly string[]; readonly pitch: number }) {
+  const [half, top] = [pitch / 2 - 2, pitch > 50 ? -26 : -19];
+  return names.map((name, i) => (
+    <At key={name} x={pitch * (i - (names.length - 1) / 2)}>
+      <path
+        d={`M${-half} ${top} H${half} V${-top} H${-half} Z M${half} ${top} L0 -4 L${-half} ${top}`}
+        strokeWidth={1.6}
+        style={{ fill: tint(hueOf(name), 0.35), stroke: EDGE }}
+      />
+      <Text y={-0.45 * top} text={name} size={pitch > 50 ? 18 : 13} weight={800} />
+    </At>
+  ));
+}
+
+function Picture({ facts, width, height }: PictureProps<readonly string[]>) {
+  const isWide = width > 500;
+  const [size, pitch, zoom] = isWide ? [17, 66, 1] : [13, 38, 0.66];
+  const column = (width - 24) / 3;
+  const [base, inbox, floor] = [0.3 * height, 0.64 * height, 0.9 * height];
+  const topics = [
+    { name: "orders", x: 12, span: 2, names: facts },
+    { name: "returns", x: 16 + 2 * column, span: 1, names: [] },
+  ];
+  const subscribers = [
+    { name: "c1", rule: "all orders", names: facts, prop: <Mailbox isOn /> },
+    {
+      name: `${FILTER}’s app`,
+      rule: `only if the\nname is ${FILTER}`,
+      names: facts.filter((name) => name === FILTER),
+      prop: <Head id={FILTER} y={-28} size={54} mood="happy" />,
+    },
+    { name: "Refund desk", rule: "all returns", names: [], prop: <Monitor isOn /> },
+  ];
+  return (
+    <>
+      <rect width={width} height={height} rx={10} style={{ fill: SCENERY.sky }} />
+      <rect
+        y={floor}
+        width={width}
+        height={height - floor}
+        rx={10}
+        style={{ fill: SCENERY.grass }}
+      />
+      {topics.map(({ name, x, span, names }) => (
+        <At key={name} x={x + (span * column - 4) / 2} y={12}>
+          <g strokeWidth={2} style={{ stroke: EDGE }}>
+            {[base - 12, 2 * size].map((tall, i) => (
+              <rect
+                key={i}
+                x={2 - (span * column) / 2}
+                width={span * column - 4}
+                height={tall}
+                rx={10}
+                style={{ fill: i === 0 ? SCENERY.paper : tint("orange", 0.3) }}
+              />
+            ))}
+          </g>
+          <Text y={size} text={`Topic “${name}”`} size={size} weight={800} />
+          <At y={(base - 12) / 2 + size}>
+            <Letters names={names} pitch={1.25 * pitch} />
+            {names.length === 0 && <Text text="empty" hue="gray" size={size} />}
+          </At>
+        </At>
+      ))}
+      {subscribers.map(({ name, rule, names, prop }, i) => (
+        <At key={name} x={12 + column * (i + 0.5)}>
+          <Arrow
+            from={[0, base + 2]}
+            to={[0, inbox - 34 * zoom]}
+            hue={names.length > 0 ? "blue" : "gray"}
+            isDashed={names.length === 0}
+            width={3}
+          />
+          <Chip y={0.41 * height} text={rule} hue={i === 1 ? "purple" : "blue"} size={size} />
+          <At y={inbox}>
+            <Letters names={names} pitch={pitch} />
+            {names.length === 0 && <Text text="nothing" hue="gray" size={size} />}
+          </At>
+          <At y={floor} scale={1.1 * zoom}>
+            {prop}
+          </At>
+          <Text y={(floor + height) / 2} text={name} size={size} weight={800} />
+        </At>
+      ))}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: ({ facts }) =>
+    `A subscriber to “orders” gets all ${facts.length} events. A filter passes only ${FILTER}’s, and a subscriber to “returns” gets none.`,
+  Picture,
+} satisfies Drawing<readonly string[]>;
