@@ -16,9 +16,9 @@ test("matching balances can miss the final challenge’s target", () => {
   });
 });
 
-test("a path leads from a to e, and f is concurrent with e", () => {
+test("a path leads from a to e", () => {
   expect(figureOf(play(scenario, "3-a-path.txt", 1.45), "path")).toMatchObject({
-    facts: { path: [0, 1, 2, 3, 4], concurrent: [5] },
+    facts: { path: [0, 1, 2, 3, 4] },
   });
 });
 

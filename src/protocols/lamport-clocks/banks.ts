@@ -72,6 +72,14 @@ export interface Race {
   readonly banks: readonly Bank[];
   /** The trips of the first two updates. */
   readonly flights: readonly Flight[];
+  /** When each process applied its first two updates. */
+  readonly applied: readonly {
+    readonly id: NodeId;
+    readonly origin: NodeId;
+    readonly at: Micros;
+  }[];
+  /** Whether the processes hold updates and sort them. */
+  readonly isSorted: boolean;
   /** The average time that a trip takes. */
   readonly delay: Micros;
 }
@@ -176,14 +184,26 @@ export const targetBanks = figureMetric("target-banks", (world) =>
 /** Two updates make this many trips. */
 const MAX_FLIGHTS = 4;
 
+function newlyApplied(known: Race["applied"], world: World): Race["applied"] {
+  return processesOf(world).flatMap((node) => {
+    const { id } = node.spec;
+    const { log = [] } = contextOrDisk(node);
+    const count = known.filter((one) => one.id === id).length;
+    return log.slice(count, 2).map(({ origin }) => ({ id, origin, at: world.time }));
+  });
+}
+
 /** Shows when the first two updates leave and arrive, next to each balance. */
-export const race = defineChecks().defineMetric<Pick<Race, "flights">>({
+export const race = defineChecks().defineMetric<Pick<Race, "flights" | "applied">>({
   id: "race",
   current: true,
-  start: () => ({ flights: [] }),
+  start: () => ({ flights: [], applied: [] }),
   // Every step returns a new object, because the picture also depends on the nodes.
-  step({ flights }, _, { nodes, packets }) {
-    if (flights.length >= MAX_FLIGHTS) return { flights };
+  step({ flights, applied: before }, _, world) {
+    const { nodes, packets } = world;
+    const applied =
+      before.length < 2 * PROCESSES ? [...before, ...newlyApplied(before, world)] : before;
+    if (flights.length >= MAX_FLIGHTS) return { flights, applied };
     const added = [...packets.values()].flatMap(({ sent, arrives, ...packet }) => {
       const message = packet.message as ProcessMessage | Letter;
       const [from, to] = [nodes[packet.from]!.spec.id, nodes[packet.to]!.spec.id];
@@ -192,17 +212,23 @@ export const race = defineChecks().defineMetric<Pick<Race, "flights">>({
         ? [{ from, to, sent, arrives, operation: operationOf(message.update) }]
         : [];
     });
-    return { flights: [...flights, ...added] };
+    return { flights: [...flights, ...added], applied };
   },
   read: () => [],
-  figure({ flights }, world): Illustration<Race> | null {
+  figure({ flights, applied }, world): Illustration<Race> | null {
     const picture = pictureOf(world, "What happens first?");
     const delay = numberOf(world.settings.parameters["delay"]);
     return (
       picture && {
         ...picture,
         name: "lamport-clocks/race",
-        facts: { banks: picture.facts.banks, flights, delay },
+        facts: {
+          banks: picture.facts.banks,
+          flights,
+          applied,
+          delay,
+          isSorted: picture.facts.hasStamps,
+        },
       }
     );
   },

@@ -36,6 +36,8 @@ interface History {
 interface Topic {
   readonly labels: "clocks" | "letters" | "secret" | "stamps" | "both";
   readonly tracesPath?: true;
+  /** Whether the learner can pick an event to see its past and its future. */
+  readonly isPickable?: true;
 }
 
 export interface Trails extends Omit<History, "delivered">, Topic {
@@ -44,8 +46,6 @@ export interface Trails extends Omit<History, "delivered">, Topic {
   readonly until: Micros;
   /** The indexes of the events on the longest path to the latest receive. */
   readonly path: readonly number[];
-  /** The indexes of the events that are concurrent with that receive. */
-  readonly concurrent: readonly number[];
 }
 
 const [PROCESSES, MAX_STONES] = [3, 24];
@@ -75,19 +75,15 @@ function receive(history: History, { clock }: Receipt, moment: Moment): History 
   return post ? add(history, moment, clock, post.send) : history;
 }
 
-function pathsOf(stones: readonly Stone[]): Pick<Trails, "path" | "concurrent"> {
+function pathOf(stones: readonly Stone[]): number[] {
   const end = stones.findLastIndex(({ send }) => send !== null);
-  if (end < 0) return { path: [], concurrent: [] };
+  if (end < 0) return [];
   const causesOf = (i: number) => [stones[i]!.send, stones[i]!.previous].filter((k) => k !== null);
   const pathTo = (i: number): number[] => {
     const cause = causesOf(i).find((k) => stones[k]!.depth === stones[i]!.depth - 1);
     return cause === undefined ? [i] : [...pathTo(cause), i];
   };
-  const [past, future] = [new Set([end]), new Set([end])];
-  for (const i of past) for (const cause of causesOf(i)) past.add(cause);
-  for (const i of stones.keys()) if (causesOf(i).some((k) => future.has(k))) future.add(i);
-  const concurrent = [...stones.keys()].filter((i) => !past.has(i) && !future.has(i));
-  return { path: pathTo(end), concurrent };
+  return pathTo(end);
 }
 
 /** Returns a picture of a run's first `seconds`. */
@@ -125,7 +121,7 @@ const trails = (id: string, title: string, seconds: number, topic: Topic) =>
       if (nodes.length !== PROCESSES) return null;
       const people = nodes.map(({ spec, clock }) => ({ id: spec.id, offset: clock.set }));
       const until = seconds * SECOND;
-      const facts = { ...topic, ...pathsOf(stones), stones, posts, people, until };
+      const facts = { ...topic, path: pathOf(stones), stones, posts, people, until };
       return { type: "illustration", name: "lamport-clocks/trails", title, facts };
     },
   });
@@ -137,10 +133,11 @@ export const trailPictures = [
   trails("watches", "Whose clock is right?", 1.36, { labels: "clocks" }),
   trails("letters", EVENTS, 1.5, { labels: "letters" }),
   trails("path", "Is there a path?", 1.5, { labels: "letters", tracesPath: true }),
+  trails("relatives", "Click any stone", 1.5, { labels: "letters", isPickable: true }),
   trails("secret", "Who knows the secret?", 1.8, { labels: "secret" }),
-  trails("counting", COUNTS, 1.8, { labels: "stamps" }),
+  trails("counting", COUNTS, 1.7, { labels: "stamps" }),
   trails("long-count", COUNTS, 2.6, { labels: "stamps" }),
-  trails("counted-path", "Is there a path?", 1.8, { labels: "stamps", tracesPath: true }),
+  trails("counted-path", "Is there a path?", 1.7, { labels: "stamps", tracesPath: true }),
   trails("exam", EVENTS, 2, { labels: "letters" }),
   trails("longest", "The longest path", 2, { labels: "both", tracesPath: true }),
 ];

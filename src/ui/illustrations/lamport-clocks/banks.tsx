@@ -1,8 +1,9 @@
 /** Three friends at a bank counter, each with a piggy bank, and the updates that fly between them. */
-import type { Bank, Banks } from "../../../protocols/lamport-clocks/banks.ts";
+import type { Bank, Banks, Queue } from "../../../protocols/lamport-clocks/banks.ts";
 import {
   along,
   At,
+  Bubble,
   Chip,
   Clickable,
   EDGE,
@@ -22,7 +23,6 @@ import {
 import { Piggy, Receipt, Slip } from "./parts/Money.tsx";
 import { hueFor } from "./parts/people.ts";
 import { SortedQueue } from "./parts/SortedQueue.tsx";
-import { Counter } from "./parts/Timepieces.tsx";
 
 type Props = PictureProps<Banks>;
 
@@ -105,6 +105,14 @@ function moodOf(bank: Bank, { isLab, banks }: Banks): Mood {
   return isRoutine ? "neutral" : "worried";
 }
 
+/** Says why the queue's owner is waiting. */
+function thoughtOf({ entries, peers }: Queue): string {
+  const next = entries.findIndex(({ balance }) => balance === null);
+  const slow = peers.find(({ clears }) => clears <= next);
+  if (slow) return `For all I know, ${slow.id}\ncould still send a ${slow.ts + 1}.`;
+  return entries.length === 0 ? "No updates yet." : "Nothing earlier\ncan arrive!";
+}
+
 /** Draws a person with their piggy bank. In a role-play, the others' balances are hidden until the learner is done. */
 function Saver({ bank, ...props }: Props & { readonly bank: Bank }) {
   const { you, isForChild } = useEnvironment();
@@ -136,10 +144,8 @@ function Saver({ bank, ...props }: Props & { readonly bank: Bank }) {
           />
         </Clickable>
       </At>
-      {queue && !isDown && (
-        <At y={people - size / 2 - (isLarge ? 28 : 22)} scale={isLarge ? 0.8 : 0.6}>
-          <Counter text={isHidden ? "?" : String(bank.clock)} hue={hueFor(id)} />
-        </At>
+      {queue?.owner === id && you === null && !isDown && (
+        <Bubble y={people - size / 2 - 2} text={thoughtOf(queue)} size={isLarge ? 17 : 13} />
       )}
       <At y={counter - 43 * piggy} opacity={isHidden || isDown ? 0.6 : 1}>
         <Piggy text={isHidden ? "?" : bank.balance} scale={piggy} isCracked={isWrong} />
@@ -176,7 +182,9 @@ function Mail(props: Props) {
   const indexOf = (id: string) => banks.findIndex((bank) => bank.id === id);
   const flying = props.messages.flatMap((message) => {
     const content = mail.find(({ id }) => id === message.id);
-    const matters = queue ? message.to === queue.owner : content?.operation;
+    // Acknowledgments appear once the queue has something to sort.
+    const isShown = content?.operation ?? (queue !== null && queue.entries.length > 1);
+    const matters = isShown && (!queue || message.to === queue.owner);
     return content && matters && message.fate === "flying" ? [{ ...message, ...content }] : [];
   });
   const isFirstOnRoute = ({ id, from, to }: Traveler) =>

@@ -10,6 +10,7 @@ import {
   Head,
   SCENERY,
   Text,
+  tint,
   type Drawing,
   type PictureProps,
   type Point,
@@ -18,7 +19,7 @@ import { Piggy } from "./parts/Money.tsx";
 import { hueFor } from "./parts/people.ts";
 
 /** The length of the timelines, in simulated µs. */
-const SPAN = 800_000;
+const SPAN = 1_100_000;
 
 /** Draws a friend's updates in the order that they apply them, and their balance. The origin is the piggy bank. */
 function Outcome({ bank, isWide }: { readonly bank: Bank; readonly isWide: boolean }) {
@@ -41,12 +42,13 @@ function Outcome({ bank, isWide }: { readonly bank: Bank; readonly isWide: boole
   );
 }
 
-function Picture({ facts: { banks, flights, delay }, width, height, time }: PictureProps<Race>) {
+function Picture({ facts, width, height, time }: PictureProps<Race>) {
+  const { banks, flights, applied, delay, isSorted } = facts;
   const isWide = width > 500;
   const [left, right] = isWide ? [110, width - 208] : [66, width - 122];
   const start = flights[0]?.sent ?? time;
   const placeOf = (id: string, elapsed: number): Point => [
-    left + ((right - left) * elapsed) / SPAN,
+    left + (right - left) * Math.min(1, elapsed / SPAN),
     31 + (banks.findIndex((bank) => bank.id === id) * (height - 66)) / 2,
   ];
   const [first, last] = [banks[0]!.id, banks.at(-1)!.id];
@@ -54,7 +56,14 @@ function Picture({ facts: { banks, flights, delay }, width, height, time }: Pict
   return (
     <>
       <rect width={width} height={height} style={{ fill: SCENERY.wall }} />
-      <Text x={right} y={14} anchor="end" text="time →" size={13} hue="gray" />
+      <Text
+        x={right}
+        y={12}
+        anchor="end"
+        text={isSorted && isWide ? "Bars: held until it’s safe. Time →" : "Time →"}
+        size={13}
+        hue="gray"
+      />
       {banks.map((bank) => {
         const { id, error, applied, waiting } = bank;
         const mood = error !== 0 ? "sad" : applied > 0 && waiting === 0 ? "happy" : "neutral";
@@ -69,6 +78,28 @@ function Picture({ facts: { banks, flights, delay }, width, height, time }: Pict
           </At>
         );
       })}
+      {banks.flatMap(({ id }) =>
+        made.map(({ from, sent }, i) => {
+          const got = flights.find((one) => one.from === from && one.to === id)?.arrives ?? sent;
+          const done = applied.find((one) => one.id === id && one.origin === from)?.at ?? time;
+          const [x, y] = placeOf(id, got - start);
+          const length = placeOf(id, done - start)[0] - x;
+          const hue = hueFor(from);
+          return (
+            length > 2 && (
+              <rect
+                key={id + from}
+                x={x}
+                y={y - 9 + 9 * i}
+                width={length}
+                height={9}
+                rx={4}
+                style={{ fill: tint(hue, 0.45), stroke: color(hue) }}
+              />
+            )
+          );
+        }),
+      )}
       <Arrow from={placeOf(first, 0)} to={placeOf(last, delay)} gap={11} width={1.5} isDashed />
       {flights.map(({ from, to, sent, arrives }) => {
         const isKey = from === first && to === last;
@@ -87,13 +118,17 @@ function Picture({ facts: { banks, flights, delay }, width, height, time }: Pict
       {made.map(({ from, sent, operation }) => {
         const [x, y] = placeOf(from, sent - start);
         const hue = hueFor(from);
+        const own = banks
+          .find(({ id }) => id === from)!
+          .entries.find(({ origin }) => origin === from);
         return (
           <g key={from}>
             <circle cx={x} cy={y} r={6} style={{ fill: color(hue) }} />
             <Chip
-              x={x + (from === first ? 8 : 0)}
-              y={y + (from === first ? -18 : 23)}
-              text={operation}
+              x={x - 14}
+              anchor="start"
+              y={y + (from === first ? -19 : 23)}
+              text={isSorted && own ? `${operation} (${own.ts}, ${from})` : operation}
               size={13}
               hue={hue}
             />

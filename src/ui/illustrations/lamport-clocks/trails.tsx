@@ -1,4 +1,5 @@
 /** A space-time diagram as a park: each person has a trail, events are stepping stones, and messages fly across. */
+import { useState } from "react";
 import type { Post, Stone, Trails } from "../../../protocols/lamport-clocks/trails.ts";
 import {
   along,
@@ -22,12 +23,13 @@ import {
   type Point,
 } from "../kit/index.ts";
 import { hueFor } from "./parts/people.ts";
+import { relativesOf } from "./parts/relatives.ts";
 import { letterOf, Signpost, wordsOf } from "./parts/Signpost.tsx";
 import { AlarmClock, Counter, formatReading } from "./parts/Timepieces.tsx";
 import { layOutTrails, type TrailProps } from "./parts/trail-layout.ts";
 
-/** Where the tufts of grass are, as fractions of the lawn's width. */
-const TUFTS = [0.3, 0.47, 0.66, 0.9];
+/** Where the daisies are, as fractions of the lawn's width. */
+const DAISIES = [0.2, 0.93];
 
 function Park(props: TrailProps) {
   const { width, height } = props;
@@ -43,13 +45,18 @@ function Park(props: TrailProps) {
             d={`M0 ${-half} H${width - 24} l18 ${half} l-18 ${half} H0 Z`}
             style={{ fill: SCENERY.sand }}
           />
-          {TUFTS.map((share, i) => (
-            <path
+          {DAISIES.map((share, i) => (
+            <g
               key={share}
-              d={`M${share * width + 17 * track} ${(i + track) % 2 ? 2.3 * radius : -1.7 * radius} l-5 -8 m5 8 v-11 m0 11 l5 -8`}
-              strokeWidth={2.5}
-              style={{ stroke: SCENERY.hill }}
-            />
+              transform={`translate(${share * width - 11 * track} ${(i + track) % 2 ? 2.2 * radius : -2.1 * radius}) scale(${radius / 19})`}
+            >
+              <path
+                d="M0 -4 v8 M-4 -2 l8 4 M-4 2 l8 -4"
+                strokeWidth={4}
+                style={{ stroke: SCENERY.paper }}
+              />
+              <circle r={2.4} style={{ fill: SCENERY.sun }} />
+            </g>
           ))}
         </g>
       ))}
@@ -110,6 +117,62 @@ function Walker({ id, offset, ...props }: TrailProps & Trails["people"][number])
   );
 }
 
+/** A message that crosses the middle trail takes a detour if it travels for longer than this, in simulated µs. */
+const SLOW = 300_000;
+
+/** Draws a slow message, which crosses the middle trail right away so that it stays clear of the stones there. */
+function Detour({ post, ...props }: TrailProps & { readonly post: Post }) {
+  const { stones, labels } = props.facts;
+  const { pointOf, xAt, yOf, radius, isLarge } = layOutTrails(props);
+  const sent = stones[post.send]!;
+  const receive = stones.findIndex(({ send }) => send === post.send);
+  const isFlying = receive < 0;
+  const [x, y] = pointOf(post.send);
+  const endX = isFlying ? Math.min(props.width - 40, xAt(post.arrives)) : pointOf(receive)[0];
+  const at = (t: number): Point => {
+    const [early, late] = [3 * t * (1 - t) ** 2, 3 * t ** 2 * (1 - t)];
+    return [
+      x + (endX - x) * (0.85 * late + t ** 3),
+      y + (yOf(post.to) - y) * (1.15 * early + 0.5 * late + t ** 3),
+    ];
+  };
+  const share = Math.max(0, props.time - sent.time) / (post.arrives - sent.time);
+  const end = isFlying ? 0.84 * Math.sqrt(Math.min(1, share)) : 0.87;
+  const [tipX, tipY] = at(isFlying ? end : 0.75);
+  const hue = hueFor(sent.node);
+  const size = isLarge ? 15 : 13;
+  const stamp = labels === "letters" ? "" : `${sent.stamp} `;
+  return (
+    <>
+      <polyline
+        points={Array.from({ length: 31 }, (_, i) => at((end * i) / 30)).join(" ")}
+        strokeWidth={isFlying ? 2.5 : 3.5}
+        strokeDasharray={isFlying ? "5 6" : undefined}
+        style={{ fill: "none", stroke: color(hue) }}
+      />
+      {!isFlying && (
+        <Arrow
+          from={at(end)}
+          to={pointOf(receive)}
+          progress={1 - radius / Math.hypot(endX - at(end)[0], yOf(post.to) - at(end)[1])}
+          hue={hue}
+          width={3.5}
+        />
+      )}
+      {end > 0.2 && (
+        <Chip
+          x={tipX}
+          y={tipY}
+          text={isFlying ? `${stamp}to ${post.to} ›` : stamp.trim()}
+          hue={hue}
+          look={isFlying ? "solid" : "soft"}
+          size={size}
+        />
+      )}
+    </>
+  );
+}
+
 /** Draws a message's arrow. While it's in flight, an envelope at the tip shows what it carries. */
 function Message({ post, ...props }: TrailProps & { readonly post: Post }) {
   const { stones, labels, people } = props.facts;
@@ -120,17 +183,18 @@ function Message({ post, ...props }: TrailProps & { readonly post: Post }) {
   const now = post.lostAt ?? props.time;
   const share = Math.min(1, (now - sent.time) / Math.max(1, post.arrives - sent.time));
   const hasStamps = labels === "stamps" || labels === "both";
-  // A stamped message that crosses the middle trail starts slowly, so that it doesn't seem to end there.
-  const isCrossing = hasStamps && ![sent.node, post.to].includes(people[1]!.id);
+  const isCrossing = ![sent.node, post.to].includes(people[1]!.id);
+  if (isCrossing && post.lostAt === null && post.arrives - sent.time > SLOW)
+    return <Detour post={post} {...props} />;
   // A lost message ends near its sender, so that it doesn't seem to reach someone else's trail.
-  const reach = post.lostAt === null ? share * (isCrossing ? Math.sqrt(share) : 1) : 0.33;
+  const reach = post.lostAt === null ? share : 0.33;
   const tip: Point = [Math.max(from[0] + 8, xAt(now)), from[1] + reach * (yOf(post.to) - from[1])];
   const hue = labels === "secret" && !sent.knowsSecret ? "gray" : hueFor(sent.node);
   const isSecret = labels === "secret" && sent.knowsSecret;
   if (receive >= 0) {
     const [x, y] = along(from, pointOf(receive), 0.5);
     // The middle of a crossing arrow is on the middle trail, where a stone could cover its stamp.
-    const [stampX, stampY] = isCrossing ? along(from, pointOf(receive), 0.75) : [x, y];
+    const [stampX, stampY] = along(from, pointOf(receive), isCrossing ? 0.75 : 0.38);
     return (
       <>
         <Arrow from={from} to={pointOf(receive)} gap={radius + 2} hue={hue} width={3.5} />
@@ -158,15 +222,8 @@ function Message({ post, ...props }: TrailProps & { readonly post: Post }) {
         <At x={tip[0]} y={tip[1]}>
           <Envelope hue={hue} size={isLarge ? 44 : 30} />
           {isSecret && <Emblem name="key" size={26} />}
-          {stamp && isOut && <Chip text={stamp} hue={hue} look="solid" size={font} />}
-          {isCrossing && isOut && tip[0] < 0.78 * props.width && (
-            <Chip
-              x={isLarge ? 26 : 18}
-              anchor="start"
-              text={`to ${post.to}`}
-              hue={hue}
-              size={font}
-            />
+          {stamp && isOut && (
+            <Chip x={1.5 * radius} text={stamp} hue={hue} look="solid" size={font} />
           )}
           {caption && isOut && <Chip y={isLarge ? 30 : 23} text={caption} hue={hue} size={font} />}
         </At>
@@ -175,23 +232,29 @@ function Message({ post, ...props }: TrailProps & { readonly post: Post }) {
   );
 }
 
-function SteppingStone({ index, ...props }: TrailProps & { readonly index: number }) {
+interface StoneProps extends TrailProps {
+  readonly index: number;
+  /** The event with which this one is compared. */
+  readonly focus: number | null;
+  pick(this: void, index: number): void;
+}
+
+function SteppingStone({ index, focus, pick, ...props }: StoneProps) {
   const { isForChild } = useEnvironment();
   const { facts } = props;
-  const { labels, tracesPath, concurrent, people } = facts;
+  const { labels, isPickable, people } = facts;
   const { pointOf, radius, isLarge } = layOutTrails(props);
   const stone = facts.stones[index]!;
   const isWrong = isTooLow(stone, facts);
   const hue = isWrong ? "bad" : hueFor(stone.node);
-  const isPale = tracesPath
-    ? !facts.path.includes(index)
-    : labels === "secret" && !stone.knowsSecret;
+  const isConcurrent =
+    focus !== null && relativesOf(facts.stones, focus).concurrent.includes(index);
+  const isPale = isConcurrent || (labels === "secret" && !stone.knowsSecret);
   const reading = stone.time + people.find(({ id }) => id === stone.node)!.offset;
   const text = { letters: letterOf(index), stamps: stone.stamp, both: stone.stamp }[
     labels as string
   ];
   const side = stone.node === people[0]!.id ? -1 : 1;
-  const other = labels === "letters" && isLarge ? ` with ${letterOf(facts.path.at(-1) ?? 0)}` : "";
   const note =
     labels === "clocks"
       ? formatReading(reading, isForChild)
@@ -199,9 +262,18 @@ function SteppingStone({ index, ...props }: TrailProps & { readonly index: numbe
         ? letterOf(index)
         : isWrong
           ? "too low!"
-          : tracesPath && concurrent.includes(index) && `concurrent${other}`;
+          : isConcurrent && !isPickable && "concurrent";
+  const button = isPickable && {
+    role: "button",
+    tabIndex: 0,
+    cursor: "pointer",
+    "aria-label": `Compare the other events with ${letterOf(index)}`,
+    onFocus: () => pick(index),
+    onClick: () => pick(index),
+  };
   return (
-    <g transform={`translate(${pointOf(index).join(" ")})`}>
+    <g transform={`translate(${pointOf(index).join(" ")})`} {...button}>
+      {isPickable && index === focus && <circle r={1.5 * radius} style={{ fill: "var(--star)" }} />}
       <circle cy={3} r={radius + 1} style={{ fill: SHADOW }} />
       <circle
         r={radius}
@@ -220,6 +292,10 @@ function SteppingStone({ index, ...props }: TrailProps & { readonly index: numbe
 function Picture(props: TrailProps) {
   const { facts, width, height } = props;
   const { people, ground, radius, pointOf } = layOutTrails(props);
+  const [chosen, setChosen] = useState(Infinity);
+  const latest = facts.stones.length - 1;
+  const picked = facts.isPickable && latest >= 0 ? Math.min(chosen, latest) : null;
+  const focus = facts.tracesPath ? (facts.path.at(-1) ?? null) : picked;
   return (
     <>
       <Park {...props} />
@@ -237,10 +313,10 @@ function Picture(props: TrailProps) {
         <Message key={post.id} post={post} {...props} />
       ))}
       {facts.stones.map((_, i) => (
-        <SteppingStone key={i} index={i} {...props} />
+        <SteppingStone key={i} index={i} focus={focus} pick={setChosen} {...props} />
       ))}
       <At x={width / 2} y={(ground + height) / 2}>
-        <Signpost {...props} />
+        <Signpost picked={picked} {...props} />
       </At>
     </>
   );

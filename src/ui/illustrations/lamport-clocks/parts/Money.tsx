@@ -7,9 +7,9 @@ import {
   EDGE,
   SCENERY,
   SHADOW,
-  SURFACE,
   Text,
   tint,
+  useEnvironment,
   type Hue,
 } from "../../kit/index.ts";
 import { hueFor } from "./people.ts";
@@ -61,11 +61,10 @@ interface SlipProps {
   readonly ts: number | null;
   readonly hue: Hue;
   readonly isLarge: boolean;
-  readonly isWaiting?: boolean;
 }
 
 /** Draws an update or an acknowledgment as a coupon, with its timestamp underneath. */
-export function Slip({ text, ts, hue, isLarge, isWaiting }: SlipProps) {
+export function Slip({ text, ts, hue, isLarge }: SlipProps) {
   const x = isLarge ? 40 : 32;
   const y = (isLarge ? 14 : 10) + (ts === null ? 0 : 7);
   return (
@@ -73,8 +72,7 @@ export function Slip({ text, ts, hue, isLarge, isWaiting }: SlipProps) {
       <path
         d={`M${-x} ${-y} H${x} V-4 a4 4 0 0 0 0 8 V${y} H${-x} V4 a4 4 0 0 0 0 -8 Z`}
         strokeWidth={2}
-        strokeDasharray={isWaiting ? "5 4" : undefined}
-        style={{ fill: isWaiting ? SURFACE : tint(hue, 0.25), stroke: color(hue) }}
+        style={{ fill: tint(hue, 0.25), stroke: color(hue) }}
       />
       <Text y={ts === null ? 0 : -8} text={text} size={isLarge ? 18 : 14} weight={800} />
       {ts !== null && <Text y={isLarge ? 11 : 8} text={`stamp ${ts}`} size={13} hue={hue} />}
@@ -101,7 +99,8 @@ export function Receipt(props: {
   readonly isLarge: boolean;
 }) {
   const { bank, hasStamps, isLab, isLarge } = props;
-  const [half, line, size] = isLarge ? [96, 34, 17] : [57, 24, 13];
+  const [half, line, size] = isLarge ? [108, 36, 17] : [57, 24, 13];
+  const { nameOf } = useEnvironment();
   const entries = bank.entries.slice(-MAX_LINES);
   // The lab's numbers grow, and a small receipt has no room for both a timestamp and a balance.
   const isCramped = isLab && !isLarge;
@@ -144,9 +143,9 @@ export function Receipt(props: {
             />
             {hasStamps && !isCramped && (
               <Text
-                x={isLab ? 3 : 8}
-                text={isLarge ? `stamp ${ts}` : `${ts}`}
-                size={13}
+                x={isLab ? 3 : 6}
+                text={isLarge ? `(${ts}, ${origin})` : `${ts}${nameOf(origin)[0]}`}
+                size={isLarge && !isLab ? 16 : 13}
                 hue={hueFor(origin)}
               />
             )}

@@ -1,6 +1,7 @@
 /** The strip under the trails, which spells out what the picture is about. */
-import { At, Chip, Clickable, Text, useEnvironment } from "../../kit/index.ts";
+import { At, Chip, Clickable, color, Head, Mark, Text, useEnvironment } from "../../kit/index.ts";
 import { hueFor } from "./people.ts";
+import { relativesOf } from "./relatives.ts";
 import { formatReading } from "./Timepieces.tsx";
 import { layOutTrails, type TrailProps } from "./trail-layout.ts";
 
@@ -37,15 +38,22 @@ function SortedByClock(props: TrailProps) {
   );
 }
 
-/** Draws a button for each of the three links, which the learner can cut. */
+/** Draws each of the three links as a wire between two people, which the learner can cut. */
 function Links({ facts: { people }, width }: TrailProps) {
   const { isCutEitherWay } = useEnvironment();
-  const [reach, size] = width > 500 ? [0.145 * width, 15] : [0.155 * width, 13];
+  const isWide = width > 500;
+  const [reach, end] = isWide ? [0.15 * width, 42] : [0.155 * width, 38];
   return people.map(({ id }, i) => {
     const [from, to] = [id, people[(i + 1) % people.length]!.id].toSorted() as [string, string];
     const isCut = isCutEitherWay(from, to);
     return (
       <At key={id} x={0.325 * width * (i - 1)}>
+        <path
+          d={`M${-end} 0 H${end}`}
+          strokeWidth={3}
+          strokeDasharray={isCut ? "3 7" : undefined}
+          style={{ stroke: color(isCut ? "bad" : "gray") }}
+        />
         <Clickable
           subject={{ type: "link", from, to }}
           x={-reach}
@@ -53,11 +61,13 @@ function Links({ facts: { people }, width }: TrailProps) {
           width={2 * reach}
           height={42}
         >
-          <Text
-            text={`${isCut ? "Link cut:" : "Cut the link"}\n${from} – ${to}`}
-            hue={isCut ? "bad" : undefined}
-            size={size}
-          />
+          {[from, to].map((person, k) => (
+            <At key={person} x={k === 0 ? -end : end}>
+              <Head id={person} mood="neutral" size={28} />
+              {isWide && <Text x={k === 0 ? -39 : 39} text={person} hue={hueFor(person)} />}
+            </At>
+          ))}
+          {isCut && <Mark kind="cross" />}
         </Clickable>
       </At>
     );
@@ -72,7 +82,9 @@ function sentenceOf(
 ): string {
   const { stones, path, labels, tracesPath } = facts;
   if (tracesPath && path.length > 0)
-    return path.map((i) => (labels === "stamps" ? stones[i]!.stamp : letterOf(i))).join(" → ");
+    return path
+      .map((i) => (labels === "stamps" ? `${stones[i]!.node}’s ${stones[i]!.stamp}` : letterOf(i)))
+      .join(" → ");
   const last = stones.findLast(({ node }) => who === null || node === who);
   if (labels === "letters" || !last) return "Time runs from left to right →";
   const { node, stamp, previous, send } = last;
@@ -86,9 +98,35 @@ function sentenceOf(
     : `${node} receives: max(${own}, ${theirs}) + 1 = ${stamp}`;
 }
 
-export function Signpost(props: TrailProps) {
+/** Sorts the other events by how they relate to the picked one. */
+function Relatives({ facts, width, picked }: TrailProps & { readonly picked: number }) {
+  const { before, after, concurrent } = relativesOf(facts.stones, picked);
+  const name = letterOf(picked);
+  const groups = [
+    [`Before ${name}`, before],
+    [width > 500 ? `Concurrent with ${name}` : "Concurrent", concurrent],
+    [`After ${name}`, after],
+  ] as const;
+  return groups.map(([title, events], i) => (
+    <Text
+      key={i}
+      x={0.32 * width * (i - 1)}
+      text={`${title}\n${events.map(letterOf).join(", ") || "nothing"}`}
+      size={width > 500 ? 19 : 14}
+    />
+  ));
+}
+
+export function Signpost({ picked, ...props }: TrailProps & { readonly picked: number | null }) {
   const { you, isForChild } = useEnvironment();
   if (props.facts.labels === "clocks") return <SortedByClock {...props} />;
   if (props.facts.labels === "secret") return <Links {...props} />;
-  return <Text text={sentenceOf(props, you, isForChild)} size={props.width > 500 ? 23 : 16} />;
+  if (picked !== null) return <Relatives {...props} picked={picked} />;
+  return (
+    <Text
+      max={props.width - 24}
+      text={sentenceOf(props, you, isForChild)}
+      size={props.width > 500 ? 23 : 16}
+    />
+  );
 }
