@@ -15,15 +15,15 @@ test("an acknowledged write that the database loses violates durability, outside
 test("a read that misses an acknowledged write is stale with write-back, too", () => {
   const verdictOf = (script: string) =>
     resultOf(play(scenario, script, 4), "no-stale-reads").verdict;
-  expect(verdictOf("8-write-back.txt")).toBe("violated");
+  expect(verdictOf("9-write-back.txt")).toBe("violated");
   expect(verdictOf("set policy write-back; set writes 50")).toBe("holds");
 });
 
 test.each([
   ["3-an-old-value-comes-late.txt", "w2", "stale"],
   ["4-a-lease.txt", "w3", null],
-  ["8-write-back.txt", "w2", "stale"],
-  ["8-write-through.txt", "w2", null],
+  ["9-write-back.txt", "w2", "stale"],
+  ["9-write-through.txt", "w2", null],
 ])("%s marks the read of %s as %s", (script, id, word) => {
   expect(play(scenario, script, 2).world.node(id).annotation).toBe(word);
 });

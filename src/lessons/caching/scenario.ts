@@ -14,9 +14,9 @@ import {
   type Position,
 } from "#sdk";
 import { cache } from "../../protocols/caching/cache.ts";
-import { cafeteria } from "../../protocols/caching/cafeteria.ts";
+import { cafeteria, route } from "../../protocols/caching/cafeteria.ts";
 import { waits } from "../../protocols/caching/close-ups.ts";
-import { eviction } from "../../protocols/caching/eviction.ts";
+import { eviction, fullBoard } from "../../protocols/caching/eviction.ts";
 import { story } from "../../protocols/caching/story.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { database } from "../../protocols/caching/database.ts";
@@ -105,14 +105,17 @@ function variantOf({ servers, policy }: Choices) {
       ms: "steps",
       Query: "Ask",
       Set: "Chalk",
+      sets: "chalks",
+      deletes: "erases",
+      writes: "tells",
+      crashes: "falls",
       lease: "ticket",
       revoked: "too old",
       dirty: "secret",
-      "on disk": "cook knows",
       issued: "given",
       "under 1 s ago": "just now",
       "over 1 s ago": "long ago",
-      "May store": "Good ticket",
+      "Valid leases": "Good tickets",
       "wiped by a crash": "It fell down!",
       "The noon rush": "Lunchtime",
       Write: "Change",
@@ -122,7 +125,6 @@ function variantOf({ servers, policy }: Choices) {
       "told to wait": "waiting by the board",
       refused: "too old",
       "Since the copy expired": "Since the chalk faded",
-      "cache only": "board only",
       "web server": "hungry kid",
       "waiting for the database": "running to the kitchen",
       "invalidate after write": "erase the board",
@@ -153,9 +155,11 @@ export const scenario = lesson({
     waits,
     story,
     cafeteria,
+    route,
     crowd,
     thousand,
     lifetimes,
+    fullBoard,
     eviction,
   ],
   operations: dataOperations,

@@ -6,6 +6,7 @@ import {
   type Illustration,
   type Micros,
   type NodeId,
+  type VisualMetric,
 } from "#sdk";
 import { LOADING, type Cache } from "./cache.ts";
 import type { Database } from "./database.ts";
@@ -45,6 +46,16 @@ export interface Cafeteria {
   readonly validFrom: number | null;
   /** The valid lease that other readers wait for, and until when. */
   readonly loader: { readonly lease: number; readonly from: Micros; readonly until: Micros } | null;
+  /** Every message of the latest read or write, if the picture should number them. */
+  readonly route?: readonly Hop[];
+}
+
+export interface Hop {
+  readonly id: number;
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly type: CachingMessage["type"];
+  readonly dish: string | null;
 }
 
 /** A value that the cache refused, with its sender and the number of its lease. */
@@ -76,10 +87,13 @@ interface Notes {
   readonly latest: { readonly value: unknown; readonly at: Micros } | null;
   /** The web servers whose last operation was a read that missed that write. */
   readonly behind: readonly NodeId[];
+  readonly hops: readonly Hop[];
 }
 
 /** The most web servers that the picture has room for. */
 const SHOWN = 3;
+/** The most messages that one read or write needs if nothing fails. */
+const MAX_HOPS = 5;
 const webs = nodeSelectors<WebServer>("client");
 const caches = nodeSelectors<Cache>("cache");
 
@@ -102,8 +116,10 @@ export const cafeteria = defineChecks<typeof logEvents, CachingMessage>().define
     writer: null,
     latest: null,
     behind: [],
+    hops: [],
   }),
   on: {
+    call: (notes) => ({ ...notes, hops: [] }),
     send: {
       Miss: (notes, { lease }, { peer: by, time }) => ({
         ...notes,
@@ -156,6 +172,18 @@ export const cafeteria = defineChecks<typeof logEvents, CachingMessage>().define
         return { ...notes, revoked: notes.issued, refused: null, isWiped: true };
       return node === "db" ? { ...notes, answers: [] } : notes;
     },
+  },
+  step(notes, { events }, { nodes }) {
+    if (nodes.length > SHOWN + 2) return notes;
+    const sent = events.flatMap((event): Hop[] => {
+      if (event.type !== "send") return [];
+      const message = event.data.message as CachingMessage;
+      const dish = "value" in message ? String(message.value) : null;
+      return [{ id: event.message, from: event.node!, to: event.peer!, type: message.type, dish }];
+    });
+    return sent.length > 0
+      ? { ...notes, hops: [...notes.hops, ...sent].slice(0, MAX_HOPS) }
+      : notes;
   },
   read: () => [],
   figure(notes, world): Illustration<Cafeteria> | null {
@@ -215,3 +243,13 @@ export const cafeteria = defineChecks<typeof logEvents, CachingMessage>().define
     };
   },
 });
+
+/** Draws the cafeteria with the whole route of the latest read or write. */
+export const route: VisualMetric<Notes> = {
+  ...cafeteria,
+  id: "route",
+  figure(notes, world) {
+    const picture = cafeteria.figure!(notes, world) as Illustration<Cafeteria> | null;
+    return picture && { ...picture, facts: { ...picture.facts, route: notes.hops } };
+  },
+};

@@ -10,17 +10,23 @@ export interface Eviction {
   /** The reads that filled the cache, oldest first. */
   readonly reads: readonly Menu[];
   readonly next: Menu;
+  /** Whether the cache has made room for the next menu. */
+  readonly isDone: boolean;
 }
 
 const MONDAY = { day: "Mon", dish: "soup" };
-const FACTS: Eviction = {
+const FACTS = {
   reads: [MONDAY, { day: "Tue", dish: "spaghetti" }, { day: "Wed", dish: "pizza" }, MONDAY],
   next: { day: "Thu", dish: "stew" },
 };
 
-export const eviction = figureMetric("eviction", (): Illustration<Eviction> => ({
-  type: "illustration",
-  name: "caching/eviction",
-  title: "What if the cache holds only three menus?",
-  facts: FACTS,
-}));
+const evictionMetric = (id: string, isDone: boolean) =>
+  figureMetric(id, (): Illustration<Eviction> => ({
+    type: "illustration",
+    name: "caching/eviction",
+    title: "What if the cache holds only three menus?",
+    facts: { ...FACTS, isDone },
+  }));
+
+export const fullBoard = evictionMetric("full-board", false);
+export const eviction = evictionMetric("eviction", true);

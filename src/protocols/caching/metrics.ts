@@ -31,6 +31,7 @@ import {
   type VisualMetric,
 } from "#sdk";
 import { ttlIn, type Cache } from "./cache.ts";
+import { dishOn } from "./cafeteria.ts";
 import { QUERY } from "./database.ts";
 import { staleRead, type logEvents } from "./text.ts";
 import { SINGLE_FLIGHT, type CachingMessage } from "./messages.ts";
@@ -168,6 +169,9 @@ interface Reads {
   readonly queries: number;
   /** When the first queries were sent. */
   readonly asked: readonly Micros[];
+  /** The first change to the menu, and the hits since then that returned an older version. */
+  readonly change: { readonly at: Micros; readonly version: number } | null;
+  readonly wrong: number;
   /** Has a sample of 1 for each recent hit and 0 for each other read. */
   readonly recent: SlidingWindow;
   readonly fault: string | null;
@@ -179,6 +183,8 @@ const NO_READS: Reads = {
   hits: 0,
   queries: 0,
   asked: [],
+  change: null,
+  wrong: 0,
   recent: slidingWindow(10 * SECOND),
   fault: null,
 };
@@ -205,6 +211,14 @@ export const hits = defineMetric<Reads>({
         queries: reads.queries + 1,
         asked: [...reads.asked, time].slice(0, MOST_ASKED),
       }),
+      Hit: (reads, { version }) =>
+        version !== null && version < (reads.change?.version ?? 0)
+          ? { ...reads, wrong: reads.wrong + 1 }
+          : reads,
+    },
+    log: {
+      committed: (reads, { version }, { time }) =>
+        reads.change ? reads : { ...reads, change: { at: time, version: version ?? 0 } },
     },
   },
   step(reads, step, world) {
@@ -263,6 +277,7 @@ export interface Crowd {
   /** Where each web server's read is: waiting for the database, told to wait, or neither. */
   readonly places: readonly ("kitchen" | "board" | "hall")[];
   readonly copy: string | null;
+  readonly menu: string;
   readonly queries: number;
 }
 
@@ -309,6 +324,7 @@ export const crowd = defineMetric<Rush>({
       facts: {
         places: servers.map(({ spec }) => places[spec.id] ?? "hall"),
         copy: copy ? String(copy.value) : null,
+        menu: dishOn(world.node("db").disk),
         queries: queries ?? 0,
       },
     };
@@ -339,20 +355,25 @@ export const thousand: VisualMetric<Reads> = {
   }),
 };
 
-export interface Lifetimes extends Thousand, Pick<Reads, "asked"> {
+export interface Lifetimes extends Pick<Reads, "asked" | "change" | "wrong"> {
   /** The time to live, in seconds. */
   readonly ttl: number;
 }
 
-/** Draws the hit rate together with the copies that produce it. */
+/** Draws each copy's lifetime, with the queries and the stale reads that result. */
 export const lifetimes: VisualMetric<Reads> = {
   ...thousand,
   id: "lifetimes",
   figure: (reads, { settings }): Illustration<Lifetimes> => ({
     type: "illustration",
     name: "caching/lifetimes",
-    title: "For every 1,000 reads",
-    facts: { ...perThousand(reads), asked: reads.asked, ttl: ttlIn(settings) / SECOND },
+    title: "The two costs of a TTL",
+    facts: {
+      asked: reads.asked,
+      change: reads.change,
+      wrong: reads.wrong,
+      ttl: ttlIn(settings) / SECOND,
+    },
   }),
 };
 

@@ -4,7 +4,8 @@ import { along, At, Chip, Clickable, color, Emblem, FAINT, hueOf } from "../kit/
 import { Link, Mark, Text, Timer } from "../kit/index.ts";
 import { useEnvironment, type Drawing, type PictureProps, type Point } from "../kit/index.ts";
 import { latestOf, Messages } from "./parts/Messages.tsx";
-import { Chalkboard, Dish, Hall, Kitchen, Slips, Ticket } from "./parts/Props.tsx";
+import { Burst, Chalkboard, Dish, Hall, Kitchen, Slips, Ticket } from "./parts/Props.tsx";
+import { Route } from "./parts/Route.tsx";
 import { WebServer } from "./parts/WebServer.tsx";
 
 type Props = PictureProps<Cafeteria>;
@@ -17,11 +18,9 @@ const RUSH = 3;
 
 const layoutOf = (width: number) => (width > 500 ? WIDE : NARROW);
 
-/** Rounds the time left up to whole seconds, or to tenths in the last second. */
-function countdownOf(left: number): string {
-  const tenths = Math.max(0, Math.ceil((10 * left) / SECOND));
-  return `${tenths < 10 ? tenths / 10 : Math.ceil(tenths / 10)} s`;
-}
+/** Rounds the time left down to tenths of a second. */
+const countdownOf = (left: number): string =>
+  `${(Math.max(0, Math.floor((10 * left) / SECOND)) / 10).toFixed(1)} s`;
 
 /** Draws what's written on the chalkboard, with the origin at its center. */
 function Chalk({ facts, width, time }: Props) {
@@ -57,7 +56,7 @@ function Chalk({ facts, width, time }: Props) {
       )}
       {!copy && !refused && !loader && (
         <>
-          {isWiped && <Emblem name="collision" y={-0.16 * box.dish} size={0.7 * box.dish} />}
+          {isWiped && <Burst y={-0.16 * box.dish} size={0.7 * box.dish} />}
           <Text
             y={isWiped ? 0.36 * box.dish : 4}
             text={isWiped ? "wiped by a crash" : "empty"}
@@ -85,7 +84,7 @@ function Chalk({ facts, width, time }: Props) {
         </>
       )}
       {validFrom !== null && (
-        <Text y={low + 1} text={`May store: #${validFrom} or up`} size={size} />
+        <Text y={low + 1} text={`Valid leases: #${validFrom} and up`} size={size} />
       )}
     </>
   );
@@ -194,6 +193,13 @@ function Picture(props: Props) {
       ? [kitchen.x + box.width * (0.08 + 0.14 * track), floor + 4]
       : [board.x + box.width * (0.3 + 0.2 * track), floor + 4];
   };
+  const laneOf = (id: string, other: string, lane: number): Point => {
+    const [x, y] = portOf(id, other);
+    if (id === "cache" && other !== "db") return [board.x + box.width * (0.16 + 0.33 * lane), y];
+    if (id === "db" && other !== "cache") return [kitchen.x + box.width * (0.12 + 0.55 * lane), y];
+    if (id === "cache" || id === "db") return [x, y + box.height * (0.3 * lane - 0.08)];
+    return [x + box.dish * (other === "cache" ? 0.3 * lane - 0.6 : 0.26 + 0.3 * lane), y];
+  };
   const links = facts.kiosks.flatMap(({ id }) => ["cache", "db"].map((b) => ({ a: id, b })));
   if (facts.hasCacheLink) links.push({ a: "cache", b: "db" });
   const shown = latestOf(messages, you === "cache" ? you : deciding);
@@ -261,14 +267,18 @@ function Picture(props: Props) {
         </At>
       ))}
       <Places width={width} />
-      <Messages
-        facts={facts}
-        shown={shown}
-        portOf={portOf}
-        isRevoked={isRevoked}
-        kitchenX={kitchen.x}
-        isWide={isWide}
-      />
+      {facts.route ? (
+        <Route hops={facts.route} messages={messages} portOf={laneOf} isWide={isWide} />
+      ) : (
+        <Messages
+          facts={facts}
+          shown={shown}
+          portOf={portOf}
+          isRevoked={isRevoked}
+          kitchenX={kitchen.x}
+          isWide={isWide}
+        />
+      )}
     </>
   );
 }

@@ -1,24 +1,19 @@
 /** The noon crowd. A reader stands at the kitchen while it queries, and by the chalkboard while it's told to wait. */
 import type { Crowd } from "../../../protocols/caching/metrics.ts";
-import {
-  At,
-  Chip,
-  color,
-  Emblem,
-  Handle,
-  Head,
-  Text,
-  Timer,
-  useEnvironment,
-} from "../kit/index.ts";
+import { At, Chip, color, Handle, Person, Text, Timer, useEnvironment } from "../kit/index.ts";
 import type { Drawing, PictureProps } from "../kit/index.ts";
-import { Chalkboard, Dish, Hall, Kitchen } from "./parts/Props.tsx";
+import { Chalkboard, Dish, Flame, Hall, Kitchen, Slip, Ticket } from "./parts/Props.tsx";
 
 const MOODS = { hall: "happy", board: "neutral", kitchen: "worried" } as const;
 /** With more readers than this at the kitchen, it's drawn as swamped. */
 const SWAMPED = 20;
 
-function Picture({ facts: { places, copy, queries }, width, height, time }: PictureProps<Crowd>) {
+function Picture({
+  facts: { places, copy, menu, queries },
+  width,
+  height,
+  time,
+}: PictureProps<Crowd>) {
   const { nodeOf, dialFor, isForChild } = useEnvironment();
   const timer = nodeOf("cache")?.timers[0];
   const hasRope = dialFor("set servers") !== null;
@@ -33,19 +28,20 @@ function Picture({ facts: { places, copy, queries }, width, height, time }: Pict
   const depth = height - floor.y - (hasRope ? 30 : 8);
   /** Returns how far the first readers reach across the floor. */
   const edgeOf = (count: number) => (floor.width * (count + 3)) / 110;
-  const size = Math.min(floor.width / 17, depth / 7.5);
+  const size = Math.min(floor.width / 13, depth / 6);
   const counts = { hall: 0, board: 0, kitchen: 0 };
   const heads = places.map((place, i) => {
     const n = counts[place]++;
     // A mob is packed into columns from its own side, and everyone else has a fixed spot.
-    const column = size * (0.6 + 0.85 * Math.floor(n / 9) + 0.25 * ((n % 9) % 2));
+    const column = size * (0.6 + 0.66 * Math.floor(n / 6) + 0.3 * (n % 2));
     const x = { hall: edgeOf(i), board: column, kitchen: floor.width - column }[place];
-    const row = place === "hall" ? (((2 * i) % 5) + 0.5) / 5 : ((n % 9) + 0.5) / 9.5;
+    const row = ((place === "hall" ? ((2 * i) % 5) + 0.5 : n % 6) + 0.5) / 6;
     return { place, x: floor.x + x, y: floor.y + depth * row };
   });
   const ropeAt = (count: number) => [floor.x + edgeOf(count + 4), floor.y + depth / 2] as const;
   const reader = isForChild ? "kid" : "web server";
   const isSwamped = counts.kitchen > SWAMPED;
+  const holder = counts.board > 0 && isTall && heads.find(({ place }) => place === "kitchen");
   const dish = Math.min(0.4 * box.width, 0.55 * box.height);
   const label = { y: box.y + box.height + 14, size: isTall && width > 500 ? 20 : 14 };
   return (
@@ -72,6 +68,7 @@ function Picture({ facts: { places, copy, queries }, width, height, time }: Pict
         isDown={false}
         mood={isSwamped ? "sad" : queries > 1 ? "worried" : "happy"}
       >
+        <Dish dish={menu} size={dish} x={-0.18 * box.width} y={8} />
         {Array.from({ length: queries > 0 ? Math.min(30, Math.ceil(queries / 4)) : 0 }, (_, i) => (
           <At
             key={i}
@@ -79,14 +76,22 @@ function Picture({ facts: { places, copy, queries }, width, height, time }: Pict
             y={box.height / 2 - 9 - dish * (0.2 + 0.17 * Math.floor(i / 5))}
             rotate={((i * 37) % 50) - 25}
           >
-            <Emblem name="receipt" size={0.4 * dish} />
+            <Slip size={0.4 * dish} />
           </At>
         ))}
-        {isSwamped && <Emblem name="fire" x={0.08 * box.width} y={4} size={0.6 * dish} />}
+        {isSwamped && <Flame x={0.08 * box.width} y={4} size={0.6 * dish} />}
       </Kitchen>
       {heads.map(({ place, x, y }, i) => (
-        <Head key={i} x={x} y={y} look={i} size={size} mood={MOODS[place]} />
+        <Person
+          key={i}
+          x={x}
+          y={y}
+          look={i}
+          size={size}
+          mood={counts.board > 0 && place === "kitchen" ? "neutral" : MOODS[place]}
+        />
       ))}
+      {holder && <Ticket x={holder.x - 0.5 * size - 26} y={holder.y + 6} />}
       {counts.board > 0 && (
         <Chip
           x={margin + box.width / 2}

@@ -1,6 +1,6 @@
 /** A full chalkboard above the reads that filled it, and one more menu that doesn't fit. */
 import type { Eviction } from "../../../protocols/caching/eviction.ts";
-import { Arrow, At, Chip, Mark, type Drawing, type PictureProps } from "../kit/index.ts";
+import { Arrow, At, Chip, type Drawing, type PictureProps } from "../kit/index.ts";
 import { Chalkboard, Dish, Hall } from "./parts/Props.tsx";
 
 function Menu({ day, dish, size }: Eviction["next"] & { size: number }) {
@@ -12,31 +12,54 @@ function Menu({ day, dish, size }: Eviction["next"] & { size: number }) {
   );
 }
 
-function Picture({ facts: { reads, next }, width, height }: PictureProps<Eviction>) {
+function Picture({ facts: { reads, next, isDone }, width, height }: PictureProps<Eviction>) {
   const stored = reads.filter(({ day }, i) => reads.findIndex((one) => one.day === day) === i);
-  const board = { x: 0.03 * width, y: 12, width: 0.72 * width, height: 0.44 * height };
-  const [size, row] = [0.12 * width, 0.72 * height];
-  const side = 0.88 * width;
+  const lastReads = stored.map(({ day }) => reads.findLastIndex((one) => one.day === day));
+  const victim = lastReads.indexOf(Math.min(...lastReads));
+  const board = { x: 0.035 * width, y: 12, width: 0.7 * width, height: 0.44 * height };
+  const [size, row, text] = [0.12 * width, 0.72 * height, width > 500 ? 16 : 13];
+  const [side, shelf] = [0.87 * width, board.y + board.height / 2];
+  const slotOf = (i: number) => board.x + board.width * (0.5 + 0.31 * (i - 1));
+  const xOf = (i: number) => width * (0.12 + 0.19 * i);
   return (
     <>
       <Hall width={width} height={height} floor={board.height + 30} />
-      <Chalkboard {...board} isDown={false}>
-        {stored.map((menu, i) => (
-          <At key={menu.day} x={0.31 * board.width * (i - 1)}>
+      <Chalkboard {...board} isDown={false} />
+      {stored.map((menu, i) => {
+        const isOut = isDone && i === victim;
+        return (
+          <At key={menu.day} x={isOut ? side : slotOf(i)} y={shelf}>
             <Menu {...menu} size={size} />
+            {isOut && (
+              <Chip y={-0.5 * size - 16} text="evicted" hue="bad" look="solid" size={text} />
+            )}
           </At>
-        ))}
-      </Chalkboard>
-      <At x={side} y={board.y + board.height / 2}>
+        );
+      })}
+      <At x={isDone ? slotOf(victim) : side} y={shelf}>
         <Menu {...next} size={size} />
-        <Mark kind="unknown" x={-0.6 * size} y={-0.5 * size} size={26} />
+        {!isDone && (
+          <Chip y={-0.5 * size - 16} text="no room" hue="warning" look="solid" size={text} />
+        )}
       </At>
-
-      {[...reads, next].map((menu, i) => (
-        <At key={i} x={width * (0.12 + 0.19 * i)} y={row}>
-          <Menu {...menu} size={0.8 * size} />
-        </At>
-      ))}
+      {[...reads, next].map((menu, i) => {
+        const isLast = isDone && lastReads.includes(i);
+        const isOldest = i === lastReads[victim];
+        return (
+          <At key={i} x={xOf(i)} y={row} opacity={isDone && !isLast && menu !== next ? 0.35 : 1}>
+            <Menu {...menu} size={0.8 * size} />
+            {isLast && (
+              <Chip
+                y={-0.4 * size - 24}
+                text={`last read\n${reads.length - i} ago`}
+                hue={isOldest ? "bad" : "gray"}
+                look={isOldest ? "solid" : "soft"}
+                size={text}
+              />
+            )}
+          </At>
+        );
+      })}
       <Arrow
         from={[board.x, height - 26]}
         to={[width - board.x, height - 26]}
@@ -51,7 +74,7 @@ export default {
     [720, 450],
     [370, 330],
   ],
-  describe: ({ facts: { reads, next } }) =>
-    `The cache is full after reads of ${reads.map(({ day }) => day).join(", ")}. ${next.day} is next.`,
+  describe: ({ facts: { reads, next, isDone } }) =>
+    `The cache is full after reads of ${reads.map(({ day }) => day).join(", ")}. ${next.day} ${isDone ? "replaces the least recently used menu" : "is next"}.`,
   Picture,
 } satisfies Drawing<Eviction>;

@@ -1,55 +1,120 @@
-/** The hit rate, above a timeline on which each query starts a copy that lasts for one TTL. */
+/** The two costs of a TTL, above a timeline on which each query starts a copy that lasts for one TTL. */
 import type { Lifetimes } from "../../../protocols/caching/metrics.ts";
-import { At, color, EDGE, Emblem, Handle, Panel, Text, tint } from "../kit/index.ts";
+import { At, Bubble, Chip, color, EDGE, Handle, Panel, Person, Text, tint } from "../kit/index.ts";
 import type { Drawing, PictureProps } from "../kit/index.ts";
-import { Reads } from "./parts/Reads.tsx";
+import { Dish, Hall, Kitchen, Slip } from "./parts/Props.tsx";
 
 const SECOND = 1e6;
 /** The seconds that the timeline covers, from the first query on. */
 const SPAN = 20;
-const PANEL = 150;
-const BAR = { y: 68, height: 34, rx: 5 };
+const PANEL = 140;
+const BAR = { y: 60, height: 36, rx: 5 };
+/** Each sad student stands for this many wrong answers. */
+const PER_STUDENT = 10;
+
+/** Draws the students who were told the wrong lunch, and the queries that the kitchen got. */
+function Costs({ facts: { asked, wrong }, width, height }: PictureProps<Lifetimes>) {
+  const box = { y: 12, width: 0.43 * width, height: height - 56 };
+  const size = Math.min(box.width / 5, box.height / 3.2);
+  const students = Math.min(21, Math.ceil(wrong / PER_STUDENT));
+  const rows = Math.ceil(students / 7);
+  const label = { y: height - 24, size: width > 500 ? 20 : 14, look: "solid" } as const;
+  return (
+    <>
+      {Array.from({ length: students }, (_, i) => (
+        <Person
+          key={i}
+          x={14 + 0.82 * size * ((i % 7) + 0.5)}
+          y={box.y + box.height - size * (1.04 * Math.floor(i / 7) + 0.5)}
+          size={size}
+          look={i}
+          mood="sad"
+        />
+      ))}
+      {wrong > 0 && rows < 3 && (
+        <Bubble
+          x={14 + 0.41 * size}
+          y={box.y + box.height - 1.04 * size * rows - 4}
+          shift={2.6 * label.size}
+          text="It said soup!"
+          size={label.size}
+        />
+      )}
+      <Kitchen
+        x={width - 14 - box.width}
+        {...box}
+        isDown={false}
+        mood={asked.length > 4 ? "worried" : "happy"}
+      >
+        {asked.map((at, i) => (
+          <Slip
+            key={at}
+            x={box.width * (0.13 * (i % 4) - 0.38)}
+            y={box.height / 2 - 12 - 0.7 * size * (Math.floor(i / 4) + 0.5)}
+            size={0.7 * size}
+          />
+        ))}
+      </Kitchen>
+      <Chip x={0.25 * width} {...label} text={`${wrong} stale reads`} hue="bad" />
+      <Chip
+        x={width - 14 - box.width / 2}
+        {...label}
+        text={`${asked.length} ${asked.length === 1 ? "query" : "queries"}`}
+        hue="purple"
+      />
+    </>
+  );
+}
 
 function Picture(props: PictureProps<Lifetimes>) {
   const { facts, width, height, time } = props;
-  const { ttl, asked } = facts;
-  const isWide = width > 500;
-  const xOf = (seconds: number) => 22 + ((width - 44) * Math.min(SPAN, seconds)) / SPAN;
+  const { ttl, asked, change } = facts;
+  const top = height - PANEL - 12;
+  const xOf = (seconds: number) => 34 + ((width - 68) * Math.min(SPAN, seconds)) / SPAN;
   const since = (at: number) => (at - (asked[0] ?? at)) / SECOND;
+  const changed = change ? since(change.at) : Infinity;
+  const span = (from: number, to: number) => ({
+    ...BAR,
+    x: xOf(from),
+    width: Math.max(0, xOf(to) - xOf(from)),
+  });
   return (
     <>
-      <Reads {...props} height={height - PANEL - 8} />
-      <At y={height - PANEL - 1}>
-        <Panel x={1} y={0} width={width - 2} height={PANEL} />
-        <Text
-          x={width / 2}
-          y={18}
-          text={`Each query buys a copy that lasts ${ttl} s`}
-          size={isWide ? 18 : 14}
-        />
+      <Hall width={width} height={height} floor={top - 40} />
+      <Costs {...props} height={top} />
+      <At y={top}>
+        <Panel x={12} y={0} width={width - 24} height={PANEL} />
         {asked.map(since).map((start, i) => {
-          const until = (end: number) => Math.max(0, xOf(end) - xOf(start));
+          const now = Math.min(start + ttl, since(time));
           return (
-            <At key={i} x={xOf(start)}>
+            <g key={i}>
               <rect
-                {...BAR}
-                width={until(start + ttl)}
+                {...span(start, start + ttl)}
                 strokeWidth={2}
                 style={{ fill: tint("good"), stroke: color("good") }}
               />
-              <rect
-                {...BAR}
-                width={until(Math.min(start + ttl, since(time)))}
-                style={{ fill: tint("good", 0.6) }}
-              />
-              <path d="M0 58 v48" strokeWidth={4} style={{ stroke: color("purple") }} />
-              <Emblem name="receipt" y={47} size={28} />
-            </At>
+              <rect {...span(start, now)} style={{ fill: tint("good", 0.6) }} />
+              {start < changed && <rect {...span(changed, now)} style={{ fill: color("bad") }} />}
+              <Slip x={xOf(start)} y={BAR.y - 12} size={22} />
+            </g>
           );
         })}
-        <path d={`M${xOf(0)} 114 H${xOf(SPAN)}`} strokeWidth={2} style={{ stroke: EDGE }} />
+        {change && (
+          <At x={xOf(changed)}>
+            <path d="M0 30 V104" strokeWidth={2} style={{ stroke: EDGE }} />
+            <Dish dish="spaghetti" y={20} size={32} />
+            <Text
+              x={22}
+              y={20}
+              anchor="start"
+              text="The menu changes here"
+              size={width > 500 ? 16 : 13}
+            />
+          </At>
+        )}
+        <path d={`M${xOf(0)} 106 H${xOf(SPAN)}`} strokeWidth={2} style={{ stroke: EDGE }} />
         {[0, 5, 10, 15, SPAN].map((seconds) => (
-          <Text key={seconds} x={xOf(seconds)} y={130} text={`${seconds} s`} hue="gray" />
+          <Text key={seconds} x={xOf(seconds)} y={122} text={`${seconds} s`} hue="gray" />
         ))}
         <Handle setting="set ttl" at={(seconds) => [xOf(seconds), BAR.y + BAR.height / 2]} isBare />
       </At>
@@ -63,6 +128,6 @@ export default {
     [370, 330],
   ],
   describe: ({ facts }) =>
-    `Each copy lasts ${facts.ttl} s, and every 1,000 reads cause ${facts.queries} queries.`,
+    `Each copy lasts ${facts.ttl} s, which causes ${facts.asked.length} queries and ${facts.wrong} stale reads.`,
   Picture,
 } satisfies Drawing<Lifetimes>;

@@ -1,54 +1,65 @@
-/** A timeline with a track for each node. A bar spans the gap between a query and its set. */
+/** A table with a column for each step. It shows what the cache and the database hold afterward. */
 import type { Step } from "../../../protocols/caching/story.ts";
-import { Arrow, At, Chip, Emblem, Text, tint, type Drawing } from "../kit/index.ts";
+import { At, Chip, color, SCENERY, Text, tint, type Drawing } from "../kit/index.ts";
 import type { PictureProps } from "../kit/index.ts";
-import { Dish } from "./parts/Props.tsx";
+import { Burst, Dish } from "./parts/Props.tsx";
 
-const NAMES = 54;
-const HUES = { stale: "bad", refused: "good", "cache only": "warning", "on disk": "good" } as const;
+const VERBS = { Query: "asks", Write: "writes", Delete: "deletes", Set: "sets", Crash: "crashes" };
+const HUES = { stale: "bad", refused: "good", dirty: "warning" } as const;
+const HEADER = 38;
 
 function Picture({ facts: steps, width, height }: PictureProps<readonly Step[]>) {
-  const tracks = [...new Set(["w1", "w2", ...steps.map(({ by }) => by)])].toSorted();
-  const pitch = (height - 44) / tracks.length;
-  const yOf = (id: string): number => 22 + pitch * (tracks.indexOf(id) + 0.5);
-  const xOf = (i: number): number => NAMES + ((width - NAMES - 6) * (i + 0.5)) / 4;
-  const size = Math.min(56, 1.1 * pitch);
-  const set = steps.findIndex(({ kind }) => kind === "Set");
-  const end = set < 0 ? steps.length - 0.7 : set;
+  const [names, size] = width > 500 ? [110, 16] : [72, 13];
+  const [column, row] = [(width - names - 4) / 4, (height - HEADER - 2) / 2];
+  const [board, kitchen] = [HEADER + row / 2, HEADER + 1.5 * row];
+  const dish = Math.min(58, 0.85 * row);
   return (
     <>
-      {steps[0]?.kind === "Query" && (
-        <path
-          d={`M${xOf(0)} ${yOf(steps[0].by)} H${xOf(end)}`}
-          strokeWidth={0.5 * size}
-          style={{ stroke: tint("orange", 0.35) }}
-        />
-      )}
-      {tracks.map((id) => (
-        <g key={id}>
-          <Text x={2} y={yOf(id)} text={id} anchor="start" />
-          <Arrow from={[NAMES, yOf(id)]} to={[width - 2, yOf(id)]} width={1.5} />
-        </g>
-      ))}
-      {steps.map(({ kind, by, dish, verdict }, i) => (
-        <At key={i} x={xOf(i)}>
-          <Text y={10} text={`${i + 1}. ${kind}`} size={13} />
-          {dish ? (
-            <Dish y={yOf(by)} dish={dish} size={size} />
-          ) : (
-            <Emblem
-              y={yOf(by)}
-              name={kind === "Crash" ? "collision" : "wastebasket"}
-              size={0.8 * size}
-            />
-          )}
-          {verdict ? (
-            <Chip y={height - 12} text={verdict} hue={HUES[verdict]} size={13} />
-          ) : (
-            dish && <Text y={height - 12} text={dish} size={13} />
-          )}
+      {(["cache", "db"] as const).map((id, i) => (
+        <At key={id} y={HEADER + i * row}>
+          <rect
+            y={1}
+            width={width}
+            height={row - 2}
+            rx={8}
+            style={{ fill: i ? tint("blue") : SCENERY.grass }}
+          />
+          <Text x={names / 2} y={row / 2} text={id} size={size} />
         </At>
       ))}
+      {steps.map(({ kind, by, copy, menu, verdict }, i) => {
+        const isAtDatabase = kind === "Query" || (kind === "Write" && verdict !== "dirty");
+        return (
+          <At key={i} x={names + column * (i + 0.5)}>
+            <Text y={18} text={`${i + 1}. ${by}\n${VERBS[kind]}`} size={Math.min(14, size)} />
+            <rect
+              x={3 - column / 2}
+              y={HEADER + (isAtDatabase ? row : 0) + 3}
+              width={column - 6}
+              height={row - 6}
+              rx={7}
+              strokeWidth={2}
+              style={{ fill: SCENERY.paper, stroke: color(verdict ? HUES[verdict] : "gray") }}
+            />
+            {copy && <Dish y={board} dish={copy} size={dish} />}
+            {kind === "Crash" && <Burst y={board} size={0.8 * dish} />}
+            {!copy && !verdict && kind !== "Crash" && (
+              <Text y={board} text="empty" size={size} weight={500} />
+            )}
+            {verdict && (
+              <Chip
+                x={copy && width > 500 ? 46 : 0}
+                y={board + (copy ? row / 2 - 13 : 0)}
+                text={verdict}
+                hue={HUES[verdict]}
+                look="solid"
+                size={13}
+              />
+            )}
+            {menu && <Dish y={kitchen} dish={menu} size={dish} />}
+          </At>
+        );
+      })}
     </>
   );
 }
@@ -60,6 +71,11 @@ export default {
     [360, 140],
   ],
   describe: ({ facts }) =>
-    facts.map(({ by, kind, dish = "" }) => `${by}: ${kind} ${dish}.`).join(" ") || "Nothing yet.",
+    facts
+      .map(
+        ({ by, kind, copy, menu }) =>
+          `${by} ${VERBS[kind]}: cache has ${copy ?? "nothing"}, and db has ${menu}.`,
+      )
+      .join(" ") || "Nothing yet.",
   Picture,
 } satisfies Drawing<readonly Step[]>;

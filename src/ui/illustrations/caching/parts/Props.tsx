@@ -5,7 +5,6 @@ import {
   Chip,
   color,
   EDGE,
-  Emblem,
   Head,
   hueOf,
   Mark,
@@ -30,12 +29,33 @@ interface Area {
 
 /** Draws a dish. Anything but spaghetti and pizza comes in a steaming bowl of its own color. */
 export function Dish({ dish, size, ...spot }: Spot & { dish: string; size: number }) {
-  if (dish === "pizza") return <Emblem name="pizza" size={0.85 * size} {...spot} />;
   const bowl = dish === "soup" ? "orange" : hueOf(dish);
   return (
     <At {...spot} scale={size / 60}>
       <g strokeWidth={2} style={{ stroke: EDGE, fill: "none" }}>
-        {dish === "spaghetti" ? (
+        {dish === "pizza" ? (
+          <>
+            <path d="M-21 -14 Q0 -24 21 -14 L0 24 Z" style={{ fill: SCENERY.sun }} />
+            <path
+              d="M-21 -13 Q0 -22 21 -13 l2 -6 Q0 -30 -23 -19 Z"
+              style={{ fill: SCENERY.wood }}
+            />
+            {[
+              [-7, -7],
+              [8, -6],
+              [0, 7],
+            ].map(([cx, cy]) => (
+              <circle
+                key={cx}
+                cx={cx}
+                cy={cy}
+                r={4}
+                strokeWidth={1.2}
+                style={{ fill: color("brown") }}
+              />
+            ))}
+          </>
+        ) : dish === "spaghetti" ? (
           <>
             <ellipse cy={14} rx={30} ry={9} style={{ fill: SURFACE }} />
             <path d="M-22 13 C-22 -18 22 -18 22 13 Q0 21 -22 13" style={{ fill: SCENERY.sun }} />
@@ -55,18 +75,59 @@ export function Dish({ dish, size, ...spot }: Spot & { dish: string; size: numbe
   );
 }
 
-/** Draws a lease as a numbered ticket. */
-export function Ticket(props: Spot & { number: number; isRevoked?: boolean }) {
+/** Draws a lease as a ticket, with its number if that matters. */
+export function Ticket(props: Spot & { number?: number; isRevoked?: boolean }) {
   const { number, isRevoked = false, ...spot } = props;
   return (
     <At {...spot}>
       <path
         d="M-22 -13 H22 V-5 a5 5 0 0 0 0 10 V13 H-22 V5 a5 5 0 0 0 0 -10 Z"
+        transform={number ? undefined : "scale(1.3 1)"}
         strokeWidth={2}
         style={{ fill: isRevoked ? SCENERY.stone : SCENERY.sun, stroke: EDGE }}
       />
-      <Text text={`#${number}`} size={number < 100 ? 16 : 13} />
+      <Text text={number ? `#${number}` : "lease"} size={number && number < 100 ? 16 : 13} />
       {isRevoked && <Mark kind="cross" x={23} y={-14} size={18} />}
+    </At>
+  );
+}
+
+/** Draws a query as an order slip. */
+export function Slip({ size, ...spot }: Spot & { size: number }) {
+  return (
+    <At {...spot} scale={size / 30}>
+      <path
+        d="M-9 -13 H9 V13 l-4.5 -3 l-4.5 3 l-4.5 -3 l-4.5 3 Z M-4 -6 H4 M-4 -1 H4 M-4 4 H1"
+        strokeWidth={1.6}
+        style={{ fill: tint("purple", 0.2), stroke: color("purple") }}
+      />
+    </At>
+  );
+}
+
+/** Draws a crash. */
+export function Burst({ size, ...spot }: Spot & { size: number }) {
+  return (
+    <At {...spot} scale={size / 50}>
+      <path
+        d="M0 -23 L6 -10 L19 -17 L13 -4 L25 2 L12 7 L16 21 L3 13 L-5 24 L-8 11 L-23 14 L-14 2 L-23 -10 L-9 -9 Z"
+        strokeWidth={2.5}
+        style={{ fill: SCENERY.sun, stroke: color("bad") }}
+      />
+    </At>
+  );
+}
+
+export function Flame({ size, ...spot }: Spot & { size: number }) {
+  return (
+    <At {...spot} scale={size / 50}>
+      <g strokeWidth={2} style={{ stroke: EDGE }}>
+        <path
+          d="M0 24 C-24 24 -22 0 -13 -10 L-9 -2 Q-8 -18 3 -26 Q4 -14 12 -7 L15 -13 C24 4 22 24 0 24"
+          style={{ fill: color("orange") }}
+        />
+        <path d="M0 24 C-14 22 -9 8 0 0 C9 8 14 22 0 24" style={{ fill: SCENERY.sun }} />
+      </g>
     </At>
   );
 }
@@ -78,9 +139,8 @@ export function Slips({ count, width, ...spot }: Spot & { count: number; width: 
   return (
     <At {...spot}>
       {Array.from({ length: Math.min(count, MOST_SLIPS) }, (_, i) => (
-        <Emblem
+        <Slip
           key={i}
-          name="receipt"
           x={width * ((i % 6) / 6 - 0.42)}
           y={-width * (0.16 + 0.16 * Math.floor(i / 6))}
           size={0.26 * width}
@@ -119,7 +179,7 @@ export function Hall({ width, height, floor }: { width: number; height: number; 
 }
 
 /** Draws the cache as a chalkboard. Its children's origin is its center. */
-export function Chalkboard(props: Area & { isDown: boolean; children: ReactNode }) {
+export function Chalkboard(props: Area & { isDown: boolean; children?: ReactNode }) {
   const { isDown, children, ...area } = props;
   const { x, y, width, height } = area;
   return (
@@ -133,6 +193,24 @@ export function Chalkboard(props: Area & { isDown: boolean; children: ReactNode 
         rx={4}
         style={{ fill: isDown ? SCENERY.stone : SCENERY.hill }}
       />
+      <g strokeWidth={1.5} style={{ stroke: EDGE }}>
+        <rect
+          x={x + width - 34}
+          y={y + height - 8}
+          width={22}
+          height={7}
+          rx={2}
+          style={{ fill: SCENERY.velvet }}
+        />
+        <rect
+          x={x + width - 54}
+          y={y + height - 6}
+          width={14}
+          height={4}
+          rx={2}
+          style={{ fill: SURFACE }}
+        />
+      </g>
       <Text x={x + width / 2} y={y + 13} text="cache" size={16} />
       <At x={x + width / 2} y={y + height / 2}>
         {children}
@@ -163,7 +241,9 @@ export function Kitchen(props: Area & { isDown: boolean; mood: Mood; children: R
       <At x={x + 0.8 * width} y={y + height - 8} scale={Math.min(width / 250, (height - 38) / 125)}>
         <g strokeWidth={2} style={{ fill: SURFACE, stroke: EDGE }}>
           <path d="M-34 0 V-22 q0 -22 34 -22 t34 22 V0 Z" />
-          <Head look={2} y={-62} size={54} mood={isDown ? "asleep" : mood} />
+          <g stroke="none">
+            <Head look={2} y={-62} size={54} mood={isDown ? "asleep" : mood} />
+          </g>
           <path d="M-18 -80 V-93 a11 11 0 1 1 7 -18 a13 13 0 0 1 22 0 a11 11 0 1 1 7 18 V-80 Z" />
         </g>
       </At>

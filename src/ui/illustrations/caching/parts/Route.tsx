@@ -1,0 +1,75 @@
+/** Every message of one read or write, as numbered arrows that stay on the floor. */
+import type { Hop } from "../../../../protocols/caching/cafeteria.ts";
+import { along, Arrow, At, Chip, hueOf, useEnvironment } from "../../kit/index.ts";
+import type { Point, Traveler } from "../../kit/index.ts";
+import { Dish } from "./Props.tsx";
+
+/** Each message's name for a student and for a child. */
+const NAMES: Record<Hop["type"], readonly [string, string]> = {
+  Get: ["get", "look"],
+  Hit: ["hit", "yes!"],
+  Miss: ["miss", "empty"],
+  Wait: ["wait", "wait"],
+  Query: ["query", "ask"],
+  Row: ["answer", "hear"],
+  Set: ["set", "chalk"],
+  Put: ["write", "chalk"],
+  Update: ["write", "tell"],
+  Updated: ["done", "OK"],
+  Stored: ["done", "OK"],
+  Delete: ["delete", "erase"],
+  Deleted: ["done", "OK"],
+};
+
+interface Props {
+  readonly hops: readonly Hop[];
+  readonly messages: readonly Traveler[];
+  /** Returns where a link meets the first node, for the link's first, second, or third message. */
+  readonly portOf: (id: string, other: string, lane: number) => Point;
+  readonly isWide: boolean;
+}
+
+export function Route({ hops, messages, portOf, isWide }: Props) {
+  const { isForChild } = useEnvironment();
+  const arrows = hops.map((hop, i) => {
+    const ends = [hop.from, hop.to];
+    const lane = hops.slice(0, i).filter((one) => ends.includes(one.from) && ends.includes(one.to));
+    const flight = messages.find(({ id, fate }) => id === hop.id && fate === "flying");
+    return {
+      ...hop,
+      start: portOf(hop.from, hop.to, lane.length),
+      end: portOf(hop.to, hop.from, lane.length),
+      progress: flight?.progress ?? 1,
+      hue: hop.dish ? hueOf(hop.dish) : "blue",
+      isLevel: ends.includes("cache") && ends.includes("db"),
+      isReply: lane.length === 1,
+    };
+  });
+  return (
+    <>
+      {arrows.map(({ id, start, end, hue, progress }) => (
+        <Arrow key={id} from={start} to={end} hue={hue} width={3.5} progress={progress} />
+      ))}
+      {arrows.map(({ id, start, end, hue, progress, type, dish, isLevel, isReply, from }, i) => {
+        // Neighboring labels take turns being high and low.
+        const place = isLevel ? 0.5 : from === "db" ? 0.62 : 0.64;
+        const [x, y] = along(start, end, Math.min(place, Math.max(0.3, progress)));
+        const name = isLevel && !isWide ? "" : ` ${NAMES[type][Number(isForChild)]}`;
+        const hasDish = isWide && dish && type !== "Updated";
+        return (
+          <At key={id} x={x} y={y}>
+            {hasDish && (
+              <Dish
+                dish={dish}
+                size={38}
+                x={isLevel ? 0 : isReply ? 64 : 54}
+                y={isLevel ? -30 : -3}
+              />
+            )}
+            <Chip text={`${i + 1}.${name}`} hue={hue} look="solid" size={isWide ? 16 : 13} />
+          </At>
+        );
+      })}
+    </>
+  );
+}
