@@ -37,7 +37,7 @@ test("the progress check names an overload as the reason why nobody is served", 
 test.each([
   ["3-response-lost.txt", ["plain", "bad"]],
   ["2-request-lost.txt", ["plain"]],
-  ["4-three-calls.txt", ["plain", "plain"]],
+  ["5-three-calls.txt", ["plain", "plain"]],
 ])("in %s, only a second ticket for the same call is marked", (script, severities) => {
   const { state, spec } = play(scenario, script, 5).world.node("s1");
   const { tickets } = scenario.renderers["server"]!.view(state, spec);

@@ -7,13 +7,14 @@ test.each([
   ["2-request-lost", 2.9, "office", { sold: 0, customers: [{ open: 1 }] }],
   ["3-response-lost", 5, "office", { customers: [{ last: "answered", sold: 2 }] }],
   ["6-one-retry", 603, "rush", { waiting: 181 }],
+  ["7-patient", 603, "rush", { wasted: 0 }],
   ["6-one-retry", 603, "loop", { requests: 2, load: 60 }],
 ])("%s at %d s: the picture “%s” has the right facts", (run, time, id, facts) => {
   expect(figureOf(play(scenario, `${run}.txt`, time), id)).toMatchObject({ facts });
 });
 
 test("every call that timed out was sold a ticket anyway", () => {
-  const facts = expect.not.arrayContaining(["timed out"]);
+  const facts = { calls: expect.not.arrayContaining([expect.objectContaining({ took: null })]) };
   expect(figureOf(play(scenario, "5-late.txt", 161), "late-sales")).toMatchObject({ facts });
 });
 

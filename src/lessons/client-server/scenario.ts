@@ -10,12 +10,13 @@ import {
 import {
   backoff,
   lateSales,
+  night,
   office,
   orderNumbers,
+  responseTimes,
   rush,
   stormLoop,
   stubs,
-  theater,
   timeSpent,
 } from "../../protocols/client-server/pictures.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
@@ -77,6 +78,8 @@ export const scenario = lesson({
     Calls: "First notes",
     "All requests": "All notes",
     Load: "How busy Bear is",
+    delivered: "in time",
+    wasted: "too late",
     Timeout: "How long kids wait",
     Retry: "Second notes",
     "It can keep up": "Bear can keep up",
@@ -94,7 +97,8 @@ export const scenario = lesson({
     office,
     rush,
     timeSpent,
-    theater,
+    responseTimes,
+    night,
     lateSales,
     orderNumbers,
     stormLoop,

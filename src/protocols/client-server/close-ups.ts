@@ -7,7 +7,7 @@ import {
   type Response,
   type VisualMetric,
 } from "#sdk";
-import { idOf } from "./machine.ts";
+import { idOf, loadIn } from "./machine.ts";
 import type { logEvents } from "./text.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents, Request | Response>();
@@ -36,6 +36,11 @@ interface Journeys {
   readonly freed: Micros;
   /** All the tickets sold, including those from before a crash. */
   readonly sales: number;
+  /** The calls that got a ticket in time, and the tickets that arrived after their call had ended. */
+  readonly delivered: number;
+  readonly wasted: number;
+  /** The highest load at which a call has begun. */
+  readonly peak: number;
 }
 
 function update(all: Journeys, id: string, change: (old: Journey) => Partial<Journey>): Journeys {
@@ -55,11 +60,12 @@ export const following = (id: string, figure: NonNullable<VisualMetric<Journeys>
     figure,
     current: true,
     read: () => [],
-    start: () => ({ latest: {}, freed: 0, sales: 0 }),
+    start: () => ({ latest: {}, freed: 0, sales: 0, delivered: 0, wasted: 0, peak: 0 }),
     on: {
-      call(all, { node, time, data }) {
+      call(all, { node, time, data }, { settings }) {
+        const peak = Math.max(all.peak, loadIn(settings.parameters));
         const journey = { id: idOf(node, data.op), began: time, sent: time, sold: 0 };
-        return { ...all, latest: { ...all.latest, [node]: journey } };
+        return { ...all, peak, latest: { ...all.latest, [node]: journey } };
       },
       send: {
         Request: (all, { id }, { time }) => update(all, id, () => ({ sent: time })),
@@ -75,7 +81,11 @@ export const following = (id: string, figure: NonNullable<VisualMetric<Journeys>
         Response: (all, { id }) => lose(all, id, "response"),
       },
       deliver: { Request: (all, { id }, { time }) => update(all, id, () => ({ arrived: time })) },
-      return: (all, { node, time, data: { op, outcome } }) =>
-        update(all, idOf(node, op), () => ({ ended: time, answered: outcome === "ok" })),
+      log: { "came-too-late": (all) => ({ ...all, wasted: all.wasted + 1 }) },
+      return(all, { node, time, data: { op, outcome } }) {
+        const answered = outcome === "ok";
+        const delivered = all.delivered + Number(answered);
+        return update({ ...all, delivered }, idOf(node, op), () => ({ ended: time, answered }));
+      },
     },
   });

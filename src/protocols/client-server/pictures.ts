@@ -1,4 +1,4 @@
-/** Collects the facts for the pictures of the box office, the theater, and the ideas behind a retry storm. */
+/** Collects the facts for the pictures of the box office, the response times, and the ideas behind a retry storm. */
 import {
   contextOf,
   defineChecks,
@@ -44,10 +44,13 @@ export interface Office {
   /** The front of the queue, and the length of all of it. */
   readonly queue: readonly Order[];
   readonly waiting: number;
-  /** How long the queue takes on average, and how many requests a call sends if it waits that long. */
-  readonly wait: Micros;
+  /** How many requests a call sends if it has to wait for this queue. */
   readonly requests: number;
   readonly sold: number;
+  readonly delivered: number;
+  readonly wasted: number;
+  /** How far the load is below its peak, in percent. */
+  readonly shed: number;
   /** The load from first requests in percent, or 0 on a night without steady traffic. */
   readonly load: number;
 }
@@ -60,7 +63,7 @@ const serverIn = (world: World) => contextOf<QueueContext>(world.node("s1"));
 
 /** Creates the box office's metric. Unless `showsAll` is set, Bob and Carol appear only once they have ordered. */
 const officeMetric = (id: string, showsAll: boolean) =>
-  following(id, ({ latest, sales }, world): Illustration<Office> => {
+  following(id, ({ latest, sales, delivered, wasted, peak }, world): Illustration<Office> => {
     const { settings, nodes } = world;
     const { queue = [], served = [] } = serverIn(world) ?? {};
     const customers = nodes
@@ -81,9 +84,11 @@ const officeMetric = (id: string, showsAll: boolean) =>
         serving: served[0] ? orderOf(served[0]) : null,
         queue: queue.slice(0, MAX_SHOWN).map(orderOf),
         waiting: queue.length,
-        wait,
         requests: wait > timeoutIn(settings.parameters) ? attemptsIn(settings) : 1,
         sold: sales,
+        delivered,
+        wasted,
+        shed: Math.max(0, Math.round(100 * (peak - loadIn(settings.parameters)))),
         load: Math.round(100 * loadIn(settings.parameters)),
       },
     };
@@ -117,42 +122,84 @@ export const orderNumbers = following("order-numbers", ({ latest }): Illustratio
   facts: latest["c1"]?.sold ?? 0,
 }));
 
-/** The latest calls. One that timed out is `sold` if the picture reveals that the server did the work anyway. */
-export type Seats = readonly ("answered" | "timed out" | "sold")[];
-
-interface RecentCalls {
-  readonly ended: readonly { readonly id: string; readonly ok: boolean }[];
-  /** The ID of the call behind each of the latest sales. */
-  readonly sales: readonly string[];
+interface EndedCall {
+  readonly id: string;
+  readonly began: Micros;
+  readonly ok: boolean;
+  /** How long its response took, if the response has arrived and the picture reveals that. */
+  readonly took: Micros | null;
 }
 
-const theaterMetric = (id: string, revealsSales: boolean) =>
-  defineChecks<typeof logEvents, Request | Response>().defineMetric<RecentCalls>({
+export interface ResponseTimes {
+  /** The latest calls, in the order that they began. */
+  readonly calls: readonly EndedCall[];
+  readonly timeout: Micros;
+}
+
+const responseTimesMetric = (id: string, revealsLate: boolean) =>
+  defineChecks<typeof logEvents, Request | Response>().defineMetric<readonly EndedCall[]>({
     id,
     current: true,
-    start: () => ({ ended: [], sales: [] }),
+    start: () => [],
     on: {
-      send: {
-        Response: (all, sale) => ({ ...all, sales: [...all.sales.slice(-2 * MAX_SHOWN), sale.id] }),
+      log: {
+        "came-too-late"(calls, late, { time }) {
+          const i = revealsLate ? calls.findIndex((call) => call.id === late.id) : -1;
+          const call = calls[i];
+          return call?.took === null ? calls.with(i, { ...call, took: time - call.began }) : calls;
+        },
       },
-      return(all, { node, data }) {
-        const call = { id: idOf(node, data.op), ok: data.outcome === "ok" };
-        return { ...all, ended: [...all.ended.slice(1 - MAX_SHOWN), call] };
+      return(calls, { node, time, data: { op, began, outcome } }) {
+        const ok = outcome === "ok";
+        const call = { id: idOf(node, op), began, ok, took: ok ? time - began : null };
+        return [...calls.slice(1 - MAX_SHOWN), call];
       },
     },
     read: () => [],
-    figure: ({ ended, sales }): Illustration<Seats> => ({
+    figure: (calls, { settings }): Illustration<ResponseTimes> => ({
       type: "illustration",
-      name: "client-server/theater",
-      title: "One seat for each call",
-      facts: ended.map((call) =>
-        call.ok ? "answered" : revealsSales && sales.includes(call.id) ? "sold" : "timed out",
-      ),
+      name: "client-server/response-times",
+      title: "How long each call waited",
+      facts: {
+        calls: calls.toSorted((a, b) => a.began - b.began),
+        timeout: timeoutIn(settings.parameters),
+      },
     }),
   });
 
-export const theater = theaterMetric("theater", false);
-export const lateSales = theaterMetric("late-sales", true);
+export const responseTimes = responseTimesMetric("response-times", false);
+export const lateSales = responseTimesMetric("late-sales", true);
+
+/** The number of seconds that the chart of the queue covers. */
+const NIGHT = 120;
+
+export interface Night {
+  /** The queue in each second, as its first requests and its retries. */
+  readonly seconds: readonly (readonly [first: number, retries: number])[];
+  readonly length: number;
+  /** The queue length at which the average wait equals the timeout. */
+  readonly limit: number;
+}
+
+export const night = defineChecks<typeof logEvents>().defineMetric<Night["seconds"]>({
+  id: "night",
+  start: () => [],
+  step(seconds, _, world) {
+    const missing = Math.min(NIGHT, Math.floor(world.time / SECOND)) + 1 - seconds.length;
+    if (missing <= 0) return seconds;
+    const queue = serverIn(world)?.queue ?? [];
+    const retries = queue.filter(({ attempt }) => attempt > 1).length;
+    const now = [queue.length - retries, retries] as const;
+    return [...seconds, ...Array.from({ length: missing }, () => now)];
+  },
+  read: () => [],
+  figure: (seconds, { settings }): Illustration<Night> => ({
+    type: "illustration",
+    name: "client-server/night",
+    title: "The pile through the night",
+    facts: { seconds, length: NIGHT, limit: timeoutIn(settings.parameters) / SERVICE },
+  }),
+});
 
 export interface Storm {
   readonly waiting: number;

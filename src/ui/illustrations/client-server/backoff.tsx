@@ -15,19 +15,19 @@ function Picture({ facts: timeout, width, height }: PictureProps<number>) {
     <>
       <Street width={width} height={height} />
       {SCHEDULES.map(({ name, sends }, row) => (
-        <At key={name} x={0.06 * width} y={(0.37 + 0.43 * row) * height}>
+        <At key={name} x={0.06 * width} y={(0.36 + 0.44 * row) * height}>
           <Person
             id="c1"
             x={step / 2}
-            y={-0.25 * height}
+            y={-0.22 * height}
             size={0.16 * height}
             mood={row ? "neutral" : "worried"}
           />
           <Chip
             x={0.1 * width}
-            y={-0.26 * height}
+            y={-0.23 * height}
             anchor="start"
-            text={`${name}: ${sends.length - 1} retries`}
+            text={`${name}: ${sends.length - 1} retries${width > 500 ? ` in ${15 * timeout} s` : ""}`}
             size={size}
             hue={row ? "good" : "bad"}
           />

@@ -26,7 +26,7 @@ function Picture({ facts: sold, width, height }: PictureProps<number>) {
               x={14}
               y={14}
               anchor="start"
-              text={remembers ? "What if it’s stateful?" : "Stateless"}
+              text={remembers ? "Stateful: remembers orders" : "Stateless: forgets orders"}
               size={size + 2}
             />
             <Person

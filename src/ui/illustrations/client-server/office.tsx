@@ -9,7 +9,6 @@ import {
   Link,
   Mark,
   Person,
-  Text,
   useEnvironment,
   type Drawing,
   type Mood,
@@ -19,7 +18,7 @@ import {
 } from "../kit/index.ts";
 import { Booth, Pile } from "./parts/Booth.tsx";
 import { Dilemma } from "./parts/Dilemma.tsx";
-import { Gauges, GAUGES } from "./parts/Gauges.tsx";
+import { Load } from "./parts/Load.tsx";
 import { Phone } from "./parts/Phone.tsx";
 import { Note, Street, Ticket } from "./parts/props.tsx";
 
@@ -76,8 +75,9 @@ function Flight({
 
 /** How far along its link each kind of lost message lies. */
 const LOST_AT = { request: 0.75, retry: 0.45, response: 0.6 };
-/** A customer who has waited this long, in simulated µs, looks worried. */
-const LONG_WAIT = 1_500_000;
+/** A customer looks worried after this fraction of the timeout, or of the usual one if there is none. */
+const LONG_WAIT = 0.75;
+const USUAL_TIMEOUT = 2_000_000;
 
 /** Returns the call's lost messages. One that was lost during this step stays where it fell. */
 function lossesOf({ id, lost }: Customer, fallen: readonly Traveler[]): Traveler[] {
@@ -99,17 +99,17 @@ function lossesOf({ id, lost }: Customer, fallen: readonly Traveler[]): Traveler
   });
 }
 
-function moodOf({ open, last, sold, sent }: Customer, time: number): Mood {
+function moodOf({ open, last, sold, sent }: Customer, time: number, facts: Office): Mood {
   if (last === "gave up" || sold > 1) return "sad";
   if (open === 0) return last ? "happy" : "neutral";
-  return open > 1 || time - sent > LONG_WAIT ? "worried" : "neutral";
+  return facts.requests > 1 || time - sent > LONG_WAIT * (facts.timeout ?? USUAL_TIMEOUT)
+    ? "worried"
+    : "neutral";
 }
 
 function Picture(props: PictureProps<Office>) {
-  const { facts, width, time, messages, deciding } = props;
-  const { you, nodeOf, dialFor } = useEnvironment();
-  const hasGauges = dialFor("set timeout") !== null;
-  const height = props.height - (hasGauges ? GAUGES : 0);
+  const { facts, width, height, time, messages, deciding } = props;
+  const { you, nodeOf, isLab } = useEnvironment();
   const { customers, timeout, load } = facts;
   const [isWide, isTall, isAlone] = [width > 500, height > 250, customers.length === 1];
   const isBlind = deciding !== null && deciding !== "s1";
@@ -119,7 +119,8 @@ function Picture(props: PictureProps<Office>) {
     height: isTall ? 0.72 * height : ground - 6,
   };
   const boothX = width - booth.width / 2 - 16;
-  const pile = { width: isWide ? 124 : 70, height: ground - 4 };
+  const hasLoad = load > 0 && isTall;
+  const pile = { width: isWide ? 124 : 70, height: hasLoad ? 0.74 * height : ground - 4 };
   const hasPile = !isAlone || facts.waiting > 0;
   const row = (ground - 4) / customers.length;
   /** The height of each customer and each phone. */
@@ -179,7 +180,7 @@ function Picture(props: PictureProps<Office>) {
                 size={size}
                 mood={
                   status === "up"
-                    ? moodOf(isBlind ? { ...customer, sold: 0 } : customer, time)
+                    ? moodOf(isBlind ? { ...customer, sold: 0 } : customer, time, facts)
                     : "asleep"
                 }
               />
@@ -231,20 +232,22 @@ function Picture(props: PictureProps<Office>) {
           <Pile facts={facts} {...pile} />
         </At>
       )}
-      <Dilemma from={[jack, wicket[1]]} to={wicket} isWide={isWide} />
-      {hasGauges && (
-        <At y={height}>
-          <Gauges facts={facts} width={width} />
+      {hasLoad && facts.shed > 0 && !isLab && (
+        <At x={0.4 * width} y={isWide ? 0.86 * height : 0.3 * height}>
+          {[-1, 0, 1].map((i) => (
+            <At key={i} x={i * (isWide ? 38 : 24)} y={isWide ? -12 : 0} rotate={22 * i - 8}>
+              <Note size={isWide ? 34 : 22} isRetry={false} />
+              <Mark kind="cross" x={10} y={-10} size={16} />
+            </At>
+          ))}
+          <Chip y={24} text={"turned away"} hue="warning" size={isWide ? 16 : 13} />
         </At>
       )}
-      {load > 0 && isTall && (
-        <Text
-          x={boothX}
-          y={0.1 * height}
-          text={`Load: ${load}%\n${timeout === null ? "No timeout" : `Timeout: ${timeout / 1e6} s`}`}
-          size={isWide ? 17 : 13}
-          max={booth.width + 20}
-        />
+      <Dilemma from={[jack, wicket[1]]} to={wicket} isWide={isWide} />
+      {hasLoad && (
+        <At x={width - 12} y={isWide ? 12 : 6}>
+          <Load facts={facts} isWide={isWide} />
+        </At>
       )}
     </>
   );

@@ -23,7 +23,7 @@ interface Props {
 /** Draws the booth below the origin. Its shutter is down if it has crashed, or if the learner can't see inside. */
 export function Booth({ facts, width, height, isHidden }: Props & { readonly isHidden: boolean }) {
   const { nodeOf, you } = useEnvironment();
-  const { serving, sold, waiting, customers, load } = facts;
+  const { serving, sold, waiting, customers, load, delivered, wasted } = facts;
   const status = nodeOf("s1")?.status ?? "up";
   const isTall = height > 200;
   const [left, sill] = [-width / 2, (isTall ? 0.6 : 0.7) * height];
@@ -32,6 +32,7 @@ export function Booth({ facts, width, height, isHidden }: Props & { readonly isH
   const isTwice = customers.length === 1 && sold > 1;
   const bill = customers.length === 1 && load === 0 ? `: $${PRICE * sold}` : "";
   const notice = isHidden ? "?" : { up: null, paused: "Frozen", crashed: "Down" }[status];
+  const hasTally = isTall && load > 0;
   const tickets = Math.min(sold, 3);
   return (
     <Clickable
@@ -67,7 +68,9 @@ export function Booth({ facts, width, height, isHidden }: Props & { readonly isH
           x={0.1 * width}
           y={sill - clerk / 2}
           size={clerk}
-          mood={status === "paused" ? "asleep" : waiting > 8 ? "worried" : "happy"}
+          mood={
+            status === "paused" ? "asleep" : waiting > 8 ? "worried" : isTwice ? "neutral" : "happy"
+          }
         />
       )}
       <At y={28}>
@@ -98,7 +101,26 @@ export function Booth({ facts, width, height, isHidden }: Props & { readonly isH
           hue={notice === "Down" ? "bad" : "gray"}
         />
       )}
-      {!isHidden && (
+      {!isHidden && hasTally && (
+        <>
+          <Chip
+            y={sill + 0.14 * height}
+            text={`${delivered} delivered`}
+            size={width > 130 ? 17 : 13}
+            max={width - 16}
+            hue="good"
+          />
+          <Chip
+            y={sill + 0.31 * height}
+            text={`${wasted} wasted`}
+            size={width > 130 ? 17 : 13}
+            max={width - 12}
+            hue={wasted > 0 ? "bad" : "gray"}
+            look={wasted > delivered ? "solid" : "soft"}
+          />
+        </>
+      )}
+      {!isHidden && !hasTally && (
         <>
           {isTall &&
             Array.from({ length: tickets }, (_, i) => (

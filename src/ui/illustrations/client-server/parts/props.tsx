@@ -84,9 +84,14 @@ export function Ticket({ size, ...place }: PropPlace) {
 }
 
 /** Draws a striped awning that hangs from the origin. */
-export function Awning({ width, drop }: { readonly width: number; readonly drop: number }) {
-  const stripe = width / 7;
-  return Array.from({ length: 7 }, (_, i) => (
+export function Awning(props: {
+  readonly width: number;
+  readonly drop: number;
+  readonly stripes?: number;
+}) {
+  const { width, drop, stripes = 7 } = props;
+  const stripe = width / stripes;
+  return Array.from({ length: stripes }, (_, i) => (
     <path
       key={i}
       d={`M${i * stripe - width / 2} 0 v${drop} a${stripe / 2} ${stripe / 3} 0 0 0 ${stripe} 0 V0 Z`}

@@ -1,0 +1,100 @@
+/** The queue's length through one night, next to the clerk who has to work through it. */
+import type { Night } from "../../../protocols/client-server/pictures.ts";
+import { At, Chip, color, EDGE, hueOf, Panel, Person, SCENERY, Text, tint } from "../kit/index.ts";
+import type { Drawing, PictureProps } from "../kit/index.ts";
+import { Awning, Street } from "./parts/props.tsx";
+
+/** The chart has room for this many requests, or for a multiple of it. */
+const SCALE = 50;
+
+const waitingIn = ({ seconds }: Night): number =>
+  (seconds.at(-1) ?? [0, 0]).reduce((a, b) => a + b);
+
+function Picture({ facts, width, height }: PictureProps<Night>) {
+  const { seconds, length, limit } = facts;
+  const isWide = width > 500;
+  const booth = isWide ? 120 : 86;
+  const [left, right, top, base] = [48, width - booth - 34, 22, height - 34];
+  const totals = seconds.map(([first, retries]) => first + retries);
+  const most = SCALE * Math.ceil(Math.max(1, ...totals) / SCALE);
+  const xOf = (second: number) => left + ((right - left) * second) / length;
+  const yOf = (count: number) => base - ((base - top) * count) / most;
+  const areaOf = (counts: readonly number[]) =>
+    `M${left} ${base} ${counts.map((count, i) => `L${xOf(i)} ${yOf(count)}`).join(" ")} V${base} Z`;
+  const waiting = waitingIn(facts);
+  const isSwamped = waiting > limit;
+  const layers = { retry: totals, request: seconds.map(([first]) => first) };
+  return (
+    <>
+      <Street width={width} height={height} />
+      <Panel x={10} y={8} width={right + 2} height={height - 16} />
+      {Object.entries(layers).map(([name, counts]) => (
+        <path
+          key={name}
+          d={areaOf(counts)}
+          strokeWidth={1.5}
+          style={{ fill: tint(hueOf(name), 0.4), stroke: color(hueOf(name)) }}
+        />
+      ))}
+      {limit <= most && (
+        <path
+          d={`M${left} ${yOf(limit)} H${right}`}
+          strokeWidth={2}
+          strokeDasharray="6 5"
+          style={{ stroke: color("bad") }}
+        />
+      )}
+      <path
+        d={`M${left} ${top} V${base} H${right}`}
+        strokeWidth={2}
+        style={{ fill: "none", stroke: EDGE }}
+      />
+      {[0, most].map((count) => (
+        <Text key={count} x={left - 6} y={yOf(count)} anchor="end" text={`${count}`} size={13} />
+      ))}
+      <Text x={left} y={base + 14} anchor="start" text="doors open" size={13} hue="gray" />
+      <Text x={right} y={base + 14} anchor="end" text={`${length} s`} size={13} hue="gray" />
+      <At x={width - booth / 2 - 12} y={14}>
+        <rect
+          x={-booth / 2}
+          width={booth}
+          height={height - 24}
+          rx={5}
+          strokeWidth={2}
+          style={{ fill: SCENERY.velvet, stroke: EDGE }}
+        />
+        <rect
+          x={8 - booth / 2}
+          y={8}
+          width={booth - 16}
+          height={height - 72}
+          strokeWidth={2}
+          style={{ fill: SCENERY.paper, stroke: EDGE }}
+        />
+        <Person
+          id="s1"
+          look={4}
+          y={height - 64 - 0.35 * booth}
+          size={0.7 * booth}
+          mood={isSwamped ? "worried" : "happy"}
+        />
+        <Awning width={booth + 8} drop={12} />
+        <Chip
+          y={height - 44}
+          text={`${waiting} waiting`}
+          size={isWide ? 16 : 13}
+          hue={isSwamped ? "bad" : "good"}
+        />
+      </At>
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 190],
+    [360, 170],
+  ],
+  describe: ({ facts }) => `Requests waiting: ${waitingIn(facts)}.`,
+  Picture,
+} satisfies Drawing<Night>;

@@ -1,0 +1,52 @@
+/** The work that arrives, against what the box office can handle. */
+import type { Office } from "../../../../protocols/client-server/pictures.ts";
+import { color, EDGE, hueOf, Panel, Text, useEnvironment } from "../../kit/index.ts";
+
+/** The load at the bar's right end, in percent. */
+const FULL = 150;
+
+/** Draws a sign below and to the left of the origin. */
+export function Load({ facts, isWide }: { readonly facts: Office; readonly isWide: boolean }) {
+  const { isForChild } = useEnvironment();
+  const { load, requests, timeout } = facts;
+  const [width, size] = isWide ? [330, 16] : [244, 13];
+  const [row, left] = [isWide ? 24 : 17, 12 - width];
+  const total = requests * load;
+  const lengthOf = (percent: number) => ((width - 24) * Math.min(FULL, percent)) / FULL;
+  const bar = { x: left, y: 1.25 * row, height: 0.7 * row, rx: 3 };
+  const sum = requests > 1 ? `${load}% + ${total - load}% retries = ${total}%` : `${load}%`;
+  return (
+    <>
+      <Panel x={-width} y={0} width={width} height={3.2 * row} />
+      <Text
+        x={left}
+        y={0.68 * row}
+        anchor="start"
+        text={isForChild ? "Load" : `Load: ${sum}`}
+        size={size}
+        hue={total > 100 ? "bad" : undefined}
+      />
+      <rect {...bar} width={lengthOf(total)} style={{ fill: color(hueOf("retry")) }} />
+      <rect {...bar} width={lengthOf(load)} style={{ fill: color(hueOf("request")) }} />
+      <rect
+        {...bar}
+        width={lengthOf(100)}
+        strokeWidth={2.5}
+        style={{ fill: "none", stroke: EDGE }}
+      />
+      {!isForChild && (
+        <>
+          <Text
+            x={left}
+            y={2.55 * row}
+            anchor="start"
+            text={timeout === null ? "No timeout" : `Timeout: ${timeout / 1e6} s`}
+            size={size}
+            weight={500}
+          />
+          <Text x={left + lengthOf(100)} y={2.55 * row} text="100%" size={size} />
+        </>
+      )}
+    </>
+  );
+}

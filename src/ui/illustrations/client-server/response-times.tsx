@@ -1,0 +1,97 @@
+/** A bar for each call's wait, under a line for the timeout. A late ticket sits where it really arrived. */
+import type { ResponseTimes } from "../../../protocols/client-server/pictures.ts";
+import { At, Chip, color, EDGE, Panel, Person, SCENERY, Text, tint } from "../kit/index.ts";
+import type { Drawing, PictureProps } from "../kit/index.ts";
+import { Awning, Street, Ticket } from "./parts/props.tsx";
+
+const SECOND = 1e6;
+
+function summaryOf({ calls }: ResponseTimes): string {
+  const failed = calls.filter(({ ok }) => !ok);
+  const isCharged = failed.length > 0 && failed.every(({ took }) => took !== null);
+  return isCharged
+    ? `All ${failed.length} who gave up were charged`
+    : `${failed.length} of ${calls.length} gave up`;
+}
+
+function Picture({ facts, width, height }: PictureProps<ResponseTimes>) {
+  const { calls, timeout } = facts;
+  const size = width > 500 ? 17 : 13;
+  const [left, right, top, base] = [3.2 * size + 4, width - 24, 0.27 * height, height - 46];
+  const longest = Math.max(1.5 * timeout, ...calls.map(({ took }) => took ?? 0));
+  const step = (right - left) / Math.max(1, calls.length);
+  const xOf = (i: number) => left + step * (i + 0.5);
+  const yOf = (wait: number) => base - ((base - top) * wait) / longest;
+  const line = yOf(timeout);
+  const failed = calls.flatMap((call, i) => (call.ok ? [] : [{ ...call, i }]));
+  // Calls that gave up close together belong to one burst.
+  const bursts = failed.filter(({ i }, k) => i - (failed[k - 1]?.i ?? -Infinity) > 20);
+  const barsOf = (ok: boolean) =>
+    calls
+      .map((call, i) => (call.ok === ok ? `M${xOf(i)} ${base} V${yOf(call.took ?? timeout)}` : ""))
+      .join("");
+  return (
+    <>
+      <Street width={width} height={height} />
+      <Panel x={12} y={0.12 * height} width={width - 24} height={0.88 * height - 12} />
+      <At x={width / 2} y={0.12 * height}>
+        <Awning width={width - 24} drop={0} stripes={21} />
+      </At>
+      <rect
+        x={0.14 * width}
+        y={8}
+        width={0.72 * width}
+        height={0.12 * height - 8}
+        rx={9}
+        strokeWidth={2}
+        style={{ fill: SCENERY.sun, stroke: EDGE }}
+      />
+      <Text x={width / 2} y={0.06 * height + 4} text={summaryOf(facts)} size={1.3 * size - 1} />
+      <g strokeWidth={0.8 * step} strokeLinecap="butt">
+        <path d={barsOf(true)} style={{ stroke: tint("blue", 0.7) }} />
+        <path d={barsOf(false)} style={{ stroke: color("bad") }} />
+      </g>
+      <path d={`M${left} ${base} H${right}`} strokeWidth={2} style={{ stroke: EDGE }} />
+      <path
+        d={`M${left} ${line} H${right}`}
+        strokeWidth={2.5}
+        strokeDasharray="7 6"
+        style={{ stroke: color("bad") }}
+      />
+      {[0, timeout / 2, timeout].map((wait) => (
+        <Text
+          key={wait}
+          x={left - 8}
+          y={yOf(wait)}
+          anchor="end"
+          text={`${wait / SECOND} s`}
+          size={size}
+        />
+      ))}
+      <Chip x={left + 4} y={line - size - 2} anchor="start" text="timeout" hue="bad" size={size} />
+      {bursts.map(
+        ({ id, i, took }) =>
+          took === null && (
+            <At key={id} x={xOf(i + 2)} y={line - 2 * size}>
+              <Person look={i} mood="sad" size={3.6 * size} />
+              <Text y={-2.7 * size} text="“I give up!”" size={size} />
+            </At>
+          ),
+      )}
+      {failed.map(
+        ({ id, i, took }) =>
+          took !== null && <Ticket key={id} x={xOf(i)} y={yOf(took) - 6} size={1.9 * size} />,
+      )}
+      <Text x={width / 2} y={base + 17} text="One bar for each call, in order →" size={size} />
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: ({ facts }) => `${summaryOf(facts)}.`,
+  Picture,
+} satisfies Drawing<ResponseTimes>;
