@@ -25,6 +25,9 @@ test("the last seat ends up empty, although Bob was refused", () => {
 
 test("the saga log survives the crash", () => {
   expect(factsAt("6-crash", 1.55, "trip")).toMatchObject({ agents: [{ log: "book hotel" }] });
+  expect(factsAt("6-crash", 1.55, "logged-trip")).toMatchObject({
+    entries: ["flight done", "book hotel"],
+  });
 });
 
 test("the hotel ignores a booking that arrives after its cancellation", () => {

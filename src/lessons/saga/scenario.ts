@@ -23,8 +23,8 @@ import { presetTexts } from "./text.ts";
 import { lab } from "./lab.ts";
 import { ORCHESTRATOR, SERVICE } from "../../protocols/saga/messages.ts";
 import { funnel } from "../../protocols/saga/funnel.ts";
-import { choreography, race } from "../../protocols/saga/diagrams.ts";
-import { labTrips, trip } from "../../protocols/saga/trip.ts";
+import { choreography, race, semanticLock, twoPhase } from "../../protocols/saga/diagrams.ts";
+import { labTrips, loggedTrip, trip } from "../../protocols/saga/trip.ts";
 import { sequence, tally } from "../../protocols/saga/metrics.ts";
 import { orchestrator } from "../../protocols/saga/orchestrator.ts";
 import { invariants, sagaFault } from "../../protocols/saga/invariants.ts";
@@ -145,6 +145,7 @@ export const scenario = lesson({
     A1: "Mia",
     B1: "Ben",
     completed: "all set",
+    "Saga log": "Notebook",
     failed: "no trip",
     refused: "can’t go",
     canceled: "undone",
@@ -170,7 +171,18 @@ export const scenario = lesson({
       ? `A trip of ${steps} steps has no ${soldOut}; choose one of ${SERVICES.slice(0, numberOf(steps)).join(", ")}`
       : null,
   monitors: [...invariants, assuming(progress, disksSurvive)],
-  metrics: [tally, sequence, trip, labTrips, funnel, race, choreography],
+  metrics: [
+    tally,
+    sequence,
+    trip,
+    loggedTrip,
+    labTrips,
+    funnel,
+    race,
+    choreography,
+    twoPhase,
+    semanticLock,
+  ],
   dashboard: ["sequence", "tally"],
   operations: [{ f: "book", label: "book a trip", arguments: [] }],
   renderers,

@@ -1,4 +1,4 @@
-/** Collects the facts for two diagrams: the race to the hotel, and a saga with no orchestrator. */
+/** Collects the facts for the race to the hotel, and for three what-ifs: two kinds of locks, and no orchestrator. */
 import { defineChecks, figureMetric, type Illustration, type Micros, type NodeId } from "#sdk";
 import { SERVICES, type logEvents } from "./text.ts";
 
@@ -70,4 +70,18 @@ export const choreography = figureMetric("choreography", (): Illustration<Choreo
   name: "saga/choreography",
   title: "What if each service told its neighbor?",
   facts: { services: SERVICES.slice(0, 3) },
+}));
+
+export const twoPhase = figureMetric("two-phase", (): Illustration<readonly NodeId[]> => ({
+  type: "illustration",
+  name: "saga/locked",
+  title: "What if they used two-phase commit?",
+  facts: SERVICES.slice(0, 3),
+}));
+
+export const semanticLock = figureMetric("semantic-lock", (): Illustration<null> => ({
+  type: "illustration",
+  name: "saga/pending",
+  title: "What if the seat said “pending”?",
+  facts: null,
 }));

@@ -26,16 +26,19 @@ export const funnel = defineChecks<typeof logEvents>().defineMetric<Counts>({
   start: () => ({ booked: {}, refused: {} }),
   on: { log: { booked: count("booked"), refused: count("refused") } },
   read: () => [],
-  figure: ({ booked, refused }, world): Illustration<Funnel> => ({
-    type: "illustration",
-    name: "saga/funnel",
-    title: "How many trips get past each step?",
-    facts: {
-      failureRate: numberOf(world.settings.parameters["failures"]),
-      stops: nodeSelectors(SERVICE)
-        .names(world)
-        .slice(0, MAX_STOPS)
-        .map((id) => ({ id, booked: booked[id] ?? 0, refused: refused[id] ?? 0 })),
-    },
-  }),
+  figure({ booked, refused }, world): Illustration<Funnel> {
+    const ids = nodeSelectors(SERVICE).names(world).slice(0, MAX_STOPS);
+    // Counting backward from the last step leaves out the trips that are still being booked.
+    const passed = (i: number): number =>
+      ids.slice(i + 1).reduce((sum, id) => sum + (refused[id] ?? 0), booked[ids.at(-1)!] ?? 0);
+    return {
+      type: "illustration",
+      name: "saga/funnel",
+      title: "How many trips get past each step?",
+      facts: {
+        failureRate: numberOf(world.settings.parameters["failures"]),
+        stops: ids.map((id, i) => ({ id, booked: passed(i), refused: refused[id] ?? 0 })),
+      },
+    };
+  },
 });

@@ -6,6 +6,7 @@ import {
   ruleOn,
   type Illustration,
   type NodeId,
+  type VisualMetric,
   type World,
 } from "#sdk";
 import { nameOf, ORCHESTRATOR, SERVICE } from "./messages.ts";
@@ -63,6 +64,8 @@ export interface Agency {
   /** Whether the first traveler pays twice for something, or pays for a trip that is over. */
   readonly isOvercharged: boolean;
   readonly isLab?: boolean;
+  /** The first agent's log entries for a trip that is going forward. Only scenes about the log have them. */
+  readonly entries?: readonly string[];
 }
 
 type Deed =
@@ -191,6 +194,20 @@ export const trip = defineChecks<typeof logEvents>().defineMetric<Entries>({
     };
   },
 });
+
+/** Draws the same trip, and reveals the saga log. */
+export const loggedTrip: VisualMetric<Entries> = {
+  ...trip,
+  id: "logged-trip",
+  read: () => [],
+  figure(state, world) {
+    const picture = trip.figure!(state, world) as Illustration<Agency>;
+    const saga = world.node("o1").disk["log"] as Saga | null | undefined;
+    const earlier = saga?.phase === "booking" ? SERVICES.slice(0, saga.step) : [];
+    const entries = [...earlier.map((id) => `${id} done`), picture.facts.agents[0]!.log];
+    return { ...picture, facts: { ...picture.facts, entries } };
+  },
+};
 
 const orchestrators = nodeSelectors<Orchestrator>(ORCHESTRATOR);
 

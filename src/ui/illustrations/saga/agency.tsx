@@ -3,6 +3,8 @@ import type { Agency } from "../../../protocols/saga/trip.ts";
 import {
   along,
   Chip,
+  color,
+  EDGE,
   Envelope,
   Link,
   SCENERY,
@@ -12,9 +14,10 @@ import {
   type PictureProps,
   type Point,
 } from "../kit/index.ts";
-import { topOfCopy } from "./parts/Bookings.tsx";
+import { heightOf, topOfCopy } from "./parts/Bookings.tsx";
 import { DESK_HEIGHT, layoutOf, ROAD } from "./parts/layout.ts";
-import { Desk, Receipt, Traveler } from "./parts/Office.tsx";
+import { Desk, Log, Receipt, Traveler } from "./parts/Office.tsx";
+import { Land } from "./parts/Scenery.tsx";
 import { Legs, Service, Step } from "./parts/Stops.tsx";
 
 function Backdrop(props: PictureProps<Agency>) {
@@ -23,12 +26,8 @@ function Backdrop(props: PictureProps<Agency>) {
   const floor = deskTop + DESK_HEIGHT;
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
+      <Land width={width} height={height} ground={ground} />
       {isFull && <rect width={width} height={floor + 4} style={{ fill: SCENERY.wall }} />}
-      <path
-        d={`M0 ${ground - 24} Q${width / 4} ${ground - 56} ${width / 2} ${ground - 28} T${width} ${ground - 34} V${height} H0 Z`}
-        style={{ fill: SCENERY.grass }}
-      />
       {isFull && (
         <rect
           y={height - ROAD - 4}
@@ -41,41 +40,51 @@ function Backdrop(props: PictureProps<Agency>) {
   );
 }
 
+/** Gives a booking request the value whose color is orange, so that it differs from a blue cancellation. */
+const painted = (message: PictureProps<Agency>["messages"][number]) =>
+  message.label.startsWith("book") ? { ...message, value: "2" } : message;
+
 /** Draws an agent's wires. Of the messages that have ended, only the latest and the latest loss stay. A node that is deciding can't see losses. */
 function Wires({ side, ...props }: PictureProps<Agency> & { readonly side: number }) {
   const { facts, deciding } = props;
-  const { desks, clients, deskTop, deskWidth, person, roof, ground, scale, xOf, isNarrow } =
+  const { desks, clients, deskTop, deskWidth, person, ground, scale, xOf, isNarrow } =
     layoutOf(props);
   const { id, client } = facts.agents[side]!;
-  const own = props.messages.filter(
-    ({ from, to, fate }) =>
-      (from === id || to === id) &&
-      (!facts.isLab || fate === "flying") &&
-      (deciding === null || (fate === "flying" && (to === deciding || from === deciding))),
-  );
+  const { isCutEitherWay } = useEnvironment();
+  const own = props.messages
+    .map(painted)
+    .filter(
+      ({ from, to, fate }) =>
+        (from === id || to === id) &&
+        (!facts.isLab || fate === "flying") &&
+        (deciding === null || (fate === "flying" && (to === deciding || from === deciding))),
+    );
   const latest = own.at(-1);
   const messages = own.filter((message) => message.fate === "flying" || message === latest);
   const loss = own.findLast(({ fate }) => fate === "lost");
   const losses = own.filter(
     ({ fate, from, label }) => fate === "lost" && from === loss?.from && label === loss.label,
   );
+  const hasSeat = facts.stops[0]!.guests.includes(client);
   const inward = side === 0 ? 1 : -1;
   const [desk, level] = [desks[side]!, deskTop + 10];
-  const wires = facts.stops.slice(0, side === 0 || facts.isLab ? undefined : 1).map((stop, i) => {
-    const spread = (0.8 * deskWidth * (i + 0.5)) / facts.stops.length - 0.4 * deskWidth;
-    // In the lab, a wire ends at the traveler's own copy, and it starts where the two agents' buttons stay apart.
-    const start = facts.isLab ? -inward * (isNarrow ? 2 : 14) : spread;
-    const from: Point = [desk + start, deskTop + DESK_HEIGHT + 2];
-    const [x, y] = topOfCopy(i, side, scale);
-    const to: Point = facts.isLab
-      ? [xOf(i) + x, ground + y]
-      : [xOf(i) + 0.3 * side * deskWidth, roof];
-    const isOnWire = (message: (typeof own)[number]) =>
-      [message.from, message.to].includes(stop.id);
-    const isCovered = messages.some((message) => message !== loss && isOnWire(message));
-    const lost = loss && isOnWire(loss) && !isCovered && loss;
-    return { stop: stop.id, from, to, lost };
-  });
+  const wires = facts.stops
+    .slice(0, side === 0 || facts.isLab || hasSeat ? undefined : 1)
+    .map((stop, i) => {
+      const spread = (0.8 * deskWidth * (i + 0.5)) / facts.stops.length - 0.4 * deskWidth;
+      // In the lab, a wire ends at the traveler's own copy, and it starts where the two agents' buttons stay apart.
+      const start = facts.isLab ? -inward * (isNarrow ? 2 : 14) : spread;
+      const from: Point = [desk + start, deskTop + DESK_HEIGHT + 2];
+      const [x, y] = topOfCopy(i, side, scale);
+      const to: Point = facts.isLab
+        ? [xOf(i) + x, ground + y]
+        : [xOf(i) + 22 * side * scale, ground - heightOf(i, scale)];
+      const isOnWire = (message: (typeof own)[number]) =>
+        [message.from, message.to].includes(stop.id);
+      const isCovered = messages.some((message) => message !== loss && isOnWire(message));
+      const lost = loss && isOnWire(loss) && !isCovered && loss;
+      return { stop: stop.id, from, to, lost };
+    });
   return (
     <>
       <Link
@@ -86,8 +95,21 @@ function Wires({ side, ...props }: PictureProps<Agency> & { readonly side: numbe
         messages={messages}
         hasLabel={false}
       />
+      {wires.map(({ stop, from, to }) => (
+        <g key={stop}>
+          {!isCutEitherWay(id, stop) && (
+            <path
+              d={`M${from.join(" ")} L${to.join(" ")}`}
+              strokeWidth={2}
+              style={{ stroke: color("gray") }}
+            />
+          )}
+          <circle cx={to[0]} cy={to[1]} r={4} style={{ fill: EDGE }} />
+        </g>
+      ))}
       {wires.map(({ stop, from, to, lost }) => (
         <Link
+          isBare
           key={stop}
           a={id}
           b={stop}
@@ -124,6 +146,8 @@ function Letter(props: PictureProps<Agency>) {
 function Picture(props: PictureProps<Agency>) {
   const { facts, deciding } = props;
   const { isFull, isPair } = layoutOf(props);
+  const { you } = useEnvironment();
+  const Paper = facts.entries && you === null ? Log : Receipt;
   const Progress = facts.isLab ? Legs : Step;
   return (
     <>
@@ -131,7 +155,7 @@ function Picture(props: PictureProps<Agency>) {
       {facts.stops.map(({ id }, index) => (
         <Service key={id} index={index} {...props} />
       ))}
-      {!isPair && deciding === null && <Receipt {...props} />}
+      {!isPair && deciding === null && <Paper {...props} />}
       {facts.agents.slice(0, isFull ? undefined : 1).map(({ id }, side) => (
         <g key={id}>
           {isFull && <Desk side={side} {...props} />}

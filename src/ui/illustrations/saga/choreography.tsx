@@ -1,29 +1,37 @@
 /** A saga with no orchestrator: bookings pass forward between the services, and a refusal passes back. */
 import type { Choreography } from "../../../protocols/saga/diagrams.ts";
-import { Arrow, At, Chip, SCENERY, Text, type Drawing, type PictureProps } from "../kit/index.ts";
+import { Arrow, At, Bubble, Person, Text, type Drawing, type PictureProps } from "../kit/index.ts";
 import { Booking } from "./parts/Bookings.tsx";
+import { Land, Sign } from "./parts/Scenery.tsx";
 
 function Picture({ facts: { services }, width, height }: PictureProps<Choreography>) {
   const column = width / services.length;
   const scale = Math.min(1.1, column / 175);
-  const [ground, last] = [0.58 * height, services.length - 1];
-  const [above, below, bend] = [ground - 105 * scale, ground + 34, 0.13 * height];
+  const [ground, last] = [0.66 * height, services.length - 1];
+  const [above, below, bend] = [ground - 105 * scale, ground + 34, 0.1 * height];
+  const size = width > 500 ? 16 : 13;
   const xOf = (i: number) => (i + 0.5) * column;
   const senderOf = (i: number) => (width > 500 ? `${services[i]} ` : "");
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
-      <rect
-        y={ground - 20}
-        width={width}
-        height={height - ground + 20}
-        style={{ fill: SCENERY.grass }}
+      <Land width={width} height={height} ground={ground} />
+      <Person id="c1" x={0.09 * width} y={0.17 * height} size={0.19 * height} mood="neutral" />
+      <Bubble
+        x={0.17 * width}
+        y={0.11 * height}
+        side="right"
+        text={
+          width > 500
+            ? "I got my money back. But who do I ask about my trip?"
+            : "Who do I ask about my trip?"
+        }
+        size={size}
       />
       {services.map((id, i) => (
         <At key={id} x={xOf(i)} y={ground}>
           <Booking index={i} guests={[]} scale={scale} />
-          <Text y={15} text={id} size={16} />
-          {i === last && <Chip y={-45 * scale} text="sold out" hue="ink" look="solid" size={16} />}
+          <Text y={15} text={i < last && width > 500 ? `${id}: refunded` : id} size={16} />
+          {i === last && <Sign y={-22 * scale} text="sold out" hue="bad" size={size} />}
         </At>
       ))}
       {services.slice(1).map((id, i) => (

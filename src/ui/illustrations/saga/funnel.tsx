@@ -25,7 +25,7 @@ function Picture({ facts, width, height }: PictureProps<Funnel>) {
   const column = (width - margin) / facts.stops.length;
   const scale = Math.min(1, column / 175);
   const ground = height - 56;
-  const [top, base] = [isNarrow ? 66 : 84, ground - 100 * scale - 4];
+  const [top, base] = [isNarrow ? 82 : 96, ground - 100 * scale - 4];
   const most = Math.max(10, ...facts.stops.map(({ booked, refused }) => booked + refused));
   const [unit, half] = [(base - top) / most, 0.36 * column];
   const edge = margin + column / 2 - half;
@@ -44,6 +44,13 @@ function Picture({ facts, width, height }: PictureProps<Funnel>) {
         hue="good"
         look="solid"
         size={isNarrow ? 16 : 22}
+      />
+      <Text
+        x={width / 2}
+        y={isNarrow ? 49 : 56}
+        text={`Expected in the long run: ${Math.round(100 * (1 - facts.failureRate / 100) ** facts.stops.length)}%`}
+        size={isNarrow ? 13 : 16}
+        weight={500}
       />
       {facts.stops.map(({ id, booked, refused }, i) => (
         <At key={id} x={margin + column * (i + 0.5)}>

@@ -134,6 +134,9 @@ const HEIGHTS = [68, 97, 78, 50, 94];
 /** Two copies shrink to this scale, and each stands this far from the center. */
 const PAIR = { scale: 0.62, offset: 45 };
 
+/** Returns how far a step's single copy rises above the ground. */
+export const heightOf = (index: number, scale: number): number => HEIGHTS[index]! * scale;
+
 /** Returns the top of the left (0) or right (1) of a step's two copies, relative to the origin of its `Booking`. */
 export const topOfCopy = (index: number, side: number, scale: number): Point => [
   (side ? 1 : -1) * PAIR.offset * scale,

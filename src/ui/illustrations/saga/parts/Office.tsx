@@ -56,7 +56,7 @@ export function Traveler({ side, ...props }: Props) {
   );
 }
 
-/** Draws an agent behind a desk, on which the saga log lies. */
+/** Draws an agent behind a desk, on which the saga log lies once the lesson has introduced it. */
 export function Desk({ side, ...props }: Props) {
   const { nodeOf, you, isForChild } = useEnvironment();
   const { desks, deskTop, deskWidth, person, isNarrow, isPair } = layoutOf(props);
@@ -68,6 +68,7 @@ export function Desk({ side, ...props }: Props) {
   const attempt = /try \d+/.exec(node?.view.caption ?? "")?.[0];
   const status =
     isDown && !isForChild ? " down" : isPaused ? " paused" : you === id ? " (you)" : "";
+  const hasLog = props.facts.isLab === true || props.facts.entries !== undefined;
   const entry = isHidden ? "?" : log;
   return (
     <At x={desks[side]!} y={deskTop}>
@@ -128,19 +129,72 @@ export function Desk({ side, ...props }: Props) {
           hue={isDown ? "bad" : undefined}
           size={isNarrow ? 13 : 15}
         />
-        <Emblem name={isForChild ? "ledger" : "floppy-disk"} x={15 - half} y={35} size={15} />
-        <Text
-          x={9}
-          y={35}
-          text={isNarrow || isPair || isForChild ? entry : `log: ${entry}`}
-          size={isNarrow ? 13 : 15}
-        />
+        {hasLog ? (
+          <>
+            <Emblem name={isForChild ? "ledger" : "floppy-disk"} x={15 - half} y={35} size={15} />
+            <Text
+              x={9}
+              y={35}
+              text={isNarrow || isPair || isForChild ? entry : `log: ${entry}`}
+              size={isNarrow ? 13 : 15}
+            />
+          </>
+        ) : (
+          <Text
+            y={35}
+            text={isForChild ? "travel agent" : "orchestrator"}
+            size={isNarrow ? 13 : 15}
+            weight={500}
+          />
+        )}
       </Clickable>
     </At>
   );
 }
 
-/** Draws a receipt with a line for each charge. A refunded one is struck through. */
+/** Draws the saga log as a notebook page. The last entry is the step that is under way. */
+export function Log(props: PictureProps<Agency>) {
+  const { entries = [] } = props.facts;
+  const [width, size] = layoutOf(props).isNarrow ? [120, 13] : [180, 18];
+  const row = 1.5 * size;
+  return (
+    <At x={props.width - width - 0.7 * size} y={12}>
+      <g strokeWidth={2} style={{ stroke: EDGE }}>
+        <rect width={width} height={4.6 * row} rx={6} style={{ fill: SCENERY.paper }} />
+        {[1, 2, 3, 4, 5].map((ring) => (
+          <path key={ring} d={`M${(ring * width) / 6} -4 v9`} strokeWidth={3} />
+        ))}
+      </g>
+      <Text x={width / 2} y={0.8 * row} text="Saga log" size={size} />
+      {entries.map((entry, i) => {
+        const isLast = i === entries.length - 1;
+        return (
+          <At key={i} y={(i + 1.9) * row}>
+            {isLast && (
+              <rect
+                x={4}
+                y={-row / 2}
+                width={width - 8}
+                height={row}
+                rx={4}
+                style={{ fill: SCENERY.sun }}
+              />
+            )}
+            <Text
+              x={10}
+              anchor="start"
+              text={`${i + 1}. ${entry}`}
+              size={size}
+              weight={isLast ? 680 : 500}
+            />
+          </At>
+        );
+      })}
+    </At>
+  );
+}
+
+/** Draws a receipt with a line for each charge, and then a line for each refund. */
 export function Receipt(props: PictureProps<Agency>) {
   const { stops, paid, isOvercharged } = props.facts;
   const { isNarrow, isFull } = layoutOf(props);
@@ -157,8 +211,15 @@ export function Receipt(props: PictureProps<Agency>) {
       />
     );
   const [width, size] = isNarrow ? [120, 13] : [150, 15];
-  const row = (isNarrow ? 1.25 : 1.45) * size - (stops.length > 4 ? 2 : 0);
-  const height = row * (stops.length + 2) + 18;
+  const linesOf = (name: string, count: number, price: number) =>
+    count > 0 ? [{ text: count > 1 ? `${name} ×${count}` : name, count, sum: count * price }] : [];
+  const lines = [
+    ...stops.flatMap(({ id, charges, price }) => linesOf(id, charges, price)),
+    ...stops.toReversed().flatMap(({ refunds, price }) => linesOf("Refund", refunds, -price)),
+  ];
+  const rows = Math.max(stops.length, lines.length);
+  const row = (isNarrow ? 1.25 : 1.45) * size - (rows > 4 && !isNarrow ? 3 : 0);
+  const height = row * (rows + 2) + 18;
   const teeth = `l${-width / 20} 5 l${-width / 20} -5 `.repeat(10);
   return (
     <At x={props.width - width - (isNarrow ? 4 : 14)} y={isNarrow ? 4 : 12}>
@@ -168,23 +229,23 @@ export function Receipt(props: PictureProps<Agency>) {
         style={{ fill: SCENERY.paper, stroke: hue ? color(hue) : EDGE }}
       />
       <Text x={width / 2} y={0.7 * row} text="c1’s bill" size={size} />
-      {stops.map(({ id, price, charges, refunds }, i) => {
-        const isStruck = charges === refunds;
-        const count = isStruck ? charges : charges - refunds;
+      {lines.map(({ text, count, sum }, i) => {
         const look = {
           y: (i + 1.75) * row,
           size,
-          isStruck,
-          weight: 500,
-          hue: isStruck ? "gray" : charges > 1 ? "bad" : undefined,
+          weight: sum < 0 ? 680 : 500,
+          hue: sum < 0 ? "blue" : count > 1 ? "bad" : undefined,
         } as const;
         return (
-          charges > 0 && (
-            <g key={id}>
-              <Text {...look} x={8} anchor="start" text={count > 1 ? `${id} ×${count}` : id} />
-              <Text {...look} x={width - 8} anchor="end" text={`$${count * price}`} />
-            </g>
-          )
+          <g key={i}>
+            <Text {...look} x={8} anchor="start" text={text} />
+            <Text
+              {...look}
+              x={width - 8}
+              anchor="end"
+              text={`${sum < 0 ? "−" : ""}$${Math.abs(sum)}`}
+            />
+          </g>
         );
       })}
       <path

@@ -3,6 +3,7 @@ import type { Agency } from "../../../../protocols/saga/trip.ts";
 import {
   Arrow,
   At,
+  Bubble,
   Chip,
   Clickable,
   color,
@@ -13,10 +14,11 @@ import {
 } from "../../kit/index.ts";
 import { Booking } from "./Bookings.tsx";
 import { layoutOf, ROAD } from "./layout.ts";
+import { Sign } from "./Scenery.tsx";
 
 type Props = PictureProps<Agency> & { readonly index: number };
 
-const NOTES = { repeated: "a repeat", "too-late": "ignored" };
+const NOTES = { repeated: "A repeat!", "too-late": "Too late!" };
 /** In the story, this step has no refunds. */
 const PIVOT = "show";
 
@@ -38,7 +40,7 @@ export function Service({ index, ...props }: Props) {
       ? "paused"
       : isEmpty
         ? "sold out"
-        : note;
+        : null;
   const shown = isNarrow ? records.slice(-1) : records;
   const text = lab
     ? ""
@@ -56,14 +58,27 @@ export function Service({ index, ...props }: Props) {
         width={column - 8}
         height={102 * scale + 44}
       >
-        <At opacity={isHidden || isDown || isEmpty ? 0.35 : 1}>
+        <At opacity={isHidden || isDown ? 0.35 : 1}>
           <Booking index={index} guests={isHidden ? [] : seated} scale={scale} />
         </At>
         {isHidden && <Mark kind="unknown" y={-45 * scale} size={40 * scale} />}
         {!isHidden && sign && (
-          <At y={sign === note ? -11 : -45 * scale}>
-            <Chip text={sign} hue={isDown ? "bad" : "ink"} look="solid" size={isNarrow ? 13 : 16} />
-          </At>
+          <Sign
+            y={-22 * scale}
+            text={sign}
+            hue={sign === "paused" ? "warning" : "bad"}
+            size={isNarrow ? 13 : 16}
+          />
+        )}
+        {note && isNarrow && !sign && <Sign y={-14 * scale} text={note} hue="good" size={13} />}
+        {note && !isNarrow && (
+          <Bubble
+            x={(index === facts.stops.length - 1 ? 0.14 : 0.27) * column}
+            y={-92 * scale}
+            text={note}
+            hue="good"
+            size={16}
+          />
         )}
         <Text y={11} text={you === id ? `${id} (you)` : id} size={isNarrow ? 13 : 16} />
         {lab && lab.leftBehind > 0 && (
