@@ -11,7 +11,7 @@ test("the chart keeps expired promises, and marks the gap or overlap between two
       ({ spans }) => spans.map(({ text }) => text),
     );
   expect(texts("6-a-promise", 8.14)).toEqual([
-    ["lease: 1.6 s", "safe gap: 2.1 s"],
+    ["lease: 1.6 s", "outage: 2.1 s"],
     ["won’t vote: 3 s"],
     ["won’t vote: 3 s", "no lease"],
   ]);
@@ -21,7 +21,7 @@ test("the chart keeps expired promises, and marks the gap or overlap between two
 test("the new leader’s bar starts where the gap ends", () => {
   const { lines } = figureOf(play(scenario, "7-a-margin.txt", 8.45), "lease") as Timelines;
   const [gap, lease] = [lines[0]!.spans.at(-1)!, lines[1]!.spans.at(-1)!];
-  expect([gap.text, lease.text]).toEqual(["safe gap: 1 s", "lease"]);
+  expect([gap.text, lease.text]).toEqual(["outage: 1 s", "lease"]);
   expect(lease.from - gap.to!).toBeLessThan(50_000);
 });
 

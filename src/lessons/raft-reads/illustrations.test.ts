@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { Illustration } from "#sdk";
 import { figureOf, play } from "../testing/play.ts";
-import type { Airport } from "./illustrations.ts";
+import type { Airport, Leases } from "./illustrations.ts";
 import { scenario } from "./scenario.ts";
 
 const factsAt = (run: string, seconds: number) =>
@@ -26,6 +26,13 @@ test("a slow clock stretches the lease", () => {
   const { timer, speed } = factsAt("7-a-slow-clock", 7.6).desks[0]!;
   expect(speed).toBe(70);
   expect(timer!.length / 1e6).toBeCloseTo(4.3, 1);
+});
+
+test("late replies renew a lease that began when the heartbeat was sent", () => {
+  const run = play(scenario, "8-a-late-answer.txt", 7.55);
+  const { chart, renewedAt, requests } = (figureOf(run, "timeline") as Illustration<Leases>).facts;
+  expect(renewedAt).toBeGreaterThan(chart.lines[0]!.spans[0]!.from + 3e6);
+  expect(requests.map(({ state }) => state)).toEqual(["served", "waiting"]);
 });
 
 test("a very old value is still stale, and doesn’t become the show again", () => {

@@ -1,20 +1,29 @@
-/** Collects the facts for the picture of the airport, and for the worst case of clock drift. */
+/** Collects the facts for the pictures of the airport, the leases over time, and the worst case of clock drift. */
 import {
   figureMetric,
   formatValue,
   readMonotonic,
   TRUE_RATE,
+  type Figure,
   type Illustration,
   type Micros,
   type NodeId,
   type NodeState,
+  type StepView,
   type VisualMetric,
   type World,
 } from "#sdk";
+import { leases } from "../../protocols/raft/lease-figure.ts";
 import { leaseEnd, leaseLength } from "../../protocols/raft/reads.ts";
 import { raftOf, serversOf } from "../../protocols/raft/selectors.ts";
 import { readsOf, type RaftContext } from "../../protocols/raft/state.ts";
-import { tourMetric, tourServerOf, type Tour, type TourServer } from "../../protocols/raft/tour.ts";
+import {
+  tourMetric,
+  tourServerOf,
+  type Tour,
+  type TourClient,
+  type TourServer,
+} from "../../protocols/raft/tour.ts";
 
 export interface Desk extends TourServer {
   /** The city that a local read would return. */
@@ -104,7 +113,7 @@ function updated(
   return timer ? { ...handover, [isLeader ? "lease" : "promise"]: timer } : handover;
 }
 
-const handover: VisualMetric<readonly [ReturnType<typeof airport.start>, Handover]> = {
+const handover: VisualMetric<readonly [TourState, Handover]> = {
   id: "handover",
   current: true,
   start: (...args) => [airport.start(...args), { lease: null, promise: null, successor: null }],
@@ -116,6 +125,70 @@ const handover: VisualMetric<readonly [ReturnType<typeof airport.start>, Handove
   figure([tour, times], world) {
     const picture = airport.figure!(tour, world) as Illustration<Airport> | null;
     return picture && { ...picture, facts: { ...picture.facts, handover: times } };
+  },
+};
+
+interface Events {
+  /** The clients' latest requests, each with the time at which it ended or, until then, began. */
+  readonly requests: readonly (Pick<TourClient, "says" | "state"> & {
+    readonly client: NodeId;
+    readonly at: Micros;
+  })[];
+  /** When the first server was cut off from the second. */
+  readonly cutAt: Micros | null;
+  /** When replies last renewed the first server's lease. */
+  readonly renewedAt: Micros;
+  /** The start of that lease on the server's own clock, which tells a renewal from other events. */
+  readonly confirmed: Micros | null;
+}
+
+export interface Leases extends Airport, Events {
+  readonly chart: Extract<Figure, { type: "times" }>;
+}
+
+type TourState = ReturnType<typeof airport.start>;
+
+const airportOf = (tour: TourState, world: World) =>
+  (airport.figure!(tour, world) as Illustration<Airport> | null)?.facts;
+
+function recorded(events: Events, tour: TourState, { node }: StepView, world: World): Events {
+  if (world.network.link(0, 1)!.cut !== (events.cutAt !== null))
+    events = { ...events, cutAt: events.cutAt === null ? world.time : null };
+  if (node?.spec.kind === "client") {
+    const client = airportOf(tour, world)?.clients.find(({ id }) => id === node.spec.id);
+    const last = events.requests.findLast((request) => request.client === node.spec.id);
+    if (!client || client.state === (last?.state ?? "idle")) return events;
+    const others = events.requests.filter((one) => one !== last || one.state !== "waiting");
+    const request = { client: client.id, at: world.time, says: client.says, state: client.state };
+    return { ...events, requests: [...others, request].slice(-6) };
+  }
+  if (node?.index !== 0) return events;
+  const confirmed = raftOf(node)?.confirmed ?? null;
+  return confirmed === events.confirmed ? events : { ...events, confirmed, renewedAt: world.time };
+}
+
+const timeline: VisualMetric<readonly [TourState, ReturnType<typeof leases.start>, Events]> = {
+  id: "timeline",
+  current: true,
+  start: (...args) => [
+    airport.start(...args),
+    leases.start(...args),
+    { requests: [], cutAt: null, renewedAt: 0, confirmed: null },
+  ],
+  observe([before, pasts, events], step, world) {
+    const tour = airport.observe(before, step, world);
+    return [tour, leases.observe(pasts, step, world), recorded(events, tour, step, world)];
+  },
+  read: () => [],
+  figure([tour, pasts, events], world): Illustration<Leases> | null {
+    const [facts, chart] = [airportOf(tour, world), leases.figure!(pasts, world)];
+    if (!facts || chart?.type !== "times") return null;
+    return {
+      type: "illustration",
+      name: "raft-reads/leases",
+      title: "Lease and promises",
+      facts: { ...facts, ...events, chart },
+    };
   },
 };
 
@@ -145,4 +218,4 @@ const margin = figureMetric("margin", (world): Illustration<Margin> | null => {
   };
 });
 
-export const illustrations = [airport, handover, margin];
+export const illustrations = [airport, handover, timeline, margin];

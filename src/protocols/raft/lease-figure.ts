@@ -48,8 +48,8 @@ function handoverAfter(lease: Span, elected: Micros): Timeline["spans"][number] 
     ? {
         from: lease.to,
         to: elected,
-        tone: "client",
-        text: `safe gap: ${lengthOf(elected - lease.to)}`,
+        tone: "plain",
+        text: `outage: ${lengthOf(elected - lease.to)}`,
       }
     : { from: elected, to: lease.to, tone: "traitor", text: "overlap!" };
 }

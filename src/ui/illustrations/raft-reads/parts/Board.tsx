@@ -50,7 +50,12 @@ function Tickets({ desk: { log, commitIndex }, width }: Pick<BoardProps, "desk" 
           size={13}
         />
         {isWide && !isForChild && (
-          <Text y={21} text={`#${index} t${term}`} size={13} weight={500} />
+          <Text
+            y={21}
+            text={`${i === 0 && index > 1 ? "…" : ""}#${index} t${term}`}
+            size={13}
+            weight={500}
+          />
         )}
       </At>
     );
@@ -80,7 +85,8 @@ function Throttle({ desk: { id, speed }, width }: Pick<BoardProps, "desk" | "wid
 export function Board({ desk, width, height, isUnknown }: BoardProps) {
   const { isForChild, you, nodeOf, dialFor } = useEnvironment();
   const { id, term, city } = desk;
-  const Shelf = dialFor(`drift ${id}`, RATES) ? Throttle : Tickets;
+  // The exercise about clocks leaves the first leader's clock alone.
+  const Shelf = id !== "n1" && dialFor(`drift ${id}`, RATES) ? Throttle : Tickets;
   const role = isUnknown ? "follower" : desk.role;
   const hue = isUnknown ? "gray" : ROLE_HUES[role];
   const isWide = width > 150;
@@ -150,7 +156,7 @@ export function Board({ desk, width, height, isUnknown }: BoardProps) {
         <Text
           x={isLit ? 0.24 * right : 0}
           y={middle}
-          text={isLit ? city : (fault ?? "?")}
+          text={isLit ? city : (fault ?? (isUnknown ? "?" : "no show"))}
           size={(isWide ? 27 : 19) * (isLit && city.length > 5 ? 0.8 : 1)}
           hue={isLit ? undefined : "gray"}
         />
@@ -167,7 +173,7 @@ export function Board({ desk, width, height, isUnknown }: BoardProps) {
   );
 }
 
-/** Draws a leader's two checks on a clipboard: its read index, and the servers that have confirmed it. */
+/** Draws the four steps of ReadIndex on a clipboard, with the servers that have confirmed the leader. */
 export function Checklist({
   check,
   ids,
@@ -190,18 +196,36 @@ export function Checklist({
         size={13}
       />
     );
+  // A server applies an entry as soon as it's committed, so a read index is always applied.
+  const [isNoted, isBacked] = [readIndex !== null, hue === "good"];
+  const steps = [
+    [-52, isNoted, isNoted ? `index is #${readIndex}` : "no index yet"],
+    [-29, isBacked, "still leader?"],
+    [38, isNoted, isNoted ? `applied #${readIndex}` : "apply"],
+    [61, isNoted && isBacked, "answer"],
+  ] as const;
   return (
     <>
       <g strokeWidth={2} style={{ stroke: EDGE }}>
-        <rect x={-62} y={-52} width={124} height={106} rx={7} style={{ fill: SCENERY.paper }} />
-        <rect x={-20} y={-58} width={40} height={12} rx={4} style={{ fill: SCENERY.metal }} />
+        <rect x={-59} y={-72} width={118} height={148} rx={7} style={{ fill: SCENERY.paper }} />
+        <rect x={-20} y={-78} width={40} height={12} rx={4} style={{ fill: SCENERY.metal }} />
       </g>
-      {!isForChild && <Text y={-32} text={index} hue={readIndex === null ? "warning" : "good"} />}
-      <Text y={isForChild ? -24 : -10} text="Still leader?" hue={hue} />
+      {steps
+        .filter((_, i) => !isForChild || i % 2 === 1)
+        .map(([y, isDone, text]) => (
+          <At key={y} y={y}>
+            <Mark kind={isDone ? "check" : "waiting"} x={-46} size={17} />
+            <Text x={-34} anchor="start" text={text} />
+          </At>
+        ))}
       {ids.map((id, i) => (
-        <At key={id} x={38 * (i - 1)} y={16}>
-          {backers.includes(id) ? <Emblem name="raised-hand" size={28} /> : <Mark kind="unknown" />}
-          <Text y={25} text={id} size={13} />
+        <At key={id} x={34 * (i - 1)} y={-5}>
+          {backers.includes(id) ? (
+            <Emblem name="raised-hand" size={24} />
+          ) : (
+            <Mark kind="unknown" size={18} />
+          )}
+          <Text y={21} text={id} size={13} />
         </At>
       ))}
     </>
@@ -222,13 +246,13 @@ export function Hourglass({
   const share = timer ? Math.min(1, left / timer.length) : 0;
   const isLeader = role === "leader";
   const hue = left === 0 ? "gray" : isLeader ? "orange" : "blue";
-  const seconds = `${((left * speed) / 100 / 1e6).toFixed(1)} s`;
+  const seconds = `${(Math.ceil((left * speed) / 1e7) / 10).toFixed(1)} s`;
   const text =
     left === 0
       ? isLeader
         ? "no lease"
         : "can vote"
-      : `${isLeader ? "lease" : "won’t vote"}: ${seconds}`;
+      : `${isLeader ? "lease" : "won’t vote"}${isWide ? `\n${seconds} left` : `: ${seconds}`}`;
   const clock = speed !== 100 && `clock at ${speed}%`;
   if (!isWide) return <Chip text={clock ? `${text}\n${clock}` : text} hue={hue} size={13} />;
   const [upper, lower] = [Math.sqrt(share), Math.sqrt(1 - share)];
@@ -250,7 +274,12 @@ export function Hourglass({
         <path d="M-28 -34 h56 M-28 34 h56" strokeWidth={6} style={{ stroke: SCENERY.wood }} />
         {clock && <Emblem name={speed < 100 ? "snail" : "high-voltage"} x={-42} y={14} size={36} />}
       </At>
-      <Chip y={clock ? 42 : 34} text={clock ? `${text}\n${clock}` : text} hue={hue} size={13} />
+      <Chip
+        y={26 + 8 * (Number(left > 0) + Number(clock !== false) + 1)}
+        text={clock ? `${text}\n${clock}` : text}
+        hue={hue}
+        size={13}
+      />
     </>
   );
 }

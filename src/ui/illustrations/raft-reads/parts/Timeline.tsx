@@ -1,16 +1,6 @@
 /** A timeline that starts with the last heartbeat, and shows how the lease and the gap depend on the promise. */
 import type { Handover } from "../../../../lessons/raft-reads/illustrations.ts";
-import {
-  Chip,
-  color,
-  Crown,
-  EDGE,
-  Handle,
-  SCENERY,
-  Text,
-  tint,
-  type Hue,
-} from "../../kit/index.ts";
+import { Chip, color, Crown, Handle, SCENERY, Text, tint, type Hue } from "../../kit/index.ts";
 
 /** The timeline's length, in simulated µs. */
 const SPAN = 7.2e6;
@@ -59,11 +49,10 @@ export function Timeline({
   return (
     <>
       <rect width={width} height={height} rx={10} style={{ fill: SCENERY.paper }} />
-      <path d={`M${xOf(time)} 2 V${height}`} strokeWidth={2} style={{ stroke: EDGE }} />
       <Text x={left - 6} y={upper} anchor="end" text="lease" hue="orange" size={size} />
       <Text x={left - 6} y={lower} anchor="end" text="promise" hue="blue" size={size} />
       {bar(origin, lease.ends, upper, "orange", [held])}
-      {bar(lease.ends, gapEnds, upper, "gray", [`safe gap: ${gap}`, "safe gap", "gap"])}
+      {bar(lease.ends, gapEnds, upper, "gray", [`outage: ${gap}`, "outage", gap])}
       {bar(origin, promise.ends, lower, "blue", [])}
       <Text
         x={xOf(promise.ends) + 17}

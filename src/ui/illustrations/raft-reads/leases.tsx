@@ -1,0 +1,267 @@
+/** Draws the lease and the promises as bars in real time, with the clients' requests underneath. */
+import type { Leases } from "../../../lessons/raft-reads/illustrations.ts";
+import {
+  Arrow,
+  At,
+  Chip,
+  color,
+  Crown,
+  EDGE,
+  FAINT,
+  Head,
+  Machine,
+  SCENERY,
+  SURFACE,
+  Text,
+  tint,
+  useEnvironment,
+  type Drawing,
+  type Hue,
+  type PictureProps,
+} from "../kit/index.ts";
+import { Banner, describeTour } from "../raft-replication/parts/Skyline.tsx";
+
+const WIDE = {
+  banner: 88,
+  left: 104,
+  top: 132,
+  lane: 70,
+  bar: 36,
+  clients: 350,
+  row: 38,
+  size: 16,
+};
+const NARROW = {
+  banner: 66,
+  left: 50,
+  top: 104,
+  lane: 50,
+  bar: 24,
+  clients: 259,
+  row: 28,
+  size: 13,
+};
+const HUES: Readonly<Record<string, Hue>> = { leader: "orange", follower: "blue", traitor: "bad" };
+const OUTCOMES = {
+  served: "good",
+  misled: "bad",
+  failed: "warning",
+  waiting: "gray",
+  idle: "gray",
+} as const;
+const SECOND = 1e6;
+
+interface BarProps {
+  readonly from: number;
+  readonly to: number;
+  readonly y: number;
+  readonly thickness: number;
+  readonly size: number;
+  readonly hue: Hue;
+  readonly text: string;
+  /** Where another bar starts to cover this one. */
+  readonly covered?: number;
+  readonly isGhost?: boolean;
+}
+
+/** Draws a bar with as much of its label as fits. */
+function Bar({ from, to, y, thickness, size, hue, text, covered = to, isGhost }: BarProps) {
+  const { measure } = useEnvironment();
+  const label = [text, text.split(" (")[0]!, text.split(":")[0]!].find(
+    (one) => measure(one, size) + 6 < covered - from,
+  );
+  return (
+    <>
+      <rect
+        x={from}
+        y={y - thickness / 2}
+        width={Math.max(0, to - from)}
+        height={thickness}
+        rx={6}
+        strokeWidth={2}
+        strokeDasharray={isGhost ? "6 5" : undefined}
+        style={{ fill: isGhost ? SURFACE : tint(hue, 0.35), stroke: color(hue) }}
+      />
+      {label && (
+        <Text
+          x={(from + covered) / 2}
+          y={y}
+          text={label}
+          size={size}
+          hue={isGhost ? hue : undefined}
+        />
+      )}
+    </>
+  );
+}
+
+function Picture({ facts, width, height, time }: PictureProps<Leases>) {
+  const { measure } = useEnvironment();
+  const { chart, desks, requests, cutAt, renewedAt } = facts;
+  const isWide = width > 500;
+  const { banner, left, top, lane, bar, clients, row, size } = isWide ? WIDE : NARROW;
+  const lease = chart.lines[0]?.spans.find(({ tone }) => tone === "leader");
+  // Replies that take over a second get their own arrows, and the lease that they would wrongly start.
+  const late =
+    lease && renewedAt - lease.from > SECOND
+      ? { sent: lease.from, ends: renewedAt + lease.to! - lease.from }
+      : null;
+  const [start, end] = [chart.from - 0.1 * SECOND, Math.max(chart.to, late?.ends ?? 0)];
+  const [right, axis] = [width - 14, height - (isWide ? 34 : 26)];
+  const xOf = (at: number) =>
+    left + (right - left) * Math.max(0, Math.min(1, (at - start) / (end - start)));
+  const yOf = (i: number) => top + (i + 0.4) * lane;
+  const first = Math.ceil(start / SECOND);
+  const ticks = Array.from({ length: Math.floor(end / SECOND) - first + 1 }, (_, i) => first + i);
+  const flag = (banner + top) / 2;
+  const look = { thickness: bar, size };
+  return (
+    <>
+      <rect width={width} height={height} rx={10} style={{ fill: SCENERY.wall }} />
+      <Banner tour={facts} width={width} height={banner} isHidden={false} />
+      <rect
+        y={clients - row / 2 - 2}
+        width={width}
+        height={2 * row + 4}
+        opacity={0.6}
+        style={{ fill: SCENERY.stone }}
+      />
+      {ticks.map((second) => (
+        <At key={second} x={xOf(second * SECOND)}>
+          <path d={`M0 ${top} V${axis}`} style={{ stroke: FAINT }} />
+          <Text y={axis + 13} text={`${second} s`} hue="gray" size={13} />
+        </At>
+      ))}
+      <Text
+        x={8}
+        y={axis + 13}
+        anchor="start"
+        text={isWide ? "real time" : ""}
+        hue="gray"
+        size={13}
+      />
+      {cutAt !== null && cutAt > start && (
+        <At x={xOf(cutAt)} y={flag}>
+          <path
+            d={`M0 0 V${axis - flag}`}
+            strokeWidth={3}
+            strokeDasharray="7 5"
+            style={{ stroke: color("bad") }}
+          />
+          <Chip x={-12} anchor="start" text="n1 cut off" hue="bad" size={13} />
+        </At>
+      )}
+      <At x={xOf(time)} y={flag}>
+        <path d={`M0 0 V${axis - flag}`} strokeWidth={3} style={{ stroke: EDGE }} />
+        {(cutAt === null || xOf(time) - xOf(cutAt) > 95) && (
+          <Chip text="now" hue="ink" look="solid" size={13} />
+        )}
+      </At>
+      {desks.map(({ id, role, city }, i) => {
+        const spans = chart.lines[i]!.spans.filter(({ state }) => state !== "open");
+        const overlap = spans.find(({ tone }) => tone === "traitor");
+        return (
+          <g key={id}>
+            {isWide ? (
+              <Machine
+                id={id}
+                x={52}
+                y={yOf(i)}
+                width={76}
+                height={50}
+                isLeader={role === "leader"}
+              >
+                <Text text={city ?? ""} size={16} />
+              </Machine>
+            ) : (
+              <At x={25} y={yOf(i)}>
+                <Chip text={id} width={28} hue={role === "leader" ? "orange" : "blue"} size={13} />
+                {role === "leader" && <Crown y={-18} size={20} />}
+              </At>
+            )}
+            {spans.map((span, j) => (
+              <Bar
+                key={j}
+                {...look}
+                from={xOf(span.from)}
+                to={xOf(span.to ?? end)}
+                covered={xOf(
+                  Math.min(span.to ?? end, overlap && overlap !== span ? overlap.from : end),
+                )}
+                y={yOf(i)}
+                hue={HUES[span.tone ?? ""] ?? "gray"}
+                text={span.text ?? ""}
+              />
+            ))}
+          </g>
+        );
+      })}
+      {late && (
+        <>
+          <Arrow
+            from={[xOf(late.sent), yOf(0) + bar / 2]}
+            to={[xOf(late.sent) + 5, yOf(1) - bar / 2]}
+            hue="ink"
+          />
+          <Arrow
+            from={[xOf(late.sent) + 14, yOf(1) - bar / 2 - 3]}
+            to={[xOf(renewedAt), yOf(0) + bar / 2]}
+            hue="good"
+            label="slow reply"
+          />
+          <Chip x={xOf(late.sent) - 8} y={flag} anchor="start" text="heartbeat sent" size={13} />
+          <Bar
+            {...look}
+            from={xOf(renewedAt)}
+            to={xOf(late.ends)}
+            y={yOf(0)}
+            hue="bad"
+            text="too late: no promises"
+            isGhost
+          />
+        </>
+      )}
+      {facts.clients.map(({ id }, i) => {
+        const own = requests.filter(({ client, at }) => client === id && at > start);
+        return (
+          <At key={id} y={clients + i * row}>
+            <Head id={id} x={25} mood="neutral" size={0.75 * row} />
+            {isWide && <Text x={46} anchor="start" text={id} />}
+            {own.map(({ at, says, state }, j) => {
+              // A label goes to the left of its dot, if the previous request leaves it room.
+              const room = xOf(at) - (j > 0 ? xOf(own[j - 1]!.at) : left);
+              return (
+                <At key={at} x={xOf(at)}>
+                  <circle
+                    r={7}
+                    strokeWidth={2}
+                    style={{ fill: color(OUTCOMES[state]), stroke: SURFACE }}
+                  />
+                  {says !== null && measure(says, 13) + 28 < room && (
+                    <Chip x={-10} anchor="end" text={says} hue={OUTCOMES[state]} size={13} />
+                  )}
+                </At>
+              );
+            })}
+          </At>
+        );
+      })}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: ({ facts }) =>
+    facts.chart.lines
+      .map(
+        ({ label, spans }) =>
+          `${label}: ${spans.map(({ text }) => text).join(", ") || "no promise"}.`,
+      )
+      .concat(describeTour(facts))
+      .join(" "),
+  Picture,
+} satisfies Drawing<Leases>;
