@@ -19,8 +19,14 @@ test("a forgotten vote ends up in two boxes, and a saved one in only one", () =>
   expect(boxes("6-a-vote-is-saved")).toHaveLength(1);
 });
 
+test("a vote that is only in memory never reaches the disk", () => {
+  const { servers } = hall("storage", "6-a-vote-is-forgotten", 1.565);
+  expect(servers[4]).toMatchObject({ vote: "n4", savedVote: null });
+});
+
 test("a booking that only a minority stores doesn’t move the band", () => {
   const { servers, booked } = hall("tour", "5-two-leaders", 5.2);
-  expect(servers[2]!.log.at(-1)).toEqual({ term: 1, city: "Lima" });
+  expect(servers[2]!.log.at(-1)).toEqual({ index: 3, term: 1, city: "Lima" });
+  expect(servers[2]!.commitIndex).toBe(2);
   expect(booked).not.toBe("Lima");
 });

@@ -3,10 +3,12 @@ import {
   defineChecks,
   figureMetric,
   formatValue,
+  lastIndex,
   type Illustration,
   type Micros,
   type NodeId,
   type NodeState,
+  type VisualMetric,
   type World,
 } from "#sdk";
 import { logIn, raftOf, serversOf } from "../../protocols/raft/selectors.ts";
@@ -23,12 +25,19 @@ export interface Server {
   readonly role: string;
   readonly term: number;
   readonly vote: NodeId | null;
+  /** The vote that is on its disk. */
+  readonly savedVote: NodeId | null;
+  readonly commitIndex: number;
   /** The votes that it has counted, if it ran in its current term. */
   readonly ballots: readonly NodeId[];
   /** When its election timer expires, if that's running. */
   readonly due: Micros | null;
   /** An entry without a city is the empty one that starts a leader's term. */
-  readonly log: readonly { readonly term: number; readonly city: string | null }[];
+  readonly log: readonly {
+    readonly index: number;
+    readonly term: number;
+    readonly city: string | null;
+  }[];
 }
 
 export interface Cluster {
@@ -38,13 +47,17 @@ export interface Cluster {
 }
 
 export interface Race extends Cluster {
-  /** Whether the track's length shows the timeout. Otherwise, the track fills the picture. */
-  readonly isToScale: boolean;
+  /** The toy's score: when Alice's latest request began and ended. With it, the track's length shows the timeout. */
+  readonly wait?: { readonly from: Micros; readonly to: Micros | null };
 }
 
 export interface Hall extends Cluster {
   /** What the picture shows in front of the servers. */
-  readonly front: "ballots" | "majorities" | "logs" | "tour";
+  readonly front: "ballots" | "majorities" | "logs" | "tour" | "storage";
+  /** The server that sits first, so that a straight line can cut it off. */
+  readonly first?: NodeId;
+  /** The term that each message in flight carries, by its ID. */
+  readonly terms: Readonly<Record<number, number>>;
   /** The last city that was confirmed to Alice. Only the tour has it. */
   readonly booked: string | null;
 }
@@ -55,14 +68,20 @@ function serverIn(node: NodeState): Server {
   const { currentTerm = 0, votedFor = null } = raft ?? (node.disk as Partial<RaftDisk>);
   const log = logIn(node)
     .entries.slice(-MAX_ENTRIES)
-    .map(({ term, command }) => {
+    .map(({ term, command }, i, { length }) => {
       const isWrite = command.is === "operation" && command.operation.f === "write";
-      return { term, city: isWrite ? formatValue(command.operation.value) : null };
+      return {
+        index: lastIndex(logIn(node)) - length + i + 1,
+        term,
+        city: isWrite ? formatValue(command.operation.value) : null,
+      };
     });
   const hasRun =
     node.stateName === "leader" || (votedFor === id && node.stateName !== "preCandidate");
   return {
     ...{ id, role: raft ? node.stateName : "down", term: currentTerm, vote: votedFor, log },
+    savedVote: (node.disk as Partial<RaftDisk>).votedFor ?? null,
+    commitIndex: raft?.commitIndex ?? 0,
     ballots: raft && hasRun ? raft.granted : [],
     due: node.timers.find(({ label }) => label === "electionTimeout")?.time ?? null,
   };
@@ -78,20 +97,54 @@ const hallOf = (
   world: World,
   front: Hall["front"],
   booked: string | null = null,
+  seating: Pick<Hall, "first"> = {},
 ): Illustration<Hall> => ({
   type: "illustration",
   name: "raft-election/hall",
   title: "Who’s the leader?",
-  facts: { ...clusterIn(world), front, booked },
+  facts: {
+    ...clusterIn(world),
+    ...seating,
+    front,
+    booked,
+    terms: Object.fromEntries(
+      [...world.packets.values()].flatMap(({ id, message }) =>
+        "term" in message ? [[id, Number(message.term)]] : [],
+      ),
+    ),
+  },
 });
 
-const raceMetric = (id: string, isToScale: boolean) =>
-  figureMetric(id, (world): Illustration<Race> => ({
-    type: "illustration",
-    name: "raft-election/race",
-    title: "The election timers",
-    facts: { ...clusterIn(world), isToScale },
-  }));
+const raceOf = (facts: Race): Illustration<Race> => ({
+  type: "illustration",
+  name: "raft-election/race",
+  title: "The election timers",
+  facts,
+});
+
+const raceToScale: VisualMetric<NonNullable<Race["wait"]>> = {
+  id: "race-to-scale",
+  current: true,
+  start: () => ({ from: 0, to: 0 }),
+  observe(wait, { node }, { time }) {
+    if (node?.spec.kind !== "client" || node.calls.length > 0 === (wait.to === null)) return wait;
+    return wait.to === null ? { ...wait, to: time } : { from: time, to: null };
+  },
+  read: () => [],
+  figure: (wait, world) => raceOf({ ...clusterIn(world), wait }),
+};
+
+const tourMetric = (id: string, seating?: Pick<Hall, "first">) =>
+  defineChecks().defineMetric<string | null>({
+    id,
+    start: () => null,
+    on: {
+      return: (booked, { data: { operation, outcome } }) =>
+        outcome === "ok" && operation.f === "write" ? formatValue(operation.value) : booked,
+    },
+    read: () => [],
+    figure: (booked, world) => hallOf(world, "tour", booked, seating),
+  });
 
 export const pictures = [
   figureMetric("hall", (world) =>
@@ -99,18 +152,11 @@ export const pictures = [
   ),
   figureMetric("majorities", (world) => hallOf(world, "majorities")),
   figureMetric("logs", (world) => hallOf(world, "logs")),
-  defineChecks().defineMetric<string | null>({
-    id: "tour",
-    start: () => null,
-    on: {
-      return: (booked, { data: { operation, outcome } }) =>
-        outcome === "ok" && operation.f === "write" ? formatValue(operation.value) : booked,
-    },
-    read: () => [],
-    figure: (booked, world) => hallOf(world, "tour", booked),
-  }),
-  raceMetric("race", false),
-  raceMetric("race-to-scale", true),
+  figureMetric("storage", (world) => hallOf(world, "storage")),
+  tourMetric("tour"),
+  tourMetric("coup", { first: "n3" }),
+  figureMetric("race", (world) => raceOf(clusterIn(world))),
+  raceToScale,
   figureMetric("states", (world) => ({
     type: "illustration",
     name: "raft-election/states",

@@ -28,7 +28,6 @@ import {
   type LessonVariant,
 } from "#sdk";
 import type { RaftClientConfig } from "../../protocols/raft/client.ts";
-import { timers } from "../../protocols/raft/close-ups/elections.ts";
 import { withElectionParameters } from "../../protocols/raft/election-parameters.ts";
 import * as elections from "../../protocols/raft/invariants/elections.ts";
 import { raftServer } from "../../protocols/raft/machine.ts";
@@ -186,7 +185,7 @@ const own = lesson({
   ],
   rules,
   monitors: [elections.electionSafety, elections.healthyLeaderStays, elections.leaderHasQuorum],
-  metrics: [figure16, leaders, timers, ...pictures],
+  metrics: [figure16, leaders, ...pictures],
   faults: raftFaults,
   operations: dataOperations,
   keys: ["x", "y"],

@@ -4,6 +4,7 @@ import {
   At,
   Chip,
   Clickable,
+  color,
   hueOf,
   Machine,
   Mark,
@@ -12,12 +13,13 @@ import {
   Speech,
   Text,
   Timer,
+  tint,
   useEnvironment,
   type Drawing,
   type Hue,
   type PictureProps,
 } from "../kit/index.ts";
-import { Ballots, Logs, Majorities, runnersIn, Tour } from "./parts/Front.tsx";
+import { Ballots, Logs, Majorities, runnersIn, Storage, Tour } from "./parts/Front.tsx";
 import { cityOf, layOut, roleOf, type Layout } from "./parts/layout.ts";
 import { Mail } from "./parts/Mail.tsx";
 
@@ -36,15 +38,35 @@ interface SeatProps {
   readonly sight: "all" | "term" | "none";
   /** The share of the longest timeout that is left on its timer. */
   readonly left: number | null;
+  /** Whether another server has a higher term. */
+  readonly isBehind: boolean;
 }
 
-function Seat({ server, layout, sight, left }: SeatProps) {
+/** Draws an election timer as a stopwatch with a bar that drains. */
+function Countdown({ left, width, isWide }: { left: number; width: number; isWide: boolean }) {
+  const [size, share] = [isWide ? 22 : 14, Math.max(0, Math.min(1, left))];
+  const hue = share < 0.15 ? "bad" : "blue";
+  const bar = { x: size + 4 - width / 2, y: -size / 4, height: size / 2, rx: 3 };
+  const length = width - size - 4;
+  return (
+    <>
+      <Timer left={share} x={(size - width) / 2} size={size} hue={hue} />
+      <rect {...bar} width={length} style={{ fill: tint("gray", 0.25) }} />
+      <rect {...bar} width={share * length} style={{ fill: color(hue) }} />
+    </>
+  );
+}
+
+function Seat({ server, layout, sight, left, isBehind }: SeatProps) {
   const { nameOf, isForChild, you, isCut, nodeOf } = useEnvironment();
   const { id, role, term, vote } = server;
   const { xOf, top, tall, body, isWide, arc, seated } = layout;
   const size = isWide ? 16 : 13;
   const city = cityOf(server);
-  const lines = arc > 0 ? 3 : 2;
+  const lines = arc === 0 ? 2 : you === null ? 4 : 3;
+  const isSure = server.log.every(
+    (entry) => entry.city === null || entry.index <= server.commitIndex,
+  );
   const yOf = (line: number): number => ((line - (lines - 1) / 2) * (tall - 28)) / lines;
   const isDeaf = seated.every(
     (other) => other === server || (isCut(other.id, id) && !isCut(id, other.id)),
@@ -77,8 +99,8 @@ function Seat({ server, layout, sight, left }: SeatProps) {
             <Chip
               y={yOf(0)}
               text={isForChild && !isWide ? `no. ${term}` : `term ${term}`}
-              hue={term === 0 ? "gray" : hueOf(term)}
-              look="solid"
+              hue={isBehind ? "gray" : "ink"}
+              look={isBehind ? "soft" : "solid"}
               size={size}
             />
           )}
@@ -90,22 +112,27 @@ function Seat({ server, layout, sight, left }: SeatProps) {
                 hue={vote === null ? "gray" : undefined}
                 size={size}
               />
+              {lines > 2 && city === null && (
+                <Text y={yOf(2)} text="no show" hue="gray" size={size} weight={500} />
+              )}
               {lines > 2 && city !== null && (
-                <Text y={yOf(2)} text={city} hue={hueOf(city)} size={size} weight={800} />
+                <Chip
+                  y={yOf(2) - 1}
+                  text={city}
+                  hue={hueOf(city)}
+                  look={isSure || role === "down" ? "soft" : "open"}
+                  size={isWide ? 15 : 13}
+                />
+              )}
+              {left !== null && (
+                <At y={yOf(3)}>
+                  <Countdown left={left} width={body - (isWide ? 18 : 10)} isWide={isWide} />
+                </At>
               )}
             </>
           )}
         </Machine>
       </Clickable>
-      {left !== null && (
-        <Timer
-          left={left}
-          x={body / 2 - (isWide ? 6 : 9)}
-          y={-tall / 2 - (isWide ? 4 : 8)}
-          size={isWide ? 36 : 22}
-          hue={role === "candidate" ? "purple" : "blue"}
-        />
-      )}
       {sight !== "none" && arc > 0 && you !== id && (
         <Text
           y={tall / 2 + (isWide ? 18 : 13)}
@@ -143,8 +170,10 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
       ? role === "leader" || role === "candidate"
       : sightOf(id) === "all" || (front === "logs" && sightOf(id) === "term"),
   );
-  const props = { facts, layout, known };
-  const Front = { ballots: Ballots, majorities: Ballots, logs: Logs, tour: Tour }[front];
+  const props = { facts, layout, known, isDeciding: deciding !== null };
+  const Front = { ballots: Ballots, majorities: Ballots, logs: Logs, tour: Tour, storage: Storage }[
+    front
+  ];
   const cheat = front === "ballots" ? doubleVoter(known) : undefined;
   // A candidate's own box is in front of it, so its label goes between the boxes.
   const runners = runnersIn(known).map(({ id }) => id);
@@ -171,13 +200,22 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         />
       )}
       {front === "majorities" && <Majorities {...props} />}
-      {hasMail && <Mail layout={layout} messages={messages} deciding={deciding} isLab={isLab} />}
+      {hasMail && (
+        <Mail
+          layout={layout}
+          terms={facts.terms}
+          messages={messages}
+          deciding={deciding}
+          isLab={isLab}
+        />
+      )}
       {seated.map((server) => (
         <Seat
           key={server.id}
           server={server}
           layout={layout}
           sight={sightOf(server.id)}
+          isBehind={deciding === null && seated.some(({ term }) => term > server.term)}
           // A role-play's timers are fired by its script, so their lengths mean nothing.
           left={
             server.due === null || you !== null || !hasMail ? null : (server.due - time) / longest

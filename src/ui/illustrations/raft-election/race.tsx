@@ -9,7 +9,6 @@ import {
   EDGE,
   Handle,
   Head,
-  hueOf,
   Person,
   SCENERY,
   Speech,
@@ -25,7 +24,7 @@ import { roleOf } from "./parts/layout.ts";
 
 /** How long a runner's pair of steps takes, in simulated µs. */
 const STRIDE = 160_000;
-/** The longest timer that a track can show to scale, in simulated µs. */
+/** The timer whose track fills the picture, in simulated µs. */
 const FULL_TRACK = 8e6;
 /** The height of the strip under a track that is drawn to scale. */
 const RULER = 38;
@@ -84,8 +83,40 @@ function Bell({ size, isRinging }: { readonly size: number; readonly isRinging: 
   );
 }
 
-function Picture({ facts, width, height, time }: PictureProps<Race>) {
-  const { servers, longest, isToScale } = facts;
+/** Draws the two costs of a timeout: how long Alice waits, and how many elections there have been. */
+function Score({
+  wait,
+  servers,
+  width,
+  y,
+}: {
+  wait: number;
+  servers: Race["servers"];
+  width: number;
+  y: number;
+}) {
+  const elections = Math.max(...servers.map(({ term }) => term));
+  const isWide = width > 500;
+  const scores = [
+    [`${isWide ? "c1’s wait" : "wait"}: ${(wait / 1e6).toFixed(1)} s`, wait > 4e6],
+    [`elections: ${elections}`, elections > 3],
+  ] as const;
+  return scores.map(([text, isHigh], i) => (
+    <Chip
+      key={i}
+      x={width - 12 - (isWide ? 160 * (1 - i) : 0)}
+      y={isWide ? y : y + 24 * (i - 0.5)}
+      anchor="end"
+      text={text}
+      hue={isHigh ? "bad" : "good"}
+      size={isWide ? 20 : 13}
+    />
+  ));
+}
+
+function Picture({ facts, width, height, time, messages }: PictureProps<Race>) {
+  const { servers, longest, wait } = facts;
+  const isToScale = wait !== undefined;
   const { nodeOf, isForChild } = useEnvironment();
   const isWide = width > 500;
   const isFull = height > 250;
@@ -94,10 +125,17 @@ function Picture({ facts, width, height, time }: PictureProps<Race>) {
   const size = Math.min(isWide ? 54 : 36, track - 5);
   const [start, end] = [size / 2 + 8, width - (isWide ? 250 : 116)];
   const finishOf = (timer: number): number =>
-    size + 8 + (end - size - 8) * Math.min(1, timer / FULL_TRACK);
+    size + 8 + (end - size - 8) * Math.sqrt(Math.min(1, timer / FULL_TRACK));
   const finish = isToScale ? finishOf(longest) : end;
   const bell = finish + (isWide ? 32 : 21);
-  const hasRoomForCrown = finish > start + 1.8 * size;
+  const isAsking = (id: string): boolean =>
+    messages.some(
+      ({ from, to, fate, label }) =>
+        fate === "flying" &&
+        (from === id || to === id) &&
+        label.startsWith("vote for") &&
+        servers.some((server) => server.id === to && server.role !== "down"),
+    );
   const alice = nodeOf("c1");
   return (
     <>
@@ -111,13 +149,20 @@ function Picture({ facts, width, height, time }: PictureProps<Race>) {
       {isFull && !isToScale && (
         <Text x={finish + 20} y={top - 16} text="Time’s up!" size={isWide ? 19 : 14} />
       )}
+      {wait && !isForChild && (
+        <Score wait={(wait.to ?? time) - wait.from} servers={servers} width={width} y={top / 2} />
+      )}
       {servers.map((server, i) => {
         const { id, role, term, due } = server;
-        const left = due === null ? null : Math.max(0, due - time);
-        const x =
-          left === null
+        // A runner stays at the bell while its votes are being collected, and for as long as it leads.
+        const isAtBell = role === "leader" || (role === "candidate" && isAsking(id));
+        const left = due === null || isAtBell ? null : Math.max(0, due - time);
+        const x = isAtBell
+          ? finish - size / 2 - 5
+          : left === null
             ? start
             : finish - size / 2 - (finish - size / 2 - start) * Math.min(1, left / longest);
+        const isBehind = servers.some((other) => other.term > term);
         const isNearStart = x < (isWide ? 84 : 64);
         const hue =
           role === "leader"
@@ -172,9 +217,7 @@ function Picture({ facts, width, height, time }: PictureProps<Race>) {
                 />
               </Clickable>
             </g>
-            {role === "leader" && (
-              <Crown x={hasRoomForCrown ? start + 1.2 * size : bell} size={size} />
-            )}
+            {role === "leader" && <Crown x={bell} size={0.9 * size} />}
             {left !== null && isFull && (!isNearStart || finish - x > size + 30) && (
               <Text
                 x={x + (isNearStart ? 1 : -1) * (size / 2 + 9)}
@@ -184,17 +227,17 @@ function Picture({ facts, width, height, time }: PictureProps<Race>) {
                 size={isWide ? 16 : 13}
               />
             )}
-            {(role !== "leader" || hasRoomForCrown) && (
+            {role !== "leader" && (
               <g transform={`translate(${bell} 0)`}>
-                <Bell size={0.8 * size} isRinging={role === "candidate"} />
+                <Bell size={0.8 * size} isRinging={isAtBell} />
               </g>
             )}
             <Chip
               x={end + (isWide ? 104 : 76)}
               y={isFull && !isWide ? -10 : 0}
               text={`term ${term}`}
-              hue={term === 0 ? "gray" : hueOf(term)}
-              look="solid"
+              hue={isBehind ? "gray" : "ink"}
+              look={isBehind ? "soft" : "solid"}
               size={isWide ? 15 : 13}
             />
             {(isWide || isFull) && (

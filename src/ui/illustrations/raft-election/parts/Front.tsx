@@ -1,4 +1,4 @@
-/** What can stand in front of the servers: ballot boxes, logs, or the band's tour. */
+/** What can stand in front of the servers: ballot boxes, logs, a disk, or the band's tour. */
 import type { Hall, Server } from "../../../../lessons/raft-election/pictures.ts";
 import {
   At,
@@ -23,6 +23,8 @@ interface FrontProps {
   readonly layout: Layout;
   /** The servers whose contents the learner may see. */
   readonly known: readonly Server[];
+  /** Whether the learner is making a decision, which the number of missing votes would give away. */
+  readonly isDeciding: boolean;
 }
 
 /** Returns the servers that lead, or that ran in the newest term. */
@@ -34,7 +36,7 @@ export function runnersIn(servers: readonly Server[]): Server[] {
 }
 
 /** Draws a glass box in front of each candidate, with a slot for each vote that it needs. */
-export function Ballots({ layout, known }: FrontProps) {
+export function Ballots({ layout, known, isDeciding }: FrontProps) {
   const { isForChild } = useEnvironment();
   const { xOf, floor, height, step, needed, isWide } = layout;
   const runners = runnersIn(known);
@@ -67,7 +69,7 @@ export function Ballots({ layout, known }: FrontProps) {
           />
           <path d={`M${-width / 5} -1.5 H${width / 5}`} strokeWidth={4} />
         </g>
-        {Array.from({ length: needed }, (_, i) => {
+        {Array.from({ length: isDeciding ? Math.min(needed, ballots.length) : needed }, (_, i) => {
           const voter = ballots[i];
           const paint =
             voter === undefined
@@ -107,7 +109,9 @@ export function Ballots({ layout, known }: FrontProps) {
               ? isWide
                 ? `won term ${term}`
                 : "wins"
-              : `${isWide ? "needs " : ""}${needed - ballots.length} more`
+              : isDeciding
+                ? "votes"
+                : `${isWide ? "needs " : ""}${needed - ballots.length} more`
           }
           hue={hasWon ? "good" : undefined}
           size={isWide ? 17 : 13}
@@ -115,6 +119,52 @@ export function Ballots({ layout, known }: FrontProps) {
       </At>
     );
   });
+}
+
+/** Draws the ballot boxes and, beside them, what the last server has in its memory and on its disk. */
+export function Storage(props: FrontProps) {
+  const { isForChild } = useEnvironment();
+  const { xOf, floor, height, step, isWide } = props.layout;
+  const { id, role, vote, savedVote } = props.known.at(-1)!;
+  const [right, tall] = [Math.min(62, step / 2 - 4), (height - floor - 14) / 2];
+  const say = (voted: string | null) => (voted === null ? "no vote" : `voted ${voted}`);
+  const stores = [
+    [isForChild ? "head" : "memory", role === "down" ? "wiped!" : say(vote), SCENERY.grass],
+    [isForChild ? "paper" : "disk", say(savedVote), SCENERY.metal],
+  ] as const;
+  return (
+    <>
+      <Ballots {...props} />
+      {stores.map(([name, text, fill], i) => (
+        <At key={name} x={xOf(id)} y={floor + 6 + (i + 0.5) * tall}>
+          <g strokeWidth={2} style={{ stroke: EDGE, fill }}>
+            {i === 0 && (
+              <path
+                d={`M${-right} ${10 - tall / 2} v${tall - 18} m${2 * right} 0 v${18 - tall}`}
+                strokeWidth={9}
+                strokeLinecap="butt"
+                strokeDasharray="3 5"
+              />
+            )}
+            <rect
+              x={-right}
+              y={1 - tall / 2}
+              width={2 * right}
+              height={tall - 3}
+              rx={i === 0 ? 3 : tall / 3}
+            />
+          </g>
+          <Text y={isWide ? -11 : -8} text={name} size={13} weight={500} />
+          <Text
+            y={isWide ? 9 : 7}
+            text={text}
+            size={isWide ? 18 : 13}
+            hue={text === "wiped!" ? "bad" : undefined}
+          />
+        </At>
+      ))}
+    </>
+  );
 }
 
 /** Draws a loop around a majority for each of two candidates. One that is short of votes borrows from its rival. */
@@ -178,11 +228,15 @@ export function Majorities({ layout, known }: FrontProps) {
 export function Logs({ layout: { xOf, floor, height, body, isWide }, known }: FrontProps) {
   const row = (height - floor - 8) / 4;
   const size = isWide ? 16 : 13;
+  const clashes = ({ index, term, city }: Server["log"][number]): boolean =>
+    known.some(({ log }) =>
+      log.some((one) => one.index === index && one.term === term && one.city !== city),
+    );
   return known.flatMap(({ id, log }) =>
     log.length === 0 ? (
       <Text key={id} x={xOf(id)} y={floor + 5 + row / 2} text="empty" hue="gray" size={size} />
     ) : (
-      log.map(({ term, city }, i) => (
+      log.map(({ index, term, city }, i) => (
         <At key={`${id} ${i}`} x={xOf(id)} y={floor + 5 + (i + 0.5) * row}>
           <rect
             x={-body / 2}
@@ -191,17 +245,21 @@ export function Logs({ layout: { xOf, floor, height, body, isWide }, known }: Fr
             height={row - 2}
             rx={4}
             strokeWidth={i === log.length - 1 ? 3 : 1}
-            style={{ fill: tint(hueOf(term), 0.25), stroke: color(hueOf(term)) }}
+            style={{
+              fill: tint(hueOf(term), 0.25),
+              stroke: color(clashes(log[i]!) ? "bad" : hueOf(term)),
+            }}
           />
           <Text
-            x={0.75 * size - body / 2}
-            text={String(term)}
+            x={body / 2 - (isWide ? 14 : 10)}
+            text={`t${term}`}
             hue={hueOf(term)}
-            size={size}
+            size={isWide ? 14 : 13}
             weight={800}
           />
+          {isWide && <Text x={15 - body / 2} text={`#${index}`} size={13} weight={500} />}
           <Text
-            x={0.55 * size}
+            x={isWide ? 0 : -9}
             text={city ?? "start"}
             hue={city === null ? "gray" : undefined}
             size={size}

@@ -3,6 +3,7 @@ import {
   along,
   Arrow,
   At,
+  Chip,
   color,
   EDGE,
   Envelope,
@@ -90,11 +91,12 @@ function decisive(messages: readonly Traveler[], { seated }: Layout): readonly T
 interface MailProps {
   readonly layout: Layout;
   readonly messages: readonly Traveler[];
+  readonly terms: Readonly<Record<number, number>>;
   readonly deciding: string | null;
   readonly isLab: boolean;
 }
 
-export function Mail({ layout, messages, deciding, isLab }: MailProps) {
+export function Mail({ layout, messages, terms, deciding, isLab }: MailProps) {
   const { isCut, isCutEitherWay, actionOn, you, isForChild } = useEnvironment();
   const { seated, isWide, width, top, floor, xOf, seatOf, step } = layout;
   const ids = seated.map(({ id }) => id);
@@ -109,7 +111,7 @@ export function Mail({ layout, messages, deciding, isLab }: MailProps) {
   const alices = ids
     .slice(0, wall < 0 ? undefined : wall)
     .flatMap((id) => (isCutEitherWay("c1", id) ? [["c1", id] as const] : []));
-  // A lesson has intact links only in an exercise, until the learner has cut one.
+  // A lesson has intact links only in an exercise, until the learner has cut one. The long ones would make a tangle.
   const pairs = isLab
     ? [...links.filter(([a, b]) => seatOf(a) >= wall || seatOf(b) < wall), ...alices]
     : alices.length === ids.length
@@ -118,7 +120,10 @@ export function Mail({ layout, messages, deciding, isLab }: MailProps) {
         ? []
         : cut.length > 0
           ? cut
-          : links.filter(([from, to]) => actionOn({ type: "link", from, to }));
+          : links.filter(
+              ([from, to]) =>
+                seatOf(to) - seatOf(from) <= 2 && actionOn({ type: "link", from, to }),
+            );
   const wallX = wall < 0 ? null : xOf(ids[wall]!) - step / 2;
   const isLatest = (one: Traveler, i: number): boolean =>
     !messages.slice(i + 1).some(({ from, to }) => from === one.from && to === one.to);
@@ -145,6 +150,13 @@ export function Mail({ layout, messages, deciding, isLab }: MailProps) {
     const share = fate === "arrived" ? 0.5 : isLost ? 0.75 : 0.2 + 0.68 * message.progress;
     const progress = isBlocked ? toWall * (isLost ? 1 : Math.min(1, 2 * message.progress)) : share;
     return { id, route, kind: kindOf(message), isLost, isBlocked, progress };
+  });
+  // The first message that brings a leader a higher term shows that term.
+  const [tagged] = flights.flatMap(({ id, route, progress, isLost, isBlocked }, i) => {
+    const receiver = seated.find((server) => server.id === shown[i]!.to);
+    const [term = 0, [x, y]] = [terms[id], along(route.from, route.to, progress, route.bend)];
+    const isNews = receiver?.role === "leader" && term > receiver.term;
+    return isNews && !isLost && !isBlocked && !isLab && !isForChild ? [{ x, y, term }] : [];
   });
   // A message of no kind is a reply, which is drawn as a dot.
   const kinds = [...KINDS, undefined].filter((kind) =>
@@ -197,6 +209,20 @@ export function Mail({ layout, messages, deciding, isLab }: MailProps) {
             )
           );
         })}
+        {isWide &&
+          !isLab &&
+          !isForChild &&
+          cut.length === 0 &&
+          pairs.map(([a, b]) => {
+            const { from, to, bend } = routeOf(a, b, layout);
+            const [x, y] = along(from, to, 0.5, bend);
+            return a !== "c1" && <Chip key={a + b} x={x} y={y - 32} text={`${a}–${b}`} size={13} />;
+          })}
+        {tagged && (
+          <At x={tagged.x} y={tagged.y - (isWide ? 28 : 23)}>
+            <Chip text={`term ${tagged.term}`} hue="ink" look="solid" size={isWide ? 15 : 13} />
+          </At>
+        )}
       </g>
       {kinds.slice(0, isWide ? 3 : 2).map((kind, i) => (
         <At key={i} x={width - (isWide ? 128 : 104)} y={(isWide ? 25 : 21) * (i + 0.8)}>

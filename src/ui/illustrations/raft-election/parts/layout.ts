@@ -1,27 +1,27 @@
 /** Where the parts of the hall go. */
-import type { Cluster, Server } from "../../../../lessons/raft-election/pictures.ts";
+import type { Hall, Server } from "../../../../lessons/raft-election/pictures.ts";
 
-/** The seating, which keeps each side of a partition, and each candidate's voters, together. */
-const FIVE = ["n3", "n4", "n5", "n1", "n2"];
+/** Of three servers, the learner's sits in the middle. Five sit in alphabetical order. */
 const THREE = ["n1", "n3", "n2"];
 
-const WIDE = { top: 176, tall: 112, floor: 322, arc: 25 };
-const NARROW = { top: 126, tall: 94, floor: 243, arc: 15 };
+const WIDE = { top: 158, tall: 142, floor: 330, arc: 26 };
+const NARROW = { top: 108, tall: 116, floor: 246, arc: 13 };
 /** One of two stacked runs has no room for Alice or for messages. */
 const STACKED = { top: 22, tall: 72, floor: 100, arc: 0 };
 
 /** Lays out the hall. The servers for which `isFar` is true sit farthest from Alice. */
 export function layOut(
-  { servers }: Cluster,
+  { servers, first }: Hall,
   width: number,
   height: number,
   isFar: (id: string) => boolean,
 ) {
   const isWide = width > 500;
-  const seating = servers.length === 3 ? THREE : FIVE;
+  const seating: readonly (string | undefined)[] = servers.length === 3 ? THREE : [first];
+  const rank = (id: string): number =>
+    seating.includes(id) ? seating.indexOf(id) : seating.length;
   const seated: readonly Server[] = servers.toSorted(
-    (a, b) =>
-      Number(isFar(a.id)) - Number(isFar(b.id)) || seating.indexOf(a.id) - seating.indexOf(b.id),
+    (a, b) => Number(isFar(a.id)) - Number(isFar(b.id)) || rank(a.id) - rank(b.id),
   );
   const step = (width - (isWide ? 20 : 2)) / seated.length;
   const seatOf = (id: string): number => seated.findIndex((server) => server.id === id);
@@ -29,7 +29,7 @@ export function layOut(
     ...(height < 250 ? STACKED : isWide ? WIDE : NARROW),
     ...{ width, height, isWide, seated, step, seatOf },
     /** The width of a server. */
-    body: Math.min(108, step - 8),
+    body: Math.min(116, step - 8),
     /** How many votes make a majority. */
     needed: Math.floor(seated.length / 2) + 1,
     xOf: (id: string): number => width / 2 + (seatOf(id) - (seated.length - 1) / 2) * step,
