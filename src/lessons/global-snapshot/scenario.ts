@@ -16,7 +16,7 @@ import { presetTexts } from "./text.ts";
 import { lab } from "./lab.ts";
 import { latestSnapshot, tally } from "../../protocols/global-snapshot/metrics.ts";
 import { history } from "../../protocols/global-snapshot/history.ts";
-import { closeUp, labTown, town } from "../../protocols/global-snapshot/town.ts";
+import { closeUp, labTown, movableCut, town } from "../../protocols/global-snapshot/town.ts";
 import { cutDiagram } from "../../protocols/global-snapshot/figure.ts";
 import { conservation, consistentCut } from "../../protocols/global-snapshot/invariants.ts";
 import { bankNode } from "../../protocols/global-snapshot/machine.ts";
@@ -47,7 +47,7 @@ export const scenario = lesson({
   rules,
   faults: { ...DEFAULT_FAULTS, stall: true },
   monitors: [consistentCut, conservation],
-  metrics: [latestSnapshot, tally, cutDiagram, town, closeUp, labTown, history],
+  metrics: [latestSnapshot, tally, cutDiagram, town, closeUp, movableCut, labTown, history],
   board: { figure: "cut", side: "below" },
   names: Object.fromEntries(IDS.map((id, i) => [id, `Bank ${"ABCDEFGHI"[i]}`])),
   childNames: {
@@ -65,6 +65,7 @@ export const scenario = lesson({
     snapshot: "count",
     "Count every coin exactly once": "Count every marble once",
     closed: "done",
+    recorded: "counted",
     "no\nphoto": "no\ncount",
     photo: "count",
     "record channels": "count the pipes",

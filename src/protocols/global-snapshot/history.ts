@@ -14,6 +14,8 @@ export interface Paths {
   readonly states: readonly Balances[];
   readonly recorded: Balances;
   readonly occurred: boolean;
+  /** All the coins, in the banks or in transit. */
+  readonly money: number;
 }
 
 const balancesIn = (world: World): Balances =>
@@ -59,7 +61,13 @@ export const history = defineChecks<typeof logEvents>().defineMetric<Seen>({
       type: "illustration",
       name: "global-snapshot/paths",
       title: "Did these balances ever occur?",
-      facts: { banks: banks.names(world), states, recorded, occurred },
+      facts: {
+        banks: banks.names(world),
+        states,
+        recorded,
+        occurred,
+        money: CAPITAL * recorded.length,
+      },
     };
   },
 });

@@ -9,7 +9,7 @@ import {
 } from "#sdk";
 import { diagramMetric } from "./figure.ts";
 import { latestNumber, recordedTotal } from "./metrics.ts";
-import { BANK, CAPITAL, inChannels, RECORD_CHANNELS, type Bank } from "./state.ts";
+import { BANK, CAPITAL, FIFO_CHANNELS, inChannels, RECORD_CHANNELS, type Bank } from "./state.ts";
 
 /** A channel, as its receiver sees it. */
 export interface Inlet {
@@ -43,8 +43,11 @@ export interface Town {
   readonly arrivals: readonly number[];
   /** Whether this is the lab's picture, which is too busy to label every event. */
   readonly isLab: boolean;
-  /** Whether the diagram fills the picture. */
-  readonly isCloseUp: boolean;
+  /** In a close-up, the diagram fills the picture. The learner can move the cut of a movable one. */
+  readonly view: "town" | "close-up" | "movable";
+  readonly isFifo: boolean;
+  /** The total of the previous snapshot, if it's complete and the latest one isn't. */
+  readonly checkpoint: number | null;
 }
 
 const MAX_BANKS = 3;
@@ -53,7 +56,7 @@ const selectors = nodeSelectors<Bank>(BANK);
 function pictureOf(
   draw: () => Spacetime,
   world: World,
-  use: "town" | "lab" | "close-up",
+  use: Town["view"] | "lab",
 ): Illustration<Town> | null {
   if (world.nodes.length > MAX_BANKS) return null;
   const number = latestNumber(world);
@@ -85,6 +88,7 @@ function pictureOf(
     total: isComplete ? sum : null,
     money: CAPITAL * ids.length,
   };
+  const previous = number > 1 && !isComplete ? recordedTotal(world, number - 1) : null;
   const arrivals = [...world.packets.values()]
     .toSorted((a, b) => a.arrives - b.arrives)
     .map(({ id }) => id);
@@ -98,7 +102,9 @@ function pictureOf(
       arrivals,
       diagram: draw(),
       isLab: use === "lab",
-      isCloseUp: use === "close-up",
+      view: use === "lab" ? "town" : use,
+      isFifo: ruleOn(world.settings, FIFO_CHANNELS),
+      checkpoint: previous?.isComplete ? previous.sum : null,
     },
   };
 }
@@ -107,4 +113,7 @@ export const town = diagramMetric("town", (draw, world) => pictureOf(draw, world
 export const labTown = diagramMetric("lab-town", (draw, world) => pictureOf(draw, world, "lab"));
 export const closeUp = diagramMetric("close-up", (draw, world) =>
   pictureOf(draw, world, "close-up"),
+);
+export const movableCut = diagramMetric("movable-cut", (draw, world) =>
+  pictureOf(draw, world, "movable"),
 );

@@ -12,7 +12,7 @@ import {
 import { Bank, Photo } from "./parts/Bank.tsx";
 
 function Picture({
-  facts: { banks, states, recorded, occurred },
+  facts: { banks, states, recorded, occurred, money },
   width,
   height,
 }: PictureProps<Paths>) {
@@ -33,6 +33,11 @@ function Picture({
     const payer = banks.find((_, i) => after[i]! < before[i]!);
     return isNarrow || payer === undefined ? undefined : `${payer} pays`;
   };
+  const inTransit = (state: readonly number[]) => ({
+    text: `+ ${state.reduce((rest, balance) => rest - balance, money)} in transit`,
+    hue: "warning" as const,
+    size: isNarrow ? 13 : 15,
+  });
   return (
     <>
       <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
@@ -95,6 +100,9 @@ function Picture({
           />
         </At>
       ))}
+      <Chip x={width / 2} y={placeOf(1)[1] + drop + 10} {...inTransit(states[1]!)} />
+      <Chip x={end[0] - margin} y={end[1] + 20} anchor="end" {...inTransit(states[last]!)} />
+      <Chip x={width / 2} y={snapshot[1] - (isNarrow ? 40 : 57)} {...inTransit(recorded)} />
       <Chip x={width / 2} y={0.055 * height} text="What happened" hue="blue" size={size} />
       <Chip
         x={width / 2}

@@ -3,16 +3,18 @@ import type { Town } from "../../../protocols/global-snapshot/town.ts";
 import {
   along,
   At,
+  Bubble,
   Chip,
   Link,
+  Person,
   SCENERY,
-  Text,
   useEnvironment,
   type Drawing,
   type PictureProps,
   type Point,
 } from "../kit/index.ts";
 import { Bank, Photo } from "./parts/Bank.tsx";
+import { CloseUp } from "./parts/CloseUp.tsx";
 import { Diagram, Sum } from "./parts/Ledger.tsx";
 import { Contents, Pipe } from "./parts/Pipe.tsx";
 import { Place } from "./parts/Place.tsx";
@@ -81,7 +83,7 @@ const WIDE: readonly Layout[] = [
         [574, 134],
       ],
     },
-    sum: [570, 298],
+    sum: [562, 298],
     scale: 0.85,
     radius: 14,
     horizon: 110,
@@ -158,15 +160,7 @@ function Strip({ facts, width, height, time }: Props) {
   return (
     <>
       <rect width={width} height={height} style={{ fill: SCENERY.grass }} />
-      <Diagram
-        diagram={facts.diagram}
-        width={width}
-        height={top}
-        time={time}
-        only={null}
-        hasLabels={!facts.isLab}
-        hasMarkers
-      />
+      <Diagram facts={facts} width={width} height={top} time={time} only={null} hasMarkers />
       <At x={width / 2} y={top + 22}>
         <Sum audit={facts.audit} size={16} />
       </At>
@@ -174,34 +168,36 @@ function Strip({ facts, width, height, time }: Props) {
   );
 }
 
-/** Draws a large diagram with only the payments and the cut. */
-function CloseUp({ facts, width, height, time }: Props) {
-  const { isForChild } = useEnvironment();
-  const [zoom, band] = width < 500 ? [1, 34] : [1.4, 44];
-  const bottom = height - 66 * zoom;
-  const [inside, outside] = isForChild
-    ? ["← counted", "later →"]
-    : ["← in the snapshot", "after it →"];
+/** Draws the auditor and a teller on either side of the sum. A wrong total gets the teller accused. */
+function Accusation({
+  audit: { total, money },
+  at: [x, y],
+}: {
+  readonly audit: Town["audit"];
+  readonly at: Point;
+}) {
+  const error = (total ?? money) - money;
+  const calm = total === null ? "neutral" : "happy";
   return (
-    <>
-      <rect width={width} height={height} style={{ fill: SCENERY.grass }} />
-      <Text x={12} y={band / 2} anchor="start" text={inside} size={15 * zoom} />
-      <Text x={width - 12} y={band / 2} anchor="end" text={outside} size={15 * zoom} />
-      <At y={band} scale={zoom}>
-        <Diagram
-          diagram={facts.diagram}
-          width={width / zoom}
-          height={(bottom - band) / zoom}
-          time={time}
-          only={null}
-          hasLabels
-          hasMarkers={false}
-        />
-      </At>
-      <At x={width / 2} y={bottom + 32 * zoom}>
-        <Sum audit={facts.audit} size={18 * zoom} />
-      </At>
-    </>
+    <At x={x} y={y}>
+      <Person look={3} x={-188} size={62} shirt="purple" mood={error === 0 ? calm : "worried"} />
+      <Person look={6} x={188} size={62} shirt="blue" mood={error === 0 ? calm : "sad"} />
+      <Chip x={-188} y={38} text="Auditor" size={13} hue="purple" />
+      <Chip x={188} y={38} text="Teller" size={13} hue="blue" />
+      {error !== 0 && (
+        <>
+          <Bubble
+            x={-188}
+            y={-34}
+            shift={14}
+            text={error < 0 ? "Thief!" : "Forger!"}
+            hue="bad"
+            size={17}
+          />
+          <Bubble x={188} y={-34} shift={-14} text="Not me!" size={17} />
+        </>
+      )}
+    </At>
   );
 }
 
@@ -228,9 +224,9 @@ function Miscount({
 
 function Picture(props: Props) {
   const { facts, width, height, time, messages, deciding } = props;
-  const { isCut } = useEnvironment();
+  const { isCut, isForChild } = useEnvironment();
   if (height < 250) return <Strip {...props} />;
-  if (facts.isCloseUp) return <CloseUp {...props} />;
+  if (facts.view !== "town") return <CloseUp {...props} />;
   const isNarrow = width < 500;
   const layout = (isNarrow ? NARROW : WIDE)[facts.banks.length > 2 ? 1 : 0]!;
   const { scale, radius, horizon, desk, sum } = layout;
@@ -320,6 +316,8 @@ function Picture(props: Props) {
           next={next}
           isLab={facts.isLab}
           isAsking={deciding !== null}
+          isQuiet={facts.banks.length > 2}
+          isInLine={facts.isFifo && !facts.isLab}
           isBrief={isNarrow && facts.banks.length > 2}
         />
       ))}
@@ -338,6 +336,21 @@ function Picture(props: Props) {
             />
           );
         })}
+      {!isNarrow &&
+        !isForChild &&
+        !facts.isLab &&
+        facts.banks.length === 2 &&
+        deciding === null && <Accusation audit={facts.audit} at={sum} />}
+      {facts.checkpoint !== null && !facts.isLab && facts.banks.length > 2 && (
+        <Chip
+          x={width / 2}
+          y={isNarrow ? 104 : 138}
+          text={`${isNarrow ? "Checkpoint" : "Saved checkpoint"}\n${facts.checkpoint} coins ✓`}
+          hue="good"
+          look="solid"
+          size={isNarrow ? 13 : 17}
+        />
+      )}
       {deciding === null && (
         <At x={sum[0]} y={sum[1]}>
           <Sum audit={facts.audit} size={isNarrow ? 17 : 24 * scale} />
@@ -346,12 +359,11 @@ function Picture(props: Props) {
       {desk < height && (
         <At y={desk}>
           <Diagram
-            diagram={facts.diagram}
+            facts={facts}
             width={width}
             height={height - desk}
             time={time}
             only={deciding}
-            hasLabels={!facts.isLab}
             hasMarkers={facts.banks.length === 2}
           />
         </At>

@@ -44,34 +44,69 @@ export function Sum({ audit, size }: { readonly audit: Town["audit"]; readonly s
 const CLEARANCE = 50;
 
 interface DiagramProps {
-  readonly diagram: Town["diagram"];
+  readonly facts: Town;
   readonly width: number;
   readonly height: number;
   readonly time: number;
   /** Draws only this bank's own events. */
   readonly only: string | null;
-  readonly hasLabels: boolean;
   readonly hasMarkers: boolean;
 }
 
-/** Draws a timeline for each bank, with an arrow for each message. Everything before the cut is shaded. */
-export function Diagram({
-  diagram,
-  width,
-  height,
-  time,
-  only,
-  hasLabels,
-  hasMarkers,
-}: DiagramProps) {
-  const { processes, events, messages, from } = diagram;
-  const { isForChild } = useEnvironment();
-  const isNarrow = width < 500;
-  const [left, right, size] = isNarrow ? [58, width - 16, 13] : [78, width - 30, 14];
+/** Returns where a diagram of this size puts each moment and each bank. */
+export function scaleOf(diagram: Town["diagram"], width: number, height: number) {
+  const { processes, events, from } = diagram;
+  const [left, right, size] = width < 500 ? [58, width - 16, 13] : [78, width - 30, 14];
   const to = Math.max(diagram.to, from + 1, ...events.map(({ at }) => at));
   const xOf = (at: number) => left + (right - left) * Math.min(1, (at - from) / (to - from));
   const trackOf = (id: string) => processes.findIndex((one) => one.id === id);
-  const yOf = (id: string) => 26 + (trackOf(id) * (height - 52)) / (processes.length - 1);
+  const margin = height > 150 ? 32 : 26;
+  const yOf = (id: string) =>
+    margin + (trackOf(id) * (height - 2 * margin)) / (processes.length - 1);
+  return { left, right, size, xOf, trackOf, yOf };
+}
+
+/** Returns the messages, with a payment that waits for its turn still on its way, behind those sent before it. */
+function inLine({
+  diagram: { messages, events },
+  isFifo,
+  isLab,
+}: Town): Town["diagram"]["messages"] {
+  if (isLab || !isFifo) return messages;
+  return messages.map((message, i) => {
+    const { receipt, from, to } = message;
+    if (receipt !== null && events[receipt]!.mark !== "waits") return message;
+    if (message.lost) return message;
+    const { progress: _, ...rest } = message;
+    const ahead = messages.slice(0, i + 1).filter((one) => one.from === from && one.to === to);
+    return { ...rest, receipt: null, arrives: Math.max(...ahead.map(({ arrives }) => arrives)) };
+  });
+}
+
+/**
+ * Draws a timeline for each bank, with an arrow for each message. Everything before the cut is shaded, and a timeline is
+ * orange while its bank records a channel.
+ */
+export function Diagram({ facts, width, height, time, only, hasMarkers }: DiagramProps) {
+  const { processes, events } = facts.diagram;
+  const messages = inLine(facts);
+  const hasLabels = !facts.isLab;
+  const { isForChild } = useEnvironment();
+  const isNarrow = width < 500;
+  const { left, right, size, xOf, trackOf, yOf } = scaleOf(facts.diagram, width, height);
+  /** Returns the path of the time during which a bank has been recording any channel. */
+  function recordingOf(id: string): string | undefined {
+    const start = events.find(({ cut, node }) => cut && node === id);
+    const { inlets } = facts.banks[trackOf(id)]!;
+    if (!start || only !== null || inlets.every(({ state }) => state === "idle")) return undefined;
+    const ends = messages
+      .filter(({ control, to }) => control && to === id)
+      .map(({ arrives }) => arrives);
+    const end = inlets.some(({ state }) => state === "recording")
+      ? time
+      : Math.max(start.at, ...ends);
+    return `M${xOf(start.at)} ${yOf(id)} H${xOf(end)}`;
+  }
   // An event that follows a recording at the same instant is drawn a little later, to keep their order visible.
   const pointOf = (event: (typeof events)[number]): Point => {
     const follows =
@@ -87,16 +122,20 @@ export function Diagram({
   const edge = cut
     .map(([x, y], i) => `L${x} ${i === 0 ? 0 : y - 8} V${i === cut.length - 1 ? height : y + 8}`)
     .join(" ");
-  const [nameX, nameY] = cut.length === 2 ? along(cut[0]!, cut[1]!, 0.25) : [0, 0];
-  // A cut that leans far to the left would run through its own name.
-  const hasName =
-    hasLabels && cut.length === 2 && cut[0]![0] - cut[1]![0] < cut[1]![1] - cut[0]![1];
-  // The arrows that cross the cut go on top, with their labels.
+  const hasName = hasLabels && cut.length === 2 && facts.view === "close-up";
+  /** A small, busy diagram keeps only the markers that are on their way or that made a bank record. */
+  const isKey = (receipt: number | null) =>
+    hasLabels && facts.view === "town" && (receipt === null || events[receipt]!.cut === true);
+  // The arrows that cross the cut go on top.
   const layered = [
-    ...messages.filter(({ crosses, control }) => !crosses && (hasMarkers || !control)),
+    ...messages.filter(
+      ({ crosses, control, receipt }) => !crosses && (hasMarkers || !control || isKey(receipt)),
+    ),
     ...messages.filter(({ crosses }) => crosses),
   ];
-  const shown = events.filter(({ node }) => only === null || only === node);
+  const shown = events.filter(
+    ({ node, mark }) => (only === null || only === node) && (facts.isLab || mark !== "waits"),
+  );
   // A label gives way to a recording, or to an earlier label, that it would cover.
   const isCrowded = (event: (typeof events)[number]) =>
     shown.some(
@@ -113,14 +152,16 @@ export function Diagram({
       <rect width={width} height={height} style={{ fill: SCENERY.paper }} />
       {cut.length === processes.length && only === null && (
         <>
-          <path d={`M0 0 ${edge} H0 Z`} style={{ fill: tint(hue, 0.22) }} />
-          <path
-            d={edge.replace("L", "M")}
-            strokeWidth={2.5}
-            style={{ fill: "none", stroke: color(hue) }}
-          />
+          <path d={`M0 0 ${edge} H0 Z`} style={{ fill: tint(hue, 0.26) }} />
           {hasName && !isNarrow && !isForChild && (
-            <Text x={nameX - 14} y={nameY + 12} anchor="end" text="the cut" hue={hue} size={size} />
+            <Text
+              x={left}
+              y={height / 2}
+              anchor="start"
+              text="inside the cut"
+              hue={hue}
+              size={size}
+            />
           )}
         </>
       )}
@@ -128,10 +169,11 @@ export function Diagram({
         <g key={id}>
           <Text x={left - 8} y={yOf(id)} anchor="end" text={id} size={size} />
           <path d={`M${left} ${yOf(id)} H${right}`} strokeWidth={3} style={{ stroke: FAINT }} />
+          <path d={recordingOf(id)} strokeWidth={10} style={{ stroke: tint("orange", 0.55) }} />
         </g>
       ))}
       {only === null &&
-        layered.map(({ sending, receipt, arrives, control, crosses, label, ...message }, i) => {
+        layered.map(({ sending, receipt, arrives, control, crosses, ...message }, i) => {
           const send = events[sending]!;
           return (
             <Arrow
@@ -148,7 +190,30 @@ export function Diagram({
               width={control ? 1.6 : crosses ? 4.5 : 2.8}
               isDashed={control === true}
               isLost={receipt === null && (message.progress ?? 1) < 1}
-              label={hasLabels && label && receipt !== null ? label : undefined}
+            />
+          );
+        })}
+      {only === null &&
+        hasLabels &&
+        messages.map(({ sending, receipt, crosses, label }, i) => {
+          if (!label || receipt === null) return null;
+          // The label goes beside the part of the arrow that is outside the cut, so that the crossing stays visible.
+          const isBackward = crosses === "backward";
+          const [x, y] = along(
+            pointOf(events[sending]!),
+            pointOf(events[receipt]!),
+            isBackward ? 0.3 : 0.62,
+          );
+          const isAtEdge = x > width - 130;
+          return (
+            <Chip
+              key={i}
+              x={x + (isAtEdge ? -22 : 22)}
+              y={y}
+              anchor={isAtEdge ? "end" : "start"}
+              text={label}
+              hue={isBackward ? "bad" : "warning"}
+              size={13}
             />
           );
         })}

@@ -6,6 +6,7 @@ import {
   Chip,
   color,
   EDGE,
+  Mark,
   SCENERY,
   shade,
   SURFACE,
@@ -17,8 +18,6 @@ import {
   type Traveler,
 } from "../../kit/index.ts";
 import { CHOICES } from "./Place.tsx";
-
-const HUES = { idle: "gray", recording: "orange", closed: "good" } as const;
 
 function Coin({ text, radius }: { readonly text: string; readonly radius: number }) {
   return (
@@ -60,22 +59,22 @@ interface PipeProps {
   readonly isCut: boolean;
 }
 
-/** Draws an empty pipe, in the color of its state. Its walls are red while it's cut. */
+/** Draws an empty pipe, which is orange while it's being recorded. Its walls are red while it's cut. */
 export function Pipe({ from, to, inlet, radius, isCut }: PipeProps) {
   const angle = (180 / Math.PI) * Math.atan2(to[1] - from[1], to[0] - from[0]);
   const d = `M${from.join(" ")} L${to.join(" ")}`;
-  const isIdle = inlet.state === "idle";
+  const isIdle = inlet.state !== "recording";
   return (
     <>
       <path
         d={d}
         strokeWidth={1.7 * radius + (isCut ? 7 : 4)}
-        style={{ stroke: isCut ? color("bad") : isIdle ? EDGE : color(HUES[inlet.state]) }}
+        style={{ stroke: isCut ? color("bad") : isIdle ? EDGE : color("orange") }}
       />
       <path
         d={d}
         strokeWidth={1.7 * radius}
-        style={{ stroke: isIdle ? SURFACE : tint(HUES[inlet.state], 0.2) }}
+        style={{ stroke: isIdle ? SURFACE : tint("orange", 0.2) }}
       />
       {[0.12, 0.31, 0.5, 0.69, 0.88].map((t) => (
         <path
@@ -83,7 +82,7 @@ export function Pipe({ from, to, inlet, radius, isCut }: PipeProps) {
           d="M-3 -5 L3 0 L-3 5"
           transform={`translate(${along(from, to, t).join(" ")}) rotate(${angle})`}
           strokeWidth={2.5}
-          style={{ fill: "none", stroke: color(isIdle ? "gray" : HUES[inlet.state]), opacity: 0.6 }}
+          style={{ fill: "none", stroke: color(isIdle ? "gray" : "orange"), opacity: 0.6 }}
         />
       ))}
     </>
@@ -93,6 +92,10 @@ export function Pipe({ from, to, inlet, radius, isCut }: PipeProps) {
 interface ContentsProps extends PipeProps {
   readonly messages: readonly Traveler[];
   readonly isBrief: boolean;
+  /** Leaves out the count of a pipe in which nothing was recorded. */
+  readonly isQuiet: boolean;
+  /** Keeps each message behind the ones that were sent before it. */
+  readonly isInLine: boolean;
   /** Leaves out the count, which a role-play may be asking for. */
   readonly isAsking: boolean;
   /** The ID of the message that the learner is deciding about. */
@@ -103,7 +106,8 @@ interface ContentsProps extends PipeProps {
 
 /** Draws what's in a pipe, and beside its mouth, what the receiver has recorded for it. */
 export function Contents(props: ContentsProps) {
-  const { from, to, inlet, radius, messages, isBrief, isAsking, next, isLab } = props;
+  const { from, to, inlet, radius, messages, isBrief, isQuiet, isInLine, isAsking, next, isLab } =
+    props;
   const length = Math.hypot(to[0] - from[0], to[1] - from[1]);
   const edge = (0.5 * radius) / length;
   const { state, coins, waiting } = inlet;
@@ -116,13 +120,24 @@ export function Contents(props: ContentsProps) {
     (radius + (isLevel ? 12 : isBrief ? 20 : 36)) / (4 * t * (1 - t)),
   );
   const [first] = waiting;
-  const rolling = messages.map(({ id, label, progress }) => ({
-    key: String(id),
-    amount: label.startsWith("pay") ? label.replace("pay ", "") : null,
-    position: edge + (1 - 2 * edge) * progress,
-  }));
-  const items =
-    first === undefined ? rolling : [{ key: "waiting", amount: first, position: 1 }, ...rolling];
+  const rolling = messages
+    .toSorted((a, b) => a.id - b.id)
+    .map(({ id, label, progress }) => ({
+      key: String(id),
+      amount: label.startsWith("pay") ? label.replace("pay ", "") : null,
+      position: edge + (1 - 2 * edge) * progress,
+    }));
+  const held = first === undefined ? [] : [{ key: "waiting", amount: first, position: 1 }];
+  const items = isInLine ? [...rolling, ...held] : [...held, ...rolling];
+  const spacing = (2 * radius + 2) / length;
+  for (const [i, item] of items.entries()) {
+    const ahead = items[i - 1];
+    if (isInLine && ahead)
+      item.position = Math.max(edge, Math.min(item.position, ahead.position - spacing));
+  }
+  const isDone = state === "closed";
+  const hue = isDone ? "good" : "orange";
+  const [mouthX, mouthY] = along(from, to, 1);
   // The coin that the learner can drag reaches into the pipe next to its own.
   const isBesideToken = isAsking && next !== undefined && !messages.some(({ id }) => id === next);
   const isCovered = (i: number) =>
@@ -130,13 +145,15 @@ export function Contents(props: ContentsProps) {
     items
       .slice(i + 1)
       .some(({ position }) => Math.abs(position - items[i]!.position) * length < radius + 9);
-  const brief = `${isAsking ? "" : coins}${state === "closed" ? " ✓" : "…"}`;
-  const full = isAsking ? state : `${state}: ${coins}`;
+  const brief = `${isAsking ? "" : coins}${isDone ? " ✓" : "…"}`;
+  const word = isDone ? "recorded" : "recording";
+  const full = isAsking ? word : `${word}: ${coins}`;
   const size = isBrief ? 13 : 14;
   const grip = radius + 7;
   const waits = { hue: "warning", look: "solid" } as const;
   return (
     <g pointerEvents={isAsking ? undefined : "none"}>
+      {isDone && <Mark kind="check" x={mouthX} y={mouthY} size={1.3 * radius} />}
       {items.map(({ key, amount, position }, i) => {
         const [left, top] = along(from, to, position);
         return (
@@ -158,12 +175,13 @@ export function Contents(props: ContentsProps) {
         );
       })}
       {waiting.length === 0 ? (
-        state !== "idle" && (
+        state !== "idle" &&
+        (!isQuiet || (coins > 0 && !isAsking)) && (
           <Chip
             x={x}
             y={y}
             text={isBrief ? brief : full}
-            hue={HUES[state]}
+            hue={hue}
             look={coins > 0 ? "solid" : "soft"}
             size={size}
           />
@@ -178,9 +196,9 @@ export function Contents(props: ContentsProps) {
         />
       ) : (
         <Chip
-          x={to[0] + (from[0] < to[0] ? -12 : 12)}
+          x={along(from, to, items.at(-1)!.position)[0]}
           y={to[1] - radius - 12}
-          text="waits"
+          text="can’t pass"
           size={13}
           {...waits}
         />

@@ -1,0 +1,106 @@
+/** The diagram at full size. In one beat, the learner can move its cut. */
+import { useState } from "react";
+import type { Town } from "../../../../protocols/global-snapshot/town.ts";
+import { At, SCENERY, Text, useEnvironment, type PictureProps } from "../../kit/index.ts";
+import { Grip } from "./Grip.tsx";
+import { Diagram, scaleOf, Sum } from "./Ledger.tsx";
+
+/** The time between two places of a cut, in simulated µs. */
+const STEP = 25_000;
+const LABELS = { forward: "in transit", backward: "counted twice" };
+
+/** Returns the facts as they would be if these banks had recorded at these times. */
+function withCut(facts: Town, moved: Readonly<Record<string, number>>): Town {
+  const { diagram, audit, banks } = facts;
+  const cutAt = (id: string) =>
+    moved[id] ?? diagram.events.find(({ node, cut }) => cut && node === id)?.at ?? Infinity;
+  const isInside = ({ node, at }: { node: string; at: number }) => at < cutAt(node);
+  const balanceOf = (id: string) =>
+    diagram.events
+      .filter((event) => event.node === id && !event.cut && isInside(event))
+      .reduce(
+        (sum, { mark = "" }) => sum + (Number(mark.replace("−", "-")) || 0),
+        audit.money / banks.length,
+      );
+  const events = diagram.events.map((event) =>
+    event.cut
+      ? { ...event, at: cutAt(event.node), mark: `records ${balanceOf(event.node)}` }
+      : event,
+  );
+  const messages = diagram.messages
+    .filter(({ control }) => !control)
+    .map(({ crosses: _, ...message }) => {
+      const isSent = isInside(events[message.sending]!);
+      const isReceived = message.receipt !== null && isInside(events[message.receipt]!);
+      const crosses: keyof typeof LABELS = isSent ? "forward" : "backward";
+      return isSent === isReceived
+        ? { ...message, label: "" }
+        : { ...message, crosses, label: LABELS[crosses] };
+    });
+  const balances = banks.map(({ id }) => balanceOf(id));
+  const total = balances.reduce((sum, balance) => sum + balance, 0);
+  return {
+    ...facts,
+    diagram: { ...diagram, events, messages },
+    audit: { ...audit, balances, total },
+  };
+}
+
+export function CloseUp({ facts: actual, width, height, time }: PictureProps<Town>) {
+  const { isForChild } = useEnvironment();
+  const [moved, setMoved] = useState<Readonly<Record<string, number>>>({});
+  const isMovable = actual.view === "movable" && actual.audit.total !== null;
+  const facts = isMovable ? withCut(actual, moved) : actual;
+  const { diagram } = facts;
+  const [zoom, band] = width < 500 ? [1, 34] : [1.4, 44];
+  const bottom = height - 66 * zoom;
+  const size = { width: width / zoom, height: (bottom - band) / zoom };
+  const { xOf, yOf } = scaleOf(diagram, size.width, size.height);
+  const moments = Array.from({ length: 43 }, (_, i) => diagram.from + (i + 4.4) * STEP);
+  const isBroken = diagram.messages.some(({ crosses }) => crosses === "backward");
+  const [inside, outside] = isForChild
+    ? ["← counted", "later →"]
+    : ["← in the snapshot", "after it →"];
+  const verdict = isBroken ? "✗ Inconsistent cut" : "✓ Consistent cut";
+  return (
+    <>
+      <rect width={width} height={height} style={{ fill: SCENERY.grass }} />
+      <Text x={12} y={band / 2} anchor="start" text={inside} size={15 * zoom} />
+      <Text
+        x={width - 12}
+        y={band / 2}
+        anchor="end"
+        text={isMovable ? verdict : outside}
+        size={15 * zoom}
+      />
+      <At y={band} scale={zoom}>
+        <Diagram
+          facts={facts}
+          {...size}
+          time={time}
+          only={null}
+          hasMarkers={facts.banks.length > 2}
+        />
+        {isMovable &&
+          diagram.events
+            .filter(({ cut }) => cut)
+            .map(({ node, at }) => (
+              <Grip
+                key={node}
+                label={`The cut on timeline ${facts.banks.findIndex(({ id }) => id === node) + 1}`}
+                stops={moments.map(xOf)}
+                index={Math.max(
+                  0,
+                  moments.findIndex((moment) => moment >= at),
+                )}
+                y={yOf(node) + (node === facts.banks[0]!.id ? 18 : -18)}
+                move={(i) => setMoved({ ...moved, [node]: moments[i]! })}
+              />
+            ))}
+      </At>
+      <At x={width / 2} y={bottom + 32 * zoom}>
+        <Sum audit={facts.audit} size={18 * zoom} />
+      </At>
+    </>
+  );
+}
