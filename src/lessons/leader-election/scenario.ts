@@ -61,7 +61,6 @@ function variantOf({ algorithm, nodes, seats }: Choices, seed: Seed) {
       ...(count === 6 && ANIMALS),
       $900: "Ball",
       "How far does each ID get?": "How far does each card get?",
-      "gave up": "waiting",
       down: "asleep",
       OK: "I’m up!",
       forwarded: "passed on",

@@ -69,7 +69,7 @@ const towersMetric = (id: string, focus: Towers["focus"], title: string) =>
 export const towers = [
   towersMetric("towers", "rent", RENT_TITLE),
   towersMetric("sent", "cost", "What does the election cost?"),
-  towersMetric("support", "votes", "What if a leader needed a majority?"),
+  towersMetric("support", "votes", "What if every payment needed a majority?"),
 ];
 
 /** The latest trip of one node's ID around the ring. */

@@ -20,14 +20,15 @@ import {
 } from "../kit/index.ts";
 import { describeMembers, hueOfRank, leadersOf, rankIn } from "./parts/members.ts";
 import { MOVE_LABELS, Moves } from "./parts/Moves.tsx";
+import { Bars, Rules } from "./parts/Notice.tsx";
 import { Seat } from "./parts/Seat.tsx";
 import { Stakes } from "./parts/Stakes.tsx";
 
 /** The ring's center and radii, its seats' radius, and the width of all its orbits together. */
 const PLANS = {
-  large: { cx: 456, cy: 232, rx: 216, ry: 172, seat: 34, orbits: 72 },
+  large: { cx: 458, cy: 226, rx: 210, ry: 166, seat: 34, orbits: 72 },
   phone: { cx: 185, cy: 184, rx: 152, ry: 114, seat: 22, orbits: 48 },
-  short: { cx: 448, cy: 101, rx: 226, ry: 70, seat: 15, orbits: 46 },
+  short: { cx: 448, cy: 101, rx: 226, ry: 68, seat: 17, orbits: 42 },
   tiny: { cx: 168, cy: 100, rx: 150, ry: 54, seat: 12, orbits: 36 },
 };
 /** Larger rings have dots for seats, and no labels. */
@@ -52,7 +53,7 @@ function verdictOf(
 }
 
 function Picture({ facts, width, height, messages, deciding }: PictureProps<Track>) {
-  const { isForChild } = useEnvironment();
+  const { isForChild, you } = useEnvironment();
   const { members, trips, compared, rent } = facts;
   const [isWide, isTall] = [width > 500, height > 250];
   const plan = PLANS[isTall ? (isWide ? "large" : "phone") : isWide ? "short" : "tiny"];
@@ -72,6 +73,15 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Trac
     return [cx + (rx - inset) * Math.sin(angle), cy - (ry - inset) * Math.cos(angle)];
   };
   const indexOf = (id: string) => members.findIndex((member) => member.id === id);
+  /** Returns the seat at which a node's ID was discarded, or -1. */
+  const binOf = (index: number): number => {
+    const trip = trips[members[index]!.id];
+    return trip?.fate === "discarded" ? (index + trip.hops) % count : -1;
+  };
+  /** IDs that end at the same seat share the innermost one's bin. */
+  const hasBin = (index: number): boolean =>
+    binOf(index) >= 0 &&
+    members.every(({ rank }, i) => rank >= members[index]!.rank || binOf(i) !== binOf(index));
   const flying = messages.filter(
     ({ fate, to }) => fate === "flying" && (deciding === null || to === deciding),
   );
@@ -110,7 +120,11 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Trac
         const flight = messages.find(
           ({ fate, label }) => fate === "flying" && label === `election ${id}`,
         );
-        const reach = deciding === null ? trip.hops - (flight ? 1 - flight.progress : 0) : 1;
+        // The learner knows how far their own ID got only when it comes back.
+        const reach =
+          deciding === null || trip.hops === count
+            ? trip.hops - (flight ? 1 - flight.progress : 0)
+            : 1;
         const inset = 1.25 * seat + (count - rank + 0.5) * orbit - (isTall ? 0 : 4);
         const steps = Math.ceil((72 * reach) / count) + 1;
         const points = Array.from({ length: steps + 1 }, (_, step) =>
@@ -132,7 +146,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Trac
               style={{ fill: SURFACE, stroke: paint }}
               strokeWidth={orbit / 4}
             />
-            {isTall && !isCrowd && deciding === null && trip.fate === "discarded" && (
+            {isTall && !isCrowd && deciding === null && hasBin(i) && (
               <Emblem name="wastebasket" x={x} y={y} size={0.7 * seat} />
             )}
             {trip.fate === "lost" && <Mark kind="cross" x={x} y={y} size={0.7 * seat} />}
@@ -187,16 +201,21 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Trac
       )}
       {deciding === null && (
         <>
-          <At x={isWide ? 12 : 2} y={isWide ? (isTall ? 110 : 4) : -4}>
+          <At x={isWide ? 12 : 2} y={isWide ? (isTall ? 16 : 4) : -4}>
             <Stakes leaders={leadersOf(members)} rent={rent} isBrief={!isWide} />
           </At>
           <Text
             x={isWide ? 102 : width - 8}
-            y={isWide ? (isTall ? 310 : 174) : 18}
+            y={isWide ? (isTall ? 208 : 174) : 18}
             anchor={isWide ? "middle" : "end"}
             text={total}
             size={isWide ? font + 3 : 13}
           />
+          {isWide && isTall && !isForChild && you === null && (
+            <At x={12} y={252}>
+              {isCrowd ? <Bars facts={facts} /> : <Rules facts={facts} />}
+            </At>
+          )}
         </>
       )}
     </>

@@ -5,9 +5,12 @@ import {
   At,
   Chip,
   color,
+  Crown,
   Envelope,
+  FAINT,
   Link,
   Mark,
+  Text,
   useEnvironment,
   type Hue,
   type Point,
@@ -27,13 +30,26 @@ interface CablesProps {
 }
 
 function styleOf({ label }: Traveler): { text: string; hue: Hue } {
-  if (label === "OK") return { text: label, hue: "ink" };
+  if (label === "OK") return { text: label, hue: "good" };
   return { text: label.startsWith("election") ? "Election" : label, hue: hueOfRank(rankIn(label)) };
 }
 
-/** Draws a cable between every two towers, with its messages. A message gets a label if there's room for one. */
+/** Each kind of message has one symbol, which the key under the cables names. */
+function Glyph({ text, hue, size }: ReturnType<typeof styleOf> & { readonly size: number }) {
+  if (text === "OK") return <Mark kind="check" size={1.5 * size} />;
+  return text === "Election" ? (
+    <Envelope hue={hue} size={1.9 * size} />
+  ) : (
+    <Crown size={1.8 * size} />
+  );
+}
+
+/** With more messages than this in flight, each arrow stops at its message. */
+const FEW = 6;
+
+/** Draws a cable between every two towers, with its messages. */
 export function Cables({ ids, messages, xOf, floor, depth, size, split }: CablesProps) {
-  const { measure, isForChild } = useEnvironment();
+  const { actionOn, isCutEitherWay, isForChild, isLab } = useEnvironment();
   const cableOf = (a: string, b: string) => {
     const [i, j] = [ids.indexOf(a), ids.indexOf(b)];
     const inset = Math.sign(j - i) * (ids.length - Math.abs(j - i)) * 0.055 * (xOf(1) - xOf(0));
@@ -59,7 +75,6 @@ export function Cables({ ids, messages, xOf, floor, depth, size, split }: Cables
     news.length > 0
       ? []
       : ended.filter(({ from, label }) => from === last!.from && label === last!.label);
-  const taken: { x: number; y: number; width: number }[] = [];
   const shown = [...news, ...traces].map((message) => {
     const cable = cableOf(message.from, message.to);
     const { text, hue } = styleOf(message);
@@ -67,34 +82,27 @@ export function Cables({ ids, messages, xOf, floor, depth, size, split }: Cables
     const rest = message.fate === "lost" ? end : 0.5;
     const t = message.fate === "flying" ? end * (0.12 + 0.76 * message.progress) : rest;
     const [x, y] = along(cable.from, cable.to, t, cable.bend);
-    const width = measure(text, size) + 14;
-    const isFree = taken.every(
-      (it) => Math.abs(it.y - y) > size + 10 || Math.abs(it.x - x) > (it.width + width) / 2,
-    );
-    const hasLabel =
-      isFree &&
-      message.fate !== "lost" &&
-      (message.fate === "flying" || taken.length === 0) &&
-      y > floor + 12;
-    if (hasLabel) taken.push({ x, y, width });
-    return {
-      message,
-      cable,
-      text: isForChild && text === "Election" ? "Awake?" : text,
-      hue,
-      end,
-      x,
-      y,
-      hasLabel,
-    };
+    return { message, cable, text, hue, end: news.length > FEW ? t : end, x, y };
   });
+  const kinds = shown.filter(({ text }, i) => shown.findIndex((one) => one.text === text) === i);
+  const isWide = size > 13;
+  const pairs = ids.flatMap((a, i) =>
+    ids.slice(i + 1, i < split ? split : undefined).map((b) => ({ a, b, ...cableOf(a, b) })),
+  );
   return (
     <>
-      {ids.flatMap((a, i) =>
-        ids
-          .slice(i + 1, i < split ? split : undefined)
-          .map((b) => <Link key={a + b} a={a} b={b} {...cableOf(a, b)} />),
-      )}
+      {pairs.map(({ a, b, from, to, bend }) => (
+        <path
+          key={a + b}
+          d={`M${from.join(" ")} Q${along(from, to, 0.5, 2 * bend).join(" ")} ${to.join(" ")}`}
+          strokeWidth={1.6}
+          opacity={news.length > 0 ? 0.4 : 0.8}
+          style={{ fill: "none", stroke: FAINT }}
+        />
+      ))}
+      {pairs.map((pair) => (
+        <Link key={pair.a + pair.b} {...pair} isBare />
+      ))}
       <g pointerEvents="none">
         {flying
           .filter(({ label }) => label === "alive")
@@ -113,22 +121,47 @@ export function Cables({ ids, messages, xOf, floor, depth, size, split }: Cables
             isDashed={message.fate === "lost"}
           />
         ))}
-        {shown
-          .toSorted((a, b) => Number(a.hasLabel) - Number(b.hasLabel))
-          .map(({ message: { id, fate }, text, hue, x, y, hasLabel }) => (
-            <At key={id} x={x} y={y}>
-              {hasLabel && (
-                <Chip
-                  text={text}
-                  hue={hue}
-                  look={fate === "flying" ? "solid" : "soft"}
-                  size={size}
-                />
-              )}
-              {!hasLabel && fate === "flying" && <Envelope hue={hue} />}
-              {fate === "lost" && <Mark kind="cross" size={22} />}
-            </At>
-          ))}
+        {shown.map(({ message: { id, fate }, text, hue, x, y }) => (
+          <At key={id} x={x} y={y}>
+            {fate === "lost" ? (
+              <Mark kind="cross" size={22} />
+            ) : (
+              <Glyph text={text} hue={hue} size={size} />
+            )}
+          </At>
+        ))}
+        {kinds.slice(0, 2).map(({ text, hue }, i) => (
+          <At
+            key={text}
+            x={i === 0 ? 12 + size : xOf(ids.length - 0.5) - 12 - size}
+            y={floor + depth + 2}
+          >
+            <Glyph text={text} hue={hue} size={size} />
+            <Text
+              x={(i === 0 ? 1.3 : -1.3) * size}
+              anchor={i === 0 ? "start" : "end"}
+              text={isForChild && text === "Election" ? "Awake?" : text}
+              size={isWide ? 19 : 13}
+            />
+          </At>
+        ))}
+        {pairs.map(({ a, b, from, to, bend }) => {
+          const [x, y] = along(from, to, 0.5, bend);
+          const isNamed =
+            isWide && !isLab && !isCutEitherWay(a, b) && actionOn({ type: "link", from: a, to: b });
+          return (
+            isNamed && (
+              <Chip
+                key={a + b}
+                x={x}
+                y={y}
+                text={`${rankIn(a)}–${rankIn(b)}`}
+                hue="blue"
+                size={13}
+              />
+            )
+          );
+        })}
       </g>
     </>
   );

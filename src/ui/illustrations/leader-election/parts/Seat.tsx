@@ -6,6 +6,7 @@ import {
   color,
   Crown,
   Emblem,
+  Envelope,
   Mark,
   Text,
   tint,
@@ -36,7 +37,7 @@ export function Seat({ member: { id, rank, state }, radius, isHidden }: SeatProp
     );
   const isDown = state === "down";
   const hue = isDown ? "gray" : hueOfRank(rank);
-  const mascot = radius > 20 || isForChild ? mascotOf(rank) : undefined;
+  const mascot = radius > 15 || isForChild ? mascotOf(rank) : undefined;
   const hasTag = radius > 20;
   return (
     <Clickable
@@ -66,6 +67,12 @@ export function Seat({ member: { id, rank, state }, radius, isHidden }: SeatProp
         />
       )}
       {!mascot && !hasTag && radius > 10 && <Text text={String(rank)} size={14} />}
+      {mascot && !hasTag && !isForChild && (
+        <Chip x={radius + 3} y={7} text={String(rank)} hue={hue} size={13} />
+      )}
+      {hasTag && (state === "candidate" || state === "relaying") && (
+        <Envelope x={-0.75 * radius} y={-0.75 * radius} size={0.65 * radius} hue={hue} />
+      )}
       {state === "leader" && <Crown y={-radius - 4} size={Math.max(22, 1.15 * radius)} />}
       {nodeOf(id)?.status === "paused" && (
         <Mark kind="waiting" x={0.7 * radius} y={-0.7 * radius} size={0.8 * radius} />

@@ -14,7 +14,7 @@ export const rankIn = (text: string): number => Number(/\d+/.exec(text)?.[0] ?? 
 
 const WITHOUT_LEADER: Readonly<Record<string, string>> = {
   candidate: "candidate",
-  silenced: "gave up",
+  silenced: "waiting",
   relaying: "forwarded",
   down: "down",
 };

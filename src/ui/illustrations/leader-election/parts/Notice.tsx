@@ -1,0 +1,65 @@
+/** The notice board next to the ring, 184 units wide from the origin. */
+import type { Track } from "../../../../protocols/leader-election/pictures.ts";
+import { Arrow, At, color, Crown, Emblem, Panel, Text } from "../../kit/index.ts";
+
+const WIDTH = 184;
+
+/** Lists the ring's rules that this election has used so far. */
+export function Rules({ facts: { trips } }: { readonly facts: Track }) {
+  const all = Object.values(trips);
+  const rules = [
+    {
+      isUsed: all.some(({ fate }) => fate === "discarded"),
+      icon: <Emblem name="wastebasket" size={26} />,
+      text: "Lower ID: discard it.\nSend mine, unless\nI’ve already sent one.",
+      height: 68,
+    },
+    {
+      isUsed: all.some(({ hops }) => hops > 1),
+      icon: <Arrow from={[-11, 0]} to={[12, 0]} hue="blue" width={3.5} />,
+      text: "Higher ID:\nforward it.",
+      height: 52,
+    },
+    {
+      isUsed: all.some(({ fate }) => fate === "back"),
+      icon: <Crown size={24} />,
+      text: "My own ID:\nI’m the leader.",
+      height: 52,
+    },
+  ].filter(({ isUsed }) => isUsed);
+  return rules.map(({ icon, text, height }, i) => (
+    <At key={text} y={rules.slice(0, i).reduce((top, rule) => top + rule.height + 6, 0)}>
+      <Panel x={0} y={0} width={WIDTH} height={height} />
+      <At x={20} y={height / 2}>
+        {icon}
+      </At>
+      <Text x={39} y={height / 2} anchor="start" text={text} size={13} />
+    </At>
+  ));
+}
+
+/** Compares this election's messages with those of the worst order. */
+export function Bars({ facts: { members, messages } }: { readonly facts: Track }) {
+  const worst = (members.length * (members.length + 1)) / 2;
+  const bars = [
+    ["This order", messages, "good"],
+    ["Worst order", worst, "orange"],
+  ] as const;
+  return (
+    <>
+      <Panel x={0} y={0} width={WIDTH} height={132} />
+      {bars.map(([name, count, hue], i) => (
+        <At key={name} x={12} y={22 + 58 * i}>
+          <Text anchor="start" text={`${name}: ${count.toLocaleString("en-US")}`} size={15} />
+          <rect
+            y={14}
+            width={(WIDTH - 24) * Math.min(1, count / worst)}
+            height={22}
+            rx={3}
+            style={{ fill: color(hue) }}
+          />
+        </At>
+      ))}
+    </>
+  );
+}
