@@ -12,6 +12,16 @@ test("D counts only the prepares that match what the primary told it", () => {
   });
 });
 
+test("the new primary keeps #1 only if a view-change message has a certificate for it", () => {
+  expect(figure("desk", "4-view-change", 2.25)).toMatchObject({
+    facts: { outcome: { kept: "Oslo" } },
+  });
+  const changes = Array.from({ length: 3 }, () => ({ certificate: null }));
+  expect(figure("desk", "5-no-commit", 2.55)).toMatchObject({
+    facts: { changes, outcome: { kept: null } },
+  });
+});
+
 test("one request takes 32 messages", () => {
   const phases = [4, 3, 9, 12, 4].map((length) => ({
     hops: Array.from({ length }, () => expect.anything()),

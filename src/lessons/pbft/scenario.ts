@@ -14,7 +14,8 @@ import {
 } from "#sdk";
 import { client, KEY } from "../../protocols/pbft/client.ts";
 import { checkpoint, envelopes, replies } from "../../protocols/pbft/close-ups.ts";
-import { banks, labBanks, pattern } from "../../protocols/pbft/banks.ts";
+import { labBanks, pattern, towns } from "../../protocols/pbft/banks.ts";
+import { desk } from "../../protocols/pbft/desk.ts";
 import { waits } from "../../protocols/pbft/costs.ts";
 import { forgery } from "../../protocols/pbft/forgery.ts";
 import { phases } from "../../protocols/pbft/figures.ts";
@@ -28,7 +29,7 @@ import { handover, overlap, tooFew } from "../../protocols/pbft/overlap.ts";
 import { progress } from "../../protocols/pbft/progress.ts";
 import { replica } from "../../protocols/pbft/replica.ts";
 import { faultsOf, REPLICA } from "../../protocols/pbft/state.ts";
-import { speed, throughput } from "../../protocols/pbft/throughput.ts";
+import { throughput } from "../../protocols/pbft/throughput.ts";
 import { topics, byzantineBehaviors } from "../../protocols/pbft/byzantine-behaviors.ts";
 import { renderers } from "../../protocols/pbft/view.ts";
 import { valuesPresent } from "../../protocols/pbft/selectors.ts";
@@ -88,12 +89,12 @@ export const scenario = lesson({
   metrics: [
     phases,
     throughput,
-    banks,
+    ...towns,
+    desk,
     labBanks,
     replies,
     forgery,
     checkpoint,
-    speed,
     overlap,
     tooFew,
     handover,
@@ -121,6 +122,7 @@ export const scenario = lesson({
     "pre-prepare": "the wish",
     "Where does the gold go?": "Do the lists match?",
     prepare: "heard",
+    certificate: "ticket",
     commit: "ready",
     prepares: "first check",
     commits: "second check",

@@ -1,9 +1,17 @@
 /** Collects the facts for the pictures of the banks and of one request's messages. */
-import { figureMetric, nodeSelectors, type Illustration, type NodeId, type World } from "#sdk";
+import {
+  figureMetric,
+  nodeSelectors,
+  ruleOn,
+  type ClientContext,
+  type Illustration,
+  type NodeId,
+  type World,
+} from "#sdk";
 import { digestOf, nameOf, type Vote } from "./messages.ts";
 import { matching, needed } from "./ordering.ts";
 import { replicas } from "./selectors.ts";
-import { isPrimary, primaryOf, type Replica } from "./state.ts";
+import { isPrimary, PREPARE_QUORUM, primaryOf, type Replica } from "./state.ts";
 import { placeOf } from "./view.ts";
 
 export interface Tally {
@@ -18,9 +26,11 @@ export interface Bank {
   readonly isLiar: boolean;
   readonly isPrimary: boolean;
   readonly view: number;
-  /** The request that the tallies are about: the next to execute, or else the latest. */
+  /** The request that the tallies are about: #1, or in the lab the next to execute. */
   readonly request: string | null;
   readonly seq: number | null;
+  /** The primary that signed its pre-prepare, and the view in which it did. */
+  readonly proposal: { readonly by: NodeId; readonly view: number } | null;
   readonly prepares: Tally;
   readonly commits: Tally;
   readonly hasCertificate: boolean;
@@ -35,15 +45,24 @@ export interface Banks {
   readonly isSplit: boolean;
   /** Whether this is the lab's picture, in which the clients can be clicked and their cut links are drawn. */
   readonly isLab: boolean;
+  /** How much the picture shows: just the logs, the votes too, or also the views and their timers. */
+  readonly detail: "logs" | "votes" | "views";
+  /** If it's set, the picture shows only the letters between these replicas. */
+  readonly between?: readonly NodeId[];
 }
 
-const clients = nodeSelectors("client");
+export interface Roads extends Pick<Banks, "banks"> {
+  readonly cities: readonly [string, string];
+}
+
+const clients = nodeSelectors<ClientContext>("client");
 const NO_VOTES: Tally = { voters: [], needs: 0 };
 /** The pictures have room for this many replicas and clients. */
 const [SHOWN, CLIENTS] = [4, 2];
 
-function progressOf(replica: Replica) {
-  const slot = replica.log[replica.executed + 1] ?? replica.log[replica.executed];
+function progressOf(replica: Replica, isLab: boolean) {
+  const { log, executed } = replica;
+  const slot = isLab ? (log[executed + 1] ?? log[executed]) : log[1];
   const tally = (type: Vote["type"]): Tally => {
     const needs = needed(replica, type);
     const voters = slot ? matching(replica, type, slot) : [];
@@ -57,12 +76,16 @@ function progressOf(replica: Replica) {
     isPrimary: isPrimary(replica),
     request: slot ? placeOf(nameOf(slot.digest)) : null,
     seq: slot?.prePrepare.seq ?? null,
+    proposal: slot
+      ? { by: primaryOf(replica, slot.prePrepare.view), view: slot.prePrepare.view }
+      : null,
     prepares,
     commits: tally("Commit"),
     hasCertificate:
       prepares.needs > 0 &&
       certificate !== undefined &&
-      digestOf(certificate.request) === slot?.digest,
+      certificate.view === slot?.prePrepare.view &&
+      digestOf(certificate.request) === slot.digest,
   };
 }
 
@@ -70,17 +93,25 @@ const DOWN = {
   isPrimary: false,
   request: null,
   seq: null,
+  proposal: null,
   prepares: NO_VOTES,
   commits: NO_VOTES,
   hasCertificate: false,
 };
 
-export function banksIn(world: World, isLab: boolean): Illustration<Banks> {
+export function banksIn(
+  world: World,
+  isLab: boolean,
+  look: Pick<Banks, "detail" | "between"> = { detail: "views" },
+): Illustration<Banks> {
   const nodes = replicas.all(world).slice(0, SHOWN);
   const executed = nodes
     .filter(({ traitor }) => traitor === null)
     .flatMap((node) => Object.entries(replicas.contextOrDisk(node).done ?? {}));
   const last = new Map(executed);
+  // The second client stays out of a scene until it has a part in it.
+  const showsAll = isLab || !ruleOn(world.settings, PREPARE_QUORUM);
+  const hasAsked = (id: NodeId) => Boolean(clients.getContext(world.node(id))?.operation);
   return {
     type: "illustration",
     name: "pbft/banks",
@@ -95,17 +126,39 @@ export function banksIn(world: World, isLab: boolean): Illustration<Banks> {
           isLiar: node.traitor !== null,
           view,
           gold,
-          ...(replica ? progressOf(replica) : DOWN),
+          ...(replica ? progressOf(replica, isLab) : DOWN),
         };
       }),
-      clients: clients.names(world).slice(0, CLIENTS),
+      clients: clients
+        .names(world)
+        .slice(0, CLIENTS)
+        .filter((id, i) => i === 0 || showsAll || hasAsked(id)),
       isSplit: executed.some(([seq, digest]) => last.get(seq) !== digest),
       isLab,
+      ...look,
     },
   };
 }
 
-export const banks = figureMetric("banks", (world) => banksIn(world, false));
+const roadsTo = (id: string, cities: Roads["cities"]) =>
+  figureMetric(id, (world): Illustration<Roads> => ({
+    type: "illustration",
+    name: "pbft/roads",
+    title: "Where does the gold go?",
+    facts: { banks: banksIn(world, false).facts.banks, cities },
+  }));
+
+/** The lesson's pictures of the banks. Each scene uses the one with the least detail that it needs. */
+export const towns = [
+  figureMetric("logs", (world) => banksIn(world, false, { detail: "logs" })),
+  figureMetric("votes", (world) => banksIn(world, false, { detail: "votes" })),
+  figureMetric("banks", (world) => banksIn(world, false)),
+  figureMetric("c-and-d", (world) =>
+    banksIn(world, false, { detail: "views", between: ["r2", "r3"] }),
+  ),
+  roadsTo("roads", ["Rome", "Oslo"]),
+  roadsTo("heist", ["Atlantis", "Oslo"]),
+];
 
 export const labBanks = figureMetric("banks-lab", (world) =>
   replicas.all(world).length > SHOWN || clients.all(world).length > CLIENTS

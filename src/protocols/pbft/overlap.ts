@@ -5,13 +5,11 @@ import { replicas } from "./selectors.ts";
 export interface Overlap {
   /** Two cities compete for signatures, or a view change looks for a certificate. */
   readonly topic: "contest" | "handover";
-  /** The correct replicas that are only in the first quorum, in both, only in the second, and in neither. */
-  readonly first: readonly NodeId[];
-  readonly shared: readonly NodeId[];
-  readonly second: readonly NodeId[];
-  readonly neither: readonly NodeId[];
-  /** The faulty replicas, which are in both. */
+  /** All of the replicas. One quorum is the first n − f of them, and the other is the last n − f. */
+  readonly street: readonly NodeId[];
   readonly liars: readonly NodeId[];
+  /** The correct replicas that are in both quorums. */
+  readonly shared: readonly NodeId[];
 }
 
 /** Returns two quorums of n − f replicas, after leaving out `fewer` correct ones. */
@@ -20,9 +18,8 @@ function quorums(world: World, topic: Overlap["topic"], fewer = 0): Illustration
   const liars = ids.filter((id) => world.node(id).traitor !== null);
   const correct = ids.filter((id) => !liars.includes(id));
   const honest = correct.slice(0, correct.length - fewer);
-  const needed = Math.max(0, honest.length - liars.length);
-  const those = (inFirst: boolean, inSecond: boolean) =>
-    honest.filter((_, i) => i < needed === inFirst && i >= honest.length - needed === inSecond);
+  const f = liars.length;
+  const street = [...honest.slice(0, f), ...liars, ...honest.slice(f)];
   return {
     type: "illustration",
     name: "pbft/overlap",
@@ -30,10 +27,8 @@ function quorums(world: World, topic: Overlap["topic"], fewer = 0): Illustration
     facts: {
       topic,
       liars,
-      first: those(true, false),
-      shared: those(true, true),
-      second: those(false, true),
-      neither: those(false, false),
+      street,
+      shared: street.slice(2 * f, street.length - f),
     },
   };
 }

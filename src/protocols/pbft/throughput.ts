@@ -11,8 +11,6 @@ import {
   slidingWindow,
   totalsAt,
   withSample,
-  numeral,
-  type Bar,
   type Micros,
   type SlidingWindow,
   type World,
@@ -177,30 +175,3 @@ export const throughput = defineChecks<typeof logEvents>().defineMetric<Throughp
     };
   },
 });
-
-/** Draws the measured rates as bars on one scale. */
-export const speed: typeof throughput = {
-  ...throughput,
-  id: "speed",
-  read: () => [],
-  figure({ tallies, view }, world) {
-    const bars = tallies.flatMap((tally): Bar[] => {
-      const value = perSecond(tally, world);
-      if (value === null) return [];
-      const label = tally.stall === 0 ? "No stall" : `${tally.stall / MILLISECOND} ms stall`;
-      const text = numeral(Math.round(value));
-      return [{ label, value, text, severity: tally.stall === 0 ? "good" : "bad" }];
-    });
-    const max = Math.max(1, ...bars.map(({ value }) => value));
-    const below = view === 0 ? "No backup has replaced the primary." : "The primary was replaced.";
-    const isStalled = tallies.some(({ stall }) => stall > 0);
-    return {
-      type: "bars",
-      title: "Requests per second",
-      direction: "columns",
-      max,
-      bars,
-      ...(isStalled && { below }),
-    };
-  },
-};

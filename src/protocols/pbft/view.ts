@@ -254,7 +254,8 @@ export const renderers = {
     body: "user",
     room: {},
     answer({ operation, outcome, value }) {
-      if (value === MADE_UP) return { service: "failed", text: MADE_UP, note: "made up" };
+      if (value === MADE_UP)
+        return { service: "failed", text: `${MADE_UP} it is!`, note: "(fooled)" };
       const place = operation.f === "read" ? value : operation.value;
       return outcome === "ok" && place !== null ? { text: `${placeOf(place)} it is!` } : {};
     },

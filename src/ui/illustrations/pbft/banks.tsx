@@ -57,8 +57,14 @@ function featured({ facts, messages, deciding }: PictureProps<Banks>): readonly 
   // A backup that trusts the primary still sends its votes, but nothing depends on them.
   const isTrusting = facts.banks.every(({ prepares }) => prepares.needs === 0);
   const ignored = isTrusting ? ["missed", "prepare", "commit", "ok"] : ["missed"];
+  if (facts.banks.every(({ commits }) => commits.needs === 0)) ignored.push("commit");
+  const isInFocus = ({ from, to }: Traveler): boolean =>
+    [from, to].every((id) => facts.between?.includes(id) ?? true);
   const all = messages.filter(
-    (one) => !ignored.includes(kindOf(one)) && (deciding === null || one.to === deciding),
+    (one) =>
+      !ignored.includes(kindOf(one)) &&
+      isInFocus(one) &&
+      (deciding === null || one.to === deciding),
   );
   const past = all.filter(({ fate }) => fate !== "flying");
   const flying = all.filter(
@@ -85,6 +91,8 @@ function Letter({
   from,
   to,
   hasLabel,
+  isRefused,
+  rest,
   width,
 }: {
   readonly width: number;
@@ -92,10 +100,18 @@ function Letter({
   readonly from: Point;
   readonly to: Point;
   readonly hasLabel: boolean;
+  readonly isRefused: boolean;
+  /** How far along its arrow the letter stays once it has arrived. */
+  readonly rest: number;
 }) {
   const { id, label, value, fate, progress } = message;
   const hue = value === undefined ? "gray" : hueOf(value);
-  const [x, y] = along(from, to, fate === "flying" ? 0.1 + 0.62 * progress : 0.41, 10);
+  const [x, y] = along(
+    from,
+    to,
+    fate === "flying" ? 0.1 + 0.62 * progress : fate === "lost" ? 0.41 : rest,
+    10,
+  );
   const reach = hasLabel ? 46 : 17;
   return (
     <At x={hasLabel ? Math.max(LABEL_INSET, Math.min(width - LABEL_INSET, x)) : x} y={y}>
@@ -103,9 +119,17 @@ function Letter({
         {fate === "lost" ? (
           <Mark kind="cross" />
         ) : hasLabel ? (
-          <Chip text={label.replace(" #", "\n#")} hue={hue} look="solid" size={13} />
+          <Chip
+            text={label.replace(" #", "\n#")}
+            hue={hue}
+            look={isRefused ? "open" : "solid"}
+            size={13}
+          />
         ) : (
           <Envelope hue={hue} size={24} />
+        )}
+        {isRefused && (
+          <Mark kind="cross" x={reach - 4} y={hasLabel ? -20 : -9} size={hasLabel ? 22 : 15} />
         )}
       </Clickable>
     </At>
@@ -114,7 +138,7 @@ function Letter({
 
 function Picture(picture: PictureProps<Banks>) {
   const { facts, width, height, time, deciding } = picture;
-  const { banks, clients, isSplit, isLab } = facts;
+  const { banks, clients, isSplit, isLab, detail, between } = facts;
   const { isCutEitherWay, you } = useEnvironment();
   const isWide = width > 500;
   const layout = isWide ? WIDE : NARROW;
@@ -129,7 +153,17 @@ function Picture(picture: PictureProps<Banks>) {
     ...banks.map(({ id }, i) => [id, corner(i, layout.door, layout.doors)] as const),
     ...clients.map((id, i) => [id, [width / 2, seat(i) + (1 - 2 * i) * layout.porch]] as const),
   ]);
-  const wave = featured(picture).filter(({ from, to }) => doors.has(from) && doors.has(to));
+  const wave = featured(picture)
+    .filter(({ from, to }) => doors.has(from) && doors.has(to))
+    // The phases have no names until PBFT is introduced.
+    .map((one) =>
+      detail === "logs" ? { ...one, label: one.label.replace("pre-prepare ", "") } : one,
+    );
+  const isRefused = ({ fate, label, to, value }: Traveler): boolean =>
+    !isLab &&
+    fate === "arrived" &&
+    /prepare #1 /.test(label) &&
+    banks.find(({ id }) => id === to)?.request !== value;
   const reader = you ?? banks.at(wave.some((one) => kindOf(one) === "view-change") ? 1 : -1)?.id;
   // Once a big wave has arrived, the seals show it, so only one bank's letters and the lost ones remain.
   const letters = wave.filter(
@@ -160,7 +194,7 @@ function Picture(picture: PictureProps<Banks>) {
         return (
           <At key={bank.id} x={x} y={y}>
             <Branch
-              {...{ bank, isWide, isSplit, time }}
+              {...{ bank, isWide, isSplit, time, detail }}
               isShut={deciding !== null && deciding !== bank.id}
             />
           </At>
@@ -243,6 +277,8 @@ function Picture(picture: PictureProps<Banks>) {
             from={doors.get(message.from)!}
             to={doors.get(message.to)!}
             hasLabel={isWide && isNamed(message)}
+            isRefused={isRefused(message)}
+            rest={between || isRefused(message) ? 0.74 : 0.41}
           />
         ))}
       {!isWide && (

@@ -28,31 +28,31 @@ const LOOPS = {
 
 const LOTS = 8;
 
-function verdictOf({ topic, shared }: Overlap): string {
+function verdictOf({ topic, shared, liars }: Overlap): string {
   if (topic === "handover")
     return shared.length > 0 ? `${shared[0]} passes its certificate on` : "The certificate is lost";
-  return shared.length > 0
-    ? `${shared[0]} won’t sign twice. Only Oslo wins.`
-    : "Both win. The gold splits!";
+  if (shared.length === 0) return "Only liars sign twice. The gold splits!";
+  return liars.length > 1
+    ? "Safe! n − 2f > f, so n ≥ 3f + 1"
+    : `${shared[0]} won’t sign twice. Only Oslo wins.`;
 }
 
 function Picture({ facts, width, height }: PictureProps<Overlap>) {
-  const { topic, first, shared, second, neither, liars } = facts;
-  const street = [...first, ...liars, ...shared, ...second, ...neither];
+  const { topic, street, shared, liars } = facts;
+  const [n, f] = [street.length, liars.length];
   // With two liars, the street has empty lots on which the learner can build.
   const hasLots = liars.length > 1;
   const lots = Math.max(street.length, hasLots ? LOTS : 0);
   const room = (width - (hasLots ? 28 : 20)) / lots;
   const size = Math.min(0.72 * room, 0.26 * height);
-  const both = liars.length + shared.length;
   const road = 0.38 * height + 0.55 * size + 54;
   const font = width > 500 ? 20 : 14;
   return (
     <g>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
       {LOOPS[topic].map(({ text, hue }, i) => {
-        const x = 10 + i * first.length * room;
-        const span = (first.length + both) * room;
+        const x = 10 + i * f * room;
+        const span = (n - f) * room;
         return (
           <g key={text}>
             <rect
@@ -113,9 +113,19 @@ function Picture({ facts, width, height }: PictureProps<Overlap>) {
           <Handle setting="set replicas" at={(count) => [10 + room * count, road]} />
         </>
       )}
+      <Text
+        x={width / 2}
+        y={0.85 * height}
+        text={
+          hasLots
+            ? `Shared: n − 2f = ${n} − ${2 * f} = ${n - 2 * f}. Liars: f = ${f}.`
+            : `In both loops: ${f} liar and ${shared.length} honest ${shared.length === 1 ? "bank" : "banks"}`
+        }
+        size={width > 500 ? 18 : 13}
+      />
       <Chip
         x={width / 2}
-        y={0.91 * height}
+        y={0.93 * height}
         text={verdictOf(facts)}
         hue={shared.length > 0 ? "good" : "bad"}
         size={font}

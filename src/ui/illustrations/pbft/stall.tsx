@@ -56,7 +56,12 @@ function Picture({ facts, width, height, time }: PictureProps<Stall>) {
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.grass }} />
       {banks.map(({ id, isPrimary, isLiar, gold }, i) => (
         <At key={id} x={(width * (i + 0.5)) / banks.length} y={0.19 * height}>
-          <Building width={size} height={0.55 * size} roof={0.42 * size} hasHorns={isLiar} />
+          <Building
+            width={size}
+            height={0.55 * size}
+            roof={0.42 * size}
+            hasHorns={isLiar || (i === 0 && stall > 0)}
+          />
           {isForChild ? (
             <Head id={id} y={-0.16 * size} size={0.32 * size} />
           ) : (

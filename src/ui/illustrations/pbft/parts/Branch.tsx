@@ -1,12 +1,11 @@
 /** One bank in the town: its ledger, the seals that it has counted, and its truck. */
-import type { Bank, Tally } from "../../../../protocols/pbft/banks.ts";
+import type { Bank, Banks, Tally } from "../../../../protocols/pbft/banks.ts";
 import {
   At,
   Chip,
   Clickable,
   color,
   Crown,
-  Emblem,
   Head,
   hueOf,
   Mark,
@@ -18,10 +17,11 @@ import {
   useEnvironment,
   type Hue,
 } from "../../kit/index.ts";
-import { Building, Truck } from "./Building.tsx";
+import { Building, Ticket, Truck, Vault } from "./Building.tsx";
+import { City } from "./City.tsx";
 
 /** `seals` is the height of the first row of seals, and `line` the distance between rows. */
-const WIDE = { width: 196, height: 106, roof: 40, seals: 54, line: 31, seal: 26, road: 42 };
+const WIDE = { width: 196, height: 106, roof: 40, seals: 54, line: 31, seal: 24, road: 42 };
 const NARROW = { width: 126, height: 87, roof: 30, seals: 57, line: 19, seal: 15, road: 27 };
 type Layout = typeof WIDE;
 
@@ -31,40 +31,45 @@ function Seals({
   tally,
   hue,
   layout,
+  primary,
+  isTicket = false,
 }: {
   readonly name: string;
   readonly tally: Tally;
   readonly hue: Hue;
   readonly layout: Layout;
+  /** The sender of the pre-prepare, whose seal comes first and has a crown. */
+  readonly primary?: string | undefined;
+  readonly isTicket?: boolean;
 }) {
   const { isForChild } = useEnvironment();
   const { width, seal } = layout;
+  const votes = Array.from({ length: tally.needs }, (_, i) => tally.voters[i]);
   return (
     <g>
+      {isTicket && <Ticket width={0.9 * width} height={seal + 5} />}
       <Text
         x={-0.41 * width}
         text={name}
         anchor="start"
         size={13}
-        hue="gray"
+        hue={isTicket ? undefined : "gray"}
         isStruck={tally.needs === 0}
       />
-      {Array.from({ length: tally.needs }, (_, i) => {
-        const voter = tally.voters[i];
-        return (
-          <At key={i} x={0.43 * width - (2.5 - i) * (seal + 2)}>
-            <circle
-              r={seal / 2}
-              strokeWidth={1.5}
-              strokeDasharray={voter ? undefined : "3 3"}
-              style={{ fill: voter ? shade(hue) : SURFACE, stroke: color(voter ? hue : "gray") }}
-            />
-            {voter &&
-              layout === WIDE &&
-              (isForChild ? <Head id={voter} size={20} /> : <Text text={voter} fill={SURFACE} />)}
-          </At>
-        );
-      })}
+      {(primary ? [primary, ...votes] : votes).map((voter, i) => (
+        <At key={i} x={0.42 * width - (2.5 - i) * (seal + 2)}>
+          <circle
+            r={seal / 2}
+            strokeWidth={1.5}
+            strokeDasharray={voter ? undefined : "3 3"}
+            style={{ fill: voter ? shade(hue) : SURFACE, stroke: color(voter ? hue : "gray") }}
+          />
+          {voter &&
+            layout === WIDE &&
+            (isForChild ? <Head id={voter} size={20} /> : <Text text={voter} fill={SURFACE} />)}
+          {primary && i === 0 && <Crown y={-0.56 * seal} size={0.62 * seal} />}
+        </At>
+      ))}
     </g>
   );
 }
@@ -76,17 +81,26 @@ interface BranchProps {
   readonly isShut: boolean;
   readonly isSplit: boolean;
   readonly time: number;
+  readonly detail: Banks["detail"];
 }
 
 /** Draws a bank. The origin is the middle of its roof's lower edge. */
-export function Branch({ bank, isWide, isShut, isSplit, time }: BranchProps) {
-  const { id, gold, request } = bank;
+export function Branch({ bank, isWide, isShut, isSplit, time, detail }: BranchProps) {
+  const { id, gold, request, proposal, hasCertificate } = bank;
   const { nodeOf, isForChild, isLab, you } = useEnvironment();
   const layout = isWide ? WIDE : NARROW;
-  const { width, height, roof, seals, line, seal, road } = layout;
+  const { width, height, roof, seals, line, road } = layout;
   const node = nodeOf(id);
   const isDown = node?.status === "crashed";
-  const timer = node?.timers.find(({ label }) => /view/i.test(label));
+  const hasViews = detail === "views";
+  const timer = hasViews && node?.timers.find(({ label }) => /view/i.test(label));
+  const hasVotes = detail !== "logs" && bank.prepares.needs > 0 && (isLab || request !== null);
+  const ticket =
+    hasViews && isWide && !isForChild && !isLab
+      ? `#${bank.seq} in v${proposal?.view}`
+      : isWide
+        ? "certificate"
+        : "proof";
   const hue = request === null ? "gray" : hueOf(request);
   // Three digits would run into the seals.
   const number =
@@ -126,14 +140,16 @@ export function Branch({ bank, isWide, isShut, isSplit, time }: BranchProps) {
           {isForChild ? (
             <Chip x={-width / 2} y={-12} anchor="start" text={id} size={13} />
           ) : (
-            <Chip
-              x={-width / 2}
-              y={isLab && !isWide ? -19 : -12}
-              anchor="start"
-              text={`${isLab ? `view${isWide ? " " : "\n"}` : "v"}${bank.view}`}
-              hue={hueOf(bank.view)}
-              size={13}
-            />
+            hasViews && (
+              <Chip
+                x={-width / 2}
+                y={isLab && !isWide ? -19 : -12}
+                anchor="start"
+                text={`${isLab ? `view${isWide ? " " : "\n"}` : "v"}${bank.view}`}
+                hue={hueOf(bank.view)}
+                size={13}
+              />
+            )
           )}
           {timer && (
             <Timer
@@ -155,21 +171,35 @@ export function Branch({ bank, isWide, isShut, isSplit, time }: BranchProps) {
               size={13}
             />
           ))}
-          {bank.prepares.needs > 0 && (
+          {hasVotes ? (
             <g>
               <At y={seals}>
-                <Seals name={`prepare${number}`} tally={bank.prepares} hue={hue} layout={layout} />
-                {bank.hasCertificate && (
-                  <Emblem name="ticket" x={0.43 * width - seal / 2} size={1.25 * seal} />
-                )}
+                <Seals
+                  name={hasCertificate ? ticket : `prepare${number}`}
+                  tally={bank.prepares}
+                  primary={proposal?.by}
+                  isTicket={hasCertificate}
+                  {...{ hue, layout }}
+                />
               </At>
-              <At y={seals + line}>
-                <Seals name={`commit${number}`} tally={bank.commits} hue={hue} layout={layout} />
-              </At>
+              {(isLab || hasCertificate || bank.commits.needs === 0) && (
+                <At y={seals + line}>
+                  <Seals name={`commit${number}`} tally={bank.commits} hue={hue} layout={layout} />
+                </At>
+              )}
             </g>
+          ) : (
+            <At y={isWide ? 70 : 67} scale={isWide ? 1.1 : 0.62}>
+              <Vault isOpen={gold !== null} />
+            </At>
+          )}
+          {isWide && gold !== null && gold.length < 6 && !isChanging && (
+            <At x={12} y={height + road + 2}>
+              <City name={gold} />
+            </At>
           )}
           {!isForChild && (
-            <At x={(gold === null ? -0.33 : -0.22) * width} y={height + road + 2} scale={road / 42}>
+            <At x={(gold === null ? -0.33 : -0.24) * width} y={height + road + 2} scale={road / 42}>
               <Truck hue={gold === null ? "gray" : hueOf(gold)} />
             </At>
           )}
@@ -190,7 +220,7 @@ export function Branch({ bank, isWide, isShut, isSplit, time }: BranchProps) {
                 anchor="end"
                 text={gold}
                 hue={hueOf(gold)}
-                size={isWide ? 17 : 13}
+                size={isWide ? 16 : 13}
               />
             )
           )}

@@ -82,3 +82,33 @@ export function Truck({ hue }: { readonly hue: Hue }) {
     </g>
   );
 }
+
+/** Draws a certificate's golden ticket around the origin. */
+export function Ticket({ width, height }: Record<"width" | "height", number>) {
+  const side = height / 2 - 4;
+  return (
+    <path
+      d={`M${-width / 2} ${-height / 2} h${width} v${side} a4 4 0 0 0 0 8 v${side} h${-width} v${-side} a4 4 0 0 0 0 -8 Z`}
+      strokeWidth={1.2}
+      style={{ fill: SCENERY.sun, stroke: EDGE }}
+    />
+  );
+}
+
+/** Draws a round vault, 56 units high. Once the gold has left, its door stands open. */
+export function Vault({ isOpen }: { readonly isOpen: boolean }) {
+  return (
+    <g {...OUTLINE} style={{ fill: SCENERY.metal }}>
+      <circle r={28} style={{ fill: SCENERY.stone }} />
+      <circle r={22} style={{ fill: isOpen ? tint("ink", 0.6) : SCENERY.metal }} />
+      {isOpen ? (
+        <ellipse cx={32} rx={8} ry={23} />
+      ) : (
+        <>
+          <path d="M-15 0 H15 M-7.5 -13 L7.5 13 M7.5 -13 L-7.5 13" strokeWidth={3} />
+          <circle r={6} style={{ fill: "var(--star)" }} />
+        </>
+      )}
+    </g>
+  );
+}

@@ -1,0 +1,142 @@
+/** The next primary's desk, with a place for each view-change message and the certificate that it holds. */
+import type { Desk } from "../../../protocols/pbft/desk.ts";
+import {
+  Arrow,
+  At,
+  Chip,
+  color,
+  Crown,
+  EDGE,
+  Head,
+  hueOf,
+  SCENERY,
+  SURFACE,
+  Text,
+  useEnvironment,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+import { Building, Ticket } from "./parts/Building.tsx";
+
+function verdictOf({ changes, needs, outcome }: Desk): string {
+  if (!outcome) return `${changes.length} of ${needs} so far`;
+  return outcome.kept === null ? "No proof, so\n#1 is free" : `#1 must stay\n${outcome.kept}`;
+}
+
+function Picture({ facts, width, height }: PictureProps<Desk>) {
+  const { id, needs, changes, outcome } = facts;
+  const { isForChild } = useEnvironment();
+  const isWide = width > 500;
+  const [scale, size, font] = isWide ? [1.6, 130, 24] : [1, 84, 16];
+  const [row, floor] = [0.29 * height, 0.55 * height];
+  const kept = outcome?.kept ?? null;
+  const bankY = 0.77 * height;
+  return (
+    <g>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      <rect
+        x={8}
+        y={10}
+        width={width - 16}
+        height={floor - 10}
+        rx={10}
+        strokeWidth={1.6}
+        style={{ fill: SCENERY.wood, stroke: EDGE }}
+      />
+      {Array.from({ length: needs }, (_, i) => {
+        const change = changes[i];
+        const x = 10 + ((width - 20) * (i + 0.5)) / needs;
+        return (
+          <g key={i}>
+            <At x={x} y={row} scale={scale}>
+              {change ? (
+                <>
+                  <g strokeWidth={1.3} style={{ stroke: EDGE, fill: SCENERY.sand }}>
+                    <path d="M-54 -8 L0 -62 L54 -8 V58 H-54 Z" />
+                  </g>
+                  <At y={-14}>
+                    {change.certificate ? (
+                      <>
+                        <Ticket width={96} height={46} />
+                        <Text y={-9} text={`#1 ${change.certificate.request}`} size={16} />
+                        {!isForChild && (
+                          <Text y={11} text={`signed in v${change.certificate.view}`} size={13} />
+                        )}
+                      </>
+                    ) : (
+                      <Text y={4} text="empty" />
+                    )}
+                  </At>
+                  <path
+                    d="M-54 -8 L-40 14 H40 L54 -8 V58 H-54 Z"
+                    strokeWidth={1.3}
+                    style={{ stroke: EDGE, fill: SURFACE }}
+                  />
+                  <Text
+                    y={36}
+                    text={`${isForChild ? "" : "view-change\n"}from ${change.from}`}
+                    size={13}
+                  />
+                </>
+              ) : (
+                <rect
+                  x={-54}
+                  y={-8}
+                  width={108}
+                  height={66}
+                  rx={4}
+                  strokeDasharray="5 5"
+                  style={{ fill: "none", stroke: color("ink") }}
+                />
+              )}
+            </At>
+            {change && (
+              <Arrow
+                from={[x, row + 60 * scale]}
+                to={[0.3 * width + 0.42 * size * (i - 1), bankY - (i === 1 ? 0.64 : 0.3) * size]}
+                hue={change.certificate ? hueOf(change.certificate.request) : "gray"}
+                width={change.certificate ? 4 : 2}
+              />
+            )}
+          </g>
+        );
+      })}
+      <At x={0.3 * width} y={bankY}>
+        <Building width={size} height={0.55 * size} roof={0.36 * size} hasHorns={false} />
+        {isForChild ? (
+          <Head id={id} y={0.28 * size} size={0.45 * size} />
+        ) : (
+          <Text y={0.28 * size} text={id} size={1.4 * font} />
+        )}
+        {outcome && <Crown y={-0.44 * size} size={0.36 * size} />}
+      </At>
+      {outcome && (
+        <Arrow
+          from={[0.32 * width + size / 2, bankY + 0.28 * size]}
+          to={[0.57 * width, bankY + 0.28 * size]}
+          hue="ink"
+          width={4}
+        />
+      )}
+      <Chip
+        x={0.76 * width}
+        y={bankY + 0.28 * size}
+        width={0.33 * width}
+        text={verdictOf(facts)}
+        hue={kept === null ? "warning" : hueOf(kept)}
+        look={outcome ? "solid" : "open"}
+        size={font}
+      />
+    </g>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: ({ facts }) =>
+    `${facts.id} has ${facts.changes.length} view-change messages, and ${facts.changes.filter(({ certificate }) => certificate).length} hold a certificate. ${verdictOf(facts).replace("\n", " ")}.`,
+  Picture,
+} satisfies Drawing<Desk>;

@@ -1,0 +1,114 @@
+/** The banks with their logs, above the roads on which their trucks drive to two cities. */
+import type { Roads } from "../../../protocols/pbft/banks.ts";
+import {
+  At,
+  Bubble,
+  Chip,
+  Crown,
+  Head,
+  hueOf,
+  Person,
+  SCENERY,
+  SURFACE,
+  Text,
+  useEnvironment,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+import { Building, Truck } from "./parts/Building.tsx";
+import { City } from "./parts/City.tsx";
+
+function Picture({ facts: { banks, cities }, width, height }: PictureProps<Roads>) {
+  const { nodeOf, isForChild } = useEnvironment();
+  const isWide = width > 500;
+  const [size, tall, roof, font, scale] = isWide ? [146, 70, 40, 17, 3] : [86, 54, 28, 13, 1.9];
+  const [top, ground] = [roof + 26, height - 2.5 * font];
+  const door = top + tall + 6;
+  const gate = ground - 36 * scale;
+  const xOf = (i: number) => (width * (i + 0.5)) / banks.length;
+  const cityX = (name: string) => width * (cities[0] === name ? 0.36 : 0.83);
+  const isHeist = banks.some(({ gold }) => gold === "Atlantis");
+  return (
+    <g>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.grass }} />
+      <rect width={width} height={door - 20} rx={12} style={{ fill: SCENERY.sky }} />
+      {cities.map((name) => (
+        <ellipse
+          key={name}
+          cx={cityX(name)}
+          cy={ground - 4 * scale}
+          rx={Math.min(0.15 * width, 40 * scale)}
+          ry={14 * scale}
+          style={{ fill: name === "Atlantis" ? SCENERY.water : SCENERY.hill }}
+        />
+      ))}
+      {banks.map(({ id, gold }, i) => {
+        if (gold === null || !cities.includes(gold)) return null;
+        const road = `M${xOf(i)} ${door} V${gate - 22 * scale} Q${xOf(i)} ${gate + 8} ${cityX(gold)} ${ground - 16 * scale}`;
+        return (
+          <g key={id} fill="none">
+            <path d={road} strokeWidth={9 * scale} style={{ stroke: SCENERY.metal }} />
+            <path d={road} strokeWidth={2} strokeDasharray="8 10" style={{ stroke: SURFACE }} />
+          </g>
+        );
+      })}
+      {cities.map((name) => (
+        <At key={name} x={cityX(name)} y={ground}>
+          <City name={name} scale={scale} />
+          <Chip y={font} text={name} hue={hueOf(name)} look="solid" size={font + 2} />
+        </At>
+      ))}
+      {banks.map(({ id, gold, isLiar, isPrimary }, i) => {
+        const hasLeft = gold !== null && cities.includes(gold);
+        return (
+          <g key={id}>
+            <At x={xOf(i)} y={top}>
+              <Building width={size} height={tall} roof={roof} hasHorns={isLiar} />
+              {isForChild ? (
+                <Head id={id} y={-0.45 * roof} size={0.8 * roof} />
+              ) : (
+                <Text y={-0.4 * roof} text={id} size={font + 1} />
+              )}
+              {isPrimary && <Crown y={-roof - 4} size={0.7 * roof} />}
+              {nodeOf(id)?.view.rows?.map(({ text = "", value, pending }, k) => (
+                <Chip
+                  key={k}
+                  y={tall * (0.27 + 0.46 * k)}
+                  text={isWide || text.length < 9 ? text : (value ?? text)}
+                  hue={hueOf(value)}
+                  look={pending ? "open" : "solid"}
+                  size={font}
+                />
+              ))}
+            </At>
+            <At x={xOf(i)} y={hasLeft ? gate - 10 * scale : door + 17 * scale} scale={scale / 2.1}>
+              {isForChild ? (
+                <Head id={id} y={-16} size={36} />
+              ) : (
+                <g transform={hasLeft && cityX(gold) < xOf(i) ? "scale(-1 1)" : undefined}>
+                  <Truck hue={gold === null ? "gray" : hueOf(gold)} />
+                </g>
+              )}
+            </At>
+          </g>
+        );
+      })}
+      {isHeist && (
+        <At x={cityX(cities[1]) - 32 * scale} y={ground - 9 * scale}>
+          <Person id="c1" mood="sad" size={22 * scale} />
+          <Bubble y={-12 * scale} text={"Where’s\nmy gold?"} hue="bad" size={13} />
+        </At>
+      )}
+    </g>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: ({ facts }) =>
+    facts.banks.map(({ id, gold }) => `${id}’s gold is in ${gold ?? "its vault"}.`).join(" "),
+  Picture,
+} satisfies Drawing<Roads>;
