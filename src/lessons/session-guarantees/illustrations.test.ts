@@ -7,7 +7,10 @@ const streetAt = (name: string, seconds: number) =>
 
 test("a server that lacks the token's write is behind", () => {
   expect(streetAt("7-price", 1.8)).toMatchObject({
-    facts: { token: { n1: 2 }, counters: [{}, { seen: { n1: 1 }, isBehind: true }, {}] },
+    facts: {
+      tokens: [{ past: "write", vector: { n1: 2 } }, { past: "read" }],
+      counters: [{}, { seen: { n1: 1 }, isBehind: true }, {}],
+    },
   });
 });
 

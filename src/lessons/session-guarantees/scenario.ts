@@ -28,6 +28,7 @@ import {
 import {
   busyStreet,
   guarantees,
+  hall,
   street,
 } from "../../protocols/session-guarantees/illustrations.ts";
 import { lab } from "./lab.ts";
@@ -158,7 +159,7 @@ export const scenario = lesson({
       blockedBy: sessionFault,
     }),
   ],
-  metrics: [own, vectors, street, staleReads, guarantees, busyStreet],
+  metrics: [own, vectors, street, hall, staleReads, guarantees, busyStreet],
   dashboard: ["vectors"],
   operations: dataOperations,
   presets: definePresets(presetTexts, {

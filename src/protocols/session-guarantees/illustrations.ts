@@ -10,12 +10,13 @@ import {
   type Illustration,
   type NodeId,
   type NodeState,
+  type Tag,
   type VersionVector,
 } from "#sdk";
 import type { SessionRequest } from "./client.ts";
 import { GUARANTEES, needs, type Session } from "./guarantees.ts";
 import { SERVER } from "./invariants.ts";
-import type { Server } from "./state.ts";
+import type { ReplyDetails, Server } from "./state.ts";
 
 const servers = nodeSelectors<Server>(SERVER);
 const clients = nodeSelectors<Session & ClientContext>("client");
@@ -28,10 +29,12 @@ export interface Step {
   readonly f: string;
   readonly key: string;
   readonly value: string;
+  /** The stamp of the write that was made or read. */
+  readonly stamp: Tag | null;
 }
 
 /** The latest request of any client. */
-export interface Visit extends Omit<Step, "value"> {
+export interface Visit extends Omit<Step, "value" | "stamp"> {
   readonly server: NodeId;
   /** The value to write. */
   readonly value: string;
@@ -42,7 +45,9 @@ export interface Visit extends Omit<Step, "value"> {
 export interface Counter {
   readonly id: NodeId;
   readonly seen: VersionVector;
-  readonly copies: Readonly<Record<string, { readonly value: string; readonly number: number }>>;
+  readonly copies: Readonly<
+    Record<string, { readonly value: string; readonly number: number; readonly by: NodeId }>
+  >;
   readonly isBehind: boolean;
 }
 
@@ -51,11 +56,12 @@ type Harm = "backward" | "mismatch" | "lost";
 
 export interface Street {
   readonly counters: readonly Counter[];
-  /** The kinds of operation that a token remembers, under the guarantees that are on. */
-  readonly remembers: readonly string[];
+  /** The visitor's write vector and read vector, if a guarantee that uses them is on. */
+  readonly tokens: readonly { readonly past: "read" | "write"; readonly vector: VersionVector }[];
   readonly visit: Visit | null;
-  /** The visitor's token, latest steps, and what went wrong with the last of them. */
-  readonly token: VersionVector;
+  /** The latest writes of all clients. */
+  readonly writes: readonly Step[];
+  /** The visitor's latest steps, and what went wrong with the last of them. */
   readonly trail: readonly (Step & { readonly isBadRead: boolean })[];
   readonly harm: Harm | null;
 }
@@ -82,7 +88,7 @@ function counterOf(node: NodeState): Counter {
   const { seen = {}, copies = {}, waiting = [] } = servers.contextOrDisk(node);
   const shown = Object.entries(copies).map(
     ([key, { value, stamp }]) =>
-      [key, { value: formatValue(value), number: stamp.counter }] as const,
+      [key, { value: formatValue(value), number: stamp.counter, by: stamp.by }] as const,
   );
   return {
     id: node.spec.id,
@@ -96,66 +102,77 @@ function counterOf(node: NodeState): Counter {
 const tokenOf = (session: Session | null): VersionVector =>
   session ? join(needs(session, "read"), needs(session, "write")) : {};
 
-export const street = defineChecks<Record<never, never>, SessionRequest>().defineMetric<{
-  readonly visit: Visit | null;
-  readonly steps: readonly Step[];
-}>({
-  id: "street",
-  start: () => ({ visit: null, steps: [] }),
-  on: {
-    send: {
-      ClientRequest(state, { operation: { f, key = "day", value }, needs }, { node, peer }) {
-        const step = { client: node, f, key, value: formatValue(value ?? null) };
-        return { ...state, visit: { ...step, server: peer, needs, status: "sent" } };
+/** Defines a picture of the latest visit. */
+const visits = (id: string, picture: Pick<Illustration<Street>, "name" | "title">) =>
+  defineChecks<Record<never, never>, SessionRequest>().defineMetric<{
+    readonly visit: Visit | null;
+    readonly steps: readonly Step[];
+  }>({
+    id,
+    start: () => ({ visit: null, steps: [] }),
+    on: {
+      send: {
+        ClientRequest(state, { operation: { f, key = "day", value }, needs }, { node, peer }) {
+          const step = { client: node, f, key, value: formatValue(value ?? null) };
+          return { ...state, visit: { ...step, server: peer, needs, status: "sent" } };
+        },
+      },
+      deliver: {
+        ClientRequest: (state, _, { peer }) =>
+          state.visit?.client === peer && state.visit.status === "sent"
+            ? { ...state, visit: { ...state.visit, status: "arrived" } }
+            : state,
+      },
+      return({ visit, steps }, { node, data: { operation, outcome, value, data } }) {
+        const { f, key = "day" } = operation;
+        const step = {
+          client: node,
+          server: visit?.client === node ? visit.server : null,
+          f,
+          key,
+          value: formatValue(f === "read" ? value : operation.value),
+          stamp: (data as unknown as ReplyDetails | undefined)?.stamp ?? null,
+        };
+        const isServed = outcome === "ok";
+        return {
+          visit:
+            visit?.client === node ? { ...visit, status: isServed ? "served" : "failed" } : visit,
+          steps: isServed ? [...steps, step].slice(-MAX_STEPS) : steps,
+        };
       },
     },
-    deliver: {
-      ClientRequest: (state, _, { peer }) =>
-        state.visit?.client === peer && state.visit.status === "sent"
-          ? { ...state, visit: { ...state.visit, status: "arrived" } }
-          : state,
-    },
-    return({ visit, steps }, { node, data: { operation, outcome, value } }) {
-      const { f, key = "day" } = operation;
-      const step = {
-        client: node,
-        server: visit?.client === node ? visit.server : null,
-        f,
-        key,
-        value: formatValue(f === "read" ? value : operation.value),
-      };
-      const isServed = outcome === "ok";
+    read: () => [],
+    figure({ visit, steps }, world): Illustration<Street> {
+      const counters = servers.all(world).slice(0, MAX_SERVERS).map(counterOf);
+      const trail = steps.filter(({ client }) => client === visit?.client);
+      const counter = counters.find(({ id }) => id === visit?.server);
+      const active = GUARANTEES.filter(({ id }) => ruleOn(world.settings, id));
+      const session = visit && clients.getContext(world.node(visit.client));
       return {
-        visit:
-          visit?.client === node ? { ...visit, status: isServed ? "served" : "failed" } : visit,
-        steps: isServed ? [...steps, step].slice(-MAX_STEPS) : steps,
+        type: "illustration",
+        ...picture,
+        facts: {
+          counters,
+          tokens: (["write", "read"] as const)
+            .filter((past) => active.some((one) => one.past === past))
+            .map((past) => ({ past, vector: session?.[past] ?? {} })),
+          visit,
+          writes: steps.filter(({ f }) => f === "write"),
+          trail: trail.map((step, i) => ({
+            ...step,
+            isBadRead: step.f === "read" && harmOf(steps, trail.slice(0, i + 1)) !== null,
+          })),
+          harm: visit?.status === "served" ? harmOf(steps, trail, counter) : null,
+        },
       };
     },
-  },
-  read: () => [],
-  figure({ visit, steps }, world): Illustration<Street> {
-    const counters = servers.all(world).slice(0, MAX_SERVERS).map(counterOf);
-    const trail = steps.filter(({ client }) => client === visit?.client);
-    const counter = counters.find(({ id }) => id === visit?.server);
-    const active = GUARANTEES.filter(({ id }) => ruleOn(world.settings, id));
-    return {
-      type: "illustration",
-      name: "session-guarantees/street",
-      title: "When is the party?",
-      facts: {
-        counters,
-        remembers: [...new Set(active.map(({ past }) => past))],
-        visit,
-        token: tokenOf(visit && clients.getContext(world.node(visit.client))),
-        trail: trail.map((step, i) => ({
-          ...step,
-          isBadRead: step.f === "read" && harmOf(steps, trail.slice(0, i + 1)) !== null,
-        })),
-        harm: visit?.status === "served" ? harmOf(steps, trail, counter) : null,
-      },
-    };
-  },
+  });
+
+export const street = visits("street", {
+  name: "session-guarantees/street",
+  title: "When is the party?",
 });
+export const hall = visits("hall", { name: "session-guarantees/hall", title: "At the party hall" });
 
 export interface Customer {
   readonly id: NodeId;

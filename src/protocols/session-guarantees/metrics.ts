@@ -11,7 +11,6 @@ import {
   figureMetric,
   MILLISECOND,
   numberOf,
-  ruleOn,
   type ClientContext,
   type Figure,
   type Illustration,
@@ -23,7 +22,7 @@ import {
   type Micros,
   type Tag,
 } from "#sdk";
-import { READ_YOUR_WRITES, type Session } from "./guarantees.ts";
+import type { Session } from "./guarantees.ts";
 import { SERVER } from "./invariants.ts";
 import { SPREADING } from "./machine.ts";
 import type { Server, ReplyDetails } from "./state.ts";
@@ -89,7 +88,6 @@ export interface Reloads {
   readonly servers: readonly NodeId[];
   readonly reads: number;
   readonly missed: number;
-  readonly usesTokens: boolean;
 }
 
 const MAX_BOOTHS = 5;
@@ -168,7 +166,6 @@ export const own: VisualMetric<Count> = defineChecks().defineMetric<Count>({
         servers: servers.names(world),
         reads,
         missed,
-        usesTokens: ruleOn(world.settings, READ_YOUR_WRITES.id),
       },
     };
   },

@@ -2,6 +2,7 @@
 import {
   Arrow,
   At,
+  Emblem,
   Mark,
   Panel,
   SCENERY,
@@ -9,7 +10,7 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
-import { Cake, Page } from "./parts/Props.tsx";
+import { Cake, ICONS, Page } from "./parts/Props.tsx";
 
 /** The guarantees, row by row. Each problem is a first step, and a second one that goes wrong. */
 const CELLS = [
@@ -17,32 +18,31 @@ const CELLS = [
     name: "Read your writes",
     before: "Sun",
     after: <Page value="Fri" />,
-    story: "I wrote Sun, but saw Fri",
+    story: "My change vanished",
   },
   {
     name: "Monotonic writes",
     before: "Sat",
-    number: 3,
-    after: <Page value="Sun" number={2} />,
-    story: "My old choice won",
+    after: <Page value="Sun" />,
+    story: "My later write lost",
   },
   {
     name: "Monotonic reads",
     before: "Sun",
     after: <Page value="Fri" />,
-    story: "I saw Sun, and then Fri",
+    story: "Time ran backward",
   },
   {
     name: "Writes follow reads",
     before: "Sun",
     after: <Cake value="Sun" />,
-    story: "A cake without its day",
+    story: "Sun cake, Fri party",
   },
 ];
 
 function Picture({ width, height }: PictureProps<object>) {
   const isWide = width > 500;
-  const [left, top, size, scale] = isWide ? [90, 44, 20, 1.6] : [48, 30, 14, 1];
+  const [left, top, size, scale] = isWide ? [90, 44, 20, 1.45] : [48, 30, 14, 1];
   const [across, down] = [(width - left) / 2, (height - top) / 2];
   return (
     <>
@@ -50,26 +50,40 @@ function Picture({ width, height }: PictureProps<object>) {
       {["Before a read", "Before a write"].map((text, i) => (
         <Text key={text} x={left + across * (i + 0.5)} y={top / 2} text={text} size={size} />
       ))}
-      {["What\nI\nwrote", "What\nI\nsaw"].map((text, i) => (
-        <Text key={text} x={left / 2} y={top + down * (i + 0.5)} text={text} size={size} />
+      {(["write", "read"] as const).map((past, i) => (
+        <At key={past} x={left / 2} y={top + down * (i + 0.5)}>
+          <Emblem name={ICONS[past]} y={-1.6 * size} size={2 * size} />
+          <Text y={size} text={i === 0 ? "I\nwrote" : "I\nsaw"} size={size - 1} />
+        </At>
       ))}
-      {CELLS.map(({ name, before, number, after, story }, i) => (
+      {CELLS.map(({ name, before, after, story }, i) => (
         <At
           key={name}
           x={left + across * ((i % 2) + 0.5) - 3}
           y={top + down * (Math.floor(i / 2) + 0.5) - 3}
         >
           <Panel x={3 - across / 2} y={3 - down / 2} width={across - 6} height={down - 6} />
-          <Text y={-0.35 * down} text={name} hue="blue" size={size} weight={800} />
-          <At scale={scale}>
-            <At x={-42}>
-              <Page value={before} number={number} />
+          <Text y={-0.38 * down} text={name} hue="blue" size={size} weight={800} />
+          <At y={-0.04 * down} scale={scale}>
+            <At x={isWide && i === 3 ? -62 : -42}>
+              <Page value={before} />
+              <Text y={34} text={i < 2 ? "wrote" : "saw"} size={13} />
             </At>
-            <Arrow from={[-14, 0]} to={[14, 0]} />
-            <At x={42}>{after}</At>
-            <Mark kind="cross" x={65} y={-22} size={16} />
+            <At x={isWide && i === 3 ? -20 : 0}>
+              <Arrow from={[-14, 0]} to={[14, 0]} />
+              <At x={42}>
+                {after}
+                <Text y={34} text={i % 2 ? "wrote" : "saw"} size={13} />
+              </At>
+              {isWide && i === 3 && (
+                <At x={89}>
+                  <Page value="Fri" />
+                </At>
+              )}
+              <Mark kind="cross" x={isWide && i === 3 ? 106 : 65} y={-22} size={16} />
+            </At>
           </At>
-          <Text y={0.34 * down} text={story} size={isWide ? 17 : 13} />
+          <Text y={0.39 * down} text={story} size={isWide ? 17 : 13} />
         </At>
       ))}
     </>

@@ -20,11 +20,7 @@ const PER_ROW = 10;
 /** The room for the handle at the end of the street. */
 const MARGIN = 26;
 
-function Picture({
-  facts: { servers, reads, missed, usesTokens },
-  width,
-  height,
-}: PictureProps<Reloads>) {
+function Picture({ facts: { servers, reads, missed }, width, height }: PictureProps<Reloads>) {
   const isWide = width > 500;
   const n = servers.length;
   const [boothY, ground, row, size] = isWide ? [104, 176, 72, 18] : [72, 126, 48, 13];
@@ -57,7 +53,10 @@ function Picture({
         />
       ))}
       {servers.map((id, i) => {
-        const day = i === 0 ? { value: "Sun", number: 2 } : { value: "Fri", number: 1 };
+        const day = {
+          by: servers[0]!,
+          ...(i === 0 ? { value: "Sun", number: 2 } : { value: "Fri", number: 1 }),
+        };
         return (
           <At key={id} x={xOf(i)} y={boothY} scale={scale}>
             <Booth
@@ -95,9 +94,10 @@ function Picture({
       <Chip
         x={width / 2}
         y={height - 2.4 * size}
-        text={`${usesTokens ? "With tokens, " : ""}${missed} of ${reads} reloads missed it (${Math.round((100 * missed) / reads)}%)`}
+        text={`${missed} of ${reads} reloads missed it (${Math.round((100 * missed) / reads)}%)`}
         hue={missed > 0 ? "bad" : "good"}
         look="solid"
+        width={isWide ? 420 : 260}
         size={isWide ? 22 : size}
       />
     </>

@@ -10,6 +10,7 @@ import {
   At,
   Bubble,
   Chip,
+  Emblem,
   hueOf,
   Link,
   Mark,
@@ -26,10 +27,10 @@ import {
 import { Booth, BOOTH } from "./parts/Booth.tsx";
 import { Busy } from "./parts/Busy.tsx";
 import { Choices, CHOICES } from "./parts/Choices.tsx";
-import { Ticket, Vector } from "./parts/Props.tsx";
+import { ICONS, Ticket, useWriteName, Vector } from "./parts/Props.tsx";
 
-const WIDE = { boothY: 172, scale: 1.5, arc: 54, personY: 362, person: 80, size: 17 };
-const NARROW = { boothY: 112, scale: 1, arc: 33, personY: 252, person: 58, size: 13 };
+const WIDE = { boothY: 172, scale: 1.5, arc: 54, personY: 371, person: 72, size: 17 };
+const NARROW = { boothY: 112, scale: 1, arc: 33, personY: 257, person: 56, size: 13 };
 const CURB = 40;
 
 const labelOf = ({ f, key, value, server }: Step) =>
@@ -109,7 +110,9 @@ function OneVisit({ facts, width, height, messages, deciding }: PictureProps<Str
   const { nodeOf, isForChild } = useEnvironment();
   const layout = width > 500 ? WIDE : NARROW;
   const { boothY, scale, arc, personY, person, size } = layout;
-  const { counters, token } = facts;
+  const { counters, writes } = facts;
+  const isWide = width > 500;
+  const nameWrite = useWriteName();
   const ids = counters.map(({ id }) => id);
   const xOf = (id: string) => (width * (ids.indexOf(id) + 0.5)) / ids.length;
   const [roof, ground] = [boothY + scale * BOOTH.top, boothY + scale * BOOTH.bottom];
@@ -132,16 +135,30 @@ function OneVisit({ facts, width, height, messages, deciding }: PictureProps<Str
         .filter(([id, needed]) => (seen[id] ?? 0) < needed)
         .map(([id]) => [id, "warning"]),
     );
-  const tokenName = facts.remembers.length === 1 ? `token:\n${facts.remembers[0]} vector` : "token";
+  // A child has one ticket, which is the first one that has anything on it.
+  const tokens = facts.tokens
+    .filter(({ vector }) => Object.keys(vector).length > 0)
+    .slice(0, isForChild ? 1 : 2);
   const isSaved = visit?.f === "write" && visit.status === "served";
   const reaction = visit && reactionOf(facts, visit, nodeOf(visit.client)?.annotation === "stale");
   const isOnRight = visit && xOf(visit.server) > width / 2;
   const inward = isOnRight ? -1 : 1;
-  const hasToken = Object.keys(token).length > 0;
+  /** Returns the colors of a token's entries that the request depends on. */
+  const huesOn = (vector: Counter["seen"]): Record<string, Hue> =>
+    Object.fromEntries(
+      Object.entries(hues).filter(([id]) => !isSaved && vector[id] === visit?.needs[id]),
+    );
+  /** Adds its write's name to a part of a message's label, such as “day Sun.” */
+  const named = (part: string): string => {
+    const stamp = writes.findLast(({ key, value }) => part === `${key} ${value}`)?.stamp;
+    return stamp
+      ? `${part.replace(/^day |(?<=^cake) .*/, "")} ${nameWrite(stamp.by, stamp.counter)}`
+      : part;
+  };
   // Only the servers that have something to tell answer, so an old question would mislead.
-  const calls = messages.filter(
-    ({ fate, value }) => fate === "flying" || (value !== undefined && !deciding),
-  );
+  const calls = messages
+    .filter(({ fate, value }) => fate === "flying" || (value !== undefined && !deciding))
+    .map((one) => ({ ...one, label: one.label.split(", ").map(named).join(", ") }));
 
   return (
     <>
@@ -156,12 +173,22 @@ function OneVisit({ facts, width, height, messages, deciding }: PictureProps<Str
         d={`M0 ${height - CURB} H${width} V${height - 12} q0 12 -12 12 H12 q-12 0 -12 -12 Z`}
         style={{ fill: SCENERY.stone }}
       />
+      {isWide &&
+        Array.from({ length: ids.length - 1 }, (_, i) => (
+          <Emblem
+            key={i}
+            name="deciduous-tree"
+            x={(width * (i + 1)) / ids.length}
+            y={ground - 40}
+            size={66}
+          />
+        ))}
       {counters.map((counter) => {
         const isHidden = deciding !== null && deciding !== counter.id;
         return (
           <At key={counter.id} x={xOf(counter.id)} y={boothY} scale={scale}>
             <Booth counter={counter} isHidden={isHidden}>
-              {facts.remembers.length > 0 && (
+              {facts.tokens.length > 0 && (
                 <Vector
                   ids={ids}
                   vector={isHidden ? null : counter.seen}
@@ -198,31 +225,35 @@ function OneVisit({ facts, width, height, messages, deciding }: PictureProps<Str
         <>
           <Choices
             booth={[xOf(visit.server), boothY]}
-            bench={width > 500 ? [240, 320] : [58, 201]}
-            exit={width > 500 ? [78, 320] : [58, 260]}
-            scale={width > 500 ? 1.3 : 1}
+            bench={isWide ? [648, 372] : [58, 201]}
+            exit={isWide ? [230, 372] : [58, 260]}
+            scale={scale}
           />
           <At key={visit.client} x={xOf(visit.server)}>
-            {hasToken && (
-              <At y={ground + 22 * scale} scale={scale}>
-                <Ticket />
-                <Vector ids={ids} vector={token} hues={isSaved ? {} : hues} />
-                <Text
-                  x={63 * inward}
-                  text={isForChild ? "ticket" : tokenName}
-                  anchor={isOnRight ? "end" : "start"}
-                  size={13}
-                />
-                {checked.length > 0 && !isSaved && (
-                  <Mark
-                    x={-52 * inward}
-                    y={-18}
-                    size={16}
-                    kind={Object.values(hues).includes("warning") ? "waiting" : "check"}
+            {tokens.map(({ past, vector }, i) => {
+              const own = Object.values(huesOn(vector));
+              return (
+                <At key={past} y={ground + (15 + 25 * i) * scale} scale={scale}>
+                  <Ticket isRead={past === "read" && !isForChild} />
+                  <Vector ids={ids} vector={vector} hues={huesOn(vector)} />
+                  <Emblem name={ICONS[past]} x={71 * inward} size={19} />
+                  <Text
+                    x={84 * inward}
+                    text={isForChild ? "ticket" : isWide ? `${past} vector` : past}
+                    anchor={isOnRight ? "end" : "start"}
+                    size={13}
                   />
-                )}
-              </At>
-            )}
+                  {own.length > 0 && (
+                    <Mark
+                      x={(isWide ? -66 : -54) * inward}
+                      y={isWide ? 0 : -13}
+                      size={14}
+                      kind={own.includes("warning") ? "waiting" : "check"}
+                    />
+                  )}
+                </At>
+              );
+            })}
             <Bubble
               x={0.42 * person * inward}
               y={personY}

@@ -86,7 +86,7 @@ export function Booth({
         })
       ) : (
         <At x={cake ? -26 : 0} y={5} opacity={isDown ? 0.6 : 1}>
-          <Page value={day?.value ?? "?"} number={day?.number} />
+          <Page value="?" {...day} />
         </At>
       )}
       {cake && !hasList && (

@@ -12,6 +12,7 @@ interface ChoicesProps {
   readonly booth: Point;
   readonly bench: Point;
   readonly exit: Point;
+  /** The scale of the booth. */
   readonly scale: number;
 }
 
@@ -21,7 +22,7 @@ export function Choices({ booth, bench, exit, scale }: ChoicesProps) {
     const isWindow = AT_WINDOW.includes(label);
     const [x, y] = isWindow ? booth : label === WAIT ? bench : exit;
     return (
-      <At key={label} x={x} y={y} scale={scale}>
+      <At key={label} x={x} y={y} scale={isWindow ? scale : 1}>
         <Clickable
           subject={{ type: "choice", label }}
           {...(isWindow

@@ -15,12 +15,24 @@ import {
 
 interface Dated {
   readonly value: string;
-  /** The number of the write. */
-  readonly number?: number | undefined;
+  /** The number of the write, and the server that gave it that number. */
+  readonly number?: number;
+  readonly by?: string;
 }
 
+/** Returns a function that names a write, such as A2. A child sees only its number. */
+export function useWriteName(): (by: string | undefined, number: number) => string {
+  const { isForChild, nameOf } = useEnvironment();
+  return (by, number) =>
+    `${isForChild || by === undefined || number > 99 ? "#" : nameOf(by)}${number}`;
+}
+
+/** The emblems of the write vector and the read vector. */
+export const ICONS = { write: "fountain-pen", read: "eyes" };
+
 /** Draws a page of a calendar, 46 units square, with the write's number at the top. */
-export function Page({ value, number }: Dated) {
+export function Page({ value, number, by }: Dated) {
+  const nameWrite = useWriteName();
   const hue = value === "?" ? "gray" : hueOf(value);
   return (
     <>
@@ -29,14 +41,17 @@ export function Page({ value, number }: Dated) {
         <path d="M-23 -6 V-19 q0 -4 4 -4 H19 q4 0 4 4 V-6 Z" style={{ fill: shade(hue) }} />
         <path d="M-16 -26 v7 M16 -26 v7" strokeWidth={2.4} />
       </g>
-      {number !== undefined && <Text y={-14} text={`#${number}`} size={13} fill={SURFACE} />}
+      {number !== undefined && (
+        <Text y={-14} text={nameWrite(by, number)} size={13} fill={SURFACE} />
+      )}
       <Text y={9} text={value} size={value.length > 3 ? 13 : 17} weight={800} />
     </>
   );
 }
 
 /** Draws a cake with its delivery day on its side. */
-export function Cake({ value, number }: Dated) {
+export function Cake({ value, number, by }: Dated) {
+  const nameWrite = useWriteName();
   return (
     <>
       <g strokeWidth={1.3} style={{ stroke: EDGE }}>
@@ -57,19 +72,19 @@ export function Cake({ value, number }: Dated) {
         ))}
         <path d="M-23 23 h46" strokeWidth={2.4} />
       </g>
-      {number !== undefined && <Text y={-16} text={`#${number}`} size={13} />}
+      {number !== undefined && <Text y={-16} text={nameWrite(by, number)} size={13} />}
       <Text y={13} text={value} size={13} />
     </>
   );
 }
 
 /** Draws the ticket that a session's vector is written on. */
-export function Ticket() {
+export function Ticket({ isRead = false }: { readonly isRead?: boolean }) {
   return (
     <path
-      d="M-58 -15 H58 v10 a5 5 0 0 0 0 10 v10 H-58 v-10 a5 5 0 0 0 0 -10 Z"
+      d="M-58 -12 H58 v8 a4 4 0 0 0 0 8 v8 H-58 v-8 a4 4 0 0 0 0 -8 Z"
       strokeWidth={1.3}
-      style={{ fill: SCENERY.sun, stroke: EDGE }}
+      style={{ fill: isRead ? tint("cyan", 0.55) : SCENERY.sun, stroke: EDGE }}
     />
   );
 }
@@ -86,7 +101,7 @@ const VECTOR_WIDTH = 102;
 
 /** Draws a cell for each server, so that a token lines up under a version vector. A child sees the highest number. */
 export function Vector({ ids, vector, hues }: VectorProps) {
-  const { isForChild } = useEnvironment();
+  const { isForChild, nameOf } = useEnvironment();
   const cells = isForChild
     ? [
         {
@@ -97,7 +112,7 @@ export function Vector({ ids, vector, hues }: VectorProps) {
       ]
     : ids.map((id) => ({
         // Three digits leave no room for the server's name.
-        text: `${(vector?.[id] ?? 0) > 99 ? "" : `${id} `}${vector ? (vector[id] ?? 0) : "?"}`,
+        text: `${(vector?.[id] ?? 0) > 99 ? "" : nameOf(id)}${vector ? (vector[id] ?? 0) : "?"}`,
         hue: hues[id],
         isSet: Boolean(vector?.[id]),
       }));
