@@ -4,8 +4,10 @@ import { scenario } from "./scenario.ts";
 
 test("the cake's update lists Sun as a dependency", () => {
   expect(figureOf(play(scenario, "4-cake.txt", 1.65), "party")).toMatchObject({
-    title: "Consistency model: Causal",
-    facts: { updates: [{}, { value: "Sun", number: 2 }, { value: "Cake", saw: { n1: 2 } }] },
+    facts: {
+      model: "Causal",
+      updates: [{}, { value: "Sun", number: 2 }, { value: "Cake", saw: { n1: 2 } }],
+    },
   });
 });
 

@@ -7,9 +7,13 @@ import {
   type Illustration,
   type Micros,
   type NodeId,
+  type Tag,
   type VersionVector,
 } from "#sdk";
-import type { CausalUpdate } from "../../protocols/consistency-models/messages.ts";
+import type {
+  CausalUpdate,
+  Update as Gossip,
+} from "../../protocols/consistency-models/messages.ts";
 import { afterCall, afterReturn, NO_REQUESTS, type Request, type Requests } from "./requests.ts";
 
 /** A write of the causal store, with its dependencies. */
@@ -24,6 +28,10 @@ export interface Party {
   readonly replicas: readonly NodeId[];
   readonly requests: readonly Request[];
   readonly updates: readonly Update[];
+  /** The name of the model, such as Causal. The lab’s picture has none. */
+  readonly model?: string;
+  /** The last two writes of the eventual store, with their timestamps. */
+  readonly stamped?: readonly (Tag & { readonly value: string })[];
   /** The average delay between replicas, if the picture shows it as the length of their link. */
   readonly delay?: Micros;
   /** In the lab, guests speak as they do on the canvas, because their reactions assume a short script. */
@@ -32,16 +40,28 @@ export interface Party {
 
 const MAX_UPDATES = 12;
 
+const RULES: Record<string, string> = {
+  Linearizable: "reads and writes go through A",
+  Sequential: "only writes go through A",
+  Causal: "no sequencer, but causes come first",
+  Eventual: "no sequencer, and nothing waits",
+};
+
 function partyOf(id: string, replicas: readonly NodeId[], hasDelay = false) {
-  return defineChecks<Record<never, never>, CausalUpdate>().defineMetric<
-    Requests & Pick<Party, "updates">
+  return defineChecks<Record<never, never>, CausalUpdate | Gossip>().defineMetric<
+    Requests & Required<Pick<Party, "updates" | "stamped">>
   >({
     id,
-    start: () => ({ ...NO_REQUESTS, updates: [] }),
+    start: () => ({ ...NO_REQUESTS, updates: [], stamped: [] }),
     on: {
       call: afterCall,
       return: afterReturn,
       send: {
+        Update(state, { copy }) {
+          const value = formatValue(copy.value);
+          if (state.stamped.some((one) => one.value === value)) return state;
+          return { ...state, stamped: [...state.stamped, { ...copy.stamp, value }].slice(-2) };
+        },
         CausalUpdate(state, { origin, number, saw, value }) {
           if (state.updates.some((one) => one.origin === origin && one.number === number))
             return state;
@@ -51,16 +71,19 @@ function partyOf(id: string, replicas: readonly NodeId[], hasDelay = false) {
       },
     },
     read: () => [],
-    figure({ requests, updates }, { settings }): Illustration<Party> {
+    figure({ requests, updates, stamped }, { settings }): Illustration<Party> {
       const store = settings.parameters["store"]!.replace("strong", "linearizable");
+      const model = `${store[0]!.toUpperCase()}${store.slice(1)}`;
       return {
         type: "illustration",
         name: "consistency-models/party",
-        title: `Consistency model: ${store[0]!.toUpperCase()}${store.slice(1)}`,
+        title: `${model}: ${RULES[model] ?? "no guarantees"}`,
         facts: {
           replicas,
           requests,
           updates,
+          model,
+          stamped,
           ...(hasDelay && { delay: numberOf(settings.parameters["delay"]) }),
         },
       };

@@ -12,10 +12,13 @@ import {
   SURFACE,
   Text,
   tint,
+  Token,
+  useEnvironment,
   type Drawing,
   type PictureProps,
   type Point,
 } from "../kit/index.ts";
+import { Builder, choiceAfter } from "./parts/Builder.tsx";
 import { explain, isMovedUp } from "./parts/explain.ts";
 
 const VERDICTS = {
@@ -63,11 +66,17 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Requ
   const replyTo = ({ client }: Request) =>
     messages.find(({ to, fate }) => to === client && fate === "flying")?.label ?? null;
   const shown = facts.requests.filter(isShown);
-  const clients = [...new Set(shown.map(({ client }) => client))].toSorted();
+  // Carol is in every history, so her lane is there before she sends anything.
+  const active = new Set(shown.map(({ client }) => client));
+  const clients = [...(active.size === 1 ? active.add("c3") : active)].toSorted();
+  const { isOffered } = useEnvironment();
+  const writes = shown.filter(({ f }) => f === "write");
+  const places = writes.map(choiceAfter);
+  const isBuilding = isTall && places.some(isOffered);
   const { kind, steps: all } = explain(facts.requests);
   const steps = deciding ? [] : all.filter(isShown);
 
-  const [left, right] = [isLarge ? 100 : 54, width - 8];
+  const [left, right] = [isLarge ? 100 : 54, width - 14];
   const top = isTall ? 30 : 2;
   const floor = isTall ? height * 0.7 : height - 24;
   const track = (floor - top) / Math.max(1, clients.length);
@@ -108,7 +117,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Requ
           )}
         </g>
       ))}
-      {isTall && order.length > 0 && (
+      {isTall && (order.length > 0 || isBuilding) && (
         <>
           <rect
             y={floor + 8}
@@ -117,17 +126,31 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Requ
             style={{ fill: SCENERY.sand }}
           />
           <Text x={left / 2} y={slotOf(0)[1]} text={"One\ncopy"} size={size} />
+          {isBuilding && (
+            <g transform={`translate(0 ${slotOf(0)[1]})`}>
+              <Builder {...{ writes, left, right, size }} />
+            </g>
+          )}
           {order.map((step, i) => {
+            // A line that would pass behind another client's bar is left out, unless it shows a move.
+            const isBlocked = shown.some(
+              (one) =>
+                yOf(one.client) > yOf(step.client) &&
+                xOf(one.from) < points[i]! &&
+                points[i]! < xOf(one.to),
+            );
             const isMoved = isMovedUp(step, order);
             const [x, y] = slotOf(i);
             return (
               <g key={step.from}>
-                <path
-                  d={`M${points[i]} ${yOf(step.client)} V${kind === "linearizable" ? floor : yOf(step.client) + bar / 2} L${x} ${y - size - 4}`}
-                  strokeWidth={isMoved ? 5 : 2}
-                  strokeDasharray={isMoved ? undefined : "2 6"}
-                  style={{ fill: "none", stroke: color(isMoved ? "warning" : hueFor(step)) }}
-                />
+                {(isMoved || !isBlocked) && (
+                  <path
+                    d={`M${points[i]} ${yOf(step.client)} V${floor - 6} L${x} ${y - size - 4}`}
+                    strokeWidth={isMoved ? 5 : 2}
+                    strokeDasharray={isMoved ? undefined : "2 6"}
+                    style={{ fill: "none", stroke: color(hueFor(step)) }}
+                  />
+                )}
                 <Chip
                   x={x}
                   y={y}
@@ -149,7 +172,14 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Requ
         const text =
           fitsOneLine || bar > 32 ? labelOf(one, fitsOneLine ? " " : "\n") : (one.value ?? "?");
         return (
-          <g key={one.from}>
+          <Token
+            key={one.from}
+            choices={one.to === null ? places : []}
+            x={x - length / 2 - 3}
+            y={y - bar / 2 - 3}
+            width={length + 6}
+            height={bar + 6}
+          >
             <rect
               x={x - length / 2}
               y={y - bar / 2}
@@ -164,7 +194,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Requ
               }}
             />
             {track > 14 && <Text x={x} y={y - 1} text={text} size={size} />}
-          </g>
+          </Token>
         );
       })}
       {kind === "linearizable" &&

@@ -12,7 +12,7 @@ import {
   type PictureProps,
   type Point,
 } from "../kit/index.ts";
-import { Dish, Page, Van } from "./parts/Props.tsx";
+import { Dish, MODEL_HUES, Page, Van } from "./parts/Props.tsx";
 
 const SURPRISES = {
   "no surprises": <Mark kind="check" size={34} />,
@@ -56,7 +56,7 @@ function Picture({ width, height }: PictureProps<object>) {
   const tall = isWide ? 108 : 80;
   const topOf = ({ at, row }: (typeof MODELS)[number]): Point => [
     at * width,
-    16 + (row * (height - tall - 22)) / 2,
+    (isWide ? 28 : 18) + (row * (height - tall - (isWide ? 42 : 26))) / 2,
   ];
   return (
     <>
@@ -76,12 +76,17 @@ function Picture({ width, height }: PictureProps<object>) {
       })}
       {MODELS.map((model) => {
         const [x, y] = topOf(model);
-        const step = isWide ? 110 : 57;
-        const across = Math.max(step * model.allows.length + 8, 116);
+        const step = isWide ? 106 : 57;
+        const across = Math.max(step * model.allows.length + (isWide ? 14 : 8), isWide ? 170 : 116);
         return (
           <At key={model.name} x={x} y={y}>
             <Panel x={-across / 2} y={0} width={across} height={tall} />
-            <Chip text={model.name} hue="blue" look="solid" size={isWide ? 18 : 14} />
+            <Chip
+              text={model.name}
+              hue={MODEL_HUES[model.name]}
+              look="solid"
+              size={isWide ? 18 : 14}
+            />
             {model.allows.map((surprise, i) => (
               <At key={surprise} x={step * (i - (model.allows.length - 1) / 2)}>
                 {isWide ? (
@@ -92,7 +97,7 @@ function Picture({ width, height }: PictureProps<object>) {
                 <Text
                   y={tall - (isWide ? 16 : 22)}
                   text={surprise}
-                  size={isWide ? 15 : 13}
+                  size={isWide ? 14 : 13}
                   max={step}
                 />
               </At>

@@ -21,11 +21,12 @@ import {
   Token,
   useEnvironment,
   type Drawing,
+  type Hue,
   type PictureProps,
   type Point,
   type Traveler,
 } from "../kit/index.ts";
-import { Van, Wall } from "./parts/Props.tsx";
+import { MODEL_HUES, Van, Wall } from "./parts/Props.tsx";
 import { driversIn, reactionOf } from "./parts/reaction.ts";
 import { Sign, SIGN } from "./parts/Sign.tsx";
 
@@ -80,11 +81,21 @@ function causesOf({ updates }: Party, label: string): string {
     .join(", ");
 }
 
-/** Draws the sky, the lawn, and a string of flags. */
-function Park({ width, height, horizon }: Record<"width" | "height" | "horizon", number>) {
+/** Draws the sky, the lawn, and a string of flags, in the model’s color if there is one. */
+function Park({
+  width,
+  height,
+  horizon,
+  hue,
+}: Record<"width" | "height" | "horizon", number> & { hue: Hue | undefined }) {
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <rect
+        width={width}
+        height={height}
+        rx={12}
+        style={{ fill: hue ? tint(hue, 0.14) : SCENERY.sky }}
+      />
       <path
         d={`M0 ${horizon} q${width / 4} -50 ${width / 2} -14 t${width / 2} -10 v60 H0 Z`}
         style={{ fill: SCENERY.hill }}
@@ -100,7 +111,7 @@ function Park({ width, height, horizon }: Record<"width" | "height" | "horizon",
         <path
           key={i}
           d={`M${30 * i + 6} 0 h20 l-10 14 Z`}
-          style={{ fill: tint(FLAGS[i % FLAGS.length]!, 0.45) }}
+          style={{ fill: tint(hue ?? FLAGS[i % FLAGS.length]!, i % 2 ? 0.45 : 0.75) }}
         />
       ))}
     </>
@@ -109,7 +120,7 @@ function Park({ width, height, horizon }: Record<"width" | "height" | "horizon",
 
 function Picture({ facts, width, height, messages, deciding }: PictureProps<Party>) {
   const { nodeOf, isForChild, isCut, measure } = useEnvironment();
-  const { replicas, requests, delay, isLab } = facts;
+  const { replicas, requests, delay, isLab, model = "", stamped = [] } = facts;
   const { inset, signY, scale, arc, guestY, guest, size } = {
     ...LAYOUTS[height as keyof typeof LAYOUTS],
     // On a phone, the lab's speech bubbles need a third line.
@@ -120,8 +131,6 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
   const xOf = (id: string) => width / 2 + sideOf(id) * (width / 2 - inset);
   const isVan = requests.some(({ key }) => key === "bob");
   const drivers = driversIn(requests);
-  const isStranded =
-    requests.filter(({ f, value }) => f === "read" && value === "Yes").length === 2;
   const news = messages.filter(
     ({ label, from, to, fate }) =>
       !label.startsWith("ack") &&
@@ -149,10 +158,18 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
   const route = (a: string, b: string, from: Point, to: Point, bend: number) => {
     const isOnRoute = (one: Traveler) => [a, b].every((id) => one.from === id || one.to === id);
     const own = news.filter(isOnRoute);
-    const flying = own.filter(({ fate }) => fate === "flying");
+    const isLocal = b === guestOf(a);
+    // A resent copy of a write that has already arrived would suggest that it's still missing.
+    const isRepeat = ({ label, to }: Traveler) =>
+      !isLab &&
+      !isLocal &&
+      own.some(
+        (one) =>
+          one.fate === "arrived" && one.to === to && one.label === label && one.value !== undefined,
+      );
+    const flying = own.filter((one) => one.fate === "flying" && !isRepeat(one));
     if (isLab)
       return <Link key={a + b} {...{ a, b, from, to, bend }} messages={flying} hasLabel={false} />;
-    const isLocal = b === guestOf(a);
     const ended = own.filter(({ fate }) => fate === "lost" || (fate === "arrived" && !isLocal));
     // A resent copy of a write would only repeat the first.
     const notes = flying.filter(
@@ -177,10 +194,19 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
         />
         {landed.map((one, i) => {
           const isForward = one.from === a;
-          const t = i > 0 && landed[0]!.from === one.from ? 0.44 : 0.86;
-          const [x, y] = along(from, to, isForward ? t : 1 - t, bend);
-          const text = isForward ? `${labelOf(one)} › ✓` : `✓ ‹ ${labelOf(one)}`;
-          return <Chip key={one.id} {...{ x, y, text, size }} hue={hueFor(one)} />;
+          const isStacked = i > 0 && landed[0]!.from === one.from;
+          const [x, y] = along(from, to, isForward ? 0.86 : 0.14, bend);
+          const causes = causesOf(facts, one.label);
+          const label = isForward ? `${labelOf(one)} › ✓` : `✓ ‹ ${labelOf(one)}`;
+          const text = causes ? `${label}\nafter ${causes}` : label;
+          return (
+            <Chip
+              key={one.id}
+              {...{ x, text, size }}
+              y={isStacked ? y - (causes ? 3.1 : 1.9) * size : y}
+              hue={hueFor(one)}
+            />
+          );
         })}
         {notes.map((one) => {
           const isForward = one.from === a;
@@ -205,7 +231,13 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
             <At
               key={one.id}
               x={x}
-              y={y - lift + (isCrossing ? (isForward ? -1.3 : 1.3) * size : 0)}
+              y={
+                y -
+                lift +
+                (isCrossing
+                  ? ((isForward ? -1.3 : 1.3) + (replicas.length === 2 && arc > 0 ? 1 : 0)) * size
+                  : 0)
+              }
             >
               {isForChild && !isLocal && (
                 <path
@@ -237,7 +269,46 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
   const guests = replicas.filter((id) => !isVan || id !== "n1");
   return (
     <>
-      <Park width={width} height={height} horizon={signY + halfHeight - 6} />
+      <Park
+        width={width}
+        height={height}
+        horizon={signY + halfHeight - 6}
+        hue={MODEL_HUES[model]}
+      />
+      {model && !isForChild && height === 450 && (
+        <>
+          <path d="M30 0 v26 M122 0 v26" strokeWidth={2} style={{ stroke: EDGE }} />
+          <Chip
+            x={76}
+            y={38}
+            width={128}
+            text={model}
+            hue={MODEL_HUES[model]}
+            look="solid"
+            size={18}
+          />
+        </>
+      )}
+      {arc === 0 &&
+        stamped.map(({ value, counter, by }, i) => (
+          <Chip
+            key={value}
+            x={width / 2}
+            y={signY + 26 + 26 * i}
+            text={`${value}: time ${counter}, ${by}`}
+            hue={hueOf(value)}
+            size={13}
+          />
+        ))}
+      {delay !== undefined && height === 190 && nodeOf("c3")?.annotation === "stale" && (
+        <Chip
+          x={xOf("n3")}
+          y={height - 16}
+          text="Sun came after her read"
+          hue="warning"
+          size={13}
+        />
+      )}
       {replicas.map((id) => (
         <At key={id} x={xOf(id)} y={signY} scale={scale}>
           {clickable(
@@ -287,7 +358,6 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
               />
             ))}
           </Van>
-          {isStranded && <Chip y={-42} text="No driver!" hue="warning" look="solid" size={13} />}
           {drivers.length > 1 && (
             <Chip y={-42} text="Two drivers!" hue="bad" look="solid" size={13} />
           )}

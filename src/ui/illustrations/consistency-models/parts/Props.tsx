@@ -1,6 +1,14 @@
 /** The party's props: a calendar page, a dish, the van, and a wall. */
 import type { ReactNode } from "react";
-import { color, EDGE, hueOf, SCENERY, SURFACE, Text, tint } from "../../kit/index.ts";
+import { color, EDGE, hueOf, SCENERY, SURFACE, Text, tint, type Hue } from "../../kit/index.ts";
+
+/** Each model's color, which its park and its place on the ladder share. */
+export const MODEL_HUES: Record<string, Hue> = {
+  Linearizable: "blue",
+  Sequential: "purple",
+  Causal: "cyan",
+  Eventual: "orange",
+};
 
 /** Draws a page of a tear-off calendar, 44 units wide. */
 export function Page({ day }: { readonly day: string }) {

@@ -59,7 +59,9 @@ export function reactionOf(
     if (!hasExisted(requests, value!, food))
       return { text: `${food} on ${value}?\nNo such plan!`, ...HURT };
     const plan = `${value}, ${food === NOTHING ? "no food" : food}`;
-    return isStale ? { text: `${plan}\n(stale)`, ...BEHIND } : { text: plan, mood: "neutral" };
+    return isStale
+      ? { text: `${plan}\n(old plan)`, mood: "neutral" }
+      : { text: `${plan}!`, ...FINE };
   }
   const wanted = own.findLast((one) => one.f === "write" && one.key === "x")?.value;
   if (wanted && wanted !== value) return { text: `${value}? But I said ${wanted}!`, ...HURT };
