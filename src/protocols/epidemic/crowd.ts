@@ -11,7 +11,7 @@ import {
 } from "#sdk";
 import { isNewer, isSame, RUMOR, type EpidemicMessage, type News } from "./messages.ts";
 import { configIn, isInfective, newsOf, newsOnDisk } from "./selectors.ts";
-import { ANTI_ENTROPY, limitIn, type EpidemicContext } from "./state.ts";
+import { ANTI_ENTROPY, limitIn, modeIn, type Mode } from "./state.ts";
 import { valueOf, type logEvents } from "./text.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents>();
@@ -31,8 +31,6 @@ export interface Fan {
   readonly id: NodeId;
   readonly news: Announcement | null;
   readonly state: "susceptible" | "infective" | "removed" | "down";
-  /** The number of wasted messages in a row. */
-  readonly wasted: number;
 }
 
 export interface Audience {
@@ -48,14 +46,19 @@ export interface Call {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly round: number;
-  readonly result: "news" | "repair" | "wasted" | "lost" | "asked";
+  /** An `empty` call is a comparison between two fans who both lack the update. */
+  readonly result: "news" | "repair" | "wasted" | "lost" | "asked" | "empty";
   readonly city: string | null;
+  readonly news: Announcement | null;
 }
 
 export interface Crowd extends Audience {
   readonly calls: readonly Call[];
-  /** Which calls to draw: this round's, every one that brought news, or this round's calls to and from `focus`. */
-  readonly view: "round" | "trail" | "focus";
+  /**
+   * Which calls to draw: this round's, every one that brought news, or this round's calls to and from `focus`. The
+   * `start` view is a trail without technical terms, and `source` is the call that gave `focus` its update.
+   */
+  readonly view: "round" | "trail" | "focus" | "start" | "source";
   readonly focus: NodeId | null;
   /** When round 0 starts, and how long a round lasts. */
   readonly start: Micros;
@@ -73,13 +76,11 @@ function audienceIn({ nodes, settings }: World): Audience {
   const fans = nodes.map((node): Fan => {
     const isDown = node.status === "crashed";
     const news = isDown ? newsOnDisk(node) : newsOf(node.state);
-    const member = (node.state as { readonly context: EpidemicContext } | undefined)?.context;
     const running = !news ? "susceptible" : isInfective(node.state) ? "infective" : "removed";
     return {
       id: node.spec.id,
       news: news && { city: valueOf(news), written: news.at },
       state: isDown ? "down" : running,
-      wasted: !member || member.informedPeer ? 0 : member.contacts,
     };
   });
   const times = fans.flatMap(({ news }) => news?.written ?? []);
@@ -101,13 +102,16 @@ const recorder: Omit<VisualMetric<readonly Call[]>, "id" | "figure"> = {
     const ended = events.flatMap(({ type, data, node, peer }): Call[] => {
       if (type !== "deliver" && type !== "drop") return [];
       const { type: kind, news } = data.message as EpidemicMessage;
-      const about = { round: roundIn(world), city: news && valueOf(news) };
+      const carried = news && { city: valueOf(news), written: news.at };
+      const about = { round: roundIn(world), city: carried?.city ?? null, news: carried };
       if (type === "drop")
         return kind === RUMOR ? [{ ...about, from: node!, to: peer!, result: "lost" }] : [];
       const call = { ...about, from: peer!, to: node! };
       if (logged("heard")) return [{ ...call, result: "news" }];
       if (logged("caught-up")) return [{ ...call, result: "repair" }];
       if (kind === RUMOR) return [{ ...call, result: "wasted" }];
+      if (kind === "Compare" && !news && !newsOf(world.node(node!).state))
+        return [{ ...call, result: "empty" }];
       return kind === "Ask" && !news ? [{ ...call, result: "asked" }] : [];
     });
     return ended.length === 0 ? calls : [...calls, ...ended].slice(-MAX_CALLS);
@@ -154,6 +158,8 @@ const doubling: VisualMetric<readonly Call[]> = {
 export interface Venues extends Audience {
   /** The latest two updates, oldest first. */
   readonly updates: readonly Announcement[];
+  /** The stopping rule's k, and how many times the update was sent, if the picture shows its cost. */
+  readonly cost?: { readonly k: number | null; readonly sent: number };
 }
 
 const venues = defineMetric<readonly Announcement[]>({
@@ -180,47 +186,69 @@ const venues = defineMetric<readonly Announcement[]>({
         },
 });
 
+/** Shows the venues of a run with one update, and what it cost to spread it. */
+const bill = defineMetric<number>({
+  id: "bill",
+  start: () => 0,
+  on: { send: (sent, { data }) => sent + Number((data.message as EpidemicMessage).type === RUMOR) },
+  read: () => [],
+  figure(sent, world): Illustration<Venues> | null {
+    if (world.nodes.length > MAX_FANS) return null;
+    const audience = audienceIn(world);
+    const updates = audience.fans.flatMap(({ news }) => news ?? []).slice(0, 1);
+    return {
+      type: "illustration",
+      name: "gossip/venues",
+      title: "Where is everyone going?",
+      facts: { ...audience, updates, cost: { k: limitIn(world.settings), sent } },
+    };
+  },
+});
+
 export interface Rounds {
   readonly total: number;
   /** How many members had the first update after each round, from round 0 to the latest change. */
   readonly informed: readonly number[];
   /** Whether each member has an update, if the picture shows the members too. */
   readonly seats?: readonly boolean[];
+  /** The mode, and the messages that were sent until everyone knew, if the picture is part of a race. */
+  readonly race?: { readonly mode: Mode; readonly sent: number };
 }
 
-const rounds = defineMetric<readonly number[]>({
-  id: "stragglers",
-  start: () => [1],
-  on: {
-    log: {
-      heard(informed, { number, origin }, _, world) {
-        const round = roundIn(world);
-        if (number > 1 || origin !== configIn(world).first || round > MAX_ROUNDS) return informed;
-        const last = informed.at(-1)!;
-        return [...Array.from({ length: round }, (_, i) => informed[i] ?? last), last + 1];
+interface Progress {
+  readonly informed: readonly number[];
+  /** The messages that were sent while a member still lacked the update. */
+  readonly sent: number;
+}
+
+/** Counts the members that know after each round. `extraOf` adds the facts that only one picture needs. */
+const roundsMetric = (id: string, extraOf: (world: World, sent: number) => Partial<Rounds>) =>
+  defineMetric<Progress>({
+    id,
+    start: () => ({ informed: [1], sent: 0 }),
+    on: {
+      send: (progress, _, world) =>
+        roundIn(world) > 0 && progress.informed.at(-1)! < world.nodes.length
+          ? { ...progress, sent: progress.sent + 1 }
+          : progress,
+      log: {
+        heard(progress, { number, origin }, _, world) {
+          const round = roundIn(world);
+          if (number > 1 || origin !== configIn(world).first || round > MAX_ROUNDS) return progress;
+          const last = progress.informed.at(-1)!;
+          const earlier = Array.from({ length: round }, (_, i) => progress.informed[i] ?? last);
+          return { ...progress, informed: [...earlier, last + 1] };
+        },
       },
     },
-  },
-  read: () => [],
-  figure: (informed, { nodes }): Illustration<Rounds> => ({
-    type: "illustration",
-    name: "gossip/rounds",
-    title: "Who has the update, round by round",
-    facts: { total: nodes.length, informed },
-  }),
-});
-
-/** Shows every member above the rounds. */
-const stadium: VisualMetric<readonly number[]> = {
-  ...rounds,
-  id: "stadium",
-  figure: (informed, { nodes }): Illustration<Rounds> => ({
-    type: "illustration",
-    name: "gossip/rounds",
-    title: "Who has the update, round by round",
-    facts: { total: nodes.length, informed, seats: nodes.map(({ state }) => !!newsOf(state)) },
-  }),
-};
+    read: () => [],
+    figure: ({ informed, sent }, world): Illustration<Rounds> => ({
+      type: "illustration",
+      name: "gossip/rounds",
+      title: "Who has the update, round by round",
+      facts: { total: world.nodes.length, informed, ...extraOf(world, sent) },
+    }),
+  });
 
 export interface Field extends Audience {
   /** The value of the newest update that any fan has, or null if there is none. */
@@ -267,10 +295,14 @@ export const illustrations = [
   field,
   crowdMetric("crowd", "round"),
   crowdMetric("trail", "trail"),
-  crowdMetric("ava", "focus", "n1"),
+  crowdMetric("start", "start"),
+  crowdMetric("ava", "source", "n1"),
+  crowdMetric("sam", "source", "n16"),
   crowdMetric("pia", "focus", "n13"),
   doubling,
   venues,
-  rounds,
-  stadium,
+  bill,
+  roundsMetric("stragglers", () => ({})),
+  roundsMetric("stadium", ({ nodes }) => ({ seats: nodes.map(({ state }) => !!newsOf(state)) })),
+  roundsMetric("race", ({ settings }, sent) => ({ race: { mode: modeIn(settings), sent } })),
 ];

@@ -19,6 +19,7 @@ import {
   type PictureProps,
   type Point,
 } from "../kit/index.ts";
+import { History, TwoPhones } from "./parts/CloseUps.tsx";
 import { FanWithPhone } from "./parts/Fan.tsx";
 import { FAN_OUT, FanOut } from "./parts/FanOut.tsx";
 import { ORDER, placesOf } from "./parts/places.ts";
@@ -41,6 +42,16 @@ function Trace(props: { call: Call; isNamed: boolean; from: Point; to: Point; be
       return <Arrow {...path} hue="bad" width={1.5} progress={0.5} isLost isDashed />;
     case "asked":
       return <Arrow {...path} hue="orange" width={1.5} label={named("any news?")} />;
+    case "empty":
+      return (
+        <Arrow
+          {...path}
+          bend={2.4 * path.bend}
+          width={2.5}
+          isDashed
+          label={named("neither knows")}
+        />
+      );
     case "wasted":
       return isNamed ? (
         <>
@@ -66,10 +77,50 @@ function Trace(props: { call: Call; isNamed: boolean; from: Point; to: Point; be
   }
 }
 
+/** Draws the call that gave one fan its update, with the question that it answers or the update that it replaces. */
+function Source(props: Props & { readonly call: Call }) {
+  const { facts, width, call } = props;
+  const { path, cx, cy } = placesOf(props);
+  const isAnswer = facts.calls.some(
+    ({ from, round, result }) => from === call.to && round === call.round && result === "asked",
+  );
+  const answer = path(call.from, call.to);
+  const hue = hueOf(call.city ?? "");
+  return isAnswer ? (
+    <g>
+      <Arrow
+        {...answer}
+        bend={50 * Math.sign(answer.bend) + answer.bend}
+        hue={hue}
+        width={4}
+        label={width > 500 ? `2. ${call.city}` : undefined}
+        labelAt={0.25}
+      />
+      <Arrow
+        from={answer.to}
+        to={answer.from}
+        bend={-0.4 * answer.bend}
+        hue="orange"
+        width={4}
+        label={`${width > 500 ? "1. " : ""}any news?`}
+        labelAt={0.25}
+      />
+    </g>
+  ) : (
+    <g>
+      <Arrow {...answer} hue={hue} width={4} />
+      <At x={cx} y={cy}>
+        <TwoPhones facts={facts} call={call} isWide={width > 500} />
+      </At>
+    </g>
+  );
+}
+
 /** Draws the messages that have ended, and then the ones in flight. */
 function Messages(props: Props) {
   const { facts, messages } = props;
-  const { you, dialFor } = useEnvironment();
+  const { you, dialFor, isForChild } = useEnvironment();
+  const isWide = props.width > 500;
   const { path, cx, cy } = placesOf(props);
   const focus = you ?? facts.focus;
   const matters = ({ from, to }: { from: string; to: string }) =>
@@ -83,18 +134,36 @@ function Messages(props: Props) {
   );
   const isDead = facts.fans.every(({ state }) => state !== "infective");
   const current = isSettled || isDead || (focus !== null && flying.length > 0) ? useful : recent;
-  const calls =
-    facts.view === "trail" ? facts.calls.filter(({ result }) => result === "news") : current;
+  const source = facts.calls.findLast(({ to, result }) => to === focus && result === "news");
+  if (facts.view === "source" && source) return <Source {...props} call={source} />;
+  const isTrail = facts.view === "trail" || facts.view === "start";
+  const calls = isTrail ? facts.calls.filter(({ result }) => result === "news") : current;
   const wasted = calls.filter(({ result }) => result === "wasted").length;
   // Questions from fans who already know aren't recorded, so only a round of pushes has a complete count.
   const hasCount = wasted >= 10 && calls.every(({ result }) => result !== "asked");
   const isQuiet = focus !== null || flying.length + calls.length === 1;
   const named = isQuiet && flying.length === 0 ? calls.at(-1) : undefined;
+  const repair = focus === null ? calls.find(({ result }) => result === "repair") : undefined;
+  const missed = facts.fans.filter(({ news }) => !news);
+  const peers = facts.fans.length - 1;
+  const hasOdds = hasCount && missed.length === 1 && wasted === peers && !isForChild;
+  const odds = Math.round(100 * Math.pow(1 - 1 / peers, peers));
   return (
     <g>
       {calls.map((call, i) => (
-        <Trace key={i} call={call} isNamed={call === named} {...path(call.from, call.to)} />
+        <g key={i} opacity={call.round < calls.at(-1)!.round ? 0.28 : 1}>
+          <Trace
+            call={call}
+            isNamed={call === named || (isWide && call.result === "empty")}
+            {...path(call.from, call.to)}
+          />
+        </g>
       ))}
+      {repair && isWide && (
+        <At x={cx - 120} y={cy}>
+          <TwoPhones facts={facts} call={repair} isWide />
+        </At>
+      )}
       {flying.map(({ id, label, progress, ...ends }, i) => {
         const { from, to, bend } = path(ends.from, ends.to);
         const [x, y] = along(from, to, progress, bend);
@@ -116,9 +185,18 @@ function Messages(props: Props) {
       {hasCount && (
         <Chip
           x={cx}
-          y={dialFor(FAN_OUT) ? cy - 24 : cy}
+          y={hasOdds ? cy - 40 : dialFor(FAN_OUT) ? cy - 24 : cy}
           text={`Round ${roundAt(props)}: ${wasted} of ${calls.length} wasted`}
-          size={props.width > 500 ? 17 : 13}
+          size={isWide ? 17 : 13}
+        />
+      )}
+      {hasOdds && (
+        <Chip
+          x={cx}
+          y={cy + 20}
+          text={`One sender misses ${missed[0]!.id}: ${peers - 1}/${peers}\nAll ${peers} miss: ${odds}%`}
+          hue="orange"
+          size={isWide ? 22 : 14}
         />
       )}
     </g>
@@ -138,9 +216,8 @@ function Tally(props: Props) {
         key={text}
         x={width / 2 + (i - 0.5) * 170}
         y={18}
-        text={text}
+        text={`${facts.fans.filter((fan) => screenOf(fan) === text).length} have ${city}`}
         hue={hueOf(city)}
-        look="solid"
       />
     ));
   const hue = hueOf(updates[0]?.[1].city ?? "");
@@ -157,7 +234,8 @@ function Tally(props: Props) {
       {hasRound && <Text x={left - step} y={18} text={`Round ${roundAt(props)}`} size={17} />}
       {states.map(({ state, ...style }, i) => {
         const count = facts.fans.filter((fan) => fan.state === state).length;
-        const text = `${count} ${state}`;
+        const plain = state === "infective" ? "with news" : "without news";
+        const text = `${count} ${facts.view === "start" ? plain : state}`;
         return <Chip key={state} x={left + i * step} y={18} text={text} size={13} {...style} />;
       })}
     </g>
@@ -177,6 +255,10 @@ function Picture(props: Props) {
     .map((id) => along(edge(id), [cx, cy], 0.08));
   const isDead = facts.newest !== null && facts.fans.every(({ state }) => state !== "infective");
   const player = facts.fans.find(({ id }) => id === you);
+  const pushes = facts.calls.filter(
+    ({ from, city, result }) =>
+      from === you && city === player?.news?.city && (result === "news" || result === "wasted"),
+  );
   return (
     <g>
       <rect
@@ -197,18 +279,23 @@ function Picture(props: Props) {
           stroke: isForChild ? tint("blue", 0.25) : SCENERY.sand,
         }}
       />
+      <g strokeWidth={2} opacity={0.55} style={{ fill: "none", stroke: SCENERY.sand }}>
+        {[0.2, 0.5, 0.8].map((ring) => (
+          <ellipse
+            key={ring}
+            cx={cx}
+            cy={cy + 8}
+            rx={ring * ix}
+            ry={ring * iy}
+            strokeDasharray="22 6"
+          />
+        ))}
+      </g>
       {!isFew && <Tally {...props} />}
-      {player && deciding === null && facts.k !== null && (
-        <Chip
-          x={cx}
-          y={18}
-          text={
-            player.state === "removed"
-              ? "You stopped spreading it"
-              : `Wasted in a row: ${player.wasted} of ${facts.k}`
-          }
-          hue="blue"
-        />
+      {player && (
+        <At x={cx} y={22}>
+          <History calls={pushes.slice(-5)} isWide={width > 500} />
+        </At>
       )}
       {fence.length > 0 && (
         <g>

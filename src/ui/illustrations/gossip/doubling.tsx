@@ -13,6 +13,7 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { lookFor } from "./parts/Fan.tsx";
+import { Hat } from "./parts/Hat.tsx";
 
 interface Slot {
   readonly id: string;
@@ -110,6 +111,7 @@ function Picture({ facts, width, height }: PictureProps<Doubling>) {
                         mood={isWasted ? "neutral" : "happy"}
                         size={size}
                       />
+                      <Hat id={slot.id} size={size} isOnHead />
                     </At>
                     {(isWide || round < 4 || isWasted) && (
                       <Text y={0.62 * size + 8} text={slot.id} size={13} />

@@ -1,8 +1,11 @@
 /** One column per round, with the fans who know at the bottom and the stragglers on top. */
 import type { Rounds } from "../../../protocols/epidemic/crowd.ts";
 import {
+  Arrow,
   At,
+  Chip,
   color,
+  Head,
   hueOf,
   SCENERY,
   Text,
@@ -90,7 +93,7 @@ function Chart({
             to={width - 6}
             y={bottom + 42}
             hue="orange"
-            text={"Stragglers:\nln N rounds"}
+            text={total > 20 ? "Stragglers:\nln N rounds" : "Stragglers:\na slow finish"}
           />
         </g>
       )}
@@ -102,23 +105,60 @@ const COLUMNS = 72;
 /** The height of the row of peers in the toy. */
 const PEERS = 46;
 
+const RULES = {
+  push: "Have news? Tell it.",
+  pull: "Ask for news.",
+  "push-pull": "Have news? Tell it.\nNo news? Ask for it.",
+};
+
+/** Draws one contact: a push has one arrow, and a pull has a question and an answer. */
+function Exchange({ mode, length }: { mode: keyof typeof RULES; length: number }) {
+  const y = mode === "push" ? 0 : 10;
+  return (
+    <g>
+      <Head look={0} size={28} mood="happy" />
+      <Head look={3} x={length} size={28} mood="neutral" />
+      {mode !== "push" && (
+        <Arrow from={[length, -y]} to={[0, -y]} gap={20} hue="orange" label="any news?" />
+      )}
+      <Arrow from={[0, 1.3 * y]} to={[length, 1.3 * y]} gap={20} hue={KNOWS} label="Oslo" />
+    </g>
+  );
+}
+
 /** Draws the chart, and above it a dot for each member if the facts have them. */
 function Picture(props: PictureProps<Rounds>) {
   const { facts, width, height } = props;
-  const { seats } = facts;
+  const { seats, race } = facts;
   const { isForChild, dialFor } = useEnvironment();
+  const isWide = width > 500;
   // The phases' labels are formulas, which children don't see.
   const hasPhases = !isForChild && height > 250;
-  if (dialFor(FAN_OUT))
+  if (race)
     return (
       <>
         <rect width={width} height={height} rx={14} style={{ fill: SCENERY.paper }} />
         <At y={PEERS}>
           <Chart {...props} height={height - PEERS} hasPhases={false} />
         </At>
-        <At x={width > 500 ? 200 : 24} y={PEERS - 13}>
-          <FanOut pitch={width > 500 ? 64 : 52} size={24} />
-        </At>
+        {dialFor(FAN_OUT) ? (
+          <At x={isWide ? 200 : 24} y={PEERS - 13}>
+            <FanOut pitch={isWide ? 52 : 34} size={isWide ? 24 : 20} />
+          </At>
+        ) : (
+          <At x={isWide ? 240 : 24} y={22}>
+            <Exchange mode={race.mode} length={isWide ? 200 : 190} />
+          </At>
+        )}
+        {isWide && <Text x={12} y={23} anchor="start" text={RULES[race.mode]} size={14} />}
+        <Chip
+          x={width - 8}
+          y={23}
+          anchor="end"
+          text={`${race.sent.toLocaleString("en-US")}${isWide ? " " : "\n"}messages`}
+          hue="blue"
+          size={isWide ? 17 : 13}
+        />
       </>
     );
   if (!seats) return <Chart {...props} hasPhases={hasPhases} />;

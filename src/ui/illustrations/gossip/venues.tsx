@@ -3,6 +3,9 @@ import type { Venues } from "../../../protocols/epidemic/crowd.ts";
 import {
   At,
   Chip,
+  color,
+  FAINT,
+  Handle,
   hueOf,
   Person,
   SCENERY,
@@ -13,6 +16,7 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { lookFor, moodFor } from "./parts/Fan.tsx";
+import { Hat } from "./parts/Hat.tsx";
 import { School, Snowman, Stage } from "./parts/Venue.tsx";
 
 /** A group of at most this many has its names shown. */
@@ -27,12 +31,49 @@ function groupsOf({ fans, newest, updates }: Venues) {
   }));
 }
 
-function Picture({ facts, width, height }: PictureProps<Venues>) {
+/** Draws the dial for k along the bottom edge, and the number of messages that it cost. */
+function Cost({ facts: { cost }, width, height }: PictureProps<Venues>) {
+  const dial = useEnvironment().dialFor("set k");
+  if (!cost) return null;
+  const isWide = width > 500;
+  const xOf = (k: number) => (isWide ? 110 + 56 * k : 22 + 36 * k);
+  return (
+    <At y={height - 34}>
+      <rect
+        x={12}
+        y={-22}
+        width={width - 24}
+        height={44}
+        rx={10}
+        style={{ fill: SURFACE, stroke: FAINT }}
+      />
+      <Text x={22} anchor="start" text={isWide ? `Stop after ${cost.k}` : `${cost.k}`} size={17} />
+      {dial && (
+        <path
+          d={`M${xOf(1)} 0 H${xOf(dial.value)}`}
+          strokeWidth={6}
+          style={{ stroke: color("blue") }}
+        />
+      )}
+      <Handle setting="set k" at={(k) => [xOf(k), 0]} />
+      <Text
+        x={width - 24}
+        anchor="end"
+        text={`${isWide ? "Update sent" : "Sent"} ${cost.sent} times`}
+        hue="orange"
+        size={isWide ? 20 : 14}
+      />
+    </At>
+  );
+}
+
+function Picture(props: PictureProps<Venues>) {
+  const { facts, width, height } = props;
   const { isForChild } = useEnvironment();
   const groups = groupsOf(facts);
   const isTall = height > 250;
   const column = width / groups.length;
-  const horizon = isTall ? 0.49 * height : 0.55 * height;
+  const horizon = isTall ? (facts.cost ? 0.43 : 0.49) * height : 0.55 * height;
   const scale = Math.min(column / 215, (horizon - (isTall ? 46 : 26)) / 130);
   const perRow = isTall ? (groups.length > 2 ? 5 : 7) : 10;
   const gap = (column - 16) / perRow;
@@ -91,6 +132,7 @@ function Picture({ facts, width, height }: PictureProps<Venues>) {
               shirt={fan.news ? hueOf(fan.news.city) : "gray"}
               size={tall}
             />
+            <Hat id={fan.id} size={tall} />
             {isNamed && <Text y={tall / 2 + 12} text={fan.id} />}
             {isNamed && mood === "sad" && !isForChild && (
               <Chip y={tall / 2 + 34} text="−$80" hue="bad" look="solid" size={13} />
@@ -98,6 +140,7 @@ function Picture({ facts, width, height }: PictureProps<Venues>) {
           </At>
         );
       })}
+      <Cost {...props} />
     </g>
   );
 }

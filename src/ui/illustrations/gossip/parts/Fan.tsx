@@ -16,6 +16,7 @@ import {
   useEnvironment,
   type Mood,
 } from "../../kit/index.ts";
+import { Hat } from "./Hat.tsx";
 
 /** Picks a look for each fan. Even looks are women, and odd ones are men. */
 const LOOKS = [0, 1, 2, 3, 4, 5, 6, 7, 4, 3, 0, 5, 6, 2, 4, 3, 2, 7, 0, 1];
@@ -56,10 +57,11 @@ export function FanWithPhone({ fan, audience, size, isHidden = false }: FanProps
     >
       <ellipse cy={size / 2} rx={size / 2} ry={size / 9} style={{ fill: SHADOW }} />
       <At scale={isTelling ? 1 : 0}>
-        <circle r={0.68 * size} style={{ fill: SCENERY.sun }} />
+        <circle r={0.54 * size} style={{ fill: SCENERY.sun }} />
       </At>
       <At opacity={state === "down" || isHidden ? 0.5 : 1}>
         <Person id={id} look={lookFor(id)} mood={mood} shirt={hue} size={size} />
+        <Hat id={id} size={size} />
       </At>
       <At x={0.47 * size} y={isTelling ? -0.2 * size : 0.2 * size} scale={size / 50}>
         <g strokeWidth={1.5} style={{ stroke: EDGE }}>
