@@ -1,6 +1,6 @@
 /** A SWIM group, in which each member pings one other at a time and piggybacks updates on its messages. */
 import { circleLayout, lesson, DEFAULT_FAULTS, numberOf } from "#sdk";
-import { beliefs, disputeAt, load } from "../../protocols/swim/close-ups.ts";
+import { beliefs, disputeAt, load, period } from "../../protocols/swim/close-ups.ts";
 import { opinions } from "../../protocols/swim/figure.ts";
 import { accuracy, noFalseSuspicion, strongCompleteness } from "../../protocols/swim/invariants.ts";
 import { failures, firstPings } from "../../protocols/swim/metrics.ts";
@@ -26,7 +26,8 @@ const CHILD_WORDS = {
   SWIM: "One call each",
   "All-to-all": "Call everyone",
   "no ack": "no answer",
-  "higher #": "bigger #",
+  objects: "speaks up",
+  pings: "calls",
   "Detected in": "Found out in",
   "ping-req": "help!",
   ping: "Awake?",
@@ -93,7 +94,17 @@ export const scenario = lesson({
   lab,
   rules,
   monitors: [strongCompleteness, accuracy, noFalseSuspicion],
-  metrics: [firstPings, failures, opinions, load, beliefs, disputeAt("n6"), outages, ...tables],
+  metrics: [
+    firstPings,
+    failures,
+    opinions,
+    load,
+    period,
+    beliefs,
+    disputeAt("n6"),
+    outages,
+    ...tables,
+  ],
   faults: { ...DEFAULT_FAULTS, loss: 0.3, drift: 0, down: 3 },
   timers: swimTimers,
   renderers: { [MEMBER]: memberRenderer },

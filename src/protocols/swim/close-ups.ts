@@ -1,7 +1,15 @@
 /** Close-ups of what the group believes about one member, of two conflicting updates, and of the load. */
-import { defineChecks, figureMetric, type Illustration, type NodeId, type World } from "#sdk";
+import {
+  defineChecks,
+  figureMetric,
+  type Illustration,
+  type Micros,
+  type NodeId,
+  type World,
+} from "#sdk";
 import type { MemberStatus, Status, SwimMessage, Update } from "./messages.ts";
 import { overrides } from "./overrides.ts";
+import { protocolPeriod } from "./parameters.ts";
 import { believedStatus, getContext } from "./selectors.ts";
 import type { MemberContext } from "./state.ts";
 import type { logEvents } from "./text.ts";
@@ -49,12 +57,17 @@ export interface Weighing {
   readonly stories: readonly (MemberStatus & { readonly source: string })[];
   /** The index of the story that wins, or null until the update has arrived. */
   readonly winner: number | null;
+  /** The member that the stories are about, the update's sender, and its receiver. */
+  readonly cast: readonly [about: NodeId, from: NodeId, to: NodeId];
+  /** Whether the sender now has the receiver's status on its own list. */
+  readonly isCorrected: boolean;
 }
 
 function drawDispute(
   to: NodeId,
   { from, news, known }: Dispute,
   arrived: boolean,
+  world: World,
 ): Illustration<Weighing> {
   const stories = [
     { ...known, source: `${to}’s list` },
@@ -64,7 +77,12 @@ function drawDispute(
     type: "illustration",
     name: "swim/dispute",
     title: `Two stories about ${news.member}`,
-    facts: { stories, winner: arrived ? Number(overrides(news, known)) : null },
+    facts: {
+      stories,
+      winner: arrived ? Number(overrides(news, known)) : null,
+      cast: [news.member, from, to],
+      isCorrected: believedStatus(world, from, news.member) === known.status,
+    },
   };
 }
 
@@ -87,7 +105,7 @@ export const disputeAt = (id: NodeId) =>
         node === id && dispute?.from === peer ? { ...dispute, arrived: true } : dispute,
     },
     read: () => [],
-    figure: (dispute) => dispute && drawDispute(id, dispute, dispute.arrived),
+    figure: (dispute, world) => dispute && drawDispute(id, dispute, dispute.arrived, world),
   });
 
 /** Returns the host that a player follows, which is the first one on their list that hasn't failed. */
@@ -102,12 +120,47 @@ export interface Load {
 }
 
 /** Compares the probes of one period with the heartbeats that the same group would send all-to-all. */
-export const load = figureMetric("load", ({ nodes }): Illustration<Load> | null => {
-  if (nodes.length > MAX_PLAYERS) return null;
+export const load = figureMetric("load", ({ nodes }): Illustration<Load> => {
   const pings = nodes.flatMap((node) => {
     const probe = getContext(node)?.probe;
     return probe ? [[node.spec.id, probe.target] as const] : [];
   });
   const facts = { ids: nodes.map(({ spec }) => spec.id), pings };
   return { type: "illustration", name: "swim/load", title: "Checks per period", facts };
+});
+
+/** The moments of one probe, in µs after its ping. */
+export interface Period {
+  readonly start: Micros;
+  readonly length: Micros;
+  readonly asked: Micros | null;
+  readonly answered: Micros | null;
+}
+
+/** Times the latest probe of n1. */
+export const period = defineMetric<Omit<Period, "length"> & { readonly seq: number }>({
+  id: "probe-times",
+  current: true,
+  start: () => ({ start: 0, seq: -1, asked: null, answered: null }),
+  on: {
+    send(probe, { node, time, data }) {
+      const message = data.message as SwimMessage;
+      if (node !== "n1") return probe;
+      if (message.type === "PingReq") return { ...probe, asked: time - probe.start };
+      const isOwn = message.type === "Ping" && message.for === null;
+      return isOwn ? { start: time, seq: message.seq, asked: null, answered: null } : probe;
+    },
+    deliver(probe, { node, time, data }) {
+      const { type, seq } = data.message as SwimMessage;
+      const isAnswer = node === "n1" && type === "Ack" && seq === probe.seq;
+      return isAnswer ? { ...probe, answered: probe.answered ?? time - probe.start } : probe;
+    },
+  },
+  read: () => [],
+  figure: (probe, { settings }): Illustration<Period> => ({
+    type: "illustration",
+    name: "swim/period",
+    title: "Inside Amy’s protocol period",
+    facts: { ...probe, length: protocolPeriod(settings) },
+  }),
 });

@@ -7,6 +7,7 @@ import {
   type Illustration,
   type Micros,
   type NodeId,
+  type VisualMetric,
   type World,
 } from "#sdk";
 import { hostIn, MAX_PLAYERS } from "./close-ups.ts";
@@ -21,6 +22,8 @@ export interface Listing {
   readonly member: NodeId;
   readonly status: Status;
   readonly incarnation: number;
+  /** Whether the member has rejoined, so that this entry replaces a failed one. */
+  readonly isNew: boolean;
   /** When the suspicion expires, in simulated µs, or null if there is none. */
   readonly due: Micros | null;
 }
@@ -63,8 +66,14 @@ function playersIn({ nodes, time }: World): Player[] {
     const now = readMonotonic(node.clock, time);
     const probe = member?.probe;
     const listingOf = (id: NodeId): Listing => {
-      const { status = "alive", incarnation = 0, until = null } = member?.members[id] ?? {};
-      return { member: id, status, incarnation, due: until === null ? null : time + until - now };
+      const {
+        status = "alive",
+        incarnation = 0,
+        until = null,
+        life = 1,
+      } = member?.members[id] ?? {};
+      const due = until === null ? null : time + until - now;
+      return { member: id, status, incarnation, isNew: life > 1, due };
     };
     return {
       id: node.spec.id,
@@ -145,8 +154,8 @@ function tell(
 /** How long the lab keeps showing who told whom. */
 const NEWS_LINGERS = 2 * SECOND;
 
-/** Follows who told whom the latest piece of news. */
-const rumorMetric = (id: string, isLab = false) =>
+/** Follows who told whom the latest piece of news, or only who told `listener`. */
+const rumorMetric = (id: string, isLab = false, listener?: NodeId) =>
   defineMetric<readonly Hop[]>({
     id,
     current: true,
@@ -167,21 +176,34 @@ const rumorMetric = (id: string, isLab = false) =>
         refutes: (_, { from, incarnation }, event) =>
           tell([], from, event, "suspect", `${event.node} suspected #${incarnation - 1}`),
         "takes-back": (hops, { member, from }, event) =>
-          tell(hops, from, event, "alive", `${member} is back`),
+          tell(hops, from, event, "alive", `new ${member} joins`),
       },
     },
     read: () => [],
     figure(hops, world) {
+      if (listener) {
+        const heard = hops.filter(({ to }) => to === listener);
+        return tableOf(world, heard, ["n2", "n5", listener]);
+      }
       const shown = isLab ? hops.filter(({ at = 0 }) => world.time - at < NEWS_LINGERS) : hops;
       return tableOf(world, shown, [], isLab);
     },
   });
 
 /** Creates a picture that needs no history. */
-const snapshot = (id: string, hopsIn: (world: World) => Hop[], watched: readonly NodeId[] = []) =>
+const snapshot = (id: string, hopsIn: (world: World) => Hop[]) =>
   figureMetric(id, (world) =>
-    world.nodes.length > MAX_PLAYERS ? null : tableOf(world, hopsIn(world), watched),
+    world.nodes.length > MAX_PLAYERS ? null : tableOf(world, hopsIn(world)),
   );
+
+/** Draws a metric's facts with a lane for each direction of a link. */
+const inLanes = <State>(metric: VisualMetric<State>, title: string): VisualMetric<State> => ({
+  ...metric,
+  figure(state, world) {
+    const table = metric.figure?.(state, world) as Illustration<Table> | null;
+    return table && { ...table, name: "swim/lanes", title };
+  },
+});
 
 const membersIn = ({ nodes }: World) => nodes.flatMap((node) => getContext(node) ?? []);
 
@@ -191,7 +213,12 @@ export const tables = [
   rumorMetric("rumor"),
   rumorMetric("group", true),
   snapshot("lists", () => []),
-  snapshot("finn-hears", () => [], ["n2", "n5", "n6"]),
+  rumorMetric("finn-hears", false, "n6"),
+  inLanes(probeMetric("detours", "n1"), "Amy’s routes to Bo"),
+  inLanes(
+    snapshot("links", () => []),
+    "Bo’s links, one lane in each direction",
+  ),
   snapshot("pings", (world) =>
     membersIn(world).flatMap(({ id, probe }): Hop[] =>
       probe ? [{ from: id, to: probe.target, kind: "ping", fate: "arrived" }] : [],

@@ -21,6 +21,8 @@ const SECOND = 1_000_000;
 /** The length of the time axis, in seconds. */
 const SPAN = 20;
 const LEFT = 70;
+/** The exercise, which has the only tall picture, asks for a verdict by this time. */
+const DEADLINE = 18 * SECOND;
 const SETTING = "set multiplier";
 
 const seconds = (micros: number): string => `${+(micros / SECOND).toFixed(1)} s`;
@@ -56,11 +58,23 @@ function Track({ outage, time, width, row, xOf }: TrackProps) {
       <rect
         x={xOf(from)}
         y={-1.35 * row}
-        width={Math.max(0, xOf(to ?? time) - xOf(from))}
+        width={Math.max(4, xOf(to ?? time) - xOf(from))}
         height={0.7 * row}
         rx={6}
         style={{ fill: kind === "paused" ? SCENERY.water : SCENERY.metal }}
       />
+      {to === null && (
+        <rect
+          x={xOf(from)}
+          y={-1.35 * row}
+          width={Math.max(0, width - 22 - xOf(from))}
+          height={0.7 * row}
+          rx={6}
+          strokeDasharray="5 6"
+          strokeWidth={1.5}
+          style={{ fill: "none", stroke: FAINT }}
+        />
+      )}
       <Text
         x={xOf(from) + 8}
         y={-row}
@@ -148,6 +162,24 @@ function Picture({ facts, time, width, height }: PictureProps<Outages>) {
         strokeWidth={3}
         style={{ stroke: color("gray") }}
       />
+      {isTall && (
+        <g>
+          <path
+            d={`M${xOf(DEADLINE)} 34 V${height - 30}`}
+            strokeWidth={2.5}
+            strokeDasharray="7 7"
+            style={{ stroke: color("bad") }}
+          />
+          <Chip
+            x={width - 12}
+            y={22}
+            anchor="end"
+            text={`Deadline: ${seconds(DEADLINE)}`}
+            hue="bad"
+            size={13}
+          />
+        </g>
+      )}
       {outages.length === 0 && (
         <Text x={LEFT} y={top - row} anchor="start" text="No one is silent yet." size={16} />
       )}

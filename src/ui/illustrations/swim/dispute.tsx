@@ -1,26 +1,30 @@
 /** Two conflicting updates on a balance. It stays level until the second one arrives, and then the winner sinks. */
 import type { Weighing } from "../../../protocols/swim/close-ups.ts";
 import {
+  Arrow,
   At,
+  Bubble,
   EDGE,
   Mark,
   Panel,
+  Person,
   SCENERY,
   Text,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
 import { HUES } from "./parts/hues.ts";
+import { Room } from "./parts/Room.tsx";
 
 const NAMES = { alive: "alive", suspect: "suspected", confirm: "failed" };
 const ARM = 105;
 /** How far the winner sinks, and the matching angle of the beam, in degrees. */
 const [DROP, TILT] = [16, 8.7];
 
-function Picture({ facts: { stories, winner }, width, height }: PictureProps<Weighing>) {
+function Balance({ stories, winner }: Weighing) {
   const lean = winner === null ? 0 : 2 * winner - 1;
   return (
-    <At x={width / 2} y={height - 32}>
+    <g>
       <g strokeWidth={2} style={{ fill: SCENERY.wood, stroke: EDGE }}>
         <path d="M0 0 L20 29 H-20 Z" />
         <At rotate={lean * TILT}>
@@ -36,14 +40,65 @@ function Picture({ facts: { stories, winner }, width, height }: PictureProps<Wei
           {winner !== null && <Mark x={48} y={-22} kind={winner === i ? "check" : "cross"} />}
         </At>
       ))}
-    </At>
+    </g>
+  );
+}
+
+function Picture({ facts, width, height }: PictureProps<Weighing>) {
+  const [about, from, to] = facts.cast;
+  const isWide = width > 500;
+  const [size, edge, y] = isWide ? [96, 110, 140] : [54, 62, 100];
+  const known = facts.stories[0]!;
+  const news = `${NAMES[known.status]}, #${known.incarnation}`;
+  const people = [
+    { id: about, x: edge, says: known.status === "alive" ? `I’m ${news}` : null },
+    { id: to, x: width / 2, says: null },
+    { id: from, x: width - edge, says: facts.isCorrected ? "Oh, good!" : `Is ${about} gone?` },
+  ];
+  return (
+    <g>
+      <Room width={width} height={height} />
+      {people.map(({ id, x, says }) => (
+        <At key={x} x={x} y={y}>
+          <Person
+            id={id}
+            size={size}
+            mood={id === from && !facts.isCorrected ? "worried" : "happy"}
+          />
+          <Text y={size / 2 + 12} text={id} size={isWide ? 17 : 13} />
+          {says && (
+            <Bubble y={-size / 2 - 4} text={says} size={isWide ? 18 : 13} max={isWide ? 170 : 76} />
+          )}
+        </At>
+      ))}
+      <Arrow
+        from={[edge, y]}
+        to={[width / 2, y]}
+        gap={0.52 * size}
+        hue={HUES[known.status]}
+        width={4}
+      />
+      {facts.isCorrected && (
+        <Arrow
+          from={[width / 2, y]}
+          to={[width - edge, y]}
+          gap={0.52 * size}
+          hue={HUES[known.status]}
+          width={4}
+          label={isWide ? news : undefined}
+        />
+      )}
+      <At x={width / 2} y={height - (isWide ? 62 : 48)} scale={isWide ? 1.5 : 1}>
+        <Balance {...facts} />
+      </At>
+    </g>
   );
 }
 
 export default {
   sizes: [
-    [360, 170],
-    [360, 140],
+    [720, 450],
+    [370, 330],
   ],
   describe: ({ facts }) =>
     facts.stories

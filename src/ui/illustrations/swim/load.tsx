@@ -1,39 +1,107 @@
 /** One period's checks in SWIM, next to the ones that all-to-all heartbeats would take. */
 import type { Load } from "../../../protocols/swim/close-ups.ts";
-import { At, color, Head, Text, type Drawing, type PictureProps } from "../kit/index.ts";
+import {
+  Arrow,
+  At,
+  Chip,
+  color,
+  Handle,
+  Head,
+  Text,
+  useEnvironment,
+  type Drawing,
+  type PictureProps,
+  type Point,
+} from "../kit/index.ts";
+import { Room } from "./parts/Room.tsx";
 
 function Picture({ facts: { ids, pings }, width, height }: PictureProps<Load>) {
-  const radius = (height - 54) / 2;
-  const place = (id: string) => {
+  const dial = useEnvironment().dialFor("set members");
+  const isWide = width > 500;
+  const radius = isWide ? 118 : 68;
+  const size = Math.min(0.36 * radius, (5.8 * radius) / ids.length);
+  const place = (id: string): Point => {
     const angle = (2 * Math.PI * ids.indexOf(id)) / ids.length;
-    return { x: 1.25 * radius * Math.sin(angle), y: -radius * Math.cos(angle) };
+    return [radius * Math.sin(angle), -radius * Math.cos(angle)];
   };
-  const everyPair = ids.flatMap((a) => ids.flatMap((b) => (a === b ? [] : [[a, b] as const])));
+  const mesh = ids.flatMap((a, i) =>
+    ids.slice(i + 1).map((b) => `M${place(a).join(" ")} L${place(b).join(" ")}`),
+  );
   const sides = [
-    { name: "SWIM", pairs: pings, hue: "blue" },
-    { name: "All-to-all", pairs: everyPair, hue: "gray" },
+    { name: "SWIM", total: pings.length, each: 1, hue: "blue" },
+    { name: "All-to-all", total: 2 * mesh.length, each: ids.length - 1, hue: "orange" },
   ] as const;
-  return sides.map(({ name, pairs, hue }, i) => (
-    <At key={name} x={(width * (i + 0.5)) / 2} y={radius + 16}>
-      <path
-        d={pairs
-          .map(([a, b]) => `M${place(a).x} ${place(a).y} L${place(b).x} ${place(b).y}`)
-          .join(" ")}
-        strokeWidth={i === 0 ? 2.5 : 1.5}
-        style={{ stroke: color(hue) }}
-      />
-      {ids.map((id) => (
-        <Head key={id} id={id} size={24} mood={i === 0 ? "happy" : "worried"} {...place(id)} />
+  const [left, right] = [isWide ? 200 : 140, width - 50];
+  return (
+    <g>
+      <Room width={width} height={height} />
+      {sides.map(({ name, total, each, hue }, i) => (
+        <At key={name} x={width / 2 + (i - 0.5) * (width / 2 - 14)} y={0.45 * height}>
+          <Text y={-radius - (isWide ? 52 : 38)} text={name} hue={hue} size={isWide ? 22 : 16} />
+          {i === 0 ? (
+            pings.map(([from, to]) => (
+              <Arrow
+                key={from}
+                from={place(from)}
+                to={place(to)}
+                bend={5}
+                gap={0.55 * size}
+                hue={hue}
+                width={isWide ? 2 : 1.2}
+              />
+            ))
+          ) : (
+            <path
+              d={mesh.join(" ")}
+              strokeWidth={Math.min(2, 14 / ids.length)}
+              style={{ stroke: color(hue) }}
+            />
+          )}
+          {ids.map((id, seat) => (
+            <Head
+              key={id}
+              id={id}
+              look={seat}
+              x={place(id)[0]}
+              y={place(id)[1]}
+              size={size}
+              mood={i === 0 ? "happy" : "worried"}
+            />
+          ))}
+          <Chip
+            y={radius + (isWide ? 46 : 36)}
+            text={`${total} pings, ${each} each`}
+            hue={hue}
+            look="solid"
+            size={isWide ? 20 : 13}
+          />
+        </At>
       ))}
-      <Text y={radius + 27} text={`${name}: ${pairs.length}`} hue={hue} size={15} />
-    </At>
-  ));
+      <Text
+        x={30}
+        y={height - 40}
+        anchor="start"
+        text={`${ids.length} players`}
+        size={isWide ? 22 : 16}
+      />
+      {dial && (
+        <Handle
+          setting="set members"
+          at={(count) => [
+            left +
+              ((right - left) * (count - dial.stops[0]!)) / (dial.stops.at(-1)! - dial.stops[0]!),
+            height - 40,
+          ]}
+        />
+      )}
+    </g>
+  );
 }
 
 export default {
   sizes: [
-    [360, 170],
-    [360, 140],
+    [720, 450],
+    [370, 330],
   ],
   describe: ({ facts: { ids, pings } }) =>
     `SWIM sends ${pings.length} pings, and all-to-all would send ${ids.length * (ids.length - 1)}.`,

@@ -1,7 +1,6 @@
 /** The players on both sides of a long table, each with a membership list. In the child's story, it's a campground. */
 import type { Table } from "../../../protocols/swim/table.ts";
 import {
-  along,
   At,
   Chip,
   color,
@@ -13,10 +12,10 @@ import {
   type PictureProps,
   type Point,
 } from "../kit/index.ts";
-import { Campfire, RandomPick } from "./parts/Centerpiece.tsx";
-import { OneWayCut, WorkingLink } from "./parts/Cuts.tsx";
+import { Campfire } from "./parts/Centerpiece.tsx";
+import { OneWayCut } from "./parts/Cuts.tsx";
 import { HUES } from "./parts/hues.ts";
-import { Messages, Traffic, type Path } from "./parts/Messages.tsx";
+import { hasNumbersIn, Messages, Traffic, type Path } from "./parts/Messages.tsx";
 import { Seat } from "./parts/Seat.tsx";
 import { Verdicts } from "./parts/Verdicts.tsx";
 
@@ -100,7 +99,7 @@ function Walls({
 
 function Picture(props: PictureProps<Table>) {
   const { facts, width, height, time, deciding } = props;
-  const { isCut, isForChild } = useEnvironment();
+  const { isCut, isForChild, you } = useEnvironment();
   const { isNarrow, seats, depth, isFar, xOf, pathOf } = placesOf(props);
   const pairs = seats.flatMap((a, i) => seats.slice(i + 1).map((b) => [a, b] as const));
   const isBroken = (a: string, b: string) => isCut(a, b) || (facts.isLab && isCut(b, a));
@@ -116,14 +115,12 @@ function Picture(props: PictureProps<Table>) {
     !facts.isLab &&
     cuts.length > 0 &&
     pairs.every(([a, b]) => isCut(a, b) === (isFar(a) !== isFar(b)));
-  // Many cut links are hard to tell apart, so they get names until the messages need the room.
-  const isPuzzle =
-    !facts.isLab && links.length > 2 && facts.hops.length <= 1 && facts.hops[0]?.fate === "lost";
-  const namesLinks = isPuzzle && !isNarrow;
-  const target = facts.hops[0]?.to ?? "";
-  const reachesTarget = isPuzzle
-    ? seats.filter((id) => id !== target && links.flat().includes(id) && !isCut(id, target))
-    : [];
+  // The players who have no part in a probe or a conversation fade, so that the others stand out.
+  const cast = [...facts.watched, ...facts.hops.flatMap(({ from, to }) => [from, to])];
+  const isFocused =
+    you === null &&
+    !facts.isLab &&
+    (facts.watched.length > 0 || (cast.length > 0 && facts.hops.every(({ news }) => !news)));
   const crack = Array.from({ length: 25 }, (_, i) => [
     8 + ((width - 16) * i) / 24,
     height / 2 + (i % 2 ? 7 : -7),
@@ -155,14 +152,11 @@ function Picture(props: PictureProps<Table>) {
           style={{ fill: SCENERY.paper }}
         />
       )}
-      <At
-        x={width / 2}
-        y={height / 2}
-        scale={isNarrow ? 0.6 : 1}
-        opacity={cuts.length > 0 ? 0 : 0.4}
-      >
-        {isForChild ? <Campfire /> : <RandomPick />}
-      </At>
+      {isForChild && cuts.length === 0 && (
+        <At x={width / 2} y={height / 2} scale={isNarrow ? 0.6 : 1} opacity={0.4}>
+          <Campfire />
+        </At>
+      )}
       {facts.isLab && (
         <g pointerEvents="none">
           <Walls {...props} sides={sides} />
@@ -192,9 +186,6 @@ function Picture(props: PictureProps<Table>) {
           <Chip x={width - 56} y={height / 2} text="partition" hue="bad" look="solid" />
         </g>
       )}
-      {reachesTarget.map((id) => (
-        <WorkingLink key={id} {...pathOf(id, target)} />
-      ))}
       {!isSplit &&
         links.map(([a, b]) => (
           <Link key={`${a} ${b}`} a={a} b={b} {...pathOf(a, b, isFar(a) === isFar(b) ? 0 : 1)} />
@@ -211,21 +202,6 @@ function Picture(props: PictureProps<Table>) {
               isNamed={!isNarrow && seats.length < EIGHT.length}
             />
           ))}
-        {namesLinks &&
-          links.map(([a, b]) => {
-            const isAlong = isFar(a) === isFar(b);
-            const { from, to, bend } = pathOf(a, b, isAlong ? 0 : 1);
-            const [x, y] = along(from, to, 0.5, bend);
-            return (
-              <Chip
-                key={a + b}
-                x={x + (isAlong ? 0 : 12)}
-                y={y + (isAlong ? -26 : 28)}
-                text={`${a}–${b}`}
-                size={13}
-              />
-            );
-          })}
       </g>
       {facts.players.map((player) => {
         const { id } = player;
@@ -234,11 +210,17 @@ function Picture(props: PictureProps<Table>) {
           list.some(({ member, status }) => member === id && status !== "alive"),
         );
         return (
-          <At key={id} x={xOf(id)} y={isFar(id) ? depth / 2 + 3 : height - depth / 2 + 1}>
+          <At
+            key={id}
+            x={xOf(id)}
+            y={isFar(id) ? depth / 2 + 3 : height - depth / 2 + 1}
+            opacity={isFocused && !cast.includes(id) ? 0.35 : 1}
+          >
             <Seat
               player={player}
               isNarrow={isNarrow}
               isHidden={isHidden}
+              hasNumbers={hasNumbersIn(facts, you)}
               isHost={facts.hops.some(({ kind, to }) => kind === "host" && to === id)}
               hasTimedOut={facts.hops.some(
                 ({ kind, from, to }) => kind === "confirm" && from === id && to === id,

@@ -1,21 +1,5 @@
-/** What sits in the middle of the table, or of the campground. */
+/** What sits in the middle of the campground. */
 import { color, EDGE, SCENERY } from "../../kit/index.ts";
-
-export function RandomPick() {
-  return (
-    <g strokeWidth={2} style={{ fill: SCENERY.sand, stroke: SCENERY.wood }}>
-      <circle r={62} strokeDasharray="2 8" strokeWidth={4} style={{ fill: "none" }} />
-      <g transform="translate(-22 6) rotate(-14)">
-        <rect x={-19} y={-19} width={38} height={38} rx={8} />
-        <path d="M-9 -9 h0.1 M0 0 h0.1 M9 9 h0.1" strokeWidth={8} />
-      </g>
-      <g transform="translate(24 -6) rotate(18)">
-        <rect x={-19} y={-19} width={38} height={38} rx={8} />
-        <path d="M-9 -9 h0.1 M9 -9 h0.1 M-9 9 h0.1 M9 9 h0.1" strokeWidth={8} />
-      </g>
-    </g>
-  );
-}
 
 export function Campfire() {
   return (

@@ -1,5 +1,5 @@
-/** The marks that tell links apart: the direction of a one-way cut, and a link that still works. */
-import { along, Arrow, Chip, color, useEnvironment } from "../../kit/index.ts";
+/** The mark that shows the direction of a one-way cut. */
+import { along, Arrow, Chip, useEnvironment } from "../../kit/index.ts";
 import type { Path } from "./Messages.tsx";
 
 interface OneWayCutProps {
@@ -30,17 +30,6 @@ export function OneWayCut({ a, b, path, isNamed }: OneWayCutProps) {
           size={13}
         />
       )}
-    </g>
-  );
-}
-
-/** Draws a working link among cut ones. */
-export function WorkingLink({ from, to }: Path) {
-  const [x, y] = along(from, to, 0.5);
-  return (
-    <g>
-      <polyline points={[from, to].join(" ")} strokeWidth={3} style={{ stroke: color("gray") }} />
-      <Chip x={x} y={y} text="works" size={13} />
     </g>
   );
 }

@@ -20,11 +20,15 @@ export interface Path {
   readonly bend: number;
 }
 
-const hueOfMessage = (label: string): Hue =>
+export const hueOfMessage = (label: string): Hue =>
   HUES[label.startsWith("Ack") ? "ack" : label.includes("for me") ? "ping-req" : "ping"];
 
 const hueOfNews = (news: string): Hue =>
   HUES[news.includes("alive") ? "alive" : news.includes("out") ? "confirm" : "suspect"];
+
+/** Returns whether incarnation numbers matter yet. Until someone raises one, the lesson leaves them out. */
+export const hasNumbersIn = ({ isLab, players }: Table, you: string | null): boolean =>
+  isLab || you !== null || players.some(({ incarnation }) => incarnation > 0);
 
 /** An indirect probe takes a ping-req, a ping, and two acks. */
 const DETOUR_LENGTH = 4;
@@ -67,6 +71,7 @@ function detourTo(last: Hop | undefined, hops: readonly Hop[]): readonly Hop[] {
 /** Draws an arrow for each of the table's hops, and the messages in flight among the watched players. */
 export function Messages({ facts, messages, deciding, width, pathOf }: MessagesProps) {
   const { you, isCut, isCutEitherWay, isForChild } = useEnvironment();
+  const worded = (text: string) => (hasNumbersIn(facts, you) ? text : text.replace(" #0", ""));
   const touches = (id: string | null, { from, to }: Pick<Hop, "from" | "to">) =>
     id === null || from === id || to === id;
   // The lab has other traffic, so it shows only the last two hops of a piece of news.
@@ -83,7 +88,7 @@ export function Messages({ facts, messages, deciding, width, pathOf }: MessagesP
   // A message for the learner is the next thing to decide on, so an older probe makes room for it. So does a routine one.
   const isRoutine =
     you !== null && known.length === 2 && known.every(({ fate }) => fate === "arrived");
-  const hops = flying.every(isHop) && !isRoutine ? known : [];
+  const hops = (you === null || flying.every(isHop)) && !isRoutine ? known : [];
   const isInFlight = (hop: Hop) =>
     flying.some(({ from, to }) => hop.from === from && hop.to === to);
   const ended = hops.filter((hop) => !isInFlight(hop));
@@ -92,7 +97,8 @@ export function Messages({ facts, messages, deciding, width, pathOf }: MessagesP
     hops.length > 2 &&
     hop.kind !== "ack" &&
     hops.some(({ from, to, kind }) => kind === "ack" && from === hop.to && to === hop.from);
-  const last = flying.length === 0 ? ended.at(-1) : undefined;
+  const last =
+    flying.length === 0 || (you === null && facts.watched.length > 0) ? ended.at(-1) : undefined;
   const detour = deciding === null ? detourTo(last, ended) : [];
   const request = ended.findLast(({ kind, fate }) => kind === "ping-req" && fate === "arrived");
   // A rumor with many hops gets numbers, which show their order.
@@ -165,7 +171,7 @@ export function Messages({ facts, messages, deciding, width, pathOf }: MessagesP
         (deciding === null || last.kind === "ack") && (
           <Label
             kind={last.kind}
-            text={`${isNumbered ? `${ended.length}. ` : ""}${last.news ?? last.kind}`}
+            text={`${isNumbered ? `${ended.length}. ` : ""}${worded(last.news ?? last.kind)}`}
             at={isCutEitherWay(last.from, last.to) ? 0.15 : 0.5}
             path={pathOf(last.from, last.to)}
             width={width}
@@ -175,6 +181,7 @@ export function Messages({ facts, messages, deciding, width, pathOf }: MessagesP
         <Flight
           key={message.id}
           {...message}
+          label={worded(message.label)}
           path={pathOf(message.from, message.to)}
           isNamed={message === named}
           width={width}

@@ -1,5 +1,5 @@
 /** A player and the screen that shows their membership list. In the child's story, it's a camper with a paper list. */
-import type { Player } from "../../../../protocols/swim/table.ts";
+import type { Listing, Player } from "../../../../protocols/swim/table.ts";
 import {
   At,
   Chip,
@@ -7,10 +7,10 @@ import {
   color,
   Crown,
   EDGE,
+  Head,
   Mark,
   Person,
   SCENERY,
-  shade,
   SURFACE,
   Text,
   Timer,
@@ -23,29 +23,52 @@ import {
 /** The fee for rejoining, in dollars. */
 const FEE = 20;
 
-/** The colors of an initial on a membership list. */
-const CELLS = {
-  alive: { fill: tint("good", 0.25), ink: shade("good") },
-  suspect: { fill: tint("warning", 0.55), ink: color("ink") },
-  confirm: { fill: shade("bad"), ink: SURFACE },
-};
+/** The colors of a dot on a membership list. */
+const DOTS = { alive: tint("good", 0.5), suspect: color("warning"), confirm: color("bad") };
+
+interface Headline {
+  readonly about: readonly string[];
+  readonly text: string;
+  readonly hue: Hue;
+  /** Whether the member's failed entry is shown next to its new one. */
+  readonly isNew?: boolean;
+}
 
 /** Returns the most serious news on a player's list. */
-function headlineOf({ list, awaits, incarnation: own }: Player): { text: string; hue: Hue } | null {
+function headlineOf({ player: { id, list, awaits }, hasNumbers }: SeatProps): Headline | null {
   const out = list.filter(({ status }) => status === "confirm");
   const suspects = list.filter(({ status }) => status === "suspect");
+  const rejoined = list.filter(({ isNew }) => isNew);
   const refuted = list.findLast(({ incarnation }) => incarnation > 0);
-  if (out.length > 0)
+  const about = (listings: readonly Listing[]) => listings.slice(0, 4).map(({ member }) => member);
+  if (out[0])
     return {
-      text: out.length > 1 ? `${out.length} are out` : `${out[0]!.member} is out`,
+      about: about(out),
+      text: out[1] ? `${out.length} are out` : `${out[0].member} is out`,
       hue: "bad",
     };
-  if (suspects.length > 1) return { text: `${suspects.length} suspects`, hue: "warning" };
-  if (suspects[0])
-    return { text: `${suspects[0].member}? #${suspects[0].incarnation}`, hue: "warning" };
-  if (own > 0) return { text: `I’m alive #${own}`, hue: "good" };
-  if (refuted) return { text: `${refuted.member} ✓ #${refuted.incarnation}`, hue: "good" };
-  return awaits === null ? null : { text: "no ack", hue: "warning" };
+  if (suspects[1])
+    return { about: about(suspects), text: `${suspects.length} suspects`, hue: "warning" };
+  if (suspects[0]) {
+    const { member, incarnation } = suspects[0];
+    return {
+      about: [member],
+      text: `${member}?${hasNumbers ? ` #${incarnation}` : ""}`,
+      hue: "warning",
+    };
+  }
+  if (refuted) {
+    const { member, incarnation } = refuted;
+    return {
+      about: [member],
+      text: `${member === id ? "I’m alive" : `${member} ✓`} #${incarnation}`,
+      hue: "good",
+    };
+  }
+  if (awaits !== null) return { about: [awaits], text: "no ack", hue: "blue" };
+  if (rejoined.length !== 1) return null;
+  const { member } = rejoined[0]!;
+  return { about: [member, member], text: `new ${member}`, hue: "good", isNew: true };
 }
 
 function moodOf({ player: { status, awaits }, isAccused, isUpset }: SeatProps): Mood {
@@ -61,6 +84,8 @@ interface SeatProps {
   /** Hides everything that another member can't know. */
   readonly isHidden: boolean;
   readonly isHost: boolean;
+  /** Whether the lesson has introduced incarnation numbers. */
+  readonly hasNumbers: boolean;
   /** Whether the latest news came from the player's own countdown instead of a message. */
   readonly hasTimedOut: boolean;
   /** Whether anyone suspects the player, or has declared them failed. */
@@ -71,14 +96,16 @@ interface SeatProps {
   readonly timeout: number;
 }
 
-/** Draws the list as two rows of initials, with a line of news under them. */
-function Screen({ player, isNarrow, isHidden, time, timeout }: SeatProps) {
-  const { nameOf, isForChild } = useEnvironment();
+/** Draws the list as a row of dots, and under it the faces of the members that it has news about. */
+function Screen(props: SeatProps) {
+  const { player, isNarrow, isHidden, time, timeout } = props;
+  const { isForChild } = useEnvironment();
   const [width, cell] = isNarrow ? [86, 16] : [98, 22];
   const height = 2 * cell + (isNarrow ? 24 : 32);
-  const columns = Math.max(2, Math.ceil(player.list.length / 2));
-  const pitch = (width - 8) / columns;
-  const headline = headlineOf(player);
+  const pitch = (width - 10) / Math.max(6, player.list.length);
+  const headline = headlineOf(props);
+  const middle = isNarrow ? 25 : 35;
+  const face = Math.min(isNarrow ? 21 : 34, (width - 14) / (headline?.about.length ?? 1));
   const due = Math.min(...player.list.map((listing) => listing.due ?? Infinity));
   const isBlank = isHidden || player.status === "crashed";
   return (
@@ -92,7 +119,10 @@ function Screen({ player, isNarrow, isHidden, time, timeout }: SeatProps) {
         height={height}
         rx={isForChild ? 2 : 7}
         strokeWidth={isForChild ? 1.5 : 3}
-        style={{ fill: isBlank ? SCENERY.metal : SURFACE, stroke: EDGE }}
+        style={{
+          fill: isBlank ? SCENERY.metal : headline ? tint(headline.hue, 0.2) : SURFACE,
+          stroke: EDGE,
+        }}
       />
       {isHidden && <Text y={height / 2} text="?" size={26} />}
       {isBlank && !isHidden && (
@@ -101,25 +131,48 @@ function Screen({ player, isNarrow, isHidden, time, timeout }: SeatProps) {
           <Text y={height - 13} text="crashed" size={13} />
         </g>
       )}
-      {!isBlank &&
-        player.list.map(({ member, status }, i) => (
-          <At
-            key={member}
-            x={pitch * ((i % columns) - (columns - 1) / 2)}
-            y={5 + cell * (Math.floor(i / columns) + 0.5)}
-          >
-            <rect
-              x={1 - pitch / 2}
-              y={0.5 - cell / 2}
-              width={pitch - 2}
-              height={cell - 1}
-              rx={4}
-              style={{ fill: CELLS[status].fill }}
+      {!isBlank && (
+        <g>
+          {player.list.map(({ member, status }, i) => (
+            <circle
+              key={member}
+              cx={pitch * (i - (player.list.length - 1) / 2)}
+              cy={isNarrow ? 8 : 10}
+              r={isNarrow ? 3 : 4}
+              style={{ fill: DOTS[status] }}
             />
-            <Text text={nameOf(member).slice(0, 1)} size={13} fill={CELLS[status].ink} />
-          </At>
-        ))}
-      {!isBlank && headline && <Text y={height - (isNarrow ? 10 : 14)} size={13} {...headline} />}
+          ))}
+          {headline?.about.map((member, i, { length }) => {
+            const isOut = headline.hue === "bad" || (headline.isNew === true && i === 0);
+            return (
+              <At key={i} x={(face + (length > 2 ? 1 : 6)) * (i - (length - 1) / 2)} y={middle}>
+                <At opacity={isOut ? 0.55 : 1}>
+                  <Head
+                    id={member}
+                    size={face}
+                    mood={isOut ? "asleep" : headline.hue === "good" ? "happy" : "neutral"}
+                  />
+                </At>
+                {isOut && <Mark kind="cross" x={0.3 * face} y={0.25 * face} size={0.5 * face} />}
+              </At>
+            );
+          })}
+          {!headline && (
+            <path
+              d={`M-9 ${middle} l6 6 l12 -13`}
+              strokeWidth={4}
+              style={{ fill: "none", stroke: DOTS.alive }}
+            />
+          )}
+          <Text
+            y={height - (isNarrow ? 10 : 13)}
+            size={13}
+            text={headline?.text ?? "all alive"}
+            hue={headline?.hue ?? "gray"}
+            weight={headline ? 680 : 500}
+          />
+        </g>
+      )}
       {!isBlank && due < Infinity && (
         <Timer x={width / 2 - 9} y={-13} size={isNarrow ? 18 : 24} left={(due - time) / timeout} />
       )}

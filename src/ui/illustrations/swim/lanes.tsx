@@ -1,0 +1,183 @@
+/** A few links up close, with a lane in each direction: Amy's detours to Bo, or all of Bo's links in a group of four. */
+import type { Table } from "../../../protocols/swim/table.ts";
+import {
+  along,
+  Arrow,
+  At,
+  Chip,
+  Clickable,
+  Envelope,
+  Person,
+  Text,
+  useEnvironment,
+  type Drawing,
+  type PictureProps,
+  type Point,
+} from "../kit/index.ts";
+import { HUES } from "./parts/hues.ts";
+import { hueOfMessage } from "./parts/Messages.tsx";
+import { Room } from "./parts/Room.tsx";
+import { Seat } from "./parts/Seat.tsx";
+
+type Props = PictureProps<Table>;
+
+const [AMY, BO] = ["n1", "n2"];
+const HELPERS = ["n3", "n5", "n8"];
+
+interface RoadProps extends Props {
+  readonly a: string;
+  readonly b: string;
+  readonly from: Point;
+  readonly to: Point;
+}
+
+/** Draws both lanes of a link. A cut lane ends in a cross, and a lane that carried part of the probe has its color. */
+function Road({ a, b, from, to, facts, messages, width }: RoadProps) {
+  const { isCut } = useEnvironment();
+  const [x, y] = along(from, to, 0.5);
+  const side = (width > 500 ? 9 : 6) / Math.hypot(to[0] - from[0], to[1] - from[1]);
+  const lane = (sender: string, receiver: string, start: Point, end: Point) => {
+    const [dx, dy] = [side * (end[1] - start[1]), side * (start[0] - end[0])];
+    const path = { from: [start[0] + dx, start[1] + dy], to: [end[0] + dx, end[1] + dy] } as const;
+    const isOwn = (one: { from: string; to: string }) => one.from === sender && one.to === receiver;
+    const hop = facts.hops.find((one) => isOwn(one) && one.fate === "arrived");
+    const flying = messages.filter((one) => isOwn(one) && one.fate === "flying");
+    return isCut(sender, receiver) ? (
+      <Arrow {...path} hue="bad" progress={0.32} isDashed isLost />
+    ) : (
+      <g>
+        <Arrow {...path} hue={hop ? HUES[hop.kind] : "gray"} width={hop ? 4.5 : 2.5} />
+        {flying.map(({ id, label, progress }) => {
+          const [left, top] = along(path.from, path.to, progress);
+          return <Envelope key={id} x={left} y={top} hue={hueOfMessage(label)} />;
+        })}
+      </g>
+    );
+  };
+  return (
+    <g>
+      <g pointerEvents="none">
+        {lane(a, b, from, to)}
+        {lane(b, a, to, from)}
+      </g>
+      <Clickable
+        subject={{ type: "link", from: a, to: b }}
+        x={x - 20}
+        y={y - 20}
+        width={40}
+        height={40}
+      >
+        {null}
+      </Clickable>
+    </g>
+  );
+}
+
+function Detours(props: Props) {
+  const { facts, width, height } = props;
+  const [size, edge] = width > 500 ? [80, 70] : [46, 38];
+  const placeOf = (id: string): Point =>
+    id === AMY || id === BO
+      ? [id === AMY ? edge : width - edge, 0.38 * height]
+      : [width / 2, height * [0.14, 0.58, 0.82][HELPERS.indexOf(id)]!];
+  const links = [
+    [AMY, BO],
+    ...HELPERS.flatMap((id) => [
+      [AMY, id],
+      [id, BO],
+    ]),
+  ];
+  const isOut = facts.players[0]?.list.some(
+    ({ member, status }) => member === BO && status === "confirm",
+  );
+  const hasAck = facts.hops.some(({ to, fate }) => to === AMY && fate === "arrived");
+  const mood = isOut ? "sad" : hasAck ? "happy" : "worried";
+  // The lanes meet Amy and Bo at different heights, so that their arrowheads stay apart.
+  const endOf = (id: string, other: string): Point => {
+    const [[x, y], [farX, farY]] = [placeOf(id), placeOf(other)];
+    return [
+      x + Math.sign(farX - x) * 0.5 * size,
+      y + (HELPERS.includes(id) ? 0 : 0.33 * (farY - y)),
+    ];
+  };
+  return (
+    <g>
+      {links.map(([a = "", b = ""]) => (
+        <Road key={a + b} {...props} a={a} b={b} from={endOf(a, b)} to={endOf(b, a)} />
+      ))}
+      {[AMY, BO, ...HELPERS].map((id) => (
+        <At key={id} x={placeOf(id)[0]} y={placeOf(id)[1]}>
+          <Person id={id} size={size} mood={HELPERS.includes(id) ? "neutral" : mood} />
+          <Chip y={size / 2 + 4} text={id} size={13} />
+        </At>
+      ))}
+    </g>
+  );
+}
+
+function BosLinks(props: Props) {
+  const { facts, width, height, time } = props;
+  const isNarrow = width < 500;
+  const [edge, half] = isNarrow ? [60, 50] : [112, 94];
+  const others = facts.players.filter(({ id }) => id !== BO).map(({ id }) => id);
+  const yOf = (id: string) =>
+    height / 2 + (id === BO ? 0 : (isNarrow ? 100 : 136) * (others.indexOf(id) - 1));
+  return (
+    <g>
+      {others.map((id, i) => (
+        <Road
+          key={id}
+          {...props}
+          a={BO}
+          b={id}
+          from={[edge + half, yOf(BO) + 42 * (i - 1)]}
+          to={[width - edge - half, yOf(id)]}
+        />
+      ))}
+      {facts.players.map((player) => (
+        <At key={player.id} x={player.id === BO ? edge : width - edge} y={yOf(player.id)}>
+          <Seat
+            player={player}
+            isNarrow={isNarrow}
+            isHidden={false}
+            isHost={false}
+            hasTimedOut={false}
+            hasNumbers
+            isAccused={facts.players.some(({ list }) =>
+              list.some(({ member, status }) => member === player.id && status !== "alive"),
+            )}
+            isUpset={player.rejoins > 0}
+            time={time}
+            timeout={facts.timeout}
+          />
+        </At>
+      ))}
+      <Text
+        x={26}
+        y={height - 46}
+        anchor="start"
+        text={"The other three can\nalways reach each other."}
+        hue="gray"
+        size={13}
+      />
+    </g>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: ({ facts: { hops } }) =>
+    [
+      "Each link has a lane in each direction.",
+      ...hops.map(({ from, to, kind, fate }) => `The ${kind} from ${from} to ${to}: ${fate}.`),
+    ].join(" "),
+  Picture: (props) => (
+    <g>
+      <Room width={props.width} height={props.height} />
+      {props.facts.players.length > 4 ? <Detours {...props} /> : <BosLinks {...props} />}
+    </g>
+  ),
+} satisfies Drawing<Table>;
