@@ -139,7 +139,7 @@ export const scenario = lesson({
     asModeled: (operation) =>
       operation.f === "delete" ? { ...operation, f: "write", value: null } : operation,
   },
-  keys: [...keys, "e", "n"],
+  keys: [...keys, "e", "n", "c", "h"],
   legend,
   presets: definePresets(presetTexts, {
     "miss-a-write": (world) => ["cut n1-n2", "client c1 write f Oslo", afterMs(world, 600, "heal")],

@@ -215,6 +215,8 @@ export interface Remedy {
   readonly method: string;
   readonly rows: readonly {
     readonly name: string;
+    /** The address that the customer moved away from. */
+    readonly old: string;
     readonly isFixed: boolean;
     readonly why: string;
   }[];
@@ -223,26 +225,26 @@ export interface Remedy {
 const REMEDIES: readonly Remedy[] = [
   {
     name: "Hinted handoff",
-    method: "n1 saves a note and resends the update.",
+    method: "n1 keeps a note and resends the update later.",
     rows: [
-      { name: "Fay", isFixed: true, why: "resent" },
-      { name: "Max", isFixed: false, why: "note lost in a crash" },
+      { name: "Fay", old: "Rome", isFixed: true, why: "resent" },
+      { name: "Max", old: "Lima", isFixed: false, why: "note lost in a crash" },
     ],
   },
   {
     name: "Read repair",
-    method: "Each read compares both copies.",
+    method: "A read checks both copies of that one row.",
     rows: [
-      { name: "Fay", isFixed: true, why: "Bob reads it" },
-      { name: "Max", isFixed: false, why: "nobody reads it" },
+      { name: "Fay", old: "Rome", isFixed: true, why: "Bob reads it" },
+      { name: "Max", old: "Lima", isFixed: false, why: "nobody reads it" },
     ],
   },
   {
     name: "Anti-entropy",
     method: "The replicas compare every row.",
     rows: [
-      { name: "Fay", isFixed: true, why: "compared" },
-      { name: "Max", isFixed: true, why: "compared" },
+      { name: "Fay", old: "Rome", isFixed: true, why: "compared" },
+      { name: "Max", old: "Lima", isFixed: true, why: "compared" },
     ],
   },
 ];
@@ -251,7 +253,7 @@ const REMEDIES: readonly Remedy[] = [
 const remedies = figureMetric("remedies", (): Illustration<readonly Remedy[]> => ({
   type: "illustration",
   name: "anti-entropy/remedies",
-  title: "What if n2 misses two moves from Rome to Oslo?",
+  title: "What if n2 misses two moves to Oslo?",
   facts: REMEDIES,
 }));
 

@@ -1,4 +1,4 @@
-/** Four rows pour through hash functions into two leaves, and the leaves pour into their parent. */
+/** Four rows go up through hash functions into two leaves, and the leaves go up into their parent, as in the tree. */
 import type { Forest } from "../../../protocols/anti-entropy/trees.ts";
 import {
   Arrow,
@@ -15,26 +15,26 @@ import {
 /** The index of Fay's leaf. The next one has the same parent. */
 const LEAF = 2;
 
-/** Draws a grinder with a crank, and under it the hash that comes out. */
+/** Draws a grinder with a crank, and above it the hash that comes out. */
 function Grinder({ hash, name, scale }: { hash: string; name: string; scale: number }) {
   return (
     <g>
       <At scale={scale}>
-        <g strokeWidth={2.5} style={{ fill: SCENERY.metal, stroke: EDGE }}>
+        <g transform="scale(1 -1)" strokeWidth={2.5} style={{ fill: SCENERY.metal, stroke: EDGE }}>
           <path d="M40 6 H70 V-14 H84" strokeWidth={5} style={{ fill: "none" }} />
           <path d="M-70 -42 H70 L38 -14 H-38 Z M-14 26 H14 L9 42 H-9 Z" />
           <rect x={-42} y={-14} width={84} height={40} rx={8} style={{ fill: SCENERY.wood }} />
         </g>
       </At>
-      <Text y={6 * scale} text="hash" size={scale < 1 ? 13 : 18} />
-      <Chip y={64 * scale} text={`${name}: ${hash}`} hue="blue" look="solid" size={22 * scale} />
+      <Text y={-6 * scale} text="hash" size={scale < 1 ? 13 : 18} />
+      <Chip y={-62 * scale} text={`${name}: ${hash}`} hue="blue" look="solid" size={22 * scale} />
     </g>
   );
 }
 
 function Picture({ facts: { rows, levels }, width, height }: PictureProps<Forest>) {
   const scale = width > 500 ? 1 : 0.7;
-  const [upper, lower] = [0.33 * height, 0.77 * height];
+  const [leaves, parent, table] = [0.66 * height, 0.22 * height, 0.9 * height];
   return (
     <g>
       <rect width={width} height={height} rx={14} style={{ fill: SCENERY.wall }} />
@@ -46,31 +46,31 @@ function Picture({ facts: { rows, levels }, width, height }: PictureProps<Forest
               <g key={name}>
                 <Chip
                   x={x + (i - 0.5) * 120 * scale}
-                  y={0.09 * height}
+                  y={table}
                   text={`${name}\n${cities[0]}`}
                   hue={hueOf(cities[0])}
                   size={20 * scale}
                   width={96 * scale}
                 />
                 <Arrow
-                  from={[x + (i - 0.5) * 120 * scale, 0.09 * height + 32 * scale]}
-                  to={[x + (i - 0.5) * 70 * scale, upper - 46 * scale]}
+                  from={[x + (i - 0.5) * 120 * scale, table - 32 * scale]}
+                  to={[x + (i - 0.5) * 70 * scale, leaves + 46 * scale]}
                 />
               </g>
             ))}
-            <At x={x} y={upper}>
+            <At x={x} y={leaves}>
               <Grinder name="Leaf" hash={levels[3]![LEAF + side]![0]} scale={scale} />
             </At>
             <Arrow
-              from={[x, upper + 86 * scale]}
-              to={[width / 2 + (side - 0.5) * 70 * scale, lower - 47 * scale]}
+              from={[x, leaves - 84 * scale]}
+              to={[width / 2 + (side - 0.5) * 70 * scale, parent + 47 * scale]}
               hue="blue"
               width={3}
             />
           </g>
         );
       })}
-      <At x={width / 2} y={lower}>
+      <At x={width / 2} y={parent}>
         <Grinder name="Parent" hash={levels[2]![LEAF >> 1]![0]} scale={scale} />
       </At>
     </g>

@@ -30,7 +30,7 @@ function Picture({ facts, width, height }: PictureProps<readonly Remedy[]>) {
             max={0.31 * width}
           />
           {rows.map((row, side) => {
-            const city = row.isFixed ? "Oslo" : "Rome";
+            const city = row.isFixed ? "Oslo" : row.old;
             return (
               <At key={row.name} x={width * (0.51 + 0.3 * side)}>
                 <At y={0.56 * pitch} scale={pitch / 160}>

@@ -97,7 +97,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           time={time}
           left={0.2 * width}
           right={0.8 * width}
-          y={ground - 46}
+          y={ground - (isWide ? 52 : 50)}
         />
       ) : (
         <g>
@@ -132,7 +132,12 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
                 y={-card.height / 2}
                 {...card}
               >
-                <Record copy={facts.copies[side] ?? null} isHidden={isHidden} {...card} />
+                <Record
+                  copy={facts.copies[side] ?? null}
+                  isHidden={isHidden}
+                  isZombie={facts.wanted === null && facts.receiver === replica && reason !== null}
+                  {...card}
+                />
               </Token>
             </Machine>
             <Person

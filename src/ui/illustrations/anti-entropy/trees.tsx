@@ -20,6 +20,7 @@ import {
 type Props = PictureProps<Trees>;
 
 const LEAF_LEVEL = 3;
+const FAYS_LEAF = 2;
 
 interface Fork {
   /** The hashes to show, starting with n1's. */
@@ -60,7 +61,9 @@ function forkAt(props: Props, level: number, index: number): Fork {
 
 /** Draws a fork's hashes on a plate, or on a leaf at the lowest level. */
 function Plate({ fork, isLeaf, isWide }: { fork: Fork; isLeaf: boolean; isWide: boolean }) {
-  const { hashes, verdict, isSkipped } = fork;
+  const { verdict, isSkipped } = fork;
+  // Two hashes that are known to match are written only once.
+  const hashes = verdict === "good" ? fork.hashes.slice(0, 1) : fork.hashes;
   const [w, h, r] = isWide ? [37, 22, 20] : [21, 18, 12];
   const isPair = hashes.length > 1;
   const fill =
@@ -89,7 +92,8 @@ function Plate({ fork, isLeaf, isWide }: { fork: Fork; isLeaf: boolean; isWide: 
             key={i}
             y={isPair ? (i - 0.5) * 0.85 * h : 0}
             text={isPair && isWide ? `n${i + 1} ${hash}` : hash}
-            size={!isWide ? 13 : isPair ? 14 : 20}
+            size={!isWide ? 13 : isPair ? 14 : verdict === "good" ? 16 : 20}
+            weight={verdict === "good" ? 500 : 680}
             {...ink}
           />
         ))}
@@ -110,11 +114,11 @@ function Rows(props: Props & { readonly top: number }) {
     const { isSkipped, verdict } = forkAt(props, LEAF_LEVEL, leaf);
     const isRuledOut = isSkipped || (verdict === "good" && !isSent && facts.view !== "both");
     const differs = showsBoth && isOpen && cities[0] !== cities[1];
-    const [w, h] = isWide ? [42, showsBoth ? 62 : 46] : [42, 21];
+    const [w, h] = isWide ? [41, differs ? 62 : 46] : [42, 21];
     return (
       <At
         key={name}
-        x={(width * (leaf + 0.5)) / 8 + (isWide ? 42 * ((i % 2) - 0.5) : 0)}
+        x={(width * (leaf + 0.5)) / 8 + (isWide ? 41 * ((i % 2) - 0.5) : 0)}
         y={top + (isWide ? 0 : 22 * (i % 2))}
         opacity={isRuledOut ? 0.4 : 1}
       >
@@ -133,7 +137,7 @@ function Rows(props: Props & { readonly top: number }) {
         {isWide &&
           isOpen &&
           cities
-            .slice(0, showsBoth ? 2 : 1)
+            .slice(0, differs ? 2 : 1)
             .map((city, side) => (
               <Text
                 key={side}
@@ -206,6 +210,12 @@ function Picture(props: Props) {
           >
             <Plate fork={fork} isLeaf={level === LEAF_LEVEL} isWide={isWide} />
           </Clickable>
+          {isAlone && isWide && level === 0 && (
+            <Chip y={-33} text="root" hue="blue" look="solid" size={13} />
+          )}
+          {isAlone && isWide && level === LEAF_LEVEL && index === FAYS_LEAF && (
+            <Chip y={-33} x={-12} text="Fay’s leaf" hue="blue" look="solid" size={13} />
+          )}
           {facts.view === "compared" &&
             (fork.verdict === "bad" || fork.isRepaired) &&
             level < LEAF_LEVEL &&
@@ -221,6 +231,14 @@ function Picture(props: Props) {
             )}
         </At>
       ))}
+      {facts.view === "both" && isWide && (
+        <Text
+          x={width / 2}
+          y={first + 76}
+          text={`${forks.filter(({ verdict }) => verdict === "bad").length} of ${forks.length} hashes differ`}
+          size={19}
+        />
+      )}
       <Rows {...props} top={last + (isWide ? 38 : 34)} />
       {!isAlone && (
         <g>

@@ -1,6 +1,6 @@
 /** The tombstone's grace period as a stretch of safe ground, and each repair as a pin before or after its end. */
 import type { Race, Shop } from "../../../../protocols/anti-entropy/shop.ts";
-import { At, color, EDGE, Mark, Text, tint, useEnvironment } from "../../kit/index.ts";
+import { At, color, EDGE, Mark, Panel, Text, tint, useEnvironment } from "../../kit/index.ts";
 import { formatTime } from "./Record.tsx";
 
 /** The label of the current time keeps its center this far from the ends, where Fay and Bob stand. */
@@ -27,16 +27,13 @@ export function Grace({ race, outage, time, left, right, y }: GraceProps) {
   const isSafe = race !== null && race.spread !== null;
   return (
     <g>
+      <Panel x={left - 8} y={y - 72} width={right - left + 16} height={isForChild ? 122 : 136} />
       <rect x={left} {...half} style={{ fill: tint("good", 0.35) }} />
       <rect x={middle} {...half} style={{ fill: tint(isSafe ? "gray" : "bad", 0.25) }} />
       <Text x={(left + middle) / 2} y={y} text="grace period" />
-      <Text x={(middle + right) / 2} y={y} text="purged" />
+      <Text x={(middle + right) / 2} y={y} text={isForChild ? "purged" : "expired"} />
       <path d={`M${middle} ${y - 20} v40`} strokeWidth={3} style={{ stroke: EDGE }} />
-      <path
-        d={`M${left} ${y + 16} H${xOf(time)}`}
-        strokeWidth={5}
-        style={{ stroke: color("blue") }}
-      />
+      <path d={`M${xOf(time)} ${y + 13} l7 11 h-14 Z`} style={{ fill: color("blue") }} />
       <At x={Math.max(left + NOW_MARGIN, Math.min(right - NOW_MARGIN, xOf(time)))} y={y + 32}>
         <Text text={isForChild ? "now" : `now ${formatTime(time)}`} hue="blue" size={13} />
       </At>
@@ -44,16 +41,16 @@ export function Grace({ race, outage, time, left, right, y }: GraceProps) {
         <>
           <Text
             x={left}
-            y={y + 56}
+            y={y + 51}
             anchor="start"
             text={`deleted ${formatTime(race.deleted)}`}
             size={13}
           />
           <Text
             x={middle}
-            y={y + 56}
+            y={y + 51}
             anchor="start"
-            text={`purge at ${formatTime(purge)}`}
+            text={`expires ${formatTime(purge)}`}
             size={13}
           />
         </>

@@ -1,14 +1,25 @@
-/** The places to which the learner can carry their copy of Fay's row in the role-play. */
+/** The role-play's choices, each with a picture of what the two replicas would have afterward. */
 import type { Shop } from "../../../../protocols/anti-entropy/shop.ts";
-import { At, Chip, Clickable, Emblem, useEnvironment } from "../../kit/index.ts";
+import {
+  Arrow,
+  At,
+  Chip,
+  Clickable,
+  EDGE,
+  SCENERY,
+  Text,
+  useEnvironment,
+} from "../../kit/index.ts";
+import { House } from "./Street.tsx";
 
-/** Returns each choice that the role-play may offer, with the emblem of its place. */
+/** Returns each choice that the role-play may offer, with the copies that it leaves and the side that receives one. */
 export function choicesFor({ cargo, copies }: Shop) {
-  const own = copies[1]?.value;
+  const own = copies[1]?.value ?? null;
+  const theirs = cargo?.value ?? null;
   return [
-    { label: own ? `Send ${own} to A` : "Send the tombstone", emblem: "outbox-tray" },
-    { label: `Take ${cargo?.value}`, emblem: "wastebasket" },
-    { label: own ? `Just keep ${own}` : "Keep both", emblem: "file-cabinet" },
+    { label: own ? `Send ${own} to A` : "Send the tombstone", after: [own, own], toward: -1 },
+    { label: `Take ${cargo?.value}`, after: [theirs, theirs], toward: 1 },
+    { label: own ? `Just keep ${own}` : "Keep both", after: [theirs, own], toward: 0 },
   ];
 }
 
@@ -23,9 +34,9 @@ export function Merge({ facts, width, ground }: MergeProps) {
   const { actionOn } = useEnvironment();
   const [pitch, height, size] = width > 500 ? [150, 124, 15] : [80, 104, 13];
   return choicesFor(facts).map(
-    ({ label, emblem }, i) =>
+    ({ label, after, toward }, i) =>
       actionOn({ type: "choice", label }) && (
-        <At key={emblem} x={width / 2 + (i - 1) * pitch} y={ground - 6}>
+        <At key={toward} x={width / 2 + (i - 1) * pitch} y={ground - 6}>
           <Clickable
             subject={{ type: "choice", label }}
             x={3 - pitch / 2}
@@ -33,7 +44,29 @@ export function Merge({ facts, width, ground }: MergeProps) {
             width={pitch - 6}
             height={height}
           >
-            <Emblem name={emblem} y={-0.3 * height} size={0.48 * height} />
+            {after.map((city, side) => (
+              <At key={side} x={(side - 0.5) * 0.56 * pitch} y={-24}>
+                <At scale={pitch / 280}>
+                  {city === null ? (
+                    <path
+                      d="M-28 0 V-44 C-28 -80 28 -80 28 -44 V0 Z M0 -52 v30 M-11 -42 h22"
+                      strokeWidth={3}
+                      style={{ fill: SCENERY.stone, stroke: EDGE }}
+                    />
+                  ) : (
+                    <House city={city} />
+                  )}
+                </At>
+                <Text y={11} text={`n${side + 1}`} size={13} />
+              </At>
+            ))}
+            {toward !== 0 && (
+              <Arrow
+                from={[-0.12 * pitch * toward, -36]}
+                to={[0.12 * pitch * toward, -36]}
+                hue="blue"
+              />
+            )}
             <Chip y={-0.77 * height} text={label} hue="blue" size={size} max={pitch - 14} />
           </Clickable>
         </At>

@@ -1,20 +1,22 @@
 /** Fay's row in one replica: an index card, a tombstone, or an empty slot. */
 import type { Copy } from "../../../../protocols/anti-entropy/shop.ts";
 import { At, Chip, color, EDGE, hueOf, SCENERY, Text, useEnvironment } from "../../kit/index.ts";
-import { House } from "./Street.tsx";
+import { GARBLED, House } from "./Street.tsx";
 
 export const formatTime = (micros: number): string => `${(micros / 1e6).toFixed(1)} s`;
 
 interface RecordProps {
   readonly copy: Copy | null;
   readonly isHidden: boolean;
+  /** Whether a repair brought the row back after it was deleted. */
+  readonly isZombie?: boolean;
   readonly width: number;
   readonly height: number;
 }
 
 /** Draws the row, centered on the origin, in front of the cards of the other customers. */
-export function Record({ copy, isHidden, width, height }: RecordProps) {
-  const { isForChild } = useEnvironment();
+export function Record({ copy, isHidden, isZombie = false, width, height }: RecordProps) {
+  const { isForChild, measure } = useEnvironment();
   const [left, top, low] = [-width / 2, -height / 2, height / 2];
   const card = { x: left, y: top, width, height, rx: 6, strokeWidth: 2 };
   const paper = { fill: SCENERY.paper, stroke: EDGE };
@@ -41,6 +43,7 @@ export function Record({ copy, isHidden, width, height }: RecordProps) {
         {stamp}
       </g>
     );
+  const size = isBig ? 26 : value === GARBLED ? 16 : 18;
   const isCaught = checksums !== null && checksums[0] !== checksums[1];
   return (
     <g>
@@ -56,12 +59,16 @@ export function Record({ copy, isHidden, width, height }: RecordProps) {
         <Text text="Fay" size={38} isStruck hue="bad" />
       ) : (
         <g>
-          <Text
-            y={top + (isBig ? 22 : 14)}
-            text={`Fay: ${value}`}
-            size={isBig ? 26 : 18}
-            hue={hueOf(value)}
-          />
+          <At y={top + (isBig ? 22 : 14)}>
+            {value === GARBLED ? (
+              <At x={measure("Fay: Rom", size) / 2 - 0.5 * size}>
+                <Text anchor="end" text="Fay: Rom" size={size} hue={hueOf("Rome")} />
+                <Chip x={2} anchor="start" text="g" size={size - 3} hue="bad" look="solid" />
+              </At>
+            ) : (
+              <Text text={`Fay: ${value}`} size={size} hue={hueOf(value)} />
+            )}
+          </At>
           {checksums ? (
             <Chip
               y={isBig ? 8 : 2}
@@ -72,7 +79,7 @@ export function Record({ copy, isHidden, width, height }: RecordProps) {
             />
           ) : (
             <At y={low - 25} scale={(height - (isBig ? 66 : 52)) / 78}>
-              <House city={value} />
+              <House city={value} isZombie={isZombie} />
             </At>
           )}
         </g>

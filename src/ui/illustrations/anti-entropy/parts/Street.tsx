@@ -14,16 +14,57 @@ import {
   useEnvironment,
 } from "../../kit/index.ts";
 
-/** Draws a house that stands on the origin, in its city's color. */
-export function House({ city }: { readonly city: string }) {
-  const hue = hueOf(city);
+/** What a flipped bit makes of Rome. */
+export const GARBLED = "Romg";
+
+/** Draws a house that stands on the origin, in its city's color. A garbled one is a ruin, and a zombie has a face. */
+export function House({
+  city,
+  isZombie = false,
+}: {
+  readonly city: string;
+  readonly isZombie?: boolean;
+}) {
+  const hue = city === GARBLED ? "gray" : hueOf(city);
+  if (isZombie)
+    return (
+      <g strokeWidth={2} style={{ stroke: EDGE, fill: tint("lime", 0.5) }}>
+        <g transform="rotate(-6)">
+          <path
+            d="M-34 -30 H-58 l-6 8 M34 -34 H58 l6 8"
+            strokeWidth={7}
+            style={{ fill: "none", stroke: color("lime") }}
+          />
+          <rect x={-34} y={-46} width={68} height={46} />
+          <path d="M-43 -44 L0 -78 L12 -68 L8 -58 L22 -60 L43 -44 Z" style={{ fill: color(hue) }} />
+          <g style={{ fill: SURFACE }}>
+            <circle cx={-15} cy={-31} r={9} />
+            <circle cx={16} cy={-30} r={6} />
+            <path d="M-18 -16 h36 v9 h-36 Z M-9 -16 v9 M0 -16 v9 M9 -16 v9" />
+          </g>
+          <path d="M-13 -30 h0.1 M15 -31 h0.1" strokeWidth={5} />
+        </g>
+        <path d="M-48 2 q10 -12 24 -5 q22 -6 44 -1 q18 -8 28 6 Z" style={{ fill: SCENERY.wood }} />
+      </g>
+    );
   return (
-    <g strokeWidth={2} style={{ stroke: EDGE }}>
+    <g
+      strokeWidth={2}
+      transform={city === GARBLED ? "skewX(-12)" : undefined}
+      style={{ stroke: EDGE }}
+    >
       <path d="M18 -56 v-20 h10 v28" style={{ fill: SCENERY.stone }} />
       <rect x={-34} y={-46} width={68} height={46} style={{ fill: tint(hue, 0.25) }} />
       <path d="M-43 -44 L0 -78 L43 -44 Z" style={{ fill: color(hue) }} />
       <path d="M-24 0 v-30 h18 v30 Z" style={{ fill: SCENERY.wood }} />
       <path d="M6 -34 h18 v18 h-18 Z M15 -34 v18 M6 -25 h18" style={{ fill: SCENERY.sun }} />
+      {city === GARBLED && (
+        <path
+          d="M4 -74 l-10 16 l12 10 l-10 16 l8 12 l-4 20"
+          strokeWidth={3.5}
+          style={{ fill: "none", stroke: color("bad") }}
+        />
+      )}
     </g>
   );
 }
