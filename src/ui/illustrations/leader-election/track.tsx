@@ -28,7 +28,7 @@ import { Stakes } from "./parts/Stakes.tsx";
 const PLANS = {
   large: { cx: 458, cy: 226, rx: 210, ry: 166, seat: 34, orbits: 72 },
   phone: { cx: 185, cy: 184, rx: 152, ry: 114, seat: 22, orbits: 48 },
-  short: { cx: 448, cy: 101, rx: 226, ry: 68, seat: 17, orbits: 42 },
+  short: { cx: 434, cy: 101, rx: 212, ry: 68, seat: 17, orbits: 42 },
   tiny: { cx: 168, cy: 100, rx: 150, ry: 54, seat: 12, orbits: 36 },
 };
 /** Larger rings have dots for seats, and no labels. */
@@ -170,7 +170,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Trac
       </At>
       <Handle
         setting="set nodes"
-        at={(seats) => [left + 2 * radiusOf(seats) + seat + 13, cy]}
+        at={(seats) => [left + 2 * radiusOf(seats) + seat + (isWide ? 30 : 13), cy]}
         isBare
       />
       {(isCrowd || !isTall ? [] : flying).map(({ id, from, label, progress }) => {

@@ -5,12 +5,12 @@ import {
   At,
   Chip,
   color,
-  Crown,
   Envelope,
   FAINT,
   Link,
   Mark,
   Text,
+  tint,
   useEnvironment,
   type Hue,
   type Point,
@@ -40,7 +40,12 @@ function Glyph({ text, hue, size }: ReturnType<typeof styleOf> & { readonly size
   return text === "Election" ? (
     <Envelope hue={hue} size={1.9 * size} />
   ) : (
-    <Crown size={1.8 * size} />
+    <path
+      d="M-8 12 V-12 L13 -5 L-8 3"
+      transform={`scale(${size / 15})`}
+      strokeWidth={2.5}
+      style={{ fill: tint(hue, 0.5), stroke: color(hue) }}
+    />
   );
 }
 
