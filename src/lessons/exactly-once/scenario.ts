@@ -17,7 +17,7 @@ import * as invariants from "../../protocols/exactly-once/invariants.ts";
 import { transferTally } from "../../protocols/exactly-once/metrics.ts";
 import { progress } from "../../protocols/exactly-once/progress.ts";
 import type { BankConfig, BankDisk } from "../../protocols/exactly-once/state.ts";
-import { dilemma, stream, street } from "../../protocols/exactly-once/street.ts";
+import { dilemma, street, whatIfs } from "../../protocols/exactly-once/street.ts";
 import { bankRenderer, payerRenderer } from "../../protocols/exactly-once/view.ts";
 import { BANK } from "../../protocols/exactly-once/selectors.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
@@ -94,7 +94,7 @@ export const scenario = lesson({
       { id: "transfer", label: "transfer", counts: (op) => op.f === "transfer" },
     ]),
     dilemma,
-    stream,
+    ...whatIfs,
     street("everyone", ACCOUNTS),
     street("both-pay", ["alice", "bob"]),
     street("alice-pays", ["alice"]),

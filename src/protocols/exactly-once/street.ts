@@ -33,6 +33,8 @@ export interface Customer {
   readonly taps: number;
   readonly attempts: Attempts;
   readonly isOverpaid: boolean;
+  /** Whether “Pay” was tapped twice for the latest payment. */
+  readonly isRetapped: boolean;
 }
 
 /** One of the changes that a payment makes on disk. */
@@ -154,6 +156,7 @@ function customerOf(id: NodeId, history: History, isLab: boolean, world: World):
     tries: app?.attempts ?? 0,
     taps: app?.queue.length ?? 0,
     attempts,
+    isRetapped: !isLab && (own.at(-1)?.op ?? 0) <= (history.retapped[id] ?? -Infinity) + 1,
     isOverpaid: recent.some(({ result }) => result === "twice"),
   };
 }
@@ -252,10 +255,12 @@ export const dilemma = defineMetric<Attempts>({
   },
 });
 
-/** A what-if that this lesson doesn't simulate, so it has no facts. */
-export const stream = figureMetric("stream", (): Illustration<null> => ({
-  type: "illustration",
-  name: "exactly-once/stream",
-  title: "What if a program adds up a log, and crashes?",
-  facts: null,
-}));
+const whatIf = (id: string, picture: Pick<Illustration<null>, "name" | "title">) =>
+  figureMetric(id, (): Illustration<null> => ({ type: "illustration", ...picture, facts: null }));
+
+/** These pictures show cases that the lesson doesn't simulate, so they have no facts. */
+export const whatIfs = [
+  whatIf("stream", { name: "exactly-once/stream", title: "What if it crashes while it saves?" }),
+  whatIf("write-order", { name: "exactly-once/order", title: "What if the ID came first?" }),
+  whatIf("names", { name: "exactly-once/names", title: "How many times can a payment run?" }),
+];

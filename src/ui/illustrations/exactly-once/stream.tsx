@@ -1,82 +1,77 @@
-/** A what-if: a stream processor adds up a log of two payments, and crashes while it saves the second. */
-import {
-  Arrow,
-  At,
-  Chip,
-  color,
-  Emblem,
-  Panel,
-  SCENERY,
-  Text,
-  type Drawing,
-  type PictureProps,
-} from "../kit/index.ts";
+/** A what-if: a stream processor adds up two payments, and crashes while it saves the second. */
+import { At, Chip, EDGE, Emblem, Panel, SCENERY, Text, tint } from "../kit/index.ts";
+import type { Drawing, PictureProps } from "../kit/index.ts";
 
-const LOG = [10, 20];
+const PAYMENTS = [10, 20];
+const MOMENTS = ["Added the 10", "Adds the 20,\nbut crashes", "Restarts at\nthe bookmark"];
 const CASES = [
   {
-    title: "Two writes",
+    title: "Total first, then bookmark",
     hue: "bad",
-    saved: "total 30\noffset 1",
-    end: "total 50\noffset 2",
+    totals: [10, 30, 50],
     verdict: "20 counted twice",
   },
   {
-    title: "One transaction",
+    title: "Both in one transaction",
     hue: "good",
-    saved: "total 10\noffset 1",
-    end: "total 30\noffset 2",
+    totals: [10, 10, 30],
     verdict: "20 counted once",
   },
 ] as const;
 
+/** Draws the list of payments, with a bookmark after the ones that are done. */
+function List({ done, cell }: { readonly done: number; readonly cell: number }) {
+  return (
+    <>
+      {PAYMENTS.map((amount, i) => (
+        <At key={amount} x={cell * (i - 0.5)}>
+          <rect
+            x={-cell / 2}
+            y={-0.32 * cell}
+            width={cell}
+            height={0.64 * cell}
+            rx={4}
+            strokeWidth={2}
+            style={{ fill: i < done ? tint("gray") : SCENERY.sun, stroke: EDGE }}
+          />
+          <Text text={String(amount)} size={0.36 * cell} weight={800} />
+        </At>
+      ))}
+      <Emblem name="bookmark" x={cell * (done - 1)} y={-0.54 * cell} size={0.55 * cell} />
+    </>
+  );
+}
+
 function Picture({ width, height }: PictureProps<null>) {
-  const isNarrow = width < 500;
-  const [top, size, cell] = isNarrow ? [76, 13, 84] : [116, 19, 130];
+  const [top, size, cell] = width < 500 ? [44, 13, 42] : [66, 18, 68];
   const band = (height - top) / CASES.length;
-  const [left, right] = [0.2 * width, 0.8 * width];
+  const xOf = (moment: number): number => 12 + ((width - 24) * (moment + 0.5)) / MOMENTS.length;
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
-      <Text x={width / 2 - cell - 12} y={0.38 * top} anchor="end" text="Log" size={size + 3} />
-      {LOG.map((amount, i) => (
-        <At key={amount} x={width / 2 + cell * (i - 0.5)} y={0.38 * top}>
-          <rect
-            x={-cell / 2}
-            y={-0.26 * top}
-            width={cell}
-            height={0.52 * top}
-            strokeWidth={2}
-            style={{ fill: SCENERY.paper, stroke: color("gray") }}
-          />
-          <Emblem name="coin" x={-0.18 * cell} size={0.36 * top} />
-          <Text x={0.18 * cell} text={String(amount)} size={size + 5} weight={800} />
-          <Text y={0.42 * top} text={`offset ${i + 1}`} size={size - (isNarrow ? 0 : 3)} />
-        </At>
+      {MOMENTS.map((text, i) => (
+        <Text key={i} x={xOf(i)} y={top / 2 + 2} text={text} size={size} />
       ))}
-      {CASES.map(({ title, hue, saved, end, verdict }, i) => (
-        <At key={title} y={top + i * band}>
-          <Panel x={6} y={0} width={width - 12} height={band - 8} hue={hue} />
-          <Text x={width / 2} y={size + 2} text={title} size={size + 2} weight={800} />
-          <At y={0.5 * band}>
-            <Chip x={left} text={saved} hue="indigo" size={size + 2} />
-            <Emblem name="collision" x={left - 3.5 * size} y={-1.4 * size} size={2.4 * size} />
-            <Arrow
-              from={[left + 3.4 * size, 0]}
-              to={[right - 3.4 * size, 0]}
-              hue="blue"
-              width={4}
-            />
-            <Text x={width / 2} y={-size} text="restart, add 20" hue="blue" size={size} />
-            <Chip x={right} text={end} hue={hue} look="solid" size={size + 2} />
-            <Text
-              x={left}
-              y={2.6 * size}
-              text="on disk at the crash"
-              size={Math.max(13, size - 3)}
-            />
-            <Text x={right} y={2.6 * size} text={verdict} hue={hue} size={Math.max(13, size - 3)} />
-          </At>
+      {CASES.map(({ title, hue, totals, verdict }, row) => (
+        <At key={title} y={top + row * band}>
+          <Panel x={12} y={0} width={width - 24} height={band - 12} hue={hue} />
+          <Text x={22} y={size + 2} anchor="start" text={title} size={size} weight={800} />
+          <Text x={width - 22} y={size + 2} anchor="end" text={verdict} hue={hue} size={size} />
+          {totals.map((total, i) => (
+            <At key={i} x={xOf(i)} y={0.48 * band}>
+              <List done={i === 2 ? 2 : 1} cell={cell} />
+              {i === 1 && (
+                <Emblem name="collision" x={1.2 * cell} y={-0.3 * cell} size={0.7 * cell} />
+              )}
+              <Chip
+                y={0.28 * band}
+                text={`Saved total: ${total}`}
+                hue={i === 2 ? hue : "indigo"}
+                look={i === 2 ? "solid" : "soft"}
+                size={size}
+              />
+            </At>
+          ))}
         </At>
       ))}
     </>
@@ -89,6 +84,6 @@ export default {
     [370, 330],
   ],
   describe: () =>
-    "The log has payments of 10 and 20. If a crash saves the total without the offset, the total ends at 50. With one transaction, it ends at 30.",
+    "The list has payments of 10 and 20. If a crash saves the total without the offset, the total ends at 50. With one transaction, it ends at 30.",
   Picture,
 } satisfies Drawing<null>;

@@ -27,6 +27,12 @@ const GROUND = 14;
 /** This many unhandled requests are drawn as a pile. */
 const PILE = 3;
 
+/** Returns the widths of the picture's parts. The bank is wider if one client's writes are the subject. */
+function layoutOf({ bank, customers }: Street, width: number): typeof WIDE {
+  if (width <= 500) return NARROW;
+  return bank.changes && customers.length === 1 ? { ...WIDE, bank: 296 } : WIDE;
+}
+
 /** Returns when a request reached the bank or was lost. One that is still in flight comes last. */
 const endOf = ({ request }: Attempt): number => request.ended ?? Number.MAX_SAFE_INTEGER;
 
@@ -56,17 +62,10 @@ interface RowProps extends PictureProps<Street> {
 }
 
 /** Draws one client and their link, centered on y = 0. */
-function Row({
-  customer,
-  band,
-  facts: { bank, customers, isLab, outage },
-  width,
-  time,
-  messages,
-  deciding,
-}: RowProps) {
+function Row({ customer, band, facts, width, time, messages, deciding }: RowProps) {
   const { isCut } = useEnvironment();
-  const layout = width > 500 ? WIDE : NARROW;
+  const { bank, customers, isLab, outage } = facts;
+  const layout = layoutOf(facts, width);
   const [left, right] = [layout.payer + 4, width - layout.bank - 10];
   const viewer = deciding === null ? undefined : deciding === bank.id ? "bank" : "client";
   // While the bank decides, it sees only one request in flight: the newest one that is close.
@@ -115,6 +114,20 @@ function Row({
             height={band}
             isGhost={(one) => isOvertaken(one, customer.attempts)}
           />
+        )}
+        {rows.map(
+          (_, i) =>
+            i % 2 === 1 && (
+              <rect
+                key={i}
+                x={area.x}
+                y={pitch * (i - shown.length / 2)}
+                width={area.width}
+                height={pitch}
+                rx={8}
+                style={{ fill: tint("blue", 0.1) }}
+              />
+            ),
         )}
         {rows.map((attempt, i) => (
           <At key={attempt.request.message} y={pitch * (i - (shown.length - 1) / 2)}>
@@ -180,7 +193,7 @@ function Pile({ facts: { customers }, width }: PictureProps<Street>) {
 
 function Picture(props: PictureProps<Street>) {
   const { facts, width, height, deciding } = props;
-  const { bank } = width > 500 ? WIDE : NARROW;
+  const { bank } = layoutOf(facts, width);
   const band = (height - GROUND) / facts.customers.length;
   return (
     <>

@@ -22,14 +22,19 @@ interface RoomProps {
 }
 
 const COINS_PER_DISK = 10;
-const TALLEST_STACK = 16;
+/** Stacks get thinner disks once one of them outgrows the usual height, up to a limit. */
+const [USUAL_STACK, TALLEST_STACK] = [16, 30];
 
 /** Draws each balance as a stack of coins. Coins that have left are outlines, and new ones are green. */
 function Stacks({ bank, width, height }: RoomProps) {
   const column = width / bank.accounts.length;
   const isLarge = column > 60;
   const floor = height - (isLarge ? 48 : 36);
-  const step = Math.min(15, (floor - 4) / TALLEST_STACK);
+  const tallest = Math.max(
+    USUAL_STACK,
+    ...bank.accounts.map(({ coins }) => coins / COINS_PER_DISK),
+  );
+  const step = Math.min(15, (floor - 4) / Math.min(TALLEST_STACK, tallest));
   const half = 0.36 * column;
   return (
     <>
@@ -141,7 +146,12 @@ function Writes({ bank: { changes, isAtomic, ids, keepsIdsInMemory }, width, hei
   const boxWidth = isAtomic ? width : column;
   return (
     <>
-      <Text x={width / 2} y={9} text={isAtomic ? "All in one write" : separate} size={13} />
+      <Text
+        x={width / 2}
+        y={9}
+        text={isAtomic ? "All in one write" : separate}
+        size={height > 100 ? 16 : 13}
+      />
       {changes?.length === 0 && (
         <Panel x={1} y={22} width={width - 2} height={height - 24} hue="gray" isDashed />
       )}
@@ -169,7 +179,7 @@ function Writes({ bank: { changes, isAtomic, ids, keepsIdsInMemory }, width, hei
           x={column * (i + 0.5)}
           y={height / 2 + 10}
           text={text}
-          size={width > 180 ? 16 : 13}
+          size={height > 100 ? 22 : width > 180 ? 16 : 13}
           isStruck={state === "lost"}
         />
       ))}
@@ -190,8 +200,8 @@ export function Building({
   const roof = isTall ? (isLarge ? 70 : 48) : 34;
   const wall = isLarge ? 22 : 5;
   const inside = { bank, width: width - 2 * wall };
-  const ledger = bank.ids && isTall ? (isLarge ? 82 : 66) : 0;
-  const writes = bank.changes && isTall ? (isLarge ? 76 : 62) : 0;
+  const ledger = bank.ids && isTall ? (width > 280 ? 66 : isLarge ? 82 : 66) : 0;
+  const writes = bank.changes && isTall ? (width > 280 ? 112 : isLarge ? 76 : 62) : 0;
   const stacks = height - roof - 18 - (ledger && ledger + 6) - writes;
   const note = { up: null, paused: "paused", crashed: isForChild ? "asleep" : "crashed" }[status];
   const columns = isShut ? [0, 0.25, 0.5, 0.75, 1] : isLarge ? [0, 1] : [];

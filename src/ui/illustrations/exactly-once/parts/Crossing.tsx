@@ -112,14 +112,15 @@ export function Crossing({
       {outage && (
         <>
           <rect
-            x={left - 4}
+            x={far - 4}
             y={top}
-            width={right - left + 8}
+            width={right - far + 14}
             height={bottom - top}
+            rx={4}
             style={{ fill: tint(alarm, 0.25) }}
           />
           <Text
-            x={right}
+            x={right + 4}
             y={(top + bottom) / 2}
             anchor="end"
             text={isForChild ? "asleep" : outage.status}

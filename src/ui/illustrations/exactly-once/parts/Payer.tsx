@@ -2,6 +2,7 @@
 import type { Customer } from "../../../../protocols/exactly-once/street.ts";
 import {
   At,
+  Bubble,
   Chip,
   Clickable,
   color,
@@ -132,6 +133,15 @@ export function Payer({ customer, time, width, height, isHidden }: PayerProps) {
         >
           <Phone customer={customer} time={time} />
         </At>
+      )}
+      {!isHidden && isTall && customer.isRetapped && (
+        <Bubble
+          x={x}
+          y={isWide ? -176 : -102}
+          text="Tap! Tap!"
+          hue="orange"
+          size={isWide ? 18 : 13}
+        />
       )}
       {!isHidden && !isTall && !isWide && screen !== "idle" && (
         <Chip x={x} y={40} text={statusOf(customer)} hue={SCREENS[screen].hue} size={13} />

@@ -158,7 +158,7 @@ export function Trip({
   const flight = { size: 21 * zoom, messages };
   const isLost = (leg: Leg): boolean => leg.fate === "lost" && !viewer;
   const name = nameOf(attempt);
-  const answer = response && (isLost(response) ? `${response.answer}: lost` : response.answer);
+  const answer = response && (isLost(response) ? "reply lost" : response.answer);
   const tone = response?.answer === "Refused" ? "warning" : "green";
   const stall = `TCP retries: ${retransmissions}`;
   return (

@@ -1,0 +1,78 @@
+/** The three designs, how many times each can run a payment, and what people call it. */
+import { At, Chip, color, Panel, SCENERY, Text, tint } from "../kit/index.ts";
+import type { Drawing, PictureProps } from "../kit/index.ts";
+
+const HEADINGS = ["The app", "It runs", "Engineers\nsay", "Textbooks\nsay"];
+const DESIGNS = [
+  { app: "Sends once", runs: "0 or 1", receipts: ["maybe"], names: ["at most\nonce", "maybe"] },
+  {
+    app: "Retries",
+    runs: "1 or more",
+    receipts: ["sure", "extra"],
+    names: ["at least\nonce", "at least\nonce"],
+  },
+  {
+    app: "Retries with an ID",
+    runs: "once",
+    receipts: ["sure"],
+    names: ["effectively\nonce", "at most\nonce"],
+  },
+] as const;
+const HUES = { maybe: "gray", sure: "good", extra: "bad" } as const;
+
+function Picture({ width, height }: PictureProps<null>) {
+  const [top, size, zoom] = width > 500 ? [72, 20, 1.2] : [48, 13, 0.75];
+  const band = (height - top - 4) / DESIGNS.length;
+  const column = (width - 24) / HEADINGS.length;
+  const xOf = (i: number): number => 12 + column * (i + 0.5);
+  return (
+    <>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      {HEADINGS.map((text, i) => (
+        <Text key={i} x={xOf(i)} y={top / 2 + 2} text={text} size={size} weight={800} />
+      ))}
+      {DESIGNS.map(({ app, runs, receipts, names }, row) => (
+        <At key={app} y={top + band * (row + 0.5) - 4}>
+          <Panel x={12} y={4 - band / 2} width={width - 24} height={band - 8} />
+          <Text x={xOf(0)} text={app} size={size} max={column - 16} weight={800} />
+          {receipts.map((kind, i) => (
+            <At
+              key={i}
+              x={xOf(1) + 54 * zoom * (i - (receipts.length - 1) / 2)}
+              y={-0.13 * band}
+              scale={zoom}
+            >
+              <path
+                d={`M-24 -21 H24 V19 ${"l-4 5 l-4 -5 ".repeat(6)}Z M-14 -9 h28 M-14 0 h28 M-14 9 h16`}
+                strokeWidth={1.8}
+                strokeDasharray={kind === "sure" ? undefined : "4 3"}
+                style={{ fill: tint(HUES[kind]), stroke: color(HUES[kind]) }}
+              />
+            </At>
+          ))}
+          <Text x={xOf(1)} y={0.28 * band} text={runs} size={size} />
+          {names.map((name, i) => (
+            <Chip
+              key={i}
+              x={xOf(2 + i)}
+              text={name}
+              hue={name.startsWith("at most") ? "orange" : "blue"}
+              size={size}
+              width={0.8 * column}
+            />
+          ))}
+        </At>
+      ))}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: () =>
+    "Engineers call sending once “at most once,” and textbooks call it “maybe.” Both call retrying “at least once.” Engineers call retrying with an ID “effectively once,” and textbooks call it “at most once.”",
+  Picture,
+} satisfies Drawing<null>;
