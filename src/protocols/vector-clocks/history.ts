@@ -31,7 +31,7 @@ export interface History extends Omit<Events, "delivered"> {
   readonly people: readonly NodeId[];
   readonly until: Micros;
   /** What the picture explains. A `quiz` shows letters in place of the vectors. */
-  readonly topic: "merge" | "compare" | "past" | "lamport" | "quiz" | "answers";
+  readonly topic: "clocks" | "merge" | "compare" | "past" | "lamport" | "quiz" | "answers";
 }
 
 const [PEOPLE, MAX_MOMENTS] = [3, 20];
@@ -85,6 +85,7 @@ const COMPARE = "Who knows something that the other doesn’t?";
 const PAST = "A vector counts its causal history";
 
 export const historyPictures = [
+  history("three-clocks", MERGE, 1.4, "clocks"),
   history("merge", MERGE, 1.4, "merge"),
   history("long-merge", MERGE, 3.25, "merge"),
   history("compare", COMPARE, 1.7, "compare"),

@@ -6,6 +6,7 @@ import {
   Chip,
   Clickable,
   EDGE,
+  Emblem,
   Envelope,
   Person,
   SCENERY,
@@ -25,6 +26,9 @@ type Props = PictureProps<History>;
 
 /** When the timelines begin, in simulated µs. */
 const START = 950_000;
+
+/** A run that ends by this time has room to say what its events are, in simulated µs. */
+const SHORT = 2_000_000;
 
 const letterOf = (i: number): string => String.fromCodePoint(97 + i);
 
@@ -98,11 +102,11 @@ function Past({ focus, ...props }: Props & { readonly focus: Moment }) {
       ({ node, vector }) => node === id && !hasNews(vector, focus.vector),
     );
     const x = last < 0 ? left : pointOf(last)[0] + 1.5 * cell + 8;
-    return `L${x} ${yOf(id) - 0.36 * track} v${0.72 * track}`;
+    return `L${x} ${yOf(id) - 0.42 * track} v${0.84 * track}`;
   });
   return (
     <path
-      d={`M${left} ${0.14 * track} ${edge.join(" ")} H${left} Z`}
+      d={`M${left} ${0.08 * track} ${edge.join(" ")} H${left} Z`}
       style={{ fill: SCENERY.sun, opacity: 0.55 }}
     />
   );
@@ -131,11 +135,43 @@ function Message({ flight, ...props }: Props & { readonly flight: Flight }) {
   );
 }
 
+/** What each person's local events stand for in the story, as a word and an emblem. */
+const CHORES: Readonly<Record<string, readonly (readonly [string, string])[]>> = {
+  q: [
+    ["fridge", "glass-of-milk"],
+    ["pantry", "bread"],
+  ],
+  r: [["balloons", "balloon"]],
+};
+
+/** Says what happens at an event, on the side of its timeline that has no arrow. */
+function Caption({ index, ...props }: Props & { readonly index: number }) {
+  const { moments, flights, people } = props.facts;
+  const { node, send } = moments[index]!;
+  const recipientOf = (i: number) => flights.find((one) => one.send === i)?.to;
+  const peer = send === null ? recipientOf(index) : moments[send]!.node;
+  const row = people.indexOf(node);
+  const isAbove = row === 0 || (row === 1 && peer === people[2]);
+  const y = isAbove ? -28 : 29;
+  if (peer) return <Text y={y} text={send === null ? `texts ${peer}` : "reads it"} size={14} />;
+  const earlier = moments.filter(
+    (one, i) => i < index && one.node === node && one.send === null && !recipientOf(i),
+  );
+  const [text, emblem] = CHORES[node]?.[earlier.length] ?? ["note", "memo"];
+  return (
+    <>
+      <Emblem name={emblem} x={-28} y={y + 1} size={24} />
+      <Text x={-14} y={y} anchor="start" text={text} size={14} />
+    </>
+  );
+}
+
 /** Draws an event as its vector, or as its letter in a quiz. */
 function Event({ index, ...props }: Props & { readonly index: number }) {
   const { facts } = props;
   const { topic, moments, flights } = facts;
-  const { pointOf, yOf, cell, isLarge } = placesOf(props);
+  const { pointOf, yOf, cell, isLarge, hasBench } = placesOf(props);
+  const hasCaptions = isLarge && hasBench && topic !== "lamport" && facts.until <= SHORT;
   const moment = moments[index]!;
   const marked: readonly (Moment | undefined)[] =
     { compare: pairOf(facts), past: [focusOf(facts)], lamport: trioOf(facts) }[topic as string] ??
@@ -163,6 +199,7 @@ function Event({ index, ...props }: Props & { readonly index: number }) {
           <Stamp vector={moment.vector} cell={cell} />
         </>
       )}
+      {hasCaptions && <Caption index={index} {...props} />}
       {topic === "lamport" && (
         <At y={(sendsDown || moment.node === facts.people[0] ? -1 : 1) * (0.58 * cell + 14)}>
           <circle r={isLarge ? 13 : 10} style={{ fill: tint("gray"), stroke: EDGE }} />
@@ -183,7 +220,7 @@ function Event({ index, ...props }: Props & { readonly index: number }) {
 
 function Picture(props: Props) {
   const { facts, width, height } = props;
-  const { hasBench, bottom, isLarge } = placesOf(props);
+  const { hasBench, bottom, isLarge, track } = placesOf(props);
   const focus = facts.topic === "past" ? focusOf(facts) : undefined;
   return (
     <>
@@ -192,6 +229,7 @@ function Picture(props: Props) {
       {facts.people.map((id) => (
         <Track key={id} id={id} {...props} />
       ))}
+      {isLarge && <Text x={width - 12} y={track} anchor="end" text="time →" hue="gray" />}
       {facts.flights.map((flight) => (
         <Message key={flight.id} flight={flight} {...props} />
       ))}
@@ -200,7 +238,8 @@ function Picture(props: Props) {
       ))}
       {hasBench && (
         <>
-          <rect y={bottom} width={width} height={height - bottom} style={{ fill: SCENERY.sand }} />
+          <rect y={bottom} width={width} height={height - bottom} style={{ fill: SCENERY.wall }} />
+          <rect y={bottom} width={width} height={4} style={{ fill: SCENERY.wood }} />
           <At x={width / 2} y={height - (isLarge ? 60 : 48)}>
             <Workbench {...props} cell={isLarge ? 29 : 20} room={isLarge ? 72 : 48} />
           </At>

@@ -19,12 +19,31 @@ import { Comparison } from "./parts/Comparison.tsx";
 import { Cart, Items, List, Shelves } from "./parts/Groceries.tsx";
 import { CHOICES, Places, useIsSorting } from "./parts/Places.tsx";
 import { Race } from "./parts/Race.tsx";
-import { lacksOf, Lists, Someone } from "./parts/Roommates.tsx";
+import { hasEverything, lacksOf, Lists, Someone } from "./parts/Roommates.tsx";
 import { placesOf, routeOf, type Props } from "./parts/store-layout.ts";
 import { formatVector, hueFor } from "./parts/Vectors.tsx";
 
 /** A message that takes this long gets a snail, and one that arrives this soon is compared. Both are in µs. */
 const [SLOW, SOON] = [550_000, 450_000];
+
+const FLAGS = ["blue", "orange", "green", "purple", "cyan"] as const;
+
+/** Draws a string of party flags that hangs to the right of its origin. */
+function Bunting({ width }: { readonly width: number }) {
+  const count = Math.floor(width / 20);
+  return (
+    <>
+      <path d={`M0 0 H${width}`} style={{ stroke: EDGE }} />
+      {Array.from({ length: count }, (_, i) => (
+        <path
+          key={i}
+          d={`M${(i * width) / count + 2} 0 h16 l-8 14 Z`}
+          style={{ fill: tint(FLAGS[i % FLAGS.length]!, 0.65) }}
+        />
+      ))}
+    </>
+  );
+}
 
 function Home({ side, ...props }: Props & { readonly side: 1 | 2 }) {
   const { isForChild } = useEnvironment();
@@ -42,6 +61,11 @@ function Home({ side, ...props }: Props & { readonly side: 1 | 2 }) {
         strokeWidth={2}
         style={{ fill: tint(who.isDown ? "gray" : hueFor(who.id), 0.13), stroke: EDGE }}
       />
+      {isLarge && (
+        <At x={Math.min(xOf(0), xOf(home))} y={3}>
+          <Bunting width={home} />
+        </At>
+      )}
       <At x={xOf(isLarge ? 58 : 32)} y={size / 2 + (isLarge ? 20 : 10)}>
         <Someone who={who} {...props} />
       </At>
@@ -107,6 +131,12 @@ function Shop(props: Props) {
             look="solid"
             size={isLarge ? 18 : 13}
           />
+        </At>
+      )}
+      {!isSorting && hasEverything(props) && (
+        <At x={isLarge ? cart + 10 : 88} y={isLarge ? 36 : 30}>
+          <Chip text="Party time!" hue="good" look="solid" size={isLarge ? 18 : 13} />
+          {isLarge && <Emblem name="party-popper" x={84} y={6} size={46} />}
         </At>
       )}
       <At x={panel} y={20}>

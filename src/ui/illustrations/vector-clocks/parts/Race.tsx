@@ -3,15 +3,15 @@ import type { Race as Facts } from "../../../../protocols/vector-clocks/store.ts
 import {
   Arrow,
   At,
-  Chip,
   color,
   Handle,
   SCENERY,
+  SURFACE,
   Text,
   tint,
   type Point,
 } from "../../kit/index.ts";
-import { List } from "./Groceries.tsx";
+import { Items, List } from "./Groceries.tsx";
 import { Someone } from "./Roommates.tsx";
 import { placesOf, type Props } from "./store-layout.ts";
 import { hueFor } from "./Vectors.tsx";
@@ -64,14 +64,10 @@ export function Race({ race: { texts, delay }, ...props }: Props & { readonly ra
         const hue = hueFor(text.from);
         return (
           <g key={text.from}>
-            <circle cx={x} cy={y} r={7} style={{ fill: color(hue) }} />
-            <Chip
-              x={x + (text.from === first ? 12 : 0)}
-              y={y + (text.from === first ? -22 : 26)}
-              text="writes"
-              size={size}
-              hue={hue}
-            />
+            <At x={x} y={y}>
+              <circle r={size + 3} strokeWidth={3} style={{ fill: SURFACE, stroke: color(hue) }} />
+              <Items items={text.items.slice(-1)} size={1.6 * size} width={1.6 * size} />
+            </At>
             <Text
               x={right}
               y={y - size}

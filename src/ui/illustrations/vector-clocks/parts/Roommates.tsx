@@ -16,7 +16,15 @@ export function lacksOf({ facts: { roommates, mail }, deciding }: Props): readon
   return [...wanted].filter((item) => !itemsOf(shopper).includes(item));
 }
 
-/** Draws a person with their name. Their clock appears only if it's the learner's, or if a crash put it at risk. */
+/** Returns whether the shopper ended up with a single list that has everyone's items, and more than one. */
+export function hasEverything(props: Props): boolean {
+  const { roommates, mail } = props.facts;
+  const shopper = roommates[0]!;
+  const isSettled = props.deciding === null && mail.length === 0 && shopper.versions.length === 1;
+  return isSettled && itemsOf(shopper).length > 1 && lacksOf(props).length === 0;
+}
+
+/** Draws a person with their name. Their clock appears only if it's the shopper's, or if a crash put it at risk. */
 export function Someone({ who, ...props }: Props & { readonly who: Roommate }) {
   const { you, isForChild } = useEnvironment();
   const { size, isLarge } = placesOf(props);
@@ -48,7 +56,7 @@ export function Someone({ who, ...props }: Props & { readonly who: Roommate }) {
         look="solid"
         size={13}
       />
-      {props.facts.hasVersions && clock && (you === id || hasRestarted) && (
+      {props.facts.hasVersions && clock && (id === roommates[0]!.id || hasRestarted) && (
         <At x={isLarge ? 20 : 0} y={size / 2 + 30}>
           {isLarge && (
             <Text

@@ -48,7 +48,10 @@ export function Stamp({ vector, cell, width = cell, other }: StampProps) {
         height={2 * half}
         rx={3}
         strokeWidth={1.2}
-        style={{ fill: isSolid(id) ? shade(hueFor(id)) : tint(hueFor(id), 0.22), stroke: SURFACE }}
+        style={{
+          fill: isSolid(id) ? shade(hueFor(id)) : tint(hueFor(id), 0.14),
+          stroke: isSolid(id) ? SURFACE : tint(hueFor(id), 0.6),
+        }}
       />
       <Text
         text={String(count)}
@@ -66,7 +69,7 @@ interface TowersProps {
   readonly cell: number;
   /** The height of one block. */
   readonly block: number;
-  /** Blocks that this vector has too are hollow, so that the news stands out. */
+  /** Blocks that this vector has too are hollow, and the news is solid. Without it, every block is pale. */
   readonly other?: Vector | undefined;
   /** Whose top block was just added. */
   readonly added?: string | undefined;
@@ -81,7 +84,7 @@ export function Towers({ vector, label, cell, block, other, added, hasHeads }: T
         <At key={id} x={(i - 1) * cell}>
           {Array.from({ length: count }, (_, k) => {
             const isShared = k < (other?.[id] ?? 0);
-            const own = isShared ? SURFACE : color(hueFor(id));
+            const own = isShared ? SURFACE : tint(hueFor(id), other ? 1 : 0.45);
             return (
               <rect
                 key={k}
@@ -95,6 +98,7 @@ export function Towers({ vector, label, cell, block, other, added, hasHeads }: T
                   fill: own,
                   stroke: isShared ? color(hueFor(id)) : EDGE,
                 }}
+                strokeDasharray={isShared ? "3 3" : undefined}
               />
             );
           })}

@@ -50,6 +50,23 @@ function mergeOf({ facts, deciding }: Props) {
   return { node, own, stamp: moments[send]!.vector, after: done?.vector ?? null };
 }
 
+/** Shows everyone's clock as it is now. */
+function Clocks({ facts: { people, moments }, width, cell, room }: Props) {
+  const zero = Object.fromEntries(people.map((id) => [id, 0]));
+  const clocks = people.map((id) => moments.findLast(({ node }) => node === id)?.vector ?? zero);
+  return people.map((id, i) => (
+    <At key={id} x={(i - 1) * 0.3 * width}>
+      <Towers
+        vector={clocks[i]!}
+        label={`${id}’s clock`}
+        cell={cell}
+        block={blockFor(room, ...clocks)}
+        hasHeads={width > 500}
+      />
+    </At>
+  ));
+}
+
 function Merge(props: Props) {
   const { isForChild } = useEnvironment();
   const { width, cell, room } = props;
@@ -187,6 +204,7 @@ function Count({ facts, width, cell, room }: Props) {
 
 export function Workbench(props: Props) {
   const { topic } = props.facts;
+  if (topic === "clocks") return <Clocks {...props} />;
   if (topic === "merge") return <Merge {...props} />;
   if (topic === "lamport") return <Rivals {...props} />;
   return topic === "compare" ? <Compare {...props} /> : <Count {...props} />;
