@@ -28,3 +28,9 @@ test("Mallory steals the shop's only coin", () => {
     facts: { sold: 1, lost: 1 },
   });
 });
+
+test("Mallory is one block behind when the patient shop delivers", () => {
+  expect(figureAt("6-three-confirmations", 9.4, "race")).toMatchObject({
+    facts: { lead: -1, share: 30 },
+  });
+});

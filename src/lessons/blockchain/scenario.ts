@@ -15,8 +15,13 @@ import {
 } from "#sdk";
 import { attackerNode, type AttackerConfig } from "../../protocols/nakamoto/attacker.ts";
 import {
+  bikes,
   blockContents,
+  day,
   editedBlock,
+  islands,
+  race,
+  sybil,
   takings,
   winnings,
 } from "../../protocols/nakamoto/close-ups.ts";
@@ -178,6 +183,11 @@ export const scenario = lesson({
     editedBlock,
     winnings,
     takings,
+    sybil,
+    islands,
+    day,
+    race,
+    bikes,
   ],
   // The guarantees assume that messages arrive in time, so the random tests don't cut links. Only the user does.
   faults: { ...DEFAULT_FAULTS, cut: false, partition: false, loss: 0.1 },

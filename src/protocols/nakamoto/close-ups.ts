@@ -1,7 +1,17 @@
 /** Collects the facts for the close-ups of the insides of a block, the miners' winnings, and the shop's coins. */
-import { defineChecks, valueColor, type Illustration, type NodeId, type World } from "#sdk";
+import {
+  defineChecks,
+  figureMetric,
+  SECOND,
+  valueColor,
+  type Illustration,
+  type NodeId,
+  type World,
+} from "#sdk";
 import { downFrom, EMPTY, heightOf, newest, type Chain } from "./chain.ts";
 import type { Block } from "./messages.ts";
+import { blockTree } from "./figure.ts";
+import { rosenfeldProbability } from "./probabilities.ts";
 import { hashOf, isWinner, winningTicket } from "./puzzle.ts";
 import { honestChains } from "./selectors.ts";
 import { shareIn } from "./settings.ts";
@@ -48,6 +58,71 @@ export const winnings = viewOf("winnings", (facts, world) => {
   const won = facts.miners.map(({ id }) => blocks.filter(({ miner }) => miner === id).length);
   return pictureOf("Who found each block?", { ...facts, headline: null, won });
 });
+
+export const sybil = viewOf("sybil", (facts) =>
+  pictureOf("What if the miners voted?", { ...facts, headline: null, contest: "election" }),
+);
+
+/** Starts the ring of miners with the last one, so that each side of the lesson's partition stands together. */
+export const islands = viewOf("islands", (facts) =>
+  pictureOf("The blocks, and who is on each branch", {
+    ...facts,
+    miners: [...facts.miners.slice(-1), ...facts.miners.slice(0, -1)],
+  }),
+);
+
+export const day = viewOf("day", (facts) =>
+  pictureOf("One day to steal a bike", { ...facts, day: { dawn: SECOND, dusk: 7 * SECOND } }),
+);
+
+export interface Race {
+  /** How many blocks the secret branch is ahead of the public one. */
+  readonly lead: number;
+  /** The attacker's share of all hash power, in percent. */
+  readonly share: number;
+}
+
+/** Shows the attacker's odds while its secret branch is up to two blocks behind, and it has a minority of the hash power. */
+export const race: typeof blockTree = {
+  ...blockTree,
+  id: "race",
+  figure({ secret }, world): Illustration<Race> | null {
+    const lead = (secret.at(-1)?.height ?? -Infinity) - heightOf(longestChain(world));
+    const share = Math.round(100 * shareIn(world.settings));
+    if (lead < -2 || lead > 0 || share >= 50) return null;
+    return {
+      type: "illustration",
+      name: "blockchain/race",
+      title: "Will mallory ever get ahead?",
+      facts: { lead, share },
+    };
+  },
+};
+
+export interface Risks {
+  /** The percentage of attacks that succeed, for each share of hash power and number of confirmations. */
+  readonly rows: readonly {
+    readonly share: number;
+    readonly risks: readonly { readonly confirmations: number; readonly percent: number }[];
+  }[];
+}
+
+const RISKS: Risks = {
+  rows: [10, 30].map((share) => ({
+    share,
+    risks: [1, 3, 6].map((confirmations) => ({
+      confirmations,
+      percent: 100 * rosenfeldProbability(share / 100, confirmations),
+    })),
+  })),
+};
+
+export const bikes = figureMetric("bikes", (): Illustration<Risks> => ({
+  type: "illustration",
+  name: "blockchain/bikes",
+  title: "How many of 100 bikes get stolen?",
+  facts: RISKS,
+}));
 
 export interface Takings {
   readonly sold: number;

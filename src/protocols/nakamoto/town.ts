@@ -5,6 +5,7 @@ import {
   plural,
   valueColor,
   type Illustration,
+  type Micros,
   type NodeId,
   type TreeBlock,
   type World,
@@ -12,7 +13,7 @@ import {
 import { downFrom, EMPTY, GENESIS, heightOf } from "./chain.ts";
 import { blockTree, saleCaption, treeOf, type Found } from "./figure.ts";
 import { honestShare, type PeerConfig, type PeerContext } from "./peer.ts";
-import { losingTicket, winningTicket } from "./puzzle.ts";
+import { hashOf, losingTicket, winningTicket } from "./puzzle.ts";
 import { ATTACKER, MINER, shops } from "./selectors.ts";
 import { shareIn } from "./settings.ts";
 import type { Sale } from "./shop.ts";
@@ -28,8 +29,10 @@ export interface Miner {
   readonly tip: { readonly height: number; readonly ink: number | null };
   /** The blocks in the picture that it doesn't have. */
   readonly lacks: readonly string[];
-  /** Its latest hash, in the lottery's picture. A winner stays in view until the other miners have its block. */
-  readonly ticket: { readonly hash: string; readonly hasWon: boolean } | null;
+  /** Its latest tries, oldest first, in the lottery's picture. */
+  readonly tickets: readonly { readonly nonce: number; readonly hash: string }[];
+  /** Whether its last ticket won. A winner stays in view until the other miners have its block. */
+  readonly hasWon: boolean;
 }
 
 export interface OpenBlock {
@@ -47,6 +50,10 @@ export interface Town {
   readonly opened?: readonly OpenBlock[];
   /** The number of blocks that each miner found, whose piles take the chain's place. */
   readonly won?: readonly number[];
+  /** What takes the chain's place: the miners' tickets, or an imaginary election. */
+  readonly contest?: "lottery" | "election";
+  /** The final challenge's times of day. */
+  readonly day?: { readonly dawn: Micros; readonly dusk: Micros };
   readonly blocks: readonly TreeBlock[];
   readonly headline: string | null;
   readonly miners: readonly Miner[];
@@ -66,9 +73,13 @@ const attackers = nodeSelectors(ATTACKER);
 const MAX_MINERS = 5;
 /** How long one hash would take with all of the hash power, in µs. */
 const HASH_TIME = 20 * MILLISECOND;
+/** How many tries ago each of a miner's tickets was drawn. */
+const AGES = [4, 3, 2, 1, 0];
 
 function minersIn(world: World, blocks: readonly TreeBlock[], hasTickets: boolean): Miner[] {
   const lowest = Math.min(...miners.contexts(world).map(({ chain }) => heightOf(chain)));
+  // Rounding the running total makes the percentages add up.
+  let total = 0;
   return miners.all(world).map((node) => {
     const { id } = node.spec;
     const peer = miners.getContext(node);
@@ -76,20 +87,27 @@ function minersIn(world: World, blocks: readonly TreeBlock[], hasTickets: boolea
     const tip = chain.blocks[chain.tip];
     const share = peer ? honestShare(peer) : 0;
     const hasWon = tip?.miner === id && tip.height > lowest;
-    const draw = () =>
-      hasWon
-        ? winningTicket(tip)
-        : losingTicket(chain.tip + id, Math.floor((world.time * share) / HASH_TIME));
+    total += 100 * share;
+    const draw = () => {
+      const contents = hasWon ? tip.id : chain.tip + id;
+      const last = hasWon ? winningTicket(tip).nonce : Math.floor((world.time * share) / HASH_TIME);
+      return AGES.filter((age) => age <= last).map((age) =>
+        hasWon
+          ? { nonce: last - age, hash: hashOf(contents, last - age) }
+          : losingTicket(contents, last - age),
+      );
+    };
     return {
       id,
       ink: valueColor(inkOf(id)),
       neighbors: (node.spec.config as PeerConfig).neighbors,
-      share: Math.round(100 * share),
+      share: Math.round(total + 1e-6) - Math.round(total - 100 * share + 1e-6),
       tip: { height: tip?.height ?? 0, ink: tip ? valueColor(inkOf(tip.miner)) : null },
       lacks: blocks.flatMap((block) =>
         block.height === 0 || chain.blocks[block.id] ? [] : block.id,
       ),
-      ticket: hasTickets ? { hash: draw().hash, hasWon } : null,
+      tickets: hasTickets ? draw() : [],
+      hasWon,
     };
   });
 }
@@ -101,7 +119,16 @@ function townIn(found: Found, world: World): Town {
   const customer = attackers.one(world);
   return {
     blocks,
-    headline: sale?.state === "reversed" ? "The bike is gone, and so is the coin." : below,
+    headline:
+      sale?.state === "reversed"
+        ? "The bike is gone, and so is the coin."
+        : sale?.state === "delivered"
+          ? plural(
+              sale.confirmations,
+              "Delivered after {n} confirmation",
+              "Delivered after {n} confirmations",
+            )
+          : below,
     miners: minersIn(world, blocks, false),
     shop: shops.names(world)[0]!,
     customer: customer.spec.id,
@@ -148,9 +175,10 @@ export const ledger = viewOf("ledger", (facts, world) => {
 });
 
 export const lottery = viewOf("lottery", (facts, world) =>
-  pictureOf("Each miner’s latest hash", {
+  pictureOf("Who writes the next block?", {
     ...facts,
-    headline: "Only a hash below 0100 wins.",
+    headline: null,
+    contest: "lottery",
     miners: minersIn(world, facts.blocks, true),
   }),
 );

@@ -24,27 +24,28 @@ const [COLUMNS, ROWS] = [6, 4];
 /** The number of picks that stand for all hash power. */
 const PICKS = 20;
 
-/** Draws all hash power as a row of picks, or of dice for a child. Mallory's part is on the left. */
+/** Draws all hash power as a row of picks, or of dice for a child. Mallory's part is on the right, where she stands. */
 function HashPower({ share, width }: { readonly share: number; readonly width: number }) {
   const { isForChild } = useEnvironment();
-  const [left, picks] = width > 500 ? [150, PICKS] : [112, PICKS / 2];
-  const length = width - left - 12;
+  const [length, picks] = width > 500 ? [width - 162, PICKS] : [width - 124, PICKS / 2];
+  const [left, right] = [12, 12 + length];
   const bar = { x: left, y: -13, height: 26, rx: 5 };
   return (
     <>
       <Text
-        x={left - 14}
-        anchor="end"
+        x={right + 12}
+        anchor="start"
         text={`mallory: ${Math.round(100 * share)}%\nof ${isForChild ? "the dice" : "hash power"}`}
-        hue="purple"
+        hue="lime"
         size={13}
       />
       <rect {...bar} width={length} strokeWidth={1.5} style={{ fill: SURFACE, stroke: EDGE }} />
       <rect
         {...bar}
+        x={right - share * length}
         width={share * length}
         strokeWidth={2}
-        style={{ fill: tint("purple", 0.55), stroke: color("purple") }}
+        style={{ fill: tint("lime", 0.55), stroke: color("lime") }}
       />
       {Array.from({ length: picks }, (_, i) => (
         <Emblem
@@ -59,7 +60,7 @@ function HashPower({ share, width }: { readonly share: number; readonly width: n
         strokeWidth={2.5}
         style={{ stroke: color("ink") }}
       />
-      <Handle setting="set share" at={(value) => [left + value * length, 0]} isBare />
+      <Handle setting="set share" at={(value) => [right - value * length, 0]} isBare />
     </>
   );
 }

@@ -18,6 +18,7 @@ import {
   Person,
   SCENERY,
   Text,
+  tint,
   Token,
   useEnvironment,
   type Drawing,
@@ -26,13 +27,14 @@ import {
   type Traveler,
 } from "../kit/index.ts";
 import { Chain } from "./parts/Chain.tsx";
+import { Day, Election, Lottery } from "./parts/Contests.tsx";
 import { OpenBlocks } from "./parts/OpenBlocks.tsx";
 import { Pile } from "./parts/Pile.tsx";
 import { Cube, Goods, hueFor, Storefront } from "./parts/Props.tsx";
 
 /** `street` is where the ground starts, `middle` is the miners' height, and `mines` is the width that they share. */
 const WIDE = {
-  rows: [68, 148, 228],
+  rows: [62, 146, 228],
   block: 48,
   street: 282,
   middle: 366,
@@ -60,9 +62,9 @@ const NARROW_LAB = { ...NARROW, rows: [47, 97, 147], street: 186, middle: 232 };
 /** A parcel is hidden for this fraction of its trip at each end, so that it doesn't cover anyone. */
 const CLEARANCE = 0.08;
 
-/** Draws a miner with its latest block. Under it is its hash power, or its latest hash during the lottery. */
+/** Draws a miner with its latest block. Under it is its hash power. */
 function Rig({
-  miner: { id, ink, share, tip, ticket },
+  miner: { id, ink, share, tip },
   layout: { rig, scale },
 }: {
   readonly miner: Miner;
@@ -105,18 +107,29 @@ function Rig({
           </At>
         </Machine>
       )}
-      {ticket ? (
-        <Chip
-          y={below}
-          text={ticket.hash}
-          hue={ticket.hasWon ? "good" : "gray"}
-          look={ticket.hasWon ? "solid" : "open"}
-          size={scale < 1 ? 13 : 20}
-        />
-      ) : (
-        <Text y={below} text={`${share}%`} size={13} />
-      )}
+      <Text y={below} text={`${share}%`} size={13} />
     </g>
+  );
+}
+
+/** Draws the customer's machines, one for each tenth of all hash power, standing on the origin. */
+function Rack({ share }: { readonly share: number }) {
+  const count = Math.ceil(share / 10);
+  return (
+    <>
+      <Emblem name="pick" y={-17 * count - 12} size={22 + 0.4 * share} />
+      {Array.from({ length: count }, (_, i) => (
+        <g
+          key={i}
+          transform={`translate(0 ${-17 * (i + 1)})`}
+          strokeWidth={1.6}
+          style={{ fill: tint("lime", 0.5), stroke: EDGE }}
+        >
+          <rect x={-18} width={36} height={17} rx={3} />
+          <path d="M-11 8.5 h12 M10 8.5 h1" strokeWidth={2.4} />
+        </g>
+      ))}
+    </>
   );
 }
 
@@ -164,6 +177,11 @@ function Trade({ facts, messages, layout }: PictureProps<Town> & { readonly layo
         <Text y={15} text={shop === you ? "You" : shop} size={13} />
       </At>
       <At x={layout.customer} y={middle}>
+        {customerShare > 0 && (
+          <At x={scale < 1 ? 19 : 48} y={floor - 4} scale={scale}>
+            <Rack share={customerShare} />
+          </At>
+        )}
         <Clickable
           subject={{ type: "node", id: customer }}
           x={-32 * scale}
@@ -207,8 +225,8 @@ function Trade({ facts, messages, layout }: PictureProps<Town> & { readonly layo
       )}
       {!isShipping && (
         <At
-          x={isSold ? layout.customer + (scale < 1 ? 12 : 46) : layout.shop + 22 * scale}
-          y={middle + (isSold ? 20 : 6) * scale}
+          x={isSold ? layout.customer - 4 * scale : layout.shop + 22 * scale}
+          y={middle + (isSold ? 24 : 6) * scale}
         >
           <Token
             choices={["Deliver", "Wait"]}
@@ -217,13 +235,13 @@ function Trade({ facts, messages, layout }: PictureProps<Town> & { readonly layo
             width={56 * scale}
             height={52 * scale}
           >
-            <Goods size={(isSold ? 62 : 48) * scale} />
+            <Goods size={(isSold ? 50 : 48) * scale} />
           </Token>
         </At>
       )}
       <At
-        x={sale === "delivered" ? layout.shop + 24 * scale : layout.customer - 34 * scale}
-        y={middle + 8 * scale}
+        x={sale === "delivered" ? layout.shop + 24 * scale : layout.customer - 38 * scale}
+        y={middle + (sale === "reversed" ? -8 : 8) * scale}
         opacity={sale === "unpaid" ? 0.4 : 1}
       >
         <Emblem name="coin" size={36 * scale} />
@@ -303,8 +321,9 @@ function useConnected({ shop, miners }: Town): ReadonlySet<string> {
 
 function Picture(picture: PictureProps<Town>) {
   const { facts, width, height, messages, deciding } = picture;
-  const { miners, headline, sale, links, opened, won } = facts;
+  const { miners, headline, sale, links, opened, won, contest, day } = facts;
   const connected = useConnected(facts);
+  const { measure } = useEnvironment();
   const isWide = width > 500;
   const layout = links ? (isWide ? WIDE_LAB : NARROW_LAB) : isWide ? WIDE : NARROW;
   const { street, middle, mines, rig, scale } = layout;
@@ -314,15 +333,30 @@ function Picture(picture: PictureProps<Town>) {
     [facts.customer, layout.customer],
   ]);
   const roof = middle - 20 - 0.4 * rig;
-  const parcels = messages.filter(
-    ({ fate, label, from, to, progress }) =>
-      fate === "flying" &&
-      Math.min(progress, 1 - progress) > CLEARANCE &&
-      (deciding === null || to === deciding) &&
-      !label.endsWith("?") &&
-      xs.has(from) &&
-      xs.has(to),
-  );
+  /** Returns whether a message only repeats a block that its receiver, or every miner, already follows. */
+  const isEcho = ({ label, value, to }: Traveler): boolean =>
+    facts.blocks.some(
+      ({ height: number, epoch, followers }) =>
+        label === `Block ${number}` &&
+        hueFor(epoch) === hueOf(value ?? "") &&
+        (followers.includes(to) ||
+          (to === facts.customer && miners.every(({ id }) => followers.includes(id)))),
+    );
+  const isCutOff = (i: number): boolean => !links && i in miners && !connected.has(miners[i]!.id);
+  const pitch = mines / miners.length;
+  const last = miners.at(-1)!;
+  const font = isWide ? 15 : 13;
+  const parcels = messages
+    .filter((message) => !isEcho(message))
+    .filter(
+      ({ fate, label, from, to, progress }) =>
+        fate === "flying" &&
+        Math.min(progress, 1 - progress) > CLEARANCE &&
+        (deciding === null || to === deciding) &&
+        !label.endsWith("?") &&
+        xs.has(from) &&
+        xs.has(to),
+    );
   return (
     <g>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
@@ -336,35 +370,45 @@ function Picture(picture: PictureProps<Town>) {
       {links && (
         <Cables links={links} xs={xs} y={height - (isWide ? 46 : 34)} sag={isWide ? 28 : 21} />
       )}
-      {headline !== null && deciding === null && (
-        <Chip
-          x={width / 2}
-          y={scale < 1 ? 14 : 19}
-          text={headline}
-          hue={sale === "reversed" ? "bad" : "gray"}
-          size={scale < 1 ? 13 : 16}
+      {miners.map(({ id }, i) => {
+        if (!isCutOff(i) || isCutOff(i - 1)) return null;
+        let count = 1;
+        while (isCutOff(i + count)) count++;
+        return (
+          <At key={id} x={4 + pitch * (i + count / 2)}>
+            <Panel
+              x={(-pitch * count) / 2 + 4}
+              y={street + 16 * scale}
+              width={pitch * count - 8}
+              height={height - street - 16 * scale - 3}
+              hue="bad"
+              isDashed
+            />
+            <Text
+              y={height - 12}
+              text={
+                pitch * count > 170
+                  ? "cut off from the shop"
+                  : pitch * count > 60
+                    ? "cut off"
+                    : "cut"
+              }
+              hue="bad"
+              size={13}
+            />
+          </At>
+        );
+      })}
+      {!links && last.neighbors.includes(facts.shop) && (
+        <Link
+          a={last.id}
+          b={facts.shop}
+          from={[xs.get(last.id)! + rig / 2, middle]}
+          to={[layout.shop - 56 * scale, middle]}
         />
       )}
       {miners.map((miner, i) => (
         <At key={miner.id} x={xs.get(miner.id)!} y={middle}>
-          {!links && !connected.has(miner.id) && (
-            <>
-              <Panel
-                x={-0.58 * rig}
-                y={street - middle}
-                width={1.16 * rig}
-                height={height - street - 2}
-                hue="bad"
-                isDashed
-              />
-              <Text
-                y={height - middle - 12}
-                text={isWide ? "cut off" : "cut"}
-                hue="bad"
-                size={13}
-              />
-            </>
-          )}
           {won && (
             <At y={street - middle}>
               <Pile count={won[i]!} size={layout.block} hue={hueOf(miner.ink)} />
@@ -396,8 +440,24 @@ function Picture(picture: PictureProps<Town>) {
         />
       ))}
       {opened && <OpenBlocks blocks={opened} width={width} height={street} />}
-      {!opened && !won && (
+      {contest === "lottery" && <Lottery {...{ facts, xs, width }} height={street} />}
+      {contest === "election" && <Election {...{ facts, xs, width }} height={street} />}
+      {day && <Day {...day} time={picture.time} width={width} />}
+      {!opened && !won && !contest && (
         <Chain {...{ facts, width, deciding }} heights={layout.rows} largest={layout.block} />
+      )}
+      {headline !== null && deciding === null && (
+        <Chip
+          x={
+            links
+              ? width / 2
+              : Math.min(layout.shop, width - 44 * scale - measure(headline, font) / 2 - 10)
+          }
+          y={links ? (isWide ? 19 : 14) : street + 8}
+          text={headline}
+          hue={sale === "reversed" ? "bad" : "good"}
+          size={font}
+        />
       )}
     </g>
   );

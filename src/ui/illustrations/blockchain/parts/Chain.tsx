@@ -83,9 +83,12 @@ export function Chain({ facts, width, heights, largest, deciding }: ChainProps) 
   const shown = facts.blocks.filter(
     (one) => one.height >= first && rows.has(one.id) && !isUnknown(one),
   );
+  // Without a rival branch, the other two spread out into its room.
+  const isRoomy = !isLab && shown.every(({ id }) => rows.get(id) !== RIVAL);
+  const lifts = isRoomy ? [0, 0.9 * largest, 0.25 * largest] : [0, 0, 0];
   const placeOf = ({ id, height }: Block) => ({
     x: 6 + pitch * (height - first + 0.5),
-    y: heights[rows.get(id)!]!,
+    y: heights[rows.get(id)!]! - lifts[rows.get(id)!]!,
   });
   const isLast = (block: Block): boolean =>
     !shown.some(
@@ -176,7 +179,7 @@ export function Chain({ facts, width, heights, largest, deciding }: ChainProps) 
             x={Math.max(Math.min(x, limit), half)}
             y={y + size / 2 + 11}
             text={text}
-            hue={block.by === facts.customer ? "purple" : "good"}
+            hue={block.by === facts.customer ? "lime" : "good"}
             look={block.state === "gone" ? "gone" : "soft"}
             size={13}
           />

@@ -21,7 +21,7 @@ export function OpenBlocks({ blocks, width, height }: OpenBlocksProps) {
         const hue = hueOfBlock(block);
         const fields = [
           ["previous", block.previous, i === 1 ? hueOf(older!.ink) : "gray"],
-          ["pays", block.pays, block.isValid ? "gray" : "bad"],
+          ["reward", block.pays, block.isValid ? "gray" : "bad"],
           ["nonce", `#${block.nonce}`, "gray"],
           ["hash", block.hash, hue],
         ] as const;

@@ -1,0 +1,176 @@
+/** The two ways to pick who writes a block, and the final challenge's day. Each is drawn in the town's sky. */
+import type { Town } from "../../../../protocols/nakamoto/town.ts";
+import {
+  At,
+  Chip,
+  color,
+  EDGE,
+  Emblem,
+  Head,
+  hueOf,
+  Panel,
+  SCENERY,
+  Text,
+  tint,
+  useEnvironment,
+} from "../../kit/index.ts";
+import { Cube } from "./Props.tsx";
+
+interface ContestProps {
+  readonly facts: Town;
+  /** The horizontal position of each node. */
+  readonly xs: ReadonlyMap<string, number>;
+  readonly width: number;
+  /** The height of the sky. */
+  readonly height: number;
+}
+
+/** Draws each miner's latest tickets above it, and the rule that picks the winner. */
+export function Lottery({ facts: { miners }, xs, width, height }: ContestProps) {
+  const { isForChild } = useEnvironment();
+  const isWide = width > 500;
+  const [half, row, font] = isWide ? [40, 50, 19] : [22, 35, 13];
+  const winner = miners.find(({ hasWon }) => hasWon);
+  return (
+    <>
+      {miners.map(({ id, tickets, hasWon }) =>
+        tickets.toReversed().map(({ nonce, hash }, age) => {
+          const isWinner = hasWon && age === 0;
+          const [hue, low] = [isWinner ? "good" : "gray", row / 2 - 2] as const;
+          return (
+            <At key={`${id} ${age}`} x={xs.get(id)!} y={height - 8 - row * (age + 0.5)}>
+              <path
+                d={`M${-half} ${-low} H${half} V-4 a4 4 0 0 0 0 8 V${low} H${-half} V4 a4 4 0 0 0 0 -8 Z`}
+                strokeWidth={isWinner ? 3.5 : 1.2}
+                style={{ fill: isWinner ? tint(hue, 0.25) : SCENERY.paper, stroke: color(hue) }}
+              />
+              {isWide && (
+                <Text
+                  y={-11}
+                  text={`${isForChild ? "roll" : "nonce"} ${nonce}`}
+                  hue="gray"
+                  size={13}
+                  weight={500}
+                />
+              )}
+              <Text
+                y={isWide ? 10 : 0}
+                text={hash}
+                hue={age > 0 || isWinner ? hue : undefined}
+                size={font}
+              />
+            </At>
+          );
+        }),
+      )}
+      <At x={0.82 * width} y={height / 2}>
+        <Chip
+          y={-0.28 * height}
+          text={`Only a ${isForChild ? "roll" : "hash"}\nbelow 0100 wins`}
+          hue="good"
+          size={font}
+        />
+        <At y={0.08 * height}>
+          <Cube
+            size={1.7 * half}
+            hue={winner ? hueOf(winner.ink) : "gray"}
+            text={winner ? String(winner.tip.height) : "?"}
+            state={winner ? undefined : "open"}
+          />
+        </At>
+        {winner && <Text y={0.3 * height} text={`${winner.id} wins!`} size={font} />}
+      </At>
+    </>
+  );
+}
+
+const [COLUMNS, ROWS] = [10, 6];
+
+/** Draws an imaginary election, in which the customer votes under many names. */
+export function Election({ facts: { miners, customer }, width, height }: ContestProps) {
+  const [cell, font] = width > 500 ? [35, 19] : [21, 13];
+  const left = width - 24 - COLUMNS * cell;
+  const top = height - 20 - ROWS * cell;
+  return (
+    <>
+      <Panel x={12} y={top - 6} width={left - 36} height={ROWS * cell + 12} />
+      <Chip x={left / 2 - 6} y={top - 24} text={`Honest: ${miners.length} votes`} size={font} />
+      {miners.map(({ id, ink }, i) => (
+        <At
+          key={id}
+          x={left / 2 - 6 + 0.24 * left * (i < 3 ? i - 1 : i - 3.5)}
+          y={top + cell * (i < 3 ? 2 : 4)}
+        >
+          <Chip
+            text={id}
+            hue={hueOf(ink)}
+            look="solid"
+            size={width > 500 ? 26 : 13}
+            width={0.18 * left}
+          />
+        </At>
+      ))}
+      <Panel
+        x={left - 10}
+        y={top - 6}
+        width={COLUMNS * cell + 20}
+        height={ROWS * cell + 12}
+        hue="lime"
+      />
+      <Chip
+        x={left + (COLUMNS * cell) / 2}
+        y={top - 24}
+        text={`${customer}: ${COLUMNS * ROWS} votes`}
+        hue="lime"
+        look="solid"
+        size={font}
+      />
+      {Array.from({ length: COLUMNS * ROWS }, (_, i) => (
+        <At
+          key={i}
+          x={left + cell * ((i % COLUMNS) + 0.5)}
+          y={top + cell * (Math.floor(i / COLUMNS) + 0.55)}
+          scale={cell / 35}
+          rotate={((i * 7) % 5) * 5 - 10}
+        >
+          <Head id={customer} mood="happy" size={26} />
+          {i % 3 === 0 && (
+            <path
+              d="M-14 -9 H14 V-12 H8 V-20 H-8 V-12 H-14 Z"
+              style={{ fill: color(hueOf(i + 1)) }}
+            />
+          )}
+          {i % 3 === 1 && (
+            <path d="M0 4 Q-6 1 -11 7 Q-4 10 0 6 Q4 10 11 7 Q6 1 0 4 Z" style={{ fill: EDGE }} />
+          )}
+        </At>
+      ))}
+    </>
+  );
+}
+
+/** Draws the sun on its way from dawn to dusk. */
+export function Day({
+  dawn,
+  dusk,
+  time,
+  width,
+}: NonNullable<Town["day"]> & { readonly time: number; readonly width: number }) {
+  const length = width - 48;
+  const passed = Math.max(0, Math.min(1, (time - dawn) / (dusk - dawn)));
+  return (
+    <At x={24} y={30}>
+      <path d={`M0 0 H${length} M${length / 2} -5 v10`} strokeWidth={3} style={{ stroke: EDGE }} />
+      {["morning", "noon", "afternoon"].map((text, i) => (
+        <Text key={text} x={(length * (i + 1)) / 4} y={-18} text={text} size={13} />
+      ))}
+      <Emblem name="zzz" x={length} y={-14} size={20} />
+      <circle
+        cx={passed * length}
+        r={9}
+        strokeWidth={2}
+        style={{ fill: "var(--star)", stroke: color("warning") }}
+      />
+    </At>
+  );
+}
