@@ -35,6 +35,7 @@ const roundAt = ({ facts, time }: Props): number =>
 /** Draws the arrow that a message leaves behind. A lost message gets only partway. */
 function Trace(props: { call: Call; isNamed: boolean; from: Point; to: Point; bend: number }) {
   const { call, isNamed, ...path } = props;
+  const { isForChild } = useEnvironment();
   const hue = hueOf(call.city ?? "");
   const named = (text: string | null) => (isNamed && text ? text : undefined);
   switch (call.result) {
@@ -55,7 +56,14 @@ function Trace(props: { call: Call; isNamed: boolean; from: Point; to: Point; be
     case "wasted":
       return isNamed ? (
         <>
-          <Arrow {...path} hue={hue} width={3} label={named(call.city)} labelAt={0.25} />
+          {/* A child's news is too long to fit next to the reply. */}
+          <Arrow
+            {...path}
+            hue={hue}
+            width={3}
+            label={named(isForChild ? null : call.city)}
+            labelAt={0.25}
+          />
           <Arrow
             from={path.to}
             to={path.from}
