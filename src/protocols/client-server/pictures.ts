@@ -49,8 +49,8 @@ export interface Office {
   readonly sold: number;
   readonly delivered: number;
   readonly wasted: number;
-  /** How far the load is below its peak, in percent. */
-  readonly shed: number;
+  /** Whether the load has been cut back from more than the server can handle. */
+  readonly isShedding: boolean;
   /** The load from first requests in percent, or 0 on a night without steady traffic. */
   readonly load: number;
 }
@@ -88,7 +88,7 @@ const officeMetric = (id: string, showsAll: boolean) =>
         sold: sales,
         delivered,
         wasted,
-        shed: Math.max(0, Math.round(100 * (peak - loadIn(settings.parameters)))),
+        isShedding: peak > 1 && loadIn(settings.parameters) < peak,
         load: Math.round(100 * loadIn(settings.parameters)),
       },
     };

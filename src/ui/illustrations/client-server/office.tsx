@@ -232,7 +232,7 @@ function Picture(props: PictureProps<Office>) {
           <Pile facts={facts} {...pile} />
         </At>
       )}
-      {hasLoad && facts.shed > 0 && !isLab && (
+      {hasLoad && facts.isShedding && !isLab && (
         <At x={0.4 * width} y={isWide ? 0.86 * height : 0.3 * height}>
           {[-1, 0, 1].map((i) => (
             <At key={i} x={i * (isWide ? 38 : 24)} y={isWide ? -12 : 0} rotate={22 * i - 8}>
@@ -240,7 +240,7 @@ function Picture(props: PictureProps<Office>) {
               <Mark kind="cross" x={10} y={-10} size={16} />
             </At>
           ))}
-          <Chip y={24} text={"turned away"} hue="warning" size={isWide ? 16 : 13} />
+          <Chip y={24} text="turned away" hue="warning" size={isWide ? 16 : 13} />
         </At>
       )}
       <Dilemma from={[jack, wicket[1]]} to={wicket} isWide={isWide} />
