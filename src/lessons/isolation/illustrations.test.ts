@@ -17,20 +17,23 @@ test("the lost update leaves one patient without dinner", () => {
   });
 });
 
-test("Bob aborts because his snapshot no longer matches", () => {
-  const doctors = [{ outcome: "committed" }, { reads: [{ patients: 5 }], outcome: "aborted" }];
+test("Bob aborts because both doctors wrote the same row", () => {
+  const doctors = [{ outcome: "committed" }, { reads: [{ patients: 5 }], conflict: "wrote" }];
   expect(figureAt("5-first-committer", 1.65, "ward")).toMatchObject({ facts: { doctors } });
 });
 
-test("aborting Bob breaks the cycle", () => {
+test("the graph keeps the cycle that made Bob abort, until he retries", () => {
   expect(figureAt("8-pivot", 1.58, "precedence")).toMatchObject({
     facts: { precede: ["ann", "bob"] },
   });
-  expect(figureAt("8-pivot", 1.65, "precedence")).toMatchObject({ facts: { precede: [] } });
+  expect(figureAt("8-pivot", 1.65, "precedence")).toMatchObject({
+    facts: { precede: ["ann", "bob"] },
+  });
+  expect(figureAt("8-pivot", 2.6, "precedence")).toMatchObject({ facts: { precede: [] } });
 });
 
 test("the first exercise opens on the patient count", () => {
-  const { state, spec } = play(scenario, "1-quiet.txt", 1).world.node("db");
+  const { state, spec } = play(scenario, "1-arrange.txt", 1).world.node("db");
   expect(scenario.renderers["database"]!.view(state, spec)).toMatchObject({
     photos: [{ label: "5 patients" }],
     rows: [],

@@ -25,7 +25,14 @@ import { monitors } from "../../protocols/isolation/invariants.ts";
 import { DOCTORS } from "../../protocols/isolation/settings.ts";
 import { tester } from "../../protocols/isolation/tester.ts";
 import { legend, renderers } from "../../protocols/isolation/view.ts";
-import { hallway, labWard, precedence, schedule, ward } from "../../protocols/isolation/ward.ts";
+import {
+  hallway,
+  labWard,
+  plainWard,
+  precedence,
+  schedule,
+  ward,
+} from "../../protocols/isolation/ward.ts";
 
 const STORE: NodeSpec = { id: "db", kind: "database", behavior: database };
 
@@ -81,7 +88,18 @@ export const scenario = lesson({
       : null,
   rules,
   monitors,
-  metrics: [anomalies, orders, schedule, ward, hallway, labWard, precedence, levels, nights],
+  metrics: [
+    anomalies,
+    orders,
+    schedule,
+    ward,
+    plainWard,
+    hallway,
+    labWard,
+    precedence,
+    levels,
+    nights,
+  ],
   operations: TASKS.map((f) => ({
     f,
     label: f.replace("icu", "ICU").replace("-", " "),
@@ -112,6 +130,9 @@ export const scenario = lesson({
     "roll\nback": "erase",
     write: "pencil",
     Saved: "Inked",
+    "Both wrote\nthis row": "This line\nchanged!",
+    "Each read the\nother’s row": "Counting on\neach other!",
+    aborts: "stops",
     Schedule: "Steps",
     snapshot: "photo",
     "emblem hospital": "clipboard",

@@ -12,7 +12,7 @@ import {
 import type { Database } from "./database.ts";
 import type { Doctor } from "./doctor.ts";
 import { followHistory, NO_HISTORY, type History } from "./history.ts";
-import { DOCTORS, hasDocuments, ICU, INITIAL, isAtLeast } from "./settings.ts";
+import { DOCTORS, hasDocuments, ICU, INITIAL, isAtLeast, isRepeatableRead } from "./settings.ts";
 import { misses, running, valuesOf, type Values } from "./store.ts";
 import { describeRead, describeWrite, parameters, type logEvents } from "./text.ts";
 
@@ -34,13 +34,14 @@ export interface Attempt {
   readonly reads: readonly Values[];
   readonly write: Values | null;
   readonly outcome: "running" | "committed" | "aborted";
-  /** Whether it aborted because someone else changed a row that it had read. */
-  readonly isStale?: boolean;
+  /** The check that aborted it: a row that it read or wrote had changed, or a cycle could form. */
+  readonly conflict?: "read" | "wrote" | "cycle" | undefined;
 }
 
 export interface Ward {
   readonly level: string;
-  readonly hasSnapshots: boolean;
+  /** Where a repeated read comes from: the latest data, the rows that were read before, or a snapshot. */
+  readonly source: "read" | "remembered" | "snapshot";
   readonly table: Table;
   /** The committed rows, and an older count that a snapshot still needs. */
   readonly rows: Values;
@@ -91,9 +92,9 @@ function after(
 }
 
 const aborts =
-  (text: string, isStale = false) =>
+  (text: string, conflict?: Attempt["conflict"]) =>
   (seen: Seen, { by }: { readonly by: NodeId }, _: unknown, world: World) =>
-    after(seen, world, { by, kind: "abort", text }, () => ({ outcome: "aborted", isStale }));
+    after(seen, world, { by, kind: "abort", text }, () => ({ outcome: "aborted", conflict }));
 
 /** A crash of the database rolls back the running transactions. */
 function afterCrash(seen: Seen, { node }: { readonly node: NodeId }): Seen {
@@ -103,6 +104,16 @@ function afterCrash(seen: Seen, { node }: { readonly node: NodeId }): Seen {
     attempt.outcome === "running" ? { ...attempt, outcome: "aborted" } : attempt,
   ]);
   return { ...seen, attempts: Object.fromEntries(attempts) };
+}
+
+/** Returns whether a doctor's read is part of the cycle that just caused an abort. The database has already forgotten it. */
+function wasInCycle({ attempts }: Seen, id: NodeId): boolean {
+  const other = attempts[DOCTORS.find((one) => one !== id)!];
+  const isAborted = Object.values(attempts).some(({ conflict }) => conflict === "cycle");
+  const written = Object.keys(other?.write ?? {});
+  const mine = attempts[id];
+  if (!isAborted || !mine?.write) return false;
+  return mine.reads.some((rows) => written.some((key) => key in rows));
 }
 
 function factsOf(seen: Seen, world: World, showsGraph: boolean): Ward {
@@ -123,7 +134,11 @@ function factsOf(seen: Seen, world: World, showsGraph: boolean): Ward {
   const isHeld = running({ commits: 0, versions, transactions }).length > 0;
   return {
     level: hasDocuments(settings) ? "Documents" : level,
-    hasSnapshots: isAtLeast(settings, "snapshot-isolation"),
+    source: isAtLeast(settings, "snapshot-isolation")
+      ? "snapshot"
+      : isRepeatableRead(settings)
+        ? "remembered"
+        : "read",
     table: tasks.includes("icu") ? "ICU" : tasks.includes("sign") ? "on call" : seen.table,
     rows: { ...INITIAL, ...ICU, ...valuesOf(versions) },
     oldCount: isHeld && counts.length > 1 ? Number(counts[0]!.value) : null,
@@ -131,10 +146,12 @@ function factsOf(seen: Seen, world: World, showsGraph: boolean): Ward {
     doctors: DOCTORS.map((id) => ({ id, ...(seen.attempts[id] ?? FRESH) })),
     steps: seen.steps,
     precede: showsGraph
-      ? DOCTORS.filter((id) =>
-          by(id).some((reader) =>
-            transactions.some((writer) => writer.by !== id && misses(reader, writer)),
-          ),
+      ? DOCTORS.filter(
+          (id) =>
+            wasInCycle(seen, id) ||
+            by(id).some((reader) =>
+              transactions.some((writer) => writer.by !== id && misses(reader, writer)),
+            ),
         )
       : null,
   };
@@ -177,9 +194,9 @@ const wardOf = (id: string, draw: (seen: Seen, world: World) => Illustration<War
               : { by, kind: "commit", text: "commit" },
             () => ({ outcome: "committed" }),
           ),
-        late: aborts("abort", true),
-        invalid: aborts("abort", true),
-        dangerous: aborts("abort", true),
+        late: aborts("abort", "wrote"),
+        invalid: aborts("abort", "read"),
+        dangerous: aborts("abort", "cycle"),
         refused: aborts("rejected"),
         "rolled-back": aborts("roll back"),
       },
@@ -202,10 +219,22 @@ export const ward = wardOf("ward", (seen, world) => {
   return { type: "illustration", name: "isolation/ward", title: facts.level, facts };
 });
 
+const QUESTIONS = {
+  count: "How many patients are there?",
+  ICU: "Who’s in the ICU?",
+  "on call": "Is anyone on call?",
+};
+
+/** The same picture without the level's name, for the first scene and for runs that have their own titles. */
+export const plainWard = wardOf("plain-ward", (seen, world) => {
+  const facts = factsOf(seen, world, false);
+  return { type: "illustration", name: "isolation/ward", title: QUESTIONS[facts.table], facts };
+});
+
 export const hallway = wardOf("hallway", (seen, world) => {
   const delay = numberOf(world.settings.parameters["delay"]);
   const facts: Ward = { ...factsOf(seen, world, false), delay };
-  return { type: "illustration", name: "isolation/ward", title: facts.level, facts };
+  return { type: "illustration", name: "isolation/ward", title: QUESTIONS.count, facts };
 });
 
 export const labWard = wardOf("lab-ward", (seen, world) => {
@@ -218,7 +247,7 @@ export const precedence = wardOf("precedence", (seen, world) => ({
   type: "illustration",
   name: "isolation/ward",
   title: "Precedence graph",
-  facts: factsOf(seen, world, true),
+  facts: { ...factsOf(seen, world, true), table: "on call" },
 }));
 
 export const schedule = wardOf("schedule", (seen, world) => ({

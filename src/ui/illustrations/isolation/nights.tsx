@@ -8,6 +8,8 @@ import {
   Head,
   Mark,
   SCENERY,
+  shade,
+  SURFACE,
   Text,
   tint,
   type Drawing,
@@ -33,6 +35,7 @@ function Picture({ facts, width, height }: PictureProps<Nights>) {
     (height - top - 4) / Math.ceil(schedules.length / COLUMNS),
   ];
   const bead = (w - 14) / 8;
+  const isWide = width >= 500;
   const hasWrong = schedules.some(({ isWrong }) => isWrong);
   return (
     <>
@@ -44,6 +47,9 @@ function Picture({ facts, width, height }: PictureProps<Nights>) {
           <circle cx={4 * size} r={0.45 * size} style={{ fill: color(HUES[side]!) }} />
         </At>
       ))}
+      {isWide && (
+        <Text x={250} y={top / 2} anchor="start" text="R: read, W: write, C: commit" size={15} />
+      )}
       <Chip
         x={width - 8}
         y={top / 2}
@@ -79,13 +85,23 @@ function Picture({ facts, width, height }: PictureProps<Nights>) {
               style={{ fill: "none", stroke: color("gray") }}
             />
             {points.map(([x, y], k) => (
-              <circle
-                key={k}
-                cx={x}
-                cy={y}
-                r={0.43 * bead}
-                style={{ fill: color(HUES[steps[k] ? 0 : 1]!) }}
-              />
+              <g key={k}>
+                <circle
+                  cx={x}
+                  cy={y}
+                  r={0.48 * bead}
+                  style={{ fill: shade(HUES[steps[k] ? 0 : 1]!) }}
+                />
+                {isWide && (
+                  <Text
+                    x={x}
+                    y={y}
+                    text={"RWC"[steps.slice(0, k).filter((one) => one === steps[k]).length]!}
+                    size={13}
+                    fill={SURFACE}
+                  />
+                )}
+              </g>
             ))}
             {isWrong !== null && (
               <Mark

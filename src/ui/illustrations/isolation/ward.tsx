@@ -16,6 +16,7 @@ import {
   Speech,
   SURFACE,
   Text,
+  tint,
   useEnvironment,
   type Drawing,
   type PictureProps,
@@ -51,17 +52,6 @@ const LAYOUTS = {
     beds: 207,
     desk: 240,
   },
-  wideStrip: {
-    size: 70,
-    doctor: [46, 84],
-    board: [128, 6, 146],
-    wire: 44,
-    clipboard: [152, 118],
-    sticky: [254, 112],
-    floor: 168,
-    beds: 0,
-    desk: 0,
-  },
   narrowStrip: {
     size: 48,
     doctor: [28, 38],
@@ -75,30 +65,45 @@ const LAYOUTS = {
   },
 } as const;
 
+/** A wide strip has the doctors in a room of this size, the beds to its right, and the schedule below. */
+const ROOM = { width: 400, height: 116 };
+
 /** The shortest and the longest network delay, in µs. */
 const DELAYS = [20_000, 180_000] as const;
 
 /** Returns where the left doctor stands, if the delay is the distance to the database. */
-function standAt(delay: number, width: number): number {
-  const [near, far] = width < 500 ? [106, 24] : [236, 40];
-  return near + ((far - near) * (delay - DELAYS[0])) / (DELAYS[1] - DELAYS[0]);
+function standAt(delay: number): number {
+  return 100 - (70 * (delay - DELAYS[0])) / (DELAYS[1] - DELAYS[0]);
 }
 
 function layoutOf({ facts: { delay }, width, height }: Props) {
-  if (delay !== undefined) {
-    const doctor = [standAt(delay, width), 44] as const;
-    return width < 500
-      ? ({ ...LAYOUTS.narrowStrip, doctor, size: 44, wire: 44, board: [72, 6, 116] } as const)
-      : ({
-          ...LAYOUTS.wideStrip,
-          doctor,
-          size: 52,
-          clipboard: [132, 126],
-          sticky: [246, 126],
-        } as const);
-  }
-  if (height < 250) return width < 500 ? LAYOUTS.narrowStrip : LAYOUTS.wideStrip;
-  return width < 500 ? LAYOUTS.narrow : LAYOUTS.wide;
+  if (height >= 250) return width < 500 ? LAYOUTS.narrow : LAYOUTS.wide;
+  const isRoom = height === ROOM.height;
+  const strip = LAYOUTS.narrowStrip;
+  const tall = isRoom ? 100 : 116;
+  if (delay !== undefined)
+    return {
+      ...strip,
+      doctor: [standAt(delay), 48],
+      size: 44,
+      wire: 48,
+      board: [72, 8, tall],
+    } as const;
+  return isRoom
+    ? ({ ...strip, doctor: [42, 48], size: 62, wire: 52, board: [104, 8, tall] } as const)
+    : strip;
+}
+
+/** Draws a house with a lit window, 80 units tall. */
+function House() {
+  return (
+    <g strokeWidth={2} style={{ stroke: EDGE }}>
+      <rect x={16} y={-38} width={10} height={22} style={{ fill: SCENERY.stone }} />
+      <rect x={-34} y={-12} width={68} height={50} style={{ fill: SCENERY.wall }} />
+      <rect x={-24} y={-6} width={48} height={44} rx={4} style={{ fill: SCENERY.sun }} />
+      <path d="M-42 -10 L0 -42 L42 -10 Z" style={{ fill: tint("brown", 0.7) }} />
+    </g>
+  );
 }
 
 /** Draws a doctor, who is replaced by a house (or a playground) after going off call. */
@@ -126,11 +131,9 @@ function Doctor({ side, ...props }: Props & { readonly side: number }) {
         height={size}
       >
         {isAway && (
-          <Emblem
-            name={isForChild ? "playground-slide" : "house"}
-            y={-0.04 * size}
-            size={1.05 * size}
-          />
+          <At scale={size / 80}>
+            {isForChild ? <Emblem name="playground-slide" y={-3} size={84} /> : <House />}
+          </At>
         )}
         <At
           scale={(isAway ? 0.55 : 1) * (size / 80)}
@@ -189,12 +192,16 @@ function Transaction({ side, ...props }: Props & { readonly side: number }) {
         to={[mirror((width - board[0]) / 2), wire]}
         messages={flying}
       />
-      <At x={mirror(clipboard[0])} y={clipboard[1]}>
-        <Clipboard {...note} isPhoto={facts.hasSnapshots} />
-      </At>
-      <At x={mirror(sticky[0])} y={sticky[1]}>
-        <Sticky {...note} isSmall={layout !== LAYOUTS.wide} />
-      </At>
+      {props.height > ROOM.height && (
+        <>
+          <At x={mirror(clipboard[0])} y={clipboard[1]}>
+            <Clipboard {...note} source={facts.source} />
+          </At>
+          <At x={mirror(sticky[0])} y={sticky[1]}>
+            <Sticky {...note} isSmall={layout !== LAYOUTS.wide} />
+          </At>
+        </>
+      )}
     </>
   );
 }
@@ -216,6 +223,8 @@ function Graph(props: Props) {
   const { size, doctor, floor } = layoutOf(props);
   const { isForChild } = useEnvironment();
   const isCycle = facts.precede!.length === facts.doctors.length;
+  const aborted = facts.doctors.find(({ conflict }) => conflict === "cycle");
+  const cycle = aborted ? `a cycle, so ${aborted.id} aborts` : "a cycle";
   const font = width < 500 ? 13 : 18;
   const [y, bend] = [0.47 * floor, 0.22 * floor];
   const ends = [doctor[0] + 0.7 * size, width - doctor[0] - 0.7 * size];
@@ -224,16 +233,18 @@ function Graph(props: Props) {
       {facts.doctors.map(({ id }, side) => {
         const lift = side === 0 ? -1 : 1;
         const other = facts.doctors[1 - side]!.id;
+        const exists = facts.precede!.includes(id);
         return (
-          facts.precede!.includes(id) && (
-            <g key={id}>
-              <Arrow
-                from={[ends[side]!, y + 14 * lift]}
-                to={[ends[1 - side]!, y + 14 * lift]}
-                bend={bend}
-                hue={HUES[side]}
-                width={font / 3}
-              />
+          <g key={id} opacity={exists ? 1 : 0.3}>
+            <Arrow
+              from={[ends[side]!, y + 14 * lift]}
+              to={[ends[1 - side]!, y + 14 * lift]}
+              bend={bend}
+              hue={exists ? HUES[side] : "gray"}
+              width={exists ? font / 3 : 2}
+              isDashed={!exists}
+            />
+            {exists && (
               <Chip
                 x={width / 2}
                 y={y + lift * (bend + 14)}
@@ -246,14 +257,14 @@ function Graph(props: Props) {
                 look="solid"
                 size={font}
               />
-            </g>
-          )
+            )}
+          </g>
         );
       })}
       <Chip
         x={width / 2}
         y={y}
-        text={isCycle ? "a cycle" : "no cycle"}
+        text={isCycle ? cycle : "no cycle"}
         hue={isCycle ? "bad" : "good"}
         look="solid"
         size={1.2 * font}
@@ -262,10 +273,10 @@ function Graph(props: Props) {
   );
 }
 
-function Picture(props: Props) {
-  const { facts, width, height } = props;
-  const { size, board, wire, floor, beds, desk } = layoutOf(props);
-  const { text, isBad } = verdictOf(facts);
+/** Draws the doctors and the database between them. */
+function Room(props: Props) {
+  const { facts, width } = props;
+  const { size, board, wire, floor } = layoutOf(props);
   const isRuling = useIsRuling();
   // The learner carries the commit that is about to reach the database.
   const request = props.messages
@@ -274,8 +285,6 @@ function Picture(props: Props) {
   const messages = props.messages.filter((one) => one !== request);
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
-      <rect y={floor} width={width} height={height - floor} style={{ fill: SCENERY.sand }} />
       {facts.precede ? (
         <Graph {...props} />
       ) : (
@@ -289,34 +298,16 @@ function Picture(props: Props) {
           {!facts.precede && <Transaction side={side} {...props} messages={messages} />}
         </g>
       ))}
-      <Chip
-        x={width / 2}
-        y={floor}
-        text={text}
-        hue={isBad ? "bad" : "gray"}
-        look={isBad ? "solid" : "soft"}
-        size={width < 500 ? 13 : 16}
-      />
-      {desk > 0 && (
-        <>
-          <At x={width / 2} y={beds}>
-            <Beds facts={facts} width={width} />
-          </At>
-          <At y={desk}>
-            <Schedule facts={facts} width={width} height={height - desk} />
-          </At>
-        </>
-      )}
       {facts.delay !== undefined && (
         <Text
           x={(width - board[0]) / 2 - 6}
-          y={12}
+          y={14}
           anchor="end"
           text={`${facts.delay / 1000} ms away`}
-          size={width < 500 ? 13 : 15}
+          size={13}
         />
       )}
-      <Handle setting="set delay" at={(delay) => [standAt(delay, width) + size / 2 + 10, wire]} />
+      <Handle setting="set delay" at={(delay) => [standAt(delay) + size / 2 + 10, wire]} isBare />
       {request && (
         <Request
           from={request.from}
@@ -324,6 +315,49 @@ function Picture(props: Props) {
           {...{ width, board, wire, floor }}
         />
       )}
+    </>
+  );
+}
+
+function Picture(props: Props) {
+  const { facts, width, height } = props;
+  const { text, isBad } = verdictOf(facts);
+  const isStrip = width >= 500 && height < 250;
+  const { floor, beds, desk } = isStrip
+    ? { floor: 22, beds: 78, desk: ROOM.height }
+    : layoutOf(props);
+  const left = isStrip ? ROOM.width : 0;
+  const middle = (left + width) / 2;
+  const top = isStrip ? 0 : floor;
+  return (
+    <>
+      <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
+      <rect
+        x={left}
+        y={top}
+        width={width - left}
+        height={height - top}
+        style={{ fill: SCENERY.sand }}
+      />
+      {desk > 0 && (
+        <>
+          <At x={middle} y={beds}>
+            <Beds facts={facts} width={width - left - (isStrip ? 12 : 0)} />
+          </At>
+          <At y={desk}>
+            <Schedule facts={facts} width={width} height={height - desk} />
+          </At>
+        </>
+      )}
+      <Chip
+        x={middle}
+        y={floor}
+        text={text}
+        hue={isBad ? "bad" : "gray"}
+        look={isBad ? "solid" : "soft"}
+        size={width < 500 ? 13 : 16}
+      />
+      <Room {...props} {...(isStrip && ROOM)} />
     </>
   );
 }

@@ -69,6 +69,18 @@ function Bed({ look, mood }: { readonly look: number; readonly mood: Mood | null
   );
 }
 
+/** Draws a bowl of soup on a tray that lies across the bed. */
+function Dinner() {
+  return (
+    <g stroke={EDGE} strokeWidth={1.6}>
+      <path d="M-15 10 Q-14 24 0 24 Q14 24 15 10 Z" style={{ fill: SURFACE }} />
+      <path d="M5 9 L18 -1" strokeWidth={2.4} />
+      <ellipse cy={10} rx={15} ry={4.5} style={{ fill: tint("orange", 0.75) }} />
+      <rect x={-23} y={23} width={46} height={5} rx={2.5} style={{ fill: SCENERY.wood }} />
+    </g>
+  );
+}
+
 /** Draws the dog with the treats that he has really had. A ring marks each one that the list has wrong. */
 function Dog({ facts, step }: { readonly facts: Ward; readonly step: number }) {
   const count = Number(facts.rows["patients"]);
@@ -109,6 +121,7 @@ export function Beds({ facts, width }: { readonly facts: Ward; readonly width: n
     const name = table === "ICU" ? ["Kim", "Lee"][i]! : null;
     const isHungry = table === "count" && i >= count;
     const isThere = name ? Boolean(rows[name]) : i < admitted;
+    const isPhantom = name === "Lee" && facts.steps.some(({ anomaly }) => anomaly === "phantom");
     const hasDinner = table === "count" && i < count;
     return (
       <At key={i} x={(place - (length - 1) / 2) * step}>
@@ -128,7 +141,8 @@ export function Beds({ facts, width }: { readonly facts: Ward; readonly width: n
             look={i + 2}
             mood={!isThere ? null : isHungry || isAbandoned(facts) ? "sad" : "happy"}
           />
-          {hasDinner && <Emblem name="pot-of-food" y={16} size={32} />}
+          {hasDinner && <Dinner />}
+          {isPhantom && <Emblem name="ghost" x={52} y={-10} size={56} />}
         </At>
         {name && isThere && <Chip y={0.24 * step} text={name} size={13} />}
       </At>

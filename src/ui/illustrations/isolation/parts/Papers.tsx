@@ -3,9 +3,11 @@ import type { Values } from "../../../../protocols/isolation/store.ts";
 import type { Attempt, Ward } from "../../../../protocols/isolation/ward.ts";
 import {
   At,
+  Chip,
   Clickable,
   color,
   EDGE,
+  Emblem,
   Mark,
   SCENERY,
   SURFACE,
@@ -58,6 +60,17 @@ function Tables({
   ));
 }
 
+/** Says why the database aborted a transaction, if it just did. */
+function reasonOf({ doctors, steps }: Ward): string | null {
+  const { id, conflict } = doctors.find((one) => one.id === steps.at(-1)?.by) ?? {};
+  if (!conflict) return null;
+  return {
+    read: `Changed since\n${id} read it`,
+    wrote: "Both wrote\nthis row",
+    cycle: "Each read the\nother’s row",
+  }[conflict];
+}
+
 /** Draws the database as a whiteboard or, for a child, a fridge. It hangs from its origin. */
 export function Whiteboard({
   facts,
@@ -73,6 +86,8 @@ export function Whiteboard({
   const { table, oldCount } = facts;
   const size = width < 130 ? 13 : 17;
   const hasOld = table === "count" && oldCount !== null;
+  const reason = height > 150 ? reasonOf(facts) : null;
+  const middle = (height + 3 * size) / 2 - (hasOld || reason ? 1.1 * size : 2);
   const box = { x: -width / 2, y: 0, width, height };
   return (
     <Clickable subject={{ type: "node", id: "db" }} {...box}>
@@ -112,14 +127,27 @@ export function Whiteboard({
       ) : (
         <>
           <Text y={2.6 * size} text={HEADINGS[table]} size={size} hue="gray" />
-          <Text
-            y={(height + 3 * size) / 2 - (hasOld ? 0.8 * size : 2)}
-            text={wordsFor(rowsIn(facts)).replace(", ", "\n")}
-            size={table === "count" ? 0.34 * height : 1.4 * size}
-            weight={800}
-          />
-          {hasOld && (
-            <Text y={height - size - 2} text={`old: ${oldCount}`} size={size} hue="gray" />
+          {table === "count" ? (
+            <Text y={middle} text={wordsFor(rowsIn(facts))} size={0.32 * height} weight={800} />
+          ) : (
+            Object.entries(rowsIn(facts)).map(([key, value], i, { length }) => (
+              <Chip
+                key={key}
+                y={middle + (i - (length - 1) / 2) * 2 * size}
+                text={wordsFor({ [key]: value })}
+                size={1.1 * size}
+                width={width - 24}
+                hue={value === "on" ? "good" : "gray"}
+                look={value === "off" ? "open" : "soft"}
+              />
+            ))
+          )}
+          {reason ? (
+            <Chip y={height - 32} text={reason} size={15} hue="warning" look="solid" />
+          ) : (
+            hasOld && (
+              <Text y={height - size - 2} text={`old: ${oldCount}`} size={size} hue="gray" />
+            )
           )}
         </>
       )}
@@ -138,11 +166,11 @@ const sizeFor = (text: string, isSmall: boolean): number =>
 
 /** Draws what a transaction has read, on a clipboard or as a photo. */
 export function Clipboard({
-  attempt: { reads, isStale },
+  attempt: { reads, conflict },
   hue,
   isSmall,
-  isPhoto,
-}: NoteProps & { readonly isPhoto: boolean }) {
+  source,
+}: NoteProps & Pick<Ward, "source">) {
   if (reads.length === 0) return null;
   const lines = reads.map(wordsFor);
   const text =
@@ -152,8 +180,9 @@ export function Clipboard({
           .join("\n")
       : lines[0]!;
   const differs = lines.length > 1 && lines[0] !== lines[1];
-  const kind = isPhoto ? "snapshot" : "read";
-  const heading = !isStale ? kind : isSmall ? "stale" : `stale ${kind}`;
+  const [isPhoto, isStale] = [source === "snapshot", conflict === "read"];
+  const kind = isSmall && source === "remembered" ? "read" : source;
+  const heading = !isStale ? kind : isSmall ? "stale" : "stale read";
   const [w, h] = isSmall ? [33, 29] : [60, 36];
   return (
     <>
@@ -176,7 +205,17 @@ export function Clipboard({
         height={2 * h - 24}
         style={{ fill: isPhoto ? tint(hue, 0.22) : SURFACE }}
       />
-      <Text y={10 - h} text={heading} size={isSmall ? 13 : 14} />
+      {!isSmall &&
+        (isPhoto ? (
+          <Emblem name="camera" y={-h - 12} size={30} />
+        ) : (
+          <path
+            d={`M-18 ${1 - h} v-6 h10 a8 7 0 0 1 16 0 h10 v6 Z`}
+            strokeWidth={1.6}
+            style={{ fill: SCENERY.metal, stroke: EDGE }}
+          />
+        ))}
+      <Text y={11 - h} text={heading} size={isSmall ? 13 : 14} />
       <Text
         y={8}
         text={text}

@@ -25,9 +25,13 @@ interface ScheduleProps {
   readonly height: number;
 }
 
-function wordsOf({ text, anomaly }: Ward["steps"][number], isNarrow: boolean): string {
+function wordsOf(
+  { text, anomaly }: Ward["steps"][number],
+  isNarrow: boolean,
+  isLow: boolean,
+): string {
   if (isNarrow) return text.replace(" ", "\n").replace(", ", "+");
-  return anomaly ? `${text}\n${anomaly.replace("able read", "able")}` : text;
+  return anomaly ? `${text}${isLow ? ": " : "\n"}${anomaly.replace("able read", "able")}` : text;
 }
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
@@ -36,15 +40,16 @@ export function Schedule({ facts, width, height }: ScheduleProps) {
   const { doctors, precede } = facts;
   const { measure } = useEnvironment();
   const isNarrow = width < 500;
+  const isLow = height < 90;
   const left = isNarrow ? 30 : 84;
-  const room = width - left - 4;
+  const room = width - left - (isNarrow ? 4 : 10);
   const slot = Math.floor(room / SLOTS);
   const widthOf = (step: Ward["steps"][number]) =>
     isNarrow
       ? slot
       : PADDING +
         Math.max(
-          ...wordsOf(step, false)
+          ...wordsOf(step, false, isLow)
             .split("\n")
             .map((line) => measure(line, 15)),
         );
@@ -103,7 +108,7 @@ export function Schedule({ facts, width, height }: ScheduleProps) {
             key={i}
             x={x}
             y={y}
-            text={wordsOf(step, isNarrow)}
+            text={wordsOf(step, isNarrow, isLow)}
             size={isNarrow ? 13 : 15}
             hue={anomaly ? "bad" : kind === "abort" ? "warning" : HUES[sideOf(by)]!}
             look={
