@@ -14,7 +14,13 @@ import {
   type NodeSpec,
   type Position,
 } from "#sdk";
-import { bill, store, timeAtServer } from "../../protocols/load-balancing/pictures.ts";
+import {
+  bill,
+  herd,
+  layers,
+  store,
+  timeAtServer,
+} from "../../protocols/load-balancing/pictures.ts";
 import { balancingInvariants } from "../../protocols/load-balancing/invariants.ts";
 import {
   balancedNodes,
@@ -86,7 +92,6 @@ export const scenario = lesson({
     "The balancer": "The waiter",
     counts: "piles",
     Random: "Eyes closed",
-    failed: "missed",
     Algorithm: "How the waiter picks",
     "Round robin": "Take turns",
     "Two choices": "Look at two",
@@ -104,7 +109,16 @@ export const scenario = lesson({
   lab,
   rules,
   monitors: [...balancingInvariants, requestsServed(TIMES)],
-  metrics: [latencyPercentiles, queueLengths, queueHistory, store, bill, timeAtServer],
+  metrics: [
+    latencyPercentiles,
+    queueLengths,
+    queueHistory,
+    store,
+    bill,
+    timeAtServer,
+    herd,
+    layers,
+  ],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0, duplication: 0, down: 2 },
   operations: balancedOperations,
   timers: balancedTimers,

@@ -1,4 +1,4 @@
-/** Collects the facts for the pictures of the store's counters and of the waiting curve. */
+/** Collects the facts for the pictures of the store's counters, the waiting curve, and two sketches. */
 import {
   defineChecks,
   figureMetric,
@@ -28,6 +28,8 @@ export interface Counter {
   /** The first customers whose responses the balancer is waiting for, and its count of all of them. */
   readonly open: readonly string[];
   readonly count: number;
+  /** The count when the balancer made its latest pick. */
+  readonly seen: number;
   readonly fails: number;
   readonly isOut: boolean;
 }
@@ -61,6 +63,7 @@ function drawStore(world: World, extra?: Partial<Store>): Illustration<Store> | 
       speed: server ? speedOf(server) : 1,
       open: namesOf(balancer?.requests.filter((request) => request.server === id) ?? []),
       count: balancer?.active[i] ?? 0,
+      seen: balancer?.latestChoice?.counts[i] ?? 0,
       fails: health?.fails ?? 0,
       isOut: !!health && !isUp(balancer, health),
     };
@@ -115,4 +118,18 @@ export const timeAtServer = figureMetric("wait", (world): Illustration<Load> => 
     work: (serversIn(world)[0]!.spec.config as QueueConfig).service / SECOND,
     load: loadIn(world.settings.parameters),
   },
+}));
+
+export const herd = figureMetric("herd", (): Illustration<null> => ({
+  type: "illustration",
+  name: "load-balancing/herd",
+  title: "What if there were three balancers?",
+  facts: null,
+}));
+
+export const layers = figureMetric("layers", (): Illustration<null> => ({
+  type: "illustration",
+  name: "load-balancing/layers",
+  title: "What can a balancer see?",
+  facts: null,
 }));

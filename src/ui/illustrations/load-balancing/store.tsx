@@ -25,7 +25,7 @@ import {
   type Point,
   type Traveler,
 } from "../kit/index.ts";
-import { Checkout, checkoutLayout, LONG_LINE, Walker } from "./parts/Checkout.tsx";
+import { Checkout, checkoutLayout, LONG_LINE, Usher, Walker } from "./parts/Checkout.tsx";
 
 const ALGORITHMS: Readonly<Record<string, string>> = {
   "round-robin": "Round robin",
@@ -34,6 +34,12 @@ const ALGORITHMS: Readonly<Record<string, string>> = {
   "two-choices": "Two choices",
   weighted: "Weighted",
 };
+/** The settings that can have a lever, each with the start of its label. */
+const LEVERS = [
+  ["speed", "s1: "],
+  ["weight", "s1: "],
+  ["load", ""],
+] as const;
 /** What every payment costs, in dollars. */
 const PRICE = 20;
 
@@ -41,17 +47,25 @@ const isCustomer = ({ label }: Traveler) => label.includes(" ");
 
 /** Draws what the balancer knows about a server: its open requests, and its failed health checks. */
 function Sign({
-  counter: { count, fails, isOut },
+  counter: { fails, isOut },
+  count,
   facts,
   size,
 }: {
   readonly counter: Counter;
+  readonly count: string | null;
   readonly facts: Store;
   readonly size: number;
 }) {
-  const hasCounts = facts.algorithm === "least-connections" || facts.algorithm === "two-choices";
-  const failed = fails > 0 && (
-    <Chip x={0.6 * size} anchor="start" text={`${fails} failed`} hue="warning" size={13} />
+  // A long-dead server's tally would read as a number of failed customers.
+  const failed = fails > 0 && fails < 4 && (
+    <Chip
+      x={0.6 * size}
+      anchor="start"
+      text={`${fails} ${size > 30 ? `check${fails > 1 ? "s" : ""} ` : ""}missed`}
+      hue="warning"
+      size={13}
+    />
   );
   if (isOut)
     return (
@@ -60,12 +74,12 @@ function Sign({
         {size > 30 && facts.hasChecks && failed}
       </>
     );
-  if (hasCounts)
+  if (count)
     return (
-      <>
+      <At opacity={count === "?" ? 0.45 : 1}>
         <circle r={size / 2} strokeWidth={2} style={{ fill: SURFACE, stroke: EDGE }} />
-        <Text text={String(count)} size={Math.max(13, 0.55 * size)} />
-      </>
+        <Text text={count} size={Math.max(13, 0.55 * size)} />
+      </At>
     );
   if (!facts.hasChecks) return null;
   return (
@@ -139,18 +153,27 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const { counters, picked, compared, algorithm, charges } = facts;
   const [isWide, isTall] = [width > 500, height > 250];
   const [checkoutsX, usher] = isWide ? [216, isTall ? 92 : 56] : [122, isTall ? 56 : 40];
-  const hasLever = dialFor("set speed") !== null;
-  const top = hasLever ? 29 : 8;
+  const lever = LEVERS.find(([id]) => dialFor(`set ${id}`));
+  const level = lever ? dialFor(`set ${lever[0]}`)!.value : 0;
+  const top = lever ? 29 : 8;
+  const isSampled = (i: number) =>
+    algorithm === "two-choices" && isTall && !deciding && compared.includes(i);
+  /** Returns the count on a server's sign. A short picture has no signs, because it omits the requests in flight. */
+  const countOf = ({ count, seen }: Counter, i: number): string | null => {
+    if (!isTall) return null;
+    if (algorithm === "two-choices") return isSampled(i) ? `${seen}` : "?";
+    return algorithm === "least-connections" ? `${count}` : null;
+  };
   const row = (height - top - 8) / counters.length;
   const yOf = (i: number) => top + (i + 0.5) * row;
-  const leverAt = (speed: number): Point => [
-    checkoutsX + 76 + speed * (width - checkoutsX - 94),
+  const leverAt = (share: number): Point => [
+    checkoutsX + 76 + share * (width - checkoutsX - 94),
     16,
   ];
   const checkout = { width: width - checkoutsX - 8, height: row };
   const { size, front } = checkoutLayout(checkout.width, row);
   const post = 0.32 * checkoutsX;
-  const hub: Point = [post + 0.42 * usher, 0.56 * height];
+  const hub: Point = [post + 0.55 * usher, 0.56 * height];
   const door = { y: 0.27 * height, half: 0.5 * usher };
   const signOf = (i: number): Point => [checkoutsX - (isWide ? 14 : 8), yOf(i)];
   /** Returns a message's place: between the door and the balancer, or on the way from there down a checkout. */
@@ -159,8 +182,8 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
     const i = counters.findIndex(({ id }) => id === from || id === to);
     if (i < 0)
       return along(
-        [post + 0.5 * usher, hub[1] - 0.5 * usher],
-        [post + 0.5 * usher, door.y - 14],
+        [post + 0.84 * usher, hub[1] - 0.5 * usher],
+        [post + 0.84 * usher, door.y - 14],
         t,
       );
     // A long line ends in its length, which a message would cover.
@@ -212,7 +235,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         {[-1, 1, 0].map((i) => (
           <Person
             key={i}
-            look={i + 3}
+            look={[4, 7, 2][i + 1]!}
             x={post + 0.26 * i * usher}
             y={door.y - (i ? 0.34 : 0.26) * usher}
             size={0.5 * usher}
@@ -240,6 +263,11 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
               stroke: FAINT,
             }}
           />
+          <path
+            d={`M${checkoutsX + 14} ${yOf(i)} H${checkoutsX + front}`}
+            strokeWidth={0.62 * size}
+            style={{ stroke: tint("blue", 0.13) }}
+          />
           {i === picked ? (
             <Arrow
               from={hub}
@@ -262,10 +290,16 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             b={counter.id}
             from={signOf(i)}
             to={isLab ? hub : [checkoutsX + front, yOf(i)]}
-            isBare={isLab}
+            isBare
           />
           <At x={checkoutsX} y={yOf(i)}>
-            <Checkout counter={counter} {...checkout} time={time} isHidden={deciding !== null} />
+            <Checkout
+              counter={counter}
+              {...checkout}
+              time={time}
+              isHidden={deciding !== null}
+              hasSign={!isLab && countOf(counter, i) !== null}
+            />
           </At>
         </g>
       ))}
@@ -276,15 +310,9 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         width={usher}
         height={usher + 8}
       >
-        <Person
-          id="lb"
-          look={4}
-          shirt="blue"
-          x={post}
-          y={hub[1]}
-          size={usher}
-          mood={nodeOf("lb")?.status === "up" ? "happy" : "asleep"}
-        />
+        <At x={post} y={hub[1]}>
+          <Usher size={usher} isAsleep={nodeOf("lb")?.status !== "up"} />
+        </At>
         {isDown("lb") && <Mark kind="cross" x={hub[0]} y={hub[1]} size={26} />}
       </Clickable>
       <Chip
@@ -345,23 +373,26 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
       {counters.map((counter, i) => (
         <At key={counter.id} x={signOf(i)[0]} y={yOf(i)}>
           {!isDown("lb") && (
-            <Sign counter={counter} facts={facts} size={Math.max(24, 0.55 * size)} />
+            <Sign
+              counter={counter}
+              count={countOf(counter, i)}
+              facts={facts}
+              size={Math.max(24, 0.55 * size)}
+            />
           )}
-          {algorithm === "two-choices" && isTall && deciding === null && compared.includes(i) && (
-            <Emblem name="eyes" x={0.5 * size} size={0.45 * size} />
-          )}
+          {isSampled(i) && <Emblem name="eyes" x={0.6 * size} size={0.6 * size} />}
         </At>
       ))}
-      {hasLever && (
+      {lever && (
         <>
           <Text
             x={checkoutsX + 62}
             y={16}
             anchor="end"
-            text={`s1: ${Math.round(100 * counters[0]!.speed)}% speed`}
+            text={`${lever[1]}${Math.round(100 * level)}% ${lever[0]}`}
           />
-          <Arrow from={leverAt(0)} to={leverAt(counters[0]!.speed)} hue="warning" width={7} />
-          <Handle setting="set speed" at={leverAt} />
+          <Arrow from={leverAt(0)} to={leverAt(level)} hue="warning" width={7} />
+          <Handle setting={`set ${lever[0]}`} at={leverAt} />
         </>
       )}
     </>

@@ -1,30 +1,48 @@
-/** The curve W = S / (1 − ρ), with the average crowd at one server stacked under it. */
+/** The curve W = S / (1 − ρ), and the average line at one server for the load that the learner picks. */
 import type { Load } from "../../../protocols/load-balancing/pictures.ts";
 import {
+  At,
   Chip,
   color,
   EDGE,
-  Head,
+  Handle,
+  Panel,
+  Person,
   SCENERY,
   Text,
+  tint,
   type Drawing,
   type PictureProps,
+  type Point,
 } from "../kit/index.ts";
+import { Server } from "./parts/Checkout.tsx";
 
-/** The loads that are marked. At each, a server holds a whole number of customers on average. */
-const MARKED = [0.5, 2 / 3, 0.8, 0.9];
+/** The loads that are marked. */
+const MARKED = [0.5, 0.8, 0.9];
 /** The highest load that the curve reaches, in percent. */
 const END = 91;
 
-function Picture({ facts: { work, load }, width, height }: PictureProps<Load>) {
-  const [floor, unit] = [height - 48, (height - 62) / 11.2];
-  const xOf = (share: number) => 24 + share * (width - 56);
-  const yOf = (share: number) => floor - unit / (1 - share);
-  const curve = Array.from({ length: END + 1 }, (_, i) => [xOf(i / 100), yOf(i / 100)]);
-  const size = width > 500 ? 17 : 13;
+const rounded = (value: number) => Number(value.toFixed(1));
+
+function Picture({ facts: { work, load: asked }, width, height }: PictureProps<Load>) {
+  const load = Math.min(asked, END / 100);
+  const isWide = width > 500;
+  const [floor, unit] = [height - 52, (height - 66) / 11.2];
+  const xOf = (share: number) => 28 + share * (width - 62);
+  const pointAt = (share: number): Point => [xOf(share), floor - unit / (1 - share)];
+  const curveTo = (percent: number) =>
+    Array.from({ length: percent + 1 }, (_, i) => pointAt(i / 100)).join(" ");
+  const [size, person] = isWide ? [17, 62] : [13, 34];
+  const card = { x: 14, y: 14, width: 0.64 * width, height: (isWide ? 0.38 : 0.33) * height };
+  const crowd = rounded(load / (1 - load));
+  const step = (card.width - 1.9 * person) / 9;
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      <polygon
+        points={`${xOf(0)},${floor} ${curveTo(Math.round(100 * load))} ${xOf(load)},${floor}`}
+        style={{ fill: tint("blue", 0.25) }}
+      />
       <rect
         x={12}
         y={floor}
@@ -41,51 +59,60 @@ function Picture({ facts: { work, load }, width, height }: PictureProps<Load>) {
         style={{ stroke: color("bad") }}
       />
       <polyline
-        points={curve.join(" ")}
+        points={curveTo(END)}
         strokeWidth={5}
         style={{ fill: "none", stroke: color("blue") }}
-      />
-      <Text
-        x={24}
-        y={0.2 * height}
-        anchor="start"
-        text={"The faces are the customers\nat one server, on average."}
-        size={size}
       />
       {[0, ...MARKED, 1].map((share) => (
         <Text
           key={share}
-          x={xOf(share) + (share === 1 ? 8 : 0)}
-          y={floor + 21}
-          text={`${Math.round(100 * share)}%`}
-          size={width > 500 ? 16 : 13}
+          x={xOf(share) + (share === 1 ? 5 : 0)}
+          y={floor + 30}
+          text={`${100 * share}%`}
+          size={isWide ? 16 : 13}
         />
       ))}
-      <Text x={xOf(0.25)} y={floor + 30} text="Utilization (ρ)" size={size} />
+      <Text x={xOf(0.25)} y={floor + 30} text="Load (ρ)" size={size} />
       {MARKED.map((share) => (
-        <g key={share}>
-          {Array.from({ length: Math.round(share / (1 - share)) }, (_, i) => (
-            <Head
-              key={i}
-              look={i}
-              x={xOf(share)}
-              y={floor - (i + 0.5) * unit}
-              size={0.8 * unit}
-              mood={i > 4 ? "sad" : i > 0 ? "worried" : "happy"}
-            />
-          ))}
-          <circle cx={xOf(share)} cy={yOf(share)} r={6} style={{ fill: color("blue") }} />
+        <At key={share} x={xOf(share)} y={pointAt(share)[1]}>
+          <circle r={6} style={{ fill: color("blue") }} />
           <Chip
-            x={xOf(share) - 10}
-            y={yOf(share) - 14}
+            x={-10}
+            y={-18}
             anchor="end"
-            text={`${Number((work / (1 - share)).toFixed(1))} s`}
-            size={size + 1}
+            text={`${rounded(work / (1 - share))} s`}
+            size={size}
             hue="blue"
-            look={share === load ? "solid" : "soft"}
           />
-        </g>
+        </At>
       ))}
+      <Panel {...card} />
+      <At x={card.x + card.width / 2} y={card.y}>
+        <Text
+          y={0.16 * card.height}
+          text={`At ${Math.round(100 * load)}% load, W = ${rounded(work / (1 - load))} s`}
+          size={1.3 * size}
+          hue="blue"
+        />
+        <Text
+          y={0.86 * card.height}
+          text={`Average line: ${crowd} customer${crowd === 1 ? "" : "s"}`}
+          size={size}
+        />
+      </At>
+      <At x={card.x + card.width - 0.8 * person} y={card.y + 0.52 * card.height}>
+        <Server id="s1" size={person} isHidden={false} isSwamped={crowd > 7} />
+        {Array.from({ length: Math.min(9, Math.round(crowd)) }, (_, i) => (
+          <Person
+            key={i}
+            look={i}
+            x={-person - i * step}
+            size={0.9 * person}
+            mood={i > 4 ? "sad" : i > 0 ? "worried" : "happy"}
+          />
+        ))}
+      </At>
+      <Handle setting="set load" at={(share) => [xOf(share), floor + 4]} isBare />
     </>
   );
 }

@@ -24,8 +24,25 @@ export const LONG_LINE = 7;
 
 const MEN = "Gus Ivan Kofi Liam Omar Sam Vic Wes Felix Hugo Jamal Luis Nico".split(" ");
 
-/** Returns a number that gives a customer the same face everywhere. */
-const lookFor = (name: string): number => 2 * name.codePointAt(0)! + Number(MEN.includes(name));
+/** Returns a number that gives a customer the same face everywhere. No one else has Gus's face or Priya's. */
+const lookFor = (name: string): number =>
+  name === "Gus" ? 7 : (MEN.includes(name) ? [1, 3, 5] : [0, 2, 6])[name.codePointAt(0)! % 3]!;
+
+/** Draws the balancer, in a cap and a bow tie. */
+export function Usher({ size, isAsleep }: { readonly size: number; readonly isAsleep?: boolean }) {
+  return (
+    <At scale={size / 80}>
+      <Person id="lb" look={1} shirt="blue" size={80} mood={isAsleep ? "asleep" : "happy"} />
+      <g strokeWidth={2} style={{ fill: color("blue"), stroke: EDGE }}>
+        <path d="M-19 -28 l-5 -14 q24 -13 48 0 l-5 14 Z m-4 0 q23 8 46 0 Z" />
+        <path
+          d="M0 -41 l4 4 l-4 4 l-4 -4 Z M-9 11 v10 l18 -10 v10 Z"
+          style={{ fill: SCENERY.sun }}
+        />
+      </g>
+    </At>
+  );
+}
 
 interface ServerProps {
   readonly id: string;
@@ -35,7 +52,7 @@ interface ServerProps {
 }
 
 /** Draws a server as a checkout machine with a face, or as a cook. */
-function Server({ id, size, isHidden, isSwamped }: ServerProps) {
+export function Server({ id, size, isHidden, isSwamped }: ServerProps) {
   const { nodeOf, isForChild } = useEnvironment();
   const status = isHidden ? "up" : (nodeOf(id)?.status ?? "up");
   const isUp = status === "up";
@@ -88,6 +105,8 @@ interface CheckoutProps {
   readonly time: number;
   /** Shows only what the balancer knows. */
   readonly isHidden: boolean;
+  /** Whether the balancer's sign is beside the line, which then doesn't show a second number. */
+  readonly hasSign: boolean;
 }
 
 /** Returns the sizes of a checkout's parts, and the position of the front of its line. */
@@ -100,7 +119,7 @@ export function checkoutLayout(width: number, height: number) {
   return { size, label, desk, deskX, front: deskX - gap };
 }
 
-export function Checkout({ counter, width, height, time, isHidden }: CheckoutProps) {
+export function Checkout({ counter, width, height, time, isHidden, hasSign }: CheckoutProps) {
   const { nodeOf, isForChild } = useEnvironment();
   const { id, speed, open } = counter;
   const { size, label, desk, deskX, front } = checkoutLayout(width, height);
@@ -132,6 +151,9 @@ export function Checkout({ counter, width, height, time, isHidden }: CheckoutPro
         strokeWidth={1.6}
         style={{ fill: SCENERY.wood, stroke: EDGE }}
       />
+      {!isHidden && node?.status === "up" && line.length === 0 && height > 52 && (
+        <Text x={deskX + desk / 2} y={-1} text="idle" size={13} hue="good" />
+      )}
       {Array.from({ length: parcels }, (_, i) => {
         const [x, y] = [
           deskX + desk - ((i % 4) + 1) * box - 2,
@@ -202,7 +224,7 @@ export function Checkout({ counter, width, height, time, isHidden }: CheckoutPro
         {isLost && open.length > 0 && (
           <Chip x={deskX + desk / 2} y={-4} text="lost" hue="bad" look="solid" size={13} />
         )}
-        {!isHidden && !isLost && line.length > 3 && (
+        {!isHidden && !isLost && !hasSign && line.length > 3 && (
           <Chip
             x={front - (line.length - 1) * step - 0.35 * size - 4}
             anchor="end"
