@@ -226,24 +226,29 @@ export const paymentLine: typeof store = {
   },
 };
 
-/** The page views per second, the seconds that each one waits, and the threads that exist. */
-export interface Demand {
+/** The page views per second, the seconds that each one waits, the threads that exist, and how the orders ended. */
+export interface Demand extends Pick<Visits, "orders" | "failedOrders"> {
   readonly rate: number;
   readonly wait: number;
   readonly threads: number;
 }
 
 /** Applies Little's law to page views that all wait until they time out. */
-export const littlesLaw = figureMetric("littles-law", ({ settings }): Illustration<Demand> => ({
-  type: "illustration",
-  name: "microservices/demand",
-  title: "What stuck page views need",
-  facts: {
-    rate: rateOf(settings, "pages"),
-    wait: timeoutOf(settings) / SECOND,
-    threads: threadsOf(settings),
-  },
-}));
+export const littlesLaw = following(
+  "littles-law",
+  ({ orders, failedOrders }, { settings }): Illustration<Demand> => ({
+    type: "illustration",
+    name: "microservices/demand",
+    title: "How many clerks would it take?",
+    facts: {
+      rate: rateOf(settings, "pages"),
+      wait: timeoutOf(settings) / SECOND,
+      threads: threadsOf(settings),
+      orders,
+      failedOrders,
+    },
+  }),
+);
 
 export const monolith = figureMetric("monolith", (): Illustration<null> => ({
   type: "illustration",

@@ -1,39 +1,69 @@
 /** Little's law as a rectangle of threads: a column for each second of waiting, and a row for each arrival per second. */
 import type { Demand } from "../../../protocols/microservices/pictures.ts";
-import { At, Person, Text, type Drawing, type PictureProps } from "../kit/index.ts";
-import { Floor, hueAt } from "./parts/props.tsx";
+import { Arrow, At, Chip, Text, type Drawing, type PictureProps } from "../kit/index.ts";
+import { Uniformed } from "./parts/Clerk.tsx";
+import { Floor, hueAt, Storefront } from "./parts/props.tsx";
 
 /** The most threads that are drawn. */
 const MAX_SHOWN = 100;
 
-const sumOf = ({ rate, wait, threads }: Demand): string =>
-  `${rate} × ${wait} = ${rate * wait} threads${rate * wait > threads ? `, but only ${threads} exist` : ""}`;
+const sumOf = ({ rate, wait }: Demand): string =>
+  `${rate} per second × ${wait} seconds = ${rate * wait} threads`;
 
 function Picture({ facts, width, height }: PictureProps<Demand>) {
-  const { rate, wait, threads } = facts;
+  const { rate, wait, threads, orders, failedOrders } = facts;
+  const [size, left] = width > 500 ? [19, 112] : [13, 70];
+  const shop = { width: width - left - 16, height: 0.54 * height };
+  const [top, middle] = [0.17 * height, left + shop.width / 2];
   const rows = Math.max(1, Math.ceil(rate));
-  const [cell, row] = [(width - 76) / Math.max(10, wait), (height - 54) / Math.max(3, rows)];
+  const [cell, row] = [
+    (shop.width - 12) / Math.max(10, wait),
+    (shop.height - 24) / Math.max(3, rows),
+  ];
+  const missing = Math.ceil(rate * wait) - threads;
+  const hue = hueAt("recs");
   return (
     <>
       <Floor width={width} height={height} />
-      <Text x={34} y={height / 2} text={`${rate} per\nsecond`} />
-      <Text x={width / 2 + 30} y={14} text={`‹ each waits ${wait} seconds ›`} />
-      {Array.from({ length: Math.min(MAX_SHOWN, Math.ceil(rate * wait)) }, (_, i) => (
-        <At
-          key={i}
-          x={68 + (Math.floor(i / rows) + 0.5) * cell}
-          y={26 + ((i % rows) + 0.5) * row}
-          opacity={i < threads ? 1 : 0.25}
-        >
-          <Person look={i} size={0.9 * row} shirt={hueAt("recs")} mood="asleep" />
-        </At>
-      ))}
+      <Text x={middle} y={0.06 * height} text={`Each one waits ${wait} seconds`} size={size} />
+      <Arrow from={[left, top - 18]} to={[left + shop.width, top - 18]} hue={hue} />
       <Text
+        x={left / 2}
+        y={top + shop.height / 2}
+        text={`${rate} new\npage views\nper second`}
+        max={left - 12}
+        size={Math.min(size, 17)}
+      />
+      <At x={left} y={top}>
+        <Storefront {...shop} hue="orange" />
+        {Array.from({ length: Math.min(MAX_SHOWN, Math.ceil(rate * wait)) }, (_, i) => (
+          <At
+            key={i}
+            x={6 + (Math.floor(i / rows) + 0.5) * cell}
+            y={18 + ((i % rows) + 0.5) * row}
+            opacity={i < threads ? 1 : 0.18}
+          >
+            <Uniformed look={i} size={Math.min(0.88 * row, 1.2 * cell)} hue={hue} mood="asleep" />
+          </At>
+        ))}
+        {missing > 0 && (
+          <Chip
+            x={0.65 * shop.width}
+            y={shop.height / 2 + 6}
+            text={`${missing} more clerks\nwould be needed`}
+            hue="bad"
+            size={size}
+          />
+        )}
+      </At>
+      <Text x={width / 2} y={0.79 * height} text={sumOf(facts)} size={1.2 * size} hue={hue} />
+      <Chip
         x={width / 2}
-        y={height - 14}
-        text={sumOf(facts)}
-        size={16}
-        hue={rate * wait > threads ? "bad" : "good"}
+        y={0.9 * height}
+        text={`${failedOrders} of ${orders} orders found no free clerk`}
+        hue="bad"
+        look="solid"
+        size={size}
       />
     </>
   );
@@ -41,9 +71,9 @@ function Picture({ facts, width, height }: PictureProps<Demand>) {
 
 export default {
   sizes: [
-    [360, 170],
-    [360, 140],
+    [720, 450],
+    [370, 330],
   ],
-  describe: ({ facts }) => `${sumOf(facts)}.`,
+  describe: ({ facts }) => `${sumOf(facts)}, and the Shop has ${facts.threads}.`,
   Picture,
 } satisfies Drawing<Demand>;

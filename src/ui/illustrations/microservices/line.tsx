@@ -134,7 +134,10 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Line
     (_, i) => placeOf(i),
   );
   const end = carpet.at(-1)!;
-  const isRejecting = messages.some(({ fate, label }) => fate === "flying" && label === "rejected");
+  const rejections = messages.filter(
+    ({ fate, label }) => fate === "flying" && label === "rejected",
+  ).length;
+  const isRejecting = rejections > 0;
   const size = isWide ? 17 : 13;
   return (
     <>
@@ -186,8 +189,8 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Line
         <At x={end[0] + (Math.floor((limit - 1) / columns) % 2 ? 0.6 : -0.6) * cell} y={end[1]}>
           <path d={`M0 ${-0.5 * cell} v${cell}`} strokeWidth={6} style={{ stroke: color("bad") }} />
           <Chip
-            x={Math.max(0, 70 - end[0])}
-            y={0.5 * cell + 15}
+            x={Math.min(Math.max(0, 70 - end[0]), area.width - 30 - end[0])}
+            y={Math.min(0.5 * cell + 15, height - 15 - end[1])}
             text={isRejecting && isTall ? "Full: rejected!" : `Limit: ${limit}`}
             size={isTall ? size : 13}
             hue="bad"
@@ -201,7 +204,11 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Line
           !isHidden &&
           Object.entries({ "Last 10 s": lately, "Whole sale": total }).map(([title, tally], i) => (
             <At key={title} y={counter.height + (0.055 + 0.21 * i) * height}>
-              <Results title={title} tally={tally} width={counter.width} />
+              <Results
+                title={title}
+                tally={{ ...tally, lost: tally.lost + rejections }}
+                width={counter.width}
+              />
             </At>
           ))}
       </At>

@@ -1,38 +1,89 @@
-/** The store's four parts under one roof, and then as four services that each own their data. */
-import { Arrow, At, Emblem, Text, type Drawing, type PictureProps } from "../kit/index.ts";
+/** The store's four parts under one roof, and then as four services, with what each design is good and bad at. */
+import {
+  Arrow,
+  At,
+  Emblem,
+  Mark,
+  Text,
+  useEnvironment,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
 import { Database, EMBLEMS, Floor, hueAt, Storefront } from "./parts/props.tsx";
 
+/** Each row has the words for the monolith and for the services, and whether the services do better. */
+const TRADE_OFFS = [
+  ["Update all of it", "Update one part", true],
+  ["Scale all of it", "Scale one part", true],
+  ["Instant local calls", "Slow, risky network calls", false],
+  ["One transaction", "Four separate databases", false],
+] as const;
+
 function Picture({ width, height }: PictureProps<null>) {
-  const row = (height - 36) / 2;
+  const { isForChild } = useEnvironment();
+  const isWide = width > 500;
+  const [size, label] = isWide ? [18, 16] : [13, 13];
+  const [top, tall] = [0.13 * height, (isForChild ? 0.8 : 0.52) * height];
+  const [one, four] = [16, (isWide ? 0.46 : 0.43) * width];
+  const whole = { width: four - one - (isWide ? 64 : 28), height: tall };
+  const lot = (width - four - 14) / 2;
+  const part = { width: lot - 12, height: tall / 2 - 9 };
+  const icon = isWide ? 50 : 28;
   return (
     <>
       <Floor width={width} height={height} />
-      <At x={16} y={14}>
-        <Storefront width={124} height={2 * row - 8} hue="orange" />
-        <Database x={100} y={row + 4} scale={1.4} />
+      <Text x={one + whole.width / 2} y={top / 2} text="Monolith" size={1.2 * size} />
+      <Text x={four + lot} y={top / 2} text="Microservices" size={1.2 * size} />
+      <At x={one} y={top}>
+        <Storefront {...whole} hue="orange" />
+        <Database x={whole.width / 2} y={0.53 * tall} scale={icon / 22} />
+        {Object.values(EMBLEMS).map((emblem, i) => (
+          <Emblem
+            key={emblem}
+            name={emblem}
+            x={(i % 2 ? 0.8 : 0.2) * whole.width}
+            y={(i < 2 ? 0.28 : 0.78) * tall}
+            size={icon}
+          />
+        ))}
       </At>
-      <Arrow from={[148, row + 14]} to={[178, row + 14]} width={4} />
+      <Arrow
+        from={[one + whole.width + 5, top + tall / 2]}
+        to={[four - 5, top + tall / 2]}
+        width={isWide ? 7 : 3}
+      />
       {Object.entries(EMBLEMS).map(([id, emblem], i) => (
-        <At key={id} y={14 + Math.floor(i / 2) * row}>
-          <Emblem name={emblem} x={40 + 36 * (i % 2)} y={(i < 2 ? 0.7 : 0.4) * row} size={28} />
-          <At x={188 + 84 * (i % 2)}>
-            <Storefront width={70} height={row - 8} hue={id === "shop" ? "orange" : hueAt(id)} />
-            <Emblem name={emblem} x={21} y={row / 2 + 2} size={26} />
-            <Database x={52} y={row / 2 + 2} scale={0.8} />
-          </At>
+        <At key={id} x={four + lot * (i % 2) + 4} y={top + Math.floor(i / 2) * (tall / 2 + 9)}>
+          <Storefront {...part} hue={id === "shop" ? "orange" : hueAt(id)} />
+          <Text
+            x={part.width / 2}
+            y={isWide ? 28 : 23}
+            text={id === "recs" && !isWide && !isForChild ? "Recs" : id}
+            size={label}
+          />
+          <Emblem name={emblem} x={0.3 * part.width} y={0.68 * part.height} size={icon} />
+          <Database x={0.72 * part.width} y={0.68 * part.height} scale={icon / 36} />
         </At>
       ))}
-      <Text x={78} y={height - 15} text="Monolith" />
-      <Text x={265} y={height - 15} text="Microservices" />
+      {!isForChild &&
+        TRADE_OFFS.map(([before, after, isGain], row) =>
+          [before, after].map((text, i) => (
+            <At key={text} x={(i ? four : one) + 8} y={(0.715 + 0.073 * row) * height}>
+              <Mark kind={isGain === (i === 1) ? "check" : "cross"} size={1.15 * size} />
+              <Text x={size} anchor="start" text={text} size={size} />
+            </At>
+          )),
+        )}
     </>
   );
 }
 
 export default {
   sizes: [
-    [360, 170],
-    [360, 140],
+    [720, 450],
+    [370, 330],
   ],
-  describe: () => "One program with one database becomes four services, each with its own.",
+  describe: () =>
+    "One program with one database becomes four services, each with its own. They can be updated and scaled separately, but their calls cross the network.",
   Picture,
 } satisfies Drawing<null>;

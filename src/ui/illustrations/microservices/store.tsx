@@ -48,7 +48,7 @@ function Customers({
     orders === 0 &&
     recent.length + busy.length === 1 &&
     busy.every(({ service }) => service === "recs");
-  const size = isRoomy ? 40 : 25;
+  const size = isRoomy ? 37 : 24;
   if (isOnePage) {
     const [emblem, words] = recent[0]
       ? PAGES[recent[0].result]
@@ -80,7 +80,7 @@ function Customers({
       {recent.slice(isScored ? -8 : 0).map((visit, i) => (
         <At
           key={i}
-          x={((i % 2) - 0.55) * 1.42 * size}
+          x={((i % 2) - 0.48) * 1.64 * size}
           y={(0.18 + 0.135 * Math.floor(i / 2)) * height}
         >
           <Leaving visit={visit} look={i + 2} size={size} />
@@ -247,7 +247,12 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
       ))}
       {stalls.map((one, i) => (
         <At key={one.id} x={stallX} y={stallY(i)}>
-          <Stall stall={one} {...stall} isHidden={deciding !== null} />
+          <Stall
+            stall={one}
+            callers={threads.filter((thread) => thread?.service === one.id).length}
+            {...stall}
+            isHidden={deciding !== null}
+          />
         </At>
       ))}
       {hasBus && (
@@ -274,7 +279,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             <Chip
               key={id}
               x={x}
-              y={y}
+              y={hasBus ? y - (isWide ? 48 : 32) : y}
               text={label}
               max={isWide ? 120 : 40}
               hue={hueAt(value === "page" ? "recs" : "pay")}

@@ -1,11 +1,45 @@
 /** One of the Shop's threads: a clerk at a desk. */
 import type { Store } from "../../../../protocols/microservices/pictures.ts";
-import { At, color, EDGE, Person, SCENERY, Timer } from "../../kit/index.ts";
+import {
+  At,
+  color,
+  EDGE,
+  Person,
+  SCENERY,
+  SURFACE,
+  Timer,
+  type Hue,
+  type Mood,
+} from "../../kit/index.ts";
 import { Pass } from "./Passes.tsx";
 import { hueAt } from "./props.tsx";
 
 /** A thread that has waited this long, in simulated µs, is drawn as stuck. */
 const STUCK = 500_000;
+
+interface UniformedProps {
+  readonly look: number;
+  readonly size: number;
+  readonly hue: Hue;
+  readonly mood: Mood;
+}
+
+/** Draws someone in the Shop's paper hat and apron, which set a clerk apart from a customer. */
+export function Uniformed({ look, size, hue, mood }: UniformedProps) {
+  return (
+    <>
+      <Person look={look} size={size} shirt={hue} mood={mood} />
+      <g transform={`scale(${size / 80})`} strokeWidth={2} style={{ fill: SURFACE, stroke: EDGE }}>
+        <path d="M-21 -27 l2 -14 q19 -9 38 0 l2 14 q-21 -5 -42 0 Z M-8 24 h16 v13 h-16 Z" />
+        <path
+          d="M-18 -33 q18 -5 36 0"
+          strokeWidth={5}
+          style={{ fill: "none", stroke: color("orange") }}
+        />
+      </g>
+    </>
+  );
+}
 
 interface ClerkProps {
   readonly thread: Store["threads"][number];
@@ -21,10 +55,10 @@ export function Clerk({ thread, look, size, time, timeout, hasBulkhead }: ClerkP
   const hue = thread ? hueAt(thread.service) : "gray";
   return (
     <>
-      <Person
+      <Uniformed
         look={look}
         size={size}
-        shirt={hue}
+        hue={hue}
         mood={!thread ? "happy" : waited > STUCK ? "asleep" : "neutral"}
       />
       <rect

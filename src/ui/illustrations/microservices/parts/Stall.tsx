@@ -1,18 +1,30 @@
 /** A service: a stall with its own database, and the calls that are queued in front of it. */
 import type { Stall as Facts } from "../../../../protocols/microservices/pictures.ts";
-import { At, Chip, Clickable, Emblem, Mark, Text, useEnvironment } from "../../kit/index.ts";
-import { Database, EMBLEMS, hueAt, Storefront, Waiting } from "./props.tsx";
+import {
+  At,
+  Chip,
+  Clickable,
+  Emblem,
+  Envelope,
+  Mark,
+  Text,
+  useEnvironment,
+} from "../../kit/index.ts";
+import { Database, EMBLEMS, hueAt, Storefront } from "./props.tsx";
 
 interface Props {
   readonly stall: Facts;
+  /** How many of the Shop's threads are waiting for it. */
+  readonly callers: number;
   readonly width: number;
   readonly height: number;
   /** Hides what the Shop can't see. */
   readonly isHidden: boolean;
 }
 
-/** Draws the stall from its top left corner, with its line below it. */
-export function Stall({ stall: { id, abandoned, length, speed }, width, height, isHidden }: Props) {
+/** Draws the stall from its top left corner, with its calls below it. A call that has timed out is gray. */
+export function Stall({ stall, callers, width, height, isHidden }: Props) {
+  const { id, abandoned, speed } = stall;
   const { nodeOf, isForChild } = useEnvironment();
   const status = isHidden ? "up" : (nodeOf(id)?.status ?? "up");
   const isRoomy = width > 150;
@@ -22,7 +34,9 @@ export function Stall({ stall: { id, abandoned, length, speed }, width, height, 
     crashed: "Down",
   }[status];
   const [y, step] = [0.68 * height, width / 8];
-  const line = isHidden ? [] : abandoned.slice(0, length > 8 ? 6 : 8);
+  // The calls that reach a paused service haven't joined its queue yet.
+  const length = isHidden ? 0 : Math.max(stall.length, status === "paused" ? callers : 0);
+  const line = Array.from({ length: Math.min(length, isRoomy ? 5 : 4) }, (_, i) => abandoned[i]);
   return (
     <Clickable subject={{ type: "node", id }} x={-8} y={-9} width={width + 16} height={height + 14}>
       <Storefront
@@ -49,16 +63,17 @@ export function Stall({ stall: { id, abandoned, length, speed }, width, height, 
       {status === "crashed" && <Mark kind="cross" x={width} size={24} />}
       {line.map((isGone, i) => (
         <At key={i} x={width - (i + 0.5) * step} y={height + 0.6 * step + 2}>
-          <Waiting isGone={isGone} look={i} size={1.08 * step} />
+          <Envelope hue={isGone ? "gray" : hueAt(id)} size={0.88 * step} />
         </At>
       ))}
-      {!isHidden && length > 8 && (
+      {length > 0 && (
         <Text
-          x={step}
+          x={width - line.length * step - 4}
           y={height + 0.6 * step + 2}
-          text={`+${length - 6}`}
-          size={isRoomy ? 16 : 13}
-          hue="bad"
+          anchor="end"
+          text={`${length} call${length > 1 ? "s" : ""}`}
+          size={isRoomy ? 15 : 13}
+          hue={length > 8 ? "bad" : undefined}
         />
       )}
     </Clickable>

@@ -102,7 +102,7 @@ export function Waiting({
   );
 }
 
-/** Draws a customer whose request has ended, with what they got. */
+/** Draws a customer whose request has ended, with what they asked for and what they got. */
 export function Leaving({
   visit: { isOrder, result },
   look,
@@ -113,13 +113,10 @@ export function Leaving({
   readonly size: number;
 }) {
   const badge = { x: 0.5 * size, y: 0.36 * size, size: 0.56 * size };
+  const hue = hueAt(isOrder ? "pay" : "recs");
   return (
     <>
-      <circle
-        r={0.62 * size}
-        strokeWidth={2}
-        style={{ fill: SURFACE, stroke: color(hueAt(isOrder ? "pay" : "recs")) }}
-      />
+      <circle r={0.62 * size} strokeWidth={2} style={{ fill: SURFACE, stroke: color(hue) }} />
       <Head
         look={look}
         size={0.8 * size}
@@ -129,8 +126,19 @@ export function Leaving({
           ]
         }
       />
+      <At x={-0.45 * size} y={0.4 * size}>
+        <circle
+          r={0.27 * size}
+          strokeWidth={1.5}
+          style={{ fill: tint(hue, 0.3), stroke: color(hue) }}
+        />
+        <Emblem name={isOrder ? "shopping-bags" : "page-facing-up"} size={0.42 * size} />
+      </At>
       {result === "fallback" ? (
-        <Emblem name="glowing-star" {...badge} />
+        <>
+          <circle cx={badge.x} cy={badge.y} r={badge.size / 2} style={{ fill: color(hue) }} />
+          <Emblem name="glowing-star" {...badge} size={0.85 * badge.size} />
+        </>
       ) : (
         <Mark
           kind={result === "served" ? "check" : result === "failed" ? "cross" : "unknown"}
