@@ -39,6 +39,11 @@ test("the global index lists every package in Rome on one shard", () => {
   expect(counters[2]!.list).toEqual({ city: "Rome", keys: ["20", "420", "900"] });
 });
 
+test("when the panda’s shard is full, the other nine are about half busy", () => {
+  for (const { hasPanda, load } of factsAt<Hall>("7-ten-shards", 10.5, "hall").shards)
+    expect(Math.abs(load - (hasPanda ? 1 : 0.5))).toBeLessThan(0.1);
+});
+
 test("salting puts the panda on ten different shards", () => {
   expect(
     factsAt<Hall>("8-one-key", 8.5, "hall").shards.filter(({ hasPanda }) => hasPanda),

@@ -104,11 +104,14 @@ function lobbyIn({ latest, tallies }: Loads, world: World): Illustration<Lobby> 
 }
 
 export interface Hall {
-  readonly shards: readonly { readonly id: NodeId; readonly hasPanda: boolean }[];
+  /** A shard's `load` is the fraction of its capacity that's in use when the busiest shard is full. */
+  readonly shards: readonly {
+    readonly id: NodeId;
+    readonly hasPanda: boolean;
+    readonly load: number;
+  }[];
   /** The busiest shard, its percentage of the reads, and the part of that which is for the hot key. */
   readonly busiest: { readonly id: NodeId; readonly percent: number; readonly hot: number };
-  /** The mean percentage of the other shards. */
-  readonly typical: number;
   /** How many machines' work the cluster does, once that is known. */
   readonly worth: number | null;
 }
@@ -124,9 +127,12 @@ function hallIn(loads: Loads, world: World): Illustration<Hall> {
     name: "sharding/hall",
     title: "Who has the longest line?",
     facts: {
-      shards: ids.map((one) => ({ id: one, hasPanda: holders.includes(one) })),
+      shards: ids.map((one) => ({
+        id: one,
+        hasPanda: holders.includes(one),
+        load: (loads.reads[one] ?? 0) / (loads.reads[id] || 1),
+      })),
       busiest: { id, percent, hot: 100 * numberOf(world.settings.parameters["hot-share"]) * part },
-      typical: percent && (100 - percent) / Math.max(1, ids.length - 1),
       worth: capacityOf(loads, world),
     },
   };
@@ -200,7 +206,10 @@ export const partitions = figureMetric("partitions", (): Illustration<Joining> =
   title: "What if the directory assigned 20 fixed partitions?",
   facts: {
     unit: "partitions",
-    boxes: BOXES.map((i) => ({ before: i % 4, after: i < 16 ? i % 4 : 4 })),
+    boxes: BOXES.map((i) => ({
+      before: Math.floor(i / 5),
+      after: i % 5 === 4 ? 4 : Math.floor(i / 5),
+    })),
     captions: ["Five partitions each", "Four each"],
   },
 }));

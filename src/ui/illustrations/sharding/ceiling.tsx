@@ -1,14 +1,24 @@
-/** The work that clusters of several sizes can do, as stacks of parcels under the hot key's ceiling. */
+/** The work that clusters of several sizes can do, as racks of servers under the hot key's ceiling. */
 import type { Ceiling } from "../../../protocols/sharding/crowds.ts";
-import { At, Chip, color, Emblem, Text, type Drawing, type PictureProps } from "../kit/index.ts";
-import { Parcel, Room } from "./parts/Booth.tsx";
+import {
+  At,
+  Chip,
+  color,
+  EDGE,
+  Emblem,
+  SCENERY,
+  Text,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+import { Room } from "./parts/Booth.tsx";
 
-const MAX_PARCELS = 20;
+const MAX_SERVERS = 20;
 
 function Picture({ facts: { sizes, limit }, width, height }: PictureProps<Ceiling>) {
   const size = width > 500 ? 18 : 13;
   const [top, floor, track] = [3.4 * size, height - 4 * size, width / sizes.length];
-  const each = Math.ceil(limit / MAX_PARCELS);
+  const each = Math.ceil(limit / MAX_SERVERS);
   const unit = (floor - top) / limit;
   return (
     <>
@@ -34,12 +44,30 @@ function Picture({ facts: { sizes, limit }, width, height }: PictureProps<Ceilin
             const tall = unit * Math.min(each, worth - n * each);
             return (
               <At key={n} y={-n * each * unit - tall / 2}>
-                <Parcel width={0.7 * track} height={tall} />
+                <rect
+                  x={-0.35 * track}
+                  y={-tall / 2}
+                  width={0.7 * track}
+                  height={tall}
+                  rx={4}
+                  strokeWidth={1.6}
+                  style={{ fill: SCENERY.metal, stroke: EDGE }}
+                />
+                {tall > 12 && (
+                  <>
+                    <circle cx={-0.26 * track} r={size / 5} style={{ fill: color("good") }} />
+                    <path
+                      d={`M0 -3 H${0.27 * track} M0 3 H${0.27 * track}`}
+                      style={{ stroke: EDGE }}
+                    />
+                  </>
+                )}
               </At>
             );
           })}
           <Chip
-            y={Math.min(-size, 1.1 * size - worth * unit)}
+            // A rack that nearly touches the limit has its label inside.
+            y={((limit - worth) * unit > 2 * size ? -size : 1.1 * size) - worth * unit}
             text={worth.toFixed(1)}
             size={size}
           />

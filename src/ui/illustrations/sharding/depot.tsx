@@ -17,10 +17,10 @@ import {
   type PictureProps,
   type Point,
 } from "../kit/index.ts";
-import { Booth, hueOfShard, Parcel, Ranges, Room, Stock } from "./parts/Booth.tsx";
+import { Booth, hueOfShard, Card, Ranges, Room, Stock } from "./parts/Booth.tsx";
 import { Islands, verdictOn } from "./parts/Islands.tsx";
 
-/** Draws a shard's ranges, and its rows as parcels. */
+/** Draws a shard's ranges, and its rows as cards. */
 function Shelves({
   counter,
   facts: { panda, discardedBy },
@@ -33,7 +33,7 @@ function Shelves({
   readonly isWide: boolean;
 }) {
   const step = isWide ? 29 : 22;
-  const box = Math.min(width - 12, isWide ? 136 : 100);
+  const box = Math.min(width - 12, isWide ? 118 : 100);
   return (
     <>
       <Ranges counter={counter} size={isWide ? 16 : 13} step={step} />
@@ -46,7 +46,7 @@ function Shelves({
             width={box + 8}
             height={step}
           >
-            <Parcel
+            <Card
               text={`${key} ${city}`}
               width={box}
               height={step - 3}
@@ -158,10 +158,10 @@ function Picture(props: PictureProps<Depot>) {
   const isWide = width > 500;
   const { booth, directory, islands, alice, aliceY, lower } = isWide ? WIDE : NARROW;
   const isPair = facts.counters.length === 2;
-  const boothWidth = isPair ? (isWide ? 200 : 122) : width / 4 - (isWide ? 16 : 4);
+  const boothWidth = isPair ? (isWide ? 224 : 122) : width / 4 - (isWide ? 16 : 4);
   const xOf = (i: number) =>
     isPair
-      ? width / 2 + (i - 0.5) * (width - boothWidth - (isWide ? 80 : 6))
+      ? width / 2 + (i - 0.5) * (width - boothWidth - (isWide ? 32 : 6))
       : (width * (i + 0.5)) / 4;
   const floor = booth + 12;
   const [dirX, aliceX] = [directory / 2 + 8, width / 2 - 4];
@@ -225,7 +225,7 @@ function Picture(props: PictureProps<Depot>) {
                   : "happy"
           }
         >
-          {!isPair && (
+          {(isWide || !isPair) && (!deciding || deciding === counter.id) && (
             <At y={booth - 37}>
               <Stock counter={counter} width={boothWidth} />
             </At>
@@ -253,7 +253,7 @@ function Picture(props: PictureProps<Depot>) {
       )}
       <Person id="c1" x={aliceX} y={aliceY} size={alice} />
       <At x={aliceX} y={aliceY + alice / 2 + 10}>
-        <Text text={facts.cache.length > 0 ? "c1 remembers" : "c1 knows no ranges"} size={13} />
+        <Text text={facts.cache.length > 0 ? "c1 remembers" : "c1"} size={13} />
         <At y={20}>
           <Routes routes={facts.cache.slice(0, isWide ? 3 : 2)} step={22} />
           {isOutdated && !deciding && (
@@ -308,7 +308,7 @@ function Picture(props: PictureProps<Depot>) {
           />
           <At x={xOf(0) + (isWide ? 80 : 100)} y={floor + (isWide ? 46 : 24)}>
             <Token choices={[REFUSE]} x={-60} y={-17} width={120} height={34}>
-              <Parcel text={write.label.replace("write ", "")} width={110} height={26} />
+              <Card text={write.label.replace("write ", "")} width={110} height={26} />
             </Token>
           </At>
         </>

@@ -1,21 +1,22 @@
-/** A hall with every shard, and a closer look at the lines of the busiest one and of a typical one. */
+/** A hall in which every shard fills up with its load, and a closer look at the line of the busiest one. */
 import type { Hall } from "../../../protocols/sharding/crowds.ts";
 import {
   At,
-  color,
   EDGE,
   Emblem,
   Handle,
   Head,
+  Person,
   SURFACE,
   Text,
+  tint,
   useEnvironment,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
 import { Awning, Booth, hueOfShard, Room } from "./parts/Booth.tsx";
 
-/** Draws a small counter for each shard, with a panda in those that have one. */
+/** Draws each shard as a gauge under an awning, with a panda in those that have one. */
 function Counters({
   shards,
   width,
@@ -28,33 +29,53 @@ function Counters({
   const columns = shards.length > 10 ? 20 : 10;
   const rows = Math.ceil(shards.length / columns);
   const step = width / columns;
-  const tall = Math.min(1.3 * step, height / rows);
-  return shards.map(({ id, hasPanda }, i) => (
-    <At
-      key={id}
-      x={step * ((i % columns) + 0.5)}
-      y={height - tall * (rows - Math.floor(i / columns))}
-    >
-      <rect
-        x={-0.4 * step}
-        width={0.8 * step}
-        height={0.88 * tall}
-        style={{ fill: SURFACE, stroke: EDGE }}
-      />
-      <Awning width={0.88 * step} height={0.3 * tall} hue={hueOfShard(hasPanda ? "s2" : "s1")} />
-      {hasPanda ? (
-        <Emblem name="panda" y={0.55 * tall} size={0.8 * Math.min(step, 1.2 * tall)} />
-      ) : (
-        rows === 1 && <Head look={i} mood="happy" y={0.6 * tall} size={0.5 * step} />
-      )}
-    </At>
-  ));
+  const { isForChild } = useEnvironment();
+  const tall = height / rows;
+  const awning = Math.min(0.26 * tall, 0.36 * step);
+  const [floor, room] = [tall - 4, tall - 4 - awning];
+  return shards.map(({ id, hasPanda, load }, i) => {
+    const hue = hueOfShard(hasPanda ? "s2" : "s1");
+    const box = { x: -0.4 * step, width: 0.8 * step };
+    return (
+      <At key={id} x={step * ((i % columns) + 0.5)} y={tall * Math.floor(i / columns)}>
+        <rect {...box} height={floor} style={{ fill: SURFACE }} />
+        <rect
+          {...box}
+          y={floor - load * room}
+          height={load * room}
+          style={{ fill: tint(hue, 0.45) }}
+        />
+        <rect
+          {...box}
+          height={floor}
+          strokeWidth={rows === 1 ? 2 : 1}
+          style={{ fill: "none", stroke: EDGE }}
+        />
+        <Awning width={0.88 * step} height={awning} hue={hue} />
+        {hasPanda ? (
+          <Emblem name="panda" y={floor - 0.4 * step} size={0.72 * step} />
+        ) : (
+          rows === 1 && (
+            <Person
+              look={i}
+              mood={load > 0.9 ? "worried" : "happy"}
+              y={floor - 0.36 * step}
+              size={0.7 * step}
+            />
+          )
+        )}
+        {rows === 1 && step > 50 && !isForChild && load > 0 && (
+          <Text y={awning + 26} text={`${Math.round(100 * load)}%\nbusy`} size={15} />
+        )}
+      </At>
+    );
+  });
 }
 
 /** The visitors stand this many abreast, in at most this many columns. */
 const [ROWS, COLUMNS] = [3, 20];
 
-/** Draws one visitor for each percent of the reads. The first `hot` of them are highlighted as the panda's fans. */
+/** Draws one visitor for each percent of the reads. The first `hot` of them are the panda's fans, and look the part. */
 function Line({
   percent,
   hot,
@@ -66,17 +87,11 @@ function Line({
 }) {
   return Array.from({ length: Math.min(ROWS * COLUMNS, Math.round(percent)) }, (_, i) => (
     <At key={i} x={step * (Math.floor(i / ROWS) + 0.5)} y={step * ((i % ROWS) + 0.5)}>
-      {i < Math.round(hot) && (
-        <rect
-          x={-step / 2}
-          y={-step / 2}
-          width={step}
-          height={step}
-          rx={4}
-          style={{ fill: color(hueOfShard("s2")) }}
-        />
+      {i < Math.round(hot) ? (
+        <Emblem name="panda" size={0.92 * step} />
+      ) : (
+        <Head look={i} mood={percent > 10 ? "neutral" : "happy"} size={0.8 * step} />
       )}
-      <Head look={i} mood={percent > 10 ? "worried" : "happy"} size={0.9 * step} />
     </At>
   ));
 }
@@ -89,16 +104,14 @@ const summary = ({ shards, worth }: Hall) =>
 function Picture({ facts, width, height }: PictureProps<Hall>) {
   const { isForChild } = useEnvironment();
   const isWide = width > 500;
-  const [wall, booth, size] = isWide ? [180, 104, 17] : [140, 64, 14];
-  const track = (height - wall - 10) / 2;
+  const [wall, booth, size] = isWide ? [300, 104, 17] : [226, 64, 13];
+  const track = height - wall - 10;
   const step = (width - booth - 22) / COLUMNS;
   const rail = ROWS * step + 9;
-  const { busiest, typical } = facts;
-  const hasPanda = facts.shards.some((shard) => shard.hasPanda && shard.id === busiest.id);
-  const lines = [
-    { id: hasPanda ? "s2" : "s1", name: "Busiest", percent: busiest.percent, hot: busiest.hot },
-    { id: "s1", name: "Typical", percent: typical, hot: 0 },
-  ];
+  const { id, percent, hot } = facts.busiest;
+  const holders = facts.shards.filter(({ hasPanda }) => hasPanda);
+  const fans = `Panda fans: ${Math.round(hot)}%${holders.length > 1 ? " per copy" : ""}`;
+  const others = `others: ${Math.max(0, Math.round(percent - hot))}%`;
   return (
     <>
       <Room width={width} height={height} floor={wall - 8} />
@@ -111,42 +124,39 @@ function Picture({ facts, width, height }: PictureProps<Hall>) {
       <At x={10} y={38}>
         <Counters shards={facts.shards} width={width - 20} height={wall - 40} />
       </At>
-      {lines.map(({ id, name, percent, hot }, i) => (
-        <At key={name} y={wall + 10 + i * track}>
-          <Booth id={id} name={name} x={8 + booth / 2} y={4} width={booth} height={track - 16}>
-            {!isForChild && (
+      <At y={wall + 10}>
+        <Booth
+          id={holders.some((one) => one.id === id) ? "s2" : "s1"}
+          name="Busiest"
+          x={8 + booth / 2}
+          y={4}
+          width={booth}
+          height={track - 16}
+        >
+          {!isForChild && (
+            <>
               <Text
-                y={(track - 54) / 2}
+                y={isWide ? 30 : 11}
                 text={`${percent.toFixed(facts.shards.length > 10 ? 1 : 0)}%`}
                 size={isWide ? 26 : 16}
               />
-            )}
-          </Booth>
-          <At x={booth + 14} y={16}>
-            <Line percent={percent} hot={hot} step={step} />
-            {hot >= 0.5 && (
-              <>
-                <Text
-                  y={-0.7 * size}
-                  anchor="start"
-                  text={isForChild ? "Panda fans" : `Panda fans: ${Math.round(hot)}%`}
-                  size={size}
-                />
-                <rect
-                  y={rail - 3}
-                  width={(hot * step) / ROWS}
-                  height={6}
-                  rx={3}
-                  style={{ fill: color(hueOfShard("s2")) }}
-                />
-              </>
-            )}
-            {i === 0 && (
-              <Handle setting="set hot-share" at={(share) => [(100 * share * step) / ROWS, rail]} />
-            )}
-          </At>
+              <Text y={isWide ? 58 : 29} text={isWide ? "of all reads" : "of reads"} size={13} />
+            </>
+          )}
+        </Booth>
+        <At x={booth + 14} y={20}>
+          <Line percent={percent} hot={hot} step={step} />
+          {hot >= 0.5 && (
+            <Text
+              y={-0.8 * size}
+              anchor="start"
+              text={isForChild ? "Panda fans" : `${fans}, ${others}`}
+              size={size}
+            />
+          )}
+          <Handle setting="set hot-share" at={(share) => [(100 * share * step) / ROWS, rail]} />
         </At>
-      ))}
+      </At>
     </>
   );
 }

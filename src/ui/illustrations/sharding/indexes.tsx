@@ -10,7 +10,7 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
-import { Booth, hueOfShard, Parcel, Room } from "./parts/Booth.tsx";
+import { Booth, hueOfShard, Card, Room } from "./parts/Booth.tsx";
 
 const askedIn = ({ city, counters }: Indexes) => counters.filter(({ list }) => list?.city === city);
 
@@ -37,23 +37,23 @@ function Picture({ facts, width, height }: PictureProps<Indexes>) {
             >
               {rows.slice(0, 2).map(({ key, city }, n) => (
                 <At key={key} y={step * (n + 0.7)}>
-                  <Parcel text={`${key} ${city}`} width={inner} height={step - 4} size={size} />
+                  <Card text={`${key} ${city}`} width={inner} height={step - 4} size={size} />
                 </At>
               ))}
               {list && (
-                <At y={2.6 * step}>
+                <At y={(isWide ? 2.4 : 2.6) * step}>
                   <Panel
                     x={-inner / 2}
                     y={0}
                     width={inner}
-                    height={booth - 2.6 * step - 44}
+                    height={isWide ? 66 : booth - 2.6 * step - 44}
                     hue={isAsked ? hueOfShard(id) : "gray"}
                   />
                   <Text y={0.55 * step} text={`${list.city} list`} size={size} />
                   <Text
-                    y={1.9 * step}
+                    y={(isWide ? 1.3 : 1.9) * step}
                     text={list.keys.join(", ") || "empty"}
-                    size={size}
+                    size={isWide ? 16 : size}
                     weight={500}
                     max={inner - 8}
                   />
@@ -72,7 +72,7 @@ function Picture({ facts, width, height }: PictureProps<Indexes>) {
         );
       })}
       <Person
-        look={3}
+        look={6}
         mood={asked.length > 1 ? "worried" : "happy"}
         x={width / 2}
         y={0.9 * height}

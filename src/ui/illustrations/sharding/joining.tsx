@@ -1,16 +1,60 @@
 /** The same keys or partitions, before and after a shard is added. */
 import type { Joining } from "../../../protocols/sharding/crowds.ts";
-import { At, Text, type Drawing, type PictureProps } from "../kit/index.ts";
-import { Booth, hueOfShard, Parcel, Room } from "./parts/Booth.tsx";
+import {
+  At,
+  Chip,
+  color,
+  EDGE,
+  Text,
+  tint,
+  type Drawing,
+  type Hue,
+  type PictureProps,
+} from "../kit/index.ts";
+import { Booth, hueOfShard, Card, Room } from "./parts/Booth.tsx";
 
 const SHARDS = 4;
 
 const summary = ({ boxes, unit }: Joining) =>
   `${boxes.filter(({ before, after }) => before !== after).length} of ${boxes.length} ${unit} move`;
 
+interface CrateProps {
+  readonly text: string;
+  readonly width: number;
+  readonly height: number;
+  readonly size: number;
+  readonly hue: Hue;
+}
+
+/** Draws a partition as a crate with many cards sticking out of it, centered on the origin. */
+function Crate({ text, width, height, size, hue }: CrateProps) {
+  const rim = -0.2 * height;
+  return (
+    <>
+      {[-1, 0, 1].map((i) => (
+        <At key={i} x={0.27 * width * i} y={rim} rotate={10 * i}>
+          <Card width={0.32 * width} height={0.52 * height} />
+        </At>
+      ))}
+      <path
+        d={`M${-width / 2} ${rim} h${width} l-3 ${0.7 * height} h${6 - width} Z`}
+        strokeWidth={1.8}
+        style={{ fill: tint(hue, 0.45), stroke: EDGE }}
+      />
+      <path
+        d={`M${2 - width / 2} ${rim + 2} h${width - 4}`}
+        strokeWidth={2}
+        style={{ stroke: color(hue) }}
+      />
+      <Text y={0.19 * height} text={text} size={size} />
+    </>
+  );
+}
+
 function Picture({ facts, width, height }: PictureProps<Joining>) {
   const { captions } = facts;
   const boxes = facts.boxes.map((box, key) => ({ ...box, key }));
+  const Item = facts.unit === "keys" ? Card : Crate;
   const isWide = width > 500;
   const [track, half] = [width / (SHARDS + 1), height / 2];
   const [box, tall] = isWide ? [52, 38] : [29, 26];
@@ -23,6 +67,15 @@ function Picture({ facts, width, height }: PictureProps<Joining>) {
         size={isWide ? 18 : 14}
         text={row === 0 ? captions[0] : `${captions[1]}: ${summary(facts)}`}
       />
+      {row === 0 && (
+        <Chip
+          x={track * (SHARDS + 0.5)}
+          y={half / 2}
+          text={"E is on\nits way"}
+          look="open"
+          size={isWide ? 17 : 13}
+        />
+      )}
       {Array.from({ length: count }, (_, i) => (
         <Booth
           key={i}
@@ -41,7 +94,7 @@ function Picture({ facts, width, height }: PictureProps<Joining>) {
                 x={((n % 2) - 0.5) * (box + 2)}
                 y={half - 80 - (tall + 2) * (Math.floor(n / 2) + 0.5)}
               >
-                <Parcel
+                <Item
                   text={String(key)}
                   width={box}
                   height={tall}

@@ -30,7 +30,6 @@ const WIDE = {
   chart: 96,
   booth: 116,
   lines: 3,
-  columns: 7,
   step: 22,
   aisle: 298,
   front: 402,
@@ -40,7 +39,6 @@ const NARROW = {
   chart: 72,
   booth: 92,
   lines: 2,
-  columns: 6,
   step: 13.5,
   aisle: 230,
   front: 293,
@@ -73,7 +71,7 @@ function layOut({ facts, width }: Props) {
 function Counters(props: Props) {
   const { facts, width } = props;
   const { isCutEitherWay, nodeOf } = useEnvironment();
-  const { top, booth, lines, columns, step, aisle, pitch, xOf } = layOut(props);
+  const { top, booth, lines, step, aisle, pitch, xOf } = layOut(props);
   const isWide = width > 500;
   const boothWidth = pitch - (isWide ? 20 : 8);
   return facts.counters.map((counter) => {
@@ -119,7 +117,7 @@ function Counters(props: Props) {
           <Visitors
             count={percent / PER_VISITOR}
             mood={isHot || isStuck ? "sad" : facts.isFailing ? "neutral" : "happy"}
-            columns={columns}
+            rows={3}
             step={step}
           />
         </At>

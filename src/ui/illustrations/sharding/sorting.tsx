@@ -11,7 +11,7 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
-import { Booth, hueOfShard, Parcel, Ranges, Room } from "./parts/Booth.tsx";
+import { Booth, hueOfShard, Card, Ranges, Room } from "./parts/Booth.tsx";
 
 function Picture({ facts: { counters, parcels, isHashed }, width, height }: PictureProps<Sorting>) {
   const isWide = width > 500;
@@ -47,7 +47,7 @@ function Picture({ facts: { counters, parcels, isHashed }, width, height }: Pict
         return (
           <g key={key}>
             <At x={x} y={belt - 0.36 * box}>
-              <Parcel text={String(key)} width={box} height={0.7 * box} size={size} />
+              <Card text={String(key)} width={box} height={0.7 * box} size={size} />
             </At>
             {isHashed && <Arrow from={[x, belt + 18]} to={[x, slots - 14]} />}
             <Arrow

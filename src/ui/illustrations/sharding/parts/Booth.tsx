@@ -1,4 +1,4 @@
-/** The depot's room, its counters, and its parcels. */
+/** The depot's room, its counters, and its index cards. */
 import type { ReactNode } from "react";
 import type { Counter } from "../../../../protocols/sharding/depot.ts";
 import {
@@ -9,6 +9,7 @@ import {
   Emblem,
   Head,
   hueOf,
+  Person,
   SCENERY,
   SURFACE,
   Text,
@@ -71,7 +72,7 @@ interface BoothProps {
   readonly height: number;
   /** Overrides the name on the awning. */
   readonly name?: string;
-  /** Puts a clerk with this mood beside the name. */
+  /** Puts a clerk with this mood behind the counter, or beside the name if the booth is small. */
   readonly mood?: Mood;
   /** Drawn from just below the awning. */
   readonly children?: ReactNode;
@@ -82,6 +83,8 @@ export function Booth({ id, x, y, width, height, name = id, mood, children }: Bo
   const { you } = useEnvironment();
   const hue = hueOfShard(id);
   const isRoomy = width > 120;
+  const hasDesk = width >= 150 && height >= 100;
+  const clerk = { id, look: Number(id.slice(1)), mood };
   return (
     <At x={x} y={y}>
       <g strokeWidth={2} style={{ stroke: EDGE }}>
@@ -92,6 +95,11 @@ export function Booth({ id, x, y, width, height, name = id, mood, children }: Bo
           height={height - 10}
           style={{ fill: tint(hue, 0.08) }}
         />
+      </g>
+      {mood && hasDesk && (
+        <Person {...clerk} x={25 - width / 2} y={height - 33} size={54} shirt={hue} />
+      )}
+      <g strokeWidth={2} style={{ stroke: EDGE }}>
         <rect
           x={-width / 2}
           y={height - 9}
@@ -110,11 +118,9 @@ export function Booth({ id, x, y, width, height, name = id, mood, children }: Bo
         size={isRoomy ? 17 : 14}
         width={28}
       />
-      {mood && (width >= 150 || you !== id) && (
+      {mood && !hasDesk && (width >= 150 || you !== id) && (
         <Head
-          id={id}
-          look={Number(id.slice(1))}
-          mood={mood}
+          {...clerk}
           x={(isRoomy ? 22 : 10) - width / 2}
           y={isRoomy ? 12 : 8}
           size={isRoomy ? 38 : 22}
@@ -151,18 +157,18 @@ export function Ranges({
   ));
 }
 
-interface ParcelProps {
+interface CardProps {
   readonly text?: string;
   readonly width: number;
   readonly height: number;
   readonly size?: number;
-  /** Replaces the cardboard's color. */
+  /** Replaces the paper's color. */
   readonly hue?: Hue | undefined;
   readonly isDashed?: boolean;
 }
 
-/** Draws a taped cardboard box with a label, centered on the origin. */
-export function Parcel({ text, width, height, size = 14, hue, isDashed }: ParcelProps) {
+/** Draws a row of the table as an index card with a ruled top, centered on the origin. */
+export function Card({ text, width, height, size = 14, hue, isDashed }: CardProps) {
   return (
     <>
       <rect
@@ -173,30 +179,31 @@ export function Parcel({ text, width, height, size = 14, hue, isDashed }: Parcel
         rx={3}
         strokeWidth={1.6}
         strokeDasharray={isDashed ? "4 3" : undefined}
-        style={{ fill: isDashed ? SURFACE : hue ? tint(hue, 0.35) : SCENERY.wood, stroke: EDGE }}
+        style={{ fill: isDashed ? SURFACE : hue ? tint(hue, 0.35) : SCENERY.paper, stroke: EDGE }}
       />
-      <rect
-        x={-5}
-        y={1 - height / 2}
-        width={10}
-        height={height / 6}
-        style={{ fill: SCENERY.paper }}
+      <path
+        d={`M${2 - width / 2} ${0.15 * height - height / 2} h${width - 4}`}
+        strokeWidth={2}
+        style={{ stroke: hue ? color(hue) : SCENERY.water }}
       />
-      {text && <Text y={1} text={text} size={size} />}
+      {text && <Text y={2} text={text} size={size} />}
     </>
   );
 }
 
-/** The keys that one small parcel stands for, and the most parcels that a counter holds. */
-const [KEYS_PER_PARCEL, MAX_STOCK] = [25, 20];
+/** The keys that one layer of a pile stands for, and the most layers that a counter holds. */
+const [KEYS_PER_LAYER, MAX_LAYERS] = [25, 20];
 
-/** Piles up a shard's keys in the two bottom corners of its counter. The origin is the middle of the shelf. */
+/** Piles up a shard's other cards at the right end of its counter. The origin is the middle of the shelf. */
 export function Stock({ counter, width }: { readonly counter: Counter; readonly width: number }) {
-  const step = width / 10;
-  const count = Math.min(MAX_STOCK, Math.round(counter.size / KEYS_PER_PARCEL));
+  const [card, layer] = width > 150 ? [30, 3.6] : [18, 2.4];
+  const count = Math.min(MAX_LAYERS, Math.round(counter.size / KEYS_PER_LAYER));
   return Array.from({ length: count }, (_, i) => (
-    <At key={i} x={step * [-4, 4, -3, 3][i % 4]!} y={-0.9 * step * (Math.floor(i / 4) + 0.5)}>
-      <Parcel width={step} height={0.9 * step} />
-    </At>
+    <path
+      key={i}
+      d={`M${width / 2 - card - 13 + [0, 2, -1, 1][i % 4]!} ${-layer * i - 1} h${card} l5 ${-2.5 * layer} h${-card} Z`}
+      strokeWidth={1}
+      style={{ fill: SCENERY.paper, stroke: EDGE }}
+    />
   ));
 }

@@ -1,13 +1,22 @@
 import type { Panda } from "../../../../protocols/sharding/depot.ts";
 import { At, EDGE, Emblem, Mark, SCENERY, Text } from "../../kit/index.ts";
 
-const CITIES = ["Oslo", "Rome", "Lima"];
-/** The height of the verdict under the cities. */
-const FOOTER = 34;
+/** Each city's place on the map, as a fraction of its width and as a row. */
+const CITIES: Readonly<Record<string, readonly [number, number]>> = {
+  Oslo: [0.26, 0],
+  Rome: [0.74, 0],
+  Lima: [0.42, 1],
+};
+const AT_SEA = [0.84, 1] as const;
+/** An island that is 80 units wide and 40 high. */
+const COAST =
+  "M-38 4 Q-42 -10 -24 -13 Q-14 -22 2 -16 Q22 -22 31 -9 Q44 -2 35 10 Q28 21 8 18 Q-10 23 -22 16 Q-36 16 -38 4 Z";
+/** The height of the title. */
+const HEADER = 20;
 
 /** Says whether the panda will be fed. */
 export function verdictOn({ city, isSaved, dinner }: Panda) {
-  if (city === null) return { text: "No news yet", hue: undefined };
+  if (city === null) return { text: "Panda is at sea", hue: undefined };
   if (dinner === city) return { text: "Panda gets dinner", hue: "good" } as const;
   if (dinner === null || !isSaved) return { text: "Dinner is on hold", hue: undefined };
   return { text: "Panda goes hungry!", hue: "bad" } as const;
@@ -23,9 +32,15 @@ export function Islands({
   readonly width: number;
   readonly height: number;
 }) {
-  const step = (height - FOOTER - 4) / CITIES.length;
-  const size = Math.min(step, width / 3.6);
-  const yOf = (city: string) => 4 + step * (CITIES.indexOf(city) + 0.5);
+  const isWide = width > 150;
+  const footer = isWide ? 24 : 34;
+  const step = (height - HEADER - footer) / 2;
+  const size = Math.min(0.62 * step, width / 4.8);
+  const placeOf = ([x, row]: readonly [number, number], shift = 0) => ({
+    x: x * width + shift * size,
+    y: HEADER + row * step + size / 2 + 2,
+  });
+  const [home, dinner] = [CITIES[panda.city ?? ""], CITIES[panda.dinner ?? ""]];
   const { text, hue } = verdictOn(panda);
   return (
     <>
@@ -36,36 +51,41 @@ export function Islands({
         strokeWidth={2}
         style={{ fill: SCENERY.water, stroke: EDGE }}
       />
-      {CITIES.map((city) => (
-        <At key={city} y={yOf(city)}>
-          <rect
-            x={5}
-            y={3 - step / 2}
-            width={width - 10}
-            height={step - 6}
-            rx={step / 2}
-            style={{ fill: SCENERY.grass }}
-          />
-          <Text x={0.23 * width} text={city} size={width > 150 ? 16 : 13} />
+      <Text x={width / 2} y={12} text="Real world" size={13} />
+      {Object.entries(CITIES).map(([city, place]) => (
+        <At key={city} {...placeOf(place)}>
+          <g transform={`translate(0 ${0.4 * size}) scale(${width / 182} ${step / 48})`}>
+            <path d={COAST} transform="scale(1.06 1.12)" style={{ fill: SCENERY.sand }} />
+            <path d={COAST} style={{ fill: SCENERY.grass }} />
+          </g>
+          <Text y={size / 2 + 6} text={city} size={13} />
         </At>
       ))}
-      {panda.city && CITIES.includes(panda.city) && (
-        <At x={0.56 * width} y={yOf(panda.city)}>
+      {(home ?? panda.city === null) && (
+        <At {...(home ? placeOf(home, -0.45) : placeOf(AT_SEA))}>
           <Emblem name="panda" size={size} />
-          {hue === "bad" && <Mark kind="alert" x={size * 0.7} />}
+          {!home && (
+            <path
+              d="M-21 11 H21 L13 23 H-13 Z"
+              transform={`scale(${size / 34})`}
+              strokeWidth={1.6}
+              style={{ fill: SCENERY.wood, stroke: EDGE }}
+            />
+          )}
+          {hue === "bad" && <Mark kind="alert" x={size * 0.8} size={0.6 * size} />}
         </At>
       )}
-      {hue && CITIES.includes(panda.dinner!) && (
-        <At x={0.82 * width} y={yOf(panda.dinner!)}>
+      {hue && dinner && (
+        <At {...placeOf(dinner, 0.5)}>
           <Emblem name="steaming-bowl" size={0.85 * size} />
         </At>
       )}
       <Text
         x={width / 2}
-        y={height - FOOTER / 2 - 1}
+        y={height - footer / 2 - 1}
         text={text}
         hue={hue === "bad" ? hue : undefined}
-        size={width > 150 ? 15 : 13}
+        size={isWide ? 15 : 13}
         max={width - 8}
       />
     </>

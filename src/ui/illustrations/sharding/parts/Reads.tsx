@@ -1,9 +1,9 @@
-/** The visitors' reads, as a chart and as a crowd. */
+/** The visitors' reads, as a chart and as lines of people. */
 import type { Crowd } from "../../../../protocols/sharding/crowds.ts";
 import {
   Chip,
   color,
-  Head,
+  Person,
   SURFACE,
   Text,
   tint,
@@ -86,23 +86,22 @@ export function Chart({ facts, width, height, unit = "keys", headroom = 4 }: Cha
 interface VisitorsProps {
   readonly count: number;
   readonly mood: Mood;
-  readonly columns: number;
+  /** How many visitors fit in one line before the next one starts beside it. */
+  readonly rows: number;
   readonly step: number;
 }
 
-/** Draws a crowd that fills the floor in front of a counter, row by row. */
-export function Visitors({ count, mood, columns, step }: VisitorsProps) {
-  return Array.from({ length: Math.round(count) }, (_, i) => {
-    const row = Math.floor(i / columns);
-    return (
-      <Head
-        key={i}
-        look={i * 5 + row}
-        mood={mood}
-        x={step * ((i % columns) - (columns - 1) / 2 + (row % 2 ? 0.2 : -0.2))}
-        y={0.8 * step * row}
-        size={1.05 * step}
-      />
-    );
-  });
+/** Draws the visitors who are lined up in front of a counter. */
+export function Visitors({ count, mood, rows, step }: VisitorsProps) {
+  const lines = Math.ceil(Math.round(count) / rows);
+  return Array.from({ length: Math.round(count) }, (_, i) => (
+    <Person
+      key={i}
+      look={i * 3 + lines}
+      mood={mood}
+      x={0.82 * step * (Math.floor(i / rows) - (lines - 1) / 2)}
+      y={step * (i % rows)}
+      size={step}
+    />
+  ));
 }
