@@ -145,7 +145,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
     leader!.log.some((entry) => entry.index === index && entry.term < leader!.term);
   // In the toy, the last server has two entries, so its first batch starts at index 3.
   const batch = dialFor("set batch")?.value;
-  const trips = batch ? Math.ceil((last - 2) / batch) : 0;
+  const batches = batch ? Math.ceil((last - 2) / batch) : 0;
   const dock = yOf(trains.length - 1) - sizes.car / 2 - 6;
   return (
     <>
@@ -153,7 +153,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
       <Banner tour={facts} width={width} height={banner} isHidden={deciding !== null} />
       {batch && (
         <>
-          {Array.from({ length: trips }, (_, i) => (
+          {Array.from({ length: batches }, (_, i) => (
             <rect
               key={i}
               x={xOf(2.5 + i * batch) + 1}
@@ -167,7 +167,9 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
           <Text
             x={xOf((last + 3) / 2)}
             y={height - sizes.footer / 2}
-            text={isForChild ? "" : `${trips} round trip${trips > 1 ? "s" : ""} to catch up`}
+            text={
+              isForChild ? "" : `${last - 2} entries in ${batches} batch${batches > 1 ? "es" : ""}`
+            }
             size={isWide ? 18 : 13}
           />
         </>
