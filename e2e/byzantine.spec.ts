@@ -14,7 +14,7 @@ test("the learner forges two traitors' messages in an exercise, and the lab show
   const choice = (name: string) => page.getByRole("combobox", { name });
   const send = page.getByRole("button", { name: "Apply" });
   await page.emulateMedia({ reducedMotion: "reduce" });
-  await page.goto("./#/byzantine-generals?scene=3.4");
+  await page.goto("./#/byzantine-generals?scene=4.2");
   await reader.button("Your turn").click();
   await choice("Commander tells Beth").press("ArrowDown");
   await choice("Commander tells Beth").press("ArrowDown");

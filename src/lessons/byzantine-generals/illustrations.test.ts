@@ -36,3 +36,7 @@ test("every loyal lieutenant ends up with the same notes on Fay", () => {
     facts: { lieutenants: [...Array.from({ length: 5 }, () => ({ votes })), { votes: [] }] },
   });
 });
+
+test("OM(2) sends 6, 30, and 120 messages", () => {
+  expect(figure("cost", "5-seven", 4)).toMatchObject({ facts: { rounds: [6, 30, 120] } });
+});

@@ -5,8 +5,12 @@ import { reportedOrders } from "../../protocols/byzantine-generals/figures.ts";
 import { interactiveConsistency } from "../../protocols/byzantine-generals/invariants.ts";
 import { loyalty, messagesPerOrder } from "../../protocols/byzantine-generals/metrics.ts";
 import {
+  boards,
   cockpit,
+  failures,
   pairs,
+  puppets,
+  relayedBoards,
   relayedReports,
   reportTree,
   recruits,
@@ -74,6 +78,10 @@ export const scenario = lesson({
     siege,
     recruits,
     pairs,
+    puppets,
+    boards,
+    relayedBoards,
+    failures,
   ],
   byzantineBehaviors,
   topics,

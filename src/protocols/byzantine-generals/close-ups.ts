@@ -1,25 +1,24 @@
 /** A close-up of what it costs to tolerate more traitors. */
-import { figureMetric, plural, numeral } from "#sdk";
+import { figureMetric, type Illustration } from "#sdk";
 import { messagesOf } from "./counts.ts";
 import { loyalIn } from "./figures.ts";
 
-/** Shows the messages that OM(m) sends with the fewest generals that it needs, and highlights this run's m. */
-export const cost = figureMetric("cost", (world) => {
-  const bars = [1, 2, 3].map((m) => {
-    const value = messagesOf(3 * m + 1, m);
-    const label = `${plural(m, "{n} traitor", "{n} traitors")}\n${3 * m + 1} generals\n${m + 1} rounds`;
-    return {
-      label,
-      value,
-      text: numeral(value),
-      tone: m === loyalIn(world)[0]?.depth ? "leader" : "follower",
-    } as const;
-  });
+export interface Cost {
+  /** How many messages each round takes. */
+  readonly rounds: readonly number[];
+}
+
+/** Counts the messages of OM(2). The picture has room for seven generals. */
+export const cost = figureMetric("cost", (world): Illustration<Cost> | null => {
+  const { length } = world.nodes;
+  if (loyalIn(world)[0]?.depth !== 2 || length > 7) return null;
+  const rounds = [0, 1, 2].map(
+    (m) => messagesOf(length, m) - (m > 0 ? messagesOf(length, m - 1) : 0),
+  );
   return {
-    type: "bars",
+    type: "illustration",
+    name: "byzantine-generals/mail",
     title: "Messages for one order",
-    direction: "columns",
-    max: bars.at(-1)!.value,
-    bars,
+    facts: { rounds },
   };
 });

@@ -105,7 +105,7 @@ export const recruits = figureMetric("recruits", (world): Illustration<Siege> | 
 );
 
 /** Puts each loyal lieutenant's notes on the last lieutenant's reports on its board. It needs two relay rounds. */
-export const relayedReports = figureMetric("retold", (world): Illustration<Siege> | null => {
+function retoldIn(world: World): Illustration<Siege> | null {
   const loyal = loyalIn(world);
   if (loyal[0]?.depth !== 2 || world.nodes.length > MAX_GENERALS) return null;
   const facts = siegeIn(world);
@@ -126,7 +126,25 @@ export const relayedReports = figureMetric("retold", (world): Illustration<Siege
     title: `What did ${about} say to each lieutenant?`,
     facts: { ...facts, lieutenants, about },
   };
+}
+
+export const relayedReports = figureMetric("retold", retoldIn);
+
+export const relayedBoards = figureMetric("retold-boards", (world): Illustration<Siege> | null => {
+  const picture = retoldIn(world);
+  return picture && { ...picture, name: "byzantine-generals/boards" };
 });
+
+export const boards = figureMetric("boards", (world): Illustration<Siege> | null =>
+  world.nodes.length > MAX_GENERALS
+    ? null
+    : {
+        type: "illustration",
+        name: "byzantine-generals/boards",
+        title: "What did each lieutenant report?",
+        facts: siegeIn(world),
+      },
+);
 
 export interface Worlds extends Siege {
   /** How many of the proof's three worlds to draw. */
@@ -152,12 +170,29 @@ export const cockpit = figureMetric("cockpit", (world): Illustration<Siege> => (
   facts: siegeIn(world),
 }));
 
-export const pairs = figureMetric("pairs", (world): Illustration<Siege> => ({
+export const failures = figureMetric("failures", (world): Illustration<Siege> => ({
   type: "illustration",
-  name: "byzantine-generals/pairs",
-  title: "What if six generals were enough?",
+  name: "byzantine-generals/failures",
+  title: "Three failure models",
   facts: siegeIn(world),
 }));
+
+export interface Puppets {
+  readonly ids: readonly NodeId[];
+  /** Whether the third puppeteer is a traitor. */
+  readonly hasTraitor: boolean;
+}
+
+const puppetsMetric = (id: string, hasTraitor: boolean) =>
+  figureMetric(id, ({ nodes }): Illustration<Puppets> => ({
+    type: "illustration",
+    name: "byzantine-generals/pairs",
+    title: "What if six generals were enough?",
+    facts: { ids: nodes.slice(0, 6).map(({ spec }) => spec.id), hasTraitor },
+  }));
+
+export const puppets = puppetsMetric("puppets", false);
+export const pairs = puppetsMetric("pairs", true);
 
 interface Branch {
   readonly about: NodeId;
@@ -171,6 +206,7 @@ export interface Reports {
   readonly id: NodeId;
   readonly order: Vote;
   readonly branches: readonly Branch[];
+  readonly traitors: readonly NodeId[];
   readonly obeys: Plan | null;
 }
 
@@ -192,6 +228,12 @@ export const reportTree = figureMetric("tree", (world): Illustration<Reports> | 
     type: "illustration",
     name: "byzantine-generals/tree",
     title: `${id} takes a majority of majorities`,
-    facts: { id, order: { from: commander, plan: tree.heard }, branches, obeys },
+    facts: {
+      id,
+      order: { from: commander, plan: tree.heard },
+      branches,
+      obeys,
+      traitors: world.nodes.flatMap(({ spec, traitor }) => (traitor === null ? [] : spec.id)),
+    },
   };
 });

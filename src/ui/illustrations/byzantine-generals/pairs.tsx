@@ -1,73 +1,113 @@
-/** A what-if: three generals play two roles each in an algorithm for six. One traitor then counts as two. */
-import type { Siege } from "../../../protocols/byzantine-generals/siege.ts";
+/** A what-if: three generals act out an algorithm for six, with two puppets each. One traitor then counts as two. */
+import type { Puppets } from "../../../protocols/byzantine-generals/siege.ts";
 import {
-  Arrow,
   At,
   Chip,
+  Crown,
+  EDGE,
   Mark,
-  Panel,
   SCENERY,
-  Text,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
 import { Officer } from "./parts/Props.tsx";
 
-function Picture({ facts: { commander, lieutenants }, width, height }: PictureProps<Siege>) {
-  const person = width > 500 ? 76 : 48;
-  const size = width > 500 ? 18 : 13;
-  const [roles, players] = [0.3 * height, 0.68 * height];
+const verdictOf = ({ hasTraitor }: Puppets): string =>
+  hasTraitor
+    ? "If 6 can beat 2 traitors, then 3 can beat 1."
+    : "3 real generals play an army of 6.";
+
+function Picture({ facts, width, height }: PictureProps<Puppets>) {
+  const { ids, hasTraitor } = facts;
+  const [person, font] = width > 500 ? [80, 18] : [46, 13];
+  const [roof, floor] = [0.31 * height, 0.82 * height];
+  const [bar, puppet] = [roof + 0.1 * height, floor - person / 2];
+  const outline = { stroke: EDGE, strokeWidth: 1.6 };
   return (
     <g>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.grass }} />
-      <Text
-        x={width / 2}
-        y={0.08 * height}
-        text="If six generals could beat two traitors…"
-        size={size}
-      />
-      {[commander, ...lieutenants].slice(0, 3).map(({ id }, i) => {
-        const hasHorns = i === 2;
-        const hue = hasHorns ? "bad" : "gray";
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <g {...outline}>
+        <rect
+          x={12}
+          y={roof}
+          width={width - 24}
+          height={floor - roof}
+          style={{ fill: SCENERY.paper }}
+        />
+        {[-1, 1].map((side) => (
+          <path
+            key={side}
+            d={`M${width / 2 + side * (width / 2 - 12)} ${roof} h${-side * 0.09 * width} Q${width / 2 + side * 0.43 * width} ${0.55 * height} ${width / 2 + side * (width / 2 - 20)} ${floor} h${side * 8} Z`}
+            style={{ fill: SCENERY.velvet }}
+          />
+        ))}
+        <rect
+          x={12}
+          y={floor}
+          width={width - 24}
+          height={height - floor - 12}
+          rx={4}
+          style={{ fill: SCENERY.wood }}
+        />
+        <rect
+          x={12}
+          y={roof - 6}
+          width={width - 24}
+          height={20}
+          rx={4}
+          style={{ fill: SCENERY.wood }}
+        />
+      </g>
+      {ids.slice(0, 3).map((id, i) => {
+        const hasHorns = hasTraitor && i === 2;
         return (
-          <At key={id} x={(width * (i + 0.5)) / 3}>
-            <Panel
-              x={-1.1 * person}
-              y={roles - 0.75 * person}
-              width={2.2 * person}
-              height={1.4 * person}
-              hue={hue}
-              isDashed
+          <At key={id} x={width * (0.22 + 0.28 * i)}>
+            <Officer
+              {...{ id, hasHorns }}
+              y={roof - 6 - 0.58 * person}
+              size={1.2 * person}
+              mood="happy"
             />
-            {[-0.5, 0.5].map((side) => (
-              <Officer
-                key={side}
-                {...{ id, hasHorns }}
-                x={side * person}
-                y={roles}
-                size={person}
-                mood="neutral"
-              />
+            {i === 0 && <Crown y={roof - 6 - 1.25 * person} size={0.42 * person} />}
+            <path
+              d={`M0 ${roof + 14} V${bar} M${-0.8 * person} ${bar} H${0.8 * person}`}
+              strokeWidth={5}
+              style={{ stroke: EDGE }}
+            />
+            <Chip y={roof + 4} text={id} hue={hasHorns ? "bad" : "gray"} size={13} />
+            {[id, ids[i + 3] ?? id].map((role, k) => (
+              <At key={k} x={(k - 0.5) * 1.05 * person}>
+                <path
+                  d={`M0 ${bar} V${puppet} M${-0.2 * person} ${bar} L${-0.34 * person} ${floor - 6} M${0.2 * person} ${bar} L${0.34 * person} ${floor - 6}`}
+                  style={{ stroke: EDGE }}
+                />
+                <Officer
+                  id={role}
+                  hasHorns={hasHorns}
+                  y={puppet}
+                  size={0.9 * person}
+                  mood={hasTraitor && !hasHorns ? "happy" : "neutral"}
+                />
+                {i === 0 && k === 0 && <Crown y={puppet - person / 2} size={0.32 * person} />}
+                {hasTraitor && !hasHorns && (
+                  <Mark
+                    kind="check"
+                    x={0.3 * person}
+                    y={floor - 0.2 * person}
+                    size={0.32 * person}
+                  />
+                )}
+              </At>
             ))}
-            <Arrow from={[0, players - 0.62 * person]} to={[0, roles + 0.68 * person]} hue={hue} />
-            <Text
-              x={8}
-              y={(roles + players) / 2 + 4}
-              text={"plays\nboth"}
-              anchor="start"
-              size={13}
-            />
-            <Officer {...{ id, hasHorns }} y={players} size={person} mood="neutral" />
-            <Chip y={players + person / 2 + 6} text={id} hue={hue} size={13} />
           </At>
         );
       })}
-      <Mark kind="cross" x={width / 2 - 11.5 * size} y={0.91 * height} size={1.6 * size} />
-      <Text
+      <Chip
         x={width / 2}
-        y={0.91 * height}
-        text="…then three could beat one. They can’t."
-        size={size}
+        y={(floor + height - 12) / 2}
+        text={verdictOf(facts)}
+        hue={hasTraitor ? "bad" : "gray"}
+        size={font}
       />
     </g>
   );
@@ -78,7 +118,6 @@ export default {
     [720, 450],
     [370, 330],
   ],
-  describe: () =>
-    "Three generals play two roles each, so one traitor plays two traitors. If six could beat two, three could beat one.",
+  describe: ({ facts }) => verdictOf(facts),
   Picture,
-} satisfies Drawing<Siege>;
+} satisfies Drawing<Puppets>;

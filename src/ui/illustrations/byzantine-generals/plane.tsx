@@ -1,6 +1,7 @@
 /** The generals as an airplane's flight computers, for which “attack” means “climb.” */
 import type { General, Siege } from "../../../protocols/byzantine-generals/siege.ts";
 import {
+  Arrow,
   At,
   Chip,
   EDGE,
@@ -28,11 +29,13 @@ function Picture({
 }: PictureProps<Siege>) {
   const scale = width / 720;
   const computers = [commander, ...lieutenants].slice(0, 4);
+  const liar = computers.findIndex(({ isTraitor }) => isTraitor);
+  const topOf = (i: number) => [(124 * i - 186) * scale, -54 * scale] as const;
   const outline = { stroke: EDGE, strokeWidth: 2.5 };
   return (
     <g>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
-      {[0.45, 0.85, 0.2].map((x, i) => (
+      {[0.3, 0.85, 0.2].map((x, i) => (
         <At key={x} x={x * width} y={(i === 0 ? 0.14 : 0.9) * height} scale={scale}>
           <path d={CLOUD} style={{ fill: SURFACE }} />
         </At>
@@ -47,6 +50,22 @@ function Picture({
           <path d={BODY} {...outline} style={{ fill: SURFACE }} />
           <path d="M268 -34 Q300 -24 318 0 H268 Z" {...outline} style={{ fill: SCENERY.water }} />
         </At>
+        {computers.map(({ id, votes }, i) => {
+          const plan = votes.find(({ from }) => from === computers[liar]?.id)?.plan;
+          return (
+            plan && (
+              <Arrow
+                key={id}
+                from={topOf(liar)}
+                to={topOf(i)}
+                bend={Math.sign(i - liar) * (46 * Math.abs(i - liar) - 16)}
+                hue={HUES[plan]}
+                label={WORDS[plan]}
+                width={3}
+              />
+            )
+          );
+        })}
         {computers.map((general, i) => {
           const { id, isTraitor, obeys } = general;
           const hue = isTraitor ? "bad" : obeys ? HUES[obeys] : "gray";

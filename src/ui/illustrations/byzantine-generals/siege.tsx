@@ -7,7 +7,6 @@ import {
   Chip,
   Clickable,
   Crown,
-  Emblem,
   Handle,
   Link,
   Mark,
@@ -24,7 +23,7 @@ import {
 } from "../kit/index.ts";
 import { Decision } from "./parts/Decision.tsx";
 import { Marching } from "./parts/Marching.tsx";
-import { City, HUES, Officer, Token, Troops, Village } from "./parts/Props.tsx";
+import { City, HUES, Officer, Seal, Token, Troops, Village } from "./parts/Props.tsx";
 import { Votes } from "./parts/Votes.tsx";
 
 /** `row` is the outer lieutenants' height, `dip` how much lower the middle ones stand, and `props` the scenery's scale. */
@@ -32,7 +31,7 @@ const WIDE = {
   horizon: 104,
   top: 72,
   row: 258,
-  dip: 52,
+  dip: 46,
   person: 74,
   props: 1,
   cell: 38,
@@ -99,7 +98,7 @@ interface CourierProps {
   readonly hasLabel: boolean;
 }
 
-/** Draws a message as a token on an arrow. A signed one has a pen. */
+/** Draws a message as a token on an arrow. A signed one has a seal. */
 function Courier({ message, from, to, bend, layout, hasLabel }: CourierProps) {
   const { id, label, fate, progress } = message;
   const plan = label.endsWith("attack") ? "attack" : "retreat";
@@ -130,8 +129,8 @@ function Courier({ message, from, to, bend, layout, hasLabel }: CourierProps) {
           height={size + 6}
         >
           {fate === "lost" ? <Mark kind="cross" size={size} /> : <Token plan={plan} size={size} />}
-          {label.startsWith("signed") && (
-            <Emblem name="fountain-pen" x={size / 2} y={-size / 2} size={0.8 * size} />
+          {/^(signed|forged)/.test(label) && (
+            <Seal isBroken={label.startsWith("forged")} x={0.72 * size} size={0.85 * size} />
           )}
           {hasLabel && (
             <Chip
@@ -222,6 +221,7 @@ function Picture(picture: PictureProps<Siege>) {
     const [x, y] = postOf(size - 2);
     return [x + 0.66 * person, y + 0.25 * person];
   };
+  const sign: Point = props < 1 ? [18, 12] : [170, 62];
   const generals = [commander, ...lieutenants];
   const isKnown = ({ id }: General): boolean => deciding === null || id === deciding;
   const isCrushed = ({ obeys }: General): boolean => outcome === "split" && obeys === "attack";
@@ -318,10 +318,15 @@ function Picture(picture: PictureProps<Siege>) {
               <At y={person / 2 + 20}>
                 <Votes
                   votes={votes}
-                  room={2 * inset - 10}
+                  room={2 * inset - (props < 1 ? 10 : 20)}
+                  owner={id}
+                  commander={commander.id}
                   largest={layout.cell}
                   isSigned={facts.isSigned}
                 />
+                {facts.about && props === 1 && (
+                  <Text y={56} text={`${facts.about} said`} size={13} />
+                )}
               </At>
             )}
           </At>
@@ -351,12 +356,13 @@ function Picture(picture: PictureProps<Siege>) {
       <At x={width / 2} y={layout.top}>
         {nameOf(commander)}
       </At>
-      {(["retreat", "attack"] as const).map((plan, i) => (
-        <At key={plan} x={i === 0 ? 16 : width - 16} y={height - 14}>
-          <Token plan={plan} size={18} />
-          <Text x={i === 0 ? 14 : -14} text={plan} anchor={i === 0 ? "start" : "end"} size={13} />
-        </At>
-      ))}
+      {deciding === null &&
+        (["retreat", "attack"] as const).map((plan, i) => (
+          <At key={plan} x={i === 0 ? sign[0] : width - sign[0]} y={sign[1]}>
+            <Token plan={plan} size={18} />
+            <Text x={i === 0 ? 14 : -14} text={plan} anchor={i === 0 ? "start" : "end"} size={13} />
+          </At>
+        ))}
       {facts.posts && <Handle setting="set generals" at={endOf} isBare />}
       {deciding !== null && (
         <Marching id={deciding} scale={props} {...{ width, height, horizon }} />

@@ -5,20 +5,21 @@ import {
   At,
   Chip,
   EDGE,
-  Head,
+  color,
   SCENERY,
   Text,
+  tint,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
-import { HUES, Officer, Token } from "./parts/Props.tsx";
+import { Face, HUES, Officer, Token } from "./parts/Props.tsx";
 import { tallyOf } from "./parts/Votes.tsx";
 
 const WIDE = { top: 50, step: 36, votes: 290, person: 74, size: 16 };
 const NARROW = { top: 48, step: 25, votes: 212, person: 50, size: 13 };
 
 function Picture({
-  facts: { id, order, branches, obeys },
+  facts: { id, order, branches, obeys, traitors },
   width,
   height,
   deciding,
@@ -30,6 +31,8 @@ function Picture({
     ...branches.map((branch) => (deciding === null ? branch : { ...branch, result: null })),
   ];
   const tally = tallyOf(columns.map(({ about, result }) => ({ from: about, plan: result })));
+  // The learner sees the traitors only once their lieutenant has decided.
+  const exposed = obeys && deciding === null ? traitors : [];
   const room = width / columns.length;
   const floor = height - person / 2 - 8;
   return (
@@ -53,7 +56,25 @@ function Picture({
             />
             {versions.map(({ from, plan }, k) => (
               <At key={from} x={x} y={top + step * (k + 0.5)}>
-                <Head id={from} mood="neutral" x={-step / 2} size={0.7 * step} />
+                {exposed.includes(from) &&
+                  !exposed.includes(about) &&
+                  plan !== versions[0]!.plan && (
+                    <rect
+                      x={-1.2 * step}
+                      y={-0.52 * step}
+                      width={2.4 * step}
+                      height={1.04 * step}
+                      rx={step / 2}
+                      strokeWidth={3.5}
+                      style={{ fill: tint("bad"), stroke: color("bad") }}
+                    />
+                  )}
+                <Face
+                  id={from}
+                  hasHorns={exposed.includes(from)}
+                  x={-step / 2}
+                  size={0.66 * step}
+                />
                 <Token x={step / 2} plan={plan} size={0.84 * step} />
               </At>
             ))}

@@ -11,12 +11,10 @@ interface DecisionProps {
 }
 
 /** Draws what a lieutenant concludes from its board, and why. */
-export function Decision({ general: { votes, obeys }, facts, isTight }: DecisionProps) {
+export function Decision({ general: { votes, obeys: plan }, facts, isTight }: DecisionProps) {
   const tally = tallyOf(votes);
-  const isFull = votes.length > 0 && votes.every(({ plan }) => plan !== null);
-  const plan = facts.about && isFull ? tally.plan : obeys;
   if (!plan) return null;
-  const verb = facts.about ? plan : `${plan}s`;
+  const verb = `${plan}s`;
   const signed = new Set(votes.flatMap((vote) => (!vote.isForged && vote.plan) || []));
   const counted = isTight ? tally.count : `${verb} ${tally.count}`;
   const reason = signed.size > 1 && !isTight ? `2 orders:\n${verb}` : verb;

@@ -54,6 +54,63 @@ export function Token({ plan, size, ...place }: Placed & { readonly plan: Plan |
   );
 }
 
+function Horns() {
+  return (
+    <path
+      d="M-19 -27 Q-31 -38 -24 -53 Q-20 -41 -9 -37 Z M19 -27 Q31 -38 24 -53 Q20 -41 9 -37 Z"
+      {...OUTLINE}
+      style={{ fill: color("bad") }}
+    />
+  );
+}
+
+/** Draws a general's face, with horns for a traitor. */
+export function Face({
+  id,
+  hasHorns,
+  size,
+  ...place
+}: Placed & { readonly id: string; readonly hasHorns: boolean }) {
+  return (
+    <At {...place} scale={size / 46}>
+      <Head id={id} mood="neutral" size={46} />
+      {hasHorns && (
+        <At y={17}>
+          <Horns />
+        </At>
+      )}
+    </At>
+  );
+}
+
+const WAX = Array.from({ length: 24 }, (_, i) => {
+  const radius = i % 2 === 0 ? 12 : 10.2;
+  return [radius * Math.cos((i * Math.PI) / 12), radius * Math.sin((i * Math.PI) / 12)];
+}).join(" ");
+
+/** Draws the commander's seal, which is cracked on a forgery. */
+export function Seal({ isBroken, size, ...place }: Placed & { readonly isBroken: boolean }) {
+  return (
+    <At {...place} scale={size / 24}>
+      <polygon
+        points={WAX}
+        style={{ fill: isBroken ? SCENERY.stone : "var(--star)", stroke: EDGE }}
+      />
+      <path
+        d="M-6 4.5 L-7 -3.5 L-3 0 L0 -6 L3 0 L7 -3.5 L6 4.5 Z"
+        style={{ fill: color(isBroken ? "gray" : "brown") }}
+      />
+      {isBroken && (
+        <path
+          d="M3 -13 L-3 -4 L3 2 L-3 13"
+          strokeWidth={3}
+          style={{ fill: "none", stroke: color("bad") }}
+        />
+      )}
+    </At>
+  );
+}
+
 /** Draws a general, with horns for a traitor. */
 export function Officer({
   id,
@@ -65,13 +122,7 @@ export function Officer({
   return (
     <At {...place} scale={size / 80}>
       <Person id={id} mood={mood} size={80} shirt={hasHorns ? "bad" : undefined} />
-      {hasHorns && (
-        <path
-          d="M-19 -27 Q-31 -38 -24 -53 Q-20 -41 -9 -37 Z M19 -27 Q31 -38 24 -53 Q20 -41 9 -37 Z"
-          {...OUTLINE}
-          style={{ fill: color("bad") }}
-        />
-      )}
+      {hasHorns && <Horns />}
     </At>
   );
 }

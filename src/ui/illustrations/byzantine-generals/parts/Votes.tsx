@@ -1,6 +1,6 @@
 import type { Vote } from "../../../../protocols/byzantine-generals/siege.ts";
-import { At, EDGE, Emblem, Head, Mark, SCENERY } from "../../kit/index.ts";
-import { Token } from "./Props.tsx";
+import { At, Crown, EDGE, Head, SCENERY } from "../../kit/index.ts";
+import { Seal, Token } from "./Props.tsx";
 
 interface VotesProps {
   readonly votes: readonly Vote[];
@@ -8,12 +8,17 @@ interface VotesProps {
   readonly room: number;
   readonly largest: number;
   readonly isSigned: boolean;
+  readonly owner: string;
+  readonly commander: string;
 }
 
 const SMALLEST = 17;
 
-/** Draws a lieutenant's board of votes, hanging from the origin. Each is under its source's face, if that fits. */
-export function Votes({ votes, room, largest, isSigned }: VotesProps) {
+/**
+ * Draws a lieutenant's board of votes, hanging from the origin. Each is under its source's face, if that fits. In
+ * a larger army, the order is under the owner's face, so that all boards have the same columns.
+ */
+export function Votes({ votes, room, largest, isSigned, owner, commander }: VotesProps) {
   const hasFaces = room / votes.length >= SMALLEST;
   const columns = hasFaces ? votes.length : Math.ceil(votes.length / 2);
   const cell = Math.min(largest, room / columns);
@@ -34,15 +39,22 @@ export function Votes({ votes, room, largest, isSigned }: VotesProps) {
           x={cell * ((i % columns) + 0.5) - width / 2}
           y={3 + cell * (hasFaces ? 1.28 : 0.5 + Math.floor(i / columns))}
         >
-          {hasFaces && <Head id={from} mood="neutral" y={-0.85 * cell} size={0.62 * cell} />}
+          {hasFaces && (
+            <Head
+              id={from === commander && votes.length > 2 ? owner : from}
+              mood="neutral"
+              y={-0.82 * cell}
+              size={0.62 * cell}
+            />
+          )}
+          {from === commander && votes.length <= 2 && <Crown y={-1.12 * cell} size={0.42 * cell} />}
           {isAssumed && <Token plan={null} size={0.9 * cell} />}
           <At opacity={isForged || isAssumed ? 0.4 : 1}>
             <Token plan={plan} size={0.9 * cell} />
           </At>
-          {isSigned && plan && !isForged && (
-            <Emblem name="fountain-pen" x={0.3 * cell} y={0.22 * cell} size={0.56 * cell} />
+          {isSigned && plan && (
+            <Seal isBroken={isForged === true} x={0.2 * cell} y={0.46 * cell} size={0.64 * cell} />
           )}
-          {isForged && <Mark kind="cross" size={0.6 * cell} />}
         </At>
       ))}
     </g>

@@ -1,0 +1,123 @@
+/** The loyal lieutenants' boards, stacked so that their columns line up. A column stands out if the boards differ in it. */
+import type { Siege } from "../../../protocols/byzantine-generals/siege.ts";
+import {
+  Arrow,
+  At,
+  Chip,
+  Crown,
+  EDGE,
+  Panel,
+  SCENERY,
+  Text,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+import { Face, HUES, Officer, Token } from "./parts/Props.tsx";
+import { tallyOf } from "./parts/Votes.tsx";
+
+/** `left` and `right` are the edges of the boards, and `top` is where the first one starts. */
+const WIDE = { left: 170, right: 520, top: 104, face: 44, font: 16 };
+const NARROW = { left: 56, right: 266, top: 76, face: 28, font: 13 };
+
+function Picture({ facts: { lieutenants, about, outcome }, width, height }: PictureProps<Siege>) {
+  const isWide = width > 500;
+  const { left, right, top, face, font } = isWide ? WIDE : NARROW;
+  const rows = lieutenants.filter(({ votes }) => votes.length > 0);
+  const columns = lieutenants.filter(({ id }) => id !== about).slice(0, rows[0]?.votes.length ?? 0);
+  const [cell, pitch] = [
+    (right - left) / Math.max(1, columns.length),
+    (height - top - 14) / Math.max(4, rows.length),
+  ];
+  const xOf = (k: number) => left + cell * (k + 0.5);
+  const side = (right + width) / 2;
+  return (
+    <g>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.grass }} />
+      {rows.map(({ id }, i) => (
+        <rect
+          key={id}
+          x={left}
+          y={top + pitch * i + 4}
+          width={right - left}
+          height={pitch - 8}
+          rx={9}
+          strokeWidth={1.6}
+          style={{ fill: SCENERY.paper, stroke: EDGE }}
+        />
+      ))}
+      {columns.map(({ id, isTraitor }, k) => (
+        <g key={id}>
+          {new Set(rows.flatMap(({ votes }) => votes[k]?.plan ?? [])).size > 1 && (
+            <Panel x={xOf(k) - cell / 2} y={12} width={cell} height={height - 24} hue="bad" />
+          )}
+          <Face id={id} hasHorns={isTraitor} x={xOf(k)} y={top - 26 - face / 2} size={face} />
+          <Text x={xOf(k)} y={top - 10} text={id} size={font} />
+        </g>
+      ))}
+      {about && (
+        <At x={side} y={top / 2}>
+          <Face id={about} hasHorns y={-4} size={face} />
+          <Crown y={-0.62 * face - 4} size={0.5 * face} />
+          <Text y={top / 2 - 10} text={`${about}’s vote`} size={font} />
+        </At>
+      )}
+      {rows.map(({ id, votes, obeys }, i) => {
+        const { plan, count } = tallyOf(votes);
+        const isCounted = about ? votes.every((vote) => vote.plan) : obeys !== null;
+        const mood = outcome !== "split" ? "neutral" : obeys === "attack" ? "sad" : "worried";
+        return (
+          <At key={id} y={top + pitch * (i + 0.5)}>
+            <Officer
+              id={id}
+              hasHorns={false}
+              mood={mood}
+              x={left - 0.9 * face}
+              size={Math.min(0.9 * pitch, 1.6 * face)}
+            />
+            {isWide && (
+              <Text
+                x={left - 76}
+                anchor="end"
+                text={`${id}’s\n${about ? "notes" : "board"}`}
+                size={font}
+              />
+            )}
+            {votes.map((vote, k) => (
+              <Token
+                key={vote.from}
+                x={xOf(k)}
+                plan={vote.plan}
+                size={0.72 * Math.min(cell, pitch)}
+              />
+            ))}
+            {isCounted && isWide && (
+              <Arrow from={[right + 6, 0]} to={[right + 34, 0]} hue={HUES[plan]} />
+            )}
+            {isCounted && (
+              <Chip
+                x={side}
+                text={`${about ? `“${plan}”` : `${plan}s`}${isWide ? " " : "\n"}${count}`}
+                hue={HUES[plan]}
+                look={about ? "soft" : "solid"}
+                size={font}
+              />
+            )}
+          </At>
+        );
+      })}
+    </g>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: ({ facts }) =>
+    facts.lieutenants
+      .filter(({ votes }) => votes.length > 0)
+      .map(({ id, votes }) => `${id} has ${votes.map(({ plan }) => plan ?? "nothing").join(", ")}.`)
+      .join(" ") || "The boards are empty.",
+  Picture,
+} satisfies Drawing<Siege>;
