@@ -42,6 +42,6 @@ test("Bob’s phone looks the same whether Alice is down or slow", () => {
 });
 
 test("the hikers outwait the scheduler only if its delays are limited", () => {
-  expect(closeUp("standoff", "5-patient", 2)).toMatchObject({ facts: { wait: 200, delay: 240 } });
-  expect(closeUp("standoff", "5-limited", 2)).toMatchObject({ facts: { wait: 200, delay: 150 } });
+  expect(closeUp("standoff", "7-patient", 2)).toMatchObject({ facts: { wait: 200, delay: 240 } });
+  expect(closeUp("standoff", "7-limited", 2)).toMatchObject({ facts: { wait: 200, delay: 150 } });
 });

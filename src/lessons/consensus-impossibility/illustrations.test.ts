@@ -45,3 +45,14 @@ test("the lab doesn’t blame a random scheduler, and has no picture for five hi
     );
   expect(figureOf(play(scenario, "set nodes 5-2", 0), "lab-mountain")).toBeNull();
 });
+
+test("Alice and Bob follow a proposal, and Carol falls back", () => {
+  const hikers = ["proposal", "proposal", "fallback"].map((reason) => ({ reason }));
+  expect(figure("mountain", "3-first-round", 1.26)).toMatchObject({ facts: { hikers } });
+});
+
+test("the fourth wait is the first that exceeds the limit", () => {
+  expect(figure("waits", "7-doubling", 2.45)).toMatchObject({
+    facts: { waits: [20, 40, 80, 160], limit: 150, isDecided: true },
+  });
+});

@@ -123,8 +123,13 @@ test.each([
     title: "Rounds needed for 502 decisions",
     mean: "5.0",
   },
-  { run: "7-five-nodes.txt", seconds: 300, title: "Rounds needed for 58 decisions", mean: "17.3" },
-])("the caption matches the measurement in $run", ({ run, seconds, title, mean }) => {
+  {
+    run: "seed 1; set nodes 5-2; set scheduler hostile; set fallback coin",
+    seconds: 300,
+    title: "Rounds needed for 58 decisions",
+    mean: "17.3",
+  },
+])("the average matches the formula in $run", ({ run, seconds, title, mean }) => {
   expect(figureOf(play(scenario, run, seconds), "average")).toMatchObject({
     title,
     rows: [{ cells: [{ text: mean }, {}] }, {}],

@@ -13,7 +13,12 @@ import {
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/consensus-impossibility/text.ts";
 import { childNames, presetTexts } from "./text.ts";
-import { rulebook, standoff, trick } from "../../protocols/consensus-impossibility/close-ups.ts";
+import {
+  growingWaits,
+  rulebook,
+  standoff,
+  trick,
+} from "../../protocols/consensus-impossibility/close-ups.ts";
 import {
   endless,
   flip,
@@ -22,13 +27,14 @@ import {
   pivot,
   swap,
 } from "../../protocols/consensus-impossibility/valence.ts";
-import { lengths, odds, roundCounter } from "../../protocols/consensus-impossibility/metrics.ts";
+import { lengths, roundCounter, stuck } from "../../protocols/consensus-impossibility/metrics.ts";
 import {
   inboxes,
   labMountain,
   mountain,
   quietMountain,
   stormyMountain,
+  yourMountain,
 } from "../../protocols/consensus-impossibility/mountain.ts";
 import { agreement, validity } from "../../protocols/consensus-impossibility/invariants.ts";
 import { peer, PEER } from "../../protocols/consensus-impossibility/machine.ts";
@@ -74,7 +80,9 @@ export const scenario = lesson({
   metrics: [
     roundCounter,
     lengths,
-    odds,
+    stuck,
+    growingWaits,
+    yourMountain,
     trick,
     standoff,
     mountain,

@@ -36,6 +36,8 @@ export const childNames = {
   delayed: "late",
   delays: "slows",
   proposal: "news",
+  fallback: "rule",
+  Fallback: "Not sure?",
   Decision: "Pick",
   decided: "picked",
   "How many proposals name a place?": "How many friends saw a winner?",

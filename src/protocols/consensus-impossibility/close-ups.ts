@@ -1,9 +1,16 @@
 /** Close-ups of the scheduler's trick and of waiting it out. */
-import { figureMetric, MILLISECOND, type Card, type Illustration, type World } from "#sdk";
+import {
+  defineChecks,
+  figureMetric,
+  MILLISECOND,
+  type Card,
+  type Illustration,
+  type World,
+} from "#sdk";
 import { heard, waitOf, type BenOrMessage } from "./machine.ts";
 import { EMPTY_ROUND, roundsFigure, type Round } from "./recent-rounds.ts";
 import { hostileDelay, peers } from "./scheduler.ts";
-import { formatValue } from "./text.ts";
+import { formatValue, type logEvents } from "./text.ts";
 import { lookOf } from "./view.ts";
 
 /** The most nodes or messages that a card lists by name. */
@@ -111,3 +118,35 @@ export const standoff = figureMetric("standoff", ({ settings }): Illustration<St
   title: "Who can hold out longer?",
   facts: { wait: waitOf(settings) / MILLISECOND, delay: hostileDelay(settings) / MILLISECOND },
 }));
+
+export interface Waits {
+  /** The first node's wait in each of the first rounds, in ms. */
+  readonly waits: readonly number[];
+  /** The most that the scheduler can delay a text, in ms. */
+  readonly limit: number;
+  readonly isDecided: boolean;
+}
+
+/** The picture has room for this many rounds. */
+const MAX_WAITS = 4;
+
+export const growingWaits = defineChecks<typeof logEvents>().defineMetric<readonly number[]>({
+  id: "waits",
+  start: () => [],
+  step: (waits, _, world) =>
+    waits.length < Math.min(MAX_WAITS, peers.getContext(world.nodes[0]!)?.round ?? 0)
+      ? [...waits, waitOf(world.settings) / MILLISECOND]
+      : waits,
+  read: () => [],
+  figure(waits, world): Illustration<Waits> | null {
+    const limit = Number(world.settings.parameters["limit"]);
+    if (Number.isNaN(limit)) return null;
+    const isDecided = peers.getContext(world.nodes[0]!)?.step === "decided";
+    return {
+      type: "illustration",
+      name: "consensus-impossibility/waits",
+      title: "Double the wait until it works",
+      facts: { waits, limit, isDecided },
+    };
+  },
+});

@@ -11,7 +11,7 @@ import {
   computedValue,
   formulaNote,
   isDisturbance,
-  type Bar,
+  type Illustration,
   type ObservedEvent,
   type World,
   type Micros,
@@ -87,8 +87,6 @@ function noteOf(state: Lengths, world: World): { readonly note?: string } {
 }
 
 const tenths = (value: number): number => Math.round(10 * value) / 10;
-/** The group sizes that the bar chart compares. Each tolerates as many crashes as it can. */
-const GROUPS: readonly Group[] = [3, 5, 7].map((n) => ({ n, f: (n - 1) / 2 }));
 const PLOTTED = Array.from({ length: 15 }, (_, i) => i + 1);
 
 export const lengths = defineMetric<Lengths>({
@@ -183,30 +181,29 @@ export const lengths = defineMetric<Lengths>({
   },
 });
 
-/** Shows the average number of rounds for three group sizes by the formula, and for this group by measurement. */
-export const odds: typeof lengths = {
+export interface Stuck {
+  /** The percentage of instances that were still undecided after each of the first rounds. */
+  readonly percents: readonly number[];
+}
+
+export const stuck: typeof lengths = {
   ...lengths,
-  id: "odds",
+  id: "stuck",
   read: () => [],
   plots: () => [],
-  figure(state, world) {
-    const { count, mean } = summaryOf(state);
-    const bars = GROUPS.flatMap((group): Bar[] => {
-      const value = 1 + 1 / escapeProbability(group);
-      const bar = { label: `${group.n} hikers`, value, text: String(value), epoch: 1 };
-      if (count === 0 || group.n !== world.nodes.length) return [bar];
-      return [
-        bar,
-        { label: `${group.n}, measured`, value: mean, text: mean.toFixed(1), tone: "leader" },
-      ];
+  figure(state): Illustration<Stuck> | null {
+    const { count } = summaryOf(state);
+    if (count === 0) return null;
+    let left = count;
+    const percents = PLOTTED.slice(0, 10).map((round) => {
+      left -= state.byRound[round] ?? 0;
+      return Math.round((100 * left) / count);
     });
-    const max = bars.at(-1)!.value;
     return {
-      type: "bars",
-      title: "Average rounds until the coins match",
-      direction: "columns",
-      max,
-      bars,
+      type: "illustration",
+      name: "consensus-impossibility/stuck",
+      title: "How many groups are still stuck?",
+      facts: { percents },
     };
   },
 };

@@ -19,6 +19,7 @@ export interface Hiker extends Pick<Durable, "step" | "round" | "value" | "propo
   /** The values that it has for the current step, including its own. */
   readonly heard: Readonly<Record<NodeId, Proposed>>;
   readonly hasFlipped: boolean;
+  readonly reason: Round["reasons"][NodeId] | null;
   /** Whether it has decided in the latest instance of consensus, and not just in an earlier one. */
   readonly hasArrived: boolean;
 }
@@ -31,6 +32,8 @@ export interface Mountain {
   /** The values that were decided in the latest instance. */
   readonly decisions: readonly Bit[];
   readonly hasLinks: boolean;
+  /** What the signpost says, or null if there’s no signpost. */
+  readonly fallback: Bit | "coin" | null;
   /** When the blizzard hits, if there's one, and how long the hikers wait for a straggler, in ms. */
   readonly blizzard?: { readonly at: Micros; readonly wait: number };
 }
@@ -70,6 +73,7 @@ function mountainIn(rounds: readonly Round[], world: World): Illustration<Mounta
         value,
         proposal,
         hasFlipped,
+        reason: rounds.find((one) => one.round === round)?.reasons[id] ?? null,
         hasArrived: step === "decided" && instance === latest,
         heard: peer && step !== "idle" ? heard(peer) : {},
       };
@@ -81,20 +85,28 @@ function mountainIn(rounds: readonly Round[], world: World): Illustration<Mounta
   const decisions = [
     ...new Set(hikers.filter(({ hasArrived }) => hasArrived).map(({ value }) => value)),
   ];
+  const setting = world.settings.parameters["fallback"];
+  const fallback = setting === "coin" ? setting : setting === "1" ? 1 : 0;
   return {
     type: "illustration",
     name: "consensus-impossibility/mountain",
     title: "Cabin or bridge?",
-    facts: { hikers, isHostile, delayed, decisions, hasLinks: false },
+    facts: { hikers, isHostile, delayed, decisions, fallback, hasLinks: false },
   };
 }
 
 export const mountain = roundsFigure("mountain", mountainIn);
 
-/** Leaves out the scheduler, for runs in which texts are late only because a phone was paused. */
+/** Leaves out the scheduler and the signpost, for the steps that come before them. */
 export const quietMountain = roundsFigure("quiet-mountain", (rounds, world) => {
   const picture = mountainIn(rounds, world);
-  return { ...picture, facts: { ...picture.facts, isHostile: false, delayed: [] } };
+  return { ...picture, facts: { ...picture.facts, isHostile: false, delayed: [], fallback: null } };
+});
+
+/** Always shows the scheduler, because the learner plays it. */
+export const yourMountain = roundsFigure("your-mountain", (rounds, world) => {
+  const picture = mountainIn(rounds, world);
+  return { ...picture, facts: { ...picture.facts, isHostile: true } };
 });
 
 /** Adds the deadline of the exercise in which the learner picks the wait. */

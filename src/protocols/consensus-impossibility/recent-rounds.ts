@@ -8,6 +8,8 @@ export interface Round extends RoundId {
   readonly votes: Readonly<Record<NodeId, Bit>>;
   /** The nodes whose votes came from a coin flip. */
   readonly flipped: readonly NodeId[];
+  /** Why each of the other nodes voted as it did, after round 1. */
+  readonly reasons: Readonly<Record<NodeId, "proposal" | "fallback">>;
   /** The messages that arrived after their receivers had moved on. */
   readonly late: readonly { readonly from: NodeId; readonly to: NodeId; readonly type: string }[];
   readonly decided: Bit | null;
@@ -18,6 +20,7 @@ export interface Round extends RoundId {
 export const EMPTY_ROUND: Omit<Round, keyof RoundId> = {
   votes: {},
   flipped: [],
+  reasons: {},
   late: [],
   decided: null,
   at: 0,
@@ -54,6 +57,14 @@ export const recentRounds = defineChecks<typeof logEvents>().defineMetric<readon
         })),
       tossed: (rounds, data, { node }) =>
         updateRound(rounds, data, ({ flipped }) => ({ flipped: [...flipped, node] })),
+      adopted: (rounds, data, { node }) =>
+        updateRound(rounds, data, ({ reasons }) => ({
+          reasons: { ...reasons, [node]: "proposal" },
+        })),
+      fellBack: (rounds, data, { node }) =>
+        updateRound(rounds, data, ({ reasons }) => ({
+          reasons: { ...reasons, [node]: "fallback" },
+        })),
       late: (rounds, { from, round, type }, { node: to }) =>
         rounds.map((other) =>
           other.round === round ? { ...other, late: [...other.late, { from, to, type }] } : other,

@@ -40,46 +40,57 @@ export const masked = figureMetric("masked", (world) =>
   inputs(world, `What if ${peers.names(world)[1]}’s phone had died?`, true),
 );
 
-export interface States {
-  readonly step: "pivot" | "swap" | "fork" | "endless";
+export interface Orders {
+  readonly step: "pivot" | "swap" | "fork";
   readonly ids: readonly NodeId[];
-  /** The run's latest rounds, with the decisions that each can still lead to. The what-ifs have none. */
-  readonly rounds: readonly { readonly round: number; readonly reachable: readonly Bit[] }[];
 }
 
-function states(
-  world: World,
-  step: States["step"],
-  title: string,
-  rounds: States["rounds"] = [],
-): Illustration<States> {
-  const facts = { step, ids: peers.names(world).slice(0, SHOWN), rounds };
-  return { type: "illustration", name: "consensus-impossibility/states", title, facts };
+function orders(world: World, step: Orders["step"], title: string): Illustration<Orders> {
+  const facts = { step, ids: peers.names(world).slice(0, SHOWN) };
+  return { type: "illustration", name: "consensus-impossibility/orders", title, facts };
 }
 
 /** Shows the second claim that the proof refutes, which is that one message settles the decision whenever it arrives. */
 export const pivot = figureMetric("pivot", (world) =>
-  states(world, "pivot", "What if one text always settles it?"),
+  orders(world, "pivot", "What if one text always settles it?"),
 );
 
 /** Shows why the order of two messages to different nodes can't settle the decision: both orders reach the same state. */
 export const swap = figureMetric("swap", (world) =>
-  states(world, "swap", "What if the texts go to different hikers?"),
+  orders(world, "swap", "What if the texts go to different hikers?"),
 );
 
 /** Shows why the order of two messages at one node can't settle the decision: the others might never learn that order. */
 export const fork = figureMetric("fork", (world) =>
-  states(world, "fork", `What if both texts go to ${peers.names(world)[1]}?`),
+  orders(world, "fork", `What if both texts go to ${peers.names(world)[1]}?`),
 );
 
-export const endless = roundsFigure("endless", (rounds, world) => {
+export interface Trail {
+  /** The run's latest rounds, with the decisions that each can still lead to. */
+  readonly rounds: readonly {
+    readonly round: number;
+    readonly votes: readonly { readonly id: NodeId; readonly value: Bit }[];
+    readonly reachable: readonly Bit[];
+  }[];
+}
+
+export const endless = roundsFigure("endless", (rounds, world): Illustration<Trail> => {
   const { length } = peers.names(world);
   const shown = rounds
     .filter(({ votes }) => Object.keys(votes).length === length)
     .slice(-SHOWN)
     .map(({ round, votes }) => ({
       round,
+      votes: peers
+        .names(world)
+        .slice(0, SHOWN)
+        .map((id) => ({ id, value: votes[id]! })),
       reachable: BITS.filter((value) => canDecide(value, Object.values(votes), world)),
     }));
-  return states(world, "endless", "Each trick buys one more round", shown);
+  return {
+    type: "illustration",
+    name: "consensus-impossibility/trail",
+    title: "Always bivalent, never decided",
+    facts: { rounds: shown },
+  };
 });

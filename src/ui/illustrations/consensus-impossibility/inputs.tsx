@@ -7,11 +7,11 @@ import {
   Head,
   Mark,
   Panel,
-  SCENERY,
   Text,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { Backdrop } from "./parts/Backdrop.tsx";
 import { Bridge, Cabin, hueFor, nameOf, Token } from "./parts/Places.tsx";
 
 function Picture({ facts: { ids, isMasked }, width, height }: PictureProps<Inputs>) {
@@ -23,7 +23,7 @@ function Picture({ facts: { ids, isMasked }, width, height }: PictureProps<Input
   const [top, ground] = [0.08 * height, 0.76 * height];
   return (
     <g>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <Backdrop width={width} height={height} horizon={0.3 * height} />
       <Panel
         x={middle * room}
         y={8}
@@ -88,7 +88,7 @@ function Picture({ facts: { ids, isMasked }, width, height }: PictureProps<Input
         y={0.93 * height}
         text={
           isMasked
-            ? "Same texts, different decisions? Impossible."
+            ? "They look the same, so they must decide the same."
             : `Only ${ids[middle]}’s input changed at the flip.`
         }
         hue={isMasked ? "bad" : "warning"}

@@ -8,22 +8,24 @@ import {
   Clickable,
   color,
   Emblem,
-  Head,
   Link,
   Mark,
   Person,
   SCENERY,
+  SURFACE,
   Text,
   tint,
   useEnvironment,
   type Drawing,
+  type Hue,
   type Mood,
   type PictureProps,
   type Point,
 } from "../kit/index.ts";
+import { Backdrop } from "./parts/Backdrop.tsx";
 import { Blizzard } from "./parts/Blizzard.tsx";
 import { Phone } from "./parts/Phone.tsx";
-import { Bridge, Cabin, hueFor, Imp, nameOf, Pine, Token, valueOf } from "./parts/Places.tsx";
+import { Bridge, Cabin, Coin, hueFor, Imp, nameOf, Pine, Token, valueOf } from "./parts/Places.tsx";
 
 interface Layout {
   readonly hikers: readonly Point[];
@@ -116,28 +118,46 @@ function Landscape({
   layout: { horizon, props },
 }: PictureProps<Mountain> & { readonly layout: Layout }) {
   const { isForChild } = useEnvironment();
-  const peaks = [0.5, 0.12, 0.6, 0.3, 0.05, 0.4, 0.62, 0.1, 0.5].map(
-    (y, i) => `L${(i * width) / 8} ${(0.2 + y) * horizon}`,
-  );
+  const { fallback, hikers, decisions } = facts;
+  const hasSignpost =
+    fallback !== null &&
+    !facts.blizzard &&
+    height > 300 &&
+    (deciding !== null || decisions.length === 0);
+  const flakes =
+    isForChild || decisions.length > 0
+      ? 0
+      : Math.min(140, 2 * Math.max(...hikers.map(({ round }) => round - LONG)));
   return (
     <g>
-      <rect
-        width={width}
-        height={height}
-        rx={12}
-        style={{ fill: isForChild ? SCENERY.sky : SCENERY.night }}
-      />
-      <path
-        d={`M0 ${horizon + 9} ${peaks.join(" ")} V${horizon + 9} Z`}
-        style={{ fill: isForChild ? SCENERY.hill : SCENERY.sky }}
-      />
-      <rect
-        y={horizon - 8}
-        width={width}
-        height={height - horizon + 8}
-        rx={12}
-        style={{ fill: isForChild ? SCENERY.grass : tint("blue", 0.07) }}
-      />
+      <Backdrop {...{ width, height, horizon }} />
+      {Array.from({ length: Math.max(0, flakes) }, (_, i) => {
+        const cy = 8 + ((i * i * 0.137) % 1) * (height - 16);
+        // The flakes stay clear of the names of the two places.
+        return Math.abs(cy - horizon - 18) < 16 ? null : (
+          <circle
+            key={i}
+            cx={8 + ((i * 0.618) % 1) * (width - 16)}
+            cy={cy}
+            r={(3 + (i % 3)) * props}
+            style={{ fill: SURFACE, stroke: tint("blue", 0.4) }}
+          />
+        );
+      })}
+      {hasSignpost && (
+        <At x={props < 1 ? 107 : 222} y={horizon - 40 * props}>
+          <path
+            d={`M0 0 V${props < 1 ? 30 : 38}`}
+            strokeWidth={6}
+            style={{ stroke: SCENERY.wood }}
+          />
+          <Chip
+            text={`Fallback\n${fallback === "coin" ? "coin flip" : nameOf(fallback)}`}
+            hue={fallback === "coin" ? "warning" : hueFor(fallback)}
+            size={props < 1 ? 13 : 16}
+          />
+        </At>
+      )}
       {height > 300 &&
         PINES.map(([x, y]) => (
           <At key={x} x={x * width} y={y * height} scale={props}>
@@ -156,16 +176,6 @@ function Landscape({
               <At y={isAgreed ? -96 : -120} opacity={isAgreed ? 1 : 0}>
                 <Emblem name="helicopter" size={70} />
               </At>
-              {arrivals.map(({ id }, i) => (
-                <Head
-                  key={id}
-                  id={id}
-                  x={34 * (i - (arrivals.length - 1) / 2)}
-                  y={-10}
-                  size={30}
-                  mood={isAgreed ? "happy" : "sad"}
-                />
-              ))}
             </At>
             <Text y={18} text={nameOf(bit)} hue={hueFor(bit)} size={props < 1 ? 13 : 16} />
             {arrivals.length > 0 && !isAgreed && <Mark kind="alert" y={-92 * props} size={30} />}
@@ -177,7 +187,12 @@ function Landscape({
 }
 
 /** Returns what a hiker has just told the others. */
-function wordsOf({ step, value, proposal, hasFlipped }: Hiker) {
+function wordsOf({ step, value, proposal, hasFlipped, reason }: Hiker) {
+  if (step === "voting" && reason)
+    return {
+      text: `${reason === "proposal" ? "1 proposal" : reason}: ${nameOf(value)}`,
+      hue: hueFor(value),
+    };
   if (step === "proposing")
     return {
       text: proposal === null ? "Unsure" : `saw ${nameOf(proposal)} win`,
@@ -195,8 +210,9 @@ function Texts({
   messages,
   deciding,
   layout,
-}: PictureProps<Mountain> & { readonly layout: Layout }) {
-  const placeOf = (id: string) => layout.hikers[facts.hikers.findIndex((one) => one.id === id)];
+  places,
+}: PictureProps<Mountain> & { readonly layout: Layout; readonly places: readonly Point[] }) {
+  const placeOf = (id: string) => places[facts.hikers.findIndex((one) => one.id === id)];
   const flying = messages.filter(
     ({ fate, label }) => fate === "flying" && deciding === null && !label.startsWith("decided"),
   );
@@ -204,11 +220,15 @@ function Texts({
   return [...new Map(flying.toReversed().map((one) => [one.from + one.to, one])).values()].map(
     (message) => {
       const [from, to] = [placeOf(message.from), placeOf(message.to)];
-      if (!from || !to) return null;
+      if (!from || !to || Math.hypot(to[0] - from[0], to[1] - from[1]) < 2.3 * layout.person)
+        return null;
       const type = message.label.startsWith("vote") ? "Vote" : "Proposal";
       const isHeld = facts.delayed.some(
         (one) => one.from === message.from && one.to === message.to && one.type === type,
       );
+      // A coin has the stage to itself for a moment.
+      const hasFlipped = facts.hikers.some((one) => one.id === message.from && one.hasFlipped);
+      if (hasFlipped && type === "Vote" && !isHeld && message.progress < 0.4) return null;
       const [bend, size] = [20 * layout.props, 1.1 * layout.row];
       const [x, y] = along(from, to, 0.32 + 0.34 * message.progress, bend);
       const value = valueOf(message);
@@ -233,18 +253,56 @@ function Texts({
               <circle cx={x} cy={y} r={0.7 * size} style={{ fill: color("orange") }} />
             </g>
           )}
-          <Token x={x} y={y} value={value} size={size} />
+          <Token x={x} y={y} value={value} size={size} isProposal={type === "Proposal"} />
         </g>
       );
     },
   );
 }
 
+interface FootprintsProps {
+  readonly from: Point;
+  readonly to: Point;
+  readonly hue: Hue;
+  readonly horizon: number;
+}
+
+/** Draws a hiker's tracks, which stay clear of the names just under the horizon. */
+function Footprints({ from, to, hue, horizon }: FootprintsProps) {
+  const steps = Math.floor(Math.hypot(to[0] - from[0], to[1] - from[1]) / 17);
+  const angle = (180 / Math.PI) * Math.atan2(to[1] - from[1], to[0] - from[0]);
+  return Array.from({ length: steps }, (_, i) => {
+    const [x, y] = along(from, to, i / steps);
+    return (
+      Math.abs(y - horizon - 18) > 13 && (
+        <ellipse
+          key={i}
+          cy={i % 2 === 0 ? 4 : -4}
+          rx={5}
+          ry={2.6}
+          transform={`translate(${x} ${y}) rotate(${angle})`}
+          style={{ fill: tint(hue, 0.5) }}
+        />
+      )
+    );
+  });
+}
+
 function Picture(picture: PictureProps<Mountain>) {
   const { facts, width, height, deciding } = picture;
-  const { nodeOf, you } = useEnvironment();
+  const { nodeOf, you, isLab, isForChild } = useEnvironment();
   const layout = height > 300 ? (width > 500 ? WIDE : NARROW) : width > 500 ? STRIP : NARROW_STRIP;
   const { person, phones, imp, props } = layout;
+  const hasWalked = ({ hasArrived }: Hiker): boolean =>
+    hasArrived && deciding === null && height > 300 && !isLab;
+  const places = facts.hikers.map((hiker, i): Point => {
+    if (!hasWalked(hiker)) return layout.hikers[i]!;
+    const rank = facts.hikers
+      .filter((one) => one.hasArrived && one.value === hiker.value)
+      .indexOf(hiker);
+    const inset = 0.68 * person + rank * Math.max(48, 0.88 * person);
+    return [hiker.value === 1 ? inset : width - inset, layout.horizon + 32 + person / 2];
+  });
   const moodOf = ({ id, step, round }: Hiker): Mood => {
     if (nodeOf(id)?.status !== "up") return "asleep";
     if (step === "decided") return facts.decisions.length > 1 ? "sad" : "happy";
@@ -274,7 +332,19 @@ function Picture(picture: PictureProps<Mountain>) {
             />
           );
         })}
-      <Texts {...picture} layout={layout} />
+      {facts.hikers.map(
+        (hiker, i) =>
+          hasWalked(hiker) && (
+            <Footprints
+              key={hiker.id}
+              from={layout.hikers[i]!}
+              horizon={layout.horizon}
+              to={places[i]!}
+              hue={hueFor(hiker.value)}
+            />
+          ),
+      )}
+      <Texts {...picture} {...{ layout, places }} />
       {facts.isHostile && deciding === null && (
         <At x={imp[0]} y={imp[1]}>
           <At scale={phones[0] ? Math.max(0.7, props) : 0.8 * props}>
@@ -285,13 +355,19 @@ function Picture(picture: PictureProps<Mountain>) {
       )}
       {facts.hikers.map((hiker, i) => {
         const { id, step } = hiker;
-        const [x, y] = layout.hikers[i]!;
+        const [x, y] = places[i]!;
+        const drift =
+          isForChild || step === "decided" ? 0 : Math.min(1, hiker.round / 100) * 0.45 * person;
         const phone = phones[i];
         const isHidden = deciding !== null && deciding !== id;
-        const isSpeaking = step !== "idle" && !isHidden && nodeOf(id)?.status === "up";
+        const isSpeaking =
+          step !== "idle" && !isHidden && !hasWalked(hiker) && nodeOf(id)?.status === "up";
         return (
           <g key={id}>
-            {phone && (
+            {hasWalked(hiker) && (
+              <Emblem name="tent" x={layout.hikers[i]![0]} y={layout.hikers[i]![1]} size={person} />
+            )}
+            {phone && !hasWalked(hiker) && (
               <At x={phone[0]} y={phone[1]}>
                 <Phone
                   hiker={hiker}
@@ -311,12 +387,20 @@ function Picture(picture: PictureProps<Mountain>) {
               >
                 <Person id={id} size={person} mood={isHidden ? "neutral" : moodOf(hiker)} />
               </Clickable>
+              {drift > 0.05 * person && (
+                <path
+                  d={`M${-0.62 * person} ${person / 2 + 4} q${0.2 * person} ${-drift} ${0.62 * person} ${-drift} t${0.62 * person} ${drift} Z`}
+                  pointerEvents="none"
+                  style={{ fill: SURFACE, stroke: tint("blue", 0.4) }}
+                />
+              )}
               {!phone && nodeOf(id)?.status === "crashed" && (
                 <Mark kind="cross" x={0.45 * person} y={-0.35 * person} size={0.45 * person} />
               )}
               <Chip y={person / 2 + 6} text={id === you ? "You" : id} size={13} />
               {isSpeaking && width > 500 && (
                 <Chip
+                  x={hiker.reason && step === "voting" ? (i === 2 ? 12 : -12) : 0}
                   y={i === 0 && phone ? -person / 2 - 16 : person / 2 + 28}
                   {...wordsOf(hiker)}
                   look="solid"
@@ -324,9 +408,8 @@ function Picture(picture: PictureProps<Mountain>) {
                 />
               )}
               {hiker.hasFlipped && step === "voting" && (
-                <At x={(i === 2 ? 0.62 : -0.62) * person} y={-0.25 * person}>
-                  <Emblem name="coin" size={0.66 * person} />
-                  <Token value={hiker.value} size={0.42 * person} />
+                <At x={(i === 2 ? 0.86 : -0.86) * person} y={-0.25 * person}>
+                  <Coin value={hiker.value} size={0.76 * person} />
                 </At>
               )}
             </At>

@@ -70,7 +70,12 @@ export function Phone({
         senders.map((sender, i) => (
           <At key={sender} y={40 + (i + 0.5) * row}>
             <Head id={sender} mood="neutral" x={-0.6 * row} size={0.72 * row} />
-            <Token x={0.6 * row} value={heard[sender]} size={0.88 * row} />
+            <Token
+              x={0.6 * row}
+              value={heard[sender]}
+              size={0.84 * row}
+              isProposal={step === "proposing"}
+            />
           </At>
         ))}
     </At>

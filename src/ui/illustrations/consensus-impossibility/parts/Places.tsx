@@ -33,44 +33,55 @@ interface TokenProps {
   readonly x?: number;
   readonly y?: number;
   readonly size: number;
-  /** `both` is a bivalent state, and undefined is an empty place. */
-  readonly value: Proposed | "both" | undefined;
+  /** Undefined is an empty place. */
+  readonly value: Proposed | undefined;
+  readonly isProposal?: boolean;
 }
 
-/** Draws a value as a round token. */
-export function Token({ value, size, x = 0, y = 0 }: TokenProps) {
-  const isKnown = value !== undefined && value !== "both";
+/** Draws a value as a token, which is square for a proposal and otherwise round. */
+export function Token({ value, size, isProposal, x = 0, y = 0 }: TokenProps) {
+  const isKnown = value !== undefined;
   return (
     <At x={x} y={y}>
       <g transform={`scale(${size / 24})`}>
-        <circle
-          r={12}
+        <rect
+          x={-12}
+          y={-12}
+          width={24}
+          height={24}
+          rx={isProposal ? 3 : 12}
           strokeDasharray={value === undefined ? "3 3" : undefined}
           style={
             isKnown ? { fill: shade(hueFor(value)) } : { fill: SURFACE, stroke: color("gray") }
           }
         />
-        {value === "both" &&
-          ([1, 0] as const).map((bit) => (
-            <g key={bit}>
-              <path
-                d={`M0 -12 A12 12 0 0 ${1 - bit} 0 12 Z`}
-                style={{ fill: shade(hueFor(bit)) }}
-              />
-              <path
-                d={ICONS[bit]}
-                transform={`translate(${6 - 12 * bit} 0) scale(0.5)`}
-                strokeWidth={2}
-                style={{ fill: "none", stroke: SURFACE }}
-              />
-            </g>
-          ))}
         {isKnown && value !== null && (
           <path d={ICONS[value]} strokeWidth={1.8} style={{ fill: "none", stroke: SURFACE }} />
         )}
       </g>
       {value === null && <Text text="?" fill={SURFACE} size={Math.max(13, 0.6 * size)} />}
     </At>
+  );
+}
+
+/** Draws a gold coin that has just landed on a place. */
+export function Coin({ value, size }: { readonly value: 0 | 1; readonly size: number }) {
+  return (
+    <g
+      transform={`rotate(-12) scale(${size / 24})`}
+      style={{ fill: "var(--star)", stroke: color("warning") }}
+    >
+      <circle cx={2} cy={1} r={12} style={{ fill: color("warning") }} />
+      <circle r={12} />
+      <circle r={10.2} strokeWidth={0.6} strokeDasharray="1 1.4" />
+      <path
+        d={ICONS[value]}
+        transform="scale(0.85)"
+        strokeWidth={2.2}
+        style={{ fill: "none", stroke: `color-mix(in srgb, ${color(hueFor(value))} 60%, black)` }}
+      />
+      <path d="M-9 -14 l-2 -3 M0 -15.5 v-3.5 M9 -14 l2 -3" strokeWidth={1.4} />
+    </g>
   );
 }
 

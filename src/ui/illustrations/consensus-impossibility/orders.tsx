@@ -1,0 +1,169 @@
+/** The second half of the proof, as a what-if: two texts arrive in either order, and the hikers can't tell which. */
+import type { Orders } from "../../../protocols/consensus-impossibility/valence.ts";
+import {
+  Arrow,
+  At,
+  Chip,
+  EDGE,
+  Envelope,
+  Head,
+  Mark,
+  Panel,
+  Person,
+  SCENERY,
+  SURFACE,
+  Text,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+import { Backdrop } from "./parts/Backdrop.tsx";
+import { Bridge, Cabin, hueFor, nameOf } from "./parts/Places.tsx";
+
+/** Each sender's text keeps its color throughout the proof. */
+const HUES = ["orange", "gray", "blue"] as const;
+const VERDICTS = {
+  pivot: "Only two texts swapped at the flip.",
+  swap: "Same phones, so it must be the same decision.",
+  fork: "The survivors can’t tell the two apart.",
+};
+/** The senders, in the order in which their texts arrive. */
+const ROWS = [
+  [0, 1, 2],
+  [1, 0, 2],
+  [1, 2, 0],
+] as const;
+
+function Place({
+  value,
+  scale,
+  font,
+}: {
+  readonly value: 0 | 1;
+  readonly scale: number;
+  readonly font: number;
+}) {
+  return (
+    <>
+      <At scale={scale}>{value === 1 ? <Cabin /> : <Bridge />}</At>
+      <Text y={10 * scale + 9} text={`${nameOf(value)}?`} hue={hueFor(value)} size={font} />
+    </>
+  );
+}
+
+/** Draws three orders of arrival, in which the first hiker's text comes later and later. */
+function Pivot({ facts: { ids }, width, height }: PictureProps<Orders>) {
+  const [scale, font] = width > 500 ? [1, 16] : [0.58, 13];
+  const pitch = 0.255 * height;
+  const xOf = (k: number) => width * (0.14 + 0.2 * k);
+  return (
+    <>
+      <Panel x={12} y={0.1 * height + pitch} width={width - 24} height={2 * pitch} hue="warning" />
+      {["First", "Second", "Third"].map((text, k) => (
+        <Chip key={text} x={xOf(k)} y={0.065 * height} text={text} size={font} />
+      ))}
+      {ROWS.map((senders, row) => (
+        <At key={row} y={0.1 * height + (row + 0.5) * pitch}>
+          <Arrow from={[xOf(0), -6]} to={[0.74 * width, -6]} />
+          {senders.map((sender, k) => (
+            <At key={sender} x={xOf(k)} y={-6}>
+              <Envelope hue={HUES[sender]} size={88 * scale} />
+              <Head id={ids[sender]!} mood="neutral" size={40 * scale} />
+              <Text y={30 * scale + 14} text={`${ids[sender]}’s`} hue={HUES[sender]} size={font} />
+            </At>
+          ))}
+          <At x={0.85 * width} y={20 * scale}>
+            <Place value={row < 2 ? 1 : 0} scale={0.88 * scale} font={font} />
+          </At>
+        </At>
+      ))}
+    </>
+  );
+}
+
+/** Draws the three phones after each of the two orders. */
+function Phones({ facts: { ids, step }, width, height }: PictureProps<Orders>) {
+  const [scale, font] = width > 500 ? [1, 16] : [0.54, 13];
+  const receiverOf = (sender: number): number => (step === "swap" && sender === 2 ? 0 : 1);
+  const [middle, ground] = [0.46 * height, 0.8 * height];
+  return (
+    <>
+      {(
+        [
+          [0, 2],
+          [2, 0],
+        ] as const
+      ).map((senders, side) => (
+        <At key={side} x={width * (0.24 + 0.52 * side)}>
+          {senders.map((sender, k) => (
+            <Chip
+              key={sender}
+              y={height * (0.065 + 0.075 * k)}
+              text={`${k + 1}. ${ids[sender]} to ${ids[receiverOf(sender)]}`}
+              hue={HUES[sender]}
+              size={font}
+              width={0.3 * width}
+            />
+          ))}
+          {ids.map((id, i) => {
+            const isDead = step === "fork" && i === 1;
+            return (
+              <At key={id} x={98 * scale * (i - 1)} y={middle} scale={scale}>
+                <Person id={id} y={-82} size={60} mood={isDead ? "asleep" : "neutral"} />
+                <rect
+                  x={-38}
+                  y={-54}
+                  width={76}
+                  height={116}
+                  rx={12}
+                  strokeWidth={4}
+                  style={{ fill: isDead ? SCENERY.metal : SURFACE, stroke: EDGE }}
+                />
+                {senders
+                  .filter((sender) => receiverOf(sender) === i)
+                  .map((sender, k) => (
+                    <At key={sender} y={-22 + 48 * k} opacity={isDead ? 0.55 : 1}>
+                      <Envelope hue={HUES[sender]} size={56} />
+                      <Head id={ids[sender]!} mood="neutral" size={26} />
+                    </At>
+                  ))}
+                {isDead && <Mark kind="cross" x={36} y={-52} size={32} />}
+              </At>
+            );
+          })}
+          <At y={ground}>
+            <Place value={side === 0 ? 1 : 0} scale={Math.max(0.75, scale)} font={font} />
+          </At>
+        </At>
+      ))}
+      <Text x={width / 2} y={middle} text="=" size={48 * scale} />
+      <Text x={width / 2} y={ground - 40 * scale} text="≠" hue="bad" size={48 * scale} />
+      <Text x={width / 2} y={ground} text="Impossible!" hue="bad" size={font} />
+    </>
+  );
+}
+
+function Picture(picture: PictureProps<Orders>) {
+  const { facts, width, height } = picture;
+  return (
+    <g>
+      <Backdrop width={width} height={height} horizon={0.3 * height} />
+      {facts.step === "pivot" ? <Pivot {...picture} /> : <Phones {...picture} />}
+      <Chip
+        x={width / 2}
+        y={0.935 * height}
+        text={VERDICTS[facts.step]}
+        hue="warning"
+        size={width > 500 ? 17 : 13}
+      />
+    </g>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: ({ facts }) => VERDICTS[facts.step],
+  Picture,
+} satisfies Drawing<Orders>;
