@@ -99,7 +99,7 @@ export function Receipt(props: {
   readonly isLarge: boolean;
 }) {
   const { bank, hasStamps, isLab, isLarge } = props;
-  const [half, line, size] = isLarge ? [108, 36, 17] : [57, 24, 13];
+  const [half, line, size] = isLarge ? [108, 34, 17] : [57, 24, 13];
   const { nameOf } = useEnvironment();
   const entries = bank.entries.slice(-MAX_LINES);
   // The lab's numbers grow, and a small receipt has no room for both a timestamp and a balance.
