@@ -51,7 +51,7 @@ export const scenario = lesson({
     b2: { x: 1, y: 1 },
   },
   board: { figure: "steps", side: "right" },
-  names: { c1: "Alice", a1: "Ace", a2: "Arlo", b1: "Bolt", b2: "Buzz" },
+  names: { c1: "Alice", a1: "Ace", a2: "Cog", b1: "Bolt", b2: "Dot" },
   childNames,
   parameters,
   lab,

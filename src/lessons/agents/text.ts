@@ -46,6 +46,7 @@ export const childNames = {
   "message ID": "order",
   ID: "order",
   "no bid": "no price",
+  Saving: "Boxing",
   "Billed twice!": "Two cakes!",
   "Who gets the job?": "Who bakes the cake?",
   hired: "picked",

@@ -42,6 +42,9 @@ export interface Contractor {
 interface History {
   readonly job: number;
   readonly heard: TaskState | null;
+  /** How many copies of the award have arrived, and whether an agent has recognized one as a duplicate. */
+  readonly copies: number;
+  readonly isRecognized: boolean;
   /** Each agent's latest winning bid, and what that bid was when each task was created. */
   readonly awards: Readonly<Record<NodeId, number>>;
   readonly prices: Readonly<Record<`${NodeId} ${string}`, number>>;
@@ -67,12 +70,16 @@ export interface Restaurant extends Omit<History, "awards" | "prices" | "complet
   readonly dishes: readonly (Dish & { readonly result: StepResult | null })[];
   /** The latest task's job and length, and the number of steps before the first of `dishes`. */
   readonly page: { readonly job: number | null; readonly steps: number; readonly first: number };
+  /** Whether each step is checked. */
+  readonly isChecked: boolean;
   readonly isLab: boolean;
 }
 
 const NEW_JOB = {
   job: 0,
   heard: null,
+  copies: 0,
+  isRecognized: false,
   awards: {},
   prices: {},
   charges: [],
@@ -97,7 +104,7 @@ function factsOf(
     .flatMap(tasksOf)
     .toSorted((a, b) => a.job - b.job)
     .at(-1);
-  const { steps } = task?.work ?? workOf(world.settings.parameters);
+  const { steps, detection } = task?.work ?? workOf(world.settings.parameters);
   const results = task?.results ?? [];
   // A long menu is open at its first mistake, or else at its latest step.
   const mistake = results.findIndex((result) => result === "wrong" || result === "failed");
@@ -112,6 +119,7 @@ function factsOf(
       result: results[first + i] ?? null,
     })),
     page: { job: task?.job ?? null, steps, first },
+    isChecked: detection > 0,
     isLab,
     contractors: cast.map((id) => ({
       id,
@@ -158,6 +166,7 @@ const restaurantOf = (
         CancelTask: (before, _, { time }) => ({ ...before, cancel: { from: time, to: null } }),
       },
       deliver: {
+        SendMessage: (before) => ({ ...before, copies: before.copies + 1 }),
         TaskStatus: (before, { job, state }) =>
           job === before.job ? { ...before, heard: state } : before,
         CancelTask: (before, _, { time }) => ({
@@ -166,6 +175,7 @@ const restaurantOf = (
         }),
       },
       log: {
+        recognized: (before) => ({ ...before, isRecognized: true }),
         worked: (before, _, { time }) => ({
           ...before,
           save: { from: time, to: time + DELAYS.save },
@@ -209,7 +219,7 @@ const diners = {
   figure: (count: Tally | null, { settings }: World): Illustration<Diners> => ({
     type: "illustration",
     name: "agents/diners",
-    title: "Each face is 2% of the menus",
+    title: "Each diner gets 2% of the menus",
     facts: {
       right: count?.right ?? 0,
       wrong: count?.wrong ?? 0,
@@ -221,6 +231,8 @@ const diners = {
 
 export interface Lengths {
   readonly menus: readonly { readonly percent: number; readonly emblems: readonly string[] }[];
+  /** Examples of what a wrong step can say. */
+  readonly examples: readonly Dish[];
 }
 
 /** Computes the share of correct jobs for menus of several lengths. */
@@ -235,6 +247,7 @@ const lengths = figureMetric("lengths", ({ settings }): Illustration<Lengths> =>
       ),
       emblems: menuOf(steps),
     })),
+    examples: [9, 16, 13].map(dishAt),
   },
 }));
 

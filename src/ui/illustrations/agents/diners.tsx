@@ -7,8 +7,10 @@ import {
   Emblem,
   Handle,
   Head,
+  Mark,
   SCENERY,
   Text,
+  tint,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
@@ -17,7 +19,14 @@ const SEATS = 50;
 const OUTCOMES = [
   ["right", "good"],
   ["wrong", "bad"],
-  ["failed", "warning"],
+  ["failed", "gray"],
+] as const;
+
+/** How a diner looks with a right menu, a wrong one, or none. */
+const SEATINGS = [
+  { hue: "good", mood: "happy", mark: "check" },
+  { hue: "bad", mood: "sad", mark: "cross" },
+  { hue: "gray", mood: "neutral", mark: null },
 ] as const;
 
 /** The most dishes that fit on the menu, and the height of its strip. */
@@ -37,6 +46,11 @@ function Scroll({ menu, width }: { readonly menu: Diners["menu"]; readonly width
         anchor="end"
         size={width > 500 ? 16 : 13}
       />
+      <path
+        d={`M${left} 0 H${endOf(MAX_DISHES) + 10}`}
+        strokeWidth={3}
+        style={{ stroke: SCENERY.wood }}
+      />
       <rect
         x={left}
         y={-16}
@@ -54,7 +68,7 @@ function Scroll({ menu, width }: { readonly menu: Diners["menu"]; readonly width
           size={Math.min(17, 2.2 * pitch)}
         />
       ))}
-      <Handle setting="set steps" at={(steps) => [endOf(steps) + 10, 0]} />
+      <Handle setting="set steps" isBare at={(steps) => [endOf(steps) + 10, 0]} />
     </>
   );
 }
@@ -67,7 +81,7 @@ function Picture({ facts, width, height }: PictureProps<Diners>) {
   const columns = height > 250 ? 10 : 17;
   const rows = Math.ceil(SEATS / columns);
   const [step, row] = [(width - 20) / columns, (height - 42 - MENU) / rows];
-  const size = Math.min(0.9 * step, 0.62 * row);
+  const size = Math.min(0.66 * step, 0.66 * row);
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
@@ -76,46 +90,51 @@ function Picture({ facts, width, height }: PictureProps<Diners>) {
           key={name}
           x={(width * (i + 0.5)) / 3}
           y={19}
-          text={`${facts[name]} ${name}`}
+          text={`${height > 250 ? facts[name] : `${Math.round((100 * facts[name]) / (total || 1))}%`} ${name}`}
           hue={hue}
           look={facts[name] > 0 ? "solid" : "open"}
           size={width > 500 ? 17 : 14}
         />
       ))}
-      {Array.from({ length: total > 0 ? SEATS : 0 }, (_, i) => (
-        <At
-          key={i}
-          x={10 + step * ((i % columns) + 0.5)}
-          y={40 + row * Math.floor(i / columns) + 0.55 * size}
-        >
-          {i >= happy && i < served ? (
-            <Emblem name="nauseated-face" size={size} />
-          ) : (
+      {Array.from({ length: total > 0 ? SEATS : 0 }, (_, i) => {
+        const { hue, mood, mark } = SEATINGS[i < happy ? 0 : i < served ? 1 : 2];
+        return (
+          <At
+            key={i}
+            x={10 + step * ((i % columns) + 0.5)}
+            y={38 + row * (Math.floor(i / columns) + 0.5)}
+          >
+            <rect
+              x={1 - step / 2}
+              y={1.5 - row / 2}
+              width={step - 2}
+              height={row - 3}
+              rx={6}
+              style={{ fill: tint(hue, 0.3) }}
+            />
             <Head
               look={3 * i + Math.floor(i / columns)}
-              mood={i < happy ? "happy" : "neutral"}
+              mood={mood}
+              x={-0.1 * step}
+              y={-0.06 * row}
               size={size}
             />
-          )}
-          <rect
-            x={-step / 2}
-            y={size / 2}
-            width={step}
-            height={0.26 * row}
-            style={{ fill: SCENERY.wood }}
-          />
-          {i < served ? (
-            <ellipse
-              cy={size / 2 + 0.13 * row}
-              rx={0.4 * size}
-              ry={0.08 * row}
-              style={{ fill: SCENERY.paper, stroke: EDGE }}
-            />
-          ) : (
-            <Emblem name="hourglass-not-done" y={size / 2} size={0.6 * size} />
-          )}
-        </At>
-      ))}
+            <At x={0.26 * step} y={0.2 * row} scale={size / 40} rotate={8}>
+              <rect
+                x={-11}
+                y={-14}
+                width={22}
+                height={28}
+                rx={2}
+                strokeWidth={1.5}
+                strokeDasharray={mark ? undefined : "4 3"}
+                style={{ fill: mark ? SCENERY.paper : tint(hue), stroke: EDGE }}
+              />
+              {mark && <Mark kind={mark} size={18} />}
+            </At>
+          </At>
+        );
+      })}
       <At y={height - MENU / 2 - 2}>
         <Scroll menu={facts.menu} width={width} />
       </At>

@@ -14,9 +14,12 @@ import {
 
 const COLUMNS = 5;
 
-function Picture({ facts: { menus }, width, height }: PictureProps<Lengths>) {
-  const track = width / menus.length;
-  const step = (track - 18) / COLUMNS - (width > 500 ? 2 : 0);
+function Picture({ facts: { menus, examples }, width, height }: PictureProps<Lengths>) {
+  const isWide = width > 500;
+  const margin = isWide ? 10 : 0;
+  const track = (width - 2 * margin) / menus.length;
+  const [board, line] = isWide ? [396, 38] : [276, 24];
+  const step = (track - 18) / COLUMNS - (isWide ? 2 : 0);
   const [table, radius] = [0.64 * height, 0.075 * height];
   return (
     <>
@@ -28,10 +31,40 @@ function Picture({ facts: { menus }, width, height }: PictureProps<Lengths>) {
         rx={10}
         style={{ fill: SCENERY.wall }}
       />
+      <At x={isWide ? 20 : 8} y={isWide ? 18 : 10}>
+        <rect
+          width={board}
+          height={4.3 * line}
+          rx={8}
+          strokeWidth={5}
+          style={{ fill: SCENERY.paper, stroke: SCENERY.wood }}
+        />
+        <Text
+          x={board / 2}
+          y={0.6 * line}
+          text="It takes only one of these"
+          size={isWide ? 17 : 13}
+        />
+        {examples.map(({ emblem, right, wrong }, i) => (
+          <At key={emblem} y={line * (i + 1.6)}>
+            <Emblem name={emblem} x={0.07 * board} size={0.75 * line} />
+            <Text
+              x={0.14 * board}
+              anchor="start"
+              text={right}
+              size={isWide ? 17 : 13}
+              hue="gray"
+              weight={500}
+              isStruck
+            />
+            <Text x={0.56 * board} anchor="start" text={wrong} size={isWide ? 19 : 13} hue="bad" />
+          </At>
+        ))}
+      </At>
       {menus.map(({ percent, emblems }, i) => {
         const top = table - 36 - step * Math.ceil(emblems.length / COLUMNS);
         return (
-          <At key={emblems.length} x={track * (i + 0.5)}>
+          <At key={emblems.length} x={margin + track * (i + 0.5)}>
             <rect
               x={3 - track / 2}
               y={top}
@@ -44,7 +77,7 @@ function Picture({ facts: { menus }, width, height }: PictureProps<Lengths>) {
             <Text
               y={top + 15}
               text={emblems.length === 1 ? "1 dish" : `${emblems.length} dishes`}
-              size={width > 500 ? 16 : 13}
+              size={isWide ? 16 : 13}
             />
             {emblems.map((name, n) => (
               <Emblem
@@ -66,7 +99,12 @@ function Picture({ facts: { menus }, width, height }: PictureProps<Lengths>) {
                 style={{ fill: "none", stroke: color("good") }}
               />
             </At>
-            <Text y={table + 3.6 * radius} text={`${percent}%`} size={22} hue="good" />
+            <Text
+              y={table + 3.6 * radius}
+              text={`${percent}%${isWide ? " right" : ""}`}
+              size={22}
+              hue="good"
+            />
           </At>
         );
       })}

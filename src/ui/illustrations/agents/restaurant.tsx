@@ -5,8 +5,6 @@ import {
   At,
   Chip,
   Clickable,
-  color,
-  EDGE,
   FAINT,
   Link,
   Mark,
@@ -14,19 +12,18 @@ import {
   SCENERY,
   Text,
   Timer,
-  tint,
   useEnvironment,
   type Drawing,
   type PictureProps,
   type Traveler,
 } from "../kit/index.ts";
 import { Agent, STATE_HUES } from "./parts/Agent.tsx";
+import { Bistro, Office } from "./parts/Buildings.tsx";
 import { Bill, Menu, Race, States, totalOf } from "./parts/Details.tsx";
 
 type Props = PictureProps<Restaurant>;
 
 const DETAILS = { none: null, states: States, menu: Menu, bill: Bill, race: Race };
-const STRIPES = 7;
 
 /** Draws the restaurant's front, and Alice with her timer and the last thing that she heard. */
 function Front({ facts, width, height, time, deciding }: Props) {
@@ -34,7 +31,6 @@ function Front({ facts, width, height, time, deciding }: Props) {
   const { nodeOf, you, isForChild } = useEnvironment();
   const isDown = nodeOf("c1")?.status === "crashed";
   const size = Math.min(0.62 * width, 0.36 * height);
-  const stripe = width / STRIPES;
   const isHidden = deciding !== null && deciding !== "c1";
   const timer = isHidden
     ? undefined
@@ -50,21 +46,7 @@ function Front({ facts, width, height, time, deciding }: Props) {
   const y = height / 2 - 12;
   return (
     <>
-      <rect
-        x={3}
-        y={10}
-        width={width - 6}
-        height={height - 10}
-        strokeWidth={2}
-        style={{ fill: SCENERY.wall, stroke: EDGE }}
-      />
-      {Array.from({ length: STRIPES }, (_, i) => (
-        <path
-          key={i}
-          d={`M${i * stripe} 0 h${stripe} v14 a${stripe / 2} 8 0 0 1 ${-stripe} 0 Z`}
-          style={{ fill: tint("green", i % 2 ? 0.12 : 0.7), stroke: color("green") }}
-        />
-      ))}
+      <Bistro width={width} height={height} />
       <Person id="c1" x={width / 2} y={y} size={size} mood={isDown ? "asleep" : mood} />
       {isDown && <Mark kind="cross" x={width - 18} y={y - size / 2} />}
       {isLab && repeats > 0 && (
@@ -79,7 +61,7 @@ function Front({ facts, width, height, time, deciding }: Props) {
       )}
       {timer && (
         <Timer
-          x={width - 18}
+          x={width - (width > 120 ? 30 : 20)}
           y={y - size / 2}
           size={width > 120 ? 30 : 20}
           left={(timer.due - time) / (timer.due - timer.set)}
@@ -106,11 +88,11 @@ function Front({ facts, width, height, time, deciding }: Props) {
 }
 
 function Picture(props: Props) {
-  const { facts, messages, width, height, deciding } = props;
+  const { facts, messages, width, height, time, deciding } = props;
   const { isCutEitherWay } = useEnvironment();
   const isWide = width > 500;
   const Detail = height < 250 ? null : DETAILS[facts.detail];
-  const scene = Detail ? (isWide ? 280 : 204) : height;
+  const scene = Detail ? (isWide ? (facts.detail === "bill" ? 310 : 280) : 204) : height;
   const [front, room] = isWide ? [170, 160] : [104, 98];
   const row = (scene - 12) / facts.contractors.length;
   const size = Math.min(isWide ? 124 : 52, 0.8 * row);
@@ -130,15 +112,14 @@ function Picture(props: Props) {
   const hasLoss = (id: string): boolean =>
     facts.isLab && known.some(({ from, to, fate }) => fate === "lost" && [from, to].includes(id));
   // Each award can start a task, so the ones that arrived stay in view as the cause of the bill.
+  const isAlone = facts.contractors.length === 1;
+  const latest = known.at(-1);
+  const isOnLink = latest?.fate === "arrived" && latest.label.startsWith("translate");
   const awards =
-    isWide && facts.detail === "bill" && facts.contractors.length === 1
-      ? known
-          .filter(
-            (one) =>
-              one.fate === "arrived" && one.label.startsWith("translate") && one !== known.at(-1),
-          )
-          .slice(-2)
-      : [];
+    isWide && facts.detail === "bill" && isAlone ? Math.min(2, facts.copies - Number(isOnLink)) : 0;
+  const isSaving = facts.state === "working" && facts.save !== null && time < facts.save.to;
+  const note = isSaving ? "Saving…" : facts.isRecognized ? `Seen ID ${facts.job}!` : null;
+  const office = { x: x - size / 2 - 1, y: isAlone ? Math.max(3, row / 2 - size / 2 - 22) : 2 };
   const restaurant = <Front {...props} width={front} height={scene - 18} />;
   return (
     <>
@@ -165,6 +146,13 @@ function Picture(props: Props) {
           restaurant
         )}
       </At>
+      <At {...office}>
+        <Office
+          width={width - office.x - 3}
+          height={scene - 10 - office.y}
+          floors={facts.contractors.map((_, i) => row * (i + 0.5) + size / 2 + 3 - office.y)}
+        />
+      </At>
       {facts.contractors.map((agent, i) => {
         const y = row * (i + 0.5) + 2;
         const from = [front + 6, facts.isLab ? y : (scene / 2 + 2 * y) / 3] as const;
@@ -177,6 +165,7 @@ function Picture(props: Props) {
                 size={size}
                 row={row}
                 room={room}
+                note={isAlone && deciding === null ? note : null}
                 isBidding={facts.detail === "none" || (facts.isLab && agent.tickets.length === 0)}
                 showsInterruption={facts.isLab}
                 isHidden={deciding === "c1"}
@@ -194,16 +183,16 @@ function Picture(props: Props) {
                 hasLabel={isWide && !hasLoss(agent.id)}
               />
             )}
-            {awards.map(({ id, label }, k) => {
-              const level = y - 16 - 28 * (awards.length - k);
+            {Array.from({ length: awards }, (_, k) => {
+              const level = y - 21 - 26 * (awards - k);
               return (
                 <Arrow
-                  key={id}
+                  key={k}
                   from={[from[0], level]}
                   to={[to[0], level]}
                   gap={3}
                   hue="blue"
-                  label={label}
+                  label={`${k > 0 ? "again: " : ""}translate, ID ${facts.job}`}
                 />
               );
             })}

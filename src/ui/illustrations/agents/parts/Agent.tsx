@@ -26,21 +26,36 @@ export const STATE_HUES: Readonly<Record<TaskState, Hue>> = {
 };
 const HUES: Readonly<Record<string, Hue>> = { a1: "purple", a2: "cyan", b1: "orange", b2: "lime" };
 
+const FACES = {
+  idle: "M-9 -14 v3 M9 -14 v3 M-5 -4 q5 3 10 0",
+  busy: "M-13 -16 l7 2 M13 -16 l-7 2 M-9 -11 v1 M9 -11 v1 M-3 -3 h6",
+  puzzled: "M-9 -12 v2 M9 -13 v3 M5 -17 l8 -1 M-7 -3 q3 -4 7 0 t7 0",
+  proud: "M-13 -11 q4 -7 8 0 M5 -11 q4 -7 8 0 M-7 -5 q7 7 14 0",
+  glum: "M-9 -13 v3 M9 -13 v3 M-6 -2 q6 -5 12 0",
+  crashed: "M-12 -16 l6 6 m0 -6 l-6 6 M6 -16 l6 6 m0 -6 l-6 6 M-5 -3 h10",
+};
+const STATE_FACES: Readonly<Record<TaskState, keyof typeof FACES>> = {
+  submitted: "idle",
+  working: "busy",
+  "input-required": "puzzled",
+  completed: "proud",
+  canceled: "glum",
+  failed: "glum",
+};
+
 /** Draws a robot that is 80 units high. */
-function Robot({ hue, isDown }: { readonly hue: Hue; readonly isDown: boolean }) {
+export function Robot({ hue, face }: { readonly hue: Hue; readonly face: keyof typeof FACES }) {
+  const arms =
+    face === "proud" ? "M-22 20 l-13 -12 M22 20 l13 -12" : "M-22 18 l-11 14 M22 18 l11 14";
   return (
-    <g strokeWidth={2} style={{ stroke: EDGE, fill: tint(isDown ? "gray" : hue, 0.5) }}>
-      <path d="M0 -28 V-36 M-22 18 l-11 14 M22 18 l11 14" />
+    <g strokeWidth={2} style={{ stroke: EDGE, fill: tint(face === "crashed" ? "gray" : hue, 0.5) }}>
+      <path d={`M0 -28 V-36 ${arms}`} />
       <circle cy={-38} r={4} />
       <rect x={-22} y={12} width={44} height={28} rx={8} />
       <rect x={-31} y={-16} width={62} height={14} rx={4} style={{ fill: SCENERY.metal }} />
       <rect x={-26} y={-28} width={52} height={38} rx={11} />
       <rect x={-19} y={-21} width={38} height={24} rx={7} style={{ fill: SCENERY.paper }} />
-      <path
-        d={isDown ? "M-12 -11 h7 M5 -11 h7" : "M-9 -14 v3 M9 -14 v3 M-6 -4 q6 5 12 0"}
-        strokeWidth={3}
-        style={{ fill: "none", stroke: color("ink") }}
-      />
+      <path d={FACES[face]} strokeWidth={2.5} style={{ fill: "none", stroke: color("ink") }} />
     </g>
   );
 }
@@ -90,6 +105,8 @@ interface AgentProps {
   /** The height of its row, and the width that is left for its tickets. */
   readonly row: number;
   readonly room: number;
+  /** What it's doing that its ticket doesn't show. */
+  readonly note: string | null;
   /** Whether to show its card and bid instead of its tickets. */
   readonly isBidding: boolean;
   /** Whether the learner can't know its state. */
@@ -103,6 +120,7 @@ export function Agent({
   size,
   row,
   room,
+  note,
   isBidding,
   isHidden,
   showsInterruption,
@@ -113,6 +131,8 @@ export function Agent({
   const step = 2.7 * text + 6;
   const shown = isHidden || isBidding ? [] : tickets.slice(-Math.max(1, Math.floor(row / step)));
   const left = size / 2 + 8;
+  const state = shown.at(-1)?.state;
+  const face = state ? STATE_FACES[state] : isHired && !isHidden ? "proud" : "idle";
   return (
     <>
       <Clickable
@@ -126,7 +146,7 @@ export function Agent({
           {isForChild ? (
             <Head id={id} y={-6} size={60} />
           ) : (
-            <Robot hue={HUES[id]!} isDown={isDown} />
+            <Robot hue={HUES[id]!} face={isDown ? "crashed" : face} />
           )}
         </At>
         <Chip
@@ -148,6 +168,9 @@ export function Agent({
           />
         </At>
       ))}
+      {note && !isDown && shown.length === 1 && (
+        <Chip x={left + room / 2} y={-2.7 * text} text={note} hue="blue" look="solid" size={text} />
+      )}
       {(isBidding || isHidden) && (
         <At x={left}>
           <rect
@@ -164,18 +187,17 @@ export function Agent({
           />
           <Text
             x={room / 2}
-            y={skill ? -0.7 * text : 0}
+            y={bid === null ? 0 : -0.7 * text}
             text={skill ?? "?"}
             size={text}
             weight={500}
           />
-          {skill && (
+          {bid !== null && (
             <Text
               x={room / 2}
               y={0.7 * text}
-              text={bid === null ? "no bid" : `$${bid}${isHired ? ", hired" : ""}`}
-              size={bid === null ? 13 : text + 2}
-              hue={bid === null ? "gray" : undefined}
+              text={`$${bid}${isHired ? ", hired" : ""}`}
+              size={text + 2}
             />
           )}
         </At>

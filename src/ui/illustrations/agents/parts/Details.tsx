@@ -4,6 +4,7 @@ import type { Restaurant } from "../../../../protocols/agents/restaurant.ts";
 import {
   Arrow,
   At,
+  Bubble,
   Chip,
   color,
   EDGE,
@@ -18,7 +19,7 @@ import {
   type PictureProps,
   type Point,
 } from "../../kit/index.ts";
-import { STATE_HUES } from "./Agent.tsx";
+import { Robot, STATE_HUES } from "./Agent.tsx";
 
 type Props = PictureProps<Restaurant>;
 
@@ -73,6 +74,7 @@ export function Menu({
     dishes,
     state,
     page: { job, steps, first },
+    isChecked,
     isLab,
   },
   width,
@@ -88,6 +90,7 @@ export function Menu({
     dishes.find(({ result }) => result === "corrected");
   const dish = worst ?? dishes.findLast(({ result }) => result) ?? dishes[0]!;
   const isWrong = dish.result === "wrong" || dish.result === "failed";
+  const isCaught = dish.result === "corrected" || dish.result === "failed";
   const [x, size] = [page + (width - page) * (isWide ? 0.36 : 0.39), isWide ? 20 : 13];
   return (
     <>
@@ -134,6 +137,15 @@ export function Menu({
           isStruck
         />
       )}
+      {dish.result === "wrong" && !isForChild && (
+        <Text
+          x={x}
+          y={0.57 * height}
+          text={`(${dish.right})`}
+          size={isWide ? 16 : 13}
+          weight={500}
+        />
+      )}
       {dish.result && (
         <Chip
           x={x}
@@ -143,16 +155,91 @@ export function Menu({
           hue={isWrong ? "bad" : "good"}
         />
       )}
-      {state === "completed" && (
-        <At x={width - (isWide ? 62 : 27)} y={height / 2}>
-          {isWrong ? (
-            <Emblem name="nauseated-face" size={isWide ? 72 : 38} />
-          ) : (
-            <Person look={4} mood="happy" size={isWide ? 80 : 44} />
-          )}
-          {!isForChild && <Text y={isWide ? 54 : 34} text="diner" size={13} />}
+      {isChecked && !isForChild ? (
+        <At x={width - (isWide ? 66 : 29)} y={height / 2}>
+          {isWide && isCaught && <Bubble y={-40} text="No match!" hue="warning" size={15} />}
+          <At y={isWide ? 8 : 0} scale={isWide ? 1.05 : 0.55}>
+            <Robot hue="indigo" face={isCaught ? "puzzled" : "busy"} />
+            <Emblem name="magnifying-glass-tilted-left" x={-30} y={16} size={40} />
+          </At>
+          <Text y={isWide ? 64 : 34} text="checker" size={13} />
         </At>
+      ) : (
+        state === "completed" && (
+          <At x={width - (isWide ? 66 : 27)} y={height / 2}>
+            {isWide && isWrong && !isForChild && (
+              <Bubble y={-40} text="That’s not right!" hue="bad" size={13} />
+            )}
+            <Person
+              look={4}
+              y={isWide ? 8 : 0}
+              mood={isWrong ? "sad" : "happy"}
+              size={isWide ? 84 : 44}
+            />
+            {!isForChild && <Text y={isWide ? 64 : 34} text="diner" size={13} />}
+          </At>
+        )
       )}
+    </>
+  );
+}
+
+/** Draws what the manager gets on the left of the receipt, and what it pays on the right. */
+function Goods({ charges }: Pick<Restaurant, "charges">) {
+  const { isForChild } = useEnvironment();
+  const coins = charges.reduce((sum, { price }) => sum + price, 0);
+  return (
+    <>
+      {charges.length === 0 && (
+        <Emblem name="fork-and-knife-with-plate" x={-260} y={62} size={104} />
+      )}
+      {charges.slice(0, 2).map((_, i) => (
+        <At key={i} x={charges.length > 1 ? 84 * i - 304 : -260} y={62} rotate={8 * i - 4}>
+          {isForChild ? (
+            <Emblem name="birthday-cake" size={72} />
+          ) : (
+            <>
+              <rect
+                x={-35}
+                y={-50}
+                width={70}
+                height={100}
+                rx={4}
+                strokeWidth={2}
+                style={{ fill: SCENERY.paper, stroke: i > 0 ? color("bad") : EDGE }}
+              />
+              <Text y={-35} text="Menu" />
+              {["pot-of-food", "cooking", "shortcake"].map((name, row) => (
+                <At key={name} y={23 * row - 12}>
+                  <Emblem name={name} x={-18} size={19} />
+                  <path
+                    d="M-3 -3 h29 m-29 7 h19"
+                    strokeWidth={2}
+                    style={{ stroke: SCENERY.metal }}
+                  />
+                </At>
+              ))}
+            </>
+          )}
+        </At>
+      ))}
+      <circle
+        cx={260}
+        cy={62}
+        r={54}
+        strokeWidth={2}
+        style={{ fill: SCENERY.paper, stroke: EDGE }}
+      />
+      <circle cx={260} cy={62} r={44} style={{ fill: "none", stroke: SCENERY.metal }} />
+      {Array.from({ length: coins }, (_, i) => (
+        <Emblem
+          key={i}
+          name="coin"
+          x={260 + 11 * Math.sqrt(i) * Math.cos(2.4 * i)}
+          y={62 + 11 * Math.sqrt(i) * Math.sin(2.4 * i)}
+          size={24}
+        />
+      ))}
     </>
   );
 }
@@ -160,7 +247,7 @@ export function Menu({
 /** Draws a receipt with a line for each completed task. */
 export function Bill({ facts, width, height, deciding }: Props) {
   const { isForChild } = useEnvironment();
-  const [half, size] = width > 500 ? [170, 18] : [130, 14];
+  const [half, size] = width > 500 ? [160, 16] : [130, 14];
   const charges = deciding ? [] : facts.charges;
   const isDouble = charges.length > 1;
   const teeth = " l-5 -6 l-5 6".repeat(half / 5);
@@ -171,7 +258,11 @@ export function Bill({ facts, width, height, deciding }: Props) {
         strokeWidth={1.6}
         style={{ fill: SCENERY.paper, stroke: EDGE }}
       />
+      {width > 500 && <Goods charges={charges} />}
       <Text y={0.13 * height} text="c1’s bill" size={size} />
+      {charges.length === 0 && !deciding && (
+        <Text y={0.44 * height} text="Nothing to pay yet" size={size} hue="gray" weight={500} />
+      )}
       {charges.slice(0, 2).map(({ agent, number, price }, i) => (
         <At key={i} y={(0.35 + 0.19 * i) * height}>
           <Emblem name={isForChild ? "birthday-cake" : "scroll"} x={22 - half} size={1.3 * size} />
@@ -219,8 +310,8 @@ export function Race({ facts: { save, cancel, state }, width, height, time }: Pr
   const xOf = (moment: number) =>
     Math.max(14, Math.min(width - 30, 14 + (moment - (save?.from ?? 0)) * scale));
   const tracks = [
-    { text: "The cancellation’s trip", span: cancel, end: "canceled" },
-    { text: "b1’s save", span: save, end: "completed" },
+    { text: "The cancellation travels", span: cancel, end: "canceled" },
+    { text: "b1 saves its work", span: save, end: "completed" },
   ] as const;
   return (
     <>
@@ -232,7 +323,11 @@ export function Race({ facts: { save, cancel, state }, width, height, time }: Pr
             <Text
               x={14}
               anchor="start"
-              text={span && to < time ? `${text}: ${state === end ? "first" : "too late"}` : text}
+              text={
+                span && to < time
+                  ? `${text}: ${state === end ? "done first" : "done too late"}`
+                  : text
+              }
             />
             {span && (
               <rect
@@ -241,7 +336,16 @@ export function Race({ facts: { save, cancel, state }, width, height, time }: Pr
                 width={Math.max(0, xOf(to) - xOf(span.from))}
                 height={0.16 * height}
                 rx={5}
-                style={{ fill: color(STATE_HUES[end]) }}
+                style={{ fill: tint(to === time ? "blue" : state === end ? "good" : "gray", 0.4) }}
+              />
+            )}
+            {span && to < time && (
+              <Text
+                x={xOf(to) - 8}
+                y={12 + 0.08 * height}
+                anchor="end"
+                text={`${((to - span.from) / 1e6).toFixed(1)} s`}
+                size={13}
               />
             )}
             {span && to < time && (

@@ -1,0 +1,138 @@
+/** The restaurant and the agents' office, each drawn from its top left corner. */
+import { At, color, EDGE, Emblem, SCENERY, Text, tint, useEnvironment } from "../../kit/index.ts";
+
+interface Area {
+  readonly width: number;
+  readonly height: number;
+}
+
+const STRIPES = 7;
+const SPECIALS = ["pot-of-food", "cooking", "shortcake"];
+
+/** Draws the restaurant. A tall one also has a roof, a sign, and a board with today's dishes. */
+export function Bistro({ width, height }: Area) {
+  const { isForChild } = useEnvironment();
+  const isTall = height > 300;
+  const [eaves, awning] = isTall ? [0.11 * height, 0.2 * height] : [10, 0];
+  const stripe = width / STRIPES;
+  const base = height > 240 ? 24 : 8;
+  return (
+    <g strokeWidth={2}>
+      <rect
+        x={3}
+        y={eaves}
+        width={width - 6}
+        height={height - eaves}
+        style={{ fill: SCENERY.dawn, stroke: EDGE }}
+      />
+      <rect
+        x={3}
+        y={height - base}
+        width={width - 6}
+        height={base}
+        style={{ fill: tint("brown", 0.5), stroke: EDGE }}
+      />
+      {height > 240 && (
+        <>
+          <rect
+            x={11}
+            y={awning + 12}
+            width={width - 22}
+            height={(isTall ? 0.7 * height : height - 30) - awning - 12}
+            rx={8}
+            style={{ fill: SCENERY.paper, stroke: SCENERY.wood }}
+          />
+          <path
+            d={`M${0.2 * width} ${awning + 14} v22 m-11 11 a11 11 0 0 1 22 0 Z`}
+            style={{ fill: SCENERY.sun, stroke: EDGE }}
+          />
+          {Array.from({ length: STRIPES - 1 }, (_, i) => (
+            <path
+              key={i}
+              d={`M${stripe * (i + 1)} ${height - base + 12 * (i % 2)} v12`}
+              strokeWidth={1}
+              style={{ stroke: EDGE }}
+            />
+          ))}
+          <path d={`M3 ${height - 12} H${width - 3}`} strokeWidth={1} style={{ stroke: EDGE }} />
+        </>
+      )}
+      {isTall && (
+        <>
+          <path
+            d={`M${0.68 * width} ${eaves} V4 h14 V${eaves} Z`}
+            style={{ fill: SCENERY.stone, stroke: EDGE }}
+          />
+          <path
+            d={`M0 ${eaves} L${width / 2} 3 L${width} ${eaves} Z`}
+            style={{ fill: tint("brown", 0.6), stroke: EDGE }}
+          />
+          <Text
+            x={width / 2}
+            y={(eaves + awning) / 2}
+            text={isForChild ? "Home" : "Restaurante"}
+            size={width > 120 ? 20 : 13}
+            hue="brown"
+          />
+          <At x={width / 2} y={0.815 * height}>
+            <rect
+              x={14 - width / 2}
+              y={-0.08 * height}
+              width={width - 28}
+              height={0.16 * height}
+              rx={5}
+              strokeWidth={4}
+              style={{ fill: SCENERY.hill, stroke: color("brown") }}
+            />
+            {(isForChild ? ["balloon", "wrapped-gift", "party-popper"] : SPECIALS).map(
+              (name, i) => (
+                <Emblem key={name} name={name} x={0.235 * width * (i - 1)} size={0.21 * width} />
+              ),
+            )}
+          </At>
+        </>
+      )}
+      {Array.from({ length: STRIPES }, (_, i) => (
+        <path
+          key={i}
+          d={`M${i * stripe} ${awning} h${stripe} v14 a${stripe / 2} 8 0 0 1 ${-stripe} 0 Z`}
+          strokeWidth={1}
+          style={{ fill: tint("green", i % 2 ? 0.12 : 0.7), stroke: color("green") }}
+        />
+      ))}
+    </g>
+  );
+}
+
+/** Draws an office with a floor at each of the given heights. Any room under the last floor holds servers. */
+export function Office({ width, height, floors }: Area & { readonly floors: readonly number[] }) {
+  const cellar = floors.at(-1)! + 8;
+  const shelves = Math.max(0, Math.floor((height - cellar) / 16));
+  const rack = (width - 16) / 3;
+  return (
+    <>
+      <rect
+        width={width}
+        height={height}
+        rx={6}
+        strokeWidth={2}
+        style={{ fill: SCENERY.wall, stroke: SCENERY.metal }}
+      />
+      {floors.map((y) => (
+        <rect key={y} y={y - 3} width={width} height={6} style={{ fill: SCENERY.metal }} />
+      ))}
+      {Array.from({ length: 3 * shelves }, (_, i) => (
+        <At key={i} x={11 + rack * (i % 3)} y={cellar + 16 * Math.floor(i / 3)}>
+          <rect width={rack - 6} height={12} rx={3} style={{ fill: SCENERY.stone }} />
+          <circle cx={8} cy={6} r={2.5} style={{ fill: tint("blue", 0.6) }} />
+          <path
+            d={`M18 6 H${rack - 14}`}
+            strokeWidth={2}
+            strokeDasharray="2 5"
+            style={{ stroke: SCENERY.metal }}
+          />
+        </At>
+      ))}
+    </>
+  );
+}
