@@ -27,6 +27,7 @@ import { presetTexts } from "./text.ts";
 import { handler, type Handler } from "../../protocols/event-sourcing/handler.ts";
 import { lab } from "./lab.ts";
 import { HANDLER, QUEUE, STORE, VIEW } from "../../protocols/event-sourcing/messages.ts";
+import { backlog } from "../../protocols/event-sourcing/backlog.ts";
 import { branch } from "../../protocols/event-sourcing/branch.ts";
 import { twoSums } from "../../protocols/event-sourcing/close-ups.ts";
 import { balances, lag } from "../../protocols/event-sourcing/metrics.ts";
@@ -167,12 +168,17 @@ export const scenario = lesson({
     branch("fold", "What’s the balance?", { tellers: 1 }),
     branch("race", "Who gets the money?", { tellers: 2 }),
     branch("publishing", "Do the two sums agree?", { tellers: 1, showsQueue: true }),
-    branch("rates", "Can the projection catch up?", {
+    branch("jam", "What should the balance be?", {
+      tellers: 1,
+      dispute: { version: 4, cash: 20, balance: 60 },
+    }),
+    branch("cqrs", "One side for commands, and one for reads", {
       tellers: 1,
       showsQueue: true,
-      showsSpeed: true,
+      showsSides: true,
     }),
-    branch("outbox", "Does the news get through?", {
+    backlog,
+    branch("outbox", "Does the projection match the log?", {
       tellers: 1,
       showsQueue: true,
       showsOutbox: true,
@@ -217,6 +223,11 @@ export const scenario = lesson({
     [VIEW]: "Chalkboard",
     outbox: "tray",
     "What’s the balance?": "How many coins?",
+    "One side for commands, and one for reads": "Is the chalkboard right?",
+    "Command side": "Asking for coins",
+    "Read side": "Just looking",
+    "first ack lost": "first “Got it!” lost",
+    "one event": "one note",
     ack: "Got it!",
     Relay: "Mail truck",
     "Events waiting": "Notes waiting",

@@ -1,12 +1,5 @@
 /** Collects the facts for the picture of the bank: its handlers, its ledger, and the path to the projection. */
-import {
-  defineChecks,
-  nodeSelectors,
-  numberOf,
-  type Illustration,
-  type NodeId,
-  type World,
-} from "#sdk";
+import { defineChecks, nodeSelectors, type Illustration, type NodeId, type World } from "#sdk";
 import type { AccountEvent } from "./account.ts";
 import type { Handler } from "./handler.ts";
 import { HANDLER, QUEUE, STORE, VIEW, type Message } from "./messages.ts";
@@ -61,6 +54,14 @@ export interface Pipeline {
   readonly verdict: "right" | "behind" | "wrong";
 }
 
+/** A withdrawal that paid out less than it recorded. The events after it are corrections. */
+interface Dispute {
+  readonly version: number;
+  readonly cash: number;
+  /** The balance that the account should have. */
+  readonly balance: number;
+}
+
 export interface Branch {
   readonly store: NodeId;
   readonly tellers: readonly Teller[];
@@ -73,8 +74,9 @@ export interface Branch {
   /** The nodes that have crashed so far, and the queue's acknowledgments that were lost. The lab leaves both out. */
   readonly crashed: readonly NodeId[];
   readonly lostAcks: number;
-  /** How many events the projection can apply per second, if the picture compares that with steady traffic. */
-  readonly speed: number | null;
+  /** Whether the picture names the command side and the read side. */
+  readonly showsSides: boolean;
+  readonly dispute: Dispute | null;
   readonly isLab: boolean;
 }
 
@@ -89,7 +91,8 @@ interface Cast {
   readonly tellers: number;
   readonly showsQueue?: boolean;
   readonly showsOutbox?: boolean;
-  readonly showsSpeed?: boolean;
+  readonly showsSides?: boolean;
+  readonly dispute?: Dispute;
   readonly isLab?: boolean;
 }
 
@@ -225,10 +228,8 @@ export const branch = (id: string, title: string, cast: Cast) =>
         hasFolded,
         crashed,
         lostAcks,
-        speed:
-          cast.showsSpeed && world.settings.parameters["traffic"] === "steady"
-            ? numberOf(world.settings.parameters["speed"])
-            : null,
+        showsSides: cast.showsSides === true,
+        dispute: cast.dispute ?? null,
         isLab: cast.isLab === true,
         pipeline: cast.showsQueue ? pipelineIn(world, cast.showsOutbox === true) : null,
       },

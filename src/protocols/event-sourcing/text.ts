@@ -80,7 +80,7 @@ export const invariantInfo = {
   },
   noLostUpdate: {
     id: "no-lost-update",
-    title: "No lost update: each event is based on all earlier events",
+    title: "No stale decision: each event is based on all earlier events",
     eli5: "Everyone reads the whole book before writing in it.",
     source: EXPECTED,
   },

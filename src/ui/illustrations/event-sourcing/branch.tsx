@@ -13,9 +13,8 @@ import {
 import { Calculator, Counter, COUNTER, hasRoomForLabel } from "./parts/Counter.tsx";
 import { Decision, useIsChoosing } from "./parts/Decision.tsx";
 import { Fold, Ledger } from "./parts/Ledger.tsx";
-import { Belt, Board, Tray } from "./parts/Mail.tsx";
+import { Belt, Board, Tray, Truck } from "./parts/Mail.tsx";
 import { money, signed } from "./parts/money.ts";
-import { Rates } from "./parts/Rates.tsx";
 
 /** The ledger's left edge and bottom, the counter's bottom, and where the parts below it begin and end. */
 const WIDE = { ledger: 492, page: 238, floor: 278, lower: 336, board: 196, belt: 330, relay: 650 };
@@ -58,7 +57,13 @@ function Publishing({ facts, pipeline, width, height, messages, deciding }: Prop
       {!isUnseen && (
         <>
           <At x={6} y={lower}>
-            <Board pipeline={pipeline} sum={sumOf(facts)} width={board - 6} height={tall} />
+            <Board
+              pipeline={pipeline}
+              sum={sumOf(facts)}
+              width={board - 6}
+              height={tall}
+              noteShift={isWide && !facts.isLab ? 110 : undefined}
+            />
           </At>
           <Link
             a={queue}
@@ -82,18 +87,20 @@ function Publishing({ facts, pipeline, width, height, messages, deciding }: Prop
           </At>
           {facts.lostAcks > 0 && !isUnseen && (
             <Chip
-              x={relay - (isWide ? 124 : 48)}
+              x={relay - (isWide ? 164 : 48)}
               y={(floor + lower) / 2}
               anchor="end"
-              text={`ack lost${facts.lostAcks > 1 ? ` ×${facts.lostAcks}` : ""}`}
+              text={facts.lostAcks > 1 ? `${facts.lostAcks} acks lost` : "first ack lost"}
               hue="bad"
               size={13}
             />
           )}
-          {isWide && (
-            <Text x={relay - 70} y={(floor + lower) / 2} text="Relay" anchor="end" size={16} />
-          )}
         </>
+      )}
+      {(!isDualWrite || outbox) && isWide && (
+        <At x={relay - 150} y={lower - 8}>
+          <Truck />
+        </At>
       )}
       {(!isDualWrite || outbox) && (
         <Link
@@ -145,12 +152,15 @@ function Publishing({ facts, pipeline, width, height, messages, deciding }: Prop
 function Strip({ facts, pipeline, width, height, messages }: Props) {
   const isWide = width > 500;
   const [ledger, page, belt, length, board] = isWide
-    ? [104, 112, 330, 130, 166]
+    ? [104, 112, 300, 220, 160]
     : [2, 100, 144, 88, 98];
   const [top, middle] = [height - 104, height - 52];
   const teller = facts.tellers[0]!;
   const isDown = useEnvironment().nodeOf(teller.handler)?.status === "crashed";
-  const link = { messages, hasLabel: isWide };
+  const [saved, published] = [
+    facts.lines.at(-1)?.version ?? 0,
+    pipeline.letters.at(-1)?.version ?? 0,
+  ];
   return (
     <>
       {isWide ? (
@@ -182,7 +192,8 @@ function Strip({ facts, pipeline, width, height, messages }: Props) {
             b={pipeline.queue}
             from={[ledger + page + 20, top - 7]}
             to={[belt - 2, middle]}
-            {...link}
+            messages={messages}
+            hasLabel={isWide}
           />
         </>
       )}
@@ -190,15 +201,31 @@ function Strip({ facts, pipeline, width, height, messages }: Props) {
         <Belt pipeline={pipeline} width={length} height={98} isUnseen={false} />
       </At>
       <At x={width - board - 4} y={top}>
-        <Board pipeline={pipeline} sum={sumOf(facts)} width={board} height={98} />
+        <Board
+          pipeline={pipeline}
+          sum={sumOf(facts)}
+          width={board}
+          height={98}
+          noteShift={isWide ? -12 : undefined}
+        />
       </At>
       <Link
         a={pipeline.queue}
         b={pipeline.view}
         from={[belt + length + 2, middle]}
         to={[width - board - 6, middle]}
-        {...link}
+        messages={messages}
+        hasLabel={false}
       />
+      {isWide && isDown && pipeline.isDualWrite && saved > published && (
+        <Chip
+          x={belt + length / 2}
+          y={top - 22}
+          text={`v${saved} was never sent`}
+          hue="bad"
+          size={15}
+        />
+      )}
     </>
   );
 }
@@ -216,7 +243,7 @@ function Restarts({ facts: { crashed, store, tellers, pipeline }, width }: Pictu
       x: handler,
       y: 0.58 * floor - (isWide ? 82 : 52),
     },
-    { id: pipeline?.view, x: board - (isWide ? 40 : 16), y: lower - 11 },
+    { id: pipeline?.view, x: board + (isWide ? 44 : -16), y: lower + (isWide ? 12 : -11) },
   ];
   return places.map(
     ({ id, ...place }) =>
@@ -277,6 +304,13 @@ function Picture(all: PictureProps<Branch>) {
         <At key={teller.client} y={row * i}>
           <Counter
             {...{ teller, store, messages }}
+            complaint={
+              facts.dispute &&
+              (sumOf(facts) === facts.dispute.balance
+                ? "That’s right!"
+                : `I got only ${facts.dispute.cash}!`)
+            }
+            isSettled={sumOf(facts) === facts.dispute?.balance}
             right={layout.ledger}
             height={row}
             isRace={tellers.length > 1}
@@ -285,12 +319,19 @@ function Picture(all: PictureProps<Branch>) {
           />
         </At>
       ))}
-      {pipeline && deciding === null && facts.speed === null && <Restarts {...props} />}
-      {facts.speed !== null && (
-        <At x={width > 500 ? 290 : 138} y={(floor + layout.lower) / 2 + 1}>
-          <Rates speed={facts.speed} isWide={width > 500} />
-        </At>
-      )}
+      {pipeline && deciding === null && <Restarts {...props} />}
+      {facts.showsSides &&
+        ["Command side", "Read side"].map((text, i) => (
+          <Chip
+            key={text}
+            x={width > 500 ? 390 : 186}
+            y={floor + 2 + (2 * i - 1) * (width > 500 ? 20 : 13)}
+            text={`${text} ${i ? "↓" : "↑"}`}
+            hue={i ? "brown" : "blue"}
+            look="solid"
+            size={width > 500 ? 17 : 13}
+          />
+        ))}
       {event && (
         <Decision
           event={event}

@@ -116,6 +116,9 @@ interface CounterProps {
   /** The left edge of the ledger, and the height of this row. */
   readonly right: number;
   readonly height: number;
+  /** What the client says about a disputed withdrawal, and whether the balance is right again. */
+  readonly complaint: string | null;
+  readonly isSettled: boolean;
   readonly isRace: boolean;
   readonly isLab: boolean;
   readonly isUnseen: boolean;
@@ -156,6 +159,8 @@ export function Counter({
   store,
   right,
   height,
+  complaint,
+  isSettled,
   isRace,
   isLab,
   isUnseen,
@@ -172,7 +177,10 @@ export function Counter({
   const wire = isRace && check ? middle - 14 : middle;
   // In a race, a second line in the bubble would cover the other client.
   const latest = useEnvironment().nodeOf(client)?.outcomes?.latest;
-  const brief = isRace && latest?.note !== undefined ? latest.text : null;
+  const words = complaint ?? (isRace && latest?.note !== undefined ? latest.text : null);
+  const isPaid =
+    !isUnseen && !complaint && phase === "idle" && latest?.text.startsWith("Withdrew") === true;
+  const mood = isSettled || isPaid ? "happy" : complaint ? "worried" : undefined;
   const bubble = {
     x: at.client,
     y: y - size / 2 - 1,
@@ -194,10 +202,25 @@ export function Counter({
           x={at.client}
           y={y}
           size={size}
-          mood={isUnseen || isWaiting ? "neutral" : undefined}
+          mood={isUnseen || isWaiting ? "neutral" : mood}
         />
         <Chip x={at.client} y={y + size / 2 - 2} text={client} hue="ink" look="solid" size={13} />
       </Clickable>
+      {isPaid && isWide && (
+        <At x={at.client + 0.42 * size + 18} y={y + 0.34 * size} scale={Math.max(0.7, size / 100)}>
+          {[-24, -10, 4].map((angle) => (
+            <g
+              key={angle}
+              transform={`rotate(${angle} -18 4)`}
+              strokeWidth={1.5}
+              style={{ fill: tint("good", 0.3), stroke: color("good") }}
+            >
+              <rect x={-18} y={-6} width={38} height={19} rx={2} />
+              <circle cx={1} cy={3.5} r={5} />
+            </g>
+          ))}
+        </At>
+      )}
       <At x={at.handler} y={middle}>
         <Calculator
           teller={teller}
@@ -221,7 +244,11 @@ export function Counter({
         from={[at.handler + at.width / 2 + 2, wire]}
         to={[right - 3, wire]}
         messages={messages.map(withClearLoss)}
-        hasLabel={!isLab || (isWide && hasRoomForLabel(messages, handler, store))}
+        hasLabel={
+          isLab
+            ? isWide && hasRoomForLabel(messages, handler, store)
+            : !(check && height < 100 && isWide)
+        }
       />
       {isRace && check && (
         <Chip
@@ -234,8 +261,8 @@ export function Counter({
         />
       )}
       {!isUnseen &&
-        (brief ? (
-          <Bubble {...bubble} text={brief} hue="bad" />
+        (words ? (
+          <Bubble {...bubble} text={words} hue={isSettled ? "good" : "bad"} />
         ) : (
           <Speech {...bubble} id={client} />
         ))}

@@ -25,7 +25,7 @@ interface Props extends Area {
 const RULES = 6;
 
 /** Draws the log from its top left corner, with one event on each line and a pen at the next free one. */
-export function Ledger({ facts: { store, lines }, width, height }: Props) {
+export function Ledger({ facts: { store, lines, dispute }, width, height }: Props) {
   const { nodeOf, you, isForChild } = useEnvironment();
   const status = nodeOf(store)?.status ?? "up";
   const isWide = width > 180;
@@ -75,6 +75,11 @@ export function Ledger({ facts: { store, lines }, width, height }: Props) {
       ))}
       {lines.map(({ version, amount, balance }, i) => {
         const hue = balance < 0 && amount < 0 ? "bad" : hueOfAmount(amount);
+        const correction = dispute && version > dispute.version ? "correction" : null;
+        const note =
+          version === dispute?.version
+            ? "ATM jammed"
+            : (correction ?? (hue === "bad" ? "overdrawn" : null));
         return (
           <At key={version} y={head + pitch * (i + 0.5)}>
             <rect
@@ -89,7 +94,7 @@ export function Ledger({ facts: { store, lines }, width, height }: Props) {
             {isWide && (
               <Text
                 x={spine + (version > 99 ? 52 : 42)}
-                text={hue === "bad" ? "overdrawn" : verbs[amount < 0 ? 1 : 0]!}
+                text={note ?? verbs[amount < 0 ? 1 : 0]!}
                 anchor="start"
                 weight={500}
               />

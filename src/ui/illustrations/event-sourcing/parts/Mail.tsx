@@ -66,6 +66,23 @@ export function Tray({ events, count, width, height }: TrayProps) {
   );
 }
 
+/** Draws the relay as a mail truck, from its bottom left corner. */
+export function Truck() {
+  return (
+    <g strokeWidth={2} style={{ stroke: EDGE }}>
+      <path d="M76 -32 h14 l10 13 v12 H76 Z" style={{ fill: tint("blue", 0.5) }} />
+      <path d="M81 -27 h7 l6 8 H81 Z" strokeWidth={1} style={{ fill: SURFACE }} />
+      <rect y={-40} width={76} height={33} rx={4} style={{ fill: SCENERY.sun }} />
+      {[16, 84].map((x) => (
+        <circle key={x} cx={x} cy={-5} r={6} strokeWidth={4} style={{ fill: SCENERY.metal }} />
+      ))}
+      <g style={{ stroke: "none" }}>
+        <Text x={38} y={-25} text="Relay" />
+      </g>
+    </g>
+  );
+}
+
 function Slip({
   letter: { version, amount, state },
   width,
@@ -192,13 +209,17 @@ export function Belt({
   );
 }
 
-/** Draws the projection as a board with one number on it. `sum` is what the log adds up to. */
+/**
+ * Draws the projection as a board with one number on it. `sum` is what the log adds up to. The projection
+ * can't know that, so with a `noteShift`, it goes in a note above the board.
+ */
 export function Board({
   pipeline: { view, balance, version, verdict },
   sum,
+  noteShift,
   width,
   height,
-}: PipelineProps & { readonly sum: number }) {
+}: PipelineProps & { readonly sum: number; readonly noteShift?: number | undefined }) {
   const { nodeOf, isForChild } = useEnvironment();
   const isDown = nodeOf(view)?.status === "crashed";
   const isWide = width > 150;
@@ -206,6 +227,7 @@ export function Board({
   // A projection that is behind or wrong can have the right balance by chance.
   const truth =
     verdict === "right" || balance === sum ? `up to v${version}` : `log says ${money(sum)}`;
+  const summary = isWide && verdict !== "right" ? `${verdict}: ${truth}` : truth;
   return (
     <Clickable
       subject={{ type: "node", id: view }}
@@ -241,10 +263,13 @@ export function Board({
       <Chip
         x={width / 2}
         y={height - 17}
-        text={isWide && verdict !== "right" ? `${verdict}: ${truth}` : truth}
-        hue={hue}
+        text={noteShift === undefined ? summary : `up to v${version}`}
+        hue={noteShift === undefined ? hue : "gray"}
         size={13}
       />
+      {noteShift !== undefined && verdict !== "right" && balance !== sum && (
+        <Chip x={width / 2 + noteShift} y={-17} text={summary} hue={hue} look="open" />
+      )}
       {isForChild && isWide && (
         <Head look={7} x={30} y={height / 2 - 3} size={40} mood={isDown ? "asleep" : "happy"} />
       )}

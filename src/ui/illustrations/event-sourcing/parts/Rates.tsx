@@ -5,13 +5,14 @@ const ARRIVALS = 1;
 
 /** Compares the events that arrive each second with those that the projection can apply, above and below y = 0. */
 export function Rates({ speed, isWide }: { readonly speed: number; readonly isWide: boolean }) {
-  const [unit, tall, size] = isWide ? [84, 20, 15] : [42, 17, 13];
+  const [unit, tall, size] = isWide ? [140, 38, 18] : [72, 26, 13];
   const rows = [
     { text: "Arriving", rate: ARRIVALS, y: -tall / 2 - 2 },
     { text: "Speed", rate: speed, y: tall / 2 + 2 },
   ];
   return (
     <>
+      <rect y={2} width={3 * unit} height={tall} rx={4} style={{ fill: tint("gray", 0.2) }} />
       {rows.map(({ text, rate, y }) => (
         <At key={text} y={y}>
           <Text
@@ -35,7 +36,7 @@ export function Rates({ speed, isWide }: { readonly speed: number; readonly isWi
             style={{ fill: tint("orange", 0.5), stroke: color("orange") }}
           />
           {Array.from({ length: Math.floor(rate) }, (_, i) => (
-            <Envelope key={i} x={(i + 0.4) * unit} hue="orange" size={tall} />
+            <Envelope key={i} x={(i + 0.5) * unit} hue="orange" size={0.85 * tall} />
           ))}
         </At>
       ))}
@@ -47,7 +48,7 @@ export function Rates({ speed, isWide }: { readonly speed: number; readonly isWi
         hue={speed > ARRIVALS ? "good" : "bad"}
         size={size}
       />
-      <Handle setting="set speed" at={(rate) => [rate * unit, rows[1]!.y]} />
+      <Handle setting="set speed" at={(rate) => [rate * unit, rows[1]!.y]} isBare />
     </>
   );
 }

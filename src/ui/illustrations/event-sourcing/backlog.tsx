@@ -1,0 +1,121 @@
+/** The backlog over time as piles of envelopes, above the two rates that decide how fast it shrinks. */
+import type { Backlog } from "../../../protocols/event-sourcing/backlog.ts";
+import {
+  At,
+  Chip,
+  color,
+  EDGE,
+  SCENERY,
+  Text,
+  tint,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+import { Rates } from "./parts/Rates.tsx";
+
+/** The most envelopes in a pile, and the shortest time axis, in seconds. */
+const [ROWS, MIN_SPAN] = [14, 36];
+
+function Picture({ facts, width, height, time }: PictureProps<Backlog>) {
+  const { points, crashed, restarted, took, speed } = facts;
+  const isWide = width > 500;
+  const [columns, size, margin] = isWide ? [36, 16, 30] : [24, 13, 18];
+  const [top, floor] = [0.1 * height + 8, 0.6 * height];
+  const now = time / 1e6;
+  const span = Math.max(MIN_SPAN, Math.round(now));
+  const xOf = (seconds: number) => margin + ((width - 2 * margin) * seconds) / span;
+  const unit = Math.max(1, Math.ceil(Math.max(...points.map(([, count]) => count)) / ROWS));
+  const [pitch, row] = [(width - 2 * margin) / columns, (floor - top) / ROWS];
+  const [wide, tall] = [pitch - 2, row - 2];
+  const envelopes = Array.from({ length: columns }, (_, column) => {
+    const moment = (span * (column + 0.5)) / columns;
+    const count = moment > now ? 0 : (points.findLast(([at]) => at <= moment)?.[1] ?? 0);
+    return Array.from(
+      { length: Math.round(count / unit) },
+      (_none, i) =>
+        `M${margin + pitch * column + 1} ${floor - row * (i + 1)} v${tall} h${wide} v${-tall} h${-wide} l${wide / 2} ${0.6 * tall} l${wide / 2} ${-0.6 * tall}`,
+    ).join(" ");
+  }).join(" ");
+  const tick = span > 100 ? 120 : 6;
+  const periods = [
+    { from: crashed, to: restarted ?? now, hue: "bad" },
+    { from: restarted, to: took === null ? now : (restarted ?? 0) + took, hue: "good" },
+  ] as const;
+  return (
+    <>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      <rect width={width} height={floor + 48} rx={12} style={{ fill: SCENERY.sky }} />
+      {periods.map(
+        ({ from, to, hue }) =>
+          from !== null && (
+            <rect
+              key={hue}
+              x={xOf(from)}
+              y={top - 6}
+              width={Math.max(0, xOf(to) - xOf(from))}
+              height={floor - top + 6}
+              style={{ fill: tint(hue, 0.14) }}
+            />
+          ),
+      )}
+      <path
+        d={envelopes}
+        strokeWidth={1.2}
+        style={{ fill: tint("orange", 0.35), stroke: color("orange") }}
+      />
+      <path d={`M${margin} ${floor} H${width - margin}`} strokeWidth={3} style={{ stroke: EDGE }} />
+      {Array.from({ length: Math.floor(span / tick) + 1 }, (_, i) => (
+        <Text
+          key={i}
+          x={xOf(i * tick) - (isWide || i < 6 ? 0 : 6)}
+          y={floor + 14}
+          text={span > 100 ? `${2 * i} min` : `${i * tick} s`}
+          size={isWide ? 15 : 13}
+          weight={500}
+        />
+      ))}
+      <Text
+        x={width / 2}
+        y={floor + 35}
+        text={`Each envelope is ${unit === 1 ? "one event" : `${unit} events`}.`}
+        size={isWide ? 15 : 13}
+        hue="gray"
+        weight={500}
+      />
+      {crashed !== null && (
+        <Chip
+          x={margin}
+          y={top / 2}
+          anchor="start"
+          text={`Down for ${Math.round((restarted ?? now) - crashed)} s`}
+          hue="bad"
+          size={size}
+        />
+      )}
+      {restarted !== null && (
+        <Chip
+          x={width - margin}
+          y={top / 2}
+          anchor="end"
+          text={took === null ? "Still behind" : `Caught up in ${Math.round(took)} s`}
+          hue={took === null ? "warning" : "good"}
+          look="solid"
+          size={size}
+        />
+      )}
+      <At x={isWide ? 240 : 128} y={(floor + 48 + height) / 2}>
+        <Rates speed={speed} isWide={isWide} />
+      </At>
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: ({ facts: { points, speed } }) =>
+    `The backlog peaked at ${Math.max(...points.map(([, count]) => count))} events. The projection applies ${speed} per second.`,
+  Picture,
+} satisfies Drawing<Backlog>;
