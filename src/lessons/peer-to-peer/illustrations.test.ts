@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import type { Illustration } from "#sdk";
 import type { Crowd, Room } from "../../protocols/peer-to-peer/pictures.ts";
-import type { Flood, Lookup } from "../../protocols/peer-to-peer/searches.ts";
+import type { Lookup, Searches } from "../../protocols/peer-to-peer/searches.ts";
 import { figureOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
@@ -15,20 +15,23 @@ test("the server uploads 10 of the swarm's 32 chunks", () => {
 });
 
 test("Carol's third offer pays Alice back, and her fourth is optimistic", () => {
-  expect(factsAt<Room>("7-partners", 5.8, "favors").ledger).toMatchObject({
+  expect(factsAt<Room>("6-partners", 4.6, "favors").ledger).toMatchObject({
+    count: 3,
+    offer: { to: "p1", why: "gave most" },
+  });
+  expect(factsAt<Room>("6-partners", 5.8, "favors").ledger).toMatchObject({
     count: 4,
-    offers: [{ to: "p4" }, { to: "p2" }, { to: "p1", why: "gave most" }, { why: "optimistic" }],
+    offer: { to: "p2", why: "optimistic" },
   });
 });
 
 test("free riders add no uplink", () => {
-  const { members } = factsAt<Crowd>("8-free-riders", 1, "crowd");
+  const { members } = factsAt<Crowd>("7-free-riders", 1, "crowd");
   expect(members.filter(({ canUpload }) => canUpload)).toHaveLength(23);
 });
 
-test("a flood's three hops reach 97 peers and miss 2", () => {
-  const { hops, missed } = factsAt<Flood>("5-hundred", 0, "flood");
-  expect([...hops.map(({ length }) => length), missed]).toEqual([12, 47, 38, 2]);
+test("a flood's three hops reach 97 of 100 peers", () => {
+  expect(factsAt<Searches>("5-hundred", 0, "searches").flooded).toBe(97);
 });
 
 test("the example lookup takes the route in the Chord paper", () => {

@@ -31,8 +31,8 @@ test.each([
 });
 
 test.each([
-  { run: "8-no-tit-for-tat.txt", shares: [80, 83] },
-  { run: "8-free-riders.txt", shares: [92, 45] },
+  { run: "7-no-tit-for-tat.txt", shares: [80, 83] },
+  { run: "7-free-riders.txt", shares: [92, 45] },
 ])("the captions say what peers and free riders have in $run", ({ run, shares }) => {
   const { series } = metricOf(play(scenario, run, 45)).plots.find(({ id }) => id === "progress")!;
   expect(series.map(({ points }) => Math.round(points.at(-1)![1]))).toEqual(shares);

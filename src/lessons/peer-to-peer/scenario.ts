@@ -4,7 +4,7 @@ import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/peer-to-peer/text.ts";
 import { presetTexts } from "./text.ts";
 import { lab } from "./lab.ts";
-import { flood, lookups, searches } from "../../protocols/peer-to-peer/searches.ts";
+import { flood, lookups, searches, tracker } from "../../protocols/peer-to-peer/searches.ts";
 import { chunkTable, progress, uploads } from "../../protocols/peer-to-peer/metrics.ts";
 import { eachChunkOnce, reciprocation } from "../../protocols/peer-to-peer/invariants.ts";
 import { crowd, rooms } from "../../protocols/peer-to-peer/pictures.ts";
@@ -49,7 +49,7 @@ export const scenario = lesson({
   rules,
   faults: { ...DEFAULT_FAULTS, stall: true },
   monitors: [eachChunkOnce, reciprocation],
-  metrics: [chunkTable, progress, uploads, ...rooms, flood, crowd, searches, ...lookups],
+  metrics: [chunkTable, progress, uploads, ...rooms, tracker, flood, crowd, searches, ...lookups],
   dashboard: ["time"],
   presets: definePresets(presetTexts, {
     leaves: () => ["crash server"],

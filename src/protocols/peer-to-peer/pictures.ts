@@ -50,8 +50,8 @@ export interface Upload {
 export interface Ledger {
   readonly owner: NodeId;
   readonly givers: readonly NodeId[];
-  readonly offers: readonly Choice[];
-  /** The number of offers so far, of which `offers` has the last few. */
+  /** The latest offer, and the number of offers so far. */
+  readonly offer: Choice | null;
   readonly count: number;
 }
 
@@ -68,11 +68,8 @@ export interface Room {
 
 interface Tally {
   readonly sent: Readonly<Record<NodeId, number>>;
-  readonly offers: readonly Choice[];
+  readonly offer: Choice | null;
 }
-
-/** The number of offers from one optimistic unchoke to the next. */
-const CYCLE = 4;
 
 function uploadsIn({ nodes, packets }: World): Upload[] {
   const sending = nodes.flatMap((node) => {
@@ -112,7 +109,7 @@ function roomMetric(
   return defineMetric<Tally>({
     id,
     current: true,
-    start: () => ({ sent: {}, offers: [] }),
+    start: () => ({ sent: {}, offer: null }),
     on: {
       log: {
         stored: (tally, { from }, _, { nodes }) =>
@@ -120,11 +117,11 @@ function roomMetric(
             ? tally
             : { ...tally, sent: { ...tally.sent, [from]: (tally.sent[from] ?? 0) + 1 } },
         unchoked: (tally, choice, { node }) =>
-          node === owner ? { ...tally, offers: [...tally.offers, choice].slice(-CYCLE) } : tally,
+          node === owner ? { ...tally, offer: choice } : tally,
       },
     },
     read: () => [],
-    figure({ sent, offers }, world): Illustration<Room> | null {
+    figure({ sent, offer }, world): Illustration<Room> | null {
       const size = chunksOf(world);
       if (world.nodes.length > MAX_DESKS || size > MAX_CHUNKS) return null;
       const desks = world.nodes.map((node) => ({
@@ -140,7 +137,7 @@ function roomMetric(
       const node = world.nodes.find(({ spec }) => spec.id === owner);
       const peer = node && contextOf<SwarmNode>(node);
       const ledger =
-        owner && peer ? { owner, givers: peer.givers, offers, count: peer.unchokes } : null;
+        owner && peer ? { owner, givers: peer.givers, offer, count: peer.unchokes } : null;
       return {
         type: "illustration",
         name: "peer-to-peer/room",

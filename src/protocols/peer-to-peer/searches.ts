@@ -6,48 +6,52 @@ const TTL = 3;
 /** The largest swarm that the pictures have room for. */
 const MAX_PEERS = 100;
 
+/** An example overlay, in which every peer has the same number of neighbors and no query arrives twice. */
 export interface Flood {
-  /** For each hop, the peers that it reaches first. Each is the index of its asker in the hop before. */
-  readonly hops: readonly (readonly number[])[];
-  /** The number of peers beyond the TTL. */
-  readonly missed: number;
+  /** The number of peers at each distance from the asker. The last ones are beyond the TTL. */
+  readonly rings: readonly number[];
+  /** Which peer of the last hop has the file. */
+  readonly holder: number;
 }
 
-const floods = new WeakMap<NodeSpec, Flood>();
+export const flood = figureMetric("flood", (): Illustration<Flood> => ({
+  type: "illustration",
+  name: "peer-to-peer/flood",
+  title: `An example: three neighbors each, and a limit of ${TTL} hops`,
+  facts: { rings: Array.from({ length: TTL + 1 }, (_, hop) => 3 << hop), holder: 2 },
+}));
 
-/** Floods a query from the last peer over the swarm's overlay, which never changes. */
-function floodIn(world: World): Flood {
+export interface Tracker {
+  /** The players that have the file in this example. */
+  readonly holders: readonly string[];
+}
+
+const HOLDERS = ["Bob", "Carol"];
+
+export const tracker = figureMetric("tracker", (): Illustration<Tracker> => ({
+  type: "illustration",
+  name: "peer-to-peer/tracker",
+  title: "An example: the same question on two days",
+  facts: { holders: HOLDERS },
+}));
+
+const floods = new WeakMap<NodeSpec, number>();
+
+/** Counts the peers that a query from the last peer reaches over the swarm's overlay, which never changes. */
+function floodedIn(world: World): number {
   const start = world.nodes.at(-1)!.spec;
   const known = floods.get(start);
-  if (known) return known;
+  if (known !== undefined) return known;
   const reached = new Set([start.id]);
-  let askers = [start.id];
-  const hops = Array.from({ length: TTL }, () => {
-    const asked = askers.flatMap((from, asker) =>
-      (world.node(from).spec.config as NodeConfig).neighbors.flatMap((to) => {
-        if (reached.has(to)) return [];
-        reached.add(to);
-        return [{ to, asker }];
-      }),
+  for (let hop = 0; hop < TTL; hop++) {
+    const asked = [...reached].flatMap(
+      (id) => (world.node(id).spec.config as NodeConfig).neighbors,
     );
-    askers = asked.map(({ to }) => to);
-    return asked.map(({ asker }) => asker);
-  });
-  const flood = { hops, missed: world.nodes.length - 1 - reached.size };
-  floods.set(start, flood);
-  return flood;
+    for (const id of asked) reached.add(id);
+  }
+  floods.set(start, reached.size - 1);
+  return reached.size - 1;
 }
-
-export const flood = figureMetric("flood", (world): Illustration<Flood> | null =>
-  world.nodes.length > MAX_PEERS + 1
-    ? null
-    : {
-        type: "illustration",
-        name: "peer-to-peer/flood",
-        title: "What if one player floods a query?",
-        facts: floodIn(world),
-      },
-);
 
 export interface Searches {
   readonly peers: number;
@@ -59,7 +63,7 @@ export interface Searches {
 export const searches = figureMetric("searches", (world): Illustration<Searches> | null => {
   const peers = world.nodes.length - 1;
   if (peers > MAX_PEERS) return null;
-  const flooded = floodIn(world).hops.flat().length;
+  const flooded = floodedIn(world);
   return {
     type: "illustration",
     name: "peer-to-peer/searches",
@@ -68,7 +72,7 @@ export const searches = figureMetric("searches", (world): Illustration<Searches>
   };
 });
 
-export interface Lookup {
+export interface Lookup extends Tracker {
   readonly size: number;
   readonly peers: readonly number[];
   readonly key: number;
@@ -95,7 +99,7 @@ function chordExample(hops: number, tableOf: number | null): Lookup {
   };
   const table = tableOf === null ? null : { peer: tableOf, fingers: fingersOf(tableOf) };
   const route = routeFrom(start).slice(0, hops + 1);
-  return { size, peers, key, owner: ownerOf(key), table, route };
+  return { size, peers, key, owner: ownerOf(key), table, route, holders: HOLDERS };
 }
 
 const lookupMetric = (id: string, facts: Lookup) =>

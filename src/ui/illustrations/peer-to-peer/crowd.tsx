@@ -2,7 +2,6 @@
 import type { Crowd } from "../../../protocols/peer-to-peer/pictures.ts";
 import {
   At,
-  Chip,
   color,
   EDGE,
   FAINT,
@@ -40,7 +39,8 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
   const left = isWide ? 100 : 56;
   // While the learner can add peers, the row keeps a place for each one, and room for the handle.
   const places = dialFor("set peers")?.stops.at(-1);
-  const pitch = places ? (width - left - 30) / places : (width - left - 10) / members.length;
+  const right = width - (isWide ? 44 : 24);
+  const pitch = places ? (right - left - 24) / places : (right - left - 4) / members.length;
   const riders = members.filter(({ isRider }) => isRider).length;
   const fence = left + (members.length - riders) * pitch;
   const head = Math.max(14, Math.min(isTall ? 40 : 24, 1.15 * pitch));
@@ -53,6 +53,10 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
   const rack = Math.min(left - 12, floor - goal - 16);
   /** The server's pipe is the lowest, and each peer's lies on top of the ones before it. */
   const bed = pipe + unit * members.length;
+  /** The riser takes all the uplinks back up to the players. It's as wide as they are together, if that fits. */
+  const bore = Math.min(isWide ? 22 : 11, unit * (serverRate + helpers));
+  const [riser, spout] = [width - 6 - bore / 2, (goal + floor) / 2];
+  const flow = color(helpers > 0 ? "blue" : "orange");
   const formula = helpers === 0 ? "S" : `S + ${helpers < members.length ? "sharers" : "N"} × u`;
   const sum =
     helpers > 0 ? `${serverRate} + ${helpers} × 1 = ${serverRate + helpers}` : `${serverRate}`;
@@ -64,7 +68,7 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
         style={{ fill: SCENERY.sand }}
       />
       <path
-        d={`M${left} ${goal} H${width - 8}`}
+        d={`M${left} ${goal} H${right}`}
         strokeWidth={2}
         strokeDasharray="6 5"
         style={{ stroke: color("good") }}
@@ -78,7 +82,7 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
       />
       <Text x={width / 2} y={isTall ? 18 : 11} text={averagesOf(facts)} size={size} />
       <path
-        d={`M${left / 2} ${floor} V${bed + (unit * serverRate) / 2} H${width}`}
+        d={`M${left / 2} ${floor} V${bed + (unit * serverRate) / 2} H${riser}`}
         strokeWidth={unit * serverRate}
         strokeLinecap="butt"
         style={{ fill: "none", stroke: color("orange") }}
@@ -120,7 +124,7 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
         return (
           <g key={i}>
             <path
-              d={`M${x} ${floor} ${canUpload ? `V${bed - (i + 0.5) * unit} H${width}` : "v8"}`}
+              d={`M${x} ${floor} ${canUpload ? `V${bed - (i + 0.5) * unit} H${riser}` : "v8"}`}
               strokeWidth={canUpload ? 0.85 * unit : 3}
               strokeLinecap="butt"
               style={{ fill: "none", stroke: canUpload ? color("blue") : FAINT }}
@@ -143,16 +147,16 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
           </g>
         );
       })}
-      {isTall && (
-        <Chip
-          x={width - 6}
-          y={bed + (unit * serverRate) / 2}
-          anchor="end"
-          text="to everyone ↑"
-          hue="orange"
-          size={13}
-        />
-      )}
+      <path
+        d={`M${riser} ${bed + unit * serverRate} V${spout} H${right + 10}`}
+        strokeWidth={bore}
+        strokeLinecap="butt"
+        style={{ fill: "none", stroke: flow }}
+      />
+      <path
+        d={`M${right - 2} ${spout} l13 ${-bore / 2 - 6} v${bore + 12} Z`}
+        style={{ fill: flow }}
+      />
       <path d={`M0 ${floor} H${width}`} strokeWidth={2} style={{ stroke: EDGE }} />
       <Text
         x={width / 2}

@@ -1,34 +1,45 @@
-/** A flooded query as ripples: one ring of peers per hop, and the ones beyond the TTL outside. */
+/** A flooded query as ripples: one ring of peers per hop, the reply's way back, and the peers beyond the TTL. */
 import type { Flood } from "../../../protocols/peer-to-peer/searches.ts";
 import {
+  Arrow,
+  At,
+  Bubble,
   Chip,
-  color,
+  Emblem,
+  FAINT,
   Head,
   SCENERY,
-  Text,
   tint,
   type Drawing,
   type PictureProps,
   type Point,
 } from "../kit/index.ts";
 
-const HUES = ["orange", "blue", "green"] as const;
-/** Each hop's distance from the center, as a fraction of the last one's. */
-const RADII = [0.36, 0.72, 1];
+/** Each ring's distance from the center, as a fraction of the last one's. */
+const RADII = [0.33, 0.55, 0.78, 1];
 
-function Picture({ facts: { hops, missed }, width, height }: PictureProps<Flood>) {
+function Picture({ facts: { rings, holder }, width, height }: PictureProps<Flood>) {
   const isWide = width > 500;
-  const [cx, cy] = [width / 2, (height - 34) / 2];
-  const head = isWide ? 25 : 15;
-  const [rx, ry] = [cx - (isWide ? 60 : 24), cy - head];
+  const [cx, cy] = [width / 2, (height - 36) / 2];
+  const head = isWide ? 32 : 20;
+  const [rx, ry] = [cx - head, cy - 0.6 * head];
+  const ttl = rings.length - 1;
   const placeOf = (hop: number, index: number): Point => {
     if (hop < 0) return [cx, cy];
-    const angle = (2 * Math.PI * (index + 0.5)) / hops[hop]!.length;
+    const angle = (2 * Math.PI * (index + 0.5)) / rings[hop]!;
     return [cx + RADII[hop]! * rx * Math.sin(angle), cy - RADII[hop]! * ry * Math.cos(angle)];
   };
-  /** Returns whether a peer got the query by way of the first neighbor. More lines than those would be a tangle. */
-  const isTraced = (hop: number, index: number): boolean =>
-    hop === 0 ? index === 0 : isTraced(hop - 1, hops[hop]![index]!);
+  const peers = rings.flatMap((count, hop) =>
+    Array.from({ length: count }, (_, i) => ({
+      key: `${hop} ${i}`,
+      look: i + 3 * hop + 1,
+      at: placeOf(hop, i),
+      asker: placeOf(hop - 1, Math.floor(i / 2)),
+      isAsked: hop < ttl,
+      isOnWayBack: hop < ttl && i === Math.floor(holder / 2 ** (ttl - 1 - hop)),
+    })),
+  );
+  const [x, y] = placeOf(ttl - 1, holder);
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
@@ -37,50 +48,55 @@ function Picture({ facts: { hops, missed }, width, height }: PictureProps<Flood>
           key={hop}
           cx={cx}
           cy={cy}
-          rx={RADII[hop]! * rx + 0.7 * head}
-          ry={RADII[hop]! * ry + 0.7 * head}
-          style={{ fill: tint(HUES[hop]!, 0.22) }}
+          rx={RADII[hop]! * rx + 0.6 * head}
+          ry={RADII[hop]! * ry + 0.6 * head}
+          style={{ fill: tint("blue", 0.24 - 0.07 * hop) }}
         />
       ))}
-      {hops.flatMap((askers, hop) =>
-        askers.map(
-          (asker, i) =>
-            (hop === 0 || isTraced(hop, i)) && (
-              <polyline
-                key={`${hop} ${i}`}
-                points={[placeOf(hop - 1, asker), placeOf(hop, i)].join(" ")}
-                strokeWidth={3 - hop * 0.9}
-                style={{ stroke: color(HUES[hop]!) }}
+      {peers.map(({ key, at, asker, isAsked, isOnWayBack }) =>
+        isAsked ? (
+          <g key={key}>
+            <Arrow from={asker} to={at} gap={0.55 * head} hue="blue" width={isWide ? 2.5 : 1.5} />
+            {isOnWayBack && (
+              <Arrow
+                from={at}
+                to={asker}
+                bend={0.6 * head}
+                gap={0.6 * head}
+                hue="good"
+                width={isWide ? 4 : 2.5}
               />
-            ),
+            )}
+          </g>
+        ) : (
+          <polyline
+            key={key}
+            points={[asker, at].join(" ")}
+            strokeDasharray="3 4"
+            style={{ stroke: FAINT }}
+          />
         ),
       )}
-      {hops.flatMap((askers, hop) =>
-        askers.map((_, i) => {
-          const [x, y] = placeOf(hop, i);
-          return <Head key={`${hop} ${i}`} look={i + hop} x={x} y={y} size={head} />;
-        }),
-      )}
-      <Head x={cx} y={cy} size={2 * head} />
-      {Array.from({ length: Math.min(missed, 3) }, (_, i) => (
-        <Head
-          key={i}
-          look={i + 2}
-          mood="asleep"
-          x={(1 + 1.2 * i) * head}
-          y={head + 22}
-          size={head}
-        />
+      {peers.map(({ key, look, at, isAsked, isOnWayBack }) => (
+        <At key={key} x={at[0]} y={at[1]} opacity={isAsked ? 1 : 0.5}>
+          <Head
+            look={look}
+            size={isAsked ? head : 0.75 * head}
+            mood={isOnWayBack ? "happy" : isAsked ? "neutral" : "asleep"}
+          />
+        </At>
       ))}
-      <Text x={8} y={14} anchor="start" text={`${missed} missed`} size={isWide ? 16 : 13} />
-      {hops.map(({ length }, hop) => (
+      <Head id="Alice" x={cx} y={cy} size={1.25 * head} mood="happy" />
+      <Emblem name="video-game" x={x + 0.85 * head} y={y + 0.2 * head} size={head} />
+      <Bubble x={x} y={y - 0.6 * head} text="I have it!" hue="good" size={isWide ? 16 : 13} />
+      {rings.map((count, hop) => (
         <Chip
           key={hop}
-          x={cx + (hop - 1) * (isWide ? 160 : 116)}
-          y={height - 18}
-          text={`Hop ${hop + 1}: +${length}`}
-          hue={HUES[hop]}
-          size={isWide ? 17 : 14}
+          x={(width * (hop + 0.5)) / rings.length}
+          y={height - 20}
+          text={hop < ttl ? `Hop ${hop + 1}: ${count}` : `Missed: ${count}`}
+          hue={hop < ttl ? "blue" : "gray"}
+          size={isWide ? 17 : 13}
         />
       ))}
     </>
@@ -92,7 +108,7 @@ export default {
     [720, 450],
     [370, 330],
   ],
-  describe: ({ facts }) =>
-    `The hops reach ${facts.hops.map(({ length }) => length).join(", ")} new peers, and miss ${facts.missed}.`,
+  describe: ({ facts: { rings } }) =>
+    `The hops reach ${rings.slice(0, -1).join(", ")} new peers, and miss ${rings.at(-1)}. A peer in the last hop has the file.`,
   Picture,
 } satisfies Drawing<Flood>;

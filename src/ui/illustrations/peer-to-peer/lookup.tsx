@@ -7,6 +7,7 @@ import {
   color,
   Emblem,
   FAINT,
+  Head,
   SCENERY,
   SURFACE,
   Text,
@@ -17,9 +18,9 @@ import {
 } from "../kit/index.ts";
 
 function Picture({ facts, width, height }: PictureProps<Lookup>) {
-  const { size, peers, key, owner, table, route } = facts;
+  const { size, peers, key, owner, table, route, holders } = facts;
   const isWide = width > 500;
-  const [cx, cy, radius, disc] = isWide ? [290, 225, 196, 22] : [132, 180, 116, 14];
+  const [cx, cy, radius, disc] = isWide ? [284, 225, 170, 23] : [132, 180, 116, 14];
   const placeOf = (number: number, r = radius): Point => {
     const angle = (2 * Math.PI * number) / size;
     return [cx + r * Math.sin(angle), cy - r * Math.cos(angle)];
@@ -27,8 +28,9 @@ function Picture({ facts, width, height }: PictureProps<Lookup>) {
   const start = table?.peer ?? route[0]!;
   const fingers = table?.fingers ?? [];
   const next = route[route.indexOf(start) + 1];
+  const isDone = route.includes(owner);
   const before = peers[peers.indexOf(owner) - 1]!;
-  const [keyX, keyY] = placeOf(key, radius + (isWide ? 62 : 0));
+  const [keyX, keyY] = placeOf(key, radius + (isWide ? 96 : 0));
   const [dotX, dotY] = placeOf(key);
   const photo: Point = isWide ? [keyX, keyY] : [32, 40];
   const [column, row, font] = isWide ? [width - 104, 44, 17] : [width - 52, 34, 13];
@@ -42,7 +44,7 @@ function Picture({ facts, width, height }: PictureProps<Lookup>) {
         style={{ fill: "none", stroke: tint("good", 0.6) }}
       />
       {[...new Set(fingers.map(([, peer]) => peer))]
-        .filter((peer) => peer !== next)
+        .filter((peer) => peer !== next && !isDone)
         .map((peer) => (
           <Arrow
             key={peer}
@@ -60,7 +62,7 @@ function Picture({ facts, width, height }: PictureProps<Lookup>) {
           key={peer}
           from={placeOf(route[i]!)}
           to={placeOf(peer)}
-          bend={-0.24 * radius}
+          bend={i === 0 ? 0.08 * radius : -0.2 * radius}
           gap={disc + 2}
           hue="orange"
           width={isWide ? 4 : 3}
@@ -87,14 +89,46 @@ function Picture({ facts, width, height }: PictureProps<Lookup>) {
               strokeWidth={2.5}
               style={{ fill: tint(hue, 0.3), stroke: color(hue) }}
             />
-            <Text text={String(peer)} size={font} />
+            {isWide && (
+              <Head
+                look={peer === route[0] ? 0 : 3 + (peers.indexOf(peer) % 5)}
+                size={1.5 * disc}
+                mood={isDone && hue !== "gray" ? "happy" : "neutral"}
+              />
+            )}
+            <Text
+              x={isWide ? (38 * (x - cx)) / radius : 0}
+              y={isWide ? (36 * (y - cy)) / radius : 0}
+              text={String(peer)}
+              size={font}
+              hue={isWide ? hue : undefined}
+            />
           </At>
         );
       })}
+      {isDone && (
+        <Chip
+          x={cx + 0.14 * radius}
+          y={cy + 0.5 * radius}
+          text={`Peer ${owner} replies:\n“Ask ${holders.join(" or ")}.”`}
+          hue="good"
+          size={font}
+        />
+      )}
       {table ? (
         <Text x={column} y={cy - 3.6 * row} text={`Peer ${start}’s\nfinger table`} size={font} />
       ) : (
         <>
+          {isWide && (
+            <Chip
+              x={column}
+              y={cy}
+              text={`Peer ${owner}’s list\nfor file ${key}:\n\n${holders.join("\n")}`}
+              hue="good"
+              width={150}
+              size={font}
+            />
+          )}
           <Text x={cx} y={cy - row} text={`hash(“update”) = ${key}`} size={font + 2} />
           <Chip
             x={cx}

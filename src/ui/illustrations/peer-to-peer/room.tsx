@@ -38,16 +38,18 @@ interface TransfersProps {
   readonly time: number;
   /** The chunk that the learner can carry to a player. */
   readonly gift: Upload | undefined;
+  /** The middles of the links that can be clicked, which the chunks stay clear of. */
+  readonly targets: readonly Point[];
 }
 
 /** How far a chunk may slide along its arc to stay clear of another one, in order of preference. */
 const DODGES = [0, 0.15, -0.15, 0.3, -0.3, 0.45, -0.45, 0.6, -0.6];
 
 /** Draws each chunk about as far along its arc as its upload has come. An offer is a dashed arrow. */
-function Transfers({ uploads, ids, layout, time, gift }: TransfersProps) {
+function Transfers({ uploads, ids, layout, time, gift, targets }: TransfersProps) {
   const { nodeOf } = useEnvironment();
   const size = layout.isWide && !layout.isShort ? 34 : 22;
-  const taken: Point[] = [];
+  const taken = [...targets];
   const isFree = ([x, y]: Point) =>
     taken.every((it) => Math.max(Math.abs(it[0] - x), Math.abs(it[1] - y)) > size);
   const transfers = uploads.map((upload) => {
@@ -111,6 +113,17 @@ function Picture({ facts: room, width, height, time }: PictureProps<Room>) {
   );
   // On a phone, the buttons of all the lab's links would overlap, so it offers only those between adjacent desks.
   const maxSpan = kickoff === null && !isWide ? 1 : desks.length;
+  const links = desks.flatMap(({ id: a }, i) =>
+    desks.flatMap(({ id: b }, j) =>
+      i < j &&
+      (isCutEitherWay(a, b) ||
+        (j - i <= maxSpan &&
+          (!followed || [a, b].includes(followed)) &&
+          actionOn({ type: "link", from: a, to: b })))
+        ? [{ a, b, ...arcOf(layout, i, j) }]
+        : [],
+    ),
+  );
   const left = kickoff === null ? Infinity : Math.ceil((kickoff - time) / 1e6);
   return (
     <>
@@ -136,17 +149,9 @@ function Picture({ facts: room, width, height, time }: PictureProps<Room>) {
         strokeWidth={1.5}
         style={{ fill: SCENERY.wood, stroke: EDGE }}
       />
-      {desks.flatMap(({ id: a }, i) =>
-        desks.map(({ id: b }, j) =>
-          i < j &&
-          (isCutEitherWay(a, b) ||
-            (j - i <= maxSpan &&
-              (!followed || [a, b].includes(followed)) &&
-              actionOn({ type: "link", from: a, to: b }))) ? (
-            <Link key={a + b} a={a} b={b} {...arcOf(layout, i, j)} />
-          ) : null,
-        ),
-      )}
+      {links.map((link) => (
+        <Link key={link.a + link.b} {...link} />
+      ))}
       {focus === "bill" && (
         <Chip
           x={10}
@@ -177,6 +182,7 @@ function Picture({ facts: room, width, height, time }: PictureProps<Room>) {
         layout={layout}
         time={time}
         gift={gift}
+        targets={followed ? links.map(({ from, to, bend }) => along(from, to, 0.5, bend)) : []}
       />
       {!isShort && focus === "uplinks" && <Uplinks room={room} layout={layout} />}
       {!isShort && (focus === "copies" || focus === "bill") && (

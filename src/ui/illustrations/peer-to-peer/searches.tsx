@@ -28,9 +28,16 @@ function Picture({ facts: { peers, flooded, routed }, width, height }: PicturePr
   );
   const everyone = Array.from({ length: flooded }, (_, i) => i + 1);
   const ways = [
-    { name: "Central index", count: 1, asked: [] as number[], lines: [[placeOf(0), [0, 0]]] },
+    {
+      name: "Central index",
+      risk: "One crash stops it",
+      count: 1,
+      asked: [] as number[],
+      lines: [[placeOf(0), [0, 0]]],
+    },
     {
       name: "Flood",
+      risk: "Can miss rare files",
       count: flooded,
       asked: everyone,
       lines: everyone.map((i) => [
@@ -38,13 +45,19 @@ function Picture({ facts: { peers, flooded, routed }, width, height }: PicturePr
         placeOf(i > 12 ? i : 8 * i - 4),
       ]),
     },
-    { name: "DHT", count: routed, asked: stops, lines: [[0, ...stops].map(placeOf)] },
+    {
+      name: "DHT",
+      risk: "Needs constant repairs",
+      count: routed,
+      asked: stops,
+      lines: [[0, ...stops].map(placeOf)],
+    },
   ];
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
-      {ways.map(({ name, count, asked, lines }, way) => (
-        <At key={name} x={(width * (way + 0.5)) / 3} y={height / 2 + 10}>
+      {ways.map(({ name, risk, count, asked, lines }, way) => (
+        <At key={name} x={(width * (way + 0.5)) / 3} y={height / 2 - 2}>
           <Text y={-radius - 56} text={name} size={isWide ? 22 : 15} />
           <circle r={radius} style={{ fill: SURFACE }} />
           {lines.map((points, i) => (
@@ -70,6 +83,7 @@ function Picture({ facts: { peers, flooded, routed }, width, height }: PicturePr
           {way === 0 && <Rack size={0.6 * radius} />}
           <Head y={-radius - 8} size={isWide ? 40 : 26} />
           <Chip y={radius + 36} text={`Asks ${count}`} hue="orange" size={isWide ? 22 : 16} />
+          <Text y={radius + 76} text={risk} max={2 * radius} hue="bad" size={isWide ? 17 : 13} />
         </At>
       ))}
     </>
@@ -78,8 +92,8 @@ function Picture({ facts: { peers, flooded, routed }, width, height }: PicturePr
 
 export default {
   sizes: [
-    [720, 400],
-    [370, 280],
+    [720, 420],
+    [370, 320],
   ],
   describe: ({ facts }) =>
     `A central index takes one request, a flood asks ${facts.flooded} peers, and a DHT asks about ${facts.routed}.`,

@@ -1,6 +1,6 @@
 /** The three things that the room can count on its floor. */
 import type { Ledger, Room } from "../../../../protocols/peer-to-peer/pictures.ts";
-import { At, Chip, color, Emblem, SURFACE, Panel, Text, tint } from "../../kit/index.ts";
+import { At, color, Emblem, Panel, Text } from "../../kit/index.ts";
 import { Chunk } from "./Chunk.tsx";
 import { numbersTo, stockOf, type Layout } from "./layout.ts";
 
@@ -86,17 +86,19 @@ export function Copies({ room, layout }: CountProps) {
   );
 }
 
-/** The number of offers from one optimistic unchoke to the next. */
-const CYCLE = 4;
+const REASONS = {
+  "in turn": { text: "who is next in line", emblem: "ticket" },
+  "gave most": { text: "who gave the most", emblem: "handshake" },
+  "at random": { text: "as no giver needs one", emblem: "person-shrugging" },
+  optimistic: { text: "by a roll of the die", emblem: "game-die" },
+};
 
-/** Shows what each neighbor recently gave the ledger's owner, and the owner's current round of four offers. */
+/** Shows what each neighbor recently gave the ledger's owner, and the owner's latest offer with its reason. */
 export function Favors({ room, layout, ledger }: CountProps & { readonly ledger: Ledger }) {
   const { width, height, floor, isWide, xOf } = layout;
-  const { owner, givers, offers, count } = ledger;
-  const made = count === 0 ? 0 : ((count - 1) % CYCLE) + 1;
-  const left = isWide ? 270 : 0;
-  const pitch = (width - left) / CYCLE;
-  const size = isWide ? 15 : 13;
+  const { owner, givers, offer, count } = ledger;
+  const reason = offer && REASONS[offer.why];
+  const [size, half] = isWide ? [15, 220] : [13, 172];
   return (
     <>
       <Text x={isWide ? 62 : xOf(0)} y={floor + 24} text={`Gifts to\n${owner}`} size={size} />
@@ -116,36 +118,21 @@ export function Favors({ room, layout, ledger }: CountProps & { readonly ledger:
           </At>
         );
       })}
-      <Panel x={2} y={height - (isWide ? 51 : 35)} width={width - 4} height={isWide ? 47 : 32} />
-      {isWide && (
-        <Text
-          x={width / 4 - 20}
-          y={height - 28}
-          text={`${owner}’s offers, in order:`}
-          size={size}
+      <At x={width / 2} y={height - (isWide ? 30 : 20)}>
+        <Panel
+          x={-half}
+          y={-1.2 * size}
+          width={2 * half}
+          height={2.4 * size}
+          hue={offer ? "orange" : "gray"}
         />
-      )}
-      {numbersTo(CYCLE).map((n) => {
-        const offer = n <= made ? offers.at(n - 1 - made) : undefined;
-        const number = count - made + n;
-        return (
-          <At key={n} x={left + (n - 0.5) * pitch} y={height - (isWide ? 28 : 19)}>
-            <Chip
-              text={offer ? `${number}. ${offer.to}` : `${number}.`}
-              width={pitch - 12}
-              size={isWide ? 17 : 13}
-              hue={offer ? "orange" : "gray"}
-              look={n === made ? "solid" : offer ? "soft" : "open"}
-            />
-            {offer?.why === "optimistic" && (
-              <At x={pitch / 2 - 16} y={isWide ? -20 : -14}>
-                <circle r={size} style={{ fill: SURFACE, stroke: tint("orange", 0.8) }} />
-                <Emblem name="game-die" size={1.6 * size} />
-              </At>
-            )}
-          </At>
-        );
-      })}
+        {reason && <Emblem name={reason.emblem} x={1.6 * size - half} size={1.9 * size} />}
+        <Text
+          x={reason ? size : 0}
+          text={offer && reason ? `Offer ${count}: ${offer.to}, ${reason.text}` : "No offers yet"}
+          size={isWide ? 18 : 13}
+        />
+      </At>
     </>
   );
 }
