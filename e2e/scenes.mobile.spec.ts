@@ -67,8 +67,8 @@ test("a tap on “Next” doesn't carry over to another page", async ({ page }) 
 test("a crowded scene lists the words that the canvas has no room for", async ({ page }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
   const items = page.getByRole("list", { name: "Status" }).getByRole("listitem");
-  await page.goto("./#/consistent-hashing?scene=1.2");
-  await expect(items.first()).toHaveText(/^Alice Got pizza!/);
+  await page.goto("./#/distributed-hash-table?scene=1.2");
+  await expect(items.first()).toHaveText(/^Alice Got it! \(wedding photo\)/);
   await visit(page, "#/circuit-breaker?scene=1.1");
   await expect(page.getByText("but the network loses it.").first()).toBeVisible();
   await expect(items).toHaveCount(0);

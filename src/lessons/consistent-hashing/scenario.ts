@@ -11,11 +11,11 @@ import { progress } from "../../protocols/consistent-hashing/progress.ts";
 import { hashingLegend, hashingRenderers } from "../../protocols/consistent-hashing/view.ts";
 import {
   counter,
+  firstSteps,
   kitchen,
   replicas,
   withSpares,
 } from "../../protocols/consistent-hashing/kitchen.ts";
-import { remainder } from "../../protocols/consistent-hashing/close-ups.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { lab } from "./lab.ts";
 import { faultPresets } from "./presets.ts";
@@ -40,7 +40,7 @@ export const scenario = lesson({
     assuming(invariants.loadBound, disksSurvive),
     progress(CLIENT_TIMEOUT),
   ],
-  metrics: [keysMoved, loadSpread, ring, remainder, kitchen, ...withSpares, replicas, counter],
+  metrics: [keysMoved, loadSpread, ring, kitchen, ...firstSteps, ...withSpares, replicas, counter],
   hashRing: "ring",
   faults: { ...DEFAULT_FAULTS, stall: true, down: 2 },
   operations: hashingOperations,

@@ -55,6 +55,8 @@ export interface Kitchen extends Pick<Ring, "points" | "keys" | "lookup"> {
   } | null;
   /** The other servers that would have the pizza with three replicas, if the picture is about that. */
   readonly replicas: readonly NodeId[];
+  /** The only keys to draw, while the lesson builds the ring step by step. */
+  readonly only: readonly string[] | null;
 }
 
 function serversIn(world: World, ring: Ring, spares: readonly NodeId[]): Server[] {
@@ -107,12 +109,13 @@ interface Options {
   readonly spares?: readonly NodeId[];
   readonly copies?: number;
   readonly countsMoves?: boolean;
+  readonly only?: Kitchen["only"];
 }
 
 const kitchenOf = (
   id: string,
   title: string,
-  { spares = [], copies = 1, countsMoves = false }: Options = {},
+  { spares = [], copies = 1, countsMoves = false, only = null }: Options = {},
 ) =>
   defineChecks().defineMetric<Requests>({
     id,
@@ -137,7 +140,7 @@ const kitchenOf = (
     read: () => [],
     figure({ asked, cooks, trips }, world): Illustration<Kitchen> | null {
       const view = changeIn(world)?.now;
-      if (!view) return null;
+      if (!view || (only && !isMenu(keysIn(world)))) return null;
       const ring = ringOf(world, copies > 1 ? PIZZA : (awaited(world) ?? asked), copies);
       const { points, keys, lookup } = ring;
       const hash = fingerprint(PIZZA) >>> 0;
@@ -161,6 +164,7 @@ const kitchenOf = (
           movedTwice: Object.keys(trips).filter((key) => trips[key]!.length > 2),
           ...(lookup && { lookup }),
           cooks,
+          only,
           servers: serversIn(world, ring, spares),
           division:
             view.placement === "mod" ? { hash: numeral(hash), by, remainder: hash % by } : null,
@@ -212,6 +216,10 @@ export const counter = figureMetric("counter", (world): Illustration<Counter> | 
 });
 
 export const kitchen = kitchenOf("kitchen", "Who has which recipe?");
+export const firstSteps = [
+  kitchenOf("seats", "Where does each server sit?", { only: [] }),
+  kitchenOf("one-key", "Who has the pizza?", { only: [PIZZA] }),
+];
 export const withSpares = [
   kitchenOf("spares", "Who has which recipe?", { spares: ["s4", "s5", "s6"] }),
   kitchenOf("spare-e", "Who has which recipe?", { spares: ["s4", "s5"], countsMoves: true }),

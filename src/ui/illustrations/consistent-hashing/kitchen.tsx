@@ -2,6 +2,7 @@
 import type { Kitchen } from "../../../protocols/consistent-hashing/kitchen.ts";
 import {
   along,
+  Arrow,
   At,
   Clickable,
   color,
@@ -18,19 +19,21 @@ import {
   type Drawing,
   type PictureProps,
   type Point,
+  type Traveler,
 } from "../kit/index.ts";
-import { Cards, VIRTUAL } from "./parts/Cards.tsx";
+import { Board } from "./parts/Board.tsx";
+import { Hats, VIRTUAL } from "./parts/Hats.tsx";
 import { hueIn, Tiles } from "./parts/Props.tsx";
 import { Shelf } from "./parts/Shelf.tsx";
 import { counterDepth, Stations, stationX } from "./parts/Stations.tsx";
-import { polar, Table } from "./parts/Table.tsx";
+import { polar, span, Table } from "./parts/Table.tsx";
 
 type Props = PictureProps<Kitchen>;
 
 const WIDE = {
-  center: [232, 232],
-  radius: 158,
-  seats: 196,
+  center: [232, 236],
+  radius: 150,
+  seats: 188,
   shelves: 480,
   shelvesEnd: 330,
   cook: 52,
@@ -38,7 +41,7 @@ const WIDE = {
     [512, 360],
     [512, 418],
   ],
-  cards: [480, 396],
+  hats: [480, 396],
 } as const;
 const NARROW = {
   center: [142, 143],
@@ -51,7 +54,7 @@ const NARROW = {
     [24, 294],
     [204, 294],
   ],
-  cards: [14, 311],
+  hats: [14, 311],
 } as const;
 const COOKS = ["c1", "c2"];
 /** The role-play offers these servers only when it asks where Alice's request goes. */
@@ -72,9 +75,12 @@ function Cook({
   readonly isNameBeside?: boolean;
 }) {
   const isCooking = facts.cooks.includes(id);
+  // Under mod N, the picture follows Alice's pizza.
+  const isLetDown =
+    !!facts.division && facts.keys.some(({ emblem, moved }) => moved && emblem === "pizza");
   return (
     <At x={x} y={y}>
-      <Person id={id} size={size} mood={isCooking ? undefined : "neutral"} />
+      <Person id={id} size={size} mood={isCooking ? undefined : isLetDown ? "sad" : "neutral"} />
       <Text
         {...(isNameBeside ? { x: size / 2 + 20, y: 8 } : { y: size / 2 + 10 })}
         text={id}
@@ -125,7 +131,7 @@ function Numbered({ facts, width, height, messages }: Props) {
           a="c1"
           b={id}
           from={[alice[0] + size, alice[1] - 1.6 * size]}
-          to={[stationX(facts, id, width), edge - plate / 2]}
+          to={[stationX(facts, id, width), edge - 1.5 * plate]}
           messages={messages}
           isBare={!messages.some(({ from, to }) => from === "c1" && to === id)}
         />
@@ -136,47 +142,78 @@ function Numbered({ facts, width, height, messages }: Props) {
 
 /** The ring: the round table, the shelves, and everything that travels between them. */
 function Round({ facts, width, messages, deciding }: Props) {
-  const { center, radius, seats, shelves, shelvesEnd, cook, cooks, cards } =
+  const { center, radius, seats, shelves, shelvesEnd, cook, cooks, hats } =
     width > 500 ? WIDE : NARROW;
-  const { actionOn, dialFor } = useEnvironment();
+  const { actionOn, dialFor, isForChild } = useEnvironment();
   const { servers } = facts;
   const stocked = servers.filter(
     ({ isMember, hasLeft, count }) => isMember || hasLeft || count > 0,
   );
   const step = Math.min(76, (shelvesEnd - 10) / stocked.length);
+  const seatOf = (id: string) => {
+    const own = servers.find((one) => one.id === id)?.seats;
+    return own?.length === 1 ? own[0] : undefined;
+  };
+  const around = (at: number, distance: number): Point => {
+    const [x, y] = polar(at, distance);
+    return [center[0] + x, center[1] + y];
+  };
   /** Returns a server's seat, or its shelf if it has many seats. */
   const placeOf = (id: string): Point => {
-    const own = servers.find((one) => one.id === id)?.seats ?? [];
-    if (own.length !== 1)
-      return [shelves - 12, 10 + step * (stocked.findIndex((one) => one.id === id) + 0.6)];
-    const [x, y] = polar(own[0]!, radius);
-    return [center[0] + x, center[1] + y];
+    const seat = seatOf(id);
+    return seat === undefined
+      ? [shelves - 12, 10 + step * (stocked.findIndex((one) => one.id === id) + 0.6)]
+      : around(seat, radius);
   };
   const isServer = (id: string) => servers.some((one) => one.id === id);
   const isBlind = deciding !== null && isServer(deciding);
   const transfers = messages.filter(
     ({ label, fate }) => label.startsWith("Transfer") && fate === "flying",
   );
+  const [standIn] = facts.replicas;
+  const hasBoard = facts.only !== null && !isForChild;
   const talk = messages.filter(({ from, to, fate, label }) =>
     isServer(from) && isServer(to)
       ? (fate === "lost" && !deciding) ||
         (fate === "flying" && label === "Received" && from !== to && deciding !== null)
       : (isServer(from) || isServer(to)) &&
         [from, to].some((id) => COOKS.includes(id)) &&
-        (fate === "flying" || (fate === "lost" && width > 500)),
+        (fate === "flying" || (fate === "lost" && width > 500 && !standIn)),
   );
-  const endOf = (id: string): Point => {
+  const endOf = (id: string, other: string): Point => {
     const at = cooks[COOKS.indexOf(id)];
     if (at) return width > 500 ? [shelves, at[1]] : [at[0], at[1] - 20];
-    // A link ends inside the rim, where it doesn't cross a chef's name.
-    return along(center, placeOf(id), 0.8);
+    const seat = seatOf(id);
+    // Where there's no room beside the chef, a link ends inside the rim, so that it doesn't cross a name.
+    if (width < 500 || seat === undefined || isServer(other))
+      return along(center, placeOf(id), 0.8);
+    const [x, y] = around(seat, seats);
+    return seat > 0.25 && seat < 0.5 ? [x + 4, y + 44] : [x + 26, y + 8];
+  };
+  /** Bends a client's link away from the other client, or under the table. */
+  const bendOf = ({ from, to }: Traveler): number => {
+    const isLow = (id: string) => width > 500 && (seatOf(id) ?? 0) > 0.25;
+    return isServer(from) && isServer(to) ? 0 : 14 * (Number(isLow(to)) - Number(isLow(from)));
+  };
+  /** Returns a tray's place. Between two seats, it takes the shorter way around the rim. */
+  const trayAt = ({ from, to, progress }: Traveler): Point => {
+    const [start, end] = [seatOf(from), seatOf(to)];
+    if (start === undefined || end === undefined)
+      return along(placeOf(from), placeOf(to), progress);
+    const way = span(start, end + 0.5) - 0.5;
+    return around(start + way * (0.25 + 0.5 * progress), radius + 6);
   };
   return (
     <>
       <At x={center[0]} y={center[1]}>
         <Table facts={facts} radius={radius} seats={seats} hidesLookup={deciding !== null} />
       </At>
-      {stocked.map((server, i) => (
+      {hasBoard && (
+        <At x={shelves} y={20}>
+          <Board facts={facts} width={width - shelves - 14} height={shelvesEnd - 44} />
+        </At>
+      )}
+      {(hasBoard || facts.only?.length === 0 ? [] : stocked).map((server, i) => (
         <At key={server.id} x={shelves} y={10 + i * step}>
           <Shelf
             server={server}
@@ -187,14 +224,15 @@ function Round({ facts, width, messages, deciding }: Props) {
           />
         </At>
       ))}
-      {transfers.map(({ id, from, to, progress }) => {
+      {transfers.map((transfer) => {
+        const { id, to } = transfer;
         // A repeated transfer isn't drawn once its recipes are on the receiver's shelf.
         const received = servers.find((one) => one.id === to)?.shelf ?? [];
         const dishes = facts.keys.filter(
           ({ carrier, emblem }) =>
             carrier === id && emblem && !received.some((one) => one.emblem === emblem),
         );
-        const [x, y] = along(placeOf(from), placeOf(to), progress);
+        const [x, y] = trayAt(transfer);
         const size = radius / 6.5;
         return (
           dishes.length > 0 && (
@@ -220,15 +258,28 @@ function Round({ facts, width, messages, deciding }: Props) {
           key={one.id}
           a={one.from}
           b={one.to}
-          from={endOf(one.from)}
-          to={endOf(one.to)}
+          from={endOf(one.from, one.to)}
+          to={endOf(one.to, one.from)}
+          bend={bendOf(one)}
           messages={[one]}
           hasLabel={one.fate === "flying"}
         />
       ))}
+      {standIn && width > 500 && (
+        <Arrow
+          from={[shelves, cooks[0][1] + 12]}
+          to={endOf(standIn, "c1")}
+          bend={34}
+          hue="good"
+          width={3.5}
+          isDashed
+          label={`c1 would ask ${standIn}`}
+          labelAt={0.35}
+        />
+      )}
       {dialFor(VIRTUAL) ? (
-        <At x={cards[0]} y={cards[1]}>
-          <Cards width={width - cards[0] - 8} />
+        <At x={hats[0]} y={hats[1]}>
+          <Hats width={width - hats[0] - 8} />
         </At>
       ) : (
         COOKS.map((id, i) => (

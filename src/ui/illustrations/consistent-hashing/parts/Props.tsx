@@ -20,13 +20,15 @@ import {
 type Stock = Pick<Kitchen, "keys" | "servers">;
 
 const TILE = 18;
-/** A server is overloaded if it has more than this many times its fair share of the keys. */
+/** How many recipes fit on a shelf. */
+export const CAPACITY = 9;
+/** With too many keys to draw as recipes, a server is overloaded above this many times its fair share. */
 const OVERLOAD = 1.25;
 
 export const fairShare = ({ keys, servers }: Stock) =>
   keys.length / (servers.filter(({ isMember }) => isMember).length || 1);
 export const isOverloaded = ({ count }: Server, facts: Stock) =>
-  count > Math.ceil(OVERLOAD * fairShare(facts));
+  count > (facts.keys[0]?.emblem ? CAPACITY : Math.ceil(OVERLOAD * fairShare(facts)));
 export const hueIn = ({ servers }: Stock, id: string): Hue => {
   const server = servers.find((one) => one.id === id);
   return server ? hueOf(server.epoch) : "gray";
@@ -75,6 +77,18 @@ export function Plate({
   );
 }
 
+/** Draws a chef's hat for a head of this size that is centered on the origin. */
+export function Hat({ hue, size }: { readonly hue: Hue; readonly size: number }) {
+  return (
+    <path
+      transform={`scale(${size / 40})`}
+      d="M-13 -12 V-21 a8 8 0 1 1 5 -13 a10 9 0 0 1 16 0 a8 8 0 1 1 5 13 V-12 Z"
+      strokeWidth={2}
+      style={{ fill: tint(hue, 0.45), stroke: EDGE }}
+    />
+  );
+}
+
 /** Draws a server as a chef with a name tag. A spare one is pale, and a crashed one is asleep. */
 export function Chef({
   server,
@@ -97,7 +111,7 @@ export function Chef({
       x={-0.75 * size}
       y={-size}
       width={1.5 * size}
-      height={1.75 * size + 12}
+      height={1.75 * size + 15}
     >
       <At opacity={isMember ? 1 : 0.4}>
         <Head
@@ -106,17 +120,10 @@ export function Chef({
           size={size}
           mood={isDown ? "asleep" : isOverloaded(server, facts) ? "worried" : "happy"}
         />
-        {!isForChild && (
-          <path
-            transform={`scale(${size / 40})`}
-            d="M-13 -12 V-21 a8 8 0 1 1 5 -13 a10 9 0 0 1 16 0 a8 8 0 1 1 5 13 V-12 Z"
-            strokeWidth={2}
-            style={{ fill: tint(hue, 0.3), stroke: EDGE }}
-          />
-        )}
+        {!isForChild && <Hat hue={hue} size={size} />}
       </At>
       <Chip
-        y={size / 2 + 6}
+        y={size / 2 + (size > 30 ? 11 : 8)}
         text={you === id ? `${tag} (you)` : tag}
         hue={hue}
         look={isMember ? "solid" : "open"}

@@ -11,7 +11,7 @@ import {
   tint,
   useEnvironment,
 } from "../../kit/index.ts";
-import { fairShare, isOverloaded } from "./Props.tsx";
+import { CAPACITY, fairShare, isOverloaded } from "./Props.tsx";
 
 interface ShelfProps {
   readonly server: Server;
@@ -32,10 +32,15 @@ export function Shelf({ server, facts, width, height, isHidden }: ShelfProps) {
   const items = facts.replicas.includes(server.id)
     ? [...server.shelf, { emblem: "pizza", isSent: false }]
     : server.shelf;
-  const size = Math.min(isWide ? 30 : 20, (width - 8) / (items.length || 1));
+  const size = Math.min(
+    isWide ? (width - 8) / (CAPACITY + 0.4) : 20,
+    (width - 8) / (items.length || 1),
+  );
+  const hasSlots = isWide && !!facts.keys[0]?.emblem;
+  const isOver = isOverloaded(server, facts);
   const board = height - 10;
   // The label stays close to its own shelf, so that it can't be read as a caption for the one above.
-  const labelY = Math.max(10, board - (isWide ? 44 : 34));
+  const labelY = Math.max(10, board - (isWide ? 40 : 34));
   const lengthOf = (count: number) => Math.min(width, (width * count) / (0.7 * facts.keys.length));
   return (
     <>
@@ -59,16 +64,29 @@ export function Shelf({ server, facts, width, height, isHidden }: ShelfProps) {
         look={isGone ? "open" : "solid"}
         size={13}
       />
-      {!isHidden && isWide && (isDown || isOverloaded(server, facts)) && (
+      {!isHidden && isWide && (isDown || isOver || (hasSlots && server.count === CAPACITY)) && (
         <Text
           x={width}
           y={labelY}
           anchor="end"
-          text={isDown ? "offline" : "overloaded"}
-          hue="bad"
+          text={isDown ? "offline" : isOver ? "overloaded" : "full"}
+          hue={isDown || isOver ? "bad" : "gray"}
           size={13}
         />
       )}
+      {hasSlots &&
+        !isGone &&
+        Array.from({ length: Math.max(CAPACITY, server.count) }, (_, i) => (
+          <rect
+            key={i}
+            x={5 + size * i}
+            y={board - size - 1}
+            width={size - 2}
+            height={size}
+            rx={4}
+            style={{ fill: i < CAPACITY ? tint(hue, 0.14) : color("bad") }}
+          />
+        ))}
       {!isHidden &&
         items.map(({ emblem, isSent }, i) => (
           <At

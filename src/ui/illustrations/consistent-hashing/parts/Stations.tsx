@@ -3,8 +3,10 @@ import type { Kitchen } from "../../../../protocols/consistent-hashing/kitchen.t
 import {
   along,
   At,
+  color,
   EDGE,
   SCENERY,
+  SURFACE,
   Text,
   useEnvironment,
   type Point,
@@ -49,7 +51,11 @@ export function Stations({ facts, messages, width, top, plate }: StationsProps) 
         style={{ fill: SCENERY.sand, stroke: EDGE }}
       />
       {servers.map((server) => (
-        <At key={server.id} x={stationX(facts, server.id, width)} y={top - chef / 2 - 6}>
+        <At
+          key={server.id}
+          x={stationX(facts, server.id, width)}
+          y={top - chef / 2 - (plate > 40 ? 11 : 7)}
+        >
           <Chef
             server={server}
             facts={facts}
@@ -67,12 +73,22 @@ export function Stations({ facts, messages, width, top, plate }: StationsProps) 
           ? along([stationX(facts, trip.from, width), spot[1]], spot, trip.progress, plate / 2)
           : spot;
         return (
-          <At key={dish.id} x={x} y={y} opacity={hasMoved && !dish.moved ? 0.3 : 1}>
+          <At key={dish.id} x={x} y={y}>
             <Plate
               dish={trip ? { ...dish, open: false } : dish}
               hue={hueIn(facts, dish.node)}
               size={dish.id === facts.lookup?.key ? 1.2 * size : size}
             />
+            {dish.moved && (
+              <At x={0.32 * size} y={0.32 * size} scale={size / 40}>
+                <circle r={9.5} style={{ fill: color("bad") }} />
+                <path
+                  d="M-5 0 H5 M1 -4 L5 0 L1 4"
+                  strokeWidth={2.4}
+                  style={{ fill: "none", stroke: SURFACE }}
+                />
+              </At>
+            )}
           </At>
         );
       })}

@@ -13,7 +13,7 @@ import {
   useEnvironment,
   type Point,
 } from "../../kit/index.ts";
-import { Chef, hueIn, Plate } from "./Props.tsx";
+import { Chef, Hat, hueIn, Plate } from "./Props.tsx";
 
 /** Returns the point at a position from 0 to 1, clockwise from the top. */
 export const polar = (at: number, radius: number): Point => [
@@ -24,7 +24,9 @@ const placeAt = (at: number, radius: number) => {
   const [x, y] = polar(at, radius);
   return { x, y };
 };
-const span = (from: number, to: number) => (to - from + 1) % 1;
+export const span = (from: number, to: number) => (to - from + 1) % 1;
+const spoke = (at: number, from: number, to: number) =>
+  `M${polar(at, from).join(" ")} L${polar(at, to).join(" ")}`;
 
 function arc(from: number, to: number, radius: number): string {
   const length = span(from, to) || 0.9999;
@@ -48,6 +50,8 @@ function inTracks(keys: Kitchen["keys"], gap: number) {
 
 /** The room between the plates in the middle of a phone's table. */
 const CLEAR_WIDTH = 90;
+/** With this many positions, the dividers between them would hide the arcs. */
+const MAX_DIVIDERS = 100;
 
 interface TableProps {
   readonly facts: Kitchen;
@@ -59,14 +63,29 @@ interface TableProps {
 
 export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
   const { isForChild, measure } = useEnvironment();
-  const { points, keys, servers, headline } = facts;
+  const { points, servers, headline, only } = facts;
+  // The child's question about the mango comes before the beat that adds the other keys.
+  const keys =
+    only && !(isForChild && only.length > 0)
+      ? facts.keys.filter(({ id }) => only.includes(id))
+      : facts.keys;
+  const isClock = only !== null && !isForChild;
   const plate = radius / 4.8;
   const rim = radius / 11;
   const isWide = radius > 120;
   const lookup = hidesLookup ? undefined : facts.lookup;
   const asked = keys.find(({ id }) => id === lookup?.key);
   const stop = lookup?.stops.at(-1);
-  const outer = radius - rim / 2 - plate / 2 - 3;
+  // The arrow ends just before its chef, unless the key is closer than that.
+  const tip =
+    asked && stop !== undefined
+      ? Math.max(asked.at + 0.02, asked.at + span(asked.at, stop) - 0.028)
+      : null;
+  const outer = radius - rim / 2 - plate / 2 - 7;
+  const orbit = radius + 1.1 * rim;
+  const plates = inTracks(keys, plate / (6 * outer));
+  // On the clock face, a plate goes outside, where it can't cover a number.
+  const depthOf = (track: number) => (isClock ? orbit + 0.85 * plate : outer - track * plate);
   const isWrapped = !isWide && measure(headline.text, 13) > CLEAR_WIDTH;
   return (
     <>
@@ -81,10 +100,45 @@ export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
           style={{ fill: "none", stroke: color(hueIn(facts, node)) }}
         />
       ))}
-      {inTracks(keys, plate / (6 * outer)).map(({ dish, track }, i) => (
+      {points.length < MAX_DIVIDERS && (
+        <path
+          d={points.map(({ at }) => spoke(at, radius - rim / 2, radius + rim / 2)).join(" ")}
+          strokeWidth={2.5}
+          style={{ stroke: SCENERY.paper }}
+        />
+      )}
+      {isClock &&
+        Array.from({ length: 50 }, (_, i) => (
+          <g key={i}>
+            <path
+              d={spoke(i / 50, radius - rim / 2, radius - (i % 5 ? 0.85 : 1.3) * rim)}
+              strokeWidth={i % 5 ? 1 : 2.5}
+              style={{ stroke: EDGE }}
+            />
+            {i % 5 === 0 && (
+              <Text
+                {...placeAt(i / 50, radius - 1.3 * rim - 14)}
+                text={`${2 * i}`}
+                size={isWide ? 17 : 13}
+              />
+            )}
+          </g>
+        ))}
+      {plates.map(
+        ({ dish, track }) =>
+          dish.emblem && (
+            <path
+              key={dish.id}
+              d={spoke(dish.at, depthOf(track), radius)}
+              strokeWidth={2.5}
+              style={{ stroke: color(hueIn(facts, dish.node)) }}
+            />
+          ),
+      )}
+      {plates.map(({ dish, track }, i) => (
         <At
           key={dish.id}
-          {...placeAt(dish.at, dish.emblem ? outer - track * plate : outer - (i % 4) * (plate / 4))}
+          {...placeAt(dish.at, dish.emblem ? depthOf(track) : outer - (i % 4) * (plate / 4))}
         >
           {dish.emblem ? (
             <Plate
@@ -104,18 +158,18 @@ export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
             ))}
         </At>
       ))}
-      {asked && stop !== undefined && (
+      {asked && tip !== null && (
         <>
           <path
-            d={`M${polar(asked.at, outer + plate / 2).join(" ")} L${arc(asked.at, stop, radius).slice(1)}`}
-            strokeWidth={rim / 3}
+            d={`M${polar(asked.at, radius).join(" ")} L${arc(asked.at, tip - 0.008, orbit).slice(1)}`}
+            strokeWidth={rim / 4}
             style={{ fill: "none", stroke: color("ink") }}
           />
           <Arrow
-            from={polar(stop - 0.04, radius)}
-            to={polar(stop - 0.006, radius)}
+            from={polar(tip - 0.015, orbit)}
+            to={polar(tip, orbit)}
             hue="ink"
-            width={rim / 1.6}
+            width={rim / 3.5}
           />
         </>
       )}
@@ -144,36 +198,36 @@ export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
           ) : (
             <At
               key={`${server.id} ${n}`}
-              {...placeAt(at, radius)}
-              rotate={360 * at}
+              {...placeAt(at, radius + 1.2 * rim)}
               opacity={server.isMember ? 1 : 0}
             >
-              <path
-                d={`M0 ${-rim / 2} l${-rim / 1.6} ${-1.3 * rim} h${rim / 0.8} Z`}
-                strokeWidth={1.5}
-                style={{ fill: color(hueOf(server.epoch)), stroke: EDGE }}
-              />
+              <At y={1.5 * rim}>
+                <Hat hue={hueOf(server.epoch)} size={2.2 * rim} />
+              </At>
             </At>
           ),
         ),
       )}
-      {isWide && !isForChild && <SeatNames facts={facts} radius={radius + 36} />}
-      {!(hidesLookup && facts.lookup) && !(isForChild && facts.lookup) && (
-        <>
-          <Text
-            y={-9}
-            text={headline.title}
-            size={isWide ? 24 : 15}
-            hue={headline.severity === "bad" ? "bad" : undefined}
-          />
-          <Text
-            y={isWide || isWrapped ? 18 : 10}
-            text={headline.text}
-            size={isWide ? 15 : 13}
-            max={isWrapped ? CLEAR_WIDTH : Infinity}
-          />
-        </>
-      )}
+      {isWide && !isForChild && <SeatNames facts={facts} radius={radius + 54} />}
+      {only?.length !== 0 &&
+        !(isClock && !isWide) &&
+        !(hidesLookup && facts.lookup) &&
+        !(isForChild && facts.lookup) && (
+          <>
+            <Text
+              y={-9}
+              text={headline.title}
+              size={isWide ? 21 : 15}
+              hue={headline.severity === "bad" ? "bad" : undefined}
+            />
+            <Text
+              y={isWide || isWrapped ? 18 : 10}
+              text={headline.text}
+              size={isWide ? 15 : 13}
+              max={isWrapped ? CLEAR_WIDTH : Infinity}
+            />
+          </>
+        )}
     </>
   );
 }
