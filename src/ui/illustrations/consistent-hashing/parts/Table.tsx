@@ -208,7 +208,7 @@ export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
           ),
         ),
       )}
-      {isWide && !isForChild && <SeatNames facts={facts} radius={radius + 54} />}
+      {isWide && !isForChild && <SeatNames facts={facts} radius={radius + 48} />}
       {only?.length !== 0 &&
         !(isClock && !isWide) &&
         !(hidesLookup && facts.lookup) &&
