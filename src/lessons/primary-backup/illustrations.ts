@@ -85,6 +85,10 @@ export interface Albums {
   readonly watch: Watch | null;
   /** Whether the operator can cut the first primary's power. */
   readonly hasPlug: boolean;
+  /** Whether the picture shows no epochs, each server's epoch, or each photo's too. */
+  readonly epochs: "none" | "servers" | "photos";
+  /** Whether the picture shows what a read from each backup would return. */
+  readonly hasReads: boolean;
   readonly isLab: boolean;
 }
 
@@ -122,7 +126,7 @@ function currentPrimary(world: World): NodeState | null {
   return primary && primary.epoch >= Math.max(...epochs) ? world.node(primary.id) : null;
 }
 
-function albumsIn(world: World, { reports }: Story): Album[] {
+function albumsIn(world: World, { reports }: Story, slots: number): Album[] {
   return servers
     .all(world)
     .slice(0, MAX_SHOWN)
@@ -139,7 +143,7 @@ function albumsIn(world: World, { reports }: Story): Album[] {
         isWaiting: (running?.waiting.length ?? 0) > 0,
         erased: running?.dropped ?? 0,
         photos: logOf(node)
-          .slice(-MAX_SHOWN)
+          .slice(-slots)
           .map((entry) => ({ photo: formatValue(entry.value), epoch: entry.epoch })),
         report: reports[id] ?? null,
       };
@@ -170,7 +174,14 @@ function withPings(story: Story, change: (pings: Watch["pings"]) => Watch["pings
 
 function albumsOf(
   id: string,
-  { hasSteps = false, isLab = false, hasSides = false, hasPlug = false } = {},
+  {
+    hasSteps = false,
+    isLab = false,
+    hasSides = false,
+    hasPlug = false,
+    hasTags = false,
+    hasReads = false,
+  } = {},
 ) {
   return defineMetric<Story>({
     id,
@@ -244,18 +255,23 @@ function albumsOf(
           isLost: isLost(upload),
         };
       });
+      const albums = albumsIn(world, story, MAX_SHOWN + (hasPlug ? 1 : 0));
+      const isReplaced = albums.some(({ isPrimary, epoch }) => isPrimary && epoch > 1);
+      const hasBadges = (hasSteps || hasSides) && isReplaced;
       return {
         type: "illustration",
         ...(hasSides ? { name: "primary-backup/sides" } : { name: "primary-backup/albums" }),
         title: isLab ? "Each log’s latest three writes" : RULES[modeOf(world)]!,
         facts: {
-          albums: albumsIn(world, story),
+          albums,
           screens: story.screens,
           saved,
           step: hasSteps ? stepIn(world, story) : null,
           lost: story.uploads.filter(isLost).map(({ photo }) => photo),
           watch: story.watch,
           hasPlug,
+          epochs: hasTags || isLab ? "photos" : hasBadges ? "servers" : "none",
+          hasReads,
           isLab,
         },
       };
@@ -289,6 +305,16 @@ const roads: typeof albums = {
       },
     };
   },
+};
+
+const blindSpot: typeof albums = {
+  ...albums,
+  id: "blind-spot",
+  figure: (story, world): Illustration<Albums> => ({
+    ...(albums.figure!(story, world) as Illustration<Albums>),
+    name: "primary-backup/blind-spot",
+    title: "Is A dead?",
+  }),
 };
 
 /** A message on a write's behalf. Times are simulated µs since the write began. */
@@ -381,13 +407,16 @@ const designsOf = (id: string, hasActive: boolean) =>
   figureMetric(id, (): Illustration<Designs> => ({
     type: "illustration",
     name: "primary-backup/designs",
-    title: "What if every photo has to be resized?",
+    title: "Alice’s request: “Add a random filter”",
     facts: { hasActive },
   }));
 
 export const illustrations = [
   albums,
   roads,
+  blindSpot,
+  albumsOf("epochs", { hasTags: true }),
+  albumsOf("reads", { hasReads: true }),
   albumsOf("failover", { hasSteps: true }),
   albumsOf("lab-albums", { isLab: true }),
   albumsOf("sides", { hasSides: true }),

@@ -37,7 +37,6 @@ import { replicationLegend, replicationRenderers } from "../../protocols/primary
 import { OPERATOR, SERVER } from "../../protocols/primary-backup/selectors.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, presetTexts, rules } from "./text.ts";
-import { pings } from "../../protocols/primary-backup/operator-close-ups.ts";
 import { illustrations } from "./illustrations.ts";
 import { lab } from "./lab.ts";
 import { backupsIn, crashAfterTheAnswer, primaryIn } from "./presets.ts";
@@ -128,7 +127,6 @@ function clusterOf({ servers, delay = "160ms" }: Choices) {
       writeLatency,
       staleReads,
       primaries,
-      pings,
       ...illustrations,
     ],
   };

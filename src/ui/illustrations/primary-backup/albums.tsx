@@ -1,10 +1,14 @@
 /** The lesson's main scene: three albums on shelves, the phones that use them, and the operator who watches them. */
 import type { Albums } from "../../../lessons/primary-backup/illustrations.ts";
 import {
+  Arrow,
   At,
   Chip,
   Crown,
+  Panel,
+  Person,
   SCENERY,
+  Text,
   Token,
   useEnvironment,
   type Drawing,
@@ -13,10 +17,13 @@ import {
 } from "../kit/index.ts";
 import { Book, coverOf } from "./parts/Book.tsx";
 import { Client, Operator } from "./parts/People.tsx";
+import { Photo } from "./parts/Photo.tsx";
 import { verdictOf } from "./parts/verdict.ts";
 import { Wire } from "./parts/Wire.tsx";
 
 const CLIENTS = ["c1", "c2"];
+/** The photo that Alice deletes from her phone as soon as it's saved. */
+const DELETED = "Wedding";
 const STEPS = ["1. Detect", "2. Fence", "3. Promote", "4. Redirect"];
 
 function layoutOf(width: number, height: number) {
@@ -55,10 +62,55 @@ function isNews({ label, to, fate }: Traveler, albums: Albums["albums"]): boolea
   return fate === "flying";
 }
 
+interface ReadProps {
+  readonly photo: string;
+  readonly isStale: boolean;
+  /** The width of the space to the left of the album, and the height of a phone. */
+  readonly width: number;
+  readonly size: number;
+}
+
+/** Draws what Bob would get if he read from the backup on this row. */
+function Read({ photo, isStale, width, size }: ReadProps) {
+  const isWide = size > 90;
+  const [right, x] = [width - (isWide ? 50 : 22), width - (isWide ? 100 : 52)];
+  return (
+    <>
+      <Panel x={12} y={-size / 2 - 4} width={right - 12} height={size + 8} isDashed />
+      <Person
+        id="c2"
+        x={isWide ? 78 : 44}
+        y={-0.14 * size}
+        size={0.6 * size}
+        mood={isStale ? "worried" : "happy"}
+      />
+      <Text
+        x={isWide ? 82 : 46}
+        y={0.33 * size}
+        text={isWide ? "c2 would see" : "c2 gets"}
+        size={isWide ? 16 : 13}
+      />
+      <Photo x={x} y={-0.12 * size} photo={photo} size={0.64 * size} />
+      <Chip
+        x={x}
+        y={0.37 * size}
+        text={isStale ? "stale" : "fresh"}
+        hue={isStale ? "warning" : "good"}
+        look="solid"
+        size={isWide ? 16 : 13}
+      />
+      <Arrow from={[width - 4, 0]} to={[right + 3, 0]} hue="blue" isDashed />
+    </>
+  );
+}
+
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Albums>) {
   const { isForChild, isCutEitherWay, nodeOf, actionOn } = useEnvironment();
   const { isTall, floor, phone, row, seat, phoneX, left, book, bulge } = layoutOf(width, height);
-  const { albums, screens, saved, step, isLab } = facts;
+  const { albums, screens, saved, step, isLab, epochs, hasReads } = facts;
+  const clients = hasReads ? CLIENTS.slice(0, 1) : CLIENTS;
+  const hasOperator = isTall && !hasReads;
+  const newest = albums.map(({ photos }) => photos.at(-1)?.photo);
   const right = left + book.width + 2;
   const size = width > 500 && isTall ? 46 : isLab ? 24 : 30;
   const isSilent = (id: string) =>
@@ -101,24 +153,42 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           <Book
             album={album}
             {...book}
-            hasEpochs={albums.some(({ epoch }) => epoch > 1)}
+            epochs={epochs}
             lost={isLab ? [] : facts.lost}
             cover={deciding === null ? null : coverOf(album, messages)}
           />
         </At>
       ))}
-      {CLIENTS.map((id, i) => (
-        <At key={id} x={phoneX} y={seat(i)}>
-          <Client
-            id={id}
-            screen={screens[id]}
-            isRobbed={saved.some((one) => one.client === id && one.isLost)}
-            size={phone}
-            isLab={isLab}
-          />
-        </At>
-      ))}
-      {isTall && (
+      {clients.map((id, i) => {
+        const screen = screens[id];
+        const isTrusting = !isLab && !isForChild && screen?.isUpload === true;
+        return (
+          <At key={id} x={phoneX} y={seat(i)}>
+            <Client
+              id={id}
+              screen={screen}
+              // No one warns a client whose photo is only stranded.
+              isRobbed={saved.some(
+                (one) => one.client === id && one.isLost && (!isTrusting || one.copies === 0),
+              )}
+              isDeleted={isTrusting && screen.photo === DELETED && screen.outcome === "ok"}
+              size={phone}
+              isLab={isLab}
+            />
+          </At>
+        );
+      })}
+      {hasReads &&
+        newest.map(
+          (photo, i) =>
+            i > 0 &&
+            photo && (
+              <At key={i} y={row(i)}>
+                <Read photo={photo} isStale={photo !== newest[0]} width={left} size={phone} />
+              </At>
+            ),
+        )}
+      {hasOperator && (
         <At x={phoneX} y={row(2)}>
           <Operator size={phone} time={time} />
         </At>
@@ -147,7 +217,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           })
           .toReversed(),
       )}
-      {(isTall ? [...CLIENTS, "op"] : CLIENTS).flatMap((id, i) =>
+      {(hasOperator ? [...clients, "op"] : clients).flatMap((id, i) =>
         albums.map((album, j) => {
           const calls = callsOf(id).filter((one) => one.from === album.id || one.to === album.id);
           const isWatched = id === "op" && album.isPrimary && !(j === 0 && isCrossed);

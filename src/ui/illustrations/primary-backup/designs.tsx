@@ -1,19 +1,47 @@
-/** Passive and active replication side by side: what the primary ships, and which servers do the work. */
+/** Passive and active replication side by side, with a request whose result is random. It's a fixed example. */
 import type { Designs } from "../../../lessons/primary-backup/illustrations.ts";
 import {
   along,
   Arrow,
   At,
   Chip,
+  color,
+  Crown,
+  EDGE,
   Emblem,
-  Machine,
   SCENERY,
   Text,
+  tint,
   type Drawing,
+  type Hue,
   type PictureProps,
   type Point,
 } from "../kit/index.ts";
 import { Photo } from "./parts/Photo.tsx";
+
+/** The filter that each server picks if it runs the request. */
+const FILTERS: readonly Hue[] = ["orange", "purple", "green"];
+
+function FilteredPhoto({ hue, size }: { readonly hue: Hue; readonly size: number }) {
+  return (
+    <>
+      {/* A photo of this size has no name for the filter to cover. */}
+      <At scale={size / 60}>
+        <Photo photo="Puppy" size={60} />
+      </At>
+      <rect
+        x={-size / 2}
+        y={-size / 2}
+        width={size}
+        height={size}
+        rx={3}
+        strokeWidth={4}
+        fillOpacity={0.3}
+        style={{ fill: color(hue), stroke: color(hue) }}
+      />
+    </>
+  );
+}
 
 interface DesignProps {
   readonly isActive: boolean;
@@ -21,12 +49,12 @@ interface DesignProps {
   readonly height: number;
 }
 
-/** Draws one design around the vertical line through the origin. A gear marks each server that runs the request. */
+/** Draws one design around the vertical line through the origin. A die marks each server that runs the request. */
 function Design({ isActive, width, height }: DesignProps) {
-  const unit = height / 450;
-  const box = { width: Math.min(140, 0.44 * width), height: 92 * unit };
-  const [upper, lower, aside] = [0.25 * height, 0.77 * height, Math.min(150, 0.25 * width)];
-  const icon = Math.min(0.32 * box.width, box.height - 32);
+  const isWide = height > 400;
+  const [right, low] = [Math.min(80, 0.21 * width), isWide ? 50 : 30];
+  const [upper, lower, aside] = [0.27 * height, 0.73 * height, Math.min(170, 0.245 * width)];
+  const spine = 0.55 * right;
   const servers = [
     ["n1", 0, upper],
     ["n2", -aside, lower],
@@ -39,46 +67,77 @@ function Design({ isActive, width, height }: DesignProps) {
         width={width - 6}
         height={height}
         rx={12}
-        style={{ fill: isActive ? SCENERY.sky : SCENERY.wall }}
+        style={{ fill: SCENERY.wall }}
       />
-      <Text y={22 * unit} text={isActive ? "Active" : "Passive"} size={22 * unit} />
+      <Text
+        y={0.06 * height}
+        text={isActive ? "Active: ship the request" : "Passive: ship the result"}
+        size={isWide ? 22 : 13}
+      />
       {servers.map(([id, x, y], i) => {
+        const from: Point = [0.4 * x, upper + low + 8];
+        const to: Point = [x, y - low];
+        const [midX, midY] = along(from, to, 0.42);
         const isWorking = isActive || i === 0;
-        const [from, to]: [Point, Point] = [
-          [0.3 * x, upper + box.height / 2],
-          [x, y - box.height / 2],
-        ];
-        const [midX, midY] = along(from, to, 0.45);
         return (
           <g key={id}>
             {i > 0 && (
               <>
-                <Arrow from={from} to={to} gap={4} width={3} hue={isActive ? "blue" : "orange"} />
-                {isActive ? (
-                  <Chip
-                    x={midX}
-                    y={midY}
-                    text={unit < 1 ? "resize" : "resize\nthis one"}
-                    hue="blue"
-                    look="solid"
-                    size={unit < 1 ? 13 : 18}
-                  />
-                ) : (
-                  <Photo x={midX} y={midY} photo="Wedding" size={icon} />
-                )}
+                <Arrow from={from} to={to} gap={4} width={3} />
+                <At x={midX} y={midY}>
+                  {isActive ? (
+                    <Chip text={"random\nfilter"} hue="ink" look="open" size={isWide ? 16 : 13} />
+                  ) : (
+                    <FilteredPhoto hue={FILTERS[0]!} size={0.95 * low} />
+                  )}
+                </At>
               </>
             )}
-            <Machine id={id} x={x} y={y} {...box} isLeader={i === 0} isDown={false}>
-              {isWorking && <Emblem name="gear" x={-0.62 * icon} size={1.1 * icon} />}
-              <Photo x={isWorking ? 0.62 * icon : 0} photo="Wedding" size={icon} />
-            </Machine>
+            <At x={x} y={y}>
+              <g strokeWidth={2} style={{ stroke: EDGE }}>
+                <rect
+                  x={-right - 4}
+                  y={low}
+                  width={2 * right + 8}
+                  height={7}
+                  rx={3}
+                  style={{ fill: SCENERY.wood }}
+                />
+                <rect
+                  x={-right}
+                  y={-low}
+                  width={2 * right}
+                  height={2 * low}
+                  rx={8}
+                  style={{ fill: tint(i === 0 ? "orange" : "blue", 0.45) }}
+                />
+                <rect
+                  x={spine - right}
+                  y={4 - low}
+                  width={2 * right - spine - 4}
+                  height={2 * low - 8}
+                  rx={4}
+                  style={{ fill: SCENERY.paper }}
+                />
+              </g>
+              <Text x={spine / 2 - right} text={id} size={0.6 * low} weight={800} />
+              <At x={spine / 2 - 2}>
+                <FilteredPhoto hue={FILTERS[isWorking ? i : 0]!} size={isWide ? 84 : 40} />
+              </At>
+              {i === 0 && <Crown x={spine / 2 - right} y={-low - 9} size={0.8 * low} />}
+              {isWorking && (
+                <Emblem name="game-die" x={right - 0.2 * low} y={-low} size={0.8 * low} />
+              )}
+            </At>
           </g>
         );
       })}
-      <Text
-        y={0.94 * height}
-        text={isActive ? "All three do the work" : "Only n1 does the work"}
-        size={unit < 1 ? 14 : 18}
+      <Chip
+        y={0.93 * height}
+        text={isActive ? "The copies differ" : "The copies match"}
+        hue={isActive ? "bad" : "good"}
+        look="solid"
+        size={isWide ? 18 : 14}
       />
     </>
   );
@@ -100,6 +159,6 @@ export default {
     [370, 330],
   ],
   describe: ({ facts }) =>
-    `A passive primary resizes the photo and ships the result.${facts.hasActive ? " An active one ships the request, and every server resizes it." : ""}`,
+    `A passive primary picks a random filter and ships the result, so the copies match.${facts.hasActive ? " An active one ships the request, and each server picks a different filter." : ""}`,
   Picture,
 } satisfies Drawing<Designs>;

@@ -41,7 +41,7 @@ function Picture({ facts, width, height, time, messages }: PictureProps<Roads>) 
   /** Draws a node from the middle of its left edge. */
   const draw = (id: string) => {
     const album = albums.find((one) => one.id === id);
-    if (album) return <Book album={album} {...book} hasEpochs={false} cover={null} lost={lost} />;
+    if (album) return <Book album={album} {...book} epochs="none" cover={null} lost={lost} />;
     const isRobbed = saved.some(({ client, isLost }) => client === id && isLost);
     return (
       <At x={1.05 * phone}>
@@ -61,7 +61,7 @@ function Picture({ facts, width, height, time, messages }: PictureProps<Roads>) 
         return (
           <g key={peer}>
             <path
-              d={`M${x} ${row(0)} V${y} H${end}`}
+              d={`M${x} ${row(0) + 0.3 * phone} V${y} H${end}`}
               strokeWidth={8}
               style={{ fill: "none", stroke: color("gray"), opacity: 0.35 }}
             />

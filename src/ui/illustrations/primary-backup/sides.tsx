@@ -55,6 +55,7 @@ const WIDE: Layout = {
     ["op", "n3", [300, 396], [418, 396]],
     ["c1", "n1", [154, 84], [230, 158]],
     ["c1", "n2", [154, 66], [420, 170]],
+    ["c2", "n1", [474, 70], [290, 158]],
     ["c2", "n2", [608, 70], [670, 158]],
     ["c1", "n3", [154, 72], [470, 338]],
     ["n1", "n2", [302, 200], [418, 200]],
@@ -165,6 +166,7 @@ function Network({
           one.fate !== "lost" || isCutEitherWay(a, b) || nodeOf(one.to)?.status === "crashed",
       );
     if (a === "c1" && b === "n3" && !own.some(({ fate }) => fate === "flying")) return null;
+    if (a === "c2" && b === "n1" && nodeOf("n2")?.stateName.startsWith("primary")) return null;
     if (isHidden)
       return (
         <polyline
@@ -229,6 +231,10 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const at = (id: string) => ({ x: places[id]![0], y: places[id]![1] });
   const isHidden = deciding !== null;
   const isSplit = !isHidden && CORNER.every((a) => ["n2", "n3", "op"].every((b) => isCut(a, b)));
+  const rivals = albums[1]!.photos;
+  const clash = albums[0]!.photos.findIndex(
+    ({ photo }, i) => i < rivals.length && rivals[i]!.photo !== photo,
+  );
   const erased = lost.filter(
     (name) => !albums.some(({ photos }) => photos.some((one) => one.photo === name)),
   );
@@ -249,14 +255,16 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           isWide={isWide}
         />
       )}
-      {albums.map((album) => (
+      {albums.map((album, i) => (
         <At key={album.id} {...at(album.id)}>
           <Book
-            album={album}
+            // This lesson doesn't explain how a failover seals the backups.
+            album={{ ...album, isSealed: false }}
             {...book}
-            hasEpochs={false}
+            epochs={facts.epochs}
+            clash={i < 2 ? clash : -1}
             hasPlug={hasPlug}
-            cover={isHidden ? coverOf(album, messages) : null}
+            cover={isHidden ? coverOf(album, messages).split("\n")[0]! : null}
           />
         </At>
       ))}

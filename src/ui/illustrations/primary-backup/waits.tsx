@@ -1,171 +1,164 @@
-/** A space-time diagram of each write, which marks the client's wait and the time that the photo has only one copy. */
+/** A timeline for each write: how long the client waits, when each server gets the photo, and how long it has only one copy. */
 import type { Write } from "../../../lessons/primary-backup/illustrations.ts";
 import {
   Arrow,
   At,
+  Chip,
   color,
   FAINT,
   Handle,
   Head,
-  hueOf,
   Mark,
+  SCENERY,
   Text,
-  tint,
   useEnvironment,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
 import { Photo } from "./parts/Photo.tsx";
 
-const TRACKS = ["c1", "n1", "n2", "n3"];
-const MODES: Readonly<Record<string, string>> = {
-  asynchronous: "Async",
-  "semi-synchronous": "Semi-sync",
-  synchronous: "Sync",
+/** Each mode's name, and how many backups it waits for. */
+const MODES: Readonly<Record<string, readonly [name: string, backups: number]>> = {
+  asynchronous: ["Asynchronous", 0],
+  "semi-synchronous": ["Semi-synchronous", 1],
+  synchronous: ["Synchronous", 2],
 };
-/** The least time that a write's panel covers, in simulated µs. */
+/** The time that a timeline covers, in simulated µs. */
 const SPAN = 900_000;
+/** `title`, `bar`, and `shelf` are the distances of a write's words, timeline, and photos from its top. */
+const WIDE = { margin: 62, title: 20, bar: 48, shelf: 104, photo: 58, size: 18 };
+const NARROW = { margin: 38, title: 12, bar: 32, shelf: 69, photo: 34, size: 13 };
 
 const seconds = (micros: number) => `${(micros / 1e6).toFixed(2).replace(/0$/, "")} s`;
 
-function Picture({ facts: writes, width, height, time, messages }: PictureProps<readonly Write[]>) {
+/** Returns when each server first got the photo, in order. */
+const arrivalsOf = ({ hops, client }: Write) =>
+  hops
+    .flatMap(({ to, arrived }) => (to === client || arrived === null ? [] : [{ to, arrived }]))
+    .toSorted((a, b) => a.arrived - b.arrived)
+    .filter((one, _, all) => one === all.find(({ to }) => to === one.to));
+
+function Picture({ facts: writes, width, height, time }: PictureProps<readonly Write[]>) {
   const { isForChild, dialFor } = useEnvironment();
-  const isTall = height > 200;
+  const [isWide, isTall] = [width > 500, height > 200];
+  const { margin, title, bar, shelf, photo: side, size } = isWide ? WIDE : NARROW;
   const last = writes.at(-1);
   // Only a primary that waits for a backup sends its update as soon as the request arrives.
   const dial = last?.mode === "semi-synchronous" ? dialFor("set delay") : null;
-  const [top, bottom] = isTall ? [0.27 * height, 0.86 * height] : [32, height - (dial ? 38 : 14)];
-  const margin = isTall ? 48 : 34;
-  const trackOf = (id: string) => top + (Math.max(0, TRACKS.indexOf(id)) * (bottom - top)) / 3;
-  const panel = (width - margin) / Math.max(1, writes.length);
-  const isRoomy = isTall && width > 500;
-  const photoSize = isRoomy ? 32 : 20;
-  const span = Math.max(
-    SPAN,
-    ...writes.flatMap(({ hops }) => hops.map((hop) => hop.arrived ?? hop.sent)),
-  );
-  const xOf = (at: number) => 6 + (Math.min(at, span) / span) * (panel - (isTall ? 24 : 12));
+  const row = isTall ? height / 3 : height;
+  const xOf = (at: number) => margin + (Math.min(at, SPAN) / SPAN) * (width - margin - 20);
   return (
     <>
+      {writes.map((write, i) => {
+        const { op, client, mode, photo, began, saved, copied } = write;
+        const now = Math.max(0, time - began);
+        const [waited, safe] = [saved ?? now, copied ?? now];
+        const [name, backups] = MODES[mode] ?? [mode, 0];
+        const arrivals = arrivalsOf(write);
+        // A photo moves to the right if an earlier one is in its way.
+        const places = arrivals.map((_, j) =>
+          Math.max(
+            ...arrivals
+              .slice(0, j + 1)
+              .map(({ arrived }, k) => xOf(arrived) + (j - k) * (side + 10)),
+          ),
+        );
+        const awaited = places[backups];
+        return (
+          <At key={`${client} ${op}`} y={i * row}>
+            <rect
+              width={width}
+              height={row - (isTall ? 6 : 0)}
+              rx={12}
+              style={{ fill: SCENERY.wall }}
+            />
+            <Head
+              id={client}
+              x={margin / 2}
+              y={bar - 8}
+              size={0.62 * margin}
+              mood={saved === null ? "neutral" : "happy"}
+            />
+            <Text
+              x={margin}
+              y={title}
+              anchor="start"
+              text={`${isTall ? `${name}: ` : ""}${client} waits ${seconds(waited)}`}
+              size={size}
+            />
+            <Arrow from={[margin, bar]} to={[width - 10, bar]} width={1.5} />
+            <Text x={width - 12} y={title} anchor="end" text="time →" hue="gray" size={13} />
+            {arrivals.map(({ to, arrived }, j) => (
+              <path
+                key={to}
+                d={`M${xOf(arrived)} ${bar} L${places[j]} ${shelf - side / 2}`}
+                strokeWidth={2}
+                style={{ stroke: FAINT }}
+              />
+            ))}
+            {safe > waited && (
+              <>
+                <path
+                  d={`M${xOf(waited)} ${bar} H${xOf(safe)}`}
+                  strokeWidth={0.7 * size}
+                  style={{ stroke: color("bad") }}
+                />
+                <Chip
+                  x={xOf(safe) + 10}
+                  y={bar}
+                  anchor="start"
+                  hue="bad"
+                  text={isWide ? `only 1 copy for ${seconds(safe - waited)}` : "1 copy"}
+                  size={isWide ? 16 : 13}
+                />
+              </>
+            )}
+            <path
+              d={`M${margin} ${bar} H${xOf(waited)}`}
+              strokeWidth={0.7 * size}
+              style={{ stroke: color("orange") }}
+            />
+            {saved !== null && awaited !== undefined && (
+              <Arrow
+                from={[awaited, shelf - side / 2]}
+                to={[xOf(saved), bar + 0.6 * size]}
+                hue="good"
+                isDashed
+              />
+            )}
+            {arrivals.map(({ to }, j) => (
+              <At key={to} x={places[j]!} y={shelf}>
+                <Photo photo={photo} size={side} />
+                <At x={-side / 2 + 4} y={side / 2 - 8}>
+                  {isForChild ? (
+                    <Head id={to} size={0.5 * side} />
+                  ) : (
+                    <Chip text={to} hue={j === 0 ? "orange" : "blue"} look="solid" size={size} />
+                  )}
+                </At>
+              </At>
+            ))}
+            {saved !== null && <Mark kind="check" x={xOf(saved)} y={bar} size={1.4 * size} />}
+          </At>
+        );
+      })}
       {dial && last && (
-        <At x={margin}>
-          <rect
-            x={xOf(last.trip)}
-            y={trackOf("n1")}
-            width={xOf(last.trip + dial.value) - xOf(last.trip)}
-            height={height - 14 - trackOf("n1")}
-            style={{ fill: tint("blue", 0.2) }}
-          />
+        <>
           <path
-            d={`M${xOf(last.trip)} ${height - 14} H${xOf(last.trip + dial.value)}`}
+            d={`M${xOf(last.trip)} ${height - 15} H${xOf(last.trip + dial.value)}`}
             strokeWidth={7}
             style={{ stroke: color("blue") }}
           />
           <Text
             x={xOf(last.trip + dial.stops.at(-1)!) + 18}
-            y={height - 14}
+            y={height - 15}
             anchor="start"
             text={isForChild ? "travel time" : `average delay: ${dial.format(dial.value)}`}
             hue="blue"
           />
-          <Handle setting="set delay" at={(delay) => [xOf(last.trip + delay), height - 14]} />
-        </At>
+          <Handle setting="set delay" at={(delay) => [xOf(last.trip + delay), height - 15]} />
+        </>
       )}
-      {TRACKS.map((id) => (
-        <At key={id} y={trackOf(id)}>
-          <path d={`M${margin} 0 H${width}`} strokeWidth={2} style={{ stroke: FAINT }} />
-          {id === "c1" || isForChild ? (
-            <Head id={id} x={margin / 2} size={isTall ? 34 : 22} mood="neutral" />
-          ) : (
-            <Text x={margin / 2} text={id} size={isTall ? 24 : 16} />
-          )}
-        </At>
-      ))}
-      {isTall && <Text x={width - 4} y={height - 10} anchor="end" text="time →" hue="gray" />}
-      {writes.map(({ op, client, mode, photo, began, hops, saved, copied }, i) => {
-        const now = Math.max(0, time - began);
-        const [waited, safe] = [saved ?? now, copied ?? now];
-        return (
-          <At key={`${client} ${op}`} x={margin + i * panel}>
-            {isTall && (
-              <Text
-                x={6}
-                y={0.08 * height}
-                anchor="start"
-                text={MODES[mode] ?? mode}
-                size={isRoomy ? 22 : 15}
-              />
-            )}
-            {safe > waited && (
-              <>
-                <rect
-                  x={xOf(waited)}
-                  y={top}
-                  width={xOf(safe) - xOf(waited)}
-                  height={bottom - top}
-                  style={{ fill: tint("bad", 0.22) }}
-                />
-                <Text
-                  x={xOf(waited) + (isTall ? 4 : 16)}
-                  y={(top + trackOf("n1")) / 2}
-                  anchor="start"
-                  hue="bad"
-                  text={isTall ? "only\n1 copy" : `only 1 copy for ${seconds(safe - waited)}`}
-                  size={isRoomy ? 17 : 13}
-                />
-              </>
-            )}
-            <path
-              d={`M6 ${top} H${xOf(waited)}`}
-              strokeWidth={9}
-              style={{ stroke: color("warning") }}
-            />
-            <Text
-              x={2}
-              y={top - 21}
-              anchor="start"
-              text={`waits ${seconds(waited)}`}
-              hue="warning"
-              size={isRoomy ? 18 : 14}
-            />
-            {hops.map(({ from, to, sent, arrived }, j) => {
-              const isPhoto = TRACKS.indexOf(from) < TRACKS.indexOf(to);
-              const flight = messages.find(
-                (one) => one.fate === "flying" && one.from === from && one.to === to,
-              );
-              const share = arrived === null ? (flight?.progress ?? 0) : 1;
-              const end = [
-                xOf(arrived ?? now),
-                trackOf(from) + share * (trackOf(to) - trackOf(from)),
-              ] as const;
-              return (
-                share > 0.1 && (
-                  <g key={j}>
-                    <Arrow
-                      from={[xOf(sent), trackOf(from)]}
-                      to={end}
-                      hue={isPhoto ? hueOf(photo) : to === client ? "good" : "gray"}
-                      isDashed={!isPhoto && to !== client}
-                      width={isRoomy ? 3 : 2}
-                    />
-                    {isPhoto && (
-                      <Photo
-                        photo={photo}
-                        x={end[0] - (isRoomy ? photoSize / 2 + 4 : 0)}
-                        y={end[1] + (isTall ? photoSize / 2 : 0)}
-                        size={photoSize}
-                      />
-                    )}
-                  </g>
-                )
-              );
-            })}
-            {saved !== null && (
-              <Mark kind="check" x={xOf(saved)} y={top} size={isRoomy ? 24 : 18} />
-            )}
-          </At>
-        );
-      })}
     </>
   );
 }

@@ -1,4 +1,4 @@
-import type { Album } from "../../../../lessons/primary-backup/illustrations.ts";
+import type { Album, Albums } from "../../../../lessons/primary-backup/illustrations.ts";
 import {
   At,
   Chip,
@@ -19,7 +19,7 @@ import {
 } from "../../kit/index.ts";
 import { ErasedPhoto, Photo } from "./Photo.tsx";
 
-const SLOTS = [0, 1, 2];
+const MIN_SLOTS = 3;
 /** A report that has come this far has reached the operator. */
 const ARRIVING = 0.7;
 
@@ -37,8 +37,9 @@ interface BookProps {
   readonly album: Album;
   readonly width: number;
   readonly height: number;
-  /** Whether each photo shows the epoch in which it was written. */
-  readonly hasEpochs: boolean;
+  readonly epochs: Albums["epochs"];
+  /** The index of a slot that holds another photo in another album. */
+  readonly clash?: number;
   /** The words on the cover, if the album is closed because the learner can't see inside it. */
   readonly cover: string | null;
   /** The acknowledged photos that are lost. An album that erased them shows them crossed out. */
@@ -66,7 +67,8 @@ export function Book({
   album,
   width,
   height,
-  hasEpochs,
+  epochs,
+  clash,
   cover,
   lost = [],
   hasPlug = false,
@@ -77,9 +79,11 @@ export function Book({
   const isOpen = cover === null;
   const isDown = album.isDown && isOpen;
   const [top, spine] = [-height / 2, 0.22 * width];
-  const pitch = (width - spine - 8) / SLOTS.length;
+  const slots = Array.from({ length: Math.max(MIN_SLOTS, photos.length) }, (_, i) => i);
+  const pitch = (width - spine - 8) / slots.length;
   const size = Math.min(pitch - 5, height - 14);
   const isRoomy = height > 60;
+  const hasLabel = isRoomy && (isForChild || epochs !== "none");
   const isPaused = nodeOf(id)?.status === "paused";
   const status = isOpen && isRoomy ? statusOf(album, width > 200, isPaused, hasPlug) : null;
   const hue = isDown ? "gray" : album.isPrimary ? "orange" : "blue";
@@ -118,14 +122,14 @@ export function Book({
           <path key={at} d={`M${spine - 4} ${at * height} q4 -4 8 0`} fill="none" />
         ))}
       </g>
-      <At x={spine / 2 - 1} y={isRoomy ? -0.14 * height : 0}>
+      <At x={spine / 2 - 1} y={hasLabel ? -0.14 * height : 0}>
         {isForChild ? (
           <Head id={id} size={Math.min(0.75 * spine, 0.7 * height)} />
         ) : (
           <Text text={id} size={width > 200 ? 30 : 22} weight={800} />
         )}
       </At>
-      {isRoomy && (
+      {hasLabel && (
         <At x={spine / 2 - 1} y={0.28 * height}>
           {isForChild ? (
             <Text text={id} size={13} />
@@ -142,7 +146,7 @@ export function Book({
         />
       )}
       {isOpen &&
-        SLOTS.map((i) => (
+        slots.map((i) => (
           <At key={i} x={spine + 2 + (i + 0.5) * pitch} opacity={isDown ? 0.55 : 1}>
             {photos[i] ? (
               <Photo photo={photos[i].photo} size={size} />
@@ -159,7 +163,23 @@ export function Book({
                 style={{ fill: "none", stroke: FAINT }}
               />
             )}
-            {photos[i] && hasEpochs && isRoomy && !isForChild && (
+            {i === clash && (
+              <>
+                <rect
+                  x={-size / 2}
+                  y={-size / 2}
+                  width={size}
+                  height={size}
+                  rx={3}
+                  strokeWidth={4}
+                  style={{ fill: "none", stroke: color("warning") }}
+                />
+                {width > 200 && !isForChild && (
+                  <Chip y={top - 4} text={`slot ${i + 1}`} hue="warning" look="solid" />
+                )}
+              </>
+            )}
+            {photos[i] && epochs === "photos" && isRoomy && !isForChild && (
               <Chip
                 x={size / 2 - 11}
                 y={(size > 60 ? 3 : -8) - size / 2}

@@ -26,6 +26,8 @@ interface ClientProps {
   readonly isLab: boolean;
   /** What the story calls the photo that a read returns. */
   readonly readName?: string;
+  /** Whether the client has deleted the uploaded photo, in the belief that it's safe. */
+  readonly isDeleted?: boolean;
 }
 
 function wordsOn({ isUpload, isCover, photo, outcome }: Screen, isLab: boolean, readName: string) {
@@ -39,7 +41,15 @@ function wordsOn({ isUpload, isCover, photo, outcome }: Screen, isLab: boolean, 
 }
 
 /** Draws a client beside a phone that shows their latest request. */
-export function Client({ id, isRobbed, size, isLab, readName = "Cover", ...props }: ClientProps) {
+export function Client({
+  id,
+  isRobbed,
+  size,
+  isLab,
+  readName = "Cover",
+  isDeleted,
+  ...props
+}: ClientProps) {
   const node = useEnvironment().nodeOf(id);
   const isDown = node?.status === "crashed";
   const screen = isDown ? undefined : props.screen;
@@ -49,7 +59,9 @@ export function Client({ id, isRobbed, size, isLab, readName = "Cover", ...props
       ? "sad"
       : screen?.outcome === null && !(isLab && node?.overdue)
         ? "neutral"
-        : undefined;
+        : !isLab && screen?.isUpload && screen.outcome === "ok"
+          ? "happy"
+          : undefined;
   const left = -width / 2 - 0.34 * size;
   return (
     <LabNode
@@ -71,7 +83,16 @@ export function Client({ id, isRobbed, size, isLab, readName = "Cover", ...props
         style={{ fill: SURFACE, stroke: EDGE }}
       />
       <path d={`M-7 ${5 - size / 2} h14`} strokeWidth={2.5} style={{ stroke: EDGE }} />
-      {screen?.photo && <Photo photo={screen.photo} y={-0.11 * size} size={0.52 * size} />}
+      {screen?.photo && (
+        <At
+          y={(isDeleted ? -0.27 : -0.11) * size}
+          rotate={isDeleted ? 18 : 0}
+          scale={isDeleted ? 0.5 : 1}
+        >
+          <Photo photo={screen.photo} size={0.52 * size} />
+        </At>
+      )}
+      {isDeleted && <Emblem name="wastebasket" y={-0.02 * size} size={0.44 * size} />}
       {screen && !screen.photo && screen.outcome === null && (
         <Mark kind="waiting" y={-0.11 * size} size={0.3 * size} />
       )}

@@ -1,8 +1,18 @@
-import { At, color, EDGE, Emblem, hueOf, SURFACE, Text, tint } from "../../kit/index.ts";
+import {
+  At,
+  color,
+  EDGE,
+  Emblem,
+  Head,
+  hueOf,
+  SCENERY,
+  SURFACE,
+  Text,
+  tint,
+} from "../../kit/index.ts";
 
 const SUBJECTS: Readonly<Record<string, string>> = {
   Puppy: "dog-face",
-  Wedding: "woman-with-veil",
   Beach: "beach-with-umbrella",
   Cake: "birthday-cake",
 };
@@ -34,6 +44,23 @@ interface PhotoProps {
   readonly y?: number;
 }
 
+/** Draws Alice in her veil and Bob in his suit, in a square of 60 units. */
+function Couple() {
+  return (
+    <>
+      <g strokeWidth={1.2} style={{ stroke: EDGE }}>
+        <path d="M-32 30 Q-34 -20 -14 -20 Q6 -20 4 30 Z" style={{ fill: SCENERY.paper }} />
+        <path d="M-26 30 q0 -16 12 -16 q12 0 12 16 Z" style={{ fill: SCENERY.paper }} />
+        <path d="M2 30 q0 -17 14 -17 q14 0 14 17 Z" style={{ fill: color("indigo") }} />
+        <path d="M11 16 l10 6 v-6 l-10 6 Z" style={{ fill: SCENERY.paper }} />
+      </g>
+      <Head id="Alice" mood="happy" x={-14} y={1} size={27} />
+      <Head id="Bob" mood="happy" x={16} y={0} size={27} />
+      <Emblem name="red-heart" x={2} y={-22} size={15} />
+    </>
+  );
+}
+
 /** Draws an instant photo. A large one has its name on it. */
 export function Photo({ photo, size, ...place }: PhotoProps) {
   const half = size / 2;
@@ -56,7 +83,13 @@ export function Photo({ photo, size, ...place }: PhotoProps) {
         height={size - 6 - strip}
         style={{ fill: tint(hueOf(photo), 0.35) }}
       />
-      <Emblem name={subjectOf(photo)} y={-strip / 2} size={size - 9 - strip} />
+      {photo === "Wedding" ? (
+        <At y={(size - 6 - strip) / 30 - strip / 2} scale={(size - 6 - strip) / 64}>
+          <Couple />
+        </At>
+      ) : (
+        <Emblem name={subjectOf(photo)} y={-strip / 2} size={size - 9 - strip} />
+      )}
       {strip > 0 && <Text y={half - 10} text={photo} size={13} />}
     </At>
   );

@@ -11,7 +11,7 @@ const SHORTER: readonly (readonly [RegExp, string])[] = [
   [/^get cover$/, "cover?"],
   [/^get back cover$/, "back?"],
   [/^(?:sealed, )?has (\d+).*/, "has $1"],
-  [/^Seal, epoch (\d+)/, "seal e$1"],
+  [/^Seal, epoch \d+/, "seal"],
   [/^refused.* (\d+)$/, "no: e$1"],
   [/.*: (\w+) is primary/, "$1 leads"],
   [/.*full log|^Update, .*/, "log"],

@@ -10,7 +10,7 @@ export function verdictOf({ saved, screens, isLab }: Albums) {
     return { text: `${lost.map((one) => one.photo).join(" and ")} are lost`, hue: "bad" } as const;
   if (copies === 0) return { text: `${photo} is gone forever`, hue: "bad" } as const;
   if (reachable === 0) return { text: `${photo} is stranded`, hue: "bad" } as const;
-  if (last.isLost) return { text: `The primary doesn’t have ${photo}`, hue: "bad" } as const;
+  if (last.isLost) return { text: `The new primary lacks ${photo}`, hue: "bad" } as const;
   return reachable === 1
     ? ({ text: `${photo}: only 1 ${copies > 1 ? "reachable " : ""}copy`, hue: "warning" } as const)
     : ({ text: `${photo}: ${reachable} copies`, hue: "good" } as const);
