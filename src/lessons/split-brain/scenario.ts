@@ -183,7 +183,7 @@ export const scenario = lesson({
     down: "asleep",
     majority: "enough",
     rejected: "too late",
-    "No epoch check": "No one checks",
+    "Anyone can write": "No one checks",
     "Who can write to the album?": "Who can add photos?",
     "3 blocks, up to the latest write": "3 pages, up to the newest photo",
     "vote for e2?": "Pick me?",

@@ -10,6 +10,8 @@ import {
   type Micros,
   type NodeId,
   type NodeState,
+  type Operation,
+  type Outcome,
 } from "#sdk";
 import { FENCING, type DiskContext } from "./disk.ts";
 import type { Epoch, FailoverMessage } from "./messages.ts";
@@ -32,6 +34,10 @@ export interface Snapshot {
 }
 
 interface Writes {
+  /** Each client's latest upload. It has no outcome while the client waits. */
+  readonly uploads: Readonly<
+    Record<NodeId, { readonly photo: string; readonly outcome: Outcome | null }>
+  >;
   readonly recent: readonly (Snapshot & { readonly op: number })[];
   /** The latest photo that the disk rejected, and the latest that was overwritten. */
   readonly rejected: Snapshot | null;
@@ -51,7 +57,7 @@ export interface Keeper {
   readonly votes: readonly NodeId[];
 }
 
-export interface Album extends Pick<Writes, "rejected" | "erased"> {
+export interface Album extends Pick<Writes, "rejected" | "erased" | "uploads"> {
   readonly keepers: readonly Keeper[];
   /** A few blocks, starting at the index `first`. In the lab, they end at the latest write. */
   readonly blocks: readonly (Snapshot | null)[];
@@ -88,11 +94,25 @@ export const voters = figureMetric("voters", (world): Illustration<readonly Keep
     : null,
 );
 
+const withUpload = (
+  state: Writes,
+  client: NodeId,
+  operation: Operation,
+  outcome: Outcome | null,
+): Writes =>
+  operation.f === "write"
+    ? {
+        ...state,
+        uploads: { ...state.uploads, [client]: { photo: formatValue(operation.value), outcome } },
+      }
+    : state;
+
 const albumOf = (id: string, isLab: boolean) =>
   defineMetric<Writes>({
     id,
     current: true,
     start: () => ({
+      uploads: {},
       recent: [],
       rejected: null,
       erased: null,
@@ -101,6 +121,9 @@ const albumOf = (id: string, isLab: boolean) =>
       written: 0,
     }),
     on: {
+      call: (state, { node, data: { operation } }) => withUpload(state, node, operation, null),
+      return: (state, { node, data: { operation, outcome } }) =>
+        withUpload(state, node, operation, outcome),
       send: {
         Write: (state, { epoch, value, client, op }) => ({
           ...state,
@@ -128,7 +151,10 @@ const albumOf = (id: string, isLab: boolean) =>
       },
     },
     read: () => [],
-    figure({ rejected, erased, rejectedAt, erasedAt, written }, world): Illustration<Album> | null {
+    figure(
+      { uploads, rejected, erased, rejectedAt, erasedAt, written },
+      world,
+    ): Illustration<Album> | null {
       const all = servers.all(world);
       if (all.length !== SERVERS) return null;
       const keepers = all.map(keeperOf);
@@ -148,6 +174,7 @@ const albumOf = (id: string, isLab: boolean) =>
         title: `Who can write to the album?${isLab ? ` (${BLOCKS} blocks, up to the latest write)` : ""}`,
         facts: {
           keepers,
+          uploads,
           blocks,
           first,
           isLab,

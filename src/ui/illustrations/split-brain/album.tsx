@@ -19,6 +19,7 @@ import {
   type Point,
   type Traveler,
 } from "../kit/index.ts";
+import { Client } from "../primary-backup/parts/People.tsx";
 import { StampedPhoto } from "./parts/Epoch.tsx";
 import { Server } from "./parts/Server.tsx";
 import { Yard } from "./parts/Yard.tsx";
@@ -47,7 +48,7 @@ const PAIRS = [
   ...SERVERS.flatMap((a, i) => [...SERVERS.slice(i + 1), "disk"].map((b) => [a, b] as const)),
   ...CLIENTS.flatMap((a) => SERVERS.map((b) => [a, b] as const)),
 ];
-/** These two links cross at their middles, so the lab moves their buttons this far along them. */
+/** These two links cross at their middles, so their buttons and scissors go this far along them. */
 const OFF_CENTER: Readonly<Record<string, number>> = { "n1 n2": 0.25, "n3 disk": 0.22 };
 
 /** Returns the photo that an upload or a write carries, with a write's epoch. */
@@ -105,8 +106,10 @@ function Network({
   const endsOf = (a: string, b: string) => {
     const [start, end] = [places[a]!, places[b]!];
     const length = Math.hypot(end[0] - start[0], end[1] - start[1]);
+    const [toServer, toDisk] = start[0] === end[0] && !isLab ? [42, 16] : [60, 30];
     const gap = (id: string) =>
-      ((id === "disk" ? 30 : CLIENTS.includes(id) ? 40 : 60) * (isWide ? 1 : 0.66)) / length;
+      ((id === "disk" ? toDisk : CLIENTS.includes(id) ? 40 : toServer) * (isWide ? 1 : 0.66)) /
+      length;
     return { from: along(start, end, gap(a)), to: along(start, end, 1 - gap(b)) };
   };
   const seen = messages.filter(
@@ -120,6 +123,12 @@ function Network({
   );
   const flying = seen.filter(({ fate }) => fate === "flying");
   const latest = spoken.slice(-1);
+  // A client's last reply stays in the picture, to show which server it came from.
+  const replies = isLab
+    ? []
+    : CLIENTS.flatMap(
+        (id) => seen.findLast(({ from, to }) => from === id || to === id) ?? [],
+      ).filter(({ label, fate }) => label === "done" && fate !== "lost");
   // With the lab's steady traffic, each link has room for one photo, which goes above the heartbeats.
   const photos = flying
     .filter(cargoOf)
@@ -131,15 +140,16 @@ function Network({
     <>
       {/* In the lab, the servers' buttons go above the clients'. */}
       {(isLab ? PAIRS.toReversed() : PAIRS).map(([a, b]) => {
-        const isUsed = flying.some(
+        const isUsed = [...flying, ...replies].some(
           ({ from, to }) => [from, to].includes(a) && [from, to].includes(b),
         );
         const isPrimary = keepers.some(({ id, role }) => id === b && role === "primary");
         const isUsual =
-          !CLIENTS.includes(a) || (isLab ? isPrimary || isCutEitherWay(a, b) : a[1] === b[1]);
+          !CLIENTS.includes(a) ||
+          (isLab ? isPrimary || isCutEitherWay(a, b) : a[1] === b[1] || (a === "c2" && b === you));
         if (!isUsual && !isUsed) return null;
         const { from, to } = endsOf(a, b);
-        const at = isLab ? OFF_CENTER[`${a} ${b}`] : undefined;
+        const at = deciding === null ? OFF_CENTER[`${a} ${b}`] : undefined;
         if (at) return <OffCenterLink key={a + b} a={a} b={b} from={from} to={to} at={at} />;
         // A server can't see which links are cut.
         return deciding === null ? (
@@ -153,6 +163,15 @@ function Network({
           />
         );
       })}
+      {replies.map(({ id, from, to, progress, fate }) => (
+        <Arrow
+          key={id}
+          {...endsOf(from, to)}
+          progress={fate === "flying" ? progress : 1}
+          hue="good"
+          width={3}
+        />
+      ))}
       {shown.map((message) => {
         const ends = endsOf(message.from, message.to);
         const cargo = cargoOf(message);
@@ -202,6 +221,8 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const moodOf = (id: string) => (facts.erased?.client === id ? "sad" : undefined);
   const write = messages.find((one) => one.fate === "flying" && one.to === "disk" && cargoOf(one));
   const { isLab } = facts;
+  // The lab's buttons and the narrow picture leave no room for the clients' phones.
+  const hasPhones = isWide && !isLab;
   const [body, person] = isWide
     ? [{ width: 108, height: 92 }, 84]
     : [{ width: 78, height: 64 }, 48];
@@ -249,29 +270,45 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             </At>
           ))}
           {isLab && network}
-          {CLIENTS.map((id, i) => (
-            <At key={id} x={places[id]![0]} y={places[id]![1]}>
-              <LabNode
-                id={id}
-                x={-person / 2}
-                y={-person / 2 - 2}
-                width={person}
-                height={person + 28}
-              >
-                <Person id={id} size={person} mood={deciding === null ? moodOf(id) : "neutral"} />
-                <Chip y={isWide ? 54 : 34} text={id} size={isWide ? 15 : 13} />
-              </LabNode>
-              {deciding === null && (
-                <Speech
+          {hasPhones &&
+            CLIENTS.map((id, i) => {
+              const upload = deciding === null ? facts.uploads[id] : undefined;
+              return (
+                <At key={id} x={i === 0 ? 116 : width - 48} y={62}>
+                  <Client
+                    id={id}
+                    screen={upload && { ...upload, isUpload: true, isCover: false }}
+                    isRobbed={deciding === null && facts.erased?.client === id}
+                    size={96}
+                    isLab={false}
+                  />
+                </At>
+              );
+            })}
+          {!hasPhones &&
+            CLIENTS.map((id, i) => (
+              <At key={id} x={places[id]![0]} y={places[id]![1]}>
+                <LabNode
                   id={id}
-                  x={isLab ? (1 - 2 * i) * 14 : 0}
-                  y={isWide ? -46 : -24}
-                  shift={(1 - 2 * i) * ((isWide ? 24 : 40) - (isLab ? 6 : 0))}
-                  size={isWide ? 15 : 13}
-                />
-              )}
-            </At>
-          ))}
+                  x={-person / 2}
+                  y={-person / 2 - 2}
+                  width={person}
+                  height={person + 28}
+                >
+                  <Person id={id} size={person} mood={deciding === null ? moodOf(id) : "neutral"} />
+                  <Chip y={isWide ? 54 : 34} text={id} size={isWide ? 15 : 13} />
+                </LabNode>
+                {deciding === null && (
+                  <Speech
+                    id={id}
+                    x={isLab ? (1 - 2 * i) * 14 : 0}
+                    y={isWide ? -46 : -24}
+                    shift={(1 - 2 * i) * ((isWide ? 24 : 40) - (isLab ? 6 : 0))}
+                    size={isWide ? 15 : 13}
+                  />
+                )}
+              </At>
+            ))}
           {!isLab && network}
         </>
       ) : (

@@ -44,9 +44,8 @@ function Picture({
   const won = fired && periods.find(({ from }) => from >= fired)?.from;
   const waits: { name: string; hue: Hue; from: number; to: number }[] = [];
   if (heard) waits.push({ name: "timeout", hue: "blue", from: heard, to: heard + timeout });
-  if (heard && fired)
-    waits.push({ name: "extra wait", hue: "gray", from: heard + timeout, to: fired });
-  if (fired && won) waits.push({ name: "voting", hue: "purple", from: fired, to: won });
+  const election = heard && won ? { from: heard + timeout, to: won } : null;
+  if (election) waits.push({ name: "election", hue: "purple", ...election });
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
@@ -108,32 +107,33 @@ function Picture({
       )}
       {fault && (
         <>
-          <path
-            d={`M${xOf(fault.from)} ${TOP} V${foot + 8} H${xOf(fault.to ?? time)} ${fault.to === null ? "" : `V${TOP}`}`}
-            strokeWidth={2}
+          <rect
+            x={xOf(fault.from)}
+            y={TOP + 0.1 * row}
+            width={Math.max(0, xOf(fault.to ?? time) - xOf(fault.from))}
+            height={0.8 * row}
+            strokeWidth={1.5}
             strokeDasharray="5 4"
-            style={{ fill: "none", stroke: color("ink") }}
+            style={{ fill: fault.type === "crash" ? SCENERY.stone : "none", stroke: color("ink") }}
           />
-          <Chip
-            x={xOf(fault.from) + 3}
-            y={foot + 12}
+          <Text
+            x={xOf(fault.from) + 8}
+            y={TOP + row / 2}
             anchor="start"
             text={fault.type === "crash" ? "crashed" : "cut off"}
-            size={13}
+            size={isWide ? 15 : 13}
           />
         </>
       )}
-      {waits.slice(1).map(({ name, hue, from, to }, i) => (
-        <Chip
-          key={name}
-          x={width - (isWide ? 112 : 70) + 4 * i}
-          y={foot + 12}
-          anchor={i === 0 ? "end" : "start"}
-          text={isWide ? `${name}: ${((to - from) / 1e6).toFixed(1)} s` : name}
-          hue={hue}
-          size={13}
+      {election && (
+        <Text
+          x={Math.min(width - 60, xOf((election.from + election.to) / 2))}
+          y={foot + 10}
+          text={`election: ${((election.to - election.from) / 1e6).toFixed(1)} s`}
+          hue="purple"
+          size={isWide ? 15 : 13}
         />
-      ))}
+      )}
       {[0, 1, 2, 3].map((third) => (
         <Text
           key={third}

@@ -7,6 +7,7 @@ import {
   color,
   FAINT,
   SCENERY,
+  tint,
   useEnvironment,
   type Drawing,
   type PictureProps,
@@ -34,11 +35,32 @@ function Picture({ facts, width, height, time }: PictureProps<readonly Keeper[]>
   }));
   const running = all.filter(({ keeper }) => keeper.role !== "down");
   const majority = Math.floor(all.length / 2) + 1;
-  const reachOf = (id: string) =>
-    running.filter(({ keeper }) => keeper.id === id || !isCutEitherWay(id, keeper.id)).length;
+  const sides = running
+    .map((a) => running.filter((b) => a === b || !isCutEitherWay(a.keeper.id, b.keeper.id)))
+    .filter((side, i) => side[0] === running[i] && side.length < running.length)
+    .map((side) => ({
+      points: side.map(({ x, y }) => `${x} ${y}`).join(" L"),
+      votes: side.length,
+      hue: side.length >= majority ? ("good" as const) : ("warning" as const),
+      x: side.reduce((sum, { x }) => sum + x, 0) / side.length,
+      // A lone server's tally goes under it.
+      y:
+        side.reduce((sum, { y }) => sum + y, 0) / side.length +
+        (side.length === 1 ? 0.94 * body.height : 8),
+    }));
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      {sides.map(({ points, hue }) => (
+        <path
+          key={points}
+          d={`M${points} Z`}
+          strokeWidth={isWide ? 170 : 100}
+          strokeLinejoin="round"
+          strokeLinecap="round"
+          style={{ fill: "none", stroke: tint(hue, 0.3), opacity: 0.7 }}
+        />
+      ))}
       {running.flatMap((a, i) =>
         running.slice(i + 1).map((b) => {
           const isCut = isCutEitherWay(a.keeper.id, b.keeper.id);
@@ -53,35 +75,36 @@ function Picture({ facts, width, height, time }: PictureProps<readonly Keeper[]>
           );
         }),
       )}
-      {all.map(({ keeper, x, y }) => {
-        const reach = reachOf(keeper.id);
-        return (
-          <At key={keeper.id} x={x} y={y}>
-            <Clickable
-              subject={{ type: "node", id: keeper.id }}
-              x={-body.width / 2}
-              y={-body.height / 2}
-              {...body}
-            >
-              <Server
-                keeper={keeper}
-                voters={all.length}
-                isWide={isWide}
-                time={time}
-                isHidden={false}
-              />
-            </Clickable>
-            {keeper.role !== "down" && reach < running.length && (
-              <Chip
-                y={isWide ? 86 : 60}
-                text={`side has ${reach} of ${all.length}`}
-                hue={reach >= majority ? "good" : "warning"}
-                size={isWide ? 15 : 13}
-              />
-            )}
-          </At>
-        );
-      })}
+      {all.map(({ keeper, x, y }) => (
+        <At key={keeper.id} x={x} y={y}>
+          <Clickable
+            subject={{ type: "node", id: keeper.id }}
+            x={-body.width / 2}
+            y={-body.height / 2}
+            {...body}
+          >
+            <Server
+              keeper={keeper}
+              voters={all.length}
+              isWide={isWide}
+              time={time}
+              isHidden={false}
+              hasEpoch={false}
+            />
+          </Clickable>
+        </At>
+      ))}
+      {sides.map(({ points, votes, hue, x, y }) => (
+        <Chip
+          key={points}
+          x={x}
+          y={y}
+          text={isWide ? `${votes} of the ${majority} needed` : `${votes} of ${majority}`}
+          hue={hue}
+          look="solid"
+          size={isWide ? 17 : 13}
+        />
+      ))}
     </>
   );
 }

@@ -25,6 +25,7 @@ interface ServerProps {
   readonly time: number;
   /** Hides the server's state from the learner, who plays another one. */
   readonly isHidden: boolean;
+  readonly hasEpoch?: boolean;
 }
 
 /** Draws a server (an animal for a child) with its crown, its epoch, and the votes that it has collected. */
@@ -34,12 +35,13 @@ export function Server({
   isWide,
   time,
   isHidden,
+  hasEpoch = true,
 }: ServerProps) {
   const { isForChild, isLab, you, nodeOf } = useEnvironment();
   const [right, low] = isWide ? [48, 40] : [34, 27];
   const isDown = role === "down" && !isHidden;
   const isPrimary = role === "primary" && !isHidden;
-  const paint = isHidden || isDown ? tint("gray") : isPrimary ? tint("orange", 0.4) : SCENERY.metal;
+  const paint = isHidden || isDown ? tint("gray") : tint(isPrimary ? "orange" : "blue", 0.45);
   const silence = nodeOf(id)?.timers.find(({ label }) => label === "silence");
   const status =
     nodeOf(id)?.status === "paused" ? "frozen" : role === "starting" ? "standby" : role;
@@ -52,6 +54,14 @@ export function Server({
         <Head id={id} y={-0.25 * low} size={1.45 * low} mood={isDown ? "asleep" : "happy"} />
       ) : (
         <g strokeWidth={2} style={{ stroke: EDGE, fill: paint }}>
+          <rect
+            x={-right - 5}
+            y={low - 2}
+            width={2 * right + 10}
+            height={6}
+            rx={3}
+            style={{ fill: SCENERY.wood }}
+          />
           <rect x={-right} y={-low} width={2 * right} height={1.25 * low} rx={7} />
           <rect
             x={-right}
@@ -71,7 +81,7 @@ export function Server({
       ) : (
         <>
           <Text
-            x={-0.22 * right}
+            x={hasEpoch ? -0.22 * right : 0}
             y={-0.37 * low}
             text={id}
             size={0.75 * low}
@@ -98,7 +108,10 @@ export function Server({
           size={0.7 * low}
         />
       )}
-      {!isHidden && (
+      {status === "frozen" && !isHidden && (
+        <Emblem name="snowflake" x={right} y={-low} size={0.9 * low} />
+      )}
+      {!isHidden && hasEpoch && (
         <At x={(isForChild ? side : 0.52) * right} y={(isForChild ? -0.1 : -0.37) * low}>
           <Epoch epoch={epoch} size={isWide ? 18 : 13} />
         </At>

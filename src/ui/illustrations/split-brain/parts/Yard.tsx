@@ -81,7 +81,7 @@ export function Yard({
   const depth = size + (isWide ? 40 : 34);
   const pickets = isWide ? 30 : 18;
   const rule =
-    fence === null ? "No epoch check" : isHidden ? "Checks epochs" : `Only e${fence} or higher`;
+    fence === null ? "Anyone can write" : isHidden ? "Checks epochs" : `Only e${fence} or higher`;
   return (
     <At x={width / 2}>
       {fence !== null && (
