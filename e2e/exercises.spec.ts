@@ -279,13 +279,12 @@ test("one click sends a request, from a button or from the client itself", async
 test("a link that the scene left out appears once an attempt uses it", async ({ page }) => {
   const lab = new Lab(page);
   await page.emulateMedia({ reducedMotion: "reduce" });
-  await page.goto("./#/multi-leader?scene=2.exercise");
+  await page.goto("./#/cap?scene=2.exercise");
   await expect(page.getByRole("group", { name: "Tools" })).toBeVisible();
-  await expect(lab.link("n1", "c2")).toHaveCount(0);
-  const { solution } = scenesOf("multi-leader").scenes[1]!.turn!;
-  await page.evaluate((script) => window.netsplit.do(script), solution.join("; "));
+  await expect(lab.link("n3", "c2")).toHaveCount(0);
+  await page.evaluate((script) => window.netsplit.do(script), "client c2 read x via n3");
   await lab.button("Play").click();
-  await expect(lab.link("n1", "c2")).toBeAttached({ timeout: 30_000 });
+  await expect(lab.link("n3", "c2")).toBeAttached({ timeout: 30_000 });
 });
 
 test("an exercise offers only its listed choices, and says when a level lacks it", async ({

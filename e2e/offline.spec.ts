@@ -189,8 +189,8 @@ test("a lesson that was left in its first minute opens offline, even after a rel
 }) => {
   const lab = new Lab(page, { offline: true });
   await holdFirstMinute(page);
-  await page.goto(`${site}multi-leader/`);
-  await expect(lab.node("n1")).toBeAttached();
+  await page.goto(`${site}total-order-broadcast/`);
+  await expect(lab.node("r1")).toBeAttached();
   await waitUntilCached(page);
   await expect(page.locator("[data-loading-figure]")).toHaveCount(0);
   const emblems = host.sent.map(({ path }) => path).filter((path) => path.startsWith("emblems/"));
@@ -201,8 +201,8 @@ test("a lesson that was left in its first minute opens offline, even after a rel
   await page.goto("about:blank");
   await (await page.context().newCDPSession(page)).send("Network.clearBrowserCache");
   host.intercept = () => "drop";
-  await page.goto(`${site}multi-leader/`);
-  await expect(lab.node("n1")).toBeAttached();
+  await page.goto(`${site}total-order-broadcast/`);
+  await expect(lab.node("r1")).toBeAttached();
 
   // The lab was never opened, so it's missing, but the way back to the lesson isn't.
   await page.getByRole("button", { name: "Lab", exact: true }).click();
@@ -225,10 +225,10 @@ test("a lesson that was left in its first minute opens offline, even after a rel
   const lost = new Set<string>();
   page.on("requestfailed", (request) => lost.add(request.url()));
   const reopen = async (): Promise<void> => {
-    await page.goto(`${site}multi-leader/`);
+    await page.goto(`${site}total-order-broadcast/`);
     await expect
       .poll(async () =>
-        (await lab.node("n1").count()) > 0 ? "drawn" : `lost: ${[...lost].join()}`,
+        (await lab.node("r1").count()) > 0 ? "drawn" : `lost: ${[...lost].join()}`,
       )
       .toBe("drawn");
     await page.goto("about:blank");

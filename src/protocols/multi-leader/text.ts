@@ -164,7 +164,7 @@ export const parameters: readonly Parameter[] = [
   },
   {
     id: "rows",
-    label: "Rows",
+    label: "Trips (rows)",
     help: "How many rows the background writes choose from.",
     values: listedValues("100", "1000", "10000"),
     range: integerRange(1, 1_000_000),

@@ -1,6 +1,8 @@
 /** Two coasts, each with a leader and a traveler, and the writes that cross the ocean. A third leader is on an island. */
+import type { ComponentProps } from "react";
 import type { Ocean } from "../../../protocols/multi-leader/illustrations.ts";
 import {
+  along,
   At,
   Bubble,
   Chip,
@@ -48,8 +50,34 @@ const NARROW = {
   tracks: [-26, 52],
 } as const;
 
+/** Draws a link that is dark enough to stand out on the sea. */
+function Cable(link: ComponentProps<typeof Link>) {
+  const { a, b, from, to, bend } = link;
+  const isCut = useEnvironment().isCutEitherWay(a, b);
+  const points = Array.from({ length: 17 }, (_, i) => along(from, to, i / 16, bend));
+  return (
+    <>
+      {!isCut && (
+        <polyline
+          points={points.join(" ")}
+          strokeWidth={2}
+          style={{ fill: "none", stroke: color("gray") }}
+        />
+      )}
+      <Link {...link} isBare />
+    </>
+  );
+}
+
+/** Says that a leader knew about the write that it replaced, if one did. */
+function knowledgeOf({ sites, rule }: Ocean): string | null {
+  const site = sites.find(({ id, got }) => got.length === 2 && got[1]!.by === id);
+  if (!site || rule === "timestamps" || rule === "merge") return null;
+  return `${site.id} already had ${site.got[0]!.value}\nwhen it accepted ${site.got[1]!.value}`;
+}
+
 function Trip({ facts, width, height, time, messages, deciding }: PictureProps<Ocean>) {
-  const { nodeOf, isCut } = useEnvironment();
+  const { nodeOf, isCut, actionOn, you } = useEnvironment();
   const { sites, rule, flights } = facts;
   const isWide = width > 500;
   const { coast, site, scale, person, tall, ticket, props, seaY, size, tracks } = isWide
@@ -71,6 +99,10 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
     const card = one.fate === "flying" ? cardOf(one.label, one.from) : undefined;
     return card ? { ...one, label: `${one.label} (${card.vector.join(", ")})` } : one;
   });
+  const knowledge =
+    isWide && you === null && (hasIsland || flying.every(({ from, to }) => from[0] !== to[0]))
+      ? knowledgeOf(facts)
+      : null;
   const featured =
     rule === "merge" ? (sites.find(({ row }) => row.length > 1) ?? sites[0]) : sites[1];
 
@@ -100,7 +132,7 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
           </At>
         );
       })}
-      <Link
+      <Cable
         a="n1"
         b="n2"
         from={[wall, cableY]}
@@ -116,6 +148,7 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
         const gap = isKnown && own && hasArrivals(own, rule) ? 26 * scale : 0;
         const usesFar =
           rule === "home" ||
+          (rule === "overwrite" && actionOn({ type: "link", from: client, to: far }) !== null) ||
           isCut(client, far) ||
           news.some(({ from, to }) => from === client && to === far);
         const [ticketX, ticketY] = mirror(side, ticket);
@@ -135,9 +168,12 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
         // The ticket already shows what a client has paid for.
         const isSaved = heard.includes("paid") && !nodeOf(client)?.waitingSince;
         const hasNutsBack = heard.includes("nuts") && nodeOf(client)?.annotation === "wrong";
+        const hasReadList =
+          rule === "merge" && nodeOf(client)?.outcomes?.latest.note === "just read";
+        const hasList = rule === "merge" && heard !== "" && !nodeOf(client)?.waitingSince;
         return (
           <g key={client}>
-            <Link
+            <Cable
               a={client}
               b={leader}
               from={[x, y - tall / 2]}
@@ -146,7 +182,7 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
               hasLabel={false}
             />
             {hasIsland && (
-              <Link
+              <Cable
                 a={leader}
                 b="n3"
                 from={mirror(side, [wall, base - 20])}
@@ -155,7 +191,7 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
               />
             )}
             {usesFar && (
-              <Link
+              <Cable
                 a={client}
                 b={far}
                 from={mirror(side, [person[0] + tall / 2, y])}
@@ -177,6 +213,20 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
             {isKnown &&
               (hasNutsBack ? (
                 <Bubble {...bubble} text="Nuts again?" hue="bad" size={size} />
+              ) : hasList ? (
+                <Bubble
+                  {...bubble}
+                  text={
+                    hasReadList
+                      ? `I see ${heard.replaceAll("+", ", ")}`
+                      : heard.startsWith("I see")
+                        ? heard
+                        : "List saved!"
+                  }
+                  hue="good"
+                  size={size}
+                  max={106}
+                />
               ) : isSaved ? (
                 flight?.fate === "kept" && (
                   <Bubble {...bubble} text="It says “done”!" hue="good" size={size} />
@@ -195,6 +245,7 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
           </g>
         );
       })}
+      {knowledge && <Chip x={width / 2} y={52} text={knowledge} hue="good" size={18} />}
       {!hasIsland && !deciding && featured && (
         <At x={width / 2} y={seaY} scale={scale}>
           <Verdict site={featured} rule={rule} />

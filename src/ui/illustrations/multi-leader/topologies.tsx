@@ -7,6 +7,8 @@ import {
   EDGE,
   Mark,
   SCENERY,
+  shade,
+  SURFACE,
   Text,
   type Drawing,
   type PictureProps,
@@ -26,13 +28,20 @@ const PLACES: Readonly<Record<string, Point>> = {
   4: [-1, 0],
 };
 
+/** A star has L1, its hub, in the middle. */
+const STAR: typeof PLACES = { 1: [0, 0.3], 2: [0.95, 1.6], 3: [0, -1.6], 4: [-0.95, 1.6] };
+
 function Picture({ width, height }: PictureProps<object>) {
   const [reach, radius, size] = width > 500 ? [78, 27, 20] : [42, 16, 14];
-  const placeOf = (digit: string): Point => [PLACES[digit]![0] * reach, PLACES[digit]![1] * reach];
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.water }} />
       {TOPOLOGIES.map(({ name, links, route }, i) => {
+        const places = name === "Star" ? STAR : PLACES;
+        const placeOf = (digit: string): Point => [
+          places[digit]![0] * reach,
+          places[digit]![1] * reach,
+        ];
         const isBlocked = route.endsWith("1");
         return (
           <At key={name} x={(width * (i + 0.5)) / 3} y={height / 2}>
@@ -45,12 +54,13 @@ function Picture({ width, height }: PictureProps<object>) {
                     key={link}
                     from={from}
                     to={to}
-                    gap={radius + 2}
+                    gap={1.3 * radius}
                     width={5}
                     hue={isBlocked ? "bad" : "good"}
                   />
                 );
-              if (name === "Ring") return <Arrow key={link} from={from} to={to} gap={radius + 2} />;
+              if (name === "Ring")
+                return <Arrow key={link} from={from} to={to} gap={1.3 * radius} />;
               return (
                 <polyline
                   key={link}
@@ -62,13 +72,30 @@ function Picture({ width, height }: PictureProps<object>) {
             })}
             {Object.keys(PLACES).map((digit) => (
               <At key={digit} x={placeOf(digit)[0]} y={placeOf(digit)[1]}>
-                <circle
-                  r={radius}
-                  strokeWidth={2}
-                  style={{ fill: digit === "1" ? SCENERY.stone : SCENERY.grass, stroke: EDGE }}
-                />
-                <Text text={`L${digit}`} size={size} />
-                {digit === "1" && <Mark kind="cross" x={0.9 * radius} y={-0.8 * radius} />}
+                <g strokeWidth={2} style={{ stroke: EDGE }}>
+                  <rect
+                    x={-radius}
+                    y={-radius}
+                    width={2 * radius}
+                    height={2 * radius}
+                    rx={3}
+                    style={{ fill: digit === "1" ? SCENERY.stone : SCENERY.wall }}
+                  />
+                  <rect
+                    x={-radius}
+                    y={-radius}
+                    width={2 * radius}
+                    height={1.1 * radius}
+                    rx={3}
+                    style={{ fill: shade(digit === "1" ? "gray" : "indigo") }}
+                  />
+                  <path
+                    d={`M${-0.25 * radius} ${radius} v${-0.6 * radius} h${0.5 * radius} v${0.6 * radius}`}
+                    style={{ fill: SCENERY.wood }}
+                  />
+                </g>
+                <Text y={-0.45 * radius} text={`L${digit}`} size={size} fill={SURFACE} />
+                {digit === "1" && <Mark kind="cross" x={1.1 * radius} y={-1.1 * radius} />}
               </At>
             ))}
             <Chip

@@ -4,9 +4,12 @@ import {
   At,
   Chip,
   color,
+  EDGE,
   Emblem,
   Handle,
   Panel,
+  SCENERY,
+  shade,
   SURFACE,
   Text,
   tint,
@@ -14,7 +17,6 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
-import { Coasts } from "./parts/Coasts.tsx";
 
 const COLUMNS = 10;
 const SECOND = 1e6;
@@ -41,6 +43,24 @@ function Writes({ facts: { leaders, load } }: { readonly facts: Trips }) {
   );
 }
 
+/** Draws a small building for each leader, in an area of 250 by 63 units. */
+function Skyline({ leaders }: { readonly leaders: number }) {
+  const columns = Math.min(leaders, 20);
+  const pitch = 250 / Math.max(10, columns);
+  const rows = Math.ceil(leaders / columns);
+  return Array.from({ length: Math.min(leaders, 100) }, (_, i) => (
+    <g
+      key={i}
+      transform={`translate(${pitch * ((i % columns) - columns / 2)} ${pitch * (Math.floor(i / columns) - rows / 2)}) scale(${pitch / 12})`}
+      strokeWidth={0.7}
+      style={{ stroke: EDGE }}
+    >
+      <path d="M1 1 h10 v10 h-10 Z M5 11 v-3 h2 v3" style={{ fill: SCENERY.wall }} />
+      <path d="M1 1 h10 v4 h-10 Z" style={{ fill: shade("indigo") }} />
+    </g>
+  ));
+}
+
 function Picture({ facts, width, height, time }: PictureProps<Trips>) {
   const { trips, leaders, load, delay, measured } = facts;
   const isWide = width > 500;
@@ -55,10 +75,11 @@ function Picture({ facts, width, height, time }: PictureProps<Trips>) {
   ] as const;
   const edge = 2 * left + COLUMNS * cell;
   const panel = { x: edge, y: top, width: width - edge - left, height: isWide ? 380 : 250 };
-  const step = panel.height / 5.4;
+  const skyline = isWide ? 66 : 0;
+  const step = (panel.height - skyline) / 5.4;
   return (
     <>
-      <Coasts width={width} height={height} coast={isWide ? 222 : 128} />
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.water }} />
       {trips.map(({ writes: times, clash }, i) => {
         const age = clash === null ? Infinity : time - clash;
         return (
@@ -109,7 +130,7 @@ function Picture({ facts, width, height, time }: PictureProps<Trips>) {
         x={left + 6 * size}
         y={height - 28}
         anchor="start"
-        text="a conflict in the last 5 s"
+        text="a recent conflict"
         hue="bad"
         size={size}
       />
@@ -132,19 +153,35 @@ function Picture({ facts, width, height, time }: PictureProps<Trips>) {
           hue="indigo"
           weight={800}
         />
+        {isWide && (
+          <At y={0.65 * step + skyline / 2}>
+            <Skyline leaders={leaders} />
+          </At>
+        )}
         {formula.map(([number, words], i) => (
-          <At key={words} y={(i + 1.05) * step}>
+          <At key={words} y={skyline + (i + 1.05) * step}>
             <Text
               text={number}
-              size={isWide ? 30 : 19}
+              size={isWide ? 26 : 19}
               weight={800}
               hue={i === 3 ? "bad" : undefined}
             />
-            <Text y={0.38 * step} text={words} size={size} hue="gray" weight={isWide ? 680 : 500} />
+            <Text
+              y={(isWide ? 0.44 : 0.38) * step}
+              text={words}
+              size={size}
+              hue="gray"
+              weight={isWide ? 680 : 500}
+            />
           </At>
         ))}
         {measured !== null && (
-          <Chip y={5 * step} text={`Measured: ${short(measured)}`} hue="bad" size={size} />
+          <Chip
+            y={skyline + 5.04 * step}
+            text={`Measured: ${short(measured)}`}
+            hue="bad"
+            size={size}
+          />
         )}
       </At>
     </>

@@ -3,7 +3,7 @@ import type { Ocean, Postcard } from "../../../../protocols/multi-leader/illustr
 import { At, color, Emblem, hueOf, shade, SURFACE, Text, tint, type Hue } from "../../kit/index.ts";
 
 /** The color of each leader's roof, and of its counter in every vector. */
-export const LEADER_HUES: readonly Hue[] = ["indigo", "brown", "cyan"];
+export const LEADER_HUES: readonly Hue[] = ["indigo", "orange", "cyan"];
 
 const EMBLEMS: Readonly<Record<string, string>> = {
   Oslo: "snow-capped-mountain",
@@ -17,28 +17,26 @@ const EMBLEMS: Readonly<Record<string, string>> = {
 
 export const formatTime = (micros: number): string => `${(micros / 1e6).toFixed(1)} s`;
 
-interface CountersProps {
-  readonly vector: readonly number[];
-  /** Which counters to fill in. By default, the ones above zero. */
-  readonly isStrong?: (index: number) => boolean;
-}
+/** Returns how far a vector's counter is from the vector's center. */
+export const counterX = ({ length }: readonly number[], index: number): number =>
+  (length > 2 ? 17 : 22) * (index - (length - 1) / 2);
 
-/** Draws a version vector as one colored cell per leader. */
-export function Counters({ vector, isStrong = (i) => vector[i]! > 0 }: CountersProps) {
-  const step = vector.length > 2 ? 17 : 22;
+/** Draws a version vector as one colored cell per leader. A zero is hollow. */
+export function Counters({ vector }: { readonly vector: readonly number[] }) {
+  const step = counterX(vector, 1) - counterX(vector, 0);
   return vector.map((count, i) => {
     const hue = LEADER_HUES[i]!;
     return (
-      <At key={i} x={step * (i - (vector.length - 1) / 2)}>
+      <At key={i} x={counterX(vector, i)}>
         <rect
           x={1 - step / 2}
           y={-8}
           width={step - 2}
           height={16}
           rx={3}
-          style={{ fill: isStrong(i) ? shade(hue) : SURFACE, stroke: color(hue) }}
+          style={{ fill: count > 0 ? shade(hue) : SURFACE, stroke: color(hue) }}
         />
-        <Text text={String(count)} size={13} fill={isStrong(i) ? SURFACE : shade(hue)} />
+        <Text text={String(count)} size={13} fill={count > 0 ? SURFACE : shade(hue)} />
       </At>
     );
   });
@@ -48,9 +46,11 @@ export function Counters({ vector, isStrong = (i) => vector[i]! > 0 }: CountersP
 export function List({
   items,
   unwanted = [],
+  pitch = 22,
 }: {
   readonly items: readonly string[];
   readonly unwanted?: readonly string[];
+  readonly pitch?: number;
 }) {
   return (
     <>
@@ -64,7 +64,7 @@ export function List({
         style={{ fill: SURFACE, stroke: color("gray") }}
       />
       {items.slice(0, 3).map((item, i) => (
-        <At key={item} y={22 * i - 22}>
+        <At key={item} y={pitch * (i + 0.68) - 37}>
           {unwanted.includes(item) && (
             <rect
               x={-26}
@@ -93,7 +93,15 @@ interface CardProps {
 /** Draws a write, 56 by 74 units. */
 export function Card({ card, rule, isLab }: CardProps) {
   const { value } = card;
-  if (rule === "merge" && !isLab) return <List items={value.split("+")} />;
+  if (rule === "merge" && !isLab)
+    return (
+      <>
+        <List items={value.split("+")} pitch={17} />
+        <At y={27}>
+          <Counters vector={card.vector} />
+        </At>
+      </>
+    );
   const hue = hueOf(value);
   const hasStamp = isLab || rule === "vectors" || rule === "timestamps";
   return (

@@ -1,7 +1,7 @@
 /** Shows how a leader compared the latest write with what it had, or how it merges its siblings. */
 import type { Ocean, Postcard, Site } from "../../../../protocols/multi-leader/illustrations.ts";
-import { At, Chip, Panel, Text } from "../../kit/index.ts";
-import { Counters, formatTime, List } from "./Card.tsx";
+import { At, Chip, Panel, Text, useEnvironment } from "../../kit/index.ts";
+import { Counters, counterX, formatTime, LEADER_HUES, List } from "./Card.tsx";
 
 const includes = (a: Postcard, b: Postcard) => a.vector.every((count, i) => count >= b.vector[i]!);
 const itemsOf = ({ value }: Postcard) => value.split("+");
@@ -23,8 +23,12 @@ function Union({ site: { row, got } }: { readonly site: Site }) {
   );
 }
 
-/** Draws the comparison around the origin, 108 units wide. The highest value in each column is filled in. */
+/** The distance from the origin to the bottom of the comparison. */
+const BOTTOM = 50;
+
+/** Draws the comparison, 108 units wide. For a write that resolves two siblings, it shows how the vector was made. */
 export function Verdict({ site, rule }: { readonly site: Site; readonly rule: Ocean["rule"] }) {
+  const { nameOf } = useEnvironment();
   if (rule === "merge") return <Union site={site} />;
   const latest = site.got.at(-1);
   const earlier = site.got.slice(0, -1);
@@ -33,27 +37,47 @@ export function Verdict({ site, rule }: { readonly site: Site; readonly rule: Oc
     rule === "vectors"
       ? earlier.filter((one) => !earlier.some((other) => other !== one && includes(other, one)))
       : earlier.slice(-1);
-  const cards = [...rivals.slice(-2), latest];
-  const top = -11 * cards.length - 20;
+  const pair = rivals.slice(-2);
+  const isResolved = pair.length === 2 && site.row.length === 1 && latest.isKept;
+  const highest = latest.vector.map((_, i) => Math.max(...pair.map(({ vector }) => vector[i]!)));
+  const cards = [
+    ...pair,
+    ...(isResolved ? [{ ...latest, value: "max", vector: highest }] : []),
+    latest,
+  ];
+  const [header, pitch] = rule === "vectors" ? [14, 19] : [0, 26];
+  const top = BOTTOM - 44 - header - pitch * cards.length;
   const winner = site.row[0]?.value;
   const outcome =
     site.row.length > 1
       ? `Concurrent:\nkeep ${cards.length > 2 ? site.row.length : "both"}`
-      : rule === "vectors"
-        ? `${winner} replaces\n${cards.length > 2 ? "both" : (cards.find(({ isKept }) => !isKept)?.value ?? "it")}`
-        : `${winner} has the\nhigher time`;
+      : isResolved
+        ? `The max, plus\n1 for ${latest.by}`
+        : rule === "vectors"
+          ? `${winner} replaces\n${cards.find(({ isKept }) => !isKept)?.value ?? "it"}`
+          : `${winner} has the\nhigher time`;
   return (
     <>
-      <Panel x={-54} y={top - 4} width={108} height={8 - 2 * top} />
+      <Panel x={-54} y={top} width={108} height={BOTTOM - top} />
+      {rule === "vectors" &&
+        latest.vector.map((_, i) => (
+          <Text
+            key={i}
+            x={25 + counterX(latest.vector, i)}
+            y={top + 11}
+            text={nameOf(`n${i + 1}`)
+              .charAt(0)
+              .toUpperCase()}
+            size={13}
+            hue={LEADER_HUES[i]}
+          />
+        ))}
       {cards.map((card, row) => (
-        <At key={row} y={top + 12 + 22 * row}>
-          <Text x={-47} text={card.value} anchor="start" size={13} isStruck={!card.isKept} />
+        <At key={row} y={top + 5 + header + pitch * (row + 0.5)}>
+          <Text x={-48} text={card.value} anchor="start" size={13} isStruck={!card.isKept} />
           <At x={25}>
             {rule === "vectors" ? (
-              <Counters
-                vector={card.vector}
-                isStrong={(i) => cards.every(({ vector }) => card.vector[i]! >= vector[i]!)}
-              />
+              <Counters vector={card.vector} />
             ) : (
               <Chip
                 text={formatTime(card.at)}
@@ -65,7 +89,12 @@ export function Verdict({ site, rule }: { readonly site: Site; readonly rule: Oc
           </At>
         </At>
       ))}
-      <Text y={-top - 18} text={outcome} size={13} hue={site.row.length > 1 ? "warning" : "ink"} />
+      <Text
+        y={BOTTOM - 20}
+        text={outcome}
+        size={13}
+        hue={site.row.length > 1 ? "warning" : "ink"}
+      />
     </>
   );
 }
