@@ -9,6 +9,7 @@ test("quorums of two share a replica, and late responses don’t join them", () 
   const store = figure("store", "2-overlap", 3);
   expect(store).toHaveProperty("facts.rounds.0.heard", { n1: "Oslo", n2: "Oslo" });
   expect(store).toHaveProperty("facts.rounds.1.heard", { n2: "Oslo", n3: "Rome" });
+  expect(store).toHaveProperty("facts.rounds.1.stamps", { Oslo: 1_100_000, Rome: 300_000 });
 });
 
 test("a stand-in holds a write for the replica that it replaces", () => {

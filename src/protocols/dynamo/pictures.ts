@@ -31,6 +31,8 @@ export interface Round {
   readonly need: number;
   /** The city that each member of the quorum acknowledged or reported. */
   readonly heard: Readonly<Record<NodeId, string>>;
+  /** The timestamp of each city that a read heard about. The lab doesn't record these. */
+  readonly stamps?: Readonly<Record<string, Micros>>;
   /** The city that is being written, or that the read found. */
   readonly city: string;
   readonly stage: "open" | "done" | "failed";
@@ -55,6 +57,8 @@ export interface Store {
   /** The city that was written last, in real time. */
   readonly home: string;
   readonly sizes: { readonly n: number; readonly r: number; readonly w: number };
+  /** Set before the lesson has introduced overlap, so that the picture doesn't point it out. */
+  readonly isPlain?: boolean;
   /** Set in the lab, whose picture has every server and no street. */
   readonly lab?: { readonly isSloppy: boolean };
 }
@@ -83,9 +87,12 @@ function amend(rounds: Rounds, client: NodeId, change: (round: Round) => Partial
 }
 
 /** Adds a replica to a quorum that is still open. An acknowledgment has no city of its own. */
-const join = (op: number, id: NodeId, city?: string) => (round: Round) =>
+const join = (op: number, id: NodeId, city?: string, stamp?: Micros) => (round: Round) =>
   round.op === op && round.stage === "open"
-    ? { heard: { ...round.heard, [id]: city ?? round.city } }
+    ? {
+        heard: { ...round.heard, [id]: city ?? round.city },
+        stamps: { ...round.stamps, ...(city && stamp ? { [city]: stamp } : {}) },
+      }
     : {};
 
 const end =
@@ -119,11 +126,12 @@ const store = defineMetric<Rounds>({
         if (key !== "x" || value === FIRST_CITY) return rounds;
         const isWrite = f === "write";
         const { r, w } = quorumsOf(world.settings);
-        const own = (world.node(node).disk as DynamoDisk).copies?.["x"]?.value;
-        const city = formatValue(isWrite ? value : own);
+        const own = (world.node(node).disk as DynamoDisk).copies?.["x"];
+        const city = formatValue(isWrite ? value : own?.value);
         const round: Round = {
           ...{ client: peer, op, isWrite, coordinator: node, need: isWrite ? w : r },
           ...{ heard: { [node]: city }, city, stage: "open", isOver: false },
+          stamps: own && !isWrite ? { [city]: own.tag.counter } : {},
         };
         // A write starts a new story, unless it competes with another client's.
         const last = rounds.at(-1);
@@ -132,7 +140,7 @@ const store = defineMetric<Rounds>({
       },
       WriteAck: (rounds, { client, op }, { peer }) => amend(rounds, client, join(op, peer)),
       ReadResponse: (rounds, { client, op, version }, { peer }) =>
-        amend(rounds, client, join(op, peer, formatValue(version?.value))),
+        amend(rounds, client, join(op, peer, formatValue(version?.value), version?.tag.counter)),
     },
     log: {
       "read-done": end("done"),
@@ -150,6 +158,15 @@ const storeWithCarol: typeof store = {
   ...store,
   id: "store-with-carol",
   figure: storeWith("c1", "c2", "c3"),
+};
+
+const plainStore: typeof store = {
+  ...store,
+  id: "plain-store",
+  figure(rounds, world): Illustration<Store> {
+    const picture = storeWith("c1", "c2")(rounds, world);
+    return { ...picture, facts: { ...picture.facts, isPlain: true } };
+  },
 };
 
 const writeBack: typeof store = {
@@ -190,4 +207,4 @@ const timestamps = defineMetric<readonly Stamped[]>({
   }),
 });
 
-export const pictures = [store, storeWithCarol, writeBack, timestamps];
+export const pictures = [store, plainStore, storeWithCarol, writeBack, timestamps];

@@ -4,6 +4,7 @@ import {
   At,
   Chip,
   Clickable,
+  Head,
   hueOf,
   Machine,
   Mark,
@@ -26,10 +27,17 @@ interface ReplicaProps {
   readonly copy: Copy;
   readonly layout: Layout;
   readonly isHidden: boolean;
+  /** The client whose request this replica coordinated most recently, if that's the latest request. */
+  readonly client: string | undefined;
 }
 
 /** Draws a replica with its address, and under that its timestamp or its hints. */
-function Replica({ copy: { id, city, stamp, owes, isStandIn }, layout, isHidden }: ReplicaProps) {
+function Replica({
+  copy: { id, city, stamp, owes, isStandIn },
+  layout,
+  isHidden,
+  client,
+}: ReplicaProps) {
   const { isForChild } = useEnvironment();
   const { xOf, top, tall, body, isLab } = layout;
   const isRoomy = body > 88;
@@ -38,7 +46,7 @@ function Replica({ copy: { id, city, stamp, owes, isStandIn }, layout, isHidden 
     isLab && owes.length > (isRoomy ? 2 : 1)
       ? `${owes.length} hints`
       : `${isRoomy && !isForChild ? "hint " : ""}for ${owes.join(" ")}`;
-  const hasHint = owes.length > 0 && (isRoomy || isStandIn || isLab || owes.length === 1);
+  const hasHint = owes.length > 0 && (isStandIn || isLab);
   const note = hasHint
     ? hint
     : isForChild
@@ -72,11 +80,31 @@ function Replica({ copy: { id, city, stamp, owes, isStandIn }, layout, isHidden 
               size={isRoomy ? 17 : isLab ? 13 : 14}
               weight={800}
             />
-            <Text y={low - 11} text={note} hue={hasHint ? "warning" : "gray"} size={13} />
+            {hasHint && !isLab && (
+              <path
+                d={`M${4 - body / 2} ${low - 19} h${body - 8} v11 l-6 6 H${4 - body / 2} Z`}
+                style={{ fill: SCENERY.sun }}
+              />
+            )}
+            <Text
+              y={low - 11}
+              text={note}
+              hue={!hasHint ? "gray" : isLab ? "warning" : undefined}
+              size={13}
+            />
           </>
         )}
       </Machine>
       <At y={-tall / 2}>
+        {client && !isLab && !isForChild && (
+          <Head
+            id={client}
+            mood="neutral"
+            x={(isRoomy ? 16 : 9) - body / 2}
+            y={12}
+            size={isRoomy ? 21 : 15}
+          />
+        )}
         <Clock id={id} layout={layout} />
       </At>
     </At>
@@ -119,13 +147,20 @@ function Clients({ facts: { clients, rounds }, layout }: { facts: Store; layout:
 }
 
 /** Writes the quorum sizes beside the replicas, with the sum that decides whether they must overlap. */
-function Sizes({ facts: { sizes, rounds, lab }, y }: { facts: Store; y: number }) {
+function Sizes({
+  facts: { sizes, rounds, lab },
+  y,
+  isRace,
+}: {
+  facts: Store;
+  y: number;
+  isRace: boolean;
+}) {
   const { n, w } = sizes;
   // A read keeps the quorum size that it started with.
   const last = rounds.at(-1);
   const readSize = !lab && last && !last.isWrite ? last.need : sizes.r;
-  const [letter, r] =
-    !lab && rounds[1]?.isWrite && rounds.length === 2 ? ["W", w] : ["R", readSize];
+  const [letter, r] = isRace ? ["W", w] : ["R", readSize];
   const sign = r + w > n ? ">" : r + w === n ? "=" : "<";
   return (
     <At x={62} y={y}>
@@ -142,7 +177,7 @@ function Sizes({ facts: { sizes, rounds, lab }, y }: { facts: Store; y: number }
 }
 
 function Picture({ facts, width, height, messages, deciding }: PictureProps<Store>) {
-  const { isForChild, you } = useEnvironment();
+  const { isForChild, nodeOf, you } = useEnvironment();
   const layout = layOut(facts, width, height, you !== null);
   const { street, top, tall, rows, isWide, right } = layout;
   const known = facts.rounds.filter(({ coordinator }) => (deciding ?? coordinator) === coordinator);
@@ -153,7 +188,20 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Stor
   const compared = layout.isLab
     ? rounds.filter(({ isWrite, stage }, i) => (isWrite ? stage === "done" : i === lastRead))
     : rounds;
-  const { shared, verdict } = compare(compared, layout);
+  // Two writes are compared only when two runs are stacked, which is how the lesson teaches W > N/2.
+  const hasTwoWrites =
+    !layout.isLab && rounds.length === 2 && rounds.every(({ isWrite }) => isWrite);
+  const isRace = hasTwoWrites && layout.person === 0;
+  const isQuiet = facts.isPlain || (hasTwoWrites && !isRace);
+  const { shared, verdict } = compare(isQuiet ? [] : compared, layout);
+  const last = known.at(-1);
+  // Until the first request, five healthy replicas show the quorums that the learner has planned.
+  const isPlanning =
+    !layout.isLab &&
+    you === null &&
+    facts.sizes.n === 5 &&
+    facts.rounds.length === 0 &&
+    facts.copies.every(({ id }) => nodeOf(id)?.status !== "crashed");
   return (
     <>
       <rect
@@ -170,12 +218,17 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Stor
           copy={copy}
           layout={layout}
           isHidden={(deciding ?? copy.id) !== copy.id}
+          client={last?.coordinator === copy.id ? last.client : undefined}
         />
       ))}
       <Quorums rounds={rounds} layout={layout} />
       {/* With five replicas, the quorums have gaps where replicas have crashed, so they have no single edge. */}
-      {facts.copies.length === 3 && <Edges rounds={rounds} layout={layout} />}
-      {isWide && !isForChild && deciding === null && <Sizes facts={facts} y={top + tall / 2} />}
+      {(facts.copies.length === 3 || isPlanning) && (
+        <Edges rounds={rounds} layout={layout} planned={isPlanning ? facts.sizes : undefined} />
+      )}
+      {isWide && !isForChild && deciding === null && !isQuiet && (
+        <Sizes facts={facts} y={top + tall / 2} isRace={isRace} />
+      )}
       {verdict && (
         <Chip
           x={isWide ? right + 42 : layout.left / 2}

@@ -16,7 +16,7 @@ import {
 } from "../kit/index.ts";
 
 /** When things happen, as fractions of a timeline. Only their order is to scale. */
-const WHEN = { firstRead: 0.2, writeBack: 0.36, secondRead: 0.68, lateRepair: 0.9 };
+const WHEN = { firstRead: 0.18, earlyRead: 0.42, repair: 0.52, lateRead: 0.82 };
 
 interface TimelineProps {
   readonly ids: readonly string[];
@@ -32,7 +32,8 @@ function Timeline({ ids, reads: [first, second], writesBack, width, height }: Ti
   const xOf = (when: number): number => 30 + when * (width - 42);
   const yOf = (id: string): number => (isWide ? 42 : 32) + (ids.indexOf(id) + 0.5) * track;
   const stale = Object.keys(first.heard).filter((id) => first.heard[id] !== first.city);
-  const repaired = writesBack ? WHEN.writeBack : WHEN.lateRepair;
+  // The second read always follows the first one's answer, which a write-back delays.
+  const secondRead = writesBack ? WHEN.lateRead : WHEN.earlyRead;
   const result = writesBack ? first.city : second.city;
   const feet = height - (isWide ? 36 : 26);
   const bar = (id: string, city: string, from: number) => (
@@ -64,14 +65,14 @@ function Timeline({ ids, reads: [first, second], writesBack, width, height }: Ti
       <Chip
         x={isWide ? 26 : 17}
         anchor="start"
-        text={isWide ? `${id} gets ${city}` : city}
+        text={isWide ? `gets ${city}` : city}
         hue={hueOf(city)}
         look="solid"
         size={isWide ? 15 : 13}
       />
     </At>
   );
-  const answered = xOf(writesBack ? WHEN.writeBack + 0.03 : WHEN.firstRead);
+  const answered = xOf(writesBack ? WHEN.repair + 0.04 : WHEN.firstRead);
   return (
     <>
       <Panel x={1} y={1} width={width - 2} height={height - 2} isDashed={writesBack} />
@@ -81,11 +82,7 @@ function Timeline({ ids, reads: [first, second], writesBack, width, height }: Ti
         y={isWide ? 22 : 17}
         anchor="start"
         size={isWide ? 18 : 14}
-        text={
-          writesBack
-            ? "What if, as in ABD: write back, then answer"
-            : "This run: answer, then repair"
-        }
+        text={writesBack ? "What if: repair, then answer" : "This run: answer, then repair"}
       />
       {ids.map((id) => {
         const city = first.heard[id] ?? second.heard[id];
@@ -93,7 +90,7 @@ function Timeline({ ids, reads: [first, second], writesBack, width, height }: Ti
           <g key={id}>
             <Text x={17} y={yOf(id)} text={id} />
             {city !== undefined && bar(id, city, 0)}
-            {stale.includes(id) && bar(id, first.city, repaired)}
+            {stale.includes(id) && bar(id, first.city, WHEN.repair)}
             <Text
               x={xOf(0) + 6}
               y={yOf(id)}
@@ -108,34 +105,33 @@ function Timeline({ ids, reads: [first, second], writesBack, width, height }: Ti
         <g key={id}>
           <Arrow
             from={[xOf(WHEN.firstRead) + 14, yOf(first.coordinator)]}
-            to={[xOf(repaired), yOf(id) - 4]}
+            to={[xOf(WHEN.repair), yOf(id) - 4]}
             hue="ink"
             width={3}
           />
-          {writesBack && (
-            <Text
-              x={xOf(repaired) + 8}
-              y={yOf(id)}
-              anchor="start"
-              text={first.city}
-              size={isWide ? 15 : 13}
-            />
-          )}
+          <Text
+            x={xOf(WHEN.repair) + 8}
+            y={yOf(id)}
+            anchor="start"
+            text={first.city}
+            size={isWide ? 15 : 13}
+          />
         </g>
       ))}
       {loop(first, WHEN.firstRead)}
-      {loop(second, WHEN.secondRead)}
+      {loop(second, secondRead)}
       {writesBack && (
         <Arrow
           from={[xOf(WHEN.firstRead), feet - 14]}
           to={[answered - 22, feet]}
           bend={-8}
+          label={isWide ? `${first.client} waits` : "waits"}
           hue="blue"
           width={2}
         />
       )}
       {answer(first.client, first.city, answered)}
-      {answer(second.client, result, xOf(WHEN.secondRead))}
+      {answer(second.client, result, xOf(secondRead))}
     </>
   );
 }

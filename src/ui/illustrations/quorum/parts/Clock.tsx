@@ -42,6 +42,13 @@ export function Clock({
       </At>
     );
   }
+  if (skew !== 0 && isWide && body > 100)
+    return (
+      <At x={26} y={11}>
+        <Chip x={14} anchor="start" text={text} hue="bad" size={13} />
+        <Emblem name="alarm-clock" size={28} />
+      </At>
+    );
   return (
     skew !== 0 && (
       <At x={Math.min(body / 2, width - xOf(id) - 16)} y={-4}>

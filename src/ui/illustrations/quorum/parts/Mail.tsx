@@ -1,5 +1,5 @@
 /** The links that matter right now, and the messages on them. */
-import type { Store } from "../../../../protocols/dynamo/pictures.ts";
+import type { Round, Store } from "../../../../protocols/dynamo/pictures.ts";
 import {
   along,
   Arrow,
@@ -30,30 +30,66 @@ function routeOf(a: string, b: string, { xOf, columnOf, top, person, arc }: Layo
 }
 
 /** Draws a postcard for a message with a city, a question mark for a read, and a check mark for an acknowledgment. */
-function Token({ message: { value, label }, size }: { message: Traveler; size: number }) {
+function Token({
+  message: { value, label },
+  size,
+}: {
+  message: Pick<Traveler, "value" | "label">;
+  size: number;
+}) {
   if (value !== undefined) return <Postcard city={value} size={size} />;
   const kind = label === "timed out" ? "alert" : /^(read|ask)/.test(label) ? "unknown" : "check";
   return <Mark kind={kind} size={0.6 * size} />;
 }
 
 export function Mail({ facts: { copies, clients, rounds }, layout, messages }: MailProps) {
-  const { isCut, isCutEitherWay, nodeOf } = useEnvironment();
+  const { actionOn, isCut, isCutEitherWay, nodeOf } = useEnvironment();
   const ids = copies.map(({ id }) => id);
   const cast = layout.person > 0 ? [...ids, ...clients] : ids;
+  const last = rounds.at(-1);
+  const isInternal = ({ from, to }: Traveler): boolean => ids.includes(from) && ids.includes(to);
+  // A lesson leaves out responses that no one is waiting for, and cities that their recipient already has.
+  const matters = ({ to, value, label }: Traveler): boolean =>
+    value === undefined || label.startsWith("x =")
+      ? rounds.some(({ stage }) => stage === "open")
+      : copies.find(({ id }) => id === to)?.city !== value;
   // An acknowledgment doesn't name its key, so the lab, where y is busy too, leaves them all out.
   const flying = messages.filter(
-    ({ from, to, fate, label }) =>
-      fate === "flying" &&
-      cast.includes(from) &&
-      cast.includes(to) &&
-      (!layout.isLab || /\bx\b/.test(label)),
+    (one) =>
+      one.fate === "flying" &&
+      cast.includes(one.from) &&
+      cast.includes(one.to) &&
+      (layout.isLab ? /\bx\b/.test(one.label) : !isInternal(one) || matters(one)),
   );
+  // When nothing else is in flight, the responses that completed a read stay in the picture.
+  const answers =
+    !layout.isLab && last?.stage === "done" && !last.isWrite && !flying.some(isInternal)
+      ? Object.entries(last.heard)
+          .filter(([from]) => from !== last.coordinator && ids.includes(from))
+          .map(([from, value]) => ({
+            id: from,
+            from,
+            to: last.coordinator,
+            value,
+            label: "",
+            progress: 0.53,
+          }))
+      : [];
+  const mail = [...flying, ...answers].map((message) => ({
+    message,
+    route: routeOf(message.from, message.to, layout),
+  }));
   const isUp = (id: string): boolean => nodeOf(id)?.status !== "crashed";
-  // With more than three replicas, only the cut links are drawn. The lab also draws a cut between a client and
-  // its coordinator.
+  // A working link is drawn only if there are at most three replicas and the learner can act on it. The lab also
+  // draws a cut between a client and its coordinator.
   const linked = copies.flatMap(({ id, isStandIn }) => (layout.isLab && isStandIn ? [] : id));
   const isDrawn = (a: string, b: string): boolean =>
-    (linked.length <= 3 && linked.includes(a) && linked.includes(b)) ||
+    (linked.length <= 3 &&
+      linked.includes(a) &&
+      linked.includes(b) &&
+      (layout.isLab ||
+        isCutEitherWay(a, b) ||
+        actionOn({ type: "link", from: a, to: b }) !== null)) ||
     (layout.isLab ? isCutEitherWay(a, b) : isCut(a, b) && isUp(a) && isUp(b));
   const isInUse = (server: string, client: string): boolean =>
     layout.isLab && rounds.some((one) => one.client === client && one.coordinator === server);
@@ -69,7 +105,11 @@ export function Mail({ facts: { copies, clients, rounds }, layout, messages }: M
     pairs.length > 3 &&
     far.length > 0 &&
     layout.columnOf(final) - layout.columnOf(first) === far.length - 1;
-  const last = rounds.at(-1);
+  // A long arrow to a client would cross the arches. The client's face on the coordinator says the same thing.
+  const isInTheWay = ({ client, coordinator }: Round): boolean =>
+    !layout.isLab &&
+    (answers.length > 0 || flying.some(isInternal) || pairs.length > 0) &&
+    Math.abs(layout.xOf(client) - layout.xOf(coordinator)) > 0.42 * layout.width;
   return (
     <>
       {hasFence && (
@@ -86,6 +126,7 @@ export function Mail({ facts: { copies, clients, rounds }, layout, messages }: M
       )}
       {last &&
         !(layout.isLab && last.stage === "failed") &&
+        !isInTheWay(last) &&
         cast.includes(last.client) &&
         cast.includes(last.coordinator) && (
           <Arrow
@@ -101,18 +142,15 @@ export function Mail({ facts: { copies, clients, rounds }, layout, messages }: M
       {hasFence && (
         <Chip x={middle} y={layout.top - 22} text="cut off" hue="bad" look="solid" size={13} />
       )}
-      {flying.map((message) => {
-        const route = routeOf(message.from, message.to, layout);
-        const progress = 0.12 + 0.72 * message.progress;
-        const [x, y] = along(route.from, route.to, progress, route.bend);
-        const hue = message.value === undefined ? "gray" : hueOf(message.value);
+      {mail.map(({ message: { id, value }, route }) => (
+        <Arrow key={id} {...route} hue={value === undefined ? "gray" : hueOf(value)} />
+      ))}
+      {mail.map(({ message, route }) => {
+        const [x, y] = along(route.from, route.to, 0.12 + 0.72 * message.progress, route.bend);
         return (
-          <g key={message.id}>
-            <Arrow {...route} hue={hue} width={2} />
-            <At x={x} y={y}>
-              <Token message={message} size={layout.isWide && layout.person > 0 ? 36 : 26} />
-            </At>
-          </g>
+          <At key={message.id} x={x} y={y}>
+            <Token message={message} size={layout.isWide && layout.person > 0 ? 36 : 26} />
+          </At>
         );
       })}
     </>

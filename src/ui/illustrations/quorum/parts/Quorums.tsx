@@ -1,5 +1,5 @@
 /** The quorums, as one tray per request under the replicas. A postcard in a tray is a response. */
-import type { Round } from "../../../../protocols/dynamo/pictures.ts";
+import type { Round, Store } from "../../../../protocols/dynamo/pictures.ts";
 import {
   At,
   Chip,
@@ -40,6 +40,10 @@ export function compare(rounds: readonly Round[], { isLab, isWide }: Layout): Co
     const names = isLab && shared.length > 3 ? shared.length : shared.slice(0, 3).join(", ");
     return { shared, verdict: { text: `${names}\nin both`, hue: "good" } };
   }
+  if (!isLab && last.isWrite && last.stage === "done" && write.stage !== "open")
+    return write.stage === "done"
+      ? { shared, verdict: { text: "Conflict", hue: "bad" } }
+      : { shared, verdict: { text: "One\nwinner", hue: "good" } };
   if (write.stage !== "done" || last.stage !== "done") return { shared };
   return !last.isWrite && last.city === write.city
     ? { shared, verdict: { text: `No one\nin both${isWide ? ":\nlucky" : ""}`, hue: "gray" } }
@@ -103,7 +107,10 @@ function Label({
 
 function Tray({ round, layout }: { readonly round: Round; readonly layout: Layout }) {
   const { left, right, step, row, body, isWide, xOf, columnOf } = layout;
-  const { client, isWrite, need, heard, stage, city } = round;
+  const { client, isWrite, need, heard, stamps, stage, city } = round;
+  const { isForChild } = useEnvironment();
+  const stamped = (one: string): string =>
+    stamps?.[one] && body > 88 && !isForChild ? `${one} ${(stamps[one] / 1e6).toFixed(1)} s` : one;
   const hue = isWrite ? "orange" : "blue";
   const members = Object.keys(heard).filter((id) => columnOf(id) >= 0);
   const half = row / 2 - 2;
@@ -138,7 +145,7 @@ function Tray({ round, layout }: { readonly round: Round; readonly layout: Layou
           {isWrite ? (
             <Mark kind="check" size={row - 9} />
           ) : body > 80 ? (
-            <Chip text={heard[id]!} hue={hueOf(heard[id]!)} look="solid" size={13} />
+            <Chip text={stamped(heard[id]!)} hue={hueOf(heard[id]!)} look="solid" size={13} />
           ) : (
             <Postcard city={heard[id]!} size={row} />
           )}
@@ -170,12 +177,16 @@ export function Quorums({ rounds, layout }: QuorumsProps) {
  * Outlines the size of each quorum, with a handle on its edge, while the learner can change it. The write's quorum grows
  * from the first replica and the read's from the last, because those are their coordinators.
  */
-export function Edges({ rounds, layout }: QuorumsProps) {
+export function Edges({
+  rounds,
+  layout,
+  planned,
+}: QuorumsProps & { readonly planned: Store["sizes"] | undefined }) {
   const { dialFor } = useEnvironment();
   const { left, right, step, body, trays, row } = layout;
   return [true, false].map((isWrite, i) => {
     const setting = isWrite ? "set w" : "set r";
-    const need = dialFor(setting)?.value;
+    const need = dialFor(setting)?.value ?? planned?.[isWrite ? "w" : "r"];
     if (need === undefined) return null;
     const hue = isWrite ? "orange" : "blue";
     const inset = (step - body) / 2 + 3;
@@ -192,7 +203,7 @@ export function Edges({ rounds, layout }: QuorumsProps) {
           rx={row / 2 - 2}
           strokeWidth={2.2}
           strokeDasharray="6 5"
-          style={{ fill: "none", stroke: color(hue) }}
+          style={{ fill: planned ? tint(hue, 0.25) : "none", stroke: color(hue) }}
         />
         <Handle setting={setting} at={(size) => [edgeOf(size), 0]} isBare />
       </At>

@@ -29,7 +29,9 @@ interface StreetProps {
 }
 
 export function Street({ facts: { rounds, home }, width, height, isDeciding }: StreetProps) {
-  const { isForChild, actionOn } = useEnvironment();
+  const { isForChild, actionOn, you } = useEnvironment();
+  // Lima stays off the road until the story goes there.
+  const cities = you !== null || home === "Lima" ? CITIES : CITIES.slice(0, 2);
   const sent = rounds.flatMap(({ isWrite, stage, isOver, city }) =>
     !isWrite && stage === "done" && isOver && !isDeciding ? city : [],
   );
@@ -38,14 +40,14 @@ export function Street({ facts: { rounds, home }, width, height, isDeciding }: S
   const size = isWide ? 80 : 50;
   const depot = isWide ? 70 : 0;
   const xOf = (city: string): number =>
-    depot + ((width - depot) * (Math.max(0, CITIES.indexOf(city)) + 0.5)) / CITIES.length;
+    depot + ((width - depot) * (Math.max(0, CITIES.indexOf(city)) + 0.5)) / cities.length;
   const latest = sent.at(-1);
   const mood = latest === undefined ? "neutral" : latest === home ? "happy" : "sad";
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
       <rect y={ground} width={width} height={22} rx={8} style={{ fill: SCENERY.grass }} />
-      {CITIES.map((city) => {
+      {cities.map((city) => {
         const hold = actionOn({ type: "choice", label: HOLDS[city] ?? "" }) && HOLDS[city];
         return (
           <At key={city} x={xOf(city)} y={ground}>
