@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Illustration } from "#sdk";
-import type { BoxOffice, Takeover } from "../../protocols/zab/box-office.ts";
+import type { BoxOffice } from "../../protocols/zab/box-office.ts";
 import { figureOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
@@ -23,11 +23,23 @@ test("a lost proposal leaves a gap only if gaps are allowed", () => {
 });
 
 test("a takeover goes through three phases, unless one is turned off", () => {
-  expect(factsOf<Takeover>("takeover", "4-discovery", 3.3).phases).toEqual(["done", "now", "next"]);
-  expect(factsOf<Takeover>("takeover", "5-no-sync", 3.98).phases).toEqual([
+  expect(factsOf<BoxOffice>("takeover", "4-discovery", 3.3).phases).toEqual([
+    "done",
+    "now",
+    "next",
+  ]);
+  expect(factsOf<BoxOffice>("takeover", "5-no-sync", 3.98).phases).toEqual([
     "done",
     "skipped",
     "now",
+  ]);
+});
+
+test("only C both stores Alice’s sale and has joined epoch 2", () => {
+  expect(factsOf<BoxOffice>("majorities", "4-discovery", 3.2).booths).toMatchObject([
+    { last: 1, promised: 1 },
+    { last: 0, promised: 2 },
+    { last: 1, promised: 2 },
   ]);
 });
 

@@ -20,7 +20,13 @@ import {
   type LessonScenario,
   type World,
 } from "#sdk";
-import { boxOffice, latestSales, lock, takeover } from "../../protocols/zab/box-office.ts";
+import {
+  boxOffice,
+  latestSales,
+  lock,
+  majorities,
+  takeover,
+} from "../../protocols/zab/box-office.ts";
 import { clientConfig, clientNode } from "../../protocols/zab/client.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/zab/text.ts";
@@ -160,6 +166,7 @@ export const scenario = lesson({
     boxOffice,
     latestSales,
     takeover,
+    majorities,
     lock,
   ],
   dashboard: ["epochs", "drill"],

@@ -1,7 +1,6 @@
 /** Collects the facts for the pictures of the box office, of a new leader's three phases, and of a lock. */
 import {
   defineChecks,
-  figureMetric,
   ruleOn,
   type Illustration,
   type NodeId,
@@ -57,11 +56,17 @@ export interface Seat {
   readonly isSkipped: boolean;
 }
 
+export type Phase = "done" | "now" | "next" | "skipped";
+
 export interface BoxOffice {
   /** The number of the first seat in view. */
   readonly first: number;
   readonly booths: readonly Booth[];
   readonly seats: readonly Seat[];
+  /** The progress of discovery, synchronization, and broadcast, in a picture of a takeover. */
+  readonly phases?: readonly Phase[];
+  /** Whether the picture compares the old majority with the new one. */
+  readonly hasMajorities?: boolean;
 }
 
 interface Miss {
@@ -195,28 +200,31 @@ export const lock: typeof boxOffice = {
   }),
 };
 
-export interface Takeover {
-  readonly leader: NodeId | null;
-  /** The progress of discovery, synchronization, and broadcast. */
-  readonly phases: readonly ("done" | "now" | "next" | "skipped")[];
-}
-
 const PHASES = ["discovery", "synchronisation", "broadcast"];
 /** The rule that each phase exists to keep. */
 const RULES = [LATEST, SYNC, null];
 
-/** Shows how far the newest leader, or the server that is taking over, has gotten. */
-export const takeover = figureMetric("takeover", (world): Illustration<Takeover> => {
-  const leader = newestIn(boothsIn(world, []), ["election", ...PHASES]);
-  const at = PHASES.indexOf(leader?.state ?? "");
-  const phases = RULES.map((rule, i) => {
-    if (rule !== null && !ruleOn(world.settings, rule)) return "skipped";
-    return i < at ? "done" : i === at ? "now" : "next";
-  });
-  return {
-    type: "illustration",
-    name: "zab/takeover",
-    title: "A leader’s three phases",
-    facts: { leader: leader?.id ?? null, phases },
-  };
-});
+/** Adds how far the newest leader, or the server that is taking over, has gotten. */
+export const takeover: typeof boxOffice = {
+  ...boxOffice,
+  id: "takeover",
+  figure(records, world): Illustration<BoxOffice> {
+    const picture = boxOfficeOf(records, world, 1, "A new leader’s three phases");
+    const leader = newestIn(picture.facts.booths, ["election", ...PHASES]);
+    const at = PHASES.indexOf(leader?.state ?? "");
+    const phases = RULES.map((rule, i): Phase => {
+      if (rule !== null && !ruleOn(world.settings, rule)) return "skipped";
+      return i < at ? "done" : i === at ? "now" : "next";
+    });
+    return { ...picture, facts: { ...picture.facts, phases } };
+  },
+};
+
+export const majorities: typeof boxOffice = {
+  ...boxOffice,
+  id: "majorities",
+  figure(records, world): Illustration<BoxOffice> {
+    const picture = boxOfficeOf(records, world, 1, "Two majorities always overlap");
+    return { ...picture, facts: { ...picture.facts, hasMajorities: true } };
+  },
+};

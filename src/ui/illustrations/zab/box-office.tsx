@@ -24,6 +24,7 @@ import { Cuts, useCuts } from "../raft-replication/parts/lab.tsx";
 import { Booth } from "./parts/Booth.tsx";
 import { FrontRow } from "./parts/FrontRow.tsx";
 import { Losses } from "./parts/Losses.tsx";
+import { Majorities, Phases } from "./parts/Takeover.tsx";
 
 const CLIENTS = ["c1", "c2"];
 /** The booths that each wire joins. The first wire hangs below the other two. */
@@ -118,7 +119,7 @@ function Proposal({
 
 function Picture({ facts, width, height, messages, deciding }: PictureProps<BoxOffice>) {
   const { actionOn, isForChild, isCut, dialFor } = useEnvironment();
-  const { booths, first } = facts;
+  const { booths, first, phases, hasMajorities } = facts;
   const { isLab } = useEnvironment();
   const cuts = useCuts(
     booths.map(({ id }) => id),
@@ -155,7 +156,17 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<BoxO
         (fate === "flying" ||
           (fate === "arrived" && isUp(from) && isUp(to) && booths.some(({ id }) => id === to))),
     );
-  const isCompared = booths.some(({ state }) => state === "discovery");
+  const isCompared =
+    booths.some(({ state }) => state === "discovery") &&
+    (deciding !== null || shown.some(({ label }) => label.startsWith("my history")));
+  const epochOf = (id: string) => booths.find((one) => one.id === id)?.promised ?? Infinity;
+  /** Returns whether a proposal has just reached this server from a leader that it has promised to ignore. */
+  const isIgnoring = (id: string) =>
+    !isLab &&
+    shown.some(
+      ({ from, to, fate, value }) =>
+        to === id && fate === "arrived" && value !== undefined && epochOf(from) < epochOf(id),
+    );
   const hasReported = (id: string) =>
     !isCompared || shown.some(({ from, label }) => from === id && label.startsWith("my history"));
   const isShuttered = (id: string) =>
@@ -196,6 +207,12 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<BoxO
           ))}
         </>
       )}
+      {hasMajorities && <Majorities {...{ booths, xOf, top, ground }} width={booth[0]} />}
+      {phases && !isForChild && (
+        <At x={width / 2} y={row[1] + 20}>
+          <Phases phases={phases} isWide={isWide} />
+        </At>
+      )}
       {booths.map((one, i) => (
         <At key={one.id} x={xOf(i)} y={top}>
           <LabNode
@@ -212,12 +229,22 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<BoxO
               width={booth[0]}
               height={booth[1]}
               isShuttered={isShuttered(one.id)}
-              isCompared={isCompared && !isShuttered(one.id)}
+              isCompared={isCompared && !hasMajorities && !isShuttered(one.id)}
             />
           </LabNode>
+          {isIgnoring(one.id) && (
+            <Bubble
+              x={7}
+              y={booth[1] - 28}
+              text={`Ignored!\nI promised\nepoch ${one.promised}.`}
+              size={isWide ? 17 : 13}
+              hue="purple"
+            />
+          )}
         </At>
       ))}
       {hasHall &&
+        !hasMajorities &&
         WIRES.map(([i, j]) => {
           const [a, b] = [booths[i]!.id, booths[j]!.id];
           const isOuter = j - i > 1;
@@ -241,8 +268,9 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<BoxO
           );
           const isTarget = !isLab && actionOn({ type: "link", from: a, to: b }) !== null;
           const isBusy = proposals.length > 0;
+          // A proposal's label would cover any other message that's going its way.
           const rest = own.filter(
-            (one) => !isBusy || (one.fate === "flying" && !proposals.includes(one)),
+            (one) => !isBusy || (one.fate === "flying" && one.from !== proposals[0]!.from),
           );
           return (
             <g key={a + b}>
@@ -277,7 +305,8 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<BoxO
                   from={from}
                   to={to}
                   messages={own}
-                  hasLabel={isWide && !isForChild}
+                  // The link to the nearest booth is too short for a label.
+                  hasLabel={isWide && !isForChild && !phases && j !== 2 * i}
                 />
               );
             // A link's button would come and go with each request, on top of the booths.

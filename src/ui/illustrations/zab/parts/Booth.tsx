@@ -25,6 +25,8 @@ const [AWNING, COUNTER, STRIPES] = [34, 24, 7];
 const STATUS: Readonly<Record<string, string>> = {
   down: "crashed",
   looking: "no leader",
+  election: "candidate",
+  discovery: "candidate",
   joining: "joining",
   following: "follower",
   synchronisation: "synchronizing",
@@ -132,7 +134,8 @@ export function Booth({ booth, first, seats, width, height, isShuttered, isCompa
   const source = `${width > 150 ? "history " : ""}from epoch ${booth.synchronized}`;
   const showsSource = isCompared && !isDown && !isForChild;
   const isCaughtUp = booth.hasCaughtUp && state === "following";
-  const role = isCaughtUp ? "caught up" : (STATUS[state] ?? state);
+  const isBehind = state === "joining" && sales.some((sale) => sale.state === "refused");
+  const role = isCaughtUp ? "caught up" : isBehind ? "missed a sale" : (STATUS[state] ?? state);
   const status = nodeOf(id)?.status === "paused" ? "paused" : showsSource ? source : role;
   // In the lab, a gap soon moves out of view, so the counter keeps count.
   const hasSkipped = isLab && skipped > 0 && !isDown;
