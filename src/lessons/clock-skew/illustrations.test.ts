@@ -18,8 +18,9 @@ test("receiving and acknowledging each advance the counter", () => {
   expect(figureOf(play(scenario, "3-go-on-from-there.txt", 1.25), "counter")).toMatchObject({
     facts: {
       ticks: [
-        { label: "from n1", count: 2 },
-        { label: "to n1", count: 3 },
+        { label: "n1’s\nstamp", count: 1 },
+        { label: "hears\nfrom n1", count: 2 },
+        { label: "answers\nn1", count: 3 },
       ],
     },
   });

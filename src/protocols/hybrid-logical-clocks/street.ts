@@ -61,7 +61,7 @@ export interface Street {
   /** The timestamp that the first client sent with their latest write, or else the one that they hold, if clients carry them. */
   readonly carried: { readonly stamp: string; readonly isSent: boolean } | null;
   /** What the board under the shops explains. */
-  readonly topic: "stamps" | "counter" | "times";
+  readonly topic: "stamps" | "drift" | "counter" | "times";
   /** The latest writes, oldest first. `rank` orders them by timestamp, and one `wins` if no write has a higher one. */
   readonly writes: readonly (Price & {
     at: Micros;
@@ -98,7 +98,7 @@ interface Seen {
   readonly discarded: Readonly<Record<NodeId, readonly Discarded[]>>;
 }
 
-const [MAX_WRITES, MAX_TICKS, MAX_DISCARDED, MAX_LOSSES] = [3, 5, 8, 20];
+const [MAX_WRITES, MAX_TICKS, MAX_DISCARDED, MAX_LOSSES] = [3, 7, 8, 20];
 
 /** How long the lab shows a discarded price, in µs. Its metrics cover the same time. */
 const RECENT = 3_000_000;
@@ -108,9 +108,9 @@ const priceOf = ({ value, stamp }: Pick<Write, "value" | "stamp">): Price => ({
   stamp: describeHLC(stamp),
 });
 
-/** Describes a hybrid clock, with its counter even if that's 0. */
-const describeMemory = ({ l, c }: HLC): string =>
-  l === 0 ? "nothing" : `${describeHLC({ l, c: 0 })} #${c}`;
+/** Describes a hybrid clock. The counter is left out unless the picture explains it, and is then shown even if it's 0. */
+const describeMemory = ({ l, c }: HLC, hasCounter: boolean): string =>
+  l === 0 ? "nothing" : `${describeHLC({ l, c: 0 })}${hasCounter ? ` #${c}` : ""}`;
 
 /** Notes which of two versions a replica threw away. */
 function afterComparing(
@@ -155,7 +155,9 @@ function choiceOf({ receipt, writes }: Seen): Street["choice"] {
   if (!receipt) return null;
   return {
     times: [{ l: receipt.pt, c: 0 }, receipt.own, receipt.at].map((time) => ({
-      text: time && time.l > 0 ? describeHLC(time) : "none",
+      // Only the latest time's counter matters.
+      text:
+        time && time.l > 0 ? describeHLC(time.l === receipt.l ? time : { ...time, c: 0 }) : "none",
       isLatest: time?.l === receipt.l,
     })),
     received: receipt.c,
@@ -185,13 +187,18 @@ function watch(
     }),
     on: {
       send(seen, { node, peer, data }) {
-        const { at } = data.message as StoreMessage;
-        return node === counted && at ? afterTick(seen, `to ${peer}`, at) : seen;
+        const { at, type } = data.message as StoreMessage;
+        const label = type === "Replicate" ? "sends\nthe price" : `answers\n${peer}`;
+        return node === counted && at ? afterTick(seen, label, at) : seen;
       },
       log: {
         received(before, receipt, { node }) {
           const seen = { ...before, receipts: { ...before.receipts, [node]: receipt } };
-          return node === counted ? afterTick(seen, `from ${receipt.from}`, receipt) : seen;
+          if (node !== counted) return seen;
+          // The count continues from the first message's own timestamp.
+          const first = seen.ticks.length === 0 ? receipt.at : null;
+          const start = first ? afterTick(seen, `${receipt.from}’s\nstamp`, first) : seen;
+          return afterTick(start, `hears\nfrom ${receipt.from}`, receipt);
         },
         written: afterWrite,
         overruled: afterWrite,
@@ -231,6 +238,7 @@ function factsOf(
   clients: readonly NodeId[],
 ): Street {
   const ranked = seen.writes.toSorted((a, b) => compare(a.stamp, b.stamp));
+  const isLab = shops.length === SHOPS.length;
   const stored = replicasOf(world).flatMap((node) => storedAt(node) ?? []);
   return {
     topic,
@@ -238,11 +246,12 @@ function factsOf(
     carried: carriedBy(clients[0]!, seen, world),
     shops: shops.map((id) => {
       const node = world.node(id);
+      const hasCounter = isLab || (topic !== "stamps" && id === shops[1]);
       const [version, { clock }] = [storedAt(node), contextOrDisk(node)];
       return {
         id,
         price: version ? priceOf(version) : null,
-        memory: clock && isHybrid(world.settings) ? describeMemory(clock) : null,
+        memory: clock && isHybrid(world.settings) ? describeMemory(clock, hasCounter) : null,
         setBack: Math.max(0, (seen.leads[id] ?? 0) - node.clock.set),
         discarded: seen.discarded[id]?.at(-1) ?? null,
       };
@@ -264,14 +273,14 @@ function factsOf(
   };
 }
 
-const title = "The later timestamp wins";
+const TITLE = "The later timestamp wins";
 
 /** Creates a picture of two replicas and the clients who use them. */
 const streetOf = (id: string, topic: Street["topic"], shops: NodeId[], clients: NodeId[]) =>
   watch(id, shops[1]!, (seen, world) => ({
     type: "illustration",
     name: "clock-skew/street",
-    title,
+    title: topic === "drift" ? "No two clocks tick at the same speed" : TITLE,
     facts: factsOf(seen, world, topic, shops, clients),
   }));
 
@@ -301,7 +310,7 @@ function plazaOf(seen: Seen, world: World): Illustration<Plaza> | null {
   return {
     type: "illustration",
     name: "clock-skew/plaza",
-    title,
+    title: TITLE,
     facts: { ...facts, shops, targets },
   };
 }
@@ -310,8 +319,9 @@ export const streets = [
   streetOf("street", "stamps", ["n1", "n2"], ["c1", "c2"]),
   streetOf("counter", "counter", ["n1", "n2"], ["c1", "c2"]),
   streetOf("times", "times", ["n1", "n2"], ["c1", "c2"]),
-  streetOf("alice-roams", "stamps", ["n2", "n3"], ["c1"]),
-  streetOf("alice-carries", "times", ["n2", "n3"], ["c1"]),
+  streetOf("drifting", "drift", ["n1", "n2"], ["c1", "c2"]),
+  streetOf("alice-roams", "stamps", ["n1", "n2"], ["c1"]),
+  streetOf("bob-shops", "stamps", ["n1", "n2"], ["c2"]),
   streetOf("bob-roams", "stamps", ["n2", "n3"], ["c2"]),
   watch("plaza", null, plazaOf, afterStep),
 ];

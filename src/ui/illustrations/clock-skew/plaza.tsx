@@ -114,6 +114,7 @@ function Picture({ facts, width, height, time, messages }: PictureProps<Plaza>) 
       <At y={curb}>
         <rect width={width} height={height - curb} style={{ fill: SCENERY.paper }} />
         <Stamps
+          time={time}
           facts={{ ...facts, writes: facts.writes.slice(-writes) }}
           width={width}
           height={height - curb - 2}

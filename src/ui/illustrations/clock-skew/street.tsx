@@ -2,6 +2,7 @@
 import type { Street } from "../../../protocols/hybrid-logical-clocks/street.ts";
 import {
   At,
+  Bubble,
   Chip,
   Clickable,
   Handle,
@@ -16,12 +17,12 @@ import {
   type PictureProps,
   type Point,
 } from "../kit/index.ts";
-import { Counter, Stamps, Times, Undecided } from "./parts/Boards.tsx";
+import { Counter, Drift, Stamps, Times, Undecided } from "./parts/Boards.tsx";
 import { heightOf, readout, Shop, SHOP, Trash } from "./parts/Shop.tsx";
 
 type Props = PictureProps<Street>;
 
-const BOARDS = { stamps: Stamps, counter: Counter, times: Times };
+const BOARDS = { stamps: Stamps, drift: Drift, counter: Counter, times: Times };
 const TOP = 9;
 /** How wrong an exercise can make a clock, in simulated µs. */
 const OFFSETS = Array.from({ length: 61 }, (_, i) => (i - 30) * 100_000);
@@ -67,9 +68,13 @@ function Sidewalk(props: Props) {
   const { isSmall, xs, curb, ground } = placesOf(props);
   const size = isSmall ? 46 : 74;
   const y = curb - size / 2 - 16;
+  const { nodeOf } = useEnvironment();
   const isAlone = facts.clients.length === 1;
   return facts.clients.map((id, i) => {
     const x = width / 2 + (isAlone ? 0 : (2 * i - 1) * (isSmall ? 44 : 64));
+    const isMisled =
+      !nodeOf(id)?.waitingSince && facts.shops.some(({ discarded }) => discarded?.lostBy === id);
+    const bubble = { x, y: y - size / 2 - 2, size: isSmall ? 13 : 14, max: 100 };
     const messages = props.messages.filter(
       ({ to, from }) => deciding === null || [to, from].includes(deciding),
     );
@@ -104,9 +109,13 @@ function Sidewalk(props: Props) {
             look="solid"
           />
         )}
-        {deciding === null && (!isSmall || isAlone) && (
-          <Speech id={id} x={x} y={y - size / 2 - 2} size={isSmall ? 13 : 14} max={100} />
-        )}
+        {deciding === null &&
+          (!isSmall || isAlone) &&
+          (isMisled ? (
+            <Bubble {...bubble} text={"But it said\n“Saved”!"} hue="warning" />
+          ) : (
+            <Speech id={id} {...bubble} />
+          ))}
       </g>
     );
   });
@@ -170,7 +179,7 @@ function Wire(props: Props) {
 /** Draws the board under the shops. During a choice, it shows only what the learner's replica knows. */
 function Board({ height, ...props }: Props) {
   const { facts, width, time, messages, deciding } = props;
-  const area = { facts, width, height };
+  const area = { facts, width, height, time };
   const Topic = deciding === null ? BOARDS[facts.topic] : Counter;
   if (deciding === null || facts.topic !== "times") return <Topic {...area} />;
   const { memory } = facts.shops.find(({ id }) => id === deciding) ?? {};
@@ -179,20 +188,19 @@ function Board({ height, ...props }: Props) {
   return <Undecided texts={texts} width={width} height={height} />;
 }
 
-/** Lets the learner wind each shop's clock along the bottom of its front. */
-function Winders(props: Props) {
+/** Lets the learner wind the second shop's clock along the bottom of its front. */
+function Winder(props: Props) {
   const { xs, half, ground, measures } = placesOf(props);
-  return props.facts.shops.map(({ id }, side) => (
+  return (
     <Handle
-      key={id}
-      setting={`clock ${id}`}
+      setting={`clock ${props.facts.shops[1]!.id}`}
       stops={OFFSETS}
       at={(offset) => [
-        xs[side]! + ((half - 18) * offset) / OFFSETS.at(-1)!,
+        xs[1]! + ((half - 18) * offset) / OFFSETS.at(-1)!,
         ground - measures.sill / 2,
       ]}
     />
-  ));
+  );
 }
 
 /** Lets the learner wind the first shop's clock forward, in a toy that has no room for the board of timestamps. */
@@ -214,7 +222,7 @@ function Picture(props: Props) {
   const { isForChild } = useEnvironment();
   const { isStrip, isSmall, measures, xs, half, curb, ground } = placesOf(props);
   const isHidden = (id: string) => deciding !== null && deciding !== id;
-  if (height < ground) return <Stamps facts={facts} width={width} height={height} />;
+  if (height < ground) return <Stamps facts={facts} time={time} width={width} height={height} />;
   const isWide = width >= 500;
   const strip = { x: 2 * half + 16, width: width - 4 * half - 110 };
   return (
@@ -268,7 +276,7 @@ function Picture(props: Props) {
           {isWide && (
             <At x={strip.x} y={24}>
               <rect width={strip.width} height={126} rx={10} style={{ fill: SCENERY.paper }} />
-              <Stamps facts={facts} width={strip.width} height={126} />
+              <Stamps facts={facts} time={time} width={strip.width} height={126} />
             </At>
           )}
         </>
@@ -276,7 +284,7 @@ function Picture(props: Props) {
         <>
           <Wire {...props} />
           <Sidewalk {...props} />
-          <Winders {...props} />
+          <Winder {...props} />
           <At y={curb}>
             <rect width={width} height={height - curb} style={{ fill: SCENERY.paper }} />
             <Board {...props} height={height - curb - 2} />

@@ -6,13 +6,13 @@ import {
   Chip,
   color,
   Emblem,
-  Envelope,
   FAINT,
   Handle,
   hueOf,
   Mark,
   Text,
   tint,
+  useEnvironment,
 } from "../../kit/index.ts";
 import { readout } from "./Shop.tsx";
 
@@ -20,6 +20,7 @@ interface BoardProps {
   readonly facts: Street;
   readonly width: number;
   readonly height: number;
+  readonly time: number;
 }
 
 /** Moves sorted positions to the right until they are `gap` from each other, but keeps them within the limits. */
@@ -36,18 +37,19 @@ function spread(xs: readonly number[], gap: number, low: number, high: number): 
   return pushRight(xs, gap, low, high).map((x, i) => (x + leftward[i]!) / 2);
 }
 
-/** How far the band of a tie reaches past its arrows. */
-const TIE_MARGIN = 34;
 /** The room that a number on the top axis needs, under its notch and to each side. */
 const NUMBER = { depth: 24, reach: 19 };
 
 /** Links each write's true time to its timestamp. Where arrows cross, the later write has the earlier timestamp. */
-export function Stamps({ facts: { writes, shops }, width, height }: BoardProps) {
+export function Stamps({ facts: { writes, shops }, width, height, time }: BoardProps) {
   const isNarrow = width < 500;
   const [left, right, size] = isNarrow ? [58, width - 12, 13] : [104, width - 24, 15];
   const [top, bottom] = [size + 13, height - size - 13];
   const times = writes.flatMap(({ at, seconds }) => [at / 1e6, seconds]);
-  const from = times.length > 0 ? Math.floor(Math.min(...times) - 0.2) : 0;
+  const from =
+    times.length > 0
+      ? Math.floor(Math.min(...times) - 0.2)
+      : Math.max(0, Math.floor(time / 1e6 - 0.2));
   const span = Math.max(5, Math.ceil(Math.max(from, ...times) + 0.2) - from);
   const xOf = (seconds: number) => left + ((right - left) * (seconds - from)) / span;
   // Each digit of the time makes the labels wider.
@@ -65,20 +67,8 @@ export function Stamps({ facts: { writes, shops }, width, height }: BoardProps) 
     Math.min(gap, (0.55 * longest + 2.6) * size),
   );
   const notches = Array.from({ length: Math.min(span, 20) + 1 }, (_, i) => xOf(from + i));
-  // Where times tie, a band stretches that point of the axis, so that each counter gets its own place.
-  const tied = ranked.filter((a) => ranked.some((b) => a !== b && a.seconds === b.seconds));
   const labelOf = (write: (typeof writes)[number]) => below[ranked.indexOf(write)]!;
-  const band = tied[0] && {
-    from: labelOf(tied[0]) - TIE_MARGIN,
-    to: labelOf(tied.at(-1)!) + TIE_MARGIN,
-    top: bottom - (isNarrow ? 5 : 15),
-    text: `${tied[0].seconds.toFixed(1)} s, zoomed in`,
-  };
-  const tipOf = (write: (typeof writes)[number]): [number, number] => {
-    const x = xOf(write.seconds);
-    if (band && tied.includes(write)) return [labelOf(write), band.top];
-    return [band && x > band.from && x < band.to ? labelOf(write) : x, bottom];
-  };
+  const tipOf = (write: (typeof writes)[number]): [number, number] => [xOf(write.seconds), bottom];
   /** Returns whether an arrow passes through the number under this point of the top axis. */
   const isCrossed = (x: number) =>
     writes.some((write) => {
@@ -113,21 +103,6 @@ export function Stamps({ facts: { writes, shops }, width, height }: BoardProps) 
           />
         </g>
       ))}
-      {band && (
-        <>
-          <rect
-            x={band.from}
-            y={band.top}
-            width={band.to - band.from}
-            height={bottom + 3 - band.top}
-            rx={5}
-            style={{ fill: tint("blue", 0.25) }}
-          />
-          {!isNarrow && (
-            <Text x={(band.from + band.to) / 2} y={bottom - 6} text={band.text} size={13} />
-          )}
-        </>
-      )}
       {writes.map((write, i) => {
         const { value, stamp, at } = write;
         const [hue, x] = [hueOf(value), xOf(at / 1e6)];
@@ -165,32 +140,84 @@ export function Stamps({ facts: { writes, shops }, width, height }: BoardProps) 
   );
 }
 
-/** Shows the counter going up by one for each message in or out. */
-export function Counter({ facts: { ticks, shops }, width, height }: BoardProps) {
+/** The true time that the chart of drift covers, and the skew at its top, in seconds. */
+const DRIFT = { span: 30, most: 3 };
+
+/** Charts the skew between the two shops' clocks, which grows steadily from 0 if their rates differ. */
+export function Drift({ facts: { shops }, width, height, time }: BoardProps) {
+  const { nodeOf } = useEnvironment();
+  const [fast, steady] = shops.map(({ id }) => nodeOf(id)?.clock?.rate ?? 1e6) as [number, number];
+  const rate = Math.max(0, fast - steady) / 1e6;
+  const [left, right, size] = width < 500 ? [58, width - 50, 13] : [104, width - 64, 15];
+  const floor = height - size - 10;
+  const xOf = (seconds: number) => left + ((right - left) * seconds) / DRIFT.span;
+  const yOf = (seconds: number) =>
+    floor - (floor - 10) * Math.min(1, (rate * seconds) / DRIFT.most);
+  const now = Math.min(DRIFT.span, time / 1e6);
+  return (
+    <>
+      <path
+        d={`M${left} ${floor} L${xOf(now)} ${yOf(now)} V${floor} Z`}
+        strokeWidth={2}
+        style={{ fill: tint("orange", 0.25), stroke: color("orange") }}
+      />
+      <path
+        d={`M${left} 10 V${floor} H${right}`}
+        strokeWidth={2.5}
+        style={{ fill: "none", stroke: FAINT }}
+      />
+      <Text x={left - 10} y={floor / 2} anchor="end" text="skew" size={size} hue="orange" />
+      <Text
+        x={left + 24}
+        y={floor + size - 2}
+        anchor="end"
+        text="true time"
+        size={size}
+        hue="gray"
+      />
+      {[10, 20, 30].map((seconds) => (
+        <At key={seconds} x={xOf(seconds)}>
+          <Text y={floor + size - 2} text={`${seconds} s`} size={size} hue="gray" />
+          {seconds <= now && (
+            <Chip
+              y={yOf(seconds) + 4}
+              text={`+${Math.round(10 * rate * seconds) / 10} s`}
+              size={size}
+              hue="orange"
+              look="solid"
+            />
+          )}
+        </At>
+      ))}
+    </>
+  );
+}
+
+/** Shows the counter going up by one for each message in or out. A phone has room for only the latest five. */
+export function Counter({ facts, width, height }: BoardProps) {
   const isNarrow = width < 500;
-  const step = (width - 12) / 5;
+  const slots = isNarrow ? 5 : 7;
+  const ticks = facts.ticks.slice(-slots);
+  const step = (width - 16) / slots;
   return (
     <>
       <Text
         x={width / 2}
-        y={0.15 * height}
-        text={`${shops[1]!.id} counts every message`}
+        y={0.14 * height}
+        text={`${facts.shops[1]!.id} adds 1 for every message, in or out`}
         size={isNarrow ? 13 : 15}
         hue="gray"
       />
       {ticks.map(({ label, count, time }, i) => (
-        <At key={`${time} ${count}`} x={6 + (i + 0.5) * step} y={0.48 * height}>
-          {!isNarrow && (
-            <Envelope x={-38} size={32} hue={label.startsWith("to") ? "gray" : "blue"} />
-          )}
+        <At key={`${time} ${count}`} x={8 + (i + 0.5) * step} y={0.42 * height}>
+          {i > 0 && <Arrow from={[-step, 0]} to={[0, 0]} gap={isNarrow ? 22 : 31} width={2} />}
           <Chip
-            x={isNarrow ? 0 : 14}
             text={`#${count}`}
-            size={isNarrow ? 16 : 24}
+            size={isNarrow ? 14 : 22}
             hue="blue"
             look={i === ticks.length - 1 ? "solid" : "soft"}
           />
-          <Text y={0.33 * height} text={label} size={isNarrow ? 13 : 15} />
+          <Text y={0.37 * height} text={label} size={isNarrow ? 13 : 14} />
         </At>
       ))}
     </>
@@ -203,7 +230,7 @@ const SOURCES = [
   ["Message", "envelope"],
 ] as const;
 
-interface SourcesProps extends Omit<BoardProps, "facts"> {
+interface SourcesProps extends Omit<BoardProps, "facts" | "time"> {
   readonly times: NonNullable<Street["choice"]>["times"];
 }
 
@@ -239,7 +266,7 @@ export function Undecided({
   texts,
   width,
   height,
-}: Omit<BoardProps, "facts"> & { readonly texts: readonly string[] }) {
+}: Omit<BoardProps, "facts" | "time"> & { readonly texts: readonly string[] }) {
   const times = texts.map((text) => ({ text, isLatest: false }));
   const y = height / 2;
   return (
