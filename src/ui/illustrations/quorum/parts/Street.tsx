@@ -30,11 +30,11 @@ interface StreetProps {
 
 export function Street({ facts: { rounds, home }, width, height, isDeciding }: StreetProps) {
   const { isForChild, actionOn, you } = useEnvironment();
-  // Lima stays off the road until the story goes there.
-  const cities = you !== null || home === "Lima" ? CITIES : CITIES.slice(0, 2);
   const sent = rounds.flatMap(({ isWrite, stage, isOver, city }) =>
     !isWrite && stage === "done" && isOver && !isDeciding ? city : [],
   );
+  // Lima stays off the road until the story goes there.
+  const cities = you !== null || [home, ...sent].includes("Lima") ? CITIES : CITIES.slice(0, 2);
   const isWide = width > 500;
   const ground = height - 22;
   const size = isWide ? 80 : 50;
