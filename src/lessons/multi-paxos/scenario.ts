@@ -30,7 +30,6 @@ import { NOT_BOTH, parameters, rules } from "../../protocols/multi-paxos/text.ts
 import { presetTexts } from "./text.ts";
 import {
   airport,
-  belts,
   duel,
   latestSlots,
   quorumSizes,
@@ -198,7 +197,7 @@ export const scenario = lesson({
   rules,
   validateSettings,
   monitors: [...monitors, assuming(progress, disksSurvive)],
-  metrics: [...metrics, staleReads, logs, airport, belts, quorumSizes, latestSlots, duel, trips],
+  metrics: [...metrics, staleReads, logs, airport, quorumSizes, latestSlots, duel, trips],
   board: { figure: "logs", side: "below" },
   dashboard: ["gap", "drill"],
   operations: dataOperations,

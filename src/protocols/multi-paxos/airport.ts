@@ -49,8 +49,6 @@ export interface Airport {
   readonly quorums: readonly [phase1: number, phase2: number];
   /** The servers that accepted slot 1 in its first ballot, and the phase 1 quorum of a later ballot. */
   readonly members: { readonly accepted: readonly NodeId[]; readonly promised: readonly NodeId[] };
-  /** Whether the picture has the passengers and the seating charts, or only the logs. */
-  readonly hasPassengers: boolean;
   /** Whether this is the lab's picture, which follows the end of the log. */
   readonly isLab: boolean;
 }
@@ -131,7 +129,7 @@ function airportIn(
     type: "illustration",
     name: "multi-paxos/airport",
     title: nodes.length <= 3 ? "Each log fills its own seating chart" : "Each server’s log",
-    facts: { desks, first, verdicts, quorums, members, hasPassengers: true, isLab },
+    facts: { desks, first, verdicts, quorums, members, isLab },
   };
 }
 
@@ -161,12 +159,6 @@ export const airport = defineChecks<typeof logEvents, MultiPaxosMessage>().defin
   step: (history) => ({ ...history }),
   read: () => [],
   figure: (history, world) => airportIn(world, false, history),
-});
-
-/** Only the logs, for the Zab lesson, whose runs have no flight. */
-export const belts = figureMetric("belts", (world): Illustration<Airport> => {
-  const { facts, ...figure } = airportIn(world);
-  return { ...figure, title: "Each server’s log", facts: { ...facts, hasPassengers: false } };
 });
 
 export const quorumSizes = figureMetric("quorum-sizes", (world): Illustration<Airport> => ({

@@ -33,8 +33,8 @@ const VERDICT_HUES: Readonly<Record<NonNullable<Verdict>, Hue>> = {
 /** Returns the edges of the picture's columns and rows. */
 function layoutOf({ facts, width, height }: PictureProps<Airport>) {
   const [isWide, isCrowded] = [width > 500, facts.desks.length > 3];
-  const hasCharts = facts.hasPassengers && !isCrowded;
-  const terminal = facts.hasPassengers ? (isWide ? 92 : 58) : 0;
+  const hasCharts = !isCrowded;
+  const terminal = isWide ? 92 : 58;
   const server = isWide ? 188 : 46;
   const serverWidth = isWide ? 72 : 54;
   const [left, right] = [server + serverWidth + 6, width - (hasCharts ? (isWide ? 122 : 84) : 8)];
@@ -220,9 +220,7 @@ function Picture(props: PictureProps<Airport>) {
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
-      {terminal > 0 && (
-        <Terminal width={width} height={terminal} isLab={isLab} isBumped={isBumped} />
-      )}
+      <Terminal width={width} height={terminal} isLab={isLab} isBumped={isBumped} />
       {facts.verdicts.slice(skipped, skipped + slots).map((truth, i) => {
         const verdict = deciding === null ? truth : null;
         const hue = verdict ? VERDICT_HUES[verdict] : "gray";
@@ -312,8 +310,7 @@ function Picture(props: PictureProps<Airport>) {
             />
           ),
       )}
-      {terminal > 0 &&
-        !isLab &&
+      {!isLab &&
         news
           .filter((one) => one.fate === "flying" && Math.min(rowOf(one.from), rowOf(one.to)) < 0)
           .map((one) => {
