@@ -84,9 +84,9 @@ function layoutOf({ facts: { delay }, width, height }: Props) {
   if (delay !== undefined)
     return {
       ...strip,
-      doctor: [standAt(delay), 48],
+      doctor: [standAt(delay), isRoom ? 48 : 44],
       size: 44,
-      wire: 48,
+      wire: isRoom ? 48 : 44,
       board: [72, 8, tall],
     } as const;
   return isRoom
