@@ -194,25 +194,6 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
           ))}
         </At>
       )}
-      {counted.slice(isWide ? 0 : -1).map((index, i, { length }) => (
-        <At
-          key={index}
-          x={trunk}
-          y={
-            isWide
-              ? yOf(trains.indexOf(leader!)) + 25 * (i - length / 2) + 10
-              : top - sizes.header / 2
-          }
-        >
-          <Tally
-            trains={trains}
-            leader={leader!}
-            index={index}
-            isOld={isOld(index)}
-            isWide={isWide}
-          />
-        </At>
-      ))}
       {isSplit && (
         <At y={top + border * row + CHASM / 2}>
           <path
@@ -232,6 +213,25 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
             message={shown[i]}
             counted={counted.filter((index) => !isOld(index))}
             deciding={deciding}
+          />
+        </At>
+      ))}
+      {counted.slice(isWide ? 0 : -1).map((index, i, { length }) => (
+        <At
+          key={index}
+          x={isForChild && isWide ? trunk - 10 : trunk}
+          y={
+            isWide
+              ? yOf(trains.indexOf(leader!)) + 25 * (i - length / 2) + 10
+              : top - sizes.header / 2
+          }
+        >
+          <Tally
+            trains={trains}
+            leader={leader!}
+            index={index}
+            isOld={isOld(index)}
+            isWide={isWide}
           />
         </At>
       ))}

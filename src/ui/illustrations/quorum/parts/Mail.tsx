@@ -75,10 +75,6 @@ export function Mail({ facts: { copies, clients, rounds }, layout, messages }: M
             progress: 0.53,
           }))
       : [];
-  const mail = [...flying, ...answers].map((message) => ({
-    message,
-    route: routeOf(message.from, message.to, layout),
-  }));
   const isUp = (id: string): boolean => nodeOf(id)?.status !== "crashed";
   // A working link is drawn only if there are at most three replicas and the learner can act on it. The lab also
   // draws a cut between a client and its coordinator.
@@ -105,6 +101,11 @@ export function Mail({ facts: { copies, clients, rounds }, layout, messages }: M
     pairs.length > 3 &&
     far.length > 0 &&
     layout.columnOf(final) - layout.columnOf(first) === far.length - 1;
+  // An answer that stayed in the picture would cover the fence's label.
+  const mail = [...flying, ...(hasFence ? [] : answers)].map((message) => ({
+    message,
+    route: routeOf(message.from, message.to, layout),
+  }));
   // A long arrow to a client would cross the arches. The client's face on the coordinator says the same thing.
   const isInTheWay = ({ client, coordinator }: Round): boolean =>
     !layout.isLab &&
