@@ -107,8 +107,11 @@ function Network({
     const [start, end] = [places[a]!, places[b]!];
     const length = Math.hypot(end[0] - start[0], end[1] - start[1]);
     const [toServer, toDisk] = start[0] === end[0] && !isLab ? [42, 16] : [60, 30];
+    // A link to the server at the top starts beyond the client's phone and name.
+    const toClient = isWide && !isLab && [a, b].includes("n3") ? 122 : 40;
     const gap = (id: string) =>
-      ((id === "disk" ? toDisk : CLIENTS.includes(id) ? 40 : toServer) * (isWide ? 1 : 0.66)) /
+      ((id === "disk" ? toDisk : CLIENTS.includes(id) ? toClient : toServer) *
+        (isWide ? 1 : 0.66)) /
       length;
     return { from: along(start, end, gap(a)), to: along(start, end, 1 - gap(b)) };
   };
@@ -179,8 +182,10 @@ function Network({
         // In the lab, a write stops short of the fence's sign.
         const [start, span] = isUpload ? [0, 0.7] : isLab && cargo ? [0.15, 0.42] : [0.1, 0.8];
         const [x, y] = along(ends.from, ends.to, start + span * message.progress);
+        // In the narrow picture, an upload moves aside for its client's name.
+        const shift = isUpload && !isWide && !isLab ? (message.from === "c1" ? 9 : -9) : 0;
         return (
-          <At key={message.id} x={x} y={y}>
+          <At key={message.id} x={x + shift} y={y}>
             {cargo && <StampedPhoto {...cargo} size={(isWide ? 50 : 34) - (isUpload ? 10 : 0)} />}
             {isHeartbeat(message) && <Emblem name="green-heart" size={isWide ? 28 : 20} />}
           </At>
