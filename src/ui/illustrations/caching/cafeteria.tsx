@@ -193,12 +193,12 @@ function Picture(props: Props) {
       ? [kitchen.x + box.width * (0.08 + 0.14 * track), floor + 4]
       : [board.x + box.width * (0.3 + 0.2 * track), floor + 4];
   };
-  const laneOf = (id: string, other: string, lane: number): Point => {
+  const spotOf = (id: string, other: string, turn: number): Point => {
     const [x, y] = portOf(id, other);
-    if (id === "cache" && other !== "db") return [board.x + box.width * (0.16 + 0.33 * lane), y];
-    if (id === "db" && other !== "cache") return [kitchen.x + box.width * (0.12 + 0.55 * lane), y];
-    if (id === "cache" || id === "db") return [x, y + box.height * (0.3 * lane - 0.08)];
-    return [x + box.dish * (other === "cache" ? 0.3 * lane - 0.6 : 0.26 + 0.3 * lane), y];
+    if (id === "cache" && other !== "db") return [board.x + box.width * (0.16 + 0.33 * turn), y];
+    if (id === "db" && other !== "cache") return [kitchen.x + box.width * (0.12 + 0.55 * turn), y];
+    if (id === "cache" || id === "db") return [x, y + box.height * (0.3 * turn - 0.08)];
+    return [x + box.dish * (other === "cache" ? 0.3 * turn - 0.6 : 0.26 + 0.3 * turn), y];
   };
   const links = facts.kiosks.flatMap(({ id }) => ["cache", "db"].map((b) => ({ a: id, b })));
   if (facts.hasCacheLink) links.push({ a: "cache", b: "db" });
@@ -268,7 +268,7 @@ function Picture(props: Props) {
       ))}
       <Places width={width} />
       {facts.route ? (
-        <Route hops={facts.route} messages={messages} portOf={laneOf} isWide={isWide} />
+        <Route hops={facts.route} messages={messages} portOf={spotOf} isWide={isWide} />
       ) : (
         <Messages
           facts={facts}

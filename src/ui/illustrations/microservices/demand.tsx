@@ -74,6 +74,6 @@ export default {
     [720, 450],
     [370, 330],
   ],
-  describe: ({ facts }) => `${sumOf(facts)}, and the Shop has ${facts.threads}.`,
+  describe: ({ facts }) => `${sumOf(facts)}.`,
   Picture,
 } satisfies Drawing<Demand>;

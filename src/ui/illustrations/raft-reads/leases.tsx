@@ -25,7 +25,7 @@ const WIDE = {
   banner: 88,
   left: 104,
   top: 132,
-  lane: 70,
+  pitch: 70,
   bar: 36,
   clients: 350,
   row: 38,
@@ -35,7 +35,7 @@ const NARROW = {
   banner: 66,
   left: 50,
   top: 104,
-  lane: 50,
+  pitch: 50,
   bar: 24,
   clients: 259,
   row: 28,
@@ -99,7 +99,7 @@ function Picture({ facts, width, height, time }: PictureProps<Leases>) {
   const { measure } = useEnvironment();
   const { chart, desks, requests, cutAt, renewedAt } = facts;
   const isWide = width > 500;
-  const { banner, left, top, lane, bar, clients, row, size } = isWide ? WIDE : NARROW;
+  const { banner, left, top, pitch, bar, clients, row, size } = isWide ? WIDE : NARROW;
   const lease = chart.lines[0]?.spans.find(({ tone }) => tone === "leader");
   // Replies that take over a second get their own arrows, and the lease that they would wrongly start.
   const late =
@@ -110,7 +110,7 @@ function Picture({ facts, width, height, time }: PictureProps<Leases>) {
   const [right, axis] = [width - 14, height - (isWide ? 34 : 26)];
   const xOf = (at: number) =>
     left + (right - left) * Math.max(0, Math.min(1, (at - start) / (end - start)));
-  const yOf = (i: number) => top + (i + 0.4) * lane;
+  const yOf = (i: number) => top + (i + 0.4) * pitch;
   const first = Math.ceil(start / SECOND);
   const ticks = Array.from({ length: Math.floor(end / SECOND) - first + 1 }, (_, i) => first + i);
   const flag = (banner + top) / 2;

@@ -25,7 +25,7 @@ interface Props {
   readonly hops: readonly Hop[];
   readonly messages: readonly Traveler[];
   /** Returns where a link meets the first node, for the link's first, second, or third message. */
-  readonly portOf: (id: string, other: string, lane: number) => Point;
+  readonly portOf: (id: string, other: string, turn: number) => Point;
   readonly isWide: boolean;
 }
 
@@ -33,16 +33,18 @@ export function Route({ hops, messages, portOf, isWide }: Props) {
   const { isForChild } = useEnvironment();
   const arrows = hops.map((hop, i) => {
     const ends = [hop.from, hop.to];
-    const lane = hops.slice(0, i).filter((one) => ends.includes(one.from) && ends.includes(one.to));
+    const earlier = hops
+      .slice(0, i)
+      .filter((one) => ends.includes(one.from) && ends.includes(one.to));
     const flight = messages.find(({ id, fate }) => id === hop.id && fate === "flying");
     return {
       ...hop,
-      start: portOf(hop.from, hop.to, lane.length),
-      end: portOf(hop.to, hop.from, lane.length),
+      start: portOf(hop.from, hop.to, earlier.length),
+      end: portOf(hop.to, hop.from, earlier.length),
       progress: flight?.progress ?? 1,
       hue: hop.dish ? hueOf(hop.dish) : "blue",
       isLevel: ends.includes("cache") && ends.includes("db"),
-      isReply: lane.length === 1,
+      isReply: earlier.length === 1,
     };
   });
   return (

@@ -76,7 +76,7 @@ function Customer({ id, isWide, isLab }: CustomerProps) {
 }
 
 /** Returns the service that the evidence on the board has exposed, if any. */
-function culpritIn(evidence: Evidence): string | undefined {
+function causeIn(evidence: Evidence): string | undefined {
   if (evidence.type === "logs") return evidence.lines.findLast(({ isCause }) => isCause)?.service;
   if (evidence.type !== "timelines" || !evidence.showsSelfTime) return undefined;
   return evidence.timelines[0]?.tracks.toSorted((a, b) => b.selfMs - a.selfMs)[0]?.service;
@@ -192,14 +192,14 @@ export function Floor({
   const followsOrder = evidence.type === "notes" || evidence.type === "pieces";
   const hasTags = evidence.type === "notes" ? evidence.hasTags : followsOrder;
   const isAlerting = !isLab && nodeOf("ops")?.stateName === "alerting";
-  const culprit = culpritIn(evidence);
+  const cause = causeIn(evidence);
   const failing = services
     .filter(
       (_, i) => evidence.type === "counts" && evidence.counter === "errors" && evidence.counts[i],
     )
     .map(({ id }) => id);
   const moodOf = (id: string): Mood =>
-    id === culprit ? "sad" : failing.includes(id) ? "worried" : isAlerting ? "neutral" : "happy";
+    id === cause ? "sad" : failing.includes(id) ? "worried" : isAlerting ? "neutral" : "happy";
   const spots = isLab ? LAB_SPOTS : SPOTS;
   const customers = isLab ? ["c1", "c2"] : ["c1"];
   const at = (id: string): Point => [
@@ -237,7 +237,7 @@ export function Floor({
             look={i + 2}
             isWide={isWide}
             mood={moodOf(service.id)}
-            isCaught={service.id === culprit}
+            isCaught={service.id === cause}
             hasTag={hasTags}
             isDeciding={isDeciding}
             isLab={isLab}
