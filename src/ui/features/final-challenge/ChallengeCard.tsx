@@ -40,7 +40,7 @@ export function ChallengeCard({ player }: Props) {
           <div key={label}>
             <p className={styles.label}>
               <b aria-hidden="true">{label}</b>
-              {options.some((option) => option.cost !== 0) && (
+              {chosen[i]!.cost !== 0 && (
                 <span className={styles.cost}>Adds {formatScore(scoring, chosen[i]!.cost)}</span>
               )}
             </p>

@@ -1,5 +1,5 @@
 import { Check, ChevronUp, Eye, X } from "lucide-react";
-import { useContext, useEffect, useRef, type ReactNode } from "react";
+import { useEffect, useRef, type ReactNode } from "react";
 import { useStore } from "zustand";
 import type { Question, SceneLesson, ScenePart } from "../../../lessons/catalog/lesson-scenes.ts";
 import { isCustomLesson } from "../../store/lesson-loader.ts";
@@ -21,7 +21,6 @@ import { LazyTurn } from "./LazyTurn.tsx";
 import { Toy } from "./Toy.tsx";
 import { withoutPraise } from "./without-praise.ts";
 import { usePage } from "../../components/lab-context.ts";
-import { NamesContext } from "../../components/names-context.ts";
 import { useTap } from "../../components/use-tap.ts";
 import { lazy } from "../../components/lazy.tsx";
 import { LazyBoundary } from "../../components/LazyBoundary.tsx";
@@ -106,7 +105,6 @@ function CurrentPart({ lesson, here, brief, notes }: CurrentPartProps) {
   const inTurn = (state.exercise ?? state.role) !== null;
   const level = usePage((page) => page.level);
   const isEmbedded = usePage((page) => page.embed !== null);
-  const rename = useContext(NamesContext);
   const { title } = lesson.scenes[scene]!;
   const { number, total } = countScenes(lesson, scene);
   return (
@@ -126,8 +124,6 @@ function CurrentPart({ lesson, here, brief, notes }: CurrentPartProps) {
               <Eye aria-hidden="true" />
               {here.watch}
             </p>
-            {/* The caption is read out under the stage, so screen readers skip this copy. */}
-            <p className={styles.outcome} aria-hidden="true" data-text={rename(player.caption)} />
             <BeatText texts={here.texts} level={level} />
           </div>
         </>
