@@ -59,8 +59,13 @@ export function lessons(): Plugin {
         if (existsSync(runs))
           for (const run of readdirSync(runs)) this.addWatchFile(join(runs, run));
         const lesson = readLessonFile(file, text);
+        // Only the tests play a hint's wrong attempts, so a build leaves them out.
+        const isBuild = this.environment.mode === "build";
+        const json = JSON.stringify(lesson, (key, value) =>
+          isBuild && key === "tries" ? [] : value,
+        );
         // The static pages read the lesson from `meta`, which saves parsing it twice.
-        return { code: `export default ${JSON.stringify(lesson)};`, map: null, meta: { lesson } };
+        return { code: `export default ${json};`, map: null, meta: { lesson } };
       },
     },
   };

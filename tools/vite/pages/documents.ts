@@ -27,6 +27,14 @@ export function previewPath({ address }: Page): string {
   return `previews/${pathOf(address).slice(0, -1) || "index"}.png`;
 }
 
+/** Removes the custom properties that neither the stylesheet nor the markup reads. The app brings its own copy. */
+function withoutUnusedTokens(css: string, markup: string): string {
+  const used = new Set((css + markup).match(/(?<=var\()--[\w-]+/g));
+  return css.replaceAll(/(?<=[{;])(--[\w-]+):[^;]*;/g, (token, name: string) =>
+    used.has(name) ? token : "",
+  );
+}
+
 /** Returns a page's HTML. */
 export function pageDocument(page: Page, site: Site): string {
   const path = pathOf(page.address);
@@ -49,7 +57,7 @@ export function pageDocument(page: Page, site: Site): string {
 ${each(Object.entries(properties), ([name, value]) => `<meta property="${name}" content="${escapeHtml(value)}">\n`)}<meta name="twitter:card" content="summary_large_image">
 <link rel="home" href="./">
 <meta name="netsplit-pages" content="${addresses.join(" ").trim()}">
-<style id="static-styles">${site.styles}</style>
+<style id="static-styles">${withoutUnusedTokens(site.styles, site.shapes + page.body)}</style>
 <script data-address="${page.address}" data-path="${path}">${site.startScript}</script>`;
   const body = `<body><div id="static-page">
 <noscript><p>Turn on JavaScript to run the simulations. You can read this page without it.</p></noscript>

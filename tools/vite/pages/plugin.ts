@@ -81,7 +81,10 @@ export function staticPages(siteUrl: string | undefined): Plugin {
   };
 }
 
-/** Removes a stylesheet's comments and indentation. */
+/** Removes a stylesheet's comments and the spaces that it doesn't need. */
 function compact(css: string): string {
-  return css.replaceAll(/\/\*.*?\*\//gs, "").replaceAll(/\s+/g, " ");
+  return css
+    .replaceAll(/\/\*.*?\*\//gs, "")
+    .replaceAll(/\s+/g, " ")
+    .replaceAll(/ ?([{};]) ?|([:,]) /g, "$1$2");
 }
