@@ -53,7 +53,11 @@ const PARTS: readonly Part[] = [
     scene: "end",
     shown: (page) => page.getByRole("link", { name: /^Next lesson/ }),
   },
-  { name: "opening", lesson: "system-models", shown: node },
+  {
+    name: "opening",
+    lesson: "caching",
+    shown: (page) => page.locator("#stage [data-illustration]"),
+  },
   {
     name: "chart",
     lesson: "caching",
@@ -115,8 +119,7 @@ test("losing any one file affects only the part that needs it, and it comes back
       await expect(tab.locator("#root").getByRole("heading", { level: 1 })).toBeVisible();
       if (!path.includes(`lesson-${part.lesson ?? LESSON}`))
         await expect(text(tab).locator("p").first()).toBeAttached();
-      // A part in another lesson may be waiting for that lesson's own files, or may have a picture instead of nodes.
-      if (part.lesson === undefined) await expect(node(tab)).toBeAttached();
+      if (part.name !== "opening") await expect(node(tab)).toBeAttached();
 
       lost = "";
       await expect(async () => {
