@@ -48,7 +48,7 @@ function Picture({ facts: { albums, watch }, width, height, time }: PictureProps
         style={{ fill: SCENERY.night }}
       />
       <Text x={curtain / 2} y={18} text="Hidden from the operator" size={size} />
-      <Text x={(curtain + width) / 2} y={18} text="All that it sees" size={size} />
+      <Text x={(curtain + width) / 2} y={18} text="What it sees" size={size} />
       {isCut && (
         <g strokeLinecap="butt">
           <path

@@ -12,7 +12,7 @@ interface GripProps {
 
 const KEYS: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1 };
 
-/** Draws a knob that slides sideways. Unlike the kit's `Handle`, it changes only the picture, and not the run. */
+/** Draws a grip that slides sideways. Unlike the kit's `Handle`, it changes only the picture, and not the run. */
 export function Grip({ label, stops, index, y, move }: GripProps) {
   function onPointerMove({ currentTarget, pointerId, clientX }: PointerEvent<SVGGElement>): void {
     if (!currentTarget.hasPointerCapture(pointerId)) return;
