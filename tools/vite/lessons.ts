@@ -1,6 +1,7 @@
 /** Compiles each `lesson.md` and `final-challenge.md` at build time. An error fails the build and names the file and the line. */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { dirname, join, resolve } from "node:path";
+import { isDeepStrictEqual } from "node:util";
 import type { Plugin } from "vite";
 import { LESSON_FILE, LessonError } from "../../src/course/lessons/error.ts";
 import { readFinalChallenge } from "../../src/course/lessons/final-challenge.ts";
@@ -20,10 +21,19 @@ export function readLessonSource(file: string, text = readFileSync(file, "utf8")
   return new Map([[LESSON_FILE, text], ...runs]);
 }
 
+/** The latest result for each file. Parsing is slow, and both the build and the tests read each lesson several times. */
+const parsed = new Map<string, { readonly source: LessonSource; readonly lesson: SceneLesson }>();
+
 /** Reads and parses a `lesson.md` file. @throws Error that names the file and the line if the lesson is malformed. */
 export function readLessonFile(file: string, text = readFileSync(file, "utf8")): SceneLesson {
-  const readRun = runReader(readLessonSource(file, text));
-  return namingFile(file, () => readLesson(markdown.parse(text) as Node, readRun, "required"));
+  const source = readLessonSource(file, text);
+  const known = parsed.get(resolve(file));
+  if (known && isDeepStrictEqual(known.source, source)) return known.lesson;
+  const lesson = namingFile(file, () =>
+    readLesson(markdown.parse(text) as Node, runReader(source), "required"),
+  );
+  parsed.set(resolve(file), { source, lesson });
+  return lesson;
 }
 
 /** Reads and parses a `final-challenge.md` file. @throws Error that names the file and the line if it's malformed. */
