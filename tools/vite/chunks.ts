@@ -24,6 +24,8 @@ const FRAMEWORK = /\/src\/(sim|sdk|checker\/online|checker(?=\/\w+\.ts))\//;
 const PAGE_ONLY = /\/node_modules\/|\/src\/(ui|lessons)\//;
 /** Matches the simulation's layers, where importing a module has no effect except to define its exports. */
 const PURE = /\/src\/(sim|checker|sdk|protocols|sandbox|search|recordings)\//;
+/** Matches icons and basic controls, most of which are smaller than the headers of a file of their own. */
+const CONTROLS = /\/lucide-react\/.*\/icons\/|\/src\/ui\/components\/(?!position-popover)/;
 const LESSON_FILE =
   /\/src\/lessons\/([^/]+)\/(lesson|scenario|reference|source|final-challenge)\.\w+$/;
 
@@ -86,6 +88,7 @@ function groups(): Rolldown.CodeSplittingGroup[] {
       includeDependenciesRecursively: false,
     },
     { name: "offline", test: (id) => id === source("ui/features/offline/start-offline.ts") },
+    { name: "controls", test: CONTROLS, minShareCount: 4, includeDependenciesRecursively: false },
   ];
   return list.map((group, i) => ({ ...group, priority: list.length - i }));
 }
