@@ -7,6 +7,7 @@ import { parseScriptTime } from "../src/ui/store/scripts.ts";
 import { linkTo } from "./pages/custom-link.ts";
 import { measureDrawing } from "./pages/drawing.ts";
 import { Lab } from "./pages/lab.ts";
+import { SCREENS } from "./pages/legibility.ts";
 import { LESSONS } from "./pages/lessons.ts";
 import { Reader, scenesOf } from "./pages/reader.ts";
 import { axeViolations } from "./pages/scan.ts";
@@ -321,8 +322,18 @@ test("the forecast picks a moment, and crosses out what a move prevents", async 
     });
   };
 
+  await expect(reader.button("Try again")).toBeDisabled();
+  await page.setViewportSize(SCREENS.phone);
+  const marks = () =>
+    timeline.locator("[title]").evaluateAll((all) => all.map((one) => one.getBoundingClientRect()));
+  await expect.poll(async () => (await marks()).at(-1)?.right).toBeLessThan(SCREENS.phone.width);
+  const covered = (await marks()).filter(({ left }, i, all) => i > 0 && left < all[i - 1]!.right);
+  expect(covered, "even on a phone, no mark covers another").toEqual([]);
+  await page.setViewportSize(SCREENS.laptop);
+
   await copy.click();
   await expect(copy).toHaveAccessibleName(/\(happened\)$/);
+  await expect(reader.button("Try again")).toBeEnabled();
   await expect(reader.caption).toHaveText("Coming up: Alice’s seat is confirmed.");
   await cutAndFinish();
   await expect(reader.caption).toContainText("Cut it sooner.");
@@ -339,7 +350,9 @@ test("the forecast picks a moment, and crosses out what a move prevents", async 
   await expect(reader.caption).toHaveText("Solved!");
   await expect(copy).toHaveAccessibleName(/\(didn’t happen then\)$/);
   await expect(reader.text.getByRole("button", { name: "You cut" })).toHaveCount(1);
-  await expect(reader.text.getByRole("button", { name: "(goal)" })).toHaveCount(1);
+  await expect(reader.text.getByRole("button", { name: "(goal)" })).toContainText(
+    await reader.named(scenesOf("multi-paxos").scenes[2]!.turn!.win!),
+  );
   await expect(reader.text.getByRole("button", { name: "A crashes. (happened)" })).toBeVisible();
   expect(lab.consoleErrors).toEqual([]);
 });

@@ -38,7 +38,11 @@ export function Timeline({ detailed, length }: TimelineProps) {
   );
   const head = useRef<HTMLDivElement>(null);
   const played = useRef<HTMLDivElement>(null);
-  const slider = useTimeSlider({ from: 0, to: span, seek: lab.playbackControls.seek });
+  const slider = useTimeSlider({
+    from: 0,
+    timeAt: (place) => place * span,
+    seek: lab.playbackControls.seek,
+  });
   useEffect(() => {
     // Position the playhead with CSS transforms only, because it moves 60 times per second and must not trigger layout.
     let placed = -1;

@@ -12,9 +12,10 @@ const KEYS: Readonly<Record<string, number>> = {
 };
 
 interface TimeSlider {
-  /** The times at the slider's two ends, in simulated µs. */
+  /** The time at the slider's start, in simulated µs. */
   readonly from: number;
-  readonly to: number;
+  /** Returns the time at a place on the slider, which is a number from 0 to 1. */
+  readonly timeAt: (place: number) => number;
   /** Moves the playhead. A key can ask for a time beyond the slider's ends. */
   readonly seek: (time: number) => Promise<void>;
 }
@@ -23,11 +24,11 @@ interface TimeSlider {
  * Returns handlers that move the playhead by dragging or by keyboard. Playback pauses during a drag and resumes on
  * release.
  */
-export function useTimeSlider({ from, to, seek }: TimeSlider) {
+export function useTimeSlider({ from, timeAt, seek }: TimeSlider) {
   const lab = useLab();
   const pointerTime = (event: PointerEvent<HTMLElement>): number => {
     const box = event.currentTarget.getBoundingClientRect();
-    return from + Math.min(1, Math.max(0, (event.clientX - box.left) / box.width)) * (to - from);
+    return timeAt(Math.min(1, Math.max(0, (event.clientX - box.left) / box.width)));
   };
   const wasPlaying = useRef(false);
   useEffect(() => () => lab.page.setState({ scrubbing: false }), [lab]);

@@ -15,15 +15,12 @@ export function ExerciseTimeline() {
       // An attempt is over just after its last moment.
       to={exercise.ends + 1}
       seek={(time) => player.exercise.seek(time)}
-      marks={[
-        // Marks can overlap, and the last one is on top, so the earliest event goes last.
-        ...forecast.toReversed().map(({ at, state, number, text }) => ({
-          at,
-          title: text,
-          mark: <ForecastMark state={state} number={number} />,
-        })),
-        ...moves.map(({ at, type }) => ({ at, mark: <MoveMark type={type} /> })),
-      ]}
+      events={forecast.map(({ at, state, number, text }) => ({
+        at,
+        title: text,
+        mark: <ForecastMark state={state} number={number} />,
+      }))}
+      moves={moves.map(({ at, type }) => ({ at, mark: <MoveMark type={type} /> }))}
     />
   );
 }

@@ -3,7 +3,14 @@ import type { ReactNode } from "react";
 import { useRun } from "../../components/lab-context.ts";
 import { useTimeSlider } from "../playback/use-time-slider.ts";
 import { seconds, spoken } from "../times.ts";
+import { timeScale } from "./time-scale.ts";
 import styles from "./Timeline.module.css";
+
+interface Mark {
+  readonly at: number;
+  readonly title?: string;
+  readonly mark: ReactNode;
+}
 
 /** All times are in simulated µs. */
 interface TimelineProps {
@@ -11,19 +18,20 @@ interface TimelineProps {
   readonly to: number;
   /** Moves the playhead. Without it, the learner can't. */
   readonly seek: ((time: number) => Promise<void>) | null;
-  readonly marks?: readonly {
-    readonly at: number;
-    readonly title?: string;
-    readonly mark: ReactNode;
-  }[];
+  /** What is expected to happen, in order. The timeline stretches to keep these marks apart. */
+  readonly events?: readonly Mark[];
+  /** What the learner has done. */
+  readonly moves?: readonly Mark[];
 }
 
+const percent = (place: number): string => `${100 * place}%`;
+
 /** The clock and timeline of an exercise or a round, with a playhead that the learner can drag. */
-export function Timeline({ from, to, seek, marks = [] }: TimelineProps) {
+export function Timeline({ from, to, seek, events = [], moves = [] }: TimelineProps) {
   const time = useRun((run) => run.time);
-  const slider = useTimeSlider({ from, to, seek: async (wanted) => seek?.(wanted) });
-  const left = (at: number): string =>
-    `${100 * Math.max(0, Math.min(1, (at - from) / (to - from)))}%`;
+  const times = events.map(({ at }) => at);
+  const { places, placeOf, timeAt } = timeScale(from, to, times);
+  const slider = useTimeSlider({ from, timeAt, seek: async (wanted) => seek?.(wanted) });
   return (
     <div className={styles.timeline}>
       <span role="timer" aria-label="Simulated time">
@@ -41,9 +49,19 @@ export function Timeline({ from, to, seek, marks = [] }: TimelineProps) {
         className={styles.slider}
         {...(seek && slider)}
       >
-        <span className={styles.played} style={{ width: left(time) }} />
-        {marks.map(({ at, title, mark }, i) => (
-          <span key={i} className={styles.place} style={{ left: left(at) }} title={title}>
+        <span className={styles.played} style={{ width: percent(placeOf(time)) }} />
+        {events.map(({ title, mark }, i) => (
+          <span
+            key={i}
+            className={styles.place}
+            style={{ left: percent(places[i]!) }}
+            title={title}
+          >
+            {mark}
+          </span>
+        ))}
+        {moves.map(({ at, mark }, i) => (
+          <span key={i} className={styles.pin} style={{ left: percent(placeOf(at)) }}>
             {mark}
           </span>
         ))}
