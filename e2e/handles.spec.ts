@@ -111,3 +111,25 @@ test("a typed answer plays out as the choice that has its numbers", async ({ pag
   await answer("6,1", "5");
   await expect(reader.button("Continue")).toBeVisible();
 });
+
+test("moving a snapshot's cut changes only the picture, with the mouse or the keyboard", async ({
+  page,
+}) => {
+  const lab = new Lab(page);
+  await page.goto("./#/global-snapshot?scene=2.3");
+  const picture = page.locator("#stage [data-illustration]");
+  await expect(picture).toContainText("Inconsistent cut");
+  await expect(page.locator("main [role=status][aria-busy=false]")).toBeVisible();
+  const { hash } = await lab.state();
+  const cut = page.getByRole("slider", { name: "The cut on timeline 2" });
+  const from = await centerOf(cut.locator("circle").first());
+  await dragWithMouse(page, from, { x: 0, y: from.y });
+  await expect(picture).toContainText("✓ Consistent cut");
+  await page.keyboard.press("Escape");
+  await page.mouse.up();
+  await expect(picture).toContainText("Inconsistent cut");
+  await cut.press("Home");
+  await expect(picture).toContainText("✓ Consistent cut");
+  expect((await lab.state()).hash).toBe(hash);
+  expect(lab.consoleErrors).toEqual([]);
+});

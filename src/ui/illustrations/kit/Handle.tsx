@@ -56,7 +56,13 @@ export function Handle({ setting, stops, ...props }: HandleProps) {
   return dial && <Thumb dial={dial} setting={setting} {...props} />;
 }
 
-function Thumb({ dial, setting, at, isBare }: HandleProps & { readonly dial: Dial }) {
+interface ThumbProps extends Pick<HandleProps, "at" | "isBare"> {
+  readonly dial: Dial;
+  readonly setting?: string;
+}
+
+/** Draws a handle for any dial. Use it directly for a number that belongs to the picture, and not to the run. */
+export function Thumb({ dial, setting, at, isBare }: ThumbProps) {
   const { stops } = dial;
   /** The value that the learner has chosen, until the run has it too. */
   const [draft, setDraft] = useState<number | null>(null);

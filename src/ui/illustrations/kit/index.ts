@@ -16,7 +16,7 @@ export {
   type Hue,
 } from "./colors.ts";
 export { useEnvironment, type Drawing, type PictureProps, type Traveler } from "./drawing.ts";
-export { Handle } from "./Handle.tsx";
+export { Handle, Thumb } from "./Handle.tsx";
 export { Link } from "./Link.tsx";
 export { Crown, Emblem, Envelope, Mark, Panel, Timer } from "./Props.tsx";
 export { Bubble, Chip, Text } from "./Text.tsx";

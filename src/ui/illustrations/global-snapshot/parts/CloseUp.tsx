@@ -1,8 +1,7 @@
 /** The diagram at full size. In one beat, the learner can move its cut. */
 import { useState } from "react";
 import type { Town } from "../../../../protocols/global-snapshot/town.ts";
-import { At, SCENERY, Text, useEnvironment, type PictureProps } from "../../kit/index.ts";
-import { Grip } from "./Grip.tsx";
+import { At, SCENERY, Text, Thumb, useEnvironment, type PictureProps } from "../../kit/index.ts";
 import { Diagram, scaleOf, Sum } from "./Ledger.tsx";
 
 /** The time between two places of a cut, in simulated µs. */
@@ -85,16 +84,19 @@ export function CloseUp({ facts: actual, width, height, time }: PictureProps<Tow
           diagram.events
             .filter(({ cut }) => cut)
             .map(({ node, at }) => (
-              <Grip
+              <Thumb
                 key={node}
-                label={`The cut on timeline ${facts.banks.findIndex(({ id }) => id === node) + 1}`}
-                stops={moments.map(xOf)}
-                index={Math.max(
-                  0,
-                  moments.findIndex((moment) => moment >= at),
-                )}
-                y={yOf(node) + (node === facts.banks[0]!.id ? 18 : -18)}
-                move={(i) => setMoved({ ...moved, [node]: moments[i]! })}
+                dial={{
+                  label: `The cut on timeline ${facts.banks.findIndex(({ id }) => id === node) + 1}`,
+                  stops: moments,
+                  value: at,
+                  isLive: true,
+                  format: (moment) => `${(moment / 1e6).toFixed(2)} s`,
+                  grab() {},
+                  set: async (moment) => setMoved((cuts) => ({ ...cuts, [node]: moment })),
+                }}
+                at={(moment) => [xOf(moment), yOf(node) + (node === facts.banks[0]!.id ? 18 : -18)]}
+                isBare
               />
             ))}
       </At>
