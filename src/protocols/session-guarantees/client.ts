@@ -18,7 +18,7 @@ import {
 } from "#sdk";
 import { dateAt } from "../consistency-models/words.ts";
 import { needs, type Session } from "./guarantees.ts";
-import type { ReplyDetails } from "./state.ts";
+import { detailsOf } from "./state.ts";
 
 export interface SessionClientConfig extends ClientConfig {
   readonly keys: readonly string[];
@@ -82,7 +82,7 @@ export const sessionClient = defineClient<SessionClientConfig, Session & Routing
   retryTarget: ({ operation, target }) => (operation!.f === "write" ? target : null),
   requestFields: (client) => ({ needs: needs(client, client.operation!.f) }),
   onReply({ operation, read, write, unserved: before, avoided }, _, { about }) {
-    const { coordinator, stamp, seen } = about as unknown as ReplyDetails;
+    const { coordinator, stamp, seen } = detailsOf(about);
     const unserved = before.filter((f) => f !== operation!.f);
     const routing = { unserved, avoided: unserved.length === 0 ? [] : avoided };
     return operation!.f === "write"

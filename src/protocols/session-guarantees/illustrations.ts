@@ -16,7 +16,7 @@ import {
 import type { SessionRequest } from "./client.ts";
 import { GUARANTEES, needs, type Session } from "./guarantees.ts";
 import { SERVER } from "./invariants.ts";
-import type { ReplyDetails, Server } from "./state.ts";
+import { detailsOf, type Server } from "./state.ts";
 
 const servers = nodeSelectors<Server>(SERVER);
 const clients = nodeSelectors<Session & ClientContext>("client");
@@ -131,7 +131,7 @@ const visits = (id: string, picture: Pick<Illustration<Street>, "name" | "title"
           f,
           key,
           value: formatValue(f === "read" ? value : operation.value),
-          stamp: (data as unknown as ReplyDetails | undefined)?.stamp ?? null,
+          stamp: data ? detailsOf(data).stamp : null,
         };
         const isServed = outcome === "ok";
         return {

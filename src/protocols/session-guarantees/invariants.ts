@@ -25,7 +25,7 @@ import {
 } from "#sdk";
 import { guaranteeTexts, type logEvents } from "./text.ts";
 import { needs, type Guarantee, type Session } from "./guarantees.ts";
-import type { Server, ReplyDetails } from "./state.ts";
+import { detailsOf, type Server } from "./state.ts";
 
 export const SERVER = "server";
 const servers = nodeSelectors<Server>(SERVER);
@@ -64,7 +64,7 @@ export function invariantOf({ id, past, now }: Guarantee): Monitor {
     const { operation, outcome, data: details } = data;
     if (outcome !== "ok") return state;
     const { f, key = "" } = operation;
-    const { stamp, coordinator } = details as unknown as ReplyDetails;
+    const { stamp, coordinator } = detailsOf(details);
     const all = state.past[node] ?? {};
     const met = all[key];
     if (now === "read" && f === "read" && isOlder(stamp, met))

@@ -25,7 +25,7 @@ import {
 import type { Session } from "./guarantees.ts";
 import { SERVER } from "./invariants.ts";
 import { SPREADING } from "./machine.ts";
-import type { Server, ReplyDetails } from "./state.ts";
+import { detailsOf, type ReplyDetails, type Server } from "./state.ts";
 
 /** Returns the probability that a random read misses a write made at one of `servers`, `later` mean lags ago. */
 export const missing = (servers: number, later = 0): number =>
@@ -124,7 +124,7 @@ export const own: VisualMetric<Count> = defineChecks().defineMetric<Count>({
           failed: count.failed + Number(followsWrite),
           last: { ...count.last, [node]: undefined },
         };
-      const { stamp, seen } = data as unknown as ReplyDetails;
+      const { stamp, seen } = detailsOf(data);
       const now: Last = { f, key, stamp, seen };
       const next = { ...count, fault, measuredAt: time, last: { ...count.last, [node]: now } };
       if (f !== "read") return next;

@@ -25,13 +25,18 @@ export interface Missing {
 }
 
 /** The details that a reply carries along with the value. */
-export interface ReplyDetails {
+export type ReplyDetails = {
   /** The server that replied. */
   readonly coordinator: NodeId;
   /** The stamp of the write that was made or read. It's null if the key was never written. */
   readonly stamp: Tag | null;
   /** The server's version vector. */
   readonly seen: VersionVector;
+};
+
+/** Returns the details of a successful reply. The shared client and the trace pass them on without their type. */
+export function detailsOf(reply: Readonly<Record<string, unknown>> | undefined): ReplyDetails {
+  return reply as ReplyDetails;
 }
 
 type IncomingRequest = Received<SessionRequest>;
