@@ -244,7 +244,7 @@ export const pictures = [
     return {
       type: "illustration",
       name: "paxos/disks",
-      title: "Every reply waits for the disk",
+      title: "Every promise waits for the disk",
       facts: { acceptors: facts.acceptors.slice(0, 3), proposers: facts.proposers, write },
     };
   }),

@@ -42,6 +42,8 @@ const NARROW = {
   person: 36,
   porch: 56,
 };
+/** On a phone, a square with only one client has room for longer links, and for a label below them. */
+const LONG = { ...NARROW, doors: [108, 272] };
 /** With more letters than this, only those to one bank have labels. */
 const FEW = 4;
 /** Until a letter has come this far, the wave that caused it stays in the picture. */
@@ -141,7 +143,7 @@ function Picture(picture: PictureProps<Banks>) {
   const { banks, clients, isSplit, isLab, detail, between } = facts;
   const { isCutEitherWay, you } = useEnvironment();
   const isWide = width > 500;
-  const layout = isWide ? WIDE : NARROW;
+  const layout = isWide ? WIDE : clients.length < 2 ? LONG : NARROW;
   const { person } = layout;
   // The banks go clockwise from the top left.
   const corner = (i: number, inset: number, rows: readonly number[]): Point => [
@@ -296,7 +298,12 @@ function Picture(picture: PictureProps<Banks>) {
             />
           ))}
           {headline && kindOf(headline) !== "other" && (
-            <Chip x={width / 2} y={layout.doors[0]! + 22} text={kindOf(headline)} size={13} />
+            <Chip
+              x={width / 2}
+              y={layout === LONG ? height - 26 : layout.doors[0]! + 22}
+              text={kindOf(headline)}
+              size={13}
+            />
           )}
         </g>
       )}
