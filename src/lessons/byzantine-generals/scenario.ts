@@ -6,6 +6,7 @@ import { interactiveConsistency } from "../../protocols/byzantine-generals/invar
 import { loyalty, messagesPerOrder } from "../../protocols/byzantine-generals/metrics.ts";
 import {
   boards,
+  armies,
   cockpit,
   failures,
   pairs,
@@ -74,6 +75,7 @@ export const scenario = lesson({
     twoWorlds,
     cost,
     threeWorlds,
+    armies,
     cockpit,
     siege,
     recruits,

@@ -99,6 +99,15 @@ const airport = tourMetric("airport", (world, tour): Illustration<Airport> | nul
   };
 });
 
+const flights: typeof airport = {
+  ...airport,
+  id: "flights",
+  figure(tour, world) {
+    const picture = airport.figure!(tour, world) as Illustration<Airport> | null;
+    return picture && { ...picture, name: "raft-reads/flights" };
+  },
+};
+
 function updated(
   handover: Handover,
   node: NodeState | null | undefined,
@@ -218,4 +227,4 @@ const margin = figureMetric("margin", (world): Illustration<Margin> | null => {
   };
 });
 
-export const illustrations = [airport, handover, timeline, margin];
+export const illustrations = [airport, flights, handover, timeline, margin];

@@ -28,6 +28,7 @@ import {
 import {
   busyStreet,
   guarantees,
+  arrival,
   hall,
   street,
 } from "../../protocols/session-guarantees/illustrations.ts";
@@ -159,7 +160,7 @@ export const scenario = lesson({
       blockedBy: sessionFault,
     }),
   ],
-  metrics: [own, vectors, street, hall, staleReads, guarantees, busyStreet],
+  metrics: [own, vectors, street, hall, arrival, staleReads, guarantees, busyStreet],
   dashboard: ["vectors"],
   operations: dataOperations,
   presets: definePresets(presetTexts, {

@@ -163,6 +163,13 @@ const worldsMetric = (id: string, count: number, title: string) =>
 export const twoWorlds = worldsMetric("twins", 2, "Which one is it?");
 export const threeWorlds = worldsMetric("worlds", 3, "Three generals, three possible worlds");
 
+export const armies = figureMetric("armies", (world): Illustration<Siege> => ({
+  type: "illustration",
+  name: "byzantine-generals/armies",
+  title: "Does the army stay together?",
+  facts: siegeIn(world),
+}));
+
 export const cockpit = figureMetric("cockpit", (world): Illustration<Siege> => ({
   type: "illustration",
   name: "byzantine-generals/plane",

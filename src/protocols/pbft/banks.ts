@@ -140,10 +140,10 @@ export function banksIn(
   };
 }
 
-const roadsTo = (id: string, cities: Roads["cities"]) =>
+const roadsTo = (id: string, cities: Roads["cities"], name = "pbft/roads") =>
   figureMetric(id, (world): Illustration<Roads> => ({
     type: "illustration",
-    name: "pbft/roads",
+    name,
     title: "Where does the gold go?",
     facts: { banks: banksIn(world, false).facts.banks, cities },
   }));
@@ -158,6 +158,7 @@ export const towns = [
   ),
   roadsTo("roads", ["Rome", "Oslo"]),
   roadsTo("heist", ["Atlantis", "Oslo"]),
+  roadsTo("convoy", ["Atlantis", "Oslo"], "pbft/convoy"),
 ];
 
 export const labBanks = figureMetric("banks-lab", (world) =>

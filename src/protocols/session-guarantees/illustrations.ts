@@ -173,6 +173,10 @@ export const street = visits("street", {
   title: "When is the party?",
 });
 export const hall = visits("hall", { name: "session-guarantees/hall", title: "At the party hall" });
+export const arrival = visits("arrival", {
+  name: "session-guarantees/arrival",
+  title: "Is it the right day?",
+});
 
 export interface Customer {
   readonly id: NodeId;

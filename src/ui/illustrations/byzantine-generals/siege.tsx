@@ -23,7 +23,7 @@ import {
 } from "../kit/index.ts";
 import { Decision } from "./parts/Decision.tsx";
 import { Marching } from "./parts/Marching.tsx";
-import { City, HUES, Officer, Seal, Token, Troops, Village } from "./parts/Props.tsx";
+import { City, HUES, Officer, Seal, Token, Troops, VERDICTS, Village } from "./parts/Props.tsx";
 import { Votes } from "./parts/Votes.tsx";
 
 /** `row` is the outer lieutenants' height, `dip` how much lower the middle ones stand, and `props` the scenery's scale. */
@@ -49,11 +49,6 @@ const NARROW = {
 };
 type Layout = typeof WIDE;
 
-const VERDICTS = {
-  victory: { text: "Victory!", hue: "good" },
-  safe: { text: "All safe", hue: "good" },
-  split: { text: "Crushed!", hue: "bad" },
-} as const;
 /** With more lieutenants than this, only the orders and the traitors' reports are drawn. */
 const FEW = 3;
 

@@ -28,6 +28,12 @@ interface Placed {
   readonly size: number;
 }
 
+export const VERDICTS = {
+  victory: { text: "Victory!", hue: "good" },
+  safe: { text: "All safe", hue: "good" },
+  split: { text: "Crushed!", hue: "bad" },
+} as const;
+
 /** Draws an order or a vote: swords for attack, a house for retreat, or an empty place. */
 export function Token({ plan, size, ...place }: Placed & { readonly plan: Plan | null }) {
   const attack = useEnvironment().isForChild ? SNOWFLAKE : SWORDS;
