@@ -57,6 +57,18 @@ function entriesOf(scenario: LessonScenario, text: string, opens: Micros): Reado
   return new Set(entries);
 }
 
+test("an explanation has a caveat only for the rules that are off and that it doesn't cover", async () => {
+  const scenario = (await loadScenario("multi-paxos"))!;
+  const session = await LabSession.open(scenario);
+  const covered = "phase-1-on-takeover";
+  const other = scenario.rules.find(({ id }) => id !== covered)!;
+  expect(session.situation().why).not.toContain("may not");
+  await session.act(`rule ${covered} off`);
+  expect(session.situation().why).not.toContain("may not");
+  await session.act(`rule ${other.id} off`);
+  expect(session.situation().why).toContain(`With “${other.label}” off, this may not be true.`);
+});
+
 describe.each(labIds)("the %s lab", (id) => {
   const open = async (script?: string): Promise<LabSession> =>
     LabSession.open((await loadScenario(id))!, script);

@@ -78,18 +78,26 @@ export function describeSituation(
   const conditions = faults.flatMap(
     ({ summary, detail }) => detail ?? (summary === headline ? [] : `${summary}.`),
   );
-  const rulesOff = lesson.rules
-    .filter(({ id }) => run.settings.rules[id] === false)
-    .map(({ label }) => `The rule “${label}” is off.`);
+  const rulesOff = lesson.rules.filter(({ id }) => run.settings.rules[id] === false);
+  const ruleFacts = rulesOff.map(({ label }) => `The rule “${label}” is off.`);
   const explanation = guide.explanations.find((entry) => applies(entry, run, lesson, faults));
   // Requests that succeed now don't undo an earlier violation.
   const earlier = violation ? [] : violatedGuarantees(run, lesson, wording);
   return {
     outcome: effect.outcome === "working" && earlier.length > 0 ? "degraded" : effect.outcome,
     headline,
-    facts: [...conditions, ...rulesOff, ...effect.facts, ...earlier],
-    why: explanation ? textFor(level, explanation.text) : null,
+    facts: [...conditions, ...ruleFacts, ...effect.facts, ...earlier],
+    why: explanation ? textFor(level, explanation.text) + caveatFor(explanation, rulesOff) : null,
   };
+}
+
+/** An explanation assumes every rule that its conditions don't name. Returns a sentence about those that are off. */
+function caveatFor({ settings = {} }: FaultExplanation, rulesOff: Lesson["rules"]): string {
+  const assumed = rulesOff.filter(({ id }) => !(id in settings)).map(({ label }) => label);
+  if (assumed.length === 0) return "";
+  return assumed.length === 1
+    ? ` With “${assumed[0]}” off, this may not be true.`
+    : " With those rules off, this may not be true.";
 }
 
 /** Returns the first suggestion that the user hasn't followed yet, or null if there is none left. */
