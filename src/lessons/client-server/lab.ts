@@ -33,7 +33,7 @@ export const lab: LabGuide = {
       text: {
         five: "Did the note get lost, or the ticket? The kids can’t tell. If they send a second note, Bear might make two tickets.",
         student:
-          "A client can’t tell whether its request or the response was lost. It retries once after a timeout, so the server may do the work twice.",
+          "A client can’t tell whether its request or the response was lost. If it times out, it retries once, so the server may do the work twice.",
         expert:
           "The server doesn’t filter duplicates, so a retry after a lost response executes the call again. That’s safe only if the call is [idempotent](term:idempotent).",
       },

@@ -6,7 +6,7 @@ export const lab: LabGuide = {
     student:
       "The replicas store one value, and the write with the highest timestamp wins. [Clock skew](term:clock-skew) can make an older write look newer.",
     expert:
-      "Three replicas hold a last-write-wins register and replicate asynchronously. Timestamps come from wall clocks or hybrid logical clocks, and you control the [clock skew](term:clock-skew).",
+      "The replicas hold a last-write-wins register and replicate asynchronously. Timestamps come from wall clocks or hybrid logical clocks, and you control the [clock skew](term:clock-skew).",
   },
   picture: "plaza",
   mainSetting: { rule: "hybrid-clock" },

@@ -29,16 +29,6 @@ export const lab: LabGuide = {
       },
     },
     {
-      settings: { "quorums-intersect": "off" },
-      text: {
-        five: "A new head helper asks too few helpers, and might not hear about a settled line.",
-        student:
-          "The phase 1 quorum is too small to overlap every phase 2 quorum, so a new leader can miss a chosen command.",
-        expert:
-          "With Q₁ + Q₂ ≤ N, a phase 1 quorum can miss every acceptor of a chosen value, so a second value can be chosen for that slot.",
-      },
-    },
-    {
       settings: { quorum: "all" },
       text: {
         five: "A line is settled only when every helper has it. If one helper can’t hear, everyone has to wait.",
@@ -46,6 +36,16 @@ export const lab: LabGuide = {
           "Every server must accept a command, so one unreachable server blocks all new commands. In exchange, a new leader needs only its own promise.",
         expert:
           "Q₂ = N and Q₁ = 1. Every server holds every chosen value, so a takeover is local, but replication tolerates no failures.",
+      },
+    },
+    {
+      settings: { "quorums-intersect": "off" },
+      text: {
+        five: "A new head helper asks too few helpers, and might not hear about a settled line.",
+        student:
+          "The phase 1 quorum is too small to overlap every phase 2 quorum, so a new leader can miss a chosen command.",
+        expert:
+          "With Q₁ + Q₂ ≤ N, a phase 1 quorum can miss every acceptor of a chosen value, so a second value can be chosen for that slot.",
       },
     },
     {

@@ -30,7 +30,7 @@ export const lab: LabGuide = {
     {
       fault: "network",
       text: {
-        five: "A friend who can’t hear the captain asks for a vote. It takes three of the five friends to pick a captain or to settle a plan.",
+        five: "A friend who can’t hear the captain asks for a vote. It takes more than half of the team to pick a captain or to settle a plan.",
         expert:
           "Any two quorums intersect, so a deposed leader can append but can’t commit. With check quorum, it steps down by itself. With pre-vote, the minority’s terms don’t grow.",
         student:
@@ -40,7 +40,7 @@ export const lab: LabGuide = {
     {
       down: "server",
       text: {
-        five: "If the captain stops calling, someone’s egg timer rings, and that friend asks for votes. It takes three of the five to win.",
+        five: "If the captain stops calling, someone’s egg timer rings, and that friend asks for votes. It takes more than half of the team to win.",
         expert:
           "A cluster of 2f + 1 servers tolerates f crashes. A restarted server reloads currentTerm, votedFor, and its log from disk, and rejoins as a follower.",
         student:

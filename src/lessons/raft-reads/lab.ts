@@ -29,7 +29,7 @@ export const lab: LabGuide = {
       },
     },
     {
-      settings: { reads: "lease", "lease-bounds-drift": "off" },
+      settings: { reads: "lease", "read-index": "on", "lease-bounds-drift": "off" },
       text: {
         five: "The captain’s egg timer is set as long as everyone else’s. If it runs slow, the captain might keep answering after being replaced.",
         student:
@@ -39,7 +39,7 @@ export const lab: LabGuide = {
       },
     },
     {
-      settings: { reads: "lease" },
+      settings: { reads: "lease", "read-index": "on" },
       text: {
         five: "The friends promise not to pick a new captain until their egg timers ring. While that promise lasts, the captain answers you right away.",
         student:

@@ -54,7 +54,7 @@ export const lab: LabGuide = {
       text: {
         five: "You have to reach the one clerk who has your card. If you don’t know who that is, you need the manager, too.",
         student:
-          "A client must reach the one shard that owns its key. It needs the directory only for a range it hasn’t cached, or after a timeout.",
+          "A client must reach the one shard that owns its key. It needs the directory only for a range it hasn’t cached, or after a refusal or a timeout.",
         expert:
           "Single ownership doesn’t depend on timing, because the source fences itself on disk before the handover. If the handover is cut off, the range has no owner until it’s resent.",
       },
@@ -75,7 +75,7 @@ export const lab: LabGuide = {
         student:
           "Range sharding keeps neighboring keys together. Scans stay cheap, but a popular range overloads one shard until it’s split and moved.",
         expert:
-          "About every 3 s, the balancer looks for a shard with more than 1.5 times the mean load. It splits by past load, so it always lags behind sequential keys.",
+          "If the balancer is on, it looks about every 3 s for a shard with more than 1.5 times the mean load. It splits by past load, so it always lags behind sequential keys.",
       },
     },
   ],
