@@ -47,6 +47,8 @@ export default defineConfig({
         "--font-render-hinting=slight",
         // Without a GPU, software GL is 6–8 times slower than the plain rasterizer.
         "--disable-gpu",
+        // A test's page lives for only a few seconds, so compiling ahead of time and top-tier optimization don't pay off.
+        "--js-flags=--max-lazy --no-turbofan --min-semi-space-size=32",
         "--disable-quic",
         "--no-first-run",
         "--disable-background-networking",

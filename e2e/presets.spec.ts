@@ -95,7 +95,7 @@ test.describe("start-time settings", () => {
     await expect.poll(ids).toContain("n7");
     await lab.pause();
     await page.getByRole("radio", { name: "Expert" }).check();
-    await page.getByRole("article").getByRole("link", { name: "Figure 8" }).click();
+    await page.getByRole("article").getByRole("link", { name: "Figure 8", exact: true }).click();
     await expect.poll(ids).toBe("n1 n2 n3 n4 n5 c1 c2");
     await lab.pause();
     await lab.goTo(0);

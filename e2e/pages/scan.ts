@@ -36,6 +36,8 @@ export async function axeViolations(page: Page, { within, frames }: Scope = {}):
     const scan = new AxeBuilder({ page, ...(await reuseAxe(page, frames)) }).setLegacyMode(
       frames !== true,
     );
+    // By default, axe also builds a selector for every element that passes, which is slow.
+    scan.options({ resultTypes: ["violations"] });
     if (within !== undefined) scan.include(within);
     if (colorScheme === "light") scan.withRules(["color-contrast"]);
     const { violations } = await whilePainting(page, () => scan.analyze());
