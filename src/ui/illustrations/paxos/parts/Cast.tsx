@@ -57,7 +57,7 @@ export function Station({
   hasBallots,
   isHidden,
 }: StationProps) {
-  const { you } = useEnvironment();
+  const { you, isForChild } = useEnvironment();
   const room = height - 32;
   const [isTall, isWide] = [room >= 44, width > 150];
   const sign = !hasBallots ? 0 : isTall && isWide ? 66 : 32;
@@ -69,7 +69,7 @@ export function Station({
     (!hasBallots
       ? accepted.value
       : isWide && isTall
-        ? `${accepted.value}\nballot ${accepted.number}`
+        ? `${accepted.value}\n${isForChild ? "#" : "ballot "}${accepted.number}`
         : `${accepted.number}: ${accepted.value}`);
   return (
     <Machine id={id} width={width} height={height} hue={id === you ? "orange" : undefined}>
