@@ -66,7 +66,7 @@ test("an explanation has a caveat only for the rules that are off and that it do
   await session.act(`rule ${covered} off`);
   expect(session.situation().why).not.toContain("may not");
   await session.act(`rule ${other.id} off`);
-  expect(session.situation().why).toContain(`With “${other.label}” off, this may not be true.`);
+  expect(session.situation().why).toContain(`With “${other.label}” off, this might not be true.`);
 });
 
 describe.each(labIds)("the %s lab", (id) => {

@@ -96,8 +96,8 @@ function caveatFor({ settings = {} }: FaultExplanation, rulesOff: Lesson["rules"
   const assumed = rulesOff.filter(({ id }) => !(id in settings)).map(({ label }) => label);
   if (assumed.length === 0) return "";
   return assumed.length === 1
-    ? ` With “${assumed[0]}” off, this may not be true.`
-    : " With those rules off, this may not be true.";
+    ? ` With “${assumed[0]}” off, this might not be true.`
+    : " With those rules off, this might not be true.";
 }
 
 /** Returns the first suggestion that the user hasn't followed yet, or null if there is none left. */
