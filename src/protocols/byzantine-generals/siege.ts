@@ -166,7 +166,7 @@ export const threeWorlds = worldsMetric("worlds", 3, "Three generals, three poss
 export const armies = figureMetric("armies", (world): Illustration<Siege> => ({
   type: "illustration",
   name: "byzantine-generals/armies",
-  title: "Does the army stay together?",
+  title: "Do they stay together?",
   facts: siegeIn(world),
 }));
 

@@ -1,4 +1,4 @@
-/** Maps simulated time to a place on a timeline, and slows down wherever marks would cover each other. */
+/** Maps simulated time to a place on a timeline, and stretches it so that marks stay apart. */
 
 /** The least distance between two marks, as a fraction of the timeline. On a phone, that's a little more than a mark. */
 export const MIN_GAP = 0.12;
@@ -12,7 +12,7 @@ export interface TimeScale {
   readonly places: readonly number[];
 }
 
-/** Returns the value of a piecewise linear function at `x`, or at the nearest end. Where it jumps, the result is the top. */
+/** Returns the value of a piecewise linear function at `x`, or at the nearest end. At a jump, it returns the later value. */
 function interpolate(xs: readonly number[], ys: readonly number[], x: number): number {
   const i = xs.findLastIndex((known) => known <= x);
   if (i < 0 || i === xs.length - 1) return ys[Math.max(0, i)]!;

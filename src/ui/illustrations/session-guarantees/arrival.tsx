@@ -56,8 +56,8 @@ function Picture({ facts, width, height }: PictureProps<Street>) {
             </At>
             {read?.server && (
               <Text
-                y={23 * page + 18}
-                text={`from ${read.server}`}
+                y={23 * page + (isWide ? 18 : 24)}
+                text={`from${isWide ? " " : "\n"}${read.server}`}
                 hue={read.isBadRead ? "bad" : "ink"}
                 size={size}
               />
