@@ -62,11 +62,19 @@ test("an explanation has a caveat only for the rules that are off and that it do
   const session = await LabSession.open(scenario);
   const covered = "phase-1-on-takeover";
   const other = scenario.rules.find(({ id }) => id !== covered)!;
-  expect(session.situation().why).not.toContain("may not");
+  const caveat = "off, this might not be true.";
+  expect(session.situation().why).not.toContain(caveat);
   await session.act(`rule ${covered} off`);
-  expect(session.situation().why).not.toContain("may not");
+  expect(session.situation().why).not.toContain(caveat);
   await session.act(`rule ${other.id} off`);
-  expect(session.situation().why).toContain(`With “${other.label}” off, this might not be true.`);
+  expect(session.situation().why).toContain(`With “${other.label}” ${caveat}`);
+});
+
+test("one caveat covers several rules that are off", async () => {
+  const scenario = (await loadScenario("raft-replication"))!;
+  const session = await LabSession.open(scenario);
+  for (const { id } of scenario.rules) await session.act(`rule ${id} off`);
+  expect(session.situation().why).toMatch(/ With those rules off, this might not be true\.$/);
 });
 
 describe.each(labIds)("the %s lab", (id) => {
