@@ -1,4 +1,4 @@
-import { createElement, useLayoutEffect, useRef, useState, type ReactNode } from "react";
+import { createElement, use, useLayoutEffect, useRef, useState, type ReactNode } from "react";
 import { drawingLoadersOf } from "../../../../lessons/catalog/lesson-scenes.ts";
 import type { Illustration } from "../../../../worker/messages/frame.ts";
 import { ChildWords } from "../../../components/ChildWords.tsx";
@@ -15,6 +15,7 @@ import styles from "./Illustrated.module.css";
 import { fitSize } from "./illustration-size.ts";
 import { travelersOf } from "./travelers.ts";
 import { usePageEnvironment } from "./use-environment.ts";
+import { WhichRun } from "./which-run.ts";
 
 interface IllustratedProps {
   readonly figure: Illustration;
@@ -64,6 +65,14 @@ function Frame({
   const stepStart = usePage(({ staged }) =>
     staged?.linger ? run.time - staged.linger : staged?.since,
   );
+  const isBottom = use(WhichRun) === "bottom";
+  const repeatsTitle = usePage(
+    ({ shown }) =>
+      isBottom &&
+      Object.values(shown.figures).some(
+        (top) => top?.type === "illustration" && top.title === figure.title,
+      ),
+  );
   const { size, scale } = fitSize(drawing.sizes, room);
   const [width, height] = size;
   const { facts } = figure;
@@ -77,7 +86,7 @@ function Frame({
   };
   return (
     <figure ref={ref} className={styles.figure}>
-      <figcaption>{figure.title}</figcaption>
+      <figcaption data-repeated={repeatsTitle || undefined}>{figure.title}</figcaption>
       <svg
         // Another size has other coordinates, so its parts shouldn't glide there.
         key={size.join()}
