@@ -175,11 +175,15 @@ for (const lesson of LESSONS) {
     if (SAMPLE.includes(lesson))
       await test.step("the child's story can be read to the end, and is legible", async () => {
         await reader.setLevel("Like I’m five");
-        await reader.button("Restart lesson").click();
-        await reader.text.focus();
-        await read(reader, scenes.child!, (caption) =>
-          expectLegibleBeat(page, `for a child: ${caption}`),
-        );
+        for (const screen of ["laptop", "phone"] as const) {
+          await page.setViewportSize(SCREENS[screen]);
+          await reader.button("Restart lesson").click();
+          await reader.text.focus();
+          await read(reader, scenes.child!, (caption) =>
+            expectLegibleBeat(page, `for a child on a ${screen}: ${caption}`),
+          );
+        }
+        await page.setViewportSize(SCREENS.laptop);
         await reader.setLevel("Student");
       });
 
