@@ -86,6 +86,11 @@ describe("parsing", () => {
     );
   });
 
+  test("an exercise can say what its nodes are", () => {
+    expect(exerciseWith(SOLVED, "`noun an agent`").noun).toBe("an agent");
+    expect(() => exerciseWith(SOLVED, "`noun agent`")).toThrow("as in: noun a server");
+  });
+
   test("an exercise's own stage can have positions for a phone", () => {
     const { phoneStage } = exerciseWith(SOLVED, "`stage n1 10 50` `stage-phone n1 50 10`");
     expect(phoneStage).toEqual([{ id: "n1", x: 0.5, y: 0.1 }]);

@@ -232,6 +232,7 @@ function parseExercise(section: Section, scene: SceneRun, runs: ReadRun): Exerci
   let figures: Pick<Exercise, "figures" | "shows"> = {};
   let timers: Exercise["timers"] = [];
   let requests: Exercise["requests"];
+  let noun: Exercise["noun"];
   const choices: NonNullable<Exercise["choices"]>[number][] = [];
   let stage: Pick<Exercise, "stage" | "phoneStage"> = {};
   const drawing = stageDirectives();
@@ -243,6 +244,11 @@ function parseExercise(section: Section, scene: SceneRun, runs: ReadRun): Exerci
       if (values.length < 2)
         throw new LessonError(at, "list at least two values, as in: choices r 1 2 3");
       choices.push({ parameter, values });
+    },
+    noun(rest, at) {
+      if (!/^an? \S.{0,29}$/.test(rest))
+        throw new LessonError(at, "give “a” or “an” and a short noun, as in: noun a server");
+      noun = rest;
     },
     timers: (rest, at) => void (timers = parseTimers(rest, at)),
     requests: (rest, at) => void (requests = parseRequests(rest, at)),
@@ -288,6 +294,7 @@ function parseExercise(section: Section, scene: SceneRun, runs: ReadRun): Exerci
     ...drawing.values,
     ...(choices.length > 0 && { choices }),
     ...(requests && { requests }),
+    ...(noun && { noun }),
     timers,
     ...afterWin,
     acts: Math.max(opens, ...solution.map((step) => duration(step.split(" ")[1] ?? "", line))),

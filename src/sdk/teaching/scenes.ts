@@ -323,6 +323,8 @@ export interface Exercise extends Task {
   readonly task: Html;
   /** Plain text that says what will happen if the learner does nothing, or null. */
   readonly watch: string | null;
+  /** What the instructions call a node, with its article, such as `a server`. */
+  readonly noun?: string;
   /** What firing each timer means in the story. If any are listed, a click on a node offers only these. */
   readonly timers: readonly { readonly timer: string; readonly label: string }[];
   /** The requests that the `client` tool offers as buttons, each with its script line. Without them, it offers a form. */

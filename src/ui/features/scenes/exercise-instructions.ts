@@ -84,7 +84,12 @@ const HANDLES: Readonly<Record<string, readonly [string, string]>> = {
 
 /** Returns an instruction for each tool that is used on the canvas. */
 export function instructionsOf({ exercise, manifest, isChild }: Playing): readonly Instruction[] {
-  const click = isChild ? "Click someone" : "Click a node";
+  const { noun = "a node" } = exercise;
+  const click = isChild ? "Click someone" : `Click ${noun}`;
+  const reword = (text: string): string =>
+    text
+      .replace("a node", () => noun)
+      .replace(/(?<=crashed |paused )node/, () => noun.replace(/^an? /, ""));
   return exercise.tools.flatMap((tool): Instruction | Instruction[] => {
     if (tool.startsWith("fire") && tool !== "fire to" && exercise.timers.length > 0)
       return exercise.timers.map(({ label }) => ({
@@ -98,6 +103,6 @@ export function instructionsOf({ exercise, manifest, isChild }: Playing): readon
     const handle = exercise.shows ? HANDLES[tool] : undefined;
     if (known && handle) return { type: known[0], text: handle[isChild ? 1 : 0] };
     const divides = tool === "partition" || tool === "stall |";
-    return known ? { type: known[0], text: known[isChild ? 2 : 1], divides } : [];
+    return known ? { type: known[0], text: isChild ? known[2] : reword(known[1]), divides } : [];
   });
 }

@@ -1,0 +1,29 @@
+import { expect, test } from "vitest";
+import type { Playing } from "../../store/exercise-player.ts";
+import { instructionsOf } from "./exercise-instructions.ts";
+
+function textsFor(exercise: Partial<Playing["exercise"]>, isChild = false): string[] {
+  const playing = {
+    exercise: { tools: ["crash", "restart", "cut"], timers: [], ...exercise },
+    manifest: { chances: [] },
+    isChild,
+  };
+  return instructionsOf(playing as never).map(({ text }) => text);
+}
+
+test("the instructions use an exercise's own noun for a node", () => {
+  expect(textsFor({ noun: "an agent" })).toEqual([
+    "Click an agent to crash it.",
+    "Click a crashed agent to restart it.",
+    "Click a link to cut it.",
+  ]);
+  expect(textsFor({})[0]).toBe("Click a node to crash it.");
+  expect(textsFor({ noun: "an agent" }, true)[0]).toBe("Click someone to send them to bed.");
+});
+
+test("so does the instruction for a named timer", () => {
+  const timers = [{ timer: "gossip", label: "Tell a friend" }];
+  expect(textsFor({ noun: "a fan", tools: ["fire"], timers })).toEqual([
+    "Click a fan to tell a friend.",
+  ]);
+});
