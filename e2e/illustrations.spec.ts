@@ -33,6 +33,22 @@ test("a click in the picture makes a move", async ({ page }) => {
   expect(lab.consoleErrors).toEqual([]);
 });
 
+test("labels are measured again if the web font arrives after the picture", async ({ page }) => {
+  const chipWidths = () =>
+    valley(page)
+      .locator("rect:has(+ text)")
+      .evaluateAll((all) => all.map((chip) => chip.getAttribute("width")));
+  let sendFonts = (): void => undefined;
+  const fontsSent = new Promise<void>((resolve) => (sendFonts = resolve));
+  await page.route(/\.woff2$/, (route) => fontsSent.then(() => route.continue()));
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto("./#/two-generals?scene=1.exercise", { waitUntil: "commit" });
+  await expect(road(page)).toBeVisible();
+  const inSystemFont = await chipWidths();
+  sendFonts();
+  await expect.poll(chipWidths).not.toEqual(inSystemFont);
+});
+
 for (const key of ["Enter", "Space"])
   test(`${key} makes a move in the picture`, async ({ page }) => {
     await openAmbush(page);

@@ -22,7 +22,7 @@ function settings(dark: boolean): Parameters<typeof mermaid.initialize>[0] {
     startOnLoad: false,
     securityLevel: "strict",
     theme: "base",
-    fontFamily: getComputedStyle(document.documentElement).fontFamily,
+    fontFamily: getComputedStyle(document.documentElement).getPropertyValue("--font-text"),
     themeVariables: {
       darkMode: dark,
       fontSize: "14px",

@@ -9,7 +9,8 @@ let family = "";
 export function measureText(text: string, size: number, weight: number): number {
   return textWidth(text, size, weight, () => {
     ruler ??= document.createElement("canvas").getContext("2d")!;
-    family ||= getComputedStyle(document.body).fontFamily;
+    // On a slow connection, the page's elements start out in a system font, but this property never changes.
+    family ||= getComputedStyle(document.documentElement).getPropertyValue("--font-text");
     ruler.font = `${weight} ${size}px ${family}`;
     return ruler.measureText(text).width;
   });
