@@ -52,8 +52,35 @@ function findCloseUpProblems(page: Page): Promise<string[]> {
   }, MIN_FONT);
 }
 
+/**
+ * Waits until the figure that replaces the canvas has arrived, and every figure has kept its size for a frame. Any
+ * sooner, a check could pass on an empty stage, or on a layout that the learner never sees.
+ */
+async function waitForFigures(page: Page): Promise<void> {
+  await page.evaluate(async () => {
+    const deadline = Date.now() + 10_000;
+    for (
+      let before: string | null = null;
+      Date.now() < deadline;
+      await new Promise(requestAnimationFrame)
+    ) {
+      const isMissing =
+        document.querySelector("[data-loading-figure]") ??
+        (document.querySelector("#stage [data-canvas][inert]") &&
+          !document.querySelector("#stage figure"));
+      const sizes = [...document.querySelectorAll("svg[data-illustration], [data-close-up]")]
+        .map((figure) => JSON.stringify(figure.getBoundingClientRect()))
+        .join();
+      if (!isMissing && sizes === before) return;
+      before = sizes;
+    }
+    throw new Error("The stage's figure didn't appear, or it kept changing size.");
+  });
+}
+
 /** Fails the test, without ending it, if a close-up or an illustration is hard to read or has a broken picture. */
 export async function expectLegibleCloseUps(page: Page, where: string): Promise<void> {
+  await waitForFigures(page);
   const find = async () =>
     (await Promise.all([findCloseUpProblems(page), findIllustrationProblems(page)])).flat();
   if ((await find()).length === 0) return;
