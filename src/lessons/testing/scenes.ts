@@ -306,6 +306,16 @@ export function testScenes(scenario: LessonScenario): void {
         });
       expect(rejected, "list the valid values, as in `choices r 1 2 3`").toEqual([]);
     });
+    test("each of the exercise's choices is a listed value, because the page shows no others", async () => {
+      const { parameters } = (await play(turn.script)).scenario;
+      for (const { parameter, values } of turn.choices ?? []) {
+        const listed = parameters.find(({ id }) => id === parameter)?.values;
+        expect(
+          listed?.map(({ value }) => value),
+          parameter,
+        ).toEqual(expect.arrayContaining([...values]));
+      }
+    });
     test("the solution solves the exercise, and doing nothing doesn't", async () => {
       expect(await attempt(turn, turn.solution), turn.title).toMatchObject({
         unfit: null,

@@ -24,6 +24,7 @@ export function ExerciseForecast() {
   const player = useLessonPlayer();
   const attempt = useAttemptEvents();
   const rows = usePage((page) => page.shown.rows);
+  const parameters = usePage((page) => page.manifest?.parameters);
   if (!attempt) return null;
   const { exercise, forecast, moves, solvedAt } = attempt;
   const isSolved = solvedAt !== null;
@@ -37,7 +38,7 @@ export function ExerciseForecast() {
         mark: <ForecastMark state={event.state} number={event.number} />,
       })),
     ...moves.slice(-MAX_MOVES).flatMap((move) => {
-      const text = describeMove(move, exercise, rows.all);
+      const text = describeMove(move, exercise, parameters ?? [], rows.all);
       const mark = <MoveMark type={move.type} />;
       return text === null ? [] : { at: move.at, text, state: "move" as const, mark };
     }),

@@ -5,6 +5,14 @@ import type { Run } from "../../store/run.ts";
 import { flaggedVerdicts } from "../overlays/highlighted.ts";
 import styles from "./figures/Board.module.css";
 
+/** Tells the stage how wide the flag is, so that a picture's title can move aside. */
+function reserveRoom(flag: HTMLElement | null): (() => void) | undefined {
+  if (!flag) return undefined;
+  const { style } = flag.parentElement!;
+  style.setProperty("--flag-width", `${flag.offsetWidth + 12}px`);
+  return () => void style.removeProperty("--flag-width");
+}
+
 /** Names the invariants among `ids` that the run violates. */
 export function Flags({
   run,
@@ -24,7 +32,7 @@ export function Flags({
   const quoted = titles.map((title) => `“${rename(title)}”`);
   const list = new Intl.ListFormat("en-US").format(quoted).replaceAll("”,", ",”");
   return titles.length === 0 ? null : (
-    <p className={styles.flag}>
+    <p key={`${list} ${child}`} ref={reserveRoom} className={styles.flag}>
       <OctagonAlert aria-hidden="true" />
       <span>{child ? "Uh-oh!" : `Violated: ${list}`}</span>
     </p>

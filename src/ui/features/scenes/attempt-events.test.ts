@@ -40,12 +40,15 @@ test("a move is described in the words of its button or its message", () => {
     requests: [{ client: "c1", label: "Look", line: "client c1 read x" }],
     timers: [{ timer: "gossip", label: "Tell a friend" }],
   };
-  const lines = ["client c1 read x", "fire n2 gossip", "drop m7", "crash n1"];
-  expect(lines.map((line) => describeMove(step(1, line, 2), exercise, rows))).toEqual([
+  const lines = ["client c1 read x", "fire n2 gossip", "drop m7", "set w 0.25", "crash n1"];
+  const values = [{ value: "0.25", label: "25%" }];
+  const parameters = [{ id: "w", label: "Weight of n1", help: "", values }];
+  expect(lines.map((line) => describeMove(step(1, line, 2), exercise, parameters, rows))).toEqual([
     "c1: Look",
     "n2: Tell a friend",
     "You dropped a message from c1 to n1 (request).",
+    "You set Weight of n1 to 25%.",
     "You crashed n1.",
   ]);
-  expect(describeMove(step(9, "crash n1"), exercise, rows)).toBeNull();
+  expect(describeMove(step(9, "crash n1"), exercise, parameters, rows)).toBeNull();
 });

@@ -1,6 +1,7 @@
 /** Lists what happens in an attempt at an exercise: the events in its forecast, and the learner's moves. */
 import type { Exercise } from "../../../lessons/catalog/lesson-scenes.ts";
 import type { BranchFrame, TraceRow } from "../../../worker/messages/frame.ts";
+import type { Manifest } from "../../../worker/messages/manifest.ts";
 
 type Interventions = BranchFrame["interventions"];
 export type Move = Interventions[number];
@@ -45,10 +46,14 @@ const MESSAGE_VERBS: Readonly<Record<string, string>> = {
   deliver: "hurried",
 };
 
-/** Describes a move in the words of the exercise's own controls. Returns null if the run hasn't reached it yet. */
+/**
+ * Describes a move in the words of the exercise's own controls. Returns null if the run hasn't reached it yet. Labels
+ * aren't quoted, because IDs in quotation marks don't get display names.
+ */
 export function describeMove(
   { text, event }: Move,
   { requests, timers }: Pick<Exercise, "requests" | "timers">,
+  parameters: Manifest["parameters"],
   rows: readonly TraceRow[],
 ): string | null {
   const row = rows.findLast(({ id }) => id === event);
@@ -58,8 +63,10 @@ export function describeMove(
     requests?.find(({ line }) => line === text)?.label ??
     (verb === "fire" ? timers.find(({ timer }) => timer === detail)?.label : undefined);
   if (label !== undefined) return `${subject}: ${label}`;
+  const parameter = verb === "set" ? parameters.find(({ id }) => id === subject) : undefined;
+  const chosen = parameter?.values.find(({ value }) => value === detail)?.label ?? detail;
+  if (parameter) return `You set ${parameter.label} to ${chosen}.`;
   const sent = rows.find(({ message, node }) => `m${message}` === subject && node !== null);
-  // The label isn't quoted, because IDs in quotation marks don't get display names.
   if (sent && verb in MESSAGE_VERBS)
     return `You ${MESSAGE_VERBS[verb]} a message from ${sent.node} to ${sent.peer} (${sent.label}).`;
   const [, from, to] = /^cut (\w+)-(\w+)$/.exec(text) ?? [];

@@ -27,3 +27,8 @@ test("so does the instruction for a named timer", () => {
     "Click a fan to tell a friend.",
   ]);
 });
+
+test("healing is described for the kind of fault that the learner can cause", () => {
+  expect(textsFor({ tools: ["stall", "heal"] })[1]).toBe("Click a stalled link to heal it.");
+  expect(textsFor({ tools: ["cut", "heal"] })[1]).toBe("Click a cut link to heal it.");
+});

@@ -20,6 +20,11 @@ const TOOLS: Readonly<Record<string, readonly [MenuAction["type"], string, strin
     "Draw a wall that makes messages wait.",
   ],
   heal: ["heal", "Click a cut link to heal it.", "Click a snipped line to fix it."],
+  "heal stalled": [
+    "heal",
+    "Click a stalled link to heal it.",
+    "Click that line again to let its messages go.",
+  ],
   crash: ["crash", "Click a node to crash it.", "Click someone to send them to bed."],
   restart: [
     "restart",
@@ -34,7 +39,7 @@ const TOOLS: Readonly<Record<string, readonly [MenuAction["type"], string, strin
   ],
   partition: [
     "isolate",
-    "Draw a line between the nodes to partition the network.",
+    "Draw a line across the picture to partition the network.",
     "Draw a wall across the picture.",
   ],
   fire: ["fire", "Click a node to fire its timer.", "Click someone to ring their alarm clock."],
@@ -52,7 +57,7 @@ const TOOLS: Readonly<Record<string, readonly [MenuAction["type"], string, strin
   duplicate: ["duplicate", "Click a message to duplicate it.", "Click a message to copy it."],
   traitor: [
     "traitor",
-    "Click a node to make it Byzantine.",
+    "Click a node to choose a traitor.",
     "Click someone to make them tell lies.",
   ],
   latency: [
@@ -90,6 +95,8 @@ export function instructionsOf({ exercise, manifest, isChild }: Playing): readon
     text
       .replace("a node", () => noun)
       .replace(/(?<=crashed |paused )node/, () => noun.replace(/^an? /, ""));
+  const verbs = exercise.tools.map((tool) => tool.split(" ")[0]);
+  const onlyStalls = verbs.includes("stall") && !verbs.includes("cut");
   return exercise.tools.flatMap((tool): Instruction | Instruction[] => {
     if (tool.startsWith("fire") && tool !== "fire to" && exercise.timers.length > 0)
       return exercise.timers.map(({ label }) => ({
@@ -99,7 +106,8 @@ export function instructionsOf({ exercise, manifest, isChild }: Playing): readon
     const trigger = manifest.chances.find(({ timer }) => tool === `fire ${timer}`);
     if (trigger && !isChild)
       return { type: "fire", text: `${click} to have it ${trigger.action}.` };
-    const known = TOOLS[tool] ?? TOOLS[tool.split(" ")[0]!];
+    const known =
+      TOOLS[tool === "heal" && onlyStalls ? "heal stalled" : tool] ?? TOOLS[tool.split(" ")[0]!];
     const handle = exercise.shows ? HANDLES[tool] : undefined;
     if (known && handle) return { type: known[0], text: handle[isChild ? 1 : 0] };
     const divides = tool === "partition" || tool === "stall |";
