@@ -102,6 +102,20 @@ export function findIllustrationProblems(page: Page): Promise<string[]> {
               .map((other) => `${name} overlaps ${other.name}`),
           ];
         });
+        // A chip or a speech bubble can be cut off even though its text isn't.
+        for (const { element, box } of parts) {
+          if (!element.hasAttribute("data-plate")) continue;
+          const overhang = Math.max(
+            frame.left - box.left,
+            box.right - frame.right,
+            frame.top - box.top,
+            box.bottom - frame.bottom,
+          );
+          if (overhang > 2)
+            found.push(
+              `the shape around “${element.closest("g:has(text)")?.textContent}” is cut off by ${Math.round(overhang)} px`,
+            );
+        }
         if (/NaN|undefined|\[object/.test(picture.outerHTML)) found.push("a value is missing");
         return found.map((problem) => `${picture.dataset["illustration"]}: ${problem}`);
       });

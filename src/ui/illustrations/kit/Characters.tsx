@@ -87,7 +87,9 @@ export function Speech({ id, ownWords, ...bubble }: SpeechProps) {
   const node = useEnvironment().nodeOf(id);
   const speech = node && speechOf(node, ownWords);
   if (!speech) return null;
-  const text = speech.note === undefined ? speech.text : `${speech.text}\n${speech.note}`;
+  // Without parentheses, a one-word warning such as “stale” would read as the end of the answer.
+  const note = speech.severity === "good" ? speech.note : speech.note?.replace(/^[a-z]+$/, "($&)");
+  const text = note === undefined ? speech.text : `${speech.text}\n${note}`;
   return <Bubble {...bubble} text={text} hue={SPEECH_HUES[speech.severity]} />;
 }
 

@@ -90,7 +90,7 @@ export function Chip(props: ChipProps) {
   const ink = { solid: SURFACE, soft: "var(--ink)", open: shade(hue), gone: shade("gray") }[look];
   return (
     <At x={x + { start: width / 2, middle: 0, end: -width / 2 }[anchor]} y={y}>
-      <rect {...centered(width, height)} rx={6} strokeWidth={1.5} style={paint} />
+      <rect data-plate {...centered(width, height)} rx={6} strokeWidth={1.5} style={paint} />
       <Text {...words} fill={ink} isStruck={look === "gone"} />
     </At>
   );
@@ -124,7 +124,7 @@ export function Bubble({ x = 0, y = 0, side = "above", shift = 0, ...words }: Bu
   return (
     <At x={x} y={y}>
       <g strokeWidth={1.8} style={paint}>
-        <rect {...centered(width, height)} rx={9} transform={`translate(${dx} ${dy})`} />
+        <rect data-plate {...centered(width, height)} rx={9} transform={`translate(${dx} ${dy})`} />
         <g transform={`rotate(${TURNS[side]})`}>
           <path d="M-7 -9.5 L0 0 L7 -9.5" stroke="none" />
           <path d={`M-6 ${-TAIL} L0 0 L6 ${-TAIL}`} fill="none" />
