@@ -45,3 +45,11 @@ test("the lab's picture shows a third replica that misses a write, until a repai
   expect(factsAt(2)).toMatchObject({ branches, differing: 1 });
   expect(factsAt(10)).toMatchObject({ differing: 0 });
 });
+
+test("the deleted address gets a delivery only without a tombstone", () => {
+  expect(shopAt("5-forgotten.txt", 4).shippedTo).toBe("Rome");
+  expect(shopAt("5-tombstone.txt", 4)).toMatchObject({
+    shippedTo: null,
+    copies: [{ value: null }, { value: null }],
+  });
+});

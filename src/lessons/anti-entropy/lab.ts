@@ -6,7 +6,7 @@ export const lab: LabGuide = {
     student:
       "Each replica keeps a copy of one table. To find missed writes, replicas compare [Merkle trees](term:merkle-tree) and send only the rows under the leaves that differ.",
     expert:
-      "Replicas use last write wins and forward each write once. Periodic pairwise repair over [Merkle trees](term:merkle-tree) makes them converge, and tombstones carry deletes until they’re purged.",
+      "Replicas use last write wins and forward each write once. Periodic pairwise repair over [Merkle trees](term:merkle-tree) makes them converge. A delete spreads only as long as its tombstone is kept.",
   },
   picture: "branches",
   mainSetting: { parameter: "repair" },

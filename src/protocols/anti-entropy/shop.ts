@@ -86,8 +86,8 @@ const load = (state: State, { rows }: { readonly rows: Rows }): State => ({
 
 const reopen = (state: State): State => ({ ...state, reason: null });
 
-/** Creates a picture of the shop. It shows the grace period, the checksums, or neither. */
-const shopMetric = (id: string, extra?: "grace" | "checksums") =>
+/** Creates a picture of the shop. It can add the grace period or the checksums, or show only the delivery. */
+const shopMetric = (id: string, extra?: "grace" | "checksums" | "delivery") =>
   defineMetric<State>({
     id,
     current: true,
@@ -151,7 +151,7 @@ const shopMetric = (id: string, extra?: "grace" | "checksums") =>
         .map((copy) => (copy && extra !== "checksums" ? { ...copy, checksums: null } : copy));
       return {
         type: "illustration",
-        name: "anti-entropy/shop",
+        name: extra === "delivery" ? "anti-entropy/delivery" : "anti-entropy/shop",
         title: "Where does Fay live?",
         facts: {
           wanted,
@@ -262,5 +262,6 @@ export const shops = [
   branches,
   shopMetric("shop"),
   shopMetric("grace", "grace"),
+  shopMetric("delivery", "delivery"),
   shopMetric("checksums", "checksums"),
 ];

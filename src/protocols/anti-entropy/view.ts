@@ -26,8 +26,10 @@ import { isNumbered, LARGE } from "./table.ts";
 
 /** The customers whose addresses are in the rows that the lesson’s story follows. */
 const CUSTOMERS = new Map([
+  ["c", "Cy"],
   ["e", "Eve"],
   ["f", "Fay"],
+  ["h", "Hal"],
   ["m", "Max"],
   ["n", "Ned"],
 ]);

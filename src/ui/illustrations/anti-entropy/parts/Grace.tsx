@@ -5,6 +5,8 @@ import { formatTime } from "./Record.tsx";
 
 /** The label of the current time keeps its center this far from the ends, where Fay and Bob stand. */
 const NOW_MARGIN = 30;
+/** A repair gets no pin of its own if it would be closer than this to the previous pin. */
+const PIN_SPACING = 22;
 
 interface GraceProps {
   readonly race: Race | null;
@@ -25,6 +27,13 @@ export function Grace({ race, outage, time, left, right, y }: GraceProps) {
   const half = { y: y - 13, width: middle - left, height: 26 };
   const purge = race ? race.deleted + race.grace : Infinity;
   const isSafe = race !== null && race.spread !== null;
+  const isLate = (at: number) => at >= purge && !isSafe;
+  const pins: number[] = [];
+  for (const at of race?.repairs ?? []) {
+    const last = pins.at(-1);
+    if (last === undefined || xOf(at) - xOf(last) >= PIN_SPACING || isLate(at) !== isLate(last))
+      pins.push(at);
+  }
   return (
     <g>
       <Panel x={left - 8} y={y - 72} width={right - left + 16} height={isForChild ? 122 : 136} />
@@ -78,15 +87,16 @@ export function Grace({ race, outage, time, left, right, y }: GraceProps) {
         text={race?.repairs.length ? "repair" : "no repair yet"}
         hue="gray"
       />
-      {race?.repairs.map((at, i) => {
-        const isLate = at >= purge && !isSafe;
-        return (
-          <At key={i} x={xOf(at)} y={y - 34}>
-            <path d="M0 0 v21" strokeWidth={2} style={{ stroke: color(isLate ? "bad" : "good") }} />
-            <Mark kind={isLate ? "cross" : "check"} />
-          </At>
-        );
-      })}
+      {pins.map((at) => (
+        <At key={at} x={xOf(at)} y={y - 34}>
+          <path
+            d="M0 0 v21"
+            strokeWidth={2}
+            style={{ stroke: color(isLate(at) ? "bad" : "good") }}
+          />
+          <Mark kind={isLate(at) ? "cross" : "check"} />
+        </At>
+      ))}
     </g>
   );
 }
