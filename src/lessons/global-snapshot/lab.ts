@@ -4,7 +4,7 @@ export const lab: LabGuide = {
   about: {
     five: "Friends roll marbles to each other through pipes. They want to count all the marbles without stopping the game, so a purple note says, “Count yours!”",
     student:
-      "Banks keep paying each other while a snapshot counts their money. In the Chandy–Lamport algorithm, [markers](term:snapshot-marker) tell each bank when to record its state.",
+      "Banks can keep paying each other while a snapshot counts their money. In the Chandy–Lamport algorithm, [markers](term:snapshot-marker) tell each bank when to record its state.",
   },
   picture: "lab-town",
   mainSetting: { rule: "record-channels" },

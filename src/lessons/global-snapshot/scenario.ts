@@ -37,12 +37,21 @@ function banksOf(count: number) {
   };
 }
 
+function linksWith(delay: string) {
+  const latency =
+    delay === "random" ? uniformMs(200, 700) : ({ type: "fixed", value: numberOf(delay) } as const);
+  return () => ({ latency });
+}
+
 export const scenario = lesson({
   id: "global-snapshot",
   emblems: { bank: "bank" },
   ...banksOf(3),
-  variant: ({ banks }) => banksOf(numberOf(banks)),
-  links: () => ({ latency: uniformMs(200, 700) }),
+  variant: ({ banks, delay = "random" }) => ({
+    ...banksOf(numberOf(banks)),
+    links: linksWith(delay),
+  }),
+  links: linksWith("random"),
   parameters,
   rules,
   faults: { ...DEFAULT_FAULTS, stall: true },

@@ -144,4 +144,16 @@ export const parameters: readonly Parameter[] = [
     ],
     range: { min: "0.1", max: "10", unit: "per second" },
   },
+  {
+    id: "delay",
+    label: "Channel delay",
+    help: "How long a payment or a marker takes to get from one bank to another.",
+    atStart: true,
+    values: [
+      { value: "random", label: "Random", help: "Each message takes between 200 and 700 ms." },
+      { value: "300ms", label: "300 ms" },
+    ],
+    range: { min: "100ms", max: "700ms" },
+    excludeFromSearch: true,
+  },
 ];

@@ -112,7 +112,7 @@ export function Contents(props: ContentsProps) {
   const edge = (0.5 * radius) / length;
   const { state, coins, waiting } = inlet;
   const isLevel = from[1] === to[1];
-  const t = 1 - (isLevel ? (isBrief ? 50 : 90) / length : 0.3);
+  const t = 1 - (isLevel ? (isBrief ? 50 : 90) / length : isBrief ? 0.3 : 0.5);
   const [x, y] = along(
     from,
     to,
