@@ -4,7 +4,7 @@ export const lab: LabGuide = {
   about: {
     five: "Mia wants a cake. She asks three bakers what it costs, orders from the cheapest one, and waits until it’s ready.",
     student:
-      "Alice, the manager, assigns translation jobs using the [contract net](term:contract-net) protocol. Agents with that skill bid on each job, and the lowest bidder does the work. Dot only draws.",
+      "Alice, the manager, assigns translation jobs using the [contract net](term:contract-net) protocol. Agents with that skill bid on each job, and she hires the cheapest one that she hears from. Dot only draws.",
     expert:
       "The manager allocates each job with a [contract net](term:contract-net) auction, and then tracks it as an A2A task until it reaches a [terminal state](term:terminal-state). Each step of the work can go wrong independently.",
   },

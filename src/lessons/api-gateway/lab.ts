@@ -2,11 +2,11 @@ import { SECOND, workloadTraffic, type LabGuide } from "#sdk";
 
 export const lab: LabGuide = {
   about: {
-    five: "The movie club has one door, and Gus guards it. Alice and Robot have real club cards. Eve drew hers with crayons.",
+    five: "Everyone has to get past a guard to enter the movie club. Alice and Robot have real club cards. Eve drew hers with crayons.",
     student:
       "Every request goes through an [API gateway](term:api-gateway), which can check its API key and apply a [rate limit](term:rate-limit) before routing it to a service. Alice and a bot have valid keys, but Eve doesn’t.",
     expert:
-      "The [API gateway](term:api-gateway) is a reverse proxy that authenticates, routes, and applies a per-key [rate limit](term:rate-limit). It keeps all of its state in memory and never retries.",
+      "The [API gateway](term:api-gateway) is a reverse proxy that routes requests, and it can also authenticate them and apply a per-key [rate limit](term:rate-limit). It keeps all of its state in memory and never retries.",
   },
   picture: "lobby",
   mainSetting: { rule: "rate-limit" },

@@ -4,9 +4,9 @@ export const lab: LabGuide = {
   about: {
     five: "The friends each keep a copy of a book that says who paid whom. They roll dice to see who writes the next page. Mallory wants to buy a cake and keep her coin, too.",
     student:
-      "Miners race to add [blocks](term:block) to a shared chain, with no one in charge. Mallory buys a bike from the shop and secretly mines a competing branch to attempt a [double spend](term:double-spend).",
+      "Miners race to add [blocks](term:block) to a shared chain, with no one in charge. If Mallory has any hash power, she buys a bike from the shop and secretly mines a competing branch to attempt a [double spend](term:double-spend).",
     expert:
-      "Miners run Nakamoto consensus, with exponentially distributed [block](term:block) times. An attacker with a fraction q of the hash power attempts a [double spend](term:double-spend) against a shop that waits for k confirmations.",
+      "Miners run Nakamoto consensus, with exponentially distributed [block](term:block) times. An attacker with a fraction q of the hash power attempts a [double spend](term:double-spend) against a shop that can wait for k confirmations.",
   },
   picture: "lab-town",
   mainSetting: { rule: "longest-chain" },

@@ -13,6 +13,8 @@ test("by default, fewer than 1 in 10,000 attacks succeed, even allowing for hone
   const risk = riskIn(startingSettings(scenario));
   console.info(`k = 10, q = 10%: at most ${risk.toExponential(2)} per attack`);
   expect(risk * ONCE_IN).toBeLessThan(1);
+  // The reference rounds this risk to 1 in 33,000.
+  expect(Math.round(1 / risk / 1000) * 1000).toBe(33_000);
 });
 
 /** Splits the nodes into two groups from 2 s to 7 s. */

@@ -139,6 +139,7 @@ export const scenario = lesson({
     mallory: "Mallory",
   },
   childNames: {
+    "The blockchain": "The book",
     ...Object.fromEntries(FRIENDS.map((name, i) => [`m${i + 1}`, name])),
     shop: "Baker",
     block: "page",

@@ -6,7 +6,7 @@ export const lab: LabGuide = {
     student:
       "The commander orders the lieutenants to attack or retreat. Any general could be a [traitor](term:traitor), but the loyal lieutenants still need to act together and obey a loyal commander.",
     expert:
-      "By default, the generals run OM(m) in synchronous rounds with oral messages. It guarantees [interactive consistency](term:interactive-consistency) if there are more than 3m generals and at most m [traitors](term:traitor).",
+      "The generals run OM(m) or SM(m) in synchronous rounds. Both guarantee [interactive consistency](term:interactive-consistency) with at most m [traitors](term:traitor), but OM(m) needs more than 3m generals.",
   },
   picture: "siege",
   mainSetting: { parameter: "m" },

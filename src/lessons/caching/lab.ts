@@ -6,7 +6,7 @@ export const lab: LabGuide = {
     student:
       "Web servers show a lunch menu that’s stored in a slow database. A cache keeps a copy in memory until its [time to live](term:time-to-live) runs out, so most reads skip the database.",
     expert:
-      "One key is stored in a database with 60 ms queries and cached with a [time to live](term:time-to-live). Each miss comes with a lease, as in Facebook’s memcached.",
+      "One key is stored in a database with 60 ms queries and cached with a [time to live](term:time-to-live). The cache can use leases to reject stale values, as Facebook’s memcached does.",
   },
   picture: "cafeteria",
   mainSetting: { parameter: "policy" },

@@ -4,9 +4,9 @@ export const lab: LabGuide = {
   about: {
     five: "Friends mail postcards to the whole group and pin them on their walls. Some cards are slow, so an answer can arrive before its question.",
     student:
-      "In this group chat, each message travels to each member separately, so an answer can overtake its question. [Causal broadcast](term:causal-broadcast) delivers the question first.",
+      "In this group chat, each message travels to each member separately, so an answer can overtake its question. [Causal broadcast](term:causal-broadcast) can hold the answer back until the question arrives.",
     expert:
-      "The members run CBCAST, which implements [causal broadcast](term:causal-broadcast) with vector timestamps and a hold-back queue. They repair losses by periodically exchanging vectors.",
+      "With the hold-back queue on, the members run CBCAST, which implements [causal broadcast](term:causal-broadcast) with vector timestamps. They repair losses by periodically exchanging vectors.",
   },
   picture: "lab-phones",
   mainSetting: { rule: "hold-back-queue" },

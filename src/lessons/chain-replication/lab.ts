@@ -6,7 +6,7 @@ export const lab: LabGuide = {
     student:
       "In [chain replication](term:chain-replication), a write enters at the head, passes through every server, and commits at the tail. A master removes servers that stop responding.",
     expert:
-      "[Chain replication](term:chain-replication) orders writes at the head and commits them at the tail. A single master reconfigures the chain in numbered epochs, so f + 1 replicas survive f failures.",
+      "[Chain replication](term:chain-replication) orders writes at the head and commits them at the tail. A single master reconfigures the chain in numbered epochs. With every rule on, f + 1 replicas survive f failures.",
   },
   picture: "lab-airport",
   mainSetting: { parameter: "reads" },

@@ -3,9 +3,9 @@ import { NOTHING_TO_REMOVE } from "../../protocols/crdt/state.ts";
 
 export const lab: LabGuide = {
   about: {
-    five: "The animals keep the party plans, each in their own notebook. No one has to ask before writing, because the pages can always be put together later.",
+    five: "The animals keep the party plans, each in their own notebook. No one has to ask before writing. They put their pages together later.",
     student:
-      "The replicas accept updates without coordinating. The data is a [CRDT](term:crdt), so replicas that have applied the same updates have the same value, whatever the order.",
+      "The replicas accept updates without coordinating. A [CRDT](term:crdt) is designed to give them the same value once they’ve applied the same updates, whatever the order.",
   },
   picture: "busy-party",
   mainSetting: { parameter: "spread" },

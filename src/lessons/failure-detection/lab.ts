@@ -4,7 +4,7 @@ export const lab: LabGuide = {
   about: {
     five: "Friends in different rooms knock on the wall to say, “I’m still awake!” If the knocking stops for too long, you guess that your friend is asleep.",
     student:
-      "Every node sends a [heartbeat](term:heartbeat) to the others once per second and suspects any peer that stays silent too long. A shorter timeout detects crashes sooner but raises more false alarms.",
+      "Every node sends a [heartbeat](term:heartbeat) to the others once per second and suspects a peer whose heartbeats stop for too long. A shorter timeout detects crashes sooner but raises more false alarms.",
   },
   picture: "climbers",
   mainSetting: { parameter: "detector" },

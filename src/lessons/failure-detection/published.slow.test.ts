@@ -119,6 +119,15 @@ test("the hundred nodes have 38 false alarms in their first hour", () => {
   expect(hour!.series.map(({ points }) => Math.round(points.at(-1)![1]))).toEqual([38, 35]);
 });
 
+test("the hundred nodes' first false alarm is at 73.2 s, when n61 suspects n66", () => {
+  const alarms: string[] = [];
+  findLosses(played(prepared("4-hundred"), 0.01).world, 74 * SECOND, (sent, from, to) => {
+    const due = sent + 8 * MILLISECOND + PERIOD / 2;
+    alarms.push(`${(due / SECOND).toFixed(1)} s: ${to} suspects ${from}`);
+  });
+  expect(alarms).toEqual(["73.2 s: n61 suspects n66"]);
+});
+
 test("a run with a crash has no forecast", () => {
   expect(forecastOf(played("scenario failure-detection\nloss all 10%\nat 1s crash n1", 2))).toEqual(
     [],

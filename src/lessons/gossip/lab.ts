@@ -2,7 +2,7 @@ import { SECOND, type LabGuide } from "#sdk";
 
 export const lab: LabGuide = {
   about: {
-    five: "It’s a snow day! Kids pull names from a hat and call each other, until the news has spread through the whole school.",
+    five: "It’s a snow day! Kids pull names from a hat and call each other to spread the news around the school.",
     student:
       "Nodes spread an update by contacting random peers in rounds. This [gossip](term:rumor-mongering) needs no coordinator, and the number of rounds grows only logarithmically with the group’s size.",
   },

@@ -2,9 +2,9 @@ import { SECOND, workloadTraffic, type LabGuide } from "#sdk";
 
 export const lab: LabGuide = {
   about: {
-    five: "Ann and Bob take care of a dog and share one list on the fridge. If they both change it at the same time, things can get mixed up.",
+    five: "Ann and Bob take care of a dog and keep notes on the fridge. If they both change the notes at the same time, things can get mixed up.",
     student:
-      "Two doctors run concurrent transactions on one database. The [isolation level](term:isolation-level) decides what each transaction can see of the other, and which anomalies can occur.",
+      "Transactions run concurrently on a hospital’s database. Which anomalies can occur depends on the [isolation level](term:isolation-level), the checks at commit, and how the data is stored.",
   },
   picture: "lab-ward",
   mainSetting: { parameter: "isolation" },

@@ -2,11 +2,11 @@ import { SECOND, type LabGuide } from "#sdk";
 
 export const lab: LabGuide = {
   about: {
-    five: "Paula, Quinn, and Rosa mail postcards that say how to change their piggy banks. They number the cards so that everyone follows them in the same order.",
+    five: "Paula, Quinn, and Rosa mail postcards that say how to change their piggy banks. They number the cards and try to follow them in the same order.",
     student:
-      "Processes stamp their updates with [Lamport clocks](term:lamport-clock). Sorting by timestamp, then by process name, gives all of them the same order without using wall clocks.",
+      "Processes stamp their updates with [Lamport clocks](term:lamport-clock). The goal is for all of them to apply the updates in the same order, by timestamp and then by process name, without using wall clocks.",
     expert:
-      "The processes replicate a state machine with Lamport’s totally ordered multicast. Updates are ordered by (timestamp, process ID), which extends [happened-before](term:happened-before).",
+      "The processes replicate a state machine. With every rule on, this is Lamport’s totally ordered multicast, whose (timestamp, process ID) order extends [happened-before](term:happened-before).",
   },
   picture: "lab-banks",
   mainSetting: { rule: "merge-on-receive" },

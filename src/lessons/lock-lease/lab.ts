@@ -6,7 +6,7 @@ export const lab: LabGuide = {
     student:
       "Alice, Bob, and Carol sell bus seats by incrementing a stored count. A [lock service](term:lock-service) decides whose turn it is, so that they don’t overwrite each other’s updates.",
     expert:
-      "Three clients run read-modify-write cycles on one counter. A single [lock service](term:lock-service) grants leases that are never renewed, each with a higher fencing token.",
+      "Three clients run read-modify-write cycles on one counter. A single [lock service](term:lock-service) grants the lock and never renews it. The rules decide whether grants expire, survive a restart, and are fenced at the storage.",
   },
   picture: "lab-bus",
   mainSetting: { rule: "lease-expiry" },

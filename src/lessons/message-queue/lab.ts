@@ -6,7 +6,7 @@ export const lab: LabGuide = {
     student:
       "Two producers send jobs to a [message broker](term:message-broker), which queues them for the workers. A request succeeds as soon as the broker stores the job, before any worker has done it.",
     expert:
-      "A single durable [broker](term:message-broker) serves competing consumers by long polling. Like SQS, it hides each delivered message for a visibility timeout and deletes it on an ack.",
+      "A single durable [broker](term:message-broker) serves its consumers by long polling. With “Ack after work” on, it hides each delivered message for a visibility timeout, like SQS. Otherwise, it deletes the message on delivery.",
   },
   picture: "free-play",
   mainSetting: { rule: "ack-after-work" },

@@ -6,7 +6,7 @@ export const lab: LabGuide = {
     student:
       "The Shop calls three [microservices](term:microservices). An order needs Inventory and then Payments, while a page view needs Recommendations. Each request holds one of the Shop’s threads while it waits.",
     expert:
-      "A thread-per-request front end makes blocking calls to three single-worker [microservices](term:microservices). Arrivals are Poisson and open loop, and nothing is retried.",
+      "A front end with a thread for each request calls three single-worker [microservices](term:microservices). Arrivals are Poisson and open loop, and nothing is retried.",
   },
   picture: "store-now",
   mainSetting: { rule: "bulkhead" },

@@ -2,11 +2,11 @@ import { SECOND, type LabGuide } from "#sdk";
 
 export const lab: LabGuide = {
   about: {
-    five: "Mia wants fig jam and Ben wants kiwi, but there’s only one pot. They both send numbered notes to the cooks, who have to settle on one fruit.",
+    five: "Each kid has a favorite jam, but there’s only one pot. The kids send numbered notes to the cooks, who have to settle on one fruit.",
     student:
-      "Alice wants fig jam and Bob wants kiwi, so each is a [proposer](term:proposer). A value is [chosen](term:chosen) once a majority of the acceptors accept it with the same ballot number, and the kitchen and the store then learn which one won.",
+      "Each [proposer](term:proposer) wants its own flavor of jam. A value is [chosen](term:chosen) once a majority of the acceptors accept it with the same ballot number, and the kitchen and the store listen for the result.",
     expert:
-      "This is single-decree Paxos (Lamport 2001). Proposers use disjoint ballot numbers, and each acceptor keeps two fields on disk: its highest promise and its last accepted proposal.",
+      "This is single-decree Paxos (Lamport 2001). Proposers use disjoint ballot numbers, and with every rule on, each acceptor keeps two fields on disk: its highest promise and its last accepted proposal.",
   },
   picture: "factory-lab",
   mainSetting: { rule: "adopt-highest-accepted" },

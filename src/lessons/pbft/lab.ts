@@ -2,11 +2,11 @@ import { cityRequests, SECOND, type LabGuide } from "#sdk";
 
 export const lab: LabGuide = {
   about: {
-    five: "Some animal friends each keep a copy of the kids’ vacation wish list. One of them might be fibbing, so they check with each other before they write anything in ink.",
+    five: "Some animal friends each keep a copy of the kids’ vacation wish list. One of them might be fibbing, so they’re supposed to check with each other before they write anything in ink.",
     student:
-      "The replicas keep one log of where to ship the gold, even if some of them are [Byzantine](term:byzantine-fault), which means that they can lie. It takes 3f + 1 replicas to tolerate f faulty ones. Each primary’s turn in charge is a [view](term:pbft-view).",
+      "The replicas try to keep one log of where to ship the gold, even if some of them are [Byzantine](term:byzantine-fault), which means that they can lie. It takes 3f + 1 replicas to tolerate f faulty ones. Each primary’s turn in charge is a [view](term:pbft-view).",
     expert:
-      "PBFT replicates a register on n ≥ 3f + 1 replicas, up to f of which can be [Byzantine](term:byzantine-fault). It’s safe under any timing and live under partial synchrony.",
+      "PBFT replicates a register on n ≥ 3f + 1 replicas, up to f of which can be [Byzantine](term:byzantine-fault). With every rule on, it’s safe under any timing and live under partial synchrony.",
   },
   picture: "banks-lab",
   mainSetting: { rule: "matching-replies" },

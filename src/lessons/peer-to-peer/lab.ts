@@ -6,7 +6,7 @@ export const lab: LabGuide = {
     student:
       "A server has a file that every peer wants. In a [peer-to-peer](term:peer-to-peer) swarm, peers can upload the chunks they already have. The run goes quiet once everyone has the whole file.",
     expert:
-      "A BitTorrent-like [swarm](term:peer-to-peer) on a fixed overlay, with one upload slot per node and unlimited downlinks. Each peer chooses which chunk to request and which neighbor to unchoke.",
+      "A BitTorrent-like [swarm](term:peer-to-peer) on a fixed overlay, with one upload slot per node and unlimited downlinks. Each peer chooses which chunk to request and, if it uploads, which neighbor to unchoke.",
   },
   picture: "free-play",
   mainSetting: { parameter: "sharing" },

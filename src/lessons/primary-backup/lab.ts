@@ -2,11 +2,11 @@ import { SECOND, workloadTraffic, type LabGuide } from "#sdk";
 
 export const lab: LabGuide = {
   about: {
-    five: "One animal keeps the photo album, and helpers keep copies. If the keeper falls asleep, the ranger picks a helper to take over.",
+    five: "One animal keeps the photo album, and helpers keep copies. If the keeper falls asleep, the ranger can pick a helper to take over.",
     student:
       "The [primary](term:primary) handles writes and copies its log to the backups. If it stops responding, the operator can promote a backup in a [failover](term:failover).",
     expert:
-      "Passive replication with an external failover controller. The operator assigns each [epoch](term:epoch), seals a quorum of servers against older ones, and promotes the most complete log.",
+      "Passive replication with an external failover controller. The operator assigns each [epoch](term:epoch). With every rule on, it seals a quorum of servers against older ones and promotes the most complete log.",
   },
   picture: "lab-albums",
   mainSetting: { parameter: "replication" },

@@ -196,7 +196,7 @@ const own = lesson({
   childNames: {
     ...raftChildNames,
     "The band": "The ball",
-    "Its gear": "The team",
+    "The gear": "The team",
     heartbeat: "still here",
     "election timers": "egg timers",
     term: "election",

@@ -6,9 +6,9 @@ const writes = (key: string, values: string) =>
 
 export const lab: LabGuide = {
   about: {
-    five: "Each place in town has a bulletin board, and notes spread slowly between them. Your ticket says which notes you’ve written and seen.",
+    five: "Each place in town has a bulletin board, and notes spread slowly between them. A ticket can tell the clerk which notes you’ve written and seen.",
     student:
-      "Clients send each request to a random server, and servers are only [eventually consistent](term:eventual-consistency). A session tracks what its client has read and written, so servers know when they’re behind.",
+      "Clients send each request to a random server, and servers are only [eventually consistent](term:eventual-consistency). A session can track what its client has read and written, so that a server can tell when it’s behind.",
   },
   picture: "busy-street",
   mainSetting: { rule: "read-your-writes" },

@@ -4,7 +4,7 @@ export const lab: LabGuide = {
   about: {
     five: "The post office has a card for every package. That’s too many for one clerk, so each clerk gets one box. The manager keeps a list of who has which cards.",
     student:
-      "A table is split across [shards](term:shard), and a directory tracks which shard owns each range. Its balancer can move ranges away from a [hot spot](term:hot-spot).",
+      "A table is split across [shards](term:shard), and a directory tracks which shard owns each range. If its balancer is on, it can move ranges away from a [hot spot](term:hot-spot).",
   },
   picture: "lobby",
   mainSetting: { parameter: "placement" },

@@ -6,7 +6,7 @@ export const lab: LabGuide = {
     student:
       "The servers share a disk, and only the [primary](term:primary) should write to it. If a standby takes over while the old primary is still running, you have [split brain](term:split-brain).",
     expert:
-      "Shared-disk failover. A majority vote gives each epoch at most one primary, and the disk rejects epochs below the highest that it has seen. Several servers can act as the primary, but only one is effective.",
+      "Shared-disk failover. A majority vote gives each epoch at most one primary, and fencing makes the disk reject epochs below the highest that it has seen. With both rules on, several servers can act as the primary, but only one is effective.",
   },
   picture: "lab-album",
   mainSetting: { rule: "fencing" },

@@ -4,7 +4,7 @@ export const lab: LabGuide = {
   about: {
     five: "Mia’s party needs a room, a cake, and a band from three different shops. Penny the planner asks each shop to promise, and then tells them all whether the party is on.",
     student:
-      "A booking has to commit in three databases or in none. The [coordinator](term:coordinator) collects a vote from each [participant](term:participant) and then tells them all the decision.",
+      "A booking has to commit in three databases or in none. The [coordinator](term:coordinator) asks each [participant](term:participant) to vote and then tells them all the decision.",
   },
   picture: "lab-street",
   mainSetting: { rule: "wait-when-prepared" },

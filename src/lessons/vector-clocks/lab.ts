@@ -2,9 +2,9 @@ import { SECOND, type LabGuide } from "#sdk";
 
 export const lab: LabGuide = {
   about: {
-    five: "Paula, Quinn, and Rosa mail postcards. Each card has a number for every friend, which shows how much news the writer has heard.",
+    five: "Paula and her friends mail postcards. They each keep a number for every friend, to count how much news they’ve heard.",
     student:
-      "Each process keeps a [vector clock](term:vector-clock) with one counter per process. Comparing two vectors shows whether one event happened before the other or they’re [concurrent](term:concurrent).",
+      "Each process keeps a [vector clock](term:vector-clock) with one counter per process. The goal is to tell from two vectors whether one event happened before the other or they’re [concurrent](term:concurrent).",
   },
   picture: "live-clocks",
   mainSetting: { rule: "merge-on-receive" },

@@ -82,7 +82,7 @@ export const scenario = lesson({
     "Newer: replace": "Take the new one",
     "Old news: ignore": "Old news: toss it",
     "Same: ignore": "Same: toss it",
-    "One block for each event that you know about": "One block for each thing that you know about",
+    "One block per known event": "One block for each thing that you know about",
     message: "card",
     Message: "Card",
     "merge on receive": "copy bigger numbers",

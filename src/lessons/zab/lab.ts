@@ -6,7 +6,7 @@ export const lab: LabGuide = {
     student:
       "A box office replicates a counter with [Zab](term:zab), ZooKeeper’s protocol. Each increment sells the next seat and builds on the previous one, so the order matters.",
     expert:
-      "This is Zab as published in 2011: primary order broadcast of state changes over FIFO links, with several proposals in flight. Reads are local.",
+      "With every rule on, this is Zab as published in 2011: primary order broadcast of state changes over FIFO links, with several proposals in flight. Reads are local.",
   },
   picture: "latest-sales",
   mainSetting: { rule: "no-gaps" },

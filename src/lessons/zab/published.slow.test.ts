@@ -1,6 +1,6 @@
 /**
  * Measures which of two transactions survive a leader's crash. `multi-paxos/published.slow.test.ts` does the same for
- * Multi-Paxos. NETSPLIT_SAMPLE sets the number of crashes.
+ * Multi-Paxos. NETSPLIT_SAMPLE sets the number of crashes. With 10000, both files print the reference's figures.
  */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";

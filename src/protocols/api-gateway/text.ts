@@ -109,6 +109,7 @@ export const parameters: readonly Parameter[] = [
     values: [
       { value: "2", label: "2 per second" },
       { value: "0", label: "Off" },
+      { value: "100", label: "100 per second", costly: true },
       { value: "250", label: "250 per second", costly: true },
     ],
     range: { min: "0", max: "250", unit: "per second" },

@@ -15,6 +15,7 @@ import {
   type Illustration,
   type Micros,
   type Network,
+  type NodeId,
   type Plot,
   type World,
 } from "#sdk";
@@ -27,13 +28,13 @@ const MINUTES = 60;
 const lost = willLose("Heartbeat");
 
 /**
- * Calls `found` for each run of three or more lost heartbeats on a link, with the time at which the third is sent. All nodes must be
- * up and undisturbed. Times are simulated µs.
+ * Calls `found` for each run of three or more lost heartbeats on a link, with the time at which the third is sent and the link's
+ * ends. All nodes must be up and undisturbed. Times are simulated µs.
  */
 export function findLosses(
   { nodes, network }: World,
   until: Micros,
-  found: (time: Micros) => void,
+  found: (time: Micros, from: NodeId, to: NodeId) => void,
 ): void {
   for (const from of nodes) {
     const { phase } = members.getContext(from)!;
@@ -46,7 +47,8 @@ export function findLosses(
         let first = time;
         while (first > phase && lost(link, first - PERIOD)) first -= PERIOD;
         while (time < until && lost(link, time)) time += PERIOD;
-        if (time - first >= MISSED * PERIOD) found(first + (MISSED - 1) * PERIOD);
+        if (time - first >= MISSED * PERIOD)
+          found(first + (MISSED - 1) * PERIOD, from.spec.id, to.spec.id);
       }
     }
   }

@@ -72,6 +72,7 @@ export const parameters: readonly Parameter[] = [
       { value: "3.5s", label: "3.5 s", help: "Three heartbeats missed in a row." },
       { value: "2.5s", label: "2.5 s", help: "Two heartbeats missed in a row." },
       { value: "1.5s", label: "1.5 s", help: "One heartbeat missed." },
+      { value: "4.5s", label: "4.5 s", help: "Four heartbeats missed in a row." },
       {
         value: "growing",
         label: "Growing",

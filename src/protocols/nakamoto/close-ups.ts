@@ -65,7 +65,7 @@ export const sybil = viewOf("sybil", (facts) =>
 
 /** Starts the ring of miners with the last one, so that each side of the lesson's partition stands together. */
 export const islands = viewOf("islands", (facts) =>
-  pictureOf("The blocks, and who is on each branch", {
+  pictureOf("The blockchain", {
     ...facts,
     miners: [...facts.miners.slice(-1), ...facts.miners.slice(0, -1)],
   }),

@@ -159,9 +159,7 @@ export const viewOf = (
     miners.all(world).length > MAX_MINERS ? null : draw(townIn(found, world), world),
 });
 
-export const town = viewOf("town", (facts) =>
-  pictureOf("The blocks, and who is on each branch", facts),
-);
+export const town = viewOf("town", (facts) => pictureOf("The blockchain", facts));
 
 /** Shows only the shop's own branch. */
 export const ledger = viewOf("ledger", (facts, world) => {

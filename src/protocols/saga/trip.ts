@@ -181,7 +181,7 @@ export const trip = defineChecks<typeof logEvents>().defineMetric<Entries>({
     return {
       type: "illustration",
       name: "saga/agency",
-      title: isContested ? "Two travelers, one seat" : "The whole trip, or a full refund",
+      title: isContested ? "Two travelers, one seat" : "All or nothing",
       facts: {
         agents: (isContested ? [1, 2] : [1]).map((number) => ({
           ...agentOf(number, world),

@@ -161,7 +161,7 @@ export const parameters: readonly Parameter[] = [
     id: "hedge-after",
     label: "Hedge delay",
     help: "How long the root waits before it asks the second replica. A normal response takes 160 to 240 ms.",
-    values: values("250 ms", "50 ms", "500 ms"),
+    values: values("250 ms", "50 ms", "350 ms", "500 ms"),
     range: { min: "1ms", max: "3s" },
   },
   {

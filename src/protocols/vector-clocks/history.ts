@@ -80,7 +80,7 @@ const history = (id: string, title: string, seconds: number, topic: History["top
     },
   });
 
-const MERGE = "One block for each event that you know about";
+const MERGE = "One block per known event";
 const COMPARE = "Who knows something that the other doesn’t?";
 const PAST = "A vector counts its causal history";
 

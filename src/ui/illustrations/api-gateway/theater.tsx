@@ -105,6 +105,8 @@ function Picture(props: PictureProps<Theater>) {
   const booths = hasDesk || facts.isLab ? facts.booths : facts.booths.slice(1, 2);
   const rowOf = (i: number, count: number): number => (height * (i + 0.5)) / count;
   const gateHeight = Math.min(1.35 * box.gate, height / facts.gates.length - 22);
+  // A child's gates wear a face on their corner, which needs room at the top.
+  const gateShift = isForChild && facts.gates.length > 1 ? 4 : -4;
   const counter = width - box.booth - 8;
   const person = Math.min(box.person * 1.3, height / callers.length - 40);
   const boothHeight = Math.min(0.85 * box.booth, height / booths.length - 12);
@@ -176,7 +178,7 @@ function Picture(props: PictureProps<Theater>) {
         </At>
       ))}
       {facts.gates.map((gate, g) => (
-        <At key={gate.id} x={box.wall} y={rowOf(g, facts.gates.length) - 4}>
+        <At key={gate.id} x={box.wall} y={rowOf(g, facts.gates.length) + gateShift}>
           <Entrance
             isHidden={props.deciding !== null && props.deciding !== gate.id}
             gate={gate}

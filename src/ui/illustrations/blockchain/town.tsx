@@ -70,12 +70,12 @@ function Rig({
   readonly miner: Miner;
   readonly layout: Layout;
 }) {
-  const { you, isForChild, isLab, nodeOf } = useEnvironment();
+  const { you, isForChild, nodeOf } = useEnvironment();
   const height = 28 + 0.72 * rig;
   const below = height / 2 + (id === you ? 31 : 18);
   const status = nodeOf(id)?.status;
-  // A machine wears a child's face on its corner, where it would cover the next name in a phone's lab.
-  const isBare = isForChild && isLab && scale < 1;
+  // A machine wears a child's face on its corner, where it would cover the next miner on a phone.
+  const isBare = isForChild && scale < 1;
   const cube = (
     <Cube
       size={Math.max(0.46 * rig, tip.height > 99 ? 27 : 0)}

@@ -226,17 +226,17 @@ function Picture(all: Props) {
               shirt={phone.status === "crashed" ? "gray" : hueFor(phone.id)}
               mood={moodOf(phone)}
             />
+            {(!checks || phone === last) && (
+              <Handset
+                phone={phone}
+                isHidden={deciding !== null && deciding !== phone.id}
+                hasStamps={facts.hasStamps}
+                hasTray={facts.hasStamps || facts.isLab === true}
+                width={width}
+                height={tall}
+              />
+            )}
           </Clickable>
-          {(!checks || phone === last) && (
-            <Handset
-              phone={phone}
-              isHidden={deciding !== null && deciding !== phone.id}
-              hasStamps={facts.hasStamps}
-              hasTray={facts.hasStamps || facts.isLab === true}
-              width={width}
-              height={tall}
-            />
-          )}
         </At>
       ))}
       {checks && (

@@ -40,7 +40,10 @@ function Picture(props: PictureProps<Store>) {
   const height = props.height - (hasDesk ? box.desk + 8 : 0) - (hasDemand ? DEMAND : 0);
   const pitch = height / clients.length;
   const wire = box.client + box.box;
-  const dock = width - box.server - 6;
+  // The largest picture leaves room for the mark on a paused or crashed server's corner.
+  const inset = box === WIDE && hasDesk ? 6 : 0;
+  const dock = width - box.server - 6 - inset;
+  const tall = height - 14 - 2 * inset;
   const shoppers = Math.max(1, ...clients.map(({ waiting, endings }) => waiting + endings.length));
   const room = isBusy || shoppers > 1 || clients.length > 1 ? box.shoppers : 1;
   const person = Math.min(pitch - 10, 120, box.client / (0.74 * room) - 2);
@@ -72,9 +75,9 @@ function Picture(props: PictureProps<Store>) {
       ))}
       <At x={dock + box.server / 2} y={height / 2}>
         {deciding === null ? (
-          <Warehouse facts={piled} width={box.server} height={height - 14} />
+          <Warehouse facts={piled} width={box.server} height={tall} />
         ) : (
-          <Machine id={config.server} width={box.server} height={height - 14} hue="gray">
+          <Machine id={config.server} width={box.server} height={tall} hue="gray">
             <Mark kind="unknown" y={-20} size={56} />
             <Text y={34} text="You can’t see inside" max={box.server - 20} />
           </Machine>

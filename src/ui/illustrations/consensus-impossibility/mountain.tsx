@@ -24,7 +24,7 @@ import {
 } from "../kit/index.ts";
 import { Backdrop } from "./parts/Backdrop.tsx";
 import { Blizzard } from "./parts/Blizzard.tsx";
-import { Phone } from "./parts/Phone.tsx";
+import { Phone, phoneSize } from "./parts/Phone.tsx";
 import { Bridge, Cabin, Coin, hueFor, Imp, nameOf, Pine, Token, valueOf } from "./parts/Places.tsx";
 
 interface Layout {
@@ -288,6 +288,18 @@ function Footprints({ from, to, hue, horizon }: FootprintsProps) {
   });
 }
 
+/** Returns a hiker's clickable area, which can include their phone. The origin is the hiker. */
+function areaOf({ hikers, phones, person, row }: Layout, i: number, hasPhone: boolean) {
+  const [hiker, phone] = [hikers[i], phones[i]];
+  if (!hasPhone || !hiker || !phone)
+    return { x: -person / 2, y: -person / 2 - 4, width: person, height: person + 8 };
+  const [width, height] = phoneSize(row + 1, hikers.length);
+  const [dx, dy] = [phone[0] - hiker[0], phone[1] - hiker[1]];
+  const x = Math.min(-person / 2, dx - width / 2 - 3);
+  const right = Math.max(person / 2, dx + width / 2 + 3);
+  return { x, y: dy - height / 2 - 2, width: right - x, height: height + 4 };
+}
+
 function Picture(picture: PictureProps<Mountain>) {
   const { facts, width, height, deciding } = picture;
   const { nodeOf, you, isLab, isForChild } = useEnvironment();
@@ -380,10 +392,7 @@ function Picture(picture: PictureProps<Mountain>) {
             <At x={x} y={y}>
               <Clickable
                 subject={{ type: "node", id }}
-                x={-person / 2}
-                y={-person / 2 - 4}
-                width={person}
-                height={person + 8}
+                {...areaOf(layout, i, !isLab && !hasWalked(hiker))}
               >
                 <Person id={id} size={person} mood={isHidden ? "neutral" : moodOf(hiker)} />
               </Clickable>

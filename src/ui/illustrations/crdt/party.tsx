@@ -249,7 +249,7 @@ function Exchange({
               max={isPair ? (isWide ? 220 : 200) : width}
               text={news.length === 0 && !isPair ? "Nothing changes" : RULES[opened.sent.type]}
               hue="good"
-              size={isWide ? 15 : 13}
+              size={isWide && isPair ? 15 : 13}
             />
           )}
         </At>

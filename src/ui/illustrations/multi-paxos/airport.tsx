@@ -321,7 +321,7 @@ function Picture(props: PictureProps<Airport>) {
                 a={client}
                 b={desk}
                 from={[client === "c1" ? 55 : width - 55, terminal]}
-                to={[server + layout.serverWidth / 2, yOf(rowOf(desk)) - 24]}
+                to={[server + layout.serverWidth / 2, yOf(rowOf(desk)) - 36]}
                 messages={[one]}
                 hasLabel={false}
                 isBare

@@ -45,6 +45,8 @@ function Picture({ facts: { banks, cities }, width, height }: PictureProps<Roads
   const near = (name: string, distance: number) =>
     name === cities[0] ? inset + distance : width - inset - distance;
   const honest = banks.filter(({ isLiar }) => !isLiar);
+  // A liar can abandon its own view, but it keeps the crown as long as the honest banks follow it.
+  const isFollowed = (id: string) => honest.every(({ proposal }) => proposal?.by === id);
   const hasArrived = (name: string) => honest.some(({ gold }) => gold === name);
   const mood = hasArrived(cities[0]) ? "sad" : hasArrived(cities[1]) ? "happy" : "neutral";
   const road = `M${inset} ${ground} H${width - inset}`;
@@ -70,7 +72,7 @@ function Picture({ facts: { banks, cities }, width, height }: PictureProps<Roads
         <At key={id} x={xOf(i)} y={top}>
           <Building width={0.82 * pitch} height={roof} roof={roof} hasHorns={isLiar} />
           <Text y={roof / 2} text={id} size={size + 2} />
-          {isPrimary && <Crown y={-roof - 4} size={0.7 * roof} />}
+          {(isPrimary || isFollowed(id)) && <Crown y={-roof - 4} size={0.7 * roof} />}
         </At>
       ))}
       {honest.map((bank, i) => {

@@ -124,6 +124,10 @@ function Picture({ facts: room, width, height, time }: PictureProps<Room>) {
         : [],
     ),
   );
+  // In an exercise, an upload's arrow takes the place of its link's line, and the link's button goes on top of it.
+  const isBusy = ({ a, b }: { readonly a: string; readonly b: string }) =>
+    Boolean(followed) &&
+    uploads.some(({ from, to }) => [a, b].includes(from) && [a, b].includes(to));
   const left = kickoff === null ? Infinity : Math.ceil((kickoff - time) / 1e6);
   return (
     <>
@@ -149,9 +153,11 @@ function Picture({ facts: room, width, height, time }: PictureProps<Room>) {
         strokeWidth={1.5}
         style={{ fill: SCENERY.wood, stroke: EDGE }}
       />
-      {links.map((link) => (
-        <Link key={link.a + link.b} {...link} />
-      ))}
+      {links
+        .filter((link) => !isBusy(link))
+        .map((link) => (
+          <Link key={link.a + link.b} {...link} />
+        ))}
       {focus === "bill" && (
         <Chip
           x={10}
@@ -184,6 +190,9 @@ function Picture({ facts: room, width, height, time }: PictureProps<Room>) {
         gift={gift}
         targets={followed ? links.map(({ from, to, bend }) => along(from, to, 0.5, bend)) : []}
       />
+      {links.filter(isBusy).map((link) => (
+        <Link key={link.a + link.b} {...link} isBare />
+      ))}
       {!isShort && focus === "uplinks" && <Uplinks room={room} layout={layout} />}
       {!isShort && (focus === "copies" || focus === "bill") && (
         <Copies room={room} layout={layout} />

@@ -51,7 +51,6 @@ const WIDE: Layout = {
   erased: [262, 36],
   links: [
     ["op", "n1", [190, 342], [250, 256]],
-    ["op", "n2", [300, 376], [540, 256]],
     ["op", "n3", [300, 396], [418, 396]],
     ["c1", "n1", [154, 84], [230, 158]],
     ["c1", "n2", [154, 66], [420, 170]],
@@ -60,6 +59,7 @@ const WIDE: Layout = {
     ["c1", "n3", [154, 72], [470, 338]],
     ["n1", "n2", [302, 200], [418, 200]],
     ["n1", "n3", [302, 226], [418, 346]],
+    ["op", "n2", [300, 376], [540, 256]],
     ["n2", "n3", [650, 256], [650, 338]],
   ],
 };
@@ -79,7 +79,6 @@ const NARROW: Layout = {
   erased: [134, 20],
   links: [
     ["op", "n1", [108, 244], [148, 182]],
-    ["op", "n2", [166, 264], [290, 190]],
     ["op", "n3", [164, 290], [209, 290]],
     ["c1", "n1", [80, 72], [104, 110]],
     ["c1", "n2", [108, 56], [210, 114]],
@@ -87,6 +86,7 @@ const NARROW: Layout = {
     ["c1", "n3", [108, 60], [250, 248]],
     ["n1", "n2", [161, 136], [209, 136]],
     ["n1", "n3", [161, 160], [209, 256]],
+    ["op", "n2", [166, 264], [290, 190]],
     ["n2", "n3", [340, 182], [340, 248]],
   ],
 };
@@ -148,14 +148,14 @@ interface NetworkProps {
   readonly isHidden: boolean;
 }
 
-/** Draws the links with their messages. A link across the partition shows only the last message that it lost. */
+/** Draws the links with their messages. A link across the partition shows only the last message that it lost, unless the learner can heal it. */
 function Network({
   layout: { links, corner, photo: size },
   messages,
   isSplit,
   isHidden,
 }: NetworkProps) {
-  const { isForChild, isCutEitherWay, nodeOf } = useEnvironment();
+  const { actionOn, isForChild, isCutEitherWay, nodeOf } = useEnvironment();
   const isInCorner = ([x, y]: Point) => x < corner[0] + 6 && y < corner[1] + 6;
   return links.map(([a, b, from, to]) => {
     const own = messages
@@ -176,15 +176,18 @@ function Network({
           style={{ stroke: FAINT }}
         />
       );
-    const isCrossing = isSplit && CORNER.includes(a) !== CORNER.includes(b);
+    const isBlocked = isSplit && isCutEitherWay(a, b);
+    const isCrossing = isBlocked && !actionOn({ type: "link", from: a, to: b });
     const last = own.at(-1);
-    const isStopped = last?.fate === "lost" || (isCrossing && last?.fate === "flying");
+    const isStopped = last?.fate === "lost" || (isBlocked && last?.fate === "flying");
     const [start, end] = last?.from === b ? [to, from] : [from, to];
     const border = STEPS.find((t) => isInCorner(along(start, end, t)) !== isInCorner(start)) ?? 0.5;
     const limit = isCrossing ? border : isCutEitherWay(a, b) ? 0.33 : 0.9;
     const progress = last?.fate === "lost" ? limit : Math.min(limit, last?.progress ?? 0);
     const [x, y] = along(start, end, 0.3 * progress);
     const photo = last && photoIn(last);
+    // A's links are too short to show a lost message next to their buttons.
+    const hasRoom = isCrossing || !isBlocked || a !== "n1";
     return (
       <g key={a + b}>
         {!isCrossing && (
@@ -198,7 +201,7 @@ function Network({
             hasLabel={!a.startsWith("c")}
           />
         )}
-        {isStopped && (
+        {isStopped && hasRoom && (
           <>
             <Arrow
               from={start}
@@ -230,7 +233,9 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const { albums, screens, saved, lost, watch, hasPlug } = facts;
   const at = (id: string) => ({ x: places[id]![0], y: places[id]![1] });
   const isHidden = deciding !== null;
-  const isSplit = !isHidden && CORNER.every((a) => ["n2", "n3", "op"].every((b) => isCut(a, b)));
+  const gaps = CORNER.flatMap((a) => ["n2", "n3", "op"].filter((b) => !isCut(a, b)));
+  // The partition stays in the picture after the learner heals one link through it.
+  const isSplit = !isHidden && gaps.length <= 1;
   const rivals = albums[1]!.photos;
   const clash = albums[0]!.photos.findIndex(
     ({ photo }, i) => i < rivals.length && rivals[i]!.photo !== photo,

@@ -32,10 +32,10 @@ const SHOP = "shop";
 const STRIPES = 6;
 
 /** Returns the messages that carry events or commits, with short labels. */
-function shown(messages: readonly Traveler[], isUnseen: boolean): Traveler[] {
+function shown(messages: readonly Traveler[], hidesLost: boolean): Traveler[] {
   return messages
     .filter(({ label, value }) => value !== undefined || /^(commit|refused)|events$/.test(label))
-    .filter(({ to, fate }) => to !== SHOP && !(isUnseen && fate === "lost"))
+    .filter(({ to, fate }) => to !== SHOP && !(hidesLost && fate === "lost"))
     .map((one) => ({ ...one, label: one.value ?? one.label.replace(/:.*/, "") }));
 }
 
@@ -183,7 +183,8 @@ function Picture(props: PictureProps<Topic>) {
   const isUnseen = deciding !== null;
   // Commits would distract from the copies in the first scene, and from the flags in the one about stalls.
   const hasCommits = facts.focus !== "fan-out" && facts.focus !== "stalls";
-  const messages = shown(props.messages, isUnseen).filter(
+  // In the scene about the group, "Lost: Bob" would suggest that the event is gone, although it's still in the log.
+  const messages = shown(props.messages, isUnseen || facts.focus === "group").filter(
     ({ from, to }) => hasCommits || to !== broker || from === SHOP,
   );
   const margin = isWide ? 12 : 5;

@@ -14,7 +14,7 @@ import {
   type PictureProps,
   type Point,
 } from "../kit/index.ts";
-import { heightOf, topOfCopy } from "./parts/Bookings.tsx";
+import { portOf } from "./parts/Bookings.tsx";
 import { DESK_HEIGHT, layoutOf, ROAD } from "./parts/layout.ts";
 import { Desk, Log, Receipt, Traveler } from "./parts/Office.tsx";
 import { Land } from "./parts/Scenery.tsx";
@@ -75,10 +75,9 @@ function Wires({ side, ...props }: PictureProps<Agency> & { readonly side: numbe
       // In the lab, a wire ends at the traveler's own copy, and it starts where the two agents' buttons stay apart.
       const start = facts.isLab ? -inward * (isNarrow ? 2 : 14) : spread;
       const from: Point = [desk + start, deskTop + DESK_HEIGHT + 2];
-      const [x, y] = topOfCopy(i, side, scale);
-      const to: Point = facts.isLab
-        ? [xOf(i) + x, ground + y]
-        : [xOf(i) + 22 * side * scale, ground - heightOf(i, scale)];
+      const isHidden = deciding !== null && deciding !== stop.id;
+      const [x, y] = portOf(i, side, facts.isLab ? 2 : isHidden ? 1 : stop.guests.length, scale);
+      const to: Point = [xOf(i) + x, ground + y];
       const isOnWire = (message: (typeof own)[number]) =>
         [message.from, message.to].includes(stop.id);
       const isCovered = messages.some((message) => message !== loss && isOnWire(message));

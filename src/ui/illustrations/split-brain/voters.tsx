@@ -43,10 +43,10 @@ function Picture({ facts, width, height, time }: PictureProps<readonly Keeper[]>
       votes: side.length,
       hue: side.length >= majority ? ("good" as const) : ("warning" as const),
       x: side.reduce((sum, { x }) => sum + x, 0) / side.length,
-      // A lone server's tally goes under it.
+      // A lone server's tally goes under it, and a large side's stays above the bottom row.
       y:
         side.reduce((sum, { y }) => sum + y, 0) / side.length +
-        (side.length === 1 ? 0.94 * body.height : 8),
+        (side.length === 1 ? 0.94 * body.height : side.length === 2 ? 8 : -20),
     }));
   return (
     <>

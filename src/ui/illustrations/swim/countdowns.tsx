@@ -42,6 +42,8 @@ function Track({ outage, time, width, row, xOf }: TrackProps) {
   const isMistake = kind === "paused" && verdict?.isOut === true;
   const burned = countdown ? Math.min(verdict?.at ?? time, countdown.to) : 0;
   const mood = kind === "crashed" ? "asleep" : isMistake ? "sad" : verdict ? "happy" : "worried";
+  // The mark moves up to make room for the handle, and on a phone, for the child's longer label.
+  const markY = !dialFor(SETTING) ? 0 : isForChild && width < 500 ? -1.55 * row : -row;
   const result = !verdict
     ? ""
     : isMistake
@@ -99,13 +101,7 @@ function Track({ outage, time, width, row, xOf }: TrackProps) {
             style={{ stroke: color("orange") }}
           />
           {verdict ? (
-            // The mark moves up to make room for the handle.
-            <Mark
-              x={xOf(verdict.at)}
-              y={dialFor(SETTING) ? -row : 0}
-              kind={isMistake ? "cross" : "check"}
-              size={26}
-            />
+            <Mark x={xOf(verdict.at)} y={markY} kind={isMistake ? "cross" : "check"} size={26} />
           ) : (
             <Timer
               x={xOf(burned)}

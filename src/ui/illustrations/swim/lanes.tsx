@@ -109,6 +109,7 @@ function Detours(props: Props) {
         <At key={id} x={placeOf(id)[0]} y={placeOf(id)[1]}>
           <Person id={id} size={size} mood={HELPERS.includes(id) ? "neutral" : mood} />
           <Chip y={size / 2 + 4} text={id} size={13} />
+          {id === BO && isOut && <Chip y={-size / 2 - 16} text="out" hue="bad" look="solid" />}
         </At>
       ))}
     </g>

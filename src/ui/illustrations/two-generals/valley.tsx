@@ -14,12 +14,15 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { Army, City, Tent } from "./parts/Armies.tsx";
-import { Messenger, Roadblock } from "./parts/Messenger.tsx";
+import { Captives, Messenger, Roadblock } from "./parts/Messenger.tsx";
 import { House, Seesaw } from "./parts/Playground.tsx";
 import { Timetable } from "./parts/Timetable.tsx";
 
 /** The generals' shirts, which their armies wear too. */
 const HUES: readonly Hue[] = ["cyan", "indigo"];
+
+/** A cage has room for this many. The label below it has the full count. */
+const MOST_CAPTIVES = 10;
 
 const nameOf = (number: number): string => (number === 0 ? "plan" : `ack ${number}`);
 
@@ -167,7 +170,16 @@ function General({ side, ...props }: PictureProps<Valley> & { readonly side: num
   );
 }
 
-/** Draws the messengers. Copies of one message fan out, and the one in the middle carries the label. */
+/** Moves ascending positions at least `gap` apart, keeping them between `low` and `high`. */
+function spread(positions: readonly number[], gap: number, low: number, high: number): number[] {
+  let previous = low - gap;
+  return positions.map((x, i) => {
+    previous = Math.min(Math.max(x, previous + gap), high - (positions.length - 1 - i) * gap);
+    return previous;
+  });
+}
+
+/** Draws the messengers. A crowd is smaller and runs in single file, with a lane for each general. */
 function Road(props: PictureProps<Valley>) {
   const { facts, width, deciding } = props;
   const messages = props.messages.filter(({ fate }) => fate === "flying");
@@ -175,18 +187,69 @@ function Road(props: PictureProps<Valley>) {
   const { isCutEitherWay, isLab } = useEnvironment();
   const { road, margin, scale } = placesOf(props);
   const [start, length] = [margin + 44, width - 2 * margin - 88];
-  /** Returns the position of the `i`th of `count` copies, which all stay clear of the generals. */
-  const xOf = (side: number, progress: number, i = 0, count = 1) => {
-    const gap = Math.min(14, (0.25 * length) / count);
-    const inset = (gap * (count - 1)) / 2 + 20 * scale;
+  const isNarrow = width < 500;
+  const isBlocked = isCutEitherWay(a, b);
+  const isCrowd = messages.length > 1;
+  const small = isNarrow ? 0.46 : 0.8;
+  const lane = 50 * small;
+  /** Returns the position of a lone messenger, who stays clear of the generals. */
+  const xOf = (side: number, progress: number) => {
     const along = length * (side === 0 ? progress : 1 - progress);
-    return start + Math.max(inset, Math.min(length - inset, along)) + (i - (count - 1) / 2) * gap;
+    return start + Math.max(20 * scale, Math.min(length - 20 * scale, along));
   };
   const captures = deciding === null ? facts.captures : [];
   const [runner, caught] = [messages.at(-1), captures.at(-1)];
-  const sideOf = (id: string) => facts.generals.indexOf(id);
-  const lost = captures.filter(({ number }) => number === caught?.number).length;
-  const verge = runner ? road - 44 : road;
+  const copiesOf = (number: number) => captures.filter((one) => one.number === number).length;
+  const lost = caught ? copiesOf(caught.number) : 0;
+
+  /** Draws the copies of a general's latest captured message. They leave the road while it's in use. */
+  const cageOf = (side: number) => {
+    const latest = captures.findLast(({ number }) => number % 2 === side);
+    if (!latest) return null;
+    const size = runner ? small : captures.length > 1 ? Math.min(scale, 0.9) : scale;
+    const outward = side === 0 ? -1 : 1;
+    const spot = xOf(side, latest.progress) - width / 2;
+    const offset =
+      captures.length > 1
+        ? outward * (32 * scale + 62 * size)
+        : isBlocked && Math.abs(spot) < 56 * scale
+          ? outward * 56 * scale
+          : spot;
+    return (
+      <At key={side} x={width / 2 + offset} y={runner ? road - 2 * lane : road} scale={size}>
+        <Captives
+          count={Math.min(MOST_CAPTIVES, copiesOf(latest.number))}
+          hue={latest.number === 0 ? "orange" : "blue"}
+          direction={-outward}
+        />
+      </At>
+    );
+  };
+
+  const runnersOf = (side: number) => {
+    const own = messages
+      .filter(({ from }) => from === facts.generals[side])
+      .map((message) => ({ ...message, x: xOf(side, message.progress) }))
+      .sort((one, other) => one.x - other.x);
+    const [low, high] = isNarrow
+      ? [start - 4, start + length + 4]
+      : [start + 20, start + length - 20];
+    const gap = Math.min(42 * small, (high - low) / Math.max(1, own.length - 1));
+    const places = spread(
+      own.map(({ x }) => x),
+      gap,
+      low,
+      high,
+    );
+    // The latest message has the road, and the other general's stragglers run beside it.
+    const y = !isCrowd ? road : road + 4 - (runner?.from === facts.generals[side] ? 0 : lane);
+    return own.map(({ id, label }, i) => (
+      <At key={id} x={places[i]!} y={y} scale={isCrowd ? small : scale}>
+        <Messenger hue={hueOfNote(label)} direction={side === 0 ? 1 : -1} />
+      </At>
+    ));
+  };
+
   return (
     <>
       <Clickable
@@ -196,47 +259,20 @@ function Road(props: PictureProps<Valley>) {
         width={length}
         height={34}
       >
-        {isCutEitherWay(a, b) && (
+        {isBlocked && (
           <At x={width / 2} y={road + 6} scale={scale}>
             <Roadblock />
           </At>
         )}
       </Clickable>
-      {captures.map(({ number, progress }, i) => (
-        <At
-          key={i}
-          x={xOf(number % 2, progress, i, captures.length)}
-          y={verge}
-          scale={(runner ? 0.6 : 1) * scale}
-        >
-          <Messenger
-            hue={number === 0 ? "orange" : "blue"}
-            direction={number % 2 === 0 ? 1 : -1}
-            isCaptured
-          />
-        </At>
-      ))}
-      {messages.map(({ id, from, label, progress }, i) => (
-        <At
-          key={id}
-          x={xOf(sideOf(from), progress, i, messages.length)}
-          y={road + (i % 2) * 6}
-          scale={scale}
-        >
-          <Messenger hue={hueOfNote(label)} direction={sideOf(from) === 0 ? 1 : -1} />
-        </At>
-      ))}
+      {[0, 1].map(cageOf)}
+      {[0, 1].flatMap(runnersOf)}
       {runner ? (
         <Chip
           x={
-            width < 500 || isLab
+            isNarrow || isLab || isCrowd
               ? width / 2
-              : xOf(
-                  sideOf(runner.from),
-                  runner.progress,
-                  (messages.length - 1) / 2,
-                  messages.length,
-                )
+              : xOf(facts.generals.indexOf(runner.from), runner.progress)
           }
           y={road + 24}
           text={runner.label}

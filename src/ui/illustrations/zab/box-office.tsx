@@ -120,7 +120,7 @@ function Proposal({
 function Picture({ facts, width, height, messages, deciding }: PictureProps<BoxOffice>) {
   const { actionOn, isForChild, isCut, dialFor } = useEnvironment();
   const { booths, first, phases, hasMajorities } = facts;
-  const { isLab } = useEnvironment();
+  const { isLab, you } = useEnvironment();
   const cuts = useCuts(
     booths.map(({ id }) => id),
     CLIENTS,
@@ -292,7 +292,9 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<BoxO
               ...answersTo(client),
               ...shown.filter(({ fate }) => fate === "flying"),
             ].filter((one) => isBetween(one, client, id));
-            if (own.length === 0) return null;
+            // An idle link stays if the learner has cut it, except on a phone, which has no room for the scissors.
+            const showsCut = isWide && !isLab && you === null && isCut(client, id);
+            if (own.length === 0 && !showsCut) return null;
             const key = client + id;
             const from: Point = [clientX(i), top - (isWide ? 34 : 10)];
             const to: Point = [xOf(j), top - 6];

@@ -65,7 +65,7 @@ interface ChainProps {
 }
 
 export function Chain({ facts, width, heights, largest, deciding }: ChainProps) {
-  const { measure } = useEnvironment();
+  const { measure, isForChild } = useEnvironment();
   const isLab = facts.links !== null;
   const rows = isLab ? labRowsOf(facts) : rowsOf(facts);
   const top = Math.max(0, ...facts.blocks.map(({ height }) => height));
@@ -171,8 +171,9 @@ export function Chain({ facts, width, heights, largest, deciding }: ChainProps) 
         const text = block.mark.replace("self", block.by);
         const { x, y } = placeOf(block);
         const half = measure(text, 13) / 2 + 8;
-        // The lab's names can take several lines, so a label stays to their left.
-        const limit = isLab && isLast(block) ? x + 0.67 * size + 6 - half : x;
+        // Names can take several lines in the lab or on a child's phone, so a label stays to their left.
+        const isTall = isLab || (isForChild && width < 500);
+        const limit = isTall && isLast(block) ? x + 0.67 * size + 6 - half : x;
         return (
           <Chip
             key={block.id}

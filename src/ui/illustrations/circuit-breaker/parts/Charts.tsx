@@ -136,7 +136,11 @@ export function Load({ facts, width, height, time }: Props) {
         y={13}
         anchor="start"
         size={13}
-        text={isForChild ? "Airplanes" : `${rates.first} new + ${rates.retries} retries/s`}
+        text={
+          isForChild
+            ? "Airplanes"
+            : `${rates.first} new + ${rates.retries} ${rates.retries === 1 ? "retry" : "retries"}/s`
+        }
       />
       {bar(0, rates.first, 0.22, hueFor(false))}
       {bar(rates.first, rates.retries, 0.22, hueFor(true))}

@@ -20,6 +20,9 @@ interface PhoneProps {
   readonly isHidden: boolean;
 }
 
+/** Returns the width and height of a phone with this many rows. */
+export const phoneSize = (row: number, rows: number) => [44 + 1.5 * row, 44 + rows * row] as const;
+
 /** Draws a hiker's phone, or a child's notepad, with what each sender has said in this step. */
 export function Phone({
   hiker: { id, step, round, value, heard },
@@ -29,7 +32,7 @@ export function Phone({
 }: PhoneProps) {
   const { nodeOf, isForChild } = useEnvironment();
   const status = nodeOf(id)?.status ?? "up";
-  const [width, height] = [44 + 1.5 * row, 44 + senders.length * row];
+  const [width, height] = phoneSize(row, senders.length);
   const isOff = status === "crashed" && !isHidden;
   const heading =
     status === "paused"

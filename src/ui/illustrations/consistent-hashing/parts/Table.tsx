@@ -49,7 +49,7 @@ function inTracks(keys: Kitchen["keys"], gap: number) {
 }
 
 /** The room between the plates in the middle of a phone's table. */
-const CLEAR_WIDTH = 90;
+const CLEAR_WIDTH = 84;
 /** With this many positions, the dividers between them would hide the arcs. */
 const MAX_DIVIDERS = 100;
 

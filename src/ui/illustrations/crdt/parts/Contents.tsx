@@ -253,7 +253,13 @@ function Word({ copy: { items, value }, width, height, news }: ContentsProps) {
 
 /** Draws the cakes that were baked and sold, above the difference. */
 function Stock({ copy, width, height, news }: ContentsProps) {
+  const { measure } = useEnvironment();
   const row = height / Math.max(4, copy.items.length + 1);
+  const size = width > 180 ? 17 : 13;
+  const labelOf = ({ by, text, count }: Item) => `${by} ${text} ${count}`;
+  // The emblem gets whatever room a long name leaves.
+  const emblemSizeOf = (item: Item) =>
+    Math.min(0.85 * row, 0.21 * width, width - measure(labelOf(item), size) - 15);
   return (
     <>
       {copy.items.map((item, i) => (
@@ -262,16 +268,18 @@ function Stock({ copy, width, height, news }: ContentsProps) {
           <Chip
             x={3 - width / 2}
             anchor="start"
-            text={`${item.by} ${item.text} ${item.count}`}
+            text={labelOf(item)}
             hue={hueOfReplica(item.by)}
             look={item.text === "sold" ? "open" : "solid"}
-            size={width > 180 ? 17 : 13}
+            size={size}
           />
-          <Emblem
-            name={emblemOf(item.text)}
-            x={width / 2 - Math.min(0.5 * row, 0.11 * width)}
-            size={Math.min(0.85 * row, 0.21 * width)}
-          />
+          {emblemSizeOf(item) >= 12 && (
+            <Emblem
+              name={emblemOf(item.text)}
+              x={width / 2 - 0.53 * emblemSizeOf(item)}
+              size={emblemSizeOf(item)}
+            />
+          )}
         </At>
       ))}
       <Text

@@ -14,8 +14,6 @@ import { Heart, seconds } from "./Scenery.tsx";
 
 /** How much of the timeline stays ahead of the present, in µs. */
 const AHEAD = 1e6;
-/** A phone keeps more time ahead, so that the timeout's length fits beside the present. */
-const NARROW_AHEAD = 2e6;
 /** The height of the row of seconds, which a short timeline leaves out. */
 const AXIS = 16;
 /** The timeout that fills its row, in µs. */
@@ -54,10 +52,12 @@ export function Timeline({ facts, width, height, time, isBlind }: TimelineProps)
   // A toy keeps the timeout on Bo's silence, even after it ends, so that the handle holds still.
   const stop = (isToy && facts.truth.find(({ state }) => state !== "up")?.from) || Infinity;
   const last = facts.beats.findLast(({ at, isLost }) => !isLost && at <= stop)?.at ?? 0;
-  const from = isToy ? 0 : Math.max(0, time + (isNarrow ? NARROW_AHEAD : AHEAD) - shown);
+  const second = (1e6 * (width - left - 10)) / shown;
+  // A phone keeps enough time ahead for the timeout's label to fit beside the present.
+  const ahead = isNarrow ? (1e6 * (measure("timeout", 13) + 10)) / second : AHEAD;
+  const from = isToy ? 0 : Math.max(0, time + ahead - shown);
   const xOf = (at: number) =>
     left + (width - left - 10) * Math.max(0, Math.min(1, (at - from) / shown));
-  const second = (1e6 * (width - left - 10)) / shown;
   const every = second > 40 ? 1 : second > 20 ? 2 : second > 10 ? 5 : 10;
   const ticks = Array.from(
     { length: axis && shown / 1e6 + 1 },
@@ -93,7 +93,7 @@ export function Timeline({ facts, width, height, time, isBlind }: TimelineProps)
   const isInside = measure(toyLabel, size) + 30 < end - start;
   // When the timeline is full, the label is stacked on two rows.
   const word = isBlind ? "silence" : "timeout";
-  const spanX = Math.min(labelX - 2, width - measure(span, size) - 6);
+  const spanX = Math.min(labelX - 2, width - measure(span, size) - (isNarrow ? 10 : 6));
   return (
     <>
       <rect width={width} height={height} style={{ fill: SCENERY.paper }} />
@@ -164,7 +164,7 @@ export function Timeline({ facts, width, height, time, isBlind }: TimelineProps)
           {/* A fourth row leaves no room for the word, and that row already names the timeout. */}
           {!timeouts && (
             <Text
-              x={Math.min(2, width - spanX - measure(word, 13) - 2)}
+              x={Math.min(2, width - spanX - measure(word, 13) - (isNarrow ? 8 : 2))}
               y={-Math.min(row, 22)}
               anchor="start"
               text={word}

@@ -99,7 +99,8 @@ export function Receipt(props: {
   readonly isLarge: boolean;
 }) {
   const { bank, hasStamps, isLab, isLarge } = props;
-  const [half, line, size] = isLarge ? [108, 34, 17] : [57, 24, 13];
+  const [half, line, size] = isLarge ? [108, 34, 17] : [59, 24, 13];
+  const margin = isLarge ? 6 : 3;
   const { nameOf } = useEnvironment();
   const entries = bank.entries.slice(-MAX_LINES);
   // The lab's numbers grow, and a small receipt has no room for both a timestamp and a balance.
@@ -127,13 +128,13 @@ export function Receipt(props: {
         {!isLab && entries.length === bank.entries.length && (
           <>
             <Text x={10 - half} text="Start" anchor="start" size={size} hue="gray" />
-            <Text x={half - 6} text="$100" anchor="end" size={size} hue="gray" />
+            <Text x={half - margin} text="$100" anchor="end" size={size} hue="gray" />
           </>
         )}
         {entries.map(({ origin, number, operation, ts, balance }, i) => (
           <At key={`${origin} ${number}`} y={(i + 1) * line}>
             <Chip
-              x={5 - half}
+              x={margin - 1 - half}
               anchor="start"
               text={operation}
               size={size}
@@ -143,14 +144,14 @@ export function Receipt(props: {
             />
             {hasStamps && !isCramped && (
               <Text
-                x={isLab ? 3 : 6}
+                x={isLab ? 3 : isLarge ? 6 : 10}
                 text={isLarge ? `(${ts}, ${origin})` : `${ts}${nameOf(origin)[0]}`}
                 size={isLarge && !isLab ? 16 : 13}
                 hue={hueFor(origin)}
               />
             )}
             <Text
-              x={half - 6}
+              x={half - margin}
               text={isCramped ? `at ${ts}` : (balance ?? "…")}
               anchor="end"
               size={balance === null || balance.includes("$") ? size : 13}

@@ -50,7 +50,7 @@ export function SortedQueue({ queue: { owner, entries, peers }, width, height }:
             text={operation}
             hue={balance !== null && i >= safe ? "bad" : hueFor(origin)}
             look={balance === null ? "open" : "solid"}
-            size={isLarge ? 17 : 13}
+            size={size}
           />
           {isLarge && (
             <Mark

@@ -198,6 +198,7 @@ export function Floor({
       (_, i) => evidence.type === "counts" && evidence.counter === "errors" && evidence.counts[i],
     )
     .map(({ id }) => id);
+  const isFailing = (pair: readonly string[]) => pair.every((id) => failing.includes(id));
   const moodOf = (id: string): Mood =>
     id === cause ? "sad" : failing.includes(id) ? "worried" : isAlerting ? "neutral" : "happy";
   const spots = isLab ? LAB_SPOTS : SPOTS;
@@ -244,6 +245,15 @@ export function Floor({
           />
         </At>
       ))}
+      {pairs.filter(isFailing).map(([a, b]) => (
+        <Arrow
+          key={b}
+          from={[at(b)[0] - half, at(b)[1] + 10]}
+          to={startOf(a, b)}
+          hue="bad"
+          width={4}
+        />
+      ))}
       {pairs.map(([a, b]) => (
         <Link
           key={`${a} ${b}`}
@@ -253,19 +263,9 @@ export function Floor({
           to={[at(b)[0] - half, at(b)[1] + 10]}
           messages={flying}
           hasLabel={hasTags && isWide}
+          isBare={isFailing([a, b])}
         />
       ))}
-      {pairs
-        .filter((pair) => pair.every((id) => failing.includes(id)))
-        .map(([a, b]) => (
-          <Arrow
-            key={b}
-            from={[at(b)[0] - half, at(b)[1] + 10]}
-            to={startOf(a, b)}
-            hue="bad"
-            width={4}
-          />
-        ))}
       {flying
         .filter(({ to, fate }) => to === "ops" && fate === "flying" && followsOrder)
         .map(({ id, from, progress }) => {

@@ -225,7 +225,11 @@ export function Counts({
               fill: color(counter === "errors" ? "bad" : counts[i] === most ? "warning" : "blue"),
             }}
           />
-          <Text x={116 + lengthOf(i)} anchor="start" text={`${counts[i]} ${counter}`} />
+          <Text
+            x={116 + lengthOf(i)}
+            anchor="start"
+            text={`${counts[i]} ${counts[i] === 1 ? counter.replace(/s$/, "") : counter}`}
+          />
         </At>
       ))}
     </>

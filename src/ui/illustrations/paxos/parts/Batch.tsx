@@ -148,7 +148,7 @@ export function Batch({ batch, width, scale }: BatchProps) {
       />
       <Chip
         x={belt + dock / 2}
-        y={5}
+        y={scale > 1.3 ? 1 : 5}
         text={text}
         hue={outcome.hue}
         look="solid"

@@ -89,7 +89,7 @@ export function Copies({ room, layout }: CountProps) {
 const REASONS = {
   "in turn": { text: "who is next in line", emblem: "ticket" },
   "gave most": { text: "who gave the most", emblem: "handshake" },
-  "at random": { text: "as no giver needs one", emblem: "person-shrugging" },
+  "at random": { text: "picked at random", emblem: "person-shrugging" },
   optimistic: { text: "by a roll of the die", emblem: "game-die" },
 };
 

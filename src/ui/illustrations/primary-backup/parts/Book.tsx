@@ -20,6 +20,8 @@ import {
 import { ErasedPhoto, Photo } from "./Photo.tsx";
 
 const MIN_SLOTS = 3;
+/** The places of the binder's rings, as fractions of its height. */
+const RINGS = [-0.3, -0.1, 0.1, 0.3];
 /** A report that has come this far has reached the operator. */
 const ARRIVING = 0.7;
 
@@ -84,6 +86,8 @@ export function Book({
   const size = Math.min(pitch - 5, height - 14);
   const isRoomy = height > 60;
   const hasLabel = isRoomy && (isForChild || epochs !== "none");
+  // On a narrow spine, an animal's name takes the place of the lowest ring.
+  const rings = hasLabel && isForChild && width <= 200 ? RINGS.slice(0, -1) : RINGS;
   const isPaused = nodeOf(id)?.status === "paused";
   const status = isOpen && isRoomy ? statusOf(album, width > 200, isPaused, hasPlug) : null;
   const hue = isDown ? "gray" : album.isPrimary ? "orange" : "blue";
@@ -118,7 +122,7 @@ export function Book({
             style={{ fill: isDown ? SCENERY.stone : SCENERY.paper }}
           />
         )}
-        {[-0.3, -0.1, 0.1, 0.3].map((at) => (
+        {rings.map((at) => (
           <path key={at} d={`M${spine - 4} ${at * height} q4 -4 8 0`} fill="none" />
         ))}
       </g>

@@ -119,6 +119,8 @@ export function Station(props: StationProps) {
   // The lab's counters are narrower, so the screen and the stock count show only the latest name.
   const isLab = facts.focus === "lab";
   const latest = isLab && kind !== "mailer" && status !== "crashed" ? names.at(-1) : undefined;
+  // The first scene compares the three subscribers, so a mailer without an event says "nothing" too.
+  const heard = kind !== "mailer" ? names : facts.focus === "fan-out" && !reader.task ? [] : null;
   const prop = isForChild ? (
     <Head id={id} y={-28} size={54} mood={status === "up" ? "happy" : "asleep"} />
   ) : kind === "mailer" ? (
@@ -157,13 +159,13 @@ export function Station(props: StationProps) {
         {!isUnseen && kind === "mailer" && !isInSetup && !hasDiscarded && <Work {...props} />}
         {!isUnseen && isInSetup && <Emblem name="hourglass-not-done" y={-26} size={44 * zoom} />}
         {latest && <Chip y={-26} text={latest} hue={hueOf(latest)} size={isWide ? 17 : 13} />}
-        {!isUnseen && !isLab && kind !== "mailer" && (
+        {!isUnseen && !isLab && heard && (
           <Text
             y={-24}
-            text={names.join(", ") || "nothing"}
+            text={heard.join(", ") || "nothing"}
             max={0.62 * width}
             size={isWide ? 17 : 13}
-            hue={names.length > 0 ? undefined : "gray"}
+            hue={heard.length > 0 ? undefined : "gray"}
           />
         )}
       </At>

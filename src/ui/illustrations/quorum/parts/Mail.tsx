@@ -61,11 +61,12 @@ export function Mail({ facts: { copies, clients, rounds }, layout, messages }: M
       cast.includes(one.to) &&
       (layout.isLab ? /\bx\b/.test(one.label) : !isInternal(one) || matters(one)),
   );
-  // When nothing else is in flight, the responses that completed a read stay in the picture.
+  // When nothing else is in flight, the responses that completed a read stay in the picture, unless they would hide a cut.
   const answers =
     !layout.isLab && last?.stage === "done" && !last.isWrite && !flying.some(isInternal)
       ? Object.entries(last.heard)
           .filter(([from]) => from !== last.coordinator && ids.includes(from))
+          .filter(([from]) => !isCut(from, last.coordinator))
           .map(([from, value]) => ({
             id: from,
             from,

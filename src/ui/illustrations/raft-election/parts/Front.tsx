@@ -312,7 +312,7 @@ export function Tour({ facts, layout: { floor, width, height, isWide } }: FrontP
       city: facts.booked,
       side: 1,
     },
-    { name: "delivery-truck", label: isWide ? "Its gear" : "", city: gear, side: -1 },
+    { name: "delivery-truck", label: isWide ? "The gear" : "", city: gear, side: -1 },
   ];
   return (
     <>

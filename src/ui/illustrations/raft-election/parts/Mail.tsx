@@ -138,7 +138,12 @@ export function Mail({ layout, messages, terms, deciding, isLab }: MailProps) {
           isLatest(one, i) &&
           (one.fate === "lost" ? isCut(one.from, one.to) : kindOf(one)?.name === "no"))),
   );
-  const shown = isLab || you !== null ? current : decisive(current, layout);
+  const isCampaigning = current.some((one) => kindOf(one)?.name === "vote for me?");
+  // During a campaign, messages in flight on a cut link would hide the cut and seem to get through.
+  const isDoomed = ({ from, to, fate }: Traveler): boolean =>
+    isCampaigning && wall < 0 && fate === "flying" && isSevered(from, to);
+  const shown =
+    isLab || you !== null ? current : decisive(current, layout).filter((one) => !isDoomed(one));
   // Every arrow is drawn before any token, so that no arrow crosses over one.
   const flights = shown.map((message) => {
     const { id, from, to, fate } = message;
@@ -149,12 +154,24 @@ export function Mail({ layout, messages, terms, deciding, isLab }: MailProps) {
     const isBlocked = isCut(from, to) && toWall > 0 && toWall < 1;
     const share = fate === "arrived" ? 0.5 : isLost ? 0.75 : 0.2 + 0.68 * message.progress;
     const progress = isBlocked ? toWall * (isLost ? 1 : Math.min(1, 2 * message.progress)) : share;
-    return { id, route, kind: kindOf(message), isLost, isBlocked, progress };
+    const [x, y] = along(route.from, route.to, progress, route.bend);
+    return { id, route, kind: kindOf(message), isLost, isBlocked, progress, x, y };
   });
+  const size = isWide ? 32 : 22;
+  // Messages that would pile up at the wall share one token.
+  const tokens = flights
+    .filter(({ isLost }) => !isLost)
+    .filter(
+      ({ isBlocked, kind, x, y }, i, all) =>
+        !isBlocked ||
+        !all
+          .slice(0, i)
+          .some((other) => other.kind === kind && Math.hypot(other.x - x, other.y - y) < size),
+    );
   // The first message that brings a leader a higher term shows that term.
-  const [tagged] = flights.flatMap(({ id, route, progress, isLost, isBlocked }, i) => {
+  const [tagged] = flights.flatMap(({ id, x, y, isLost, isBlocked }, i) => {
     const receiver = seated.find((server) => server.id === shown[i]!.to);
-    const [term = 0, [x, y]] = [terms[id], along(route.from, route.to, progress, route.bend)];
+    const term = terms[id] ?? 0;
     const isNews = receiver?.role === "leader" && term > receiver.term;
     return isNews && !isLost && !isBlocked && !isLab && !isForChild ? [{ x, y, term }] : [];
   });
@@ -199,16 +216,11 @@ export function Mail({ layout, messages, terms, deciding, isLab }: MailProps) {
             )
           ),
         )}
-        {flights.map(({ id, route, kind, isLost, progress }) => {
-          const [x, y] = along(route.from, route.to, progress, route.bend);
-          return (
-            !isLost && (
-              <At key={id} x={x} y={y}>
-                <Token kind={kind} size={isWide ? 32 : 22} />
-              </At>
-            )
-          );
-        })}
+        {tokens.map(({ id, kind, x, y }) => (
+          <At key={id} x={x} y={y}>
+            <Token kind={kind} size={size} />
+          </At>
+        ))}
         {isWide &&
           !isLab &&
           !isForChild &&

@@ -133,15 +133,24 @@ const MAX_COPIES = 3;
 const HEIGHTS = [68, 97, 78, 50, 94];
 /** Two copies shrink to this scale, and each stands this far from the center. */
 const PAIR = { scale: 0.62, offset: 45 };
+/** How far a third copy stands above the ground. */
+const STACK = 48;
 
 /** Returns how far a step's single copy rises above the ground. */
-export const heightOf = (index: number, scale: number): number => HEIGHTS[index]! * scale;
+const heightOf = (index: number, scale: number): number => HEIGHTS[index]! * scale;
 
 /** Returns the top of the left (0) or right (1) of a step's two copies, relative to the origin of its `Booking`. */
-export const topOfCopy = (index: number, side: number, scale: number): Point => [
+const topOfCopy = (index: number, side: number, scale: number): Point => [
   (side ? 1 : -1) * PAIR.offset * scale,
   -HEIGHTS[index]! * PAIR.scale * scale,
 ];
+
+/** Returns where the wire from the left (0) or right (1) agent meets a step with this many copies. */
+export function portOf(index: number, side: number, copies: number, scale: number): Point {
+  if (copies < 2) return [22 * side * scale, -heightOf(index, scale)];
+  const [x, y] = topOfCopy(index, side, scale);
+  return copies === 2 ? [x, y] : [0, y - STACK * scale];
+}
 
 interface BookingProps {
   /** The step's position in the saga. */
@@ -159,7 +168,7 @@ export function Booking({ index, guests, scale }: BookingProps) {
     <At
       key={i}
       x={i === 2 || count === 1 ? 0 : (i ? 1 : -1) * PAIR.offset * scale}
-      y={i === 2 ? -48 * scale : 0}
+      y={i === 2 ? -STACK * scale : 0}
       scale={count > 1 ? PAIR.scale * scale : scale}
     >
       <g strokeWidth={2} style={{ stroke: EDGE }}>

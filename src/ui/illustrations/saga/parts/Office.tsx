@@ -205,7 +205,7 @@ export function Receipt(props: PictureProps<Agency>) {
         x={props.width - 8}
         y={26}
         anchor="end"
-        text={`c1’s bill: $${paid}`}
+        text={`c1’s bill: $${paid.toLocaleString("en-US")}`}
         hue={hue}
         size={15}
       />
@@ -257,7 +257,7 @@ export function Receipt(props: PictureProps<Agency>) {
         x={width - 8}
         y={height - 0.5 * row - 3}
         anchor="end"
-        text={`$${paid}`}
+        text={`$${paid.toLocaleString("en-US")}`}
         hue={hue}
         size={size + 6}
       />

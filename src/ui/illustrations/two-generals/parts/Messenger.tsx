@@ -1,4 +1,5 @@
 import {
+  At,
   color,
   SURFACE,
   EDGE,
@@ -23,42 +24,63 @@ export function Messenger({ hue, direction, isCaptured }: MessengerProps) {
   const { isForChild } = useEnvironment();
   const outline = { stroke: EDGE, strokeWidth: 2 };
   return (
-    <>
-      <g transform={`scale(${direction} 1)`}>
-        {isForChild ? (
+    <g transform={`scale(${direction} 1)`}>
+      {isForChild ? (
+        <path
+          d="M-18 -32 L20 -22 L-14 -10 L-9 -21 Z M-9 -21 L20 -22"
+          {...outline}
+          style={{ fill: tint(hue, 0.4) }}
+        />
+      ) : (
+        <>
           <path
-            d="M-18 -32 L20 -22 L-14 -10 L-9 -21 Z M-9 -21 L20 -22"
+            d={isCaptured ? "M-3 0 V-14 M3 0 V-14" : "M-12 -5 L-5 -4 L-1 -14 L8 -9 L7 0"}
+            fill="none"
             {...outline}
-            style={{ fill: tint(hue, 0.4) }}
           />
-        ) : (
-          <>
-            <path
-              d={isCaptured ? "M-3 0 V-14 M3 0 V-14" : "M-12 -5 L-5 -4 L-1 -14 L8 -9 L7 0"}
-              fill="none"
-              {...outline}
-            />
-            <rect
-              x={-6}
-              y={-27}
-              width={13}
-              height={16}
-              rx={5}
-              {...outline}
-              style={{ fill: tint(hue, 0.75) }}
-            />
-            <Head x={1} y={-35} size={19} look={5} mood={isCaptured ? "sad" : "neutral"} />
-            {!isCaptured && <Envelope x={17} y={-22} size={18} hue={hue} />}
-          </>
-        )}
-      </g>
-      {isCaptured && !isForChild && (
-        <g {...outline}>
-          <path d="M-16 0 V-46 M-6 0 V-46 M8 0 V-46 M18 0 V-46" strokeWidth={1.6} />
-          <path d="M-19 -50 H21 V-45 H-19 Z M-19 -2 H21 V3 H-19 Z" style={{ fill: SCENERY.wood }} />
+          <rect
+            x={-6}
+            y={-27}
+            width={13}
+            height={16}
+            rx={5}
+            {...outline}
+            style={{ fill: tint(hue, 0.75) }}
+          />
+          <Head x={1} y={-35} size={19} look={5} mood={isCaptured ? "sad" : "neutral"} />
+          {!isCaptured && <Envelope x={17} y={-22} size={18} hue={hue} />}
+        </>
+      )}
+    </g>
+  );
+}
+
+/** Draws the captured copies of one message in rows, in one cage. Paper airplanes have no cage. */
+export function Captives({ count, ...messenger }: MessengerProps & { readonly count: number }) {
+  const { isForChild } = useEnvironment();
+  const [perRow, across, up] = isForChild ? [3, 40, 23] : [5, 23, 50];
+  const [columns, rows] = [Math.min(count, perRow), Math.ceil(count / perRow)];
+  const half = (columns * across) / 2;
+  const bars = Array.from(
+    { length: columns + 1 },
+    (_, i) => `M${i * across - half} 0 V${-rows * up}`,
+  );
+  return (
+    <>
+      {Array.from({ length: count }, (_, i) => (
+        <At key={i} x={((i % perRow) + 0.5) * across - half} y={-Math.floor(i / perRow) * up}>
+          <Messenger {...messenger} isCaptured />
+        </At>
+      ))}
+      {!isForChild && (
+        <g stroke={EDGE} strokeWidth={1.6} style={{ fill: SCENERY.wood }}>
+          <path d={bars.join(" ")} />
+          {Array.from({ length: rows + 1 }, (_, i) => (
+            <rect key={i} x={-half - 4} y={-i * up - 2} width={2 * half + 8} height={5} />
+          ))}
         </g>
       )}
-      {isCaptured && <Mark kind="cross" x={20} y={isForChild ? -32 : -48} size={17} />}
+      <Mark kind="cross" x={half + 5} y={-rows * up - (isForChild ? 8 : 0)} size={17} />
     </>
   );
 }

@@ -1,5 +1,14 @@
 /** The network between the leader and its followers, as a pit that holds more lost messages the higher the loss is. */
-import { color, EDGE, Envelope, Handle, SURFACE, Text, tint } from "../../kit/index.ts";
+import {
+  color,
+  EDGE,
+  Envelope,
+  Handle,
+  SURFACE,
+  Text,
+  tint,
+  useEnvironment,
+} from "../../kit/index.ts";
 
 /** The loss that fills the pit, and the loss that each envelope stands for. */
 const [FULL, PER_ENVELOPE] = [0.3, 0.05];
@@ -18,11 +27,14 @@ export function Losses({ loss, width, height }: LossesProps) {
   const levelOf = (fraction: number) => floor - ((floor - TOP) * fraction) / FULL;
   const level = levelOf(loss);
   const pit = { x: -width / 2, width, rx: 4 };
+  const percent = `${Math.round(100 * loss)}%`;
+  // The child's words for “lost” don't fit between the booths on a phone.
+  const isBrief = useEnvironment().isForChild && width <= 40;
   return (
     <>
       <Text
         y={20}
-        text={`${Math.round(100 * loss)}%\nlost`}
+        text={isBrief ? percent : `${percent}\nlost`}
         hue="bad"
         size={width > 40 ? 15 : 13}
       />
