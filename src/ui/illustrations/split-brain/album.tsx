@@ -307,7 +307,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
                   <Speech
                     id={id}
                     x={isLab ? (1 - 2 * i) * 14 : 0}
-                    y={isWide ? -46 : -24}
+                    y={isWide ? -46 : -20}
                     shift={(1 - 2 * i) * ((isWide ? 24 : 40) - (isLab ? 6 : 0))}
                     size={isWide ? 15 : 13}
                   />

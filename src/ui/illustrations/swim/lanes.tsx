@@ -43,7 +43,7 @@ function Road({ a, b, from, to, facts, messages, width }: RoadProps) {
     const hop = facts.hops.find((one) => isOwn(one) && one.fate === "arrived");
     const flying = messages.filter((one) => isOwn(one) && one.fate === "flying");
     return isCut(sender, receiver) ? (
-      <Arrow {...path} hue="bad" progress={0.32} isDashed isLost />
+      <Arrow {...path} hue="bad" progress={0.5} isDashed isLost />
     ) : (
       <g>
         <Arrow {...path} hue={hop ? HUES[hop.kind] : "gray"} width={hop ? 4.5 : 2.5} />

@@ -63,7 +63,8 @@ function Customer({
   readonly size: number;
   readonly isCheated: boolean;
 }) {
-  const bubble = { y: -size / 2 - 1, size: 13, max: size > 60 ? 130 : 66 };
+  const isLarge = size > 60;
+  const bubble = { y: -size / 2 + (isLarge ? -1 : 3), size: 13, max: isLarge ? 130 : 69 };
   return (
     <>
       <LabNode id={id} x={-0.55 * size} y={-size / 2} width={1.1 * size} height={size + 18}>

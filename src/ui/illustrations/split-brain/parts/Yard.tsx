@@ -168,7 +168,7 @@ export function Yard({
         {isDown && <Mark kind="cross" x={-half - 4} y={top} size={isWide ? 28 : 20} />}
       </LabNode>
       {rejected && !isHidden && (
-        <At x={-half - (isWide ? 140 : 52)} y={isWide ? -4 : -2} rotate={-6}>
+        <At x={-half - (isWide ? 140 : 52)} y={isWide ? 1 : -2} rotate={-6}>
           <Reject snapshot={rejected} size={isWide ? 70 : 40} />
         </At>
       )}

@@ -155,7 +155,10 @@ export function Client({ facts, width, height, deciding }: PictureProps<Street>)
   const isTiny = isNarrow && !isFull;
   const bubble = isTiny
     ? ({ x: 22, side: "right" } as const)
-    : { y: -person / 2 - 1, shift: (isNarrow || !isFull ? 24 : 8) + (facts.isLab ? 14 : 0) };
+    : {
+        y: -person / 2 - 1,
+        shift: (isNarrow ? 32 : isFull ? 8 : 24) + (facts.isLab ? (isNarrow ? 6 : 14) : 0),
+      };
   return (
     <At x={client[0]} y={client[1]}>
       <Clickable
