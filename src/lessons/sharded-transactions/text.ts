@@ -18,8 +18,8 @@ export const childNames = {
   b1: "Cat",
   b2: "Frog",
   b3: "Pig",
-  "Shard A": "Mia’s team",
-  "Shard B": "Ben’s team",
+  "Shard A": "Team 1",
+  "Shard B": "Team 2",
   prepared: "promised",
   committed: "it’s a deal",
   aborted: "called off",
@@ -34,6 +34,6 @@ export const childNames = {
   c3: "Mole",
   tester: "Shopper",
   Carol: "Zoe",
-  "Shard C": "Zoe’s team",
+  "Shard C": "Team 3",
   "transactions committed": "payments worked",
 };

@@ -124,7 +124,7 @@ function Trip({ round, time, xAt, top, y, half, isDetailed }: RoundProps) {
         <Chip x={xAt(stop) + 3 * half} y={y} text="ack lost" anchor="start" hue="bad" size={13} />
       )}
       {time >= due && !isInTime && (
-        <Mark kind="waiting" x={xAt(due)} y={top - half - 3} size={1.5 * half} />
+        <Mark kind="waiting" x={xAt(due)} y={top - 1.75 * half} size={1.5 * half} />
       )}
       {isInTime && <Mark kind="check" x={xAt(acked)} y={top - half - 3} size={1.5 * half} />}
     </>

@@ -43,7 +43,7 @@ export function compare(rounds: readonly Round[], { isLab, isWide }: Layout): Co
   if (!isLab && last.isWrite && last.stage === "done" && write.stage !== "open")
     return write.stage === "done"
       ? { shared, verdict: { text: "Conflict", hue: "bad" } }
-      : { shared, verdict: { text: "One\nwinner", hue: "good" } };
+      : { shared, verdict: { text: "One\nsucceeds", hue: "good" } };
   if (write.stage !== "done" || last.stage !== "done") return { shared };
   return !last.isWrite && last.city === write.city
     ? { shared, verdict: { text: `No one\nin both${isWide ? ":\nlucky" : ""}`, hue: "gray" } }

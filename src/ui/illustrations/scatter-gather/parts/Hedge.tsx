@@ -25,7 +25,7 @@ export function Hedge({ facts: { leaves, waits, hedged }, index, ends, isWide, i
     : hasWon
       ? (["won", "good"] as const)
       : isLost
-        ? (["lost", "bad"] as const)
+        ? ([isWide ? "no reply" : "lost", "bad"] as const)
         : ([answered === null ? "sent" : "wasted", "warning"] as const);
   const text = isWide
     ? `hedge for ${shard}\n${isCountedTwice ? "counted twice" : outcome}`

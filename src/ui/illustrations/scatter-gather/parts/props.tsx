@@ -123,13 +123,15 @@ export function Bookcase({
       {isAsleep && (
         <Chip
           y={height + 2}
-          text={isForChild ? "napping" : isPaused ? "paused" : "slow"}
+          text={isForChild ? "napping" : isPaused ? "paused" : isRoomy ? `${id} is slow` : "slow"}
           hue="bad"
           look="solid"
           size={13}
         />
       )}
-      {wasSlow && !isAsleep && <Chip y={height + 2} text="was slow" hue="bad" size={13} />}
+      {wasSlow && !isAsleep && (
+        <Chip y={height + 2} text={isRoomy ? `${id} was slow` : "was slow"} hue="bad" size={13} />
+      )}
       {isHidden && <Mark kind="unknown" x={-left - 8} y={6} size={isRoomy ? 28 : 20} />}
       {isDown && <Mark kind="cross" x={-left - 8} y={6} size={isRoomy ? 34 : 22} />}
     </Clickable>
