@@ -34,7 +34,7 @@ test.each([
   ["primary-backup", "8-active-active", ["c1 write Cake: lost"]],
   ["split-brain", "3-after-the-heal", ["c1 write Wedding: lost", "c1 write Cake: lost"]],
   ["split-brain", "7-no-fencing", ["c2 write Beach: lost"]],
-  ["two-phase-commit", "6-time-out", ["c1 book mon: not really"]],
+  ["two-phase-commit", "6-time-out", ["c1 book mon: misled"]],
   ["multi-leader", "2-swap", []],
   ["multi-leader", "3-lww", ["c1 write Oslo: lost"]],
   ["raft-replication", "6-an-old-entry", ["c1 write Oslo: lost", "c2 read Rome: wrong"]],

@@ -213,7 +213,7 @@ export const mixedOutcomes = defineMetric<Outcomes>({
       const decisions = [...known.decisions, decision];
       next = { ...next, byTx: new Map(next.byTx).set(tx, { ...known, decisions }) };
       if (decisions.length === 1) continue;
-      const wrong = { client: known.client, op: known.op, note: "not really" };
+      const wrong = { client: known.client, op: known.op, note: "misled" };
       const wrongAnswers = [...next.wrongAnswers, wrong].slice(-REMEMBERED);
       next = { ...next, count: next.count + 1, wrongAnswers };
     }

@@ -136,7 +136,7 @@ export function Clipboard({
 
 /** Returns the client's words if her answer was a refusal or turned out to be false, and otherwise null. */
 function complaintOf(answer: { readonly text: string; readonly note?: string | undefined }) {
-  if (answer.note === "not really") return "Not what I\nwas told!";
+  if (answer.note === "misled") return "Not what I\nwas told!";
   return answer.text === "Refused" ? "The party\nis off" : null;
 }
 
