@@ -179,7 +179,7 @@ function spread(positions: readonly number[], gap: number, low: number, high: nu
   });
 }
 
-/** Draws the messengers. A crowd is smaller and runs in single file, with a lane for each general. */
+/** Draws the messengers. A crowd is smaller and runs in single file, with a row for each general. */
 function Road(props: PictureProps<Valley>) {
   const { facts, width, deciding } = props;
   const messages = props.messages.filter(({ fate }) => fate === "flying");
@@ -191,7 +191,7 @@ function Road(props: PictureProps<Valley>) {
   const isBlocked = isCutEitherWay(a, b);
   const isCrowd = messages.length > 1;
   const small = isNarrow ? 0.46 : 0.8;
-  const lane = 50 * small;
+  const rowHeight = 50 * small;
   /** Returns the position of a lone messenger, who stays clear of the generals. */
   const xOf = (side: number, progress: number) => {
     const along = length * (side === 0 ? progress : 1 - progress);
@@ -216,7 +216,7 @@ function Road(props: PictureProps<Valley>) {
           ? outward * 56 * scale
           : spot;
     return (
-      <At key={side} x={width / 2 + offset} y={runner ? road - 2 * lane : road} scale={size}>
+      <At key={side} x={width / 2 + offset} y={runner ? road - 2 * rowHeight : road} scale={size}>
         <Captives
           count={Math.min(MOST_CAPTIVES, copiesOf(latest.number))}
           hue={latest.number === 0 ? "orange" : "blue"}
@@ -242,7 +242,7 @@ function Road(props: PictureProps<Valley>) {
       high,
     );
     // The latest message has the road, and the other general's stragglers run beside it.
-    const y = !isCrowd ? road : road + 4 - (runner?.from === facts.generals[side] ? 0 : lane);
+    const y = !isCrowd ? road : road + 4 - (runner?.from === facts.generals[side] ? 0 : rowHeight);
     return own.map(({ id, label }, i) => (
       <At key={id} x={places[i]!} y={y} scale={isCrowd ? small : scale}>
         <Messenger hue={hueOfNote(label)} direction={side === 0 ? 1 : -1} />
