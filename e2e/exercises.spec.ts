@@ -298,7 +298,7 @@ test("an exercise offers only its listed choices, and says when a level lacks it
   await expect(tools.getByRole("radio")).toHaveCount(6);
 
   await open(scenes.findIndex(({ turn }, i) => turn?.requests && !child!.scenes[i]!.turn));
-  await expect(tools.getByRole("button", { name: /^Read/ })).toBeVisible();
+  await expect(tools.getByRole("button", { name: "Read from A" })).toBeVisible();
   await page.getByRole("radio", { name: "Like I’m five" }).check();
   await expect(page.getByText("This level doesn’t have that exercise.")).toBeVisible();
   await expect(tools).toBeHidden();
