@@ -15,7 +15,8 @@ import { MANY_LINKS } from "../canvas/link-paths.ts";
 import boardStyles from "../features/scenes/figures/Board.module.css";
 import type { Page } from "../store/page.ts";
 import { isWorkshop } from "../store/routes.ts";
-import styles from "./App.module.css";
+import app from "./App.module.css";
+import styles from "./Workspace.module.css";
 import { designInsets } from "./design-insets.ts";
 import { LazyCanvasMenu } from "./LazyCanvasMenu.tsx";
 import { NARROW_SANDBOX, PHONE, useMedia } from "./use-media.ts";
@@ -135,7 +136,7 @@ export function CanvasBox({ legend = true }: { readonly legend?: boolean }) {
           </div>
         )}
         <div className={boardStyles.split} data-side={side} data-lab inert={showsPicture}>
-          <LazyBoundary fallback={<div className={styles.canvas} />}>
+          <LazyBoundary fallback={<div className={app.canvas} />}>
             <CanvasView insets={side === "below" ? aboveBoard : insets} />
           </LazyBoundary>
           {side && (

@@ -8,7 +8,7 @@ import { LazyBoundary } from "../components/LazyBoundary.tsx";
 import { Splitter } from "../components/Splitter.tsx";
 import { PlaybackBar } from "../features/playback/PlaybackBar.tsx";
 import { showsToolColumn } from "../store/slices/panels.ts";
-import styles from "./App.module.css";
+import styles from "./Workspace.module.css";
 import { ChallengeDock, ToolColumn } from "./lazy-panels.tsx";
 import { RunBar } from "./RunBar.tsx";
 import { Canvases } from "./Canvases.tsx";

@@ -4,7 +4,7 @@ import { useLab, usePage } from "../components/lab-context.ts";
 import { Button } from "../components/Button.tsx";
 import { Splitter } from "../components/Splitter.tsx";
 import { Tabs } from "../components/Tabs.tsx";
-import styles from "./App.module.css";
+import styles from "./Workspace.module.css";
 import { DrawerContent } from "./lazy-panels.tsx";
 import { RunButtons } from "./RunButtons.tsx";
 import { useViews } from "../features/view-list.ts";

@@ -13,7 +13,7 @@ import { Tabs } from "../components/Tabs.tsx";
 import { PlaybackBar } from "../features/playback/PlaybackBar.tsx";
 import { useViews } from "../features/view-list.ts";
 import type { Sheet } from "../store/slices/panels.ts";
-import styles from "./App.module.css";
+import styles from "./Workspace.module.css";
 import { ChallengeDock, DrawerContent, PanelContent } from "./lazy-panels.tsx";
 import { RunBar } from "./RunBar.tsx";
 import { Canvases } from "./Canvases.tsx";

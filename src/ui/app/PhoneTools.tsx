@@ -6,7 +6,7 @@ import { panelsFor } from "../features/panel-list.ts";
 import { Button } from "../components/Button.tsx";
 import { StepButtons } from "../features/playback/PlaybackBar.tsx";
 import { useViews } from "../features/view-list.ts";
-import styles from "./App.module.css";
+import styles from "./Workspace.module.css";
 import { RunButtons } from "./RunButtons.tsx";
 
 /** The “More tools” section on a phone. It has a button for each panel, and the controls that are otherwise hidden. */

@@ -3,7 +3,7 @@ import { useLab, usePage, useRecording } from "../components/lab-context.ts";
 import { Button } from "../components/Button.tsx";
 import { LazyBoundary } from "../components/LazyBoundary.tsx";
 import { RecordingBar } from "../features/recording/lazy.ts";
-import styles from "./App.module.css";
+import styles from "./Workspace.module.css";
 
 /** The bar above the canvas. It appears only for a recording of a real system or a side-by-side comparison. */
 export function RunBar({ narrow = false }: { readonly narrow?: boolean }) {

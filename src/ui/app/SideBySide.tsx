@@ -8,7 +8,7 @@ import { DesignMetrics } from "../features/sandbox/DesignMetrics.tsx";
 import sandbox from "../features/sandbox/Sandbox.module.css";
 import type { ComparisonRun } from "../store/comparison-run.ts";
 import type { Compared } from "../store/slices/comparison.ts";
-import styles from "./App.module.css";
+import styles from "./Workspace.module.css";
 import { ComparisonCanvas } from "./ComparisonCanvas.tsx";
 import { CanvasBox } from "./CanvasBox.tsx";
 

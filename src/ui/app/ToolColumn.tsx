@@ -4,7 +4,7 @@ import { panelsFor } from "../features/panel-list.ts";
 import { Button } from "../components/Button.tsx";
 import { Tabs } from "../components/Tabs.tsx";
 import { VerdictsLabel } from "../features/verdicts/VerdictsLabel.tsx";
-import styles from "./App.module.css";
+import styles from "./Workspace.module.css";
 import { PanelContent } from "./lazy-panels.tsx";
 
 /**

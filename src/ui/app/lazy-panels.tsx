@@ -1,7 +1,7 @@
 import { usePage } from "../components/lab-context.ts";
 import type { DrawerTab, Panel } from "../store/slices/panels.ts";
 import { LazyBoundary } from "../components/LazyBoundary.tsx";
-import styles from "./App.module.css";
+import styles from "./Workspace.module.css";
 import { StageMenu } from "./LazyCanvasMenu.tsx";
 import { lazy } from "../components/lazy.tsx";
 

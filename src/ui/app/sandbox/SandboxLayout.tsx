@@ -10,7 +10,7 @@ import { PlaybackBar } from "../../features/playback/PlaybackBar.tsx";
 import { ComponentPalette } from "../../features/sandbox/ComponentPalette.tsx";
 import { DesignActions } from "../../features/sandbox/DesignActions.tsx";
 import { useChallenge } from "../../features/sandbox/challenges/use-challenge.ts";
-import app from "../App.module.css";
+import shared from "../Workspace.module.css";
 import { Canvases } from "../Canvases.tsx";
 import { RunBar } from "../RunBar.tsx";
 import { NARROW_SANDBOX, useMedia } from "../use-media.ts";
@@ -49,11 +49,11 @@ function Desktop() {
   const moreTools = usePage((page) => page.moreTools);
   const isCompared = usePage((page) => page.compared !== null);
   return (
-    <div className={app.desk}>
+    <div className={shared.desk}>
       {!isCompared && <ComponentPalette />}
-      <main className={app.lab}>
-        <div className={app.workspace}>
-          <div className={app.center}>
+      <main className={shared.lab}>
+        <div className={shared.workspace}>
+          <div className={shared.center}>
             <RunBar />
             <NewVersion />
             <Notice />
@@ -68,7 +68,7 @@ function Desktop() {
             <SandboxTools phone={false} />
           </LazyBoundary>
         )}
-        <div className={`${app.playbackBar} ${styles.bar}`}>
+        <div className={`${shared.playbackBar} ${styles.bar}`}>
           <PlaybackBar detailed={false}>
             <DesignActions phone={false} />
             <MoreToolsButton />
@@ -111,7 +111,7 @@ function Phone() {
       </div>
       <div ref={scroller} className={styles.below}>
         <HoldBar />
-        <div className={app.playbackBar}>
+        <div className={shared.playbackBar}>
           <PlaybackBar detailed={false}>
             <DesignActions phone />
             <MoreToolsButton />

@@ -15,7 +15,7 @@ import { NodeLog } from "../../features/workshop/NodeLog.tsx";
 import { NoRun, OutdatedNote, RunExplanation } from "../../features/workshop/RunNotes.tsx";
 import { TaskPane } from "../../features/workshop/TaskPane.tsx";
 import { useWorkshop, useWorkshopState } from "../../features/workshop/use-workshop.ts";
-import app from "../App.module.css";
+import shared from "../Workspace.module.css";
 import { Canvases } from "../Canvases.tsx";
 import { PanelContent } from "../lazy-panels.tsx";
 import { RunBar } from "../RunBar.tsx";
@@ -139,7 +139,7 @@ function RunColumn({ wide }: { readonly wide: boolean }) {
       </div>
       <FailureNote />
       <HoldBar />
-      <div className={`${app.playbackBar} ${styles.bar}`}>
+      <div className={`${shared.playbackBar} ${styles.bar}`}>
         <PlaybackBar detailed={wide}>{wide ? actions : undefined}</PlaybackBar>
       </div>
       {moreTools && wide && (
