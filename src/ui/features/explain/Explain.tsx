@@ -5,6 +5,7 @@ import { nextSuggestion } from "../../../worker/messages/situation.ts";
 import { Caption } from "../caption/Caption.tsx";
 import { usePage, useRecording } from "../../components/lab-context.ts";
 import { Legend } from "../overlays/Legend.tsx";
+import { LazyPictureLegend } from "../picture-legend/LazyPictureLegend.tsx";
 import { LazyBoundary } from "../../components/LazyBoundary.tsx";
 import { ScrollRegion } from "../../components/ScrollRegion.tsx";
 import { About, OnRealSystem } from "../recording/lazy.ts";
@@ -36,6 +37,7 @@ export function Explain({ legend = false, caption = true }: ExplainProps) {
   const guide = usePage((page) => page.manifest?.lab);
   const level = usePage((page) => page.level);
   const showsLinks = usePage((page) => page.level === "expert" || page.moreTools);
+  const prefersPicture = usePage((page) => page.prefersPicture);
   const recording = useRecording();
   const scroller = useRef<HTMLDivElement>(null);
   useEffect(() => {
@@ -69,6 +71,7 @@ export function Explain({ legend = false, caption = true }: ExplainProps) {
                   <Legend />
                 </section>
               )}
+              {prefersPicture && <LazyPictureLegend />}
               <TryThis guide={guide} lesson={lesson} />
               <div className={styles.further}>
                 {level === "expert" && (

@@ -5,7 +5,7 @@ import type { Question, SceneLesson, ScenePart } from "../../../lessons/catalog/
 import { isCustomLesson } from "../../store/lesson-loader.ts";
 import { linkToReference } from "../../store/routes.ts";
 import { LazyFinalChallenge } from "../final-challenge/LazyFinalChallenge.tsx";
-import { SceneLegend } from "../overlays/Legend.tsx";
+import { LazyPictureLegend } from "../picture-legend/LazyPictureLegend.tsx";
 import { Figures } from "./figures/Figures.tsx";
 import { NodePeek } from "./NodePeek.tsx";
 import styles from "./Scenes.module.css";
@@ -18,7 +18,8 @@ import { countScenes, hasTurn } from "../../store/scene-positions.ts";
 import { BeatText, EarlierText } from "./EarlierText.tsx";
 import { OpeningCard } from "./OpeningCard.tsx";
 import { LazyTurn } from "./LazyTurn.tsx";
-import { Toy } from "./Toy.tsx";
+import { LazySceneLegend } from "./LazySceneLegend.tsx";
+import { LazyToy } from "./LazyToy.tsx";
 import { withoutPraise } from "./without-praise.ts";
 import { usePage } from "../../components/lab-context.ts";
 import { useTap } from "../../components/use-tap.ts";
@@ -60,6 +61,7 @@ export function ScenePane({ brief, notes }: ScenePaneProps) {
       className={styles.pane}
       aria-label="Explanation"
       data-brief={brief && beat !== null}
+      data-summary={scene >= 0 && !here && !challenge && !presenter}
     >
       {here && !inTurn && !presenter && (
         <EarlierText lesson={lesson} scene={scene} part={part} level={level} />
@@ -84,7 +86,7 @@ export function ScenePane({ brief, notes }: ScenePaneProps) {
           <>
             <Text html={beat.texts.student ?? ""} />
             <Figures />
-            {beat.sliders && <Toy sliders={beat.sliders} />}
+            {beat.sliders && <LazyToy sliders={beat.sliders} />}
           </>
         ) : (
           <CurrentPart lesson={lesson} here={here} brief={brief} notes={notes} />
@@ -128,15 +130,17 @@ function CurrentPart({ lesson, here, brief, notes }: CurrentPartProps) {
           </div>
         </>
       )}
-      {!inTurn && <SceneLegend />}
+      {!inTurn && <LazySceneLegend />}
       {!inTurn && <Figures />}
-      {!inTurn && here.type === "beat" && here.sliders && <Toy sliders={here.sliders} />}
-      {hasTurn(lesson, scene) && (inTurn || (player.atEndOfScene && !brief)) && (
-        <LazyTurn key={scene} part="card" />
-      )}
-      {inTurn && <SceneLegend />}
+      {!inTurn && here.type === "beat" && here.sliders && <LazyToy sliders={here.sliders} />}
+      {inTurn && <LazyTurn key={scene} part="card" />}
+      {inTurn && <LazySceneLegend />}
       {state.exercise && <NodePeek acts={false} />}
       {inTurn && <Figures />}
+      {!brief && <LazyPictureLegend />}
+      {!inTurn && !brief && hasTurn(lesson, scene) && player.atEndOfScene && (
+        <LazyTurn part="card" />
+      )}
       {level === "expert" && !brief && !isEmbedded && id !== null && !isCustomLesson(id) && (
         <p className={styles.reference}>
           <a href={linkToReference(id)}>Deep dive</a>

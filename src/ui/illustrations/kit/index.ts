@@ -16,8 +16,10 @@ export {
   type Hue,
 } from "./colors.ts";
 export { useEnvironment, type Drawing, type PictureProps, type Traveler } from "./drawing.ts";
+export { Explained } from "./Explained.tsx";
 export { Handle, Thumb } from "./Handle.tsx";
 export { Link } from "./Link.tsx";
 export { Crown, Emblem, Envelope, Mark, Panel, Timer } from "./Props.tsx";
+export { pushApart, spread } from "./spread.ts";
 export { Bubble, Chip, Text } from "./Text.tsx";
 export { Token } from "./Token.tsx";

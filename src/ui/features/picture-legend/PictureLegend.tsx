@@ -1,0 +1,55 @@
+import { useState } from "react";
+import { useInPhase, usePage } from "../../components/lab-context.ts";
+import styles from "./PictureLegend.module.css";
+import { Sample } from "./Sample.tsx";
+import { Spotlight } from "./Spotlight.tsx";
+import { useSymbols } from "./use-symbols.ts";
+
+/** Explains the symbols in the illustrations on the stage. Pointing at an entry, or focusing it, shows where they are. */
+export function PictureLegend() {
+  const step = usePage((page) => page.staged);
+  const isPlaying = useInPhase("playing");
+  const symbols = useSymbols(step, isPlaying);
+  const [pointed, setPointed] = useState<{ entry: string; step: unknown } | null>(null);
+  // The next step starts with a clear picture, even if the pointer or the focus hasn't moved.
+  const lit = symbols.find(({ entry }) => entry === pointed?.entry && step === pointed.step);
+  if (symbols.length === 0) return null;
+  const clear = (): void => setPointed(null);
+  return (
+    <div className={styles.legend}>
+      <p aria-hidden="true">In the picture</p>
+      <ul aria-label="In the picture">
+        {symbols.map((symbol) => {
+          const { entry, parts } = symbol;
+          const colon = entry.indexOf(": ");
+          const point = (): void => setPointed({ entry, step });
+          return (
+            // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- An entry works like a tooltip's trigger.
+            <li
+              key={entry}
+              // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- A button would take Space away from Next.
+              tabIndex={0}
+              data-lit={symbol === lit}
+              onPointerMove={({ pointerType }) =>
+                pointerType === "mouse" && symbol !== lit && point()
+              }
+              onPointerLeave={({ pointerType }) => pointerType === "mouse" && clear()}
+              onPointerUp={({ pointerType }) =>
+                pointerType !== "mouse" && symbol === lit ? clear() : point()
+              }
+              onFocus={point}
+              onBlur={() => setPointed((now) => (now?.entry === entry ? null : now))}
+            >
+              <Sample parts={parts} isFrozen={isPlaying} />
+              <span>
+                <b>{entry.slice(0, colon + 1)}</b>
+                {entry.slice(colon + 1)}
+              </span>
+            </li>
+          );
+        })}
+      </ul>
+      {lit && <Spotlight parts={lit.parts} />}
+    </div>
+  );
+}
