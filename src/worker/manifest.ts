@@ -32,6 +32,7 @@ export function manifestOf(scenario: LessonScenario): Manifest {
     ...(scenario.names && { names: scenario.names }),
     ...(scenario.childNames && { childNames: scenario.childNames }),
     ...(scenario.childFaces && { childFaces: scenario.childFaces }),
+    ...(scenario.violations && { violations: scenario.violations }),
     links: isLargeCluster(scenario.nodes) ? "all" : linksOf(scenario),
     ...(scenario.isSpareLink && { spareLinks: spareLinksOf(scenario) }),
     parameters: scenario.parameters,

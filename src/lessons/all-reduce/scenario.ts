@@ -60,6 +60,9 @@ export const scenario = lesson({
   faults: { ...DEFAULT_FAULTS, stall: true },
   legend,
   childFaces: { girl: ["Priya"] },
+  violations: {
+    "same-model": ["The workers’ models diverged", "The robots don’t match!"],
+  },
   lab,
   counterexamples,
 });

@@ -111,6 +111,16 @@ export const scenario = lesson({
   }),
   childFaces: { girl: ["Priya"], boy: ["Sam"] },
   pace: 1,
+  violations: {
+    "no-flapping": [
+      "Flapping: a scale-out was quickly undone",
+      "A booth opened and closed right away!",
+    ],
+    "no-shrinking-under-load": [
+      "The service shrank under high load",
+      "A booth closed while it was busy!",
+    ],
+  },
   lab,
   counterexamples,
 });

@@ -77,5 +77,8 @@ export const scenario = lesson({
   dashboard: ["estimates"],
   recovery: 8 * SECOND,
   counterexamples,
+  violations: {
+    "never-backward": ["A clock ran backward", "A watch went backward!"],
+  },
   lab,
 });

@@ -103,5 +103,9 @@ export const scenario = lesson({
   pace: 0.2,
   recovery: 10 * SECOND,
   counterexamples,
+  violations: {
+    "true-time": ["A clock left its bounds", "A clock was way off!"],
+    "external-consistency": ["Real-time order was violated", "The times got mixed up!"],
+  },
   lab,
 });

@@ -69,6 +69,14 @@ export const scenario = lesson({
     ],
   }),
   legend,
+  violations: {
+    "fresh-reads": ["A shopper saw a stale price", "Someone heard an old price!"],
+    "ttl-bound": ["A hit was more than one TTL out of date", "An old price stayed up too long!"],
+    "orders-kept": [
+      "A confirmed order was canceled or forgotten",
+      "An order got canceled or forgotten!",
+    ],
+  },
   lab,
   recovery: 6 * SECOND,
   counterexamples,

@@ -61,5 +61,8 @@ export const scenario = lesson({
   pace: 0.3,
   recovery: 10 * SECOND,
   counterexamples,
+  violations: {
+    "photos-found": ["A lookup missed a stored photo", "A picture went missing!"],
+  },
   lab,
 });

@@ -120,6 +120,13 @@ export const scenario = lesson({
     blackout: (world) => inSeattle(world).flatMap((id) => (id === "alice" ? [] : [`crash ${id}`])),
   }),
   legend,
+  violations: {
+    "fresh-reads": [
+      "A read missed an acknowledged booking",
+      "Someone heard old news about a seat!",
+    ],
+    durable: ["An acknowledged booking was lost", "The animals forgot someone’s seat!"],
+  },
   lab,
   pace: 0.2,
   recovery: 7 * SECOND,

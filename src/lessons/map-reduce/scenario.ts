@@ -96,6 +96,13 @@ export const scenario = lesson({
   legend,
   childFaces: { girl: ["Jo"] },
   pace: 1,
+  violations: {
+    "right-counts": ["The counts came out wrong", "The votes were counted wrong!"],
+    "stragglers-covered": [
+      "A task straggled while a worker sat idle",
+      "No one helped a slow friend!",
+    ],
+  },
   lab,
   counterexamples,
 });

@@ -87,5 +87,12 @@ export const scenario = lesson({
   pace: 0.3,
   recovery: 10 * SECOND,
   counterexamples,
+  violations: {
+    "mutual-exclusion": [
+      "Two peers were in the critical section",
+      "Two kids picked at the same time!",
+    ],
+    "clients-served": ["A request waited too long", "Someone waited too long!"],
+  },
   lab,
 });

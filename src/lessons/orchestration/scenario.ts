@@ -45,6 +45,11 @@ export const scenario = lesson({
   timers: ["arrival", "timeout", "heartbeat", "reconcile"],
   pace: 1,
   renderers,
+  violations: {
+    converges: ["A missing pod wasn’t replaced in time", "A machine was missing for too long!"],
+    "ready-first": ["An order went to a pod that wasn’t ready", "That machine wasn’t cold yet!"],
+    "carts-readable": ["A pod couldn’t read a cart", "A machine couldn’t read an order!"],
+  },
   lab,
   counterexamples,
 });

@@ -66,5 +66,11 @@ export const scenario = lesson({
   pace: 0.25,
   recovery: 8 * SECOND,
   counterexamples,
+  violations: {
+    confidentiality: ["The PIN leaked (no confidentiality)", "The password got out!"],
+    integrity: ["A payment was forged (no integrity)", "Owl paid for a fake note!"],
+    freshness: ["A payment ran twice (no freshness)", "One note was paid twice!"],
+    "tamper-evidence": ["An edit to the log went undetected", "No one noticed a changed line!"],
+  },
   lab,
 });

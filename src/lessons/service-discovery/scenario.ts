@@ -47,6 +47,13 @@ export const scenario = lesson({
   names,
   childNames,
   childFaces: { girl: ["Maya"] },
+  violations: {
+    "dead-entries-expire": [
+      "A crashed server stayed on the list",
+      "A truck left, but stayed on the list!",
+    ],
+    "no-needless-outage": ["The app gave up on a list that still worked", "Bear gave up too soon!"],
+  },
   lab,
   counterexamples,
 });

@@ -165,5 +165,9 @@ export const scenario = lesson({
   childNames,
   legend,
   counterexamples,
+  violations: {
+    nonblocking: ["A shard was blocked", "A team got stuck!"],
+    "atomic-visibility": ["A read saw half of a transaction", "Someone counted half of a payment!"],
+  },
   lab,
 });

@@ -66,6 +66,9 @@ export const scenario = lesson({
   childFaces: { girl: ["Mia"] },
   legend,
   pace: 0.4,
+  violations: {
+    "right-photo": ["A wrong answer (safety violated)", "Mia got a wrong answer!"],
+  },
   lab,
   counterexamples,
 });

@@ -59,6 +59,10 @@ export const scenario = lesson({
   renderers,
   childNames,
   childFaces: { girl: ["Mia", "Nova"], boy: ["Ben"] },
+  violations: {
+    "no-repeats": ["A feed got the same post twice", "Someone got the same note twice!"],
+    "reaches-everyone": ["A fan-out was lost or abandoned", "A note was forgotten!"],
+  },
   lab,
   counterexamples,
 });

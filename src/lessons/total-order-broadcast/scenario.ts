@@ -72,6 +72,10 @@ export const scenario = lesson({
   legend,
   pace: 0.3,
   recovery: 15 * SECOND,
+  violations: {
+    agreement: ["A replica missed an update (no agreement)", "Someone missed the news!"],
+    "identical-replicas": ["The same updates left different balances", "The totals don’t match!"],
+  },
   lab,
   counterexamples,
 });

@@ -92,5 +92,11 @@ export const scenario = lesson({
   faults: { ...DEFAULT_FAULTS, stall: true },
   childNames,
   counterexamples,
+  violations: {
+    "conflict-serializable": [
+      "The schedule isn’t conflict serializable",
+      "The turns got mixed up!",
+    ],
+  },
   lab,
 });

@@ -43,6 +43,11 @@ export interface ScenarioView {
    */
   readonly childFaces?: Faces;
   /**
+   * What the red flag on the stage says while an invariant is violated, by the invariant's ID. Each label says what went
+   * wrong in the story's words, and it must be true of every violation of that invariant.
+   */
+  readonly violations?: Readonly<Record<string, readonly [student: string, child: string]>>;
+  /**
    * A small picture of what each node is in the story, by node ID or kind, as in `{ shop: "convenience-store" }`. The
    * value names a file in `public/emblems/`. A machine wears its emblem on a corner, and a person holds it.
    */

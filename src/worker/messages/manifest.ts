@@ -62,6 +62,8 @@ export interface Manifest extends DisplayNames {
   /** The lab's guide, which defines its opening screen and explanations. Omitted for recordings of real systems. */
   readonly lab?: LabGuide;
   readonly invariants: readonly InvariantInfo[];
+  /** What the stage's flag says while an invariant is violated, by the invariant's ID. */
+  readonly violations?: Readonly<Record<string, readonly [student: string, child: string]>>;
   /** The statechart for each kind of node. It's generated from the state machine that the simulator runs. */
   readonly charts: Readonly<Record<string, StyledChart>>;
   /** Whether any metric provides plots. */

@@ -13,7 +13,7 @@ function reserveRoom(flag: HTMLElement | null): (() => void) | undefined {
   return () => void style.removeProperty("--flag-width");
 }
 
-/** Names the invariants among `ids` that the run violates. */
+/** Says what went wrong, for each invariant among `ids` that the run violates. */
 export function Flags({
   run,
   ids,
@@ -21,20 +21,21 @@ export function Flags({
   readonly run: Run;
   readonly ids: readonly string[] | undefined;
 }) {
-  const invariants = usePage((page) => page.manifest?.invariants);
-  const child = usePage((page) => page.level === "five");
-  // The page doesn't rename quoted text, so the titles get their display names here.
-  const rename = usePage((page) => namesAt(page.manifest, page.level)?.rename ?? String);
-  // A long title has its name before a colon.
-  const titles = flaggedVerdicts(run, ids).flatMap(
-    ({ id }) => invariants?.find((invariant) => invariant.id === id)?.title.split(":")[0] ?? [],
-  );
-  const quoted = titles.map((title) => `“${rename(title)}”`);
-  const list = new Intl.ListFormat("en-US").format(quoted).replaceAll("”,", ",”");
-  return titles.length === 0 ? null : (
-    <p key={`${list} ${child}`} ref={reserveRoom} className={styles.flag}>
-      <OctagonAlert aria-hidden="true" />
-      <span>{child ? "Uh-oh!" : `Violated: ${list}`}</span>
+  const manifest = usePage((page) => page.manifest);
+  const level = usePage((page) => page.level);
+  if (!manifest) return null;
+  const labels = flaggedVerdicts(run, ids).map(({ id }) => {
+    const [student, child = "Uh-oh!"] = manifest.violations?.[id] ?? [];
+    if (level === "five") return child;
+    // A long title has its name before a colon. The page doesn't rename quoted text, so that happens here.
+    const title = manifest.invariants.find((one) => one.id === id)?.title.split(":")[0] ?? id;
+    return student ?? `Violated: “${namesAt(manifest, level)?.rename(title) ?? title}”`;
+  });
+  const text = [...new Set(labels)].join(" · ");
+  return text === "" ? null : (
+    <p key={text} ref={reserveRoom} data-violation className={styles.flag}>
+      <OctagonAlert role="img" aria-label="Violation" />
+      <span>{text}</span>
     </p>
   );
 }

@@ -28,6 +28,12 @@ export const scenario = lesson({
   renderers: { station: renderer },
   layout: circleLayout(NODES),
   legend,
+  violations: {
+    "never-backwards": [
+      "The board went back to an older bulletin",
+      "The sign went back to old news!",
+    ],
+  },
   lab,
   counterexamples,
 });
