@@ -1,5 +1,6 @@
 import { useState } from "react";
 import { useInPhase, usePage } from "../../components/lab-context.ts";
+import { asWritten, NamesContext } from "../../components/names-context.ts";
 import styles from "./PictureLegend.module.css";
 import { Sample } from "./Sample.tsx";
 import { Spotlight } from "./Spotlight.tsx";
@@ -41,10 +42,12 @@ export function PictureLegend() {
               onBlur={() => setPointed((now) => (now?.entry === entry ? null : now))}
             >
               <Sample parts={parts} isFrozen={isPlaying} />
-              <span>
-                <b>{entry.slice(0, colon + 1)}</b>
-                {entry.slice(colon + 1)}
-              </span>
+              <NamesContext value={asWritten}>
+                <span>
+                  <b>{entry.slice(0, colon + 1)}</b>
+                  {entry.slice(colon + 1)}
+                </span>
+              </NamesContext>
             </li>
           );
         })}

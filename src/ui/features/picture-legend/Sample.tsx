@@ -4,6 +4,7 @@ import styles from "./PictureLegend.module.css";
 /** The usual room for a sample, in CSS pixels. It gets more if its text would otherwise be too small. */
 const [WIDTH, HEIGHT] = [72, 38];
 const MIN_FONT = 13;
+const MIN_STROKE = 1.5;
 const MAX_SCALE = 1.25;
 /** The styles that a symbol can inherit from the groups around it. */
 const INHERITED = ["fill", "stroke", "stroke-width", "stroke-dasharray"];
@@ -39,6 +40,13 @@ function fit(svg: SVGSVGElement): void {
     Math.max(MIN_FONT / Math.min(...fonts), Math.min(WIDTH / width, HEIGHT / height)),
   );
   svg.setAttribute("viewBox", [box.x - 2, box.y - 2, width, height].join(" "));
+  // A long arrow or bar shrinks so much that its lines would vanish.
+  if (scale < 0.5)
+    for (const shape of svg.querySelectorAll<SVGElement>(":not(g)")) {
+      const stroke = Number.parseFloat(getComputedStyle(shape).strokeWidth);
+      shape.style.strokeWidth = `${Math.max(MIN_STROKE, stroke * scale)}px`;
+      shape.style.vectorEffect = "non-scaling-stroke";
+    }
   svg.style.width = `${width * scale}px`;
 }
 

@@ -24,6 +24,8 @@ interface LinkProps {
 const SEGMENTS = 16;
 /** The room that a message keeps from each end, so that it doesn't cover a node. */
 const CLEARANCE = 14;
+/** The radius of the icon that an exercise puts in the middle of a link. */
+const ICON = 14;
 const SCISSORS =
   "M-5 -6 L3 3 M5 -6 L-3 3 M-6.5 5 a2 2 0 1 0 4 0 a2 2 0 1 0 -4 0 M2.5 5 a2 2 0 1 0 4 0 a2 2 0 1 0 -4 0";
 
@@ -50,9 +52,13 @@ export function Link(props: LinkProps) {
   const flying = own.filter(({ fate }) => fate === "flying");
   const ended = flying.length === 0 ? own.at(-1) : undefined;
   const length = Math.hypot(to[0] - from[0], to[1] - from[1]) || 1;
-  const place = (message: Traveler, margin: number, progress = message.progress): Point => {
+  const subject = { type: "link", from: a, to: b } as const;
+  const hasIcon = !cut && !isLab && Boolean(actionOn(subject)?.handle);
+  const place = (message: Traveler, margin: number): Point => {
     const edge = Math.min(0.5, margin / length);
-    const t = edge + (1 - 2 * edge) * progress;
+    // A message skips over the icon, so that the learner can always see where to click.
+    const gap = hasIcon ? Math.min(1 - 2 * edge, (2 * (margin + ICON)) / length) : 0;
+    const t = edge + (1 - 2 * edge - gap) * message.progress + (message.progress > 0.5 ? gap : 0);
     return along(from, to, message.from === a ? t : 1 - t, bend);
   };
   /** Returns the room that a label needs along the link. */
@@ -62,9 +68,7 @@ export function Link(props: LinkProps) {
   const line = Array.from({ length: SEGMENTS + 1 }, (_, i) => along(from, to, i / SEGMENTS, bend));
   const named = hasLabel ? (flying.at(-1) ?? ended) : undefined;
   const lost = ended?.fate === "lost" ? place(ended, CLEARANCE) : null;
-  const subject = { type: "link", from: a, to: b } as const;
-  // An arrived message's label would cover the icon of an exercise's move.
-  const isMiddleFree = !cut && (isLab || !actionOn(subject)?.handle);
+  const isMiddleFree = !cut && !hasIcon;
   return (
     <g>
       {(cut || !props.isBare) && (
@@ -105,7 +109,8 @@ export function Link(props: LinkProps) {
         />
       )}
       {flying.map((message) => {
-        const isNamed = message === named;
+        const isNamed =
+          message === named && (!hasIcon || 2 * reach(message.label) + ICON <= length / 2);
         const [left, top] = place(message, isNamed ? reach(message.label) : CLEARANCE);
         const width = isNamed ? measure(message.label, 13) + 22 : 32;
         const text = withHeading(
