@@ -65,5 +65,9 @@ export const scenario = lesson({
   faults: { ...DEFAULT_FAULTS, stall: true },
   renderers,
   legend,
+  violations: {
+    "done-once": ["A job was done twice", "One order made two cakes!"],
+    "one-final-state": ["A task’s reports conflicted", "A baker told two stories!"],
+  },
   counterexamples,
 });

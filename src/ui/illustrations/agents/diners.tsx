@@ -5,6 +5,7 @@ import {
   Chip,
   EDGE,
   Emblem,
+  Explained,
   Handle,
   Head,
   Mark,
@@ -24,9 +25,19 @@ const OUTCOMES = [
 
 /** How a diner looks with a right menu, a wrong one, or none. */
 const SEATINGS = [
-  { hue: "good", mood: "happy", mark: "check" },
-  { hue: "bad", mood: "sad", mark: "cross" },
-  { hue: "gray", mood: "neutral", mark: null },
+  {
+    hue: "good",
+    mood: "happy",
+    mark: "check",
+    meaning: "Right: every dish is translated correctly",
+  },
+  { hue: "bad", mood: "sad", mark: "cross", meaning: "Wrong: printed with at least one mistake" },
+  {
+    hue: "gray",
+    mood: "neutral",
+    mark: null,
+    meaning: "Failed: the agent gave up, so nothing was printed",
+  },
 ] as const;
 
 /** The most dishes that fit on the menu, and the height of its strip. */
@@ -97,7 +108,7 @@ function Picture({ facts, width, height }: PictureProps<Diners>) {
         />
       ))}
       {Array.from({ length: total > 0 ? SEATS : 0 }, (_, i) => {
-        const { hue, mood, mark } = SEATINGS[i < happy ? 0 : i < served ? 1 : 2];
+        const { hue, mood, mark, meaning } = SEATINGS[i < happy ? 0 : i < served ? 1 : 2];
         return (
           <At
             key={i}
@@ -120,17 +131,19 @@ function Picture({ facts, width, height }: PictureProps<Diners>) {
               size={size}
             />
             <At x={0.26 * step} y={0.2 * row} scale={size / 40} rotate={8}>
-              <rect
-                x={-11}
-                y={-14}
-                width={22}
-                height={28}
-                rx={2}
-                strokeWidth={1.5}
-                strokeDasharray={mark ? undefined : "4 3"}
-                style={{ fill: mark ? SCENERY.paper : tint(hue), stroke: EDGE }}
-              />
-              {mark && <Mark kind={mark} size={18} />}
+              <Explained as={meaning}>
+                <rect
+                  x={-11}
+                  y={-14}
+                  width={22}
+                  height={28}
+                  rx={2}
+                  strokeWidth={1.5}
+                  strokeDasharray={mark ? undefined : "4 3"}
+                  style={{ fill: mark ? SCENERY.paper : tint(hue), stroke: EDGE }}
+                />
+                {mark && <Mark kind={mark} size={18} />}
+              </Explained>
             </At>
           </At>
         );

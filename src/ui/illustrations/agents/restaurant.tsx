@@ -3,8 +3,10 @@ import type { Restaurant } from "../../../protocols/agents/restaurant.ts";
 import {
   Arrow,
   At,
+  Bubble,
   Chip,
   Clickable,
+  Explained,
   FAINT,
   Link,
   Mark,
@@ -19,7 +21,8 @@ import {
 } from "../kit/index.ts";
 import { Agent, STATE_HUES } from "./parts/Agent.tsx";
 import { Bistro, Office } from "./parts/Buildings.tsx";
-import { Bill, Menu, Race, States, totalOf } from "./parts/Details.tsx";
+import { Bill, Menu, States, totalOf } from "./parts/Details.tsx";
+import { Race } from "./parts/Race.tsx";
 
 type Props = PictureProps<Restaurant>;
 
@@ -36,6 +39,13 @@ function Front({ facts, width, height, time, deciding }: Props) {
     ? undefined
     : nodeOf("c1")?.timers.find(({ label }) => /deadline|timeout/i.test(label));
   const told = isHidden || isDown ? [] : reported.length > 1 ? reported : heard ? [heard] : [];
+  const isInTheDark =
+    told.length === 0 &&
+    !isHidden &&
+    !isDown &&
+    !isLab &&
+    facts.detail === "bill" &&
+    facts.state !== null;
   const isBilledTwice = deciding === null && charges.length > 1;
   const mood =
     isBilledTwice || told.length > 1 || told[0] === "failed"
@@ -60,27 +70,52 @@ function Front({ facts, width, height, time, deciding }: Props) {
         />
       )}
       {timer && (
-        <Timer
-          x={width - (width > 120 ? 30 : 20)}
-          y={y - size / 2}
-          size={width > 120 ? 30 : 20}
-          left={(timer.due - time) / (timer.due - timer.set)}
-        />
+        <Explained
+          as="Timer: how much longer Alice waits for an answer"
+          forChild="Timer: how much longer Mia will wait"
+        >
+          <Timer
+            x={width - (width > 120 ? 30 : 20)}
+            y={y - size / 2}
+            size={width > 120 ? 30 : 20}
+            left={(timer.due - time) / (timer.due - timer.set)}
+          />
+        </Explained>
       )}
       <Text
         x={width / 2}
         y={y + size / 2 + 12}
-        text={`${you === "c1" ? "You" : "c1"}${told.length > 0 ? " heard" : ""}`}
+        text={`${you === "c1" ? "You" : "c1"}${told.length > 0 || isInTheDark ? " heard" : ""}`}
         size={width > 120 ? 15 : 13}
       />
+      {isInTheDark && (
+        <Chip
+          x={width / 2}
+          y={y + size / 2 + 35}
+          text="nothing"
+          hue="warning"
+          look="open"
+          size={width > 120 ? 16 : 13}
+        />
+      )}
+      {told.length > 1 && !isLab && (
+        <Bubble
+          x={width - 10}
+          y={y + size / 2 + 40}
+          side="right"
+          text={width > 120 ? "Which is it? Do I pay?" : "Which?"}
+          hue="bad"
+          size={width > 120 ? 17 : 13}
+        />
+      )}
       {told.map((state, i) => (
         <Chip
           key={state}
           x={width / 2}
-          y={y + size / 2 + 33 + 23 * i}
+          y={y + size / 2 + 34 + 23 * i}
           text={state}
           hue={STATE_HUES[state]}
-          size={13}
+          size={width > 120 && told.length === 1 ? 16 : 13}
         />
       ))}
     </>

@@ -7,6 +7,7 @@ import {
   Clickable,
   color,
   EDGE,
+  Explained,
   Head,
   Mark,
   SCENERY,
@@ -81,13 +82,15 @@ function Stub({ ticket: { number, job, state }, width, size, isInterrupted }: St
         strokeWidth={2}
         style={{ fill: tint(hue), stroke: color(hue) }}
       />
-      <Text
-        x={width / 2}
-        y={-0.6 * size}
-        text={`task ${number}, ID ${job}`}
-        size={Math.max(13, size - 2)}
-        weight={500}
-      />
+      <Explained as="Task record: the agent’s task number, and the ID of Alice’s message">
+        <Text
+          x={width / 2}
+          y={-0.6 * size}
+          text={`task ${number}, ID ${job}`}
+          size={Math.max(13, size - 2)}
+          weight={500}
+        />
+      </Explained>
       <Text
         x={width / 2}
         y={0.55 * size}
@@ -168,6 +171,9 @@ export function Agent({
           />
         </At>
       ))}
+      {tickets.length === 0 && !isBidding && !isHidden && !isDown && (
+        <Text x={left + room / 2} text="no task" size={text} hue="gray" weight={500} />
+      )}
       {note && !isDown && shown.length === 1 && (
         <Chip x={left + room / 2} y={-2.7 * text} text={note} hue="blue" look="solid" size={text} />
       )}
@@ -185,13 +191,17 @@ export function Agent({
               stroke: isHired ? color("good") : EDGE,
             }}
           />
-          <Text
-            x={room / 2}
-            y={bid === null ? 0 : -0.7 * text}
-            text={skill ?? "?"}
-            size={text}
-            weight={500}
-          />
+          <Explained
+            as={Boolean(skill) && !isHidden && "Agent card: the skill that an agent advertises"}
+          >
+            <Text
+              x={room / 2}
+              y={bid === null ? 0 : -0.7 * text}
+              text={skill ? (isForChild ? skill : `can ${skill}`) : "?"}
+              size={text}
+              weight={500}
+            />
+          </Explained>
           {bid !== null && (
             <Text
               x={room / 2}

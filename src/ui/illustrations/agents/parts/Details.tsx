@@ -1,4 +1,4 @@
-/** What lies on the table in front of the scene: a task's states, the menu, the bill, or the race. */
+/** What lies on the table in front of the scene: a task's states, the menu, or the bill. */
 import type { TaskState } from "../../../../protocols/agents/messages.ts";
 import type { Restaurant } from "../../../../protocols/agents/restaurant.ts";
 import {
@@ -9,6 +9,7 @@ import {
   color,
   EDGE,
   Emblem,
+  Explained,
   Mark,
   Panel,
   Person,
@@ -44,7 +45,10 @@ export function States({ facts, width, height }: Props) {
   return (
     <>
       <Panel x={0} y={0} width={width} height={height} />
-      <Text x={0.86 * width} y={0.1 * height} text="terminal" size={13} hue="gray" />
+      <Panel x={0.86 * width - 3.5 * size} y={4} width={7 * size} height={height - 8} hue="brown" />
+      <Explained as="Terminal states: the ways that a task can end">
+        <Text x={0.86 * width} y={0.12 * height} text="terminal" size={13} hue="brown" />
+      </Explained>
       <Arrow from={at("submitted", 3.1)} to={at("working", -2.7)} />
       <Arrow from={at("working", -1, 1)} to={at("input-required", -1, -1)} />
       <Arrow from={at("input-required", 1, -1)} to={at("working", 1, 1)} />
@@ -107,16 +111,24 @@ export function Menu({
           opacity={result ? 1 : 0.3}
         >
           {result && (
-            <circle
-              r={0.47 * step}
-              strokeWidth={result === "right" ? 1 : 3}
-              style={{
-                fill: tint(RESULT_HUES[result], result === "right" ? 0.12 : 0.4),
-                stroke: color(RESULT_HUES[result]),
-              }}
-            />
+            <Explained
+              as={result === "corrected" && "Retried step: the checker caught a mistake here"}
+              forChild={result === "corrected" && "Yellow circle: the baker did this step over"}
+            >
+              <circle
+                r={0.47 * step}
+                strokeWidth={result === "right" ? 1 : 3}
+                style={{
+                  fill: tint(RESULT_HUES[result], result === "right" ? 0.12 : 0.4),
+                  stroke: color(RESULT_HUES[result]),
+                }}
+              />
+            </Explained>
           )}
           <Emblem name={emblem} size={0.66 * step} />
+          {(result === "wrong" || result === "failed") && (
+            <Mark kind="cross" x={0.3 * step} y={-0.3 * step} size={0.5 * step} />
+          )}
         </At>
       ))}
       <Text
@@ -141,7 +153,7 @@ export function Menu({
         <Text
           x={x}
           y={0.57 * height}
-          text={`(${dish.right})`}
+          text={isWide ? `means “${dish.right}”` : `(${dish.right})`}
           size={isWide ? 16 : 13}
           weight={500}
         />
@@ -157,7 +169,7 @@ export function Menu({
       )}
       {isChecked && !isForChild ? (
         <At x={width - (isWide ? 66 : 29)} y={height / 2}>
-          {isWide && isCaught && <Bubble y={-40} text="No match!" hue="warning" size={15} />}
+          {isWide && isCaught && <Bubble y={-40} text="Caught it!" hue="warning" size={15} />}
           <At y={isWide ? 8 : 0} scale={isWide ? 1.05 : 0.55}>
             <Robot hue="indigo" face={isCaught ? "puzzled" : "busy"} />
             <Emblem name="magnifying-glass-tilted-left" x={-30} y={16} size={40} />
@@ -301,64 +313,5 @@ export function Bill({ facts, width, height, deciding }: Props) {
         />
       )}
     </At>
-  );
-}
-
-/** Draws the cancellation's flight and the saving of the work as two tracks of a race. */
-export function Race({ facts: { save, cancel, state }, width, height, time }: Props) {
-  const scale = save ? (width - 70) / (save.to - save.from) : 0;
-  const xOf = (moment: number) =>
-    Math.max(14, Math.min(width - 30, 14 + (moment - (save?.from ?? 0)) * scale));
-  const tracks = [
-    { text: "The cancellation travels", span: cancel, end: "canceled" },
-    { text: "b1 saves its work", span: save, end: "completed" },
-  ] as const;
-  return (
-    <>
-      <Panel x={0} y={0} width={width} height={height} />
-      {tracks.map(({ text, span, end }, i) => {
-        const to = Math.min(time, span?.to ?? time);
-        return (
-          <At key={end} y={height * (0.15 + 0.46 * i)}>
-            <Text
-              x={14}
-              anchor="start"
-              text={
-                span && to < time
-                  ? `${text}: ${state === end ? "done first" : "done too late"}`
-                  : text
-              }
-            />
-            {span && (
-              <rect
-                x={xOf(span.from)}
-                y={12}
-                width={Math.max(0, xOf(to) - xOf(span.from))}
-                height={0.16 * height}
-                rx={5}
-                style={{ fill: tint(to === time ? "blue" : state === end ? "good" : "gray", 0.4) }}
-              />
-            )}
-            {span && to < time && (
-              <Text
-                x={xOf(to) - 8}
-                y={12 + 0.08 * height}
-                anchor="end"
-                text={`${((to - span.from) / 1e6).toFixed(1)} s`}
-                size={13}
-              />
-            )}
-            {span && to < time && (
-              <Mark
-                kind={state === end ? "check" : "cross"}
-                x={xOf(to) + 16}
-                y={12 + 0.08 * height}
-                size={24}
-              />
-            )}
-          </At>
-        );
-      })}
-    </>
   );
 }
