@@ -129,6 +129,12 @@ export const scenario = lesson({
   parameters,
   rules,
   monitors,
+  violations: {
+    "stays-deleted": ["A deleted row came back (a zombie)", "A crossed-out address came back!"],
+    "damage-contained": ["A corrupt row was served or copied", "A smudged address got passed on!"],
+    eventual: ["The replicas didn’t converge in time", "The books were different for too long!"],
+    "clients-served": ["A client wasn’t served in time", "Someone had to wait too long!"],
+  },
   metrics,
   dashboard: ["traffic", "shipped"],
   operations: [...dataOperations, { f: "delete", label: "delete", arguments: ["key"] }],

@@ -5,6 +5,7 @@ import {
   At,
   Chip,
   EDGE,
+  Explained,
   hueOf,
   SCENERY,
   Text,
@@ -19,13 +20,22 @@ const LEAF = 2;
 function Grinder({ hash, name, scale }: { hash: string; name: string; scale: number }) {
   return (
     <g>
-      <At scale={scale}>
-        <g transform="scale(1 -1)" strokeWidth={2.5} style={{ fill: SCENERY.metal, stroke: EDGE }}>
-          <path d="M40 6 H70 V-14 H84" strokeWidth={5} style={{ fill: "none" }} />
-          <path d="M-70 -42 H70 L38 -14 H-38 Z M-14 26 H14 L9 42 H-9 Z" />
-          <rect x={-42} y={-14} width={84} height={40} rx={8} style={{ fill: SCENERY.wood }} />
-        </g>
-      </At>
+      <Explained
+        as="Hash function: boils any data down to a short code"
+        forChild="Code machine: turns words into a short code"
+      >
+        <At scale={scale}>
+          <g
+            transform="scale(1 -1)"
+            strokeWidth={2.5}
+            style={{ fill: SCENERY.metal, stroke: EDGE }}
+          >
+            <path d="M40 6 H70 V-14 H84" strokeWidth={5} style={{ fill: "none" }} />
+            <path d="M-70 -42 H70 L38 -14 H-38 Z M-14 26 H14 L9 42 H-9 Z" />
+            <rect x={-42} y={-14} width={84} height={40} rx={8} style={{ fill: SCENERY.wood }} />
+          </g>
+        </At>
+      </Explained>
       <Text y={-6 * scale} text="hash" size={scale < 1 ? 13 : 18} />
       <Chip y={-62 * scale} text={`${name}: ${hash}`} hue="blue" look="solid" size={22 * scale} />
     </g>

@@ -2,9 +2,12 @@
 import type { Shipment } from "../../../protocols/anti-entropy/trees.ts";
 import {
   At,
+  Chip,
   color,
   EDGE,
+  Explained,
   Handle,
+  Mark,
   SCENERY,
   SURFACE,
   Text,
@@ -33,24 +36,44 @@ function Shelves({ facts, width, height }: PictureProps<Shipment>) {
         y={34 + rise * (Math.floor(i / PER_SHELF) + 0.5)}
       >
         <rect x={-pitch / 2} y={h / 2} width={pitch} height={5} style={{ fill: SCENERY.wood }} />
-        <rect
-          x={-w / 2}
-          y={-h / 2}
-          width={w}
-          height={h}
-          rx={3}
-          strokeWidth={1.5}
-          style={{ fill: missed > 0 ? tint("orange", 0.55) : SURFACE, stroke: EDGE }}
-        />
-        {!facts.sent && <Text text="?" hue="gray" />}
-        {Array.from({ length: Math.min(MAX_DOTS, missed) }, (_dot, j) => (
-          <circle
-            key={j}
-            cx={0.28 * w * (((j + 1) % 3) - 1)}
-            cy={0.29 * h * (((Math.floor(j / 3) + 1) % 3) - 1)}
-            r={0.11 * h}
-            style={{ fill: color("bad") }}
+        <Explained
+          as={
+            missed > 0
+              ? "Sent leaf: all of its rows go on the truck"
+              : facts.sent
+                ? "Matching leaf: none of its rows are sent"
+                : "Leaf: a batch of rows that share one hash"
+          }
+        >
+          <rect
+            x={-w / 2}
+            y={-h / 2}
+            width={w}
+            height={h}
+            rx={3}
+            strokeWidth={1.5}
+            style={{
+              fill: missed > 0 ? tint("orange", 0.55) : facts.sent ? tint("good", 0.25) : SURFACE,
+              stroke: EDGE,
+            }}
           />
+          <path
+            d={[-0.29, 0, 0.29].map((row) => `M${-0.4 * w} ${row * h} h${0.8 * w}`).join(" ")}
+            strokeWidth={0.12 * h}
+            opacity={0.18}
+            style={{ stroke: EDGE }}
+          />
+        </Explained>
+        {!facts.sent && <Mark kind="unknown" size={0.55 * h} />}
+        {Array.from({ length: Math.min(MAX_DOTS, missed) }, (_dot, j) => (
+          <Explained key={j} as="Changed row: an update that B missed">
+            <circle
+              cx={0.28 * w * (((j + 1) % 3) - 1)}
+              cy={0.29 * h * (((Math.floor(j / 3) + 1) % 3) - 1)}
+              r={0.11 * h}
+              style={{ fill: color("bad") }}
+            />
+          </Explained>
         ))}
       </At>
     );
@@ -67,7 +90,7 @@ function Crate({ facts, width, height }: PictureProps<Shipment>) {
   const lengthOf = (rows: number) =>
     shortest + ((0.9 * width - shortest) * Math.log(rows / least)) / Math.log(most / least);
   return (
-    <At x={left} y={0.482 * height}>
+    <At x={left} y={0.475 * height}>
       <rect
         y={-half}
         width={lengthOf(facts.perLeaf)}
@@ -96,6 +119,18 @@ function Truck({ facts, width, height }: PictureProps<Shipment>) {
         width={length * share}
         style={{ fill: tint("orange", 0.55), stroke: "none" }}
       />
+      {Array.from({ length: 100 }, (_, i) => (
+        <rect
+          key={i}
+          x={left + (length * (i % 20)) / 20}
+          y={top + (trailer.height * Math.floor(i / 20)) / 5}
+          width={length / 20}
+          height={trailer.height / 5}
+          strokeWidth={1}
+          opacity={(i % 20) / 20 < share ? 0.35 : 0.08}
+          style={{ fill: "none" }}
+        />
+      ))}
       <rect {...trailer} width={length} style={{ fill: "none" }} />
       {facts.sent && (
         <rect
@@ -145,16 +180,23 @@ function Picture(props: PictureProps<Shipment>) {
       />
       <Shelves {...props} />
       <Truck {...props} />
+      {sent && (
+        <path
+          d={`M${0.04 * width} ${0.582 * height} l-6 -11 h12 Z`}
+          style={{ fill: color("bad") }}
+        />
+      )}
       <Text
-        x={0.04 * width}
-        y={0.545 * height}
+        x={0.04 * width + 12}
+        y={0.555 * height}
         anchor="start"
         size={size}
         hue="bad"
         text={`Rows that differ: ${percent(facts.needed)}`}
       />
-      <Text
-        x={0.45 * width}
+      <Chip
+        hue="orange"
+        x={0.42 * width}
         y={0.69 * height}
         size={1.7 * size}
         text={sent ? `Sent: ${percent(sent.rows / total)}` : "Sent: ?"}

@@ -2,6 +2,7 @@
 import type { Shop } from "../../../protocols/anti-entropy/shop.ts";
 import {
   Arrow,
+  At,
   Chip,
   Link,
   Machine,
@@ -15,10 +16,11 @@ import {
   type Mood,
   type PictureProps,
 } from "../kit/index.ts";
+import { BitFlip } from "./parts/BitFlip.tsx";
 import { Grace } from "./parts/Grace.tsx";
 import { choicesFor, Merge } from "./parts/Merge.tsx";
 import { formatTime, Record } from "./parts/Record.tsx";
-import { Street } from "./parts/Street.tsx";
+import { GARBLED, Street } from "./parts/Street.tsx";
 
 /** Each replica, and the client that uses it. */
 const SIDES = [
@@ -160,6 +162,11 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         );
       })}
       <Link a="n1" b="n2" from={[inner, y]} to={[width - inner, y]} messages={shown} />
+      {isWide && !isForChild && !reason && facts.copies.some((copy) => copy?.value === GARBLED) && (
+        <At x={width / 2} y={y + 56}>
+          <BitFlip />
+        </At>
+      )}
       {reason && deciding === null && (
         <>
           <Arrow
@@ -184,7 +191,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           text={reason}
           hue="blue"
           size={isWide ? 16 : 13}
-          max={width - 2 * inner - 18}
+          max={width - 2 * inner - (isWide ? 90 : 18)}
         />
       )}
     </g>

@@ -6,8 +6,10 @@ import {
   Clickable,
   color,
   EDGE,
+  Explained,
   Link,
   Machine,
+  Panel,
   SCENERY,
   shade,
   SURFACE,
@@ -59,6 +61,15 @@ function forkAt(props: Props, level: number, index: number): Fork {
   };
 }
 
+/** Returns the legend's entry for a fork's plate. */
+function meaningOf({ hashes, verdict, isSkipped }: Fork) {
+  if (isSkipped) return "Skipped: a hash above this one matched";
+  if (verdict === "good") return "Match: A and B have the same hash here";
+  if (verdict === "bad") return "Mismatch: A’s and B’s hashes differ here";
+  if (hashes.length > 1) return "To compare: A’s hash, with B’s under it";
+  return hashes.length === 0 && "Unknown: not compared yet";
+}
+
 /** Draws a fork's hashes on a plate, or on a leaf at the lowest level. */
 function Plate({ fork, isLeaf, isWide }: { fork: Fork; isLeaf: boolean; isWide: boolean }) {
   const { verdict, isSkipped } = fork;
@@ -76,28 +87,37 @@ function Plate({ fork, isLeaf, isWide }: { fork: Fork; isLeaf: boolean; isWide: 
       {isSkipped && (
         <rect x={-w} y={-h} width={2 * w} height={2 * h} style={{ fill: SCENERY.sky }} />
       )}
-      <At opacity={isSkipped ? 0.4 : 1}>
-        {isLeaf ? (
-          <path
-            d={`M${-w} ${-h} H${w - r} q${r} 0 ${r} ${r} V${h} H${r - w} q${-r} 0 ${-r} ${-r} Z`}
-            strokeWidth={2}
-            style={paint}
-          />
-        ) : (
-          <rect x={-w} y={-h} width={2 * w} height={2 * h} rx={8} strokeWidth={2} style={paint} />
-        )}
-        {hashes.length === 0 && <Text text={isSkipped ? "skip" : "?"} size={isWide ? 17 : 13} />}
-        {hashes.map((hash, i) => (
-          <Text
-            key={i}
-            y={isPair ? (i - 0.5) * 0.85 * h : 0}
-            text={isPair && isWide ? `n${i + 1} ${hash}` : hash}
-            size={!isWide ? 13 : isPair ? 14 : verdict === "good" ? 16 : 20}
-            weight={verdict === "good" ? 500 : 680}
-            {...ink}
-          />
-        ))}
-      </At>
+      <Explained
+        as={meaningOf(fork)}
+        forChild={
+          verdict === "good"
+            ? "Same: both books have this code"
+            : verdict === "bad" && "Different: the two codes don’t match"
+        }
+      >
+        <At opacity={isSkipped ? 0.4 : 1}>
+          {isLeaf ? (
+            <path
+              d={`M${-w} ${-h} H${w - r} q${r} 0 ${r} ${r} V${h} H${r - w} q${-r} 0 ${-r} ${-r} Z`}
+              strokeWidth={2}
+              style={paint}
+            />
+          ) : (
+            <rect x={-w} y={-h} width={2 * w} height={2 * h} rx={8} strokeWidth={2} style={paint} />
+          )}
+          {hashes.length === 0 && <Text text={isSkipped ? "skip" : "?"} size={isWide ? 17 : 13} />}
+          {hashes.map((hash, i) => (
+            <Text
+              key={i}
+              y={isPair ? (i - 0.5) * 0.85 * h : 0}
+              text={isPair && isWide ? `n${i + 1}: ${hash}` : hash}
+              size={!isWide ? 13 : isPair ? 14 : verdict === "good" ? 16 : 20}
+              weight={verdict === "good" ? 500 : 680}
+              {...ink}
+            />
+          ))}
+        </At>
+      </Explained>
     </>
   );
 }
@@ -176,6 +196,9 @@ function Picture(props: Props) {
     const size = facts.rows.length >> level;
     return `${facts.rows[size * index]!.name} to ${facts.rows[size * (index + 1) - 1]!.name}`;
   };
+  const compared = facts.levels
+    .map((_, level) => forks.filter((fork) => fork.level === level && fork.verdict !== null).length)
+    .filter((count) => count > 0);
   const [edge, wire] = isWide ? [96, 46] : [60, 40];
   return (
     <g>
@@ -184,6 +207,27 @@ function Picture(props: Props) {
         d={`M0 ${last + 26} H${width} V${height - 14} q0 14 -14 14 H14 q-14 0 -14 -14 Z`}
         style={{ fill: SCENERY.wood }}
       />
+      {isAlone && (
+        <Explained as="Close-up: the rows and hashes from the previous step">
+          <Panel
+            x={width / 4}
+            y={place(2, 1).y - 30}
+            width={width / 4}
+            height={height - place(2, 1).y + (isWide ? 6 : 26)}
+            hue="blue"
+            isDashed
+          />
+        </Explained>
+      )}
+      {facts.rows.map(({ name }, i) => (
+        <path
+          key={name}
+          d={`M${place(LEAF_LEVEL, i >> 1).x} ${last} l${isWide ? 41 * ((i % 2) - 0.5) : 0} ${isWide ? 38 : 34}`}
+          strokeWidth={2}
+          opacity={0.5}
+          style={{ stroke: EDGE }}
+        />
+      ))}
       {forks.slice(1).map(({ level, index, key, verdict, isSkipped, isRepaired }) => {
         const [from, to] = [place(level - 1, index >> 1), place(level, index)];
         return (
@@ -220,14 +264,16 @@ function Picture(props: Props) {
             (fork.verdict === "bad" || fork.isRepaired) &&
             level < LEAF_LEVEL &&
             isWide && (
-              <Chip
-                x={44}
-                y={level === 0 ? -20 : 0}
-                anchor="start"
-                text={`${16 >> level} suspects`}
-                hue={fork.isRepaired ? "gray" : "bad"}
-                size={13}
-              />
+              <Explained as="Suspects: the rows that might differ, at this level">
+                <Chip
+                  x={level === 2 ? 44 : -44}
+                  y={level === 2 ? 0 : -22}
+                  anchor={level === 2 ? "start" : "end"}
+                  text={`${16 >> level} suspects`}
+                  hue={fork.isRepaired ? "gray" : "bad"}
+                  size={13}
+                />
+              </Explained>
             )}
         </At>
       ))}
@@ -237,6 +283,14 @@ function Picture(props: Props) {
           y={first + 76}
           text={`${forks.filter(({ verdict }) => verdict === "bad").length} of ${forks.length} hashes differ`}
           size={19}
+        />
+      )}
+      {facts.view === "compared" && isWide && compared.length > 1 && (
+        <Text
+          x={width / 2}
+          y={first + 68}
+          text={`Hashes compared:\n${compared.join(" + ")} = ${compared.reduce((sum, count) => sum + count)}`}
+          size={18}
         />
       )}
       <Rows {...props} top={last + (isWide ? 38 : 34)} />

@@ -1,6 +1,18 @@
 /** The tombstone's grace period as a stretch of safe ground, and each repair as a pin before or after its end. */
 import type { Race, Shop } from "../../../../protocols/anti-entropy/shop.ts";
-import { At, color, EDGE, Mark, Panel, Text, tint, useEnvironment } from "../../kit/index.ts";
+import {
+  At,
+  color,
+  EDGE,
+  Emblem,
+  Explained,
+  Mark,
+  Panel,
+  SCENERY,
+  Text,
+  tint,
+  useEnvironment,
+} from "../../kit/index.ts";
 import { formatTime } from "./Record.tsx";
 
 /** The label of the current time keeps its center this far from the ends, where Fay and Bob stand. */
@@ -41,6 +53,16 @@ export function Grace({ race, outage, time, left, right, y }: GraceProps) {
       <rect x={middle} {...half} style={{ fill: tint(isSafe ? "gray" : "bad", 0.25) }} />
       <Text x={(left + middle) / 2} y={y} text="grace period" />
       <Text x={(middle + right) / 2} y={y} text={isForChild ? "purged" : "expired"} />
+      {right - left > 300 && !isForChild && (
+        <>
+          <path
+            d={`M${left + 34} ${y + 10} v-11 a9 9 0 0 1 18 0 v11 Z`}
+            strokeWidth={1.5}
+            style={{ fill: SCENERY.stone, stroke: EDGE }}
+          />
+          <Emblem name="wastebasket" x={middle + 62} y={y} size={22} />
+        </>
+      )}
       <path d={`M${middle} ${y - 20} v40`} strokeWidth={3} style={{ stroke: EDGE }} />
       <path d={`M${xOf(time)} ${y + 13} l7 11 h-14 Z`} style={{ fill: color("blue") }} />
       <At x={Math.max(left + NOW_MARGIN, Math.min(right - NOW_MARGIN, xOf(time)))} y={y + 32}>
@@ -75,7 +97,7 @@ export function Grace({ race, outage, time, left, right, y }: GraceProps) {
             x={left}
             y={y - 36}
             anchor="start"
-            text={isForChild ? "n2 naps" : "n2 is down"}
+            text={isForChild ? "n2 naps" : outage[1] === null ? "n2 is down" : "n2 was down"}
             hue="gray"
             size={13}
           />
@@ -94,7 +116,15 @@ export function Grace({ race, outage, time, left, right, y }: GraceProps) {
             strokeWidth={2}
             style={{ stroke: color(isLate(at) ? "bad" : "good") }}
           />
-          <Mark kind={isLate(at) ? "cross" : "check"} />
+          <Explained
+            as={
+              isLate(at)
+                ? "Late repair: it ran after the tombstone expired"
+                : "Repair: the replicas compare trees"
+            }
+          >
+            <Mark kind={isLate(at) ? "cross" : "check"} />
+          </Explained>
         </At>
       ))}
     </g>

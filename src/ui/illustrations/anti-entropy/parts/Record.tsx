@@ -1,6 +1,16 @@
 /** Fay's row in one replica: an index card, a tombstone, or an empty slot. */
 import type { Copy } from "../../../../protocols/anti-entropy/shop.ts";
-import { At, Chip, color, EDGE, hueOf, SCENERY, Text, useEnvironment } from "../../kit/index.ts";
+import {
+  At,
+  Chip,
+  color,
+  EDGE,
+  Explained,
+  hueOf,
+  SCENERY,
+  Text,
+  useEnvironment,
+} from "../../kit/index.ts";
 import { GARBLED, House } from "./Street.tsx";
 
 export const formatTime = (micros: number): string => `${(micros / 1e6).toFixed(1)} s`;
@@ -30,15 +40,21 @@ export function Record({ copy, isHidden, isZombie = false, width, height }: Reco
       </g>
     );
   const { value, at, checksums } = copy;
-  const stamp = !isForChild && <Text y={low - 13} text={`written ${formatTime(at)}`} size={13} />;
+  const stamp = !isForChild && (
+    <Explained as="Timestamp: when this version of the row was written">
+      <Text y={low - 13} text={`written ${formatTime(at)}`} size={13} />
+    </Explained>
+  );
   if (value === null && !isForChild)
     return (
       <g>
-        <path
-          d={`M${left + 4} ${low} V${top + 0.4 * height} C${left + 4} ${top - 0.14 * height} ${-left - 4} ${top - 0.14 * height} ${-left - 4} ${top + 0.4 * height} V${low} Z`}
-          strokeWidth={2.5}
-          style={{ fill: SCENERY.stone, stroke: EDGE }}
-        />
+        <Explained as="Tombstone: a version of the row that says “deleted”">
+          <path
+            d={`M${left + 4} ${low} V${top + 0.4 * height} C${left + 4} ${top - 0.14 * height} ${-left - 4} ${top - 0.14 * height} ${-left - 4} ${top + 0.4 * height} V${low} Z`}
+            strokeWidth={2.5}
+            style={{ fill: SCENERY.stone, stroke: EDGE }}
+          />
+        </Explained>
         <Text y={-0.08 * height} text={"Fay:\ndeleted"} size={isBig ? 24 : 17} />
         {stamp}
       </g>
@@ -70,16 +86,23 @@ export function Record({ copy, isHidden, isZombie = false, width, height }: Reco
             )}
           </At>
           {checksums ? (
-            <Chip
-              y={isBig ? 8 : 2}
-              text={`checksum ${checksums[0]}\nhash now ${checksums[1]}`}
-              hue={isCaught ? "bad" : "good"}
-              look={isCaught ? "solid" : "soft"}
-              size={isBig ? 16 : 13}
-            />
+            <Explained as="Checksum: the hash saved with the row, above its hash now">
+              <Chip
+                y={isBig ? 8 : 2}
+                text={`checksum ${checksums[0]}\nhash now ${checksums[1]}`}
+                hue={isCaught ? "bad" : "good"}
+                look={isCaught ? "solid" : "soft"}
+                size={isBig ? 16 : 13}
+              />
+            </Explained>
           ) : (
             <At y={low - 25} scale={(height - (isBig ? 66 : 52)) / 78}>
-              <House city={value} isZombie={isZombie} />
+              <Explained
+                as={isZombie && "Zombie: a deleted row that a repair brought back"}
+                forChild={isZombie && "Zombie house: an old address that came back"}
+              >
+                <House city={value} isZombie={isZombie} />
+              </Explained>
             </At>
           )}
         </g>

@@ -2,6 +2,7 @@
 import type { Shop } from "../../../../protocols/anti-entropy/shop.ts";
 import {
   At,
+  Bubble,
   Chip,
   color,
   EDGE,
@@ -111,12 +112,17 @@ export function Street({ facts, width, ground, scale }: StreetProps) {
   return (
     <g>
       {wanted === null ? (
-        <Text
-          x={home}
-          y={ground - 30 * scale}
-          text={isForChild ? "Fay moved\naway" : "Fay deleted\nher address"}
-          size={13}
-        />
+        <At x={home} y={ground}>
+          <g strokeWidth={2} style={{ fill: SCENERY.wood, stroke: EDGE }}>
+            <rect x={-4} y={-24} width={8} height={24} />
+            <rect x={-46} y={-62} width={92} height={42} rx={4} />
+          </g>
+          <Text
+            y={-41}
+            text={isForChild ? "Fay moved\naway" : "Fay deleted\nher address"}
+            size={13}
+          />
+        </At>
       ) : (
         <g>
           <At x={home} y={ground} scale={scale}>
@@ -125,7 +131,7 @@ export function Street({ facts, width, ground, scale }: StreetProps) {
           <Chip
             x={home}
             y={sign}
-            text={`Fay: ${wanted}`}
+            text={scale < 1 ? `Fay: ${wanted}` : `Real home: ${wanted}`}
             hue={hueOf(wanted)}
             look="solid"
             size={13}
@@ -139,6 +145,16 @@ export function Street({ facts, width, ground, scale }: StreetProps) {
           </At>
           <Chip x={elsewhere} y={sign} text={other} hue={isWrong ? "bad" : "gray"} size={13} />
         </g>
+      )}
+      {shippedTo !== null && scale === 1 && (
+        <Bubble
+          x={120}
+          y={ground - 52}
+          side="right"
+          text={isWrong ? "Not\nthere!" : "It’s\nhere!"}
+          hue={isWrong ? "bad" : "good"}
+          size={17}
+        />
       )}
       <At x={stop} y={ground + 42 * scale} scale={0.85 * scale}>
         <Van />
