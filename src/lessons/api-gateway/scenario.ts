@@ -130,6 +130,14 @@ export const scenario = lesson({
   lab,
   rules,
   presets,
+  violations: {
+    "only-known-clients": [
+      "A request got in without a valid key",
+      "Someone got in without a real card!",
+    ],
+    "within-limit": ["One client got too many requests in", "One guest asked too many questions!"],
+    "clients-served": ["A client waited too long", "Someone waited too long!"],
+  },
   monitors: [onlyKnownClients, withinLimit, appsServed],
   metrics: [worst, allowance, intruders, versions, rejected, theater, lobby, leakyBucket],
   dashboard: ["allowance", "worst", "versions"],

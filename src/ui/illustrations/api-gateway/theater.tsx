@@ -1,7 +1,19 @@
 /** The theater: callers on the street, the gateway in its wall, and the services' booths in the lobby. */
 import type { Theater } from "../../../protocols/api-gateway/theater.ts";
-import { along, At, Chip, EDGE, Emblem, Envelope, hueOf, Link, Machine } from "../kit/index.ts";
-import { Panel, SCENERY, useEnvironment } from "../kit/index.ts";
+import {
+  along,
+  At,
+  Chip,
+  EDGE,
+  Emblem,
+  Envelope,
+  hueOf,
+  Link,
+  Machine,
+  Panel,
+  SCENERY,
+  useEnvironment,
+} from "../kit/index.ts";
 import type { Drawing, PictureProps, Point, Traveler } from "../kit/index.ts";
 import { Caller, Entrance, Queue } from "./parts/Cast.tsx";
 import { Allowance, Verdicts, VERDICTS } from "./parts/Controls.tsx";
@@ -22,14 +34,7 @@ function Building({
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
       <rect width={wall} height={height} rx={12} style={{ fill: SCENERY.night }} />
-      <rect
-        x={wall}
-        y={0.3 * height}
-        width={width - wall}
-        height={0.4 * height}
-        opacity={0.35}
-        style={{ fill: SCENERY.velvet }}
-      />
+
       <rect x={wall - half} width={2 * half} height={height} style={{ fill: SCENERY.velvet }} />
       {[7 - half, half - 7].map((dx) => (
         <path
@@ -59,30 +64,25 @@ interface PathProps {
   readonly hasLabel: boolean;
 }
 
-/** Draws a link. The bot's messages are too many to label, so they're a stream of envelopes. */
+/** Draws a link. The bot's messages are too many to label, so its requests are a stream of envelopes. */
 function Path({ messages, ...link }: PathProps) {
   const { a, b, from, to } = link;
   const own = messages.filter((one) => [a, b].includes(one.from) && [a, b].includes(one.to));
   const isFromBot = (one: Traveler): boolean => a === "bot" || one.value === "bot";
   const flying = own.filter(({ fate }) => fate === "flying");
+  const isFlood = flying.length > 2;
+  // A flood's responses would hide its requests, and the heap already counts the rejections.
+  const drawn = isFlood ? flying.filter((one) => one.from === a) : flying;
   const isCrowded = own.some(isFromBot) || flying.length > 1;
   return (
     <>
       <Link {...link} messages={isCrowded ? [] : own} />
       {isCrowded &&
-        flying.slice(-50).map(({ id, from: sender, progress, label, value }) => {
+        drawn.slice(-50).map(({ id, from: sender, progress, label, value }) => {
           const [x, y] = along(from, to, sender === a ? progress : 1 - progress);
           const hue = /^[45]/.test(label) ? "bad" : value ? hueOf(value) : "good";
-          const scatter = flying.length > 4 ? ((id * 7) % 13) + 3 : 0;
-          return (
-            <Envelope
-              key={id}
-              x={x}
-              y={y + (sender === a ? -scatter : scatter)}
-              hue={hue}
-              size={flying.length > 4 ? 14 : 24}
-            />
-          );
+          const scatter = isFlood ? ((id * 7) % 23) - 11 : 0;
+          return <Envelope key={id} x={x} y={y + scatter} hue={hue} size={isFlood ? 16 : 24} />;
         })}
     </>
   );
@@ -108,7 +108,7 @@ function Picture(props: PictureProps<Theater>) {
   // A child's gates wear a face on their corner, which needs room at the top.
   const gateShift = isForChild && facts.gates.length > 1 ? 4 : -4;
   const counter = width - box.booth - 8;
-  const person = Math.min(box.person * 1.3, height / callers.length - 40);
+  const person = Math.min(box.person * 1.3, height / callers.length - (box === WIDE ? 46 : 40));
   const boothHeight = Math.min(0.85 * box.booth, height / booths.length - 12);
   // After a rejection, or behind a queue, an old message in the lobby would look like the answer.
   const isCalm =
@@ -118,10 +118,25 @@ function Picture(props: PictureProps<Theater>) {
   const [street, lobby] = [box.wall - box.gate / 2, box.wall + box.gate / 2];
   const doorY = rowOf(0, facts.gates.length);
   const slotX = street - (box === WIDE ? 60 : 30);
+  /** Returns the percentage of its path's requests that a service gets. */
+  const shareOf = (id: string): number =>
+    id === "tickets" ? 100 : id === "films" ? 100 - (facts.canary ?? 0) : (facts.canary ?? 0);
+  const isDropped = (id: string) => id === "films2" && facts.canary === 0;
   const heap = Math.min(MOST_REJECTED, Math.ceil(facts.throttled / 7));
   return (
     <>
       <Building width={width} height={height} wall={box.wall} half={0.36 * box.gate} />
+      {/* A carpet leads to each service, and its width shows a canary's split. */}
+      {facts.gates.map((_, g) =>
+        booths.map(({ id }, i) => (
+          <path
+            key={`${g} ${id}`}
+            d={`M${lobby} ${rowOf(g, facts.gates.length)} L${counter} ${rowOf(i, booths.length)}`}
+            strokeWidth={(0.4 * boothHeight * shareOf(id)) / 100 / facts.gates.length}
+            style={{ stroke: SCENERY.velvet }}
+          />
+        )),
+      )}
       {facts.gates.map(({ id: gate }, g) => {
         const y = rowOf(g, facts.gates.length);
         const shared = { messages, hasLabel: !isForChild && box === WIDE };
@@ -132,7 +147,7 @@ function Picture(props: PictureProps<Theater>) {
                 key={id}
                 a={id}
                 b={gate}
-                from={[box.caller + 0.62 * person, rowOf(i, callers.length) - 8]}
+                from={[box.caller + 0.8 * person, rowOf(i, callers.length) - 8]}
                 to={[box.wall - box.gate / 2, y + 14 * (i - (callers.length - 1) / 2)]}
                 {...shared}
               />
@@ -189,7 +204,20 @@ function Picture(props: PictureProps<Theater>) {
       ))}
       {booths.map((booth, i) => (
         <At key={booth.id} x={counter} y={rowOf(i, booths.length)}>
-          <At x={-4}>
+          {!facts.isLab &&
+            facts.canary !== null &&
+            booth.id !== "tickets" &&
+            booth.waiting < 2 &&
+            box === WIDE && (
+              <Chip
+                x={-10}
+                anchor="end"
+                text={isDropped(booth.id) ? "rolled back" : `${shareOf(booth.id)}%`}
+                hue={isDropped(booth.id) ? "bad" : "gray"}
+                size={17}
+              />
+            )}
+          <At x={-8}>
             <Queue booth={booth} length={box.queue} />
           </At>
           <Machine
@@ -197,7 +225,7 @@ function Picture(props: PictureProps<Theater>) {
             x={box.booth / 2}
             width={box.booth}
             height={boothHeight}
-            hue={booth.waiting > 100 ? "bad" : "blue"}
+            hue={booth.waiting > 100 ? "bad" : isDropped(booth.id) ? "gray" : "blue"}
           >
             <Emblem
               name={
@@ -205,7 +233,9 @@ function Picture(props: PictureProps<Theater>) {
                   ? "fire"
                   : booth.id === "tickets"
                     ? "admission-tickets"
-                    : "clapper-board"
+                    : isDropped(booth.id)
+                      ? "construction"
+                      : "clapper-board"
               }
               size={0.8 * (boothHeight - 26)}
             />

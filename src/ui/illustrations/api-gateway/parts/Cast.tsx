@@ -7,13 +7,12 @@ import {
   color,
   EDGE,
   Emblem,
+  Explained,
   Head,
   hueOf,
   Machine,
-  Person,
-} from "../../kit/index.ts";
-import {
   Mark,
+  Person,
   SCENERY,
   SURFACE,
   Text,
@@ -65,13 +64,20 @@ export function Caller({ id, facts, size }: { id: string; facts: Theater; size: 
       )}
       <Text y={0.25 * size + 8} text={id} size={size > 45 ? 15 : 13} />
       {text && (
-        <Chip
-          y={0.25 * size + 26}
-          text={isForChild ? simple! : ((size > 50 ? MEANINGS[text] : undefined) ?? text)}
-          hue={hue}
-          look="solid"
-          size={13}
-        />
+        <Explained
+          as={
+            visit?.status !== "silence" &&
+            "Status code: 200 means success, and 400 or higher is an error"
+          }
+        >
+          <Chip
+            y={0.25 * size + (size > 47 ? 29 : 26)}
+            text={isForChild ? simple! : ((size > 47 ? MEANINGS[text] : undefined) ?? text)}
+            hue={hue}
+            look="solid"
+            size={13}
+          />
+        </Explained>
       )}
       {facts.isLab && (
         <Clickable
@@ -153,13 +159,39 @@ export function Queue({ booth: { waiting, alice }, length }: { booth: Booth; len
   const drawn = Math.min(waiting, MOST_DRAWN);
   return (
     <>
-      <g strokeWidth={0.9 * dx}>
-        <path d={dots(0, Math.min(drawn, IN_TIME))} style={{ stroke: color(hueOf("bot")) }} />
-        <path d={dots(IN_TIME, drawn)} style={{ stroke: color("bad") }} />
-      </g>
+      <rect
+        x={spot(drawn - 1)[0] - dx / 2 - 3}
+        y={-4 * dy - 3}
+        width={dx / 2 + 6 - spot(drawn - 1)[0]}
+        height={ROWS * dy + 6}
+        rx={5}
+        style={{ fill: SURFACE, stroke: EDGE }}
+      />
+      <Explained
+        as="Queue: each dot is a waiting request"
+        forChild="Dots: questions that are waiting in line"
+      >
+        <path
+          d={dots(0, Math.min(drawn, IN_TIME))}
+          strokeWidth={0.9 * dx}
+          strokeLinecap="round"
+          style={{ stroke: color(hueOf("bot")) }}
+        />
+      </Explained>
+      <Explained
+        as={drawn > IN_TIME && "Red dots: requests with at least 100 others ahead of them"}
+      >
+        <path
+          d={dots(IN_TIME, drawn)}
+          strokeWidth={0.9 * dx}
+          strokeLinecap="round"
+          style={{ stroke: color("bad") }}
+        />
+      </Explained>
       {alice >= 0 && <Head id="alice" x={spot(alice)[0]} size={30} mood="worried" />}
       <Chip
-        y={4 * dy + 13}
+        x={6}
+        y={4 * dy + 16}
         anchor="end"
         text={`${waiting} waiting`}
         hue={waiting > IN_TIME ? "bad" : "gray"}

@@ -6,6 +6,7 @@ import {
   Chip,
   color,
   Emblem,
+  Explained,
   hueOf,
   Mark,
   Text,
@@ -38,7 +39,9 @@ function Lists({ facts: { keys, visits, bursts }, width, height }: Props) {
       {!keys && <Emblem name="unlocked" x={0.2 * width} y={yOf(2)} size={0.5 * height} />}
       {Object.entries(keys ?? {}).map(([owner, key], i) => (
         <At key={owner} x={0.2 * width} y={yOf(i + 1)}>
-          <Emblem name="key" x={-4 * size} size={1.3 * size} />
+          <Explained as="API key: a client’s password, sent with every request">
+            <Emblem name="key" x={-4 * size} size={1.3 * size} />
+          </Explained>
           <Text x={-3 * size} anchor="start" text={`${owner}: ${key}`} size={size} />
         </At>
       ))}
@@ -61,11 +64,19 @@ function Lists({ facts: { keys, visits, bursts }, width, height }: Props) {
       <Text x={0.68 * width} y={yOf(0)} text="Where each path goes" size={size} />
       {PATHS.map((path, i) => {
         const hue = isRouted && visit?.path === path ? "good" : "gray";
+        const look = hue === "good" ? "solid" : "soft";
         return (
           <At key={path} x={0.68 * width} y={yOf(1.2 + 1.3 * i)}>
-            <Chip x={-1.5 * size} anchor="end" text={`“/${path}”`} hue={hue} size={size} />
+            <Chip
+              x={-1.5 * size}
+              anchor="end"
+              text={`“/${path}”`}
+              hue={hue}
+              look={look}
+              size={size}
+            />
             <Arrow from={[-size, 0]} to={[size, 0]} hue={hue} />
-            <Chip x={1.5 * size} anchor="start" text={path} hue={hue} size={size} />
+            <Chip x={1.5 * size} anchor="start" text={path} hue={hue} look={look} size={size} />
           </At>
         );
       })}
@@ -74,13 +85,13 @@ function Lists({ facts: { keys, visits, bursts }, width, height }: Props) {
 }
 
 /** Draws a dot for each request that each version answered or failed, or a smaller number in the same proportion. */
-function Versions({ facts: { booths, canary, isLab }, width, height }: Props) {
+function Versions({ facts: { booths, canary }, width, height }: Props) {
   const pitch = (0.44 * width) / PER_ROW;
   return booths.slice(1).map(({ id, ok, failed }, i) => {
     const share = i === 0 ? 100 - canary! : canary!;
     const size = width > 500 ? 17 : 13;
     const dots = Math.min(ok + failed, MOST_DOTS);
-    const isEmpty = isLab && dots === 0;
+    const isEmpty = dots === 0;
     return (
       <At key={id} x={width * (0.25 + 0.5 * i)}>
         <Text
@@ -89,12 +100,12 @@ function Versions({ facts: { booths, canary, isLab }, width, height }: Props) {
           size={size}
         />
         {Array.from({ length: dots }, (_, n) => (
-          <circle
+          <Mark
             key={n}
-            cx={pitch * ((n % PER_ROW) - 9.5)}
-            cy={0.37 * height + 1.15 * pitch * Math.floor(n / PER_ROW)}
-            r={0.44 * pitch}
-            style={{ fill: color(n * (ok + failed) < failed * dots ? "bad" : "good") }}
+            x={pitch * ((n % PER_ROW) - 9.5)}
+            y={0.37 * height + 1.15 * pitch * Math.floor(n / PER_ROW)}
+            size={pitch}
+            kind={n * (ok + failed) < failed * dots ? "cross" : "check"}
           />
         ))}
         <Chip

@@ -1,7 +1,24 @@
 /** The three rate limiters, as the gateway sees them. The origin is the panel's top left corner. */
 import type { Theater } from "../../../../protocols/api-gateway/theater.ts";
-import { At, Chip, color, EDGE, Emblem, FAINT, hueOf, SCENERY, SURFACE } from "../../kit/index.ts";
-import { Text, Timer, useEnvironment, type PictureProps } from "../../kit/index.ts";
+import {
+  At,
+  Chip,
+  color,
+  EDGE,
+  Emblem,
+  Explained,
+  FAINT,
+  hueOf,
+  Panel,
+  SCENERY,
+  SURFACE,
+  Text,
+  Timer,
+  tint,
+  useEnvironment,
+  type PictureProps,
+} from "../../kit/index.ts";
+import { Spent } from "./Spent.tsx";
 
 type Props = PictureProps<Theater>;
 
@@ -10,10 +27,19 @@ const OWNERS = ["alice", "bot"];
 /** The most tokens that are drawn one by one. */
 const FEW = 3;
 
-/** Draws each key's bucket, which refills as time passes. */
-export function Buckets({ facts: { gates, limit, at }, width, height, time }: Props) {
+/** Draws each key's bucket, which refills as time passes. If only one key is in use, its spending replaces the other bucket. */
+export function Buckets({ facts: { gates, limit, at, bursts }, width, height, time }: Props) {
   const isWide = width > 500;
+  const users = new Set(bursts.map(({ client }) => client));
+  const { you } = useEnvironment();
+  const hasOneUser = users.size === 1 && gates.length === 1 && you === null;
   return OWNERS.map((owner, i) => {
+    if (hasOneUser && !users.has(owner))
+      return (
+        <At key={owner} x={(0.02 + 0.49 * i) * width}>
+          <Spent count={gates[0]!.forwarded} limit={limit} width={0.46 * width} height={height} />
+        </At>
+      );
     const stored = gates[0]!.left[owner];
     const level = Math.min(limit, (stored ?? 0) + (limit * Math.max(0, time - at)) / (60 * SECOND));
     const tokens = stored === undefined ? 0 : Math.floor(level);
@@ -33,7 +59,13 @@ export function Buckets({ facts: { gates, limit, at }, width, height, time }: Pr
             />
           ) : (
             Array.from({ length: tokens }, (_, n) => (
-              <Emblem key={n} name="coin" size={36} x={[-17, 17, 0][n]!} y={n < 2 ? 26 : -3} />
+              <Explained
+                key={n}
+                as="Token: pays for one request"
+                forChild="Coin: pays for one question"
+              >
+                <Emblem name="coin" size={36} x={[-17, 17, 0][n]!} y={n < 2 ? 26 : -3} />
+              </Explained>
             ))
           )}
           <rect x={-50} y={-38} width={100} height={8} rx={4} style={{ fill: EDGE }} />
@@ -51,7 +83,12 @@ export function Buckets({ facts: { gates, limit, at }, width, height, time }: Pr
           />
           {stored !== undefined && tokens < limit && (
             <At y={0.24 * height}>
-              <Timer x={isWide ? 11 : 9} size={isWide ? 22 : 18} left={1 - (level % 1)} />
+              <Explained
+                as="Refill: the time until the next token"
+                forChild="Timer: when the next coin comes"
+              >
+                <Timer x={isWide ? 11 : 9} size={isWide ? 22 : 18} left={1 - (level % 1)} />
+              </Explained>
               <Text
                 x={isWide ? 27 : 21}
                 anchor="start"
@@ -111,7 +148,7 @@ export function Windows({ facts, width, height, time, deciding }: Props) {
   const [from, to] = isZoomed
     ? [58.5, 62.5]
     : [0, now < 4 ? 4 : now < 78 ? 80 : Math.max(125, now)];
-  const [left, right] = [gates.length > 1 ? 76 : 52, width - (width > 500 ? 96 : 78)];
+  const [left, right] = [gates.length > 1 ? 80 : 52, width - (width > 500 ? 96 : 78)];
   const xOf = (t: number) =>
     left + (right - left) * Math.max(0, Math.min(1, (t - from) / (to - from)));
   const start = isFixed ? 60 * Math.floor(now / 60) : now - 60;
@@ -129,6 +166,8 @@ export function Windows({ facts, width, height, time, deciding }: Props) {
       ? [0, 60, 120]
       : [0, 1, 2, 3, 4].map((i) => (i * to) / 4);
   const isEdgeInTheWay = width <= 500 && !isFixed && start > 0 && to === 80;
+  const flood = bursts.filter(({ client }) => client === "bot");
+  const total = flood.reduce((sum, { count }) => sum + count, 0);
   const title = isFixed ? `Window ${start / 60 + 1}` : "Last 60 s";
   return (
     <>
@@ -139,22 +178,45 @@ export function Windows({ facts, width, height, time, deciding }: Props) {
         height={axis - top}
         rx={6}
         strokeWidth={3}
-        style={{ fill: SCENERY.dawn, stroke: color("orange") }}
+        style={{ fill: tint("blue", 0.12), stroke: color("blue") }}
       />
-      <Text x={Math.max(left + 30, (xOf(start) + xOf(end)) / 2)} y={13} text={title} hue="orange" />
+      <Text x={Math.max(left + 30, (xOf(start) + xOf(end)) / 2)} y={13} text={title} hue="blue" />
       {isFixed && start === 60 && (
-        <Text x={(left + xOf(60)) / 2} y={13} text="Window 1" hue="gray" />
+        <>
+          <Panel
+            x={left}
+            y={top}
+            width={xOf(60) - left - 3}
+            height={axis - top}
+            hue="gray"
+            isDashed
+          />
+          <Text x={(left + xOf(60)) / 2} y={13} text="Window 1" hue="gray" />
+        </>
       )}
       <path d={`M${left} ${axis} H${right}`} strokeWidth={2} style={{ stroke: FAINT }} />
       {!isForChild &&
         ticks.map((t) => (
           <Text key={t} x={xOf(t)} y={axis + 12} text={`${t} s`} size={13} hue="gray" />
         ))}
-      <path
-        d={`M${xOf(now)} ${top} V${axis} m-5 0 l5 -7 l5 7 Z`}
-        strokeWidth={2}
-        style={{ stroke: EDGE, fill: EDGE }}
-      />
+      <Explained as="Now: the current time">
+        <path
+          d={`M${xOf(now)} ${top} V${axis} m-5 0 l5 -7 l5 7 Z`}
+          strokeWidth={2}
+          style={{ stroke: EDGE, fill: EDGE }}
+        />
+      </Explained>
+      {total > limit && deciding === null && width > 500 && (isZoomed || to === 4) && (
+        <Chip
+          x={right - 10}
+          y={(top + axis) / 2}
+          anchor="end"
+          text={`bot got ${total} in,\nwith a limit of ${limit}`}
+          hue="bad"
+          look="solid"
+          size={17}
+        />
+      )}
       {rows.map(({ gate, client, name }, row) => {
         const isHidden = deciding !== null && deciding !== gate.id;
         const used = limit - (gate.left[client] ?? limit);
@@ -167,7 +229,7 @@ export function Windows({ facts, width, height, time, deciding }: Props) {
         );
         return (
           <At key={name} y={top + ((axis - top) * (row + 0.5)) / 2}>
-            <Text x={6} text={name} anchor="start" size={13} />
+            <Text x={9} text={name} anchor="start" size={13} />
             {own.map(({ first, last, count }, i) => {
               const a = xOf(first / SECOND);
               const b = Math.max(
@@ -182,14 +244,19 @@ export function Windows({ facts, width, height, time, deciding }: Props) {
                 limit > FEW || count > 1 ? String(count) : `${Math.floor(first / SECOND)} s`;
               return (
                 <g key={first}>
-                  <rect
-                    x={a}
-                    y={-12}
-                    width={Math.max(4, b - a - 1)}
-                    height={24}
-                    rx={2}
-                    style={{ fill: color(hue) }}
-                  />
+                  <Explained
+                    as="Bar: requests that were let in at that time"
+                    forChild="Bar: questions that got in"
+                  >
+                    <rect
+                      x={a}
+                      y={-12}
+                      width={Math.max(4, b - a - 1)}
+                      height={24}
+                      rx={2}
+                      style={{ fill: color(hue) }}
+                    />
+                  </Explained>
                   {b - a > 24 ? (
                     <Text x={(a + b) / 2} text={text} fill={SURFACE} size={13} />
                   ) : (
@@ -204,7 +271,7 @@ export function Windows({ facts, width, height, time, deciding }: Props) {
               );
             })}
             <Chip
-              x={width - 4}
+              x={width - 8}
               anchor="end"
               text={isHidden ? "?" : deciding ? `${used} used` : `${used}/${limit}`}
               hue={used >= limit && !deciding ? "warning" : "gray"}
