@@ -21,7 +21,7 @@ test("the shop's ledger hides the secret block until it replaces the payment", (
     factsAt("5-one-coin-twice", seconds, id).blocks.flatMap(({ mark }) => mark ?? []);
   expect(marks(6.25, "town")).toEqual(["pays shop", "pays self"]);
   expect(marks(6.25, "ledger")).toEqual(["pays shop"]);
-  expect(marks(6.82, "ledger")).toEqual(["pays self"]);
+  expect(marks(6.82, "ledger")).toEqual(["pays shop", "pays self"]);
 });
 
 const labAt = (script: string, seconds: number) =>

@@ -171,6 +171,10 @@ export const scenario = lesson({
   parameters,
   rules,
   monitors: [commonPrefix, paymentsStay],
+  violations: {
+    "common-prefix": ["Ledgers disagreed on a confirmed block", "The old pages didn’t match!"],
+    "no-reversal": ["An accepted payment was reversed", "The baker lost a coin!"],
+  },
   metrics: [
     chainMetric,
     attackMetric,

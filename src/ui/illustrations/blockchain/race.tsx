@@ -13,12 +13,11 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { leadOf } from "./parts/lead.ts";
 import { Goods } from "./parts/Props.tsx";
 
 const LEADS = [-3, -2, -1, 0, 1];
 
-const nameOf = (lead: number): string =>
-  lead === 0 ? "tied" : `${Math.abs(lead)} ${lead < 0 ? "behind" : "ahead"}`;
 const percentOf = ({ lead, share }: Race): string =>
   `${Math.round(100 * (share / (100 - share)) ** (1 - lead))}%`;
 
@@ -45,7 +44,7 @@ function Picture({ facts, width, height }: PictureProps<Race>) {
             strokeWidth={1.6}
             style={{ fill: step > 0 ? tint("lime", 0.4) : SCENERY.sand, stroke: EDGE }}
           />
-          <Text x={xOf(step)} y={yOf(step) + 18} text={nameOf(step)} size={font} />
+          <Text x={xOf(step)} y={yOf(step) + 18} text={leadOf(step)} size={font} />
         </g>
       ))}
       <At x={xOf(1)} y={yOf(1) - 0.42 * person}>
@@ -69,18 +68,26 @@ function Picture({ facts, width, height }: PictureProps<Race>) {
       <Text
         x={xOf(lead + 0.6)}
         y={hand - person / 2 - 2 * font}
-        text={`Her block\n${share}%`}
+        text={`Her block\nq = ${share}%`}
         hue="lime"
         size={font}
       />
       <Text
         x={xOf(lead - 1.3)}
         y={hand - font}
-        text={`Honest block\n${100 - share}%`}
+        text={`Honest block\np = ${100 - share}%`}
         hue="blue"
         size={font}
       />
       <Person id="mallory" x={xOf(lead)} y={yOf(lead) - person / 2} size={person} mood="worried" />
+      <Chip
+        x={12}
+        y={12 + 1.4 * font}
+        anchor="start"
+        text={`Chance of ever gaining one step:\nq / p = ${share} / ${100 - share} = ${ratio}`}
+        hue="lime"
+        size={font}
+      />
       {climbs.map((step) => (
         <Arrow
           key={step}
@@ -110,6 +117,6 @@ export default {
     [370, 330],
   ],
   describe: ({ facts }) =>
-    `The secret branch is ${nameOf(facts.lead)}. Its chance of ever getting ahead is ${percentOf(facts)}.`,
+    `The secret branch is ${leadOf(facts.lead)}. Its chance of ever getting ahead is ${percentOf(facts)}.`,
   Picture,
 } satisfies Drawing<Race>;

@@ -6,6 +6,7 @@ import {
   color,
   EDGE,
   Emblem,
+  Explained,
   Handle,
   Person,
   SCENERY,
@@ -55,11 +56,16 @@ function HashPower({ share, width }: { readonly share: number; readonly width: n
           size={17}
         />
       ))}
-      <path
-        d={`M${left + length / 2} -17 v34`}
-        strokeWidth={2.5}
-        style={{ stroke: color("ink") }}
-      />
+      <Explained
+        as="Halfway mark: 50% of all hash power"
+        forChild="Middle line: half of all the dice"
+      >
+        <path
+          d={`M${left + length / 2} -17 v34`}
+          strokeWidth={2.5}
+          style={{ stroke: color("ink") }}
+        />
+      </Explained>
       <Handle setting="set share" at={(value) => [right - value * length, 0]} isBare />
     </>
   );

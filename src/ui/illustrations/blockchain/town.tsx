@@ -8,7 +8,7 @@ import {
   Clickable,
   EDGE,
   Emblem,
-  Envelope,
+  Explained,
   Head,
   hueOf,
   Link,
@@ -107,7 +107,9 @@ function Rig({
           </At>
         </Machine>
       )}
-      <Text y={below} text={`${share}%`} size={13} />
+      <Explained as="Hash power: this miner’s share of all the computing speed">
+        <Text y={below} text={`${share}%`} size={13} />
+      </Explained>
     </g>
   );
 }
@@ -272,7 +274,7 @@ function Parcel({
         {label === "Bike" ? (
           <Goods size={52 * scale} />
         ) : label === "Payment" ? (
-          <Envelope hue="good" size={28 * scale} />
+          <Emblem name="coin" size={38 * scale} />
         ) : (
           <Cube size={22 * scale} hue={hue} text="" />
         )}
@@ -346,8 +348,18 @@ function Picture(picture: PictureProps<Town>) {
   const pitch = mines / miners.length;
   const last = miners.at(-1)!;
   const font = isWide ? 15 : 13;
+  const isPayingShop = messages.some(
+    ({ label, to, fate }) => label === "Payment" && to === facts.shop && fate === "flying",
+  );
+  /** Returns whether a lesson leaves out a message, because it would crowd the sale. */
+  const isAside = ({ label, from, to }: Traveler): boolean =>
+    !links &&
+    (label === "Payment"
+      ? isPayingShop && to !== facts.shop
+      : label !== "Bike" &&
+        (to === facts.customer || (from === facts.customer && facts.customerShare === 0)));
   const parcels = messages
-    .filter((message) => !isEcho(message))
+    .filter((message) => !isEcho(message) && !isAside(message))
     .filter(
       ({ fate, label, from, to, progress }) =>
         fate === "flying" &&
@@ -411,7 +423,12 @@ function Picture(picture: PictureProps<Town>) {
         <At key={miner.id} x={xs.get(miner.id)!} y={middle}>
           {won && (
             <At y={street - middle}>
-              <Pile count={won[i]!} size={layout.block} hue={hueOf(miner.ink)} />
+              <Pile
+                count={won[i]!}
+                total={won.reduce((a, b) => a + b)}
+                size={layout.block}
+                hue={hueOf(miner.ink)}
+              />
             </At>
           )}
           <Rig miner={miner} layout={layout} />
@@ -455,7 +472,7 @@ function Picture(picture: PictureProps<Town>) {
           }
           y={links ? (isWide ? 19 : 14) : street + 8}
           text={headline}
-          hue={sale === "reversed" ? "bad" : "good"}
+          hue={sale === "reversed" ? "bad" : sale === "delivered" ? "good" : "warning"}
           size={font}
         />
       )}

@@ -1,6 +1,18 @@
 /** The tree of blocks, in three rows: rivals on top, the first branch in the middle, and the attacker's below. */
 import type { Town } from "../../../../protocols/nakamoto/town.ts";
-import { At, Chip, color, EDGE, Emblem, Mark, Text, useEnvironment } from "../../kit/index.ts";
+import {
+  At,
+  Chip,
+  color,
+  EDGE,
+  Emblem,
+  Explained,
+  Mark,
+  Text,
+  useEnvironment,
+} from "../../kit/index.ts";
+import { Confirmations, confirmingBlocks } from "./Confirmations.tsx";
+import { leadOf } from "./lead.ts";
 import { Cube, hueFor } from "./Props.tsx";
 
 type Block = Town["blocks"][number];
@@ -56,6 +68,21 @@ function labRowsOf({ blocks, customer }: Town): ReadonlyMap<string, number> {
   return rows;
 }
 
+/** Returns a block's entry in the legend. */
+function entryOf({ state }: Block) {
+  if (state === "open")
+    return {
+      as: "Secret block: mined, but not shown to anyone",
+      forChild: "Dashed page: a secret",
+    } as const;
+  if (state === "gone")
+    return {
+      as: "Stale block: on a branch that the miners abandoned",
+      forChild: "Crossed-out page: torn out of the book",
+    } as const;
+  return { as: false } as const;
+}
+
 interface ChainProps {
   readonly facts: Town;
   readonly width: number;
@@ -85,7 +112,21 @@ export function Chain({ facts, width, heights, largest, deciding }: ChainProps) 
   );
   // Without a rival branch, the other two spread out into its room.
   const isRoomy = !isLab && shown.every(({ id }) => rows.get(id) !== RIVAL);
-  const lifts = isRoomy ? [0, 0.9 * largest, 0.25 * largest] : [0, 0, 0];
+  // So do the rival branch and the first one, if there's no attack.
+  const isPeaceful = !isLab && !facts.day && shown.every(({ id }) => rows.get(id) !== SECRET);
+  const lifts = (isRoomy ? [0, 0.9, 0.25] : isPeaceful ? [-0.2, -1.1, 0] : [0, 0, 0]).map(
+    (share) => share * largest,
+  );
+  const hasBylines =
+    (isRoomy || isPeaceful) &&
+    (pitch > 75 || (pitch > 55 && shown.every(({ mark }) => mark === undefined)));
+  /** Returns whether a branch leaves a block upward (-1) or downward (1), where it would cross a label. */
+  const forks = ({ id }: Block, way: -1 | 1): boolean =>
+    shown.some((one) => one.parent === id && Math.sign(rows.get(one.id)! - rows.get(id)!) === way);
+  const publicTop = Math.max(
+    0,
+    ...facts.blocks.flatMap(({ state, height }) => (state ? [] : height)),
+  );
   const placeOf = ({ id, height }: Block) => ({
     x: 6 + pitch * (height - first + 0.5),
     y: heights[rows.get(id)!]! - lifts[rows.get(id)!]!,
@@ -110,6 +151,11 @@ export function Chain({ facts, width, heights, largest, deciding }: ChainProps) 
       facts.blocks.some((block) => block.followers.includes(id) && !rows.has(block.id)),
   );
   const reason = missing.every(({ tip }) => tip.height < first) ? "‹ Far behind" : "Not shown";
+  // In a role-play and in the final challenge, the learner does the counting.
+  const confirming =
+    isLab || facts.day || facts.headline === null || deciding !== null
+      ? []
+      : confirmingBlocks(facts);
   const emptyRow = [RIVAL, MAIN, SECRET].find((row) =>
     shown.every(({ id }) => rows.get(id) !== row),
   );
@@ -125,7 +171,7 @@ export function Chain({ facts, width, heights, largest, deciding }: ChainProps) 
             key={block.id}
             d={path}
             strokeWidth={largest / 9}
-            strokeDasharray="7 8"
+            strokeDasharray={block.state ? "7 8" : undefined}
             style={{ fill: "none", stroke: block.state ? color("gray") : EDGE }}
           />
         );
@@ -143,29 +189,55 @@ export function Chain({ facts, width, heights, largest, deciding }: ChainProps) 
         const { id, height, epoch, state, mark, followers } = block;
         const isSecret = state === "open";
         const after = isSecret
-          ? "secret"
+          ? `secret${isLab ? "" : `,\n${leadOf(height - publicTop)}`}`
           : followers.filter((one) => one !== facts.customer).join(" ");
         return (
           <At key={id} {...placeOf(block)}>
-            <Cube size={size} hue={hueFor(epoch)} text={String(height)} state={state} />
+            <Explained {...entryOf(block)}>
+              <Cube size={size} hue={hueFor(epoch)} text={String(height)} state={state} />
+            </Explained>
             {mark !== undefined && (
               <Emblem name="coin" x={-size / 2} y={-size / 2} size={0.55 * size} />
             )}
+            {hasBylines && height > 0 && mark === undefined && !forks(block, 1) && (
+              <Text
+                y={size / 2 + 13}
+                text={`by ${block.by}`}
+                hue={state === "gone" ? "gray" : undefined}
+                size={14}
+                weight={500}
+              />
+            )}
             {block.conflict && <Mark kind="cross" x={size / 2} y={-size / 2} />}
             {isLast(block) && (after !== "" || state === "gone") && (
-              <Text
-                x={0.67 * size + 6}
-                y={-4}
-                anchor="start"
-                text={after || "stale"}
-                hue={state ? "gray" : undefined}
-                max={names}
-                size={largest > 40 ? 16 : 13}
-              />
+              <Explained
+                as={!state && "Names: who follows this branch"}
+                forChild={!state && "Names: who has this book"}
+              >
+                <Text
+                  x={0.67 * size + (isLab ? 6 : 8)}
+                  y={-4}
+                  anchor="start"
+                  text={after || "stale"}
+                  hue={state ? "gray" : undefined}
+                  max={names}
+                  size={largest > 40 ? 16 : 13}
+                />
+              </Explained>
             )}
           </At>
         );
       })}
+      <Confirmations
+        places={confirming.filter((block) => shown.includes(block)).map(placeOf)}
+        size={size}
+        hasCount={
+          (isRoomy || (isPeaceful && width > 500)) &&
+          confirming.every(
+            (block) => shown.includes(block) && rows.get(block.id) === MAIN && !forks(block, -1),
+          )
+        }
+      />
       {shown.map((block) => {
         if (block.mark === undefined || isCrowded(block)) return null;
         const text = block.mark.replace("self", block.by);

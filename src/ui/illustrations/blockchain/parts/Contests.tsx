@@ -1,11 +1,13 @@
 /** The two ways to pick who writes a block, and the final challenge's day. Each is drawn in the town's sky. */
 import type { Town } from "../../../../protocols/nakamoto/town.ts";
 import {
+  Arrow,
   At,
   Chip,
   color,
   EDGE,
   Emblem,
+  Explained,
   Head,
   hueOf,
   Panel,
@@ -25,6 +27,9 @@ interface ContestProps {
   readonly height: number;
 }
 
+/** A miner's stack has one ticket for this much hash power, in percent. */
+const SHARE_PER_TICKET = 6;
+
 /** Draws each miner's latest tickets above it, and the rule that picks the winner. */
 export function Lottery({ facts: { miners }, xs, width, height }: ContestProps) {
   const { isForChild } = useEnvironment();
@@ -33,40 +38,45 @@ export function Lottery({ facts: { miners }, xs, width, height }: ContestProps) 
   const winner = miners.find(({ hasWon }) => hasWon);
   return (
     <>
-      {miners.map(({ id, tickets, hasWon }) =>
-        tickets.toReversed().map(({ nonce, hash }, age) => {
-          const isWinner = hasWon && age === 0;
-          const [hue, low] = [isWinner ? "good" : "gray", row / 2 - 2] as const;
-          return (
-            <At key={`${id} ${age}`} x={xs.get(id)!} y={height - 8 - row * (age + 0.5)}>
-              <path
-                d={`M${-half} ${-low} H${half} V-4 a4 4 0 0 0 0 8 V${low} H${-half} V4 a4 4 0 0 0 0 -8 Z`}
-                strokeWidth={isWinner ? 3.5 : 1.2}
-                style={{ fill: isWinner ? tint(hue, 0.25) : SCENERY.paper, stroke: color(hue) }}
-              />
-              {isWide && (
-                <Text
-                  y={-11}
-                  text={`${isForChild ? "roll" : "nonce"} ${nonce}`}
-                  hue="gray"
-                  size={13}
-                  weight={500}
-                />
-              )}
-              <Text
-                y={isWide ? 10 : 0}
-                text={hash}
-                hue={age > 0 || isWinner ? hue : undefined}
-                size={font}
-              />
-            </At>
-          );
-        }),
+      {miners.map(({ id, tickets, hasWon, share }) =>
+        tickets
+          .toReversed()
+          .slice(0, Math.max(1, Math.floor(share / SHARE_PER_TICKET)))
+          .map(({ nonce, hash }, age) => {
+            const isWinner = hasWon && age === 0;
+            const [hue, low] = [isWinner ? "good" : "gray", row / 2 - 2] as const;
+            return (
+              <At key={`${id} ${age}`} x={xs.get(id)!} y={height - 8 - row * (age + 0.5)}>
+                <Explained as="Ticket: the hash that came out of one try">
+                  <path
+                    d={`M${-half} ${-low} H${half} V-4 a4 4 0 0 0 0 8 V${low} H${-half} V4 a4 4 0 0 0 0 -8 Z`}
+                    strokeWidth={isWinner ? 3.5 : 1.2}
+                    style={{ fill: isWinner ? tint(hue, 0.25) : SCENERY.paper, stroke: color(hue) }}
+                  />
+                  {isWide && (
+                    <Text
+                      y={-11}
+                      text={`${isForChild ? "roll" : "nonce"} ${nonce}`}
+                      hue="gray"
+                      size={13}
+                      weight={500}
+                    />
+                  )}
+                  <Text
+                    y={isWide ? 10 : 0}
+                    text={hash}
+                    hue={age > 0 || isWinner ? hue : undefined}
+                    size={font}
+                  />
+                </Explained>
+              </At>
+            );
+          }),
       )}
       <At x={0.82 * width} y={height / 2}>
         <Chip
           y={-0.28 * height}
-          text={`Only a ${isForChild ? "roll" : "hash"}\nbelow 0100 wins`}
+          text={`${isForChild ? "Only a roll" : "Target: a hash"}\nbelow 0100 wins`}
           hue="good"
           size={font}
         />
@@ -78,6 +88,14 @@ export function Lottery({ facts: { miners }, xs, width, height }: ContestProps) 
             state={winner ? undefined : "open"}
           />
         </At>
+        {winner && isWide && (
+          <Arrow
+            from={[xs.get(winner.id)! + half + 6 - 0.82 * width, height / 2 - 8 - row / 2]}
+            to={[-half - 4, 0.12 * height]}
+            hue="good"
+            width={4}
+          />
+        )}
         {winner && <Text y={0.3 * height} text={`${winner.id} wins!`} size={font} />}
       </At>
     </>

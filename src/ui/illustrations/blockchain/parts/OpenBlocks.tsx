@@ -57,8 +57,8 @@ export function OpenBlocks({ blocks, width, height }: OpenBlocksProps) {
           to={[leftOf(0) + side, 5 * row]}
           hue={hueOfBlock(older)}
           width={4}
-          isLost={!isLinked}
-          progress={isLinked ? 1 : 0.6}
+          isDashed={!isLinked}
+          label={isLinked ? "same" : "not\nequal"}
         />
       )}
     </g>

@@ -6,10 +6,12 @@ const TALLEST = 4;
 /** Draws the blocks that a miner found, stacked on the origin, under their count. */
 export function Pile({
   count,
+  total,
   size,
   hue,
 }: {
   readonly count: number;
+  readonly total: number;
   readonly size: number;
   readonly hue: Hue;
 }) {
@@ -21,7 +23,12 @@ export function Pile({
           <Cube size={0.8 * size} hue={hue} text="" />
         </At>
       ))}
-      <Text y={-size * (shown + 0.7)} text={String(count)} hue={hue} size={0.55 * size} />
+      <Text
+        y={-size * (shown + 0.7)}
+        text={size > 40 ? `${count} of ${total}` : String(count)}
+        hue={hue}
+        size={18}
+      />
     </g>
   );
 }

@@ -1,0 +1,66 @@
+/** The blocks that confirm the payment to the shop. */
+import type { Town } from "../../../../protocols/nakamoto/town.ts";
+import { color, Explained, Mark, Text } from "../../kit/index.ts";
+
+/** Returns the shop's branch from its latest payment's block onward, or nothing if that branch doesn't pay it. */
+export function confirmingBlocks({ blocks, shop }: Town): Town["blocks"] {
+  const byId = new Map(blocks.map((block) => [block.id, block]));
+  const branch: Town["blocks"][number][] = [];
+  let block = blocks.find(({ followers }) => followers.includes(shop));
+  while (block) {
+    branch.unshift(block);
+    if (block.mark === `pays ${shop}`) return branch;
+    block = byId.get(block.parent ?? "");
+  }
+  return [];
+}
+
+interface ConfirmationsProps {
+  /** The centers of the confirming blocks, oldest first. */
+  readonly places: readonly Record<"x" | "y", number>[];
+  /** A block's width. */
+  readonly size: number;
+  /** Whether there's room above the blocks for a bracket with their count. */
+  readonly hasCount: boolean;
+}
+
+/** Draws a check mark on each confirming block. */
+export function Confirmations({ places, size, hasCount }: ConfirmationsProps) {
+  const [first, last] = [places[0], places.at(-1)];
+  if (!first || !last) return null;
+  const top = first.y - 0.8 * size - 8;
+  return (
+    <>
+      {places.map(({ x, y }) => (
+        <Explained
+          key={x}
+          as="Confirmation: the payment’s block or a later one, on the shop’s branch"
+          forChild="Check mark: a page that the baker counts"
+        >
+          <Mark
+            kind="check"
+            x={x + 0.48 * size}
+            y={y - 0.58 * size}
+            size={Math.max(13, 0.46 * size)}
+          />
+        </Explained>
+      ))}
+      {hasCount && (
+        <>
+          <path
+            d={`M${first.x - 0.8 * size} ${top + 6} v-6 H${last.x + 0.9 * size} v6`}
+            strokeWidth={2.5}
+            style={{ fill: "none", stroke: color("good") }}
+          />
+          <Text
+            x={Math.max(64, (first.x + last.x) / 2)}
+            y={top - 12}
+            text={`${places.length} confirmation${places.length > 1 ? "s" : ""}`}
+            hue="good"
+            size={size > 30 ? 16 : 13}
+          />
+        </>
+      )}
+    </>
+  );
+}
