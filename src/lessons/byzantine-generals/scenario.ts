@@ -66,6 +66,10 @@ export const scenario = lesson({
   parameters,
   rules,
   monitors: interactiveConsistency,
+  violations: {
+    ic1: ["Loyal lieutenants split", "The friends split up!"],
+    ic2: ["A loyal order was disobeyed", "Someone left the plan!"],
+  },
   metrics: [
     loyalty,
     messagesPerOrder,

@@ -5,6 +5,7 @@ import {
   Chip,
   Crown,
   EDGE,
+  Explained,
   Mark,
   SCENERY,
   type Drawing,
@@ -90,12 +91,14 @@ function Picture({ facts, width, height }: PictureProps<Puppets>) {
                 />
                 {i === 0 && k === 0 && <Crown y={puppet - person / 2} size={0.32 * person} />}
                 {hasTraitor && !hasHorns && (
-                  <Mark
-                    kind="check"
-                    x={0.3 * person}
-                    y={floor - 0.2 * person}
-                    size={0.32 * person}
-                  />
+                  <Explained as="Check mark: this loyal puppet agrees with the other loyal ones">
+                    <Mark
+                      kind="check"
+                      x={0.3 * person}
+                      y={floor - 0.2 * person}
+                      size={0.32 * person}
+                    />
+                  </Explained>
                 )}
               </At>
             ))}

@@ -4,6 +4,7 @@ import {
   Arrow,
   At,
   Chip,
+  Crown,
   EDGE,
   SCENERY,
   SURFACE,
@@ -89,12 +90,17 @@ function Picture({
                   mood={obeys ? "happy" : "neutral"}
                 />
               </At>
+              {general === commander ? (
+                <Crown y={-38 * scale} size={22 * scale} />
+              ) : (
+                scale === 1 && <Chip y={31} text={id} size={13} />
+              )}
               <Chip
-                y={50 * scale}
+                y={scale < 1 ? 50 * scale : 59}
                 text={wordFor(general)}
                 hue={hue}
                 look="solid"
-                size={scale < 1 ? 13 : 18}
+                size={scale < 1 ? 13 : 15}
               />
             </At>
           );

@@ -22,6 +22,7 @@ import {
   type Traveler,
 } from "../kit/index.ts";
 import { Decision } from "./parts/Decision.tsx";
+import { Heard } from "./parts/Heard.tsx";
 import { Marching } from "./parts/Marching.tsx";
 import { City, HUES, Officer, Seal, Token, Troops, VERDICTS, Village } from "./parts/Props.tsx";
 import { Votes } from "./parts/Votes.tsx";
@@ -84,6 +85,10 @@ function Landscape({
   );
 }
 
+/** Returns how far an arrow stays from the generals. An order is straight, and has to clear the commander's name. */
+const gapOf = (bend: number, { person }: Layout): number =>
+  bend === 0 ? 0.5 * person + 24 : 0.62 * person;
+
 interface CourierProps {
   readonly message: Traveler;
   readonly from: Point;
@@ -100,7 +105,7 @@ function Courier({ message, from, to, bend, layout, hasLabel }: CourierProps) {
   const [x, y] = along(
     from,
     to,
-    (bend === 0 ? 0.34 : 0.22) + (bend === 0 ? 0.3 : 0.48) * progress,
+    (bend === 0 ? 0.34 : 0.22) + (bend === 0 ? 0.2 : 0.48) * progress,
     bend,
   );
   const size = 0.8 * layout.cell;
@@ -110,7 +115,7 @@ function Courier({ message, from, to, bend, layout, hasLabel }: CourierProps) {
         from={from}
         to={to}
         bend={bend}
-        gap={bend === 0 ? 0.5 * layout.person + 24 : 0.62 * layout.person}
+        gap={gapOf(bend, layout)}
         hue={fate === "lost" ? "gray" : HUES[plan]}
         isDashed={fate !== "arrived"}
         width={2}
@@ -172,7 +177,7 @@ function featured({ facts, messages, deciding }: PictureProps<Siege>): readonly 
 
 /** Returns how far a report curves. Opposite directions get separate paths, and long trips arch over those in between. */
 function bendOf(distance: number, lieutenants: number, width: number): number {
-  if (lieutenants > FEW) return 0.2 * distance;
+  if (lieutenants > FEW) return 0.17 * distance;
   const isLong = lieutenants === FEW && Math.abs(distance) > width / 2;
   return isLong ? 0.13 * distance + 0.025 * width : 14 + 0.02 * width;
 }
@@ -196,7 +201,7 @@ function Links({ places }: { readonly places: ReadonlyMap<string, Point> }) {
 function Picture(picture: PictureProps<Siege>) {
   const { facts, width, height, deciding } = picture;
   const { commander, lieutenants, outcome } = facts;
-  const { nodeOf, you } = useEnvironment();
+  const { isLab, nodeOf, you } = useEnvironment();
   const layout = width > 500 ? WIDE : NARROW;
   const { horizon, person, props } = layout;
   const count = lieutenants.length;
@@ -270,7 +275,7 @@ function Picture(picture: PictureProps<Siege>) {
           <At
             key={general.id}
             x={plan ? (plan === "attack" ? width - offset : offset) : camp}
-            y={plan ? horizon + 56 * props : y + person / 2}
+            y={plan ? horizon + 60 * props : y + person / 2}
             scale={props}
           >
             <Troops
@@ -327,6 +332,25 @@ function Picture(picture: PictureProps<Siege>) {
           </At>
         );
       })}
+      {posts === 2 &&
+        !isLab &&
+        lieutenants.filter(isKnown).flatMap(({ id, votes }) =>
+          votes
+            .filter((vote) => !shown.some(({ from, to }) => from === vote.from && to === id))
+            .map((vote) => {
+              const [from, to] = [places.get(vote.from)!, places.get(id)!];
+              const bend = vote.from === commander.id ? 0 : bendOf(to[0] - from[0], posts, width);
+              return (
+                <Heard
+                  key={id + vote.from}
+                  {...{ vote, from, to, bend }}
+                  gap={gapOf(bend, layout)}
+                  size={0.8 * layout.cell}
+                  isSigned={facts.isSigned}
+                />
+              );
+            }),
+        )}
       {shown.map((message) => {
         const [from, to] = [places.get(message.from)!, places.get(message.to)!];
         const isOrder = message.from === commander.id;

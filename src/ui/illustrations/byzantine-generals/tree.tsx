@@ -4,8 +4,9 @@ import {
   Arrow,
   At,
   Chip,
-  EDGE,
   color,
+  EDGE,
+  Explained,
   SCENERY,
   Text,
   tint,
@@ -59,22 +60,26 @@ function Picture({
                 {exposed.includes(from) &&
                   !exposed.includes(about) &&
                   plan !== versions[0]!.plan && (
-                    <rect
-                      x={-1.2 * step}
-                      y={-0.52 * step}
-                      width={2.4 * step}
-                      height={1.04 * step}
-                      rx={step / 2}
-                      strokeWidth={3.5}
-                      style={{ fill: tint("bad"), stroke: color("bad") }}
-                    />
+                    <Explained as="Misquote: a traitor changed what this lieutenant said">
+                      <rect
+                        x={-1.2 * step}
+                        y={-0.52 * step}
+                        width={2.4 * step}
+                        height={1.04 * step}
+                        rx={step / 2}
+                        strokeWidth={3.5}
+                        style={{ fill: tint("bad"), stroke: color("bad") }}
+                      />
+                    </Explained>
                   )}
-                <Face
-                  id={from}
-                  hasHorns={exposed.includes(from)}
-                  x={-step / 2}
-                  size={0.66 * step}
-                />
+                <Explained as="Face: who passed on this version">
+                  <Face
+                    id={from}
+                    hasHorns={exposed.includes(from)}
+                    x={-step / 2}
+                    size={0.66 * step}
+                  />
+                </Explained>
                 <Token x={step / 2} plan={plan} size={0.84 * step} />
               </At>
             ))}
@@ -93,6 +98,16 @@ function Picture({
               width={2}
             />
             <Token x={x} y={votes} plan={result} size={1.2 * step} />
+            {result && i > 0 && width > 500 && (
+              <Text
+                x={x + 12}
+                y={bottom + 15}
+                anchor="start"
+                text={tallyOf(versions).count}
+                hue={hue}
+                size={size}
+              />
+            )}
           </g>
         );
       })}
@@ -113,12 +128,6 @@ function Picture({
         look={obeys ? "solid" : "soft"}
         size={size}
       />
-      {(["attack", "retreat"] as const).map((plan, i) => (
-        <At key={plan} x={18} y={height - 40 + 22 * i}>
-          <Token plan={plan} size={18} />
-          <Text x={14} text={plan} anchor="start" size={13} />
-        </At>
-      ))}
     </g>
   );
 }

@@ -7,6 +7,7 @@ import {
   At,
   Chip,
   color,
+  Crown,
   Panel,
   Text,
   tint,
@@ -28,10 +29,12 @@ interface WorldProps {
   readonly reports: readonly Plan[];
   /** The lieutenants whose decisions the proof has fixed so far. */
   readonly decided: readonly string[];
+  /** The lieutenant whose messages the proof is comparing. All other messages fade. */
+  readonly listener: string;
   readonly layout: typeof WIDE;
 }
 
-function World({ ids, liar, orders, reports, decided, layout }: WorldProps) {
+function World({ ids, liar, orders, reports, decided, listener, layout }: WorldProps) {
   const { top, low, person, token, spread, size } = layout;
   const places: Point[] = [
     [-spread, low],
@@ -50,22 +53,23 @@ function World({ ids, liar, orders, reports, decided, layout }: WorldProps) {
           <g key={i}>
             {legs.map(({ plan, ...leg }, k) => {
               const [x, y] = along(leg.from, leg.to, 0.5, leg.bend);
+              const isHeard = ids[k === 0 ? i : 1 - i] === listener;
               return (
-                <g key={k}>
+                <g key={k} opacity={isHeard ? 1 : 0.4}>
                   <Arrow
                     {...leg}
                     gap={(k === 0 ? 0.6 : 0.45) * person}
                     hue={HUES[plan]}
-                    width={2}
+                    width={isHeard ? token / 7 : 1.5}
                   />
-                  <Token x={x} y={y} plan={plan} size={token} />
+                  <Token x={x} y={y} plan={plan} size={(isHeard ? 1.15 : 0.8) * token} />
                 </g>
               );
             })}
             <Text x={0.85 * own[0]} y={low + person / 2 + 16} text={ids[i]!} size={size} />
             {ids[i] !== liar && decided.includes(ids[i]!) && (
               <Chip
-                x={(liar === ids[2] ? 0.85 : 0.6) * own[0]}
+                x={(liar === ids[2] || spread > 50 ? 0.85 : 0.6) * own[0]}
                 y={low + person / 2 + 38}
                 text={orders[i]!}
                 hue={HUES[orders[i]!]}
@@ -87,6 +91,7 @@ function World({ ids, liar, orders, reports, decided, layout }: WorldProps) {
           mood={id !== liar && liar === ids[2] && decided.length > 1 ? "sad" : "neutral"}
         />
       ))}
+      <Crown y={top - 0.56 * person} size={0.36 * person} />
     </g>
   );
 }
@@ -124,7 +129,7 @@ function Picture({
             y={2}
             width={column - 4}
             height={floor}
-            hue={i === 1 && decided.length > 1 ? "bad" : "gray"}
+            hue={i === 1 && decided.length > 1 ? "bad" : "lime"}
             isDashed={i !== 1}
           />
           <Text y={22} text={title} size={size} />
@@ -133,6 +138,7 @@ function Picture({
             ids={[left.id, right.id, commander.id]}
             reports={[a, b]}
             decided={decided}
+            listener={count > 2 && i > 0 ? right.id : left.id}
             layout={layout}
           />
         </At>

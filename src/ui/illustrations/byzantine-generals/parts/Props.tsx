@@ -5,6 +5,7 @@ import {
   color,
   EDGE,
   Emblem,
+  Explained,
   Head,
   Person,
   SCENERY,
@@ -22,6 +23,12 @@ const SWORDS = "M-6 6 L6 -6 M6 6 L-6 -6 M-6.5 1.5 L-1.5 6.5 M6.5 1.5 L1.5 6.5";
 const SNOWFLAKE = "M0 -7 V7 M-6 -3.5 L6 3.5 M6 -3.5 L-6 3.5";
 const HOUSE = "M-7 0 L0 -7 L7 0 M-4.5 -1 V6 H4.5 V-1";
 
+/** Each plan's entry in the legend, for a student and for a child. */
+const ENTRIES = {
+  attack: ["Swords: an order or a vote to attack", "Snowflake: attack"],
+  retreat: ["House: an order or a vote to retreat", "House: go home"],
+} as const;
+
 interface Placed {
   readonly x?: number;
   readonly y?: number;
@@ -38,25 +45,27 @@ export const VERDICTS = {
 export function Token({ plan, size, ...place }: Placed & { readonly plan: Plan | null }) {
   const attack = useEnvironment().isForChild ? SNOWFLAKE : SWORDS;
   return (
-    <At {...place} scale={size / 24}>
-      <circle
-        r={11.5}
-        strokeWidth={1.2}
-        strokeDasharray={plan ? undefined : "3 3"}
-        style={
-          plan
-            ? { fill: color(HUES[plan]), stroke: shade(HUES[plan]) }
-            : { fill: SURFACE, stroke: color("gray") }
-        }
-      />
-      {plan && (
-        <path
-          d={plan === "attack" ? attack : HOUSE}
-          strokeWidth={2}
-          style={{ fill: "none", stroke: SURFACE }}
+    <Explained as={plan !== null && ENTRIES[plan][0]} forChild={plan !== null && ENTRIES[plan][1]}>
+      <At {...place} scale={size / 24}>
+        <circle
+          r={11.5}
+          strokeWidth={1.2}
+          strokeDasharray={plan ? undefined : "3 3"}
+          style={
+            plan
+              ? { fill: color(HUES[plan]), stroke: shade(HUES[plan]) }
+              : { fill: SURFACE, stroke: color("gray") }
+          }
         />
-      )}
-    </At>
+        {plan && (
+          <path
+            d={plan === "attack" ? attack : HOUSE}
+            strokeWidth={2}
+            style={{ fill: "none", stroke: SURFACE }}
+          />
+        )}
+      </At>
+    </Explained>
   );
 }
 
@@ -97,23 +106,34 @@ const WAX = Array.from({ length: 24 }, (_, i) => {
 /** Draws the commander's seal, which is cracked on a forgery. */
 export function Seal({ isBroken, size, ...place }: Placed & { readonly isBroken: boolean }) {
   return (
-    <At {...place} scale={size / 24}>
-      <polygon
-        points={WAX}
-        style={{ fill: isBroken ? SCENERY.stone : "var(--star)", stroke: EDGE }}
-      />
-      <path
-        d="M-6 4.5 L-7 -3.5 L-3 0 L0 -6 L3 0 L7 -3.5 L6 4.5 Z"
-        style={{ fill: color(isBroken ? "gray" : "brown") }}
-      />
-      {isBroken && (
-        <path
-          d="M3 -13 L-3 -4 L3 2 L-3 13"
-          strokeWidth={3}
-          style={{ fill: "none", stroke: color("bad") }}
+    <Explained
+      as={
+        isBroken
+          ? "Broken seal: the commander’s signature doesn’t match this order"
+          : "Seal: the commander’s signature on this order"
+      }
+      forChild={
+        isBroken ? "Cracked stamp: a fake note" : "Gold stamp: the captain signed this note"
+      }
+    >
+      <At {...place} scale={size / 24}>
+        <polygon
+          points={WAX}
+          style={{ fill: isBroken ? SCENERY.stone : "var(--star)", stroke: EDGE }}
         />
-      )}
-    </At>
+        <path
+          d="M-6 4.5 L-7 -3.5 L-3 0 L0 -6 L3 0 L7 -3.5 L6 4.5 Z"
+          style={{ fill: color(isBroken ? "gray" : "brown") }}
+        />
+        {isBroken && (
+          <path
+            d="M3 -13 L-3 -4 L3 2 L-3 13"
+            strokeWidth={3}
+            style={{ fill: "none", stroke: color("bad") }}
+          />
+        )}
+      </At>
+    </Explained>
   );
 }
 

@@ -1,5 +1,5 @@
 import type { Vote } from "../../../../protocols/byzantine-generals/siege.ts";
-import { At, Crown, EDGE, Head, SCENERY } from "../../kit/index.ts";
+import { At, Crown, EDGE, Explained, Head, SCENERY } from "../../kit/index.ts";
 import { Seal, Token } from "./Props.tsx";
 
 interface VotesProps {
@@ -40,18 +40,25 @@ export function Votes({ votes, room, largest, isSigned, owner, commander }: Vote
           y={3 + cell * (hasFaces ? 1.28 : 0.5 + Math.floor(i / columns))}
         >
           {hasFaces && (
-            <Head
-              id={from === commander && votes.length > 2 ? owner : from}
-              mood="neutral"
-              y={-0.82 * cell}
-              size={0.62 * cell}
-            />
+            <Explained
+              as="Face on a board: the source of the vote below it"
+              forChild="Little face: who said it"
+            >
+              <Head
+                id={from === commander && votes.length > 2 ? owner : from}
+                mood="neutral"
+                y={-0.82 * cell}
+                size={0.62 * cell}
+              />
+            </Explained>
           )}
           {from === commander && votes.length <= 2 && <Crown y={-1.12 * cell} size={0.42 * cell} />}
-          {isAssumed && <Token plan={null} size={0.9 * cell} />}
-          <At opacity={isForged || isAssumed ? 0.4 : 1}>
-            <Token plan={plan} size={0.9 * cell} />
-          </At>
+          <Explained as={isAssumed === true && "Default vote: no message arrived in time"}>
+            {isAssumed && <Token plan={null} size={0.9 * cell} />}
+            <At opacity={isForged || isAssumed ? 0.4 : 1}>
+              <Token plan={plan} size={0.9 * cell} />
+            </At>
+          </Explained>
           {isSigned && plan && (
             <Seal isBroken={isForged === true} x={0.2 * cell} y={0.46 * cell} size={0.64 * cell} />
           )}

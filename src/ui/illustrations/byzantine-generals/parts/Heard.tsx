@@ -1,0 +1,35 @@
+/** Where a lieutenant's votes came from. */
+import type { Vote } from "../../../../protocols/byzantine-generals/siege.ts";
+import { along, Arrow, type Point } from "../../kit/index.ts";
+import { HUES, Seal, Token } from "./Props.tsx";
+
+interface HeardProps {
+  readonly vote: Vote;
+  readonly from: Point;
+  readonly to: Point;
+  readonly bend: number;
+  readonly gap: number;
+  /** The token's width. */
+  readonly size: number;
+  readonly isSigned: boolean;
+}
+
+/** Draws a vote that has arrived, on an arrow from its source. */
+export function Heard({
+  vote: { plan, isAssumed, isForged },
+  size,
+  isSigned,
+  ...path
+}: HeardProps) {
+  if (!plan || isAssumed) return null;
+  const [x, y] = along(path.from, path.to, 0.5, path.bend);
+  return (
+    <>
+      <Arrow {...path} hue={HUES[plan]} width={2} />
+      <Token {...{ x, y, plan, size }} />
+      {isSigned && (
+        <Seal isBroken={isForged === true} x={x + 0.72 * size} y={y} size={0.85 * size} />
+      )}
+    </>
+  );
+}
