@@ -170,5 +170,12 @@ export const scenario = lesson({
   faults: { ...DEFAULT_FAULTS, stall: true },
   legend,
   pace: 0.1,
+  violations: {
+    "no-stale-reads": ["A read was stale", "Someone heard the old lunch!"],
+    "bounded-staleness": ["A read was stale by more than the TTL", "Old news stayed up too long!"],
+    "one-load": ["A query was duplicated", "Too many kids asked the cook!"],
+    durable: ["An acknowledged write wasn’t durable", "The cook didn’t have the new lunch!"],
+    "clients-served": ["A client waited too long", "Someone waited too long!"],
+  },
   counterexamples,
 });

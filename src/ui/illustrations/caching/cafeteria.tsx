@@ -1,8 +1,26 @@
 /** The cafeteria: the cache is a chalkboard, the database is the kitchen, and the web servers stand in the hall. */
-import type { Cafeteria } from "../../../protocols/caching/cafeteria.ts";
-import { along, At, Chip, Clickable, color, Emblem, FAINT, hueOf } from "../kit/index.ts";
-import { Link, Mark, Text, Timer } from "../kit/index.ts";
-import { useEnvironment, type Drawing, type PictureProps, type Point } from "../kit/index.ts";
+import type { Cafeteria, Kiosk } from "../../../protocols/caching/cafeteria.ts";
+import {
+  along,
+  Arrow,
+  At,
+  Chip,
+  Clickable,
+  color,
+  Emblem,
+  Explained,
+  FAINT,
+  hueOf,
+  Link,
+  Mark,
+  Text,
+  Timer,
+  useEnvironment,
+  type Drawing,
+  type PictureProps,
+  type Point,
+} from "../kit/index.ts";
+import { Answers } from "./parts/Answers.tsx";
 import { latestOf, Messages } from "./parts/Messages.tsx";
 import { Burst, Chalkboard, Dish, Hall, Kitchen, Slips, Ticket } from "./parts/Props.tsx";
 import { Route } from "./parts/Route.tsx";
@@ -50,7 +68,16 @@ function Chalk({ facts, width, time }: Props) {
       )}
       {copy && timer && (
         <At x={side}>
-          <Timer y={-size} size={2.2 * size} left={(timer.due - time) / (timer.due - timer.set)} />
+          <Explained
+            as="Time to live (TTL): how long until this copy expires"
+            forChild="Timer: how long until the chalk fades"
+          >
+            <Timer
+              y={-size}
+              size={2.2 * size}
+              left={(timer.due - time) / (timer.due - timer.set)}
+            />
+          </Explained>
           {!isForChild && <Text y={size} size={size} text={countdownOf(timer.due - time)} />}
         </At>
       )}
@@ -68,12 +95,14 @@ function Chalk({ facts, width, time }: Props) {
         <>
           <Ticket x={-0.25 * box.width} y={-size} number={loader.lease} />
           <Text x={0.05 * box.width} y={-size} text="issued" size={size} />
-          <Timer
-            x={side}
-            y={-size}
-            size={2 * size}
-            left={(loader.until - time) / (loader.until - loader.from)}
-          />
+          <Explained as="Lease timer: counts down the lease’s first second">
+            <Timer
+              x={side}
+              y={-size}
+              size={2 * size}
+              left={(loader.until - time) / (loader.until - loader.from)}
+            />
+          </Explained>
           <Text y={size} text={waits ? "under 1 s ago" : "over 1 s ago"} size={size} />
         </>
       )}
@@ -84,7 +113,7 @@ function Chalk({ facts, width, time }: Props) {
         </>
       )}
       {validFrom !== null && (
-        <Text y={low + 1} text={`Valid leases: #${validFrom} and up`} size={size} />
+        <Text y={low - 2} text={`Valid leases: #${validFrom} and up`} size={size} />
       )}
     </>
   );
@@ -95,7 +124,7 @@ function Counter({ facts, width, deciding }: Props) {
   const box = layoutOf(width);
   const isCacheDown = useEnvironment().nodeOf("cache")?.status === "crashed";
   const isHidden = deciding === "cache" || (deciding !== null && (isCacheDown || facts.isDirty));
-  const [answer] = facts.answers;
+
   if (isHidden) return <Mark kind="unknown" x={-0.18 * box.width} y={12} size={0.6 * box.dish} />;
   return (
     <>
@@ -103,19 +132,9 @@ function Counter({ facts, width, deciding }: Props) {
         <Dish dish={facts.menu} size={box.dish} y={-0.04 * box.dish} />
         <Chip y={0.58 * box.dish} text={facts.menu} hue={hueOf(facts.menu)} size={box.text} />
       </At>
-      {answer && (
-        <At x={box.width / 2} y={box.height / 2 + 16}>
-          <Chip
-            x={-0.5 * box.dish}
-            anchor="end"
-            text={facts.answers.length > 1 ? `${facts.answers.length} answers` : `for ${answer.to}`}
-            look="open"
-            hue={hueOf(answer.dish)}
-            size={box.text}
-          />
-          <Dish x={-0.24 * box.dish} dish={answer.dish} size={0.5 * box.dish} />
-        </At>
-      )}
+      <At x={box.width / 2} y={box.height / 2}>
+        <Answers facts={facts} isWide={box === WIDE} />
+      </At>
     </>
   );
 }
@@ -176,7 +195,7 @@ function Places({ width }: { readonly width: number }) {
 
 function Picture(props: Props) {
   const { facts, width, height, messages, deciding } = props;
-  const { nodeOf, isLab, you } = useEnvironment();
+  const { nodeOf, isLab, isForChild, you } = useEnvironment();
   const box = layoutOf(width);
   const isWide = box === WIDE;
   const board = { x: box.margin, y: box.top, width: box.width, height: box.height };
@@ -186,8 +205,12 @@ function Picture(props: Props) {
   const door = box.row - (isWide ? 52 : 38);
   const portOf = (id: string, other: string): Point => {
     const track = facts.kiosks.findIndex((one) => one.id === other);
-    if (id !== "cache" && id !== "db")
-      return [xOf(facts.kiosks.findIndex((one) => one.id === id)), door];
+    if (id !== "cache" && id !== "db") {
+      const i = facts.kiosks.findIndex((one) => one.id === id);
+      // A web server's two links end apart, and the last one's links stay clear of the kitchen's cart.
+      const shift = (other === "db" ? 8 : -8) - (isWide && i === 2 ? 24 : 0);
+      return [xOf(i) + (facts.route ? 0 : shift), door];
+    }
     if (track < 0) return [id === "db" ? kitchen.x : board.x + box.width, floor - box.height / 2];
     return id === "db"
       ? [kitchen.x + box.width * (0.08 + 0.14 * track), floor + 4]
@@ -204,6 +227,9 @@ function Picture(props: Props) {
   if (facts.hasCacheLink) links.push({ a: "cache", b: "db" });
   const shown = latestOf(messages, you === "cache" ? you : deciding);
   const isRevoked = (lease: number): boolean => !deciding && lease < (facts.validFrom ?? 0);
+  /** Returns whether a web server's lease takes up its screen, which is free while it waits. */
+  const isOnScreen = ({ id, dish, lease }: Kiosk): boolean =>
+    isWide && !isForChild && !dish && lease !== null && nodeOf(id)?.status !== "crashed";
   const isSetting = (id: string): boolean =>
     shown.some((one) => one.from === id && one.fate === "flying" && one.label.startsWith("set"));
   return (
@@ -234,7 +260,7 @@ function Picture(props: Props) {
           {facts.queries >= RUSH && !deciding && !isLab && (
             <Slips
               x={0.3 * box.width}
-              y={box.height / 2 - 12}
+              y={box.height / 2 - 16}
               count={facts.queries}
               width={0.36 * box.width}
             />
@@ -254,19 +280,43 @@ function Picture(props: Props) {
               <Chip y={0.3 * box.dish + 24} text={`${kiosk.id} is silent`} size={box.text} />
             </>
           ) : (
-            <WebServer kiosk={kiosk} menu={facts.menu} isWide={isWide} />
-          )}
-          {kiosk.lease !== null && !isSetting(kiosk.id) && (
-            <Ticket
-              x={isWide ? 66 : 18}
-              y={isWide ? 24 : 36}
-              number={kiosk.lease}
-              isRevoked={isRevoked(kiosk.lease)}
+            <WebServer
+              kiosk={kiosk}
+              menu={facts.menu}
+              isWide={isWide}
+              isBlank={isOnScreen(kiosk)}
             />
           )}
+          {kiosk.lease !== null &&
+            !isSetting(kiosk.id) &&
+            (isOnScreen(kiosk) ? (
+              <>
+                <At y={3} scale={1.35}>
+                  <Ticket number={kiosk.lease} isRevoked={isRevoked(kiosk.lease)} />
+                </At>
+                <Text y={33} text={isRevoked(kiosk.lease) ? "revoked" : "lease"} size={16} />
+              </>
+            ) : (
+              <Ticket
+                x={isWide ? 66 : 18}
+                y={isWide ? 24 : 36}
+                number={kiosk.lease}
+                isRevoked={isRevoked(kiosk.lease)}
+              />
+            ))}
         </At>
       ))}
       <Places width={width} />
+      {facts.route && facts.isDirty && !facts.route.some(({ to }) => to === "db") && (
+        <Arrow
+          from={portOf("cache", "db")}
+          to={portOf("db", "cache")}
+          gap={4}
+          hue="warning"
+          label={isWide ? "later" : undefined}
+          isDashed
+        />
+      )}
       {facts.route ? (
         <Route hops={facts.route} messages={messages} portOf={spotOf} isWide={isWide} />
       ) : (

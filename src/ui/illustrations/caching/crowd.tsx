@@ -1,10 +1,23 @@
 /** The noon crowd. A reader stands at the kitchen while it queries, and by the chalkboard while it's told to wait. */
 import type { Crowd } from "../../../protocols/caching/metrics.ts";
-import { At, Chip, color, Handle, Person, Text, Timer, useEnvironment } from "../kit/index.ts";
-import type { Drawing, PictureProps } from "../kit/index.ts";
+import {
+  At,
+  Chip,
+  color,
+  Explained,
+  Handle,
+  Person,
+  Text,
+  Timer,
+  tint,
+  useEnvironment,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
 import { Chalkboard, Dish, Flame, Hall, Kitchen, Slip, Ticket } from "./parts/Props.tsx";
 
 const MOODS = { hall: "happy", board: "neutral", kitchen: "worried" } as const;
+const SHIRTS = { board: "warning", kitchen: "purple" } as const;
 /** With more readers than this at the kitchen, it's drawn as swamped. */
 const SWAMPED = 20;
 
@@ -29,12 +42,23 @@ function Picture({
   /** Returns how far the first readers reach across the floor. */
   const edgeOf = (count: number) => (floor.width * (count + 3)) / 110;
   const size = Math.min(floor.width / 13, depth / 6);
+  /** Returns how wide the mob at one place is. */
+  const spanOf = (place: keyof typeof SHIRTS): number => {
+    const columns = Math.ceil(places.filter((one) => one === place).length / 6);
+    return columns && size * (0.85 + 0.66 * columns);
+  };
+  const spans = { board: spanOf("board"), kitchen: spanOf("kitchen") };
+  const squeeze = Math.max(0, 1 - (spans.board + spans.kitchen) / floor.width);
   const counts = { hall: 0, board: 0, kitchen: 0 };
   const heads = places.map((place, i) => {
     const n = counts[place]++;
-    // A mob is packed into columns from its own side, and everyone else has a fixed spot.
+    // A mob is packed into columns from its own side, and everyone else makes room.
     const column = size * (0.6 + 0.66 * Math.floor(n / 6) + 0.3 * (n % 2));
-    const x = { hall: edgeOf(i), board: column, kitchen: floor.width - column }[place];
+    const x = {
+      hall: spans.board + edgeOf(i) * squeeze,
+      board: column,
+      kitchen: floor.width - column,
+    }[place];
     const row = ((place === "hall" ? ((2 * i) % 5) + 0.5 : n % 6) + 0.5) / 6;
     return { place, x: floor.x + x, y: floor.y + depth * row };
   });
@@ -43,7 +67,10 @@ function Picture({
   const isSwamped = counts.kitchen > SWAMPED;
   const holder = counts.board > 0 && isTall && heads.find(({ place }) => place === "kitchen");
   const dish = Math.min(0.4 * box.width, 0.55 * box.height);
-  const label = { y: box.y + box.height + 14, size: isTall && width > 500 ? 20 : 14 };
+  const label = {
+    y: box.y + box.height + (isTall ? 19 : 14),
+    size: isTall && width > 500 ? 20 : 14,
+  };
   return (
     <>
       <Hall width={width} height={height} floor={isTall ? box.height + 22 : 14} />
@@ -51,15 +78,20 @@ function Picture({
         {copy ? (
           <Dish dish={copy} size={dish} x={-0.35 * dish} y={8} />
         ) : (
-          <Text y={8} text="empty" size={label.size} />
+          <Text y={8} text={isForChild ? "empty" : "expired"} size={label.size} />
         )}
         {copy && timer && (
-          <Timer
-            x={0.7 * dish}
-            y={10}
-            size={0.5 * dish}
-            left={(timer.due - time) / (timer.due - timer.set)}
-          />
+          <Explained
+            as="Time to live (TTL): how long until this copy expires"
+            forChild="Timer: how long until the chalk fades"
+          >
+            <Timer
+              x={0.7 * dish}
+              y={10}
+              size={0.5 * dish}
+              left={(timer.due - time) / (timer.due - timer.set)}
+            />
+          </Explained>
         )}
       </Chalkboard>
       <Kitchen
@@ -81,17 +113,41 @@ function Picture({
         ))}
         {isSwamped && <Flame x={0.08 * box.width} y={4} size={0.6 * dish} />}
       </Kitchen>
+      {(["board", "kitchen"] as const).map(
+        (place) =>
+          counts[place] > 1 && (
+            <Explained
+              key={place}
+              as={
+                place === "board"
+                  ? "Waiting: these readers missed and were told to wait"
+                  : "Querying: these readers missed and went to the database"
+              }
+            >
+              <rect
+                x={floor.x + (place === "board" ? 0 : floor.width - spans.kitchen)}
+                y={floor.y - 3}
+                width={spans[place]}
+                height={depth + 6}
+                rx={10}
+                strokeWidth={2}
+                style={{ fill: tint(SHIRTS[place], 0.3), stroke: color(SHIRTS[place]) }}
+              />
+            </Explained>
+          ),
+      )}
       {heads.map(({ place, x, y }, i) => (
         <Person
           key={i}
           x={x}
           y={y}
           look={i}
+          shirt={place === "hall" ? undefined : SHIRTS[place]}
           size={size}
           mood={counts.board > 0 && place === "kitchen" ? "neutral" : MOODS[place]}
         />
       ))}
-      {holder && <Ticket x={holder.x - 0.5 * size - 26} y={holder.y + 6} />}
+      {holder && <Ticket x={holder.x - 6} y={holder.y + 0.5 * size + 16} />}
       {counts.board > 0 && (
         <Chip
           x={margin + box.width / 2}
@@ -104,7 +160,7 @@ function Picture({
         x={width - margin}
         anchor="end"
         {...label}
-        text={`${queries} ${queries === 1 ? "query" : "queries"}`}
+        text={`${queries} ${queries === 1 ? "query" : "queries"}${isTall ? " sent" : ""}`}
         hue={queries > 1 ? "bad" : "good"}
         look="solid"
       />

@@ -31,7 +31,7 @@ function Picture({ facts: { reads, next, isDone }, width, height }: PictureProps
           <At key={menu.day} x={isOut ? side : slotOf(i)} y={shelf}>
             <Menu {...menu} size={size} />
             {isOut && (
-              <Chip y={-0.5 * size - 16} text="evicted" hue="bad" look="solid" size={text} />
+              <Chip y={-0.5 * size - 16} text="evicted" hue="warning" look="solid" size={text} />
             )}
           </At>
         );
@@ -51,8 +51,8 @@ function Picture({ facts: { reads, next, isDone }, width, height }: PictureProps
             {isLast && (
               <Chip
                 y={-0.4 * size - 24}
-                text={`last read\n${reads.length - i} ago`}
-                hue={isOldest ? "bad" : "gray"}
+                text={`${reads.length - i} ${reads.length - i === 1 ? "read" : "reads"}\nago`}
+                hue={isOldest ? "warning" : "gray"}
                 look={isOldest ? "solid" : "soft"}
                 size={text}
               />

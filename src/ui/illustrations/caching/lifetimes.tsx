@@ -1,7 +1,20 @@
 /** The two costs of a TTL, above a timeline on which each query starts a copy that lasts for one TTL. */
 import type { Lifetimes } from "../../../protocols/caching/metrics.ts";
-import { At, Bubble, Chip, color, EDGE, Handle, Panel, Person, Text, tint } from "../kit/index.ts";
-import type { Drawing, PictureProps } from "../kit/index.ts";
+import {
+  At,
+  Bubble,
+  Chip,
+  color,
+  EDGE,
+  Explained,
+  Handle,
+  Panel,
+  Person,
+  Text,
+  tint,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
 import { Dish, Hall, Kitchen, Slip } from "./parts/Props.tsx";
 
 const SECOND = 1e6;
@@ -93,8 +106,22 @@ function Picture(props: PictureProps<Lifetimes>) {
                 strokeWidth={2}
                 style={{ fill: tint("good"), stroke: color("good") }}
               />
-              <rect {...span(start, now)} style={{ fill: tint("good", 0.6) }} />
-              {start < changed && <rect {...span(changed, now)} style={{ fill: color("bad") }} />}
+              <Explained as="Copy: stays in the cache for one TTL">
+                <rect {...span(start, now)} style={{ fill: tint("good", 0.6) }} />
+              </Explained>
+              {start < changed && (
+                <Explained as={now > changed && "Stale: the copy no longer matches the database"}>
+                  <rect {...span(changed, now)} style={{ fill: tint("bad", 0.65) }} />
+                </Explained>
+              )}
+              {span(start, start + ttl).width > 50 && (
+                <Dish
+                  dish={start < changed ? "soup" : "spaghetti"}
+                  x={(xOf(start) + xOf(start + ttl)) / 2}
+                  y={BAR.y + 18}
+                  size={34}
+                />
+              )}
               <Slip x={xOf(start)} y={BAR.y - 12} size={22} />
             </g>
           );

@@ -1,13 +1,25 @@
 /** A thousand reads as dots: the hits stay on the chalkboard, and each miss becomes an order in the kitchen. */
 import type { Thousand } from "../../../protocols/caching/metrics.ts";
-import { Chip, color, SURFACE, type Drawing, type PictureProps } from "../kit/index.ts";
+import {
+  Arrow,
+  Chip,
+  color,
+  SURFACE,
+  Text,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
 import { Chalkboard, Hall, Kitchen, Slip } from "./parts/Props.tsx";
 
 const [COLUMNS, ROWS] = [50, 20];
 const MOST_ORDERS = 60;
 
 function Picture({ facts: { hits, queries }, width, height }: PictureProps<Thousand>) {
-  const box = { y: 8, width: 0.46 * width, height: Math.min(height - 42, 0.45 * width) };
+  const box = {
+    y: 8,
+    width: (width > 500 ? 0.41 : 0.44) * width,
+    height: Math.min(height - 42, 0.45 * width),
+  };
   const [dx, dy] = [(box.width - 20) / COLUMNS, (box.height - 36) / ROWS];
   const dots = (from: number, to: number): string =>
     Array.from({ length: to - from }, (_, i) => {
@@ -15,8 +27,10 @@ function Picture({ facts: { hits, queries }, width, height }: PictureProps<Thous
       return `M${10 - box.width / 2 + dx * (column + 0.5)} ${27 - box.height / 2 + dy * (row + 0.5)}h0.01`;
     }).join("");
   const dot = 0.75 * Math.min(dx, dy);
-  const order = Math.min(0.06 * box.width, (box.height - 42) / 4);
-  const label = { y: box.height + 25, size: width > 500 ? 16 : 13, look: "solid" } as const;
+  const perRow = height > 300 && queries <= 25 ? 5 : 10;
+  const order = Math.min((0.6 * box.width) / perRow, (box.height - 42) / 4);
+  const level = 0.8 * box.height;
+  const label = { y: box.height + 26, size: width > 500 ? 16 : 13, look: "solid" } as const;
   return (
     <>
       <Hall width={width} height={height} floor={box.height + 12} />
@@ -37,14 +51,25 @@ function Picture({ facts: { hits, queries }, width, height }: PictureProps<Thous
         {Array.from({ length: Math.min(queries, MOST_ORDERS) }, (_, i) => (
           <Slip
             key={i}
-            x={box.width * (0.06 * (i % 10) - 0.44)}
+            x={box.width * ((0.6 * ((i % perRow) + 0.5)) / perRow - 0.47)}
             y={
-              box.height / 2 - 12 - order * (0.7 + (queries > 30 ? 0.65 : 1.3) * Math.floor(i / 10))
+              box.height / 2 -
+              12 -
+              order * (0.7 + (queries > 30 ? 0.65 : 1.3) * Math.floor(i / perRow))
             }
             size={1.3 * order}
           />
         ))}
       </Kitchen>
+      <Arrow
+        from={[box.width + 4, level]}
+        to={[width - box.width - 14, level]}
+        hue="purple"
+        width={width > 500 ? Math.min(10, 1 + queries / 2.5) : 3}
+      />
+      {width > 500 && (
+        <Text x={width / 2} y={level - 40} text={`${queries}\nmisses`} hue="purple" size={19} />
+      )}
       <Chip
         x={6 + box.width / 2}
         {...label}
@@ -58,7 +83,7 @@ function Picture({ facts: { hits, queries }, width, height }: PictureProps<Thous
 
 export default {
   sizes: [
-    [720, 370],
+    [720, 310],
     [720, 190],
     [360, 170],
   ],

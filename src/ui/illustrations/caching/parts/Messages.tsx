@@ -1,7 +1,17 @@
 /** The messages that cross the cafeteria's floor. */
 import type { Cafeteria } from "../../../../protocols/caching/cafeteria.ts";
-import { along, Arrow, At, Chip, hueOf, Token, useEnvironment } from "../../kit/index.ts";
-import type { Point, Traveler } from "../../kit/index.ts";
+import {
+  along,
+  Arrow,
+  At,
+  Chip,
+  Explained,
+  hueOf,
+  Token,
+  useEnvironment,
+  type Point,
+  type Traveler,
+} from "../../kit/index.ts";
 import { Dish, Ticket } from "./Props.tsx";
 
 /** The labels of the acknowledgments that the picture leaves out, unless they're lost. */
@@ -50,7 +60,7 @@ export function Messages({ facts, shown, portOf, isRevoked, kitchenX, isWide }: 
   const { refused, kiosks, answers } = facts;
   const middles = shown.map(({ from, to }) => (portOf(from, to)[0] + portOf(to, from)[0]) / 2);
   const isCrowded = shown.length > 1 && Math.abs(middles[0]! - middles[1]!) <= ROOM;
-  // Of two crossing arrows, only a lost reply stays. The labels then move toward the web servers, where there's room.
+  // Of two crossing arrows, only a lost reply stays. The labels then move apart.
   const isSpread = isCrowded && ACKS.includes(shown[0]!.label);
   const drawn = isCrowded && !isSpread ? shown.slice(-1) : shown;
   const isRefused = ({ from, fate, label }: Traveler): boolean =>
@@ -59,23 +69,27 @@ export function Messages({ facts, shown, portOf, isRevoked, kitchenX, isWide }: 
   return (
     <g pointerEvents="none">
       {drawn.map((one) => (
-        <Arrow
+        <Explained
           key={one.id}
-          from={portOf(one.from, one.to)}
-          to={portOf(one.to, one.from)}
-          hue={one.fate === "lost" ? "bad" : one.value ? hueOf(one.value) : "blue"}
-          width={3.5}
-          isDashed={one.fate === "flying"}
-          isLost={one.fate === "lost" || isRefused(one)}
-          progress={one.fate === "lost" ? one.progress : 1}
-        />
+          as={one.fate === "flying" && "Dashed arrow: a message that’s still in flight"}
+        >
+          <Arrow
+            from={portOf(one.from, one.to)}
+            to={portOf(one.to, one.from)}
+            hue={one.fate === "lost" ? "bad" : one.value ? hueOf(one.value) : "blue"}
+            width={3.5}
+            isDashed={one.fate === "flying"}
+            isLost={one.fate === "lost" || isRefused(one)}
+            progress={one.fate === "lost" ? one.progress : 1}
+          />
+        </Explained>
       ))}
       {drawn.map((one) => {
         const { id, from, to, fate, progress, label, value } = one;
         const [start, end] = [portOf(from, to), portOf(to, from)];
         // On a phone, the last web server's path to the kitchen passes a waiting answer, so its label stays below that.
         const isByAnswer = !isWide && answers.length > 0 && Math.min(start[0], end[0]) > kitchenX;
-        const low = isSpread ? 0.8 : isByAnswer ? 0.65 : null;
+        const low = isSpread ? (ACKS.includes(label) ? 0.2 : 0.25) : isByAnswer ? 0.65 : null;
         const usual = fate === "flying" ? 0.3 + 0.4 * progress : 0.5;
         const [x, y] = along(start, end, low === null ? usual : isWebServer(to) ? low : 1 - low);
         const isSetting = fate === "flying" && label.startsWith("set");

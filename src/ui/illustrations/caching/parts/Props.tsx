@@ -5,6 +5,7 @@ import {
   Chip,
   color,
   EDGE,
+  Explained,
   Head,
   hueOf,
   Mark,
@@ -12,8 +13,8 @@ import {
   SURFACE,
   Text,
   tint,
+  type Mood,
 } from "../../kit/index.ts";
-import type { Mood } from "../../kit/index.ts";
 
 interface Spot {
   readonly x?: number;
@@ -80,14 +81,27 @@ export function Ticket(props: Spot & { number?: number; isRevoked?: boolean }) {
   const { number, isRevoked = false, ...spot } = props;
   return (
     <At {...spot}>
-      <path
-        d="M-22 -13 H22 V-5 a5 5 0 0 0 0 10 V13 H-22 V5 a5 5 0 0 0 0 -10 Z"
-        transform={number ? undefined : "scale(1.3 1)"}
-        strokeWidth={2}
-        style={{ fill: isRevoked ? SCENERY.stone : SCENERY.sun, stroke: EDGE }}
-      />
-      <Text text={number ? `#${number}` : "lease"} size={number && number < 100 ? 16 : 13} />
-      {isRevoked && <Mark kind="cross" x={23} y={-14} size={18} />}
+      <Explained
+        as={
+          isRevoked
+            ? "Revoked lease: the cache has canceled it"
+            : "Lease: permission to store a copy in the cache"
+        }
+        forChild={
+          isRevoked
+            ? "Crossed-out ticket: it’s no good anymore"
+            : "Ticket: lets you write on the board"
+        }
+      >
+        <path
+          d="M-22 -13 H22 V-5 a5 5 0 0 0 0 10 V13 H-22 V5 a5 5 0 0 0 0 -10 Z"
+          transform={number ? undefined : "scale(1.3 1)"}
+          strokeWidth={2}
+          style={{ fill: isRevoked ? SCENERY.stone : SCENERY.sun, stroke: EDGE }}
+        />
+        <Text text={number ? `#${number}` : "lease"} size={number && number < 100 ? 16 : 13} />
+        {isRevoked && <Mark kind="cross" x={23} y={-14} size={18} />}
+      </Explained>
     </At>
   );
 }
@@ -96,11 +110,16 @@ export function Ticket(props: Spot & { number?: number; isRevoked?: boolean }) {
 export function Slip({ size, ...spot }: Spot & { size: number }) {
   return (
     <At {...spot} scale={size / 30}>
-      <path
-        d="M-9 -13 H9 V13 l-4.5 -3 l-4.5 3 l-4.5 -3 l-4.5 3 Z M-4 -6 H4 M-4 -1 H4 M-4 4 H1"
-        strokeWidth={1.6}
-        style={{ fill: tint("purple", 0.2), stroke: color("purple") }}
-      />
+      <Explained
+        as="Order slips: queries for the database"
+        forChild="Slips: questions for the cook"
+      >
+        <path
+          d="M-9 -13 H9 V13 l-4.5 -3 l-4.5 3 l-4.5 -3 l-4.5 3 Z M-4 -6 H4 M-4 -1 H4 M-4 4 H1"
+          strokeWidth={1.6}
+          style={{ fill: tint("purple", 0.2), stroke: color("purple") }}
+        />
+      </Explained>
     </At>
   );
 }

@@ -1,7 +1,15 @@
 /** Every message of one read or write, as numbered arrows that stay on the floor. */
 import type { Hop } from "../../../../protocols/caching/cafeteria.ts";
-import { along, Arrow, At, Chip, hueOf, useEnvironment } from "../../kit/index.ts";
-import type { Point, Traveler } from "../../kit/index.ts";
+import {
+  along,
+  Arrow,
+  At,
+  Chip,
+  hueOf,
+  useEnvironment,
+  type Point,
+  type Traveler,
+} from "../../kit/index.ts";
 import { Dish } from "./Props.tsx";
 
 /** Each message's name for a student and for a child. */
@@ -31,44 +39,46 @@ interface Props {
 
 export function Route({ hops, messages, portOf, isWide }: Props) {
   const { isForChild } = useEnvironment();
-  const arrows = hops.map((hop, i) => {
-    const ends = [hop.from, hop.to];
-    const earlier = hops
-      .slice(0, i)
-      .filter((one) => ends.includes(one.from) && ends.includes(one.to));
-    const flight = messages.find(({ id, fate }) => id === hop.id && fate === "flying");
-    return {
-      ...hop,
-      start: portOf(hop.from, hop.to, earlier.length),
-      end: portOf(hop.to, hop.from, earlier.length),
-      progress: flight?.progress ?? 1,
-      hue: hop.dish ? hueOf(hop.dish) : "blue",
-      isLevel: ends.includes("cache") && ends.includes("db"),
-      isReply: earlier.length === 1,
-    };
-  });
+  const arrows = hops
+    .map((hop, i) => {
+      const ends = [hop.from, hop.to];
+      const earlier = hops
+        .slice(0, i)
+        .filter((one) => ends.includes(one.from) && ends.includes(one.to));
+      const flight = messages.find(({ id, fate }) => id === hop.id && fate === "flying");
+      return {
+        ...hop,
+        step: i + 1,
+        start: portOf(hop.from, hop.to, earlier.length),
+        end: portOf(hop.to, hop.from, earlier.length),
+        progress: flight?.progress ?? 1,
+        hue: hop.dish ? hueOf(hop.dish) : "blue",
+        isLevel: ends.includes("cache") && ends.includes("db"),
+      };
+    })
+    .filter(({ progress }) => progress > 0.1);
   return (
     <>
       {arrows.map(({ id, start, end, hue, progress }) => (
         <Arrow key={id} from={start} to={end} hue={hue} width={3.5} progress={progress} />
       ))}
-      {arrows.map(({ id, start, end, hue, progress, type, dish, isLevel, isReply, from }, i) => {
+      {arrows.map(({ id, start, end, hue, progress, type, dish, isLevel, from, step }) => {
         // Neighboring labels take turns being high and low.
-        const place = isLevel ? 0.5 : from === "db" ? 0.62 : 0.64;
+        const place = isLevel ? 0.5 : from !== "db" ? 0.64 : isWide ? 0.34 : 0.62;
         const [x, y] = along(start, end, Math.min(place, Math.max(0.3, progress)));
         const name = isLevel && !isWide ? "" : ` ${NAMES[type][Number(isForChild)]}`;
-        const hasDish = isWide && dish && type !== "Updated";
+        const hasDish = isWide && dish && type !== "Updated" && type !== "Put";
         return (
           <At key={id} x={x} y={y}>
             {hasDish && (
               <Dish
                 dish={dish}
                 size={38}
-                x={isLevel ? 0 : isReply ? 64 : 54}
-                y={isLevel ? -30 : -3}
+                x={isLevel ? 0 : type === "Row" ? 68 : type === "Update" ? -58 : 50}
+                y={isLevel ? -30 : type === "Row" ? 8 : -3}
               />
             )}
-            <Chip text={`${i + 1}.${name}`} hue={hue} look="solid" size={isWide ? 16 : 13} />
+            <Chip text={`${step}.${name}`} hue={hue} look="solid" size={isWide ? 16 : 13} />
           </At>
         );
       })}

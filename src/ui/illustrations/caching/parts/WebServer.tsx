@@ -1,17 +1,35 @@
 import type { Kiosk } from "../../../../protocols/caching/cafeteria.ts";
-import { At, Chip, Clickable, EDGE, Machine, Person, SURFACE } from "../../kit/index.ts";
-import { Text, useEnvironment, type Mood } from "../../kit/index.ts";
+import {
+  At,
+  Chip,
+  Clickable,
+  EDGE,
+  Emblem,
+  Machine,
+  Person,
+  SURFACE,
+  Text,
+  useEnvironment,
+  type Mood,
+} from "../../kit/index.ts";
 import { Dish } from "./Props.tsx";
 
 interface Props {
   readonly kiosk: Kiosk;
   readonly menu: string;
   readonly isWide: boolean;
+  /** Leaves the screen free for a lease. */
+  readonly isBlank: boolean;
 }
 
 /** Draws a web server and the student who uses it, or only a kid in the child's story. */
-export function WebServer({ kiosk: { id, dish, doing, isLost, isOld }, menu, isWide }: Props) {
-  const { nodeOf, isForChild } = useEnvironment();
+export function WebServer({
+  kiosk: { id, dish, doing, isLost, isOld },
+  menu,
+  isWide,
+  isBlank,
+}: Props) {
+  const { nodeOf, isForChild, you } = useEnvironment();
   const { status = "up", annotation } = nodeOf(id) ?? {};
   const isStale = doing === "read" && dish !== menu;
   const hasTimedOut = doing === "timed out";
@@ -62,20 +80,25 @@ export function WebServer({ kiosk: { id, dish, doing, isLost, isOld }, menu, isW
         <>
           <Person
             look={Number(id.slice(1)) + 2}
-            x={-0.78 * width}
+            x={(isWide ? -0.87 : -0.78) * width}
             y={0.12 * height}
             size={(isWide ? 0.78 : 0.66) * height}
             mood={mood}
           />
           <Machine id={id} width={width} height={height} hue={isHurt ? "bad" : "green"}>
-            {meal}
+            {!isBlank &&
+              (meal || (
+                <At opacity={0.45}>
+                  <Emblem name="fork-and-knife-with-plate" size={size} />
+                </At>
+              ))}
           </Machine>
         </>
       )}
       {words && (
         <Chip
           x={isWide ? 0 : -10}
-          y={height / 2 + (isWide ? 33 : 30)}
+          y={height / 2 + (!isWide ? 30 : you === id || isForChild ? 33 : 22)}
           text={isWide || isHurt || isOld || status !== "up" ? words : (dish ?? words)}
           size={isWide ? 15 : 13}
           hue={isHurt ? "bad" : isOld || status === "paused" ? "warning" : "gray"}

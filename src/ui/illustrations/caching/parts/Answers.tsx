@@ -1,0 +1,44 @@
+import type { Cafeteria } from "../../../../protocols/caching/cafeteria.ts";
+import { At, Chip, EDGE, Explained, hueOf, SCENERY, Text } from "../../kit/index.ts";
+import { Dish } from "./Props.tsx";
+
+/** Draws the oldest answer that's waiting to leave, on a cart if there's room. The origin is the kitchen's bottom right. */
+export function Answers({
+  facts: { answers, menu },
+  isWide,
+}: {
+  readonly facts: Cafeteria;
+  readonly isWide: boolean;
+}) {
+  const [answer] = answers;
+  if (!answer) return null;
+  const label = {
+    text: answers.length > 1 ? `${answers.length} answers` : `for ${answer.to}`,
+    hue: hueOf(answer.dish),
+  };
+  return (
+    <At x={isWide ? -26 : -11} y={isWide ? 40 : 16}>
+      <Explained
+        as="Slow answer: already looked up, but not sent yet"
+        forChild="Slow answer: the cook hasn’t handed it over yet"
+      >
+        {isWide && (
+          <g strokeWidth={2} style={{ fill: SCENERY.metal, stroke: EDGE }}>
+            <rect x={-42} y={21} width={84} height={34} rx={4} />
+            <circle cx={-26} cy={60} r={6} />
+            <circle cx={26} cy={60} r={6} />
+          </g>
+        )}
+        <Dish dish={answer.dish} size={isWide ? 60 : 23} />
+      </Explained>
+      {isWide ? (
+        <Text y={38} text={label.text} size={15} />
+      ) : (
+        <Chip x={-12} anchor="end" {...label} look="open" size={13} />
+      )}
+      {isWide && answer.dish !== menu && (
+        <Chip y={-19} text="now old" hue="warning" look="solid" size={15} />
+      )}
+    </At>
+  );
+}
