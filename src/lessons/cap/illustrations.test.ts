@@ -32,3 +32,13 @@ test("the lab's picture follows Alice to another replica, and has no room for ni
   ]);
   expect(figureOf(play(scenario, "set servers 9", 0), "cluster")).toBeNull();
 });
+
+test("the town has the slow link, each client's wait, and the replica that took each write", () => {
+  expect(figureOf(play(scenario, "7-no-partition.txt", 3), "town")).toMatchObject({
+    facts: {
+      hasSlowLink: true,
+      waits: { c1: expect.stringMatching(/^0\.2/), c2: expect.stringMatching(/^0\.2/) },
+      copies: Array.from({ length: 5 }, () => ({ by: "n1" })),
+    },
+  });
+});

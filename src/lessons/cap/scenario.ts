@@ -322,5 +322,10 @@ export const scenario = lesson({
   legend: view.storeLegend,
   lab,
   recovery: 12 * SECOND,
+  violations: {
+    linearizable: ["Stale read (consistency violated)", "Someone got an old answer!"],
+    eventual: ["The copies didn’t converge in time", "The copies didn’t match!"],
+    "clients-served": ["A client waited too long", "Someone waited too long!"],
+  },
   counterexamples,
 });

@@ -5,6 +5,8 @@ import {
   At,
   Chip,
   color,
+  Emblem,
+  Explained,
   FAINT,
   Handle,
   hueOf,
@@ -12,13 +14,14 @@ import {
   Mark,
   Person,
   SCENERY,
+  SURFACE,
   Text,
   useEnvironment,
   type Drawing,
   type PictureProps,
   type Point,
 } from "../kit/index.ts";
-import { Letter } from "./parts/Network.tsx";
+import { Letter } from "./parts/Letter.tsx";
 import { FRIENDS } from "./parts/Stakes.tsx";
 import { Note, Thing } from "./parts/Things.tsx";
 
@@ -41,7 +44,7 @@ const formatLatency = (latency: number) =>
 
 function Replica({ copy: { id, values }, isWide }: { copy: Copy; isWide: boolean }) {
   return (
-    <Machine id={id} width={isWide ? 84 : 50} height={50}>
+    <Machine id={id} kind="database" width={isWide ? 84 : 50} height={56}>
       {values[0] &&
         (isWide ? <Note value={values[0]} size={13} /> : <Thing value={values[0]} size={22} />)}
     </Machine>
@@ -171,7 +174,20 @@ function Roads({ facts, width, height, messages }: Props) {
         const half = isWide ? 42 : 25;
         return (
           <At key={peer} y={y}>
-            <path d={`M${start} 0 H${end}`} strokeWidth={9} style={{ stroke: FAINT }} />
+            <path
+              d={`M${start} 0 H${end + 14}`}
+              strokeWidth={16}
+              style={{ stroke: SCENERY.metal }}
+            />
+            <path
+              d={`M${start} 0 H${end + 14}`}
+              strokeWidth={2}
+              strokeDasharray="8 10"
+              style={{ stroke: SURFACE }}
+            />
+            {latency >= 1e6 && (
+              <Emblem name="snail" x={(start + end) / 2} y={-20} size={2 * size} />
+            )}
             <Text x={start + 8} y={-22} anchor="start" text={formatLatency(latency)} size={size} />
             {messages
               .filter(
@@ -193,7 +209,11 @@ function Roads({ facts, width, height, messages }: Props) {
               {copy ? (
                 <>
                   <Replica copy={copy} isWide={isWide} />
-                  {count?.heard.includes(peer) && <Mark kind="check" x={half + 16} size={22} />}
+                  {count?.heard.includes(peer) && (
+                    <Explained as="Answered: this replica counts toward the majority">
+                      <Mark kind="check" x={half + 16} size={22} />
+                    </Explained>
+                  )}
                 </>
               ) : (
                 <>
@@ -219,7 +239,14 @@ function Roads({ facts, width, height, messages }: Props) {
           </At>
         );
       })}
-      <Machine id={hub.id} x={start / 2 + 4} y={height / 2} width={start - 8} height={height - 20}>
+      <Machine
+        id={hub.id}
+        kind="database"
+        x={start / 2 + 4}
+        y={height / 2}
+        width={start - 8}
+        height={height - 20}
+      >
         {hub.values[0] && (
           <>
             <Thing value={hub.values[0]} y={-70} size={0.4 * start} />

@@ -33,7 +33,7 @@ function Picture({ facts, width, height }: PictureProps<Majorities>) {
   const step = (width - 2 * margin) / order.length;
   const xOf = (id: string): number => margin + (order.indexOf(id) + 0.5) * step;
   const middle = height / 2 - 10;
-  const half = Math.min(0.4 * step, 34);
+  const half = Math.min(0.37 * step, 34);
   const shared = order.filter((id) => rank(id) === 1);
   return (
     <>
@@ -45,9 +45,9 @@ function Picture({ facts, width, height }: PictureProps<Majorities>) {
           <g key={hue}>
             {xs.length > 0 && (
               <rect
-                x={Math.min(...xs) - step / 2 + 1}
+                x={Math.min(...xs) - step / 2 + 2}
                 y={middle - reach}
-                width={xs.length * step - 2}
+                width={xs.length * step - 4}
                 height={2 * reach}
                 rx={20}
                 strokeWidth={3}

@@ -47,7 +47,7 @@ function World({ facts: [hers, his], didWrite, width, height }: WorldProps) {
         text={didWrite ? `This run: c1 wrote ${plan}` : "What if she hadn’t?"}
       />
       <Person id="c1" x={0.085 * width} y={y} size={person} mood={plan === old ? "happy" : "sad"} />
-      <Machine id={hers.id} x={near} y={y} {...body}>
+      <Machine kind="database" id={hers.id} x={near} y={y} {...body}>
         <Note value={plan} size={size} />
       </Machine>
       {didWrite && (
@@ -59,7 +59,7 @@ function World({ facts: [hers, his], didWrite, width, height }: WorldProps) {
           isLost
         />
       )}
-      <Machine id={his.id} x={far} y={y} {...body}>
+      <Machine kind="database" id={his.id} x={far} y={y} {...body}>
         <Note value={old} size={size} />
       </Machine>
       <Bubble x={far} y={y - body.height / 2 - 2} text={`It’s ${old}.`} size={size} />

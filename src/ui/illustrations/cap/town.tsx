@@ -90,6 +90,19 @@ function Friends({
           />
         </Token>
         {isWide && <Chip y={size / 2 + 12} text={id} size={13} />}
+        {isWide &&
+          facts.hasSlowLink &&
+          deciding === null &&
+          id in facts.places &&
+          !node?.waitingSince && (
+            <Chip
+              y={size / 2 + 42}
+              text={`took ${facts.waits[id]}`}
+              hue="ink"
+              look="solid"
+              size={16}
+            />
+          )}
         {isHeard &&
           (hasSeat ? (
             <Bubble {...bubble} text="That’s my seat!" hue={isHurt ? "bad" : "good"} />
@@ -144,7 +157,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Town
           <At
             key={letter}
             {...(hasNetwork
-              ? { x: width - 124, y: 22 + 40 * i }
+              ? { x: width - 124, y: 22 + 44 * i }
               : { x: width / 2 - 116 + 140 * i, y: 13 })}
           >
             <Guarantee facts={facts} letter={letter} size={isWide ? 17 : 14} hasRoom={hasNetwork} />

@@ -1,23 +1,21 @@
 /** The replicas between Alice and Bob, with the partition, the messages, and the majority that each request has. */
-import type { Copy, Town } from "../../../../protocols/replicated-store/pictures.ts";
+import type { Town } from "../../../../protocols/replicated-store/pictures.ts";
 import {
-  along,
   At,
   Chip,
   color,
+  Emblem,
+  Explained,
   FAINT,
   hueOf,
-  Machine,
-  Mark,
-  SURFACE,
-  Text,
-  tint,
   useEnvironment,
   type Point,
   type Traveler,
 } from "../../kit/index.ts";
+import { Mail } from "./Mail.tsx";
+import { Replica } from "./Replica.tsx";
 import { FRIENDS, isBroken, storyOf } from "./Stakes.tsx";
-import { Crack, Note, Thing } from "./Things.tsx";
+import { Crack } from "./Things.tsx";
 
 /** The replicas' places, as fractions of the area. They leave room for a crack on either side of the top one. */
 const WIDE: readonly Point[] = [
@@ -57,83 +55,10 @@ interface NetworkProps {
   readonly deciding: string | null;
 }
 
-/** Returns how far along a path the crack is, as a fraction. */
-function crossing([ax, ay]: Point, [bx, by]: Point, [[cx, cy], [dx, dy]]: readonly [Point, Point]) {
-  const cross = (x: number, y: number): number => x * (dy - cy) - y * (dx - cx);
-  return cross(cx - ax, cy - ay) / (cross(bx - ax, by - ay) || 1);
-}
-
-export function Letter({ message: { value, label }, size }: { message: Traveler; size: number }) {
-  if (useEnvironment().isForChild) {
-    const hue = value === undefined ? "gray" : hueOf(value);
-    // The child's animals throw paper airplanes.
-    return (
-      <path
-        d="M-15 1 L15 -11 L6 12 L-2 6 L-6 12 L-7 4 Z M-7 4 L15 -11 L-2 6"
-        transform={`scale(${size / 30})`}
-        strokeWidth={1.8}
-        style={{ fill: tint(hue, 0.35), stroke: color(hue) }}
-      />
-    );
-  }
-  if (value !== undefined)
-    return (
-      <>
-        <circle
-          r={size / 2}
-          strokeWidth={2.5}
-          style={{ fill: SURFACE, stroke: color(hueOf(value)) }}
-        />
-        <Thing value={value} size={0.68 * size} />
-      </>
-    );
-  if (label === "Heartbeat") return <circle r={4} style={{ fill: color("gray") }} />;
-  const isRefusal = /refused|unknown/.test(label);
-  return (
-    <Mark
-      kind={isRefusal ? "alert" : /Query|read/i.test(label) ? "unknown" : "check"}
-      size={0.66 * size}
-    />
-  );
-}
-
-interface ReplicaProps {
-  readonly copy: Copy;
-  readonly isWide: boolean;
-  readonly isHidden: boolean;
-  readonly hasVersion: boolean;
-}
-
-function Replica({ copy: { id, values, version }, isWide, isHidden, hasVersion }: ReplicaProps) {
-  const view = useEnvironment().nodeOf(id)?.view;
-  const lines = values.length + (hasVersion && isWide && values.length === 1 ? 1 : 0);
-  const yOf = (line: number): number => (line - (lines - 1) / 2) * (isWide ? 23 : 22);
-  return (
-    <Machine
-      id={id}
-      width={isWide ? 98 : 78}
-      height={isWide || lines > 1 ? 76 : 56}
-      // A crash looks like silence to the replica that is deciding.
-      {...(isHidden && { isDown: false })}
-      isLeader={view?.role === "primary"}
-      hue={view?.severity === "bad" && !isHidden ? "bad" : undefined}
-    >
-      {isHidden ? (
-        <Mark kind="unknown" size={24} />
-      ) : (
-        <>
-          {values.slice(0, 2).map((value, i) => (
-            <Note key={value} value={value} y={yOf(i)} size={isWide ? 15 : 13} />
-          ))}
-          {values.length === 0 && <Text text="empty" hue="gray" size={13} />}
-          {lines > values.length && (
-            <Text y={yOf(1)} text={`version ${version}`} hue="gray" size={13} />
-          )}
-        </>
-      )}
-    </Machine>
-  );
-}
+const linkOf = ({ from, to }: Traveler): string => [from, to].toSorted().join();
+const lastOnEachLink = (messages: readonly Traveler[]): Traveler[] => [
+  ...new Map(messages.map((one) => [linkOf(one), one])).values(),
+];
 
 export function Network({ facts, width, height, messages, deciding }: NetworkProps) {
   const { isCut, isForChild, nodeOf } = useEnvironment();
@@ -145,7 +70,7 @@ export function Network({ facts, width, height, messages, deciding }: NetworkPro
   const lean = 2 * near < ids.length ? -1 : 1;
   const crack = [
     [width * (0.5 + lean * (isWide ? 0.155 : 0.25)), isWide ? 4 : 0.25 * height],
-    [width * (0.5 - lean * (isWide ? 0.01 : 0.03)), height - 4],
+    [width * (0.5 - lean * (isWide ? 0.01 : 0.03)), height - 14],
   ] as const;
   const isSplit = near < ids.length;
   const isDown = (id: string): boolean => nodeOf(id)?.status === "crashed";
@@ -182,15 +107,45 @@ export function Network({ facts, width, height, messages, deciding }: NetworkPro
   // Versions matter only when two writes conflict.
   const hasVersions =
     isBroken(facts) && !facts.wasStale && !isForChild && storyOf(facts) === "meeting";
-  // A link shows only its latest loss.
-  const latest = shown.filter(
-    (one, i) =>
-      one.fate === "flying" ||
-      !shown.slice(i + 1).some(({ from, to }) => from === one.from && to === one.to),
+  const primaries = ids.filter((id) => nodeOf(id)?.view.role === "primary" && !isDown(id));
+  const isSplitBrain = primaries.length > 1;
+  const isSettled = (id: string): boolean =>
+    isSplitBrain || counts.some(({ heard }) => heard[0] === id && 2 * heard.length > ids.length);
+  // Each link shows only its latest message. Acknowledgments, and losses that no longer matter, would be clutter.
+  const latest = lastOnEachLink(
+    shown.filter(
+      ({ from, to, label }) => !/^ack/i.test(label) && !(isCut(from, to) && isSettled(from)),
+    ),
   );
+  const groups = isSplitBrain
+    ? primaries.slice(0, 2).map(
+        (primary, i) =>
+          ({
+            heard: ids.filter((id) => id === primary || !isCut(primary, id)),
+            hue: i === 0 ? "orange" : "blue",
+          }) as const,
+      )
+    : counts;
+  // A value that has arrived leaves an arrow, except within a majority, which has a patch.
+  const deliveries = lastOnEachLink(
+    messages.filter(
+      ({ fate, value }) => fate === "arrived" && value !== undefined && deciding === null,
+    ),
+  )
+    .filter(
+      (one) => !latest.some((other) => linkOf(other) === linkOf(one)) && !isCut(one.from, one.to),
+    )
+    .filter(
+      ({ from, to }) =>
+        FRIENDS.includes(to) ||
+        (facts.mode !== "CP" &&
+          copies.some(({ id, values }) => id === from && values.length === 1)),
+    )
+    .map(({ from, to, value }) => ({ from, to, hue: hueOf(value!) }));
+  const level = at("n1")[1];
   return (
     <>
-      {counts.map(({ heard, hue }) => (
+      {groups.map(({ heard, hue }) => (
         <path
           key={hue}
           d={`M${[0, 1, 3, 4, 2].flatMap((i) => (heard.includes(ids[i]!) ? at(ids[i]!).join(" ") : [])).join(" L")} Z`}
@@ -208,36 +163,28 @@ export function Network({ facts, width, height, messages, deciding }: NetworkPro
         />
       ))}
       {isSplit && <Crack from={crack[0]} to={crack[1]} />}
-      {latest.map((message) => {
-        const { from, to, fate, progress, value } = message;
-        const [start, end] = [at(from), at(to)];
-        const isDoomed = isSplit && isCut(from, to);
-        const reach = isDoomed ? crossing(start, end, crack) : 1;
-        // A message starts and ends at the edge of a replica, so that it's visible all the way.
-        const margin = Math.min(
-          0.4,
-          (isWide ? 56 : 36) / Math.hypot(end[0] - start[0], end[1] - start[1]),
-        );
-        const share = fate === "lost" ? 1 : Math.min(1, (isDoomed ? 2 : 1) * progress);
-        const [x, y] = along(start, end, margin + share * (Math.min(reach, 1 - margin) - margin));
-        return (
-          <g key={message.id}>
-            <path
-              d={`M${along(start, end, margin).join(" ")} L${x} ${y}`}
-              strokeWidth={2.5}
-              strokeDasharray="2 6"
-              style={{ stroke: value === undefined ? color("gray") : tint(hueOf(value), 0.9) }}
-            />
-            <At x={x} y={y}>
-              {fate === "lost" ? (
-                <Mark kind="cross" size={isWide ? 24 : 18} />
-              ) : (
-                <Letter message={message} size={isWide ? 36 : 26} />
-              )}
-            </At>
-          </g>
-        );
-      })}
+      {facts.hasSlowLink && isWide && !isSplit && deciding === null && (
+        <>
+          <path
+            d={`M${at("n1")[0]} ${level} H${at(ids.at(-1)!)[0]}`}
+            strokeWidth={3}
+            style={{ stroke: FAINT }}
+          />
+          <Explained
+            as="Slow link: a message takes a second or more"
+            forChild="Snail: airplanes are slow here"
+          >
+            <Emblem name="snail" x={width / 2} y={level - 16} size={32} />
+          </Explained>
+        </>
+      )}
+      <Mail
+        messages={latest}
+        deliveries={deliveries}
+        at={at}
+        crack={isSplit ? crack : null}
+        isWide={isWide}
+      />
       {copies.map((copy) => (
         <At key={copy.id} x={at(copy.id)[0]} y={at(copy.id)[1]}>
           <Replica
@@ -251,8 +198,8 @@ export function Network({ facts, width, height, messages, deciding }: NetworkPro
       {isErased && (
         <Chip
           x={at("n1")[0]}
-          y={at("n1")[1] - (isWide ? 54 : 40)}
-          text={`${saved} erased`}
+          y={at("n1")[1] - (isWide ? 68 : 44)}
+          text={`${saved} erased${hasVersions && isWide ? `:\n${copies[0]!.by} beats n1` : ""}`}
           hue="bad"
           look="solid"
           size={isWide ? 16 : 13}
@@ -270,15 +217,20 @@ export function Network({ facts, width, height, messages, deciding }: NetworkPro
               : "";
         const [x, y] = at(heard[0]!);
         return (
-          <Chip
+          <Explained
             key={hue}
-            x={isWide ? x : hue === "orange" ? 28 : width - 28}
-            y={isWide ? y - 52 : height - 16}
-            text={`${heard.length} of ${ids.length}${isWide ? verdict : ""}`}
-            hue={isPast(heard) ? "gray" : hasMajority ? "good" : isRefused ? "bad" : hue}
-            look="solid"
-            size={13}
-          />
+            as="Count: the shaded replicas, which answered this request"
+            forChild="Count: how many animals answered"
+          >
+            <Chip
+              x={isWide ? x : hue === "orange" ? 28 : width - 28}
+              y={isWide ? y - 57 : height - 16}
+              text={`${heard.length} of ${ids.length}${isWide ? verdict : ""}`}
+              hue={isPast(heard) ? "gray" : hasMajority ? "good" : isRefused ? "bad" : hue}
+              look="solid"
+              size={13}
+            />
+          </Explained>
         );
       })}
     </>

@@ -83,7 +83,9 @@ function Grounds({ place }: { readonly place: string }) {
 function Meeting({ facts, width, height, deciding }: StakesProps) {
   const { places } = facts;
   const ground = height - 23;
-  const stops = useEnvironment().you === facts.copies.at(-1)!.id ? [...PLACES, ERROR] : PLACES;
+  const { you, nodeOf, isForChild } = useEnvironment();
+  const refused = FRIENDS.filter((id) => nodeOf(id)?.outcomes?.latest.text === "Refused");
+  const stops = you === facts.copies.at(-1)!.id || refused.length > 0 ? [...PLACES, ERROR] : PLACES;
   const scale = Math.min(width / stops.length / 187, (ground - 4) / 66);
   const xOf = (place: string): number => (width * (stops.indexOf(place) + 0.5)) / stops.length;
   const isTogether = places["c1"] === places["c2"];
@@ -106,7 +108,7 @@ function Meeting({ facts, width, height, deciding }: StakesProps) {
             </At>
             <Chip
               y={11}
-              text={place}
+              text={isForChild && place === ERROR ? "Not now" : place}
               hue={place === ERROR ? "gray" : hueOf(place)}
               look="solid"
               size={13}
@@ -115,16 +117,16 @@ function Meeting({ facts, width, height, deciding }: StakesProps) {
         </At>
       ))}
       {FRIENDS.map((id, i) => {
-        const place = places[id] ?? "";
-        if (deciding !== null || !PLACES.includes(place)) return null;
+        const place = refused.includes(id) ? ERROR : (places[id] ?? "");
+        if (deciding !== null || !stops.includes(place)) return null;
         return (
           <Person
             key={id}
             id={id}
-            x={xOf(place) + (i === 0 ? -68 : 68) * scale}
+            x={xOf(place) + (i === 0 && refused.at(-1) !== id ? -68 : 68) * scale}
             y={ground - 18 * scale}
             size={56 * scale}
-            mood={mood}
+            mood={place === ERROR ? "sad" : mood}
           />
         );
       })}

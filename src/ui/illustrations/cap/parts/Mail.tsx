@@ -1,0 +1,99 @@
+/** The town's messages, and the arrows that they leave behind. */
+import {
+  along,
+  Arrow,
+  At,
+  color,
+  Explained,
+  hueOf,
+  Mark,
+  useEnvironment,
+  type Hue,
+  type Point,
+  type Traveler,
+} from "../../kit/index.ts";
+import { Letter } from "./Letter.tsx";
+import { FRIENDS } from "./Stakes.tsx";
+
+/** Returns how far along a path the crack is, as a fraction. */
+function crossing([ax, ay]: Point, [bx, by]: Point, [[cx, cy], [dx, dy]]: readonly [Point, Point]) {
+  const cross = (x: number, y: number): number => x * (dy - cy) - y * (dx - cx);
+  return cross(cx - ax, cy - ay) / (cross(bx - ax, by - ay) || 1);
+}
+
+interface MailProps {
+  readonly messages: readonly Traveler[];
+  readonly deliveries: readonly { readonly from: string; readonly to: string; readonly hue: Hue }[];
+  readonly at: (id: string) => Point;
+  readonly crack: readonly [Point, Point] | null;
+  readonly isWide: boolean;
+}
+
+export function Mail({ messages, deliveries, at, crack, isWide }: MailProps) {
+  const { isCut } = useEnvironment();
+  const size = isWide ? 34 : 26;
+  /** Returns the fraction of the way to `other` at which a path is `gap` units outside of a node. */
+  const exitOf = (id: string, other: string, gap: number): number => {
+    const reach: Point = FRIENDS.includes(id)
+      ? isWide
+        ? [22, 38]
+        : [16, 23]
+      : isWide
+        ? [49, 41]
+        : [39, 29];
+    return Math.min(
+      ...([0, 1] as const).map((i) => (reach[i] + gap) / Math.abs(at(other)[i] - at(id)[i])),
+    );
+  };
+  return (
+    <>
+      {deliveries.map(({ from, to, hue }) => (
+        <Arrow
+          key={from + to}
+          from={along(at(from), at(to), exitOf(from, to, 2))}
+          to={along(at(to), at(from), exitOf(to, from, 2))}
+          hue={hue}
+          width={isWide ? 3.5 : 2.5}
+        />
+      ))}
+      {messages.map((message) => {
+        const { from, to, fate, progress, value, label } = message;
+        const [start, end] = [at(from), at(to)];
+        const isDoomed = crack !== null && isCut(from, to);
+        const first = exitOf(from, to, size / 2);
+        const last = isDoomed ? crossing(start, end, crack) : 1 - exitOf(to, from, size / 2);
+        const share = fate === "lost" ? 1 : Math.min(1, (isDoomed ? 2 : 1) * progress);
+        const [x, y] = along(start, end, first + share * (last - first));
+        return (
+          <g key={message.id}>
+            <path
+              d={`M${along(start, end, exitOf(from, to, 2)).join(" ")} L${x} ${y}`}
+              strokeWidth={2.5}
+              strokeDasharray="2 6"
+              style={{ stroke: color(value === undefined ? "gray" : hueOf(value)) }}
+            />
+            <At x={x} y={y}>
+              {fate === "lost" ? (
+                <Explained
+                  as={
+                    label === "Heartbeat"
+                      ? "Lost heartbeat: an “I’m alive” message that didn’t get across"
+                      : "Lost message: it didn’t get across the partition"
+                  }
+                  forChild="Bonk: this airplane hit the wall"
+                >
+                  <At x={-6}>
+                    <Letter message={message} size={0.85 * size} isLost />
+                  </At>
+                  <Mark kind="cross" x={7} y={7} size={0.55 * size} />
+                </Explained>
+              ) : (
+                <Letter message={message} size={size} />
+              )}
+            </At>
+          </g>
+        );
+      })}
+    </>
+  );
+}

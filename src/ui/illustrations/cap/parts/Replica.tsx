@@ -1,0 +1,65 @@
+import type { Copy } from "../../../../protocols/replicated-store/pictures.ts";
+import { Explained, Machine, Mark, Text, useEnvironment } from "../../kit/index.ts";
+import { Note } from "./Things.tsx";
+
+interface ReplicaProps {
+  readonly copy: Copy;
+  readonly isWide: boolean;
+  readonly isHidden: boolean;
+  readonly hasVersion: boolean;
+}
+
+/** Draws a replica with its values, and under a single value either its version or its role. */
+export function Replica({
+  copy: { id, values, version, by },
+  isWide,
+  isHidden,
+  hasVersion,
+}: ReplicaProps) {
+  const { nodeOf } = useEnvironment();
+  const view = nodeOf(id)?.view;
+  const isRefusing = view?.severity === "bad";
+  const hasNote = hasVersion || isRefusing || view?.role === "primary";
+  const lines = values.length + (hasNote && isWide && values.length === 1 ? 1 : 0);
+  const yOf = (line: number): number => (line - (lines - 1) / 2) * 24 - 1;
+  return (
+    <Machine
+      id={id}
+      kind="database"
+      width={isWide ? 98 : 78}
+      height={isWide || lines > 1 ? 82 : 58}
+      // A crash looks like silence to the replica that is deciding.
+      {...(isHidden && { isDown: false })}
+      isLeader={view?.role === "primary"}
+      hue={isRefusing && !isHidden ? "bad" : undefined}
+    >
+      {isHidden ? (
+        <Mark kind="unknown" size={24} />
+      ) : (
+        <>
+          {values.slice(0, 2).map((value, i) => (
+            <Note
+              key={value}
+              value={value}
+              y={yOf(i)}
+              size={isWide && values.length === 1 ? 15 : 13}
+            />
+          ))}
+          {values.length === 0 && <Text text="empty" hue="gray" size={13} />}
+          {lines > values.length &&
+            (hasVersion ? (
+              <Explained as="Version: its number, and the replica that took the write">
+                <Text y={yOf(1)} text={`v${version} from ${by}`} size={13} />
+              </Explained>
+            ) : (
+              <Text
+                y={yOf(1)}
+                text={isRefusing ? "refusing" : "primary"}
+                hue={isRefusing ? "bad" : "orange"}
+              />
+            ))}
+        </>
+      )}
+    </Machine>
+  );
+}
