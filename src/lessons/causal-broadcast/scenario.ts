@@ -71,6 +71,9 @@ export const scenario = lesson({
   parameters,
   rules,
   faults: { ...DEFAULT_FAULTS, stall: true },
+  violations: {
+    "causal-delivery": ["A message was shown out of causal order", "A card went up out of order!"],
+  },
   monitors: [causalDelivery],
   metrics: [chats, overtaking, races, phones, labPhones, deliveryRules, concerts],
   dashboard: ["chats", "overtaking"],

@@ -2,12 +2,14 @@
 import type { Phones } from "../../../protocols/causal-broadcast/phones.ts";
 import {
   along,
+  Arrow,
   At,
   Chip,
   Clickable,
   color,
   Emblem,
   Envelope,
+  Explained,
   Link,
   Mark,
   Person,
@@ -142,14 +144,26 @@ function Message({
     props.messages.some(
       (one) => one.fate === "flying" && one.from === from && one.to === to && one.id > id,
     );
-  const lift = (isCrossing ? direction * (height / 2 + 1) : 0) + (isOvertaken ? height + 5 : 0);
+  const lift =
+    (isCrossing ? direction * (height / 2 + 1) + (bend === 0 ? 8 : 0) : 0) +
+    (isOvertaken ? height + 5 : 0);
   const isNext = props.messages.every((one) => one.fate !== "flying" || one.progress <= progress);
   const area = { x: -width / 2 - 5, y: -height / 2 - 4, width: width + 10, height: height + 8 };
   return (
     <At x={x} y={y - lift}>
-      {content.duration >= SLOW && (isLarge || bend !== 0) && (
+      {content.duration >= SLOW && ((isLarge && lift === 0) || bend !== 0) && (
         <g transform={`scale(${-direction} 1)`}>
-          <Emblem name="snail" x={width / 2 + 18} y={4} size={isLarge ? 32 : 22} />
+          <Explained
+            as="Slow copy: the network is delaying this message"
+            forChild="Snail: this card is slow"
+          >
+            <Emblem
+              name="snail"
+              x={bend === 0 ? 0 : width / 2 + 18}
+              y={bend === 0 ? -height / 2 - 16 : 4}
+              size={isLarge ? 32 : 22}
+            />
+          </Explained>
         </g>
       )}
       <path
@@ -166,12 +180,51 @@ function Message({
           />
           {hasStamp && (
             <At y={0.23 * height}>
-              <Stamp vector={content.vector} cell={cell} />
+              <Explained
+                as={
+                  Boolean(content.post) && "Timestamp: the sender’s vector, counting this message"
+                }
+              >
+                <Stamp vector={content.vector} cell={cell} />
+              </Explained>
             </At>
           )}
         </Token>
       </Clickable>
     </At>
+  );
+}
+
+/** Marks the route of the latest message that a member passed along for someone else, once nothing is in flight. */
+function Relay(props: Props) {
+  const {
+    messages,
+    facts: { phones },
+  } = props;
+  if (messages.some(({ fate }) => fate === "flying")) return null;
+  const indexOf = (id: string) => phones.findIndex((one) => one.id === id);
+  const relay = messages
+    .flatMap(({ from, to, fate, value }) => {
+      const lines = phones[indexOf(from)]!.chat.filter(({ text }) => text === value);
+      const isRelayed = fate === "arrived" && lines.length === 1 && lines[0]!.sender !== from;
+      return isRelayed ? [{ ...lines[0]!, route: routeOf(props, indexOf(from), indexOf(to)) }] : [];
+    })
+    .at(-1);
+  if (!relay) return null;
+  const [start, end, bend] = relay.route;
+  const [x, y] = along(start, end, 0.5, bend);
+  const hue = hueFor(relay.sender);
+  return (
+    <>
+      <Arrow from={start} to={end} bend={bend} hue={hue} width={4} />
+      <Chip
+        x={x}
+        y={bend === 0 ? y - 32 : y}
+        text={`${relay.sender}’s\n“${relay.text}”`}
+        hue={hue}
+        size={placesOf(props).isLarge ? 15 : 13}
+      />
+    </>
   );
 }
 
@@ -241,10 +294,15 @@ function Picture(all: Props) {
       ))}
       {checks && (
         <At x={xOf(0) - width / 2} y={top}>
+          <path
+            d={`M${xOf(1) - xOf(0) + width - 4} 0 L${xOf(2) - xOf(0) - 3} ${0.68 * tall} V${tall - 14} L${xOf(1) - xOf(0) + width - 4} ${tall} Z`}
+            style={{ fill: SCENERY.sun, opacity: 0.6 }}
+          />
           <Gates phone={last} checks={checks} width={xOf(1) - xOf(0) + width + 2} height={tall} />
         </At>
       )}
       {!facts.isLab && <Losses {...props} />}
+      {!facts.isLab && <Relay {...props} />}
       {/* In the lab, a click goes through a message to its link. */}
       <g pointerEvents={facts.isLab && "none"}>
         {[...props.messages.filter((one) => !open.includes(one)), ...open].map((message) => (

@@ -85,7 +85,7 @@ function Picture({ facts: { overtaken }, width, height }: PictureProps<Races>) {
           look={i}
           x={left + (Math.floor(i / rows) + 0.5) * step}
           y={10 + ((i % rows) + 0.5) * row}
-          size={Math.min(row, 1.3 * step)}
+          size={Math.min(row, 1.12 * step)}
           mood={i < happy ? "happy" : "sad"}
           shirt={i < happy ? "good" : "bad"}
         />

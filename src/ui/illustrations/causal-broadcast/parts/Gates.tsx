@@ -1,11 +1,21 @@
 /** The delivery rules as a checkpoint: each entry of a timestamp has a gate, and a message must pass all three. */
 import type { Check, Line, Phone } from "../../../../protocols/causal-broadcast/phones.ts";
-import { At, color, EDGE, Panel, SCENERY, shade, SURFACE, Text } from "../../kit/index.ts";
+import {
+  At,
+  color,
+  EDGE,
+  Explained,
+  Panel,
+  SCENERY,
+  shade,
+  SURFACE,
+  Text,
+} from "../../kit/index.ts";
 import { Balloon, hueFor } from "./Messages.tsx";
 
 /** Draws a barrier on a post, which swings up to let a message pass. */
 function Gate({ state }: { readonly state: "open" | "shut" | "unknown" }) {
-  const hue = ({ open: "good", shut: "bad", unknown: "gray" } as const)[state];
+  const hue = ({ open: "good", shut: "warning", unknown: "gray" } as const)[state];
   return (
     <>
       <rect
@@ -58,15 +68,23 @@ function Row({ check, own, xOf, isLarge }: RowProps) {
         y={isLarge ? 35 : 29}
         text={state}
         size={13}
-        hue={({ coming: "gray", held: "bad", delivered: "good" } as const)[state]}
+        hue={({ coming: "gray", held: "warning", delivered: "good" } as const)[state]}
       />
       {Object.entries(vector).map(([id, count], i) => {
         const isShut = failing.includes(id);
         const seen = own[id] ?? 0;
-        const [rule, demand] = id === sender ? [1, `= ${seen} + 1`] : [2, `≤ ${seen}`];
-        const words = id === sender ? `must be ${seen} + 1` : `at most ${seen}`;
+        const [rule, demand] = id === sender ? [1, `next: ${seen + 1}`] : [2, `≤ ${seen}`];
+        const words = id === sender ? `next is ${seen + 1}` : `at most ${seen}`;
         return (
           <At key={id} x={xOf(i)}>
+            {state === "held" && isShut && (
+              <Panel
+                hue="warning"
+                {...(isLarge
+                  ? { x: -48, y: -32, width: 96, height: 84 }
+                  : { x: -26, y: -22, width: 52, height: 63 })}
+              />
+            )}
             <Text
               x={isLarge ? -26 : -16}
               y={-6}
@@ -76,14 +94,22 @@ function Row({ check, own, xOf, isLarge }: RowProps) {
               hue={hueFor(id)}
             />
             <At x={isLarge ? 0 : -2} y={-6} scale={isLarge ? 1 : 0.62}>
-              <Gate state={state === "coming" ? "unknown" : isShut ? "shut" : "open"} />
+              <Explained
+                as={
+                  state === "held" &&
+                  isShut &&
+                  "Closed gate: this entry of the timestamp is too high for now"
+                }
+              >
+                <Gate state={state === "coming" ? "unknown" : isShut ? "shut" : "open"} />
+              </Explained>
             </At>
             {state === "held" && (
               <Text
                 y={isLarge ? 30 : 22}
                 text={`Rule ${rule}\n${isLarge ? words : demand}`}
                 size={13}
-                hue={isShut ? "bad" : "good"}
+                hue={isShut ? "warning" : "good"}
               />
             )}
           </At>

@@ -6,6 +6,8 @@ import {
   Clickable,
   color,
   EDGE,
+  Emblem,
+  Explained,
   Mark,
   SCENERY,
   SURFACE,
@@ -20,6 +22,18 @@ export function moodOf({ status, ticket, held }: Phone): Mood {
   if (status !== "up") return "asleep";
   if (ticket) return ticket.isRight ? "happy" : "sad";
   return held.length > 0 ? "worried" : "neutral";
+}
+
+/** Returns each sender's next message, if a held one counts it and the phone doesn't have it. */
+function gapsOf({ vector, held, queued }: Phone) {
+  if (queued > held.length) return [];
+  return Object.entries(vector ?? {})
+    .map(([sender, seen]) => ({ sender, number: seen + 1 }))
+    .filter(
+      ({ sender, number }) =>
+        held.some((line) => line.vector[sender]! >= number) &&
+        !held.some((line) => line.sender === sender && line.vector[sender] === number),
+    );
 }
 
 /** Draws a ticket, which is red if it's for the wrong day. */
@@ -77,6 +91,11 @@ function Tray({ phone, hasStamps, width, height }: HandsetProps) {
         text={phone.queued > phone.held.length ? `${name} (${phone.queued})` : name}
         size={13}
       />
+      {hasStamps && !isLarge && !isForChild && phone.held.length === 1 && (
+        <At y={20 + 1.5 * row}>
+          <Stamp vector={phone.held[0]!.vector} cell={18} />
+        </At>
+      )}
       {phone.held.map((line, i) => {
         const { sender, text, vector } = line;
         const hasStamp = hasStamps && isLarge && !isForChild;
@@ -126,6 +145,8 @@ export function Handset(props: HandsetProps) {
   const cell = isLarge ? 25 : 18;
   const stampWidth = 3 * entryWidth(vector ?? { [id]: 0 }, cell);
   const hasLabel = stampWidth < 0.62 * width;
+  // In a role-play, finding the gaps is the learner's job.
+  const gaps = you === null && hasTray ? gapsOf(phone).slice(0, Math.max(0, 3 - chat.length)) : [];
   const isOff = status !== "up";
   return (
     <>
@@ -148,15 +169,17 @@ export function Handset(props: HandsetProps) {
       {isHidden && <Mark kind="unknown" y={height / 2} size={2 * size} />}
       {hasVector && (
         <At x={hasLabel ? (isLarge ? 20 : 18) : 0} y={top - row / 2 + 1}>
-          {hasLabel && (
-            <Text
-              x={-stampWidth / 2 - (isLarge ? 6.5 : 4)}
-              anchor="end"
-              text="seen"
-              size={isLarge ? 15 : 13}
-            />
-          )}
-          <Stamp vector={vector} cell={cell} />
+          <Explained as="Vector: how many messages this phone has shown from Ann, Bob, and Cat">
+            {hasLabel && (
+              <Text
+                x={-stampWidth / 2 - (isLarge ? 6.5 : 4)}
+                anchor="end"
+                text="seen"
+                size={isLarge ? 15 : 13}
+              />
+            )}
+            <Stamp vector={vector} cell={cell} />
+          </Explained>
         </At>
       )}
       {you === id && (
@@ -186,10 +209,40 @@ export function Handset(props: HandsetProps) {
               side={side}
             />
             <Text text={words} size={size} />
-            {isEarly && <Mark kind="alert" x={length / 2 + 3} y={-9} size={size + 3} />}
+            {isEarly && (
+              <Explained
+                as="Too early: shown before a message that its sender had seen"
+                forChild="Too early: another card should have come first"
+              >
+                <Mark kind="alert" x={length / 2 + 3} y={-9} size={size + 3} />
+              </Explained>
+            )}
           </At>
         );
       })}
+      {gaps.map(({ sender, number }, i) => (
+        <At key={sender} y={top + (chat.length + i + 0.6) * row}>
+          <Explained
+            as="Gap: a held timestamp counts this message, but it hasn’t arrived"
+            forChild="Empty spot: a card that hasn’t come yet"
+          >
+            <Balloon
+              width={isLarge ? 124 : 96}
+              height={row - 5}
+              hue={hueFor(sender)}
+              side={-1}
+              isDashed
+            />
+            <Text text={`${sender}’s #${number}?`} hue={hueFor(sender)} size={size} />
+          </Explained>
+        </At>
+      ))}
+      {!ticket && !hasTray && !isHidden && !hasStamps && (
+        <At y={height - 0.45 * tray}>
+          {isLarge && <Emblem name={isForChild ? "lion" : "guitar"} y={-54} size={60} />}
+          <Chip text="No ticket yet" look="open" size={size} />
+        </At>
+      )}
       {ticket && held.length === 0 ? (
         <At y={height - 0.55 * tray} rotate={-3}>
           <Ticket {...ticket} isLarge={isLarge} />
