@@ -118,6 +118,11 @@ export const scenario = lesson({
   parameters,
   rules,
   faults: { ...DEFAULT_FAULTS, stall: true },
+  violations: {
+    linearizable: ["A wrong answer (not linearizable)", "Someone got a wrong answer!"],
+    "update-propagation": ["The chain’s copies diverged", "The notebooks didn’t match!"],
+    "clients-served": ["A client waited too long", "Someone waited too long!"],
+  },
   monitors,
   metrics,
   dashboard: ["latency", "throughput", "reads-by-server"],

@@ -11,6 +11,7 @@ import {
   color,
   EDGE,
   Emblem,
+  Explained,
   Head,
   Link,
   Mark,
@@ -29,6 +30,7 @@ import {
 import { Display, Stopwatch } from "./parts/Display.tsx";
 import { Gate, Plane } from "./parts/Hall.tsx";
 import { layoutOf } from "./parts/layout.ts";
+import { Partition } from "./parts/Partition.tsx";
 
 const MASTER = "master";
 /** In the lab, a longer label would cover the boards on each side of it. */
@@ -221,6 +223,22 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         d={`M0 ${floor} H${width} V${height - 12} q0 12 -12 12 H12 q-12 0 -12 -12 Z`}
         style={{ fill: SCENERY.stone }}
       />
+      {hasStaff &&
+        !isLab &&
+        deciding === null &&
+        boards.length > 1 &&
+        inReach.length === 1 &&
+        inReach[0] === boards.at(-1)!.id &&
+        isCut(MASTER, boards.at(-1)!.id) &&
+        !last && (
+          <Partition
+            right={row.right - (isLarge ? 1.31 : 1.23) * board}
+            left={(alice[0] + bob[0]) / 2 + 0.14 * person}
+            top={row.top - 10}
+            turn={bottom + (isLarge ? 26 : 14)}
+            bottom={height}
+          />
+        )}
       {gates.map((gate) => (
         <At key={gate} x={gateAt(gate)} y={hall.top}>
           <Clickable
@@ -252,16 +270,21 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           y={hall.top + 0.65 * hall.height}
           scale={Math.min(pitch / 150, hall.height / 95)}
         >
-          <Plane />
+          <Explained
+            as="Plane: waits at the official (committed) gate"
+            forChild="Plane: it’s at the real gate"
+          >
+            <Plane />
+          </Explained>
         </At>
       )}
-      {first && last && first.gate !== last.gate && (
+      {first && last && !first.isRight && first.gate !== last.gate && (
         <Arrow
           from={[gateAt(first.gate), height - 14]}
           to={[bob[0], height - 14]}
           gap={0.45 * person}
-          hue={first.isRight ? "gray" : "bad"}
-          label={first.isRight || width < 500 ? undefined : `${first.from} said ${first.gate}`}
+          hue="bad"
+          label={width < 500 ? undefined : `${first.from} said ${first.gate}`}
           labelAt={0.15}
           isDashed
         />
@@ -292,7 +315,10 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             ];
             const orders = flying.filter(({ label }) => label.startsWith("chain "));
             const beats = flying.filter(
-              ({ from: id, label }) => id === one.id && label === "heartbeat",
+              ({ from: id, label }) =>
+                id === one.id &&
+                label === "heartbeat" &&
+                (isLab || !actionOn({ type: "link", from: MASTER, to: id })),
             );
             return (
               <g key={one.id}>
@@ -305,8 +331,16 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
                   hasLabel={false}
                 />
                 {beats.map(({ id, progress }) => {
-                  const [x, y] = along(to, from, progress);
-                  return <Emblem key={id} name="green-heart" x={x} y={y} size={16} />;
+                  const [x, y] = along(to, from, 0.25 + 0.5 * progress);
+                  return (
+                    <Explained
+                      key={id}
+                      as="Heartbeat: tells the master that a server is alive"
+                      forChild="Heart: “I’m awake!”"
+                    >
+                      <Emblem name="green-heart" x={x} y={y} size={16} />
+                    </Explained>
+                  );
                 })}
               </g>
             );
@@ -338,6 +372,13 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
               size={13}
             />
           )}
+          {isRoomy &&
+            !isForChild &&
+            deciding === null &&
+            !one.isDown &&
+            !chain.includes(one.id) && (
+              <Chip y={-14} text="not in the chain" hue="warning" look="solid" size={13} />
+            )}
           <Display
             board={one}
             width={board}
@@ -349,13 +390,15 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             leaked={directions.find(({ from, isRight }) => from === one.id && !isRight)?.gate}
           >
             {one.lease && isLeaseEnding(one) && (
-              <Stopwatch
-                countdown={one.lease}
-                elapsed={elapsed}
-                label="lease"
-                over="no lease"
-                size={isLarge ? 26 : 16}
-              />
+              <Explained as="Lease: temporary permission to answer reads">
+                <Stopwatch
+                  countdown={one.lease}
+                  elapsed={elapsed}
+                  label="lease"
+                  over="no lease"
+                  size={isLarge ? 26 : 16}
+                />
+              </Explained>
             )}
           </Display>
         </At>
@@ -371,10 +414,17 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             return null;
           // The tail's answer matters more than a write or an ack that would cover it.
           const answer = own.findLast(({ label, fate }) => fate === "flying" && /^v\d/.test(label));
+          // An ack or a copy that has arrived leaves a trail under the link.
+          const trail =
+            isNext && skipped === 0 && hasStaff && deciding === null && own.length === 0
+              ? recent.filter(isBetween(a, b)).findLast(({ label }) => /^(ack|copy)/.test(label))
+              : undefined;
+          const isCopy =
+            trail && recent.filter(isBetween(a, b)).some(({ label }) => label.startsWith("copy"));
           const hasRoom =
             isLarge && skipped === 0 && own.every(({ label }) => label.length <= MAX_LABEL);
           const [inset, y, bend] =
-            skipped > 0 ? [0.35 * board, bottom, isLarge ? -42 : -24] : [board / 2, middle, 0];
+            skipped > 0 ? [0.35 * board, bottom, isLarge ? -34 : -24] : [board / 2, middle, 0];
           const ends = {
             from: [xOf(a) + inset, y] as Point,
             to: [xOf(b) - inset, y] as Point,
@@ -383,11 +433,39 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           return (
             <g key={a + b}>
               {isNext && !isCut(a, b) && <Arrow {...ends} width={isLarge ? 6 : 4} gap={2} />}
+              {trail?.fate === "arrived" && (
+                <At y={0.24 * row.height}>
+                  <Arrow
+                    from={isCopy ? ends.from : ends.to}
+                    to={isCopy ? ends.to : ends.from}
+                    hue="good"
+                    width={3}
+                    gap={4}
+                  />
+                  {!isForChild && (
+                    <Text
+                      x={(xOf(a) + xOf(b)) / 2}
+                      y={y + 15}
+                      text={isCopy ? "copy" : "ack"}
+                      hue="good"
+                      size={isLarge ? 16 : 13}
+                    />
+                  )}
+                </At>
+              )}
               <Link
                 a={a}
                 b={b}
                 {...ends}
-                messages={answer ? [answer] : own}
+                messages={
+                  answer
+                    ? [
+                        isRoomy && skipped > 0
+                          ? { ...answer, label: `${answer.label} is committed` }
+                          : answer,
+                      ]
+                    : own
+                }
                 isBare={isNext}
                 hasLabel={(!isLab || hasRoom) && (!isForChild || own.at(-1)?.value !== undefined)}
               />
@@ -415,6 +493,18 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         if (isOld && (deciding !== null || known.some(({ to }) => to === "c2"))) return null;
         const hasLabel =
           hasStaff && !isLab && (!isForChild || /^(\d+|done|gate\?)$/.test(message?.label ?? ""));
+        if (!hasStaff && width > 500)
+          return wired.map(({ id }) => (
+            <Link
+              key={id}
+              a={client}
+              b={id}
+              from={[x - 0.4 * person, y]}
+              to={[xOf(id), bottom + 2]}
+              messages={message ? [message] : []}
+              hasLabel={false}
+            />
+          ));
         return (
           <g key={client}>
             <path
@@ -435,7 +525,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
                     a={client}
                     b={id}
                     from={[riser, elbow]}
-                    to={[xOf(id), end]}
+                    to={[Math.abs(xOf(id) - riser) < 0.4 * board ? riser : xOf(id), end]}
                     messages={message ? [message] : []}
                     hasLabel={hasLabel}
                   />
@@ -470,6 +560,13 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             hue="bad"
           />
         )}
+        {width > 500 &&
+          !isLab &&
+          last?.gate === plane &&
+          directions.every(({ isRight }) => isRight) &&
+          !nodeOf("c2")?.waitingSince && (
+            <Bubble x={0.36 * person} y={12} side="right" text="My plane!" hue="good" size={15} />
+          )}
         {isLarge && !isLab && nodeOf("c2")?.waitingSince && (
           <Bubble x={0.32 * person} y={8} side="right" text="Which gate?" size={13} />
         )}

@@ -36,11 +36,15 @@ function watchesOf({ facts: { boards, now }, time }: PictureProps<Airport>) {
 }
 
 function Picture(props: PictureProps<Airport>) {
-  const { nodeOf } = useEnvironment();
+  const { nodeOf, dialFor } = useEnvironment();
   const { width } = props;
   const { hall, middle, arc, size } = width > 500 ? WIDE : NARROW;
   const watches = watchesOf(props);
   const hue = watches[0]!.share > 0 && watches[1]!.share <= 0 ? "bad" : "orange";
+  const rateOf = (id: string) => (nodeOf(id)?.clock?.rate ?? 1e6) / 1e6;
+  const hasSpeeds = watches.some(
+    ({ owner }) => rateOf(owner) !== 1 || dialFor(`drift ${owner}`, RATES),
+  );
   /** The normal speed is at the top of the arc, and each doubling is an eighth of a turn. */
   const onArc = (rate: number): Point => {
     const angle = (Math.log2(rate) * Math.PI) / 4;
@@ -51,23 +55,25 @@ function Picture(props: PictureProps<Airport>) {
       <airport.Picture {...props} height={hall} />
       {watches.map(({ owner, name, share, text }, i) => (
         <At key={name} x={(0.25 + 0.5 * i) * width} y={middle}>
-          <path
-            d={`M${-arc} 0 A${arc} ${arc} 0 0 1 ${arc} 0`}
-            strokeWidth={6}
-            style={{ fill: "none", stroke: FAINT }}
-          />
+          {hasSpeeds && (
+            <>
+              <path
+                d={`M${-arc} 0 A${arc} ${arc} 0 0 1 ${arc} 0`}
+                strokeWidth={6}
+                style={{ fill: "none", stroke: FAINT }}
+              />
+              <Text x={-arc - 2} y={size + 8} text="slow" size={size} hue="gray" />
+              <Text x={arc + 2} y={size + 8} text="fast" size={size} hue="gray" />
+            </>
+          )}
           <Timer left={share} size={1.1 * arc} hue={hue} />
-          <Text x={-arc - 2} y={size + 8} text="slow" size={size} hue="gray" />
-          <Text x={arc + 2} y={size + 8} text="fast" size={size} hue="gray" />
+
           <At y={0.55 * arc + 1.1 * size}>
             <Text text={name} size={size} />
             <Text y={1.5 * size} text={text} size={1.4 * size} hue={hue} weight={800} />
-            <Text
-              y={3 * size}
-              text={`clock speed × ${(nodeOf(owner)?.clock?.rate ?? 1e6) / 1e6}`}
-              size={size}
-              hue="gray"
-            />
+            {hasSpeeds && (
+              <Text y={3 * size} text={`clock speed × ${rateOf(owner)}`} size={size} hue="gray" />
+            )}
           </At>
           <Handle setting={`drift ${owner}`} stops={RATES} at={onArc} isBare />
         </At>

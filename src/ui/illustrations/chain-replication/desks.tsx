@@ -31,7 +31,16 @@ function Picture({ facts: { load, capacity, desks }, width, height }: PicturePro
     Math.round((load - desks.reduce((sum, { rate }) => sum + rate, 0)) / capacity),
   );
   const step = Math.min(0.8 * person, (width - 20) / Math.max(1, waiting));
-  const crowd = height - (isTall ? 0.24 * height : 50);
+  // In the tall picture, the line folds into two rows, and its front is at the last desk.
+  const [front, back, perRow] = [0.56 * height, 0.77 * height, Math.max(6, Math.ceil(waiting / 2))];
+  const lastDesk = left + (desks.length - 0.5) * pitch;
+  const placeOf = (i: number) =>
+    isTall
+      ? {
+          x: width * (0.82 - (0.66 * (i < perRow ? i : 2 * perRow - 1 - i)) / (perRow - 1)),
+          y: i < perRow ? front : back,
+        }
+      : { x: width / 2 + (i - (waiting - 1) / 2) * step, y: height - 52 };
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
@@ -39,6 +48,14 @@ function Picture({ facts: { load, capacity, desks }, width, height }: PicturePro
         d={`M0 ${counter + 12} H${width} V${height - 12} q0 12 -12 12 H12 q-12 0 -12 -12 Z`}
         style={{ fill: SCENERY.stone }}
       />
+      {isTall && waiting > 0 && (
+        <path
+          d={`M${lastDesk} ${counter + 20} V${front + 0.3 * person} H${0.07 * width} V${back + 0.3 * person} H${0.94 * width}`}
+          strokeWidth={0.5 * person}
+          strokeLinejoin="round"
+          style={{ fill: "none", stroke: tint("indigo", 0.35) }}
+        />
+      )}
       {Array.from({ length: (spots ?? 0) - desks.length }, (_, i) => (
         <rect
           key={i}
@@ -78,14 +95,7 @@ function Picture({ facts: { load, capacity, desks }, width, height }: PicturePro
       })}
       <Handle setting="set replicas" at={(count) => [left + count * pitch + 10, counter]} isBare />
       {Array.from({ length: waiting }, (_, i) => (
-        <Person
-          key={i}
-          look={i + 3}
-          x={width / 2 + (i - (waiting - 1) / 2) * step}
-          y={crowd - (isTall ? 14 * (i % 2) : 0)}
-          size={person}
-          mood="sad"
-        />
+        <Person key={i} look={i + 3} {...placeOf(i)} size={person} mood="sad" />
       ))}
       <Chip
         x={width / 2}

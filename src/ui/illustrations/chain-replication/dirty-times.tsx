@@ -5,6 +5,7 @@ import {
   Chip,
   color,
   EDGE,
+  Explained,
   Mark,
   Person,
   SCENERY,
@@ -88,12 +89,16 @@ function Picture({ facts: { rows, dirty, reads }, width, height, time }: Picture
                     hue="blue"
                     width={3}
                   />
-                  <Mark
-                    kind={arrival.isDirty ? "unknown" : "check"}
-                    x={xOf(arrival.at)}
-                    y={yOf(arrival.id) + bar / 2}
-                    size={size + 3}
-                  />
+                  <Explained
+                    as={arrival.isDirty && "Dirty copy: this read found a write with no ack yet"}
+                  >
+                    <Mark
+                      kind={arrival.isDirty ? "unknown" : "check"}
+                      x={xOf(arrival.at)}
+                      y={yOf(arrival.id) + bar / 2}
+                      size={size + 3}
+                    />
+                  </Explained>
                 </>
               )}
               <Chip

@@ -6,6 +6,7 @@ import {
   At,
   Chip,
   Envelope,
+  Explained,
   hueOf,
   Person,
   SCENERY,
@@ -112,13 +113,15 @@ function Picture({ facts: boards, width, height, messages }: PictureProps<readon
                     progress={hasArrived(hop) ? 1 : hop.progress}
                   />
                   {hasArrived(hop) ? (
-                    <Chip
-                      x={left + (hop.from === "c1" || hop.to === "c1" ? 22 : 0)}
-                      y={top + lift}
-                      text={`${i + 1}`}
-                      hue={hue}
-                      size={font}
-                    />
+                    <Explained as="Hop count: each message adds one network delay">
+                      <Chip
+                        x={left + (hop.from === "c1" || hop.to === "c1" ? 22 : 0)}
+                        y={top + lift}
+                        text={`${i + 1}`}
+                        hue={hue}
+                        size={font}
+                      />
+                    </Explained>
                   ) : (
                     <Envelope x={left} y={top} hue={hue} />
                   )}

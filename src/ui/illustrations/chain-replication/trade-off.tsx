@@ -5,11 +5,12 @@ import {
   color,
   EDGE,
   Envelope,
+  Explained,
   Person,
   SCENERY,
   Text,
-  tint,
   Timer,
+  tint,
   type Drawing,
   type PictureProps,
   type Point,
@@ -115,7 +116,9 @@ function Design({ ids, isChain, width, height }: DesignProps) {
         <At y={1.35 * icon}>
           <Text anchor="start" text={`${delays} delays`} size={size} hue="blue" />
           {Array.from({ length: delays }, (_, i) => (
-            <Timer key={i} x={10 * size + i * 1.4 * icon} left={1} size={icon} hue="blue" />
+            <Explained key={i} as="Network delay: one hop that Alice has to wait for">
+              <Timer x={10 * size + i * 1.4 * icon} left={1} size={icon} hue="blue" />
+            </Explained>
           ))}
         </At>
       </At>

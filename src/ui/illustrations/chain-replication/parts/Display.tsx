@@ -6,6 +6,7 @@ import {
   Clickable,
   EDGE,
   Emblem,
+  Explained,
   Head,
   hueOf,
   Mark,
@@ -96,7 +97,9 @@ export function Display({
         fill={ink ? "var(--ink)" : SURFACE}
       />
       {!isHidden && hasVersions && committed && isWide && !isCrowded && (
-        <Chip x={left + 22} y={header + 15} text={`v${committed.seq}`} size={13} />
+        <Explained as="Version: the write’s number, counting from the first">
+          <Chip x={left + 22} y={header + 15} text={`v${committed.seq}`} size={13} />
+        </Explained>
       )}
       {!isHidden && hasNotice && (
         <At x={left + (isWide ? 24 : 2)} y={height - tray / 2 + 1}>
@@ -105,41 +108,64 @@ export function Display({
       )}
       {!isHidden && !hasNotice && (
         <At y={height - tray / 2}>
-          {sent.length < (hasVersions && !isWide ? 1 : 2) && (
+          {hasVersions && sent.length < (isWide ? 2 : 1) && (
+            <Explained
+              as={
+                sent.length > 0
+                  ? "Dirty: holds a write that has no ack yet"
+                  : "Clean: holds only committed writes"
+              }
+            >
+              <Chip
+                x={left + 5}
+                anchor="start"
+                text={sent.length > 0 ? "dirty" : "clean"}
+                hue={sent.length > 0 ? "orange" : "good"}
+                look="solid"
+                size={width > 140 ? 16 : 13}
+              />
+            </Explained>
+          )}
+          {!hasVersions && sent.length < 2 && (
             <Text
               x={left + 7}
               anchor="start"
               size={13}
               text={
-                hasVersions
-                  ? sent.length > 0
-                    ? "dirty"
-                    : "clean"
-                  : isForChild
-                    ? isWide && sent.length > 0
-                      ? "in pencil"
+                isForChild
+                  ? isWide && sent.length > 0
+                    ? "in pencil"
+                    : ""
+                  : isWide
+                    ? sent.length > 0
+                      ? "Sent list"
+                      : "Sent list: empty"
+                    : width > 60 && sent.length > 0
+                      ? "Sent"
                       : ""
-                    : isWide
-                      ? sent.length > 0
-                        ? "Sent list"
-                        : "Sent list: empty"
-                      : width > 60 || sent.length === 0
-                        ? "Sent"
-                        : ""
               }
             />
           )}
           {sent.map(({ seq, gate }, i) => (
-            <Chip
+            <Explained
               key={seq}
-              x={-left - 5 - (sent.length - 1 - i) * Math.min(66, 0.47 * width)}
-              anchor="end"
-              text={hasVersions && (isWide || sent.length < 2) ? `v${seq}: ${gate}` : gate}
-              width={0.36 * width}
-              hue={gate === leaked ? "bad" : hueOf(gate)}
-              look={gate === leaked ? "solid" : "open"}
-              size={isWide && tray > 30 ? (hasVersions ? 15 : 19) : 13}
-            />
+              as={
+                gate !== leaked &&
+                !hasVersions &&
+                "Sent list entry: a write that’s stored here but isn’t on the board yet"
+              }
+              forChild={gate !== leaked && "Pencil: a new gate that isn’t for sure yet"}
+            >
+              <Chip
+                x={-left - 5 - (sent.length - 1 - i) * Math.min(66, 0.47 * width)}
+                anchor="end"
+                text={hasVersions && (isWide || sent.length < 2) ? `v${seq}: ${gate}` : gate}
+                width={0.36 * width}
+                hue={gate === leaked ? "bad" : hueOf(gate)}
+                look={gate === leaked ? "solid" : "open"}
+                size={isWide && tray > 30 ? (hasVersions ? 15 : 19) : 13}
+              />
+            </Explained>
           ))}
         </At>
       )}
@@ -172,7 +198,7 @@ export function Stopwatch({ countdown, elapsed, label, over, size }: StopwatchPr
         x={size / 2 + 3}
         anchor="start"
         text={left > 0 ? `${label} ${(left / 1e6).toFixed(1)} s` : over}
-        hue={left > 0 ? "orange" : "bad"}
+        hue={left > 0 ? "orange" : "gray"}
         size={13}
       />
     </>
