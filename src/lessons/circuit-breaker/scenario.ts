@@ -12,7 +12,7 @@ import {
 } from "../../protocols/circuit-breaker/nodes.ts";
 import { usersServed } from "../../protocols/circuit-breaker/progress.ts";
 import { callingLegend, callingRenderers } from "../../protocols/circuit-breaker/view.ts";
-import { attempts, herd, store, worstCase } from "../../protocols/circuit-breaker/store.ts";
+import { herd, store, worstCase } from "../../protocols/circuit-breaker/store.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { faultPresets } from "./presets.ts";
 import { parameters, rules } from "./text.ts";
@@ -50,7 +50,6 @@ export const scenario = lesson({
     Load: "Hungry kids",
     overload: "too many",
     "Maximum retries": "Extra airplanes",
-    "One shopper’s request": "Mia’s order",
     "queue over time": "pile as time goes by",
     Goodput: "Happy kids",
     capacity: "what he can cook",
@@ -81,13 +80,19 @@ export const scenario = lesson({
   childFaces: { boy: ["Chef Sam"] },
   lab,
   rules,
+  violations: {
+    "goodput-returns": ["Goodput stayed low", "Too few pancakes!"],
+    "retries-bounded": ["Too many retries", "Too many airplanes!"],
+    "retries-spread": ["Retries went out in a herd", "The airplanes all flew together!"],
+    "clients-served": ["A client waited too long", "Someone waited too long!"],
+  },
   monitors: [
     invariants.goodputReturns,
     invariants.retriesBounded,
     invariants.retriesSpread,
     usersServed(callerConfig),
   ],
-  metrics: [loadAndGoodput, store, attempts, herd, worstCase],
+  metrics: [loadAndGoodput, store, herd, worstCase],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0, duplication: 0 },
   timers: callingTimers,
   operations: [{ f: "request", label: "request", arguments: [] }],

@@ -223,18 +223,6 @@ export const store = defineChecks<typeof logEvents, Request | Response>().define
   }),
 });
 
-/** Draws only the attempts of the first caller's latest request. */
-export const attempts: VisualMetric<Notes> = {
-  ...store,
-  id: "attempts",
-  figure: (notes, world): Illustration<Store> => ({
-    type: "illustration",
-    name: "circuit-breaker/attempts",
-    title: "One shopper’s request",
-    facts: factsOf(notes, world),
-  }),
-};
-
 /** Draws only the retries that follow a restart. */
 export const herd: VisualMetric<Notes> = {
   ...store,

@@ -1,13 +1,27 @@
 /** The store: shoppers wait at each client, whose wire runs through its breaker to the server's warehouse. */
 import type { Store } from "../../../protocols/circuit-breaker/store.ts";
-import { At, Chip, Emblem, Link, Machine, Mark, Panel, SCENERY, Text } from "../kit/index.ts";
-import { useEnvironment, type Drawing, type PictureProps } from "../kit/index.ts";
+import {
+  At,
+  Chip,
+  Emblem,
+  Explained,
+  Link,
+  Machine,
+  Mark,
+  Panel,
+  SCENERY,
+  Text,
+  tint,
+  useEnvironment,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
 import { Attempts, Herd, Load } from "./parts/Charts.tsx";
 import { Demand, DEMAND } from "./parts/Demand.tsx";
 import { Shoppers, SWAMPED, Switch, Warehouse } from "./parts/Floor.tsx";
 import { STATES, States, Tally } from "./parts/States.tsx";
 
-const WIDE = { shoppers: 3, client: 132, box: 92, lever: 52, server: 256, desk: 142, coin: 20 };
+const WIDE = { shoppers: 3, client: 132, box: 92, lever: 52, server: 256, desk: 142, coin: 24 };
 const NARROW = { shoppers: 2, client: 56, box: 72, lever: 28, server: 128, desk: 116, coin: 12 };
 
 /** Draws the chart that explains this run. */
@@ -46,7 +60,11 @@ function Picture(props: PictureProps<Store>) {
   const tall = height - 14 - 2 * inset;
   const shoppers = Math.max(1, ...clients.map(({ waiting, endings }) => waiting + endings.length));
   const room = isBusy || shoppers > 1 || clients.length > 1 ? box.shoppers : 1;
-  const person = Math.min(pitch - 10, 120, box.client / (0.74 * room) - 2);
+  const person = Math.min(
+    pitch - 10,
+    120,
+    (box.client - (box === WIDE ? 14 : 2)) / (0.74 * room) - 2,
+  );
   // A paused server's attempts wait at the end of their link.
   const isPaused = nodeOf(config.server)?.status === "paused";
   const held = messages.filter(
@@ -54,6 +72,9 @@ function Picture(props: PictureProps<Store>) {
       isPaused && to === config.server && fate === "flying" && progress > 0.9,
   );
   const moving = messages.filter((one) => !held.includes(one));
+  const wasted = facts.tries.filter(
+    ({ sent, answered = sent }) => answered - sent >= config.timeout,
+  ).length;
   const piled = {
     ...facts,
     queued: facts.queued + held.length,
@@ -67,7 +88,7 @@ function Picture(props: PictureProps<Store>) {
           key={id}
           x={4}
           y={pitch * (i + 0.5) + 0.4 * person}
-          width={dock}
+          width={width - 8}
           height={pitch / 2 - 0.4 * person}
           rx={5}
           style={{ fill: SCENERY.sand }}
@@ -77,15 +98,19 @@ function Picture(props: PictureProps<Store>) {
         {deciding === null ? (
           <Warehouse facts={piled} width={box.server} height={tall} />
         ) : (
-          <Machine id={config.server} width={box.server} height={tall} hue="gray">
+          <>
+            <Panel x={-box.server / 2} y={-tall / 2} width={box.server} height={tall} hue="gray" />
+            <Text y={16 - tall / 2} text={config.server} />
             <Mark kind="unknown" y={-20} size={56} />
             <Text y={34} text="You can’t see inside" max={box.server - 20} />
-          </Machine>
+          </>
         )}
       </At>
       {clients.map((client, i) => {
         const { id, breaker, budget, waiting, endings } = client;
-        const isRejecting = breaker !== "closed" && endings.at(-1)?.isRejected === true;
+        const isRejecting =
+          (breaker === "open" || (breaker === "halfOpen" && !isBusy)) &&
+          endings.at(-1)?.isRejected === true;
         const start = wire + (breaker ? box.lever + 20 : 2);
         const state = breaker ? STATES[breaker as keyof typeof STATES] : null;
         const isQuiet = !isBusy || breaker === "halfOpen";
@@ -94,9 +119,16 @@ function Picture(props: PictureProps<Store>) {
           isBusy && breaker === "open" ? moving.filter(({ to }) => to !== id) : moving;
         return (
           <At key={id} y={pitch * (i + 0.5)}>
-            <At x={box.client - 2}>
+            <At x={box.client - (box === WIDE ? 8 : 3)}>
               <Shoppers client={client} room={room} size={person} time={time} />
             </At>
+            {state && breaker !== "open" && (
+              <path
+                d={`M${start - 8} 0 H${dock - 4}`}
+                strokeWidth={9}
+                style={{ stroke: tint(state.hue, 0.45) }}
+              />
+            )}
             <Link
               a={id}
               b={config.server}
@@ -132,19 +164,25 @@ function Picture(props: PictureProps<Store>) {
             )}
             {state && hasDesk && (
               <Chip
-                x={wire + 4}
-                y={20}
+                x={wire + 6}
+                y={23}
                 anchor="start"
-                text={state.name}
+                text={box === WIDE && !isForChild ? `${state.name}: ${state.effect}` : state.name}
+                look={breaker === "closed" ? "soft" : "solid"}
                 hue={state.hue}
                 size={13}
               />
             )}
             {budget !== null && !breaker && (
-              <At x={wire + 4 + box.coin / 2} y={-24}>
+              <At x={wire + 4 + box.coin / 2} y={-25}>
                 {Array.from({ length: config.saved }, (_, n) => (
                   <At key={n} x={1.05 * box.coin * n} opacity={n + 1 <= budget ? 1 : 0.2}>
-                    <Emblem name="coin" size={box.coin} />
+                    <Explained
+                      as="Retry budget: each coin pays for one retry"
+                      forChild="Sticker: pays for one extra airplane"
+                    >
+                      <Emblem name="coin" size={box.coin} />
+                    </Explained>
                   </At>
                 ))}
                 {budget < 1 && (
@@ -162,6 +200,23 @@ function Picture(props: PictureProps<Store>) {
           </At>
         );
       })}
+      {wasted > 0 && !isBusy && hasDesk && room === 1 && (
+        <At x={(box.client + dock) / 2} y={0.8 * height}>
+          <Emblem name="wastebasket" x={-3.6 * box.coin} size={3 * box.coin} />
+          {Array.from({ length: wasted }, (_, n) => (
+            <At key={n} x={1.8 * box.coin * (n - 0.6)} y={-8} rotate={n % 2 ? 12 : -9}>
+              <Emblem name={isForChild ? "pancakes" : "page-facing-up"} size={1.9 * box.coin} />
+            </At>
+          ))}
+          <Chip
+            x={1.6 * box.coin}
+            y={box.coin + 7}
+            text={`${wasted} wasted`}
+            hue="bad"
+            look="solid"
+          />
+        </At>
+      )}
       {facts.loss > 0 && box === WIDE && (
         <Chip
           x={dock - 8}

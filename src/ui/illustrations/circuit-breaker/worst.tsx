@@ -13,6 +13,14 @@ function Picture({ facts: { attempts, load }, width, height }: PictureProps<Wors
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
       <rect y={floor} width={width} height={height - floor} rx={8} style={{ fill: SCENERY.sand }} />
+      <rect width={width} height={limit} rx={12} style={{ fill: tint("bad", 0.12) }} />
+      <Text
+        x={0.33 * width}
+        y={0.42 * limit}
+        text={"Work above the line\npiles up in the queue"}
+        hue="bad"
+        size={1.2 * size}
+      />
       <path
         d={`M6 ${limit} H${width - 6}`}
         strokeWidth={3}

@@ -1,7 +1,22 @@
 /** Charts of one request's attempts, the queue and the traffic, and a herd of retries. */
 import type { Store } from "../../../../protocols/circuit-breaker/store.ts";
-import { At, Chip, color, EDGE, Envelope, FAINT, hueOf, Mark, SCENERY } from "../../kit/index.ts";
-import { Text, tint, useEnvironment, type Hue, type PictureProps } from "../../kit/index.ts";
+import {
+  At,
+  Chip,
+  color,
+  EDGE,
+  Envelope,
+  Explained,
+  FAINT,
+  hueOf,
+  Mark,
+  SCENERY,
+  Text,
+  tint,
+  useEnvironment,
+  type Hue,
+  type PictureProps,
+} from "../../kit/index.ts";
 
 type Props = PictureProps<Store>;
 
@@ -35,17 +50,22 @@ export function Attempts({ facts: { tries, config }, width, height, time }: Prop
         const middle = (scale * timeout) / 2;
         return (
           <At key={i} x={xOf(sent)} y={y}>
-            <rect
-              {...bar}
-              width={scale * timeout}
-              strokeWidth={2}
-              style={{ fill: tint("gray"), stroke: EDGE }}
-            />
-            <rect
-              {...bar}
-              width={scale * Math.min(timeout, waited)}
-              style={{ fill: color(hueFor(i > 0)) }}
-            />
+            <Explained
+              as="Attempt: its bar fills until a response arrives or it times out"
+              forChild="Bar: how long the teacher waits"
+            >
+              <rect
+                {...bar}
+                width={scale * timeout}
+                strokeWidth={2}
+                style={{ fill: tint("gray"), stroke: EDGE }}
+              />
+              <rect
+                {...bar}
+                width={scale * Math.min(timeout, waited)}
+                style={{ fill: color(hueFor(i > 0)) }}
+              />
+            </Explained>
             <Text x={middle} y={-2 * size} text={`Try ${i + 1}`} size={size} />
             {(isLate || answered) && (
               <Mark x={middle} kind={isLate ? "cross" : "check"} size={1.4 * size} />
@@ -145,17 +165,15 @@ export function Load({ facts, width, height, time }: Props) {
       {bar(0, rates.first, 0.22, hueFor(false))}
       {bar(rates.first, rates.retries, 0.22, hueFor(true))}
       <path
-        d={`M${start + unit * capacity} ${0.19 * height} v${0.22 * height}`}
+        d={`M${start + unit * capacity * facts.speed} ${0.19 * height} v${0.22 * height}`}
         strokeWidth={3}
         style={{ stroke: EDGE }}
       />
       <Text
-        x={start + unit * capacity}
+        x={start + Math.max(36, unit * capacity * facts.speed)}
         y={0.48 * height}
         size={13}
-        text={
-          isForChild ? "his limit" : `${facts.speed === 1 ? "capacity" : "full speed"}: ${capacity}`
-        }
+        text={isForChild ? "his limit" : `capacity: ${Math.round(capacity * facts.speed)}`}
       />
       <Text
         x={start}
@@ -176,10 +194,12 @@ const SLOTS = [1, 2, 3, 4, 5, 6, 7];
 export function Herd({ facts: { herd, config }, width, height }: Props) {
   const { isForChild } = useEnvironment();
   const base = height - 24;
-  const pitch = (base - 6) / 9;
-  const line = base - config.workers * pitch;
+  const pitch = (base - 8) / 5;
+  const size = Math.min(1.3 * pitch, width / 15);
+  const line = base - (config.workers / 2) * pitch;
   return (
     <>
+      <rect x={8} y={line} width={width - 16} height={base - line} style={{ fill: tint("good") }} />
       <path d={`M8 ${base} H${width - 8}`} strokeWidth={2} style={{ stroke: EDGE }} />
       <path
         d={`M8 ${line} H${width - 8}`}
@@ -187,7 +207,14 @@ export function Herd({ facts: { herd, config }, width, height }: Props) {
         strokeDasharray="5 6"
         style={{ stroke: FAINT }}
       />
-      <Text x={10} y={line - 11} anchor="start" text={`${config.workers} workers`} />
+      <Text
+        x={10}
+        y={line - 11}
+        anchor="start"
+        text={`${config.workers} workers can take this many`}
+        hue="good"
+        size={width > 500 ? 15 : 13}
+      />
       {SLOTS.map((slot) => {
         const count = herd?.slots.filter((one) => one === slot).length ?? 0;
         return (
@@ -195,17 +222,21 @@ export function Herd({ facts: { herd, config }, width, height }: Props) {
             {Array.from({ length: Math.min(9, count) }, (_, i) => (
               <Envelope
                 key={i}
-                y={-pitch * (i + 0.6)}
-                size={1.7 * pitch}
-                hue={i < config.workers ? hueFor(true) : "bad"}
+                x={count > 1 ? 1.06 * size * ((i % 2) - 0.5) : 0}
+                y={-pitch * (Math.floor(i / 2) + 0.5)}
+                size={size}
+                hue={hueFor(true)}
               />
             ))}
-            {count > 0 && (
-              <Text
-                x={pitch + 8}
-                y={-pitch * (Math.min(9, count) - 0.4)}
-                text={String(count)}
-                size={14}
+            {count > config.workers && (
+              <Chip
+                x={(slot > 3 ? -1 : 1) * (size + 10)}
+                y={-3.9 * pitch}
+                anchor={slot > 3 ? "end" : "start"}
+                text={`${count - config.workers} ${width > 500 ? "have to " : ""}wait`}
+                hue="warning"
+                look="solid"
+                size={width > 500 ? 19 : 13}
               />
             )}
             {!isForChild && <Text y={13} text={`0.${slot} s`} size={13} hue="gray" />}

@@ -1,7 +1,21 @@
 /** What stands on the store's floor: shoppers, a breaker's switch, and the server's warehouse. */
 import type { Client, Store } from "../../../../protocols/circuit-breaker/store.ts";
-import { At, Chip, color, EDGE, Emblem, Machine, Mark, Person, SCENERY } from "../../kit/index.ts";
-import { SURFACE, Text, tint, useEnvironment } from "../../kit/index.ts";
+import {
+  At,
+  Chip,
+  color,
+  EDGE,
+  Emblem,
+  Explained,
+  Machine,
+  Mark,
+  Person,
+  SCENERY,
+  SURFACE,
+  Text,
+  tint,
+  useEnvironment,
+} from "../../kit/index.ts";
 import { hueFor, SECOND } from "./Charts.tsx";
 import { STATES } from "./States.tsx";
 
@@ -43,29 +57,29 @@ export function Shoppers({ client: { id, endings, waiting }, room, size, time }:
 export function Switch({ state, length }: { state: string; length: number }) {
   const { hue } = STATES[state as keyof typeof STATES];
   return (
-    <>
-      <rect
-        x={-6}
-        y={-6}
-        width={length + 12}
-        height={14}
-        rx={5}
-        strokeWidth={2}
-        style={{ fill: SCENERY.wood, stroke: EDGE }}
-      />
-      <At rotate={state === "open" ? -42 : state === "closed" ? 0 : -17}>
+    <Explained
+      as={
+        state === "closed"
+          ? "Closed breaker: requests flow through"
+          : state === "open"
+            ? "Open breaker: requests are rejected, not sent"
+            : "Half-open breaker: testing the server"
+      }
+      forChild={state === "open" && "Switch up: no airplanes for now"}
+    >
+      <At rotate={state === "open" ? -32 : state === "closed" ? 0 : -14}>
         <path d={`M0 0 H${length}`} strokeWidth={7} style={{ stroke: color(hue) }} />
       </At>
       {[0, length].map((x) => (
-        <circle key={x} cx={x} r={4.5} strokeWidth={2} style={{ fill: SURFACE, stroke: EDGE }} />
+        <circle key={x} cx={x} r={6} strokeWidth={2} style={{ fill: SURFACE, stroke: EDGE }} />
       ))}
-    </>
+    </Explained>
   );
 }
 
 /** Draws a worker as a gear, or as a child's pan. It has the color of its attempt, or it's gray while it's idle. */
 function Worker({ job }: { job: Store["workers"][number] }) {
-  const paint = job === null ? SCENERY.stone : color(hueFor(job));
+  const paint = job === null ? SCENERY.metal : color(hueFor(job));
   return useEnvironment().isForChild ? (
     <>
       <circle r={23} style={{ fill: job === null ? paint : tint(hueFor(job), 0.5) }} />
@@ -84,7 +98,10 @@ function Worker({ job }: { job: Store["workers"][number] }) {
 /** How many queued attempts fit inside the warehouse, in a sale and on a quiet day. The rest spill out. */
 const ROOM = { busy: 190, quiet: 24 };
 
-/** Draws the server, with its queue as a pile of parcels next to its workers. The origin is its center. */
+/** The products on the warehouse's shelves. */
+const GOODS = ["running-shoe", "camera", "guitar", "backpack", "television", "soccer-ball"];
+
+/** Draws the server, with its queue as a pile of envelopes next to its workers. The origin is its center. */
 export function Warehouse({
   facts,
   width,
@@ -109,7 +126,7 @@ export function Warehouse({
   const inside = columns * Math.floor(tall / cell);
   const [left, floor] = [5 - width / 2, height / 2 - 16];
   const square = (column: number, row: number): string =>
-    `M${left + cell * column} ${floor - cell * row}h${cell - 1}v${1 - cell}h${1 - cell}Z`;
+    `M${left + cell * column} ${floor - cell * row}h${cell - 1}v${1 - cell}h${1 - cell}Zm0 ${1 - cell}l${(cell - 1) / 2} ${cell / 2}l${(cell - 1) / 2} ${-cell / 2}`;
   const parcel = (i: number): string => {
     if (i < inside) return square(columns - 1 - (i % columns), Math.floor(i / columns));
     const n = i - inside;
@@ -117,18 +134,55 @@ export function Warehouse({
     const row = n - (layer * (layer + 1)) / 2;
     return layer * cell > 0.75 * Math.min(width, height) ? "" : square(row - layer - 1.6, row);
   };
-  const isOverloaded = queued > (speed * workers.length * config.timeout) / config.service;
+  /** How many queued attempts the workers can finish within one timeout. */
+  const inTime = (speed * workers.length * config.timeout) / config.service;
+  const isOverloaded = queued > inTime;
   const size = width > 200 ? 16 : 13;
   return (
     <Machine id={config.server} width={width} height={height} hue={isOverloaded ? "bad" : "blue"}>
-      {[false, true].map((isRetry) => (
-        <path
-          key={String(isRetry)}
-          d={queue.map((one, i) => (one === isRetry ? parcel(i) : "")).join("")}
-          strokeWidth={1}
-          style={{ fill: tint(hueFor(isRetry), 0.55), stroke: color(hueFor(isRetry)) }}
-        />
-      ))}
+      {status === "up" &&
+        speed === 1 &&
+        queued < inside / 3 &&
+        GOODS.map((name, i) => (
+          <At
+            key={name}
+            x={left + (across * ((i % 3) + 0.5)) / 3}
+            y={floor - tall * (0.8 - 0.25 * Math.floor(i / 3))}
+            opacity={queued > 8 ? 0.3 : 1}
+          >
+            <Emblem name={isForChild ? "pancakes" : name} size={0.19 * tall} />
+            <path
+              d={`M${-across / 6 + 3} ${0.11 * tall} h${across / 3 - 6}`}
+              strokeWidth={5}
+              style={{ stroke: SCENERY.wood }}
+            />
+          </At>
+        ))}
+      {[false, true].map((isRetry) => {
+        const [first, ...rest] = queue.flatMap((one, i) => (one === isRetry ? parcel(i) : []));
+        const style = { fill: tint(hueFor(isRetry), 0.35), stroke: color(hueFor(isRetry)) };
+        return (
+          first && (
+            <g key={String(isRetry)}>
+              <Explained
+                as={isRetry ? "Purple: a retry" : "Blue: a request’s first attempt"}
+                forChild={isRetry ? "Purple: an extra airplane" : "Blue: a first airplane"}
+              >
+                <path d={first} style={style} />
+              </Explained>
+              <path d={rest.join("")} style={style} />
+            </g>
+          )
+        );
+      })}
+      {isBusy && isOverloaded && speed === 1 && !isForChild && (
+        <At x={left} y={floor - (cell * inTime) / columns}>
+          <path d={`M0 0 H${across}`} strokeWidth={3} style={{ stroke: EDGE }} />
+          <Explained as="Timeout line: an attempt that joins the queue above it will be too late">
+            <Chip x={across / 2} text={`${config.timeout / SECOND} s wait`} hue="ink" size={13} />
+          </Explained>
+        </At>
+      )}
       {heading > 0 && <Text x={benchX} y={26 - height / 2} text="workers" size={13} />}
       {workers.map((job, i) => (
         <At
@@ -162,7 +216,11 @@ export function Warehouse({
             size={size}
           />
         )}
-        {speed < 1 && <Emblem name="snail" y={0.35 * tall} size={0.3 * tall} />}
+        {speed < 1 && (
+          <Explained as="Slowdown: Catalog is running below full speed">
+            <Emblem name="snail" y={0.35 * tall} size={0.3 * tall} />
+          </Explained>
+        )}
       </At>
     </Machine>
   );

@@ -1,13 +1,26 @@
 /** The first client's breaker: its latest attempts, and its state machine. */
 import type { Store } from "../../../../protocols/circuit-breaker/store.ts";
-import { Arrow, At, color, FAINT, SURFACE, Text, Timer, tint } from "../../kit/index.ts";
-import { Clickable, Envelope, Mark, useEnvironment, type PictureProps } from "../../kit/index.ts";
+import {
+  Arrow,
+  At,
+  Clickable,
+  color,
+  Envelope,
+  FAINT,
+  Mark,
+  SURFACE,
+  Text,
+  Timer,
+  tint,
+  useEnvironment,
+  type PictureProps,
+} from "../../kit/index.ts";
 import { SECOND } from "./Charts.tsx";
 
 export const STATES = {
-  closed: { name: "Closed", hue: "good" },
-  open: { name: "Open", hue: "bad" },
-  halfOpen: { name: "Half-open", hue: "warning" },
+  closed: { name: "Closed", effect: "calls flow", hue: "good" },
+  open: { name: "Open", effect: "no calls", hue: "bad" },
+  halfOpen: { name: "Half-open", effect: "testing", hue: "warning" },
 } as const;
 
 /** The labels of the choices that lead to each state. */
