@@ -10,5 +10,5 @@ test("retries raise the server’s load to 120%", () => {
 
 test("the lost response stays in the picture after the retry", () => {
   const figure = figureOf(play(scenario, "3-response-lost.txt", 5), "office");
-  expect(figure).toHaveProperty("facts.customers.0.lost", ["response"]);
+  expect(figure).toHaveProperty("facts.customers.0.trips.1.isLost", true);
 });

@@ -13,6 +13,19 @@ test.each([
   expect(figureOf(play(scenario, `${run}.txt`, time), id)).toMatchObject({ facts });
 });
 
+test("a call’s trips include the lost response and the retry", () => {
+  const ended = expect.any(Number);
+  const trips = [
+    { kind: "request", ended },
+    { kind: "response", isLost: true },
+    { kind: "retry", ended },
+    { kind: "response", ended },
+  ];
+  expect(figureOf(play(scenario, "3-response-lost.txt", 5), "office")).toMatchObject({
+    facts: { customers: [{ trips }] },
+  });
+});
+
 test("every call that timed out was sold a ticket anyway", () => {
   const facts = { calls: expect.not.arrayContaining([expect.objectContaining({ took: null })]) };
   expect(figureOf(play(scenario, "5-late.txt", 161), "late-sales")).toMatchObject({ facts });

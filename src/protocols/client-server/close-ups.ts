@@ -12,7 +12,15 @@ import type { logEvents } from "./text.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents, Request | Response>();
 
-export type Loss = "request" | "retry" | "response";
+type TripKind = "request" | "retry" | "response";
+
+/** One of a call's messages, with the times when it left and when it arrived or was lost. */
+export interface Trip {
+  readonly kind: TripKind;
+  readonly left: Micros;
+  readonly ended?: Micros;
+  readonly isLost?: boolean;
+}
 
 /** A client's latest call. Each time is in simulated µs, and is missing until that step happens. */
 export interface Journey {
@@ -26,8 +34,7 @@ export interface Journey {
   readonly ended?: Micros;
   readonly answered?: boolean;
   readonly sold: number;
-  /** Which kinds of its messages were lost. */
-  readonly lost?: readonly Loss[];
+  readonly trips: readonly Trip[];
 }
 
 interface Journeys {
@@ -50,8 +57,14 @@ function update(all: Journeys, id: string, change: (old: Journey) => Partial<Jou
   return { ...all, latest: { ...all.latest, [client]: { ...old, ...change(old) } } };
 }
 
-const lose = (all: Journeys, id: string, loss: Loss): Journeys =>
-  update(all, id, ({ lost = [] }) => ({ lost: [...new Set([...lost, loss])] }));
+const kindOf = (attempt: number): TripKind => (attempt > 1 ? "retry" : "request");
+
+/** Ends the oldest trip of this kind that is still in flight. */
+const land = (all: Journeys, id: string, end: Omit<Trip, "left">): Journeys =>
+  update(all, id, ({ trips }) => {
+    const open = trips.find(({ kind, ended }) => kind === end.kind && ended === undefined);
+    return { trips: trips.map((trip) => (trip === open ? { ...trip, ...end } : trip)) };
+  });
 
 /** Creates a metric that follows each client's latest call. */
 export const following = (id: string, figure: NonNullable<VisualMetric<Journeys>["figure"]>) =>
@@ -64,23 +77,40 @@ export const following = (id: string, figure: NonNullable<VisualMetric<Journeys>
     on: {
       call(all, { node, time, data }, { settings }) {
         const peak = Math.max(all.peak, loadIn(settings.parameters));
-        const journey = { id: idOf(node, data.op), began: time, sent: time, sold: 0 };
+        const journey = { id: idOf(node, data.op), began: time, sent: time, sold: 0, trips: [] };
         return { ...all, peak, latest: { ...all.latest, [node]: journey } };
       },
       send: {
-        Request: (all, { id }, { time }) => update(all, id, () => ({ sent: time })),
-        Response: (all, { id }, { time }) =>
-          update({ ...all, freed: time, sales: all.sales + 1 }, id, ({ sold, arrived = time }) => ({
-            sold: sold + 1,
-            started: Math.max(arrived, all.freed),
-            finished: time,
+        Request: (all, { id, attempt }, { time }) =>
+          update(all, id, ({ trips }) => ({
+            sent: time,
+            trips: [...trips, { kind: kindOf(attempt), left: time }],
           })),
+        Response: (all, { id }, { time }) =>
+          update(
+            { ...all, freed: time, sales: all.sales + 1 },
+            id,
+            ({ sold, trips, arrived = time }) => ({
+              sold: sold + 1,
+              started: Math.max(arrived, all.freed),
+              finished: time,
+              trips: [...trips, { kind: "response", left: time }],
+            }),
+          ),
       },
       drop: {
-        Request: (all, { id, attempt }) => lose(all, id, attempt > 1 ? "retry" : "request"),
-        Response: (all, { id }) => lose(all, id, "response"),
+        Request: (all, { id, attempt }, { time }) =>
+          land(all, id, { kind: kindOf(attempt), ended: time, isLost: true }),
+        Response: (all, { id }, { time }) =>
+          land(all, id, { kind: "response", ended: time, isLost: true }),
       },
-      deliver: { Request: (all, { id }, { time }) => update(all, id, () => ({ arrived: time })) },
+      deliver: {
+        Request: (all, { id, attempt }, { time }) =>
+          update(land(all, id, { kind: kindOf(attempt), ended: time }), id, () => ({
+            arrived: time,
+          })),
+        Response: (all, { id }, { time }) => land(all, id, { kind: "response", ended: time }),
+      },
       log: { "came-too-late": (all) => ({ ...all, wasted: all.wasted + 1 }) },
       return(all, { node, time, data: { op, outcome } }) {
         const answered = outcome === "ok";

@@ -13,7 +13,7 @@ import {
   type Response,
   type World,
 } from "#sdk";
-import { following, type Journey, type Loss } from "./close-ups.ts";
+import { following, type Journey, type Trip } from "./close-ups.ts";
 import { attemptsIn, CLIENT, idOf, loadIn, SERVICE, timeoutIn, type Client } from "./machine.ts";
 import type { logEvents } from "./text.ts";
 
@@ -28,7 +28,7 @@ export interface Customer {
   /** When the latest call's latest request left, and how many tickets that call has bought. */
   readonly sent: Micros;
   readonly sold: number;
-  readonly lost: readonly Loss[];
+  readonly trips: readonly Trip[];
 }
 
 export interface Order {
@@ -70,8 +70,8 @@ const officeMetric = (id: string, showsAll: boolean) =>
       .filter(({ spec }, i) => spec.kind === CLIENT && (showsAll || i === 0 || latest[spec.id]))
       .map((node): Customer => {
         const { calls = [], last = null } = contextOf<Client>(node) ?? {};
-        const { sent = 0, sold = 0, lost = [] } = latest[node.spec.id] ?? {};
-        return { id: node.spec.id, open: calls.length, last, sent, sold, lost };
+        const { sent = 0, sold = 0, trips = [] } = latest[node.spec.id] ?? {};
+        return { id: node.spec.id, open: calls.length, last, sent, sold, trips };
       });
     const wait = queue.length * SERVICE;
     return {

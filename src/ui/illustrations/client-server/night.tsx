@@ -1,6 +1,18 @@
 /** The queue's length through one night, next to the clerk who has to work through it. */
 import type { Night } from "../../../protocols/client-server/pictures.ts";
-import { At, Chip, color, EDGE, hueOf, Panel, Person, SCENERY, Text, tint } from "../kit/index.ts";
+import {
+  At,
+  Chip,
+  color,
+  EDGE,
+  Explained,
+  hueOf,
+  Panel,
+  Person,
+  SCENERY,
+  Text,
+  tint,
+} from "../kit/index.ts";
 import type { Drawing, PictureProps } from "../kit/index.ts";
 import { Awning, Street } from "./parts/props.tsx";
 
@@ -29,12 +41,18 @@ function Picture({ facts, width, height }: PictureProps<Night>) {
       <Street width={width} height={height} />
       <Panel x={10} y={8} width={right + 2} height={height - 16} />
       {Object.entries(layers).map(([name, counts]) => (
-        <path
+        <Explained
           key={name}
-          d={areaOf(counts)}
-          strokeWidth={1.5}
-          style={{ fill: tint(hueOf(name), 0.4), stroke: color(hueOf(name)) }}
-        />
+          as={
+            name === "retry" ? "Purple: retries in the queue" : "Blue: first requests in the queue"
+          }
+        >
+          <path
+            d={areaOf(counts)}
+            strokeWidth={1.5}
+            style={{ fill: tint(hueOf(name), 0.4), stroke: color(hueOf(name)) }}
+          />
+        </Explained>
       ))}
       {limit <= most && (
         <path

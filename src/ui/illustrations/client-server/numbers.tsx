@@ -4,6 +4,7 @@ import {
   At,
   Chip,
   EDGE,
+  Emblem,
   Person,
   SCENERY,
   Text,
@@ -72,7 +73,12 @@ function Picture({ facts: sold, width, height }: PictureProps<number>) {
                   <Arrow from={[0.24 * width, 0]} to={[boothX - booth / 2 - 4, 0]} />
                   <Note x={0.31 * width} size={0.075 * width} isRetry={k > 0} />
                   <Chip x={0.48 * width} text={remembers ? `${name} 41` : name} size={size} />
-                  {width > 500 && <Ticket x={boothX - 0.32 * booth} size={44} />}
+                  {width > 500 &&
+                    (isRepeat ? (
+                      <Emblem name="ledger" x={boothX - 0.32 * booth} size={40} />
+                    ) : (
+                      <Ticket x={boothX - 0.32 * booth} size={44} />
+                    ))}
                   <Text
                     x={boothX + (width > 500 ? 26 : 0)}
                     size={size}
@@ -80,7 +86,7 @@ function Picture({ facts: sold, width, height }: PictureProps<number>) {
                     text={
                       isRepeat
                         ? "Seen 41:\nresend F7"
-                        : `Sell F${7 + k}${remembers ? ",\nrecord 41" : ""}`
+                        : `Sell seat F${7 + k}${remembers ? ",\nrecord 41" : ""}`
                     }
                   />
                 </At>

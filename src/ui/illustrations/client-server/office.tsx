@@ -21,6 +21,7 @@ import { Dilemma } from "./parts/Dilemma.tsx";
 import { Load } from "./parts/Load.tsx";
 import { Phone } from "./parts/Phone.tsx";
 import { Note, Street, Ticket } from "./parts/props.tsx";
+import { Timeline } from "./parts/Timeline.tsx";
 
 interface FlightProps {
   readonly message: Traveler;
@@ -46,7 +47,13 @@ function Flight({
   const isRetry = value === "retry";
   const isLost = fate === "lost";
   const [x, y] = along(from, to, 0.12 + 0.76 * (isTicket ? 1 - progress : progress));
-  const text = isLost ? "lost" : isTicket ? `‹ ${label}` : `${label} ›`;
+  const text = isLost
+    ? size > 40
+      ? `${label} lost`
+      : "lost"
+    : isTicket
+      ? `‹ ${label}`
+      : `${label} ›`;
   return (
     <At x={x} y={y + (isRetry ? -0.45 : isLost ? 0.7 : 0) * size}>
       <Clickable
@@ -80,10 +87,11 @@ const LONG_WAIT = 0.75;
 const USUAL_TIMEOUT = 2_000_000;
 
 /** Returns the call's lost messages. One that was lost during this step stays where it fell. */
-function lossesOf({ id, lost }: Customer, fallen: readonly Traveler[]): Traveler[] {
+function lossesOf({ id, trips }: Customer, fallen: readonly Traveler[]): Traveler[] {
   const kindOf = ({ from, value }: Traveler) =>
     from === "s1" ? "response" : value === "retry" ? "retry" : "request";
-  return lost.map((kind, i) => {
+  const lost = new Set(trips.filter(({ isLost }) => isLost).map(({ kind }) => kind));
+  return [...lost].map((kind, i) => {
     const [from, to] = kind === "response" ? ["s1", id] : [id, "s1"];
     return (
       fallen.find((one) => kindOf(one) === kind) ?? {
@@ -147,7 +155,7 @@ function Picture(props: PictureProps<Office>) {
         const phoneY = isAlone && isTall ? wicket[1] : y;
         const from: Point = [jack, phoneY];
         const end = hasPile && !isAlone ? wicket[0] - pile.width - 12 : wicket[0];
-        const to: Point = [end, isAlone ? wicket[1] : (y + wicket[1]) / 2];
+        const to: Point = along(from, wicket, (end - jack) / (wicket[0] - jack));
         const mine = messages.filter((one) => one.from === id || one.to === id);
         const fallen = mine.filter(({ fate }) => fate === "lost");
         const own = isBlind
@@ -159,8 +167,18 @@ function Picture(props: PictureProps<Office>) {
         const isUnserved = sold === 1 && customer.open === 0 && customer.last === "gave up";
         return (
           <g key={id}>
+            {isAlone && isTall && !isBlind && !hasLoad && (
+              <At x={10} y={10}>
+                <Timeline
+                  customer={customer}
+                  time={time}
+                  width={wicket[0] - 22}
+                  height={isWide ? 126 : 90}
+                />
+              </At>
+            )}
             <path
-              d={`M${from.join(" ")} L${to.join(" ")} L${wicket.join(" ")}`}
+              d={`M${from.join(" ")} L${wicket.join(" ")}`}
               strokeWidth={2.5}
               strokeDasharray="1 8"
               style={{ fill: "none", stroke: color("gray") }}

@@ -1,6 +1,17 @@
-/** A bar for each call's wait, under a line for the timeout. A late ticket sits where it really arrived. */
+/** A bar for each call's wait, under a line for the timeout. Everyone who gave up stands above the chart. */
 import type { ResponseTimes } from "../../../protocols/client-server/pictures.ts";
-import { At, Chip, color, EDGE, Panel, Person, SCENERY, Text, tint } from "../kit/index.ts";
+import {
+  At,
+  Chip,
+  color,
+  EDGE,
+  Explained,
+  Panel,
+  Person,
+  SCENERY,
+  Text,
+  tint,
+} from "../kit/index.ts";
 import type { Drawing, PictureProps } from "../kit/index.ts";
 import { Awning, Street, Ticket } from "./parts/props.tsx";
 
@@ -17,15 +28,15 @@ function summaryOf({ calls }: ResponseTimes): string {
 function Picture({ facts, width, height }: PictureProps<ResponseTimes>) {
   const { calls, timeout } = facts;
   const size = width > 500 ? 17 : 13;
-  const [left, right, top, base] = [3.2 * size + 4, width - 24, 0.27 * height, height - 46];
+  const [left, right, top, base] = [3.2 * size + 4, width - 24, 0.41 * height, height - 46];
   const longest = Math.max(1.5 * timeout, ...calls.map(({ took }) => took ?? 0));
   const step = (right - left) / Math.max(1, calls.length);
   const xOf = (i: number) => left + step * (i + 0.5);
   const yOf = (wait: number) => base - ((base - top) * wait) / longest;
   const line = yOf(timeout);
   const failed = calls.flatMap((call, i) => (call.ok ? [] : [{ ...call, i }]));
-  // Calls that gave up close together belong to one burst.
-  const bursts = failed.filter(({ i }, k) => i - (failed[k - 1]?.i ?? -Infinity) > 20);
+  const seat = (width - 48) / Math.max(10, failed.length);
+  const row = 0.25 * height;
   const barsOf = (ok: boolean) =>
     calls
       .map((call, i) => (call.ok === ok ? `M${xOf(i)} ${base} V${yOf(call.took ?? timeout)}` : ""))
@@ -69,19 +80,25 @@ function Picture({ facts, width, height }: PictureProps<ResponseTimes>) {
         />
       ))}
       <Chip x={left + 4} y={line - size - 2} anchor="start" text="timeout" hue="bad" size={size} />
-      {bursts.map(
-        ({ id, i, took }) =>
-          took === null && (
-            <At key={id} x={xOf(i + 2)} y={line - 2 * size}>
-              <Person look={i} mood="sad" size={3.6 * size} />
-              <Text y={-2.7 * size} text="“I give up!”" size={size} />
-            </At>
-          ),
-      )}
-      {failed.map(
-        ({ id, i, took }) =>
-          took !== null && <Ticket key={id} x={xOf(i)} y={yOf(took) - 6} size={1.9 * size} />,
-      )}
+      {failed.map(({ id, i, took }, k) => {
+        const x = 24 + (k + 0.5) * seat;
+        const [from, to] = [row + 0.5 * seat, yOf(took ?? timeout)];
+        return (
+          <g key={id}>
+            <path
+              d={`M${x} ${from} C${x} ${from + 30} ${xOf(i)} ${from + 10} ${xOf(i)} ${to}`}
+              strokeWidth={1.3}
+              style={{ fill: "none", stroke: tint("bad", 0.45) }}
+            />
+            <Person x={x} y={row} look={k} mood="sad" size={0.95 * seat} />
+            {took !== null && (
+              <Explained as="Late response: a ticket that arrived after its buyer gave up">
+                <Ticket x={x} y={from} size={0.75 * seat} />
+              </Explained>
+            )}
+          </g>
+        );
+      })}
       <Text x={width / 2} y={base + 17} text="One bar for each call, in order →" size={size} />
     </>
   );

@@ -5,6 +5,7 @@ import {
   At,
   Chip,
   hueOf,
+  Mark,
   Person,
   Timer,
   type Drawing,
@@ -23,7 +24,7 @@ const CORNERS = [
 function stepsOf({ waiting, wait, timeout, requests, load }: Storm): string[] {
   return [
     `1. Long queue\n${waiting} waiting`,
-    `2. Late responses\n${wait} s, timeout ${timeout} s`,
+    `2. Late responses\n${wait} s > ${timeout} s timeout`,
     `3. Retries\n${requests} requests per call`,
     `4. More load\n${requests} × ${load}% = ${requests * load}%`,
   ];
@@ -47,6 +48,7 @@ function Picture({ facts, width, height }: PictureProps<Storm>) {
     <>
       <Person id="c1" x={-36} size={96} mood={wait > timeout ? "worried" : "happy"} />
       <Timer x={44} size={58} left={1 - wait / timeout} />
+      {wait > timeout && <Mark kind="alert" x={44} size={38} />}
     </>,
     Array.from({ length: requests }, (_, i) => (
       <Note key={i} x={76 * (i - (requests - 1) / 2)} y={10} size={68} isRetry={i > 0} />

@@ -5,6 +5,7 @@ import {
   Chip,
   Clickable,
   EDGE,
+  Explained,
   Head,
   Person,
   SCENERY,
@@ -33,7 +34,8 @@ export function Booth({ facts, width, height, isHidden }: Props & { readonly isH
   const bill = customers.length === 1 && load === 0 ? `: $${PRICE * sold}` : "";
   const notice = isHidden ? "?" : { up: null, paused: "Frozen", crashed: "Down" }[status];
   const hasTally = isTall && load > 0;
-  const tickets = Math.min(sold, 3);
+  const tickets = Math.min(sold, 6);
+  const pitch = Math.min(0.33, 0.9 / tickets) * width;
   return (
     <Clickable
       subject={{ type: "node", id: "s1" }}
@@ -86,12 +88,10 @@ export function Booth({ facts, width, height, isHidden }: Props & { readonly isH
         style={{ fill: SCENERY.wood, stroke: EDGE }}
       />
       {serving && !isShut && (
-        <Note
-          x={-0.26 * width}
-          y={sill - 0.1 * width}
-          size={0.27 * width}
-          isRetry={serving.isRetry}
-        />
+        <At x={-0.26 * width} y={sill - 0.1 * width}>
+          <Note size={0.27 * width} isRetry={serving.isRetry} />
+          {customers.length > 1 && <Head id={serving.from} mood="neutral" size={0.14 * width} />}
+        </At>
       )}
       {notice && (
         <Chip
@@ -110,14 +110,19 @@ export function Booth({ facts, width, height, isHidden }: Props & { readonly isH
             max={width - 16}
             hue="good"
           />
-          <Chip
-            y={sill + 0.31 * height}
-            text={`${wasted} wasted`}
-            size={width > 130 ? 17 : 13}
-            max={width - 12}
-            hue={wasted > 0 ? "bad" : "gray"}
-            look={wasted > delivered ? "solid" : "soft"}
-          />
+          <Explained
+            as="Wasted: tickets that arrived after their call had ended"
+            forChild="Too late: no one was waiting for these tickets"
+          >
+            <Chip
+              y={sill + 0.31 * height}
+              text={`${wasted} wasted`}
+              size={width > 130 ? 17 : 13}
+              max={width - 12}
+              hue={wasted > 0 ? "bad" : "gray"}
+              look={wasted > delivered ? "solid" : "soft"}
+            />
+          </Explained>
         </>
       )}
       {!isHidden && !hasTally && (
@@ -126,9 +131,9 @@ export function Booth({ facts, width, height, isHidden }: Props & { readonly isH
             Array.from({ length: tickets }, (_, i) => (
               <Ticket
                 key={i}
-                x={(i - (tickets - 1) / 2) * 0.3 * width}
+                x={(i - (tickets - 1) / 2) * pitch}
                 y={sill + 0.14 * height}
-                size={0.28 * width}
+                size={0.85 * pitch}
               />
             ))}
           <Chip

@@ -44,7 +44,7 @@ export function Load({ facts, isWide }: { readonly facts: Office; readonly isWid
             size={size}
             weight={500}
           />
-          <Text x={left + lengthOf(100)} y={2.55 * row} text="100%" size={size} />
+          <Text x={left + lengthOf(100)} y={2.55 * row} text="Limit: 100%" size={size} />
         </>
       )}
     </>

@@ -1,6 +1,16 @@
 /** A customer's phone. */
 import type { Customer } from "../../../../protocols/client-server/pictures.ts";
-import { At, EDGE, Mark, SURFACE, Text, Timer, tint, useEnvironment } from "../../kit/index.ts";
+import {
+  At,
+  EDGE,
+  Explained,
+  Mark,
+  SURFACE,
+  Text,
+  Timer,
+  tint,
+  useEnvironment,
+} from "../../kit/index.ts";
 import { Ticket } from "./props.tsx";
 
 interface PhoneProps {
@@ -42,7 +52,14 @@ export function Phone({ customer: { open, last }, left, height }: PhoneProps) {
           style={{ stroke: EDGE }}
         />
       )}
-      {state === "waiting" && <Timer y={y} size={size} left={left} />}
+      {state === "waiting" && (
+        <Explained
+          as="Timer: how much longer the app is willing to wait"
+          forChild="Timer: how much longer this kid will wait"
+        >
+          <Timer y={y} size={size} left={left} />
+        </Explained>
+      )}
       {state === "gave up" && <Mark y={y} kind="cross" size={size} />}
       {(state === "answered" || state === "idle") && (
         <At y={y} opacity={state === "idle" ? 0.3 : 1}>

@@ -4,6 +4,7 @@ import {
   color,
   EDGE,
   Envelope,
+  Explained,
   hueOf,
   SCENERY,
   shade,
@@ -54,15 +55,24 @@ export function Street({ width, height }: { readonly width: number; readonly hei
 /** Draws a request: an envelope, or a paper airplane for a child. A retry has its own color. */
 export function Note({ isRetry, size, ...place }: PropPlace & { readonly isRetry: boolean }) {
   const hue = hueOf(isRetry ? "retry" : "request");
-  if (!useEnvironment().isForChild) return <Envelope {...place} size={size} hue={hue} />;
+  const { isForChild } = useEnvironment();
   return (
-    <At {...place} scale={size / 22}>
-      <path
-        d="M-11 -7 L11 0 L-11 7 L-6 0 Z M-6 0 H11"
-        strokeWidth={1.3}
-        style={{ fill: tint(hue, 0.35), stroke: shade(hue) }}
-      />
-    </At>
+    <Explained
+      as={isRetry && "Retry: the same request, sent again after a timeout"}
+      forChild={isRetry && "Purple airplane: a second note for the same ticket"}
+    >
+      {isForChild ? (
+        <At {...place} scale={size / 22}>
+          <path
+            d="M-11 -7 L11 0 L-11 7 L-6 0 Z M-6 0 H11"
+            strokeWidth={1.3}
+            style={{ fill: tint(hue, 0.35), stroke: shade(hue) }}
+          />
+        </At>
+      ) : (
+        <Envelope {...place} size={size} hue={hue} />
+      )}
+    </Explained>
   );
 }
 
