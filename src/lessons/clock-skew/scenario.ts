@@ -164,6 +164,14 @@ export const scenario = lesson({
   ),
   parameters,
   rules,
+  violations: {
+    "no-lost-update": ["A newer write lost to an older one", "An old plan beat a new one!"],
+    "clock-condition": ["An effect wasn’t stamped after its cause", "A note’s time was too early!"],
+    "bounded-l": ["A timestamp strayed from the wall clocks", "A note’s time was way off!"],
+    "bounded-c": ["A counter didn’t follow from earlier events", "The counting went wrong!"],
+    eventual: ["The replicas didn’t converge in time", "The signs didn’t match in time!"],
+    "clients-served": ["A client waited too long", "Someone waited too long!"],
+  },
   monitors: [
     assuming(invariants.noLostUpdate, disksSurvive),
     invariants.clockCondition,

@@ -1,6 +1,7 @@
 /** Two replicas as shops on one street, their clients, and a board that explains the timestamps. */
 import type { Street } from "../../../protocols/hybrid-logical-clocks/street.ts";
 import {
+  Arrow,
   At,
   Bubble,
   Chip,
@@ -18,7 +19,7 @@ import {
   type Point,
 } from "../kit/index.ts";
 import { Counter, Drift, Stamps, Times, Undecided } from "./parts/Boards.tsx";
-import { heightOf, readout, Shop, SHOP, Trash } from "./parts/Shop.tsx";
+import { heightOf, readingOf, readout, Shop, SHOP, Trash } from "./parts/Shop.tsx";
 
 type Props = PictureProps<Street>;
 
@@ -27,14 +28,17 @@ const TOP = 9;
 /** How wrong an exercise can make a clock, in simulated µs. */
 const OFFSETS = Array.from({ length: 61 }, (_, i) => (i - 30) * 100_000);
 
-function placesOf({ width, height }: Props) {
+function placesOf({ facts, width, height }: Props) {
   const isStrip = height < 250;
   const isSmall = isStrip || width < 500;
   const measures = isSmall ? SHOP.small : SHOP.large;
   const [half, margin] = [measures.width / 2, isSmall ? 6 : 16];
-  const curb = isStrip ? height : height - (isSmall ? 80 : 112);
+  const ground = TOP + heightOf(measures);
+  // The chart of drift involves no clients, so it takes their place.
+  const hasSidewalk = !isStrip && facts.topic !== "drift";
+  const curb = hasSidewalk ? height - (isSmall ? 80 : 112) : ground + 12;
   const xs = [margin + half, width - margin - half];
-  return { isStrip, isSmall, measures, half, xs, curb, ground: TOP + heightOf(measures) };
+  return { isStrip, isSmall, measures, half, xs, curb, ground, hasSidewalk };
 }
 
 /** Draws a client, who is sad if a shop threw away their newer price. */
@@ -75,9 +79,12 @@ function Sidewalk(props: Props) {
     const isMisled =
       !nodeOf(id)?.waitingSince && facts.shops.some(({ discarded }) => discarded?.lostBy === id);
     const bubble = { x, y: y - size / 2 - 2, size: isSmall ? 13 : 14, max: 100 };
-    const messages = props.messages.filter(
-      ({ to, from }) => deciding === null || [to, from].includes(deciding),
-    );
+    const canSpeak = deciding === null && (!isSmall || isAlone);
+    const isActive = props.messages.some(({ from, to }) => from === id || to === id);
+    // A client's bubble already says what a reply said.
+    const messages = props.messages
+      .filter(({ to, from }) => deciding === null || [to, from].includes(deciding))
+      .filter(({ fate }) => !canSpeak || fate !== "arrived");
     return (
       <g key={id}>
         {facts.shops.map((shop, side) => {
@@ -109,16 +116,37 @@ function Sidewalk(props: Props) {
             look="solid"
           />
         )}
-        {deciding === null &&
-          (!isSmall || isAlone) &&
+        {canSpeak &&
           (isMisled ? (
             <Bubble {...bubble} text={"But it said\n“Saved”!"} hue="warning" />
           ) : (
-            <Speech id={id} {...bubble} />
+            isActive && <Speech id={id} {...bubble} />
           ))}
       </g>
     );
   });
+}
+
+/** Measures the difference between the two shops' clocks. */
+function Skew(props: Props) {
+  const { nodeOf } = useEnvironment();
+  const { facts, width, time } = props;
+  const { xs, measures } = placesOf(props);
+  const [a, b] = facts.shops.map(({ id }) => readingOf(nodeOf(id)?.clock, time)) as [
+    number,
+    number,
+  ];
+  const skew = Math.round(Math.abs(a - b) / 1e5) / 10;
+  if (skew === 0) return null;
+  const [reach, y] = [width / 2 - xs[0]! - 2 * measures.digits - 4, TOP + 9];
+  return (
+    <At x={width / 2} y={y}>
+      {[-reach, reach].map((x) => (
+        <Arrow key={x} from={[0, 0]} to={[x, 0]} hue="orange" />
+      ))}
+      <Chip text={`${skew} s apart`} hue="orange" size={16} />
+    </At>
+  );
 }
 
 /** Draws the wire between the shops. In a role-play, a click on it chooses the price that it carries. */
@@ -126,7 +154,7 @@ function Wire(props: Props) {
   const { facts, messages, deciding } = props;
   const { isSmall, xs, half } = placesOf(props);
   const [a, b] = facts.shops.map(({ id }) => id) as [string, string];
-  const [left, right, y] = [xs[0]! + half + 4, xs[1]! - half - 4, isSmall ? 88 : 122];
+  const [left, right, y] = [xs[0]! + half + 4, xs[1]! - half - 4, isSmall ? 88 : 128];
   const shown = messages
     .filter(
       ({ label, fate }) => label !== "Ack" || (facts.topic === "counter" && fate === "flying"),
@@ -220,7 +248,7 @@ function SkewWinder(props: Props) {
 function Picture(props: Props) {
   const { facts, width, height, time, deciding } = props;
   const { isForChild } = useEnvironment();
-  const { isStrip, isSmall, measures, xs, half, curb, ground } = placesOf(props);
+  const { isStrip, isSmall, measures, xs, half, curb, ground, hasSidewalk } = placesOf(props);
   const isHidden = (id: string) => deciding !== null && deciding !== id;
   if (height < ground) return <Stamps facts={facts} time={time} width={width} height={height} />;
   const isWide = width >= 500;
@@ -238,16 +266,16 @@ function Picture(props: Props) {
         <>
           <Text
             x={width / 2}
-            y={isSmall ? 14 : 22}
+            y={isSmall ? 14 : 43}
             text="true time"
             size={isSmall ? 13 : 15}
             hue="gray"
           />
           <Text
             x={width / 2}
-            y={isSmall ? 35 : 50}
+            y={isSmall ? 35 : 66}
             text={readout(time)}
-            size={isSmall ? 20 : 30}
+            size={isSmall ? 20 : 22}
             weight={800}
           />
         </>
@@ -257,9 +285,9 @@ function Picture(props: Props) {
           <At x={xs[side]!} y={TOP}>
             <Shop shop={shop} time={time} measures={measures} isHidden={isHidden(shop.id)} />
           </At>
-          {!isStrip && (
+          {hasSidewalk && shop.discarded && !isHidden(shop.id) && (
             <At x={xs[side]! + (2 * side - 1) * (isSmall ? 33 : 64)} y={curb - 7}>
-              <Trash discarded={isHidden(shop.id) ? null : shop.discarded} isSmall={isSmall} />
+              <Trash discarded={shop.discarded} isSmall={isSmall} />
             </At>
           )}
         </g>
@@ -283,7 +311,8 @@ function Picture(props: Props) {
       ) : (
         <>
           <Wire {...props} />
-          <Sidewalk {...props} />
+          {hasSidewalk && <Sidewalk {...props} />}
+          {!isSmall && !isForChild && deciding === null && <Skew {...props} />}
           <Winder {...props} />
           <At y={curb}>
             <rect width={width} height={height - curb} style={{ fill: SCENERY.paper }} />

@@ -6,10 +6,12 @@ import {
   Chip,
   color,
   Emblem,
+  Explained,
   FAINT,
   Handle,
   hueOf,
   Mark,
+  spread,
   Text,
   tint,
   useEnvironment,
@@ -21,20 +23,6 @@ interface BoardProps {
   readonly width: number;
   readonly height: number;
   readonly time: number;
-}
-
-/** Moves sorted positions to the right until they are `gap` from each other, but keeps them within the limits. */
-function pushRight(xs: readonly number[], gap: number, low: number, high: number): number[] {
-  const placed: number[] = [];
-  for (const x of xs) placed.push(Math.max(x, low, (placed.at(-1) ?? -Infinity) + gap));
-  return placed.map((x, i) => Math.min(x, high - (xs.length - 1 - i) * gap));
-}
-
-/** Moves sorted positions apart in both directions, so that crowded labels stay centered on their arrows. */
-function spread(xs: readonly number[], gap: number, low: number, high: number): number[] {
-  const mirror = (all: readonly number[]) => all.map((x) => -x).toReversed();
-  const leftward = mirror(pushRight(mirror(xs), gap, -high, -low));
-  return pushRight(xs, gap, low, high).map((x, i) => (x + leftward[i]!) / 2);
 }
 
 /** The room that a number on the top axis needs, under its notch and to each side. */
@@ -110,7 +98,9 @@ export function Stamps({ facts: { writes, shops }, width, height, time }: BoardP
         return (
           <g key={`${at} ${value}`}>
             <Arrow from={[x, top]} to={tipOf(write)} hue={hue} width={3} />
-            <circle cx={x} cy={top} r={5} style={{ fill: color(hue) }} />
+            <Explained as="Write: its arrow leads from the true time to the timestamp that it got">
+              <circle cx={x} cy={top} r={5} style={{ fill: color(hue) }} />
+            </Explained>
             <Text
               x={above[i]!}
               y={top - size}
@@ -152,7 +142,7 @@ export function Drift({ facts: { shops }, width, height, time }: BoardProps) {
   const floor = height - size - 10;
   const xOf = (seconds: number) => left + ((right - left) * seconds) / DRIFT.span;
   const yOf = (seconds: number) =>
-    floor - (floor - 10) * Math.min(1, (rate * seconds) / DRIFT.most);
+    floor - (floor - 14) * Math.min(1, (rate * seconds) / DRIFT.most);
   const now = Math.min(DRIFT.span, time / 1e6);
   return (
     <>

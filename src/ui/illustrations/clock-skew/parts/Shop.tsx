@@ -6,6 +6,7 @@ import {
   Clickable,
   color,
   EDGE,
+  Explained,
   Head,
   hueOf,
   Mark,
@@ -30,6 +31,12 @@ export const SHOP = {
 type Measures = (typeof SHOP)[keyof typeof SHOP];
 
 export const heightOf = (m: Measures): number => m.clock + m.fascia + m.awning + m.window + m.sill;
+
+type Clock = Readonly<Record<"local" | "since" | "rate", number>>;
+
+/** Returns what a clock says at the true `time`, in µs. */
+export const readingOf = (clock: Clock | null | undefined, time: number): number =>
+  clock ? clock.local + ((time - clock.since) * clock.rate) / 1e6 : time;
 
 /** Rounds down, which keeps two clocks that are a whole number of seconds apart in step. */
 export const readout = (micros: number): string =>
@@ -61,7 +68,23 @@ function Tag({ price, isSmall }: { readonly price: Price; readonly isSmall: bool
         weight={800}
         hue={hue}
       />
-      <Chip x={2} y={0.5 * h} text={price.stamp} size={isSmall ? 13 : 16} hue={hue} look="solid" />
+      <Explained
+        as={
+          price.stamp.includes("#")
+            ? "Hybrid timestamp: a time, and a counter (#) that breaks ties"
+            : "Timestamp: what the replica’s clock said when the price was written"
+        }
+        forChild="Time tag: the time that was written on this plan"
+      >
+        <Chip
+          x={2}
+          y={0.5 * h}
+          text={price.stamp}
+          size={isSmall ? 13 : 16}
+          hue={hue}
+          look="solid"
+        />
+      </Explained>
     </Clickable>
   );
 }
@@ -103,13 +126,17 @@ export function Shop({
   const { nodeOf, isForChild, you, measure } = useEnvironment();
   const [isSmall, isTiny] = [m.width < SHOP.large.width, m === SHOP.tiny];
   const { clock, status = "up" } = nodeOf(id) ?? {};
-  const reading = clock ? clock.local + ((time - clock.since) * clock.rate) / 1e6 : time;
+  const reading = readingOf(clock, time);
   const error = Math.round((reading - time) / 1e5) / 10;
   const isWrong = error !== 0 && !isHidden;
   const jump = Math.round(setBack / 1e5) / 10;
+  const isSetBack = jump > 0 && !isWrong && !isHidden && !isTiny;
   const correction = isForChild ? "fixed" : isSmall ? "set back" : `set back ${jump} s`;
-  const history = jump > 0 && !isHidden && !isTiny ? correction : "";
-  const verdict = isWrong ? `${Math.abs(error)} s ${error > 0 ? "fast" : "slow"}` : history;
+  const verdict = isWrong
+    ? `${Math.abs(error)} s ${error > 0 ? "fast" : "slow"}`
+    : isSetBack
+      ? correction
+      : "";
   const [half, height, eaves] = [m.width / 2, heightOf(m), m.clock + m.fascia];
   const [glass, stripe] = [eaves + m.awning, (m.width + 8) / STRIPES];
   const isDown = status === "crashed";
@@ -132,13 +159,7 @@ export function Shop({
           height={height - m.clock}
           style={{ fill: isDown ? SCENERY.stone : SCENERY.wall }}
         />
-        <rect
-          x={-dial / 2}
-          width={dial}
-          height={m.clock}
-          rx={9}
-          style={{ fill: shade(isWrong ? "orange" : "ink") }}
-        />
+
         <rect
           x={-half + 6}
           y={glass - 6}
@@ -155,13 +176,37 @@ export function Shop({
           />
         ))}
       </g>
-      <Text
-        y={m.clock / 2}
-        text={isHidden ? "?" : readout(reading)}
-        size={m.digits}
-        fill={SURFACE}
-        weight={800}
-      />
+      <Explained
+        as="Wall clock: what time this replica thinks it is (orange if it’s wrong)"
+        forChild="Clock: it turns orange when it’s wrong"
+      >
+        <rect
+          x={-dial / 2}
+          width={dial}
+          height={m.clock}
+          rx={9}
+          {...OUTLINE}
+          style={{ fill: shade(isWrong ? "orange" : "ink") }}
+        />
+        <Text
+          y={m.clock / 2}
+          text={isHidden ? "?" : readout(reading)}
+          size={m.digits}
+          fill={SURFACE}
+          weight={800}
+        />
+      </Explained>
+      {isSetBack && m === SHOP.large && (
+        <Explained
+          as="Correction: this clock was made to jump backward"
+          forChild="Rewind: someone turned this clock back"
+        >
+          <path
+            d={`M${dial / 2 + 6} ${m.clock / 2} l18 -13 v26 Z m18 0 l18 -13 v26 Z`}
+            style={{ fill: color("orange") }}
+          />
+        </Explained>
+      )}
       <Text
         x={-half + 8}
         y={eaves - m.fascia / 2}
@@ -212,14 +257,23 @@ export function Shop({
         />
       ) : (
         memory !== null &&
-        !isHidden && (
+        !isHidden &&
+        (isSmall ? (
           <Text
             y={height - m.sill / 2}
-            text={isTiny ? memory : `${isSmall ? "memory" : "remembers"} ${memory}`}
+            text={isTiny ? memory : `memory ${memory}`}
             size={size}
             hue="blue"
           />
-        )
+        ) : (
+          <Chip
+            y={height - m.sill / 2}
+            text={`remembers ${memory}`}
+            size={size - 1}
+            hue="blue"
+            look={Number.parseFloat(memory) > reading / 1e6 ? "solid" : "soft"}
+          />
+        ))
       )}
     </Clickable>
   );
