@@ -77,6 +77,10 @@ export const scenario = lesson({
   rules,
   validateSettings,
   monitors: [agreement, validity],
+  violations: {
+    agreement: ["Two decisions differed (agreement violated)", "The friends split up!"],
+    validity: ["The decision was no node’s input", "No one wanted that place!"],
+  },
   metrics: [
     roundCounter,
     lengths,

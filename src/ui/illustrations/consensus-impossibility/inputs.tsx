@@ -4,6 +4,8 @@ import {
   Arrow,
   At,
   Chip,
+  color,
+  Explained,
   Head,
   Mark,
   Panel,
@@ -47,10 +49,22 @@ function Picture({ facts: { ids, isMasked }, width, height }: PictureProps<Input
                     size={0.66 * row}
                     mood={isDead ? "asleep" : "neutral"}
                   />
+                  {i === ones - 1 && !isMasked && (
+                    <Explained as="Ring: the one input that differs from the column to its left">
+                      <circle
+                        cx={row / 2}
+                        r={0.46 * row}
+                        strokeWidth={4}
+                        style={{ fill: "none", stroke: color("orange") }}
+                      />
+                    </Explained>
+                  )}
                   {isDead ? (
                     <Mark kind="cross" x={row / 2} size={0.6 * row} />
                   ) : (
-                    <Token x={row / 2} value={i < ones ? 1 : 0} size={0.8 * row} />
+                    <Explained as="Input: the place that this hiker starts with">
+                      <Token x={row / 2} value={i < ones ? 1 : 0} size={0.8 * row} />
+                    </Explained>
                   )}
                 </At>
               );

@@ -8,6 +8,7 @@ import {
   Clickable,
   color,
   Emblem,
+  Explained,
   Link,
   Mark,
   Person,
@@ -24,6 +25,7 @@ import {
 } from "../kit/index.ts";
 import { Backdrop } from "./parts/Backdrop.tsx";
 import { Blizzard } from "./parts/Blizzard.tsx";
+import { Count } from "./parts/Count.tsx";
 import { Phone, phoneSize } from "./parts/Phone.tsx";
 import { Bridge, Cabin, Coin, hueFor, Imp, nameOf, Pine, Token, valueOf } from "./parts/Places.tsx";
 
@@ -49,7 +51,7 @@ const WIDE: Layout = {
     [660, 350],
     [60, 350],
   ],
-  imp: [360, 250],
+  imp: [360, 236],
   horizon: 140,
   person: 76,
   row: 29,
@@ -103,10 +105,10 @@ const LONG = 4;
 /** Where the trees stand, as fractions of the picture. */
 const PINES = [
   [0.04, 0.54],
-  [0.11, 0.57],
+  [0.11, 0.55],
   [0.17, 0.5],
   [0.84, 0.52],
-  [0.9, 0.57],
+  [0.9, 0.55],
   [0.96, 0.52],
 ] as const;
 
@@ -123,7 +125,7 @@ function Landscape({
     fallback !== null &&
     !facts.blizzard &&
     height > 300 &&
-    (deciding !== null || decisions.length === 0);
+    (deciding !== null || decisions.length === 0 || props === 1);
   const flakes =
     isForChild || decisions.length > 0
       ? 0
@@ -145,25 +147,32 @@ function Landscape({
         );
       })}
       {hasSignpost && (
-        <At x={props < 1 ? 107 : 222} y={horizon - 40 * props}>
+        <At x={props < 1 ? 107 : 196} y={horizon - 40 * props}>
           <path
             d={`M0 0 V${props < 1 ? 30 : 38}`}
             strokeWidth={6}
             style={{ stroke: SCENERY.wood }}
           />
-          <Chip
-            text={`Fallback\n${fallback === "coin" ? "coin flip" : nameOf(fallback)}`}
-            hue={fallback === "coin" ? "warning" : hueFor(fallback)}
-            size={props < 1 ? 13 : 16}
-          />
+          <Explained
+            as="Fallback: the default vote for the next round"
+            forChild="Signpost: what to pick when you can’t tell"
+          >
+            <Chip
+              text={`Fallback\n${fallback === "coin" ? "coin flip" : nameOf(fallback)}`}
+              hue={fallback === "coin" ? "warning" : hueFor(fallback)}
+              size={props < 1 ? 13 : 16}
+            />
+          </Explained>
         </At>
       )}
       {height > 300 &&
-        PINES.map(([x, y]) => (
-          <At key={x} x={x * width} y={y * height} scale={props}>
-            <Pine />
-          </At>
-        ))}
+        PINES.filter(([x]) => deciding !== null || !decisions.includes(x < 0.5 ? 1 : 0)).map(
+          ([x, y]) => (
+            <At key={x} x={x * width} y={y * height} scale={props}>
+              <Pine />
+            </At>
+          ),
+        )}
       {([1, 0] as const).map((bit) => {
         const arrivals = facts.hikers.filter(
           ({ hasArrived, value }) => deciding === null && hasArrived && value === bit,
@@ -260,6 +269,33 @@ function Texts({
   );
 }
 
+/** Draws a solid arrow for each text that a hiker has counted in this step. */
+function Deliveries({
+  facts: { hikers },
+  messages,
+  deciding,
+  layout,
+}: PictureProps<Mountain> & { readonly layout: Layout }) {
+  const bend = 20 * layout.props;
+  return hikers.flatMap(({ id, heard, step }, i) =>
+    hikers.map((sender, k) => {
+      const value = heard[sender.id];
+      const isBusy =
+        deciding === null &&
+        messages.some(({ from, to, fate }) => from === sender.id && to === id && fate === "flying");
+      if (i === k || value === undefined || isBusy || (deciding ?? id) !== id) return null;
+      const [from, to] = [layout.hikers[k]!, layout.hikers[i]!];
+      const [x, y] = along(from, to, 0.6, bend);
+      return (
+        <g key={sender.id + id}>
+          <Arrow {...{ from, to, bend }} gap={0.85 * layout.person} hue={hueFor(value)} />
+          <Token {...{ x, y, value }} size={1.1 * layout.row} isProposal={step === "proposing"} />
+        </g>
+      );
+    }),
+  );
+}
+
 interface FootprintsProps {
   readonly from: Point;
   readonly to: Point;
@@ -315,6 +351,7 @@ function Picture(picture: PictureProps<Mountain>) {
     const inset = 0.68 * person + rank * Math.max(48, 0.88 * person);
     return [hiker.value === 1 ? inset : width - inset, layout.horizon + 32 + person / 2];
   });
+  const latest = Math.max(...facts.hikers.map(({ round }) => round));
   const moodOf = ({ id, step, round }: Hiker): Mood => {
     if (nodeOf(id)?.status !== "up") return "asleep";
     if (step === "decided") return facts.decisions.length > 1 ? "sad" : "happy";
@@ -356,11 +393,29 @@ function Picture(picture: PictureProps<Mountain>) {
             />
           ),
       )}
+      {height > 300 &&
+        !facts.isHostile &&
+        !facts.hasLinks &&
+        (deciding !== null || facts.decisions.length === 0) && (
+          <Deliveries {...picture} layout={layout} />
+        )}
+      {layout === WIDE &&
+        !facts.blizzard &&
+        deciding === null &&
+        facts.decisions.length === 0 &&
+        latest > 1 && (
+          <Chip x={width / 2} y={height - 30} text={`Round ${latest}`} hue="warning" size={24} />
+        )}
       <Texts {...picture} {...{ layout, places }} />
       {facts.isHostile && deciding === null && (
         <At x={imp[0]} y={imp[1]}>
           <At scale={phones[0] ? Math.max(0.7, props) : 0.8 * props}>
-            <Imp isBeaten={facts.decisions.length > 0} />
+            <Explained
+              as="Scheduler: the network as an adversary, which delays the texts that it grabs"
+              forChild="Mail carrier: he makes letters late"
+            >
+              <Imp isBeaten={facts.decisions.length > 0} />
+            </Explained>
           </At>
           {layout === WIDE && <Chip y={50} text="Scheduler" hue="orange" size={13} />}
         </At>
@@ -387,6 +442,14 @@ function Picture(picture: PictureProps<Mountain>) {
                   row={layout.row}
                   isHidden={isHidden}
                 />
+                {layout === WIDE &&
+                  !isHidden &&
+                  !facts.hikers.some(hasWalked) &&
+                  nodeOf(id)?.status === "up" && (
+                    <At x={i === 0 ? 100 : 0} y={i === 0 ? -50 : -84}>
+                      <Count hiker={hiker} />
+                    </At>
+                  )}
               </At>
             )}
             <At x={x} y={y}>
@@ -410,14 +473,17 @@ function Picture(picture: PictureProps<Mountain>) {
               {isSpeaking && width > 500 && (
                 <Chip
                   x={hiker.reason && step === "voting" ? (i === 2 ? 12 : -12) : 0}
-                  y={i === 0 && phone ? -person / 2 - 16 : person / 2 + 28}
+                  y={i === 0 && phone ? -person / 2 - 16 : person / 2 + (height > 300 ? 32 : 28)}
                   {...wordsOf(hiker)}
                   look="solid"
                   size={13}
                 />
               )}
               {hiker.hasFlipped && step === "voting" && (
-                <At x={(i === 2 ? 0.86 : -0.86) * person} y={-0.25 * person}>
+                <At
+                  x={(i === 2 ? 0.86 : -0.86) * person}
+                  y={i === 0 && layout === WIDE ? 6 : -0.25 * person}
+                >
                   <Coin value={hiker.value} size={0.76 * person} />
                 </At>
               )}

@@ -6,6 +6,7 @@ import {
   Chip,
   EDGE,
   Envelope,
+  Explained,
   Head,
   Mark,
   Panel,
@@ -60,6 +61,16 @@ function Pivot({ facts: { ids }, width, height }: PictureProps<Orders>) {
       <Panel x={12} y={0.1 * height + pitch} width={width - 24} height={2 * pitch} hue="warning" />
       {["First", "Second", "Third"].map((text, k) => (
         <Chip key={text} x={xOf(k)} y={0.065 * height} text={text} size={font} />
+      ))}
+      {([0, 2] as const).map((sender) => (
+        <Arrow
+          key={sender}
+          from={[xOf(ROWS[1].indexOf(sender)), 0.1 * height + 1.5 * pitch - 6]}
+          to={[xOf(ROWS[2].indexOf(sender)), 0.1 * height + 2.5 * pitch - 6]}
+          gap={62 * scale}
+          hue={HUES[sender]}
+          width={5 * scale}
+        />
       ))}
       {ROWS.map((senders, row) => (
         <At key={row} y={0.1 * height + (row + 0.5) * pitch}>
@@ -122,10 +133,15 @@ function Phones({ facts: { ids, step }, width, height }: PictureProps<Orders>) {
                   .filter((sender) => receiverOf(sender) === i)
                   .map((sender, k) => (
                     <At key={sender} y={-22 + 48 * k} opacity={isDead ? 0.55 : 1}>
-                      <Envelope hue={HUES[sender]} size={56} />
-                      <Head id={ids[sender]!} mood="neutral" size={26} />
+                      <Explained as="Text: a message that arrived, with its sender’s face">
+                        <Envelope hue={HUES[sender]} size={56} />
+                        <Head id={ids[sender]!} mood="neutral" size={26} />
+                      </Explained>
                     </At>
                   ))}
+                {scale === 1 && senders.every((sender) => receiverOf(sender) !== i) && (
+                  <Text text={"nothing\nnew"} hue="gray" />
+                )}
                 {isDead && <Mark kind="cross" x={36} y={-52} size={32} />}
               </At>
             );

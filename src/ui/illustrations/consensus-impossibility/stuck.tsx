@@ -4,6 +4,7 @@ import {
   At,
   Chip,
   Emblem,
+  Explained,
   Head,
   Panel,
   Text,
@@ -44,14 +45,15 @@ function Picture({ facts: { percents }, width, height }: PictureProps<Stuck>) {
               hue="blue"
             />
             {Array.from({ length: faces }, (_, k) => (
-              <Head
-                key={k}
-                id={`n${1 + ((i + k) % 3)}`}
-                mood="worried"
-                x={0.38 * pitch * ((k % 2) - 0.5)}
-                y={-row * (Math.floor(k / 2) + 0.5)}
-                size={0.32 * pitch}
-              />
+              <Explained key={k} as="Worried face: 5% of the trips, still undecided">
+                <Head
+                  id={`n${1 + ((i + k) % 3)}`}
+                  mood="worried"
+                  x={0.38 * pitch * ((k % 2) - 0.5)}
+                  y={-row * (Math.floor(k / 2) + 0.5)}
+                  size={0.32 * pitch}
+                />
+              </Explained>
             ))}
             <Text y={-row * Math.ceil(faces / 2) - 14} text={`${percent}%`} size={font} />
             <Chip y={18} text={String(i + 1)} size={font} width={0.7 * pitch} />

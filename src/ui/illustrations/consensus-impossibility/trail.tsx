@@ -4,6 +4,7 @@ import {
   Arrow,
   At,
   Chip,
+  Explained,
   Head,
   Panel,
   Text,
@@ -29,13 +30,14 @@ function Picture({ facts: { rounds }, width, height }: PictureProps<Trail>) {
       {rounds.map(({ round, votes, reachable }, i) => (
         <g key={round}>
           {reachable.map((value) => (
-            <Arrow
-              key={value}
-              from={[xOf(i), middle + (value === 1 ? -1 : 1) * (half - 6)]}
-              to={[xOf(1) + 66 * scale * (i - 1), (value === 1 ? 0.23 : 0.81) * height]}
-              hue={hueFor(value)}
-              isDashed
-            />
+            <Explained key={value} as="Dashed trail: some timing could still lead to this decision">
+              <Arrow
+                from={[xOf(i), middle + (value === 1 ? -1 : 1) * (half - 6)]}
+                to={[xOf(1) + 66 * scale * (i - 1), (value === 1 ? 0.23 : 0.81) * height]}
+                hue={hueFor(value)}
+                isDashed
+              />
+            </Explained>
           ))}
           <At x={xOf(i)} y={middle}>
             <Arrow

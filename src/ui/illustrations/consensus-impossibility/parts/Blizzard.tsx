@@ -43,7 +43,7 @@ export function Blizzard({ at, wait, time, width, height, horizon }: BlizzardPro
         x={isWide ? 210 : 62}
         y={isWide ? 22 : 14}
         text={left > 0 ? `Blizzard in ${left.toFixed(1)} s` : "Blizzard!"}
-        hue={left > 0 ? "blue" : "bad"}
+        hue={left > 0 ? "blue" : "warning"}
         look="solid"
         size={isWide ? 15 : 13}
       />

@@ -1,9 +1,11 @@
 import type { Hiker } from "../../../../protocols/consensus-impossibility/mountain.ts";
+import type { Proposed } from "../../../../protocols/consensus-impossibility/round.ts";
 import {
   At,
   color,
   EDGE,
   Emblem,
+  Explained,
   Head,
   SCENERY,
   SURFACE,
@@ -22,6 +24,30 @@ interface PhoneProps {
 
 /** Returns the width and height of a phone with this many rows. */
 export const phoneSize = (row: number, rows: number) => [44 + 1.5 * row, 44 + rows * row] as const;
+
+/** Returns the legend's entry for one row of a phone. */
+function entryOf(value: Proposed | undefined, step: Hiker["step"]) {
+  if (step === "idle") return { as: false } as const;
+  if (value === undefined)
+    return {
+      as: "Empty: this hiker’s text hasn’t been counted",
+      forChild: "Empty spot: no letter yet",
+    } as const;
+  if (value === null)
+    return {
+      as: "Unsure: the sender saw no majority",
+      forChild: "Question mark: I can’t tell who won",
+    } as const;
+  return step === "proposing"
+    ? ({
+        as: "Proposal (square): the sender saw a majority for this place",
+        forChild: "Square: I saw this place win",
+      } as const)
+    : ({
+        as: "Vote (circle): the sender’s pick in this round",
+        forChild: "Circle: a vote",
+      } as const);
+}
 
 /** Draws a hiker's phone, or a child's notepad, with what each sender has said in this step. */
 export function Phone({
@@ -73,12 +99,14 @@ export function Phone({
         senders.map((sender, i) => (
           <At key={sender} y={40 + (i + 0.5) * row}>
             <Head id={sender} mood="neutral" x={-0.6 * row} size={0.72 * row} />
-            <Token
-              x={0.6 * row}
-              value={heard[sender]}
-              size={0.84 * row}
-              isProposal={step === "proposing"}
-            />
+            <Explained {...entryOf(heard[sender], step)}>
+              <Token
+                x={0.6 * row}
+                value={heard[sender]}
+                size={0.84 * row}
+                isProposal={step === "proposing"}
+              />
+            </Explained>
           </At>
         ))}
     </At>

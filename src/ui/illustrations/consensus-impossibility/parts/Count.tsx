@@ -1,0 +1,21 @@
+/** What the texts on a hiker's phone add up to. */
+import type { Hiker } from "../../../../protocols/consensus-impossibility/mountain.ts";
+import { Chip } from "../../kit/index.ts";
+import { hueFor, nameOf } from "./Places.tsx";
+
+/** Draws the count once the phone has at least two texts. */
+export function Count({ hiker: { step, heard } }: { readonly hiker: Hiker }) {
+  const values = Object.values(heard);
+  if (values.length < 2 || (step !== "voting" && step !== "proposing")) return null;
+  const cabins = values.filter((value) => value === 1).length;
+  const bridges = values.filter((value) => value === 0).length;
+  const [most, fewest] = [Math.max(cabins, bridges), Math.min(cabins, bridges)];
+  const leader = cabins === bridges ? null : cabins > bridges ? 1 : 0;
+  const text =
+    step === "voting"
+      ? `${leader === null ? "Tie" : nameOf(leader)} ${most}–${fewest}`
+      : leader === null
+        ? "All unsure"
+        : `${most} for ${nameOf(leader)}`;
+  return <Chip text={text} hue={hueFor(leader)} size={16} />;
+}
