@@ -27,3 +27,10 @@ test("the lab's picture has no scripted reactions, and no room for five replicas
   expect(figureOf(play(scenario, "", 2), "park")).toHaveProperty("facts.requests", []);
   expect(figureOf(play(scenario, "set servers 5", 0), "park")).toBeNull();
 });
+
+test.each([
+  ["1-one-copy.txt", 1.5, { n1: ["Sat", "Sun", "read"], n3: ["Sat"] }],
+  ["5-same-moment.txt", 2, { n1: ["Sat", "Sun", "Fri"], n3: ["Sat", "Fri", "Sun"] }],
+])("each replica lists what it has applied in %s", (script, time, applied) => {
+  expect(figureOf(play(scenario, script, time), "pair")).toMatchObject({ facts: { applied } });
+});

@@ -14,6 +14,7 @@ import type {
   CausalUpdate,
   Update as Gossip,
 } from "../../protocols/consistency-models/messages.ts";
+import type { logEvents } from "../../protocols/consistency-models/text.ts";
 import { afterCall, afterReturn, NO_REQUESTS, type Request, type Requests } from "./requests.ts";
 
 /** A write of the causal store, with its dependencies. */
@@ -28,6 +29,8 @@ export interface Party {
   readonly replicas: readonly NodeId[];
   readonly requests: readonly Request[];
   readonly updates: readonly Update[];
+  /** The latest operations that each replica applied, in order: a write's value, or “read.” */
+  readonly applied?: Readonly<Record<NodeId, readonly string[]>>;
   /** The name of the model, such as Causal. The lab’s picture has none. */
   readonly model?: string;
   /** The last two writes of the eventual store, with their timestamps. */
@@ -39,6 +42,20 @@ export interface Party {
 }
 
 const MAX_UPDATES = 12;
+const MAX_APPLIED = 4;
+
+function withApplied<State extends Required<Pick<Party, "applied">>>(
+  state: State,
+  node: NodeId,
+  labels: readonly string[],
+): State {
+  const own = [...(state.applied[node] ?? []), ...labels].slice(-MAX_APPLIED);
+  return { ...state, applied: { ...state.applied, [node]: own } };
+}
+
+/** Shortens a logged operation, such as “c1 write x Sun.” */
+const labelOf = (what: string): string =>
+  what.includes(" read") ? "read" : what.split(" ").at(-1)!;
 
 const RULES: Record<string, string> = {
   Linearizable: "reads and writes go through A",
@@ -48,14 +65,25 @@ const RULES: Record<string, string> = {
 };
 
 function partyOf(id: string, replicas: readonly NodeId[], hasDelay = false) {
-  return defineChecks<Record<never, never>, CausalUpdate | Gossip>().defineMetric<
-    Requests & Required<Pick<Party, "updates" | "stamped">>
+  return defineChecks<typeof logEvents, CausalUpdate | Gossip>().defineMetric<
+    Requests & Required<Pick<Party, "updates" | "stamped" | "applied">>
   >({
     id,
-    start: () => ({ ...NO_REQUESTS, updates: [], stamped: [] }),
+    start: () => ({ ...NO_REQUESTS, updates: [], stamped: [], applied: {} }),
     on: {
       call: afterCall,
       return: afterReturn,
+      log: {
+        ordered: (state, { what }, { node }) => withApplied(state, node, [labelOf(what)]),
+        delivered: (state, { what }, { node }) => withApplied(state, node, what.map(labelOf)),
+        written: (state, { value }, { node }) => withApplied(state, node, [formatValue(value)]),
+        "took-effect": (state, { what }, { node }) =>
+          withApplied(
+            state,
+            node,
+            what.map(({ value }) => formatValue(value)),
+          ),
+      },
       send: {
         Update(state, { copy }) {
           const value = formatValue(copy.value);
@@ -71,7 +99,7 @@ function partyOf(id: string, replicas: readonly NodeId[], hasDelay = false) {
       },
     },
     read: () => [],
-    figure({ requests, updates, stamped }, { settings }): Illustration<Party> {
+    figure({ requests, updates, stamped, applied }, { settings }): Illustration<Party> {
       const store = settings.parameters["store"]!.replace("strong", "linearizable");
       const model = `${store[0]!.toUpperCase()}${store.slice(1)}`;
       return {
@@ -84,6 +112,7 @@ function partyOf(id: string, replicas: readonly NodeId[], hasDelay = false) {
           updates,
           model,
           stamped,
+          applied,
           ...(hasDelay && { delay: numberOf(settings.parameters["delay"]) }),
         },
       };

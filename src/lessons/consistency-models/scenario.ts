@@ -284,6 +284,13 @@ export const scenario = lesson({
   presets,
   pace: 0.35,
   recovery: 8 * SECOND,
+  violations: {
+    linearizable: ["A read was stale (not linearizable)", "Someone got an old answer!"],
+    sequential: ["No single order fits (not sequential)", "Their stories don’t fit together!"],
+    causal: ["A read missed a cause (not causal)", "The news came in the wrong order!"],
+    eventual: ["The copies didn’t converge in time", "The copies didn’t match!"],
+    "clients-served": ["A client waited too long", "Someone waited too long!"],
+  },
   counterexamples,
   board: { figure: "order", side: "below" },
   lab,

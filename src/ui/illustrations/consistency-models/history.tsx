@@ -4,6 +4,7 @@ import {
   Arrow,
   Chip,
   color,
+  Explained,
   FAINT,
   Head,
   hueOf,
@@ -24,7 +25,7 @@ import { explain, isMovedUp } from "./parts/explain.ts";
 const VERDICTS = {
   linearizable: { text: "One order, in real time", hue: "good" },
   sequential: { text: "One order, but not in real time", hue: "warning" },
-  none: { text: "No single order works", hue: "bad" },
+  none: { text: "A loop: no single order works", hue: "bad" },
 } as const;
 
 /** The width of a pause between requests, as a fraction of the shortest bar. */
@@ -92,13 +93,19 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Requ
     if (kind !== "linearizable") return [...done, middleOf(step)[0]];
     const earliest = Math.max(xOf(step.from), done.at(-1) ?? 0);
     const latest = Math.min(...steps.slice(i).map(({ to }) => xOf(to)));
-    return [...done, (earliest + latest) / 2];
+    // A point in the gap between two bars leaves room for its line.
+    const [start, end] = [
+      Math.max(earliest, xOf(steps[i - 1]?.to ?? step.from)),
+      Math.min(latest, xOf(steps[i + 1]?.from ?? null)),
+    ];
+    return [...done, start < end ? (start + end) / 2 : (earliest + latest) / 2];
   }, []);
   const slotOf = (i: number): Point => [
     left + ((right - left) * (i + 0.5)) / Math.max(3, steps.length),
     floor + (isLarge ? 55 : 38),
   ];
   const order = kind === "none" ? [] : steps;
+  const clearance = (kind === "none" && isLarge ? 2.9 : 2) * size;
   const loop = kind === "none" ? steps : [];
 
   return (
@@ -117,7 +124,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Requ
           )}
         </g>
       ))}
-      {isTall && (order.length > 0 || isBuilding) && (
+      {isTall && shown.length > 0 && (
         <>
           <rect
             y={floor + 8}
@@ -131,6 +138,48 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Requ
               <Builder {...{ writes, left, right, size }} />
             </g>
           )}
+          {deciding && !isBuilding && (
+            <Text
+              x={(left + right) / 2}
+              y={slotOf(0)[1]}
+              text="Is there an order that fits?"
+              hue="gray"
+              size={size}
+            />
+          )}
+          {slotOf(1)[0] - slotOf(0)[0] > 2 * clearance + 10 &&
+            steps
+              .slice(1)
+              .map((step, i) => (
+                <Arrow
+                  key={step.from}
+                  from={slotOf(i)}
+                  to={slotOf(i + 1)}
+                  gap={clearance}
+                  width={2}
+                  hue={kind === "none" ? "bad" : "gray"}
+                />
+              ))}
+          {loop.length > 0 && (
+            <Arrow
+              from={[slotOf(loop.length - 1)[0], slotOf(0)[1] - 1.5 * size]}
+              to={[slotOf(0)[0], slotOf(0)[1] - 1.5 * size]}
+              bend={-0.9 * size}
+              hue="bad"
+              width={3}
+            />
+          )}
+          {loop.map((step, i) => (
+            <Chip
+              key={step.from}
+              x={slotOf(i)[0]}
+              y={slotOf(i)[1]}
+              text={`${step.client}\n${isLarge ? labelOf(step, " ") : step.f}`}
+              size={isLarge ? 15 : 13}
+              hue={hueFor(step)}
+              look="solid"
+            />
+          ))}
           {order.map((step, i) => {
             // A line that would pass behind another client's bar is left out, unless it shows a move.
             const isBlocked = shown.some(
@@ -180,33 +229,55 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Requ
             width={length + 6}
             height={bar + 6}
           >
-            <rect
-              x={x - length / 2}
-              y={y - bar / 2}
-              width={length}
-              height={bar}
-              rx={8}
-              strokeWidth={2.5}
-              strokeDasharray={one.to === null ? "6 5" : undefined}
-              style={{
-                fill: one.f === "read" ? SURFACE : tint(hueFor(one), 0.3),
-                stroke: color(hueFor(one)),
-              }}
-            />
+            <Explained
+              as={
+                one.to === null
+                  ? "In progress: no response has arrived yet"
+                  : "Operation: lasts from its request to its response"
+              }
+            >
+              <rect
+                x={x - length / 2}
+                y={y - bar / 2}
+                width={length}
+                height={bar}
+                rx={8}
+                strokeWidth={2.5}
+                strokeDasharray={one.to === null ? "6 5" : undefined}
+                style={{
+                  fill: one.f === "read" ? SURFACE : tint(hueFor(one), 0.3),
+                  stroke: color(hueFor(one)),
+                }}
+              />
+            </Explained>
             {track > 14 && <Text x={x} y={y - 1} text={text} size={size} />}
+            {isTall && track > bar + 36 && one.f === "read" && isMovedUp(request, order) && (
+              <Chip
+                x={x}
+                y={y - bar / 2 - 0.9 * size}
+                text={isLarge ? "fits earlier" : "earlier"}
+                hue="warning"
+                look="solid"
+                size={isLarge ? 15 : 13}
+              />
+            )}
           </Token>
         );
       })}
       {kind === "linearizable" &&
         order.map((step, i) => (
-          <circle
+          <Explained
             key={step.from}
-            cx={points[i]}
-            cy={yOf(step.client) + bar / 2}
-            r={isLarge ? 9 : 5}
-            strokeWidth={2}
-            style={{ fill: shade(hueFor(step)), stroke: SURFACE }}
-          />
+            as="Linearization point: an instant when it could have taken effect"
+          >
+            <circle
+              cx={points[i]}
+              cy={yOf(step.client) + bar / 2}
+              r={isLarge ? 9 : 5}
+              strokeWidth={2}
+              style={{ fill: shade(hueFor(step)), stroke: SURFACE }}
+            />
+          </Explained>
         ))}
       {loop.map((step, i) => {
         const [[x1, y1], [x2, y2]] = [middleOf(step), middleOf(loop[(i + 1) % loop.length]!)];
@@ -215,28 +286,29 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Requ
         const outward = y1 <= (top + floor) / 2 ? -1 : 1;
         const edge = side === 0 ? (outward * bar) / 2 : 0;
         return (
-          <Arrow
+          <Explained
             key={step.from}
-            from={[x1, y1 + side + edge]}
-            to={[x2, y2 - side + edge]}
-            bend={
-              side === 0 ? -outward * Math.sign(x2 - x1) * bar * 0.4 : loop.length === 2 ? 18 : 0
+            as={
+              side === 0
+                ? "Program order: one client’s requests stay in order"
+                : "Must come before: otherwise, a read would get another result"
             }
-            gap={5}
-            hue="bad"
-            width={isLarge ? 4 : 2.5}
-          />
+            forChild="Red arrow: has to come first"
+          >
+            <Arrow
+              from={[x1, y1 + side + edge]}
+              to={[x2, y2 - side + edge]}
+              bend={
+                side === 0 ? -outward * Math.sign(x2 - x1) * bar * 0.4 : loop.length === 2 ? 18 : 0
+              }
+              gap={5}
+              hue="bad"
+              width={isLarge ? 4 : 2.5}
+            />
+          </Explained>
         );
       })}
-      {loop.length > 0 && isTall && (
-        <Text
-          x={width / 2}
-          y={slotOf(0)[1]}
-          text="Each arrow means “must come before,” and they form a loop."
-          size={size}
-          max={width - 40}
-        />
-      )}
+
       {!deciding && shown.length > 0 && (
         <Chip x={width / 2} y={height - (isLarge ? 18 : 12)} {...VERDICTS[kind]} size={size} />
       )}

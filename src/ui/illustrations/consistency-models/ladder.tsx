@@ -67,10 +67,10 @@ function Picture({ width, height }: PictureProps<object>) {
           <Arrow
             key={b}
             from={[x1 + (x2 - x1) / 4, y1 + tall]}
-            to={[x2, y2 - 12]}
+            to={[x2, y2 - (isWide ? 18 : 14)]}
             hue="ink"
             width={3}
-            label={b === 3 ? "implies" : undefined}
+            label={b === 3 ? "weaker" : undefined}
           />
         );
       })}

@@ -8,6 +8,7 @@ import {
   Chip,
   Clickable,
   EDGE,
+  Explained,
   Handle,
   Head,
   hueOf,
@@ -26,6 +27,8 @@ import {
   type Point,
   type Traveler,
 } from "../kit/index.ts";
+import { Basket, BASKETS, Held } from "./parts/Basket.tsx";
+import { Ledger } from "./parts/Ledger.tsx";
 import { MODEL_HUES, Van, Wall } from "./parts/Props.tsx";
 import { driversIn, reactionOf } from "./parts/reaction.ts";
 import { Sign, SIGN } from "./parts/Sign.tsx";
@@ -35,7 +38,7 @@ import { Sign, SIGN } from "./parts/Sign.tsx";
  * link, and `guest` is a person's height. The two short layouts have no arcs.
  */
 const LAYOUTS = {
-  450: { inset: 125, signY: 200, scale: 1.5, arc: 84, guestY: 386, guest: 92, size: 16 },
+  450: { inset: 125, signY: 200, scale: 1.5, arc: 84, guestY: 384, guest: 88, size: 16 },
   330: { inset: 62, signY: 136, scale: 1, arc: 48, guestY: 237, guest: 54, size: 13 },
   190: { inset: 215, signY: 88, scale: 1.15, arc: 0, guestY: 122, guest: 72, size: 14 },
   170: { inset: 60, signY: 50, scale: 1, arc: 0, guestY: 136, guest: 48, size: 13 },
@@ -45,30 +48,6 @@ const FLAGS = ["orange", "purple", "cyan", "lime"] as const;
 
 /** Returns how far a link sags if messages take this many µs to cross it. A slower link is longer. */
 const sagOf = (delay: number) => (delay - 20_000) / 3_200;
-
-/** The role-play's choice to keep an update waiting, and the place of its basket, by height. */
-const HOLD = "Hold it";
-const BASKETS = {
-  450: { x: 594, y: 300, width: 112, height: 52 },
-  330: { x: 216, y: 206, width: 62, height: 48 },
-};
-
-/** Draws the basket for updates that have to wait, while the learner can put one there. */
-function Basket(area: Record<"x" | "y" | "width" | "height", number>) {
-  const subject = { type: "choice", label: HOLD } as const;
-  if (!useEnvironment().actionOn(subject)) return null;
-  const { x, y, width, height } = area;
-  return (
-    <Clickable subject={subject} {...area}>
-      <path
-        d={`M${x + 5} ${y + 14} h${width - 10} l-6 ${height - 20} H${x + 11} Z`}
-        strokeWidth={1.5}
-        style={{ fill: SCENERY.wood, stroke: EDGE }}
-      />
-      <Text x={x + width / 2} y={y + height / 2 + 4} text="hold" />
-    </Clickable>
-  );
-}
 
 const guestOf = (replica: string) => replica.replace("n", "c");
 
@@ -120,7 +99,7 @@ function Park({
 
 function Picture({ facts, width, height, messages, deciding }: PictureProps<Party>) {
   const { nodeOf, isForChild, isCut, measure } = useEnvironment();
-  const { replicas, requests, delay, isLab, model = "", stamped = [] } = facts;
+  const { replicas, requests, delay, isLab, model = "", stamped = [], applied } = facts;
   const { inset, signY, scale, arc, guestY, guest, size } = {
     ...LAYOUTS[height as keyof typeof LAYOUTS],
     // On a phone, the lab's speech bubbles need a third line.
@@ -130,6 +109,10 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
   const sideOf = (id: string) => Number(id.slice(1)) - 2;
   const xOf = (id: string) => width / 2 + sideOf(id) * (width / 2 - inset);
   const isVan = requests.some(({ key }) => key === "bob");
+  const held =
+    height === 450 && !isLab
+      ? /^holding (Cake|Pie)$/.exec(nodeOf("n3")?.view.caption ?? "")?.[1]
+      : undefined;
   const drivers = driversIn(requests);
   const news = messages.filter(
     ({ label, from, to, fate }) =>
@@ -175,39 +158,23 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
     const notes = flying.filter(
       (one, i) => flying.findIndex(({ label }) => label === one.label) === i,
     );
-    // With two boards, there's room to leave the last two updates beside the boards that they reached.
-    const landed =
-      replicas.length === 2 && arc > 0 && flying.length === 0 && !isCut(a, b)
-        ? ended
-            .filter((one, i) => ended.findLastIndex(({ label }) => label === one.label) === i)
-            .slice(-2)
-        : [];
+
+    // One arrow would tell only half of an exchange of writes.
+    const isTwoWay =
+      [a, b].every((id) =>
+        ended.some((one) => one.from === id && one.fate === "arrived" && one.value !== undefined),
+      ) && !isCut(a, b);
     const labelOf = ({ label }: Traveler) =>
       label.replace(isForChild ? / ?write| day/ : /(?<=\d) write/, "").trim();
-    const hueFor = ({ value }: Traveler) => (value === undefined ? "blue" : hueOf(value));
+    const hueFor = ({ value }: Traveler) => (value === undefined || isVan ? "blue" : hueOf(value));
     return (
       <g key={a + b}>
         <Link
           {...{ a, b, from, to, bend }}
-          messages={flying.length + landed.length > 0 ? [] : ended}
+          messages={flying.length > 0 || isTwoWay ? [] : ended}
           hasLabel={ended.at(-1)?.fate === "lost"}
         />
-        {landed.map((one, i) => {
-          const isForward = one.from === a;
-          const isStacked = i > 0 && landed[0]!.from === one.from;
-          const [x, y] = along(from, to, isForward ? 0.86 : 0.14, bend);
-          const causes = causesOf(facts, one.label);
-          const label = isForward ? `${labelOf(one)} › ✓` : `✓ ‹ ${labelOf(one)}`;
-          const text = causes ? `${label}\nafter ${causes}` : label;
-          return (
-            <Chip
-              key={one.id}
-              {...{ x, text, size }}
-              y={isStacked ? y - (causes ? 3.1 : 1.9) * size : y}
-              hue={hueFor(one)}
-            />
-          );
-        })}
+
         {notes.map((one) => {
           const isForward = one.from === a;
           const margin = isLocal ? 0.32 : arc > 0 ? 0.14 : 0.25;
@@ -225,8 +192,13 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
             Math.max(measure(text, size), causes ? measure(`after ${causes}`, size) : 0) / 2 + 10;
           const rise = (causes ? 1.2 : 0.6) * size + 7;
           const area = { x: -reach, y: -rise, width: 2 * reach, height: 2 * rise };
-          // A tall note that the learner can drag has a frame, which must clear the name on their board.
-          const lift = causes && one.to === deciding ? 8 : 0;
+          // A tall or low note must clear the boards.
+          const lift =
+            causes && replicas.length > 2
+              ? 8
+              : isCrossing && replicas.length > 2 && !isForward
+                ? 12
+                : 0;
           return (
             <At
               key={one.id}
@@ -235,7 +207,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
                 y -
                 lift +
                 (isCrossing
-                  ? ((isForward ? -1.3 : 1.3) + (replicas.length === 2 && arc > 0 ? 1 : 0)) * size
+                  ? ((isForward ? -1.75 : 1.3) + (replicas.length === 2 && arc > 0 ? 1 : 0)) * size
                   : 0)
               }
             >
@@ -249,12 +221,20 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
               )}
               <Clickable subject={{ type: "message", id: one.id }} {...area}>
                 <Token choices={one.to === deciding ? [`Apply ${one.value}`] : []} {...area}>
-                  <Chip
-                    text={causes ? `${text}\nafter ${causes}` : text}
-                    hue={hue}
-                    look="solid"
-                    size={size}
-                  />
+                  <Explained
+                    as={
+                      causes !== "" &&
+                      "Dependency: “after” names the earlier writes that an update needs"
+                    }
+                    forChild={causes !== "" && "After: this news needs other news first"}
+                  >
+                    <Chip
+                      text={causes ? `${text}\nafter ${causes}` : text}
+                      hue={hue}
+                      look="solid"
+                      size={size}
+                    />
+                  </Explained>
                 </Token>
               </Clickable>
             </At>
@@ -295,7 +275,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
             key={value}
             x={width / 2}
             y={signY + 26 + 26 * i}
-            text={`${value}: time ${counter}, ${by}`}
+            text={`${value}: time ${counter} at ${by}`}
             hue={hueOf(value)}
             size={13}
           />
@@ -320,6 +300,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
               id={id}
               isHidden={deciding !== null && deciding !== id}
               isTight={height === 330 && !isLab}
+              hasWarning={id !== "n3" || !held}
             />,
           )}
         </At>
@@ -344,6 +325,16 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
           <Wall rows={arc > 0 ? 11 : 3} />
         </At>
       )}
+      {held && <Held food={held} causes={causesOf(facts, held)} />}
+      {applied &&
+        model !== "Eventual" &&
+        replicas.length === 2 &&
+        arc > 0 &&
+        !isCut("n1", "n3") && (
+          <At x={width / 2} y={width > 500 ? signY - halfHeight + 4 : signY + 24}>
+            <Ledger replicas={replicas} applied={applied} isWide={width > 500} />
+          </At>
+        )}
       {isVan && (
         <At x={xOf("n1") - 8 * (scale - 1)} y={guestY - 5} scale={scale}>
           <Van>

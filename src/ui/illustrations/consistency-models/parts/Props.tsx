@@ -26,7 +26,13 @@ export function Page({ day }: { readonly day: string }) {
 }
 
 /** Draws a cake or a pie on a plate, above its name. */
-export function Dish({ food }: { readonly food: string }) {
+export function Dish({
+  food,
+  hasName = true,
+}: {
+  readonly food: string;
+  readonly hasName?: boolean;
+}) {
   return (
     <>
       <g strokeWidth={1.4} style={{ stroke: EDGE }}>
@@ -57,7 +63,7 @@ export function Dish({ food }: { readonly food: string }) {
         )}
         <path d="M-21 8 h42" strokeWidth={2.5} />
       </g>
-      <Text y={19} text={food} size={13} />
+      {hasName && <Text y={19} text={food} size={13} />}
     </>
   );
 }

@@ -4,6 +4,7 @@ import {
   Chip,
   Crown,
   EDGE,
+  Explained,
   Head,
   Mark,
   SCENERY,
@@ -21,10 +22,12 @@ interface SignProps {
   readonly isHidden: boolean;
   /** Raises the warning if the board has room, to clear the button on a link just below the board. */
   readonly isTight?: boolean;
+  /** False if the picture shows what the replica is waiting for in another way. */
+  readonly hasWarning: boolean;
 }
 
 /** Draws the board around the origin. With `isHidden`, the learner can't know what's on it. */
-export function Sign({ id, isHidden, isTight = false }: SignProps) {
+export function Sign({ id, isHidden, isTight = false, hasWarning }: SignProps) {
   const { nodeOf, faceOf, you } = useEnvironment();
   const node = nodeOf(id);
   if (!node) return null;
@@ -40,11 +43,29 @@ export function Sign({ id, isHidden, isTight = false }: SignProps) {
         <rect x={-56} y={-46} width={SIGN.width} height={SIGN.height} rx={7} />
         <rect x={-51} y={-23} width={102} height={63} rx={3} style={{ fill: SCENERY.paper }} />
       </g>
-      <Text y={-34} text={you === id ? `${id} (you)` : id} size={15} weight={800} />
+      <Text
+        y={-34}
+        x={you === id && badge ? -5 : 0}
+        text={you === id ? `${id} (you)` : id}
+        size={15}
+        weight={800}
+      />
       {faceOf(id) && <Head id={id} mood="happy" x={-42} y={-38} size={26} />}
-      {isLeader && <Crown x={-42} y={faceOf(id) ? -57 : -36} size={22} />}
+      {isLeader && (
+        <Explained
+          as="Sequencer: the replica that numbers the operations"
+          forChild="Crown: this one hands out the numbers"
+        >
+          <Crown x={-42} y={faceOf(id) ? -57 : -36} size={22} />
+        </Explained>
+      )}
       {badge && !isHidden && (
-        <Chip x={42} y={-36} text={badge.text} hue="ink" look="solid" size={13} />
+        <Explained
+          as="Progress: the last number that this replica has applied"
+          forChild="Number: how far this board has gotten"
+        >
+          <Chip x={42} y={-36} text={badge.text} hue="ink" look="solid" size={13} />
+        </Explained>
       )}
       {hasClaims ? (
         Object.entries(CLAIMANTS).map(([key, client], i) => {
@@ -52,13 +73,20 @@ export function Sign({ id, isHidden, isTight = false }: SignProps) {
           return (
             <At key={key} y={-6 + 29 * i}>
               <Text x={-45} text={client} anchor="start" />
-              <Chip
-                x={26}
-                width={38}
-                text={value}
-                size={13}
-                {...(value === "Yes" ? { hue: "blue", look: "solid" } : { look: "open" })}
-              />
+              <Explained
+                as={
+                  value === "Yes" &&
+                  "Claim: this person wants the van, as far as this replica knows"
+                }
+              >
+                <Chip
+                  x={26}
+                  width={38}
+                  text={value}
+                  size={13}
+                  {...(value === "Yes" ? { hue: "blue", look: "solid" } : { look: "open" })}
+                />
+              </Explained>
             </At>
           );
         })
@@ -72,7 +100,7 @@ export function Sign({ id, isHidden, isTight = false }: SignProps) {
           <Dish food={food} />
         </At>
       )}
-      {severity === "warning" && caption && !isHidden && (
+      {hasWarning && severity === "warning" && caption && !isHidden && (
         <Chip y={isTight && !food && !hasClaims ? 39 : 49} text={caption} hue="warning" size={13} />
       )}
       {node.status === "crashed" && <Mark kind="cross" x={56} y={-46} />}
