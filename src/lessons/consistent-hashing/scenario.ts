@@ -40,6 +40,13 @@ export const scenario = lesson({
     assuming(invariants.loadBound, disksSurvive),
     progress(CLIENT_TIMEOUT),
   ],
+  violations: {
+    "no-key-lost": ["A key was lost", "A book got lost!"],
+    "lookup-finds": ["A lookup missed its data", "An answer was wrong!"],
+    monotone: ["Keys moved needlessly (not monotone)", "Books moved for no reason!"],
+    "load-bound": ["A server exceeded its load bound", "A friend got too many books!"],
+    "clients-served": ["A client wasn’t served in time", "Someone had to wait too long!"],
+  },
   metrics: [keysMoved, loadSpread, ring, kitchen, ...firstSteps, ...withSpares, replicas, counter],
   hashRing: "ring",
   faults: { ...DEFAULT_FAULTS, stall: true, down: 2 },

@@ -8,6 +8,7 @@ import {
   color,
   EDGE,
   Emblem,
+  Explained,
   Link,
   Person,
   SCENERY,
@@ -23,7 +24,8 @@ import {
 } from "../kit/index.ts";
 import { Board } from "./parts/Board.tsx";
 import { Hats, VIRTUAL } from "./parts/Hats.tsx";
-import { hueIn, Tiles } from "./parts/Props.tsx";
+import { hueIn, Plate, Tiles } from "./parts/Props.tsx";
+import { Remainders } from "./parts/Remainders.tsx";
 import { Shelf } from "./parts/Shelf.tsx";
 import { counterDepth, Stations, stationX } from "./parts/Stations.tsx";
 import { polar, span, Table } from "./parts/Table.tsx";
@@ -100,6 +102,8 @@ function Numbered({ facts, width, height, messages }: Props) {
   const [top, plate, board, size] = width > 500 ? [178, 42, 66, 20] : [128, 23, 50, 13];
   const edge = top + counterDepth(plate);
   const alice: Point = [0.1 * width, height - 3 * size];
+  const pizza = facts.keys.find(({ emblem }) => emblem === "pizza");
+  const isFourthJoining = by === 4 && facts.servers.every(({ isMember }) => isMember);
   const owner = facts.servers.find(({ label }) => label === String(remainder))?.id;
   return (
     <>
@@ -124,6 +128,38 @@ function Numbered({ facts, width, height, messages }: Props) {
         }
       />
       <Stations facts={facts} messages={messages} width={width} top={top} plate={plate} />
+      {pizza && owner && pizza.node !== owner && (
+        <>
+          <Arrow
+            from={[stationX(facts, pizza.node, width), edge + 2]}
+            to={[stationX(facts, owner, width) + plate, edge + 2]}
+            bend={plate}
+            hue="ink"
+            width={3}
+            isDashed
+          />
+          <At
+            x={(stationX(facts, pizza.node, width) + stationX(facts, owner, width) + plate) / 2}
+            y={edge + plate}
+          >
+            <Plate dish={pizza} hue={hueIn(facts, pizza.node)} size={1.3 * plate} />
+            <Text
+              y={0.65 * plate + 16}
+              text={`on ${pizza.node}, but belongs on ${owner}`}
+              size={width > 500 ? 17 : 13}
+            />
+          </At>
+        </>
+      )}
+      {width > 500 &&
+        !isForChild &&
+        pizza?.node === owner &&
+        isFourthJoining &&
+        facts.keys.some(({ moved }) => moved) && (
+          <At x={230} y={edge + 52}>
+            <Remainders by={by} />
+          </At>
+        )}
       <Cook id="c1" at={alice} size={3.2 * size} facts={facts} />
       {facts.servers.map(({ id }) => (
         <Link
@@ -131,7 +167,8 @@ function Numbered({ facts, width, height, messages }: Props) {
           a="c1"
           b={id}
           from={[alice[0] + size, alice[1] - 1.6 * size]}
-          to={[stationX(facts, id, width), edge - 1.5 * plate]}
+          to={[stationX(facts, id, width), edge + 2]}
+          bend={-0.7 * size}
           messages={messages}
           isBare={!messages.some(({ from, to }) => from === "c1" && to === id)}
         />
@@ -236,20 +273,26 @@ function Round({ facts, width, messages, deciding }: Props) {
         const size = radius / 6.5;
         return (
           dishes.length > 0 && (
-            <At key={id} x={x - (size * dishes.length) / 2} y={y}>
-              <rect
-                x={-5}
-                y={-0.65 * size}
-                width={size * dishes.length + 10}
-                height={1.3 * size}
-                rx={9}
-                strokeWidth={3}
-                style={{ fill: SURFACE, stroke: isServer(to) ? color(hueIn(facts, to)) : EDGE }}
-              />
-              {dishes.map(({ emblem }, i) => (
-                <Emblem key={emblem} name={emblem!} x={size * (i + 0.5)} size={size} />
-              ))}
-            </At>
+            <Explained
+              key={id}
+              as="Handoff: keys in flight to their new server"
+              forChild="Tray: books on their way to another friend"
+            >
+              <At x={x - (size * dishes.length) / 2} y={y}>
+                <rect
+                  x={-5}
+                  y={-0.65 * size}
+                  width={size * dishes.length + 10}
+                  height={1.3 * size}
+                  rx={9}
+                  strokeWidth={3}
+                  style={{ fill: SURFACE, stroke: isServer(to) ? color(hueIn(facts, to)) : EDGE }}
+                />
+                {dishes.map(({ emblem }, i) => (
+                  <Emblem key={emblem} name={emblem!} x={size * (i + 0.5)} size={size} />
+                ))}
+              </At>
+            </Explained>
           )
         );
       })}

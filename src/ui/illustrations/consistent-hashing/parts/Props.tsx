@@ -7,6 +7,7 @@ import {
   color,
   EDGE,
   Emblem,
+  Explained,
   Head,
   hueOf,
   Mark,
@@ -61,7 +62,14 @@ export function Plate({
   readonly size: number;
 }) {
   return (
-    <>
+    <Explained
+      as={
+        dish.open
+          ? "Unavailable key: no server is serving it right now"
+          : "Key: a recipe, with a rim in its server’s color"
+      }
+      forChild={!!dish.open && "Faded book: no one can read it right now"}
+    >
       <circle
         r={size / 2}
         strokeWidth={size / 11}
@@ -73,7 +81,23 @@ export function Plate({
           <Emblem name={dish.emblem} size={0.7 * size} />
         </At>
       )}
-    </>
+    </Explained>
+  );
+}
+
+/** Draws the badge of a key that changed servers, at the corner of a plate of this size. */
+export function Moved({ size }: { readonly size: number }) {
+  return (
+    <Explained as="Moved: this key had to change servers" forChild="Arrow: this book had to move">
+      <At x={0.32 * size} y={0.32 * size} scale={size / 40}>
+        <circle r={9.5} style={{ fill: color("ink"), stroke: SURFACE }} />
+        <path
+          d="M-5 0 H5 M1 -4 L5 0 L1 4"
+          strokeWidth={2.4}
+          style={{ fill: "none", stroke: SURFACE }}
+        />
+      </At>
+    </Explained>
   );
 }
 
@@ -95,11 +119,14 @@ export function Chef({
   facts,
   size,
   tag,
+  isSeated = false,
 }: {
   readonly server: Server;
   readonly facts: Stock;
   readonly size: number;
   readonly tag: string;
+  /** Whether the tag includes a position on the ring. */
+  readonly isSeated?: boolean;
 }) {
   const { nodeOf, isForChild, you } = useEnvironment();
   const { id, isMember, epoch } = server;
@@ -122,13 +149,21 @@ export function Chef({
         />
         {!isForChild && <Hat hue={hue} size={size} />}
       </At>
-      <Chip
-        y={size / 2 + (size > 30 ? 11 : 8)}
-        text={you === id ? `${tag} (you)` : tag}
-        hue={hue}
-        look={isMember ? "solid" : "open"}
-        size={size > 30 ? 15 : 13}
-      />
+      <Explained
+        as={
+          isSeated &&
+          facts.keys.every(({ open }) => !open) &&
+          "Server: its name and its position on the ring"
+        }
+      >
+        <Chip
+          y={size / 2 + (size > 30 ? 11 : 8)}
+          text={you === id ? `${tag} (you)` : tag}
+          hue={hue}
+          look={isMember ? "solid" : "open"}
+          size={size > 30 ? 15 : 13}
+        />
+      </Explained>
       {isDown && <Mark kind="cross" x={0.55 * size} y={-0.2 * size} />}
     </Clickable>
   );

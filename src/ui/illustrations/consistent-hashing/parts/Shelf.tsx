@@ -5,6 +5,7 @@ import {
   color,
   EDGE,
   Emblem,
+  Explained,
   hueOf,
   SCENERY,
   Text,
@@ -24,10 +25,12 @@ interface ShelfProps {
 
 /** Draws what a server has on its disk. Too many keys to draw become a bar, with a line at a fair share. */
 export function Shelf({ server, facts, width, height, isHidden }: ShelfProps) {
-  const isDown = useEnvironment().nodeOf(server.id)?.status === "crashed";
+  const { isForChild, nodeOf } = useEnvironment();
+  const isDown = nodeOf(server.id)?.status === "crashed";
   const hue = isDown ? "gray" : hueOf(server.epoch);
   const isGone = server.hasLeft && server.count === 0;
   const arrivals = facts.keys.filter(({ moved, node }) => moved && node === server.id);
+  const gained = arrivals.filter(({ open }) => !open).length;
   const isWide = width > 150;
   const items = facts.replicas.includes(server.id)
     ? [...server.shelf, { emblem: "pizza", isSent: false }]
@@ -74,6 +77,17 @@ export function Shelf({ server, facts, width, height, isHidden }: ShelfProps) {
           size={13}
         />
       )}
+      {hasSlots && !isHidden && !isForChild && gained > 0 && (
+        <Text
+          x={80}
+          y={labelY}
+          anchor="start"
+          text={`${gained} new`}
+          hue={hue}
+          size={15}
+          weight={800}
+        />
+      )}
       {hasSlots &&
         !isGone &&
         Array.from({ length: Math.max(CAPACITY, server.count) }, (_, i) => (
@@ -89,29 +103,37 @@ export function Shelf({ server, facts, width, height, isHidden }: ShelfProps) {
         ))}
       {!isHidden &&
         items.map(({ emblem, isSent }, i) => (
-          <At
+          <Explained
             key={emblem}
-            x={4 + size * (i + 0.5)}
-            y={board - size / 2 - 1}
-            opacity={isSent || isDown ? 0.4 : 1}
+            as={
+              i === server.shelf.length
+                ? "Replica: where an extra copy would be"
+                : isSent && "Sent key: still on the old owner’s disk"
+            }
           >
-            {i === server.shelf.length && (
-              <circle
-                r={0.62 * size}
-                strokeWidth={2}
-                strokeDasharray="4 3"
-                style={{ fill: tint("good"), stroke: color("good") }}
-              />
-            )}
-            {arrivals.some((dish) => dish.emblem === emblem) && (
-              <circle
-                r={0.55 * size}
-                strokeWidth={1.5}
-                style={{ fill: tint(hue, 0.35), stroke: color(hue) }}
-              />
-            )}
-            <Emblem name={emblem} size={size} />
-          </At>
+            <At
+              x={4 + size * (i + 0.5)}
+              y={board - size / 2 - 1}
+              opacity={isSent || isDown ? 0.4 : 1}
+            >
+              {i === server.shelf.length && (
+                <circle
+                  r={0.62 * size}
+                  strokeWidth={2}
+                  strokeDasharray="4 3"
+                  style={{ fill: tint("good"), stroke: color("good") }}
+                />
+              )}
+              {arrivals.some((dish) => dish.emblem === emblem) && (
+                <circle
+                  r={0.55 * size}
+                  strokeWidth={1.5}
+                  style={{ fill: tint(hue, 0.35), stroke: color(hue) }}
+                />
+              )}
+              <Emblem name={emblem} size={size} />
+            </At>
+          </Explained>
         ))}
       {!facts.keys[0]?.emblem && server.count > 0 && (
         <>

@@ -3,16 +3,15 @@ import type { Kitchen } from "../../../../protocols/consistent-hashing/kitchen.t
 import {
   along,
   At,
-  color,
   EDGE,
   SCENERY,
-  SURFACE,
   Text,
+  tint,
   useEnvironment,
   type Point,
   type Traveler,
 } from "../../kit/index.ts";
-import { Chef, hueIn, Plate } from "./Props.tsx";
+import { Chef, hueIn, Moved, Plate } from "./Props.tsx";
 
 interface StationsProps {
   readonly facts: Kitchen;
@@ -35,6 +34,7 @@ export function Stations({ facts, messages, width, top, plate }: StationsProps) 
   const chef = Math.max(24, 1.15 * plate);
   // Plates shrink when there are too many stations for them to fit.
   const size = Math.min(plate, width / servers.length / (1.2 * COLUMNS));
+  const mat = Math.min(4.4 * size, width / servers.length - 16);
   const spotOf = (id: string, n: number): Point => [
     stationX(facts, id, width) + 1.1 * size * ((n % COLUMNS) - 1),
     top + 14 + 1.1 * size * (Math.floor(n / COLUMNS) + 0.5),
@@ -48,8 +48,19 @@ export function Stations({ facts, messages, width, top, plate }: StationsProps) 
         height={counterDepth(plate)}
         rx={10}
         strokeWidth={2}
-        style={{ fill: SCENERY.sand, stroke: EDGE }}
+        style={{ fill: SCENERY.paper, stroke: EDGE }}
       />
+      {servers.map(({ id }) => (
+        <rect
+          key={id}
+          x={stationX(facts, id, width) - mat / 2}
+          y={top + 3}
+          width={mat}
+          height={counterDepth(plate) - 5}
+          rx={8}
+          style={{ fill: tint(hueIn(facts, id), 0.2) }}
+        />
+      ))}
       {servers.map((server) => (
         <At
           key={server.id}
@@ -79,23 +90,14 @@ export function Stations({ facts, messages, width, top, plate }: StationsProps) 
               hue={hueIn(facts, dish.node)}
               size={dish.id === facts.lookup?.key ? 1.2 * size : size}
             />
-            {dish.moved && (
-              <At x={0.32 * size} y={0.32 * size} scale={size / 40}>
-                <circle r={9.5} style={{ fill: color("bad") }} />
-                <path
-                  d="M-5 0 H5 M1 -4 L5 0 L1 4"
-                  strokeWidth={2.4}
-                  style={{ fill: "none", stroke: SURFACE }}
-                />
-              </At>
-            )}
+            {dish.moved && <Moved size={size} />}
           </At>
         );
       })}
       {hasMoved && plate > 40 && (
         <Text
           x={width / 2}
-          y={top + counterDepth(plate) + 30}
+          y={top + counterDepth(plate) + 19}
           text={`${facts.headline.title} ${facts.headline.text}`}
           hue={facts.headline.severity === "bad" ? "bad" : undefined}
           size={20}

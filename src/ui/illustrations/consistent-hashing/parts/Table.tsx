@@ -1,4 +1,5 @@
 /** The hash ring as a round table, with each recipe and each chef at its position. */
+import type { ComponentProps } from "react";
 import type { Kitchen } from "../../../../protocols/consistent-hashing/kitchen.ts";
 import {
   Arrow,
@@ -6,14 +7,16 @@ import {
   Chip,
   color,
   EDGE,
+  Explained,
   hueOf,
   Mark,
   SCENERY,
   Text,
+  tint,
   useEnvironment,
   type Point,
 } from "../../kit/index.ts";
-import { Chef, Hat, hueIn, Plate } from "./Props.tsx";
+import { Chef, Hat, hueIn, Moved, Plate } from "./Props.tsx";
 
 /** Returns the point at a position from 0 to 1, clockwise from the top. */
 export const polar = (at: number, radius: number): Point => [
@@ -53,6 +56,17 @@ const CLEAR_WIDTH = 84;
 /** With this many positions, the dividers between them would hide the arcs. */
 const MAX_DIVIDERS = 100;
 
+function VirtualNode(hat: ComponentProps<typeof Hat>) {
+  return (
+    <Explained
+      as="Virtual node: one of a server’s positions on the ring"
+      forChild="Hat: one of a friend’s places at the table"
+    >
+      <Hat {...hat} />
+    </Explained>
+  );
+}
+
 interface TableProps {
   readonly facts: Kitchen;
   readonly radius: number;
@@ -90,6 +104,33 @@ export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
   return (
     <>
       <circle r={radius} strokeWidth={2} style={{ fill: SCENERY.sand, stroke: EDGE }} />
+      {points.length < MAX_DIVIDERS &&
+        points.map(({ at, arc: { node, open } }, i) => (
+          <path
+            key={at}
+            d={`${arc(points.at(i - 1)!.at, at, radius)} L0 0 Z`}
+            style={{ fill: tint(open ? "gray" : hueIn(facts, node), 0.24) }}
+          />
+        ))}
+      <circle r={0.44 * radius} style={{ fill: SCENERY.paper }} />
+      {only?.length === 0 && (
+        <>
+          <path
+            d={arc(0.1, 0.86, 0.38 * radius)}
+            strokeWidth={3}
+            style={{ fill: "none", stroke: color("gray") }}
+          />
+          <Arrow from={polar(0.85, 0.38 * radius)} to={polar(0.91, 0.38 * radius)} width={3} />
+          <Text text="clockwise" size={isWide ? 17 : 13} />
+        </>
+      )}
+      {points.length < MAX_DIVIDERS &&
+        servers.every(({ seats: own }) => own.length === 0) &&
+        points.map(({ at, arc: { node } }) => (
+          <At key={at} {...placeAt(at, radius + 0.1 * rim)} rotate={360 * at}>
+            <VirtualNode hue={hueIn(facts, node)} size={1.4 * rim} />
+          </At>
+        ))}
       {points.map(({ at, arc: { node, open } }, i) => (
         <path
           key={at}
@@ -149,6 +190,7 @@ export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
           ) : (
             <circle r={plate / 10} style={{ fill: color(hueIn(facts, dish.node)) }} />
           )}
+          {dish.emblem && dish.moved && !dish.open && <Moved size={1.1 * plate} />}
           {dish.emblem && facts.lost.includes(dish.id) && <Mark kind="cross" size={0.7 * plate} />}
           {facts.movedTwice.includes(dish.id) &&
             (isWide ? (
@@ -191,8 +233,18 @@ export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
                   server={server}
                   facts={facts}
                   size={isWide ? 36 : 22}
+                  isSeated
                   tag={isForChild ? server.id : `${server.id} ${server.label}`}
                 />
+                {asked && facts.replicas.includes(server.id) && (
+                  <At x={(at > 0.9 ? 1.3 : -1.5) * plate} y={-6}>
+                    <Plate
+                      dish={{ ...asked, open: false }}
+                      hue={hueOf(server.epoch)}
+                      size={1.25 * plate}
+                    />
+                  </At>
+                )}
               </At>
             </g>
           ) : (
@@ -202,13 +254,13 @@ export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
               opacity={server.isMember ? 1 : 0}
             >
               <At y={1.5 * rim}>
-                <Hat hue={hueOf(server.epoch)} size={2.2 * rim} />
+                <VirtualNode hue={hueOf(server.epoch)} size={2.2 * rim} />
               </At>
             </At>
           ),
         ),
       )}
-      {isWide && !isForChild && <SeatNames facts={facts} radius={radius + 48} />}
+      {isWide && !isForChild && <SeatNames facts={facts} radius={radius + 51} />}
       {only?.length !== 0 &&
         !(isClock && !isWide) &&
         !(hidesLookup && facts.lookup) &&
@@ -239,7 +291,7 @@ function SeatNames({ facts, radius }: { readonly facts: Kitchen; readonly radius
     isMember && seats.length > 1 ? seats.map((at, n) => ({ at, text: `${id} #${n}`, epoch })) : [],
   );
   for (const name of all.toSorted((a, b) => a.at - b.at))
-    names.push({ ...name, at: Math.max(name.at, (names.at(-1)?.at ?? -1) + 0.036) });
+    names.push({ ...name, at: Math.max(name.at, (names.at(-1)?.at ?? -1) + 0.041) });
   return names.map(({ at, text, epoch }) => (
     <Chip
       key={text}
