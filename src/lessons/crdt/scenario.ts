@@ -202,6 +202,21 @@ export const scenario = lesson({
   ],
   rules,
   // A wiped replica numbers its updates from 1 again, so its peers mistake them for duplicates.
+  violations: {
+    "strong-convergence": [
+      "The same updates gave different copies",
+      "Same news, different notebooks!",
+    ],
+    "add-wins": ["A cart didn’t match its adds and removes", "The shopping list came out wrong!"],
+    "counted-once": ["An update wasn’t counted exactly once", "The count came out wrong!"],
+    "never-below-zero": ["The stock went below zero", "There wasn’t enough cake!"],
+    "causal-delivery": [
+      "An update was applied out of causal order",
+      "A note was used out of order!",
+    ],
+    eventual: ["The replicas didn’t converge in time", "The notebooks didn’t match in time!"],
+    "clients-served": ["A client waited too long", "Someone waited too long!"],
+  },
   monitors: [
     ...[
       invariants.strongConvergence,

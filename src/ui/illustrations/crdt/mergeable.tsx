@@ -24,14 +24,20 @@ function Picture({ width, height }: PictureProps<object>) {
   const [person, size] = [0.22 * cell, width > 500 ? 18 : 14];
   return (
     <>
-      {["Just merge", "Ask first"].map((text, i) => (
+      {["Fine together: just merge", "Only one can have it: ask first"].map((text, i) => (
         <At key={text} y={i * row}>
-          <Panel x={2} y={4} width={width - 4} height={row - 8} hue={i === 0 ? "good" : "bad"} />
+          <Panel
+            x={2}
+            y={4}
+            width={width - 4}
+            height={row - 8}
+            hue={i === 0 ? "good" : "warning"}
+          />
           <Chip
             x={width / 2}
             y={28}
             text={text}
-            hue={i === 0 ? "good" : "bad"}
+            hue={i === 0 ? "good" : "warning"}
             look="solid"
             size={size}
           />

@@ -4,6 +4,7 @@ import {
   along,
   At,
   Chip,
+  color,
   Emblem,
   Link,
   Mark,
@@ -17,8 +18,9 @@ import {
   type Point,
   type Traveler,
 } from "../kit/index.ts";
+import { Agreement } from "./parts/Agreement.tsx";
 import { Busy } from "./parts/Busy.tsx";
-import { Contents, emblemOf, emblemOfWord, isSame } from "./parts/Contents.tsx";
+import { Contents, emblemOf, emblemOfWord, hueOfReplica, isSame } from "./parts/Contents.tsx";
 import { Operations, operationsIn } from "./parts/Operations.tsx";
 import { Board, HEADING, Room, Sheet } from "./parts/Props.tsx";
 import { Race } from "./parts/Race.tsx";
@@ -30,6 +32,24 @@ const RULES: Readonly<Record<Copy["type"], string>> = {
   "or-set": "Keep every tag and every tombstone",
   rga: "Keep every letter after the one it followed",
 };
+
+/** Works out a merge of two counters or two titles. Other types get only their rule. */
+function workOf(before: Copy, sent: Copy, after: Copy, ids: readonly string[]): string {
+  const rule = RULES[sent.type];
+  if (sent.type === "g-counter") {
+    const lines = ids.map((id) => {
+      const [a, b, result] = [before, sent, after].map(
+        ({ items }) => items.find(({ by }) => by === id)?.count ?? 0,
+      );
+      return `${id}: larger of ${a} and ${b} is ${result}`;
+    });
+    return lines.join("\n");
+  }
+  const [winner] = after.items;
+  if (sent.type !== "lww-register" || !winner) return rule;
+  const loser = [...before.items, ...sent.items].find((one) => !isSame(one, winner));
+  return loser ? `(${winner.count}, ${winner.by}) beats (${loser.count}, ${loser.by})` : rule;
+}
 
 /** Places the first two boards at the sides, a third on the floor between them, and the open letter in the middle. */
 function layoutOf(width: number, height: number, count: number) {
@@ -125,10 +145,11 @@ function Exchange({
   const ids = replicas.map(({ id }) => id);
   const { copy: first } = replicas[0]!;
   const isMatch = first.items.length > 0 && replicas.every(({ copy }) => isEqual(copy, first));
+  const hasSign = isMatch || (isPair && replicas.some(({ copy }) => copy.items.length > 0));
   const latest = openedOf(letters, messages);
-  // Once the boards match, an older copy between them would look like a disagreement.
+  // Once the boards match, an older copy between them would look like a disagreement, and a fourth copy is clutter.
   const opened =
-    isMatch && latest?.message.fate === "arrived" && !isEqual(latest.sent, first)
+    isMatch && latest?.message.fate === "arrived" && (!isPair || !isEqual(latest.sent, first))
       ? undefined
       : latest;
   const merge = opened?.message.fate === "arrived" ? opened.merge : null;
@@ -221,8 +242,12 @@ function Exchange({
           width={width - 2 * board.width - (isWide ? 40 : 12)}
           row={sheet.height / 4}
         />
-        {isMatch && !opened && !race && operations.length === 0 && deciding === null && (
-          <Chip y={sheet.height / 2} text={"The copies\nmatch"} hue="ink" size={isWide ? 22 : 14} />
+        {hasSign && !opened && !race && operations.length === 0 && deciding === null && (
+          <Agreement
+            isMatch={isMatch}
+            isWelcome={isMatch && !isOversold && !isGarbled(replicas)}
+            height={sheet.height}
+          />
         )}
       </At>
       {opened && (
@@ -243,11 +268,27 @@ function Exchange({
               ids={ids}
             />
           </Sheet>
+          {isWide &&
+            isPair &&
+            [-1, 1].map((side) => (
+              <path
+                key={side}
+                d="M-9 -16 L11 0 L-9 16 Z"
+                transform={`translate(${side * (sheet.width / 2 + 20)} ${sheet.height / 2}) scale(${opened.message.to === "n1" ? -1 : 1} 1)`}
+                style={{ fill: color(hueOfReplica(opened.message.from)) }}
+              />
+            ))}
           {merge && !isForChild && (isWide || isPair || news.length === 0) && (
             <Chip
               y={sheet.height + (isPair ? 12 : 4) + (isWide ? 16 : 12)}
               max={isPair ? (isWide ? 220 : 200) : width}
-              text={news.length === 0 && !isPair ? "Nothing changes" : RULES[opened.sent.type]}
+              text={
+                isPair
+                  ? workOf(merge[0], opened.sent, merge[1], ids)
+                  : news.length === 0
+                    ? "Nothing changes"
+                    : RULES[opened.sent.type]
+              }
               hue="good"
               size={isWide && isPair ? 15 : 13}
             />

@@ -1,103 +1,123 @@
-/** The lattice of a counter's states, with the path that each replica took through it. */
+/** One row per replica, with each state that its counter went through. */
 import type { Paths } from "../../../protocols/crdt/party.ts";
 import {
-  along,
   Arrow,
   At,
   Chip,
-  color,
-  EDGE,
-  FAINT,
-  SURFACE,
+  Emblem,
+  Panel,
   Text,
   tint,
+  useEnvironment,
   type Drawing,
   type PictureProps,
   type Point,
 } from "../kit/index.ts";
 import { hueOfReplica } from "./parts/Contents.tsx";
 
-/** How far each replica's arrows bend, so that a shared step shows both. */
-const BENDS: Readonly<Record<string, number>> = { n1: -22, n2: 22, n3: 0 };
-const MAX_ENTRY = 3;
+/** A row has room for this many states. */
+const MAX_STATES = 4;
+const WRITERS = ["n1", "n2"];
 
-const upTo = (last: number) => Array.from({ length: last + 1 }, (_, i) => i);
+interface StateProps {
+  readonly state: Point;
+  readonly isWide: boolean;
+}
 
-function Picture({ facts, width, height }: PictureProps<Paths>) {
-  const paths = Object.entries(facts);
-  const states = paths.flatMap(([, path]) => path);
-  const [right, top] = [0, 1].map((axis) =>
-    Math.min(MAX_ENTRY, Math.max(1, ...states.map((one) => one[axis]!))),
-  ) as [number, number];
-  const [radius, size] = width > 500 ? [48, 18] : [32, 13];
-  const placeOf = ([x, y]: Point): Point => [
-    (0.12 + (0.76 * Math.min(x, right)) / right) * width,
-    (0.8 - (0.56 * Math.min(y, top)) / top) * height,
-  ];
-  const isAt = (x: number, y: number) =>
-    paths.filter(([, path]) => path.at(-1)![0] === x && path.at(-1)![1] === y);
+/** Draws a small board with a counter's two entries. */
+function State({ state, isWide }: StateProps) {
+  const sign = useEnvironment().isForChild ? " " : " = ";
+  const [x, y] = isWide ? [54, 36] : [25, 24];
   return (
     <>
-      <path
-        d={[
-          ...upTo(right).map((x) => `M${placeOf([x, 0]).join()} L${placeOf([x, top]).join()}`),
-          ...upTo(top).map((y) => `M${placeOf([0, y]).join()} L${placeOf([right, y]).join()}`),
-        ].join(" ")}
-        strokeDasharray="2 6"
-        strokeWidth={2}
-        style={{ stroke: FAINT }}
-      />
-      {upTo(right).flatMap((x) =>
-        upTo(top).map((y) => {
-          const here = isAt(x, y);
-          const isShared = here.length === paths.length;
-          return (
-            <At key={`${x} ${y}`} x={placeOf([x, y])[0]} y={placeOf([x, y])[1]}>
-              <circle
-                r={radius}
-                strokeWidth={isShared ? 4 : 2}
-                style={{
-                  fill: isShared ? tint("good", 0.25) : SURFACE,
-                  stroke: isShared ? color("good") : EDGE,
-                }}
-              />
-              <Text text={`n1 = ${x}\nn2 = ${y}`} size={size} />
-              {x + y === 0 && here.length === 0 && (
-                <Text y={radius + 16} text="start" size={size} hue="gray" />
-              )}
-              {here.length > 0 && (
-                <Chip
-                  y={(y === 0 ? 1 : -1) * (radius + 16)}
-                  text={isShared ? "all three" : here.map(([id]) => id).join(", ")}
-                  hue={isShared ? "good" : "gray"}
-                  look="solid"
-                  size={size}
-                />
-              )}
-            </At>
-          );
-        }),
+      <Panel x={-x} y={-y} width={2 * x} height={2 * y} />
+      {WRITERS.map((id, i) => (
+        <At key={id} y={(i - 0.5) * 0.85 * y}>
+          <Text
+            x={isWide ? -24 : 0}
+            text={`${id}${sign}${state[i]}`}
+            hue={hueOfReplica(id)}
+            size={isWide ? 17 : 13}
+          />
+          {isWide &&
+            Array.from({ length: Math.min(2, state[i]!) }, (_, k) => (
+              <Emblem key={k} name="red-heart" x={14 + 22 * k} size={22} />
+            ))}
+        </At>
+      ))}
+    </>
+  );
+}
+
+function Picture({ facts, width, height }: PictureProps<Paths>) {
+  const paths = Object.entries(facts).map(([id, path]) => ({
+    id,
+    states: path.slice(-MAX_STATES),
+  }));
+  const isWide = width > 500;
+  const [margin, gap, size] = isWide ? [74, 58, 17] : [36, 27, 13];
+  const row = height / paths.length;
+  const isAgreed = new Set(paths.map(({ states }) => states.at(-1)?.join())).size === 1;
+  return (
+    <>
+      {paths.map(({ id }, i) => (
+        <rect
+          key={id}
+          y={i * row + 2}
+          width={width}
+          height={row - 4}
+          rx={10}
+          style={{ fill: tint(hueOfReplica(id), 0.16) }}
+        />
+      ))}
+      {isAgreed && (
+        <At x={width - margin}>
+          <Panel x={-gap - 5} y={4} width={2 * gap + 10} height={height - 8} hue="good" />
+          <Text y={0.18 * row} text="Same!" hue="good" size={1.2 * size} />
+          {paths.slice(1).map(({ id }, i) => (
+            <Text key={id} y={(i + 1.1) * row} text="=" hue="good" size={2.4 * size} />
+          ))}
+        </At>
       )}
-      {paths.flatMap(([id, path]) =>
-        path.slice(1).map((state, i) => {
-          const [from, to] = [placeOf(path[i]!), placeOf(state)];
-          const bend = (BENDS[id] ?? 0) * (Math.abs(state[0] - path[i]![0]) > 1 ? radius / 14 : 1);
-          const [x, y] = along(from, to, 0.5, bend);
-          return (
-            <g key={`${id} ${i}`}>
-              <Arrow
-                from={from}
-                to={to}
-                bend={bend}
-                gap={radius + 3}
-                hue={hueOfReplica(id)}
-                width={4}
-              />
-              <Chip x={x} y={y} text={id} hue={hueOfReplica(id)} look="solid" size={size} />
-            </g>
-          );
-        }),
-      )}
+      {paths.map(({ id, states }, i) => {
+        const step = (width - 2 * margin) / Math.max(1, states.length - 1);
+        const [hue, own] = [hueOfReplica(id), WRITERS.indexOf(id)];
+        return (
+          <At key={id} y={(i + 0.6) * row}>
+            <Chip
+              x={margin - gap + 3}
+              y={-0.41 * row}
+              anchor="start"
+              text={`${id}’s path`}
+              hue={hue}
+              look="solid"
+              size={size}
+            />
+            {states.map((state, k) => (
+              <At key={k} x={margin + k * step}>
+                {k > 0 && (
+                  <>
+                    <Arrow
+                      from={[-step, 0]}
+                      to={[0, 0]}
+                      gap={gap}
+                      hue={hue}
+                      width={isWide ? 4 : 3}
+                    />
+                    <Text
+                      x={-step / 2 - 2}
+                      y={-size - 2}
+                      text={state[own] === states[k - 1]![own] ? "merge" : "like"}
+                      size={size}
+                    />
+                  </>
+                )}
+                <State state={state} isWide={isWide} />
+              </At>
+            ))}
+          </At>
+        );
+      })}
     </>
   );
 }

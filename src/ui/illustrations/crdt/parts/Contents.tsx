@@ -5,9 +5,11 @@ import {
   At,
   Chip,
   color,
+  EDGE,
   Emblem,
+  Explained,
   hueOf,
-  Mark,
+  SCENERY,
   Text,
   tint,
   useEnvironment,
@@ -61,14 +63,19 @@ function Glow({
 }) {
   if (!item || !news.some((one) => isSame(one, item))) return null;
   return (
-    <rect
-      x={-area.width / 2}
-      y={-area.height / 2}
-      {...area}
-      rx={7}
-      strokeWidth={2}
-      style={{ fill: tint("good", 0.2), stroke: color("good") }}
-    />
+    <Explained
+      as="News: what the latest merge changed"
+      forChild="Green box: this just came in the mail"
+    >
+      <rect
+        x={-area.width / 2}
+        y={-area.height / 2}
+        {...area}
+        rx={7}
+        strokeWidth={2}
+        style={{ fill: tint("good", 0.2), stroke: color("good") }}
+      />
+    </Explained>
   );
 }
 
@@ -84,14 +91,16 @@ function Likes({ copy, width, height, ids, news }: ContentsProps) {
         return (
           <At key={id} y={(i + 0.5) * row}>
             <Glow item={item} news={news} width={width} height={row - 2} />
-            <Chip
-              x={3 - width / 2}
-              anchor="start"
-              text={`${id} = ${item?.count ?? 0}`}
-              hue={hueOfReplica(id)}
-              look={item ? "solid" : "open"}
-              size={width > 150 && row > 28 ? 16 : 13}
-            />
+            <Explained as="Entry: the likes added at that replica, as far as this copy knows">
+              <Chip
+                x={3 - width / 2}
+                anchor="start"
+                text={`${id} = ${item?.count ?? 0}`}
+                hue={hueOfReplica(id)}
+                look={item ? "solid" : "open"}
+                size={width > 150 && row > 28 ? 16 : 13}
+              />
+            </Explained>
             {Array.from({ length: Math.min(3, item?.count ?? 0) }, (_, j) => (
               <Emblem
                 key={j}
@@ -130,13 +139,15 @@ function Title({ copy, width, height, news }: ContentsProps) {
         size={isLarge ? 30 : 17}
         weight={800}
       />
-      <Chip
-        y={0.34 * height}
-        text={isForChild ? `from ${item.by}` : `(${item.count}, ${item.by})`}
-        hue={hueOfReplica(item.by)}
-        look="solid"
-        size={isLarge ? 18 : 13}
-      />
+      <Explained as="Timestamp: a counter, and the replica that took the write">
+        <Chip
+          y={0.34 * height}
+          text={isForChild ? `from ${item.by}` : `(${item.count}, ${item.by})`}
+          hue={hueOfReplica(item.by)}
+          look="solid"
+          size={isLarge ? 18 : 13}
+        />
+      </Explained>
     </At>
   );
 }
@@ -160,7 +171,25 @@ function Cart({ copy, width, height, news }: ContentsProps) {
           <At opacity={isGone ? 0.35 : 1}>
             <Emblem name={emblemOf(text)} size={0.8 * row} />
           </At>
-          {isGone && <Mark kind="cross" size={0.5 * row} />}
+          {isGone && (
+            <Explained
+              as="Tombstone: a record that this tag was removed"
+              forChild="Crossed out: someone took this off the list"
+            >
+              <At x={0.1 * row} y={0.08 * row} scale={row / 60}>
+                <path
+                  d="M-14 18 V-5 a14 14 0 0 1 28 0 V18 M-18 18 H18"
+                  strokeWidth={2}
+                  style={{ fill: SCENERY.stone, stroke: EDGE }}
+                />
+                <path
+                  d="M-6 -6 L6 6 M6 -6 L-6 6"
+                  strokeWidth={3.5}
+                  style={{ stroke: color("ink") }}
+                />
+              </At>
+            </Explained>
+          )}
         </At>
         {isWide && (
           <Text
@@ -172,14 +201,19 @@ function Cart({ copy, width, height, news }: ContentsProps) {
             hue={isGone ? "gray" : undefined}
           />
         )}
-        <Chip
-          x={width / 2 - 5}
-          anchor="end"
-          text={tag}
-          hue={hueOfReplica(by)}
-          look={isGone ? "open" : "solid"}
-          size={isWide ? 17 : 14}
-        />
+        <Explained
+          as={by !== "" && "Tag: names one add, with its replica and a number"}
+          forChild="Sticker: shows who wrote this down"
+        >
+          <Chip
+            x={width / 2 - 5}
+            anchor="end"
+            text={tag}
+            hue={hueOfReplica(by)}
+            look={isGone ? "open" : "solid"}
+            size={isWide ? 17 : 14}
+          />
+        </Explained>
       </At>
     );
   });
@@ -228,21 +262,25 @@ function Word({ copy: { items, value }, width, height, news }: ContentsProps) {
                 size={Math.max(14, 0.7 * tile)}
                 isStruck={item.isGone}
               />
-              <Text
-                y={tile / 2 + 4}
-                text={pitch > 30 ? `${item.by}:${item.count}` : String(item.count)}
-                hue={hue}
-                size={13}
-              />
+              <Explained as="Tag: a letter’s permanent name, even when its position shifts">
+                <Text
+                  y={tile / 2 + 4}
+                  text={pitch > 30 ? `${item.by}:${item.count}` : String(item.count)}
+                  hue={hue}
+                  size={13}
+                />
+              </Explained>
             </At>
             {parent >= 0 && (
-              <Arrow
-                from={[xOf(i) - 3, y - tile / 2 - 2]}
-                to={[xOf(parent) + 3, y - tile / 2 - 2]}
-                bend={-0.35 * pitch * (i - parent)}
-                hue={hue}
-                width={1.6}
-              />
+              <Explained as="Typed after: points to the letter that this one followed">
+                <Arrow
+                  from={[xOf(i) - 3, y - tile / 2 - 2]}
+                  to={[xOf(parent) + 3, y - tile / 2 - 2]}
+                  bend={-0.35 * pitch * (i - parent)}
+                  hue={hue}
+                  width={1.6}
+                />
+              </Explained>
             )}
           </g>
         );
@@ -270,7 +308,7 @@ function Stock({ copy, width, height, news }: ContentsProps) {
             anchor="start"
             text={labelOf(item)}
             hue={hueOfReplica(item.by)}
-            look={item.text === "sold" ? "open" : "solid"}
+            look={item.text === "sold" ? "soft" : "solid"}
             size={size}
           />
           {emblemSizeOf(item) >= 12 && (

@@ -62,6 +62,7 @@ export function Board({
 }: FrameProps & { readonly id: string; readonly legs?: number }) {
   const { isForChild, you, nodeOf } = useEnvironment();
   const isDown = nodeOf(id)?.status === "crashed";
+  const name = isForChild || width < 150 ? id : `Replica ${id}`;
   return (
     <>
       <g strokeWidth={2} style={{ stroke: EDGE }}>
@@ -90,7 +91,7 @@ export function Board({
           style={{ fill: SURFACE }}
         />
       </g>
-      <Text y={HEADING / 2 + 1} text={you === id ? `${id} (you)` : id} size={18} weight={800} />
+      <Text y={HEADING / 2 + 1} text={you === id ? `${name} (you)` : name} size={18} weight={800} />
       {isForChild && <Head id={id} x={18 - width / 2} y={10} size={width > 150 ? 42 : 28} />}
       <At y={HEADING + 3} opacity={isDown ? 0.5 : 1}>
         {children}

@@ -47,7 +47,7 @@ export function Race({ race: { writes, delay }, time, width, height }: RaceProps
           hue={hueOfReplica(by)}
         />
       ))}
-      {writes.map(({ by, text, count, sent }, i) => {
+      {writes.map(({ by, text, count, sent }) => {
         const [x, y] = placeOf(sideOf(by), sent - start);
         const hue = hueOfReplica(by);
         return (
@@ -55,7 +55,7 @@ export function Race({ race: { writes, delay }, time, width, height }: RaceProps
             <circle cx={x} cy={y} r={7} style={{ fill: color(hue) }} />
             <Chip
               x={x - 14 * sideOf(by)}
-              y={i === 0 ? y - size : y}
+              y={y - size}
               anchor={x < 0 ? "start" : "end"}
               text={isForChild ? text : `${text} (${count})`}
               size={size}
