@@ -262,5 +262,10 @@ export const scenario = lesson({
     ],
   }),
   recovery: 12 * SECOND,
+  violations: {
+    "projection-is-fold": ["The projection contradicted the log", "The chalkboard got it wrong!"],
+    "no-lost-update": ["A stale write was saved", "Someone used an old count!"],
+    "saved-is-published": ["The queue was missing an event", "A note went missing!"],
+  },
   counterexamples,
 });

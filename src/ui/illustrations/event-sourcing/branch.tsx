@@ -2,6 +2,7 @@
 import type { Branch, Pipeline } from "../../../protocols/event-sourcing/branch.ts";
 import {
   At,
+  Bubble,
   Chip,
   Link,
   SCENERY,
@@ -32,12 +33,47 @@ type Props = PictureProps<Branch> & { readonly pipeline: Pipeline };
 
 const sumOf = ({ lines }: Branch): number => lines.at(-1)?.balance ?? 0;
 
+/** Returns the latest version in the log and the latest one in the queue. */
+const versionsOf = ({ lines }: Branch, { letters }: Pipeline) => ({
+  saved: lines.at(-1)?.version ?? 0,
+  published: letters.at(-1)?.version ?? 0,
+});
+
+/** Points at both halves of a dual write that the handler's crash has split. */
+function SplitWrite({ facts, pipeline, width }: Props) {
+  const { nodeOf, isForChild } = useEnvironment();
+  const { saved, published } = versionsOf(facts, pipeline);
+  const isDown = nodeOf(facts.tellers[0]!.handler)?.status === "crashed";
+  if (!isDown || saved === published) return null;
+  const { ledger, page, lower } = width > 500 ? WIDE : NARROW;
+  const halves = [
+    { y: page, side: "below", verb: isForChild ? "written" : "saved", isDone: saved > published },
+    {
+      y: lower,
+      side: "above",
+      verb: isForChild ? "mailed" : "published",
+      isDone: published > saved,
+    },
+  ] as const;
+  return halves.map(({ verb, isDone, ...place }) => (
+    <Bubble
+      key={verb}
+      {...place}
+      x={(ledger + width) / 2 - 16}
+      text={`v${Math.max(saved, published)} ${isDone ? "" : "not "}${verb}`}
+      hue={isDone ? "good" : "bad"}
+      size={width > 500 ? 19 : 13}
+    />
+  ));
+}
+
 /** Draws the path from the ledger to the projection, below the counter. */
 function Publishing({ facts, pipeline, width, height, messages, deciding }: Props) {
   const isWide = width > 500;
   const { ledger, page, floor, lower, board, belt, relay } = isWide ? WIDE : NARROW;
   const { client, handler, width: calculator } = isWide ? COUNTER.wide : COUNTER.narrow;
   const { queue, view, outbox, isDualWrite } = pipeline;
+  const { isForChild } = useEnvironment();
   const [first] = facts.tellers;
   const isAlone = facts.tellers.length === 1;
   const [tall, middle] = [height - lower - 6, (lower + height) / 2];
@@ -85,6 +121,22 @@ function Publishing({ facts, pipeline, width, height, messages, deciding }: Prop
               height={floor - page - 5}
             />
           </At>
+          {outbox.length > 0 &&
+            isWide &&
+            isAlone &&
+            !facts.isLab &&
+            !isForChild &&
+            facts.lostAcks === 0 &&
+            pipeline.backlog < 2 && (
+              <Bubble
+                x={ledger}
+                y={page + 20}
+                side="left"
+                text={"One transaction:\nlog and outbox"}
+                hue="good"
+                size={15}
+              />
+            )}
           {facts.lostAcks > 0 && !isUnseen && (
             <Chip
               x={relay - (isWide ? 164 : 48)}
@@ -157,10 +209,7 @@ function Strip({ facts, pipeline, width, height, messages }: Props) {
   const [top, middle] = [height - 104, height - 52];
   const teller = facts.tellers[0]!;
   const isDown = useEnvironment().nodeOf(teller.handler)?.status === "crashed";
-  const [saved, published] = [
-    facts.lines.at(-1)?.version ?? 0,
-    pipeline.letters.at(-1)?.version ?? 0,
-  ];
+  const { saved, published } = versionsOf(facts, pipeline);
   return (
     <>
       {isWide ? (
@@ -241,7 +290,7 @@ function Restarts({ facts: { crashed, store, tellers, pipeline }, width }: Pictu
     {
       id: tellers.length === 1 && tellers[0]!.handler,
       x: handler,
-      y: 0.58 * floor - (isWide ? 82 : 52),
+      y: 0.58 * floor - (isWide ? 86 : 54),
     },
     { id: pipeline?.view, x: board + (isWide ? 44 : -16), y: lower + (isWide ? 12 : -11) },
   ];
@@ -250,9 +299,7 @@ function Restarts({ facts: { crashed, store, tellers, pipeline }, width }: Pictu
       id &&
       !isForChild &&
       crashed.includes(id) &&
-      nodeOf(id)?.status !== "crashed" && (
-        <Chip key={id} {...place} text="restarted" hue="bad" size={13} />
-      ),
+      nodeOf(id)?.status !== "crashed" && <Chip key={id} {...place} text="restarted" size={13} />,
   );
 }
 
@@ -319,6 +366,9 @@ function Picture(all: PictureProps<Branch>) {
           />
         </At>
       ))}
+      {pipeline?.isDualWrite && !pipeline.outbox && !facts.isLab && deciding === null && (
+        <SplitWrite {...props} pipeline={pipeline} />
+      )}
       {pipeline && deciding === null && <Restarts {...props} />}
       {facts.showsSides &&
         ["Command side", "Read side"].map((text, i) => (

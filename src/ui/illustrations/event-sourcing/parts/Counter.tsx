@@ -44,7 +44,9 @@ export function Calculator({
   const sum =
     hasSum && `${phase === "appending" ? "sees" : "saw"} ${money(saw.balance)}\nat v${saw.version}`;
   const down = status === "crashed" && (isForChild ? "asleep" : "crashed");
-  const display = isUnseen ? "?" : down || sum || (phase === "loading" ? "reading" : "");
+  const display = isUnseen
+    ? "?"
+    : down || sum || (phase === "loading" ? "reading" : status === "up" ? "ready" : status);
   const keys = Math.floor((height - head - screen - 8) / 17);
   return (
     <Clickable
@@ -96,7 +98,7 @@ export function Calculator({
         y={top + head + screen / 2}
         text={display}
         size={isLarge ? 17 : 13}
-        hue={down ? "bad" : undefined}
+        hue={down ? "bad" : display === "ready" ? "gray" : undefined}
       />
       {status !== "up" && (
         <Mark
@@ -130,6 +132,12 @@ const withClearLoss = (message: Traveler): Traveler =>
   message.fate === "lost" && message.label.startsWith("saved")
     ? { ...message, label: "reply" }
     : message;
+
+/** Shortens the labels that don't fit between the handler and the store on a phone. */
+function shortened(message: Traveler): Traveler {
+  const label = message.label.replace(/^(snapshot \+ \d+) events?/, "$1");
+  return { ...message, label: message.fate === "lost" ? label.replace(/ after v\d+/, "") : label };
+}
 
 /** Whether a link has lost no message lately. In the lab, the label of a lost message would cover its neighbors. */
 export const hasRoomForLabel = (messages: readonly Traveler[], ...ends: string[]): boolean =>
@@ -243,7 +251,7 @@ export function Counter({
         b={store}
         from={[at.handler + at.width / 2 + 2, wire]}
         to={[right - 3, wire]}
-        messages={messages.map(withClearLoss)}
+        messages={messages.map((one) => withClearLoss(isWide ? one : shortened(one)))}
         hasLabel={
           isLab
             ? isWide && hasRoomForLabel(messages, handler, store)
@@ -256,7 +264,7 @@ export function Counter({
           y={middle + (isWide ? 24 : 14)}
           text={describeCheck(check, isWide, isLab)}
           hue={check.expected === check.found ? "good" : check.isAppended ? "bad" : "warning"}
-          look="solid"
+          look={check.expected === check.found ? "soft" : "solid"}
           size={13}
         />
       )}

@@ -1,14 +1,17 @@
 /** The event store as a ledger, and the fold that turns its lines into a balance. */
 import type { Branch } from "../../../../protocols/event-sourcing/branch.ts";
 import {
+  Arrow,
   At,
   Chip,
   Clickable,
   color,
   EDGE,
   Emblem,
+  Explained,
   FAINT,
   Mark,
+  Panel,
   SCENERY,
   shade,
   SURFACE,
@@ -90,7 +93,9 @@ export function Ledger({ facts: { store, lines, dispute }, width, height }: Prop
               rx={3}
               style={{ fill: tint(hue, 0.15) }}
             />
-            <Text x={spine + 7} text={`v${version}`} anchor="start" size={isWide ? 15 : 13} />
+            <Explained as="Version: an event’s position in the log">
+              <Text x={spine + 7} text={`v${version}`} anchor="start" size={isWide ? 15 : 13} />
+            </Explained>
             {isWide && (
               <Text
                 x={spine + (version > 99 ? 52 : 42)}
@@ -143,38 +148,51 @@ export function Fold({ facts: { lines, snapshot, hasFolded }, width, height }: P
   return (
     <>
       <rect y={floor} width={width} height={height - floor} rx={6} style={{ fill: SCENERY.wood }} />
-      {hasFolded &&
-        lines.map(({ version, amount, balance }, i) => {
-          const coins = Math.min(20, Math.ceil(Math.abs(balance) / 10));
-          const tall = Math.abs(balance) * scale;
-          const isDebt = balance < 0;
-          return (
-            <At key={version} x={column * (i + 0.5)} y={floor}>
-              <g opacity={version < start ? 0.25 : 1}>
-                {Array.from({ length: coins }, (_, n) => (
-                  <rect
-                    key={n}
-                    x={-half}
-                    y={(-tall * (n + 1)) / coins}
-                    width={2 * half}
-                    height={tall / coins}
-                    rx={4}
-                    strokeWidth={1.2}
-                    strokeDasharray={isDebt ? "4 3" : undefined}
-                    style={{
-                      fill: isDebt ? tint("bad") : SCENERY.sun,
-                      stroke: color(isDebt ? "bad" : "brown"),
-                    }}
-                  />
-                ))}
-              </g>
-              <Text
-                y={-tall - 13}
-                text={money(balance)}
-                size={isWide ? 19 : 14}
-                weight={800}
-                hue={isDebt ? "bad" : version < start ? "gray" : undefined}
-              />
+      {lines.map(({ version, amount, balance }, i) => {
+        const coins = hasFolded ? Math.min(20, Math.ceil(Math.abs(balance) / 10)) : 0;
+        const tall = hasFolded ? Math.abs(balance) * scale : 0.6 * floor;
+        const isDebt = balance < 0;
+        return (
+          <At key={version} x={column * (i + 0.5)} y={floor}>
+            {!hasFolded && (
+              <Panel x={-half} y={-tall} width={2 * half} height={tall - 2} hue="gray" isDashed />
+            )}
+            {i > 0 && version > start && (
+              <At x={-column / 2} y={-12}>
+                <Arrow from={[-half + 2, 0]} to={[half - 2, 0]} hue={hueOfAmount(amount)} />
+                {isWide && (
+                  <Text y={-16} text={signed(amount)} size={15} hue={hueOfAmount(amount)} />
+                )}
+              </At>
+            )}
+            <g opacity={version < start ? 0.25 : 1}>
+              {Array.from({ length: coins }, (_, n) => (
+                <rect
+                  key={n}
+                  x={-half}
+                  y={(-tall * (n + 1)) / coins}
+                  width={2 * half}
+                  height={tall / coins}
+                  rx={4}
+                  strokeWidth={1.2}
+                  strokeDasharray={isDebt ? "4 3" : undefined}
+                  style={{
+                    fill: isDebt ? tint("bad") : SCENERY.sun,
+                    stroke: color(isDebt ? "bad" : "brown"),
+                  }}
+                />
+              ))}
+            </g>
+            <Text
+              y={hasFolded ? -tall - 13 : -tall / 2}
+              text={hasFolded ? money(balance) : "?"}
+              size={isWide ? 19 : 14}
+              weight={800}
+              hue={isDebt ? "bad" : version < start ? "gray" : undefined}
+            />
+            <Explained
+              as={version === start && "Snapshot: a saved balance, so a fold can start here"}
+            >
               <Chip
                 y={(height - floor) / 2}
                 size={13}
@@ -183,16 +201,17 @@ export function Fold({ facts: { lines, snapshot, hasFolded }, width, height }: P
                   isWide
                     ? version === start
                       ? `snapshot v${version}`
-                      : `v${version}: ${signed(amount)}`
+                      : `after v${version}`
                     : version === start
                       ? `v${version}`
                       : signed(amount)
                 }
                 look={version === start ? "solid" : "soft"}
               />
-            </At>
-          );
-        })}
+            </Explained>
+          </At>
+        );
+      })}
       <At x={width - total / 2} y={floor / 2}>
         <rect
           x={6 - total / 2}

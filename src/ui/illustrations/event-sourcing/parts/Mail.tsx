@@ -2,11 +2,13 @@
 import type { Entry, Letter, Pipeline } from "../../../../protocols/event-sourcing/branch.ts";
 import {
   At,
+  Bubble,
   Chip,
   Clickable,
   color,
   EDGE,
   Envelope,
+  Explained,
   FAINT,
   Head,
   Mark,
@@ -69,17 +71,19 @@ export function Tray({ events, count, width, height }: TrayProps) {
 /** Draws the relay as a mail truck, from its bottom left corner. */
 export function Truck() {
   return (
-    <g strokeWidth={2} style={{ stroke: EDGE }}>
-      <path d="M76 -32 h14 l10 13 v12 H76 Z" style={{ fill: tint("blue", 0.5) }} />
-      <path d="M81 -27 h7 l6 8 H81 Z" strokeWidth={1} style={{ fill: SURFACE }} />
-      <rect y={-40} width={76} height={33} rx={4} style={{ fill: SCENERY.sun }} />
-      {[16, 84].map((x) => (
-        <circle key={x} cx={x} cy={-5} r={6} strokeWidth={4} style={{ fill: SCENERY.metal }} />
-      ))}
-      <g style={{ stroke: "none" }}>
-        <Text x={38} y={-25} text="Relay" />
+    <Explained as="Relay: publishes saved events to the queue">
+      <g strokeWidth={2} style={{ stroke: EDGE }}>
+        <path d="M76 -32 h14 l10 13 v12 H76 Z" style={{ fill: tint("blue", 0.5) }} />
+        <path d="M81 -27 h7 l6 8 H81 Z" strokeWidth={1} style={{ fill: SURFACE }} />
+        <rect y={-40} width={76} height={33} rx={4} style={{ fill: SCENERY.sun }} />
+        {[16, 84].map((x) => (
+          <circle key={x} cx={x} cy={-5} r={6} strokeWidth={4} style={{ fill: SCENERY.metal }} />
+        ))}
+        <g style={{ stroke: "none" }}>
+          <Text x={38} y={-25} text="Relay" />
+        </g>
       </g>
-    </g>
+    </Explained>
   );
 }
 
@@ -96,7 +100,7 @@ function Slip({
         : hueOfAmount(amount);
   const size = width > 50 ? 17 : 13;
   const note = {
-    missing: "gap",
+    missing: width > 50 ? "missing" : "gap",
     repeat: "again",
     skipped: width > 50 ? "skipped" : "skip",
     late: "late",
@@ -118,10 +122,17 @@ function Slip({
       <Text
         y={-0.28 * height}
         text={note ?? signed(amount)}
-        size={state === "skipped" ? 13 : size}
+        size={state === "skipped" || state === "missing" ? 13 : size}
         hue={hue}
       />
-      {state === "read" && <Mark kind="check" x={3 - width / 2} y={-height} size={size} />}
+      {state === "read" && (
+        <Explained
+          as="Applied: the projection has counted this event"
+          forChild="Check mark: Grandpa has read this note"
+        >
+          <Mark kind="check" x={3 - width / 2} y={-height} size={size} />
+        </Explained>
+      )}
     </>
   );
 }
@@ -214,7 +225,7 @@ export function Belt({
  * can't know that, so with a `noteShift`, it goes in a note above the board.
  */
 export function Board({
-  pipeline: { view, balance, version, verdict },
+  pipeline: { view, balance, version, verdict, letters },
   sum,
   noteShift,
   width,
@@ -227,6 +238,7 @@ export function Board({
   // A projection that is behind or wrong can have the right balance by chance.
   const truth =
     verdict === "right" || balance === sum ? `up to v${version}` : `log says ${money(sum)}`;
+  const last = letters.at(-1);
   const summary = isWide && verdict !== "right" ? `${verdict}: ${truth}` : truth;
   return (
     <Clickable
@@ -241,7 +253,11 @@ export function Board({
         height={height}
         rx={8}
         strokeWidth={2}
-        style={{ fill: SCENERY.wood, stroke: EDGE }}
+        style={
+          verdict === "right"
+            ? { fill: SCENERY.wood, stroke: EDGE }
+            : { fill: tint(hue, 0.35), stroke: color(hue) }
+        }
       />
       <rect
         x={6}
@@ -260,15 +276,32 @@ export function Board({
         weight={800}
         fill={SURFACE}
       />
-      <Chip
-        x={width / 2}
-        y={height - 17}
-        text={noteShift === undefined ? summary : `up to v${version}`}
-        hue={noteShift === undefined ? hue : "gray"}
-        size={13}
-      />
+      <Explained
+        as={
+          (noteShift !== undefined || verdict === "right") &&
+          "Projection’s version: the last event that it applied"
+        }
+      >
+        <Chip
+          x={width / 2}
+          y={height - 17}
+          text={noteShift === undefined ? summary : `up to v${version}`}
+          hue={noteShift === undefined ? hue : "gray"}
+          size={13}
+        />
+      </Explained>
       {noteShift !== undefined && verdict !== "right" && balance !== sum && (
-        <Chip x={width / 2 + noteShift} y={-17} text={summary} hue={hue} look="open" />
+        <Chip x={width / 2 + noteShift} y={-17} text={summary} hue={hue} look="solid" />
+      )}
+      {noteShift !== undefined && verdict === "right" && !isDown && last?.state === "skipped" && (
+        <Bubble
+          x={width - 24}
+          y={-2}
+          shift={56}
+          text={`I already did v${last.version}. Skip!`}
+          hue="good"
+          size={16}
+        />
       )}
       {isForChild && isWide && (
         <Head look={7} x={30} y={height / 2 - 3} size={40} mood={isDown ? "asleep" : "happy"} />
