@@ -139,5 +139,10 @@ export const scenario = lesson({
   presets,
   pace: 0.4,
   recovery: 6 * SECOND,
+  violations: {
+    conserved: ["The coins didn’t add up", "The coins didn’t add up!"],
+    "at-most-once": ["A payment ran too often", "Someone paid too much!"],
+    "at-least-once": ["A payment never went through", "Someone never got their coins!"],
+  },
   counterexamples,
 });

@@ -1,18 +1,26 @@
 /** The three designs, how many times each can run a payment, and what people call it. */
-import { At, Chip, color, Panel, SCENERY, Text, tint } from "../kit/index.ts";
+import { At, Chip, color, Envelope, Panel, SCENERY, Text, tint } from "../kit/index.ts";
 import type { Drawing, PictureProps } from "../kit/index.ts";
 
 const HEADINGS = ["The app", "It runs", "Engineers\nsay", "Textbooks\nsay"];
 const DESIGNS = [
-  { app: "Sends once", runs: "0 or 1", receipts: ["maybe"], names: ["at most\nonce", "maybe"] },
+  {
+    app: "Sends once",
+    requests: ["pay"],
+    runs: "0 or 1",
+    receipts: ["maybe"],
+    names: ["at most\nonce", "maybe"],
+  },
   {
     app: "Retries",
+    requests: ["pay", "pay"],
     runs: "1 or more",
     receipts: ["sure", "extra"],
     names: ["at least\nonce", "at least\nonce"],
   },
   {
-    app: "Retries with an ID",
+    app: "Reuses ID",
+    requests: ["#1", "#1"],
     runs: "once",
     receipts: ["sure"],
     names: ["effectively\nonce", "at most\nonce"],
@@ -31,10 +39,16 @@ function Picture({ width, height }: PictureProps<null>) {
       {HEADINGS.map((text, i) => (
         <Text key={i} x={xOf(i)} y={top / 2 + 2} text={text} size={size} weight={800} />
       ))}
-      {DESIGNS.map(({ app, runs, receipts, names }, row) => (
+      {DESIGNS.map(({ app, requests, runs, receipts, names }, row) => (
         <At key={app} y={top + band * (row + 0.5) - 4}>
           <Panel x={12} y={4 - band / 2} width={width - 24} height={band - 8} />
-          <Text x={xOf(0)} text={app} size={size} max={column - 16} weight={800} />
+          {requests.map((label, i) => (
+            <At key={i} x={xOf(0) + 52 * zoom * (i - (requests.length - 1) / 2)} y={-0.22 * band}>
+              <Envelope size={42 * zoom} />
+              <Text y={14 * zoom + 11} text={label} hue="blue" />
+            </At>
+          ))}
+          <Text x={xOf(0)} y={0.28 * band} text={app} size={size} weight={800} />
           {receipts.map((kind, i) => (
             <At
               key={i}

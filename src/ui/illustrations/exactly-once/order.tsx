@@ -38,14 +38,16 @@ function Picture({ width, height }: PictureProps<null>) {
             <Chip x={0.34 * width} text={writes[1]} look="gone" size={size} />
             <Text x={0.34 * width} y={2.6 * size} text="lost" hue="bad" size={size} />
             <Bubble
-              x={0.57 * width}
-              y={-10}
+              x={0.64 * width}
+              y={-1.5 * size}
+              shift={-0.06 * width}
               text={finds}
+              hue="indigo"
               size={isWide ? 17 : 13}
-              max={0.25 * width}
             />
-            <Arrow from={[0.44 * width, 0]} to={[0.71 * width, 0]} hue="blue" width={4} />
-            <Text x={0.57 * width} y={size + 2} text="Bob retries" hue="blue" size={size} />
+            <Emblem name="bank" x={0.64 * width} y={4} size={3.2 * size} />
+            <Arrow from={[0.43 * width, 0]} to={[0.58 * width, 0]} hue="blue" width={4} />
+            <Text x={0.5 * width} y={1.7 * size} text={"Bob\nretries"} hue="blue" size={size} />
           </At>
           <Person id={victim} x={0.83 * width} y={0.36 * band} size={0.5 * band} mood="sad" />
           <Chip

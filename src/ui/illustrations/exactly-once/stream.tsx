@@ -1,25 +1,39 @@
 /** A what-if: a stream processor adds up two payments, and crashes while it saves the second. */
-import { At, Chip, EDGE, Emblem, Panel, SCENERY, Text, tint } from "../kit/index.ts";
+import {
+  Arrow,
+  At,
+  Chip,
+  color,
+  EDGE,
+  Emblem,
+  Explained,
+  Panel,
+  SCENERY,
+  Text,
+  tint,
+} from "../kit/index.ts";
 import type { Drawing, PictureProps } from "../kit/index.ts";
 
 const PAYMENTS = [10, 20];
-const MOMENTS = ["Added the 10", "Adds the 20,\nbut crashes", "Restarts at\nthe bookmark"];
+const MOMENTS = ["Added the 10", "Adds the 20,\nbut crashes", "Restarts at\nthe offset"];
 const CASES = [
   {
-    title: "Total first, then bookmark",
+    title: "Total first, then offset",
     hue: "bad",
-    totals: [10, 30, 50],
+    totals: ["Total: 10", "10 + 20 = 30", "30 + 20 = 50"],
+    crash: "offset not saved",
     verdict: "20 counted twice",
   },
   {
     title: "Both in one transaction",
     hue: "good",
-    totals: [10, 10, 30],
+    totals: ["Total: 10", "Still 10", "10 + 20 = 30"],
+    crash: "neither saved",
     verdict: "20 counted once",
   },
 ] as const;
 
-/** Draws the list of payments, with a bookmark after the ones that are done. */
+/** Draws the list of payments, with a flag after the ones that are done. */
 function List({ done, cell }: { readonly done: number; readonly cell: number }) {
   return (
     <>
@@ -37,7 +51,16 @@ function List({ done, cell }: { readonly done: number; readonly cell: number }) 
           <Text text={String(amount)} size={0.36 * cell} weight={800} />
         </At>
       ))}
-      <Emblem name="bookmark" x={cell * (done - 1)} y={-0.54 * cell} size={0.55 * cell} />
+      <Explained as="Offset: the saved place in the list, just before the next payment">
+        <At x={cell * (done - 1)} scale={cell / 68}>
+          <path
+            d="M0 22 V-48 h26 l-7 9 l7 9 H0"
+            strokeWidth={4}
+            style={{ fill: "none", stroke: color("indigo") }}
+          />
+          <path d="M0 -48 h26 l-7 9 l7 9 H0 Z" style={{ fill: color("indigo") }} />
+        </At>
+      </Explained>
     </>
   );
 }
@@ -52,20 +75,24 @@ function Picture({ width, height }: PictureProps<null>) {
       {MOMENTS.map((text, i) => (
         <Text key={i} x={xOf(i)} y={top / 2 + 2} text={text} size={size} />
       ))}
-      {CASES.map(({ title, hue, totals, verdict }, row) => (
+      {CASES.map(({ title, hue, totals, crash, verdict }, row) => (
         <At key={title} y={top + row * band}>
           <Panel x={12} y={0} width={width - 24} height={band - 12} hue={hue} />
           <Text x={22} y={size + 2} anchor="start" text={title} size={size} weight={800} />
           <Text x={width - 22} y={size + 2} anchor="end" text={verdict} hue={hue} size={size} />
           {totals.map((total, i) => (
-            <At key={i} x={xOf(i)} y={0.48 * band}>
+            <At key={i} x={xOf(i)} y={0.45 * band}>
+              {i > 0 && <Arrow from={[-0.19 * width, 6]} to={[-0.13 * width, 6]} />}
+              {i === 1 && (
+                <Text y={0.38 * band} text={crash} hue={hue} size={Math.max(13, size - 3)} />
+              )}
               <List done={i === 2 ? 2 : 1} cell={cell} />
               {i === 1 && (
                 <Emblem name="collision" x={1.2 * cell} y={-0.3 * cell} size={0.7 * cell} />
               )}
               <Chip
-                y={0.28 * band}
-                text={`Saved total: ${total}`}
+                y={0.22 * band}
+                text={total}
                 hue={i === 2 ? hue : "indigo"}
                 look={i === 2 ? "solid" : "soft"}
                 size={size}

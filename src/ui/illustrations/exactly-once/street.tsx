@@ -110,6 +110,7 @@ function Row({ customer, band, facts, width, time, messages, deciding }: RowProp
         {isCrossing && (
           <Crossing
             {...{ left, right, messages, outage }}
+            client={customer.id}
             attempts={shown}
             height={band}
             isGhost={(one) => isOvertaken(one, customer.attempts)}
@@ -191,6 +192,19 @@ function Pile({ facts: { customers }, width }: PictureProps<Street>) {
   );
 }
 
+/** Returns what the bank found when it looked up the latest request's ID, unless it has crashed since. */
+function lookupOf({ customers, bank }: Street): string | undefined {
+  const arrived = customers[0]!.attempts.filter(({ request }) => request.fate === "arrived");
+  const last = arrived.toSorted((a, b) => endOf(a) - endOf(b)).at(-1);
+  if (customers.length > 1 || !bank.ids?.length || !last?.id || last.precedesCrash)
+    return undefined;
+  if (last.result === "seen") return `#${last.id} is on my list!`;
+  if (last.result === "old") return `I’m already past #${last.id}.`;
+  return last.result === "paid" || last.result === "twice"
+    ? `#${last.id} wasn’t on my list.`
+    : undefined;
+}
+
 function Picture(props: PictureProps<Street>) {
   const { facts, width, height, deciding } = props;
   const { bank } = layoutOf(facts, width);
@@ -208,6 +222,7 @@ function Picture(props: PictureProps<Street>) {
       <At x={width - bank - 5} y={6}>
         <Building
           bank={facts.bank}
+          remark={width > 500 ? lookupOf(facts) : undefined}
           width={bank}
           height={height - 6 - GROUND / 2}
           isShut={deciding !== null && deciding !== facts.bank.id}

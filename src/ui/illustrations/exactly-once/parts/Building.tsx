@@ -2,10 +2,12 @@
 import type { Bank } from "../../../../protocols/exactly-once/street.ts";
 import {
   At,
+  Bubble,
   Chip,
   Clickable,
   color,
   EDGE,
+  Explained,
   Head,
   Mark,
   Panel,
@@ -22,6 +24,8 @@ interface RoomProps {
 }
 
 const COINS_PER_DISK = 10;
+/** A stack needs this much room above it to show its change below the bank's notices. */
+const HEADROOM = 52;
 /** Stacks get thinner disks once one of them outgrows the usual height, up to a limit. */
 const [USUAL_STACK, TALLEST_STACK] = [16, 30];
 
@@ -62,6 +66,15 @@ function Stacks({ bank, width, height }: RoomProps) {
                 />
               );
             })}
+            {isLarge && coins !== opening && floor - step * disks > HEADROOM && (
+              <Text
+                y={-step * disks - 12}
+                text={`${coins > opening ? "+" : "−"}${Math.abs(coins - opening)}`}
+                size={18}
+                hue={coins > opening ? "good" : "brown"}
+                weight={800}
+              />
+            )}
             <Text
               y={isLarge ? 15 : 11}
               text={String(coins)}
@@ -107,13 +120,15 @@ function Ledger({ bank, width, height }: RoomProps) {
           />
         </>
       )}
-      <Text
-        x={width / 2 + 3}
-        y={14}
-        text={isForChild ? "Owl’s list" : place}
-        size={isLarge ? 14 : 13}
-        hue={keepsIdsInMemory ? "warning" : "indigo"}
-      />
+      <Explained as="Saved IDs: each client’s latest request ID, and the bank’s response">
+        <Text
+          x={width / 2 + 3}
+          y={14}
+          text={isForChild ? "Owl’s list" : place}
+          size={isLarge ? 14 : 13}
+          hue={keepsIdsInMemory ? "warning" : "indigo"}
+        />
+      </Explained>
       {ids?.length === 0 && (
         <Text x={width / 2 + 3} y={height / 2 + 9} text="empty" hue="gray" weight={500} />
       )}
@@ -193,7 +208,8 @@ export function Building({
   width,
   height,
   isShut,
-}: RoomProps & { readonly isShut: boolean }) {
+  remark,
+}: RoomProps & { readonly isShut: boolean; readonly remark?: string | undefined }) {
   const { nodeOf, isForChild, you } = useEnvironment();
   const status = nodeOf(bank.id)?.status ?? "up";
   const [isTall, isLarge] = [height > 250, width > 200];
@@ -266,6 +282,9 @@ export function Building({
             </At>
           )}
         </At>
+      )}
+      {!isShut && remark && !note && bank.missing <= 0 && (
+        <Bubble x={width / 2} y={roof - 12} side="below" text={remark} hue="indigo" size={17} />
       )}
       {!isShut && (note || bank.missing > 0) && (
         <Chip

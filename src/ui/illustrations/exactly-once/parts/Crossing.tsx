@@ -6,7 +6,6 @@ import {
   Arrow,
   At,
   Chip,
-  Emblem,
   Envelope,
   Text,
   tint,
@@ -14,7 +13,7 @@ import {
   type Point,
   type Traveler,
 } from "../../kit/index.ts";
-import { nameOf, Result } from "./Trip.tsx";
+import { Ghost, nameOf, Result } from "./Trip.tsx";
 
 /** The least distance between two events on one side, and the least drop of an arrow, before zooming. */
 const GAPS = { client: 24, bank: 50 };
@@ -66,6 +65,7 @@ function levelsOf(attempts: readonly Attempt[], outage: Outage | null) {
 }
 
 interface CrossingProps {
+  readonly client: string;
   readonly attempts: readonly Attempt[];
   readonly outage: Outage | null;
   readonly left: number;
@@ -77,6 +77,7 @@ interface CrossingProps {
 
 /** Draws the diagram, centered on y = 0. */
 export function Crossing({
+  client,
   attempts,
   outage,
   left,
@@ -93,15 +94,23 @@ export function Crossing({
   const yOf = (level: number): number => (level - span / 2) * stretch;
   const [near, far] = [left + (isWide ? 80 * zoom : 46), right - 52 * zoom];
   const size = isWide ? 15 : 13;
-  const flight = (leg: Leg, from: Point, to: Point, hue: "blue" | "green", isHaunted = false) => {
+  const flight = (
+    leg: Leg,
+    from: Point,
+    to: Point,
+    hue: "blue" | "green" | "purple",
+    isHaunted = false,
+  ) => {
     const flown = messages.find(({ id }) => id === leg.message)?.progress ?? 0;
     const progress = { arrived: 1, lost: 0.5, flying: flown, stalled: flown }[leg.fate];
     const [x, y] = along(from, to, Math.min(progress, isHaunted ? 0.7 : 1));
     return (
       <>
         <Arrow {...{ from, to, hue, progress }} width={3} isLost={leg.fate === "lost"} />
-        {isHaunted && <Emblem name="ghost" x={x} y={y} size={32 * zoom} />}
-        {!isHaunted && leg.fate === "flying" && <Envelope x={x} y={y} hue={hue} />}
+        {isHaunted && <Ghost x={x} y={y} size={32 * zoom} />}
+        {!isHaunted && leg.fate === "flying" && progress > 0.1 && (
+          <Envelope x={x} y={y} hue={hue} />
+        )}
       </>
     );
   };
@@ -112,15 +121,15 @@ export function Crossing({
       {outage && (
         <>
           <rect
-            x={far - 4}
+            x={far}
             y={top}
-            width={right - far + 14}
+            width={right - far + 6}
             height={bottom - top}
             rx={4}
             style={{ fill: tint(alarm, 0.25) }}
           />
           <Text
-            x={right + 4}
+            x={right + 2}
             y={(top + bottom) / 2}
             anchor="end"
             text={isForChild ? "asleep" : outage.status}
@@ -130,16 +139,22 @@ export function Crossing({
           />
         </>
       )}
-      <Text x={(left + right) / 2} y={20 - height / 2} text="time ↓" hue="gray" />
+      {[near, far].map((x) => (
+        <Arrow key={x} from={[x, 32 - height / 2]} to={[x, height / 2 - 30]} width={1.5} />
+      ))}
+      <Text x={near} y={20 - height / 2} text={client} size={size} />
+      <Text x={far} y={20 - height / 2} text="bank" size={size} />
+      <Text x={(near + far) / 2} y={height / 2 - 18} text="time ↓" hue="gray" />
       {attempts.map((attempt, i) => {
         const { id, request, response } = attempt;
         const [sent, arrived, answered] = levels[i]!.map(yOf) as [number, number, number];
+        const hue = isGhost(attempt) ? "purple" : "blue";
         const name = isWide ? nameOf(attempt) : id === null ? "pay" : `#${id}`;
         return (
           <g key={request.message}>
-            {flight(request, [near, sent], [far, arrived], "blue", isGhost(attempt))}
+            {flight(request, [near, sent], [far, arrived], hue, isGhost(attempt))}
             {response && flight(response, [far, arrived + 6], [near, answered], "green")}
-            <Chip x={near - 2} y={sent} anchor="end" text={name} hue="blue" size={size} />
+            <Chip x={near - 2} y={sent} anchor="end" text={name} hue={hue} size={size} />
             {response?.fate === "arrived" && (
               <Chip
                 x={near - 2}

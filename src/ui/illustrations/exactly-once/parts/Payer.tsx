@@ -8,6 +8,7 @@ import {
   color,
   EDGE,
   Emblem,
+  Explained,
   Mark,
   Person,
   SCENERY,
@@ -71,12 +72,17 @@ function Phone({ customer, time }: PhoneProps) {
       <rect x={-13} y={-61} width={26} height={8} rx={4} style={{ fill: EDGE }} />
       {payment && <Text y={-33} text={`Pay ${payment.to}\n${payment.amount}`} size={13} />}
       {screen === "waiting" && (
-        <Timer
-          y={9}
-          size={34}
-          hue="blue"
-          left={timer ? (timer.due - time) / (timer.due - timer.set) : 1}
-        />
+        <Explained
+          as="Timeout: how much longer the app waits for a response"
+          forChild="Timer: how much longer this friend will wait"
+        >
+          <Timer
+            y={9}
+            size={34}
+            hue="blue"
+            left={timer ? (timer.due - time) / (timer.due - timer.set) : 1}
+          />
+        </Explained>
       )}
       {screen === "idle" && <Emblem name="coin" size={36} />}
       {mark && <Mark kind={mark} y={7} size={36} />}

@@ -8,6 +8,7 @@ import {
   color,
   Emblem,
   Envelope,
+  Explained,
   FAINT,
   Mark,
   SCENERY,
@@ -101,7 +102,16 @@ export function Result({ attempt }: { readonly attempt: Attempt }) {
   const isReceipt = result === "paid" || result === "late" || result === "twice";
   const style = { fill: hue === "gray" ? SCENERY.paper : tint(hue, 0.2), stroke: color(hue) };
   return (
-    <>
+    <Explained
+      as={
+        isReceipt
+          ? "Receipt: the bank moved coins"
+          : "Stamp: the bank got the request but moved no coins"
+      }
+      forChild={
+        isReceipt ? "Receipt: Owl moved coins" : "Circle: Owl read the note but moved no coins"
+      }
+    >
       {isReceipt ? (
         <path
           d={`M-24 -21 H24 V19 ${"l-4 5 l-4 -5 ".repeat(6)}Z`}
@@ -116,7 +126,19 @@ export function Result({ attempt }: { readonly attempt: Attempt }) {
         size={13}
         hue={hue === "gray" ? undefined : hue}
       />
-    </>
+    </Explained>
+  );
+}
+
+/** Marks a request that a later one has overtaken. */
+export function Ghost(props: { readonly x: number; readonly y: number; readonly size: number }) {
+  return (
+    <Explained
+      as="Ghost: a slow request that a later one overtook"
+      forChild="Ghost: a very slow note"
+    >
+      <Emblem {...props} name="ghost" />
+    </Explained>
   );
 }
 
@@ -153,13 +175,15 @@ export function Trip({
   const { request, response, retransmissions } = attempt;
   const end = right - 52 * zoom;
   const [offset, size] = [6.5 * zoom, Math.max(13, 11.5 * zoom)];
-  const label = offset + 8.5 * zoom + 0.55 * size;
+  const label = offset + 8.5 * zoom + 0.55 * size + (hasRoom ? 3 : 0);
   const isBlind = viewer === "client" && response?.fate !== "arrived";
   const flight = { size: 21 * zoom, messages };
   const isLost = (leg: Leg): boolean => leg.fate === "lost" && !viewer;
   const name = nameOf(attempt);
   const answer = response && (isLost(response) ? "reply lost" : response.answer);
   const tone = response?.answer === "Refused" ? "warning" : "green";
+  const hasCrash =
+    attempt.precedesCrash && attempt.result !== "crashed" && !isLab && viewer !== "client";
   const stall = `TCP retries: ${retransmissions}`;
   return (
     <>
@@ -174,7 +198,16 @@ export function Trip({
         isSecret={isBlind}
       />
       {isLost(request) && (
-        <Text x={(left + end) / 2} y={0.5 * size + 3 * zoom} text="lost" size={size} hue="bad" />
+        <Text
+          x={(left + end) / 2}
+          y={0.5 * size + 3 * zoom}
+          text={hasRoom && !isForChild ? "request lost" : "lost"}
+          size={size}
+          hue="bad"
+        />
+      )}
+      {request.fate === "flying" && hasRoom && !viewer && !isLab && (
+        <Text x={(left + end) / 2} y={label - 6} text="on its way" size={15} hue="gray" />
       )}
       {request.fate === "stalled" && !isForChild && (
         <Text x={(left + right) / 2} y={label} text={stall} size={size} hue="warning" />
@@ -208,21 +241,30 @@ export function Trip({
           />
         </>
       )}
-      {isGhost && <Emblem name="ghost" x={left + 12 * zoom} y={-label} size={22 * zoom} />}
+      {isGhost && <Ghost x={left + 12 * zoom} y={-label} size={22 * zoom} />}
       {viewer !== "client" && (
         <At x={right - 25 * zoom} scale={zoom}>
           <Result attempt={attempt} />
-          {attempt.precedesCrash && attempt.result !== "crashed" && !isLab && (
-            <>
-              {hasRoom && !isForChild && <Chip x={-6} y={36} text="crash" hue="bad" size={13} />}
-              <Emblem
-                name={isForChild ? "zzz" : "collision"}
-                x={22}
-                y={hasRoom ? 28 : 20}
-                size={24}
-              />
-            </>
+          {hasCrash && !hasRoom && (
+            <Emblem name={isForChild ? "zzz" : "collision"} x={22} y={20} size={24} />
           )}
+        </At>
+      )}
+      {hasCrash && hasRoom && (
+        <At y={34 * zoom}>
+          <path
+            d={`M${left} 0 H${right}`}
+            strokeWidth={2}
+            strokeDasharray="6 5"
+            style={{ stroke: color("bad") }}
+          />
+          <Chip
+            x={right}
+            anchor="end"
+            text={isForChild ? "Owl naps" : "bank crashes"}
+            hue="bad"
+            size={13}
+          />
         </At>
       )}
     </>
