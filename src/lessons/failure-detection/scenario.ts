@@ -97,6 +97,14 @@ export const scenario = lesson({
   lab,
   rules,
   monitors: [completeness, mistakesEnd, accuracy],
+  violations: {
+    completeness: [
+      "A crash was missed (completeness violated)",
+      "A sleeping friend wasn’t noticed!",
+    ],
+    "mistakes-end": ["A heartbeat didn’t end a suspicion", "A knock was ignored!"],
+    accuracy: ["Live node suspected (accuracy violated)", "Wrong guess! That friend was awake."],
+  },
   metrics: [
     alarms,
     timeline,

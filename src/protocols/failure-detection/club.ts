@@ -132,6 +132,6 @@ const gapsOf = (id: string, title: string, thresholds: readonly number[] | null)
   });
 };
 
-export const piles = gapsOf("piles", "Each heart is one gap between heartbeats", null);
-export const gaps = gapsOf("gaps", "Each heart is one gap between heartbeats", []);
+export const piles = gapsOf("piles", "Each block is one gap between heartbeats", null);
+export const gaps = gapsOf("gaps", "Each block is one gap between heartbeats", []);
 export const suspicion = gapsOf("suspicion", "How rare is a silence this long?", [1, 2, 3]);

@@ -1,6 +1,15 @@
 /** For each detector, how long a fallen climber waits and how many helicopters fly for nothing. */
 import type { Bills } from "../../../protocols/failure-detection/club.ts";
-import { At, Chip, SCENERY, Text, Timer, type Drawing, type PictureProps } from "../kit/index.ts";
+import {
+  At,
+  Chip,
+  Explained,
+  SCENERY,
+  Text,
+  Timer,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
 import { dollars, Helicopter, Peak, seconds } from "./parts/Scenery.tsx";
 
 /** Above this many false alarms, one helicopter stands for several. */
@@ -16,7 +25,7 @@ function Picture({ facts: { detectors }, width, height }: PictureProps<Bills>) {
   ];
   const isGrouped = detectors.some(({ count }) => count > MAX_SINGLES);
   const longest = Math.max(1, ...detectors.map(({ wait }) => wait));
-  const perRow = isGrouped ? 8 : 3;
+  const perRow = isGrouped ? 8 : detectors.every(({ count }) => count <= 6) ? 2 : 3;
   const cell = (column - 16) / perRow;
   return (
     <>
@@ -58,11 +67,13 @@ function Picture({ facts: { detectors }, width, height }: PictureProps<Bills>) {
               look="solid"
               size={size + 2}
             />
-            <Timer
-              y={ground + 0.38 * (height - ground)}
-              left={wait / longest}
-              size={isNarrow ? 38 : 50}
-            />
+            <Explained as="Wait: the silence before a call for help (fuller is longer)">
+              <Timer
+                y={ground + 0.38 * (height - ground)}
+                left={wait / longest}
+                size={isNarrow ? 38 : 50}
+              />
+            </Explained>
             <Text y={height - 17} text={`${name} ${seconds(wait)}`} size={size} />
           </At>
         );

@@ -5,6 +5,7 @@ import {
   At,
   Chip,
   Clickable,
+  Explained,
   Link,
   Mark,
   SCENERY,
@@ -129,7 +130,12 @@ function Picture(props: PictureProps<Climbers>) {
             </At>
             {opinions.map(({ peer, isSuspected, due, timeout }, row) => (
               <At key={peer} x={watches[0]} y={watches[1] + 2.4 * font * row}>
-                <Timer left={due === null ? 0 : (due - time) / timeout} size={1.9 * font} />
+                <Explained
+                  as="Timeout: time left to hear from that peer"
+                  forChild="Stopwatch: time left to hear that friend knock"
+                >
+                  <Timer left={due === null ? 0 : (due - time) / timeout} size={1.9 * font} />
+                </Explained>
                 <Chip
                   x={1.3 * font}
                   anchor="start"

@@ -5,6 +5,7 @@ import {
   At,
   Chip,
   color,
+  Explained,
   FAINT,
   type Drawing,
   type PictureProps,
@@ -12,7 +13,7 @@ import {
 } from "../kit/index.ts";
 import { Climber, dollars, Heart, Helicopter, Peak } from "./parts/Scenery.tsx";
 
-const MAX_HELICOPTERS = 6;
+const [MAX_HELICOPTERS, PER_ROW] = [15, 5];
 
 const totalOf = ({ climbers }: Club): number => climbers.reduce((sum, { bill }) => sum + bill, 0);
 
@@ -20,13 +21,14 @@ function Picture({ facts, width, height, messages }: PictureProps<Club>) {
   const { climbers, showsBills } = facts;
   const isNarrow = width < 500;
   const size = isNarrow ? 36 : 58;
-  const placeOf = (i: number, reach = 1): Point => {
+  const placeOf = (i: number): Point => {
     const angle = (2 * Math.PI * i) / climbers.length;
     return [
-      width / 2 + reach * (width / 2 - size) * Math.cos(angle),
-      height / 2 - 8 + reach * (height / 2 - size + (isNarrow ? 0 : 10)) * Math.sin(angle),
+      width / 2 + (width / 2 - size) * Math.cos(angle),
+      height / 2 - 8 + (height / 2 - size + (isNarrow ? 0 : 10)) * Math.sin(angle),
     ];
   };
+  const flights = showsBills ? climbers.reduce((sum, { alarms }) => sum + alarms, 0) : 0;
   const first = climbers[0]!.id;
   const links = climbers.length * (climbers.length - 1);
   return (
@@ -47,33 +49,22 @@ function Picture({ facts, width, height, messages }: PictureProps<Club>) {
         )}
       {climbers.map(({ id, alarms }, i) => {
         const [x, y] = placeOf(i);
-        const [left, top] = placeOf(i, isNarrow ? 0.6 : 0.64);
-        const count = showsBills ? Math.min(alarms, MAX_HELICOPTERS) : 0;
+
+        const count = showsBills ? alarms : 0;
         return (
-          <g key={id}>
-            <At x={x} y={y}>
-              <Climber
-                id={id}
-                size={size}
-                mood={count > 1 ? "sad" : count > 0 ? "worried" : "happy"}
-              />
-              <Chip
-                y={size / 2 + 8}
-                text={count > 0 ? `${id} ×${alarms}` : id}
-                hue={count > 0 ? "bad" : "gray"}
-                size={isNarrow ? 13 : 14}
-              />
-            </At>
-            {Array.from({ length: count }, (_, k) => (
-              <At
-                key={k}
-                x={left + 0.16 * size * (k - (count - 1) / 2)}
-                y={top + 8 + 0.26 * size * (k - (count - 1) / 2)}
-              >
-                <Helicopter size={0.85 * size} />
-              </At>
-            ))}
-          </g>
+          <At key={id} x={x} y={y}>
+            <Climber
+              id={id}
+              size={size}
+              mood={count > 1 ? "sad" : count > 0 ? "worried" : "happy"}
+            />
+            <Chip
+              y={size / 2 + 8}
+              text={count > 0 ? `${id} ×${alarms}` : id}
+              hue={count > 0 ? "bad" : "gray"}
+              size={isNarrow ? 13 : 14}
+            />
+          </At>
         );
       })}
       {!showsBills &&
@@ -87,14 +78,27 @@ function Picture({ facts, width, height, messages }: PictureProps<Club>) {
             );
             return (
               <At key={id} x={x} y={y}>
-                <Heart size={0.42 * size} />
+                <Explained as="Heartbeat: an “I’m alive” message (only Amy’s are drawn)">
+                  <Heart size={0.42 * size} />
+                </Explained>
               </At>
             );
           })}
+      {Array.from({ length: Math.min(flights, MAX_HELICOPTERS) }, (_, i) => (
+        <At
+          key={i}
+          x={width / 2 + (isNarrow ? 35 : 74) * ((i % PER_ROW) - 2)}
+          y={height / 2 + 0.8 * size * (Math.floor(i / PER_ROW) - 1.5)}
+        >
+          <Explained as="False alarm: a $5,000 flight for a climber who was fine">
+            <Helicopter size={isNarrow ? 31 : 66} />
+          </Explained>
+        </At>
+      ))}
       {showsBills ? (
         <Chip
           x={width / 2}
-          y={height / 2}
+          y={height / 2 + 1.3 * size}
           text={`−${dollars(totalOf(facts))}`}
           hue="bad"
           look="solid"

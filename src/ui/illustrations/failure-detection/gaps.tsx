@@ -4,6 +4,9 @@ import {
   At,
   Chip,
   color,
+  Explained,
+  FAINT,
+  Panel,
   SCENERY,
   SURFACE,
   Text,
@@ -11,11 +14,39 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
-import { Climber, Heart, Helicopter, seconds } from "./parts/Scenery.tsx";
+import { Climber, Heart, Helicopter, Peak, seconds } from "./parts/Scenery.tsx";
 
-/** The longest gap on the axis, and the width of one pile of hearts, in µs. */
+/** The longest gap on the axis, and the width of one pile of bricks, in µs. */
 const [LONGEST, BIN] = [3.6e6, 0.1e6];
 const SAMPLES = 144;
+
+/** How much time the row of heartbeats covers, in µs. */
+const RECENT = 8.5e6;
+
+interface RhythmProps {
+  readonly gaps: readonly number[];
+  readonly width: number;
+  readonly size: number;
+}
+
+/** Draws the latest heartbeats as they arrived, from the top left corner. The newest is on the right. */
+function Rhythm({ gaps, width, size }: RhythmProps) {
+  const ages = gaps
+    .reduceRight((later, gap) => [...later, later.at(-1)! + gap], [0])
+    .filter((age) => age < RECENT);
+  return (
+    <>
+      <Panel x={0} y={0} width={width} height={4.2 * size} />
+      <Text x={width / 2} y={size} text="Latest heartbeats" size={size} />
+      <path d={`M8 ${2.8 * size} H${width - 8}`} strokeWidth={2} style={{ stroke: FAINT }} />
+      {ages.map((age, i) => (
+        <At key={i} x={width - size - ((width - 2 * size) * age) / RECENT} y={2.8 * size}>
+          <Heart size={width / 14} />
+        </At>
+      ))}
+    </>
+  );
+}
 
 interface RowProps {
   readonly peer: Gaps["peers"][number];
@@ -35,16 +66,17 @@ function Row({ peer: { id, gaps, mean, deviation, timeout, levels }, width, heig
   });
   const bins = gaps.map((gap) => Math.round(gap / BIN));
   const below = bins.map((bin, i) => bins.slice(0, i).filter((other) => other === bin).length);
-  const heart = isNarrow ? 9 : 16;
-  const rise = Math.min(0.85 * heart, (ground - 44) / Math.max(1, ...below));
+  const brick = xOf(BIN) - left;
+  const rise = Math.min(0.85 * brick, (ground - 44) / Math.max(1, ...below));
   // The flags get taller toward the left, so that their labels clear the next poles.
   const flags = levels.length > 0 || timeout === null ? levels : [timeout];
   const alarm = timeout === null ? width : xOf(timeout);
+  const isTall = height > 300;
   const isLeftward = alarm > 0.62 * width;
   const topOf = (i: number) => 18 + (isLeftward ? flags.length - 1 - i : i) * 1.9 * size;
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
+      <Peak width={width} height={ground} isPale />
       <rect
         x={alarm}
         width={width - alarm}
@@ -68,18 +100,37 @@ function Row({ peer: { id, gaps, mean, deviation, timeout, levels }, width, heig
           key={second}
           x={xOf(second * 1e6)}
           y={ground + size}
-          text={`${second} s`}
+          text={`${second} s gap`}
           size={size}
         />
       ))}
-      {bins.map((bin, i) => (
-        <At key={i} x={xOf(bin * BIN)} y={ground - heart / 2 - below[i]! * rise}>
-          <Heart size={heart} />
+      {timeout === null && (
+        <At x={0.52 * width} y={10}>
+          <Rhythm gaps={gaps} width={0.46 * width} size={size} />
         </At>
+      )}
+      {bins.map((bin, i) => (
+        <Explained
+          key={i}
+          as="Past gap: the time between two heartbeats, stacked by length"
+          forChild="Block: one quiet time between two knocks"
+        >
+          <rect
+            x={xOf(bin * BIN) - brick / 2}
+            y={ground - (below[i]! + 1) * rise}
+            width={brick}
+            height={rise}
+            rx={2}
+            strokeWidth={Math.min(1, rise / 4)}
+            style={{ fill: color("purple"), stroke: SURFACE }}
+          />
+        </Explained>
       ))}
       {timeout !== null && (
-        <At x={(alarm + width) / 2} y={ground - 0.4 * figure}>
-          <Helicopter size={figure} />
+        <At x={(alarm + width) / 2} y={isTall ? ground / 2 : ground - 0.4 * figure}>
+          <Explained as="Alarm zone: a silence this long makes Amy call for help">
+            <Helicopter size={isTall ? 2.4 * figure : figure} />
+          </Explained>
         </At>
       )}
       {flags.map((at, i) => (

@@ -1,6 +1,14 @@
 /** An hour of false alarms, as helicopters stacked above the minutes in which they took off. */
 import type { Hour } from "../../../protocols/failure-detection/forecast.ts";
-import { At, Chip, SCENERY, Text, type Drawing, type PictureProps } from "../kit/index.ts";
+import {
+  At,
+  Chip,
+  Explained,
+  SCENERY,
+  Text,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
 import { Helicopter, Peak } from "./parts/Scenery.tsx";
 
 const [MINUTES_PER_STACK, STACKS, MAX_HEIGHT] = [10, 6, 12];
@@ -33,7 +41,9 @@ function Picture({ facts: { perMinute, expected }, width, height }: PictureProps
       {stacks.map((count, i) =>
         Array.from({ length: Math.min(count, MAX_HEIGHT) }, (_, k) => (
           <At key={`${i} ${k}`} x={18 + (i + 0.5) * column} y={ground - 4 - (k + 0.5) * cell}>
-            <Helicopter size={1.6 * cell} />
+            <Explained as="False alarm: a $5,000 flight for a climber who was fine">
+              <Helicopter size={1.6 * cell} />
+            </Explained>
           </At>
         )),
       )}

@@ -6,9 +6,11 @@ import {
   Bubble,
   Chip,
   Clickable,
+  EDGE,
   Emblem,
   Link,
   Mark,
+  SCENERY,
   SURFACE,
   Text,
   Timer,
@@ -123,6 +125,7 @@ function Amy(props: Props) {
   const bill = isForChild ? "Oops!" : `−${dollars(facts.bill)}`;
   // A phone's strip only has room for the bill between the helicopter and the stopwatch.
   const isTight = isStrip && width < 500;
+  const hasReceipt = !isStrip && width > 500 && !isForChild && !facts.timeouts;
   return (
     <At x={width - margin} y={y}>
       <Character id={AMY} mood={mood} size={size} />
@@ -141,9 +144,23 @@ function Amy(props: Props) {
           <Chip y={0.34 * size + 12} text={`${seconds(left)} left`} hue="orange" size={font} />
         </At>
       )}
-      {facts.bill > 0 && (
+      {facts.bill > 0 && hasReceipt && (
+        <At x={14} y={12 - y}>
+          <path
+            d="M-62 0 H62 V104 l-15.5 -7 l-15.5 7 l-15.5 -7 l-15.5 7 l-15.5 -7 l-15.5 7 l-15.5 -7 l-15.5 7 Z"
+            strokeWidth={2}
+            style={{ fill: SCENERY.paper, stroke: EDGE }}
+          />
+          <Text y={14} text="False alarm bill" size={13} />
+          <At y={42}>
+            <Helicopter size={54} />
+          </At>
+          <Chip y={77} text={bill} hue="bad" look="solid" size={19} />
+        </At>
+      )}
+      {facts.bill > 0 && !hasReceipt && (
         <Chip
-          x={isTight ? -2 * size : isStrip ? -2.5 * size : 0}
+          x={isTight ? -2.12 * size : isStrip ? -2.5 * size : 0}
           y={isTight ? -0.18 * size : isStrip ? 0.2 * size : 24 - y}
           text={bill}
           hue="bad"

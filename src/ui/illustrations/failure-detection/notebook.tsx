@@ -1,10 +1,20 @@
 /** Amy merges the heartbeat counts that Cy has heard into her own, and suspects anyone whose count is stuck. */
 import type { Notebook } from "../../../lessons/failure-detection/notebook.ts";
-import { At, Chip, Head, Panel, Text, type Drawing, type PictureProps } from "../kit/index.ts";
+import {
+  Arrow,
+  At,
+  Chip,
+  Explained,
+  Head,
+  Panel,
+  Text,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
 import { Climber, Helicopter, Peak } from "./parts/Scenery.tsx";
 
 /** The columns' centers, as fractions of the width. */
-const [WHO, HAD, HEARD, KEPT, AGE] = [0.1, 0.26, 0.43, 0.6, 0.82];
+const [WHO, HEARD, HAD, KEPT, AGE] = [0.09, 0.22, 0.49, 0.65, 0.86];
 
 const mergedIn = ({ rows, now, timeout }: Notebook) =>
   rows.map((row) => {
@@ -21,8 +31,8 @@ function Picture({ facts, width, height }: PictureProps<Notebook>) {
     <>
       <Peak width={width} height={height} isPale />
       {[
-        { id: "n1", at: HAD },
-        { id: "n3", at: HEARD },
+        { id: "n1", at: (HAD + KEPT) / 2 },
+        { id: "n3", at: (WHO + HEARD) / 2 },
       ].map(({ id, at }) => (
         <At key={id} x={at * width} y={top - person / 2}>
           <Climber id={id} size={person} mood="neutral" />
@@ -35,7 +45,16 @@ function Picture({ facts, width, height }: PictureProps<Notebook>) {
         hue="orange"
         size={font}
       />
-      <Panel x={8} y={top} width={width - 16} height={height - top - 8} />
+      <Arrow
+        from={[0.24 * width, top / 2]}
+        to={[0.49 * width, top / 2]}
+        bend={14}
+        hue="purple"
+        width={4}
+        label={isWide ? "one message" : "counts"}
+      />
+      <Panel x={8} y={top} width={0.31 * width - 8} height={height - top - 8} hue="purple" />
+      <Panel x={0.4 * width} y={top} width={0.6 * width - 4} height={height - top - 8} />
       {[
         { at: WHO, text: "Count\nfor" },
         { at: HAD, text: "n1\nhad" },
@@ -47,6 +66,18 @@ function Picture({ facts, width, height }: PictureProps<Notebook>) {
       ))}
       {mergedIn(facts).map(({ id, had, heard, kept, age, isSuspected }, i) => (
         <At key={id} y={top + header + (i + 0.5) * pitch}>
+          {heard > had && (
+            <Arrow from={[0.315 * width, 0]} to={[0.395 * width, 0]} hue="purple" width={4} />
+          )}
+          {isWide && (
+            <Text
+              x={KEPT * width}
+              y={0.32 * pitch}
+              text={heard > had ? "n3’s is higher" : heard < had ? "hers is higher" : "no change"}
+              size={14}
+              hue="gray"
+            />
+          )}
           <Head id={id} x={WHO * width} y={-0.14 * pitch} size={0.46 * pitch} mood="neutral" />
           <Text x={WHO * width} y={0.3 * pitch} text={id} size={font} />
           {[
@@ -62,16 +93,18 @@ function Picture({ facts, width, height }: PictureProps<Notebook>) {
               size={1.2 * font}
             />
           ))}
-          <Chip x={KEPT * width} text={`♥ ${kept}`} hue="purple" look="solid" size={1.2 * font} />
+          <Explained as="Heartbeat count: how many that climber is known to have sent">
+            <Chip x={KEPT * width} text={`♥ ${kept}`} hue="purple" look="solid" size={1.2 * font} />
+          </Explained>
           <Chip
             x={AGE * width}
             text={age === 0 ? "just now" : `${age} s ago${isSuspected ? ":\nsuspected" : ""}`}
-            hue={isSuspected ? "bad" : "good"}
+            hue={isSuspected ? "orange" : "good"}
             look={isSuspected ? "solid" : "soft"}
             size={font}
           />
           {isSuspected && isWide && (
-            <At x={0.94 * width}>
+            <At x={AGE * width} y={-0.5 * pitch}>
               <Helicopter size={52} />
             </At>
           )}

@@ -98,12 +98,26 @@ export function Climber({ id, mood, size }: ClimberProps) {
   );
 }
 
+const HEART = "M0 11 C-22 -4 -8 -17 0 -6 C8 -17 22 -4 0 11 Z";
+
+/** Draws the empty outline of a heartbeat that was due but didn't come. */
+export function MissingHeart({ size }: { readonly size: number }) {
+  return (
+    <path
+      d={HEART}
+      transform={`scale(${size / 24})`}
+      strokeWidth={1.8}
+      style={{ fill: SURFACE, stroke: color("gray") }}
+    />
+  );
+}
+
 /** Draws a heartbeat. A lost one is gray and cracked. */
 export function Heart({ size, isLost }: { readonly size: number; readonly isLost?: boolean }) {
   return (
     <g transform={`scale(${size / 24})`} strokeWidth={1.4}>
       <path
-        d="M0 11 C-22 -4 -8 -17 0 -6 C8 -17 22 -4 0 11 Z"
+        d={HEART}
         style={{
           fill: isLost ? tint("gray", 0.35) : color("purple"),
           stroke: isLost ? color("gray") : SURFACE,

@@ -3,6 +3,7 @@ import type { Mountain, Phase } from "../../../../protocols/failure-detection/mo
 import {
   At,
   color,
+  Explained,
   Handle,
   SCENERY,
   Text,
@@ -10,7 +11,7 @@ import {
   useEnvironment,
   type Hue,
 } from "../../kit/index.ts";
-import { Heart, seconds } from "./Scenery.tsx";
+import { Heart, Helicopter, MissingHeart, seconds } from "./Scenery.tsx";
 
 /** How much of the timeline stays ahead of the present, in µs. */
 const AHEAD = 1e6;
@@ -18,6 +19,8 @@ const AHEAD = 1e6;
 const AXIS = 16;
 /** The timeout that fills its row, in µs. */
 const TALLEST = 5.5e6;
+/** The time between two heartbeats, in µs. */
+const PERIOD = 1e6;
 
 const LOOKS: Readonly<Record<string, readonly [text: string, hue: Hue]>> = {
   up: ["running", "green"],
@@ -26,6 +29,22 @@ const LOOKS: Readonly<Record<string, readonly [text: string, hue: Hue]>> = {
   trusts: ["he’s fine", "green"],
   suspects: ["he fell", "orange"],
 };
+
+/** Returns when heartbeats were due during the current timeout, leaving out the ones that are drawn as lost. */
+function missedSince(last: number, time: number, { beats, timeout }: Mountain): number[] {
+  const count = Math.floor(Math.min(timeout, time - last - PERIOD / 10) / PERIOD);
+  return Array.from({ length: count }, (_, i) => last + (i + 1) * PERIOD).filter((due) =>
+    beats.every(({ at }) => Math.abs(at - due) > PERIOD / 2),
+  );
+}
+
+/** Returns the start and the end of each timeout that expired before the heartbeat at `last`. */
+function expiredBefore(last: number, { beats, opinion }: Mountain) {
+  return opinion.flatMap(({ from: end, state }) => {
+    const start = beats.findLast(({ at, isLost }) => !isLost && at < end)?.at;
+    return state === "suspects" && end < last && start !== undefined ? [[start, end] as const] : [];
+  });
+}
 
 interface TimelineProps {
   readonly facts: Mountain;
@@ -37,7 +56,7 @@ interface TimelineProps {
 }
 
 export function Timeline({ facts, width, height, time, isBlind }: TimelineProps) {
-  const { dialFor, measure } = useEnvironment();
+  const { dialFor, isForChild, measure } = useEnvironment();
   const dial = dialFor("set detector");
   const isToy = dial?.isLive === true;
   const isNarrow = width < 500;
@@ -79,8 +98,16 @@ export function Timeline({ facts, width, height, time, isBlind }: TimelineProps)
             rx={4}
             style={{ fill: tint(hue, 0.4) }}
           />
-          {measure(text, size) + 2 < end - x && (
+          {measure(text, size) + 2 < end - x ? (
             <Text x={(x + end) / 2} y={y} text={text} size={size} />
+          ) : (
+            state === "suspects" &&
+            !isForChild &&
+            end - x > 2 * half && (
+              <At x={(x + end) / 2} y={y}>
+                <Helicopter size={Math.min(end - x - 2, 3.2 * half)} />
+              </At>
+            )
           )}
         </g>
       );
@@ -112,6 +139,31 @@ export function Timeline({ facts, width, height, time, isBlind }: TimelineProps)
         band(facts.truth, yOf(0))
       )}
       {band(facts.opinion, yOf(2))}
+      {!isBlind &&
+        expiredBefore(last, facts).map(([since, until]) => {
+          const [x, length, text] = [xOf(since), xOf(until) - xOf(since), seconds(until - since)];
+          const hasRoom =
+            measure(text, 13) + 28 < length &&
+            facts.beats.every(({ at }) => at <= since || at > until);
+          return (
+            length > 0 && (
+              <g key={until}>
+                <rect
+                  x={x}
+                  y={yOf(1) - half}
+                  width={length}
+                  height={2 * half}
+                  rx={4}
+                  strokeDasharray="5 3"
+                  style={{ fill: tint("orange", 0.08), stroke: color("orange") }}
+                />
+                {hasRoom && (
+                  <Text x={x + length / 2 + 4} y={yOf(1)} text={text} size={13} hue="orange" />
+                )}
+              </g>
+            )
+          );
+        })}
       {timeouts?.map(({ from: since, state }, i) => {
         const tall = row * Math.min(1, state / TALLEST);
         const until = Math.max(since, timeouts[i + 1]?.from ?? time);
@@ -136,16 +188,25 @@ export function Timeline({ facts, width, height, time, isBlind }: TimelineProps)
           )
         );
       })}
-      <rect
-        x={start}
-        y={yOf(1) - half}
-        width={Math.max(0, end - start)}
-        height={2 * half}
-        rx={4}
-        strokeWidth={2}
-        strokeDasharray="5 3"
-        style={{ fill: tint("orange", 0.12), stroke: color("orange") }}
-      />
+      <Explained
+        as={
+          isBlind
+            ? "Silence: the time since the last heartbeat"
+            : "Timeout: the next heartbeat must arrive inside this box"
+        }
+        forChild={!isBlind && "Box: how long Amy waits for the next knock"}
+      >
+        <rect
+          x={start}
+          y={yOf(1) - half}
+          width={Math.max(0, end - start)}
+          height={2 * half}
+          rx={4}
+          strokeWidth={2}
+          strokeDasharray="5 3"
+          style={{ fill: tint("orange", 0.12), stroke: color("orange") }}
+        />
+      </Explained>
       {isToy ? (
         <Text
           x={isInside ? start + 14 : end + 17}
@@ -174,11 +235,38 @@ export function Timeline({ facts, width, height, time, isBlind }: TimelineProps)
           )}
         </At>
       )}
+      {!isToy &&
+        !isBlind &&
+        missedSince(last, time, facts)
+          .filter((due) => due >= from)
+          .map((due) => (
+            <At key={due} x={xOf(due)} y={yOf(1)}>
+              <Explained
+                as="Missed heartbeat: one was due here, but none came"
+                forChild="Empty heart: no knock came"
+              >
+                <MissingHeart size={Math.min(1.4 * half, second)} />
+              </Explained>
+            </At>
+          ))}
       {facts.beats
         .filter(({ at, isLost }) => at >= from && !(isLost && isBlind))
         .map(({ at, isLost }, i) => (
           <At key={`${at} ${isLost ? i : ""}`} x={xOf(at)} y={yOf(1)}>
-            <Heart size={Math.min(1.6 * half, second)} isLost={isLost} />
+            <Explained
+              as={
+                isLost
+                  ? "Lost heartbeat: sent, but it never arrived"
+                  : "Heartbeat: an “I’m alive” message that arrived"
+              }
+              forChild={
+                isLost
+                  ? "Broken heart: a knock that Amy didn’t hear"
+                  : "Heart: a knock that Amy heard"
+              }
+            >
+              <Heart size={Math.min(1.6 * half, second)} isLost={isLost} />
+            </Explained>
           </At>
         ))}
       <path
