@@ -55,6 +55,10 @@ export const scenario = lesson({
   parameters,
   rules,
   faults: { ...DEFAULT_FAULTS, stall: true },
+  violations: {
+    "consistent-cut": ["A cut was inconsistent", "Marbles counted twice!"],
+    conservation: ["A total was wrong", "The count was wrong!"],
+  },
   monitors: [consistentCut, conservation],
   metrics: [latestSnapshot, tally, cutDiagram, town, closeUp, movableCut, labTown, history],
   board: { figure: "cut", side: "below" },

@@ -74,8 +74,8 @@ function Picture({
         isDashed
       />
       <Arrow
-        from={[snapshot[0] + margin, snapshot[1]]}
-        to={[end[0], end[1] + drop]}
+        from={[snapshot[0] + margin, snapshot[1] + 12]}
+        to={[end[0], end[1] + drop + 28]}
         label={changeOf(recorded, states[last]!)}
         bend={-16}
         hue="purple"
@@ -101,7 +101,7 @@ function Picture({
         </At>
       ))}
       <Chip x={width / 2} y={placeOf(1)[1] + drop + 10} {...inTransit(states[1]!)} />
-      <Chip x={end[0] - margin} y={end[1] + 20} anchor="end" {...inTransit(states[last]!)} />
+      <Chip x={end[0]} y={end[1] + drop + 10} {...inTransit(states[last]!)} />
       <Chip x={width / 2} y={snapshot[1] - (isNarrow ? 40 : 57)} {...inTransit(recorded)} />
       <Chip x={width / 2} y={0.055 * height} text="What happened" hue="blue" size={size} />
       <Chip

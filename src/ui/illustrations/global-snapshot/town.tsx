@@ -90,6 +90,38 @@ const WIDE: readonly Layout[] = [
     desk: 334,
   },
 ];
+/** Outside the lab, three banks fill the picture, and their diagram gets a close-up of its own. */
+const ROOMY: Layout = {
+  banks: [
+    [78, 78],
+    [360, 362],
+    [642, 78],
+  ],
+  photos: [
+    [56, 216],
+    [228, 398],
+    [664, 216],
+  ],
+  routes: {
+    "0 1": [
+      [156, 180],
+      [276, 300],
+    ],
+    "0 2": [
+      [168, 70],
+      [552, 70],
+    ],
+    "1 2": [
+      [444, 300],
+      [564, 180],
+    ],
+  },
+  sum: [574, 402],
+  scale: 1,
+  radius: 17,
+  horizon: 132,
+  desk: 450,
+};
 const NARROW: readonly Layout[] = [
   {
     banks: [
@@ -228,7 +260,8 @@ function Picture(props: Props) {
   if (height < 250) return <Strip {...props} />;
   if (facts.view !== "town") return <CloseUp {...props} />;
   const isNarrow = width < 500;
-  const layout = (isNarrow ? NARROW : WIDE)[facts.banks.length > 2 ? 1 : 0]!;
+  const isRoomy = !isNarrow && !facts.isLab && facts.banks.length > 2;
+  const layout = isRoomy ? ROOMY : (isNarrow ? NARROW : WIDE)[facts.banks.length > 2 ? 1 : 0]!;
   const { scale, radius, horizon, desk, sum } = layout;
   const isHidden = (id: string) => deciding !== null && deciding !== id;
   const pipes = facts.banks.flatMap(({ id, inlets }, receiver) =>
@@ -344,7 +377,7 @@ function Picture(props: Props) {
       {facts.checkpoint !== null && !facts.isLab && facts.banks.length > 2 && (
         <Chip
           x={width / 2}
-          y={isNarrow ? 104 : 138}
+          y={isNarrow ? 104 : 172}
           text={`${isNarrow ? "Checkpoint" : "Saved checkpoint"}\n${facts.checkpoint} coins ✓`}
           hue="good"
           look="solid"
@@ -353,7 +386,7 @@ function Picture(props: Props) {
       )}
       {deciding === null && (
         <At x={sum[0]} y={sum[1]}>
-          <Sum audit={facts.audit} size={isNarrow ? 17 : 24 * scale} />
+          <Sum audit={facts.audit} size={isNarrow ? 17 : facts.banks.length > 2 ? 20 : 26} />
         </At>
       )}
       {desk < height && (

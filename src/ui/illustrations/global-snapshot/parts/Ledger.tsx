@@ -3,8 +3,10 @@ import type { Town } from "../../../../protocols/global-snapshot/town.ts";
 import {
   along,
   Arrow,
+  At,
   Chip,
   color,
+  Explained,
   FAINT,
   SCENERY,
   Text,
@@ -12,6 +14,7 @@ import {
   useEnvironment,
   type Point,
 } from "../../kit/index.ts";
+import { Coin, Marker } from "./Pipe.tsx";
 
 /** Adds up the audit, and says whether the total is right. */
 export function Sum({ audit, size }: { readonly audit: Town["audit"]; readonly size: number }) {
@@ -152,7 +155,16 @@ export function Diagram({ facts, width, height, time, only, hasMarkers }: Diagra
       <rect width={width} height={height} style={{ fill: SCENERY.paper }} />
       {cut.length === processes.length && only === null && (
         <>
-          <path d={`M0 0 ${edge} H0 Z`} style={{ fill: tint(hue, 0.26) }} />
+          <Explained as="Cut: everything up to each bank’s photo is in the snapshot">
+            <path d={`M0 0 ${edge} H0 Z`} style={{ fill: tint(hue, 0.26) }} />
+          </Explained>
+          {facts.view !== "town" && !hasMarkers && (
+            <path
+              d={edge.replace("L", "M")}
+              strokeWidth={2.5}
+              style={{ fill: "none", stroke: color("purple") }}
+            />
+          )}
           {hasName && !isNarrow && !isForChild && (
             <Text
               x={left}
@@ -165,6 +177,9 @@ export function Diagram({ facts, width, height, time, only, hasMarkers }: Diagra
           )}
         </>
       )}
+      {events.length === 0 && processes.length === 2 && (
+        <Text x={width / 2} y={height / 2} text="time →" hue="gray" size={size} />
+      )}
       {processes.map(({ id }) => (
         <g key={id}>
           <Text x={left - 8} y={yOf(id)} anchor="end" text={id} size={size} />
@@ -175,22 +190,39 @@ export function Diagram({ facts, width, height, time, only, hasMarkers }: Diagra
       {only === null &&
         layered.map(({ sending, receipt, arrives, control, crosses, ...message }, i) => {
           const send = events[sending]!;
+          const from = pointOf(send);
+          const to: Point =
+            receipt === null ? [xOf(arrives), yOf(message.to)] : pointOf(events[receipt]!);
+          const progress =
+            receipt === null
+              ? (message.progress ?? (time - send.at) / Math.max(1, arrives - send.at))
+              : 1;
+          const [x, y] = along(from, to, control ? 0.27 : processes.length > 2 ? 0.72 : 0.42);
+          const hasProp = hasLabels && height > 150 && progress > 0.4;
           return (
-            <Arrow
-              key={i}
-              from={pointOf(send)}
-              to={receipt === null ? [xOf(arrives), yOf(message.to)] : pointOf(events[receipt]!)}
-              gap={5}
-              progress={
-                receipt === null
-                  ? (message.progress ?? (time - send.at) / Math.max(1, arrives - send.at))
-                  : 1
-              }
-              hue={control ? "purple" : crosses === "backward" ? "bad" : "warning"}
-              width={control ? 1.6 : crosses ? 4.5 : 2.8}
-              isDashed={control === true}
-              isLost={receipt === null && (message.progress ?? 1) < 1}
-            />
+            <g key={i}>
+              <Arrow
+                from={from}
+                to={to}
+                gap={5}
+                progress={progress}
+                hue={control ? "purple" : crosses === "backward" ? "bad" : "warning"}
+                width={control ? 1.6 : crosses ? 4.5 : 2.8}
+                isDashed={control === true}
+                isLost={receipt === null && (message.progress ?? 1) < 1}
+              />
+              {hasProp && (
+                <At x={x} y={y}>
+                  {control
+                    ? processes.length === 2 && <Marker radius={9} />
+                    : crosses &&
+                      receipt !== null &&
+                      facts.view !== "town" && (
+                        <Coin text={send.mark?.slice(1) ?? ""} radius={12} />
+                      )}
+                </At>
+              )}
+            </g>
           );
         })}
       {only === null &&

@@ -6,6 +6,7 @@ import {
   Chip,
   color,
   EDGE,
+  Explained,
   Mark,
   SCENERY,
   shade,
@@ -19,7 +20,7 @@ import {
 } from "../../kit/index.ts";
 import { CHOICES } from "./Place.tsx";
 
-function Coin({ text, radius }: { readonly text: string; readonly radius: number }) {
+export function Coin({ text, radius }: { readonly text: string; readonly radius: number }) {
   return (
     <>
       <circle
@@ -33,21 +34,28 @@ function Coin({ text, radius }: { readonly text: string; readonly radius: number
 }
 
 /** Draws a marker as a purple camera, which tells its receiver to take a photo. For a child, it's a note. */
-function Marker({ radius }: { readonly radius: number }) {
+export function Marker({ radius }: { readonly radius: number }) {
   const { isForChild } = useEnvironment();
   return (
-    <At scale={radius / 16}>
-      <path
-        d={isForChild ? "M-17 -13 H17 V13 H-17 Z" : "M-18 -10 H-8 L-5 -15 H5 L8 -10 H18 V14 H-18 Z"}
-        strokeWidth={2}
-        style={{ fill: shade("purple"), stroke: SURFACE }}
-      />
-      <path
-        d={isForChild ? "M-13 -9 L0 3 L13 -9" : "M-7 2 a7 7 0 1 0 14 0 a7 7 0 1 0 -14 0"}
-        strokeWidth={2.5}
-        style={{ fill: "none", stroke: SURFACE }}
-      />
-    </At>
+    <Explained
+      as="Marker: the snapshot’s own message, which carries no money"
+      forChild="Purple note: it says, “Count yours!”"
+    >
+      <At scale={radius / 16}>
+        <path
+          d={
+            isForChild ? "M-17 -13 H17 V13 H-17 Z" : "M-18 -10 H-8 L-5 -15 H5 L8 -10 H18 V14 H-18 Z"
+          }
+          strokeWidth={2}
+          style={{ fill: shade("purple"), stroke: SURFACE }}
+        />
+        <path
+          d={isForChild ? "M-13 -9 L0 3 L13 -9" : "M-7 2 a7 7 0 1 0 14 0 a7 7 0 1 0 -14 0"}
+          strokeWidth={2.5}
+          style={{ fill: "none", stroke: SURFACE }}
+        />
+      </At>
+    </Explained>
   );
 }
 
@@ -65,7 +73,11 @@ export function Pipe({ from, to, inlet, radius, isCut }: PipeProps) {
   const d = `M${from.join(" ")} L${to.join(" ")}`;
   const isIdle = inlet.state !== "recording";
   return (
-    <>
+    <Explained
+      as={!isIdle && "Recording: the receiver is noting what arrives on this channel"}
+      forChild={!isIdle && "Orange pipe: a friend is counting what rolls out"}
+    >
+      {" "}
       <path
         d={d}
         strokeWidth={1.7 * radius + (isCut ? 7 : 4)}
@@ -84,8 +96,8 @@ export function Pipe({ from, to, inlet, radius, isCut }: PipeProps) {
           strokeWidth={2.5}
           style={{ fill: "none", stroke: color(isIdle ? "gray" : "orange"), opacity: 0.6 }}
         />
-      ))}
-    </>
+      ))}{" "}
+    </Explained>
   );
 }
 
@@ -153,7 +165,14 @@ export function Contents(props: ContentsProps) {
   const waits = { hue: "warning", look: "solid" } as const;
   return (
     <g pointerEvents={isAsking ? undefined : "none"}>
-      {isDone && <Mark kind="check" x={mouthX} y={mouthY} size={1.3 * radius} />}
+      {isDone && (
+        <Explained
+          as="Channel done: its recorded state is final"
+          forChild="Check: the purple note came through this pipe"
+        >
+          <Mark kind="check" x={mouthX} y={mouthY} size={1.3 * radius} />
+        </Explained>
+      )}
       {items.map(({ key, amount, position }, i) => {
         const [left, top] = along(from, to, position);
         return (
@@ -177,14 +196,16 @@ export function Contents(props: ContentsProps) {
       {waiting.length === 0 ? (
         state !== "idle" &&
         (!isQuiet || (coins > 0 && !isAsking)) && (
-          <Chip
-            x={x}
-            y={y}
-            text={isBrief ? brief : full}
-            hue={hue}
-            look={coins > 0 ? "solid" : "soft"}
-            size={size}
-          />
+          <Explained as="Channel state: the coins that the receiver records as in transit">
+            <Chip
+              x={x}
+              y={y}
+              text={isBrief ? brief : full}
+              hue={hue}
+              look={coins > 0 ? "solid" : "soft"}
+              size={size}
+            />
+          </Explained>
         )
       ) : isLab ? (
         <Chip
