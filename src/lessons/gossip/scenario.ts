@@ -42,6 +42,10 @@ export const scenario = lesson({
   parameters,
   rules,
   monitors: [everyoneHears, nothingForgotten],
+  violations: {
+    "everyone-hears": ["Some nodes missed the update", "Someone missed the news!"],
+    "nothing-forgotten": ["Every copy of an update was lost", "Everyone forgot the news!"],
+  },
   metrics: [spreading, groups, infections, ...illustrations],
   faults: { ...DEFAULT_FAULTS, loss: 0.5, duplication: 0.3, drift: 0, down: 5 },
   renderers: { [MEMBER]: memberRenderer },

@@ -7,6 +7,7 @@ import {
   Chip,
   color,
   Envelope,
+  Explained,
   hueOf,
   Mark,
   SCENERY,
@@ -23,11 +24,19 @@ import { History, TwoPhones } from "./parts/CloseUps.tsx";
 import { FanWithPhone } from "./parts/Fan.tsx";
 import { FAN_OUT, FanOut } from "./parts/FanOut.tsx";
 import { ORDER, placesOf } from "./parts/places.ts";
+import { Remark } from "./parts/Remark.tsx";
 
 type Props = PictureProps<Crowd>;
 
 /** How far a reply's arrow curves away from the message that it answers. */
 const REPLY_BEND = 40;
+
+/** The legend's entry for each state that the tally counts. */
+const MEANINGS = {
+  susceptible: "Susceptible: hasn’t heard the update",
+  infective: "Infective: has the update and is spreading it",
+  removed: "Removed: has the update but stopped spreading it",
+} as const;
 
 const roundAt = ({ facts, time }: Props): number =>
   Math.max(0, Math.floor((time - 1 - facts.start) / facts.period));
@@ -51,6 +60,7 @@ function Trace(props: { call: Call; isNamed: boolean; from: Point; to: Point; be
           width={2.5}
           isDashed
           label={named("neither knows")}
+          labelAt={0.2}
         />
       );
     case "wasted":
@@ -149,17 +159,30 @@ function Messages(props: Props) {
   const wasted = calls.filter(({ result }) => result === "wasted").length;
   // Questions from fans who already know aren't recorded, so only a round of pushes has a complete count.
   const hasCount = wasted >= 10 && calls.every(({ result }) => result !== "asked");
+  const asked = calls.filter(({ result }) => result === "asked").length;
   const isQuiet = focus !== null || flying.length + calls.length === 1;
   const named = isQuiet && flying.length === 0 ? calls.at(-1) : undefined;
   const repair = focus === null ? calls.find(({ result }) => result === "repair") : undefined;
+  // A comparison that found nothing has a label, so it goes on top of the other arrows.
+  const layered = calls.toSorted(
+    (a, b) => Number(a.result === "empty") - Number(b.result === "empty"),
+  );
   const missed = facts.fans.filter(({ news }) => !news);
   const peers = facts.fans.length - 1;
   const hasOdds = hasCount && missed.length === 1 && wasted === peers && !isForChild;
   const odds = Math.round(100 * Math.pow(1 - 1 / peers, peers));
   return (
     <g>
-      {calls.map((call, i) => (
-        <g key={i} opacity={call.round < calls.at(-1)!.round ? 0.28 : 1}>
+      {layered.map((call, i) => (
+        <g
+          key={i}
+          opacity={
+            call.round < calls.at(-1)!.round ||
+            (isWide && call.result === "repair" && repair && call !== repair)
+              ? 0.28
+              : 1
+          }
+        >
           <Trace
             call={call}
             isNamed={call === named || (isWide && call.result === "empty")}
@@ -174,14 +197,14 @@ function Messages(props: Props) {
       )}
       {flying.map(({ id, label, progress, ...ends }, i) => {
         const { from, to, bend } = path(ends.from, ends.to);
-        const [x, y] = along(from, to, progress, bend);
+        const [x, y] = along(from, to, isQuiet ? 0.3 + 0.4 * progress : progress, bend);
         const isNews = facts.fans.some(({ news }) => news?.city === label);
         const hue: Hue = isNews ? hueOf(label) : label === "any news?" ? "orange" : "gray";
         return (
           <g key={id}>
             {flying.length <= 4 && (
-              <Arrow from={from} to={to} bend={bend} hue={hue} width={1.5} isDashed />
-            )}
+              <Arrow from={from} to={to} bend={bend} hue={hue} width={2.5} isDashed />
+            )}{" "}
             {isQuiet && i === flying.length - 1 ? (
               <Chip x={x} y={y} text={label} hue={hue} look="solid" size={13} />
             ) : (
@@ -196,6 +219,15 @@ function Messages(props: Props) {
           y={hasOdds ? cy - 40 : dialFor(FAN_OUT) ? cy - 24 : cy}
           text={`Round ${roundAt(props)}: ${wasted} of ${calls.length} wasted`}
           size={isWide ? 17 : 13}
+        />
+      )}
+      {asked === peers && calls.length === peers && (
+        <Chip
+          x={cx + 40}
+          y={cy - 40}
+          text={`${asked} ask, “Any news?”`}
+          hue="orange"
+          size={isWide ? 19 : 13}
         />
       )}
       {hasOdds && (
@@ -244,7 +276,11 @@ function Tally(props: Props) {
         const count = facts.fans.filter((fan) => fan.state === state).length;
         const plain = state === "infective" ? "with news" : "without news";
         const text = `${count} ${facts.view === "start" ? plain : state}`;
-        return <Chip key={state} x={left + i * step} y={18} text={text} size={13} {...style} />;
+        return (
+          <Explained key={state} as={facts.view !== "start" && count > 0 && MEANINGS[state]}>
+            <Chip x={left + i * step} y={18} text={text} size={13} {...style} />
+          </Explained>
+        );
       })}
     </g>
   );
@@ -261,6 +297,17 @@ function Picture(props: Props) {
   const fence = ORDER.map((number) => `n${number}`)
     .filter((id) => facts.fans.length === ORDER.length && isCut("n1", id))
     .map((id) => along(edge(id), [cx, cy], 0.08));
+  // The fence closes around the top right corner, where the fans who are cut off stand.
+  const [first, last]: [Point, Point] = [fence[0] ?? [0, 0], fence.at(-1) ?? [0, 0]];
+  const [left, low] = [first[0] - 0.6 * size, last[1] + 0.7 * size];
+  const pen = [
+    [left, 32],
+    [left, first[1]],
+    ...fence,
+    [last[0], low],
+    [width - 2, low],
+    [width - 2, 32],
+  ];
   const isDead = facts.newest !== null && facts.fans.every(({ state }) => state !== "infective");
   const player = facts.fans.find(({ id }) => id === you);
   const pushes = facts.calls.filter(
@@ -287,18 +334,7 @@ function Picture(props: Props) {
           stroke: isForChild ? tint("blue", 0.25) : SCENERY.sand,
         }}
       />
-      <g strokeWidth={2} opacity={0.55} style={{ fill: "none", stroke: SCENERY.sand }}>
-        {[0.2, 0.5, 0.8].map((ring) => (
-          <ellipse
-            key={ring}
-            cx={cx}
-            cy={cy + 8}
-            rx={ring * ix}
-            ry={ring * iy}
-            strokeDasharray="22 6"
-          />
-        ))}
-      </g>
+
       {!isFew && <Tally {...props} />}
       {player && (
         <At x={cx} y={22}>
@@ -307,11 +343,11 @@ function Picture(props: Props) {
       )}
       {fence.length > 0 && (
         <g>
-          <polyline
-            points={fence.join(" ")}
-            strokeWidth={5}
+          <polygon
+            points={pen.join(" ")}
+            strokeWidth={3}
             strokeDasharray="10 9"
-            style={{ fill: "none", stroke: color("bad") }}
+            style={{ fill: tint("bad", 0.12), stroke: color("bad") }}
           />
           <Chip x={cx + 0.45 * ix} y={cy - 0.4 * iy} text="partition" hue="bad" />
         </g>
@@ -323,13 +359,19 @@ function Picture(props: Props) {
           <At key={fan.id} x={x} y={y}>
             <FanWithPhone fan={fan} audience={facts} size={size} isHidden={isHidden} />
             {isDead && !deciding && fan.state !== "down" && fan.news?.written !== facts.newest && (
-              <Mark kind="alert" x={-0.45 * size} y={-0.35 * size} size={0.45 * size} />
+              <Explained
+                as="Left out: this fan lacks the latest update"
+                forChild="Uh-oh: this kid missed the news"
+              >
+                <Mark kind="alert" x={-0.45 * size} y={-0.35 * size} size={0.45 * size} />
+              </Explained>
             )}
             {isFew && !isHidden && <Chip y={size / 2 + 29} text={screenOf(fan)} size={13} />}
           </At>
         );
       })}
       <Messages {...props} />
+      <Remark {...props} round={roundAt(props)} />
       <At x={cx - (width > 500 ? 180 : 110)} y={cy + 0.35 * iy}>
         <FanOut pitch={width > 500 ? 66 : 36} size={width > 500 ? 34 : 17} hasPlate />
       </At>

@@ -4,11 +4,13 @@ import {
   Arrow,
   At,
   color,
+  Explained,
   FAINT,
   Head,
   hueOf,
   SCENERY,
   Text,
+  tint,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
@@ -88,7 +90,7 @@ function Picture({ facts, width, height }: PictureProps<Doubling>) {
                       <Arrow
                         from={from}
                         to={to}
-                        hue={isWasted ? "gray" : hue}
+                        hue={isWasted ? "orange" : hue}
                         width={isWide ? 3 : 1.5}
                       />
                     )
@@ -100,24 +102,38 @@ function Picture({ facts, width, height }: PictureProps<Doubling>) {
                         strokeWidth={2}
                         strokeDasharray="4 4"
                         style={
-                          isWasted ? { fill: "none", stroke: color("gray") } : { fill: SCENERY.sun }
+                          isWasted
+                            ? { fill: tint("orange", 0.4), stroke: color("orange") }
+                            : { fill: SCENERY.sun }
                         }
                       />
                     )}
-                    <At opacity={isWasted ? 0.35 : 1}>
-                      <Head
-                        id={slot.id}
-                        look={lookFor(slot.id)}
-                        mood={isWasted ? "neutral" : "happy"}
-                        size={size}
-                      />
-                      <Hat id={slot.id} size={size} isOnHead />
-                    </At>
+                    <Explained
+                      as={isWasted && "Wasted message: this fan already had the update"}
+                      forChild={isWasted && "Faded face: this kid already knew"}
+                    >
+                      <At opacity={isWasted ? 0.35 : 1}>
+                        <Head
+                          id={slot.id}
+                          look={lookFor(slot.id)}
+                          mood={isWasted ? "neutral" : "happy"}
+                          size={size}
+                        />
+                        <Hat id={slot.id} size={size} isOnHead />
+                      </At>
+                    </Explained>
                     {(isWide || round < 4 || isWasted) && (
                       <Text y={0.62 * size + 8} text={slot.id} size={13} />
                     )}
                     {isWasted && isWide && (
-                      <Text y={0.62 * size + 23} text="knew" size={13} hue="gray" />
+                      <Text
+                        x={Math.min(0, width - 30 - x)}
+                        y={0.62 * size + 23}
+                        text="wasted"
+                        size={13}
+                        hue="orange"
+                        weight={800}
+                      />
                     )}
                   </At>
                 </g>

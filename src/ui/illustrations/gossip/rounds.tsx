@@ -5,6 +5,7 @@ import {
   At,
   Chip,
   color,
+  Explained,
   Head,
   hueOf,
   SCENERY,
@@ -14,6 +15,7 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { Smiley } from "./parts/Face.tsx";
 import { FAN_OUT, FanOut } from "./parts/FanOut.tsx";
 
 const KNOWS = hueOf("Oslo");
@@ -47,6 +49,8 @@ function Chart({
   const step = (width - left - 6) / Math.max(usualFor(total), informed.length);
   const [top, bottom] = [26, height - (hasPhases ? 100 : 42)];
   const unit = (bottom - top) / total;
+  const hasFaces = total === 20 && height > 250;
+  const face = Math.min(0.42 * step, 2 * unit);
   const half = informed.findIndex((count) => 2 * count > total);
   const turn = left + step * (half + 1);
   const fits = (count: number, round: number) =>
@@ -64,16 +68,48 @@ function Chart({
       {informed.map((count, round) => {
         const level = bottom - unit * Math.min(count, total);
         const bar = { x: -0.42 * step, width: 0.84 * step, rx: 4 };
+        // A large crowd's column shows only the smaller of its two counts, which is the one that changes fast.
+        const [hasKnown, hasMissing] =
+          total > 100 ? [2 * count <= total, 2 * count > total] : [true, true];
         const size = hasPhases && total <= 20 ? 17 : 13;
         return (
           <At key={round} x={left + step * (round + 0.5)}>
-            <rect {...bar} y={top} height={bottom - top} style={{ fill: tint("orange", 0.25) }} />
-            <rect {...bar} y={level} height={bottom - level} style={{ fill: color(KNOWS) }} />
-            {fits(total - count, round) && (
-              <Text y={14} text={`${total - count}`} hue="orange" size={size} />
+            {hasFaces ? (
+              Array.from({ length: total }, (_, i) => (
+                <At
+                  key={i}
+                  x={((i % 2) - 0.5) * face}
+                  y={bottom - 2 * unit * (Math.floor(i / 2) + 0.5)}
+                >
+                  <Smiley hue={i < count ? KNOWS : null} size={face} />
+                </At>
+              ))
+            ) : (
+              <>
+                <rect
+                  {...bar}
+                  y={top}
+                  height={bottom - top}
+                  style={{ fill: tint("orange", 0.25) }}
+                />
+                <rect {...bar} y={level} height={bottom - level} style={{ fill: color(KNOWS) }} />
+              </>
             )}
-            {fits(count, round) && (
-              <Text y={bottom + 12} text={`${count}`} hue={KNOWS} size={size} />
+            {hasMissing && fits(total - count, round) && (
+              <Explained
+                as="Not yet: fans without the update after that round"
+                forChild="Not yet: kids who haven’t heard"
+              >
+                <Text y={14} text={`${total - count}`} hue="orange" size={size} />
+              </Explained>
+            )}
+            {hasKnown && fits(count, round) && (
+              <Explained
+                as="Know: fans with the update after that round"
+                forChild="Know: kids who have heard"
+              >
+                <Text y={bottom + 12} text={`${count}`} hue={KNOWS} size={size} />
+              </Explained>
             )}
             <Text y={bottom + 31} text={`${round}`} hue="gray" size={13} />
           </At>
@@ -86,14 +122,18 @@ function Chart({
             to={turn}
             y={bottom + 42}
             hue={KNOWS}
-            text={"Doubling:\nlog₂ N rounds"}
+            text={`Doubling:\nlog₂ N ≈ ${Math.round(Math.log2(total))} rounds`}
           />
           <Phase
             from={turn}
             to={width - 6}
             y={bottom + 42}
             hue="orange"
-            text={total > 20 ? "Stragglers:\nln N rounds" : "Stragglers:\na slow finish"}
+            text={
+              total > 20
+                ? `Stragglers${isWide ? " ÷ 2.7 per round" : ""}:\nln N ≈ ${Math.round(Math.log(total))} rounds`
+                : "Stragglers:\na slow finish"
+            }
           />
         </g>
       )}
@@ -121,7 +161,7 @@ function Exchange({ mode, length }: { mode: keyof typeof RULES; length: number }
       {mode !== "push" && (
         <Arrow from={[length, -y]} to={[0, -y]} gap={20} hue="orange" label="any news?" />
       )}
-      <Arrow from={[0, 1.3 * y]} to={[length, 1.3 * y]} gap={20} hue={KNOWS} label="Oslo" />
+      <Arrow from={[0, 1.5 * y]} to={[length, 1.5 * y]} gap={20} hue={KNOWS} label="Oslo" />
     </g>
   );
 }

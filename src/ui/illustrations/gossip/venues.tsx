@@ -47,7 +47,7 @@ function Cost({ facts: { cost }, width, height }: PictureProps<Venues>) {
         rx={10}
         style={{ fill: SURFACE, stroke: FAINT }}
       />
-      <Text x={22} anchor="start" text={isWide ? `Stop after ${cost.k}` : `${cost.k}`} size={17} />
+      <Text x={22} anchor="start" text={isWide ? `Stop at k = ${cost.k}` : `${cost.k}`} size={17} />
       {dial && (
         <path
           d={`M${xOf(1)} 0 H${xOf(dial.value)}`}

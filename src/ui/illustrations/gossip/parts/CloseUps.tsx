@@ -1,6 +1,17 @@
 /** Close-ups in the middle of the square: two phones' screens, and the replies that the learner has had. */
 import type { Call, Crowd, Fan } from "../../../../protocols/epidemic/crowd.ts";
-import { Arrow, At, Chip, EDGE, hueOf, Panel, SURFACE, Text, tint } from "../../kit/index.ts";
+import {
+  Arrow,
+  At,
+  Chip,
+  EDGE,
+  Explained,
+  hueOf,
+  Panel,
+  SURFACE,
+  Text,
+  tint,
+} from "../../kit/index.ts";
 
 interface PhoneProps {
   readonly owner: string;
@@ -42,11 +53,13 @@ function Phone({ owner, news, x, isWide, isStruck = false, hasStamp }: PhoneProp
         isStruck={isStruck}
       />
       {news && hasStamp && (
-        <Text
-          y={isWide ? 24 : 17}
-          text={`${(news.written / 1e6).toFixed(1)} s`}
-          size={isWide ? 21 : 14}
-        />
+        <Explained as="Timestamp: when that update was written">
+          <Text
+            y={isWide ? 24 : 17}
+            text={`${(news.written / 1e6).toFixed(1)} s`}
+            size={isWide ? 21 : 14}
+          />
+        </Explained>
       )}
     </At>
   );
@@ -103,14 +116,20 @@ export function History({
   return calls.map(({ to, result }, i) => {
     const isNew = result === "news";
     return (
-      <Chip
+      <Explained
         key={i}
-        x={pitch * (i - (calls.length - 1) / 2)}
-        width={pitch - 8}
-        text={`${isNew ? "✓" : "✗"} ${to}${isWide ? (isNew ? ": new" : ": knew") : ""}`}
-        hue={isNew ? "good" : "gray"}
-        size={isWide ? 15 : 13}
-      />
+        as={
+          isNew ? "Useful push: that friend hadn’t heard" : "Wasted push: that friend already knew"
+        }
+      >
+        <Chip
+          x={pitch * (i - (calls.length - 1) / 2)}
+          width={pitch - 8}
+          text={`${isNew ? "✓" : "✗"} ${to}${isWide ? (isNew ? ": new" : ": knew") : ""}`}
+          hue={isNew ? "good" : "gray"}
+          size={isWide ? 15 : 13}
+        />
+      </Explained>
     );
   });
 }

@@ -1,10 +1,33 @@
 /** A fan in a large crowd, reduced to a face whose color shows what the fan knows. */
 import type { Audience, Fan } from "../../../../protocols/epidemic/crowd.ts";
-import { Clickable, color, hueOf, Mark, shade, SURFACE, tint } from "../../kit/index.ts";
+import {
+  Clickable,
+  color,
+  Explained,
+  hueOf,
+  Mark,
+  shade,
+  SURFACE,
+  tint,
+  type Hue,
+} from "../../kit/index.ts";
 
 const EYES = "M-6 -5 v2 M6 -5 v2";
 const SMILING = `${EYES} M-7 5 q7 7 14 0`;
 const FROWNING = `${EYES} M-6 9 q6 -5 12 0`;
+
+/** Draws a face in a chart, which smiles in the update's color once its fan knows. */
+export function Smiley({ hue, size }: { readonly hue: Hue | null; readonly size: number }) {
+  return (
+    <g transform={`scale(${size / 40})`} strokeWidth={2.5}>
+      <circle r={18} style={{ fill: hue ? shade(hue) : tint("orange", 0.35) }} />
+      <path
+        d={hue ? SMILING : FROWNING}
+        style={{ fill: "none", stroke: hue ? SURFACE : shade("orange") }}
+      />
+    </g>
+  );
+}
 
 interface FaceProps {
   readonly fan: Fan;
@@ -29,10 +52,25 @@ export function Face({ fan: { id, news, state }, audience, size }: FaceProps) {
       {state === "down" ? (
         <Mark kind="cross" size={0.8 * size} />
       ) : (
-        <g transform={`scale(${size / 40})`} strokeWidth={2.5} strokeLinecap="round">
-          <circle r={18} style={{ fill, stroke: hue === null ? ink : "none" }} />
-          <path d={hue === null ? FROWNING : SMILING} style={{ fill: "none", stroke: ink }} />
-        </g>
+        <Explained
+          as={
+            hue === null
+              ? "Susceptible: hasn’t heard the update"
+              : isTelling
+                ? "Infective: has the update and is spreading it"
+                : "Removed: has the update but stopped spreading it"
+          }
+          forChild={
+            hue === null
+              ? "Sad face: hasn’t heard the news"
+              : isTelling && "Bright face: is telling friends"
+          }
+        >
+          <g transform={`scale(${size / 40})`} strokeWidth={2.5} strokeLinecap="round">
+            <circle r={18} style={{ fill, stroke: hue === null ? ink : "none" }} />
+            <path d={hue === null ? FROWNING : SMILING} style={{ fill: "none", stroke: ink }} />
+          </g>
+        </Explained>
       )}
     </Clickable>
   );

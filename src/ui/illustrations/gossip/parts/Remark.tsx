@@ -1,0 +1,47 @@
+/** A speech bubble that picks out the one fan in the crowd whom the moment is about. */
+import type { Crowd } from "../../../../protocols/epidemic/crowd.ts";
+import { Bubble, useEnvironment, type PictureProps } from "../../kit/index.ts";
+import { placesOf } from "./places.ts";
+
+/** Returns who speaks and what they say, or null if no one stands out. */
+function remarkIn({ fans, calls, focus, view }: Crowd, round: number, isForChild: boolean) {
+  const recent = calls.filter((call) => call.round === round);
+  const [knower, second] = fans.filter(({ news }) => news);
+  const missed = fans.filter(({ news }) => !news);
+  const isSkipped = (id: string) =>
+    recent.length >= fans.length - 1 && recent.every(({ to }) => to !== id);
+  if (knower?.news && !second) {
+    const { id, news } = knower;
+    if (view === "start")
+      return { id, text: isForChild ? "Snow day!" : `The show moved\nto ${news.city}!` };
+    if (isSkipped(id)) return { id, text: "No one asked me!" };
+  }
+  if (
+    missed.length === 1 &&
+    focus === null &&
+    isSkipped(missed[0]!.id) &&
+    recent.every(({ result }) => result === "wasted")
+  )
+    return { id: missed[0]!.id, text: "Hello? Anyone?" };
+  const quitter = fans.find(({ id, state }) => id === focus && state === "removed");
+  return quitter ? { id: quitter.id, text: "I’ll stop." } : null;
+}
+
+export function Remark({ round, ...props }: PictureProps<Crowd> & { readonly round: number }) {
+  const { isForChild } = useEnvironment();
+  const { isFew, edge, cx, cy, iy } = placesOf(props);
+  const remark = remarkIn(props.facts, round, isForChild);
+  if (
+    !remark ||
+    isFew ||
+    props.messages.some(({ fate, from }) => fate === "flying" && from === remark.id)
+  )
+    return null;
+  const [x, y] = edge(remark.id);
+  const isBeside = Math.abs(y - cy) < 0.7 * iy;
+  const side = isBeside ? (x < cx ? "right" : "left") : y < cy ? "below" : "above";
+  const size = props.width > 500 ? 19 : 13;
+  // A fan in focus has arrows too, so the bubble moves aside.
+  const shift = remark.id === props.facts.focus && !isBeside ? 1.2 * size : 0;
+  return <Bubble x={x + shift} y={y} side={side} shift={shift} text={remark.text} size={size} />;
+}
