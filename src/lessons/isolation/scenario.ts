@@ -87,6 +87,14 @@ export const scenario = lesson({
       ? "The tester needs transactions, so set the data model to rows"
       : null,
   rules,
+  violations: {
+    "read-committed": ["Uncommitted data was used", "Someone trusted a pencil line!"],
+    "repeatable-read": ["A transaction used a dirty or outdated row", "A line changed too soon!"],
+    "snapshot-isolation": ["Snapshot isolation was violated", "The list didn’t hold still!"],
+    serializable: ["No serial order fits (not serializable)", "That wasn’t like taking turns!"],
+    "somebody-on-call": ["No one was left on call", "Waffles was left alone!"],
+    "clients-served": ["A client waited too long", "Someone waited too long!"],
+  },
   monitors,
   metrics: [
     anomalies,

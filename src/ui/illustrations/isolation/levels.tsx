@@ -24,6 +24,15 @@ const COLUMNS: Readonly<Record<string, readonly [heading: string, emblem: string
   phantom: ["phantom", "ghost"],
 };
 
+/** How this database implements each level. */
+const METHODS: Readonly<Record<string, string>> = {
+  "Read uncommitted": "shows every write",
+  "Read committed": "hides unfinished writes",
+  "Repeatable read": "rechecks every read",
+  Snapshot: "first committer wins",
+  Serializable: "also checks for cycles",
+};
+
 function Picture({ facts, width, height }: PictureProps<Levels>) {
   const { levels } = facts;
   const anomalies = Object.keys(COLUMNS).filter((name) => facts.anomalies.includes(name));
@@ -67,11 +76,23 @@ function Picture({ facts, width, height }: PictureProps<Levels>) {
           >
             <Text
               x={frame + (isNarrow ? 6 : 14)}
+              y={isNarrow ? 0 : -10}
               anchor="start"
               text={name}
               size={size}
               max={left - frame - 14}
             />
+            {!isNarrow && (
+              <Text
+                x={frame + 14}
+                y={12}
+                anchor="start"
+                text={METHODS[name] ?? ""}
+                size={14}
+                weight={500}
+                hue="gray"
+              />
+            )}
             {anomalies.map((anomaly, i) => (
               <At key={anomaly} x={xOf(i)}>
                 {allows.includes(anomaly) ? (

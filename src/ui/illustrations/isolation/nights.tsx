@@ -5,6 +5,7 @@ import {
   Chip,
   color,
   EDGE,
+  Explained,
   Head,
   Mark,
   SCENERY,
@@ -64,6 +65,11 @@ function Picture({ facts, width, height }: PictureProps<Nights>) {
         const points = steps.map(
           (isAnn, k) => [8 + (k + 0.7) * bead, h * (isAnn ? 0.33 : 0.67)] as const,
         );
+        const spans = [true, false].map(
+          (isAnn) => [points[steps.indexOf(isAnn)]!, points[steps.lastIndexOf(isAnn)]!] as const,
+        );
+        const from = Math.max(...spans.map(([first]) => first[0]));
+        const to = Math.min(...spans.map(([, last]) => last[0]));
         return (
           <At key={i} x={4 + (i % COLUMNS) * w} y={top + Math.floor(i / COLUMNS) * h}>
             <rect
@@ -76,14 +82,30 @@ function Picture({ facts, width, height }: PictureProps<Nights>) {
               style={
                 isWrong === null
                   ? { fill: SCENERY.paper, stroke: EDGE }
-                  : { fill: tint(hue, 0.14), stroke: color(hue) }
+                  : { fill: tint(hue, isWrong ? 0.06 : 0.25), stroke: color(hue) }
               }
             />
-            <polyline
-              points={points.join(" ")}
-              strokeWidth={2}
-              style={{ fill: "none", stroke: color("gray") }}
-            />
+            {isWrong && to > from && (
+              <Explained as="Overlap: both transactions are running">
+                <rect
+                  x={from - bead / 2}
+                  y={7}
+                  width={to - from + bead}
+                  height={h - 14}
+                  rx={4}
+                  style={{ fill: tint("bad", 0.3) }}
+                />
+              </Explained>
+            )}
+            {spans.map(([first, last], side) => (
+              <path
+                key={side}
+                d={`M${first.join(" ")} H${last[0]}`}
+                strokeWidth={0.96 * bead}
+                strokeLinecap="round"
+                style={{ stroke: tint(HUES[side]!, 0.5) }}
+              />
+            ))}
             {points.map(([x, y], k) => (
               <g key={k}>
                 <circle

@@ -21,7 +21,7 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
-import { Beds, verdictOf } from "./parts/Beds.tsx";
+import { Beds, isAbandoned, verdictOf } from "./parts/Beds.tsx";
 import { Clipboard, rowsIn, Sticky, Whiteboard, wordsFor } from "./parts/Papers.tsx";
 import { Request, useIsRuling } from "./parts/Request.tsx";
 import { HUES, Schedule } from "./parts/Schedule.tsx";
@@ -32,10 +32,10 @@ type Props = PictureProps<Ward>;
 const LAYOUTS = {
   wide: {
     size: 88,
-    doctor: [62, 104],
+    doctor: [62, 99],
     board: [156, 14, 196],
     wire: 104,
-    clipboard: [112, 206],
+    clipboard: [112, 209],
     sticky: [230, 184],
     floor: 252,
     beds: 303,
@@ -174,6 +174,15 @@ function Transaction({ side, ...props }: Props & { readonly side: number }) {
   const { size, doctor, board, wire, clipboard, sticky } = layout;
   const attempt = facts.doctors[side]!;
   const mirror = (x: number) => (side === 0 ? x : width - x);
+  const other = facts.doctors[1 - side]!;
+  const count = attempt.reads.at(-1)?.["patients"];
+  // A count that matches only the other doctor's uncommitted write came from that note.
+  const isDirty =
+    count !== undefined &&
+    count !== facts.rows["patients"] &&
+    count === other.write?.["patients"] &&
+    other.outcome === "running" &&
+    !attempt.write;
   const note = { attempt, hue: HUES[side]!, isSmall: width < 500 };
   // The notes show the values, so the messages only need short labels in the doctor's color.
   const flying = messages
@@ -192,6 +201,16 @@ function Transaction({ side, ...props }: Props & { readonly side: number }) {
         to={[mirror((width - board[0]) / 2), wire]}
         messages={flying}
       />
+      {isDirty && layout === LAYOUTS.wide && !facts.showsAll && (
+        <Arrow
+          from={[width - mirror(sticky[0] + 42), sticky[1]]}
+          to={[mirror(clipboard[0] + 64), clipboard[1] - 14]}
+          hue="warning"
+          width={5}
+          label={`from ${other.id}’s note`}
+          labelAt={0.32}
+        />
+      )}
       {props.height > ROOM.height && (
         <>
           <At x={mirror(clipboard[0])} y={clipboard[1]}>
@@ -226,7 +245,7 @@ function Graph(props: Props) {
   const aborted = facts.doctors.find(({ conflict }) => conflict === "cycle");
   const cycle = aborted ? `a cycle, so ${aborted.id} aborts` : "a cycle";
   const font = width < 500 ? 13 : 18;
-  const [y, bend] = [0.47 * floor, 0.22 * floor];
+  const [y, bend] = [0.47 * floor, 0.18 * floor];
   const ends = [doctor[0] + 0.7 * size, width - doctor[0] - 0.7 * size];
   return (
     <>
@@ -244,15 +263,20 @@ function Graph(props: Props) {
               width={exists ? font / 3 : 2}
               isDashed={!exists}
             />
+            {exists && !isForChild && (
+              <Text
+                x={width / 2}
+                y={y + lift * (bend + 14 + 1.45 * font)}
+                text={`${id} read ${other}’s row before it changed`}
+                size={Math.max(13, font - 2)}
+                hue={HUES[side]}
+              />
+            )}
             {exists && (
               <Chip
                 x={width / 2}
                 y={y + lift * (bend + 14)}
-                text={
-                  isForChild
-                    ? `${id} counts on ${other} to stay`
-                    : `${id} read ${other}’s row before it changed`
-                }
+                text={isForChild ? `${id} counts on ${other} to stay` : `${id} must go first`}
                 hue={HUES[side]}
                 look="solid"
                 size={font}
@@ -322,6 +346,11 @@ function Room(props: Props) {
 function Picture(props: Props) {
   const { facts, width, height } = props;
   const { text, isBad } = verdictOf(facts);
+  const isWon =
+    facts.table !== "ICU" &&
+    facts.steps.at(-1)?.kind === "commit" &&
+    facts.steps.every(({ anomaly }) => !anomaly) &&
+    facts.doctors.every(({ outcome }) => outcome !== "running");
   const isStrip = width >= 500 && height < 250;
   const { floor, beds, desk } = isStrip
     ? { floor: 22, beds: 78, desk: ROOM.height }
@@ -331,7 +360,11 @@ function Picture(props: Props) {
   const top = isStrip ? 0 : floor;
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
+      <rect
+        width={width}
+        height={height}
+        style={{ fill: isAbandoned(facts) ? SCENERY.night : SCENERY.sky }}
+      />
       <rect
         x={left}
         y={top}
@@ -353,8 +386,8 @@ function Picture(props: Props) {
         x={middle}
         y={floor}
         text={text}
-        hue={isBad ? "bad" : "gray"}
-        look={isBad ? "solid" : "soft"}
+        hue={isBad ? "bad" : isWon ? "good" : "gray"}
+        look={isBad || isWon ? "solid" : "soft"}
         size={width < 500 ? 13 : 16}
       />
       <Room {...props} {...(isStrip && ROOM)} />

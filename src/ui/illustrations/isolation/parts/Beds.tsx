@@ -6,6 +6,7 @@ import {
   color,
   EDGE,
   Emblem,
+  Explained,
   Head,
   SCENERY,
   SURFACE,
@@ -18,7 +19,7 @@ import {
 const MAX_BEDS = 9;
 
 /** Returns whether the picture shows that no doctor is on call. */
-const isAbandoned = ({ table, showsAll, rows, doctors }: Ward): boolean =>
+export const isAbandoned = ({ table, showsAll, rows, doctors }: Ward): boolean =>
   (showsAll ?? table === "on call") && doctors.every(({ id }) => rows[id] !== "on");
 
 /** Returns the indexes of the latest patients, who are the ones that fit. */
@@ -77,6 +78,29 @@ function Dinner() {
       <path d="M5 9 L18 -1" strokeWidth={2.4} />
       <ellipse cy={10} rx={15} ry={4.5} style={{ fill: tint("orange", 0.75) }} />
       <rect x={-23} y={23} width={46} height={5} rx={2.5} style={{ fill: SCENERY.wood }} />
+    </g>
+  );
+}
+
+/** Draws a heart monitor on a stand. */
+function Monitor({ isOn }: { readonly isOn: boolean }) {
+  return (
+    <g strokeWidth={2} style={{ stroke: EDGE }}>
+      <path d="M0 4 V32 M-12 32 H12" />
+      <rect
+        x={-24}
+        y={-28}
+        width={48}
+        height={32}
+        rx={5}
+        style={{ fill: isOn ? SURFACE : SCENERY.metal }}
+      />
+      {isOn && (
+        <path
+          d="M-19 -11 h10 l4 -11 l6 20 l4 -9 h14"
+          style={{ fill: "none", stroke: color("good") }}
+        />
+      )}
     </g>
   );
 }
@@ -141,9 +165,25 @@ export function Beds({ facts, width }: { readonly facts: Ward; readonly width: n
             look={i + 2}
             mood={!isThere ? null : isHungry || isAbandoned(facts) ? "sad" : "happy"}
           />
-          {hasDinner && <Dinner />}
-          {isPhantom && <Emblem name="ghost" x={52} y={-10} size={56} />}
+          {name && !isPhantom && (
+            <At x={place === 0 ? -66 : 66}>
+              <Monitor isOn={isThere} />
+            </At>
+          )}
+          {hasDinner && (
+            <Explained as="Dinner: the kitchen sends as many as the database counts">
+              <Dinner />
+            </Explained>
+          )}
+          {isPhantom && (
+            <Explained as="Phantom: a row that appeared between two identical queries">
+              <Emblem name="ghost" x={62} y={-10} size={56} />
+            </Explained>
+          )}
         </At>
+        {isHungry && step > 70 && (
+          <Chip y={0.25 * step} text="hungry!" hue="bad" look="solid" size={13} />
+        )}
         {name && isThere && <Chip y={0.24 * step} text={name} size={13} />}
       </At>
     );

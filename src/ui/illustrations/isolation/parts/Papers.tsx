@@ -8,6 +8,7 @@ import {
   color,
   EDGE,
   Emblem,
+  Explained,
   Mark,
   SCENERY,
   SURFACE,
@@ -61,9 +62,12 @@ function Tables({
 }
 
 /** Says why the database aborted a transaction, if it just did. */
-function reasonOf({ doctors, steps }: Ward): string | null {
-  const { id, conflict } = doctors.find((one) => one.id === steps.at(-1)?.by) ?? {};
+function reasonOf({ doctors, steps, rows }: Ward): string | null {
+  const { id, conflict, reads } = doctors.find((one) => one.id === steps.at(-1)?.by) ?? {};
   if (!conflict) return null;
+  const count = reads?.[0]?.["patients"];
+  if (conflict === "read" && count !== undefined)
+    return `${id} read ${count},\nbut now it’s ${rows["patients"]}`;
   return {
     read: `Changed since\n${id} read it`,
     wrote: "Both wrote\nthis row",
@@ -146,7 +150,9 @@ export function Whiteboard({
             <Chip y={height - 32} text={reason} size={15} hue="warning" look="solid" />
           ) : (
             hasOld && (
-              <Text y={height - size - 2} text={`old: ${oldCount}`} size={size} hue="gray" />
+              <Explained as="Old version: a count that was committed earlier">
+                <Text y={height - size - 2} text={`old: ${oldCount}`} size={size} hue="gray" />
+              </Explained>
             )
           )}
         </>
@@ -207,7 +213,12 @@ export function Clipboard({
       />
       {!isSmall &&
         (isPhoto ? (
-          <Emblem name="camera" y={-h - 12} size={30} />
+          <Explained
+            as="Snapshot: the data as it was when the transaction began"
+            forChild="Photo: how the list looked at the start"
+          >
+            <Emblem name="camera" y={-h - 12} size={30} />
+          </Explained>
         ) : (
           <path
             d={`M-18 ${1 - h} v-6 h10 a8 7 0 0 1 16 0 h10 v6 Z`}
@@ -238,12 +249,17 @@ export function Sticky({ attempt: { write, outcome }, hue, isSmall }: NoteProps)
   ];
   return (
     <>
-      <path
-        d={`M${-w} ${-h} H${w} V${h - 8} l-8 8 H${-w} Z`}
-        strokeWidth={2.5}
-        strokeDasharray={outcome === "running" ? "6 5" : undefined}
-        style={{ fill, stroke: color(outcome === "aborted" ? "gray" : hue) }}
-      />
+      <Explained
+        as={outcome === "running" && "Uncommitted write: it can still be discarded"}
+        forChild={outcome === "running" && "Pencil: it can still be erased"}
+      >
+        <path
+          d={`M${-w} ${-h} H${w} V${h - 8} l-8 8 H${-w} Z`}
+          strokeWidth={2.5}
+          strokeDasharray={outcome === "running" ? "6 5" : undefined}
+          style={{ fill, stroke: color(outcome === "aborted" ? "gray" : hue) }}
+        />
+      </Explained>
       <Text y={11 - h} text={status} size={isSmall ? 13 : 14} />
       <Text
         y={9}

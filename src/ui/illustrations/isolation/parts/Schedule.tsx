@@ -3,6 +3,7 @@ import type { Ward } from "../../../../protocols/isolation/ward.ts";
 import {
   Arrow,
   Chip,
+  Explained,
   Head,
   SCENERY,
   Text,
@@ -30,11 +31,22 @@ function wordsOf(
   isNarrow: boolean,
   isLow: boolean,
 ): string {
-  if (isNarrow) return text.replace(" ", "\n").replace(", ", "+");
+  if (isNarrow) return text.replace(" ", "\n").replace("Kim, Lee", "both");
   return anomaly ? `${text}${isLow ? ": " : "\n"}${anomaly.replace("able read", "able")}` : text;
 }
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
+
+/** Returns the indexes of the steps at which each transaction begins and ends. One that is still running reaches the latest step. */
+function transactionsIn(steps: Ward["steps"]) {
+  const ends = ({ kind }: Ward["steps"][number]) => kind === "commit" || kind === "abort";
+  return steps.flatMap(({ by }, first) => {
+    const previous = steps.slice(0, first).findLast((step) => step.by === by);
+    if (previous && !ends(previous)) return [];
+    const end = steps.findIndex((step, i) => i >= first && step.by === by && ends(step));
+    return [{ first, last: end >= 0 ? end : steps.length - 1 }];
+  });
+}
 
 export function Schedule({ facts, width, height }: ScheduleProps) {
   const { doctors, precede } = facts;
@@ -68,10 +80,11 @@ export function Schedule({ facts, width, height }: ScheduleProps) {
       <rect width={width} height={height} style={{ fill: SCENERY.paper }} />
       {doctors.map(({ id }, side) => (
         <g key={id}>
-          <path
-            d={`M${left} ${yOf(side)} H${width - 8}`}
-            strokeWidth={4}
-            style={{ stroke: tint(HUES[side]!, 0.3) }}
+          <Arrow
+            from={[left, yOf(side)]}
+            to={[width - 2, yOf(side)]}
+            width={1.5}
+            hue={HUES[side]}
           />
           <Head
             id={id}
@@ -83,6 +96,21 @@ export function Schedule({ facts, width, height }: ScheduleProps) {
           {!isNarrow && <Text x={59} y={yOf(side)} text={id} hue={HUES[side]} size={15} />}
         </g>
       ))}
+      {transactionsIn(steps).map(({ first, last }) => {
+        const [[from, y], [to]] = [placeOf(first), placeOf(last)];
+        const x = from - widths[first]! / 2;
+        return (
+          <rect
+            key={first}
+            x={x}
+            y={y - 0.2 * height}
+            width={to + widths[last]! / 2 - x}
+            height={0.4 * height}
+            rx={9}
+            style={{ fill: tint(HUES[sideOf(steps[first]!.by)]!, 0.22) }}
+          />
+        );
+      })}
       {precede?.map((id) => {
         const read = steps.findLastIndex(({ by, kind }) => by === id && kind === "read");
         const write = steps.findLastIndex(({ by, kind }) => by !== id && kind === "write");
@@ -104,21 +132,32 @@ export function Schedule({ facts, width, height }: ScheduleProps) {
         const { by, kind, anomaly } = step;
         const [x, y] = placeOf(i);
         return (
-          <Chip
+          <Explained
             key={i}
-            x={x}
-            y={y}
-            text={wordsOf(step, isNarrow, isLow)}
-            size={isNarrow ? 13 : 15}
-            hue={anomaly ? "bad" : kind === "abort" ? "warning" : HUES[sideOf(by)]!}
-            look={
-              anomaly || kind === "commit" || kind === "abort"
-                ? "solid"
-                : kind === "write"
-                  ? "open"
-                  : "soft"
+            as={
+              anomaly !== undefined &&
+              (!isLow || isNarrow) &&
+              "Anomaly: this step succeeded but gave a wrong result"
             }
-          />
+            forChild={
+              anomaly !== undefined && (!isLow || isNarrow) && "Red: this step caused a mix-up"
+            }
+          >
+            <Chip
+              x={x}
+              y={y}
+              text={wordsOf(step, isNarrow, isLow)}
+              size={isNarrow ? 13 : 15}
+              hue={anomaly ? "bad" : kind === "abort" ? "warning" : HUES[sideOf(by)]!}
+              look={
+                anomaly || kind === "commit" || kind === "abort"
+                  ? "solid"
+                  : kind === "write"
+                    ? "open"
+                    : "soft"
+              }
+            />
+          </Explained>
         );
       })}
     </>
