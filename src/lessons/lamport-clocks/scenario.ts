@@ -111,6 +111,14 @@ export const scenario = lesson({
   },
   parameters,
   rules,
+  violations: {
+    "clock-condition": ["An effect wasn’t stamped after its cause", "A number was too small!"],
+    "total-order": [
+      "Updates were applied in different orders",
+      "The friends used different orders!",
+    ],
+    "causes-first": ["An update was applied before its cause", "A card jumped the line!"],
+  },
   monitors: [invariants.clockCondition, invariants.sameOrder, invariants.causesFirst].map(
     (monitor) => assuming(monitor, disksSurvive),
   ),

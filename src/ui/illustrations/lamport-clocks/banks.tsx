@@ -8,10 +8,12 @@ import {
   Clickable,
   EDGE,
   Envelope,
+  Explained,
   FAINT,
   Link,
   Person,
   SCENERY,
+  Text,
   Token,
   useEnvironment,
   type Drawing,
@@ -125,6 +127,9 @@ function Saver({ bank, ...props }: Props & { readonly bank: Bank }) {
   const isWrong = (error !== 0 || bank.isOutOfOrder) && !isHidden;
   const complaint =
     error === 0 ? "Out of order!" : `$${Math.abs(error)} ${error < 0 ? "short" : "too much"}!`;
+  // A bubble has room only while no updates are flying overhead.
+  const hasBubble =
+    isWrong && !isDown && !isLab && !queue && !props.facts.mail.some(({ operation }) => operation);
   const state = isDown ? (isForChild ? " (asleep)" : " (crashed)") : you === id ? " (you)" : "";
   return (
     <>
@@ -144,6 +149,9 @@ function Saver({ bank, ...props }: Props & { readonly bank: Bank }) {
           />
         </Clickable>
       </At>
+      {hasBubble && (
+        <Bubble y={people - size / 2 - 2} text={complaint} hue="bad" size={isLarge ? 20 : 13} />
+      )}
       {queue?.owner === id && you === null && !isDown && (
         <Bubble y={people - size / 2 - 2} text={thoughtOf(queue)} size={isLarge ? 17 : 13} />
       )}
@@ -161,8 +169,8 @@ function Saver({ bank, ...props }: Props & { readonly bank: Bank }) {
       </At>
       <Chip
         y={people + size / 2 + 7}
-        text={isWrong && !isDown ? complaint : id + state}
-        hue={isDown ? "gray" : isWrong ? "bad" : hueFor(id)}
+        text={isWrong && !isDown && !hasBubble ? complaint : id + state}
+        hue={isDown ? "gray" : isWrong && !hasBubble ? "bad" : hueFor(id)}
         look="solid"
         size={isLarge ? 16 : 13}
       />
@@ -211,7 +219,20 @@ function Mail(props: Props) {
               ? { x: -46, y: -27, width: 92, height: 54 }
               : { x: -37, y: -22, width: 74, height: 44 })}
           >
-            <Slip text={operation ?? "ack"} ts={queue && ts} hue={hueFor(from)} isLarge={isLarge} />
+            <Explained
+              as={
+                operation
+                  ? "Update: a change to the balance, on its way to another copy"
+                  : "Ack: a stamped reply that says, “I got an update”"
+              }
+            >
+              <Slip
+                text={operation ?? "ack"}
+                ts={queue && ts}
+                hue={hueFor(from)}
+                isLarge={isLarge}
+              />
+            </Explained>
             <path
               d={`M${tip * (isLarge ? 44 : 35)} -6 l${tip * 7} 6 l${-tip * 7} 6 Z`}
               style={{ fill: EDGE }}
@@ -221,6 +242,27 @@ function Mail(props: Props) {
           <Envelope hue={hueFor(from)} />
         )}
       </At>
+    );
+  });
+}
+
+/** Compares neighboring balances, once everyone has applied the same number of updates. */
+function Signs(props: Props) {
+  const { banks } = props.facts;
+  const { xOf, counter, piggy, isLarge } = placesOf(props);
+  if (banks.some(({ applied }) => applied === 0 || applied !== banks[0]!.applied)) return null;
+  return banks.slice(1).map(({ id, balance }, i) => {
+    const isEqual = balance === banks[i]!.balance;
+    return (
+      <Text
+        key={id}
+        x={xOf(i + 0.5)}
+        y={counter - 43 * piggy}
+        text={isEqual ? "=" : "≠"}
+        hue={isEqual ? "good" : "bad"}
+        size={isLarge ? 60 : 26}
+        weight={800}
+      />
     );
   });
 }
@@ -236,6 +278,7 @@ function Picture(props: Props) {
           <Saver bank={bank} {...props} />
         </At>
       ))}
+      {!facts.queue && !facts.isLab && <Signs {...props} />}
       {facts.queue && (
         <At x={6} y={counter + 10}>
           <SortedQueue queue={facts.queue} width={width - 12} height={height - counter - 16} />

@@ -5,6 +5,7 @@ import {
   At,
   Chip,
   color,
+  Explained,
   FAINT,
   Handle,
   Head,
@@ -56,14 +57,7 @@ function Picture({ facts, width, height, time }: PictureProps<Race>) {
   return (
     <>
       <rect width={width} height={height} style={{ fill: SCENERY.wall }} />
-      <Text
-        x={right}
-        y={12}
-        anchor="end"
-        text={isSorted && isWide ? "Bars: held until it’s safe. Time →" : "Time →"}
-        size={13}
-        hue="gray"
-      />
+      <Text x={right} y={12} anchor="end" text="Time →" size={13} hue="gray" />
       {banks.map((bank) => {
         const { id, error, applied, waiting } = bank;
         const mood = error !== 0 ? "sad" : applied > 0 && waiting === 0 ? "happy" : "neutral";
@@ -87,15 +81,16 @@ function Picture({ facts, width, height, time }: PictureProps<Race>) {
           const hue = hueFor(from);
           return (
             length > 2 && (
-              <rect
-                key={id + from}
-                x={x}
-                y={y - 9 + 9 * i}
-                width={length}
-                height={9}
-                rx={4}
-                style={{ fill: tint(hue, 0.45), stroke: color(hue) }}
-              />
+              <Explained key={id + from} as="Held: how long an update waits before it’s applied">
+                <rect
+                  x={x}
+                  y={y - 9 + 9 * i}
+                  width={length}
+                  height={9}
+                  rx={4}
+                  style={{ fill: tint(hue, 0.45), stroke: color(hue) }}
+                />
+              </Explained>
             )
           );
         }),

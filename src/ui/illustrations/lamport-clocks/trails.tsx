@@ -11,6 +11,7 @@ import {
   EDGE,
   Emblem,
   Envelope,
+  Explained,
   Person,
   SCENERY,
   shade,
@@ -28,9 +29,6 @@ import { letterOf, Signpost, wordsOf } from "./parts/Signpost.tsx";
 import { AlarmClock, Counter, formatReading } from "./parts/Timepieces.tsx";
 import { layOutTrails, type TrailProps } from "./parts/trail-layout.ts";
 
-/** Where the daisies are, as fractions of the lawn's width. */
-const DAISIES = [0.2, 0.93];
-
 function Park(props: TrailProps) {
   const { width, height } = props;
   const { people, ground, radius, yOf } = layOutTrails(props);
@@ -39,25 +37,18 @@ function Park(props: TrailProps) {
     <>
       <rect width={width} height={height} style={{ fill: SCENERY.grass }} />
       <rect y={ground} width={width} height={height - ground} style={{ fill: SCENERY.paper }} />
-      {people.map(({ id }, track) => (
+      {people.map(({ id }) => (
         <g key={id} transform={`translate(0 ${yOf(id)})`}>
           <path
             d={`M0 ${-half} H${width - 24} l18 ${half} l-18 ${half} H0 Z`}
             style={{ fill: SCENERY.sand }}
           />
-          {DAISIES.map((share, i) => (
-            <g
-              key={share}
-              transform={`translate(${share * width - 11 * track} ${(i + track) % 2 ? 2.2 * radius : -2.1 * radius}) scale(${radius / 19})`}
-            >
-              <path
-                d="M0 -4 v8 M-4 -2 l8 4 M-4 2 l8 -4"
-                strokeWidth={4}
-                style={{ stroke: SCENERY.paper }}
-              />
-              <circle r={2.4} style={{ fill: SCENERY.sun }} />
-            </g>
-          ))}
+          <Emblem
+            name="deciduous-tree"
+            x={width - radius - 2}
+            y={-2.2 * radius}
+            size={2 * radius}
+          />
         </g>
       ))}
     </>
@@ -76,6 +67,7 @@ function Walker({ id, offset, ...props }: TrailProps & Trails["people"][number])
   const [x, size, beside] = isLarge ? [48, 78, 120] : [28, 48, 70];
   const own = facts.stones.filter(({ node }) => node === id);
   const hue = hueFor(id);
+  const error = offset < 0 ? "slow" : "fast";
   const knows =
     facts.labels === "secret" && (id === facts.people[0]!.id || own.at(-1)?.knowsSecret);
   const count = deciding !== null && deciding !== id ? "?" : String(own.at(-1)?.stamp ?? 0);
@@ -104,14 +96,31 @@ function Walker({ id, offset, ...props }: TrailProps & Trails["people"][number])
       </Clickable>
       <Chip x={x} y={size / 2} text={you === id ? "You" : id} hue={hue} look="solid" size={13} />
       <At x={beside} scale={isLarge ? 1 : 0.66}>
-        {facts.labels === "clocks" && <AlarmClock reading={time + offset} hue={hue} />}
+        {facts.labels === "clocks" && (
+          <Explained as="Wall clock: what time this person’s computer thinks it is">
+            <AlarmClock reading={time + offset} hue={hue} />
+          </Explained>
+        )}
         {(facts.labels === "stamps" || facts.labels === "both") && (
-          <Counter text={count} hue={hue} />
+          <Explained
+            as="Lamport clock: this person’s counter right now"
+            forChild="Clicker: this friend’s number right now"
+          >
+            <Counter text={count} hue={hue} />
+          </Explained>
         )}
         {knows && <Emblem name="key" size={44} />}
       </At>
       {facts.labels === "clocks" && (
-        <Chip x={beside} y={-size / 2 - 20} text={formatReading(time + offset, isForChild)} />
+        <Chip
+          x={beside - 10}
+          y={-size / 2 - 24}
+          text={
+            offset === 0 ? "on time" : isForChild ? error : `${Math.abs(offset) / 1e6} s ${error}`
+          }
+          hue={offset === 0 ? "gray" : "warning"}
+          look={offset === 0 ? "soft" : "solid"}
+        />
       )}
     </At>
   );
@@ -194,7 +203,7 @@ function Message({ post, ...props }: TrailProps & { readonly post: Post }) {
   if (receive >= 0) {
     const [x, y] = along(from, pointOf(receive), 0.5);
     // The middle of a crossing arrow is on the middle trail, where a stone could cover its stamp.
-    const [stampX, stampY] = along(from, pointOf(receive), isCrossing ? 0.75 : 0.38);
+    const [stampX, stampY] = along(from, pointOf(receive), isCrossing ? 0.75 : 0.33);
     return (
       <>
         <Arrow from={from} to={pointOf(receive)} gap={radius + 2} hue={hue} width={3.5} />
@@ -232,6 +241,17 @@ function Message({ post, ...props }: TrailProps & { readonly post: Post }) {
   );
 }
 
+const EVENT = "Event: one step, such as sending or receiving a message";
+const STAMPED = "Timestamp: the number that an event got from its owner’s counter";
+/** The legend's entry for a stone, by what the stones are labeled with. */
+const STONES = {
+  clocks: EVENT,
+  letters: EVENT,
+  secret: EVENT,
+  stamps: STAMPED,
+  both: STAMPED,
+} as const;
+
 interface StoneProps extends TrailProps {
   readonly index: number;
   /** The event with which this one is compared. */
@@ -254,10 +274,11 @@ function SteppingStone({ index, focus, pick, ...props }: StoneProps) {
   const text = { letters: letterOf(index), stamps: stone.stamp, both: stone.stamp }[
     labels as string
   ];
+  const isLatest = labels === "stamps" && !facts.tracesPath && index === facts.stones.length - 1;
   const side = stone.node === people[0]!.id ? -1 : 1;
   const note =
     labels === "clocks"
-      ? formatReading(reading, isForChild)
+      ? stone.send === null && formatReading(reading, isForChild)
       : labels === "both"
         ? letterOf(index)
         : isWrong
@@ -274,17 +295,35 @@ function SteppingStone({ index, focus, pick, ...props }: StoneProps) {
   return (
     <g transform={`translate(${pointOf(index).join(" ")})`} {...button}>
       {isPickable && index === focus && <circle r={1.5 * radius} style={{ fill: "var(--star)" }} />}
+      {isLatest && <circle r={radius + 4} style={{ fill: SURFACE }} />}
       <circle cy={3} r={radius + 1} style={{ fill: SHADOW }} />
-      <circle
-        r={radius}
-        strokeWidth={2}
-        style={{ fill: isPale ? tint(hue) : shade(hue), stroke: isPale ? color(hue) : EDGE }}
-      />
-      {labels === "secret" && stone.knowsSecret && <Emblem name="key" size={1.3 * radius} />}
-      {text !== undefined && (
-        <Text text={String(text)} size={isLarge ? 21 : 15} fill={isPale ? shade(hue) : SURFACE} />
+      <Explained
+        as={
+          isConcurrent
+            ? "Concurrent: no path leads to or from the event being compared"
+            : STONES[labels]
+        }
+        forChild={!isPale && "Stone: one thing that a friend did"}
+      >
+        <circle
+          r={radius}
+          strokeWidth={2}
+          style={{ fill: isPale ? tint(hue) : shade(hue), stroke: isPale ? color(hue) : EDGE }}
+        />
+        {labels === "secret" && stone.knowsSecret && <Emblem name="key" size={1.3 * radius} />}
+        {text !== undefined && (
+          <Text text={String(text)} size={isLarge ? 21 : 15} fill={isPale ? shade(hue) : SURFACE} />
+        )}
+      </Explained>
+      {note && (
+        <Chip
+          y={side * (radius + 15)}
+          text={note}
+          look={labels === "clocks" ? "solid" : "soft"}
+          hue={hue}
+          size={isLarge ? 15 : 13}
+        />
       )}
-      {note && <Chip y={side * (radius + 15)} text={note} hue={hue} size={isLarge ? 15 : 13} />}
     </g>
   );
 }
@@ -299,12 +338,17 @@ function Picture(props: TrailProps) {
   return (
     <>
       <Park {...props} />
-      {facts.tracesPath && (
-        <polyline
-          points={facts.path.map(pointOf).join(" ")}
-          strokeWidth={1.3 * radius}
-          style={{ fill: "none", stroke: "var(--star)" }}
-        />
+      {facts.tracesPath && facts.path.length > 1 && (
+        <Explained
+          as="Path: each event on it happened before the next"
+          forChild="Gold path: the way that the news traveled"
+        >
+          <polyline
+            points={facts.path.map(pointOf).join(" ")}
+            strokeWidth={1.3 * radius}
+            style={{ fill: "none", stroke: "var(--star)" }}
+          />
+        </Explained>
       )}
       {people.map((person) => (
         <Walker key={person.id} {...person} {...props} />

@@ -5,6 +5,7 @@ import {
   Chip,
   color,
   EDGE,
+  Explained,
   SCENERY,
   SHADOW,
   Text,
@@ -143,12 +144,14 @@ export function Receipt(props: {
               look={balance === null ? "open" : "solid"}
             />
             {hasStamps && !isCramped && (
-              <Text
-                x={isLab ? 3 : isLarge ? 6 : 10}
-                text={isLarge ? `(${ts}, ${origin})` : `${ts}${nameOf(origin)[0]}`}
-                size={isLarge && !isLab ? 16 : 13}
-                hue={hueFor(origin)}
-              />
+              <Explained as="Sort key: the update’s timestamp, and then its sender">
+                <Text
+                  x={isLab ? 3 : isLarge ? 6 : 10}
+                  text={isLarge ? `(${ts}, ${origin})` : `${ts}${nameOf(origin)[0]}`}
+                  size={isLarge && !isLab ? 16 : 13}
+                  hue={hueFor(origin)}
+                />
+              </Explained>
             )}
             <Text
               x={half - margin}

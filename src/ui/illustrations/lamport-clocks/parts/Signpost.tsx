@@ -95,7 +95,7 @@ function sentenceOf(
   if (stamp <= theirs) return `${node} ignores the ${theirs}: ${own} + 1 = ${stamp}`;
   return isForChild
     ? `${node} keeps counting: ${stamp - 1}, then ${stamp}!`
-    : `${node} receives: max(${own}, ${theirs}) + 1 = ${stamp}`;
+    : `${node}: max(own ${own}, message’s ${theirs}) + 1 = ${stamp}`;
 }
 
 /** Sorts the other events by how they relate to the picked one. */

@@ -1,5 +1,17 @@
 import type { Queue } from "../../../../protocols/lamport-clocks/banks.ts";
-import { At, Chip, color, FAINT, Head, Mark, Panel, SURFACE, Text, tint } from "../../kit/index.ts";
+import {
+  At,
+  Chip,
+  color,
+  Explained,
+  FAINT,
+  Head,
+  Mark,
+  Panel,
+  SURFACE,
+  Text,
+  tint,
+} from "../../kit/index.ts";
 import { hueFor } from "./people.ts";
 
 /** The axis has at least this many timestamps. */
@@ -13,7 +25,7 @@ interface SortedQueueProps {
 
 /**
  * Draws a process's updates on an axis of timestamps. Under them, each peer has a bar that reaches the timestamp of
- * their latest message. An update is safe once both bars reach it.
+ * their latest message. An update is safe once both bars reach it, so the next one's column is outlined.
  */
 export function SortedQueue({ queue: { owner, entries, peers }, width, height }: SortedQueueProps) {
   const isLarge = width > 500;
@@ -28,17 +40,20 @@ export function SortedQueue({ queue: { owner, entries, peers }, width, height }:
   const stamps = Array.from({ length: last }, (_, i) => i + 1);
   const size = isLarge ? 15 : 13;
   const bar = 0.3 * pitch;
+  const next = entries.find(({ balance }) => balance === null);
   return (
     <>
       <Panel x={0} y={0} width={width} height={height} />
-      <rect
-        x={left}
-        y={4}
-        width={edgeOf(settled) - left}
-        height={height - 8}
-        rx={6}
-        style={{ fill: tint("good", 0.16) }}
-      />
+      <Explained as={settled > 0 && "Settled: Quinn has heard this far from both friends"}>
+        <rect
+          x={left}
+          y={4}
+          width={edgeOf(settled) - left}
+          height={height - 8}
+          rx={6}
+          style={{ fill: tint("good", 0.16) }}
+        />
+      </Explained>
       <Text x={left / 2} y={isLarge ? shelf : 25} text={`${owner}’s\nlist`} size={size} />
       <Text x={left / 2} y={axis} text="Stamp" size={size} hue="gray" />
       {stamps.map((ts) => (
@@ -46,12 +61,17 @@ export function SortedQueue({ queue: { owner, entries, peers }, width, height }:
       ))}
       {entries.map(({ origin, number, operation, ts, balance }, i) => (
         <At key={`${origin} ${number}`} x={xOf(ts)} y={shelf - (isLarge || ts % 2 ? 0 : 22)}>
-          <Chip
-            text={operation}
-            hue={balance !== null && i >= safe ? "bad" : hueFor(origin)}
-            look={balance === null ? "open" : "solid"}
-            size={size}
-          />
+          <Explained
+            as={balance === null && "Queued: received, but not yet applied"}
+            forChild={balance === null && "Waiting card: it hasn’t been used yet"}
+          >
+            <Chip
+              text={operation}
+              hue={balance !== null && i >= safe ? "bad" : hueFor(origin)}
+              look={balance === null ? "open" : "solid"}
+              size={size}
+            />
+          </Explained>
           {isLarge && (
             <Mark
               y={-21}
@@ -61,6 +81,17 @@ export function SortedQueue({ queue: { owner, entries, peers }, width, height }:
           )}
         </At>
       ))}
+      {next && (
+        <rect
+          x={edgeOf(next.ts - 1)}
+          y={axis - bar}
+          width={slot}
+          height={height - axis + bar - 6}
+          rx={7}
+          strokeWidth={2.5}
+          style={{ fill: "none", stroke: color("warning") }}
+        />
+      )}
       {peers.map(({ id, ts }, i) => (
         <At key={id} y={first + i * pitch}>
           <Text x={left / 2} text={isLarge ? `Heard from\n${id}` : id} size={13} hue={hueFor(id)} />
@@ -78,16 +109,23 @@ export function SortedQueue({ queue: { owner, entries, peers }, width, height }:
             />
           ))}
           {ts > 0 && <Head id={id} x={xOf(ts)} mood="neutral" size={0.8 * pitch} />}
-          {ts < last - 4 && (
-            <Chip
-              x={edgeOf(ts) + 6}
-              anchor="start"
-              text="could still come →"
-              hue={hueFor(id)}
-              look="open"
-              size={13}
-            />
-          )}
+          {stamps
+            .filter((stamp) => stamp > ts && stamp <= (next?.ts ?? 0))
+            .map((stamp) => (
+              <Explained
+                key={stamp}
+                as="Open stamp: nothing this high has come from this friend yet"
+                forChild="Question mark: a card with this number could still come"
+              >
+                <Text
+                  x={xOf(stamp)}
+                  text="?"
+                  hue={hueFor(id)}
+                  size={isLarge ? 18 : 13}
+                  weight={800}
+                />
+              </Explained>
+            ))}
         </At>
       ))}
     </>
