@@ -97,6 +97,10 @@ export const scenario = lesson({
       : null,
   rules,
   monitors: [highestWins, oneLeader],
+  violations: {
+    "strongest-wins": ["A lower ID won (safety violated)", "A shorter friend became captain!"],
+    "one-leader": ["The nodes didn’t agree on one leader", "The friends didn’t pick one captain!"],
+  },
   metrics: [cost, leaders, ...towers, track, eitherAlgorithm],
   presets,
   faults: { ...DEFAULT_FAULTS, down: 2 },

@@ -2,10 +2,10 @@
 import type { Towers } from "../../../protocols/leader-election/pictures.ts";
 import {
   At,
-  color,
   Crown,
   EDGE,
   SCENERY,
+  tint,
   Token,
   useEnvironment,
   type Drawing,
@@ -14,8 +14,9 @@ import {
 import { Cables } from "./parts/Cables.tsx";
 import { describeMembers, leadersOf } from "./parts/members.ts";
 import { Stakes } from "./parts/Stakes.tsx";
-import { Cost, Votes } from "./parts/Tallies.tsx";
+import { Cost } from "./parts/Tallies.tsx";
 import { Tower } from "./parts/Tower.tsx";
+import { backedLeadersOf, Votes } from "./parts/Votes.tsx";
 
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Towers>) {
   const { isCut, you, isForChild, actionOn } = useEnvironment();
@@ -58,21 +59,27 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
                 width={isWide ? 18 : 4}
                 height={brick}
                 strokeWidth={1.2}
-                style={{ fill: color("bad"), stroke: EDGE }}
+                style={{ fill: tint("bad", 0.55), stroke: EDGE }}
               />
             );
           })}
         </At>
       )}
-      <Cables
-        split={split}
-        ids={ids}
-        messages={seen}
-        xOf={xOf}
-        floor={floor + 7}
-        depth={height - floor - 28}
-        size={isWide ? 15 : 13}
-      />
+      {focus === "votes" ? (
+        <At y={floor}>
+          <Votes members={members} xOf={xOf} depth={height - floor} size={isWide ? 21 : 13} />
+        </At>
+      ) : (
+        <Cables
+          split={split}
+          ids={ids}
+          messages={seen}
+          xOf={xOf}
+          floor={floor + 7}
+          depth={height - floor - 28}
+          size={isWide ? 15 : 13}
+        />
+      )}
       {members.map((member, i) => (
         <At key={member.id} x={xOf(i)} y={floor}>
           <Tower
@@ -85,11 +92,15 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         </At>
       ))}
       <At x={isWide ? 16 : 8} y={isWide ? 8 : 4}>
-        {focus === "rent" && deciding === null && (
-          <Stakes leaders={leadersOf(members)} rent={rent} isBrief={!isWide} isHigh />
+        {focus !== "cost" && deciding === null && (
+          <Stakes
+            leaders={focus === "votes" ? backedLeadersOf(members) : leadersOf(members)}
+            rent={rent}
+            isBrief={!isWide}
+            isHigh
+          />
         )}
         {focus === "cost" && <Cost facts={facts} isWide={isWide} />}
-        {focus === "votes" && <Votes facts={facts} isWide={isWide} />}
       </At>
       {ids.some((label) => actionOn({ type: "choice", label })) && (
         <At x={isWide ? 72 : 44} y={isWide ? 56 : 42} scale={isWide ? 1.3 : 1}>

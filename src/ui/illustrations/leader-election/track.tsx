@@ -6,6 +6,7 @@ import {
   Chip,
   color,
   Emblem,
+  Explained,
   Handle,
   Link,
   Mark,
@@ -20,7 +21,7 @@ import {
 } from "../kit/index.ts";
 import { describeMembers, hueOfRank, leadersOf, rankIn } from "./parts/members.ts";
 import { MOVE_LABELS, Moves } from "./parts/Moves.tsx";
-import { Bars, Rules } from "./parts/Notice.tsx";
+import { Bars, Hops, Rules } from "./parts/Notice.tsx";
 import { Seat } from "./parts/Seat.tsx";
 import { Stakes } from "./parts/Stakes.tsx";
 
@@ -89,10 +90,10 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Trac
   const font = isWide && isTall ? 19 : 13;
   const noun = facts.messages === 1 ? "message" : "messages";
   const total = `${facts.messages} ${isForChild ? "passed" : isWide && isTall ? `Election\n${noun}` : noun}`;
-  const isBroken = Object.values(trips).some(({ fate }) => fate === "lost");
+  const lost = members.find(({ id }) => trips[id]?.fate === "lost");
   const isCurrent = compared?.every((id) => members[indexOf(id)]!.state !== "down");
   const hasVerdict =
-    compared && isCurrent && !isBroken && isAlone && isTall && !isCrowd && deciding === null;
+    compared && isCurrent && !lost && isAlone && isTall && !isCrowd && deciding === null;
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.grass }} />
@@ -109,7 +110,9 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Trac
           const ends = { from: placeOf(i + 0.4), to: placeOf(i + 0.6) };
           return (
             <g key={id}>
-              <Arrow {...ends} width={seat / 11} />
+              {!(isTall && flying.some(({ from }) => from === id)) && (
+                <Arrow {...ends} width={seat / 11} />
+              )}
               <Link a={id} b={members[(i + 1) % count]!.id} {...ends} isBare />
             </g>
           );
@@ -134,18 +137,31 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Trac
         const paint = color(hueOfRank(rank));
         return (
           <g key={id}>
+            {isTall && !isCrowd && (
+              <path
+                d={`M${placeOf(i).join(" ")} L${startX} ${startY}`}
+                strokeWidth={2.5}
+                strokeDasharray="1 6"
+                style={{ stroke: paint }}
+              />
+            )}
             <polyline
               points={points.join(" ")}
-              strokeWidth={Math.max(1.4, 0.6 * orbit)}
+              strokeWidth={Math.max(2.4, 0.6 * orbit)}
               style={{ fill: "none", stroke: paint }}
             />
-            <circle
-              cx={startX}
-              cy={startY}
-              r={0.55 * orbit}
-              style={{ fill: SURFACE, stroke: paint }}
-              strokeWidth={orbit / 4}
-            />
+            <Explained
+              as={!isCrowd && "Trail: starts at this dot and shows how far one node’s ID got"}
+              forChild={!isCrowd && "Trail: starts here and shows how far one card got"}
+            >
+              <circle
+                cx={startX}
+                cy={startY}
+                r={0.55 * orbit}
+                style={{ fill: SURFACE, stroke: paint }}
+                strokeWidth={orbit / 4}
+              />
+            </Explained>
             {isTall && !isCrowd && deciding === null && hasBin(i) && (
               <Emblem name="wastebasket" x={x} y={y} size={0.7 * seat} />
             )}
@@ -196,6 +212,20 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Trac
           </At>
         );
       })}
+      {lost &&
+        isTall &&
+        flying.length === 0 &&
+        deciding === null &&
+        leadersOf(members).length === 0 && (
+          <Chip
+            x={cx}
+            y={cy}
+            text={`${lost.id}’s ${isForChild ? "card" : "ID"}\nis lost!`}
+            hue="bad"
+            look="solid"
+            size={font + 2}
+          />
+        )}
       {hasVerdict && (
         <Text x={cx} y={cy} text={verdictOf(compared, isForChild)} size={font + (isWide ? 3 : 0)} />
       )}
@@ -213,7 +243,13 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Trac
           />
           {isWide && isTall && !isForChild && you === null && (
             <At x={12} y={252}>
-              {isCrowd ? <Bars facts={facts} /> : <Rules facts={facts} />}
+              {isCrowd ? (
+                <Bars facts={facts} />
+              ) : count <= 6 && members.every(({ id }) => trips[id]) ? (
+                <Hops facts={facts} />
+              ) : (
+                <Rules facts={facts} />
+              )}
             </At>
           )}
         </>

@@ -3,9 +3,11 @@ import {
   along,
   Arrow,
   At,
+  Bubble,
   Chip,
   color,
   Envelope,
+  Explained,
   FAINT,
   Link,
   Mark,
@@ -40,12 +42,17 @@ function Glyph({ text, hue, size }: ReturnType<typeof styleOf> & { readonly size
   return text === "Election" ? (
     <Envelope hue={hue} size={1.9 * size} />
   ) : (
-    <path
-      d="M-8 12 V-12 L13 -5 L-8 3"
-      transform={`scale(${size / 15})`}
-      strokeWidth={2.5}
-      style={{ fill: tint(hue, 0.5), stroke: color(hue) }}
-    />
+    <Explained
+      as="Coordinator message: announces who won the election"
+      forChild="Flag: “I’m the captain!”"
+    >
+      <path
+        d="M-8 12 V-12 L13 -5 L-8 3"
+        transform={`scale(${size / 15})`}
+        strokeWidth={2.5}
+        style={{ fill: tint(hue, 0.5), stroke: color(hue) }}
+      />
+    </Explained>
   );
 }
 
@@ -54,7 +61,7 @@ const FEW = 6;
 
 /** Draws a cable between every two towers, with its messages. */
 export function Cables({ ids, messages, xOf, floor, depth, size, split }: CablesProps) {
-  const { actionOn, isCutEitherWay, isForChild, isLab } = useEnvironment();
+  const { actionOn, isCutEitherWay, isForChild, isLab, you } = useEnvironment();
   const cableOf = (a: string, b: string) => {
     const [i, j] = [ids.indexOf(a), ids.indexOf(b)];
     const inset = Math.sign(j - i) * (ids.length - Math.abs(j - i)) * 0.055 * (xOf(1) - xOf(0));
@@ -81,16 +88,52 @@ export function Cables({ ids, messages, xOf, floor, depth, size, split }: Cables
       ? []
       : ended.filter(({ from, label }) => from === last!.from && label === last!.label);
   const shown = [...news, ...traces].map((message) => {
-    const cable = cableOf(message.from, message.to);
+    const whole = cableOf(message.from, message.to);
+    const isBlocked = wallOn(whole) !== null;
+    // Messages that hit the partition fan out along it, so that each one is visible.
+    const receiver = ids.indexOf(message.to);
+    const beyond = receiver - split + 0.5;
+    const level = (Math.abs(beyond) + 0.5) / (beyond > 0 ? ids.length - split : split);
+    const stop: Point = [
+      xOf(split - 0.5) - Math.sign(beyond) * 1.4 * size,
+      floor + 0.9 * depth * level,
+    ];
+    const cable = isBlocked
+      ? { from: whole.from, to: stop, bend: -Math.sign(beyond) * 1.6 * size * level }
+      : whole;
     const { text, hue } = styleOf(message);
-    const end = wallOn(cable) ?? (message.fate === "lost" ? 0.85 : 1);
+    const end = message.fate === "lost" && !isBlocked ? 0.85 : 1;
     const rest = message.fate === "lost" ? end : 0.5;
     const t = message.fate === "flying" ? end * (0.12 + 0.76 * message.progress) : rest;
     const [x, y] = along(cable.from, cable.to, t, cable.bend);
-    return { message, cable, text, hue, end: news.length > FEW ? t : end, x, y };
+    return {
+      message,
+      cable,
+      isBlocked,
+      side: Math.sign(beyond),
+      text,
+      hue,
+      end: news.length > FEW ? t : end,
+      x,
+      y,
+    };
   });
-  const kinds = shown.filter(({ text }, i) => shown.findIndex((one) => one.text === text) === i);
+  const drawn = shown.filter(({ message }) => message.fate !== "lost");
+  const kinds = drawn.filter(({ text }, i) => drawn.findIndex((one) => one.text === text) === i);
   const isWide = size > 13;
+  // One node's few messages speak for themselves, if they have room. Otherwise, a key names them.
+  const isQuoted =
+    isWide &&
+    !isLab &&
+    you === null &&
+    drawn.length <= 2 &&
+    drawn.every(
+      ({ message, text, y }) =>
+        message.from === drawn[0]!.message.from &&
+        !text.includes("leads") &&
+        y < floor + 0.55 * depth,
+    ) &&
+    (kinds.length < 2 || Math.abs(kinds[0]!.x - kinds[1]!.x) > 104);
   const pairs = ids.flatMap((a, i) =>
     ids.slice(i + 1, i < split ? split : undefined).map((b) => ({ a, b, ...cableOf(a, b) })),
   );
@@ -101,7 +144,7 @@ export function Cables({ ids, messages, xOf, floor, depth, size, split }: Cables
           key={a + b}
           d={`M${from.join(" ")} Q${along(from, to, 0.5, 2 * bend).join(" ")} ${to.join(" ")}`}
           strokeWidth={1.6}
-          opacity={news.length > 0 ? 0.4 : 0.8}
+          opacity={shown.length > 0 ? 0.3 : 0.8}
           style={{ fill: "none", stroke: FAINT }}
         />
       ))}
@@ -114,7 +157,15 @@ export function Cables({ ids, messages, xOf, floor, depth, size, split }: Cables
           .map(({ id, from, to, progress }) => {
             const cable = cableOf(from, to);
             const [x, y] = along(cable.from, cable.to, progress * (wallOn(cable) ?? 1), cable.bend);
-            return <circle key={id} cx={x} cy={y} r={5} style={{ fill: color("warning") }} />;
+            return (
+              <Explained
+                key={id}
+                as="Heartbeat: the leader’s “I’m alive” message"
+                forChild="Dot: the captain says, “I’m still here!”"
+              >
+                <circle cx={x} cy={y} r={5} style={{ fill: color("warning") }} />
+              </Explained>
+            );
           })}
         {shown.map(({ message, cable, hue, end }) => (
           <Arrow
@@ -126,34 +177,72 @@ export function Cables({ ids, messages, xOf, floor, depth, size, split }: Cables
             isDashed={message.fate === "lost"}
           />
         ))}
-        {shown.map(({ message: { id, fate }, text, hue, x, y }) => (
+        {shown.map(({ message: { id, fate, to }, isBlocked, side, text, hue, x, y }) => (
           <At key={id} x={x} y={y}>
             {fate === "lost" ? (
-              <Mark kind="cross" size={22} />
+              <>
+                <Mark kind="cross" size={22} />
+                {isBlocked &&
+                  !isLab &&
+                  2 * split === ids.length &&
+                  traces.findLast((one) => one.to === to)?.id === id && (
+                    <Chip
+                      x={side * 2.4 * size}
+                      anchor={side > 0 ? "start" : "end"}
+                      text={`never reaches ${to}`}
+                      hue="bad"
+                      size={13}
+                    />
+                  )}
+              </>
             ) : (
               <Glyph text={text} hue={hue} size={size} />
             )}
           </At>
         ))}
-        {kinds.slice(0, 2).map(({ text, hue }, i) => (
-          <At
-            key={text}
-            x={i === 0 ? 12 + size : xOf(ids.length - 0.5) - 12 - size}
-            y={floor + depth + 2}
-          >
-            <Glyph text={text} hue={hue} size={size} />
-            <Text
-              x={(i === 0 ? 1.3 : -1.3) * size}
-              anchor={i === 0 ? "start" : "end"}
-              text={isForChild && text === "Election" ? "Awake?" : text}
-              size={isWide ? 19 : 13}
-            />
-          </At>
-        ))}
+        {isQuoted
+          ? kinds.map(({ text, hue }) => {
+              const { x, y } = drawn.findLast((one) => one.text === text)!;
+              return (
+                <Bubble
+                  key={text}
+                  x={x}
+                  y={y + 15}
+                  side="below"
+                  text={
+                    text === "OK"
+                      ? "OK: I’ll\ntake over."
+                      : isForChild
+                        ? "Awake?"
+                        : "Election:\nYou there?"
+                  }
+                  hue={hue}
+                  size={17}
+                />
+              );
+            })
+          : kinds.slice(0, 2).map(({ text, hue }, i) => (
+              <At
+                key={text}
+                x={i === 0 ? 12 + size : xOf(ids.length - 0.5) - 12 - size}
+                y={floor + depth + 2}
+              >
+                <Glyph text={text} hue={hue} size={size} />
+                <Text
+                  x={(i === 0 ? 1.3 : -1.3) * size}
+                  anchor={i === 0 ? "start" : "end"}
+                  text={isForChild && text === "Election" ? "Awake?" : text}
+                  size={isWide ? 19 : 13}
+                />
+              </At>
+            ))}
         {pairs.map(({ a, b, from, to, bend }) => {
           const [x, y] = along(from, to, 0.5, bend);
           const isNamed =
-            isWide && !isLab && !isCutEitherWay(a, b) && actionOn({ type: "link", from: a, to: b });
+            isWide &&
+            !isLab &&
+            pairs.every((pair) => !isCutEitherWay(pair.a, pair.b)) &&
+            actionOn({ type: "link", from: a, to: b });
           return (
             isNamed && (
               <Chip

@@ -1,6 +1,7 @@
 /** The notice board next to the ring, 184 units wide from the origin. */
 import type { Track } from "../../../../protocols/leader-election/pictures.ts";
 import { Arrow, At, color, Crown, Emblem, Panel, Text } from "../../kit/index.ts";
+import { hueOfRank } from "./members.ts";
 
 const WIDTH = 184;
 
@@ -58,6 +59,29 @@ export function Bars({ facts: { members, messages } }: { readonly facts: Track }
             rx={3}
             style={{ fill: color(hue) }}
           />
+        </At>
+      ))}
+    </>
+  );
+}
+
+/** Draws an arrow for each hop of each ID. There's room for six IDs. */
+export function Hops({ facts: { members, trips } }: { readonly facts: Track }) {
+  return (
+    <>
+      <Panel x={0} y={0} width={WIDTH} height={16 + 28 * members.length} />
+      {members.map(({ id, rank }) => (
+        <At key={id} y={28 * rank - 6}>
+          <Text x={9} anchor="start" text={`ID ${rank}`} />
+          {Array.from({ length: Math.min(members.length, trips[id]?.hops ?? 0) }, (_, i) => (
+            <Arrow
+              key={i}
+              from={[44 + 22.5 * i, 0]}
+              to={[63 + 22.5 * i, 0]}
+              width={4}
+              hue={hueOfRank(rank)}
+            />
+          ))}
         </At>
       ))}
     </>

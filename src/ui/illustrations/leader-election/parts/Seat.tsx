@@ -7,6 +7,7 @@ import {
   Crown,
   Emblem,
   Envelope,
+  Explained,
   Mark,
   Text,
   tint,
@@ -71,7 +72,12 @@ export function Seat({ member: { id, rank, state }, radius, isHidden }: SeatProp
         <Chip x={radius + 3} y={7} text={String(rank)} hue={hue} size={13} />
       )}
       {hasTag && (state === "candidate" || state === "relaying") && (
-        <Envelope x={-0.75 * radius} y={-0.75 * radius} size={0.65 * radius} hue={hue} />
+        <Explained
+          as="Participant: this node has already sent an ID in this election"
+          forChild="Envelope: this friend already passed a card"
+        >
+          <Envelope x={-0.75 * radius} y={-0.75 * radius} size={0.65 * radius} hue={hue} />
+        </Explained>
       )}
       {state === "leader" && <Crown y={-radius - 4} size={Math.max(22, 1.15 * radius)} />}
       {nodeOf(id)?.status === "paused" && (

@@ -7,6 +7,7 @@ import {
   Crown,
   EDGE,
   Emblem,
+  Explained,
   Mark,
   SURFACE,
   Text,
@@ -14,7 +15,7 @@ import {
   tint,
   useEnvironment,
 } from "../../kit/index.ts";
-import { hueOfRank, mascotOf, statusOf } from "./members.ts";
+import { hueOfRank, mascotOf, rankIn, statusOf } from "./members.ts";
 
 interface TowerProps {
   readonly member: Member;
@@ -36,6 +37,8 @@ export function Tower({ member, width, height, time, isHidden }: TowerProps) {
   const isDown = state === "down" && !isHidden;
   const hue = isDown || isHidden ? "gray" : hueOfRank(rank);
   const [base, mascot] = isWide ? [54, 50] : [50, 30];
+  // The base has the color of the leader that this node follows.
+  const leader = isHidden || isDown ? null : state === "leader" ? id : member.leader;
   const shelf = (height - base) / rank;
   const timer = nodeOf(id)?.timers.find(({ label }) => TIMEOUTS.includes(label));
   const status = isHidden ? "?" : nodeOf(id)?.status === "paused" ? "paused" : statusOf(member);
@@ -77,7 +80,7 @@ export function Tower({ member, width, height, time, isHidden }: TowerProps) {
           width={width}
           height={base}
           rx={5}
-          style={{ fill: state === "leader" && !isHidden ? tint("warning", 0.25) : SURFACE }}
+          style={{ fill: leader ? tint(hueOfRank(rankIn(leader)), 0.25) : SURFACE }}
         />
       </g>
       {you === id ? (
@@ -116,12 +119,17 @@ export function Tower({ member, width, height, time, isHidden }: TowerProps) {
           <Mark kind="cross" y={-(height + base) / 2} size={0.7 * mascot} />
         ))}
       {timer && !isHidden && (
-        <Timer
-          x={0.75 * mascot}
-          y={-height - 0.4 * mascot}
-          left={(timer.due - time) / (timer.due - timer.set)}
-          size={0.55 * mascot}
-        />
+        <Explained
+          as="Timeout: how much longer this node will wait to hear back"
+          forChild="Timer: how much longer this friend will wait"
+        >
+          <Timer
+            x={0.85 * mascot}
+            y={-height - 0.4 * mascot}
+            left={(timer.due - time) / (timer.due - timer.set)}
+            size={0.55 * mascot}
+          />
+        </Explained>
       )}
     </Clickable>
   );

@@ -3,7 +3,7 @@ import type { Member } from "../../../../protocols/leader-election/pictures.ts";
 import { hueOf, type Hue } from "../../kit/index.ts";
 
 const MASCOTS = ["ant", "frog", "cat", "pig", "cow", "camel"];
-const HUES: readonly Hue[] = ["brown", "green", "cyan", "purple", "blue", "orange"];
+const HUES: readonly Hue[] = ["brown", "lime", "cyan", "purple", "blue", "orange"];
 
 export const mascotOf = (rank: number): string | undefined => MASCOTS[rank - 1];
 
