@@ -7,6 +7,8 @@ test.each([
   ["1-in-turn", 2.8, "store", "counters.0.line", ["Gus", "Priya"]],
   ["4-two-choices", 10, "store", "counters.2.seen", 1],
   ["4-two-choices", 10, "store", "counters.3.seen", 3],
+  ["1-in-turn", 2.8, "store", "load", 0],
+  ["5-nearly-full", 1, "store", "load", 0.5],
   ["6-a-crash", 2.4, "store", "counters.1.open", ["Hana"]],
   ["6-a-crash", 2.55, "store", "counters.1.isOut", true],
   ["7-only-paused", 4.1, "bill", "charges", ["s2", "s1"]],

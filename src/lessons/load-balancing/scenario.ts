@@ -108,6 +108,15 @@ export const scenario = lesson({
   childFaces: { girl: ["Ann", "Cora", "Eva"], boy: ["Ben", "Dan", "Waiter"] },
   lab,
   rules,
+  violations: {
+    "no-traffic-to-the-dead": [
+      "An unresponsive server kept being picked",
+      "Orders went to a missing cook!",
+    ],
+    answered: ["A lost request wasn’t resent", "An order was lost!"],
+    "no-phantoms": ["A lost request was still counted", "The waiter counted a lost order!"],
+    "clients-served": ["A client waited too long", "Someone waited too long!"],
+  },
   monitors: [...balancingInvariants, requestsServed(TIMES)],
   metrics: [
     latencyPercentiles,

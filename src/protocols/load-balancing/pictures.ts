@@ -38,6 +38,8 @@ export interface Store {
   readonly counters: readonly Counter[];
   readonly algorithm: string;
   readonly hasChecks: boolean;
+  /** The utilization from 0 to 1, which is 0 without steady traffic. */
+  readonly load: number;
   /** The index of the server that got the latest request, and those whose counts decided that. */
   readonly picked: number;
   readonly compared: readonly number[];
@@ -69,12 +71,22 @@ function drawStore(world: World, extra?: Partial<Store>): Illustration<Store> | 
     };
   });
   const { index: picked = -1, compared = [] } = balancer?.latestChoice ?? {};
-  const algorithm = world.settings.parameters["algorithm"]!;
+  const { parameters } = world.settings;
+  const algorithm = parameters["algorithm"]!;
+  const load = parameters["workload"] === "off" ? 0 : loadIn(parameters);
   return {
     type: "illustration",
     name: "load-balancing/store",
     title: "Who waits where?",
-    facts: { counters, algorithm, hasChecks: !!balancer?.probing, picked, compared, ...extra },
+    facts: {
+      counters,
+      algorithm,
+      load,
+      hasChecks: !!balancer?.probing,
+      picked,
+      compared,
+      ...extra,
+    },
   };
 }
 

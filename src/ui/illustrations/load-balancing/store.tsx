@@ -9,6 +9,8 @@ import {
   color,
   EDGE,
   Emblem,
+  Envelope,
+  Explained,
   FAINT,
   Handle,
   Link,
@@ -70,21 +72,27 @@ function Sign({
   if (isOut)
     return (
       <>
-        <Chip text="out" hue="bad" look="solid" size={14} />
+        <Explained as="Out of rotation: gets no new requests">
+          <Chip text="out" hue="bad" look="solid" size={14} />
+        </Explained>
         {size > 30 && facts.hasChecks && failed}
       </>
     );
   if (count)
     return (
       <At opacity={count === "?" ? 0.45 : 1}>
-        <circle r={size / 2} strokeWidth={2} style={{ fill: SURFACE, stroke: EDGE }} />
-        <Text text={count} size={Math.max(13, 0.55 * size)} />
+        <Explained as={count !== "?" && "Open requests: sent to this server and not answered yet"}>
+          <circle r={size / 2} strokeWidth={2} style={{ fill: SURFACE, stroke: EDGE }} />
+          <Text text={count} size={Math.max(13, 0.55 * size)} />
+        </Explained>
       </At>
     );
   if (!facts.hasChecks) return null;
   return (
     <>
-      <Emblem name={fails > 0 ? "broken-heart" : "green-heart"} size={0.85 * size} />
+      <Explained as={fails === 0 && "Healthy: as far as the balancer knows"}>
+        <Emblem name={fails > 0 ? "broken-heart" : "green-heart"} size={0.85 * size} />
+      </Explained>
       {failed}
     </>
   );
@@ -113,7 +121,7 @@ function Receipt({ charges }: { readonly charges: readonly string[] }) {
   );
 }
 
-/** Draws a message at the origin. A health check is a dot, and its answer is a heart. */
+/** Draws a message at the origin. A health check is a question mark, and its answer is a green envelope. */
 function Message({
   message: { label, fate },
   size,
@@ -129,9 +137,13 @@ function Message({
       {name ? (
         <Walker name={name} size={size} isServed={kind === "For"} />
       ) : kind === "Alive" ? (
-        <Emblem name="green-heart" size={0.6 * size} />
+        <Explained as="Alive: a server’s reply to a health check">
+          <Envelope hue="good" size={0.6 * size} />
+        </Explained>
       ) : (
-        <Mark kind="unknown" size={0.55 * size} />
+        <Explained as={kind === "Probe" && "Probe: a health check"}>
+          <Mark kind="unknown" size={0.55 * size} />
+        </Explained>
       )}
       {(fate === "lost" || kind === "Refused") && (
         <Mark kind="cross" x={0.6 * size} y={-0.4 * size} />
@@ -150,7 +162,7 @@ function Message({
 
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Store>) {
   const { you, nodeOf, isLab, dialFor } = useEnvironment();
-  const { counters, picked, compared, algorithm, charges } = facts;
+  const { counters, picked, compared, algorithm, charges, load } = facts;
   const [isWide, isTall] = [width > 500, height > 250];
   const [checkoutsX, usher] = isWide ? [216, isTall ? 92 : 56] : [122, isTall ? 56 : 40];
   const lever = LEVERS.find(([id]) => dialFor(`set ${id}`));
@@ -172,9 +184,10 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   ];
   const checkout = { width: width - checkoutsX - 8, height: row };
   const { size, front } = checkoutLayout(checkout.width, row);
+  const rope = (front - 24) / 4;
   const post = 0.32 * checkoutsX;
   const hub: Point = [post + 0.55 * usher, 0.56 * height];
-  const door = { y: 0.27 * height, half: 0.5 * usher };
+  const door = { y: (isTall ? 0.2 : 0.27) * height, half: 0.5 * usher };
   const signOf = (i: number): Point => [checkoutsX - (isWide ? 14 : 8), yOf(i)];
   /** Returns a message's place: between the door and the balancer, or on the way from there down a checkout. */
   const placeOf = ({ from, to, progress }: Traveler): Point => {
@@ -182,8 +195,8 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
     const i = counters.findIndex(({ id }) => id === from || id === to);
     if (i < 0)
       return along(
-        [post + 0.84 * usher, hub[1] - 0.5 * usher],
-        [post + 0.84 * usher, door.y - 14],
+        [post + 0.5 * usher, hub[1] - 0.8 * usher],
+        [post + 0.5 * usher, door.y + 0.5 * usher],
         t,
       );
     // A long line ends in its length, which a message would cover.
@@ -259,23 +272,31 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
                   ? tint("bad", 0.18)
                   : counter.isOut
                     ? SCENERY.stone
-                    : SCENERY.paper,
+                    : isSampled(i)
+                      ? tint("blue", 0.22)
+                      : counter.length > 1 && !load && !deciding
+                        ? SCENERY.dawn
+                        : SCENERY.paper,
               stroke: FAINT,
             }}
           />
+          {/* A rope on posts marks the line. */}
           <path
-            d={`M${checkoutsX + 14} ${yOf(i)} H${checkoutsX + front}`}
-            strokeWidth={0.62 * size}
-            style={{ stroke: tint("blue", 0.13) }}
+            d={`M${checkoutsX + 24} ${yOf(i) - 0.22 * size}${` v${0.4 * size} m-5 0 h10 m-5 ${-0.4 * size} q${rope / 2} ${0.4 * size} ${rope} 0`.repeat(4)} v${0.4 * size} m-5 0 h10`}
+            strokeWidth={size / 20}
+            opacity={0.5}
+            style={{ fill: "none", stroke: SCENERY.wood }}
           />
           {i === picked ? (
-            <Arrow
-              from={hub}
-              to={signOf(i)}
-              gap={0.22 * size}
-              hue="blue"
-              width={isTall ? 4.5 : 3}
-            />
+            <Explained as="Arrow: the balancer’s latest pick">
+              <Arrow
+                from={hub}
+                to={signOf(i)}
+                gap={0.3 * size}
+                hue="blue"
+                width={isTall ? 4.5 : 3}
+              />
+            </Explained>
           ) : (
             <path
               d={`M${hub.join(" ")} L${signOf(i).join(" ")}`}
@@ -298,6 +319,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
               {...checkout}
               time={time}
               isHidden={deciding !== null}
+              charge={charges?.includes(counter.id) ? `$${PRICE}` : null}
               hasSign={!isLab && countOf(counter, i) !== null}
             />
           </At>
@@ -332,8 +354,27 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           size={15}
         />
       )}
+      {isTall && load > 0 && !isLab && !lever && !charges && (
+        <At x={isWide ? 12 : 4} y={height - 22}>
+          <Explained as="Load: the traffic, compared with the store’s full capacity">
+            <Text
+              x={0.75 * usher}
+              y={-13}
+              text={`${Math.round(100 * load)}% load`}
+              size={isWide ? 18 : 13}
+            />
+          </Explained>
+          <rect width={1.5 * usher} height={12} rx={3} style={{ fill: SURFACE, stroke: EDGE }} />
+          <rect
+            width={1.5 * usher * Math.min(1, load)}
+            height={12}
+            rx={3}
+            style={{ fill: color("blue") }}
+          />
+        </At>
+      )}
       {charges && (
-        <At x={post + 8} y={height - 44}>
+        <At x={post + 8} y={height - 48}>
           <Receipt charges={charges} />
         </At>
       )}

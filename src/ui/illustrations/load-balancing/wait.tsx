@@ -5,6 +5,7 @@ import {
   Chip,
   color,
   EDGE,
+  Explained,
   Handle,
   Panel,
   Person,
@@ -43,6 +44,16 @@ function Picture({ facts: { work, load: asked }, width, height }: PictureProps<L
         points={`${xOf(0)},${floor} ${curveTo(Math.round(100 * load))} ${xOf(load)},${floor}`}
         style={{ fill: tint("blue", 0.25) }}
       />
+      <Explained as="Spare capacity: 1 − ρ, the part that drains a queue">
+        <rect
+          x={xOf(load)}
+          y={floor - 0.8 * unit}
+          width={xOf(1) - xOf(load)}
+          height={0.8 * unit}
+          style={{ fill: tint("good", 0.45) }}
+        />
+      </Explained>
+      {isWide && <Text x={xOf((1 + load) / 2)} y={floor - 0.45 * unit} text="spare" />}
       <rect
         x={12}
         y={floor}

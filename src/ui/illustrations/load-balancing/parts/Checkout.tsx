@@ -7,6 +7,7 @@ import {
   color,
   EDGE,
   Emblem,
+  Explained,
   Mark,
   Person,
   SCENERY,
@@ -107,6 +108,8 @@ interface CheckoutProps {
   readonly isHidden: boolean;
   /** Whether the balancer's sign is beside the line, which then doesn't show a second number. */
   readonly hasSign: boolean;
+  /** What this server has charged for the latest payment. */
+  readonly charge: string | null;
 }
 
 /** Returns the sizes of a checkout's parts, and the position of the front of its line. */
@@ -119,7 +122,15 @@ export function checkoutLayout(width: number, height: number) {
   return { size, label, desk, deskX, front: deskX - gap };
 }
 
-export function Checkout({ counter, width, height, time, isHidden, hasSign }: CheckoutProps) {
+export function Checkout({
+  counter,
+  width,
+  height,
+  time,
+  isHidden,
+  hasSign,
+  charge,
+}: CheckoutProps) {
   const { nodeOf, isForChild } = useEnvironment();
   const { id, speed, open } = counter;
   const { size, label, desk, deskX, front } = checkoutLayout(width, height);
@@ -134,10 +145,10 @@ export function Checkout({ counter, width, height, time, isHidden, hasSign }: Ch
   const box = Math.min(desk / 4 - 1, size / 4);
   const step = Math.min(
     (front - 52) / Math.max(1, line.length),
-    line.length > 3 ? 0.55 * size : 52,
+    height < 40 ? 0.7 * size : line.length > 3 ? 0.55 * size : 52,
   );
   const hasNames = height > 52 && step >= 44;
-  const hasSpeed = speed < 1 && height > 28;
+  const hasSpeed = speed < 1 && height > 40;
   const isSwamped = counter.length > LONG_LINE && !isHidden;
   const moodAt = (i: number): Mood => (isLost || i > 4 ? "sad" : i > 0 ? "worried" : "happy");
   return (
@@ -151,29 +162,41 @@ export function Checkout({ counter, width, height, time, isHidden, hasSign }: Ch
         strokeWidth={1.6}
         style={{ fill: SCENERY.wood, stroke: EDGE }}
       />
-      {!isHidden && node?.status === "up" && line.length === 0 && height > 52 && (
+      {charge && (
+        <Chip
+          x={deskX + desk / 2}
+          y={-5}
+          text={charge}
+          hue="warning"
+          look="solid"
+          size={width > 350 ? 22 : 13}
+        />
+      )}
+      {!isHidden && !charge && node?.status === "up" && line.length === 0 && height > 52 && (
         <Text x={deskX + desk / 2} y={-1} text="idle" size={13} hue="good" />
       )}
-      {Array.from({ length: parcels }, (_, i) => {
-        const [x, y] = [
-          deskX + desk - ((i % 4) + 1) * box - 2,
-          0.24 * size - (Math.floor(i / 4) + 1) * box,
-        ];
-        return isForChild ? (
-          <Emblem key={i} name="pizza" x={x + box / 2} y={y + box / 2} size={1.2 * box} />
-        ) : (
-          <rect
-            key={i}
-            x={x}
-            y={y}
-            width={box}
-            height={box}
-            rx={2}
-            strokeWidth={1.2}
-            style={{ fill: tint("orange", 0.6), stroke: EDGE }}
-          />
-        );
-      })}
+      <Explained as="Parcels: the work that’s left on the current request">
+        {Array.from({ length: parcels }, (_, i) => {
+          const [x, y] = [
+            deskX + desk - ((i % 4) + 1) * box - 2,
+            0.24 * size - (Math.floor(i / 4) + 1) * box,
+          ];
+          return isForChild ? (
+            <Emblem key={i} name="pizza" x={x + box / 2} y={y + box / 2} size={1.2 * box} />
+          ) : (
+            <rect
+              key={i}
+              x={x}
+              y={y}
+              width={box}
+              height={box}
+              rx={2}
+              strokeWidth={1.2}
+              style={{ fill: tint("orange", 0.6), stroke: EDGE }}
+            />
+          );
+        })}
+      </Explained>
       <At x={width - label - size / 2}>
         <Clickable
           subject={{ type: "node", id }}
@@ -190,13 +213,15 @@ export function Checkout({ counter, width, height, time, isHidden, hasSign }: Ch
             size={isForChild || height < 50 ? 13 : 20}
           />
           {hasSpeed && (
-            <Text
-              x={(size + label) / 2 - 1}
-              y={width <= 350 && height < 50 ? 5 : 11}
-              text={isForChild ? "slow" : `${Math.round(100 * speed)}%`}
-              size={13}
-              fill={color("warning")}
-            />
+            <Explained as="Speed: compared with a healthy server">
+              <Text
+                x={(size + label) / 2 - 1}
+                y={11}
+                text={isForChild ? "slow" : `${Math.round(100 * speed)}%`}
+                size={13}
+                fill={color("warning")}
+              />
+            </Explained>
           )}
         </Clickable>
       </At>
