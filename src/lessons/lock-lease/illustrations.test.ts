@@ -32,6 +32,12 @@ test("a slow clock shows time left on an expired lease", () => {
   });
 });
 
+test("a service that stops saving leaves an old token on its disk", () => {
+  expect(figureOf(play(scenario, "6-it-forgets.txt", 2.1), "bus")).toMatchObject({
+    facts: { service: { token: 33, savedToken: 32 } },
+  });
+});
+
 test("a newer token raises the fence", () => {
   expect(figureOf(play(scenario, "5-fencing-token.txt", 5.45), "bus")).toMatchObject({
     facts: { fence: 34, check: { token: 34, newest: 33, isAccepted: true } },

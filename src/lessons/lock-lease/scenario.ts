@@ -101,6 +101,17 @@ export const scenario = lesson({
   },
   rules,
   object: { initially: [{ operation: { f: "add", value: storageDisk.value } }] },
+  violations: {
+    fencing: ["An older holder’s write got in", "An old turn changed the note!"],
+    "lost-update": ["A sale went uncounted (lost update)", "A coin didn’t get counted!"],
+    "one-lease": [
+      "The service granted overlapping leases",
+      "Mom gave out two turns at the same time!",
+    ],
+    tokens: ["A token repeated or went backward", "A new turn got an old number!"],
+    "bounded-wait": ["A holder blocked others for too long", "One turn went on too long!"],
+    "clients-served": ["A client waited too long", "Someone waited too long!"],
+  },
   monitors: [
     ...[
       invariants.fencing,

@@ -6,6 +6,7 @@ import {
   Emblem,
   FAINT,
   Handle,
+  Mark,
   Text,
   Timer,
   type Drawing,
@@ -71,6 +72,7 @@ function Picture(props: PictureProps<Clocks>) {
             size={1.8 * size}
           />
           <Timer left={share} size={1.1 * radius} hue={hue} />
+          {facts.ending === "released" && share === 0 && <Mark kind="check" size={0.8 * radius} />}
           <Text
             y={0.6 * radius + 1.3 * size}
             text={`${id}: ${text}`}

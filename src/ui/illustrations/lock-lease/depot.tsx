@@ -7,6 +7,7 @@ import {
   Emblem,
   Link,
   Mark,
+  Panel,
   Text,
   Token,
   useEnvironment,
@@ -17,6 +18,7 @@ import {
 } from "../kit/index.ts";
 import { Bus, Fence, Jar } from "./parts/Bus.tsx";
 import { Booth, Passenger } from "./parts/People.tsx";
+import { Program } from "./parts/Program.tsx";
 import { seconds, Square } from "./parts/Props.tsx";
 
 /** A message that has come this far is visible to the node that the learner plays. */
@@ -65,13 +67,25 @@ function layoutOf(width: number, height: number) {
 
 const shorten = (message: Traveler): Traveler => ({
   ...message,
-  label: message.label.replace(/^Rejected.*/, "Rejected").replace(/^(Write \d+) #/, "$1, #"),
+  label: message.label
+    .replace(/^Rejected.*/, "Rejected")
+    .replace(/^Count is (\d+)/, "$1 sold")
+    .replace(/^(Write \d+) #/, "$1, #"),
 });
 
 /** Stands in for a node that the learner can't see, centered on the origin. */
-function Unseen({ id }: { readonly id: string }) {
+function Unseen({
+  id,
+  width,
+  height,
+}: {
+  readonly id: string;
+  readonly width: number;
+  readonly height: number;
+}) {
   return (
     <>
+      <Panel x={-width / 2} y={-height / 2} width={width} height={height} hue="gray" isDashed />
       <Mark kind="unknown" y={-14} size={48} />
       <Text y={26} text={id} size={15} hue="gray" />
     </>
@@ -91,8 +105,8 @@ function Thaw({ pause, size, isBeside }: ThawProps) {
   if (!pause?.to) return null;
   return (
     <Chip
-      x={isBeside ? 0.5 * size : 0}
-      y={isBeside ? -0.1 * size : -0.5 * size - 10}
+      x={isBeside ? 1.1 * size : 0}
+      y={isBeside ? -0.1 * size : -0.5 * size - 16}
       anchor={isBeside ? "start" : "middle"}
       text={isForChild ? "dozed off" : `froze ${seconds(pause.to - pause.from)}`}
       hue="cyan"
@@ -156,11 +170,13 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const known = messages
     .filter((one) => deciding === null || (one.to === deciding && one.progress > ARRIVING))
     .filter(({ fate }) => !isLab || fate === "flying")
-    // A request that has been granted, or a reply to a client who has crashed, is old news.
+    // A step that ends with a ticket isn't about the release that is just leaving.
+    .filter(({ label, progress }) => !label.startsWith("Release") || progress > 0.1)
+    // A request that has been granted, or a message to or from a crashed node, is old news.
     .filter(
       ({ fate, from, to, label }) =>
         fate === "flying" ||
-        (nodeOf(to)?.status !== "crashed" &&
+        ([from, to].every((id) => nodeOf(id)?.status !== "crashed") &&
           !(label === "Acquire" && from === facts.service.holder)),
     )
     .map(shorten);
@@ -190,9 +206,12 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const isOld = isLab && check !== null && time - check.time > LINGER;
   const verdict = deciding === null && !isCrossed && !isOld ? check : null;
   const sign = check && (["<", "=", ">"] as const)[Math.sign(check.token - check.newest) + 1]!;
-  const wires = riders.map(({ id }, i) => {
+  const wires = riders.map(({ id, token, seat, countdown }, i) => {
     const spread = i - (riders.length - 1) / 2;
-    const right: Point = [x + person, rowOf(i)];
+    // A wire starts at the rider's body, or beyond the prop on that side.
+    const reach = (hasProp: boolean) =>
+      (isLab || !isLarge || (hasProp && deciding === null) ? 1 : 0.55) * person;
+    const right: Point = [x + reach(token !== null || (seat !== null && !isForChild)), rowOf(i)];
     // On a phone, the top rider's request waits beside the fence's sign.
     const gap = !isLarge && deciding === "storage" && i === 0 ? 64 : 22;
     const door: Point = [
@@ -205,7 +224,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           <Link
             a={id}
             b="lock"
-            from={isLarge ? [x - person, rowOf(i)] : right}
+            from={isLarge ? [x - reach(countdown !== null), rowOf(i)] : right}
             to={[
               booth.x + ((isLarge ? 1 : -1) * booth.width) / 2,
               booth.y + (0.5 + 0.3 * spread) * booth.height,
@@ -236,7 +255,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         <At x={booth.x} y={booth.y}>
           {deciding === "storage" ? (
             <At y={booth.height / 2}>
-              <Unseen id="lock" />
+              <Unseen id="lock" {...booth} />
             </At>
           ) : (
             <Booth facts={facts} time={time} {...booth} />
@@ -246,7 +265,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
       <At x={bus.x} y={bus.y}>
         {deciding === "lock" ? (
           <At x={bus.width / 2} y={bus.height / 2}>
-            <Unseen id="storage" />
+            <Unseen id="storage" {...bus} />
           </At>
         ) : (
           <Clickable
@@ -279,7 +298,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           anchor="end"
           y={bus.y - (isLarge ? 34 : 18)}
           text={`${verdict.client}: ${verdict.token} ${sign} ${verdict.newest}, ${verdict.isAccepted ? "accepted" : "rejected"}`}
-          hue={verdict.isAccepted ? "good" : "bad"}
+          hue={verdict.isAccepted ? "good" : "warning"}
           look="solid"
           size={isLarge ? 20 : 13}
         />
@@ -293,12 +312,21 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             size={person}
             isHidden={deciding !== null}
           />
-          {deciding === null && !isLab && (booth || rider.token === null) && (
+          {deciding === null && !isLab && (booth || (width > 500 && rider.token === null)) && (
             <Thaw pause={facts.pauses[rider.id]} size={person} isBeside={!booth} />
           )}
         </At>
       ))}
       {!isLab && wires}
+      {isLarge &&
+        !facts.hasTokens &&
+        !isForChild &&
+        riders.length === 2 &&
+        riders[0]?.countdown && (
+          <At y={height - 24}>
+            <Program id={riders[0].id} />
+          </At>
+        )}
       {write && (
         <Ruling
           write={write}

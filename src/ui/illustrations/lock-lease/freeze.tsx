@@ -64,7 +64,7 @@ function Picture({ facts, width, height, time }: PictureProps<Freeze>) {
         width={right + (isWide ? 18 : 11)}
         height={height - 12}
         rx={10}
-        opacity={0.9}
+
         style={{ fill: SURFACE }}
       />
       {isWide && (

@@ -5,6 +5,7 @@ import {
   color,
   EDGE,
   Emblem,
+  Explained,
   Head,
   Person,
   SCENERY,
@@ -205,13 +206,18 @@ export function Fence({ highest, height }: FenceProps) {
           />
         ))}
       </g>
-      <Chip
-        y={signY}
-        text={`seen\n${highest > 0 ? highest : "none"}`}
-        hue="ink"
-        look="solid"
-        size={isTall ? 17 : 13}
-      />
+      <Explained
+        as="Fence: shows the highest token that the storage has seen"
+        forChild="Fence: the biggest number that Grandpa has seen"
+      >
+        <Chip
+          y={signY}
+          text={`seen\n${highest > 0 ? highest : "none"}`}
+          hue="ink"
+          look="solid"
+          size={isTall ? 17 : 13}
+        />
+      </Explained>
     </>
   );
 }

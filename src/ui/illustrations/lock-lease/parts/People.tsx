@@ -1,19 +1,22 @@
 import type { Depot, Rider } from "../../../../protocols/lease-lock/depot.ts";
 import {
   At,
+  Bubble,
   Chip,
   Clickable,
   color,
   EDGE,
   Emblem,
+  Explained,
   Mark,
+  Panel,
   Person,
   SCENERY,
   Text,
   useEnvironment,
   type Mood,
 } from "../../kit/index.ts";
-import { Ice, Padlock, Watch } from "./Props.tsx";
+import { Ice, Padlock, Ticket, Watch } from "./Props.tsx";
 
 interface Scene {
   readonly facts: Depot;
@@ -76,7 +79,16 @@ export function Booth({
         <Chip y={8} text="frozen" hue="cyan" look="solid" size={13} />
       )}
       {hasServiceRestarted && !isDown && !isLab && you !== "lock" && (
-        <Chip y={isTall ? -14 : height + 12} text="crashed, restarted" hue="bad" size={13} />
+        <Chip y={isTall ? -14 : height + 12} text="crashed, restarted" hue="warning" size={13} />
+      )}
+      {hasTokens && isTall && !isForChild && (isDown || hasServiceRestarted) && (
+        <At y={height + 30}>
+          <Explained as="Disk: the last token that the service saved">
+            <Panel x={-62} y={-18} width={124} height={36} />
+            <Emblem name="floppy-disk" x={-42} size={24} />
+            <Text x={15} text={`saved: ${service.savedToken}`} size={17} />
+          </Explained>
+        </At>
       )}
       {isDown ? (
         <Mark kind="cross" y={0.45 * height} size={prop} />
@@ -161,6 +173,9 @@ export function Passenger({ facts, rider, time, size, isHidden }: PassengerProps
           ? "rejected"
           : doing.replace("wants the lock", "waiting").replace("about to write", "will write"),
   }[status];
+  const isRival =
+    facts.riders.length === 2 &&
+    facts.riders.every((one) => one.token !== null && one.status === "up" && !facts.pauses[one.id]);
   const isStale = token !== null && !facts.service.isDown && facts.service.holder !== id;
   return (
     <Clickable
@@ -183,14 +198,42 @@ export function Passenger({ facts, rider, time, size, isHidden }: PassengerProps
         <Mark kind="cross" x={0.3 * size} y={-0.35 * size} size={0.32 * size} />
       )}
       {token !== null && (
-        <Padlock
-          x={0.66 * size}
+        <Explained
+          as={
+            facts.hasTokens
+              ? "Fencing token: the number of this client’s turn"
+              : "Padlock: this client believes that it holds the lock"
+          }
+          forChild="Padlock: “I think it’s my turn!”"
+        >
+          <Padlock
+            x={0.66 * size}
+            y={0.04 * size}
+            size={0.5 * size}
+            token={facts.hasTokens ? token : null}
+          />
+        </Explained>
+      )}
+      {hasTicket && token === null && !isForChild && !facts.isLab && (
+        <Ticket
+          x={0.72 * size}
           y={0.04 * size}
-          size={0.5 * size}
-          token={facts.hasTokens ? token : null}
+          size={0.54 * size}
+          seat={seat}
+          isDouble={isDouble}
         />
       )}
-      {isStale && <Mark kind="alert" x={0.9 * size} y={-0.1 * size} size={0.25 * size} />}
+      {isRival && size > 70 && (
+        <Bubble y={-0.52 * size} shift={14} text="It’s mine!" hue="warning" size={17} />
+      )}
+      {isStale && (
+        <Explained
+          as="Stale holder: according to the service, it’s not this client’s turn"
+          forChild="Uh-oh: this turn is already over"
+        >
+          <Mark kind="alert" x={0.9 * size} y={-0.1 * size} size={0.25 * size} />
+        </Explained>
+      )}
       {countdown && (
         <Watch
           x={-0.5 * size - 20}
@@ -201,12 +244,17 @@ export function Passenger({ facts, rider, time, size, isHidden }: PassengerProps
         />
       )}
       {countdown && Math.abs(countdown.rate - 1) > 0.01 && (
-        <Emblem
-          name={countdown.rate < 1 ? "snail" : "dashing-away"}
-          x={-0.5 * size - 20}
-          y={-0.58 * size}
-          size={0.32 * size}
-        />
+        <Explained
+          as={countdown.rate < 1 && "Slow clock: this stopwatch runs slower than real time"}
+          forChild={countdown.rate < 1 && "Snail: this timer is too slow"}
+        >
+          <Emblem
+            name={countdown.rate < 1 ? "snail" : "dashing-away"}
+            x={-0.5 * size - 20}
+            y={(size > 70 ? -0.64 : -0.54) * size}
+            size={0.32 * size}
+          />
+        </Explained>
       )}
       {/* At a phone's size, the label leans left, away from the messages. */}
       <Chip

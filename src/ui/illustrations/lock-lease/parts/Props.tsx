@@ -3,6 +3,7 @@ import {
   At,
   color,
   EDGE,
+  Explained,
   hueOf,
   SCENERY,
   Text,
@@ -53,6 +54,30 @@ export function Padlock({
   );
 }
 
+/** Draws a bus ticket, which is red if someone else has the same seat. */
+export function Ticket({
+  seat,
+  isDouble,
+  size,
+  ...place
+}: Placed & { readonly seat: number; readonly isDouble: boolean }) {
+  const hue = isDouble ? "bad" : "good";
+  return (
+    <At {...place}>
+      <Explained as="Ticket: the seat that this client bought">
+        <At scale={size / 44} rotate={-10}>
+          <path
+            d="M-24 -16 H24 V-5 a5 5 0 0 0 0 10 V16 H-24 V5 a5 5 0 0 0 0 -10 Z"
+            strokeWidth={2.5}
+            style={{ fill: tint(hue, 0.25), stroke: color(hue) }}
+          />
+        </At>
+        <Text text={String(seat)} size={Math.max(13, 0.52 * size)} weight={800} />
+      </Explained>
+    </At>
+  );
+}
+
 /** Returns the µs that a countdown has left on its own clock. */
 export const leftOn = ({ left, since, rate }: Countdown, time: number) =>
   Math.max(0, left - (time - since) * rate);
@@ -69,7 +94,12 @@ export function Watch({
   const left = leftOn(countdown, time);
   return (
     <At {...place}>
-      <Timer left={left / countdown.span} size={size} />
+      <Explained
+        as="Lease: the time left on the lock, by this node’s own clock"
+        forChild="Timer: how much of the turn is left"
+      >
+        <Timer left={left / countdown.span} size={size} />
+      </Explained>
       <Text y={0.5 * size + 9} text={seconds(left)} size={size > 36 ? 15 : 13} />
     </At>
   );
