@@ -153,5 +153,14 @@ export const scenario = lesson({
   legend: [],
   presets: faultPresets,
   recovery: 25 * SECOND,
+  violations: {
+    "at-least-once": ["A job was lost", "An order got lost!"],
+    "bounded-receives": [
+      "A job was delivered more than three times",
+      "One order kept coming back!",
+    ],
+    "bounded-queue": ["The queue grew past its limit", "The board got too full!"],
+    "no-duplicates": ["A job was done twice", "One order was baked twice!"],
+  },
   counterexamples,
 });

@@ -29,8 +29,18 @@ const NARROW = { roof: 48, belt: 136, heads: 190, floor: 258, site: 29, sign: 29
 
 /** Polls and connection notices would only clutter the picture. */
 const isShown = ({ label }: Traveler): boolean => !/^(next job|connection)/.test(label);
-const isReply = ({ label }: Traveler): boolean => /^(ack|reject) /.test(label);
+const isReply = ({ label }: Traveler): boolean => /^(ack|reject|stored)\b/.test(label);
 const isJob = (message: Traveler): boolean => message.fate === "flying" && !isReply(message);
+
+/** Says what an ack means, because the broker's ack and a worker's ack have the same label. */
+function withMeaning(message: Traveler, broker: string, isWide: boolean): Traveler {
+  const [type, name] = message.label.split(" ");
+  if (type !== "ack") return message;
+  if (message.fate === "lost") return { ...message, label: "ack" };
+  const meaning = message.from === broker ? "stored" : "done";
+  if (isWide) return { ...message, label: `ack: ${name} ${meaning}` };
+  return { ...message, label: message.from === broker ? meaning : `ack: ${meaning}` };
+}
 
 interface ChuteProps {
   readonly a: string;
@@ -170,9 +180,9 @@ function Picture(props: PictureProps<Mailroom>) {
   const isWide = width > 500;
   const { roof, belt, heads, floor, site, sign, parcel } = isWide ? WIDE : NARROW;
   const isDeciding = deciding !== null;
-  const messages = props.messages.filter(
-    (one) => isShown(one) && !(isDeciding && one.fate === "lost"),
-  );
+  const messages = props.messages
+    .filter((one) => isShown(one) && !(isDeciding && one.fate === "lost"))
+    .map((one) => withMeaning(one, broker, isWide));
   const labels = !facts.isLab ? "replies and losses" : isWide ? "replies" : "none";
   const chute = { messages, parcel, isDeciding, labels } as const;
   const [middle, street] = [width / 2, isWide ? 32 : 30];
@@ -226,10 +236,18 @@ function Picture(props: PictureProps<Mailroom>) {
       {!isDeciding && house}
       {desks.map((desk, i) => {
         const x = (width * (i + 0.5)) / desks.length;
+        // The desk reports a lost ack only once the link has stopped labeling it.
+        const latest = messages.findLast(({ from, to }) => [from, to].includes(desk.id));
+        const isOnLink = !facts.isLab && latest?.fate === "lost" && isReply(latest);
         return (
           <g key={desk.id}>
             <At x={x} y={floor}>
-              <Worker desk={desk} time={time} isWide={isWide} isUnseen={isDeciding} />
+              <Worker
+                desk={{ ...desk, isAckLost: desk.isAckLost && !isOnLink }}
+                time={time}
+                isWide={isWide}
+                isUnseen={isDeciding}
+              />
             </At>
             <Chute
               {...chute}

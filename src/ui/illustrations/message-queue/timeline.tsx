@@ -3,18 +3,22 @@ import type { Deliveries, Round } from "../../../protocols/message-queue/deliver
 import {
   Arrow,
   At,
+  Bubble,
   Chip,
   color,
   Emblem,
+  Explained,
   FAINT,
   Handle,
   Mark,
   Person,
+  SCENERY,
   Text,
   tint,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { Robot } from "./parts/Staff.tsx";
 import { lookOfFan } from "./parts/Theater.tsx";
 
 const seconds = (span: number): string => `${(span / 1e6).toFixed(1)} s`;
@@ -113,18 +117,27 @@ function Trip({ round, time, xAt, top, y, half, isDetailed }: RoundProps) {
         />
       )}
       {(done ?? crashed) !== undefined && (
-        <Emblem
-          name={done ? "ticket" : "collision"}
-          x={xAt(stop) + 1.3 * half}
-          y={y}
-          size={2.6 * half}
-        />
+        <Explained
+          as={done ? "Ticket: the worker finished the job" : "Crash: the worker stopped partway"}
+        >
+          <Emblem
+            name={done ? "ticket" : "collision"}
+            x={xAt(stop) + 1.3 * half}
+            y={y}
+            size={2.6 * half}
+          />
+        </Explained>
       )}
       {ackLost && (
         <Chip x={xAt(stop) + 3 * half} y={y} text="ack lost" anchor="start" hue="bad" size={13} />
       )}
       {time >= due && !isInTime && (
-        <Mark kind="waiting" x={xAt(due)} y={top - 1.75 * half} size={1.5 * half} />
+        <Explained
+          as="Timeout expired: no ack arrived in time"
+          forChild="Ring: the egg timer ran out"
+        >
+          <Mark kind="waiting" x={xAt(due)} y={top - 1.75 * half} size={1.5 * half} />
+        </Explained>
       )}
       {isInTime && <Mark kind="check" x={xAt(acked)} y={top - half - 3} size={1.5 * half} />}
     </>
@@ -151,18 +164,30 @@ function Picture({
   const hue = tickets.length > 1 ? "bad" : tickets.length === 1 ? "good" : "gray";
   const verdict =
     tickets.length === 0 ? "waiting" : `${tickets.length} ticket${tickets.length > 1 ? "s" : ""}`;
+  const [original, repeat] = rounds;
+  const late = original?.acked === undefined ? 0 : original.acked - original.due;
+  const size = isWide ? 17 : 13;
+  // A redelivery near the right edge has no room to play out, so the picture says it in words.
+  const cutOff = repeat && repeat.sent - start > 0.8 * span ? repeat : null;
   return (
     <>
+      {" "}
+      <rect width={width} height={height} rx={10} style={{ fill: SCENERY.wall }} />
       <rect
         x={2}
         y={2}
         width={right + 4}
         height={top + half + 6}
         rx={8}
-        style={{ fill: tint("orange", 0.09) }}
+        style={{ fill: SCENERY.sky }}
       />
       {[broker, ...workers].map((id) => (
         <At key={id} y={id === broker ? top : yOf(id)}>
+          {isTall && id !== broker && (
+            <At x={left / 2 + 4} y={-12} scale={isWide ? 0.85 : 0.6}>
+              <Robot face="up" />
+            </At>
+          )}
           <Text x={left - 6} text={id} anchor="end" size={isWide ? 16 : 13} />
           <path d={`M${left} 0 H${right}`} strokeWidth={2} style={{ stroke: FAINT }} />
         </At>
@@ -175,6 +200,37 @@ function Picture({
           isDetailed={isTall}
         />
       ))}
+      {cutOff && (
+        <Bubble
+          x={xAt(cutOff.sent)}
+          y={top + half}
+          side="below"
+          shift={-34}
+          text="No ack. Redeliver!"
+          hue="orange"
+          size={size}
+        />
+      )}
+      {isTall && original?.acked !== undefined && late > 0 && (
+        <Bubble
+          x={xAt(original.acked)}
+          y={top + half}
+          side="right"
+          text={`${seconds(late)}\nlate`}
+          hue="bad"
+          size={size}
+        />
+      )}
+      {isTall && repeat?.received !== undefined && (
+        <Bubble
+          x={xAt(repeat.received) - 4}
+          y={yOf(repeat.worker)}
+          side="left"
+          text={`Starts ${fan}’s job again`}
+          hue="warning"
+          size={size}
+        />
+      )}
       <Handle setting="set visibility" at={(timeout) => [xAt(start + timeout), top - half - 6]} />
       {!isTall && (
         <At x={(right + width) / 2 + 3} y={height / 2}>

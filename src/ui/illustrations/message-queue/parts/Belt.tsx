@@ -7,6 +7,7 @@ import {
   color,
   EDGE,
   Emblem,
+  Explained,
   FAINT,
   SCENERY,
   Text,
@@ -15,7 +16,7 @@ import {
   Token,
   useEnvironment,
 } from "../../kit/index.ts";
-import { Box, BOX_HEIGHT, gripOf } from "./Box.tsx";
+import { Box, BOX_HEIGHT, gripOf, TornBox } from "./Box.tsx";
 
 /** A role-play offers one of these choices when a job's timeout is about to expire. */
 export const FATES = ["Redeliver it", "Dead-letter it"];
@@ -43,12 +44,14 @@ function Bin({ dead, width, isDeciding }: BinProps) {
           <Text y={-0.29 * width - 9} text={`${parcel.tries} tries`} size={13} hue="bad" />
         </At>
       ))}
-      <path
-        d={`M${-half} ${-height} H${half} L${half - 5} 0 H${5 - half} Z`}
-        strokeWidth={2}
-        style={{ fill: tint("warning", 0.3), stroke: EDGE }}
-      />
-      <Text y={-height / 2} text="DLQ" size={Math.max(13, 0.25 * width)} weight={800} />
+      <Explained as="DLQ: the dead-letter queue, where a person can inspect a job">
+        <path
+          d={`M${-half} ${-height} H${half} L${half - 5} 0 H${5 - half} Z`}
+          strokeWidth={2}
+          style={{ fill: tint("warning", 0.3), stroke: EDGE }}
+        />
+        <Text y={-height / 2} text="DLQ" size={Math.max(13, 0.25 * width)} weight={800} />
+      </Explained>
     </Clickable>
   );
 }
@@ -68,11 +71,19 @@ function Countdown({ job: { visibleAt, tries }, visibility, time, isWide }: Coun
   const count = tries > 1 || (tries === 1 && left === null) ? `try ${tries}` : null;
   return (
     <>
-      {left !== null && <Timer x={isWide ? -21 : 0} left={left / visibility} size={size} />}
+      {left !== null && (
+        <Explained
+          as="Visibility timeout: how much longer the broker waits for a worker’s ack"
+          forChild="Egg timer: how much longer Rosa waits for the bell"
+        >
+          <Timer x={isWide ? -21 : 0} left={left / visibility} size={size} />
+        </Explained>
+      )}
       {left !== null && isWide && <Text x={-7} text={seconds} anchor="start" hue="orange" />}
       {count && (
         <Text
-          y={left === null ? 0 : isWide ? -20 : -18}
+          y={left === null ? 0 : isWide ? -22 : -18}
+          x={left !== null && isWide ? 8 : 0}
           text={isWide ? count : `×${tries}`}
           size={13}
         />
@@ -103,6 +114,10 @@ export function Belt({ facts, width, height, time, isDeciding }: BeltProps) {
   const tall = BOX_HEIGHT * box;
   const fullness = `${queue.length} of ${capacity}${queue.length === capacity ? ": full" : ""}`;
   const expiring = queue.find(({ visibleAt }) => visibleAt !== null);
+  const isFull = queue.length >= capacity;
+  // If the broker holds nothing, it has deleted whatever job is still on a worker's desk.
+  const isEmpty = queue.length === 0 && !dead?.length && !isDown && !isDeciding && !facts.isLab;
+  const deleted = new Set(isEmpty ? facts.desks.flatMap(({ job }) => job?.name ?? []) : []);
   const fault = isOutOfMemory ? "Out of memory" : "Crashed";
   return (
     <>
@@ -127,7 +142,7 @@ export function Belt({ facts, width, height, time, isDeciding }: BeltProps) {
       />
       {Array.from({ length: capacity }, (_, i) => (
         <At key={i} x={8 + slot * (i + 0.5)} y={top}>
-          {i >= queue.length && (
+          {i >= queue.length + deleted.size && (
             <rect
               x={-box / 2}
               y={-tall - 2}
@@ -145,14 +160,31 @@ export function Belt({ facts, width, height, time, isDeciding }: BeltProps) {
         </At>
       ))}
       <Text x={16} y={top + 9} text="‹ front" size={13} anchor="start" />
-      <Text
-        x={length}
-        y={top + 9}
-        text={fullness}
-        size={13}
-        anchor="end"
-        hue={queue.length > capacity ? "bad" : undefined}
-      />
+      {isFull ? (
+        <Chip
+          x={length + 10}
+          y={top + 11}
+          text={fullness}
+          size={13}
+          anchor="end"
+          look="solid"
+          hue={queue.length > capacity ? "bad" : "warning"}
+        />
+      ) : (
+        <Text x={length} y={top + 9} text={fullness} size={13} anchor="end" />
+      )}
+      {[...deleted].map((name, i) => (
+        <At key={name} x={8 + slot * (i + 0.5)} y={top - 2 - tall / 2}>
+          <TornBox name={name} width={box} />
+          {(isWide || i === 0) && (
+            <Text
+              y={-tall / 2 - 13}
+              text={isForChild ? "gone" : "deleted"}
+              size={isWide ? 16 : 13}
+            />
+          )}
+        </At>
+      ))}
       {dead && (
         <At x={width - 6 - bin / 2} y={height - 5}>
           <Bin dead={dead} width={bin} isDeciding={isDeciding} />
@@ -170,12 +202,25 @@ export function Belt({ facts, width, height, time, isDeciding }: BeltProps) {
               </At>
             )}
             <Token choices={job === expiring ? FATES : []} {...gripOf(box)}>
-              <Box
-                parcel={job}
-                width={box}
-                isHidden={job.visibleAt !== null}
-                isDeciding={isDeciding}
-              />
+              <Explained
+                as={
+                  job.visibleAt !== null &&
+                  !isDeciding &&
+                  "Hidden job: the broker’s copy of a job that it has handed out"
+                }
+                forChild={
+                  job.visibleAt !== null &&
+                  !isDeciding &&
+                  "Dashed order: Rosa gave this one to a cook"
+                }
+              >
+                <Box
+                  parcel={job}
+                  width={box}
+                  isHidden={job.visibleAt !== null}
+                  isDeciding={isDeciding}
+                />
+              </Explained>
             </Token>
           </At>
         );

@@ -1,8 +1,10 @@
 import type { Parcel } from "../../../../protocols/message-queue/mailroom.ts";
 import {
+  At,
   Clickable,
   color,
   EDGE,
+  FAINT,
   hueOf,
   SCENERY,
   SURFACE,
@@ -76,5 +78,21 @@ export function Box({ parcel, width, isHidden = false, isDeciding = false }: Box
     <Clickable subject={{ type: "choice", label: `${parcel.name}’s job` }} {...gripOf(width)}>
       {shape}
     </Clickable>
+  );
+}
+
+/** Draws a copy of a job that no longer exists, as a torn gray parcel. */
+export function TornBox({ name, width }: { readonly name: string; readonly width: number }) {
+  return (
+    <>
+      <At scale={width / 60}>
+        <path
+          d="M-31 -18 L-9 -22 l5 6 l-2 3 l6 5 l4 -6 l-2 -3 l6 -5 L31 -18 L26 22 H6 l-5 -7 l-6 7 H-26 Z"
+          strokeWidth={1.6}
+          style={{ fill: tint("gray", 0.2), stroke: FAINT }}
+        />
+      </At>
+      <Text y={0.06 * width} text={name} size={Math.max(13, 0.3 * width)} hue="gray" isStruck />
+    </>
   );
 }

@@ -7,6 +7,7 @@ import {
   color,
   EDGE,
   Emblem,
+  Explained,
   Head,
   Mark,
   Person,
@@ -16,7 +17,7 @@ import {
   tint,
   useEnvironment,
 } from "../../kit/index.ts";
-import { Box } from "./Box.tsx";
+import { Box, TornBox } from "./Box.tsx";
 
 const FACES = {
   up: "M-9 -7 v4 M9 -7 v4 M-7 4 q7 6 14 0",
@@ -26,7 +27,7 @@ const FACES = {
 };
 
 /** Draws a robot that is 70 units tall and stands on y = 0. */
-function Robot({ face }: { readonly face: keyof typeof FACES }) {
+export function Robot({ face }: { readonly face: keyof typeof FACES }) {
   const hue = face === "crashed" ? "gray" : face === "up" ? "blue" : "warning";
   return (
     <g strokeWidth={2} style={{ stroke: EDGE, fill: tint(hue, 0.4) }}>
@@ -128,12 +129,27 @@ export function Worker({
       )}
       {job && !isUnseen && work !== "sent" && (
         <At x={item} y={top - 23 * zoom}>
-          <Box parcel={job} width={60 * zoom} isHidden={work === "dropped"} />
+          {work === "dropped" ? (
+            <TornBox name={job.name} width={60 * zoom} />
+          ) : (
+            <Explained as={job.isPoison && "Poison message: a corrupted job that fails every time"}>
+              <Box parcel={job} width={60 * zoom} />
+            </Explained>
+          )}
           {work === "dropped" && (
             <Mark kind="cross" x={30 * zoom} y={-22 * zoom} size={22 * zoom} />
           )}
           {share !== null && (
             <At x={-30 * zoom} y={-22 * zoom - 12}>
+              {timer && isWide && !isLab && !isAckLost && !isForChild && (
+                <Text
+                  x={34}
+                  y={-10}
+                  text={`${(Math.max(0, timer.due - time) / 1e6).toFixed(1)} s left`}
+                  size={13}
+                  hue="good"
+                />
+              )}
               <rect width={60 * zoom} height={7} rx={3.5} style={{ fill: SCENERY.stone }} />
               <rect
                 width={60 * zoom * Math.max(0, share)}
