@@ -89,6 +89,13 @@ export const scenario = lesson({
   childFaces: { girl: ["Cashier"], boy: ["Runner"] },
   lab,
   rules,
+  violations: {
+    "checkout-survives": ["Page views crowded out an order", "Balloons got in the way of lunch!"],
+    "checkout-goodput": ["Most orders failed for a while", "Most kids missed lunch!"],
+    "bounded-backlog": ["A queue grew too long", "The line got too long!"],
+    "fresh-before-expired": ["An expired request was served first", "An old ticket went first!"],
+    "clients-served": ["A client waited too long", "Someone waited too long!"],
+  },
   monitors: [checkoutSurvives, boundedBacklog, freshBeforeExpired, keepsGoodput, customersServed],
   metrics: [
     outcomes,

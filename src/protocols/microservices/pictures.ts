@@ -17,7 +17,7 @@ import {
   type World,
 } from "#sdk";
 import type { Service } from "./messages.ts";
-import { disciplineOf, speedOf } from "./services.ts";
+import { disciplineOf, SERVICE_TIME, speedOf } from "./services.ts";
 import { BULKHEAD, bulkheadOf, rateOf, threadsOf, timeoutOf } from "./settings.ts";
 import type { Shop } from "./shop.ts";
 
@@ -194,6 +194,8 @@ export interface Line {
   readonly timeout: Micros;
   readonly lately: Tally;
   readonly total: Tally;
+  /** How many orders arrive per second, and how many Payments can handle. */
+  readonly rates: readonly [arriving: number, handled: number];
 }
 
 /** Counts and draws the payment queue. */
@@ -217,6 +219,7 @@ export const paymentLine: typeof store = {
         timeout,
         lately: { served: sum, lost: count - sum },
         total: { served: paidOrders, lost: orders - paidOrders },
+        rates: [rateOf(world.settings, "orders"), SECOND / SERVICE_TIME.pay],
       },
     };
   }),

@@ -1,6 +1,6 @@
 /** Little's law as a rectangle of threads: a column for each second of waiting, and a row for each arrival per second. */
 import type { Demand } from "../../../protocols/microservices/pictures.ts";
-import { Arrow, At, Chip, Text, type Drawing, type PictureProps } from "../kit/index.ts";
+import { At, Chip, Text, type Drawing, type PictureProps } from "../kit/index.ts";
 import { Uniformed } from "./parts/Clerk.tsx";
 import { Floor, hueAt, Storefront } from "./parts/props.tsx";
 
@@ -26,7 +26,15 @@ function Picture({ facts, width, height }: PictureProps<Demand>) {
     <>
       <Floor width={width} height={height} />
       <Text x={middle} y={0.06 * height} text={`Each one waits ${wait} seconds`} size={size} />
-      <Arrow from={[left, top - 18]} to={[left + shop.width, top - 18]} hue={hue} />
+      {Array.from({ length: wait }, (_, i) => (
+        <Text
+          key={i}
+          x={left + 6 + (i + 0.5) * cell}
+          y={top - 17}
+          text={width > 500 ? `${i + 1} s` : String(i + 1)}
+          hue={hue}
+        />
+      ))}
       <Text
         x={left / 2}
         y={top + shop.height / 2}

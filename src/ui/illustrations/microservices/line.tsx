@@ -7,6 +7,8 @@ import {
   color,
   EDGE,
   Emblem,
+  Head,
+  Mark,
   Person,
   SCENERY,
   Text,
@@ -17,6 +19,7 @@ import {
 } from "../kit/index.ts";
 import { Arrival } from "./parts/Arrival.tsx";
 import { Floor, hueAt, Storefront, Waiting } from "./parts/props.tsx";
+import { Rates } from "./parts/Rates.tsx";
 
 /** The numbers of columns to try, from the largest figures to the smallest. */
 const COLUMNS = [11, 16, 22, 28, 34, 40];
@@ -100,7 +103,14 @@ function Results({
       <rect {...bar} width={width} style={{ fill: color(lost > 0 ? "bad" : "gray") }} />
       <rect {...bar} width={split} style={{ fill: color("good") }} />
       <Text y={1.75 * step} anchor="start" text={`${served} served`} size={size} hue="good" />
-      <Text x={width} y={2.7 * step} anchor="end" text={`${lost} lost`} size={size} hue="bad" />
+      <Text
+        x={width}
+        y={(width > 150 ? 1.75 : 2.7) * step}
+        anchor="end"
+        text={`${lost} lost`}
+        size={size}
+        hue={lost > 0 ? "bad" : "gray"}
+      />
     </>
   );
 }
@@ -137,6 +147,8 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Line
   const rejections = messages.filter(
     ({ fate, label }) => fate === "flying" && label === "rejected",
   ).length;
+  // A role-play's full line needs the floor for its choices.
+  const hasRates = isTall && end[1] < 0.5 * height && !(isHidden && limit !== null);
   const isRejecting = rejections > 0;
   const size = isWide ? 17 : 13;
   return (
@@ -154,7 +166,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Line
         x={area.width + 12}
         y={19}
         anchor="end"
-        text={newestFirst ? "Newest ›" : "Oldest ›"}
+        text={`${newestFirst ? "Newest" : "Oldest"}${isWide ? " goes first" : ""} ›`}
         size={size}
         hue={hueAt("pay")}
       />
@@ -188,6 +200,12 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Line
       {limit !== null && (
         <At x={end[0] + (Math.floor((limit - 1) / columns) % 2 ? 0.6 : -0.6) * cell} y={end[1]}>
           <path d={`M0 ${-0.5 * cell} v${cell}`} strokeWidth={6} style={{ stroke: color("bad") }} />
+          {isRejecting && isTall && (
+            <At x={(Math.floor((limit - 1) / columns) % 2 ? 0.8 : -0.8) * cell}>
+              <Head look={4} size={0.8 * cell} mood="sad" />
+              <Mark kind="cross" x={0.35 * cell} y={0.25 * cell} size={0.5 * cell} />
+            </At>
+          )}
           <Chip
             x={Math.min(Math.max(0, 70 - end[0]), area.width - 30 - end[0])}
             y={Math.min(0.5 * cell + 15, height - 15 - end[1])}
@@ -212,6 +230,11 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Line
             </At>
           ))}
       </At>
+      {hasRates && (
+        <At x={12} y={0.65 * height}>
+          <Rates rates={facts.rates} width={area.width} height={0.32 * height} />
+        </At>
+      )}
       <At x={12} y={0.43 * height}>
         <Arrival width={area.width} height={0.54 * height} />
       </At>

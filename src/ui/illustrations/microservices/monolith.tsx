@@ -3,6 +3,7 @@ import {
   Arrow,
   At,
   Emblem,
+  Explained,
   Mark,
   Text,
   useEnvironment,
@@ -36,7 +37,9 @@ function Picture({ width, height }: PictureProps<null>) {
       <Text x={four + lot} y={top / 2} text="Microservices" size={1.2 * size} />
       <At x={one} y={top}>
         <Storefront {...whole} hue="orange" />
-        <Database x={whole.width / 2} y={0.53 * tall} scale={icon / 22} />
+        <Explained as="Database: where a program keeps its data">
+          <Database x={whole.width / 2} y={0.53 * tall} scale={icon / 22} />
+        </Explained>
         {Object.values(EMBLEMS).map((emblem, i) => (
           <Emblem
             key={emblem}

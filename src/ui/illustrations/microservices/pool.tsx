@@ -1,9 +1,18 @@
-/** The Shop's threads in one row, with the latest customers below, so that two runs can be compared. */
+/** The Shop's threads in one row, over the latest customers. Page views flood the row until they reach the bulkhead. */
 import type { Store } from "../../../protocols/microservices/pictures.ts";
-import { At, Text, type Drawing, type PictureProps } from "../kit/index.ts";
+import {
+  At,
+  EDGE,
+  Explained,
+  Handle,
+  Text,
+  tint,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
 import { Clerk } from "./parts/Clerk.tsx";
-import { Passes } from "./parts/Passes.tsx";
-import { Floor, hueAt, Leaving, Storefront } from "./parts/props.tsx";
+import { Outcome } from "./parts/Customers.tsx";
+import { Floor, hueAt, Storefront } from "./parts/props.tsx";
 
 function Picture({ facts, width, height, time }: PictureProps<Store>) {
   const { bulkhead, timeout, recent, threads } = facts;
@@ -12,22 +21,28 @@ function Picture({ facts, width, height, time }: PictureProps<Store>) {
   const shop = { width: width - 28, height: 0.62 * height };
   const seat = shop.width / threads.length;
   const free = threads.filter((thread) => !thread).length;
-  const [left, size] = isWide ? [130, 36] : [92, 24];
+  const cards = isWide ? 6 : 5;
+  const seated = [...threads.keys()].toSorted(
+    (a, b) => Number(threads[b]?.service === "recs") - Number(threads[a]?.service === "recs"),
+  );
+  const wallAt = (count: number) => seat * Math.min(count, threads.length);
   const words = { y: 27, size: isWide ? 16 : 13 };
   return (
     <>
       <Floor width={width} height={height} />
       <At x={14} y={10}>
         <Storefront {...shop} hue="orange" isAlarmed={free === 0} />
-        {bulkhead !== null && (
-          <At x={shop.width / 2} y={words.y}>
-            <Text x={-8} anchor="end" text="Passes" size={words.size} hue={hueAt("recs")} />
-            <At x={0.12 * shop.width}>
-              <Passes count={bulkhead} taken={pages} width={0.24 * shop.width} size={26} />
-            </At>
-          </At>
-        )}
-        <Text {...words} x={10} anchor="start" text="shop" />
+        <path
+          d={`M0 ${shop.height} V48 ${`q${seat / 4} -8 ${seat / 2} 0 t${seat / 2} 0 `.repeat(pages)} V${shop.height} Z`}
+          style={{ fill: tint(hueAt("recs"), 0.35) }}
+        />
+        <Text
+          {...words}
+          x={10}
+          anchor="start"
+          text={`${pages} busy with page views`}
+          hue={hueAt("recs")}
+        />
         <Text
           {...words}
           x={shop.width - 10}
@@ -36,22 +51,41 @@ function Picture({ facts, width, height, time }: PictureProps<Store>) {
           hue={free === 0 ? "bad" : "good"}
         />
         {threads.map((thread, i) => (
-          <At key={i} x={(i + 0.46) * seat} y={0.64 * shop.height}>
+          <At key={i} x={(seated.indexOf(i) + 0.48) * seat} y={0.66 * shop.height}>
             <Clerk
               thread={thread}
               look={i}
-              size={Math.min(62, 0.8 * seat)}
+              size={Math.min(56, 0.72 * seat)}
               time={time}
               timeout={timeout}
               hasBulkhead={bulkhead !== null}
             />
           </At>
         ))}
+        {bulkhead !== null && (
+          <>
+            <At x={wallAt(bulkhead)}>
+              <Explained
+                as="Bulkhead: page views can’t take the threads beyond it"
+                forChild="Wall: the waiters past it are saved for lunch"
+              >
+                <rect
+                  x={-5}
+                  y={37}
+                  width={10}
+                  height={shop.height - 37}
+                  rx={2}
+                  style={{ fill: EDGE }}
+                />
+              </Explained>
+            </At>
+            <Handle setting="set bulkhead-size" at={(count) => [wallAt(count), 52]} isBare />
+          </>
+        )}
       </At>
-      <Text x={12} y={0.84 * height} anchor="start" text="Customers" size={words.size} />
-      {recent.slice(isWide ? -10 : -7).map((visit, i) => (
-        <At key={i} x={left + (1.6 * i + 0.4) * size} y={0.84 * height}>
-          <Leaving visit={visit} look={i + 2} size={size} />
+      {recent.slice(-cards).map((visit, i) => (
+        <At key={i} x={6 + ((i + 0.5) * (width - 12)) / cards} y={0.84 * height}>
+          <Outcome visit={visit} look={i + 2} isRoomy={isWide} />
         </At>
       ))}
     </>

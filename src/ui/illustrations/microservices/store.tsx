@@ -6,12 +6,9 @@ import {
   Chip,
   Clickable,
   color,
-  EDGE,
   Emblem,
   Link,
   Mark,
-  Person,
-  SURFACE,
   Text,
   useEnvironment,
   type Drawing,
@@ -19,101 +16,11 @@ import {
   type Point,
 } from "../kit/index.ts";
 import { Clerk } from "./parts/Clerk.tsx";
+import { Customers } from "./parts/Customers.tsx";
 import { Passes } from "./parts/Passes.tsx";
 import { Timeout } from "./parts/Timeout.tsx";
-import { Floor, hueAt, Leaving, Storefront } from "./parts/props.tsx";
+import { Floor, hueAt, Storefront } from "./parts/props.tsx";
 import { Stall } from "./parts/Stall.tsx";
-
-const PAGES = {
-  served: ["sparkles", "Just for you"],
-  fallback: ["glowing-star", "Bestsellers"],
-  failed: ["collision", "Error"],
-  unknown: ["collision", "Error"],
-} as const;
-
-/** Draws the latest customers below the origin. The only visitor so far gets a whole phone, if it's a page view. */
-function Customers({
-  facts: { recent, threads, orders, failedOrders, paidOrders, failedPages, isScored },
-  width,
-  height,
-}: {
-  readonly facts: Store;
-  readonly width: number;
-  readonly height: number;
-}) {
-  const { isForChild } = useEnvironment();
-  const isRoomy = width > 100;
-  const busy = threads.filter((thread) => thread !== null);
-  const isOnePage =
-    orders === 0 &&
-    recent.length + busy.length === 1 &&
-    busy.every(({ service }) => service === "recs");
-  const size = isRoomy ? 37 : 24;
-  if (isOnePage) {
-    const [emblem, words] = recent[0]
-      ? PAGES[recent[0].result]
-      : ["hourglass-not-done", "Loading…"];
-    return (
-      <At y={0.45 * height}>
-        <rect
-          x={3 - width / 2}
-          y={-2.3 * size}
-          width={width - 6}
-          height={4.8 * size}
-          rx={12}
-          strokeWidth={3}
-          style={{ fill: SURFACE, stroke: EDGE }}
-        />
-        <Emblem name="running-shoe" y={-1.2 * size} size={1.5 * size} />
-        <path d={`M${-0.38 * width} ${-0.2 * size} h${0.76 * width}`} style={{ stroke: EDGE }} />
-        <Emblem name={emblem} y={0.7 * size} size={1.2 * size} />
-        <Text y={1.8 * size} text={words} size={isRoomy ? 16 : 13} hue={hueAt("recs")} />
-      </At>
-    );
-  }
-  return (
-    <>
-      <Text y={26} text={`Latest\n${isForChild ? "kids" : "customers"}`} size={isRoomy ? 16 : 13} />
-      {busy.length > 0 && recent.length === 0 && (
-        <Person look={2} y={0.45 * height} size={2.2 * size} mood="neutral" />
-      )}
-      {recent.slice(isScored ? -8 : 0).map((visit, i) => (
-        <At
-          key={i}
-          x={((i % 2) - 0.48) * 1.64 * size}
-          y={(0.18 + 0.135 * Math.floor(i / 2)) * height}
-        >
-          <Leaving visit={visit} look={i + 2} size={size} />
-        </At>
-      ))}
-      {isScored && (
-        <>
-          <Chip
-            y={0.73 * height}
-            text={`${paidOrders} orders\npaid`}
-            hue="good"
-            size={isRoomy ? 16 : 13}
-          />
-          <Chip
-            y={0.89 * height}
-            text={`${failedPages} page\nviews\nfailed`}
-            hue={hueAt("recs")}
-            size={isRoomy ? 16 : 13}
-          />
-        </>
-      )}
-      {!isScored && failedOrders > 0 && (
-        <Chip
-          y={0.88 * height}
-          text={`${failedOrders} of ${orders}\norders\nfailed`}
-          hue="bad"
-          look="solid"
-          size={isRoomy ? 16 : 13}
-        />
-      )}
-    </>
-  );
-}
 
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Store>) {
   const { nodeOf, you, isCutEitherWay, dialFor } = useEnvironment();
@@ -132,7 +39,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const columns = threads.length > 8 ? 3 : 2;
   const row =
     (shop.height - (hasPasses || hasTimeout ? 126 : 84)) /
-    Math.max(4, Math.ceil(threads.length / columns));
+    Math.max(2, Math.ceil(threads.length / columns));
   const size = Math.min(0.78 * row, (0.72 * shop.width) / columns);
   const seatOf = (i: number): Point => [
     shop.x + (((i % columns) + 0.46) * shop.width) / columns,
@@ -154,13 +61,14 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
       <At x={shop.x / 2 - 2}>
         <Customers facts={facts} width={shop.x - (isWide ? 14 : 2)} height={height} />
       </At>
-      {hasBus &&
+      {!isLab &&
         stalls.map(({ id }) => (
           <polyline
             key={id}
-            points={[exit, bus, portOf(id)].join(" ")}
+            points={[exit, ...(hasBus ? [bus] : []), portOf(id)].join(" ")}
             strokeWidth={2}
             strokeDasharray="1 8"
+            opacity={hasBus || free === threads.length ? 1 : 0.3}
             style={{ fill: "none", stroke: color("gray") }}
           />
         ))}

@@ -4,6 +4,7 @@ import {
   At,
   color,
   EDGE,
+  Explained,
   Person,
   SCENERY,
   SURFACE,
@@ -55,12 +56,27 @@ export function Clerk({ thread, look, size, time, timeout, hasBulkhead }: ClerkP
   const hue = thread ? hueAt(thread.service) : "gray";
   return (
     <>
-      <Uniformed
-        look={look}
-        size={size}
-        hue={hue}
-        mood={!thread ? "happy" : waited > STUCK ? "asleep" : "neutral"}
-      />
+      <Explained
+        as={
+          thread !== null &&
+          (thread.service === "recs"
+            ? "Purple clerk: a thread that’s busy with a page view"
+            : "Blue clerk: a thread that’s busy with an order")
+        }
+        forChild={
+          thread !== null &&
+          (thread.service === "recs"
+            ? "Purple waiter: getting a balloon"
+            : "Blue waiter: getting a lunch")
+        }
+      >
+        <Uniformed
+          look={look}
+          size={size}
+          hue={hue}
+          mood={!thread ? "happy" : waited > STUCK ? "asleep" : "neutral"}
+        />
+      </Explained>
       <rect
         x={-0.56 * size}
         y={0.4 * size}
@@ -72,17 +88,24 @@ export function Clerk({ thread, look, size, time, timeout, hasBulkhead }: ClerkP
       />
       {hasBulkhead && thread?.service === "recs" && (
         <At x={-0.36 * size} y={0.22 * size}>
-          <Pass size={0.52 * size} />
+          <Explained
+            as="Pass: lets one thread call Recommendations"
+            forChild="Pass: lets one waiter get a balloon"
+          >
+            <Pass size={0.52 * size} />
+          </Explained>
         </At>
       )}
       {thread && (
-        <Timer
-          x={0.48 * size}
-          y={0.18 * size}
-          size={0.38 * size}
-          left={1 - waited / timeout}
-          hue={hue}
-        />
+        <Explained as="Timeout: the time left until the thread stops waiting">
+          <Timer
+            x={0.48 * size}
+            y={0.18 * size}
+            size={0.38 * size}
+            left={1 - waited / timeout}
+            hue={hue}
+          />
+        </Explained>
       )}
     </>
   );

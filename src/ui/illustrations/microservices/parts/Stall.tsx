@@ -6,6 +6,7 @@ import {
   Clickable,
   Emblem,
   Envelope,
+  Explained,
   Mark,
   Text,
   useEnvironment,
@@ -46,7 +47,12 @@ export function Stall({ stall, callers, width, height, isHidden }: Props) {
         isAlarmed={notice !== null}
       />
       <Text x={width / 2} y={isRoomy ? 28 : 22} text={id} size={isRoomy ? 17 : 13} />
-      <Emblem name={EMBLEMS[id]} x={0.14 * width} y={y} size={0.42 * height} />
+      <Emblem
+        name={speed < 1 && !isHidden ? "snail" : EMBLEMS[id]}
+        x={0.14 * width}
+        y={y}
+        size={0.42 * height}
+      />
       {notice ? (
         <Chip
           x={0.63 * width}
@@ -60,10 +66,12 @@ export function Stall({ stall, callers, width, height, isHidden }: Props) {
         !isForChild && <Database x={0.84 * width} y={y} scale={height / 80} />
       )}
       {isHidden && <Mark kind="unknown" x={width / 2} y={y} size={0.34 * height} />}
-      {status === "crashed" && <Mark kind="cross" x={width} size={24} />}
+      {status === "crashed" && <Mark kind="cross" x={width - 4} size={24} />}
       {line.map((isGone, i) => (
         <At key={i} x={width - (i + 0.5) * step} y={height + 0.6 * step + 2}>
-          <Envelope hue={isGone ? "gray" : hueAt(id)} size={0.88 * step} />
+          <Explained as={isGone === true && "Gray call: it timed out, but it’s still queued"}>
+            <Envelope hue={isGone ? "gray" : hueAt(id)} size={0.88 * step} />
+          </Explained>
         </At>
       ))}
       {length > 0 && (

@@ -1,13 +1,12 @@
 /** The props that the pictures of the store share. */
-import type { Visit } from "../../../../protocols/microservices/pictures.ts";
+
 import {
   At,
   color,
   EDGE,
-  Emblem,
+  Explained,
   Head,
   hueOf,
-  Mark,
   SCENERY,
   SURFACE,
   tint,
@@ -92,59 +91,17 @@ export function Waiting({
 }) {
   if (!isGone) return <Head look={look} size={0.8 * size} mood="neutral" />;
   return (
-    <g transform={`scale(${size / 24})`} strokeWidth={1.3} style={{ stroke: color("gray") }}>
-      <path
-        d="M-9 11 V-2 a9 9 0 0 1 18 0 V11 l-4.5 -3 l-4.5 3 l-4.5 -3 Z"
-        style={{ fill: SURFACE }}
-      />
-      <path d="M-3.5 -3 v2 M3.5 -3 v2" strokeWidth={2.6} />
-    </g>
-  );
-}
-
-/** Draws a customer whose request has ended, with what they asked for and what they got. */
-export function Leaving({
-  visit: { isOrder, result },
-  look,
-  size,
-}: {
-  readonly visit: Visit;
-  readonly look: number;
-  readonly size: number;
-}) {
-  const badge = { x: 0.5 * size, y: 0.36 * size, size: 0.56 * size };
-  const hue = hueAt(isOrder ? "pay" : "recs");
-  return (
-    <>
-      <circle r={0.62 * size} strokeWidth={2} style={{ fill: SURFACE, stroke: color(hue) }} />
-      <Head
-        look={look}
-        size={0.8 * size}
-        mood={
-          ({ served: "happy", fallback: "neutral", failed: "sad", unknown: "worried" } as const)[
-            result
-          ]
-        }
-      />
-      <At x={-0.45 * size} y={0.4 * size}>
-        <circle
-          r={0.27 * size}
-          strokeWidth={1.5}
-          style={{ fill: tint(hue, 0.3), stroke: color(hue) }}
+    <Explained
+      as="Ghost: a request whose customer already gave up"
+      forChild="Ghost: this kid already went home"
+    >
+      <g transform={`scale(${size / 24})`} strokeWidth={1.3} style={{ stroke: color("gray") }}>
+        <path
+          d="M-9 11 V-2 a9 9 0 0 1 18 0 V11 l-4.5 -3 l-4.5 3 l-4.5 -3 Z"
+          style={{ fill: SURFACE }}
         />
-        <Emblem name={isOrder ? "shopping-bags" : "page-facing-up"} size={0.42 * size} />
-      </At>
-      {result === "fallback" ? (
-        <>
-          <circle cx={badge.x} cy={badge.y} r={badge.size / 2} style={{ fill: color(hue) }} />
-          <Emblem name="glowing-star" {...badge} size={0.85 * badge.size} />
-        </>
-      ) : (
-        <Mark
-          kind={result === "served" ? "check" : result === "failed" ? "cross" : "unknown"}
-          {...badge}
-        />
-      )}
-    </>
+        <path d="M-3.5 -3 v2 M3.5 -3 v2" strokeWidth={2.6} />
+      </g>
+    </Explained>
   );
 }

@@ -1,0 +1,151 @@
+/** The Shop's customers, and how their requests ended. */
+import type { Store, Visit } from "../../../../protocols/microservices/pictures.ts";
+import {
+  At,
+  Chip,
+  EDGE,
+  Emblem,
+  Head,
+  Panel,
+  Person,
+  SURFACE,
+  Text,
+  tint,
+  useEnvironment,
+} from "../../kit/index.ts";
+import { hueAt } from "./props.tsx";
+
+const RESULTS = {
+  served: { word: "served", hue: "good", mood: "happy" },
+  fallback: { word: "fallback", hue: "warning", mood: "neutral" },
+  failed: { word: "failed", hue: "bad", mood: "sad" },
+  unknown: { word: "unsure", hue: "gray", mood: "worried" },
+} as const;
+
+/** The emblem and the words on a customer's phone. */
+const SCREENS = {
+  waiting: ["hourglass-not-done", "Loading…"],
+  paid: ["party-popper", "Ordered!"],
+  served: ["sparkles", "Just for you"],
+  fallback: ["glowing-star", "Bestsellers"],
+  failed: ["collision", "Error"],
+  unknown: ["collision", "Error"],
+} as const;
+
+interface OutcomeProps {
+  readonly visit: Visit;
+  readonly look: number;
+  readonly isRoomy: boolean;
+}
+
+/** Draws a card with what a customer asked for and what they got. */
+export function Outcome({ visit: { isOrder, result }, look, isRoomy }: OutcomeProps) {
+  const { isForChild } = useEnvironment();
+  const { word, hue, mood } = RESULTS[result];
+  const [width, height, x] = isRoomy ? [114, 44, 19] : [62, 34, 0];
+  return (
+    <>
+      <Panel x={-width / 2} y={-height / 2} width={width} height={height} hue={hue} />
+      {isRoomy && <Head x={-35} look={look} size={28} mood={mood} />}
+      <Text
+        x={x}
+        y={-8}
+        text={isOrder ? "order" : isRoomy || isForChild ? "page view" : "page"}
+        size={13}
+        hue={hueAt(isOrder ? "pay" : "recs")}
+      />
+      <Text x={x} y={8} text={word} size={isRoomy ? 15 : 13} hue={hue} />
+    </>
+  );
+}
+
+interface Props {
+  readonly facts: Store;
+  readonly width: number;
+  readonly height: number;
+}
+
+/** Draws the latest customer with their phone. */
+function Shopper({ facts: { recent, threads }, width, height }: Props) {
+  const thread = threads.find((one) => one !== null);
+  const visit = thread ? undefined : recent.at(-1);
+  const isOrder = thread ? thread.service !== "recs" : visit?.isOrder;
+  const [emblem, words] =
+    SCREENS[isOrder && visit?.result === "served" ? "paid" : (visit?.result ?? "waiting")];
+  const result = visit && RESULTS[visit.result];
+  const size = width > 100 ? 37 : 24;
+  return (
+    <At y={0.36 * height}>
+      <Person
+        look={isOrder === false ? 3 : 2}
+        y={4.2 * size}
+        size={2.7 * size}
+        mood={result?.mood ?? "neutral"}
+      />
+      <rect
+        x={4 - width / 2}
+        y={-2.3 * size}
+        width={width - 8}
+        height={4.8 * size}
+        rx={12}
+        strokeWidth={3}
+        style={{ fill: result ? tint(result.hue) : SURFACE, stroke: EDGE }}
+      />
+      <Emblem name={isOrder ? "package" : "running-shoe"} y={-1.2 * size} size={1.5 * size} />
+      <path d={`M${-0.38 * width} ${-0.2 * size} h${0.76 * width}`} style={{ stroke: EDGE }} />
+      {isOrder !== undefined && (
+        <>
+          <Text
+            y={-2.3 * size - 15}
+            text={isOrder ? "order" : "page view"}
+            size={width > 100 ? 18 : 13}
+            hue={hueAt(isOrder ? "pay" : "recs")}
+          />
+          <Emblem name={emblem} y={0.7 * size} size={1.2 * size} />
+          <Text y={1.8 * size} text={words} size={width > 100 ? 16 : 13} />
+        </>
+      )}
+    </At>
+  );
+}
+
+/** Draws the latest customers below the origin. In a quiet store, one customer gets all of the space. */
+export function Customers(props: Props) {
+  const { facts, width, height } = props;
+  const { recent, threads, orders, failedOrders, paidOrders, failedPages, isScored, isLab } = facts;
+  const { isForChild } = useEnvironment();
+  const isRoomy = width > 100;
+  const size = isRoomy ? 16 : 13;
+  if (!isScored && !isLab && recent.length + threads.filter(Boolean).length <= 2)
+    return <Shopper {...props} />;
+  return (
+    <>
+      <Text y={26} text={`Latest\n${isForChild ? "kids" : "customers"}`} size={size} />
+      {recent.slice(isScored ? -4 : -5).map((visit, i) => (
+        <At key={i} y={(0.19 + 0.125 * i) * height}>
+          <Outcome visit={visit} look={i + 2} isRoomy={isRoomy} />
+        </At>
+      ))}
+      {isScored && (
+        <>
+          <Chip y={0.73 * height} text={`${paidOrders} orders\npaid`} hue="good" size={size} />
+          <Chip
+            y={0.89 * height}
+            text={`${failedPages} page\nviews\nfailed`}
+            hue={hueAt("recs")}
+            size={size}
+          />
+        </>
+      )}
+      {!isScored && failedOrders > 0 && (
+        <Chip
+          y={0.88 * height}
+          text={`${failedOrders} of ${orders}\norders\nfailed`}
+          hue="bad"
+          look="solid"
+          size={size}
+        />
+      )}
+    </>
+  );
+}
