@@ -199,6 +199,11 @@ export const scenario = lesson({
     "ten-leaders": ["set leaders 10", "set load on", "set workload off", "latency all 1s"],
   }),
   recovery: 20 * SECOND,
+  violations: {
+    "no-write-lost": ["A write was silently lost", "Someone’s pick got thrown away!"],
+    eventual: ["The copies didn’t converge in time", "The copies didn’t match!"],
+    "clients-served": ["A client waited too long", "Someone waited too long!"],
+  },
   counterexamples,
   lab,
 });

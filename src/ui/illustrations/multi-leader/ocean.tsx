@@ -3,10 +3,12 @@ import type { ComponentProps } from "react";
 import type { Ocean } from "../../../protocols/multi-leader/illustrations.ts";
 import {
   along,
+  Arrow,
   At,
   Bubble,
   Chip,
   color,
+  hueOf,
   Link,
   Person,
   SCENERY,
@@ -19,6 +21,7 @@ import {
 import { Busy } from "./parts/Busy.tsx";
 import { Card, LEADER_HUES } from "./parts/Card.tsx";
 import { Coasts } from "./parts/Coasts.tsx";
+import { Edit } from "./parts/Edit.tsx";
 import { Building, BUILDING, hasArrivals, MOODS, Ticket } from "./parts/Shore.tsx";
 import { Strip } from "./parts/Strip.tsx";
 import { Verdict } from "./parts/Verdict.tsx";
@@ -88,7 +91,7 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
   const wall = site[0] + scale * BUILDING.side;
   const base = site[1] + scale * BUILDING.bottom;
   const cableY = site[1] - 10 * scale;
-  const islandY = seaY - 8;
+  const islandY = seaY + (isWide ? 4 : -8);
   const cardOf = (label: string, from: string) =>
     sites.find(({ id }) => id === from)?.got.findLast(({ value }) => value === label);
   const news = messages.filter(({ label }) => label !== "no news");
@@ -99,10 +102,13 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
     const card = one.fate === "flying" ? cardOf(one.label, one.from) : undefined;
     return card ? { ...one, label: `${one.label} (${card.vector.join(", ")})` } : one;
   });
+  const isCrossing = flying.some(({ from, to }) => from[0] === to[0]);
   const knowledge =
-    isWide && you === null && (hasIsland || flying.every(({ from, to }) => from[0] !== to[0]))
-      ? knowledgeOf(facts)
-      : null;
+    isWide && you === null && (hasIsland || !isCrossing) ? knowledgeOf(facts) : null;
+
+  const plans = sites.flatMap(({ row }) => (row.length === 1 ? row[0]!.value : []));
+  const disagrees =
+    (rule === "overwrite" || rule === "home") && new Set(plans).size > 1 && !isCrossing;
   const featured =
     rule === "merge" ? (sites.find(({ row }) => row.length > 1) ?? sites[0]) : sites[1];
 
@@ -147,8 +153,9 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
         const own = sites[side];
         const gap = isKnown && own && hasArrivals(own, rule) ? 26 * scale : 0;
         const usesFar =
-          rule === "home" ||
-          (rule === "overwrite" && actionOn({ type: "link", from: client, to: far }) !== null) ||
+          (rule === "home" && far === "n1") ||
+          ((rule === "overwrite" || rule === "home") &&
+            actionOn({ type: "link", from: client, to: far }) !== null) ||
           isCut(client, far) ||
           news.some(({ from, to }) => from === client && to === far);
         const [ticketX, ticketY] = mirror(side, ticket);
@@ -186,7 +193,10 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
                 a={leader}
                 b="n3"
                 from={mirror(side, [wall, base - 20])}
-                to={mirror(side, [width / 2 - 36 * props, islandY - 72 * props])}
+                to={mirror(side, [
+                  width / 2 - (isWide ? 56 : 36) * props,
+                  islandY - (isWide ? 65 : 72) * props,
+                ])}
                 messages={stamped}
               />
             )}
@@ -228,12 +238,21 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
                   max={106}
                 />
               ) : isSaved ? (
-                flight?.fate === "kept" && (
-                  <Bubble {...bubble} text="It says “done”!" hue="good" size={size} />
+                flight?.fate === "lost" ? (
+                  <Bubble {...bubble} text={"But it said\n“done”!"} hue="bad" size={size} />
+                ) : (
+                  flight?.fate === "kept" && (
+                    <Bubble {...bubble} text="It says “done”!" hue="good" size={size} />
+                  )
                 )
               ) : (
                 <Speech id={client} {...bubble} size={size} max={106} />
               ))}
+            {rule === "merge" && own && (
+              <At x={ticketX} y={ticketY} scale={props}>
+                <Edit site={own} />
+              </At>
+            )}
             {flight && isKnown && (
               <At x={ticketX} y={ticketY} scale={props}>
                 <Ticket flight={flight} />
@@ -245,14 +264,62 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
           </g>
         );
       })}
-      {knowledge && <Chip x={width / 2} y={52} text={knowledge} hue="good" size={18} />}
+      {!hasIsland &&
+        !isCrossing &&
+        !deciding &&
+        !knowledge &&
+        !isCut("n1", "n2") &&
+        [0, 1].map((side) => {
+          // A write that has crossed leaves an arrow behind.
+          const landed = news.findLast(
+            ({ from, to, fate, label }) =>
+              fate === "arrived" &&
+              from === `n${side + 1}` &&
+              to === `n${2 - side}` &&
+              cardOf(label, from)?.by === from,
+          );
+          const y = cableY + (side ? 18 : -18) * scale;
+          return (
+            landed && (
+              <g key={side}>
+                <Arrow
+                  from={mirror(side, [wall, y])}
+                  to={mirror(1 - side, [wall, y])}
+                  gap={4}
+                  width={3 * scale}
+                  hue={hueOf(landed.label)}
+                />
+                <Chip
+                  x={width / 2}
+                  y={y}
+                  text={landed.label}
+                  hue={hueOf(landed.label)}
+                  size={isWide ? 18 : 13}
+                />
+              </g>
+            )
+          );
+        })}
+      {disagrees && (
+        <Chip
+          x={width / 2}
+          y={height - (isWide ? 44 : 30)}
+          text={`They disagree:\n${plans.join(" or ")}?`}
+          hue="bad"
+          look="solid"
+          size={isWide ? 18 : 13}
+        />
+      )}
+      {knowledge && !disagrees && (
+        <Chip x={width / 2} y={52} text={knowledge} hue="good" size={18} />
+      )}
       {!hasIsland && !deciding && featured && (
         <At x={width / 2} y={seaY} scale={scale}>
-          <Verdict site={featured} rule={rule} />
+          <Verdict site={featured} rule={rule} isRoomy={isWide} />
         </At>
       )}
       {hasIsland && isWide && (
-        <At x={width / 2} y={cableY + 74} scale={1.05}>
+        <At x={width / 2} y={cableY + 76} scale={1.1}>
           <Verdict site={sites[2]!} rule={rule} />
         </At>
       )}

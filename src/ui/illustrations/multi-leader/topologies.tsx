@@ -5,6 +5,8 @@ import {
   Chip,
   color,
   EDGE,
+  Envelope,
+  Explained,
   Mark,
   SCENERY,
   shade,
@@ -45,7 +47,12 @@ function Picture({ width, height }: PictureProps<object>) {
         const isBlocked = route.endsWith("1");
         return (
           <At key={name} x={(width * (i + 0.5)) / 3} y={height / 2}>
-            <Text y={-0.42 * height} text={name} size={size + 2} weight={800} />
+            <Text
+              y={-0.42 * height}
+              text={`${name}${width > 500 ? ": " : "\n"}${links.length} links`}
+              size={size + 2}
+              weight={800}
+            />
             {links.map((link) => {
               const [from, to] = [placeOf(link[0]!), placeOf(link[1]!)];
               if (link === route)
@@ -95,6 +102,11 @@ function Picture({ width, height }: PictureProps<object>) {
                   />
                 </g>
                 <Text y={-0.45 * radius} text={`L${digit}`} size={size} fill={SURFACE} />
+                {width > 500 && (digit === "4" || (digit === "2" && !isBlocked)) && (
+                  <Explained as="The write: this leader has it">
+                    <Envelope y={0.62 * radius} size={34} hue="green" />
+                  </Explained>
+                )}
                 {digit === "1" && <Mark kind="cross" x={1.1 * radius} y={-1.1 * radius} />}
               </At>
             ))}

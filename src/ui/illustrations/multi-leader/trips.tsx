@@ -6,6 +6,7 @@ import {
   color,
   EDGE,
   Emblem,
+  Explained,
   Handle,
   Panel,
   SCENERY,
@@ -69,7 +70,7 @@ function Picture({ facts, width, height, time }: PictureProps<Trips>) {
   const short = (value: number) => String(Number(value.toFixed(1)));
   const formula = [
     [short(writes), "writes per second"],
-    [`× ${short(rivals)}`, "rivals for each"],
+    [`× ${short(rivals)}`, isWide ? "rivals in flight for each" : "rivals for each"],
     [`÷ ${trips.length}`, "trips"],
     [`= ${short((writes * rivals) / trips.length)}`, "conflicts per second"],
   ] as const;
@@ -88,52 +89,50 @@ function Picture({ facts, width, height, time }: PictureProps<Trips>) {
             x={left + cell * ((i % COLUMNS) + 0.5)}
             y={top + cell * (Math.floor(i / COLUMNS) + 0.5)}
           >
-            <rect
-              x={1 - cell / 2}
-              y={1 - cell / 2}
-              width={cell - 2}
-              height={cell - 2}
-              rx={4}
-              style={
-                age < AFTERGLOW
-                  ? { fill: tint("bad", 0.3), stroke: color("bad") }
-                  : { fill: SURFACE }
-              }
-            />
+            <Explained
+              as={age < AFTERGLOW && "Recent conflict: this trip had one in the last 5 seconds"}
+            >
+              <rect
+                x={1 - cell / 2}
+                y={1 - cell / 2}
+                width={cell - 2}
+                height={cell - 2}
+                rx={4}
+                style={
+                  age < AFTERGLOW
+                    ? { fill: tint("bad", 0.3), stroke: color("bad") }
+                    : { fill: SURFACE }
+                }
+              />
+            </Explained>
             {age < delay ? (
-              <Emblem name="collision" size={0.85 * cell} />
+              <Explained
+                as="Conflict: concurrent writes to the same trip"
+                forChild="Bump: two picks for the same trip"
+              >
+                <Emblem name="collision" size={0.85 * cell} />
+              </Explained>
             ) : (
               times
                 .filter((at) => time - at < delay)
                 .map((_, j, all) => (
-                  <circle
+                  <Explained
                     key={j}
-                    cx={0.2 * cell * (j - (all.length - 1) / 2)}
-                    r={0.17 * cell}
-                    style={{ fill: color("blue"), stroke: SURFACE }}
-                  />
+                    as="Write: still spreading to the other leaders"
+                    forChild="Dot: a new pick"
+                  >
+                    <circle
+                      cx={0.2 * cell * (j - (all.length - 1) / 2)}
+                      r={0.17 * cell}
+                      style={{ fill: color("blue"), stroke: SURFACE }}
+                    />
+                  </Explained>
                 ))
             )}
           </At>
         );
       })}
-      <Chip
-        x={left}
-        y={height - 28}
-        anchor="start"
-        text="● a write"
-        hue="blue"
-        look="open"
-        size={size}
-      />
-      <Chip
-        x={left + 6 * size}
-        y={height - 28}
-        anchor="start"
-        text="a recent conflict"
-        hue="bad"
-        size={size}
-      />
+      <Text x={left} y={height - 24} anchor="start" text="Each square is a trip" size={size} />
       <Panel {...panel} />
       <Handle
         setting="set rows"
@@ -141,6 +140,7 @@ function Picture({ facts, width, height, time }: PictureProps<Trips>) {
           left + (cell * COLUMNS) / 2,
           top + (cell * rows) / COLUMNS + (isWide ? 0 : 8),
         ]}
+        isBare
       />
       <At x={isWide ? width - 374 : 12} y={isWide ? height - 28 : 14}>
         <Writes facts={facts} />

@@ -1,11 +1,22 @@
 /** A write, drawn as a postcard or a snack list, with the stamp that leaders compare. */
 import type { Ocean, Postcard } from "../../../../protocols/multi-leader/illustrations.ts";
-import { At, color, Emblem, hueOf, shade, SURFACE, Text, tint, type Hue } from "../../kit/index.ts";
+import {
+  At,
+  color,
+  Emblem,
+  Explained,
+  hueOf,
+  shade,
+  SURFACE,
+  Text,
+  tint,
+  type Hue,
+} from "../../kit/index.ts";
 
 /** The color of each leader's roof, and of its counter in every vector. */
 export const LEADER_HUES: readonly Hue[] = ["indigo", "orange", "cyan"];
 
-const EMBLEMS: Readonly<Record<string, string>> = {
+export const EMBLEMS: Readonly<Record<string, string>> = {
   Oslo: "snow-capped-mountain",
   Rome: "classical-building",
   Paris: "tokyo-tower",
@@ -18,16 +29,22 @@ const EMBLEMS: Readonly<Record<string, string>> = {
 export const formatTime = (micros: number): string => `${(micros / 1e6).toFixed(1)} s`;
 
 /** Returns how far a vector's counter is from the vector's center. */
-export const counterX = ({ length }: readonly number[], index: number): number =>
-  (length > 2 ? 17 : 22) * (index - (length - 1) / 2);
+export const counterX = ({ length }: readonly number[], index: number, isRoomy = false): number =>
+  (isRoomy ? 44 : length > 2 ? 17 : 22) * (index - (length - 1) / 2);
 
 /** Draws a version vector as one colored cell per leader. A zero is hollow. */
-export function Counters({ vector }: { readonly vector: readonly number[] }) {
+export function Counters({
+  vector,
+  isRoomy = false,
+}: {
+  readonly vector: readonly number[];
+  readonly isRoomy?: boolean;
+}) {
   const step = counterX(vector, 1) - counterX(vector, 0);
-  return vector.map((count, i) => {
+  const cells = vector.map((count, i) => {
     const hue = LEADER_HUES[i]!;
     return (
-      <At key={i} x={counterX(vector, i)}>
+      <At key={i} x={counterX(vector, i, isRoomy)}>
         <rect
           x={1 - step / 2}
           y={-8}
@@ -40,6 +57,14 @@ export function Counters({ vector }: { readonly vector: readonly number[] }) {
       </At>
     );
   });
+  return (
+    <Explained
+      as="Version vector: the writes seen from each leader, in its roof’s color"
+      forChild="Counters: how many picks came from each side"
+    >
+      {cells}
+    </Explained>
+  );
 }
 
 /** Draws a snack list, 56 by 74 units. The items in `unwanted` are red. */
@@ -132,7 +157,11 @@ export function Card({ card, rule, isLab }: CardProps) {
       <At y={26}>
         {isLab && rule !== "timestamps" && <Text text={card.by} size={13} hue="gray" />}
         {!isLab && rule === "vectors" && <Counters vector={card.vector} />}
-        {rule === "timestamps" && <Text text={formatTime(card.at)} size={13} hue={hue} />}
+        {rule === "timestamps" && (
+          <Explained as="Timestamp: the clock’s time when a leader accepted this write">
+            <Text text={formatTime(card.at)} size={13} hue={hue} />
+          </Explained>
+        )}
       </At>
     </>
   );

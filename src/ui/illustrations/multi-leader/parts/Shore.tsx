@@ -8,6 +8,7 @@ import {
   color,
   EDGE,
   Emblem,
+  Explained,
   hueOf,
   Mark,
   SCENERY,
@@ -79,19 +80,25 @@ export function Building({ site, rule, hue, time, isHidden, isLab }: BuildingPro
           />
         </g>
         <Text
-          x={hasClock ? -26 : 0}
+          x={hasClock ? -31 : 0}
           y={-54}
           text={hasClock ? id : id + note}
           fill={SURFACE}
           weight={800}
         />
         {hasClock && (
-          <Chip
-            x={30}
-            y={-54}
-            text={formatTime(clock.local + ((time - clock.since) * clock.rate) / 1e6)}
-            size={13}
-          />
+          <Explained
+            as="Clock: the time right now, according to this leader"
+            forChild="Clock: what time it is here"
+          >
+            <Chip
+              x={isLab ? 30 : 35}
+              y={-54}
+              text={formatTime(clock.local + ((time - clock.since) * clock.rate) / 1e6)}
+              size={13}
+            />
+            {!isLab && <Emblem name="alarm-clock" x={1} y={-55} size={18} />}
+          </Explained>
         )}
         {cards.length === 0 && (
           <Text text={isHidden ? "?" : "no plan yet"} hue="gray" size={isHidden ? 30 : 13} />
@@ -112,19 +119,24 @@ export function Building({ site, rule, hue, time, isHidden, isLab }: BuildingPro
         {isDown && <Mark kind="cross" x={54} y={hasClock ? -72 : -64} />}
       </Clickable>
       {hasArrivals(site, rule) && !isHidden && (
-        <At y={57}>
-          <Arrow from={[-6, 0]} to={[6, 0]} hue="ink" width={1.2} />
-          {got.slice(-2).map(({ value, isKept }, i) => (
-            <Chip
-              key={i}
-              x={i ? 9 : -9}
-              anchor={i ? "start" : "end"}
-              text={value}
-              size={13}
-              hue={hueOf(value)}
-              look={isKept ? "soft" : "gone"}
-            />
-          ))}
+        <At y={59}>
+          <Explained
+            as="Arrival order: first, then second. A crossed-out write was dropped"
+            forChild="First and next: a crossed-out pick was thrown away"
+          >
+            <Arrow from={[-6, 0]} to={[6, 0]} hue="ink" width={1.2} />
+            {got.slice(-2).map(({ value, isKept }, i) => (
+              <Chip
+                key={i}
+                x={i ? 9 : -9}
+                anchor={i ? "start" : "end"}
+                text={value}
+                size={13}
+                hue={hueOf(value)}
+                look={isKept ? "soft" : "gone"}
+              />
+            ))}
+          </Explained>
         </At>
       )}
     </>

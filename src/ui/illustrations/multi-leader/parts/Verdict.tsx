@@ -1,35 +1,64 @@
 /** Shows how a leader compared the latest write with what it had, or how it merges its siblings. */
 import type { Ocean, Postcard, Site } from "../../../../protocols/multi-leader/illustrations.ts";
-import { At, Chip, Panel, Text, useEnvironment } from "../../kit/index.ts";
+import { At, Chip, Panel, Text, tint, useEnvironment } from "../../kit/index.ts";
 import { Counters, counterX, formatTime, LEADER_HUES, List } from "./Card.tsx";
 
 const includes = (a: Postcard, b: Postcard) => a.vector.every((count, i) => count >= b.vector[i]!);
 const itemsOf = ({ value }: Postcard) => value.split("+");
 
 /** Draws the union of a leader's siblings. An item is red if one of them had removed it. */
-function Union({ site: { row, got } }: { readonly site: Site }) {
+function Union({
+  site: { row, got },
+  isRoomy,
+}: {
+  readonly site: Site;
+  readonly isRoomy: boolean;
+}) {
   if (row.length < 2) return null;
   const before = got.findLast(({ isKept }) => !isKept);
   const removed = before
     ? itemsOf(before).filter((item) => row.some((one) => !itemsOf(one).includes(item)))
     : [];
+  const merged = <List items={[...new Set(row.flatMap(itemsOf))].toSorted()} unwanted={removed} />;
+  if (!isRoomy || row.length > 2)
+    return (
+      <>
+        <Chip y={-44} text="Merged" hue="ink" look="solid" size={13} />
+        <At y={8}>{merged}</At>
+      </>
+    );
   return (
-    <>
-      <Chip y={-44} text="Merged" hue="ink" look="solid" size={13} />
-      <At y={8}>
-        <List items={[...new Set(row.flatMap(itemsOf))].toSorted()} unwanted={removed} />
+    <At scale={0.8}>
+      <Panel x={-105} y={-64} width={210} height={110} hue="gray" />
+      {row.map((card, i) => (
+        <At key={card.by} x={71 * (i - 1)}>
+          <Text y={-49} text={`${card.by}’s`} size={13} />
+          <List items={itemsOf(card)} />
+          <Text x={35.5} text={i === 0 ? "+" : "="} size={17} />
+        </At>
+      ))}
+      <At x={71}>
+        <Text y={-49} text="Merged" size={13} weight={800} />
+        {merged}
       </At>
-    </>
+    </At>
   );
 }
 
 /** The distance from the origin to the bottom of the comparison. */
 const BOTTOM = 50;
 
-/** Draws the comparison, 108 units wide. For a write that resolves two siblings, it shows how the vector was made. */
-export function Verdict({ site, rule }: { readonly site: Site; readonly rule: Ocean["rule"] }) {
+interface VerdictProps {
+  readonly site: Site;
+  readonly rule: Ocean["rule"];
+  /** Whether there's room to spell the comparison out. Otherwise, it's 108 units wide. */
+  readonly isRoomy?: boolean;
+}
+
+/** Draws the comparison. For a write that resolves two siblings, it shows how the vector was made. */
+export function Verdict({ site, rule, isRoomy = false }: VerdictProps) {
   const { nameOf } = useEnvironment();
-  if (rule === "merge") return <Union site={site} />;
+  if (rule === "merge") return <Union site={site} isRoomy={isRoomy} />;
   const latest = site.got.at(-1);
   const earlier = site.got.slice(0, -1);
   if (!latest || earlier.length === 0 || (rule !== "vectors" && rule !== "timestamps")) return null;
@@ -46,7 +75,9 @@ export function Verdict({ site, rule }: { readonly site: Site; readonly rule: Oc
     latest,
   ];
   const [header, pitch] = rule === "vectors" ? [14, 19] : [0, 26];
-  const top = BOTTOM - 44 - header - pitch * cards.length;
+  const half = isRoomy && rule === "vectors" ? 76 : 54;
+  const rival = isRoomy && rule === "vectors" && cards.length === 2 ? cards[0] : undefined;
+  const top = BOTTOM - 44 - header - pitch * cards.length - (rival ? 22 : 0);
   const winner = site.row[0]?.value;
   const outcome =
     site.row.length > 1
@@ -58,26 +89,30 @@ export function Verdict({ site, rule }: { readonly site: Site; readonly rule: Oc
           : `${winner} has the\nhigher time`;
   return (
     <>
-      <Panel x={-54} y={top} width={108} height={BOTTOM - top} />
+      <Panel x={-half} y={top} width={2 * half} height={BOTTOM - top} />
       {rule === "vectors" &&
         latest.vector.map((_, i) => (
           <Text
             key={i}
-            x={25 + counterX(latest.vector, i)}
+            x={25 + counterX(latest.vector, i, isRoomy)}
             y={top + 11}
-            text={nameOf(`n${i + 1}`)
-              .charAt(0)
-              .toUpperCase()}
+            text={
+              isRoomy
+                ? `n${i + 1}`
+                : nameOf(`n${i + 1}`)
+                    .charAt(0)
+                    .toUpperCase()
+            }
             size={13}
             hue={LEADER_HUES[i]}
           />
         ))}
       {cards.map((card, row) => (
         <At key={row} y={top + 5 + header + pitch * (row + 0.5)}>
-          <Text x={-48} text={card.value} anchor="start" size={13} isStruck={!card.isKept} />
+          <Text x={7 - half} text={card.value} anchor="start" size={13} isStruck={!card.isKept} />
           <At x={25}>
             {rule === "vectors" ? (
-              <Counters vector={card.vector} />
+              <Counters vector={card.vector} isRoomy={isRoomy} />
             ) : (
               <Chip
                 text={formatTime(card.at)}
@@ -89,6 +124,31 @@ export function Verdict({ site, rule }: { readonly site: Site; readonly rule: Oc
           </At>
         </At>
       ))}
+      {rival && (
+        <At y={BOTTOM - 49}>
+          <rect
+            x={3 - half}
+            y={-9}
+            width={2 * half - 6}
+            height={18}
+            rx={4}
+            style={{ fill: tint("gray") }}
+          />
+          <Text x={7 - half} text="Ahead:" anchor="start" size={13} />
+          {latest.vector.map((count, i) => (
+            <Text
+              key={i}
+              x={25 + counterX(latest.vector, i, true)}
+              size={13}
+              text={
+                count === rival.vector[i]
+                  ? "tie"
+                  : (count > rival.vector[i]! ? latest : rival).value
+              }
+            />
+          ))}
+        </At>
+      )}
       <Text
         y={BOTTOM - 20}
         text={outcome}

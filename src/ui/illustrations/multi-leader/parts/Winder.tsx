@@ -1,12 +1,28 @@
-/** A dial under a leader's building, with which the learner sets its clock. */
-import { Handle, Panel, Text, useEnvironment } from "../../kit/index.ts";
+/** A dial under a leader's building, with which the learner sets its clock. Otherwise, a wrong clock gets a label there. */
+import { Chip, Handle, Panel, Text, useEnvironment } from "../../kit/index.ts";
 
 const OFFSETS = [-1000, -500, -200, -50, 0, 50, 200, 500, 1000].map((ms) => 1000 * ms);
 
 export function Winder({ id, isWide }: { readonly id: string; readonly isWide: boolean }) {
   const setting = `clock ${id}`;
-  const dial = useEnvironment().dialFor(setting, OFFSETS);
-  if (!dial) return null;
+  const { dialFor, nodeOf } = useEnvironment();
+  const dial = dialFor(setting, OFFSETS);
+  if (!dial) {
+    const clock = nodeOf(id)?.clock;
+    const skew = clock ? Math.round((clock.local - clock.since) / 1e5) / 10 : 0;
+    return (
+      skew !== 0 && (
+        <Chip
+          x={isWide ? (id === "n1" ? -16 : 16) : 0}
+          y={-14}
+          text={`Clock: ${Math.abs(skew)} s ${skew > 0 ? "fast" : "slow"}`}
+          hue="warning"
+          look="solid"
+          size={isWide ? 18 : 13}
+        />
+      )
+    );
+  }
   const reach = isWide ? 80 : 46;
   return (
     <>
