@@ -5,6 +5,7 @@ import {
   Chip,
   color,
   Crown,
+  Explained,
   hueOf,
   Link,
   Machine,
@@ -20,6 +21,7 @@ import {
 } from "../kit/index.ts";
 import { inkOf } from "./parts/hues.ts";
 import { Belt, Cabin, LostBag, SeatList, Suitcase } from "./parts/Luggage.tsx";
+import { Promises } from "./parts/Promises.tsx";
 import { CLIENTS, Terminal } from "./parts/Terminal.tsx";
 import { Quorums, Wires } from "./parts/Wires.tsx";
 
@@ -114,7 +116,9 @@ function Row({
         isLeader={leads && !layout.isCrowded}
       >
         {!isHidden && !isForChild && pitch > 44 && (
-          <Text text={promised > 0 ? ballot : isWide ? role : ""} size={13} />
+          <Explained as={promised > 0 && "Server’s ballot: the highest one that it has promised"}>
+            <Text text={promised > 0 ? ballot : isWide ? role : ""} size={13} />
+          </Explained>
         )}
       </Machine>
       {leads && layout.isCrowded && <Crown x={server + 4} y={10 - pitch / 2} size={24} />}
@@ -144,7 +148,12 @@ function Row({
               <LostBag losses={losses} slot={first + i} width={wide} height={bag} />
             )}
             {first + i === 1 && replaced !== null && !isHidden && layout.hasCharts && isWide && (
-              <Chip y={bag / 2 + 10} text={replaced} look="gone" size={13} />
+              <Explained
+                as="Overwritten: what this server had in the slot before"
+                forChild="Crossed out: this name was erased"
+              >
+                <Chip y={bag / 2 + 10} text={replaced} look="gone" size={13} />
+              </Explained>
             )}
             {!isHidden && role !== "down" && one?.ballot === winners[skipped + i] && (
               <Chip y={bag / 2 + 10} text="highest" hue="purple" look="solid" size={13} />
@@ -173,6 +182,16 @@ function winnersIn({ desks, verdicts }: Airport): (number | null)[] {
   });
 }
 
+/** Returns whether a leader's chart still has a passenger whom a newer leader has replaced. */
+function isStale({ role, applied, chart }: Desk, desks: readonly Desk[]): boolean {
+  const newer = desks.find((other) => other.role === "leader" && other.applied > applied);
+  return (
+    role === "leader" &&
+    newer !== undefined &&
+    chart.some(({ passenger }, i) => passenger !== null && passenger !== newer.chart[i]?.passenger)
+  );
+}
+
 function Picture(props: PictureProps<Airport>) {
   const { facts, width, height, messages, deciding } = props;
   const { isForChild, isCut, isCutEitherWay } = useEnvironment();
@@ -190,12 +209,12 @@ function Picture(props: PictureProps<Airport>) {
         (fate === "flying" || (isRunning(from) && isRunning(to))) &&
         (deciding === null || from === deciding || (to === deciding && fate !== "lost")),
     );
-  // A lesson leaves out the notices of a result that get through, which would hide the messages that decided it.
+  // A lesson leaves out the notices of a result that get through or hit a cut link. They would hide the messages that decided it.
   const internal = news.filter(
     ({ from, to, label, fate }) =>
       rowOf(from) >= 0 &&
       rowOf(to) >= 0 &&
-      (isLab || fate === "lost" || !label.startsWith("chosen")),
+      (isLab || (fate === "lost" && !isCutEitherWay(from, to)) || !label.startsWith("chosen")),
   );
   const hasReported = (id: string) =>
     internal.some(
@@ -250,9 +269,16 @@ function Picture(props: PictureProps<Airport>) {
           </At>
         );
       })}
-      {layout.hasCharts && <Text x={(right + width) / 2} y={top - 8} text="Chart" size={13} />}
+      {layout.hasCharts && (
+        <Text
+          x={(right + width) / 2}
+          y={top - 8}
+          text={isWide && !isForChild ? "Seating chart" : "Chart"}
+          size={13}
+        />
+      )}
       {isCrowded ? (
-        <Quorums {...column} />
+        <Quorums {...column} reach={left - 6} />
       ) : (
         <Wires {...column} messages={internal} hasLabels={isWide && !isForChild} />
       )}
@@ -284,6 +310,17 @@ function Picture(props: PictureProps<Airport>) {
             }
             isHidden={deciding !== null && desk.id !== deciding && !hasReported(desk.id)}
           />
+          {!isLab && !isCrowded && deciding === null && isStale(desk, desks) && (
+            <Chip
+              x={right}
+              y={-4}
+              anchor="end"
+              text={isForChild ? "old ›" : "stale ›"}
+              hue="warning"
+              look="solid"
+              size={13}
+            />
+          )}
           {isCrowded && !isForChild && desk.role === "candidate" && (
             <Chip
               x={right}
@@ -296,6 +333,9 @@ function Picture(props: PictureProps<Airport>) {
           )}
         </At>
       ))}
+      {!isLab && !isCrowded && deciding === null && (
+        <Promises {...{ desks, left, right, span, yOf }} messages={internal} />
+      )}
       {unreachable.map(
         (ids, i) =>
           ids.length > 0 && (

@@ -4,7 +4,9 @@ import {
   At,
   Chip,
   color,
+  Crown,
   EDGE,
+  Explained,
   Mark,
   Person,
   SCENERY,
@@ -42,21 +44,36 @@ function Picture({ facts: { attempts, quorum }, width, height }: PictureProps<Du
               height={floor - top}
               rx={5}
               strokeWidth={isChosen ? 4 : 1.5}
-              style={{ fill: tint(hue, 0.22), stroke: isChosen ? color("good") : EDGE }}
+              style={{
+                fill: tint(isChosen ? "good" : hue, 0.22),
+                stroke: isChosen ? color("good") : EDGE,
+              }}
             />
-            <Chip y={top - 15} text={owner} hue={hue} look="solid" size={16} width={32} />
+            <Explained as="Proposer: the server that tried to lead with this ballot">
+              <Chip y={top - 15} text={owner} hue={hue} look="solid" size={16} width={32} />
+            </Explained>
             <Text y={top + 16} text={isWide ? `ballot ${ballot}` : String(ballot)} size={16} />
             {Array.from({ length: quorum }, (_, k) => (
-              <Chip
+              <Explained
                 key={k}
-                y={floor - 42 - 25 * k}
-                text={acceptors[k] ?? "–"}
-                hue={acceptors[k] ? "cyan" : "gray"}
-                look={acceptors[k] ? "solid" : "open"}
-                width={0.6 * span}
-                size={13}
-              />
+                as={k < acceptors.length && "Vote: this server accepted the booking in this ballot"}
+              >
+                <Chip
+                  y={floor - 42 - 25 * k}
+                  text={acceptors[k] ?? "–"}
+                  hue={acceptors[k] ? "cyan" : "gray"}
+                  look={acceptors[k] ? "solid" : "open"}
+                  width={0.6 * span}
+                  size={13}
+                />
+              </Explained>
             ))}
+            {isChosen && (
+              <>
+                <Crown y={top - 38} size={26} />
+                <Mark kind="check" y={top + 40 + span / 3} size={0.7 * span} />
+              </>
+            )}
             {(isChosen || isOutbid) &&
               (isWide ? (
                 <Text

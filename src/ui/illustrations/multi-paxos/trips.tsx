@@ -5,6 +5,7 @@ import {
   At,
   Chip,
   Crown,
+  Explained,
   FAINT,
   Head,
   SCENERY,
@@ -42,6 +43,7 @@ function Picture({ facts, width, height }: PictureProps<readonly Booking[]>) {
           size={isWide ? 20 : 15}
         />
         <Crown x={left / 2} y={leader} size={26} />
+        {isWide && <Text x={left / 2} y={leader + 21} text="Leader" />}
         {isWide && <Text x={left / 2} y={followers} text="Followers" />}
         <path
           d={`M${left} ${leader} H${width - 12} M${left} ${followers} H${width - 12}`}
@@ -61,13 +63,15 @@ function Picture({ facts, width, height }: PictureProps<readonly Booking[]>) {
                 hue={hue}
               />
               {name !== null && (
-                <Head
-                  id={name}
-                  mood="happy"
-                  x={span - 4}
-                  y={leader - 0.12 * panel}
-                  size={0.17 * panel}
-                />
+                <Explained as="Face: the moment when this passenger’s booking is chosen">
+                  <Head
+                    id={name}
+                    mood="happy"
+                    x={span - 4}
+                    y={leader - 0.12 * panel}
+                    size={0.17 * panel}
+                  />
+                </Explained>
               )}
             </At>
           );

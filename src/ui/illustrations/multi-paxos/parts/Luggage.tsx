@@ -4,6 +4,7 @@ import {
   At,
   color,
   EDGE,
+  Explained,
   Head,
   Panel,
   SCENERY,
@@ -42,16 +43,29 @@ export function Suitcase({
           style={{ fill: "none", stroke: shade(hue) }}
         />
       )}
-      <rect
-        x={-width / 2}
-        y={-height / 2}
-        width={width}
-        height={height}
-        rx={isForChild ? 3 : 8}
-        strokeWidth={2}
-        strokeDasharray={bag.isKnown ? undefined : "5 4"}
-        style={{ fill: bag.isKnown ? shade(hue) : tint(hue), stroke: shade(hue) }}
-      />
+      <Explained
+        as={
+          bag.isKnown
+            ? "Chosen: this server knows that a quorum accepted the command"
+            : "Accepted: this server doesn’t know yet whether the command is chosen"
+        }
+        forChild={
+          bag.isKnown
+            ? "Solid name: this helper knows it’s settled"
+            : "Dashed name: this helper isn’t sure yet"
+        }
+      >
+        <rect
+          x={-width / 2}
+          y={-height / 2}
+          width={width}
+          height={height}
+          rx={isForChild ? 3 : 8}
+          strokeWidth={2}
+          strokeDasharray={bag.isKnown ? undefined : "5 4"}
+          style={{ fill: bag.isKnown ? shade(hue) : tint(hue), stroke: shade(hue) }}
+        />
+      </Explained>
       <Text y={hasBallot ? -0.55 * size : 0} text={bag.name} size={size} fill={fill} />
       {hasBallot && (
         <Text
@@ -111,7 +125,19 @@ export function Belt({ width, applied }: { readonly width: number; readonly appl
         strokeWidth={1.5}
         style={{ fill: SCENERY.metal, stroke: EDGE }}
       />
-      <rect width={Math.min(width, applied)} height={9} rx={4.5} style={{ fill: color("good") }} />
+      {applied > 0 && (
+        <Explained
+          as="Applied: these slots have been run on this server’s seating chart"
+          forChild="Green stripe: these lines are done"
+        >
+          <rect
+            width={Math.min(width, applied)}
+            height={9}
+            rx={4.5}
+            style={{ fill: color("good") }}
+          />
+        </Explained>
+      )}
       {Array.from({ length: rollers }, (_, i) => (
         <circle
           key={i}

@@ -1,6 +1,6 @@
 /** What is drawn to the left of the servers: their links with the messages, or the two quorums. */
 import type { Airport } from "../../../../protocols/multi-paxos/airport.ts";
-import { Chip, color, hueOf, Link, Text, tint, type Traveler } from "../../kit/index.ts";
+import { Chip, color, Explained, hueOf, Link, Text, tint, type Traveler } from "../../kit/index.ts";
 
 interface Column {
   readonly facts: Airport;
@@ -57,7 +57,11 @@ export function Wires({
           const last = own.at(-1);
           if (!last) return null;
           const hue =
-            last.fate === "lost" ? "bad" : last.value === undefined ? "blue" : hueOf(last.value);
+            last.fate === "lost" || last.label.startsWith("rejected")
+              ? "bad"
+              : last.value === undefined
+                ? "blue"
+                : hueOf(last.value);
           const text =
             last.fate === "lost"
               ? `Lost “${wrapped(last.label)}”`
@@ -80,7 +84,15 @@ export function Wires({
 }
 
 /** Marks the servers that accepted slot 1 in its first ballot, and the phase 1 quorum of a later one. */
-export function Quorums({ facts, x, yOf }: Column) {
+export function Quorums({
+  facts,
+  x,
+  yOf,
+  reach,
+}: Column & {
+  /** The servers' right edge, up to which each quorum is shaded. */
+  readonly reach: number;
+}) {
   const { desks, quorums } = facts;
   const accepted = desks.map(({ id }) => facts.members.accepted.includes(id));
   const promised = desks.map(({ id }) => facts.members.promised.includes(id));
@@ -99,17 +111,35 @@ export function Quorums({ facts, x, yOf }: Column) {
           if (!isMember || members[row - 1]) return null;
           const length = [...members.slice(row), false].indexOf(false);
           return (
-            <rect
-              key={row}
-              x={left}
-              y={yOf(row - 0.5) + 3}
-              width={span - 4}
-              height={length * pitch - 6}
-              rx={10}
-              strokeWidth={2.5}
-              strokeDasharray={count < needed ? "6 5" : undefined}
-              style={{ fill: tint(hue, 0.25), stroke: color(hue) }}
-            />
+            <g key={row}>
+              <rect
+                x={left}
+                y={yOf(row - 0.5) + 3}
+                width={reach - left}
+                height={length * pitch - 6}
+                rx={10}
+                fillOpacity={0.16}
+                style={{ fill: color(hue) }}
+              />
+              <Explained
+                as={
+                  k === 0
+                    ? "Phase 2: the servers that accepted the first proposal for slot 1"
+                    : "Phase 1: the servers that promised a later ballot"
+                }
+              >
+                <rect
+                  x={left}
+                  y={yOf(row - 0.5) + 3}
+                  width={span - 4}
+                  height={length * pitch - 6}
+                  rx={10}
+                  strokeWidth={2.5}
+                  strokeDasharray={count < needed ? "6 5" : undefined}
+                  style={{ fill: tint(hue, 0.25), stroke: color(hue) }}
+                />
+              </Explained>
+            </g>
           );
         })}
         {count > 0 && x > 100 && (
