@@ -129,6 +129,11 @@ export const scenario = lesson({
   childFaces: { girl: ["Carla", "Dot", "Bea", "Boss"], boy: ["Wally", "Pete"] },
   lab,
   rules,
+  violations: {
+    "one-trace": ["One order got several trace IDs", "One pizza got different tags!"],
+    "whole-traces": ["Only part of a trace was kept", "Some of a pizza’s notes are missing!"],
+    "clients-served": ["A client waited too long", "Someone waited too long!"],
+  },
   monitors: [oneTrace, wholeTraces, ordersServed],
   operations: [{ f: "order", label: "order", arguments: [] }],
   timers: [...clientTimers, "work", "timeout", "report", "tick"],

@@ -127,7 +127,11 @@ function Office({ floor, isWide, isAlerting, isLab }: OfficeProps) {
       </At>
       {isWide && (
         <At x={54} y={floor + 132}>
-          <Text y={-62} text={isAlerting ? "Alert!" : ""} hue="bad" />
+          <Text
+            y={-62}
+            text={isAlerting ? "Alert!" : "No alert"}
+            hue={isAlerting ? "bad" : undefined}
+          />
           <Person
             id="ops"
             look={7}

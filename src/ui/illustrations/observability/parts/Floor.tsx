@@ -9,6 +9,7 @@ import {
   EDGE,
   Emblem,
   Envelope,
+  Explained,
   hueOf,
   Link,
   Mark,
@@ -21,6 +22,7 @@ import {
   type Point,
   type Traveler,
 } from "../../kit/index.ts";
+import { TRACE_ID } from "./Traces.tsx";
 
 /** Where everyone stands, as fractions of the floor. */
 const SPOTS: Readonly<Record<string, Point>> = {
@@ -135,13 +137,17 @@ function Desk(props: DeskProps) {
       />
       <Text y={11} text={id} size={isWide ? 15 : 13} />
       {tag && (
-        <Chip
-          y={isWide ? 33 : -9}
-          text={tag.text ?? ""}
-          hue={tag.value === "not kept" ? "gray" : hueOf(tag.value)}
-          look={tag.pending ? "open" : "solid"}
-          size={13}
-        />
+        <Explained
+          as={tag.value === "not kept" ? "Not kept: this service won’t report its span" : TRACE_ID}
+        >
+          <Chip
+            y={isWide ? 33 : -9}
+            text={tag.text ?? ""}
+            hue={tag.value === "not kept" ? "gray" : hueOf(tag.value)}
+            look={tag.pending ? "open" : "solid"}
+            size={13}
+          />
+        </Explained>
       )}
       {isDown && <Mark kind="cross" x={half - 4} y={12 - size} />}
       {isMuted && (

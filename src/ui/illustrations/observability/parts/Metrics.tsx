@@ -3,8 +3,9 @@ import {
   At,
   Chip,
   color,
-  EDGE,
   Emblem,
+  Explained,
+  Head,
   hueOf,
   Mark,
   Text,
@@ -14,10 +15,10 @@ import {
 import { Paper, type SheetProps } from "./Paper.tsx";
 
 const MAX_PARCELS = 24;
-const DAYS = 30;
+const [DAYS, COLUMNS] = [30, 10];
 
-/** Draws how the error budget would drain over a month at this burn rate, next to the rate that the SLO allows. */
-function Drain({
+/** Draws the error budget as a calendar with a coin for each day, and burns the coins that one day would cost. */
+function Calendar({
   rate,
   width,
   height,
@@ -27,41 +28,65 @@ function Drain({
   readonly height: number;
 }) {
   const size = width > 450 ? 16 : 13;
-  const [left, right, bottom] = [3.6 * size, width - 2 * size, height - 2.2 * size];
-  const lasts = DAYS / Math.max(1, rate);
-  const xOf = (day: number): number => left + ((right - left) * day) / DAYS;
-  const end = `${xOf(lasts)} ${bottom * Math.min(1, rate)}`;
-  const hue = rate > 1 ? "bad" : "good";
+  const [cell, row] = [
+    (width - 24) / COLUMNS,
+    Math.max(8, (height - 5.2 * size) / (DAYS / COLUMNS)),
+  ];
   return (
     <>
-      <path d={`M${left} 0 L${end} V${bottom} H${left} Z`} style={{ fill: tint(hue, 0.2) }} />
-      <path
-        d={`M${left} 0 V${bottom} H${right}`}
-        strokeWidth={2}
-        style={{ fill: "none", stroke: EDGE }}
+      <Text
+        x={width / 2}
+        y={0.7 * size}
+        text={
+          rate > 1
+            ? `One day like this burns ${rate} days of budget`
+            : `Your error budget for ${DAYS} days`
+        }
+        size={size}
       />
-      <path
-        d={`M${left} 0 L${right} ${bottom}`}
-        strokeWidth={2}
-        strokeDasharray="6 6"
-        style={{ stroke: color("gray") }}
-      />
-      <path d={`M${left} 0 L${end}`} strokeWidth={5} style={{ stroke: color(hue) }} />
-      <Text x={left - 6} anchor="end" text="full" size={size} />
-      <Text x={left - 6} y={bottom - 6} anchor="end" text="empty" size={size} />
-      {[0, 10, 20, DAYS].map((day) => (
-        <Text key={day} x={xOf(day)} y={bottom + size} text={`day ${day}`} size={size} hue="gray" />
-      ))}
-      <Chip x={xOf(18)} y={0.6 * bottom} text="if 1% are bad" size={size} />
-      {rate > 1 && (
-        <Emblem name="fire" x={xOf(lasts) + size} y={bottom - 1.2 * size} size={2.4 * size} />
-      )}
+      {Array.from({ length: DAYS }, (_, day) => {
+        const isBurned = day < Math.round(rate);
+        return (
+          <At
+            key={day}
+            x={12 + cell * (day % COLUMNS)}
+            y={1.9 * size + row * Math.floor(day / COLUMNS)}
+          >
+            <rect
+              width={cell - 3}
+              height={row - 3}
+              rx={4}
+              style={{ fill: tint(isBurned ? "bad" : "good") }}
+            />
+            {row > 50 && (
+              <Text x={4} y={9} anchor="start" text={String(day + 1)} size={13} hue="gray" />
+            )}
+            <Explained
+              as={
+                isBurned
+                  ? "Burned: what a single day at this rate would spend"
+                  : "Coin: one day’s budget, enough for 1% bad orders"
+              }
+            >
+              <Emblem
+                name={isBurned ? "fire" : "coin"}
+                x={0.5 * cell}
+                y={Math.max(0.46 * row, row - 25)}
+                size={0.55 * row}
+              />
+            </Explained>
+          </At>
+        );
+      })}
       <Chip
-        x={rate > 1 ? xOf(lasts) + 2.4 * size : right - 6}
-        y={rate > 1 ? bottom - 1.2 * size : 1.4 * size}
-        anchor={rate > 1 ? "start" : "end"}
-        text={rate > 1 ? `gone in ${lasts.toFixed(1)} days` : "budget left at this rate"}
-        hue={hue}
+        x={width / 2}
+        y={height - 1.7 * size}
+        text={
+          rate > 1
+            ? `${DAYS} coins ÷ ${rate} per day = gone in ${(DAYS / rate).toFixed(1)} days`
+            : "At this rate, it lasts all month"
+        }
+        hue={rate > 1 ? "bad" : "good"}
         look="solid"
         size={size}
       />
@@ -79,6 +104,7 @@ export function Budget({
   const size = width > 450 ? 20 : 13;
   const count = Math.min(orders, MAX_PARCELS);
   const step = Math.min(width > 450 ? 56 : 36, (width - 24) / (count || 1));
+  const marked = Math.round((bad * count) / orders);
   const percent = Math.round((100 * bad) / (orders || 1));
   const top = rate === null ? height : 0.34 * height;
   return (
@@ -92,7 +118,7 @@ export function Budget({
           isForChild
             ? `Late pizzas: ${bad}`
             : rate === null
-              ? `SLI: ${100 - percent}% good orders`
+              ? `SLI: ${orders - bad} of ${orders} orders are good = ${100 - percent}%`
               : showsRate
                 ? `${percent}% bad ÷ 1% allowed = burn rate ${rate}×`
                 : `Right now, ${percent}% are bad`
@@ -100,17 +126,25 @@ export function Budget({
       />
       {Array.from({ length: count }, (_, i) => (
         <At key={i} x={width / 2 + step * (i - (count - 1) / 2)} y={0.53 * top}>
-          <Emblem name={isForChild ? "pizza" : "package"} size={0.9 * step} />
-          <Mark
-            kind={i < Math.round((bad * count) / orders) ? "cross" : "check"}
-            y={0.5 * step}
-            size={Math.max(12, 24 * Math.min(1, step / 36))}
-          />
+          <Explained
+            as={
+              i < marked
+                ? "Bad order: it failed, or took more than 1 second"
+                : "Good order: it succeeded within 1 second"
+            }
+          >
+            <Emblem name={isForChild ? "pizza" : "package"} size={0.9 * step} />
+            <Mark
+              kind={i < marked ? "cross" : "check"}
+              y={0.5 * step}
+              size={Math.max(12, 24 * Math.min(1, step / 36))}
+            />
+          </Explained>
         </At>
       ))}
       {rate !== null && (
         <At y={top + 8}>
-          <Drain rate={rate} width={width} height={height - top - 8} />
+          <Calendar rate={rate} width={width} height={height - top - 8} />
         </At>
       )}
     </>
@@ -133,7 +167,7 @@ export function Sampled({ evidence: { orders, bad, kept }, width, height }: Shee
         <At key={label} y={(height * (row + 0.55)) / 3.1}>
           <Text x={8} anchor="start" text={label} size={size} />
           {count === 0 && (
-            <Text x={left} anchor="start" text="no bad orders" hue="bad" size={size} />
+            <Text x={left} anchor="start" text="none of the bad orders" hue="bad" size={size} />
           )}
           {Array.from({ length: Math.min(count, MAX_PARCELS) }, (_, i) => (
             <At key={i} x={left + step * (i + 0.5)} y={-0.2 * step}>
@@ -155,10 +189,11 @@ export function Sampled({ evidence: { orders, bad, kept }, width, height }: Shee
 export function Times({ evidence: { orders, mean, limit }, width, height }: SheetProps<"times">) {
   const p99 =
     orders.map(({ ms }) => ms).toSorted((a, b) => a - b)[Math.ceil(0.99 * orders.length) - 1] ?? 0;
-  const yOf = (ms: number) => height - 12 - ((height - 44) * ms) / Math.max(p99, limit);
+  const yOf = (ms: number) => height - 12 - ((height - 62) * ms) / Math.max(p99, limit);
   const size = width > 450 ? 18 : 13;
   const chart = width - 8.3 * size;
   const step = (chart - 10) / (orders.length || 1);
+  const face = Math.min(24, 0.85 * step);
   const lines = [
     ["p99", p99],
     ["limit", limit],
@@ -168,15 +203,23 @@ export function Times({ evidence: { orders, mean, limit }, width, height }: Shee
     <>
       <Paper width={width} height={height} />
       {orders.map(({ ms, isBad }, i) => (
-        <rect
-          key={i}
-          x={10 + i * step}
-          y={yOf(ms)}
-          width={step - 3}
-          height={yOf(0) - yOf(ms)}
-          rx={2}
-          style={{ fill: color(isBad ? "bad" : "good") }}
-        />
+        <g key={i}>
+          <rect
+            x={10 + i * step}
+            y={yOf(ms)}
+            width={step - 3}
+            height={yOf(0) - yOf(ms)}
+            rx={2}
+            style={{ fill: color(isBad ? "bad" : "good") }}
+          />
+          <Head
+            x={8.5 + (i + 0.5) * step}
+            y={yOf(isBad ? p99 : ms) - 0.65 * face}
+            look={i}
+            size={face}
+            mood={isBad ? "sad" : "happy"}
+          />
+        </g>
       ))}
       {lines.map(([name, ms]) => (
         <At key={name} y={yOf(ms)}>
@@ -186,10 +229,12 @@ export function Times({ evidence: { orders, mean, limit }, width, height }: Shee
             strokeDasharray={name === "limit" ? undefined : "5 5"}
             style={{ stroke: color("ink") }}
           />
-          <Text
-            x={chart + 5}
+          <Chip
+            x={chart + 2}
             anchor="start"
             text={`${name} ${(ms / 1000).toFixed(1)} s`}
+            hue={name === "limit" ? "gray" : ms > limit ? "bad" : "good"}
+            look={name === "average" ? "solid" : "soft"}
             size={size}
           />
         </At>
@@ -211,6 +256,12 @@ export function Counts({
   return (
     <>
       <Paper width={width} height={height} />
+      {counter === "errors" && counts.every((count) => count === 0) && (
+        <At x={0.72 * width} y={0.42 * height}>
+          <Mark kind="check" size={0.4 * height} />
+          <Text y={0.32 * height} text="Nothing reported" hue="good" size={17} />
+        </At>
+      )}
       {services.map(({ id, emblem }, i) => (
         <At key={id} y={10 + step * (i + 0.5)}>
           <Emblem name={emblem} x={18} size={20} />

@@ -7,15 +7,19 @@ import {
   color,
   EDGE,
   Emblem,
+  Explained,
   FAINT,
   hueOf,
   Mark,
   SCENERY,
+  SURFACE,
   Text,
   tint,
   useEnvironment,
 } from "../../kit/index.ts";
 import { Paper, type SheetProps } from "./Paper.tsx";
+
+export const TRACE_ID = "Trace ID: a random label that groups related reports";
 
 /** Draws one note for each service that has reported, and an empty spot for the others. */
 export function Notes({ evidence: { tracks, tag }, services, width, height }: SheetProps<"notes">) {
@@ -27,11 +31,20 @@ export function Notes({ evidence: { tracks, tag }, services, width, height }: Sh
     const caller = services.find(({ calls }) => calls.includes(id))?.id ?? "c1";
     const isSpan = track && tag && !isForChild;
     return (
-      <At key={id} x={i * step + 2} y={4} opacity={track ? 1 : 0.3}>
+      <At key={id} x={i * step + 2} y={4} opacity={track ? 1 : 0.65}>
         <Paper width={step - 5} height={tall} />
         <Text x={x} y={0.12 * tall} text={id} size={size} weight={800} />
         {track && tag ? (
-          <Chip x={x} y={0.3 * tall} text={tag.id} hue={hueOf(tag.ink)} look="solid" size={size} />
+          <Explained as={TRACE_ID} forChild="Tag: says which pizza a note is about">
+            <Chip
+              x={x}
+              y={0.3 * tall}
+              text={tag.id}
+              hue={hueOf(tag.ink)}
+              look="solid"
+              size={size}
+            />
+          </Explained>
         ) : (
           <Emblem name={emblem} x={x} y={0.4 * tall} size={0.28 * tall} />
         )}
@@ -47,6 +60,7 @@ export function Notes({ evidence: { tracks, tag }, services, width, height }: Sh
             />
           </>
         )}
+        {!track && <Text x={x} y={0.76 * tall} text={"nothing\nyet"} size={size} weight={550} />}
         {track && !isSpan && (
           <Text x={x} y={0.76 * tall} text={`took\n${track.ms} ms`} size={size} />
         )}
@@ -57,6 +71,8 @@ export function Notes({ evidence: { tracks, tag }, services, width, height }: Sh
 
 interface WaterfallProps extends Omit<SheetProps<"timelines">, "evidence"> {
   readonly timeline: Timeline;
+  /** The trace to compare with. A span that took much longer than it did there is a suspect. */
+  readonly baseline: Timeline | undefined;
   /** The milliseconds that the full width stands for. */
   readonly length: number;
   readonly showsSelfTime: boolean;
@@ -72,6 +88,7 @@ function ticksOf(length: number): number[] {
 
 function Waterfall({
   timeline: { kind, id, tracks },
+  baseline,
   services,
   length,
   showsSelfTime,
@@ -80,7 +97,7 @@ function Waterfall({
   height,
 }: WaterfallProps) {
   const isWide = width > 450;
-  const [left, right, size] = isWide ? [140, 90, 15] : [88, 62, 13];
+  const [left, right, size] = isWide ? [140, 90, 15] : [88, 68, 13];
   const top = height > 130 ? 32 : 22;
   const hasAxis = isWide && height > 170 && id !== null;
   const bottom = height - (hasAxis ? 22 : 4);
@@ -100,6 +117,7 @@ function Waterfall({
   });
   const hasFailed = tracks.some(({ failed }) => failed);
   const splits = showsSelfTime && !hasFailed;
+  const rows = splits ? services.map((one) => one.id) : tracks.map((one) => one.service);
   return (
     <>
       <Paper width={width} height={height} />
@@ -145,9 +163,27 @@ function Waterfall({
               />
             ),
         )}
-      {tracks.map(({ service, spans, waits, ms, selfMs, failed }, position) => {
-        const i = splits ? services.findIndex((one) => one.id === service) : position;
-        const hue = failed || (splits && selfMs === most) ? "bad" : "blue";
+      {/* A band hangs each span from the part of its caller's span that waited for it. */}
+      {tracks.flatMap(({ service, spans }) => {
+        const above = rows.indexOf(services.find(({ calls }) => calls.includes(service))?.id ?? "");
+        return above < 0
+          ? []
+          : spans.map((span, n) => (
+              <rect
+                key={`${service} ${n}`}
+                {...bar(span)}
+                y={top + step * (above + 0.5)}
+                height={step * Math.max(0, rows.indexOf(service) - above)}
+                strokeDasharray="3 3"
+                style={{ fill: tint("blue", 0.12), stroke: color("blue") }}
+              />
+            ));
+      })}
+      {tracks.map(({ service, spans, waits, ms, selfMs, failed }) => {
+        const i = rows.indexOf(service);
+        const usual = baseline?.tracks.find((one) => one.service === service)?.ms ?? ms;
+        const isSuspect = ms > 2 * usual;
+        const hue = failed || (splits && selfMs === most) ? "bad" : isSuspect ? "warning" : "blue";
         const indent = 8 + depthOf(service) * (isWide ? 12 : 6);
         const row = (
           <>
@@ -160,12 +196,37 @@ function Waterfall({
             )}
             <Text x={indent + (isWide ? 25 : 0)} anchor="start" text={service} size={size} />
             {spans.map((span, n) => (
-              <rect key={n} {...bar(span)} style={{ fill: color(hue) }} />
+              <Explained
+                key={n}
+                as={
+                  splits
+                    ? hue === "bad" && "Most self time: the span that spent the longest on its own"
+                    : hue === "blue" &&
+                      "Span: one service’s part of an order, drawn below its caller"
+                }
+                forChild={hue === "blue" && "Bar: how long one cook took"}
+              >
+                <rect {...bar(span)} style={{ fill: color(hue) }} />
+              </Explained>
             ))}
+            {isSuspect && bar(spans[0]!).width > 70 && (
+              <Text
+                x={bar(spans[0]!).x + 8}
+                anchor="start"
+                text="suspect"
+                fill={SURFACE}
+                size={size}
+              />
+            )}
             {splits &&
               waits.map((wait, n) => (
                 <g key={n}>
-                  <rect {...bar(wait)} style={{ fill: tint("gray", 0.12), stroke: FAINT }} />
+                  <Explained
+                    as="Waiting: time spent in a service that this one called"
+                    forChild="Gray: waiting for another cook"
+                  >
+                    <rect {...bar(wait)} style={{ fill: tint("gray", 0.12), stroke: FAINT }} />
+                  </Explained>
                   {bar(wait).width > 70 && (
                     <Text
                       x={bar(wait).x + bar(wait).width / 2}
@@ -226,6 +287,7 @@ export function Timelines({
         {...sheet}
         height={step - 10}
         timeline={timeline}
+        baseline={timelines[i - 1]}
         length={length}
         showsSelfTime={evidence.showsSelfTime || (you !== null && !deciding)}
       />
@@ -235,7 +297,8 @@ export function Timelines({
 
 /** Draws each trace as a small waterfall, in which a missing span is a question mark. */
 export function Pieces({ evidence: { traces }, services, width, height }: SheetProps<"pieces">) {
-  const step = width / 5;
+  const step = width / Math.max(1, traces.length);
+  const { isForChild } = useEnvironment();
   const row = (height - 52) / services.length;
   const icon = Math.min(20, row);
   const ends = traces.flatMap(({ tracks }) => tracks.flatMap(({ spans }) => spans.flat()));
@@ -262,7 +325,14 @@ export function Pieces({ evidence: { traces }, services, width, height }: SheetP
         return (
           <At key={service.id} x={icon + 9} y={31 + row * (n + 0.5)} opacity={spans ? 1 : 0.35}>
             <Emblem name={service.emblem} x={-icon / 2 - 4} size={icon} />
-            {!spans && <Mark kind="unknown" x={(step - icon - 20) / 2} size={0.85 * icon} />}
+            {!spans && (
+              <Explained
+                as="Missing span: this trace has nothing from that service"
+                forChild="Question mark: a missing note"
+              >
+                <Mark kind="unknown" x={(step - icon - 20) / 2} size={0.85 * icon} />
+              </Explained>
+            )}
             {spans?.map(([from, to]) => (
               <rect
                 key={from}
@@ -271,7 +341,7 @@ export function Pieces({ evidence: { traces }, services, width, height }: SheetP
                 width={Math.max(3, (to - from) * scale)}
                 height={0.72 * row}
                 rx={2}
-                style={{ fill: color("blue") }}
+                style={{ fill: color(hueOf(ink)) }}
               />
             ))}
           </At>
@@ -280,7 +350,7 @@ export function Pieces({ evidence: { traces }, services, width, height }: SheetP
       <Text
         x={step / 2 - 2}
         y={height - 11}
-        text={`${tracks.length} of ${services.length}`}
+        text={`${tracks.length} of ${services.length}${step > 100 && !isForChild ? " spans" : ""}`}
         hue={tracks.length === services.length ? "good" : "bad"}
       />
     </At>
