@@ -57,6 +57,16 @@ export const scenario = lesson({
   parameters,
   rules,
   monitors: [...consensus, p2c],
+  violations: {
+    agreement: ["Two values were chosen (agreement violated)", "Two fruits won!"],
+    validity: ["An unproposed value won (validity violated)", "No one asked for that fruit!"],
+    "learned-is-chosen": [
+      "A node learned a value that wasn’t chosen",
+      "That fruit hadn’t really won!",
+    ],
+    progress: ["A learner waited too long for a value", "The news took too long!"],
+    p2c: ["A proposal was unsafe (P2c violated)", "Another fruit might have won already!"],
+  },
   metrics: [acceptances, cost, decided, ballots, ...pictures],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.1, duplication: 0.1, down: 2 },
   renderers: paxosRenderers,

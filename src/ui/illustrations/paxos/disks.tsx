@@ -5,6 +5,7 @@ import {
   color,
   EDGE,
   Emblem,
+  Explained,
   Handle,
   SCENERY,
   SURFACE,
@@ -80,7 +81,9 @@ function Picture({ facts, width, height, time, messages }: PictureProps<Disks>) 
             />
             <Text x={sign / 3} text={id} />
             <At x={sign}>
-              <Sign ballot={promised} radius={12} />
+              <Explained as={promised > 0 && "Promised: this acceptor’s highest ballot so far"}>
+                <Sign ballot={promised} radius={12} />
+              </Explained>
             </At>
             <g transform={`translate(${bar} -8)`}>
               <rect

@@ -15,6 +15,7 @@ import { Batch } from "./parts/Batch.tsx";
 import { Listener, Partner, Station } from "./parts/Cast.tsx";
 import { Desk } from "./parts/Desk.tsx";
 import { Fruit } from "./parts/Fruit.tsx";
+import { Intent } from "./parts/Intent.tsx";
 import { chipOf, Wire } from "./parts/Wire.tsx";
 
 const LEARNER_EMBLEMS = ["cooking", "convenience-store"];
@@ -193,6 +194,11 @@ function Picture(props: PictureProps<Factory>) {
             isHidden={deciding !== null && deciding !== proposer.id}
             isDismayed={isDismayed}
           />
+          {isWide && hasBallots && !isLab && !isForChild && deciding === null && (
+            <At y={-person / 2 - 25}>
+              <Intent proposer={proposer} />
+            </At>
+          )}
         </At>
       ))}
       <At x={width - 4} y={height - (isWide ? 38 : 26)}>

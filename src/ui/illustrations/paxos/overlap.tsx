@@ -20,15 +20,20 @@ function Picture({ facts: { acceptors, rounds }, width, height }: PictureProps<R
   const { value } = first;
   const span = (width - 30) / acceptors.length;
   const xOf = (id: string) => 15 + (acceptors.indexOf(id) + 0.5) * span;
-  const [middle, size] = [0.42 * height, width > 500 ? 19 : 14];
+  const [middle, size] = [0.42 * height, width > 500 ? 19 : 13];
   const loops = [
     {
       id: "p1",
       members: first.accepted,
       hue: hueOf(value),
-      text: `accepted ${value}\nin ballot ${first.ballot}`,
+      text: `${first.accepted.toSorted().join(" and ")} accepted\np1’s ${value}`,
     },
-    { id: "p2", members: last.promised, hue: "orange", text: `promised\nballot ${last.ballot}` },
+    {
+      id: "p2",
+      members: last.promised,
+      hue: "orange",
+      text: `${last.promised.toSorted().join(" and ")} promised\np2’s ballot ${last.ballot}`,
+    },
   ] as const;
   return (
     <>
@@ -36,7 +41,7 @@ function Picture({ facts: { acceptors, rounds }, width, height }: PictureProps<R
       {loops.map(({ id, members, hue, text }, i) => {
         if (members.length === 0) return null;
         const [from, to] = [Math.min(...members.map(xOf)), Math.max(...members.map(xOf))];
-        const x = width / 2 + (i - 0.5) * 0.8 * width;
+        const x = width / 2 + (i - 0.5) * 0.84 * width;
         return (
           <g key={id}>
             <ellipse
@@ -50,7 +55,7 @@ function Picture({ facts: { acceptors, rounds }, width, height }: PictureProps<R
             />
             <Person id={id} x={x} y={0.86 * height} size={0.2 * height} />
             <Text
-              x={x + (0.5 - i) * 0.2 * height}
+              x={x + (0.5 - i) * 0.18 * height}
               y={0.86 * height}
               anchor={i === 0 ? "start" : "end"}
               text={text}
@@ -63,7 +68,11 @@ function Picture({ facts: { acceptors, rounds }, width, height }: PictureProps<R
       {acceptors.map((id) => (
         <At key={id} x={xOf(id)} y={middle}>
           <Machine id={id} width={0.52 * span} height={0.22 * height}>
-            {first.accepted.includes(id) && <Fruit value={value} size={0.12 * height} />}
+            {first.accepted.includes(id) ? (
+              <Fruit value={value} size={0.12 * height} />
+            ) : (
+              <Text text="nothing" hue="gray" size={size} />
+            )}
           </Machine>
           {loops.every(({ members }) => members.includes(id)) && (
             <Bubble y={-0.12 * height} text={`I have ${value}!`} hue="good" size={size} />

@@ -1,10 +1,12 @@
 /** One shelf for each ballot, with a place for every acceptor. A promise to a higher ballot bars the empty places below it. */
 import type { Rounds } from "../../../protocols/paxos/factory.ts";
 import {
+  Arrow,
   At,
   Chip,
   color,
   EDGE,
+  Explained,
   Head,
   SCENERY,
   Text,
@@ -12,9 +14,10 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { Sign } from "./parts/Cast.tsx";
 import { Fruit } from "./parts/Fruit.tsx";
 
-const [SHELVES, HEADER] = [3, 40];
+const [FEWEST_SHELVES, HEADER] = [2, 40];
 
 /** Draws bars across a place, from its bottom center. */
 function Bars({ width, height }: { readonly width: number; readonly height: number }) {
@@ -31,23 +34,36 @@ function Bars({ width, height }: { readonly width: number; readonly height: numb
 function Picture({ facts: { proposers, acceptors, rounds }, width, height }: PictureProps<Rounds>) {
   const isWide = width > 500;
   const [left, right] = isWide ? [110, width - 150] : [60, width - 68];
-  const [span, pitch] = [(right - left) / acceptors.length, (height - HEADER - 8) / SHELVES];
+  const [span, pitch] = [
+    (right - left) / acceptors.length,
+    (height - HEADER - 8) / Math.max(FEWEST_SHELVES, rounds.length),
+  ];
+  const fruit = Math.min(0.5 * pitch, 0.7 * span);
   const needed = (acceptors.length >> 1) + 1;
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
       {acceptors.map((id, i) => (
-        <Chip
-          key={id}
-          x={left + (i + 0.5) * span}
-          y={22}
-          text={id}
-          hue="blue"
-          size={18}
-          width={0.6 * span}
-        />
+        <g key={id}>
+          <rect
+            x={left + (i + 0.05) * span}
+            y={22}
+            width={0.9 * span}
+            height={height - 42}
+            rx={8}
+            style={{ fill: tint("blue", 0.1) }}
+          />
+          <Chip
+            x={left + (i + 0.5) * span}
+            y={22}
+            text={id}
+            hue="blue"
+            size={18}
+            width={0.6 * span}
+          />
+        </g>
       ))}
-      {rounds.map(({ ballot, value, accepted }, row) => {
+      {rounds.map(({ ballot, value, promised, accepted }, row) => {
         const laterOf = (id: string) =>
           rounds
             .slice(row + 1)
@@ -68,7 +84,8 @@ function Picture({ facts: { proposers, acceptors, rounds }, width, height }: Pic
                 width={width - 12}
                 height={pitch - 18}
                 rx={8}
-                style={{ fill: tint("good") }}
+                fillOpacity={0.16}
+                style={{ fill: color("good") }}
               />
             )}
             <rect
@@ -84,7 +101,7 @@ function Picture({ facts: { proposers, acceptors, rounds }, width, height }: Pic
               mood="neutral"
               x={left / 2 + 3}
               y={-0.56 * pitch}
-              size={0.36 * pitch}
+              size={Math.min(0.36 * pitch, 0.6 * left)}
             />
             <Text
               x={left / 2 + 3}
@@ -96,22 +113,39 @@ function Picture({ facts: { proposers, acceptors, rounds }, width, height }: Pic
               <At key={id} x={left + (i + 0.5) * span}>
                 {accepted.includes(id) ? (
                   <>
-                    <Fruit value={value!} y={-0.25 * pitch} size={0.5 * pitch} />
-                    <Text y={-0.64 * pitch} text={value!} size={isWide ? 17 : 13} />
+                    <Fruit value={value!} y={-fruit / 2} size={fruit} />
+                    <Text y={-fruit - 14} text={value!} size={isWide ? 17 : 13} />
+                  </>
+                ) : laterOf(id) ? (
+                  <>
+                    <Explained as="Bars: this acceptor promised a higher ballot, so it rejects this one">
+                      <Bars width={0.8 * span} height={0.72 * pitch} />
+                    </Explained>
+                    <Chip
+                      y={-0.38 * pitch}
+                      text={`promised${isWide ? " " : "\n"}${laterOf(id)!.ballot}`}
+                      hue="orange"
+                      size={isWide ? 15 : 13}
+                    />
                   </>
                 ) : (
-                  laterOf(id) && (
+                  promised.includes(id) && (
                     <>
-                      <Bars width={0.8 * span} height={0.72 * pitch} />
-                      <Chip
-                        y={-0.38 * pitch}
-                        text={`promised${isWide ? " " : "\n"}${laterOf(id)!.ballot}`}
-                        hue="orange"
-                        size={isWide ? 15 : 13}
-                      />
+                      <Text y={-0.76 * pitch} text="promised" size={isWide ? 17 : 13} />
+                      <At y={-0.48 * pitch}>
+                        <Sign ballot={ballot} radius={0.16 * pitch} />
+                      </At>
+                      {row > 0 && !rounds[row - 1]!.accepted.includes(id) && (
+                        <Arrow
+                          from={[0, -0.29 * pitch]}
+                          to={[0, 0.24 * pitch]}
+                          hue="orange"
+                          width={4}
+                        />
+                      )}
                     </>
                   )
-                )}
+                )}{" "}
               </At>
             ))}
             <Text

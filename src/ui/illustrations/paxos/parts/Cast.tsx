@@ -7,6 +7,7 @@ import {
   color,
   EDGE,
   Emblem,
+  Explained,
   Head,
   hueOf,
   Machine,
@@ -63,7 +64,7 @@ export function Station({
   const sign = !hasBallots ? 0 : isTall && isWide ? 66 : 32;
   const slate = width - sign - 10;
   const left = -width / 2 + sign + 5;
-  const fruit = Math.min(room - 2, isWide ? 36 : 0);
+  const fruit = Math.min(room - 2, isWide ? (hasBallots ? 28 : 36) : 0);
   const words =
     accepted &&
     (!hasBallots
@@ -74,13 +75,23 @@ export function Station({
   return (
     <Machine id={id} width={width} height={height} hue={id === you ? "orange" : undefined}>
       {isHidden ? (
-        <Mark kind="unknown" size={Math.min(30, room)} />
+        <Explained
+          as="Hidden: you can’t see this acceptor’s state"
+          forChild="Question mark: you can’t see this slate"
+        >
+          <Mark kind="unknown" size={Math.min(30, room)} />
+        </Explained>
       ) : (
         <>
           {hasBallots && (
             <At x={(sign - width) / 2 + 3}>
               <At y={sign > 40 ? -7 : 0}>
-                <Sign ballot={promised} radius={Math.min(sign > 40 ? 16 : 12, room / 2)} />
+                <Explained
+                  as={promised > 0 && "Promised: this acceptor’s highest ballot so far"}
+                  forChild={promised > 0 && "Cook’s circle: the biggest number so far"}
+                >
+                  <Sign ballot={promised} radius={Math.min(sign > 40 ? 16 : 12, room / 2)} />
+                </Explained>
               </At>
               {sign > 40 && <Text y={19} text="promised" size={13} weight={500} />}
             </At>
@@ -100,10 +111,22 @@ export function Station({
           {accepted && isWide && (
             <Fruit value={accepted.value} x={left + 5 + fruit / 2} size={fruit} />
           )}
+          {!accepted && isWide && (
+            <Text
+              x={left + slate / 2}
+              text={isTall && !isForChild ? "nothing\naccepted" : "empty"}
+              size={13}
+              weight={500}
+            />
+          )}
           {words && (
             <Text x={left + (slate + fruit) / 2} text={words} size={hasBallots ? 13 : 18} />
           )}
-          {isWriting && <Emblem name="floppy-disk" x={width / 2 - 18} y={-height / 2} size={18} />}
+          {isWriting && (
+            <Explained as="Disk write: the acceptor is saving its state">
+              <Emblem name="floppy-disk" x={width / 2 - 18} y={-height / 2} size={18} />
+            </Explained>
+          )}
         </>
       )}
     </Machine>
@@ -161,17 +184,21 @@ function Notepad({
               style={{ fill: accepted.value === proposal ? SCENERY.sun : tint("bad", 0.35) }}
             />
           )}
-          <Text
-            x={6 - width / 2}
-            anchor="start"
-            size={13}
-            weight={accepted ? 680 : 500}
-            text={
-              accepted
-                ? `${from}${width > 100 ? " had" : ""} ${accepted.number}: ${accepted.value}`
-                : `${from}${width > 100 ? " had" : ":"} ${nothing}`
-            }
-          />
+          <Explained
+            as={accepted !== null && "Report: the ballot and value that an acceptor last accepted"}
+          >
+            <Text
+              x={6 - width / 2}
+              anchor="start"
+              size={13}
+              weight={accepted ? 680 : 500}
+              text={
+                accepted
+                  ? `${from}${width > 100 ? " had" : ""} ${accepted.number}: ${accepted.value}`
+                  : `${from}${width > 100 ? " had" : ":"} ${nothing}`
+              }
+            />
+          </Explained>
         </At>
       ))}
     </>
@@ -205,6 +232,7 @@ export function Partner({
   const { id, state, ballot, proposal, wants } = proposer;
   const isPaused = nodeOf(id)?.status === "paused";
   const fruit = state === "accepting" || state === "done" ? proposal : wants;
+  const isDown = state === "down" && !isHidden;
   const hand = 0.5 * size;
   return (
     <>
@@ -215,11 +243,14 @@ export function Partner({
         width={1.4 * size}
         height={size + 22}
       >
-        <Person
-          id={id}
-          size={size}
-          mood={isDismayed && state !== "down" ? "sad" : isPaused ? "asleep" : undefined}
-        />
+        <At opacity={isDown ? 0.5 : 1}>
+          <Person
+            id={id}
+            size={size}
+            mood={isDismayed && state !== "down" ? "sad" : isPaused ? "asleep" : undefined}
+          />
+        </At>
+        {isDown && <Mark kind="cross" x={0.4 * size} y={-0.3 * size} />}
         <Text y={-size / 2 - 10} text={id === you ? "You" : id} />
       </Clickable>
       {!isHidden && (
@@ -227,17 +258,31 @@ export function Partner({
           {fruit && <Fruit value={fruit} x={hand} y={0.22 * size} size={0.42 * size} />}
           {hasBallots && ballot > 0 && (
             <At x={-hand}>
-              <path d={`M0 0 V${0.42 * size}`} strokeWidth={4} style={{ stroke: SCENERY.wood }} />
-              <Sign ballot={ballot} radius={0.19 * size} />
+              <Explained
+                as="Ballot: the number of this proposer’s attempt"
+                forChild="Sign: the number on this child’s notes"
+              >
+                <path d={`M0 0 V${0.42 * size}`} strokeWidth={4} style={{ stroke: SCENERY.wood }} />
+                <Sign ballot={ballot} radius={0.19 * size} />
+              </Explained>
             </At>
           )}
-          <Chip
-            y={size / 2 + 11}
-            text={isPaused ? "paused" : statusOf(proposer, needed, hasBallots)}
-            hue={state === "done" ? "good" : "gray"}
-            size={13}
-          />
-          {pad > 0 && hasBallots && proposer.promises.length > 0 && (
+          <Explained
+            as={
+              state === "accepting" &&
+              !isPaused &&
+              "Tally: the yeses received, out of the number needed"
+            }
+            forChild={state === "accepting" && !isPaused && "Count: how many cooks said yes"}
+          >
+            <Chip
+              y={size / 2 + 11}
+              text={isPaused ? "paused" : statusOf(proposer, needed, hasBallots)}
+              hue={state === "done" ? "good" : "gray"}
+              size={13}
+            />
+          </Explained>
+          {pad > 0 && hasBallots && state !== "backingOff" && proposer.promises.length > 0 && (
             <At y={size / 2 + 30}>
               <Notepad proposer={proposer} width={pad} lines={needed} />
             </At>

@@ -4,6 +4,7 @@ import {
   Arrow,
   Chip,
   Envelope,
+  Explained,
   hueOf,
   Link,
   useEnvironment,
@@ -23,6 +24,10 @@ const lookOf = ({ label }: Traveler) => LOOKS.find(({ start }) => label.startsWi
 /** Breaks a message's label into short lines. */
 const wrapped = (label: string) =>
   label.replace(", has", ",\nhas").replace(": promised", ":\npromised");
+
+/** Keeps only the first word of a lost message's label, which would otherwise touch the acceptor. */
+const shortened = (one: Traveler): Traveler =>
+  one.fate === "lost" ? { ...one, label: one.label.replace(/,? .*/, "") } : one;
 
 /** Returns the chip that names a message. */
 export function chipOf(message: Traveler) {
@@ -56,7 +61,11 @@ export function Wire({ messages, ...link }: WireProps) {
   const styled = own.filter((one) => one.fate !== "lost" && lookOf(one));
   return (
     <>
-      <Link {...link} hasLabel={hasLabel} messages={own.filter((one) => !styled.includes(one))} />
+      <Link
+        {...link}
+        hasLabel={hasLabel}
+        messages={own.filter((one) => !styled.includes(one)).map(shortened)}
+      />
       {styled.map((one) => {
         const [start, end] = one.from === a ? [from, to] : [to, from];
         const isFlying = one.fate === "flying";
@@ -68,7 +77,14 @@ export function Wire({ messages, ...link }: WireProps) {
           <g key={one.id}>
             {!isFlying && <Arrow from={start} to={end} gap={3} hue={chip.hue} />}
             {hasLabel && one === own.at(-1) ? (
-              <Chip {...chip} x={x} y={y} text={text} />
+              <Explained
+                as={
+                  one.label.includes(", has") &&
+                  "Report: the ballot and value that an acceptor last accepted"
+                }
+              >
+                <Chip {...chip} x={x} y={y} text={text} />
+              </Explained>
             ) : (
               isFlying && <Envelope x={x} y={y} hue={chip.hue} />
             )}
