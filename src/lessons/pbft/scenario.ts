@@ -86,6 +86,16 @@ export const scenario = lesson({
       : null,
   parameters,
   rules,
+  violations: {
+    agreement: ["Honest logs diverged", "The lists didn’t match!"],
+    "one-certificate": [
+      "Two certificates conflicted in one view",
+      "Two wishes got a ticket for one line!",
+    ],
+    validity: ["A forged request ran", "A fake wish got inked!"],
+    linearizable: ["A client accepted a wrong answer", "Someone got a wrong answer!"],
+    "clients-served": ["A client waited too long", "Someone waited too long!"],
+  },
   metrics: [
     phases,
     throughput,

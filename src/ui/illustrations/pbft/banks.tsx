@@ -8,6 +8,7 @@ import {
   Clickable,
   EDGE,
   Envelope,
+  Explained,
   hueOf,
   Link,
   Mark,
@@ -22,6 +23,8 @@ import {
   type Traveler,
 } from "../kit/index.ts";
 import { Branch } from "./parts/Branch.tsx";
+import { isCheckpoint } from "./parts/checkpoints.ts";
+import { Phases } from "./parts/Phases.tsx";
 
 /** `bank` and `door` are distances from the sides. `roofs` and `doors` are heights. A client's letters end at its `porch`. */
 const WIDE = {
@@ -95,6 +98,7 @@ function Letter({
   hasLabel,
   isRefused,
   rest,
+  bend,
   width,
 }: {
   readonly width: number;
@@ -105,18 +109,22 @@ function Letter({
   readonly isRefused: boolean;
   /** How far along its arrow the letter stays once it has arrived. */
   readonly rest: number;
+  readonly bend: number;
 }) {
   const { id, label, value, fate, progress } = message;
   const hue = value === undefined ? "gray" : hueOf(value);
   const [x, y] = along(
     from,
     to,
-    fate === "flying" ? 0.1 + 0.62 * progress : fate === "lost" ? 0.41 : rest,
-    10,
+    fate === "flying" ? 0.1 + 0.7 * progress : fate === "lost" ? 0.41 : rest,
+    bend,
   );
   const reach = hasLabel ? 46 : 17;
   return (
-    <At x={hasLabel ? Math.max(LABEL_INSET, Math.min(width - LABEL_INSET, x)) : x} y={y}>
+    <At
+      x={hasLabel && fate !== "lost" ? Math.max(LABEL_INSET, Math.min(width - LABEL_INSET, x)) : x}
+      y={y}
+    >
       <Clickable subject={{ type: "message", id }} x={-reach} y={-18} width={2 * reach} height={36}>
         {fate === "lost" ? (
           <Mark kind="cross" />
@@ -131,7 +139,12 @@ function Letter({
           <Envelope hue={hue} size={24} />
         )}
         {isRefused && (
-          <Mark kind="cross" x={reach - 4} y={hasLabel ? -20 : -9} size={hasLabel ? 22 : 15} />
+          <Explained
+            as="Rejected: this message doesn’t count"
+            forChild="Red X: this one doesn’t count"
+          >
+            <Mark kind="cross" x={reach - 4} y={hasLabel ? -20 : -9} size={hasLabel ? 22 : 15} />
+          </Explained>
         )}
       </Clickable>
     </At>
@@ -141,7 +154,7 @@ function Letter({
 function Picture(picture: PictureProps<Banks>) {
   const { facts, width, height, time, deciding } = picture;
   const { banks, clients, isSplit, isLab, detail, between } = facts;
-  const { isCutEitherWay, you } = useEnvironment();
+  const { actionOn, isCutEitherWay, isForChild, you } = useEnvironment();
   const isWide = width > 500;
   const layout = isWide ? WIDE : clients.length < 2 ? LONG : NARROW;
   const { person } = layout;
@@ -161,11 +174,12 @@ function Picture(picture: PictureProps<Banks>) {
     .map((one) =>
       detail === "logs" ? { ...one, label: one.label.replace("pre-prepare ", "") } : one,
     );
+  const bankOf = (id: string) => banks.find((bank) => bank.id === id);
   const isRefused = ({ fate, label, to, value }: Traveler): boolean =>
     !isLab &&
     fate === "arrived" &&
-    /prepare #1 /.test(label) &&
-    banks.find(({ id }) => id === to)?.request !== value;
+    ((/prepare #1 /.test(label) && bankOf(to)?.request !== value) ||
+      (isCheckpoint(label) && bankOf(to)?.gold !== value));
   const reader = you ?? banks.at(wave.some((one) => kindOf(one) === "view-change") ? 1 : -1)?.id;
   // Once a big wave has arrived, the seals show it, so only one bank's letters and the lost ones remain.
   const letters = wave.filter(
@@ -179,6 +193,15 @@ function Picture(picture: PictureProps<Banks>) {
       ? false
       : (letters.length <= FEW && !isPassing(one)) ||
         (one.to === reader && !clients.includes(one.from));
+  // In a big wave, the letters to the other banks are only faint arrows.
+  const isFaint = ({ id, to, fate }: Traveler): boolean =>
+    !isLab &&
+    letters.length > FEW &&
+    to !== reader &&
+    fate === "flying" &&
+    !actionOn({ type: "message", id });
+  // The two letters of a close-up pass on opposite sides of their link.
+  const bend = between ? (isWide ? 34 : 21) : 10;
   const headline = letters.findLast((one) => one.to === reader) ?? letters.at(-1);
   return (
     <g>
@@ -212,6 +235,7 @@ function Picture(picture: PictureProps<Banks>) {
             from={doors.get(a)!}
             to={doors.get(b)!}
             bend={k === 1 ? 26 : 0}
+            isBare={!isLab && letters.length > 0 && !actionOn({ type: "link", from: a, to: b })}
           />
         )),
       )}
@@ -239,7 +263,7 @@ function Picture(picture: PictureProps<Banks>) {
               key={id}
               from={doors.get(from)!}
               to={doors.get(to)!}
-              bend={10}
+              bend={bend}
               gap={9}
               width={1.8}
               hue={value === undefined ? "gray" : hueOf(value)}
@@ -247,6 +271,25 @@ function Picture(picture: PictureProps<Banks>) {
               isDashed={fate !== "arrived"}
             />
           ),
+      )}
+      <g opacity={0.35}>
+        {letters.filter(isFaint).map(({ id, from, to, value }) => (
+          <Arrow
+            key={id}
+            from={doors.get(from)!}
+            to={doors.get(to)!}
+            bend={6}
+            gap={12}
+            width={1.8}
+            hue={value === undefined ? "gray" : hueOf(value)}
+            isDashed
+          />
+        ))}
+      </g>
+      {isWide && !isLab && !isForChild && detail === "votes" && clients.length < 2 && headline && (
+        <At x={width / 2} y={height - 66}>
+          <Phases kind={kindOf(headline)} />
+        </At>
       )}
       {clients.map((id, i) => (
         <At key={id} x={width / 2} y={seat(i)}>
@@ -270,6 +313,7 @@ function Picture(picture: PictureProps<Banks>) {
         </At>
       ))}
       {letters
+        .filter((one) => !isFaint(one))
         .toSorted((a, b) => Number(isNamed(a)) - Number(isNamed(b)))
         .map((message) => (
           <Letter
@@ -280,7 +324,8 @@ function Picture(picture: PictureProps<Banks>) {
             to={doors.get(message.to)!}
             hasLabel={isWide && isNamed(message)}
             isRefused={isRefused(message)}
-            rest={between || isRefused(message) ? 0.74 : 0.41}
+            rest={isRefused(message) ? 0.7 : 0.5}
+            bend={bend}
           />
         ))}
       {!isWide && (
@@ -300,7 +345,7 @@ function Picture(picture: PictureProps<Banks>) {
           {headline && kindOf(headline) !== "other" && (
             <Chip
               x={width / 2}
-              y={layout === LONG ? height - 26 : layout.doors[0]! + 22}
+              y={layout === LONG ? height - 17 : layout.doors[0]! + 22}
               text={kindOf(headline)}
               size={13}
             />

@@ -2,9 +2,11 @@
 import type { Overlap } from "../../../protocols/pbft/overlap.ts";
 import {
   At,
+  Bubble,
   Chip,
   color,
   Emblem,
+  Explained,
   Handle,
   hueOf,
   Mark,
@@ -21,8 +23,8 @@ const LOOPS = {
     { text: "Needed for Rome", hue: hueOf("Rome") },
   ],
   handover: [
-    { text: "Sent a commit", hue: "green" },
-    { text: "Asked for a new view", hue: "purple" },
+    { text: "Sent a commit", hue: "blue" },
+    { text: "Asked for a new view", hue: "orange" },
   ],
 } as const;
 
@@ -42,9 +44,11 @@ function Picture({ facts, width, height }: PictureProps<Overlap>) {
   const [n, f] = [street.length, liars.length];
   // With two liars, the street has empty lots on which the learner can build.
   const hasLots = liars.length > 1;
+  const hasSignatures = topic === "contest" && !hasLots;
   const lots = Math.max(street.length, hasLots ? LOTS : 0);
   const room = (width - (hasLots ? 28 : 20)) / lots;
   const size = Math.min(0.72 * room, 0.26 * height);
+  const front = hasSignatures ? 0.17 * height : 0.55 * size;
   const road = 0.38 * height + 0.55 * size + 54;
   const font = width > 500 ? 20 : 14;
   return (
@@ -80,17 +84,45 @@ function Picture({ facts, width, height }: PictureProps<Overlap>) {
         <At key={id} x={10 + room * (i + 0.5)} y={0.38 * height}>
           <Building
             width={size}
-            height={0.55 * size}
+            height={front}
             roof={0.42 * size}
-            columns={5}
+            columns={hasSignatures ? 2 : 5}
             hasHorns={liars.includes(id)}
           />
-          <Text y={0.55 * size + 26} text={id} size={font} />
-          {shared.includes(id) &&
+          <Text y={front + 26} text={id} size={font} />
+          {hasSignatures && i < n - f && (
+            <Chip y={0.27 * front} text="Oslo" hue={hueOf("Oslo")} look="solid" size={font - 1} />
+          )}
+          {hasSignatures && i >= f && (
+            <Explained
+              as={
+                shared.includes(id)
+                  ? "Refused: this bank won’t sign a second request for the same number"
+                  : "Signature: this bank signed that city as #1"
+              }
+            >
+              <Chip
+                y={0.74 * front}
+                text="Rome"
+                hue={hueOf("Rome")}
+                look={shared.includes(id) ? "gone" : "solid"}
+                size={font - 1}
+              />
+            </Explained>
+          )}
+          {hasSignatures && shared.includes(id) && (
+            <Bubble y={-0.28 * size} text="No!" hue="good" size={font} />
+          )}
+          {!hasSignatures &&
+            shared.includes(id) &&
             (topic === "handover" ? (
-              <Emblem name="ticket" y={0.28 * size} size={0.7 * size} />
+              <Explained as="Certificate: three banks signed the same request for the same number">
+                <Emblem name="ticket" y={0.28 * size} size={0.7 * size} />
+              </Explained>
             ) : (
-              <Mark kind="check" y={0.28 * size} size={0.45 * size} />
+              <Explained as="Check mark: an honest bank that’s in both quorums">
+                <Mark kind="check" y={0.28 * size} size={0.45 * size} />
+              </Explained>
             ))}
         </At>
       ))}

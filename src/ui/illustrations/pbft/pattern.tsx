@@ -62,6 +62,15 @@ function Picture({ facts: { nodes, phases }, width, height }: PictureProps<Patte
           </g>
         );
       })}
+      {phases.map(({ name }, i) => (
+        <Text
+          key={name}
+          x={i === 0 ? NAMES / 2 + 2 : NAMES + i * band}
+          y={height - 28}
+          text={i === 0 ? `${phases.flatMap(({ hops }) => hops).length} =` : "+"}
+          size={size + 2}
+        />
+      ))}
       {nodes.map((id) => (
         <Text key={id} x={NAMES / 2} y={rowOf(id)} text={id} size={isWide ? 16 : 13} />
       ))}

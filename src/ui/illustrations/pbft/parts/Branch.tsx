@@ -6,6 +6,7 @@ import {
   Clickable,
   color,
   Crown,
+  Explained,
   Head,
   hueOf,
   Mark,
@@ -18,6 +19,7 @@ import {
   type Hue,
 } from "../../kit/index.ts";
 import { Building, Ticket, Truck, Vault } from "./Building.tsx";
+import { isCheckpoint } from "./checkpoints.ts";
 import { City } from "./City.tsx";
 
 /** `seals` is the height of the first row of seals, and `line` the distance between rows. */
@@ -47,7 +49,14 @@ function Seals({
   const votes = Array.from({ length: tally.needs }, (_, i) => tally.voters[i]);
   return (
     <g>
-      {isTicket && <Ticket width={0.9 * width} height={seal + 5} />}
+      {isTicket && (
+        <Explained
+          as="Certificate: three banks signed the same request for the same number"
+          forChild="Golden ticket: three animals heard the same wish"
+        >
+          <Ticket width={0.9 * width} height={seal + 5} />
+        </Explained>
+      )}
       <Text
         x={-0.41 * width}
         text={name}
@@ -58,15 +67,20 @@ function Seals({
       />
       {(primary ? [primary, ...votes] : votes).map((voter, i) => (
         <At key={i} x={0.42 * width - (2.5 - i) * (seal + 2)}>
-          <circle
-            r={seal / 2}
-            strokeWidth={1.5}
-            strokeDasharray={voter ? undefined : "3 3"}
-            style={{ fill: voter ? shade(hue) : SURFACE, stroke: color(voter ? hue : "gray") }}
-          />
-          {voter &&
-            layout === WIDE &&
-            (isForChild ? <Head id={voter} size={20} /> : <Text text={voter} fill={SURFACE} />)}
+          <Explained
+            as={!!voter && "Seal: one bank’s vote for this request"}
+            forChild={!!voter && "Stamp: this animal agrees"}
+          >
+            <circle
+              r={seal / 2}
+              strokeWidth={1.5}
+              strokeDasharray={voter ? undefined : "3 3"}
+              style={{ fill: voter ? shade(hue) : SURFACE, stroke: color(voter ? hue : "gray") }}
+            />
+            {voter &&
+              layout === WIDE &&
+              (isForChild ? <Head id={voter} size={20} /> : <Text text={voter} fill={SURFACE} />)}
+          </Explained>
           {primary && i === 0 && <Crown y={-0.56 * seal} size={0.62 * seal} />}
         </At>
       ))}
@@ -141,35 +155,52 @@ export function Branch({ bank, isWide, isShut, isSplit, time, detail }: BranchPr
             <Chip x={-width / 2} y={-12} anchor="start" text={id} size={13} />
           ) : (
             hasViews && (
-              <Chip
-                x={-width / 2}
-                y={isLab && !isWide ? -19 : -12}
-                anchor="start"
-                text={`${isLab ? `view${isWide ? " " : "\n"}` : "v"}${bank.view}`}
-                hue={hueOf(bank.view)}
-                size={13}
-              />
+              <Explained as="View: which primary’s turn it is, counting from 0">
+                <Chip
+                  x={-width / 2}
+                  y={isLab && !isWide ? -19 : -12}
+                  anchor="start"
+                  text={`${isLab ? `view${isWide ? " " : "\n"}` : "v"}${bank.view}`}
+                  hue={hueOf(bank.view)}
+                  size={13}
+                />
+              </Explained>
             )
           )}
           {timer && (
-            <Timer
-              x={width / 2 - 12}
-              y={-14}
-              size={0.66 * roof}
-              left={(timer.due - time) / Math.max(1, timer.due - timer.set)}
-            />
+            <Explained
+              as="Timeout: the time left until this bank asks for a new primary"
+              forChild="Stopwatch: counting to ten"
+            >
+              <Timer
+                x={width / 2 - 12}
+                y={-14}
+                size={0.66 * roof}
+                left={(timer.due - time) / Math.max(1, timer.due - timer.set)}
+              />
+            </Explained>
           )}
           {node?.view.rows?.map(({ text = "", value, pending }, i) => (
-            <Chip
+            <Explained
               key={i}
-              x={isWide ? 88 * i - 44 : 0}
-              y={isWide ? 19 : 13 + 22 * i}
-              width={82}
-              text={text}
-              hue={hueOf(value)}
-              look={pending ? "open" : "solid"}
-              size={13}
-            />
+              as={
+                pending
+                  ? !hasViews && "Dashed entry: proposed, but not executed"
+                  : isCheckpoint(text) &&
+                    "Checkpoint: the state after these requests, which replaces their log entries"
+              }
+              forChild={!!pending && "Dashed line: still in pencil"}
+            >
+              <Chip
+                x={isWide ? 88 * i - 44 : 0}
+                y={isWide ? 19 : 13 + 22 * i}
+                width={82}
+                text={text}
+                hue={hueOf(value)}
+                look={pending ? "open" : "solid"}
+                size={13}
+              />
+            </Explained>
           ))}
           {hasVotes ? (
             <g>
@@ -190,7 +221,15 @@ export function Branch({ bank, isWide, isShut, isSplit, time, detail }: BranchPr
             </g>
           ) : (
             <At y={isWide ? 70 : 67} scale={isWide ? 1.1 : 0.62}>
-              <Vault isOpen={gold !== null} />
+              <Explained
+                as={
+                  gold !== null &&
+                  !hasViews &&
+                  "Open vault: this bank has executed a request and shipped its gold"
+                }
+              >
+                <Vault isOpen={gold !== null} />
+              </Explained>
             </At>
           )}
           {isWide && gold !== null && gold.length < 6 && !isChanging && (
