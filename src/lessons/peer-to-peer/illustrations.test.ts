@@ -1,6 +1,7 @@
 /** Tests the facts that the pictures show at the decisive moments of the lesson's runs. */
 import { expect, test } from "vitest";
 import type { Illustration } from "#sdk";
+import type { Waits } from "../../protocols/peer-to-peer/metrics.ts";
 import type { Crowd, Room } from "../../protocols/peer-to-peer/pictures.ts";
 import type { Lookup, Searches } from "../../protocols/peer-to-peer/searches.ts";
 import { figureOf, play } from "../testing/play.ts";
@@ -22,6 +23,14 @@ test("Carol's third offer pays Alice back, and her fourth is optimistic", () => 
   expect(factsAt<Room>("6-partners", 5.8, "favors").ledger).toMatchObject({
     count: 4,
     offer: { to: "p2", why: "optimistic" },
+  });
+});
+
+test("100 peers wait ten hours for the server, but under an hour in a swarm", () => {
+  expect(factsAt<Waits>("5-hundred", 0, "waits").crowds.at(-1)).toEqual({
+    count: 100,
+    alone: 600,
+    swarm: 54.5,
   });
 });
 

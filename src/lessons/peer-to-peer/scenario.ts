@@ -5,7 +5,7 @@ import { parameters, rules } from "../../protocols/peer-to-peer/text.ts";
 import { presetTexts } from "./text.ts";
 import { lab } from "./lab.ts";
 import { flood, lookups, searches, tracker } from "../../protocols/peer-to-peer/searches.ts";
-import { chunkTable, progress, uploads } from "../../protocols/peer-to-peer/metrics.ts";
+import { chunkTable, progress, uploads, waits } from "../../protocols/peer-to-peer/metrics.ts";
 import { eachChunkOnce, reciprocation } from "../../protocols/peer-to-peer/invariants.ts";
 import { crowd, rooms } from "../../protocols/peer-to-peer/pictures.ts";
 import { swarmOf } from "../../protocols/peer-to-peer/swarm.ts";
@@ -49,7 +49,25 @@ export const scenario = lesson({
   rules,
   faults: { ...DEFAULT_FAULTS, stall: true },
   monitors: [eachChunkOnce, reciprocation],
-  metrics: [chunkTable, progress, uploads, ...rooms, tracker, flood, crowd, searches, ...lookups],
+  violations: {
+    "each-chunk-once": [
+      "The server repeated a chunk too soon",
+      "The teacher copied a page again too soon!",
+    ],
+    reciprocation: ["A peer skipped its uploaders twice in a row", "A kid who shared got skipped!"],
+  },
+  metrics: [
+    chunkTable,
+    progress,
+    uploads,
+    ...rooms,
+    tracker,
+    flood,
+    crowd,
+    waits,
+    searches,
+    ...lookups,
+  ],
   dashboard: ["time"],
   presets: definePresets(presetTexts, {
     leaves: () => ["crash server"],

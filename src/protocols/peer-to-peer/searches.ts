@@ -113,5 +113,5 @@ const lookupMetric = (id: string, facts: Lookup) =>
 export const lookups = [
   lookupMetric("ring", chordExample(0, null)),
   lookupMetric("fingers", chordExample(1, 8)),
-  lookupMetric("lookup", chordExample(3, 42)),
+  lookupMetric("lookup", chordExample(3, null)),
 ];

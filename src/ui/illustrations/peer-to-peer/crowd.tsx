@@ -2,8 +2,10 @@
 import type { Crowd } from "../../../protocols/peer-to-peer/pictures.ts";
 import {
   At,
+  Chip,
   color,
   EDGE,
+  Explained,
   FAINT,
   Handle,
   Head,
@@ -20,17 +22,17 @@ import { Rack } from "./parts/Station.tsx";
 /** The pipe keeps its scale up to this many peers, so that adding one visibly thickens it. */
 const FEW_PEERS = 10;
 
-/** Returns the groups' average progress, as text. */
-function averagesOf({ members }: Crowd): string {
-  const mean = (isRider: boolean) => {
-    const group = members.filter((member) => member.isRider === isRider);
-    const sum = group.reduce((total, { share }) => total + share, 0);
-    return `${Math.round((100 * sum) / Math.max(1, group.length))}%`;
-  };
-  return members.some(({ isRider }) => isRider)
-    ? `Sharers: ${mean(false)} · Free riders: ${mean(true)}`
-    : `Average: ${mean(false)}`;
+/** Returns the average progress of the free riders or of the sharers, as text. */
+function averageOf({ members }: Crowd, isRider: boolean): string {
+  const group = members.filter((member) => member.isRider === isRider);
+  const sum = group.reduce((total, { share }) => total + share, 0);
+  return `${Math.round((100 * sum) / Math.max(1, group.length))}%`;
 }
+
+const averagesOf = (crowd: Crowd): string =>
+  crowd.members.some(({ isRider }) => isRider)
+    ? `Sharers: ${averageOf(crowd, false)} · Free riders: ${averageOf(crowd, true)}`
+    : `Average: ${averageOf(crowd, false)}`;
 
 function Picture({ facts, width, height }: PictureProps<Crowd>) {
   const { isForChild, dialFor } = useEnvironment();
@@ -47,7 +49,7 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
   const [goal, floor] = [head + (isTall ? 38 : 22), (isTall ? 0.66 : 0.63) * height];
   const pipe = floor + (isTall ? 16 : 8);
   const unit =
-    (height - pipe - (isTall ? 34 : 22)) / (serverRate + Math.max(FEW_PEERS, members.length));
+    (height - pipe - (isTall ? 34 : 25)) / (serverRate + Math.max(FEW_PEERS, members.length));
   const helpers = members.filter(({ canUpload }) => canUpload).length;
   const size = isWide && isTall ? 17 : 13;
   const rack = Math.min(left - 12, floor - goal - 16);
@@ -57,9 +59,7 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
   const bore = Math.min(isWide ? 22 : 11, unit * (serverRate + helpers));
   const [riser, spout] = [width - 6 - bore / 2, (goal + floor) / 2];
   const flow = color(helpers > 0 ? "blue" : "orange");
-  const formula = helpers === 0 ? "S" : `S + ${helpers < members.length ? "sharers" : "N"} × u`;
-  const sum =
-    helpers > 0 ? `${serverRate} + ${helpers} × 1 = ${serverRate + helpers}` : `${serverRate}`;
+  const rates = height - (isTall ? 17 : 12);
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
@@ -80,7 +80,34 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
         size={13}
         hue="good"
       />
-      <Text x={width / 2} y={isTall ? 18 : 11} text={averagesOf(facts)} size={size} />
+      {riders > 0 ? (
+        <>
+          <Explained as="Sharers: the average progress of the peers that upload">
+            <Chip
+              x={left}
+              y={18}
+              anchor="start"
+              text={`Sharers: ${averageOf(facts, false)}`}
+              hue="blue"
+              look="solid"
+              size={size}
+            />
+          </Explained>
+          <Explained as="Free riders: the average progress of those that never upload">
+            <Chip
+              x={right}
+              y={18}
+              anchor="end"
+              text={`Free riders: ${averageOf(facts, true)}`}
+              hue="purple"
+              look="solid"
+              size={size}
+            />
+          </Explained>
+        </>
+      ) : (
+        <Text x={width / 2} y={isTall ? 18 : 11} text={averagesOf(facts)} size={size} />
+      )}
       <path
         d={`M${left / 2} ${floor} V${bed + (unit * serverRate) / 2} H${riser}`}
         strokeWidth={unit * serverRate}
@@ -137,6 +164,7 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
               rx={2}
               style={{ fill: tint(hue, 0.55), stroke: color(hue) }}
             />
+
             <Head
               look={i}
               x={x}
@@ -158,12 +186,41 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
         style={{ fill: flow }}
       />
       <path d={`M0 ${floor} H${width}`} strokeWidth={2} style={{ stroke: EDGE }} />
-      <Text
-        x={width / 2}
-        y={height - (isTall ? 17 : 11)}
-        text={isForChild ? `Pencils at work: ${1 + helpers}` : `Upload rate: ${formula} = ${sum}`}
-        size={size}
-      />
+      {isForChild ? (
+        <Text x={width / 2} y={rates} text={`Pencils at work: ${1 + helpers}`} size={size} />
+      ) : (
+        <At x={width / 2} y={rates}>
+          <Explained as="S: the upload rate of the server’s uplink, the orange pipe">
+            <Chip
+              x={-4 * size}
+              anchor="end"
+              text={`Server: S = ${serverRate}`}
+              hue="orange"
+              look="solid"
+              size={size}
+            />
+          </Explained>
+          <Text x={-3.2 * size} text="+" size={size} />
+          <Explained
+            as={helpers > 0 && "Peers’ uplinks: each blue pipe adds u = 1 to the upload rate"}
+          >
+            <Chip
+              x={1.4 * size}
+              width={7.6 * size}
+              text={helpers > 0 ? `Peers: ${helpers} × 1` : "Peers: idle"}
+              hue="blue"
+              look={helpers > 0 ? "solid" : "open"}
+              size={size}
+            />
+          </Explained>
+          <Text
+            x={5.8 * size}
+            anchor="start"
+            text={`= ${serverRate + helpers} in total`}
+            size={size}
+          />
+        </At>
+      )}
       <Handle setting="set peers" at={(peers) => [left + peers * pitch + 12, floor - 12]} isBare />
       <Handle
         setting="set riders"

@@ -6,6 +6,7 @@ import {
   Bubble,
   Chip,
   Emblem,
+  Explained,
   FAINT,
   Head,
   SCENERY,
@@ -78,15 +79,18 @@ function Picture({ facts: { rings, holder }, width, height }: PictureProps<Flood
         ),
       )}
       {peers.map(({ key, look, at, isAsked, isOnWayBack }) => (
-        <At key={key} x={at[0]} y={at[1]} opacity={isAsked ? 1 : 0.5}>
-          <Head
-            look={look}
-            size={isAsked ? head : 0.75 * head}
-            mood={isOnWayBack ? "happy" : isAsked ? "neutral" : "asleep"}
-          />
-        </At>
+        <Explained key={key} as={!isAsked && "Missed peer: beyond the query’s hop limit (TTL)"}>
+          <At x={at[0]} y={at[1]} opacity={isAsked ? 1 : 0.5}>
+            <Head
+              look={look}
+              size={isAsked ? head : 0.75 * head}
+              mood={isOnWayBack ? "happy" : isAsked ? "neutral" : "asleep"}
+            />
+          </At>
+        </Explained>
       ))}
       <Head id="Alice" x={cx} y={cy} size={1.25 * head} mood="happy" />
+      {isWide && <Chip x={cx} y={cy - 1.1 * head} text="Alice" hue="blue" look="solid" />}
       <Emblem name="video-game" x={x + 0.85 * head} y={y + 0.2 * head} size={head} />
       <Bubble x={x} y={y - 0.6 * head} text="I have it!" hue="good" size={isWide ? 16 : 13} />
       {rings.map((count, hop) => (

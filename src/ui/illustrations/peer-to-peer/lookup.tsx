@@ -6,6 +6,7 @@ import {
   Chip,
   color,
   Emblem,
+  Explained,
   FAINT,
   Head,
   SCENERY,
@@ -44,18 +45,19 @@ function Picture({ facts, width, height }: PictureProps<Lookup>) {
         style={{ fill: "none", stroke: tint("good", 0.6) }}
       />
       {[...new Set(fingers.map(([, peer]) => peer))]
-        .filter((peer) => peer !== next && !isDone)
+        .filter((peer) => peer !== next)
         .map((peer) => (
-          <Arrow
-            key={peer}
-            from={placeOf(start)}
-            to={placeOf(peer)}
-            bend={-0.2 * radius}
-            gap={disc + 2}
-            hue="blue"
-            width={2}
-            isDashed
-          />
+          <Explained key={peer} as="Finger: a shortcut that this peer knows">
+            <Arrow
+              from={placeOf(start)}
+              to={placeOf(peer)}
+              bend={-0.2 * radius}
+              gap={disc + 2}
+              hue="blue"
+              width={2}
+              isDashed
+            />
+          </Explained>
         ))}
       {route.slice(1).map((peer, i) => (
         <Arrow
@@ -115,7 +117,39 @@ function Picture({ facts, width, height }: PictureProps<Lookup>) {
           size={font}
         />
       )}
-      {table ? (
+      {isDone ? (
+        <At x={column} y={cy - 3 * row}>
+          <Text y={-0.4 * row} text={`Distance\nleft to ${key}`} size={font} />
+          {route.map((peer, i) => {
+            const distance = peer === owner ? 0 : key - peer;
+            const length = isWide ? 170 : 84;
+            return (
+              <At key={peer} x={-length / 2} y={(1.45 * i + 0.9) * row}>
+                <Text
+                  anchor="start"
+                  text={`At ${peer}: ${peer === owner ? "found" : `${distance} left`}`}
+                  size={font}
+                  hue={peer === owner ? "good" : undefined}
+                />
+                <rect
+                  y={0.8 * font}
+                  width={length}
+                  height={font}
+                  rx={4}
+                  style={{ fill: SURFACE, stroke: FAINT }}
+                />
+                <rect
+                  y={0.8 * font}
+                  width={(length * distance) / (key - route[0]!)}
+                  height={font}
+                  rx={4}
+                  style={{ fill: color("orange") }}
+                />
+              </At>
+            );
+          })}
+        </At>
+      ) : table ? (
         <Text x={column} y={cy - 3.6 * row} text={`Peer ${start}’s\nfinger table`} size={font} />
       ) : (
         <>
@@ -146,7 +180,7 @@ function Picture({ facts, width, height }: PictureProps<Lookup>) {
           y={cy + (i - 2.4) * row}
           text={
             isWide
-              ? `${start} + ${distance} ${start + distance < size ? `= ${start + distance}` : "wraps"} → peer ${peer}`
+              ? `${start} + ${distance} = ${start + distance} → peer ${peer}`
               : `+${distance} → ${peer}`
           }
           width={isWide ? 188 : 86}

@@ -6,6 +6,7 @@ import {
   At,
   Chip,
   EDGE,
+  Explained,
   hueOf,
   Link,
   SCENERY,
@@ -19,6 +20,7 @@ import {
 import { Chunk } from "./parts/Chunk.tsx";
 import { Copies, Favors, Uplinks } from "./parts/Counts.tsx";
 import { layOut, stockOf, type Layout } from "./parts/layout.ts";
+import { Outcome } from "./parts/Outcome.tsx";
 import { Station } from "./parts/Station.tsx";
 
 /** Returns the arc from one desk to another. Longer arcs are higher, so that each has its own middle. An outer arc passes over the regular one. */
@@ -70,7 +72,9 @@ function Transfers({ uploads, ids, layout, time, gift, targets }: TransfersProps
     <g pointerEvents="none">
       {transfers.map(({ key, arc, chunk }) =>
         chunk === null ? (
-          <Arrow key={key} {...arc} isDashed width={2} />
+          <Explained key={key} as="Offer: an invitation to request a chunk">
+            <Arrow {...arc} isDashed width={2} />
+          </Explained>
         ) : (
           <Arrow key={key} {...arc} hue={hueOf(chunk)} width={size / 7} />
         ),
@@ -190,6 +194,9 @@ function Picture({ facts: room, width, height, time }: PictureProps<Room>) {
         gift={gift}
         targets={followed ? links.map(({ from, to, bend }) => along(from, to, 0.5, bend)) : []}
       />
+      {kickoff !== null && focus !== "bill" && !ledger && (
+        <Outcome room={room} layout={layout} isLate={focus === "uplinks" && left <= 0} />
+      )}
       {links.filter(isBusy).map((link) => (
         <Link key={link.a + link.b} {...link} isBare />
       ))}

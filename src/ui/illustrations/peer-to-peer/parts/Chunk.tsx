@@ -1,4 +1,14 @@
-import { At, color, FAINT, hueOf, shade, Text, tint, useEnvironment } from "../../kit/index.ts";
+import {
+  At,
+  color,
+  Explained,
+  FAINT,
+  hueOf,
+  shade,
+  Text,
+  tint,
+  useEnvironment,
+} from "../../kit/index.ts";
 
 /** The shapes are about 30 units wide. */
 const JIGSAW =
@@ -27,16 +37,25 @@ export function Chunk({ number, x = 0, y = 0, size, look = "held" }: ChunkProps)
   }[look];
   const isSlot = look === "missing" || look === "lost";
   return (
-    <At x={x} y={y}>
-      <path
-        d={isSlot ? SLOT : isForChild ? PAGE : JIGSAW}
-        transform={`scale(${size / 30})`}
-        strokeWidth={1.5}
-        strokeDasharray={isSlot ? "3 3" : undefined}
-        style={paint}
-      />
-      {look === "held" && <Text x={1} text={String(number)} size={Math.max(13, size / 2)} />}
-      {look === "lost" && <Text text={String(number)} size={Math.max(13, size / 2)} hue="bad" />}
-    </At>
+    <Explained
+      as={
+        look === "held"
+          ? "Chunk: one numbered piece of the file"
+          : look === "lost" && "Unavailable chunk: no running computer has it"
+      }
+      forChild={look === "lost" && "Missing page: no one here has it"}
+    >
+      <At x={x} y={y}>
+        <path
+          d={isSlot ? SLOT : isForChild ? PAGE : JIGSAW}
+          transform={`scale(${size / 30})`}
+          strokeWidth={1.5}
+          strokeDasharray={isSlot ? "3 3" : undefined}
+          style={paint}
+        />
+        {look === "held" && <Text x={1} text={String(number)} size={Math.max(13, size / 2)} />}
+        {look === "lost" && <Text text={String(number)} size={Math.max(13, size / 2)} hue="bad" />}
+      </At>
+    </Explained>
   );
 }

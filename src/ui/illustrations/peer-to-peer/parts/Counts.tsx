@@ -1,6 +1,6 @@
 /** The three things that the room can count on its floor. */
 import type { Ledger, Room } from "../../../../protocols/peer-to-peer/pictures.ts";
-import { At, color, Emblem, Panel, Text } from "../../kit/index.ts";
+import { At, color, Emblem, Explained, Panel, Text, tint } from "../../kit/index.ts";
 import { Chunk } from "./Chunk.tsx";
 import { numbersTo, stockOf, type Layout } from "./layout.ts";
 
@@ -22,18 +22,26 @@ export function Uplinks({ room, layout }: CountProps) {
     return (
       <At key={id} x={xOf(i)} y={height - 16}>
         {numbersTo(Math.min(sent, MAX_PILE)).map((n, j) => (
-          <rect
+          <Explained
             key={n}
-            x={((j % 6) - 3) * brick}
-            y={-15 - (Math.floor(j / 6) + 1) * brick}
-            width={brick - 2}
-            height={brick - 2}
-            rx={3}
-            style={{ fill: color("orange") }}
-          />
+            as="Upload: one chunk that this computer has sent"
+            forChild="Block: one page copied for someone else"
+          >
+            <rect
+              x={((j % 6) - Math.min(sent, 6) / 2) * brick}
+              y={-15 - (Math.floor(j / 6) + 1) * brick}
+              width={brick - 2}
+              height={brick - 2}
+              rx={3}
+              style={{ fill: color("orange") }}
+            />
+          </Explained>
         ))}
         {isIdle && <Emblem name="zzz" y={-16 - brick} size={2 * brick} />}
-        <Text text={isIdle ? "idle" : `${sent} sent`} size={isWide ? 17 : 13} />
+        <Text
+          text={isIdle ? "idle" : sent === 0 ? "uploading" : `${sent} sent`}
+          size={isWide ? 17 : 13}
+        />
       </At>
     );
   });
@@ -97,6 +105,7 @@ const REASONS = {
 export function Favors({ room, layout, ledger }: CountProps & { readonly ledger: Ledger }) {
   const { width, height, floor, isWide, xOf } = layout;
   const { owner, givers, offer, count } = ledger;
+  const speaker = xOf(room.desks.findIndex(({ id }) => id === owner));
   const reason = offer && REASONS[offer.why];
   const [size, half] = isWide ? [15, 220] : [13, 172];
   return (
@@ -107,7 +116,14 @@ export function Favors({ room, layout, ledger }: CountProps & { readonly ledger:
         const gifts = givers.filter((giver) => giver === id).length;
         return (
           <At key={id} x={xOf(i)} y={floor + 24}>
-            <Emblem name="wrapped-gift" x={-16} size={isWide ? 32 : 24} />
+            <At opacity={gifts > 0 ? 1 : 0.3}>
+              <Explained
+                as="Gifts: chunks recently received from this neighbor"
+                forChild="Presents: pages that this friend shared"
+              >
+                <Emblem name="wrapped-gift" x={-16} size={isWide ? 32 : 24} />
+              </Explained>
+            </At>
             <Text
               x={3}
               anchor="start"
@@ -118,6 +134,10 @@ export function Favors({ room, layout, ledger }: CountProps & { readonly ledger:
           </At>
         );
       })}
+      <path
+        d={`M${speaker} ${floor + 2} L${speaker - 9} ${height - (isWide ? 44 : 32)} h18 Z`}
+        style={{ fill: tint(offer ? "orange" : "gray", 0.6) }}
+      />
       <At x={width / 2} y={height - (isWide ? 30 : 20)}>
         <Panel
           x={-half}

@@ -1,0 +1,45 @@
+/** The banner that goes up in the players' room once the download has succeeded or failed. */
+import type { Room } from "../../../../protocols/peer-to-peer/pictures.ts";
+import { At, Chip, hueOf, tint } from "../../kit/index.ts";
+import { numbersTo, stockOf, type Layout } from "./layout.ts";
+
+interface OutcomeProps {
+  readonly room: Room;
+  readonly layout: Layout;
+  readonly isLate: boolean;
+}
+
+export function Outcome({ room, layout: { width, top, isWide, isShort }, isLate }: OutcomeProps) {
+  const players = room.desks.filter(({ isServer }) => !isServer);
+  const ready = players.filter(({ chunks }) => chunks.length === room.size).length;
+  const isWon = ready === players.length;
+  const isStuck =
+    room.uploads.every(({ chunk }) => chunk === null) &&
+    numbersTo(room.size).some((n) => stockOf(room, n).isLost);
+  if (!isWon && !isStuck && !isLate) return null;
+  const size = !isWide ? 14 : isShort ? 18 : 26;
+  return (
+    <At x={width / 2} y={0.48 * top}>
+      {isWon &&
+        !isShort &&
+        numbersTo(11).map((n) => (
+          <path
+            key={n}
+            d="M-20 0 H20 L0 30 Z"
+            transform={`translate(${(n - 6) * 1.7 * size} ${-0.48 * top}) scale(${size / 26})`}
+            style={{ fill: tint(hueOf(n), 0.7) }}
+          />
+        ))}
+      <Chip
+        text={
+          isWon
+            ? "Everyone’s ready!"
+            : `${isStuck ? "Stuck: " : ""}${ready} of ${players.length} ready`
+        }
+        hue={isWon ? "good" : "bad"}
+        look="solid"
+        size={size}
+      />
+    </At>
+  );
+}
