@@ -18,8 +18,9 @@ import {
 import { Book, coverOf } from "./parts/Book.tsx";
 import { Client, Operator } from "./parts/People.tsx";
 import { Photo } from "./parts/Photo.tsx";
+import { situationOf } from "./parts/situation.ts";
 import { verdictOf } from "./parts/verdict.ts";
-import { Wire } from "./parts/Wire.tsx";
+import { photoIn, Wire } from "./parts/Wire.tsx";
 
 const CLIENTS = ["c1", "c2"];
 /** The photo that Alice deletes from her phone as soon as it's saved. */
@@ -55,11 +56,18 @@ function alertOf({ lost }: Albums, doing = "watching") {
 }
 
 /** Whether a message between two servers matters to the story. A failover's routine traffic doesn't. */
-function isNews({ label, to, fate }: Traveler, albums: Albums["albums"]): boolean {
+function isNews(message: Traveler, albums: Albums["albums"]): boolean {
+  const { label, from, to, fate } = message;
   const recipient = albums.find(({ id }) => id === to);
   if (label.startsWith("refused")) return recipient?.isPrimary ?? false;
   if (label.startsWith("has")) return albums.every(({ epoch }) => epoch === 1);
-  return fate === "flying";
+  if (label.endsWith(": full log") && fate === "arrived")
+    return albums.some(
+      ({ id, isPrimary, epoch }) =>
+        id === from && isPrimary && epoch > 1 && epoch === recipient?.epoch,
+    );
+  // A late photo changes nothing at a server that already has it.
+  return fate === "flying" && !recipient?.photos.some(({ photo }) => photo === photoIn(message));
 }
 
 interface ReadProps {
@@ -138,7 +146,10 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const alert = isLab
     ? alertOf(facts, operator?.status === "up" ? operator.view.caption : undefined)
     : null;
-  const verdict = deciding === null ? (alert ?? verdictOf(facts)) : null;
+  const verdict =
+    deciding === null
+      ? (alert ?? (isLab || isForChild ? null : situationOf(facts, messages)) ?? verdictOf(facts))
+      : null;
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
@@ -205,7 +216,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
                 b={b.id}
                 from={[right, row(i) + inset]}
                 to={[right, row(i + 1 + skipped) - inset]}
-                bend={skipped > 0 ? bulge : 0.3 * bulge}
+                bend={skipped > 0 ? bulge : (width > 500 && isTall && !isLab ? 0.6 : 0.3) * bulge}
                 messages={known.filter(
                   (one) => isLab || (isNews(one, albums) && (isTall || one.fate === "flying")),
                 )}
@@ -228,7 +239,11 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
               key={id + album.id}
               a={id}
               b={album.id}
-              from={[phoneX + 0.4 * phone, seat(i)]}
+              from={
+                id === "op" && !isLab
+                  ? [phoneX + 0.36 * phone, seat(i) + 0.22 * phone]
+                  : [phoneX + 0.4 * phone, seat(i)]
+              }
               to={[left - 3, row(j) + 10 * (i - 1)]}
               messages={calls}
               hasLabel={!isLab}

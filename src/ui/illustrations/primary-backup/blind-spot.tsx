@@ -76,14 +76,16 @@ function Picture({ facts: { albums, watch }, width, height, time }: PictureProps
         <Book album={albums[0]!} {...book} epochs="none" cover={null} />
       </At>
       {watch?.pings.at(-1) === false && (
-        <Arrow
-          from={[desk - person - 4, wire]}
-          to={[isCut ? cut : book.width + (isWide ? 42 : 28), wire]}
-          hue="blue"
-          label="Ping"
-          labelAt={0.3}
-          isLost
-        />
+        <>
+          <Arrow
+            from={[desk - person - 4, wire]}
+            to={[isCut ? cut : book.width + (isWide ? 42 : 28), wire]}
+            hue="blue"
+
+            isLost
+          />
+          <Chip x={(curtain + desk - person) / 2} y={wire} text="Ping" hue="blue" size={13} />
+        </>
       )}
       <At x={desk} y={y - 6}>
         <Operator size={person} time={time} />

@@ -5,43 +5,18 @@ import {
   Arrow,
   At,
   Chip,
-  color,
   Crown,
   EDGE,
   Emblem,
+  Explained,
   SCENERY,
   Text,
   tint,
   type Drawing,
-  type Hue,
   type PictureProps,
   type Point,
 } from "../kit/index.ts";
-import { Photo } from "./parts/Photo.tsx";
-
-/** The filter that each server picks if it runs the request. */
-const FILTERS: readonly Hue[] = ["orange", "purple", "green"];
-
-function FilteredPhoto({ hue, size }: { readonly hue: Hue; readonly size: number }) {
-  return (
-    <>
-      {/* A photo of this size has no name for the filter to cover. */}
-      <At scale={size / 60}>
-        <Photo photo="Puppy" size={60} />
-      </At>
-      <rect
-        x={-size / 2}
-        y={-size / 2}
-        width={size}
-        height={size}
-        rx={3}
-        strokeWidth={4}
-        fillOpacity={0.3}
-        style={{ fill: color(hue), stroke: color(hue) }}
-      />
-    </>
-  );
-}
+import { FilteredPhoto } from "./parts/FilteredPhoto.tsx";
 
 interface DesignProps {
   readonly isActive: boolean;
@@ -88,7 +63,7 @@ function Design({ isActive, width, height }: DesignProps) {
                   {isActive ? (
                     <Chip text={"random\nfilter"} hue="ink" look="open" size={isWide ? 16 : 13} />
                   ) : (
-                    <FilteredPhoto hue={FILTERS[0]!} size={0.95 * low} />
+                    <FilteredPhoto filter={0} size={0.95 * low} />
                   )}
                 </At>
               </>
@@ -122,11 +97,13 @@ function Design({ isActive, width, height }: DesignProps) {
               </g>
               <Text x={spine / 2 - right} text={id} size={0.6 * low} weight={800} />
               <At x={spine / 2 - 2}>
-                <FilteredPhoto hue={FILTERS[isWorking ? i : 0]!} size={isWide ? 84 : 40} />
+                <FilteredPhoto filter={isWorking ? i : 0} size={isWide ? 84 : 40} />
               </At>
               {i === 0 && <Crown x={spine / 2 - right} y={-low - 9} size={0.8 * low} />}
               {isWorking && (
-                <Emblem name="game-die" x={right - 0.2 * low} y={-low} size={0.8 * low} />
+                <Explained as="Die: this server runs the request and makes a random choice">
+                  <Emblem name="game-die" x={right - 0.2 * low} y={-low} size={0.8 * low} />
+                </Explained>
               )}
             </At>
           </g>

@@ -4,6 +4,7 @@ import {
   along,
   Arrow,
   At,
+  Bubble,
   Chip,
   color,
   Emblem,
@@ -51,15 +52,15 @@ const WIDE: Layout = {
   erased: [262, 36],
   links: [
     ["op", "n1", [190, 342], [250, 256]],
-    ["op", "n3", [300, 396], [418, 396]],
-    ["c1", "n1", [154, 84], [230, 158]],
+    ["op", "n3", [278, 408], [418, 408]],
+    ["c1", "n1", [154, 84], [268, 158]],
     ["c1", "n2", [154, 66], [420, 170]],
     ["c2", "n1", [474, 70], [290, 158]],
-    ["c2", "n2", [608, 70], [670, 158]],
+    ["c2", "n2", [608, 70], [680, 158]],
     ["c1", "n3", [154, 72], [470, 338]],
     ["n1", "n2", [302, 200], [418, 200]],
     ["n1", "n3", [302, 226], [418, 346]],
-    ["op", "n2", [300, 376], [540, 256]],
+    ["op", "n2", [276, 396], [540, 256]],
     ["n2", "n3", [650, 256], [650, 338]],
   ],
 };
@@ -90,6 +91,8 @@ const NARROW: Layout = {
     ["n2", "n3", [340, 182], [340, 248]],
   ],
 };
+/** These links cross others, so they appear only when they matter. */
+const DIAGONALS = ["c1 n2", "c2 n1", "n1 n3"];
 const CORNER = ["c1", "n1"];
 const STEPS = Array.from({ length: 21 }, (_, i) => i / 20);
 
@@ -100,6 +103,7 @@ function matters(message: Traveler, { albums, watch }: Albums): boolean {
   if (/^P[io]ng$/.test(label)) return [from, to].includes("n1") && watch !== null;
   if (label.endsWith("is primary"))
     return label.includes(to) && watch === null && albums[0]!.epoch === 1;
+  if (label.endsWith(": full log")) return to === "n1" && fate === "arrived";
   if (label.startsWith("refused")) return recipient?.isPrimary ?? false;
   if (label.startsWith("Update: "))
     return (
@@ -167,6 +171,12 @@ function Network({
       );
     if (a === "c1" && b === "n3" && !own.some(({ fate }) => fate === "flying")) return null;
     if (a === "c2" && b === "n1" && nodeOf("n2")?.stateName.startsWith("primary")) return null;
+    const isIdle = own.length === 0 && !actionOn({ type: "link", from: a, to: b });
+    if (
+      DIAGONALS.includes(`${a} ${b}`) &&
+      (isHidden || (isIdle && !isSplit && !isCutEitherWay(a, b)))
+    )
+      return null;
     if (isHidden)
       return (
         <polyline
@@ -185,7 +195,8 @@ function Network({
     const limit = isCrossing ? border : isCutEitherWay(a, b) ? 0.33 : 0.9;
     const progress = last?.fate === "lost" ? limit : Math.min(limit, last?.progress ?? 0);
     const [x, y] = along(start, end, 0.3 * progress);
-    const photo = last && photoIn(last);
+    // A cut link has no room for a photo between its start and the cut.
+    const photo = last && !isCutEitherWay(a, b) && photoIn(last);
     // A's links are too short to show a lost message next to their buttons.
     const hasRoom = isCrossing || !isBlocked || a !== "n1";
     return (
@@ -201,7 +212,7 @@ function Network({
             hasLabel={!a.startsWith("c")}
           />
         )}
-        {isStopped && hasRoom && (
+        {isStopped && hasRoom && progress > 0.15 && (
           <>
             <Arrow
               from={start}
@@ -240,6 +251,8 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const clash = albums[0]!.photos.findIndex(
     ({ photo }, i) => i < rivals.length && rivals[i]!.photo !== photo,
   );
+  const isRivalry =
+    isWide && !isHidden && clash < 0 && albums[0]!.isPrimary && albums[1]!.isPrimary;
   const erased = lost.filter(
     (name) => !albums.some(({ photos }) => photos.some((one) => one.photo === name)),
   );
@@ -267,10 +280,22 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             album={{ ...album, isSealed: false }}
             {...book}
             epochs={facts.epochs}
-            clash={i < 2 ? clash : -1}
+
+            // A write that is still unacknowledged can be erased without harm.
+            clash={i < 2 && !albums[0]!.isWaiting ? clash : -1}
             hasPlug={hasPlug}
             cover={isHidden ? coverOf(album, messages).split("\n")[0]! : null}
           />
+          {isRivalry && album.isPrimary && (
+            <Bubble
+              x={56}
+              y={-book.height / 2 - 20}
+              side="right"
+              text="I’m in charge!"
+              hue="warning"
+              size={16}
+            />
+          )}
         </At>
       ))}
       {["c1", "c2"].map((id) => (

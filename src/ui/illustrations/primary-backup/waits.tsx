@@ -5,10 +5,10 @@ import {
   At,
   Chip,
   color,
+  Explained,
   FAINT,
   Handle,
   Head,
-  Mark,
   SCENERY,
   Text,
   useEnvironment,
@@ -121,7 +121,7 @@ function Picture({ facts: writes, width, height, time }: PictureProps<readonly W
             {saved !== null && awaited !== undefined && (
               <Arrow
                 from={[awaited, shelf - side / 2]}
-                to={[xOf(saved), bar + 0.6 * size]}
+                to={[xOf(saved), bar + 0.8 * size]}
                 hue="good"
                 isDashed
               />
@@ -129,16 +129,28 @@ function Picture({ facts: writes, width, height, time }: PictureProps<readonly W
             {arrivals.map(({ to }, j) => (
               <At key={to} x={places[j]!} y={shelf}>
                 <Photo photo={photo} size={side} />
-                <At x={-side / 2 + 4} y={side / 2 - 8}>
+                <At x={-side / 2 + (isWide ? 11 : 7)} y={side / 2 - 8}>
                   {isForChild ? (
                     <Head id={to} size={0.5 * side} />
                   ) : (
-                    <Chip text={to} hue={j === 0 ? "orange" : "blue"} look="solid" size={size} />
+                    <Explained as="Copy: placed at the time that this server got the photo">
+                      <Chip text={to} hue={j === 0 ? "orange" : "blue"} look="solid" size={size} />
+                    </Explained>
                   )}
                 </At>
               </At>
             ))}
-            {saved !== null && <Mark kind="check" x={xOf(saved)} y={bar} size={1.4 * size} />}
+            {saved !== null && (
+              <Chip
+                x={xOf(saved) + 6}
+                y={bar}
+                anchor="end"
+                text="Saved"
+                hue="good"
+                look="solid"
+                size={isWide ? 16 : 13}
+              />
+            )}
           </At>
         );
       })}

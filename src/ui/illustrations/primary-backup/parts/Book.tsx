@@ -7,6 +7,7 @@ import {
   Crown,
   EDGE,
   Emblem,
+  Explained,
   FAINT,
   Head,
   hueOf,
@@ -138,16 +139,20 @@ export function Book({
           {isForChild ? (
             <Text text={id} size={13} />
           ) : (
-            <Chip text={`e${epoch}`} hue={hueOf(epoch)} look="solid" size={13} />
+            <Explained as="Epoch: a number that goes up with each new primary">
+              <Chip text={`e${epoch}`} hue={hueOf(epoch)} look="solid" size={13} />
+            </Explained>
           )}
         </At>
       )}
       {!isOpen && (
-        <Text
-          x={(width + spine) / 2}
-          text={width > 200 ? cover : cover.replace("from ", "from\n")}
-          size={width > 200 ? 18 : 13}
-        />
+        <Explained as={cover === "?" && "Closed album: you haven’t been told what’s inside"}>
+          <Text
+            x={(width + spine) / 2}
+            text={width > 200 ? cover : cover.replace("from ", "from\n")}
+            size={width > 200 ? 18 : 13}
+          />
+        </Explained>
       )}
       {isOpen &&
         slots.map((i) => (
@@ -179,19 +184,26 @@ export function Book({
                   style={{ fill: "none", stroke: color("warning") }}
                 />
                 {width > 200 && !isForChild && (
-                  <Chip y={top - 4} text={`slot ${i + 1}`} hue="warning" look="solid" />
+                  <Explained as="Diverged logs: two albums have different photos in this position">
+                    <Chip y={top - 8} text={`slot ${i + 1} differs`} hue="warning" look="solid" />
+                  </Explained>
                 )}
               </>
             )}
-            {photos[i] && epochs === "photos" && isRoomy && !isForChild && (
-              <Chip
-                x={size / 2 - 11}
-                y={(size > 60 ? 3 : -8) - size / 2}
-                text={`e${photos[i].epoch}`}
-                hue={hueOf(photos[i].epoch)}
-                size={13}
-              />
-            )}
+            {photos[i] &&
+              i === photos.length - 1 &&
+              epochs === "photos" &&
+              isRoomy &&
+              !isForChild && (
+                <Explained as="End of the log: the epoch in which the last photo was written">
+                  <Chip
+                    y={top + 3}
+                    text={`${width > 200 ? "ends in " : ""}e${photos[i].epoch}`}
+                    hue={hueOf(photos[i].epoch)}
+                    size={13}
+                  />
+                </Explained>
+              )}
           </At>
         ))}
       {album.isSealed && (
@@ -202,11 +214,20 @@ export function Book({
             strokeLinecap="butt"
             style={{ stroke: color("purple") }}
           />
-          <Emblem name="locked" x={width - 14} size={0.4 * height} />
+          <Explained
+            as="Sealed: takes no more updates from the old primary"
+            forChild="Lock: no new photos while the ranger counts"
+          >
+            <Emblem name="locked" x={width - 14} size={0.4 * height} />
+          </Explained>
         </>
       )}
       {album.isPrimary && (
-        <Crown x={spine / 2} y={top - (isRoomy ? 9 : 0)} size={isRoomy ? 0.65 * spine : 22} />
+        <Crown
+          {...(isRoomy
+            ? { x: spine / 2, y: top - 9, size: 0.65 * spine }
+            : { x: 2, y: top + 10, size: width > 200 ? 30 : 20 })}
+        />
       )}
       {isDown &&
         (isForChild ? (

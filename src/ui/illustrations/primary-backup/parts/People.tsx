@@ -4,6 +4,7 @@ import {
   Chip,
   EDGE,
   Emblem,
+  Explained,
   LabNode,
   Mark,
   Person,
@@ -92,7 +93,11 @@ export function Client({
           <Photo photo={screen.photo} size={0.52 * size} />
         </At>
       )}
-      {isDeleted && <Emblem name="wastebasket" y={-0.02 * size} size={0.44 * size} />}
+      {isDeleted && (
+        <Explained as="Trash: the phone’s own copy is deleted">
+          <Emblem name="wastebasket" y={-0.02 * size} size={0.44 * size} />
+        </Explained>
+      )}
       {screen && !screen.photo && screen.outcome === null && (
         <Mark kind="waiting" y={-0.11 * size} size={0.3 * size} />
       )}
@@ -117,7 +122,7 @@ interface OperatorProps {
 
 /** Draws the operator at a desk, with the timer that runs out if the primary stays silent. */
 export function Operator({ size, time }: OperatorProps) {
-  const { nodeOf, you, isForChild } = useEnvironment();
+  const { nodeOf, you, isForChild, isLab } = useEnvironment();
   const timer = nodeOf("op")?.timers.find(({ label }) => label === "suspicion");
   const isDown = nodeOf("op")?.status === "crashed";
   return (
@@ -142,14 +147,32 @@ export function Operator({ size, time }: OperatorProps) {
             <Emblem name="robot" x={-0.3 * size} y={-0.05 * size} size={0.56 * size} />
           )}
         </At>
+        {timer &&
+          size > 100 &&
+          !isForChild &&
+          !isLab &&
+          time - timer.set > 2 * (timer.due - time) && (
+            <Chip
+              y={-0.47 * size}
+              text={`No reply for ${((time - timer.set) / 1e6).toFixed(1)} s`}
+              hue="warning"
+              look="solid"
+              size={15}
+            />
+          )}
         {isDown && <Mark kind="cross" x={0.33 * size} size={0.3 * size} />}
-        {timer && (
-          <Timer
-            x={0.33 * size}
-            y={0.02 * size}
-            size={0.38 * size}
-            left={(timer.due - time) / (timer.due - timer.set)}
-          />
+        {(timer || !(isDown || isLab)) && (
+          <Explained
+            as="Timeout: how much longer the operator will wait for the primary"
+            forChild="Timer: how long the ranger waits for an answer"
+          >
+            <Timer
+              x={0.33 * size}
+              y={0.02 * size}
+              size={0.38 * size}
+              left={timer ? (timer.due - time) / (timer.due - timer.set) : 0}
+            />
+          </Explained>
         )}
         <rect
           x={-0.68 * size}

@@ -5,6 +5,7 @@ import {
   Chip,
   color,
   Emblem,
+  Explained,
   Mark,
   Text,
   useEnvironment,
@@ -27,7 +28,13 @@ export function Pings({ watch: { pings, isSuspicious }, size, hasGuess }: PingsP
       <At x={-0.5 * size} y={0.22 * size + 37}>
         <Text x={-0.7 * pitch} text="Pings" anchor="end" size={size > 90 ? 15 : 13} />
         {pings.map((isAnswered, i) => (
-          <Mark key={i} kind={isAnswered ? "check" : "unknown"} x={i * pitch} size={pitch - 2} />
+          <Explained
+            key={i}
+            as={!isAnswered && "Missed ping: the operator got no reply"}
+            forChild={!isAnswered && "Question mark: a call with no answer"}
+          >
+            <Mark kind={isAnswered ? "check" : "unknown"} x={i * pitch} size={pitch - 2} />
+          </Explained>
         ))}
       </At>
       {isSuspicious && hasGuess && (
@@ -62,7 +69,9 @@ export function Cord({ from, to, isOff, isWide }: CordProps) {
         strokeWidth={5}
         style={{ fill: "none", stroke: color(isOff ? "gray" : "orange") }}
       />
-      <Emblem name="electric-plug" x={to[0]} y={end} size={isWide ? 38 : 26} />
+      <Explained as="Power line: the operator can cut it without using the network">
+        <Emblem name="electric-plug" x={to[0]} y={end} size={isWide ? 38 : 26} />
+      </Explained>
       <Chip
         x={to[0] - 12}
         y={from[1] - 42}

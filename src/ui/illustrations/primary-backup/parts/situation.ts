@@ -1,0 +1,25 @@
+import type { Albums } from "../../../../lessons/primary-backup/illustrations.ts";
+import type { Traveler } from "../../kit/index.ts";
+
+/** Describes a split brain or an upload that is still waiting, if there is one. */
+export function situationOf({ albums, screens }: Albums, messages: readonly Traveler[]) {
+  const [old, rival] = albums
+    .filter(({ isPrimary }) => isPrimary)
+    .toSorted((a, b) => a.epoch - b.epoch);
+  if (old && rival)
+    return messages.some(({ label, to }) => to === old.id && label.startsWith("refused"))
+      ? ({
+          text: `${old.id} is fenced: e${old.epoch} is older than e${rival.epoch}`,
+          hue: "purple",
+        } as const)
+      : ({ text: "Split brain: two primaries", hue: "bad" } as const);
+  const upload = screens["c1"];
+  if (!upload?.isUpload || upload.outcome !== null) return null;
+  const { length } = albums.filter(({ photos }) =>
+    photos.some(({ photo }) => photo === upload.photo),
+  );
+  return {
+    text: `${upload.photo} is on ${length} of ${albums.length} servers`,
+    hue: "blue",
+  } as const;
+}
