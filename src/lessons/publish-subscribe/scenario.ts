@@ -117,5 +117,11 @@ export const scenario = lesson({
   childNames,
   legend,
   presets,
+  violations: {
+    "none-skipped": ["An event was skipped", "An order got skipped!"],
+    "partition-order": ["An event was processed out of order", "An order cut in line!"],
+    "offsets-grow": ["A committed offset moved backward", "The bookmark went backward!"],
+    "acknowledged-survive": ["A confirmed order was lost", "An order got lost!"],
+  },
   counterexamples,
 });

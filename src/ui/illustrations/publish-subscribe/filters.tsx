@@ -1,24 +1,10 @@
 /** A what-if: the events that two topic-based subscriptions and a content-based one would deliver. */
-import { Arrow, At, Chip, EDGE, Head, hueOf, SCENERY, Text, tint } from "../kit/index.ts";
+import { Arrow, At, Chip, EDGE, Head, SCENERY, Text, tint } from "../kit/index.ts";
 import type { Drawing, PictureProps } from "../kit/index.ts";
+import { Letters } from "./parts/Letters.tsx";
 import { Mailbox, Monitor } from "./parts/Subscribers.tsx";
 
 const FILTER = "Bob";
-
-/** Draws a row of envelopes that is centered on the origin. */
-function Letters({ names, pitch }: { readonly names: readonly string[]; readonly pitch: number }) {
-  const [half, top] = [pitch / 2 - 2, pitch > 50 ? -26 : -19];
-  return names.map((name, i) => (
-    <At key={name} x={pitch * (i - (names.length - 1) / 2)}>
-      <path
-        d={`M${-half} ${top} H${half} V${-top} H${-half} Z M${half} ${top} L0 -4 L${-half} ${top}`}
-        strokeWidth={1.6}
-        style={{ fill: tint(hueOf(name), 0.35), stroke: EDGE }}
-      />
-      <Text y={-0.45 * top} text={name} size={pitch > 50 ? 18 : 13} weight={800} />
-    </At>
-  ));
-}
 
 function Picture({ facts, width, height }: PictureProps<readonly string[]>) {
   const isWide = width > 500;
@@ -79,7 +65,17 @@ function Picture({ facts, width, height }: PictureProps<readonly string[]>) {
             isDashed={names.length === 0}
             width={3}
           />
-          <Chip y={0.41 * height} text={rule} hue={i === 1 ? "purple" : "blue"} size={size} />
+          <Chip y={0.435 * height} text={rule} hue={i === 1 ? "purple" : "blue"} size={size} />
+          <Text
+            y={base + 14 * zoom + 2}
+            x={8}
+            anchor="start"
+            text={
+              isWide ? (i === 1 ? "content-based" : "topic-based") : i === 1 ? "content" : "topic"
+            }
+            size={isWide ? 15 : 13}
+            hue={i === 1 ? "purple" : "blue"}
+          />
           <At y={inbox}>
             <Letters names={names} pitch={pitch} />
             {names.length === 0 && <Text text="nothing" hue="gray" size={size} />}

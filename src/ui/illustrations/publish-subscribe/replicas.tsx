@@ -8,6 +8,7 @@ import {
   Crown,
   EDGE,
   Emblem,
+  Explained,
   FAINT,
   Handle,
   Head,
@@ -37,6 +38,9 @@ interface ShelfProps {
   readonly log: Copies["logs"][number];
   readonly erased: readonly string[];
   readonly isLeader: boolean;
+  readonly isOutOfSync: boolean;
+  /** The items that the other brokers have. */
+  readonly elsewhere: readonly string[];
   readonly width: number;
   readonly height: number;
   /** Whether the learner plays the controller, which can't see the logs. */
@@ -44,12 +48,22 @@ interface ShelfProps {
 }
 
 /** Draws a broker from its top left corner. */
-function Shelf({ log: { id, items }, erased, isLeader, width, height, isUnseen }: ShelfProps) {
+function Shelf({
+  log: { id, items },
+  erased,
+  isLeader,
+  isOutOfSync,
+  elsewhere,
+  width,
+  height,
+  isUnseen,
+}: ShelfProps) {
   const { nodeOf, isForChild } = useEnvironment();
   const isDown = nodeOf(id)?.status === "crashed";
   const head = height > 80 ? 26 : 17;
   const [pitch, room] = [width / SLOTS, height - head - 5];
   const [across, down] = [0.39 * pitch, 0.4 * room];
+  const role = isDown ? "crashed" : isLeader ? "leader" : isOutOfSync ? "out of sync" : "follower";
   const gone = erased.find((item) => !items.includes(item));
   return (
     <Clickable subject={{ type: "node", id }} x={-4} y={-4} width={width + 8} height={height + 8}>
@@ -76,7 +90,7 @@ function Shelf({ log: { id, items }, erased, isLeader, width, height, isUnseen }
       <Text
         x={isForChild ? head + 8 : 8}
         y={head / 2 + 1}
-        text={id}
+        text={width > 200 && !isForChild ? `${id}: ${role}` : id}
         anchor="start"
         size={head > 20 ? 16 : 13}
       />
@@ -102,6 +116,9 @@ function Shelf({ log: { id, items }, erased, isLeader, width, height, isUnseen }
               />
             )}
             <Emblem name={emblemOf(item)} size={(room > 40 ? 0.7 : 0.88) * Math.min(pitch, room)} />
+            {room > 60 && !elsewhere.includes(item) && (
+              <Chip y={room / 2 + 1} text="only copy" hue="warning" look="solid" size={13} />
+            )}
           </At>
         ))
       )}
@@ -117,7 +134,14 @@ function Shelf({ log: { id, items }, erased, isLeader, width, height, isUnseen }
           )}
         </At>
       )}
-      {isLeader && !isDown && <Crown x={width - head} y={head / 2 - 3} size={1.5 * head} />}
+      {isLeader && !isDown && (
+        <Explained
+          as="Leader: the broker that takes new events"
+          forChild="Crown: this animal takes the orders"
+        >
+          <Crown x={width - head} y={head / 2 - 3} size={1.5 * head} />
+        </Explained>
+      )}
       {isDown && <Mark kind="cross" x={width - head} y={head / 2} size={head + 3} />}
     </Clickable>
   );
@@ -201,7 +225,9 @@ function Clipboard({
           style={{ fill: SCENERY.metal }}
         />
       </g>
-      <Text x={width / 2} y={line} text="In sync" size={size} weight={800} />
+      <Explained as="In-sync replicas: the brokers that were last known to be keeping up">
+        <Text x={width / 2} y={line} text="In sync" size={size} weight={800} />
+      </Explained>
       {logs.map(({ id }, i) => (
         <Text
           key={id}
@@ -270,7 +296,11 @@ function Picture({ facts, width, height, messages: all, deciding }: PictureProps
   const margin = isWide ? 12 : 4;
   const tall = (height - top - (isTall ? 36 : 5) - 2 * gap) / 3;
   const yOf = (i: number): number => top + i * (tall + gap);
-  const messages = deciding === null ? all.filter(({ value }) => value !== undefined) : [];
+  // The cross of a lost message would look like another crash.
+  const messages =
+    deciding === null
+      ? all.filter(({ value, fate }) => value !== undefined && fate !== "lost")
+      : [];
   const mark = left + (shelf * (watermark ?? 0)) / SLOTS;
   const readable = logs.find(({ id }) => id === leader)?.items.slice(0, watermark ?? 0) ?? [];
   const right = left + shelf + 2;
@@ -290,14 +320,16 @@ function Picture({ facts, width, height, messages: all, deciding }: PictureProps
             strokeWidth={5}
             style={{ stroke: color("cyan") }}
           />
-          <Chip
-            x={mark}
-            y={height - 16}
-            text={isForChild ? "All copied" : "High watermark"}
-            hue="cyan"
-            look="solid"
-            size={isWide ? 15 : 13}
-          />
+          <Explained as="High watermark: consumers can read only the events to its left">
+            <Chip
+              x={mark}
+              y={height - 16}
+              text={isForChild ? "All copied" : "High watermark"}
+              hue="cyan"
+              look="solid"
+              size={isWide ? 15 : 13}
+            />
+          </Explained>
         </>
       )}
       {minimum !== null && (
@@ -318,6 +350,8 @@ function Picture({ facts, width, height, messages: all, deciding }: PictureProps
               log={log}
               erased={facts.erased[log.id] ?? []}
               isLeader={log.id === leader}
+              isOutOfSync={isr?.includes(log.id) === false}
+              elsewhere={logs.flatMap((other) => (other === log ? [] : other.items))}
               width={shelf}
               height={tall}
               isUnseen={deciding !== null}

@@ -216,7 +216,7 @@ function Picture(props: PictureProps<Topic>) {
             isDashed
           />
           {isWide && !isForChild && (
-            <Chip x={width / 3} y={heads - 8} text="consumer group" hue="blue" look="solid" />
+            <Chip x={width / 3} y={heads - 14} text="consumer group" hue="blue" look="solid" />
           )}
         </>
       )}

@@ -2,11 +2,13 @@
 import type { Flag, Shelf, Topic } from "../../../../protocols/publish-subscribe/topic.ts";
 import {
   At,
+  Bubble,
   Chip,
   Clickable,
   color,
   EDGE,
   Envelope,
+  Explained,
   FAINT,
   hueOf,
   SCENERY,
@@ -42,8 +44,19 @@ function Pennant({
   return (
     <>
       <path d={`M0 0 V${-pole}`} strokeWidth={3} style={{ stroke: ink }} />
-      <path d={`M0 ${top} h${length} l8 ${tall / 2} l-8 ${tall / 2} H0 Z`} style={{ fill: ink }} />
-      <Text x={7} y={top + tall / 2} text={text} size={size} anchor="start" fill={SURFACE} />
+      <Explained
+        as={
+          !showsGeneration &&
+          "Committed offset: this reader’s place in the log, saved at the broker"
+        }
+        forChild="Bookmark: the next order to read"
+      >
+        <path
+          d={`M0 ${top} h${length} l8 ${tall / 2} l-8 ${tall / 2} H0 Z`}
+          style={{ fill: ink }}
+        />
+        <Text x={7} y={top + tall / 2} text={text} size={size} anchor="start" fill={SURFACE} />
+      </Explained>
     </>
   );
 }
@@ -61,7 +74,7 @@ const MAX_PILE = 20;
 
 /** Draws a partition from its top left corner. Events that don't fit on the shelf pile up at its end. */
 export function Log({
-  facts: { batch, focus, shelves },
+  facts: { batch, focus, shelves, orders },
   shelf,
   partition,
   width,
@@ -86,6 +99,7 @@ export function Log({
   const committed = flags[0]!.offset;
   const lag = length - committed;
   const isRed = showsStalls && isStalled;
+  const isSkipped = focus === "steps" && orders.at(-1)?.isSkipped === true;
   const parcel = end / 5.5;
   return (
     <>
@@ -127,17 +141,44 @@ export function Log({
           style={{ fill: "none", stroke: FAINT }}
         />
       ))}
-      {batch > 1 && (
-        <rect
-          x={xAt(committed) + 1}
-          y={floor - tall - 3}
-          width={xAt(committed + batch) - xAt(committed)}
-          height={tall + 5}
-          rx={5}
-          strokeWidth={2.5}
-          strokeDasharray="7 5"
-          style={{ fill: "none", stroke: color("orange") }}
+      {tall > 40 && !isBare && !isSkipped && entries.length < SLOTS && (
+        <Text
+          x={xAt(length) + pitch / 2}
+          y={floor - 0.81 * tall}
+          text={String(length)}
+          size={size}
+          hue="gray"
         />
+      )}
+      {name === "Log" && isWide && lag > 0 && (
+        <At y={floor + 17}>
+          <path
+            d={`M${xAt(committed) + 3} -7 V0 H${xAt(length) - 3} V-7`}
+            strokeWidth={2.5}
+            style={{ fill: "none", stroke: color("warning") }}
+          />
+          <Chip
+            x={(xAt(committed) + xAt(length)) / 2}
+            text={`Lag: ${lag}`}
+            hue="warning"
+            look="solid"
+            size={13}
+          />
+        </At>
+      )}
+      {batch > 1 && (
+        <Explained as="Batch: events that are fetched and committed together">
+          <rect
+            x={xAt(committed) + 1}
+            y={floor - tall - 3}
+            width={xAt(committed + batch) - xAt(committed)}
+            height={tall + 5}
+            rx={5}
+            strokeWidth={2.5}
+            strokeDasharray="7 5"
+            style={{ fill: "none", stroke: color("orange") }}
+          />
+        </Explained>
       )}
       {entries.map(({ offset, key }) => {
         const area = { x: 3, y: -tall, width: pitch - 6, height: tall - 1 };
@@ -192,6 +233,16 @@ export function Log({
           />
         </At>
       ))}
+      {isSkipped && (
+        <Bubble
+          x={xAt(committed) + 2}
+          y={floor - 14}
+          side="right"
+          text="skipped"
+          hue="bad"
+          size={13}
+        />
+      )}
       {focus === "stalls" && (
         <Chip
           x={width - end / 2 - 2}
@@ -225,14 +276,16 @@ export function Log({
               />
             ),
           )}
-          <Chip
-            x={end / 2 - 3}
-            y={14 - floor}
-            text={`Lag: ${lag}`}
-            hue={lag > Math.max(5, 2 * batch) ? "bad" : "good"}
-            look="solid"
-            size={size}
-          />
+          <Explained as="Lag: events in the log that the mailer hasn’t committed">
+            <Chip
+              x={end / 2 - 3}
+              y={14 - floor}
+              text={`Lag: ${lag}`}
+              hue={lag > 5 ? "warning" : "good"}
+              look="solid"
+              size={size}
+            />
+          </Explained>
         </At>
       )}
     </>

@@ -7,6 +7,8 @@ import {
   color,
   EDGE,
   Emblem,
+  Explained,
+  FAINT,
   Head,
   hueOf,
   Mark,
@@ -16,6 +18,7 @@ import {
   tint,
   useEnvironment,
 } from "../../kit/index.ts";
+import { Letters } from "./Letters.tsx";
 
 const COMMITS = { open: "gray", saved: "good", refused: "bad" } as const;
 
@@ -69,20 +72,37 @@ interface StationProps {
   readonly isUnseen: boolean;
 }
 
+/** Draws a subscriber's own copy of an event, on a counter of this width. */
+function Copy({ name, width }: { readonly name: string; readonly width: number }) {
+  return (
+    <At y={width > 150 ? -31 : -23}>
+      <Letters names={[name]} pitch={width > 150 ? 84 : 50} />
+    </At>
+  );
+}
+
 /** Draws what a mailer is working on: an event, and in some scenes its two steps in order. */
-function Work({ facts: { focus, commitsFirst }, reader: { task }, width }: StationProps) {
+function Work({ facts: { focus, commitsFirst }, reader: { id, task }, width }: StationProps) {
+  const isDown = useEnvironment().nodeOf(id)?.status === "crashed";
   if (!task) return null;
   const size = width > 150 ? 16 : 13;
   const hasSteps = focus === "steps" || (focus === "generations" && !commitsFirst);
+  if (focus === "fan-out") return <Copy name={task.name} width={width} />;
+  if (!hasSteps && isDown && task.isSent) return null;
   if (!hasSteps)
     return (
-      <Chip
-        y={-26}
-        text={`${task.name}${task.isSent ? " ✓" : "…"}`}
-        hue={hueOf(task.name)}
-        look={task.isSent ? "soft" : "open"}
-        size={width > 100 ? size + 1 : size}
-      />
+      <Explained
+        as={!task.isSent && "Unfinished: the mailer got this event but hasn’t sent its coupon"}
+        forChild={!task.isSent && "Not done: this card isn’t finished"}
+      >
+        <Chip
+          y={-26}
+          text={`${task.name}${task.isSent ? " ✓" : "…"}`}
+          hue={hueOf(task.name)}
+          look={task.isSent ? "soft" : "open"}
+          size={width > 100 ? size + 1 : size}
+        />
+      </Explained>
     );
   const steps = [
     { text: "Send", hue: task.isSent ? "good" : "gray" },
@@ -109,7 +129,10 @@ export function Station(props: StationProps) {
   const status = isUnseen ? "up" : (nodeOf(id)?.status ?? "up");
   const isWide = width > 150;
   const [half, top, zoom] = isWide ? [width / 2, -24, 1] : [width / 2, -19, 0.72];
-  const held = facts.focus === "generations" && `generation ${generation}`;
+  const owned = facts.shelves.flatMap(({ flags }, p) => (flags[0]!.owner === id ? `P${p}` : []));
+  const share =
+    facts.focus === "group" && !isForChild && owned.length > 0 && `owns ${owned.join(", ")}`;
+  const held = facts.focus === "generations" ? `generation ${generation}` : share;
   const role =
     kind !== "mailer" ? null : isInSetup ? "setting up" : generation === null ? "idle" : held;
   const note =
@@ -121,6 +144,7 @@ export function Station(props: StationProps) {
   const latest = isLab && kind !== "mailer" && status !== "crashed" ? names.at(-1) : undefined;
   // The first scene compares the three subscribers, so a mailer without an event says "nothing" too.
   const heard = kind !== "mailer" ? names : facts.focus === "fan-out" && !reader.task ? [] : null;
+  const copy = facts.focus === "fan-out" ? heard?.at(-1) : undefined;
   const prop = isForChild ? (
     <Head id={id} y={-28} size={54} mood={status === "up" ? "happy" : "asleep"} />
   ) : kind === "mailer" ? (
@@ -138,6 +162,15 @@ export function Station(props: StationProps) {
       width={width + 4}
       height={66 * zoom - top + 3}
     >
+      <rect
+        x={-half}
+        y={top - 68 * zoom}
+        width={width}
+        height={68 * zoom + 8}
+        rx={8}
+        strokeWidth={1.5}
+        style={{ fill: SCENERY.wall, stroke: FAINT }}
+      />
       <At
         x={isWide ? -0.32 * width : 19 - half}
         y={top}
@@ -157,9 +190,17 @@ export function Station(props: StationProps) {
       <At x={width > 80 ? 0.18 * width : 4} y={top}>
         {isUnseen && <Mark kind="unknown" y={-26} size={30} />}
         {!isUnseen && kind === "mailer" && !isInSetup && !hasDiscarded && <Work {...props} />}
-        {!isUnseen && isInSetup && <Emblem name="hourglass-not-done" y={-26} size={44 * zoom} />}
+        {!isUnseen && isInSetup && (
+          <Explained
+            as="Setting up: getting ready to read a partition"
+            forChild="Getting ready: this helper was just handed a book"
+          >
+            <Emblem name="hourglass-not-done" y={-26} size={44 * zoom} />
+          </Explained>
+        )}
         {latest && <Chip y={-26} text={latest} hue={hueOf(latest)} size={isWide ? 17 : 13} />}
-        {!isUnseen && !isLab && heard && (
+        {copy && <Copy name={copy} width={width} />}
+        {!isUnseen && !isLab && !copy && heard && (
           <Text
             y={-24}
             text={heard.join(", ") || "nothing"}
@@ -243,7 +284,7 @@ export function Customer({ order, earlier, width, now }: CustomerProps) {
   const mood = isSkipped ? "sad" : ((["neutral", "happy"] as const)[coupons] ?? "worried");
   const wait = now === null ? "" : `: ${(((served ?? now) - placed) / 1e6).toFixed(1)} s`;
   const shown = earlier ? [earlier, order] : isWide && coupons > 1 ? [order, order] : [order];
-  const face = isWide ? -52 : earlier ? -44 : -27;
+  const face = isWide ? (shown.length > 1 ? -60 : -52) : earlier ? -44 : -27;
   return (
     <>
       <Head id={key} look={LOOKS[key] ?? 0} x={face} size={isWide ? 52 : 30} mood={mood} />
