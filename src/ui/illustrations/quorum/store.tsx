@@ -4,6 +4,7 @@ import {
   At,
   Chip,
   Clickable,
+  Explained,
   Head,
   hueOf,
   Machine,
@@ -27,6 +28,8 @@ interface ReplicaProps {
   readonly copy: Copy;
   readonly layout: Layout;
   readonly isHidden: boolean;
+  /** Whether this replica replaced its own copy during the latest read. */
+  readonly isRepaired: boolean;
   /** The client whose request this replica coordinated most recently, if that's the latest request. */
   readonly client: string | undefined;
 }
@@ -36,6 +39,7 @@ function Replica({
   copy: { id, city, stamp, owes, isStandIn },
   layout,
   isHidden,
+  isRepaired,
   client,
 }: ReplicaProps) {
   const { isForChild } = useEnvironment();
@@ -51,17 +55,14 @@ function Replica({
     ? hint
     : isForChild
       ? ""
-      : `${body > 100 ? "stamped " : isRoomy ? "at " : ""}${seconds}`;
+      : isRepaired && isRoomy
+        ? "repaired"
+        : `${body > 100 ? "stamped " : isRoomy ? "at " : ""}${seconds}`;
   const low = tall / 2 - 12;
   const card = Math.min(body - 12, (tall - 66) / 0.75);
   return (
     <At x={xOf(id)} y={top + tall / 2}>
-      <Machine
-        id={id}
-        width={body}
-        height={tall}
-        hue={isStandIn ? (isLab ? "purple" : "gray") : undefined}
-      >
+      <Machine id={id} width={body} height={tall} hue={isStandIn ? "cyan" : undefined}>
         {isHidden && <Mark kind="unknown" size={28} />}
         {!isHidden && city === null && (
           <Text
@@ -80,30 +81,37 @@ function Replica({
               size={isRoomy ? 17 : isLab ? 13 : 14}
               weight={800}
             />
-            {hasHint && !isLab && (
-              <path
-                d={`M${4 - body / 2} ${low - 19} h${body - 8} v11 l-6 6 H${4 - body / 2} Z`}
-                style={{ fill: SCENERY.sun }}
+            <Explained
+              as={hasHint && "Hint: a copy that’s held for a replica that hasn’t responded"}
+              forChild={hasHint && "Note: who this card is for"}
+            >
+              {hasHint && !isLab && (
+                <path
+                  d={`M${4 - body / 2} ${low - 19} h${body - 8} v11 l-6 6 H${4 - body / 2} Z`}
+                  style={{ fill: SCENERY.sun }}
+                />
+              )}
+              <Text
+                y={low - 11}
+                text={note}
+                hue={!hasHint ? "gray" : isLab ? "warning" : undefined}
+                size={13}
               />
-            )}
-            <Text
-              y={low - 11}
-              text={note}
-              hue={!hasHint ? "gray" : isLab ? "warning" : undefined}
-              size={13}
-            />
+            </Explained>
           </>
         )}
       </Machine>
       <At y={-tall / 2}>
         {client && !isLab && !isForChild && (
-          <Head
-            id={client}
-            mood="neutral"
-            x={(isRoomy ? 16 : 9) - body / 2}
-            y={12}
-            size={isRoomy ? 21 : 15}
-          />
+          <Explained as="Coordinator: this replica handles that person’s request">
+            <Head
+              id={client}
+              mood="neutral"
+              x={(isRoomy ? 16 : 9) - body / 2}
+              y={12}
+              size={isRoomy ? 21 : 15}
+            />
+          </Explained>
         )}
         <Clock id={id} layout={layout} />
       </At>
@@ -148,7 +156,7 @@ function Clients({ facts: { clients, rounds }, layout }: { facts: Store; layout:
 
 /** Writes the quorum sizes beside the replicas, with the sum that decides whether they must overlap. */
 function Sizes({
-  facts: { sizes, rounds, lab },
+  facts: { sizes, rounds, lab, copies },
   y,
   isRace,
 }: {
@@ -161,17 +169,23 @@ function Sizes({
   const last = rounds.at(-1);
   const readSize = !lab && last && !last.isWrite ? last.need : sizes.r;
   const [letter, r] = isRace ? ["W", w] : ["R", readSize];
+  const isSloppy = lab?.isSloppy ?? copies.some(({ isStandIn }) => isStandIn);
   const sign = r + w > n ? ">" : r + w === n ? "=" : "<";
   return (
-    <At x={62} y={y}>
+    <At x={66} y={y}>
       <Text y={-24} text={`${letter} + W ${sign} N`} size={17} />
       <Chip
         y={4}
         text={`${r} + ${w} ${sign} ${n}`}
         size={19}
-        hue={r + w > n && !lab?.isSloppy ? "good" : "warning"}
+        hue={r + w > n && !isSloppy ? "good" : "warning"}
       />
-      {lab?.isSloppy && <Text y={32} text="but sloppy" hue="warning" />}
+      <Text
+        y={31}
+        text={r + w <= n ? "might not overlap" : isSloppy ? "but sloppy" : "quorums overlap"}
+        hue="gray"
+        size={13}
+      />
     </At>
   );
 }
@@ -193,7 +207,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Stor
     !layout.isLab && rounds.length === 2 && rounds.every(({ isWrite }) => isWrite);
   const isRace = hasTwoWrites && layout.person === 0;
   const isQuiet = facts.isPlain || (hasTwoWrites && !isRace);
-  const { shared, verdict } = compare(isQuiet ? [] : compared, layout);
+  const { shared, verdict } = compare(isQuiet ? [] : compared, facts, layout);
   const last = known.at(-1);
   // Until the first request, five healthy replicas show the quorums that the learner has planned.
   const isPlanning =
@@ -218,6 +232,13 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Stor
           copy={copy}
           layout={layout}
           isHidden={(deciding ?? copy.id) !== copy.id}
+          isRepaired={
+            !layout.isLab &&
+            last?.coordinator === copy.id &&
+            last.stage === "done" &&
+            last.heard[copy.id] !== last.city &&
+            copy.city === last.city
+          }
           client={last?.coordinator === copy.id ? last.client : undefined}
         />
       ))}
@@ -236,7 +257,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Stor
           {...verdict}
           look="solid"
           max={layout.isLab && !isWide ? 56 : 70}
-          size={isWide ? 16 : 13}
+          size={isWide ? 15 : 13}
         />
       )}
       {layout.person > 0 && <Clients facts={facts} layout={layout} />}

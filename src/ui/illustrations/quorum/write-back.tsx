@@ -5,6 +5,7 @@ import {
   At,
   Chip,
   color,
+  Explained,
   hueOf,
   Mark,
   Panel,
@@ -14,9 +15,10 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { Postcard } from "./parts/City.tsx";
 
 /** When things happen, as fractions of a timeline. Only their order is to scale. */
-const WHEN = { firstRead: 0.18, earlyRead: 0.42, repair: 0.52, lateRead: 0.82 };
+const WHEN = { firstRead: 0.19, earlyRead: 0.43, repair: 0.54, lateRead: 0.82 };
 
 interface TimelineProps {
   readonly ids: readonly string[];
@@ -43,20 +45,40 @@ function Timeline({ ids, reads: [first, second], writesBack, width, height }: Ti
       width={xOf(1) - xOf(from)}
       height={0.76 * track}
       rx={6}
-      style={{ fill: tint(hueOf(city), 0.4) }}
+      style={{ fill: tint(hueOf(city), 0.28) }}
     />
   );
   const loop = ({ heard }: Round, when: number) => {
     const ys = Object.keys(heard).map(yOf);
     const [top, bottom] = [Math.min(...ys) - track / 2, Math.max(...ys) + track / 2];
     return (
-      <g strokeWidth={3} style={{ fill: "none", stroke: color("blue") }}>
-        <rect x={xOf(when) - 12} y={top} width={24} height={bottom - top} rx={12} />
-        <path d={`M${xOf(when)} ${bottom} V${feet - 14}`} strokeWidth={2} />
-        {ys.map((y) => (
-          <circle key={y} cx={xOf(when)} cy={y} r={3} style={{ fill: color("blue") }} />
-        ))}
-      </g>
+      <>
+        <path
+          d={`M${xOf(when)} ${bottom} V${feet - 14}`}
+          strokeWidth={2}
+          style={{ stroke: color("blue") }}
+        />
+        <Explained as="Read quorum: the two copies that a read sees at that moment">
+          <rect
+            x={xOf(when) - 0.6 * track}
+            y={top}
+            width={1.2 * track}
+            height={bottom - top}
+            rx={9}
+            strokeWidth={2.5}
+            style={{ fill: tint("blue", 0.45), stroke: color("blue") }}
+          />
+          {Object.entries(heard).map(([id, city]) => (
+            <Postcard
+              key={id}
+              x={xOf(when)}
+              y={yOf(id)}
+              size={0.9 * track}
+              city={when > WHEN.repair && stale.includes(id) ? first.city : city}
+            />
+          ))}
+        </Explained>
+      </>
     );
   };
   const answer = (id: string, city: string, x: number) => (
@@ -72,7 +94,7 @@ function Timeline({ ids, reads: [first, second], writesBack, width, height }: Ti
       />
     </At>
   );
-  const answered = xOf(writesBack ? WHEN.repair + 0.04 : WHEN.firstRead);
+  const answered = xOf(writesBack ? WHEN.repair + 0.03 : WHEN.firstRead);
   return (
     <>
       <Panel x={1} y={1} width={width - 2} height={height - 2} isDashed={writesBack} />
@@ -84,6 +106,7 @@ function Timeline({ ids, reads: [first, second], writesBack, width, height }: Ti
         size={isWide ? 18 : 14}
         text={writesBack ? "What if: repair, then answer" : "This run: answer, then repair"}
       />
+      {isWide && <Arrow from={[width - 150, 22]} to={[width - 14, 22]} width={2} label="time" />}
       {ids.map((id) => {
         const city = first.heard[id] ?? second.heard[id];
         return (
@@ -103,11 +126,24 @@ function Timeline({ ids, reads: [first, second], writesBack, width, height }: Ti
       })}
       {stale.map((id) => (
         <g key={id}>
+          <path
+            d={`M${xOf(WHEN.firstRead)} ${yOf(first.coordinator)} H${xOf(WHEN.repair - 0.05)}`}
+            strokeWidth={3}
+            style={{ stroke: color("ink") }}
+          />
           <Arrow
-            from={[xOf(WHEN.firstRead) + 14, yOf(first.coordinator)]}
+            from={[xOf(WHEN.repair - 0.05), yOf(first.coordinator)]}
             to={[xOf(WHEN.repair), yOf(id) - 4]}
             hue="ink"
             width={3}
+          />
+          <Chip
+            x={xOf((WHEN.firstRead + WHEN.repair) / 2)}
+            y={yOf(first.coordinator)}
+            text={isWide ? "slow repair" : "repair"}
+            hue="ink"
+            look="solid"
+            size={13}
           />
           <Text
             x={xOf(WHEN.repair) + 8}

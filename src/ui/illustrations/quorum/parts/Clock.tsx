@@ -2,7 +2,7 @@
 import { At, Chip, Emblem, Handle, useEnvironment } from "../../kit/index.ts";
 import type { Layout } from "./layout.ts";
 
-const OFFSETS = [-3, -2, -1, -0.5, 0, 0.5, 1, 2, 3].map((seconds) => 1e6 * seconds);
+export const OFFSETS = [-3, -2, -1, -0.5, 0, 0.5, 1, 2, 3].map((seconds) => 1e6 * seconds);
 
 export function Clock({
   id,

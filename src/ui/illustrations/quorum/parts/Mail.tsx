@@ -5,6 +5,8 @@ import {
   Arrow,
   At,
   Chip,
+  Envelope,
+  Explained,
   hueOf,
   Link,
   Mark,
@@ -14,6 +16,7 @@ import {
   type Traveler,
 } from "../../kit/index.ts";
 import { Postcard } from "./City.tsx";
+import { OFFSETS } from "./Clock.tsx";
 import type { Layout } from "./layout.ts";
 
 interface MailProps {
@@ -29,7 +32,7 @@ function routeOf(a: string, b: string, { xOf, columnOf, top, person, arc }: Layo
   return { from: port(a), to: port(b), bend: span * arc + Math.sign(span) * 4 };
 }
 
-/** Draws a postcard for a message with a city, a question mark for a read, and a check mark for an acknowledgment. */
+/** Draws a postcard for a message with a city, an envelope for a read, and a check mark for an acknowledgment. */
 function Token({
   message: { value, label },
   size,
@@ -38,21 +41,32 @@ function Token({
   size: number;
 }) {
   if (value !== undefined) return <Postcard city={value} size={size} />;
-  const kind = label === "timed out" ? "alert" : /^(read|ask)/.test(label) ? "unknown" : "check";
-  return <Mark kind={kind} size={0.6 * size} />;
+  if (/^(read|ask)/.test(label))
+    return (
+      <Explained as="Read request: asks for the address">
+        <Envelope size={0.75 * size} />
+      </Explained>
+    );
+  return <Mark kind={label === "timed out" ? "alert" : "check"} size={0.6 * size} />;
 }
 
 export function Mail({ facts: { copies, clients, rounds }, layout, messages }: MailProps) {
-  const { actionOn, isCut, isCutEitherWay, nodeOf } = useEnvironment();
+  const { actionOn, dialFor, isCut, isCutEitherWay, nodeOf } = useEnvironment();
   const ids = copies.map(({ id }) => id);
   const cast = layout.person > 0 ? [...ids, ...clients] : ids;
   const last = rounds.at(-1);
   const isInternal = ({ from, to }: Traveler): boolean => ids.includes(from) && ids.includes(to);
+  // Between requests, an exercise's buttons and handles get the space above the replicas.
+  const hasControls =
+    actionOn({ type: "link", from: "n1", to: "n2" }) !== null ||
+    dialFor("clock n1", OFFSETS) !== null;
+  const isIdle = rounds.every(({ stage }) => stage !== "open");
   // A lesson leaves out responses that no one is waiting for, and cities that their recipient already has.
   const matters = ({ to, value, label }: Traveler): boolean =>
     value === undefined || label.startsWith("x =")
-      ? rounds.some(({ stage }) => stage === "open")
-      : copies.find(({ id }) => id === to)?.city !== value;
+      ? !isIdle
+      : !(hasControls && isIdle && ids.length === 3) &&
+        copies.find(({ id }) => id === to)?.city !== value;
   // An acknowledgment doesn't name its key, so the lab, where y is busy too, leaves them all out.
   const flying = messages.filter(
     (one) =>
@@ -63,7 +77,11 @@ export function Mail({ facts: { copies, clients, rounds }, layout, messages }: M
   );
   // When nothing else is in flight, the responses that completed a read stay in the picture, unless they would hide a cut.
   const answers =
-    !layout.isLab && last?.stage === "done" && !last.isWrite && !flying.some(isInternal)
+    !layout.isLab &&
+    !hasControls &&
+    last?.stage === "done" &&
+    !last.isWrite &&
+    !flying.some(isInternal)
       ? Object.entries(last.heard)
           .filter(([from]) => from !== last.coordinator && ids.includes(from))
           .filter(([from]) => !isCut(from, last.coordinator))
@@ -74,6 +92,7 @@ export function Mail({ facts: { copies, clients, rounds }, layout, messages }: M
             value,
             label: "",
             progress: 0.53,
+            fate: "arrived",
           }))
       : [];
   const isUp = (id: string): boolean => nodeOf(id)?.status !== "crashed";
@@ -111,7 +130,8 @@ export function Mail({ facts: { copies, clients, rounds }, layout, messages }: M
   const isInTheWay = ({ client, coordinator }: Round): boolean =>
     !layout.isLab &&
     (answers.length > 0 || flying.some(isInternal) || pairs.length > 0) &&
-    Math.abs(layout.xOf(client) - layout.xOf(coordinator)) > 0.42 * layout.width;
+    (client === "c3" ||
+      Math.abs(layout.xOf(client) - layout.xOf(coordinator)) > 0.42 * layout.width);
   return (
     <>
       {hasFence && (
@@ -130,7 +150,8 @@ export function Mail({ facts: { copies, clients, rounds }, layout, messages }: M
         !(layout.isLab && last.stage === "failed") &&
         !isInTheWay(last) &&
         cast.includes(last.client) &&
-        cast.includes(last.coordinator) && (
+        cast.includes(last.coordinator) &&
+        isUp(last.coordinator) && (
           <Arrow
             {...(last.isOver
               ? routeOf(last.coordinator, last.client, layout)
@@ -142,10 +163,23 @@ export function Mail({ facts: { copies, clients, rounds }, layout, messages }: M
       {!hasFence &&
         pairs.map(([a, b]) => <Link key={a + b} a={a} b={b} {...routeOf(a, b, layout)} />)}
       {hasFence && (
-        <Chip x={middle} y={layout.top - 22} text="cut off" hue="bad" look="solid" size={13} />
+        <Chip
+          x={middle}
+          y={layout.top - 22}
+          text={layout.isWide ? `cut off from ${ids[0]}` : "cut off"}
+          hue="bad"
+          look="solid"
+          size={13}
+        />
       )}
-      {mail.map(({ message: { id, value }, route }) => (
-        <Arrow key={id} {...route} hue={value === undefined ? "gray" : hueOf(value)} />
+      {mail.map(({ message: { id, value, fate }, route }) => (
+        <Explained key={id} as={fate === "flying" && "Dashed arrow: still in flight"}>
+          <Arrow
+            {...route}
+            hue={value === undefined ? "gray" : hueOf(value)}
+            isDashed={fate === "flying"}
+          />
+        </Explained>
       ))}
       {mail.map(({ message, route }) => {
         const [x, y] = along(route.from, route.to, 0.12 + 0.72 * message.progress, route.bend);

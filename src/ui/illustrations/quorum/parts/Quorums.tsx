@@ -4,6 +4,7 @@ import {
   At,
   Chip,
   color,
+  Explained,
   Handle,
   Head,
   hueOf,
@@ -28,11 +29,23 @@ interface Comparison {
 }
 
 /** Compares the last request's quorum with that of the latest write before it. */
-export function compare(rounds: readonly Round[], { isLab, isWide }: Layout): Comparison {
+export function compare(
+  rounds: readonly Round[],
+  { copies, home }: Store,
+  { isLab, isWide }: Layout,
+): Comparison {
   const [write, last] = [rounds.slice(0, -1).findLast(({ isWrite }) => isWrite), rounds.at(-1)];
   if (!write || !last) return { shared: [] };
   if (write.stage === "failed" && !last.isWrite)
     return { shared: [], verdict: { text: "No write quorum", hue: "warning" } };
+  if (
+    !isLab &&
+    write.stage === "done" &&
+    !last.isWrite &&
+    write.city === home &&
+    copies.every(({ city }) => city !== write.city)
+  )
+    return { shared: [], verdict: { text: `${write.city}\nerased`, hue: "bad" } };
   const shared = Object.keys(write.heard)
     .filter((id) => id in last.heard)
     .toSorted();
@@ -46,7 +59,7 @@ export function compare(rounds: readonly Round[], { isLab, isWide }: Layout): Co
       : { shared, verdict: { text: "One\nsucceeds", hue: "good" } };
   if (write.stage !== "done" || last.stage !== "done") return { shared };
   return !last.isWrite && last.city === write.city
-    ? { shared, verdict: { text: `No one\nin both${isWide ? ":\nlucky" : ""}`, hue: "gray" } }
+    ? { shared, verdict: { text: `No one\nin both${isWide ? ",\nbut fresh" : ""}`, hue: "gray" } }
     : { shared, verdict: { text: "No one\nin both", hue: "bad" } };
 }
 
@@ -106,7 +119,7 @@ function Label({
 }
 
 function Tray({ round, layout }: { readonly round: Round; readonly layout: Layout }) {
-  const { left, right, step, row, body, isWide, xOf, columnOf } = layout;
+  const { ids, left, right, step, row, body, isWide, xOf, columnOf } = layout;
   const { client, isWrite, need, heard, stamps, stage, city } = round;
   const { isForChild } = useEnvironment();
   const stamped = (one: string): string =>
@@ -116,7 +129,7 @@ function Tray({ round, layout }: { readonly round: Round; readonly layout: Layou
   const half = row / 2 - 2;
   return (
     <>
-      <Head id={client} x={17} size={row - 8} mood="neutral" />
+      <Head id={client} x={16} size={row - 10} mood="neutral" />
       <Label
         {...{ isWrite, need, layout }}
         hue={layout.isLab && stage === "failed" ? "bad" : hue}
@@ -128,24 +141,55 @@ function Tray({ round, layout }: { readonly round: Round; readonly layout: Layou
         style={{ stroke: color(hue) }}
       />
       {runsOf(members.map(columnOf)).map(([first, last]) => (
-        <rect
+        <Explained
           key={first}
-          x={left + (first + 0.5) * step - body / 2 + 3}
-          y={-half}
-          width={(last - first) * step + body - 6}
-          height={2 * half}
-          rx={half}
-          strokeWidth={2.2}
-          strokeDasharray={stage === "done" ? undefined : "6 5"}
-          style={{ fill: tint(hue, stage === "done" ? 0.45 : 0.15), stroke: color(hue) }}
-        />
+          as={
+            stage !== "done"
+              ? "Dashed bar: too few for a quorum"
+              : isWrite
+                ? "Write quorum: the first W replicas to acknowledge"
+                : "Read quorum: the first R responses"
+          }
+          forChild={isWrite ? "Orange bar: who got the news" : "Blue bar: who was asked"}
+        >
+          <rect
+            x={left + (first + 0.5) * step - body / 2 + 3}
+            y={-half}
+            width={(last - first) * step + body - 6}
+            height={2 * half}
+            rx={half}
+            strokeWidth={2.2}
+            strokeDasharray={stage === "done" ? undefined : "6 5"}
+            style={{ fill: tint(hue, stage === "done" ? 0.45 : 0.15), stroke: color(hue) }}
+          />
+        </Explained>
       ))}
+      {stage !== "done" &&
+        body > 80 &&
+        !layout.isLab &&
+        ids
+          .filter((id) => !(id in heard))
+          .map((id) => (
+            <Chip
+              key={id}
+              x={xOf(id)}
+              text={stage === "open" ? "waiting…" : "no reply"}
+              hue={stage === "open" ? "gray" : "bad"}
+              look="open"
+              size={13}
+            />
+          ))}
       {members.map((id) => (
         <At key={id} x={xOf(id)}>
           {isWrite ? (
             <Mark kind="check" size={row - 9} />
           ) : body > 80 ? (
-            <Chip text={stamped(heard[id]!)} hue={hueOf(heard[id]!)} look="solid" size={13} />
+            <Chip
+              text={stamped(heard[id]!)}
+              hue={hueOf(heard[id]!)}
+              look={stage === "done" && heard[id] !== city ? "gone" : "solid"}
+              size={13}
+            />
           ) : (
             <Postcard city={heard[id]!} size={row} />
           )}

@@ -30,6 +30,8 @@ export function layOut({ copies, lab }: Store, width: number, height: number, is
   return {
     ...parts,
     ...{ width, height, isWide, left, right, step, columnOf, isLab: lab !== undefined },
+    /** The replicas that a coordinator asks first. */
+    ids: copies.flatMap(({ id, isStandIn }) => (isStandIn ? [] : id)),
     top: parts.top - lift,
     /** Where the first quorum's tray begins. */
     trays: parts.top + parts.tall + 6,
