@@ -185,6 +185,21 @@ const own = lesson({
   ],
   rules,
   monitors: [elections.electionSafety, elections.healthyLeaderStays, elections.leaderHasQuorum],
+  violations: {
+    "election-safety": [
+      "Two leaders in one term (safety violated)",
+      "Two captains won the same vote!",
+    ],
+    "healthy-leader-stays": [
+      "An election challenged a healthy leader",
+      "The team already had a good captain!",
+    ],
+    "leader-has-quorum": [
+      "A leader stayed on without a majority",
+      "The captain couldn’t hear the team!",
+    ],
+    "clients-served": ["A client waited too long", "Someone waited too long!"],
+  },
   metrics: [figure16, leaders, ...pictures],
   faults: raftFaults,
   operations: dataOperations,

@@ -5,6 +5,7 @@ import {
   Chip,
   Clickable,
   color,
+  Explained,
   hueOf,
   Machine,
   Mark,
@@ -19,15 +20,19 @@ import {
   type Hue,
   type PictureProps,
 } from "../kit/index.ts";
+import { hueOfCampaign } from "./parts/campaign.ts";
 import { Ballots, Logs, Majorities, runnersIn, Storage, Tour } from "./parts/Front.tsx";
 import { cityOf, layOut, roleOf, type Layout } from "./parts/layout.ts";
 import { Mail } from "./parts/Mail.tsx";
+import { Platform } from "./parts/Platform.tsx";
 
 const ALICE = { type: "node", id: "c1" } as const;
+/** How long Alice waits before she looks worried, in simulated µs. */
+const LONG_WAIT = 700_000;
 
 const ROLE_HUES: Readonly<Record<string, Hue>> = {
   leader: "orange",
-  candidate: "purple",
+
   down: "gray",
 };
 
@@ -45,7 +50,7 @@ interface SeatProps {
 /** Draws an election timer as a stopwatch with a bar that drains. */
 function Countdown({ left, width, isWide }: { left: number; width: number; isWide: boolean }) {
   const [size, share] = [isWide ? 22 : 14, Math.max(0, Math.min(1, left))];
-  const hue = share < 0.15 ? "bad" : "blue";
+  const hue = share < 0.15 ? "warning" : "blue";
   const bar = { x: size + 4 - width / 2, y: -size / 4, height: size / 2, rx: 3 };
   const length = width - size - 4;
   return (
@@ -62,8 +67,12 @@ function Seat({ server, layout, sight, left, isBehind }: SeatProps) {
   const { id, role, term, vote } = server;
   const { xOf, top, tall, body, isWide, arc, seated } = layout;
   const size = isWide ? 16 : 13;
+  const hue = role === "candidate" ? hueOfCampaign(id) : ROLE_HUES[role];
   const city = cityOf(server);
-  const lines = arc === 0 ? 2 : you === null ? 4 : 3;
+  const hasCity = arc > 0 && seated.some((other) => cityOf(other) !== null);
+  const lines = 2 + Number(hasCity) + Number(arc > 0 && you === null);
+  // A vote gets a plate if there's room for one.
+  const Vote = vote !== null && arc > 0 && lines < 4 ? Chip : Text;
   const isSure = server.log.every(
     (entry) => entry.city === null || entry.index <= server.commitIndex,
   );
@@ -91,42 +100,57 @@ function Seat({ server, layout, sight, left, isBehind }: SeatProps) {
           width={body}
           height={tall}
           isLeader={role === "leader" && sight !== "none"}
-          hue={sight === "none" ? "gray" : ROLE_HUES[role]}
+          hue={sight === "none" ? "gray" : hue}
         >
           {sight === "none" ? (
             <Mark kind="unknown" size={28} />
           ) : (
-            <Chip
-              y={yOf(0)}
-              text={isForChild && !isWide ? `no. ${term}` : `term ${term}`}
-              hue={isBehind ? "gray" : "ink"}
-              look={isBehind ? "soft" : "solid"}
-              size={size}
-            />
+            <Explained
+              as={isBehind && role !== "down" && "Gray term: another server is in a higher term"}
+            >
+              <Chip
+                y={yOf(0)}
+                text={isForChild && !isWide ? `no. ${term}` : `term ${term}`}
+                hue={isBehind ? "gray" : "ink"}
+                look={isBehind ? "soft" : "solid"}
+                size={size}
+              />
+            </Explained>
           )}
           {sight === "all" && (
             <>
-              <Text
+              <Vote
                 y={yOf(1)}
                 text={vote === null ? "no vote" : isForChild && !isWide ? vote : `voted ${vote}`}
-                hue={vote === null ? "gray" : undefined}
+                hue={vote === null ? "gray" : hueOfCampaign(vote)}
                 size={size}
               />
-              {lines > 2 && city === null && (
-                <Text y={yOf(2)} text="no show" hue="gray" size={size} weight={500} />
-              )}
-              {lines > 2 && city !== null && (
-                <Chip
-                  y={yOf(2) - 1}
-                  text={city}
-                  hue={hueOf(city)}
-                  look={isSure || role === "down" ? "soft" : "open"}
-                  size={isWide ? 15 : 13}
-                />
+
+              {hasCity && city !== null && (
+                <Explained
+                  as={
+                    !isSure &&
+                    role !== "down" &&
+                    "Dashed city: stored, but this server doesn’t know if it’s confirmed"
+                  }
+                >
+                  <Chip
+                    y={yOf(2) - 1}
+                    text={city}
+                    hue={hueOf(city)}
+                    look={isSure || role === "down" ? "soft" : "open"}
+                    size={isWide ? 15 : 13}
+                  />
+                </Explained>
               )}
               {left !== null && (
-                <At y={yOf(3)}>
-                  <Countdown left={left} width={body - (isWide ? 18 : 10)} isWide={isWide} />
+                <At y={yOf(lines - 1)}>
+                  <Explained
+                    as="Election timer: how much longer this server will wait for a leader"
+                    forChild="Timer: how much longer this friend will wait for a captain"
+                  >
+                    <Countdown left={left} width={body - (isWide ? 18 : 10)} isWide={isWide} />
+                  </Explained>
                 </At>
               )}
             </>
@@ -135,9 +159,9 @@ function Seat({ server, layout, sight, left, isBehind }: SeatProps) {
       </Clickable>
       {sight !== "none" && arc > 0 && you !== id && (
         <Text
-          y={tall / 2 + (isWide ? 18 : 13)}
+          y={tall / 2 + (isWide ? 15 : 11)}
           text={status}
-          hue={isDeaf ? "bad" : ROLE_HUES[role]}
+          hue={isDeaf ? "bad" : hue}
           size={size}
         />
       )}
@@ -152,7 +176,7 @@ function doubleVoter(servers: readonly Server[]): string | undefined {
 }
 
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Hall>) {
-  const { you, isCut, isLab } = useEnvironment();
+  const { you, isCut, isLab, nodeOf } = useEnvironment();
   const reachable = facts.servers.filter(({ id }) => !isCut("c1", id));
   // A lesson moves a server only if a partition separates it from Alice.
   const isFar = (id: string): boolean =>
@@ -181,7 +205,14 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
     runners.includes(id) ? (xOf(runners[0]!) + xOf(runners[1]!)) / 2 : xOf(id);
   const hasMail = arc > 0 && front !== "majorities";
   const person = isWide ? 72 : 46;
-  const alice = <Person id="c1" size={person} />;
+  const leaders = seated.filter(({ role }) => role === "leader").length;
+  const waitingSince = nodeOf("c1")?.waitingSince?.[0];
+  const mood = waitingSince
+    ? leaders === 0 || time - waitingSince > LONG_WAIT
+      ? "worried"
+      : "neutral"
+    : undefined;
+  const alice = <Person id="c1" size={person} mood={mood} />;
   return (
     <>
       <rect
@@ -190,13 +221,15 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         rx={12}
         style={{ fill: SCENERY.paper }}
       />
-      {front !== "tour" && (
-        <rect
-          y={floor}
-          width={width}
-          height={height - floor}
-          rx={12}
-          style={{ fill: SCENERY.sand }}
+      {front !== "tour" && <Platform layout={layout} hasBunting={front !== "logs"} />}
+      {hasMail && isWide && deciding === null && !isLab && leaders !== 1 && (
+        <Chip
+          x={width / 2}
+          y={19}
+          text={leaders === 0 ? "no leader" : `${leaders} leaders`}
+          hue="warning"
+          look="solid"
+          size={17}
         />
       )}
       {front === "majorities" && <Majorities {...props} />}
@@ -204,7 +237,10 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         <Mail
           layout={layout}
           terms={facts.terms}
-          messages={messages}
+          // The picture of a disk is about the last server.
+          messages={messages.filter(
+            ({ from, to }) => front !== "storage" || [from, to].includes(seated.at(-1)!.id),
+          )}
           deciding={deciding}
           isLab={isLab}
         />

@@ -2,11 +2,13 @@
 import type { Race } from "../../../lessons/raft-election/pictures.ts";
 import {
   At,
+  Bubble,
   Chip,
   Clickable,
   color,
   Crown,
   EDGE,
+  Explained,
   Handle,
   Head,
   Person,
@@ -217,6 +219,20 @@ function Picture({ facts, width, height, time, messages }: PictureProps<Race>) {
                 />
               </Clickable>
             </g>
+            {isAtBell && isFull && !isToScale && (
+              <Bubble
+                x={x - size / 2 - 6}
+                y={-3}
+                side="left"
+                text={
+                  role === "leader"
+                    ? "I won!"
+                    : `Vote for me! I have ${server.ballots.length} of ${servers.length}.`
+                }
+                hue={hue}
+                size={isWide ? 18 : 13}
+              />
+            )}
             {role === "leader" && <Crown x={bell} size={0.9 * size} />}
             {left !== null && isFull && (!isNearStart || finish - x > size + 30) && (
               <Text
@@ -229,7 +245,12 @@ function Picture({ facts, width, height, time, messages }: PictureProps<Race>) {
             )}
             {role !== "leader" && (
               <g transform={`translate(${bell} 0)`}>
-                <Bell size={0.8 * size} isRinging={isAtBell} />
+                <Explained
+                  as="Election timeout: a server that reaches its bell asks for votes"
+                  forChild="Bell: whoever gets here asks to be captain"
+                >
+                  <Bell size={0.8 * size} isRinging={isAtBell} />
+                </Explained>
               </g>
             )}
             <Chip

@@ -6,16 +6,17 @@ import {
   color,
   EDGE,
   Emblem,
+  Explained,
   FAINT,
   Head,
   hueOf,
-  Mark,
   SCENERY,
   SURFACE,
   Text,
   tint,
   useEnvironment,
 } from "../../kit/index.ts";
+import { hueOfCampaign } from "./campaign.ts";
 import { cityOf, type Layout } from "./layout.ts";
 
 interface FrontProps {
@@ -57,7 +58,7 @@ export function Ballots({ layout, known, isDeciding }: FrontProps) {
             width={width}
             height={tall}
             rx={6}
-            style={{ fill: tint(hasWon ? "good" : "purple", 0.18) }}
+            style={{ fill: tint(hueOfCampaign(id), 0.25) }}
           />
           <rect
             x={-width / 2}
@@ -65,7 +66,7 @@ export function Ballots({ layout, known, isDeciding }: FrontProps) {
             width={width}
             height={11}
             rx={4}
-            style={{ fill: SCENERY.metal }}
+            style={{ fill: hasWon ? SCENERY.sun : SCENERY.metal }}
           />
           <path d={`M${-width / 5} -1.5 H${width / 5}`} strokeWidth={4} />
         </g>
@@ -84,15 +85,20 @@ export function Ballots({ layout, known, isDeciding }: FrontProps) {
               y={0.38 * tall}
               rotate={voter ? 5 * (i - 1) : 0}
             >
-              <rect
-                x={2 - slot / 2}
-                y={-0.23 * tall}
-                width={slot - 4}
-                height={0.46 * tall}
-                rx={3}
-                strokeWidth={1.8}
-                style={paint}
-              />
+              <Explained
+                as={voter === undefined && "Empty slot: a vote that this candidate still needs"}
+                forChild={voter === undefined && "Empty spot: a vote that’s still missing"}
+              >
+                <rect
+                  x={2 - slot / 2}
+                  y={-0.23 * tall}
+                  width={slot - 4}
+                  height={0.46 * tall}
+                  rx={3}
+                  strokeWidth={1.8}
+                  style={paint}
+                />
+              </Explained>
               {voter !== undefined &&
                 (isForChild ? (
                   <Head id={voter} size={0.66 * slot} />
@@ -113,7 +119,7 @@ export function Ballots({ layout, known, isDeciding }: FrontProps) {
                 ? "votes"
                 : `${isWide ? "needs " : ""}${needed - ballots.length} more`
           }
-          hue={hasWon ? "good" : undefined}
+          weight={hasWon ? 800 : 560}
           size={isWide ? 17 : 13}
         />
       </At>
@@ -126,7 +132,7 @@ export function Storage(props: FrontProps) {
   const { isForChild } = useEnvironment();
   const { xOf, floor, height, step, isWide } = props.layout;
   const { id, role, vote, savedVote } = props.known.at(-1)!;
-  const [right, tall] = [Math.min(62, step / 2 - 4), (height - floor - 14) / 2];
+  const [right, tall] = [Math.min(54, step / 2 - 4), (height - floor - 14) / 2];
   const say = (voted: string | null) => (voted === null ? "no vote" : `voted ${voted}`);
   const stores = [
     [isForChild ? "head" : "memory", role === "down" ? "wiped!" : say(vote), SCENERY.grass],
@@ -185,7 +191,7 @@ export function Majorities({ layout, known }: FrontProps) {
       {pair.map(({ id, ballots }, i) => {
         const xs = groups[i]!.map(xOf);
         const [left, right] = [Math.min(...xs) - step / 2, Math.max(...xs) + step / 2];
-        const hue = i === 0 ? "orange" : "purple";
+        const hue = hueOfCampaign(id);
         const isShort = ballots.length < needed;
         return (
           <g key={id}>
@@ -226,7 +232,7 @@ export function Majorities({ layout, known }: FrontProps) {
 
 /** Draws the end of each log, from the top down. The last entry is outlined, because voters compare that one. */
 export function Logs({ layout: { xOf, floor, height, body, isWide }, known }: FrontProps) {
-  const row = (height - floor - 8) / 4;
+  const row = (height - floor - 8) / Math.max(3, ...known.map(({ log }) => log.length));
   const size = isWide ? 16 : 13;
   const clashes = ({ index, term, city }: Server["log"][number]): boolean =>
     known.some(({ log }) =>
@@ -238,32 +244,42 @@ export function Logs({ layout: { xOf, floor, height, body, isWide }, known }: Fr
     ) : (
       log.map(({ index, term, city }, i) => (
         <At key={`${id} ${i}`} x={xOf(id)} y={floor + 5 + (i + 0.5) * row}>
-          <rect
-            x={-body / 2}
-            y={1 - row / 2}
-            width={body}
-            height={row - 2}
-            rx={4}
-            strokeWidth={i === log.length - 1 ? 3 : 1}
-            style={{
-              fill: tint(hueOf(term), 0.25),
-              stroke: color(clashes(log[i]!) ? "bad" : hueOf(term)),
-            }}
-          />
-          <Text
-            x={body / 2 - (isWide ? 14 : 10)}
-            text={`t${term}`}
-            hue={hueOf(term)}
-            size={isWide ? 14 : 13}
-            weight={800}
-          />
-          {isWide && <Text x={15 - body / 2} text={`#${index}`} size={13} weight={500} />}
-          <Text
-            x={isWide ? 0 : -9}
-            text={city ?? "start"}
-            hue={city === null ? "gray" : undefined}
-            size={size}
-          />
+          <Explained
+            as={
+              clashes(log[i]!)
+                ? "Clash: different entries with the same position and term (t)"
+                : city === null
+                  ? "Start: the empty entry that a new leader adds"
+                  : "Log entry: a booking, with the term (t) in which it was made"
+            }
+          >
+            <rect
+              x={-body / 2}
+              y={1 - row / 2}
+              width={body}
+              height={row - 2}
+              rx={4}
+              strokeWidth={i === log.length - 1 ? 3 : 1}
+              style={{
+                fill: tint(city === null ? "gray" : hueOf(city), 0.25),
+                stroke: color(clashes(log[i]!) ? "bad" : "gray"),
+              }}
+            />
+            <Text
+              x={body / 2 - (isWide ? 14 : 10)}
+              text={`t${term}`}
+              hue={hueOf(term)}
+              size={isWide ? 14 : 13}
+              weight={800}
+            />
+            {isWide && <Text x={15 - body / 2} text={`#${index}`} size={13} weight={500} />}
+            <Text
+              x={isWide ? 0 : -9}
+              text={city ?? "start"}
+              hue={city === null ? "gray" : undefined}
+              size={size}
+            />
+          </Explained>
         </At>
       ))
     ),
@@ -343,7 +359,15 @@ export function Tour({ facts, layout: { floor, width, height, isWide } }: FrontP
             <Emblem name={name} size={size} />
           </g>
           <Text y={0.42 * size + 15} text={label} />
-          {isAstray && <Mark kind="alert" y={-0.72 * size} size={0.5 * size} />}
+          {isAstray && (
+            <Chip
+              y={-0.72 * size}
+              text={isForChild || !isWide ? "?!" : side > 0 ? "No gear!" : "No band!"}
+              hue="bad"
+              look="solid"
+              size={isWide ? 14 : 13}
+            />
+          )}
         </At>
       ))}
     </>

@@ -7,7 +7,9 @@ import {
   color,
   EDGE,
   Envelope,
+  Explained,
   Link,
+  Mark,
   SURFACE,
   Text,
   tint,
@@ -16,6 +18,7 @@ import {
   type Point,
   type Traveler,
 } from "../../kit/index.ts";
+import { hueOfCampaign } from "./campaign.ts";
 import type { Layout } from "./layout.ts";
 
 interface Kind {
@@ -25,7 +28,7 @@ interface Kind {
 }
 
 const KINDS: readonly Kind[] = [
-  { name: "vote for me?", label: /^(vote for me|would you)/, hue: "purple" },
+  { name: "vote for me?", label: /^(vote for me|would you)/, hue: "ink" },
   { name: "vote", label: /^(vote for|would vote)/, hue: "good" },
   { name: "no", label: /^(no\b|would not)/, hue: "bad" },
   { name: "heartbeat", label: /^(heartbeat|still here|I’m the)/, hue: "orange" },
@@ -42,7 +45,20 @@ const SIGNS: Readonly<Record<string, string>> = {
 const kindOf = ({ label }: Traveler): Kind | undefined =>
   KINDS.find((kind) => kind.label.test(label));
 
-function Token({ kind, size }: { readonly kind: Kind | undefined; readonly size: number }) {
+/** Returns the color of the campaign that a request or a vote belongs to. */
+function campaignOf(message: Traveler): Hue | undefined {
+  const name = kindOf(message)?.name;
+  if (name === "vote") return hueOfCampaign(message.to);
+  return name === "vote for me?" ? hueOfCampaign(message.from) : undefined;
+}
+
+interface TokenProps {
+  readonly kind: Kind | undefined;
+  readonly size: number;
+  readonly campaign?: Hue | undefined;
+}
+
+function Token({ kind, size, campaign }: TokenProps) {
   if (!kind) return <circle r={size / 7} style={{ fill: color("gray") }} />;
   if (kind.name === "new plan") return <Envelope size={size} />;
   const ink = color(kind.hue);
@@ -51,7 +67,13 @@ function Token({ kind, size }: { readonly kind: Kind | undefined; readonly size:
       {kind.name === "heartbeat" ? (
         <path d="M0 9 C-16 -2 -6 -14 0 -5 C6 -14 16 -2 0 9 Z" style={{ fill: ink }} />
       ) : (
-        <g strokeWidth={1.4} style={{ fill: SURFACE, stroke: kind.name === "vote" ? EDGE : ink }}>
+        <g
+          strokeWidth={1.4}
+          style={{
+            fill: campaign ? tint(campaign, 0.3) : SURFACE,
+            stroke: kind.name === "vote" ? EDGE : ink,
+          }}
+        >
           <rect x={-9} y={-11} width={18} height={22} rx={2.5} />
           <path d={SIGNS[kind.name]} strokeWidth={2.8} style={{ fill: "none", stroke: ink }} />
         </g>
@@ -75,17 +97,33 @@ function decisive(messages: readonly Traveler[], { seated }: Layout): readonly T
   const areRivals = ({ from, to }: Traveler): boolean =>
     [from, to].every((id) => serverOf(id)?.vote === id) &&
     serverOf(from)?.term === serverOf(to)?.term;
+  // A refusal stops mattering once its receiver has won.
+  const isMoot = (one: Traveler): boolean =>
+    kindOf(one)?.name === "no" && serverOf(one.to)?.role === "leader";
   const kept = messages.filter(
     (one) =>
       one.fate === "lost" ||
-      (kindOf(one) && serverOf(one.to)?.role !== "down" && !(isAboutVotes(one) && areRivals(one))),
+      (kindOf(one) &&
+        !isMoot(one) &&
+        serverOf(one.to)?.role !== "down" &&
+        !(isAboutVotes(one) && areRivals(one))),
   );
   const flying = kept.filter(({ fate }) => fate === "flying");
   const without = (...names: string[]) =>
     kept.filter((one) => !names.includes(kindOf(one)?.name ?? ""));
   if (flying.some((one) => kindOf(one)?.name === "vote for me?")) return without("heartbeat", "no");
   if (flying.some(isAboutVotes)) return without("heartbeat");
-  return flying.length > 0 ? kept.filter(({ fate }) => fate !== "arrived") : kept;
+  // A round of heartbeats stays whole until its last one arrives.
+  const isRound =
+    flying.length > 0 &&
+    flying.every((one) => kindOf(one)?.name === "heartbeat" && one.from === flying[0]!.from);
+  return kept.filter(
+    (one) =>
+      one.fate !== "arrived" ||
+      (kindOf(one)?.name === "heartbeat"
+        ? isRound && one.from === flying[0]!.from
+        : flying.length === 0),
+  );
 }
 
 interface MailProps {
@@ -127,7 +165,8 @@ export function Mail({ layout, messages, terms, deciding, isLab }: MailProps) {
   const wallX = wall < 0 ? null : xOf(ids[wall]!) - step / 2;
   const isLatest = (one: Traveler, i: number): boolean =>
     !messages.slice(i + 1).some(({ from, to }) => from === one.from && to === one.to);
-  // A role-play is about the learner's messages. Of those that have ended, only losses and refusals leave a mark.
+  const isScene = !isLab && you === null;
+  // A role-play is about the learner's messages. Losses, refusals, and a scene's heartbeats leave a mark.
   const current = messages.filter(
     (one, i) =>
       (deciding === null
@@ -136,26 +175,54 @@ export function Mail({ layout, messages, terms, deciding, isLab }: MailProps) {
       (one.fate === "flying" ||
         (deciding === null &&
           isLatest(one, i) &&
-          (one.fate === "lost" ? isCut(one.from, one.to) : kindOf(one)?.name === "no"))),
+          (one.fate === "lost"
+            ? isCut(one.from, one.to)
+            : kindOf(one)?.name === "no" ||
+              (isScene && cut.length === 0 && kindOf(one)?.name === "heartbeat")))),
   );
   const isCampaigning = current.some((one) => kindOf(one)?.name === "vote for me?");
   // During a campaign, messages in flight on a cut link would hide the cut and seem to get through.
   const isDoomed = ({ from, to, fate }: Traveler): boolean =>
     isCampaigning && wall < 0 && fate === "flying" && isSevered(from, to);
-  const shown =
-    isLab || you !== null ? current : decisive(current, layout).filter((one) => !isDoomed(one));
+  // The first message that brings a leader a higher term shows that term, and has a scene's sky to itself.
+  const news = current.find(
+    ({ id, from, to, fate }) =>
+      fate === "flying" &&
+      !isCut(from, to) &&
+      seated.some(
+        (server) => server.id === to && server.role === "leader" && (terms[id] ?? 0) > server.term,
+      ),
+  );
+  const shown = !isScene
+    ? current
+    : news && !isCampaigning
+      ? [news]
+      : decisive(current, layout).filter((one) => !isDoomed(one));
   // Every arrow is drawn before any token, so that no arrow crosses over one.
   const flights = shown.map((message) => {
     const { id, from, to, fate } = message;
-    const route = routeOf(from, to, layout);
+    const kind = kindOf(message);
+    const arch = routeOf(from, to, layout);
+    // On a link that works in one direction, that direction flies above the lost replies.
+    const isRaised =
+      isCut(to, from) && !isCut(from, to) && Math.abs(seatOf(to) - seatOf(from)) <= 2;
+    const route = isRaised
+      ? { ...arch, bend: arch.bend + 1.2 * layout.arc * Math.sign(arch.bend) }
+      : arch;
     const isLost = fate === "lost";
     const toWall =
       wallX === null ? -1 : (wallX - route.from[0]) / (route.to[0] - route.from[0] || 1);
     const isBlocked = isCut(from, to) && toWall > 0 && toWall < 1;
-    const share = fate === "arrived" ? 0.5 : isLost ? 0.75 : 0.2 + 0.68 * message.progress;
+    // A request stops short of its receiver, where it would cover that server's vote.
+    const reach = kind?.name === "vote for me?" ? 0.5 : 0.68;
+    const share = isLost
+      ? 0.5 + 0.25 * Number(isSevered(from, to))
+      : fate === "arrived" && kind?.name === "no"
+        ? 0.5
+        : 0.2 + reach * message.progress;
     const progress = isBlocked ? toWall * (isLost ? 1 : Math.min(1, 2 * message.progress)) : share;
     const [x, y] = along(route.from, route.to, progress, route.bend);
-    return { id, route, kind: kindOf(message), isLost, isBlocked, progress, x, y };
+    return { id, route, kind, campaign: campaignOf(message), isLost, isBlocked, progress, x, y };
   });
   const size = isWide ? 32 : 22;
   // Messages that would pile up at the wall share one token.
@@ -168,13 +235,7 @@ export function Mail({ layout, messages, terms, deciding, isLab }: MailProps) {
           .slice(0, i)
           .some((other) => other.kind === kind && Math.hypot(other.x - x, other.y - y) < size),
     );
-  // The first message that brings a leader a higher term shows that term.
-  const [tagged] = flights.flatMap(({ id, x, y, isLost, isBlocked }, i) => {
-    const receiver = seated.find((server) => server.id === shown[i]!.to);
-    const term = terms[id] ?? 0;
-    const isNews = receiver?.role === "leader" && term > receiver.term;
-    return isNews && !isLost && !isBlocked && !isLab && !isForChild ? [{ x, y, term }] : [];
-  });
+  const tagged = !isLab && !isForChild && flights.find(({ id }) => id === news?.id);
   // A message of no kind is a reply, which is drawn as a dot.
   const kinds = [...KINDS, undefined].filter((kind) =>
     shown.some((one) => one.fate !== "lost" && kindOf(one) === kind),
@@ -200,15 +261,23 @@ export function Mail({ layout, messages, terms, deciding, isLab }: MailProps) {
         <Link key={a + b} a={a} b={b} {...routeOf(a, b, layout)} />
       ))}
       <g pointerEvents="none">
-        {flights.map(({ id, route, kind, isLost, isBlocked, progress }) =>
+        {flights.map(({ id, route, kind, campaign, isLost, isBlocked, progress, x, y }) =>
           isLost ? (
-            <Arrow key={id} {...route} progress={progress} width={1.5} isDashed isLost />
+            <g key={id}>
+              <Arrow {...route} progress={progress} width={1.5} isDashed />
+              <Explained
+                as={!isBlocked && "Lost message: the network dropped it"}
+                forChild="Lost note: it never arrives"
+              >
+                <Mark kind="cross" x={x} y={y} size={isWide ? 20 : 16} />
+              </Explained>
+            </g>
           ) : (
             kind && (
               <Arrow
                 key={id}
                 {...route}
-                hue={kind.hue}
+                hue={campaign ?? kind.hue}
                 width={2}
                 gap={6}
                 progress={isBlocked ? progress : 1}
@@ -216,9 +285,9 @@ export function Mail({ layout, messages, terms, deciding, isLab }: MailProps) {
             )
           ),
         )}
-        {tokens.map(({ id, kind, x, y }) => (
+        {tokens.map(({ id, kind, campaign, x, y }) => (
           <At key={id} x={x} y={y}>
-            <Token kind={kind} size={size} />
+            <Token kind={kind} size={size} campaign={campaign} />
           </At>
         ))}
         {isWide &&
@@ -232,7 +301,12 @@ export function Mail({ layout, messages, terms, deciding, isLab }: MailProps) {
           })}
         {tagged && (
           <At x={tagged.x} y={tagged.y - (isWide ? 28 : 23)}>
-            <Chip text={`term ${tagged.term}`} hue="ink" look="solid" size={isWide ? 15 : 13} />
+            <Chip
+              text={`term ${terms[tagged.id]}`}
+              hue="ink"
+              look="solid"
+              size={isWide ? 15 : 13}
+            />
           </At>
         )}
       </g>
