@@ -45,3 +45,15 @@ test("the servers keep their lists while all of them are down", () => {
   const { members } = (figureOf(run, "council") as Illustration<Assembly>).facts;
   expect(members[0]!.lists).toEqual([["n1", "n2", "n3"]]);
 });
+
+test("two leaders fork the original list", () => {
+  expect(figureOf(play(scenario, "7-two-changes-of-one-list.txt", 5.88), "fork")).toMatchObject({
+    facts: {
+      original: ["n1", "n2", "n3", "n4"],
+      branches: [
+        ["n1", "n2", "n4"],
+        ["n1", "n2", "n3", "n4", "n5"],
+      ],
+    },
+  });
+});

@@ -220,9 +220,30 @@ const phases = figureMetric("phases", (world): Illustration<Phase> | null => {
   };
 });
 
+/** The first list of voters, and the lists in use that have one voter fewer or one more. */
+export interface Fork {
+  readonly original: readonly NodeId[];
+  readonly branches: readonly (readonly NodeId[])[];
+}
+
+const fork = figureMetric("fork", (world): Illustration<Fork> => {
+  const { voters: original = [] } = serversOf(world)[0]!.spec.config as RaftConfig;
+  const lists = runningIn(world).flatMap(({ members }) => listsOf(members));
+  const branches = [-1, 1].flatMap((change) =>
+    lists.filter(({ length }) => length === original.length + change).slice(0, 1),
+  );
+  return {
+    type: "illustration",
+    name: "raft-membership/fork",
+    title: "How the list changed",
+    facts: { original, branches },
+  };
+});
+
 export const illustrations = [
   assemblyMetric("council", true),
   assemblyMetric("uncounted", false),
   overlap,
   phases,
+  fork,
 ];

@@ -215,6 +215,16 @@ const own = lesson({
     logSafety.stateMachineSafety,
     freshReads,
   ],
+  violations: {
+    "election-safety": [
+      "Two leaders in one term (safety violated)",
+      "Two captains won the same vote!",
+    ],
+    "leader-completeness": ["A new leader was missing a committed entry", "A plan went missing!"],
+    "state-machine-safety": ["Applied entries differed", "The plans didn’t match!"],
+    linearizable: ["A read was stale", "That answer was old!"],
+    "clients-served": ["A client waited too long", "Someone waited too long!"],
+  },
   metrics: [members, majorities, staleReads, ...illustrations],
   faults: raftFaults,
   operations: [...dataOperations, ...membershipOperations],

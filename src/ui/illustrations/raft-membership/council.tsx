@@ -6,6 +6,7 @@ import {
   At,
   Chip,
   color,
+  Envelope,
   Handle,
   Link,
   Panel,
@@ -17,7 +18,7 @@ import {
 } from "../kit/index.ts";
 import { Cuts, useCuts } from "../raft-replication/parts/lab.tsx";
 import { Banner, describeTour } from "../raft-replication/parts/Skyline.tsx";
-import { hueOfMessage, isReply, messageAt, wordFor } from "../raft-replication/parts/traffic.ts";
+import { hueOfMessage, messageAt, wordFor } from "../raft-replication/parts/traffic.ts";
 import { Bench } from "./parts/Bench.tsx";
 import { Clipboard } from "./parts/Clipboard.tsx";
 
@@ -55,11 +56,14 @@ function Benches({
         isCounted={isCounted}
         isLeaderless={isLeaderless}
       />
+      {council.age === "new" && room > 300 && (
+        <Chip x={-room / 2} y={22} text="AND" hue="ink" look="solid" size={15} />
+      )}
     </At>
   ));
 }
 
-/** Draws an arc for each follower's most important message. Heartbeats are left out. */
+/** Draws an arc for each follower's most important message. Heartbeats and repeated copies are left out. */
 function Messages({
   facts,
   width,
@@ -75,9 +79,13 @@ function Messages({
     ((ids.indexOf(id) + 0.5) * width) / ids.length + 8,
     (isWide ? WIDE : NARROW).top - 3,
   ];
+  const lastOf = (id: string) => facts.members.find((member) => member.id === id)?.log.at(-1);
+  const isCaughtUp = (from: string, to: string) =>
+    lastOf(from)?.index === lastOf(to)?.index && lastOf(from)?.term === lastOf(to)?.term;
   const known = messages.filter(
     ({ from, to, label }) =>
       label !== "heartbeat" &&
+      !(label.startsWith("copy") && isCaughtUp(from, to)) &&
       !isCut(from, to) &&
       (deciding === null || from === deciding || to === deciding),
   );
@@ -88,36 +96,36 @@ function Messages({
       const span = Math.abs(ids.indexOf(message.from) - ids.indexOf(message.to));
       const bend =
         Math.sign(to[0] - from[0]) *
-        (isWide ? 12 + 20 * Math.min(span, 3) : 8 + 11 * Math.min(span, 3));
+        (isWide ? Math.min(62, 35 * span) : Math.min(34, 18 + 8 * span));
       return { message, from, to, bend };
     });
+  // Only the highest arc gets a label, because the others usually carry the same thing.
+  const named = hasLabels
+    ? shown.toSorted((a, b) => Math.abs(b.bend) - Math.abs(a.bend))[0]?.message
+    : undefined;
   return (
     <>
       {shown.map(({ message, ...arc }) => (
         <Arrow key={message.id} {...arc} gap={4} hue={hueOfMessage(message)} width={2} />
       ))}
-      {shown.map(({ message, from, to, bend }) => {
-        const [x, y] = along(from, to, 0.2 + 0.6 * message.progress, bend);
-        return (
-          <At key={message.id} x={x} y={y}>
-            <circle r={isWide ? 6 : 4} style={{ fill: color(hueOfMessage(message)) }} />
-          </At>
-        );
-      })}
-      {hasLabels &&
-        shown.map(({ message }) => {
-          const [x, y] = pointOf(isReply(message) ? message.from : message.to);
+      {shown
+        .toSorted((a, b) => Number(a.message === named) - Number(b.message === named))
+        .map(({ message, from, to, bend }) => {
+          const [x, y] = along(from, to, 0.35 + 0.3 * message.progress, bend);
           const label = isJoint ? message.label.replace("new list", "both lists") : message.label;
           return (
-            <Chip
-              key={message.id}
-              x={x - 8}
-              y={y - (isWide ? 36 : 24)}
-              text={isWide && !isForChild ? label : wordFor(message)}
-              hue={hueOfMessage(message)}
-              look="solid"
-              size={13}
-            />
+            <At key={message.id} x={x} y={y}>
+              {message === named ? (
+                <Chip
+                  text={isWide && !isForChild ? label : wordFor(message)}
+                  hue={hueOfMessage(message)}
+                  look="solid"
+                  size={13}
+                />
+              ) : (
+                <Envelope hue={hueOfMessage(message)} size={isWide ? 24 : 15} />
+              )}
+            </At>
           );
         })}
     </>

@@ -1,7 +1,35 @@
 /** Draws a majority of the old list and a majority of the new one. */
 import type { Groups } from "../../../protocols/raft/tour.ts";
-import type { Drawing } from "../kit/index.ts";
+import { At, Chip, Crown, SCENERY, type Drawing, type PictureProps } from "../kit/index.ts";
 import { describeGroups, Loops } from "../raft-replication/parts/Loops.tsx";
+
+/** The room for the outcome in a wide picture. */
+const ASIDE = 190;
+
+function Picture(props: PictureProps<Groups>) {
+  const { facts, width, height } = props;
+  if (width < 500) return <Loops {...props} />;
+  const [old, next] = facts.groups;
+  const isSafe = old!.members.some((id) => next!.members.includes(id));
+  return (
+    <>
+      <rect width={width} height={height} rx={10} style={{ fill: SCENERY.paper }} />
+      <Loops {...props} width={width - ASIDE} />
+      <At x={width - ASIDE / 2} y={height / 2}>
+        {(isSafe ? [0] : [-32, 32]).map((x) => (
+          <Crown key={x} x={x} y={-28} size={54} />
+        ))}
+        <Chip
+          y={24}
+          text={isSafe ? "Only one side\ncan win" : "Both sides\ncan win!"}
+          hue={isSafe ? "good" : "bad"}
+          look="solid"
+          size={18}
+        />
+      </At>
+    </>
+  );
+}
 
 export default {
   sizes: [
@@ -9,5 +37,5 @@ export default {
     [360, 170],
   ],
   describe: describeGroups,
-  Picture: Loops,
+  Picture,
 } satisfies Drawing<Groups>;

@@ -6,6 +6,7 @@ import {
   color,
   EDGE,
   Emblem,
+  Explained,
   Head,
   Mark,
   SCENERY,
@@ -39,18 +40,18 @@ export function Bench({
   isCounted,
   isLeaderless,
 }: BenchProps) {
-  const { isForChild } = useEnvironment();
+  const { isForChild, isCut, you } = useEnvironment();
   const { owner, age, voters, subject, backers } = council;
   const hue = hueOfList(voters);
   const pitch = Math.min(isLarge ? 66 : 44, (width - 16) / voters.length);
   const half = Math.min(
     width / 2 - 3,
-    Math.max((pitch * voters.length) / 2 + 8, isLarge ? 135 : 88),
+    Math.max((pitch * voters.length) / 2 + 8, isLarge || width > 400 ? 135 : 88),
   );
   const [seat, front] = isLarge ? [46, 52] : [29, 40];
   const hasMajority = 2 * backers.length > voters.length;
   const canCommit = hasMajority && !isLeaderless;
-  const isRoomy = half > (isLarge ? 120 : 84);
+  const isRoomy = half > 120;
   const name = age === null ? `${owner}’s list` : `${age} list`;
   const count = `${backers.length} of ${voters.length}`;
   const deed = isForChild ? "say yes" : subject;
@@ -58,21 +59,25 @@ export function Bench({
     <>
       {voters.map((id, i) => {
         const isBacker = marksBackers && backers.includes(id);
+        const isAway = you === null && !isBacker && id !== owner && isCut(owner, id);
         const side = Math.min(pitch - 5, seat + 2);
         return (
           <At key={id} x={(i - (voters.length - 1) / 2) * pitch}>
-            <rect
-              x={-side / 2}
-              y={-seat}
-              width={side}
-              height={seat + 8}
-              rx={0.3 * side}
-              strokeWidth={2}
-              style={{
-                fill: isBacker ? tint("good", 0.4) : SURFACE,
-                stroke: isBacker ? color("good") : EDGE,
-              }}
-            />
+            <Explained as={isAway && "Dashed seat: a voter that’s cut off"}>
+              <rect
+                x={-side / 2}
+                y={-seat}
+                width={side}
+                height={seat + 8}
+                rx={0.3 * side}
+                strokeDasharray={isAway ? "4 5" : undefined}
+                strokeWidth={2}
+                style={{
+                  fill: isBacker ? tint("good", 0.4) : isAway ? "none" : SURFACE,
+                  stroke: isBacker ? color("good") : EDGE,
+                }}
+              />
+            </Explained>
             {isForChild ? (
               <Head
                 id={id}
@@ -81,15 +86,28 @@ export function Bench({
                 size={0.7 * side}
               />
             ) : (
-              <Text
-                y={-0.46 * seat}
-                text={id}
-                size={isLarge ? 22 : 15}
-                hue={isBacker ? undefined : "gray"}
-              />
+              <>
+                {isLarge && !isAway && (
+                  <path
+                    d={
+                      down.includes(id)
+                        ? "M-11 -35 h6 M5 -35 h6"
+                        : `M-8 -38 v3 M8 -38 v3 M-4 -30 q4 ${isBacker ? 5 : 0} 8 0`
+                    }
+                    strokeWidth={2.4}
+                    style={{ fill: "none", stroke: EDGE }}
+                  />
+                )}
+                <Text
+                  y={-14}
+                  text={id}
+                  size={isLarge ? 19 : 15}
+                  hue={isBacker ? undefined : "gray"}
+                />
+              </>
             )}
             {isBacker && (
-              <Emblem name="raised-hand" x={0.36 * side} y={-seat - 1} size={0.62 * seat} />
+              <Emblem name="raised-hand" x={0.46 * side} y={-seat - 1} size={0.62 * seat} />
             )}
             {down.includes(id) && !isForChild && (
               <Mark kind="cross" x={0.36 * side} y={-seat} size={0.4 * seat} />
@@ -111,12 +129,18 @@ export function Bench({
         <>
           <Text
             y={isLarge ? 16 : 13}
-            text={isLarge && isRoomy ? `${name}: ${count} ${deed}` : `${name}: ${count}`}
+            text={isRoomy ? `${name}: ${count} ${deed}` : `${name}: ${count}`}
             size={isLarge ? 14 : 13}
           />
           <Chip
             y={front - (isLarge ? 13 : 7)}
-            text={canCommit ? "majority" : hasMajority ? "no leader" : "no majority"}
+            text={
+              canCommit
+                ? "majority"
+                : hasMajority
+                  ? "no leader"
+                  : `needs ${Math.floor(voters.length / 2) + 1 - backers.length} more`
+            }
             hue={canCommit ? "good" : "warning"}
             look={canCommit ? "solid" : "open"}
             size={13}

@@ -7,6 +7,7 @@ import {
   color,
   Crown,
   EDGE,
+  Explained,
   Head,
   hueOf,
   Mark,
@@ -80,9 +81,9 @@ function Letters({ ids, size, gap }: { ids: readonly string[]; size: number; gap
 
 /** Draws the end of a log as small blocks, each with its term. */
 function Log({ member: { log, commitIndex }, width }: { member: Member; width: number }) {
-  const pitch = 7 + 8 * String(log.at(-1)?.term ?? 0).length;
+  const pitch = (width > 80 ? 10 : 7) + 8 * String(log.at(-1)?.term ?? 0).length;
   const count = Math.floor(width / pitch);
-  return log.slice(-count).map(({ index, term }, i) => {
+  return log.slice(-count).map(({ index, term, text }, i) => {
     const [hue, isCommitted] = [hueOf(term), index <= commitIndex];
     return (
       <At key={index} x={(i - (count - 1) / 2) * pitch}>
@@ -91,7 +92,7 @@ function Log({ member: { log, commitIndex }, width }: { member: Member; width: n
           y={-8.5}
           width={pitch - 2}
           height={17}
-          rx={3}
+          rx={text === "new list" ? 9 : 1}
           strokeWidth={1.3}
           strokeDasharray={isCommitted ? undefined : "3 2"}
           style={{ fill: isCommitted ? shade(hue) : SURFACE, stroke: shade(hue) }}
@@ -120,8 +121,10 @@ export function Clipboard({ member, width, height, isUnknown }: ClipboardProps) 
   const isVoter = lists.flat().includes(id);
   const note = isLearner ? "learner" : isVoter ? null : isWide ? "not a voter" : "no vote";
   const rows = isWide ? [42, 69, 96] : [34, 55, 77];
+  // The frame has the color of the newest list, which shows who agrees with whom.
+  const newest = isUnknown ? undefined : lists.at(-1);
   const fill =
-    role === "down" ? SCENERY.stone : role === "leader" ? tint("orange", 0.5) : SCENERY.wood;
+    role === "down" ? SCENERY.stone : newest ? tint(hueOfList(newest), 0.42) : SCENERY.wood;
   return (
     <>
       <Clickable
@@ -177,12 +180,25 @@ export function Clipboard({ member, width, height, isUnknown }: ClipboardProps) 
           <At opacity={role === "down" ? 0.6 : 1}>
             {lists.map((voters, i) => (
               <At key={i} y={rows[i]!}>
-                <List voters={voters} width={inner} isCommitted={isListCommitted} />
+                <Explained
+                  as={
+                    isListCommitted
+                      ? "Configuration: this server’s list of voters"
+                      : "Dashed list: this server doesn’t know if it’s committed"
+                  }
+                  forChild="List: who this friend thinks is on the team"
+                >
+                  <List voters={voters} width={inner} isCommitted={isListCommitted} />
+                </Explained>
               </At>
             ))}
-            {lists.length < 2 && note !== null && (
-              <Text y={rows[1]!} text={note} hue="gray" size={13} />
-            )}
+            {lists.length < 2 &&
+              note !== null &&
+              (isLearner ? (
+                <Chip y={rows[1]!} text={note} hue="ink" look="solid" size={13} />
+              ) : (
+                <Text y={rows[1]!} text={note} hue="gray" size={13} />
+              ))}
             {write && isWide && <Landmark city={write.text} x={-32} y={rows[2]!} size={24} />}
             {write && (
               <Chip
@@ -190,13 +206,20 @@ export function Clipboard({ member, width, height, isUnknown }: ClipboardProps) 
                 y={rows[2]!}
                 text={write.text}
                 hue={hueOf(write.text)}
-                look={write.index <= commitIndex ? "solid" : "open"}
+                look={write.index <= commitIndex ? "soft" : "open"}
                 size={isWide ? 14 : 13}
               />
             )}
             {!isForChild && (
               <At y={height - (isWide ? 16 : 15)}>
-                <Log member={member} width={inner + 2} />
+                <Explained
+                  as={
+                    member.log.length > 0 &&
+                    "Log: each entry shows its term, and the round ones are configurations"
+                  }
+                >
+                  <Log member={member} width={inner + 2} />
+                </Explained>
               </At>
             )}
           </At>
