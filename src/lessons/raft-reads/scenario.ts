@@ -167,6 +167,14 @@ const own = lesson({
     "Via the log": "Write it down",
     "Any server": "Anyone",
   },
+  violations: {
+    linearizable: ["A read was stale (not linearizable)", "Someone got an old answer!"],
+    "election-safety": [
+      "Two leaders in one term (safety violated)",
+      "Two captains won the same vote!",
+    ],
+    "clients-served": ["A client waited too long", "Someone waited too long!"],
+  },
   portrait,
   board: { figure: "lease", side: "below" },
   legend: raftLegend,

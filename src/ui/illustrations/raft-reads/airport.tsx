@@ -3,7 +3,6 @@ import type { Airport, Desk } from "../../../lessons/raft-reads/illustrations.ts
 import {
   At,
   Clickable,
-  color,
   EDGE,
   Emblem,
   Link,
@@ -19,7 +18,9 @@ import { Bandmate, describeTour, Skyline } from "../raft-replication/parts/Skyli
 import { isReply, wordFor } from "../raft-replication/parts/traffic.ts";
 import { Board, Checklist, Hourglass } from "./parts/Board.tsx";
 import { BOBS_CHOICES, Gates, useGates } from "./parts/Gates.tsx";
+import { isStale } from "./parts/stale.ts";
 import { Timeline } from "./parts/Timeline.tsx";
+import { Wall } from "./parts/Wall.tsx";
 
 interface Plan {
   readonly window: number;
@@ -210,6 +211,11 @@ function Links({
       )
         return null;
       if (deciding !== null && (shown.length === 0 || isCut(a, b))) return null;
+      // An idle link gives way to a client's arrow to the far board, which would cross it.
+      const isIdle = shown.length === 0 && !isMove && !isCut(a, b) && !isCut(b, a);
+      const [client, far] = a === "n1" ? (["c1", "n2"] as const) : (["c2", "n1"] as const);
+      const latest = messages.findLast((one) => isOn(one, client));
+      if (isIdle && b === "n3" && latest && isOn(latest, far)) return null;
       return (
         <Link
           key={pair}
@@ -221,7 +227,8 @@ function Links({
           hasLabel={
             !isClient(a) &&
             !isMove &&
-            (!isCut(a, b) || (shown[0]?.fate === "lost" && shown[0].label === "heartbeat")) &&
+            (!isCut(a, b) ||
+              (b === "n2" && shown[0]?.fate === "lost" && shown[0].label === "heartbeat")) &&
             !(isCrowded && b === "n3")
           }
         />
@@ -229,24 +236,8 @@ function Links({
     });
 }
 
-/** Draws a brick wall along a path. */
-function Wall({ path }: { path: string }) {
-  return (
-    <g strokeLinecap="butt" style={{ fill: "none" }}>
-      <path d={path} strokeWidth={13} opacity={0.3} style={{ stroke: color("bad") }} />
-      <path
-        d={path}
-        strokeWidth={9}
-        strokeDasharray="15 3"
-        opacity={0.55}
-        style={{ stroke: color("bad") }}
-      />
-    </g>
-  );
-}
-
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Airport>) {
-  const { actionOn, isCut, isForChild, nameOf } = useEnvironment();
+  const { actionOn, isCut, isForChild, isLab, nameOf } = useEnvironment();
   const gates = useGates();
   const isWide = width > 500;
   const plan = isWide ? WIDE : NARROW;
@@ -288,7 +279,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           style={{ stroke: EDGE }}
         />
       )}
-      {gates.length === 0 && facts.clients.every(({ state }) => state !== "misled") && (
+      {gates.length === 0 && (
         <Emblem
           name={isForChild ? "minibus" : "airplane-departure"}
           x={0.14 * width}
@@ -312,6 +303,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
               width={plan.board[0]}
               height={plan.board[1]}
               isUnknown={deciding !== null && deciding !== desk.id}
+              isStale={deciding === null && !isLab && isStale(desk, facts)}
             />
           </Clickable>
         </At>

@@ -1,30 +1,51 @@
-/** The first server's board, the traveler who asks it, and where she ends up. It's low enough to show for two runs. */
+/** The first server's board behind a partition, the traveler who asks it, and where she ends up. It fits two runs. */
 import type { Airport } from "../../../lessons/raft-reads/illustrations.ts";
-import { At, SCENERY, useEnvironment, type Drawing, type PictureProps } from "../kit/index.ts";
+import {
+  At,
+  Chip,
+  Machine,
+  SCENERY,
+  Text,
+  useEnvironment,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
 import { Bandmate, describeTour, Skyline } from "../raft-replication/parts/Skyline.tsx";
 import { Board } from "./parts/Board.tsx";
+import { isStale } from "./parts/stale.ts";
+import { Wall } from "./parts/Wall.tsx";
 
 /** `sky` is the window's height, and `venues` is where the room for the cities begins. */
 const WIDE = {
-  sky: 140,
-  venues: 390,
+  sky: 112,
+  venues: 400,
   board: [164, 122],
-  desk: [96, 94],
-  client: [232, 142],
-  person: 72,
+  desk: [222, 100],
+  client: [352, 146],
+  person: 68,
+  wall: "M116 6 V184",
+  others: [
+    [54, 56],
+    [54, 140],
+  ],
 } as const;
 const NARROW = {
-  sky: 100,
+  sky: 88,
   venues: 124,
   board: [112, 84],
-  desk: [62, 62],
-  client: [160, 134],
+  desk: [62, 64],
+  client: [186, 132],
   person: 48,
+  wall: "M2 126 H144 V168",
+  others: [
+    [35, 152],
+    [102, 152],
+  ],
 } as const;
 
 function Picture({ facts, width, height }: PictureProps<Airport>) {
-  const { isForChild } = useEnvironment();
-  const { sky, venues, board, desk, client, person } = width > 500 ? WIDE : NARROW;
+  const { isForChild, isCut } = useEnvironment();
+  const { sky, venues, board, desk, client, person, wall, others } = width > 500 ? WIDE : NARROW;
   return (
     <>
       <rect
@@ -35,8 +56,30 @@ function Picture({ facts, width, height }: PictureProps<Airport>) {
       />
       <Skyline tour={facts} width={width} height={sky} from={venues} isHidden={false} />
       <At x={desk[0]} y={desk[1]}>
-        <Board desk={facts.desks[0]!} width={board[0]} height={board[1]} isUnknown={false} />
+        <Board
+          desk={facts.desks[0]!}
+          width={board[0]}
+          height={board[1]}
+          isUnknown={false}
+          isStale={isStale(facts.desks[0]!, facts)}
+        />
       </At>
+      {isCut("n1", "n2") && <Wall path={wall} />}
+      {facts.desks.slice(1).map(({ id, role, city }, i) => (
+        <At key={id} x={others[i]![0]} y={others[i]![1]}>
+          {width > 500 && !isForChild ? (
+            <Machine id={id} width={80} height={56} isLeader={role === "leader"}>
+              <Text text={city ?? ""} size={17} />
+            </Machine>
+          ) : (
+            <Chip
+              text={isForChild ? id : `${id}: ${city ?? "?"}`}
+              hue={role === "leader" ? "orange" : "blue"}
+              size={13}
+            />
+          )}
+        </At>
+      ))}
       <Bandmate client={facts.clients[0]!} x={client[0]} y={client[1]} size={person} side="right" />
     </>
   );

@@ -216,7 +216,7 @@ function Picture({ facts, width, height, time }: PictureProps<Leases>) {
             to={xOf(late.ends)}
             y={yOf(0)}
             hue="bad"
-            text="too late: no promises"
+            text="unsafe: no promises"
             isGhost
           />
         </>
@@ -230,6 +230,8 @@ function Picture({ facts, width, height, time }: PictureProps<Leases>) {
             {own.map(({ at, says, state }, j) => {
               // A label goes to the left of its dot, if the previous request leaves it room.
               const room = xOf(at) - (j > 0 ? xOf(own[j - 1]!.at) : left);
+              if (says === null || (measure(says, 13) + 28 >= room && xOf(at) < left + 40))
+                return null;
               return (
                 <At key={at} x={xOf(at)}>
                   <circle
@@ -237,7 +239,7 @@ function Picture({ facts, width, height, time }: PictureProps<Leases>) {
                     strokeWidth={2}
                     style={{ fill: color(OUTCOMES[state]), stroke: SURFACE }}
                   />
-                  {says !== null && measure(says, 13) + 28 < room && (
+                  {measure(says, 13) + 28 < room && (
                     <Chip x={-10} anchor="end" text={says} hue={OUTCOMES[state]} size={13} />
                   )}
                 </At>

@@ -1,12 +1,13 @@
-/** Draws the fastest and the slowest clock as two rulers over real time, to show how long a lease can be. */
+/** Draws the fastest and the slowest clock as rulers on either side of real time, to show how long a lease can be. */
 import type { Margin } from "../../../lessons/raft-reads/illustrations.ts";
 import {
+  Arrow,
   At,
   Chip,
-  color,
   EDGE,
   Emblem,
   SCENERY,
+  SURFACE,
   Text,
   tint,
   type Drawing,
@@ -46,7 +47,7 @@ function Ruler({ title, emblem, speed, length, label, hue, unit, width, thicknes
         size={thickness > 40 ? 17 : 13}
       />
       <g strokeWidth={2} style={{ stroke: EDGE }}>
-        <rect width={width} height={thickness} rx={4} style={{ fill: SCENERY.sand }} />
+        <rect width={width} height={thickness} rx={4} style={{ fill: SURFACE }} />
         <rect width={end} height={thickness} rx={4} style={{ fill: tint(hue, 0.4) }} />
       </g>
       <Text x={end / 2} y={0.42 * thickness} text={label} size={thickness > 40 ? 20 : 14} />
@@ -69,48 +70,68 @@ function Picture({
   const ruler = {
     width: 0.9 * width,
     unit: (0.9 * width * 1e6) / (1.08 * promise),
-    thickness: 0.12 * height,
+    thickness: 0.11 * height,
   };
   const end = left + (ruler.unit * promise) / fastest / 1e6;
+  const real = promise / fastest;
+  const rows = [
+    {
+      title: `follower’s clock: ${percent(fastest)}`,
+      emblem: "high-voltage",
+      speed: fastest,
+      length: promise,
+      label: `promise: ${seconds(promise)}`,
+      hue: "blue",
+    },
+    {
+      title: "real time",
+      emblem: "stopwatch",
+      speed: 1,
+      length: real,
+      label: `really lasts ${seconds(real)}`,
+      hue: "gray",
+    },
+    {
+      title: `leader’s clock: ${percent(slowest)}`,
+      emblem: "snail",
+      speed: slowest,
+      length: lease,
+      label: `lease: ${seconds(lease)}`,
+      hue: "orange",
+    },
+  ] as const;
+  const yOf = (row: number) => (0.14 + 0.31 * row) * height;
+  const size = width > 500 ? 19 : 13;
   return (
     <>
       <rect width={width} height={height} rx={10} style={{ fill: SCENERY.wall }} />
-      <At x={left} y={0.17 * height}>
-        <Ruler
-          {...ruler}
-          title={`follower’s clock: ${percent(fastest)}`}
-          emblem="high-voltage"
-          speed={fastest}
-          length={promise}
-          label={`promise: ${seconds(promise)}`}
-          hue="blue"
-        />
-      </At>
-      <At x={left} y={0.55 * height}>
-        <Ruler
-          {...ruler}
-          title={`leader’s clock: ${percent(slowest)}`}
-          emblem="snail"
-          speed={slowest}
-          length={lease}
-          label={`lease: ${seconds(lease)}`}
-          hue="orange"
-        />
-      </At>
-      <path
-        d={`M${end} ${0.37 * height} V${0.85 * height} M${end} ${0.1 * height} V${0.29 * height}`}
-        strokeWidth={3}
-        strokeDasharray="7 6"
-        style={{ stroke: color("ink") }}
+      <rect x={end} width={width - end} height={height} style={{ fill: tint("purple", 0.16) }} />
+      <Text
+        x={(end + width) / 2}
+        y={0.07 * height}
+        text={"a new leader\nis possible"}
+        hue="purple"
+        size={size}
       />
-      <Chip
-        x={end}
-        y={0.88 * height}
-        text={`votes start after\n${seconds(promise / fastest)} of real time`}
-        hue="ink"
-        look="solid"
-        size={width > 500 ? 17 : 13}
-      />
+      {rows.map((row, i) => (
+        <At key={row.hue} x={left} y={yOf(i)}>
+          <Ruler {...ruler} {...row} />
+        </At>
+      ))}
+      {[`÷ ${fastest.toFixed(1)}`, `× ${slowest.toFixed(1)}`].map((step, i) => (
+        <At key={step} x={end} y={yOf(i + 1)}>
+          <Arrow from={[0, 25 - 0.2 * height]} to={[0, -3]} hue="ink" width={size / 5} />
+          <Chip
+            x={14}
+            y={-0.07 * height}
+            anchor="start"
+            text={step}
+            hue="ink"
+            look="solid"
+            size={size}
+          />
+        </At>
+      ))}
     </>
   );
 }

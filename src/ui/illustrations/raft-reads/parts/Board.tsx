@@ -8,6 +8,7 @@ import {
   Crown,
   EDGE,
   Emblem,
+  Explained,
   Handle,
   Head,
   hueOf,
@@ -31,10 +32,11 @@ interface BoardProps {
   readonly height: number;
   /** Hides everything but the name, from a learner who plays another server. */
   readonly isUnknown: boolean;
+  readonly isStale: boolean;
 }
 
 /** Draws the end of a log as a row of tickets, each in its term's color. */
-function Tickets({ desk: { log, commitIndex }, width }: Pick<BoardProps, "desk" | "width">) {
+function Tickets({ desk: { log, commitIndex, check }, width }: Pick<BoardProps, "desk" | "width">) {
   const { isForChild } = useEnvironment();
   const isWide = width > 150;
   const shown = log.slice(isWide ? -3 : -2);
@@ -42,20 +44,35 @@ function Tickets({ desk: { log, commitIndex }, width }: Pick<BoardProps, "desk" 
   return shown.map(({ index, term, text }, i) => {
     return (
       <At key={index} x={3 - width / 2 + (i + 0.5) * pitch}>
-        <Chip
-          text={text}
-          width={pitch - 4}
-          hue={hueOf(term)}
-          look={index <= commitIndex ? "solid" : "open"}
-          size={13}
-        />
-        {isWide && !isForChild && (
-          <Text
-            y={21}
-            text={`${i === 0 && index > 1 ? "…" : ""}#${index} t${term}`}
+        <Explained
+          as={index > commitIndex && "Dashed entry: stored in the log, but not applied yet"}
+          forChild={index > commitIndex && "Dotted ticket: not official yet"}
+        >
+          <Chip
+            text={text}
+            width={pitch - 4}
+            hue={hueOf(term)}
+            look={index <= commitIndex ? "solid" : "open"}
             size={13}
-            weight={500}
           />
+        </Explained>
+        {index === check?.readIndex && !isForChild && (
+          <Explained as="Read index: the entry that must be applied before the leader answers">
+            <rect
+              x={-pitch / 2}
+              y={-13}
+              width={pitch}
+              height={isWide ? 44 : 26}
+              rx={7}
+              strokeWidth={3}
+              style={{ fill: "none", stroke: color("purple") }}
+            />
+          </Explained>
+        )}
+        {isWide && !isForChild && (
+          <Explained as="Index and term: an entry’s place in the log (#) and the term that created it (t)">
+            <Text y={21} text={`#${index} t${term}`} size={13} weight={500} />
+          </Explained>
         )}
       </At>
     );
@@ -82,7 +99,7 @@ function Throttle({ desk: { id, speed }, width }: Pick<BoardProps, "desk" | "wid
 }
 
 /** Draws a server. Its screen shows the city that it has applied, and its log is underneath. */
-export function Board({ desk, width, height, isUnknown }: BoardProps) {
+export function Board({ desk, width, height, isUnknown, isStale }: BoardProps) {
   const { isForChild, you, nodeOf, dialFor } = useEnvironment();
   const { id, term, city } = desk;
   // The exercise about clocks leaves the first leader's clock alone.
@@ -95,6 +112,8 @@ export function Board({ desk, width, height, isUnknown }: BoardProps) {
   const middle = header + screen / 2 - low;
   const fault = role === "down" ? "down" : nodeOf(id)?.status === "paused" ? "paused" : null;
   const isLit = !isUnknown && fault === null && city !== null;
+  // Without room in the header, the sign for a stale board takes the landmark's place.
+  const isSignOnScreen = isStale && (!isWide || isForChild);
   return (
     <>
       <ellipse cy={low + 9} rx={0.45 * width} ry={4} style={{ fill: SHADOW }} />
@@ -152,9 +171,11 @@ export function Board({ desk, width, height, isUnknown }: BoardProps) {
             size={isWide ? 14 : 13}
           />
         )}
-        {isLit && <Landmark city={city} x={-0.56 * right} y={middle} size={screen - 10} />}
+        {isLit && !isSignOnScreen && (
+          <Landmark city={city} x={-0.56 * right} y={middle} size={screen - 10} />
+        )}
         <Text
-          x={isLit ? 0.24 * right : 0}
+          x={isLit ? (isSignOnScreen ? 0.37 : 0.24) * right : 0}
           y={middle}
           text={isLit ? city : (fault ?? (isUnknown ? "?" : "no show"))}
           size={(isWide ? 27 : 19) * (isLit && city.length > 5 ? 0.8 : 1)}
@@ -165,6 +186,21 @@ export function Board({ desk, width, height, isUnknown }: BoardProps) {
         <At y={header + screen + 15 - low} opacity={role === "down" ? 0.6 : 1}>
           <Shelf desk={desk} width={width} />
         </At>
+      )}
+      {isLit && isStale && (
+        <Explained
+          as="Stale: this board is out of date, though its server might not know it"
+          forChild="Old: the plan has changed since then"
+        >
+          <Chip
+            x={isSignOnScreen ? -0.5 * right : -12}
+            y={isSignOnScreen ? middle : header / 2 - low}
+            text={isForChild ? "old" : "stale"}
+            hue="ink"
+            look="solid"
+            size={13}
+          />
+        </Explained>
       )}
       {role === "leader" && <Crown y={-low - 9} size={isWide ? 36 : 26} />}
       {role === "down" && <Mark kind="cross" x={right} y={-low} />}
@@ -215,13 +251,23 @@ export function Checklist({
         .map(([y, isDone, text]) => (
           <At key={y} y={y}>
             <Mark kind={isDone ? "check" : "waiting"} x={-46} size={17} />
-            <Text x={-34} anchor="start" text={text} />
+            <Text
+              x={-34}
+              anchor="start"
+              text={text}
+              hue={text.includes("#") ? "purple" : undefined}
+            />
           </At>
         ))}
       {ids.map((id, i) => (
         <At key={id} x={34 * (i - 1)} y={-5}>
           {backers.includes(id) ? (
-            <Emblem name="raised-hand" size={24} />
+            <Explained
+              as="Confirmation: this server still accepts the leader"
+              forChild="Raised hand: “You’re still the captain!”"
+            >
+              <Emblem name="raised-hand" size={24} />
+            </Explained>
           ) : (
             <Mark kind="unknown" size={18} />
           )}
@@ -231,6 +277,15 @@ export function Checklist({
     </>
   );
 }
+
+const LEASE = {
+  as: "Lease: how much longer the leader will answer reads without a check",
+  forChild: "Captain’s egg timer: time left to answer without asking",
+} as const;
+const PROMISE = {
+  as: "Promise: how much longer this follower will refuse to vote",
+  forChild: "Friend’s egg timer: time left on the promise",
+} as const;
 
 /** Draws a lease or a promise as an hourglass, with the time that it has left on its server’s own clock. */
 export function Hourglass({
@@ -254,25 +309,33 @@ export function Hourglass({
         : "can vote"
       : `${isLeader ? "lease" : "won’t vote"}${isWide ? `\n${seconds} left` : `: ${seconds}`}`;
   const clock = speed !== 100 && `clock at ${speed}%`;
-  if (!isWide) return <Chip text={clock ? `${text}\n${clock}` : text} hue={hue} size={13} />;
+  const legend = isLeader ? LEASE : PROMISE;
+  if (!isWide)
+    return (
+      <Explained {...legend}>
+        <Chip text={clock ? `${text}\n${clock}` : text} hue={hue} size={13} />
+      </Explained>
+    );
   const [upper, lower] = [Math.sqrt(share), Math.sqrt(1 - share)];
   const sand = { fill: color(isLeader ? "orange" : "blue") };
   return (
     <>
       <At y={-18}>
-        <path
-          d="M-23 -32 H23 L2 0 L23 32 H-23 L-2 0 Z"
-          strokeWidth={2}
-          style={{ fill: SURFACE, stroke: EDGE }}
-        />
-        <path d={`M0 -1 l${-20 * upper} ${-29 * upper} h${40 * upper} Z`} style={sand} />
-        <path
-          d={`M${-20 * lower} 31 l${20 * lower} ${-26 * lower} l${20 * lower} ${26 * lower} Z`}
-          opacity={0.45}
-          style={sand}
-        />
-        <path d="M-28 -34 h56 M-28 34 h56" strokeWidth={6} style={{ stroke: SCENERY.wood }} />
-        {clock && <Emblem name={speed < 100 ? "snail" : "high-voltage"} x={-42} y={14} size={36} />}
+        <Explained {...legend}>
+          <path
+            d="M-23 -32 H23 L2 0 L23 32 H-23 L-2 0 Z"
+            strokeWidth={2}
+            style={{ fill: SURFACE, stroke: EDGE }}
+          />
+          <path d={`M0 -1 l${-20 * upper} ${-29 * upper} h${40 * upper} Z`} style={sand} />
+          <path
+            d={`M${-20 * lower} 31 l${20 * lower} ${-26 * lower} l${20 * lower} ${26 * lower} Z`}
+            opacity={0.45}
+            style={sand}
+          />
+          <path d="M-28 -34 h56 M-28 34 h56" strokeWidth={6} style={{ stroke: SCENERY.wood }} />
+        </Explained>
+        {clock && <Emblem name={speed < 100 ? "snail" : "high-voltage"} x={-40} size={34} />}
       </At>
       <Chip
         y={26 + 8 * (Number(left > 0) + Number(clock !== false) + 1)}

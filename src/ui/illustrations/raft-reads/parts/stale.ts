@@ -1,0 +1,7 @@
+import type { Airport, Desk } from "../../../../lessons/raft-reads/illustrations.ts";
+
+/** Returns whether a board shows a city from before the confirmed show. A board that's ahead of that show isn't stale. */
+export function isStale({ city, commitIndex }: Desk, { show, desks }: Airport): boolean {
+  const bookings = desks.flatMap(({ log }) => log).filter(({ text }) => text === show);
+  return city !== show && bookings.length > 0 && bookings.every(({ index }) => index > commitIndex);
+}
