@@ -178,6 +178,23 @@ const own = lesson({
     freshReads,
     storedIsCommitted,
   ],
+  violations: {
+    "election-safety": [
+      "Two leaders in one term (safety violated)",
+      "Two captains won the same vote!",
+    ],
+    "leader-append-only": ["A leader erased one of its own entries", "The captain erased a line!"],
+    "log-matching": ["Logs diverged (Log Matching violated)", "The notebooks got mixed up!"],
+    "leader-completeness": ["A leader lacked a commit", "A plan went missing!"],
+    "state-machine-safety": ["Applied entries differed", "The plans didn’t match!"],
+    "effect-once": ["A request took effect twice", "One thing happened twice!"],
+    linearizable: ["A read was stale", "That answer was old!"],
+    "stored-is-committed": [
+      "An entry on a majority stayed uncommitted",
+      "A line got stuck waiting!",
+    ],
+    "clients-served": ["A client waited too long", "Someone waited too long!"],
+  },
   metrics: [latencies("latency", readWriteSeries), lostCommits, ...illustrations],
   faults: raftFaults,
   operations: dataOperations,

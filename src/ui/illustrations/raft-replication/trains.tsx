@@ -45,18 +45,12 @@ function isRepeat({ label, from }: Traveler, { id, log, after }: Train): boolean
 }
 
 /** Draws who led each term, and the rule that is switched off. */
-function Footer({
-  facts: { leaders, ruleOff: note, focus, trains },
-  width,
-}: {
-  facts: Yard;
-  width: number;
-}) {
+function Footer({ facts: { leaders, ruleOff: note }, width }: { facts: Yard; width: number }) {
   const isWide = width > 500;
   return (
     <>
       {isWide && <Text x={10} text="Leaders" anchor="start" hue="gray" size={13} />}
-      {(isWide || (note === null && focus !== "check")) &&
+      {(isWide || note === null) &&
         leaders
           .slice(-4)
           .map(({ term, id }, i) => (
@@ -70,9 +64,6 @@ function Footer({
           ))}
       {note !== null && (
         <Chip x={width - 8} anchor="end" text={note} hue="ink" look="solid" size={13} />
-      )}
-      {note === null && focus === "check" && trains.some(({ nextIndex }) => nextIndex > 0) && (
-        <Text x={width - 8} anchor="end" text="▼ next entry to send" size={13} />
       )}
     </>
   );

@@ -1,6 +1,6 @@
 /** Two groups of servers, each with a loop around it. */
 import type { Groups } from "../../../../protocols/raft/tour.ts";
-import { Chip, color, Machine, Text, type PictureProps } from "../../kit/index.ts";
+import { Chip, color, Emblem, Machine, Text, type PictureProps } from "../../kit/index.ts";
 
 const HUES = ["blue", "orange"] as const;
 
@@ -50,7 +50,11 @@ export function Loops({ facts: { servers, groups }, width, height }: PictureProp
           isDown={false}
           hue={(["blue", "good", "orange", "gray"] as const)[rank(id)]}
         >
-          {rank(id) === 1 && <Text text="both" hue="good" size={13} />}
+          {rank(id) === 1 ? (
+            <Text text="both" hue="good" size={13} />
+          ) : (
+            rank(id) < 3 && <Emblem name="raised-hand" size={22} />
+          )}
         </Machine>
       ))}
     </>

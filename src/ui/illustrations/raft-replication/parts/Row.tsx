@@ -3,10 +3,13 @@ import type { Train, Yard } from "../../../../lessons/raft-replication/illustrat
 import {
   Arrow,
   At,
+  Bubble,
   Chip,
   Clickable,
   color,
+  Explained,
   Mark,
+  SCENERY,
   SURFACE,
   Text,
   useEnvironment,
@@ -14,6 +17,7 @@ import {
 } from "../../kit/index.ts";
 import { Calendar, Car, Engine, Track } from "./Stock.tsx";
 import { hueOfMessage, isReply, wordFor } from "./traffic.ts";
+import { withReason } from "./votes.ts";
 
 export interface Layout {
   readonly isWide: boolean;
@@ -105,11 +109,42 @@ function Signal(props: RowProps) {
   const { train, yard, layout, message, deciding } = props;
   const { isWide, trunk } = layout;
   const place = { x: trunk - 6, anchor: "end", size: isWide ? 14 : 13 } as const;
-  if (useEnvironment().nodeOf(train.id)?.status === "paused")
-    return <Chip {...place} text="paused" />;
+  const { nodeOf, isForChild, isLab, you } = useEnvironment();
+  if (nodeOf(train.id)?.status === "paused") return <Chip {...place} text="paused" />;
+  const isVoting =
+    message !== undefined &&
+    message.to === yard.hub &&
+    isReply(message) &&
+    /vote|^no$/.test(message.label);
+  const vote = isVoting ? wordFor(message) : !message && train.vote;
+  const tail = tailOf(train, layout);
+  if (vote && isWide && !isForChild && !you && train.role !== "down" && tail + 240 < trunk)
+    return (
+      <Bubble
+        x={tail + 8}
+        side="right"
+        text={withReason(vote, train, yard)}
+        hue={vote === "yes" ? "good" : "bad"}
+        size={16}
+      />
+    );
   if (message) return <Delivery {...props} message={message} />;
   if (train.role === "down") return <Chip {...place} text="down" />;
   if (deciding !== null) return null;
+  if (
+    !isLab &&
+    train.city &&
+    train.log[0]?.index === 1 &&
+    train.log.every(({ text }) => text !== train.city)
+  )
+    return (
+      <Chip
+        {...place}
+        text={`${train.city}${isWide ? " was " : "\n"}erased!`}
+        hue="bad"
+        look="solid"
+      />
+    );
   if (train.isCutOff && !layout.isSplit)
     return (
       <Chip
@@ -154,7 +189,10 @@ export function Row(props: RowProps) {
     (train === leader ? yard.trains.find(({ after, role }) => after && role !== "down") : train)
       ?.after;
   const compared = hub?.role === "asking" && endOf(train) >= first && train.log.at(-1);
-  const framed = train.role !== "down" && !isUnknown && (checked || compared);
+  const rejected = isChecking &&
+    message?.label === "no match" &&
+    train.nextIndex > first && { index: train.nextIndex - 1 };
+  const framed = train.role !== "down" && !isUnknown && (checked || compared || rejected);
   const isBehind =
     leader &&
     train !== leader &&
@@ -162,6 +200,15 @@ export function Row(props: RowProps) {
     train.matchIndex < (leader.log.at(-1)?.index ?? 0);
   return (
     <>
+      {train.role === "leader" && (
+        <rect
+          y={-car / 2 - 6}
+          width={trunk}
+          height={car + 12}
+          opacity={0.3}
+          style={{ fill: SCENERY.sun }}
+        />
+      )}
       <Track width={trunk} height={car} />
       {lead > 0 && !isUnknown && (
         <At x={36} opacity={train.role === "down" ? 0.4 : 1}>
@@ -207,17 +254,27 @@ export function Row(props: RowProps) {
           .map((entry) => {
             const { index, term, text } = entry;
             const rival = leader?.log.find((one) => one.index === index);
+            const conflicts = rival !== undefined && (rival.term !== term || rival.text !== text);
             const drawn = (
-              <Car
-                entry={entry}
-                width={width}
-                height={car}
-                isCommitted={index <= train.commitIndex}
-                conflicts={rival !== undefined && (rival.term !== term || rival.text !== text)}
-              />
+              <Explained
+                as={
+                  conflicts
+                    ? "Conflict: the newest leader has a different entry here"
+                    : index > train.commitIndex &&
+                      "Dashed entry: this server doesn’t know if it’s final"
+                }
+              >
+                <Car
+                  entry={entry}
+                  width={width}
+                  height={car}
+                  isCommitted={index <= train.commitIndex}
+                  conflicts={conflicts}
+                />
+              </Explained>
             );
             return (
-              <At key={index} x={xOf(index)} opacity={train.role === "down" ? 0.65 : 1}>
+              <At key={index} x={xOf(index)} opacity={train.role === "down" ? 0.8 : 1}>
                 {you === train.id ? (
                   <Clickable
                     subject={{ type: "choice", label: `Entry ${index}` }}
@@ -232,34 +289,40 @@ export function Row(props: RowProps) {
                   drawn
                 )}
                 {counted.includes(index) && (train === leader || train.matchIndex >= index) && (
-                  <Mark
-                    kind="check"
-                    x={width / 2 - 2}
-                    y={-car / 2 - (isWide ? 0 : 5)}
-                    size={isWide ? 19 : 13}
-                  />
+                  <Explained as="Check mark: the leader knows about this copy">
+                    <Mark
+                      kind="check"
+                      x={width / 2 - 2}
+                      y={-car / 2 - (isWide ? 0 : 5)}
+                      size={isWide ? 19 : 13}
+                    />
+                  </Explained>
                 )}
               </At>
             );
           })}
       {framed && (
-        <rect
-          x={xOf(framed.index) - pitch / 2}
-          y={-car / 2 - 4}
-          width={pitch}
-          height={car + 11}
-          rx={8}
-          strokeWidth={3}
-          style={{ fill: "none", stroke: color("ink") }}
-        />
+        <Explained as="Frame: the entry that the servers compare">
+          <rect
+            x={xOf(framed.index) - pitch / 2}
+            y={-car / 2 - 4}
+            width={pitch}
+            height={car + 11}
+            rx={8}
+            strokeWidth={3}
+            style={{ fill: "none", stroke: color("ink") }}
+          />
+        </Explained>
       )}
       {isChecking && isBehind && !isForChild && (
         <At x={xOf(train.nextIndex)} y={-car / 2}>
-          <path
-            d="M-8 -10 h16 l-8 12 Z"
-            strokeWidth={1.5}
-            style={{ fill: color("ink"), stroke: SURFACE }}
-          />
+          <Explained as="nextIndex: the next entry that the leader will send">
+            <path
+              d="M-8 -10 h16 l-8 12 Z"
+              strokeWidth={1.5}
+              style={{ fill: color("ink"), stroke: SURFACE }}
+            />
+          </Explained>
         </At>
       )}
       <Signal {...props} />

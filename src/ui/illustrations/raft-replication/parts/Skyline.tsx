@@ -61,6 +61,9 @@ function Venue({ city, isShow, visitors, width, height }: VenueProps) {
   const [half, top] = [width / 2, 12 - height];
   const isEmpty = !isShow && visitors.some(({ state }) => state === "misled");
   const fans = Math.floor(width / 19);
+  // The landmark and the visitors share one row, with the landmark between two visitors.
+  const pitch = Math.min(0.5 * height, (0.8 * width) / (visitors.length + 1));
+  const shift = visitors.length === 1 ? -pitch / 2 : 0;
   return (
     <>
       <g strokeWidth={2} style={{ stroke: isEmpty ? color("bad") : EDGE }}>
@@ -81,20 +84,15 @@ function Venue({ city, isShow, visitors, width, height }: VenueProps) {
             />
           ))}
       </g>
-      <Landmark
-        city={city}
-        x={visitors.length > 0 ? -0.2 * width : 0}
-        y={-0.44 * height}
-        size={0.42 * height}
-      />
+      <Landmark city={city} x={shift} y={-0.44 * height} size={0.84 * pitch} />
       {visitors.map(({ id, state }, i) => (
         <Head
           key={id}
           id={id}
           mood={MOODS[state]}
-          x={(0.12 + 0.2 * i) * width}
+          x={shift + (1 - 2 * i) * pitch}
           y={-0.44 * height}
-          size={0.36 * height}
+          size={0.72 * pitch}
         />
       ))}
       {isShow &&
@@ -125,7 +123,6 @@ interface SkylineProps {
 
 /** Draws the sky, the city of the confirmed show, and another city if someone flew there. */
 export function Skyline({ tour: { show, clients }, width, height, from, isHidden }: SkylineProps) {
-  const { isForChild } = useEnvironment();
   const astray = clients.find(({ flewTo, state }) => flewTo !== show && state === "misled");
   const cities = isHidden ? [] : [astray?.flewTo, show].filter((city) => typeof city === "string");
   const slot = Math.min(170, (width - from) / 2);
@@ -148,9 +145,6 @@ export function Skyline({ tour: { show, clients }, width, height, from, isHidden
           />
         </At>
       ))}
-      {astray && !isHidden && !isForChild && width > 500 && (
-        <Emblem name="airplane-departure" x={right - 2 * slot - 12} y={20} size={34} />
-      )}
     </>
   );
 }
