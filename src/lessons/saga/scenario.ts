@@ -196,5 +196,13 @@ export const scenario = lesson({
     "five-steps": ["set steps 5", "set failures 1"],
   }),
   recovery: 6 * SECOND,
+  violations: {
+    "all-or-compensated": ["A trip was left half done", "A trip was left half done!"],
+    "at-most-once": ["A step was booked twice", "Something got booked twice!"],
+    isolation: [
+      "Refused over an undone booking (dirty read)",
+      "Someone was turned away for nothing!",
+    ],
+  },
   counterexamples,
 });

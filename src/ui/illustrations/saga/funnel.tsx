@@ -48,7 +48,7 @@ function Picture({ facts, width, height }: PictureProps<Funnel>) {
       <Text
         x={width / 2}
         y={isNarrow ? 49 : 56}
-        text={`Expected in the long run: ${Math.round(100 * (1 - facts.failureRate / 100) ** facts.stops.length)}%`}
+        text={`Expected: ${facts.stops.map(() => (100 - facts.failureRate) / 100).join(" × ")} ≈ ${Math.round(100 * (1 - facts.failureRate / 100) ** facts.stops.length)}%`}
         size={isNarrow ? 13 : 16}
         weight={500}
       />

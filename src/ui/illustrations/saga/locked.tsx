@@ -49,7 +49,7 @@ function Picture({ facts: services, width, height }: PictureProps<readonly strin
               <Padlock />
             </At>
             <Text y={size} text={id} size={size} />
-            <Chip y={2.7 * size} text="locked for A1" hue="warning" size={size} />
+            <Chip y={2.7 * size} text="locked for c1" hue="warning" size={size} />
           </At>
         </g>
       ))}

@@ -4,6 +4,7 @@ import {
   At,
   Bubble,
   Chip,
+  Explained,
   Person,
   SURFACE,
   Text,
@@ -42,7 +43,9 @@ function Picture({ width, height }: PictureProps<null>) {
       <Text x={14} y={size + 6} anchor="start" text={title} size={size} />
       <At x={plane} y={ground}>
         <Booking index={0} guests={[guest]} scale={scale} />
-        <Chip x={20 * scale} y={-68 * scale - size} text={sign} hue="warning" size={size} />
+        <Explained as="Semantic lock: marks a booking whose saga isn’t finished">
+          <Chip x={20 * scale} y={-68 * scale - size} text={sign} hue="warning" size={size} />
+        </Explained>
       </At>
       <Bubble
         x={plane + 76 * scale}

@@ -3,9 +3,12 @@ import type { Letter, Race } from "../../../protocols/saga/diagrams.ts";
 import {
   Arrow,
   At,
+  Bubble,
   Chip,
   color,
-  FAINT,
+  EDGE,
+  Emblem,
+  Envelope,
   Person,
   SCENERY,
   Text,
@@ -16,8 +19,14 @@ import { Booking } from "./parts/Bookings.tsx";
 
 /** How much time the diagram covers, in µs. */
 const SPAN = 2_000_000;
-/** A lost message is drawn this far, so that its label fits. */
-const LOST_AT = 0.3;
+/** A lost message is drawn this far, so that its cross stays clear of the slow request. */
+const LOST_AT = 0.13;
+
+/** These words replace the short names of the hotel's deeds. */
+const REMARKS: Readonly<Record<string, string>> = {
+  "A1 canceled": "Noted:\nA1 is\ncanceled.",
+  ignored: "Too late!\nI’ll ignore\nthis one.",
+};
 
 function placesOf({ facts, width, height, time }: PictureProps<Race>) {
   const isNarrow = width < 500;
@@ -26,14 +35,14 @@ function placesOf({ facts, width, height, time }: PictureProps<Race>) {
   return {
     isNarrow,
     left,
-    top: 0.18 * height,
-    bottom: 0.76 * height,
+    top: 0.25 * height,
+    bottom: 0.74 * height,
     xOf: (at: number) => left + (width - left - 30) * Math.max(0, Math.min(1, (at - start) / SPAN)),
   };
 }
 
 function Message({ letter, ...props }: PictureProps<Race> & { readonly letter: Letter }) {
-  const { xOf, top, bottom } = placesOf(props);
+  const { xOf, top, bottom, isNarrow } = placesOf(props);
   const { id, type, sent, ended, isLost } = letter;
   const isRequest = type === "Book" || type === "Cancel";
   const [from, to] = isRequest ? [top, bottom] : [bottom, top];
@@ -52,6 +61,35 @@ function Message({ letter, ...props }: PictureProps<Race> & { readonly letter: L
           isDashed={!isRequest}
         />
       )}
+      {isLost && !isNarrow && (
+        <Text
+          x={xOf(ended ?? sent) + 14}
+          y={from + share * (to - from)}
+          anchor="start"
+          text="lost"
+          hue="bad"
+        />
+      )}
+      {isRequest && ended === null && share > 0.05 && (
+        <Envelope
+          x={xOf(props.time)}
+          y={from + share * (to - from)}
+          hue={hue}
+          size={isNarrow ? 28 : 44}
+        />
+      )}
+      {type === "Book" && !isLost && share > 0.5 && (
+        <At
+          x={(xOf(sent) + xOf(ended ?? props.time)) / 2 - 34}
+          y={from + (share * (to - from)) / 2 + 22}
+        >
+          <Emblem name="snail" size={isNarrow ? 28 : 44} />
+          <Text y={isNarrow ? 24 : 34} text="very slow" hue={hue} size={isNarrow ? 13 : 18} />
+        </At>
+      )}
+      {type === "Cancel" && (
+        <Bubble x={xOf(sent)} y={top - 38} text="No answer. I give up." size={isNarrow ? 13 : 18} />
+      )}
       {type === "Cancelled" && ended !== null && !isLost && (
         <Text x={xOf(ended) + 4} y={top + 48} anchor="start" text="confirmed" hue={hue} />
       )}
@@ -59,7 +97,7 @@ function Message({ letter, ...props }: PictureProps<Race> & { readonly letter: L
         <Chip
           x={xOf(sent)}
           y={top - 20}
-          text={type.toLowerCase()}
+          text={type === "Book" && id !== props.facts.letters[0]?.id ? "retry" : type.toLowerCase()}
           hue={hue}
           look={isLost ? "soft" : "solid"}
           size={props.width < 500 ? 13 : 18}
@@ -75,18 +113,27 @@ function Picture(props: PictureProps<Race>) {
   const x = isNarrow ? 30 : 64;
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.wall }} />
+      <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
+      <rect width={width} height={top} style={{ fill: SCENERY.wall }} />
+      <rect y={bottom} width={width} height={height - bottom} style={{ fill: SCENERY.grass }} />
       {[top, bottom].map((y) => (
         <path
           key={y}
           d={`M${left - 18} ${y} H${width - 10}`}
-          strokeWidth={5}
-          style={{ stroke: FAINT }}
+          strokeWidth={3}
+          style={{ stroke: EDGE }}
         />
       ))}
       <Text x={width - 12} y={top + 16} anchor="end" text="time →" hue="gray" />
-      <Person id="o1" look={3} mood="neutral" x={x} y={top - 10} size={isNarrow ? 46 : 76} />
-      <Text x={x} y={top + (isNarrow ? 25 : 42)} text="o1" size={isNarrow ? 13 : 16} />
+      <Person
+        id="o1"
+        look={3}
+        mood="neutral"
+        x={x}
+        y={top - (isNarrow ? 23 : 38)}
+        size={isNarrow ? 46 : 76}
+      />
+      <Text x={x} y={top + 14} text="o1" size={isNarrow ? 13 : 16} />
       <At x={x} y={bottom + 20}>
         <Booking index={1} guests={[]} scale={isNarrow ? 0.4 : 0.8} />
         <Text y={14} text="hotel" size={isNarrow ? 13 : 16} />
@@ -97,9 +144,11 @@ function Picture(props: PictureProps<Race>) {
       {facts.deeds.map(({ at, text }, i) => (
         <At key={i} x={xOf(at)} y={bottom}>
           <circle r={7} style={{ fill: color("ink") }} />
-          <Chip
-            y={isNarrow ? 24 + 24 * (i % 2) : 32}
-            text={text}
+          <Bubble
+            y={9}
+            side="below"
+            shift={isNarrow ? (i === 0 ? -24 : -10) : -22}
+            text={REMARKS[text] ?? text}
             hue={text === "ignored" ? "good" : "blue"}
             size={isNarrow ? 13 : 18}
           />

@@ -7,6 +7,7 @@ import {
   color,
   EDGE,
   Emblem,
+  Explained,
   Person,
   SCENERY,
   Speech,
@@ -87,10 +88,8 @@ export function Desk({ side, ...props }: Props) {
             mood={isDown || isPaused ? "asleep" : "neutral"}
           />
         </At>
-        {hasCrashed && !isNarrow && !isDown && !isHidden && !isForChild ? (
-          <Chip x={-0.36 * person} y={-14} anchor="end" text="restarted" hue="bad" size={13} />
-        ) : (
-          !isNarrow && <Emblem name="globe-with-meridians" x={-0.68 * half} y={-18} size={36} />
+        {hasCrashed && !isNarrow && !isDown && !isHidden && !isForChild && (
+          <Chip x={-0.36 * person} y={-14} anchor="end" text="restarted" size={13} />
         )}
         <At
           x={(props.facts.isLab && isNarrow && side === 1 ? -0.66 : 0.66) * half}
@@ -98,10 +97,15 @@ export function Desk({ side, ...props }: Props) {
         >
           {isDown && <Emblem name={isForChild ? "zzz" : "collision"} size={0.55 * person} />}
           {timer && (
-            <Timer
-              left={(timer.due - props.time) / (timer.due - timer.set || 1)}
-              size={0.42 * person}
-            />
+            <Explained
+              as="Timeout: how much longer the agent waits for a reply"
+              forChild="Timer: how much longer the agent waits for an answer"
+            >
+              <Timer
+                left={(timer.due - props.time) / (timer.due - timer.set || 1)}
+                size={0.42 * person}
+              />
+            </Explained>
           )}
           {attempt && <Chip y={-0.3 * person - 13} text={attempt} hue="orange" size={13} />}
         </At>
@@ -131,7 +135,9 @@ export function Desk({ side, ...props }: Props) {
         />
         {hasLog ? (
           <>
-            <Emblem name={isForChild ? "ledger" : "floppy-disk"} x={15 - half} y={35} size={15} />
+            <Explained as="Saga log: the agent’s progress, saved on disk">
+              <Emblem name={isForChild ? "ledger" : "floppy-disk"} x={15 - half} y={35} size={15} />
+            </Explained>
             <Text
               x={9}
               y={35}

@@ -7,9 +7,11 @@ import {
   Chip,
   Clickable,
   color,
+  Explained,
   Mark,
   Text,
   useEnvironment,
+  type Hue,
   type PictureProps,
 } from "../../kit/index.ts";
 import { Booking } from "./Bookings.tsx";
@@ -18,6 +20,11 @@ import { Sign } from "./Scenery.tsx";
 
 type Props = PictureProps<Agency> & { readonly index: number };
 
+const ANSWER_HUES: Readonly<Record<string, Hue>> = {
+  booked: "good",
+  refused: "bad",
+  canceled: "blue",
+};
 const NOTES = { repeated: "A repeat!", "too-late": "Too late!" };
 /** In the story, this step has no refunds. */
 const PIVOT = "show";
@@ -41,10 +48,8 @@ export function Service({ index, ...props }: Props) {
       : isEmpty
         ? "sold out"
         : null;
-  const shown = isNarrow ? records.slice(-1) : records;
-  const text = lab
-    ? ""
-    : shown.map((record) => (isTight ? record.split(" ")[1] : record)).join(", ");
+  const shown = lab ? [] : records.slice(column < 220 ? -1 : -2);
+  const hasTurnedAway = index === 0 && isPair && !lab && records.includes("B1 refused");
   // In the lab, each traveler has their own copy.
   const seated = lab
     ? facts.agents.map(({ client }) => guests.find((guest) => guest === client))
@@ -90,20 +95,43 @@ export function Service({ index, ...props }: Props) {
             size={13}
           />
         )}
-        {!isHidden && text && (isFull || !isPair) && (
-          <Chip
-            y={33}
-            text={text}
-            hue={
-              guests.length > 1
-                ? "bad"
-                : guests.length > 0
-                  ? "good"
-                  : text.includes("canceled")
-                    ? "blue"
-                    : "gray"
+        {!isHidden &&
+          (isFull || !isPair) &&
+          shown.map((record, i) => (
+            <Explained
+              key={i}
+              as={
+                !isTight &&
+                (isPair
+                  ? "Service’s record: A1 is Alice’s trip, and B1 is Bob’s"
+                  : "Service’s record: a trip’s ID and status (A1 is Alice’s first trip)")
+              }
+            >
+              <Chip
+                x={104 * (i - (shown.length - 1) / 2)}
+                y={33}
+                text={isTight ? record.split(" ")[1]! : record}
+                hue={guests.length > 1 ? "bad" : (ANSWER_HUES[record.split(" ")[1]!] ?? "gray")}
+                size={13}
+              />
+            </Explained>
+          ))}
+        {hasTurnedAway && (
+          <Bubble
+            x={-10}
+            y={-90 * scale}
+            shift={isNarrow ? -12 : -34}
+            text={
+              guests.length > 0
+                ? isNarrow
+                  ? "Full!"
+                  : "Sorry, c2.\nWe’re full."
+                : isNarrow
+                  ? "Empty!"
+                  : "The seat\nis empty!"
             }
-            size={13}
+            hue="warning"
+            size={isNarrow ? 13 : 18}
           />
         )}
       </Clickable>
@@ -118,6 +146,8 @@ export function Step({ index, ...props }: Props) {
   const { id, charges, hasRefused, isCompensated } = props.facts.stops[index]!;
   const reach = column / 2 - 6;
   const hue = charges > 0 ? "good" : hasRefused ? "bad" : "gray";
+  const isRoomy = column > 200 && !isForChild;
+  const outcome = { good: " committed", bad: " refused", gray: "" }[hue];
   const [forward, back] = isForChild ? ["book", "undo"] : [`T${index + 1}`, `C${index + 1}`];
   return (
     <At x={xOf(index)} y={props.height - 0.8 * ROAD}>
@@ -128,17 +158,28 @@ export function Step({ index, ...props }: Props) {
         width={charges > 0 ? 4 : 2}
         isDashed={hue === "gray"}
         isLost={hue === "bad"}
-        label={forward}
       />
+      <Explained as="Transaction: one step of Alice’s saga, which books one service">
+        <Chip y={-1} text={isRoomy ? forward + outcome : forward} hue={hue} size={13} />
+      </Explained>
       {isCompensated && (
-        <Arrow from={[reach, ROAD / 2]} to={[-reach, ROAD / 2]} hue="blue" width={4} label={back} />
+        <At y={ROAD / 2}>
+          <Arrow from={[reach, 0]} to={[-reach, 0]} hue="blue" width={4} />
+          <Explained as="Compensation: a new transaction that reverses a step">
+            <Chip
+              y={1}
+              text={isRoomy ? `${back} undid ${forward}` : back}
+              look="solid"
+              hue="blue"
+              size={13}
+            />
+          </Explained>
+        </At>
       )}
       {id === PIVOT && <Pivot {...props} />}
     </At>
   );
 }
-
-const LEG_HUES = { booked: "good", refused: "bad", canceled: "blue" } as const;
 
 /** Draws one step of each traveler's latest trip, on that traveler's own track. A canceled one points back. */
 export function Legs({ index, ...props }: Props) {
@@ -146,7 +187,7 @@ export function Legs({ index, ...props }: Props) {
   const { agents, stops } = props.facts;
   return stops[index]!.lab?.legs.map(({ answer, held }, side) => {
     const { client } = agents[side]!;
-    const hue = answer === null ? "gray" : LEG_HUES[answer as keyof typeof LEG_HUES];
+    const hue = answer === null ? "gray" : ANSWER_HUES[answer];
     const reach = (answer === "canceled" ? -1 : 1) * (column / 2 - 6);
     const word = held > 1 ? `${held} times` : answer;
     return (
