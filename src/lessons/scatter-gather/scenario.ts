@@ -112,6 +112,15 @@ export const scenario = lesson({
   childFaces: { girl: ["Librarian", "Zoe", "Ivy"], boy: ["Max", "Sam"] },
   lab,
   rules,
+  violations: {
+    "honest-result": ["A result was wrong", "The answer was wrong!"],
+    "both-replicas-asked": [
+      "The root gave up without trying a replica",
+      "She didn’t ask the other helper!",
+    ],
+    "every-search-ends": ["A search got stuck", "The librarian got stuck!"],
+    "clients-served": ["A client waited too long", "Someone waited too long!"],
+  },
   monitors: [honestResult, bothReplicasQueried, everySearchEnds, searchesServed(config.timeout)],
   metrics: [latency, timeline, merge, library, searches, odds, tail],
   board: { figure: "timeline", side: "below" },

@@ -10,6 +10,7 @@ import {
   EDGE,
   Emblem,
   Envelope,
+  Explained,
   FAINT,
   Link,
   Mark,
@@ -25,18 +26,23 @@ import {
   type Point,
   type Traveler,
 } from "../kit/index.ts";
-import { Board, Screen } from "./parts/Desk.tsx";
+import { Board, Screen, Tally } from "./parts/Desk.tsx";
 import { Hedge } from "./parts/Hedge.tsx";
-import { Bookcase, Room, seconds, shardHue, SmallBookcase } from "./parts/props.tsx";
+import {
+  Bookcase,
+  LATE,
+  Room,
+  seconds,
+  shardHue,
+  SmallBookcase,
+  wasHedged,
+} from "./parts/props.tsx";
 
 /** With more leaves than this, they're drawn small, in rows. */
 const [FEW, COLUMNS] = [4, 20];
 
 /** A role-play's choices for a response that arrives. */
 const [MERGE, DISCARD] = ["Merge it and reply", "Discard it"];
-
-/** A response that takes longer than this many simulated µs marks its leaf as a straggler. */
-const LATE = 1_000_000;
 
 function moodOf({ asked, waited, isAnswered, hits, waits, searched }: Library, time: number): Mood {
   if (waited === null) return time - (asked ?? time) > 600_000 ? "worried" : "neutral";
@@ -59,7 +65,16 @@ function Parcel({
   const hue = shardHue(Number(value));
   if (to !== "root")
     return label === "hedge" && isAlone ? (
-      <Chip text="hedge" hue="warning" look="solid" size={isWide ? 16 : 13} />
+      <>
+        <Envelope hue="warning" size={isWide ? 40 : 24} />
+        <Chip
+          y={isWide ? -28 : -20}
+          text="hedge"
+          hue="warning"
+          look="solid"
+          size={isWide ? 15 : 13}
+        />
+      </>
     ) : (
       <Envelope hue={label === "hedge" ? "warning" : hue} size={isWide ? 36 : 24} />
     );
@@ -86,13 +101,13 @@ interface LeavesProps extends PictureProps<Library> {
 }
 
 function FewLeaves({ facts, width, height, messages, deciding, desk }: LeavesProps) {
-  const { leaves, waits, began } = facts;
+  const { leaves, waits, began, hedged } = facts;
   const isWide = width > 500;
   const [lot, tall] = [(width - 8) / leaves.length, isWide ? 128 : 92];
   const top = height - tall - 14;
   // On a phone, books stop farther from the desk, where their paths are far enough apart.
   const half = isWide ? 46 : 35;
-  const near = isWide ? 0.36 : 0.6;
+  const near = isWide ? 0.54 : 0.6;
   return leaves.map((leaf, i) => {
     const x = 4 + (i + 0.5) * lot;
     const ends: [Point, Point] = [
@@ -106,16 +121,22 @@ function FewLeaves({ facts, width, height, messages, deciding, desk }: LeavesPro
       (one) =>
         one.fate === "flying" && isKnown(one) && (one.from === leaf.id || one.to === leaf.id),
     );
+    const isSpareAsked = wasHedged(waits.at(i - 1), hedged);
+    const hasResponded = Boolean(waits[i]?.original) && hedged === null;
     // Books go on top of an envelope that they pass.
     flying.sort((a, b) => Number(a.to === "root") - Number(b.to === "root"));
     return (
       <g key={leaf.id}>
-        <path
-          d={`M${ends[0].join(" ")} L${ends[1].join(" ")}`}
-          strokeWidth={2.5}
-          strokeDasharray="1 8"
-          style={{ stroke: color("gray") }}
-        />
+        {hasResponded ? (
+          <Arrow from={ends[1]} to={ends[0]} hue={shardHue(i + 1)} width={3.5} gap={5} />
+        ) : (
+          <path
+            d={`M${ends[0].join(" ")} L${ends[1].join(" ")}`}
+            strokeWidth={2.5}
+            strokeDasharray="1 8"
+            style={{ stroke: color("gray") }}
+          />
+        )}
         <Link a="root" b={leaf.id} from={ends[0]} to={ends[1]} isBare />
         {flying.length === 0 && (
           <Hedge facts={facts} index={i} ends={ends} isWide={isWide} isHidden={deciding !== null} />
@@ -123,6 +144,7 @@ function FewLeaves({ facts, width, height, messages, deciding, desk }: LeavesPro
         <At x={x} y={top}>
           <Bookcase
             leaf={leaf}
+            isSpareAsked={isSpareAsked}
             wasSlow={began !== null && (waits[i]?.original ?? began) - began > LATE}
             width={Math.min(136, lot - 10)}
             height={tall}
@@ -168,17 +190,15 @@ function ManyLeaves({
     10 + ((i % COLUMNS) + 0.5) * cell,
     0.54 * height + (Math.floor(i / COLUMNS) + 0.5) * row,
   ];
-  const late = waits.flatMap(({ answered }, i) =>
-    hedged !== null && (answered ?? Infinity) > hedged ? [i] : [],
+  /** Returns the top of a leaf's column, where its messages end so that they cover no bookcase. */
+  const topOf = (i: number): Point => [placeOf(i)[0], 0.54 * height];
+  const spares = waits.flatMap((wait, i) =>
+    wasHedged(wait, hedged) ? [(i + 1) % leaves.length] : [],
   );
   return (
     <>
       {leaves.slice(0, COLUMNS).map(({ id }, i) => (
-        <path
-          key={id}
-          d={`M${desk.join(" ")} L${placeOf(i).join(" ")}`}
-          style={{ stroke: FAINT }}
-        />
+        <path key={id} d={`M${desk.join(" ")} L${topOf(i).join(" ")}`} style={{ stroke: FAINT }} />
       ))}
       {leaves.map(({ id, isSlow }, i) => (
         <At key={id} x={placeOf(i)[0]} y={placeOf(i)[1]} opacity={waits[i]?.answered ? 0.5 : 1}>
@@ -189,10 +209,15 @@ function ManyLeaves({
             width={cell}
             height={row}
           >
-            <SmallBookcase
-              size={0.92 * cell}
-              hue={isSlow ? "bad" : waits[i]?.answered ? "good" : "gray"}
-            />
+            <Explained
+              as={!isSlow && "Leaf: turns green once its shard has responded"}
+              forChild={!isSlow && "Bookcase: turns green when its books are back"}
+            >
+              <SmallBookcase
+                size={0.92 * cell}
+                hue={isSlow ? "bad" : waits[i]?.answered ? "good" : "gray"}
+              />
+            </Explained>
           </Clickable>
         </At>
       ))}
@@ -209,19 +234,24 @@ function ManyLeaves({
         );
       })}
       {messages
-        .filter(({ fate, from, to }) => fate === "flying" && from !== "c1" && to !== "c1")
+        .filter(
+          ({ fate, from, to }) =>
+            fate === "flying" && from !== "c1" && to !== "c1" && hedged === null,
+        )
         .map(({ id, from, to, progress }) => {
+          const i = Number((from === "root" ? to : from).slice(1)) - 1;
+          const out = from === "root" ? progress : 1 - progress;
           const [x, y] = along(
             desk,
-            placeOf(Number((from === "root" ? to : from).slice(1)) - 1),
-            from === "root" ? progress : 1 - progress,
+            topOf(i),
+            (0.6 + 0.4 * out) * (1 - 0.14 * Math.floor(i / COLUMNS)),
           );
           return (
             <Envelope
               key={id}
               x={x}
               y={y}
-              size={0.45 * cell}
+              size={0.38 * cell}
               hue={from === "root" ? "blue" : "good"}
             />
           );
@@ -230,28 +260,50 @@ function ManyLeaves({
         ({ id, isSlow }, i) =>
           isSlow && (
             <At key={id} x={placeOf(i)[0]} y={placeOf(i)[1]}>
-              <circle
-                r={0.72 * cell}
-                strokeWidth={3.5}
-                style={{ fill: SCENERY.paper, stroke: color("bad") }}
-              />
-              <SmallBookcase size={cell} hue="bad" />
+              <Explained
+                as="Straggler: a leaf that’s slow right now"
+                forChild="Red bookcase: this helper is napping"
+              >
+                <circle
+                  r={0.66 * cell}
+                  strokeWidth={3.5}
+                  style={{ fill: SCENERY.paper, stroke: color("bad") }}
+                />
+                <SmallBookcase size={cell} hue="bad" />
+              </Explained>
               <Emblem name="zzz" x={-0.6 * cell} y={-0.8 * cell} size={1.1 * cell} />
             </At>
           ),
       )}
-      {late.slice(0, 3).map((i) => (
-        <Arrow
-          key={i}
-          from={desk}
-          to={placeOf((i + 1) % leaves.length)}
-          bend={30}
-          width={5}
-          hue="warning"
-          label="hedge"
-          labelAt={0.35}
-        />
-      ))}
+      {spares.slice(0, 3).map((i) => {
+        const [x, y] = placeOf(i);
+        return (
+          <g key={i} pointerEvents="none">
+            <At x={x + 0.2 * cell} y={y}>
+              <Explained
+                as="Spare: the leaf with the other copy of a late shard"
+                forChild="Yellow bookcase: a friend with the same books"
+              >
+                <circle
+                  r={0.66 * cell}
+                  strokeWidth={3.5}
+                  style={{ fill: SCENERY.sun, stroke: color("warning") }}
+                />
+                <SmallBookcase size={0.9 * cell} hue="warning" />
+              </Explained>
+            </At>
+            <Arrow
+              from={desk}
+              to={[x, y - 0.75 * cell]}
+              bend={30}
+              width={5}
+              hue="warning"
+              label="hedge"
+              labelAt={0.35}
+            />
+          </g>
+        );
+      })}
     </>
   );
 }
@@ -297,7 +349,17 @@ function Librarian({
       />
       <Text y={-14} text={you === "root" ? "You" : "root"} size={size > 70 ? 16 : 13} />
       {deadline !== null && elapsed > 0.65 * deadline && (
-        <Timer x={0.5 * size} y={-44} left={1 - elapsed / deadline} />
+        <Explained
+          as="Deadline: the time left until the root stops waiting"
+          forChild="Timer: how much longer the librarian will wait"
+        >
+          <Timer
+            x={size > 70 ? -0.55 * size : 0}
+            y={-size - (size > 70 ? 14 : 46)}
+            size={size > 70 ? 34 : 26}
+            left={1 - elapsed / deadline}
+          />
+        </Explained>
       )}
       {status === "crashed" && <Mark kind="cross" x={0.4 * size} y={-size} />}
     </Clickable>
@@ -338,7 +400,7 @@ function Picture(props: PictureProps<Library>) {
     : { x: 204, y: 8, width: width - 212, height: floor - 20 };
   const desk: Point = [isWide ? 346 : 160, floor];
   const alice = isWide ? { x: 50, y: 92, size: 100 } : { x: 36, y: 120, size: 54 };
-  const answered = facts.waits.filter((wait) => wait.answered !== null).length;
+
   const { nodeOf, actionOn } = useEnvironment();
   const leafIds = facts.leaves.map(({ id }) => id);
   const isPickingLeaf = leafIds.some((label) => actionOn({ type: "choice", label }));
@@ -378,13 +440,7 @@ function Picture(props: PictureProps<Library>) {
         {isFew ? (
           <Board facts={facts} time={time} {...board} />
         ) : (
-          <Chip
-            x={board.width / 2}
-            y={board.height / 2}
-            text={`${answered} of ${facts.waits.length}\nhave responded`}
-            size={isWide ? 26 : 15}
-            hue={answered < facts.waits.length ? "gray" : "good"}
-          />
+          <Tally facts={facts} {...board} />
         )}
       </At>
       <At x={desk[0]} y={desk[1]}>

@@ -5,6 +5,7 @@ import {
   Chip,
   color,
   EDGE,
+  Explained,
   Handle,
   Head,
   SCENERY,
@@ -47,6 +48,7 @@ function Curve({
       {[25, 50, 75, MAX_FAN_OUT].map((n) => (
         <Text key={n} x={at(n)[0]} y={-10} text={String(n)} size={13} hue="gray" />
       ))}
+      <Text x={10} y={10 - height} anchor="start" text="Chance of a slow search" hue="bad" />
       <polyline
         points={Array.from({ length: MAX_FAN_OUT + 1 }, (_, n) => at(n)).join(" ")}
         strokeWidth={4}
@@ -83,19 +85,27 @@ function Picture({ facts, width, height }: PictureProps<Readers>) {
           x={12 + ((i % COLUMNS) + 0.5) * cell}
           y={0.17 * height + (Math.floor(i / COLUMNS) + 0.5) * row}
         >
-          <rect
-            x={-0.46 * cell}
-            y={-0.44 * row}
-            width={0.92 * cell}
-            height={0.9 * row}
-            rx={cell / 4}
-            style={{ fill: time > stall ? color("bad") : tint("good", 0.25) }}
-          />
-          <Head
-            look={7 * i + Math.floor(i / 3)}
-            size={0.6 * cell}
-            mood={time > stall ? "asleep" : "happy"}
-          />
+          <Explained
+            as={
+              time > stall
+                ? "Slow search: it had to wait for a straggler"
+                : "Fast search: every shard responded quickly"
+            }
+          >
+            <rect
+              x={-0.46 * cell}
+              y={-0.44 * row}
+              width={0.92 * cell}
+              height={0.9 * row}
+              rx={cell / 4}
+              style={{ fill: time > stall ? color("bad") : tint("good", 0.25) }}
+            />
+            <Head
+              look={7 * i + Math.floor(i / 3)}
+              size={0.6 * cell}
+              mood={time > stall ? "asleep" : "happy"}
+            />
+          </Explained>
           <rect
             x={-cell / 2}
             y={0.34 * row}

@@ -2,9 +2,12 @@
 import type { Tail } from "../../../protocols/scatter-gather/metrics.ts";
 import {
   At,
+  Bubble,
   Chip,
   color,
   EDGE,
+  FAINT,
+  Person,
   SCENERY,
   Text,
   type Drawing,
@@ -23,9 +26,17 @@ function Picture({ facts, width, height }: PictureProps<Tail>) {
   const [spine, floor] = [(width - 32) / 100, height - 34];
   const tallOf = (time = 0) => (floor - 38) * Math.min(1, time / TALLEST);
   const size = width > 500 ? 17 : 13;
+  const isTall = height > 250;
   return (
     <>
       <Room width={width} height={height} />
+      {isTall &&
+        [0.5, 1, 1.5].map((level) => (
+          <At key={level} y={floor - tallOf(1e6 * level)}>
+            <path d={`M16 0 H${width - 16}`} strokeDasharray="4 5" style={{ stroke: FAINT }} />
+            <Text x={16} y={-11} anchor="start" text={`${level} s`} size={size} hue="gray" />
+          </At>
+        ))}
       {facts.percentiles.map((time, i) => (
         <rect
           key={i}
@@ -49,18 +60,36 @@ function Picture({ facts, width, height }: PictureProps<Tail>) {
       <Text x={16} y={height - 14} anchor="start" text="Fastest" />
       <Text x={width / 2} y={height - 14} text="Each bar is 1% of the searches" size={13} />
       <Text x={width - 16} y={height - 14} anchor="end" text="Slowest" />
-      {NAMED.map((p) => (
-        <At key={p} x={16 + (p - 0.6) * spine} y={floor - tallOf(facts.percentiles[p - 1])}>
-          <path d="M0 -1 l-6 -10 h12 Z" style={{ fill: EDGE }} />
-          <Chip
-            x={p > 90 ? 14 : 0}
-            y={-23}
-            anchor={p > 90 ? "end" : "middle"}
-            text={labelOf(facts, p)}
-            size={size}
-          />
-        </At>
-      ))}
+      {NAMED.map((p) => {
+        const isSlow = (facts.percentiles[p - 1] ?? 0) > facts.stall;
+        return (
+          <At key={p} x={16 + (p - 0.6) * spine} y={floor - tallOf(facts.percentiles[p - 1])}>
+            <path d="M0 -1 l-6 -10 h12 Z" style={{ fill: EDGE }} />
+            <Chip
+              x={p > 90 ? 14 : 0}
+              y={-23}
+              anchor={p > 90 ? "end" : "middle"}
+              text={labelOf(facts, p)}
+              size={size}
+              hue={isSlow ? "bad" : "good"}
+            />
+            {isTall && (
+              <At x={p > 90 ? -3.2 * size : 0} y={p > 90 ? 3 * size : -38 - 2.5 * size}>
+                <Person look={p} size={5 * size} mood={isSlow ? "sad" : "happy"} />
+                <Bubble
+                  x={-2.2 * size}
+                  y={-size}
+                  side="left"
+                  text={
+                    p > 90 ? "I’m in the tail.\n99% are faster." : "I’m typical.\nHalf are faster."
+                  }
+                  size={size}
+                />
+              </At>
+            )}
+          </At>
+        );
+      })}
     </>
   );
 }

@@ -6,6 +6,7 @@ import {
   color,
   EDGE,
   Emblem,
+  Explained,
   FAINT,
   Handle,
   Mark,
@@ -16,7 +17,7 @@ import {
   tint,
   useEnvironment,
 } from "../../kit/index.ts";
-import { seconds, shardHue } from "./props.tsx";
+import { LATE, seconds, shardHue } from "./props.tsx";
 
 interface Props {
   readonly facts: Library;
@@ -28,6 +29,12 @@ interface Props {
 /** The time that the board covers at first, in simulated µs. */
 const MIN_SPAN = 1_300_000;
 
+function Frame(size: Pick<Props, "width" | "height">) {
+  return (
+    <rect {...size} rx={6} strokeWidth={4} style={{ fill: SCENERY.paper, stroke: SCENERY.wood }} />
+  );
+}
+
 /** Draws the root's board, from its top left corner. Each shard has a bar, and a hedge races it on a second one. */
 export function Board({ facts, time, width, height }: Props) {
   const { waits, began, hedged, ended, hedgeDelay } = facts;
@@ -38,22 +45,18 @@ export function Board({ facts, time, width, height }: Props) {
   const span = Math.max(MIN_SPAN, now - (began ?? now));
   const isRoomy = width > 250;
   const [left, row] = [isRoomy ? 68 : 20, (height - top - 5) / waits.length];
-  const xAfter = (delay: number) => left + ((width - left - (isRoomy ? 76 : 56)) * delay) / span;
+  const xAfter = (delay: number) => left + ((width - left - (isRoomy ? 80 : 62)) * delay) / span;
   const xOf = (at: number) => xAfter(Math.max(0, at - (began ?? at)));
   const mark = xAfter(hedgeDelay);
+  const check = isRoomy ? 20 : 14;
   const isEarly = mark < width / 2;
   return (
     <>
-      <rect
-        width={width}
-        height={height}
-        rx={6}
-        strokeWidth={4}
-        style={{ fill: SCENERY.paper, stroke: SCENERY.wood }}
-      />
-      {waits.map(({ shard, answered, original, isCountedTwice }, i) => {
+      <Frame width={width} height={height} />
+      {waits.map(({ shard, answered, isCountedTwice }, i) => {
         const isHedged = hedged !== null && (answered === null || answered > hedged);
-        const hasHedgeWon = answered !== null && answered !== original;
+        const end = xOf(answered ?? now);
+        const isLate = answered !== null && answered - (began ?? 0) > LATE;
         const isMissing = answered === null && ended !== null;
         const [hue, bar] = [shardHue(shard), (isHedged ? 0.38 : 0.6) * row];
         const verdict = isCountedTwice
@@ -65,6 +68,16 @@ export function Board({ facts, time, width, height }: Props) {
               : seconds(answered - (began ?? 0));
         return (
           <At key={shard} y={top + (i + 0.5) * row}>
+            {(isCountedTwice || isMissing) && (
+              <rect
+                x={4}
+                y={1 - row / 2}
+                width={width - 8}
+                height={row - 2}
+                rx={4}
+                style={{ fill: tint("bad") }}
+              />
+            )}
             <Text
               x={8}
               anchor="start"
@@ -72,33 +85,59 @@ export function Board({ facts, time, width, height }: Props) {
               hue={hue}
               size={14}
             />
+            <path d={`M${left} 0 H${xAfter(span)}`} style={{ stroke: FAINT }} />
             {began !== null && (
               <>
-                <rect
-                  x={left}
-                  y={isHedged ? -bar - 0.5 : -bar / 2}
-                  width={xOf(Math.min(original ?? time, began + span)) - left}
-                  height={bar}
-                  rx={3}
-                  style={{ fill: hasHedgeWon || isMissing ? tint(hue, 0.35) : color(hue) }}
-                />
-                {isHedged && (
+                <Explained
+                  as="Bar: how long the root has waited for a shard"
+                  forChild="Bar: how long the librarian waits for a shelf"
+                >
                   <rect
-                    x={xOf(hedged)}
-                    y={1}
-                    width={Math.max(0, xOf(answered ?? now) - xOf(hedged))}
+                    x={left}
+                    y={isHedged ? -bar - 0.5 : -bar / 2}
+                    width={end - left}
                     height={bar}
                     rx={3}
-                    strokeWidth={1.2}
-                    style={{ fill: SCENERY.sun, stroke: EDGE }}
+                    style={{ fill: color(hue) }}
                   />
+                </Explained>
+                {isHedged && (
+                  <Explained
+                    as="Hedge: the wait for a second query, sent to the spare copy"
+                    forChild="Yellow bar: she asked a friend too"
+                  >
+                    <rect
+                      x={xOf(hedged)}
+                      y={1}
+                      width={Math.max(0, end - xOf(hedged))}
+                      height={bar}
+                      rx={3}
+                      strokeWidth={1.2}
+                      style={{ fill: SCENERY.sun, stroke: EDGE }}
+                    />
+                  </Explained>
                 )}
+                {answered !== null && !hasDelay && (
+                  <Explained
+                    as="Check: a response that the root counted"
+                    forChild="Check: these books are back"
+                  >
+                    <Mark kind="check" x={end + 0.6 * check} size={check} />
+                  </Explained>
+                )}
+                {isCountedTwice && <Mark kind="check" x={end + 1.7 * check} size={check} />}
                 <Text
                   x={width - 8}
                   anchor="end"
                   text={verdict}
                   size={isRoomy ? 15 : 13}
-                  hue={isCountedTwice || isMissing ? "bad" : answered === null ? "gray" : "good"}
+                  hue={
+                    isCountedTwice || isMissing || isLate
+                      ? "bad"
+                      : answered === null
+                        ? "gray"
+                        : "good"
+                  }
                 />
               </>
             )}
@@ -128,6 +167,29 @@ export function Board({ facts, time, width, height }: Props) {
           <Handle setting="set hedge-after" at={(delay) => [xAfter(delay), 18]} isBare />
         </>
       )}
+    </>
+  );
+}
+
+/** Draws the root's board for many shards, from its top left corner. It shows how many have responded. */
+export function Tally({ facts: { waits }, width, height }: Omit<Props, "time">) {
+  const answered = waits.filter((wait) => wait.answered !== null).length;
+  const bar = { x: 14, y: 0.68 * height, height: 0.16 * height, rx: 3 };
+  return (
+    <>
+      <Frame width={width} height={height} />
+      <Text
+        x={width / 2}
+        y={0.34 * height}
+        text={`${answered} of ${waits.length}\nhave responded`}
+        size={width > 250 ? 26 : 16}
+      />
+      <rect
+        {...bar}
+        width={((width - 28) * answered) / Math.max(1, waits.length)}
+        style={{ fill: color("good") }}
+      />
+      <rect {...bar} width={width - 28} style={{ fill: "none", stroke: EDGE }} />
     </>
   );
 }
@@ -175,13 +237,18 @@ export function Screen({
           return (
             <At key={i} x={5 + (i + 0.5) * cell}>
               <Emblem name={emblem} y={0.26 * height} size={Math.min(0.9 * cell, 0.4 * height)} />
-              <Chip
-                y={0.57 * height}
-                text={String(score)}
-                size={14}
-                hue={isTwin ? "bad" : shardHue(shard)}
-                look={isTwin ? "solid" : "soft"}
-              />
+              <Explained
+                as={!isTwin && "Score: how well a page matches, in its shard’s color"}
+                forChild={!isTwin && "Number: how good the book is"}
+              >
+                <Chip
+                  y={0.57 * height}
+                  text={String(score)}
+                  size={14}
+                  hue={isTwin ? "bad" : shardHue(shard)}
+                  look={isTwin ? "solid" : "soft"}
+                />
+              </Explained>
             </At>
           );
         })}

@@ -1,5 +1,6 @@
 import type { Library } from "../../../../protocols/scatter-gather/library.ts";
 import { along, Arrow, Chip, useEnvironment, type Point } from "../../kit/index.ts";
+import { wasHedged } from "./props.tsx";
 
 interface Props {
   readonly facts: Library;
@@ -16,7 +17,9 @@ export function Hedge({ facts: { leaves, waits, hedged }, index, ends, isWide, i
   const { nodeOf, isForChild } = useEnvironment();
   const isDown = nodeOf(leaves[index]!.id)?.status === "crashed";
   const wait = waits.at(index - 1);
-  if (!wait || hedged === null || (wait.answered ?? Infinity) <= hedged) return null;
+  if (!wait || !wasHedged(wait, hedged)) return null;
+  // The other hedges would distract from one that was counted twice.
+  if (!wait.isCountedTwice && waits.some((one) => one.isCountedTwice)) return null;
   const { answered, original, isCountedTwice, shard } = wait;
   const hasWon = answered !== null && answered !== original;
   const isLost = isDown && !isHidden && !hasWon;
@@ -28,9 +31,9 @@ export function Hedge({ facts: { leaves, waits, hedged }, index, ends, isWide, i
         ? ([isWide ? "no reply" : "lost", "bad"] as const)
         : ([answered === null ? "sent" : "wasted", "warning"] as const);
   const text = isWide
-    ? `hedge for ${shard}\n${isCountedTwice ? "counted twice" : outcome}`
+    ? `Shard ${shard} hedge\n${isCountedTwice ? "counted twice" : outcome}`
     : outcome;
-  const [x, y] = along(...ends, isWide ? 0.62 : 0.7);
+  const [x, y] = along(...ends, isWide ? 0.66 : 0.7);
   return (
     <g pointerEvents="none">
       <Arrow from={ends[0]} to={ends[1]} hue="warning" width={3.5} isLost={isLost} />
@@ -40,7 +43,8 @@ export function Hedge({ facts: { leaves, waits, hedged }, index, ends, isWide, i
           y={y}
           text={isForChild ? "I helped!" : text}
           hue={hue}
-          size={isWide ? 14 : 13}
+          look={isCountedTwice ? "solid" : "soft"}
+          size={isWide && isCountedTwice ? 17 : 13}
         />
       )}
     </g>

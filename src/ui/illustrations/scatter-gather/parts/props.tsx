@@ -1,5 +1,5 @@
 /** The library's room, and the bookcases that stand for leaves. */
-import type { Shelf } from "../../../../protocols/scatter-gather/library.ts";
+import type { Shelf, Wait } from "../../../../protocols/scatter-gather/library.ts";
 import {
   At,
   Chip,
@@ -20,6 +20,13 @@ import {
 /** Returns the color of a shard's books, which its messages and its bar share. */
 export const shardHue = (shard: number): Hue => hueOf(String(shard));
 
+/** A response that takes longer than this many simulated µs marks its leaf as a straggler. */
+export const LATE = 1_000_000;
+
+/** Returns whether a shard was still missing at the time when the root hedged. */
+export const wasHedged = (wait: Wait | undefined, hedged: number | null): boolean =>
+  wait !== undefined && hedged !== null && (wait.answered ?? Infinity) > hedged;
+
 export const seconds = (time: number): string => `${Number((time / 1e6).toFixed(2))} s`;
 
 export function Room({ width, height }: { readonly width: number; readonly height: number }) {
@@ -38,6 +45,8 @@ interface BookcaseProps {
   readonly leaf: Shelf;
   /** Whether its response to this search was late. */
   readonly wasSlow: boolean;
+  /** Whether the root has asked for its spare copy. */
+  readonly isSpareAsked: boolean;
   readonly width: number;
   readonly height: number;
   /** Hides whether the leaf is slow or down, which the root can't see. */
@@ -50,6 +59,7 @@ const SPINES = [0.8, 0.66, 0.86, 0.72, 0.8, 0.62, 0.84, 0.7];
 export function Bookcase({
   leaf: { id, shards, isSlow },
   wasSlow,
+  isSpareAsked,
   width,
   height,
   isHidden,
@@ -84,7 +94,12 @@ export function Bookcase({
               y={3 - shelf}
               width={width - 10}
               height={shelf - 3}
-              style={{ fill: SCENERY.paper }}
+              strokeWidth={3}
+              style={
+                row && isSpareAsked
+                  ? { fill: SCENERY.sun, stroke: color("warning") }
+                  : { fill: SCENERY.paper }
+              }
             />
             {SPINES.map((tall, i) => (
               <rect
@@ -94,12 +109,14 @@ export function Bookcase({
                 width={spine - 1.5}
                 height={tall * shelf}
                 rx={1.5}
-                style={{ fill: row ? tint(shardHue(shard), 0.4) : color(shardHue(shard)) }}
+                style={{
+                  fill: row && !isSpareAsked ? tint(shardHue(shard), 0.4) : color(shardHue(shard)),
+                }}
               />
             ))}
             <Chip
               x={width / 2 - 7}
-              y={-12}
+              y={isRoomy ? -20 : -14}
               text={`${row && !isForChild ? "Spare" : "Shard"} ${shard}`}
               size={13}
               hue={shardHue(shard)}
