@@ -175,6 +175,19 @@ export const scenario = lesson({
   }),
   faults: { ...DEFAULT_FAULTS, stall: true },
   legend,
+  violations: {
+    "read-your-writes": ["A client’s read missed its own write", "Someone’s own note was missing!"],
+    "monotonic-reads": ["A client’s reads went back in time", "Old news came back!"],
+    "writes-follow-reads": [
+      "A write got ahead of what its author read",
+      "An answer came before its question!",
+    ],
+    "monotonic-writes": [
+      "A client’s writes were applied out of order",
+      "Someone’s notes got out of order!",
+    ],
+    "clients-served": ["A client waited too long", "Someone waited too long!"],
+  },
   counterexamples,
   lab,
 });

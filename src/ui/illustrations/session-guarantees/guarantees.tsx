@@ -7,6 +7,7 @@ import {
   Panel,
   SCENERY,
   Text,
+  useEnvironment,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
@@ -41,19 +42,24 @@ const CELLS = [
 ];
 
 function Picture({ width, height }: PictureProps<object>) {
+  const { isForChild } = useEnvironment();
   const isWide = width > 500;
   const [left, top, size, scale] = isWide ? [90, 44, 20, 1.45] : [48, 30, 14, 1];
   const [across, down] = [(width - left) / 2, (height - top) / 2];
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sand }} />
-      {["Before a read", "Before a write"].map((text, i) => (
+      {["Check before a read", "Check before a write"].map((text, i) => (
         <Text key={text} x={left + across * (i + 0.5)} y={top / 2} text={text} size={size} />
       ))}
       {(["write", "read"] as const).map((past, i) => (
         <At key={past} x={left / 2} y={top + down * (i + 0.5)}>
           <Emblem name={ICONS[past]} y={-1.6 * size} size={2 * size} />
-          <Text y={size} text={i === 0 ? "I\nwrote" : "I\nsaw"} size={size - 1} />
+          <Text
+            y={size}
+            text={isForChild ? (i === 0 ? "I\nwrote" : "I\nsaw") : `${past}\nvector`}
+            size={size - 1}
+          />
         </At>
       ))}
       {CELLS.map(({ name, before, after, story }, i) => (
@@ -76,14 +82,18 @@ function Picture({ width, height }: PictureProps<object>) {
                 <Text y={34} text={i % 2 ? "wrote" : "saw"} size={13} />
               </At>
               {isWide && i === 3 && (
-                <At x={89}>
+                <At x={94}>
                   <Page value="Fri" />
                 </At>
               )}
-              <Mark kind="cross" x={isWide && i === 3 ? 106 : 65} y={-22} size={16} />
+              <Mark kind="cross" x={isWide && i === 3 ? 114 : 65} y={-22} size={16} />
             </At>
           </At>
-          <Text y={0.39 * down} text={story} size={isWide ? 17 : 13} />
+          <Text
+            y={0.39 * down}
+            text={isWide ? `Prevents “${story}”` : story}
+            size={isWide ? 17 : 13}
+          />
         </At>
       ))}
     </>

@@ -54,7 +54,7 @@ function Picture({ facts, width, height }: PictureProps<Street>) {
         hue={hueOf(today)}
         size={size + 6}
       />
-      {isWide && <Panel x={548} y={40} width={148} height={252} />}
+      {isWide && <Panel x={522} y={40} width={174} height={252} />}
       {facts.counters.map(({ id, copies: { day } }, i) => (
         <At
           key={id}
@@ -62,7 +62,7 @@ function Picture({ facts, width, height }: PictureProps<Street>) {
           y={isWide ? 88 + 80 * i : 56}
           scale={isWide ? 1.35 : 1}
         >
-          <Text {...(isWide ? { x: -46 } : { y: -38 })} text={id} size={13} />
+          <Text {...(isWide ? { x: -56 } : { y: -38 })} text={`${id} has`} size={13} />
           <Page value="?" {...day} />
         </At>
       ))}

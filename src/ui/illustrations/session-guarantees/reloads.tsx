@@ -4,6 +4,7 @@ import {
   At,
   Chip,
   color,
+  Explained,
   Handle,
   Mark,
   Person,
@@ -62,7 +63,7 @@ function Picture({ facts: { servers, reads, missed }, width, height }: PicturePr
             <Booth
               counter={{ id, seen: {}, copies: { day }, isBehind: false }}
               isHidden={false}
-              squeeze={Math.min(1, pitch / scale / 116)}
+              squeeze={Math.min(1, pitch / scale / 124)}
             >
               <Text text={i === 0 ? "has it" : "behind"} size={13} />
             </Booth>
@@ -82,13 +83,15 @@ function Picture({ facts: { servers, reads, missed }, width, height }: PicturePr
           x={(width * ((i % PER_ROW) + 1)) / (PER_ROW + 1)}
           y={ground + row * (1.1 + Math.floor(i / PER_ROW))}
         >
-          <Person
-            look={i}
-            size={0.85 * row}
-            mood={i < sad ? "sad" : "happy"}
-            shirt={i < sad ? "bad" : "good"}
-          />
-          <Mark kind={i < sad ? "cross" : "check"} y={0.3 * row} size={0.28 * row} />
+          <Explained as={i < sad && "Missed: 5% of the reloads, which didn’t see their own write"}>
+            <Person
+              look={i}
+              size={0.85 * row}
+              mood={i < sad ? "sad" : "happy"}
+              shirt={i < sad ? "bad" : "good"}
+            />
+            <Mark kind={i < sad ? "cross" : "check"} y={0.3 * row} size={0.28 * row} />
+          </Explained>
         </At>
       ))}
       <Chip

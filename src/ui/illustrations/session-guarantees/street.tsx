@@ -10,7 +10,9 @@ import {
   At,
   Bubble,
   Chip,
+  EDGE,
   Emblem,
+  Explained,
   hueOf,
   Link,
   Mark,
@@ -27,9 +29,11 @@ import {
 import { Booth, BOOTH } from "./parts/Booth.tsx";
 import { Busy } from "./parts/Busy.tsx";
 import { Choices, CHOICES } from "./parts/Choices.tsx";
+import { Contest, TokenCheck } from "./parts/Comparisons.tsx";
+import { Exchange } from "./parts/Exchange.tsx";
 import { ICONS, Ticket, useWriteName, Vector } from "./parts/Props.tsx";
 
-const WIDE = { boothY: 172, scale: 1.5, arc: 54, personY: 371, person: 72, size: 17 };
+const WIDE = { boothY: 168, scale: 1.5, arc: 52, personY: 373, person: 72, size: 17 };
 const NARROW = { boothY: 112, scale: 1, arc: 33, personY: 257, person: 56, size: 13 };
 const CURB = 40;
 
@@ -79,21 +83,34 @@ function Trail({
   width: number;
 }) {
   const { measure } = useEnvironment();
+  const nameWrite = useWriteName();
+  /** Labels a write with its name, which says more than its server does. */
+  const textOf = (step: Step): string => {
+    const stamp = step.f === "write" && width > 500 && step.stamp;
+    return stamp
+      ? `${labelOf({ ...step, server: null })} (${nameWrite(stamp.by, stamp.counter)})`
+      : labelOf(step);
+  };
   const endOf = (steps: readonly Step[]) =>
-    steps.reduce((x, step) => x + measure(labelOf(step), size) + 2 * size, 4.2 * size);
+    steps.reduce((x, step) => x + measure(textOf(step), size) + 2 * size, 4.2 * size);
   // A phone has no room for the servers' names.
   const all = facts.trail.map((step) => (width > 500 ? step : { ...step, server: null }));
   const steps = all.filter((_, i) => endOf(all.slice(i)) < width + size);
   return (
     <>
-      <Text x={10} text={`${client}:`} anchor="start" size={size} />
+      <Text
+        x={10}
+        text={`${client}:${steps.length === 0 ? " no reads or writes yet" : ""}`}
+        anchor="start"
+        size={size}
+      />
       {steps.map((step, i) => {
         const isHarmed = step.isBadRead || (facts.harm !== null && i === steps.length - 1);
         return (
           <At key={i} x={endOf(steps.slice(0, i))}>
             {i > 0 && <Text x={6 - size} text="›" size={size} />}
             <Chip
-              text={labelOf(step)}
+              text={textOf(step)}
               anchor="start"
               size={size}
               hue={isHarmed ? "bad" : hueOf(step.value)}
@@ -157,8 +174,22 @@ function OneVisit({ facts, width, height, messages, deciding }: PictureProps<Str
   };
   // Only the servers that have something to tell answer, so an old question would mislead.
   const calls = messages
-    .filter(({ fate, value }) => fate === "flying" || (value !== undefined && !deciding))
+    .filter(
+      ({ fate, value }) =>
+        (fate === "flying" && visit?.status !== "failed") || (value !== undefined && !deciding),
+    )
     .map((one) => ({ ...one, label: one.label.split(", ").map(named).join(", ") }));
+  const latest = visit?.status === "served" ? facts.trail.at(-1) : undefined;
+  const lost = facts.harm === "lost" && latest?.stamp;
+  const winner = latest && host?.copies[latest.key];
+  const previous = facts.trail.at(latest ? -2 : -1);
+  const exchange = { top: ground, bottom: personY - person / 2, size };
+  // The visitor's previous stop stays in the picture, unless a card or the speech bubble needs its place.
+  const distance =
+    visit && previous?.server
+      ? (ids.indexOf(previous.server) - ids.indexOf(visit.server)) * inward
+      : 0;
+  const hasPrevious = facts.tokens.length === 0 && !lost && (distance < 0 || distance > 1);
 
   return (
     <>
@@ -189,11 +220,13 @@ function OneVisit({ facts, width, height, messages, deciding }: PictureProps<Str
           <At key={counter.id} x={xOf(counter.id)} y={boothY} scale={scale}>
             <Booth counter={counter} isHidden={isHidden}>
               {facts.tokens.length > 0 && (
-                <Vector
-                  ids={ids}
-                  vector={isHidden ? null : counter.seen}
-                  hues={counter === host && !isSaved ? hues : gapsOf(counter)}
-                />
+                <Explained as="Version vector: the newest write that this server has from each server">
+                  <Vector
+                    ids={ids}
+                    vector={isHidden ? null : counter.seen}
+                    hues={counter === host && !isSaved ? hues : gapsOf(counter)}
+                  />
+                </Explained>
               )}
             </Booth>
           </At>
@@ -229,24 +262,86 @@ function OneVisit({ facts, width, height, messages, deciding }: PictureProps<Str
             exit={isWide ? [230, 372] : [58, 260]}
             scale={scale}
           />
+          {hasPrevious && previous?.server && (
+            <At x={xOf(previous.server)}>
+              <Exchange
+                step={previous}
+                {...exchange}
+                side={xOf(previous.server) > width / 2 ? -1 : 1}
+              />
+              <Explained
+                as="Earlier: where the previous request went"
+                forChild="Before: the last stop"
+              >
+                <g opacity={0.4}>
+                  <Person id={visit.client} y={personY} size={person} mood="happy" />
+                </g>
+              </Explained>
+            </At>
+          )}
+          {isWide && (
+            <At x={xOf(visit.server) < width / 2 ? width - 120 : 120} y={344}>
+              {checked.length > 0 &&
+                (!isSaved ||
+                  calls.some(({ from, to }) => to === host.id && ids.includes(from))) && (
+                  <TokenCheck host={host} needs={visit.needs} />
+                )}
+              {lost && latest && winner && (
+                <Contest
+                  winner={winner}
+                  loser={{ value: latest.value, number: lost.counter, by: lost.by }}
+                />
+              )}
+            </At>
+          )}
           <At key={visit.client} x={xOf(visit.server)}>
+            {latest && tokens.length === 0 && (
+              <Exchange step={latest} {...exchange} side={inward} />
+            )}
+            {/* The visitor holds the tokens up on a stick. */}
+            {tokens.length > 0 && (
+              <rect
+                x={-0.36 * person * inward - 3}
+                y={ground + 24 * scale}
+                width={6}
+                height={personY + 0.42 * person - ground - 24 * scale}
+                rx={3}
+                strokeWidth={1.5}
+                style={{ fill: SCENERY.wood, stroke: EDGE }}
+              />
+            )}
             {tokens.map(({ past, vector }, i) => {
               const own = Object.values(huesOn(vector));
               return (
-                <At key={past} y={ground + (15 + 25 * i) * scale} scale={scale}>
-                  <Ticket isRead={past === "read" && !isForChild} />
-                  <Vector ids={ids} vector={vector} hues={huesOn(vector)} />
+                <At
+                  key={past}
+                  y={ground + (tokens.length === 1 ? 26 : 15 + 25 * i) * scale}
+                  scale={scale}
+                >
+                  <Explained
+                    as={
+                      past === "read"
+                        ? "Read vector: a token for the writes that this client’s reads could see"
+                        : "Write vector: a token for this client’s own writes"
+                    }
+                    forChild="Ticket: the newest note that you know about"
+                  >
+                    <Ticket isRead={past === "read" && !isForChild} />
+                    <Vector ids={ids} vector={vector} hues={huesOn(vector)} />
+                  </Explained>
                   <Emblem name={ICONS[past]} x={71 * inward} size={19} />
                   <Text
                     x={84 * inward}
-                    text={isForChild ? "ticket" : isWide ? `${past} vector` : past}
+                    text={
+                      isForChild ? "ticket" : isWide ? `${visit.client}’s ${past} vector` : past
+                    }
                     anchor={isOnRight ? "end" : "start"}
                     size={13}
                   />
-                  {own.length > 0 && (
+                  {own.length > 0 && !isWide && (
                     <Mark
-                      x={(isWide ? -66 : -54) * inward}
-                      y={isWide ? 0 : -13}
+                      x={-54 * inward}
+                      y={-13}
                       size={14}
                       kind={own.includes("warning") ? "waiting" : "check"}
                     />

@@ -6,6 +6,7 @@ import {
   Chip,
   Clickable,
   EDGE,
+  Explained,
   hueOf,
   SCENERY,
   SURFACE,
@@ -86,7 +87,13 @@ export function Booth({
         })
       ) : (
         <At x={cake ? -26 : 0} y={5} opacity={isDown ? 0.6 : 1}>
-          <Page value="?" {...day} />
+          <Explained
+            as={
+              day !== undefined && "Copy: the day, under its write’s name (a server and a number)"
+            }
+          >
+            <Page value="?" {...day} />
+          </Explained>
         </At>
       )}
       {cake && !hasList && (

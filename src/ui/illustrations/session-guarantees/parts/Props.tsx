@@ -112,7 +112,10 @@ export function Vector({ ids, vector, hues }: VectorProps) {
       ]
     : ids.map((id) => ({
         // Three digits leave no room for the server's name.
-        text: `${(vector?.[id] ?? 0) > 99 ? "" : nameOf(id)}${vector ? (vector[id] ?? 0) : "?"}`,
+        text:
+          vector && !vector[id]
+            ? "–"
+            : `${(vector?.[id] ?? 0) > 99 ? "" : nameOf(id)}${vector ? (vector[id] ?? 0) : "?"}`,
         hue: hues[id],
         isSet: Boolean(vector?.[id]),
       }));

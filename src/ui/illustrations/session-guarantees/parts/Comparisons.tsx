@@ -1,0 +1,74 @@
+/** The two comparisons that a server makes, each on a card that is centered on the origin. */
+import type { Counter, Visit } from "../../../../protocols/session-guarantees/illustrations.ts";
+import { At, Chip, Mark, Panel, Text, useEnvironment } from "../../kit/index.ts";
+import { Page, useWriteName } from "./Props.tsx";
+
+const CARD = { x: -105, y: -56, width: 210, height: 112 };
+
+/** Compares a token with a server's version vector, in an entry where the server is behind if there is one. */
+export function TokenCheck({
+  host: { id, seen },
+  needs,
+}: {
+  readonly host: Counter;
+  readonly needs: Visit["needs"];
+}) {
+  const nameWrite = useWriteName();
+  const { isForChild } = useEnvironment();
+  const entries = Object.entries(needs);
+  const gap = entries.find(([by, needed]) => (seen[by] ?? 0) < needed);
+  const entry = gap ?? entries[0];
+  if (!entry) return null;
+  const [by, needed] = entry;
+  const hue = gap ? "warning" : "good";
+  const rows = [
+    [`${id} has`, seen[by] ?? 0],
+    [`${isForChild ? "Ticket" : "Token"} needs`, needed],
+  ] as const;
+  return (
+    <>
+      <Panel {...CARD} hue={hue} />
+      {rows.map(([text, number], i) => (
+        <At key={text} y={32 * i - 32}>
+          <Text x={-88} anchor="start" text={text} size={18} />
+          <Chip x={66} width={44} text={nameWrite(by, number)} hue={hue} look="solid" size={18} />
+        </At>
+      ))}
+      <Text
+        y={36}
+        text={gap ? "Catch up first" : "OK to go ahead"}
+        hue={hue}
+        size={19}
+        weight={800}
+      />
+    </>
+  );
+}
+
+type Copy = Counter["copies"][string];
+
+/** Shows the write that a server kept beside the one that it dropped. */
+export function Contest({ winner, loser }: { readonly winner: Copy; readonly loser: Copy }) {
+  return (
+    <>
+      <Panel {...CARD} />
+      <At x={-62} y={-14} scale={1.25}>
+        <Page {...winner} />
+      </At>
+      <Text y={-12} text="beats" size={17} />
+      <At x={62} y={-14} scale={1.25}>
+        <Page {...loser} />
+        <Mark kind="cross" x={23} y={21} size={15} />
+      </At>
+      <Text
+        y={38}
+        text={
+          winner.number > loser.number
+            ? `${winner.number} is higher than ${loser.number}`
+            : "Names break the tie"
+        }
+        size={17}
+      />
+    </>
+  );
+}

@@ -1,0 +1,37 @@
+import type { Step } from "../../../../protocols/session-guarantees/illustrations.ts";
+import { Arrow, Chip, hueOf } from "../../kit/index.ts";
+
+interface ExchangeProps {
+  readonly step: Step;
+  /** The heights of the counter and of the visitor's head. */
+  readonly top: number;
+  readonly bottom: number;
+  /** The side that the label is on: 1 for right, and -1 for left. */
+  readonly side: number;
+  readonly size: number;
+}
+
+/** Draws a value going up to a counter for a write, or down to the visitor for a read. */
+export function Exchange({ step: { f, key, value }, top, bottom, side, size }: ExchangeProps) {
+  const isRead = f === "read";
+  return (
+    <>
+      <Arrow
+        from={[0, isRead ? top : bottom]}
+        to={[0, isRead ? bottom : top]}
+        gap={6}
+        width={size / 3.5}
+        hue={hueOf(value)}
+      />
+      <Chip
+        x={12 * side}
+        y={(top + bottom) / 2 - 4}
+        anchor={side > 0 ? "start" : "end"}
+        text={`${isRead ? "saw" : "wrote"} ${key === "day" ? value : key}`}
+        hue={hueOf(value)}
+        look="solid"
+        size={size}
+      />
+    </>
+  );
+}
