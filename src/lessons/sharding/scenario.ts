@@ -128,6 +128,12 @@ export const scenario = lesson({
   parameters,
   rules,
   monitors,
+  violations: {
+    "one-owner": ["A key had two owners", "Two clerks had one card!"],
+    "no-write-lost": ["A write was lost", "Some news got lost!"],
+    "hot-shard-relieved": ["A hot shard got no help in time", "A busy clerk got no help!"],
+    "clients-served": ["A client wasn’t served in time", "Someone had to wait too long!"],
+  },
   metrics: [
     ...metrics,
     depot,

@@ -27,7 +27,7 @@ function Picture({ facts: { sizes, limit }, width, height }: PictureProps<Ceilin
         d={`M8 ${top} H${width - 8}`}
         strokeWidth={3}
         strokeDasharray="8 6"
-        style={{ stroke: color("bad") }}
+        style={{ stroke: color("orange") }}
       />
       <Emblem name="panda" x={2 * size} y={top - 1.5 * size} size={2.6 * size} />
       <Text
@@ -35,7 +35,7 @@ function Picture({ facts: { sizes, limit }, width, height }: PictureProps<Ceilin
         y={top - 1.3 * size}
         anchor="start"
         text={`The hot key’s limit: ${Math.round(limit)} machines`}
-        hue="bad"
+        hue="orange"
         size={size}
       />
       {sizes.map(({ shards, worth }, i) => (

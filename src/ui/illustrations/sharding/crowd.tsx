@@ -3,10 +3,10 @@ import type { Crowd } from "../../../protocols/sharding/crowds.ts";
 import {
   At,
   Chip,
-  EDGE,
   Emblem,
-  SCENERY,
+  Explained,
   Text,
+  tint,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
@@ -26,27 +26,6 @@ const LAYOUTS = {
   190: { chart: 0, booth: 46, step: 22 },
   170: { chart: 0, booth: 42, step: 20 },
 };
-
-/** Draws a velvet rope on three posts, running down from the origin. */
-function Rope({ length }: { readonly length: number }) {
-  const span = length / 2;
-  return (
-    <>
-      <path
-        d={`M0 0 q7 ${span / 2} 0 ${span} q7 ${span / 2} 0 ${span}`}
-        strokeWidth={4}
-        style={{ fill: "none", stroke: SCENERY.velvet }}
-      />
-      {[0, span, length].map((y) => (
-        <path
-          key={y}
-          d={`M-1.5 ${y + 3} a4 4 0 1 1 3 0 v11 h4 v2 h-11 v-2 h4 Z`}
-          style={{ fill: SCENERY.sun, stroke: EDGE }}
-        />
-      ))}
-    </>
-  );
-}
 
 function Picture({ facts, width, height }: PictureProps<Crowd>) {
   const { chart, ...layout } = LAYOUTS[height as keyof typeof LAYOUTS];
@@ -79,7 +58,9 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
               y={top}
               width={track - (isWide ? 16 : 4)}
               height={booth}
-              mood={isSwamped ? "sad" : percent > 40 ? "worried" : "happy"}
+              mood={
+                isSwamped ? "sad" : percent > 40 ? "worried" : percent === 0 ? "asleep" : "happy"
+              }
             >
               {chart > 0 && isWide && (
                 <At y={booth - 37}>
@@ -94,19 +75,23 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
                 />
               )}
               {chart > 0 && pandas > 0 && (
-                <At y={56 + extra}>
-                  <Emblem name="panda" x={-14} size={26} />
-                  <Text x={16} text={`× ${pandas}`} size={13} />
-                </At>
+                <Explained as="Panda’s row: how many copies of it this shard has">
+                  <At y={56 + extra}>
+                    <Emblem name="panda" x={-14} size={26} />
+                    <Text x={16} text={`× ${pandas}`} size={13} />
+                  </At>
+                </Explained>
               )}
             </Booth>
-            {isWide &&
-              chart > 0 &&
-              [-1, 1].map((side) => (
-                <At key={side} x={side * 74} y={floor + 26}>
-                  <Rope length={height - floor - 52} />
-                </At>
-              ))}
+            <rect
+              x={-0.41 * track}
+              y={floor}
+              width={0.82 * track}
+              height={height - floor - 4}
+              rx={6}
+              style={{ fill: tint(isSwamped ? "bad" : hueOfShard(id), isSwamped ? 0.3 : 0.14) }}
+            />
+            {percent === 0 && <Emblem name="zzz" y={(floor + height) / 2} size={1.3 * step} />}
             <At y={floor + (!isWide ? 22 : chart > 0 ? 33 : 27)}>
               <Visitors
                 count={percent / PER_VISITOR}

@@ -5,6 +5,7 @@ import {
   Chip,
   Clickable,
   Emblem,
+  Explained,
   Link,
   Machine,
   Mark,
@@ -19,6 +20,7 @@ import {
 } from "../kit/index.ts";
 import { Booth, hueOfShard, Card, Ranges, Room, Stock } from "./parts/Booth.tsx";
 import { Islands, verdictOn } from "./parts/Islands.tsx";
+import { Signpost } from "./parts/Signpost.tsx";
 
 /** Draws a shard's ranges, and its rows as cards. */
 function Shelves({
@@ -54,9 +56,16 @@ function Shelves({
               isDashed={standing === "copy"}
               hue={standing === "fenced" ? "gray" : undefined}
             />
-            {key === "420" && box >= 100 && <Emblem name="panda" x={4 - box / 2} size={step} />}
+            {key === "420" && box >= 100 && (
+              <Emblem name="panda" x={(isWide ? 0 : 4) - box / 2} size={step} />
+            )}
             {key === "420" && panda.isSaved && city !== panda.city && (
-              <Mark kind="alert" x={box / 2 - 2} size={0.75 * step} />
+              <Explained
+                as="Stale row: it doesn’t have the latest write"
+                forChild="Uh-oh: this card has old news"
+              >
+                <Mark kind="alert" x={box / 2 - 2} size={0.75 * step} />
+              </Explained>
             )}
           </Clickable>
         </At>
@@ -237,6 +246,11 @@ function Picture(props: PictureProps<Depot>) {
           )}
         </Booth>
       ))}
+      {isPair && isWide && !deciding && facts.counters.some(({ rows }) => rows.length > 0) && (
+        <At x={width / 2} y={floor}>
+          <Signpost counters={facts.counters} />
+        </At>
+      )}
       <Machine id="dir" x={dirX} y={height - 74} width={directory} height={134} hue="gray">
         <At y={-42}>
           {deciding ? (

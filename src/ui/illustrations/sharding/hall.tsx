@@ -4,8 +4,10 @@ import {
   At,
   EDGE,
   Emblem,
+  Explained,
   Handle,
   Head,
+  Panel,
   Person,
   SURFACE,
   Text,
@@ -53,7 +55,12 @@ function Counters({
         />
         <Awning width={0.88 * step} height={awning} hue={hue} />
         {hasPanda ? (
-          <Emblem name="panda" y={floor - 0.4 * step} size={0.72 * step} />
+          <Explained
+            as="Hot key: the panda’s row, which its fans line up to read"
+            forChild="Panda: this clerk has the panda’s card"
+          >
+            <Emblem name="panda" y={floor - 0.4 * step} size={0.72 * step} />
+          </Explained>
         ) : (
           rows === 1 && (
             <Person
@@ -90,16 +97,23 @@ function Line({
       {i < Math.round(hot) ? (
         <Emblem name="panda" size={0.92 * step} />
       ) : (
-        <Head look={i} mood={percent > 10 ? "neutral" : "happy"} size={0.8 * step} />
+        <Explained as="Visitor: each face in the line is 1% of all reads">
+          <Head look={i} mood={percent > 10 ? "neutral" : "happy"} size={0.8 * step} />
+        </Explained>
       )}
     </At>
   ));
 }
 
+/** A line for a higher percentage of the reads leaves no room for the arithmetic. */
+const MAX_BESIDE_SUM = 30;
+
+const formatWorth = (worth: number): string => worth.toFixed(worth < 9.95 ? 1 : 0);
+
 const summary = ({ shards, worth }: Hall) =>
   worth === null
     ? `${shards.length} shards`
-    : `${shards.length} shards do the work of ${worth.toFixed(worth < 9.95 ? 1 : 0)} machines`;
+    : `${shards.length} shards do the work of ${formatWorth(worth)} machines`;
 
 function Picture({ facts, width, height }: PictureProps<Hall>) {
   const { isForChild } = useEnvironment();
@@ -109,6 +123,7 @@ function Picture({ facts, width, height }: PictureProps<Hall>) {
   const step = (width - booth - 22) / COLUMNS;
   const rail = ROWS * step + 9;
   const { id, percent, hot } = facts.busiest;
+  const busiest = `${percent.toFixed(facts.shards.length > 10 ? 1 : 0)}%`;
   const holders = facts.shards.filter(({ hasPanda }) => hasPanda);
   const fans = `Panda fans: ${Math.round(hot)}%${holders.length > 1 ? " per copy" : ""}`;
   const others = `others: ${Math.max(0, Math.round(percent - hot))}%`;
@@ -135,15 +150,23 @@ function Picture({ facts, width, height }: PictureProps<Hall>) {
         >
           {!isForChild && (
             <>
-              <Text
-                y={isWide ? 30 : 11}
-                text={`${percent.toFixed(facts.shards.length > 10 ? 1 : 0)}%`}
-                size={isWide ? 26 : 16}
-              />
+              <Text y={isWide ? 30 : 11} text={busiest} size={isWide ? 26 : 16} />
               <Text y={isWide ? 58 : 29} text={isWide ? "of all reads" : "of reads"} size={13} />
             </>
           )}
         </Booth>
+        {isWide && !isForChild && facts.worth !== null && percent < MAX_BESIDE_SUM && (
+          <At x={width - 150} y={62}>
+            <Panel x={-136} y={-36} width={272} height={76} />
+            <Text y={-17} text="All reads ÷ one full machine’s share" />
+            <Text
+              y={15}
+              text={`100% ÷ ${busiest} ≈ ${formatWorth(facts.worth)}`}
+              size={23}
+              hue="orange"
+            />
+          </At>
+        )}
         <At x={booth + 14} y={20}>
           <Line percent={percent} hot={hot} step={step} />
           {hot >= 0.5 && (

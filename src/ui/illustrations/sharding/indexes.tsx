@@ -4,6 +4,7 @@ import {
   Arrow,
   At,
   Bubble,
+  Explained,
   Panel,
   Person,
   Text,
@@ -37,7 +38,13 @@ function Picture({ facts, width, height }: PictureProps<Indexes>) {
             >
               {rows.slice(0, 2).map(({ key, city }, n) => (
                 <At key={key} y={step * (n + 0.7)}>
-                  <Card text={`${key} ${city}`} width={inner} height={step - 4} size={size} />
+                  <Card
+                    text={`${key} ${city}`}
+                    width={inner}
+                    height={step - 4}
+                    hue={city === facts.city ? "lime" : undefined}
+                    size={size}
+                  />
                 </At>
               ))}
               {list && (
@@ -47,9 +54,11 @@ function Picture({ facts, width, height }: PictureProps<Indexes>) {
                     y={0}
                     width={inner}
                     height={isWide ? 66 : booth - 2.6 * step - 44}
-                    hue={isAsked ? hueOfShard(id) : "gray"}
+                    hue={isAsked ? "lime" : "gray"}
                   />
-                  <Text y={0.55 * step} text={`${list.city} list`} size={size} />
+                  <Explained as="Secondary index: the package numbers for one city">
+                    <Text y={0.55 * step} text={`${list.city} list`} size={size} />
+                  </Explained>
                   <Text
                     y={(isWide ? 1.3 : 1.9) * step}
                     text={list.keys.join(", ") || "empty"}

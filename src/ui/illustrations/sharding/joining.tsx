@@ -5,6 +5,8 @@ import {
   Chip,
   color,
   EDGE,
+  Explained,
+  SURFACE,
   Text,
   tint,
   type Drawing,
@@ -86,6 +88,7 @@ function Picture({ facts, width, height }: PictureProps<Joining>) {
           width={track - 6}
           height={half - 42}
         >
+          {facts.unit === "keys" && isWide && <Text y={13} text={`remainder ${i}`} />}
           {boxes
             .filter(({ before, after }) => (row === 0 ? before : after) === i)
             .map(({ key, before }, n) => (
@@ -94,13 +97,31 @@ function Picture({ facts, width, height }: PictureProps<Joining>) {
                 x={((n % 2) - 0.5) * (box + 2)}
                 y={half - 80 - (tall + 2) * (Math.floor(n / 2) + 0.5)}
               >
-                <Item
-                  text={String(key)}
-                  width={box}
-                  height={tall}
-                  size={isWide ? 18 : 13}
-                  hue={hueOfShard(`s${before + 1}`)}
-                />
+                <Explained
+                  as={
+                    facts.unit !== "keys" && "Partition: a fixed group of keys that move together"
+                  }
+                >
+                  <Item
+                    text={String(key)}
+                    width={box}
+                    height={tall}
+                    size={isWide ? 18 : 13}
+                    hue={hueOfShard(`s${before + 1}`)}
+                  />
+                </Explained>
+                {row === 1 && before !== i && (
+                  <Explained as="Moved: it came from the shard of that color">
+                    <At x={0.35 * box} y={-0.36 * tall} scale={isWide ? 1 : 0.65}>
+                      <circle r={8} style={{ fill: color("ink") }} />
+                      <path
+                        d="M-4 0 H4 M1 -3 L4 0 L1 3"
+                        strokeWidth={2}
+                        style={{ fill: "none", stroke: SURFACE }}
+                      />
+                    </At>
+                  </Explained>
+                )}
               </At>
             ))}
         </Booth>

@@ -43,7 +43,7 @@ function Picture({ facts: { counters, parcels, isHashed }, width, height }: Pict
         const hue = hueOfShard(owner);
         const target =
           track * (counters.findIndex(({ id }) => id === owner) + 0.5) +
-          (isScan ? 0 : (x - width / 2) / 7);
+          (x - width / 2) / (isScan && isHashed ? 14 : 7);
         return (
           <g key={key}>
             <At x={x} y={belt - 0.36 * box}>
@@ -52,7 +52,7 @@ function Picture({ facts: { counters, parcels, isHashed }, width, height }: Pict
             {isHashed && <Arrow from={[x, belt + 18]} to={[x, slots - 14]} />}
             <Arrow
               from={[x, isHashed ? slots + 10 : belt + 20]}
-              to={[target, top - (isScan ? 24 : 6)]}
+              to={[target, top - (isScan ? 36 : 6)]}
               hue={hue}
               width={3.5}
             />
@@ -91,7 +91,7 @@ function Picture({ facts: { counters, parcels, isHashed }, width, height }: Pict
           >
             {isScan && count > 0 && (
               <Chip
-                y={-44}
+                y={-48}
                 text="1 request"
                 hue={hueOfShard(counter.id)}
                 look="solid"

@@ -7,6 +7,7 @@ import {
   color,
   EDGE,
   Emblem,
+  Explained,
   Head,
   hueOf,
   Person,
@@ -131,6 +132,19 @@ export function Booth({ id, x, y, width, height, name = id, mood, children }: Bo
   );
 }
 
+/** The legend's entries for a range in each standing, for students and then for children. */
+const MEANINGS = {
+  served: [
+    "Range: the part of the table that this shard owns",
+    "Numbers: the cards in this clerk’s box",
+  ],
+  fenced: [
+    "Fenced range: this shard has stopped serving it",
+    "Roadblock: this clerk stopped using these cards",
+  ],
+  copy: ["Copy: stored here, but not served yet", "Copies: cards that aren’t in use yet"],
+} as const;
+
 /** Lists a shard's ranges. A fenced range is behind a barrier, and a copy is dashed. */
 export function Ranges({
   counter,
@@ -142,18 +156,20 @@ export function Ranges({
   readonly step: number;
 }) {
   return counter.ranges.map(({ text, standing }, i) => (
-    <At key={text} y={step * (i + 0.5)}>
-      {standing === "fenced" &&
-        [-1, 1].map((side) => (
-          <Emblem key={side} name="construction" x={side * 3.7 * size} size={1.7 * size} />
-        ))}
-      <Chip
-        text={text}
-        size={size}
-        hue={standing === "fenced" ? "gray" : hueOfShard(counter.id)}
-        look={({ served: "soft", fenced: "gone", copy: "open" } as const)[standing]}
-      />
-    </At>
+    <Explained key={text} as={MEANINGS[standing][0]} forChild={MEANINGS[standing][1]}>
+      <At y={step * (i + 0.5)}>
+        {standing === "fenced" &&
+          [-1, 1].map((side) => (
+            <Emblem key={side} name="construction" x={side * 3.7 * size} size={1.7 * size} />
+          ))}
+        <Chip
+          text={text}
+          size={size}
+          hue={standing === "fenced" ? "gray" : hueOfShard(counter.id)}
+          look={({ served: "soft", fenced: "gone", copy: "open" } as const)[standing]}
+        />
+      </At>
+    </Explained>
   ));
 }
 

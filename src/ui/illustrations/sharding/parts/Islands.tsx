@@ -1,5 +1,5 @@
 import type { Panda } from "../../../../protocols/sharding/depot.ts";
-import { At, EDGE, Emblem, Mark, SCENERY, Text } from "../../kit/index.ts";
+import { At, EDGE, Emblem, Explained, Mark, SCENERY, Text } from "../../kit/index.ts";
 
 /** Each city's place on the map, as a fraction of its width and as a row. */
 const CITIES: Readonly<Record<string, readonly [number, number]>> = {
@@ -72,12 +72,17 @@ export function Islands({
               style={{ fill: SCENERY.wood, stroke: EDGE }}
             />
           )}
-          {hue === "bad" && <Mark kind="alert" x={size * 0.8} size={0.6 * size} />}
+          {hue === "bad" && <Mark kind="cross" x={size * 0.8} size={0.6 * size} />}
         </At>
       )}
       {hue && dinner && (
         <At {...placeOf(dinner, 0.5)}>
-          <Emblem name="steaming-bowl" size={0.85 * size} />
+          <Explained
+            as="Dinner: sent to the city that the table names"
+            forChild="Dinner: it goes to the city on the card"
+          >
+            <Emblem name="steaming-bowl" size={0.85 * size} />
+          </Explained>
         </At>
       )}
       <Text

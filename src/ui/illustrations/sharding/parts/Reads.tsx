@@ -2,8 +2,9 @@
 import type { Crowd } from "../../../../protocols/sharding/crowds.ts";
 import {
   Chip,
-  color,
+  Explained,
   Person,
+  shade,
   SURFACE,
   Text,
   tint,
@@ -45,9 +46,24 @@ export function Chart({ facts, width, height, unit = "keys", headroom = 4 }: Cha
           width={step - 2}
           height={((base - headroom) * percent) / most}
           rx={2}
-          style={{ fill: color(hueOfShard(owner)) }}
+          style={{ fill: shade(hueOfShard(owner)) }}
         />
       ))}
+      {step > 15 &&
+        !isForChild &&
+        facts.bars.map(
+          ({ percent, owner }, i) =>
+            percent > most / 2 && (
+              <Text
+                key={i}
+                x={(i + 0.5) * step}
+                y={base - 12}
+                text={owner}
+                size={13}
+                fill={SURFACE}
+              />
+            ),
+        )}
       {facts.map.map(({ low, high, owner }) => (
         <rect
           key={low}
@@ -95,13 +111,14 @@ interface VisitorsProps {
 export function Visitors({ count, mood, rows, step }: VisitorsProps) {
   const lines = Math.ceil(Math.round(count) / rows);
   return Array.from({ length: Math.round(count) }, (_, i) => (
-    <Person
-      key={i}
-      look={i * 3 + lines}
-      mood={mood}
-      x={0.82 * step * (Math.floor(i / rows) - (lines - 1) / 2)}
-      y={step * (i % rows)}
-      size={step}
-    />
+    <Explained key={i} as="Visitor: stands for 4% of all reads">
+      <Person
+        look={i * 3 + lines}
+        mood={mood}
+        x={0.82 * step * (Math.floor(i / rows) - (lines - 1) / 2)}
+        y={step * (i % rows)}
+        size={step}
+      />
+    </Explained>
   ));
 }
