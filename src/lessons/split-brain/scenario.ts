@@ -193,6 +193,14 @@ export const scenario = lesson({
   },
   parameters,
   rules,
+  violations: {
+    "no-lost-write": ["An acknowledged write was lost", "A saved photo got lost!"],
+    "one-effective-primary": [
+      "Two primaries competed for the disk",
+      "Two keepers fought over the album!",
+    ],
+    "clients-served": ["A client waited too long", "Someone waited too long!"],
+  },
   monitors: [...failoverInvariants, progress],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.1, duplication: 0.1, down: 2 },
   operations: dataOperations,

@@ -7,7 +7,9 @@ import {
   Chip,
   color,
   Emblem,
+  Explained,
   FAINT,
+  hueOf,
   LabNode,
   Link,
   Person,
@@ -101,23 +103,24 @@ function Network({
   readonly isWide: boolean;
   readonly deciding: string | null;
 }) {
-  const { isCut, isCutEitherWay, you } = useEnvironment();
+  const { isCut, isCutEitherWay, you, nodeOf, isForChild } = useEnvironment();
   const places = isWide ? WIDE : NARROW;
   const endsOf = (a: string, b: string) => {
     const [start, end] = [places[a]!, places[b]!];
     const length = Math.hypot(end[0] - start[0], end[1] - start[1]);
     const [toServer, toDisk] = start[0] === end[0] && !isLab ? [42, 16] : [60, 30];
-    // A link to the server at the top starts beyond the client's phone and name.
-    const toClient = isWide && !isLab && [a, b].includes("n3") ? 122 : 40;
+    // A link to a distant server starts beyond the client's phone and name.
+    const toClient = isWide && !isLab && length > 200 ? 122 : 40;
     const gap = (id: string) =>
       ((id === "disk" ? toDisk : CLIENTS.includes(id) ? toClient : toServer) *
         (isWide ? 1 : 0.66)) /
       length;
     return { from: along(start, end, gap(a)), to: along(start, end, 1 - gap(b)) };
   };
-  const seen = messages.filter(
-    ({ to, fate }) => deciding === null || (to === deciding && fate !== "lost"),
-  );
+  const seen = messages
+    .filter(({ to, fate }) => deciding === null || (to === deciding && fate !== "lost"))
+    // A frozen server's backlog would bury the photo that is waiting for it.
+    .filter((one) => cargoOf(one) !== null || nodeOf(one.to)?.status !== "paused");
   const spoken = seen.filter(
     (one) =>
       isSpoken(one) &&
@@ -138,6 +141,16 @@ function Network({
     .filter(
       (one, _, all) => one === all.find(({ from, to }) => from === one.from && to === one.to),
     );
+  // Each server's last write stays in the picture, unless newer traffic needs its link.
+  const writes =
+    isLab || you !== null
+      ? []
+      : SERVERS.flatMap((id) =>
+          [...latest, ...photos].some(({ from, to }) => [from, to].includes(id))
+            ? []
+            : (seen.findLast((one) => one.from === id && one.fate === "arrived" && cargoOf(one)) ??
+              []),
+        );
   const shown = isLab ? [...flying.filter(isHeartbeat), ...photos] : flying;
   return (
     <>
@@ -175,19 +188,37 @@ function Network({
           width={3}
         />
       ))}
+      {writes.map((write) => (
+        <Arrow
+          key={write.id}
+          {...endsOf(write.from, write.to)}
+          hue={hueOf(cargoOf(write)?.epoch ?? 1)}
+          width={isWide ? 4 : 3}
+          progress={0.85}
+          label={isWide && !isForChild ? /block \d+/.exec(write.label)?.[0] : undefined}
+          labelAt={0.35}
+        />
+      ))}
       {shown.map((message) => {
         const ends = endsOf(message.from, message.to);
         const cargo = cargoOf(message);
         const isUpload = CLIENTS.includes(message.from);
-        // In the lab, a write stops short of the fence's sign.
-        const [start, span] = isUpload ? [0, 0.7] : isLab && cargo ? [0.15, 0.42] : [0.1, 0.8];
+        // A write stops short of the fence's sign.
+        const [start, span] = isUpload ? [0, 0.7] : cargo ? [0.15, 0.42] : [0.1, 0.8];
         const [x, y] = along(ends.from, ends.to, start + span * message.progress);
         // In the narrow picture, an upload moves aside for its client's name.
         const shift = isUpload && !isWide && !isLab ? (message.from === "c1" ? 9 : -9) : 0;
         return (
           <At key={message.id} x={x + shift} y={y}>
             {cargo && <StampedPhoto {...cargo} size={(isWide ? 50 : 34) - (isUpload ? 10 : 0)} />}
-            {isHeartbeat(message) && <Emblem name="green-heart" size={isWide ? 28 : 20} />}
+            {isHeartbeat(message) && (
+              <Explained
+                as="Heartbeat: a primary’s “I’m alive” message"
+                forChild="Heart: the keeper says, “I’m awake!”"
+              >
+                <Emblem name="green-heart" size={isWide ? 28 : 20} />
+              </Explained>
+            )}
           </At>
         );
       })}
@@ -318,7 +349,11 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         </>
       ) : (
         <>
-          <Person id="c2" x={width - (isWide ? 40 : 28)} y={26} size={44} mood={moodOf("c2")} />
+          <Person
+            id="c2"
+            {...(isWide ? { x: 164, y: 146, size: 76 } : { x: width - 28, y: 26, size: 44 })}
+            mood={moodOf("c2")}
+          />
           {write && (
             <At x={width * (0.05 + 0.22 * write.progress)} y={30}>
               <StampedPhoto {...cargoOf(write)!} size={38} />

@@ -4,6 +4,7 @@ import {
   Chip,
   color,
   Crown,
+  Explained,
   FAINT,
   Handle,
   SCENERY,
@@ -79,7 +80,9 @@ function Picture({
             {own
               .filter(({ before }) => !before.includes(id))
               .map(({ x }) => (
-                <Crown key={x} x={x + 0.45 * row} y={y} size={0.7 * row} />
+                <Explained key={x} as="Primary: its bar lasts as long as it thinks it’s in charge">
+                  <Crown x={x + 0.45 * row} y={y} size={0.7 * row} />
+                </Explained>
               ))}
           </g>
         );

@@ -1,9 +1,16 @@
-import { At, Chip, hueOf } from "../../kit/index.ts";
+import { At, Chip, Explained, hueOf } from "../../kit/index.ts";
 import { Photo } from "../../primary-backup/parts/Photo.tsx";
 
 /** Draws an epoch's badge, which has the same color on a server, on a write, and on the fence. */
 export function Epoch({ epoch, size }: { readonly epoch: number; readonly size: number }) {
-  return <Chip text={`e${epoch}`} hue={hueOf(epoch)} look="solid" size={size} />;
+  return (
+    <Explained
+      as="Epoch: goes up with each election, and is stamped on every write"
+      forChild="Number: a newer keeper gets a bigger one"
+    >
+      <Chip text={`e${epoch}`} hue={hueOf(epoch)} look="solid" size={size} />
+    </Explained>
+  );
 }
 
 interface StampedPhotoProps {

@@ -2,9 +2,11 @@ import type { Keeper } from "../../../../protocols/fenced-failover/pictures.ts";
 import {
   At,
   Chip,
+  color,
   Crown,
   EDGE,
   Emblem,
+  Explained,
   FAINT,
   Head,
   Mark,
@@ -50,6 +52,17 @@ export function Server({
   const slot = isWide ? 22 : 15;
   return (
     <>
+      {status === "frozen" && !isHidden && (
+        <rect
+          x={-right - 10}
+          y={-low - 8}
+          width={2 * right + 20}
+          height={2 * low + 18}
+          rx={10}
+          strokeWidth={3}
+          style={{ fill: SCENERY.water, stroke: color("cyan") }}
+        />
+      )}
       {isForChild ? (
         <Head id={id} y={-0.25 * low} size={1.45 * low} mood={isDown ? "asleep" : "happy"} />
       ) : (
@@ -101,12 +114,14 @@ export function Server({
         <Chip x={-right - 6} y={-0.9 * low} text="You" hue="blue" look="solid" size={13} />
       )}
       {you === id && silence && (
-        <Timer
-          x={-right - 6}
-          y={0}
-          left={(silence.due - time) / (silence.due - silence.set)}
-          size={0.7 * low}
-        />
+        <Explained as="Timeout: how much longer you’ll wait for a heartbeat">
+          <Timer
+            x={-right - 0.45 * low}
+            y={0}
+            left={(silence.due - time) / (silence.due - silence.set)}
+            size={0.7 * low}
+          />
+        </Explained>
       )}
       {status === "frozen" && !isHidden && (
         <Emblem name="snowflake" x={right} y={-low} size={0.9 * low} />
@@ -117,29 +132,34 @@ export function Server({
         </At>
       )}
       {votes.length > 0 && !isHidden && (
-        <At y={low + 0.7 * slot}>
-          <rect
-            x={-voters * slot * 0.5 - 3}
-            y={-slot / 2 - 1}
-            width={voters * slot + 6}
-            height={slot + 2}
-            rx={slot / 2}
-            style={{ fill: SURFACE, stroke: EDGE }}
-          />
-          {Array.from({ length: voters }, (_, i) => (
-            <At key={i} x={(i - (voters - 1) / 2) * slot}>
-              {i < votes.length ? (
-                <Mark kind="check" size={slot - 2} />
-              ) : (
-                <circle
-                  r={slot / 2 - 3}
-                  strokeWidth={1.5}
-                  style={{ fill: "none", stroke: FAINT }}
-                />
-              )}
-            </At>
-          ))}
-        </At>
+        <Explained
+          as="Votes: one check per yes, including the server’s own"
+          forChild="Checks: how many animals said yes"
+        >
+          <At y={low + 0.7 * slot}>
+            <rect
+              x={-voters * slot * 0.5 - 3}
+              y={-slot / 2 - 1}
+              width={voters * slot + 6}
+              height={slot + 2}
+              rx={slot / 2}
+              style={{ fill: SURFACE, stroke: EDGE }}
+            />
+            {Array.from({ length: voters }, (_, i) => (
+              <At key={i} x={(i - (voters - 1) / 2) * slot}>
+                {i < votes.length ? (
+                  <Mark kind="check" size={slot - 2} />
+                ) : (
+                  <circle
+                    r={slot / 2 - 3}
+                    strokeWidth={1.5}
+                    style={{ fill: "none", stroke: FAINT }}
+                  />
+                )}
+              </At>
+            ))}
+          </At>
+        </Explained>
       )}
     </>
   );

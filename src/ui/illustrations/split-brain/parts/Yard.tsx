@@ -81,7 +81,13 @@ export function Yard({
   const depth = size + (isWide ? 40 : 34);
   const pickets = isWide ? 30 : 18;
   const rule =
-    fence === null ? "Anyone can write" : isHidden ? "Checks epochs" : `Only e${fence} or higher`;
+    fence === null
+      ? "Anyone can write"
+      : isHidden
+        ? "Checks epochs"
+        : isForChild
+          ? `Only e${fence} or higher`
+          : `Highest seen: e${fence}`;
   return (
     <At x={width / 2}>
       {fence !== null && (
@@ -170,6 +176,9 @@ export function Yard({
       {rejected && !isHidden && (
         <At x={-half - (isWide ? 140 : 52)} y={isWide ? 1 : -2} rotate={-6}>
           <Reject snapshot={rejected} size={isWide ? 70 : 40} />
+          {isWide && !isForChild && fence !== null && rejected.epoch < fence && (
+            <Text y={76} text={`e${rejected.epoch} < e${fence}`} size={20} />
+          )}
         </At>
       )}
       {erased && !isHidden && (
