@@ -94,6 +94,20 @@ export const scenario = lesson({
   lab,
   rules,
   monitors: [strongCompleteness, accuracy, noFalseSuspicion],
+  violations: {
+    completeness: [
+      "A crash was missed (completeness violated)",
+      "A sleeping friend stayed on a list!",
+    ],
+    accuracy: [
+      "Live member kicked out (accuracy violated)",
+      "A friend who was awake got crossed off!",
+    ],
+    "no-false-suspicion": [
+      "A live member was suspected",
+      "A friend who was awake got a question mark!",
+    ],
+  },
   metrics: [
     firstPings,
     failures,

@@ -147,6 +147,17 @@ function Picture({ facts, time, width, height }: PictureProps<Outages>) {
   return (
     <g>
       <rect width={width} height={height} rx={14} style={{ fill: SCENERY.paper }} />
+      {outages.map(({ member }, i) => (
+        <rect
+          key={member}
+          x={3}
+          y={track * i + 6}
+          width={width - 6}
+          height={track - 14}
+          rx={12}
+          style={{ fill: tint("indigo", 0.08) }}
+        />
+      ))}
       {Array.from({ length: SPAN / 5 + 1 }, (_, i) => (
         <At key={i} x={xOf(5 * i * SECOND)} y={height - 12}>
           <path d="M0 -18 v7" strokeWidth={2} style={{ stroke: FAINT }} />
@@ -164,14 +175,13 @@ function Picture({ facts, time, width, height }: PictureProps<Outages>) {
             d={`M${xOf(DEADLINE)} 34 V${height - 30}`}
             strokeWidth={2.5}
             strokeDasharray="7 7"
-            style={{ stroke: color("bad") }}
+            style={{ stroke: color("gray") }}
           />
           <Chip
             x={width - 12}
             y={22}
             anchor="end"
             text={`Deadline: ${seconds(DEADLINE)}`}
-            hue="bad"
             size={13}
           />
         </g>

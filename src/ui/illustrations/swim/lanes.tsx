@@ -4,9 +4,11 @@ import {
   along,
   Arrow,
   At,
+  Bubble,
   Chip,
   Clickable,
   Envelope,
+  Explained,
   Person,
   Text,
   useEnvironment,
@@ -43,7 +45,12 @@ function Road({ a, b, from, to, facts, messages, width }: RoadProps) {
     const hop = facts.hops.find((one) => isOwn(one) && one.fate === "arrived");
     const flying = messages.filter((one) => isOwn(one) && one.fate === "flying");
     return isCut(sender, receiver) ? (
-      <Arrow {...path} hue="bad" progress={0.5} isDashed isLost />
+      <Explained
+        as="Cut lane: messages in this direction are lost"
+        forChild="Broken string: no calls get through this way"
+      >
+        <Arrow {...path} hue="bad" progress={0.5} isDashed isLost />
+      </Explained>
     ) : (
       <g>
         <Arrow {...path} hue={hop ? HUES[hop.kind] : "gray"} width={hop ? 4.5 : 2.5} />
@@ -109,6 +116,15 @@ function Detours(props: Props) {
         <At key={id} x={placeOf(id)[0]} y={placeOf(id)[1]}>
           <Person id={id} size={size} mood={HELPERS.includes(id) ? "neutral" : mood} />
           <Chip y={size / 2 + 4} text={id} size={13} />
+          {id === AMY && hasAck && (
+            <Bubble
+              y={-size / 2 - 6}
+              shift={width > 500 ? 8 : 20}
+              text={`${BO}’s here!`}
+              hue="good"
+              size={width > 500 ? 18 : 13}
+            />
+          )}
           {id === BO && isOut && <Chip y={-size / 2 - 16} text="out" hue="bad" look="solid" />}
         </At>
       ))}

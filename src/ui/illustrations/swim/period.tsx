@@ -41,13 +41,12 @@ function Picture({ facts, width, height }: PictureProps<Period>) {
           </g>
         );
       })}
-      <path d={`M${width - 14} ${bar - 6} v24`} strokeWidth={3} style={{ stroke: color("bad") }} />
+      <path d={`M${width - 14} ${bar - 6} v24`} strokeWidth={3} style={{ stroke: color("ink") }} />
       <Text
         x={width - 12}
         y={bar + 31}
         anchor="end"
         text={`${seconds(facts.length)}: last chance for an ack`}
-        hue="bad"
       />
     </g>
   );

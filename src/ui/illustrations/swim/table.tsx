@@ -1,18 +1,23 @@
 /** The players on both sides of a long table, each with a membership list. In the child's story, it's a campground. */
 import type { Table } from "../../../protocols/swim/table.ts";
 import {
+  along,
   At,
+  Bubble,
   Chip,
   color,
   EDGE,
   Link,
   SCENERY,
+  SURFACE,
+  tint,
   useEnvironment,
   type Drawing,
   type PictureProps,
   type Point,
 } from "../kit/index.ts";
 import { Campfire } from "./parts/Centerpiece.tsx";
+import { Conversation } from "./parts/Conversation.tsx";
 import { OneWayCut } from "./parts/Cuts.tsx";
 import { HUES } from "./parts/hues.ts";
 import { hasNumbersIn, Messages, Traffic, type Path } from "./parts/Messages.tsx";
@@ -97,6 +102,34 @@ function Walls({
   );
 }
 
+/** Draws what the players say aloud: a refutation that hasn't spread yet, or each side's verdict after a split. */
+function Announcements({ isSplit, ...props }: PictureProps<Table> & { readonly isSplit: boolean }) {
+  const {
+    facts: { players, hops },
+    width,
+    height,
+  } = props;
+  const { isNarrow, depth, isFar, xOf } = placesOf(props);
+  return players.map(({ id, incarnation, list }) => {
+    const out = list.filter(({ status }) => status === "confirm").map(({ member }) => member);
+    const isRefuting = incarnation > 0 && hops.at(-1)?.to === id && hops.at(-1)?.kind === "suspect";
+    const isSpeaker = isSplit && hops.length === 0 && out.length > 0 && xOf(id) === xOf(EIGHT[1]!);
+    return (
+      (isRefuting || isSpeaker) && (
+        <Bubble
+          key={id}
+          x={Math.min(xOf(id) - (isRefuting || isNarrow ? 0 : 44), width - 62)}
+          y={isFar(id) ? depth + (isRefuting ? 26 : 8) : height - depth - 8}
+          side={isFar(id) ? "below" : "above"}
+          text={isRefuting ? `I’m alive, #${incarnation}!` : `${out.join(", ")}: failed!`}
+          hue={isRefuting ? "good" : "bad"}
+          size={isNarrow ? 13 : 20}
+        />
+      )
+    );
+  });
+}
+
 function Picture(props: PictureProps<Table>) {
   const { facts, width, height, time, deciding } = props;
   const { isCut, isForChild, you } = useEnvironment();
@@ -121,6 +154,12 @@ function Picture(props: PictureProps<Table>) {
     you === null &&
     !facts.isLab &&
     (facts.watched.length > 0 || (cast.length > 0 && facts.hops.every(({ news }) => !news)));
+  const isStory = you === null && !facts.isLab;
+  const isIdle = isStory && cast.length === 0 && cuts.length === 0;
+  const isFullPeriod =
+    isStory &&
+    facts.hops.length === seats.length &&
+    facts.hops.every(({ kind }) => kind === "ping");
   const crack = Array.from({ length: 25 }, (_, i) => [
     8 + ((width - 16) * i) / 24,
     height / 2 + (i % 2 ? 7 : -7),
@@ -152,6 +191,18 @@ function Picture(props: PictureProps<Table>) {
           style={{ fill: SCENERY.paper }}
         />
       )}
+      {isIdle &&
+        pairs.map(([a, b]) => {
+          const { from, to, bend } = pathOf(a, b, 0);
+          return (
+            <path
+              key={a + b}
+              d={`M${from.join(" ")} Q${along(from, to, 0.5, 2 * bend).join(" ")} ${to.join(" ")}`}
+              strokeWidth={1.5}
+              style={{ fill: "none", stroke: tint("blue", 0.3) }}
+            />
+          );
+        })}
       {isForChild && cuts.length === 0 && (
         <At x={width / 2} y={height / 2} scale={isNarrow ? 0.6 : 1} opacity={0.4}>
           <Campfire />
@@ -191,7 +242,13 @@ function Picture(props: PictureProps<Table>) {
           <Link key={`${a} ${b}`} a={a} b={b} {...pathOf(a, b, isFar(a) === isFar(b) ? 0 : 1)} />
         ))}
       <g pointerEvents="none">
+        {isStory && (
+          <At x={width / 2} y={height - depth - (isNarrow ? 28 : 46)}>
+            <Conversation {...props} />
+          </At>
+        )}
         <Messages {...props} pathOf={pathOf} />
+        {isStory && <Announcements {...props} isSplit={isSplit} />}
         {facts.isLab &&
           links.map(([a, b]) => (
             <OneWayCut
@@ -216,6 +273,17 @@ function Picture(props: PictureProps<Table>) {
             y={isFar(id) ? depth / 2 + 3 : height - depth / 2 + 1}
             opacity={isFocused && !cast.includes(id) ? 0.35 : 1}
           >
+            {!isNarrow && (
+              <rect
+                x={-86}
+                y={-56}
+                width={172}
+                height={112}
+                rx={10}
+                opacity={0.45}
+                style={{ fill: SURFACE }}
+              />
+            )}
             <Seat
               player={player}
               isNarrow={isNarrow}
@@ -225,6 +293,7 @@ function Picture(props: PictureProps<Table>) {
               hasTimedOut={facts.hops.some(
                 ({ kind, from, to }) => kind === "confirm" && from === id && to === id,
               )}
+              isUnpicked={isFullPeriod && facts.hops.every(({ to }) => to !== id)}
               isAccused={isAccused && deciding === null}
               isUpset={player.rejoins > 0 && !facts.isLab}
               time={time}

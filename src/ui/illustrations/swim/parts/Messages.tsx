@@ -6,6 +6,7 @@ import {
   At,
   Chip,
   Envelope,
+  Explained,
   useEnvironment,
   type Hue,
   type PictureProps,
@@ -53,7 +54,14 @@ function Flight({ label, progress, path, isNamed, width }: Traveler & FlightProp
       <At x={isNamed ? inside(x, width) : x} y={y}>
         {!isNamed && <Envelope hue={hue} />}
         {isNamed && <Chip y={news ? 11 : 0} text={message} hue={hue} look="solid" size={13} />}
-        {isNamed && news && <Chip y={-11} text={news} hue={hueOfNews(news)} size={13} />}
+        {isNamed && news && (
+          <Explained
+            as="Piggybacked news: an update that rides on a regular message"
+            forChild="News: it rides along with a call"
+          >
+            <Chip y={-11} text={news} hue={hueOfNews(news)} size={13} />
+          </Explained>
+        )}
       </At>
     </g>
   );
@@ -167,12 +175,11 @@ export function Messages({ facts, messages, deciding, width, pathOf }: MessagesP
       {last &&
         detour.length === 0 &&
         (last.news !== undefined || last.kind === "ack" || ended.length <= 2) &&
-        last.fate !== "lost" &&
-        (deciding === null || last.kind === "ack") && (
+        (deciding === null ? last.fate !== "lost" : last.kind === "ack" || ended.length === 1) && (
           <Label
             kind={last.kind}
             text={`${isNumbered ? `${ended.length}. ` : ""}${worded(last.news ?? last.kind)}`}
-            at={isCutEitherWay(last.from, last.to) ? 0.15 : 0.5}
+            at={deciding === null && isCutEitherWay(last.from, last.to) ? 0.15 : 0.5}
             path={pathOf(last.from, last.to)}
             width={width}
           />
@@ -237,6 +244,14 @@ interface LabelProps extends Omit<FlightProps, "isNamed"> {
 function Label({ kind, text, at = 0.5, path, width }: LabelProps) {
   const [x, y] = along(path.from, path.to, at, path.bend);
   return (
-    <Chip x={text.length > 1 ? inside(x, width) : x} y={y} text={text} hue={HUES[kind]} size={13} />
+    <Explained as={kind === "ping-req" && "Ping-req: asks a helper to ping the silent member"}>
+      <Chip
+        x={text.length > 1 ? inside(x, width) : x}
+        y={y}
+        text={text}
+        hue={HUES[kind]}
+        size={13}
+      />
+    </Explained>
   );
 }

@@ -7,6 +7,7 @@ import {
   color,
   Crown,
   EDGE,
+  Explained,
   Head,
   Mark,
   Person,
@@ -92,6 +93,8 @@ interface SeatProps {
   readonly isAccused: boolean;
   /** Whether the player just had to pay to rejoin. */
   readonly isUpset: boolean;
+  /** Whether a whole period went by without a ping to the player. */
+  readonly isUnpicked?: boolean;
   readonly time: number;
   readonly timeout: number;
 }
@@ -133,15 +136,20 @@ function Screen(props: SeatProps) {
       )}
       {!isBlank && (
         <g>
-          {player.list.map(({ member, status }, i) => (
-            <circle
-              key={member}
-              cx={pitch * (i - (player.list.length - 1) / 2)}
-              cy={isNarrow ? 8 : 10}
-              r={isNarrow ? 3 : 4}
-              style={{ fill: DOTS[status] }}
-            />
-          ))}
+          <Explained
+            as="Membership list: one dot per player, green if believed alive"
+            forChild="List: one dot for each friend, and green means awake"
+          >
+            {player.list.map(({ member, status }, i) => (
+              <circle
+                key={member}
+                cx={pitch * (i - (player.list.length - 1) / 2)}
+                cy={isNarrow ? 8 : 10}
+                r={isNarrow ? 3 : 4}
+                style={{ fill: DOTS[status] }}
+              />
+            ))}
+          </Explained>
           {headline?.about.map((member, i, { length }) => {
             const isOut = headline.hue === "bad" || (headline.isNew === true && i === 0);
             return (
@@ -164,17 +172,36 @@ function Screen(props: SeatProps) {
               style={{ fill: "none", stroke: DOTS.alive }}
             />
           )}
-          <Text
-            y={height - (isNarrow ? 10 : 13)}
-            size={13}
-            text={headline?.text ?? "all alive"}
-            hue={headline?.hue ?? "gray"}
-            weight={headline ? 680 : 500}
-          />
+          <Explained
+            as={
+              headline?.hue === "warning" &&
+              !props.hasNumbers &&
+              "Suspect: a member that may have crashed, but isn’t out yet"
+            }
+            forChild={headline?.hue === "warning" && "Maybe: this friend might be asleep"}
+          >
+            <Text
+              y={height - (isNarrow ? 10 : 13)}
+              size={13}
+              text={headline?.text ?? "all alive"}
+              hue={headline?.hue ?? "gray"}
+              weight={headline ? 680 : 500}
+            />
+          </Explained>
         </g>
       )}
       {!isBlank && due < Infinity && (
-        <Timer x={width / 2 - 9} y={-13} size={isNarrow ? 18 : 24} left={(due - time) / timeout} />
+        <Explained
+          as="Suspicion timeout: time left for the suspect to object"
+          forChild="Stopwatch: time left for a quiet friend to speak up"
+        >
+          <Timer
+            x={width / 2 - 9}
+            y={-13}
+            size={isNarrow ? 18 : 24}
+            left={(due - time) / timeout}
+          />
+        </Explained>
       )}
     </g>
   );
@@ -195,7 +222,9 @@ export function Seat(props: SeatProps) {
         ? `−$${FEE * rejoins}`
         : props.hasTimedOut
           ? "time’s up"
-          : null;
+          : props.isUnpicked
+            ? "not picked"
+            : null;
   const [width, height] = isNarrow ? [90, 100] : [172, 112];
   return (
     <Clickable
@@ -230,16 +259,29 @@ export function Seat(props: SeatProps) {
             <path d="M-24 -18 l14 -14 M-24 -6 l7 -7 M12 26 l12 -12" style={{ stroke: SURFACE }} />
           </g>
         )}
-        {props.isHost && <Crown y={-42} size={38} />}
+        {props.isHost && (
+          <Explained as="Host: the player who keeps score for a game">
+            <Crown y={-42} size={38} />
+          </Explained>
+        )}
       </At>
-      <Chip
-        x={isNarrow ? 12 : -51}
-        y={isNarrow ? -22 : 44}
-        text={name}
-        hue={you === id ? "blue" : "gray"}
-        look={you === id ? "solid" : "soft"}
-        size={13}
-      />
+      <Explained
+        as={
+          incarnation > 0 &&
+          !isHidden &&
+          "Incarnation number: a counter that only this member can raise"
+        }
+        forChild={incarnation > 0 && !isHidden && "Number: it tells one “I’m awake!” from the next"}
+      >
+        <Chip
+          x={isNarrow ? 12 : -51}
+          y={isNarrow ? -22 : 44}
+          text={name}
+          hue={you === id ? "blue" : "gray"}
+          look={you === id ? "solid" : "soft"}
+          size={13}
+        />
+      </Explained>
       <At x={isNarrow ? 0 : 35} y={isNarrow ? -8 : -32}>
         <Screen {...props} />
       </At>
