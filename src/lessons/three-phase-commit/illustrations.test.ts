@@ -64,3 +64,10 @@ test("in the lab, a backup loses its crown when the next transaction begins", ()
   const hasBackup = ({ shops }: Street) => shops.some(({ isBackup }) => isBackup);
   expect([streets.some(hasBackup), hasBackup(streets.at(-1)!)]).toEqual([true, false]);
 });
+
+test.each([
+  ["6-split.txt", false],
+  ["7-quorums.txt", true],
+])("the street says whether %s needs a majority", (run, needsMajority) => {
+  expect(figureOf(play(scenario, run, 2), "street")).toMatchObject({ facts: { needsMajority } });
+});

@@ -175,6 +175,15 @@ export const scenario = lesson({
   links: serviceLinks([80 * MILLISECOND, SLOWEST], [80 * MILLISECOND, SLOWEST]),
   parameters,
   rules,
+  violations: {
+    ac1: ["Split decision (not atomic)", "The party was on and off!"],
+    "ac1-under-crashes": ["The nodes’ decisions differed", "They didn’t all agree!"],
+    ac2: ["A node reversed its decision", "Someone changed their mind!"],
+    ac3: ["Committed without everyone’s yes", "Not every shop said yes!"],
+    ac4: ["Aborted for no reason", "The party was called off for no reason!"],
+    ac5: ["A node stayed undecided too long", "Someone was left wondering!"],
+    "clients-served": ["A client waited too long", "Someone waited too long!"],
+  },
   monitors: [...invariants, bookingsServed(client.timeout + SECOND, terminationFault)],
   metrics: [
     outcome,

@@ -100,6 +100,7 @@ function threePhaseStreet(world: World, isLab = false): Street {
   return {
     ...plain,
     shops,
+    needsMajority: needsQuorum(world.settings),
     log: hasPreCommitted ? plain.log.toSpliced(1, 0, "pre-commit") : plain.log,
     tally: backupTally(shops, plain.tx, world) ?? replies ?? plain.tally,
   };

@@ -4,7 +4,9 @@ import type { States } from "../../../protocols/three-phase-commit/illustrations
 import {
   Arrow,
   At,
+  Bubble,
   color,
+  Explained,
   Mark,
   SCENERY,
   Text,
@@ -28,11 +30,22 @@ const THREE_PHASES: readonly Move[] = [
   ["free", "aborted", "vote no"],
   ["uncertain", "aborted", "abort"],
   ["uncertain", "committable", "pre-commit"],
-  ["committable", "aborted", "abort"],
+  ["committable", "aborted", "abort after a failure"],
   ["committable", "committed", "commit"],
 ];
 /** The column of each state in the top row. “Aborted” is below the second one. */
 const COLUMNS: Partial<Record<ShopState, number>> = { free: 0, committable: 2, committed: 3 };
+
+/** What a participant knows in each state. */
+const KNOWLEDGE: Partial<Record<ShopState, string>> = {
+  free: "I haven’t\nvoted.",
+  prepared: "I know only\nmy own vote.",
+  uncertain: "I know only\nmy own vote.",
+  committable: "Everyone\nvoted yes.",
+  committed: "The party\nis on!",
+};
+/** The legend's entry for each shop's piece. */
+const PIECES = ["Balloons: the hall", "Cake: the bakery", "Drum: the band"] as const;
 
 /** Returns the space on which a shop's piece stands. */
 const spaceOf = ({ state }: Shop): ShopState =>
@@ -43,7 +56,9 @@ function Picture({ facts: { shops, isTwoPhase }, width, height }: PictureProps<S
   const moves = isTwoPhase ? TWO_PHASES : THREE_PHASES;
   const spaces = [...new Set(moves.flatMap(([from, to]) => [from, to]))];
   const radius = isTall ? (isNarrow ? 31 : 47) : 0.17 * height;
-  const [top, bottom] = isTall ? [0.3 * height, 0.73 * height] : [radius + 22, height - radius - 3];
+  const [top, bottom] = isTall
+    ? [0.42 * height, 0.82 * height]
+    : [radius + 22, height - radius - 3];
   const margin = isNarrow ? 42 : 64;
   const placeOf = (state: ShopState): Point => [
     margin + ((width - 2 * margin) * (COLUMNS[state] ?? 1)) / 3,
@@ -54,20 +69,30 @@ function Picture({ facts: { shops, isTwoPhase }, width, height }: PictureProps<S
     <>
       <rect width={width} height={height} style={{ fill: SCENERY.wall }} />
       {moves.map(([from, to, label]) => (
-        <Arrow
+        <Explained
           key={from + to}
-          from={placeOf(from)}
-          to={placeOf(to)}
-          gap={radius + 2}
-          width={isTall ? 3.5 : 2.5}
-          hue={hueOfWord(to)}
-          isDashed={from === "committable" && to === "aborted"}
-          labelAt={0.48}
-          label={!isNarrow && (isTall || to !== "aborted" || from === "free") ? label : undefined}
-        />
+          as={
+            from === "committable" &&
+            to === "aborted" &&
+            (isNarrow || !isTall) &&
+            "Dashed arrow: taken only after a failure"
+          }
+        >
+          <Arrow
+            from={placeOf(from)}
+            to={placeOf(to)}
+            gap={radius + 2}
+            width={isTall ? 3.5 : 2.5}
+            hue={hueOfWord(to)}
+            isDashed={from === "committable" && to === "aborted"}
+            labelAt={0.48}
+            label={!isNarrow && (isTall || to !== "aborted" || from === "free") ? label : undefined}
+          />
+        </Explained>
       ))}
       {spaces.map((state) => {
         const [x, y] = placeOf(state);
+        const knowledge = KNOWLEDGE[state];
         const isFinal = state === "aborted" || state === "committed";
         const hue = isSplit && isFinal ? "bad" : hueOfWord(state);
         const name =
@@ -87,6 +112,15 @@ function Picture({ facts: { shops, isTwoPhase }, width, height }: PictureProps<S
               hue={hue}
               size={isNarrow ? 13 : isTall ? 19 : 15}
             />
+            {isTall && knowledge && (
+              <Bubble
+                y={-radius - 30}
+                text={knowledge}
+
+                hue={hue}
+                size={isNarrow ? 13 : 17}
+              />
+            )}
           </At>
         );
       })}
@@ -100,7 +134,9 @@ function Picture({ facts: { shops, isTwoPhase }, width, height }: PictureProps<S
           group.length === 1 ? [0, 1.25 * radius] : [0.46 * radius, 0.78 * radius];
         return (
           <At key={shop.id} x={x - reach * Math.sin(angle)} y={y - reach * Math.cos(angle)}>
-            <Good index={i} size={size} isFaded={shop.isDown} />
+            <Explained as={PIECES[i] ?? false} forChild={PIECES[i] ?? false}>
+              <Good index={i} size={size} isFaded={shop.isDown} />
+            </Explained>
             {shop.isDown && <Mark kind="cross" x={size / 2} y={size / 3} size={16} />}
           </At>
         );
