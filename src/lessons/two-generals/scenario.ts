@@ -36,6 +36,17 @@ export const scenario = lesson({
       : `${confirmations} acknowledgments can take ${formatSpan(needed)}; choose a longer night first`;
   },
   rules,
+  violations: {
+    "coordinated-attack": ["A general attacked alone", "Someone went to the seesaw alone!"],
+    "only-the-last": [
+      "A lone attack, not due to the last message",
+      "Someone went without waiting!",
+    ],
+    "all-arrive": [
+      "All messages arrived, but an army stayed put",
+      "Every plane landed, but someone stayed home!",
+    ],
+  },
   monitors: [coordinatedAttack, onlyTheLast, allArrive],
   // Only three nights fit in the lab on a phone.
   metrics: [tally, lastNights("recent", 3), valley, timetable, knowledge, calendar, ...proofSteps],

@@ -4,6 +4,7 @@ import {
   At,
   Chip,
   color,
+  Explained,
   Handle,
   SCENERY,
   Text,
@@ -111,15 +112,16 @@ function Picture({ facts, width, height }: PictureProps<Calendar>) {
       {Array.from({ length: 100 }, (_, i) => {
         const { hue } = ENDS[i + 0.5 < facts.both ? 0 : i + 0.5 < facts.both + facts.alone ? 1 : 2];
         return (
-          <rect
-            key={i}
-            x={9 + cell * Math.floor(i / rows)}
-            y={top + 3 + cell * (i % rows)}
-            width={cell - 2}
-            height={cell - 2}
-            rx={cell / 6}
-            style={{ fill: hue === "gray" ? tint(hue, 0.3) : color(hue) }}
-          />
+          <Explained key={i} as="One square: 1% of the nights, colored by how they ended">
+            <rect
+              x={9 + cell * Math.floor(i / rows)}
+              y={top + 3 + cell * (i % rows)}
+              width={cell - 2}
+              height={cell - 2}
+              rx={cell / 6}
+              style={{ fill: hue === "gray" ? tint(hue, 0.3) : color(hue) }}
+            />
+          </Explained>
         );
       })}
     </>

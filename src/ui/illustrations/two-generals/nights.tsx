@@ -6,6 +6,7 @@ import {
   Chip,
   color,
   Emblem,
+  Explained,
   FAINT,
   Head,
   SCENERY,
@@ -18,16 +19,39 @@ import {
 } from "../kit/index.ts";
 
 const HUES: readonly Hue[] = ["cyan", "indigo"];
-/** There is a column for each simulated night, and then one for the imagined night without a plan. */
-const COLUMNS = 5;
+/** The columns share the width, which is split at least this many ways. */
+const MIN_COLUMNS = 2;
 
 const nameOf = (number: number): string => (number === 0 ? "plan" : `ack ${number}`);
 
 function placesOf({ width, height, facts }: PictureProps<Proof>) {
   const isNarrow = width < 500;
   const left = isNarrow ? 38 : 70;
-  const column = (width - left - 4) / Math.max(COLUMNS - 1, facts.nights.length);
+  const column = (width - left - 4) / Math.max(MIN_COLUMNS, facts.nights.length);
   return { isNarrow, left, column, tracks: [0.33 * height, 0.73 * height], reach: 0.15 * height };
+}
+
+interface InboxProps {
+  readonly side: number;
+  readonly received: number;
+  readonly isNarrow: boolean;
+}
+
+/** Lists what one general received in a night, which is all that they have to go on. */
+function Inbox({ side, received, isNarrow }: InboxProps) {
+  const own = Array.from({ length: received + 1 }, (_, number) => number).filter(
+    (number) => number % 2 !== side,
+  );
+  const names = own.map(nameOf).join(isNarrow ? ",\n" : ", ");
+  return (
+    <Chip
+      text={`got\n${names || "nothing"}`}
+      hue={HUES[side]}
+      look={own.length > 0 ? "soft" : "open"}
+      width={isNarrow ? 62 : 118}
+      size={isNarrow ? 13 : 19}
+    />
+  );
 }
 
 function Night({ night, ...props }: PictureProps<Proof> & { readonly night: ProofNight }) {
@@ -48,6 +72,13 @@ function Night({ night, ...props }: PictureProps<Proof> & { readonly night: Proo
         opacity={night.night === null ? 1 : 0.4}
       />
       <Text x={column / 2} y={24} text={title} size={isNarrow ? 13 : 17} />
+      {!isNarrow && (
+        <path
+          d="M6 -15 A16 16 0 1 0 14 8 A13 13 0 0 1 6 -15"
+          transform={`translate(${column / 2 - 43} 24) scale(0.5)`}
+          style={{ fill: "var(--star)" }}
+        />
+      )}
       {tracks.map((y) => (
         <path key={y} d={`M9 ${y} H${column - 9}`} strokeWidth={3} style={{ stroke: FAINT }} />
       ))}
@@ -68,30 +99,49 @@ function Night({ night, ...props }: PictureProps<Proof> & { readonly night: Proo
               labelAt={0.28}
             />
             {hasArrived && (
-              <circle
-                cx={x + step}
-                cy={to}
-                r={7}
-                strokeWidth={2}
-                style={{ fill: color(hue), stroke: SURFACE }}
-              />
+              <Explained
+                as="Received: a message that reached this general"
+                forChild="Dot: a plane that landed"
+              >
+                <circle
+                  cx={x + step}
+                  cy={to}
+                  r={7}
+                  strokeWidth={2}
+                  style={{ fill: color(hue), stroke: SURFACE }}
+                />
+              </Explained>
             )}
           </g>
         );
       })}
+      {!attacks &&
+        tracks.map((y, side) => (
+          <At key={side} x={column / 2} y={y + (side === 0 ? -0.8 : 0.8) * reach}>
+            <Inbox side={side} received={received} isNarrow={isNarrow} />
+          </At>
+        ))}
       {attacks?.map((isAttacking, side) => (
-        <At
-          key={side}
-          x={column / 2}
-          y={tracks[side]! + (side === 0 ? -1 : 1) * reach - (side === 0 ? 0 : 8)}
-        >
-          <Emblem
-            name={!isAttacking ? "tent" : attacks[0] ? "crossed-swords" : "skull"}
-            size={isNarrow ? 24 : 36}
-          />
+        <At key={side} x={column / 2} y={tracks[side]! + (side === 0 ? -1 : 1) * reach - 8}>
+          <Explained
+            as={attacks[0] === true && "Forced attack: what a perfect protocol would have to do"}
+          >
+            <Emblem
+              name={!isAttacking ? "tent" : attacks[0] ? "crossed-swords" : "skull"}
+              size={isNarrow ? 24 : 36}
+            />
+          </Explained>
           <Text
             y={isNarrow ? 20 : 28}
-            text={!isAttacking ? "in camp" : attacks[0] ? "attacks" : "alone!"}
+            text={
+              !isAttacking
+                ? "in camp"
+                : attacks[0]
+                  ? night.sameFor === 1 - side
+                    ? "must join"
+                    : "attacks"
+                  : "alone!"
+            }
             hue={isAttacking && !attacks[0] ? "bad" : undefined}
             size={isNarrow ? 13 : 15}
           />
@@ -120,19 +170,39 @@ function Picture(props: PictureProps<Proof>) {
       {nights
         .slice(0, proven)
         .map(
-          ({ night, sameFor }, i) =>
+          ({ night, sameFor }, i, { length }) =>
             sameFor !== null && (
-              <Chip
+              <rect
                 key={night}
+                x={left + (i - 1) * column + 3}
+                y={tracks[sameFor]! - 11}
+                width={2 * column - 6}
+                height={22}
+                rx={11}
+                fillOpacity={i === length - 1 ? 0.25 : 0}
+                strokeWidth={i === length - 1 ? 3 : 1.2}
+                style={{ fill: color(HUES[sameFor]!), stroke: color(HUES[sameFor]!) }}
+              />
+            ),
+        )}
+      {nights.slice(0, proven).map(
+        ({ night, sameFor }, i) =>
+          sameFor !== null && (
+            <Explained
+              key={night}
+              as="Indistinguishable: this general received the same messages on both nights"
+            >
+              <Chip
                 x={left + i * column}
-                y={tracks[sameFor]! + (sameFor === 0 ? -22 : 24)}
-                text={isNarrow ? "=" : "looks\nthe same"}
+                y={tracks[sameFor]! + (sameFor === 0 ? -1 : 1) * 21}
+                text={isNarrow ? "=" : "looks the same"}
                 hue={HUES[sameFor]}
                 look="solid"
                 size={13}
               />
-            ),
-        )}
+            </Explained>
+          ),
+      )}
     </>
   );
 }

@@ -1,11 +1,14 @@
 /** Two camps, the city between them, and the road on which messengers run or are captured. */
 import type { Valley } from "../../../protocols/two-generals/valley.ts";
 import {
+  Arrow,
   At,
   Chip,
   Clickable,
+  Explained,
   Mark,
   Person,
+  pushApart,
   SCENERY,
   Speech,
   useEnvironment,
@@ -23,6 +26,9 @@ const HUES: readonly Hue[] = ["cyan", "indigo"];
 
 /** A cage has room for this many. The label below it has the full count. */
 const MOST_CAPTIVES = 10;
+
+/** A lone messenger is drawn this much larger than the scenery. */
+const LONE = 1.4;
 
 const nameOf = (number: number): string => (number === 0 ? "plan" : `ack ${number}`);
 
@@ -77,7 +83,7 @@ function Camp({ side, ...props }: PictureProps<Valley> & { readonly side: number
   const [x, hue, inward] = [camps[side]!, HUES[side]!, side === 0 ? 1 : -1];
   const attacks = attackers?.includes(generals[side]!) === true;
   const isAlone = attacks && attackers.length === 1;
-  const front = attacks ? props.width / 2 - inward * 122 * scale : x;
+  const front = attacks ? props.width / 2 - inward * (isAlone ? 144 : 122) * scale : x;
   const result = isAlone ? "wiped out" : attacks ? "Victory!" : "in camp";
   return (
     <>
@@ -158,25 +164,21 @@ function General({ side, ...props }: PictureProps<Valley> & { readonly side: num
         />
       )}
       {known?.text && !isHidden && !isDown && (
-        <Chip
-          y={size / 2 + 24}
-          text={known.text}
-          hue={known.pending ? "warning" : "good"}
-          look={known.pending ? "open" : "soft"}
-          size={13}
-        />
+        <Explained
+          as={Boolean(known.pending) && "Doubt: what this general can’t be sure of"}
+          forChild={Boolean(known.pending) && "Wondering: what this friend doesn’t know"}
+        >
+          <Chip
+            y={size / 2 + 24}
+            text={known.text}
+            hue={known.pending ? "warning" : "good"}
+            look={known.pending ? "open" : "soft"}
+            size={13}
+          />
+        </Explained>
       )}
     </At>
   );
-}
-
-/** Moves ascending positions at least `gap` apart, keeping them between `low` and `high`. */
-function spread(positions: readonly number[], gap: number, low: number, high: number): number[] {
-  let previous = low - gap;
-  return positions.map((x, i) => {
-    previous = Math.min(Math.max(x, previous + gap), high - (positions.length - 1 - i) * gap);
-    return previous;
-  });
 }
 
 /** Draws the messengers. A crowd is smaller and runs in single file, with a row for each general. */
@@ -195,7 +197,7 @@ function Road(props: PictureProps<Valley>) {
   /** Returns the position of a lone messenger, who stays clear of the generals. */
   const xOf = (side: number, progress: number) => {
     const along = length * (side === 0 ? progress : 1 - progress);
-    return start + Math.max(20 * scale, Math.min(length - 20 * scale, along));
+    return start + Math.max(30 * scale, Math.min(length - 30 * scale, along));
   };
   const captures = deciding === null ? facts.captures : [];
   const [runner, caught] = [messages.at(-1), captures.at(-1)];
@@ -206,7 +208,7 @@ function Road(props: PictureProps<Valley>) {
   const cageOf = (side: number) => {
     const latest = captures.findLast(({ number }) => number % 2 === side);
     if (!latest) return null;
-    const size = runner ? small : captures.length > 1 ? Math.min(scale, 0.9) : scale;
+    const size = runner ? small : captures.length > 1 ? Math.min(scale, 0.9) : LONE * scale;
     const outward = side === 0 ? -1 : 1;
     const spot = xOf(side, latest.progress) - width / 2;
     const offset =
@@ -217,11 +219,16 @@ function Road(props: PictureProps<Valley>) {
           : spot;
     return (
       <At key={side} x={width / 2 + offset} y={runner ? road - 2 * rowHeight : road} scale={size}>
-        <Captives
-          count={Math.min(MOST_CAPTIVES, copiesOf(latest.number))}
-          hue={latest.number === 0 ? "orange" : "blue"}
-          direction={-outward}
-        />
+        <Explained
+          as="Lost message: its sender isn’t told"
+          forChild="Stuck plane: it never gets there"
+        >
+          <Captives
+            count={Math.min(MOST_CAPTIVES, copiesOf(latest.number))}
+            hue={latest.number === 0 ? "orange" : "blue"}
+            direction={-outward}
+          />
+        </Explained>
       </At>
     );
   };
@@ -235,7 +242,7 @@ function Road(props: PictureProps<Valley>) {
       ? [start - 4, start + length + 4]
       : [start + 20, start + length - 20];
     const gap = Math.min(42 * small, (high - low) / Math.max(1, own.length - 1));
-    const places = spread(
+    const places = pushApart(
       own.map(({ x }) => x),
       gap,
       low,
@@ -244,7 +251,7 @@ function Road(props: PictureProps<Valley>) {
     // The latest message has the road, and the other general's stragglers run beside it.
     const y = !isCrowd ? road : road + 4 - (runner?.from === facts.generals[side] ? 0 : rowHeight);
     return own.map(({ id, label }, i) => (
-      <At key={id} x={places[i]!} y={y} scale={isCrowd ? small : scale}>
+      <At key={id} x={places[i]!} y={y} scale={isCrowd ? small : LONE * scale}>
         <Messenger hue={hueOfNote(label)} direction={side === 0 ? 1 : -1} />
       </At>
     ));
@@ -261,10 +268,22 @@ function Road(props: PictureProps<Valley>) {
       >
         {isBlocked && (
           <At x={width / 2} y={road + 6} scale={scale}>
-            <Roadblock />
+            <Explained as="Cut link: no message gets through">
+              <Roadblock />
+            </Explained>
           </At>
         )}
       </Clickable>
+      {runner && !isCrowd && !isBlocked && (
+        <g pointerEvents="none" opacity={0.6}>
+          <Arrow
+            from={[runner.from === a ? start : start + length, road + 3]}
+            to={[runner.from === a ? start + length : start, road + 3]}
+            hue={hueOfNote(runner.label)}
+            isDashed
+          />
+        </g>
+      )}
       {[0, 1].map(cageOf)}
       {[0, 1].flatMap(runnersOf)}
       {runner ? (
