@@ -61,6 +61,8 @@ export interface Street {
   readonly tally: Tally | null;
   /** Whether the participants talk to each other. */
   readonly hasPeers: boolean;
+  /** Whether only a majority of the participants can decide. */
+  readonly needsMajority?: boolean;
   /** Whether to mark the part of the world that the participants can see. */
   readonly marksView?: boolean;
   /** The nodes that have crashed so far, even if they're running again. The lab leaves this out. */

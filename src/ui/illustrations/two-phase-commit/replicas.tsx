@@ -2,6 +2,7 @@
 import {
   Arrow,
   At,
+  color,
   Crown,
   EDGE,
   Emblem,
@@ -15,6 +16,11 @@ import { DESK_HEIGHT, layoutOf } from "./parts/layout.ts";
 import { LogSlip, Storefront } from "./parts/Storefront.tsx";
 
 const REPLICAS = ["Crashed", "Takes over", "Standby"];
+/** The first two machines logged the decision, and the last two are read during the takeover. */
+const MAJORITIES = [
+  { text: "These two\nlogged it", short: "2 logged it", hue: "good" },
+  { text: "These two\nget read", short: "2 get read", hue: "purple" },
+] as const;
 const COMMITTED = {
   state: "committed",
   tx: 1,
@@ -28,6 +34,7 @@ const COMMITTED = {
 function Picture({ width, height, time }: PictureProps<null>) {
   const { columns, top, shopWidth, shopHeight, person, desk, isNarrow } = layoutOf(width, height);
   const [level, drop] = [desk[1] + 12, isNarrow ? 34 : 40];
+  const pad = isNarrow ? 3 : 10;
   const deskWidth = shopWidth - (isNarrow ? 0 : 30);
   return (
     <>
@@ -38,6 +45,34 @@ function Picture({ width, height, time }: PictureProps<null>) {
         height={height}
         style={{ fill: SCENERY.sand }}
       />
+      {MAJORITIES.map(({ text, short, hue }, i) => (
+        <g key={hue}>
+          <rect
+            x={columns[i]! - deskWidth / 2 - pad}
+            y={3 + 4 * i}
+            width={columns[1]! - columns[0]! + deskWidth + 2 * pad}
+            height={level + DESK_HEIGHT + 2}
+            rx={12}
+            strokeWidth={2.5}
+            fillOpacity={0.13}
+            style={{ fill: color(hue), stroke: color(hue) }}
+          />
+          <Text
+            x={
+              isNarrow
+                ? i === 0
+                  ? 6
+                  : width - 6
+                : (columns[i]! + columns[i + 1]!) / 2 + 32 * (2 * i - 1)
+            }
+            y={isNarrow ? level + DESK_HEIGHT + 20 : 30}
+            anchor={isNarrow ? (i === 0 ? "start" : "end") : "middle"}
+            text={isNarrow ? short : text}
+            hue={hue}
+            size={isNarrow ? 13 : 15}
+          />
+        </g>
+      ))}
       {REPLICAS.map((role, i) => (
         <At key={role} x={columns[i]!} y={level}>
           <At y={-0.44 * person} rotate={i === 0 ? 16 : 0}>
@@ -57,22 +92,12 @@ function Picture({ width, height, time }: PictureProps<null>) {
           />
           <Text y={13} text={role} hue={i === 0 ? "bad" : undefined} size={isNarrow ? 13 : 15} />
           <At y={37}>
-            <LogSlip text="commit" width={deskWidth - 8} />
+            <LogSlip text={i < 2 ? "commit" : "started"} isBold width={deskWidth - 8} />
           </At>
         </At>
       ))}
       {columns.map((x, i) => (
         <g key={x}>
-          {i < 2 && !isNarrow && (
-            <Arrow
-              from={[x + deskWidth / 2, level + 37]}
-              to={[columns[i + 1]! - deskWidth / 2, level + 37]}
-              gap={3}
-              isDashed
-              label="copy"
-              labelAt={0.45}
-            />
-          )}
           <Arrow
             from={[columns[1]! + 30 * (i - 1), level + DESK_HEIGHT]}
             to={[x, top + drop - 8]}
@@ -105,6 +130,6 @@ export default {
     [370, 330],
   ],
   describe: () =>
-    "Three machines have “commit” in their logs. The first has crashed, so the second tells the participants.",
+    "Two of three machines have “commit” in their logs. The first has crashed, so the second tells the participants.",
   Picture,
 } satisfies Drawing<null>;

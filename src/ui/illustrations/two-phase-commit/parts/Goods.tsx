@@ -15,6 +15,7 @@ const HUES: Readonly<Record<string, Hue>> = {
   "pre-commit": "purple",
   "got it": "purple",
   abortable: "brown",
+  "pre-abort": "brown",
 };
 
 /** Returns the color of a state, a vote, or a log record. */

@@ -67,7 +67,7 @@ export function Desk({ facts, width, height, deciding, time }: PictureProps<Stre
               )}
             </At>
             {hasRestarted && isLarge && !isForChild ? (
-              <Chip x={-0.7 * half} y={-14} text="restarted" hue="bad" size={13} />
+              <Chip x={-0.7 * half} y={-14} text="restarted" hue="cyan" size={13} />
             ) : (
               <Emblem name="laptop" x={-0.64 * half} y={-0.2 * person} size={0.52 * person} />
             )}
@@ -88,7 +88,7 @@ export function Desk({ facts, width, height, deciding, time }: PictureProps<Stre
           size={isLarge ? 15 : 13}
         />
         <At y={37}>
-          <LogSlip text={isHidden ? "?" : slip || "empty"} width={deskWidth - 8} />
+          <LogSlip text={isHidden ? "?" : slip || "empty"} isBold width={deskWidth - 8} />
         </At>
       </Clickable>
     </At>
@@ -112,6 +112,7 @@ export function Clipboard({
         <rect x={-18} y={-5} width={36} height={8} rx={3} style={{ fill: SCENERY.metal }} />
       </g>
       <Text y={0.5 * row + 4} text={tally.title} size={size} />
+
       {tally.answers.map((answer, i) => (
         <At key={i} y={(i + 1.5) * row + 3}>
           <Good index={i} x={0.62 * row - width / 2} size={row - 4} />
@@ -182,9 +183,9 @@ export function Client({ facts, width, height, deciding }: PictureProps<Street>)
         <Speech id={CLIENT} size={size} {...bubble} />
       )}
       {isHers && isFull && !isNarrow && deciding === null && (
-        <At x={106} y={32}>
+        <At x={100} y={30}>
           <path
-            d="M-60 0 H60 v7 H-60 Z M-50 7 v14 M50 7 v14"
+            d="M-60 0 H60 v7 H-60 Z M-44 7 v7 M44 7 v7"
             strokeWidth={2}
             style={{ fill: SCENERY.velvet, stroke: EDGE }}
           />

@@ -8,8 +8,10 @@ import {
   Crown,
   EDGE,
   Emblem,
+  Explained,
   Mark,
   SCENERY,
+  shade,
   SURFACE,
   Text,
   Timer,
@@ -20,11 +22,32 @@ import { Good, hueOfWord, Padlock } from "./Goods.tsx";
 
 const SLIP = 22;
 const STRIPES = 8;
+/** The legend's entries for the states of three-phase commit. */
+const MEANINGS: Partial<Record<Shop["state"], `${string}: ${string}`>> = {
+  uncertain: "Uncertain: voted yes, and doesn’t know the result of the vote",
+  committable: "Committable: has a pre-commit, but no decision yet",
+  abortable: "Abortable: has a pre-abort, logged with the number (#) of that attempt",
+};
+
+interface LogSlipProps {
+  readonly text: string;
+  readonly width: number;
+  /** Whether a decision, or an attempt at one, fills the slip with its color. */
+  readonly isBold?: boolean;
+}
 
 /** Draws the records on a node's disk, centered on the origin. */
-export function LogSlip({ text, width }: { readonly text: string; readonly width: number }) {
+export function LogSlip({ text, width, isBold = false }: LogSlipProps) {
   const { isForChild } = useEnvironment();
   const isWide = width > 140;
+  const hue = hueOfWord(
+    text
+      .replace(/ #\d+$/, "")
+      .split(" ")
+      .at(-1)!,
+  );
+  const hasIcon = isWide || !text.includes("#");
+  const isFilled = isBold && hue !== "gray";
   return (
     <>
       <rect
@@ -34,10 +57,22 @@ export function LogSlip({ text, width }: { readonly text: string; readonly width
         height={SLIP}
         rx={3}
         strokeWidth={1.2}
-        style={{ fill: SCENERY.paper, stroke: EDGE }}
+        style={{ fill: isFilled ? shade(hue) : SCENERY.paper, stroke: EDGE }}
       />
-      <Emblem name={isForChild ? "ledger" : "floppy-disk"} x={11 - width / 2} size={15} />
-      <Text x={9} text={isWide && !isForChild ? `log: ${text}` : text} size={isWide ? 14 : 13} />
+      {hasIcon && (
+        <Explained
+          as={!isWide && "Log: records on disk, which survive a crash"}
+          forChild="Notebook: it’s still there after a nap"
+        >
+          <Emblem name={isForChild ? "ledger" : "floppy-disk"} x={11 - width / 2} size={15} />
+        </Explained>
+      )}
+      <Text
+        x={hasIcon ? 9 : 0}
+        text={isWide && !isForChild ? `log: ${text}` : text}
+        size={isWide ? 14 : 13}
+        fill={isFilled ? SURFACE : "var(--ink)"}
+      />
     </>
   );
 }
@@ -52,7 +87,16 @@ interface CountdownProps {
 export function Countdown({ id, time, size }: CountdownProps) {
   const timers = useEnvironment().nodeOf(id)?.timers ?? [];
   const [timer] = timers.toSorted((a, b) => b.due - b.set - (a.due - a.set));
-  return timer && <Timer left={(timer.due - time) / (timer.due - timer.set || 1)} size={size} />;
+  return (
+    timer && (
+      <Explained
+        as="Timeout: how much longer this node will wait for a message"
+        forChild="Timer: how long to wait for a call"
+      >
+        <Timer left={(timer.due - time) / (timer.due - timer.set || 1)} size={size} />
+      </Explained>
+    )
+  );
 }
 
 interface RoofProps {
@@ -119,6 +163,7 @@ function Display({ shop, index, width, height, isLab }: WindowProps) {
   const { tx, state, lock, locks, isDown, isMissing } = shop;
   const hue = isMissing ? "bad" : hueOfWord(state);
   const isLarge = height > 80;
+  const meaning = MEANINGS[state];
   const [middle, left] = [(height - 18) / 2, -0.18 * width];
   const label = state === "free" ? (isMissing ? "not booked" : null) : state;
   return (
@@ -160,14 +205,19 @@ function Display({ shop, index, width, height, isLab }: WindowProps) {
         />
       )}
       <At x={0.28 * width} y={Math.min(middle + 6, height - 36)} scale={isLarge ? 1.35 : 1}>
-        <Padlock day={lock} />
+        <Explained
+          as={lock !== null && !meaning && "Lock: no other transaction can use this day"}
+          forChild={lock !== null && "Padlock: this day is being saved"}
+        >
+          <Padlock day={lock} />
+        </Explained>
       </At>
       {(isMissing || state === "committed") && (
         <Mark
           kind={isMissing ? "cross" : "check"}
-          x={isLab ? width / 2 - 14 : 14 - width / 2}
-          y={15}
-          size={isLarge ? 28 : 20}
+          x={lock ? width / 2 - 14 : 0.28 * width}
+          y={lock ? 15 : Math.min(middle + 6, height - 36) + 4}
+          size={isLarge ? 34 : 22}
         />
       )}
       {isLab && tx > 0 && !isForChild && (
@@ -177,7 +227,9 @@ function Display({ shop, index, width, height, isLab }: WindowProps) {
         <Chip x={width / 2} y={8} anchor="end" text={`+${locks - 1}`} hue="orange" size={13} />
       )}
       {label && (
-        <Chip y={height - 10} text={label} hue={hue} look="solid" size={isLarge ? 15 : 13} />
+        <Explained as={meaning ?? false}>
+          <Chip y={height - 10} text={label} hue={hue} look="solid" size={isLarge ? 15 : 13} />
+        </Explained>
       )}
     </>
   );
@@ -199,6 +251,7 @@ export function Storefront({ time, isHidden, hasCrashed, ...props }: StorefrontP
   const pane = height - roof - SLIP - 10;
   const isDown = shop.isDown && !isHidden;
   const isYou = you === shop.id;
+  const isBack = hasCrashed === true && !isHidden && !isForChild && isLarge;
   const isPaused = isLab && nodeOf(shop.id)?.status === "paused";
   const status = isDown
     ? isForChild
@@ -208,7 +261,9 @@ export function Storefront({ time, isHidden, hasCrashed, ...props }: StorefrontP
       ? " paused"
       : isYou
         ? " (you)"
-        : "";
+        : isBack
+          ? " is back"
+          : "";
   return (
     <Clickable
       subject={{ type: "node", id: shop.id }}
@@ -236,13 +291,19 @@ export function Storefront({ time, isHidden, hasCrashed, ...props }: StorefrontP
               style={{ fill: SCENERY.night }}
             />
             <Good index={index} x={-0.16 * width} y={pane / 2 + 10} size={0.4 * width} isFaded />
-            <Mark kind="unknown" x={0.25 * width} y={pane / 2 + 10} size={0.22 * width} />
+            <Explained as="Hidden: you can’t see inside another node">
+              <Mark kind="unknown" x={0.25 * width} y={pane / 2 + 10} size={0.22 * width} />
+            </Explained>
           </>
         ) : (
           <>
             <Display shop={shop} index={index} width={width - 12} height={pane} isLab={isLab} />
             <At y={pane + SLIP / 2 + 4}>
-              <LogSlip text={shop.record ?? "empty"} width={width - 6} />
+              <LogSlip
+                text={shop.record ?? "empty"}
+                isBold={shop.record?.includes("#") ?? false}
+                width={width - 6}
+              />
             </At>
           </>
         )}
@@ -251,8 +312,8 @@ export function Storefront({ time, isHidden, hasCrashed, ...props }: StorefrontP
       <Chip
         y={roof / 2}
         text={shop.id + status}
-        hue={isDown ? "bad" : isYou ? "blue" : "gray"}
-        look={isDown || isYou ? "solid" : "soft"}
+        hue={isDown ? "bad" : isYou ? "blue" : isBack ? "cyan" : "gray"}
+        look={isDown || isYou || isBack ? "solid" : "soft"}
         size={isLarge ? 16 : 13}
       />
       {!isHidden && shop.lock && (
@@ -260,11 +321,14 @@ export function Storefront({ time, isHidden, hasCrashed, ...props }: StorefrontP
           <Countdown id={shop.id} time={time} size={isLarge ? 30 : 20} />
         </At>
       )}
-      {hasCrashed && !shop.isDown && !isHidden && !isForChild && isLarge && (
-        <Chip x={width / 2 - 6} y={roof + 11} anchor="end" text="restarted" hue="bad" size={13} />
-      )}
+
       {!isHidden && shop.isBackup && (
-        <Crown x={0.14 * width - width / 2} y={-6} size={isLarge ? 48 : 30} />
+        <Explained
+          as="Backup coordinator: a participant that has taken over"
+          forChild="Crown: this shop makes the calls now"
+        >
+          <Crown x={0.14 * width - width / 2} y={-6} size={isLarge ? 48 : 30} />
+        </Explained>
       )}
     </Clickable>
   );

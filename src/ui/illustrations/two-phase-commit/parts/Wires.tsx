@@ -12,6 +12,7 @@ import {
 } from "../../kit/index.ts";
 import { DESK_HEIGHT, layoutOf } from "./layout.ts";
 import { CLIENT, COORDINATOR } from "./People.tsx";
+import { useBorder } from "./Sides.tsx";
 
 interface Wire {
   readonly a: string;
@@ -103,6 +104,7 @@ export function Wires(props: PictureProps<Street>) {
   const { isCut, actionOn } = useEnvironment();
   const { isNarrow } = layoutOf(props.width, props.height);
   const { isLab, shops } = props.facts;
+  const isSplit = useBorder(props) !== null;
   // A cut wire's scissors already say that its messages are lost.
   const shown = props.messages
     .filter(({ fate }) => !isLab || fate === "flying")
@@ -130,6 +132,8 @@ export function Wires(props: PictureProps<Street>) {
   return wires.map(({ wire, messages, last }, i) => {
     const { a, b, from, to, rise = 0 } = wire;
     const cut = isCut(a, b);
+    // A labeled partition stands in for the wires that it cuts along the road.
+    if (rise > 0 && cut && isSplit) return null;
     const isCutHidden = cut && props.deciding !== null;
     const isInUse = last !== undefined || (cut && !isCutHidden);
     if (rise > 0 && !isLab && !isInUse && !actionOn({ type: "link", from: a, to: b })) return null;

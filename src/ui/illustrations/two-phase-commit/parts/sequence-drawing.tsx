@@ -227,6 +227,10 @@ function Message({ hop, ...props }: Props & { readonly hop: Hop }) {
       ? (props.messages.find(({ id }) => id === hop.id)?.progress ?? 0)
       : (hop.lostAt ?? 1);
   const [from, to] = [yOf(hop.from), yOf(hop.to)];
+  const rank =
+    [...new Set(props.facts.hops.map(({ type }) => type))]
+      .filter((type) => type in KINDS)
+      .indexOf(hop.type) + 1;
   const isLabeled =
     isTall && isDetailed && share === 1 && [hop.from, hop.to].includes(props.facts.tracks[1]!);
   return (
@@ -237,7 +241,8 @@ function Message({ hop, ...props }: Props & { readonly hop: Hop }) {
         hue={kind[1]}
         width={isTall ? 2.5 : 1.5}
         isLost={hop.lostAt !== null}
-        label={isLabeled && props.width >= 500 ? kind[0] : undefined}
+        labelAt={from < to ? 0.66 : 0.34}
+        label={isLabeled && props.width >= 500 ? `${rank}. ${kind[0]}` : undefined}
       />
     )
   );
@@ -268,6 +273,8 @@ function Picture(props: Props) {
       {timeout !== undefined && <Timeout timeout={timeout} {...props} />}
       {facts.hops
         .filter((hop) => isDetailed || isEssential(hop, facts.hops))
+        // The first participant's arrows have the labels, so they go on top.
+        .toReversed()
         .map((hop) => (
           <Message key={hop.id} hop={hop} {...props} />
         ))}

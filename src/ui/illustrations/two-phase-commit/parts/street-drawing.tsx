@@ -9,9 +9,13 @@ import {
   type Drawing,
   type PictureProps,
 } from "../../kit/index.ts";
+import { Confetti } from "./Confetti.tsx";
 import { Decision } from "./Decision.tsx";
 import { DESK_HEIGHT, layoutOf } from "./layout.ts";
 import { Client, Clipboard, CutNotes, Desk, Visitor } from "./People.tsx";
+import { PhaseSigns } from "./PhaseSigns.tsx";
+import { Remains } from "./Remains.tsx";
+import { Sides } from "./Sides.tsx";
 import { Storefront } from "./Storefront.tsx";
 import { Wires } from "./Wires.tsx";
 
@@ -83,9 +87,31 @@ function Picture(props: PictureProps<Street>) {
   const { facts, width, height, time, deciding } = props;
   const { columns, top, shopWidth, shopHeight, isFull, isNarrow } = layoutOf(width, height);
   const { tally } = facts;
+  const { isForChild } = useEnvironment();
+  const isNarrated = deciding === null && !facts.isLab;
+  const record = facts.log.at(-1);
   return (
     <>
       <Backdrop {...props} />
+      {isNarrated && facts.shops.every(({ state }) => state === "committed") && (
+        <At x={0.15 * width}>
+          <Confetti width={0.83 * width} height={top + shopHeight} />
+        </At>
+      )}
+      {isNarrated &&
+        isFull &&
+        !isNarrow &&
+        !isForChild &&
+        facts.isDown &&
+        !facts.hasPeers &&
+        !tally &&
+        record && (
+          <At x={width - 96} y={14}>
+            <Remains record={record} />
+          </At>
+        )}
+      {isFull && <Sides {...props} />}
+      {isFull && <PhaseSigns {...props} />}
       {facts.marksView && <View {...props} />}
       <Cracks {...props} />
       <Rift {...props} />
