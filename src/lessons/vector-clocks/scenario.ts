@@ -91,6 +91,9 @@ export const scenario = lesson({
   },
   parameters,
   rules,
+  violations: {
+    "clock-condition": ["Vectors got two events’ order wrong", "The numbers got mixed up!"],
+  },
   monitors: [strongClockCondition],
   metrics: [lostItems, ...storePictures, clocks, household, ...historyPictures],
   board: { figure: "spacetime", side: "below" },

@@ -8,6 +8,7 @@ import {
   EDGE,
   Emblem,
   Envelope,
+  Explained,
   Person,
   SCENERY,
   shade,
@@ -105,17 +106,22 @@ function Past({ focus, ...props }: Props & { readonly focus: Moment }) {
     return `L${x} ${yOf(id) - 0.42 * track} v${0.84 * track}`;
   });
   return (
-    <path
-      d={`M${left} ${0.08 * track} ${edge.join(" ")} H${left} Z`}
-      style={{ fill: SCENERY.sun, opacity: 0.55 }}
-    />
+    <Explained
+      as="Causal history: an event and everything that happened before it"
+      forChild="Yellow patch: everything that one friend has heard about"
+    >
+      <path
+        d={`M${left} ${0.08 * track} ${edge.join(" ")} H${left} Z`}
+        style={{ fill: SCENERY.sun, opacity: 0.55 }}
+      />
+    </Explained>
   );
 }
 
 /** Draws a message's arrow, with an envelope at its tip while it's in flight. */
 function Message({ flight, ...props }: Props & { readonly flight: Flight }) {
   const { moments } = props.facts;
-  const { pointOf, xAt, yOf, cell } = placesOf(props);
+  const { pointOf, xAt, yOf, cell, isLarge, hasBench, track } = placesOf(props);
   const sent = moments[flight.send]!;
   const [x, y] = pointOf(flight.send);
   const edge = Math.sign(yOf(flight.to) - y) * (0.58 * cell + 3);
@@ -127,10 +133,21 @@ function Message({ flight, ...props }: Props & { readonly flight: Flight }) {
     return <Arrow from={from} to={[pointOf(receive)[0], end]} hue={hue} width={3} />;
   const share = Math.min(1, (props.time - sent.time) / Math.max(1, flight.arrives - sent.time));
   const tip: Point = [Math.max(x + 6, xAt(props.time)), from[1] + share * (end - from[1])];
+  // Only a lone message between two timelines has room for its timestamp.
+  const isAlone = props.messages.filter(({ fate }) => fate === "flying").length === 1;
+  const isClear =
+    Math.abs((tip[1] % track) - track / 2) > 0.3 * track && tip[0] < props.width - 140;
+  const hasStamp = isLarge && hasBench && isAlone && isClear;
   return (
     <>
+      {" "}
       <Arrow from={from} to={tip} hue={hue} isDashed />
       <Envelope x={tip[0]} y={tip[1]} hue={hue} size={1.5 * cell} />
+      {hasStamp && (
+        <At x={tip[0] + 48} y={tip[1]}>
+          <Stamp vector={sent.vector} cell={18} />
+        </At>
+      )}
     </>
   );
 }
@@ -144,15 +161,25 @@ const CHORES: Readonly<Record<string, readonly (readonly [string, string])[]>> =
   r: [["balloons", "balloon"]],
 };
 
+/** What the story's messages say, by recipient and timestamp. */
+const TEXTS: Readonly<Record<string, string>> = {
+  "q (1,0,0)": "“Need milk?”",
+  "p (1,2,0)": "“Yes!”",
+  "p (0,0,1)": "“Bread!”",
+  "q (2,0,1)": "“Bread!”",
+};
+
 /** Says what happens at an event, on the side of its timeline that has no arrow. */
 function Caption({ index, ...props }: Props & { readonly index: number }) {
   const { moments, flights, people } = props.facts;
-  const { node, send } = moments[index]!;
+  const { node, send, vector } = moments[index]!;
   const recipientOf = (i: number) => flights.find((one) => one.send === i)?.to;
   const peer = send === null ? recipientOf(index) : moments[send]!.node;
   const row = people.indexOf(node);
   const isAbove = row === 0 || (row === 1 && peer === people[2]);
   const y = isAbove ? -28 : 29;
+  const words = send === null && TEXTS[`${peer} ${formatVector(vector)}`];
+  if (words) return <Chip y={1.15 * y} text={words} hue={hueFor(node)} size={14} />;
   if (peer) return <Text y={y} text={send === null ? `texts ${peer}` : "reads it"} size={14} />;
   const earlier = moments.filter(
     (one, i) => i < index && one.node === node && one.send === null && !recipientOf(i),
@@ -184,6 +211,18 @@ function Event({ index, ...props }: Props & { readonly index: number }) {
         <>
           <circle r={0.4 * cell + 10} style={{ fill: shade(hueFor(moment.node)) }} />
           <Text text={letterOf(index)} size={cell} fill={SURFACE} />
+          {isLarge &&
+            facts.people.map((id, i) => (
+              <Chip
+                key={id}
+                x={(i - 1) * 26}
+                y={sendsDown ? -40 : 40}
+                text="?"
+                hue={hueFor(id)}
+                look="open"
+                size={18}
+              />
+            ))}
         </>
       ) : (
         <>
@@ -193,26 +232,47 @@ function Event({ index, ...props }: Props & { readonly index: number }) {
             width={3 * cell + 4}
             height={1.16 * cell + 4}
             rx={5}
-            strokeWidth={marked.includes(moment) ? 6 : 1.2}
-            style={{ fill: SURFACE, stroke: EDGE }}
+            strokeWidth={marked.includes(moment) ? 0.38 * cell : 1.2}
+            style={{ fill: SURFACE, stroke: marked.includes(moment) ? "var(--star)" : EDGE }}
           />
-          <Stamp vector={moment.vector} cell={cell} />
+          <Explained
+            as="Vector: how many of Paula’s, Quinn’s, and Rosa’s events are known here"
+            forChild="Three numbers: one each for Paula, Quinn, and Rosa"
+          >
+            <Stamp vector={moment.vector} cell={cell} />
+          </Explained>
         </>
       )}
       {hasCaptions && <Caption index={index} {...props} />}
       {topic === "lamport" && (
-        <At y={(sendsDown || moment.node === facts.people[0] ? -1 : 1) * (0.58 * cell + 14)}>
-          <circle r={isLarge ? 13 : 10} style={{ fill: tint("gray"), stroke: EDGE }} />
-          <Text text={String(countersOf(facts)[index])} size={isLarge ? 17 : 13} />
+        <At
+          y={
+            (sendsDown || moment.node === facts.people[0] ? -1 : 1) *
+            (0.58 * cell + (isLarge ? 20 : 15))
+          }
+        >
+          <Explained as="Lamport timestamp: what a single counter would give this event">
+            <circle r={isLarge ? 13 : 10} style={{ fill: tint("gray"), stroke: EDGE }} />
+            <Text text={String(countersOf(facts)[index])} size={isLarge ? 17 : 13} />
+          </Explained>
         </At>
       )}
       {topic === "answers" && (
-        <Chip
-          y={(sendsDown ? -1 : 1) * (cell + 10)}
-          text={index === 0 ? "a" : `a ${relation} ${letterOf(index)}`}
-          hue={relation === "→" ? "good" : "gray"}
-          size={isLarge ? 18 : 13}
-        />
+        <Explained
+          as={
+            index > 0 &&
+            (relation === "→"
+              ? "Happened before: a path leads from one event to the other"
+              : "Concurrent: no path leads either way")
+          }
+        >
+          <Chip
+            y={(sendsDown ? -1 : 1) * (cell + 10)}
+            text={index === 0 ? "a" : `a ${relation} ${letterOf(index)}`}
+            hue={relation === "→" ? "good" : "gray"}
+            size={isLarge ? 18 : 13}
+          />
+        </Explained>
       )}
     </g>
   );
@@ -225,6 +285,15 @@ function Picture(props: Props) {
   return (
     <>
       <rect width={width} height={height} style={{ fill: SCENERY.paper }} />
+      {facts.people.map((id, i) => (
+        <rect
+          key={id}
+          y={i * track + 1}
+          width={width}
+          height={track - 2}
+          style={{ fill: tint(hueFor(id), 0.09) }}
+        />
+      ))}
       {focus && <Past focus={focus} {...props} />}
       {facts.people.map((id) => (
         <Track key={id} id={id} {...props} />

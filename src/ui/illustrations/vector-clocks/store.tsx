@@ -2,11 +2,13 @@
 import type { Store } from "../../../protocols/vector-clocks/store.ts";
 import {
   along,
+  Arrow,
   At,
   Chip,
   color,
   EDGE,
   Emblem,
+  Explained,
   Link,
   SCENERY,
   SURFACE,
@@ -178,6 +180,29 @@ const PAIRS = [
   [1, 2],
 ] as const;
 
+/** Leaves an arrow on the road behind each list, which shows who has heard from whom. */
+function Tracks(props: Props) {
+  const indexOf = (id: string) => props.facts.roommates.findIndex((one) => one.id === id);
+  const { isLarge } = placesOf(props);
+  return props.messages
+    .filter(({ fate }) => fate !== "lost")
+    .map(({ id, from, to, fate, progress }) => {
+      const [a, b] = [indexOf(from), indexOf(to)];
+      const [low, high] = routeOf(props, a, b);
+      return (
+        <Arrow
+          key={id}
+          from={a < b ? low : high}
+          to={a < b ? high : low}
+          progress={fate === "flying" ? progress : 1}
+          isDashed={fate === "flying"}
+          hue={hueFor(from)}
+          width={isLarge ? 5 : 3}
+        />
+      );
+    });
+}
+
 /** Draws the lists in flight. One that overtakes another moves aside. */
 function Mail(props: Props) {
   const { roommates, mail, hasVersions } = props.facts;
@@ -197,7 +222,12 @@ function Mail(props: Props) {
       <At key={id} x={x - (isPassing ? 92 * outward : 0)} y={y}>
         {version.duration >= SLOW && (
           <g transform={`scale(${outward} 1)`}>
-            <Emblem name="snail" x={48} y={12} size={32} />
+            <Explained
+              as={!hasVersions && "Slow message: newer ones can overtake it"}
+              forChild="Snail: this card is slow"
+            >
+              <Emblem name="snail" x={48} y={12} size={32} />
+            </Explained>
           </g>
         )}
         <Token choices={version === next ? CHOICES : []} x={-38} y={-32} width={76} height={64}>
@@ -239,6 +269,7 @@ function Picture(props: Props) {
       ))}
       {isLarge &&
         TREES.map(([x, y]) => <Emblem key={x} name="deciduous-tree" x={x} y={y} size={54} />)}
+      <Tracks {...props} />
       <Home side={1} {...props} />
       <Home side={2} {...props} />
       <At y={top}>

@@ -1,5 +1,5 @@
 import type { Choice } from "../../../../protocols/vector-clocks/store.ts";
-import { At, Panel, Text, useEnvironment } from "../../kit/index.ts";
+import { At, Explained, Panel, Text, useEnvironment } from "../../kit/index.ts";
 import { blockFor, signOf, Towers } from "./Vectors.tsx";
 
 /** What happens to an arriving list, by the sign between the stored version and it. */
@@ -39,17 +39,21 @@ export function Comparison({ choice, isDecided, width, height }: ComparisonProps
         <Towers
           vector={stored}
           other={isDecided ? arriving : undefined}
-          label={isDecided ? "had" : "has"}
+          label={"stored"}
           cell={cell}
           block={block}
         />
       </At>
-      {isDecided && !isForChild && <Text x={width / 2} y={floor - 8} text={sign} size={cell} />}
+      {isDecided && !isForChild && (
+        <Explained as={sign === "∥" && "Concurrent: neither vector is smaller"}>
+          <Text x={width / 2} y={floor - 8} text={sign} size={cell} />
+        </Explained>
+      )}
       <At x={0.76 * width} y={floor}>
         <Towers
           vector={arriving}
           other={isDecided ? stored : undefined}
-          label={isDecided ? "got" : "on its way"}
+          label={isDecided ? "arrived" : "on its way"}
           cell={cell}
           block={block}
         />

@@ -1,6 +1,16 @@
 /** A shopping list, a cart, and the store's shelves. */
 import type { Version } from "../../../../protocols/vector-clocks/shopping-list.ts";
-import { At, color, EDGE, Emblem, Mark, SCENERY, SHADOW, Text } from "../../kit/index.ts";
+import {
+  At,
+  color,
+  EDGE,
+  Emblem,
+  Explained,
+  Mark,
+  SCENERY,
+  SHADOW,
+  Text,
+} from "../../kit/index.ts";
 import { Stamp } from "./Vectors.tsx";
 
 const EMBLEMS: Readonly<Record<string, string>> = {
@@ -55,7 +65,12 @@ export function List({ version: { items, vector }, hasStamp, isLarge, isSealed }
       {isLarge && <Text y={drop + 5} text={items.join(", ")} max={100} size={14} />}
       {hasStamp && (
         <At y={isLarge ? 37 : 14}>
-          <Stamp vector={vector} cell={isLarge ? 23 : 18} />
+          <Explained
+            as="Version: this list’s vector, in the order Paula, Quinn, Rosa"
+            forChild="Card’s numbers: what its writer knew about"
+          >
+            <Stamp vector={vector} cell={isLarge ? 23 : 18} />
+          </Explained>
         </At>
       )}
     </>

@@ -1,9 +1,9 @@
 /** A roommate, and their copies of the list. */
 import type { Roommate } from "../../../../protocols/vector-clocks/store.ts";
-import { At, Chip, Mark, Person, Text, useEnvironment } from "../../kit/index.ts";
+import { At, Chip, Explained, Mark, Person, Text, useEnvironment } from "../../kit/index.ts";
 import { List } from "./Groceries.tsx";
 import { placesOf, type Props } from "./store-layout.ts";
-import { hueFor, Stamp } from "./Vectors.tsx";
+import { hueFor, signOf, Stamp } from "./Vectors.tsx";
 
 const itemsOf = ({ versions }: Roommate) => versions.flatMap(({ items }) => items);
 
@@ -24,7 +24,7 @@ export function hasEverything(props: Props): boolean {
   return isSettled && itemsOf(shopper).length > 1 && lacksOf(props).length === 0;
 }
 
-/** Draws a person with their name. Their clock appears only if it's the shopper's, or if a crash put it at risk. */
+/** Draws a person with their name. Their clock appears only if it stamps a merge, or if a crash put it at risk. */
 export function Someone({ who, ...props }: Props & { readonly who: Roommate }) {
   const { you, isForChild } = useEnvironment();
   const { size, isLarge } = placesOf(props);
@@ -45,6 +45,9 @@ export function Someone({ who, ...props }: Props & { readonly who: Roommate }) {
   const content =
     isReset || isToBlame || isFalseConflict ? "worried" : isHappy ? "happy" : "neutral";
   const mood = isDown ? "asleep" : isUpset ? "sad" : isHidden ? "neutral" : content;
+  const isMerging =
+    id === roommates[0]!.id &&
+    (versions.length > 1 || versions.some(({ vector }) => vector[id]! > 0));
   const name = isDown ? (isForChild ? "asleep" : "crashed") : you === id ? "You" : id;
   return (
     <>
@@ -56,18 +59,20 @@ export function Someone({ who, ...props }: Props & { readonly who: Roommate }) {
         look="solid"
         size={13}
       />
-      {props.facts.hasVersions && clock && (id === roommates[0]!.id || hasRestarted) && (
+      {props.facts.hasVersions && clock && (isMerging || hasRestarted) && (
         <At x={isLarge ? 20 : 0} y={size / 2 + 30}>
-          {isLarge && (
-            <Text
-              x={-30}
-              anchor="end"
-              text={isReset ? "reset!" : isForChild ? "now" : "clock"}
-              hue={isReset ? "bad" : undefined}
-              size={13}
-            />
-          )}
-          <Stamp vector={clock} cell={17} />
+          <Explained as="Clock: this person’s own vector, which ticks at each of their events">
+            {isLarge && (
+              <Text
+                x={-30}
+                anchor="end"
+                text={isReset ? "reset!" : isForChild ? "now" : "clock"}
+                hue={isReset ? "bad" : undefined}
+                size={13}
+              />
+            )}
+            <Stamp vector={clock} cell={17} />
+          </Explained>
           {isReset && !isLarge && <Mark kind="alert" x={33} size={15} />}
         </At>
       )}
@@ -82,7 +87,11 @@ export function Lists({
   ...props
 }: Props & { readonly who: Roommate; readonly hasRoom: boolean }) {
   const { isLarge } = placesOf(props);
-  const versions = who.versions.slice(-2);
+  const { latest } = props.facts;
+  // The list that just arrived goes last, as it does in the comparison.
+  const rankOf = ({ vector }: Roommate["versions"][number]) =>
+    latest && signOf(vector, latest.arriving) === "=" ? 1 : 0;
+  const versions = who.versions.slice(-2).toSorted((a, b) => rankOf(a) - rankOf(b));
   if (props.deciding !== null && props.deciding !== who.id)
     return <Mark kind="unknown" size={30} />;
   return versions.map((version, i) => {

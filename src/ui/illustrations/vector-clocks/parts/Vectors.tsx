@@ -1,6 +1,7 @@
 /** A vector as a row of colored numbers, and as towers of blocks. Each entry has its owner's color. */
 import type { Vector } from "../../../../protocols/vector-clocks/vector.ts";
-import { At, color, EDGE, Head, shade, SURFACE, Text, tint, type Hue } from "../../kit/index.ts";
+import { At, EDGE, Head, shade, SURFACE, Text, tint, type Hue } from "../../kit/index.ts";
+import { Block } from "./Block.tsx";
 
 const HUES: Readonly<Record<string, Hue>> = {
   p: "blue",
@@ -69,7 +70,7 @@ interface TowersProps {
   readonly cell: number;
   /** The height of one block. */
   readonly block: number;
-  /** Blocks that this vector has too are hollow, and the news is solid. Without it, every block is pale. */
+  /** Blocks that this vector lacks get a star. */
   readonly other?: Vector | undefined;
   /** Whose top block was just added. */
   readonly added?: string | undefined;
@@ -82,26 +83,16 @@ export function Towers({ vector, label, cell, block, other, added, hasHeads }: T
     <>
       {Object.entries(vector ?? {}).map(([id, count], i) => (
         <At key={id} x={(i - 1) * cell}>
-          {Array.from({ length: count }, (_, k) => {
-            const isShared = k < (other?.[id] ?? 0);
-            const own = isShared ? SURFACE : tint(hueFor(id), other ? 1 : 0.45);
-            return (
-              <rect
-                key={k}
-                x={1.5 - cell / 2}
-                y={-(k + 1) * block}
+          {Array.from({ length: count }, (_, k) => (
+            <At key={k} y={-(k + 0.5) * block}>
+              <Block
+                hue={hueFor(id)}
                 width={cell - 3}
                 height={block}
-                rx={2}
-                strokeWidth={1.4}
-                style={{
-                  fill: own,
-                  stroke: isShared ? color(hueFor(id)) : EDGE,
-                }}
-                strokeDasharray={isShared ? "3 3" : undefined}
+                isNews={k >= (other?.[id] ?? count)}
               />
-            );
-          })}
+            </At>
+          ))}
           {id === added ? (
             <Text y={-count * block - 9} text="+1" />
           ) : (

@@ -1,7 +1,15 @@
 /** The table under the timelines, on which vectors are merged, compared, and counted as towers of blocks. */
 import type { History, Moment } from "../../../../protocols/vector-clocks/history.ts";
-import { Arrow, At, Chip, Text, useEnvironment, type PictureProps } from "../../kit/index.ts";
-import { blockFor, signOf, Stamp, Towers } from "./Vectors.tsx";
+import {
+  Arrow,
+  At,
+  Chip,
+  Panel,
+  Text,
+  useEnvironment,
+  type PictureProps,
+} from "../../kit/index.ts";
+import { blockFor, hueFor, signOf, Stamp, Towers } from "./Vectors.tsx";
 
 /** The origin is the middle of the table's top. `room` is the height that a tower can have. */
 type Props = PictureProps<History> & { readonly cell: number; readonly room: number };
@@ -55,7 +63,14 @@ function Clocks({ facts: { people, moments }, width, cell, room }: Props) {
   const zero = Object.fromEntries(people.map((id) => [id, 0]));
   const clocks = people.map((id) => moments.findLast(({ node }) => node === id)?.vector ?? zero);
   return people.map((id, i) => (
-    <At key={id} x={(i - 1) * 0.3 * width}>
+    <At key={id} x={(i - 1) * 0.328 * width}>
+      <Panel
+        x={-0.158 * width}
+        y={-room - 14}
+        width={0.316 * width}
+        height={room + 1.16 * cell + 38}
+        hue={hueFor(id)}
+      />
       <Towers
         vector={clocks[i]!}
         label={`${id}’s clock`}
@@ -71,14 +86,19 @@ function Merge(props: Props) {
   const { isForChild } = useEnvironment();
   const { width, cell, room } = props;
   const merge = mergeOf(props);
-  if (!merge) return <Text text="No messages yet" hue="gray" />;
+  if (!merge) return <Clocks {...props} />;
   const { node, own, stamp, after } = merge;
   const sizes = { cell, block: blockFor(room, own, stamp, after), hasHeads: width > 500 };
   const isMerged = !after || Object.keys(after).every((id) => after[id]! >= stamp[id]!);
-  const rule = isForChild ? "keep the taller,\nadd your own" : "max, then\nown + 1";
+  const taken = after && { ...after, [node]: after[node]! - 1 };
+  const [max, larger] = isForChild
+    ? ["pick", "Taller ones"]
+    : ["max", width > 500 ? "Larger of each" : "Larger"];
+  const size = width > 500 ? 16 : 13;
+  const xOf = (column: number) => (column - 1.5) * 0.255 * width;
   return (
     <>
-      <At x={-0.36 * width}>
+      <At x={xOf(0)}>
         <Towers
           vector={own}
           other={after ? stamp : undefined}
@@ -86,19 +106,32 @@ function Merge(props: Props) {
           {...sizes}
         />
       </At>
-      <Text x={-0.23 * width} y={-8} text="and" />
-      <At x={-0.1 * width}>
+      <Text x={xOf(0.5)} y={-8} text="and" size={size} />
+      <At x={xOf(1)}>
         <Towers vector={stamp} other={after ? own : undefined} label="Message" {...sizes} />
       </At>
-      <Arrow from={[0.03 * width, 6]} to={[0.22 * width, 6]} hue="ink" />
+      {[1, 2].map((column) => (
+        <Arrow
+          key={column}
+          from={[xOf(column), 14]}
+          to={[xOf(column + 1), 14]}
+          gap={1.8 * cell}
+          hue="ink"
+        />
+      ))}
       <Text
-        x={0.125 * width}
-        y={-20}
-        text={isMerged ? rule : "no max!"}
+        x={xOf(1.5)}
+        y={-8}
+        text={max}
+        size={size}
+        isStruck={!isMerged}
         hue={isMerged ? undefined : "bad"}
-        size={width > 500 ? 16 : 13}
       />
-      <At x={0.35 * width}>
+      <At x={xOf(2)}>
+        <Towers vector={taken} label={isMerged ? larger : "Skipped!"} {...sizes} />
+      </At>
+      <Text x={xOf(2.5)} y={-8} text={width > 500 ? "own + 1" : "+1"} size={size} />
+      <At x={xOf(3)}>
         <Towers vector={after} added={node} label={`${node} after`} {...sizes} />
       </At>
     </>
@@ -112,6 +145,9 @@ const RELATIONS = {
   "∥": "concurrent",
 };
 
+const inequalityOf = (a: number, b: number) => `${a} ${a < b ? "<" : a > b ? ">" : "="} ${b}`;
+
+/** Compares two events, one entry at a time. */
 function Compare({ facts, width, cell, room, deciding }: Props) {
   const [a, b] = pairOf(facts);
   if (!a || !b) return null;
@@ -127,8 +163,38 @@ function Compare({ facts, width, cell, room, deciding }: Props) {
           {...sizes}
         />
       </At>
-      <Text y={-16} text={sign ?? "?"} size={1.6 * cell} />
-      {sign && <Text y={cell} text={RELATIONS[sign]} size={width > 500 ? 20 : 14} />}
+      {sign ? (
+        <>
+          {facts.people.map((id, i) => (
+            <At key={id} y={(0.9 * i - 2.5) * cell}>
+              <Text
+                x={0.5 * cell}
+                anchor="end"
+                text={width > 500 ? `${id}’s entry:` : `${id}:`}
+                hue={hueFor(id)}
+                size={width > 500 ? 16 : 13}
+              />
+              <Text
+                x={0.8 * cell}
+                anchor="start"
+                text={inequalityOf(a.vector[id]!, b.vector[id]!)}
+                hue={hueFor(id)}
+                size={0.7 * cell}
+                weight={800}
+              />
+            </At>
+          ))}
+          <Chip
+            y={0.8 * cell}
+            text={RELATIONS[sign]}
+            hue={sign === "∥" ? "warning" : "good"}
+            look="solid"
+            size={width > 500 ? 20 : 13}
+          />
+        </>
+      ) : (
+        <Text y={-16} text="?" size={1.6 * cell} />
+      )}
       <At x={0.28 * width}>
         <Towers
           vector={b.vector}
@@ -150,13 +216,12 @@ function Rivals({ facts, width }: Props) {
   const [cell, line, size] = width > 500 ? [26, 35, 17] : [17, 26, 13];
   return [first, last].map((one, i) => {
     const sign = signOf(one.vector, middle.vector);
-    const order = ["<", "=", ">"][Math.sign(counterOf(one) - counterOf(middle)) + 1]!;
     return (
       <At key={i} x={(i - 0.5) * 0.5 * width} y={-0.56 * line}>
         <Text y={-1.5 * line} text={`${one.node} and ${middle.node}`} size={size} />
         <Chip
           y={-0.6 * line}
-          text={`Lamport: ${counterOf(one)} ${order} ${counterOf(middle)}`}
+          text={`Lamport: ${inequalityOf(counterOf(one), counterOf(middle))}`}
           size={size}
         />
         <At x={-2.3 * cell} y={0.5 * line}>
