@@ -51,3 +51,11 @@ test("the lab’s box office follows the latest sales", () => {
   expect(seats[0]!.owners).toHaveLength(1);
   for (const { sales, skipped } of booths) expect([sales[0]!.seat, skipped]).toEqual([first, 0]);
 });
+
+test("a booth shows the sale that it discarded for a new leader’s history", () => {
+  expect(office("4-own-history", 4.02).booths.map(({ discarded }) => discarded)).toEqual([
+    [],
+    [],
+    ["1:1"],
+  ]);
+});

@@ -158,6 +158,18 @@ export const scenario = lesson({
   parameters,
   rules,
   monitors: [...monitors, assuming(progress, disksSurvive)],
+  violations: {
+    "primary-order": [
+      "A sale was skipped or applied out of order",
+      "A block was skipped or out of order!",
+    ],
+    "total-order": ["Applied sales differed (no total order)", "The towers didn’t match!"],
+    "primary-integrity": [
+      "A new leader missed an applied sale",
+      "The captain missed a glued block!",
+    ],
+    "clients-served": ["A client waited too long", "Someone waited too long!"],
+  },
   metrics: [
     crashExperimentMetric("Zab", () => 0),
     epochs,

@@ -47,6 +47,8 @@ export interface Booth {
   readonly skipped: number;
   /** Whether it missed a proposal, and has all of the missed ones by now. */
   readonly hasCaughtUp: boolean;
+  /** The zxids of the sales that it discarded for the history of its current epoch. */
+  readonly discarded: readonly string[];
 }
 
 export interface Seat {
@@ -78,6 +80,11 @@ interface Miss {
 interface Records {
   readonly tickets: readonly Ticket[];
   readonly misses: readonly Miss[];
+  readonly discards: readonly {
+    readonly by: NodeId;
+    readonly zxid: string;
+    readonly epoch: number;
+  }[];
 }
 
 const withMiss = (records: Records, miss: Miss): Records => ({
@@ -87,7 +94,7 @@ const withMiss = (records: Records, miss: Miss): Records => ({
 
 const diskOf = (node: NodeState) => ({ ...EMPTY, ...servers.contextOrDisk(node) });
 
-function boothsIn(world: World, misses: readonly Miss[], first = 1): Booth[] {
+function boothsIn(world: World, { misses, discards }: Records, first = 1): Booth[] {
   const nodes = servers.all(world).slice(0, BOOTHS);
   const known = nodes.flatMap((node) => diskOf(node).history.transactions);
   return nodes.map((node) => {
@@ -121,6 +128,9 @@ function boothsIn(world: World, misses: readonly Miss[], first = 1): Booth[] {
       gaps,
       last: tip.value,
       skipped: tip.value - tip.length,
+      discarded: discards
+        .filter(({ by, epoch }) => by === id && epoch === acceptedEpoch)
+        .map(({ zxid }) => zxid),
       hasCaughtUp: own.length > 0 && own.every(({ zxid }) => find(zxid, history.transactions)),
     };
   });
@@ -133,17 +143,19 @@ const newestIn = (booths: readonly Booth[], states: readonly string[]) =>
     .toSorted((a, b) => b.promised - a.promised)[0];
 
 function boxOfficeOf(
-  { tickets, misses }: Records,
+  records: Records,
   world: World,
   first: number,
   title: string,
 ): Illustration<BoxOffice> {
-  const booths = boothsIn(world, misses, first);
+  const booths = boothsIn(world, records, first);
   const leader = newestIn(booths, ["broadcast"]);
   const applied = leader?.sales.filter(({ state }) => state === "applied") ?? [];
   const seats = Array.from({ length: SEATS }, (_, i): Seat => {
     const number = first + i;
-    const holders = tickets.filter(({ seat }) => seat === number).map(({ holder }) => holder);
+    const holders = records.tickets
+      .filter(({ seat }) => seat === number)
+      .map(({ holder }) => holder);
     const buyer = holders.length > 0 && applied.find(({ seat }) => seat === number)?.buyer;
     return {
       owners: [...new Set(buyer ? [...holders, buyer] : holders)],
@@ -155,7 +167,7 @@ function boxOfficeOf(
 
 export const boxOffice = defineChecks<typeof logEvents>().defineMetric<Records>({
   id: "box-office",
-  start: () => ({ tickets: [], misses: [] }),
+  start: () => ({ tickets: [], misses: [], discards: [] }),
   on: {
     return(records, { node, data: { operation, outcome, value } }) {
       if (operation.f !== "increment" || outcome !== "ok") return records;
@@ -168,6 +180,14 @@ export const boxOffice = defineChecks<typeof logEvents>().defineMetric<Records>(
       return withMiss(records, { by: peer, zxid: message.transaction.zxid, state: "lost" });
     },
     log: {
+      discarded(records, zxid, { node }, world) {
+        const discard = {
+          by: node,
+          zxid: formatZxid(zxid),
+          epoch: diskOf(world.node(node)).acceptedEpoch,
+        };
+        return { ...records, discards: [...records.discards, discard].slice(-REMEMBERED) };
+      },
       gap: (records, { epoch, counter }, { node }) =>
         withMiss(records, { by: node, zxid: { epoch, counter }, state: "refused" }),
     },

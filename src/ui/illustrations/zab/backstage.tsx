@@ -3,12 +3,15 @@ import type { Ticket } from "../../../protocols/zab/box-office.ts";
 import {
   Arrow,
   At,
+  Bubble,
   Chip,
   EDGE,
   Emblem,
+  Explained,
   Person,
   SCENERY,
   Text,
+  useEnvironment,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
@@ -16,11 +19,12 @@ import {
 const FANS = ["c1", "c2"];
 
 function Picture({ facts, width, height }: PictureProps<readonly Ticket[]>) {
+  const { isForChild } = useEnvironment();
   const [floor, size] = [0.7 * height, 0.27 * height];
   /** Where the holder of each number stands. Fans without a ticket wait at the far end. */
-  const places = [0.22 * width, 0.7 * width];
+  const places = [0.22 * width, 0.76 * width];
   const [door, lintel] = [0.17 * width, 0.2 * height];
-  const rope = [0.5 * width, 0.95 * width] as const;
+  const rope = [0.48 * width, 0.58 * width] as const;
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.night }} />
@@ -60,29 +64,38 @@ function Picture({ facts, width, height }: PictureProps<readonly Ticket[]>) {
       {FANS.map((id, i) => {
         const number = facts.find(({ holder }) => holder === id)?.seat;
         return (
-          <At key={id} x={number ? places[number - 1]! : (0.66 + 0.2 * i) * width} y={floor}>
+          <At key={id} x={number ? places[number - 1]! : (0.7 + 0.19 * i) * width} y={floor}>
             <Person
               id={id}
               y={-0.42 * size}
               size={size}
               mood={number === 1 ? "happy" : "neutral"}
             />
+            {number === 2 && (
+              <Bubble
+                y={-size}
+                text={isForChild ? "Tell me when\nit’s my turn!" : "Wake me when\nlock-1 is gone."}
+                size={width > 500 ? 20 : 14}
+              />
+            )}
             <Text y={16} text={id} />
             {number && (
-              <Chip
-                y={44}
-                text={`lock-${number}`}
-                hue={number === 1 ? "good" : "gray"}
-                look="solid"
-                size={20}
-              />
+              <Explained as="Znode: a tiny file in ZooKeeper, numbered in order">
+                <Chip
+                  y={44}
+                  text={`lock-${number}`}
+                  hue={number === 1 ? "good" : "gray"}
+                  look="solid"
+                  size={20}
+                />
+              </Explained>
             )}
             {number && <Text y={76} text={number === 1 ? "holds the lock" : "next in line"} />}
           </At>
         );
       })}
       <path
-        d={`M${rope[0]} ${floor - 44} Q${(rope[0] + rope[1]) / 2} ${floor + 14} ${rope[1]} ${floor - 44}`}
+        d={`M${rope[0]} ${floor - 44} Q${(rope[0] + rope[1]) / 2} ${floor} ${rope[1]} ${floor - 44}`}
         strokeWidth={7}
         style={{ fill: "none", stroke: SCENERY.velvet }}
       />

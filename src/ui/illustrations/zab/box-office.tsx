@@ -23,6 +23,7 @@ import {
 import { Cuts, useCuts } from "../raft-replication/parts/lab.tsx";
 import { Booth } from "./parts/Booth.tsx";
 import { FrontRow } from "./parts/FrontRow.tsx";
+import { Handovers } from "./parts/Handovers.tsx";
 import { Losses } from "./parts/Losses.tsx";
 import { Majorities, Phases } from "./parts/Takeover.tsx";
 
@@ -119,7 +120,7 @@ function Proposal({
 }
 
 function Picture({ facts, width, height, messages, deciding }: PictureProps<BoxOffice>) {
-  const { actionOn, isForChild, isCut, dialFor } = useEnvironment();
+  const { actionOn, isForChild, isCut, isCutEitherWay, dialFor } = useEnvironment();
   const { booths, first, phases, hasMajorities } = facts;
   const { isLab, you } = useEnvironment();
   const cuts = useCuts(
@@ -244,6 +245,9 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<BoxO
           )}
         </At>
       ))}
+      {hasHall && isWide && !isLab && deciding === null && (
+        <Handovers {...{ booths, xOf }} messages={shown} y={ground - 62} width={booth[0]} />
+      )}
       {hasHall &&
         !hasMajorities &&
         WIRES.map(([i, j]) => {
@@ -273,11 +277,29 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<BoxO
           const rest = own.filter(
             (one) => !isBusy || (one.fate === "flying" && one.from !== proposals[0]!.from),
           );
+          // An idle wire that no leader uses would only run behind the other wires' messages.
+          if (
+            !isLab &&
+            !isTarget &&
+            own.length === 0 &&
+            !isCutEitherWay(a, b) &&
+            ![a, b].some(isInCharge)
+          )
+            return null;
+          const heading = proposals[0] ?? own.findLast(({ fate }) => fate === "flying");
           return (
             <g key={a + b}>
+              {heading && !isLab && !isCutEitherWay(a, b) && (
+                <Arrow
+                  {...(heading.from === a
+                    ? wire
+                    : { from: wire.to, to: wire.from, bend: -wire.bend })}
+                />
+              )}
               <Link
                 {...wire}
                 messages={rest}
+                isBare={heading !== undefined && !isLab}
                 hasLabel={hasRoom && !isBusy && !isForChild && !isTarget}
               />
               {proposals.map((one) => (
@@ -297,7 +319,10 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<BoxO
             const showsCut = isWide && !isLab && you === null && isCut(client, id);
             if (own.length === 0 && !showsCut) return null;
             const key = client + id;
-            const from: Point = [clientX(i), top - (isWide ? 34 : 10)];
+            const from: Point =
+              isWide && j !== 2 * i
+                ? [clientX(i) + (i === 0 ? 36 : -36), top - 42]
+                : [clientX(i), top - (isWide ? 31 : 10)];
             const to: Point = [xOf(j), top - 6];
             if (!isLab)
               return (
@@ -308,8 +333,8 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<BoxO
                   from={from}
                   to={to}
                   messages={own}
-                  // The link to the nearest booth is too short for a label.
-                  hasLabel={isWide && !isForChild && !phases && j !== 2 * i}
+                  // Only the link to the middle booth has room for a label.
+                  hasLabel={isWide && !isForChild && !phases && j === 1}
                 />
               );
             // A link's button would come and go with each request, on top of the booths.

@@ -7,6 +7,8 @@ import {
   color,
   Crown,
   EDGE,
+  Emblem,
+  Explained,
   FAINT,
   Head,
   hueOf,
@@ -33,6 +35,19 @@ const STATUS: Readonly<Record<string, string>> = {
   broadcast: "leader",
 };
 
+const LEGEND = {
+  stored: {
+    as: "Stored sale: not applied yet (1:2 means epoch 1, sale 2)",
+    forChild: "Dotted block: not glued down yet",
+  },
+  applied: {
+    as: "Applied sale: this server counts the seat as sold",
+    forChild: "Solid block: glued in place",
+  },
+  lost: { as: "Lost sale: its message never reached this server" },
+  refused: { as: false },
+} as const;
+
 interface Size {
   readonly width: number;
   readonly height: number;
@@ -45,14 +60,17 @@ function Block({ sale, width, height }: Size & { readonly sale: Sale }) {
   const hue = hueOf(buyer === "c1" ? "3" : "4");
   const isMissed = state === "lost" || state === "refused";
   const hasHead = width > 110 && buyer !== null && !isMissed;
-  const paint = isMissed
-    ? { fill: "none", stroke: color("gray") }
-    : { fill: state === "applied" ? shade(hue) : tint(hue), stroke: shade(hue) };
+  const isRefused = state === "refused";
+  const paint = isRefused
+    ? { fill: tint("warning", 0.25), stroke: color("warning") }
+    : isMissed
+      ? { fill: "none", stroke: color("gray") }
+      : { fill: state === "applied" ? shade(hue) : tint(hue), stroke: shade(hue) };
   const word = isMissed ? state : (buyer ?? "");
   // After a long run, a narrow block has no room for the zxid.
   const name = isForChild || measure(`${zxid} ${word}`, 13) > width - 2 ? word : `${zxid} ${word}`;
   return (
-    <At rotate={state === "refused" ? -5 : 0}>
+    <At y={isRefused ? -0.2 * height : 0} rotate={isRefused && width > 110 ? -5 : 0}>
       <rect
         x={-width / 2}
         y={-height / 2}
@@ -60,12 +78,12 @@ function Block({ sale, width, height }: Size & { readonly sale: Sale }) {
         height={height}
         rx={5}
         strokeWidth={isMissed ? 1.2 : 2}
-        strokeDasharray={state === "applied" ? undefined : isMissed ? "1 4" : "6 4"}
+        strokeDasharray={state === "applied" || isRefused ? undefined : isMissed ? "1 4" : "6 4"}
         style={paint}
       />
       {hasHead && <Head id={buyer} mood="neutral" x={19 - width / 2} size={0.68 * height} />}
       {isMissed ? (
-        <Text text={name} size={13} hue="bad" />
+        <Text text={name} size={width > 110 ? 16 : 13} hue={isRefused ? undefined : "bad"} />
       ) : (
         <Text
           x={hasHead ? 15 : 0}
@@ -130,7 +148,7 @@ export function Booth({ booth, first, seats, width, height, isShuttered, isCompa
   const levelOf = (seat: number) => floor - (seat - first + 0.5) * pitch - 1;
   const gutter = first + seats > 100 ? 30 : 22;
   const blockX = gutter / 2 - 3;
-  const block = { width: width - gutter - 6, height: pitch - 3 };
+  const block = { width: width - gutter - (width > 150 ? 14 : 6), height: pitch - 3 };
   const source = `${width > 150 ? "history " : ""}from epoch ${booth.synchronized}`;
   const showsSource = isCompared && !isDown && !isForChild;
   const isCaughtUp = booth.hasCaughtUp && state === "following";
@@ -139,6 +157,9 @@ export function Booth({ booth, first, seats, width, height, isShuttered, isCompa
   const status = nodeOf(id)?.status === "paused" ? "paused" : showsSource ? source : role;
   // In the lab, a gap soon moves out of view, so the counter keeps count.
   const hasSkipped = isLab && skipped > 0 && !isDown;
+  // The bin borrows the top shelf while that shelf is empty.
+  const hasBin =
+    !isLab && booth.discarded.length > 0 && sales.every(({ seat }) => seat < first + seats - 1);
   const isLeftBehind = first > 1 && last < first;
   return (
     <>
@@ -171,7 +192,7 @@ export function Booth({ booth, first, seats, width, height, isShuttered, isCompa
           </>
         ) : (
           <At opacity={isDown ? 0.7 : 1}>
-            {Array.from({ length: seats }, (_, i) => (
+            {Array.from({ length: seats - Number(hasBin) }, (_, i) => (
               <Text
                 key={i}
                 x={left + gutter / 2}
@@ -188,6 +209,23 @@ export function Booth({ booth, first, seats, width, height, isShuttered, isCompa
                 text={last > 0 ? `behind, at\nseat ${last}` : "nothing\nstored"}
               />
             )}
+            {hasBin && (
+              <At x={blockX} y={levelOf(first + seats - 1)}>
+                <Explained
+                  as="Discarded sale: it wasn’t in the history that this server adopted"
+                  forChild="Trash: a block that was taken off"
+                >
+                  <Emblem name="wastebasket" x={width > 150 ? -38 : -32} size={0.8 * pitch} />
+                  <Chip
+                    x={-20}
+                    anchor="start"
+                    text={isForChild ? "block" : booth.discarded.slice(-2).join(" ")}
+                    hue="warning"
+                    size={width > 150 ? 18 : 13}
+                  />
+                </Explained>
+              </At>
+            )}
             {gaps
               .filter((seat) => seat < first + seats)
               .map((seat) => (
@@ -199,7 +237,9 @@ export function Booth({ booth, first, seats, width, height, isShuttered, isCompa
               .filter(({ seat }) => seat < first + seats && !isLeftBehind)
               .map((sale) => (
                 <At key={sale.seat} x={blockX} y={levelOf(sale.seat)}>
-                  <Block sale={sale} {...block} />
+                  <Explained {...LEGEND[sale.state]}>
+                    <Block sale={sale} {...block} />
+                  </Explained>
                 </At>
               ))}
           </At>

@@ -39,6 +39,7 @@ function Chair({ seat: { owners, isSkipped } }: { readonly seat: Seat }) {
           ))}
         </>
       )}
+      {isSkipped && <Emblem name="ghost" y={-25} size={42} />}
       {owners.map((id, i) => (
         <Head
           key={id}
