@@ -15,7 +15,7 @@ import {
 import type { HolderContext } from "./holder-state.ts";
 import { FENCING_TOKEN } from "./rules.ts";
 import { HOLDER, lockNode, serviceOf, STORAGE } from "./selectors.ts";
-import { expires } from "./service-state.ts";
+import { expires, type ServiceDisk } from "./service-state.ts";
 import type { StorageContext } from "./storage-state.ts";
 import type { logEvents, Served } from "./text.ts";
 
@@ -98,6 +98,8 @@ export interface Service {
   readonly holder: NodeId | null;
   readonly token: number | null;
   readonly next: number | null;
+  /** The last token on its disk, which is where it resumes counting after a crash. */
+  readonly savedToken: number;
   readonly countdown: Countdown | null;
 }
 
@@ -120,6 +122,7 @@ function serviceIn(world: World): Service {
     holder: lease?.client ?? null,
     token: lease?.token ?? null,
     next: service && service.lastToken + 1,
+    savedToken: (lockNode(world).disk as ServiceDisk).lastToken ?? 0,
     countdown:
       service && lease && expires(service)
         ? countdownOf(lockNode(world), lease.expires, world)

@@ -161,13 +161,13 @@ export const viewOf = (
 
 export const town = viewOf("town", (facts) => pictureOf("The blockchain", facts));
 
-/** Shows only the shop's own branch. */
+/** Shows only the shop's own branch, and the block of a payment that it lost. */
 export const ledger = viewOf("ledger", (facts, world) => {
   const chain = shops.getContext(shops.one(world))?.chain ?? EMPTY;
   const own = new Set([GENESIS, ...Array.from(downFrom(chain), ({ id }) => id)]);
   return pictureOf("Who gets the coin?", {
     ...facts,
-    blocks: facts.blocks.filter(({ id }) => own.has(id)),
+    blocks: facts.blocks.filter(({ id, conflict }) => own.has(id) || conflict === true),
     headline: facts.sale === "reversed" ? facts.headline : null,
   });
 });

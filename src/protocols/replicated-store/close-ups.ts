@@ -31,6 +31,8 @@ export interface Meeting {
   readonly places: Readonly<Record<NodeId, string>>;
   /** How each client's latest request went. */
   readonly results: Readonly<Record<NodeId, Card>>;
+  /** How long each client waited for its latest successful request, such as “0.2 s.” */
+  readonly waits: Readonly<Record<NodeId, string>>;
   readonly wasStale: boolean;
   /** Whether a running replica has returned an error. */
   readonly wasRefused: boolean;
@@ -50,7 +52,7 @@ function guarantee(title: string, violation: string | false): Card {
 /** Shows where each client thinks that they'll meet, and whether a stale read or an error has violated C or A. */
 export const meeting = defineMetric<Meeting>({
   id: "meeting",
-  start: () => ({ places: {}, results: {}, wasStale: false, wasRefused: false }),
+  start: () => ({ places: {}, results: {}, waits: {}, wasStale: false, wasRefused: false }),
   on: {
     call: (state, { node }) => withResult(state, node, { stamp: "waiting" }),
     return(state, { node, time, data: { operation, outcome, value, began } }, world) {
@@ -63,9 +65,8 @@ export const meeting = defineMetric<Meeting>({
       }
       const place = formatValue(operation.f === "read" ? value : operation.value);
       const places = operation.key === "x" ? { ...state.places, [node]: place } : state.places;
-      return withResult({ ...state, places }, node, {
-        stamp: `took ${formatSeconds(time - began)}`,
-      });
+      const waits = { ...state.waits, [node]: formatSeconds(time - began) };
+      return withResult({ ...state, places, waits }, node, { stamp: `took ${waits[node]}` });
     },
     remark: (state, { node }) =>
       withResult({ ...state, wasStale: true }, node, { severity: "bad", stamp: "stale" }),

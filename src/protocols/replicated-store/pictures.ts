@@ -5,6 +5,7 @@ import {
   formatValue,
   meanDelay,
   nodeSelectors,
+  SECOND,
   type Illustration,
   type Micros,
   type NodeId,
@@ -38,6 +39,8 @@ export interface Copy {
   /** More than one value is a conflict. */
   readonly values: readonly string[];
   readonly version: number;
+  /** The replica that took the write, whose name breaks a tie between versions. */
+  readonly by: NodeId;
 }
 
 export interface Majorities {
@@ -47,12 +50,15 @@ export interface Majorities {
 
 export interface Town extends Majorities, Omit<Meeting, "results"> {
   readonly mode: Mode;
+  /** Whether messages take at least a second from Alice's replica to Bob's. */
+  readonly hasSlowLink: boolean;
 }
 
 function copyIn(node: NodeState): Copy {
   const held = replicas.contextOrDisk(node).copies?.["x"] ?? [];
   const values = held.map(({ value }) => formatValue(value));
-  return { id: node.spec.id, values, version: held[0]?.tag.counter ?? 0 };
+  const { counter, by } = held[0]?.tag ?? { counter: 0, by: node.spec.id };
+  return { id: node.spec.id, values, version: counter, by };
 }
 
 const copiesIn = (world: World): Copy[] => replicas.all(world).map(copyIn);
@@ -118,12 +124,13 @@ const town: VisualMetric<readonly [Meeting, Counts]> = {
     return next.every((part, i) => part === state[i]) ? state : next;
   },
   read: () => [],
-  figure: ([{ places, wasStale, wasRefused }, counts], world): Illustration<Town> => ({
+  figure: ([{ places, waits, wasStale, wasRefused }, counts], world): Illustration<Town> => ({
     type: "illustration",
     name: "cap/town",
     title: "Do c1 and c2 agree?",
     facts: {
-      ...{ places, wasStale, wasRefused, counts },
+      ...{ places, waits, wasStale, wasRefused, counts },
+      hasSlowLink: meanDelay(world, "n1", replicas.names(world).at(-1)!) >= SECOND,
       copies: copiesIn(world),
       mode: settingsOf(world.settings).mode,
     },
