@@ -24,6 +24,20 @@ async function expectAmbush(page: Page): Promise<void> {
   await expect(valley(page)).toHaveAccessibleName("Bob attacks alone, and that army is wiped out.");
 }
 
+test("a message neither hides a link's icon nor takes its click", async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  // This exercise opens with three messages halfway along their links.
+  await page.goto("./#/agents?scene=1.exercise");
+  const link = page.locator('#stage [data-subject^="link"][role=button]').first();
+  const message = page.locator('#stage [data-subject^="message"]').first();
+  await expect(link).toBeVisible();
+  await expect(message).toHaveCSS("pointer-events", "none");
+  const [icon, label] = [(await link.boundingBox())!, (await message.boundingBox())!];
+  expect(label.x + label.width).toBeLessThan(icon.x);
+  await link.click();
+  await expect(new Reader(page).text).toContainText("You cut the link");
+});
+
 test("a click in the picture makes a move", async ({ page }) => {
   const lab = new Lab(page);
   await openAmbush(page);

@@ -178,7 +178,7 @@ test("two runs are stacked at the same scale, with measured results", async ({ p
 test("a result isn't green in a run that has violated a guarantee", async ({ page }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto("./#/multi-leader?scene=4.4");
-  await expect(page.getByText(/^Violated: /)).toBeVisible();
+  await expect(page.locator("[data-violation]")).toBeVisible();
   await expect(page.locator("[data-run=top] > span")).toHaveAttribute("data-tone", "plain");
   await expect(page.locator("[data-run=bottom] > span")).toHaveAttribute("data-tone", "good");
 });
@@ -227,20 +227,18 @@ test("the lab lights the line of pseudocode that is executing", async ({ page })
   ).toContainText(["ask every replica"]);
 });
 
-for (const [at, ...invariants] of [
-  ["cap?scene=2.3", "Linearizability"],
-  ["raft-election?scene=6.3", "Election Safety"],
-  ["raft-replication?scene=1.2", "Reads see the latest booking"],
-  ["raft-replication?scene=6.6", "Leader Completeness", "Reads see the latest booking"],
-  ["publish-subscribe?scene=4.3", "No event is skipped"],
-  ["caching?scene=3.4", "No stale reads"],
-])
+for (const [at, label] of [
+  ["cap?scene=2.3", "Stale read (consistency violated)"],
+  ["raft-election?scene=6.3", "Two leaders in one term (safety violated)"],
+  ["raft-replication?scene=1.2", "A read was stale"],
+  ["raft-replication?scene=6.6", "A leader lacked a commit · A read was stale"],
+  ["publish-subscribe?scene=4.3", "An event was skipped"],
+  ["caching?scene=3.4", "A read was stale"],
+] as const)
   test(`${at} flags its violation`, async ({ page }) => {
     await page.emulateMedia({ reducedMotion: "reduce" });
     await page.goto(`./#/${at}`);
-    await expect(
-      page.getByText(`Violated: “${invariants.join("” and “")}”`, { exact: true }),
-    ).toBeVisible();
+    await expect(page.locator("[data-violation]")).toHaveText(label);
   });
 
 test("a scene of a hundred dots has a legend", async ({ page }) => {

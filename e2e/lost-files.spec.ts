@@ -5,6 +5,8 @@ import { test } from "./pages/hosted.ts";
 import { Reader } from "./pages/reader.ts";
 
 const LESSON = "circuit-breaker";
+/** This lesson opens on the canvas instead of an illustration. */
+const ON_CANVAS = "two-phase-locking";
 
 interface Part {
   readonly name: string;
@@ -20,7 +22,7 @@ const retryNotes = (page: Page): Locator => page.getByText("Retrying…").filter
 const text = (page: Page): Locator => new Reader(page).text;
 
 const PARTS: readonly Part[] = [
-  { name: "opening", shown: node },
+  { name: "opening", lesson: ON_CANVAS, shown: node },
   {
     name: "definition",
     scene: "2.2",
@@ -34,6 +36,7 @@ const PARTS: readonly Part[] = [
   },
   {
     name: "inspector",
+    lesson: ON_CANVAS,
     scene: "1.1",
     open: (page) => node(page).press("Enter"),
     shown: (page) =>
@@ -44,6 +47,7 @@ const PARTS: readonly Part[] = [
   },
   {
     name: "menu",
+    lesson: ON_CANVAS,
     scene: "1.1",
     open: (page) => node(page).press("Shift+F10"),
     shown: (page) => page.getByRole("menu"),

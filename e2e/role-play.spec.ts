@@ -24,7 +24,7 @@ test("a wrong choice shows its consequence, and the right ones earn a star", asy
   await expect(reader.caption).toContainText("Here comes “Where?”");
   const before = await lab.state();
   await choose("Deliver it");
-  await expect(page.getByText("Violated: “Causal delivery”")).toBeVisible();
+  await expect(page.getByText("A message was shown out of causal order")).toBeVisible();
   await choose("Try again");
   await expect(page.getByRole("button", { name: "Hold it back", exact: true })).toBeVisible();
   expect((await lab.state()).hash).toBe(before.hash);

@@ -69,8 +69,8 @@ test("a crowded scene lists the words that the canvas has no room for", async ({
   const items = page.getByRole("list", { name: "Status" }).getByRole("listitem");
   await page.goto("./#/distributed-hash-table?scene=1.2");
   await expect(items.first()).toHaveText(/^Alice Got it! \(wedding photo\)/);
-  await visit(page, "#/circuit-breaker?scene=1.1");
-  await expect(page.getByText("but the network loses it.").first()).toBeVisible();
+  await visit(page, "#/system-models?scene=1.1");
+  await expect(page.getByText("Boston now has the only copy.").first()).toBeVisible();
   await expect(items).toHaveCount(0);
 });
 
@@ -110,13 +110,13 @@ test("the violation, the caption, and the exercise's offer cover nothing", async
 test("in landscape, the results of two runs stay clear of the nodes", async ({ page }) => {
   await page.setViewportSize({ width: 844, height: 390 });
   await page.emulateMedia({ reducedMotion: "reduce" });
-  await page.goto("./#/microservices?scene=4.4");
+  await page.goto("./#/orchestration?scene=3.3");
   const title = page.locator("[data-run=top]");
   await expect(title).toContainText("orders failed");
   // The canvas keeps its nodes 4 px from its edge.
   expect(await gapBetween(title, page.locator("#stage canvas").first())).toBeGreaterThanOrEqual(-4);
   await page.setViewportSize({ width: 915, height: 412 });
-  await expect(page.getByText(/^Violated: /)).toBeHidden();
+  await expect(page.locator("[data-violation]")).toBeHidden();
 });
 
 for (const at of ["cap?scene=3.4", "scatter-gather?scene=1.3"])

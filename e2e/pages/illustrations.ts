@@ -102,9 +102,17 @@ export function findIllustrationProblems(page: Page): Promise<string[]> {
               .map((other) => `${name} overlaps ${other.name}`),
           ];
         });
-        // A chip or a speech bubble can be cut off even though its text isn't.
-        for (const { element, box } of parts) {
-          if (!element.hasAttribute("data-plate")) continue;
+        // A chip or a speech bubble can be cut off or overlapped even though its text isn't.
+        const plates = parts.filter(({ element }) => element.hasAttribute("data-plate"));
+        const wordsOn = (plate: Element): string =>
+          `“${plate.closest("g:has(text)")?.textContent}”`;
+        for (const [i, { element, box }] of plates.entries()) {
+          const inner = new DOMRect(box.x + 3, box.y + 3, box.width - 6, box.height - 6);
+          for (const other of plates.slice(i + 1))
+            if (intersect(inner, other.box))
+              found.push(
+                `the shapes around ${wordsOn(element)} and ${wordsOn(other.element)} overlap`,
+              );
           const overhang = Math.max(
             frame.left - box.left,
             box.right - frame.right,
@@ -113,7 +121,7 @@ export function findIllustrationProblems(page: Page): Promise<string[]> {
           );
           if (overhang > 2)
             found.push(
-              `the shape around “${element.closest("g:has(text)")?.textContent}” is cut off by ${Math.round(overhang)} px`,
+              `the shape around ${wordsOn(element)} is cut off by ${Math.round(overhang)} px`,
             );
         }
         if (/NaN|undefined|\[object/.test(picture.outerHTML)) found.push("a value is missing");

@@ -6,6 +6,7 @@
  */
 import { expect, test } from "vitest";
 import { finalChallengeLoader } from "./catalog/final-challenges.ts";
+import { expectLabels } from "./testing/flags.ts";
 import { scenarioNamedIn } from "./testing/load-scenario.ts";
 import { describeTrials, findFalseMarks, findFlaws, tryEveryPlan } from "./testing/plans.ts";
 
@@ -16,6 +17,7 @@ const ids = Object.keys(import.meta.glob("./*/final-challenge.md")).map(
 test.each(ids)("%s", async (id) => {
   const challenge = await finalChallengeLoader(id)!();
   const scenario = await scenarioNamedIn(challenge.rounds[0]!.lines[0]!.text);
+  for (const { setting } of challenge.rounds) expectLabels(scenario, setting.flags);
   const trials = tryEveryPlan(scenario, challenge);
   await expect(describeTrials(challenge, trials)).toMatchFileSnapshot(
     `./${id}/golden/plans.golden.txt`,

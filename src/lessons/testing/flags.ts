@@ -1,4 +1,7 @@
-/** Finds the violations that a scene plays through without showing them. */
+/** Checks that a lesson flags the violations that it plays through. */
+import { expect } from "vitest";
+import type { LessonScenario } from "#sdk";
+import type { Run } from "../../sim/run.ts";
 import { isFalse } from "../../sim/monitor.ts";
 import type { Micros } from "../../sim/time.ts";
 import type { TraceEvent } from "../../sim/trace.ts";
@@ -42,4 +45,38 @@ function falseAt(time: Micros, events: readonly TraceEvent[]): readonly string[]
     if (event.type === "verdict" && event.time <= time)
       latest.set(event.data.monitor, isFalse(event.data.result));
   return [...latest.keys()].filter((id) => latest.get(id));
+}
+
+/**
+ * Returns the IDs of the invariants that became false after `from` and are still false at `to` (in simulated µs), unless
+ * the stage flags some violation by then. An empty list of `flags`, from `flag none`, opts out.
+ */
+export function unflaggedBetween(
+  run: Run<LessonScenario>,
+  [from, to]: readonly [Micros, Micros],
+  flags: readonly string[] | undefined,
+): readonly string[] {
+  const events = run.events(1, run.world.lastEvent);
+  const [before, after] = [falseAt(from, events), falseAt(to, events)];
+  const isCovered = flags?.length === 0 || after.some((id) => flags?.includes(id));
+  return isCovered ? [] : after.filter((id) => !before.includes(id));
+}
+
+/** The most characters in a flag's label that fit on a small phone. */
+const MAX_LABEL_LENGTH = 44;
+
+/** Fails the test unless each of these invariants exists and has short labels for its flag. */
+export function expectLabels(
+  { id: lesson, monitors, violations }: LessonScenario,
+  flags: readonly string[] = [],
+): void {
+  for (const flag of flags) {
+    expect(monitors.map(({ id }) => id)).toContain(flag);
+    const labels = violations?.[flag];
+    expect(labels, `add “${flag}” to the \`violations\` of ${lesson}`).toBeDefined();
+    expect(
+      labels!.filter(({ length }) => length > MAX_LABEL_LENGTH),
+      "too long",
+    ).toEqual([]);
+  }
 }

@@ -27,13 +27,14 @@ import {
 } from "../../sdk/teaching/scenes.ts";
 import { findStopTimes, splitIntoSegments, type StopEvent } from "../../sdk/teaching/stops.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
-import { unflaggedViolations } from "./flags.ts";
+import { expectLabels, unflaggedBetween, unflaggedViolations } from "./flags.ts";
 import { scenarioNamedIn } from "./load-scenario.ts";
 
 /** The maximum number of characters in a caption. A longer caption doesn't fit on two lines under the canvas. */
 const MAX_CAPTION_LENGTH = 110;
 /** How long to play a script that has no `until` line, in simulated µs. */
 const TIMEOUT = 60 * SECOND;
+const ADD_FLAG = "add `flag ID`, or `flag none` if the violation is beside the point";
 
 /** Reads and parses the `lesson.md` of the lesson with this ID. */
 export function lessonOf(id: string): SceneLesson {
@@ -139,9 +140,7 @@ export function testScenes(scenario: LessonScenario): void {
           );
           const { board = scene.board, flags = scene.flags ?? [] } = part;
           if (board) expect([...FIGURES, ...drawn]).toContain(board.figure);
-          expect(run.scenario.monitors.map(({ id }) => id)).toEqual(
-            expect.arrayContaining([...flags]),
-          );
+          expectLabels(run.scenario, flags);
           const shown = (part.shows === undefined ? shows : part.shows) ?? [];
           // Plots exist only for the main run, so two runs would both show the top one's.
           if (stretch.beside)
@@ -248,6 +247,9 @@ export function testScenes(scenario: LessonScenario): void {
         if (run.time >= stop) break;
         run.seek(Math.min(stop, run.time + step));
       }
+      const flags = turn.flags ?? scene.flags;
+      expectLabels(run.scenario, flags);
+      expect(unflaggedBetween(run, [turn.opens, run.time], flags), ADD_FLAG).toEqual([]);
       return attempted.status();
     };
     test("the exercise offers the tools that its solution needs", async () => {
@@ -273,13 +275,12 @@ export function testScenes(scenario: LessonScenario): void {
       const told = [turn, lesson.child!.scenes[lesson.scenes.indexOf(scene)]!.turn];
       for (const one of told)
         expect(one?.watch, `add a **Watch:** line to “${one?.title}”`).not.toBeNull();
-      const { metrics, monitors, nodes } = (await play(turn.script)).scenario;
+      const { metrics, nodes } = (await play(turn.script)).scenario;
       expect(nodes.map(({ id }) => id)).toEqual(
         expect.arrayContaining((turn.stage ?? []).map(({ id }) => id)),
       );
       const drawn = metrics.flatMap((metric) => (metric.figure ? [metric.id] : []));
       if (turn.board) expect([...FIGURES, ...drawn]).toContain(turn.board.figure);
-      expect(monitors.map(({ id }) => id)).toEqual(expect.arrayContaining([...(turn.flags ?? [])]));
       // Only the named timers are offered, so the solution's must be among them.
       const fired = turn.solution.flatMap(
         (line) => /^at \S+ fire \S+ (\S+)$/.exec(line)?.[1] ?? [],
@@ -360,15 +361,18 @@ function testRolePlay(rolePlay: RolePlay): void {
     const times = [segment.opens, ...stops.flat(), run.time];
     expect(times, "time only moves forward").toEqual(times.toSorted((a, b) => a - b));
     const { nodes, metrics } = run.scenario;
-    const { light, board = scene.board } = scene.parts[beat] as Beat;
+    const { light, board = scene.board, flags = scene.flags } = scene.parts[beat] as Beat;
     const named = [you, ...(light?.nodes ?? []), ...(scene.stage ?? []).map(({ id }) => id)];
     expect(nodes.map(({ id }) => id)).toEqual(expect.arrayContaining(named));
     if (board) expect([...FIGURES, ...metrics.map(({ id }) => id)]).toContain(board.figure);
     const own = beat - segment.first;
     const from = stops.slice(0, own).flat().at(-1) ?? segment.opens;
+    const to = stops[own]!.at(-1)!;
+    expectLabels(run.scenario, flags);
+    expect(unflaggedBetween(run, [from, to], flags), ADD_FLAG).toEqual([]);
     return run
       .events(1, run.world.lastEvent)
-      .filter(({ time }) => time > from && time <= stops[own]!.at(-1)!)
+      .filter(({ time }) => time > from && time <= to)
       .map((event) => formatEvent(event, run.scenario));
   };
   const outcomes = decisions.flatMap(({ choices }, i) =>

@@ -1,0 +1,72 @@
+/** Tests the legend that explains an illustration's symbols. */
+import { expect, test, type Page } from "@playwright/test";
+import { Lab } from "./pages/lab.ts";
+import { SCREENS } from "./pages/legibility.ts";
+import { Reader } from "./pages/reader.ts";
+import { axeViolations } from "./pages/scan.ts";
+
+const legend = (page: Page) => page.getByRole("list", { name: "In the picture" });
+const entry = (page: Page, hasText: string) =>
+  legend(page).getByRole("listitem").filter({ hasText });
+const outlines = (page: Page) => page.locator("[data-spotlight] > g > rect");
+
+test.use({ hasTouch: true, reducedMotion: "reduce" });
+
+test("the legend lists what is drawn, and points it out by mouse, keyboard, and touch", async ({
+  page,
+}) => {
+  const lab = new Lab(page);
+  const reader = new Reader(page);
+  const dashed = entry(page, "Dashed entry");
+  await page.goto("./#/raft-reads?scene=1.1");
+  await expect(dashed).toBeVisible();
+  await expect(entry(page, "Confirmation")).toHaveCount(0);
+  expect(await axeViolations(page)).toEqual([]);
+
+  await test.step("the pointer outlines both followers' entries", async () => {
+    await dashed.hover();
+    await expect(outlines(page)).toHaveCount(2);
+    const part = (await page.locator('[data-legend^="Dashed entry"]').first().boundingBox())!;
+    const outline = (await outlines(page).first().boundingBox())!;
+    expect(Math.hypot(part.x - outline.x, part.y - outline.y)).toBeLessThan(12);
+    await page.mouse.move(0, 0);
+    await expect(outlines(page)).toHaveCount(0);
+  });
+
+  await test.step("the focus does too, and Space still moves on", async () => {
+    await dashed.focus();
+    await expect(outlines(page)).toHaveCount(2);
+    await page.keyboard.press("Space");
+    await expect(reader.text.getByText("Question", { exact: true })).toBeVisible();
+    await expect(outlines(page)).toHaveCount(0);
+  });
+
+  await test.step("a tap turns the outlines on and off", async () => {
+    await page.setViewportSize(SCREENS.phone);
+    await dashed.tap();
+    await expect(outlines(page)).toHaveCount(2);
+    await dashed.tap();
+    await expect(outlines(page)).toHaveCount(0);
+    await page.setViewportSize(SCREENS.laptop);
+  });
+
+  await test.step("another beat has other entries, and so does a child", async () => {
+    await reader.goTo("raft-reads", "4.2");
+    await expect(entry(page, "Confirmation")).toBeVisible();
+    await expect(dashed).toHaveCount(0);
+    await reader.setLevel("Like I’m five");
+    await expect(entry(page, "Raised hand")).toBeVisible();
+    await expect(entry(page, "Confirmation")).toHaveCount(0);
+    await reader.setLevel("Student");
+  });
+
+  await test.step("the lab has the legend while it shows the picture", async () => {
+    await lab.open("raft-reads");
+    await lab.goTo(6);
+    await reader.button("Show picture").click();
+    await expect(entry(page, "Index and term")).toBeVisible();
+    await reader.button("Show network").click();
+    await expect(legend(page)).toHaveCount(0);
+  });
+  expect(lab.consoleErrors).toEqual([]);
+});

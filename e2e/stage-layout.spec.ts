@@ -1,0 +1,55 @@
+/** Tests that the things around a lesson's picture stay out of each other's way. */
+import { expect, test, type Locator } from "@playwright/test";
+import { SCREENS } from "./pages/legibility.ts";
+import { Reader, scenesOf } from "./pages/reader.ts";
+
+test.use({ reducedMotion: "reduce" });
+
+/** Returns the vertical distance between two elements, in CSS pixels. It's negative if they overlap. */
+async function gapBetween(upper: Locator, lower: Locator): Promise<number> {
+  const [above, below] = [(await upper.boundingBox())!, (await lower.boundingBox())!];
+  return below.y - above.y - above.height;
+}
+
+test("titles, flags, hints, and the timeline each have their own room", async ({ page }) => {
+  const reader = new Reader(page);
+  const titles = page.locator("#stage figcaption");
+
+  await test.step("a picture's title moves aside for a flag", async () => {
+    await page.setViewportSize({ width: 960, height: 700 });
+    await page.goto("./#/raft-reads?scene=1.2");
+    await expect(page.locator("[data-violation]")).toBeVisible();
+    const titleEnd = await titles.evaluate((title) => {
+      const words = new Range();
+      words.selectNodeContents(title);
+      return words.getBoundingClientRect().right;
+    });
+    expect(titleEnd).toBeLessThan((await page.locator("[data-violation]").boundingBox())!.x);
+  });
+
+  await test.step("two runs show their common title once", async () => {
+    await reader.goTo("raft-reads", "10.1");
+    await expect(titles).toHaveCount(2);
+    await expect(titles.filter({ visible: true })).toHaveCount(1);
+  });
+
+  await test.step("a move's pin fits between the hint and the timeline", async () => {
+    const { hints, ends } = scenesOf("raft-reads").scenes[3]!.turn!;
+    await reader.goTo("raft-reads", "4.exercise");
+    await expect(reader.text.getByRole("group", { name: "Tools" })).toBeAttached();
+    await page.evaluate(() => window.netsplit.ready);
+    await reader.attempt(
+      hints.find(({ type, tries }) => type !== "reject" && tries[0])!.tries[0]!,
+      ends,
+    );
+    const hint = page.locator("main [data-outcome=failed]");
+    const pin = page.locator("main [class*=_pin_]").first();
+    for (const screen of Object.values(SCREENS)) {
+      await page.setViewportSize(screen);
+      await expect.poll(() => gapBetween(hint, pin)).toBeGreaterThan(-4);
+      await expect
+        .poll(() => gapBetween(page.getByRole("timer"), reader.button("Rewind")))
+        .toBeGreaterThanOrEqual(6);
+    }
+  });
+});
