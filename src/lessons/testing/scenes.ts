@@ -92,6 +92,21 @@ export function testScenes(scenario: LessonScenario): void {
     for (const { answer } of lesson.exam) expect(answer).not.toBe("");
   });
 
+  test("always picking the shortest answer, or the longest, doesn't pass the questions", () => {
+    const questions = lesson.scenes.flatMap(({ parts }) =>
+      parts.filter((part) => part.type === "question"),
+    );
+    for (const sign of [1, -1]) {
+      const guessed = questions.filter(({ answers }) => {
+        const { length } = answers.find(({ right }) => right)!.text;
+        return answers.every(({ right, text }) => right || sign * (text.length - length) > 0);
+      });
+      expect(guessed.length, guessed.map(({ ask }) => ask).join("\n")).toBeLessThanOrEqual(
+        Math.max(2, 0.6 * questions.length),
+      );
+    }
+  });
+
   test("no metric's figure is hidden by a built-in figure with the same name", () => {
     const builtIn: readonly string[] = FIGURES;
     const drawn = scenario.metrics.flatMap((metric) => (metric.figure ? [metric.id] : []));
