@@ -61,8 +61,12 @@ export function Sample({ parts, isFrozen }: SampleProps) {
   const host = useRef<HTMLSpanElement>(null);
   // A shadow root keeps the copy's IDs and data attributes from being mistaken for the original's.
   const root = useRef<ShadowRoot>(null);
+  const copied = useRef("");
   useLayoutEffect(() => {
     if (!parts[0] || (isFrozen && root.current)) return;
+    // Measuring a copy forces a layout, so an unchanged symbol keeps the one that it has.
+    if (parts[0].innerHTML === copied.current) return;
+    copied.current = parts[0].innerHTML;
     root.current ??= host.current!.attachShadow({ mode: "closed" });
     const svg = copyOf(parts[0]);
     root.current.replaceChildren(svg);

@@ -147,11 +147,13 @@ function Message({
   const lift =
     (isCrossing ? direction * (height / 2 + 1) + (bend === 0 ? 8 : 0) : 0) +
     (isOvertaken ? height + 5 : 0);
+  // In the lab's steady traffic, a snail above a short route would cover a message on the outer one.
+  const hasRoomForSnail = bend !== 0 || (isLarge && lift === 0 && !props.facts.isLab);
   const isNext = props.messages.every((one) => one.fate !== "flying" || one.progress <= progress);
   const area = { x: -width / 2 - 5, y: -height / 2 - 4, width: width + 10, height: height + 8 };
   return (
     <At x={x} y={y - lift}>
-      {content.duration >= SLOW && ((isLarge && lift === 0) || bend !== 0) && (
+      {content.duration >= SLOW && hasRoomForSnail && (
         <g transform={`scale(${-direction} 1)`}>
           <Explained
             as="Slow copy: the network is delaying this message"

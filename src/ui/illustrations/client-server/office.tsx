@@ -219,7 +219,7 @@ function Picture(props: PictureProps<Office>) {
             </At>
             {(sold > 1 || isUnserved) && !isBlind && (
               <Chip
-                x={from[0] + 4}
+                x={from[0] + (isWide || isAlone ? 4 : -5)}
                 y={isAlone ? phoneY - 0.42 * phone : phoneY + 0.3 * phone + 6}
                 anchor="start"
                 text={!isUnserved ? "Paid twice!" : isWide ? "Paid, no ticket!" : "No ticket!"}

@@ -89,7 +89,15 @@ function Cook({
         size={13}
       />
       {isCooking && (
-        <Speech id={id} side="right" x={size / 2 + (isNameBeside ? 42 : 0)} size={13} max={105} />
+        <Speech
+          id={id}
+          side="right"
+          x={size / 2 + (isNameBeside ? 42 : 0)}
+          // On a phone, the bubble must clear the names at the bottom of the table.
+          y={size === NARROW.cook ? 5 : 0}
+          size={13}
+          max={105}
+        />
       )}
     </At>
   );

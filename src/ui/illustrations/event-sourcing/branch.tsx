@@ -289,7 +289,8 @@ function Restarts({ facts: { crashed, store, tellers, pipeline }, width }: Pictu
     { id: store, x: ledger - 42, y: 16 },
     {
       id: tellers.length === 1 && tellers[0]!.handler,
-      x: handler,
+      // On a phone, the client's speech bubble reaches over the handler.
+      x: handler + (isWide ? 0 : 24),
       y: 0.58 * floor - (isWide ? 86 : 54),
     },
     { id: pipeline?.view, x: board + (isWide ? 44 : -16), y: lower + (isWide ? 12 : -11) },

@@ -11,6 +11,7 @@ import {
   SCENERY,
   Text,
   tint,
+  useEnvironment,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
@@ -41,6 +42,7 @@ const countOf = (row: readonly (Slot | null)[]): number =>
   row.filter((slot) => slot && slot.kind !== "wasted").length;
 
 function Picture({ facts, width, height }: PictureProps<Doubling>) {
+  const { measure } = useEnvironment();
   const isWide = width > 500;
   const [left, band] = [isWide ? 74 : 34, height / 5];
   const hue = hueOf(facts.calls[0]?.city ?? "");
@@ -127,7 +129,7 @@ function Picture({ facts, width, height }: PictureProps<Doubling>) {
                     )}
                     {isWasted && isWide && (
                       <Text
-                        x={Math.min(0, width - 30 - x)}
+                        x={Math.min(0, width - measure("wasted", 13) / 2 - 3 - x)}
                         y={0.62 * size + 23}
                         text="wasted"
                         size={13}

@@ -288,15 +288,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             style={{ fill: "none", stroke: SCENERY.wood }}
           />
           {i === picked ? (
-            <Explained as="Arrow: the balancer’s latest pick">
-              <Arrow
-                from={hub}
-                to={signOf(i)}
-                gap={0.3 * size}
-                hue="blue"
-                width={isTall ? 4.5 : 3}
-              />
-            </Explained>
+            <Arrow from={hub} to={signOf(i)} gap={0.3 * size} hue="blue" width={isTall ? 4.5 : 3} />
           ) : (
             <path
               d={`M${hub.join(" ")} L${signOf(i).join(" ")}`}

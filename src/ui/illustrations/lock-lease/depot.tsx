@@ -97,16 +97,18 @@ interface ThawProps {
   /** The client's size. The origin is the client's center. */
   readonly size: number;
   readonly isBeside: boolean;
+  /** The distance from the origin to the top of the picture. */
+  readonly headroom: number;
 }
 
 /** Says how long a client was frozen, after the ice is gone. */
-function Thaw({ pause, size, isBeside }: ThawProps) {
+function Thaw({ pause, size, isBeside, headroom }: ThawProps) {
   const { isForChild } = useEnvironment();
   if (!pause?.to) return null;
   return (
     <Chip
       x={isBeside ? 1.1 * size : 0}
-      y={isBeside ? -0.1 * size : -0.5 * size - 16}
+      y={isBeside ? -0.1 * size : -Math.min(0.5 * size + 16, headroom - 12)}
       anchor={isBeside ? "start" : "middle"}
       text={isForChild ? "dozed off" : `froze ${seconds(pause.to - pause.from)}`}
       hue="cyan"
@@ -212,11 +214,14 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
     const reach = (hasProp: boolean) =>
       (isLab || !isLarge || (hasProp && deciding === null) ? 1 : 0.55) * person;
     const right: Point = [x + reach(token !== null || (seat !== null && !isForChild)), rowOf(i)];
-    // On a phone, the top rider's request waits beside the fence's sign.
-    const gap = !isLarge && deciding === "storage" && i === 0 ? 64 : 22;
+    // On a phone, an upper rider's request waits beside the fence's sign.
+    const gap = !isLarge && deciding === "storage" && i < 2 ? 64 : 22;
+    // Between decisions, the riders' labels take that room, so the top rider's request stays above the sign.
+    const isSending = known.some(({ from, fate }) => from === id && fate === "flying");
+    const lift = !isLarge && you === "storage" && !deciding && i === 0 && isSending ? 14 : 0;
     const door: Point = [
       facts.fence === null ? bus.x - 2 : fence - gap,
-      bus.y + (0.7 + 0.2 * spread) * bus.height,
+      bus.y + (0.7 + 0.2 * spread) * bus.height - lift,
     ];
     return (
       <g key={id}>
@@ -313,7 +318,12 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             isHidden={deciding !== null}
           />
           {deciding === null && !isLab && (booth || (width > 500 && rider.token === null)) && (
-            <Thaw pause={facts.pauses[rider.id]} size={person} isBeside={!booth} />
+            <Thaw
+              pause={facts.pauses[rider.id]}
+              size={person}
+              isBeside={!booth}
+              headroom={rowOf(i)}
+            />
           )}
         </At>
       ))}

@@ -194,7 +194,7 @@ function isStale({ role, applied, chart }: Desk, desks: readonly Desk[]): boolea
 
 function Picture(props: PictureProps<Airport>) {
   const { facts, width, height, messages, deciding } = props;
-  const { isForChild, isCut, isCutEitherWay } = useEnvironment();
+  const { isForChild, isCut, isCutEitherWay, actionOn } = useEnvironment();
   const layout = layoutOf(props);
   const { isWide, isCrowded, terminal, server, left, right, span, top, bottom, yOf } = layout;
   const { desks, isLab } = facts;
@@ -355,6 +355,9 @@ function Picture(props: PictureProps<Airport>) {
           .filter((one) => one.fate === "flying" && Math.min(rowOf(one.from), rowOf(one.to)) < 0)
           .map((one) => {
             const [client, desk] = rowOf(one.from) < 0 ? [one.from, one.to] : [one.to, one.from];
+            const hasIcon = Boolean(actionOn({ type: "link", from: client, to: desk })?.handle);
+            // A line from Bob, or to a lower row, would cross some text.
+            const isClear = client === "c1" && rowOf(desk) === 0;
             return (
               <Link
                 key={one.id}
@@ -364,7 +367,7 @@ function Picture(props: PictureProps<Airport>) {
                 to={[server + layout.serverWidth / 2, yOf(rowOf(desk)) - 36]}
                 messages={[one]}
                 hasLabel={false}
-                isBare
+                isBare={!hasIcon || !isClear}
               />
             );
           })}

@@ -117,7 +117,7 @@ function Shelf({
             )}
             <Emblem name={emblemOf(item)} size={(room > 40 ? 0.7 : 0.88) * Math.min(pitch, room)} />
             {room > 60 && !elsewhere.includes(item) && (
-              <Chip y={room / 2 + 1} text="only copy" hue="warning" look="solid" size={13} />
+              <Chip y={room / 2 - 4} text="only copy" hue="warning" look="solid" size={13} />
             )}
           </At>
         ))

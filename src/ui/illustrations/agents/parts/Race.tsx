@@ -1,7 +1,7 @@
 import type { Restaurant } from "../../../../protocols/agents/restaurant.ts";
 import { At, Chip, Emblem, Panel, Text, tint, type PictureProps } from "../../kit/index.ts";
 
-/** Draws the cancellation's flight and the saving of the work as two lanes, each with the state that it tries to record. */
+/** Draws the cancellation's flight and the saving of the work as two racers, each with the state that it tries to record. */
 export function Race({
   facts: { save, cancel, state },
   width,
@@ -13,7 +13,7 @@ export function Race({
   const xOf = (moment: number) =>
     Math.max(14, Math.min(finish, 14 + (moment - (save?.from ?? 0)) * scale));
   const half = 0.1 * height;
-  const lanes = [
+  const racers = [
     {
       text: "The cancellation travels",
       span: cancel,
@@ -32,7 +32,7 @@ export function Race({
   return (
     <>
       <Panel x={0} y={0} width={width} height={height} />
-      {lanes.map(({ text, span, end, hue, emblem }, i) => {
+      {racers.map(({ text, span, end, hue, emblem }, i) => {
         const to = Math.min(time, span?.to ?? time);
         const isWinner = state === end;
         return (

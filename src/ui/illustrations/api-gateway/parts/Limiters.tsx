@@ -238,7 +238,8 @@ export function Windows({ facts, width, height, time, deciding }: Props) {
               );
               // A label goes on the right if the previous bar or the window's edge is in its way.
               const isAtEdge = isEdgeInTheWay && a >= xOf(start) && a - xOf(start) < 36;
-              const isCrowded = isAtEdge || (i > 0 && a - xOf(own[i - 1]!.last / SECOND) < 30);
+              const isCrowded =
+                isAtEdge || (i > 0 && a - xOf(own[i - 1]!.last / SECOND) < (isZoomed ? 36 : 30));
               const hue = last / SECOND < start && !isFixed ? "gray" : hueOf(client);
               const text =
                 limit > FEW || count > 1 ? String(count) : `${Math.floor(first / SECOND)} s`;

@@ -201,6 +201,8 @@ export function Chain({ facts, width, heights, largest, deciding }: ChainProps) 
             )}
             {hasBylines && height > 0 && mark === undefined && !forks(block, 1) && (
               <Text
+                // The attacker's long name has to clear the label of her payment.
+                x={block.by === facts.customer && pitch < 85 ? 6 : 0}
                 y={size / 2 + 13}
                 text={`by ${block.by}`}
                 hue={state === "gone" ? "gray" : undefined}

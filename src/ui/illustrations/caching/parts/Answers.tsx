@@ -13,7 +13,8 @@ export function Answers({
   const [answer] = answers;
   if (!answer) return null;
   const label = {
-    text: answers.length > 1 ? `${answers.length} answers` : `for ${answer.to}`,
+    text:
+      answers.length > 1 ? `${answers.length} ${isWide ? "answers" : "ready"}` : `for ${answer.to}`,
     hue: hueOf(answer.dish),
   };
   return (

@@ -89,7 +89,8 @@ export function Messages({ facts, shown, portOf, isRevoked, kitchenX, isWide }: 
         const [start, end] = [portOf(from, to), portOf(to, from)];
         // On a phone, the last web server's path to the kitchen passes a waiting answer, so its label stays below that.
         const isByAnswer = !isWide && answers.length > 0 && Math.min(start[0], end[0]) > kitchenX;
-        const low = isSpread ? (ACKS.includes(label) ? 0.2 : 0.25) : isByAnswer ? 0.65 : null;
+        const apart = ACKS.includes(label) ? 0.2 : isWide ? 0.25 : 0.18;
+        const low = isSpread ? apart : isByAnswer ? 0.65 : null;
         const usual = fate === "flying" ? 0.3 + 0.4 * progress : 0.5;
         const [x, y] = along(start, end, low === null ? usual : isWebServer(to) ? low : 1 - low);
         const isSetting = fate === "flying" && label.startsWith("set");

@@ -91,10 +91,11 @@ function Stacks({ bank, width, height }: RoomProps) {
 
 /** Draws the deduplication table: a bound book if it's on disk, and a loose note if it's only in memory. */
 function Ledger({ bank, width, height }: RoomProps) {
-  const { isForChild } = useEnvironment();
+  const { isForChild, you } = useEnvironment();
   const { keepsIdsInMemory, ids } = bank;
   const isLarge = width > 180;
-  const place = keepsIdsInMemory ? "IDs in memory" : "IDs on disk";
+  // A learner who plays the bank may be asked where the IDs belong.
+  const place = keepsIdsInMemory ? "IDs in memory" : you === bank.id ? "Saved IDs" : "IDs on disk";
   // A third row or a long ID needs smaller text, and leaves no room for the response in a narrow book.
   const isCrowded = ids?.some(({ id }, i) => i > 1 || id > 9) === true;
   const step = isCrowded ? (height - 24) / 3 : isLarge ? 25 : 19;

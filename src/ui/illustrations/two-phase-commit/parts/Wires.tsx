@@ -122,10 +122,16 @@ export function Wires(props: PictureProps<Street>) {
     const incoming = all.filter(({ to, fate }) => to === props.deciding && fate === "flying");
     const own = incoming.length > 0 ? incoming : all;
     // Of the messages in flight in one direction, only the first is drawn.
-    const messages = own.filter(
+    const firsts = own.filter(
       (one) =>
         one.fate !== "flying" ||
         one === own.find(({ from, fate }) => fate === "flying" && from === one.from),
+    );
+    // Two shops that ask each other at once share one label.
+    const messages = firsts.filter(
+      (one) =>
+        one.fate !== "flying" ||
+        one === firsts.findLast(({ label, fate }) => fate === "flying" && label === one.label),
     );
     return { wire, messages, last: messages.at(-1) };
   });
