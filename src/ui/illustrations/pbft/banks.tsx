@@ -91,6 +91,12 @@ function featured({ facts, messages, deciding }: PictureProps<Banks>): readonly 
   return [...new Map(letters.map((one) => [`${one.from} ${one.to}`, one])).values()];
 }
 
+/** Returns how far along its arrow a letter in flight is. */
+const flown = (progress: number): number => 0.1 + 0.7 * progress;
+
+const clearOfBanks = (x: number, width: number): number =>
+  Math.max(LABEL_INSET, Math.min(width - LABEL_INSET, x));
+
 function Letter({
   message,
   from,
@@ -116,15 +122,12 @@ function Letter({
   const [x, y] = along(
     from,
     to,
-    fate === "flying" ? 0.1 + 0.7 * progress : fate === "lost" ? 0.41 : rest,
+    fate === "flying" ? flown(progress) : fate === "lost" ? 0.41 : rest,
     bend,
   );
   const reach = hasLabel ? 46 : 17;
   return (
-    <At
-      x={hasLabel && fate !== "lost" ? Math.max(LABEL_INSET, Math.min(width - LABEL_INSET, x)) : x}
-      y={y}
-    >
+    <At x={hasLabel && fate !== "lost" ? clearOfBanks(x, width) : x} y={y}>
       <Clickable subject={{ type: "message", id }} x={-reach} y={-18} width={2 * reach} height={36}>
         {fate === "lost" ? (
           <Mark kind="cross" />
@@ -202,6 +205,18 @@ function Picture(picture: PictureProps<Banks>) {
     !actionOn({ type: "message", id });
   // The two letters of a close-up pass on opposite sides of their link.
   const bend = between ? (isWide ? 34 : 21) : 10;
+  const spots = letters
+    .filter((one) => one.fate === "flying" && one.label.includes(" #") && isNamed(one))
+    .map(({ id, from, to, progress }) => {
+      const [x, y] = along(doors.get(from)!, doors.get(to)!, flown(progress), bend);
+      return { id, x: clearOfBanks(x, width), y };
+    });
+  // Where two labels in flight would collide, only the later one stays.
+  const covered = spots.filter((a, i) =>
+    spots.slice(i + 1).some((b) => Math.abs(a.x - b.x) < 56 && Math.abs(a.y - b.y) < 33),
+  );
+  const hasLabel = (one: Traveler): boolean =>
+    isWide && isNamed(one) && !covered.some(({ id }) => id === one.id);
   const headline = letters.findLast((one) => one.to === reader) ?? letters.at(-1);
   return (
     <g>
@@ -314,7 +329,7 @@ function Picture(picture: PictureProps<Banks>) {
       ))}
       {letters
         .filter((one) => !isFaint(one))
-        .toSorted((a, b) => Number(isNamed(a)) - Number(isNamed(b)))
+        .toSorted((a, b) => Number(hasLabel(a)) - Number(hasLabel(b)))
         .map((message) => (
           <Letter
             key={message.id}
@@ -322,7 +337,7 @@ function Picture(picture: PictureProps<Banks>) {
             message={message}
             from={doors.get(message.from)!}
             to={doors.get(message.to)!}
-            hasLabel={isWide && isNamed(message)}
+            hasLabel={hasLabel(message)}
             isRefused={isRefused(message)}
             rest={isRefused(message) ? 0.7 : 0.5}
             bend={bend}

@@ -18,7 +18,7 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { Postcard } from "./parts/City.tsx";
-import { Clock } from "./parts/Clock.tsx";
+import { Clock, OFFSETS } from "./parts/Clock.tsx";
 import { layOut, type Layout } from "./parts/layout.ts";
 import { Mail } from "./parts/Mail.tsx";
 import { compare, Edges, Overlap, Quorums } from "./parts/Quorums.tsx";
@@ -124,6 +124,9 @@ function Clients({ facts: { clients, rounds }, layout }: { facts: Store; layout:
   const max = isLab ? (isWide ? 130 : 88) : isWide ? 170 : clients.length < 3 ? 116 : 100;
   // Three people on a phone have room for one bubble.
   const speaker = rounds.at(-1)?.client ?? clients[0];
+  const { dialFor } = useEnvironment();
+  // On a phone, the names make room for the clocks that the learner can set.
+  const isTight = !isWide && layout.ids.some((id) => dialFor(`clock ${id}`, OFFSETS));
   return clients.map((id, i) => (
     <At key={id} x={xOf(id)} y={person / 2 + 6}>
       {isLab ? (
@@ -139,7 +142,7 @@ function Clients({ facts: { clients, rounds }, layout }: { facts: Store; layout:
       ) : (
         <Person id={id} size={person} />
       )}
-      <Chip y={person / 2 + 8} text={id} size={13} />
+      <Chip y={person / 2 + (isTight ? 5 : 8)} text={id} size={13} />
       {(isWide || clients.length < 3 || id === speaker) && (
         <Speech
           id={id}

@@ -108,7 +108,15 @@ function FewLeaves({ facts, width, height, messages, deciding, desk }: LeavesPro
   // On a phone, books stop farther from the desk, where their paths are far enough apart.
   const half = isWide ? 46 : 35;
   const near = isWide ? 0.54 : 0.6;
-  return leaves.map((leaf, i) => {
+  // A child's label for a hedge is long enough to reach the next path, so its leaf is drawn last.
+  const { isForChild } = useEnvironment();
+  const isOnTop = (id: string): boolean =>
+    isForChild &&
+    messages.some(({ to, label, fate }) => to === id && label === "hedge" && fate === "flying");
+  const ordered = [...leaves.entries()].toSorted(
+    ([, a], [, b]) => Number(isOnTop(a.id)) - Number(isOnTop(b.id)),
+  );
+  return ordered.map(([i, leaf]) => {
     const x = 4 + (i + 0.5) * lot;
     const ends: [Point, Point] = [
       [desk[0] + (x - width / 2) / 5, desk[1]],

@@ -20,7 +20,7 @@ export function Clock({
     const reach = isWide ? 62 : 40;
     return (
       <At y={isWide ? -12 : -8}>
-        <At y={isWide ? -27 : -22}>
+        <At y={isWide ? -27 : -21}>
           <Chip
             x={8}
             width={isWide ? 80 : 68}

@@ -64,7 +64,9 @@ export function Booth({
           />
         ))}
       </g>
-      {isBehind && !isDown ? (
+      {isDown && hasList ? (
+        <Chip y={-55} text={`${id}: down`} hue="bad" look="solid" size={13} />
+      ) : isBehind && !isDown ? (
         <Chip y={-55} text={`${id}: behind`} hue="warning" look="solid" size={13} />
       ) : (
         <Text y={-53} text={name} size={15} weight={800} />
@@ -77,7 +79,7 @@ export function Booth({
           return (
             <Chip
               key={key}
-              y={20 * i - 18}
+              y={21 * i - 19}
               width={102}
               text={`${key} ${value}`}
               hue={hue}
@@ -102,7 +104,7 @@ export function Booth({
         </At>
       )}
       <At y={BOOTH.vectorY}>{children}</At>
-      {isDown && <Chip y={hasList ? -35 : -33} text="Crashed" hue="bad" look="solid" size={13} />}
+      {isDown && !hasList && <Chip y={-33} text="Crashed" hue="bad" look="solid" size={13} />}
     </Clickable>
   );
 }
