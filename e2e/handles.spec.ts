@@ -106,7 +106,7 @@ test("a typed answer plays out as the choice that has its numbers", async ({ pag
   await expect(reader.caption).toContainText("What’s its stamp?");
   await expect(choices).toContainText("Not quite");
   await answer("1.8", "1");
-  await expect(page.getByText(/^Violated/)).toBeVisible();
+  await expect(page.locator("[data-violation]")).toBeVisible();
   await reader.button("Try again").click();
   await answer("6,1", "5");
   await expect(reader.button("Continue")).toBeVisible();

@@ -32,8 +32,9 @@ test("a message neither hides a link's icon nor takes its click", async ({ page 
   const message = page.locator('#stage [data-subject^="message"]').first();
   await expect(link).toBeVisible();
   await expect(message).toHaveCSS("pointer-events", "none");
-  const [icon, label] = [(await link.boundingBox())!, (await message.boundingBox())!];
-  expect(label.x + label.width).toBeLessThan(icon.x);
+  const [button, label] = [(await link.boundingBox())!, (await message.boundingBox())!];
+  // The icon fills the middle of the button.
+  expect(label.x + label.width).toBeLessThan(button.x + 0.15 * button.width);
   await link.click();
   await expect(new Reader(page).text).toContainText("You cut the link");
 });

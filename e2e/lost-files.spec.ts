@@ -23,6 +23,7 @@ const text = (page: Page): Locator => new Reader(page).text;
 
 const PARTS: readonly Part[] = [
   { name: "opening", lesson: ON_CANVAS, shown: node },
+  { name: "opening", shown: (page) => page.locator("#stage [data-illustration]") },
   {
     name: "definition",
     scene: "2.2",

@@ -91,7 +91,7 @@ test("the violation, the caption, and the exercise's offer cover nothing", async
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto("./#/byzantine-generals?scene=1.3");
   await reader.waitForBeat("Adam attacks while Beth retreats. The army is split.");
-  const flag = page.locator("#stage p", { hasText: "Violated" });
+  const flag = page.locator("[data-violation]");
   expect(await gapBetween(page.getByRole("list", { name: "Scenes" }), flag)).toBeGreaterThanOrEqual(
     0,
   );
