@@ -149,10 +149,14 @@ const Layout = memo(function Layout() {
  */
 function Router(): null {
   const lab = useLab();
-  const address = useSyncExternalStore(onNavigation, currentAddress);
   useEffect(() => {
-    void lab.loader.open({ address });
-  }, [lab, address]);
+    // A lesson rewrites the URL without an event, so even a navigation to the previous one's address can be a change.
+    const open = (): void => void lab.loader.open({ address: currentAddress() });
+    open();
+    // The loader itself can cause a navigation, and it has to finish that step first.
+    return onNavigation(() => queueMicrotask(open));
+  }, [lab]);
+  const address = useSyncExternalStore(onNavigation, currentAddress);
   const title = usePage(titleOf);
   useEffect(() => {
     if (address === GENERATED.address) document.title = GENERATED.title;

@@ -127,6 +127,7 @@ export class ExercisePlayer {
     lab.playbackControls.pause();
     lab.page.setState({ selected: null });
     const rejection = await lab.loader.open({ script: task.script, quiet: true });
+    if (!isCurrent()) return;
     if (rejection) return lab.page.setState({ notice: formatRejection(rejection) });
     // The worker loads the grader on demand.
     const follow = () => lab.attempts.follow({ type: "task", task });

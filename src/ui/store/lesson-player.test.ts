@@ -181,6 +181,25 @@ test("the URL isn't overwritten between a press of the Back button and the route
   expect(shown).toBe("#/gossip/lab");
 });
 
+test("leaving an exercise changes the link at once, even if the worker is busy", async () => {
+  await enter("2.exercise");
+  const player = getLessonPlayer(worker.lab);
+  expect(player.link("class")).toBe("#/split-brain?scene=2.exercise");
+  const leaving = player.restore();
+  expect(player.link("class")).toBe("#/split-brain?scene=2.1");
+  await leaving;
+});
+
+test("an exercise that is still opening doesn't start after the learner has moved on", async () => {
+  await enter("2.1");
+  const player = getLessonPlayer(worker.lab);
+  await Promise.all([player.goToExercise(1), player.goTo(1)]);
+  expect(player.state.getState().exercise).toBeNull();
+  const follow = vi.spyOn(worker.lab.attempts, "follow");
+  await Promise.all([player.startTurn(), player.goTo(0)]);
+  expect(follow).not.toHaveBeenCalled();
+});
+
 test("a link to a beat opens that beat's run", async () => {
   await enter("1.2");
   expect(worker.position).toEqual([OTHER, 3]);

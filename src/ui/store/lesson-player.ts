@@ -317,12 +317,12 @@ export class LessonPlayer {
 
   /** Jumps to the end of a scene and starts its exercise. */
   goToExercise(scene: number): Promise<void> {
-    const source = this.#source;
     return this.lab.openings.track(async () => {
       const part = this.state.getState().lesson!.scenes[scene]!.parts.length - 1;
-      await this.#moveTo({ scene, part }, "end");
-      const isStillThere = this.#source === source && this.state.getState().scene === scene;
-      if (isStillThere) await this.startTurn();
+      const arrival = this.#moveTo({ scene, part }, "end");
+      const isCurrent = this.#session.watch();
+      await arrival;
+      if (isCurrent()) await this.startTurn();
     });
   }
 
@@ -439,7 +439,7 @@ export class LessonPlayer {
 
   async #move(wanted: Position, how: Approach): Promise<void> {
     const isCurrent = this.#session.interrupt();
-    const { lesson, toy, moving, challenge } = this.state.getState();
+    const { lesson, toy, moving, challenge, exercise } = this.state.getState();
     if (!lesson) return;
     const position = nearestPosition(lesson, wanted);
     const scene = lesson.scenes[position.scene];
@@ -452,7 +452,6 @@ export class LessonPlayer {
     this.toy.cancel();
     if (toy ?? challenge) this.lab.playbackControls.pause();
     if (challenge) this.#runs.forget();
-    if (this.state.getState().exercise) await this.lab.attempts.follow(null);
     this.lab.tools.setTool("point");
     this.state.setState({
       ...position,
@@ -464,6 +463,7 @@ export class LessonPlayer {
       moving: false,
       settled: false,
     });
+    if (exercise) await this.lab.attempts.follow(null);
     if (!isCurrent()) return;
     const last = lesson.scenes.findLast(({ skipped }) => !skipped);
     if (scene) await this.#beats.play(scene, position.part, how);
