@@ -50,6 +50,28 @@ test("the legend lists what is drawn, and points it out by mouse, keyboard, and 
     await page.setViewportSize(SCREENS.laptop);
   });
 
+  await test.step("a tap on a symbol explains it in place", async () => {
+    await page.setViewportSize(SCREENS.phone);
+    await expect(page.locator("#stage [data-illustration]")).toHaveAttribute("viewBox", /^0 0 3/);
+    const symbol = page.locator('[data-legend^="Dashed entry"]').first();
+    const tip = page.getByRole("tooltip").filter({ hasText: "Dashed entry" });
+    for (const dismiss of [() => reader.caption.tap(), () => page.keyboard.press("Escape")]) {
+      await symbol.tap({ force: true });
+      await expect(tip).toBeInViewport({ ratio: 1 });
+      await expect(outlines(page)).toHaveCount(1);
+      await dismiss();
+      await expect(tip).toHaveCount(0);
+    }
+    await page.setViewportSize(SCREENS.laptop);
+  });
+
+  await test.step("the final challenge has the legend", async () => {
+    await reader.goTo("raft-reads", "final");
+    await reader.button("Run my plan").click();
+    await expect(reader.button("Watch again")).toBeVisible();
+    await expect(legend(page)).toBeVisible();
+  });
+
   await test.step("another beat has other entries, and so does a child", async () => {
     await reader.goTo("raft-reads", "4.2");
     await expect(entry(page, "Confirmation")).toBeVisible();

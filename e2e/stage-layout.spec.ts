@@ -33,6 +33,16 @@ test("titles, flags, hints, and the timeline each have their own room", async ({
     await expect(titles.filter({ visible: true })).toHaveCount(1);
   });
 
+  await test.step("on a phone, the flag of one of two runs replaces that title", async () => {
+    await page.setViewportSize(SCREENS.phone);
+    const flag = page.locator("[data-violation]");
+    await expect(titles.filter({ visible: true })).toHaveCount(0);
+    await expect(flag).toBeVisible();
+    const picture = page.locator("[data-illustration]").first();
+    await expect.poll(() => gapBetween(flag, picture)).toBeGreaterThanOrEqual(0);
+    await page.setViewportSize(SCREENS.laptop);
+  });
+
   await test.step("a move's pin fits between the hint and the timeline", async () => {
     const { hints, ends } = scenesOf("raft-reads").scenes[3]!.turn!;
     await reader.goTo("raft-reads", "4.exercise");

@@ -46,7 +46,7 @@ export interface ScenarioView {
    * What the red flag on the stage says while an invariant is violated, by the invariant's ID. Each label says what went
    * wrong in the story's words, and it must be true of every violation of that invariant.
    */
-  readonly violations?: Readonly<Record<string, readonly [student: string, child: string]>>;
+  readonly violations?: ViolationLabels;
   /**
    * A small picture of what each node is in the story, by node ID or kind, as in `{ shop: "convenience-store" }`. The
    * value names a file in `public/emblems/`. A machine wears its emblem on a corner, and a person holds it.
@@ -68,3 +68,6 @@ export interface ScenarioView {
   /** The IDs of the metrics whose figures the lab shows under “Dashboard”. Defaults to none. */
   readonly dashboard?: readonly string[];
 }
+
+/** The two labels of each invariant's flag, by the invariant's ID. */
+export type ViolationLabels = Readonly<Record<string, readonly [student: string, child: string]>>;

@@ -5,7 +5,7 @@ import type { RecordingFacts } from "../../sdk/recorded.ts";
 import type { City } from "../../sdk/view/cities.ts";
 import type { Faces } from "../../sdk/view/faces.ts";
 import type { Body, Room } from "../../sdk/view/parts.ts";
-import type { Board, Position } from "../../sdk/view/scenario-view.ts";
+import type { Board, Position, ViolationLabels } from "../../sdk/view/scenario-view.ts";
 import type { OperationSpec } from "../../sim/scenario.ts";
 import type { Parameter, Rule } from "../../sim/settings.ts";
 import type { DisplayNames } from "../../sim/typed-names.ts";
@@ -63,7 +63,7 @@ export interface Manifest extends DisplayNames {
   readonly lab?: LabGuide;
   readonly invariants: readonly InvariantInfo[];
   /** What the stage's flag says while an invariant is violated, by the invariant's ID. */
-  readonly violations?: Readonly<Record<string, readonly [student: string, child: string]>>;
+  readonly violations?: ViolationLabels;
   /** The statechart for each kind of node. It's generated from the state machine that the simulator runs. */
   readonly charts: Readonly<Record<string, StyledChart>>;
   /** Whether any metric provides plots. */

@@ -1,16 +1,24 @@
 import { useState } from "react";
 import { useInPhase, usePage } from "../../components/lab-context.ts";
-import { asWritten, NamesContext } from "../../components/names-context.ts";
+import { lazy } from "../../components/lazy.tsx";
+import { LazyBoundary } from "../../components/LazyBoundary.tsx";
+import { EntryText } from "./EntryText.tsx";
 import styles from "./PictureLegend.module.css";
 import { Sample } from "./Sample.tsx";
 import { Spotlight } from "./Spotlight.tsx";
 import { useSymbols } from "./use-symbols.ts";
+import { useTappedPart } from "./use-tapped-part.ts";
+
+const SymbolTip = lazy(() =>
+  import("./SymbolTip.tsx").then((file) => ({ default: file.SymbolTip })),
+);
 
 /** Explains the symbols in the illustrations on the stage. Pointing at an entry, or focusing it, shows where they are. */
 export function PictureLegend() {
   const step = usePage((page) => page.staged);
   const isPlaying = useInPhase("playing");
   const symbols = useSymbols(step, isPlaying);
+  const tapped = useTappedPart(step);
   const [pointed, setPointed] = useState<{ entry: string; step: unknown } | null>(null);
   // The next step starts with a clear picture, even if the pointer or the focus hasn't moved.
   const lit = symbols.find(({ entry }) => entry === pointed?.entry && step === pointed.step);
@@ -22,7 +30,6 @@ export function PictureLegend() {
       <ul aria-label="In the picture">
         {symbols.map((symbol) => {
           const { entry, parts } = symbol;
-          const colon = entry.indexOf(": ");
           const point = (): void => setPointed({ entry, step });
           return (
             // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- An entry works like a tooltip's trigger.
@@ -42,17 +49,21 @@ export function PictureLegend() {
               onBlur={() => setPointed((now) => (now?.entry === entry ? null : now))}
             >
               <Sample parts={parts} isFrozen={isPlaying} />
-              <NamesContext value={asWritten}>
-                <span>
-                  <b>{entry.slice(0, colon + 1)}</b>
-                  {entry.slice(colon + 1)}
-                </span>
-              </NamesContext>
+              <EntryText entry={entry} />
             </li>
           );
         })}
       </ul>
-      {lit && <Spotlight parts={lit.parts} />}
+      {lit ? (
+        <Spotlight parts={lit.parts} />
+      ) : (
+        tapped && (
+          <LazyBoundary failure={null}>
+            <Spotlight parts={[tapped]} />
+            <SymbolTip part={tapped} />
+          </LazyBoundary>
+        )
+      )}
     </div>
   );
 }

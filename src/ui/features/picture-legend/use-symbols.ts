@@ -13,7 +13,8 @@ const INTERVAL = 150;
 /** How long a symbol stays listed after it disappears during playback, in wall ms. */
 const LINGER = 5_000;
 
-function findParts(stage: Element): SVGGElement[] {
+/** Returns the symbols that are visible inside an element. */
+export function findParts(stage: Element): SVGGElement[] {
   return [...stage.querySelectorAll<SVGGElement>("[data-legend]")].filter(
     (part) => part.childElementCount > 0 && !part.closest('g[style*="opacity: 0;"]'),
   );

@@ -68,7 +68,10 @@ export function ScenePane({ brief, notes }: ScenePaneProps) {
       )}
       <div ref={current} className={styles.current}>
         {challenge ? (
-          <LazyFinalChallenge player={challenge} part="card" />
+          <>
+            <LazyFinalChallenge player={challenge} part="card" />
+            {!brief && <LazyPictureLegend />}
+          </>
         ) : scene < 0 ? (
           <OpeningCard key={id} opening={lesson.opening} />
         ) : !here ? (

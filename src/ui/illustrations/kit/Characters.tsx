@@ -155,7 +155,9 @@ export function Machine(props: MachineProps) {
             </>
           )}
         </g>
-        {hasFace && <Head id={id} mood="happy" x={-right - 4} y={top - 2} size={24} />}
+        {hasFace && (
+          <Head id={id} mood={isDown ? "asleep" : "happy"} x={-right - 4} y={top - 2} size={24} />
+        )}
         <Text y={middle} text={id} hue={isDown ? "gray" : undefined} />
         <At y={HEADER / 2} opacity={isDown ? 0.55 : 1}>
           {children}
