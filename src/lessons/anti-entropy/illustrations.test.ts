@@ -29,9 +29,14 @@ test("the search compares seven hashes and sends one leaf", () => {
   expect(treesAt("1-missed.txt", 3.46)).toMatchObject({ checks: { length: 7 }, sent: [2] });
 });
 
+test("the role-play's repairs fix Ned's row, and then Hal's and Ned's", () => {
+  expect(treesAt("3-you-search.txt", 2.55).fixed).toEqual([13]);
+  expect(treesAt("3-you-search.txt", 4.65).fixed).toEqual([7, 13]);
+});
+
 test.each([
-  [2.07, ["502", "031", "ddd"]],
-  [4.17, ["971", "faf", "99d", "571"]],
+  [2.07, ["502", "387", "df2", "031"]],
+  [4.17, ["cfc", "571"]],
 ])("at %f s, A has the hashes that the role-play quotes", (seconds, quoted) => {
   const own = treesAt("3-you-search.txt", seconds).levels.flatMap((level) => level.map(([a]) => a));
   expect(own).toEqual(expect.arrayContaining(quoted));

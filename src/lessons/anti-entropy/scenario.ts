@@ -120,6 +120,8 @@ export const scenario = lesson({
     "no address": "it gone",
     "Fay: deleted": "Fay: gone",
     deleted: "crossed out",
+    "the delete": "the news",
+    "Does the delete stick?": "Where does Fay live?",
   },
   board: { figure: "tree", side: "below" },
   links: (from, to) =>

@@ -152,7 +152,10 @@ const shopMetric = (id: string, extra?: "grace" | "checksums" | "delivery") =>
       return {
         type: "illustration",
         name: extra === "delivery" ? "anti-entropy/delivery" : "anti-entropy/shop",
-        title: "Where does Fay live?",
+        title:
+          extra === "grace" || extra === "delivery"
+            ? "Does the delete stick?"
+            : "Where does Fay live?",
         facts: {
           wanted,
           shippedTo,
@@ -209,51 +212,33 @@ const branches = figureMetric("branches", (world): Illustration<Branches> | null
   };
 });
 
-/** A way to catch up, and what it does for each of two rows that n2 missed. */
+/** A way for n2 to catch up. */
 export interface Remedy {
-  readonly name: string;
+  readonly name: "Hinted handoff" | "Read repair" | "Anti-entropy";
   readonly method: string;
-  readonly rows: readonly {
-    readonly name: string;
-    /** The address that the customer moved away from. */
-    readonly old: string;
-    readonly isFixed: boolean;
-    readonly why: string;
-  }[];
+  /** What can keep it from fixing a row, if anything. */
+  readonly flaw: string | null;
 }
 
 const REMEDIES: readonly Remedy[] = [
   {
     name: "Hinted handoff",
     method: "n1 keeps a note and resends the update later.",
-    rows: [
-      { name: "Fay", old: "Rome", isFixed: true, why: "resent" },
-      { name: "Max", old: "Lima", isFixed: false, why: "note lost in a crash" },
-    ],
+    flaw: "A crash can lose the note.",
   },
   {
     name: "Read repair",
-    method: "A read checks both copies of that one row.",
-    rows: [
-      { name: "Fay", old: "Rome", isFixed: true, why: "Bob reads it" },
-      { name: "Max", old: "Lima", isFixed: false, why: "nobody reads it" },
-    ],
+    method: "A read checks both copies and fixes the older one.",
+    flaw: "Unread rows stay wrong.",
   },
-  {
-    name: "Anti-entropy",
-    method: "The replicas compare every row.",
-    rows: [
-      { name: "Fay", old: "Rome", isFixed: true, why: "compared" },
-      { name: "Max", old: "Lima", isFixed: true, why: "compared" },
-    ],
-  },
+  { name: "Anti-entropy", method: "The replicas regularly compare every row.", flaw: null },
 ];
 
 /** A what-if. The simulated replicas use only anti-entropy. */
 const remedies = figureMetric("remedies", (): Illustration<readonly Remedy[]> => ({
   type: "illustration",
   name: "anti-entropy/remedies",
-  title: "What if n2 misses two moves to Oslo?",
+  title: "Three ways that n2 could catch up",
   facts: REMEDIES,
 }));
 

@@ -30,6 +30,8 @@ interface Search {
   readonly checks: readonly Check[];
   /** The leaves whose rows the latest repair has sent. */
   readonly sent: readonly number[];
+  /** The rows that a replica has replaced since that repair began. */
+  readonly fixed: readonly number[];
 }
 
 export interface Trees extends Forest, Search {
@@ -58,7 +60,7 @@ function forestIn(world: World): Forest {
 
 const isSmall = ({ settings }: World): boolean => !shapeOf(settings).large;
 
-const NO_SEARCH: Search = { checks: [], sent: [] };
+const NO_SEARCH: Search = { checks: [], sent: [], fixed: [] };
 
 const treesMetric = (id: string, view: Trees["view"], title: string) =>
   defineMetric<Search>({
@@ -66,8 +68,14 @@ const treesMetric = (id: string, view: Trees["view"], title: string) =>
     current: true,
     start: () => NO_SEARCH,
     on: {
-      // The view of both trees has no search to restart, so it keeps the rows of every repair.
-      log: { written: (search) => (view === "both" ? search : NO_SEARCH) },
+      log: {
+        // The view of both trees has no search to restart, so it keeps the rows of every repair.
+        written: (search) => (view === "both" ? search : NO_SEARCH),
+        stored: (search, { key }) => ({
+          ...search,
+          fixed: [...new Set([...search.fixed, LETTERS.indexOf(key)])],
+        }),
+      },
       send: {
         Hashes(search, { level, hashes }, { node: from }, world) {
           if (!isSmall(world)) return search;
@@ -75,7 +83,7 @@ const treesMetric = (id: string, view: Trees["view"], title: string) =>
           const checks = hashes.map(([index]): Check => {
             return { level, index, from, hashes: hashesIn(world, level, index), hasArrived: false };
           });
-          return { checks: [...earlier, ...checks], sent: view === "both" ? search.sent : [] };
+          return { ...(view === "both" ? search : NO_SEARCH), checks: [...earlier, ...checks] };
         },
         Leaves: (search, { leaves }, _, world) =>
           isSmall(world) ? { ...search, sent: [...new Set([...search.sent, ...leaves])] } : search,
@@ -150,7 +158,7 @@ const shipment = defineMetric<Load>({
     return {
       type: "illustration",
       name: "anti-entropy/shipment",
-      title: "A repair ships whole leaves",
+      title: "How much does the repair send?",
       facts: { ...load, leaves: SAMPLE, perLeaf, total: LARGE, needed: MISSED },
     };
   },

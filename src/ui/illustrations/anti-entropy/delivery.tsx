@@ -1,11 +1,13 @@
 /** A short picture for comparing two runs: Fay's row in each replica, and whether her old house gets a delivery. */
 import type { Shop } from "../../../protocols/anti-entropy/shop.ts";
 import {
+  Arrow,
   At,
   Chip,
   Machine,
   Person,
   SCENERY,
+  Text,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
@@ -14,13 +16,15 @@ import { House } from "./parts/Street.tsx";
 
 const REPLICAS = ["n1", "n2"];
 
-function Picture({ facts: { copies, shippedTo }, width, height }: PictureProps<Shop>) {
+function Picture({ facts: { copies, shippedTo, receiver }, width, height }: PictureProps<Shop>) {
   const isWide = width > 500;
-  const [box, gap] = isWide ? [190, 18] : [116, 6];
-  const street = 2 * (box + gap) + (isWide ? gap : 4);
+  const [box, margin, gap] = isWide ? [170, 16, 124] : [112, 5, 32];
+  const street = 2 * (box + margin) + gap;
   const ground = height - 36;
   const middle = (street + width) / 2;
   const hasRow = copies.some((copy) => copy?.value);
+  const reach = (receiver === "n1" ? -1 : 1) * (gap / 2 - 4);
+  const hue = hasRow ? "bad" : "good";
   return (
     <>
       <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
@@ -30,7 +34,7 @@ function Picture({ facts: { copies, shippedTo }, width, height }: PictureProps<S
         <Machine
           key={id}
           id={id}
-          x={gap + box / 2 + i * (box + gap)}
+          x={margin + box / 2 + i * (box + gap)}
           y={height / 2 + 4}
           width={box}
           height={height - 26}
@@ -38,14 +42,27 @@ function Picture({ facts: { copies, shippedTo }, width, height }: PictureProps<S
           <Record
             copy={copies[i] ?? null}
             isHidden={false}
-            isZombie={copies.every((copy) => copy?.value)}
-            width={box - (isWide ? 52 : 12)}
+            isZombie={id === receiver}
+            width={box - (isWide ? 32 : 10)}
             height={height - 72}
           />
         </Machine>
       ))}
+      {receiver !== null && (
+        <At x={street / 2} y={height / 2 + 16}>
+          <Arrow from={[-reach, 0]} to={[reach, 0]} hue={hue} width={5} />
+          {isWide && (
+            <Text
+              y={-34}
+              text={hasRow ? "Old row\ncopied" : "Tombstone\ncopied"}
+              hue={hue}
+              size={17}
+            />
+          )}
+        </At>
+      )}
       {isWide && shippedTo !== null && (
-        <At x={middle + 62} y={ground}>
+        <At x={middle + 52} y={ground}>
           <House city={shippedTo} />
         </At>
       )}
@@ -60,7 +77,7 @@ function Picture({ facts: { copies, shippedTo }, width, height }: PictureProps<S
         <Chip
           x={middle}
           y={ground + (isWide ? 17 : 6)}
-          text={shippedTo === null ? "Nothing is sent" : `Sent to ${shippedTo}`}
+          text={shippedTo === null ? "It stays deleted" : `Shipped to ${shippedTo}`}
           hue={shippedTo === null ? "good" : "bad"}
           look="solid"
           size={isWide ? 17 : 13}

@@ -57,8 +57,8 @@ function Picture({ facts: { rows, levels }, width, height }: PictureProps<Forest
                 <Chip
                   x={x + (i - 0.5) * 120 * scale}
                   y={table}
-                  text={`${name}\n${cities[0]}`}
-                  hue={hueOf(cities[0])}
+                  text={`${name}:\n${cities[0]}`}
+                  hue={name === "Fay" ? hueOf(cities[0]) : "gray"}
                   size={20 * scale}
                   width={96 * scale}
                 />

@@ -2,11 +2,13 @@
 import type { Shipment } from "../../../protocols/anti-entropy/trees.ts";
 import {
   At,
+  Bubble,
   Chip,
   color,
   EDGE,
   Explained,
   Handle,
+  Head,
   Mark,
   SCENERY,
   SURFACE,
@@ -144,7 +146,7 @@ function Truck({ facts, width, height }: PictureProps<Shipment>) {
         style={{ fill: color("blue") }}
       />
       <path
-        d={`M${cab + 0.03 * width} ${top + 22} h${0.05 * width} l${0.04 * width} ${0.065 * height} h${-0.09 * width} Z`}
+        d={`M${cab + 0.012 * width} ${top + 20} h${0.074 * width} l${0.052 * width} ${0.08 * height} v${0.025 * height} h${-0.126 * width} Z`}
         style={{ fill: SCENERY.sky }}
       />
       {[0.12, 0.22, 0.7, 0.88].map((at) => (
@@ -161,10 +163,20 @@ function Truck({ facts, width, height }: PictureProps<Shipment>) {
   );
 }
 
+/** Returns how the driver feels about carrying this fraction of the table, and what he says. */
+function reactionTo(share: number) {
+  if (share === 0) return ["neutral", "How much is coming?"] as const;
+  if (share < 0.05) return ["happy", "Under 5%. Easy!"] as const;
+  return share < 0.5
+    ? (["worried", "Still heavy…"] as const)
+    : (["sad", "All this for a few rows?"] as const);
+}
+
 function Picture(props: PictureProps<Shipment>) {
   const { facts, width, height } = props;
   const { sent, total } = facts;
   const size = width > 500 ? 17 : 13;
+  const [mood, words] = reactionTo((sent?.rows ?? 0) / total);
   return (
     <g>
       <rect width={width} height={height} rx={14} style={{ fill: SCENERY.wall }} />
@@ -180,6 +192,8 @@ function Picture(props: PictureProps<Shipment>) {
       />
       <Shelves {...props} />
       <Truck {...props} />
+      <Head id="c2" mood={mood} x={0.85 * width + 4} y={0.648 * height + 20} size={0.08 * height} />
+      {width > 500 && <Bubble x={0.86 * width} y={0.595 * height} text={words} />}
       {sent && (
         <path
           d={`M${0.04 * width} ${0.582 * height} l-6 -11 h12 Z`}
@@ -205,7 +219,7 @@ function Picture(props: PictureProps<Shipment>) {
         x={width / 2}
         y={0.93 * height}
         size={size}
-        text={`So far: ${count(facts.hashes)} ${facts.hashes === 1 ? "hash" : "hashes"} and ${count(sent?.rows ?? 0)} rows`}
+        text={`Traffic: ${count(facts.hashes)} ${facts.hashes === 1 ? "hash" : "hashes"} and ${count(sent?.rows ?? 0)} rows`}
       />
       <Crate {...props} />
     </g>

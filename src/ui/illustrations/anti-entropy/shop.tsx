@@ -52,6 +52,11 @@ function moodOfFay({ wanted, shippedTo, copies }: Shop): Mood {
   return copies.every((copy) => (copy?.value ?? null) === wanted) ? "happy" : "worried";
 }
 
+function moodOfBob({ wanted, shippedTo, copies }: Shop): Mood {
+  if (shippedTo !== null) return shippedTo === wanted ? "happy" : "worried";
+  return copies.every((copy) => copy?.value === GARBLED) ? "worried" : "neutral";
+}
+
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Shop>) {
   const { isCut, isForChild, nodeOf } = useEnvironment();
   const isWide = width > 500;
@@ -76,7 +81,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
       const stamp = isForChild || message.fate === "lost" ? "" : `, ${formatTime(cargo.at)}`;
       return {
         ...message,
-        label: `${cargo.value ?? "deleted"}${stamp}`,
+        label: `${cargo.value ?? "the delete"}${stamp}`,
         value: cargo.value ?? "gone",
       };
     });
@@ -147,7 +152,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
               x={x}
               y={ground - person / 2}
               size={person}
-              mood={side === 0 && deciding === null ? moodOfFay(facts) : "neutral"}
+              mood={deciding === null ? (side === 0 ? moodOfFay : moodOfBob)(facts) : "neutral"}
             />
             <Text x={x} y={ground + 11} text={client} />
             <Link
@@ -162,11 +167,14 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         );
       })}
       <Link a="n1" b="n2" from={[inner, y]} to={[width - inner, y]} messages={shown} />
-      {isWide && !isForChild && !reason && facts.copies.some((copy) => copy?.value === GARBLED) && (
-        <At x={width / 2} y={y + 56}>
-          <BitFlip />
-        </At>
-      )}
+      {isWide &&
+        !isForChild &&
+        !reason &&
+        facts.copies.some((copy) => copy?.value === GARBLED && !copy.checksums) && (
+          <At x={width / 2} y={y + 56}>
+            <BitFlip />
+          </At>
+        )}
       {reason && deciding === null && (
         <>
           <Arrow
@@ -178,7 +186,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           <Text
             x={width / 2}
             y={above - 19}
-            text={copied === null ? "delete copied" : `${copied} copied`}
+            text={`${copied ?? (isWide && !isForChild ? "Tombstone" : "delete")} copied`}
             hue={copied === facts.wanted ? "good" : "bad"}
             size={isWide ? 18 : 13}
           />

@@ -17,7 +17,9 @@ import {
   tint,
   type Drawing,
   type PictureProps,
+  type Traveler,
 } from "../kit/index.ts";
+import { Customer } from "./parts/Customer.tsx";
 
 type Props = PictureProps<Trees>;
 
@@ -32,6 +34,8 @@ interface Fork {
   readonly isSkipped: boolean;
   /** Whether the hashes differed when they were compared, and match now. */
   readonly isRepaired?: boolean;
+  /** Whether its hash is on the way to the other replica. */
+  readonly isInFlight?: boolean;
 }
 
 function forkAt(props: Props, level: number, index: number): Fork {
@@ -41,12 +45,12 @@ function forkAt(props: Props, level: number, index: number): Fork {
   if (view === "one") return { hashes: [both[0]], verdict: null, isSkipped: false };
   if (view === "both") return { hashes: both, verdict: compare(both), isSkipped: false };
   const check = checks.find((one) => one.level === level && one.index === index);
-  const isKnown = props.deciding === null ? check?.hasArrived : check?.from === "n2";
+  const isKnown = view === "mine" ? check?.from === "n2" : check?.hasArrived;
   if (check?.hasArrived && compare(check.hashes) === "bad" && compare(both) === "good")
     return { hashes: both, verdict: "good", isSkipped: false, isRepaired: true };
   // The peer's reply tells n1 which of its hashes differ, but not what the peer has there.
   if (check?.hasArrived && !isKnown)
-    return { hashes: [both[0]], verdict: compare(check.hashes), isSkipped: false };
+    return { hashes: [both[0], "other"], verdict: compare(check.hashes), isSkipped: false };
   if (check && isKnown)
     return {
       hashes: check.hashes,
@@ -54,16 +58,19 @@ function forkAt(props: Props, level: number, index: number): Fork {
       isSkipped: false,
     };
   const parent = level > 0 ? forkAt(props, level - 1, index >> 1) : null;
+  const isSkipped = parent !== null && (parent.isSkipped || parent.verdict === "good");
   return {
-    hashes: view === "mine" ? [both[0]] : [],
+    hashes: view === "mine" && !isSkipped ? [both[0]] : [],
     verdict: null,
-    isSkipped: parent !== null && (parent.isSkipped || parent.verdict === "good"),
+    isSkipped,
+    isInFlight: check !== undefined,
   };
 }
 
 /** Returns the legend's entry for a fork's plate. */
-function meaningOf({ hashes, verdict, isSkipped }: Fork) {
-  if (isSkipped) return "Skipped: a hash above this one matched";
+function meaningOf({ hashes, verdict, isSkipped, isInFlight }: Fork) {
+  if (isInFlight) return "In flight: this hash is in the message";
+  if (isSkipped) return false;
   if (verdict === "good") return "Match: A and B have the same hash here";
   if (verdict === "bad") return "Mismatch: A’s and B’s hashes differ here";
   if (hashes.length > 1) return "To compare: A’s hash, with B’s under it";
@@ -80,7 +87,9 @@ function Plate({ fork, isLeaf, isWide }: { fork: Fork; isLeaf: boolean; isWide: 
   const fill =
     verdict === "bad" ? shade("bad") : verdict ? tint("good", 0.3) : isPair ? SCENERY.sun : SURFACE;
   const ink = verdict === "bad" ? { fill: SURFACE } : {};
-  const paint = { fill, stroke: verdict ? color(verdict) : EDGE };
+  const paint = fork.isInFlight
+    ? { fill: tint("blue", 0.35), stroke: color("blue") }
+    : { fill, stroke: verdict ? color(verdict) : EDGE };
   return (
     <>
       {/* This hides the branches behind a faded plate. */}
@@ -111,8 +120,8 @@ function Plate({ fork, isLeaf, isWide }: { fork: Fork; isLeaf: boolean; isWide: 
               key={i}
               y={isPair ? (i - 0.5) * 0.85 * h : 0}
               text={isPair && isWide ? `n${i + 1}: ${hash}` : hash}
-              size={!isWide ? 13 : isPair ? 14 : verdict === "good" ? 16 : 20}
-              weight={verdict === "good" ? 500 : 680}
+              size={!isWide ? 13 : isPair ? 14 : 17}
+              weight={isPair || fork.isInFlight ? 680 : 500}
               {...ink}
             />
           ))}
@@ -122,55 +131,43 @@ function Plate({ fork, isLeaf, isWide }: { fork: Fork; isLeaf: boolean; isWide: 
   );
 }
 
-/** Draws the customers' rows under their leaves. A phone has room only for the names. */
+/** Draws the customers' rows under their leaves. During a search, the remaining suspects look worried. */
 function Rows(props: Props & { readonly top: number }) {
-  const { facts, width, top, deciding } = props;
+  const { facts, width, top } = props;
   const isWide = width > 500;
-  const showsBoth = facts.view !== "one" && deciding === null && facts.view !== "mine";
   return facts.rows.map(({ name, cities }, i) => {
     const leaf = i >> 1;
     const isSent = facts.sent.includes(leaf);
-    const isOpen = facts.view !== "compared" || isSent;
+    const isOpen = facts.view === "one" || facts.view === "both" || isSent;
     const { isSkipped, verdict } = forkAt(props, LEAF_LEVEL, leaf);
     const isRuledOut = isSkipped || (verdict === "good" && !isSent && facts.view !== "both");
-    const differs = showsBoth && isOpen && cities[0] !== cities[1];
-    const [w, h] = isWide ? [41, differs ? 62 : 46] : [42, 21];
+    const differs = facts.view !== "one" && isOpen && cities[0] !== cities[1];
+    const isFixed = isSent && facts.fixed.includes(i);
     return (
       <At
         key={name}
         x={(width * (leaf + 0.5)) / 8 + (isWide ? 41 * ((i % 2) - 0.5) : 0)}
         y={top + (isWide ? 0 : 22 * (i % 2))}
-        opacity={isRuledOut ? 0.4 : 1}
+        opacity={isRuledOut ? 0.55 : 1}
       >
-        <rect
-          x={-w / 2}
-          width={w}
-          height={h}
-          rx={4}
-          strokeWidth={differs ? 3 : 1.5}
-          style={{
-            fill: isSent ? SCENERY.sun : differs ? tint("bad") : SCENERY.paper,
-            stroke: differs ? color("bad") : EDGE,
-          }}
+        <Customer
+          name={name}
+          index={i}
+          mood={isFixed ? "happy" : isOpen || isRuledOut ? "neutral" : "worried"}
+          cities={cities.slice(0, differs ? 2 : Number(isOpen))}
+          state={differs ? "differs" : isFixed ? "fixed" : isSent ? "sent" : null}
+          isWide={isWide}
         />
-        <Text y={11} text={name} size={13} weight={800} />
-        {isWide &&
-          isOpen &&
-          cities
-            .slice(0, differs ? 2 : 1)
-            .map((city, side) => (
-              <Text
-                key={side}
-                y={32 + 17 * side}
-                text={city}
-                size={13}
-                weight={500}
-                hue={differs && !isSent ? "bad" : undefined}
-              />
-            ))}
       </At>
     );
   });
+}
+
+/** Rewords a message so that it says whose hashes it has, or whose update was lost. */
+function reworded(message: Traveler): Traveler {
+  const { label, from, fate } = message;
+  if (label.includes("hash")) return { ...message, label: `${from}’s ${label}` };
+  return fate === "lost" ? { ...message, label: label.replace(/: \w+$/, "’s update") } : message;
 }
 
 function Picture(props: Props) {
@@ -213,7 +210,7 @@ function Picture(props: Props) {
             x={width / 4}
             y={place(2, 1).y - 30}
             width={width / 4}
-            height={height - place(2, 1).y + (isWide ? 6 : 26)}
+            height={height - place(2, 1).y + 26}
             hue="blue"
             isDashed
           />
@@ -258,23 +255,18 @@ function Picture(props: Props) {
             <Chip y={-33} text="root" hue="blue" look="solid" size={13} />
           )}
           {isAlone && isWide && level === LEAF_LEVEL && index === FAYS_LEAF && (
-            <Chip y={-33} x={-12} text="Fay’s leaf" hue="blue" look="solid" size={13} />
+            <Chip y={-33} text="Fay’s leaf" hue="blue" look="solid" size={13} />
           )}
-          {facts.view === "compared" &&
-            (fork.verdict === "bad" || fork.isRepaired) &&
-            level < LEAF_LEVEL &&
-            isWide && (
-              <Explained as="Suspects: the rows that might differ, at this level">
-                <Chip
-                  x={level === 2 ? 44 : -44}
-                  y={level === 2 ? 0 : -22}
-                  anchor={level === 2 ? "start" : "end"}
-                  text={`${16 >> level} suspects`}
-                  hue={fork.isRepaired ? "gray" : "bad"}
-                  size={13}
-                />
-              </Explained>
-            )}
+          {facts.view === "compared" && fork.verdict === "bad" && level < LEAF_LEVEL && isWide && (
+            <Chip
+              x={level === 2 ? 44 : -44}
+              y={level === 2 ? 0 : -22}
+              anchor={level === 2 ? "start" : "end"}
+              text={`${16 >> level} suspects`}
+              hue="bad"
+              size={13}
+            />
+          )}
         </At>
       ))}
       {facts.view === "both" && isWide && (
@@ -312,11 +304,13 @@ function Picture(props: Props) {
             b="n2"
             from={[edge, wire]}
             to={[width - edge, wire]}
-            messages={messages.filter(
-              ({ fate }) =>
-                fate === "flying" ||
-                (fate === "lost" && facts.view === "both" && forks[0]!.verdict === "bad"),
-            )}
+            messages={messages
+              .filter(
+                ({ fate }) =>
+                  fate === "flying" ||
+                  (fate === "lost" && facts.view === "both" && forks[0]!.verdict === "bad"),
+              )
+              .map(reworded)}
           />
         </g>
       )}

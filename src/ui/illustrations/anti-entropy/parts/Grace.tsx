@@ -4,19 +4,15 @@ import {
   At,
   color,
   EDGE,
-  Emblem,
   Explained,
   Mark,
   Panel,
-  SCENERY,
   Text,
   tint,
   useEnvironment,
 } from "../../kit/index.ts";
 import { formatTime } from "./Record.tsx";
 
-/** The label of the current time keeps its center this far from the ends, where Fay and Bob stand. */
-const NOW_MARGIN = 30;
 /** A repair gets no pin of its own if it would be closer than this to the previous pin. */
 const PIN_SPACING = 22;
 
@@ -31,6 +27,8 @@ interface GraceProps {
 
 export function Grace({ race, outage, time, left, right, y }: GraceProps) {
   const { isForChild } = useEnvironment();
+  const isWide = right - left > 300;
+  const size = isWide ? 16 : 13;
   const middle = (left + right) / 2;
   const xOf = (at: number) =>
     race
@@ -48,41 +46,37 @@ export function Grace({ race, outage, time, left, right, y }: GraceProps) {
   }
   return (
     <g>
-      <Panel x={left - 8} y={y - 72} width={right - left + 16} height={isForChild ? 122 : 136} />
+      <Panel x={left - 8} y={y - 72} width={right - left + 16} height={124} />
       <rect x={left} {...half} style={{ fill: tint("good", 0.35) }} />
       <rect x={middle} {...half} style={{ fill: tint(isSafe ? "gray" : "bad", 0.25) }} />
-      <Text x={(left + middle) / 2} y={y} text="grace period" />
-      <Text x={(middle + right) / 2} y={y} text={isForChild ? "purged" : "expired"} />
-      {right - left > 300 && !isForChild && (
-        <>
-          <path
-            d={`M${left + 34} ${y + 10} v-11 a9 9 0 0 1 18 0 v11 Z`}
-            strokeWidth={1.5}
-            style={{ fill: SCENERY.stone, stroke: EDGE }}
-          />
-          <Emblem name="wastebasket" x={middle + 62} y={y} size={22} />
-        </>
-      )}
+      <Text x={(left + middle) / 2} y={y} text="grace period" size={size} />
+      <Text
+        x={(middle + right) / 2}
+        y={y}
+        text={isForChild ? "purged" : isWide ? "tombstone expired" : "expired"}
+        size={size}
+      />
       <path d={`M${middle} ${y - 20} v40`} strokeWidth={3} style={{ stroke: EDGE }} />
-      <path d={`M${xOf(time)} ${y + 13} l7 11 h-14 Z`} style={{ fill: color("blue") }} />
-      <At x={Math.max(left + NOW_MARGIN, Math.min(right - NOW_MARGIN, xOf(time)))} y={y + 32}>
-        <Text text={isForChild ? "now" : `now ${formatTime(time)}`} hue="blue" size={13} />
-      </At>
+      {race && (
+        <Explained as="Now: the current time" forChild="Pointer: how far the timer has run">
+          <path d={`M${xOf(time)} ${y + 13} l7 11 h-14 Z`} style={{ fill: color("blue") }} />
+        </Explained>
+      )}
       {race && !isForChild && (
         <>
           <Text
             x={left}
-            y={y + 51}
+            y={y + 36}
             anchor="start"
             text={`deleted ${formatTime(race.deleted)}`}
-            size={13}
+            size={size}
           />
           <Text
             x={middle}
-            y={y + 51}
-            anchor="start"
+            y={y + 36}
+            anchor={isWide ? "middle" : "start"}
             text={`expires ${formatTime(purge)}`}
-            size={13}
+            size={size}
           />
         </>
       )}
@@ -91,6 +85,7 @@ export function Grace({ race, outage, time, left, right, y }: GraceProps) {
           <path
             d={`M${xOf(outage[0])} ${y - 20} H${xOf(outage[1] ?? time)}`}
             strokeWidth={8}
+            strokeLinecap="butt"
             style={{ stroke: color("gray") }}
           />
           <Text
@@ -106,7 +101,7 @@ export function Grace({ race, outage, time, left, right, y }: GraceProps) {
       <Text
         x={race?.repairs.length ? xOf(race.repairs[0]!) : middle}
         y={y - 58}
-        text={race?.repairs.length ? "repair" : "no repair yet"}
+        text={race?.repairs.length ? "repair" : race ? "no repair yet" : "not started yet"}
         hue="gray"
       />
       {pins.map((at) => (

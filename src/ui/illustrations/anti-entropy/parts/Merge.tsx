@@ -17,9 +17,9 @@ export function choicesFor({ cargo, copies }: Shop) {
   const own = copies[1]?.value ?? null;
   const theirs = cargo?.value ?? null;
   return [
-    { label: own ? `Send ${own} to A` : "Send the tombstone", after: [own, own], toward: -1 },
     { label: `Take ${cargo?.value}`, after: [theirs, theirs], toward: 1 },
-    { label: own ? `Just keep ${own}` : "Keep both", after: [theirs, own], toward: 0 },
+    { label: own ? `Send ${own} to A` : "Send the tombstone", after: [own, own], toward: -1 },
+    { label: own ? `Just keep ${own}` : "Change nothing", after: [theirs, own], toward: 0 },
   ];
 }
 
@@ -31,12 +31,13 @@ interface MergeProps {
 }
 
 export function Merge({ facts, width, ground }: MergeProps) {
-  const { actionOn } = useEnvironment();
+  const { actionOn, isOffered } = useEnvironment();
   const [pitch, height, size] = width > 500 ? [150, 124, 15] : [80, 104, 13];
-  return choicesFor(facts).map(
+  const choices = choicesFor(facts).filter(({ label }) => isOffered(label));
+  return choices.map(
     ({ label, after, toward }, i) =>
       actionOn({ type: "choice", label }) && (
-        <At key={toward} x={width / 2 + (i - 1) * pitch} y={ground - 6}>
+        <At key={toward} x={width / 2 + (i - (choices.length - 1) / 2) * pitch} y={ground - 6}>
           <Clickable
             subject={{ type: "choice", label }}
             x={3 - pitch / 2}

@@ -86,13 +86,13 @@ export function Record({ copy, isHidden, isZombie = false, width, height }: Reco
             )}
           </At>
           {checksums ? (
-            <Explained as="Checksum: the hash saved with the row, above its hash now">
+            <Explained as="Checksum: saved at the write, and recomputed now">
               <Chip
                 y={isBig ? 8 : 2}
-                text={`checksum ${checksums[0]}\nhash now ${checksums[1]}`}
+                text={`saved: ${checksums[0]}\nnow: ${checksums[1]}`}
                 hue={isCaught ? "bad" : "good"}
                 look={isCaught ? "solid" : "soft"}
-                size={isBig ? 16 : 13}
+                size={isBig ? 20 : 13}
               />
             </Explained>
           ) : (

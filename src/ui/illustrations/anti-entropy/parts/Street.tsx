@@ -99,6 +99,17 @@ interface StreetProps {
   readonly scale: number;
 }
 
+const THANKS = "It’s\nhere!";
+
+/** Returns what Fay says about the delivery, or about losing both copies of her address. */
+function remarkOn({ wanted, shippedTo, copies }: Shop): string | null {
+  if (shippedTo === GARBLED || copies.every((copy) => copy?.value === GARBLED))
+    return "Where’s\nRomg?";
+  if (shippedTo === null) return null;
+  if (shippedTo === wanted) return THANKS;
+  return wanted === null ? "Not\nagain!" : "But I\nmoved!";
+}
+
 export function Street({ facts, width, ground, scale }: StreetProps) {
   const { isForChild } = useEnvironment();
   const { wanted, shippedTo, copies } = facts;
@@ -108,6 +119,7 @@ export function Street({ facts, width, ground, scale }: StreetProps) {
     : copies.find((copy) => copy?.value && copy.value !== wanted)?.value;
   const [home, elsewhere] = [0.385 * width, 0.615 * width];
   const stop = shippedTo === null ? 0.76 * width : isWrong ? elsewhere : home;
+  const remark = remarkOn(facts);
   const sign = ground - 78 * scale - 13;
   return (
     <g>
@@ -146,13 +158,13 @@ export function Street({ facts, width, ground, scale }: StreetProps) {
           <Chip x={elsewhere} y={sign} text={other} hue={isWrong ? "bad" : "gray"} size={13} />
         </g>
       )}
-      {shippedTo !== null && scale === 1 && (
+      {remark !== null && scale === 1 && (
         <Bubble
           x={120}
           y={ground - 52}
           side="right"
-          text={isWrong ? "Not\nthere!" : "It’s\nhere!"}
-          hue={isWrong ? "bad" : "good"}
+          text={remark}
+          hue={remark === THANKS ? "good" : "bad"}
           size={17}
         />
       )}
