@@ -13,7 +13,7 @@ import {
 import { API_KEYS, CANARY, ROUTES, STABLE } from "../../protocols/api-gateway/api.ts";
 import { appConfig, appNode, botNode } from "../../protocols/api-gateway/callers.ts";
 import { intruders, rejected, versions } from "../../protocols/api-gateway/close-ups.ts";
-import { leakyBucket, lobby, theater } from "../../protocols/api-gateway/theater.ts";
+import { aggregation, leakyBucket, lobby, theater } from "../../protocols/api-gateway/theater.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/api-gateway/text.ts";
 import { presets } from "./text.ts";
@@ -93,8 +93,9 @@ const withGateways = (ids: readonly string[]) => ({
     "Results by version": "How the questions went",
     "Valid keys": "Club cards",
     tokens: "coins",
+    initial: "old",
+    "Foiled!": "Oh, bolts!",
     "Premiere night": "The movie club",
-    "Last 60 s": "The last minute",
     Bucket: "Jar",
     Window: "Page",
     "Where each path goes": "Which desk?",
@@ -139,7 +140,17 @@ export const scenario = lesson({
     "clients-served": ["A client waited too long", "Someone waited too long!"],
   },
   monitors: [onlyKnownClients, withinLimit, appsServed],
-  metrics: [worst, allowance, intruders, versions, rejected, theater, lobby, leakyBucket],
+  metrics: [
+    worst,
+    allowance,
+    intruders,
+    versions,
+    rejected,
+    theater,
+    lobby,
+    leakyBucket,
+    aggregation,
+  ],
   dashboard: ["allowance", "worst", "versions"],
   operations: [{ f: "request", label: "request", arguments: ["key"] }],
   keys: [...Object.keys(ROUTES), "admin"],

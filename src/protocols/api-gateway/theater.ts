@@ -215,3 +215,10 @@ export const leakyBucket = figureMetric("leaky", (): Illustration<null> => ({
   title: "What if four requests arrive together?",
   facts: null,
 }));
+
+export const aggregation = figureMetric("aggregation", (): Illustration<null> => ({
+  type: "illustration",
+  name: "api-gateway/aggregation",
+  title: "What if one screen needs both services?",
+  facts: null,
+}));

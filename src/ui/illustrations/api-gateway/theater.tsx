@@ -1,8 +1,9 @@
 /** The theater: callers on the street, the gateway in its wall, and the services' booths in the lobby. */
-import type { Theater } from "../../../protocols/api-gateway/theater.ts";
+import type { Booth, Theater } from "../../../protocols/api-gateway/theater.ts";
 import {
   along,
   At,
+  Bubble,
   Chip,
   EDGE,
   Emblem,
@@ -88,6 +89,21 @@ function Path({ messages, ...link }: PathProps) {
   );
 }
 
+/** Returns what the bot has to say about how its flood is going. */
+function remarkOn({ booths, visits, throttled }: Theater): string | null {
+  const { waiting } = booths[1]!;
+  if (visits["alice"]?.status === "504") return "Not sorry!";
+  if (waiting > 100) return "All mine!";
+  return throttled > 90 && waiting < 2 ? "Foiled!" : null;
+}
+
+/** Returns a service's emblem. The new version sparkles until its failures reveal a bug. */
+function emblemOf({ id, waiting, ok, failed }: Booth): string {
+  if (waiting > 100) return "fire";
+  if (id === "films2") return failed > ok ? "ant" : "sparkles";
+  return id === "tickets" ? "admission-tickets" : "clapper-board";
+}
+
 function Picture(props: PictureProps<Theater>) {
   const { facts, width } = props;
   const { isForChild, actionOn } = useEnvironment();
@@ -101,7 +117,14 @@ function Picture(props: PictureProps<Theater>) {
   const box = width > 500 ? WIDE : NARROW;
   const hasDesk = props.height > 300;
   const height = hasDesk ? props.height - box.desk - 8 : props.height;
-  const callers = facts.isLab || "eve" in facts.visits ? ["alice", "eve", "bot"] : ["alice", "bot"];
+  // Eve leaves once the story moves on to the bot.
+  const isBotBusy =
+    facts.bursts.some(({ client }) => client === "bot") ||
+    messages.some(({ from }) => from === "bot");
+  const callers =
+    facts.isLab || ("eve" in facts.visits && !isBotBusy)
+      ? ["alice", "eve", "bot"]
+      : ["alice", "bot"];
   const booths = hasDesk || facts.isLab ? facts.booths : facts.booths.slice(1, 2);
   const rowOf = (i: number, count: number): number => (height * (i + 0.5)) / count;
   const gateHeight = Math.min(1.35 * box.gate, height / facts.gates.length - 22);
@@ -122,6 +145,7 @@ function Picture(props: PictureProps<Theater>) {
   const shareOf = (id: string): number =>
     id === "tickets" ? 100 : id === "films" ? 100 - (facts.canary ?? 0) : (facts.canary ?? 0);
   const isDropped = (id: string) => id === "films2" && facts.canary === 0;
+  const remark = box === WIDE && hasDesk && callers.length === 2 && remarkOn(facts);
   const heap = Math.min(MOST_REJECTED, Math.ceil(facts.throttled / 7));
   return (
     <>
@@ -167,7 +191,7 @@ function Picture(props: PictureProps<Theater>) {
         );
       })}
       {facts.throttled > 1 && (
-        <At x={box.wall - box.gate / 2 - 4} y={height - 12}>
+        <At x={box.wall - box.gate / 2 - 4} y={height - 14}>
           {Array.from({ length: box === WIDE ? heap : Math.min(heap, 6) }, (_, i) => (
             <At
               key={i}
@@ -192,11 +216,12 @@ function Picture(props: PictureProps<Theater>) {
           <Caller id={id} facts={facts} size={person} />
         </At>
       ))}
+      {remark && <Bubble x={box.caller} y={rowOf(1, 2) - 55} text={remark} size={13} />}
       {facts.gates.map((gate, g) => (
         <At key={gate.id} x={box.wall} y={rowOf(g, facts.gates.length) + gateShift}>
           <Entrance
             isHidden={props.deciding !== null && props.deciding !== gate.id}
-            gate={gate}
+            gate={props.deciding === null ? gate : { ...gate, isShut: true }}
             width={box.gate}
             height={gateHeight}
           />
@@ -228,15 +253,7 @@ function Picture(props: PictureProps<Theater>) {
             hue={booth.waiting > 100 ? "bad" : isDropped(booth.id) ? "gray" : "blue"}
           >
             <Emblem
-              name={
-                booth.waiting > 100
-                  ? "fire"
-                  : booth.id === "tickets"
-                    ? "admission-tickets"
-                    : isDropped(booth.id)
-                      ? "construction"
-                      : "clapper-board"
-              }
+              name={isDropped(booth.id) ? "construction" : emblemOf(booth)}
               size={0.8 * (boothHeight - 26)}
             />
           </Machine>

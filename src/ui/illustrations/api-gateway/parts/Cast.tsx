@@ -102,12 +102,12 @@ interface EntranceProps {
 
 /** Draws a gateway as a doorway whose barrier drops when it turns a request away. */
 export function Entrance({ gate, width, height, isHidden }: EntranceProps) {
-  const { isForChild, nodeOf } = useEnvironment();
+  const { isForChild, nodeOf, you } = useEnvironment();
   const isUp = (nodeOf(gate.id)?.status ?? "up") === "up";
-  const [half, top, low] = [0.34 * width, 18 - height / 2, height / 2 - 34];
+  const [half, top, low] = [0.34 * width, 18 - height / 2, height / 2 - 37];
   const arm = `M0 0 H${Math.min(2 * half, gate.isShut ? Infinity : 0.75 * (low - top))}`;
   return (
-    <Machine id={gate.id} width={width} height={height} hue="orange">
+    <Machine id={gate.id} width={width} height={height} hue={you === gate.id ? "blue" : "orange"}>
       <path
         d={`M${-half} ${low} V${top + 16} Q${-half} ${top} 0 ${top} T${half} ${top + 16} V${low} Z`}
         strokeWidth={2}
@@ -130,7 +130,7 @@ export function Entrance({ gate, width, height, isHidden }: EntranceProps) {
       </At>
       <Text
         y={low + 11}
-        text={isUp ? `${isHidden ? "?" : gate.forwarded} let in` : "closed"}
+        text={isUp ? `${isHidden ? "?" : gate.forwarded} let in` : isForChild ? "closed" : "down"}
         size={width > 90 ? 16 : 13}
       />
     </Machine>
@@ -151,12 +151,8 @@ export function Queue({ booth: { waiting, alice }, length }: { booth: Booth; len
     const column = Math.min(26, Math.floor(i / ROWS));
     return [-dx * (column + 0.5), dy * ((i % ROWS) - (ROWS - 1) / 2)] as const;
   };
-  const dots = (from: number, to: number): string =>
-    Array.from(
-      { length: Math.max(0, to - from) },
-      (_, i) => `M${spot(from + i).join(" ")}h0.01`,
-    ).join("");
   const drawn = Math.min(waiting, MOST_DRAWN);
+  const dots = Array.from({ length: drawn }, (_, i) => `M${spot(i).join(" ")}h0.01`).join("");
   return (
     <>
       <rect
@@ -172,20 +168,10 @@ export function Queue({ booth: { waiting, alice }, length }: { booth: Booth; len
         forChild="Dots: questions that are waiting in line"
       >
         <path
-          d={dots(0, Math.min(drawn, IN_TIME))}
+          d={dots}
           strokeWidth={0.9 * dx}
           strokeLinecap="round"
           style={{ stroke: color(hueOf("bot")) }}
-        />
-      </Explained>
-      <Explained
-        as={drawn > IN_TIME && "Red dots: requests with at least 100 others ahead of them"}
-      >
-        <path
-          d={dots(IN_TIME, drawn)}
-          strokeWidth={0.9 * dx}
-          strokeLinecap="round"
-          style={{ stroke: color("bad") }}
         />
       </Explained>
       {alice >= 0 && <Head id="alice" x={spot(alice)[0]} size={30} mood="worried" />}

@@ -10,6 +10,7 @@ import {
   hueOf,
   Mark,
   Text,
+  tint,
   type PictureProps,
 } from "../../kit/index.ts";
 import { Buckets, Meters, Windows } from "./Limiters.tsx";
@@ -24,7 +25,7 @@ const MOST_DOTS = 3 * PER_ROW;
 function Lists({ facts: { keys, visits, bursts }, width, height }: Props) {
   const client = "eve" in visits ? "eve" : "alice";
   const visit = visits[client];
-  const isRouted = bursts.some((one) => one.client === client);
+  const isRouted = visit?.status !== "silence" && bursts.some((one) => one.client === client);
   const size = width > 500 ? 17 : 13;
   const yOf = (row: number): number => height * (0.15 + 0.235 * row);
   return (
@@ -99,17 +100,25 @@ function Versions({ facts: { booths, canary }, width, height }: Props) {
           text={`${id}: ${i === 0 || share > 0 ? `gets ${share}%` : "rolled back"}`}
           size={size}
         />
+        <rect
+          x={-10.3 * pitch}
+          y={0.35 * height - 0.75 * pitch}
+          width={20.6 * pitch}
+          height={3.8 * pitch}
+          rx={6}
+          style={{ fill: tint("gray", 0.12) }}
+        />
         {Array.from({ length: dots }, (_, n) => (
           <Mark
             key={n}
             x={pitch * ((n % PER_ROW) - 9.5)}
-            y={0.37 * height + 1.15 * pitch * Math.floor(n / PER_ROW)}
+            y={0.35 * height + 1.15 * pitch * Math.floor(n / PER_ROW)}
             size={pitch}
-            kind={n * (ok + failed) < failed * dots ? "cross" : "check"}
+            kind={(dots - 1 - n) * (ok + failed) < failed * dots ? "cross" : "check"}
           />
         ))}
         <Chip
-          y={(isEmpty ? 0.55 : 0.84) * height}
+          y={0.85 * height}
           text={isEmpty ? "no results yet" : `${failed} of ${ok + failed} failed`}
           hue={isEmpty ? "gray" : failed > 0 ? "bad" : "good"}
           size={size}

@@ -34,9 +34,10 @@ export function Buckets({ facts: { gates, limit, at, bursts }, width, height, ti
   const { you } = useEnvironment();
   const hasOneUser = users.size === 1 && gates.length === 1 && you === null;
   return OWNERS.map((owner, i) => {
+    const column = hasOneUser ? 0 : i;
     if (hasOneUser && !users.has(owner))
       return (
-        <At key={owner} x={(0.02 + 0.49 * i) * width}>
+        <At key={owner} x={0.51 * width}>
           <Spent count={gates[0]!.forwarded} limit={limit} width={0.46 * width} height={height} />
         </At>
       );
@@ -46,7 +47,11 @@ export function Buckets({ facts: { gates, limit, at, bursts }, width, height, ti
     const surface = 44 - (76 * tokens) / limit;
     const size = isWide ? 18 : 13;
     return (
-      <At key={owner} x={width * (isWide ? 0.5 * i + 0.13 : 0.48 * i + 0.125)} y={height / 2 + 4}>
+      <At
+        key={owner}
+        x={width * (isWide ? 0.5 * column + 0.13 : 0.48 * column + 0.125)}
+        y={height / 2 + 4}
+      >
         <At scale={height / 125}>
           <g strokeWidth={2.5} style={{ stroke: EDGE }}>
             <path d="M-46 -34 Q0 -82 46 -34" fill="none" />
@@ -93,7 +98,7 @@ export function Buckets({ facts: { gates, limit, at, bursts }, width, height, ti
                 x={isWide ? 27 : 21}
                 anchor="start"
                 size={13}
-                text={`+1 in ${Math.ceil(((1 - (level % 1)) * 60) / limit)} s`}
+                text={`+1 every${isWide ? " " : "\n"}${Number((60 / limit).toPrecision(2))} s`}
               />
             </At>
           )}
@@ -168,7 +173,11 @@ export function Windows({ facts, width, height, time, deciding }: Props) {
   const isEdgeInTheWay = width <= 500 && !isFixed && start > 0 && to === 80;
   const flood = bursts.filter(({ client }) => client === "bot");
   const total = flood.reduce((sum, { count }) => sum + count, 0);
-  const title = isFixed ? `Window ${start / 60 + 1}` : "Last 60 s";
+  const isDetailed = width > 500 && !isForChild;
+  const windowAt = (t: number): string =>
+    `Window ${t / 60 + 1}${isDetailed && isZoomed ? `: ${t} to ${t + 60} s` : ""}`;
+  const logTitle = isForChild ? "Questions" : start < 0 ? "Log so far" : "Last 60 s";
+  const title = isFixed ? windowAt(start) : logTitle;
   return (
     <>
       <rect
@@ -191,7 +200,7 @@ export function Windows({ facts, width, height, time, deciding }: Props) {
             hue="gray"
             isDashed
           />
-          <Text x={(left + xOf(60)) / 2} y={13} text="Window 1" hue="gray" />
+          <Text x={(left + xOf(60)) / 2} y={13} text={windowAt(0)} hue="gray" />
         </>
       )}
       <path d={`M${left} ${axis} H${right}`} strokeWidth={2} style={{ stroke: FAINT }} />
@@ -229,7 +238,12 @@ export function Windows({ facts, width, height, time, deciding }: Props) {
         );
         return (
           <At key={name} y={top + ((axis - top) * (row + 0.5)) / 2}>
-            <Text x={9} text={name} anchor="start" size={13} />
+            <Text
+              x={9}
+              text={name === client || !isDetailed ? name : `${client} at\n${name}`}
+              anchor="start"
+              size={13}
+            />
             {own.map(({ first, last, count }, i) => {
               const a = xOf(first / SECOND);
               const b = Math.max(
@@ -271,13 +285,15 @@ export function Windows({ facts, width, height, time, deciding }: Props) {
                 </g>
               );
             })}
-            <Chip
-              x={width - 8}
-              anchor="end"
-              text={isHidden ? "?" : deciding ? `${used} used` : `${used}/${limit}`}
-              hue={used >= limit && !deciding ? "warning" : "gray"}
-              size={width > 500 ? 16 : 13}
-            />
+            {(deciding === null || isHidden) && (
+              <Chip
+                x={width - 8}
+                anchor="end"
+                text={isHidden ? "?" : `${used}/${limit}`}
+                hue={used >= limit && !deciding ? "warning" : "gray"}
+                size={width > 500 ? 16 : 13}
+              />
+            )}
           </At>
         );
       })}

@@ -11,16 +11,18 @@ interface Props {
 /** Draws the two piles in an area whose top left corner is the origin. */
 export function Spent({ count, limit, width, height }: Props) {
   const size = width > 250 ? 16 : 13;
-  const piles = { saved: Math.min(count, limit), new: Math.max(0, count - limit) };
+  // The second pile appears only once an earned token has been spent.
+  const piles = count > limit ? [limit, count - limit] : [count];
+  const isSplit = piles.length > 1;
   const columns = Math.min(limit, 20);
   const pitch = (0.42 * width) / columns;
   const rows = Math.ceil(limit / columns);
   return (
     <>
-      <Text x={width / 2} y={0.16 * height} text={`Spent so far: ${count}`} size={size} />
-      <Text x={width / 2} y={0.83 * height} text="+" size={size} />
-      {Object.entries(piles).map(([name, tokens], i) => (
-        <At key={name} x={(0.25 + 0.5 * i) * width} y={height / 2}>
+      <Text x={width / 2} y={0.16 * height} text={`Spent at the door: ${count}`} size={size} />
+      {isSplit && <Text x={width / 2} y={0.83 * height} text="+" size={size} />}
+      {piles.map((tokens, i) => (
+        <At key={i} x={((i + 0.5) * width) / piles.length} y={height / 2}>
           <Panel
             x={-0.23 * width}
             y={-0.2 * height}
@@ -39,7 +41,9 @@ export function Spent({ count, limit, width, height }: Props) {
               <circle key={n} cx={x} cy={y} r={0.45 * pitch} style={{ fill: color("orange") }} />
             );
           })}
-          <Text y={0.33 * height} text={`${tokens} ${name}`} size={size} />
+          {isSplit && (
+            <Text y={0.33 * height} text={`${tokens} ${i ? "new" : "initial"}`} size={size} />
+          )}
         </At>
       ))}
     </>
