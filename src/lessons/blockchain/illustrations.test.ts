@@ -21,7 +21,19 @@ test("the shop's ledger hides the secret block until it replaces the payment", (
     factsAt("5-one-coin-twice", seconds, id).blocks.flatMap(({ mark }) => mark ?? []);
   expect(marks(6.25, "town")).toEqual(["pays shop", "pays self"]);
   expect(marks(6.25, "ledger")).toEqual(["pays shop"]);
+  expect(marks(6.25, "published")).toEqual(["pays shop"]);
   expect(marks(6.82, "ledger")).toEqual(["pays shop", "pays self"]);
+});
+
+test.each([
+  ["nothing before the payment is in a block", "5-one-coin-twice", 4, []],
+  ["the payment’s block and the ones after it", "6-three-confirmations", 9.4, [2, 3, 4]],
+  ["only one of two rival blocks", "6-you-are-the-shop", 2.65, [2, 3]],
+  ["its own branch during a partition", "4-split-network", 7.2, [2, 3, 4]],
+  ["nothing after a double spend", "5-one-coin-twice", 6.95, []],
+])("as confirmations, the shop counts %s", (_, run, seconds, heights) => {
+  const { blocks, confirming } = factsAt(run, seconds, "town");
+  expect(confirming.map((id) => blocks.find((block) => block.id === id)?.height)).toEqual(heights);
 });
 
 const labAt = (script: string, seconds: number) =>

@@ -32,7 +32,7 @@ import { attackMetric, chainMetric } from "../../protocols/nakamoto/metrics.ts";
 import { minerNode } from "../../protocols/nakamoto/miner.ts";
 import type { PeerConfig } from "../../protocols/nakamoto/peer.ts";
 import { shopNode, type ShopConfig } from "../../protocols/nakamoto/shop.ts";
-import { labTown, ledger, lottery, town } from "../../protocols/nakamoto/town.ts";
+import { labTown, ledger, lottery, published, town } from "../../protocols/nakamoto/town.ts";
 import { nakamotoLegend, nakamotoRenderers } from "../../protocols/nakamoto/view.ts";
 import { ATTACKER, MINER, SHOP } from "../../protocols/nakamoto/selectors.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
@@ -182,6 +182,7 @@ export const scenario = lesson({
     town,
     labTown,
     ledger,
+    published,
     lottery,
     blockContents,
     editedBlock,

@@ -55,6 +55,8 @@ export interface Town {
   /** The final challenge's times of day. */
   readonly day?: { readonly dawn: Micros; readonly dusk: Micros };
   readonly blocks: readonly TreeBlock[];
+  /** The IDs of the blocks that confirm the shop's latest payment, oldest first. */
+  readonly confirming: readonly string[];
   readonly headline: string | null;
   readonly miners: readonly Miner[];
   readonly shop: NodeId;
@@ -72,7 +74,7 @@ const attackers = nodeSelectors(ATTACKER);
 /** The most miners that the picture has room for. */
 const MAX_MINERS = 5;
 /** How long one hash would take with all of the hash power, in µs. */
-const HASH_TIME = 20 * MILLISECOND;
+const HASH_TIME = 1.6 * MILLISECOND;
 /** How many tries ago each of a miner's tickets was drawn. */
 const AGES = [4, 3, 2, 1, 0];
 
@@ -112,13 +114,28 @@ function minersIn(world: World, blocks: readonly TreeBlock[], hasTickets: boolea
   });
 }
 
+/** Returns the shop's branch from its latest payment's block onward, or nothing if that branch doesn't pay it. */
+function confirmingBlocks(blocks: readonly TreeBlock[], shop: NodeId): TreeBlock[] {
+  const byId = new Map(blocks.map((block) => [block.id, block]));
+  const branch: TreeBlock[] = [];
+  let block = blocks.find(({ followers }) => followers.includes(shop));
+  while (block) {
+    branch.unshift(block);
+    if (block.mark === `pays ${shop}`) return branch;
+    block = byId.get(block.parent ?? "");
+  }
+  return [];
+}
+
 function townIn(found: Found, world: World): Town {
   const { blocks, below = null } = treeOf(found, world);
   const sales = salesIn(world);
   const sale = sales.findLast(({ state }) => state !== "unpaid") ?? sales.at(-1);
   const customer = attackers.one(world);
+  const shop = shops.names(world)[0]!;
   return {
     blocks,
+    confirming: confirmingBlocks(blocks, shop).map(({ id }) => id),
     headline:
       sale?.state === "reversed"
         ? "The bike is gone, and so is the coin."
@@ -130,7 +147,7 @@ function townIn(found: Found, world: World): Town {
             )
           : below,
     miners: minersIn(world, blocks, false),
-    shop: shops.names(world)[0]!,
+    shop,
     customer: customer.spec.id,
     customerShare: customer.status === "crashed" ? 0 : Math.round(100 * shareIn(world.settings)),
     sale: sale?.state ?? null,
@@ -160,6 +177,14 @@ export const viewOf = (
 });
 
 export const town = viewOf("town", (facts) => pictureOf("The blockchain", facts));
+
+/** Leaves out the attacker's secret blocks. */
+export const published = viewOf("published", (facts) =>
+  pictureOf("The published blocks", {
+    ...facts,
+    blocks: facts.blocks.filter(({ state }) => state !== "open"),
+  }),
+);
 
 /** Shows only the shop's own branch, and the block of a payment that it lost. */
 export const ledger = viewOf("ledger", (facts, world) => {

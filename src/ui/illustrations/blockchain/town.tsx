@@ -4,6 +4,7 @@ import {
   along,
   Arrow,
   At,
+  Bubble,
   Chip,
   Clickable,
   EDGE,
@@ -28,6 +29,7 @@ import {
 } from "../kit/index.ts";
 import { Chain } from "./parts/Chain.tsx";
 import { Day, Election, Lottery } from "./parts/Contests.tsx";
+import { customerMood, remarkOn, shopMood } from "./parts/moods.ts";
 import { OpenBlocks } from "./parts/OpenBlocks.tsx";
 import { Pile } from "./parts/Pile.tsx";
 import { Cube, Goods, hueFor, Storefront } from "./parts/Props.tsx";
@@ -155,7 +157,7 @@ function Trade({ facts, messages, layout }: PictureProps<Town> & { readonly layo
         x={-24 * scale}
         y={-36 * scale}
         size={50 * scale}
-        mood={isDown(shop) ? "asleep" : sale === "reversed" ? "sad" : isSold ? "happy" : "neutral"}
+        mood={isDown(shop) ? "asleep" : shopMood(facts)}
       />
       {isDown(shop) && <Mark kind="cross" x={52 * scale} y={-92 * scale} />}
     </>
@@ -194,7 +196,7 @@ function Trade({ facts, messages, layout }: PictureProps<Town> & { readonly layo
           <Person
             id={customer}
             size={76 * scale}
-            mood={isDown(customer) ? "asleep" : sale === "reversed" ? "happy" : "neutral"}
+            mood={isDown(customer) ? "asleep" : customerMood(facts)}
           />
           {isDown(customer) && <Mark kind="cross" x={28 * scale} y={-floor} />}
         </Clickable>
@@ -325,7 +327,8 @@ function Picture(picture: PictureProps<Town>) {
   const { facts, width, height, messages, deciding } = picture;
   const { miners, headline, sale, links, opened, won, contest, day } = facts;
   const connected = useConnected(facts);
-  const { measure } = useEnvironment();
+  const { measure, isForChild, you } = useEnvironment();
+  const remark = remarkOn(facts, isForChild);
   const isWide = width > 500;
   const layout = links ? (isWide ? WIDE_LAB : NARROW_LAB) : isWide ? WIDE : NARROW;
   const { street, middle, mines, rig, scale } = layout;
@@ -358,13 +361,15 @@ function Picture(picture: PictureProps<Town>) {
       ? isPayingShop && to !== facts.shop
       : label !== "Bike" &&
         (to === facts.customer || (from === facts.customer && facts.customerShare === 0)));
+  // Gossip would only distract from the lottery's tickets, and from a finished theft.
+  const isQuiet = !links && (sale === "reversed" || (contest === "lottery" && !isForChild));
   const parcels = messages
-    .filter((message) => !isEcho(message) && !isAside(message))
+    .filter((message) => !isQuiet && !isEcho(message) && !isAside(message))
     .filter(
       ({ fate, label, from, to, progress }) =>
         fate === "flying" &&
         Math.min(progress, 1 - progress) > CLEARANCE &&
-        (deciding === null || to === deciding) &&
+        (you === null || to === you || (from === you && deciding === null)) &&
         !label.endsWith("?") &&
         xs.has(from) &&
         xs.has(to),
@@ -456,6 +461,9 @@ function Picture(picture: PictureProps<Town>) {
           scale={scale}
         />
       ))}
+      {isWide && remark && (
+        <Bubble x={layout.customer - 6} y={middle - 62} text={remark} size={16} />
+      )}
       {opened && <OpenBlocks blocks={opened} width={width} height={street} />}
       {contest === "lottery" && <Lottery {...{ facts, xs, width }} height={street} />}
       {contest === "election" && <Election {...{ facts, xs, width }} height={street} />}

@@ -11,7 +11,7 @@ import {
   Text,
   useEnvironment,
 } from "../../kit/index.ts";
-import { Confirmations, confirmingBlocks } from "./Confirmations.tsx";
+import { Confirmations } from "./Confirmations.tsx";
 import { leadOf } from "./lead.ts";
 import { Cube, hueFor } from "./Props.tsx";
 
@@ -101,12 +101,10 @@ export function Chain({ facts, width, heights, largest, deciding }: ChainProps) 
   /** The room for the names after a branch's last block. */
   const names = 1.9 * largest;
   const pitch = (width - names - 12) / columns;
-  const size = Math.min(largest, 0.7 * pitch);
   const lacks = facts.miners.find(({ id }) => id === deciding)?.lacks ?? [];
-  /** The learner sees no secret blocks, and of the blocks that they lack, only the newest, which is arriving. */
-  const isUnknown = ({ id, state }: Block): boolean =>
-    (deciding !== null && state === "open") ||
-    (lacks.includes(id) && facts.blocks.some(({ parent }) => parent === id));
+  /** Of the blocks that the learner lacks, they see only the newest, which is arriving. */
+  const isUnknown = ({ id }: Block): boolean =>
+    lacks.includes(id) && facts.blocks.some(({ parent }) => parent === id);
   const shown = facts.blocks.filter(
     (one) => one.height >= first && rows.has(one.id) && !isUnknown(one),
   );
@@ -114,9 +112,13 @@ export function Chain({ facts, width, heights, largest, deciding }: ChainProps) 
   const isRoomy = !isLab && shown.every(({ id }) => rows.get(id) !== RIVAL);
   // So do the rival branch and the first one, if there's no attack.
   const isPeaceful = !isLab && !facts.day && shown.every(({ id }) => rows.get(id) !== SECRET);
-  const lifts = (isRoomy ? [0, 0.9, 0.25] : isPeaceful ? [-0.2, -1.1, 0] : [0, 0, 0]).map(
-    (share) => share * largest,
-  );
+  // On a laptop, a short chain without forks fills the sky, and three branches shrink to clear their labels.
+  const isAlone = isRoomy && isPeaceful && top < FEWEST;
+  const zoom = isAlone ? 1.45 : isRoomy || isPeaceful ? 1 : 0.8;
+  const size = Math.min(largest * (isLab || width < 500 ? 1 : zoom), 0.7 * pitch);
+  const lifts = (
+    isRoomy ? [0, isAlone ? 0 : 0.9, 0.25] : isPeaceful ? [-0.2, -1.1, 0] : [0, 0, 0]
+  ).map((share) => share * largest);
   const hasBylines =
     (isRoomy || isPeaceful) &&
     (pitch > 75 || (pitch > 55 && shown.every(({ mark }) => mark === undefined)));
@@ -155,7 +157,11 @@ export function Chain({ facts, width, heights, largest, deciding }: ChainProps) 
   const confirming =
     isLab || facts.day || facts.headline === null || deciding !== null
       ? []
-      : confirmingBlocks(facts);
+      : facts.confirming.flatMap((id) => facts.blocks.filter((block) => block.id === id));
+  const listOf = (ids: readonly string[]): string => {
+    if (isLab || isForChild) return ids.join(" ");
+    return ids.length > facts.miners.length ? "all\nagree" : ids.join(", ");
+  };
   const emptyRow = [RIVAL, MAIN, SECRET].find((row) =>
     shown.every(({ id }) => rows.get(id) !== row),
   );
@@ -188,9 +194,11 @@ export function Chain({ facts, width, heights, largest, deciding }: ChainProps) 
       {shown.map((block) => {
         const { id, height, epoch, state, mark, followers } = block;
         const isSecret = state === "open";
+        // The attacker's long name has to clear the label of her payment.
+        const hasRoom = block.by !== facts.customer || pitch > 95;
         const after = isSecret
           ? `secret${isLab ? "" : `,\n${leadOf(height - publicTop)}`}`
-          : followers.filter((one) => one !== facts.customer).join(" ");
+          : listOf(followers.filter((one) => one !== facts.customer));
         return (
           <At key={id} {...placeOf(block)}>
             <Explained {...entryOf(block)}>
@@ -199,10 +207,8 @@ export function Chain({ facts, width, heights, largest, deciding }: ChainProps) 
             {mark !== undefined && (
               <Emblem name="coin" x={-size / 2} y={-size / 2} size={0.55 * size} />
             )}
-            {hasBylines && height > 0 && mark === undefined && !forks(block, 1) && (
+            {hasBylines && height > 0 && mark === undefined && !forks(block, 1) && hasRoom && (
               <Text
-                // The attacker's long name has to clear the label of her payment.
-                x={block.by === facts.customer && pitch < 85 ? 6 : 0}
                 y={size / 2 + 13}
                 text={`by ${block.by}`}
                 hue={state === "gone" ? "gray" : undefined}
@@ -213,7 +219,7 @@ export function Chain({ facts, width, heights, largest, deciding }: ChainProps) 
             {block.conflict && <Mark kind="cross" x={size / 2} y={-size / 2} />}
             {isLast(block) && (after !== "" || state === "gone") && (
               <Explained
-                as={!state && "Names: who follows this branch"}
+                as={!state && "Followers: the nodes whose ledger ends with this block"}
                 forChild={!state && "Names: who has this book"}
               >
                 <Text

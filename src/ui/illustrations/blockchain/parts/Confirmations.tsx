@@ -1,19 +1,5 @@
 /** The blocks that confirm the payment to the shop. */
-import type { Town } from "../../../../protocols/nakamoto/town.ts";
 import { color, Explained, Mark, Text } from "../../kit/index.ts";
-
-/** Returns the shop's branch from its latest payment's block onward, or nothing if that branch doesn't pay it. */
-export function confirmingBlocks({ blocks, shop }: Town): Town["blocks"] {
-  const byId = new Map(blocks.map((block) => [block.id, block]));
-  const branch: Town["blocks"][number][] = [];
-  let block = blocks.find(({ followers }) => followers.includes(shop));
-  while (block) {
-    branch.unshift(block);
-    if (block.mark === `pays ${shop}`) return branch;
-    block = byId.get(block.parent ?? "");
-  }
-  return [];
-}
 
 interface ConfirmationsProps {
   /** The centers of the confirming blocks, oldest first. */

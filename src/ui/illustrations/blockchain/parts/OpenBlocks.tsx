@@ -22,7 +22,7 @@ export function OpenBlocks({ blocks, width, height }: OpenBlocksProps) {
         const fields = [
           ["previous", block.previous, i === 1 ? hueOf(older!.ink) : "gray"],
           ["reward", block.pays, block.isValid ? "gray" : "bad"],
-          ["nonce", `#${block.nonce}`, "gray"],
+          ["nonce", String(block.nonce), "gray"],
           ["hash", block.hash, hue],
         ] as const;
         return (
