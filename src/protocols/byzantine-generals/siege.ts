@@ -234,7 +234,7 @@ export const reportTree = figureMetric("tree", (world): Illustration<Reports> | 
   return {
     type: "illustration",
     name: "byzantine-generals/tree",
-    title: `${id} takes a majority of majorities`,
+    title: `${id}’s notes: who said what?`,
     facts: {
       id,
       order: { from: commander, plan: tree.heard },

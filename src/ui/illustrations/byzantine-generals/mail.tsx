@@ -1,14 +1,6 @@
 /** The messages of each round of OM(2), as piles of envelopes. */
 import type { Cost } from "../../../protocols/byzantine-generals/close-ups.ts";
-import {
-  At,
-  Chip,
-  Envelope,
-  SCENERY,
-  Text,
-  type Drawing,
-  type PictureProps,
-} from "../kit/index.ts";
+import { At, Envelope, SCENERY, Text, type Drawing, type PictureProps } from "../kit/index.ts";
 import { Officer } from "./parts/Props.tsx";
 
 const NAMES = ["Orders", "Reports", "Reports about reports"];
@@ -36,7 +28,7 @@ function Picture({ facts, width, height }: PictureProps<Cost>) {
         rx={12}
         style={{ fill: SCENERY.grass }}
       />
-      <Chip x={14} y={32} anchor="start" text={sumOf(facts)} hue="orange" size={1.25 * font} />
+      <Text x={18} y={32} anchor="start" text={sumOf(facts)} size={1.25 * font} />
       {facts.rounds.map((count, i) => {
         const [x, columns] = PILES[i]!;
         const before = facts.rounds[i - 1];

@@ -94,18 +94,19 @@ interface CourierProps {
   readonly from: Point;
   readonly to: Point;
   readonly bend: number;
+  readonly gap: number;
   readonly layout: Layout;
   readonly hasLabel: boolean;
 }
 
 /** Draws a message as a token on an arrow. A signed one has a seal. */
-function Courier({ message, from, to, bend, layout, hasLabel }: CourierProps) {
+function Courier({ message, from, to, bend, gap, layout, hasLabel }: CourierProps) {
   const { id, label, fate, progress } = message;
   const plan = label.endsWith("attack") ? "attack" : "retreat";
   const [x, y] = along(
     from,
     to,
-    (bend === 0 ? 0.34 : 0.22) + (bend === 0 ? 0.2 : 0.48) * progress,
+    (bend === 0 ? 0.34 : 0.22) + (bend === 0 ? 0.2 : hasLabel ? 0.28 : 0.48) * progress,
     bend,
   );
   const size = 0.8 * layout.cell;
@@ -115,7 +116,7 @@ function Courier({ message, from, to, bend, layout, hasLabel }: CourierProps) {
         from={from}
         to={to}
         bend={bend}
-        gap={gapOf(bend, layout)}
+        gap={gap}
         hue={fate === "lost" ? "gray" : HUES[plan]}
         isDashed={fate !== "arrived"}
         width={2}
@@ -147,16 +148,15 @@ function Courier({ message, from, to, bend, layout, hasLabel }: CourierProps) {
 }
 
 /** Returns the messages of the newest round that the picture is about. */
-function featured({ facts, messages, deciding }: PictureProps<Siege>): readonly Traveler[] {
+function featured(
+  { facts, messages, deciding }: PictureProps<Siege>,
+  viewer: string | null,
+): readonly Traveler[] {
   const { commander, lieutenants } = facts;
   const isOrder = ({ from }: Traveler): boolean => from === commander.id;
   const isSuspect = ({ from }: Traveler): boolean =>
     lieutenants.some(({ id, isTraitor }) => id === from && isTraitor);
   const last = messages.at(-1);
-  const relayed = messages.filter(
-    ({ to, label }) => to === lieutenants[0]!.id && label.startsWith(`${facts.about} said`),
-  );
-  if (relayed.length > 0) return relayed.filter(({ fate }) => fate === "flying");
   const shown = messages.filter((one) => {
     if (one.label.includes("said")) return false;
     // Once the army has acted, only the causes remain: the lost messages and the lies of a small army.
@@ -165,7 +165,7 @@ function featured({ facts, messages, deciding }: PictureProps<Siege>): readonly 
       return one.fate === "lost" || (isLie && lieutenants.length <= FEW);
     }
     if (isOrder(one) !== isOrder(last!)) return false;
-    if (deciding !== null) return one.to === deciding;
+    if (viewer !== null) return (deciding === null ? one.from : one.to) === viewer;
     return (
       isOrder(one) ||
       isSuspect(one) ||
@@ -175,8 +175,13 @@ function featured({ facts, messages, deciding }: PictureProps<Siege>): readonly 
   return [...new Map(shown.map((one) => [`${one.from} ${one.to}`, one])).values()];
 }
 
+/** Returns a lieutenant's votes. In a picture about one lieutenant's reports, that's only the firsthand version. */
+const boardOf = ({ id, votes }: General, { about }: Siege): General["votes"] =>
+  about ? votes.flatMap(({ from, plan }) => (from === id ? { from: about, plan } : [])) : votes;
+
 /** Returns how far a report curves. Opposite directions get separate paths, and long trips arch over those in between. */
 function bendOf(distance: number, lieutenants: number, width: number): number {
+  if (lieutenants > FEW + 1) return 0.08 * distance + 14 * Math.sign(distance);
   if (lieutenants > FEW) return 0.17 * distance;
   const isLong = lieutenants === FEW && Math.abs(distance) > width / 2;
   return isLong ? 0.13 * distance + 0.025 * width : 14 + 0.02 * width;
@@ -223,22 +228,25 @@ function Picture(picture: PictureProps<Siege>) {
   };
   const sign: Point = props < 1 ? [18, 12] : [170, 62];
   const generals = [commander, ...lieutenants];
-  const isKnown = ({ id }: General): boolean => deciding === null || id === deciding;
+  // In a role-play, the learner sees only what their general knows, until the army acts.
+  const viewer = outcome ? deciding : you;
+  const isKnown = ({ id }: General): boolean => viewer === null || id === viewer;
   const isCrushed = ({ obeys }: General): boolean => outcome === "split" && obeys === "attack";
   const moodOf = (general: General): Mood => {
     if ((nodeOf(general.id)?.status ?? "up") !== "up") return "asleep";
     if (isCrushed(general)) return "sad";
+    if (general.isTraitor && outcome === "split") return "happy";
     if (!general.obeys || !outcome) return "neutral";
     return outcome === "split" ? "worried" : "happy";
   };
   const planOf = (one: General) => (one === commander && !outcome ? null : one.obeys);
-  const shown = featured(picture);
+  const shown = featured(picture, viewer);
   const verdict = outcome && VERDICTS[outcome];
   const nameOf = ({ id, isTraitor }: General) => (
     <Chip
       y={person / 2 + 6}
       text={id === you ? "You" : id}
-      hue={isTraitor && deciding === null ? "bad" : "gray"}
+      hue={isTraitor && viewer === null ? "bad" : "gray"}
       size={13}
     />
   );
@@ -255,16 +263,16 @@ function Picture(picture: PictureProps<Siege>) {
             strokeWidth={0.45 * person}
             style={{ fill: "none", stroke: SCENERY.sand }}
           />
-          {Array.from({ length: posts - count }, (_, i) => postOf(count + i)).map(([x, y]) => (
+          {Array.from({ length: posts - count }, (_, i) => postOf(count + i)).map(([x, y], i) => (
             <At key={x} x={x} y={y} opacity={0.2}>
-              <Person size={person} shirt="gray" />
+              <Person look={count + i + 1} size={person} shirt="gray" />
             </At>
           ))}
         </>
       )}
       <Links places={places} />
       {generals.map((general) => {
-        if (general.isTraitor && deciding === null) return null;
+        if (general.isTraitor && viewer === null) return null;
         const plan = planOf(general);
         const rank = generals.filter((one) => planOf(one) === plan).indexOf(general);
         const [x, y] = places.get(general.id)!;
@@ -275,7 +283,7 @@ function Picture(picture: PictureProps<Siege>) {
           <At
             key={general.id}
             x={plan ? (plan === "attack" ? width - offset : offset) : camp}
-            y={plan ? horizon + 60 * props : y + person / 2}
+            y={plan ? horizon + 60 * props : y + person / 2 - (general === commander ? 12 : 0)}
             scale={props}
           >
             <Troops
@@ -298,7 +306,7 @@ function Picture(picture: PictureProps<Siege>) {
       {generals.map((general) => {
         const { id, votes } = general;
         const [x, y] = places.get(id)!;
-        const hasHorns = general.isTraitor && deciding === null;
+        const hasHorns = general.isTraitor && viewer === null;
         const isDown = nodeOf(id)?.status === "crashed";
         return (
           <At key={id} x={x} y={y}>
@@ -317,16 +325,12 @@ function Picture(picture: PictureProps<Siege>) {
             {votes.length > 0 && isKnown(general) && (
               <At y={person / 2 + 20}>
                 <Votes
-                  votes={votes}
+                  votes={boardOf(general, facts)}
                   room={2 * inset - (props < 1 ? 10 : 20)}
-                  owner={id}
                   commander={commander.id}
                   largest={layout.cell}
                   isSigned={facts.isSigned}
                 />
-                {facts.about && props === 1 && (
-                  <Text y={56} text={`${facts.about} said`} size={13} />
-                )}
               </At>
             )}
           </At>
@@ -352,13 +356,20 @@ function Picture(picture: PictureProps<Siege>) {
             }),
         )}
       {shown.map((message) => {
-        const [from, to] = [places.get(message.from)!, places.get(message.to)!];
         const isOrder = message.from === commander.id;
+        // A crowded row has no room between the lieutenants, so their reports fly overhead.
+        const isOverhead = !isOrder && count > FEW + 1;
+        const anchorOf = (id: string): Point => {
+          const [x, y] = places.get(id)!;
+          return [x, isOverhead ? y - 0.6 * person : y];
+        };
+        const [from, to] = [anchorOf(message.from), anchorOf(message.to)];
         const bend = isOrder ? 0 : bendOf(to[0] - from[0], posts, width);
         return (
           <Courier
             key={message.id}
             {...{ message, from, to, bend, layout }}
+            gap={isOverhead ? 0.12 * person : gapOf(bend, layout)}
             hasLabel={posts === 2 && (props === 1 || (isOrder && !outcome))}
           />
         );

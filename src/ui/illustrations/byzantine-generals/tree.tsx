@@ -5,11 +5,13 @@ import {
   At,
   Chip,
   color,
+  Crown,
   EDGE,
   Explained,
   SCENERY,
   Text,
   tint,
+  useEnvironment,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
@@ -26,10 +28,13 @@ function Picture({
   deciding,
 }: PictureProps<Reports>) {
   const { top, step, votes, person, size } = width > 500 ? WIDE : NARROW;
+  const { you } = useEnvironment();
+  // The learner works out the first lieutenant's majority, and then all the others together.
+  const isFirstCounted = deciding === null || branches.every(({ result }) => result);
+  const isRevealed = (i: number) => you === null || obeys !== null || (i === 0 && isFirstCounted);
   const columns = [
     { about: order.from, versions: [order], result: order.plan },
-    // The learner works out the majorities.
-    ...branches.map((branch) => (deciding === null ? branch : { ...branch, result: null })),
+    ...branches.map((branch, i) => (isRevealed(i) ? branch : { ...branch, result: null })),
   ];
   const tally = tallyOf(columns.map(({ about, result }) => ({ from: about, plan: result })));
   // The learner sees the traitors only once their lieutenant has decided.
@@ -45,7 +50,7 @@ function Picture({
         const hue = result ? HUES[result] : "gray";
         return (
           <g key={about}>
-            <Text x={x} y={top / 2} text={i === 0 ? "Own\norder" : `${about}\nsaid…`} size={size} />
+            <Text x={x} y={top / 2} text={i === 0 ? "The\norder" : `${about}\nsaid…`} size={size} />
             <rect
               x={x - 1.12 * step}
               y={top - 3}
@@ -80,6 +85,7 @@ function Picture({
                     size={0.66 * step}
                   />
                 </Explained>
+                {i === 0 && <Crown x={-step / 2} y={-0.34 * step} size={0.42 * step} />}
                 <Token x={step / 2} plan={plan} size={0.84 * step} />
               </At>
             ))}
@@ -123,7 +129,7 @@ function Picture({
         x={width / 2 + person / 2}
         y={floor + 14}
         anchor="start"
-        text={obeys ? `${id} ${obeys}s ${tally.count}` : id}
+        text={obeys ? `${id} ${obeys}s ${tally.count}` : id === you ? "You" : id}
         hue={obeys ? HUES[obeys] : "gray"}
         look={obeys ? "solid" : "soft"}
         size={size}

@@ -18,7 +18,7 @@ import {
 } from "../kit/index.ts";
 import { HUES, Officer, Token } from "./parts/Props.tsx";
 
-const WIDE = { top: 86, low: 250, person: 58, token: 28, spread: 76, floor: 350, size: 16 };
+const WIDE = { top: 86, low: 270, person: 62, token: 28, spread: 76, floor: 370, size: 16 };
 const NARROW = { top: 72, low: 180, person: 34, token: 18, spread: 38, floor: 250, size: 13 };
 
 interface WorldProps {
@@ -66,10 +66,15 @@ function World({ ids, liar, orders, reports, decided, listener, layout }: WorldP
                 </g>
               );
             })}
-            <Text x={0.85 * own[0]} y={low + person / 2 + 16} text={ids[i]!} size={size} />
+            <Text
+              x={(spread > 50 ? 1 : 0.85) * own[0]}
+              y={low + person / 2 + 16}
+              text={ids[i]!}
+              size={size}
+            />
             {ids[i] !== liar && decided.includes(ids[i]!) && (
               <Chip
-                x={(liar === ids[2] || spread > 50 ? 0.85 : 0.6) * own[0]}
+                x={(spread > 50 ? 1 : liar === ids[2] ? 0.85 : 0.6) * own[0]}
                 y={low + person / 2 + 38}
                 text={orders[i]!}
                 hue={HUES[orders[i]!]}
@@ -151,7 +156,7 @@ function Picture({
       )
         .slice(0, count - 1)
         .map(([id, plan, from, to], i) => {
-          const shift = (i === 0 ? -0.8 : 0.8) * layout.spread;
+          const shift = (i === 0 ? -1 : 1) * layout.spread;
           const room = width / (count - 1);
           return (
             <g key={id}>
@@ -171,7 +176,11 @@ function Picture({
               <Text
                 x={(i + 0.5) * room}
                 y={floor + 51}
-                text={`${id} hears the same${isForChild ? " thing!" : `,\nso ${plan}s in both`}`}
+                text={
+                  isForChild
+                    ? `${id} hears the same thing!`
+                    : `Same votes, so ${id}\n${plan}s in both worlds`
+                }
                 size={size}
               />
             </g>

@@ -8,18 +8,18 @@ interface VotesProps {
   readonly room: number;
   readonly largest: number;
   readonly isSigned: boolean;
-  readonly owner: string;
   readonly commander: string;
 }
 
 const SMALLEST = 17;
+const LONGEST_ROW = 4;
 
 /**
- * Draws a lieutenant's board of votes, hanging from the origin. Each is under its source's face, if that fits. In
- * a larger army, the order is under the owner's face, so that all boards have the same columns.
+ * Draws a lieutenant's board of votes, hanging from the origin. Each is under its source's face, if that fits. A
+ * crowded board has two rows of votes instead.
  */
-export function Votes({ votes, room, largest, isSigned, owner, commander }: VotesProps) {
-  const hasFaces = room / votes.length >= SMALLEST;
+export function Votes({ votes, room, largest, isSigned, commander }: VotesProps) {
+  const hasFaces = votes.length <= LONGEST_ROW && room / votes.length >= SMALLEST;
   const columns = hasFaces ? votes.length : Math.ceil(votes.length / 2);
   const cell = Math.min(largest, room / columns);
   const width = cell * columns;
@@ -44,15 +44,10 @@ export function Votes({ votes, room, largest, isSigned, owner, commander }: Vote
               as="Face on a board: the source of the vote below it"
               forChild="Little face: who said it"
             >
-              <Head
-                id={from === commander && votes.length > 2 ? owner : from}
-                mood="neutral"
-                y={-0.82 * cell}
-                size={0.62 * cell}
-              />
+              <Head id={from} mood="neutral" y={-0.82 * cell} size={0.62 * cell} />
             </Explained>
           )}
-          {from === commander && votes.length <= 2 && <Crown y={-1.12 * cell} size={0.42 * cell} />}
+          {hasFaces && from === commander && <Crown y={-1.12 * cell} size={0.42 * cell} />}
           <Explained as={isAssumed === true && "Default vote: no message arrived in time"}>
             {isAssumed && <Token plan={null} size={0.9 * cell} />}
             <At opacity={isForged || isAssumed ? 0.4 : 1}>
@@ -60,7 +55,7 @@ export function Votes({ votes, room, largest, isSigned, owner, commander }: Vote
             </At>
           </Explained>
           {isSigned && plan && (
-            <Seal isBroken={isForged === true} x={0.2 * cell} y={0.46 * cell} size={0.64 * cell} />
+            <Seal isBroken={isForged === true} x={0.12 * cell} y={0.52 * cell} size={0.56 * cell} />
           )}
         </At>
       ))}
