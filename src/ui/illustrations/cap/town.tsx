@@ -71,9 +71,9 @@ function Friends({
     const isHurt = isBroken(facts) && deciding === null && (i === 0 || storyOf(facts) !== "cart");
     // A replica that is deciding hears only from its own client.
     const isHeard = deciding === null || deciding === facts.copies.at(-i)!.id;
-    // A refusal quotes the request, which is too terse for a bubble.
+    // A failure quotes the request, which is too terse for a bubble.
     const node = nodeOf(id);
-    const isToldNo = !node?.waitingSince && node?.outcomes?.latest.text === "Refused";
+    const outcome = node?.waitingSince ? undefined : node?.outcomes?.latest.text;
     return (
       <At key={id} x={at(id)[0]} y={at(id)[1]}>
         <Token
@@ -86,7 +86,13 @@ function Friends({
           <Person
             id={id}
             size={size}
-            mood={!isHeard ? "neutral" : isHurt && storyOf(facts) !== "meeting" ? "sad" : undefined}
+            mood={
+              deciding !== null
+                ? "neutral"
+                : isHurt && storyOf(facts) !== "meeting"
+                  ? "sad"
+                  : undefined
+            }
           />
         </Token>
         {isWide && <Chip y={size / 2 + 12} text={id} size={13} />}
@@ -108,7 +114,9 @@ function Friends({
             <Bubble {...bubble} text="That’s my seat!" hue={isHurt ? "bad" : "good"} />
           ) : storyOf(facts) === "seat" && node?.waitingSince ? (
             <Bubble {...bubble} text="One seat, please!" />
-          ) : isToldNo ? (
+          ) : outcome === "No answer" ? (
+            <Bubble {...bubble} text="Hello? Anyone?" hue="bad" />
+          ) : outcome === "Refused" ? (
             <Bubble {...bubble} text={isForChild ? "Not now" : "I got an error!"} hue="bad" />
           ) : (
             <Speech id={id} {...bubble} />

@@ -3,7 +3,6 @@ import type { Town } from "../../../../protocols/replicated-store/pictures.ts";
 import {
   At,
   Chip,
-  color,
   Emblem,
   Explained,
   FAINT,
@@ -12,6 +11,7 @@ import {
   type Point,
   type Traveler,
 } from "../../kit/index.ts";
+import { Group } from "./Group.tsx";
 import { Mail } from "./Mail.tsx";
 import { Replica } from "./Replica.tsx";
 import { FRIENDS, isBroken, storyOf } from "./Stakes.tsx";
@@ -72,14 +72,23 @@ export function Network({ facts, width, height, messages, deciding }: NetworkPro
     [width * (0.5 + lean * (isWide ? 0.155 : 0.25)), isWide ? 4 : 0.25 * height],
     [width * (0.5 - lean * (isWide ? 0.01 : 0.03)), height - 14],
   ] as const;
-  const isSplit = near < ids.length;
+  // A learner who plays Bob's replica can't tell a partition from a crash.
+  const isInTheDark = deciding === ids.at(-1);
+  const isSplit = near < ids.length && !isInTheDark;
+  // A decision pauses just before the replies arrive, so they already count.
+  const arriving = messages
+    .filter(({ to, fate, progress }) => to === deciding && fate === "flying" && progress > 0.5)
+    .map(({ from }) => from)
+    .filter((id) => ids.includes(id) && !isCut(id, deciding!));
   const isDown = (id: string): boolean => nodeOf(id)?.status === "crashed";
   const counts = FRIENDS.flatMap((client, i) => {
     const count = facts.counts[client];
     const isKnown = count && (deciding ?? count.heard[0]) === count.heard[0];
-    return isKnown && facts.mode === "CP" && !isDown(count.heard[0]!)
-      ? [{ ...count, hue: i === 0 ? "orange" : "blue" } as const]
-      : [];
+    if (!isKnown || facts.mode !== "CP" || isDown(count.heard[0]!)) return [];
+    // The write that stored the first value happened before the story began.
+    if (count.phase === "store" && copies.every(({ version }) => version <= 1)) return [];
+    const heard = [...new Set([...count.heard, ...arriving])];
+    return [{ ...count, heard, hue: i === 0 ? "orange" : "blue" } as const];
   });
   /** Returns whether a crash or a partition has broken up a majority since its request finished. */
   const isPast = (heard: readonly string[]): boolean =>
@@ -98,24 +107,40 @@ export function Network({ facts, width, height, messages, deciding }: NetworkPro
       // A replica that is deciding sees only what it sent and what is about to reach it.
       (deciding === null || from === deciding || (to === deciding && progress > 0.5)) &&
       (fate === "flying" || (fate === "lost" && isSplit && isCut(from, to))) &&
+      !(isInTheDark && isCut(from, to)) &&
       (label !== "Heartbeat" || from === ids[0]),
   );
   const isHidden = (id: string): boolean =>
     deciding !== null &&
     !known.includes(id) &&
     !shown.some(({ from, to }) => from === id && !isCut(from, to));
-  // Versions matter only when two writes conflict.
+  // Versions matter only when two writes conflict, or when the learner compares replies.
   const hasVersions =
-    isBroken(facts) && !facts.wasStale && !isForChild && storyOf(facts) === "meeting";
+    isInTheDark ||
+    (facts.mode === "AP" &&
+      isBroken(facts) &&
+      !facts.wasStale &&
+      !isForChild &&
+      storyOf(facts) === "meeting");
   const primaries = ids.filter((id) => nodeOf(id)?.view.role === "primary" && !isDown(id));
   const isSplitBrain = primaries.length > 1;
   const isSettled = (id: string): boolean =>
     isSplitBrain || counts.some(({ heard }) => heard[0] === id && 2 * heard.length > ids.length);
+  const isOver = facts.mode === "CP" && FRIENDS.every((id) => !nodeOf(id)?.waitingSince);
+  const lastLoser = shown.findLast(({ fate }) => fate === "lost")?.from;
+  const isLeftover = ({ fate, from, to, value }: Traveler): boolean =>
+    fate === "lost"
+      ? facts.mode === "AP" && from !== lastLoser
+      : isOver &&
+        (value === undefined ||
+          copies.some(({ id, values }) => id === to && values.includes(value)));
   // Each link shows only its latest message. Acknowledgments, and losses that no longer matter, would be clutter.
   const latest = lastOnEachLink(
-    shown.filter(
-      ({ from, to, label }) => !/^ack/i.test(label) && !(isCut(from, to) && isSettled(from)),
-    ),
+    shown
+      .filter(
+        ({ from, to, label }) => !/^ack/i.test(label) && !(isCut(from, to) && isSettled(from)),
+      )
+      .filter((one) => !isLeftover(one)),
   );
   const groups = isSplitBrain
     ? primaries.slice(0, 2).map(
@@ -146,13 +171,7 @@ export function Network({ facts, width, height, messages, deciding }: NetworkPro
   return (
     <>
       {groups.map(({ heard, hue }) => (
-        <path
-          key={hue}
-          d={`M${[0, 1, 3, 4, 2].flatMap((i) => (heard.includes(ids[i]!) ? at(ids[i]!).join(" ") : [])).join(" L")} Z`}
-          strokeWidth={isWide ? 116 : 80}
-          opacity={isPast(heard) ? 0.09 : 0.22}
-          style={{ fill: color(hue), stroke: color(hue) }}
-        />
+        <Group key={hue} points={heard.map(at)} hue={hue} isWide={isWide} isPast={isPast(heard)} />
       ))}
       {FRIENDS.map((id, i) => (
         <path
@@ -207,7 +226,7 @@ export function Network({ facts, width, height, messages, deciding }: NetworkPro
       )}
       {isSplit && <Chip x={width / 2} y={height - 16} text="partition" hue="bad" size={13} />}
       {counts.map(({ heard, hue, isRefused }) => {
-        const hasMajority = 2 * heard.length > ids.length;
+        const hasMajority = deciding === null && 2 * heard.length > ids.length;
         const verdict = isPast(heard)
           ? " earlier"
           : hasMajority

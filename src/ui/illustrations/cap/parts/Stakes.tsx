@@ -2,6 +2,7 @@
 import type { Town } from "../../../../protocols/replicated-store/pictures.ts";
 import {
   At,
+  Bubble,
   Chip,
   Clickable,
   color,
@@ -33,7 +34,7 @@ interface StakesProps {
 /** Tells the three stories apart by the values that the replicas hold. */
 export function storyOf({ copies }: Town): "meeting" | "cart" | "seat" {
   const values = new Set(copies.flatMap((copy) => copy.values));
-  if (values.has("Chips") || values.has("Soda")) return "cart";
+  if (values.has("Fries") || values.has("Soda")) return "cart";
   return values.has("Alice") || values.has("Bob") ? "seat" : "meeting";
 }
 
@@ -89,7 +90,9 @@ function Meeting({ facts, width, height, deciding }: StakesProps) {
   const scale = Math.min(width / stops.length / 187, (ground - 4) / 66);
   const xOf = (place: string): number => (width * (stops.indexOf(place) + 0.5)) / stops.length;
   const isTogether = places["c1"] === places["c2"];
-  const mood: Mood = isTogether ? "happy" : isBroken(facts) ? "sad" : "neutral";
+  // In CP mode, different plans mean only that someone hasn't checked yet.
+  const isStoodUp = isBroken(facts) && facts.mode !== "CP" && refused.length === 0;
+  const mood: Mood = isTogether ? "happy" : isStoodUp ? "sad" : "neutral";
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
@@ -120,14 +123,21 @@ function Meeting({ facts, width, height, deciding }: StakesProps) {
         const place = refused.includes(id) ? ERROR : (places[id] ?? "");
         if (deciding !== null || !stops.includes(place)) return null;
         return (
-          <Person
+          <At
             key={id}
-            id={id}
             x={xOf(place) + (i === 0 && refused.at(-1) !== id ? -68 : 68) * scale}
             y={ground - 18 * scale}
-            size={56 * scale}
-            mood={place === ERROR ? "sad" : mood}
-          />
+          >
+            <Person id={id} size={56 * scale} mood={place === ERROR ? "sad" : mood} />
+            {isStoodUp && width > 500 && (
+              <Bubble
+                y={-26 * scale}
+                shift={i === 0 ? 10 : -10}
+                text={`${FRIENDS[1 - i]}?`}
+                size={13}
+              />
+            )}
+          </At>
         );
       })}
     </>
@@ -183,7 +193,7 @@ function Seats({ facts, width, height, deciding }: StakesProps) {
         {Array.from({ length: 2 * count }, (_, i) => (
           <At key={i} x={(i % 2 === 0 ? -1 : 1) * (96 + 62 * Math.floor(i / 2))} opacity={0.6}>
             {seat(24, SCENERY.velvet)}
-            <Head look={i + 3} y={4} size={34} mood="neutral" />
+            <Head look={2 + (i % 6)} y={4} size={34} mood="neutral" />
           </At>
         ))}
         {seat(34, color("purple"))}

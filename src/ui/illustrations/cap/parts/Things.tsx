@@ -18,7 +18,7 @@ const EMBLEMS: Readonly<Record<string, string>> = {
   Zoo: "lion",
   Park: "deciduous-tree",
   Lake: "sailboat",
-  Chips: "french-fries",
+  Fries: "french-fries",
   Alice: "ticket",
   Bob: "ticket",
 };
