@@ -12,7 +12,7 @@ import {
 } from "../../protocols/circuit-breaker/nodes.ts";
 import { usersServed } from "../../protocols/circuit-breaker/progress.ts";
 import { callingLegend, callingRenderers } from "../../protocols/circuit-breaker/view.ts";
-import { herd, store, worstCase } from "../../protocols/circuit-breaker/store.ts";
+import { bulkhead, herd, store, worstCase } from "../../protocols/circuit-breaker/store.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { faultPresets } from "./presets.ts";
 import { parameters, rules } from "./text.ts";
@@ -92,7 +92,7 @@ export const scenario = lesson({
     invariants.retriesSpread,
     usersServed(callerConfig),
   ],
-  metrics: [loadAndGoodput, store, herd, worstCase],
+  metrics: [loadAndGoodput, store, herd, worstCase, bulkhead],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0, duplication: 0 },
   timers: callingTimers,
   operations: [{ f: "request", label: "request", arguments: [] }],

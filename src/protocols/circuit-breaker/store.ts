@@ -250,3 +250,10 @@ export const worstCase = figureMetric("worst-case", ({ settings }): Illustration
     load: Math.round(100 * loadIn(settings.parameters)),
   },
 }));
+
+export const bulkhead = figureMetric("bulkhead", (): Illustration<null> => ({
+  type: "illustration",
+  name: "circuit-breaker/bulkhead",
+  title: "What if c1 had only six workers?",
+  facts: null,
+}));

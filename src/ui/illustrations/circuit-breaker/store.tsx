@@ -2,8 +2,10 @@
 import type { Store } from "../../../protocols/circuit-breaker/store.ts";
 import {
   At,
+  Bubble,
   Chip,
   Emblem,
+  Envelope,
   Explained,
   Link,
   Machine,
@@ -16,13 +18,25 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
-import { Attempts, Herd, Load } from "./parts/Charts.tsx";
+import { Attempts, Herd, Load, SECOND } from "./parts/Charts.tsx";
 import { Demand, DEMAND } from "./parts/Demand.tsx";
-import { Shoppers, SWAMPED, Switch, Warehouse } from "./parts/Floor.tsx";
+import { Shoppers, Switch, Warehouse } from "./parts/Floor.tsx";
 import { STATES, States, Tally } from "./parts/States.tsx";
 
 const WIDE = { shoppers: 3, client: 132, box: 92, lever: 52, server: 256, desk: 142, coin: 24 };
 const NARROW = { shoppers: 2, client: 56, box: 72, lever: 28, server: 128, desk: 116, coin: 12 };
+
+/** A client announces a rejection for this long. */
+const REJECTION_SHOWN = 0.25 * SECOND;
+
+/** Returns what a lone shopper says. Patience runs out with each attempt. */
+function remarkOn({ clients, tries }: Store): string {
+  const { waiting, endings } = clients[0]!;
+  const ending = endings.at(-1);
+  if (waiting === 0 && ending)
+    return ending.isOk ? "Half price! I’ll take it!" : "I’ll shop somewhere else.";
+  return tries.length < 2 ? "Is that guitar on sale?" : "Hello? Anyone there?";
+}
 
 /** Draws the chart that explains this run. */
 function Chart(props: PictureProps<Store>) {
@@ -39,15 +53,21 @@ function Chart(props: PictureProps<Store>) {
     );
   if (isBusy) return <Load {...props} />;
   if (endings.length + waiting <= 1) return <Attempts {...props} />;
+  const pitch = (props.width - 24) / Math.max(14, queued);
   return (
-    <Text x={props.width / 2} y={props.height / 2} text={`${queued} in the queue`} size={26} />
+    <At x={props.width / 2} y={props.height / 2}>
+      <Text y={-26} text={`${queued} in the queue`} size={20} />
+      {Array.from({ length: queued }, (_, i) => (
+        <Envelope key={i} x={pitch * (i - (queued - 1) / 2)} y={20} size={0.85 * pitch} />
+      ))}
+    </At>
   );
 }
 
 function Picture(props: PictureProps<Store>) {
   const { facts, width, time, messages, deciding } = props;
   const { clients, config, isBusy } = facts;
-  const { isForChild, nodeOf, dialFor } = useEnvironment();
+  const { isForChild, isLab, nodeOf, dialFor } = useEnvironment();
   const box = width > 500 ? WIDE : NARROW;
   const hasDesk = props.height > 300;
   const hasDemand = dialFor("set load") !== null;
@@ -108,15 +128,19 @@ function Picture(props: PictureProps<Store>) {
       </At>
       {clients.map((client, i) => {
         const { id, breaker, budget, waiting, endings } = client;
+        const last = endings.at(-1);
         const isRejecting =
           (breaker === "open" || (breaker === "halfOpen" && !isBusy)) &&
-          endings.at(-1)?.isRejected === true;
+          last?.isRejected === true &&
+          (isLab || time - last.at < REJECTION_SHOWN);
         const start = wire + (breaker ? box.lever + 20 : 2);
         const state = breaker ? STATES[breaker as keyof typeof STATES] : null;
         const isQuiet = !isBusy || breaker === "halfOpen";
         // In a sale, late responses would look like requests that slipped past an open breaker.
-        const visible =
-          isBusy && breaker === "open" ? moving.filter(({ to }) => to !== id) : moving;
+        const sent = isBusy && breaker === "open" ? moving.filter(({ to }) => to !== id) : moving;
+        const visible = sent.map((one) =>
+          breaker === "halfOpen" && one.from === id ? { ...one, label: "Trial" } : one,
+        );
         return (
           <At key={id} y={pitch * (i + 0.5)}>
             <At x={box.client - (box === WIDE ? 8 : 3)}>
@@ -149,7 +173,7 @@ function Picture(props: PictureProps<Store>) {
               x={box.client + box.box / 2}
               width={box.box}
               height={Math.min(pitch - (hasDemand ? 3 : 8), 66)}
-              hue={waiting > SWAMPED ? "bad" : "green"}
+              hue="green"
             >
               {isRejecting ? (
                 <Text text="Rejected!" hue="bad" size={box === WIDE ? 17 : 13} />
@@ -200,6 +224,15 @@ function Picture(props: PictureProps<Store>) {
           </At>
         );
       })}
+      {room === 1 && hasDesk && !isForChild && (
+        <Bubble
+          x={0.6 * box.client}
+          y={(height - person) / 2 - 8}
+          shift={box === WIDE ? 44 : 62}
+          text={remarkOn(facts)}
+          size={box === WIDE ? 17 : 13}
+        />
+      )}
       {wasted > 0 && !isBusy && hasDesk && room === 1 && (
         <At x={(box.client + dock) / 2} y={0.8 * height}>
           <Emblem name="wastebasket" x={-3.6 * box.coin} size={3 * box.coin} />
@@ -209,7 +242,7 @@ function Picture(props: PictureProps<Store>) {
             </At>
           ))}
           <Chip
-            x={1.6 * box.coin}
+            x={box.coin * (box === WIDE ? 0.9 * Math.max(0, wasted - 2.2) : 1.6)}
             y={box.coin + 7}
             text={`${wasted} wasted`}
             hue="bad"

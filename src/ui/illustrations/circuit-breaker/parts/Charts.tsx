@@ -5,6 +5,7 @@ import {
   Chip,
   color,
   EDGE,
+  Emblem,
   Envelope,
   Explained,
   FAINT,
@@ -35,6 +36,16 @@ export function Attempts({ facts: { tries, config }, width, height, time }: Prop
   return (
     <>
       <path d={`M8 ${y} H${width - 8}`} strokeWidth={2} style={{ stroke: FAINT }} />
+      {tries.length < 3 && (
+        <Text
+          x={width - 12}
+          y={y - size}
+          anchor="end"
+          text="c1’s tries over time"
+          hue="gray"
+          size={size}
+        />
+      )}
       {tries.slice(0, 4).map(({ sent, answered }, i) => {
         const waited = Math.max(0, (answered ?? time) - sent);
         const isLate = waited >= timeout;
@@ -101,9 +112,9 @@ export function Load({ facts, width, height, time }: Props) {
   /** The seconds since the left edge of the chart. */
   const now = time / SECOND - since;
   const span = Math.max(24, now);
-  const peak = Math.max(80, queued, ...past.map(({ length }) => length));
+  const peak = Math.max(queued, ...past.map(({ length }) => length));
   const xOf = (t: number): number => left + ((right - left) * t) / span;
-  const yOf = (length: number): number => base - ((base - top) * length) / peak;
+  const yOf = (length: number): number => base - ((base - top) * length) / Math.max(80, peak);
   const line = [
     ...past.map(({ length }, t) => `${xOf(t)} ${yOf(length)}`),
     `${xOf(now)} ${yOf(queued)}`,
@@ -127,6 +138,9 @@ export function Load({ facts, width, height, time }: Props) {
   return (
     <>
       <Text x={left} y={13} text="s1’s queue over time" anchor="start" size={13} />
+      {width > 500 && !isForChild && (
+        <Text x={right} y={13} text={`peak: ${peak}`} anchor="end" size={13} hue={hue} />
+      )}
       {slow.length > 0 && (
         <>
           <path
@@ -159,7 +173,7 @@ export function Load({ facts, width, height, time }: Props) {
         text={
           isForChild
             ? "Airplanes"
-            : `${rates.first} new + ${rates.retries} ${rates.retries === 1 ? "retry" : "retries"}/s`
+            : `${rates.first} new + ${rates.retries} ${rates.retries === 1 ? "retry" : "retries"}${width > 500 ? " per second" : "/s"}`
         }
       />
       {bar(0, rates.first, 0.22, hueFor(false))}
@@ -181,7 +195,7 @@ export function Load({ facts, width, height, time }: Props) {
         anchor="start"
         size={13}
         hue={rates.served > 0 ? "good" : "bad"}
-        text={`Goodput: ${rates.served}${isForChild ? "" : "/s"}`}
+        text={`Goodput: ${rates.served}${isForChild ? "" : width > 500 ? " per second (4 s average)" : "/s"}`}
       />
       {bar(0, rates.served, 0.77, "good")}
     </>
@@ -191,14 +205,21 @@ export function Load({ facts, width, height, time }: Props) {
 const SLOTS = [1, 2, 3, 4, 5, 6, 7];
 
 /** Stacks up the retries that arrive in each tenth of a second. */
-export function Herd({ facts: { herd, config }, width, height }: Props) {
+export function Herd({ facts: { herd, config, queued }, width, height }: Props) {
   const { isForChild } = useEnvironment();
   const base = height - 24;
   const pitch = (base - 8) / 5;
   const size = Math.min(1.3 * pitch, width / 15);
   const line = base - (config.workers / 2) * pitch;
+  const isSpread = new Set(herd?.slots).size > config.workers && queued === 0;
   return (
     <>
+      {isSpread && (
+        <At x={0.72 * width} y={base - 3.9 * pitch}>
+          <Emblem name="game-die" x={size} size={1.3 * size} />
+          <Chip anchor="end" text="no queue" hue="good" look="solid" size={width > 500 ? 19 : 13} />
+        </At>
+      )}
       <rect x={8} y={line} width={width - 16} height={base - line} style={{ fill: tint("good") }} />
       <path d={`M8 ${base} H${width - 8}`} strokeWidth={2} style={{ stroke: EDGE }} />
       <path

@@ -8,7 +8,7 @@ export const DEMAND = 27;
 /** The load that one shopper stands for. */
 const SHOPPER = 0.1;
 
-const WIDE = { crowd: 104, length: 210, label: 364, mail: 474, pitch: 42, size: 15 };
+const WIDE = { crowd: 104, length: 210, label: 356, mail: 474, pitch: 42, size: 15 };
 const NARROW = { crowd: 72, length: 94, label: 181, mail: 240, pitch: 20, size: 13 };
 
 /** Draws the row below the origin. */
@@ -21,7 +21,11 @@ export function Demand({ facts: { load, retries }, width }: { facts: Store; widt
   const words = { anchor: "start", size: box.size } as const;
   return (
     <At y={DEMAND / 2 + 1}>
-      <Text x={3} {...words} text={isForChild ? "Kids" : `${Math.round(100 * load)}% load`} />
+      <Text
+        x={box === WIDE ? 12 : 3}
+        {...words}
+        text={isForChild ? "Kids" : `${Math.round(100 * load)}% load`}
+      />
       {Array.from({ length: Math.round(load / SHOPPER) }, (_, i) => (
         <Head key={i} x={xOfLoad(SHOPPER * i) + 4} look={i} size={box.size + 5} mood="neutral" />
       ))}
@@ -29,7 +33,11 @@ export function Demand({ facts: { load, retries }, width }: { facts: Store; widt
       <Text
         x={box.label}
         {...words}
-        text={isForChild ? "Planes" : `${retries} ${retries === 1 ? "retry" : "retries"}`}
+        text={
+          isForChild
+            ? "Planes"
+            : `${box === WIDE ? "1 try + " : ""}${retries} ${retries === 1 ? "retry" : "retries"}`
+        }
       />
       {Array.from({ length: 1 + retries }, (_, i) => (
         <Envelope

@@ -23,7 +23,7 @@ const MOODS = { check: "happy", cross: "sad", waiting: "worried" } as const;
 /** How long a shopper stays after the request ends, while others are waiting. */
 const LINGER = 2 * SECOND;
 /** With more requests than this waiting, a client is swamped, and served shoppers make room for them. */
-export const SWAMPED = 15;
+const SWAMPED = 15;
 
 interface ShoppersProps {
   readonly client: Client;
@@ -45,10 +45,16 @@ export function Shoppers({ client: { id, endings, waiting }, room, size, time }:
     ...ended,
     ...Array.from({ length: Math.min(waiting, room) }, () => "waiting" as const),
   ];
-  return kinds.slice(0, room).map((kind, i) => (
+  // Before the first request, one shopper stands ready.
+  const shown = kinds.length > 0 ? kinds.slice(0, room) : [null];
+  return shown.map((kind, i) => (
     <At key={i} x={-0.74 * size * (i + 0.5)}>
-      <Person look={3 * Number(id.slice(1)) + i} size={size} mood={MOODS[kind]} />
-      <Mark kind={kind} y={0.4 * size} size={Math.min(30, 0.42 * size)} />
+      <Person
+        look={3 * Number(id.slice(1)) + i}
+        size={size}
+        mood={kind ? MOODS[kind] : "neutral"}
+      />
+      {kind && <Mark kind={kind} y={0.4 * size} size={Math.min(30, 0.42 * size)} />}
     </At>
   ));
 }
@@ -134,21 +140,20 @@ export function Warehouse({
     const row = n - (layer * (layer + 1)) / 2;
     return layer * cell > 0.75 * Math.min(width, height) ? "" : square(row - layer - 1.6, row);
   };
-  /** How many queued attempts the workers can finish within one timeout. */
-  const inTime = (speed * workers.length * config.timeout) / config.service;
+  /** How many queued attempts the workers can finish within one timeout at full speed. */
+  const inTime = (workers.length * config.timeout) / config.service;
   const isOverloaded = queued > inTime;
   const size = width > 200 ? 16 : 13;
   return (
     <Machine id={config.server} width={width} height={height} hue={isOverloaded ? "bad" : "blue"}>
       {status === "up" &&
         speed === 1 &&
-        queued < inside / 3 &&
+        queued <= 8 &&
         GOODS.map((name, i) => (
           <At
             key={name}
             x={left + (across * ((i % 3) + 0.5)) / 3}
             y={floor - tall * (0.8 - 0.25 * Math.floor(i / 3))}
-            opacity={queued > 8 ? 0.3 : 1}
           >
             <Emblem name={isForChild ? "pancakes" : name} size={0.19 * tall} />
             <path

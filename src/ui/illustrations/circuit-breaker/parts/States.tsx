@@ -24,16 +24,11 @@ export const STATES = {
 } as const;
 
 /** The labels of the choices that lead to each state. */
-const MOVES = ["Close", "Open", "Allow a trial"];
+const MOVES = ["Close", "Open", "Try another now"];
 
 /** Draws the attempts that the first client's breaker remembers, oldest first, and how close it is to opening. */
-export function Tally({
-  facts: { clients, config },
-  width,
-  height,
-  deciding,
-}: PictureProps<Store>) {
-  const { isForChild } = useEnvironment();
+export function Tally({ facts: { clients, config }, width, height }: PictureProps<Store>) {
+  const { isForChild, you } = useEnvironment();
   const { outcomes } = clients[0]!;
   const failed = outcomes.filter((isOk) => !isOk).length;
   const [pitch, size] = width > 500 ? [52, 17] : [33, 13];
@@ -59,7 +54,7 @@ export function Tally({
         text={
           isForChild
             ? `${failed} didn’t work. She stops at ${limit} out of ${config.window}.`
-            : `${failed} failed.${deciding ? "" : ` The breaker opens at ${limit} of ${config.window}.`}`
+            : `${failed} failed.${you ? "" : ` The breaker opens at ${limit} of ${config.window}.`}`
         }
         size={size}
         hue={failed > 0 ? "bad" : undefined}
@@ -69,14 +64,16 @@ export function Tally({
 }
 
 /** Draws the first client's breaker as a state machine, with all four of its transitions. */
-export function States({ facts, width, height, time, deciding }: PictureProps<Store>) {
+export function States({ facts, width, height, time }: PictureProps<Store>) {
   const { clients, trip, config } = facts;
   const { breaker, outcomes } = clients[0]!;
-  const { isForChild } = useEnvironment();
+  const { isForChild, you } = useEnvironment();
   const isWide = width > 500;
-  const half = isWide ? 64 : 37;
+  // The transitions are the role-play's answers, so they appear only once the learner has closed the breaker again.
+  const hasArrows = you === null || breaker === "closed";
+  const half = hasArrows ? (isWide ? 64 : 37) : 0.145 * width;
   const [closed, open, halfOpen] = [half + 10, width / 2, width - half - 10];
-  const [top, low] = [isWide ? 26 : 22, height - (isWide ? 34 : 30)];
+  const [top, low] = [isWide ? 26 : 22, height - (hasArrows ? (isWide ? 34 : 30) : 20)];
   const [upper, lower] = [top + 0.42 * (low - top), low - 7];
   const trips = isWide ? upper : lower - 6;
   const size = isWide ? 15 : 13;
@@ -96,15 +93,9 @@ export function States({ facts, width, height, time, deciding }: PictureProps<St
         y={12}
         anchor="start"
         size={13}
-        text={
-          isForChild
-            ? "c1’s switch"
-            : breaker === "closed"
-              ? `c1’s last ${config.window} attempts`
-              : "c1’s breaker"
-        }
+        text={isForChild ? "c1’s switch" : "c1’s breaker"}
       />
-      {Object.entries(STATES).map(([state, { name, hue }], i) => (
+      {Object.entries(STATES).map(([state, { name, effect, hue }], i) => (
         <At key={state} x={[closed, open, halfOpen][i]!} y={top}>
           <rect
             x={-half}
@@ -119,7 +110,10 @@ export function States({ facts, width, height, time, deciding }: PictureProps<St
             }
           />
           <Clickable
-            subject={{ type: "choice", label: state === breaker ? `Stay ${state}` : MOVES[i]! }}
+            subject={{
+              type: "choice",
+              label: state === breaker && state !== "halfOpen" ? `Stay ${state}` : MOVES[i]!,
+            }}
             x={-half - 4}
             y={-4}
             width={2 * half + 8}
@@ -131,6 +125,9 @@ export function States({ facts, width, height, time, deciding }: PictureProps<St
             size={isWide ? 18 : 13}
             hue={state === breaker ? undefined : "gray"}
           />
+          {state !== breaker && state !== "closed" && !isForChild && (
+            <Text y={0.66 * (low - top)} text={effect} size={size} hue="gray" weight={500} />
+          )}
         </At>
       ))}
       <At x={closed} y={low - 1.9 * pitch} opacity={breaker === "closed" ? 1 : 0.45}>
@@ -153,33 +150,39 @@ export function States({ facts, width, height, time, deciding }: PictureProps<St
           left={1 - (time - trip.at) / config.sleepWindow}
         />
       )}
-      {breaker === "halfOpen" && <Envelope x={halfOpen} y={low - 1.3 * pitch} size={1.8 * pitch} />}
-      <Arrow from={[closed + half, trips]} to={[open - half, trips]} gap={4} hue="bad" />
-      {label(
-        (closed + open) / 2,
-        trips - (isWide ? 13 : 21),
-        `${config.threshold * config.window} of ${config.window}${space}fail`,
+      {breaker === "halfOpen" && (
+        <Envelope x={halfOpen} y={low - 1.3 * pitch} size={1.8 * pitch} hue="warning" />
       )}
-      <Arrow
-        from={[open + half, upper - 6]}
-        to={[halfOpen - half, upper - 6]}
-        gap={4}
-        hue="warning"
-      />
-      {label(
-        (open + halfOpen) / 2,
-        upper - 19,
-        isForChild ? "rest" : `after ${config.sleepWindow / SECOND} s`,
+      {hasArrows && (
+        <>
+          <Arrow from={[closed + half, trips]} to={[open - half, trips]} gap={4} hue="bad" />
+          {label(
+            (closed + open) / 2,
+            trips - (isWide ? 13 : 21),
+            `${config.threshold * config.window} of ${config.window}${space}fail`,
+          )}
+          <Arrow
+            from={[open + half, upper - 6]}
+            to={[halfOpen - half, upper - 6]}
+            gap={4}
+            hue="warning"
+          />
+          {label(
+            (open + halfOpen) / 2,
+            upper - 19,
+            isForChild ? "rest" : `after ${config.sleepWindow / SECOND} s`,
+          )}
+          <Arrow from={[halfOpen - half, lower]} to={[open + half, lower]} gap={4} hue="bad" />
+          {label((open + halfOpen) / 2, lower - 13, "trial fails")}
+          <path
+            d={`M${halfOpen} ${low} v22 H${closed}`}
+            strokeWidth={2.5}
+            style={{ fill: "none", stroke: color("good") }}
+          />
+          <Arrow from={[closed, low + 22]} to={[closed, low + 2]} hue="good" />
+          {label(open, low + 12, "trial succeeds")}
+        </>
       )}
-      <Arrow from={[halfOpen - half, lower]} to={[open + half, lower]} gap={4} hue="bad" />
-      {label((open + halfOpen) / 2, lower - 13, deciding ? "?" : "trial fails")}
-      <path
-        d={`M${halfOpen} ${low} v22 H${closed}`}
-        strokeWidth={2.5}
-        style={{ fill: "none", stroke: color("good") }}
-      />
-      <Arrow from={[closed, low + 22]} to={[closed, low + 2]} hue="good" />
-      {label(open, low + 12, deciding ? "?" : "trial succeeds")}
     </>
   );
 }
