@@ -7,6 +7,8 @@ test.each([
   ["2-request-lost", 2.9, "office", { sold: 0, customers: [{ open: 1 }] }],
   ["3-response-lost", 5, "office", { customers: [{ last: "answered", sold: 2 }] }],
   ["6-one-retry", 603, "rush", { waiting: 181 }],
+  ["6-one-retry", 85, "burst", { waiting: 23, hidesTotal: true }],
+  ["5-you-hold-back", 4, "office", { customers: [{ last: "gave up", ended: 3_000_000 }] }],
   ["7-patient", 603, "rush", { wasted: 0 }],
   ["6-one-retry", 603, "loop", { requests: 2, load: 60 }],
 ])("%s at %d s: the picture “%s” has the right facts", (run, time, id, facts) => {

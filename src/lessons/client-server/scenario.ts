@@ -9,6 +9,7 @@ import {
 } from "../../protocols/client-server/machine.ts";
 import {
   backoff,
+  burst,
   lateSales,
   night,
   office,
@@ -70,7 +71,6 @@ export const scenario = lesson({
     response: "ticket",
     retry: "second note",
     "Tickets for tonight": "Tickets for the merry-go-round",
-    "over the network": "across the park",
     request: "note",
     retries: "second notes",
     queue: "in line",
@@ -101,6 +101,7 @@ export const scenario = lesson({
     stubs,
     office,
     rush,
+    burst,
     timeSpent,
     responseTimes,
     night,

@@ -29,6 +29,8 @@ export interface Customer {
   readonly sent: Micros;
   readonly sold: number;
   readonly trips: readonly Trip[];
+  /** When the latest call got its response or gave up. */
+  readonly ended: Micros | null;
 }
 
 export interface Order {
@@ -53,6 +55,8 @@ export interface Office {
   readonly isShedding: boolean;
   /** The load from first requests in percent, or 0 on a night without steady traffic. */
   readonly load: number;
+  /** Whether the learner still has to work out how much load the retries add. */
+  readonly hidesTotal: boolean;
 }
 
 const orderOf = ({ from, attempt }: Pick<Job, "from" | "attempt">): Order => ({
@@ -62,7 +66,7 @@ const orderOf = ({ from, attempt }: Pick<Job, "from" | "attempt">): Order => ({
 const serverIn = (world: World) => contextOf<QueueContext>(world.node("s1"));
 
 /** Creates the box office's metric. Unless `showsAll` is set, Bob and Carol appear only once they have ordered. */
-const officeMetric = (id: string, showsAll: boolean) =>
+const officeMetric = (id: string, { showsAll = true, hidesTotal = false } = {}) =>
   following(id, ({ latest, sales, delivered, wasted, peak }, world): Illustration<Office> => {
     const { settings, nodes } = world;
     const { queue = [], served = [] } = serverIn(world) ?? {};
@@ -70,8 +74,8 @@ const officeMetric = (id: string, showsAll: boolean) =>
       .filter(({ spec }, i) => spec.kind === CLIENT && (showsAll || i === 0 || latest[spec.id]))
       .map((node): Customer => {
         const { calls = [], last = null } = contextOf<Client>(node) ?? {};
-        const { sent = 0, sold = 0, trips = [] } = latest[node.spec.id] ?? {};
-        return { id: node.spec.id, open: calls.length, last, sent, sold, trips };
+        const { sent = 0, sold = 0, trips = [], ended = null } = latest[node.spec.id] ?? {};
+        return { id: node.spec.id, open: calls.length, last, sent, sold, trips, ended };
       });
     const wait = queue.length * SERVICE;
     return {
@@ -88,14 +92,16 @@ const officeMetric = (id: string, showsAll: boolean) =>
         sold: sales,
         delivered,
         wasted,
+        hidesTotal,
         isShedding: peak > 1 && loadIn(settings.parameters) < peak,
         load: Math.round(100 * loadIn(settings.parameters)),
       },
     };
   });
 
-export const office = officeMetric("office", false);
-export const rush = officeMetric("rush", true);
+export const office = officeMetric("office", { showsAll: false });
+export const rush = officeMetric("rush");
+export const burst = officeMetric("burst", { hidesTotal: true });
 
 export const stubs = figureMetric("stubs", (): Illustration<null> => ({
   type: "illustration",
@@ -196,7 +202,7 @@ export const night = defineChecks<typeof logEvents>().defineMetric<Night["second
   figure: (seconds, { settings }): Illustration<Night> => ({
     type: "illustration",
     name: "client-server/night",
-    title: "The pile through the night",
+    title: "The queue through the night",
     facts: { seconds, length: NIGHT, limit: timeoutIn(settings.parameters) / SERVICE },
   }),
 });

@@ -1,6 +1,15 @@
 /** When a client that never gives up would retry, with a fixed wait and with one that doubles. */
-import { Arrow, At, Chip, Person, Text, type Drawing, type PictureProps } from "../kit/index.ts";
-import { Note, Street } from "./parts/props.tsx";
+import {
+  Arrow,
+  At,
+  Bubble,
+  Chip,
+  Person,
+  Text,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+import { Cards, Note } from "./parts/props.tsx";
 
 /** The moments of each client's requests, in timeouts since the first. */
 const SCHEDULES = [
@@ -13,9 +22,9 @@ function Picture({ facts: timeout, width, height }: PictureProps<number>) {
   const size = width > 500 ? 19 : 14;
   return (
     <>
-      <Street width={width} height={height} />
+      <Cards rows={2} width={width} height={height} />
       {SCHEDULES.map(({ name, sends }, row) => (
-        <At key={name} x={0.06 * width} y={(0.36 + 0.44 * row) * height}>
+        <At key={name} x={0.06 * width} y={(0.37 + 0.49 * row) * height}>
           <Person
             id="c1"
             x={step / 2}
@@ -23,6 +32,12 @@ function Picture({ facts: timeout, width, height }: PictureProps<number>) {
             size={0.16 * height}
             mood={row ? "neutral" : "worried"}
           />
+          {width > 500 && (
+            <At x={0.81 * width} y={-0.23 * height}>
+              <Person look={4} size={0.16 * height} mood={row ? "happy" : "sad"} />
+              <Bubble x={-36} side="left" text={row ? "Thank you!" : "Please stop!"} size={16} />
+            </At>
+          )}
           <Chip
             x={0.1 * width}
             y={-0.23 * height}

@@ -11,20 +11,20 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
-import { Awning, Note, PRICE, Street, Ticket } from "./parts/props.tsx";
+import { Awning, Cards, Note, PRICE, Ticket } from "./parts/props.tsx";
 
 function Picture({ facts: sold, width, height }: PictureProps<number>) {
   const [booth, row, size] = [0.3 * width, 0.46 * height, width > 500 ? 18 : 13];
   const boothX = width - booth / 2 - 14;
   return (
     <>
-      <Street width={width} height={height} />
+      <Cards rows={2} width={width} height={height} />
       {[false, true].map((remembers, i) => {
         const charged = remembers ? Math.min(1, sold) : sold;
         return (
-          <At key={i} y={10 + i * (row + 6)}>
+          <At key={i} y={13 + i * (height / 2 - 3)}>
             <Text
-              x={14}
+              x={18}
               y={14}
               anchor="start"
               text={remembers ? "Stateful: remembers orders" : "Stateless: forgets orders"}

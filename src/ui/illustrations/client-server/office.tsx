@@ -3,9 +3,11 @@ import type { Customer, Office } from "../../../protocols/client-server/pictures
 import {
   along,
   At,
+  Bubble,
   Chip,
   Clickable,
   color,
+  LabNode,
   Link,
   Mark,
   Person,
@@ -16,6 +18,7 @@ import {
   type Point,
   type Traveler,
 } from "../kit/index.ts";
+import { Billboard } from "./parts/Billboard.tsx";
 import { Booth, Pile } from "./parts/Booth.tsx";
 import { Dilemma } from "./parts/Dilemma.tsx";
 import { Load } from "./parts/Load.tsx";
@@ -46,7 +49,8 @@ function Flight({
   const isTicket = sender === "s1";
   const isRetry = value === "retry";
   const isLost = fate === "lost";
-  const [x, y] = along(from, to, 0.12 + 0.76 * (isTicket ? 1 - progress : progress));
+  const reach = isLost ? Math.min(0.75, progress) : progress;
+  const [x, y] = along(from, to, 0.12 + 0.76 * (isTicket ? 1 - reach : reach));
   const text = isLost
     ? size > 40
       ? `${label} lost`
@@ -71,7 +75,7 @@ function Flight({
       {isNamed && (
         <Chip
           x={Math.min(0, limit - x - measure(text, 14) / 2)}
-          y={(isLost && !isRetry ? 1 : -1) * (size / 2 + 13)}
+          y={(isLost && !isRetry ? 1 : -1) * (0.6 * size + 10)}
           text={text}
           hue={isLost ? "bad" : "gray"}
         />
@@ -81,7 +85,7 @@ function Flight({
 }
 
 /** How far along its link each kind of lost message lies. */
-const LOST_AT = { request: 0.75, retry: 0.45, response: 0.6 };
+const LOST_AT = { request: 0.6, retry: 0.45, response: 0.6 };
 /** A customer looks worried after this fraction of the timeout, or of the usual one if there is none. */
 const LONG_WAIT = 0.75;
 const USUAL_TIMEOUT = 2_000_000;
@@ -110,14 +114,24 @@ function lossesOf({ id, trips }: Customer, fallen: readonly Traveler[]): Travele
 function moodOf({ open, last, sold, sent }: Customer, time: number, facts: Office): Mood {
   if (last === "gave up" || sold > 1) return "sad";
   if (open === 0) return last ? "happy" : "neutral";
-  return facts.requests > 1 || time - sent > LONG_WAIT * (facts.timeout ?? USUAL_TIMEOUT)
+  return facts.requests > 1 ||
+    facts.waiting > 30 ||
+    time - sent > LONG_WAIT * (facts.timeout ?? USUAL_TIMEOUT)
     ? "worried"
     : "neutral";
 }
 
+/** Returns what a lone customer says about her call. */
+function remarkOf({ open, last, sold }: Customer, mood: Mood): string | null {
+  if (open > 0) return mood === "worried" ? "Hello?\nAnyone?" : null;
+  if (last === "gave up") return "Did I pay\nor not?";
+  if (sold > 1) return "I only\nwanted one!";
+  return last ? "I’m in!" : "One ticket,\nplease!";
+}
+
 function Picture(props: PictureProps<Office>) {
   const { facts, width, height, time, messages, deciding } = props;
-  const { you, nodeOf, isLab } = useEnvironment();
+  const { you, nodeOf, isLab, isForChild } = useEnvironment();
   const { customers, timeout, load } = facts;
   const [isWide, isTall, isAlone] = [width > 500, height > 250, customers.length === 1];
   const isBlind = deciding !== null && deciding !== "s1";
@@ -141,7 +155,7 @@ function Picture(props: PictureProps<Office>) {
   const jack = phoneX + 0.31 * phone + 6;
   const wicket: Point = [
     boothX - booth.width / 2 - 4,
-    ground - (isTall ? 0.55 : 0.6) * booth.height,
+    isAlone && isWide && !isTall ? ground - size / 2 - 14 : ground - 0.55 * booth.height,
   ];
   return (
     <>
@@ -158,16 +172,25 @@ function Picture(props: PictureProps<Office>) {
         const to: Point = along(from, wicket, (end - jack) / (wicket[0] - jack));
         const mine = messages.filter((one) => one.from === id || one.to === id);
         const fallen = mine.filter(({ fate }) => fate === "lost");
+        const mood =
+          status === "up"
+            ? moodOf(isBlind ? { ...customer, sold: 0 } : customer, time, facts)
+            : "asleep";
+        const remark = isAlone && isWide && isTall && status === "up" && remarkOf(customer, mood);
+        const hasTimeline = isAlone && isTall && !isBlind && !hasLoad && customer.trips.length > 0;
+        // Once the ticket arrives, only the timeline keeps the lost messages.
+        const isSettled = hasTimeline && customer.open === 0 && customer.last === "answered";
         const own = isBlind
           ? []
           : [
-              ...(isAlone ? lossesOf(customer, fallen) : []),
+              ...(isAlone && !isSettled ? lossesOf(customer, fallen) : []),
               ...mine.filter(({ fate }) => fate === "flying"),
             ];
         const isUnserved = sold === 1 && customer.open === 0 && customer.last === "gave up";
         return (
           <g key={id}>
-            {isAlone && isTall && !isBlind && !hasLoad && (
+            {remark && <Bubble x={10 + 0.4 * size} y={y - size / 2 - 4} text={remark} size={17} />}
+            {hasTimeline && (
               <At x={10} y={10}>
                 <Timeline
                   customer={customer}
@@ -184,26 +207,10 @@ function Picture(props: PictureProps<Office>) {
               style={{ fill: "none", stroke: color("gray") }}
             />
             <Link a={id} b="s1" from={from} to={to} isBare />
-            <Clickable
-              subject={{ type: "node", id }}
-              x={8}
-              y={y - size / 2 - 4}
-              width={0.8 * size + 6}
-              height={size + 8}
-            >
-              <Person
-                id={id}
-                x={12 + 0.4 * size}
-                y={y}
-                size={size}
-                mood={
-                  status === "up"
-                    ? moodOf(isBlind ? { ...customer, sold: 0 } : customer, time, facts)
-                    : "asleep"
-                }
-              />
+            <LabNode id={id} x={8} y={y - size / 2 - 4} width={0.8 * size + 6} height={size + 8}>
+              <Person id={id} x={12 + 0.4 * size} y={y} size={size} mood={mood} />
               {status === "crashed" && <Mark kind="cross" x={20} y={y - 0.35 * size} />}
-            </Clickable>
+            </LabNode>
             {hasNames && (
               <Chip x={14 + 0.4 * size} y={y + size / 2 + 8} text={id} size={isWide ? 15 : 13} />
             )}
@@ -211,7 +218,7 @@ function Picture(props: PictureProps<Office>) {
               <Phone
                 customer={customer}
                 height={phone}
-                left={timeout === null ? 1 : 1 - (time - sent) / timeout}
+                left={timeout === null ? null : 1 - (time - sent) / timeout}
               />
               {you === id && (
                 <Chip y={-phone / 2 - 4} text="You" hue="blue" look="solid" size={13} />
@@ -220,7 +227,11 @@ function Picture(props: PictureProps<Office>) {
             {(sold > 1 || isUnserved) && !isBlind && (
               <Chip
                 x={from[0] + (isWide || isAlone ? 4 : -5)}
-                y={isAlone ? phoneY - 0.42 * phone : phoneY + 0.3 * phone + 6}
+                y={
+                  isAlone || (isWide && isTall && i < 2)
+                    ? phoneY - 0.42 * phone
+                    : phoneY + 0.3 * phone + 6
+                }
                 anchor="start"
                 text={!isUnserved ? "Paid twice!" : isWide ? "Paid, no ticket!" : "No ticket!"}
                 hue="bad"
@@ -236,13 +247,14 @@ function Picture(props: PictureProps<Office>) {
                 to={to}
                 size={(isAlone ? 56 : 36) * (isWide && isTall ? 1 : 0.66)}
                 isNamed={isAlone && (message.fate === "lost" || message === own.at(-1))}
-                limit={isWide ? width : to[0] - 12}
+                limit={to[0] - 12}
               />
             ))}
           </g>
         );
       })}
       <At x={boothX} y={ground - booth.height}>
+        {isWide && isTall && !hasLoad && !isForChild && <Billboard />}
         <Booth facts={facts} {...booth} isHidden={isBlind} />
       </At>
       {hasPile && !isBlind && (
@@ -264,7 +276,7 @@ function Picture(props: PictureProps<Office>) {
       <Dilemma from={[jack, wicket[1]]} to={wicket} isWide={isWide} />
       {hasLoad && (
         <At x={width - 12} y={isWide ? 12 : 6}>
-          <Load facts={facts} isWide={isWide} />
+          <Load facts={facts} hidesTotal={facts.hidesTotal || deciding !== null} isWide={isWide} />
         </At>
       )}
     </>

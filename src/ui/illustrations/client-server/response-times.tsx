@@ -16,6 +16,8 @@ import type { Drawing, PictureProps } from "../kit/index.ts";
 import { Awning, Street, Ticket } from "./parts/props.tsx";
 
 const SECOND = 1e6;
+/** The customers' looks leave out the clerk's. */
+const LOOKS = [3, 6, 5, 0, 1, 2, 7];
 
 function summaryOf({ calls }: ResponseTimes): string {
   const failed = calls.filter(({ ok }) => !ok);
@@ -90,7 +92,14 @@ function Picture({ facts, width, height }: PictureProps<ResponseTimes>) {
               strokeWidth={1.3}
               style={{ fill: "none", stroke: tint("bad", 0.45) }}
             />
-            <Person x={x} y={row} look={k} mood="sad" size={0.95 * seat} />
+            <Person
+              x={x}
+              y={row}
+              look={LOOKS[k % LOOKS.length]!}
+              shirt={k < LOOKS.length ? undefined : "gray"}
+              mood="sad"
+              size={0.95 * seat}
+            />
             {took !== null && (
               <Explained as="Late response: a ticket that arrived after its buyer gave up">
                 <Ticket x={x} y={from} size={0.75 * seat} />

@@ -4,6 +4,7 @@ import {
   Arrow,
   At,
   Chip,
+  Emblem,
   hueOf,
   Mark,
   Person,
@@ -12,13 +13,13 @@ import {
   type PictureProps,
   type Point,
 } from "../kit/index.ts";
-import { Awning, Note, Street } from "./parts/props.tsx";
+import { Awning, Cards, Note } from "./parts/props.tsx";
 
 const CORNERS = [
-  [0.23, 0.17],
-  [0.77, 0.17],
-  [0.77, 0.69],
-  [0.23, 0.69],
+  [0.23, 0.19],
+  [0.77, 0.19],
+  [0.77, 0.72],
+  [0.23, 0.72],
 ] as const;
 
 function stepsOf({ waiting, wait, timeout, requests, load }: Storm): string[] {
@@ -61,14 +62,18 @@ function Picture({ facts, width, height }: PictureProps<Storm>) {
     </>,
   ];
   const arrows = [
-    [at(0.39, 0.15), at(0.62, 0.15)],
-    [at(0.8, 0.43), at(0.8, 0.6)],
-    [at(0.62, 0.71), at(0.39, 0.71)],
-    [at(0.2, 0.55), at(0.2, 0.42)],
+    [at(0.39, 0.18), at(0.62, 0.18)],
+    [at(0.8, 0.45), at(0.8, 0.63)],
+    [at(0.62, 0.74), at(0.39, 0.74)],
+    [at(0.2, 0.58), at(0.2, 0.44)],
   ] as const;
   return (
     <>
-      <Street width={width} height={height} />
+      <Cards rows={1} width={width} height={height} />
+      <At x={width / 2} y={0.47 * height} scale={scale}>
+        <Emblem name="high-voltage" y={44} size={64} />
+        <Emblem name="cloud" y={-8} size={120} />
+      </At>
       {arrows.map(([from, to], i) => (
         <Arrow
           key={i}

@@ -1,7 +1,7 @@
 /** The inside of Alice's phone and of the booth: a call goes down through one stub and up through the other. */
 import { Arrow, At, Chip, EDGE, hueOf, Panel, Person, SCENERY, Text } from "../kit/index.ts";
 import type { Drawing, PictureProps } from "../kit/index.ts";
-import { Awning, Note, Street, Ticket } from "./parts/props.tsx";
+import { Awning, Cards, Note, Ticket } from "./parts/props.tsx";
 
 const SIDES = [
   { title: "App", code: 'buy("Jaws")', stub: "packs “Jaws”", fill: SCENERY.metal },
@@ -12,10 +12,11 @@ function Picture({ width, height }: PictureProps<null>) {
   const [size, side] = width > 500 ? [20, 210] : [13, 116];
   const [top, code, stub, tall] = [0.06 * height, 0.29 * height, 0.66 * height, 0.21 * height];
   const [left, right] = [side + 14, width - side - 14];
+  const [there, back] = [stub + 0.22 * tall, stub + 0.78 * tall];
   const hues = [hueOf("request"), "orange"] as const;
   return (
     <>
-      <Street width={width} height={height} />
+      <Cards rows={1} width={width} height={height} />
       {SIDES.map((one, i) => (
         <At key={i} x={i === 0 ? 12 + side / 2 : width - 12 - side / 2}>
           <rect
@@ -56,12 +57,12 @@ function Picture({ width, height }: PictureProps<null>) {
           })}
         </At>
       ))}
-      <Arrow from={[left, stub]} to={[right, stub]} hue={hues[0]} width={5} />
-      <Note x={width / 2} y={stub} size={2.6 * size} isRetry={false} />
-      <Chip x={width / 2} y={stub - 2.2 * size} text="“Jaws”" size={size} hue={hues[0]} />
-      <Arrow from={[right, stub + tall]} to={[left, stub + tall]} hue={hues[1]} width={5} />
-      <Ticket x={width / 2} y={stub + tall} size={2.8 * size} />
-      <Chip x={width / 2} y={stub + tall + 1.9 * size} text="“F7”" size={size} hue={hues[1]} />
+      <Arrow from={[left - 10, there]} to={[right + 10, there]} hue={hues[0]} width={5} />
+      <Note x={width / 2} y={there} size={2.6 * size} isRetry={false} />
+      <Chip x={width / 2} y={there - 2 * size} text="“Jaws”" size={size} hue={hues[0]} />
+      <Arrow from={[right + 10, back]} to={[left - 10, back]} hue={hues[1]} width={5} />
+      <Ticket x={width / 2} y={back} size={2.8 * size} />
+      <Chip x={width / 2} y={back + 2 * size} text="“F7”" size={size} hue={hues[1]} />
       <Arrow from={[left, code + tall / 2]} to={[right, code + tall / 2]} isDashed />
       <Text x={width / 2} y={code} text={"How it looks\nto the app"} size={size} />
     </>

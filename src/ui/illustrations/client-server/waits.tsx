@@ -2,8 +2,8 @@
 import type { Waits } from "../../../protocols/client-server/pictures.ts";
 import {
   At,
-  Chip,
   EDGE,
+  Explained,
   Person,
   SCENERY,
   Text,
@@ -11,7 +11,7 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
-import { Street, Ticket } from "./parts/props.tsx";
+import { Cards, Ticket } from "./parts/props.tsx";
 
 /** The time that fits across the picture, in simulated µs. */
 const SPAN = 1_700_000;
@@ -24,7 +24,7 @@ function Picture({ facts, width, height, time }: PictureProps<Waits>) {
   const size = width > 500 ? 17 : 13;
   return (
     <>
-      <Street width={width} height={height} />
+      <Cards rows={3} width={width} height={height} />
       {facts.map(({ client, began, arrived = time, started = time, finished = time, ended }, i) => {
         const now = ended ?? time;
         const parts = [
@@ -34,8 +34,13 @@ function Picture({ facts, width, height, time }: PictureProps<Waits>) {
           ["network", finished, now],
         ] as const;
         return (
-          <At key={client} x={left} y={(0.16 + 0.27 * i) * height}>
-            <Person id={client} x={-left / 2} size={0.18 * height} />
+          <At key={client} x={left} y={(0.165 + 0.329 * i) * height}>
+            <Person
+              id={client}
+              x={-left / 2}
+              size={0.18 * height}
+              mood={now - began > 1_500_000 ? "worried" : undefined}
+            />
             <Text x={-left / 2} y={0.09 * height + 10} text={client} size={size} />
             {parts.map(([name, from, to], k) => {
               // A request's time at the server can be split only once its sale is done.
@@ -46,20 +51,32 @@ function Picture({ facts, width, height, time }: PictureProps<Waits>) {
               ];
               return (
                 <g key={k}>
-                  <rect
-                    x={x}
-                    y={-22}
-                    width={length}
-                    height={44}
-                    rx={4}
-                    strokeWidth={1.8}
-                    style={{ fill: isKnown ? FILLS[name] : SCENERY.stone, stroke: EDGE }}
-                  />
+                  <Explained
+                    as={
+                      isKnown &&
+                      name === "network" &&
+                      "Network: a message’s travel time, 0.1 s each way"
+                    }
+                    forChild={isKnown && name === "network" && "Blue: flying across the park"}
+                  >
+                    <rect
+                      x={x}
+                      y={-1.8 * size}
+                      width={length}
+                      height={3.6 * size}
+                      rx={4}
+                      strokeWidth={1.8}
+                      style={{ fill: isKnown ? FILLS[name] : SCENERY.stone, stroke: EDGE }}
+                    />
+                  </Explained>
+                  {isKnown && name === "network" && length > 28 && (
+                    <Text x={x + length / 2} text={seconds(to - from)} size={13} />
+                  )}
                   {isKnown && length > 50 && (
                     <Text
                       x={x + length / 2}
                       text={`${name}\n${seconds(to - from)} s`}
-                      size={size - (size > 13 ? 2 : 0)}
+                      size={size}
                     />
                   )}
                 </g>
@@ -77,13 +94,6 @@ function Picture({ facts, width, height, time }: PictureProps<Waits>) {
           </At>
         );
       })}
-      <Chip
-        x={width / 2}
-        y={0.94 * height}
-        text="Blue: flying over the network"
-        hue="blue"
-        size={size}
-      />
     </>
   );
 }

@@ -95,7 +95,7 @@ export function Booth({ facts, width, height, isHidden }: Props & { readonly isH
       )}
       {notice && (
         <Chip
-          y={isShut ? (sill + 50) / 2 : sill}
+          y={isShut ? (sill + 50) / 2 : sill + (isTall ? 10 : 0)}
           text={notice}
           size={isHidden ? 28 : 14}
           hue={notice === "Down" ? "bad" : "gray"}
@@ -120,7 +120,7 @@ export function Booth({ facts, width, height, isHidden }: Props & { readonly isH
               size={width > 130 ? 17 : 13}
               max={width - 12}
               hue={wasted > 0 ? "bad" : "gray"}
-              look={wasted > delivered ? "solid" : "soft"}
+              look={wasted > delivered && waiting > 8 ? "solid" : "soft"}
             />
           </Explained>
         </>
@@ -154,7 +154,7 @@ export function Pile({ facts: { queue, waiting }, width, height }: Props) {
   const rowOf = (columns: number) => (0.7 * width) / columns;
   const fits = (columns: number) =>
     Math.ceil(queue.length / columns) * rowOf(columns) <= height - 56;
-  const columns = [2, 4, 6, 8, 10].find(fits) ?? 14;
+  const columns = [2, 4, 5, 6, 7, 8, 10].find(fits) ?? 14;
   const [cell, row] = [width / columns, rowOf(columns)];
   const rows = Math.ceil(queue.length / columns);
   return (

@@ -46,7 +46,7 @@ export function Dilemma({ from: [left, y], to: [right], isWide }: Props) {
           width={1.3 * size}
           height={1.1 * size}
         >
-          <Note size={size} isRetry />
+          <Note size={size} isRetry={false} />
         </Token>
       </At>
     </>

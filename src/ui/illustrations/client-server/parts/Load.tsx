@@ -5,16 +5,25 @@ import { color, EDGE, hueOf, Panel, Text, useEnvironment } from "../../kit/index
 /** The load at the bar's right end, in percent. */
 const FULL = 150;
 
-/** Draws a sign below and to the left of the origin. */
-export function Load({ facts, isWide }: { readonly facts: Office; readonly isWide: boolean }) {
-  const { isForChild } = useEnvironment();
-  const { load, requests, timeout } = facts;
+interface Props {
+  readonly facts: Office;
+  readonly isWide: boolean;
+  readonly hidesTotal: boolean;
+}
+
+/** Draws a sign below and to the left of the origin. A customer who is cut off adds no load. */
+export function Load({ facts, isWide, hidesTotal }: Props) {
+  const { isForChild, isCut } = useEnvironment();
+  const { customers, requests, timeout } = facts;
+  const connected = customers.filter(({ id }) => !isCut(id, "s1"));
+  const load = Math.round((facts.load * connected.length) / customers.length);
   const [width, size] = isWide ? [330, 16] : [244, 13];
   const [row, left] = [isWide ? 24 : 17, 12 - width];
-  const total = requests * load;
+  const total = hidesTotal ? load : requests * load;
   const lengthOf = (percent: number) => ((width - 24) * Math.min(FULL, percent)) / FULL;
   const bar = { x: left, y: 1.25 * row, height: 0.7 * row, rx: 3 };
-  const sum = requests > 1 ? `${load}% + ${total - load}% retries = ${total}%` : `${load}%`;
+  const extra = hidesTotal ? "retries = ?" : `${total - load}% retries = ${total}%`;
+  const sum = requests > 1 ? `${load}% + ${extra}` : `${load}%`;
   return (
     <>
       <Panel x={-width} y={0} width={width} height={3.2 * row} />

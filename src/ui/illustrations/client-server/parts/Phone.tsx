@@ -3,6 +3,7 @@ import type { Customer } from "../../../../protocols/client-server/pictures.ts";
 import {
   At,
   EDGE,
+  Emblem,
   Explained,
   Mark,
   SURFACE,
@@ -15,8 +16,8 @@ import { Ticket } from "./props.tsx";
 
 interface PhoneProps {
   readonly customer: Customer;
-  /** The fraction of the timeout that is left. */
-  readonly left: number;
+  /** The fraction of the timeout that is left, or null if there is no timeout. */
+  readonly left: number | null;
   readonly height: number;
 }
 
@@ -52,7 +53,10 @@ export function Phone({ customer: { open, last }, left, height }: PhoneProps) {
           style={{ stroke: EDGE }}
         />
       )}
-      {state === "waiting" && (
+      {state === "waiting" && left === null && (
+        <Emblem name="hourglass-not-done" y={y} size={size} />
+      )}
+      {state === "waiting" && left !== null && (
         <Explained
           as="Timer: how much longer the app is willing to wait"
           forChild="Timer: how much longer this kid will wait"

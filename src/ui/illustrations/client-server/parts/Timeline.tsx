@@ -1,6 +1,15 @@
 /** The story of one call so far, with a line for the client, a line for the server, and an arrow for each message. */
 import type { Customer } from "../../../../protocols/client-server/pictures.ts";
-import { Arrow, EDGE, Explained, hueOf, Panel, Text, useEnvironment } from "../../kit/index.ts";
+import {
+  Arrow,
+  EDGE,
+  Explained,
+  hueOf,
+  Mark,
+  Panel,
+  Text,
+  useEnvironment,
+} from "../../kit/index.ts";
 import { Note, Ticket } from "./props.tsx";
 
 /** The least time that fits across the timeline, in simulated µs. */
@@ -13,15 +22,22 @@ interface Props {
   readonly height: number;
 }
 
-export function Timeline({ customer: { id, trips, open }, time, width, height }: Props) {
+export function Timeline({ customer, time, width, height }: Props) {
+  const { id, trips, open, last } = customer;
   const { isForChild } = useEnvironment();
   const size = width > 300 ? 16 : 13;
   const [start, client, server] = [5.4 * size, 0.29 * height, 0.72 * height];
   const began = trips[0]?.left ?? time;
-  const now = open > 0 ? time : Math.max(began, ...trips.map(({ ended = time }) => ended));
+  const waited = open > 0 ? time : (customer.ended ?? began);
+  const now = Math.max(waited, ...trips.map(({ ended = time }) => ended));
   const xOf = (at: number) =>
     start + ((width - start - 26) * (at - began)) / Math.max(MIN_SPAN, now - began);
   const retried = trips.find(({ kind }) => kind === "retry")?.left;
+  // The label measures the first wait, which ends with a retry, a response, or giving up.
+  const until = retried ?? waited;
+  const seconds = `${Number(((until - began) / 1e6).toFixed(1))} s`;
+  const room = xOf(until) - start;
+  const isAnswered = retried === undefined && open === 0 && last === "answered";
   return (
     <>
       <Panel x={0} y={0} width={width} height={height} />
@@ -30,17 +46,20 @@ export function Timeline({ customer: { id, trips, open }, time, width, height }:
       {[client, server].map((y) => (
         <Arrow key={y} from={[start - 12, y]} to={[width - 8, y]} width={1.2} />
       ))}
-      <Text x={width - 10} y={client - size} anchor="end" text="time" size={13} hue="gray" />
-      {trips.length > 0 && (
-        <path d={`M${start} ${client} H${xOf(now)}`} strokeWidth={4} style={{ stroke: EDGE }} />
-      )}
-      {retried !== undefined && xOf(retried) - start > 130 && (
+      <Text x={10} y={(client + server) / 2} anchor="start" text="time →" size={13} hue="gray" />
+      <path d={`M${start} ${client} H${xOf(waited)}`} strokeWidth={4} style={{ stroke: EDGE }} />
+      {room > 70 && (
         <Text
-          x={(start + xOf(retried)) / 2}
+          x={start + room / 2}
           y={client - size}
-          text={`${Math.round((retried - began) / 1e6)} s of silence`}
+          text={room > 150 && !isAnswered ? `${seconds} of silence` : seconds}
           size={size}
         />
+      )}
+      {open === 0 && last === "gave up" && (
+        <Explained as="Gave up: the app stopped waiting here">
+          <Mark kind="alert" x={xOf(waited)} y={client} size={1.3 * size} />
+        </Explained>
       )}
       {trips.map(({ kind, left, ended, isLost = false }, i) => {
         const isTicket = kind === "response";

@@ -5,6 +5,7 @@ import {
   EDGE,
   Envelope,
   Explained,
+  FAINT,
   hueOf,
   SCENERY,
   shade,
@@ -33,22 +34,59 @@ export function Street({ width, height }: { readonly width: number; readonly hei
     <g>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
       {ROOFS.map((tall, i) => (
-        <rect
-          key={i}
-          x={i * lot + 3}
-          y={curb - tall * height}
-          width={lot - 6}
-          height={tall * height + 20}
-          rx={isForChild ? lot / 2 : 3}
-          opacity={0.4}
-          style={{ fill: isForChild ? SCENERY.hill : SCENERY.night }}
-        />
+        <g key={i} opacity={0.4}>
+          <rect
+            x={i * lot + 3}
+            y={curb - tall * height}
+            width={lot - 6}
+            height={tall * height + 20}
+            rx={isForChild ? lot / 2 : 3}
+
+            style={{ fill: isForChild ? SCENERY.hill : SCENERY.night }}
+          />
+          {!isForChild && (
+            <path
+              d={[0.27, 0.5, 0.73]
+                .map((column) => `M${(i + column) * lot} ${curb - tall * height + 10} V${curb}`)
+                .join("")}
+              strokeWidth={lot / 9}
+              strokeDasharray={lot / 8}
+              strokeLinecap="butt"
+              style={{ stroke: SCENERY.paper }}
+            />
+          )}
+        </g>
       ))}
       <path
         d={`M0 ${curb} H${width} V${height - 12} q0 12 -12 12 H12 q-12 0 -12 -12 Z`}
         style={{ fill: isForChild ? SCENERY.grass : SCENERY.stone }}
       />
     </g>
+  );
+}
+
+/** Draws a plain background for a diagram, with a card for each of its rows. */
+export function Cards({
+  width,
+  height,
+  rows,
+}: Readonly<Record<"width" | "height" | "rows", number>>) {
+  const row = (height - 6) / rows;
+  return (
+    <>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      {Array.from({ length: rows }, (_, i) => (
+        <rect
+          key={i}
+          x={6}
+          y={6 + i * row}
+          width={width - 12}
+          height={row - 6}
+          rx={9}
+          style={{ fill: SCENERY.paper, stroke: FAINT }}
+        />
+      ))}
+    </>
   );
 }
 
