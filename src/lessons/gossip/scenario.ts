@@ -54,7 +54,7 @@ export const scenario = lesson({
   recovery: 40 * SECOND,
   counterexamples,
   childFaces: {
-    girl: ["Ava", "Cleo", "Eva", "Gia", "Jo", "Lia", "Pia", "Quinn", "Rae", "Tia", "Val"],
+    girl: ["Ava", "Cleo", "Erin", "Gail", "Jo", "Lucy", "Pia", "Quinn", "Rae", "Tess", "Val"],
     boy: ["Ben", "Dev", "Finn", "Hal", "Ken", "Max", "Sam", "Uri", "Wes"],
   },
   lab,

@@ -135,7 +135,9 @@ export const presetTexts = {
 
 /** The nodes' names in a small cluster. */
 export const FANS =
-  "Ava Ben Cleo Dev Eva Finn Gia Hal Jo Ken Lia Max Pia Quinn Rae Sam Tia Uri Val Wes".split(" ");
+  "Ava Ben Cleo Dev Erin Finn Gail Hal Jo Ken Lucy Max Pia Quinn Rae Sam Tess Uri Val Wes".split(
+    " ",
+  );
 
 /** Each member's profile picture, in the order of the IDs. */
 export const AVATARS = [
@@ -189,7 +191,7 @@ export const childWords = {
   "No news": "Hasn’t heard",
   written: "from",
   wasted: "didn’t help",
-  compared: "notes",
+  "messages wasted": "calls didn’t help",
   "have the update": "know the news",
   "Who has the update, round by round": "Who knows the news, call by call",
   "newly informed": "just heard",

@@ -119,6 +119,12 @@ const recorder: Omit<VisualMetric<readonly Call[]>, "id" | "figure"> = {
   read: () => [],
 };
 
+const RULES: Readonly<Record<Mode, string>> = {
+  push: "If you know, pass it on",
+  pull: "Ask around for news",
+  "push-pull": "Pass it on, and ask around",
+};
+
 const crowdMetric = (
   id: string,
   view: Crowd["view"],
@@ -133,7 +139,7 @@ const crowdMetric = (
     return {
       type: "illustration",
       name: "gossip/crowd",
-      title: "Who has heard?",
+      title: k === null ? RULES[modeIn(world.settings)] : "Pass it on until it’s old news",
       facts: { ...audienceIn(world), calls, view, focus, start, period, k },
     };
   },

@@ -9,7 +9,6 @@ import {
   Envelope,
   Explained,
   hueOf,
-  Mark,
   SCENERY,
   SURFACE,
   Text,
@@ -25,6 +24,7 @@ import { FanWithPhone } from "./parts/Fan.tsx";
 import { FAN_OUT, FanOut } from "./parts/FanOut.tsx";
 import { ORDER, placesOf } from "./parts/places.ts";
 import { Remark } from "./parts/Remark.tsx";
+import { Turnout } from "./parts/Turnout.tsx";
 
 type Props = PictureProps<Crowd>;
 
@@ -51,7 +51,15 @@ function Trace(props: { call: Call; isNamed: boolean; from: Point; to: Point; be
     case "lost":
       return <Arrow {...path} hue="bad" width={1.5} progress={0.5} isLost isDashed />;
     case "asked":
-      return <Arrow {...path} hue="orange" width={1.5} label={named("any news?")} />;
+      return (
+        <Arrow
+          {...path}
+          bend={1.6 * path.bend}
+          hue="orange"
+          width={1.5}
+          label={named("any news?")}
+        />
+      );
     case "empty":
       return (
         <Arrow
@@ -59,8 +67,8 @@ function Trace(props: { call: Call; isNamed: boolean; from: Point; to: Point; be
           bend={2.4 * path.bend}
           width={2.5}
           isDashed
-          label={named("neither knows")}
-          labelAt={0.2}
+          label={named("neither knew yet")}
+          labelAt={0.25}
         />
       );
     case "wasted":
@@ -77,7 +85,7 @@ function Trace(props: { call: Call; isNamed: boolean; from: Point; to: Point; be
           <Arrow
             from={path.to}
             to={path.from}
-            bend={REPLY_BEND - path.bend}
+            bend={Math.sign(path.bend) * REPLY_BEND}
             width={3}
             label="already knew"
             labelAt={0.3}
@@ -89,7 +97,7 @@ function Trace(props: { call: Call; isNamed: boolean; from: Point; to: Point; be
         </g>
       );
     case "repair":
-      return <Arrow {...path} hue="blue" width={4} label={named(`compared: ${call.city}`)} />;
+      return <Arrow {...path} hue="blue" width={4} label={named("compare")} />;
     case "news":
       return <Arrow {...path} hue={hue} width={4} label={named(call.city)} />;
   }
@@ -139,7 +147,7 @@ function Messages(props: Props) {
   const { facts, messages } = props;
   const { you, dialFor, isForChild } = useEnvironment();
   const isWide = props.width > 500;
-  const { path, cx, cy } = placesOf(props);
+  const { path, cx, cy, isFew } = placesOf(props);
   const focus = you ?? facts.focus;
   const matters = ({ from, to }: { from: string; to: string }) =>
     focus === null || from === focus || to === focus;
@@ -147,13 +155,17 @@ function Messages(props: Props) {
   const useful = recent.filter(({ result }) => result === "news" || result === "repair");
   // A close look at one fan shows only the message that changed something, if there is one.
   const isSettled = focus !== null && useful.length > 0;
-  const flying = messages.filter(
-    (one) => one.fate === "flying" && one.label !== "new to me" && matters(one) && !isSettled,
-  );
+  const flying = messages
+    .filter(
+      (one) => one.fate === "flying" && one.label !== "new to me" && matters(one) && !isSettled,
+    )
+    .slice(you === null ? 0 : -1);
   const isDead = facts.fans.every(({ state }) => state !== "infective");
   const current = isSettled || isDead || (focus !== null && flying.length > 0) ? useful : recent;
   const source = facts.calls.findLast(({ to, result }) => to === focus && result === "news");
   if (facts.view === "source" && source) return <Source {...props} call={source} />;
+  const isIdle = flying.length === 0 && (isDead || facts.calls.length === 0);
+  if (isIdle && !isFew && !isForChild && !dialFor(FAN_OUT)) return <Turnout {...props} />;
   const isTrail = facts.view === "trail" || facts.view === "start";
   const calls = isTrail ? facts.calls.filter(({ result }) => result === "news") : current;
   const wasted = calls.filter(({ result }) => result === "wasted").length;
@@ -163,26 +175,21 @@ function Messages(props: Props) {
   const isQuiet = focus !== null || flying.length + calls.length === 1;
   const named = isQuiet && flying.length === 0 ? calls.at(-1) : undefined;
   const repair = focus === null ? calls.find(({ result }) => result === "repair") : undefined;
-  // A comparison that found nothing has a label, so it goes on top of the other arrows.
-  const layered = calls.toSorted(
-    (a, b) => Number(a.result === "empty") - Number(b.result === "empty"),
-  );
-  const missed = facts.fans.filter(({ news }) => !news);
+  // The close-up leaves room for only one repair. A comparison that found nothing has a label, so it goes on top.
+  const layered = calls
+    .filter((call) => !isWide || !repair || call.result !== "repair" || call === repair)
+    .toSorted((a, b) => Number(a.result === "empty") - Number(b.result === "empty"));
+  // The banner would hide the crosses of lost messages.
+  const isComplete =
+    focus === null &&
+    useful.length > 0 &&
+    facts.fans.every(({ news }) => news) &&
+    calls.every(({ result }) => result !== "lost");
   const peers = facts.fans.length - 1;
-  const hasOdds = hasCount && missed.length === 1 && wasted === peers && !isForChild;
-  const odds = Math.round(100 * Math.pow(1 - 1 / peers, peers));
   return (
     <g>
       {layered.map((call, i) => (
-        <g
-          key={i}
-          opacity={
-            call.round < calls.at(-1)!.round ||
-            (isWide && call.result === "repair" && repair && call !== repair)
-              ? 0.28
-              : 1
-          }
-        >
+        <g key={i} opacity={call.round < roundAt(props) ? 0.28 : 1}>
           <Trace
             call={call}
             isNamed={call === named || (isWide && call.result === "empty")}
@@ -198,26 +205,35 @@ function Messages(props: Props) {
       {flying.map(({ id, label, progress, ...ends }, i) => {
         const { from, to, bend } = path(ends.from, ends.to);
         const [x, y] = along(from, to, isQuiet ? 0.3 + 0.4 * progress : progress, bend);
-        const isNews = facts.fans.some(({ news }) => news?.city === label);
+        const holder = facts.fans.find(({ news }) => news?.city === label);
+        const isNews = holder !== undefined;
         const hue: Hue = isNews ? hueOf(label) : label === "any news?" ? "orange" : "gray";
         return (
           <g key={id}>
             {flying.length <= 4 && (
               <Arrow from={from} to={to} bend={bend} hue={hue} width={2.5} isDashed />
-            )}{" "}
+            )}
             {isQuiet && i === flying.length - 1 ? (
-              <Chip x={x} y={y} text={label} hue={hue} look="solid" size={13} />
+              <Chip
+                x={x}
+                y={y}
+                text={holder && isFew ? screenOf(holder) : label}
+                hue={hue}
+                look="solid"
+                size={isWide ? 17 : 13}
+              />
             ) : (
               <Envelope x={x} y={y} hue={hue} size={isNews ? 22 : 14} />
             )}
           </g>
         );
       })}
-      {hasCount && (
+      {hasCount && !isComplete && (
         <Chip
           x={cx}
-          y={hasOdds ? cy - 40 : dialFor(FAN_OUT) ? cy - 24 : cy}
-          text={`Round ${roundAt(props)}: ${wasted} of ${calls.length} wasted`}
+          y={dialFor(FAN_OUT) ? cy - 24 : cy}
+          text={`${wasted} of ${calls.length} messages wasted`}
+          width={isWide ? 240 : 184}
           size={isWide ? 17 : 13}
         />
       )}
@@ -230,13 +246,14 @@ function Messages(props: Props) {
           size={isWide ? 19 : 13}
         />
       )}
-      {hasOdds && (
+      {isComplete && (
         <Chip
           x={cx}
-          y={cy + 20}
-          text={`One sender misses ${missed[0]!.id}: ${peers - 1}/${peers}\nAll ${peers} miss: ${odds}%`}
-          hue="orange"
-          size={isWide ? 22 : 14}
+          y={dialFor(FAN_OUT) ? cy - 24 : cy}
+          text="Everyone knows!"
+          hue="good"
+          look="solid"
+          size={isWide ? 28 : 16}
         />
       )}
     </g>
@@ -308,7 +325,6 @@ function Picture(props: Props) {
     [width - 2, low],
     [width - 2, 32],
   ];
-  const isDead = facts.newest !== null && facts.fans.every(({ state }) => state !== "infective");
   const player = facts.fans.find(({ id }) => id === you);
   const pushes = facts.calls.filter(
     ({ from, city, result }) =>
@@ -349,7 +365,7 @@ function Picture(props: Props) {
             strokeDasharray="10 9"
             style={{ fill: tint("bad", 0.12), stroke: color("bad") }}
           />
-          <Chip x={cx + 0.45 * ix} y={cy - 0.4 * iy} text="partition" hue="bad" />
+          <Chip x={cx + 0.55 * ix} y={cy - 0.7 * iy} text="partition" hue="bad" />
         </g>
       )}
       {facts.fans.map((fan) => {
@@ -358,15 +374,14 @@ function Picture(props: Props) {
         return (
           <At key={fan.id} x={x} y={y}>
             <FanWithPhone fan={fan} audience={facts} size={size} isHidden={isHidden} />
-            {isDead && !deciding && fan.state !== "down" && fan.news?.written !== facts.newest && (
-              <Explained
-                as="Left out: this fan lacks the latest update"
-                forChild="Uh-oh: this kid missed the news"
-              >
-                <Mark kind="alert" x={-0.45 * size} y={-0.35 * size} size={0.45 * size} />
-              </Explained>
+            {isFew && !isHidden && (
+              <Chip
+                y={size / 2 + 29}
+                text={screenOf(fan)}
+                hue={fan.news ? hueOf(fan.news.city) : "gray"}
+                size={13}
+              />
             )}
-            {isFew && !isHidden && <Chip y={size / 2 + 29} text={screenOf(fan)} size={13} />}
           </At>
         );
       })}

@@ -44,29 +44,31 @@ const countOf = (row: readonly (Slot | null)[]): number =>
 function Picture({ facts, width, height }: PictureProps<Doubling>) {
   const { measure } = useEnvironment();
   const isWide = width > 500;
-  const [left, band] = [isWide ? 74 : 34, height / 5];
+  const [left, band] = [isWide ? 74 : 34, (height - 8) / 5];
   const hue = hueOf(facts.calls[0]?.city ?? "");
   const place = (round: number, i: number) =>
-    [left + ((width - left - 4) * (i + 0.5)) / (1 << round), band * (round + 0.42)] as const;
+    [left + ((width - left - 10) * (i + 0.5)) / (1 << round), band * (round + 0.42)] as const;
   const rows = rowsOf(facts);
   return (
     <g>
       <rect width={width} height={height} rx={14} style={{ fill: SCENERY.paper }} />
       {rows.map((row, round) => {
-        const size = Math.min(0.52 * band, (0.8 * (width - left)) / row.length);
+        const size = Math.min(0.45 * band, (0.7 * (width - left)) / row.length);
         return (
           <g key={round}>
             <Text
               x={left / 2}
               y={band * (round + 0.4)}
-              text={`${countOf(row)}`}
-              size={isWide ? 30 : 20}
+              text={
+                isWide ? `${countOf(row)} ${round === 0 ? "knows" : "know"}` : `${countOf(row)}`
+              }
+              size={isWide ? 16 : 20}
               hue={hue}
             />
             {isWide && (
               <Text
                 x={left / 2}
-                y={band * (round + 0.4) + 27}
+                y={band * (round + 0.4) + 19}
                 text={`Round ${round}`}
                 size={13}
                 hue="gray"
@@ -76,8 +78,8 @@ function Picture({ facts, width, height }: PictureProps<Doubling>) {
               if (!slot) return null;
               const [x, y] = place(round, i);
               const [px, py] = place(Math.max(0, round - 1), i >> 1);
-              const from = [px, py + 0.26 * band + 21] as const;
-              const to = [x, y - 0.62 * size] as const;
+              const from = [px, py + 0.28 * band + 18] as const;
+              const to = [x, y - 0.76 * size] as const;
               const isWasted = slot.kind === "wasted";
               return (
                 <g key={i}>

@@ -38,8 +38,28 @@ function Phase(props: { from: number; to: number; y: number; text: string; hue: 
   );
 }
 
+/** Draws a checkered flag whose pole stands on the origin. */
+function FinishFlag() {
+  return (
+    <>
+      <path
+        d="M0 0 V-80 h36 v27 H0"
+        strokeWidth={2}
+        style={{ fill: "none", stroke: color("ink") }}
+      />
+      <path
+        d="M0 -75.5 h36 M9 -66.5 h27 M0 -57.5 h36"
+        strokeWidth={9}
+        strokeDasharray="9 9"
+        strokeLinecap="butt"
+        style={{ stroke: color("ink") }}
+      />
+    </>
+  );
+}
+
 function Chart({
-  facts: { total, informed },
+  facts: { total, informed, race },
   width,
   height,
   hasPhases,
@@ -47,7 +67,8 @@ function Chart({
   const isWide = width > 500;
   const left = isWide ? 76 : 6;
   const step = (width - left - 6) / Math.max(usualFor(total), informed.length);
-  const [top, bottom] = [26, height - (hasPhases ? 100 : 42)];
+  const [top, bottom] = [26, height - (hasPhases ? 100 : race ? 24 : 42)];
+  const axis = bottom + (race ? 12 : 31);
   const unit = (bottom - top) / total;
   const hasFaces = total === 20 && height > 250;
   const face = Math.min(0.42 * step, 2 * unit);
@@ -61,8 +82,8 @@ function Chart({
       {isWide && (
         <g>
           <Text x={8} y={14} text="Not yet" anchor="start" hue="orange" />
-          <Text x={8} y={bottom + 12} text="Know" anchor="start" hue={KNOWS} />
-          <Text x={8} y={bottom + 30} text="Round" anchor="start" hue="gray" size={13} />
+          {!race && <Text x={8} y={bottom + 12} text="Know" anchor="start" hue={KNOWS} />}
+          <Text x={8} y={axis} text="Round" anchor="start" hue="gray" size={13} />
         </g>
       )}
       {informed.map((count, round) => {
@@ -70,7 +91,7 @@ function Chart({
         const bar = { x: -0.42 * step, width: 0.84 * step, rx: 4 };
         // A large crowd's column shows only the smaller of its two counts, which is the one that changes fast.
         const [hasKnown, hasMissing] =
-          total > 100 ? [2 * count <= total, 2 * count > total] : [true, true];
+          total > 100 ? [2 * count <= total, 2 * count > total] : [!race, true];
         const size = hasPhases && total <= 20 ? 17 : 13;
         return (
           <At key={round} x={left + step * (round + 0.5)}>
@@ -111,10 +132,15 @@ function Chart({
                 <Text y={bottom + 12} text={`${count}`} hue={KNOWS} size={size} />
               </Explained>
             )}
-            <Text y={bottom + 31} text={`${round}`} hue="gray" size={13} />
+            <Text y={axis} text={`${round}`} hue="gray" size={13} />
           </At>
         );
       })}
+      {race && informed.at(-1) === total && informed.length < usualFor(total) && (
+        <At x={left + step * (informed.length + 0.1)} y={bottom} scale={step / 48}>
+          <FinishFlag />
+        </At>
+      )}
       {hasPhases && half > 0 && (
         <g>
           <Phase
@@ -161,7 +187,7 @@ function Exchange({ mode, length }: { mode: keyof typeof RULES; length: number }
       {mode !== "push" && (
         <Arrow from={[length, -y]} to={[0, -y]} gap={20} hue="orange" label="any news?" />
       )}
-      <Arrow from={[0, 1.5 * y]} to={[length, 1.5 * y]} gap={20} hue={KNOWS} label="Oslo" />
+      <Arrow from={[0, 1.3 * y]} to={[length, 1.3 * y]} gap={20} hue={KNOWS} label="Oslo" />
     </g>
   );
 }
@@ -186,7 +212,7 @@ function Picture(props: PictureProps<Rounds>) {
             <FanOut pitch={isWide ? 52 : 34} size={isWide ? 24 : 20} />
           </At>
         ) : (
-          <At x={isWide ? 240 : 24} y={22}>
+          <At x={isWide ? 240 : 24} y={25}>
             <Exchange mode={race.mode} length={isWide ? 200 : 190} />
           </At>
         )}

@@ -2,6 +2,7 @@
 import type { Venues } from "../../../protocols/epidemic/crowd.ts";
 import {
   At,
+  Bubble,
   Chip,
   color,
   FAINT,
@@ -19,7 +20,7 @@ import { lookFor, moodFor } from "./parts/Fan.tsx";
 import { Hat } from "./parts/Hat.tsx";
 import { School, Snowman, Stage } from "./parts/Venue.tsx";
 
-/** A group of at most this many has its names shown. */
+/** In a tall picture, a group of at most this many has its names shown. */
 const MAX_NAMED = 3;
 
 /** Groups the fans by their update, oldest first. The first group has none. */
@@ -80,12 +81,17 @@ function Picture(props: PictureProps<Venues>) {
   const size = Math.min(isTall ? 58 : 36, 1.25 * gap);
   const people = groups.flatMap(({ members }, g) =>
     members.map((fan, i) => {
-      const isNamed = isTall && members.length <= MAX_NAMED;
+      const isNamed = isTall
+        ? members.length <= MAX_NAMED
+        : width > 500 && members.length <= perRow / 2;
       const row = Math.floor(i / perRow);
       const inRow = Math.min(perRow, members.length - row * perRow);
-      const offset = ((i % perRow) - (inRow - 1) / 2) * (isNamed ? column / 3.3 : gap);
+      const offset =
+        ((i % perRow) - (inRow - 1) / 2) * (isNamed ? column / (isTall ? 3.3 : 6) : gap);
       const zoom = isNamed ? 1.4 : 1;
-      const y = horizon + size * (0.62 * zoom + row * 0.92);
+      const y =
+        horizon +
+        size * (0.62 * zoom + row * (isTall && !facts.cost && groups.length < 3 ? 1.15 : 0.92));
       return { fan, isNamed, x: column * (g + 0.5) + offset, y, size: size * zoom };
     }),
   );
@@ -133,8 +139,16 @@ function Picture(props: PictureProps<Venues>) {
               size={tall}
             />
             <Hat id={fan.id} size={tall} />
+            {isTall && !facts.cost && !fan.news && groups[0]!.members.length === 1 && (
+              <Bubble
+                y={tall / 2 + 24}
+                side="below"
+                text="Am I early?"
+                size={width > 500 ? 20 : 13}
+              />
+            )}
             {isNamed && <Text y={tall / 2 + 12} text={fan.id} />}
-            {isNamed && mood === "sad" && !isForChild && (
+            {isNamed && isTall && mood === "sad" && !isForChild && (
               <Chip y={tall / 2 + 34} text="−$80" hue="bad" look="solid" size={13} />
             )}
           </At>

@@ -112,7 +112,7 @@ export function History({
   readonly calls: readonly Call[];
   readonly isWide: boolean;
 }) {
-  const pitch = isWide ? 128 : 70;
+  const pitch = isWide ? 136 : 70;
   return calls.map(({ to, result }, i) => {
     const isNew = result === "news";
     return (
@@ -125,7 +125,7 @@ export function History({
         <Chip
           x={pitch * (i - (calls.length - 1) / 2)}
           width={pitch - 8}
-          text={`${isNew ? "✓" : "✗"} ${to}${isWide ? (isNew ? ": new" : ": knew") : ""}`}
+          text={`${isNew ? "✓" : "✗"} ${to}${isWide ? (isNew ? ": useful" : ": wasted") : ""}`}
           hue={isNew ? "good" : "gray"}
           size={isWide ? 15 : 13}
         />

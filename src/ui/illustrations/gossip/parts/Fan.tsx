@@ -23,11 +23,12 @@ const LOOKS = [0, 1, 2, 3, 4, 5, 6, 7, 4, 3, 0, 5, 6, 2, 4, 3, 2, 7, 0, 1];
 
 export const lookFor = (id: string): number => LOOKS[(Number(id.slice(1)) - 1) % LOOKS.length] ?? 0;
 
-export function moodFor({ news, state }: Fan, { newest, isOver }: Audience): Mood {
+export function moodFor({ news, state }: Fan, { fans, newest, isOver }: Audience): Mood {
   if (state === "down") return "asleep";
   if (news && news.written === newest) return "happy";
   if (isOver) return "sad";
-  return newest === null || news ? "neutral" : "worried";
+  // Fans without news start to worry once they are in the minority.
+  return !news && 2 * fans.filter((fan) => fan.news).length > fans.length ? "worried" : "neutral";
 }
 
 interface FanProps {
@@ -59,7 +60,7 @@ export function FanWithPhone({ fan, audience, size, isHidden = false }: FanProps
       <At scale={isTelling ? 1 : 0}>
         <circle r={0.54 * size} style={{ fill: SCENERY.sun }} />
       </At>
-      <At opacity={state === "down" || isHidden ? 0.5 : 1}>
+      <At opacity={state === "down" ? 0.5 : 1}>
         <Person id={id} look={lookFor(id)} mood={mood} shirt={hue} size={size} />
         <Hat id={id} size={size} />
       </At>
@@ -88,7 +89,7 @@ export function FanWithPhone({ fan, audience, size, isHidden = false }: FanProps
         y={size / 2 + 6}
         text={you === id ? "You" : id}
         hue={mood === "sad" ? "bad" : hue}
-        look={look}
+        look={state === "down" ? "gone" : look}
         size={13}
       />
     </Clickable>

@@ -27,9 +27,37 @@ function remarkIn({ fans, calls, focus, view }: Crowd, round: number, isForChild
   return quitter ? { id: quitter.id, text: "I’ll stop." } : null;
 }
 
+/** Returns what a friend in the role-play says after being rescued or left behind. */
+function reactionIn({ fans, calls, isOver, newest }: Crowd, round: number, you: string) {
+  const stranded = isOver && fans.find(({ news }) => news?.written !== newest);
+  if (stranded) return { id: stranded.id, text: "Where is everybody?" };
+  const rescue = calls.find(
+    (call) =>
+      call.round === round &&
+      call.from === you &&
+      (call.result === "news" || call.result === "repair"),
+  );
+  return rescue ? { id: rescue.to, text: `${rescue.city}? Phew!` } : null;
+}
+
 export function Remark({ round, ...props }: PictureProps<Crowd> & { readonly round: number }) {
-  const { isForChild } = useEnvironment();
+  const { isForChild, you } = useEnvironment();
   const { isFew, edge, cx, cy, iy } = placesOf(props);
+  const size = props.width > 500 ? 19 : 13;
+  const reaction = you !== null && props.deciding === null && reactionIn(props.facts, round, you);
+  if (reaction) {
+    const [left, top] = edge(reaction.id);
+    return (
+      <Bubble
+        x={left + 22}
+        y={top + 0.5 * size}
+        shift={1.2 * size}
+        text={reaction.text}
+        size={size}
+        max={4.6 * size}
+      />
+    );
+  }
   const remark = remarkIn(props.facts, round, isForChild);
   if (
     !remark ||
@@ -40,7 +68,6 @@ export function Remark({ round, ...props }: PictureProps<Crowd> & { readonly rou
   const [x, y] = edge(remark.id);
   const isBeside = Math.abs(y - cy) < 0.7 * iy;
   const side = isBeside ? (x < cx ? "right" : "left") : y < cy ? "below" : "above";
-  const size = props.width > 500 ? 19 : 13;
   // A fan in focus has arrows too, so the bubble moves aside.
   const shift = remark.id === props.facts.focus && !isBeside ? 1.2 * size : 0;
   return <Bubble x={x + shift} y={y} side={side} shift={shift} text={remark.text} size={size} />;

@@ -27,7 +27,9 @@ export function Stage({ hue, isOpen }: VenueProps) {
             <path d="M-4 -79 H4 L24 0 H-24 Z" style={{ fill: SCENERY.sun, stroke: "none" }} />
             <path d="M-6 0 V-16 H6 V0" strokeWidth={4} style={{ fill: "none" }} />
             <rect x={-9} y={-36} width={18} height={22} rx={6} style={{ fill: color(hue) }} />
-            <Head look={(x + 132) / 44} y={-47} size={23} mood="happy" />
+            <g stroke="none">
+              <Head look={(x + 132) / 44} y={-47} size={23} mood="happy" />
+            </g>
             <path
               d={x === 0 ? "M13 0 V-38 L8 -42" : "M-4 -20 L20 -34"}
               strokeWidth={3}
