@@ -17,19 +17,27 @@ test("the lost update leaves one patient without dinner", () => {
   });
 });
 
+test.each([
+  ["1-lost-update", 1.3, ["ann", "bob"]],
+  ["5-first-committer", 1.65, ["bob"]],
+  ["2-dirty-read", 2.3, []],
+])("a patient waits until the doctor commits or crashes in %s", (run, seconds, admitting) => {
+  expect(figureAt(run, seconds, "ward")).toMatchObject({ facts: { admitting } });
+});
+
 test("Bob aborts because both doctors wrote the same row", () => {
   const doctors = [{ outcome: "committed" }, { reads: [{ patients: 5 }], conflict: "wrote" }];
   expect(figureAt("5-first-committer", 1.65, "ward")).toMatchObject({ facts: { doctors } });
 });
 
-test("the graph keeps the cycle that made Bob abort, until he retries", () => {
+test("the graph keeps the cycle that made Bob abort, until his retry reads Ann’s write", () => {
   expect(figureAt("8-pivot", 1.58, "precedence")).toMatchObject({
     facts: { precede: ["ann", "bob"] },
   });
   expect(figureAt("8-pivot", 1.65, "precedence")).toMatchObject({
     facts: { precede: ["ann", "bob"] },
   });
-  expect(figureAt("8-pivot", 2.6, "precedence")).toMatchObject({ facts: { precede: [] } });
+  expect(figureAt("8-pivot", 2.6, "precedence")).toMatchObject({ facts: { precede: ["ann"] } });
 });
 
 test("the first exercise opens on the patient count", () => {

@@ -48,9 +48,11 @@ export interface Ward {
   readonly oldCount: number | null;
   /** How many patients are really there. */
   readonly admitted: number;
+  /** The doctors whose new patient is still waiting for a commit. */
+  readonly admitting: readonly NodeId[];
   readonly doctors: readonly (Attempt & { readonly id: NodeId })[];
   readonly steps: readonly Step[];
-  /** The doctors who must go first, because they read a row before the other one wrote it. Null if not shown. */
+  /** The doctors who must go first, because they took the earlier of two conflicting steps. Null if not shown. */
   readonly precede: readonly NodeId[] | null;
   /** Whether to show all of the tables at the same time, because the lab's doctors keep switching among them. */
   readonly showsAll?: true;
@@ -116,6 +118,18 @@ function wasInCycle({ attempts }: Seen, id: NodeId): boolean {
   return mine.reads.some((rows) => written.some((key) => key in rows));
 }
 
+/** Returns whether the other doctor has read what this doctor committed. */
+function wasReadBack({ attempts }: Seen, id: NodeId): boolean {
+  const mine = attempts[id];
+  const reads = attempts[DOCTORS.find((one) => one !== id)!]?.reads ?? [];
+  return (
+    mine?.outcome === "committed" &&
+    Object.entries(mine.write ?? {}).some(([key, value]) =>
+      reads.some((rows) => rows[key] === value),
+    )
+  );
+}
+
 function factsOf(seen: Seen, world: World, showsGraph: boolean): Ward {
   const { settings } = world;
   const { versions = [], transactions = [] } = stores.contextOrDisk(stores.one(world));
@@ -143,12 +157,18 @@ function factsOf(seen: Seen, world: World, showsGraph: boolean): Ward {
     rows: { ...INITIAL, ...ICU, ...valuesOf(versions) },
     oldCount: isHeld && counts.length > 1 ? Number(counts[0]!.value) : null,
     admitted: seen.admitted,
+    admitting: clients
+      .all(world)
+      .filter((node) => clients.getContext(node)?.task === "admit")
+      .map(({ spec }) => spec.id)
+      .filter((id) => seen.attempts[id]?.outcome !== "committed"),
     doctors: DOCTORS.map((id) => ({ id, ...(seen.attempts[id] ?? FRESH) })),
     steps: seen.steps,
     precede: showsGraph
       ? DOCTORS.filter(
           (id) =>
             wasInCycle(seen, id) ||
+            wasReadBack(seen, id) ||
             by(id).some((reader) =>
               transactions.some((writer) => writer.by !== id && misses(reader, writer)),
             ),

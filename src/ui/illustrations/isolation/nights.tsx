@@ -19,6 +19,8 @@ import {
 import { HUES } from "./parts/Schedule.tsx";
 
 const COLUMNS = 4;
+/** In a serial schedule, this step is the second doctor's write. */
+const SECOND_WRITE = 4;
 const DOCTORS = ["Ann", "Bob"];
 
 function summaryOf({ schedules }: Nights): string {
@@ -62,8 +64,10 @@ function Picture({ facts, width, height }: PictureProps<Nights>) {
       />
       {schedules.map(({ steps, isWrong }, i) => {
         const hue = isWrong ? "bad" : "good";
+        // The steps are centered until the verdict needs room.
+        const indent = isWrong === null ? 1.45 : 0.7;
         const points = steps.map(
-          (isAnn, k) => [8 + (k + 0.7) * bead, h * (isAnn ? 0.33 : 0.67)] as const,
+          (isAnn, k) => [8 + (k + indent) * bead, h * (isAnn ? 0.33 : 0.67)] as const,
         );
         const spans = [true, false].map(
           (isAnn) => [points[steps.indexOf(isAnn)]!, points[steps.lastIndexOf(isAnn)]!] as const,
@@ -106,25 +110,38 @@ function Picture({ facts, width, height }: PictureProps<Nights>) {
                 style={{ stroke: tint(HUES[side]!, 0.5) }}
               />
             ))}
-            {points.map(([x, y], k) => (
-              <g key={k}>
-                <circle
-                  cx={x}
-                  cy={y}
-                  r={0.48 * bead}
-                  style={{ fill: shade(HUES[steps[k] ? 0 : 1]!) }}
-                />
-                {isWide && (
-                  <Text
-                    x={x}
-                    y={y}
-                    text={"RWC"[steps.slice(0, k).filter((one) => one === steps[k]).length]!}
-                    size={13}
-                    fill={SURFACE}
+            {points.map(([x, y], k) =>
+              isWrong === false && k === SECOND_WRITE ? (
+                <Explained key={k} as="No write: this doctor sees that the other left, and stays">
+                  <circle
+                    cx={x}
+                    cy={y}
+                    r={0.4 * bead}
+                    strokeWidth={1.5}
+                    strokeDasharray="2 3"
+                    style={{ fill: SURFACE, stroke: EDGE }}
                   />
-                )}
-              </g>
-            ))}
+                </Explained>
+              ) : (
+                <g key={k}>
+                  <circle
+                    cx={x}
+                    cy={y}
+                    r={0.48 * bead}
+                    style={{ fill: shade(HUES[steps[k] ? 0 : 1]!) }}
+                  />
+                  {isWide && (
+                    <Text
+                      x={x}
+                      y={y}
+                      text={"RWC"[steps.slice(0, k).filter((one) => one === steps[k]).length]!}
+                      size={13}
+                      fill={SURFACE}
+                    />
+                  )}
+                </g>
+              ),
+            )}
             {isWrong !== null && (
               <Mark
                 kind={isWrong ? "cross" : "check"}

@@ -21,6 +21,7 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { Arrivals } from "./parts/Arrivals.tsx";
 import { Beds, isAbandoned, verdictOf } from "./parts/Beds.tsx";
 import { Clipboard, rowsIn, Sticky, Whiteboard, wordsFor } from "./parts/Papers.tsx";
 import { Request, useIsRuling } from "./parts/Request.tsx";
@@ -111,7 +112,7 @@ function Doctor({ side, ...props }: Props & { readonly side: number }) {
   const { facts, width, deciding } = props;
   const { isForChild, nodeOf } = useEnvironment();
   const layout = layoutOf(props);
-  const { id, outcome } = facts.doctors[side]!;
+  const { id, outcome, conflict, write } = facts.doctors[side]!;
   const { size, doctor } = layout;
   const isAway = (facts.showsAll ?? facts.table === "on call") && facts.rows[id] === "off";
   const node = nodeOf(id);
@@ -120,6 +121,11 @@ function Doctor({ side, ...props }: Props & { readonly side: number }) {
   const isFooled = !facts.showsAll && facts.steps.some(({ by, anomaly }) => by === id && anomaly);
   const answer = isFooled && !node?.waitingSince ? node?.outcomes?.latest.text : undefined;
   const isWorried = outcome === "aborted" && !isDown && deciding === null;
+  const isAnswered = props.messages.some(({ to, fate }) => to === id && fate === "flying");
+  // A bubble about a read would lag behind the notes, which already show a later step.
+  const isOutdated =
+    !facts.showsAll && Boolean(node?.waitingSince) && (isAnswered || write !== null);
+  const words = isWorried && conflict ? "Start over?!" : answer;
   const bubble = { y: -size / 2 - 2, shift: side === 0 ? 20 : -20 };
   return (
     <At x={side === 0 ? doctor[0] : width - doctor[0]} y={doctor[1]}>
@@ -162,7 +168,11 @@ function Doctor({ side, ...props }: Props & { readonly side: number }) {
       {layout === LAYOUTS.wide &&
         deciding === null &&
         !facts.precede &&
-        (answer ? <Bubble text={answer} {...bubble} /> : <Speech id={id} {...bubble} />)}
+        (words ? (
+          <Bubble text={words} {...bubble} />
+        ) : (
+          !isOutdated && <Speech id={id} {...bubble} />
+        ))}
     </At>
   );
 }
@@ -170,6 +180,7 @@ function Doctor({ side, ...props }: Props & { readonly side: number }) {
 /** Draws a doctor's link to the database, and what their transaction has read and written. */
 function Transaction({ side, ...props }: Props & { readonly side: number }) {
   const { facts, width, messages } = props;
+  const { nodeOf } = useEnvironment();
   const layout = layoutOf(props);
   const { size, doctor, board, wire, clipboard, sticky } = layout;
   const attempt = facts.doctors[side]!;
@@ -186,7 +197,9 @@ function Transaction({ side, ...props }: Props & { readonly side: number }) {
   const note = { attempt, hue: HUES[side]!, isSmall: width < 500 };
   // The notes show the values, so the messages only need short labels in the doctor's color.
   const flying = messages
-    .filter(({ fate }) => fate === "flying")
+    .filter(
+      ({ fate, to }) => fate === "flying" && (to === "db" || nodeOf(to)?.status !== "crashed"),
+    )
     .map((one) => ({
       ...one,
       value: undefined,
@@ -198,7 +211,7 @@ function Transaction({ side, ...props }: Props & { readonly side: number }) {
         a={attempt.id}
         b="db"
         from={[mirror(doctor[0] + size / 2), wire]}
-        to={[mirror((width - board[0]) / 2), wire]}
+        to={[mirror((width - board[0]) / 2 - 2), wire]}
         messages={flying}
       />
       {isDirty && layout === LAYOUTS.wide && !facts.showsAll && (
@@ -251,7 +264,7 @@ function Graph(props: Props) {
     <>
       {facts.doctors.map(({ id }, side) => {
         const lift = side === 0 ? -1 : 1;
-        const other = facts.doctors[1 - side]!.id;
+        const { id: other, write } = facts.doctors[1 - side]!;
         const exists = facts.precede!.includes(id);
         return (
           <g key={id} opacity={exists ? 1 : 0.3}>
@@ -267,7 +280,11 @@ function Graph(props: Props) {
               <Text
                 x={width / 2}
                 y={y + lift * (bend + 14 + 1.45 * font)}
-                text={`${id} read ${other}’s row before it changed`}
+                text={
+                  write
+                    ? `${id} read ${other}’s row before it changed`
+                    : `${other} read what ${id} wrote`
+                }
                 size={Math.max(13, font - 2)}
                 hue={HUES[side]}
               />
@@ -357,13 +374,14 @@ function Picture(props: Props) {
     : layoutOf(props);
   const left = isStrip ? ROOM.width : 0;
   const middle = (left + width) / 2;
+  const wall = facts.table === "ICU" ? tint("green", 0.16) : SCENERY.sky;
   const top = isStrip ? 0 : floor;
   return (
     <>
       <rect
         width={width}
         height={height}
-        style={{ fill: isAbandoned(facts) ? SCENERY.night : SCENERY.sky }}
+        style={{ fill: isAbandoned(facts) ? SCENERY.night : wall }}
       />
       <rect
         x={left}
@@ -376,6 +394,7 @@ function Picture(props: Props) {
         <>
           <At x={middle} y={beds}>
             <Beds facts={facts} width={width - left - (isStrip ? 12 : 0)} />
+            {!isStrip && <Arrivals facts={facts} width={width} />}
           </At>
           <At y={desk}>
             <Schedule facts={facts} width={width} height={height - desk} />

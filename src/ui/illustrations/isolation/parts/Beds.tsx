@@ -18,6 +18,12 @@ import {
 
 const MAX_BEDS = 9;
 
+/** Returns the most room that a bed gets in a picture of this width. */
+export const bedWidthIn = (width: number): number => (width < 500 ? 50 : 80);
+
+/** Returns a patient's look, which is never one of the doctors' looks. */
+export const lookOfPatient = (index: number): number => 2 + (index % 6);
+
 /** Returns whether the picture shows that no doctor is on call. */
 export const isAbandoned = ({ table, showsAll, rows, doctors }: Ward): boolean =>
   (showsAll ?? table === "on call") && doctors.every(({ id }) => rows[id] !== "on");
@@ -139,7 +145,7 @@ export function Beds({ facts, width }: { readonly facts: Ward; readonly width: n
   const count = Number(rows["patients"]);
   const patients = table === "ICU" ? [0, 1] : latestOf(facts);
   const { length } = patients;
-  const step = Math.min(width < 500 ? 50 : 80, (width - 10) / length);
+  const step = Math.min(bedWidthIn(width), (width - 10) / length);
   if (useEnvironment().isForChild) return <Dog facts={facts} step={step} />;
   return patients.map((i, place) => {
     const name = table === "ICU" ? ["Kim", "Lee"][i]! : null;
@@ -162,7 +168,7 @@ export function Beds({ facts, width }: { readonly facts: Ward; readonly width: n
             />
           )}
           <Bed
-            look={i + 2}
+            look={lookOfPatient(i)}
             mood={!isThere ? null : isHungry || isAbandoned(facts) ? "sad" : "happy"}
           />
           {name && !isPhantom && (

@@ -187,7 +187,7 @@ export function Clipboard({
       : lines[0]!;
   const differs = lines.length > 1 && lines[0] !== lines[1];
   const [isPhoto, isStale] = [source === "snapshot", conflict === "read"];
-  const kind = isSmall && source === "remembered" ? "read" : source;
+  const kind = (isSmall || differs) && source === "remembered" ? "read" : source;
   const heading = !isStale ? kind : isSmall ? "stale" : "stale read";
   const [w, h] = isSmall ? [33, 29] : [60, 36];
   return (

@@ -48,9 +48,21 @@ function transactionsIn(steps: Ward["steps"]) {
   });
 }
 
+/** Leaves out a doctor's committed transactions once the next one begins, unless something went wrong. */
+function currentIn(steps: Ward["steps"]): Ward["steps"] {
+  if (steps.some(({ anomaly }) => anomaly)) return steps;
+  return steps.filter(({ by }, i) =>
+    steps
+      .slice(i)
+      .filter((step) => step.by === by)
+      .slice(0, -1)
+      .every(({ kind }) => kind !== "commit"),
+  );
+}
+
 export function Schedule({ facts, width, height }: ScheduleProps) {
   const { doctors, precede } = facts;
-  const { measure } = useEnvironment();
+  const { measure, isLab } = useEnvironment();
   const isNarrow = width < 500;
   const isLow = height < 90;
   const left = isNarrow ? 30 : 84;
@@ -65,8 +77,9 @@ export function Schedule({ facts, width, height }: ScheduleProps) {
             .split("\n")
             .map((line) => measure(line, 15)),
         );
+  const recent = isLab ? facts.steps : currentIn(facts.steps);
   // The schedule shows as many of the latest steps as fit.
-  const steps = facts.steps.filter((_, i) => sum(facts.steps.slice(i).map(widthOf)) <= room);
+  const steps = recent.filter((_, i) => sum(recent.slice(i).map(widthOf)) <= room);
   const widths = steps.map(widthOf);
   const spacing = isNarrow ? 0 : Math.min(MAX_SPACING, (room - sum(widths)) / steps.length);
   const sideOf = (id: string) => doctors.findIndex((doctor) => doctor.id === id);
@@ -112,15 +125,19 @@ export function Schedule({ facts, width, height }: ScheduleProps) {
         );
       })}
       {precede?.map((id) => {
-        const read = steps.findLastIndex(({ by, kind }) => by === id && kind === "read");
-        const write = steps.findLastIndex(({ by, kind }) => by !== id && kind === "write");
+        // If the other doctor wrote nothing, the conflict is between this write and their read.
+        const [earlier, later] = doctors[1 - sideOf(id)]!.write
+          ? ["read", "write"]
+          : ["write", "read"];
+        const from = steps.findLastIndex(({ by, kind }) => by === id && kind === earlier);
+        const to = steps.findLastIndex(({ by, kind }) => by !== id && kind === later);
         return (
-          read >= 0 &&
-          write > read && (
+          from >= 0 &&
+          to > from && (
             <Arrow
               key={id}
-              from={placeOf(read)}
-              to={placeOf(write)}
+              from={placeOf(from)}
+              to={placeOf(to)}
               gap={0.42 * slot}
               hue={HUES[sideOf(id)]}
               width={3.5}
