@@ -1,31 +1,77 @@
-/** A layer 4 balancer sees a sealed parcel, and a layer 7 balancer opens it. */
+/** A layer 4 balancer sees a sealed box, and a layer 7 balancer opens it. */
 import {
   At,
+  Bubble,
   Chip,
   EDGE,
+  FAINT,
   SCENERY,
   Text,
   tint,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { Usher } from "./parts/Checkout.tsx";
+import { Customer } from "./parts/Customer.tsx";
 
-const BOX = "M-52 -20 H52 V24 H-52 Z";
+const BOX = "M-46 -20 H46 V24 H-46 Z";
 const KINDS = [
-  { name: "Layer 4: sealed", path: `${BOX} l10 -12 h84 l10 12 M0 -32 v12` },
-  { name: "Layer 7: opened", path: `${BOX} l-20 -16 M52 -20 l20 -16` },
+  {
+    name: "Layer 4",
+    says: "No idea what’s\ninside. Next!",
+    trait: "Faster, but can’t resend",
+    path: `${BOX} l10 -12 h72 l10 12 M0 -32 v12`,
+  },
+  {
+    name: "Layer 7",
+    says: "Hana wants\na product page.",
+    trait: "Slower, but can resend",
+    path: `${BOX} l-10 -16 M46 -20 l10 -16`,
+  },
 ];
 
 function Picture({ width, height }: PictureProps<null>) {
+  const scale = width > 500 ? 1.75 : 1;
+  const panel = width / 2 - 9;
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
-      {KINDS.map(({ name, path }, i) => (
-        <At key={name} x={(0.25 + 0.5 * i) * width} y={0.52 * height}>
-          <path d={path} strokeWidth={2.4} style={{ fill: tint("orange", 0.5), stroke: EDGE }} />
-          <Chip y={3} text="To: the store" size={13} />
-          {i === 1 && <Chip y={-38} text={"Hana wants\nthis page"} hue="blue" size={13} />}
-          <Text y={46} text={name} size={15} hue={i === 1 ? "blue" : undefined} />
+      {KINDS.map(({ name, says, trait, path }, i) => (
+        <At key={name} x={6 + panel / 2 + i * (panel + 6)}>
+          <rect
+            x={-panel / 2}
+            y={6}
+            width={panel}
+            height={height - 12}
+            rx={8}
+            style={{ fill: i ? SCENERY.sky : SCENERY.paper, stroke: FAINT }}
+          />
+          <Text y={0.11 * height} text={name} size={18 * scale} />
+          <At y={0.68 * height} scale={scale}>
+            <At x={-54} y={-14}>
+              <Usher size={76} mood={i ? "happy" : "neutral"} />
+              <Bubble y={-52} shift={34} text={says} size={13} />
+            </At>
+            <At x={28}>
+              {i === 1 && <Customer name="Hana" y={-40} size={56} mood="happy" />}
+              <path
+                d={path}
+                strokeWidth={1.8}
+                style={{ fill: tint("orange", 0.5), stroke: EDGE }}
+              />
+              <Chip y={3} text="To: store" size={13} />
+            </At>
+            <rect
+              x={-85}
+              y={24}
+              width={170}
+              height={12}
+              rx={3}
+              strokeWidth={1.6}
+              style={{ fill: SCENERY.wood, stroke: EDGE }}
+            />
+            <Text y={56} text={trait} size={13} />
+          </At>
         </At>
       ))}
     </>
@@ -34,8 +80,8 @@ function Picture({ width, height }: PictureProps<null>) {
 
 export default {
   sizes: [
-    [360, 170],
-    [360, 140],
+    [720, 450],
+    [370, 330],
   ],
   describe: () => "A layer 4 balancer sees only the address. A layer 7 balancer reads the request.",
   Picture,

@@ -4,6 +4,7 @@ import {
   along,
   Arrow,
   At,
+  Bubble,
   Chip,
   Clickable,
   color,
@@ -27,7 +28,8 @@ import {
   type Point,
   type Traveler,
 } from "../kit/index.ts";
-import { Checkout, checkoutLayout, LONG_LINE, Usher, Walker } from "./parts/Checkout.tsx";
+import { Checkout, checkoutLayout, LONG_LINE, Usher } from "./parts/Checkout.tsx";
+import { Walker } from "./parts/Customer.tsx";
 
 const ALGORITHMS: Readonly<Record<string, string>> = {
   "round-robin": "Round robin",
@@ -46,6 +48,7 @@ const LEVERS = [
 const PRICE = 20;
 
 const isCustomer = ({ label }: Traveler) => label.includes(" ");
+const isOutside = ({ from, to }: Traveler) => from === "c1" || to === "c1";
 
 /** Draws what the balancer knows about a server: its open requests, and its failed health checks. */
 function Sign({
@@ -59,8 +62,8 @@ function Sign({
   readonly facts: Store;
   readonly size: number;
 }) {
-  // A long-dead server's tally would read as a number of failed customers.
-  const failed = fails > 0 && fails < 4 && (
+  // Two failures take a server out, so a higher tally would only distract.
+  const failed = fails > 0 && fails < 3 && (
     <Chip
       x={0.6 * size}
       anchor="start"
@@ -80,12 +83,14 @@ function Sign({
     );
   if (count)
     return (
-      <At opacity={count === "?" ? 0.45 : 1}>
-        <Explained as={count !== "?" && "Open requests: sent to this server and not answered yet"}>
-          <circle r={size / 2} strokeWidth={2} style={{ fill: SURFACE, stroke: EDGE }} />
-          <Text text={count} size={Math.max(13, 0.55 * size)} />
-        </Explained>
-      </At>
+      <Explained as={count !== "?" && "Open requests: sent to this server and not answered yet"}>
+        <circle
+          r={size / 2}
+          strokeWidth={2}
+          style={{ fill: SURFACE, stroke: count === "?" ? FAINT : EDGE }}
+        />
+        <Text text={count} size={Math.max(13, 0.55 * size)} />
+      </Explained>
     );
   if (!facts.hasChecks) return null;
   return (
@@ -112,10 +117,10 @@ function Receipt({ charges }: { readonly charges: readonly string[] }) {
       ))}
       <Chip
         y={17}
-        text={`Bill $${PRICE * charges.length}`}
+        text={`Total $${PRICE * charges.length}`}
         hue={charges.length > 1 ? "bad" : "gray"}
         look={charges.length > 1 ? "solid" : "soft"}
-        size={15}
+        size={14}
       />
     </>
   );
@@ -135,7 +140,11 @@ function Message({
   return (
     <>
       {name ? (
-        <Walker name={name} size={size} isServed={kind === "For"} />
+        <Walker
+          name={name}
+          size={size}
+          mood={fate === "lost" ? "sad" : kind === "For" ? "happy" : "neutral"}
+        />
       ) : kind === "Alive" ? (
         <Explained as="Alive: a server’s reply to a health check">
           <Envelope hue="good" size={0.6 * size} />
@@ -170,16 +179,20 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const top = lever ? 29 : 8;
   const isSampled = (i: number) =>
     algorithm === "two-choices" && isTall && !deciding && compared.includes(i);
+  const isExpecting = (id: string) =>
+    messages.some((one) => one.to === id && one.fate === "flying" && isCustomer(one));
   /** Returns the count on a server's sign. A short picture has no signs, because it omits the requests in flight. */
-  const countOf = ({ count, seen }: Counter, i: number): string | null => {
+  const countOf = ({ id, count, seen }: Counter, i: number): string | null => {
     if (!isTall) return null;
-    if (algorithm === "two-choices") return isSampled(i) ? `${seen}` : "?";
+    // A sign keeps the count that the balancer compared until the new customer joins the line.
+    if (algorithm === "two-choices")
+      return deciding || isSampled(i) ? `${isExpecting(id) ? seen : count}` : "?";
     return algorithm === "least-connections" ? `${count}` : null;
   };
   const row = (height - top - 8) / counters.length;
   const yOf = (i: number) => top + (i + 0.5) * row;
   const leverAt = (share: number): Point => [
-    checkoutsX + 76 + share * (width - checkoutsX - 94),
+    checkoutsX + 96 + share * (width - checkoutsX - 114),
     16,
   ];
   const checkout = { width: width - checkoutsX - 8, height: row };
@@ -209,11 +222,14 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
       ? along(hub, signOf(i), t / 0.3)
       : along(signOf(i), [tail, yOf(i)], (t - 0.3) / 0.7);
   };
+  const atDoor = messages.find((one) => one.fate === "flying" && isOutside(one));
   const shown = messages.filter(
     (one) =>
       isTall &&
-      // A response that is leaving would cover the customer whom the learner has to place.
-      !(deciding && one.to === "c1") &&
+      // The balancer can't see what is in flight, except for the customer in front of it.
+      !(deciding && one.from !== "c1") &&
+      // Steady traffic would pile up at the door, which has room for one customer.
+      !(load && isOutside(one) && one !== atDoor) &&
       (one.fate === "flying" ||
         (one.fate === "lost" &&
           deciding === null &&
@@ -222,10 +238,15 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   );
   // In a quiet store, the latest customer to be served stays at the door.
   const served = messages.findLast(({ to, fate }) => to === "c1" && fate === "arrived");
-  if (served && isTall && !isLab && !deciding && !shown.some(isCustomer))
+  if (served && !load && isTall && !isLab && !deciding && !shown.some(isCustomer))
     shown.push({ ...served, progress: 0.6 });
   const isDown = (id: string) => nodeOf(id)?.status === "crashed";
   const isQuiet = shown.filter(isCustomer).length <= (isLab ? 1 : 2) && isWide;
+  const isInTrouble =
+    counters.some(({ length, fails }) => length > LONG_LINE || fails === 1) || !!charges?.[1];
+  // The previous pick would look like the next one, and only round robin depends on it.
+  const hasArrow = !deciding && (load > 0 || algorithm === "round-robin" || atDoor?.to !== "lb");
+  const free = counters.find(({ length }) => length === 0);
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
@@ -248,7 +269,8 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         {[-1, 1, 0].map((i) => (
           <Person
             key={i}
-            look={[4, 7, 2][i + 1]!}
+            look={[6, 3, 2][i + 1]!}
+            shirt={i ? "blue" : "gray"}
             x={post + 0.26 * i * usher}
             y={door.y - (i ? 0.34 : 0.26) * usher}
             size={0.5 * usher}
@@ -287,7 +309,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             opacity={0.5}
             style={{ fill: "none", stroke: SCENERY.wood }}
           />
-          {i === picked ? (
+          {i === picked && hasArrow && !counter.isOut ? (
             <Arrow from={hub} to={signOf(i)} gap={0.3 * size} hue="blue" width={isTall ? 4.5 : 3} />
           ) : (
             <path
@@ -314,6 +336,22 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
               charge={charges?.includes(counter.id) ? `$${PRICE}` : null}
               hasSign={!isLab && countOf(counter, i) !== null}
             />
+            {free &&
+              isWide &&
+              !isLab &&
+              !load &&
+              !deciding &&
+              algorithm === "round-robin" &&
+              [2, 3].includes(counter.length) &&
+              !isExpecting(counter.id) && (
+                <Bubble
+                  x={front + 24 - 52 * counter.length}
+                  y={-8}
+                  side="left"
+                  text={`But ${free.id} is free!`}
+                  size={15}
+                />
+              )}
           </At>
         </g>
       ))}
@@ -325,7 +363,10 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         height={usher + 8}
       >
         <At x={post} y={hub[1]}>
-          <Usher size={usher} isAsleep={nodeOf("lb")?.status !== "up"} />
+          <Usher
+            size={usher}
+            mood={nodeOf("lb")?.status === "up" ? (isInTrouble ? "worried" : "happy") : "asleep"}
+          />
         </At>
         {isDown("lb") && <Mark kind="cross" x={hub[0]} y={hub[1]} size={26} />}
       </Clickable>
@@ -339,8 +380,8 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
       />
       {isTall && isWide && (
         <Text
-          x={post + 6}
-          y={hub[1] + usher / 2 + (charges ? 33 : 40)}
+          x={post}
+          y={hub[1] + usher / 2 + 40}
           text={ALGORITHMS[algorithm] ?? algorithm}
           max={150}
           size={15}
@@ -375,7 +416,9 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         .map((message) => {
           const [x, y] = placeOf(message);
           // A customer's label would pass under the signs on the way to the checkouts.
-          const isNamed = isQuiet && !(isLab && x > checkoutsX - 76 && x < checkoutsX + 46);
+          const isAtSigns = isLab && x > checkoutsX - 76 && x < checkoutsX + 46;
+          const isNamed =
+            isQuiet && !isAtSigns && (!load || (isSampled(picked) && !isOutside(message)));
           const half = isNamed ? 46 : 25;
           return (
             <At key={message.id} x={x} y={y}>
@@ -387,7 +430,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
                 height={isNamed ? 74 : 50}
               >
                 <g pointerEvents="none">
-                  <Message message={message} size={0.48 * size} isNamed={isNamed} />
+                  <Message message={message} size={Math.min(30, 0.48 * size)} isNamed={isNamed} />
                 </g>
               </Token>
             </At>
@@ -419,13 +462,20 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
       {lever && (
         <>
           <Text
-            x={checkoutsX + 62}
+            x={checkoutsX + 86}
             y={16}
             anchor="end"
             text={`${lever[1]}${Math.round(100 * level)}% ${lever[0]}`}
           />
-          <Arrow from={leverAt(0)} to={leverAt(level)} hue="warning" width={7} />
-          <Handle setting={`set ${lever[0]}`} at={leverAt} />
+          {[1, level].map((share, i) => (
+            <path
+              key={i}
+              d={`M${leverAt(0).join(" ")} L${leverAt(share).join(" ")}`}
+              strokeWidth={8}
+              style={{ stroke: i ? color("blue") : FAINT }}
+            />
+          ))}
+          <Handle setting={`set ${lever[0]}`} at={leverAt} isBare />
         </>
       )}
     </>

@@ -17,23 +17,18 @@ import {
   useEnvironment,
   type Mood,
 } from "../../kit/index.ts";
+import { Customer } from "./Customer.tsx";
 
 /** The work that one parcel stands for, in simulated µs, and the most parcels that fit on a counter. */
 const [PARCEL, MAX_PARCELS] = [200_000, 12];
 /** A line that is longer than this is marked as overloaded. */
 export const LONG_LINE = 7;
 
-const MEN = "Gus Ivan Kofi Liam Omar Sam Vic Wes Felix Hugo Jamal Luis Nico".split(" ");
-
-/** Returns a number that gives a customer the same face everywhere. No one else has Gus's face or Priya's. */
-const lookFor = (name: string): number =>
-  name === "Gus" ? 7 : (MEN.includes(name) ? [1, 3, 5] : [0, 2, 6])[name.codePointAt(0)! % 3]!;
-
 /** Draws the balancer, in a cap and a bow tie. */
-export function Usher({ size, isAsleep }: { readonly size: number; readonly isAsleep?: boolean }) {
+export function Usher({ size, mood = "happy" }: { readonly size: number; readonly mood?: Mood }) {
   return (
     <At scale={size / 80}>
-      <Person id="lb" look={1} shirt="blue" size={80} mood={isAsleep ? "asleep" : "happy"} />
+      <Person id="lb" look={1} shirt="blue" size={80} mood={mood} />
       <g strokeWidth={2} style={{ fill: color("blue"), stroke: EDGE }}>
         <path d="M-19 -28 l-5 -14 q24 -13 48 0 l-5 14 Z m-4 0 q23 8 46 0 Z" />
         <path
@@ -114,7 +109,7 @@ interface CheckoutProps {
 
 /** Returns the sizes of a checkout's parts, and the position of the front of its line. */
 export function checkoutLayout(width: number, height: number) {
-  const size = Math.min(height - 4, width > 350 ? 62 : 38);
+  const size = Math.min(height - 4, width > 350 ? (height > 120 ? 78 : 62) : 38);
   const [label, desk] = width > 350 ? [46, 74] : [30, 34];
   const deskX = width - label - size - desk;
   // On a phone, the first customer stands back, so that their name clears the counter.
@@ -144,13 +139,14 @@ export function Checkout({
     isHidden || !left ? 0 : Math.max(1, Math.min(MAX_PARCELS, Math.ceil(left / PARCEL)));
   const box = Math.min(desk / 4 - 1, size / 4);
   const step = Math.min(
-    (front - 52) / Math.max(1, line.length),
+    (front - Math.max(52, 0.84 * size)) / Math.max(1, line.length),
     height < 40 ? 0.7 * size : line.length > 3 ? 0.55 * size : 52,
   );
   const hasNames = height > 52 && step >= 44;
   const hasSpeed = speed < 1 && height > 40;
   const isSwamped = counter.length > LONG_LINE && !isHidden;
-  const moodAt = (i: number): Mood => (isLost || i > 4 ? "sad" : i > 0 ? "worried" : "happy");
+  const moodAt = (i: number): Mood =>
+    isLost || i > 4 ? "sad" : i > 0 || node?.status === "paused" ? "worried" : "happy";
   return (
     <g>
       <rect
@@ -175,7 +171,7 @@ export function Checkout({
       {!isHidden && !charge && node?.status === "up" && line.length === 0 && height > 52 && (
         <Text x={deskX + desk / 2} y={-1} text="idle" size={13} hue="good" />
       )}
-      <Explained as="Parcels: the work that’s left on the current request">
+      <Explained as="Boxes: the work that’s left on the current request">
         {Array.from({ length: parcels }, (_, i) => {
           const [x, y] = [
             deskX + desk - ((i % 4) + 1) * box - 2,
@@ -208,15 +204,18 @@ export function Checkout({
           <Server id={id} size={size} isHidden={isHidden} isSwamped={isSwamped} />
           <Text
             x={(size + label) / 2 - 1}
-            y={hasSpeed ? -7 : 0}
+            y={hasSpeed ? -3 : 0}
             text={id}
             size={isForChild || height < 50 ? 13 : 20}
           />
+          {hasSpeed && width > 350 && (
+            <Emblem name="snail" x={(size + label) / 2 - 1} y={-26} size={22} />
+          )}
           {hasSpeed && (
             <Explained as="Speed: compared with a healthy server">
               <Text
                 x={(size + label) / 2 - 1}
-                y={11}
+                y={16}
                 text={isForChild ? "slow" : `${Math.round(100 * speed)}%`}
                 size={13}
                 fill={color("warning")}
@@ -230,14 +229,9 @@ export function Checkout({
         {line
           .map((name, i) => (
             // Names repeat, so a long line can have the same one twice.
-            <At
-              key={line.indexOf(name) < i ? i : name}
-              x={front - i * step}
-              opacity={isHidden || isLost ? 0.65 : 1}
-            >
-              <Person
-                id={name}
-                look={lookFor(name)}
+            <At key={line.indexOf(name) < i ? i : name} x={front - i * step}>
+              <Customer
+                name={name}
                 y={hasNames ? -7 : 0}
                 size={(hasNames ? 0.8 : 0.88) * size}
                 mood={isHidden ? "neutral" : moodAt(i)}
@@ -259,33 +253,5 @@ export function Checkout({
         )}
       </g>
     </g>
-  );
-}
-
-/** Draws a customer's request or response on its way. */
-export function Walker({
-  name,
-  size,
-  isServed,
-}: {
-  readonly name: string;
-  readonly size: number;
-  readonly isServed: boolean;
-}) {
-  return (
-    <>
-      <circle
-        r={0.72 * size}
-        strokeWidth={2}
-        style={{ fill: SURFACE, stroke: color(isServed ? "good" : "blue") }}
-      />
-      <Person
-        id={name}
-        look={lookFor(name)}
-        size={1.2 * size}
-        mood={isServed ? "happy" : "neutral"}
-      />
-      {isServed && <Mark kind="check" x={0.6 * size} y={0.45 * size} size={0.6 * size} />}
-    </>
   );
 }
