@@ -25,7 +25,12 @@ function Picture({ facts, width, height }: PictureProps<Demand>) {
   return (
     <>
       <Floor width={width} height={height} />
-      <Text x={middle} y={0.06 * height} text={`Each one waits ${wait} seconds`} size={size} />
+      <Text
+        x={middle}
+        y={0.06 * height}
+        text={`Each page view waits ${wait} seconds`}
+        size={size}
+      />
       {Array.from({ length: wait }, (_, i) => (
         <Text
           key={i}

@@ -18,11 +18,12 @@ import {
   type Point,
 } from "../kit/index.ts";
 import { Arrival } from "./parts/Arrival.tsx";
+import { Uniformed } from "./parts/Clerk.tsx";
 import { Floor, hueAt, Storefront, Waiting } from "./parts/props.tsx";
 import { Rates } from "./parts/Rates.tsx";
 
 /** The numbers of columns to try, from the largest figures to the smallest. */
-const COLUMNS = [11, 16, 22, 28, 34, 40];
+const COLUMNS = [11, 13, 16, 22, 28, 34, 40];
 
 function Counter({
   facts: { waited, timeout },
@@ -42,15 +43,9 @@ function Counter({
     <>
       <Storefront width={width} height={height} hue={hueAt("pay")} isAlarmed={isLate} />
       <Text x={width / 2} y={25} text={you === "pay" ? "You" : "pay"} size={isRoomy ? 18 : 14} />
-      <Person
-        id="pay"
-        look={3}
-        shirt={hueAt("pay")}
-        x={0.72 * width}
-        y={desk - size / 2}
-        size={size}
-        mood="neutral"
-      />
+      <At x={0.72 * width} y={desk - size / 2}>
+        <Uniformed look={6} size={size} hue={hueAt("pay")} mood="neutral" />
+      </At>
       <rect
         x={4}
         y={desk}
@@ -70,6 +65,15 @@ function Counter({
             <Person look={1} size={size} mood={isHidden ? "neutral" : "happy"} />
           )}
         </At>
+      )}
+      {isHidden && (
+        <Text
+          x={width / 2}
+          y={0.5 * (desk + height) + 4}
+          text={"You can’t tell\nwho gave up"}
+          size={isRoomy ? 17 : 13}
+          hue="gray"
+        />
       )}
       {waited !== null && !isHidden && (
         <Text
@@ -117,6 +121,7 @@ function Results({
 
 function Picture({ facts, width, height, messages, deciding }: PictureProps<Line>) {
   const { length, newestFirst, lately, total } = facts;
+  const isPicking = Boolean(useEnvironment().actionOn({ type: "choice", label: "The newest" }));
   const isHidden = deciding !== null;
   // The limit is the answer to the first decision, so it shows only once the line has reached it.
   const limit = isHidden && length !== facts.limit ? null : facts.limit;
@@ -166,7 +171,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Line
         x={area.width + 12}
         y={19}
         anchor="end"
-        text={`${newestFirst ? "Newest" : "Oldest"}${isWide ? " goes first" : ""} ›`}
+        text={`${newestFirst ? "Newest" : "Oldest"}${isWide && !isPicking ? " goes first" : ""} ›`}
         size={size}
         hue={hueAt("pay")}
       />
@@ -180,7 +185,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Line
         <g key={i} transform={`translate(${x} ${y})`}>
           <Waiting
             isGone={newestFirst ? i >= length - gone : i < gone}
-            look={7 * i + Math.floor(i / 3)}
+            look={3 * i + Math.floor(i / 8)}
             size={0.92 * cell}
           />
         </g>
@@ -197,12 +202,21 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Line
           };
           return <Clickable key={label} subject={{ type: "choice", label }} {...area} />;
         })}
+      {isPicking && (
+        <Text
+          x={end[0]}
+          y={end[1] + 0.6 * cell + 14}
+          text="Newest"
+          size={size}
+          hue={hueAt("pay")}
+        />
+      )}
       {limit !== null && (
         <At x={end[0] + (Math.floor((limit - 1) / columns) % 2 ? 0.6 : -0.6) * cell} y={end[1]}>
           <path d={`M0 ${-0.5 * cell} v${cell}`} strokeWidth={6} style={{ stroke: color("bad") }} />
           {isRejecting && isTall && (
             <At x={(Math.floor((limit - 1) / columns) % 2 ? 0.8 : -0.8) * cell}>
-              <Head look={4} size={0.8 * cell} mood="sad" />
+              <Head look={5} size={0.8 * cell} mood="sad" />
               <Mark kind="cross" x={0.35 * cell} y={0.25 * cell} size={0.5 * cell} />
             </At>
           )}

@@ -1,15 +1,6 @@
 /** The Shop's threads in one row, over the latest customers. Page views flood the row until they reach the bulkhead. */
 import type { Store } from "../../../protocols/microservices/pictures.ts";
-import {
-  At,
-  EDGE,
-  Explained,
-  Handle,
-  Text,
-  tint,
-  type Drawing,
-  type PictureProps,
-} from "../kit/index.ts";
+import { At, EDGE, Explained, Text, tint, type Drawing, type PictureProps } from "../kit/index.ts";
 import { Clerk } from "./parts/Clerk.tsx";
 import { Outcome } from "./parts/Customers.tsx";
 import { Floor, hueAt, Storefront } from "./parts/props.tsx";
@@ -25,7 +16,6 @@ function Picture({ facts, width, height, time }: PictureProps<Store>) {
   const seated = [...threads.keys()].toSorted(
     (a, b) => Number(threads[b]?.service === "recs") - Number(threads[a]?.service === "recs"),
   );
-  const wallAt = (count: number) => seat * Math.min(count, threads.length);
   const words = { y: 27, size: isWide ? 16 : 13 };
   return (
     <>
@@ -40,7 +30,7 @@ function Picture({ facts, width, height, time }: PictureProps<Store>) {
           {...words}
           x={10}
           anchor="start"
-          text={`${pages} busy with page views`}
+          text={`${pages} waiting for recs`}
           hue={hueAt("recs")}
         />
         <Text
@@ -63,24 +53,21 @@ function Picture({ facts, width, height, time }: PictureProps<Store>) {
           </At>
         ))}
         {bulkhead !== null && (
-          <>
-            <At x={wallAt(bulkhead)}>
-              <Explained
-                as="Bulkhead: page views can’t take the threads beyond it"
-                forChild="Wall: the waiters past it are saved for lunch"
-              >
-                <rect
-                  x={-5}
-                  y={37}
-                  width={10}
-                  height={shop.height - 37}
-                  rx={2}
-                  style={{ fill: EDGE }}
-                />
-              </Explained>
-            </At>
-            <Handle setting="set bulkhead-size" at={(count) => [wallAt(count), 52]} isBare />
-          </>
+          <At x={seat * Math.min(bulkhead, threads.length)}>
+            <Explained
+              as="Bulkhead: page views can’t take the threads beyond it"
+              forChild="Wall: the waiters past it are saved for lunch"
+            >
+              <rect
+                x={-5}
+                y={37}
+                width={10}
+                height={shop.height - 37}
+                rx={2}
+                style={{ fill: EDGE }}
+              />
+            </Explained>
+          </At>
         )}
       </At>
       {recent.slice(-cards).map((visit, i) => (

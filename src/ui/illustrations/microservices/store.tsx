@@ -53,6 +53,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const halted = { up: null, paused: "Frozen", crashed: "Down" }[nodeOf("shop")?.status ?? "up"];
   const isSevered = (id: string) => !hasBus && isCutEitherWay("shop", id);
   const pages = threads.filter((thread) => thread?.service === "recs").length;
+  const isUpset = ["failed", "unknown"].includes(facts.recent.at(-1)?.result ?? "");
   // In steady traffic, a message's label would only flicker.
   const flying = messages.filter(({ fate }) => fate === "flying" && !isLab);
   return (
@@ -62,13 +63,13 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         <Customers facts={facts} width={shop.x - (isWide ? 14 : 2)} height={height} />
       </At>
       {!isLab &&
+        free === threads.length &&
         stalls.map(({ id }) => (
           <polyline
             key={id}
             points={[exit, ...(hasBus ? [bus] : []), portOf(id)].join(" ")}
             strokeWidth={2}
             strokeDasharray="1 8"
-            opacity={hasBus || free === threads.length ? 1 : 0.3}
             style={{ fill: "none", stroke: color("gray") }}
           />
         ))}
@@ -150,6 +151,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             time={time}
             timeout={timeout}
             hasBulkhead={bulkhead !== null}
+            idleMood={isUpset ? "worried" : "happy"}
           />
         </At>
       ))}
@@ -165,14 +167,16 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
       ))}
       {hasBus && (
         <At x={bus[0]} y={bus[1]}>
-          <Emblem name="bus" size={isWide ? 76 : 38} />
+          <At rotate={isDown("bus") ? 180 : 0}>
+            <Emblem name="bus" size={isWide ? 76 : 38} />
+          </At>
           <Chip
             y={isWide ? 50 : 32}
-            text="bus"
+            text={isDown("bus") && isWide ? "bus: down" : "bus"}
             size={isWide ? 16 : 13}
             hue={isDown("bus") ? "bad" : "gray"}
           />
-          {isDown("bus") && <Mark kind="cross" size={isWide ? 40 : 24} />}
+          {isDown("bus") && <Mark kind="cross" y={isWide ? -44 : -26} size={isWide ? 32 : 20} />}
         </At>
       )}
       {flying.length === 1 &&
@@ -187,7 +191,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             <Chip
               key={id}
               x={x}
-              y={hasBus ? y - (isWide ? 48 : 32) : y}
+              y={hasBus ? y - 32 : y}
               text={label}
               max={isWide ? 120 : 40}
               hue={hueAt(value === "page" ? "recs" : "pay")}

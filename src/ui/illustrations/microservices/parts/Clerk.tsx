@@ -49,9 +49,19 @@ interface ClerkProps {
   readonly time: number;
   readonly timeout: number;
   readonly hasBulkhead: boolean;
+  /** A free clerk has this mood. */
+  readonly idleMood?: Mood;
 }
 
-export function Clerk({ thread, look, size, time, timeout, hasBulkhead }: ClerkProps) {
+export function Clerk({
+  thread,
+  look,
+  size,
+  time,
+  timeout,
+  hasBulkhead,
+  idleMood = "happy",
+}: ClerkProps) {
   const waited = time - (thread?.began ?? time);
   const hue = thread ? hueAt(thread.service) : "gray";
   return (
@@ -74,7 +84,7 @@ export function Clerk({ thread, look, size, time, timeout, hasBulkhead }: ClerkP
           look={look}
           size={size}
           hue={hue}
-          mood={!thread ? "happy" : waited > STUCK ? "asleep" : "neutral"}
+          mood={!thread ? idleMood : waited > STUCK ? "asleep" : "neutral"}
         />
       </Explained>
       <rect
@@ -87,7 +97,7 @@ export function Clerk({ thread, look, size, time, timeout, hasBulkhead }: ClerkP
         style={{ fill: thread ? color(hue) : SCENERY.wood, stroke: EDGE }}
       />
       {hasBulkhead && thread?.service === "recs" && (
-        <At x={-0.36 * size} y={0.22 * size}>
+        <At x={-0.28 * size} y={0.22 * size}>
           <Explained
             as="Pass: lets one thread call Recommendations"
             forChild="Pass: lets one waiter get a balloon"

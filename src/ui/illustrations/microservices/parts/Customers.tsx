@@ -24,6 +24,7 @@ const RESULTS = {
 
 /** The emblem and the words on a customer's phone. */
 const SCREENS = {
+  idle: ["shopping-cart", "Buy now"],
   waiting: ["hourglass-not-done", "Loading…"],
   paid: ["party-popper", "Ordered!"],
   served: ["sparkles", "Just for you"],
@@ -71,7 +72,11 @@ function Shopper({ facts: { recent, threads }, width, height }: Props) {
   const visit = thread ? undefined : recent.at(-1);
   const isOrder = thread ? thread.service !== "recs" : visit?.isOrder;
   const [emblem, words] =
-    SCREENS[isOrder && visit?.result === "served" ? "paid" : (visit?.result ?? "waiting")];
+    SCREENS[
+      isOrder && visit?.result === "served"
+        ? "paid"
+        : (visit?.result ?? (thread ? "waiting" : "idle"))
+    ];
   const result = visit && RESULTS[visit.result];
   const size = width > 100 ? 37 : 24;
   return (
@@ -94,17 +99,15 @@ function Shopper({ facts: { recent, threads }, width, height }: Props) {
       <Emblem name={isOrder ? "package" : "running-shoe"} y={-1.2 * size} size={1.5 * size} />
       <path d={`M${-0.38 * width} ${-0.2 * size} h${0.76 * width}`} style={{ stroke: EDGE }} />
       {isOrder !== undefined && (
-        <>
-          <Text
-            y={-2.3 * size - 15}
-            text={isOrder ? "order" : "page view"}
-            size={width > 100 ? 18 : 13}
-            hue={hueAt(isOrder ? "pay" : "recs")}
-          />
-          <Emblem name={emblem} y={0.7 * size} size={1.2 * size} />
-          <Text y={1.8 * size} text={words} size={width > 100 ? 16 : 13} />
-        </>
+        <Text
+          y={-2.3 * size - 15}
+          text={isOrder ? "order" : "page view"}
+          size={width > 100 ? 18 : 13}
+          hue={hueAt(isOrder ? "pay" : "recs")}
+        />
       )}
+      <Emblem name={emblem} y={0.7 * size} size={1.2 * size} />
+      <Text y={1.8 * size} text={words} size={width > 100 ? 16 : 13} />
     </At>
   );
 }
@@ -136,6 +139,15 @@ export function Customers(props: Props) {
             size={size}
           />
         </>
+      )}
+      {!isScored && !isLab && orders > 1 && paidOrders === orders && (
+        <Chip
+          y={0.88 * height}
+          text={`All ${orders}\norders\nserved`}
+          hue="good"
+          look="solid"
+          size={size}
+        />
       )}
       {!isScored && failedOrders > 0 && (
         <Chip

@@ -20,7 +20,7 @@ export function Rates({ rates: [arriving, handled], width, height }: Props) {
         x={12}
         y={0.14 * height}
         anchor="start"
-        text={`Every second, ${arriving} more arrive`}
+        text={`Every second, about ${arriving} arrive`}
         size={size}
       />
       <Text

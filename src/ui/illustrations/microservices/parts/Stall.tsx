@@ -37,7 +37,10 @@ export function Stall({ stall, callers, width, height, isHidden }: Props) {
   const [y, step] = [0.68 * height, width / 8];
   // The calls that reach a paused service haven't joined its queue yet.
   const length = isHidden ? 0 : Math.max(stall.length, status === "paused" ? callers : 0);
-  const line = Array.from({ length: Math.min(length, isRoomy ? 5 : 4) }, (_, i) => abandoned[i]);
+  const line = Array.from({ length: Math.min(length, 8) }, (_, i) => abandoned[i]);
+  // The envelopes of a long queue overlap.
+  const span = step * Math.min(line.length, isRoomy ? 5 : 4);
+  const pitch = (span - step) / Math.max(1, line.length - 1);
   return (
     <Clickable subject={{ type: "node", id }} x={-8} y={-9} width={width + 16} height={height + 14}>
       <Storefront
@@ -68,7 +71,7 @@ export function Stall({ stall, callers, width, height, isHidden }: Props) {
       {isHidden && <Mark kind="unknown" x={width / 2} y={y} size={0.34 * height} />}
       {status === "crashed" && <Mark kind="cross" x={width - 4} size={24} />}
       {line.map((isGone, i) => (
-        <At key={i} x={width - (i + 0.5) * step} y={height + 0.6 * step + 2}>
+        <At key={i} x={width - step / 2 - i * pitch} y={height + 0.6 * step + 2}>
           <Explained as={isGone === true && "Gray call: it timed out, but it’s still queued"}>
             <Envelope hue={isGone ? "gray" : hueAt(id)} size={0.88 * step} />
           </Explained>
@@ -76,7 +79,7 @@ export function Stall({ stall, callers, width, height, isHidden }: Props) {
       ))}
       {length > 0 && (
         <Text
-          x={width - line.length * step - 4}
+          x={width - span - 4}
           y={height + 0.6 * step + 2}
           anchor="end"
           text={`${length} call${length > 1 ? "s" : ""}`}
