@@ -1,13 +1,14 @@
 /** The servers' logs as aligned baggage belts, each leading to that server's seating chart. */
 import type { Airport, Desk, Verdict } from "../../../protocols/multi-paxos/airport.ts";
 import {
+  along,
   At,
   Chip,
   color,
   Crown,
+  Envelope,
   Explained,
   hueOf,
-  Link,
   Machine,
   Mark,
   SCENERY,
@@ -19,9 +20,11 @@ import {
   type PictureProps,
   type Traveler,
 } from "../kit/index.ts";
-import { inkOf } from "./parts/hues.ts";
+import { inkOf, ROLE_HUES } from "./parts/hues.ts";
 import { Belt, Cabin, LostBag, SeatList, Suitcase } from "./parts/Luggage.tsx";
 import { Promises } from "./parts/Promises.tsx";
+import { lastWordsOf, Remark } from "./parts/Remark.tsx";
+import { ServerFace } from "./parts/ServerFace.tsx";
 import { CLIENTS, Terminal } from "./parts/Terminal.tsx";
 import { Quorums, Wires } from "./parts/Wires.tsx";
 
@@ -33,15 +36,20 @@ const VERDICT_HUES: Readonly<Record<NonNullable<Verdict>, Hue>> = {
 };
 
 /** Returns the edges of the picture's columns and rows. */
-function layoutOf({ facts, width, height }: PictureProps<Airport>) {
+function useLayout({ facts, width, height }: PictureProps<Airport>) {
+  const { isForChild, you } = useEnvironment();
   const [isWide, isCrowded] = [width > 500, facts.desks.length > 3];
-  const hasCharts = !isCrowded;
+  const hasCharts = isWide || !isCrowded;
+  const hasRemarks = isWide && !isCrowded && !isForChild;
   const terminal = isWide ? 92 : 58;
-  const server = isWide ? 188 : 46;
-  const serverWidth = isWide ? 72 : 54;
-  const [left, right] = [server + serverWidth + 6, width - (hasCharts ? (isWide ? 122 : 84) : 8)];
+  const server = isWide ? (hasRemarks ? 72 : 188) : 46;
+  const serverWidth = isWide ? (isCrowded ? 112 : 76) : 54;
+  const [left, right] = [
+    server + serverWidth + (hasRemarks ? 124 : 6),
+    width - (hasCharts ? (isWide ? 122 : 84) : 8),
+  ];
   const hasFourth = facts.verdicts[3] !== null;
-  const slots = isWide || (hasFourth && !facts.isLab) ? 4 : 3;
+  const slots = (isWide && (facts.isLab || you !== null)) || (hasFourth && !facts.isLab) ? 4 : 3;
   // On a phone, the lab leaves out the oldest slot instead of squeezing in a fourth.
   const skipped = slots === 3 && hasFourth ? 1 : 0;
   const top = terminal + (isWide ? 36 : 44);
@@ -52,6 +60,7 @@ function layoutOf({ facts, width, height }: PictureProps<Airport>) {
     isWide,
     isCrowded,
     hasCharts,
+    hasRemarks,
     terminal,
     server,
     serverWidth,
@@ -71,7 +80,7 @@ function layoutOf({ facts, width, height }: PictureProps<Airport>) {
 
 interface RowProps {
   readonly desk: Desk;
-  readonly layout: ReturnType<typeof layoutOf>;
+  readonly layout: ReturnType<typeof useLayout>;
   /** Whether the viewer can't know what this server holds. */
   readonly isHidden: boolean;
   /** For each slot, the ballot that beats a rival value, if there is one. */
@@ -93,35 +102,47 @@ function Row({
     layout;
   const Chart = isLab ? SeatList : Cabin;
   const ballot = `${isWide || promised < 10 ? "ballot " : "b"}${promised}`;
-  const bag = Math.min(52, pitch - (pitch < 50 ? 9 : 20));
-  const wide = span - (isWide ? 14 : 3);
+  const bag = Math.min(isWide ? 60 : 52, pitch - (pitch < 50 ? 9 : 20));
+  const wide = span - (isWide ? 0.17 * span : 3);
   const x = server + serverWidth / 2;
-  const hue =
-    role === "down"
-      ? "gray"
-      : isHidden || role === "follower"
-        ? "blue"
-        : role === "leader"
-          ? "orange"
-          : "purple";
-  const leads = role === "leader" && !isHidden;
+  const state = isHidden && role !== "down" ? "follower" : role;
+  const leads = state === "leader";
+  const { hasRemarks, isCrowded } = layout;
+  const isFlat = isWide && isCrowded;
   return (
     <>
+      {hasRemarks && (
+        <At x={server + serverWidth} y={bag / 2 - 3} opacity={0.4}>
+          <Belt width={left - server - serverWidth} applied={0} />
+        </At>
+      )}
       <Machine
         id={id}
         x={x}
         width={serverWidth}
-        height={Math.min(58, pitch - 6)}
-        hue={hue}
-        isLeader={leads && !layout.isCrowded}
+        height={hasRemarks ? 72 : Math.min(58, pitch - (isFlat ? 12 : 6))}
+        hue={ROLE_HUES[state]}
+        isLeader={leads && !isCrowded}
       >
+        {hasRemarks && <ServerFace state={state} y={isHidden ? 0 : -8} />}
+        {!isWide && !isCrowded && !isForChild && (isHidden || promised === 0) && (
+          <ServerFace state={state} scale={0.8} />
+        )}
+        {isFlat && <ServerFace state={state} x={-32} scale={0.7} />}
         {!isHidden && !isForChild && pitch > 44 && (
           <Explained as={promised > 0 && "Server’s ballot: the highest one that it has promised"}>
-            <Text text={promised > 0 ? ballot : isWide ? role : ""} size={13} />
+            <Text
+              x={isFlat ? 21 : 0}
+              y={hasRemarks ? 14 : 0}
+              text={promised > 0 ? ballot : isWide ? role : ""}
+              size={13}
+            />
           </Explained>
         )}
       </Machine>
-      {leads && layout.isCrowded && <Crown x={server + 4} y={10 - pitch / 2} size={24} />}
+      {leads && isCrowded && (
+        <Crown x={server + (isFlat ? 22 : 4)} y={(isFlat ? 16 : 10) - pitch / 2} size={24} />
+      )}
       <At opacity={role === "down" ? 0.55 : 1}>
         <At x={left} y={bag / 2 - 3}>
           <Belt
@@ -147,7 +168,7 @@ function Row({
             ) : (
               <LostBag losses={losses} slot={first + i} width={wide} height={bag} />
             )}
-            {first + i === 1 && replaced !== null && !isHidden && layout.hasCharts && isWide && (
+            {first + i === 1 && replaced !== null && !isHidden && !isCrowded && isWide && (
               <Explained
                 as="Overwritten: what this server had in the slot before"
                 forChild="Crossed out: this name was erased"
@@ -160,6 +181,9 @@ function Row({
             )}
           </At>
         ))}
+        {layout.hasCharts && isHidden && (
+          <Mark kind="unknown" x={right + (isWide ? 60 : 43)} y={-4} />
+        )}
         {layout.hasCharts && !isHidden && (
           <At x={right + 5}>
             <Chart chart={chart} width={isWide ? 110 : 77} height={Math.min(72, pitch - 8)} />
@@ -194,12 +218,15 @@ function isStale({ role, applied, chart }: Desk, desks: readonly Desk[]): boolea
 
 function Picture(props: PictureProps<Airport>) {
   const { facts, width, height, messages, deciding } = props;
-  const { isForChild, isCut, isCutEitherWay, actionOn } = useEnvironment();
-  const layout = layoutOf(props);
+  const { isForChild, isCut, isCutEitherWay, you } = useEnvironment();
+  const layout = useLayout(props);
   const { isWide, isCrowded, terminal, server, left, right, span, top, bottom, yOf } = layout;
   const { desks, isLab } = facts;
   const { first, skipped, slots } = layout;
   const rowOf = (id: string) => desks.findIndex((desk) => desk.id === id);
+  // The other logs stay hidden between decisions too, until the learner has recovered the first slot.
+  const viewer =
+    deciding ?? desks.find(({ id, applied }) => id === you && applied === 0)?.id ?? null;
   const isRunning = (id: string) => desks[rowOf(id)]?.role !== "down";
   const news = messages
     .map((one) => ({ ...one, value: one.value && inkOf(one.value) }))
@@ -207,7 +234,7 @@ function Picture(props: PictureProps<Airport>) {
       ({ label, fate, from, to }) =>
         !label.startsWith("heartbeat") &&
         (fate === "flying" || (isRunning(from) && isRunning(to))) &&
-        (deciding === null || from === deciding || (to === deciding && fate !== "lost")),
+        (viewer === null || from === viewer || (to === viewer && fate !== "lost")),
     );
   // A lesson leaves out the notices of a result that get through or hit a cut link. They would hide the messages that decided it.
   const internal = news.filter(
@@ -226,7 +253,11 @@ function Picture(props: PictureProps<Airport>) {
   );
   const hasHeadline = (!isWide || isCrowded) && unreachable.flat().length === 0;
   const headline = hasHeadline
-    ? internal.findLast(({ label }) => isLab || !label.startsWith("chosen"))
+    ? internal.findLast(({ label, fate }) =>
+        isWide
+          ? fate === "flying" || label.startsWith("promise:")
+          : isLab || !label.startsWith("chosen"),
+      )
     : undefined;
   const shortened = (verdict: string) =>
     verdict === "not chosen"
@@ -234,15 +265,17 @@ function Picture(props: PictureProps<Airport>) {
       : isLab && !isForChild
         ? verdict.replace("two", "2")
         : verdict;
-  const isBumped = !isLab && desks.every(({ chart }) => chart[0]?.passenger === "Bob");
   const column = { facts, x: server, yOf };
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
-      <Terminal width={width} height={terminal} isLab={isLab} isBumped={isBumped} />
+      <Terminal width={width} height={terminal} facts={facts} />
       {facts.verdicts.slice(skipped, skipped + slots).map((truth, i) => {
-        const verdict = deciding === null ? truth : null;
+        const verdict = viewer === null ? truth : null;
         const hue = verdict ? VERDICT_HUES[verdict] : "gray";
+        const known = desks.map(({ bags }) => bags[skipped + i]).find((bag) => bag?.isKnown);
+        const winner =
+          verdict === "chosen" && known && span > 105 && !isForChild ? `${known.name} ` : "";
         return (
           <At key={i} x={left + (i + 0.5) * span}>
             <rect
@@ -261,9 +294,9 @@ function Picture(props: PictureProps<Airport>) {
             {verdict && (
               <Text
                 y={(bottom + height) / 2 - 1}
-                text={span < 70 ? shortened(verdict) : verdict}
+                text={span < 70 ? shortened(verdict) : winner + verdict}
                 hue={hue}
-                size={isWide ? 15 : 13}
+                size={span > 90 ? 15 : 13}
               />
             )}
           </At>
@@ -280,7 +313,7 @@ function Picture(props: PictureProps<Airport>) {
       {isCrowded ? (
         <Quorums {...column} reach={left - 6} />
       ) : (
-        <Wires {...column} messages={internal} hasLabels={isWide && !isForChild} />
+        <Wires {...column} messages={internal} />
       )}
       {isCrowded &&
         desks
@@ -308,14 +341,16 @@ function Picture(props: PictureProps<Airport>) {
                 ? []
                 : messages.filter(({ to, fate }) => to === desk.id && fate === "lost")
             }
-            isHidden={deciding !== null && desk.id !== deciding && !hasReported(desk.id)}
+            isHidden={viewer !== null && desk.id !== viewer && !hasReported(desk.id)}
           />
-          {!isLab && !isCrowded && deciding === null && isStale(desk, desks) && (
+          {layout.hasRemarks && desk.role !== "down" && (
+            <Remark x={server + layout.serverWidth + 2} words={lastWordsOf(desk.id, internal)} />
+          )}
+          {!isLab && !isCrowded && viewer === null && isStale(desk, desks) && (
             <Chip
-              x={right}
-              y={-4}
-              anchor="end"
-              text={isForChild ? "old ›" : "stale ›"}
+              x={isWide ? right + 60 : right - 27}
+              y={isWide ? 44 : -4}
+              text={`${isForChild ? "old" : "stale"}${isWide ? " ↑" : " ›"}`}
               hue="warning"
               look="solid"
               size={13}
@@ -323,9 +358,9 @@ function Picture(props: PictureProps<Airport>) {
           )}
           {isCrowded && !isForChild && desk.role === "candidate" && (
             <Chip
-              x={right}
+              x={desk.last === 0 ? left + 4 : right}
               y={-4}
-              anchor="end"
+              anchor={desk.last === 0 ? "start" : "end"}
               text={`needs ${facts.quorums[0]} promises`}
               hue="purple"
               size={13}
@@ -333,7 +368,7 @@ function Picture(props: PictureProps<Airport>) {
           )}
         </At>
       ))}
-      {!isLab && !isCrowded && deciding === null && (
+      {!isLab && !isCrowded && viewer === null && (
         <Promises {...{ desks, left, right, span, yOf }} messages={internal} />
       )}
       {unreachable.map(
@@ -355,21 +390,12 @@ function Picture(props: PictureProps<Airport>) {
           .filter((one) => one.fate === "flying" && Math.min(rowOf(one.from), rowOf(one.to)) < 0)
           .map((one) => {
             const [client, desk] = rowOf(one.from) < 0 ? [one.from, one.to] : [one.to, one.from];
-            const hasIcon = Boolean(actionOn({ type: "link", from: client, to: desk })?.handle);
-            // A line from Bob, or to a lower row, would cross some text.
-            const isClear = client === "c1" && rowOf(desk) === 0;
-            return (
-              <Link
-                key={one.id}
-                a={client}
-                b={desk}
-                from={[client === "c1" ? 55 : width - 55, terminal]}
-                to={[server + layout.serverWidth / 2, yOf(rowOf(desk)) - 36]}
-                messages={[one]}
-                hasLabel={false}
-                isBare={!hasIcon || !isClear}
-              />
+            const [x, y] = along(
+              [client === "c1" ? 0.14 * width : 0.86 * width, terminal],
+              [server + layout.serverWidth + 8, yOf(rowOf(desk)) - 50],
+              one.from === client ? one.progress : 1 - one.progress,
             );
+            return <Envelope key={one.id} x={x} y={y} hue="blue" />;
           })}
       {headline && !isForChild && (
         <Chip

@@ -23,13 +23,21 @@ function Picture({ facts: { attempts, quorum }, width, height }: PictureProps<Du
   const isWide = width > 500;
   const [span, floor] = [(width - 16) / STEPS, height - 30];
   const lowest = 56 + 26 * quorum;
+  const isStuck =
+    attempts.length > 2 && attempts.every(({ acceptors }) => acceptors.length < quorum);
   const rise = (floor - lowest - 50) / (STEPS - 1);
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
-      <Person id="c1" x={0.1 * width} y={0.2 * height} size={0.22 * height} />
+      <Person
+        id="c1"
+        x={0.1 * width}
+        y={0.2 * height}
+        size={0.22 * height}
+        mood={isStuck ? "worried" : undefined}
+      />
       <Speech id="c1" x={0.1 * width + 0.1 * height} y={0.17 * height} side="right" />
-      <Text x={width / 2} y={height - 15} text={`A ballot needs ${quorum} servers to accept.`} />
+      <Text x={width / 2} y={height - 15} text={`Each ballot needs ${quorum} servers to accept.`} />
       {attempts.map(({ ballot, owner, acceptors }, i) => {
         const top = floor - lowest - i * rise;
         const isChosen = acceptors.length >= quorum;
@@ -50,7 +58,14 @@ function Picture({ facts: { attempts, quorum }, width, height }: PictureProps<Du
               }}
             />
             <Explained as="Proposer: the server that tried to lead with this ballot">
-              <Chip y={top - 15} text={owner} hue={hue} look="solid" size={16} width={32} />
+              <Chip
+                y={top - 15}
+                text={isWide ? `${owner}: “Me!”` : owner}
+                hue={hue}
+                look="solid"
+                size={16}
+                width={32}
+              />
             </Explained>
             <Text y={top + 16} text={isWide ? `ballot ${ballot}` : String(ballot)} size={16} />
             {Array.from({ length: quorum }, (_, k) => (

@@ -14,25 +14,24 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { ROLE_HUES } from "./parts/hues.ts";
 import { Suitcase } from "./parts/Luggage.tsx";
+import { ServerFace } from "./parts/ServerFace.tsx";
 
 const MARGIN = 6;
 const BAND = 42;
-const ROLE_HUES = {
-  leader: "orange",
-  candidate: "purple",
-  follower: "blue",
-  down: "gray",
-} as const;
 
 function Picture({ facts: { desks, quorums }, width, height }: PictureProps<Airport>) {
   const isWide = width > 500;
   const [phase1, phase2] = quorums;
   const running = desks.filter(({ role }) => role !== "down");
+  const isStuck =
+    running.length <
+    (running.some(({ role }) => role === "leader") ? phase2 : Math.max(phase1, phase2));
   const seat = (width - 2 * MARGIN) / (phase1 + phase2);
   const floor = height - BAND - MARGIN;
   const middle = floor / 2 - 2;
-  const [person, pitch] = isWide ? [70, 124] : [50, 66];
+  const [person, pitch] = isWide ? [70, 164] : [50, 66];
   const groups = [
     { name: "Phase 2 (to book)", size: phase2, first: 0, hue: "orange" },
     { name: "Phase 1 (to take over)", size: phase1, first: phase2, hue: "purple" },
@@ -42,7 +41,7 @@ function Picture({ facts: { desks, quorums }, width, height }: PictureProps<Airp
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
       <rect width={width} height={floor - 26} rx={12} style={{ fill: SCENERY.sky }} />
       <At x={0.56 * person} y={middle - 14}>
-        <Person id="c1" size={person} />
+        <Person id="c1" size={person} mood={isStuck ? "worried" : undefined} />
         <Text y={person / 2 + 8} text="c1" size={13} />
         <Speech id="c1" x={0.42 * person} side="right" max={isWide ? 200 : 80} size={13} />
       </At>
@@ -52,12 +51,17 @@ function Picture({ facts: { desks, quorums }, width, height }: PictureProps<Airp
           id={id}
           x={width - 6 - (desks.length - i - 0.5) * pitch}
           y={middle}
-          width={isWide ? 96 : 58}
+          width={isWide ? 142 : 58}
           height={60}
           hue={ROLE_HUES[role]}
           isLeader={role === "leader"}
         >
-          {bag && <Suitcase bag={bag} hasBallots={false} width={isWide ? 70 : 48} height={24} />}
+          {(isWide || !bag) && <ServerFace state={role} x={bag ? -39 : 0} scale={0.9} />}
+          {bag && (
+            <At x={isWide ? 28 : 0}>
+              <Suitcase bag={bag} hasBallots={false} width={isWide ? 70 : 48} height={24} />
+            </At>
+          )}
         </Machine>
       ))}
       {groups.map(({ name, size, first, hue }, k) => (

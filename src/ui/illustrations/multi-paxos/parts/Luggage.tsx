@@ -33,7 +33,7 @@ export function Suitcase({
   const hue = commandHue(bag.name);
   const fill = bag.isKnown ? SURFACE : "var(--ink)";
   const hasBallot = hasBallots && height >= 32 && !isForChild;
-  const size = height > 44 && width > 52 ? 17 : 13;
+  const size = height > 56 && width > 80 ? 20 : height > 44 && width > 52 ? 17 : 13;
   return (
     <>
       {height >= 40 && !isForChild && (
@@ -46,8 +46,8 @@ export function Suitcase({
       <Explained
         as={
           bag.isKnown
-            ? "Chosen: this server knows that a quorum accepted the command"
-            : "Accepted: this server doesn’t know yet whether the command is chosen"
+            ? "Solid bag: this server knows that the command is chosen"
+            : "Dashed bag: accepted, but this server doesn’t know whether it’s chosen"
         }
         forChild={
           bag.isKnown

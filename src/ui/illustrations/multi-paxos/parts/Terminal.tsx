@@ -1,9 +1,11 @@
 /** The airport's window with the plane outside, or the school fair, and the two clients in front of it. */
+import type { Airport } from "../../../../protocols/multi-paxos/airport.ts";
 import {
   At,
   Clickable,
   EDGE,
   Emblem,
+  Head,
   Person,
   SCENERY,
   Speech,
@@ -14,31 +16,60 @@ import {
 
 export const CLIENTS = ["c1", "c2"];
 
-function Plane() {
+/** Draws the plane, which takes off with both passengers once they have seats. */
+function Plane({ isFull }: { readonly isFull: boolean }) {
   return (
-    <g strokeWidth={2} style={{ fill: SURFACE, stroke: EDGE }}>
-      <path d="M-88 -8 L-100 -40 H-84 L-58 -12 Z" style={{ fill: SCENERY.sun }} />
-      <path d="M-98 -13 H58 Q88 -13 100 6 Q98 16 70 16 H-52 Q-78 12 -98 -13 Z" />
-      <path d="M22 6 L-26 34 H-44 L-16 6 Z" style={{ fill: SCENERY.metal }} />
-      {[-50, -34, -18, -2, 14, 30, 46].map((x) => (
-        <circle key={x} cx={x} cy={-3} r={3.5} strokeWidth={1} style={{ fill: SCENERY.water }} />
-      ))}
-      <path d="M70 -6 h11 l7 7 h-18 Z" strokeWidth={1} style={{ fill: SCENERY.water }} />
-    </g>
+    <At rotate={isFull ? -9 : 0}>
+      <g strokeWidth={2} style={{ fill: SURFACE, stroke: EDGE }}>
+        <path
+          d={
+            isFull
+              ? "M-128 -2 h26 M-120 9 h30 M-108 20 h36"
+              : "M-125 38 H125 M-54 16 V30 M62 16 V30"
+          }
+        />
+        {!isFull &&
+          [-54, 62].map((x) => (
+            <circle key={x} cx={x} cy={31} r={6} style={{ fill: SCENERY.metal }} />
+          ))}
+        <path d="M-88 -8 L-100 -40 H-84 L-58 -12 Z" style={{ fill: SCENERY.sun }} />
+        <path d="M-98 -13 H58 Q88 -13 100 6 Q98 16 70 16 H-52 Q-78 12 -98 -13 Z" />
+        <path d="M22 6 L-26 34 H-44 L-16 6 Z" style={{ fill: SCENERY.metal }} />
+        {[-50, -34, -18, -2, 14, 30, 46].map((x) => (
+          <circle key={x} cx={x} cy={-3} r={3.5} strokeWidth={1} style={{ fill: SCENERY.water }} />
+        ))}
+        <path d="M70 -6 h11 l7 7 h-18 Z" strokeWidth={1} style={{ fill: SCENERY.water }} />
+      </g>
+      {isFull &&
+        CLIENTS.map((id, i) => (
+          <Head key={id} id={id} mood="happy" x={38 - 80 * i} y={-6} size={30} />
+        ))}
+    </At>
   );
 }
 
 interface TerminalProps {
   readonly width: number;
   readonly height: number;
-  /** Whether the clients can be clicked. */
-  readonly isLab: boolean;
-  /** Whether every chart gives Alice’s seat to Bob. */
-  readonly isBumped: boolean;
+  readonly facts: Airport;
 }
 
-export function Terminal({ width, height, isLab, isBumped }: TerminalProps) {
-  const { isForChild } = useEnvironment();
+export function Terminal({ width, height, facts: { desks, verdicts, isLab } }: TerminalProps) {
+  const { isForChild, nodeOf } = useEnvironment();
+  const isFull =
+    !isLab &&
+    desks.some(({ chart }) => chart.every(({ passenger }) => passenger)) &&
+    CLIENTS.every((id) => !nodeOf(id)?.waitingSince);
+  const isTroubled = verdicts.includes("gap") || desks.some(({ role }) => role === "down");
+  const isBumped = (id: string) =>
+    !isLab && id === "c1" && desks.some(({ chart }) => chart[0]?.passenger === "Bob");
+  const isOutdated = (id: string) =>
+    isBumped(id) && !nodeOf(id)?.waitingSince && nodeOf(id)?.outcomes?.latest.note === "confirmed";
+  const moodOf = (id: string) => {
+    if (nodeOf(id)?.waitingSince) return isTroubled || isBumped(id) ? "worried" : "neutral";
+    if (isOutdated(id)) return "neutral";
+    return isBumped(id) && !isForChild ? "sad" : undefined;
+  };
   const isWide = width > 500;
   const size = height - 22;
   const half = isWide ? 32 : 21;
@@ -52,7 +83,7 @@ export function Terminal({ width, height, isLab, isBumped }: TerminalProps) {
               <Emblem key={name} name={name} x={70 * (i - 1)} size={62} />
             ))
           ) : (
-            <Plane />
+            <Plane isFull={isFull} />
           )}
         </At>
       )}
@@ -69,20 +100,18 @@ export function Terminal({ width, height, isLab, isBumped }: TerminalProps) {
               <Person id={id} size={size} />
             </Clickable>
           ) : (
-            <Person
-              id={id}
-              size={size}
-              mood={isBumped && i === 0 && !isForChild ? "sad" : undefined}
-            />
+            <Person id={id} size={size} mood={moodOf(id)} />
           )}
           <Text y={size / 2 + 6} text={id} size={13} />
-          <Speech
-            id={id}
-            x={(0.5 - i) * 0.85 * size}
-            y={2}
-            side={i === 0 ? "right" : "left"}
-            size={isWide ? 15 : 13}
-          />
+          {!isOutdated(id) && (
+            <Speech
+              id={id}
+              x={(0.5 - i) * 0.85 * size}
+              y={2}
+              side={i === 0 ? "right" : "left"}
+              size={isWide ? 15 : 13}
+            />
+          )}
         </At>
       ))}
     </>

@@ -1,6 +1,7 @@
 /** What is drawn to the left of the servers: their links with the messages, or the two quorums. */
 import type { Airport } from "../../../../protocols/multi-paxos/airport.ts";
-import { Chip, color, Explained, hueOf, Link, Text, tint, type Traveler } from "../../kit/index.ts";
+import { Chip, color, Explained, Link, Text, tint, type Traveler } from "../../kit/index.ts";
+import { lastWordsOf } from "./Remark.tsx";
 
 interface Column {
   readonly facts: Airport;
@@ -9,78 +10,38 @@ interface Column {
   readonly yOf: (row: number) => number;
 }
 
-/** Breaks a message's label into short lines. */
-const wrapped = (label: string) =>
-  label.includes(": ")
-    ? label.replace(": ", ":\n").replace(", ", ",\n")
-    : label.replace(/ (in |\(|slot)/, "\n$1");
+const PAIRS = [
+  [0, 2],
+  [0, 1],
+  [1, 2],
+] as const;
 
-/** Draws the links among three servers. If there's room, each gets the label of its latest message. */
+/** Draws the links among three servers, with the messages in flight and each server's latest one. */
 export function Wires({
   facts: { desks },
   x,
   yOf,
   messages,
-  hasLabels,
-}: Column & { readonly messages: readonly Traveler[]; readonly hasLabels: boolean }) {
-  const isWide = x > 100;
-  const wires = (
-    [
-      [0, 2],
-      [0, 1],
-      [1, 2],
-    ] as const
-  ).map(([i, j]) => {
+}: Column & { readonly messages: readonly Traveler[] }) {
+  const latest = new Set(desks.flatMap(({ id }) => lastWordsOf(id, messages)));
+  const shown = messages.filter((one) => one.fate === "flying" || latest.has(one));
+  return PAIRS.map(([i, j]) => {
     const [a, b] = [desks[i]!.id, desks[j]!.id];
-    const own = messages.filter(({ from, to }) => [a, b].includes(from) && [a, b].includes(to));
-    return { a, b, own, top: yOf(i), bottom: yOf(j), isOuter: j - i > 1 };
+    const [inset, bend] =
+      j - i > 1 ? [x > 100 ? -10 : -0.38 * x, 9 - 0.85 * x] : [8, -0.12 * x - 9];
+    return (
+      <Link
+        key={a + b}
+        a={a}
+        b={b}
+        from={[x, yOf(i) + inset]}
+        to={[x, yOf(j) - inset]}
+        bend={bend}
+        messages={shown}
+        hasLabel={false}
+      />
+    );
   });
-  return (
-    <>
-      {wires.map(({ a, b, own, top, bottom, isOuter }) => {
-        const inset = isOuter ? -10 : 5;
-        return (
-          <Link
-            key={a + b}
-            a={a}
-            b={b}
-            from={[x, top + inset]}
-            to={[x, bottom - inset]}
-            bend={isOuter ? (isWide ? 20 : 16) - x : isWide ? -30 : -15}
-            messages={own}
-            hasLabel={false}
-          />
-        );
-      })}
-      {hasLabels &&
-        wires.map(({ a, b, own, top, bottom, isOuter }) => {
-          const last = own.at(-1);
-          if (!last) return null;
-          const hue =
-            last.fate === "lost" || last.label.startsWith("rejected")
-              ? "bad"
-              : last.value === undefined
-                ? "blue"
-                : hueOf(last.value);
-          const text =
-            last.fate === "lost"
-              ? `Lost “${wrapped(last.label)}”`
-              : `${last.from === a ? "↓" : "↑"} ${wrapped(last.label)}`;
-          return (
-            <Chip
-              key={a + b}
-              x={isOuter ? 40 : x - 46}
-              y={(top + bottom) / 2}
-              anchor={isOuter ? "start" : "end"}
-              text={text}
-              hue={hue}
-              look={last.fate === "flying" ? "solid" : "soft"}
-              size={13}
-            />
-          );
-        })}
-    </>
-  );
 }
 
 /** Marks the servers that accepted slot 1 in its first ballot, and the phase 1 quorum of a later one. */
@@ -146,7 +107,7 @@ export function Quorums({
           <Text
             x={left + span / 2 - 2}
             y={yOf(k === 0 ? members.indexOf(true) : members.lastIndexOf(true))}
-            text={`${count} ${verb}\n${needed} needed`}
+            text={`Phase ${2 - k}\n${count} ${verb}\n${needed} needed`}
             size={13}
           />
         )}

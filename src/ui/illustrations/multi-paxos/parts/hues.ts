@@ -1,4 +1,4 @@
-/** Gives each passenger's booking the color of their shirt. */
+/** Gives each passenger's booking the color of their shirt, and each server the color of its role. */
 import { hueOf, type Hue } from "../../kit/index.ts";
 
 /** The values whose colors are closest to the shirts. */
@@ -8,3 +8,10 @@ export const inkOf = (command: string): string => INKS[command] ?? command;
 
 export const commandHue = (command: string): Hue =>
   command === "no-op" ? "gray" : hueOf(inkOf(command));
+
+export const ROLE_HUES = {
+  leader: "orange",
+  candidate: "purple",
+  follower: "blue",
+  down: "gray",
+} as const;
