@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Illustration } from "#sdk";
-import type { Batch, Factory, Rounds } from "../../protocols/paxos/factory.ts";
+import type { Batch, Duel, Factory, Rounds } from "../../protocols/paxos/factory.ts";
 import { figureOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
@@ -19,6 +19,21 @@ test("a value stays chosen even if no one knows it and it’s overwritten", () =
 test("the majority that chose fig shares an acceptor with the one that answered Bob", () => {
   const [first, second] = factsOf<Rounds>("overlap", "5-nobody-knows", 1.63).rounds;
   expect(first!.accepted.filter((id) => second!.promised.includes(id))).toEqual(["a2"]);
+});
+
+test("a duel uses up a dozen ballots on each side", () => {
+  const { bidders } = factsOf<Duel>("duel", "7-outbid", 11);
+  expect(bidders.map(({ ballots }) => [ballots.length, ballots.at(-1)])).toEqual([
+    [12, 23],
+    [12, 24],
+  ]);
+});
+
+test("Carol makes the batch only after her own ballot succeeds", () => {
+  const jams = [1.2, 2].map(
+    (time) => factsOf<Factory>("factory-carol", "6-highest-ballot", time).batch?.jam,
+  );
+  expect(jams).toEqual([null, "kiwi"]);
 });
 
 test("the lab remembers a second chosen value after its ballot is forgotten", () => {

@@ -85,6 +85,12 @@ export interface Rounds {
   readonly rounds: readonly Round[];
 }
 
+export interface Duel {
+  /** Each proposer comes with its ballots that got a reply, in ascending order. */
+  readonly bidders: readonly { readonly id: NodeId; readonly ballots: readonly Ballot[] }[];
+  readonly batch: Batch;
+}
+
 interface Records {
   readonly rounds: readonly Round[];
   /** For each value, the most acceptors that have accepted it in one ballot. It outlasts the rounds. */
@@ -220,8 +226,8 @@ export const pictures = [
       ? null
       : { learners: learnersIn(world), batch: null, isLab: true },
   ),
-  // For a question about whether a value is chosen.
-  factory("factory-question", () => ({ chosen: null })),
+  // A question hides what is chosen, and what a crashed acceptor holds.
+  factory("factory-question", () => ({ chosen: null, hasSecrets: true })),
   factory("factory-learners", (facts, world) => ({
     proposers: facts.proposers.slice(0, 1),
     learners: learnersIn(world),
@@ -230,11 +236,12 @@ export const pictures = [
   // The last proposer can't know what is chosen until her own ballot succeeds.
   factory("factory-carol", (facts, world) => {
     const carol = proposerOf(proposers.all(world).at(-1)!);
+    const made = carol.state === "done" ? carol.proposal : null;
     const isViolated = facts.chosen!.length > 1;
     return {
       proposers: [...facts.proposers.slice(0, 1), carol],
       chosen: isViolated || carol.state === "done" ? facts.chosen : null,
-      batch: null,
+      batch: { label: made, jam: made },
       hasSecrets: !isViolated,
     };
   }),
@@ -246,6 +253,19 @@ export const pictures = [
       name: "paxos/disks",
       title: "Every promise waits for the disk",
       facts: { acceptors: facts.acceptors.slice(0, 3), proposers: facts.proposers, write },
+    };
+  }),
+  picture("duel", (records, world): Illustration<Duel> => {
+    const ids = proposers.names(world);
+    const all = records.rounds.map(({ ballot }) => ballot);
+    const bidders = ids
+      .slice(0, PROPOSERS)
+      .map((id, i) => ({ id, ballots: all.filter((ballot) => (ballot - 1) % ids.length === i) }));
+    return {
+      type: "illustration",
+      name: "paxos/duel",
+      title: "Lots of numbers, no jam",
+      facts: { bidders, batch: batchIn(records, world) },
     };
   }),
   picture("jars", (records, world) => ({

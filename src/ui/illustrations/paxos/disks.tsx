@@ -47,7 +47,10 @@ function Picture({ facts, width, height, time, messages }: PictureProps<Disks>) 
               key={id}
               a={proposer.id}
               b={id}
-              from={[width / 2 + (k - 0.5) * (width - 3.3 * side), (yOf(i) + height / 2) / 2]}
+              from={[
+                width / 2 + (k - 0.5) * (width - (width > 500 ? 4.1 : 3.3) * side),
+                (yOf(i) + height / 2) / 2,
+              ]}
               to={[left + k * row, yOf(i)]}
               messages={flying}
               hasLabel={false}

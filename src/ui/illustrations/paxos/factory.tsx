@@ -4,6 +4,7 @@ import {
   At,
   Chip,
   Clickable,
+  hueOf,
   SCENERY,
   Text,
   useEnvironment,
@@ -20,7 +21,7 @@ import { chipOf, Wire } from "./parts/Wire.tsx";
 
 const LEARNER_EMBLEMS = ["cooking", "convenience-store"];
 
-/** How far a promise must have traveled before a proposer who is deciding can read it. */
+/** A message must travel this far before a node that is deciding can read it. */
 const READABLE = 0.35;
 
 /** Returns the picture's main measures. */
@@ -46,18 +47,31 @@ function layoutOf({ facts, width, height }: PictureProps<Factory>) {
   };
 }
 
-/** Keeps the messages in flight. If there are none, it keeps the last ones to arrive, which have the same label, or else the lost ones. */
+const linkOf = ({ from, to }: Traveler) => [from, to].toSorted().join();
+const isYes = ({ label }: Traveler) => /^(yes|accepted)/.test(label);
+
+/** Keeps the messages in flight, or else the last ones to arrive, or else the lost ones. A yes also keeps the other yeses, so that a majority can be counted. */
 function newsIn(messages: readonly Traveler[]): readonly Traveler[] {
   const flying = messages.filter(({ fate }) => fate === "flying");
-  if (flying.length > 0) return flying;
-  const last = messages.findLast(({ fate }) => fate === "arrived");
-  if (!last) return messages;
-  return messages.filter(({ label, fate }) => fate === "arrived" && label === last.label);
+  const newest = new Map(messages.map((one) => [linkOf(one), one]));
+  const arrived = messages.filter(
+    (one) => one.fate === "arrived" && newest.get(linkOf(one)) === one,
+  );
+  if (flying.length > 0)
+    return [
+      ...arrived.filter((one) => isYes(one) && flying.some(({ label }) => label === one.label)),
+      ...flying,
+    ];
+  const last = arrived.at(-1);
+  if (!last) return messages.filter(({ fate }) => fate === "lost");
+  return arrived.filter(
+    (one) => one.label === last.label || (isYes(one) && isYes(last) && one.value !== last.value),
+  );
 }
 
 /** Says what is chosen. No node can see this. */
 function Verdict({ chosen }: { readonly chosen: readonly string[] }) {
-  const hue = chosen.length > 1 ? "bad" : chosen.length > 0 ? "good" : "gray";
+  const hue = chosen.length > 1 ? "bad" : chosen[0] ? hueOf(chosen[0]) : "gray";
   return (
     <Chip
       text={`Chosen: ${chosen.join(" AND ") || "none yet"}`}
@@ -91,7 +105,7 @@ function Tray({ pitch }: { readonly pitch: number }) {
 
 function Picture(props: PictureProps<Factory>) {
   const { facts, width, height, messages, deciding } = props;
-  const { isForChild, isCut, you } = useEnvironment();
+  const { isForChild, isCut, nodeOf, you } = useEnvironment();
   const { acceptors, proposers, learners, batch, chosen, hasBallots, isLab } = facts;
   const { isWide, hasBelt, floor, top, pitch, station, side, person, middle } = layoutOf(props);
   // On a phone, the learner's station and those above it move up, to make room for the “You” under it.
@@ -116,13 +130,16 @@ function Picture(props: PictureProps<Factory>) {
     (id: string) =>
     ({ from, to }: Traveler) =>
       from === id || to === id;
-  const isTooFar = ({ to, label, fate, progress }: Traveler) =>
-    to === deciding && label.startsWith("promise") && fate === "flying" && progress < READABLE;
+  const isTooFar = ({ to, fate, progress }: Traveler) =>
+    to === deciding && fate === "flying" && progress < READABLE;
+  const isDown = (node: string) => nodeOf(node)?.status === "crashed";
+  const running = proposers.filter(({ id }) => !isDown(id));
   const news = newsIn(
     messages.filter(
       (one) =>
         one.label !== "any value?" &&
         !isTooFar(one) &&
+        !(facts.hasSecrets && isDown(one.to)) &&
         ends.some(({ id }) => isOn(id)(one)) &&
         (deciding === null || isOn(deciding)(one)),
     ),
@@ -153,22 +170,24 @@ function Picture(props: PictureProps<Factory>) {
           <Verdict chosen={chosen} />
         </At>
       )}
-      {ends.flatMap(({ id, sign, y, isProposer }) =>
-        acceptors.map((acceptor, row) => (
-          <Wire
-            key={id + acceptor.id}
-            a={id}
-            b={acceptor.id}
-            from={[
-              width / 2 + sign * (width / 2 - 2 * side),
-              isProposer ? middle + 0.45 * (yOf(row) - middle) : y + 0.1 * (yOf(row) - middle),
-            ]}
-            to={[width / 2 + (sign * station[0]) / 2, yOf(row)]}
-            messages={news}
-            hasLabel={isWide && isProposer && !(isForChild && hasBallots)}
-          />
-        )),
-      )}
+      {ends
+        .filter(({ id }) => you !== null || !(facts.hasSecrets && isDown(id)))
+        .flatMap(({ id, sign, y, isProposer }) =>
+          acceptors.map((acceptor, row) => (
+            <Wire
+              key={id + acceptor.id}
+              a={id}
+              b={acceptor.id}
+              from={[
+                width / 2 + sign * (width / 2 - 2 * side),
+                isProposer ? middle + 0.45 * (yOf(row) - middle) : y + 0.1 * (yOf(row) - middle),
+              ]}
+              to={[width / 2 + (sign * station[0]) / 2, yOf(row)]}
+              messages={news}
+              hasLabel={isWide && isProposer && !(isForChild && hasBallots)}
+            />
+          )),
+        )}
       {acceptors.map((acceptor, row) => (
         <At key={acceptor.id} x={width / 2} y={yOf(row)}>
           <Station
@@ -188,17 +207,29 @@ function Picture(props: PictureProps<Factory>) {
           <Partner
             proposer={proposer}
             size={person}
-            pad={2 * side - 8}
+            pad={
+              isLab || isForChild || running.length < 2 || proposer.highest
+                ? 2 * side - (isWide && !isForChild ? 14 : 8)
+                : 0
+            }
+            isRejected={news.some(
+              ({ to, label }) => to === proposer.id && label.startsWith("reject"),
+            )}
             needed={(acceptors.length >> 1) + 1}
             hasBallots={hasBallots}
             isHidden={deciding !== null && deciding !== proposer.id}
             isDismayed={isDismayed}
           />
-          {isWide && hasBallots && !isLab && !isForChild && deciding === null && (
-            <At y={-person / 2 - 25}>
-              <Intent proposer={proposer} />
-            </At>
-          )}
+          {isWide &&
+            hasBallots &&
+            !isLab &&
+            !isForChild &&
+            deciding === null &&
+            nodeOf(proposer.id)?.status !== "paused" && (
+              <At y={-person / 2 - 25}>
+                <Intent proposer={proposer} />
+              </At>
+            )}
         </At>
       ))}
       <At x={width - 4} y={height - (isWide ? 38 : 26)}>

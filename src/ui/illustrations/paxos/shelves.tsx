@@ -70,6 +70,7 @@ function Picture({ facts: { proposers, acceptors, rounds }, width, height }: Pic
             .find((one) => one.promised.includes(id) || one.accepted.includes(id));
         const possible = acceptors.filter((id) => accepted.includes(id) || !laterOf(id)).length;
         const isChosen = accepted.length >= needed;
+        const owner = proposers[(ballot - 1) % proposers.length]!;
         const verdict = isChosen
           ? `${value} is\nchosen`
           : possible < needed
@@ -97,17 +98,17 @@ function Picture({ facts: { proposers, acceptors, rounds }, width, height }: Pic
               style={{ fill: SCENERY.wood, stroke: EDGE }}
             />
             <Head
-              id={proposers[(ballot - 1) % proposers.length]!}
-              mood="neutral"
+              id={owner}
+              mood={isChosen ? "happy" : possible < needed ? "sad" : "neutral"}
               x={left / 2 + 3}
-              y={-0.56 * pitch}
+              y={-0.62 * pitch}
               size={Math.min(0.36 * pitch, 0.6 * left)}
             />
             <Text
               x={left / 2 + 3}
-              y={-0.16 * pitch}
-              text={`Ballot ${ballot}`}
-              size={isWide ? 19 : 13}
+              y={-0.22 * pitch}
+              text={`${owner}’s\nballot ${ballot}`}
+              size={isWide ? 17 : 13}
             />
             {acceptors.map((id, i) => (
               <At key={id} x={left + (i + 0.5) * span}>
@@ -145,7 +146,7 @@ function Picture({ facts: { proposers, acceptors, rounds }, width, height }: Pic
                       )}
                     </>
                   )
-                )}{" "}
+                )}
               </At>
             ))}
             <Text

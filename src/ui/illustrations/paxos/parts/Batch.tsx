@@ -104,7 +104,9 @@ export function Batch({ batch, width, scale }: BatchProps) {
   const { isForChild } = useEnvironment();
   const { label, jam } = batch;
   const outcome = OUTCOMES[!label || !jam ? "waiting" : label === jam ? "shipped" : "recalled"];
-  const [emblem, text] = isForChild ? outcome.child : [outcome.emblem, outcome.text];
+  const [emblem, text] = isForChild
+    ? outcome.child
+    : [outcome.emblem, jam && !label ? "No labels" : outcome.text];
   const dock = 30 + 56 * scale;
   const belt = width - dock;
   const jars = Math.max(1, Math.floor(belt / (JAR.width * scale)));
@@ -143,7 +145,7 @@ export function Batch({ batch, width, scale }: BatchProps) {
       <Emblem
         name={emblem}
         x={belt + dock / 2}
-        y={-8 - 0.42 * JAR.height * scale}
+        y={(scale > 1.3 ? -16 : -8) - 0.42 * JAR.height * scale}
         size={0.85 * JAR.height * scale}
       />
       <Chip

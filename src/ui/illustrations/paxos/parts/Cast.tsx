@@ -71,7 +71,9 @@ export function Station({
       ? accepted.value
       : isWide && isTall
         ? `${accepted.value}\n${isForChild ? "#" : "ballot "}${accepted.number}`
-        : `${accepted.number}: ${accepted.value}`);
+        : isWide && !isForChild && accepted.number < 10
+          ? `${accepted.value}, ballot ${accepted.number}`
+          : `${accepted.number}: ${accepted.value}`);
   return (
     <Machine id={id} width={width} height={height} hue={id === you ? "orange" : undefined}>
       {isHidden ? (
@@ -142,20 +144,22 @@ function statusOf(
   if (state === "backingOff") return "backing off";
   if (state === "done") return `It’s ${proposal}!`;
   if (state === "accepting") return `${proposal}: ${yeses} of ${needed}`;
-  return state === "preparing" && hasBallots ? `promises: ${promises.length}` : `wants ${wants}`;
+  return state === "preparing" && hasBallots && promises.length > 0
+    ? `promises: ${promises.length}`
+    : `wants ${wants}`;
 }
 
 /** Draws the promises that a proposer has collected, from the top center. Once it proposes, the deciding report is marked, in red if it was ignored. */
 function Notepad({
   proposer: { promises, highest, proposal },
   width,
-  lines,
 }: {
   readonly proposer: Proposer;
   readonly width: number;
-  readonly lines: number;
 }) {
-  const { isForChild } = useEnvironment();
+  const { isForChild, isLab } = useEnvironment();
+  const isSpelledOut = width > 100 && !isForChild && !isLab;
+  const heading = isSpelledOut ? 18 : 0;
   const pitch = width > 100 ? 22 : 18;
   // The names in a child's story are longer, so a narrow notepad needs a shorter word.
   const nothing = isForChild && width <= 100 ? "none" : "nothing";
@@ -164,43 +168,50 @@ function Notepad({
       <rect
         x={-width / 2}
         width={width}
-        height={lines * pitch + 12}
+        height={heading + promises.length * pitch + 12}
         rx={4}
         strokeWidth={1.5}
         style={{ fill: SCENERY.paper, stroke: EDGE }}
       />
+      {isSpelledOut && <Text y={16} text="Phase 1 reports" hue="orange" size={13} />}
       {[-0.3, -0.1, 0.1, 0.3].map((at) => (
         <path key={at} d={`M${at * width} -3 v7`} strokeWidth={2.5} style={{ stroke: EDGE }} />
       ))}
-      {promises.map(({ from, accepted }, i) => (
-        <At key={from} y={8 + (i + 0.5) * pitch}>
-          {accepted && proposal !== null && accepted.number === highest?.number && (
-            <rect
-              x={3 - width / 2}
-              y={1 - pitch / 2}
-              width={width - 6}
-              height={pitch - 2}
-              rx={4}
-              style={{ fill: accepted.value === proposal ? SCENERY.sun : tint("bad", 0.35) }}
-            />
-          )}
-          <Explained
-            as={accepted !== null && "Report: the ballot and value that an acceptor last accepted"}
-          >
-            <Text
-              x={6 - width / 2}
-              anchor="start"
-              size={13}
-              weight={accepted ? 680 : 500}
-              text={
-                accepted
-                  ? `${from}${width > 100 ? " had" : ""} ${accepted.number}: ${accepted.value}`
-                  : `${from}${width > 100 ? " had" : ":"} ${nothing}`
+      {promises
+        .toSorted((a, b) => a.from.localeCompare(b.from))
+        .map(({ from, accepted }, i) => (
+          <At key={from} y={heading + 8 + (i + 0.5) * pitch}>
+            {accepted && proposal !== null && accepted.number === highest?.number && (
+              <rect
+                x={3 - width / 2}
+                y={1 - pitch / 2}
+                width={width - 6}
+                height={pitch - 2}
+                rx={4}
+                style={{ fill: accepted.value === proposal ? SCENERY.sun : tint("bad", 0.35) }}
+              />
+            )}
+            <Explained
+              as={
+                accepted !== null && "Report: the ballot and value that an acceptor last accepted"
               }
-            />
-          </Explained>
-        </At>
-      ))}
+            >
+              <Text
+                x={6 - width / 2}
+                anchor="start"
+                size={13}
+                weight={accepted ? 680 : 500}
+                text={
+                  accepted
+                    ? isSpelledOut
+                      ? `${from}: ${accepted.value}, ballot ${accepted.number}`
+                      : `${from}${width > 100 ? " had" : ""} ${accepted.number}: ${accepted.value}`
+                    : `${from}${width > 100 && !isSpelledOut ? " had" : ":"} ${nothing}`
+                }
+              />
+            </Explained>
+          </At>
+        ))}
     </>
   );
 }
@@ -216,6 +227,7 @@ interface PartnerProps {
   readonly isHidden: boolean;
   /** Whether the batch is ruined. */
   readonly isDismayed: boolean;
+  readonly isRejected?: boolean;
 }
 
 /** Draws a proposer, who holds up a ballot in one hand and a fruit in the other. */
@@ -227,12 +239,19 @@ export function Partner({
   hasBallots,
   isHidden,
   isDismayed,
+  isRejected,
 }: PartnerProps) {
   const { you, nodeOf } = useEnvironment();
   const { id, state, ballot, proposal, wants } = proposer;
   const isPaused = nodeOf(id)?.status === "paused";
   const fruit = state === "accepting" || state === "done" ? proposal : wants;
   const isDown = state === "down" && !isHidden;
+  const moodOf = () => {
+    if (isHidden) return "neutral";
+    if (isDown || isPaused) return "asleep";
+    if (isDismayed) return "sad";
+    return isRejected && state !== "done" ? "worried" : undefined;
+  };
   const hand = 0.5 * size;
   return (
     <>
@@ -244,11 +263,7 @@ export function Partner({
         height={size + 22}
       >
         <At opacity={isDown ? 0.5 : 1}>
-          <Person
-            id={id}
-            size={size}
-            mood={isDismayed && state !== "down" ? "sad" : isPaused ? "asleep" : undefined}
-          />
+          <Person id={id} size={size} mood={moodOf()} />
         </At>
         {isDown && <Mark kind="cross" x={0.4 * size} y={-0.3 * size} />}
         <Text y={-size / 2 - 10} text={id === you ? "You" : id} />
@@ -278,13 +293,13 @@ export function Partner({
             <Chip
               y={size / 2 + 11}
               text={isPaused ? "paused" : statusOf(proposer, needed, hasBallots)}
-              hue={state === "done" ? "good" : "gray"}
+              hue={state === "done" ? (isDismayed ? "bad" : "good") : "gray"}
               size={13}
             />
           </Explained>
           {pad > 0 && hasBallots && state !== "backingOff" && proposer.promises.length > 0 && (
             <At y={size / 2 + 30}>
-              <Notepad proposer={proposer} width={pad} lines={needed} />
+              <Notepad proposer={proposer} width={pad} />
             </At>
           )}
         </>
@@ -306,7 +321,7 @@ export function Listener({ learner: { id, values }, emblem, size, cuts }: Listen
   const { isForChild, nodeOf } = useEnvironment();
   const isDown = nodeOf(id)?.status === "crashed";
   const [first, second] = values;
-  const known = second ? `${first}, ${second}!` : first ? `It’s ${first}!` : "?";
+  const known = second ? `${first}, ${second}!` : first ? `It’s ${first}!` : "no news";
   const below = 0.45 * size + 10;
   return (
     <>

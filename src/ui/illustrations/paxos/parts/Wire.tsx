@@ -23,11 +23,19 @@ const lookOf = ({ label }: Traveler) => LOOKS.find(({ start }) => label.startsWi
 
 /** Breaks a message's label into short lines. */
 const wrapped = (label: string) =>
-  label.replace(", has", ",\nhas").replace(": promised", ":\npromised");
+  label.replace(", has ", ",\nhas ").replace(": promised", ":\npromised");
+
+/** Spells out what a promise reports, in the words of an acceptor's slate. */
+const spelledOut = (label: string) =>
+  label
+    .replace(/, has (\d+): (\w+)/, ", has\n$2, ballot $1")
+    .replace(/^promise \d+$/, "$&,\nhas nothing");
 
 /** Keeps only the first word of a lost message's label, which would otherwise touch the acceptor. */
 const shortened = (one: Traveler): Traveler =>
-  one.fate === "lost" ? { ...one, label: one.label.replace(/,? .*/, "") } : one;
+  one.fate === "lost"
+    ? { ...one, label: one.label.replace(/,? .*/, "").replace("accepted", "reply") }
+    : one;
 
 /** Returns the chip that names a message. */
 export function chipOf(message: Traveler) {
@@ -35,7 +43,7 @@ export function chipOf(message: Traveler) {
     hue: hueOf(message.value ?? ""),
     look: "solid" as const,
   };
-  return { text: wrapped(message.label), hue, look, size: 13 };
+  return { text: wrapped(spelledOut(message.label)), hue, look, size: 13 };
 }
 
 interface WireProps {
@@ -69,7 +77,7 @@ export function Wire({ messages, ...link }: WireProps) {
       {styled.map((one) => {
         const [start, end] = one.from === a ? [from, to] : [to, from];
         const isFlying = one.fate === "flying";
-        const margin = hasLabel ? 0.36 : 0.12;
+        const margin = hasLabel ? 0.42 : 0.12;
         const [x, y] = along(start, end, isFlying ? margin + (1 - 2 * margin) * one.progress : 0.5);
         const chip = chipOf(one);
         const text = end[0] > start[0] ? `${chip.text} ›` : `‹ ${chip.text}`;

@@ -1,0 +1,83 @@
+/** This picture shows a duel as a bidding war, in which each proposer's used ballots pile up. */
+import type { Duel } from "../../../protocols/paxos/factory.ts";
+import {
+  At,
+  Bubble,
+  Person,
+  SCENERY,
+  Text,
+  useEnvironment,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+import { Batch } from "./parts/Batch.tsx";
+import { Sign } from "./parts/Cast.tsx";
+
+/** A pile has these places, from the bottom up, measured in signs. */
+const PILE = [5, 4, 3, 2, 1].flatMap((length, row) =>
+  Array.from({ length }, (_, i) => [i - (length - 1) / 2, -0.5 - 0.9 * row] as const),
+);
+
+function Picture({ facts: { bidders, batch }, width, height }: PictureProps<Duel>) {
+  const { isForChild } = useEnvironment();
+  const isWide = width > 500;
+  const [floor, size, sign] = isWide ? [height - 96, 170, 38] : [height - 80, 76, 27];
+  return (
+    <>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      <rect y={floor} width={width} height={height - floor} rx={12} style={{ fill: SCENERY.sky }} />
+      {bidders.map(({ id, ballots }, i) => {
+        const inward = i === 0 ? 1 : -1;
+        const used = ballots.slice(0, -1);
+        const isAhead = (ballots.at(-1) ?? 0) > (bidders[1 - i]?.ballots.at(-1) ?? 0);
+        return (
+          <At key={id} x={i * width}>
+            <At x={inward * (isWide ? 84 : 56)} y={isWide ? floor - 125 : 84}>
+              <Person id={id} size={size} mood={isAhead ? "happy" : "worried"} />
+              <Text y={size / 2 + (isWide ? 22 : 9)} text={id} size={isWide ? 18 : 13} />
+              <Bubble
+                y={-size / 2 - 4}
+                text={isAhead ? "Top that!" : "Not again!"}
+                size={isWide ? 22 : 14}
+              />
+              <At x={inward * 0.86 * size} y={-0.62 * size}>
+                <path
+                  d={`M0 0 L${-inward * 0.5 * size} ${0.9 * size}`}
+                  strokeWidth={size / 20}
+                  style={{ stroke: SCENERY.wood }}
+                />
+                <Sign ballot={ballots.at(-1) ?? 0} radius={0.28 * size} />
+              </At>
+            </At>
+            <At x={inward * (isWide ? 254 : 102)} y={floor - 32}>
+              {used.slice(0, PILE.length).map((ballot, k) => (
+                <At key={ballot} x={PILE[k]![0] * sign} y={PILE[k]![1] * sign} opacity={0.65}>
+                  <Sign ballot={ballot} radius={sign / 2 - 2} />
+                </At>
+              ))}
+              <Text
+                y={15}
+                text={`${isForChild ? "Old signs" : "Wasted ballots"}: ${used.length}`}
+                hue="bad"
+                size={isWide ? 17 : 13}
+              />
+            </At>
+          </At>
+        );
+      })}
+      <At x={12} y={height - 18}>
+        <Batch batch={batch} width={width - 16} scale={isWide ? 1.12 : 0.9} />
+      </At>
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: ({ facts }) =>
+    facts.bidders.map(({ id, ballots }) => `${id} is at ballot ${ballots.at(-1) ?? 0}.`).join(" "),
+  Picture,
+} satisfies Drawing<Duel>;
