@@ -22,6 +22,13 @@ test("the new primary keeps #1 only if a view-change message has a certificate f
   });
 });
 
+test("the silent primary’s proposal reaches only B and C", () => {
+  const banks = ["Oslo", "Oslo", "Oslo", null].map((request) => ({ request }));
+  expect(figure("proposals", "4-view-change", 1.45)).toMatchObject({
+    facts: { phase: "pre-prepare", banks },
+  });
+});
+
 test("one request takes 32 messages", () => {
   const phases = [4, 3, 9, 12, 4].map((length) => ({
     hops: Array.from({ length }, () => expect.anything()),

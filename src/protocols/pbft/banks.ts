@@ -49,6 +49,8 @@ export interface Banks {
   readonly detail: "logs" | "votes" | "views";
   /** If it's set, the picture shows only the letters between these replicas. */
   readonly between?: readonly NodeId[];
+  /** If it's set, the picture shows only this phase's letters, and keeps them after they arrive. */
+  readonly phase?: "pre-prepare";
 }
 
 export interface Roads extends Pick<Banks, "banks"> {
@@ -102,7 +104,7 @@ const DOWN = {
 export function banksIn(
   world: World,
   isLab: boolean,
-  look: Pick<Banks, "detail" | "between"> = { detail: "views" },
+  look: Pick<Banks, "detail" | "between" | "phase"> = { detail: "views" },
 ): Illustration<Banks> {
   const nodes = replicas.all(world).slice(0, SHOWN);
   const executed = nodes
@@ -156,6 +158,11 @@ export const towns = [
   figureMetric("c-and-d", (world) =>
     banksIn(world, false, { detail: "views", between: ["r2", "r3"] }),
   ),
+  figureMetric("lies", (world) => banksIn(world, false, { detail: "votes", phase: "pre-prepare" })),
+  figureMetric("proposals", (world) =>
+    banksIn(world, false, { detail: "views", phase: "pre-prepare" }),
+  ),
+  roadsTo("bern-or-lima", ["Bern", "Lima"]),
   roadsTo("roads", ["Rome", "Oslo"]),
   roadsTo("heist", ["Atlantis", "Oslo"]),
   roadsTo("convoy", ["Atlantis", "Oslo"], "pbft/convoy"),

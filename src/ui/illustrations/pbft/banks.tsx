@@ -24,6 +24,7 @@ import {
 } from "../kit/index.ts";
 import { Branch } from "./parts/Branch.tsx";
 import { isCheckpoint } from "./parts/checkpoints.ts";
+import { featured, kindOf, seenBy } from "./parts/letters.ts";
 import { Phases } from "./parts/Phases.tsx";
 
 /** `bank` and `door` are distances from the sides. `roofs` and `doors` are heights. A client's letters end at its `porch`. */
@@ -49,47 +50,8 @@ const NARROW = {
 const LONG = { ...NARROW, doors: [108, 272] };
 /** With more letters than this, only those to one bank have labels. */
 const FEW = 4;
-/** Until a letter has come this far, the wave that caused it stays in the picture. */
-const UNDER_WAY = 0.15;
 /** A label stays this far from the sides, clear of the banks. */
 const LABEL_INSET = 252;
-
-const kindOf = ({ label }: Traveler): string =>
-  /^[a-z]/.test(label) ? label.split(" ")[0]! : "other";
-
-/** Returns the letters in flight, or else the last wave to have ended. Each direction gets one, preferably about #1. */
-function featured({ facts, messages, deciding }: PictureProps<Banks>): readonly Traveler[] {
-  // A backup that trusts the primary still sends its votes, but nothing depends on them.
-  const isTrusting = facts.banks.every(({ prepares }) => prepares.needs === 0);
-  const ignored = isTrusting ? ["missed", "prepare", "commit", "ok"] : ["missed"];
-  if (facts.banks.every(({ commits }) => commits.needs === 0)) ignored.push("commit");
-  const isInFocus = ({ from, to }: Traveler): boolean =>
-    [from, to].every((id) => facts.between?.includes(id) ?? true);
-  const all = messages.filter(
-    (one) =>
-      !ignored.includes(kindOf(one)) &&
-      isInFocus(one) &&
-      (deciding === null || one.to === deciding),
-  );
-  const past = all.filter(({ fate }) => fate !== "flying");
-  const flying = all.filter(
-    ({ fate, progress }) => fate === "flying" && (progress > UNDER_WAY || past.length === 0),
-  );
-  const isReply = ({ to }: Traveler): boolean => facts.clients.includes(to);
-  const isLike = (one: Traveler, other: Traveler): boolean =>
-    kindOf(one) === kindOf(other) && (!isReply(one) || one.to === other.to);
-  const wave = flying.length > 0 ? flying : past.filter((one) => isLike(one, past.at(-1)!));
-  // Lost letters stay with their wave, and so do the answers that a client is comparing.
-  const ended = all.filter(
-    (one) =>
-      (one.fate === "lost" || (isReply(one) && kindOf(one) === "other")) &&
-      wave.some((other) => isLike(one, other)),
-  );
-  const letters = [...ended, ...wave].toSorted(
-    (a, b) => Number(/#1\b/.test(a.label)) - Number(/#1\b/.test(b.label)),
-  );
-  return [...new Map(letters.map((one) => [`${one.from} ${one.to}`, one])).values()];
-}
 
 /** Returns how far along its arrow a letter in flight is. */
 const flown = (progress: number): number => 0.1 + 0.7 * progress;
@@ -146,7 +108,12 @@ function Letter({
             as="Rejected: this message doesn’t count"
             forChild="Red X: this one doesn’t count"
           >
-            <Mark kind="cross" x={reach - 4} y={hasLabel ? -20 : -9} size={hasLabel ? 22 : 15} />
+            <Mark
+              kind="cross"
+              x={hasLabel ? 32 : 13}
+              y={hasLabel ? (label.includes(" #") ? -28 : -20) : -9}
+              size={hasLabel ? 22 : 15}
+            />
           </Explained>
         )}
       </Clickable>
@@ -155,7 +122,7 @@ function Letter({
 }
 
 function Picture(picture: PictureProps<Banks>) {
-  const { facts, width, height, time, deciding } = picture;
+  const { facts, width, height, time } = picture;
   const { banks, clients, isSplit, isLab, detail, between } = facts;
   const { actionOn, isCutEitherWay, isForChild, you } = useEnvironment();
   const isWide = width > 500;
@@ -171,7 +138,10 @@ function Picture(picture: PictureProps<Banks>) {
     ...banks.map(({ id }, i) => [id, corner(i, layout.door, layout.doors)] as const),
     ...clients.map((id, i) => [id, [width / 2, seat(i) + (1 - 2 * i) * layout.porch]] as const),
   ]);
-  const wave = featured(picture)
+  // The other banks stay shut until the learner's bank ships its gold or leaves the first view.
+  const own = banks.find(({ id }) => id === you);
+  const viewer = own?.gold === null && own.view === 0 ? you : null;
+  const wave = (viewer === null ? featured(picture) : seenBy(viewer, picture))
     .filter(({ from, to }) => doors.has(from) && doors.has(to))
     // The phases have no names until PBFT is introduced.
     .map((one) =>
@@ -183,16 +153,21 @@ function Picture(picture: PictureProps<Banks>) {
     fate === "arrived" &&
     ((/prepare #1 /.test(label) && bankOf(to)?.request !== value) ||
       (isCheckpoint(label) && bankOf(to)?.gold !== value));
-  const reader = you ?? banks.at(wave.some((one) => kindOf(one) === "view-change") ? 1 : -1)?.id;
-  // Once a big wave has arrived, the seals show it, so only one bank's letters and the lost ones remain.
+  const reader =
+    you ??
+    banks.at(wave.some((one) => ["view-change", "checkpoint"].includes(kindOf(one))) ? 1 : -1)?.id;
+  // Once a big wave has arrived, the seals show it, so only one bank's letters remain. The lab also keeps the lost ones.
   const letters = wave.filter(
-    ({ fate, to }) => wave.length <= FEW || fate !== "arrived" || to === reader,
+    ({ fate, to }) =>
+      wave.length <= FEW || fate === "flying" || (isLab && fate === "lost") || to === reader,
   );
   // The labels of two letters that pass each other would overlap.
   const isPassing = (one: Traveler): boolean =>
     isLab && letters.some(({ from, to }) => from === one.to && to === one.from);
   const isNamed = (one: Traveler): boolean =>
-    one.fate === "flying" && one.progress < 0.35
+    one.fate === "flying" &&
+    one.progress < 0.35 &&
+    (isLab || detail !== "logs" || !clients.includes(one.to))
       ? false
       : (letters.length <= FEW && !isPassing(one)) ||
         (one.to === reader && !clients.includes(one.from));
@@ -205,10 +180,15 @@ function Picture(picture: PictureProps<Banks>) {
     !actionOn({ type: "message", id });
   // The two letters of a close-up pass on opposite sides of their link.
   const bend = between ? (isWide ? 34 : 21) : 10;
+  // A letter along the side of the square curves inward, away from the banks.
+  const bendOf = (from: string, to: string): number => {
+    const [[x, y], [toX, toY]] = [doors.get(from)!, doors.get(to)!];
+    return x === toX && (x - width / 2) * (toY - y) > 0 ? -2 * bend : bend;
+  };
   const spots = letters
     .filter((one) => one.fate === "flying" && one.label.includes(" #") && isNamed(one))
     .map(({ id, from, to, progress }) => {
-      const [x, y] = along(doors.get(from)!, doors.get(to)!, flown(progress), bend);
+      const [x, y] = along(doors.get(from)!, doors.get(to)!, flown(progress), bendOf(from, to));
       return { id, x: clearOfBanks(x, width), y };
     });
   // Where two labels in flight would collide, only the later one stays.
@@ -235,7 +215,7 @@ function Picture(picture: PictureProps<Banks>) {
           <At key={bank.id} x={x} y={y}>
             <Branch
               {...{ bank, isWide, isSplit, time, detail }}
-              isShut={deciding !== null && deciding !== bank.id}
+              isShut={viewer !== null && viewer !== bank.id}
             />
           </At>
         );
@@ -278,7 +258,7 @@ function Picture(picture: PictureProps<Banks>) {
               key={id}
               from={doors.get(from)!}
               to={doors.get(to)!}
-              bend={bend}
+              bend={bendOf(from, to)}
               gap={9}
               width={1.8}
               hue={value === undefined ? "gray" : hueOf(value)}
@@ -318,13 +298,19 @@ function Picture(picture: PictureProps<Banks>) {
             >
               <Person id={id} size={person} />
             </Clickable>
+          ) : own ? (
+            <Person
+              id={id}
+              size={person}
+              mood={isSplit ? "sad" : own.gold === null ? "neutral" : "happy"}
+            />
           ) : (
             <Person id={id} size={person} />
           )}
           <g pointerEvents="none">
             <Text x={-0.42 * person} text={id} anchor="end" size={13} />
           </g>
-          {isWide && <Speech id={id} x={26} side="right" max={104} size={13} />}
+          {isWide && !own && <Speech id={id} x={26} side="right" max={104} size={13} />}
         </At>
       ))}
       {letters
@@ -340,23 +326,24 @@ function Picture(picture: PictureProps<Banks>) {
             hasLabel={hasLabel(message)}
             isRefused={isRefused(message)}
             rest={isRefused(message) ? 0.7 : 0.5}
-            bend={bend}
+            bend={bendOf(message.from, message.to)}
           />
         ))}
       {!isWide && (
         // On a phone, the letters pass under these words, and can still be tapped there.
         <g pointerEvents="none">
-          {clients.map((id, i) => (
-            <Speech
-              key={id}
-              id={id}
-              x={width / 2}
-              y={seat(i) + (i === 0 ? 18 : -18)}
-              side={i === 0 ? "below" : "above"}
-              max={90}
-              size={13}
-            />
-          ))}
+          {!own &&
+            clients.map((id, i) => (
+              <Speech
+                key={id}
+                id={id}
+                x={width / 2}
+                y={seat(i) + (i === 0 ? 18 : -18)}
+                side={i === 0 ? "below" : "above"}
+                max={90}
+                size={13}
+              />
+            ))}
           {headline && kindOf(headline) !== "other" && (
             <Chip
               x={width / 2}

@@ -67,7 +67,13 @@ function Picture({ facts: { banks, cities }, width, height }: PictureProps<Roads
           <Chip y={size} text={name} hue={hueOf(name)} look="solid" size={size} />
         </At>
       ))}
-      <Person id="c1" x={width - 0.6 * person} y={top - 0.2 * person} size={person} mood={mood} />
+      <Person
+        id="c1"
+        x={width - (width > 500 ? 2.4 : 0.6) * person}
+        y={top + 0.3 * person}
+        size={person}
+        mood={mood}
+      />
       {banks.map(({ id, isLiar, isPrimary }, i) => (
         <At key={id} x={xOf(i)} y={top}>
           <Building width={0.82 * pitch} height={roof} roof={roof} hasHorns={isLiar} />

@@ -30,6 +30,12 @@ const LOOPS = {
 
 const LOTS = 8;
 
+/** Returns a bank's name. In a handover, a bank in both loops also says what it does with its certificate. */
+function labelOf(id: string, { topic, shared, liars }: Overlap): string {
+  if (topic !== "handover") return id;
+  return shared.includes(id) ? `${id} shows it` : liars.includes(id) ? `${id} hides it` : id;
+}
+
 function verdictOf({ topic, shared, liars }: Overlap): string {
   if (topic === "handover")
     return shared.length > 0 ? `${shared[0]} passes its certificate on` : "The certificate is lost";
@@ -72,7 +78,7 @@ function Picture({ facts, width, height }: PictureProps<Overlap>) {
             <Chip
               x={x + span / 2}
               y={(0.1 + 0.67 * i) * height}
-              text={text}
+              text={shared.length === 0 ? text.replace("Needed for", "Signed") : text}
               hue={hue}
               look="solid"
               size={font}
@@ -89,7 +95,7 @@ function Picture({ facts, width, height }: PictureProps<Overlap>) {
             columns={hasSignatures ? 2 : 5}
             hasHorns={liars.includes(id)}
           />
-          <Text y={front + 26} text={id} size={font} />
+          <Text y={front + 26} text={labelOf(id, facts)} size={font} />
           {hasSignatures && i < n - f && (
             <Chip y={0.27 * front} text="Oslo" hue={hueOf("Oslo")} look="solid" size={font - 1} />
           )}
@@ -113,17 +119,16 @@ function Picture({ facts, width, height }: PictureProps<Overlap>) {
           {hasSignatures && shared.includes(id) && (
             <Bubble y={-0.28 * size} text="No!" hue="good" size={font} />
           )}
-          {!hasSignatures &&
-            shared.includes(id) &&
-            (topic === "handover" ? (
-              <Explained as="Certificate: three banks signed the same request for the same number">
-                <Emblem name="ticket" y={0.28 * size} size={0.7 * size} />
-              </Explained>
-            ) : (
-              <Explained as="Check mark: an honest bank that’s in both quorums">
-                <Mark kind="check" y={0.28 * size} size={0.45 * size} />
-              </Explained>
-            ))}
+          {topic === "handover" && i < n - f && !liars.includes(id) && (
+            <Explained as="Certificate: three banks signed the same request for the same number">
+              <Emblem name="ticket" y={0.28 * size} size={0.7 * size} />
+            </Explained>
+          )}
+          {hasLots && shared.includes(id) && (
+            <Explained as="Check mark: an honest bank that’s in both quorums">
+              <Mark kind="check" y={0.28 * size} size={0.45 * size} />
+            </Explained>
+          )}
         </At>
       ))}
       {Array.from({ length: lots - street.length }, (_, i) => (

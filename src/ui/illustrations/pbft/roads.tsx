@@ -28,6 +28,7 @@ function Picture({ facts: { banks, cities }, width, height }: PictureProps<Roads
   const xOf = (i: number) => (width * (i + 0.5)) / banks.length;
   const cityX = (name: string) => width * (cities[0] === name ? 0.36 : 0.83);
   const isHeist = banks.some(({ gold }) => gold === "Atlantis");
+  const isSplit = !isForChild && cities.every((name) => banks.some(({ gold }) => gold === name));
   return (
     <g>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.grass }} />
@@ -93,10 +94,15 @@ function Picture({ facts: { banks, cities }, width, height }: PictureProps<Roads
           </g>
         );
       })}
-      {isHeist && (
+      {(isHeist || isSplit) && (
         <At x={cityX(cities[1]) - 32 * scale} y={ground - 9 * scale}>
           <Person id="c1" mood="sad" size={22 * scale} />
-          <Bubble y={-12 * scale} text={"Where’s\nmy gold?"} hue="bad" size={13} />
+          <Bubble
+            y={-12 * scale}
+            text={isHeist ? "Where’s\nmy gold?" : "Where’s\nthe rest?"}
+            hue="bad"
+            size={13}
+          />
         </At>
       )}
     </g>

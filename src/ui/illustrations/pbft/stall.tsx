@@ -118,7 +118,7 @@ function Picture({ facts, width, height, time }: PictureProps<Stall>) {
       <Chip
         x={xOf(timeout)}
         y={top + 20}
-        text={isForChild ? "Ten!" : "timeout"}
+        text={isForChild ? "Ten!" : `${timeout / MS} ms timeout`}
         hue="bad"
         look="solid"
         size={font}

@@ -154,7 +154,8 @@ export function Branch({ bank, isWide, isShut, isSplit, time, detail }: BranchPr
           {isForChild ? (
             <Chip x={-width / 2} y={-12} anchor="start" text={id} size={13} />
           ) : (
-            hasViews && (
+            hasViews &&
+            !isChanging && (
               <Explained as="View: which primary’s turn it is, counting from 0">
                 <Chip
                   x={-width / 2}

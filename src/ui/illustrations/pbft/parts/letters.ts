@@ -1,0 +1,65 @@
+/** Chooses the letters that the town square shows. */
+import type { Banks } from "../../../../protocols/pbft/banks.ts";
+import type { PictureProps, Traveler } from "../../kit/index.ts";
+
+/** Until a letter has come this far, the wave that caused it stays in the picture. */
+const UNDER_WAY = 0.15;
+const NEXT_PHASE: Record<string, string> = { "pre-prepare": "prepare", prepare: "commit" };
+
+export const kindOf = ({ label }: Traveler): string =>
+  /^[a-z]/.test(label) ? label.split(" ")[0]! : "other";
+
+/** Returns the letters in flight, or else the last wave to have ended. Each direction gets one, preferably about #1. */
+export function featured({ facts, messages }: PictureProps<Banks>): readonly Traveler[] {
+  // A backup that trusts the primary still sends its votes, but nothing depends on them.
+  const isTrusting = facts.banks.every(({ prepares }) => prepares.needs === 0);
+  const ignored = isTrusting ? ["missed", "prepare", "commit", "ok"] : ["missed"];
+  if (facts.banks.every(({ commits }) => commits.needs === 0)) ignored.push("commit");
+  const isInFocus = ({ from, to }: Traveler): boolean =>
+    [from, to].every((id) => facts.between?.includes(id) ?? true);
+  const all = messages.filter(
+    (one) =>
+      !ignored.includes(kindOf(one)) &&
+      isInFocus(one) &&
+      (facts.phase === undefined || kindOf(one) === facts.phase),
+  );
+  const past = all.filter(({ fate }) => fate !== "flying");
+  const flying = all.filter(
+    ({ fate, progress }) => fate === "flying" && (progress > UNDER_WAY || past.length === 0),
+  );
+  const isReply = ({ to }: Traveler): boolean => facts.clients.includes(to);
+  const isLike = (one: Traveler, other: Traveler): boolean =>
+    kindOf(one) === kindOf(other) && (!isReply(one) || one.to === other.to);
+  const wave = flying.length > 0 ? flying : past.filter((one) => isLike(one, past.at(-1)!));
+  // Lost letters stay with their wave, and so do the answers that a client is comparing.
+  const ended = all.filter(
+    (one) =>
+      (one.fate === "lost" || (isReply(one) && kindOf(one) === "other")) &&
+      wave.some((other) => isLike(one, other)),
+  );
+  const letters = [...ended, ...wave].toSorted(
+    (a, b) => Number(/#1\b/.test(a.label)) - Number(/#1\b/.test(b.label)),
+  );
+  return [...new Map(letters.map((one) => [`${one.from} ${one.to}`, one])).values()];
+}
+
+/** Returns the one letter that a role-play's decision is about, or the votes that the learner sent in response. */
+export function seenBy(
+  viewer: string,
+  { facts, messages, deciding }: PictureProps<Banks>,
+): readonly Traveler[] {
+  const all = messages.filter(
+    ({ label, from }) => /#1\b/.test(label) && !facts.clients.includes(from),
+  );
+  const flying = all.filter(({ fate }) => fate === "flying");
+  const read = all.find(({ to, fate }) => to === viewer && fate === "arrived");
+  if (deciding !== null || !read)
+    return flying
+      .filter(({ to }) => to === viewer)
+      .toSorted((a, b) => b.progress - a.progress)
+      .slice(0, 1);
+  const votes = flying.filter(
+    (one) => one.from === viewer && kindOf(one) === NEXT_PHASE[kindOf(read)],
+  );
+  return votes.length > 0 ? votes : [read];
+}
