@@ -9,5 +9,5 @@ export default {
     [360, 140],
   ],
   describe: describeGroups,
-  Picture: Loops,
+  Picture: (props) => <Loops {...props} isLive />,
 } satisfies Drawing<Groups>;

@@ -16,7 +16,7 @@ import {
 } from "../kit/index.ts";
 import { Cuts, useCuts } from "./parts/lab.tsx";
 import { endOf, Row, type Layout } from "./parts/Row.tsx";
-import { Banner, describeTour } from "./parts/Skyline.tsx";
+import { Bandmate, Banner, describeTour } from "./parts/Skyline.tsx";
 import { messageAt } from "./parts/traffic.ts";
 
 const WIDE = { engine: 96, banner: 84, header: 26, footer: 32, pitch: 68, siding: 140, car: 38 };
@@ -26,22 +26,30 @@ const MIN_COLUMNS = 5;
 /** The room for the calendars, and the height of the chasm between the sides of a partition. */
 const [LEAD, CHASM] = [64, 28];
 
-/** Returns the indexes whose copies matter: the leader's last write if it's recent, and a no-op that follows it. */
+/** Returns the indexes whose copies matter: the leader's last write if it's recent, and an entry that can commit it. */
 function countedBy({ log }: Train): number[] {
   const write = log.slice(-3).findLast(({ isWrite }) => isWrite);
   const last = log.at(-1);
-  return [write, last?.text === "no-op" ? last : undefined].flatMap((entry) => entry?.index ?? []);
+  const isNeeded = last && (last.text === "no-op" || (write && write.term < last.term));
+  return [write, isNeeded ? last : undefined].flatMap((entry) => entry?.index ?? []);
 }
 
 /** Returns whether a message carries only the entry that a train already ends in. */
-function isRepeat({ label, from }: Traveler, { id, log, after }: Train): boolean {
+function isRepeat({ label, from }: Traveler, { id, log, after, cargo }: Train): boolean {
   const last = log.at(-1);
   return (
     from !== id &&
     label === `copy ${last?.text}` &&
     after?.index === last!.index - 1 &&
-    last!.isWrite
+    cargo[0]?.term === last!.term
   );
+}
+
+/** Returns whether a message is an acknowledgment with no news, or a heartbeat after the first term has introduced them. */
+function isNoise({ label }: Traveler, train: Train): boolean {
+  return label === "ok"
+    ? train.matchIndex >= endOf(train)
+    : label === "heartbeat" && train.term > 1;
 }
 
 /** Draws who led each term, and the rule that is switched off. */
@@ -90,7 +98,8 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
   const row = (bottom - top - gap) / trains.length;
   const yOf = (i: number) => top - 1 + (i + 0.5) * row + (i < border ? 0 : gap);
   const lead = isWide && !isLab && !isForChild ? LEAD : 0;
-  const last = Math.max(MIN_COLUMNS, ...trains.map(endOf));
+  const longest = Math.max(...trains.map(endOf));
+  const last = Math.max(MIN_COLUMNS, longest);
   // The lab's places have longer names, so a phone fits fewer of them.
   const columns = Math.min(last, isWide ? 7 : isLab ? 5 : 6);
   const [left, first, trunk] = [
@@ -125,15 +134,24 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
       : messageAt(
           train.id,
           ids,
-          known.filter((message) => !isRepeat(message, train)),
+          known.filter(
+            (message) => !isRepeat(message, train) && (isLab || !isNoise(message, train)),
+          ),
         ),
   );
   const leader = trains.find(({ id, role }) => id === facts.hub && role === "leader");
   const counted = leader && facts.focus === "copies" && deciding === null ? countedBy(leader) : [];
   const isOld = (index: number) =>
     !facts.countsOld &&
-    index > leader!.commitIndex &&
     leader!.log.some((entry) => entry.index === index && entry.term < leader!.term);
+  // Bob stands beyond the chasm, and a server that is deciding can't see who got a confirmation.
+  const bob = isSplit && facts.clients[1];
+  const platform = isWide ? 130 : 54;
+  const clients = facts.clients
+    .filter((client) => client !== bob)
+    .map((client) =>
+      deciding !== null && client.state === "served" ? { ...client, says: null } : client,
+    );
   // In the toy, the last server has two entries, so its first batch starts at index 3.
   const batch = dialFor("set batch")?.value;
   const batches = batch ? Math.ceil((last - 2) / batch) : 0;
@@ -141,7 +159,12 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
   return (
     <>
       <rect width={width} height={height} rx={10} style={{ fill: SCENERY.wall }} />
-      <Banner tour={facts} width={width} height={banner} isHidden={deciding !== null} />
+      <Banner
+        tour={{ ...facts, clients }}
+        width={width}
+        height={banner}
+        isHidden={deciding !== null}
+      />
       {batch && (
         <>
           {Array.from({ length: batches }, (_, i) => (
@@ -180,7 +203,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
         <At y={banner + sizes.header / 2}>
           {lead > 0 && <Text x={36} text="calendar" hue="gray" size={13} />}
           <Text x={lead + 10} anchor="start" text="index" hue="gray" size={13} />
-          {Array.from({ length: columns }, (_, i) => (
+          {Array.from({ length: Math.min(columns, longest) }, (_, i) => (
             <Text key={i} x={xOf(first + i)} text={String(first + i)} size={isWide ? 16 : 13} />
           ))}
         </At>
@@ -191,8 +214,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
             d={`M0 -6 ${`l${width / 20} -5 l${width / 20} 5`.repeat(10)} v14 ${`l${-width / 16} 4 l${-width / 16} -4`.repeat(8)} Z`}
             style={{ fill: EDGE }}
           />
-          <Chip x={0.45 * width} anchor="end" text="↑ c1’s side" size={13} />
-          <Chip x={0.55 * width} anchor="start" text="c2’s side ↓" size={13} />
+          {!isForChild && <Chip x={width / 2} text="partition" size={13} />}
         </At>
       )}
       {trains.map((train, i) => (
@@ -200,13 +222,23 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
           <Row
             train={train}
             yard={facts}
-            layout={layout}
+            layout={isSplit && i >= border ? { ...layout, trunk: trunk - platform } : layout}
             message={shown[i]}
             counted={counted.filter((index) => !isOld(index))}
             deciding={deciding}
           />
         </At>
       ))}
+      {bob && (
+        <Bandmate
+          client={bob}
+          x={trunk - platform / 2 + 4}
+          y={yOf(border) + (isWide ? 70 : 14)}
+          size={isWide ? 88 : 44}
+          side="above"
+          shift={isWide ? 0 : -28}
+        />
+      )}
       {counted.slice(isWide ? 0 : -1).map((index, i, { length }) => (
         <At
           key={index}
@@ -253,12 +285,14 @@ function Tally({
 }) {
   const count = trains.filter((train) => train === leader || train.matchIndex >= index).length;
   const name = isWide ? `${leader.log.find((entry) => entry.index === index)!.text}: ` : "";
-  const old = !useEnvironment().isLab && isWide ? "old term, doesn’t count" : "old term";
+  const isCommitted = index <= leader.commitIndex;
+  const verdict = isCommitted ? "committed too" : "old term, doesn’t count";
+  const old = !useEnvironment().isLab && isWide ? verdict : "old term";
   return (
     <Chip
       anchor="end"
       text={name + (isOld ? old : `${count} of ${trains.length}`)}
-      hue={index <= leader.commitIndex ? "good" : "gray"}
+      hue={isCommitted ? "good" : "gray"}
       size={isWide ? 14 : 13}
     />
   );

@@ -4,8 +4,13 @@ import { Chip, color, Emblem, Machine, Text, type PictureProps } from "../../kit
 
 const HUES = ["blue", "orange"] as const;
 
+interface LoopsProps extends PictureProps<Groups> {
+  /** Whether the servers appear as they are now, with their crashes, instead of as a show of hands. */
+  readonly isLive?: boolean;
+}
+
 /** Lines up the servers so that each group is contiguous, and marks those that are in both. */
-export function Loops({ facts: { servers, groups }, width, height }: PictureProps<Groups>) {
+export function Loops({ facts: { servers, groups }, width, height, isLive }: LoopsProps) {
   const [inFirst, inSecond] = [0, 1].map((i) => (id: string) => groups[i]!.members.includes(id));
   const rank = (id: string) => (inFirst!(id) ? Number(inSecond!(id)) : inSecond!(id) ? 2 : 3);
   const order = servers.toSorted((a, b) => rank(a) - rank(b));
@@ -47,13 +52,13 @@ export function Loops({ facts: { servers, groups }, width, height }: PictureProp
           y={middle}
           width={Math.min(66, pitch - 18)}
           height={50}
-          isDown={false}
+          {...(!isLive && { isDown: false })}
           hue={(["blue", "good", "orange", "gray"] as const)[rank(id)]}
         >
           {rank(id) === 1 ? (
             <Text text="both" hue="good" size={13} />
           ) : (
-            rank(id) < 3 && <Emblem name="raised-hand" size={22} />
+            !isLive && rank(id) < 3 && <Emblem name="raised-hand" size={22} />
           )}
         </Machine>
       ))}

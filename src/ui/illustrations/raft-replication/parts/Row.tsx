@@ -11,11 +11,10 @@ import {
   Mark,
   SCENERY,
   SURFACE,
-  Text,
   useEnvironment,
   type Traveler,
 } from "../../kit/index.ts";
-import { Calendar, Car, Engine, Track } from "./Stock.tsx";
+import { Calendar, Car, Engine, Track, Tunnel } from "./Stock.tsx";
 import { hueOfMessage, isReply, wordFor } from "./traffic.ts";
 import { withReason } from "./votes.ts";
 
@@ -177,7 +176,10 @@ export function Row(props: RowProps) {
   const { isWide, engine, lead, pitch, car, first, trunk, xOf } = layout;
   const hub = yard.trains.find(({ id }) => id === yard.hub);
   const leader = hub?.role === "leader" && deciding === null ? hub : undefined;
-  const isUnknown = deciding !== null && deciding !== train.id;
+  // An acknowledgment tells a leader what its follower stores.
+  const hasAcknowledged =
+    deciding === yard.hub && (message?.label === "ok" || train.matchIndex > 0);
+  const isUnknown = deciding !== null && deciding !== train.id && !hasAcknowledged;
   // A request for a vote, or a rejection, tells the learner the term at the end of its sender's log.
   const told = (train.role === "asking" || message?.label === "no match") && train.log.at(-1);
   const width = pitch - (isWide ? 7 : 3);
@@ -188,7 +190,8 @@ export function Row(props: RowProps) {
     isChecking &&
     (train === leader ? yard.trains.find(({ after, role }) => after && role !== "down") : train)
       ?.after;
-  const compared = hub?.role === "asking" && endOf(train) >= first && train.log.at(-1);
+  const compared =
+    hub?.role === "asking" && hub.id !== deciding && endOf(train) >= first && train.log.at(-1);
   const rejected = isChecking &&
     message?.label === "no match" &&
     train.nextIndex > first && { index: train.nextIndex - 1 };
@@ -230,7 +233,9 @@ export function Row(props: RowProps) {
             />
           </At>
         ) : (
-          <Text x={xOf(first + 1)} text="log unknown" hue="gray" />
+          <At x={xOf(first + 0.6)}>
+            <Tunnel width={2 * pitch} height={car} />
+          </At>
         ))}
       {isLeftBehind && (
         <Chip
@@ -254,7 +259,11 @@ export function Row(props: RowProps) {
           .map((entry) => {
             const { index, term, text } = entry;
             const rival = leader?.log.find((one) => one.index === index);
-            const conflicts = rival !== undefined && (rival.term !== term || rival.text !== text);
+            // In a role-play, finding a conflict before it's applied is the learner's job.
+            const conflicts =
+              (!you || index <= train.commitIndex) &&
+              rival !== undefined &&
+              (rival.term !== term || rival.text !== text);
             const drawn = (
               <Explained
                 as={

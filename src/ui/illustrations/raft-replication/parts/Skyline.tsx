@@ -97,7 +97,14 @@ function Venue({ city, isShow, visitors, width, height }: VenueProps) {
       ))}
       {isShow &&
         Array.from({ length: fans }, (_, i) => (
-          <Head key={i} look={i + 2} mood="happy" x={(i - (fans - 1) / 2) * 18} y={-9} size={17} />
+          <Head
+            key={i}
+            look={(i % 6) + 2}
+            mood="happy"
+            x={(i - (fans - 1) / 2) * 18}
+            y={-9}
+            size={17}
+          />
         ))}
       {isEmpty && <Text y={-10} text="empty!" hue="bad" size={13} />}
       <Chip

@@ -152,6 +152,27 @@ export function Car({ entry: { term, text }, isCommitted, conflicts, width, heig
   );
 }
 
+/** Draws a tunnel through a hill, which hides a log that the learner can't know. */
+export function Tunnel({ width, height }: Box) {
+  return (
+    <g strokeWidth={2}>
+      <path
+        d={`M${6 - width / 2} ${height / 2 + 5} v${-height - 6} c${0.6 * width} -30 ${width} -10 ${width + 16} ${height + 6} Z`}
+        style={{ fill: tint("green", 0.28), stroke: EDGE }}
+      />
+      <rect
+        x={-width / 2}
+        y={-height / 2 - 7}
+        width={12}
+        height={height + 12}
+        rx={4}
+        style={{ fill: SCENERY.stone, stroke: EDGE }}
+      />
+      <Text x={4} text={"log\nunknown"} />
+    </g>
+  );
+}
+
 /** Draws a server's state machine as a tear-off calendar. */
 export function Calendar({ city }: { city: string | null }) {
   return (
