@@ -23,7 +23,13 @@ import { presetTexts } from "./text.ts";
 import { lab } from "./lab.ts";
 import { ORCHESTRATOR, SERVICE } from "../../protocols/saga/messages.ts";
 import { funnel } from "../../protocols/saga/funnel.ts";
-import { choreography, race, semanticLock, twoPhase } from "../../protocols/saga/diagrams.ts";
+import {
+  choreography,
+  race,
+  lostUpdate,
+  semanticLock,
+  twoPhase,
+} from "../../protocols/saga/diagrams.ts";
 import { labTrips, loggedTrip, trip } from "../../protocols/saga/trip.ts";
 import { sequence, tally } from "../../protocols/saga/metrics.ts";
 import { orchestrator } from "../../protocols/saga/orchestrator.ts";
@@ -181,6 +187,7 @@ export const scenario = lesson({
     race,
     choreography,
     twoPhase,
+    lostUpdate,
     semanticLock,
   ],
   dashboard: ["sequence", "tally"],
@@ -198,11 +205,8 @@ export const scenario = lesson({
   recovery: 6 * SECOND,
   violations: {
     "all-or-compensated": ["A trip was left half done", "A trip was left half done!"],
-    "at-most-once": ["A step was booked twice", "Something got booked twice!"],
-    isolation: [
-      "Refused over an undone booking (dirty read)",
-      "Someone was turned away for nothing!",
-    ],
+    "at-most-once": ["Duplicate booking", "Something got booked again!"],
+    isolation: ["Dirty read: refused for nothing", "Someone was turned away for nothing!"],
   },
   counterexamples,
 });

@@ -1,4 +1,4 @@
-/** Collects the facts for the race to the hotel, and for three what-ifs: two kinds of locks, and no orchestrator. */
+/** Collects the facts for the race to the hotel, and for the what-ifs about locks, lost updates, and choreography. */
 import { defineChecks, figureMetric, type Illustration, type Micros, type NodeId } from "#sdk";
 import { SERVICES, type logEvents } from "./text.ts";
 
@@ -83,5 +83,12 @@ export const semanticLock = figureMetric("semantic-lock", (): Illustration<null>
   type: "illustration",
   name: "saga/pending",
   title: "What if the seat said “pending”?",
+  facts: null,
+}));
+
+export const lostUpdate = figureMetric("lost-update", (): Illustration<null> => ({
+  type: "illustration",
+  name: "saga/overwritten",
+  title: "What if a compensation restored the old value?",
   facts: null,
 }));

@@ -181,7 +181,7 @@ export const trip = defineChecks<typeof logEvents>().defineMetric<Entries>({
     return {
       type: "illustration",
       name: "saga/agency",
-      title: isContested ? "Two travelers, one seat" : "All or nothing",
+      title: isContested ? "Two travelers, one seat" : "The trip so far",
       facts: {
         agents: (isContested ? [1, 2] : [1]).map((number) => ({
           ...agentOf(number, world),

@@ -20,6 +20,11 @@ import { Desk, Log, Receipt, Traveler } from "./parts/Office.tsx";
 import { Land } from "./parts/Scenery.tsx";
 import { Legs, Service, Step } from "./parts/Stops.tsx";
 
+function hasRoad(props: PictureProps<Agency>): boolean {
+  const { isFull, isContest } = layoutOf(props);
+  return isFull && !isContest && props.deciding === null;
+}
+
 function Backdrop(props: PictureProps<Agency>) {
   const { width, height } = props;
   const { ground, deskTop, isFull } = layoutOf(props);
@@ -28,7 +33,7 @@ function Backdrop(props: PictureProps<Agency>) {
     <>
       <Land width={width} height={height} ground={ground} />
       {isFull && <rect width={width} height={floor + 4} style={{ fill: SCENERY.wall }} />}
-      {isFull && (
+      {hasRoad(props) && (
         <rect
           y={height - ROAD - 4}
           width={width}
@@ -91,7 +96,7 @@ function Wires({ side, ...props }: PictureProps<Agency> & { readonly side: numbe
         b={id}
         from={[clients[side]! + 0.42 * inward * person, level]}
         to={[desk - (inward * deskWidth) / 2, level]}
-        messages={messages}
+        messages={messages.filter(({ fate }) => fate !== "arrived")}
         hasLabel={false}
       />
       {wires.map(({ stop, from, to }) => (
@@ -120,7 +125,10 @@ function Wires({ side, ...props }: PictureProps<Agency> & { readonly side: numbe
       ))}
       {wires.map(({ stop, from, to, lost }) => {
         if (!lost) return null;
-        const [x, y] = along(from, to, lost.progress < 0.5 === (lost.from === id) ? 0.8 : 0.2);
+        const isAtDesk =
+          lost.to === id && lost.progress > 0.9 && !isNarrow && !isCutEitherWay(id, stop);
+        const opposite = lost.progress < 0.5 === (lost.from === id) ? 0.8 : 0.2;
+        const [x, y] = along(from, to, isAtDesk ? 0.38 : opposite);
         const text = `Lost: ${lost.label}${losses.length > 1 ? ` ×${losses.length}` : ""}`;
         return <Chip key={stop} x={x} y={y} text={text} hue="bad" size={isNarrow ? 13 : 14} />;
       })}
@@ -162,8 +170,7 @@ function Picture(props: PictureProps<Agency>) {
         </g>
       ))}
       {isFull && facts.agents.map(({ id }, side) => <Wires key={id} side={side} {...props} />)}
-      {isFull &&
-        deciding === null &&
+      {hasRoad(props) &&
         facts.stops.map(({ id }, index) => <Progress key={id} index={index} {...props} />)}
       <Letter {...props} />
     </>

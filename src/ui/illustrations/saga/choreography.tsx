@@ -7,7 +7,7 @@ import { Land, Sign } from "./parts/Scenery.tsx";
 function Picture({ facts: { services }, width, height }: PictureProps<Choreography>) {
   const column = width / services.length;
   const scale = Math.min(1.1, column / 175);
-  const [ground, last] = [0.66 * height, services.length - 1];
+  const [ground, last] = [0.7 * height, services.length - 1];
   const [above, below, bend] = [ground - 105 * scale, ground + 34, 0.1 * height];
   const size = width > 500 ? 16 : 13;
   const xOf = (i: number) => (i + 0.5) * column;
@@ -29,7 +29,7 @@ function Picture({ facts: { services }, width, height }: PictureProps<Choreograp
       />
       {services.map((id, i) => (
         <At key={id} x={xOf(i)} y={ground}>
-          <Booking index={i} guests={[]} scale={scale} />
+          <Booking index={i} guests={[]} scale={scale} isSoldOut={i === last} />
           <Text y={15} text={i < last && width > 500 ? `${id}: refunded` : id} size={16} />
           {i === last && <Sign y={-22 * scale} text="sold out" hue="bad" size={size} />}
         </At>

@@ -32,7 +32,7 @@ function Picture({ facts, width, height }: PictureProps<Funnel>) {
   /** Returns how far down the first column a failure rate reaches, on average. */
   const levelOf = (percent: number) => top + ((base - top) * percent) / 100;
   const level = levelOf(facts.failureRate);
-  const undone = facts.stops.slice(1).reduce((sum, { refused }) => sum + refused, 0);
+  const undone = facts.stops.slice(1).map(({ refused }) => refused);
   return (
     <>
       <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
@@ -48,7 +48,7 @@ function Picture({ facts, width, height }: PictureProps<Funnel>) {
       <Text
         x={width / 2}
         y={isNarrow ? 49 : 56}
-        text={`Expected: ${facts.stops.map(() => (100 - facts.failureRate) / 100).join(" × ")} ≈ ${Math.round(100 * (1 - facts.failureRate / 100) ** facts.stops.length)}%`}
+        text={`On average: ${facts.stops.map(() => (100 - facts.failureRate) / 100).join(" × ")} ≈ ${Math.round(100 * (1 - facts.failureRate / 100) ** facts.stops.length)}%`}
         size={isNarrow ? 13 : 16}
         weight={500}
       />
@@ -109,7 +109,7 @@ function Picture({ facts, width, height }: PictureProps<Funnel>) {
       <Chip
         x={width / 2}
         y={height - 17}
-        text={`Trips that need compensation: ${undone}`}
+        text={`Trips to compensate: ${undone.join(" + ")} = ${undone.reduce((sum, count) => sum + count, 0)}`}
         hue="blue"
         size={isNarrow ? 13 : 15}
       />

@@ -128,7 +128,7 @@ function Picture(props: PictureProps<Race>) {
       <Person
         id="o1"
         look={3}
-        mood="neutral"
+        mood={facts.deeds.length === 0 ? "worried" : "neutral"}
         x={x}
         y={top - (isNarrow ? 23 : 38)}
         size={isNarrow ? 46 : 76}

@@ -12,15 +12,18 @@ import {
 } from "../../kit/index.ts";
 
 const SEAT = "M-8 -10 L-5 7 H9 M-3 7 V14 M7 7 V14";
+const BLINDS = "M-17 -10 H17 M-17 -3 H17 M-17 4 H17 M-17 11 H17";
 const BED = "M-13 -7 V11 M-13 5 H13 V11 M-8 0 H-4";
 
 interface SeatProps {
   readonly guest: string | undefined;
+  readonly isSoldOut?: boolean;
 }
 
-/** Draws a window, which is lit if someone is behind it. */
-function Window({
+/** Draws a window, which is lit if someone is behind it. A sold-out service closes its blinds. */
+export function Window({
   guest,
+  isSoldOut,
   x,
   y,
   furniture = SEAT,
@@ -40,13 +43,18 @@ function Window({
           <Head id={guest} mood="neutral" size={27} y={-1} />
         </g>
       ) : (
-        <path d={furniture} strokeWidth={3.5} fill="none" opacity={0.5} />
+        <path
+          d={isSoldOut ? BLINDS : furniture}
+          strokeWidth={isSoldOut ? 1.5 : 3.5}
+          fill="none"
+          opacity={0.5}
+        />
       )}
     </At>
   );
 }
 
-function Plane({ guest }: SeatProps) {
+function Plane(seat: SeatProps) {
   return (
     <>
       <path d="M-72 -52 L-78 -94 H-62 L-36 -62 Z" style={{ fill: color("blue") }} />
@@ -59,12 +67,12 @@ function Plane({ guest }: SeatProps) {
       />
       <path d="M52 -56 Q64 -54 70 -43 H52 Z" style={{ fill: SCENERY.water }} />
       <path d="M-36 -38 H-6 L-44 -8 H-58 Z" style={{ fill: color("blue") }} />
-      <Window guest={guest} x={20} y={-43} />
+      <Window {...seat} x={20} y={-43} />
     </>
   );
 }
 
-function Hotel({ guest }: SeatProps) {
+function Hotel(seat: SeatProps) {
   return (
     <>
       <rect x={-58} y={-88} width={116} height={88} style={{ fill: SCENERY.velvet }} />
@@ -84,12 +92,12 @@ function Hotel({ guest }: SeatProps) {
       )}
       <path d="M-12 0 V-22 H12 V0 M0 0 V-22" style={{ fill: SCENERY.wood }} />
       <path d="M-20 -22 L-15 -31 H15 L20 -22 Z" style={{ fill: color("indigo") }} />
-      <Window guest={guest} x={0} y={-59} furniture={BED} />
+      <Window {...seat} x={0} y={-59} furniture={BED} />
     </>
   );
 }
 
-function Car({ guest }: SeatProps) {
+function Car(seat: SeatProps) {
   return (
     <>
       <path
@@ -100,28 +108,28 @@ function Car({ guest }: SeatProps) {
       {[-40, 42].map((x) => (
         <circle key={x} cx={x} cy={-12} r={9} strokeWidth={8} style={{ fill: SURFACE }} />
       ))}
-      <Window guest={guest} x={-3} y={-53} />
+      <Window {...seat} x={-3} y={-53} />
     </>
   );
 }
 
-function Tour({ guest }: SeatProps) {
+function Tour(seat: SeatProps) {
   return (
     <>
-      <path d="M-70 0 L-26 -92 L6 -40 L28 -70 L70 0 Z" style={{ fill: SCENERY.hill }} />
-      <path d="M-26 -92 L-38 -67 L-26 -73 L-12 -69 Z" style={{ fill: SURFACE }} />
-      <Window guest={guest} x={0} y={-22} />
+      <path d="M-70 0 L0 -92 L32 -46 L44 -60 L70 0 Z" style={{ fill: SCENERY.hill }} />
+      <path d="M0 -92 L-19 -67 L-2 -73 L16 -69 Z" style={{ fill: SURFACE }} />
+      <Window {...seat} x={0} y={-22} />
     </>
   );
 }
 
-function Show({ guest }: SeatProps) {
+function Show(seat: SeatProps) {
   return (
     <>
       <path d="M-56 0 V-50 H56 V0 Z" style={{ fill: SCENERY.paper }} />
       <path d="M-66 -48 L0 -94 L66 -48 Z" style={{ fill: tint("purple", 0.6) }} />
       <Emblem name="admission-tickets" x={38} y={-22} size={28} />
-      <Window guest={guest} x={0} y={-22} />
+      <Window {...seat} x={0} y={-22} />
     </>
   );
 }
@@ -130,7 +138,7 @@ const SHAPES = [Plane, Hotel, Car, Tour, Show];
 /** The most copies of one booking that fit. */
 const MAX_COPIES = 3;
 /** The height of each shape at its center. */
-const HEIGHTS = [68, 97, 78, 50, 94];
+const HEIGHTS = [68, 97, 78, 92, 94];
 /** Two copies shrink to this scale, and each stands this far from the center. */
 const PAIR = { scale: 0.62, offset: 45 };
 /** How far a third copy stands above the ground. */
@@ -158,10 +166,11 @@ interface BookingProps {
   /** The traveler in each copy, if there is one. */
   readonly guests: readonly (string | undefined)[];
   readonly scale: number;
+  readonly isSoldOut?: boolean;
 }
 
 /** Draws a step's plane, hotel, or car on the ground at the origin, with a copy for each extra booking. */
-export function Booking({ index, guests, scale }: BookingProps) {
+export function Booking({ index, guests, scale, isSoldOut = false }: BookingProps) {
   const Shape = SHAPES[index]!;
   const count = Math.max(1, Math.min(MAX_COPIES, guests.length));
   return Array.from({ length: count }, (_, i) => (
@@ -172,7 +181,7 @@ export function Booking({ index, guests, scale }: BookingProps) {
       scale={count > 1 ? PAIR.scale * scale : scale}
     >
       <g strokeWidth={2} style={{ stroke: EDGE }}>
-        <Shape guest={guests[i]} />
+        <Shape guest={guests[i]} isSoldOut={isSoldOut} />
       </g>
     </At>
   ));

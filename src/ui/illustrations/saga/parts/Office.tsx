@@ -2,6 +2,7 @@
 import type { Agency } from "../../../../protocols/saga/trip.ts";
 import {
   At,
+  Bubble,
   Chip,
   Clickable,
   color,
@@ -17,20 +18,21 @@ import {
   type PictureProps,
 } from "../../kit/index.ts";
 import { DESK_HEIGHT, layoutOf } from "./layout.ts";
+import { NodeArea } from "./NodeArea.tsx";
+import { remarkOf } from "./remarks.ts";
 
 type Props = PictureProps<Agency> & { readonly side: number };
 
+const LOG = "Saga log: the agent’s progress, saved on disk";
+
 export function Traveler({ side, ...props }: Props) {
-  const { clients, deskTop, person, isFull, isNarrow } = layoutOf(props);
-  const id = props.facts.agents[side]!.client;
-  const isPaused = useEnvironment().nodeOf(id)?.status === "paused";
+  const { clients, deskTop, person, isFull, isNarrow, isContest } = layoutOf(props);
+  const { id: agent, client: id } = props.facts.agents[side]!;
+  const { nodeOf } = useEnvironment();
+  const isPaused = nodeOf(id)?.status === "paused";
   const isKnown = props.deciding === null;
-  const isCheated = side === 0 && props.facts.isOvercharged;
-  const isRefunded =
-    side === 0 &&
-    !props.facts.isLab &&
-    props.facts.agents[0]!.isCalledOff &&
-    props.facts.paid === 0;
+  const hasBill = isKnown && props.facts.agents.length === 1;
+  const remark = hasBill ? remarkOf(props.facts, nodeOf(agent)?.status === "crashed") : null;
   const isTiny = isNarrow && !isFull;
   const bubble = isTiny
     ? ({ x: 22, side: "right" } as const)
@@ -38,26 +40,26 @@ export function Traveler({ side, ...props }: Props) {
   return (
     <At x={clients[side]!} y={isTiny ? 28 : deskTop + 16}>
       {!isNarrow && <Emblem name="luggage" x={side === 0 ? 42 : -42} y={24} size={38} />}
-      <Clickable
-        subject={{ type: "node", id }}
+      <NodeArea
+        id={id}
+        isInert={isContest}
         x={-person / 2}
         y={-person / 2}
         width={person}
         height={person + 20}
       >
-        <Person
-          id={id}
-          size={person}
-          mood={!isKnown || isRefunded ? "neutral" : isCheated ? "sad" : undefined}
-        />
+        <Person id={id} size={person} mood={isKnown ? remark?.mood : "neutral"} />
         {!isTiny && <Text y={person / 2 + 11} text={isPaused ? "paused" : id} />}
-      </Clickable>
-      {isKnown && <Speech id={id} size={isNarrow ? 13 : 14} {...bubble} />}
+      </NodeArea>
+      {remark && (
+        <Bubble text={remark.text} hue={remark.hue} size={isNarrow ? 13 : 14} {...bubble} />
+      )}
+      {isKnown && !remark && <Speech id={id} size={isNarrow ? 13 : 14} {...bubble} />}
     </At>
   );
 }
 
-/** Draws an agent behind a desk, on which the saga log lies once the lesson has introduced it. */
+/** Draws an agent behind a desk, on which the saga log lies in the lab and in the agent's role-play. */
 export function Desk({ side, ...props }: Props) {
   const { nodeOf, you, isForChild } = useEnvironment();
   const { desks, deskTop, deskWidth, person, isNarrow, isPair } = layoutOf(props);
@@ -69,7 +71,10 @@ export function Desk({ side, ...props }: Props) {
   const attempt = /try \d+/.exec(node?.view.caption ?? "")?.[0];
   const status =
     isDown && !isForChild ? " down" : isPaused ? " paused" : you === id ? " (you)" : "";
-  const hasLog = props.facts.isLab === true || props.facts.entries !== undefined;
+  const hasLog = props.facts.isLab === true || (props.facts.entries !== undefined && you !== null);
+  const left = timer ? (timer.due - props.time) / (timer.due - timer.set || 1) : 1;
+  // A scene shows the timer only once a reply is overdue.
+  const isOverdue = left <= 0.5 || attempt !== undefined;
   const entry = isHidden ? "?" : log;
   return (
     <At x={desks[side]!} y={deskTop}>
@@ -85,26 +90,29 @@ export function Desk({ side, ...props }: Props) {
             id={id}
             look={3 + 2 * side}
             size={person}
-            mood={isDown || isPaused ? "asleep" : "neutral"}
+            mood={
+              isDown || isPaused
+                ? "asleep"
+                : isOverdue && !props.facts.isLab
+                  ? "worried"
+                  : "neutral"
+            }
           />
         </At>
         {hasCrashed && !isNarrow && !isDown && !isHidden && !isForChild && (
-          <Chip x={-0.36 * person} y={-14} anchor="end" text="restarted" size={13} />
+          <Chip x={-0.42 * person} y={-18} anchor="end" text="restarted" size={13} />
         )}
         <At
           x={(props.facts.isLab && isNarrow && side === 1 ? -0.66 : 0.66) * half}
           y={-0.24 * person}
         >
           {isDown && <Emblem name={isForChild ? "zzz" : "collision"} size={0.55 * person} />}
-          {timer && (
+          {timer && (isOverdue || props.facts.isLab) && (
             <Explained
               as="Timeout: how much longer the agent waits for a reply"
               forChild="Timer: how much longer the agent waits for an answer"
             >
-              <Timer
-                left={(timer.due - props.time) / (timer.due - timer.set || 1)}
-                size={0.42 * person}
-              />
+              <Timer left={left} size={0.42 * person} />
             </Explained>
           )}
           {attempt && <Chip y={-0.3 * person - 13} text={attempt} hue="orange" size={13} />}
@@ -135,7 +143,7 @@ export function Desk({ side, ...props }: Props) {
         />
         {hasLog ? (
           <>
-            <Explained as="Saga log: the agent’s progress, saved on disk">
+            <Explained as={LOG}>
               <Emblem name={isForChild ? "ledger" : "floppy-disk"} x={15 - half} y={35} size={15} />
             </Explained>
             <Text
@@ -160,6 +168,7 @@ export function Desk({ side, ...props }: Props) {
 
 /** Draws the saga log as a notebook page. The last entry is the step that is under way. */
 export function Log(props: PictureProps<Agency>) {
+  const { isForChild } = useEnvironment();
   const { entries = [] } = props.facts;
   const [width, size] = layoutOf(props).isNarrow ? [120, 13] : [180, 18];
   const row = 1.5 * size;
@@ -172,6 +181,11 @@ export function Log(props: PictureProps<Agency>) {
         ))}
       </g>
       <Text x={width / 2} y={0.8 * row} text="Saga log" size={size} />
+      {!isForChild && (
+        <Explained as={LOG}>
+          <Emblem name="floppy-disk" x={1.2 * size} y={0.8 * row} size={1.1 * size} />
+        </Explained>
+      )}
       {entries.map((entry, i) => {
         const isLast = i === entries.length - 1;
         return (

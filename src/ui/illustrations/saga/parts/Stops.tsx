@@ -5,7 +5,6 @@ import {
   At,
   Bubble,
   Chip,
-  Clickable,
   color,
   Explained,
   Mark,
@@ -16,6 +15,7 @@ import {
 } from "../../kit/index.ts";
 import { Booking } from "./Bookings.tsx";
 import { layoutOf, ROAD } from "./layout.ts";
+import { NodeArea } from "./NodeArea.tsx";
 import { Sign } from "./Scenery.tsx";
 
 type Props = PictureProps<Agency> & { readonly index: number };
@@ -29,14 +29,17 @@ const NOTES = { repeated: "A repeat!", "too-late": "Too late!" };
 /** In the story, this step has no refunds. */
 const PIVOT = "show";
 
-/** Draws a service with its name and its records. An agent who is deciding sees only what its log implies. */
+/** Draws a service with its name and its records. An agent who is deciding sees only what its log and an incoming refusal imply. */
 export function Service({ index, ...props }: Props) {
   const { nodeOf, you } = useEnvironment();
   const { facts, deciding } = props;
-  const { xOf, ground, column, scale, isNarrow, isFull, isPair } = layoutOf(props);
+  const { xOf, ground, column, scale, isNarrow, isFull, isPair, isContest } = layoutOf(props);
   const { id, guests, records, isSoldOut, ignored, lab } = facts.stops[index]!;
   const agent = facts.agents[0]!;
-  const isHidden = (deciding ?? id) !== id && !(deciding === agent.id && agent.knows.includes(id));
+  const isRefusing =
+    isSoldOut && props.messages.some(({ from, fate }) => from === id && fate === "flying");
+  const isHidden =
+    (deciding ?? id) !== id && !(deciding === agent.id && (isRefusing || agent.knows.includes(id)));
   const isDown = !isHidden && nodeOf(id)?.status === "crashed";
   const isTight = column < 100;
   const isEmpty = isSoldOut && guests.length === 0;
@@ -49,24 +52,34 @@ export function Service({ index, ...props }: Props) {
         ? "sold out"
         : null;
   const shown = lab ? [] : records.slice(column < 220 ? -1 : -2);
-  const hasTurnedAway = index === 0 && isPair && !lab && records.includes("B1 refused");
+  const hasTurnedAway = index === 0 && isContest && records.includes("B1 refused");
   // In the lab, each traveler has their own copy.
   const seated = lab
     ? facts.agents.map(({ client }) => guests.find((guest) => guest === client))
     : guests;
   return (
     <At x={xOf(index)} y={ground}>
-      <Clickable
-        subject={{ type: "node", id }}
+      <NodeArea
+        id={id}
+        isInert={isContest}
         x={4 - column / 2}
         y={-102 * scale}
         width={column - 8}
-        height={102 * scale + 44}
+        height={102 * scale + (isNarrow ? 44 : 49)}
       >
         <At opacity={isHidden || isDown ? 0.35 : 1}>
-          <Booking index={index} guests={isHidden ? [] : seated} scale={scale} />
+          <Booking
+            index={index}
+            guests={isHidden ? [] : seated}
+            scale={scale}
+            isSoldOut={isEmpty && !isHidden}
+          />
         </At>
-        {isHidden && <Mark kind="unknown" y={-45 * scale} size={40 * scale} />}
+        {isHidden && (
+          <Explained as="Unknown: you can’t see this service’s record">
+            <Mark kind="unknown" y={-36 * scale} size={36 * scale} />
+          </Explained>
+        )}
         {!isHidden && sign && (
           <Sign
             y={-22 * scale}
@@ -79,7 +92,7 @@ export function Service({ index, ...props }: Props) {
         {note && !isNarrow && (
           <Bubble
             x={(index === facts.stops.length - 1 ? 0.14 : 0.27) * column}
-            y={-92 * scale}
+            y={(index === 1 ? -99 : -84) * scale}
             text={note}
             hue="good"
             size={16}
@@ -110,7 +123,13 @@ export function Service({ index, ...props }: Props) {
               <Chip
                 x={104 * (i - (shown.length - 1) / 2)}
                 y={33}
-                text={isTight ? record.split(" ")[1]! : record}
+                text={
+                  guests.length > 1 && !isPair
+                    ? `${guests.length} booked`
+                    : isTight
+                      ? record.split(" ")[1]!
+                      : record
+                }
                 hue={guests.length > 1 ? "bad" : (ANSWER_HUES[record.split(" ")[1]!] ?? "gray")}
                 size={13}
               />
@@ -119,7 +138,7 @@ export function Service({ index, ...props }: Props) {
         {hasTurnedAway && (
           <Bubble
             x={-10}
-            y={-90 * scale}
+            y={-93 * scale}
             shift={isNarrow ? -12 : -34}
             text={
               guests.length > 0
@@ -134,7 +153,7 @@ export function Service({ index, ...props }: Props) {
             size={isNarrow ? 13 : 18}
           />
         )}
-      </Clickable>
+      </NodeArea>
     </At>
   );
 }
@@ -206,27 +225,24 @@ export function Legs({ index, ...props }: Props) {
   });
 }
 
-/** Draws the point of no return, from the road up to a sign. */
+/** Draws the point of no return, with a sign where the other steps have their compensations. */
 function Pivot(props: PictureProps<Agency>) {
-  const { column, roof, isNarrow } = layoutOf(props);
-  const top = roof - props.height + 0.8 * ROAD - 8;
+  const { column, scale, isNarrow } = layoutOf(props);
   return (
-    <At x={-column / 2}>
+    <>
       <path
-        d={`M0 ${0.7 * ROAD} V${top}`}
+        d={`M${-column / 2} ${0.7 * ROAD} V${-ROAD - 120 * scale}`}
         strokeWidth={4}
         strokeDasharray="9 7"
         style={{ stroke: color("purple") }}
       />
       <Chip
-        x={column - 4}
-        y={top - 6}
-        anchor="end"
-        text={isNarrow ? "no refunds" : "Pivot: no refunds"}
+        y={ROAD / 2 + 1}
+        text={isNarrow ? "Pivot" : "Pivot: no refunds"}
         hue="purple"
         look="solid"
-        size={isNarrow ? 13 : 15}
+        size={13}
       />
-    </At>
+    </>
   );
 }

@@ -6,23 +6,25 @@ export const DESK_HEIGHT = 50;
 /** The road has a track for the steps and one for the compensations. */
 export const ROAD = 46;
 
-export function layoutOf({ facts: { agents, stops }, width, height }: PictureProps<Agency>) {
+export function layoutOf({ facts: { agents, stops, isLab }, width, height }: PictureProps<Agency>) {
   const [isFull, isNarrow, isPair] = [height > 250, width < 500, agents.length > 1];
   const [left, right] = isFull || isNarrow ? [0, width] : [110, width - 170];
   const column = (right - left) / stops.length;
   const edge = isNarrow ? 30 : 60;
   const scale = Math.min(column / 175, isFull ? 1.15 : isNarrow ? 0.62 : 0.95);
-  const ground = height - (isFull ? (isNarrow ? 92 : 102) : isNarrow ? 44 : 50);
-  const desk = isNarrow ? (isPair ? 126 : 172) : isPair ? 266 : 340;
+  const isContest = isPair && !isLab;
+  const margin = isFull ? (isNarrow ? 96 : 102) - (isContest ? 40 : 0) : isNarrow ? 47 : 50;
+  const ground = height - margin;
+  const desk = isNarrow ? (isPair ? 126 : 172) : isPair ? 266 : 360;
   return {
     isFull,
     isNarrow,
     isPair,
+    /** Whether two travelers compete for a seat. That scene has no road, and only its agents are clickable. */
+    isContest,
     column,
     scale,
     ground,
-    /** The height at which the wires reach the services. */
-    roof: ground - 100 * scale,
     person: isNarrow ? 46 : 76,
     deskTop: isNarrow ? 56 : 78,
     deskWidth: isNarrow ? (isPair ? 108 : 116) : isPair ? 160 : 190,
