@@ -215,7 +215,7 @@ export const timeline = defineChecks<typeof logEvents, SearchMessage>().defineMe
 
 /** The pictures of the pages that a search finds, by its word. */
 const PICTURES: Readonly<Record<string, readonly string[]>> = {
-  cats: ["cat-face", "black-cat", "smiling-cat-with-heart-eyes", "cat", "grinning-cat"],
+  cats: ["grinning-cat", "black-cat", "smiling-cat-with-heart-eyes", "cat", "lion"],
   owls: ["owl"],
   ships: ["sailboat"],
 };

@@ -299,7 +299,7 @@ const readers = (id: string, hasCurve: boolean) =>
     return {
       type: "illustration",
       name: "scatter-gather/readers",
-      title: "One reader for each search",
+      title: "One face for each search",
       facts: {
         times: all.map(({ time }) => time),
         stall: STALL,

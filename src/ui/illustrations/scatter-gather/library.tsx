@@ -4,6 +4,7 @@ import {
   along,
   Arrow,
   At,
+  Bubble,
   Chip,
   Clickable,
   color,
@@ -12,6 +13,7 @@ import {
   Envelope,
   Explained,
   FAINT,
+  LabNode,
   Link,
   Mark,
   Person,
@@ -49,6 +51,16 @@ function moodOf({ asked, waited, isAnswered, hits, waits, searched }: Library, t
   if (!isAnswered || hits.length === 0 || waits.some((wait) => wait.isCountedTwice)) return "sad";
   if (searched < waits.length) return "neutral";
   return waited > 1e6 ? "worried" : "happy";
+}
+
+/** Returns what the client says once her search has ended. */
+function remarkOf({ waited, isAnswered, hits, waits, searched }: Library): string | null {
+  if (waited === null) return null;
+  if (!isAnswered || hits.length === 0) return "Nothing at all?";
+  if (new Set(hits.map(({ shard, score }) => `${shard} ${score}`)).size < hits.length)
+    return "I’m seeing double!";
+  if (searched < waits.length) return "Better than nothing.";
+  return waited > 1e6 ? "What took so long?" : "Ooh, look! Cats!";
 }
 
 /** Draws a query as an envelope, and a response as three books with their scores. */
@@ -100,16 +112,18 @@ interface LeavesProps extends PictureProps<Library> {
   readonly desk: Point;
 }
 
-function FewLeaves({ facts, width, height, messages, deciding, desk }: LeavesProps) {
-  const { leaves, waits, began, hedged } = facts;
+function FewLeaves({ facts, width, height, messages, desk }: LeavesProps) {
+  const { leaves, waits, began, hedged, waited } = facts;
+  const { isForChild, you } = useEnvironment();
+  // A learner who plays the root sees the leaves' state only once the search is over.
+  const isHidden = you !== null && waited === null;
   const isWide = width > 500;
   const [lot, tall] = [(width - 8) / leaves.length, isWide ? 128 : 92];
-  const top = height - tall - 14;
+  const top = height - tall - (isWide ? 21 : 14);
   // On a phone, books stop farther from the desk, where their paths are far enough apart.
   const half = isWide ? 46 : 35;
   const near = isWide ? 0.54 : 0.6;
   // A child's label for a hedge is long enough to reach the next path, so its leaf is drawn last.
-  const { isForChild } = useEnvironment();
   const isOnTop = (id: string): boolean =>
     isForChild &&
     messages.some(({ to, label, fate }) => to === id && label === "hedge" && fate === "flying");
@@ -123,14 +137,17 @@ function FewLeaves({ facts, width, height, messages, deciding, desk }: LeavesPro
       [x, top - 4],
     ];
     // The root can't see a response until it's about to arrive.
-    const isKnown = ({ to, progress }: Traveler) =>
-      deciding === null || to !== "root" || progress > 0.8;
+    const isKnown = ({ to, progress }: Traveler) => !isHidden || to !== "root" || progress > 0.8;
     const flying = messages.filter(
       (one) =>
         one.fate === "flying" && isKnown(one) && (one.from === leaf.id || one.to === leaf.id),
     );
     const isSpareAsked = wasHedged(waits.at(i - 1), hedged);
-    const hasResponded = Boolean(waits[i]?.original) && hedged === null;
+    const { original = null, answered, isCountedTwice } = waits[i] ?? {};
+    // Each path has room for one arrow, and a hedge takes it unless a double count is the subject.
+    const hasResponded = waits.some((wait) => wait.isCountedTwice)
+      ? isCountedTwice
+      : original !== null && original === answered && !isSpareAsked;
     // Books go on top of an envelope that they pass.
     flying.sort((a, b) => Number(a.to === "root") - Number(b.to === "root"));
     return (
@@ -147,16 +164,16 @@ function FewLeaves({ facts, width, height, messages, deciding, desk }: LeavesPro
         )}
         <Link a="root" b={leaf.id} from={ends[0]} to={ends[1]} isBare />
         {flying.length === 0 && (
-          <Hedge facts={facts} index={i} ends={ends} isWide={isWide} isHidden={deciding !== null} />
+          <Hedge facts={facts} index={i} ends={ends} isWide={isWide} isHidden={isHidden} />
         )}
         <At x={x} y={top}>
           <Bookcase
             leaf={leaf}
             isSpareAsked={isSpareAsked}
-            wasSlow={began !== null && (waits[i]?.original ?? began) - began > LATE}
+            wasSlow={began !== null && (original ?? began) - began > LATE}
             width={Math.min(136, lot - 10)}
             height={tall}
-            isHidden={deciding !== null}
+            isHidden={isHidden}
           />
         </At>
         {flying.map((message) => {
@@ -318,7 +335,7 @@ function ManyLeaves({
 
 /** Draws the root behind its desk, whose front edge is at the origin. */
 function Librarian({
-  facts: { began, ended, deadline },
+  facts: { began, ended, deadline, waits },
   time,
   size,
 }: {
@@ -329,22 +346,19 @@ function Librarian({
   const { you, nodeOf } = useEnvironment();
   const status = nodeOf("root")?.status ?? "up";
   const elapsed = (ended ?? time) - (began ?? time);
+  const isWorried = ended === null ? elapsed > 250_000 : waits.some((wait) => wait.isCountedTwice);
+  const isContent =
+    elapsed < LATE && (ended === null || waits.every((wait) => wait.answered !== null));
+  const timer =
+    size > 70 ? { x: -0.6 * size, y: -size - 14, size: 38 } : { y: -size - 46, size: 26 };
   return (
-    <Clickable
-      subject={{ type: "node", id: "root" }}
-      x={-0.65 * size}
-      y={-size - 30}
-      width={1.3 * size}
-      height={size + 34}
-    >
+    <LabNode id="root" x={-0.65 * size} y={-size - 30} width={1.3 * size} height={size + 34}>
       <Person
         id="root"
         look={5}
         y={-26 - size / 2}
         size={size}
-        mood={
-          status !== "up" ? "asleep" : ended === null && elapsed > 250_000 ? "worried" : "happy"
-        }
+        mood={status !== "up" ? "asleep" : isWorried ? "worried" : isContent ? "happy" : "neutral"}
       />
       <rect
         x={-0.62 * size}
@@ -358,19 +372,18 @@ function Librarian({
       <Text y={-14} text={you === "root" ? "You" : "root"} size={size > 70 ? 16 : 13} />
       {deadline !== null && elapsed > 0.65 * deadline && (
         <Explained
-          as="Deadline: the time left until the root stops waiting"
+          as="Deadline: when the root stops waiting"
           forChild="Timer: how much longer the librarian will wait"
         >
-          <Timer
-            x={size > 70 ? -0.55 * size : 0}
-            y={-size - (size > 70 ? 14 : 46)}
-            size={size > 70 ? 34 : 26}
-            left={1 - elapsed / deadline}
-          />
+          {elapsed < deadline ? (
+            <Timer {...timer} left={1 - elapsed / deadline} />
+          ) : (
+            <Emblem {...timer} name="alarm-clock" />
+          )}
         </Explained>
       )}
       {status === "crashed" && <Mark kind="cross" x={0.4 * size} y={-size} />}
-    </Clickable>
+    </LabNode>
   );
 }
 
@@ -409,15 +422,16 @@ function Picture(props: PictureProps<Library>) {
   const desk: Point = [isWide ? 346 : 160, floor];
   const alice = isWide ? { x: 50, y: 92, size: 100 } : { x: 36, y: 120, size: 54 };
 
-  const { nodeOf, actionOn } = useEnvironment();
+  const { nodeOf, actionOn, isLab } = useEnvironment();
+  const remark = isWide && isTall && !isLab && remarkOf(facts);
   const leafIds = facts.leaves.map(({ id }) => id);
   const isPickingLeaf = leafIds.some((label) => actionOn({ type: "choice", label }));
-  const [inset, shelf] = isWide ? [52, 222] : [33, 182];
+  const [inset, shelf] = isWide ? [52, 204] : [33, 182];
   const status = nodeOf("c1")?.status ?? "up";
   const wire: [Point, Point] = isWide
     ? [
         [244, 88],
-        [286, 88],
+        [306, 88],
       ]
     : [
         [60, 108],
@@ -427,8 +441,8 @@ function Picture(props: PictureProps<Library>) {
   return (
     <>
       <Room width={width} height={height} />
-      <Clickable
-        subject={{ type: "node", id: "c1" }}
+      <LabNode
+        id="c1"
         x={alice.x - 0.42 * alice.size}
         y={alice.y - alice.size / 2}
         width={0.84 * alice.size}
@@ -438,15 +452,22 @@ function Picture(props: PictureProps<Library>) {
         {status === "crashed" && (
           <Mark kind="cross" x={alice.x - 0.3 * alice.size} y={alice.y - 0.3 * alice.size} />
         )}
-      </Clickable>
+      </LabNode>
+      <path
+        d={`M${wire[0].join(" ")} L${wire[1].join(" ")}`}
+        strokeWidth={2.5}
+        strokeDasharray="1 8"
+        style={{ stroke: color("gray") }}
+      />
       <Link a="c1" b="root" from={wire[0]} to={wire[1]} isBare />
+      {remark && <Bubble x={alice.x} y={166} side="below" shift={38} text={remark} size={15} />}
       <Text x={isWide ? alice.x : 80} y={isWide ? 154 : 136} text="c1" size={isWide ? 16 : 13} />
       <At x={screen.x} y={screen.y}>
         <Screen facts={facts} time={time} {...screen} />
       </At>
       <At x={board.x} y={board.y}>
         {isFew ? (
-          <Board facts={facts} time={time} {...board} />
+          <Board isPaired={!isTall} facts={facts} time={time} {...board} />
         ) : (
           <Tally facts={facts} {...board} />
         )}
@@ -458,7 +479,7 @@ function Picture(props: PictureProps<Library>) {
       <Place label={MERGE} emblem="outbox-tray" at={[width - 2.9 * inset, shelf]} isWide={isWide} />
       <Place label={DISCARD} emblem="wastebasket" at={[width - inset, shelf]} isWide={isWide} />
       {isPickingLeaf && (
-        <At x={desk[0]} y={desk[1] + 30}>
+        <At x={desk[0] + (isWide ? 6 : 0)} y={desk[1] + (isWide ? 76 : 30)}>
           <Token choices={leafIds} x={-30} y={-23} width={60} height={46}>
             <Envelope y={-7} hue="warning" size={28} />
             <Text y={13} text="hedge" size={13} />

@@ -68,7 +68,8 @@ function Curve({
 function Picture({ facts, width, height }: PictureProps<Readers>) {
   const { times, stall, hasCurve, slow } = facts;
   const [cell, row] = [(width - 24) / COLUMNS, 0.078 * height];
-  const shown = hasCurve ? times.slice(-5 * COLUMNS) : times;
+  // The slow searches sit together, so that their fraction is easy to see.
+  const shown = (hasCurve ? times.slice(-5 * COLUMNS) : times).toSorted((a, b) => b - a);
   return (
     <>
       <Room width={width} height={height} />
@@ -98,10 +99,10 @@ function Picture({ facts, width, height }: PictureProps<Readers>) {
               width={0.92 * cell}
               height={0.9 * row}
               rx={cell / 4}
-              style={{ fill: time > stall ? color("bad") : tint("good", 0.25) }}
+              style={{ fill: time > stall ? tint("bad", 0.8) : tint("good", 0.25) }}
             />
             <Head
-              look={7 * i + Math.floor(i / 3)}
+              look={3 * i + Math.floor(i / 7)}
               size={0.6 * cell}
               mood={time > stall ? "asleep" : "happy"}
             />

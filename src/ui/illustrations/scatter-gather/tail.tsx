@@ -64,21 +64,21 @@ function Picture({ facts, width, height }: PictureProps<Tail>) {
         const isSlow = (facts.percentiles[p - 1] ?? 0) > facts.stall;
         return (
           <At key={p} x={16 + (p - 0.6) * spine} y={floor - tallOf(facts.percentiles[p - 1])}>
-            <path d="M0 -1 l-6 -10 h12 Z" style={{ fill: EDGE }} />
+            <path d={`M0 -1 l-5 ${isTall ? -18 : -10} h10 Z`} style={{ fill: EDGE }} />
             <Chip
               x={p > 90 ? 14 : 0}
-              y={-23}
+              y={isTall ? -31 : -23}
               anchor={p > 90 ? "end" : "middle"}
               text={labelOf(facts, p)}
               size={size}
               hue={isSlow ? "bad" : "good"}
             />
             {isTall && (
-              <At x={p > 90 ? -3.2 * size : 0} y={p > 90 ? 3 * size : -38 - 2.5 * size}>
+              <At x={p > 90 ? -3.2 * size : 0} y={p > 90 ? 2.2 * size : -46 - 2.5 * size}>
                 <Person look={p} size={5 * size} mood={isSlow ? "sad" : "happy"} />
                 <Bubble
                   x={-2.2 * size}
-                  y={-size}
+                  y={p > 90 ? -size : 0}
                   side="left"
                   text={
                     p > 90 ? "I’m in the tail.\n99% are faster." : "I’m typical.\nHalf are faster."

@@ -36,13 +36,21 @@ function Frame(size: Pick<Props, "width" | "height">) {
 }
 
 /** Draws the root's board, from its top left corner. Each shard has a bar, and a hedge races it on a second one. */
-export function Board({ facts, time, width, height }: Props) {
+export function Board({
+  facts,
+  time,
+  width,
+  height,
+  isPaired,
+}: Props & { readonly isPaired: boolean }) {
   const { waits, began, hedged, ended, hedgeDelay } = facts;
   const { dialFor, isForChild } = useEnvironment();
   const hasDelay = dialFor("set hedge-after") !== null;
   const top = hasDelay ? 32 : 5;
   const now = ended ?? time;
-  const span = Math.max(MIN_SPAN, now - (began ?? now));
+  // A root that gave up on a shard keeps the same scale as the one beside it, which may still be waiting.
+  const edge = isPaired && waits.some(({ answered }) => answered === null) ? time : now;
+  const span = Math.max(MIN_SPAN, edge - (began ?? edge));
   const isRoomy = width > 250;
   const [left, row] = [isRoomy ? 68 : 20, (height - top - 5) / waits.length];
   const xAfter = (delay: number) => left + ((width - left - (isRoomy ? 80 : 62)) * delay) / span;
@@ -118,12 +126,7 @@ export function Board({ facts, time, width, height }: Props) {
                   </Explained>
                 )}
                 {answered !== null && !hasDelay && (
-                  <Explained
-                    as="Check: a response that the root counted"
-                    forChild="Check: these books are back"
-                  >
-                    <Mark kind="check" x={end + 0.6 * check} size={check} />
-                  </Explained>
+                  <Mark kind="check" x={end + 0.6 * check} size={check} />
                 )}
                 {isCountedTwice && <Mark kind="check" x={end + 1.7 * check} size={check} />}
                 <Text
@@ -224,7 +227,12 @@ export function Screen({
             size={0.4 * height}
           />
         ) : (
-          <Timer x={width / 2} y={0.42 * height} size={0.4 * height} left={(wait / 2e6) % 1} />
+          <Timer
+            x={width / 2}
+            y={0.42 * height}
+            size={0.4 * height}
+            left={Math.min(1, wait / 2e6)}
+          />
         ))}
       {!hasResults && waited !== null && (
         <Mark kind="cross" x={width / 2} y={0.4 * height} size={0.4 * height} />
@@ -258,12 +266,14 @@ export function Screen({
         text={
           asked === null
             ? "cats"
-            : hasResults && waits.length < 10
-              ? `${seconds(wait)}, ${coverage}`
-              : seconds(wait)
+            : waited === null
+              ? "Searching…"
+              : hasResults && waits.length < 10
+                ? `${seconds(wait)}, ${coverage}`
+                : seconds(wait)
         }
         size={width > 120 && !hasUnit ? 16 : 13}
-        hue={wait > 1e6 ? "bad" : undefined}
+        hue={hasResults && searched < waits.length ? "warning" : wait > 1e6 ? "bad" : undefined}
       />
     </>
   );

@@ -1,6 +1,6 @@
 import type { Library } from "../../../../protocols/scatter-gather/library.ts";
 import { along, Arrow, Chip, useEnvironment, type Point } from "../../kit/index.ts";
-import { wasHedged } from "./props.tsx";
+import { shardHue, wasHedged } from "./props.tsx";
 
 interface Props {
   readonly facts: Library;
@@ -28,15 +28,17 @@ export function Hedge({ facts: { leaves, waits, hedged }, index, ends, isWide, i
     : hasWon
       ? (["won", "good"] as const)
       : isLost
-        ? ([isWide ? "no reply" : "lost", "bad"] as const)
+        ? (["failed", "bad"] as const)
         : ([answered === null ? "sent" : "wasted", "warning"] as const);
   const text = isWide
-    ? `Shard ${shard} hedge\n${isCountedTwice ? "counted twice" : outcome}`
+    ? `Shard ${shard}\n${isCountedTwice ? "counted" : "hedge"} ${outcome}`
     : outcome;
+  // A hedge whose response counted points back to the root, like any other response.
+  const [from, to] = hasWon || isCountedTwice ? ([ends[1], ends[0]] as const) : ends;
   const [x, y] = along(...ends, isWide ? 0.66 : 0.7);
   return (
     <g pointerEvents="none">
-      <Arrow from={ends[0]} to={ends[1]} hue="warning" width={3.5} isLost={isLost} />
+      <Arrow from={from} to={to} hue={shardHue(shard)} width={3.5} gap={isWide ? 5 : 0} />
       {(!isForChild || hasWon) && (
         <Chip
           x={x}
@@ -44,7 +46,7 @@ export function Hedge({ facts: { leaves, waits, hedged }, index, ends, isWide, i
           text={isForChild ? "I helped!" : text}
           hue={hue}
           look={isCountedTwice ? "solid" : "soft"}
-          size={isWide && isCountedTwice ? 17 : 13}
+          size={isWide ? 15 : 13}
         />
       )}
     </g>

@@ -146,7 +146,7 @@ export function Bookcase({
           size={13}
         />
       )}
-      {wasSlow && !isAsleep && (
+      {wasSlow && !isAsleep && !isDown && (
         <Chip y={height + 2} text={isRoomy ? `${id} was slow` : "was slow"} hue="bad" size={13} />
       )}
       {isHidden && <Mark kind="unknown" x={-left - 8} y={6} size={isRoomy ? 28 : 20} />}
