@@ -21,14 +21,12 @@ const LETTERS = "ABCDEFGHIJKLMNOPQRSTUVWXYZ".split("");
 const CHILD_WORDS = {
   "Who’s still in the game?": "Who’s still awake?",
   "each # is an incarnation number": "a bigger # is newer news",
-  "Which ends first, the silence or the timeout?": "Who speaks up in time?",
+  "Silence versus timeout": "Who speaks up in time?",
   "Checks per period": "Calls at the same time",
   SWIM: "One call each",
   "All-to-all": "Call everyone",
   "no ack": "no answer",
-  objects: "speaks up",
   pings: "calls",
-  "Detected in": "Found out in",
   "ping-req": "help!",
   ping: "Awake?",
   ack: "Yes!",
@@ -99,14 +97,8 @@ export const scenario = lesson({
       "A crash was missed (completeness violated)",
       "A sleeping friend stayed on a list!",
     ],
-    accuracy: [
-      "Live member kicked out (accuracy violated)",
-      "A friend who was awake got crossed off!",
-    ],
-    "no-false-suspicion": [
-      "A live member was suspected",
-      "A friend who was awake got a question mark!",
-    ],
+    accuracy: ["Live member kicked out", "A friend who was awake got crossed off!"],
+    "no-false-suspicion": ["False suspicion", "A friend who was awake got a question mark!"],
   },
   metrics: [
     firstPings,

@@ -56,7 +56,7 @@ export const outages = defineChecks<typeof logEvents>().defineMetric<All>({
   figure: (all, { settings, nodes }): Illustration<Outages> => ({
     type: "illustration",
     name: "swim/countdowns",
-    title: "Which ends first, the silence or the timeout?",
+    title: "Silence versus timeout",
     facts: {
       outages: all,
       timeout: suspicionTimeout(settings, nodes.length),

@@ -196,12 +196,16 @@ const snapshot = (id: string, hopsIn: (world: World) => Hop[]) =>
     world.nodes.length > MAX_PLAYERS ? null : tableOf(world, hopsIn(world)),
   );
 
-/** Draws a metric's facts with a lane for each direction of a link. */
-const inLanes = <State>(metric: VisualMetric<State>, title: string): VisualMetric<State> => ({
+/** Gives a metric's facts to another drawing. */
+const drawnAs = <State>(
+  name: Illustration["name"],
+  metric: VisualMetric<State>,
+  title: string,
+): VisualMetric<State> => ({
   ...metric,
   figure(state, world) {
     const table = metric.figure?.(state, world) as Illustration<Table> | null;
-    return table && { ...table, name: "swim/lanes", title };
+    return table && { ...table, name, title };
   },
 });
 
@@ -209,13 +213,18 @@ const membersIn = ({ nodes }: World) => nodes.flatMap((node) => getContext(node)
 
 export const tables = [
   probeMetric("amy-probes", "n1"),
-  probeMetric("cleo-probes", "n3", ["n1", "n2", "n3", "n4"]),
+  drawnAs(
+    "swim/desk",
+    probeMetric("cleo-probes", "n3", ["n1", "n2", "n3", "n4"]),
+    "At Cleo’s desk",
+  ),
   rumorMetric("rumor"),
   rumorMetric("group", true),
   snapshot("lists", () => []),
   rumorMetric("finn-hears", false, "n6"),
-  inLanes(probeMetric("detours", "n1"), "Amy’s routes to Bo"),
-  inLanes(
+  drawnAs("swim/lanes", probeMetric("detours", "n1"), "Amy’s routes to Bo"),
+  drawnAs(
+    "swim/lanes",
     snapshot("links", () => []),
     "Bo’s links, one lane in each direction",
   ),

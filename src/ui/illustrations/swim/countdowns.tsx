@@ -51,11 +51,13 @@ function Track({ outage, time, width, row, xOf }: TrackProps) {
         ? "Oops, crossed off!"
         : "Kicked out: −$20"
       : verdict.isOut
-        ? `Detected in ${seconds(verdict.at - from)}`
+        ? width > 500
+          ? `Out ${seconds(verdict.at - from)} after going silent`
+          : `Took ${seconds(verdict.at - from)}`
         : "Spoke up in time";
   return (
     <g>
-      <Person id={member} x={LEFT / 2} y={-8} size={Math.min(76, 1.6 * row)} mood={mood} />
+      <Person id={member} x={LEFT / 2} y={-8} size={Math.min(66, 1.6 * row)} mood={mood} />
       <Text x={LEFT / 2} y={Math.min(38, 0.8 * row) + 4} text={member} />
       <rect
         x={xOf(from)}
@@ -114,14 +116,14 @@ function Track({ outage, time, width, row, xOf }: TrackProps) {
             y={0.8 * row}
             anchor="start"
             hue="orange"
-            size={13}
+            size={width > 500 ? 17 : 13}
             text={`timeout: ${seconds(countdown.to - countdown.from)}`}
           />
         </g>
       )}
       {verdict && (
         <Chip
-          x={width - 10}
+          x={width > 500 ? xOf(DEADLINE) - 12 : width - 10}
           y={0.8 * row}
           anchor="end"
           text={result}
@@ -143,10 +145,14 @@ function Picture({ facts, time, width, height }: PictureProps<Outages>) {
   const [row, top] = [0.27 * track, 0.53 * track];
   // Until someone is suspected, the timeout is drawn as if it started now.
   const start = outages[0]?.countdown?.from ?? time;
+  const waiting =
+    outages.length === 0
+      ? [0]
+      : outages.flatMap(({ countdown }, i) => (hasHandle && !countdown ? [i] : []));
   const step = facts.timeout / facts.multiplier;
   return (
     <g>
-      <rect width={width} height={height} rx={14} style={{ fill: SCENERY.paper }} />
+      <rect width={width} height={height} rx={14} style={{ fill: SCENERY.night }} />
       {outages.map(({ member }, i) => (
         <rect
           key={member}
@@ -155,13 +161,13 @@ function Picture({ facts, time, width, height }: PictureProps<Outages>) {
           width={width - 6}
           height={track - 14}
           rx={12}
-          style={{ fill: tint("indigo", 0.08) }}
+          style={{ fill: SCENERY.paper }}
         />
       ))}
       {Array.from({ length: SPAN / 5 + 1 }, (_, i) => (
         <At key={i} x={xOf(5 * i * SECOND)} y={height - 12}>
           <path d="M0 -18 v7" strokeWidth={2} style={{ stroke: FAINT }} />
-          <Text text={`${5 * i} s`} hue="gray" size={13} />
+          <Text text={`${5 * i} s`} size={13} />
         </At>
       ))}
       <path
@@ -189,24 +195,24 @@ function Picture({ facts, time, width, height }: PictureProps<Outages>) {
       {outages.length === 0 && (
         <Text x={LEFT} y={top - row} anchor="start" text="No one is silent yet." size={16} />
       )}
-      {(outages.length === 0 || (hasHandle && !outages[0]!.countdown)) && (
-        <g>
+      {waiting.map((i) => (
+        <At key={i} y={track * i}>
           <path
-            d={`M${xOf(start)} ${top} H${xOf(start + facts.timeout)}`}
+            d={`M${xOf(time)} ${top} H${xOf(time + facts.timeout)}`}
             strokeWidth={9}
             style={{ stroke: color("orange") }}
           />
-          <Timer x={xOf(start)} y={top} left={1} size={24} />
+          <Timer x={xOf(time)} y={top} left={1} size={24} />
           <Text
-            x={xOf(start) - 12}
+            x={xOf(time) - 12}
             y={top + 0.8 * row}
             anchor="start"
             hue="orange"
             text={`timeout: ${seconds(facts.timeout)}, not started`}
-            size={13}
+            size={width > 500 ? 17 : 13}
           />
-        </g>
-      )}
+        </At>
+      ))}
       {outages.map((outage, i) => (
         <At key={outage.member} y={top + track * i}>
           <Track outage={outage} time={time} width={width} row={row} xOf={xOf} />

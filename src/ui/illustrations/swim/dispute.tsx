@@ -13,10 +13,9 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
-import { HUES } from "./parts/hues.ts";
+import { HUES, STATUS_NAMES } from "./parts/hues.ts";
 import { Room } from "./parts/Room.tsx";
 
-const NAMES = { alive: "alive", suspect: "suspected", confirm: "failed" };
 const ARM = 105;
 /** How far the winner sinks, and the matching angle of the beam, in degrees. */
 const [DROP, TILT] = [16, 8.7];
@@ -35,7 +34,7 @@ function Balance({ stories, winner }: Weighing) {
         <At key={i} x={(2 * i - 1) * ARM} y={(2 * i - 1) * lean * DROP - 11}>
           <Text y={-68} text={source} />
           <Panel x={-48} y={-56} width={96} height={56} hue={HUES[status]} />
-          <Text y={-43} text={NAMES[status]} hue={HUES[status]} />
+          <Text y={-43} text={STATUS_NAMES[status]} hue={HUES[status]} />
           <Text y={-19} text={`#${incarnation}`} size={26} />
           {winner !== null && <Mark x={48} y={-22} kind={winner === i ? "check" : "cross"} />}
         </At>
@@ -49,7 +48,7 @@ function Picture({ facts, width, height }: PictureProps<Weighing>) {
   const isWide = width > 500;
   const [size, edge, y] = isWide ? [96, 110, 140] : [54, 62, 100];
   const known = facts.stories[0]!;
-  const news = `${NAMES[known.status]}, #${known.incarnation}`;
+  const news = `${STATUS_NAMES[known.status]}, #${known.incarnation}`;
   const people = [
     { id: about, x: edge, says: known.status === "alive" ? `I’m ${news}` : null },
     { id: to, x: width / 2, says: null },
@@ -102,7 +101,7 @@ export default {
   ],
   describe: ({ facts }) =>
     facts.stories
-      .map((one) => `${one.source}: ${NAMES[one.status]} #${one.incarnation}.`)
+      .map((one) => `${one.source}: ${STATUS_NAMES[one.status]} #${one.incarnation}.`)
       .join(" "),
   Picture,
 } satisfies Drawing<Weighing>;

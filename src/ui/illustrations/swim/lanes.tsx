@@ -25,6 +25,13 @@ type Props = PictureProps<Table>;
 
 const [AMY, BO] = ["n1", "n2"];
 const HELPERS = ["n3", "n5", "n8"];
+/** The hops of the top detour, which is the only one that has room for labels. */
+const STEPS = [
+  [AMY, "n3"],
+  ["n3", BO],
+  [BO, "n3"],
+  ["n3", AMY],
+] as const;
 
 interface RoadProps extends Props {
   readonly a: string;
@@ -112,6 +119,24 @@ function Detours(props: Props) {
       {links.map(([a = "", b = ""]) => (
         <Road key={a + b} {...props} a={a} b={b} from={endOf(a, b)} to={endOf(b, a)} />
       ))}
+      {STEPS.map(([from, to], i) => {
+        const hop = facts.hops.find(
+          (one) => one.from === from && one.to === to && one.fate === "arrived",
+        );
+        const [x, y] = along(endOf(from, to), endOf(to, from), 0.5);
+        return (
+          hop && (
+            <Text
+              key={i}
+              x={i === 0 ? x - 16 : x}
+              y={y + (i < 2 ? -1 : 0.85) * (width > 500 ? 40 : 31)}
+              text={`${i + 1}. ${hop.kind}`}
+              hue={HUES[hop.kind]}
+              size={width > 500 ? 19 : 13}
+            />
+          )
+        );
+      })}
       {[AMY, BO, ...HELPERS].map((id) => (
         <At key={id} x={placeOf(id)[0]} y={placeOf(id)[1]}>
           <Person id={id} size={size} mood={HELPERS.includes(id) ? "neutral" : mood} />
@@ -156,8 +181,6 @@ function BosLinks(props: Props) {
           <Seat
             player={player}
             isNarrow={isNarrow}
-            isHidden={false}
-            isHost={false}
             hasTimedOut={false}
             hasNumbers
             isAccused={facts.players.some(({ list }) =>

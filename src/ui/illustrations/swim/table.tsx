@@ -22,7 +22,6 @@ import { OneWayCut } from "./parts/Cuts.tsx";
 import { HUES } from "./parts/hues.ts";
 import { hasNumbersIn, Messages, Traffic, type Path } from "./parts/Messages.tsx";
 import { Seat } from "./parts/Seat.tsx";
-import { Verdicts } from "./parts/Verdicts.tsx";
 
 /** The seats along the far side, and then along the near side. Amy and Bo are far apart, so their link is easy to see. */
 const EIGHT = ["n1", "n3", "n4", "n2", "n5", "n6", "n8", "n7"];
@@ -37,7 +36,7 @@ function placesOf({ facts, width, height }: PictureProps<Table>) {
   const isFar = (id: string) => seats.indexOf(id) < perSide;
   const xOf = (id: string) => (width * ((seats.indexOf(id) % perSide) + 0.5)) / perSide;
   const edgeOf = (id: string): Point => [
-    xOf(id) - (isNarrow ? 0 : 44),
+    xOf(id) - (isNarrow ? 0 : facts.isLab ? 44 : 24),
     isFar(id) ? depth + 6 : height - depth - 6,
   ];
   /** A path between neighbors curves into the table. A reply takes a slightly different path than its request. */
@@ -88,7 +87,7 @@ function Walls({
   return (
     <>
       <path d={walls.join(" ")} strokeWidth={6} style={{ fill: "none", stroke: color("bad") }} />
-      {!isNarrow && (
+      {!isNarrow && props.facts.isLab && (
         <Chip
           x={width - 60}
           y={height - depth - 26}
@@ -102,7 +101,7 @@ function Walls({
   );
 }
 
-/** Draws what the players say aloud: a refutation that hasn't spread yet, or each side's verdict after a split. */
+/** Draws what the players say aloud: a new refutation, a protest after rejoining, or each side's verdict after a split. */
 function Announcements({ isSplit, ...props }: PictureProps<Table> & { readonly isSplit: boolean }) {
   const {
     facts: { players, hops },
@@ -110,7 +109,23 @@ function Announcements({ isSplit, ...props }: PictureProps<Table> & { readonly i
     height,
   } = props;
   const { isNarrow, depth, isFar, xOf } = placesOf(props);
-  return players.map(({ id, incarnation, list }) => {
+  const { isForChild } = useEnvironment();
+  return players.map(({ id, incarnation, list, rejoins }) => {
+    const news = hops.at(-1);
+    if (rejoins > 0 && !isNarrow && isFar(id) && news?.news?.includes(id))
+      return (
+        <Bubble
+          key={id}
+          x={xOf(id)}
+          y={depth + 14}
+          side="below"
+          shift={20}
+          text={
+            news.kind === "confirm" || isForChild ? "But I’m\nright here!" : "Hi, I’m\nnew here."
+          }
+          size={18}
+        />
+      );
     const out = list.filter(({ status }) => status === "confirm").map(({ member }) => member);
     const isRefuting = incarnation > 0 && hops.at(-1)?.to === id && hops.at(-1)?.kind === "suspect";
     const isSpeaker = isSplit && hops.length === 0 && out.length > 0 && xOf(id) === xOf(EIGHT[1]!);
@@ -131,12 +146,12 @@ function Announcements({ isSplit, ...props }: PictureProps<Table> & { readonly i
 }
 
 function Picture(props: PictureProps<Table>) {
-  const { facts, width, height, time, deciding } = props;
-  const { isCut, isForChild, you } = useEnvironment();
+  const { facts, width, height, time } = props;
+  const { isCut, isForChild } = useEnvironment();
   const { isNarrow, seats, depth, isFar, xOf, pathOf } = placesOf(props);
   const pairs = seats.flatMap((a, i) => seats.slice(i + 1).map((b) => [a, b] as const));
   const isBroken = (a: string, b: string) => isCut(a, b) || (facts.isLab && isCut(b, a));
-  const cuts = deciding === null ? pairs.filter(([a, b]) => isBroken(a, b)) : [];
+  const cuts = pairs.filter(([a, b]) => isBroken(a, b));
   const sides = sidesOf(seats, isCut);
   // There's no room for every link, so the lab offers the ones that go straight across the table. Walls stand for a partition's cuts.
   const links = facts.isLab
@@ -151,15 +166,16 @@ function Picture(props: PictureProps<Table>) {
   // The players who have no part in a probe or a conversation fade, so that the others stand out.
   const cast = [...facts.watched, ...facts.hops.flatMap(({ from, to }) => [from, to])];
   const isFocused =
-    you === null &&
     !facts.isLab &&
     (facts.watched.length > 0 || (cast.length > 0 && facts.hops.every(({ news }) => !news)));
-  const isStory = you === null && !facts.isLab;
+  const isStory = !facts.isLab;
   const isIdle = isStory && cast.length === 0 && cuts.length === 0;
   const isFullPeriod =
     isStory &&
     facts.hops.length === seats.length &&
     facts.hops.every(({ kind }) => kind === "ping");
+  const unanswered =
+    facts.hops.length === 1 ? facts.hops.find(({ fate }) => fate === "lost") : undefined;
   const crack = Array.from({ length: 25 }, (_, i) => [
     8 + ((width - 16) * i) / 24,
     height / 2 + (i % 2 ? 7 : -7),
@@ -226,7 +242,7 @@ function Picture(props: PictureProps<Table>) {
             ))}
         </g>
       )}
-      {!facts.isLab && !isSplit && deciding === null && <Walls {...props} sides={sides} />}
+      {!facts.isLab && !isSplit && <Walls {...props} sides={sides} />}
       {isSplit && (
         <g>
           <polyline
@@ -262,7 +278,6 @@ function Picture(props: PictureProps<Table>) {
       </g>
       {facts.players.map((player) => {
         const { id } = player;
-        const isHidden = deciding !== null && deciding !== id;
         const isAccused = facts.players.some(({ list }) =>
           list.some(({ member, status }) => member === id && status !== "alive"),
         );
@@ -285,16 +300,15 @@ function Picture(props: PictureProps<Table>) {
               />
             )}
             <Seat
-              player={player}
+              player={unanswered?.from === id ? { ...player, awaits: unanswered.to } : player}
               isNarrow={isNarrow}
-              isHidden={isHidden}
-              hasNumbers={hasNumbersIn(facts, you)}
-              isHost={facts.hops.some(({ kind, to }) => kind === "host" && to === id)}
+              hasNumbers={hasNumbersIn(facts, null)}
+              host={facts.hops.find(({ kind, from }) => kind === "host" && from === id)?.to}
               hasTimedOut={facts.hops.some(
                 ({ kind, from, to }) => kind === "confirm" && from === id && to === id,
               )}
               isUnpicked={isFullPeriod && facts.hops.every(({ to }) => to !== id)}
-              isAccused={isAccused && deciding === null}
+              isAccused={isAccused}
               isUpset={player.rejoins > 0 && !facts.isLab}
               time={time}
               timeout={facts.timeout}
@@ -302,9 +316,6 @@ function Picture(props: PictureProps<Table>) {
           </At>
         );
       })}
-      <At x={width / 2} y={depth + (isNarrow ? 32 : 52)}>
-        <Verdicts isNarrow={isNarrow} />
-      </At>
     </g>
   );
 }
@@ -316,9 +327,8 @@ export default {
     [720, 450],
     [370, 330],
   ],
-  describe: ({ facts, deciding }) =>
+  describe: ({ facts }) =>
     facts.players
-      .filter(({ id }) => deciding === null || id === deciding)
       .flatMap(({ id, list }) =>
         list.flatMap(({ member, status }) =>
           status === "alive" ? [] : `${id} ${WORDS[status]} ${member}.`,

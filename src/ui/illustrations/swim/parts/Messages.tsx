@@ -47,19 +47,23 @@ interface FlightProps {
 function Flight({ label, progress, path, isNamed, width }: Traveler & FlightProps) {
   const [message = "", news] = label.split(" + ");
   const hue = hueOfMessage(message);
+  const { isForChild } = useEnvironment();
+  const size = width > 500 && !isForChild ? 15 : 13;
   const [x, y] = along(path.from, path.to, isNamed ? 0.3 + 0.4 * progress : progress, path.bend);
   return (
     <g>
       <Arrow {...path} hue={hue} width={2} isDashed />
       <At x={isNamed ? inside(x, width) : x} y={y}>
         {!isNamed && <Envelope hue={hue} />}
-        {isNamed && <Chip y={news ? 11 : 0} text={message} hue={hue} look="solid" size={13} />}
+        {isNamed && (
+          <Chip y={news ? size - 2 : 0} text={message} hue={hue} look="solid" size={size} />
+        )}
         {isNamed && news && (
           <Explained
             as="Piggybacked news: an update that rides on a regular message"
             forChild="News: it rides along with a call"
           >
-            <Chip y={-11} text={news} hue={hueOfNews(news)} size={13} />
+            <Chip y={2 - size} text={news} hue={hueOfNews(news)} size={size} />
           </Explained>
         )}
       </At>
@@ -146,25 +150,23 @@ export function Messages({ facts, messages, deciding, width, pathOf }: MessagesP
           key={from + to}
           kind={kind}
           text={`${i + 1}. ${kind}`}
-          // The second and last hops both start at the helper, and a phone or a small group has no room for both labels there.
-          at={(width <= 500 || facts.players.length <= 4) && i === detour.length - 1 ? 0.45 : 0.28}
+          // The second and last hops both start at the helper, and there is no room for both labels.
+          at={i === detour.length - 1 ? 0.35 : 0.28}
           path={pathOf(from, to)}
           width={width}
         />
       ))}
       {isNumbered &&
-        ended
-          .slice(0, -1)
-          .map(({ from, to, kind }, i) => (
-            <Label
-              key={from + to}
-              kind={kind}
-              text={String(i + 1)}
-              path={pathOf(from, to)}
-              width={width}
-            />
-          ))}
-      {request && last?.kind === "ping" && deciding === null && (
+        ended.map(({ from, to, kind }, i) => (
+          <Label
+            key={from + to}
+            kind={kind}
+            text={String(i + 1)}
+            path={pathOf(from, to)}
+            width={width}
+          />
+        ))}
+      {request && (deciding !== null || last?.kind === "ping") && (
         <Label
           kind={request.kind}
           text={request.kind}
@@ -173,13 +175,20 @@ export function Messages({ facts, messages, deciding, width, pathOf }: MessagesP
         />
       )}
       {last &&
+        !isNumbered &&
         detour.length === 0 &&
         (last.news !== undefined || last.kind === "ack" || ended.length <= 2) &&
         (deciding === null ? last.fate !== "lost" : last.kind === "ack" || ended.length === 1) && (
           <Label
             kind={last.kind}
-            text={`${isNumbered ? `${ended.length}. ` : ""}${worded(last.news ?? last.kind)}`}
-            at={deciding === null && isCutEitherWay(last.from, last.to) ? 0.15 : 0.5}
+            text={worded(last.news ?? last.kind)}
+            at={
+              deciding === null && isCutEitherWay(last.from, last.to)
+                ? 0.15
+                : last.kind === "confirm" && !facts.isLab
+                  ? 0.3
+                  : 0.5
+            }
             path={pathOf(last.from, last.to)}
             width={width}
           />

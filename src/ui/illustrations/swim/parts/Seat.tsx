@@ -22,7 +22,7 @@ import {
 } from "../../kit/index.ts";
 
 /** The fee for rejoining, in dollars. */
-const FEE = 20;
+export const FEE = 20;
 
 /** The colors of a dot on a membership list. */
 const DOTS = { alive: tint("good", 0.5), suspect: color("warning"), confirm: color("bad") };
@@ -35,8 +35,18 @@ interface Headline {
   readonly isNew?: boolean;
 }
 
-/** Returns the most serious news on a player's list. */
-function headlineOf({ player: { id, list, awaits }, hasNumbers }: SeatProps): Headline | null {
+/** Returns the player's host if the picture is about hosts, or else the most serious news on their list. */
+function headlineOf({
+  player: { id, list, awaits },
+  hasNumbers,
+  host,
+}: SeatProps): Headline | null {
+  if (host)
+    return {
+      about: [host],
+      text: `Host: ${host}`,
+      hue: host === list[0]?.member ? "blue" : "purple",
+    };
   const out = list.filter(({ status }) => status === "confirm");
   const suspects = list.filter(({ status }) => status === "suspect");
   const rejoined = list.filter(({ isNew }) => isNew);
@@ -72,19 +82,26 @@ function headlineOf({ player: { id, list, awaits }, hasNumbers }: SeatProps): He
   return { about: [member, member], text: `new ${member}`, hue: "good", isNew: true };
 }
 
-function moodOf({ player: { status, awaits }, isAccused, isUpset }: SeatProps): Mood {
+function moodOf({
+  player: { id, status, awaits, list },
+  host,
+  isAccused,
+  isUpset,
+}: SeatProps): Mood {
   if (status === "crashed") return "asleep";
   if (isUpset) return "sad";
-  return status === "paused" || awaits !== null || isAccused ? "worried" : "happy";
+  if (host) return host === id ? "happy" : "neutral";
+  if (status === "paused" || isAccused) return "worried";
+  if (list.some((one) => one.status !== "alive")) return "neutral";
+  return awaits === null ? "happy" : "worried";
 }
 
 interface SeatProps {
   readonly player: Player;
   /** Stacks the player above the screen, for a phone. */
   readonly isNarrow: boolean;
-  /** Hides everything that another member can't know. */
-  readonly isHidden: boolean;
-  readonly isHost: boolean;
+  /** The host that the player follows, if the picture is about hosts. */
+  readonly host?: string | undefined;
   /** Whether the lesson has introduced incarnation numbers. */
   readonly hasNumbers: boolean;
   /** Whether the latest news came from the player's own countdown instead of a message. */
@@ -101,16 +118,19 @@ interface SeatProps {
 
 /** Draws the list as a row of dots, and under it the faces of the members that it has news about. */
 function Screen(props: SeatProps) {
-  const { player, isNarrow, isHidden, time, timeout } = props;
+  const { player, isNarrow, time, timeout } = props;
   const { isForChild } = useEnvironment();
   const [width, cell] = isNarrow ? [86, 16] : [98, 22];
   const height = 2 * cell + (isNarrow ? 24 : 32);
   const pitch = (width - 10) / Math.max(6, player.list.length);
   const headline = headlineOf(props);
   const middle = isNarrow ? 25 : 35;
-  const face = Math.min(isNarrow ? 21 : 34, (width - 14) / (headline?.about.length ?? 1));
   const due = Math.min(...player.list.map((listing) => listing.due ?? Infinity));
-  const isBlank = isHidden || player.status === "crashed";
+  const face = Math.min(
+    isNarrow ? 21 : 34,
+    (width - (isNarrow && due < Infinity ? 46 : 14)) / (headline?.about.length ?? 1),
+  );
+  const isBlank = player.status === "crashed";
   return (
     <g>
       {!isForChild && !isNarrow && (
@@ -127,8 +147,7 @@ function Screen(props: SeatProps) {
           stroke: EDGE,
         }}
       />
-      {isHidden && <Text y={height / 2} text="?" size={26} />}
-      {isBlank && !isHidden && (
+      {isBlank && (
         <g>
           <Mark kind="cross" y={0.36 * height} size={24} />
           <Text y={height - 13} text="crashed" size={13} />
@@ -196,8 +215,8 @@ function Screen(props: SeatProps) {
           forChild="Stopwatch: time left for a quiet friend to speak up"
         >
           <Timer
-            x={width / 2 - 9}
-            y={-13}
+            x={width / 2 - (isNarrow ? 13 : 9)}
+            y={isNarrow ? 27 : -13}
             size={isNarrow ? 18 : 24}
             left={(due - time) / timeout}
           />
@@ -209,22 +228,20 @@ function Screen(props: SeatProps) {
 
 /** Draws a seat, centered on the origin. It's 176 × 112, or 90 × 100 if it's narrow. */
 export function Seat(props: SeatProps) {
-  const { player, isNarrow, isHidden } = props;
-  const { isForChild, you } = useEnvironment();
+  const { player, isNarrow } = props;
+  const { isForChild } = useEnvironment();
   const { id, incarnation, rejoins } = player;
-  const isFrozen = player.status === "paused" && !isHidden;
-  const name = `${you === id ? "You" : id}${incarnation > 0 && !isHidden ? ` #${incarnation}` : ""}`;
-  const note = isHidden
-    ? null
-    : isFrozen
-      ? "frozen"
-      : rejoins > 0 && !isForChild
-        ? `−$${FEE * rejoins}`
-        : props.hasTimedOut
-          ? "time’s up"
-          : props.isUnpicked
-            ? "not picked"
-            : null;
+  const isFrozen = player.status === "paused";
+  const name = `${id}${incarnation > 0 ? ` #${incarnation}` : ""}`;
+  const note = isFrozen
+    ? "frozen"
+    : rejoins > 0 && !isForChild
+      ? `−$${FEE * rejoins}`
+      : props.hasTimedOut
+        ? "time’s up"
+        : props.isUnpicked
+          ? "not picked"
+          : null;
   const [width, height] = isNarrow ? [90, 100] : [172, 112];
   return (
     <Clickable
@@ -244,7 +261,7 @@ export function Seat(props: SeatProps) {
         ) : (
           <rect x={-27} y={-22} width={54} height={58} rx={14} style={{ fill: SCENERY.metal }} />
         )}
-        <Person id={id} size={70} mood={isHidden ? "neutral" : moodOf(props)} />
+        <Person id={id} size={70} mood={moodOf(props)} />
         {isFrozen && !isForChild && (
           <g strokeWidth={2.5} style={{ stroke: color("cyan") }}>
             <rect
@@ -259,28 +276,17 @@ export function Seat(props: SeatProps) {
             <path d="M-24 -18 l14 -14 M-24 -6 l7 -7 M12 26 l12 -12" style={{ stroke: SURFACE }} />
           </g>
         )}
-        {props.isHost && (
+        {props.host === id && (
           <Explained as="Host: the player who keeps score for a game">
             <Crown y={-42} size={38} />
           </Explained>
         )}
       </At>
       <Explained
-        as={
-          incarnation > 0 &&
-          !isHidden &&
-          "Incarnation number: a counter that only this member can raise"
-        }
-        forChild={incarnation > 0 && !isHidden && "Number: it tells one “I’m awake!” from the next"}
+        as={incarnation > 0 && "Incarnation number: a counter that only this member can raise"}
+        forChild={incarnation > 0 && "Number: it tells one “I’m awake!” from the next"}
       >
-        <Chip
-          x={isNarrow ? 12 : -51}
-          y={isNarrow ? -22 : 44}
-          text={name}
-          hue={you === id ? "blue" : "gray"}
-          look={you === id ? "solid" : "soft"}
-          size={13}
-        />
+        <Chip x={isNarrow ? 12 : -51} y={isNarrow ? -22 : 44} text={name} size={13} />
       </Explained>
       <At x={isNarrow ? 0 : 35} y={isNarrow ? -8 : -32}>
         <Screen {...props} />

@@ -11,3 +11,5 @@ export const HUES: Readonly<Record<Hop["kind"], Hue>> = {
   suspect: "warning",
   confirm: "bad",
 };
+
+export const STATUS_NAMES = { alive: "alive", suspect: "suspected", confirm: "failed" };
