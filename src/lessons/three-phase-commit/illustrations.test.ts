@@ -69,5 +69,7 @@ test.each([
   ["6-split.txt", false],
   ["7-quorums.txt", true],
 ])("the street says whether %s needs a majority", (run, needsMajority) => {
-  expect(figureOf(play(scenario, run, 2), "street")).toMatchObject({ facts: { needsMajority } });
+  expect(figureOf(play(scenario, run, 2), "street")).toMatchObject({
+    facts: { needsMajority, hasPreCommit: true },
+  });
 });

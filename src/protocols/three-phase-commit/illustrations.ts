@@ -68,7 +68,7 @@ function backupTally(shops: readonly Shop[], latest: number, world: World): Tall
   if (backup.acks.length > 0)
     return {
       owner: backup.id,
-      title: `${backup.id} heard`,
+      title: `${backup.id}’s notes`,
       answers: shops.map(({ id }) => (backup.acks.includes(id) ? "got it" : null)),
       verdict: countOf(backup.acks.length, world, "waiting"),
     };
@@ -78,7 +78,7 @@ function backupTally(shops: readonly Shop[], latest: number, world: World): Tall
   const count = `${size(backup)} of ${participants.all(world).length} replied`;
   return {
     owner: backup.id,
-    title: `${backup.id} asked`,
+    title: `${backup.id}’s notes`,
     answers,
     verdict: needsQuorum(world.settings) ? count : isOver ? rule : null,
   };
@@ -100,6 +100,7 @@ function threePhaseStreet(world: World, isLab = false): Street {
   return {
     ...plain,
     shops,
+    hasPreCommit: true,
     needsMajority: needsQuorum(world.settings),
     log: hasPreCommitted ? plain.log.toSpliced(1, 0, "pre-commit") : plain.log,
     tally: backupTally(shops, plain.tx, world) ?? replies ?? plain.tally,
@@ -109,7 +110,7 @@ function threePhaseStreet(world: World, isLab = false): Street {
 export const street = withCrashes("street", (world) => ({
   type: "illustration",
   name: "three-phase-commit/street",
-  title: "A room, a cake, and a band",
+  title: "Booking the party",
   facts: threePhaseStreet(world),
 }));
 
@@ -121,7 +122,7 @@ export const labStreet = figureMetric("lab-street", (world): Illustration<Street
 export const stateDiagram = figureMetric("states", (world): Illustration<States> => ({
   type: "illustration",
   name: "three-phase-commit/states",
-  title: "Where does each one stand?",
+  title: "Each participant’s state",
   facts: { shops: threePhaseStreet(world).shops, isTwoPhase: isTwoPhase(world) },
 }));
 

@@ -6,11 +6,13 @@ import {
   At,
   Bubble,
   color,
+  Emblem,
   Explained,
   Mark,
   SCENERY,
   Text,
   tint,
+  useEnvironment,
   type Drawing,
   type PictureProps,
   type Point,
@@ -51,14 +53,46 @@ const PIECES = ["Balloons: the hall", "Cake: the bakery", "Drum: the band"] as c
 const spaceOf = ({ state }: Shop): ShopState =>
   state === "in doubt" ? "prepared" : state === "abortable" ? "uncertain" : state;
 
-function Picture({ facts: { shops, isTwoPhase }, width, height }: PictureProps<States>) {
+/** Draws the guest of honor, who comments on the state of her party. */
+function Grandma({ facts: { shops }, width, height }: PictureProps<States>) {
+  const size = 0.2 * height + 28;
+  const isOff = shops.some(({ state }) => state === "aborted");
+  const isOn = shops.every(({ state }) => state === "committed");
+  return (
+    <At x={width - 0.65 * size} y={height - 0.55 * size}>
+      <Emblem name="old-woman-medium-dark" size={size} />
+
+      <Bubble
+        x={-0.5 * size}
+        side="left"
+        size={17}
+        hue={isOff ? "bad" : isOn ? "good" : undefined}
+        text={
+          isOff
+            ? "I waited 100\nyears for this?"
+            : isOn
+              ? "100 candles,\nplease!"
+              : "I’m not getting\nany younger."
+        }
+      />
+    </At>
+  );
+}
+
+function Picture(props: PictureProps<States>) {
+  const {
+    facts: { shops, isTwoPhase },
+    width,
+    height,
+  } = props;
+  const { isForChild } = useEnvironment();
   const [isTall, isNarrow] = [height > 250, width < 500];
   const moves = isTwoPhase ? TWO_PHASES : THREE_PHASES;
   const spaces = [...new Set(moves.flatMap(([from, to]) => [from, to]))];
   const radius = isTall ? (isNarrow ? 31 : 47) : 0.17 * height;
   const [top, bottom] = isTall
     ? [0.42 * height, 0.82 * height]
-    : [radius + 22, height - radius - 3];
+    : [radius + 24, height - radius - 5];
   const margin = isNarrow ? 42 : 64;
   const placeOf = (state: ShopState): Point => [
     margin + ((width - 2 * margin) * (COLUMNS[state] ?? 1)) / 3,
@@ -68,6 +102,7 @@ function Picture({ facts: { shops, isTwoPhase }, width, height }: PictureProps<S
   return (
     <>
       <rect width={width} height={height} style={{ fill: SCENERY.wall }} />
+      {!isForChild && !isNarrow && <Grandma {...props} />}
       {moves.map(([from, to, label]) => (
         <Explained
           key={from + to}
