@@ -61,6 +61,8 @@ export interface Street {
   readonly tally: Tally | null;
   /** Whether the participants talk to each other. */
   readonly hasPeers: boolean;
+  /** Whether the protocol has a phase between the vote and the decision. */
+  readonly hasPreCommit?: boolean;
   /** Whether only a majority of the participants can decide. */
   readonly needsMajority?: boolean;
   /** Whether to mark the part of the world that the participants can see. */
@@ -165,7 +167,7 @@ const streetMetric = (id: string, title: string, marksView: boolean) =>
     facts: { ...streetOf(world), marksView },
   }));
 
-export const street = streetMetric("street", "A room, a cake, and a band", false);
+export const street = streetMetric("street", "Booking the party", false);
 export const twoWorlds = streetMetric(
   "worlds",
   "The participants see only what’s in the frame",

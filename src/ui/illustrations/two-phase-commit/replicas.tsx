@@ -15,11 +15,11 @@ import {
 import { DESK_HEIGHT, layoutOf } from "./parts/layout.ts";
 import { LogSlip, Storefront } from "./parts/Storefront.tsx";
 
-const REPLICAS = ["Crashed", "Takes over", "Standby"];
+const REPLICAS = ["Crashed", "Standby 1", "Standby 2"];
 /** The first two machines logged the decision, and the last two are read during the takeover. */
 const MAJORITIES = [
   { text: "These two\nlogged it", short: "2 logged it", hue: "good" },
-  { text: "These two\nget read", short: "2 get read", hue: "purple" },
+  { text: "Standby 1\nreads these", short: "2 logs read", hue: "purple" },
 ] as const;
 const COMMITTED = {
   state: "committed",
@@ -79,7 +79,7 @@ function Picture({ width, height, time }: PictureProps<null>) {
             <Person look={3 + i} size={person} mood={i === 0 ? "asleep" : "neutral"} />
           </At>
           {i === 0 && (
-            <Emblem name="collision" x={0.75 * person} y={-0.3 * person} size={0.55 * person} />
+            <Emblem name="collision" x={-0.7 * person} y={-0.3 * person} size={0.55 * person} />
           )}
           {i === 1 && <Crown x={0.7 * person} y={-0.2 * person} size={0.55 * person} />}
           <rect

@@ -7,6 +7,7 @@ import {
   Clickable,
   EDGE,
   Emblem,
+  LabNode,
   Mark,
   Person,
   SCENERY,
@@ -22,6 +23,7 @@ import { Countdown, LogSlip } from "./Storefront.tsx";
 export const COORDINATOR = "tm";
 export const CLIENT = "c1";
 const SECOND_CLIENT = "c2";
+const PARTS = ["room", "cake", "band"];
 
 export function Desk({ facts, width, height, deciding, time }: PictureProps<Street>) {
   const { you, isForChild, nodeOf } = useEnvironment();
@@ -40,8 +42,8 @@ export function Desk({ facts, width, height, deciding, time }: PictureProps<Stre
   const status = isDown && !isForChild ? " down" : isPaused ? " paused" : isYou ? " (you)" : "";
   return (
     <At x={desk[0]} y={desk[1]}>
-      <Clickable
-        subject={{ type: "node", id: COORDINATOR }}
+      <LabNode
+        id={COORDINATOR}
         x={-half - 5}
         y={-0.9 * person}
         width={deskWidth + 10}
@@ -62,12 +64,9 @@ export function Desk({ facts, width, height, deciding, time }: PictureProps<Stre
               {!isHidden && last === "started" && (
                 <Countdown id={COORDINATOR} time={time} size={0.42 * person} />
               )}
-              {!isDown && !isHidden && isLarge && facts.log.length > 1 && (
-                <Bubble x={-24} y={-18} side="right" text={last} hue={hueOfWord(last)} />
-              )}
             </At>
             {hasRestarted && isLarge && !isForChild ? (
-              <Chip x={-0.7 * half} y={-14} text="restarted" hue="cyan" size={13} />
+              <Chip x={-0.7 * half} y={-18} text="restarted" hue="cyan" size={13} />
             ) : (
               <Emblem name="laptop" x={-0.64 * half} y={-0.2 * person} size={0.52 * person} />
             )}
@@ -90,7 +89,7 @@ export function Desk({ facts, width, height, deciding, time }: PictureProps<Stre
         <At y={37}>
           <LogSlip text={isHidden ? "?" : slip || "empty"} isBold width={deskWidth - 8} />
         </At>
-      </Clickable>
+      </LabNode>
     </At>
   );
 }
@@ -135,10 +134,11 @@ export function Clipboard({
   );
 }
 
-/** Returns the client's words if her answer was a refusal or turned out to be false, and otherwise null. */
-function complaintOf(answer: { readonly text: string; readonly note?: string | undefined }) {
-  if (answer.note === "misled") return "Not what I\nwas told!";
-  return answer.text === "Refused" ? "The party\nis off" : null;
+/** Returns what the client says about the missing parts of her party. */
+function complaintOf(shops: Street["shops"]): string {
+  const missing = PARTS.filter((_, i) => shops[i]?.isMissing);
+  if (missing.length === PARTS.length) return "I paid for\nnothing?!";
+  return missing.length === 1 ? `Where’s\nmy ${missing[0]}?!` : `No ${missing.join(",\nno ")}?!`;
 }
 
 /** Draws the client, next to a table with the parts of her party that are booked. */
@@ -150,36 +150,42 @@ export function Client({ facts, width, height, deciding }: PictureProps<Street>)
   const isComplete = isHers && facts.shops.every(({ state }) => state === "committed");
   const node = useEnvironment().nodeOf(CLIENT);
   const isWaiting = node?.waitingSince !== undefined;
-  const complaint =
-    isHers && !isWaiting && node?.outcomes ? complaintOf(node.outcomes.latest) : null;
+  const isRefused = isHers && !isWaiting && node?.outcomes?.latest.text === "Refused";
+  const complaint = isRuined ? complaintOf(facts.shops) : isRefused ? "The party\nis off" : null;
+  const isAbandoned = isHers && isWaiting && facts.isDown && !isComplete;
+  const words = complaint ?? (isAbandoned ? "Hello? Is my\nparty on?" : null);
   const size = isFull && !isNarrow ? 14 : 13;
   const isTiny = isNarrow && !isFull;
   const bubble = isTiny
     ? ({ x: 22, side: "right" } as const)
     : {
         y: -person / 2 - 1,
-        shift: (isNarrow ? 32 : isFull ? 8 : 24) + (facts.isLab ? (isNarrow ? 6 : 14) : 0),
+        shift: (isNarrow ? 32 : isFull ? 16 : 24) + (facts.isLab ? 6 : 0),
       };
   return (
     <At x={client[0]} y={client[1]}>
-      <Clickable
-        subject={{ type: "node", id: CLIENT }}
-        x={-person / 2}
-        y={-person / 2}
-        width={person}
-        height={person + 18}
-      >
+      <LabNode id={CLIENT} x={-person / 2} y={-person / 2} width={person} height={person + 18}>
         <Person
           id={CLIENT}
           size={person}
-          mood={deciding ? "neutral" : isRuined ? "sad" : isComplete ? "happy" : undefined}
+          mood={
+            deciding
+              ? "neutral"
+              : isRuined
+                ? "sad"
+                : isComplete
+                  ? "happy"
+                  : isAbandoned
+                    ? "worried"
+                    : undefined
+          }
         />
         {!isTiny && <Text y={person / 2 + 10} text={CLIENT} />}
-      </Clickable>
-      {deciding === null && complaint && (
-        <Bubble text={complaint} hue="bad" size={size} {...bubble} />
+      </LabNode>
+      {deciding === null && words && (
+        <Bubble text={words} hue={complaint ? "bad" : "warning"} size={size} {...bubble} />
       )}
-      {deciding === null && !complaint && !(isComplete && isWaiting) && (
+      {deciding === null && !words && !(isComplete && isWaiting) && (
         <Speech id={CLIENT} size={size} {...bubble} />
       )}
       {isHers && isFull && !isNarrow && deciding === null && (
@@ -220,7 +226,7 @@ export function Visitor({ facts: { isLab }, width, height }: PictureProps<Street
         />
       )}
       <Text x={-24} y={8} anchor="end" text={SECOND_CLIENT} />
-      <Speech id={SECOND_CLIENT} x={28} side="right" size={13} />
+      <Speech id={SECOND_CLIENT} x={28} side="right" size={isLab || isNarrow ? 13 : 17} />
     </At>
   );
 }

@@ -1,41 +1,22 @@
 import type { Street } from "../../../../protocols/two-phase-commit/street.ts";
-import { Arrow, At, Chip, useEnvironment, type PictureProps } from "../../kit/index.ts";
-import { useBorder } from "./Sides.tsx";
+import { Arrow, At, Chip, type PictureProps } from "../../kit/index.ts";
 
-const PHASES = ["Phase 1: vote", "Phase 2: decide"];
-
-/** Shows the running coordinator's phase on the road, unless something else needs that space. */
-export function PhaseSigns(props: PictureProps<Street>) {
-  const { facts, width, height, deciding } = props;
-  const isSplit = useBorder(props) !== null;
-  const { isForChild, nodeOf } = useEnvironment();
-  const { log, isDown, isLab, hasPeers, shops } = facts;
-  const visitor = nodeOf("c2");
-  if (isLab || isSplit || hasPeers || visitor?.outcomes || visitor?.waitingSince) return null;
-  if (
-    isForChild ||
-    isDown ||
-    deciding !== null ||
-    log.length === 0 ||
-    shops.some(({ isMissing }) => isMissing)
-  )
-    return null;
-  const current = log.at(-1) === "started" ? 0 : 1;
-  return (
-    <At x={width / 2} y={height - 28}>
-      <Arrow from={[-16, 0]} to={[16, 0]} />
-      {PHASES.map((text, i) => (
-        <Chip
-          key={text}
-          x={i === 0 ? -24 : 24}
-          anchor={i === 0 ? "end" : "start"}
-          text={text}
-          width={0.3 * width}
-          hue={i === current ? "indigo" : "gray"}
-          look={i === current ? "solid" : "open"}
-          size={width > 500 ? 18 : 13}
-        />
-      ))}
+/** Shows the coordinator's phase on the road. Later phases have no names yet, because questions ask about them. */
+export function PhaseSigns({ facts: { log, hasPreCommit }, width, height }: PictureProps<Street>) {
+  const phases = hasPreCommit ? ["vote", "pre-commit", "decide"] : ["vote", "decide"];
+  const current = log.length === 1 ? "vote" : log.at(-1) === "pre-commit" ? "pre-commit" : "decide";
+  const [step, isWide] = [width / 3, width > 500];
+  const gap = isWide ? 40 : 16;
+  return phases.map((phase, i) => (
+    <At key={phase} x={width / 2 + step * (i - (phases.length - 1) / 2)} y={height - 28}>
+      {i > 0 && isWide && <Arrow from={[-step / 2 - 14, 0]} to={[-step / 2 + 14, 0]} />}
+      <Chip
+        text={`Phase ${i + 1}${isWide && i <= phases.indexOf(current) ? `: ${phase}` : ""}`}
+        width={step - gap}
+        hue={phase === current ? "indigo" : "gray"}
+        look={phase === current ? "solid" : "open"}
+        size={isWide ? 18 : 13}
+      />
     </At>
-  );
+  ));
 }

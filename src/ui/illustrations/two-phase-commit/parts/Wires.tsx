@@ -3,13 +3,15 @@ import type { Street } from "../../../../protocols/two-phase-commit/street.ts";
 import {
   along,
   Chip,
-  FAINT,
+  color,
+  hueOf,
   Link,
   useEnvironment,
   type PictureProps,
   type Point,
   type Traveler,
 } from "../../kit/index.ts";
+import { hueOfWord } from "./Goods.tsx";
 import { DESK_HEIGHT, layoutOf } from "./layout.ts";
 import { CLIENT, COORDINATOR } from "./People.tsx";
 import { useBorder } from "./Sides.tsx";
@@ -31,9 +33,9 @@ const PAIRS = [
 ] as const;
 /** On a phone, a label that is longer than this appears on only one of the coordinator's wires. */
 const SHORT_LABEL = 4;
-/** A node that is deciding can read an incoming message once it has come this far. */
+/** A node that is deciding sees an incoming message once it has come this far. */
 const READABLE = 0.85;
-/** An acknowledgment appears once it has come this far, so that a step can end on the decision that it answers. */
+/** An acknowledgment appears once it has come this far, so that a step can end on the message that it answers. */
 const DEPARTED = 0.2;
 /** The state of a shop that ignores each decision. */
 const OPPOSITES: Readonly<Record<string, string>> = { commit: "aborted", abort: "committed" };
@@ -88,17 +90,29 @@ function isShown(message: Traveler, newest: Traveler, deciding: string | null): 
 function isNoise(message: Traveler, { shops, log }: Street): boolean {
   const { from, to, fate, label, progress } = message;
   const receiver = shops.find(({ id }) => id === to);
+  if (label === "got it" && fate === "flying") return progress < DEPARTED;
+  if (label === "your state?") return fate !== "flying";
+  if (from === CLIENT && fate === "flying") return log.length > 0;
   if (label === "ack") return fate !== "flying" || progress < DEPARTED;
-  if (from === COORDINATOR && label === "decision?") return true;
+  if (label === "decision?" && (from === COORDINATOR || progress === 0)) return true;
+  if (label === "decision?" && to === COORDINATOR) return fate !== "flying";
   if (fate === "lost") return from === CLIENT ? log.length > 0 : from !== COORDINATOR;
   return fate === "arrived" && receiver !== undefined && receiver.state === OPPOSITES[label];
 }
 
-/** Hides the contents of a message that is still far from the node that is deciding. */
-const sealed = (message: Traveler, deciding: string | null): Traveler =>
-  message.to === deciding && message.fate === "flying" && message.progress < READABLE
-    ? { ...message, label: "?", value: undefined }
-    : message;
+/** Returns whether a message is still too far from the node that is deciding for it to know about. */
+const isDistant = ({ to, fate, progress }: Traveler, deciding: string | null): boolean =>
+  to === deciding && fate === "flying" && progress < READABLE;
+
+/** A link colors a message by its value, so `painted` looks for a matching one among these. */
+const VALUES = Array.from({ length: 8 }, (_, i) => String(i + 1));
+
+/** Gives a message the color that its word has in the shops' windows. */
+function painted(message: Traveler): Traveler {
+  const hue = hueOfWord(message.label);
+  const value = VALUES.find((one) => hue !== "gray" && hueOf(one) === hue);
+  return value === undefined ? message : { ...message, value };
+}
 
 export function Wires(props: PictureProps<Street>) {
   const { isCut, actionOn } = useEnvironment();
@@ -110,11 +124,16 @@ export function Wires(props: PictureProps<Street>) {
     .filter(({ fate }) => !isLab || fate === "flying")
     .filter((message) => isLab || !isNoise(message, props.facts))
     .map((message) =>
-      isLab ? { ...message, label: message.label.replace(/^T\d+: /, "") } : message,
+      isLab
+        ? { ...message, label: message.label.replace(/^T\d+: /, "") }
+        : message.label === "done"
+          ? { ...message, label: "booked" }
+          : message,
     )
     .filter(({ from, to, fate }) => isLab || fate === "arrived" || !isCut(from, to))
     .filter((message, _, all) => isShown(message, all.at(-1)!, props.deciding))
-    .map((message) => sealed(message, props.deciding));
+    .filter((message) => !isDistant(message, props.deciding))
+    .map(painted);
   const wires = wiresOf(props).map((wire) => {
     const ends = [wire.a, wire.b];
     const all = shown.filter(({ from, to }) => ends.includes(from) && ends.includes(to));
@@ -161,16 +180,17 @@ export function Wires(props: PictureProps<Street>) {
         <path
           d={`M${from.join(" ")} v${-rise} M${to.join(" ")} v${-rise}`}
           strokeWidth={2}
-          style={{ stroke: FAINT }}
+          style={{ stroke: color("gray"), opacity: 0.6 }}
         />
-        {isCutHidden ? (
+        {(!cut || isCutHidden) && (
           <path
             d={`M${from.join(" ")} L${to.join(" ")}`}
             strokeWidth={2}
-            style={{ stroke: FAINT }}
+            style={{ stroke: color("gray"), opacity: 0.6 }}
           />
-        ) : (
-          <Link {...wire} messages={messages} hasLabel={!isLost && !isCrowded} />
+        )}
+        {!isCutHidden && (
+          <Link isBare {...wire} messages={messages} hasLabel={!isLost && !isCrowded} />
         )}
         {isLost && !isCrowded && !cut && (
           <Chip x={x} y={y} text={last.label} look="gone" size={13} />

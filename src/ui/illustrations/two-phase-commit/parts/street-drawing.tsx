@@ -13,9 +13,9 @@ import { Confetti } from "./Confetti.tsx";
 import { Decision } from "./Decision.tsx";
 import { DESK_HEIGHT, layoutOf } from "./layout.ts";
 import { Client, Clipboard, CutNotes, Desk, Visitor } from "./People.tsx";
-import { PhaseSigns } from "./PhaseSigns.tsx";
 import { Remains } from "./Remains.tsx";
-import { Sides } from "./Sides.tsx";
+import { Road } from "./Road.tsx";
+import { Sides, useBorder } from "./Sides.tsx";
 import { Storefront } from "./Storefront.tsx";
 import { Wires } from "./Wires.tsx";
 
@@ -58,15 +58,26 @@ function Cracks({ facts: { shops }, width, height, deciding }: PictureProps<Stre
     );
 }
 
-/** Draws a crack across the lawn if the coordinator can't reach any shop. */
-function Rift({ facts: { shops }, width, height, deciding }: PictureProps<Street>) {
+/** Draws a crack across the lawn, above the shops that a partition separates from the coordinator. */
+function Rift(props: PictureProps<Street>) {
+  const { facts, width, height, deciding } = props;
   const { isCut } = useEnvironment();
-  const { desk, top, isFull } = layoutOf(width, height);
-  if (!isFull || deciding !== null || !shops.every(({ id }) => isCut("tm", id))) return null;
-  const step = width / 24;
+  const border = useBorder(props);
+  const { desk, top, columns, isFull, isNarrow } = layoutOf(width, height);
+  const cuts = facts.shops.map(({ id }) => isCut("tm", id));
+  const isTotal = cuts.every(Boolean);
+  const joinsCrack = border !== null && cuts[0] !== cuts.at(-1);
+  if (!isFull || deciding !== null || !(isTotal || joinsCrack)) return null;
+  const level = (desk[1] + DESK_HEIGHT + top) / 2 + 6;
+  const from = joinsCrack
+    ? (columns[border - 1]! + columns[border]!) / 2 - (isNarrow ? 2.5 : 8)
+    : 0;
+  const step = ((cuts.at(-1) ? 1 : -1) * width) / 24;
+  const teeth = Math.ceil(((step > 0 ? width : 0) - from) / (2 * step));
+  const start = joinsCrack ? `M${from} ${top} L${from + step} ${level}` : `M0 ${level}`;
   return (
     <path
-      d={`M0 ${(desk[1] + DESK_HEIGHT + top) / 2 - 4} ${`l${step} 10 l${step} -10 `.repeat(12)}`}
+      d={`${start} ${`l${step} -10 l${step} 10 `.repeat(teeth)}`}
       strokeWidth={4}
       style={{ fill: "none", stroke: color("bad") }}
     />
@@ -111,7 +122,7 @@ function Picture(props: PictureProps<Street>) {
           </At>
         )}
       {isFull && <Sides {...props} />}
-      {isFull && <PhaseSigns {...props} />}
+      {isFull && isNarrated && <Road {...props} />}
       {facts.marksView && <View {...props} />}
       <Cracks {...props} />
       <Rift {...props} />

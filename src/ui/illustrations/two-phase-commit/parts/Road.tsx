@@ -1,0 +1,42 @@
+/** The road has room for one thing at a time: the guests, the worries of blocked shops, or the phases. */
+import type { Street } from "../../../../protocols/two-phase-commit/street.ts";
+import { Bubble, useEnvironment, type PictureProps } from "../../kit/index.ts";
+import { Guests } from "./Guests.tsx";
+import { layoutOf } from "./layout.ts";
+import { PhaseSigns } from "./PhaseSigns.tsx";
+import { useBorder } from "./Sides.tsx";
+
+const WORRIES = ["Do I decorate?", "Do I bake?", "Do we rehearse?"];
+
+export function Road(props: PictureProps<Street>) {
+  const { shops, log, isDown, hasPeers, needsMajority } = props.facts;
+  const { columns, top, shopHeight, isNarrow } = layoutOf(props.width, props.height);
+  const { isForChild, nodeOf, actionOn, isCutEitherWay } = useEnvironment();
+  const isSplit = useBorder(props) !== null;
+  const visitor = nodeOf("c2");
+  if (visitor?.outcomes || visitor?.waitingSince || (isSplit && needsMajority)) return null;
+  const isWired = (from: string, to: string): boolean =>
+    from !== to &&
+    (isCutEitherWay(from, to) ||
+      Boolean(actionOn({ type: "link", from, to })) ||
+      props.messages.some((message) => message.from === from && message.to === to));
+  const hasWires = hasPeers && shops.some((a) => shops.some((b) => isWired(a.id, b.id)));
+  if (shops.some(({ isMissing }) => isMissing) || shops.every(({ state }) => state === "committed"))
+    return <Guests {...props} isAside={hasWires || (isSplit && isNarrow)} />;
+  if (hasWires || isSplit) return null;
+  if (!isDown) return !isForChild && log.length > 0 && <PhaseSigns {...props} />;
+  return shops.map(
+    (shop, i) =>
+      shop.lock !== null &&
+      !shop.isDown && (
+        <Bubble
+          key={shop.id}
+          x={columns[i]!}
+          y={top + shopHeight + 6}
+          side="below"
+          text={WORRIES[i]!}
+          size={isNarrow ? 13 : 18}
+        />
+      ),
+  );
+}
