@@ -59,3 +59,8 @@ test("a booth shows the sale that it discarded for a new leader’s history", ()
     ["1:1"],
   ]);
 });
+
+test("Alice’s retry gets seat 3 after a gap, and seat 1 with Zab", () => {
+  expect(factsOf<BoxOffice>("showtime", "1-gaps-allowed", 4.9).seats[2]!.owners).toEqual(["c1"]);
+  expect(factsOf<BoxOffice>("showtime", "3-no-gap", 4.9).seats[0]!.owners).toEqual(["c1"]);
+});

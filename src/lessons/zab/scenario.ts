@@ -25,6 +25,7 @@ import {
   latestSales,
   lock,
   majorities,
+  showtime,
   takeover,
 } from "../../protocols/zab/box-office.ts";
 import { clientConfig, clientNode } from "../../protocols/zab/client.ts";
@@ -138,7 +139,7 @@ export const scenario = lesson({
     election: "speaking up",
     synchronizing: "matching",
     discovery: "looking",
-    "A leader’s three phases": "A captain’s three jobs",
+    "A new leader’s three phases": "A captain’s three jobs",
     history: "tower",
     latest: "newest",
     "a majority": "a friend",
@@ -179,6 +180,7 @@ export const scenario = lesson({
     latestSales,
     takeover,
     majorities,
+    showtime,
     lock,
   ],
   dashboard: ["epochs", "drill"],

@@ -208,6 +208,16 @@ export const latestSales: typeof boxOffice = {
   },
 };
 
+/** Shows only the new leader and the front row, to compare the outcomes of two runs. */
+export const showtime: typeof boxOffice = {
+  ...boxOffice,
+  id: "showtime",
+  figure: (records, world): Illustration<BoxOffice> => ({
+    ...boxOfficeOf(records, world, 1, "Who sits where on the night of the show?"),
+    name: "zab/showtime",
+  }),
+};
+
 /** Treats the first two tickets as the znodes of a lock. */
 export const lock: typeof boxOffice = {
   ...boxOffice,

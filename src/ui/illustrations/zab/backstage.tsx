@@ -5,6 +5,7 @@ import {
   At,
   Bubble,
   Chip,
+  color,
   EDGE,
   Emblem,
   Explained,
@@ -43,24 +44,25 @@ function Picture({ facts, width, height }: PictureProps<readonly Ticket[]>) {
           height={floor - lintel}
           style={{ fill: SCENERY.sun }}
         />
+        <rect
+          x={places[0]! - door}
+          y={lintel + 0.75 * size}
+          width={2 * door}
+          height={floor - lintel - 0.75 * size}
+          style={{ fill: SCENERY.velvet }}
+        />
         <path
           d={`M${places[0]! + door} ${lintel} l${0.35 * door} -14 V${floor + 14} l${-0.35 * door} -14 Z`}
           style={{ fill: SCENERY.wood }}
         />
       </g>
       <Chip x={places[0]!} y={lintel - 22} text="Backstage" hue="purple" look="solid" size={18} />
-      <Emblem
-        name="guitar"
-        x={places[0]! - 0.55 * door}
-        y={lintel + 0.45 * size}
-        size={0.55 * size}
-      />
-      <Emblem
-        name="drum"
-        x={places[0]! + 0.55 * door}
-        y={lintel + 0.45 * size}
-        size={0.55 * size}
-      />
+      {["guitar", "drum"].map((name, i) => (
+        <At key={name} x={places[0]! + (i - 0.5) * 1.1 * door} y={lintel + 0.45 * size}>
+          <Person look={4 + i} shirt="ink" mood="happy" size={0.65 * size} />
+          <Emblem name={name} y={0.3 * size} size={0.45 * size} />
+        </At>
+      ))}
       {FANS.map((id, i) => {
         const number = facts.find(({ holder }) => holder === id)?.seat;
         return (
@@ -69,7 +71,7 @@ function Picture({ facts, width, height }: PictureProps<readonly Ticket[]>) {
               id={id}
               y={-0.42 * size}
               size={size}
-              mood={number === 1 ? "happy" : "neutral"}
+              mood={number === 1 ? "happy" : number === 2 ? "asleep" : "neutral"}
             />
             {number === 2 && (
               <Bubble
@@ -97,7 +99,7 @@ function Picture({ facts, width, height }: PictureProps<readonly Ticket[]>) {
       <path
         d={`M${rope[0]} ${floor - 44} Q${(rope[0] + rope[1]) / 2} ${floor} ${rope[1]} ${floor - 44}`}
         strokeWidth={7}
-        style={{ fill: "none", stroke: SCENERY.velvet }}
+        style={{ fill: "none", stroke: color("purple") }}
       />
       {rope.map((x) => (
         <path

@@ -10,10 +10,7 @@ import {
   hueOf,
   LabNode,
   Link,
-  Person,
   SCENERY,
-  Speech,
-  Text,
   useEnvironment,
   type Drawing,
   type PictureProps,
@@ -22,21 +19,29 @@ import {
 } from "../kit/index.ts";
 import { Cuts, useCuts } from "../raft-replication/parts/lab.tsx";
 import { Booth } from "./parts/Booth.tsx";
+import { Customer } from "./parts/Customer.tsx";
 import { FrontRow } from "./parts/FrontRow.tsx";
 import { Handovers } from "./parts/Handovers.tsx";
 import { Losses } from "./parts/Losses.tsx";
 import { Majorities, Phases } from "./parts/Takeover.tsx";
+import { Tube } from "./parts/Tube.tsx";
 
 const CLIENTS = ["c1", "c2"];
-/** The booths that each wire joins. The first wire hangs below the other two. */
+/** The booths that each wire joins. The first wire runs below the other two. */
 const WIRES = [
   [0, 2],
   [0, 1],
   [1, 2],
 ] as const;
 
-const WIDE = { row: [400, 124], top: 178, booth: [170, 174], sag: [34, 74], person: 76 } as const;
-const NARROW = { row: [204, 84], top: 134, booth: [108, 130], sag: [20, 51], person: 42 } as const;
+const WIDE = { row: [400, 124], top: 178, booth: [170, 174], depth: [32, 73], person: 76 } as const;
+const NARROW = {
+  row: [204, 84],
+  top: 134,
+  booth: [108, 130],
+  depth: [19, 50],
+  person: 42,
+} as const;
 
 /** Two runs together leave room only for the booths, which then hold four sales. */
 function layoutOf(width: number, height: number) {
@@ -54,39 +59,11 @@ function layoutOf(width: number, height: number) {
 const isBetween = ({ from, to }: Traveler, a: string, b: string) =>
   (from === a && to === b) || (from === b && to === a);
 
-/** Draws a customer beside the front row, with what they last asked or heard. */
-function Customer({
-  id,
-  size,
-  isCheated,
-}: {
-  readonly id: string;
-  readonly size: number;
-  readonly isCheated: boolean;
-}) {
-  const isLarge = size > 60;
-  const bubble = { y: -size / 2 + (isLarge ? -1 : 3), size: 13, max: isLarge ? 130 : 69 };
-  return (
-    <>
-      <LabNode id={id} x={-0.55 * size} y={-size / 2} width={1.1 * size} height={size + 18}>
-        <Person id={id} size={size} mood={isCheated ? "sad" : undefined} />
-        <Text y={size / 2 + 8} text={id} size={13} />
-      </LabNode>
-      {isCheated ? (
-        <Bubble {...bubble} text="That’s my seat!" hue="bad" />
-      ) : (
-        <Speech id={id} {...bubble} />
-      )}
-    </>
-  );
-}
-
 interface WireProps {
   readonly a: string;
   readonly b: string;
   readonly from: Point;
   readonly to: Point;
-  readonly bend: number;
 }
 
 /** Draws a proposal in flight. It's always labeled, because two of them often share a wire. */
@@ -100,12 +77,12 @@ function Proposal({
   readonly isBrief: boolean;
 }) {
   const { measure } = useEnvironment();
-  const t = 0.05 + 0.9 * message.progress;
-  const [x, y] = along(wire.from, wire.to, message.from === wire.a ? t : 1 - t, wire.bend);
+  const t = 0.02 + 0.96 * message.progress;
+  const [x, y] = along(wire.from, wire.to, message.from === wire.a ? t : 1 - t);
   const text = isBrief ? message.label.split(" ").at(-1)! : message.label;
   const width = measure(text, 13) + 18;
   return (
-    <At x={x} y={y + 2}>
+    <At x={x} y={y}>
       <Clickable
         subject={{ type: "message", id: message.id }}
         x={-width / 2}
@@ -122,12 +99,12 @@ function Proposal({
 function Picture({ facts, width, height, messages, deciding }: PictureProps<BoxOffice>) {
   const { actionOn, isForChild, isCut, isCutEitherWay, dialFor } = useEnvironment();
   const { booths, first, phases, hasMajorities } = facts;
-  const { isLab, you } = useEnvironment();
+  const { isLab, you, nodeOf } = useEnvironment();
   const cuts = useCuts(
     booths.map(({ id }) => id),
     CLIENTS,
   );
-  const { row, top, booth, sag, person, seats, hasHall } = layoutOf(width, height);
+  const { row, top, booth, depth, person, seats, hasHall } = layoutOf(width, height);
   const isWide = width > 500;
   const loss = dialFor("set loss")?.value;
   const spacing = width / 2 - booth[0] / 2 - (isWide ? 26 : hasHall ? 8 : 5);
@@ -141,9 +118,23 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<BoxO
     booths.some(
       (one) => one.id === id && ["discovery", "synchronisation", "broadcast"].includes(one.state),
     );
-  // A lesson leaves out old acknowledgments, and what a new leader sends to a crashed server.
-  const isRoutine = ({ label, fate, from, to }: Traveler) =>
-    fate === "arrived" ? label.startsWith("stored") : isInCharge(from) && !isUp(to);
+  const isSettled = ({ label, to }: Traveler) =>
+    CLIENTS.includes(to)
+      ? !nodeOf(to)?.waitingSince
+      : booths.some(
+          ({ id, sales }) =>
+            id === to &&
+            sales.some(({ zxid, state }) => state === "applied" && label === `stored ${zxid}`),
+        );
+  // A lesson leaves out replies that no one needs anymore, and what a new leader sends to a crashed server.
+  const isRoutine = (one: Traveler) =>
+    one.fate === "arrived"
+      ? one.label.startsWith("stored")
+      : isSettled(one) || (isInCharge(one.from) && !isUp(one.to));
+  // Until the learner's server has adopted a history, it can't know who sits where.
+  const isSecret = booths.some(
+    ({ id, state }) => id === you && !["synchronisation", "broadcast"].includes(state),
+  );
   /** Returns the answers to a client's reads, which stay in a wide picture to show who gave them. */
   const answersTo = (client: string) =>
     !isLab && isWide && messages.findLast(({ from }) => from === client)?.label.includes("?")
@@ -169,12 +160,23 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<BoxO
       ({ from, to, fate, value }) =>
         to === id && fate === "arrived" && value !== undefined && epochOf(from) < epochOf(id),
     );
-  const hasReported = (id: string) =>
-    !isCompared || shown.some(({ from, label }) => from === id && label.startsWith("my history"));
   const isShuttered = (id: string) =>
-    deciding !== null &&
-    id !== deciding &&
-    !(isUp(id) && hasReported(id) && booths.every(({ state }) => state !== "election"));
+    id !== you &&
+    (isSecret
+      ? !shown.some(({ from, label }) => from === id && label.startsWith("my history"))
+      : deciding !== null && !isUp(id));
+  const wires = (hasHall && !hasMajorities ? WIRES : []).map(([i, j]) => {
+    const isOuter = j - i > 1;
+    const inset = isOuter ? -booth[0] / 3 : 10;
+    const level = ground + depth[isOuter ? 1 : 0];
+    const wire: WireProps = {
+      a: booths[i]!.id,
+      b: booths[j]!.id,
+      from: [xOf(i) + inset, level],
+      to: [xOf(j) - inset, level],
+    };
+    return { wire, isOuter };
+  });
   const newest = shown.findLast(({ from, to }) => !CLIENTS.includes(from) && !CLIENTS.includes(to));
   return (
     <>
@@ -194,17 +196,12 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<BoxO
               first={first}
               width={row[0]}
               height={row[1]}
+              isSecret={isSecret}
             />
           </At>
           {CLIENTS.map((id, i) => (
-            <At key={id} x={clientX(i)} y={isWide ? 90 : 83}>
-              <Customer
-                id={id}
-                size={person}
-                isCheated={facts.seats.some(
-                  ({ owners }) => owners.length > 1 && owners.includes(id),
-                )}
-              />
+            <At key={id} x={clientX(i)} y={isWide ? 93 : 83}>
+              <Customer id={id} size={person} seats={facts.seats} isSecret={isSecret} />
             </At>
           ))}
         </>
@@ -236,7 +233,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<BoxO
           </LabNode>
           {isIgnoring(one.id) && (
             <Bubble
-              x={7}
+              x={isWide ? 22 : 7}
               y={booth[1] - 28}
               text={`Ignored!\nI promised\nepoch ${one.promised}.`}
               size={isWide ? 17 : 13}
@@ -248,66 +245,41 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<BoxO
       {hasHall && isWide && !isLab && deciding === null && (
         <Handovers {...{ booths, xOf }} messages={shown} y={ground - 62} width={booth[0]} />
       )}
-      {hasHall &&
-        !hasMajorities &&
-        WIRES.map(([i, j]) => {
-          const [a, b] = [booths[i]!.id, booths[j]!.id];
-          const isOuter = j - i > 1;
-          const inset = isOuter ? -booth[0] / 3 : 6;
-          const own = shown.filter((one) => isBetween(one, a, b));
-          // Near its ends, the outer wire runs too close to the others for a label.
-          const isMidway = own.every(
-            ({ fate, progress }) => fate !== "flying" || Math.abs(progress - 0.5) < 0.25,
-          );
-          const hasRoom = isOuter ? isMidway : isWide || own.some((one) => one === newest);
-          const wire: WireProps = {
-            a,
-            b,
-            from: [xOf(i) + inset, ground + 4],
-            to: [xOf(j) - inset, ground + 4],
-            bend: -sag[isOuter ? 1 : 0],
-          };
-          // The lab's proposals are too close together to give each one a label.
-          const proposals = own.filter(
-            ({ fate, value }) => !isLab && fate === "flying" && value !== undefined,
-          );
-          const isTarget = !isLab && actionOn({ type: "link", from: a, to: b }) !== null;
-          const isBusy = proposals.length > 0;
-          // A proposal's label would cover any other message that's going its way.
-          const rest = own.filter(
-            (one) => !isBusy || (one.fate === "flying" && one.from !== proposals[0]!.from),
-          );
-          // An idle wire that no leader uses would only run behind the other wires' messages.
-          if (
-            !isLab &&
-            !isTarget &&
-            own.length === 0 &&
-            !isCutEitherWay(a, b) &&
-            ![a, b].some(isInCharge)
-          )
-            return null;
-          const heading = proposals[0] ?? own.findLast(({ fate }) => fate === "flying");
-          return (
-            <g key={a + b}>
-              {heading && !isLab && !isCutEitherWay(a, b) && (
-                <Arrow
-                  {...(heading.from === a
-                    ? wire
-                    : { from: wire.to, to: wire.from, bend: -wire.bend })}
-                />
-              )}
-              <Link
-                {...wire}
-                messages={rest}
-                isBare={heading !== undefined && !isLab}
-                hasLabel={hasRoom && !isBusy && !isForChild && !isTarget}
-              />
-              {proposals.map((one) => (
-                <Proposal key={one.id} message={one} wire={wire} isBrief={!isWide} />
-              ))}
-            </g>
-          );
-        })}
+      {wires.map(({ wire: { a, b, from, to } }) => (
+        <Tube key={a + b} from={from} to={to} ground={ground} isCut={isCutEitherWay(a, b)} />
+      ))}
+      {wires.map(({ wire, isOuter }) => {
+        const { a, b } = wire;
+        const own = shown.filter((one) => isBetween(one, a, b));
+        const hasRoom = isOuter || isWide || own.some((one) => one === newest);
+        // The lab's proposals are too close together to give each one a label.
+        const proposals = own.filter(
+          ({ fate, value }) => !isLab && fate === "flying" && value !== undefined,
+        );
+        const isTarget = !isLab && actionOn({ type: "link", from: a, to: b }) !== null;
+        const isBusy = proposals.length > 0;
+        // A proposal's label would cover any other message that's going its way.
+        const rest = own.filter(
+          (one) => !isBusy || (one.fate === "flying" && one.from !== proposals[0]!.from),
+        );
+        const heading = proposals[0] ?? own.findLast(({ fate }) => fate === "flying");
+        return (
+          <g key={a + b}>
+            {heading && !isLab && !isCutEitherWay(a, b) && (
+              <Arrow {...(heading.from === a ? wire : { from: wire.to, to: wire.from })} />
+            )}
+            <Link
+              {...wire}
+              messages={rest}
+              isBare
+              hasLabel={hasRoom && !isBusy && !isForChild && !isTarget}
+            />
+            {proposals.map((one) => (
+              <Proposal key={one.id} message={one} wire={wire} isBrief={!isWide} />
+            ))}
+          </g>
+        );
+      })}
       {hasHall &&
         CLIENTS.flatMap((client, i) =>
           booths.map(({ id }, j) => {

@@ -37,14 +37,14 @@ const STATUS: Readonly<Record<string, string>> = {
 
 const LEGEND = {
   stored: {
-    as: "Stored sale: not applied yet (1:2 means epoch 1, sale 2)",
+    as: "Stored sale: not applied yet (the ID is its epoch and its number)",
     forChild: "Dotted block: not glued down yet",
   },
   applied: {
     as: "Applied sale: this server counts the seat as sold",
     forChild: "Solid block: glued in place",
   },
-  lost: { as: "Lost sale: its message never reached this server" },
+  lost: { as: "Missed sale: its message never reached this server" },
   refused: { as: false },
 } as const;
 
@@ -66,7 +66,7 @@ function Block({ sale, width, height }: Size & { readonly sale: Sale }) {
     : isMissed
       ? { fill: "none", stroke: color("gray") }
       : { fill: state === "applied" ? shade(hue) : tint(hue), stroke: shade(hue) };
-  const word = isMissed ? state : (buyer ?? "");
+  const word = state === "lost" && !isForChild ? "missed" : isMissed ? state : (buyer ?? "");
   // After a long run, a narrow block has no room for the zxid.
   const name = isForChild || measure(`${zxid} ${word}`, 13) > width - 2 ? word : `${zxid} ${word}`;
   return (
@@ -118,7 +118,7 @@ function Awning({ width, hue }: { readonly width: number; readonly hue: Hue }) {
   return Array.from({ length: STRIPES }, (_, i) => (
     <path
       key={i}
-      d={`M${-width / 2 - 4 + i * stripe} 0 h${stripe} v${AWNING - 9} a${stripe / 2} 7 0 0 1 ${-stripe} 0 Z`}
+      d={`M${-width / 2 - 4 + i * stripe} 0 h${stripe} v${AWNING - 6} a${stripe / 2} 7 0 0 1 ${-stripe} 0 Z`}
       strokeWidth={1.2}
       style={{ fill: tint(hue, i % 2 ? 0.12 : 0.6), stroke: EDGE }}
     />
@@ -146,9 +146,13 @@ export function Booth({ booth, first, seats, width, height, isShuttered, isCompa
   const [left, floor] = [-width / 2, height - COUNTER];
   const pitch = (floor - AWNING - 4) / seats;
   const levelOf = (seat: number) => floor - (seat - first + 0.5) * pitch - 1;
-  const gutter = first + seats > 100 ? 30 : 22;
+  const namesSeats = width > 150 && !isLab && !isForChild;
+  const gutter = namesSeats ? 48 : first + seats > 100 ? 30 : 22;
   const blockX = gutter / 2 - 3;
-  const block = { width: width - gutter - (width > 150 ? 14 : 6), height: pitch - 3 };
+  const block = {
+    width: width - gutter - (width > 150 && !namesSeats ? 14 : 6),
+    height: pitch - 3,
+  };
   const source = `${width > 150 ? "history " : ""}from epoch ${booth.synchronized}`;
   const showsSource = isCompared && !isDown && !isForChild;
   const isCaughtUp = booth.hasCaughtUp && state === "following";
@@ -197,7 +201,8 @@ export function Booth({ booth, first, seats, width, height, isShuttered, isCompa
                 key={i}
                 x={left + gutter / 2}
                 y={levelOf(first + i)}
-                text={String(first + i)}
+                text={`${namesSeats ? "seat " : ""}${first + i}`}
+                weight={500}
                 size={13}
                 hue="gray"
               />
@@ -221,7 +226,7 @@ export function Booth({ booth, first, seats, width, height, isShuttered, isCompa
                     anchor="start"
                     text={isForChild ? "block" : booth.discarded.slice(-2).join(" ")}
                     hue="warning"
-                    size={width > 150 ? 18 : 13}
+                    size={width > 150 ? 16 : 13}
                   />
                 </Explained>
               </At>
@@ -259,36 +264,35 @@ export function Booth({ booth, first, seats, width, height, isShuttered, isCompa
         }}
       />
       <Text y={floor + COUNTER / 2} text={hasSkipped ? `skipped ${skipped}` : status} size={13} />
-      {isForChild ? (
-        <>
-          <Head id={id} x={left + 20} y={10} size={34} />
-          <Chip x={left + 42} y={13} anchor="start" text={id} hue={hue} look="solid" />
-        </>
-      ) : (
-        <>
-          <Chip
-            x={left + 2}
-            y={13}
-            anchor="start"
-            text={id === you && width > 150 ? `${id} (you)` : id}
-            hue={hue}
-            look="solid"
-            size={16}
-          />
-          {!isShuttered && (
-            <Chip
-              x={-left - 2}
-              y={13}
-              anchor="end"
-              text={`epoch ${booth.promised}`}
-              hue={hue}
-              size={13}
-            />
-          )}
-        </>
+      <rect
+        x={left - 4}
+        width={width + 8}
+        height={24}
+        rx={4}
+        strokeWidth={1.5}
+        style={{ fill: shade(hue), stroke: EDGE }}
+      />
+      {isForChild && <Head id={id} x={left + 20} y={10} size={34} />}
+      <Text
+        x={left + (isForChild ? 46 : 10)}
+        y={12}
+        anchor="start"
+        text={id === you && width > 150 ? `${id} (you)` : id}
+        fill={SURFACE}
+        size={17}
+      />
+      {!isForChild && !isShuttered && (
+        <Text
+          x={-left - 4}
+          y={12}
+          anchor="end"
+          text={`epoch ${booth.promised}`}
+          fill={SURFACE}
+          size={width > 150 ? 15 : 13}
+        />
       )}
       {leads && <Crown x={left + 16} y={-7} size={26} />}
-      {isDown && !isForChild && <Mark kind="cross" x={left + 6} y={floor + COUNTER / 2} />}
+      {isDown && !isForChild && <Mark kind="cross" x={left + 10} y={floor + COUNTER / 2} />}
     </>
   );
 }

@@ -7,14 +7,22 @@ import {
   EDGE,
   Emblem,
   Head,
+  Mark,
   SCENERY,
   Text,
   tint,
   useEnvironment,
+  type Mood,
 } from "../../kit/index.ts";
 
 /** Draws a theater seat, or a toy block for a child, with the origin at the middle of its cushion. */
-function Chair({ seat: { owners, isSkipped } }: { readonly seat: Seat }) {
+function Chair({
+  seat: { owners, isSkipped },
+  mood,
+}: {
+  readonly seat: Seat;
+  readonly mood: Mood;
+}) {
   const { isForChild } = useEnvironment();
   const isWrong = isSkipped || owners.length > 1;
   const paint = isWrong
@@ -39,7 +47,7 @@ function Chair({ seat: { owners, isSkipped } }: { readonly seat: Seat }) {
           ))}
         </>
       )}
-      {isSkipped && <Emblem name="ghost" y={-25} size={42} />}
+      {isSkipped && owners.length === 0 && <Emblem name="ghost" y={-25} size={42} />}
       {owners.map((id, i) => (
         <Head
           key={id}
@@ -47,7 +55,7 @@ function Chair({ seat: { owners, isSkipped } }: { readonly seat: Seat }) {
           x={32 * (i - (owners.length - 1) / 2)}
           y={-24}
           size={isWrong ? 32 : 38}
-          mood={isWrong ? "sad" : undefined}
+          mood={isWrong ? "sad" : mood}
         />
       ))}
     </g>
@@ -60,13 +68,16 @@ interface FrontRowProps {
   readonly first: number;
   readonly width: number;
   readonly height: number;
+  /** The seats hide their owners if the viewer can't know them. */
+  readonly isSecret: boolean;
 }
 
 /** Draws the seats in front of the curtain, with the origin at the top center. */
-export function FrontRow({ seats, first, width, height }: FrontRowProps) {
+export function FrontRow({ seats, first, width, height, isSecret }: FrontRowProps) {
   const { isForChild } = useEnvironment();
   const scale = height / 124;
   const pitch = width / (seats.length + (width > 300 ? 0.7 : 0));
+  const isHaunted = seats.some(({ isSkipped, owners }) => isSkipped && owners.length === 0);
   const folds = Math.round(width / 30);
   return (
     <>
@@ -87,14 +98,21 @@ export function FrontRow({ seats, first, width, height }: FrontRowProps) {
       ))}
       {width > 300 &&
         ["guitar", "drum"].map((name, i) => (
-          <Emblem key={name} name={name} x={(i - 0.5) * (width - 48)} y={56} size={40} />
+          <Emblem key={name} name={name} x={(i - 0.5) * (width - 48)} y={56 * scale} size={40} />
         ))}
       {seats.map((seat, i) => {
         const problem = seat.isSkipped ? "skipped" : seat.owners.length > 1 ? "sold twice" : null;
         return (
           <At key={i} x={(i - (seats.length - 1) / 2) * pitch}>
             <At y={84 * scale} scale={scale}>
-              <Chair seat={seat} />
+              {width > 300 && !isSecret && !problem && seat.owners.length > 0 && (
+                <path d="M-22 -66 H22 L46 14 Q0 24 -46 14 Z" style={{ fill: SCENERY.sun }} />
+              )}
+              <Chair
+                seat={isSecret ? { owners: [], isSkipped: false } : seat}
+                mood={isHaunted ? "worried" : "happy"}
+              />
+              {isSecret && <Mark kind="unknown" y={-27} size={30} />}
             </At>
             {problem ? (
               <Chip y={height - 12} text={problem} hue="bad" look="solid" size={13} />

@@ -76,7 +76,7 @@ export function Majorities({ booths, xOf, top, ground, width }: MajoritiesProps)
               style={{ fill: tint("good", 0.3), stroke: color("good") }}
             />
             {isWide && (
-              <Chip x={x} y={top - 18} text="in both majorities" hue="good" look="solid" />
+              <Chip x={x} y={top - 18} text="server in both groups" hue="good" look="solid" />
             )}
           </g>
         ))}

@@ -1,0 +1,45 @@
+/** This file draws a customer beside the front row, with what they last asked or heard. */
+import type { Seat } from "../../../../protocols/zab/box-office.ts";
+import { Bubble, LabNode, Person, Speech, Text, useEnvironment } from "../../kit/index.ts";
+
+interface CustomerProps {
+  readonly id: string;
+  readonly size: number;
+  readonly seats: readonly Seat[];
+  /** The customer keeps quiet about their ticket if the learner's server can't know about it. */
+  readonly isSecret: boolean;
+}
+
+/** Returns what a ticket holder has to say about the front row, if it beats their usual speech. */
+function useRemark({ id, seats }: CustomerProps) {
+  const { nodeOf, isLab } = useEnvironment();
+  const own = seats.filter(({ owners }) => owners.includes(id));
+  if (own.some(({ owners, isSkipped }) => owners.length > 1 || isSkipped))
+    return { text: "That’s my seat!", hue: "bad", mood: "sad" } as const;
+  if (isLab || own.length === 0) return null;
+  if (nodeOf(id)?.view.caption === "One seat, please")
+    return { text: "One more, please", hue: undefined, mood: "neutral" } as const;
+  return seats.some(({ owners, isSkipped }) => isSkipped && owners.length === 0)
+    ? ({ text: "Is that a ghost?", hue: "warning", mood: "worried" } as const)
+    : null;
+}
+
+export function Customer(props: CustomerProps) {
+  const { id, size, isSecret } = props;
+  const remark = useRemark(props);
+  const isLarge = size > 60;
+  const bubble = { y: -size / 2 + (isLarge ? 0 : 3), size: 13, max: isLarge ? 130 : 69 };
+  return (
+    <>
+      <LabNode id={id} x={-0.55 * size} y={-size / 2} width={1.1 * size} height={size + 18}>
+        <Person id={id} size={size} mood={isSecret ? "neutral" : remark?.mood} />
+        <Text y={size / 2 + 8} text={id} size={13} />
+      </LabNode>
+      {remark ? (
+        <Bubble {...bubble} text={remark.text} hue={remark.hue} />
+      ) : (
+        !isSecret && <Speech id={id} {...bubble} />
+      )}
+    </>
+  );
+}
