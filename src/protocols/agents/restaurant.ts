@@ -219,7 +219,7 @@ const diners = {
   figure: (count: Tally | null, { settings }: World): Illustration<Diners> => ({
     type: "illustration",
     name: "agents/diners",
-    title: "Each diner gets 2% of the menus",
+    title: "Each diner stands for 2% of the menus",
     facts: {
       right: count?.right ?? 0,
       wrong: count?.wrong ?? 0,

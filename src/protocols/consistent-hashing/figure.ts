@@ -115,12 +115,12 @@ function currentOwner(world: World, epoch: number, before: NodeId, now: NodeId):
 }
 
 const CIRCLE = 0x1_0000_0000;
-const ringPosition = (hash: number): number => (hash >>> 0) / CIRCLE;
+export const ringPosition = (hash: number): number => (hash >>> 0) / CIRCLE;
 /** Returns a hash's position as learners see it, from 0 to 99. */
 const toPercent = (hash: number): number => Math.floor(100 * ringPosition(hash));
 
 /** Returns a view's ring, or null if its placement doesn't use one. */
-function ringIn({ placement, members, virtual }: View): HashRing | null {
+export function ringIn({ placement, members, virtual }: View): HashRing | null {
   return placement === "ring" || placement === "bounded"
     ? virtualNodes(members, virtual, fingerprint)
     : null;

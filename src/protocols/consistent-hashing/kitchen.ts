@@ -11,7 +11,7 @@ import {
   type Ring,
   type World,
 } from "#sdk";
-import { awaited, ringOf } from "./figure.ts";
+import { awaited, ringIn, ringOf, ringPosition } from "./figure.ts";
 import { PLACEMENT_NAMES } from "./placement.ts";
 import { changeIn, keysIn, nodesIn, storeOf } from "./selectors.ts";
 import type { NodeContext } from "./state.ts";
@@ -41,6 +41,8 @@ export interface Server {
 export interface Kitchen extends Pick<Ring, "points" | "keys" | "lookup"> {
   readonly headline: NonNullable<Ring["headline"]>;
   readonly servers: readonly Server[];
+  /** The members' positions, from 0 to 1. The `points` also include those of a server that just left. */
+  readonly occupied: readonly number[];
   /** The keys that aren't on any disk or in flight. */
   readonly lost: readonly string[];
   /** The recipes that have moved twice, if the picture is about that. */
@@ -76,7 +78,7 @@ function serversIn(world: World, ring: Ring, spares: readonly NodeId[]): Server[
       isMember,
       hasLeft,
       label: ring.nodes[i]!.label ?? null,
-      seats: Array.from({ length }, (_, n) => (fingerprint(`${id}#${n}`) >>> 0) / 0x1_0000_0000),
+      seats: Array.from({ length }, (_, n) => ringPosition(fingerprint(`${id}#${n}`))),
       count: stored.length,
       shelf: isMenu(keysIn(world))
         ? stored.map((key) => ({
@@ -152,6 +154,7 @@ const kitchenOf = (
         title,
         facts: {
           points,
+          occupied: (ringIn(view) ?? []).map(({ at }) => ringPosition(at)),
           keys: keys.map((key) => {
             const stored = key.emblem && storeOf(world.node(key.node))[key.id];
             return stored ? { ...key, emblem: emblemOfValue(stored.value) } : key;

@@ -27,6 +27,7 @@ export function firstValue(key: string): string {
 /** The emblems that aren't named after their food. */
 const EMBLEMS: Readonly<Record<string, string>> = {
   apple: "red-apple",
+  cake: "shortcake",
   donut: "doughnut",
   fries: "french-fries",
   honey: "honey-pot",
@@ -43,4 +44,4 @@ export const emblemOf = (key: string): string => emblemOfValue(firstValue(key));
 
 /** Returns the picture of a value. One that isn't a food is a written note. */
 export const emblemOfValue = (value: string): string =>
-  FOODS.includes(value) ? (EMBLEMS[value] ?? value) : "memo";
+  FOODS.includes(value) || value === "cake" ? (EMBLEMS[value] ?? value) : "memo";

@@ -29,6 +29,8 @@ export interface Customer {
   readonly payment: Payment | null;
   readonly screen: Outcome | "idle" | "waiting" | "off";
   readonly tries: number;
+  /** Whether the app gives up after its timeout instead of retrying. */
+  readonly givesUp: boolean;
   /** The taps on “Pay” that the app has saved for later. */
   readonly taps: number;
   readonly attempts: Attempts;
@@ -154,6 +156,7 @@ function customerOf(id: NodeId, history: History, isLab: boolean, world: World):
     payment: app?.payment ?? null,
     screen: app && node.calls.length > 0 ? "waiting" : settled,
     tries: app?.attempts ?? 0,
+    givesUp: world.settings.parameters["mode"] === "at-most-once",
     taps: app?.queue.length ?? 0,
     attempts,
     isRetapped: !isLab && (own.at(-1)?.op ?? 0) <= (history.retapped[id] ?? -Infinity) + 1,

@@ -40,7 +40,7 @@ export interface Towers {
   readonly carried: Readonly<Record<NodeId, number>>;
 }
 
-const RENT_TITLE = "If Maya’s bank paid her rent now";
+const RENT_TITLE = "Who would pay Maya’s rent right now?";
 
 type Counts = Pick<Towers, "messages" | "replies" | "carried">;
 

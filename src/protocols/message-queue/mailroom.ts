@@ -62,6 +62,8 @@ export interface Mailroom {
   readonly fans: readonly Fan[];
   readonly admitted: number;
   readonly isLab: boolean;
+  /** Whether the scene is about timing, and so shows its countdowns. */
+  readonly hasTimers: boolean;
 }
 
 interface History {
@@ -139,7 +141,11 @@ function recentOf(fans: readonly Fan[]): Fan[] {
   return [...failed.slice(-LAB_FANS), ...waiting, ...inside.slice(-LAB_FANS)];
 }
 
-function factsOf(history: History, hasBin: boolean, isLab: boolean, world: World): Mailroom {
+function factsOf(
+  history: History,
+  { hasBin, isLab, hasTimers }: Record<"hasBin" | "isLab" | "hasTimers", boolean>,
+  world: World,
+): Mailroom {
   const { orders, last, admitted, isOutOfMemory } = history;
   const hasBothSites = isLab || world.settings.parameters["workload"] !== "off";
   const fans = orders.map(({ job, tickets }): Fan => ({
@@ -163,20 +169,22 @@ function factsOf(history: History, hasBin: boolean, isLab: boolean, world: World
     capacity: capacityOf(world.settings),
     visibility: visibilityOf(world.settings),
     isOutOfMemory,
-    dead: hasBin
-      ? deadOf(world)
-          .slice(-MAX_DEAD)
-          .map(({ body, receiveCount }) => ({ ...parcelOf(body), tries: receiveCount }))
-      : null,
+    dead:
+      hasBin || deadOf(world).length > 0
+        ? deadOf(world)
+            .slice(-MAX_DEAD)
+            .map(({ body, receiveCount }) => ({ ...parcelOf(body), tries: receiveCount }))
+        : null,
     desks: desksIn(world, last),
     fans: isLab ? recentOf(fans) : fans,
     isLab,
+    hasTimers,
     admitted,
   };
 }
 
-/** Creates the picture, with or without the dead-letter queue's bin. It's null if the workers don't fit. */
-export const mailroom = (id: string, { hasBin = false, isLab = false } = {}) =>
+/** Creates the picture, in which `hasBin` shows even an empty dead-letter queue. It's null if the workers don't fit. */
+export const mailroom = (id: string, { hasBin = false, isLab = false, hasTimers = true } = {}) =>
   defineMetric<History>({
     id,
     current: true,
@@ -228,6 +236,6 @@ export const mailroom = (id: string, { hasBin = false, isLab = false } = {}) =>
             type: "illustration",
             name: "message-queue/mailroom",
             title: "Who gets a ticket?",
-            facts: factsOf(history, hasBin, isLab, world),
+            facts: factsOf(history, { hasBin, isLab, hasTimers }, world),
           },
   });

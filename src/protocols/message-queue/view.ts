@@ -47,7 +47,7 @@ const messageStyles: MessageStyles<QueueMessage> = {
   "basic.ack": {
     glyph: "circle",
     tone: "leader",
-    label: ({ job }) => `ack ${jobName(job)}`,
+    label: (ack) => `ack: ${jobName(ack.job)} ${"receiptHandle" in ack ? "done" : "stored"}`,
     varies: ({ job }) => ({ value: jobInk(job) }),
   },
   "basic.nack": { glyph: "cross", tone: "candidate", label: ({ job }) => `reject ${jobName(job)}` },

@@ -40,8 +40,7 @@ export interface Desk {
 export interface Upload {
   readonly from: NodeId;
   readonly to: NodeId;
-  /** Null while it's only an offer. */
-  readonly chunk: number | null;
+  readonly chunk: number;
   /** Whether the whole chunk has left the sender. */
   readonly isSent: boolean;
 }
@@ -74,7 +73,7 @@ interface Tally {
 function uploadsIn({ nodes, packets }: World): Upload[] {
   const sending = nodes.flatMap((node) => {
     const { to = null, chunk = null } = contextOf<SwarmNode>(node) ?? {};
-    return to === null || node.stateName === "idle"
+    return to === null || chunk === null || node.stateName === "idle"
       ? []
       : [{ from: node.spec.id, to, chunk, isSent: false }];
   });

@@ -40,7 +40,7 @@ const messages: MessageStyles<ReplicationMessage> = {
     glyph: "square",
     tone: "leader",
     label: ({ previous, epoch, entries }) =>
-      previous === 0 && entries.length !== 1
+      previous === 0 && (entries.length !== 1 || epoch > 1)
         ? `epoch ${epoch}: full log`
         : entries.length === 1
           ? `Update: ${formatValue(entries[0]!.value)}`

@@ -54,6 +54,8 @@ export interface Order extends Entry {
   readonly coupons: number;
   readonly placed: Micros;
   readonly served: Micros | null;
+  /** The mailer that sent the latest coupon. */
+  readonly mailer: NodeId | null;
 }
 
 export interface Topic {
@@ -74,8 +76,9 @@ interface History {
 }
 
 const [MAX_SHELVES, MAX_READERS, MAX_ORDERS, MAX_ENTRIES] = [3, 3, 4, 6];
-/** The lab has room for more subscribers, and it remembers more orders, because a second coupon comes much later. */
-const [LAB_READERS, LAB_ORDERS] = [5, 24];
+const LAB_READERS = 5;
+/** The lab and the rush remember this many orders, because a coupon can come much later. */
+const LONG_MEMORY = 24;
 
 const consumers = nodeSelectors<Consumer>("consumer");
 const screens = nodeSelectors<Subscriber>("subscriber");
@@ -85,7 +88,8 @@ function withTask(state: History, id: NodeId, change: Partial<Task>): History {
   return task ? { ...state, tasks: { ...state.tasks, [id]: { ...task, ...change } } } : state;
 }
 
-function shelvesIn(world: World): Shelf[] {
+/** Returns the logs, each with up to `spare` empty slots at its end. */
+function shelvesIn(world: World, spare: number): Shelf[] {
   const { logs, groups } = topicIn(world);
   const stalled = stalledPartitions(world);
   return logs.slice(0, MAX_SHELVES).map((log, p) => {
@@ -94,7 +98,7 @@ function shelvesIn(world: World): Shelf[] {
       owner: owners[p]?.id ?? null,
       generation: owners[p]?.since ?? null,
     }));
-    const first = Math.max(0, Math.min(flags[0]!.offset - 1, log.length - MAX_ENTRIES + 2));
+    const first = Math.max(0, Math.min(flags[0]!.offset - 1, log.length - MAX_ENTRIES + spare));
     return {
       length: log.length,
       entries: log.slice(first, first + MAX_ENTRIES),
@@ -145,6 +149,15 @@ function ordersIn(world: World, { orders }: History): Topic["orders"] {
   return all.filter((order) => wrong.includes(order) || others.includes(order));
 }
 
+/** Returns the oldest unserved order of each customer at the front of the line. */
+function longestWaits({ orders }: History): Topic["orders"] {
+  return orders
+    .filter(({ coupons }) => coupons === 0)
+    .filter(({ key }, i, all) => all.findIndex((one) => one.key === key) === i)
+    .slice(0, MAX_ORDERS)
+    .map((order) => ({ ...order, isSkipped: false }));
+}
+
 /** Creates a picture of the topic. The lab's picture is null if it would have to leave out a partition or a subscriber. */
 export const topic = (id: string, title: string, focus: Topic["focus"] = null) =>
   defineChecks<typeof logEvents, TopicMessage>().defineMetric<History>({
@@ -165,15 +178,19 @@ export const topic = (id: string, title: string, focus: Topic["focus"] = null) =
         appended: (state, entry, { time }) => ({
           ...state,
           orders: [
-            ...state.orders.slice(1 - (focus === "lab" ? LAB_ORDERS : MAX_ORDERS)),
-            { ...entry, coupons: 0, placed: time, served: null },
+            ...state.orders.slice(
+              1 - (focus === "lab" || focus === "lag" ? LONG_MEMORY : MAX_ORDERS),
+            ),
+            { ...entry, coupons: 0, placed: time, served: null, mailer: null },
           ],
         }),
         processed(state, { group, op, key }, { node, time }) {
           if (group !== MAIL)
             return { ...state, counted: [...state.counted, key].slice(-MAX_ORDERS) };
           const orders = state.orders.map((one) =>
-            one.op === op ? { ...one, coupons: one.coupons + 1, served: one.served ?? time } : one,
+            one.op === op
+              ? { ...one, coupons: one.coupons + 1, served: one.served ?? time, mailer: node }
+              : one,
           );
           return withTask({ ...state, orders }, node, { isSent: true });
         },
@@ -194,9 +211,9 @@ export const topic = (id: string, title: string, focus: Topic["focus"] = null) =
         title,
         facts: {
           broker: BROKER,
-          shelves: shelvesIn(world),
+          shelves: shelvesIn(world, focus === "stalls" ? 1 : 2),
           readers,
-          orders: ordersIn(world, history),
+          orders: focus === "lag" ? longestWaits(history) : ordersIn(world, history),
           batch: numberOf(world.settings.parameters["batch"]),
           commitsFirst: !ruleOn(world.settings, COMMIT_AFTER),
           focus,
