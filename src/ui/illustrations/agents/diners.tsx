@@ -12,6 +12,7 @@ import {
   SCENERY,
   Text,
   tint,
+  useEnvironment,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
@@ -45,6 +46,7 @@ const [MAX_DISHES, MENU] = [50, 36];
 
 /** Draws the menu as a scroll that is centered on y = 0 and unrolls by one dish for each step. */
 function Scroll({ menu, width }: { readonly menu: Diners["menu"]; readonly width: number }) {
+  const hasTrack = useEnvironment().dialFor("set steps") !== null;
   const left = width > 500 ? 92 : 70;
   const pitch = (width - left - 44) / MAX_DISHES;
   const dishes = menu.slice(0, MAX_DISHES);
@@ -57,11 +59,13 @@ function Scroll({ menu, width }: { readonly menu: Diners["menu"]; readonly width
         anchor="end"
         size={width > 500 ? 16 : 13}
       />
-      <path
-        d={`M${left} 0 H${endOf(MAX_DISHES) + 10}`}
-        strokeWidth={3}
-        style={{ stroke: SCENERY.wood }}
-      />
+      {hasTrack && (
+        <path
+          d={`M${left} 0 H${endOf(MAX_DISHES) + 10}`}
+          strokeWidth={3}
+          style={{ stroke: SCENERY.wood }}
+        />
+      )}
       <rect
         x={left}
         y={-16}
@@ -92,7 +96,7 @@ function Picture({ facts, width, height }: PictureProps<Diners>) {
   const columns = height > 250 ? 10 : 17;
   const rows = Math.ceil(SEATS / columns);
   const [step, row] = [(width - 20) / columns, (height - 42 - MENU) / rows];
-  const size = Math.min(0.66 * step, 0.66 * row);
+  const size = 0.6 * Math.min(step, row);
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
@@ -127,10 +131,10 @@ function Picture({ facts, width, height }: PictureProps<Diners>) {
               look={3 * i + Math.floor(i / columns)}
               mood={mood}
               x={-0.1 * step}
-              y={-0.06 * row}
+              y={-0.1 * row}
               size={size}
             />
-            <At x={0.26 * step} y={0.2 * row} scale={size / 40} rotate={8}>
+            <At x={0.3 * step} y={0.24 * row} scale={size / (height > 250 ? 50 : 44)} rotate={8}>
               <Explained as={meaning}>
                 <rect
                   x={-11}

@@ -35,10 +35,15 @@ function Front({ facts, width, height, time, deciding }: Props) {
   const isDown = nodeOf("c1")?.status === "crashed";
   const size = Math.min(0.62 * width, 0.36 * height);
   const isHidden = deciding !== null && deciding !== "c1";
-  const timer = isHidden
-    ? undefined
-    : nodeOf("c1")?.timers.find(({ label }) => /deadline|timeout/i.test(label));
-  const told = isHidden || isDown ? [] : reported.length > 1 ? reported : heard ? [heard] : [];
+  // The auction's picture ends with the award, so it leaves out the task's timer and reports.
+  const isAwarded =
+    facts.detail === "none" && !isLab && facts.contractors.some(({ isHired }) => isHired);
+  const timer =
+    isHidden || isAwarded
+      ? undefined
+      : nodeOf("c1")?.timers.find(({ label }) => /deadline|timeout/i.test(label));
+  const told =
+    isHidden || isDown || isAwarded ? [] : reported.length > 1 ? reported : heard ? [heard] : [];
   const isInTheDark =
     told.length === 0 &&
     !isHidden &&
@@ -47,13 +52,15 @@ function Front({ facts, width, height, time, deciding }: Props) {
     facts.detail === "bill" &&
     facts.state !== null;
   const isBilledTwice = deciding === null && charges.length > 1;
-  const mood =
-    isBilledTwice || told.length > 1 || told[0] === "failed"
+  const isOverdue = isInTheDark && facts.state === "completed";
+  const mood = isBilledTwice
+    ? "sad"
+    : isOverdue || told.length > 1 || told[0] === "failed"
       ? "worried"
       : told[0] === "completed"
         ? "happy"
         : "neutral";
-  const y = height / 2 - 12;
+  const y = height / 2 - (height < 180 && width > 120 ? 24 : 12);
   return (
     <>
       <Bistro width={width} height={height} />
@@ -112,7 +119,7 @@ function Front({ facts, width, height, time, deciding }: Props) {
         <Chip
           key={state}
           x={width / 2}
-          y={y + size / 2 + 34 + 23 * i}
+          y={y + size / 2 + (width > 120 ? 36 : 34) + 23 * i}
           text={state}
           hue={STATE_HUES[state]}
           size={width > 120 && told.length === 1 ? 16 : 13}
@@ -131,7 +138,7 @@ function Picture(props: Props) {
   const [front, room] = isWide ? [170, 160] : [104, 98];
   const row = (scene - 12) / facts.contractors.length;
   const size = Math.min(isWide ? 124 : 52, 0.8 * row);
-  const x = width - room - size / 2 - 16;
+  const x = width - room - size / 2 - (isWide ? 22 : 16);
   // Once the work has started, the auction's leftover arrows would only distract.
   const isLeftover = ({ fate, label }: Traveler) =>
     facts.state !== null &&
@@ -190,7 +197,7 @@ function Picture(props: Props) {
       </At>
       {facts.contractors.map((agent, i) => {
         const y = row * (i + 0.5) + 2;
-        const from = [front + 6, facts.isLab ? y : (scene / 2 + 2 * y) / 3] as const;
+        const from = [front + 6, facts.isLab || isAlone ? y : (scene / 2 + 2 * y) / 3] as const;
         const to = [x - size / 2 - 2, y] as const;
         return (
           <g key={agent.id}>
@@ -219,7 +226,7 @@ function Picture(props: Props) {
               />
             )}
             {Array.from({ length: awards }, (_, k) => {
-              const level = y - 21 - 26 * (awards - k);
+              const level = y - (Detail ? 27 : 21) - 26 * (awards - k);
               return (
                 <Arrow
                   key={k}
@@ -227,7 +234,7 @@ function Picture(props: Props) {
                   to={[to[0], level]}
                   gap={3}
                   hue="blue"
-                  label={`${k > 0 ? "again: " : ""}translate, ID ${facts.job}`}
+                  label={`translate, ID ${facts.job}`}
                 />
               );
             })}

@@ -83,6 +83,7 @@ export function Menu({
   },
   width,
   height,
+  deciding,
 }: Props) {
   const { isForChild } = useEnvironment();
   const isWide = width > 500;
@@ -158,6 +159,9 @@ export function Menu({
           weight={500}
         />
       )}
+      {!dish.result && !isForChild && (
+        <Text x={x} y={0.66 * height} text="not translated yet" hue="gray" weight={500} />
+      )}
       {dish.result && (
         <Chip
           x={x}
@@ -167,7 +171,7 @@ export function Menu({
           hue={isWrong ? "bad" : "good"}
         />
       )}
-      {isChecked && !isForChild ? (
+      {isChecked && !isForChild && !deciding ? (
         <At x={width - (isWide ? 66 : 29)} y={height / 2}>
           {isWide && isCaught && <Bubble y={-40} text="Caught it!" hue="warning" size={15} />}
           <At y={isWide ? 8 : 0} scale={isWide ? 1.05 : 0.55}>
@@ -180,7 +184,12 @@ export function Menu({
         state === "completed" && (
           <At x={width - (isWide ? 66 : 27)} y={height / 2}>
             {isWide && isWrong && !isForChild && (
-              <Bubble y={-40} text="That’s not right!" hue="bad" size={13} />
+              <Bubble
+                y={-40}
+                text={dish.emblem === "shortcake" ? "I’m allergic!" : "That’s not right!"}
+                hue="bad"
+                size={13}
+              />
             )}
             <Person
               look={4}
@@ -247,8 +256,8 @@ function Goods({ charges }: Pick<Restaurant, "charges">) {
         <Emblem
           key={i}
           name="coin"
-          x={260 + 11 * Math.sqrt(i) * Math.cos(2.4 * i)}
-          y={62 + 11 * Math.sqrt(i) * Math.sin(2.4 * i)}
+          x={260 + 11.5 * Math.sqrt(i + 0.5) * Math.cos(2.4 * i)}
+          y={62 + 11.5 * Math.sqrt(i + 0.5) * Math.sin(2.4 * i)}
           size={24}
         />
       ))}
@@ -272,8 +281,14 @@ export function Bill({ facts, width, height, deciding }: Props) {
       />
       {width > 500 && <Goods charges={charges} />}
       <Text y={0.13 * height} text="c1’s bill" size={size} />
-      {charges.length === 0 && !deciding && (
-        <Text y={0.44 * height} text="Nothing to pay yet" size={size} hue="gray" weight={500} />
+      {charges.length === 0 && (
+        <Text
+          y={0.44 * height}
+          text={deciding ? "You can’t see the charges yet" : "Nothing to pay yet"}
+          size={size}
+          hue="gray"
+          weight={500}
+        />
       )}
       {charges.slice(0, 2).map(({ agent, number, price }, i) => (
         <At key={i} y={(0.35 + 0.19 * i) * height}>
