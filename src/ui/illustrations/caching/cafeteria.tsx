@@ -55,7 +55,7 @@ function Chalk({ facts, width, time }: Props) {
   return (
     <>
       {copy && (
-        <At x={-0.15 * box.width}>
+        <At x={timer ? -0.15 * box.width : 0}>
           <Dish dish={copy} size={0.85 * box.dish} y={-0.17 * box.dish} />
           <Chip
             y={0.36 * box.dish}
@@ -218,7 +218,9 @@ function Picture(props: Props) {
   };
   const spotOf = (id: string, other: string, turn: number): Point => {
     const [x, y] = portOf(id, other);
-    if (id === "cache" && other !== "db") return [board.x + box.width * (0.16 + 0.33 * turn), y];
+    // A farther web server's arrows are flatter, so they need more room between them.
+    const fan = other === "w1" || !isWide ? 0.33 * turn : Math.min(0.8, 0.72 * turn);
+    if (id === "cache" && other !== "db") return [board.x + box.width * (0.16 + fan), y];
     if (id === "db" && other !== "cache") return [kitchen.x + box.width * (0.12 + 0.55 * turn), y];
     if (id === "cache" || id === "db") return [x, y + box.height * (0.3 * turn - 0.08)];
     return [x + box.dish * (other === "cache" ? 0.3 * turn - 0.6 : 0.26 + 0.3 * turn), y];

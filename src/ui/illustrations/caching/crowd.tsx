@@ -21,6 +21,8 @@ const SHIRTS = { board: "warning", kitchen: "purple" } as const;
 /** With more readers than this at the kitchen, it's drawn as swamped. */
 const SWAMPED = 20;
 
+const inHall = (places: Crowd["places"]): number => places.filter((one) => one === "hall").length;
+
 function Picture({
   facts: { places, copy, menu, queries },
   width,
@@ -54,8 +56,12 @@ function Picture({
     const n = counts[place]++;
     // A mob is packed into columns from its own side, and everyone else makes room.
     const column = size * (0.6 + 0.66 * Math.floor(n / 6) + 0.3 * (n % 2));
+    // The readers who stay in the hall spread out along their row, so that no one hides a neighbor.
+    const line = places.filter((_, k) => k % 5 === i % 5);
+    const rank = inHall(line.slice(0, Math.floor(i / 5))) + 0.5;
+    const seat = (i % 5) + 5 * ((rank * line.length) / (inHall(line) || 1) - 0.5);
     const x = {
-      hall: spans.board + edgeOf(i) * squeeze,
+      hall: spans.board + edgeOf(seat) * squeeze,
       board: column,
       kitchen: floor.width - column,
     }[place];

@@ -1,6 +1,6 @@
 /** A full chalkboard above the reads that filled it, and one more menu that doesn't fit. */
 import type { Eviction } from "../../../protocols/caching/eviction.ts";
-import { Arrow, At, Chip, type Drawing, type PictureProps } from "../kit/index.ts";
+import { Arrow, At, Chip, Person, type Drawing, type PictureProps } from "../kit/index.ts";
 import { Chalkboard, Dish, Hall } from "./parts/Props.tsx";
 
 function Menu({ day, dish, size }: Eviction["next"] & { size: number }) {
@@ -47,10 +47,17 @@ function Picture({ facts: { reads, next, isDone }, width, height }: PictureProps
         const isOldest = i === lastReads[victim];
         return (
           <At key={i} x={xOf(i)} y={row} opacity={isDone && !isLast && menu !== next ? 0.35 : 1}>
-            <Menu {...menu} size={0.8 * size} />
+            <Person
+              look={i + 3}
+              x={-0.3 * size}
+              size={0.8 * size}
+              mood={menu === next && !isDone ? "neutral" : "happy"}
+            />
+            <Dish dish={menu.dish} x={0.34 * size} y={0.14 * size} size={0.6 * size} />
+            <Chip y={0.4 * size + 16} text={menu.day} size={text} />
             {isLast && (
               <Chip
-                y={-0.4 * size - 24}
+                y={-0.4 * size - 26}
                 text={`${reads.length - i} ${reads.length - i === 1 ? "read" : "reads"}\nago`}
                 hue={isOldest ? "warning" : "gray"}
                 look={isOldest ? "solid" : "soft"}

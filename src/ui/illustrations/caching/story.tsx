@@ -31,7 +31,7 @@ function Picture({ facts: steps, width, height }: PictureProps<readonly Step[]>)
         const isAtDatabase = kind === "Query" || (kind === "Write" && verdict !== "dirty");
         return (
           <At key={i} x={names + column * (i + 0.5)}>
-            <Text y={18} text={`${i + 1}. ${by}\n${VERBS[kind]}`} size={Math.min(14, size)} />
+            <Text y={20} text={`${i + 1}. ${by}\n${VERBS[kind]}`} size={Math.min(14, size)} />
             <rect
               x={3 - column / 2}
               y={HEADER + (isAtDatabase ? row : 0) + 3}
@@ -48,8 +48,8 @@ function Picture({ facts: steps, width, height }: PictureProps<readonly Step[]>)
             )}
             {verdict && (
               <Chip
-                x={copy && width > 500 ? 46 : 0}
-                y={board + (copy ? row / 2 - 13 : 0)}
+                x={copy && width > 500 ? 44 : 0}
+                y={board + (copy ? (width > 500 ? 19 - row / 2 : row / 2 - 13) : 0)}
                 text={verdict}
                 hue={HUES[verdict]}
                 look="solid"

@@ -191,7 +191,12 @@ export function Hall({ width, height, floor }: { width: number; height: number; 
         d={`M0 ${floor} H${width} V${height - 12} q0 12 -12 12 H12 q-12 0 -12 -12 Z`}
         style={{ fill: SCENERY.wall }}
       />
-      <path d={seams.join(" ")} strokeWidth={2} style={{ stroke: SCENERY.sand }} />
+      <path
+        d={seams.join(" ")}
+        strokeWidth={2}
+        strokeOpacity={0.45}
+        style={{ stroke: SCENERY.sand }}
+      />
       <rect y={floor - 4} width={width} height={6} style={{ fill: SCENERY.wood }} />
     </>
   );

@@ -62,9 +62,11 @@ export function Route({ hops, messages, portOf, isWide }: Props) {
       {arrows.map(({ id, start, end, hue, progress }) => (
         <Arrow key={id} from={start} to={end} hue={hue} width={3.5} progress={progress} />
       ))}
-      {arrows.map(({ id, start, end, hue, progress, type, dish, isLevel, from, step }) => {
+      {arrows.map(({ id, start, end, hue, progress, type, dish, isLevel, from, to, step }) => {
         // Neighboring labels take turns being high and low.
-        const place = isLevel ? 0.5 : from !== "db" ? 0.64 : isWide ? 0.34 : 0.62;
+        const isFlat = from === "cache" && to !== "w1";
+        const place =
+          isLevel || (isFlat && isWide) ? 0.5 : from !== "db" ? 0.64 : isWide ? 0.34 : 0.62;
         const [x, y] = along(start, end, Math.min(place, Math.max(0.3, progress)));
         const name = isLevel && !isWide ? "" : ` ${NAMES[type][Number(isForChild)]}`;
         const hasDish = isWide && dish && type !== "Updated" && type !== "Put";
@@ -75,7 +77,7 @@ export function Route({ hops, messages, portOf, isWide }: Props) {
                 dish={dish}
                 size={38}
                 x={isLevel ? 0 : type === "Row" ? 68 : type === "Update" ? -58 : 50}
-                y={isLevel ? -30 : type === "Row" ? 8 : -3}
+                y={isLevel ? -30 : type === "Row" ? 8 : isFlat ? -10 : -3}
               />
             )}
             <Chip text={`${step}.${name}`} hue={hue} look="solid" size={isWide ? 16 : 13} />
