@@ -61,12 +61,15 @@ function Backdrop(props: Props) {
   const { width, height } = props;
   const { xOf, top, size } = placesOf(props);
   const [from, to, bend] = routeOf(props, 0, 2);
+  const wires = [0, 1].map(
+    (i) => `M${xOf(i) + size / 2} ${top - size / 2 - 3} H${xOf(i + 1) - size / 2}`,
+  );
   return (
     <>
       <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
       <rect y={0.78 * height} width={width} height={0.22 * height} style={{ fill: SCENERY.wood }} />
       <path
-        d={`M${xOf(0)} ${top - size / 2 - 3} H${xOf(2)} M${from.join(" ")} Q${width / 2} ${from[1] - 2 * bend} ${to.join(" ")}`}
+        d={`${wires.join(" ")} M${from.join(" ")} Q${width / 2} ${from[1] - 2 * bend} ${to.join(" ")}`}
         strokeWidth={2.5}
         strokeDasharray="2 8"
         style={{ fill: "none", stroke: color("gray") }}
@@ -138,17 +141,30 @@ function Message({
     (one) => one.fate === "flying" && one.from === to && one.to === from,
   );
   const direction = Math.sign(b - a);
+  // Two balloons would crowd a short route, so messages that cross there stay in their envelopes.
+  if (isCrossing && bend === 0)
+    return (
+      <At x={x} y={y - direction * (isLarge ? 16 : 11)} scale={isLarge ? 1.4 : 1}>
+        <Envelope hue={hue} size={24} />
+        <path
+          d={`M${direction * 16} -5 l${direction * 6} 5 l${-direction * 6} 5 Z`}
+          style={{ fill: color("ink") }}
+        />
+      </At>
+    );
   // A short route has room for one message, so a slow one moves up to let a newer one pass.
   const isOvertaken =
     bend === 0 &&
     props.messages.some(
       (one) => one.fate === "flying" && one.from === from && one.to === to && one.id > id,
     );
-  const lift =
-    (isCrossing ? direction * (height / 2 + 1) + (bend === 0 ? 8 : 0) : 0) +
-    (isOvertaken ? height + 5 : 0);
-  // In the lab's steady traffic, a snail above a short route would cover a message on the outer one.
-  const hasRoomForSnail = bend !== 0 || (isLarge && lift === 0 && !props.facts.isLab);
+  const lift = (isCrossing ? direction * (height / 2 + 1) : 0) + (isOvertaken ? height + 5 : 0);
+  const isOuterBusy = props.messages.some(
+    (one) => one.fate === "flying" && ![one.from, one.to].includes(phones[1]!.id),
+  );
+  // A snail above a short route would cover a message on the outer one.
+  const hasRoomForSnail =
+    bend !== 0 || (isLarge && lift === 0 && !isOuterBusy && !props.facts.isLab);
   const isNext = props.messages.every((one) => one.fate !== "flying" || one.progress <= progress);
   const area = { x: -width / 2 - 5, y: -height / 2 - 4, width: width + 10, height: height + 8 };
   return (

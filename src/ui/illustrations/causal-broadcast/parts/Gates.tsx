@@ -74,7 +74,7 @@ function Row({ check, own, xOf, isLarge }: RowProps) {
         const isShut = failing.includes(id);
         const seen = own[id] ?? 0;
         const [rule, demand] = id === sender ? [1, `next: ${seen + 1}`] : [2, `≤ ${seen}`];
-        const words = id === sender ? `next is ${seen + 1}` : `at most ${seen}`;
+        const words = id === sender ? `must be ${seen + 1}` : `at most ${seen}`;
         return (
           <At key={id} x={xOf(i)}>
             {state === "held" && isShut && (
@@ -104,7 +104,7 @@ function Row({ check, own, xOf, isLarge }: RowProps) {
                 <Gate state={state === "coming" ? "unknown" : isShut ? "shut" : "open"} />
               </Explained>
             </At>
-            {state === "held" && (
+            {state === "held" && (isShut || id === sender) && (
               <Text
                 y={isLarge ? 30 : 22}
                 text={`Rule ${rule}\n${isLarge ? words : demand}`}

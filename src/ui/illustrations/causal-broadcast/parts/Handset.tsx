@@ -18,9 +18,10 @@ import {
 } from "../../kit/index.ts";
 import { Balloon, entryWidth, hueFor, keyOf, Stamp } from "./Messages.tsx";
 
-export function moodOf({ status, ticket, held }: Phone): Mood {
+export function moodOf({ status, ticket, held, chat }: Phone): Mood {
   if (status !== "up") return "asleep";
   if (ticket) return ticket.isRight ? "happy" : "sad";
+  if (chat.some(({ isEarly }) => isEarly)) return "sad";
   return held.length > 0 ? "worried" : "neutral";
 }
 
@@ -182,6 +183,7 @@ export function Handset(props: HandsetProps) {
           </Explained>
         </At>
       )}
+      {you === id && chat.length === 0 && <Text y={top + row} text="Your chat" size={13} />}
       {you === id && (
         <Clickable
           subject={{ type: "choice", label: "Deliver it" }}

@@ -1,6 +1,15 @@
 /** The question and the answer on their way to the last member, on one time scale. */
 import type { Concerts } from "../../../../protocols/causal-broadcast/phones.ts";
-import { Arrow, color, Envelope, Handle, Text, type PictureProps } from "../../kit/index.ts";
+import {
+  Arrow,
+  color,
+  Envelope,
+  Explained,
+  Handle,
+  Text,
+  tint,
+  type PictureProps,
+} from "../../kit/index.ts";
 import { hueFor } from "./Messages.tsx";
 
 export const RACE = { width: 244, height: 68 };
@@ -12,10 +21,11 @@ const [TOP, BOTTOM] = [24, 42];
 const xOf = (time: number): number => 10 + ((RACE.width - 16) * time) / SPAN;
 
 /** Draws both paths from the moment of the question, with a finish line where the question arrives. */
-export function Race({ facts: { phones, race }, messages }: PictureProps<Concerts>) {
+export function Race({ facts: { phones, race, hasStamps }, messages }: PictureProps<Concerts>) {
   const [asker, answerer, reader] = phones.map(({ id }) => id) as [string, string, string];
   const { direct, there, thinking, onward } = race;
   const answered = there + thinking;
+  const wait = xOf(direct) - xOf(answered + onward);
   const legs = [
     { from: asker, to: reader, start: 0, length: direct, y: TOP },
     { from: asker, to: answerer, start: 0, length: there, y: BOTTOM },
@@ -53,6 +63,21 @@ export function Race({ facts: { phones, race }, messages }: PictureProps<Concert
         rx={4}
         style={{ fill: color(hueFor(answerer)) }}
       />
+      {hasStamps && wait > 1 && (
+        <Explained
+          as="Held back: how long the answer waits in the queue"
+          forChild="Brown bar: the answer waits in the drawer"
+        >
+          <rect
+            x={xOf(direct) - wait}
+            y={BOTTOM - 7}
+            width={wait}
+            height={14}
+            rx={4}
+            style={{ fill: tint("warning", 0.4), stroke: color("warning") }}
+          />
+        </Explained>
+      )}
       {legs.map(({ from, to, start, length, y }) => {
         const flying = messages.find(
           (one) => one.from === from && one.to === to && one.fate === "flying",
