@@ -27,6 +27,7 @@ import {
   type Point,
   type Traveler,
 } from "../kit/index.ts";
+import { Call } from "./parts/Call.tsx";
 import { Display, Stopwatch } from "./parts/Display.tsx";
 import { Gate, Plane } from "./parts/Hall.tsx";
 import { layoutOf } from "./parts/layout.ts";
@@ -90,7 +91,16 @@ function Master({ chain, width }: MasterProps) {
         <Emblem name="clipboard" x={-width / 2} size={32} />
       )}
       <Text x={6} y={-8} text={MASTER} size={13} hue="gray" />
-      <Text x={6} y={8} text={chain.join(isForChild ? ", " : " → ")} size={13} />
+      <Text
+        x={6}
+        y={8}
+        text={
+          chain.length === 1 && !isForChild
+            ? `chain: ${chain[0]}`
+            : chain.join(isForChild ? ", " : " → ")
+        }
+        size={13}
+      />
       {isDown && <Mark kind="cross" x={width / 2} y={-12} />}
     </Clickable>
   );
@@ -250,7 +260,12 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           >
             <Gate gate={gate} width={pitch - 8} height={hall.height} />
           </Clickable>
-          {deciding !== null && <Mark kind="unknown" y={0.6 * hall.height} size={22} />}
+          {deciding !== null &&
+            (actionOn({ type: "choice", label: `Say ${gate}` }) ? (
+              <Chip y={0.55 * hall.height} text={`Say ${gate}`} hue="blue" size={13} />
+            ) : (
+              <Mark kind="unknown" y={0.55 * hall.height} size={22} />
+            ))}
           {deciding === null &&
             gate !== plane &&
             directions.some((one) => one.gate === gate && !one.isRight) && (
@@ -296,7 +311,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             x={alice[0]}
             y={standing - 6}
             size={person}
-            mood={moodWhileWaiting("c1")}
+            mood={deciding === null ? moodWhileWaiting("c1") : "neutral"}
           />
           <rect
             x={alice[0] - 0.65 * person}
@@ -318,6 +333,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
               ({ from: id, label }) =>
                 id === one.id &&
                 label === "heartbeat" &&
+                (isLab || chain.includes(id)) &&
                 (isLab || !actionOn({ type: "link", from: MASTER, to: id })),
             );
             return (
@@ -389,7 +405,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             isHidden={deciding !== null && deciding !== one.id}
             leaked={directions.find(({ from, isRight }) => from === one.id && !isRight)?.gate}
           >
-            {one.lease && isLeaseEnding(one) && (
+            {one.lease && hasStaff && deciding === null && isLeaseEnding(one) && (
               <Explained as="Lease: temporary permission to answer reads">
                 <Stopwatch
                   countdown={one.lease}
@@ -406,17 +422,31 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
       {boards.flatMap(({ id: a }, i) =>
         boards.slice(i + 1).map(({ id: b }, skipped) => {
           const isNext = chain.includes(a) && chain[chain.indexOf(a) + 1] === b;
+          const hasTrack =
+            isNext &&
+            skipped === 0 &&
+            hasStaff &&
+            !isLab &&
+            deciding === null &&
+            !isCutEitherWay(a, b);
           // A chain link is an arrow already, so only messages that haven't arrived are added to it.
           const own = (isNext ? known.filter(({ fate }) => fate !== "arrived") : recent)
             .filter(isBetween(a, b))
-            .filter(({ fate }) => fate !== "lost" || (isNext && isLarge));
+            .filter(({ fate }) => fate !== "lost" || (isNext && isLarge))
+            .filter(
+              ({ label, fate }) => !(hasTrack && fate === "flying" && label.startsWith("ack")),
+            );
           if (!isNext && own.length === 0 && !actionOn({ type: "link", from: a, to: b }))
             return null;
           // The tail's answer matters more than a write or an ack that would cover it.
-          const answer = own.findLast(({ label, fate }) => fate === "flying" && /^v\d/.test(label));
-          // An ack or a copy that has arrived leaves a trail under the link.
+          const answer = own.findLast(
+            (one) =>
+              (one.fate === "flying" || (one.fate === "arrived" && one === own.at(-1))) &&
+              /^v\d/.test(one.label),
+          );
+          // An ack travels in its own track under the link, where a copy also leaves a trail.
           const trail =
-            isNext && skipped === 0 && hasStaff && deciding === null && own.length === 0
+            hasTrack && own.length === 0
               ? recent.filter(isBetween(a, b)).findLast(({ label }) => /^(ack|copy)/.test(label))
               : undefined;
           const isCopy =
@@ -433,7 +463,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           return (
             <g key={a + b}>
               {isNext && !isCut(a, b) && <Arrow {...ends} width={isLarge ? 6 : 4} gap={2} />}
-              {trail?.fate === "arrived" && (
+              {trail && trail.fate !== "lost" && (
                 <At y={0.24 * row.height}>
                   <Arrow
                     from={isCopy ? ends.from : ends.to}
@@ -441,6 +471,11 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
                     hue="good"
                     width={3}
                     gap={4}
+                    progress={
+                      trail.fate === "flying" && boards[i]!.sent.length > 0
+                        ? 0.2 + 0.8 * trail.progress
+                        : 1
+                    }
                   />
                   {!isForChild && (
                     <Text
@@ -505,38 +540,50 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
               hasLabel={false}
             />
           ));
+        const foot = y - (riser === x ? 0.6 : 0.36) * person;
+        const portOf = (id: string): Point => [
+          Math.abs(xOf(id) - riser) < 0.4 * board ? riser : xOf(id),
+          bottom + 2,
+        ];
+        if (isRoomy && message && server)
+          return (
+            <Call
+              key={client}
+              client={client}
+              message={message}
+              from={[riser, foot]}
+              to={portOf(server)}
+              elbow={elbow}
+              hasLabel={hasLabel}
+            />
+          );
         return (
           <g key={client}>
             <path
-              d={`M${riser} ${y - (riser === x ? 0.56 : 0.36) * person} V${elbow}`}
+              d={`M${riser} ${foot} V${elbow}`}
               strokeWidth={2}
               style={{ stroke: color("blue") }}
             />
-            {wired.map(({ id }) => {
-              const end = isRoomy && Math.abs(xOf(id) - riser) > 1.3 * person ? elbow : bottom + 2;
-              return (
-                <g key={id}>
-                  <path
-                    d={`M${xOf(id)} ${bottom + 2} V${end}`}
-                    strokeWidth={2}
-                    style={{ stroke: color("blue") }}
-                  />
-                  <Link
-                    a={client}
-                    b={id}
-                    from={[riser, elbow]}
-                    to={[Math.abs(xOf(id) - riser) < 0.4 * board ? riser : xOf(id), end]}
-                    messages={message ? [message] : []}
-                    hasLabel={hasLabel}
-                  />
-                </g>
-              );
-            })}
+            {wired.map(({ id }) => (
+              <Link
+                key={id}
+                a={client}
+                b={id}
+                from={[riser, elbow]}
+                to={portOf(id)}
+                messages={message ? [message] : []}
+                hasLabel={hasLabel}
+              />
+            ))}
           </g>
         );
       })}
       {TO_THE_TAIL.map((label) => (
-        <At key={label} x={Math.min(xOf(boards.at(-1)!.id), width - 56)} y={bottom - 12}>
+        <At
+          key={label}
+          x={Math.min(xOf(boards.at(-1)!.id), width - 56)}
+          y={bottom - (isLarge ? 18 : 12)}
+        >
           <Sign label={label} />
         </At>
       ))}
@@ -551,7 +598,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             size={13}
           />
         )}
-        {hasStaff && !isLab && !isBobAway && inReach.length === 1 && (
+        {hasStaff && !isLab && deciding === null && inReach.length === 1 && (
           <Text
             x={92}
             y={0.5 * person + 8}
@@ -567,8 +614,17 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           !nodeOf("c2")?.waitingSince && (
             <Bubble x={0.36 * person} y={12} side="right" text="My plane!" hue="good" size={15} />
           )}
-        {isLarge && !isLab && nodeOf("c2")?.waitingSince && (
-          <Bubble x={0.32 * person} y={8} side="right" text="Which gate?" size={13} />
+        {width > 500 &&
+          !isLab &&
+          last &&
+          !last.isRight &&
+          last.gate !== plane &&
+          directions.length === 1 &&
+          !nodeOf("c2")?.waitingSince && (
+            <Bubble x={0.36 * person} y={12} side="right" text="Uh-oh." hue="bad" size={15} />
+          )}
+        {width > 500 && (isLarge || !last) && !isLab && nodeOf("c2")?.waitingSince && (
+          <Bubble x={0.4 * person} y={14} side="right" text="Which gate?" size={13} />
         )}
         {isBobAway ? (
           <Mark kind="unknown" size={0.5 * person} />

@@ -2,8 +2,10 @@
 import type { Airport } from "../../../protocols/chain-replication/airport.ts";
 import {
   At,
+  color,
   FAINT,
   Handle,
+  SCENERY,
   Text,
   Timer,
   useEnvironment,
@@ -37,7 +39,7 @@ function watchesOf({ facts: { boards, now }, time }: PictureProps<Airport>) {
 
 function Picture(props: PictureProps<Airport>) {
   const { nodeOf, dialFor } = useEnvironment();
-  const { width } = props;
+  const { width, height } = props;
   const { hall, middle, arc, size } = width > 500 ? WIDE : NARROW;
   const watches = watchesOf(props);
   const hue = watches[0]!.share > 0 && watches[1]!.share <= 0 ? "bad" : "orange";
@@ -52,15 +54,22 @@ function Picture(props: PictureProps<Airport>) {
   };
   return (
     <>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
       <airport.Picture {...props} height={hall} />
       {watches.map(({ owner, name, share, text }, i) => (
-        <At key={name} x={(0.25 + 0.5 * i) * width} y={middle}>
+        <At key={name} x={(0.25 + 0.5 * i) * width} y={middle - (hasSpeeds ? 0 : 0.6 * size)}>
           {hasSpeeds && (
             <>
               <path
                 d={`M${-arc} 0 A${arc} ${arc} 0 0 1 ${arc} 0`}
                 strokeWidth={6}
                 style={{ fill: "none", stroke: FAINT }}
+              />
+              <circle
+                cx={onArc(rateOf(owner))[0]}
+                cy={onArc(rateOf(owner))[1]}
+                r={7}
+                style={{ fill: color("blue") }}
               />
               <Text x={-arc - 2} y={size + 8} text="slow" size={size} hue="gray" />
               <Text x={arc + 2} y={size + 8} text="fast" size={size} hue="gray" />

@@ -17,6 +17,8 @@ import {
 } from "../kit/index.ts";
 
 const numeral = (count: number) => count.toLocaleString("en-US");
+/** Returns a traveler's look. The first two looks belong to Alice and Bob. */
+const lookOf = (i: number) => 2 + (i % 6);
 
 function Picture({ facts: { load, capacity, desks }, width, height }: PictureProps<Desks>) {
   const isTall = height > 200;
@@ -34,10 +36,15 @@ function Picture({ facts: { load, capacity, desks }, width, height }: PicturePro
   // In the tall picture, the line folds into two rows, and its front is at the last desk.
   const [front, back, perRow] = [0.56 * height, 0.77 * height, Math.max(6, Math.ceil(waiting / 2))];
   const lastDesk = left + (desks.length - 0.5) * pitch;
+  const head = lastDesk - 0.12 * width;
+  const stride = Math.min(
+    0.13 * width,
+    (head - 0.16 * width) / Math.max(1, Math.min(waiting, perRow) - 1),
+  );
   const placeOf = (i: number) =>
     isTall
       ? {
-          x: width * (0.82 - (0.66 * (i < perRow ? i : 2 * perRow - 1 - i)) / (perRow - 1)),
+          x: head - stride * (i < perRow ? i : 2 * perRow - 1 - i),
           y: i < perRow ? front : back,
         }
       : { x: width / 2 + (i - (waiting - 1) / 2) * step, y: height - 52 };
@@ -89,13 +96,13 @@ function Picture({ facts: { load, capacity, desks }, width, height }: PicturePro
               style={{ fill: isBusy ? tint("good", 0.45) : SCENERY.wood, stroke: EDGE }}
             />
             <Text text={id} size={17} />
-            {isBusy && <Person look={i} y={20 + person / 2} size={person} mood="happy" />}
+            {isBusy && <Person look={lookOf(i)} y={20 + person / 2} size={person} mood="happy" />}
           </At>
         );
       })}
       <Handle setting="set replicas" at={(count) => [left + count * pitch + 10, counter]} isBare />
       {Array.from({ length: waiting }, (_, i) => (
-        <Person key={i} look={i + 3} {...placeOf(i)} size={person} mood="sad" />
+        <Person key={i} look={lookOf(i + desks.length)} {...placeOf(i)} size={person} mood="sad" />
       ))}
       <Chip
         x={width / 2}
@@ -105,7 +112,7 @@ function Picture({ facts: { load, capacity, desks }, width, height }: PicturePro
             ? `About ${numeral(waiting * capacity)} per second are left waiting`
             : "No one is left waiting"
         }
-        hue={waiting > desks.length / 2 ? "bad" : "warning"}
+        hue={waiting > desks.length / 2 ? "bad" : waiting > 0 ? "warning" : "good"}
         size={isTall && width > 500 ? 18 : 13}
       />
       {isTall && (

@@ -77,7 +77,7 @@ function Picture({ facts: boards, width, height, messages }: PictureProps<readon
             <Person id={client} x={x} y={y} size={person} />
             <Text
               x={x + 0.5 * person}
-              y={y - 0.3 * person}
+              y={y - 0.38 * person}
               text={client}
               anchor="start"
               size={font}

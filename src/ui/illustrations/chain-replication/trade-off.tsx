@@ -46,19 +46,21 @@ function Design({ ids, isChain, width, height }: DesignProps) {
         rx={12}
         style={{ fill: isChain ? SCENERY.sky : SCENERY.wall }}
       />
-      <Text
-        x={width - 12}
-        y={20}
-        anchor="end"
-        text={isChain ? "Chain" : "Primary-backup"}
-        size={size + 3}
-      />
+      <Text x={width / 2} y={20} text={isChain ? "Chain" : "Primary-backup"} size={size + 3} />
       <Arrow from={client} to={placeOf(0)} gap={radius + 4} />
       {isChain && (
         <Arrow
           from={[placeOf(ids.length - 1)[0], client[1] + radius]}
-          to={[client[0] + 10, client[1] + 1.6 * radius]}
+          to={[client[0] + 1.4 * radius, client[1] + 1.6 * radius]}
           bend={0.14 * height}
+          hue="good"
+          isDashed
+        />
+      )}
+      {!isChain && (
+        <Arrow
+          from={[left - radius, client[1] + 0.8 * radius]}
+          to={[client[0] + 1.4 * radius, client[1] + 0.8 * radius]}
           hue="good"
           isDashed
         />
@@ -78,7 +80,7 @@ function Design({ ids, isChain, width, height }: DesignProps) {
           <Arrow
             key={id}
             from={placeOf(0)}
-            to={[x, y - radius]}
+            to={[x, y - radius - 4]}
             bend={2 + 2.2 * i}
             hue="orange"
             width={isWide ? 2.5 : 1.5}
@@ -96,7 +98,10 @@ function Design({ ids, isChain, width, height }: DesignProps) {
             rx={5}
             strokeWidth={2}
             style={{
-              fill: tint(i === 0 ? "orange" : "blue", 0.4),
+              fill: tint(
+                i === 0 ? "orange" : isChain && i === ids.length - 1 ? "purple" : "blue",
+                0.4,
+              ),
               stroke: i === 0 ? color("orange") : EDGE,
             }}
           />
@@ -120,6 +125,15 @@ function Design({ ids, isChain, width, height }: DesignProps) {
               <Timer x={10 * size + i * 1.4 * icon} left={1} size={icon} hue="blue" />
             </Explained>
           ))}
+          {!isChain && isWide && (
+            <Text
+              x={10 * size + delays * 1.4 * icon}
+              anchor="start"
+              text="request, copies, acks, response"
+              size={15}
+              hue="blue"
+            />
+          )}
         </At>
       </At>
     </>

@@ -173,7 +173,12 @@ export function Display({
         (isForChild ? (
           <Emblem name="zzz" x={-left} size={30} />
         ) : (
-          <Mark kind="cross" x={-left - 8} y={isWide ? -2 : -7} size={isWide ? 26 : 22} />
+          <Mark
+            kind="cross"
+            x={-left - (isWide ? 2 : 8)}
+            y={isWide ? -4 : -7}
+            size={isWide ? 26 : 22}
+          />
         ))}
     </Clickable>
   );

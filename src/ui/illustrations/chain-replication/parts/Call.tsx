@@ -1,0 +1,61 @@
+import {
+  along,
+  Arrow,
+  Chip,
+  color,
+  hueOf,
+  Link,
+  useEnvironment,
+  type Point,
+  type Traveler,
+} from "../../kit/index.ts";
+
+interface CallProps {
+  readonly client: string;
+  readonly message: Traveler;
+  /** The wire rises from the client at `from`, runs level at the height `elbow`, and rises to the server at `to`. */
+  readonly from: Point;
+  readonly to: Point;
+  readonly elbow: number;
+  readonly hasLabel: boolean;
+}
+
+/** Draws a client's latest message on one wire that points at its recipient. A gate number keeps its color. */
+export function Call({ client, message, from, to, elbow, hasLabel }: CallProps) {
+  const { actionOn, isCutEitherWay } = useEnvironment();
+  const { label, fate } = message;
+  const isRequest = message.from === client;
+  const server = isRequest ? message.to : message.from;
+  const value = /^\d+$/.test(label) ? label : undefined;
+  const hue = value === undefined ? "blue" : hueOf(value);
+  const [tail, tip] = isRequest ? [from, to] : [to, from];
+  const start: Point = [from[0], elbow];
+  const end: Point = from[0] === to[0] ? to : [to[0], elbow];
+  const [x, y] = along(start, end, 0.5);
+  const isCut = isCutEitherWay(client, server);
+  const hasIcon = isCut || Boolean(actionOn({ type: "link", from: client, to: server })?.handle);
+  return (
+    <>
+      <g opacity={isCut ? 0.25 : 1}>
+        <path
+          d={`M${tail.join(" ")} V${elbow} H${tip[0]}`}
+          strokeWidth={3}
+          style={{ fill: "none", stroke: color(hue) }}
+        />
+        <Arrow from={[tip[0], elbow]} to={tip} hue={hue} width={3} />
+      </g>
+      <Link
+        a={client}
+        b={server}
+        from={start}
+        to={end}
+        messages={fate === "flying" ? [{ ...message, value }] : []}
+        hasLabel={hasLabel}
+        isBare
+      />
+      {fate === "arrived" && hasLabel && !hasIcon && (
+        <Chip x={x} y={y} text={label} hue={hue} size={15} />
+      )}
+    </>
+  );
+}
