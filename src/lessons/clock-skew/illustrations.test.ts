@@ -40,3 +40,9 @@ test("none of the latest writes wins while an older one has a higher timestamp",
     facts: { writes: [loses, loses, loses], shops: [{}, { discarded: { lostBy: "c2" } }, {}] },
   });
 });
+
+test("the example of Cristian’s algorithm has the numbers in its caption", () => {
+  expect(figureOf(play(scenario, "2-drift.txt", 31), "round-trip")).toMatchObject({
+    facts: { asked: 30_100_000, answered: 30_500_000, received: 30_900_000 },
+  });
+});

@@ -34,6 +34,7 @@ import { replicaNode } from "../../protocols/hybrid-logical-clocks/machine.ts";
 import { writeOf } from "../../protocols/hybrid-logical-clocks/messages.ts";
 import * as metrics from "../../protocols/hybrid-logical-clocks/metrics.ts";
 import { type ReplicaConfig } from "../../protocols/hybrid-logical-clocks/state.ts";
+import { roundTrip } from "../../protocols/hybrid-logical-clocks/round-trip.ts";
 import { streets } from "../../protocols/hybrid-logical-clocks/street.ts";
 import * as view from "../../protocols/hybrid-logical-clocks/view.ts";
 import { contextOrDisk, REPLICA } from "../../protocols/hybrid-logical-clocks/selectors.ts";
@@ -195,7 +196,14 @@ export const scenario = lesson({
     ),
     clientsServed({ within: 2 * TIMEOUT, blockedBy }),
   ],
-  metrics: [metrics.clocksOff, metrics.clockSpread, metrics.lostWrites, timestamps, ...streets],
+  metrics: [
+    metrics.clocksOff,
+    metrics.clockSpread,
+    metrics.lostWrites,
+    timestamps,
+    roundTrip,
+    ...streets,
+  ],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.3, duplication: 0.3, drift: 0.1 },
   operations: dataOperations,
   keys: KEYS,

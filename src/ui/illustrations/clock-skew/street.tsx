@@ -262,7 +262,7 @@ function Picture(props: Props) {
         height={height}
         style={{ fill: isForChild ? SCENERY.grass : SCENERY.stone }}
       />
-      {!isStrip && (
+      {!isStrip && deciding === null && (
         <>
           <Text
             x={width / 2}
