@@ -102,8 +102,8 @@ function Picture({ facts: { ids, isMasked }, width, height }: PictureProps<Input
         y={0.93 * height}
         text={
           isMasked
-            ? "They look the same, so they must decide the same."
-            : `Only ${ids[middle]}’s input changed at the flip.`
+            ? "Same view, different decisions? Impossible!"
+            : `Changing only ${ids[middle]}’s input flips the decision.`
         }
         hue={isMasked ? "bad" : "warning"}
         size={size}

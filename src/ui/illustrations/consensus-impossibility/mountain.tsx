@@ -4,6 +4,7 @@ import {
   along,
   Arrow,
   At,
+  Bubble,
   Chip,
   Clickable,
   color,
@@ -27,7 +28,18 @@ import { Backdrop } from "./parts/Backdrop.tsx";
 import { Blizzard } from "./parts/Blizzard.tsx";
 import { Count } from "./parts/Count.tsx";
 import { Phone, phoneSize } from "./parts/Phone.tsx";
-import { Bridge, Cabin, Coin, hueFor, Imp, nameOf, Pine, Token, valueOf } from "./parts/Places.tsx";
+import {
+  Bridge,
+  Cabin,
+  Coin,
+  hueFor,
+  Imp,
+  nameOf,
+  Pine,
+  Tent,
+  Token,
+  valueOf,
+} from "./parts/Places.tsx";
 
 interface Layout {
   readonly hikers: readonly Point[];
@@ -158,7 +170,7 @@ function Landscape({
             forChild="Signpost: what to pick when you can’t tell"
           >
             <Chip
-              text={`Fallback\n${fallback === "coin" ? "coin flip" : nameOf(fallback)}`}
+              text={`Fallback${isForChild ? "" : ":"}\n${fallback === "coin" ? "coin flip" : nameOf(fallback)}`}
               hue={fallback === "coin" ? "warning" : hueFor(fallback)}
               size={props < 1 ? 13 : 16}
             />
@@ -182,7 +194,7 @@ function Landscape({
           <At key={bit} x={bit === 1 ? 80 * props : width - 80 * props} y={horizon}>
             <At scale={props}>
               {bit === 1 ? <Cabin /> : <Bridge />}
-              <At y={isAgreed ? -96 : -120} opacity={isAgreed ? 1 : 0}>
+              <At y={isAgreed ? -104 : -120} opacity={isAgreed ? 1 : 0}>
                 <Emblem name="helicopter" size={70} />
               </At>
             </At>
@@ -225,48 +237,57 @@ function Texts({
   const flying = messages.filter(
     ({ fate, label }) => fate === "flying" && deciding === null && !label.startsWith("decided"),
   );
+  // Hikers who stand together at a meeting place share one link.
+  const targetOf = (id: string): string => {
+    const hiker = facts.hikers.find((one) => one.id === id);
+    return hiker && !layout.hikers.includes(placeOf(id)!) ? nameOf(hiker.value) : id;
+  };
   // Only the oldest text on each link is drawn, so that a delayed one stays in sight.
-  return [...new Map(flying.toReversed().map((one) => [one.from + one.to, one])).values()].map(
-    (message) => {
-      const [from, to] = [placeOf(message.from), placeOf(message.to)];
-      if (!from || !to || Math.hypot(to[0] - from[0], to[1] - from[1]) < 2.3 * layout.person)
-        return null;
-      const type = message.label.startsWith("vote") ? "Vote" : "Proposal";
-      const isHeld = facts.delayed.some(
-        (one) => one.from === message.from && one.to === message.to && one.type === type,
-      );
-      // A coin has the stage to itself for a moment.
-      const hasFlipped = facts.hikers.some((one) => one.id === message.from && one.hasFlipped);
-      if (hasFlipped && type === "Vote" && !isHeld && message.progress < 0.4) return null;
-      const [bend, size] = [20 * layout.props, 1.1 * layout.row];
-      const [x, y] = along(from, to, 0.32 + 0.34 * message.progress, bend);
-      const value = valueOf(message);
-      return (
-        <g key={message.id}>
-          <Arrow
-            from={from}
-            to={to}
-            bend={bend}
-            gap={0.7 * layout.person}
-            hue={hueFor(value)}
-            width={1.6}
-            isDashed
-          />
-          {isHeld && (
-            <g style={{ stroke: color("orange") }}>
-              <path
-                d={`M${layout.imp[0]} ${layout.imp[1] + 18 * layout.props} Q${(x + layout.imp[0]) / 2} ${y + 30 * layout.props} ${x} ${y}`}
-                strokeWidth={7 * layout.props}
-                fill="none"
-              />
-              <circle cx={x} cy={y} r={0.7 * size} style={{ fill: color("orange") }} />
-            </g>
-          )}
+  return [
+    ...new Map(flying.toReversed().map((one) => [one.from + targetOf(one.to), one])).values(),
+  ].map((message) => {
+    const [from, to] = [placeOf(message.from), placeOf(message.to)];
+    if (!from || !to || Math.hypot(to[0] - from[0], to[1] - from[1]) < 2.3 * layout.person)
+      return null;
+    // A text to a hiker who has left matters only if the group has split.
+    if (!layout.hikers.includes(to) && facts.decisions.length < 2) return null;
+    const type = message.label.startsWith("vote") ? "Vote" : "Proposal";
+    const isHeld = facts.delayed.some(
+      (one) => one.from === message.from && one.to === message.to && one.type === type,
+    );
+    // A coin has the stage to itself for a moment.
+    const hasFlipped = facts.hikers.some((one) => one.id === message.from && one.hasFlipped);
+    if (hasFlipped && type === "Vote" && !isHeld && message.progress < 0.4) return null;
+    const [bend, size] = [20 * layout.props, 1.1 * layout.row];
+    const [x, y] = along(from, to, 0.32 + 0.34 * message.progress, bend);
+    const value = valueOf(message);
+    return (
+      <g key={message.id}>
+        <Arrow
+          from={from}
+          to={to}
+          bend={bend}
+          gap={(layout.hikers.includes(to) ? 0.7 : 1.5) * layout.person}
+          hue={hueFor(value)}
+          width={1.6}
+          isDashed
+        />
+        {isHeld && (
+          <g style={{ stroke: color("orange") }}>
+            <path
+              d={`M${layout.imp[0]} ${layout.imp[1] + 18 * layout.props} Q${(x + layout.imp[0]) / 2} ${y + 30 * layout.props} ${x} ${y}`}
+              strokeWidth={7 * layout.props}
+              fill="none"
+            />
+            <circle cx={x} cy={y} r={0.7 * size} style={{ fill: color("orange") }} />
+          </g>
+        )}
+        <Explained as={facts.decisions.length > 1 && "Slow text: it’s still on its way"}>
           <Token x={x} y={y} value={value} size={size} isProposal={type === "Proposal"} />
-        </g>
-      );
-    },
-  );
+        </Explained>
+      </g>
+    );
+  });
 }
 
 /** Draws a solid arrow for each text that a hiker has counted in this step. */
@@ -310,7 +331,8 @@ function Footprints({ from, to, hue, horizon }: FootprintsProps) {
   return Array.from({ length: steps }, (_, i) => {
     const [x, y] = along(from, to, i / steps);
     return (
-      Math.abs(y - horizon - 18) > 13 && (
+      Math.abs(y - horizon - 18) > 13 &&
+      i < steps - 2 && (
         <ellipse
           key={i}
           cy={i % 2 === 0 ? 4 : -4}
@@ -327,8 +349,10 @@ function Footprints({ from, to, hue, horizon }: FootprintsProps) {
 /** Returns a hiker's clickable area, which can include their phone. The origin is the hiker. */
 function areaOf({ hikers, phones, person, row }: Layout, i: number, hasPhone: boolean) {
   const [hiker, phone] = [hikers[i], phones[i]];
-  if (!hasPhone || !hiker || !phone)
-    return { x: -person / 2, y: -person / 2 - 4, width: person, height: person + 8 };
+  if (!hasPhone || !hiker || !phone) {
+    const side = Math.min(person, 64);
+    return { x: -side / 2, y: -person / 2 - 4, width: side, height: person + 8 };
+  }
   const [width, height] = phoneSize(row + 1, hikers.length);
   const [dx, dy] = [phone[0] - hiker[0], phone[1] - hiker[1]];
   const x = Math.min(-person / 2, dx - width / 2 - 3);
@@ -352,10 +376,12 @@ function Picture(picture: PictureProps<Mountain>) {
     return [hiker.value === 1 ? inset : width - inset, layout.horizon + 32 + person / 2];
   });
   const latest = Math.max(...facts.hikers.map(({ round }) => round));
+  const isSnowedIn = picture.time >= (facts.blizzard?.at ?? Infinity);
+  const canJoke = layout === WIDE && !isLab;
   const moodOf = ({ id, step, round }: Hiker): Mood => {
     if (nodeOf(id)?.status !== "up") return "asleep";
     if (step === "decided") return facts.decisions.length > 1 ? "sad" : "happy";
-    return round >= LONG ? "worried" : "neutral";
+    return round >= LONG || isSnowedIn ? "worried" : "neutral";
   };
   return (
     <g>
@@ -418,13 +444,23 @@ function Picture(picture: PictureProps<Mountain>) {
             </Explained>
           </At>
           {layout === WIDE && <Chip y={50} text="Scheduler" hue="orange" size={13} />}
+          {canJoke && facts.hikers.some(hasWalked) && (
+            <Bubble
+              y={-42}
+              text={facts.fallback === "coin" ? "Coins? No fair!" : "Curses!"}
+              hue="orange"
+              size={16}
+            />
+          )}
         </At>
       )}
       {facts.hikers.map((hiker, i) => {
         const { id, step } = hiker;
         const [x, y] = places[i]!;
         const drift =
-          isForChild || step === "decided" ? 0 : Math.min(1, hiker.round / 100) * 0.45 * person;
+          isForChild || step === "decided"
+            ? 0
+            : (isSnowedIn ? 1 : Math.min(1, hiker.round / 100)) * 0.45 * person;
         const phone = phones[i];
         const isHidden = deciding !== null && deciding !== id;
         const isSpeaking =
@@ -432,7 +468,9 @@ function Picture(picture: PictureProps<Mountain>) {
         return (
           <g key={id}>
             {hasWalked(hiker) && (
-              <Emblem name="tent" x={layout.hikers[i]![0]} y={layout.hikers[i]![1]} size={person} />
+              <At x={layout.hikers[i]![0]} y={layout.hikers[i]![1]} scale={props}>
+                <Tent />
+              </At>
             )}
             {phone && !hasWalked(hiker) && (
               <At x={phone[0]} y={phone[1]}>
@@ -469,7 +507,17 @@ function Picture(picture: PictureProps<Mountain>) {
               {!phone && nodeOf(id)?.status === "crashed" && (
                 <Mark kind="cross" x={0.45 * person} y={-0.35 * person} size={0.45 * person} />
               )}
-              <Chip y={person / 2 + 6} text={id === you ? "You" : id} size={13} />
+              <Chip
+                y={person / 2 + 6}
+                text={id === you && width > 500 ? `${id} (you)` : id === you ? "You" : id}
+                size={13}
+              />
+              {canJoke &&
+                facts.decisions.length > 1 &&
+                facts.hikers.every(hasWalked) &&
+                facts.hikers.every((one) => one === hiker || one.value !== hiker.value) && (
+                  <Bubble y={person / 2 + 22} side="below" text={"Hello?\nAnyone?"} size={16} />
+                )}
               {isSpeaking && width > 500 && (
                 <Chip
                   x={hiker.reason && step === "voting" ? (i === 2 ? 12 : -12) : 0}

@@ -23,7 +23,7 @@ import { Bridge, Cabin, hueFor, nameOf } from "./parts/Places.tsx";
 /** Each sender's text keeps its color throughout the proof. */
 const HUES = ["orange", "gray", "blue"] as const;
 const VERDICTS = {
-  pivot: "Only two texts swapped at the flip.",
+  pivot: "Could one swap really flip the decision?",
   swap: "Same phones, so it must be the same decision.",
   fork: "The survivors can’t tell the two apart.",
 };

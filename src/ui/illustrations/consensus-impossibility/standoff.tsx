@@ -4,6 +4,7 @@ import {
   At,
   Chip,
   color,
+  Envelope,
   Handle,
   Person,
   SCENERY,
@@ -53,6 +54,12 @@ function Picture({ facts, width, height }: PictureProps<Standoff>) {
           <rect width={ms * scale} height={0.12 * height} rx={5} style={{ fill: color(hue) }} />
         </At>
       ))}
+      <Envelope
+        x={LEFT + delay * scale - 0.08 * height}
+        y={low + 0.06 * height}
+        hue="orange"
+        size={0.15 * height}
+      />
       <Chip
         x={width / 2}
         y={0.88 * height}

@@ -1,26 +1,26 @@
-/** The trips that are still undecided after each round, as shrinking piles of worried hikers. */
+/** The trips that are still undecided after each round, as shrinking bars with a worried hiker on each. */
 import type { Stuck } from "../../../protocols/consensus-impossibility/metrics.ts";
 import {
   At,
   Chip,
   Emblem,
-  Explained,
-  Head,
-  Panel,
+  Person,
   Text,
+  tint,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
 import { Backdrop } from "./parts/Backdrop.tsx";
 import { Coin } from "./parts/Places.tsx";
 
-/** The percentage that one face stands for. */
-const FACE = 5;
-
 function Picture({ facts: { percents }, width, height }: PictureProps<Stuck>) {
   const [scale, font] = width > 500 ? [1, 17] : [0.6, 13];
   const shown = width > 500 ? percents : percents.slice(0, 8);
-  const [pitch, floor, row] = [(width - 24) / shown.length, height - 62, 0.071 * height];
+  const [pitch, floor, tallest] = [
+    (width - 24) / shown.length,
+    height - 62,
+    height - 96 - 46 * scale,
+  ];
   return (
     <g>
       <Backdrop width={width} height={height} horizon={0.3 * height} />
@@ -31,31 +31,22 @@ function Picture({ facts: { percents }, width, height }: PictureProps<Stuck>) {
           </At>
         ))}
         <Emblem name="helicopter" x={110 * scale} size={96 * scale} />
-        <Chip y={48 * scale + 14} text="1 flip in 4 is a match" hue="warning" size={font} />
+        <Chip y={48 * scale + 14} text="Coins match 1 time in 4" hue="warning" size={font} />
       </At>
       {shown.map((percent, i) => {
-        const faces = Math.round(percent / FACE);
+        const top = (-tallest * percent) / 100;
         return (
           <At key={i} x={12 + pitch * (i + 0.5)} y={floor}>
-            <Panel
-              x={-0.45 * pitch}
-              y={-row * Math.ceil(faces / 2) - 2}
-              width={0.9 * pitch}
-              height={row * Math.ceil(faces / 2) + 4}
-              hue="blue"
+            <rect
+              x={-0.4 * pitch}
+              y={top}
+              width={0.8 * pitch}
+              height={-top}
+              rx={4}
+              style={{ fill: tint("blue", 0.55) }}
             />
-            {Array.from({ length: faces }, (_, k) => (
-              <Explained key={k} as="Worried face: 5% of the trips, still undecided">
-                <Head
-                  id={`n${1 + ((i + k) % 3)}`}
-                  mood="worried"
-                  x={0.38 * pitch * ((k % 2) - 0.5)}
-                  y={-row * (Math.floor(k / 2) + 0.5)}
-                  size={0.32 * pitch}
-                />
-              </Explained>
-            ))}
-            <Text y={-row * Math.ceil(faces / 2) - 14} text={`${percent}%`} size={font} />
+            <Person id={`n${1 + (i % 3)}`} mood="worried" y={top - 23 * scale} size={46 * scale} />
+            <Text y={top - 46 * scale - 14} text={`${percent}%`} size={font} />
             <Chip y={18} text={String(i + 1)} size={font} width={0.7 * pitch} />
           </At>
         );

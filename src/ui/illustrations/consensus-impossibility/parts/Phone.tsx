@@ -64,7 +64,7 @@ export function Phone({
     status === "paused"
       ? "paused"
       : {
-          idle: "",
+          idle: "votes",
           voting: "votes",
           proposing: isForChild ? "news" : "proposals",
           decided: "decided",
@@ -92,7 +92,7 @@ export function Phone({
         ))}
       {isHidden && <Text y={height / 2} text={"You\ncan’t\nsee this"} size={13} />}
       {isOn && round > 0 && <Text y={14} text={`Round ${round}`} size={13} hue="gray" />}
-      {isOn && heading !== "" && <Text y={30} text={heading} size={13} />}
+      {isOn && <Text y={30} text={heading} size={13} />}
       {isOn && step === "decided" && <Token y={(height + 36) / 2} value={value} size={1.9 * row} />}
       {isOn &&
         step !== "decided" &&

@@ -99,6 +99,17 @@ export function Cabin() {
   );
 }
 
+/** Draws the tent that a hiker has left behind. */
+export function Tent() {
+  return (
+    <g {...OUTLINE}>
+      <path d="M-36 22 L-14 -20 H18 L40 22 Z" style={{ fill: SCENERY.wood }} />
+      <path d="M-36 22 L-14 -20 L8 22 Z" style={{ fill: SCENERY.sand }} />
+      <path d="M-22 22 L-14 -2 L-6 22 Z" style={{ fill: EDGE }} />
+    </g>
+  );
+}
+
 export function Pine() {
   return (
     <path
