@@ -64,7 +64,11 @@ const RULES: Record<string, string> = {
   Eventual: "no sequencer, and nothing waits",
 };
 
-function partyOf(id: string, replicas: readonly NodeId[], hasDelay = false) {
+function partyOf(
+  id: string,
+  replicas: readonly NodeId[],
+  { hasDelay = false, hasRule = true } = {},
+) {
   return defineChecks<typeof logEvents, CausalUpdate | Gossip>().defineMetric<
     Requests & Required<Pick<Party, "updates" | "stamped" | "applied">>
   >({
@@ -105,7 +109,7 @@ function partyOf(id: string, replicas: readonly NodeId[], hasDelay = false) {
       return {
         type: "illustration",
         name: "consistency-models/party",
-        title: `${model}: ${RULES[model] ?? "no guarantees"}`,
+        title: hasRule ? `${model}: ${RULES[model] ?? "no guarantees"}` : `${model} database`,
         facts: {
           replicas,
           requests,
@@ -123,7 +127,9 @@ function partyOf(id: string, replicas: readonly NodeId[], hasDelay = false) {
 export const illustrations = [
   partyOf("party", ["n1", "n2", "n3"]),
   partyOf("pair", ["n1", "n3"]),
-  partyOf("slack", ["n1", "n3"], true),
+  partyOf("slack", ["n1", "n3"], { hasDelay: true }),
+  // In the role-play, the model's rule would give away the answers.
+  partyOf("on-duty", ["n1", "n2", "n3"], { hasRule: false }),
   figureMetric("park", ({ settings }): Illustration<Party> | null =>
     settings.parameters["servers"] === "3"
       ? {

@@ -32,7 +32,9 @@ const VERDICTS = {
 const PAUSE = 0.22;
 const MIN_SPAN = 3.5;
 
-const hueFor = ({ value }: Request) => (value === null ? "gray" : hueOf(value));
+/** A claim on the van has the same color as on the boards. */
+const hueFor = ({ value }: Request) =>
+  value === null || value === "No" ? "gray" : value === "Yes" ? "blue" : hueOf(value);
 
 function labelOf({ f, key, value }: Request, separator: string): string {
   if (key !== "bob" && key !== "carol") return `${f}${separator}${value ?? "?"}`;
@@ -100,13 +102,24 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Requ
     ];
     return [...done, start < end ? (start + end) / 2 : (earliest + latest) / 2];
   }, []);
+  // If there's room, the order lines up with the bars, so that only a reordering bends a line.
+  const columns = points.toSorted((a, b) => a - b);
+  const isAligned =
+    kind !== "none" && columns.every((x, i) => i === 0 || x - columns[i - 1]! > 4.6 * size);
   const slotOf = (i: number): Point => [
-    left + ((right - left) * (i + 0.5)) / Math.max(3, steps.length),
-    floor + (isLarge ? 55 : 38),
+    (isAligned ? columns[i] : undefined) ??
+      left + ((right - left) * (i + 0.5)) / Math.max(3, steps.length),
+    floor + (isLarge ? 58 : 38),
   ];
   const order = kind === "none" ? [] : steps;
   const clearance = (kind === "none" && isLarge ? 2.9 : 2) * size;
   const loop = kind === "none" ? steps : [];
+  const moodOf = (id: string) => {
+    const reads = steps.filter(({ client, f }) => client === id && f === "read");
+    if (reads.length === 0) return "neutral";
+    if (kind === "none") return "sad";
+    return reads.some((read) => isMovedUp(read, order)) ? "worried" : "happy";
+  };
 
   return (
     <>
@@ -118,7 +131,9 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Requ
       {clients.map((id) => (
         <g key={id}>
           <path d={`M${left} ${yOf(id)} H${right}`} strokeWidth={2} style={{ stroke: FAINT }} />
-          {isTall && <Head id={id} mood="neutral" x={left / 2} y={yOf(id) - 9} size={0.85 * bar} />}
+          {isTall && (
+            <Head id={id} mood={moodOf(id)} x={left / 2} y={yOf(id) - 9} size={0.85 * bar} />
+          )}
           {track > 14 && (
             <Text x={left / 2} y={yOf(id) + (isTall ? bar / 2 + 4 : 0)} text={id} size={size} />
           )}
@@ -126,10 +141,8 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Requ
       ))}
       {isTall && shown.length > 0 && (
         <>
-          <rect
-            y={floor + 8}
-            width={width}
-            height={2 * (slotOf(0)[1] - floor - 8)}
+          <path
+            d={`M0 ${floor + 8} H${width} V${height - 12} q0 12 -12 12 H12 q-12 0 -12 -12 Z`}
             style={{ fill: SCENERY.sand }}
           />
           <Text x={left / 2} y={slotOf(0)[1]} text={"One\ncopy"} size={size} />
@@ -194,7 +207,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Requ
               <g key={step.from}>
                 {(isMoved || !isBlocked) && (
                   <path
-                    d={`M${points[i]} ${yOf(step.client)} V${floor - 6} L${x} ${y - size - 4}`}
+                    d={`M${points[i]} ${yOf(step.client)} V${floor - 14} C${points[i]} ${floor + 2} ${x} ${y - size - 20} ${x} ${y - size - 4}`}
                     strokeWidth={isMoved ? 5 : 2}
                     strokeDasharray={isMoved ? undefined : "2 6"}
                     style={{ fill: "none", stroke: color(hueFor(step)) }}
@@ -232,7 +245,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Requ
             <Explained
               as={
                 one.to === null
-                  ? "In progress: no response has arrived yet"
+                  ? "In progress: the response hasn’t reached the client yet"
                   : "Operation: lasts from its request to its response"
               }
             >
@@ -310,7 +323,12 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Requ
       })}
 
       {!deciding && shown.length > 0 && (
-        <Chip x={width / 2} y={height - (isLarge ? 18 : 12)} {...VERDICTS[kind]} size={size} />
+        <Chip
+          x={width / 2}
+          y={height - (isLarge ? 25 : isTall ? 18 : 12)}
+          {...VERDICTS[kind]}
+          size={size}
+        />
       )}
     </>
   );

@@ -63,10 +63,12 @@ function Picture({ width, height }: PictureProps<object>) {
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
       {IMPLICATIONS.map(([a, b]) => {
         const [[x1, y1], [x2, y2]] = [topOf(MODELS[a]), topOf(MODELS[b])];
+        const side = Math.sign(x2 - x1);
         return (
           <Arrow
             key={b}
-            from={[x1 + (x2 - x1) / 4, y1 + tall]}
+            from={side === 0 ? [x1, y1 + tall] : [x1 + side * (isWide ? 85 : 58), y1 + tall / 2]}
+            bend={side * (isWide ? 20 : 8)}
             to={[x2, y2 - (isWide ? 18 : 14)]}
             hue="ink"
             width={3}

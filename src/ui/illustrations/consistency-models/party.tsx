@@ -113,6 +113,8 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
     height === 450 && !isLab
       ? /^holding (Cake|Pie)$/.exec(nodeOf("n3")?.view.caption ?? "")?.[1]
       : undefined;
+  const isEverywhere = (value: string) =>
+    replicas.every((id) => nodeOf(id)?.view.cells.some(({ text }) => text.endsWith(value)));
   const drivers = driversIn(requests);
   const news = messages.filter(
     ({ label, from, to, fate }) =>
@@ -166,7 +168,8 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
       ) && !isCut(a, b);
     const labelOf = ({ label }: Traveler) =>
       label.replace(isForChild ? / ?write| day/ : /(?<=\d) write/, "").trim();
-    const hueFor = ({ value }: Traveler) => (value === undefined || isVan ? "blue" : hueOf(value));
+    const hueFor = ({ label, value = /write (\w+)$/.exec(label)?.[1] }: Traveler) =>
+      value === undefined || isVan ? "blue" : hueOf(value);
     return (
       <g key={a + b}>
         <Link
@@ -199,10 +202,13 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
               : isCrossing && replicas.length > 2 && !isForward
                 ? 12
                 : 0;
+          // A raised note moves toward the middle, so that it doesn't seem to be on the long link.
+          const shift =
+            height === 450 && isCrossing && isForward && a === "n2" && !isLocal ? -2.2 * size : 0;
           return (
             <At
               key={one.id}
-              x={x}
+              x={x + shift}
               y={
                 y -
                 lift +
@@ -277,6 +283,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
             y={signY + 26 + 26 * i}
             text={`${value}: time ${counter} at ${by}`}
             hue={hueOf(value)}
+            look={isEverywhere(value) ? "solid" : "open"}
             size={13}
           />
         ))}
@@ -431,7 +438,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
               );
             const isLong = sideOf(b) - sideOf(a) === 2;
             const [offset, y] = [
-              isLong ? 0 : halfWidth / 3,
+              isLong ? (height === 450 && replicas.length > 2 ? -halfWidth / 3 : 0) : halfWidth / 3,
               signY - halfHeight - (isLong ? 12 : 4),
             ];
             return route(

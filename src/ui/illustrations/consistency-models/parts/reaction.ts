@@ -29,7 +29,7 @@ function hasExisted(requests: readonly Request[], day: string, food: string): bo
   });
 }
 
-/** Returns a client's reaction to its latest request, or null if it has made none. */
+/** Returns a client's reaction to its latest request, or null if it has nothing to say. */
 export function reactionOf(
   client: string,
   requests: readonly Request[],
@@ -48,9 +48,13 @@ export function reactionOf(
   }
   if (isVan) {
     if (f === "write") return value === "No" ? null : { text: "Claimed!", ...FINE };
-    if (value === "Yes") return { text: "It’s taken. I’ll stay.", mood: "neutral" };
-    return { text: "It’s free. I’ll drive!", ...(driversIn(requests).length > 1 ? HURT : FINE) };
+    if (value === "Yes") return { text: "Taken? I’ll\nwalk, then.", mood: "neutral" };
+    return driversIn(requests).length > 1
+      ? { text: "But it said\nit was free!", ...HURT }
+      : { text: "It’s free.\nI’ll drive!", ...FINE };
   }
+  // The first write only sets the scene, so its bubble goes away once the story starts.
+  if (f === "write" && last === requests[0] && requests.length > 1) return null;
   if (f === "write") return { text: `Saved ${value}`, ...FINE };
   if (key !== "x")
     return { text: value === NOTHING ? "No food yet" : `${value}!`, mood: "neutral" };
@@ -60,11 +64,16 @@ export function reactionOf(
       return { text: `${food} on ${value}?\nNo such plan!`, ...HURT };
     const plan = `${value}, ${food === NOTHING ? "no food" : food}`;
     return isStale
-      ? { text: `${plan}\n(old plan)`, mood: "neutral" }
+      ? { text: `${plan}\n(old plan)`, mood: "neutral", hue: "warning" }
       : { text: `${plan}!`, ...FINE };
   }
   const wanted = own.findLast((one) => one.f === "write" && one.key === "x")?.value;
-  if (wanted && wanted !== value) return { text: `${value}? But I said ${wanted}!`, ...HURT };
+  if (wanted && wanted !== value) {
+    const other = requests.findLast((one) => one.client !== client && one.key === "x");
+    return other?.f === "read" && other.value === value
+      ? { text: `Oh, fine.\n${value} it is.`, mood: "neutral" }
+      : { text: `${value}? But I\nsaid ${wanted}!`, ...HURT };
+  }
   return isStale
     ? { text: `It’s on ${value}!\n(stale)`, ...BEHIND }
     : { text: `It’s on ${value}!`, ...FINE };
