@@ -16,6 +16,10 @@ test("with one position each, the shelves are uneven", () => {
   expect(factsAt("6-one-place", 0.95).servers.map(({ count }) => count)).toEqual([3, 1, 9, 3]);
 });
 
+test("a server that leaves takes its virtual nodes with it", () => {
+  expect(factsAt("7-toy", 3.5)).toMatchObject({ points: { length: 20 }, occupied: { length: 15 } });
+});
+
 test("the pizza’s other replicas would be on the next two servers", () => {
   expect(factsAt("9-a-crash", 2, "replicas").replicas).toEqual(["s1", "s3"]);
 });

@@ -43,8 +43,8 @@ export const scenario = lesson({
   violations: {
     "no-key-lost": ["A key was lost", "A book got lost!"],
     "lookup-finds": ["A lookup missed its data", "An answer was wrong!"],
-    monotone: ["Keys moved needlessly (not monotone)", "Books moved for no reason!"],
-    "load-bound": ["A server exceeded its load bound", "A friend got too many books!"],
+    monotone: ["Keys moved needlessly", "Books moved for no reason!"],
+    "load-bound": ["The load is uneven", "A friend got too many books!"],
     "clients-served": ["A client wasn’t served in time", "Someone had to wait too long!"],
   },
   metrics: [keysMoved, loadSpread, ring, kitchen, ...firstSteps, ...withSpares, replicas, counter],

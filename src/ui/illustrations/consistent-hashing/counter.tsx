@@ -20,7 +20,7 @@ import {
   type PictureProps,
   type Point,
 } from "../kit/index.ts";
-import { Chef, hueIn, Plate, Tiles } from "./parts/Props.tsx";
+import { Chef, hueIn, Plate, Wall } from "./parts/Props.tsx";
 
 type Props = PictureProps<Counter>;
 
@@ -127,7 +127,7 @@ function Picture(props: Props) {
   const isWide = width > 500;
   return (
     <>
-      <Tiles width={width} height={height} />
+      <Wall width={width} height={height} />
       <rect
         x={0.08 * width}
         y={12}

@@ -24,7 +24,7 @@ import {
 } from "../kit/index.ts";
 import { Board } from "./parts/Board.tsx";
 import { Hats, VIRTUAL } from "./parts/Hats.tsx";
-import { hueIn, Plate, Tiles } from "./parts/Props.tsx";
+import { hueIn, isOverloaded, Plate, Wall } from "./parts/Props.tsx";
 import { Remainders } from "./parts/Remainders.tsx";
 import { Shelf } from "./parts/Shelf.tsx";
 import { counterDepth, Stations, stationX } from "./parts/Stations.tsx";
@@ -80,9 +80,12 @@ function Cook({
   // Under mod N, the picture follows Alice's pizza.
   const isLetDown =
     !!facts.division && facts.keys.some(({ emblem, moved }) => moved && emblem === "pizza");
+  const isUneasy =
+    facts.movedTwice.length > 0 || facts.servers.some((one) => isOverloaded(one, facts));
+  const mood = isLetDown || facts.lost.length > 0 ? "sad" : isUneasy ? "worried" : "neutral";
   return (
     <At x={x} y={y}>
-      <Person id={id} size={size} mood={isCooking ? undefined : isLetDown ? "sad" : "neutral"} />
+      <Person id={id} size={size} mood={isCooking ? undefined : mood} />
       <Text
         {...(isNameBeside ? { x: size / 2 + 20, y: 8 } : { y: size / 2 + 10 })}
         text={id}
@@ -225,20 +228,23 @@ function Round({ facts, width, messages, deciding }: Props) {
         [from, to].some((id) => COOKS.includes(id)) &&
         (fate === "flying" || (fate === "lost" && width > 500 && !standIn)),
   );
-  const endOf = (id: string, other: string): Point => {
+  // While only Bob is cooking, his messages would seem to be Alice's, because they pass right by her.
+  const isAway = (id: string) => id === "c1" && facts.cooks.join() === "c2";
+  const endOf = (id: string): Point => {
     const at = cooks[COOKS.indexOf(id)];
     if (at) return width > 500 ? [shelves, at[1]] : [at[0], at[1] - 20];
     const seat = seatOf(id);
     // Where there's no room beside the chef, a link ends inside the rim, so that it doesn't cross a name.
-    if (width < 500 || seat === undefined || isServer(other))
-      return along(center, placeOf(id), 0.8);
+    if (width < 500 || seat === undefined) return along(center, placeOf(id), 0.8);
     const [x, y] = around(seat, seats);
-    return seat > 0.25 && seat < 0.5 ? [x + 4, y + 44] : [x + 26, y + 8];
+    return seat > 0.25 && seat < 0.5 ? [x + 10, y + 48] : [x + 26, y + 8];
   };
   /** Bends a client's link away from the other client, or under the table. */
   const bendOf = ({ from, to }: Traveler): number => {
     const isLow = (id: string) => width > 500 && (seatOf(id) ?? 0) > 0.25;
-    return isServer(from) && isServer(to) ? 0 : 14 * (Number(isLow(to)) - Number(isLow(from)));
+    if (isServer(from) && isServer(to))
+      return width > 500 ? 20 * Math.sign(endOf(from)[0] - endOf(to)[0]) : 0;
+    return 14 * (Number(isLow(to)) - Number(isLow(from)));
   };
   /** Returns a tray's place. Between two seats, it takes the shorter way around the rim. */
   const trayAt = ({ from, to, progress }: Traveler): Point => {
@@ -309,8 +315,8 @@ function Round({ facts, width, messages, deciding }: Props) {
           key={one.id}
           a={one.from}
           b={one.to}
-          from={endOf(one.from, one.to)}
-          to={endOf(one.to, one.from)}
+          from={endOf(one.from)}
+          to={endOf(one.to)}
           bend={bendOf(one)}
           messages={[one]}
           hasLabel={one.fate === "flying"}
@@ -319,7 +325,7 @@ function Round({ facts, width, messages, deciding }: Props) {
       {standIn && width > 500 && (
         <Arrow
           from={[shelves, cooks[0][1] + 12]}
-          to={endOf(standIn, "c1")}
+          to={endOf(standIn)}
           bend={34}
           hue="good"
           width={3.5}
@@ -333,18 +339,21 @@ function Round({ facts, width, messages, deciding }: Props) {
           <Hats width={width - hats[0] - 8} />
         </At>
       ) : (
-        COOKS.map((id, i) => (
-          <Clickable
-            key={id}
-            subject={{ type: "node", id }}
-            x={cooks[i]![0] - cook / 2}
-            y={cooks[i]![1] - cook / 2}
-            width={cook}
-            height={cook}
-          >
-            <Cook id={id} at={cooks[i]!} size={cook} facts={facts} isNameBeside={width > 500} />
-          </Clickable>
-        ))
+        COOKS.map(
+          (id, i) =>
+            !isAway(id) && (
+              <Clickable
+                key={id}
+                subject={{ type: "node", id }}
+                x={cooks[i]![0] - cook / 2}
+                y={cooks[i]![1] - cook / 2}
+                width={cook}
+                height={cook}
+              >
+                <Cook id={id} at={cooks[i]!} size={cook} facts={facts} isNameBeside={width > 500} />
+              </Clickable>
+            ),
+        )
       )}
       {ASKED.some((label) => actionOn({ type: "choice", label })) && (
         <At x={cooks[0][0] + (width > 500 ? 130 : 84)} y={cooks[0][1] + 8}>
@@ -363,7 +372,7 @@ function Picture(props: Props) {
   const Scene = facts.division ? Numbered : Round;
   return (
     <>
-      <Tiles width={width} height={height} />
+      <Wall width={width} height={height} />
       {height < 250 ? (
         <Stations
           facts={facts}

@@ -28,7 +28,7 @@ export function Hats({ width }: { readonly width: number }) {
           <Hat hue="blue" size={HAT} />
         </At>
       ))}
-      <Handle setting={VIRTUAL} at={(count) => [xOf(count) + HAT + 13, 0]} />
+      <Handle setting={VIRTUAL} at={(count) => [xOf(count) + HAT + 13, 0]} isBare />
     </>
   );
 }

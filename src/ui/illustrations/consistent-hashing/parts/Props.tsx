@@ -1,4 +1,4 @@
-/** The kitchen's tiled wall, its plates, and its chefs. */
+/** The kitchen's wall, its plates, and its chefs. */
 import type { Kitchen, Server } from "../../../../protocols/consistent-hashing/kitchen.ts";
 import {
   At,
@@ -18,9 +18,8 @@ import {
   type Hue,
 } from "../../kit/index.ts";
 
-type Stock = Pick<Kitchen, "keys" | "servers">;
+type Stock = Pick<Kitchen, "keys" | "servers" | "headline">;
 
-const TILE = 18;
 /** How many recipes fit on a shelf. */
 export const CAPACITY = 9;
 /** With too many keys to draw as recipes, a server is overloaded above this many times its fair share. */
@@ -35,20 +34,9 @@ export const hueIn = ({ servers }: Stock, id: string): Hue => {
   return server ? hueOf(server.epoch) : "gray";
 };
 
-/** Draws the wall, with a row of tiles along its top. */
-export function Tiles({ width, height }: { readonly width: number; readonly height: number }) {
-  return (
-    <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
-      <path
-        d={`M12 3 H${width - 12}`}
-        strokeWidth={6}
-        strokeLinecap="butt"
-        strokeDasharray={`${TILE} 3`}
-        style={{ stroke: SCENERY.water }}
-      />
-    </>
-  );
+/** Draws the kitchen's wall. */
+export function Wall({ width, height }: { readonly width: number; readonly height: number }) {
+  return <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />;
 }
 
 /** Draws a recipe on a plate whose rim has its server's color. The rim is dashed while no one serves it. */
@@ -113,6 +101,14 @@ export function Hat({ hue, size }: { readonly hue: Hue; readonly size: number })
   );
 }
 
+/** Returns the mood of a chef who is awake. No one grins at a full shelf or at bad news. */
+function moodOf(server: Server, facts: Stock) {
+  const isWaiting = facts.keys.some(({ node, open }) => open && node === server.id);
+  const isFull = facts.keys[0]?.emblem && server.count === CAPACITY;
+  if (isWaiting || isOverloaded(server, facts)) return "worried";
+  return isFull || facts.headline.severity === "bad" ? "neutral" : "happy";
+}
+
 /** Draws a server as a chef with a name tag. A spare one is pale, and a crashed one is asleep. */
 export function Chef({
   server,
@@ -131,21 +127,23 @@ export function Chef({
   const { nodeOf, isForChild, you } = useEnvironment();
   const { id, isMember, epoch } = server;
   const isDown = nodeOf(id)?.status === "crashed";
+  const half = (isSeated && size > 30 ? 0.92 : 0.75) * size;
   const hue = isDown ? "gray" : hueOf(epoch);
   return (
     <Clickable
       subject={{ type: "node", id }}
-      x={-0.75 * size}
+      x={-half}
       y={-size}
-      width={1.5 * size}
+      width={2 * half}
       height={1.75 * size + 15}
     >
       <At opacity={isMember ? 1 : 0.4}>
         <Head
           id={id}
-          look={epoch + 2}
+          // The first look is Alice's.
+          look={(epoch + 2) % 8 || 7}
           size={size}
-          mood={isDown ? "asleep" : isOverloaded(server, facts) ? "worried" : "happy"}
+          mood={isDown ? "asleep" : moodOf(server, facts)}
         />
         {!isForChild && <Hat hue={hue} size={size} />}
       </At>

@@ -32,13 +32,8 @@ export function Shelf({ server, facts, width, height, isHidden }: ShelfProps) {
   const arrivals = facts.keys.filter(({ moved, node }) => moved && node === server.id);
   const gained = arrivals.filter(({ open }) => !open).length;
   const isWide = width > 150;
-  const items = facts.replicas.includes(server.id)
-    ? [...server.shelf, { emblem: "pizza", isSent: false }]
-    : server.shelf;
-  const size = Math.min(
-    isWide ? (width - 8) / (CAPACITY + 0.4) : 20,
-    (width - 8) / (items.length || 1),
-  );
+  const items = server.shelf;
+  const size = Math.min(isWide ? (width - 8) / CAPACITY : 20, (width - 8) / (items.length || 1));
   const hasSlots = isWide && !!facts.keys[0]?.emblem;
   const isOver = isOverloaded(server, facts);
   const board = height - 10;
@@ -103,35 +98,20 @@ export function Shelf({ server, facts, width, height, isHidden }: ShelfProps) {
         ))}
       {!isHidden &&
         items.map(({ emblem, isSent }, i) => (
-          <Explained
-            key={emblem}
-            as={
-              i === server.shelf.length
-                ? "Replica: where an extra copy would be"
-                : isSent && "Sent key: still on the old owner’s disk"
-            }
-          >
+          <Explained key={emblem} as={isSent && "Sent key: still on the old owner’s disk"}>
             <At
               x={4 + size * (i + 0.5)}
               y={board - size / 2 - 1}
               opacity={isSent || isDown ? 0.4 : 1}
             >
-              {i === server.shelf.length && (
-                <circle
-                  r={0.62 * size}
-                  strokeWidth={2}
-                  strokeDasharray="4 3"
-                  style={{ fill: tint("good"), stroke: color("good") }}
-                />
-              )}
               {arrivals.some((dish) => dish.emblem === emblem) && (
                 <circle
-                  r={0.55 * size}
+                  r={0.48 * size}
                   strokeWidth={1.5}
                   style={{ fill: tint(hue, 0.35), stroke: color(hue) }}
                 />
               )}
-              <Emblem name={emblem} size={size} />
+              <Emblem name={emblem} size={(isWide ? 0.88 : 1) * size} />
             </At>
           </Explained>
         ))}

@@ -33,7 +33,7 @@ export function Stations({ facts, messages, width, top, plate }: StationsProps) 
   const hasMoved = keys.some(({ moved }) => moved);
   const chef = Math.max(24, 1.15 * plate);
   // Plates shrink when there are too many stations for them to fit.
-  const size = Math.min(plate, width / servers.length / (1.2 * COLUMNS));
+  const size = Math.min(plate, width / servers.length / (1.3 * COLUMNS));
   const mat = Math.min(4.4 * size, width / servers.length - 16);
   const spotOf = (id: string, n: number): Point => [
     stationX(facts, id, width) + 1.1 * size * ((n % COLUMNS) - 1),

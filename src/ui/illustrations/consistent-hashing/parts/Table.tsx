@@ -54,7 +54,10 @@ function inTracks(keys: Kitchen["keys"], gap: number) {
 /** The room between the plates in the middle of a phone's table. */
 const CLEAR_WIDTH = 84;
 /** With this many positions, the dividers between them would hide the arcs. */
-const MAX_DIVIDERS = 100;
+const MAX_DIVIDERS = 104;
+
+/** Returns how far a chef on the right steps back, so that the name tag clears the ring and a lookup's arrow. */
+const setbackOf = (at: number) => (at < 0.12 ? 28 : at < 0.5 ? 12 : 0);
 
 function VirtualNode(hat: ComponentProps<typeof Hat>) {
   return (
@@ -77,7 +80,7 @@ interface TableProps {
 
 export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
   const { isForChild, measure } = useEnvironment();
-  const { points, servers, headline, only } = facts;
+  const { points, occupied, servers, headline, only } = facts;
   // The child's question about the mango comes before the beat that adds the other keys.
   const keys =
     only && !(isForChild && only.length > 0)
@@ -90,16 +93,19 @@ export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
   const lookup = hidesLookup ? undefined : facts.lookup;
   const asked = keys.find(({ id }) => id === lookup?.key);
   const stop = lookup?.stops.at(-1);
-  // The arrow ends just before its chef, unless the key is closer than that.
+  // The arrow ends just before its chef, so a key that is closer than that gets no arrow.
   const tip =
-    asked && stop !== undefined
-      ? Math.max(asked.at + 0.02, asked.at + span(asked.at, stop) - 0.028)
+    asked && stop !== undefined && span(asked.at, stop) > 0.045
+      ? asked.at + span(asked.at, stop) - 0.028
       : null;
   const outer = radius - rim / 2 - plate / 2 - 7;
   const orbit = radius + 1.1 * rim;
   const plates = inTracks(keys, plate / (6 * outer));
   // On the clock face, a plate goes outside, where it can't cover a number.
   const depthOf = (track: number) => (isClock ? orbit + 0.85 * plate : outer - track * plate);
+  // During a decision, the headline would be about the previous change, or would give away the answer.
+  const hasHeadline =
+    only?.length !== 0 && !(isClock && !isWide) && !hidesLookup && !(isForChild && facts.lookup);
   const isWrapped = !isWide && measure(headline.text, 13) > CLEAR_WIDTH;
   return (
     <>
@@ -113,7 +119,7 @@ export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
           />
         ))}
       <circle r={0.44 * radius} style={{ fill: SCENERY.paper }} />
-      {only?.length === 0 && (
+      {!hasHeadline && (
         <>
           <path
             d={arc(0.1, 0.86, 0.38 * radius)}
@@ -126,11 +132,13 @@ export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
       )}
       {points.length < MAX_DIVIDERS &&
         servers.every(({ seats: own }) => own.length === 0) &&
-        points.map(({ at, arc: { node } }) => (
-          <At key={at} {...placeAt(at, radius + 0.1 * rim)} rotate={360 * at}>
-            <VirtualNode hue={hueIn(facts, node)} size={1.4 * rim} />
-          </At>
-        ))}
+        points
+          .filter(({ at }) => occupied.includes(at))
+          .map(({ at, arc: { node } }) => (
+            <At key={at} {...placeAt(at, radius + 0.1 * rim)} rotate={360 * at}>
+              <VirtualNode hue={hueIn(facts, node)} size={1.4 * rim} />
+            </At>
+          ))}
       {points.map(({ at, arc: { node, open } }, i) => (
         <path
           key={at}
@@ -143,7 +151,7 @@ export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
       ))}
       {points.length < MAX_DIVIDERS && (
         <path
-          d={points.map(({ at }) => spoke(at, radius - rim / 2, radius + rim / 2)).join(" ")}
+          d={occupied.map((at) => spoke(at, radius - rim / 2, radius + rim / 2)).join(" ")}
           strokeWidth={2.5}
           style={{ stroke: SCENERY.paper }}
         />
@@ -190,7 +198,9 @@ export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
           ) : (
             <circle r={plate / 10} style={{ fill: color(hueIn(facts, dish.node)) }} />
           )}
-          {dish.emblem && dish.moved && !dish.open && <Moved size={1.1 * plate} />}
+          {dish.emblem && dish.moved && !dish.open && !facts.movedTwice.includes(dish.id) && (
+            <Moved size={0.9 * plate} />
+          )}
           {dish.emblem && facts.lost.includes(dish.id) && <Mark kind="cross" size={0.7 * plate} />}
           {facts.movedTwice.includes(dish.id) &&
             (isWide ? (
@@ -203,7 +213,7 @@ export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
       {asked && tip !== null && (
         <>
           <path
-            d={`M${polar(asked.at, radius).join(" ")} L${arc(asked.at, tip - 0.008, orbit).slice(1)}`}
+            d={`M${polar(asked.at, isClock ? radius : depthOf(plates.find(({ dish }) => dish === asked)!.track) + 0.65 * plate).join(" ")} L${arc(asked.at, tip - 0.008, orbit).slice(1)}`}
             strokeWidth={rim / 4}
             style={{ fill: "none", stroke: color("ink") }}
           />
@@ -228,13 +238,15 @@ export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
                   />
                 </At>
               )}
-              <At {...placeAt(at, seats)}>
+              <At {...placeAt(at, seats + (isWide ? setbackOf(at) : 0))}>
                 <Chef
                   server={server}
                   facts={facts}
                   size={isWide ? 36 : 22}
                   isSeated
-                  tag={isForChild ? server.id : `${server.id} ${server.label}`}
+                  tag={
+                    isForChild ? server.id : `${server.id}${isWide ? " at" : ""} ${server.label}`
+                  }
                 />
                 {asked && facts.replicas.includes(server.id) && (
                   <At x={(at > 0.9 ? 1.3 : -1.5) * plate} y={-6}>
@@ -253,33 +265,30 @@ export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
               {...placeAt(at, radius + 1.2 * rim)}
               opacity={server.isMember ? 1 : 0}
             >
-              <At y={1.5 * rim}>
-                <VirtualNode hue={hueOf(server.epoch)} size={2.2 * rim} />
+              <At y={1.2 * rim}>
+                <VirtualNode hue={hueOf(server.epoch)} size={1.8 * rim} />
               </At>
             </At>
           ),
         ),
       )}
       {isWide && !isForChild && <SeatNames facts={facts} radius={radius + 51} />}
-      {only?.length !== 0 &&
-        !(isClock && !isWide) &&
-        !(hidesLookup && facts.lookup) &&
-        !(isForChild && facts.lookup) && (
-          <>
-            <Text
-              y={-9}
-              text={headline.title}
-              size={isWide ? 21 : 15}
-              hue={headline.severity === "bad" ? "bad" : undefined}
-            />
-            <Text
-              y={isWide || isWrapped ? 18 : 10}
-              text={headline.text}
-              size={isWide ? 15 : 13}
-              max={isWrapped ? CLEAR_WIDTH : Infinity}
-            />
-          </>
-        )}
+      {hasHeadline && (
+        <>
+          <Text
+            y={-9}
+            text={headline.title}
+            size={isWide ? 21 : 15}
+            hue={headline.severity === "bad" ? "bad" : undefined}
+          />
+          <Text
+            y={isWide || isWrapped ? 18 : 10}
+            text={headline.text}
+            size={isWide ? 15 : 13}
+            max={isWrapped ? CLEAR_WIDTH : Infinity}
+          />
+        </>
+      )}
     </>
   );
 }
