@@ -45,16 +45,17 @@ function Picture({ width, height }: PictureProps<object>) {
       ))}
       {CASES.map(({ text, wants, isSafe }, i) => (
         <At key={text} x={((i % 2) + 0.5) * cell} y={(Math.floor(i / 2) + 0.53) * row}>
+          <Panel x={-0.48 * cell} y={-0.26 * row} width={0.96 * cell} height={0.67 * row} />
           {[-1, 1].map((side, j) => (
             <g key={side}>
               <Person
                 id={`c${j + 1}`}
-                x={0.36 * side * cell}
+                x={0.35 * side * cell}
                 size={person}
                 mood={isSafe ? "happy" : "worried"}
               />
               {!isSafe && (
-                <Arrow from={[0.27 * side * cell, 0]} to={[0.11 * side * cell, 0]} hue="bad" />
+                <Arrow from={[0.25 * side * cell, 0]} to={[0.11 * side * cell, 0]} hue="bad" />
               )}
             </g>
           ))}

@@ -3,6 +3,7 @@ import type { BusyParty, Copy, Letter, Party, Replica } from "../../../protocols
 import {
   along,
   At,
+  Bubble,
   Chip,
   color,
   Emblem,
@@ -29,8 +30,8 @@ const RULES: Readonly<Record<Copy["type"], string>> = {
   "g-counter": "Keep the larger number in each entry",
   "pn-counter": "Keep every cake baked and every sale",
   "lww-register": "Keep the higher timestamp",
-  "or-set": "Keep every tag and every tombstone",
-  rga: "Keep every letter after the one it followed",
+  "or-set": "Keep every tag\nand every tombstone",
+  rga: "Keep every letter after\nthe one it followed",
 };
 
 /** Works out a merge of two counters or two titles. Other types get only their rule. */
@@ -52,10 +53,13 @@ function workOf(before: Copy, sent: Copy, after: Copy, ids: readonly string[]): 
 }
 
 /** Places the first two boards at the sides, a third on the floor between them, and the open letter in the middle. */
-function layoutOf(width: number, height: number, count: number) {
+function layoutOf(width: number, height: number, count: number, isRace: boolean) {
   const [isWide, isPair] = [width > 500, count === 2];
+  const easel = isRace ? { width: 150, height: 190 } : { width: 220, height: 236 };
   const board = isWide
-    ? { width: isPair ? 220 : 196, height: isPair ? 236 : 166 }
+    ? isPair
+      ? easel
+      : { width: 196, height: 166 }
     : { width: 118, height: isPair ? 168 : 126 };
   const [top, side] = isWide ? [36, 12 + board.width / 2] : [22, 3 + board.width / 2];
   const tops: readonly Point[] = [
@@ -100,17 +104,18 @@ interface GuestProps {
   readonly size: number;
   /** The direction of the room's middle: 1 for the right, and −1 for the left. */
   readonly inward: number;
-  readonly hasRoom: boolean;
+  /** Whether to show the client's bubble, which would compete with a merge. */
+  readonly isSpeaking: boolean;
 }
 
 /** Draws a replica's client, with anything that a merge threw away. */
-function Guest({ replica: { client, lost }, mood, size, inward, hasRoom }: GuestProps) {
+function Guest({ replica: { client, lost }, mood, size, inward, isSpeaking }: GuestProps) {
   const [side, text] = [inward > 0 ? ("right" as const) : ("left" as const), size > 60 ? 15 : 13];
   return (
     <>
       <Person id={client} size={size} mood={lost === null ? mood : "sad"} />
       <Text y={0.5 * size + 9} text={client} size={text} />
-      {lost === null && hasRoom && (
+      {lost === null && isSpeaking && (
         <Speech
           id={client}
           x={0.36 * inward * size}
@@ -139,9 +144,15 @@ function Exchange({
   messages,
   deciding: player,
 }: PictureProps<Party>) {
-  const deciding = replicaOf(player);
-  const { isForChild, isCut } = useEnvironment();
-  const { isWide, isPair, board, tops, sheet, person } = layoutOf(width, height, replicas.length);
+  const { isForChild, isCut, you } = useEnvironment();
+  // A learner who is cut off can't see the other board between decisions either.
+  const deciding = replicaOf(player ?? (isCut("n2", "n1") ? you : null));
+  const { isWide, isPair, board, tops, sheet, person } = layoutOf(
+    width,
+    height,
+    replicas.length,
+    Boolean(race),
+  );
   const ids = replicas.map(({ id }) => id);
   const { copy: first } = replicas[0]!;
   const isMatch = first.items.length > 0 && replicas.every(({ copy }) => isEqual(copy, first));
@@ -153,6 +164,11 @@ function Exchange({
       ? undefined
       : latest;
   const merge = opened?.message.fate === "arrived" ? opened.merge : null;
+  const isOutdated =
+    deciding === null &&
+    replicas.some(
+      ({ id, copy }) => opened && id === opened.message.from && !isEqual(copy, opened.sent),
+    );
   const news = merge
     ? merge[1].items.filter((item) => !merge[0].items.some((one) => isSame(one, item)))
     : [];
@@ -187,10 +203,10 @@ function Exchange({
   ];
   return (
     <>
-      <Room width={width} height={height} floor={0.76 * height} />
+      <Room width={width} height={height} floor={0.68 * height} />
       {replicas.map(({ id, copy, held }, i) => (
         <At key={id} x={tops[i]![0]} y={tops[i]![1]}>
-          <Board id={id} {...board} legs={isPair ? 0.78 * height - edge(i, 0, 1)[1] : 0}>
+          <Board id={id} {...board} legs={isPair ? 0.71 * height - edge(i, 0, 1)[1] : 0}>
             {deciding !== null && deciding !== id ? (
               <Mark kind="unknown" y={inside.height / 2} size={40} />
             ) : (
@@ -199,8 +215,10 @@ function Exchange({
           </Board>
           {held > 0 && (
             <Chip
-              y={board.height - 18}
-              text={`${held} on hold`}
+              y={board.height - 23}
+              text={
+                isWide ? `${held} ${held === 1 ? "update" : "updates"} on hold` : `${held} on hold`
+              }
               hue="warning"
               look="solid"
               size={16}
@@ -223,17 +241,35 @@ function Exchange({
               }
               size={person}
               inward={i === 0 ? 1 : -1}
-              hasRoom={isPair && (deciding === null || deciding === replica.id)}
+              isSpeaking={
+                isPair &&
+                !race &&
+                !merge &&
+                !isOversold &&
+                player !== replica.client &&
+                (deciding === null || deciding === replica.id)
+              }
             />
           </At>
         );
       })}
-      {isOversold && isWide && (
-        <At x={width / 2} y={height - 58}>
+      {player !== null && first.type === "pn-counter" && (
+        <At x={width / 2} y={height - 0.5 * person - 22}>
+          <Person look={replicas[1]!.copy.items.length > 1 ? 6 : 3} size={person} />
+          <Bubble
+            y={-0.55 * person}
+            text="One cake, please!"
+            size={isWide ? 18 : 13}
+            max={2 * person}
+          />
+        </At>
+      )}
+      {isOversold && (
+        <At x={width / 2} y={height - (isWide ? 80 : 60)} scale={isWide ? 1.35 : 1}>
           <Person look={3} x={-50} size={64} mood="happy" />
           <Emblem name="birthday-cake" x={-22} y={18} size={44} />
           <Person look={6} x={44} size={64} mood="sad" />
-          <Chip x={44} y={42} text="no cake" hue="bad" look="solid" size={13} />
+          <Chip x={44} y={45} text="no cake" hue="bad" look="solid" size={13} />
         </At>
       )}
       <At x={width / 2} y={sheet.y}>
@@ -255,9 +291,11 @@ function Exchange({
           <Sheet
             from={opened.message.from}
             heading={
-              isWide
-                ? `${opened.message.from}’s copy, for ${opened.message.to}`
-                : `${opened.message.from}’s copy`
+              isWide && isOutdated
+                ? `${opened.message.from}’s earlier copy`
+                : isWide
+                  ? `${opened.message.from}’s copy, for ${opened.message.to}`
+                  : `${opened.message.from}’s copy`
             }
             {...sheet}
           >
@@ -289,34 +327,35 @@ function Exchange({
                     ? "Nothing changes"
                     : RULES[opened.sent.type]
               }
-              hue="good"
+              hue={replicas.some(({ lost }) => lost !== null) ? "gray" : "good"}
               size={isWide && isPair ? 15 : 13}
             />
           )}
         </At>
       )}
-      {wires.map((wire) => (
-        <g key={wire.a + wire.b}>
-          {isForChild &&
-            isCut(wire.a, wire.b) &&
-            [0.2, 0.8].map((at) => {
-              const [x, y] = along(wire.from, wire.to, at);
-              return <Emblem key={at} name="snowflake" x={x} y={y} size={isWide ? 36 : 22} />;
-            })}
-          <Link
-            {...wire}
-            messages={isOpBased && isPair ? shown.filter(({ fate }) => fate === "flying") : shown}
-            hasLabel={isOpBased}
-          />
-        </g>
-      ))}
+      {!race &&
+        wires.map((wire) => (
+          <g key={wire.a + wire.b}>
+            {isForChild &&
+              isCut(wire.a, wire.b) &&
+              [0.2, 0.8].map((at) => {
+                const [x, y] = along(wire.from, wire.to, at);
+                return <Emblem key={at} name="snowflake" x={x} y={y} size={isWide ? 36 : 22} />;
+              })}
+            <Link
+              {...wire}
+              messages={isOpBased && isPair ? shown.filter(({ fate }) => fate === "flying") : shown}
+              hasLabel={isOpBased}
+            />
+          </g>
+        ))}
       {race && (
-        <At x={width / 2} y={sheet.y + 26}>
+        <At x={width / 2} y={tops[0]![1]}>
           <Race
             race={race}
             time={time}
-            width={width - 2 * board.width - (isWide ? 64 : 30)}
-            height={0.74 * height - sheet.y - 26}
+            width={width - 2 * board.width - (isWide ? 44 : 12)}
+            height={0.72 * height - tops[0]![1]}
           />
         </At>
       )}

@@ -64,7 +64,7 @@ function Glow({
   if (!item || !news.some((one) => isSame(one, item))) return null;
   return (
     <Explained
-      as="News: what the latest merge changed"
+      as="Green box: what the latest merge changed"
       forChild="Green box: this just came in the mail"
     >
       <rect
@@ -126,8 +126,15 @@ function Likes({ copy, width, height, ids, news }: ContentsProps) {
 function Title({ copy, width, height, news }: ContentsProps) {
   const { isForChild } = useEnvironment();
   const [item] = copy.items;
-  if (!item) return <Text y={height / 2} text="no title" hue="gray" />;
-  const isLarge = height > 130 && width > 150;
+  if (!item) {
+    return (
+      <>
+        <Emblem name="party-popper" y={0.38 * height} size={0.4 * height} />
+        <Text y={0.74 * height} text="No title yet" hue="gray" size={width > 150 ? 20 : 14} />
+      </>
+    );
+  }
+  const isLarge = height > 130 && width > 130;
   return (
     <At y={height / 2}>
       <Glow item={item} news={news} width={width} height={height - 2} />
@@ -158,7 +165,7 @@ const STICKERS: Readonly<Record<string, string>> = { n1: "★", n3: "♦" };
 function Cart({ copy, width, height, news }: ContentsProps) {
   const { isForChild } = useEnvironment();
   if (copy.items.length === 0)
-    return <Emblem name="shopping-cart" y={height / 2} size={0.5 * Math.min(width, height)} />;
+    return <Emblem name="shopping-cart" y={0.4 * height} size={0.5 * Math.min(width, height)} />;
   const row = Math.min(0.34 * width, height / Math.max(2, copy.items.length));
   const isWide = width > 150;
   return copy.items.map((item, i) => {
