@@ -183,7 +183,11 @@ export const scenario = lesson({
       showsQueue: true,
       showsOutbox: true,
     }),
-    branch("busy-day", "Has the log changed?", { tellers: 2, showsQueue: true, showsOutbox: true }),
+    branch("busy-day", "A busy day at the bank", {
+      tellers: 2,
+      showsQueue: true,
+      showsOutbox: true,
+    }),
     branch("free-play", "Do the two sums agree? (latest events)", {
       tellers: 2,
       showsQueue: true,

@@ -13,6 +13,7 @@ import {
 } from "../kit/index.ts";
 import { Calculator, Counter, COUNTER, hasRoomForLabel } from "./parts/Counter.tsx";
 import { Decision, useIsChoosing } from "./parts/Decision.tsx";
+import { Facade } from "./parts/Facade.tsx";
 import { Fold, Ledger } from "./parts/Ledger.tsx";
 import { Belt, Board, Tray, Truck } from "./parts/Mail.tsx";
 import { money, signed } from "./parts/money.ts";
@@ -81,36 +82,37 @@ function Publishing({ facts, pipeline, width, height, messages, deciding }: Prop
   const hasLabel = (a: string, b: string): boolean =>
     !facts.isLab || (isWide && hasRoomForLabel(messages, a, b));
   // With two tellers, these links would cross the counter, so each one starts at its node's name instead.
-  const shortcuts = (facts.isLab && !isAlone ? facts.tellers : []).flatMap((teller, i) => [
-    { a: teller.client, b: view, x: board * (0.27 + 0.48 * i) },
-    ...(isDualWrite ? [{ a: teller.handler, b: queue, x: belt + board * (0.27 + 0.48 * i) }] : []),
+  const shortcuts = (isAlone ? [] : facts.tellers).flatMap((teller, i) => [
+    ...(facts.isLab ? [{ a: teller.client, b: view, x: board * (0.27 + 0.48 * i) }] : []),
+    ...(isDualWrite && (facts.isLab || isWide)
+      ? [{ a: teller.handler, b: queue, x: belt + board * (0.27 + 0.48 * i) }]
+      : []),
   ]);
   return (
     <>
       <At x={belt} y={lower}>
         <Belt pipeline={pipeline} width={width - belt - 6} height={tall} isUnseen={isUnseen} />
       </At>
-      {!isUnseen && (
-        <>
-          <At x={6} y={lower}>
-            <Board
-              pipeline={pipeline}
-              sum={sumOf(facts)}
-              width={board - 6}
-              height={tall}
-              noteShift={isWide && !facts.isLab ? 110 : undefined}
-            />
-          </At>
-          <Link
-            a={queue}
-            b={view}
-            from={[belt - 2, middle]}
-            to={[board + 2, middle]}
-            hasLabel={hasLabel(queue, view)}
-            messages={messages}
-          />
-        </>
-      )}
+
+      <At x={6} y={lower}>
+        <Board
+          pipeline={pipeline}
+          sum={sumOf(facts)}
+          isUnseen={isUnseen}
+          width={board - 6}
+          height={tall}
+          noteShift={isWide && !facts.isLab ? 66 : undefined}
+        />
+      </At>
+      <Link
+        a={queue}
+        b={view}
+        from={[belt - 2, middle]}
+        to={[board + 2, middle]}
+        hasLabel={hasLabel(queue, view)}
+        messages={isUnseen ? [] : messages}
+      />
+
       {outbox && (
         <>
           <At x={ledger} y={page + 3}>
@@ -137,7 +139,7 @@ function Publishing({ facts, pipeline, width, height, messages, deciding }: Prop
                 size={15}
               />
             )}
-          {facts.lostAcks > 0 && !isUnseen && (
+          {facts.lostAcks > 0 && outbox.length > 0 && !isUnseen && (
             <Chip
               x={relay - (isWide ? 164 : 48)}
               y={(floor + lower) / 2}
@@ -161,7 +163,9 @@ function Publishing({ facts, pipeline, width, height, messages, deciding }: Prop
           from={[relay, outbox ? floor : page + 2]}
           to={[relay, lower - 1]}
           hasLabel={hasLabel(facts.store, queue)}
-          messages={messages.filter(({ label }) => outbox !== null || label !== "ack")}
+          messages={messages.filter(
+            ({ label }) => (outbox !== null && !isUnseen) || label !== "ack",
+          )}
         />
       )}
       {isDualWrite && isAlone && first && (
@@ -193,7 +197,7 @@ function Publishing({ facts, pipeline, width, height, messages, deciding }: Prop
           from={[client, 0.85 * floor]}
           to={[client, lower - 2]}
           messages={messages}
-          hasLabel={isWide}
+          hasLabel={false}
         />
       )}
     </>
@@ -241,7 +245,7 @@ function Strip({ facts, pipeline, width, height, messages }: Props) {
             b={pipeline.queue}
             from={[ledger + page + 20, top - 7]}
             to={[belt - 2, middle]}
-            messages={messages}
+            messages={messages.filter(({ label }) => label !== "ack")}
             hasLabel={isWide}
           />
         </>
@@ -270,7 +274,7 @@ function Strip({ facts, pipeline, width, height, messages }: Props) {
         <Chip
           x={belt + length / 2}
           y={top - 22}
-          text={`v${saved} was never sent`}
+          text={`v${saved} not published`}
           hue="bad"
           size={15}
         />
@@ -307,6 +311,7 @@ function Restarts({ facts: { crashed, store, tellers, pipeline }, width }: Pictu
 function Picture(all: PictureProps<Branch>) {
   const { facts, width, height, deciding } = all;
   const { store, tellers, pipeline } = facts;
+  const { isForChild } = useEnvironment();
   const isChoosing = useIsChoosing();
   const event = isChoosing
     ? all.messages.find(
@@ -344,6 +349,11 @@ function Picture(all: PictureProps<Branch>) {
         rx={10}
         style={{ fill: SCENERY.sky }}
       />
+      {width > 500 && !isShort && !isForChild && tellers.length === 1 && (
+        <At x={COUNTER.wide.handler} y={232}>
+          <Facade />
+        </At>
+      )}
       <At x={layout.ledger} y={4}>
         <Ledger facts={facts} width={width - layout.ledger - 6} height={bottom - 4} />
       </At>

@@ -8,6 +8,7 @@ import {
   color,
   EDGE,
   Head,
+  LabNode,
   Link,
   Mark,
   Person,
@@ -174,32 +175,43 @@ export function Counter({
   isUnseen,
   messages,
 }: CounterProps) {
-  const { client, handler, check, phase } = teller;
+  const { client, handler, phase } = teller;
+  const { nodeOf } = useEnvironment();
+  // An earlier check would show the learner how to decide.
+  const check = isUnseen ? null : teller.check;
   const isWaiting = isRace && !isLab && (phase === "loading" || phase === "appending");
   const isWide = right > 400;
   const at = isWide ? COUNTER.wide : COUNTER.narrow;
-  const size = isRace ? Math.min(84, height - 48) : isWide ? 120 : 68;
+  // A short row has room for a bubble only beside its client.
+  const isSquat = isRace && isWide && height < 100;
+  const size = isSquat ? 68 : isRace ? Math.min(84, height - 48) : isWide ? 120 : 68;
   const y = isRace ? height - size / 2 - 10 : 0.58 * height;
   const tall = isRace ? (isWide ? Math.min(104, height - 12) : 56) : isWide ? 140 : 80;
   const middle = isRace && isWide ? height / 2 + 2 : y;
   const wire = isRace && check ? middle - 14 : middle;
   // In a race, a second line in the bubble would cover the other client.
-  const latest = useEnvironment().nodeOf(client)?.outcomes?.latest;
-  const words = complaint ?? (isRace && latest?.note !== undefined ? latest.text : null);
+  const latest = nodeOf(client)?.outcomes?.latest;
+  const isStranded = !isLab && !isRace && !latest && nodeOf(handler)?.status === "crashed";
+  const words =
+    complaint ??
+    (isStranded ? "Hello? Anyone?" : null) ??
+    (isRace && latest?.note !== undefined ? latest.text : null);
   const isPaid =
     !isUnseen && !complaint && phase === "idle" && latest?.text.startsWith("Withdrew") === true;
-  const mood = isSettled || isPaid ? "happy" : complaint ? "worried" : undefined;
-  const bubble = {
-    x: at.client,
-    y: y - size / 2 - 1,
-    shift: isWide ? 10 : 23,
-    size: isWide && !isRace ? 17 : 13,
-    max: isWide ? 140 : 100,
-  };
+  const mood = isSettled || isPaid ? "happy" : complaint || isStranded ? "worried" : undefined;
+  const bubble = isSquat
+    ? { x: at.client + 28, y: y - 27, side: "right" as const, size: 13, max: 140 }
+    : {
+        x: at.client,
+        y: y - size / 2 - 1,
+        shift: isWide ? 10 : 23,
+        size: isWide && !isRace ? 17 : 13,
+        max: isWide ? 140 : 100,
+      };
   return (
     <>
-      <Clickable
-        subject={{ type: "node", id: client }}
+      <LabNode
+        id={client}
         x={at.client - 0.42 * size}
         y={y - size / 2}
         width={0.84 * size}
@@ -213,7 +225,7 @@ export function Counter({
           mood={isUnseen || isWaiting ? "neutral" : mood}
         />
         <Chip x={at.client} y={y + size / 2 - 2} text={client} hue="ink" look="solid" size={13} />
-      </Clickable>
+      </LabNode>
       {isPaid && isWide && (
         <At x={at.client + 0.42 * size + 18} y={y + 0.34 * size} scale={Math.max(0.7, size / 100)}>
           {[-24, -10, 4].map((angle) => (
@@ -255,7 +267,11 @@ export function Counter({
         hasLabel={
           isLab
             ? isWide && hasRoomForLabel(messages, handler, store)
-            : !(check && height < 100 && isWide)
+            : !(isRace && check && isWide) ||
+              (!isSquat &&
+                messages.some(
+                  ({ fate, from, to }) => fate !== "arrived" && [from, to].includes(handler),
+                ))
         }
       />
       {isRace && check && (
@@ -270,7 +286,11 @@ export function Counter({
       )}
       {!isUnseen &&
         (words ? (
-          <Bubble {...bubble} text={words} hue={isSettled ? "good" : "bad"} />
+          <Bubble
+            {...bubble}
+            text={words}
+            hue={isSettled ? "good" : isStranded ? "warning" : "bad"}
+          />
         ) : (
           <Speech {...bubble} id={client} />
         ))}

@@ -79,10 +79,7 @@ export function Ledger({ facts: { store, lines, dispute }, width, height }: Prop
       {lines.map(({ version, amount, balance }, i) => {
         const hue = balance < 0 && amount < 0 ? "bad" : hueOfAmount(amount);
         const correction = dispute && version > dispute.version ? "correction" : null;
-        const note =
-          version === dispute?.version
-            ? "ATM jammed"
-            : (correction ?? (hue === "bad" ? "overdrawn" : null));
+        const note = correction ?? (hue === "bad" ? "overdrawn" : null);
         return (
           <At key={version} y={head + pitch * (i + 0.5)}>
             <rect

@@ -225,19 +225,25 @@ export function Belt({
  * can't know that, so with a `noteShift`, it goes in a note above the board.
  */
 export function Board({
-  pipeline: { view, balance, version, verdict, letters },
+  pipeline: { view, balance, version, verdict: actual, letters },
+  isUnseen = false,
   sum,
   noteShift,
   width,
   height,
-}: PipelineProps & { readonly sum: number; readonly noteShift?: number | undefined }) {
+}: PipelineProps & {
+  readonly sum: number;
+  readonly isUnseen?: boolean;
+  readonly noteShift?: number | undefined;
+}) {
   const { nodeOf, isForChild } = useEnvironment();
   const isDown = nodeOf(view)?.status === "crashed";
   const isWide = width > 150;
+  const verdict = isUnseen ? "right" : actual;
+  const progress = isUnseen ? "up to ?" : version === 0 ? "empty" : `up to v${version}`;
   const hue = ({ right: "good", behind: "warning", wrong: "bad" } as const)[verdict];
   // A projection that is behind or wrong can have the right balance by chance.
-  const truth =
-    verdict === "right" || balance === sum ? `up to v${version}` : `log says ${money(sum)}`;
+  const truth = verdict === "right" || balance === sum ? progress : `log says ${money(sum)}`;
   const last = letters.at(-1);
   const summary = isWide && verdict !== "right" ? `${verdict}: ${truth}` : truth;
   return (
@@ -271,7 +277,7 @@ export function Board({
       <Text
         x={width / 2}
         y={height / 2 - 3}
-        text={money(balance)}
+        text={isUnseen ? "?" : money(balance)}
         size={Math.min(0.4 * height, 0.3 * width) - (isWide ? 0 : 4)}
         weight={800}
         fill={SURFACE}
@@ -285,24 +291,28 @@ export function Board({
         <Chip
           x={width / 2}
           y={height - 17}
-          text={noteShift === undefined ? summary : `up to v${version}`}
-          hue={noteShift === undefined ? hue : "gray"}
+          text={noteShift === undefined ? summary : progress}
+          hue={noteShift === undefined && !isUnseen ? hue : "gray"}
           size={13}
         />
       </Explained>
       {noteShift !== undefined && verdict !== "right" && balance !== sum && (
         <Chip x={width / 2 + noteShift} y={-17} text={summary} hue={hue} look="solid" />
       )}
-      {noteShift !== undefined && verdict === "right" && !isDown && last?.state === "skipped" && (
-        <Bubble
-          x={width - 24}
-          y={-2}
-          shift={56}
-          text={`I already did v${last.version}. Skip!`}
-          hue="good"
-          size={16}
-        />
-      )}
+      {noteShift !== undefined &&
+        verdict === "right" &&
+        !isDown &&
+        !isUnseen &&
+        last?.state === "skipped" && (
+          <Bubble
+            x={width - 24}
+            y={-2}
+            shift={56}
+            text={`I already did v${last.version}. Skip!`}
+            hue="good"
+            size={16}
+          />
+        )}
       {isForChild && isWide && (
         <Head look={7} x={30} y={height / 2 - 3} size={40} mood={isDown ? "asleep" : "happy"} />
       )}

@@ -16,7 +16,7 @@ export function Rates({ speed, isWide }: { readonly speed: number; readonly isWi
       {rows.map(({ text, rate, y }) => (
         <At key={text} y={y}>
           <Text
-            x={-6}
+            x={isWide ? -12 : -6}
             text={`${text}: ${rate}${isWide ? " per second" : "/s"}`}
             anchor="end"
             size={size}
@@ -41,9 +41,9 @@ export function Rates({ speed, isWide }: { readonly speed: number; readonly isWi
         </At>
       ))}
       <Text
-        x={ARRIVALS * unit + 16}
-        y={rows[0]!.y - 3}
-        text={`${Number((speed - ARRIVALS).toFixed(2))} to spare`}
+        x={ARRIVALS * unit + 4}
+        y={rows[0]!.y}
+        text={`↓ ${Number((speed - ARRIVALS).toFixed(2))} ${isWide ? "left for the backlog" : "to spare"}`}
         anchor="start"
         hue={speed > ARRIVALS ? "good" : "bad"}
         size={size}
