@@ -13,7 +13,7 @@ test("three different fates all leave the phone waiting", () => {
     { request: { fate: "lost" } },
     { result: "paid", response: { fate: "lost" } },
     { request: { fate: "flying" } },
-  ].map((attempt) => ({ screen: "waiting", attempts: [attempt] }));
+  ].map((attempt) => ({ screen: "waiting", givesUp: true, attempts: [attempt] }));
   expect(figureAt("1-silence", 2, "everyone")).toMatchObject({ facts: { customers } });
 });
 

@@ -2,7 +2,7 @@
 import { At, Chip, color, Envelope, Panel, SCENERY, Text, tint } from "../kit/index.ts";
 import type { Drawing, PictureProps } from "../kit/index.ts";
 
-const HEADINGS = ["The app", "It runs", "Engineers\nsay", "Textbooks\nsay"];
+const HEADINGS = ["The app", "Times\npaid", "Engineers\nsay", "Textbooks\nsay"];
 const DESIGNS = [
   {
     app: "Sends once",
@@ -21,7 +21,7 @@ const DESIGNS = [
   {
     app: "Reuses ID",
     requests: ["#1", "#1"],
-    runs: "once",
+    runs: "1",
     receipts: ["sure"],
     names: ["effectively\nonce", "at most\nonce"],
   },

@@ -15,7 +15,7 @@ import {
 import type { Drawing, PictureProps } from "../kit/index.ts";
 
 const PAYMENTS = [10, 20];
-const MOMENTS = ["Added the 10", "Adds the 20,\nbut crashes", "Restarts at\nthe offset"];
+const MOMENTS = ["Adds the 10", "Adds the 20,\nbut crashes", "Restarts, and\nredoes the 20"];
 const CASES = [
   {
     title: "Total first, then offset",

@@ -66,7 +66,7 @@ function Row({ customer, band, facts, width, time, messages, deciding }: RowProp
   const { isCut } = useEnvironment();
   const { bank, customers, isLab, outage } = facts;
   const layout = layoutOf(facts, width);
-  const [left, right] = [layout.payer + 4, width - layout.bank - 10];
+  const [left, right] = [layout.payer + 4, width - layout.bank - (width > 500 ? 16 : 10)];
   const viewer = deciding === null ? undefined : deciding === bank.id ? "bank" : "client";
   // While the bank decides, it sees only one request in flight: the newest one that is close.
   const near = messages.filter(
@@ -78,7 +78,7 @@ function Row({ customer, band, facts, width, time, messages, deciding }: RowProp
   const known = viewer === "bank" ? customer.attempts.filter(isNear) : customer.attempts;
   const room = Math.max(1, Math.min(outage ? 4 : 5, Math.floor((band - 4) / TRIP)));
   const shown = isLab ? known.slice(-room) : latest(known, room);
-  const pitch = Math.min(1.3 * TRIP * layout.zoom, (band - 8) / Math.max(1, shown.length));
+  const pitch = Math.min(1.8 * TRIP * layout.zoom, (band - 8) / Math.max(1, shown.length));
   const zoom = Math.max(1, Math.min(layout.zoom, pitch / (TRIP + 6)));
   const isCrossing = customers.length === 1 && !viewer && isOverlapping(shown);
   const rows = isCrossing
@@ -198,11 +198,11 @@ function lookupOf({ customers, bank }: Street): string | undefined {
   const last = arrived.toSorted((a, b) => endOf(a) - endOf(b)).at(-1);
   if (customers.length > 1 || !bank.ids?.length || !last?.id || last.precedesCrash)
     return undefined;
-  if (last.result === "seen") return `#${last.id} is on my list!`;
+  // A newer request is on its way, so a remark about this one would be stale.
+  if (customers[0]!.attempts.at(-1)!.request.fate === "flying") return undefined;
+  if (last.result === "seen") return `#${last.id}? Seen it!`;
   if (last.result === "old") return `I’m already past #${last.id}.`;
-  return last.result === "paid" || last.result === "twice"
-    ? `#${last.id} wasn’t on my list.`
-    : undefined;
+  return last.result === "paid" || last.result === "twice" ? `#${last.id}? That’s new.` : undefined;
 }
 
 function Picture(props: PictureProps<Street>) {

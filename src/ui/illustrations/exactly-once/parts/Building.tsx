@@ -183,7 +183,7 @@ function Writes({ bank: { changes, isAtomic, ids, keepsIdsInMemory }, width, hei
           />
           <Mark
             kind={CHANGES[state].mark}
-            x={boxWidth - 7}
+            x={height > 100 ? boxWidth / 2 : boxWidth - 7}
             y={height - 5}
             size={width > 180 ? 20 : 14}
           />
@@ -196,7 +196,7 @@ function Writes({ bank: { changes, isAtomic, ids, keepsIdsInMemory }, width, hei
           y={height / 2 + 10}
           text={text}
           size={height > 100 ? 22 : width > 180 ? 16 : 13}
-          isStruck={state === "lost"}
+          hue={state === "lost" ? "bad" : undefined}
         />
       ))}
     </>

@@ -24,7 +24,8 @@ const BAND = 18;
 /** Returns whether a request was sent while an earlier one, or its response, was still going to get through. */
 export function isOverlapping(attempts: readonly Attempt[]): boolean {
   return attempts.slice(1).some(({ sent }, i) => {
-    const { request, response, isClosed } = attempts[i]!;
+    const { request, response, isClosed, result } = attempts[i]!;
+    if (result === "old") return true;
     const last = response ?? request;
     if (last.fate === "lost" || isClosed) return false;
     return !response || (last.ended ?? Infinity) > sent;
@@ -103,11 +104,19 @@ export function Crossing({
   ) => {
     const flown = messages.find(({ id }) => id === leg.message)?.progress ?? 0;
     const progress = { arrived: 1, lost: 0.5, flying: flown, stalled: flown }[leg.fate];
-    const [x, y] = along(from, to, Math.min(progress, isHaunted ? 0.7 : 1));
+    if (progress < 0.02) return null;
+    // A ghost in flight is drawn at the present moment, below the messages that overtook it.
+    const isDrifting = isHaunted && leg.fate === "flying";
+    const [x, level] = along(from, to, Math.min(progress, isHaunted ? 0.8 : 1));
+    const y = isDrifting ? to[1] : level;
     return (
       <>
-        <Arrow {...{ from, to, hue, progress }} width={3} isLost={leg.fate === "lost"} />
-        {isHaunted && <Ghost x={x} y={y} size={32 * zoom} />}
+        {isDrifting ? (
+          <Arrow from={from} to={[x, y]} hue={hue} width={3} />
+        ) : (
+          <Arrow {...{ from, to, hue, progress }} width={3} isLost={leg.fate === "lost"} />
+        )}
+        {isHaunted && <Ghost x={Math.min(x, far - 16 * zoom)} y={y} size={32 * zoom} />}
         {!isHaunted && leg.fate === "flying" && progress > 0.1 && (
           <Envelope x={x} y={y} hue={hue} />
         )}
@@ -123,7 +132,7 @@ export function Crossing({
           <rect
             x={far}
             y={top}
-            width={right - far + 6}
+            width={right - far + 4}
             height={bottom - top}
             rx={4}
             style={{ fill: tint(alarm, 0.25) }}

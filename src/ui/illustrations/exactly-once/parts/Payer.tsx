@@ -12,7 +12,6 @@ import {
   Mark,
   Person,
   SCENERY,
-  SHADOW,
   SURFACE,
   Text,
   Timer,
@@ -25,7 +24,7 @@ const SCREENS = {
   idle: { text: "Ready", hue: "gray", mood: "neutral", mark: null },
   waiting: { text: "Waiting", hue: "blue", mood: "worried", mark: null },
   ok: { text: "Paid!", hue: "good", mood: "happy", mark: "check" },
-  fail: { text: "Refused", hue: "warning", mood: "neutral", mark: "cross" },
+  fail: { text: "Refused", hue: "warning", mood: "worried", mark: "cross" },
   unknown: { text: "Did I pay?", hue: "warning", mood: "worried", mark: "unknown" },
   off: { text: "Off", hue: "gray", mood: "neutral", mark: null },
 } as const;
@@ -46,10 +45,11 @@ function Phone({ customer, time }: PhoneProps) {
   const { nodeOf, isForChild } = useEnvironment();
   const { id, screen, payment } = customer;
   const { hue, mark } = SCREENS[screen];
-  const timer = nodeOf(id)?.timers.reduce<{ set: number; due: number } | null>(
-    (soonest, one) => (one.due > time && one.due < (soonest?.due ?? Infinity) ? one : soonest),
-    null,
-  );
+  // An app that gives up ignores its retry timer, which is the shorter one.
+  const timer = nodeOf(id)
+    ?.timers.filter(({ due }) => due > time)
+    .toSorted((a, b) => a.due - b.due)
+    .at(customer.givesUp ? -1 : 0);
   const frame = isForChild ? SCENERY.wood : EDGE;
   return (
     <>
@@ -116,7 +116,7 @@ export function Payer({ customer, time, width, height, isHidden }: PayerProps) {
   const isTall = height > 300;
   const isWide = width > 150;
   const size = isWide ? (isTall ? 130 : 96) : 58;
-  const x = isTall || !isWide ? width / 2 : 50;
+  const x = isTall || !isWide || isHidden ? width / 2 : 50;
   const y = isTall ? (isWide ? 118 : 76) : -14;
   return (
     <Clickable
@@ -126,7 +126,6 @@ export function Payer({ customer, time, width, height, isHidden }: PayerProps) {
       width={width - 6}
       height={height - 8}
     >
-      <ellipse cx={x} cy={y + size / 2} rx={0.45 * size} ry={5} style={{ fill: SHADOW }} />
       <Person id={id} x={x} y={y} size={size} mood={mood} />
       <At x={x} y={y + size / 2 + 2}>
         {name}
@@ -140,7 +139,7 @@ export function Payer({ customer, time, width, height, isHidden }: PayerProps) {
           <Phone customer={customer} time={time} />
         </At>
       )}
-      {!isHidden && isTall && customer.isRetapped && (
+      {!isHidden && isTall && customer.isRetapped && screen === "waiting" && (
         <Bubble
           x={x}
           y={isWide ? -176 : -102}

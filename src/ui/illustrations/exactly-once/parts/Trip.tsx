@@ -40,7 +40,9 @@ function Flight({ leg, from, to, y, hue, size, messages, isSecret }: FlightProps
     return (
       <>
         <Arrow {...line} progress={0.6} isDashed />
-        <Mark kind="unknown" x={xAt(0.7)} y={y} size={0.6 * size} />
+        <Explained as="Unknown: you can’t tell whether this message arrived">
+          <Mark kind="unknown" x={xAt(0.7)} y={y} size={0.6 * size} />
+        </Explained>
       </>
     );
   if (leg.fate === "arrived") return <Arrow {...line} />;
@@ -180,11 +182,12 @@ export function Trip({
   const flight = { size: 21 * zoom, messages };
   const isLost = (leg: Leg): boolean => leg.fate === "lost" && !viewer;
   const name = nameOf(attempt);
-  const answer = response && (isLost(response) ? "reply lost" : response.answer);
+  const spellsOut = end - left > 8 * size && !isForChild;
+  const loss = spellsOut ? "response lost" : "reply lost";
+  const answer = response && (isLost(response) ? loss : response.answer);
   const tone = response?.answer === "Refused" ? "warning" : "green";
   const hasCrash =
     attempt.precedesCrash && attempt.result !== "crashed" && !isLab && viewer !== "client";
-  const stall = `TCP retries: ${retransmissions}`;
   return (
     <>
       <Text x={(left + end) / 2} y={-label} text={name} size={size} hue="blue" weight={800} />
@@ -201,7 +204,7 @@ export function Trip({
         <Text
           x={(left + end) / 2}
           y={0.5 * size + 3 * zoom}
-          text={hasRoom && !isForChild ? "request lost" : "lost"}
+          text={spellsOut ? "request lost" : "lost"}
           size={size}
           hue="bad"
         />
@@ -210,13 +213,19 @@ export function Trip({
         <Text x={(left + end) / 2} y={label - 6} text="on its way" size={15} hue="gray" />
       )}
       {request.fate === "stalled" && !isForChild && (
-        <Text x={(left + right) / 2} y={label} text={stall} size={size} hue="warning" />
+        <Text
+          x={(left + right) / 2}
+          y={label}
+          text={isLab ? `TCP retries: ${retransmissions}` : "stalled"}
+          size={size}
+          hue="warning"
+        />
       )}
       {request.fate !== "stalled" && retransmissions > 0 && !isForChild && !isLab && (
         <Chip
           x={(left + right) / 2}
           y={-label - size - 22}
-          text={`Stalled by an outage\n${stall}`}
+          text="Held up by an outage"
           hue="warning"
           size={13}
         />
@@ -246,7 +255,9 @@ export function Trip({
         <At x={right - 25 * zoom} scale={zoom}>
           <Result attempt={attempt} />
           {hasCrash && !hasRoom && (
-            <Emblem name={isForChild ? "zzz" : "collision"} x={22} y={20} size={24} />
+            <Explained as="Crash: the bank went down after this request">
+              <Emblem name={isForChild ? "zzz" : "collision"} x={22} y={20} size={24} />
+            </Explained>
           )}
         </At>
       )}
