@@ -26,7 +26,7 @@ function Picture({ facts: { detectors }, width, height }: PictureProps<Bills>) {
   const isGrouped = detectors.some(({ count }) => count > MAX_SINGLES);
   const longest = Math.max(1, ...detectors.map(({ wait }) => wait));
   const perRow = isGrouped ? 8 : detectors.every(({ count }) => count <= 6) ? 2 : 3;
-  const cell = (column - 16) / perRow;
+  const cell = (0.86 * column) / perRow;
   return (
     <>
       <Peak width={width} height={ground} isPale />

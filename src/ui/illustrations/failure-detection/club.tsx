@@ -42,7 +42,7 @@ function Picture({ facts, width, height, messages }: PictureProps<Club>) {
               <path
                 key={`${i} ${k}`}
                 d={`M${placeOf(i).join(" ")} L${placeOf(k).join(" ")}`}
-                strokeWidth={k === 0 ? 2.5 : 1.3}
+                strokeWidth={k === 0 ? 2.5 : 0.8}
                 style={{ stroke: k === 0 ? color("purple") : FAINT }}
               />
             )),
@@ -69,17 +69,23 @@ function Picture({ facts, width, height, messages }: PictureProps<Club>) {
       })}
       {!showsBills &&
         messages
-          .filter(({ from, fate }) => from === first && fate === "flying")
-          .map(({ id, to, progress }) => {
+          .filter(({ from, fate }) => from === first && fate !== "arrived")
+          .map(({ id, to, fate, progress }) => {
             const [x, y] = along(
               placeOf(0),
               placeOf(climbers.findIndex((one) => one.id === to)),
-              progress,
+              fate === "lost" ? 0.4 : progress,
             );
             return (
               <At key={id} x={x} y={y}>
-                <Explained as="Heartbeat: an “I’m alive” message (only Amy’s are drawn)">
-                  <Heart size={0.42 * size} />
+                <Explained
+                  as={
+                    fate === "lost"
+                      ? "Lost heartbeat: sent, but it never arrived"
+                      : "Heartbeat: an “I’m alive” message (only Amy’s are drawn)"
+                  }
+                >
+                  <Heart size={0.42 * size} isLost={fate === "lost"} />
                 </Explained>
               </At>
             );

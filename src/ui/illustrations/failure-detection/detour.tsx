@@ -12,16 +12,29 @@ import {
 import { Climber, Peak } from "./parts/Scenery.tsx";
 
 function Picture({ facts: { asker, helper, peer }, width, height }: PictureProps<Detour>) {
-  const [size, font] = width > 500 ? [96, 17] : [56, 13];
+  const isWide = width > 500;
+  const [size, font] = isWide ? [96, 17] : [56, 13];
   const low = height - 1.05 * size;
   const left: Point = [0.8 * size, low];
   const top: Point = [width / 2, 0.75 * size];
   const right: Point = [width - 0.8 * size, low];
   const hops = [
-    { from: right, to: top, text: `2. Try ${peer}`, at: [0.82, 0.34], hue: "purple" },
-    { from: top, to: left, text: "3. Ping", at: [0.2, 0.34], hue: "purple" },
-    { from: left, to: top, text: "4. Ack", at: [0.38, 0.62], hue: "good" },
-    { from: top, to: right, text: "5. Ack", at: [0.62, 0.62], hue: "good" },
+    {
+      from: right,
+      to: top,
+      text: `2. Try ${peer}`,
+      at: isWide ? [0.77, 0.38] : [0.82, 0.34],
+      hue: "purple",
+    },
+    {
+      from: top,
+      to: left,
+      text: "3. Ping",
+      at: isWide ? [0.24, 0.38] : [0.2, 0.34],
+      hue: "purple",
+    },
+    { from: left, to: top, text: "4. Ack", at: isWide ? [0.36, 0.55] : [0.38, 0.62], hue: "good" },
+    { from: top, to: right, text: "5. Ack", at: isWide ? [0.64, 0.55] : [0.62, 0.62], hue: "good" },
   ] as const;
   return (
     <>
@@ -47,7 +60,7 @@ function Picture({ facts: { asker, helper, peer }, width, height }: PictureProps
               hue={hue}
               width={4}
             />
-            <Chip x={x * width} y={y * height} text={text} hue={hue} size={font} />
+            <Chip x={x! * width} y={y! * height} text={text} hue={hue} size={font} />
           </g>
         );
       })}

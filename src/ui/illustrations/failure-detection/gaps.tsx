@@ -41,7 +41,7 @@ function Rhythm({ gaps, width, size }: RhythmProps) {
       <path d={`M8 ${2.8 * size} H${width - 8}`} strokeWidth={2} style={{ stroke: FAINT }} />
       {ages.map((age, i) => (
         <At key={i} x={width - size - ((width - 2 * size) * age) / RECENT} y={2.8 * size}>
-          <Heart size={width / 14} />
+          <Heart size={width / 18} />
         </At>
       ))}
     </>
@@ -76,7 +76,12 @@ function Row({ peer: { id, gaps, mean, deviation, timeout, levels }, width, heig
   const topOf = (i: number) => 18 + (isLeftward ? flags.length - 1 - i : i) * 1.9 * size;
   return (
     <>
-      <Peak width={width} height={ground} isPale />
+      {/* A mountain would look like a second bell curve. */}
+      {timeout === null ? (
+        <Peak width={width} height={ground} isPale />
+      ) : (
+        <rect width={width} height={ground} style={{ fill: SCENERY.sky }} />
+      )}
       <rect
         x={alarm}
         width={width - alarm}
@@ -149,10 +154,10 @@ function Row({ peer: { id, gaps, mean, deviation, timeout, levels }, width, heig
           anchor={isLeftward ? "end" : "start"}
           text={
             levels.length > 0
-              ? `φ = ${i + 1} at ${seconds(at)}: 1 in ${(10 ** (i + 1)).toLocaleString("en-US")}`
+              ? `${seconds(at)}: 1 in ${(10 ** (i + 1)).toLocaleString("en-US")}, so φ = ${i + 1}`
               : `timeout ${seconds(at)}`
           }
-          width={levels.length > 0 ? (12.4 + 0.9 * i) * size : 0}
+          width={levels.length > 0 ? (12.8 + 0.9 * i) * size : 0}
           hue="orange"
           look={i === flags.length - 1 ? "solid" : "soft"}
           size={size}

@@ -57,13 +57,24 @@ function placesOf({ facts, width, height }: Props) {
   };
 }
 
+/** Returns what Bo says to himself, which Amy can't hear. */
+function remarkOf(props: Props): string | null {
+  const { status, suspects } = stateOf(props);
+  if (status === "crashed") return suspects ? "My hero!" : "Ouch.";
+  if (suspects) return "Is that for me?";
+  return status === "paused" ? "What a view!" : null;
+}
+
 /** Draws Bo, who is behind a cloud while the learner decides. */
 function Bo(props: Props) {
   const { isForChild } = useEnvironment();
-  const { status, isBlind } = stateOf(props);
+  const { status, suspects, isBlind } = stateOf(props);
   const { size, margin, y, font, isStrip } = placesOf(props);
   const hasFallen = status === "crashed" && !isForChild;
-  const mood = status !== "crashed" ? "happy" : isForChild ? "asleep" : "sad";
+  const onHisFeet = suspects && !isForChild ? "neutral" : "happy";
+  const mood =
+    status !== "crashed" ? onHisFeet : isForChild ? "asleep" : suspects ? "happy" : "sad";
+  const remark = props.width > 500 && !isStrip && !isBlind && !isForChild && remarkOf(props);
   const problem = status === "crashed" ? "crashed" : "paused";
   return (
     <At x={margin} y={y}>
@@ -98,6 +109,7 @@ function Bo(props: Props) {
           )}
         </>
       )}
+      {remark && <Bubble x={-8} y={-size / 2 - 2} text={remark} size={font} />}
       <Chip
         y={size / 2 + (isStrip ? 2 : 12)}
         text={status === "up" || isBlind ? BO : `${BO}: ${problem}`}
@@ -112,12 +124,12 @@ function Bo(props: Props) {
 function Amy(props: Props) {
   const { facts, width } = props;
   const { you, isForChild } = useEnvironment();
-  const { status, suspects, silence, isBlind } = stateOf(props);
+  const { suspects, silence, isBlind } = stateOf(props);
   const { size, margin, y, font, isStrip } = placesOf(props);
   const left = suspects ? 0 : Math.max(0, facts.timeout - silence);
   const mood = isBlind
     ? "neutral"
-    : suspects || (left < 0.5e6 && status !== "up")
+    : suspects || left < 0.4e6
       ? "worried"
       : facts.bill > 0
         ? "neutral"
@@ -141,7 +153,12 @@ function Amy(props: Props) {
       {!isBlind && (
         <At x={-1.14 * size} y={-0.02 * size}>
           <Timer left={left / Math.max(1, facts.timeout)} size={0.68 * size} />
-          <Chip y={0.34 * size + 12} text={`${seconds(left)} left`} hue="orange" size={font} />
+          <Chip
+            y={0.34 * size + 12}
+            text={suspects && !isStrip ? "Time’s up" : `${seconds(left)} left`}
+            hue="orange"
+            size={font}
+          />
         </At>
       )}
       {facts.bill > 0 && hasReceipt && (
@@ -217,11 +234,15 @@ function Rescue(props: Props) {
   const isRight = status === "crashed";
   const wait = props.facts.opinion.at(-1)!.from - (props.facts.truth.at(-1)?.from ?? 0);
   const rescue =
-    wait > 0 && props.width > 500 && !isStrip ? `Rescue after ${seconds(wait)}` : "Rescue!";
+    wait > 0 && props.width > 500 && !isStrip ? `${seconds(wait)} after his fall` : "Rescue!";
   return (
     <At
-      x={isStrip ? margin + 1.6 * size : margin + (props.width < 500 ? -0.12 : 0.1) * size}
-      y={isStrip ? y - 14 : y - 1.5 * size}
+      x={
+        isStrip
+          ? margin + (props.width > 500 ? 2.6 : 1.6) * size
+          : margin + (props.width < 500 ? -0.12 : 0.1) * size
+      }
+      y={isStrip ? y - 14 : y - (props.width > 500 ? 1.58 : 1.5) * size}
     >
       {!isForChild && <Helicopter size={1.25 * size} />}
       {!isBlind && (

@@ -11,7 +11,7 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
-import { Climber, Helicopter, Peak } from "./parts/Scenery.tsx";
+import { Climber, Peak } from "./parts/Scenery.tsx";
 
 /** The columns' centers, as fractions of the width. */
 const [WHO, HEARD, HAD, KEPT, AGE] = [0.09, 0.22, 0.49, 0.65, 0.86];
@@ -103,11 +103,6 @@ function Picture({ facts, width, height }: PictureProps<Notebook>) {
             look={isSuspected ? "solid" : "soft"}
             size={font}
           />
-          {isSuspected && isWide && (
-            <At x={AGE * width} y={-0.5 * pitch}>
-              <Helicopter size={52} />
-            </At>
-          )}
         </At>
       ))}
     </>

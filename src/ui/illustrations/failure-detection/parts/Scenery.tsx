@@ -8,6 +8,7 @@ import {
   SURFACE,
   tint,
   useEnvironment,
+  type Hue,
   type Mood,
 } from "../../kit/index.ts";
 
@@ -69,6 +70,13 @@ interface ClimberProps {
   readonly size: number;
 }
 
+/** These climbers would otherwise look just like Amy or Cy. */
+const OUTFITS: Readonly<Record<string, { readonly look?: number; readonly shirt?: Hue }>> = {
+  n6: { shirt: "indigo" },
+  n9: { look: 2 },
+  n10: { look: 3, shirt: "green" },
+};
+
 /** Draws a climber with a backpack and a phone. */
 export function Climber({ id, mood, size }: ClimberProps) {
   return (
@@ -83,7 +91,7 @@ export function Climber({ id, mood, size }: ClimberProps) {
         strokeWidth={2}
         style={{ fill: tint("orange", 0.6) }}
       />
-      <Person id={id} mood={mood} size={80} />
+      <Person id={id} mood={mood} size={80} {...OUTFITS[id]} />
       <rect
         x={18}
         y={10}

@@ -182,6 +182,8 @@ export function Timeline({ facts, width, height, time, isBlind }: TimelineProps)
         const phase = timeouts?.findLast(({ from: since }) => since <= 1e6 * tick);
         return (
           phase &&
+          (tick === every ||
+            phase !== timeouts?.findLast(({ from: since }) => since <= 1e6 * (tick - every))) &&
           tick > 0 &&
           1e6 * tick < time - 1e6 && (
             <Text key={tick} x={xOf(1e6 * tick)} y={yOf(3)} text={seconds(phase.state)} size={13} />
@@ -250,7 +252,7 @@ export function Timeline({ facts, width, height, time, isBlind }: TimelineProps)
             </At>
           ))}
       {facts.beats
-        .filter(({ at, isLost }) => at >= from && !(isLost && isBlind))
+        .filter(({ at, isLost }) => xOf(at) > left + 6 && !(isLost && isBlind))
         .map(({ at, isLost }, i) => (
           <At key={`${at} ${isLost ? i : ""}`} x={xOf(at)} y={yOf(1)}>
             <Explained
