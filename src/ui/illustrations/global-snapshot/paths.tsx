@@ -42,9 +42,9 @@ function Picture({
     <>
       <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
       <rect
-        y={0.53 * height}
+        y={0.26 * height}
         width={width}
-        height={0.47 * height}
+        height={0.74 * height}
         opacity={0.7}
         style={{ fill: SCENERY.grass }}
       />

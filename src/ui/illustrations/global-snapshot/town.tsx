@@ -3,16 +3,15 @@ import type { Town } from "../../../protocols/global-snapshot/town.ts";
 import {
   along,
   At,
-  Bubble,
   Chip,
   Link,
-  Person,
   SCENERY,
   useEnvironment,
   type Drawing,
   type PictureProps,
   type Point,
 } from "../kit/index.ts";
+import { Accusation } from "./parts/Accusation.tsx";
 import { Bank, Photo } from "./parts/Bank.tsx";
 import { CloseUp } from "./parts/CloseUp.tsx";
 import { Diagram, Sum } from "./parts/Ledger.tsx";
@@ -188,48 +187,15 @@ function endsOf({ routes, radius }: Layout, sender: number, receiver: number) {
 
 /** Draws one of two runs, which has room only for the diagram and the sum. */
 function Strip({ facts, width, height, time }: Props) {
-  const top = height - 50;
+  const top = height - 36;
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.grass }} />
+      <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
       <Diagram facts={facts} width={width} height={top} time={time} only={null} hasMarkers />
-      <At x={width / 2} y={top + 22}>
-        <Sum audit={facts.audit} size={16} />
+      <At x={width / 2} y={top + 18}>
+        <Sum audit={facts.audit} size={width < 500 ? 14 : 16} isInline />
       </At>
     </>
-  );
-}
-
-/** Draws the auditor and a teller on either side of the sum. A wrong total gets the teller accused. */
-function Accusation({
-  audit: { total, money },
-  at: [x, y],
-}: {
-  readonly audit: Town["audit"];
-  readonly at: Point;
-}) {
-  const error = (total ?? money) - money;
-  const calm = total === null ? "neutral" : "happy";
-  return (
-    <At x={x} y={y}>
-      <Person look={3} x={-188} size={62} shirt="purple" mood={error === 0 ? calm : "worried"} />
-      <Person look={6} x={188} size={62} shirt="blue" mood={error === 0 ? calm : "sad"} />
-      <Chip x={-188} y={38} text="Auditor" size={13} hue="purple" />
-      <Chip x={188} y={38} text="Teller" size={13} hue="blue" />
-      {error !== 0 && (
-        <>
-          <Bubble
-            x={-188}
-            y={-34}
-            shift={14}
-            text={error < 0 ? "Thief!" : "Forger!"}
-            hue="bad"
-            size={17}
-          />
-          <Bubble x={188} y={-34} shift={-14} text="Not me!" size={17} />
-        </>
-      )}
-    </At>
   );
 }
 
@@ -282,16 +248,13 @@ function Picture(props: Props) {
           from === inlet.from &&
           to === id &&
           !label.startsWith("ack") &&
-          !(isHidden(from) && isHidden(to)),
+          !isHidden(to),
       ),
     })),
   );
   const own = facts.banks.findIndex(({ id }) => id === deciding);
   const coming = pipes.flatMap((pipe) => (pipe.receiver === deciding ? pipe.messages : []));
   const next = facts.arrivals.find((id) => coming.some((one) => one.id === id));
-  // The coin that the learner can drag goes on top of the other pipes' contents.
-  const hasNext = (pipe: (typeof pipes)[number]) => pipe.messages.some(({ id }) => id === next);
-  const layered = pipes.toSorted((a, b) => Number(hasNext(a)) - Number(hasNext(b)));
   const photoScale = Math.max(0.72, scale);
   return (
     <>
@@ -342,7 +305,7 @@ function Picture(props: Props) {
           />
         </>
       )}
-      {layered.map((pipe) => (
+      {pipes.map((pipe) => (
         <Contents
           key={pipe.name}
           {...pipe}
@@ -356,8 +319,9 @@ function Picture(props: Props) {
       ))}
       {!facts.isLab &&
         pipes.map(({ name, inlet, receiver, from, to, messages: inside }) => {
-          const [x, y] = along(from, to, 0.35);
-          // The label steps out of a pipe that has something in it, away from the pipe beside it.
+          const isSlanted = isRoomy && from[1] !== to[1];
+          const [x, y] = along(from, to, isNarrow ? 0.35 : 0.5);
+          // The label steps out of a pipe that slants or has something in it, away from the pipe beside it.
           const shift = inside.length === 0 ? 0 : Math.sign(from[0] - to[0]) * (radius + 16);
           return (
             <Miscount
@@ -365,15 +329,21 @@ function Picture(props: Props) {
               {...props}
               sender={inlet.from}
               receiver={receiver}
-              at={[x, y + shift]}
+              at={
+                isSlanted
+                  ? [x + 60 * Math.sign(to[1] - from[1]), y + 28 * Math.sign(from[0] - to[0])]
+                  : [x, y + shift]
+              }
             />
           );
         })}
-      {!isNarrow &&
-        !isForChild &&
-        !facts.isLab &&
-        facts.banks.length === 2 &&
-        deciding === null && <Accusation audit={facts.audit} at={sum} />}
+      {!isNarrow && !isForChild && !facts.isLab && (
+        <Accusation
+          audit={deciding === null ? facts.audit : { ...facts.audit, total: null }}
+          at={isRoomy ? [92, 388] : sum}
+          reach={isRoomy ? 42 : 188}
+        />
+      )}
       {facts.checkpoint !== null && !facts.isLab && facts.banks.length > 2 && (
         <Chip
           x={width / 2}

@@ -111,7 +111,17 @@ export function Bank({ id, balance, scale }: BankProps) {
       />
       <Chip
         y={54 * scale + 9}
-        text={you === id ? "You" : isDown ? (isForChild ? "asleep" : "crashed") : id}
+        text={
+          you === id
+            ? "You"
+            : isDown
+              ? isForChild
+                ? "asleep"
+                : scale < 1
+                  ? "crashed"
+                  : `${id} crashed`
+              : id
+        }
         hue={isDown ? "bad" : "blue"}
         look="solid"
         size={scale < 0.8 ? 13 : 15}
@@ -156,7 +166,7 @@ export function Photo({
       <Text
         y={22 * scale}
         text={`${photo.isOld ? "old" : "had"} ${photo.balance}`}
-        size={Math.max(13, 19 * scale)}
+        size={Math.max(13, 17.5 * scale)}
         hue={hue}
         weight={800}
       />

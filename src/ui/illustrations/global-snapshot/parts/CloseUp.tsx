@@ -2,6 +2,7 @@
 import { useState } from "react";
 import type { Town } from "../../../../protocols/global-snapshot/town.ts";
 import { At, SCENERY, Text, Thumb, useEnvironment, type PictureProps } from "../../kit/index.ts";
+import { Accusation } from "./Accusation.tsx";
 import { Diagram, scaleOf, Sum } from "./Ledger.tsx";
 
 /** The time between two places of a cut, in simulated µs. */
@@ -63,13 +64,14 @@ export function CloseUp({ facts: actual, width, height, time }: PictureProps<Tow
   const verdict = isBroken ? "✗ Inconsistent cut" : "✓ Consistent cut";
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.grass }} />
+      <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
       <Text x={12} y={band / 2} anchor="start" text={inside} size={15 * zoom} />
       <Text
         x={width - 12}
         y={band / 2}
         anchor="end"
         text={isMovable ? verdict : outside}
+        hue={isMovable ? (isBroken ? "bad" : "good") : "ink"}
         size={15 * zoom}
       />
       <At y={band} scale={zoom}>
@@ -100,6 +102,9 @@ export function CloseUp({ facts: actual, width, height, time }: PictureProps<Tow
               />
             ))}
       </At>
+      {width >= 500 && !isForChild && (
+        <Accusation audit={facts.audit} at={[width / 2, bottom + 43]} reach={312} isLow />
+      )}
       <At x={width / 2} y={bottom + 32 * zoom}>
         <Sum audit={facts.audit} size={18 * zoom} />
       </At>

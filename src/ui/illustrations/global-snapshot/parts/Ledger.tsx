@@ -16,8 +16,15 @@ import {
 } from "../../kit/index.ts";
 import { Coin, Marker } from "./Pipe.tsx";
 
+interface SumProps {
+  readonly audit: Town["audit"];
+  readonly size: number;
+  /** Puts the verdict beside the sum instead of below it. */
+  readonly isInline?: boolean;
+}
+
 /** Adds up the audit, and says whether the total is right. */
-export function Sum({ audit, size }: { readonly audit: Town["audit"]; readonly size: number }) {
+export function Sum({ audit, size, isInline = false }: SumProps) {
   const { balances, caught, total, money } = audit;
   const terms = [...balances.map((balance) => balance ?? "?"), ...(caught > 0 ? [caught] : [])];
   const text = `${terms.join(" + ")} = ${total ?? "?"}`;
@@ -31,14 +38,19 @@ export function Sum({ audit, size }: { readonly audit: Town["audit"]; readonly s
   return (
     <>
       <Chip
-        y={-0.5 * size}
+        y={isInline ? 0 : -0.5 * size}
+        anchor={isInline ? "end" : "middle"}
         text={text}
         width={measure(text, size) + size}
         size={size}
         hue={hue}
         look={total === null ? "soft" : "solid"}
       />
-      <Text y={0.5 * size + 11} text={verdict} size={Math.max(13, 0.7 * size)} hue={hue} />
+      {isInline ? (
+        <Text x={12} anchor="start" text={verdict} size={size} hue={hue} />
+      ) : (
+        <Text y={0.5 * size + 11} text={verdict} size={Math.max(13, 0.7 * size)} hue={hue} />
+      )}
     </>
   );
 }
@@ -123,7 +135,7 @@ export function Diagram({ facts, width, height, time, only, hasMarkers }: Diagra
   );
   const hue = messages.some(({ crosses }) => crosses === "backward") ? "bad" : "purple";
   const edge = cut
-    .map(([x, y], i) => `L${x} ${i === 0 ? 0 : y - 8} V${i === cut.length - 1 ? height : y + 8}`)
+    .map(([x, y], i) => `L${x} ${i === 0 ? 0 : y} V${i === cut.length - 1 ? height : y}`)
     .join(" ");
   const hasName = hasLabels && cut.length === 2 && facts.view === "close-up";
   /** A small, busy diagram keeps only the markers that are on their way or that made a bank record. */
@@ -184,7 +196,12 @@ export function Diagram({ facts, width, height, time, only, hasMarkers }: Diagra
         <g key={id}>
           <Text x={left - 8} y={yOf(id)} anchor="end" text={id} size={size} />
           <path d={`M${left} ${yOf(id)} H${right}`} strokeWidth={3} style={{ stroke: FAINT }} />
-          <path d={recordingOf(id)} strokeWidth={10} style={{ stroke: tint("orange", 0.55) }} />
+          <path
+            d={recordingOf(id)}
+            strokeWidth={10}
+            strokeLinecap="butt"
+            style={{ stroke: tint("orange", 0.55) }}
+          />
         </g>
       ))}
       {only === null &&
@@ -234,15 +251,17 @@ export function Diagram({ facts, width, height, time, only, hasMarkers }: Diagra
           const [x, y] = along(
             pointOf(events[sending]!),
             pointOf(events[receipt]!),
-            isBackward ? 0.3 : 0.62,
+            isBackward ? 0.3 : 0.66,
           );
           const isAtEdge = x > width - 130;
+          // In a wide, flat diagram, a label beside its arrow would land on the marker that follows.
+          const isOnArrow = !isBackward && !isNarrow && facts.view === "town";
           return (
             <Chip
               key={i}
-              x={x + (isAtEdge ? -22 : 22)}
+              x={x + (isOnArrow ? 0 : isAtEdge ? -22 : 22)}
               y={y}
-              anchor={isAtEdge ? "end" : "start"}
+              anchor={isOnArrow ? "middle" : isAtEdge ? "end" : "start"}
               text={label}
               hue={isBackward ? "bad" : "warning"}
               size={13}
@@ -265,13 +284,13 @@ export function Diagram({ facts, width, height, time, only, hasMarkers }: Diagra
               {!hasLabels ? null : event.cut ? (
                 <Chip
                   x={x}
-                  y={y + (isLast ? 13 : -13)}
+                  y={y + (isLast ? 1 : -1) * (height > 150 ? 17 : 13)}
                   text={event.mark.replace("records", "had")}
                   size={13}
                   hue="purple"
                 />
               ) : (
-                !isMiddle &&
+                (!isMiddle || facts.view !== "town") &&
                 !isCrowded(event) && (
                   <Text x={x} y={y + (isLast ? 15 : -15)} text={event.mark} size={size} />
                 )

@@ -77,7 +77,6 @@ export function Pipe({ from, to, inlet, radius, isCut }: PipeProps) {
       as={!isIdle && "Recording: the receiver is noting what arrives on this channel"}
       forChild={!isIdle && "Orange pipe: a friend is counting what rolls out"}
     >
-      {" "}
       <path
         d={d}
         strokeWidth={1.7 * radius + (isCut ? 7 : 4)}
@@ -88,7 +87,7 @@ export function Pipe({ from, to, inlet, radius, isCut }: PipeProps) {
         strokeWidth={1.7 * radius}
         style={{ stroke: isIdle ? SURFACE : tint("orange", 0.2) }}
       />
-      {[0.12, 0.31, 0.5, 0.69, 0.88].map((t) => (
+      {[0.2, 0.5, 0.8].map((t) => (
         <path
           key={t}
           d="M-3 -5 L3 0 L-3 5"
@@ -96,7 +95,7 @@ export function Pipe({ from, to, inlet, radius, isCut }: PipeProps) {
           strokeWidth={2.5}
           style={{ fill: "none", stroke: color(isIdle ? "gray" : "orange"), opacity: 0.6 }}
         />
-      ))}{" "}
+      ))}
     </Explained>
   );
 }
@@ -108,7 +107,7 @@ interface ContentsProps extends PipeProps {
   readonly isQuiet: boolean;
   /** Keeps each message behind the ones that were sent before it. */
   readonly isInLine: boolean;
-  /** Leaves out the count, which a role-play may be asking for. */
+  /** With two banks, leaves out the count, which the role-play asks for. */
   readonly isAsking: boolean;
   /** The ID of the message that the learner is deciding about. */
   readonly next: number | undefined;
@@ -129,7 +128,7 @@ export function Contents(props: ContentsProps) {
     from,
     to,
     t,
-    (radius + (isLevel ? 12 : isBrief ? 20 : 36)) / (4 * t * (1 - t)),
+    (radius + (isLevel ? 12 : isBrief ? 20 : isLab ? 36 : 44)) / (4 * t * (1 - t)),
   );
   const [first] = waiting;
   const rolling = messages
@@ -150,16 +149,13 @@ export function Contents(props: ContentsProps) {
   const isDone = state === "closed";
   const hue = isDone ? "good" : "orange";
   const [mouthX, mouthY] = along(from, to, 1);
-  // The coin that the learner can drag reaches into the pipe next to its own.
-  const isBesideToken = isAsking && next !== undefined && !messages.some(({ id }) => id === next);
   const isCovered = (i: number) =>
-    isBesideToken ||
     items
       .slice(i + 1)
       .some(({ position }) => Math.abs(position - items[i]!.position) * length < radius + 9);
-  const brief = `${isAsking ? "" : coins}${isDone ? " ✓" : "…"}`;
+  const brief = `${coins}${isDone ? " ✓" : "…"}`;
   const word = isDone ? "recorded" : "recording";
-  const full = isAsking ? word : `${word}: ${coins}`;
+  const full = `${word}: ${coins}`;
   const size = isBrief ? 13 : 14;
   const grip = radius + 7;
   const waits = { hue: "warning", look: "solid" } as const;
@@ -195,7 +191,7 @@ export function Contents(props: ContentsProps) {
       })}
       {waiting.length === 0 ? (
         state !== "idle" &&
-        (!isQuiet || (coins > 0 && !isAsking)) && (
+        (isQuiet ? coins > 0 : !isAsking) && (
           <Explained as="Channel state: the coins that the receiver records as in transit">
             <Chip
               x={x}
