@@ -62,7 +62,8 @@ const PAIRS = [
 
 function Room(props: Props) {
   const { width, height } = props;
-  const { counter, people, xOf } = placesOf(props);
+  const { counter, people, size, xOf } = placesOf(props);
+  const wires = [0, 1].map((i) => `M${xOf(i) + size / 2} ${people + 4} H${xOf(i + 1) - size / 2}`);
   const [from, to, bend] = routeOf(props, 0, 2);
   return (
     <>
@@ -70,7 +71,7 @@ function Room(props: Props) {
       <rect y={counter} width={width} height={height - counter} style={{ fill: SCENERY.wood }} />
       <path d={`M0 ${counter} H${width}`} strokeWidth={2.5} style={{ stroke: EDGE }} />
       <path
-        d={`M${xOf(0)} ${people + 4} H${xOf(2)} M${from.join(" ")} Q${width / 2} ${from[1] - 2 * bend} ${to.join(" ")}`}
+        d={`${wires.join(" ")} M${from.join(" ")} Q${width / 2} ${from[1] - 2 * bend} ${to.join(" ")}`}
         strokeWidth={2.5}
         strokeDasharray="2 7"
         style={{ fill: "none", stroke: FAINT }}

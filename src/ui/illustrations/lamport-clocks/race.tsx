@@ -1,4 +1,4 @@
-/** A timeline for each friend, with the updates that race between them, and the piggy bank that results. */
+/** This picture shows two friends' timelines, the updates that race between them, and the resulting piggy banks. */
 import type { Bank, Race } from "../../../protocols/lamport-clocks/banks.ts";
 import {
   Arrow,
@@ -29,7 +29,7 @@ function Outcome({ bank, isWide }: { readonly bank: Bank; readonly isWide: boole
       {bank.entries.map(({ origin, operation, balance }, i) => (
         <Chip
           key={origin}
-          x={isWide ? 54 * i - 126 : -58}
+          x={isWide ? 50 * i - 138 : -58}
           y={isWide ? 0 : 23 * i - 11}
           width={44}
           text={operation}
@@ -38,35 +38,38 @@ function Outcome({ bank, isWide }: { readonly bank: Bank; readonly isWide: boole
           look={balance === null ? "open" : "solid"}
         />
       ))}
-      <Piggy text={bank.balance} scale={isWide ? 0.6 : 0.52} isCracked={bank.error !== 0} />
+      <Piggy text={bank.balance} scale={isWide ? 0.8 : 0.52} isCracked={bank.error !== 0} />
     </>
   );
 }
 
 function Picture({ facts, width, height, time }: PictureProps<Race>) {
-  const { banks, flights, applied, delay, isSorted } = facts;
+  const { applied, delay, isSorted } = facts;
+  // The friend in the middle makes no update, so the picture leaves him out.
+  const banks = [facts.banks[0]!, facts.banks.at(-1)!];
+  const [first, last] = [banks[0]!.id, banks[1]!.id];
+  const flights = facts.flights.filter(({ to }) => to === first || to === last);
   const isWide = width > 500;
-  const [left, right] = isWide ? [110, width - 208] : [66, width - 122];
+  const [left, right] = isWide ? [96, width - 238] : [66, width - 122];
   const start = flights[0]?.sent ?? time;
   const placeOf = (id: string, elapsed: number): Point => [
     left + (right - left) * Math.min(1, elapsed / SPAN),
-    31 + (banks.findIndex((bank) => bank.id === id) * (height - 66)) / 2,
+    id === first ? 48 : height - 48,
   ];
-  const [first, last] = [banks[0]!.id, banks.at(-1)!.id];
   const made = flights.filter((one, i) => flights.findIndex(({ from }) => from === one.from) === i);
   return (
     <>
       <rect width={width} height={height} style={{ fill: SCENERY.wall }} />
-      <Text x={right} y={12} anchor="end" text="Time →" size={13} hue="gray" />
+      <Text x={right} y={height / 2} anchor="end" text="Time →" size={13} hue="gray" />
       {banks.map((bank) => {
         const { id, error, applied, waiting } = bank;
         const mood = error !== 0 ? "sad" : applied > 0 && waiting === 0 ? "happy" : "neutral";
         return (
           <At key={id} y={placeOf(id, 0)[1]}>
-            <Head id={id} x={24} y={isWide ? 0 : -8} size={isWide ? 36 : 26} mood={mood} />
-            <Text x={isWide ? 70 : 24} y={isWide ? 0 : 15} text={id} size={13} hue={hueFor(id)} />
+            <Head id={id} x={isWide ? 42 : 26} y={-8} size={isWide ? 50 : 34} mood={mood} />
+            <Text x={isWide ? 42 : 26} y={isWide ? 29 : 21} text={id} size={13} hue={hueFor(id)} />
             <path d={`M${left} 0 H${right}`} strokeWidth={3} style={{ stroke: FAINT }} />
-            <At x={width - (isWide ? 48 : 37)}>
+            <At x={width - (isWide ? 64 : 37)}>
               <Outcome bank={bank} isWide={isWide} />
             </At>
           </At>
@@ -105,7 +108,7 @@ function Picture({ facts, width, height, time }: PictureProps<Race>) {
             to={placeOf(to, arrives - start)}
             progress={(time - sent) / (arrives - sent)}
             gap={isKey ? 11 : 0}
-            width={isKey ? 4.5 : 1.6}
+            width={isKey ? 4.5 : 2.5}
             hue={hueFor(from)}
           />
         );
@@ -122,7 +125,7 @@ function Picture({ facts, width, height, time }: PictureProps<Race>) {
             <Chip
               x={x - 14}
               anchor="start"
-              y={y + (from === first ? -19 : 23)}
+              y={y + (from === first ? -27 : 28)}
               text={isSorted && own ? `${operation} (${own.ts}, ${from})` : operation}
               size={13}
               hue={hue}

@@ -31,16 +31,19 @@ import { layOutTrails, type TrailProps } from "./parts/trail-layout.ts";
 
 function Park(props: TrailProps) {
   const { width, height } = props;
-  const { people, ground, radius, yOf } = layOutTrails(props);
+  const { people, ground, radius, yOf, isLarge } = layOutTrails(props);
   const half = radius + 2;
+  // The trails begin after the counters, which would otherwise look like everyone's first event.
+  const start = isLarge ? 152 : 90;
   return (
     <>
       <rect width={width} height={height} style={{ fill: SCENERY.grass }} />
       <rect y={ground} width={width} height={height - ground} style={{ fill: SCENERY.paper }} />
+      <rect width={start} height={ground} style={{ fill: SCENERY.wall }} />
       {people.map(({ id }) => (
         <g key={id} transform={`translate(0 ${yOf(id)})`}>
           <path
-            d={`M0 ${-half} H${width - 24} l18 ${half} l-18 ${half} H0 Z`}
+            d={`M${start} ${-half} H${width - 24} l18 ${half} l-18 ${half} H${start} Z`}
             style={{ fill: SCENERY.sand }}
           />
           <Emblem
@@ -64,7 +67,7 @@ function Walker({ id, offset, ...props }: TrailProps & Trails["people"][number])
   const { you, isForChild } = useEnvironment();
   const { facts, deciding, time } = props;
   const { isLarge, yOf } = layOutTrails(props);
-  const [x, size, beside] = isLarge ? [48, 78, 120] : [28, 48, 70];
+  const [x, size, beside] = isLarge ? [46, 78, 116] : [28, 48, 70];
   const own = facts.stones.filter(({ node }) => node === id);
   const hue = hueFor(id);
   const error = offset < 0 ? "slow" : "fast";
@@ -113,7 +116,7 @@ function Walker({ id, offset, ...props }: TrailProps & Trails["people"][number])
       </At>
       {facts.labels === "clocks" && (
         <Chip
-          x={beside - 10}
+          x={beside - (isLarge ? 14 : 24)}
           y={-size / 2 - 24}
           text={
             offset === 0 ? "on time" : isForChild ? error : `${Math.abs(offset) / 1e6} s ${error}`
@@ -346,7 +349,7 @@ function Picture(props: TrailProps) {
           <polyline
             points={facts.path.map(pointOf).join(" ")}
             strokeWidth={1.3 * radius}
-            style={{ fill: "none", stroke: "var(--star)" }}
+            style={{ fill: "none", stroke: "var(--star)", opacity: 0.65 }}
           />
         </Explained>
       )}

@@ -88,7 +88,7 @@ function sentenceOf(
   const last = stones.findLast(({ node }) => who === null || node === who);
   if (labels === "letters" || !last) return "Time runs from left to right →";
   const { node, stamp, previous, send } = last;
-  if (deciding !== null) return `Your counter is ${stamp}. What comes next?`;
+  if (deciding !== null) return `Your counter is ${stamp}.`;
   const own = previous === null ? 0 : stones[previous]!.stamp;
   if (send === null) return `${node} counts: ${own} + 1 = ${stamp}`;
   const theirs = stones[send]!.stamp;
