@@ -66,7 +66,7 @@ function variantOf({ algorithm, nodes, seats }: Choices, seed: Seed) {
       forwarded: "passed on",
       candidate: "trying",
       leader: "captain",
-      "If Maya’s bank paid her rent now": "Who brings the ball?",
+      "Who would pay Maya’s rent right now?": "Who brings the ball?",
       "acting leaders": "captains",
       Algorithm: "How to pick",
       Bully: "Ask someone taller",

@@ -31,6 +31,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const split = ids.findIndex(
     (_, i) => i > 0 && ids.slice(0, i).every((a) => ids.slice(i).every((b) => isCut(a, b))),
   );
+  const offersCrown = ids.some((label) => actionOn({ type: "choice", label }));
   const seen = messages.filter(
     ({ from, to }) => you === null || to === you || (from === you && deciding === null),
   );
@@ -92,17 +93,18 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         </At>
       ))}
       <At x={isWide ? 16 : 8} y={isWide ? 8 : 4}>
-        {focus !== "cost" && deciding === null && (
+        {focus !== "cost" && !offersCrown && (
           <Stakes
             leaders={focus === "votes" ? backedLeadersOf(members) : leadersOf(members)}
             rent={rent}
             isBrief={!isWide}
             isHigh
+            isHidden={deciding !== null}
           />
         )}
         {focus === "cost" && <Cost facts={facts} isWide={isWide} />}
       </At>
-      {ids.some((label) => actionOn({ type: "choice", label })) && (
+      {offersCrown && (
         <At x={isWide ? 72 : 44} y={isWide ? 56 : 42} scale={isWide ? 1.3 : 1}>
           <Token choices={ids} x={-30} y={-22} width={60} height={44}>
             <Crown size={42} />

@@ -37,7 +37,7 @@ const FEW_SEATS = 12;
 /** With two runs on the stage, a ring grows to the right until it has this many seats. */
 const FULL_RING = 10;
 
-/** Says how the latest ID to arrive compares with its receiver's. */
+/** Says what the latest node to receive an ID does with it. */
 function verdictOf(
   [candidate, receiver]: NonNullable<Track["compared"]>,
   isForChild: boolean,
@@ -46,15 +46,15 @@ function verdictOf(
   const verdicts = isForChild
     ? ["Toss it!", "It’s back!", "Pass it on!"]
     : [
-        `${candidate} < ${receiver}\ndiscard`,
+        `${receiver} discards\nID ${rankIn(candidate)}`,
         `${receiver}’s ID\nis back!`,
-        `${candidate} > ${receiver}\nforward`,
+        `${receiver} forwards\nID ${rankIn(candidate)}`,
       ];
   return verdicts[order]!;
 }
 
 function Picture({ facts, width, height, messages, deciding }: PictureProps<Track>) {
-  const { isForChild, you } = useEnvironment();
+  const { isForChild, you, dialFor } = useEnvironment();
   const { members, trips, compared, rent } = facts;
   const [isWide, isTall] = [width > 500, height > 250];
   const plan = PLANS[isTall ? (isWide ? "large" : "phone") : isWide ? "short" : "tiny"];
@@ -63,7 +63,8 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Trac
   const left = plan.cx - plan.rx;
   const radiusOf = (seats: number) => plan.rx * Math.min(1, 0.35 + (0.65 * seats) / FULL_RING);
   const rx = isTall ? plan.rx : radiusOf(count);
-  const cx = left + rx;
+  // Only a ring that the learner can stretch needs room on its right.
+  const cx = dialFor("set nodes") ? left + rx : plan.cx;
   const isCrowd = count > FEW_SEATS;
   const seat = isCrowd ? plan.seat / 7 : plan.seat;
   const orbits = isCrowd ? 0.7 * ry : plan.orbits;
@@ -229,11 +230,16 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Trac
       {hasVerdict && (
         <Text x={cx} y={cy} text={verdictOf(compared, isForChild)} size={font + (isWide ? 3 : 0)} />
       )}
+      <At x={isWide ? 12 : 2} y={isWide ? (isTall ? 16 : 4) : -4}>
+        <Stakes
+          leaders={leadersOf(members)}
+          rent={rent}
+          isBrief={!isWide}
+          isHidden={deciding !== null}
+        />
+      </At>
       {deciding === null && (
         <>
-          <At x={isWide ? 12 : 2} y={isWide ? (isTall ? 16 : 4) : -4}>
-            <Stakes leaders={leadersOf(members)} rent={rent} isBrief={!isWide} />
-          </At>
           <Text
             x={isWide ? 102 : width - 8}
             y={isWide ? (isTall ? 208 : 174) : 18}

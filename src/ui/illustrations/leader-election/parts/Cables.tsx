@@ -11,6 +11,7 @@ import {
   FAINT,
   Link,
   Mark,
+  SURFACE,
   Text,
   tint,
   useEnvironment,
@@ -46,10 +47,11 @@ function Glyph({ text, hue, size }: ReturnType<typeof styleOf> & { readonly size
       as="Coordinator message: announces who won the election"
       forChild="Flag: “I’m the captain!”"
     >
+      <circle r={0.9 * size} strokeWidth={2} style={{ fill: SURFACE, stroke: color(hue) }} />
       <path
-        d="M-8 12 V-12 L13 -5 L-8 3"
-        transform={`scale(${size / 15})`}
-        strokeWidth={2.5}
+        d="M-7 12 V-11 H11 L6 -4 L11 3 H-7"
+        transform={`scale(${size / 23})`}
+        strokeWidth={3}
         style={{ fill: tint(hue, 0.5), stroke: color(hue) }}
       />
     </Explained>
@@ -103,7 +105,8 @@ export function Cables({ ids, messages, xOf, floor, depth, size, split }: Cables
       : whole;
     const { text, hue } = styleOf(message);
     const end = message.fate === "lost" && !isBlocked ? 0.85 : 1;
-    const rest = message.fate === "lost" ? end : 0.5;
+    // An announcement that has arrived rests near its receiver.
+    const rest = message.fate === "lost" ? end : text.includes("leads") ? 0.72 : 0.5;
     const t = message.fate === "flying" ? end * (0.12 + 0.76 * message.progress) : rest;
     const [x, y] = along(cable.from, cable.to, t, cable.bend);
     return {
@@ -251,7 +254,8 @@ export function Cables({ ids, messages, xOf, floor, depth, size, split }: Cables
                 y={y}
                 text={`${rankIn(a)}–${rankIn(b)}`}
                 hue="blue"
-                size={13}
+                look="solid"
+                size={18}
               />
             )
           );

@@ -20,19 +20,25 @@ interface StakesProps {
   readonly isBrief?: boolean;
   /** Puts the verdict next to the roof, instead of under the house. */
   readonly isHigh?: boolean;
+  /** Hides who leads, from a learner who is making a decision. */
+  readonly isHidden: boolean;
 }
 
 const [BILL_WIDTH, BILL_HEIGHT] = [74, 26];
 
 /** Draws Maya's home and the rent that each leader pays, 190 by 150 units from the origin. A child sees each captain's ball. */
-export function Stakes({ leaders, rent, isBrief, isHigh }: StakesProps) {
-  const { isForChild } = useEnvironment();
-  const count = leaders.length;
-  const verdict = isForChild
-    ? (["No ball yet", "One ball. Play!"][count] ?? `${count} balls!`)
-    : (["Rent unpaid", `Maya pays $${rent}`][count] ??
-      `Maya pays $${(rent * count).toLocaleString("en-US")}!`);
-  const hue = count === 0 ? "warning" : count === 1 ? "good" : "bad";
+export function Stakes({ leaders, rent, isBrief, isHigh, isHidden }: StakesProps) {
+  const { isForChild, isCut } = useEnvironment();
+  const payers = isHidden ? [] : leaders;
+  const count = payers.length;
+  const isSplit = isHigh && payers.slice(1).some(({ id }) => isCut(payers[0]!.id, id));
+  const verdict = isHidden
+    ? "No pressure!"
+    : isForChild
+      ? (["No ball yet", "One ball. Play!"][count] ?? `${count} balls!`)
+      : (["Rent unpaid", `Maya pays $${rent}`][count] ??
+        `${isSplit ? "Split brain: " : ""}Maya pays $${(rent * count).toLocaleString("en-US")}!`);
+  const hue = isHidden ? "gray" : count === 0 ? "warning" : count === 1 ? "good" : "bad";
   const mood = count === 0 ? "worried" : count === 1 ? "happy" : "sad";
   const billWidth = BILL_WIDTH + (leaders.some(({ rank }) => rank >= 10) ? 16 : 0);
   if (isBrief)
@@ -59,7 +65,7 @@ export function Stakes({ leaders, rent, isBrief, isHigh }: StakesProps) {
           <Person id="Maya" x={54} y={79} size={68} mood={mood} />
         </>
       )}
-      {leaders.slice(0, isHigh ? 3 : 6).map(({ id, rank }, i) => (
+      {payers.slice(0, isHigh ? 3 : 6).map(({ id, rank }, i) => (
         <At key={id} x={146} y={(count > 3 ? 108 : 96) - i * (count > 3 ? 18 : 30)}>
           {isForChild ? (
             <Emblem name="soccer-ball" size={34} />
@@ -80,9 +86,9 @@ export function Stakes({ leaders, rent, isBrief, isHigh }: StakesProps) {
         </At>
       ))}
       <Chip
-        x={isHigh ? 116 : 90}
+        x={isHigh ? 116 : 0}
         y={isHigh ? 20 : 134}
-        anchor={isHigh ? "start" : "middle"}
+        anchor="start"
         text={verdict}
         hue={hue}
         look={count > 1 ? "solid" : "soft"}
