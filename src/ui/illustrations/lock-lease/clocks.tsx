@@ -71,6 +71,16 @@ function Picture(props: PictureProps<Clocks>) {
             y={0.3 * radius}
             size={1.8 * size}
           />
+          {["slow", "fast"].map((word, side) => (
+            <Text
+              key={word}
+              x={(2 * side - 1) * (radius + 14 + size)}
+              y={0.3 * radius - 1.5 * size}
+              text={word}
+              size={Math.max(13, 0.8 * size)}
+              hue="gray"
+            />
+          ))}
           <Timer left={share} size={1.1 * radius} hue={hue} />
           {facts.ending === "released" && share === 0 && <Mark kind="check" size={0.8 * radius} />}
           <Text

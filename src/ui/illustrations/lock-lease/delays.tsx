@@ -40,7 +40,11 @@ function Picture(props: PictureProps<Delays>) {
         />
         <Text
           {...caption}
-          text={holder ? `${holder}’s lease: ${seconds(rest)} left` : "No one has the lock."}
+          text={
+            holder
+              ? `${holder}’s lease at the service: ${seconds(rest)} left`
+              : "No one has the lock."
+          }
           hue="orange"
         />
         <rect

@@ -8,6 +8,8 @@ import {
   Link,
   Mark,
   Panel,
+  SCENERY,
+  SURFACE,
   Text,
   Token,
   useEnvironment,
@@ -25,6 +27,8 @@ import { seconds, Square } from "./parts/Props.tsx";
 const ARRIVING = 0.65;
 /** How long the lab shows the storage's latest decision, in simulated µs. */
 const LINGER = 2_500_000;
+/** How long a scene mentions a pause, and a role-play a decision, after it happened. */
+const RECENT = 1_000_000;
 
 /** Places the props. The picture of one run in a pair has no room for the booth. */
 function layoutOf(width: number, height: number) {
@@ -35,7 +39,7 @@ function layoutOf(width: number, height: number) {
       person: 84,
       bus: { x: 490, y: 126, width: 222, height: 240 },
       fence: 460,
-      ground: 104,
+      ground: 60,
     };
   if (height > 200)
     return {
@@ -108,7 +112,7 @@ function Thaw({ pause, size, isBeside, headroom }: ThawProps) {
   return (
     <Chip
       x={isBeside ? 1.1 * size : 0}
-      y={isBeside ? -0.1 * size : -Math.min(0.5 * size + 16, headroom - 12)}
+      y={isBeside ? -0.1 * size : -Math.min(0.5 * size + 16, headroom - 14)}
       anchor={isBeside ? "start" : "middle"}
       text={isForChild ? "dozed off" : `froze ${seconds(pause.to - pause.from)}`}
       hue="cyan"
@@ -205,15 +209,20 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
     known.some(
       ({ from, to, fate }) => fate === "flying" && from === riders[2]?.id && to === "lock",
     );
-  const isOld = isLab && check !== null && time - check.time > LINGER;
+  const isOld =
+    (isLab || you !== null) && check !== null && time - check.time > (isLab ? LINGER : RECENT);
   const verdict = deciding === null && !isCrossed && !isOld ? check : null;
+  const isOversold =
+    !isLab && new Set(facts.tickets.map(({ seat }) => seat)).size < facts.tickets.length;
   const sign = check && (["<", "=", ">"] as const)[Math.sign(check.token - check.newest) + 1]!;
   const wires = riders.map(({ id, token, seat, countdown }, i) => {
     const spread = i - (riders.length - 1) / 2;
     // A wire starts at the rider's body, or beyond the prop on that side.
     const reach = (hasProp: boolean) =>
       (isLab || !isLarge || (hasProp && deciding === null) ? 1 : 0.55) * person;
-    const right: Point = [x + reach(token !== null || (seat !== null && !isForChild)), rowOf(i)];
+    const hasTicket = token === null && seat !== null && !isForChild;
+    const overhang = hasTicket && width > 500 && !isLab ? 8 : 0;
+    const right: Point = [x + reach(token !== null || hasTicket) + overhang, rowOf(i)];
     // On a phone, an upper rider's request waits beside the fence's sign.
     const gap = !isLarge && deciding === "storage" && i < 2 ? 64 : 22;
     // Between decisions, the riders' labels take that room, so the top rider's request stays above the sign.
@@ -247,7 +256,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           messages={messagesOf(id, "storage")}
           // On a phone, the strip has no room for a label between the riders and the fence.
           hasLabel={!isLab && (booth !== null || width > 500)}
-          isBare={!(isLarge || isLab) || deciding === "lock"}
+          isBare={!(isLarge || isLab) || deciding === "lock" || write !== undefined}
         />
       </g>
     );
@@ -255,6 +264,17 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   return (
     <>
       <Square width={width} height={height} ground={ground} />
+      {isLarge && !isForChild && deciding !== "lock" && (
+        <At x={bus.x - 2} y={foot - 26}>
+          <rect width={width - bus.x + 2} height={42} style={{ fill: SCENERY.metal }} />
+          <path
+            d={`M12 33 H${width - bus.x}`}
+            strokeWidth={3}
+            strokeDasharray="20 18"
+            style={{ stroke: SURFACE }}
+          />
+        </At>
+      )}
       {isLab && wires}
       {booth && (
         <At x={booth.x} y={booth.y}>
@@ -303,7 +323,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           anchor="end"
           y={bus.y - (isLarge ? 34 : 18)}
           text={`${verdict.client}: ${verdict.token} ${sign} ${verdict.newest}, ${verdict.isAccepted ? "accepted" : "rejected"}`}
-          hue={verdict.isAccepted ? "good" : "warning"}
+          hue={verdict.isAccepted ? (isOversold ? "bad" : "good") : "warning"}
           look="solid"
           size={isLarge ? 20 : 13}
         />
@@ -317,14 +337,18 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             size={person}
             isHidden={deciding !== null}
           />
-          {deciding === null && !isLab && (booth || (width > 500 && rider.token === null)) && (
-            <Thaw
-              pause={facts.pauses[rider.id]}
-              size={person}
-              isBeside={!booth}
-              headroom={rowOf(i)}
-            />
-          )}
+          {deciding === null &&
+            !isLab &&
+            (booth
+              ? time - (facts.pauses[rider.id]?.to ?? 0) < RECENT
+              : width > 500 && rider.token === null) && (
+              <Thaw
+                pause={facts.pauses[rider.id]}
+                size={person}
+                isBeside={!booth}
+                headroom={rowOf(i)}
+              />
+            )}
         </At>
       ))}
       {!isLab && wires}

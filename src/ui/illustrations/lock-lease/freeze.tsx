@@ -24,7 +24,7 @@ const SPAN = 12_000_000;
 function verdictOf({ firstWrite, granted, lease }: Freeze) {
   if (!firstWrite || granted === null) return null;
   if (!firstWrite.isAccepted)
-    return { text: "Her write is rejected", mark: "cross", hue: "blue" } as const;
+    return { text: "Rejected, must retry", mark: "cross", hue: "blue" } as const;
   return firstWrite.time > granted + lease
     ? ({ text: "Late write gets in", mark: "alert", hue: "bad" } as const)
     : ({ text: "Her write is in time", mark: "check", hue: "good" } as const);
@@ -73,7 +73,7 @@ function Picture({ facts, width, height, time }: PictureProps<Freeze>) {
           x={35}
           y={leaseY - 10}
           size={44}
-          mood={pause && !pause.to ? "asleep" : "neutral"}
+          mood={pause && !pause.to ? "asleep" : verdict?.mark === "alert" ? "worried" : "neutral"}
         />
       )}
       <Text {...words} y={leaseY - 25} text={`${id}’s lease: ${seconds(lease)}`} hue="orange" />

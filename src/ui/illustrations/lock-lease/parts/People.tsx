@@ -37,7 +37,11 @@ export function Booth({
 }: BoothProps) {
   const { isForChild, you, nodeOf } = useEnvironment();
   const { isDown, holder, token, next, countdown } = service;
+  // A learner who starts fresh ignores the disk.
+  const isDiskIgnored = you === "lock" && next !== null && service.savedToken < next - 1;
   const isTall = height > 150;
+  // A learner who plays the service has to work out the next token.
+  const hasNext = hasTokens && you !== "lock";
   const [stripe, prop, size] = [width / 6, isTall ? 46 : 30, isTall ? 15 : 13];
   return (
     <Clickable
@@ -81,15 +85,18 @@ export function Booth({
       {hasServiceRestarted && !isDown && !isLab && you !== "lock" && (
         <Chip y={isTall ? -14 : height + 12} text="crashed, restarted" hue="warning" size={13} />
       )}
-      {hasTokens && isTall && !isForChild && (isDown || hasServiceRestarted) && (
-        <At y={height + 30}>
-          <Explained as="Disk: the last token that the service saved">
-            <Panel x={-62} y={-18} width={124} height={36} />
-            <Emblem name="floppy-disk" x={-42} size={24} />
-            <Text x={15} text={`saved: ${service.savedToken}`} size={17} />
-          </Explained>
-        </At>
-      )}
+      {hasTokens &&
+        isTall &&
+        !isForChild &&
+        (isDown || (hasServiceRestarted && !isDiskIgnored)) && (
+          <At y={height + 30}>
+            <Explained as="Disk: the last token that the service saved">
+              <Panel x={-62} y={-18} width={124} height={36} />
+              <Emblem name="floppy-disk" x={-42} size={24} />
+              <Text x={15} text={`saved: ${service.savedToken}`} size={17} />
+            </Explained>
+          </At>
+        )}
       {isDown ? (
         <Mark kind="cross" y={0.45 * height} size={prop} />
       ) : (
@@ -112,10 +119,10 @@ export function Booth({
           )}
           <Text
             y={(isTall ? 0.65 : 0.68) * height}
-            text={`${holder === null ? "free" : `${holder}’s turn`}${hasTokens && !isTall ? ` · next ${next}` : ""}`}
+            text={`${holder === null ? "free" : `${holder}’s turn`}${hasNext && !isTall ? ` · next ${next}` : ""}`}
             size={isTall ? 17 : 13}
           />
-          {hasTokens && isTall && (
+          {hasNext && isTall && (
             <Text y={0.78 * height} text={`next token: ${next}`} hue="gray" size={13} />
           )}
         </>
@@ -146,7 +153,7 @@ export function Passenger({ facts, rider, time, size, isHidden }: PassengerProps
   // In the lab, a ticket says nothing about the client's next turn.
   const hasTicket = seat !== null && (!facts.isLab || doing === "done");
   const isDouble = hasTicket && facts.tickets.filter((one) => one.seat === seat).length > 1;
-  // Waiting for a turn is normal in the lab, unless a fault is the reason.
+  // Waiting for a turn is normal, unless a fault is the reason.
   const isHeldUp =
     ["lock", facts.service.holder ?? id].some(
       (other) => nodeOf(other)?.status !== "up" || isCut(other, "lock"),
@@ -155,11 +162,11 @@ export function Passenger({ facts, rider, time, size, isHidden }: PassengerProps
   const mood: Mood =
     status !== "up"
       ? "asleep"
-      : isDouble || isRejected
+      : isDouble || isRejected || doing === "gave up"
         ? "sad"
         : hasTicket
           ? "happy"
-          : doing.startsWith("wants") && (!facts.isLab || isHeldUp)
+          : doing.startsWith("wants") && isHeldUp
             ? "worried"
             : "neutral";
   const ticket = isForChild ? "coin added" : `seat ${seat}`;
@@ -176,6 +183,17 @@ export function Passenger({ facts, rider, time, size, isHidden }: PassengerProps
   const isRival =
     facts.riders.length === 2 &&
     facts.riders.every((one) => one.token !== null && one.status === "up" && !facts.pauses[one.id]);
+  const { holder, countdown: lease } = facts.service;
+  const isStuck = doing.startsWith("wants") && !lease && nodeOf(holder ?? id)?.status === "crashed";
+  const canComplain =
+    status === "up" &&
+    facts.riders.length === 2 &&
+    !facts.isLab &&
+    !isForChild &&
+    !facts.pauses[id];
+  const claim = id === facts.riders[0]?.id ? "It’s mine!" : "No, mine!";
+  const complaint = isDouble ? "That’s my seat!" : isStuck && "Any day now…";
+  const words = isRival ? claim : canComplain && complaint;
   const isStale = token !== null && !facts.service.isDown && facts.service.holder !== id;
   return (
     <Clickable
@@ -223,8 +241,8 @@ export function Passenger({ facts, rider, time, size, isHidden }: PassengerProps
           isDouble={isDouble}
         />
       )}
-      {isRival && size > 70 && (
-        <Bubble y={-0.52 * size} shift={14} text="It’s mine!" hue="warning" size={17} />
+      {words && size > 70 && (
+        <Bubble y={-0.52 * size} shift={14} text={words} hue="warning" size={17} />
       )}
       {isStale && (
         <Explained

@@ -1,4 +1,4 @@
-import { At, Chip, Mark, Text, useEnvironment } from "../../kit/index.ts";
+import { At, Chip, Emblem, Mark, Text, useEnvironment } from "../../kit/index.ts";
 
 const STEPS = ["acquire", "read", "check lease", "write", "release"];
 /** How many steps a holder has finished in each state. */
@@ -12,7 +12,8 @@ const [LEFT, PITCH] = [196, 115];
 
 /** Lists a holder's steps in a row, and checks off the finished ones. The origin is the middle of the left edge. */
 export function Program({ id }: { readonly id: string }) {
-  const finished = FINISHED[useEnvironment().nodeOf(id)?.stateName ?? ""] ?? 0;
+  const node = useEnvironment().nodeOf(id);
+  const finished = FINISHED[node?.stateName ?? ""] ?? 0;
   return (
     <>
       <Text x={14} anchor="start" text={`${id}’s program`} size={15} />
@@ -25,9 +26,12 @@ export function Program({ id }: { readonly id: string }) {
             look={i < finished ? "solid" : "open"}
             size={15}
           />
-          {i < finished && <Mark kind="check" x={PITCH / 2 - 9} y={-15} size={18} />}
+          {i < finished && <Mark kind="check" x={9 - PITCH / 2} y={-15} size={18} />}
         </At>
       ))}
+      {node?.status === "paused" && (
+        <Emblem name="snowflake" x={LEFT + (finished - 0.5) * PITCH + 8} size={32} />
+      )}
     </>
   );
 }

@@ -4,7 +4,6 @@ import {
   color,
   EDGE,
   Explained,
-  hueOf,
   SCENERY,
   Text,
   Timer,
@@ -17,6 +16,9 @@ interface Placed {
   readonly y?: number;
   readonly size: number;
 }
+
+/** Consecutive tokens get colors that are easy to tell apart. */
+const TOKEN_HUES = ["purple", "cyan", "orange"] as const;
 
 /** Draws a padlock, with its fencing token if it has one. */
 export function Padlock({
@@ -41,7 +43,7 @@ export function Padlock({
           rx={6}
           strokeWidth={2}
           style={{
-            fill: token === null ? SCENERY.sun : tint(hueOf(String(token)), 0.4),
+            fill: token === null ? SCENERY.sun : tint(TOKEN_HUES[token % TOKEN_HUES.length]!, 0.4),
             stroke: EDGE,
           }}
         />
@@ -64,16 +66,14 @@ export function Ticket({
   const hue = isDouble ? "bad" : "good";
   return (
     <At {...place}>
-      <Explained as="Ticket: the seat that this client bought">
-        <At scale={size / 44} rotate={-10}>
-          <path
-            d="M-24 -16 H24 V-5 a5 5 0 0 0 0 10 V16 H-24 V5 a5 5 0 0 0 0 -10 Z"
-            strokeWidth={2.5}
-            style={{ fill: tint(hue, 0.25), stroke: color(hue) }}
-          />
-        </At>
-        <Text text={String(seat)} size={Math.max(13, 0.52 * size)} weight={800} />
-      </Explained>
+      <At scale={size / 44} rotate={-10}>
+        <path
+          d="M-24 -16 H24 V-5 a5 5 0 0 0 0 10 V16 H-24 V5 a5 5 0 0 0 0 -10 Z"
+          strokeWidth={2.5}
+          style={{ fill: tint(hue, 0.25), stroke: color(hue) }}
+        />
+      </At>
+      <Text text={String(seat)} size={Math.max(13, 0.52 * size)} weight={800} />
     </At>
   );
 }
@@ -159,7 +159,10 @@ export function Square({
           />
         ))}
       {!isForChild && height > 400 && (
-        <path d="M70 10 a20 20 0 1 0 20 28 a18 18 0 0 1 -20 -28" style={{ fill: SCENERY.sun }} />
+        <path
+          d="M144 8 a15 15 0 1 0 15 21 a13.5 13.5 0 0 1 -15 -21"
+          style={{ fill: SCENERY.sun }}
+        />
       )}
       <path
         d={`M0 ${ground} H${width} V${height - 12} q0 12 -12 12 H12 q-12 0 -12 -12 Z`}
