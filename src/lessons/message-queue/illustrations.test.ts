@@ -48,3 +48,9 @@ test("the lab shows a job that was lost after a long wait in heavy traffic", () 
     "at 3s crash w1; at 4s set workload rush; at 11s rule ack-after-work off; at 13s crash w2";
   expect(labAt(script, 15)?.facts.fans.map(({ state }) => state)).toContain("lost");
 });
+
+test("the dead-letter queue appears once it holds a job", () => {
+  expect(figureOf(play(scenario, "8-with-dlq.txt", 30), "untimed")).toMatchObject({
+    facts: { dead: [{ tries: 3 }, { tries: 3 }], admitted: 1, hasTimers: false },
+  });
+});

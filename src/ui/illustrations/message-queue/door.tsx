@@ -14,11 +14,12 @@ import {
   type Mood,
   type PictureProps,
 } from "../kit/index.ts";
+import { Skyline } from "./parts/Backdrops.tsx";
 import { lookOfFan } from "./parts/Theater.tsx";
 
 const FIRST_NUMBER = 101;
 /** How far the friend's look is from the fan's, so that they never match. */
-const FRIEND = 3;
+const FRIEND = 2;
 const STUB = "M-34 -18 H34 v11 a7 7 0 0 0 0 14 v11 H-34 v-11 a7 7 0 0 0 0 -14 Z";
 
 interface HolderProps {
@@ -91,6 +92,9 @@ function Entrance({
         rx={8}
         style={{ fill: SCENERY.velvet }}
       />
+      <At x={4} y={height - 26} scale={width / 430} opacity={0.35}>
+        <Skyline />
+      </At>
       <At x={0.45 * width} y={height - 4} scale={(height - top - 4) / 180}>
         <g strokeWidth={2.5} style={{ stroke: EDGE }}>
           <rect x={-46} y={-180} width={92} height={180} style={{ fill: SCENERY.wood }} />
@@ -119,7 +123,7 @@ function Entrance({
           name="Her friend"
           look={lookOfFan(fan) + FRIEND}
           ticket={hasSpare ? spare : null}
-          mood={isInside ? "happy" : "neutral"}
+          mood={isInside ? "happy" : hasSpare ? "sad" : "neutral"}
           isWide={isWide}
         />
       </At>

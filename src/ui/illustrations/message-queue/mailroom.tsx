@@ -30,16 +30,27 @@ const NARROW = { roof: 48, belt: 136, heads: 190, floor: 258, site: 29, sign: 29
 /** Polls and connection notices would only clutter the picture. */
 const isShown = ({ label }: Traveler): boolean => !/^(next job|connection)/.test(label);
 const isReply = ({ label }: Traveler): boolean => /^(ack|reject|stored)\b/.test(label);
+const sharesLink = (a: Traveler, b: Traveler): boolean =>
+  [a.from, a.to].every((id) => id === b.from || id === b.to);
 const isJob = (message: Traveler): boolean => message.fate === "flying" && !isReply(message);
 
-/** Says what an ack means, because the broker's ack and a worker's ack have the same label. */
-function withMeaning(message: Traveler, broker: string, isWide: boolean): Traveler {
-  const [type, name] = message.label.split(" ");
-  if (type !== "ack") return message;
-  if (message.fate === "lost") return { ...message, label: "ack" };
-  const meaning = message.from === broker ? "stored" : "done";
-  if (isWide) return { ...message, label: `ack: ${name} ${meaning}` };
-  return { ...message, label: message.from === broker ? meaning : `ack: ${meaning}` };
+/** Shortens the label of a lost message, and of an ack on a phone. */
+function shortened(message: Traveler, broker: string, isWide: boolean): Traveler {
+  const { label, from, fate } = message;
+  if (fate === "lost" && from === broker && !isReply(message))
+    return { ...message, label: "delivery" };
+  if (!label.startsWith("ack")) return message;
+  if (fate === "lost") return { ...message, label: "ack" };
+  return isWide ? message : { ...message, label: from === broker ? "stored" : "ack: done" };
+}
+
+/** Whether a message has arrived and no longer explains what the picture shows. */
+function isOutdated({ fate, to, label }: Traveler, facts: Mailroom): boolean {
+  if (fate !== "arrived") return false;
+  if (facts.isOutOfMemory) return true;
+  const desk = facts.desks.find(({ id }) => id === to);
+  if (desk) return desk.work !== "busy" && desk.work !== "stuck";
+  return facts.fans.findLast(({ name }) => label === `ack: ${name} stored`)?.state === "inside";
 }
 
 interface ChuteProps {
@@ -122,19 +133,12 @@ function Strip({ facts, width, height, time }: PictureProps<Mailroom>) {
 function Exits({ width }: PictureProps<Mailroom>) {
   const { actionOn } = useEnvironment();
   if (!FATES.some((label) => actionOn({ type: "choice", label }))) return null;
-  const { belt, heads, floor } = width > 500 ? WIDE : NARROW;
+  const { belt, heads } = width > 500 ? WIDE : NARROW;
   const corner = { y: belt + 4, width: 100, height: heads - belt - 8 };
   const tag = [50, corner.height - 11] as const;
   return (
     <>
-      <Spot
-        label="Redeliver it"
-        x={4}
-        y={heads}
-        width={width - 8}
-        height={floor - heads + 2}
-        tag={[width / 2 - 4, 0]}
-      />
+      <Spot label="Redeliver it" emblem="robot" x={width / 2 - 50} {...corner} tag={tag} />
       <Spot label="Delete it" emblem="wastebasket" x={4} {...corner} tag={tag} />
       <Spot
         label="Keep waiting"
@@ -164,9 +168,11 @@ function Entrances({ facts: { capacity }, width }: PictureProps<Mailroom>) {
       <Spot label="Drop the oldest" x={4} {...slot} tag={[58, slot.height + 34]} />
       <Spot
         label="Squeeze it in"
-        x={0.86 * width - slot.width}
-        {...slot}
-        tag={[slot.width / 2, slot.height + 34]}
+        x={0.86 * width - 140}
+        y={roof + 4}
+        width={140}
+        height={0.44 * slot.height}
+        tag={[70, 0.22 * slot.height]}
       />
     </>
   );
@@ -180,9 +186,16 @@ function Picture(props: PictureProps<Mailroom>) {
   const isWide = width > 500;
   const { roof, belt, heads, floor, site, sign, parcel } = isWide ? WIDE : NARROW;
   const isDeciding = deciding !== null;
+  // A link draws only its newest ended message, so an older one must not replace one that is outdated.
   const messages = props.messages
-    .filter((one) => isShown(one) && !(isDeciding && one.fate === "lost"))
-    .map((one) => withMeaning(one, broker, isWide));
+    .filter((one) => isShown(one) && (!isDeciding || one.fate === "flying"))
+    .filter(
+      (one, _, all) =>
+        one.fate === "flying" ||
+        (one === all.findLast((other) => other.fate !== "flying" && sharesLink(one, other)) &&
+          !isOutdated(one, facts)),
+    )
+    .map((one) => shortened(one, broker, isWide));
   const labels = !facts.isLab ? "replies and losses" : isWide ? "replies" : "none";
   const chute = { messages, parcel, isDeciding, labels } as const;
   const [middle, street] = [width / 2, isWide ? 32 : 30];
@@ -239,11 +252,15 @@ function Picture(props: PictureProps<Mailroom>) {
         // The desk reports a lost ack only once the link has stopped labeling it.
         const latest = messages.findLast(({ from, to }) => [from, to].includes(desk.id));
         const isOnLink = !facts.isLab && latest?.fate === "lost" && isReply(latest);
+        const isCurrent = [...facts.queue, ...facts.fans.slice(-1)].some(
+          ({ name }) => name === desk.job?.name,
+        );
         return (
           <g key={desk.id}>
             <At x={x} y={floor}>
               <Worker
-                desk={{ ...desk, isAckLost: desk.isAckLost && !isOnLink }}
+                desk={{ ...desk, isAckLost: desk.isAckLost && isCurrent && !isOnLink }}
+                hasTimer={facts.hasTimers}
                 time={time}
                 isWide={isWide}
                 isUnseen={isDeciding}
@@ -272,7 +289,15 @@ function Picture(props: PictureProps<Mailroom>) {
         return (
           <g key={id}>
             <At x={x} y={street - 1}>
-              <Website id={id} isWide={isWide} />
+              <Website
+                isRejected={
+                  messages
+                    .findLast(({ to, fate }) => to === id && fate === "arrived")
+                    ?.label.startsWith("reject") === true
+                }
+                id={id}
+                isWide={isWide}
+              />
             </At>
             <Chute
               {...chute}

@@ -15,6 +15,7 @@ import {
   SCENERY,
   Text,
   tint,
+  useEnvironment,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
@@ -51,6 +52,8 @@ function Trip({ round, time, xAt, top, y, half, isDetailed }: RoundProps) {
   const size = isDetailed && half > 15 ? 17 : 13;
   const share = done && ackDue ? Math.min(1, (time - done) / (ackDue - done)) : 0;
   const ackHue = ackLost || (acked && !isInTime) ? "bad" : "good";
+  const hasHandle = useEnvironment().dialFor("set visibility") !== null;
+  const isCutOff = xAt(due) >= xAt(Infinity);
   const wait = xAt(due) - xAt(sent);
   return (
     <>
@@ -63,12 +66,12 @@ function Trip({ round, time, xAt, top, y, half, isDetailed }: RoundProps) {
         {...bar(sent, Math.min(time, due, acked ?? due), top)}
         style={{ fill: tint(hue, 0.4) }}
       />
-      {wait > 34 && xAt(due) < xAt(Infinity) && (
+      {wait > (isCutOff ? 100 : 34) && (
         <Text
           x={xAt(sent) + wait / 2}
           y={top}
           size={size}
-          text={`${wait > 100 ? "timeout " : ""}${seconds(due - sent)}`}
+          text={isCutOff ? "new timeout" : `${wait > 100 ? "timeout " : ""}${seconds(due - sent)}`}
         />
       )}
       {received && (
@@ -79,12 +82,12 @@ function Trip({ round, time, xAt, top, y, half, isDetailed }: RoundProps) {
             strokeWidth={1.5}
             style={{ fill: tint("blue", 0.3), stroke: color("blue") }}
           />
-          {xAt(stop) - xAt(received) > 70 && (
+          {isDetailed && done && (
             <Text
               x={(xAt(received) + xAt(stop)) / 2}
               y={y}
               size={size}
-              text={isDetailed ? `work ${seconds(stop - received)}` : "work"}
+              text={`work ${seconds(stop - received)}`}
             />
           )}
           {isDetailed && done && (
@@ -122,16 +125,16 @@ function Trip({ round, time, xAt, top, y, half, isDetailed }: RoundProps) {
         >
           <Emblem
             name={done ? "ticket" : "collision"}
-            x={xAt(stop) + 1.3 * half}
+            x={xAt(stop) + (done && !isDetailed ? -1.4 : 1.3) * half}
             y={y}
             size={2.6 * half}
           />
         </Explained>
       )}
       {ackLost && (
-        <Chip x={xAt(stop) + 3 * half} y={y} text="ack lost" anchor="start" hue="bad" size={13} />
+        <Chip x={xAt(stop) + half} y={y} text="ack lost" anchor="start" hue="bad" size={13} />
       )}
-      {time >= due && !isInTime && (
+      {time >= due && !isInTime && !hasHandle && (
         <Explained
           as="Timeout expired: no ack arrived in time"
           forChild="Ring: the egg timer ran out"
@@ -158,7 +161,7 @@ function Picture({
   const top = 2.6 * half + 4;
   const workers = [...new Set(rounds.map(({ worker }) => worker))];
   const first = top + (isTall ? 0.42 * height : 56);
-  const pitch = (height - first - 2 * half) / Math.max(isTall ? 1.4 : 1, workers.length - 1);
+  const pitch = (height - first - 2 * half) / Math.max(isTall ? 1.1 : 1, workers.length - 1);
   const yOf = (worker: string): number => first + pitch * workers.indexOf(worker);
   const tickets = rounds.flatMap(({ done }) => done ?? []);
   const hue = tickets.length > 1 ? "bad" : tickets.length === 1 ? "good" : "gray";
@@ -167,11 +170,8 @@ function Picture({
   const [original, repeat] = rounds;
   const late = original?.acked === undefined ? 0 : original.acked - original.due;
   const size = isWide ? 17 : 13;
-  // A redelivery near the right edge has no room to play out, so the picture says it in words.
-  const cutOff = repeat && repeat.sent - start > 0.8 * span ? repeat : null;
   return (
     <>
-      {" "}
       <rect width={width} height={height} rx={10} style={{ fill: SCENERY.wall }} />
       <rect
         x={2}
@@ -200,28 +200,18 @@ function Picture({
           isDetailed={isTall}
         />
       ))}
-      {cutOff && (
-        <Bubble
-          x={xAt(cutOff.sent)}
-          y={top + half}
-          side="below"
-          shift={-34}
-          text="No ack. Redeliver!"
-          hue="orange"
-          size={size}
-        />
-      )}
       {isTall && original?.acked !== undefined && late > 0 && (
         <Bubble
           x={xAt(original.acked)}
-          y={top + half}
+          y={top + half + size}
+          shift={0.7 * size}
           side="right"
           text={`${seconds(late)}\nlate`}
           hue="bad"
           size={size}
         />
       )}
-      {isTall && repeat?.received !== undefined && (
+      {repeat?.received !== undefined && xAt(repeat.received) - left > 12.5 * size && (
         <Bubble
           x={xAt(repeat.received) - 4}
           y={yOf(repeat.worker)}

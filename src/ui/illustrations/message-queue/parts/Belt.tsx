@@ -23,12 +23,14 @@ export const FATES = ["Redeliver it", "Dead-letter it"];
 
 interface BinProps {
   readonly dead: readonly DeadLetter[];
+  /** The number of fans whose jobs are in the bin, or 0 if it's unknown. */
+  readonly count: number;
   readonly width: number;
   readonly isDeciding: boolean;
 }
 
 /** Draws the dead-letter queue, standing on y = 0. */
-function Bin({ dead, width, isDeciding }: BinProps) {
+function Bin({ dead, count, width, isDeciding }: BinProps) {
   const [half, height] = [width / 2, 0.55 * width];
   return (
     <Clickable
@@ -41,7 +43,12 @@ function Bin({ dead, width, isDeciding }: BinProps) {
       {dead.slice(-1).map((parcel) => (
         <At key={parcel.name} y={-height - 0.27 * width}>
           <Box parcel={parcel} width={0.8 * width} isDeciding={isDeciding} />
-          <Text y={-0.29 * width - 9} text={`${parcel.tries} tries`} size={13} hue="bad" />
+          <Text
+            y={-0.29 * width - 9}
+            text={count > 1 ? `${count} jobs` : `${parcel.tries} tries`}
+            size={13}
+            hue="bad"
+          />
         </At>
       ))}
       <Explained as="DLQ: the dead-letter queue, where a person can inspect a job">
@@ -58,17 +65,24 @@ function Bin({ dead, width, isDeciding }: BinProps) {
 
 interface CountdownProps {
   readonly job: Queued;
+  readonly hasTimer: boolean;
   readonly visibility: number;
   readonly time: number;
   readonly isWide: boolean;
 }
 
 /** Draws a hidden job's visibility timeout, and its number of deliveries once that's more than one. */
-function Countdown({ job: { visibleAt, tries }, visibility, time, isWide }: CountdownProps) {
-  const left = visibleAt === null ? null : Math.max(0, visibleAt - time);
+function Countdown({
+  job: { visibleAt, tries },
+  visibility,
+  time,
+  isWide,
+  hasTimer,
+}: CountdownProps) {
+  const left = visibleAt === null || !hasTimer ? null : Math.max(0, visibleAt - time);
   const size = isWide ? 22 : 16;
   const seconds = `${((left ?? 0) / 1e6).toFixed(1)} s`;
-  const count = tries > 1 || (tries === 1 && left === null) ? `try ${tries}` : null;
+  const count = tries > 1 || (hasTimer && tries === 1 && left === null) ? `try ${tries}` : null;
   return (
     <>
       {left !== null && (
@@ -109,15 +123,19 @@ export function Belt({ facts, width, height, time, isDeciding }: BeltProps) {
   const bin = dead ? (isWide ? 76 : 46) : 0;
   const length = width - 16 - (bin && bin + 6);
   const slot = length / capacity;
-  const box = Math.min(isWide ? 66 : 43, slot - (isWide ? 10 : 2));
+  const box = Math.min(isWide ? 62 : 43, slot - (isWide ? 10 : 2));
   const top = height - 22;
   const tall = BOX_HEIGHT * box;
   const fullness = `${queue.length} of ${capacity}${queue.length === capacity ? ": full" : ""}`;
   const expiring = queue.find(({ visibleAt }) => visibleAt !== null);
   const isFull = queue.length >= capacity;
-  // If the broker holds nothing, it has deleted whatever job is still on a worker's desk.
+  // If the broker holds nothing, it has deleted the latest job that it handed out.
   const isEmpty = queue.length === 0 && !dead?.length && !isDown && !isDeciding && !facts.isLab;
-  const deleted = new Set(isEmpty ? facts.desks.flatMap(({ job }) => job?.name ?? []) : []);
+  const latest = facts.fans.at(-1);
+  const wasHandedOut =
+    latest?.state === "lost" || facts.desks.some(({ job }) => job?.name === latest?.name);
+  const deleted = isEmpty && wasHandedOut ? latest?.name : undefined;
+  const hasProblem = isDown || queue.length > capacity;
   const fault = isOutOfMemory ? "Out of memory" : "Crashed";
   return (
     <>
@@ -127,8 +145,8 @@ export function Belt({ facts, width, height, time, isDeciding }: BeltProps) {
         rx={10}
         strokeWidth={2}
         style={{
-          fill: isDown ? tint("bad", 0.14) : isForChild ? SCENERY.sand : SCENERY.sky,
-          stroke: isDown ? color("bad") : EDGE,
+          fill: hasProblem ? tint("bad", 0.14) : isForChild ? SCENERY.sand : SCENERY.sky,
+          stroke: hasProblem ? color("bad") : EDGE,
         }}
       />
       <rect
@@ -142,7 +160,7 @@ export function Belt({ facts, width, height, time, isDeciding }: BeltProps) {
       />
       {Array.from({ length: capacity }, (_, i) => (
         <At key={i} x={8 + slot * (i + 0.5)} y={top}>
-          {i >= queue.length + deleted.size && (
+          {i >= queue.length + (deleted ? 1 : 0) && (
             <rect
               x={-box / 2}
               y={-tall - 2}
@@ -156,7 +174,13 @@ export function Belt({ facts, width, height, time, isDeciding }: BeltProps) {
           {!isForChild &&
             Math.min(i + 0.5, capacity - i - 0.5) * slot > 88 &&
             i > 1 &&
-            i < capacity - 2 && <circle cy={9} r={5} style={{ fill: EDGE }} />}
+            i < capacity - 2 && (
+              <path
+                d="M0 5 l-5 4 l5 4 M7 5 l-5 4 l5 4"
+                strokeWidth={1.5}
+                style={{ fill: "none", stroke: EDGE }}
+              />
+            )}
         </At>
       ))}
       <Text x={16} y={top + 9} text="‹ front" size={13} anchor="start" />
@@ -173,21 +197,20 @@ export function Belt({ facts, width, height, time, isDeciding }: BeltProps) {
       ) : (
         <Text x={length} y={top + 9} text={fullness} size={13} anchor="end" />
       )}
-      {[...deleted].map((name, i) => (
-        <At key={name} x={8 + slot * (i + 0.5)} y={top - 2 - tall / 2}>
-          <TornBox name={name} width={box} />
-          {(isWide || i === 0) && (
-            <Text
-              y={-tall / 2 - 13}
-              text={isForChild ? "gone" : "deleted"}
-              size={isWide ? 16 : 13}
-            />
-          )}
+      {deleted && (
+        <At x={8 + slot / 2} y={top - 2 - tall / 2}>
+          <TornBox name={deleted} width={box} />
+          <Text y={-tall / 2 - 13} text={isForChild ? "gone" : "deleted"} size={isWide ? 16 : 13} />
         </At>
-      ))}
+      )}
       {dead && (
         <At x={width - 6 - bin / 2} y={height - 5}>
-          <Bin dead={dead} width={bin} isDeciding={isDeciding} />
+          <Bin
+            dead={dead}
+            count={facts.isLab ? 0 : facts.fans.filter(({ state }) => state === "dead").length}
+            width={bin}
+            isDeciding={isDeciding}
+          />
         </At>
       )}
       {queue.slice(0, 2 * capacity).map((job, i) => {
@@ -196,9 +219,13 @@ export function Belt({ facts, width, height, time, isDeciding }: BeltProps) {
         const isCovered = !isOnTop && 2 * capacity - 1 - i < queue.length;
         return (
           <At key={job.id} x={8 + slot * (place + 0.5)} y={top - 2 - tall * (isOnTop ? 1.5 : 0.5)}>
-            {!isOnTop && !isCovered && (
+            {!isOnTop && !isCovered && !isDown && (
               <At y={-tall / 2 - (isWide ? 14 : 12)}>
-                <Countdown {...{ job, visibility, time }} isWide={isWide && slot > 60} />
+                <Countdown
+                  {...{ job, visibility, time }}
+                  hasTimer={facts.hasTimers}
+                  isWide={isWide && slot > 60}
+                />
               </At>
             )}
             <Token choices={job === expiring ? FATES : []} {...gripOf(box)}>

@@ -45,6 +45,7 @@ export function Robot({ face }: { readonly face: keyof typeof FACES }) {
 
 interface WorkerProps {
   readonly desk: Desk;
+  readonly hasTimer: boolean;
   readonly time: number;
   readonly isWide: boolean;
   /** Whether the learner plays the broker, which can't see the workers. */
@@ -57,6 +58,7 @@ export function Worker({
   time,
   isWide,
   isUnseen,
+  hasTimer,
 }: WorkerProps) {
   const { nodeOf, isForChild, isLab } = useEnvironment();
   const node = nodeOf(id);
@@ -141,7 +143,7 @@ export function Worker({
           )}
           {share !== null && (
             <At x={-30 * zoom} y={-22 * zoom - 12}>
-              {timer && isWide && !isLab && !isAckLost && !isForChild && (
+              {timer && hasTimer && isWide && !isLab && !isAckLost && !isForChild && (
                 <Text
                   x={34}
                   y={-10}
@@ -175,8 +177,15 @@ export function Worker({
   );
 }
 
+interface WebsiteProps {
+  readonly id: string;
+  readonly isWide: boolean;
+  /** Whether the broker just rejected its job. */
+  readonly isRejected: boolean;
+}
+
 /** Draws a producer as a browser window, or as a waiter in the child's story. */
-export function Website({ id, isWide }: { readonly id: string; readonly isWide: boolean }) {
+export function Website({ id, isWide, isRejected }: WebsiteProps) {
   const { nodeOf, isForChild } = useEnvironment();
   const isDown = nodeOf(id)?.status === "crashed";
   const [width, height] = isWide ? [112, 48] : [58, 30];
@@ -200,15 +209,20 @@ export function Website({ id, isWide }: { readonly id: string; readonly isWide: 
             {...area}
             rx={5}
             strokeWidth={2}
-            style={{ fill: isDown ? SCENERY.stone : SURFACE, stroke: EDGE }}
+            style={{
+              fill: isDown ? SCENERY.stone : isRejected ? SCENERY.sun : SURFACE,
+              stroke: EDGE,
+            }}
           />
           <rect
             {...area}
             height={height / 4}
             rx={4}
-            style={{ fill: color(isDown ? "gray" : "blue") }}
+            style={{ fill: color(isDown ? "gray" : isRejected ? "warning" : "blue") }}
           />
-          {isWide && <Emblem name="shopping-cart" x={-34} y={6} size={26} />}
+          {isWide && (
+            <Emblem name={isRejected ? "stop-sign" : "shopping-cart"} x={-34} y={6} size={26} />
+          )}
           <Text
             x={isWide ? 16 : 0}
             y={height / 8}

@@ -2,6 +2,7 @@
 import type { Fan, Mailroom } from "../../../../protocols/message-queue/mailroom.ts";
 import {
   At,
+  Bubble,
   Chip,
   EDGE,
   Emblem,
@@ -13,17 +14,43 @@ import {
   type Hue,
   type Mood,
 } from "../../kit/index.ts";
+import { Bandstand, Skyline } from "./Backdrops.tsx";
 
 const STATES: Record<Fan["state"], { mood: Mood; text: string; hue: Hue }> = {
   waiting: { mood: "neutral", text: "waiting", hue: "gray" },
   rejected: { mood: "worried", text: "not now", hue: "warning" },
   dead: { mood: "worried", text: "set aside", hue: "warning" },
-  lost: { mood: "sad", text: "job lost", hue: "bad" },
+  lost: { mood: "sad", text: "no ticket", hue: "bad" },
   inside: { mood: "happy", text: "1 ticket", hue: "good" },
 };
 
+/** The fans whose names the kit doesn't know, listed by the number of their look. */
+const LOOKS = [
+  "Pam Kim Dot",
+  "Raj Yan",
+  "Ida Sue Meg",
+  "Cal Oli Tom Abe",
+  "Uma Nia",
+  "Gus Ned Wes",
+  "Dee Val Bea",
+  "Lee Ray",
+];
+
 /** Picks a fan's look, so that it's the same in every picture. */
-export const lookOfFan = (name: string): number => name.charCodeAt(0);
+export const lookOfFan = (name: string): number =>
+  Math.max(
+    0,
+    LOOKS.findIndex((names) => names.includes(name)),
+  );
+
+/** Returns what a fan who is alone on one side of the door says, if anything. */
+function remarkOf(crowd: readonly Fan[]): string | null {
+  const [fan, other] = crowd;
+  if (!fan || other) return null;
+  if (fan.tickets > 1) return "But I only\nbought one!";
+  if (fan.state === "lost") return "But I paid!";
+  return fan.state === "dead" ? "Can I talk to\na human?" : null;
+}
 
 interface GuestProps {
   readonly fan: Fan;
@@ -34,20 +61,30 @@ interface GuestProps {
   readonly isStalled: boolean;
   /** Whether a small fan's name also says how many tickets they got, if that's too many. */
   readonly showsCount: boolean;
+  /** The number of rows in the fan's crowd. */
+  readonly rows: number;
 }
 
-function Guest({ fan: { name, state, tickets }, room, height, isStalled, showsCount }: GuestProps) {
+function Guest({
+  fan: { name, state, tickets },
+  room,
+  height,
+  isStalled,
+  showsCount,
+  rows,
+}: GuestProps) {
   const look =
     tickets > 1
       ? ({ mood: "worried", text: `${tickets} tickets`, hue: "bad" } as const)
       : STATES[state];
   const mood: Mood = isStalled && state === "waiting" ? "worried" : look.mood;
   const who = { id: name, look: lookOfFan(name), mood };
-  if (room < 34) return <Head {...who} y={-height / 2} size={Math.min(26, room + 2)} />;
-  if (room < 100)
+  if (room < 34 || rows > 1)
+    return <Head {...who} y={-height / 2} size={Math.min(34, room - 2, height / rows - 2)} />;
+  if (room < 130)
     return (
       <>
-        <Head {...who} y={-0.45 * height - 10} size={Math.min(0.5 * height, room - 4)} />
+        <Head {...who} y={-0.45 * height - 10} size={Math.min(0.5 * height, 0.8 * room)} />
         <Text
           y={-12}
           text={showsCount && tickets > 1 ? `${name} ×${tickets}` : name}
@@ -61,12 +98,7 @@ function Guest({ fan: { name, state, tickets }, room, height, isStalled, showsCo
   const text = Math.min(room, 150) / 2 - 38;
   return (
     <>
-      <Person
-        {...who}
-        x={room < 130 ? -34 : x}
-        y={-size / 2}
-        size={room < 130 ? 0.7 * size : size}
-      />
+      <Person {...who} x={x} y={-size / 2} size={size} />
       {Array.from({ length: Math.min(3, tickets) }, (_, i) => (
         <Emblem
           key={i}
@@ -90,6 +122,8 @@ function Guest({ fan: { name, state, tickets }, room, height, isStalled, showsCo
 }
 
 const MAX_OUTSIDE = 16;
+/** A larger crowd stands in at least two rows. */
+const MAX_ABREAST = 9;
 /** The room that a head needs in the crowd. */
 const SEAT = 16;
 /** The height of the captions in the lab. */
@@ -119,16 +153,23 @@ export function Theater({ facts, width, height, isUnseen }: TheaterProps) {
   const outside = fans.filter(({ state }) => state !== "inside").slice(0, MAX_OUTSIDE);
   const inside = fans.filter(({ state }) => state === "inside").slice(-4 * perRow);
   const places = (crowd: readonly Fan[], direction: number) => {
-    const room = Math.min(160, (side - 8) / Math.min(perRow, crowd.length));
-    const rows = Math.ceil(crowd.length / perRow);
+    const rows = Math.max(crowd.length > MAX_ABREAST ? 2 : 1, Math.ceil(crowd.length / perRow));
+    const columns = Math.ceil(crowd.length / rows);
+    const room = Math.min(160, (side - 8) / columns);
     return crowd.map((fan, i) => ({
       fan,
       room,
-      x: width / 2 + direction * (door / 2 + 4 + room * ((i % perRow) + 0.5)),
-      y: height - 2 + ((tall - 14) / Math.max(3, rows)) * (Math.floor(i / perRow) - (rows - 1) / 2),
+      rows,
+      x: width / 2 + direction * (door / 2 + 4 + room * ((i % columns) + 0.5)),
+      y: height - 2 + ((tall - 10) / rows) * (Math.floor(i / columns) - (rows - 1) / 2),
     }));
   };
   const guests = isUnseen ? [] : [...places(outside, -1), ...places(inside, 1)];
+  const hasScenery = width > 500 && height > 90 && !isForChild && !isLab;
+  const [plea, surprise] = [outside, inside].map(
+    (crowd) => hasScenery && !isUnseen && remarkOf(crowd),
+  );
+  const inset = hasScenery ? 0.74 * side : side / 2;
   const hint = (x: number, text: string) => (
     <Text x={x} y={height / 2} text={text} hue="gray" weight={500} />
   );
@@ -142,6 +183,20 @@ export function Theater({ facts, width, height, isUnseen }: TheaterProps) {
         rx={8}
         style={{ fill: SCENERY.velvet }}
       />
+      {hasScenery && !plea && (isUnseen || outside.length < 2) && (
+        <At x={6} y={height}>
+          <Skyline />
+        </At>
+      )}
+      {hasScenery && !surprise && (isUnseen || inside.length < 2) && (
+        <At x={width - 156} y={height - 1}>
+          <Bandstand />
+        </At>
+      )}
+      {plea && <Bubble x={side - 166} y={0.45 * height} side="left" text={plea} size={18} />}
+      {surprise && (
+        <Bubble x={width - side + 168} y={0.45 * height} side="right" text={surprise} size={18} />
+      )}
       <At x={width / 2}>
         <g strokeWidth={2} style={{ stroke: EDGE }}>
           <rect
@@ -162,13 +217,18 @@ export function Theater({ facts, width, height, isUnseen }: TheaterProps) {
           size={0.32 * height}
         />
         {!isUnseen && admitted > 2 && (
-          <Text y={0.78 * height} text={String(admitted)} size={0.38 * door} weight={800} />
+          <Text
+            y={0.78 * height}
+            text={hasScenery ? `${admitted} in` : String(admitted)}
+            size={hasScenery ? 18 : 0.38 * door}
+            weight={800}
+          />
         )}
       </At>
       {(isUnseen || outside.length === 0) &&
-        hint(side / 2, isUnseen ? "?" : isForChild ? "Hungry" : "Outside")}
+        hint(inset, isUnseen ? "Who’s still outside?" : isForChild ? "Hungry" : "Outside")}
       {(isUnseen || inside.length === 0) &&
-        hint(width - side / 2, isUnseen ? "?" : isForChild ? "Eating" : "At the show")}
+        hint(width - inset, isUnseen ? "Who got in?" : isForChild ? "Eating" : "At the show")}
       {isLab && <Text x={side / 2} y={9} text={caption} size={13} />}
       {isLab && admitted > inside.length && (
         <Text
@@ -180,9 +240,16 @@ export function Theater({ facts, width, height, isUnseen }: TheaterProps) {
       )}
       {guests
         .toSorted((a, b) => (a.fan.job < b.fan.job ? -1 : 1))
-        .map(({ fan, room, x, y }) => (
+        .map(({ fan, room, rows, x, y }) => (
           <At key={fan.job} x={x} y={y}>
-            <Guest fan={fan} room={room} height={tall} isStalled={isStalled} showsCount={isLab} />
+            <Guest
+              fan={fan}
+              room={room}
+              height={tall}
+              isStalled={isStalled}
+              rows={rows}
+              showsCount={isLab || room > 50}
+            />
           </At>
         ))}
     </>

@@ -1,0 +1,44 @@
+/** The scenery on each side of the theater's door. Both are 150 by 90 units, and stand on y = 0 to the right of x = 0. */
+import { color, EDGE, Emblem, SCENERY, tint } from "../../kit/index.ts";
+
+/** Draws a city block at night. */
+export function Skyline() {
+  return (
+    <>
+      <path
+        d="M4 0 V-48 h30 V-72 h34 V-36 h24 V-56 h30 V-26 h24 V0 Z"
+        style={{ fill: tint("indigo", 0.45) }}
+      />
+      <path
+        d="M13 -40 V-6 M25 -40 V-6 M45 -64 V-6 M57 -64 V-6 M80 -28 V-6 M101 -48 V-6 M113 -48 V-6"
+        strokeWidth={5}
+        strokeLinecap="butt"
+        strokeDasharray="6 8"
+        style={{ stroke: SCENERY.sun }}
+      />
+      <path d="M136 -84 a11 11 0 1 0 10 15 a10 10 0 0 1 -10 -15" style={{ fill: SCENERY.sun }} />
+    </>
+  );
+}
+
+/** Draws the band's instruments in the spotlights. */
+export function Bandstand() {
+  return (
+    <>
+      <path
+        d="M50 -88 L18 -12 H82 Z M100 -88 L68 -12 H132 Z"
+        opacity={0.7}
+        style={{ fill: SCENERY.sun }}
+      />
+      <Emblem name="guitar" x={52} y={-36} size={48} />
+      <Emblem name="drum" x={102} y={-32} size={42} />
+      <g strokeWidth={1.6} style={{ stroke: EDGE }}>
+        <path
+          d="M2 -12 V-90 H148 V-12 h-10 q2 -44 -16 -68 q-24 8 -47 -2 q-23 10 -47 2 q-18 24 -16 68 Z"
+          style={{ fill: color("purple") }}
+        />
+        <rect y={-12} width={150} height={11} rx={2} style={{ fill: SCENERY.wood }} />
+      </g>
+    </>
+  );
+}
