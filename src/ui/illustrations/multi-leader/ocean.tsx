@@ -20,7 +20,7 @@ import {
 } from "../kit/index.ts";
 import { Busy } from "./parts/Busy.tsx";
 import { Card, LEADER_HUES } from "./parts/Card.tsx";
-import { Coasts } from "./parts/Coasts.tsx";
+import { Coasts, Sailboat } from "./parts/Coasts.tsx";
 import { Edit } from "./parts/Edit.tsx";
 import { Building, BUILDING, hasArrivals, MOODS, Ticket } from "./parts/Shore.tsx";
 import { Strip } from "./parts/Strip.tsx";
@@ -80,7 +80,7 @@ function knowledgeOf({ sites, rule }: Ocean): string | null {
 }
 
 function Trip({ facts, width, height, time, messages, deciding }: PictureProps<Ocean>) {
-  const { nodeOf, isCut, actionOn, you } = useEnvironment();
+  const { nodeOf, isCut, actionOn, you, isForChild } = useEnvironment();
   const { sites, rule, flights } = facts;
   const isWide = width > 500;
   const { coast, site, scale, person, tall, ticket, props, seaY, size, tracks } = isWide
@@ -103,18 +103,25 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
     return card ? { ...one, label: `${one.label} (${card.vector.join(", ")})` } : one;
   });
   const isCrossing = flying.some(({ from, to }) => from[0] === to[0]);
-  const knowledge =
-    isWide && you === null && (hasIsland || !isCrossing) ? knowledgeOf(facts) : null;
+  const knowledge = isWide && you === null && !isCrossing ? knowledgeOf(facts) : null;
 
   const plans = sites.flatMap(({ row }) => (row.length === 1 ? row[0]!.value : []));
   const disagrees =
     (rule === "overwrite" || rule === "home") && new Set(plans).size > 1 && !isCrossing;
   const featured =
     rule === "merge" ? (sites.find(({ row }) => row.length > 1) ?? sites[0]) : sites[1];
+  // The boat leaves before a comparison or a cable needs its place.
+  const isCalm =
+    !hasIsland &&
+    !disagrees &&
+    !isCut("c1", "n2") &&
+    actionOn({ type: "link", from: "c1", to: "n2" }) === null &&
+    (deciding !== null || sites.every(({ got }) => got.length < 2));
 
   return (
     <>
       <Coasts width={width} height={height} coast={coast} />
+      {isCalm && <Sailboat x={width / 2} y={height - 34 * props} scale={props} />}
       {hasIsland && (
         <ellipse
           cx={width / 2}
@@ -143,7 +150,8 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
         b="n2"
         from={[wall, cableY]}
         to={[width - wall, cableY]}
-        messages={hasIsland ? news : news.filter(({ fate }) => fate === "lost")}
+        // A cut stops both leaders' writes, so a label for only one of them would mislead.
+        messages={isCut("n1", "n2") ? [] : news.filter(({ fate }) => hasIsland || fate === "lost")}
       />
       {[0, 1].map((side) => {
         const [leader, client, far] = [`n${side + 1}`, `c${side + 1}`, `n${2 - side}`];
@@ -174,6 +182,12 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
         const heard = nodeOf(client)?.outcomes?.latest.text ?? "";
         // The ticket already shows what a client has paid for.
         const isSaved = heard.includes("paid") && !nodeOf(client)?.waitingSince;
+        // A lost write is silent, so its client stays cheerful until the next read. A child sees the calendar.
+        const isUnaware = isSaved && flight?.fate === "lost" && !isForChild;
+        const isOutdated =
+          flight?.fate === "replaced" &&
+          heard === `I see ${flight.value}` &&
+          !nodeOf(client)?.waitingSince;
         const hasNutsBack = heard.includes("nuts") && nodeOf(client)?.annotation === "wrong";
         const hasReadList =
           rule === "merge" && nodeOf(client)?.outcomes?.latest.note === "just read";
@@ -217,12 +231,25 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
               x={x}
               y={y}
               size={tall}
-              mood={hasNutsBack ? "sad" : flight && MOODS[flight.fate]}
+              mood={
+                hasNutsBack
+                  ? side
+                    ? "neutral"
+                    : "sad"
+                  : isUnaware
+                    ? "happy"
+                    : flight && MOODS[flight.fate]
+              }
             />
             <Chip x={x} y={y + tall / 2 + 8} text={client} size={size} />
             {isKnown &&
               (hasNutsBack ? (
-                <Bubble {...bubble} text="Nuts again?" hue="bad" size={size} />
+                <Bubble
+                  {...bubble}
+                  text={side ? "I’ll buy nuts!" : "Nuts again?"}
+                  hue="bad"
+                  size={size}
+                />
               ) : hasList ? (
                 <Bubble
                   {...bubble}
@@ -238,15 +265,16 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
                   max={106}
                 />
               ) : isSaved ? (
-                flight?.fate === "lost" ? (
-                  <Bubble {...bubble} text={"But it said\n“done”!"} hue="bad" size={size} />
+                flight && isUnaware ? (
+                  <Bubble {...bubble} text={`${flight.value}, here\nI come!`} size={size} />
                 ) : (
-                  flight?.fate === "kept" && (
-                    <Bubble {...bubble} text="It says “done”!" hue="good" size={size} />
-                  )
+                  flight?.fate === "kept" &&
+                  !hasIsland && <Bubble {...bubble} text="It says “done”!" hue="good" size={size} />
                 )
+              ) : flight?.fate === "lost" && heard.startsWith("I see") ? (
+                <Bubble {...bubble} text={"But it said\n“done”!"} hue="bad" size={size} />
               ) : (
-                <Speech id={client} {...bubble} size={size} max={106} />
+                !isOutdated && <Speech id={client} {...bubble} size={size} max={106} />
               ))}
             {rule === "merge" && own && (
               <At x={ticketX} y={ticketY} scale={props}>
@@ -258,7 +286,7 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
                 <Ticket flight={flight} />
               </At>
             )}
-            <At x={mirror(side, site)[0]} y={base + 26 * scale + 32}>
+            <At x={mirror(side, site)[0]} y={base + gap + 38}>
               <Winder id={leader} isWide={isWide} />
             </At>
           </g>
@@ -292,7 +320,7 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
                 <Chip
                   x={width / 2}
                   y={y}
-                  text={landed.label}
+                  text={landed.label.replaceAll("+", ", ")}
                   hue={hueOf(landed.label)}
                   size={isWide ? 18 : 13}
                 />
@@ -319,7 +347,7 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
         </At>
       )}
       {hasIsland && isWide && (
-        <At x={width / 2} y={cableY + 76} scale={1.1}>
+        <At x={width / 2} y={cableY + 78} scale={1.25}>
           <Verdict site={sites[2]!} rule={rule} />
         </At>
       )}

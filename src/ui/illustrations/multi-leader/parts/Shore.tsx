@@ -33,9 +33,9 @@ interface BuildingProps {
   readonly isLab?: boolean;
 }
 
-/** Returns whether a leader lists its last two writes. Vectors and lists are compared instead, so their order is left out. */
+/** Returns whether a leader lists its last two writes. Under the other rules, their order doesn't matter. */
 export const hasArrivals = ({ row, got }: Site, rule: Ocean["rule"]): boolean =>
-  rule !== "merge" && rule !== "vectors" && got.length > 1 && row.length < 2;
+  (rule === "overwrite" || rule === "home") && got.length > 1 && row.length < 2;
 
 /** Draws a leader with the versions that it holds. Under it are the last two writes that it got, in order. */
 export function Building({ site, rule, hue, time, isHidden, isLab }: BuildingProps) {
@@ -91,8 +91,16 @@ export function Building({ site, rule, hue, time, isHidden, isLab }: BuildingPro
             as="Clock: the time right now, according to this leader"
             forChild="Clock: what time it is here"
           >
-            <Chip
-              x={isLab ? 30 : 35}
+            <rect
+              x={isLab ? 2 : 14}
+              y={-61.5}
+              width={isLab ? 58 : 45}
+              height={16}
+              rx={4}
+              style={{ fill: SURFACE }}
+            />
+            <Text
+              x={isLab ? 31 : 36.5}
               y={-54}
               text={formatTime(clock.local + ((time - clock.since) * clock.rate) / 1e6)}
               size={13}

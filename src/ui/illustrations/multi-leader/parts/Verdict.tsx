@@ -81,7 +81,7 @@ export function Verdict({ site, rule, isRoomy = false }: VerdictProps) {
   const winner = site.row[0]?.value;
   const outcome =
     site.row.length > 1
-      ? `Concurrent:\nkeep ${cards.length > 2 ? site.row.length : "both"}`
+      ? `Concurrent:\n${cards.length > 2 ? `${site.row.length} siblings` : "keep both"}`
       : isResolved
         ? `The max, plus\n1 for ${latest.by}`
         : rule === "vectors"
