@@ -166,7 +166,7 @@ function Picture(props: PictureProps<Shop>) {
   // A chart needs the whole stage, and it says nothing about any one service.
   const isChart =
     evidence.type === "times" || (evidence.type === "budget" && evidence.rate !== null);
-  const [floor, office] = isWide ? [isChart ? 0 : 232, 112] : [isChart ? 34 : 156, 0];
+  const [floor, office] = isWide ? [isChart ? 0 : 232, 112] : [isChart ? 34 : 160, 0];
   const isAlerting = nodeOf("ops")?.stateName === "alerting";
   return (
     <>

@@ -1,5 +1,5 @@
 /** The shop floor: a customer, five workers at their desks, and the calls and reports that they send. */
-import type { Evidence, Shop } from "../../../../protocols/observability/evidence.ts";
+import type { Shop } from "../../../../protocols/observability/evidence.ts";
 import {
   along,
   Arrow,
@@ -22,6 +22,7 @@ import {
   type Point,
   type Traveler,
 } from "../../kit/index.ts";
+import { causeIn } from "./cause.ts";
 import { TRACE_ID } from "./Traces.tsx";
 
 /** Where everyone stands, as fractions of the floor. */
@@ -75,13 +76,6 @@ function Customer({ id, isWide, isLab }: CustomerProps) {
       )}
     </>
   );
-}
-
-/** Returns the service that the evidence on the board has exposed, if any. */
-function causeIn(evidence: Evidence): string | undefined {
-  if (evidence.type === "logs") return evidence.lines.findLast(({ isCause }) => isCause)?.service;
-  if (evidence.type !== "timelines" || !evidence.showsSelfTime) return undefined;
-  return evidence.timelines[0]?.tracks.toSorted((a, b) => b.selfMs - a.selfMs)[0]?.service;
 }
 
 interface DeskProps {
@@ -141,7 +135,7 @@ function Desk(props: DeskProps) {
           as={tag.value === "not kept" ? "Not kept: this service won’t report its span" : TRACE_ID}
         >
           <Chip
-            y={isWide ? 33 : -9}
+            y={33}
             text={tag.text ?? ""}
             hue={tag.value === "not kept" ? "gray" : hueOf(tag.value)}
             look={tag.pending ? "open" : "solid"}
@@ -154,21 +148,18 @@ function Desk(props: DeskProps) {
         <Clickable
           subject={{ type: "link", from: id, to: "ops" }}
           x={-44}
-          y={isWide ? 20 : -22}
+          y={20}
           width={88}
           height={26}
         >
-          <Chip
-            y={isWide ? 33 : -9}
-            text={isWide ? "can’t report" : "cut off"}
-            hue="bad"
-            size={13}
-          />
+          <Chip y={33} text={isWide ? "can’t report" : "cut off"} hue="bad" size={13} />
         </Clickable>
       )}
-      {isCaught && isWide && <Chip y={33} text="Caught!" hue="bad" look="solid" size={15} />}
+      {isCaught && !isMuted && (
+        <Chip y={33} text="Caught!" hue="bad" look="solid" size={isWide ? 15 : 13} />
+      )}
       {!tag && !isMuted && !isDown && !isCaught && view?.caption && (
-        <Chip y={isWide ? 33 : -9} text={view.caption} hue="warning" size={13} />
+        <Chip y={33} text={view.caption} hue="warning" size={13} />
       )}
     </Clickable>
   );
@@ -204,16 +195,19 @@ export function Floor({
       (_, i) => evidence.type === "counts" && evidence.counter === "errors" && evidence.counts[i],
     )
     .map(({ id }) => id);
-  const isFailing = (pair: readonly string[]) => pair.every((id) => failing.includes(id));
+  // The arrows lead back to the culprit, so they wait until the log has named it.
+  const lines = evidence.type === "logs" ? evidence.lines : [];
+  const order = lines.findLast(({ isCause }) => isCause)?.id;
+  const isFailing = (pair: readonly string[]) =>
+    pair.every((id) => lines.some((line) => line.id === order && line.service === id));
   const moodOf = (id: string): Mood =>
     id === cause ? "sad" : failing.includes(id) ? "worried" : isAlerting ? "neutral" : "happy";
   const spots = isLab ? LAB_SPOTS : SPOTS;
   const customers = isLab ? ["c1", "c2"] : ["c1"];
   const at = (id: string): Point => [
     spots[id]![0] * width,
-    spots[id]![1] * height - (isWide ? 6 : 0),
+    spots[id]![1] * height - (isWide ? 6 : 12),
   ];
-  const lift = isLab && !isWide ? 10 : 0;
   // During an alert, an unrelated order's message would look like a clue. The first scene keeps each call's arrow.
   const flying = you
     ? []
@@ -228,12 +222,12 @@ export function Floor({
   ];
   const startOf = (a: string, b: string): Point =>
     customers.includes(a)
-      ? [at(a)[0] + (isLab ? 28 : half / 2), isLab ? at(a)[1] - lift : at(b)[1] + 10]
+      ? [at(a)[0] + (isLab ? 28 : half / 2), isLab ? at(a)[1] : at(b)[1] + 10]
       : [at(a)[0] + half, at(a)[1] + 10];
   return (
     <>
       {customers.map((id) => (
-        <At key={id} x={at(id)[0]} y={at(id)[1] - lift}>
+        <At key={id} x={at(id)[0]} y={at(id)[1]}>
           <Customer id={id} isWide={isWide} isLab={isLab} />
         </At>
       ))}

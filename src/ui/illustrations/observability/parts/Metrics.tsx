@@ -5,7 +5,6 @@ import {
   color,
   Emblem,
   Explained,
-  Head,
   hueOf,
   Mark,
   Text,
@@ -103,7 +102,9 @@ export function Budget({
   const { isForChild } = useEnvironment();
   const size = width > 450 ? 20 : 13;
   const count = Math.min(orders, MAX_PARCELS);
-  const step = Math.min(width > 450 ? 56 : 36, (width - 24) / (count || 1));
+  const hasTwoRows = rate === null && count > 10 && height > 140;
+  const columns = hasTwoRows ? Math.ceil(count / 2) : count;
+  const step = Math.min(width > 450 ? 56 : 36, (width - 24) / (columns || 1));
   const marked = Math.round((bad * count) / orders);
   const percent = Math.round((100 * bad) / (orders || 1));
   const top = rate === null ? height : 0.34 * height;
@@ -112,7 +113,7 @@ export function Budget({
       <Paper width={width} height={height} />
       <Text
         x={width / 2}
-        y={0.22 * top}
+        y={(rate === null ? 0.15 : 0.22) * top}
         size={size}
         text={
           isForChild
@@ -125,7 +126,11 @@ export function Budget({
         }
       />
       {Array.from({ length: count }, (_, i) => (
-        <At key={i} x={width / 2 + step * (i - (count - 1) / 2)} y={0.53 * top}>
+        <At
+          key={i}
+          x={width / 2 + step * ((i % columns) - (columns - 1) / 2)}
+          y={(hasTwoRows ? (i < columns ? 0.39 : 0.75) : 0.53) * top}
+        >
           <Explained
             as={
               i < marked
@@ -193,7 +198,7 @@ export function Times({ evidence: { orders, mean, limit }, width, height }: Shee
   const size = width > 450 ? 18 : 13;
   const chart = width - 8.3 * size;
   const step = (chart - 10) / (orders.length || 1);
-  const face = Math.min(24, 0.85 * step);
+  const mark = Math.min(24, 0.85 * step);
   const lines = [
     ["p99", p99],
     ["limit", limit],
@@ -212,12 +217,11 @@ export function Times({ evidence: { orders, mean, limit }, width, height }: Shee
             rx={2}
             style={{ fill: color(isBad ? "bad" : "good") }}
           />
-          <Head
+          <Mark
             x={8.5 + (i + 0.5) * step}
-            y={yOf(isBad ? p99 : ms) - 0.65 * face}
-            look={i}
-            size={face}
-            mood={isBad ? "sad" : "happy"}
+            y={yOf(isBad ? p99 : ms) - 0.65 * mark}
+            size={mark}
+            kind={isBad ? "cross" : "check"}
           />
         </g>
       ))}
@@ -232,7 +236,7 @@ export function Times({ evidence: { orders, mean, limit }, width, height }: Shee
           <Chip
             x={chart + 2}
             anchor="start"
-            text={`${name} ${(ms / 1000).toFixed(1)} s`}
+            text={`${name}: ${(ms / 1000).toFixed(1)} s`}
             hue={name === "limit" ? "gray" : ms > limit ? "bad" : "good"}
             look={name === "average" ? "solid" : "soft"}
             size={size}
@@ -296,7 +300,10 @@ export function Logs({ evidence: { lines }, width, height }: SheetProps<"logs">)
     <>
       <Paper width={width} height={height} />
       {lines.length === 0 && (
-        <Text x={width / 2} y={height / 2} text="No errors in the log" hue="gray" size={17} />
+        <At x={width / 2} y={0.42 * height}>
+          <Emblem name="magnifying-glass-tilted-left" size={0.4 * height} />
+          <Text y={0.34 * height} text="No errors in the log" hue="gray" size={17} />
+        </At>
       )}
       {lines.map((line, i) => (
         <At key={i} y={8 + step * (i + 0.5)} opacity={cause && cause.id !== line.id ? 0.4 : 1}>

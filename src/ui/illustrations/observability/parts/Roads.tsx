@@ -2,6 +2,7 @@
 import type { Shop } from "../../../../protocols/observability/evidence.ts";
 import {
   At,
+  Chip,
   EDGE,
   Emblem,
   Handle,
@@ -9,8 +10,10 @@ import {
   Link,
   SCENERY,
   Text,
+  type Mood,
   type Traveler,
 } from "../../kit/index.ts";
+import { causeIn } from "./cause.ts";
 
 /** The latencies that an exercise offers, in simulated µs. */
 const DELAYS = [40, 100, 200, 300, 500, 700, 1_000, 1_500, 2_000, 3_000].map((ms) => ms * 1_000);
@@ -22,7 +25,12 @@ interface RoadsProps {
   readonly height: number;
 }
 
-export function Roads({ facts: { roads = [], services }, messages, width, height }: RoadsProps) {
+export function Roads({
+  facts: { roads = [], services, evidence },
+  messages,
+  width,
+  height,
+}: RoadsProps) {
   const isWide = width > 500;
   const [left, right, size] = isWide ? [150, 180, 16] : [102, 112, 13];
   const row = (height - 6) / roads.length;
@@ -31,13 +39,21 @@ export function Roads({ facts: { roads = [], services }, messages, width, height
   const endOf = (latency: number): number =>
     left + 42 + (width - left - right - 42) * Math.sqrt(Math.min(1, latency / DELAYS.at(-1)!));
   const lookOf = (id: string): number => services.findIndex((one) => one.id === id) + 2;
+  const blamed = causeIn(evidence);
+  const moodOf = (id: string): Mood => (id === blamed ? "sad" : blamed ? "neutral" : "happy");
   const flying = messages.filter(({ fate }) => fate === "flying");
   return roads.map(({ from, to, latency }, i) => {
     const end = endOf(latency);
     return (
       <At key={to} y={4 + row * (i + 0.5)}>
-        <Text x={left - face - 9} text={from} anchor="end" size={size} />
-        <Head id={from} look={lookOf(from)} x={left - face / 2 - 3} size={face} mood="happy" />
+        <Text x={left - face - 10} text={from} anchor="end" size={size} />
+        <Head
+          id={from}
+          look={lookOf(from)}
+          x={left - face / 2 - 5}
+          size={face}
+          mood={moodOf(from)}
+        />
         <rect
           x={left}
           y={-0.32 * row}
@@ -61,12 +77,15 @@ export function Roads({ facts: { roads = [], services }, messages, width, height
           isBare
         />
         <At x={end + 14}>
-          <Head id={to} look={lookOf(to)} x={face / 2} size={face} mood="happy" />
+          <Head id={to} look={lookOf(to)} x={face / 2} size={face} mood={moodOf(to)} />
           {isWide && (
             <Emblem name={services.find(({ id }) => id === to)!.emblem} x={face + 18} size={26} />
           )}
           <Text x={face + (isWide ? 36 : 4)} text={to} anchor="start" size={size} />
         </At>
+        {isWide && to === blamed && end < width - 320 && (
+          <Chip x={end + 160} anchor="start" text="“It wasn’t me!”" hue="bad" size={size} />
+        )}
         <Handle
           setting={`latency ${from}>${to}`}
           stops={DELAYS}

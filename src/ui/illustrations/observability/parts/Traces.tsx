@@ -60,7 +60,7 @@ export function Notes({ evidence: { tracks, tag }, services, width, height }: Sh
             />
           </>
         )}
-        {!track && <Text x={x} y={0.76 * tall} text={"nothing\nyet"} size={size} weight={550} />}
+        {!track && <Text x={x} y={0.76 * tall} text={"no report\nyet"} size={size} weight={550} />}
         {track && !isSpan && (
           <Text x={x} y={0.76 * tall} text={`took\n${track.ms} ms`} size={size} />
         )}
@@ -152,15 +152,16 @@ function Waterfall({
         services.map(
           ({ id: service }, i) =>
             !tracks.some((one) => one.service === service) && (
-              <Text
-                key={service}
-                x={8 + depthOf(service) * (isWide ? 12 : 6)}
-                y={top + step * (i + 0.5)}
-                anchor="start"
-                text={`${service}: span missing`}
-                size={size}
-                hue="warning"
-              />
+              <At key={service} y={top + step * (i + 0.5)}>
+                <Text
+                  x={isWide ? 33 + 12 * depthOf(service) : 8 + 6 * depthOf(service)}
+                  anchor="start"
+                  text={service}
+                  size={size}
+                  hue="warning"
+                />
+                <Text x={width - 6} anchor="end" text="missing" size={size} hue="warning" />
+              </At>
             ),
         )}
       {/* A band hangs each span from the part of its caller's span that waited for it. */}
