@@ -32,7 +32,7 @@ function averageOf({ members }: Crowd, isRider: boolean): string {
 const averagesOf = (crowd: Crowd): string =>
   crowd.members.some(({ isRider }) => isRider)
     ? `Sharers: ${averageOf(crowd, false)} · Free riders: ${averageOf(crowd, true)}`
-    : `Average: ${averageOf(crowd, false)}`;
+    : `${averageOf(crowd, false)} downloaded`;
 
 function Picture({ facts, width, height }: PictureProps<Crowd>) {
   const { isForChild, dialFor } = useEnvironment();
@@ -45,12 +45,13 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
   const pitch = places ? (right - left - 24) / places : (right - left - 4) / members.length;
   const riders = members.filter(({ isRider }) => isRider).length;
   const fence = left + (members.length - riders) * pitch;
-  const head = Math.max(14, Math.min(isTall ? 40 : 24, 1.15 * pitch));
+  const head = Math.max(14, Math.min(isTall ? 40 : 24, pitch));
   const [goal, floor] = [head + (isTall ? 38 : 22), (isTall ? 0.66 : 0.63) * height];
   const pipe = floor + (isTall ? 16 : 8);
   const unit =
-    (height - pipe - (isTall ? 34 : 25)) / (serverRate + Math.max(FEW_PEERS, members.length));
+    (height - pipe - (isTall ? 40 : 29)) / (serverRate + Math.max(FEW_PEERS, members.length));
   const helpers = members.filter(({ canUpload }) => canUpload).length;
+  const best = Math.max(...members.map(({ share }) => share));
   const size = isWide && isTall ? 17 : 13;
   const rack = Math.min(left - 12, floor - goal - 16);
   /** The server's pipe is the lowest, and each peer's lies on top of the ones before it. */
@@ -59,7 +60,7 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
   const bore = Math.min(isWide ? 22 : 11, unit * (serverRate + helpers));
   const [riser, spout] = [width - 6 - bore / 2, (goal + floor) / 2];
   const flow = color(helpers > 0 ? "blue" : "orange");
-  const rates = height - (isTall ? 17 : 12);
+  const rates = height - (isTall ? 20 : 14);
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
@@ -164,13 +165,27 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
               rx={2}
               style={{ fill: tint(hue, 0.55), stroke: color(hue) }}
             />
-
+            <path
+              d={`M${x} ${floor} V${top}`}
+              strokeWidth={bar}
+              strokeLinecap="butt"
+              strokeDasharray={`1 ${(floor - goal) / (isTall ? 20 : 8) - 1}`}
+              style={{ stroke: color(hue) }}
+            />
             <Head
               look={i}
               x={x}
               y={top - 0.45 * head}
               size={head}
-              mood={share === 1 ? "happy" : "neutral"}
+              mood={
+                share === 1
+                  ? "happy"
+                  : share < 0.6 * best
+                    ? "sad"
+                    : helpers === 0 && share > 0.2
+                      ? "asleep"
+                      : "neutral"
+              }
             />
           </g>
         );
@@ -221,7 +236,11 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
           />
         </At>
       )}
-      <Handle setting="set peers" at={(peers) => [left + peers * pitch + 12, floor - 12]} isBare />
+      <Handle
+        setting="set peers"
+        at={(peers) => [left + peers * pitch + 12, floor - head - 14]}
+        isBare
+      />
       <Handle
         setting="set riders"
         at={(share) => [left + (1 - share) * members.length * pitch, floor]}

@@ -24,6 +24,7 @@ function Picture({ facts: { rings, holder }, width, height }: PictureProps<Flood
   const [cx, cy] = [width / 2, (height - 36) / 2];
   const head = isWide ? 32 : 20;
   const [rx, ry] = [cx - head, cy - 0.6 * head];
+  const unit = isWide ? " peers" : "";
   const ttl = rings.length - 1;
   const placeOf = (hop: number, index: number): Point => {
     if (hop < 0) return [cx, cy];
@@ -33,7 +34,8 @@ function Picture({ facts: { rings, holder }, width, height }: PictureProps<Flood
   const peers = rings.flatMap((count, hop) =>
     Array.from({ length: count }, (_, i) => ({
       key: `${hop} ${i}`,
-      look: i + 3 * hop + 1,
+      // Only Alice has look 0, and only the holder has Bob's.
+      look: hop === ttl - 1 && i === holder ? 1 : 3 + ((i + 3 * hop) % 5),
       at: placeOf(hop, i),
       asker: placeOf(hop - 1, Math.floor(i / 2)),
       isAsked: hop < ttl,
@@ -98,7 +100,7 @@ function Picture({ facts: { rings, holder }, width, height }: PictureProps<Flood
           key={hop}
           x={(width * (hop + 0.5)) / rings.length}
           y={height - 20}
-          text={hop < ttl ? `Hop ${hop + 1}: ${count}` : `Missed: ${count}`}
+          text={hop < ttl ? `Hop ${hop + 1}: ${count}${unit}` : `Missed: ${count}${unit}`}
           hue={hop < ttl ? "blue" : "gray"}
           size={isWide ? 17 : 13}
         />

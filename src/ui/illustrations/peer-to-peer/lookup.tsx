@@ -9,6 +9,7 @@ import {
   Explained,
   FAINT,
   Head,
+  Panel,
   SCENERY,
   SURFACE,
   Text,
@@ -105,13 +106,16 @@ function Picture({ facts, width, height }: PictureProps<Lookup>) {
               size={font}
               hue={isWide ? hue : undefined}
             />
+            {isWide && peer === route[0] && (
+              <Chip x={66} y={-26} text="Alice" hue="orange" look="solid" />
+            )}
           </At>
         );
       })}
       {isDone && (
         <Chip
-          x={cx + 0.14 * radius}
-          y={cy + 0.5 * radius}
+          x={cx + (isWide ? -0.06 : 0.14) * radius}
+          y={cy + (isWide ? -0.56 : 0.5) * radius}
           text={`Peer ${owner} replies:\n“Ask ${holders.join(" or ")}.”`}
           hue="good"
           size={font}
@@ -127,7 +131,7 @@ function Picture({ facts, width, height }: PictureProps<Lookup>) {
               <At key={peer} x={-length / 2} y={(1.45 * i + 0.9) * row}>
                 <Text
                   anchor="start"
-                  text={`At ${peer}: ${peer === owner ? "found" : `${distance} left`}`}
+                  text={`${isWide ? "Peer" : "At"} ${peer}: ${peer === owner ? "found" : `${distance} left`}`}
                   size={font}
                   hue={peer === owner ? "good" : undefined}
                 />
@@ -154,14 +158,16 @@ function Picture({ facts, width, height }: PictureProps<Lookup>) {
       ) : (
         <>
           {isWide && (
-            <Chip
-              x={column}
-              y={cy}
-              text={`Peer ${owner}’s list\nfor file ${key}:\n\n${holders.join("\n")}`}
-              hue="good"
-              width={150}
-              size={font}
-            />
+            <At x={column} y={cy - 70}>
+              <Panel x={-80} y={-36} width={160} height={84 + 56 * holders.length} hue="good" />
+              <Text text={`Peer ${owner}’s list:\nwho has file ${key}`} size={font} />
+              {holders.map((name, i) => (
+                <At key={name} y={62 + 56 * i}>
+                  <Head id={name} x={-34} size={42} mood="happy" />
+                  <Text anchor="start" text={name} size={font} />
+                </At>
+              ))}
+            </At>
           )}
           <Text x={cx} y={cy - row} text={`hash(“update”) = ${key}`} size={font + 2} />
           <Chip

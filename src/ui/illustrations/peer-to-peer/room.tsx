@@ -6,7 +6,6 @@ import {
   At,
   Chip,
   EDGE,
-  Explained,
   hueOf,
   Link,
   SCENERY,
@@ -47,7 +46,7 @@ interface TransfersProps {
 /** How far a chunk may slide along its arc to stay clear of another one, in order of preference. */
 const DODGES = [0, 0.15, -0.15, 0.3, -0.3, 0.45, -0.45, 0.6, -0.6];
 
-/** Draws each chunk about as far along its arc as its upload has come. An offer is a dashed arrow. */
+/** Draws each chunk about as far along its arc as its upload has come. */
 function Transfers({ uploads, ids, layout, time, gift, targets }: TransfersProps) {
   const { nodeOf } = useEnvironment();
   const size = layout.isWide && !layout.isShort ? 34 : 22;
@@ -65,23 +64,16 @@ function Transfers({ uploads, ids, layout, time, gift, targets }: TransfersProps
       .filter((t) => t > 0.1 && t < 0.9)
       .map((t) => along(arc.from, arc.to, t, arc.bend))
       .find(isFree);
-    if (place && chunk !== null) taken.push(place);
+    if (place) taken.push(place);
     return { key: `${from} ${to} ${chunk}`, arc, chunk, place, isGift: upload === gift };
   });
   return (
     <g pointerEvents="none">
-      {transfers.map(({ key, arc, chunk }) =>
-        chunk === null ? (
-          <Explained key={key} as="Offer: an invitation to request a chunk">
-            <Arrow {...arc} isDashed width={2} />
-          </Explained>
-        ) : (
-          <Arrow key={key} {...arc} hue={hueOf(chunk)} width={size / 7} />
-        ),
-      )}
+      {transfers.map(({ key, arc, chunk }) => (
+        <Arrow key={key} {...arc} hue={hueOf(chunk)} width={size / 7} />
+      ))}
       {transfers.map(
         ({ key, chunk, place, isGift }) =>
-          chunk !== null &&
           place && (
             <At key={key} x={place[0]} y={place[1]}>
               <g pointerEvents={isGift ? "auto" : undefined}>
@@ -102,19 +94,16 @@ function Transfers({ uploads, ids, layout, time, gift, targets }: TransfersProps
   );
 }
 
-function Picture({ facts: room, width, height, time }: PictureProps<Room>) {
+function Picture({ facts: room, width, height, time, deciding }: PictureProps<Room>) {
   const { actionOn, isCut, isCutEitherWay, you } = useEnvironment();
   const { desks, ledger, focus, kickoff } = room;
   const layout = layOut(width, height, desks.length);
   const { isShort, isWide, floor } = layout;
   const followed = ledger?.owner ?? you;
   const uploads = room.uploads.filter(
-    ({ from, to, chunk }) =>
-      !isCut(from, to) && (followed ? [from, to].includes(followed) : chunk !== null),
+    ({ from, to }) => !isCut(from, to) && (!followed || [from, to].includes(followed)),
   );
-  const gift = uploads.find(
-    ({ to, chunk }) => to === you && chunk !== null && stockOf(room, chunk).copies === 0,
-  );
+  const gift = uploads.find(({ to, chunk }) => to === you && stockOf(room, chunk).copies === 0);
   // On a phone, the buttons of all the lab's links would overlap, so it offers only those between adjacent desks.
   const maxSpan = kickoff === null && !isWide ? 1 : desks.length;
   const links = desks.flatMap(({ id: a }, i) =>
@@ -194,7 +183,7 @@ function Picture({ facts: room, width, height, time }: PictureProps<Room>) {
         gift={gift}
         targets={followed ? links.map(({ from, to, bend }) => along(from, to, 0.5, bend)) : []}
       />
-      {kickoff !== null && focus !== "bill" && !ledger && (
+      {kickoff !== null && (focus !== "bill" || isWide) && !ledger && (
         <Outcome room={room} layout={layout} isLate={focus === "uplinks" && left <= 0} />
       )}
       {links.filter(isBusy).map((link) => (
@@ -204,7 +193,9 @@ function Picture({ facts: room, width, height, time }: PictureProps<Room>) {
       {!isShort && (focus === "copies" || focus === "bill") && (
         <Copies room={room} layout={layout} />
       )}
-      {!isShort && ledger && <Favors room={room} layout={layout} ledger={ledger} />}
+      {!isShort && ledger && (
+        <Favors room={room} layout={layout} ledger={ledger} isDeciding={deciding !== null} />
+      )}
     </>
   );
 }

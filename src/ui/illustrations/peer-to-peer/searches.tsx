@@ -22,9 +22,10 @@ function Picture({ facts: { peers, flooded, routed }, width, height }: PicturePr
     const angle = (2 * Math.PI * index) / peers;
     return [radius * Math.sin(angle), -radius * Math.cos(angle)];
   };
-  /** Each of a DHT's hops covers half of the distance that's left. */
-  const stops = Array.from({ length: routed }, (_, hop) =>
-    Math.round(0.9 * peers * (1 - 0.5 ** (hop + 1))),
+  /** Each of a DHT's hops covers about half of the distance that's left. */
+  const stops = Array.from(
+    { length: routed },
+    (_, hop) => Math.round(0.8 * peers * (1 - 0.5 ** (hop + 1))) + 2 * hop,
   );
   const everyone = Array.from({ length: flooded }, (_, i) => i + 1);
   const ways = [
@@ -80,6 +81,19 @@ function Picture({ facts: { peers, flooded, routed }, width, height }: PicturePr
               />
             );
           })}
+          {asked === stops &&
+            stops
+              .map(placeOf)
+              .map(([x, y], i) => (
+                <circle
+                  key={i}
+                  cx={x}
+                  cy={y}
+                  r={radius / 15}
+                  strokeWidth={1.5}
+                  style={{ fill: color("orange"), stroke: SURFACE }}
+                />
+              ))}
           {way === 0 && <Rack size={0.6 * radius} />}
           <Head y={-radius - 8} size={isWide ? 40 : 26} />
           <Chip y={radius + 36} text={`Asks ${count}`} hue="orange" size={isWide ? 22 : 16} />

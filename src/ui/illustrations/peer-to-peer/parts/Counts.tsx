@@ -16,8 +16,8 @@ const MAX_PILE = 18;
 export function Uplinks({ room, layout }: CountProps) {
   const { height, isWide, xOf } = layout;
   const brick = isWide ? 19 : 10;
-  return room.desks.map(({ id, sent }, i) => {
-    const isBusy = room.uploads.some(({ from, chunk }) => from === id && chunk !== null);
+  return room.desks.map(({ id, sent, isServer }, i) => {
+    const isBusy = room.uploads.some(({ from }) => from === id);
     const isIdle = sent === 0 && !isBusy;
     return (
       <At key={id} x={xOf(i)} y={height - 16}>
@@ -33,13 +33,15 @@ export function Uplinks({ room, layout }: CountProps) {
               width={brick - 2}
               height={brick - 2}
               rx={3}
-              style={{ fill: color("orange") }}
+              style={{ fill: color(isServer ? "orange" : "blue") }}
             />
           </Explained>
         ))}
         {isIdle && <Emblem name="zzz" y={-16 - brick} size={2 * brick} />}
         <Text
-          text={isIdle ? "idle" : sent === 0 ? "uploading" : `${sent} sent`}
+          text={
+            isIdle ? (isWide ? "nothing sent" : "idle") : sent === 0 ? "uploading" : `${sent} sent`
+          }
           size={isWide ? 17 : 13}
         />
       </At>
@@ -97,14 +99,21 @@ export function Copies({ room, layout }: CountProps) {
 const REASONS = {
   "in turn": { text: "who is next in line", emblem: "ticket" },
   "gave most": { text: "who gave the most", emblem: "handshake" },
-  "at random": { text: "picked at random", emblem: "person-shrugging" },
+  "at random": { text: "a random fallback", emblem: "person-shrugging" },
   optimistic: { text: "by a roll of the die", emblem: "game-die" },
 };
 
 /** Shows what each neighbor recently gave the ledger's owner, and the owner's latest offer with its reason. */
-export function Favors({ room, layout, ledger }: CountProps & { readonly ledger: Ledger }) {
+export function Favors({
+  room,
+  layout,
+  ledger,
+  isDeciding,
+}: CountProps & { readonly ledger: Ledger; readonly isDeciding: boolean }) {
   const { width, height, floor, isWide, xOf } = layout;
-  const { owner, givers, offer, count } = ledger;
+  const { owner, givers, count } = ledger;
+  // During a decision, the previous offer would look like the answer.
+  const offer = isDeciding ? null : ledger.offer;
   const speaker = xOf(room.desks.findIndex(({ id }) => id === owner));
   const reason = offer && REASONS[offer.why];
   const [size, half] = isWide ? [15, 220] : [13, 172];
@@ -149,7 +158,13 @@ export function Favors({ room, layout, ledger }: CountProps & { readonly ledger:
         {reason && <Emblem name={reason.emblem} x={1.6 * size - half} size={1.9 * size} />}
         <Text
           x={reason ? size : 0}
-          text={offer && reason ? `Offer ${count}: ${offer.to}, ${reason.text}` : "No offers yet"}
+          text={
+            offer && reason
+              ? `Offer ${count}: ${offer.to}, ${reason.text}`
+              : isDeciding
+                ? `Offer ${count + 1}: your call`
+                : "No offers yet"
+          }
           size={isWide ? 18 : 13}
         />
       </At>

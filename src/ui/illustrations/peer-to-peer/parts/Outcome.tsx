@@ -1,7 +1,7 @@
 /** The banner that goes up in the players' room once the download has succeeded or failed. */
 import type { Room } from "../../../../protocols/peer-to-peer/pictures.ts";
 import { At, Chip, hueOf, tint } from "../../kit/index.ts";
-import { numbersTo, stockOf, type Layout } from "./layout.ts";
+import { isStranded, numbersTo, type Layout } from "./layout.ts";
 
 interface OutcomeProps {
   readonly room: Room;
@@ -14,14 +14,14 @@ export function Outcome({ room, layout: { width, top, isWide, isShort }, isLate 
   const ready = players.filter(({ chunks }) => chunks.length === room.size).length;
   const isWon = ready === players.length;
   const isStuck =
-    room.uploads.every(({ chunk }) => chunk === null) &&
-    numbersTo(room.size).some((n) => stockOf(room, n).isLost);
+    room.uploads.length === 0 && players.some((desk) => !desk.isDown && isStranded(room, desk));
   if (!isWon && !isStuck && !isLate) return null;
   const size = !isWide ? 14 : isShort ? 18 : 26;
   return (
     <At x={width / 2} y={0.48 * top}>
       {isWon &&
         !isShort &&
+        room.focus !== "bill" &&
         numbersTo(11).map((n) => (
           <path
             key={n}
@@ -33,7 +33,9 @@ export function Outcome({ room, layout: { width, top, isWide, isShort }, isLate 
       <Chip
         text={
           isWon
-            ? "Everyone’s ready!"
+            ? players.some(({ isDown }) => isDown)
+              ? "Everyone got it!"
+              : "Everyone’s ready!"
             : `${isStuck ? "Stuck: " : ""}${ready} of ${players.length} ready`
         }
         hue={isWon ? "good" : "bad"}

@@ -5,6 +5,7 @@ import {
   Clickable,
   color,
   EDGE,
+  Emblem,
   Head,
   Mark,
   Person,
@@ -14,7 +15,7 @@ import {
   type Mood,
 } from "../../kit/index.ts";
 import { Chunk } from "./Chunk.tsx";
-import { numbersTo, stockOf, type Layout } from "./layout.ts";
+import { isStranded, numbersTo, stockOf, type Layout } from "./layout.ts";
 
 /** Draws a server's case, centered on the origin. */
 export function Rack({
@@ -51,13 +52,14 @@ export function Station({ room, desk, x, layout, isLate }: StationProps) {
   const { id, chunks, isDown, isServer, isRider } = desk;
   const { screen, tile, columns, top, person, pitch, isShort, isWide } = layout;
   const isWhole = chunks.length === room.size;
-  const isStuck = numbersTo(room.size).some((n) => !chunks.includes(n) && stockOf(room, n).isLost);
-  const waiting: Mood = isStuck || isLate ? "sad" : "neutral";
+  const isChosen = !you && room.ledger?.offer?.to === id;
+  const waiting: Mood = isStranded(room, desk) || isLate ? "sad" : isChosen ? "happy" : "neutral";
   const mood: Mood = isDown ? "asleep" : isWhole ? "happy" : waiting;
   const nameY = isShort ? layout.desk + 27 : layout.desk + person + (isWide ? 20 : 12);
   const isReady = isWhole && !isServer && !isDown;
   const isPaused = nodeOf(id)?.status === "paused";
   const frame = isReady ? color("good") : isForChild ? color("brown") : EDGE;
+  const role = isWide && !isShort && !isForChild && (isRider ? "free rider" : isReady && "seed");
   const hasHead = isShort && isWide && (!isServer || isForChild);
   return (
     <At x={x}>
@@ -87,7 +89,7 @@ export function Station({ room, desk, x, layout, isLate }: StationProps) {
             <Chunk
               key={n}
               number={n}
-              x={((i % columns) - (columns - 1) / 2) * tile}
+              x={((i % columns) - (columns - 1) / 2) * tile - 1.5}
               y={top + 6 + (Math.floor(i / columns) + 0.5) * tile}
               size={tile}
               look={chunks.includes(n) ? "held" : stockOf(room, n).isLost ? "lost" : "missing"}
@@ -98,7 +100,12 @@ export function Station({ room, desk, x, layout, isLate }: StationProps) {
               {isServer && !isForChild ? (
                 <Rack size={person} isDown={isDown} />
               ) : (
-                <Person id={id} size={person} mood={mood} />
+                <>
+                  <Person id={id} size={person} mood={mood} />
+                  {isReady && !isForChild && (
+                    <Emblem name="video-game" y={0.34 * person} size={0.5 * person} />
+                  )}
+                </>
               )}
             </At>
           )}
@@ -107,7 +114,7 @@ export function Station({ room, desk, x, layout, isLate }: StationProps) {
         <Chip
           x={hasHead ? 12 : 0}
           y={nameY}
-          text={you === id ? "You" : id}
+          text={you === id ? "You" : role ? `${id}: ${role}` : id}
           size={isWide ? 15 : 13}
           hue={you === id ? "blue" : isRider ? "purple" : isReady ? "good" : "gray"}
           look={you === id ? "solid" : "soft"}

@@ -1,5 +1,5 @@
 /** Where things are in the players' room. */
-import type { Room } from "../../../../protocols/peer-to-peer/pictures.ts";
+import type { Desk, Room } from "../../../../protocols/peer-to-peer/pictures.ts";
 
 /** Returns the room's measurements. A short picture, for two runs together, has no floor. */
 export function layOut(width: number, height: number, desks: number) {
@@ -39,5 +39,11 @@ export function stockOf({ desks, uploads }: Room, chunk: number) {
     isLost: holders.length === 0 && !uploads.some((one) => one.isSent && one.chunk === chunk),
   };
 }
+
+/** Returns whether a player needs a chunk that is lost, or that only free riders have. */
+export const isStranded = (room: Room, { chunks }: Desk): boolean => {
+  const sharers = { ...room, desks: room.desks.filter(({ isRider }) => !isRider) };
+  return numbersTo(room.size).some((n) => !chunks.includes(n) && stockOf(sharers, n).isLost);
+};
 
 export const numbersTo = (count: number) => Array.from({ length: count }, (_, i) => i + 1);
