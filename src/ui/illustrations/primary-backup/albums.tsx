@@ -61,11 +61,15 @@ function isNews(message: Traveler, albums: Albums["albums"]): boolean {
   const recipient = albums.find(({ id }) => id === to);
   if (label.startsWith("refused")) return recipient?.isPrimary ?? false;
   if (label.startsWith("has")) return albums.every(({ epoch }) => epoch === 1);
+  // A log of one photo changes nothing at a server that has only that photo.
+  const isSame = recipient?.photos.length === 1 && recipient.photos[0]!.photo === message.value;
+  if (isSame && recipient.erased === 0) return false;
   if (label.endsWith(": full log") && fate === "arrived")
     return albums.some(
       ({ id, isPrimary, epoch }) =>
         id === from && isPrimary && epoch > 1 && epoch === recipient?.epoch,
     );
+  if (label.endsWith(": full log") && recipient?.isDown) return false;
   // A late photo changes nothing at a server that already has it.
   return fate === "flying" && !recipient?.photos.some(({ photo }) => photo === photoIn(message));
 }
@@ -113,12 +117,14 @@ function Read({ photo, isStale, width, size }: ReadProps) {
 }
 
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Albums>) {
-  const { isForChild, isCutEitherWay, nodeOf, actionOn } = useEnvironment();
+  const { isForChild, isCutEitherWay, nodeOf, actionOn, you } = useEnvironment();
   const { isTall, floor, phone, row, seat, phoneX, left, book, bulge } = layoutOf(width, height);
   const { albums, screens, saved, step, isLab, epochs, hasReads } = facts;
   const clients = hasReads ? CLIENTS.slice(0, 1) : CLIENTS;
   const hasOperator = isTall && !hasReads;
   const newest = albums.map(({ photos }) => photos.at(-1)?.photo);
+  // The epoch at the end of a log matters only when the logs disagree about it.
+  const isTied = new Set(albums.map(({ photos }) => photos.at(-1)?.epoch)).size === 1;
   const right = left + book.width + 2;
   const size = width > 500 && isTall ? 46 : isLab ? 24 : 30;
   const isSilent = (id: string) =>
@@ -138,6 +144,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
     // An old reply from a server that has since crashed would cross the newer ones.
     return own
       .slice(-1)
+      .filter(({ fate }) => fate !== "lost" || screens[id]?.outcome === null)
       .filter((one) => one.fate === "flying" || nodeOf(one.from)?.status !== "crashed");
   };
   // The middle of the operator's wire to the first album is also the middle of the second client's wire.
@@ -164,7 +171,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           <Book
             album={album}
             {...book}
-            epochs={epochs}
+            epochs={epochs === "photos" && isTied && !isLab ? "servers" : epochs}
             lost={isLab ? [] : facts.lost}
             cover={deciding === null ? null : coverOf(album, messages)}
           />
@@ -178,9 +185,12 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             <Client
               id={id}
               screen={screen}
-              // No one warns a client whose photo is only stranded.
+              // No one warns a client whose photo is only stranded, but a role-play shows what a mistake costs.
               isRobbed={saved.some(
-                (one) => one.client === id && one.isLost && (!isTrusting || one.copies === 0),
+                (one) =>
+                  one.client === id &&
+                  one.isLost &&
+                  (!isTrusting || you !== null || one.copies === 0),
               )}
               isDeleted={isTrusting && screen.photo === DELETED && screen.outcome === "ok"}
               size={phone}
@@ -209,6 +219,12 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           .slice(i + 1)
           .map((b, skipped) => {
             const inset = (skipped > 0 ? -0.2 : 0.2) * book.height;
+            const news = known
+              .filter(({ from, to }) => [from, to].includes(a.id) && [from, to].includes(b.id))
+              .filter((one) => isLab || (isNews(one, albums) && (isTall || one.fate === "flying")));
+            const isIdle = news.length === 0 && !a.isPrimary && !b.isPrimary;
+            const isPlayable = isLab || actionOn({ type: "link", from: a.id, to: b.id }) !== null;
+            if (isIdle && !isPlayable && !isCutEitherWay(a.id, b.id)) return null;
             return (
               <Wire
                 key={a.id + b.id}
@@ -216,10 +232,8 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
                 b={b.id}
                 from={[right, row(i) + inset]}
                 to={[right, row(i + 1 + skipped) - inset]}
-                bend={skipped > 0 ? bulge : (width > 500 && isTall && !isLab ? 0.6 : 0.3) * bulge}
-                messages={known.filter(
-                  (one) => isLab || (isNews(one, albums) && (isTall || one.fate === "flying")),
-                )}
+                bend={skipped > 0 ? bulge : (width > 500 && isTall && !isLab ? 0.52 : 0.3) * bulge}
+                messages={news}
                 size={size}
                 // On a phone, the outer cable is too close to the edge for a label.
                 hasLabel={!isLab && (width > 500 || skipped === 0)}
@@ -271,7 +285,11 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           />
         ))}
       {actionOn({ type: "choice", label: "n1" }) && (
-        <At x={phoneX + 0.6 * phone} y={row(2) + 0.15 * phone} scale={phone / 72}>
+        <At
+          x={phoneX + (width > 500 ? 0.85 : 0.6) * phone}
+          y={row(2) + 0.15 * phone}
+          scale={phone / 72}
+        >
           <Token choices={albums.map(({ id }) => id)} x={-22} y={-18} width={44} height={36}>
             <Crown size={34} />
           </Token>

@@ -36,7 +36,11 @@ function Picture({ facts, width, height, time, messages }: PictureProps<Roads>) 
         (Math.sqrt(latency / LATENCIES[0]!) - 1) /
           (Math.sqrt(LATENCIES.at(-1)! / LATENCIES[0]!) - 1),
       );
-  const news = messages.filter(({ label }) => !/^P[io]ng$/.test(label));
+  const hasPrimary = albums.some(({ isPrimary }) => isPrimary);
+  const news = messages
+    .filter(({ label }) => !/^P[io]ng$/.test(label))
+    // A seal and its report are out of date once a server has taken over.
+    .filter(({ label, fate }) => fate === "flying" || !hasPrimary || !/^seal/i.test(label));
   const verdict = verdictOf(facts);
   /** Draws a node from the middle of its left edge. */
   const draw = (id: string) => {

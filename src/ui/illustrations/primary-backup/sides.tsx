@@ -60,7 +60,7 @@ const WIDE: Layout = {
     ["c1", "n3", [154, 72], [470, 338]],
     ["n1", "n2", [302, 200], [418, 200]],
     ["n1", "n3", [302, 226], [418, 346]],
-    ["op", "n2", [276, 396], [540, 256]],
+    ["op", "n2", [276, 396], [450, 256]],
     ["n2", "n3", [650, 256], [650, 338]],
   ],
 };
@@ -94,7 +94,9 @@ const NARROW: Layout = {
 /** These links cross others, so they appear only when they matter. */
 const DIAGONALS = ["c1 n2", "c2 n1", "n1 n3"];
 const CORNER = ["c1", "n1"];
-const STEPS = Array.from({ length: 21 }, (_, i) => i / 20);
+/** The radius of the partition's bend. */
+const BEND = 50;
+const STEPS = Array.from({ length: 51 }, (_, i) => i / 50);
 
 /** Whether a message is part of the story. The rest is routine, such as confirmations and the pings to a backup. */
 function matters(message: Traveler, { albums, watch }: Albums): boolean {
@@ -103,7 +105,8 @@ function matters(message: Traveler, { albums, watch }: Albums): boolean {
   if (/^P[io]ng$/.test(label)) return [from, to].includes("n1") && watch !== null;
   if (label.endsWith("is primary"))
     return label.includes(to) && watch === null && albums[0]!.epoch === 1;
-  if (label.endsWith(": full log")) return to === "n1" && fate === "arrived";
+  if (label.endsWith(": full log"))
+    return to === "n1" && fate === "arrived" && albums[0]!.erased > 0;
   if (label.startsWith("refused")) return recipient?.isPrimary ?? false;
   if (label.startsWith("Update: "))
     return (
@@ -117,7 +120,7 @@ function matters(message: Traveler, { albums, watch }: Albums): boolean {
 /** Draws the partition around A's corner, which is a snowstorm for a child. */
 function Partition({ corner: [x, y] }: { readonly corner: Point }) {
   const { isForChild } = useEnvironment();
-  const d = `M${x} 0 V${y - 50} q0 50 -50 50 H0`;
+  const d = `M${x} 0 V${y - BEND} q0 ${BEND} ${-BEND} ${BEND} H0`;
   return (
     <>
       <g strokeLinecap="butt" style={{ fill: "none" }}>
@@ -160,7 +163,8 @@ function Network({
   isHidden,
 }: NetworkProps) {
   const { actionOn, isForChild, isCutEitherWay, nodeOf } = useEnvironment();
-  const isInCorner = ([x, y]: Point) => x < corner[0] + 6 && y < corner[1] + 6;
+  const isInCorner = ([x, y]: Point) =>
+    Math.hypot(Math.max(0, x - corner[0] + BEND), Math.max(0, y - corner[1] + BEND)) < BEND;
   return links.map(([a, b, from, to]) => {
     const own = messages
       .filter((one) => [a, b].includes(one.from) && [a, b].includes(one.to))
@@ -199,8 +203,12 @@ function Network({
     const photo = last && !isCutEitherWay(a, b) && photoIn(last);
     // A's links are too short to show a lost message next to their buttons.
     const hasRoom = isCrossing || !isBlocked || a !== "n1";
+    // A healed link makes a hole in the partition.
+    const hasHole = isSplit && !isBlocked && !isForChild && isInCorner(from) !== isInCorner(to);
+    const [cx, cy] = along(start, end, border);
     return (
       <g key={a + b}>
+        {hasHole && <circle cx={cx} cy={cy} r={size / 2} style={{ fill: SCENERY.wall }} />}
         {!isCrossing && (
           <Wire
             a={a}
@@ -209,7 +217,8 @@ function Network({
             to={to}
             messages={isStopped ? [] : own.slice(-1)}
             size={size}
-            hasLabel={!a.startsWith("c")}
+            // On a phone, the operator's link to C is too short for a label.
+            hasLabel={!a.startsWith("c") && !(a === "op" && b === "n3" && size === NARROW.photo)}
           />
         )}
         {isStopped && hasRoom && progress > 0.15 && (
@@ -276,8 +285,8 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
       {albums.map((album, i) => (
         <At key={album.id} {...at(album.id)}>
           <Book
-            // This lesson doesn't explain how a failover seals the backups.
-            album={{ ...album, isSealed: false }}
+            // This lesson doesn't explain how a failover seals the backups, and it draws the erased photos separately.
+            album={{ ...album, isSealed: false, erased: erased.length > 0 ? 0 : album.erased }}
             {...book}
             epochs={facts.epochs}
 

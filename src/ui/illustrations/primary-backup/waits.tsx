@@ -63,6 +63,7 @@ function Picture({ facts: writes, width, height, time }: PictureProps<readonly W
               .map(({ arrived }, k) => xOf(arrived) + (j - k) * (side + 10)),
           ),
         );
+        const fitsOnBar = xOf(safe) - xOf(waited) > (isWide ? 200 : 90);
         const awaited = places[backups];
         return (
           <At key={`${client} ${op}`} y={i * row}>
@@ -104,12 +105,12 @@ function Picture({ facts: writes, width, height, time }: PictureProps<readonly W
                   style={{ stroke: color("bad") }}
                 />
                 <Chip
-                  x={xOf(safe) + 10}
+                  x={fitsOnBar ? xOf(waited) + 16 : xOf(safe) + 10}
                   y={bar}
                   anchor="start"
                   hue="bad"
                   text={isWide ? `only 1 copy for ${seconds(safe - waited)}` : "1 copy"}
-                  size={isWide ? 16 : 13}
+                  size={isWide ? 14 : 13}
                 />
               </>
             )}
@@ -129,12 +130,17 @@ function Picture({ facts: writes, width, height, time }: PictureProps<readonly W
             {arrivals.map(({ to }, j) => (
               <At key={to} x={places[j]!} y={shelf}>
                 <Photo photo={photo} size={side} />
-                <At x={-side / 2 + (isWide ? 11 : 7)} y={side / 2 - 8}>
+                <At x={-side / 2 + 3} y={-side / 2 + 8}>
                   {isForChild ? (
                     <Head id={to} size={0.5 * side} />
                   ) : (
                     <Explained as="Copy: placed at the time that this server got the photo">
-                      <Chip text={to} hue={j === 0 ? "orange" : "blue"} look="solid" size={size} />
+                      <Chip
+                        text={to}
+                        hue={j === 0 ? "orange" : "blue"}
+                        look="solid"
+                        size={isWide ? 15 : 13}
+                      />
                     </Explained>
                   )}
                 </At>

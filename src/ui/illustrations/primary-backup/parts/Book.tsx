@@ -33,7 +33,7 @@ export function coverOf({ id, report, isDown }: Album, messages: readonly Travel
   );
   if (isDown) return "no answer";
   if (!report || isFar) return "?";
-  return `${report.length} ${report.length === 1 ? "write" : "writes"}\nlog from epoch ${report.synced}`;
+  return `${report.length} ${report.length === 1 ? "write" : "writes"}\nends in e${report.synced}`;
 }
 
 interface BookProps {
@@ -62,7 +62,10 @@ function statusOf(
   if (isSealed) return { text: "sealed", hue: "purple" } as const;
   if (isWaiting)
     return { text: isWide ? "holding its reply" : "reply held", hue: "warning" } as const;
-  return erased > 0 ? ({ text: `erased ${erased}`, hue: "bad" } as const) : null;
+  const noun = erased === 1 ? " photo" : " photos";
+  return erased > 0
+    ? ({ text: `erased ${erased}${isWide ? noun : ""}`, hue: "bad" } as const)
+    : null;
 }
 
 /** Draws a server as a photo album on a shelf, with its log in order. The origin is the middle of its left edge. */
@@ -86,12 +89,12 @@ export function Book({
   const pitch = (width - spine - 8) / slots.length;
   const size = Math.min(pitch - 5, height - 14);
   const isRoomy = height > 60;
-  const hasLabel = isRoomy && (isForChild || epochs !== "none");
+  const hasLabel = isRoomy && (isForChild || (isOpen && epochs !== "none"));
   // On a narrow spine, an animal's name takes the place of the lowest ring.
   const rings = hasLabel && isForChild && width <= 200 ? RINGS.slice(0, -1) : RINGS;
   const isPaused = nodeOf(id)?.status === "paused";
   const status = isOpen && isRoomy ? statusOf(album, width > 200, isPaused, hasPlug) : null;
-  const hue = isDown ? "gray" : album.isPrimary ? "orange" : "blue";
+  const hue = album.isDown ? "gray" : album.isPrimary ? "orange" : "blue";
   return (
     <Clickable
       subject={{ type: "node", id }}
@@ -123,6 +126,19 @@ export function Book({
             style={{ fill: isDown ? SCENERY.stone : SCENERY.paper }}
           />
         )}
+        {!isOpen && (
+          <>
+            <path d={`M${spine} ${top} v${height}`} />
+            <rect
+              x={0.34 * width}
+              y={0.64 * top}
+              width={0.54 * width}
+              height={0.64 * height}
+              rx={6}
+              style={{ fill: SCENERY.paper }}
+            />
+          </>
+        )}
         {rings.map((at) => (
           <path key={at} d={`M${spine - 4} ${at * height} q4 -4 8 0`} fill="none" />
         ))}
@@ -149,8 +165,8 @@ export function Book({
         <Explained as={cover === "?" && "Closed album: you haven’t been told what’s inside"}>
           <Text
             x={(width + spine) / 2}
-            text={width > 200 ? cover : cover.replace("from ", "from\n")}
-            size={width > 200 ? 18 : 13}
+            text={cover}
+            size={cover === "?" ? 26 : width > 200 ? 18 : 13}
           />
         </Explained>
       )}
@@ -193,6 +209,7 @@ export function Book({
             {photos[i] &&
               i === photos.length - 1 &&
               epochs === "photos" &&
+              !isDown &&
               isRoomy &&
               !isForChild && (
                 <Explained as="End of the log: the epoch in which the last photo was written">
@@ -206,7 +223,7 @@ export function Book({
               )}
           </At>
         ))}
-      {album.isSealed && (
+      {album.isSealed && cover !== "?" && (
         <>
           <path
             d={`M${width - 14} ${top} v${height}`}

@@ -54,7 +54,7 @@ export function Client({
   const node = useEnvironment().nodeOf(id);
   const isDown = node?.status === "crashed";
   const screen = isDown ? undefined : props.screen;
-  const width = Math.max(54, 0.68 * size);
+  const width = size > 90 ? 74 : 54;
   const mood: Mood | undefined =
     isRobbed && !isDown
       ? "sad"
@@ -84,6 +84,11 @@ export function Client({
         style={{ fill: SURFACE, stroke: EDGE }}
       />
       <path d={`M-7 ${5 - size / 2} h14`} strokeWidth={2.5} style={{ stroke: EDGE }} />
+      {!screen && !isDown && (
+        <At opacity={0.45}>
+          <Emblem name="camera" size={0.36 * size} />
+        </At>
+      )}
       {screen?.photo && (
         <At
           y={(isDeleted ? -0.27 : -0.11) * size}

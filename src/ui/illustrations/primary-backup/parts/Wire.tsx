@@ -19,6 +19,7 @@ const SHORTER: readonly (readonly [RegExp, string])[] = [
 ];
 const shorten = (message: Traveler): Traveler => ({
   ...message,
+  value: message.label.endsWith("full log") ? undefined : message.value,
   label: SHORTER.reduce((label, [long, short]) => label.replace(long, short), message.label),
 });
 

@@ -13,5 +13,8 @@ export function verdictOf({ saved, screens, isLab }: Albums) {
   if (last.isLost) return { text: `The new primary lacks ${photo}`, hue: "bad" } as const;
   return reachable === 1
     ? ({ text: `${photo}: only 1 ${copies > 1 ? "reachable " : ""}copy`, hue: "warning" } as const)
-    : ({ text: `${photo}: ${reachable} copies`, hue: "good" } as const);
+    : ({
+        text: `${photo}: ${reachable} ${copies > reachable ? "reachable " : ""}copies`,
+        hue: "good",
+      } as const);
 }
