@@ -7,8 +7,8 @@ const figureAt = (run: string, seconds: number, id: string) =>
   figureOf(play(scenario, `${run}.txt`, seconds), id);
 
 test.each([
-  ["4-commit-first", { coupons: 0, isSkipped: true }],
-  ["4-crash", { coupons: 1, isSkipped: false }],
+  ["4-commit-first", { coupons: 0, mailer: null, isSkipped: true }],
+  ["4-crash", { coupons: 1, mailer: "c2", isSkipped: false }],
 ])("in %s, Ann's order ends with %o", (run, order) => {
   expect(figureAt(run, 6.2, "steps")).toMatchObject({ facts: { orders: [order] } });
 });
@@ -28,6 +28,12 @@ test.each([
 ])("in %s, whether the bike is lost is %s", (run, isLost) => {
   expect(figureAt(run, 8.5, "watermark")).toMatchObject({
     facts: { orders: [{ item: "Book" }, { item: "Bike", isLost }] },
+  });
+});
+
+test("the rush shows each customer at the front of the line once", () => {
+  expect(figureAt("6-batches", 14.9, "backlog")).toMatchObject({
+    facts: { orders: ["Bob", "Fay", "Ann", "Joe"].map((key) => ({ key })) },
   });
 });
 

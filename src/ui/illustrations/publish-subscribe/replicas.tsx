@@ -63,7 +63,15 @@ function Shelf({
   const head = height > 80 ? 26 : 17;
   const [pitch, room] = [width / SLOTS, height - head - 5];
   const [across, down] = [0.39 * pitch, 0.4 * room];
-  const role = isDown ? "crashed" : isLeader ? "leader" : isOutOfSync ? "out of sync" : "follower";
+  const role = isDown
+    ? "crashed"
+    : isLeader
+      ? "leader"
+      : isUnseen
+        ? "running"
+        : isOutOfSync
+          ? "out of sync"
+          : "follower";
   const gone = erased.find((item) => !items.includes(item));
   return (
     <Clickable subject={{ type: "node", id }} x={-4} y={-4} width={width + 8} height={height + 8}>
@@ -124,13 +132,13 @@ function Shelf({
       )}
       {gone && !isUnseen && items.length < SLOTS && (
         <At x={pitch * (items.length + 0.5)} y={head + room / 2}>
-          <At opacity={0.3}>
+          <At opacity={0.45}>
             <Emblem name={emblemOf(gone)} size={0.88 * Math.min(pitch, room)} />
           </At>
-          {pitch > 60 ? (
-            <Chip text="erased" hue="bad" look="solid" size={13} />
+          {room > 60 ? (
+            <Chip y={room / 2 - 4} text="erased" hue="bad" look="solid" size={13} />
           ) : (
-            <Mark kind="cross" />
+            <Mark kind="cross" x={0.26 * pitch} size={16} />
           )}
         </At>
       )}
@@ -173,16 +181,19 @@ function Producer({
       : hues.has("good")
         ? "happy"
         : "neutral";
-  const icon = isLarge ? 48 : 20;
+  const icon = isLarge ? 44 : 20;
+  // The kit gives Maya the same look as Ann, who is in the earlier scenes.
+  const { isForChild, isLab } = useEnvironment();
+  const who = isForChild || isLab ? { id: SHOP } : { look: 6 };
   return (
     <>
-      <Person id={SHOP} x={width / 2} y={12 + size / 2} size={size} mood={mood} />
+      <Person {...who} x={width / 2} y={12 + size / 2} size={size} mood={mood} />
       <Chip x={width / 2} y={size + 14} text={SHOP} hue="ink" look="solid" size={13} />
       {orders.map((order, i) => (
         <At key={order.op} y={size + 34 + pitch * (i + 0.5)}>
-          <Emblem name={emblemOf(order.item)} x={icon / 2 + 3} size={icon} />
+          <Emblem name={emblemOf(order.item)} x={icon / 2 + (isLarge ? 7 : 3)} size={icon} />
           <Chip
-            x={icon + 6}
+            x={icon + (isLarge ? 13 : 6)}
             anchor="start"
             {...verdictOf(order)}
             look={order.isLost ? "solid" : "soft"}
@@ -288,7 +299,7 @@ function Election({
 }
 
 function Picture({ facts, width, height, messages: all, deciding }: PictureProps<Copies>) {
-  const { isForChild } = useEnvironment();
+  const { isForChild, nodeOf } = useEnvironment();
   const { logs, leader, watermark, isr, minimum } = facts;
   const [isWide, isTall] = [width > 500, height > 250];
   const { orders, left, shelf, panel } = isWide ? WIDE : NARROW;
@@ -296,10 +307,15 @@ function Picture({ facts, width, height, messages: all, deciding }: PictureProps
   const margin = isWide ? 12 : 4;
   const tall = (height - top - (isTall ? 36 : 5) - 2 * gap) / 3;
   const yOf = (i: number): number => top + i * (tall + gap);
-  // The cross of a lost message would look like another crash.
+  const isUp = (id: string): boolean => nodeOf(id)?.status !== "crashed";
+  const isOpen = leader !== null && isUp(leader);
+  // The cross of a lost message would look like another crash, and an arrow to a follower like an order that it took.
   const messages =
     deciding === null
-      ? all.filter(({ value, fate }) => value !== undefined && fate !== "lost")
+      ? all
+          .filter(({ value, fate }) => value !== undefined && fate !== "lost")
+          .filter(({ from, to }) => from !== SHOP || to === leader)
+          .filter(({ from, to, fate }) => fate === "flying" || (isUp(from) && isUp(to)))
       : [];
   const mark = left + (shelf * (watermark ?? 0)) / SLOTS;
   const readable = logs.find(({ id }) => id === leader)?.items.slice(0, watermark ?? 0) ?? [];
@@ -313,6 +329,20 @@ function Picture({ facts, width, height, messages: all, deciding }: PictureProps
       <rect width={width} height={height} rx={10} style={{ fill: SCENERY.sky }} />
       <rect width={orders + 8} height={height} rx={10} style={{ fill: SCENERY.grass }} />
       <Producer facts={facts} width={orders} height={height} />
+      {isWide && isTall && (
+        <At y={height - 40}>
+          <Emblem name="convenience-store" x={40} size={60} />
+          <Chip
+            x={76}
+            y={8}
+            anchor="start"
+            text={isOpen && isEnough ? "Open" : "Closed"}
+            hue={isOpen && isEnough ? "good" : "bad"}
+            look="solid"
+            size={16}
+          />
+        </At>
+      )}
       {watermark !== null && isTall && (
         <>
           <path

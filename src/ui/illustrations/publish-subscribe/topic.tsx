@@ -1,13 +1,13 @@
 /** From top to bottom: the shop, the broker's logs, the subscribers, and the customers. */
-import type { Topic } from "../../../protocols/publish-subscribe/topic.ts";
+import type { Reader, Shelf, Topic } from "../../../protocols/publish-subscribe/topic.ts";
 import {
   At,
-  Chip,
   Clickable,
   color,
   EDGE,
   Envelope,
   Head,
+  hueOf,
   Link,
   Mark,
   Panel,
@@ -22,6 +22,7 @@ import {
   type Traveler,
 } from "../kit/index.ts";
 import { Crate } from "./parts/Crate.tsx";
+import { Lawn } from "./parts/Lawn.tsx";
 import { Log } from "./parts/Log.tsx";
 import { Customer, Station } from "./parts/Subscribers.tsx";
 
@@ -30,6 +31,7 @@ const WIDE = { roof: 62, base: 224, heads: 284, floor: 376, shop: 124, sign: 250
 const NARROW = { roof: 42, base: 166, heads: 208, floor: 276, shop: 72, sign: 170, station: 116 };
 const SHOP = "shop";
 const STRIPES = 6;
+const COUPON_VALUE = 20;
 
 /** Returns the messages that carry events or commits, with short labels. */
 function shown(messages: readonly Traveler[], hidesLost: boolean): Traveler[] {
@@ -39,8 +41,16 @@ function shown(messages: readonly Traveler[], hidesLost: boolean): Traveler[] {
     .map((one) => ({ ...one, label: one.value ?? one.label.replace(/:.*/, "") }));
 }
 
-/** Draws a storefront from its top left corner. */
-function Shop({ width, height }: { readonly width: number; readonly height: number }) {
+/** Draws a storefront from its top left corner. `loss` is what duplicate coupons have cost, in dollars. */
+function Shop({
+  width,
+  height,
+  loss,
+}: {
+  readonly loss: number;
+  readonly width: number;
+  readonly height: number;
+}) {
   const isDown = useEnvironment().nodeOf(SHOP)?.status === "crashed";
   const stripe = width / STRIPES;
   return (
@@ -61,7 +71,14 @@ function Shop({ width, height }: { readonly width: number; readonly height: numb
           />
         ))}
       </g>
-      <Text x={width / 2} y={0.69 * height} text={SHOP} size={width > 100 ? 18 : 13} weight={800} />
+      <Text
+        x={width / 2}
+        y={0.69 * height}
+        text={loss > 0 ? `${SHOP}: −$${loss}` : SHOP}
+        hue={loss > 0 ? "bad" : undefined}
+        size={width > 100 ? 18 : 13}
+        weight={800}
+      />
       {isDown && <Mark kind="cross" x={width} y={10} />}
     </Clickable>
   );
@@ -98,6 +115,12 @@ function Strip({ facts, width, height }: PictureProps<Topic>) {
   const { length, flags } = facts.shelves[0]!;
   return (
     <>
+      <rect
+        width={width}
+        height={height}
+        rx={10}
+        style={{ fill: hasMailers ? SCENERY.grass : SCENERY.sky }}
+      />
       <At x={2} y={2}>
         <Logs
           facts={facts}
@@ -141,41 +164,28 @@ function StartFlag() {
   );
 }
 
-/** Returns the orders to draw, and where. In a scene about the group, customers stand under their own mailer. */
-function queueOf({ orders, readers, shelves, focus }: Topic, width: number) {
-  if (focus !== "group" && focus !== "stalls") {
-    const room = width / Math.max(3, orders.length);
-    return orders.map((order, i) => ({
-      id: String(order.op),
-      x: width / 2 + room * (i - (orders.length - 1) / 2),
-      room,
-      order,
-      earlier: undefined,
-    }));
-  }
-  const room = width / readers.length;
-  return shelves.flatMap(({ flags }, p) => {
-    const [order, earlier] = orders.filter(({ partition }) => partition === p).toReversed();
-    const owner = readers.findIndex(({ id }) => id === flags[0]!.owner);
-    const isShared = shelves.some((one, q) => q !== p && one.flags[0]!.owner === flags[0]!.owner);
-    const place = focus === "stalls" || isShared || owner < 0 ? p : owner;
-    const isRepeat = focus === "group" && earlier?.key === order?.key;
-    const spot = { id: `P${p}`, x: room * (place + 0.5), room };
-    return order ? [{ ...spot, order, earlier: isRepeat ? earlier : undefined }] : [];
-  });
-}
-
 /** Draws the events of a batch in flight, next to its link. */
-function Convoy({ message, size }: { readonly message: Traveler; readonly size: number }) {
+function Convoy({
+  message,
+  shelf,
+  size,
+}: {
+  readonly shelf: Shelf;
+  readonly message: Traveler;
+  readonly size: number;
+}) {
   const count = Number(/^(\d+) events/.exec(message.label)?.[1] ?? 0);
-  return Array.from({ length: Math.min(count, 5) }, (_, i) => (
-    <Envelope key={i} x={56 + 1.1 * size * (i + 0.5)} size={size} hue="orange" />
-  ));
+  return shelf.entries
+    .filter(({ offset }) => offset >= shelf.flags[0]!.offset)
+    .slice(0, Math.min(count, 5))
+    .map(({ key }, i) => (
+      <Envelope key={i} x={56 + 1.1 * size * (i + 0.5)} size={size} hue={hueOf(key)} />
+    ));
 }
 
 function Picture(props: PictureProps<Topic>) {
-  const { facts, width, height, time, deciding } = props;
-  const { isForChild, you } = useEnvironment();
+  const { facts, width, height, deciding } = props;
+  const { isForChild, you, nodeOf } = useEnvironment();
   if (height < 250) return <Strip {...props} />;
   const { broker, readers, orders } = facts;
   const isWide = width > 500;
@@ -183,10 +193,20 @@ function Picture(props: PictureProps<Topic>) {
   const isUnseen = deciding !== null;
   // Commits would distract from the copies in the first scene, and from the flags in the one about stalls.
   const hasCommits = facts.focus !== "fan-out" && facts.focus !== "stalls";
-  // In the scene about the group, "Lost: Bob" would suggest that the event is gone, although it's still in the log.
-  const messages = shown(props.messages, isUnseen || facts.focus === "group").filter(
-    ({ from, to }) => hasCommits || to !== broker || from === SHOP,
+  // The label "Lost: Bob" would suggest that the event is gone, although it's still in the log.
+  const messages = shown(props.messages, isUnseen).filter(({ from, fate }) =>
+    from === broker ? fate !== "lost" || facts.focus === "lab" : hasCommits || from === SHOP,
   );
+  /** Returns a subscriber's messages, without the events that it discards or the arrows from before its crash. */
+  const messagesOf = ({ id, kind, generation, isInSetup }: Reader): Traveler[] =>
+    messages.filter(({ fate, value }) => {
+      if (isInSetup) return false;
+      if (nodeOf(id)?.status === "crashed") return fate !== "arrived";
+      return kind !== "mailer" || generation !== null || value === undefined;
+    });
+  const mailers = readers.filter(({ kind }) => kind === "mailer").length;
+  const countsLosses = isWide && (facts.focus === "steps" || facts.focus === "generations");
+  const duplicates = orders.reduce((sum, { coupons }) => sum + Math.max(0, coupons - 1), 0);
   const margin = isWide ? 12 : 5;
   const [left, street] = [width - sign - margin - 14, 0.6 * roof];
   const name = you === broker ? "You" : broker;
@@ -205,23 +225,27 @@ function Picture(props: PictureProps<Topic>) {
         rx={10}
         style={{ fill: SCENERY.grass }}
       />
-      {facts.focus === "group" && (
+      {(facts.focus === "group" || you === broker) && (
         <>
           <Panel
             x={margin / 2}
             y={heads - 6}
-            width={width - margin}
+            width={(width * mailers) / readers.length - margin}
             height={floor - heads + 12}
             hue="blue"
             isDashed
           />
           {isWide && !isForChild && (
-            <Chip x={width / 3} y={heads - 14} text="consumer group" hue="blue" look="solid" />
+            <Text x={width / 3} y={heads - 16} text="consumer group" hue="blue" size={13} />
           )}
         </>
       )}
       <At x={margin + 12} y={margin - 1}>
-        <Shop width={shop} height={roof - margin - 4} />
+        <Shop
+          width={shop}
+          height={roof - margin - 4}
+          loss={countsLosses && !isUnseen ? COUPON_VALUE * duplicates : 0}
+        />
       </At>
       <Clickable
         subject={{ type: "node", id: broker }}
@@ -273,7 +297,7 @@ function Picture(props: PictureProps<Topic>) {
               b={reader.id}
               from={[x, base + 2]}
               to={[x, heads]}
-              messages={reader.isInSetup ? [] : messages}
+              messages={messagesOf(reader)}
               hasLabel={hasLabel(reader.id)}
             />
             {facts.focus === "lag" &&
@@ -282,7 +306,7 @@ function Picture(props: PictureProps<Topic>) {
                 .filter(({ to, fate }) => to === reader.id && fate === "flying")
                 .map((message) => (
                   <At key={message.id} x={x} y={base + 14 + (heads - base - 26) * message.progress}>
-                    <Convoy message={message} size={isWide ? 40 : 20} />
+                    <Convoy message={message} shelf={facts.shelves[0]!} size={isWide ? 40 : 20} />
                   </At>
                 ))}
           </g>
@@ -291,20 +315,9 @@ function Picture(props: PictureProps<Topic>) {
       <At x={width / 2} y={(base + heads) / 2 + 2}>
         <StartFlag />
       </At>
-      {(isUnseen || orders.length === 0) && (
-        <Text
-          x={width / 2}
-          y={(floor + height) / 2}
-          text={isUnseen ? "?" : isForChild ? "No cards yet" : "No coupons yet"}
-          weight={500}
-        />
-      )}
-      {!isUnseen &&
-        queueOf(facts, width).map(({ id, x, room, ...customer }) => (
-          <At key={id} x={x} y={(floor + height) / 2 + (isWide ? 4 : 2)}>
-            <Customer {...customer} width={room} now={facts.focus === "lag" ? time : null} />
-          </At>
-        ))}
+      <At y={(floor + height) / 2 + (isWide ? 4 : 2)}>
+        <Lawn {...props} />
+      </At>
     </>
   );
 }

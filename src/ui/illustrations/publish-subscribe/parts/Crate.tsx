@@ -27,13 +27,9 @@ export function Crate({ batch, lag, width }: CrateProps) {
         style={{ fill: tint("orange", 0.2), stroke: color("orange") }}
       />
       {Array.from({ length: batch }, (_, i) => (
-        <rect
+        <path
           key={i}
-          x={left + i * pitch + 1.5}
-          y={-11}
-          width={pitch - 3}
-          height={22}
-          rx={2}
+          d={`M${left + i * pitch + 1.5} -11 h${pitch - 3} v22 h${3 - pitch} Z m${pitch - 3} 0 l${1.5 - pitch / 2} 11 l${1.5 - pitch / 2} -11`}
           strokeWidth={1.2}
           style={
             i < lag ? { fill: SCENERY.wood, stroke: EDGE } : { fill: SCENERY.paper, stroke: FAINT }

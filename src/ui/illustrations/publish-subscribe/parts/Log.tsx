@@ -24,7 +24,7 @@ interface PennantProps {
   readonly showsGeneration: boolean;
   /** Whether the owner isn't reading. */
   readonly isIdle: boolean;
-  /** The length of the pole. A negative one hangs down from the shelf. */
+  /** The length of the pole. Stock's is negative, so it hangs down from the shelf. */
   readonly pole: number;
   readonly size: number;
 }
@@ -36,7 +36,7 @@ function Pennant({
   pole,
   size,
 }: PennantProps) {
-  const text = `${owner ?? "no owner"}${showsGeneration && owner ? `, generation ${generation}` : ""}`;
+  const text = `${owner ?? (pole > 0 ? "no owner" : "s1")}${showsGeneration && owner && pole > 0 ? `, ${size > 13 ? "generation" : "gen"} ${generation}` : ""}`;
   const length = useEnvironment().measure(text, size) + 12;
   const tall = size + 3;
   const top = pole > 0 ? -pole : -pole - tall;
@@ -226,7 +226,7 @@ export function Log({
         <At key={i} x={xAt(flag.offset)} y={floor}>
           <Pennant
             flag={flag}
-            showsGeneration={focus === "generations" && isWide}
+            showsGeneration={focus === "generations"}
             isIdle={isRed}
             pole={i === 0 ? tall + size + (height > 45 ? 7 : 3) : -27}
             size={size}
@@ -279,7 +279,7 @@ export function Log({
           <Explained as="Lag: events in the log that the mailer hasn’t committed">
             <Chip
               x={end / 2 - 3}
-              y={14 - floor}
+              y={(isWide ? 18 : 14) - floor}
               text={`Lag: ${lag}`}
               hue={lag > 5 ? "warning" : "good"}
               look="solid"

@@ -111,7 +111,7 @@ function Work({ facts: { focus, commitsFirst }, reader: { id, task }, width }: S
   return (commitsFirst ? steps.toReversed() : steps).map(({ text, hue }, i) => (
     <Chip
       key={i}
-      y={-15 - (1 - i) * (1.2 * size + 9)}
+      y={(size > 13 ? -19 : -15) - (1 - i) * (1.2 * size + 9)}
       text={size > 13 && text === "Send" ? `Send to ${task.name}` : text}
       hue={hue}
       look={hue === "gray" ? "open" : "solid"}
@@ -137,8 +137,7 @@ export function Station(props: StationProps) {
     kind !== "mailer" ? null : isInSetup ? "setting up" : generation === null ? "idle" : held;
   const note =
     status === "up" ? role : [status, status === "paused" && role].filter(Boolean).join(", ");
-  // A mailer discards any event that arrives after it has lost its partition.
-  const hasDiscarded = status === "up" && generation === null && !reader.task?.isSent;
+  const isIdle = status === "up" && generation === null;
   // The lab's counters are narrower, so the screen and the stock count show only the latest name.
   const isLab = facts.focus === "lab";
   const latest = isLab && kind !== "mailer" && status !== "crashed" ? names.at(-1) : undefined;
@@ -158,9 +157,9 @@ export function Station(props: StationProps) {
     <Clickable
       subject={{ type: "node", id }}
       x={-half - 2}
-      y={top - 66 * zoom}
+      y={top - 68 * zoom - 3}
       width={width + 4}
-      height={66 * zoom - top + 3}
+      height={68 * zoom - top + 6}
     >
       <rect
         x={-half}
@@ -189,7 +188,14 @@ export function Station(props: StationProps) {
       )}
       <At x={width > 80 ? 0.18 * width : 4} y={top}>
         {isUnseen && <Mark kind="unknown" y={-26} size={30} />}
-        {!isUnseen && kind === "mailer" && !isInSetup && !hasDiscarded && <Work {...props} />}
+        {!isUnseen &&
+          kind === "mailer" &&
+          !isInSetup &&
+          (isIdle ? (
+            <Emblem name="hot-beverage" y={-20 * zoom} size={40 * zoom} />
+          ) : (
+            <Work {...props} />
+          ))}
         {!isUnseen && isInSetup && (
           <Explained
             as="Setting up: getting ready to read a partition"
@@ -200,12 +206,12 @@ export function Station(props: StationProps) {
         )}
         {latest && <Chip y={-26} text={latest} hue={hueOf(latest)} size={isWide ? 17 : 13} />}
         {copy && <Copy name={copy} width={width} />}
-        {!isUnseen && !isLab && !copy && heard && (
+        {!isUnseen && !isLab && !copy && status !== "crashed" && heard && (
           <Text
             y={-24}
-            text={heard.join(", ") || "nothing"}
-            max={0.62 * width}
-            size={isWide ? 17 : 13}
+            text={heard.join(", ") || (reader.task ? `${reader.task.name}…` : "nothing")}
+            max={0.6 * width}
+            size={isWide ? 16 : 13}
             hue={heard.length > 0 ? undefined : "gray"}
           />
         )}
@@ -222,7 +228,7 @@ export function Station(props: StationProps) {
       <Text
         y={top / 2}
         text={isWide && note && !isUnseen ? `${id}: ${note}` : id}
-        size={isWide ? 14 : 13}
+        size={isWide && status !== "paused" ? 14 : 13}
         hue={status === "crashed" ? "bad" : undefined}
       />
     </Clickable>
@@ -232,7 +238,7 @@ export function Station(props: StationProps) {
 const COUPON = "M-23 -13 H23 v8 a5 5 0 0 0 0 10 v8 H-23 v-8 a5 5 0 0 0 0 -10 Z";
 
 /** The looks of the customers whose names the kit doesn't know. */
-const LOOKS: Readonly<Record<string, number>> = { Cam: 3, Dan: 5, Gus: 5, Ivy: 6, Joe: 2 };
+const LOOKS: Readonly<Record<string, number>> = { Cam: 3, Dan: 5, Gus: 5, Ivy: 6, Joe: 7 };
 
 type Purchase = Pick<
   Topic["orders"][number],
@@ -247,7 +253,7 @@ function Coupon({
   readonly order: Purchase;
   readonly isWide: boolean;
 }) {
-  const prize = useEnvironment().isForChild ? "card" : "$20";
+  const [prize, nothing] = useEnvironment().isForChild ? ["card", "none"] : ["$20", "$0"];
   const hue = isSkipped || coupons > 1 ? "bad" : coupons === 1 ? "good" : "gray";
   const count = coupons > 1 && !isWide ? `× ${coupons}` : prize;
   return (
@@ -259,7 +265,7 @@ function Coupon({
         style={{ fill: coupons === 0 ? SURFACE : tint(hue, 0.3), stroke: color(hue) }}
       />
       <Text
-        text={isSkipped ? "none" : coupons === 0 ? "…" : count}
+        text={isSkipped ? nothing : coupons === 0 ? "…" : count}
         size={isWide ? 15 : 13}
         hue={hue}
         weight={800}
@@ -275,16 +281,18 @@ interface CustomerProps {
   readonly width: number;
   /** The time, if the scene is about how long the customer waits. */
   readonly now: number | null;
+  /** Whether the order is held up. */
+  readonly isStuck?: boolean;
 }
 
 /** Draws a customer and their coupons, centered on the origin. */
-export function Customer({ order, earlier, width, now }: CustomerProps) {
+export function Customer({ order, earlier, width, now, isStuck }: CustomerProps) {
   const { key, coupons, isSkipped, placed, served } = order;
   const isWide = width > 150;
-  const mood = isSkipped ? "sad" : ((["neutral", "happy"] as const)[coupons] ?? "worried");
+  const mood = isSkipped ? "sad" : coupons > 0 ? "happy" : isStuck ? "worried" : "neutral";
   const wait = now === null ? "" : `: ${(((served ?? now) - placed) / 1e6).toFixed(1)} s`;
   const shown = earlier ? [earlier, order] : isWide && coupons > 1 ? [order, order] : [order];
-  const face = isWide ? (shown.length > 1 ? -60 : -52) : earlier ? -44 : -27;
+  const face = isWide ? (shown.length > 1 ? -52 : now === null ? -36 : -52) : earlier ? -44 : -27;
   return (
     <>
       <Head id={key} look={LOOKS[key] ?? 0} x={face} size={isWide ? 52 : 30} mood={mood} />

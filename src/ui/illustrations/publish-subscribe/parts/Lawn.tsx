@@ -1,0 +1,93 @@
+/** The lawn under the subscribers, where the customers wait for their coupons. */
+import type { Topic } from "../../../../protocols/publish-subscribe/topic.ts";
+import { At, Bubble, Emblem, Text, useEnvironment, type PictureProps } from "../../kit/index.ts";
+import { Customer } from "./Subscribers.tsx";
+
+/** A customer in the rush starts to worry after this many µs. */
+const LONG_WAIT = 3e6;
+
+/** Returns the orders to draw, and where. In a scene about the group, customers stand under their own mailer. */
+function queueOf({ orders, readers, shelves, focus }: Topic, width: number) {
+  if (focus !== "group" && focus !== "stalls") {
+    const room = width / Math.max(3, orders.length);
+    return orders.map((order, i) => ({
+      id: String(order.op),
+      x: width / 2 + room * (i - (orders.length - 1) / 2),
+      room,
+      order,
+      earlier: undefined,
+    }));
+  }
+  const room = width / readers.length;
+  const owners = shelves.map(
+    ({ flags }, p) =>
+      orders.findLast(({ partition }) => partition === p)?.mailer ?? flags[0]!.owner,
+  );
+  const places = owners.map((owner) => readers.findIndex(({ id }) => id === owner));
+  const isByMailer =
+    focus === "group" && !places.includes(-1) && new Set(places).size === places.length;
+  return places.flatMap((own, p) => {
+    const [order, earlier] = orders.filter(({ partition }) => partition === p).toReversed();
+    const place = isByMailer ? own : p;
+    const isRepeat = focus === "group" && earlier?.key === order?.key;
+    const spot = { id: `P${p}`, x: room * (place + 0.5), room };
+    return order ? [{ ...spot, order, earlier: isRepeat ? earlier : undefined }] : [];
+  });
+}
+
+/** Returns what a lone customer says, if anything. */
+function remarkOf(coupons: number, isStuck: boolean): string | null {
+  if (coupons === 0) return isStuck ? "Where’s my coupon?" : null;
+  return coupons > 1 ? "Best store ever!" : null;
+}
+
+/** Draws the customers in a row that is centered on y = 0. */
+export function Lawn({ facts, width, time, deciding }: PictureProps<Topic>) {
+  const { isForChild } = useEnvironment();
+  const { focus, orders, shelves } = facts;
+  const isWide = width > 500;
+  if (deciding !== null || orders.length === 0) {
+    const empty = isForChild
+      ? "No cards yet"
+      : focus === "lag"
+        ? "No one is waiting"
+        : "No coupons yet";
+    return (
+      <>
+        {(isWide ? [0.07, 0.15, 0.23, 0.77, 0.85, 0.93] : [0.08, 0.92]).map((share, i) => (
+          <Emblem
+            key={share}
+            name={i % 3 === 1 ? "deciduous-tree" : "house"}
+            x={share * width}
+            size={isWide ? 50 : 34}
+          />
+        ))}
+        <Text
+          x={width / 2}
+          text={deciding === null ? empty : "You can’t see who has a coupon"}
+          weight={500}
+        />
+      </>
+    );
+  }
+  const canSpeak = isWide && !isForChild && focus === "steps" && orders.length === 1;
+  return queueOf(facts, width).map(({ id, x, room, order, earlier }) => {
+    const isStuck =
+      focus === "lag"
+        ? time - order.placed > LONG_WAIT
+        : shelves[order.partition]?.isStalled === true;
+    const remark = canSpeak && remarkOf(order.coupons, isStuck);
+    return (
+      <At key={id} x={x}>
+        <Customer
+          order={order}
+          earlier={earlier}
+          width={room}
+          now={focus === "lag" ? time : null}
+          isStuck={isStuck}
+        />
+        {remark && <Bubble x={-92} side="left" text={remark} size={17} />}
+      </At>
+    );
+  });
+}
