@@ -22,7 +22,7 @@ import { Clock, OFFSETS } from "./parts/Clock.tsx";
 import { layOut, type Layout } from "./parts/layout.ts";
 import { Mail } from "./parts/Mail.tsx";
 import { compare, Edges, Overlap, Quorums } from "./parts/Quorums.tsx";
-import { Street } from "./parts/Street.tsx";
+import { moodOfAlice, Street } from "./parts/Street.tsx";
 
 interface ReplicaProps {
   readonly copy: Copy;
@@ -119,12 +119,28 @@ function Replica({
   );
 }
 
-function Clients({ facts: { clients, rounds }, layout }: { facts: Store; layout: Layout }) {
+interface ClientsProps {
+  readonly facts: Store;
+  readonly layout: Layout;
+  readonly isDeciding: boolean;
+}
+
+function Clients({ facts, layout, isDeciding }: ClientsProps) {
+  const { clients, rounds } = facts;
   const { xOf, person, isWide, isLab } = layout;
   const max = isLab ? (isWide ? 130 : 88) : isWide ? 170 : clients.length < 3 ? 116 : 100;
   // Three people on a phone have room for one bubble.
   const speaker = rounds.at(-1)?.client ?? clients[0];
-  const { dialFor } = useEnvironment();
+  const { dialFor, nodeOf } = useEnvironment();
+  // An old answer would compete with the latest two requests, or give away a decision. Once a parcel goes
+  // out, Alice reacts to that instead of her write.
+  const hasNews = (id: string): boolean =>
+    isLab ||
+    Boolean(nodeOf(id)?.waitingSince) ||
+    (!isDeciding &&
+      rounds
+        .slice(id === "c1" && moodOfAlice(facts) ? -1 : -2)
+        .some(({ client }) => client === id));
   // On a phone, the names make room for the clocks that the learner can set.
   const isTight = !isWide && layout.ids.some((id) => dialFor(`clock ${id}`, OFFSETS));
   return clients.map((id, i) => (
@@ -140,10 +156,14 @@ function Clients({ facts: { clients, rounds }, layout }: { facts: Store; layout:
           <Person id={id} size={person} />
         </Clickable>
       ) : (
-        <Person id={id} size={person} />
+        <Person
+          id={id}
+          size={person}
+          mood={isDeciding ? "neutral" : id === "c1" ? moodOfAlice(facts) : undefined}
+        />
       )}
       <Chip y={person / 2 + (isTight ? 5 : 8)} text={id} size={13} />
-      {(isWide || clients.length < 3 || id === speaker) && (
+      {hasNews(id) && (isWide || clients.length < 3 || id === speaker) && (
         <Speech
           id={id}
           x={(i === 0 ? 0.42 : -0.42) * person}
@@ -173,6 +193,9 @@ function Sizes({
   const readSize = !lab && last && !last.isWrite ? last.need : sizes.r;
   const [letter, r] = isRace ? ["W", w] : ["R", readSize];
   const isSloppy = lab?.isSloppy ?? copies.some(({ isStandIn }) => isStandIn);
+  // A write without a quorum has nothing for a read to overlap with.
+  const isPartial = !lab && rounds.some(({ isWrite, stage }) => isWrite && stage === "failed");
+  const promise = isPartial ? "" : "quorums overlap";
   const sign = r + w > n ? ">" : r + w === n ? "=" : "<";
   return (
     <At x={66} y={y}>
@@ -185,7 +208,7 @@ function Sizes({
       />
       <Text
         y={31}
-        text={r + w <= n ? "might not overlap" : isSloppy ? "but sloppy" : "quorums overlap"}
+        text={r + w <= n ? "might not overlap" : isSloppy ? "but sloppy" : promise}
         hue="gray"
         size={13}
       />
@@ -221,12 +244,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Stor
     facts.copies.every(({ id }) => nodeOf(id)?.status !== "crashed");
   return (
     <>
-      <rect
-        width={width}
-        height={(street ?? height + 4) - 4}
-        rx={12}
-        style={{ fill: SCENERY.paper }}
-      />
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.paper }} />
       <Overlap shared={shared} rows={layout.isLab ? lastRead + 1 : rounds.length} layout={layout} />
       <Mail facts={{ ...facts, rounds: known }} layout={layout} messages={messages} />
       {facts.copies.map((copy) => (
@@ -242,7 +260,11 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Stor
             last.heard[copy.id] !== last.city &&
             copy.city === last.city
           }
-          client={last?.coordinator === copy.id ? last.client : undefined}
+          client={
+            last?.coordinator === copy.id && !isRace && nodeOf(copy.id)?.status !== "crashed"
+              ? last.client
+              : undefined
+          }
         />
       ))}
       <Quorums rounds={rounds} layout={layout} />
@@ -263,7 +285,9 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Stor
           size={isWide ? 15 : 13}
         />
       )}
-      {layout.person > 0 && <Clients facts={facts} layout={layout} />}
+      {layout.person > 0 && (
+        <Clients facts={facts} layout={layout} isDeciding={deciding !== null} />
+      )}
       {layout.isLab && layout.person > 0 && (
         <Text
           x={width / 2}

@@ -23,7 +23,6 @@ function Picture({ facts, width, height }: PictureProps<Writes>) {
       ))}
       {facts.map(({ city, at, tag }, i) => {
         const place = isSwapped ? 1 - i : i;
-        const wins = place === facts.length - 1;
         return (
           <g key={i}>
             <Arrow
@@ -42,9 +41,9 @@ function Picture({ facts, width, height }: PictureProps<Writes>) {
             <Chip
               x={xOf(place)}
               y={bottom}
-              text={`${city} ${seconds(tag.counter)}${wins ? " wins" : ""}`}
+              text={`${city} ${seconds(tag.counter)}`}
               hue={hueOf(city)}
-              look={wins ? "solid" : "gone"}
+              look="solid"
               size={size}
             />
           </g>

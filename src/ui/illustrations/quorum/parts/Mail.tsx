@@ -27,8 +27,12 @@ interface MailProps {
 
 /** Returns the path from one node to another: an arch between replicas, or a line to a client. */
 function routeOf(a: string, b: string, { xOf, columnOf, top, person, arc }: Layout) {
-  const port = (id: string): Point => [xOf(id), columnOf(id) < 0 ? person + 26 : top];
+  const port = (id: string): Point => [xOf(id), columnOf(id) < 0 ? person + 31 : top];
   const span = columnOf(a) < 0 || columnOf(b) < 0 ? 0 : columnOf(b) - columnOf(a);
+  // A long line to a client bows upward, so that it doesn't graze the replicas in between.
+  const run = xOf(b) - xOf(a);
+  if (span === 0 && Math.abs(run) > 400)
+    return { from: port(a), to: port(b), bend: Math.sign(run) * 14 };
   return { from: port(a), to: port(b), bend: span * arc + Math.sign(span) * 4 };
 }
 
@@ -91,7 +95,7 @@ export function Mail({ facts: { copies, clients, rounds }, layout, messages }: M
             to: last.coordinator,
             value,
             label: "",
-            progress: 0.53,
+            progress: 0.45,
             fate: "arrived",
           }))
       : [];
@@ -112,6 +116,8 @@ export function Mail({ facts: { copies, clients, rounds }, layout, messages }: M
   const pairs = ids
     .flatMap((a, i) => cast.slice(i + 1).map((b) => [a, b] as const))
     .filter(([a, b]) => (ids.includes(b) || isInUse(a, b)) && isDrawn(a, b));
+  // Long arches go first, so that they pass behind the icons of short ones.
+  const spanOf = ([a, b]: readonly [string, string]) => layout.columnOf(b) - layout.columnOf(a);
   // Many cut links would be a tangle, so neighbors that are all cut off from the first replica get one fence instead.
   const far = ids.filter((id) => id !== ids[0] && isCut(ids[0]!, id) && isUp(id));
   const [first, final] = [far[0] ?? "", far.at(-1) ?? ""];
@@ -129,7 +135,7 @@ export function Mail({ facts: { copies, clients, rounds }, layout, messages }: M
   // A long arrow to a client would cross the arches. The client's face on the coordinator says the same thing.
   const isInTheWay = ({ client, coordinator }: Round): boolean =>
     !layout.isLab &&
-    (answers.length > 0 || flying.some(isInternal) || pairs.length > 0) &&
+    (hasControls || answers.length > 0 || flying.some(isInternal) || pairs.length > 0) &&
     (client === "c3" ||
       Math.abs(layout.xOf(client) - layout.xOf(coordinator)) > 0.42 * layout.width);
   return (
@@ -161,7 +167,9 @@ export function Mail({ facts: { copies, clients, rounds }, layout, messages }: M
           />
         )}
       {!hasFence &&
-        pairs.map(([a, b]) => <Link key={a + b} a={a} b={b} {...routeOf(a, b, layout)} />)}
+        pairs
+          .toSorted((p, q) => spanOf(q) - spanOf(p))
+          .map(([a, b]) => <Link key={a + b} a={a} b={b} {...routeOf(a, b, layout)} />)}
       {hasFence && (
         <Chip
           x={middle}
@@ -182,7 +190,7 @@ export function Mail({ facts: { copies, clients, rounds }, layout, messages }: M
         </Explained>
       ))}
       {mail.map(({ message, route }) => {
-        const [x, y] = along(route.from, route.to, 0.12 + 0.72 * message.progress, route.bend);
+        const [x, y] = along(route.from, route.to, 0.3 + 0.45 * message.progress, route.bend);
         return (
           <At key={message.id} x={x} y={y}>
             <Token message={message} size={layout.isWide && layout.person > 0 ? 36 : 26} />

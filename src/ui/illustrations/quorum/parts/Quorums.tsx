@@ -51,7 +51,10 @@ export function compare(
     .toSorted();
   if (shared.length > 0) {
     const names = isLab && shared.length > 3 ? shared.length : shared.slice(0, 3).join(", ");
-    return { shared, verdict: { text: `${names}\nin both`, hue: "good" } };
+    return {
+      shared,
+      verdict: { text: isWide ? `Overlap:\n${names}` : `${names}\nin both`, hue: "good" },
+    };
   }
   if (!isLab && last.isWrite && last.stage === "done" && write.stage !== "open")
     return write.stage === "done"
@@ -59,8 +62,8 @@ export function compare(
       : { shared, verdict: { text: "One\nsucceeds", hue: "good" } };
   if (write.stage !== "done" || last.stage !== "done") return { shared };
   return !last.isWrite && last.city === write.city
-    ? { shared, verdict: { text: `No one\nin both${isWide ? ",\nbut fresh" : ""}`, hue: "gray" } }
-    : { shared, verdict: { text: "No one\nin both", hue: "bad" } };
+    ? { shared, verdict: { text: `No\noverlap${isWide ? ",\nbut fresh" : ""}`, hue: "gray" } }
+    : { shared, verdict: { text: "No\noverlap", hue: "bad" } };
 }
 
 interface OverlapProps {
@@ -138,6 +141,7 @@ function Tray({ round, layout }: { readonly round: Round; readonly layout: Layou
         d={`M${left + 8} 0 H${right}`}
         strokeWidth={2}
         strokeDasharray="1 6"
+        opacity={0.45}
         style={{ stroke: color(hue) }}
       />
       {runsOf(members.map(columnOf)).map(([first, last]) => (
@@ -157,7 +161,7 @@ function Tray({ round, layout }: { readonly round: Round; readonly layout: Layou
             y={-half}
             width={(last - first) * step + body - 6}
             height={2 * half}
-            rx={half}
+            rx={9}
             strokeWidth={2.2}
             strokeDasharray={stage === "done" ? undefined : "6 5"}
             style={{ fill: tint(hue, stage === "done" ? 0.45 : 0.15), stroke: color(hue) }}
@@ -244,7 +248,7 @@ export function Edges({
           y={2 - row / 2}
           width={need * step - 2 * inset}
           height={row - 4}
-          rx={row / 2 - 2}
+          rx={9}
           strokeWidth={2.2}
           strokeDasharray="6 5"
           style={{ fill: planned ? tint(hue, 0.25) : "none", stroke: color(hue) }}

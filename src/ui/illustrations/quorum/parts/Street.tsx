@@ -11,6 +11,7 @@ import {
   SCENERY,
   Token,
   useEnvironment,
+  type Mood,
 } from "../../kit/index.ts";
 import { Landmark } from "./City.tsx";
 
@@ -20,6 +21,14 @@ const CHOICES: Readonly<Record<string, string>> = { Rome: "Rome, two to one" };
 /** The choices that ship nothing. Each takes the place of a city that its decision doesn't offer. */
 const HOLDS: Readonly<Record<string, string>> = { Rome: "An error", Lima: "Wait for D" };
 
+/** Returns how Alice feels about her latest parcel, if one has gone out. She appears twice, with the same face. */
+export function moodOfAlice({ rounds, home }: Store): Mood | undefined {
+  const read = rounds.findLast(
+    ({ isWrite, stage, isOver }) => !isWrite && stage === "done" && isOver,
+  );
+  return read && (read.city === home ? "happy" : "sad");
+}
+
 interface StreetProps {
   readonly facts: Store;
   readonly width: number;
@@ -28,7 +37,8 @@ interface StreetProps {
   readonly isDeciding: boolean;
 }
 
-export function Street({ facts: { rounds, home }, width, height, isDeciding }: StreetProps) {
+export function Street({ facts, width, height, isDeciding }: StreetProps) {
+  const { rounds, home } = facts;
   const { isForChild, actionOn, you } = useEnvironment();
   const sent = rounds.flatMap(({ isWrite, stage, isOver, city }) =>
     !isWrite && stage === "done" && isOver && !isDeciding ? city : [],
@@ -42,7 +52,6 @@ export function Street({ facts: { rounds, home }, width, height, isDeciding }: S
   const xOf = (city: string): number =>
     depot + ((width - depot) * (Math.max(0, CITIES.indexOf(city)) + 0.5)) / cities.length;
   const latest = sent.at(-1);
-  const mood = latest === undefined ? "neutral" : latest === home ? "happy" : "sad";
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
@@ -97,7 +106,7 @@ export function Street({ facts: { rounds, home }, width, height, isDeciding }: S
           x={xOf(home) + 0.76 * size}
           y={ground - 0.3 * size}
           size={0.68 * size}
-          mood={mood}
+          mood={moodOfAlice(facts)}
         />
       )}
       {actionOn({ type: "choice", label: "Oslo" }) && (
