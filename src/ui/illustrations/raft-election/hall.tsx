@@ -45,6 +45,8 @@ interface SeatProps {
   readonly left: number | null;
   /** Whether another server has a higher term. */
   readonly isBehind: boolean;
+  /** Whether the server displays its latest booking. */
+  readonly hasCity: boolean;
 }
 
 /** Draws an election timer as a stopwatch with a bar that drains. */
@@ -62,15 +64,14 @@ function Countdown({ left, width, isWide }: { left: number; width: number; isWid
   );
 }
 
-function Seat({ server, layout, sight, left, isBehind }: SeatProps) {
+function Seat({ server, layout, sight, left, isBehind, hasCity }: SeatProps) {
   const { nameOf, isForChild, you, isCut, nodeOf } = useEnvironment();
   const { id, role, term, vote } = server;
   const { xOf, top, tall, body, isWide, arc, seated } = layout;
   const size = isWide ? 16 : 13;
   const hue = role === "candidate" ? hueOfCampaign(id) : ROLE_HUES[role];
   const city = cityOf(server);
-  const hasCity = arc > 0 && seated.some((other) => cityOf(other) !== null);
-  const lines = 2 + Number(hasCity) + Number(arc > 0 && you === null);
+  const lines = 2 + Number(hasCity) + Number(arc > 0);
   // A vote gets a plate if there's room for one.
   const Vote = vote !== null && arc > 0 && lines < 4 ? Chip : Text;
   const isSure = server.log.every(
@@ -113,7 +114,7 @@ function Seat({ server, layout, sight, left, isBehind }: SeatProps) {
                 text={isForChild && !isWide ? `no. ${term}` : `term ${term}`}
                 hue={isBehind ? "gray" : "ink"}
                 look={isBehind ? "soft" : "solid"}
-                size={size}
+                size={arc > 0 ? size : 13}
               />
             </Explained>
           )}
@@ -143,6 +144,7 @@ function Seat({ server, layout, sight, left, isBehind }: SeatProps) {
                   />
                 </Explained>
               )}
+              {you === id && <Text y={yOf(lines - 1) - 4} text={status} hue={hue} size={size} />}
               {left !== null && (
                 <At y={yOf(lines - 1)}>
                   <Explained
@@ -204,6 +206,9 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const labelX = (id: string): number =>
     runners.includes(id) ? (xOf(runners[0]!) + xOf(runners[1]!)) / 2 : xOf(id);
   const hasMail = arc > 0 && front !== "majorities";
+  // A lesson's ballot boxes aren't about bookings, and its logs already show them.
+  const hasCity =
+    arc > 0 && (isLab || front === "tour") && seated.some((one) => cityOf(one) !== null);
   const person = isWide ? 72 : 46;
   const leaders = seated.filter(({ role }) => role === "leader").length;
   const waitingSince = nodeOf("c1")?.waitingSince?.[0];
@@ -211,16 +216,13 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
     ? leaders === 0 || time - waitingSince > LONG_WAIT
       ? "worried"
       : "neutral"
-    : undefined;
+    : leaders !== 1 && deciding === null && !nodeOf("c1")?.outcomes
+      ? "worried"
+      : undefined;
   const alice = <Person id="c1" size={person} mood={mood} />;
   return (
     <>
-      <rect
-        width={width}
-        height={front === "tour" ? floor - 2 : height}
-        rx={12}
-        style={{ fill: SCENERY.paper }}
-      />
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.paper }} />
       {front !== "tour" && <Platform layout={layout} hasBunting={front !== "logs"} />}
       {hasMail && isWide && deciding === null && !isLab && leaders !== 1 && (
         <Chip
@@ -251,6 +253,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           server={server}
           layout={layout}
           sight={sightOf(server.id)}
+          hasCity={hasCity}
           isBehind={deciding === null && seated.some(({ term }) => term > server.term)}
           // A role-play's timers are fired by its script, so their lengths mean nothing.
           left={

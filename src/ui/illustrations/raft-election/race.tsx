@@ -165,7 +165,7 @@ function Picture({ facts, width, height, time, messages }: PictureProps<Race>) {
             ? start
             : finish - size / 2 - (finish - size / 2 - start) * Math.min(1, left / longest);
         const isBehind = servers.some((other) => other.term > term);
-        const isNearStart = x < (isWide ? 84 : 64);
+        const isNearStart = x < (isWide ? (isToScale ? 84 : 116) : 64);
         const hue =
           role === "leader"
             ? "orange"
@@ -239,7 +239,11 @@ function Picture({ facts, width, height, time, messages }: PictureProps<Race>) {
                 x={x + (isNearStart ? 1 : -1) * (size / 2 + 9)}
                 y={-4}
                 anchor={isNearStart ? "start" : "end"}
-                text={isForChild ? "" : `${(left / 1e6).toFixed(1)} s`}
+                text={
+                  isForChild
+                    ? ""
+                    : `${(left / 1e6).toFixed(1)} s${isWide && !isToScale ? " left" : ""}`
+                }
                 size={isWide ? 16 : 13}
               />
             )}

@@ -70,44 +70,47 @@ export function Ballots({ layout, known, isDeciding }: FrontProps) {
           />
           <path d={`M${-width / 5} -1.5 H${width / 5}`} strokeWidth={4} />
         </g>
-        {Array.from({ length: isDeciding ? Math.min(needed, ballots.length) : needed }, (_, i) => {
-          const voter = ballots[i];
-          const paint =
-            voter === undefined
-              ? { fill: "none", stroke: color("gray"), strokeDasharray: "4 4" }
-              : isDouble(voter)
-                ? { fill: tint("bad", 0.35), stroke: color("bad") }
-                : { fill: SURFACE, stroke: EDGE };
-          return (
-            <At
-              key={i}
-              x={(i - (needed - 1) / 2) * slot}
-              y={0.38 * tall}
-              rotate={voter ? 5 * (i - 1) : 0}
-            >
-              <Explained
-                as={voter === undefined && "Empty slot: a vote that this candidate still needs"}
-                forChild={voter === undefined && "Empty spot: a vote that’s still missing"}
+        {Array.from(
+          { length: isDeciding || role === "follower" ? Math.min(needed, ballots.length) : needed },
+          (_, i) => {
+            const voter = ballots[i];
+            const paint =
+              voter === undefined
+                ? { fill: "none", stroke: color("gray"), strokeDasharray: "4 4" }
+                : isDouble(voter)
+                  ? { fill: tint("bad", 0.35), stroke: color("bad") }
+                  : { fill: SURFACE, stroke: EDGE };
+            return (
+              <At
+                key={i}
+                x={(i - (needed - 1) / 2) * slot}
+                y={0.38 * tall}
+                rotate={voter ? 5 * (i - 1) : 0}
               >
-                <rect
-                  x={2 - slot / 2}
-                  y={-0.23 * tall}
-                  width={slot - 4}
-                  height={0.46 * tall}
-                  rx={3}
-                  strokeWidth={1.8}
-                  style={paint}
-                />
-              </Explained>
-              {voter !== undefined &&
-                (isForChild ? (
-                  <Head id={voter} size={0.66 * slot} />
-                ) : (
-                  <Text text={voter} size={isWide ? 21 : 14} />
-                ))}
-            </At>
-          );
-        })}
+                <Explained
+                  as={voter === undefined && "Empty slot: a vote that this candidate still needs"}
+                  forChild={voter === undefined && "Empty spot: a vote that’s still missing"}
+                >
+                  <rect
+                    x={2 - slot / 2}
+                    y={-0.23 * tall}
+                    width={slot - 4}
+                    height={0.46 * tall}
+                    rx={3}
+                    strokeWidth={1.8}
+                    style={paint}
+                  />
+                </Explained>
+                {voter !== undefined &&
+                  (isForChild ? (
+                    <Head id={voter} size={0.66 * slot} />
+                  ) : (
+                    <Text text={voter} size={isWide ? 21 : 14} />
+                  ))}
+              </At>
+            );
+          },
+        )}
         <Text
           y={0.81 * tall}
           text={
@@ -117,7 +120,9 @@ export function Ballots({ layout, known, isDeciding }: FrontProps) {
                 : "wins"
               : isDeciding
                 ? "votes"
-                : `${isWide ? "needs " : ""}${needed - ballots.length} more`
+                : role === "follower"
+                  ? "gave up"
+                  : `${isWide ? "needs " : ""}${needed - ballots.length} more`
           }
           weight={hasWon ? 800 : 560}
           size={isWide ? 17 : 13}
@@ -240,7 +245,14 @@ export function Logs({ layout: { xOf, floor, height, body, isWide }, known }: Fr
     );
   return known.flatMap(({ id, log }) =>
     log.length === 0 ? (
-      <Text key={id} x={xOf(id)} y={floor + 5 + row / 2} text="empty" hue="gray" size={size} />
+      <Text
+        key={id}
+        x={xOf(id)}
+        y={floor + 5 + row / 2}
+        text={isWide ? "empty log" : "empty"}
+        hue="gray"
+        size={size}
+      />
     ) : (
       log.map(({ index, term, city }, i) => (
         <At key={`${id} ${i}`} x={xOf(id)} y={floor + 5 + (i + 0.5) * row}>
@@ -316,11 +328,12 @@ export function Tour({ facts, layout: { floor, width, height, isWide } }: FrontP
       ) +
         0.5)) /
     stops.length;
-  const gear = majorityCity(facts) ?? facts.booked;
-  // The gear may be a little ahead of Alice's confirmation. It's astray only if her city is in no majority's log.
+  const favorite = majorityCity(facts) ?? facts.booked;
+  // The gear doesn't leave for an unconfirmed city. It goes astray only if Alice's city is in no majority's log.
   const holders = facts.servers.filter(({ log }) => log.some(({ city }) => city === facts.booked));
   const isAstray =
-    facts.booked !== null && gear !== facts.booked && 2 * holders.length < facts.servers.length;
+    facts.booked !== null && favorite !== facts.booked && 2 * holders.length < facts.servers.length;
+  const gear = isAstray ? favorite : facts.booked;
   const vehicles = [
     {
       name: isForChild ? "soccer-ball" : "minibus",

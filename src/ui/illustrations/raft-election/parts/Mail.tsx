@@ -97,9 +97,11 @@ function decisive(messages: readonly Traveler[], { seated }: Layout): readonly T
   const areRivals = ({ from, to }: Traveler): boolean =>
     [from, to].every((id) => serverOf(id)?.vote === id) &&
     serverOf(from)?.term === serverOf(to)?.term;
-  // A refusal stops mattering once its receiver has won.
+  // A refusal stops mattering once its receiver has won or has voted for another server.
   const isMoot = (one: Traveler): boolean =>
-    kindOf(one)?.name === "no" && serverOf(one.to)?.role === "leader";
+    kindOf(one)?.name === "no" &&
+    (serverOf(one.to)?.role === "leader" ||
+      (one.fate === "arrived" && serverOf(one.to)?.vote !== one.to));
   const kept = messages.filter(
     (one) =>
       one.fate === "lost" ||
@@ -112,7 +114,10 @@ function decisive(messages: readonly Traveler[], { seated }: Layout): readonly T
   const without = (...names: string[]) =>
     kept.filter((one) => !names.includes(kindOf(one)?.name ?? ""));
   if (flying.some((one) => kindOf(one)?.name === "vote for me?")) return without("heartbeat", "no");
-  if (flying.some(isAboutVotes)) return without("heartbeat");
+  // The heartbeats of two leaders in one term would bury both crowns.
+  const [first, second] = seated.filter(({ role }) => role === "leader");
+  if (flying.some(isAboutVotes) || (second && first?.term === second.term))
+    return without("heartbeat");
   // A round of heartbeats stays whole until its last one arrives.
   const isRound =
     flying.length > 0 &&
@@ -166,12 +171,13 @@ export function Mail({ layout, messages, terms, deciding, isLab }: MailProps) {
   const isLatest = (one: Traveler, i: number): boolean =>
     !messages.slice(i + 1).some(({ from, to }) => from === one.from && to === one.to);
   const isScene = !isLab && you === null;
-  // A role-play is about the learner's messages. Losses, refusals, and a scene's heartbeats leave a mark.
+  // A role-play is about the learner's messages, but a rival's refusal would give a decision away.
+  // Losses, refusals, and a scene's heartbeats leave a mark.
   const current = messages.filter(
     (one, i) =>
       (deciding === null
         ? you === null || one.from === you || one.to === you
-        : one.to === deciding) &&
+        : one.to === deciding && kindOf(one)?.name !== "no") &&
       (one.fate === "flying" ||
         (deciding === null &&
           isLatest(one, i) &&
@@ -182,8 +188,9 @@ export function Mail({ layout, messages, terms, deciding, isLab }: MailProps) {
   );
   const isCampaigning = current.some((one) => kindOf(one)?.name === "vote for me?");
   // During a campaign, messages in flight on a cut link would hide the cut and seem to get through.
+  // A cut link has its scissors, so it doesn't need a cross too.
   const isDoomed = ({ from, to, fate }: Traveler): boolean =>
-    isCampaigning && wall < 0 && fate === "flying" && isSevered(from, to);
+    wall < 0 && (fate === "lost" || (isCampaigning && fate === "flying")) && isSevered(from, to);
   // The first message that brings a leader a higher term shows that term, and has a scene's sky to itself.
   const news = current.find(
     ({ id, from, to, fate }) =>
@@ -273,11 +280,11 @@ export function Mail({ layout, messages, terms, deciding, isLab }: MailProps) {
               </Explained>
             </g>
           ) : (
-            kind && (
+            (kind || you !== null) && (
               <Arrow
                 key={id}
                 {...route}
-                hue={campaign ?? kind.hue}
+                hue={campaign ?? kind?.hue ?? "gray"}
                 width={2}
                 gap={6}
                 progress={isBlocked ? progress : 1}
