@@ -21,12 +21,13 @@ import { Banner, describeTour } from "../raft-replication/parts/Skyline.tsx";
 import { hueOfMessage, messageAt, wordFor } from "../raft-replication/parts/traffic.ts";
 import { Bench } from "./parts/Bench.tsx";
 import { Clipboard } from "./parts/Clipboard.tsx";
+import { cityLostBy, withRegret } from "./parts/loss.ts";
 
 /** The banner's height, the clipboards' top and size, and the height of the benches' tops. */
 const WIDE = { banner: 88, top: 166, board: [120, 136], floor: 316, bench: 390 } as const;
 const NARROW = { banner: 64, top: 108, board: [65, 114], floor: 236, bench: 282 } as const;
 /** With two runs on the stage, there's room only for the banner and the benches. */
-const SHORT = { banner: 68, bench: 48 };
+const SHORT = { banner: 68, bench: 48, largeBench: 58 };
 
 function Benches({
   facts,
@@ -42,21 +43,23 @@ function Benches({
   isCounted: boolean;
 }) {
   const down = facts.members.filter(({ role }) => role === "down").map(({ id }) => id);
-  const isLeaderless =
-    useEnvironment().isLab && facts.members.every(({ role }) => role !== "leader");
+  const { isLab } = useEnvironment();
+  const isLeaderless = isLab && facts.members.every(({ role }) => role !== "leader");
   const room = width / facts.councils.length;
   return facts.councils.map((council, i) => (
     <At key={`${council.owner} ${council.age === "old"}`} x={(i + 0.5) * room} y={y}>
       <Bench
         council={council}
         down={down}
-        width={room}
+        // Two joint lists leave room for the sign between them.
+        width={council.age !== null && room > 300 ? room - 56 : room}
         isLarge={isLarge}
         marksBackers={facts.isCounted || isCounted}
         isCounted={isCounted}
         isLeaderless={isLeaderless}
+        lost={isLab || facts.councils.length > 1 ? null : cityLostBy(council.owner, facts)}
       />
-      {council.age === "new" && room > 300 && (
+      {council.age === "new" && isCounted && room > 300 && (
         <Chip x={-room / 2} y={22} text="AND" hue="ink" look="solid" size={15} />
       )}
     </At>
@@ -71,7 +74,7 @@ function Messages({
   deciding,
   hasLabels,
 }: PictureProps<Assembly> & { hasLabels: boolean }) {
-  const { isForChild, isCut } = useEnvironment();
+  const { isForChild, isCut, isLab } = useEnvironment();
   const isWide = width > 500;
   const ids = facts.members.map(({ id }) => id);
   const isJoint = facts.councils.some(({ age }) => age !== null);
@@ -82,11 +85,14 @@ function Messages({
   const lastOf = (id: string) => facts.members.find((member) => member.id === id)?.log.at(-1);
   const isCaughtUp = (from: string, to: string) =>
     lastOf(from)?.index === lastOf(to)?.index && lastOf(from)?.term === lastOf(to)?.term;
+  // Once no one is waiting, a late reply would only distract from the result.
+  const isSettled = !isLab && facts.clients.every(({ state }) => state !== "waiting");
   const known = messages.filter(
     ({ from, to, label }) =>
       label !== "heartbeat" &&
       !(label.startsWith("copy") && isCaughtUp(from, to)) &&
       !isCut(from, to) &&
+      !(label === "ok" && isSettled) &&
       (deciding === null || from === deciding || to === deciding),
   );
   const shown = ids
@@ -147,7 +153,8 @@ function Picture(props: PictureProps<Assembly>) {
   // In the lab, the servers that Alice can reach come first, so that a partition needs only one wall.
   const sideOf = ({ id }: Member) => Number(isLab && isCut("c1", id));
   const members = props.facts.members.toSorted((a, b) => sideOf(a) - sideOf(b));
-  const facts = { ...props.facts, members };
+  const clients = isLab ? props.facts.clients : withRegret(props.facts.clients);
+  const facts = { ...props.facts, members, clients };
   const ids = facts.members.map(({ id }) => id);
   const cuts = useCuts(
     ids,
@@ -163,7 +170,13 @@ function Picture(props: PictureProps<Assembly>) {
       <>
         {backdrop}
         <Banner tour={facts} width={width} height={SHORT.banner} isHidden={false} />
-        <Benches facts={facts} width={width} y={height - SHORT.bench} isLarge={false} isCounted />
+        <Benches
+          facts={facts}
+          width={width}
+          y={height - (isWide ? SHORT.largeBench : SHORT.bench)}
+          isLarge={isWide}
+          isCounted
+        />
       </>
     );
   const { banner, top, board, floor, bench } = isWide ? WIDE : NARROW;
@@ -185,7 +198,13 @@ function Picture(props: PictureProps<Assembly>) {
       <Banner tour={facts} width={width} height={banner} isHidden={false} />
       {voters && (
         <>
-          <Panel x={1} y={rail} width={voters * pitch - 2} height={floor - rail - 4} hue="blue" />
+          <Panel
+            x={isWide ? 5 : 1}
+            y={rail}
+            width={voters * pitch - (isWide ? 10 : 2)}
+            height={floor - rail - 4}
+            hue="blue"
+          />
           <Chip
             x={10}
             y={rail}
@@ -222,6 +241,7 @@ function Picture(props: PictureProps<Assembly>) {
             width={board[0]}
             height={board[1]}
             isUnknown={deciding !== null && deciding !== member.id}
+            isSeated={facts.councils.some((council) => council.voters.includes(member.id))}
           />
         </At>
       ))}
@@ -240,6 +260,21 @@ function Picture(props: PictureProps<Assembly>) {
           bend={isWide ? 12 + 15 * i : 10 + 6 * i}
         />
       ))}
+      {isWide &&
+        !isForChild &&
+        linked.map(
+          (id, i) =>
+            isCut(ids[0]!, id) && (
+              <Chip
+                key={id}
+                x={(i / 2 + 1) * pitch + 8}
+                y={top - 15 * (i + 1)}
+                text={`${ids[0]}–${id}`}
+                hue="bad"
+                size={15}
+              />
+            ),
+        )}
       <Cuts text={cuts} x={width / 2} y={banner + 14} />
       <Benches
         facts={facts}

@@ -44,7 +44,7 @@ function Picture({ facts: { phase }, width, height }: PictureProps<Phase>) {
         text={"new list can\ndecide alone"}
         hue="purple"
       />
-      <Text x={width / 2} y={26} text={"no\noverlap"} hue="good" size={13} />
+      <Text x={width / 2} y={26} text={"both\nneeded"} hue="good" size={13} />
       <path
         d={`M${oldEnds} 48 V${axis} M${newBegins} 48 V${axis}`}
         strokeWidth={2}

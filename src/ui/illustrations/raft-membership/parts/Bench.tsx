@@ -28,6 +28,8 @@ interface BenchProps {
   readonly isCounted: boolean;
   /** Whether to say that there's no leader, without which a majority can't commit anything. */
   readonly isLeaderless: boolean;
+  /** The confirmed city that this council's leader doesn't have, which replaces the count. */
+  readonly lost: string | null;
 }
 
 /** Draws the seats behind a table. A voter that counts raises its hand. The origin is the middle of the table's top. */
@@ -39,6 +41,7 @@ export function Bench({
   marksBackers,
   isCounted,
   isLeaderless,
+  lost,
 }: BenchProps) {
   const { isForChild, isCut, you } = useEnvironment();
   const { owner, age, voters, subject, backers } = council;
@@ -58,7 +61,7 @@ export function Bench({
   return (
     <>
       {voters.map((id, i) => {
-        const isBacker = marksBackers && backers.includes(id);
+        const isBacker = marksBackers && lost === null && backers.includes(id);
         const isAway = you === null && !isBacker && id !== owner && isCut(owner, id);
         const side = Math.min(pitch - 5, seat + 2);
         return (
@@ -92,7 +95,7 @@ export function Bench({
                     d={
                       down.includes(id)
                         ? "M-11 -35 h6 M5 -35 h6"
-                        : `M-8 -38 v3 M8 -38 v3 M-4 -30 q4 ${isBacker ? 5 : 0} 8 0`
+                        : `M-8 -38 v3 M8 -38 v3 M-4 -30 q4 ${isBacker ? 5 : lost === null ? 0 : -5} 8 0`
                     }
                     strokeWidth={2.4}
                     style={{ fill: "none", stroke: EDGE }}
@@ -125,7 +128,15 @@ export function Bench({
         />
         <rect x={-half} y={-3} width={2 * half} height={7} rx={3} style={{ fill: SCENERY.wood }} />
       </g>
-      {isCounted ? (
+      {lost !== null ? (
+        <Chip
+          y={front / 2 + 2}
+          text={isRoomy ? `${lost}? Not in our logs.` : `${lost} is lost`}
+          hue="bad"
+          look="solid"
+          size={isLarge ? 17 : 13}
+        />
+      ) : isCounted ? (
         <>
           <Text
             y={isLarge ? 16 : 13}

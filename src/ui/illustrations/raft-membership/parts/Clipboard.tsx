@@ -109,17 +109,20 @@ interface ClipboardProps {
   readonly height: number;
   /** Hides what a learner who plays another server can't see. */
   readonly isUnknown: boolean;
+  /** Whether a leader counts this server as a voter, even if its own list is behind. */
+  readonly isSeated: boolean;
 }
 
 /** Draws a server's name and term, its lists, the last city in its log, and the log. The origin is the top's middle. */
-export function Clipboard({ member, width, height, isUnknown }: ClipboardProps) {
+export function Clipboard({ member, width, height, isUnknown, isSeated }: ClipboardProps) {
   const { isForChild, you, nodeOf } = useEnvironment();
   const { id, role, term, lists, write, commitIndex, isLearner, isListCommitted } = member;
   const [right, isWide] = [width / 2, width > 100];
   const header = isWide ? 25 : 21;
   const inner = width - (isWide ? 18 : 8);
-  const isVoter = lists.flat().includes(id);
-  const note = isLearner ? "learner" : isVoter ? null : isWide ? "not a voter" : "no vote";
+  // The learner has to work out whether a leader counts itself.
+  const isOutsider = role !== "leader" && !isSeated && !lists.flat().includes(id);
+  const note = isLearner ? "learner" : !isOutsider ? null : isWide ? "not a voter" : "no vote";
   const rows = isWide ? [42, 69, 96] : [34, 55, 77];
   // The frame has the color of the newest list, which shows who agrees with whom.
   const newest = isUnknown ? undefined : lists.at(-1);
@@ -148,7 +151,7 @@ export function Clipboard({ member, width, height, isUnknown }: ClipboardProps) 
           width={inner + 4}
           height={height - header - 4}
           rx={3}
-          style={{ fill: SCENERY.paper }}
+          style={{ fill: role === "down" ? SCENERY.stone : SCENERY.paper }}
         />
         {isForChild && isWide && (
           <Head
@@ -165,7 +168,7 @@ export function Clipboard({ member, width, height, isUnknown }: ClipboardProps) 
           text={id}
           size={isWide && !isForChild ? 20 : 15}
         />
-        {!isForChild && (
+        {!isForChild && !isUnknown && (
           <Text
             x={right - 7}
             y={header / 2 + 1}
@@ -176,8 +179,15 @@ export function Clipboard({ member, width, height, isUnknown }: ClipboardProps) 
         )}
         {isUnknown ? (
           <Text y={height / 2 + 10} text="?" size={28} hue="gray" />
+        ) : role === "down" ? (
+          <Text
+            y={height / 2 + 10}
+            text={isForChild ? "asleep" : "down"}
+            size={isWide ? 22 : 15}
+            hue="gray"
+          />
         ) : (
-          <At opacity={role === "down" ? 0.6 : 1}>
+          <>
             {lists.map((voters, i) => (
               <At key={i} y={rows[i]!}>
                 <Explained
@@ -222,7 +232,7 @@ export function Clipboard({ member, width, height, isUnknown }: ClipboardProps) 
                 </Explained>
               </At>
             )}
-          </At>
+          </>
         )}
       </Clickable>
       {role === "leader" && (
