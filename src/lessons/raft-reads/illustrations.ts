@@ -133,7 +133,13 @@ const handover: VisualMetric<readonly [TourState, Handover]> = {
   read: () => [],
   figure([tour, times], world) {
     const picture = airport.figure!(tour, world) as Illustration<Airport> | null;
-    return picture && { ...picture, facts: { ...picture.facts, handover: times } };
+    return (
+      picture && {
+        ...picture,
+        title: "From A’s last heartbeat to the next leader",
+        facts: { ...picture.facts, handover: times },
+      }
+    );
   },
 };
 

@@ -18,7 +18,7 @@ import { Bandmate, describeTour, Skyline } from "../raft-replication/parts/Skyli
 import { isReply, wordFor } from "../raft-replication/parts/traffic.ts";
 import { Board, Checklist, Hourglass } from "./parts/Board.tsx";
 import { BOBS_CHOICES, Gates, useGates } from "./parts/Gates.tsx";
-import { isStale } from "./parts/stale.ts";
+import { isOldNews, isStale } from "./parts/stale.ts";
 import { Timeline } from "./parts/Timeline.tsx";
 import { Wall } from "./parts/Wall.tsx";
 
@@ -118,8 +118,8 @@ const NARROW: Plan = {
     [344, 296],
   ],
   walls: [
-    "M185 70 V176 L116 226 V326",
-    "M185 70 V176 L254 222 H366",
+    "M185 70 V160 L116 211 V326",
+    "M185 70 V160 L268 222 H366",
     "M118 326 V222 L150 190 H220 L252 222 H366",
   ],
   links: {
@@ -128,19 +128,19 @@ const NARROW: Plan = {
       [250, 112],
     ],
     "n1 n3": [
-      [120, 156],
-      [160, 234],
+      [112, 172],
+      [142, 234],
     ],
     "n2 n3": [
-      [250, 156],
-      [210, 234],
+      [258, 172],
+      [228, 234],
     ],
     "c1 n1": [
       [52, 290],
       [106, 174],
     ],
     "c1 n2": [
-      [52, 296],
+      [80, 272],
       [250, 140],
     ],
     "c1 n3": [
@@ -148,7 +148,7 @@ const NARROW: Plan = {
       [127, 308],
     ],
     "c2 n1": [
-      [318, 296],
+      [290, 272],
       [120, 140],
     ],
     "c2 n2": [
@@ -184,6 +184,10 @@ function Links({
     plan === NARROW &&
     deciding === null &&
     (facts.usesLeases || facts.desks.some(({ check }) => check));
+  // While the learner can heal links, Alice keeps all of hers, so that a healed one doesn't vanish.
+  const isHealing =
+    !isLab &&
+    ["n2", "n3"].some((to) => isCut("c1", to) && actionOn({ type: "link", from: "c1", to }));
   // The clients' links come first, so that those between the servers are on top.
   return Object.entries(plan.links)
     .toSorted(([x], [y]) => x.localeCompare(y))
@@ -201,13 +205,13 @@ function Links({
             .slice(-1)
             .map((one) => ({
               ...one,
-              label: isBrief ? wordFor(one) : one.label.replace("from term", "term"),
+              label: isBrief ? wordFor(one) : one.label.replace(/(from|no,) term/, "term"),
             }));
       const isMove = actionOn({ type: "link", from: a, to: b }) !== null;
       if (
         isClient(a) &&
         shown.length === 0 &&
-        !(isMove && isCut(a, b) && (isLab || a === facts.clients[0]!.id))
+        !(isLab ? isMove && isCut(a, b) : isHealing && a === "c1")
       )
         return null;
       if (deciding !== null && (shown.length === 0 || isCut(a, b))) return null;
@@ -215,7 +219,8 @@ function Links({
       const isIdle = shown.length === 0 && !isMove && !isCut(a, b) && !isCut(b, a);
       const [client, far] = a === "n1" ? (["c1", "n2"] as const) : (["c2", "n1"] as const);
       const latest = messages.findLast((one) => isOn(one, client));
-      if (isIdle && b === "n3" && latest && isOn(latest, far)) return null;
+      if (isIdle && b === "n3" && latest && latest.fate !== "lost" && isOn(latest, far))
+        return null;
       return (
         <Link
           key={pair}
@@ -320,12 +325,12 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           choices={client.id === "c2" && gates.length > 0 ? BOBS_CHOICES : []}
           x={plan.clients[i]![0] - 0.42 * plan.person}
           y={plan.clients[i]![1] - 0.5 * plan.person}
-          width={0.7 * plan.person}
+          width={(isWide ? 0.84 : 0.7) * plan.person}
           height={plan.person}
         >
           <Bandmate
             client={
-              deciding === null || client.state === "waiting"
+              (deciding === null && !isOldNews(client, facts)) || client.state === "waiting"
                 ? client
                 : { ...client, says: null, state: "idle" }
             }

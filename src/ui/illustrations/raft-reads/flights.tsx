@@ -54,7 +54,13 @@ function Picture({ facts, width, height }: PictureProps<Airport>) {
         rx={10}
         style={{ fill: isForChild ? SCENERY.grass : SCENERY.stone }}
       />
-      <Skyline tour={facts} width={width} height={sky} from={venues} isHidden={false} />
+      <Skyline
+        tour={{ ...facts, clients: facts.clients.slice(0, 1) }}
+        width={width}
+        height={sky}
+        from={venues}
+        isHidden={false}
+      />
       <At x={desk[0]} y={desk[1]}>
         <Board
           desk={facts.desks[0]!}

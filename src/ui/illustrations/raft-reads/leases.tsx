@@ -20,6 +20,7 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { Banner, describeTour } from "../raft-replication/parts/Skyline.tsx";
+import { isOldNews } from "./parts/stale.ts";
 
 const WIDE = {
   banner: 88,
@@ -114,11 +115,19 @@ function Picture({ facts, width, height, time }: PictureProps<Leases>) {
   const first = Math.ceil(start / SECOND);
   const ticks = Array.from({ length: Math.floor(end / SECOND) - first + 1 }, (_, i) => first + i);
   const flag = (banner + top) / 2;
+  const speakers = facts.clients.map((client) =>
+    isOldNews(client, facts) ? { ...client, says: null } : client,
+  );
   const look = { thickness: bar, size };
   return (
     <>
       <rect width={width} height={height} rx={10} style={{ fill: SCENERY.wall }} />
-      <Banner tour={facts} width={width} height={banner} isHidden={false} />
+      <Banner
+        tour={{ ...facts, clients: speakers }}
+        width={width}
+        height={banner}
+        isHidden={false}
+      />
       <rect
         y={clients - row / 2 - 2}
         width={width}

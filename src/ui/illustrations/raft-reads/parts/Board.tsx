@@ -182,8 +182,8 @@ export function Board({ desk, width, height, isUnknown, isStale }: BoardProps) {
           hue={isLit ? undefined : "gray"}
         />
       </Clickable>
-      {!isUnknown && (
-        <At y={header + screen + 15 - low} opacity={role === "down" ? 0.6 : 1}>
+      {!isUnknown && role !== "down" && (
+        <At y={header + screen + 15 - low}>
           <Shelf desk={desk} width={width} />
         </At>
       )}
@@ -204,7 +204,7 @@ export function Board({ desk, width, height, isUnknown, isStale }: BoardProps) {
       )}
       {role === "leader" && <Crown y={-low - 9} size={isWide ? 36 : 26} />}
       {role === "down" && <Mark kind="cross" x={right} y={-low} />}
-      {you === id && <Chip x={-right} y={-low - 8} text="You" hue="blue" look="solid" size={13} />}
+      {you === id && <Chip x={-right - 18} y={4} text="You" hue="blue" look="solid" size={13} />}
     </>
   );
 }

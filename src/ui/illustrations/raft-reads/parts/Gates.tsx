@@ -35,7 +35,7 @@ export function Gates({
         {CITIES.includes(label) ? (
           <Landmark city={label} {...icon} />
         ) : (
-          <Emblem name="chair" {...icon} />
+          <Emblem name={label.startsWith("Check") ? "raised-hand" : "chair"} {...icon} />
         )}
         <Text
           y={0.72 * height}

@@ -5,3 +5,11 @@ export function isStale({ city, commitIndex }: Desk, { show, desks }: Airport): 
   const bookings = desks.flatMap(({ log }) => log).filter(({ text }) => text === show);
   return city !== show && bookings.length > 0 && bookings.every(({ index }) => index > commitIndex);
 }
+
+/** Returns whether a client's last words are about a booking that another one has replaced. */
+export function isOldNews(
+  { state, flewTo, says }: Airport["clients"][number],
+  { show }: Airport,
+): boolean {
+  return state === "served" && !flewTo && show !== null && !says?.includes(show);
+}
