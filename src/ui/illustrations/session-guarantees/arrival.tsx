@@ -35,7 +35,7 @@ function Picture({ facts, width, height }: PictureProps<Street>) {
         width={width}
         height={height}
         rx={12}
-        style={{ fill: isOpen ? SCENERY.dawn : SCENERY.night }}
+        style={{ fill: isOpen ? SCENERY.sky : SCENERY.night }}
       />
       <rect
         y={ground - 10}

@@ -25,7 +25,7 @@ const CELLS = [
     name: "Monotonic writes",
     before: "Sat",
     after: <Page value="Sun" />,
-    story: "My later write lost",
+    story: "My older write won",
   },
   {
     name: "Monotonic reads",
@@ -83,6 +83,7 @@ function Picture({ width, height }: PictureProps<object>) {
               </At>
               {isWide && i === 3 && (
                 <At x={94}>
+                  <Text y={34} text="but still" size={13} />
                   <Page value="Fri" />
                 </At>
               )}

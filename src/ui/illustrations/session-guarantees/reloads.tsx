@@ -83,7 +83,7 @@ function Picture({ facts: { servers, reads, missed }, width, height }: PicturePr
           x={(width * ((i % PER_ROW) + 1)) / (PER_ROW + 1)}
           y={ground + row * (1.1 + Math.floor(i / PER_ROW))}
         >
-          <Explained as={i < sad && "Missed: 5% of the reloads, which didn’t see their own write"}>
+          <Explained as={i < sad && "Missed write: each person stands for 1 in 20 reloads"}>
             <Person
               look={i}
               size={0.85 * row}

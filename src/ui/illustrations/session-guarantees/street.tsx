@@ -38,7 +38,7 @@ const NARROW = { boothY: 112, scale: 1, arc: 33, personY: 257, person: 56, size:
 const CURB = 40;
 
 const labelOf = ({ f, key, value, server }: Step) =>
-  `${f === "read" ? "saw" : "wrote"} ${key === "day" ? "" : `${key} `}${value}${server ? ` at ${server}` : ""}`;
+  `${f === "read" ? "saw" : "wrote"} ${value}${key === "day" ? "" : ` ${key}`}${server ? ` at ${server}` : ""}`;
 
 /** Returns what the visitor says and feels. */
 function reactionOf(
@@ -60,11 +60,13 @@ function reactionOf(
   }
   const { value } = facts.trail.at(-1)!;
   const other = facts.trail.findLast((one) => one.value !== value)?.value;
-  if (facts.harm === "lost") return { text: `But ${value} was my last word!`, ...hurt };
+  if (facts.harm === "lost") return { text: `But ${value} was\nmy last word!`, ...hurt };
   if (facts.harm === "backward") return { text: `${value}? What happened to ${other}?`, ...hurt };
-  if (facts.harm === "mismatch") return { text: `A ${other} cake for a ${value} party?`, ...hurt };
+  if (facts.harm === "mismatch") return { text: `A ${other} cake\nfor a ${value} party?`, ...hurt };
   if (key !== "day") return { text: `Cake for ${value}!`, ...fine };
   if (f === "write") return { text: `Booked ${value}!`, ...fine };
+  if (facts.trail.at(-2)?.isBadRead && facts.trail.at(-2)?.value !== value)
+    return { text: `Now it’s ${value}?\nMake up your mind!`, mood: "worried" };
   return isStale
     ? { text: `Party on ${value}!\n(stale)`, mood: "neutral" }
     : { text: `Party on ${value}!`, ...fine };
@@ -178,6 +180,7 @@ function OneVisit({ facts, width, height, messages, deciding }: PictureProps<Str
       ({ fate, value }) =>
         (fate === "flying" && visit?.status !== "failed") || (value !== undefined && !deciding),
     )
+    .filter(({ fate, from }) => fate === "flying" || nodeOf(from)?.status !== "crashed")
     .map((one) => ({ ...one, label: one.label.split(", ").map(named).join(", ") }));
   const latest = visit?.status === "served" ? facts.trail.at(-1) : undefined;
   const lost = facts.harm === "lost" && latest?.stamp;
@@ -220,7 +223,7 @@ function OneVisit({ facts, width, height, messages, deciding }: PictureProps<Str
           <At key={counter.id} x={xOf(counter.id)} y={boothY} scale={scale}>
             <Booth counter={counter} isHidden={isHidden}>
               {facts.tokens.length > 0 && (
-                <Explained as="Version vector: the newest write that this server has from each server">
+                <Explained as="Version vector: its newest write from each server">
                   <Vector
                     ids={ids}
                     vector={isHidden ? null : counter.seen}
@@ -245,9 +248,9 @@ function OneVisit({ facts, width, height, messages, deciding }: PictureProps<Str
                 key={a + b}
                 a={a}
                 b={b}
-                from={[xOf(a) + offset, roof - 3]}
-                to={[xOf(b) - offset, roof - 3]}
-                bend={isLong ? arc : arc / 3}
+                from={[xOf(a) + offset, roof]}
+                to={[xOf(b) - offset, roof]}
+                bend={(isLong ? arc : arc / 3) + 3}
                 messages={calls}
                 hasLabel={!isLong || calls.every(({ value }) => value !== undefined)}
               />
@@ -266,6 +269,7 @@ function OneVisit({ facts, width, height, messages, deciding }: PictureProps<Str
             <At x={xOf(previous.server)}>
               <Exchange
                 step={previous}
+                isPast
                 {...exchange}
                 side={xOf(previous.server) > width / 2 ? -1 : 1}
               />
@@ -321,7 +325,7 @@ function OneVisit({ facts, width, height, messages, deciding }: PictureProps<Str
                   <Explained
                     as={
                       past === "read"
-                        ? "Read vector: a token for the writes that this client’s reads could see"
+                        ? "Read vector: a token for what this client has seen"
                         : "Write vector: a token for this client’s own writes"
                     }
                     forChild="Ticket: the newest note that you know about"

@@ -9,6 +9,7 @@ import {
   Explained,
   hueOf,
   SCENERY,
+  shade,
   SURFACE,
   Text,
   tint,
@@ -44,6 +45,7 @@ export function Booth({
   const isDown = nodeOf(id)?.status === "crashed";
   const { day, cake } = isHidden ? {} : (copies as Partial<Counter["copies"]>);
   const name = you === id ? `${id} (you)` : id;
+  const problem = isDown ? "Crashed" : isBehind ? "Behind" : null;
   return (
     <Clickable subject={{ type: "node", id }} x={-60} y={BOOTH.top - 4} width={120} height={130}>
       <g strokeWidth={1.3} transform={`scale(${squeeze} 1)`} style={{ stroke: EDGE }}>
@@ -55,6 +57,12 @@ export function Booth({
           rx={5}
           style={{ fill: isDown ? SCENERY.stone : SCENERY.wall }}
         />
+        {problem && (
+          <path
+            d="M-54 -43 V-59 q0 -5 5 -5 H49 q5 0 5 5 V-43 Z"
+            style={{ fill: shade(isDown ? "bad" : "warning") }}
+          />
+        )}
         <rect x={-56} y={32} width={112} height={26} rx={2} style={{ fill: SCENERY.wood }} />
         {Array.from({ length: STRIPES }, (_, i) => (
           <path
@@ -64,10 +72,8 @@ export function Booth({
           />
         ))}
       </g>
-      {isDown && hasList ? (
-        <Chip y={-55} text={`${id}: down`} hue="bad" look="solid" size={13} />
-      ) : isBehind && !isDown ? (
-        <Chip y={-55} text={`${id}: behind`} hue="warning" look="solid" size={13} />
+      {problem ? (
+        <Text y={-53} text={`${id}: ${problem}`} size={13} fill={SURFACE} />
       ) : (
         <Text y={-53} text={name} size={15} weight={800} />
       )}
@@ -89,11 +95,7 @@ export function Booth({
         })
       ) : (
         <At x={cake ? -26 : 0} y={5} opacity={isDown ? 0.6 : 1}>
-          <Explained
-            as={
-              day !== undefined && "Copy: the day, under its write’s name (a server and a number)"
-            }
-          >
+          <Explained as={day !== undefined && "Copy: the party’s day, and the write that set it"}>
             <Page value="?" {...day} />
           </Explained>
         </At>
@@ -104,7 +106,6 @@ export function Booth({
         </At>
       )}
       <At y={BOOTH.vectorY}>{children}</At>
-      {isDown && !hasList && <Chip y={-33} text="Crashed" hue="bad" look="solid" size={13} />}
     </Clickable>
   );
 }

@@ -26,7 +26,7 @@ export function Choices({ booth, bench, exit, scale }: ChoicesProps) {
         <Clickable
           subject={{ type: "choice", label }}
           {...(isWindow
-            ? { x: -60, y: -46, width: 120, height: 78 }
+            ? { x: -62, y: -95, width: 124, height: 157 }
             : { x: -55, y: -28, width: 110, height: 56 })}
         >
           {!isWindow && (
@@ -36,7 +36,7 @@ export function Choices({ booth, bench, exit, scale }: ChoicesProps) {
               style={{ fill: SCENERY.wood, stroke: EDGE }}
             />
           )}
-          <Chip y={isWindow ? -33 : 15} text={label} hue="blue" size={13} />
+          <Chip y={isWindow ? -80 : 15} text={label} hue="blue" size={13} />
         </Clickable>
       </At>
     );

@@ -9,10 +9,19 @@ interface ExchangeProps {
   /** The side that the label is on: 1 for right, and -1 for left. */
   readonly side: number;
   readonly size: number;
+  /** Whether this was the visitor's previous stop. */
+  readonly isPast?: boolean;
 }
 
 /** Draws a value going up to a counter for a write, or down to the visitor for a read. */
-export function Exchange({ step: { f, key, value }, top, bottom, side, size }: ExchangeProps) {
+export function Exchange({
+  step: { f, key, value },
+  top,
+  bottom,
+  side,
+  size,
+  isPast = false,
+}: ExchangeProps) {
   const isRead = f === "read";
   return (
     <>
@@ -20,7 +29,8 @@ export function Exchange({ step: { f, key, value }, top, bottom, side, size }: E
         from={[0, isRead ? top : bottom]}
         to={[0, isRead ? bottom : top]}
         gap={6}
-        width={size / 3.5}
+        width={isPast ? 2 : size / 3.5}
+        isDashed={isPast}
         hue={hueOf(value)}
       />
       <Chip
@@ -29,7 +39,7 @@ export function Exchange({ step: { f, key, value }, top, bottom, side, size }: E
         anchor={side > 0 ? "start" : "end"}
         text={`${isRead ? "saw" : "wrote"} ${key === "day" ? value : key}`}
         hue={hueOf(value)}
-        look="solid"
+        look={isPast ? "soft" : "solid"}
         size={size}
       />
     </>
