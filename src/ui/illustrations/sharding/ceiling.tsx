@@ -69,6 +69,8 @@ function Picture({ facts: { sizes, limit }, width, height }: PictureProps<Ceilin
             // A rack that nearly touches the limit has its label inside.
             y={((limit - worth) * unit > 2 * size ? -size : 1.1 * size) - worth * unit}
             text={worth.toFixed(1)}
+            hue="orange"
+            look="solid"
             size={size}
           />
           <Text y={1.2 * size} text={shards.toLocaleString("en-US")} size={size} />

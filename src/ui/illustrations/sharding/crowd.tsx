@@ -94,8 +94,9 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
             {percent === 0 && <Emblem name="zzz" y={(floor + height) / 2} size={1.3 * step} />}
             <At y={floor + (!isWide ? 22 : chart > 0 ? 33 : 27)}>
               <Visitors
+                shard={id}
                 count={percent / PER_VISITOR}
-                mood={isSwamped ? "sad" : "happy"}
+                mood={isSwamped ? "sad" : percent > 40 ? "neutral" : "happy"}
                 rows={5}
                 step={step}
               />

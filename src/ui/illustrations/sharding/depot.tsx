@@ -57,7 +57,7 @@ function Shelves({
               hue={standing === "fenced" ? "gray" : undefined}
             />
             {key === "420" && box >= 100 && (
-              <Emblem name="panda" x={(isWide ? 0 : 4) - box / 2} size={step} />
+              <Emblem name="panda" x={4 - box / 2} size={isWide ? 26 : step} />
             )}
             {key === "420" && panda.isSaved && city !== panda.city && (
               <Explained
@@ -157,13 +157,21 @@ function Spot({ label, x, y, width, height, tag }: SpotProps) {
   );
 }
 
-const WIDE = { booth: 176, directory: 112, islands: 180, alice: 78, aliceY: 335, lower: 285 };
+const WIDE = { booth: 176, directory: 112, islands: 180, alice: 78, aliceY: 335, lower: 262 };
 const NARROW = { booth: 132, directory: 98, islands: 104, alice: 46, aliceY: 238, lower: 190 };
 
 function Picture(props: PictureProps<Depot>) {
-  const { facts, width, height, messages, deciding } = props;
-  const { you, actionOn } = useEnvironment();
+  const { facts, width, height, messages } = props;
+  const { you, actionOn, isForChild } = useEnvironment();
   if (height < 250) return <Strip {...props} />;
+  // Until the learner has dealt with the next write, a look at the new owner would give that decision away.
+  const isInSuspense =
+    facts.panda.isSaved &&
+    facts.counters.some(
+      ({ id, ranges }) => id === you && ranges.some(({ standing }) => standing === "fenced"),
+    ) &&
+    verdictOn(facts.panda).hue === "good";
+  const deciding = isInSuspense ? you : props.deciding;
   const isWide = width > 500;
   const { booth, directory, islands, alice, aliceY, lower } = isWide ? WIDE : NARROW;
   const isPair = facts.counters.length === 2;
@@ -173,6 +181,7 @@ function Picture(props: PictureProps<Depot>) {
       ? width / 2 + (i - 0.5) * (width - boothWidth - (isWide ? 32 : 6))
       : (width * (i + 0.5)) / 4;
   const floor = booth + 12;
+  const mapHeight = isWide ? 158 : 134;
   const [dirX, aliceX] = [directory / 2 + 8, width / 2 - 4];
   // On a phone, the directory's links keep far enough from the edge for their labels.
   const wireX = isWide ? dirX : 74;
@@ -183,6 +192,7 @@ function Picture(props: PictureProps<Depot>) {
       ({ id, ranges }) =>
         id === facts.cache[0]!.owner && !ranges.some(({ text }) => text === facts.cache[0]!.range),
     );
+  const isOnHold = isPair && verdictOn(facts.panda).hue === undefined;
   const flying = messages.filter(({ fate }) => fate === "flying");
   // A confirmation that is still far away would tell the learner that the handover arrived.
   const known = messages.filter(
@@ -230,7 +240,9 @@ function Picture(props: PictureProps<Depot>) {
               : verdictOn(facts.panda).hue === "bad"
                 ? "sad"
                 : counter.ranges.some(({ standing }) => standing !== "served")
-                  ? "neutral"
+                  ? isOnHold
+                    ? "worried"
+                    : "neutral"
                   : "happy"
           }
         >
@@ -251,12 +263,22 @@ function Picture(props: PictureProps<Depot>) {
           <Signpost counters={facts.counters} />
         </At>
       )}
-      <Machine id="dir" x={dirX} y={height - 74} width={directory} height={134} hue="gray">
-        <At y={-42}>
+      <Machine
+        id="dir"
+        x={dirX}
+        y={height - 7 - mapHeight / 2}
+        width={directory}
+        height={mapHeight}
+        hue="gray"
+      >
+        <At y={(isWide ? 30 : 25) - mapHeight / 2}>
           {deciding ? (
             <Text y={42} text="?" size={34} hue="gray" />
           ) : (
-            <Routes routes={facts.map} step={facts.map.length > 4 ? 21 : 27} />
+            <Routes
+              routes={facts.map}
+              step={(mapHeight - (isWide ? 58 : 50)) / Math.max(3, facts.map.length - 1)}
+            />
           )}
         </At>
       </Machine>
@@ -265,9 +287,18 @@ function Picture(props: PictureProps<Depot>) {
           <Islands panda={facts.panda} width={islands} height={height - lower - 7} />
         </At>
       )}
-      <Person id="c1" x={aliceX} y={aliceY} size={alice} />
+      <Person
+        id="c1"
+        x={aliceX}
+        y={aliceY}
+        size={alice}
+        mood={verdictOn(facts.panda).hue === "bad" ? "sad" : isOnHold ? "neutral" : undefined}
+      />
       <At x={aliceX} y={aliceY + alice / 2 + 10}>
-        <Text text={facts.cache.length > 0 ? "c1 remembers" : "c1"} size={13} />
+        <Text
+          text={facts.cache.length > 0 ? (isForChild ? "c1 remembers" : "c1’s cache") : "c1"}
+          size={13}
+        />
         <At y={20}>
           <Routes routes={facts.cache.slice(0, isWide ? 3 : 2)} step={22} />
           {isOutdated && !deciding && (
@@ -290,12 +321,13 @@ function Picture(props: PictureProps<Depot>) {
           [xOf(i), floor + 2],
           isPair,
         ),
-        link("dir", id, [wireX, height - 143], [Math.max(wireX, xOf(i) - 20), floor + 2]),
+        link("dir", id, [wireX, height - 9 - mapHeight], [Math.max(wireX, xOf(i) - 20), floor + 2]),
       ])}
       {link("dir", "c1", [directory + 10, aliceY + 10], [aliceX - alice / 2, aliceY + 10], true)}
       {isPair &&
         link("s2", "s3", [xOf(0) + boothWidth / 2, 54], [xOf(1) - boothWidth / 2, 54], true)}
       {!write &&
+        (!isPair || deciding || messages.some(({ from, to }) => from === "c1" || to === "c1")) &&
         (isWide || (isPair && !you)) &&
         (isWide ? (
           <Speech id="c1" x={aliceX + 32} y={aliceY - 4} side="right" max={116} />

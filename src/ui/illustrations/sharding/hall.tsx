@@ -16,7 +16,10 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
-import { Awning, Booth, hueOfShard, Room } from "./parts/Booth.tsx";
+import { Awning, Booth, extraLook, hueOfShard, Room } from "./parts/Booth.tsx";
+
+/** A clerk dozes off below this fraction of a full load. */
+const IDLE = 0.2;
 
 /** Draws each shard as a gauge under an awning, with a panda in those that have one. */
 function Counters({
@@ -64,12 +67,18 @@ function Counters({
         ) : (
           rows === 1 && (
             <Person
-              look={i}
-              mood={load > 0.9 ? "worried" : "happy"}
+              look={extraLook(i)}
+              mood={load > 0.9 ? "worried" : load < IDLE ? "asleep" : "happy"}
+              shirt={hue}
               y={floor - 0.36 * step}
               size={0.7 * step}
             />
           )
+        )}
+        {rows > 1 && !hasPanda && load < IDLE && (
+          <At y={awning + room / 2} opacity={0.5}>
+            <Emblem name="zzz" size={0.5 * step} />
+          </At>
         )}
         {rows === 1 && step > 50 && !isForChild && load > 0 && (
           <Text y={awning + 26} text={`${Math.round(100 * load)}%\nbusy`} size={15} />
@@ -95,10 +104,22 @@ function Line({
   return Array.from({ length: Math.min(ROWS * COLUMNS, Math.round(percent)) }, (_, i) => (
     <At key={i} x={step * (Math.floor(i / ROWS) + 0.5)} y={step * ((i % ROWS) + 0.5)}>
       {i < Math.round(hot) ? (
-        <Emblem name="panda" size={0.92 * step} />
+        <Explained as="Panda fan: 1% of all reads, for the hot key" forChild="Panda ears: a fan">
+          {[-1, 1].map((side) => (
+            <circle
+              key={side}
+              cx={0.3 * side * step}
+              cy={-0.32 * step}
+              r={0.17 * step}
+              style={{ fill: EDGE }}
+            />
+          ))}
+          <circle r={0.43 * step} style={{ fill: SURFACE, stroke: EDGE }} />
+          <Head look={extraLook(i)} mood="happy" y={0.06 * step} size={0.58 * step} />
+        </Explained>
       ) : (
-        <Explained as="Visitor: each face in the line is 1% of all reads">
-          <Head look={i} mood={percent > 10 ? "neutral" : "happy"} size={0.8 * step} />
+        <Explained as="Visitor: 1% of all reads, for other keys">
+          <Head look={extraLook(i)} mood={percent > 10 ? "neutral" : "happy"} size={0.8 * step} />
         </Explained>
       )}
     </At>
@@ -158,7 +179,7 @@ function Picture({ facts, width, height }: PictureProps<Hall>) {
         {isWide && !isForChild && facts.worth !== null && percent < MAX_BESIDE_SUM && (
           <At x={width - 150} y={62}>
             <Panel x={-136} y={-36} width={272} height={76} />
-            <Text y={-17} text="All reads ÷ one full machine’s share" />
+            <Text y={-17} text="All reads ÷ the busiest shard’s share" />
             <Text
               y={15}
               text={`100% ÷ ${busiest} ≈ ${formatWorth(facts.worth)}`}

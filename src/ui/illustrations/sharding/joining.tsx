@@ -67,7 +67,7 @@ function Picture({ facts, width, height }: PictureProps<Joining>) {
         x={width / 2}
         y={17}
         size={isWide ? 18 : 14}
-        text={row === 0 ? captions[0] : `${captions[1]}: ${summary(facts)}`}
+        text={row === 0 ? captions[0] : `${captions[1]} (${summary(facts)})`}
       />
       {row === 0 && (
         <Chip
@@ -111,7 +111,7 @@ function Picture({ facts, width, height }: PictureProps<Joining>) {
                   />
                 </Explained>
                 {row === 1 && before !== i && (
-                  <Explained as="Moved: it came from the shard of that color">
+                  <Explained as="Moved: its color shows the shard that it came from">
                     <At x={0.35 * box} y={-0.36 * tall} scale={isWide ? 1 : 0.65}>
                       <circle r={8} style={{ fill: color("ink") }} />
                       <path

@@ -115,6 +115,7 @@ function Counters(props: Props) {
         </Clickable>
         <At y={booth + (isWide ? 28 : 20)}>
           <Visitors
+            shard={id}
             count={percent / PER_VISITOR}
             mood={isHot || isStuck ? "sad" : facts.isFailing ? "neutral" : "happy"}
             rows={3}

@@ -48,6 +48,9 @@ function Picture({ facts: { counters, parcels, isHashed }, width, height }: Pict
           <g key={key}>
             <At x={x} y={belt - 0.36 * box}>
               <Card text={String(key)} width={box} height={0.7 * box} size={size} />
+              {String(key) === "420" && (
+                <Emblem name="panda" x={-0.62 * box} y={0.1 * box} size={0.55 * box} />
+              )}
             </At>
             {isHashed && <Arrow from={[x, belt + 18]} to={[x, slots - 14]} />}
             <Arrow
@@ -56,7 +59,16 @@ function Picture({ facts: { counters, parcels, isHashed }, width, height }: Pict
               hue={hue}
               width={3.5}
             />
-            {isHashed && <Chip x={x} y={slots} text={String(slot)} hue={hue} size={size - 1} />}
+            {isHashed && (
+              <Chip
+                x={x}
+                y={slots}
+                text={String(slot)}
+                hue={hue}
+                size={size - 1}
+                width={2.5 * size}
+              />
+            )}
           </g>
         );
       })}

@@ -22,6 +22,9 @@ import {
 
 export const hueOfShard = (id: string): Hue => hueOf(id.slice(1));
 
+/** Returns the look of the nth unnamed person, which is never Alice's. */
+export const extraLook = (n: number): number => 1 + (n % 7);
+
 /** Draws the wall, and the floor below `floor`. */
 export function Room({
   width,
@@ -164,6 +167,7 @@ export function Ranges({
           ))}
         <Chip
           text={text}
+          width={4.9 * size}
           size={size}
           hue={standing === "fenced" ? "gray" : hueOfShard(counter.id)}
           look={({ served: "soft", fenced: "gone", copy: "open" } as const)[standing]}

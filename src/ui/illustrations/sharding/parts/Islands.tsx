@@ -1,5 +1,5 @@
 import type { Panda } from "../../../../protocols/sharding/depot.ts";
-import { At, EDGE, Emblem, Explained, Mark, SCENERY, Text } from "../../kit/index.ts";
+import { At, Chip, EDGE, Emblem, Explained, Mark, SCENERY, Text } from "../../kit/index.ts";
 
 /** Each city's place on the map, as a fraction of its width and as a row. */
 const CITIES: Readonly<Record<string, readonly [number, number]>> = {
@@ -33,7 +33,7 @@ export function Islands({
   readonly height: number;
 }) {
   const isWide = width > 150;
-  const footer = isWide ? 24 : 34;
+  const footer = isWide ? 32 : 34;
   const step = (height - HEADER - footer) / 2;
   const size = Math.min(0.62 * step, width / 4.8);
   const placeOf = ([x, row]: readonly [number, number], shift = 0) => ({
@@ -85,14 +85,26 @@ export function Islands({
           </Explained>
         </At>
       )}
-      <Text
-        x={width / 2}
-        y={height - footer / 2 - 1}
-        text={text}
-        hue={hue === "bad" ? hue : undefined}
-        size={isWide ? 15 : 13}
-        max={width - 8}
-      />
+      {isWide ? (
+        <Chip
+          x={width / 2}
+          y={height - 17}
+          text={text}
+          hue={hue}
+          look="solid"
+          size={15}
+          width={width - 10}
+        />
+      ) : (
+        <Text
+          x={width / 2}
+          y={height - footer / 2 - 1}
+          text={text}
+          hue={hue === "bad" ? hue : undefined}
+          size={13}
+          max={width - 8}
+        />
+      )}
     </>
   );
 }

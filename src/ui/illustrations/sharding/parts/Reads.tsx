@@ -11,7 +11,7 @@ import {
   useEnvironment,
   type Mood,
 } from "../../kit/index.ts";
-import { hueOfShard } from "./Booth.tsx";
+import { extraLook, hueOfShard } from "./Booth.tsx";
 
 const SLOTS = 1_000;
 const TICKS = [0, 100, 250, 500, 750, 999];
@@ -102,21 +102,25 @@ export function Chart({ facts, width, height, unit = "keys", headroom = 4 }: Cha
 interface VisitorsProps {
   readonly count: number;
   readonly mood: Mood;
-  /** How many visitors fit in one line before the next one starts beside it. */
+  /** The shard's ID, which varies the faces from line to line. */
+  readonly shard: string;
+  /** How many rows of visitors fit before the line has to get wider. */
   readonly rows: number;
   readonly step: number;
 }
 
 /** Draws the visitors who are lined up in front of a counter. */
-export function Visitors({ count, mood, rows, step }: VisitorsProps) {
-  const lines = Math.ceil(Math.round(count) / rows);
-  return Array.from({ length: Math.round(count) }, (_, i) => (
+export function Visitors({ count, mood, shard, rows, step }: VisitorsProps) {
+  const total = Math.round(count);
+  const abreast = Math.max(3, Math.ceil(total / rows));
+  const gap = (abreast < 5 ? 1 : 0.82) * step;
+  return Array.from({ length: total }, (_, i) => (
     <Explained key={i} as="Visitor: stands for 4% of all reads">
       <Person
-        look={i * 3 + lines}
+        look={extraLook(3 * i + 2 * Number(shard.slice(1)))}
         mood={mood}
-        x={0.82 * step * (Math.floor(i / rows) - (lines - 1) / 2)}
-        y={step * (i % rows)}
+        x={gap * ((i % abreast) - (Math.min(abreast, total - i + (i % abreast)) - 1) / 2)}
+        y={step * Math.floor(i / abreast)}
         size={step}
       />
     </Explained>
