@@ -53,6 +53,34 @@ const PAIRS = [
 /** These two links cross at their middles, so their buttons and scissors go this far along them. */
 const OFF_CENTER: Readonly<Record<string, number>> = { "n1 n2": 0.25, "n3 disk": 0.22 };
 
+/** The ends of the links that the clients have when they're drawn with their phones. */
+const PHONE_LINKS: Readonly<Record<string, readonly [Point, Point]>> = {
+  "c1 n1": [
+    [54, 114],
+    [109, 186],
+  ],
+  "c1 n2": [
+    [158, 84],
+    [508, 176],
+  ],
+  "c1 n3": [
+    [158, 60],
+    [308, 60],
+  ],
+  "c2 n1": [
+    [566, 84],
+    [212, 176],
+  ],
+  "c2 n2": [
+    [666, 114],
+    [611, 186],
+  ],
+  "c2 n3": [
+    [566, 60],
+    [412, 60],
+  ],
+};
+
 /** Returns the photo that an upload or a write carries, with a write's epoch. */
 function cargoOf({ label }: Traveler) {
   const [, epoch, photo] = /^(?:e(\d+), block \d+:|upload) (\w+)$/.exec(label) ?? [];
@@ -93,7 +121,7 @@ function OffCenterLink({ a, b, from, to, at }: OffCenterLinkProps) {
 
 /** Draws the links that matter, with the photos and heartbeats that are on them. */
 function Network({
-  facts: { keepers, isLab },
+  facts: { keepers, rejected, isLab },
   messages,
   isWide,
   deciding,
@@ -103,17 +131,18 @@ function Network({
   readonly isWide: boolean;
   readonly deciding: string | null;
 }) {
-  const { isCut, isCutEitherWay, you, nodeOf, isForChild } = useEnvironment();
+  const { isCut, isCutEitherWay, you, nodeOf, isForChild, actionOn } = useEnvironment();
   const places = isWide ? WIDE : NARROW;
+  const hasPhones = isWide && !isLab;
   const endsOf = (a: string, b: string) => {
+    const [out, back] = [PHONE_LINKS[`${a} ${b}`], PHONE_LINKS[`${b} ${a}`]];
+    if (hasPhones && out) return { from: out[0], to: out[1] };
+    if (hasPhones && back) return { from: back[1], to: back[0] };
     const [start, end] = [places[a]!, places[b]!];
     const length = Math.hypot(end[0] - start[0], end[1] - start[1]);
     const [toServer, toDisk] = start[0] === end[0] && !isLab ? [42, 16] : [60, 30];
-    // A link to a distant server starts beyond the client's phone and name.
-    const toClient = isWide && !isLab && length > 200 ? 122 : 40;
     const gap = (id: string) =>
-      ((id === "disk" ? toDisk : CLIENTS.includes(id) ? toClient : toServer) *
-        (isWide ? 1 : 0.66)) /
+      ((id === "disk" ? toDisk : CLIENTS.includes(id) ? 40 : toServer) * (isWide ? 1 : 0.66)) /
       length;
     return { from: along(start, end, gap(a)), to: along(start, end, 1 - gap(b)) };
   };
@@ -128,7 +157,15 @@ function Network({
       (you === null || [one.from, one.to].includes(you) || one.from === "disk"),
   );
   const flying = seen.filter(({ fate }) => fate === "flying");
-  const latest = spoken.slice(-1);
+  // A rejection is old news once its photo has been saved.
+  const latest = spoken
+    .slice(-1)
+    // A refusal is old news once its candidate has given up.
+    .filter(
+      ({ label, to }) =>
+        !label.startsWith("no") || keepers.some(({ id, role }) => id === to && role !== "standby"),
+    )
+    .filter(({ from, fate }) => from !== "disk" || fate === "flying" || Boolean(rejected));
   // A client's last reply stays in the picture, to show which server it came from.
   const replies = isLab
     ? []
@@ -151,7 +188,9 @@ function Network({
             : (seen.findLast((one) => one.from === id && one.fate === "arrived" && cargoOf(one)) ??
               []),
         );
-  const shown = isLab ? [...flying.filter(isHeartbeat), ...photos] : flying;
+  const shown = isLab
+    ? [...flying.filter(isHeartbeat), ...photos]
+    : flying.filter((one) => !isHeartbeat(one) || !isCut(one.from, one.to));
   return (
     <>
       {/* In the lab, the servers' buttons go above the clients'. */}
@@ -164,6 +203,16 @@ function Network({
           !CLIENTS.includes(a) ||
           (isLab ? isPrimary || isCutEitherWay(a, b) : a[1] === b[1] || (a === "c2" && b === you));
         if (!isUsual && !isUsed) return null;
+        // C's link to the disk crosses the whole picture, so it appears only when it matters.
+        const isSpare =
+          a === "n3" && !isUsed && keepers.some(({ id, role }) => id === a && role !== "primary");
+        if (
+          isSpare &&
+          !isLab &&
+          !isCutEitherWay(a, b) &&
+          !actionOn({ type: "link", from: a, to: b })
+        )
+          return null;
         const { from, to } = endsOf(a, b);
         const at = deciding === null ? OFF_CENTER[`${a} ${b}`] : undefined;
         if (at) return <OffCenterLink key={a + b} a={a} b={b} from={from} to={to} at={at} />;
@@ -203,8 +252,9 @@ function Network({
         const ends = endsOf(message.from, message.to);
         const cargo = cargoOf(message);
         const isUpload = CLIENTS.includes(message.from);
+        const lead = hasPhones ? 0.25 : 0;
         // A write stops short of the fence's sign.
-        const [start, span] = isUpload ? [0, 0.7] : cargo ? [0.15, 0.42] : [0.1, 0.8];
+        const [start, span] = isUpload ? [lead, 0.7 - lead] : cargo ? [0.15, 0.42] : [0.1, 0.8];
         const [x, y] = along(ends.from, ends.to, start + span * message.progress);
         // In the narrow picture, an upload moves aside for its client's name.
         const shift = isUpload && !isWide && !isLab ? (message.from === "c1" ? 9 : -9) : 0;

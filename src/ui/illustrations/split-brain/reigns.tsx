@@ -87,7 +87,16 @@ function Picture({
           </g>
         );
       })}
-      <Text x={8} y={waitY} anchor="start" text="timeout" hue="blue" size={isWide ? 16 : 13} />
+      {heard && (
+        <Text
+          x={xOf(heard) - 6}
+          y={waitY}
+          anchor="end"
+          text={isWide ? `timeout: ${(timeout / 1e6).toFixed(1)} s` : "timeout"}
+          hue="blue"
+          size={isWide ? 15 : 13}
+        />
+      )}
       {waits.map(({ name, hue, from, to }) => (
         <rect
           key={name}

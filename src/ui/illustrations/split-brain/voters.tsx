@@ -84,7 +84,8 @@ function Picture({ facts, width, height, time }: PictureProps<readonly Keeper[]>
             {...body}
           >
             <Server
-              keeper={keeper}
+              // Each side has one tally, because votes from different epochs would look like double voting.
+              keeper={sides.length > 0 ? { ...keeper, votes: [] } : keeper}
               voters={all.length}
               isWide={isWide}
               time={time}
@@ -99,7 +100,11 @@ function Picture({ facts, width, height, time }: PictureProps<readonly Keeper[]>
           key={points}
           x={x}
           y={y}
-          text={isWide ? `${votes} of the ${majority} needed` : `${votes} of ${majority}`}
+          text={
+            isWide
+              ? `${votes} ${votes === 1 ? "vote" : "votes"}, needs ${majority}`
+              : `${votes} of ${majority}`
+          }
           hue={hue}
           look="solid"
           size={isWide ? 17 : 13}

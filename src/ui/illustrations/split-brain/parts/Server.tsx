@@ -94,7 +94,7 @@ export function Server({
       ) : (
         <>
           <Text
-            x={hasEpoch ? -0.22 * right : 0}
+            x={hasEpoch && !isHidden ? -0.22 * right : 0}
             y={-0.37 * low}
             text={id}
             size={0.75 * low}
@@ -124,7 +124,7 @@ export function Server({
         </Explained>
       )}
       {status === "frozen" && !isHidden && (
-        <Emblem name="snowflake" x={right} y={-low} size={0.9 * low} />
+        <Emblem name="snowflake" x={right - 0.1 * low} y={-1.3 * low} size={0.9 * low} />
       )}
       {!isHidden && hasEpoch && (
         <At x={(isForChild ? side : 0.52) * right} y={(isForChild ? -0.1 : -0.37) * low}>

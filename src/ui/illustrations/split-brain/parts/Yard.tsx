@@ -93,13 +93,18 @@ export function Yard({
       {fence !== null && (
         <g strokeWidth={1.5} style={{ fill: SCENERY.wood, stroke: EDGE }}>
           <rect x={2 - width / 2} y={-5} width={width - 4} height={7} />
-          {Array.from({ length: pickets }, (_, i) => (
-            <path
-              key={i}
-              d={PICKET}
-              transform={`translate(${width * ((i + 0.5) / pickets - 0.5)}) scale(${isWide ? 1 : 0.7})`}
-            />
-          ))}
+          {/* The sign takes the place of the six pickets in the middle. */}
+          {Array.from(
+            { length: pickets },
+            (_, i) =>
+              Math.abs(i + 0.5 - pickets / 2) > 3 && (
+                <path
+                  key={i}
+                  d={PICKET}
+                  transform={`translate(${width * ((i + 0.5) / pickets - 0.5)}) scale(${isWide ? 1 : 0.7})`}
+                />
+              ),
+          )}
         </g>
       )}
       <Chip
