@@ -9,70 +9,75 @@ import {
   SCENERY,
   Text,
   tint,
+  useEnvironment,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
 import { Army, City, Tent } from "./parts/Armies.tsx";
 import { Messenger } from "./parts/Messenger.tsx";
 
+const CAMPS = (["cyan", "indigo"] as const).map((hue, i) => (
+  <At key={hue} x={84 * i - 42} scale={1.6}>
+    <Tent hue={hue} />
+  </At>
+));
+
 const ENDS = [
   { end: "both", name: "Both attack", hue: "good", prop: <City flags={["cyan", "indigo"]} /> },
   { end: "alone", name: "One alone", hue: "bad", prop: <Army hue="indigo" hasFallen /> },
-  { end: "nobody", name: "Neither", hue: "gray", prop: <Tent hue="cyan" /> },
+  { end: "nobody", name: "Neither", hue: "gray", prop: CAMPS },
 ] as const;
 
-/** Draws two roads: one with the plan and its chain of acks, and one with the copies of each message. */
+/** Draws a road with the copies of a message or, if the run isn't about copies, with the plan and its chain of acks. */
 function Runners({
   facts,
   width,
   height,
 }: Pick<PictureProps<Calendar>, "facts" | "width" | "height">) {
   const { confirmations, copies } = facts;
-  const [left, size] = width < 500 ? [76, 13] : [110, 16];
+  const [left, size] = width < 500 ? [76, 13] : [110, 20];
   const pitch = (width - left - 30) / Math.max(11, confirmations + 1, copies);
+  const hasCopies = useEnvironment().dialFor("set copies") !== null || copies > 1;
   // The chain has one runner more than its number of acks, because it starts with the plan.
-  const roads = [
-    { setting: "set confirmations", count: confirmations, extra: 1, words: ["ack", "acks"] },
-    { setting: "set copies", count: copies, extra: 0, words: ["copy", "copies"] },
-  ];
-  return roads.map(({ setting, count, extra, words }, row) => {
-    const y = (0.28 + 0.47 * row) * height;
-    const endOf = (value: number) => left + (value + extra) * pitch + 12;
-    return (
-      <g key={setting}>
-        <Text
-          x={8}
-          y={y}
-          anchor="start"
-          text={`${count} ${words[count === 1 ? 0 : 1]}`}
-          size={size}
-        />
-        <rect
-          x={left - 2}
-          y={y + 0.08 * height}
-          width={endOf(count) - left + 2}
-          height={0.13 * height}
-          rx={4}
-          style={{ fill: SCENERY.sand, stroke: SCENERY.wood }}
-        />
-        {Array.from({ length: count + extra }, (_, i) => {
-          const number = i * extra;
-          const direction = number % 2 === 0 ? 1 : -1;
-          return (
-            <At
-              key={i}
-              x={left + (i + 0.5 - 0.15 * direction) * pitch}
-              y={y + 0.17 * height}
-              scale={height / 115}
-            >
-              <Messenger hue={number === 0 ? "orange" : "blue"} direction={direction} />
-            </At>
-          );
-        })}
-        <Handle setting={setting} at={(value) => [endOf(value), y + 0.06 * height]} />
-      </g>
-    );
-  });
+  const { setting, count, extra, words } = hasCopies
+    ? { setting: "set copies", count: copies, extra: 0, words: ["copy", "copies"] }
+    : { setting: "set confirmations", count: confirmations, extra: 1, words: ["ack", "acks"] };
+  const road = height - 16;
+  const endOf = (value: number) => left + (value + extra) * pitch + 12;
+  return (
+    <>
+      <Text
+        x={8}
+        y={0.58 * road}
+        anchor="start"
+        text={`${extra ? "plan +\n" : ""}${count} ${words[count === 1 ? 0 : 1]}`}
+        size={size}
+      />
+      <rect
+        x={left - 2}
+        y={road - 6}
+        width={endOf(count) - left + 2}
+        height={12}
+        rx={4}
+        style={{ fill: SCENERY.sand, stroke: SCENERY.wood }}
+      />
+      {Array.from({ length: count + extra }, (_, i) => {
+        const number = i * extra;
+        const direction = number % 2 === 0 ? 1 : -1;
+        return (
+          <At
+            key={i}
+            x={left + (i + 0.5 - 0.15 * direction) * pitch}
+            y={road - 3}
+            scale={pitch / 41}
+          >
+            <Messenger hue={number === 0 ? "orange" : "blue"} direction={direction} />
+          </At>
+        );
+      })}
+      <Handle setting={setting} at={(value) => [endOf(value), road]} />
+    </>
+  );
 }
 
 function Picture({ facts, width, height }: PictureProps<Calendar>) {
@@ -119,7 +124,7 @@ function Picture({ facts, width, height }: PictureProps<Calendar>) {
               width={cell - 2}
               height={cell - 2}
               rx={cell / 6}
-              style={{ fill: hue === "gray" ? tint(hue, 0.3) : color(hue) }}
+              style={{ fill: hue === "gray" ? tint(hue, 0.55) : color(hue) }}
             />
           </Explained>
         );

@@ -71,7 +71,12 @@ function Picture({ facts: { generals, received }, width, height }: PictureProps<
           </At>
         );
       })}
-      <Text x={width / 2} y={height - 20} text="Each new level takes another ack." size={size} />
+      <Text
+        x={width / 2}
+        y={height - 20}
+        text="…and so on, with one more ack for every level."
+        size={size}
+      />
     </>
   );
 }

@@ -96,7 +96,7 @@ function Night({ night, ...props }: PictureProps<Proof> & { readonly night: Proo
               progress={hasArrived ? 1 : 0.62}
               isLost={!hasArrived && isLost}
               label={isNarrow ? undefined : nameOf(number)}
-              labelAt={0.28}
+              labelAt={0.39}
             />
             {hasArrived && (
               <Explained

@@ -3,6 +3,7 @@ import type { Valley } from "../../../protocols/two-generals/valley.ts";
 import {
   Arrow,
   At,
+  Bubble,
   Chip,
   Clickable,
   Explained,
@@ -30,9 +31,18 @@ const MOST_CAPTIVES = 10;
 /** A lone messenger is drawn this much larger than the scenery. */
 const LONE = 1.4;
 
+const STARS = 14;
+
 const nameOf = (number: number): string => (number === 0 ? "plan" : `ack ${number}`);
 
 const hueOfNote = (label: string): Hue => (label.startsWith("ack") ? "blue" : "orange");
+
+/** Returns what a general says at dawn. */
+function remarkOf(id: string, attackers: readonly string[], isInDoubt: boolean): string {
+  if (attackers.length === 0) return "Back to bed.";
+  if (attackers.length > 1) return isInDoubt ? "Phew, you came!" : "Told you so!";
+  return attackers.includes(id) ? "Where were you?" : "Wait, you went?";
+}
 
 /** Returns where things go. */
 function placesOf({ width, height }: PictureProps<Valley>) {
@@ -51,6 +61,15 @@ function Landscape(props: PictureProps<Valley>) {
   return (
     <>
       <rect width={width} height={height} style={{ fill: isDay ? SCENERY.dawn : SCENERY.night }} />
+      {!isDay &&
+        Array.from({ length: STARS }, (_, i) => (
+          <path
+            key={i}
+            d="M0 -5 Q0 0 5 0 Q0 0 0 5 Q0 0 -5 0 Q0 0 0 -5"
+            transform={`translate(${(width * (i + 0.5)) / STARS} ${height * (0.03 + 0.22 * ((i * i * 0.37) % 1))}) scale(${0.8 + 0.3 * (i % 3)})`}
+            style={{ fill: "var(--star)" }}
+          />
+        ))}
       <At x={width * (isDay ? 0.68 : 0.32 + 0.36 * late)} y={0.15 * height}>
         {isDay ? (
           <circle r={0.075 * height} style={{ fill: SCENERY.sun }} />
@@ -87,7 +106,11 @@ function Camp({ side, ...props }: PictureProps<Valley> & { readonly side: number
   const result = isAlone ? "wiped out" : attacks ? "Victory!" : "in camp";
   return (
     <>
-      <At x={x - inward * 14 * scale} y={field - (isForChild ? 0 : 46 * scale)} scale={scale}>
+      <At
+        x={x - inward * 14 * scale}
+        y={field - (isForChild ? 0 : (props.facts.trips ? 46 : 56) * scale)}
+        scale={scale}
+      >
         {isForChild ? <House hue={hue} /> : <Tent hue={hue} />}
       </At>
       {!isForChild && (
@@ -112,7 +135,7 @@ function Camp({ side, ...props }: PictureProps<Valley> & { readonly side: number
 
 /** Draws a general with what they say and what they can't be sure of. In a role-play, the other one's mind is hidden. */
 function General({ side, ...props }: PictureProps<Valley> & { readonly side: number }) {
-  const { nodeOf, you, isForChild } = useEnvironment();
+  const { nodeOf, you, isForChild, isLab } = useEnvironment();
   const { road, camps } = placesOf(props);
   const id = props.facts.generals[side]!;
   const isHidden = props.deciding !== null && props.deciding !== id;
@@ -121,7 +144,11 @@ function General({ side, ...props }: PictureProps<Valley> & { readonly side: num
   const isDown = nodeOf(id)?.status === "crashed";
   const isAway = isForChild && !isDown && props.facts.attackers?.includes(id) === true;
   if (isAway) return null;
-  const isAlone = props.facts.attackers?.length === 1 && props.facts.attackers[0] === id;
+  const { attackers } = props.facts;
+  const isDefeat = attackers?.length === 1 && !isDown;
+  const dismay = attackers?.includes(id) ? "sad" : "worried";
+  const canRemark =
+    props.width > 500 && props.deciding === null && !isForChild && !isLab && !isDown;
   return (
     <At x={camps[side]!} y={road - size / 2 + 8}>
       <Clickable
@@ -136,7 +163,7 @@ function General({ side, ...props }: PictureProps<Valley> & { readonly side: num
             id={id}
             size={size}
             shirt={isDown ? "gray" : undefined}
-            mood={isHidden ? "neutral" : isAlone && !isDown ? "sad" : undefined}
+            mood={isHidden ? "neutral" : isDefeat ? dismay : undefined}
           />
         </At>
         {isDown && <Mark kind="cross" x={0.4 * size} y={-0.4 * size} size={0.36 * size} />}
@@ -144,8 +171,10 @@ function General({ side, ...props }: PictureProps<Valley> & { readonly side: num
       {isHidden ? (
         <Mark kind="unknown" y={-size / 2 - 12} size={26} />
       ) : (
-        props.deciding === null &&
-        props.facts.attackers === null && <Speech id={id} y={-size / 2 - 2} />
+        props.deciding === null && attackers === null && <Speech id={id} y={-size / 2 - 2} />
+      )}
+      {attackers && canRemark && (
+        <Bubble y={-size / 2 - 2} text={remarkOf(id, attackers, Boolean(known?.pending))} />
       )}
       <Chip
         y={size / 2 + 1}
@@ -165,7 +194,7 @@ function General({ side, ...props }: PictureProps<Valley> & { readonly side: num
       )}
       {known?.text && !isHidden && !isDown && (
         <Explained
-          as={Boolean(known.pending) && "Doubt: what this general can’t be sure of"}
+          as={Boolean(known.pending) && "Doubt: what this general can’t know"}
           forChild={Boolean(known.pending) && "Wondering: what this friend doesn’t know"}
         >
           <Chip
@@ -210,13 +239,13 @@ function Road(props: PictureProps<Valley>) {
     if (!latest) return null;
     const size = runner ? small : captures.length > 1 ? Math.min(scale, 0.9) : LONE * scale;
     const outward = side === 0 ? -1 : 1;
-    const spot = xOf(side, latest.progress) - width / 2;
+    // A cage stays near its label, which is at the middle of the road.
     const offset =
       captures.length > 1
         ? outward * (32 * scale + 62 * size)
-        : isBlocked && Math.abs(spot) < 56 * scale
+        : isBlocked
           ? outward * 56 * scale
-          : spot;
+          : (xOf(side, latest.progress) - width / 2) / 5;
     return (
       <At key={side} x={width / 2 + offset} y={runner ? road - 2 * rowHeight : road} scale={size}>
         <Explained

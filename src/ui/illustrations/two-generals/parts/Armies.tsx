@@ -46,7 +46,7 @@ const RANKS = [
 
 export function Army({ hue, hasFallen }: { readonly hue: Hue; readonly hasFallen: boolean }) {
   return RANKS.map(([x, y], i) => (
-    <At key={i} x={hasFallen ? 1.3 * x + 6 : x - 6} y={y}>
+    <At key={i} x={hasFallen ? 1.3 * x + 6 : x - 6} y={hasFallen ? y - 7 : y}>
       <Soldier hue={hue} look={2 * i + 1} hasFallen={hasFallen} />
     </At>
   ));
