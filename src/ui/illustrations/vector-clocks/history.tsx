@@ -140,7 +140,6 @@ function Message({ flight, ...props }: Props & { readonly flight: Flight }) {
   const hasStamp = isLarge && hasBench && isAlone && isClear;
   return (
     <>
-      {" "}
       <Arrow from={from} to={tip} hue={hue} isDashed />
       <Envelope x={tip[0]} y={tip[1]} hue={hue} size={1.5 * cell} />
       {hasStamp && (
@@ -298,7 +297,7 @@ function Picture(props: Props) {
       {facts.people.map((id) => (
         <Track key={id} id={id} {...props} />
       ))}
-      {isLarge && <Text x={width - 12} y={track} anchor="end" text="time →" hue="gray" />}
+      {isLarge && <Text x={width - 12} y={track - 13} anchor="end" text="time →" hue="gray" />}
       {facts.flights.map((flight) => (
         <Message key={flight.id} flight={flight} {...props} />
       ))}
@@ -307,7 +306,7 @@ function Picture(props: Props) {
       ))}
       {hasBench && (
         <>
-          <rect y={bottom} width={width} height={height - bottom} style={{ fill: SCENERY.wall }} />
+          <rect y={bottom} width={width} height={height - bottom} style={{ fill: SCENERY.paper }} />
           <rect y={bottom} width={width} height={4} style={{ fill: SCENERY.wood }} />
           <At x={width / 2} y={height - (isLarge ? 60 : 48)}>
             <Workbench {...props} cell={isLarge ? 29 : 20} room={isLarge ? 72 : 48} />

@@ -16,6 +16,7 @@ import {
   Token,
   useEnvironment,
   type Drawing,
+  type Point,
 } from "../kit/index.ts";
 import { Comparison } from "./parts/Comparison.tsx";
 import { Cart, Items, List, Shelves } from "./parts/Groceries.tsx";
@@ -79,8 +80,8 @@ function Home({ side, ...props }: Props & { readonly side: 1 | 2 }) {
           x={xOf(isLarge ? 4 : home + 4)}
           y={isLarge ? ceiling + 16 : 14}
           anchor={side === 1 ? "start" : "end"}
-          text={isForChild ? "took a nap" : "crashed once"}
-          hue="bad"
+          text={isForChild ? "took a nap" : "restarted"}
+          hue="warning"
           size={isLarge ? 15 : 13}
         />
       )}
@@ -188,7 +189,12 @@ function Tracks(props: Props) {
     .filter(({ fate }) => fate !== "lost")
     .map(({ id, from, to, fate, progress }) => {
       const [a, b] = [indexOf(from), indexOf(to)];
-      const [low, high] = routeOf(props, a, b);
+      // Arrows in opposite directions each get a track.
+      const isTwoWay = props.messages.some((one) => one.from === to && one.to === from);
+      const track = isTwoWay ? Math.sign(a - b) * (isLarge ? 8 : 5) : 0;
+      const [start, end] = routeOf(props, a, b);
+      const low: Point = [start[0], start[1] + track];
+      const high: Point = [end[0], end[1] + track];
       return (
         <Arrow
           key={id}
@@ -208,9 +214,6 @@ function Mail(props: Props) {
   const { roommates, mail, hasVersions } = props.facts;
   const indexOf = (id: string) => roommates.findIndex((one) => one.id === id);
   const flying = props.messages.filter(({ fate }) => fate === "flying");
-  const next = mail.find(({ id }) =>
-    flying.some((one) => one.id === id && one.to === props.deciding),
-  );
   return flying.map(({ id, from, to, progress }) => {
     const version = mail.find((one) => one.id === id);
     if (!version) return null;
@@ -230,7 +233,13 @@ function Mail(props: Props) {
             </Explained>
           </g>
         )}
-        <Token choices={version === next ? CHOICES : []} x={-38} y={-32} width={76} height={64}>
+        <Token
+          choices={to === props.deciding ? CHOICES : []}
+          x={-38}
+          y={-32}
+          width={76}
+          height={64}
+        >
           <List
             version={version}
             hasStamp={hasVersions}
@@ -243,7 +252,17 @@ function Mail(props: Props) {
   });
 }
 
-function Picture(props: Props) {
+/** Returns the messages to draw. A learner who is deciding sees only the list that is about to reach them. */
+function visibleOf({ facts, messages, deciding, time }: Props) {
+  if (deciding === null) return messages;
+  if (!facts.coming || facts.coming.arrives - time >= SOON) return [];
+  const incoming = messages.filter(({ to, fate }) => to === deciding && fate === "flying");
+  const next = facts.mail.find(({ id }) => incoming.some((one) => one.id === id));
+  return incoming.filter(({ id }) => id === next?.id);
+}
+
+function Picture(all: Props) {
+  const props = { ...all, messages: visibleOf(all) };
   const { facts, width, height } = props;
   const { top, isStrip, isLarge } = placesOf(props);
   if (isStrip) return <Shop {...props} />;

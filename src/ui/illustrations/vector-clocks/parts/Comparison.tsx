@@ -31,7 +31,7 @@ export function Comparison({ choice, isDecided, width, height }: ComparisonProps
       <Text
         x={width / 2}
         y={15}
-        text={isDecided ? VERDICTS[sign] : "Which one to keep?"}
+        text={isDecided ? VERDICTS[sign] : "What to keep?"}
         size={width > 200 ? 17 : 13}
         hue={isDecided ? (sign === "<" || sign === ">" ? "good" : "warning") : undefined}
       />

@@ -37,7 +37,9 @@ export function Someone({ who, ...props }: Props & { readonly who: Roommate }) {
     props.deciding === null &&
     roommates.flatMap(itemsOf).some((item) => !itemsOf(who).includes(item));
   const isHappy = versions.length === 1 && !isMissingItem;
-  const isUpset = lost.length > 0 || (id === roommates[0]!.id && lacksOf(props).length > 0);
+  const isUpset =
+    lost.length > 0 ||
+    lacksOf(props).some((item) => id === roommates[0]!.id || itemsOf(who).includes(item));
   const isToBlame = hasRestarted && roommates[0]!.lost.length > 0;
   const isFalseConflict =
     versions.length > 1 &&
@@ -46,6 +48,7 @@ export function Someone({ who, ...props }: Props & { readonly who: Roommate }) {
     isReset || isToBlame || isFalseConflict ? "worried" : isHappy ? "happy" : "neutral";
   const mood = isDown ? "asleep" : isUpset ? "sad" : isHidden ? "neutral" : content;
   const isMerging =
+    !props.facts.race &&
     id === roommates[0]!.id &&
     (versions.length > 1 || versions.some(({ vector }) => vector[id]! > 0));
   const name = isDown ? (isForChild ? "asleep" : "crashed") : you === id ? "You" : id;
