@@ -203,7 +203,7 @@ function Picture(props: PictureProps<Theater>) {
             </At>
           ))}
           <Chip
-            x={box === WIDE || facts.gates.length > 1 ? 0 : 20}
+            x={box === WIDE || facts.gates.length > 1 ? 0 : 32}
             anchor="end"
             text={`${facts.throttled} ${isForChild ? "stopped" : "rejected"}`}
             hue="bad"

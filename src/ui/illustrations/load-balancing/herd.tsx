@@ -15,7 +15,7 @@ import {
 import { Server, Usher } from "./parts/Checkout.tsx";
 import { Customer } from "./parts/Customer.tsx";
 
-const LANES = [
+const QUEUES = [
   { id: "s1", count: 2, line: ["Gus", "Jade"] },
   { id: "s2", count: 0, line: ["Hana", "Ivan", "Maya", "Kofi", "Liam", "Priya"] },
   { id: "s3", count: 1, line: ["Omar"] },
@@ -23,14 +23,14 @@ const LANES = [
 
 function Picture({ width, height }: PictureProps<null>) {
   const [size, text, step] = width > 500 ? [76, 17, 46] : [44, 13, 21];
-  const row = (height - 44) / LANES.length;
+  const row = (height - 44) / QUEUES.length;
   const [usherX, signX, serverX] = [0.12 * width, 0.37 * width, width - 1.2 * size];
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
       <Text x={signX} y={21} text="Stale count" size={text} />
       <Text x={0.72 * width} y={21} text="The line right now" size={text} />
-      {LANES.map(({ id, count, line }, i) => (
+      {QUEUES.map(({ id, count, line }, i) => (
         <At key={id} y={36 + (i + 0.5) * row}>
           <rect
             x={signX}

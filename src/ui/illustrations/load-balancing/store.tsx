@@ -242,7 +242,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
     shown.push({ ...served, progress: 0.6 });
   const isDown = (id: string) => nodeOf(id)?.status === "crashed";
   const isQuiet = shown.filter(isCustomer).length <= (isLab ? 1 : 2) && isWide;
-  const isInTrouble =
+  const hasProblem =
     counters.some(({ length, fails }) => length > LONG_LINE || fails === 1) || !!charges?.[1];
   // The previous pick would look like the next one, and only round robin depends on it.
   const hasArrow = !deciding && (load > 0 || algorithm === "round-robin" || atDoor?.to !== "lb");
@@ -365,7 +365,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         <At x={post} y={hub[1]}>
           <Usher
             size={usher}
-            mood={nodeOf("lb")?.status === "up" ? (isInTrouble ? "worried" : "happy") : "asleep"}
+            mood={nodeOf("lb")?.status === "up" ? (hasProblem ? "worried" : "happy") : "asleep"}
           />
         </At>
         {isDown("lb") && <Mark kind="cross" x={hub[0]} y={hub[1]} size={26} />}

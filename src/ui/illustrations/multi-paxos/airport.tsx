@@ -386,6 +386,7 @@ function Picture(props: PictureProps<Airport>) {
           ),
       )}
       {!isLab &&
+        isWide &&
         news
           .filter((one) => one.fate === "flying" && Math.min(rowOf(one.from), rowOf(one.to)) < 0)
           .map((one) => {

@@ -49,8 +49,14 @@ function Backdrop(props: PictureProps<Agency>) {
 const painted = (message: PictureProps<Agency>["messages"][number]) =>
   message.label.startsWith("book") ? { ...message, value: "2" } : message;
 
+interface WiresProps extends PictureProps<Agency> {
+  readonly side: number;
+  /** Both agents' lines are drawn first, so that they pass under every message. */
+  readonly layer: "lines" | "messages";
+}
+
 /** Draws an agent's wires. Of the messages that have ended, only the latest and the latest loss stay. A node that is deciding can't see losses. */
-function Wires({ side, ...props }: PictureProps<Agency> & { readonly side: number }) {
+function Wires({ side, layer, ...props }: WiresProps) {
   const { facts, deciding } = props;
   const { desks, clients, deskTop, deskWidth, person, ground, scale, xOf, isNarrow } =
     layoutOf(props);
@@ -89,6 +95,19 @@ function Wires({ side, ...props }: PictureProps<Agency> & { readonly side: numbe
       const lost = loss && isOnWire(loss) && !isCovered && loss;
       return { stop: stop.id, from, to, lost };
     });
+  if (layer === "lines")
+    return wires.map(({ stop, from, to }) => (
+      <g key={stop}>
+        {!isCutEitherWay(id, stop) && (
+          <path
+            d={`M${from.join(" ")} L${to.join(" ")}`}
+            strokeWidth={2}
+            style={{ stroke: color("gray") }}
+          />
+        )}
+        <circle cx={to[0]} cy={to[1]} r={4} style={{ fill: EDGE }} />
+      </g>
+    ));
   return (
     <>
       <Link
@@ -99,18 +118,6 @@ function Wires({ side, ...props }: PictureProps<Agency> & { readonly side: numbe
         messages={messages.filter(({ fate }) => fate !== "arrived")}
         hasLabel={false}
       />
-      {wires.map(({ stop, from, to }) => (
-        <g key={stop}>
-          {!isCutEitherWay(id, stop) && (
-            <path
-              d={`M${from.join(" ")} L${to.join(" ")}`}
-              strokeWidth={2}
-              style={{ stroke: color("gray") }}
-            />
-          )}
-          <circle cx={to[0]} cy={to[1]} r={4} style={{ fill: EDGE }} />
-        </g>
-      ))}
       {wires.map(({ stop, from, to, lost }) => (
         <Link
           isBare
@@ -169,7 +176,12 @@ function Picture(props: PictureProps<Agency>) {
           <Traveler side={side} {...props} />
         </g>
       ))}
-      {isFull && facts.agents.map(({ id }, side) => <Wires key={id} side={side} {...props} />)}
+      {isFull &&
+        (["lines", "messages"] as const).map((layer) =>
+          facts.agents.map(({ id }, side) => (
+            <Wires key={id} side={side} layer={layer} {...props} />
+          )),
+        )}
       {hasRoad(props) &&
         facts.stops.map(({ id }, index) => <Progress key={id} index={index} {...props} />)}
       <Letter {...props} />

@@ -176,21 +176,12 @@ function Picture({ facts, time, width, height }: PictureProps<Outages>) {
         style={{ stroke: color("gray") }}
       />
       {isTall && (
-        <g>
-          <path
-            d={`M${xOf(DEADLINE)} 34 V${height - 30}`}
-            strokeWidth={2.5}
-            strokeDasharray="7 7"
-            style={{ stroke: color("gray") }}
-          />
-          <Chip
-            x={width - 12}
-            y={22}
-            anchor="end"
-            text={`Deadline: ${seconds(DEADLINE)}`}
-            size={13}
-          />
-        </g>
+        <path
+          d={`M${xOf(DEADLINE)} 34 V${height - 30}`}
+          strokeWidth={2.5}
+          strokeDasharray="7 7"
+          style={{ stroke: color("gray") }}
+        />
       )}
       {outages.length === 0 && (
         <Text x={LEFT} y={top - row} anchor="start" text="No one is silent yet." size={16} />
@@ -218,6 +209,15 @@ function Picture({ facts, time, width, height }: PictureProps<Outages>) {
           <Track outage={outage} time={time} width={width} row={row} xOf={xOf} />
         </At>
       ))}
+      {isTall && (
+        <Chip
+          x={width - 12}
+          y={22}
+          anchor="end"
+          text={`Deadline: ${seconds(DEADLINE)}`}
+          size={13}
+        />
+      )}
       <Handle setting={SETTING} at={(multiplier) => [xOf(start + multiplier * step), top]} />
     </g>
   );

@@ -92,7 +92,7 @@ function Picture(props: PictureProps<Table>) {
       {facts.players.map((player) => {
         const { id, awaits } = player;
         const [x, y] = placeOf(id);
-        const trouble = deciding === null ? troubleOf(player, facts) : null;
+        const problem = deciding === null ? troubleOf(player, facts) : null;
         const isWaiting = id === CLEO && awaits !== null;
         return (
           <At key={id} x={x} y={y}>
@@ -107,7 +107,7 @@ function Picture(props: PictureProps<Table>) {
                 id={id}
                 size={size}
                 mood={
-                  trouble?.mood ??
+                  problem?.mood ??
                   (isWaiting ? "worried" : player === speaker ? "happy" : "neutral")
                 }
               />
@@ -128,11 +128,11 @@ function Picture(props: PictureProps<Table>) {
                 size={isWide ? 24 : 15}
               />
             )}
-            {trouble && (
+            {problem && (
               <Chip
                 y={-0.6 * size - 10}
-                text={trouble.text}
-                hue={trouble.hue}
+                text={problem.text}
+                hue={problem.hue}
                 look="solid"
                 size={isWide ? 17 : 13}
               />

@@ -204,18 +204,18 @@ export function Checkout({
           <Server id={id} size={size} isHidden={isHidden} isSwamped={isSwamped} />
           <Text
             x={(size + label) / 2 - 1}
-            y={hasSpeed ? -3 : 0}
+            y={hasSpeed ? -8 : 0}
             text={id}
             size={isForChild || height < 50 ? 13 : 20}
           />
           {hasSpeed && width > 350 && (
-            <Emblem name="snail" x={(size + label) / 2 - 1} y={-26} size={22} />
+            <Emblem name="snail" x={(size + label) / 2 - 1} y={-30} size={22} />
           )}
           {hasSpeed && (
             <Explained as="Speed: compared with a healthy server">
               <Text
                 x={(size + label) / 2 - 1}
-                y={16}
+                y={11}
                 text={isForChild ? "slow" : `${Math.round(100 * speed)}%`}
                 size={13}
                 fill={color("warning")}
