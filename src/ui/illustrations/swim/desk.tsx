@@ -27,7 +27,7 @@ const WIDE = { columns: [298, 654], rows: [92, 276], size: 84, desk: 360 } as co
 const NARROW = { columns: [40, 330], rows: [140, 238], size: 42, desk: 282 } as const;
 
 /** Returns what has gone wrong for a player, if anything. */
-function troubleOf({ id, status, rejoins }: Player, { players }: Table) {
+function problemOf({ id, status, rejoins }: Player, { players }: Table) {
   if (status === "crashed") return { text: "crashed", hue: "gray", mood: "asleep" } as const;
   if (rejoins > 0) return { text: `−$${FEE * rejoins}`, hue: "bad", mood: "sad" } as const;
   if (players.some(({ list }) => list.some((one) => one.member === id && one.status === "confirm")))
@@ -92,7 +92,7 @@ function Picture(props: PictureProps<Table>) {
       {facts.players.map((player) => {
         const { id, awaits } = player;
         const [x, y] = placeOf(id);
-        const problem = deciding === null ? troubleOf(player, facts) : null;
+        const problem = deciding === null ? problemOf(player, facts) : null;
         const isWaiting = id === CLEO && awaits !== null;
         return (
           <At key={id} x={x} y={y}>

@@ -246,7 +246,7 @@ export function Log({
       {focus === "stalls" && (
         <Chip
           x={width - end / 2 - 2}
-          y={floor - 13}
+          y={floor - (isWide ? 13 : 8)}
           text={isStalled ? "stalled" : "reading"}
           hue={isStalled ? "bad" : "good"}
           look={isStalled ? "solid" : "soft"}
