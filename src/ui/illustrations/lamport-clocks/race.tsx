@@ -116,7 +116,7 @@ function Picture({ facts, width, height, time }: PictureProps<Race>) {
       {made.map(({ from, sent, operation }) => {
         const [x, y] = placeOf(from, sent - start);
         const hue = hueFor(from);
-        const own = banks
+        const own = facts.banks
           .find(({ id }) => id === from)!
           .entries.find(({ origin }) => origin === from);
         return (

@@ -240,7 +240,7 @@ function Picture(props: PictureProps<Depot>) {
               : verdictOn(facts.panda).hue === "bad"
                 ? "sad"
                 : counter.ranges.some(({ standing }) => standing !== "served")
-                  ? isOnHold
+                  ? isOnHold && isWide
                     ? "worried"
                     : "neutral"
                   : "happy"

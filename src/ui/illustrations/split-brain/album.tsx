@@ -81,6 +81,19 @@ const PHONE_LINKS: Readonly<Record<string, readonly [Point, Point]>> = {
   ],
 };
 
+/** An animal wears its epoch on its right, so the links from that side stop short of the badge. */
+const CHILD_PHONE_LINKS: typeof PHONE_LINKS = {
+  ...PHONE_LINKS,
+  "c2 n2": [
+    [666, 114],
+    [620, 174],
+  ],
+  "c2 n3": [
+    [566, 60],
+    [432, 60],
+  ],
+};
+
 /** Returns the photo that an upload or a write carries, with a write's epoch. */
 function cargoOf({ label }: Traveler) {
   const [, epoch, photo] = /^(?:e(\d+), block \d+:|upload) (\w+)$/.exec(label) ?? [];
@@ -135,7 +148,8 @@ function Network({
   const places = isWide ? WIDE : NARROW;
   const hasPhones = isWide && !isLab;
   const endsOf = (a: string, b: string) => {
-    const [out, back] = [PHONE_LINKS[`${a} ${b}`], PHONE_LINKS[`${b} ${a}`]];
+    const links = isForChild ? CHILD_PHONE_LINKS : PHONE_LINKS;
+    const [out, back] = [links[`${a} ${b}`], links[`${b} ${a}`]];
     if (hasPhones && out) return { from: out[0], to: out[1] };
     if (hasPhones && back) return { from: back[1], to: back[0] };
     const [start, end] = [places[a]!, places[b]!];
