@@ -43,8 +43,16 @@ test("a student solves six types of problems with a keyboard and a mouse", async
   await expect(lab.node("q")).toHaveAccessibleName(/counter 4/);
   await button(page, "Play").click();
   await expect(time).toHaveAttribute("aria-valuenow", "2350");
+  // The first step is current so briefly that polling can miss it, so the page keeps a record.
+  await steps(page)
+    .first()
+    .evaluate((step) =>
+      new MutationObserver(() => {
+        if (step.ariaCurrent === "step") step.toggleAttribute("data-was-current", true);
+      }).observe(step, { attributeFilter: ["aria-current"] }),
+    );
   await button(page, "Play").click();
-  await expect(steps(page).first()).toHaveAttribute("aria-current", "step");
+  await expect(steps(page).first()).toHaveAttribute("data-was-current");
   await button(page, "Pause").click();
   await page.getByRole("radio", { name: "Solution" }).check();
   await expect(page.getByRole("textbox", { name: /^Event g/ })).toHaveValue("3");
