@@ -72,7 +72,7 @@ test("a wrong solution is rejected with a hint, and the right one is then solved
     await expect(page.getByRole("region", { name: "Your stars" })).toContainText(
       /Exercises solved\s*1 of/,
     );
-    await reader.button("Try the exercise in scene").click();
+    await reader.button("not solved yet").first().click();
     await expect(reader.button("Back to lesson")).toBeVisible();
     expect(page.url()).toContain(
       `scene=${lesson.scenes.findIndex(({ turn }, i) => turn && i > 0) + 1}`,

@@ -103,7 +103,7 @@ describe.each(installedOtherBrowsers())("$name", ({ name, path }) => {
       await tab.click(`${EXPLANATION} ol button`, "2");
       await expect.poll(() => tab.text(EXPLANATION)).toContain("Wrong answer");
       await tab.press("3");
-      await expect.poll(() => tab.text(EXPLANATION)).toContain("Right.");
+      await expect.poll(() => tab.text(EXPLANATION)).toContain("Correct");
       await tab.capture("question");
       await tab.click("main button", "Next");
       await tab.click("button", "Your turn");

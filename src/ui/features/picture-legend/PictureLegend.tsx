@@ -2,6 +2,7 @@ import { useState } from "react";
 import { useInPhase, usePage } from "../../components/lab-context.ts";
 import { lazy } from "../../components/lazy.tsx";
 import { LazyBoundary } from "../../components/LazyBoundary.tsx";
+import { clickWord } from "../scenes/click-word.ts";
 import { EntryText } from "./EntryText.tsx";
 import styles from "./PictureLegend.module.css";
 import { Sample } from "./Sample.tsx";
@@ -26,7 +27,9 @@ export function PictureLegend() {
   const clear = (): void => setPointed(null);
   return (
     <div className={styles.legend}>
-      <p aria-hidden="true">In the picture</p>
+      <p aria-hidden="true">
+        In the picture <small>{clickWord()} one to find it</small>
+      </p>
       <ul aria-label="In the picture">
         {symbols.map((symbol) => {
           const { entry, parts } = symbol;

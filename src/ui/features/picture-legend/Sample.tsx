@@ -1,4 +1,5 @@
 import { useLayoutEffect, useRef } from "react";
+import { copyWithoutControls } from "./copy-without-controls.ts";
 import styles from "./PictureLegend.module.css";
 
 /** The usual room for a sample, in CSS pixels. It gets more if its text would otherwise be too small. */
@@ -11,9 +12,7 @@ const INHERITED = ["fill", "stroke", "stroke-width", "stroke-dasharray"];
 
 /** Returns a picture of one part of an illustration. */
 function copyOf(part: SVGGElement): SVGSVGElement {
-  const copy = part.cloneNode(true) as SVGGElement;
-  // The only shapes that have a class are the outlines and handles of controls.
-  for (const control of copy.querySelectorAll("[class]:not(g)")) control.remove();
+  const copy = copyWithoutControls(part);
   for (const name of INHERITED) {
     const source = part.closest<SVGElement>(`g[${name}], g[style*="${name}:"]`);
     if (source)

@@ -3,9 +3,9 @@ import { useStore } from "zustand";
 import { useLab, usePhase, useRun } from "../../components/lab-context.ts";
 import { useTap } from "../../components/use-tap.ts";
 import { assignedTask } from "../../store/assigned-task.ts";
+import { Win } from "../wins/Win.tsx";
 import { ExerciseTimeline } from "./ExerciseTimeline.tsx";
 import styles from "./SceneCaption.module.css";
-import { StarBurst } from "./Stars.tsx";
 import { Text } from "./Text.tsx";
 import { useAttemptEvents } from "./use-attempt-events.ts";
 import { useIsChildTrack, useLessonPlayer } from "./use-lesson-player.ts";
@@ -51,7 +51,7 @@ export function ExerciseControls() {
         {failed && <Lightbulb aria-hidden="true" />}
         <div role="status">
           {hint ? <Text html={hint.text} /> : message()}
-          {met && !isShown && <StarBurst />}
+          {met && !isShown && <Win />}
         </div>
       </div>
       <div className={styles.time} data-done={met}>

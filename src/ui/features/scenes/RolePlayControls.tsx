@@ -2,10 +2,10 @@ import { Check, Lightbulb, RotateCcw } from "lucide-react";
 import { useEffect, useRef } from "react";
 import { useStore } from "zustand";
 import { useTap } from "../../components/use-tap.ts";
+import { Win } from "../wins/Win.tsx";
 import { Blanks } from "./Blanks.tsx";
 import styles from "./RolePlay.module.css";
 import bar from "./SceneCaption.module.css";
-import { StarBurst } from "./Stars.tsx";
 import { Text } from "./Text.tsx";
 import { useLessonPlayer } from "./use-lesson-player.ts";
 import { useRoleOnCanvas } from "./use-role-on-canvas.ts";
@@ -43,7 +43,7 @@ export function RolePlayControls() {
           {!decision ? (
             <>
               Solved!
-              <StarBurst />
+              <Win />
             </>
           ) : !chosen ? (
             settled && decision.ask

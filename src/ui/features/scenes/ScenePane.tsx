@@ -215,7 +215,7 @@ function QuestionCard({ question }: { readonly question: Question }) {
           </p>
         )}
         {chosen && answer.shown && <p className={styles.revealed}>Answer: {chosen.text}</p>}
-        {chosen && <Text html={answer.shown ? withoutPraise(chosen.reply) : chosen.reply} />}
+        {chosen && <Text html={chosen.right ? withoutPraise(chosen.reply) : chosen.reply} />}
       </div>
     </>
   );

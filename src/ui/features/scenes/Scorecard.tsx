@@ -3,26 +3,23 @@ import { useStore } from "zustand";
 import { finalChallengeLoader } from "../../../lessons/catalog/final-challenges.ts";
 import { Button } from "../../components/Button.tsx";
 import { useLab, usePage } from "../../components/lab-context.ts";
-import { countScenes } from "../../store/scene-positions.ts";
 import { Medal, MEDALS, useBestMedal } from "../final-challenge/Medal.tsx";
+import { Album } from "../wins/Album.tsx";
 import styles from "./Scorecard.module.css";
 import starStyles from "./Stars.module.css";
 import { useStars } from "./Stars.tsx";
 import { useIsChildTrack, useLessonPlayer } from "./use-lesson-player.ts";
 
-/** Covers the canvas at the end of a lesson. It sums up the stars, and leads to the final challenge, an unsolved exercise, and the lab. */
+/** Covers the canvas at the end of a lesson. It sums up the stars, and leads to the exercises, the final challenge, and the lab. */
 export function Scorecard() {
   const lab = useLab();
-  const player = useLessonPlayer();
   const isEmbedded = usePage((page) => page.embed !== null);
-  const lesson = useStore(player.state, (state) => state.lesson);
   const stars = useStars();
-  if (!lesson || stars.length === 0) return null;
+  if (stars.length === 0) return null;
   const tally = (what: string): string => {
     const own = stars.filter((star) => star.what === what);
     return `${own.filter(({ earned }) => earned).length} of ${own.length}`;
   };
-  const unsolved = stars.find(({ what, earned }) => what === "turn" && !earned);
   const earned = stars.filter((star) => star.earned).length;
   return (
     <section className={styles.veil} aria-label="Your stars">
@@ -44,13 +41,9 @@ export function Scorecard() {
           <dt>Exercises solved</dt>
           <dd>{tally("turn")}</dd>
         </dl>
-        <ChallengeOffer />
+        <Album />
         <p className={styles.actions}>
-          {unsolved && (
-            <Button onClick={() => void player.goToExercise(unsolved.scene)}>
-              Try the exercise in scene {countScenes(lesson, unsolved.scene).number}
-            </Button>
-          )}
+          <ChallengeOffer />
           {!isEmbedded && (
             <Button onClick={() => void lab.loader.open({ lab: true })}>Break it yourself</Button>
           )}

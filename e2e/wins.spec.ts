@@ -1,0 +1,46 @@
+import { expect, test } from "@playwright/test";
+import { Lab } from "./pages/lab.ts";
+import { Reader, scenesOf } from "./pages/reader.ts";
+import { axeViolations } from "./pages/scan.ts";
+
+const LESSON = "isolation";
+
+test("a win throws confetti and leaves its photo in the summary's album", async ({ page }) => {
+  const lab = new Lab(page);
+  const reader = new Reader(page);
+  const [scene] = scenesOf(LESSON).scenes;
+  const confetti = page.locator("body > canvas");
+  const album = page.getByRole("list", { name: "Exercises" });
+  const solved = album.getByRole("button", { name: "(solved)" });
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto(`./#/${LESSON}?scene=1.exercise`);
+  await expect(reader.button("Back to lesson")).toBeVisible();
+  await page.evaluate(() => window.netsplit.ready);
+  await reader.solve(scene!.turn!);
+  expect(await confetti.count()).toBe(0);
+
+  // The photo shows the win, even if the learner then starts the exercise over.
+  const won = (await lab.picture.getAttribute("aria-label"))!;
+  await reader.button("Try again").click();
+  await expect(lab.picture).not.toHaveAttribute("aria-label", won);
+  await reader.goTo(LESSON, "end");
+  await expect(solved).toContainText(scene!.title);
+  await expect(album.locator("[data-photo]")).toHaveAttribute("data-photo", won);
+  expect(await axeViolations(page)).toEqual([]);
+
+  await solved.press("Enter");
+  await expect(reader.button("Back to lesson")).toBeVisible();
+  await page.evaluate(() => window.netsplit.ready);
+  await page.emulateMedia({ reducedMotion: "no-preference" });
+  // The confetti is brief, so the page records it instead of the test polling for it.
+  await page.evaluate(() =>
+    new MutationObserver(() => {
+      if (document.querySelector("body > canvas")) document.body.dataset["confetti"] = "thrown";
+    }).observe(document.body, { childList: true }),
+  );
+  await reader.solve(scene!.turn!);
+  await expect(page.locator("body")).toHaveAttribute("data-confetti", "thrown");
+  await reader.button("Next").click();
+  await expect(confetti).toHaveCount(0);
+  expect(lab.consoleErrors).toEqual([]);
+});
