@@ -23,6 +23,7 @@ test("a learner improves a plan, and keeps the medal after a reload", async ({ p
   await expect(rounds.getByRole("button", { name: "(passed)" })).toHaveCount(1);
   await expect(rounds.getByRole("button", { name: "(failed)" })).toHaveCount(1);
   await expect(page.getByText("Alice’s write succeeds. (failed)")).toBeVisible();
+  await expect(page.getByRole("list", { name: "Medals" })).toHaveCount(0);
   await page.getByRole("slider", { name: "Time" }).press("Home");
   await expect(page.getByRole("timer")).toHaveText(/0\.95/);
   expect(await axeViolations(page)).toEqual([]);
@@ -35,6 +36,7 @@ test("a learner improves a plan, and keeps the medal after a reload", async ({ p
   await reader.button("Run my plan").click();
   await reader.button("Skip ahead").click();
   await expect(reader.caption).toContainText("Silver!");
+  await expect(page.getByRole("list", { name: "Medals" })).toContainText("Silver (won)");
   const tried = page.getByRole("list", { name: "Plans that you’ve tried" }).getByRole("button");
   await expect(tried).toHaveText([/3 · 3.*0\.34/, /1 · 5.*1 of 3/]);
   await tried.last().click();

@@ -94,3 +94,11 @@ test.each([
 ])("replacing %s with “%s” is an error", (old, text, message) => {
   expect(() => parseWith(old, text)).toThrow(message);
 });
+
+test.each([
+  ["at-least 4 count c2 RETURNS", ""],
+  ["at-most 1 wait c2 RETURNS", "s"],
+])("the limit “%s” has the unit “%s”", (limit, unit) => {
+  const challenge = parseWith("at-most 0.55 wait RETURNS", limit);
+  expect(grade(2, [1, 3], challenge).checks[0]).toMatchObject({ unit });
+});

@@ -119,4 +119,6 @@ export interface CheckOutcome {
   readonly at: Micros;
   /** For a limit, the measured value, or null if there was nothing to measure. */
   readonly value?: number | null;
+  /** The value's unit, such as `s` or `%`. A count has an empty one. */
+  readonly unit?: string;
 }

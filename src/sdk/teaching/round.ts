@@ -91,7 +91,12 @@ function outcomeOf(check: RoundCheck, played: Played): CheckOutcome {
   // The value is compared as the page shows it.
   const value = Number((sumOf(samples) / samples.length).toFixed(2));
   const passed = check.type === "at-most" ? value <= check.limit : value >= check.limit;
-  return { passed, at: ends, value };
+  return { passed, at: ends, value, unit: unitOf(check.measure, played) };
+}
+
+function unitOf(measure: Measure, { run }: Played): string {
+  if (measure.type !== "metric") return measure.type === "count" ? "" : "s";
+  return readMetricValues(run.scenario, run.world).find(({ id }) => id === measure.id)!.unit;
 }
 
 const sumOf = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0);

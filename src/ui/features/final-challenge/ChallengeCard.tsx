@@ -71,12 +71,15 @@ export function ChallengeCard({ player }: Props) {
   );
 }
 
+/** Lists the medals' scores. They wait for the first medal, so that the learner has one goal at a time. */
 function Targets({ player }: Props) {
   const { scoring } = player.challenge;
   const best = useBestMedal(player.lesson);
+  if (best === 0)
+ return scoring.type !== "cost" && <p className={styles.scored}><b>Your score, once you pass:</b> {scoring.label}</p>;
   const isLowerBetter = scoring.gold < scoring.silver;
   const targets = [
-    "Pass every round",
+    "Any score",
     `${formatScore(scoring, scoring.silver)} or ${isLowerBetter ? "less" : "more"}`,
     formatScore(scoring, scoring.gold),
   ];

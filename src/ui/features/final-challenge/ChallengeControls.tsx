@@ -1,13 +1,15 @@
-import { Check, ChevronLeft, Circle, Lightbulb, Play, X } from "lucide-react";
+import { Check, ChevronLeft, Circle, Lightbulb, Play, Trophy, X } from "lucide-react";
 import { useStore } from "zustand";
 import { formatScore, medalOf, type FinalChallenge } from "../../../worker/messages/plan.ts";
 import { useLab, useRun } from "../../components/lab-context.ts";
 import { useTap } from "../../components/use-tap.ts";
 import type { ChallengePlayer } from "../../store/challenge-player.ts";
+import { shortNumber, unitText } from "../overlays/Metrics.tsx";
 import bar from "../scenes/SceneCaption.module.css";
 import { Text } from "../scenes/Text.tsx";
 import { Timeline } from "../scenes/Timeline.tsx";
 import { useLessonPlayer } from "../scenes/use-lesson-player.ts";
+import { Confetti } from "../wins/Confetti.tsx";
 import styles from "./ChallengeControls.module.css";
 import { Medal, MEDALS } from "./Medal.tsx";
 
@@ -87,6 +89,7 @@ function RoundTimeline({ player }: Props) {
 /** Shows which rounds the plan has passed. A click shows a round's beginning and its checks. */
 function Rounds({ player }: Props) {
   const { round, results, played } = useStore(player.state);
+  const hasPassedAll = played === player.challenge.rounds.length && results.at(-1)?.passed;
   return (
     <ol className={styles.rounds} aria-label="Rounds">
       {player.challenge.rounds.map(({ title }, i) => {
@@ -105,6 +108,10 @@ function Rounds({ player }: Props) {
           </li>
         );
       })}
+      <li className={styles.prize} data-passed={hasPassedAll || undefined}>
+        <Trophy aria-hidden="true" />
+        <span className="hidden">Pass every round to win a medal.</span>
+      </li>
     </ol>
   );
 }
@@ -119,14 +126,16 @@ function Checks({ player }: Props) {
     <ul className={styles.checks} aria-label="To pass this round">
       {player.challenge.rounds[round]!.checks.map(({ text }, i) => {
         const outcome = result?.checks[i];
-        const { passed, value } = outcome && outcome.at <= now ? outcome : UNDECIDED;
+        const { passed, value, unit = "" } = outcome && outcome.at <= now ? outcome : UNDECIDED;
         const Icon = passed === undefined ? Circle : passed ? Check : X;
         return (
           <li key={text} data-passed={passed}>
             <Icon aria-hidden="true" />
             <span>
               {text}
-              {value !== undefined && <b> Yours: {value ?? "none"}</b>}
+              {value !== undefined && (
+                <b> Yours: {value === null ? "none" : shortNumber(value) + unitText(unit)}</b>
+              )}
               <span className="hidden">{spoken(passed)}</span>
             </span>
           </li>
@@ -136,7 +145,7 @@ function Checks({ player }: Props) {
   );
 }
 
-const UNDECIDED = { passed: undefined, value: undefined };
+const UNDECIDED = { passed: undefined, value: undefined, unit: undefined };
 
 function spoken(passed: boolean | undefined): string {
   return passed === undefined ? "" : passed ? " (passed)" : " (failed)";
@@ -155,6 +164,7 @@ function Award({
   return (
     <div className={styles.award}>
       <Medal rank={rank} />
+      <Confetti pieces={60 * rank} />
       <strong>{MEDALS[rank]}!</strong>
       <p>
         <b>

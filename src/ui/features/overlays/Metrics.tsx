@@ -33,9 +33,15 @@ export function MetricList({ metricValues: all }: { readonly metricValues: Run["
   );
 }
 
-/** Formats a number with at most two decimals and no trailing zeros. */
+const SHORT = new Intl.NumberFormat("en-US", {
+  maximumFractionDigits: 2,
+  useGrouping: "min2",
+  signDisplay: "negative",
+});
+
+/** Formats a number with at most two decimals and no trailing zeros, such as 0.5, −40, or 10,000. */
 export function shortNumber(value: number): string {
-  return String(Number(value.toFixed(2)));
+  return SHORT.format(Number(value.toFixed(2))).replace("-", "−");
 }
 
 /** Returns the unit to append to a number, with a leading space if it needs one (`60 ms`, but `60%`). */
