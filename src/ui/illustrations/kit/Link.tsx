@@ -31,11 +31,11 @@ const SCISSORS =
 
 const hueFor = ({ value }: Traveler): Hue => (value === undefined ? "blue" : hueOf(value));
 
-/** Adds a sign for a message's direction of travel to its label. */
-function withHeading(label: string, start: Point, end: Point): string {
+/** Returns the props of a chip that shows a message's label and its direction of travel. */
+function withHeading(label: string, start: Point, end: Point) {
   const [dx, dy] = [end[0] - start[0], end[1] - start[1]];
-  if (Math.abs(dy) > 2 * Math.abs(dx)) return `${label} ${dy > 0 ? "↓" : "↑"}`;
-  return dx >= 0 ? `${label} ›` : `‹ ${label}`;
+  if (Math.abs(dy) > 2 * Math.abs(dx)) return { text: `${label} ${dy > 0 ? "↓" : "↑"}` };
+  return { text: label, points: dx >= 0 ? "right" : "left" } as const;
 }
 
 /**
@@ -68,6 +68,7 @@ export function Link(props: LinkProps) {
   const line = Array.from({ length: SEGMENTS + 1 }, (_, i) => along(from, to, i / SEGMENTS, bend));
   const named = hasLabel ? (flying.at(-1) ?? ended) : undefined;
   const lost = ended?.fate === "lost" ? place(ended, CLEARANCE) : null;
+  const coversScissors = cut && lost && Math.hypot(lost[0] - x, lost[1] - y) < 18;
   const isMiddleFree = !cut && !hasIcon;
   return (
     <g>
@@ -98,7 +99,7 @@ export function Link(props: LinkProps) {
           </g>
         )}
       </Clickable>
-      {lost && <Mark kind="cross" x={lost[0]} y={lost[1]} size={17} />}
+      {lost && !coversScissors && <Mark kind="cross" x={lost[0]} y={lost[1]} size={17} />}
       {ended && named && (lost || isMiddleFree) && (
         <Chip
           x={x}
@@ -113,7 +114,7 @@ export function Link(props: LinkProps) {
           message === named && (!hasIcon || 2 * reach(message.label) + ICON <= length / 2);
         const [left, top] = place(message, isNamed ? reach(message.label) : CLEARANCE);
         const width = isNamed ? measure(message.label, 13) + 22 : 32;
-        const text = withHeading(
+        const heading = withHeading(
           message.label,
           ...(message.from === a ? ([from, to] as const) : ([to, from] as const)),
         );
@@ -127,7 +128,7 @@ export function Link(props: LinkProps) {
               height={32}
             >
               {isNamed ? (
-                <Chip text={text} hue={hueFor(message)} look="solid" size={13} />
+                <Chip {...heading} hue={hueFor(message)} look="solid" size={13} />
               ) : (
                 <Envelope hue={hueFor(message)} />
               )}

@@ -73,6 +73,17 @@ interface ChipProps extends Words {
   readonly anchor?: Anchor;
   /** The least width, which makes a row of chips even. */
   readonly width?: number;
+  /** Gives a message's plate a tip, like a signpost, in its direction of travel. */
+  readonly points?: "left" | "right" | undefined;
+}
+
+/** How much wider a tip makes a chip. */
+const TIP = 8;
+
+/** Returns the outline of a plate that points right if `sign` is 1, or left if it's -1. */
+function signpost(width: number, height: number, sign: number): string {
+  const [end, y] = [(sign * (width + TIP)) / 2, height / 2];
+  return `M${-end} ${-y}H${end - sign * 11}L${end} 0 ${end - sign * 11} ${y}H${-end}Z`;
 }
 
 /** Draws text on a small colored plate. The plate is opaque, so it can sit on a line. */
@@ -81,6 +92,7 @@ export function Chip(props: ChipProps) {
   const block = useBlock(props);
   const width = Math.max(props.width ?? 0, block.width + Math.max(12, 0.7 * (props.size ?? SIZE)));
   const height = block.height + 6;
+  const sign = props.points ? { left: -1, right: 1 }[props.points] : 0;
   const paint = {
     solid: { fill: shade(hue) },
     soft: { fill: tint(hue), stroke: color(hue) },
@@ -90,8 +102,12 @@ export function Chip(props: ChipProps) {
   const ink = { solid: SURFACE, soft: "var(--ink)", open: shade(hue), gone: shade("gray") }[look];
   return (
     <At x={x + { start: width / 2, middle: 0, end: -width / 2 }[anchor]} y={y}>
-      <rect data-plate {...centered(width, height)} rx={6} strokeWidth={1.5} style={paint} />
-      <Text {...words} fill={ink} isStruck={look === "gone"} />
+      {sign ? (
+        <path data-plate d={signpost(width, height, sign)} strokeWidth={1.5} style={paint} />
+      ) : (
+        <rect data-plate {...centered(width, height)} rx={6} strokeWidth={1.5} style={paint} />
+      )}
+      <Text {...words} x={(-sign * TIP) / 2} fill={ink} isStruck={look === "gone"} />
     </At>
   );
 }
