@@ -40,3 +40,12 @@ test("a partition names its sides", () => {
   const description = describeIntervention({ type: "partition", groups }, chatterLesson(), String);
   expect(description.expert).toBe("A partition separates n1 and n2 from n3, n4, and n5.");
 });
+
+test.each([
+  [{ type: "fixed", value: 300_000 }, /take 300\sms\.$/],
+  [{ type: "uniform", low: 10_000, high: 50_000 }, /take 10\sms to 50\sms\.$/],
+  [{ type: "exponential", floor: 10_000, mean: 30_000 }, /take 40\sms on average\.$/],
+] as const)("a latency change gives the new delay: %j", (latency, sentence) => {
+  const change = { type: "latency", link: null, latency } as const;
+  expect(describeIntervention(change, chatterLesson(), String).expert).toMatch(sentence);
+});

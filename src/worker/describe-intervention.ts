@@ -2,6 +2,7 @@
  * Describes an intervention, such as a crash or a dropped message. Each gets a simple sentence for children and a
  * technical sentence for other readers.
  */
+import type { Latency } from "../sim/conditions.ts";
 import type { Intervention, LinkRef, MessageId } from "../sim/intervention.ts";
 import { describeOperation } from "../sim/operation.ts";
 import { topicInfos } from "../sim/byzantine.ts";
@@ -106,7 +107,7 @@ export function describeIntervention(
     case "latency":
       return atLevels(
         `Messages ${on(what.link)} now travel at a different speed.`,
-        `The latency ${on(what.link)} changes.`,
+        `Messages ${on(what.link)} now take ${describeLatency(what.latency)}.`,
       );
     case "loss":
       return inBothWordings(
@@ -247,4 +248,11 @@ function list(names: readonly string[]): string {
   if (names.length > MANY)
     return `${names.slice(0, FEW).join(", ")}, and ${names.length - FEW} others`;
   return new Intl.ListFormat("en-US").format(names);
+}
+
+function describeLatency(latency: Latency): string {
+  if (latency.type === "fixed") return formatSpan(latency.value);
+  if (latency.type === "uniform")
+    return `${formatSpan(latency.low)} to ${formatSpan(latency.high)}`;
+  return `${formatSpan(latency.floor + latency.mean)} on average`;
 }
