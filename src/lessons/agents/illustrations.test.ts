@@ -11,6 +11,8 @@ test.each([
   ["3-once", 8, "bill", "charges.length", 1],
   ["3-once", 8, "bill", "copies", 2],
   ["3-once", 8, "bill", "isRecognized", true],
+  ["5-you-are-bolt", 4.66, "life-cycle", "isRecognized", false],
+  ["4-challenge", 4, "bills", "charges.0.price", 3],
   ["7-corrected", 4, "menu", "isChecked", true],
   ["4-silence", 4.3, "bills", "heard", "working"],
   ["5-two-ends", 3.55, "race", "reported", ["canceled", "completed"]],

@@ -7,9 +7,18 @@ export type TaskState = "submitted" | "working" | "input-required" | (typeof TER
 /** Whether a task in this state has ended. */
 export const isTerminal = (state: TaskState): boolean => TERMINAL.some((end) => end === state);
 
-/** Returns the value whose color marks a state. A completed task is green, and one that needs input is orange. */
-export const inkOf = (state: TaskState): string =>
-  state === "completed" ? "5" : state === "input-required" ? "2" : state;
+/** These values have the colors of the tickets in the pictures. No value is red, so a failure is purple too. */
+const INKS: Readonly<Record<TaskState, string>> = {
+  submitted: "4",
+  working: "7",
+  "input-required": "2",
+  completed: "5",
+  canceled: "1",
+  failed: "1",
+};
+
+/** Returns the value whose color marks a state. */
+export const inkOf = (state: TaskState): string => INKS[state];
 
 /** Returns a task's name on the page, such as “task 1” for `t1`. */
 export const taskName = (taskId: string): string => `task ${taskId.slice(1)}`;

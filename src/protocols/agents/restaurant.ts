@@ -162,6 +162,7 @@ const restaurantOf = (
     on: {
       call: (before, { data }) =>
         data.operation.f === "delegate" ? { ...before, ...NEW_JOB, job: data.op } : before,
+      crash: (before) => ({ ...before, isRecognized: false }),
       send: {
         CancelTask: (before, _, { time }) => ({ ...before, cancel: { from: time, to: null } }),
       },
@@ -255,8 +256,8 @@ export const pictures = [
   restaurantOf("bids", "Who gets the job?", "none", ["a1", "a2", "b1", "b2"]),
   restaurantOf("life-cycle", "A task’s life cycle", "states"),
   restaurantOf("menu", "c1’s menu", "menu"),
-  restaurantOf("bill", "Who knows what?", "bill"),
-  restaurantOf("bills", "Who knows what?", "bill", ["a1", "a2", "b1"]),
+  restaurantOf("bill", "What does c1 owe?", "bill"),
+  restaurantOf("bills", "What does c1 owe?", "bill", ["a1", "a2", "b1"]),
   restaurantOf("race", "Which ending gets recorded first?", "race"),
   restaurantOf("free-play", "Who gets the job?", "menu", ["a1", "a2", "b1", "b2"], { isLab: true }),
   diners,

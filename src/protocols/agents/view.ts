@@ -46,9 +46,9 @@ const messages: MessageStyles<AgentMessage> = {
   },
   TaskAnnouncement: { ...request, label: "your price?" },
   Bid: { ...response, label: ({ price }) => `bid $${price}` },
-  SendMessage: { ...request, label: ({ messageId }) => `translate, ID ${messageId}` },
+  SendMessage: { ...request, label: ({ messageId }) => `award, ID ${messageId}` },
   FollowUp: { ...request, label: "Casual!" },
-  GetTask: { ...request, label: ({ taskId }) => `get ${taskName(taskId)}` },
+  GetTask: { ...request, label: ({ taskId }) => `how’s ${taskName(taskId)}?` },
   CancelTask: { ...request, label: ({ taskId }) => `cancel ${taskName(taskId)}` },
   TaskStatus: {
     ...response,

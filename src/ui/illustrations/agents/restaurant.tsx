@@ -23,13 +23,15 @@ import { Agent, STATE_HUES } from "./parts/Agent.tsx";
 import { Bistro, Office } from "./parts/Buildings.tsx";
 import { Bill, Menu, States, totalOf } from "./parts/Details.tsx";
 import { Race } from "./parts/Race.tsx";
+import { reactionTo } from "./parts/reactions.ts";
+import { Workbench } from "./parts/Workbench.tsx";
 
 type Props = PictureProps<Restaurant>;
 
 const DETAILS = { none: null, states: States, menu: Menu, bill: Bill, race: Race };
 
 /** Draws the restaurant's front, and Alice with her timer and the last thing that she heard. */
-function Front({ facts, width, height, time, deciding }: Props) {
+function Front({ facts, width, height, time, deciding, messages }: Props) {
   const { heard, reported, charges, repeats, isLab } = facts;
   const { nodeOf, you, isForChild } = useEnvironment();
   const isDown = nodeOf("c1")?.status === "crashed";
@@ -60,11 +62,29 @@ function Front({ facts, width, height, time, deciding }: Props) {
       : told[0] === "completed"
         ? "happy"
         : "neutral";
+  const isNewsComing = messages.some(({ to, fate }) => to === "c1" && fate === "flying");
+  const reaction =
+    isNewsComing || isLab || isDown || deciding !== null || height < 180 ? null : reactionTo(facts);
   const y = height / 2 - (height < 180 && width > 120 ? 24 : 12);
   return (
     <>
       <Bistro width={width} height={height} />
-      <Person id="c1" x={width / 2} y={y} size={size} mood={isDown ? "asleep" : mood} />
+      <Person
+        id="c1"
+        x={width / 2}
+        y={y}
+        size={size}
+        mood={isDown ? "asleep" : (reaction?.mood ?? mood)}
+      />
+      {reaction && (
+        <Bubble
+          x={width / 2}
+          y={y - size / 2 - (timer ? 13 : 2)}
+          text={width > 120 ? reaction.long : reaction.short}
+          hue={reaction.mood === "neutral" ? undefined : "warning"}
+          size={width > 120 ? 15 : 13}
+        />
+      )}
       {isDown && <Mark kind="cross" x={width - 18} y={y - size / 2} />}
       {isLab && repeats > 0 && (
         <Chip
@@ -144,9 +164,11 @@ function Picture(props: Props) {
     facts.state !== null &&
     /^(bid|your price)/.test(label) &&
     (fate === "arrived" || (fate === "lost" && facts.detail !== "none"));
-  // A message that hasn't moved yet would hide the one that caused it.
+  // A message that hasn't moved yet would hide the one that caused it, and the auction ends with the award.
   const isStale = (one: Traveler) =>
-    isLeftover(one) || (one.fate === "flying" && one.progress === 0);
+    isLeftover(one) ||
+    (facts.detail === "none" && one.label === "submitted") ||
+    (one.fate === "flying" && one.progress === 0);
   const known = messages.filter(
     (one) => !isStale(one) && (!deciding || (one.to === deciding && one.fate !== "lost")),
   );
@@ -156,12 +178,17 @@ function Picture(props: Props) {
   // Each award can start a task, so the ones that arrived stay in view as the cause of the bill.
   const isAlone = facts.contractors.length === 1;
   const latest = known.at(-1);
-  const isOnLink = latest?.fate === "arrived" && latest.label.startsWith("translate");
+  const isOnLink = latest?.fate === "arrived" && latest.label.startsWith("award");
   const awards =
     isWide && facts.detail === "bill" && isAlone ? Math.min(2, facts.copies - Number(isOnLink)) : 0;
   const isSaving = facts.state === "working" && facts.save !== null && time < facts.save.to;
   const note = isSaving ? "Saving…" : facts.isRecognized ? `Seen ID ${facts.job}!` : null;
   const office = { x: x - size / 2 - 1, y: isAlone ? Math.max(3, row / 2 - size / 2 - 22) : 2 };
+  // On a phone, a lone agent's floor is lower, to make room for two tickets.
+  const floors = facts.contractors.map(
+    (_, i) => row * (i + 0.5) + size / 2 + (isAlone && !isWide ? 18 : 3),
+  );
+  const bench = { width: width - office.x - 15, height: scene - 22 - floors[0]! };
   const restaurant = <Front {...props} width={front} height={scene - 18} />;
   return (
     <>
@@ -192,9 +219,14 @@ function Picture(props: Props) {
         <Office
           width={width - office.x - 3}
           height={scene - 10 - office.y}
-          floors={facts.contractors.map((_, i) => row * (i + 0.5) + size / 2 + 3 - office.y)}
+          floors={floors.map((y) => y - office.y)}
         />
       </At>
+      {isAlone && (
+        <At x={(office.x + width - 3) / 2} y={scene - 14 - bench.height / 2}>
+          <Workbench {...props} {...bench} />
+        </At>
+      )}
       {facts.contractors.map((agent, i) => {
         const y = row * (i + 0.5) + 2;
         const from = [front + 6, facts.isLab || isAlone ? y : (scene / 2 + 2 * y) / 3] as const;
@@ -234,14 +266,16 @@ function Picture(props: Props) {
                   to={[to[0], level]}
                   gap={3}
                   hue="blue"
-                  label={`translate, ID ${facts.job}`}
+                  label={`award, ID ${facts.job}`}
                 />
               );
             })}
           </g>
         );
       })}
-      {!isWide && <Caption {...props} messages={known} x={(front + x) / 2 + 22} />}
+      {!isWide && (
+        <Caption {...props} messages={known} x={(front + 6 + office.x) / 2} y={row / 2 - 10} />
+      )}
       {Detail && (
         <At x={8} y={scene}>
           <Detail {...props} width={width - 16} height={height - scene - 8} />
@@ -262,16 +296,17 @@ function Picture(props: Props) {
 }
 
 /** Names the latest message above a link that is too short for a label. */
-function Caption({ facts, messages, x }: Props & { readonly x: number }) {
+function Caption({ facts, messages, x, y }: Props & { readonly x: number; readonly y: number }) {
   const last = messages.at(-1);
   if (!last || facts.contractors.length > 1) return null;
   const isLost = last.fate === "lost";
   return (
-    <Chip
-      x={x + 20}
-      y={20}
+    <Bubble
+      x={x}
+      y={y}
+      max={72}
       text={isLost ? `Lost: ${last.label}` : last.label}
-      hue={isLost ? "bad" : "blue"}
+      hue={isLost ? "bad" : undefined}
       size={13}
     />
   );

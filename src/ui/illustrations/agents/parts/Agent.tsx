@@ -22,7 +22,7 @@ export const STATE_HUES: Readonly<Record<TaskState, Hue>> = {
   working: "blue",
   "input-required": "orange",
   completed: "good",
-  canceled: "gray",
+  canceled: "purple",
   failed: "bad",
 };
 const HUES: Readonly<Record<string, Hue>> = { a1: "purple", a2: "cyan", b1: "orange", b2: "lime" };
@@ -74,6 +74,7 @@ const OPEN_STATES: readonly TaskState[] = ["submitted", "working", "input-requir
 /** Draws a task's record, from the middle of its left edge. */
 function Stub({ ticket: { number, job, state }, width, size, isInterrupted }: StubProps) {
   const hue = isInterrupted ? "gray" : STATE_HUES[state];
+  const { isForChild } = useEnvironment();
   const half = 1.35 * size;
   return (
     <>
@@ -86,7 +87,7 @@ function Stub({ ticket: { number, job, state }, width, size, isInterrupted }: St
         <Text
           x={width / 2}
           y={-0.6 * size}
-          text={`task ${number}, ID ${job}`}
+          text={isForChild ? `order ${job}` : `task ${number}, ID ${job}`}
           size={Math.max(13, size - 2)}
           weight={500}
         />

@@ -42,10 +42,6 @@ export function Bistro({ width, height }: Area) {
             rx={8}
             style={{ fill: SCENERY.paper, stroke: SCENERY.wood }}
           />
-          <path
-            d={`M${0.2 * width} ${awning + 14} v22 m-11 11 a11 11 0 0 1 22 0 Z`}
-            style={{ fill: SCENERY.sun, stroke: EDGE }}
-          />
           {Array.from({ length: STRIPES - 1 }, (_, i) => (
             <path
               key={i}
@@ -104,11 +100,8 @@ export function Bistro({ width, height }: Area) {
   );
 }
 
-/** Draws an office with a floor at each of the given heights. Any room under the last floor holds servers. */
+/** Draws an office with a floor at each of the given heights. */
 export function Office({ width, height, floors }: Area & { readonly floors: readonly number[] }) {
-  const cellar = floors.at(-1)! + 8;
-  const shelves = Math.max(0, Math.floor((height - cellar) / 16));
-  const rack = (width - 16) / 3;
   return (
     <>
       <rect
@@ -120,18 +113,6 @@ export function Office({ width, height, floors }: Area & { readonly floors: read
       />
       {floors.map((y) => (
         <rect key={y} y={y - 3} width={width} height={6} style={{ fill: SCENERY.metal }} />
-      ))}
-      {Array.from({ length: 3 * shelves }, (_, i) => (
-        <At key={i} x={11 + rack * (i % 3)} y={cellar + 16 * Math.floor(i / 3)}>
-          <rect width={rack - 6} height={12} rx={3} style={{ fill: SCENERY.stone }} />
-          <circle cx={8} cy={6} r={2.5} style={{ fill: tint("blue", 0.6) }} />
-          <path
-            d={`M18 6 H${rack - 14}`}
-            strokeWidth={2}
-            strokeDasharray="2 5"
-            style={{ stroke: SCENERY.metal }}
-          />
-        </At>
       ))}
     </>
   );

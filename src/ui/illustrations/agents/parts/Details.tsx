@@ -197,7 +197,7 @@ export function Menu({
               mood={isWrong ? "sad" : "happy"}
               size={isWide ? 84 : 44}
             />
-            {!isForChild && <Text y={isWide ? 64 : 34} text="diner" size={13} />}
+            <Text y={isWide ? 64 : 34} text={isForChild ? "Eva" : "diner"} size={13} />
           </At>
         )
       )}
@@ -205,17 +205,17 @@ export function Menu({
   );
 }
 
-/** Draws what the manager gets on the left of the receipt, and what it pays on the right. */
+/** Draws what the manager pays on its side of the receipt, and the finished work on the agents’ side. */
 function Goods({ charges }: Pick<Restaurant, "charges">) {
   const { isForChild } = useEnvironment();
   const coins = charges.reduce((sum, { price }) => sum + price, 0);
   return (
     <>
       {charges.length === 0 && (
-        <Emblem name="fork-and-knife-with-plate" x={-260} y={62} size={104} />
+        <Emblem name="fork-and-knife-with-plate" x={260} y={62} size={104} />
       )}
       {charges.slice(0, 2).map((_, i) => (
-        <At key={i} x={charges.length > 1 ? 84 * i - 304 : -260} y={62} rotate={8 * i - 4}>
+        <At key={i} x={charges.length > 1 ? 84 * i + 220 : 260} y={62} rotate={8 * i - 4}>
           {isForChild ? (
             <Emblem name="birthday-cake" size={72} />
           ) : (
@@ -245,18 +245,18 @@ function Goods({ charges }: Pick<Restaurant, "charges">) {
         </At>
       ))}
       <circle
-        cx={260}
+        cx={-260}
         cy={62}
         r={54}
         strokeWidth={2}
         style={{ fill: SCENERY.paper, stroke: EDGE }}
       />
-      <circle cx={260} cy={62} r={44} style={{ fill: "none", stroke: SCENERY.metal }} />
+      <circle cx={-260} cy={62} r={44} style={{ fill: "none", stroke: SCENERY.metal }} />
       {Array.from({ length: coins }, (_, i) => (
         <Emblem
           key={i}
           name="coin"
-          x={260 + 11.5 * Math.sqrt(i + 0.5) * Math.cos(2.4 * i)}
+          x={-260 + 11.5 * Math.sqrt(i + 0.5) * Math.cos(2.4 * i)}
           y={62 + 11.5 * Math.sqrt(i + 0.5) * Math.sin(2.4 * i)}
           size={24}
         />
@@ -296,7 +296,11 @@ export function Bill({ facts, width, height, deciding }: Props) {
           <Text
             x={42 - half}
             anchor="start"
-            text={`${agent}, task ${number}, message ID ${facts.job}`}
+            text={
+              isForChild
+                ? `A cake from ${agent}`
+                : `${agent}, task ${number}, message ID ${facts.job}`
+            }
             size={size - 1}
             weight={500}
           />
