@@ -1,5 +1,6 @@
 /** Tests the facts that the illustrations draw at the lesson's decisive moments. */
 import { expect, test } from "vitest";
+import { readPlots } from "../../sdk/view/read-metrics.ts";
 import { figureOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
@@ -19,6 +20,7 @@ test.each([
   ["1-a-miss-and-a-hit", 1.15, "route", "route.4.type", "Set"],
   ["9-write-back", 1.52, "story", "0.menu", "soup"],
   ["9-write-through", 1.52, "story", "0.copy", "spaghetti"],
+  ["1-challenge", 1.5, "orders", "queries", 1],
   ["6-single-flight", 1.5, "crowd", "queries", 1],
 ])("%s at %d s: “%s” has the right %s", (run, time, id, path, value) => {
   expect(figureOf(play(scenario, `${run}.txt`, time), id)).toHaveProperty(`facts.${path}`, value);
@@ -49,4 +51,11 @@ test.each([
 
 test("there is no cafeteria if it would leave out web servers", () => {
   expect(figureOf(play(scenario, "set servers 4", 0), "cafeteria")).toBeNull();
+});
+
+test("the stampede’s chart and picture count the same queries", () => {
+  const run = play(scenario, "5-a-stampede.txt", 1.14);
+  const plot = readPlots(scenario, run.world).find(({ id }) => id === "queries-sent");
+  expect(plot!.series[0]!.points.at(-1)![1]).toBe(33);
+  expect(figureOf(run, "crowd")).toHaveProperty("facts.queries", 33);
 });

@@ -14,7 +14,7 @@ import {
   type Position,
 } from "#sdk";
 import { cache } from "../../protocols/caching/cache.ts";
-import { cafeteria, route } from "../../protocols/caching/cafeteria.ts";
+import { cafeteria, orders, route } from "../../protocols/caching/cafeteria.ts";
 import { waits } from "../../protocols/caching/close-ups.ts";
 import { eviction, fullBoard } from "../../protocols/caching/eviction.ts";
 import { story } from "../../protocols/caching/story.ts";
@@ -105,9 +105,8 @@ function variantOf({ servers, policy }: Choices) {
       ms: "steps",
       Query: "Ask",
       Set: "Chalk",
-      sets: "chalks",
+      sets: "writes",
       deletes: "erases",
-      writes: "tells",
       crashes: "falls",
       lease: "ticket",
       revoked: "too old",
@@ -156,6 +155,7 @@ export const scenario = lesson({
     story,
     cafeteria,
     route,
+    orders,
     crowd,
     thousand,
     lifetimes,

@@ -37,8 +37,8 @@ export interface Cafeteria {
   readonly refused: Refusal | null;
   /** Whether a crash emptied the cache, and nothing has been stored since. */
   readonly isWiped: boolean;
-  /** The number of queries that the database has received. */
-  readonly queries: number;
+  /** The number of queries that the database has received, if the picture should count them. */
+  readonly queries?: number;
   readonly menu: string;
   /** The answers that the database has looked up but not yet sent. */
   readonly answers: readonly Answer[];
@@ -234,7 +234,6 @@ export const cafeteria = defineChecks<typeof logEvents, CachingMessage>().define
         hasCacheLink: policy !== "cache-aside",
         refused,
         isWiped: notes.isWiped,
-        queries: notes.queries,
         menu,
         answers,
         validFrom: hasLeases && cache ? revoked + 1 : null,
@@ -244,12 +243,19 @@ export const cafeteria = defineChecks<typeof logEvents, CachingMessage>().define
   },
 });
 
-/** Draws the cafeteria with the whole route of the latest read or write. */
-export const route: VisualMetric<Notes> = {
+const cafeteriaWith = (
+  id: string,
+  extra: (notes: Notes) => Partial<Cafeteria>,
+): VisualMetric<Notes> => ({
   ...cafeteria,
-  id: "route",
+  id,
   figure(notes, world) {
     const picture = cafeteria.figure!(notes, world) as Illustration<Cafeteria> | null;
-    return picture && { ...picture, facts: { ...picture.facts, route: notes.hops } };
+    return picture && { ...picture, facts: { ...picture.facts, ...extra(notes) } };
   },
-};
+});
+
+/** Draws the cafeteria with the whole route of the latest read or write. */
+export const route = cafeteriaWith("route", ({ hops }) => ({ route: hops }));
+/** Draws the cafeteria with a count of the database's queries. */
+export const orders = cafeteriaWith("orders", ({ queries }) => ({ queries }));

@@ -17,7 +17,7 @@ export interface Eviction {
 const MONDAY = { day: "Mon", dish: "soup" };
 const FACTS = {
   reads: [MONDAY, { day: "Tue", dish: "spaghetti" }, { day: "Wed", dish: "pizza" }, MONDAY],
-  next: { day: "Thu", dish: "stew" },
+  next: { day: "Thu", dish: "tacos" },
 };
 
 const evictionMetric = (id: string, isDone: boolean) =>

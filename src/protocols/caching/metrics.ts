@@ -287,6 +287,8 @@ const caches = nodeSelectors<Cache>("cache");
 interface Rush {
   /** The queries since the copy last expired, or null until it first does. */
   readonly queries: number | null;
+  /** These are the times of the first of those queries. */
+  readonly sent: readonly Micros[];
   readonly places: Readonly<Record<string, Crowd["places"][number]>>;
 }
 
@@ -300,11 +302,14 @@ const moveTo =
 /** Draws the stampede for the lesson's scenes. */
 export const crowd = defineMetric<Rush>({
   id: "crowd",
-  start: () => ({ queries: null, places: {} }),
+  start: () => ({ queries: null, sent: [], places: {} }),
   on: {
-    log: { expired: (rush) => ({ ...rush, queries: 0 }) },
+    log: { expired: (rush) => ({ ...rush, queries: 0, sent: [] }) },
     send: {
-      Query: (rush) => (rush.queries === null ? rush : { ...rush, queries: rush.queries + 1 }),
+      Query: (rush, _, { time }) =>
+        rush.queries === null
+          ? rush
+          : { ...rush, queries: rush.queries + 1, sent: [...rush.sent, time].slice(0, CROWD) },
     },
     deliver: {
       Miss: moveTo("kitchen"),
@@ -314,6 +319,21 @@ export const crowd = defineMetric<Rush>({
     },
   },
   read: () => [],
+  plots: ({ queries, sent }, { time }) => [
+    {
+      id: "queries-sent",
+      title: "Since the copy expired",
+      x: axis("time", { unit: "s" }),
+      y: axis("queries sent", { from: 0 }),
+      series: [
+        measuredSeries("sent", "queries", "steps", [
+          [0, 0],
+          ...sent.map((at, i) => [at / SECOND, i + 1] as const),
+          [time / SECOND, queries ?? 0],
+        ]),
+      ],
+    },
+  ],
   figure({ queries, places }, world): Illustration<Crowd> {
     const copy = caches.getContext(caches.one(world))?.copy;
     const servers = nodeSelectors("client").all(world).slice(0, CROWD);

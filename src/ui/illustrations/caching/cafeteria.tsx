@@ -2,8 +2,8 @@
 import type { Cafeteria, Kiosk } from "../../../protocols/caching/cafeteria.ts";
 import {
   along,
-  Arrow,
   At,
+  Bubble,
   Chip,
   Clickable,
   color,
@@ -21,6 +21,8 @@ import {
   type Point,
 } from "../kit/index.ts";
 import { Answers } from "./parts/Answers.tsx";
+import { complaintOf } from "./parts/complaint.ts";
+import { Flies } from "./parts/Flies.tsx";
 import { latestOf, Messages } from "./parts/Messages.tsx";
 import { Burst, Chalkboard, Dish, Hall, Kitchen, Slips, Ticket } from "./parts/Props.tsx";
 import { Route } from "./parts/Route.tsx";
@@ -31,8 +33,8 @@ type Props = PictureProps<Cafeteria>;
 const WIDE = { margin: 24, top: 14, width: 270, height: 178, row: 356, dish: 92, text: 17 };
 const NARROW = { margin: 6, top: 6, width: 164, height: 128, row: 252, dish: 46, text: 13 };
 const SECOND = 1e6;
-/** The number of queries from which the kitchen shows their order slips. */
-const RUSH = 3;
+/** The cook is worried after this many queries. */
+const RUSH = 9;
 
 const layoutOf = (width: number) => (width > 500 ? WIDE : NARROW);
 
@@ -41,7 +43,7 @@ const countdownOf = (left: number): string =>
   `${(Math.max(0, Math.floor((10 * left) / SECOND)) / 10).toFixed(1)} s`;
 
 /** Draws what's written on the chalkboard, with the origin at its center. */
-function Chalk({ facts, width, time }: Props) {
+function Chalk({ facts, width, time, deciding }: Props) {
   const { copy, menu, isDirty, refused, validFrom, loader, isWiped } = facts;
   const { nodeOf, isForChild } = useEnvironment();
   const box = layoutOf(width);
@@ -51,12 +53,18 @@ function Chalk({ facts, width, time }: Props) {
   const timer = isDirty ? undefined : node?.timers[0];
   const [side, low] = [0.31 * box.width, box.height / 2 - size - 4];
   const isStale = copy !== menu && !isDirty;
+  // Only the cache knows that a lease was revoked, so the chalkboard shows it.
+  const revoked =
+    deciding || isWiped
+      ? null
+      : facts.kiosks.find(({ lease }) => lease !== null && lease < (validFrom ?? 0))?.lease;
   const waits = loader && time < loader.until;
   return (
     <>
       {copy && (
         <At x={timer ? -0.15 * box.width : 0}>
           <Dish dish={copy} size={0.85 * box.dish} y={-0.17 * box.dish} />
+          {isStale && <Flies size={0.85 * box.dish} y={-0.17 * box.dish} />}
           <Chip
             y={0.36 * box.dish}
             text={isDirty ? `dirty ${copy}` : isStale ? `stale ${copy}` : copy}
@@ -85,10 +93,16 @@ function Chalk({ facts, width, time }: Props) {
         <>
           {isWiped && <Burst y={-0.16 * box.dish} size={0.7 * box.dish} />}
           <Text
-            y={isWiped ? 0.36 * box.dish : 4}
+            y={isWiped ? 0.36 * box.dish : revoked ? -1.9 * size : 4}
             text={isWiped ? "wiped by a crash" : "empty"}
             size={isWiped ? size : 1.4 * size}
           />
+          {typeof revoked === "number" && (
+            <At y={size} scale={size / 13}>
+              <Ticket x={-34} number={revoked} isRevoked />
+              <Text x={2} anchor="start" text="revoked" size={14} />
+            </At>
+          )}
         </>
       )}
       {!copy && !refused && loader && (
@@ -112,7 +126,7 @@ function Chalk({ facts, width, time }: Props) {
           <Chip y={0.25 * box.dish} text={`${refused.dish} refused`} hue="good" size={size} />
         </>
       )}
-      {validFrom !== null && (
+      {validFrom !== null && !deciding && (
         <Text y={low - 2} text={`Valid leases: #${validFrom} and up`} size={size} />
       )}
     </>
@@ -122,8 +136,8 @@ function Chalk({ facts, width, time }: Props) {
 /** Draws the real menu, and the oldest answer that's waiting to leave the kitchen. */
 function Counter({ facts, width, deciding }: Props) {
   const box = layoutOf(width);
-  const isCacheDown = useEnvironment().nodeOf("cache")?.status === "crashed";
-  const isHidden = deciding === "cache" || (deciding !== null && (isCacheDown || facts.isDirty));
+  const isDown = useEnvironment().nodeOf("db")?.status === "crashed";
+  const isHidden = deciding !== null && !isDown;
 
   if (isHidden) return <Mark kind="unknown" x={-0.18 * box.width} y={12} size={0.6 * box.dish} />;
   return (
@@ -219,7 +233,7 @@ function Picture(props: Props) {
   const spotOf = (id: string, other: string, turn: number): Point => {
     const [x, y] = portOf(id, other);
     // A farther web server's arrows are flatter, so they need more room between them.
-    const fan = other === "w1" || !isWide ? 0.33 * turn : Math.min(0.8, 0.72 * turn);
+    const fan = other === "w1" ? 0.33 * turn : Math.min(0.8, (isWide ? 0.72 : 0.6) * turn);
     if (id === "cache" && other !== "db") return [board.x + box.width * (0.16 + fan), y];
     if (id === "db" && other !== "cache") return [kitchen.x + box.width * (0.12 + 0.55 * turn), y];
     if (id === "cache" || id === "db") return [x, y + box.height * (0.3 * turn - 0.08)];
@@ -227,13 +241,20 @@ function Picture(props: Props) {
   };
   const links = facts.kiosks.flatMap(({ id }) => ["cache", "db"].map((b) => ({ a: id, b })));
   if (facts.hasCacheLink) links.push({ a: "cache", b: "db" });
-  const shown = latestOf(messages, you === "cache" ? you : deciding);
+  const { queries = 0 } = facts;
+  const complaint =
+    isLab || deciding || nodeOf("db")?.status === "crashed" ? null : complaintOf(facts);
+  // A crashed web server explains itself, so the replies that it misses are left out.
+  const relevant = messages.filter(
+    ({ to }) => to === "cache" || to === "db" || nodeOf(to)?.status !== "crashed",
+  );
+  const shown = latestOf(relevant, you === "cache" ? you : deciding);
   const isRevoked = (lease: number): boolean => !deciding && lease < (facts.validFrom ?? 0);
   /** Returns whether a web server's lease takes up its screen, which is free while it waits. */
   const isOnScreen = ({ id, dish, lease }: Kiosk): boolean =>
     isWide && !isForChild && !dish && lease !== null && nodeOf(id)?.status !== "crashed";
   const isSetting = (id: string): boolean =>
-    shown.some((one) => one.from === id && one.fate === "flying" && one.label.startsWith("set"));
+    messages.some((one) => one.from === id && one.fate === "flying" && one.label.startsWith("set"));
   return (
     <>
       <Hall width={width} height={height} floor={floor + 12} />
@@ -251,7 +272,7 @@ function Picture(props: Props) {
           {...kitchen}
           isDown={nodeOf("db")?.status === "crashed"}
           mood={
-            facts.queries >= 3 * RUSH && !isLab
+            complaint || queries >= RUSH
               ? "worried"
               : facts.answers.length > 0
                 ? "neutral"
@@ -259,11 +280,11 @@ function Picture(props: Props) {
           }
         >
           <Counter {...props} />
-          {facts.queries >= RUSH && !deciding && !isLab && (
+          {queries > 0 && (
             <Slips
               x={0.3 * box.width}
               y={box.height / 2 - 16}
-              count={facts.queries}
+              count={queries}
               width={0.36 * box.width}
             />
           )}
@@ -294,29 +315,26 @@ function Picture(props: Props) {
             (isOnScreen(kiosk) ? (
               <>
                 <At y={3} scale={1.35}>
-                  <Ticket number={kiosk.lease} isRevoked={isRevoked(kiosk.lease)} />
+                  <Ticket number={kiosk.lease} />
                 </At>
-                <Text y={33} text={isRevoked(kiosk.lease) ? "revoked" : "lease"} size={16} />
+                <Text y={33} text="lease" size={16} />
               </>
             ) : (
-              <Ticket
-                x={isWide ? 66 : 18}
-                y={isWide ? 24 : 36}
-                number={kiosk.lease}
-                isRevoked={isRevoked(kiosk.lease)}
-              />
+              <Ticket x={isWide ? 66 : 18} y={isWide ? 24 : 36} number={kiosk.lease} />
             ))}
         </At>
       ))}
       <Places width={width} />
-      {facts.route && facts.isDirty && !facts.route.some(({ to }) => to === "db") && (
-        <Arrow
-          from={portOf("cache", "db")}
-          to={portOf("db", "cache")}
-          gap={4}
+      {complaint && isWide && (
+        <Bubble x={kitchen.x - 2} y={box.top + 26} side="left" text={complaint} size={box.text} />
+      )}
+      {facts.route && facts.isDirty && isWide && (
+        <Text
+          x={width / 2}
+          y={floor - box.height / 2}
+          text={"not sent\nyet"}
           hue="warning"
-          label={isWide ? "later" : undefined}
-          isDashed
+          size={box.text}
         />
       )}
       {facts.route ? (

@@ -2,6 +2,7 @@
 import type { Crowd } from "../../../protocols/caching/metrics.ts";
 import {
   At,
+  Bubble,
   Chip,
   color,
   Explained,
@@ -119,6 +120,15 @@ function Picture({
         ))}
         {isSwamped && <Flame x={0.08 * box.width} y={4} size={0.6 * dish} />}
       </Kitchen>
+      {isSwamped && isTall && width > 500 && (
+        <Bubble
+          x={width - margin - box.width - 2}
+          y={box.height / 2}
+          side="left"
+          text={counts.kitchen > 3 * SWAMPED ? `It’s STILL\n${menu}!` : `It’s ${menu}!`}
+          size={20}
+        />
+      )}
       {(["board", "kitchen"] as const).map(
         (place) =>
           counts[place] > 1 && (

@@ -51,14 +51,14 @@ function Picture({ facts: { reads, next, isDone }, width, height }: PictureProps
               look={i + 3}
               x={-0.3 * size}
               size={0.8 * size}
-              mood={menu === next && !isDone ? "neutral" : "happy"}
+              mood={menu === next && !isDone ? "neutral" : isDone && isOldest ? "sad" : "happy"}
             />
             <Dish dish={menu.dish} x={0.34 * size} y={0.14 * size} size={0.6 * size} />
             <Chip y={0.4 * size + 16} text={menu.day} size={text} />
             {isLast && (
               <Chip
-                y={-0.4 * size - 26}
-                text={`${reads.length - i} ${reads.length - i === 1 ? "read" : "reads"}\nago`}
+                y={-0.4 * size - (width > 500 ? 22 : 26)}
+                text={`${reads.length - i} ${reads.length - i === 1 ? "read" : "reads"}${width > 500 ? " " : "\n"}ago`}
                 hue={isOldest ? "warning" : "gray"}
                 look={isOldest ? "solid" : "soft"}
                 size={text}

@@ -1,33 +1,28 @@
 /** A thousand reads as dots: the hits stay on the chalkboard, and each miss becomes an order in the kitchen. */
 import type { Thousand } from "../../../protocols/caching/metrics.ts";
-import {
-  Arrow,
-  Chip,
-  color,
-  SURFACE,
-  Text,
-  type Drawing,
-  type PictureProps,
-} from "../kit/index.ts";
+import { Arrow, Chip, color, Person, Text, type Drawing, type PictureProps } from "../kit/index.ts";
 import { Chalkboard, Hall, Kitchen, Slip } from "./parts/Props.tsx";
 
-const [COLUMNS, ROWS] = [50, 20];
+const READS = 1_000;
+const STUDENTS = 9;
 const MOST_ORDERS = 60;
 
 function Picture({ facts: { hits, queries }, width, height }: PictureProps<Thousand>) {
+  const isTall = height > 300;
+  const [columns, rows] = isTall ? [40, 25] : [50, 20];
   const box = {
     y: 8,
     width: (width > 500 ? 0.41 : 0.44) * width,
-    height: Math.min(height - 42, 0.45 * width),
+    height: isTall ? 0.62 * height : height - 42,
   };
-  const [dx, dy] = [(box.width - 20) / COLUMNS, (box.height - 36) / ROWS];
+  const [dx, dy] = [(box.width - 20) / columns, (box.height - 36) / rows];
   const dots = (from: number, to: number): string =>
     Array.from({ length: to - from }, (_, i) => {
-      const [column, row] = [Math.floor((from + i) / ROWS), (from + i) % ROWS];
+      const [column, row] = [Math.floor((from + i) / rows), (from + i) % rows];
       return `M${10 - box.width / 2 + dx * (column + 0.5)} ${27 - box.height / 2 + dy * (row + 0.5)}h0.01`;
     }).join("");
   const dot = 0.75 * Math.min(dx, dy);
-  const perRow = height > 300 && queries <= 25 ? 5 : 10;
+  const perRow = isTall && queries <= 25 ? 5 : 10;
   const order = Math.min((0.6 * box.width) / perRow, (box.height - 42) / 4);
   const level = 0.8 * box.height;
   const label = { y: box.height + 26, size: width > 500 ? 16 : 13, look: "solid" } as const;
@@ -35,12 +30,8 @@ function Picture({ facts: { hits, queries }, width, height }: PictureProps<Thous
     <>
       <Hall width={width} height={height} floor={box.height + 12} />
       <Chalkboard x={12} {...box} isDown={false}>
-        <path d={dots(0, hits)} strokeWidth={dot} style={{ stroke: SURFACE }} />
-        <path
-          d={dots(hits, COLUMNS * ROWS)}
-          strokeWidth={1.3 * dot}
-          style={{ stroke: color("purple") }}
-        />
+        <path d={dots(0, hits)} strokeWidth={dot} style={{ stroke: color("good"), opacity: 0.5 }} />
+        <path d={dots(hits, READS)} strokeWidth={1.3 * dot} style={{ stroke: color("purple") }} />
       </Chalkboard>
       <Kitchen
         x={width - 12 - box.width}
@@ -62,7 +53,7 @@ function Picture({ facts: { hits, queries }, width, height }: PictureProps<Thous
         ))}
       </Kitchen>
       <Arrow
-        from={[box.width + 4, level]}
+        from={[box.width + 16, level]}
         to={[width - box.width - 14, level]}
         hue="purple"
         width={width > 500 ? Math.min(10, 1 + queries / 2.5) : 3}
@@ -77,13 +68,25 @@ function Picture({ facts: { hits, queries }, width, height }: PictureProps<Thous
         hue="good"
       />
       <Chip x={width - 6 - box.width / 2} {...label} text={`${queries} queries`} hue="purple" />
+      {isTall &&
+        Array.from({ length: STUDENTS }, (_, i) => (
+          <Person
+            key={i}
+            look={i}
+            x={(width * (i + 1)) / (STUDENTS + 1)}
+            y={0.86 * height}
+            size={0.1 * width}
+            mood="happy"
+          />
+        ))}
     </>
   );
 }
 
 export default {
   sizes: [
-    [720, 310],
+    [720, 450],
+    [370, 330],
     [720, 190],
     [360, 170],
   ],

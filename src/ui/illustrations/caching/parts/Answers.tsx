@@ -38,7 +38,7 @@ export function Answers({
         <Chip x={-12} anchor="end" {...label} look="open" size={13} />
       )}
       {isWide && answer.dish !== menu && (
-        <Chip y={-19} text="now old" hue="warning" look="solid" size={15} />
+        <Chip y={-19} text="now stale" hue="warning" look="solid" size={15} />
       )}
     </At>
   );

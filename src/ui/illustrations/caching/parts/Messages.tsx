@@ -28,14 +28,20 @@ const CHILD_LABELS: Readonly<Record<string, string>> = {
 };
 const forChild = (label: string): string => CHILD_LABELS[label] ?? "OK!";
 
+/** Returns how far along its arrow a message's label is. */
+const placeOf = ({ fate, progress }: Traveler): number =>
+  fate === "flying" ? 0.3 + 0.4 * progress : 0.5;
 const pairOf = ({ from, to }: Traveler): string => [from, to].toSorted().join();
 const isWebServer = (id: string): boolean => id !== "cache" && id !== "db";
 
 /** Picks the last two messages that `viewer` knows about, on different links. A lost reply stays in view. */
 export function latestOf(messages: readonly Traveler[], viewer: string | null): Traveler[] {
   const known = messages.filter(
-    ({ from, to, label, fate }) =>
-      (fate === "lost" || !ACKS.includes(label)) && (!viewer || from === viewer || to === viewer),
+    ({ from, to, label, fate, progress }) =>
+      // A set that has only just left doesn't replace the answer that it copies.
+      !(fate === "flying" && label.startsWith("set") && progress < 0.25) &&
+      (fate === "lost" || !ACKS.includes(label)) &&
+      (!viewer || from === viewer || to === viewer),
   );
   const latest = known.filter(
     (one, i) => !known.slice(i + 1).some((later) => pairOf(later) === pairOf(one)),
@@ -56,9 +62,13 @@ interface Props {
 
 /** Draws each message as an arrow with its dish and its lease. Clicks pass through to the links. */
 export function Messages({ facts, shown, portOf, isRevoked, kitchenX, isWide }: Props) {
-  const { isForChild, you } = useEnvironment();
+  const { isForChild, isLab, you } = useEnvironment();
   const { refused, kiosks, answers } = facts;
-  const middles = shown.map(({ from, to }) => (portOf(from, to)[0] + portOf(to, from)[0]) / 2);
+  // The lab can be paused at any moment, so it checks where the labels are right now.
+  const middles = shown.map(
+    (one) =>
+      along(portOf(one.from, one.to), portOf(one.to, one.from), isLab ? placeOf(one) : 0.5)[0],
+  );
   const isCrowded = shown.length > 1 && Math.abs(middles[0]! - middles[1]!) <= ROOM;
   // Of two crossing arrows, only a lost reply stays. The labels then move apart.
   const isSpread = isCrowded && ACKS.includes(shown[0]!.label);
@@ -85,13 +95,13 @@ export function Messages({ facts, shown, portOf, isRevoked, kitchenX, isWide }: 
         </Explained>
       ))}
       {drawn.map((one) => {
-        const { id, from, to, fate, progress, label, value } = one;
+        const { id, from, to, fate, label, value } = one;
         const [start, end] = [portOf(from, to), portOf(to, from)];
         // On a phone, the last web server's path to the kitchen passes a waiting answer, so its label stays below that.
         const isByAnswer = !isWide && answers.length > 0 && Math.min(start[0], end[0]) > kitchenX;
         const apart = ACKS.includes(label) ? 0.2 : isWide ? 0.25 : 0.18;
         const low = isSpread ? apart : isByAnswer ? 0.65 : null;
-        const usual = fate === "flying" ? 0.3 + 0.4 * progress : 0.5;
+        const usual = placeOf(one);
         const [x, y] = along(start, end, low === null ? usual : isWebServer(to) ? low : 1 - low);
         const isSetting = fate === "flying" && label.startsWith("set");
         const lease = isRefused(one)

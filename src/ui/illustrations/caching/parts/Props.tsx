@@ -28,7 +28,7 @@ interface Area {
   readonly height: number;
 }
 
-/** Draws a dish. Anything but spaghetti and pizza comes in a steaming bowl of its own color. */
+/** Draws a dish. Anything but spaghetti, pizza, and tacos comes in a steaming bowl of its own color. */
 export function Dish({ dish, size, ...spot }: Spot & { dish: string; size: number }) {
   const bowl = dish === "soup" ? "orange" : hueOf(dish);
   return (
@@ -55,6 +55,19 @@ export function Dish({ dish, size, ...spot }: Spot & { dish: string; size: numbe
                 style={{ fill: color("brown") }}
               />
             ))}
+          </>
+        ) : dish === "tacos" ? (
+          <>
+            <path
+              d="M-25 18 a8 8 0 0 1 -1 -15 a8 8 0 0 1 9 -13 a9 9 0 0 1 16 -5 a9 9 0 0 1 16 4 a8 8 0 0 1 8 13 Z"
+              style={{ fill: color("green") }}
+            />
+            <path d="M-23 20 C-23 -20 29 -20 29 20 Z" style={{ fill: SCENERY.sun }} />
+            <path
+              d="M-8 10 h1 M3 2 h1 M12 12 h1"
+              strokeWidth={3}
+              style={{ stroke: color("orange") }}
+            />
           </>
         ) : dish === "spaghetti" ? (
           <>
@@ -160,7 +173,7 @@ export function Slips({ count, width, ...spot }: Spot & { count: number; width: 
       {Array.from({ length: Math.min(count, MOST_SLIPS) }, (_, i) => (
         <Slip
           key={i}
-          x={width * ((i % 6) / 6 - 0.42)}
+          x={width * (0.42 - (i % 6) / 6)}
           y={-width * (0.16 + 0.16 * Math.floor(i / 6))}
           size={0.26 * width}
         />
@@ -169,7 +182,7 @@ export function Slips({ count, width, ...spot }: Spot & { count: number; width: 
         x={width / 2}
         y={6}
         anchor="end"
-        text={`${count} queries`}
+        text={`${count} ${count === 1 ? "query" : "queries"}`}
         hue="purple"
         look="solid"
         size={13}

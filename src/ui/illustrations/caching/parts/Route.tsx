@@ -20,8 +20,8 @@ const NAMES: Record<Hop["type"], readonly [string, string]> = {
   Wait: ["wait", "wait"],
   Query: ["query", "ask"],
   Row: ["answer", "hear"],
-  Set: ["set", "chalk"],
-  Put: ["write", "chalk"],
+  Set: ["set", "write"],
+  Put: ["write", "write"],
   Update: ["write", "tell"],
   Updated: ["done", "OK"],
   Stored: ["done", "OK"],
@@ -66,7 +66,7 @@ export function Route({ hops, messages, portOf, isWide }: Props) {
         // Neighboring labels take turns being high and low.
         const isFlat = from === "cache" && to !== "w1";
         const place =
-          isLevel || (isFlat && isWide) ? 0.5 : from !== "db" ? 0.64 : isWide ? 0.34 : 0.62;
+          isLevel || (isFlat && isWide) ? 0.5 : from === "db" ? 0.3 : isWide ? 0.64 : 0.66;
         const [x, y] = along(start, end, Math.min(place, Math.max(0.3, progress)));
         const name = isLevel && !isWide ? "" : ` ${NAMES[type][Number(isForChild)]}`;
         const hasDish = isWide && dish && type !== "Updated" && type !== "Put";

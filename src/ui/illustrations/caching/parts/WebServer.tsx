@@ -46,14 +46,20 @@ export function WebServer({
       : doing
     : isLost
       ? `${dish} lost!`
-      : isHurt
-        ? `${dish}: wrong!`
-        : isOld
-          ? `old ${dish}`
-          : `${verb}${dish ?? ""}`;
+      : isHurt || isOld
+        ? `stale ${dish}!`
+        : `${verb}${dish ?? ""}`;
   const halted = isForChild ? "frozen" : "paused";
   const words = status === "paused" ? halted : doing === "idle" ? "" : news.trim();
-  const meal = dish ? <Dish dish={dish} size={size} /> : isBusy && <Text text="?" size={26} />;
+  const meal = dish ? (
+    <Dish dish={dish} size={size} />
+  ) : isBusy ? (
+    <Text text="?" size={26} />
+  ) : (
+    <At opacity={0.45}>
+      <Emblem name="fork-and-knife-with-plate" size={size} />
+    </At>
+  );
   return (
     <>
       {isForChild ? (
@@ -86,12 +92,7 @@ export function WebServer({
             mood={mood}
           />
           <Machine id={id} width={width} height={height} hue={isHurt ? "bad" : "green"}>
-            {!isBlank &&
-              (meal || (
-                <At opacity={0.45}>
-                  <Emblem name="fork-and-knife-with-plate" size={size} />
-                </At>
-              ))}
+            {!isBlank && meal}
           </Machine>
         </>
       )}
