@@ -22,6 +22,25 @@ test("one arrival releases both held messages", () => {
   });
 });
 
+test("concurrent suggestions send Bob and Cat to different dinners", () => {
+  expect(figureOf(play(scenario, "4-concurrent.txt", 1.55), "phones")).toMatchObject({
+    facts: { phones: [{}, { dinner: "noodles" }, { dinner: "pizza" }] },
+  });
+});
+
+test("a phone counts a message that it showed too early", () => {
+  expect(figureOf(play(scenario, "4-bob-never-waits.txt", 1.27), "phones")).toMatchObject({
+    facts: { phones: [{}, { vector: { ann: 2, bob: 0, cat: 0 } }, {}] },
+  });
+});
+
+test("pizza night takes all three messages in order", () => {
+  const dinners = ["mix-up", "pizza", "undecided"];
+  expect(figureOf(play(scenario, "3-challenge.txt", 1.3), "pizza-night")).toMatchObject({
+    facts: { phones: dinners.map((dinner) => ({ dinner })) },
+  });
+});
+
 test("Cat goes alone without the queue", () => {
   const days = ["Friday", "Friday", "Thursday"];
   expect(figureOf(play(scenario, "1-answer-first.txt", 1.95), "concerts")).toMatchObject({

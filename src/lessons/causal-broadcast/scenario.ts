@@ -19,6 +19,7 @@ import {
   deliveryRules,
   labPhones,
   phones,
+  pizzaNight,
 } from "../../protocols/causal-broadcast/phones.ts";
 import { chats, overtaking, races } from "../../protocols/causal-broadcast/metrics.ts";
 import { causalDelivery } from "../../protocols/causal-broadcast/invariants.ts";
@@ -60,6 +61,7 @@ export const scenario = lesson({
     message: "card",
     "held back": "in the drawer",
     "emblem snail": "delivery-truck",
+    "The group chat": "Three friends and their walls",
     Chats: "Walls",
     delivered: "pinned up",
     "Dots are events, and arrows are messages": "Each arrow is a postcard",
@@ -75,7 +77,7 @@ export const scenario = lesson({
     "causal-delivery": ["A message was shown out of causal order", "A card went up out of order!"],
   },
   monitors: [causalDelivery],
-  metrics: [chats, overtaking, races, phones, labPhones, deliveryRules, concerts],
+  metrics: [chats, overtaking, races, phones, labPhones, pizzaNight, deliveryRules, concerts],
   dashboard: ["chats", "overtaking"],
   timers: ["nextQuestion", "thinking", "nextStatus"],
   presets: definePresets(presetTexts, {

@@ -30,6 +30,8 @@ export interface Phone {
   /** The messages that its held ones are waiting for, and that aren't on their way. */
   readonly lost: readonly Line[];
   readonly ticket: { readonly day: string; readonly isRight: boolean } | null;
+  /** The newest dinner suggestion in the chat. It's null if the chat is about tickets. */
+  readonly dinner: "undecided" | "pizza" | "noodles" | "mix-up" | null;
 }
 
 export interface Check extends Line {
@@ -66,6 +68,25 @@ const [MEMBERS, MAX_HELD] = [3, 2];
 
 const lineOf = ({ sender, text, vector }: Post): Line => ({ sender, text, vector });
 
+const DISHES: Readonly<Record<string, Phone["dinner"]>> = {
+  "Pizza?": "pizza",
+  "Noodles?": "noodles",
+};
+
+const dinnerIn = (chat: readonly Line[]): Phone["dinner"] =>
+  chat.flatMap(({ text }) => DISHES[text] ?? []).at(-1) ?? "undecided";
+
+/** Adds the messages that a phone showed too early, which its vector doesn't count yet. */
+function countShown(vector: VersionVector, chat: readonly Post[]): VersionVector {
+  const early = chat.filter((post) => !counts(vector, post));
+  return Object.fromEntries(
+    Object.entries(vector).map(([id, count]) => [
+      id,
+      count + early.filter(({ sender }) => sender === id).length,
+    ]),
+  );
+}
+
 function factsOf({ nodes, packets, settings }: World): Phones {
   const flying = [...packets.values()];
   /** Returns the posts that a member's queue needs, but that it doesn't have and isn't about to get. */
@@ -92,7 +113,7 @@ function factsOf({ nodes, packets, settings }: World): Phones {
     return {
       id: node.spec.id,
       status: node.status,
-      vector,
+      vector: vector && countShown(vector, chat),
       chat: chat.map((post) => ({
         ...lineOf(post),
         isEarly: member ? isOutOfOrder(member, post) : false,
@@ -101,6 +122,7 @@ function factsOf({ nodes, packets, settings }: World): Phones {
       queued: member?.queue.length ?? 0,
       lost: member && node.status === "up" ? lostFor(node.index, member) : [],
       ticket: ticket ? { day: ticket.text, isRight: ticket.severity === "good" } : null,
+      dinner: settings.parameters["answers"] === "nobody" ? dinnerIn(chat) : null,
     };
   });
   const mail = flying.map(({ id, sent, arrives, ...packet }) => {
@@ -120,8 +142,25 @@ const pictureOf = (title: string, facts: Phones): Illustration<Phones> => ({
 
 /** Shows each member's chat and hold-back queue. */
 export const phones = figureMetric("phones", (world) =>
-  world.nodes.length === MEMBERS ? pictureOf("Three friends, one plan", factsOf(world)) : null,
+  world.nodes.length === MEMBERS ? pictureOf("The group chat", factsOf(world)) : null,
 );
+
+/** The final challenge asks for these messages in this order. */
+const AGENDA = ["Friday?", "Pizza?", "Where?"];
+
+/** Shows the phones in the final challenge, where only a chat in the right order leads to pizza. */
+export const pizzaNight = figureMetric("pizza-night", (world) => {
+  if (world.nodes.length !== MEMBERS) return null;
+  const facts = factsOf(world);
+  return pictureOf("Who makes it to pizza night?", {
+    ...facts,
+    phones: facts.phones.map((phone): Phone => {
+      const lines = phone.chat.filter(({ text }) => AGENDA.includes(text));
+      if (lines.some(({ text }, i) => text !== AGENDA[i])) return { ...phone, dinner: "mix-up" };
+      return { ...phone, dinner: lines.length === AGENDA.length ? "pizza" : "undecided" };
+    }),
+  });
+});
 
 /** Shows the phones in the lab, where a chat has more messages than fit. */
 export const labPhones = figureMetric("lab-phones", (world) => {
@@ -129,7 +168,7 @@ export const labPhones = figureMetric("lab-phones", (world) => {
   const facts = factsOf(world);
   return pictureOf("Everyone’s last three messages", {
     ...facts,
-    phones: facts.phones.map((phone) => ({ ...phone, chat: phone.chat.slice(-3) })),
+    phones: facts.phones.map((phone) => ({ ...phone, chat: phone.chat.slice(-3), dinner: null })),
     isLab: true,
   });
 });

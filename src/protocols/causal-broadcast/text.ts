@@ -78,10 +78,10 @@ export const BUY = "Buy now!";
 const TALK: Readonly<Record<string, string>> = {
   "Friday?": BUY,
   "Pizza?": "Yes!",
-  "Who?": "Me",
+  "Noodles?": "Yum",
   "Where?": "Park",
   "Bus?": "Bike",
-  "Rain?": "Sun",
+  "My place?": "Sure",
   "Tea?": "No",
 };
 

@@ -32,7 +32,9 @@ function Hall({ day, guests, width, height }: HallProps) {
   const stage = 0.58 * height;
   const size = Math.min(0.36 * width, 0.38 * height);
   const act = Math.min(0.26 * width, 0.3 * height);
-  const [first, second] = isForChild ? ["lion", "frog"] : ["guitar", "drum"];
+  const hasBand = !isForChild && guests.length > 0 && height > 250;
+  const prop = hasBand ? 0.75 * act : act;
+  const acts = isForChild ? ["lion", "frog"] : ["guitar", "drum"];
   return (
     <At opacity={guests.length > 0 ? 1 : 0.6}>
       <g strokeWidth={2} style={{ stroke: EDGE }}>
@@ -60,8 +62,12 @@ function Hall({ day, guests, width, height }: HallProps) {
           />
         ))}
       </g>
-      <Emblem name={first} x={-0.5 * act} y={stage - act / 2} size={act} />
-      <Emblem name={second} x={0.5 * act} y={stage - act / 2} size={act} />
+      {acts.map((name, i) => (
+        <At key={name} x={(i - 0.5) * 1.2 * act} y={stage}>
+          {hasBand && <Person look={5 - i} mood="happy" y={-0.7 * act} size={1.4 * act} />}
+          <Emblem name={name} y={-prop / 2} size={prop} />
+        </At>
+      ))}
       <Chip y={18} text={day} hue="ink" look="solid" size={width > 200 ? 18 : 13} />
       {guests.length === 0 && <Text y={0.82 * height} text="no one" />}
       {guests.map((guest, i) => (
@@ -91,6 +97,7 @@ function Picture(props: PictureProps<Concerts>) {
   const hall = (width - left - phone) / DAYS.length;
   return (
     <>
+      <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
       {DAYS.map((day, i) => (
         <At key={day} x={left + (i + 0.5) * hall} y={top + 3}>
           <Hall

@@ -25,11 +25,14 @@ import {
 import { Gates } from "./parts/Gates.tsx";
 import { Handset, moodOf } from "./parts/Handset.tsx";
 import { Balloon, entryWidth, hueFor, Stamp } from "./parts/Messages.tsx";
+import { Stickers, stickersOn } from "./parts/Stickers.tsx";
 
 type Props = PictureProps<Phones>;
 
 /** A message that takes this long, in µs, gets a snail. */
 const SLOW = 600_000;
+/** During a decision, the learner sees a message only this long before it arrives, in µs. */
+const IN_SIGHT = 300_000;
 
 /** The top edge and the width of the phones, and the size of a person. */
 const WIDE = { top: 152, phone: 184, size: 84 };
@@ -103,6 +106,27 @@ function openAmong({ messages, facts }: Props): readonly Traveler[] {
   return posts.filter((post) => post === posts.find((one) => linkOf(one) === linkOf(post)));
 }
 
+/** Labels the route on which a message was lost. */
+function Loss({
+  a,
+  b,
+  text,
+  ...props
+}: Props & { readonly a: number; readonly b: number; readonly text: string }) {
+  const { isLarge } = placesOf(props);
+  const [start, end, bend] = routeOf(props, a, b);
+  const [x, y] = along(start, end, bend === 0 ? 0.5 : 0.72, bend);
+  return (
+    <Chip
+      x={x}
+      y={bend === 0 ? y - (isLarge ? 28 : 34) : y}
+      text={`Lost: ${text}`}
+      hue="bad"
+      size={isLarge ? 16 : 13}
+    />
+  );
+}
+
 /** Draws a message in flight, or a cross where it was lost. Messages in opposite directions pass each other. */
 function Message({
   message,
@@ -111,7 +135,7 @@ function Message({
 }: Props & { readonly message: Traveler; readonly isOpen: boolean }) {
   const { isForChild } = useEnvironment();
   const { phones, mail, hasStamps } = props.facts;
-  const { isLarge } = placesOf(props);
+  const { isLarge, top, size } = placesOf(props);
   const { id, from, to, fate, progress, value } = message;
   const [a, b] = [from, to].map((end) => phones.findIndex((one) => one.id === end)) as [
     number,
@@ -120,11 +144,10 @@ function Message({
   const [start, end, bend] = routeOf(props, a, b);
   const [x, y] = along(start, end, progress, bend);
   if (fate === "lost" && value !== undefined && phones[b]!.status !== "crashed")
-    return (
-      <At x={x} y={y}>
-        {isOpen && <Chip text={value} look="gone" size={isLarge ? 16 : 13} />}
-        <Mark kind="cross" x={isOpen ? (isLarge ? 42 : 36) : 0} size={isOpen ? 24 : 16} />
-      </At>
+    return isOpen ? (
+      <Loss {...props} a={a} b={b} text={value} />
+    ) : (
+      <Mark kind="cross" x={x} y={y} size={16} />
     );
   const content = mail.find((one) => one.id === id);
   if (fate !== "flying" || !content || (!content.post && phones[b]!.status !== "up")) return null;
@@ -133,10 +156,12 @@ function Message({
   const hasStamp = hasStamps && !isForChild;
   const cell = isLarge ? 19 : 16;
   const width = Math.max(
-    isLarge ? 88 : 64,
+    isLarge ? 88 : 68,
     hasStamp ? 3 * entryWidth(content.vector, cell) + 5 : 0,
   );
-  const height = isLarge ? (hasStamp ? 48 : 32) : hasStamp ? 38 : 24;
+  const faces = hasStamps && isForChild && content.post ? stickersOn(content.post) : [];
+  const isTall = hasStamp || faces.length > 0;
+  const height = isLarge ? (isTall ? 48 : 32) : isTall ? 38 : 24;
   const isCrossing = props.messages.some(
     (one) => one.fate === "flying" && one.from === to && one.to === from,
   );
@@ -167,13 +192,15 @@ function Message({
     bend !== 0 || (isLarge && lift === 0 && !isOuterBusy && !props.facts.isLab);
   const isNext = props.messages.every((one) => one.fate !== "flying" || one.progress <= progress);
   const area = { x: -width / 2 - 5, y: -height / 2 - 4, width: width + 10, height: height + 8 };
+  // A message on the outer route stays above the heads at its ends.
+  const level = bend === 0 ? y : Math.min(y, top - size - height / 2 - 8);
   return (
-    <At x={x} y={y - lift}>
+    <At x={x} y={level - lift}>
       {content.duration >= SLOW && hasRoomForSnail && (
         <g transform={`scale(${-direction} 1)`}>
           <Explained
             as="Slow copy: the network is delaying this message"
-            forChild="Snail: this card is slow"
+            forChild="Truck: this card is slow"
           >
             <Emblem
               name="snail"
@@ -192,10 +219,13 @@ function Message({
         <Token choices={isNext ? ["Deliver it", "Hold it back"] : []} {...area}>
           <Balloon width={width} height={height} hue={hue} side={-direction} />
           <Text
-            y={hasStamp ? -0.24 * height : 0}
+            y={isTall ? -0.24 * height : 0}
             text={content.post?.text ?? (isForChild ? "My wall" : "I’ve seen")}
             size={isLarge ? 16 : 13}
           />
+          <At y={0.23 * height}>
+            <Stickers faces={faces} size={cell} />
+          </At>
           {hasStamp && (
             <At y={0.23 * height}>
               <Explained
@@ -249,29 +279,21 @@ function Relay(props: Props) {
 /** Marks the route of each lost message that a phone is still waiting for. */
 function Losses(props: Props) {
   const { phones } = props.facts;
-  const { isLarge } = placesOf(props);
   const marked = props.messages.filter(({ fate }) => fate === "lost");
   return phones.flatMap(({ id, lost: [line] }, b) => {
     if (!line || marked.some(({ to, value }) => to === id && value === line.text)) return [];
     const a = phones.findIndex((one) => one.id === line.sender);
-    const [start, end, bend] = routeOf(props, a, b);
-    const [x, y] = along(start, end, bend === 0 ? 0.5 : 0.72, bend);
-    return (
-      <Chip
-        key={id}
-        x={x}
-        y={bend === 0 ? y - 26 : y}
-        text={`Lost: ${line.text}`}
-        hue="bad"
-        size={isLarge ? 16 : 13}
-      />
-    );
+    return <Loss key={id} {...props} a={a} b={b} text={line.text} />;
   });
 }
 
 function Picture(all: Props) {
   const { isForChild, you } = useEnvironment();
-  const props = { ...all, messages: all.messages.filter(({ to }) => you === null || to === you) };
+  const isInSight = ({ id, progress }: Traveler) =>
+    all.deciding === null ||
+    (1 - progress) * (all.facts.mail.find((one) => one.id === id)?.duration ?? 0) <= IN_SIGHT;
+  const messages = all.messages.filter((one) => you === null || (one.to === you && isInSight(one)));
+  const props = { ...all, messages };
   const { facts, height, deciding } = props;
   const { xOf, top, phone: width, size } = placesOf(props);
   const checks = isForChild ? null : facts.checks;
@@ -295,7 +317,7 @@ function Picture(all: Props) {
               y={-size / 2}
               size={size}
               shirt={phone.status === "crashed" ? "gray" : hueFor(phone.id)}
-              mood={moodOf(phone)}
+              mood={deciding !== null && deciding !== phone.id ? "neutral" : moodOf(phone)}
             />
             {(!checks || phone === last) && (
               <Handset

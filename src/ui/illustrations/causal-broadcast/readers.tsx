@@ -13,6 +13,7 @@ import {
 import { Balloon } from "./parts/Messages.tsx";
 
 const READERS = 20;
+const FRIENDS = 5;
 
 const percent = (share: number) => `${Math.round(100 * share)}%`;
 
@@ -82,7 +83,7 @@ function Picture({ facts: { overtaken }, width, height }: PictureProps<Races>) {
       {Array.from({ length: READERS }, (_, i) => (
         <Person
           key={i}
-          look={i}
+          look={i % FRIENDS}
           x={left + (Math.floor(i / rows) + 0.5) * step}
           y={10 + ((i % rows) + 0.5) * row}
           size={Math.min(row, 1.12 * step)}

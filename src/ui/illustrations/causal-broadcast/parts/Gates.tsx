@@ -73,8 +73,10 @@ function Row({ check, own, xOf, isLarge }: RowProps) {
       {Object.entries(vector).map(([id, count], i) => {
         const isShut = failing.includes(id);
         const seen = own[id] ?? 0;
-        const [rule, demand] = id === sender ? [1, `next: ${seen + 1}`] : [2, `≤ ${seen}`];
-        const words = id === sender ? `must be ${seen + 1}` : `at most ${seen}`;
+        const [rule, comparison] =
+          id === sender
+            ? [1, `${count} ${isShut ? ">" : "="} ${seen} + 1`]
+            : [2, `${count} > ${seen}`];
         return (
           <At key={id} x={xOf(i)}>
             {state === "held" && isShut && (
@@ -104,11 +106,19 @@ function Row({ check, own, xOf, isLarge }: RowProps) {
                 <Gate state={state === "coming" ? "unknown" : isShut ? "shut" : "open"} />
               </Explained>
             </At>
+            {state === "delivered" && id === sender && (
+              <Text
+                y={isLarge ? 30 : 22}
+                text={`${isLarge ? "her count" : "count"}\nwas ${count - 1}`}
+                size={size}
+                hue="good"
+              />
+            )}
             {state === "held" && (isShut || id === sender) && (
               <Text
                 y={isLarge ? 30 : 22}
-                text={`Rule ${rule}\n${isLarge ? words : demand}`}
-                size={13}
+                text={`Rule ${rule}:\n${isLarge ? comparison : comparison.replaceAll(" ", "")}`}
+                size={size}
                 hue={isShut ? "warning" : "good"}
               />
             )}

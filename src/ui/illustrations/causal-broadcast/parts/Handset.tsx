@@ -16,13 +16,16 @@ import {
   useEnvironment,
   type Mood,
 } from "../../kit/index.ts";
+import { Dinner } from "./Dinner.tsx";
 import { Balloon, entryWidth, hueFor, keyOf, Stamp } from "./Messages.tsx";
+import { Stickers, stickersOn } from "./Stickers.tsx";
 
-export function moodOf({ status, ticket, held, chat }: Phone): Mood {
+export function moodOf({ status, ticket, held, chat, dinner }: Phone): Mood {
   if (status !== "up") return "asleep";
   if (ticket) return ticket.isRight ? "happy" : "sad";
-  if (chat.some(({ isEarly }) => isEarly)) return "sad";
-  return held.length > 0 ? "worried" : "neutral";
+  if (dinner === "mix-up" || chat.some(({ isEarly }) => isEarly)) return "sad";
+  if (held.length > 0) return "worried";
+  return dinner && dinner !== "undecided" ? "happy" : "neutral";
 }
 
 /** Returns each sender's next message, if a held one counts it and the phone doesn't have it. */
@@ -69,7 +72,7 @@ interface HandsetProps {
 
 /** Draws the tray of held messages, downward from the origin. */
 function Tray({ phone, hasStamps, width, height }: HandsetProps) {
-  const { isForChild } = useEnvironment();
+  const { isForChild, isLab } = useEnvironment();
   const isLarge = width > 150;
   const row = (height - 22) / 2;
   const isFull = phone.held.length > 0;
@@ -100,6 +103,7 @@ function Tray({ phone, hasStamps, width, height }: HandsetProps) {
       {phone.held.map((line, i) => {
         const { sender, text, vector } = line;
         const hasStamp = hasStamps && isLarge && !isForChild;
+        const faces = isForChild && !isLab ? stickersOn(line) : [];
         const shift = 1.5 * (entryWidth(vector, 18) - 18);
         return (
           <At key={keyOf(line)} y={20 + (i + 0.5) * row}>
@@ -111,13 +115,20 @@ function Tray({ phone, hasStamps, width, height }: HandsetProps) {
               height={row}
             >
               <Balloon
-                width={width - 30}
+                width={width - (isForChild ? 20 : 30)}
                 height={row - 4}
                 hue={hueFor(sender)}
                 side={-1}
                 isDashed
               />
-              <Text x={hasStamp ? -30 - shift : 0} text={text} size={isLarge ? 15 : 13} />
+              <Text
+                x={hasStamp ? -30 - shift : -9 * faces.length}
+                text={text}
+                size={isLarge ? 15 : 13}
+              />
+              <At x={0.39 * width - 9 * faces.length}>
+                <Stickers faces={faces} size={row - 8} />
+              </At>
               {hasStamp && (
                 <At x={width / 2 - 48 - shift}>
                   <Stamp vector={vector} cell={18} />
@@ -131,18 +142,19 @@ function Tray({ phone, hasStamps, width, height }: HandsetProps) {
   );
 }
 
-/** Draws the phone downward from the middle of its top edge. A ticket covers the empty tray. */
+/** Draws the phone downward from the middle of its top edge. A ticket or a dinner takes the place of an empty tray. */
 export function Handset(props: HandsetProps) {
-  const { isForChild, you, measure } = useEnvironment();
+  const { isForChild, you, measure, isLab } = useEnvironment();
   const { phone, hasStamps, isHidden, width, height } = props;
-  const { id, status, vector, held, ticket } = phone;
-  const [chat, hasTray] = isHidden ? [[], false] : [phone.chat, props.hasTray];
+  const { id, status, vector, held, ticket, dinner } = phone;
+  const needsTray = isLab || held.length > 0 || (you === id && dinner === "undecided");
+  const [chat, hasTray] = isHidden ? [[], false] : [phone.chat, props.hasTray && needsTray];
   const isLarge = width > 150;
   const [row, size, tray] = isLarge ? [36, 16, 88] : [24, 13, 68];
   const hasVector = hasStamps && !isForChild && !isHidden && vector !== null;
   const top = (isLarge ? 32 : 24) + (hasVector ? row - 2 : 0);
   // A full chat has tighter rows, so that it ends above the tray.
-  const chatRow = Math.min(row, (height - tray - 7 - top) / chat.length);
+  const chatRow = Math.min(row, (height - tray - 10 - top) / chat.length);
   const cell = isLarge ? 25 : 18;
   const stampWidth = 3 * entryWidth(vector ?? { [id]: 0 }, cell);
   const hasLabel = stampWidth < 0.62 * width;
@@ -187,10 +199,10 @@ export function Handset(props: HandsetProps) {
       {you === id && (
         <Clickable
           subject={{ type: "choice", label: "Deliver it" }}
-          x={10 - width / 2}
-          y={top + 3}
-          width={width - 20}
-          height={height - tray - top - 17}
+          x={6 - width / 2}
+          y={top}
+          width={width - 12}
+          height={height - tray - top - 14}
         />
       )}
       {chat.map((line, i) => {
@@ -216,7 +228,12 @@ export function Handset(props: HandsetProps) {
                 as="Too early: shown before a message that its sender had seen"
                 forChild="Too early: another card should have come first"
               >
-                <Mark kind="alert" x={length / 2 + 3} y={-9} size={size + 3} />
+                <Mark
+                  kind="alert"
+                  x={length / 2 + (isLarge ? 3 : -1)}
+                  y={isLarge ? -9 : -13}
+                  size={size + 3}
+                />
               </Explained>
             )}
           </At>
@@ -235,13 +252,28 @@ export function Handset(props: HandsetProps) {
               side={-1}
               isDashed
             />
-            <Text text={`${sender}’s #${number}?`} hue={hueFor(sender)} size={size} />
+            <Text
+              text={isForChild ? `${sender}’s card?` : `${sender}’s #${number}?`}
+              hue={hueFor(sender)}
+              size={size}
+            />
           </Explained>
         </At>
       ))}
-      {!ticket && !hasTray && !isHidden && !hasStamps && (
+      {dinner && !hasTray && !isHidden && !isOff && (
+        <At y={height}>
+          <Dinner dinner={dinner} isLarge={isLarge} />
+        </At>
+      )}
+      {!ticket && !dinner && !hasTray && !isHidden && (
         <At y={height - 0.45 * tray}>
-          {isLarge && <Emblem name={isForChild ? "lion" : "guitar"} y={-54} size={60} />}
+          {height > 200 && (
+            <Emblem
+              name={isForChild ? "lion" : "guitar"}
+              y={isLarge ? -54 : -40}
+              size={isLarge ? 60 : 44}
+            />
+          )}
           <Chip text="No ticket yet" look="open" size={size} />
         </At>
       )}

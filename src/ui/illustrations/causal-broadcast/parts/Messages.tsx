@@ -1,6 +1,6 @@
 /** A chat bubble and a timestamp. Both use the color of each member's shirt. */
 import type { Line } from "../../../../protocols/causal-broadcast/phones.ts";
-import { color, shade, SURFACE, Text, tint, type Hue } from "../../kit/index.ts";
+import { color, shade, SURFACE, Text, tint, useEnvironment, type Hue } from "../../kit/index.ts";
 
 const HUES: Readonly<Record<string, Hue>> = { ann: "blue", bob: "purple", cat: "orange" };
 
@@ -50,12 +50,17 @@ interface BalloonProps {
   readonly isDashed?: boolean;
 }
 
-/** Draws an empty chat bubble around the origin. */
+/** Draws an empty chat bubble around the origin. For a child, it's a postcard. */
 export function Balloon({ width, height, hue, side, isDashed }: BalloonProps) {
   const [x, y] = [width / 2, height / 2];
+  const { isForChild } = useEnvironment();
   return (
     <path
-      d={`M${8 - x} ${-y} H${x - 8} q8 0 8 8 V${y - 7} l5 7 H${8 - x} q-8 0 -8 -8 V${8 - y} q0 -8 8 -8 Z`}
+      d={
+        isForChild
+          ? `M${-x} ${-y} H${x} V${y} H${-x} Z`
+          : `M${8 - x} ${-y} H${x - 8} q8 0 8 8 V${y - 7} l5 7 H${8 - x} q-8 0 -8 -8 V${8 - y} q0 -8 8 -8 Z`
+      }
       transform={`scale(${side} 1)`}
       strokeWidth={1.8}
       strokeDasharray={isDashed ? "4 3" : undefined}

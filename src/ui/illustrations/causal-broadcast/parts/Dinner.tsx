@@ -1,0 +1,30 @@
+/** What a member expects for dinner, going by their own chat. */
+import type { Phone } from "../../../../protocols/causal-broadcast/phones.ts";
+import { At, Emblem, Text } from "../../kit/index.ts";
+
+const DINNERS = {
+  undecided: ["fork-and-knife-with-plate", "No dinner plan", "gray"],
+  pizza: ["pizza", "Pizza it is!", "ink"],
+  noodles: ["steaming-bowl", "Noodles it is!", "ink"],
+  "mix-up": ["thinking-face", "Wrong order!", "bad"],
+} as const;
+
+/** Draws a dish and its label, upward from the origin. */
+export function Dinner({
+  dinner,
+  isLarge,
+}: {
+  readonly dinner: NonNullable<Phone["dinner"]>;
+  readonly isLarge: boolean;
+}) {
+  const [emblem, text, hue] = DINNERS[dinner];
+  const [size, font] = isLarge ? [58, 16] : [42, 13];
+  return (
+    <>
+      <At y={-2 * font - size / 2} opacity={dinner === "undecided" ? 0.55 : 1}>
+        <Emblem name={emblem} size={size} />
+      </At>
+      <Text y={-font - 3} text={text} hue={hue} size={font} />
+    </>
+  );
+}
