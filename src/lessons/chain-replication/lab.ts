@@ -4,7 +4,7 @@ export const lab: LabGuide = {
   about: {
     five: "Animals sit in a row and pass your note along. When the last animal has it, everyone has it. A teacher watches the row.",
     student:
-      "In [chain replication](term:chain-replication), a write enters at the head, passes through every server, and commits at the tail. A master removes servers that stop responding.",
+      "In [chain replication](term:chain-replication), a write enters at the head, passes through every server, and commits at the tail. A master removes servers that stop responding. This chain stores a flight’s gate and its baggage belt.",
     expert:
       "[Chain replication](term:chain-replication) orders writes at the head and commits them at the tail. A single master reconfigures the chain in numbered epochs. With every rule on, f + 1 replicas survive f failures.",
   },

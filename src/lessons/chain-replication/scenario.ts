@@ -109,6 +109,8 @@ export const scenario = lesson({
     lease: "timer",
     removes: "skips",
     "both ends": "alone",
+    expired: "ran out",
+    timeout: "timer",
     done: "Got it!",
   },
   board: { figure: "chain", side: "below" },

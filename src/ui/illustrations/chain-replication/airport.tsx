@@ -8,10 +8,10 @@ import {
   Bubble,
   Chip,
   Clickable,
-  color,
   EDGE,
   Emblem,
   Explained,
+  FAINT,
   Head,
   Link,
   Mark,
@@ -32,12 +32,16 @@ import { Display, Stopwatch } from "./parts/Display.tsx";
 import { Gate, Plane } from "./parts/Hall.tsx";
 import { layoutOf } from "./parts/layout.ts";
 import { Partition } from "./parts/Partition.tsx";
+import { remarkOf } from "./parts/remark.ts";
 
 const MASTER = "master";
 /** In the lab, a longer label would cover the boards on each side of it. */
 const MAX_LABEL = 10;
 /** The role-plays' choices that pass Bob's question to the last board. */
 const TO_THE_TAIL = ["Ask the tail", "Send him to D"];
+
+/** A message that has come this far has as good as reached the learner's server. */
+const ARRIVING = 0.7;
 
 const isBetween = (a: string, b: string) => (one: Traveler) =>
   (one.from === a && one.to === b) || (one.from === b && one.to === a);
@@ -169,16 +173,17 @@ function LabClients({ alice, bob, person, width, height }: LabClientsProps) {
 }
 
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Airport>) {
-  const { isCut, isCutEitherWay, actionOn, isForChild, nodeOf } = useEnvironment();
+  const { isCut, isCutEitherWay, actionOn, isForChild, nodeOf, you } = useEnvironment();
   const { boards, plane, isCraq, isLab } = facts;
   // A server doesn't know where Bob went, or what a master that it can't reach has decided.
   const directions = deciding === null ? facts.directions : [];
   const isUninformed = deciding !== null && isCut(MASTER, deciding);
   const chain = isUninformed ? boards.map(({ id }) => id) : facts.chain;
-  const { row, hall, floor, person, hasStaff } = layoutOf(width, height);
+  const { row, hall, elbow, floor, person, hasStaff } = layoutOf(width, height);
   const isLarge = height > 400;
   const board =
-    (row.right - row.left) / (boards.length + (isLarge ? 0.62 : 0.46) * (boards.length - 1));
+    (row.right - row.left) /
+    (boards.length + (isLarge ? 0.62 : width > 500 ? 0.52 : 0.46) * (boards.length - 1));
   const slotOf = (id: string) => boards.findIndex((one) => one.id === id);
   const xOf = (id: string) =>
     row.left +
@@ -192,7 +197,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const standing = height - 0.5 * person - (hasStaff ? 17 : 3);
   const alice: Point = [0.8 * person, standing];
   const bob: Point = [
-    last ? gateAt(last.gate) - (isLab ? 0.43 : 0.36) * pitch : hall.left - 0.7 * person,
+    last ? gateAt(last.gate) - (isLab ? 0.43 : 0.4) * pitch : hall.left - 0.7 * person,
     standing,
   ];
   const master: Point = [isLarge ? width / 2 : 92, 24];
@@ -201,6 +206,13 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
     .filter((one) => deciding === null || one.from === deciding || one.to === deciding)
     .filter(({ fate }) => deciding === null || fate !== "lost")
     .filter(({ fate }) => !isLab || fate === "flying")
+    // A server can't see how far a write or an ack has traveled.
+    .filter(
+      ({ label, to, progress }) =>
+        deciding === null ||
+        !/^(gate =|ack)/.test(label) ||
+        (to === deciding && progress > ARRIVING),
+    )
     .map(shorten);
   const flying = known.filter(({ fate }) => fate === "flying");
   // What the servers told each other before Bob's latest question is no part of its answer.
@@ -224,7 +236,9 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   };
   const elapsed = time - facts.now;
   const isBobAway = deciding !== null && facts.directions.length > 0 && !nodeOf("c2")?.waitingSince;
-  /** Whether the clients' wires have room to run level, under the links between the servers. */
+  const remark =
+    width > 500 && !isLab && !nodeOf("c2")?.waitingSince && remarkOf({ directions, plane });
+  /** Whether the picture has room for longer labels. */
   const isRoomy = isLarge && !isLab;
   return (
     <>
@@ -253,12 +267,12 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         <At key={gate} x={gateAt(gate)} y={hall.top}>
           <Clickable
             subject={{ type: "choice", label: `Say ${gate}` }}
-            x={1 - pitch / 2}
+            x={(hall.gap - pitch) / 2 - 3}
             y={-4}
-            width={pitch - 2}
+            width={pitch - hall.gap + 6}
             height={hall.height + 8}
           >
-            <Gate gate={gate} width={pitch - 8} height={hall.height} />
+            <Gate gate={gate} width={pitch - hall.gap} height={hall.height} />
           </Clickable>
           {deciding !== null &&
             (actionOn({ type: "choice", label: `Say ${gate}` }) ? (
@@ -283,7 +297,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         <At
           x={gateAt(plane)}
           y={hall.top + 0.65 * hall.height}
-          scale={Math.min(pitch / 150, hall.height / 95)}
+          scale={Math.min((pitch - hall.gap) / 142, hall.height / 105)}
         >
           <Explained
             as="Plane: waits at the official (committed) gate"
@@ -299,8 +313,12 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           to={[bob[0], height - 14]}
           gap={0.45 * person}
           hue="bad"
-          label={width < 500 ? undefined : `${first.from} said ${first.gate}`}
-          labelAt={0.15}
+          label={
+            width < 500
+              ? undefined
+              : `${first.from === you ? "You" : first.from} said ${first.gate}`
+          }
+          labelAt={0.05}
           isDashed
         />
       )}
@@ -333,6 +351,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
               ({ from: id, label }) =>
                 id === one.id &&
                 label === "heartbeat" &&
+                you === null &&
                 (isLab || chain.includes(id)) &&
                 (isLab || !actionOn({ type: "link", from: MASTER, to: id })),
             );
@@ -393,7 +412,14 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             deciding === null &&
             !one.isDown &&
             !chain.includes(one.id) && (
-              <Chip y={-14} text="not in the chain" hue="warning" look="solid" size={13} />
+              <Chip
+                x={isCut(MASTER, one.id) && i < boards.length - 1 ? 70 : 0}
+                y={-14}
+                text="not in the chain"
+                hue="warning"
+                look="solid"
+                size={13}
+              />
             )}
           <Display
             board={one}
@@ -432,11 +458,18 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           // A chain link is an arrow already, so only messages that haven't arrived are added to it.
           const own = (isNext ? known.filter(({ fate }) => fate !== "arrived") : recent)
             .filter(isBetween(a, b))
-            .filter(({ fate }) => fate !== "lost" || (isNext && isLarge))
+            .filter(({ fate }) => fate !== "lost" || (isNext && hasStaff))
             .filter(
               ({ label, fate }) => !(hasTrack && fate === "flying" && label.startsWith("ack")),
             );
-          if (!isNext && own.length === 0 && !actionOn({ type: "link", from: a, to: b }))
+          // A small picture has no partition line, so it keeps the cut link.
+          const isSplit = !hasStaff && skipped === 0 && isCutEitherWay(a, b);
+          if (
+            !isNext &&
+            !isSplit &&
+            own.length === 0 &&
+            !actionOn({ type: "link", from: a, to: b })
+          )
             return null;
           // The tail's answer matters more than a write or an ack that would cover it.
           const answer = own.findLast(
@@ -444,17 +477,21 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
               (one.fate === "flying" || (one.fate === "arrived" && one === own.at(-1))) &&
               /^v\d/.test(one.label),
           );
-          // An ack travels in its own track under the link, where a copy also leaves a trail.
+          // An ack travels in its own track under the link, where a copy and the tail's answer also leave a trail.
+          const traffic = hasTrack ? recent.filter(isBetween(a, b)) : [];
+          const version = traffic.findLast(
+            ({ label, fate }) => fate === "arrived" && /^v\d/.test(label),
+          );
           const trail =
-            hasTrack && own.length === 0
-              ? recent.filter(isBetween(a, b)).findLast(({ label }) => /^(ack|copy)/.test(label))
-              : undefined;
-          const isCopy =
-            trail && recent.filter(isBetween(a, b)).some(({ label }) => label.startsWith("copy"));
+            version ??
+            (own.length === 0
+              ? traffic.findLast(({ label }) => /^(ack|copy)/.test(label))
+              : undefined);
+          const isCopy = traffic.some(({ label }) => label.startsWith("copy"));
           const hasRoom =
             isLarge && skipped === 0 && own.every(({ label }) => label.length <= MAX_LABEL);
           const [inset, y, bend] =
-            skipped > 0 ? [0.35 * board, bottom, isLarge ? -34 : -24] : [board / 2, middle, 0];
+            skipped > 0 ? [0.35 * board, bottom, isLarge ? -34 : -16] : [board / 2, middle, 0];
           const ends = {
             from: [xOf(a) + inset, y] as Point,
             to: [xOf(b) - inset, y] as Point,
@@ -481,7 +518,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
                     <Text
                       x={(xOf(a) + xOf(b)) / 2}
                       y={y + 15}
-                      text={isCopy ? "copy" : "ack"}
+                      text={isCopy ? "copy" : (version?.label ?? "ack")}
                       hue="good"
                       size={isLarge ? 16 : 13}
                     />
@@ -502,7 +539,11 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
                     : own
                 }
                 isBare={isNext}
-                hasLabel={(!isLab || hasRoom) && (!isForChild || own.at(-1)?.value !== undefined)}
+                hasLabel={
+                  (!isLab || hasRoom) &&
+                  (isLarge || own.at(-1)?.fate !== "lost") &&
+                  (!isForChild || own.at(-1)?.value !== undefined)
+                }
               />
             </g>
           );
@@ -510,11 +551,8 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
       )}
       {(hasStaff ? ["c1", "c2"] : ["c2"]).map((client) => {
         const [x, y] = client === "c1" ? alice : bob;
-        // The wire rises past the gates first, so that no message covers a sign.
-        const elbow = Math.max(hall.top - (isRoomy ? 16 : 8), bottom + 16);
         // From a gate, Bob's wire rises through the gap on its left.
-        const riser =
-          client === "c2" && last && hasStaff && !isLab ? gateAt(last.gate) - pitch / 2 : x;
+        const riser = client === "c2" && last ? gateAt(last.gate) - pitch / 2 : x;
         const message = known.findLast(
           (one) => (one.from === client || one.to === client) && one.fate !== "lost",
         );
@@ -530,22 +568,32 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           hasStaff && !isLab && (!isForChild || /^(\d+|done|gate\?)$/.test(message?.label ?? ""));
         if (!hasStaff && width > 500)
           return wired.map(({ id }) => (
-            <Link
-              key={id}
-              a={client}
-              b={id}
-              from={[x - 0.4 * person, y]}
-              to={[xOf(id), bottom + 2]}
-              messages={message ? [message] : []}
-              hasLabel={false}
-            />
+            <g key={id}>
+              <Link
+                a={client}
+                b={id}
+                from={[x - 0.4 * person, y]}
+                to={[xOf(id), bottom + 2]}
+                messages={message ? [message] : []}
+                hasLabel={false}
+              />
+              {message?.from === id && message.fate === "arrived" && !isLab && (
+                <Chip
+                  x={xOf(id) - 10}
+                  y={elbow}
+                  anchor="end"
+                  text={`${id}: “${message.label}”`}
+                  hue="blue"
+                />
+              )}
+            </g>
           ));
-        const foot = y - (riser === x ? 0.6 : 0.36) * person;
+        const foot = y - (riser === x ? 0.6 : 0.5) * person;
         const portOf = (id: string): Point => [
-          Math.abs(xOf(id) - riser) < 0.4 * board ? riser : xOf(id),
+          Math.abs(xOf(id) - riser) < (isLarge ? 0.4 : 0.46) * board ? riser : xOf(id),
           bottom + 2,
         ];
-        if (isRoomy && message && server)
+        if (!isLab && message && server)
           return (
             <Call
               key={client}
@@ -559,11 +607,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           );
         return (
           <g key={client}>
-            <path
-              d={`M${riser} ${foot} V${elbow}`}
-              strokeWidth={2}
-              style={{ stroke: color("blue") }}
-            />
+            <path d={`M${riser} ${foot} V${elbow}`} strokeWidth={2} style={{ stroke: FAINT }} />
             {wired.map(({ id }) => (
               <Link
                 key={id}
@@ -591,13 +635,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         <Sign label="Refuse" />
       </At>
       <At x={bob[0]} y={bob[1]}>
-        {hasStaff && (
-          <Text
-            y={0.5 * person + 8}
-            text={isBobAway && isLarge ? "c2 is out of sight" : "c2"}
-            size={13}
-          />
-        )}
+        {hasStaff && !isBobAway && <Text y={0.5 * person + 8} text="c2" size={13} />}
         {hasStaff && !isLab && deciding === null && inReach.length === 1 && (
           <Text
             x={92}
@@ -607,28 +645,13 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             hue="bad"
           />
         )}
-        {width > 500 &&
-          !isLab &&
-          last?.gate === plane &&
-          directions.every(({ isRight }) => isRight) &&
-          !nodeOf("c2")?.waitingSince && (
-            <Bubble x={0.36 * person} y={12} side="right" text="My plane!" hue="good" size={15} />
-          )}
-        {width > 500 &&
-          !isLab &&
-          last &&
-          !last.isRight &&
-          last.gate !== plane &&
-          directions.length === 1 &&
-          !nodeOf("c2")?.waitingSince && (
-            <Bubble x={0.36 * person} y={12} side="right" text="Uh-oh." hue="bad" size={15} />
-          )}
+        {remark && (
+          <Bubble x={0.36 * person} y={isLarge ? 12 : -4} side="right" {...remark} size={14} />
+        )}
         {width > 500 && (isLarge || !last) && !isLab && nodeOf("c2")?.waitingSince && (
           <Bubble x={0.4 * person} y={14} side="right" text="Which gate?" size={13} />
         )}
-        {isBobAway ? (
-          <Mark kind="unknown" size={0.5 * person} />
-        ) : (
+        {!isBobAway && (
           <Token
             choices={gates.map((gate) => `Say ${gate}`)}
             x={-0.36 * person}

@@ -17,7 +17,7 @@ import airport from "./airport.tsx";
 
 const RATES = [0.25, 0.5, 0.75, 1, 1.5, 2, 4];
 /** `hall` is the airport's height, `arc` is the radius of a handle's track, and `middle` is a stopwatch's center. */
-const WIDE = { hall: 190, middle: 304, arc: 88, size: 20 };
+const WIDE = { hall: 190, middle: 300, arc: 86, size: 18 };
 const NARROW = { hall: 170, middle: 234, arc: 47, size: 13 };
 
 function watchesOf({ facts: { boards, now }, time }: PictureProps<Airport>) {

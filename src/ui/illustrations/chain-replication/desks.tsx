@@ -2,6 +2,7 @@
 import type { Desks } from "../../../protocols/chain-replication/airport.ts";
 import {
   At,
+  Bubble,
   Chip,
   color,
   EDGE,
@@ -16,11 +17,14 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 
+/** The travelers in line stay calm until this time, in simulated µs. */
+const PATIENCE = 1_500_000;
+
 const numeral = (count: number) => count.toLocaleString("en-US");
 /** Returns a traveler's look. The first two looks belong to Alice and Bob. */
 const lookOf = (i: number) => 2 + (i % 6);
 
-function Picture({ facts: { load, capacity, desks }, width, height }: PictureProps<Desks>) {
+function Picture({ facts: { load, capacity, desks }, width, height, time }: PictureProps<Desks>) {
   const isTall = height > 200;
   // The toy's row has a spot for every desk that the learner can add, and room for the handle at its end.
   const spots = useEnvironment().dialFor("set replicas")?.stops.at(-1);
@@ -28,10 +32,9 @@ function Picture({ facts: { load, capacity, desks }, width, height }: PicturePro
   const person = Math.min(1.15 * pitch, isTall ? 76 : 46);
   const counter = (isTall ? 0.24 : 0.14) * height;
   const left = spots ? 6 : (width - pitch * desks.length) / 2;
-  const waiting = Math.max(
-    0,
-    Math.round((load - desks.reduce((sum, { rate }) => sum + rate, 0)) / capacity),
-  );
+  const unanswered = Math.max(0, load - desks.reduce((sum, { rate }) => sum + rate, 0));
+  const waiting = Math.round(unanswered / capacity);
+  const isFedUp = time > PATIENCE;
   const step = Math.min(0.8 * person, (width - 20) / Math.max(1, waiting));
   // In the tall picture, the line folds into two rows, and its front is at the last desk.
   const [front, back, perRow] = [0.56 * height, 0.77 * height, Math.max(6, Math.ceil(waiting / 2))];
@@ -102,14 +105,31 @@ function Picture({ facts: { load, capacity, desks }, width, height }: PicturePro
       })}
       <Handle setting="set replicas" at={(count) => [left + count * pitch + 10, counter]} isBare />
       {Array.from({ length: waiting }, (_, i) => (
-        <Person key={i} look={lookOf(i + desks.length)} {...placeOf(i)} size={person} mood="sad" />
+        <Person
+          key={i}
+          look={lookOf(i + desks.length)}
+          {...placeOf(i)}
+          size={person}
+          mood={isFedUp ? "sad" : "neutral"}
+        />
       ))}
+      {isFedUp && isTall && width > 500 && waiting > 0 && (
+        <At {...placeOf(waiting - 1)}>
+          <Bubble
+            {...(waiting > perRow
+              ? { x: 0.45 * person, side: "right" as const }
+              : { y: -0.56 * person })}
+            text="I live here now."
+            size={15}
+          />
+        </At>
+      )}
       <Chip
         x={width / 2}
         y={height - (isTall ? 30 : 14)}
         text={
           waiting > 0
-            ? `About ${numeral(waiting * capacity)} per second are left waiting`
+            ? `About ${numeral(100 * Math.round(unanswered / 100))} per second are left waiting`
             : "No one is left waiting"
         }
         hue={waiting > desks.length / 2 ? "bad" : waiting > 0 ? "warning" : "good"}

@@ -31,6 +31,12 @@ function Picture({ facts: { rows, dirty, reads }, width, height, time }: Picture
   const xOf = (at: number) => Math.max(left, right - ((right - left) * (time - at)) / WINDOW);
   const yOf = (id: string) => TOP + (rows.indexOf(id) + 0.5) * pitch;
   const spanOf = ({ from, to }: Period) => ({ x: xOf(from), width: xOf(to ?? time) - xOf(from) });
+  const isServed = reads.length > 0 && reads.every(({ to }) => to !== null);
+  const mood = reads.some(({ arrival }) => arrival?.isDirty)
+    ? "worried"
+    : isServed
+      ? "happy"
+      : "neutral";
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
@@ -70,7 +76,7 @@ function Picture({ facts: { rows, dirty, reads }, width, height, time }: Picture
           </g>
         );
       })}
-      <Person id="c2" x={left / 2} y={waits} size={person} mood="neutral" />
+      <Person id="c2" x={left / 2} y={waits} size={person} mood={mood} />
       <Text x={left / 2} y={waits + 0.5 * person + 10} text="c2" size={size} />
       {reads
         .filter(({ from }) => time - from < WINDOW)

@@ -123,7 +123,7 @@ function Picture({ facts: boards, width, height, messages }: PictureProps<readon
                       />
                     </Explained>
                   ) : (
-                    <Envelope x={left} y={top} hue={hue} />
+                    <Envelope x={left + (lift === 0 ? 24 : 0)} y={top + lift} hue={hue} />
                   )}
                 </g>
               );

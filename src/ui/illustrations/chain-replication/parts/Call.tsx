@@ -29,7 +29,8 @@ export function Call({ client, message, from, to, elbow, hasLabel }: CallProps) 
   const value = /^\d+$/.test(label) ? label : undefined;
   const hue = value === undefined ? "blue" : hueOf(value);
   const [tail, tip] = isRequest ? [from, to] : [to, from];
-  const start: Point = [from[0], elbow];
+  // Alice's straight wire has no gates beside it, so a message can use its whole length.
+  const start: Point = client === "c1" && from[0] === to[0] ? from : [from[0], elbow];
   const end: Point = from[0] === to[0] ? to : [to[0], elbow];
   const [x, y] = along(start, end, 0.5);
   const isCut = isCutEitherWay(client, server);

@@ -86,9 +86,16 @@ export function Display({
       <Text
         y={header / 2 + 1}
         text={isWide || (width > 85 && role.length < 7 && !isForChild) ? `${name} · ${role}` : name}
-        size={isWide ? 15 : 13}
+        size={isWide && (width > 140 || role.length < 8) ? 15 : 13}
       />
-      {isForChild && <Head id={id} x={left + 6} y={header + 6} size={isWide ? 42 : 26} />}
+      {isForChild && (
+        <Head
+          id={id}
+          x={left + (isWide ? 6 : 13)}
+          y={isWide ? header + 6 : 13}
+          size={isWide ? 42 : 26}
+        />
+      )}
       <Text
         y={header + screen / 2}
         text={isHidden ? "?" : (committed?.gate ?? "–")}
@@ -171,7 +178,7 @@ export function Display({
       )}
       {isDown &&
         (isForChild ? (
-          <Emblem name="zzz" x={-left} size={30} />
+          <Emblem name="zzz" x={-left - 12} size={30} />
         ) : (
           <Mark
             kind="cross"

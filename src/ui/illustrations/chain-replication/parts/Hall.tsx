@@ -23,7 +23,7 @@ interface GateProps {
 
 /** Draws a gate's window onto the apron, and its sign. The origin is the window's top center. */
 export function Gate({ gate, width, height }: GateProps) {
-  const sign = width > 120 ? 26 : 19;
+  const sign = height > 80 ? 26 : 19;
   return (
     <>
       <g strokeWidth={2} style={{ stroke: EDGE }}>
@@ -45,7 +45,7 @@ export function Gate({ gate, width, height }: GateProps) {
         />
       </g>
       <At y={sign / 2}>
-        <Text text={`Gate ${gate}`} fill={SURFACE} size={width > 120 ? 17 : 13} />
+        <Text text={`Gate ${gate}`} fill={SURFACE} size={height > 80 ? 17 : 13} />
       </At>
     </>
   );
