@@ -56,3 +56,25 @@ test("the fourth wait is the first that exceeds the limit", () => {
     facts: { waits: [20, 40, 80, 160], limit: 150, isDecided: true },
   });
 });
+
+test("the hikers show their inputs before they vote", () => {
+  const hikers = [1, 1, 0].map((value) => ({ step: "idle", value }));
+  expect(figure("calm-mountain", "1-one-round", 0.9)).toMatchObject({
+    facts: { hikers, fallback: 0 },
+  });
+});
+
+test("an inbox keeps the tied votes after its hiker has counted them", () => {
+  expect(figure("inboxes", "2-slow", 1.18)).toMatchObject({
+    facts: { hikers: [{}, { step: "proposing", heard: { n2: 1, n3: 0 } }, {}] },
+  });
+});
+
+test("the role-play has Bob’s view, and the final challenge has a blizzard", () => {
+  expect(figure("bobs-mountain", "4-you-hear-one", 1.28)).toMatchObject({
+    facts: { viewer: "n2" },
+  });
+  expect(figure("your-mountain", "1-one-round", 1)).toMatchObject({
+    facts: { blizzard: { at: 2_500_000 } },
+  });
+});

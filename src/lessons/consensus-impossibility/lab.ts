@@ -4,7 +4,7 @@ export const lab: LabGuide = {
   about: {
     five: "Some friends are voting by mail on where to play, the cabin or the bridge. The mail carrier never loses a letter, but he gets to decide which ones come late.",
     student:
-      "Stranded hikers, the nodes, vote in rounds to reach [consensus](term:consensus) on Cabin or Bridge. A scheduler decides how long each message is delayed, and the nodes can’t tell a slow peer from a crashed one.",
+      "Stranded hikers, the nodes, vote in rounds to reach [consensus](term:consensus) on Cabin or Bridge, and start over after each decision. A scheduler decides how long each message is delayed, and the nodes can’t tell a slow peer from a crashed one.",
     expert:
       "The nodes run Ben-Or’s binary [consensus](term:consensus) protocol, with either a fixed fallback value or a local coin. The scheduler sees every node’s state and controls message delays.",
   },

@@ -15,6 +15,7 @@ import { parameters, rules } from "../../protocols/consensus-impossibility/text.
 import { childNames, presetTexts } from "./text.ts";
 import {
   growingWaits,
+  plainRulebook,
   rulebook,
   standoff,
   trick,
@@ -29,6 +30,8 @@ import {
 } from "../../protocols/consensus-impossibility/valence.ts";
 import { lengths, roundCounter, stuck } from "../../protocols/consensus-impossibility/metrics.ts";
 import {
+  bobsMountain,
+  calmMountain,
   inboxes,
   labMountain,
   mountain,
@@ -92,6 +95,8 @@ export const scenario = lesson({
     mountain,
     quietMountain,
     stormyMountain,
+    bobsMountain,
+    calmMountain,
     inboxes,
     labMountain,
     endless,
@@ -101,6 +106,7 @@ export const scenario = lesson({
     flip,
     masked,
     rulebook,
+    plainRulebook,
   ],
   board: { figure: "trick", side: "right" },
   names: {

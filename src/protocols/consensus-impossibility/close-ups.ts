@@ -87,24 +87,28 @@ export const trick = roundsFigure("trick", (rounds, world) => {
   };
 });
 
-/** Shows what a node does at the end of a round, for each number of proposals, and marks the second node's case. */
-export const rulebook = figureMetric("rulebook", (world) => {
-  const { fallback } = world.settings.parameters;
-  const bit = fallback === "1" ? 1 : 0;
-  const cards: Card[] = [
-    { title: "Two or more", emblem: "helicopter", severity: "good", stamp: "decide it" },
-    { title: "One", emblem: "ballot-box-with-ballot", stamp: "vote for it" },
-    fallback === "coin"
-      ? { title: "None", emblem: "coin", stamp: "flip a coin" }
-      : { title: "None", ...lookOf(bit), stamp: `vote ${formatValue(bit)}` },
-  ];
-  const peer = peers.getContext(peers.all(world)[1]!);
-  const mark = (i: number) => void (cards[i] = { ...cards[i], state: "current" });
-  if (peer?.step === "decided") mark(0);
-  if (peer?.step === "proposing")
-    mark(Math.max(0, 2 - Object.values(heard(peer)).filter((value) => value !== null).length));
-  return { type: "cards", title: "How many proposals name a place?", rows: [{ cards }] };
-});
+/** Shows what a node does at the end of a round, for each number of proposals, and can mark the second node's case. */
+const rulesFigure = (id: string, isMarked: boolean) =>
+  figureMetric(id, (world) => {
+    const { fallback } = world.settings.parameters;
+    const bit = fallback === "1" ? 1 : 0;
+    const cards: Card[] = [
+      { title: "Two or more", emblem: "helicopter", severity: "good", stamp: "decide it" },
+      { title: "One", emblem: "ballot-box-with-ballot", stamp: "vote for it" },
+      fallback === "coin"
+        ? { title: "None", emblem: "coin", stamp: "flip a coin" }
+        : { title: "None", ...lookOf(bit), stamp: `vote ${formatValue(bit)}` },
+    ];
+    const peer = isMarked ? peers.getContext(peers.all(world)[1]!) : null;
+    const mark = (i: number) => void (cards[i] = { ...cards[i], state: "current" });
+    if (peer?.step === "decided") mark(0);
+    if (peer?.step === "proposing")
+      mark(Math.max(0, 2 - Object.values(heard(peer)).filter((value) => value !== null).length));
+    return { type: "cards", title: "How many proposals name a place?", rows: [{ cards }] };
+  });
+
+export const rulebook = rulesFigure("rulebook", true);
+export const plainRulebook = rulesFigure("plain-rulebook", false);
 
 /** How long the nodes wait for a straggler, and how long the hostile scheduler holds it, in ms. */
 export interface Standoff {

@@ -74,7 +74,7 @@ function initialContext({ id, peers, members, settings, config }: Boot): Peer {
 }
 
 /** Returns the node's input. The first nodes start with 1, and the rest with 0. */
-function inputOf({ parameters, index, n }: Peer): Bit {
+export function inputOf({ parameters, index, n }: Peer): Bit {
   const ones =
     { "most-1": (n >> 1) + 1, "most-0": (n - 1) >> 1, "all-1": n }[parameters["inputs"]!] ?? 0;
   return index < ones ? 1 : 0;

@@ -9,7 +9,7 @@ import {
   type World,
 } from "#sdk";
 import { delayedIn } from "./close-ups.ts";
-import { heard, type Durable } from "./machine.ts";
+import { heard, inputOf, type Durable } from "./machine.ts";
 import { roundsFigure, type Round } from "./recent-rounds.ts";
 import type { Bit, Proposed } from "./round.ts";
 import { peers } from "./scheduler.ts";
@@ -34,8 +34,10 @@ export interface Mountain {
   readonly hasLinks: boolean;
   /** What the signpost says, or null if there’s no signpost. */
   readonly fallback: Bit | "coin" | null;
-  /** When the blizzard hits, if there's one, and how long the hikers wait for a straggler, in ms. */
-  readonly blizzard?: { readonly at: Micros; readonly wait: number };
+  /** When the blizzard hits, if there's one, and how long the hikers wait for a straggler, in ms, if the learner sets that. */
+  readonly blizzard?: { readonly at: Micros; readonly wait?: number };
+  /** The picture shows only what this hiker knows. */
+  readonly viewer?: NodeId;
 }
 
 export interface Inboxes {
@@ -45,6 +47,7 @@ export interface Inboxes {
 
 /** The picture has room for this many hikers. */
 const SHOWN = 3;
+const BLIZZARD = 2.5 * SECOND;
 
 /** Returns the number of the latest instance of consensus, which is 1 before the first vote. */
 const instanceIn = (world: World): number =>
@@ -66,16 +69,17 @@ function mountainIn(rounds: readonly Round[], world: World): Illustration<Mounta
         proposal = null,
       } = peers.contextOrDisk(node) as Partial<Durable>;
       const hasFlipped = rounds.some((one) => one.round === round && one.flipped.includes(id));
+      const own = peer && step === "idle" ? inputOf(peer) : value;
       return {
         id,
         step,
         round,
-        value,
+        value: own,
         proposal,
         hasFlipped,
         reason: rounds.find((one) => one.round === round)?.reasons[id] ?? null,
         hasArrived: step === "decided" && instance === latest,
-        heard: peer && step !== "idle" ? heard(peer) : {},
+        heard: !peer ? {} : step === "idle" ? { [id]: own } : heard(peer),
       };
     });
   const delayed = delayedIn(rounds.at(-1)!, world).slice(0, SHOWN * SHOWN);
@@ -103,22 +107,39 @@ export const quietMountain = roundsFigure("quiet-mountain", (rounds, world) => {
   return { ...picture, facts: { ...picture.facts, isHostile: false, delayed: [], fallback: null } };
 });
 
+/** Has the signpost, but doesn't blame the scheduler for a paused phone. */
+export const calmMountain = roundsFigure("calm-mountain", (rounds, world) => {
+  const picture = mountainIn(rounds, world);
+  return { ...picture, facts: { ...picture.facts, isHostile: false, delayed: [] } };
+});
+
+/** Keeps the other phones hidden between two of Bob's decisions on one trip. */
+export const bobsMountain = roundsFigure("bobs-mountain", (rounds, world) => {
+  const picture = mountainIn(rounds, world);
+  return { ...picture, facts: { ...picture.facts, viewer: "n2" } };
+});
+
 /** Always shows the scheduler, because the learner plays it. */
 export const yourMountain = roundsFigure("your-mountain", (rounds, world) => {
   const picture = mountainIn(rounds, world);
-  return { ...picture, facts: { ...picture.facts, isHostile: true } };
+  return { ...picture, facts: { ...picture.facts, isHostile: true, blizzard: { at: BLIZZARD } } };
 });
 
 /** Adds the deadline of the exercise in which the learner picks the wait. */
 export const stormyMountain = roundsFigure("stormy-mountain", (rounds, world) => {
   const picture = mountainIn(rounds, world);
-  const blizzard = { at: 2.5 * SECOND, wait: numberOf(world.settings.parameters["wait"]) };
+  const blizzard = { at: BLIZZARD, wait: numberOf(world.settings.parameters["wait"]) };
   return { ...picture, facts: { ...picture.facts, blizzard } };
 });
 
-/** Shows how long the texts to each hiker take. */
+/** Shows how long the texts to each hiker take, and which votes arrived in time. */
 export const inboxes = roundsFigure("inboxes", (rounds, world): Illustration<Inboxes> => {
-  const { hikers } = mountainIn(rounds, world).facts;
+  const hikers = mountainIn(rounds, world).facts.hikers.map((hiker, i) => {
+    const peer = peers.getContext(peers.all(world)[i]!);
+    return peer?.step === "proposing"
+      ? { ...hiker, heard: heard({ ...peer, step: "voting" }) }
+      : hiker;
+  });
   const ids = hikers.map(({ id }) => id);
   const links = ids.flatMap((to) =>
     ids

@@ -63,7 +63,12 @@ function Picture({ facts: { hikers, links }, width, height, messages }: PictureP
           )}
         </At>
         <At x={column.phone}>
-          <Phone hiker={hiker} senders={hikers.map((one) => one.id)} row={row} isHidden={false} />
+          <Phone
+            hiker={result ? { ...hiker, step: "voting" } : hiker}
+            senders={hikers.map((one) => one.id)}
+            row={row}
+            isHidden={false}
+          />
         </At>
         {links
           .filter(({ to }) => to === id)
@@ -85,6 +90,12 @@ function Picture({ facts: { hikers, links }, width, height, messages }: PictureP
                   text={`From ${from}: ${delay / 1000} ms`}
                   size={font}
                 />
+                <path
+                  d={`M${x} 0 H${far}`}
+                  strokeWidth={3}
+                  strokeDasharray="1 7"
+                  style={{ stroke: tint("blue", 0.5) }}
+                />
                 <Arrow from={[x, 0]} to={[near, 0]} hue={delay > DELAYS[0]! ? "orange" : "gray"} />
                 {vote && (
                   <Token
@@ -97,6 +108,7 @@ function Picture({ facts: { hikers, links }, width, height, messages }: PictureP
                   setting={`latency ${from}>${id}`}
                   stops={DELAYS}
                   at={(value) => [xOf(value), 0]}
+                  isBare
                 />
                 <g pointerEvents="none">
                   <Head id={from} mood="neutral" x={x + 16 + 0.6 * row} size={1.2 * row} />

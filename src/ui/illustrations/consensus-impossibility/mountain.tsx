@@ -14,7 +14,6 @@ import {
   Mark,
   Person,
   SCENERY,
-  SURFACE,
   Text,
   tint,
   useEnvironment,
@@ -40,6 +39,8 @@ import {
   Token,
   valueOf,
 } from "./parts/Places.tsx";
+import { doCoinsMatch, remarkOn } from "./parts/remarks.ts";
+import { SNOW, Snowman } from "./parts/Snowman.tsx";
 
 interface Layout {
   readonly hikers: readonly Point[];
@@ -59,7 +60,7 @@ const WIDE: Layout = {
     [166, 346],
   ],
   phones: [
-    [460, 78],
+    [472, 76],
     [660, 350],
     [60, 350],
   ],
@@ -80,7 +81,7 @@ const NARROW: Layout = {
     [328, 268],
     [42, 268],
   ],
-  imp: [185, 190],
+  imp: [180, 202],
   horizon: 100,
   person: 44,
   row: 20,
@@ -114,6 +115,8 @@ const NARROW_STRIP: Layout = {
 };
 /** From this round on, a hiker who hasn't decided looks worried. */
 const LONG = 4;
+/** The snow starts after the first of these rounds, and it has buried the hikers by the second. */
+const [SNOWY, BURIED] = [10, 70];
 /** Where the trees stand, as fractions of the picture. */
 const PINES = [
   [0.04, 0.54],
@@ -124,27 +127,31 @@ const PINES = [
   [0.96, 0.52],
 ] as const;
 
+const signpostOf = (horizon: number, props: number): Point => [
+  props < 1 ? 107 : 196,
+  horizon - 40 * props,
+];
+
 function Landscape({
   facts,
   width,
   height,
+  time,
   deciding,
   layout: { horizon, props },
 }: PictureProps<Mountain> & { readonly layout: Layout }) {
   const { isForChild } = useEnvironment();
   const { fallback, hikers, decisions } = facts;
-  const hasSignpost =
-    fallback !== null &&
-    !facts.blizzard &&
-    height > 300 &&
-    (deciding !== null || decisions.length === 0 || props === 1);
+  const hasSignpost = fallback !== null && facts.blizzard?.wait === undefined && height > 300;
+  const signpost = signpostOf(horizon, props);
   const flakes =
-    isForChild || decisions.length > 0
+    decisions.length > 0
       ? 0
-      : Math.min(140, 2 * Math.max(...hikers.map(({ round }) => round - LONG)));
+      : Math.min(90, 2 * Math.max(...hikers.map(({ round }) => round - SNOWY)));
   return (
     <g>
       <Backdrop {...{ width, height, horizon }} />
+      {facts.blizzard && <Blizzard {...facts.blizzard} {...{ time, width, height, horizon }} />}
       {Array.from({ length: Math.max(0, flakes) }, (_, i) => {
         const cy = 8 + ((i * i * 0.137) % 1) * (height - 16);
         // The flakes stay clear of the names of the two places.
@@ -154,12 +161,12 @@ function Landscape({
             cx={8 + ((i * 0.618) % 1) * (width - 16)}
             cy={cy}
             r={(3 + (i % 3)) * props}
-            style={{ fill: SURFACE, stroke: tint("blue", 0.4) }}
+            style={{ fill: SNOW, stroke: tint("blue", 0.4) }}
           />
         );
       })}
       {hasSignpost && (
-        <At x={props < 1 ? 107 : 196} y={horizon - 40 * props}>
+        <At x={signpost[0]} y={signpost[1]}>
           <path
             d={`M0 0 V${props < 1 ? 30 : 38}`}
             strokeWidth={6}
@@ -209,6 +216,7 @@ function Landscape({
 
 /** Returns what a hiker has just told the others. */
 function wordsOf({ step, value, proposal, hasFlipped, reason }: Hiker) {
+  if (step === "idle") return { text: `wants ${nameOf(value)}`, hue: hueFor(value) };
   if (step === "voting" && reason)
     return {
       text: `${reason === "proposal" ? "1 proposal" : reason}: ${nameOf(value)}`,
@@ -233,6 +241,7 @@ function Texts({
   layout,
   places,
 }: PictureProps<Mountain> & { readonly layout: Layout; readonly places: readonly Point[] }) {
+  const { nodeOf } = useEnvironment();
   const placeOf = (id: string) => places[facts.hikers.findIndex((one) => one.id === id)];
   const flying = messages.filter(
     ({ fate, label }) => fate === "flying" && deciding === null && !label.startsWith("decided"),
@@ -251,6 +260,7 @@ function Texts({
       return null;
     // A text to a hiker who has left matters only if the group has split.
     if (!layout.hikers.includes(to) && facts.decisions.length < 2) return null;
+    if (facts.decisions.length > 0 && nodeOf(message.to)?.status === "paused") return null;
     const type = message.label.startsWith("vote") ? "Vote" : "Proposal";
     const isHeld = facts.delayed.some(
       (one) => one.from === message.from && one.to === message.to && one.type === type,
@@ -282,9 +292,17 @@ function Texts({
             <circle cx={x} cy={y} r={0.7 * size} style={{ fill: color("orange") }} />
           </g>
         )}
-        <Explained as={facts.decisions.length > 1 && "Slow text: it’s still on its way"}>
-          <Token x={x} y={y} value={value} size={size} isProposal={type === "Proposal"} />
-        </Explained>
+        {facts.decisions.length > 1 && (
+          <Explained
+            as="Snail: this text is slow, but it’s still on its way"
+            forChild="Snail: a slow letter"
+          >
+            <g transform={`translate(${x} ${y + 0.9 * size}) scale(${to[0] > from[0] ? -1 : 1} 1)`}>
+              <Emblem name="snail" x={-0.25 * size} size={1.3 * size} />
+            </g>
+          </Explained>
+        )}
+        <Token x={x} y={y} value={value} size={size} isProposal={type === "Proposal"} />
       </g>
     );
   });
@@ -321,18 +339,19 @@ interface FootprintsProps {
   readonly from: Point;
   readonly to: Point;
   readonly hue: Hue;
-  readonly horizon: number;
+  readonly obstacles: readonly Point[];
+  readonly clearance: number;
 }
 
-/** Draws a hiker's tracks, which stay clear of the names just under the horizon. */
-function Footprints({ from, to, hue, horizon }: FootprintsProps) {
+/** Draws a hiker's tracks, which stay clear of the obstacles. */
+function Footprints({ from, to, hue, obstacles, clearance }: FootprintsProps) {
   const steps = Math.floor(Math.hypot(to[0] - from[0], to[1] - from[1]) / 17);
   const angle = (180 / Math.PI) * Math.atan2(to[1] - from[1], to[0] - from[0]);
   return Array.from({ length: steps }, (_, i) => {
     const [x, y] = along(from, to, i / steps);
     return (
-      Math.abs(y - horizon - 18) > 13 &&
-      i < steps - 2 && (
+      i > 1 &&
+      obstacles.every((one) => Math.hypot(x - one[0], y - one[1]) > clearance) && (
         <ellipse
           key={i}
           cy={i % 2 === 0 ? 4 : -4}
@@ -360,9 +379,10 @@ function areaOf({ hikers, phones, person, row }: Layout, i: number, hasPhone: bo
   return { x, y: dy - height / 2 - 2, width: right - x, height: height + 4 };
 }
 
-function Picture(picture: PictureProps<Mountain>) {
+function Picture(given: PictureProps<Mountain>) {
+  const picture = { ...given, deciding: given.deciding ?? given.facts.viewer ?? null };
   const { facts, width, height, deciding } = picture;
-  const { nodeOf, you, isLab, isForChild } = useEnvironment();
+  const { nodeOf, you, isLab, actionOn } = useEnvironment();
   const layout = height > 300 ? (width > 500 ? WIDE : NARROW) : width > 500 ? STRIP : NARROW_STRIP;
   const { person, phones, imp, props } = layout;
   const hasWalked = ({ hasArrived }: Hiker): boolean =>
@@ -376,24 +396,26 @@ function Picture(picture: PictureProps<Mountain>) {
     return [hiker.value === 1 ? inset : width - inset, layout.horizon + 32 + person / 2];
   });
   const latest = Math.max(...facts.hikers.map(({ round }) => round));
-  const isSnowedIn = picture.time >= (facts.blizzard?.at ?? Infinity);
+  const isSnowedIn =
+    picture.time >= (facts.blizzard?.at ?? Infinity) || (latest >= BURIED && !isLab);
+  const isDecided = facts.decisions.length > 0;
+  const isMatch = doCoinsMatch(facts);
+  const hasCrash = facts.hikers.some(({ id }) => nodeOf(id)?.status === "crashed");
+  const remark = remarkOn(facts, isSnowedIn, hasCrash);
+  const obstacles = [
+    ...places,
+    ...(facts.isHostile ? [[imp[0], imp[1] + 24 * props] as const] : []),
+    ...(facts.fallback === null ? [] : [signpostOf(layout.horizon, props)]),
+  ];
   const canJoke = layout === WIDE && !isLab;
   const moodOf = ({ id, step, round }: Hiker): Mood => {
     if (nodeOf(id)?.status !== "up") return "asleep";
     if (step === "decided") return facts.decisions.length > 1 ? "sad" : "happy";
-    return round >= LONG || isSnowedIn ? "worried" : "neutral";
+    return (round >= LONG && !isMatch) || isSnowedIn ? "worried" : "neutral";
   };
   return (
     <g>
       <Landscape {...picture} layout={layout} />
-      {facts.blizzard && (
-        <Blizzard
-          {...facts.blizzard}
-          time={picture.time}
-          horizon={layout.horizon}
-          {...{ width, height }}
-        />
-      )}
       {facts.hasLinks &&
         facts.hikers.map(({ id }, i) => {
           const next = (i + 1) % facts.hikers.length;
@@ -413,7 +435,8 @@ function Picture(picture: PictureProps<Mountain>) {
             <Footprints
               key={hiker.id}
               from={layout.hikers[i]!}
-              horizon={layout.horizon}
+              obstacles={obstacles}
+              clearance={Math.max(42, 0.7 * person)}
               to={places[i]!}
               hue={hueFor(hiker.value)}
             />
@@ -426,13 +449,13 @@ function Picture(picture: PictureProps<Mountain>) {
           <Deliveries {...picture} layout={layout} />
         )}
       {layout === WIDE &&
-        !facts.blizzard &&
+        facts.blizzard?.wait === undefined &&
         deciding === null &&
         facts.decisions.length === 0 &&
         latest > 1 && (
           <Chip x={width / 2} y={height - 30} text={`Round ${latest}`} hue="warning" size={24} />
         )}
-      <Texts {...picture} {...{ layout, places }} />
+      {!isSnowedIn && <Texts {...picture} {...{ layout, places }} />}
       {facts.isHostile && deciding === null && (
         <At x={imp[0]} y={imp[1]}>
           <At scale={phones[0] ? Math.max(0.7, props) : 0.8 * props}>
@@ -440,31 +463,32 @@ function Picture(picture: PictureProps<Mountain>) {
               as="Scheduler: the network as an adversary, which delays the texts that it grabs"
               forChild="Mail carrier: he makes letters late"
             >
-              <Imp isBeaten={facts.decisions.length > 0} />
+              <Imp isBeaten={isDecided || isMatch} />
             </Explained>
+            {isSnowedIn &&
+              (isDecided ? (
+                <At y={11}>
+                  <Snowman size={70} />
+                </At>
+              ) : (
+                <Emblem name="hot-beverage" x={42} y={14} size={40} />
+              ))}
           </At>
           {layout === WIDE && <Chip y={50} text="Scheduler" hue="orange" size={13} />}
-          {canJoke && facts.hikers.some(hasWalked) && (
-            <Bubble
-              y={-42}
-              text={facts.fallback === "coin" ? "Coins? No fair!" : "Curses!"}
-              hue="orange"
-              size={16}
-            />
-          )}
+          {canJoke && remark !== null && <Bubble y={-42} text={remark} hue="orange" size={16} />}
         </At>
       )}
       {facts.hikers.map((hiker, i) => {
         const { id, step } = hiker;
         const [x, y] = places[i]!;
-        const drift =
-          isForChild || step === "decided"
-            ? 0
-            : (isSnowedIn ? 1 : Math.min(1, hiker.round / 100)) * 0.45 * person;
         const phone = phones[i];
         const isHidden = deciding !== null && deciding !== id;
+        // A label would cross the outline of a hiker who waits to be clicked.
         const isSpeaking =
-          step !== "idle" && !isHidden && !hasWalked(hiker) && nodeOf(id)?.status === "up";
+          (step !== "idle" || !actionOn({ type: "node", id })) &&
+          !isHidden &&
+          !hasWalked(hiker) &&
+          nodeOf(id)?.status === "up";
         return (
           <g key={id}>
             {hasWalked(hiker) && (
@@ -484,7 +508,7 @@ function Picture(picture: PictureProps<Mountain>) {
                   !isHidden &&
                   !facts.hikers.some(hasWalked) &&
                   nodeOf(id)?.status === "up" && (
-                    <At x={i === 0 ? 100 : 0} y={i === 0 ? -50 : -84}>
+                    <At x={i === 0 ? 97 : 0} y={i === 0 ? -50 : -84}>
                       <Count hiker={hiker} />
                     </At>
                   )}
@@ -497,13 +521,7 @@ function Picture(picture: PictureProps<Mountain>) {
               >
                 <Person id={id} size={person} mood={isHidden ? "neutral" : moodOf(hiker)} />
               </Clickable>
-              {drift > 0.05 * person && (
-                <path
-                  d={`M${-0.62 * person} ${person / 2 + 4} q${0.2 * person} ${-drift} ${0.62 * person} ${-drift} t${0.62 * person} ${drift} Z`}
-                  pointerEvents="none"
-                  style={{ fill: SURFACE, stroke: tint("blue", 0.4) }}
-                />
-              )}
+              {isSnowedIn && step !== "decided" && <Snowman size={person} />}
               {!phone && nodeOf(id)?.status === "crashed" && (
                 <Mark kind="cross" x={0.45 * person} y={-0.35 * person} size={0.45 * person} />
               )}
@@ -553,9 +571,7 @@ export default {
   describe: ({ facts, deciding }) =>
     facts.hikers
       .filter(({ id }) => deciding === null || id === deciding)
-      .map(
-        (hiker) => `${hiker.id}: ${hiker.step === "idle" ? "no vote yet" : wordsOf(hiker).text}.`,
-      )
+      .map((hiker) => `${hiker.id}: ${wordsOf(hiker).text}.`)
       .join(" ") || "Three hikers have to agree.",
   Picture,
 } satisfies Drawing<Mountain>;

@@ -67,7 +67,7 @@ function Picture({ facts, width, height }: PictureProps<Standoff>) {
         hue={isInTime ? "good" : "bad"}
         size={size}
       />
-      <Handle setting="set wait" at={(ms) => [LEFT + ms * scale, top + 0.06 * height]} />
+      <Handle setting="set wait" at={(ms) => [LEFT + ms * scale, top + 0.06 * height]} isBare />
     </g>
   );
 }

@@ -1,11 +1,12 @@
 /** The snow that thickens as the blizzard nears, and the bar with which the learner sets the hikers' wait. */
-import { Chip, color, Handle, SURFACE, Text, tint } from "../../kit/index.ts";
+import { Chip, color, Handle, Text, tint } from "../../kit/index.ts";
+import { SNOW } from "./Snowman.tsx";
 
 interface BlizzardProps {
   /** When it hits, in simulated µs. */
   readonly at: number;
-  /** The hikers' wait, in ms. */
-  readonly wait: number;
+  /** The hikers' wait, in ms, if the learner sets it. */
+  readonly wait?: number;
   readonly time: number;
   readonly width: number;
   readonly height: number;
@@ -14,7 +15,7 @@ interface BlizzardProps {
 
 const FLAKES = 90;
 /** The snow starts this many seconds before the blizzard. */
-const WARNING = 1.8;
+const WARNING = 1.2;
 /** The wait that fills the bar's track, in ms. */
 const LONGEST = 1000;
 
@@ -35,29 +36,40 @@ export function Blizzard({ at, wait, time, width, height, horizon }: BlizzardPro
             cx={6 + ((i * 0.618 + time / 9e6) % 1) * (width - 12)}
             cy={cy}
             r={(isWide ? 3 : 2) + (i % 2)}
-            style={{ fill: SURFACE, stroke: tint("blue", 0.5) }}
+            style={{ fill: SNOW, stroke: tint("blue", 0.5) }}
           />
         );
       })}
       <Chip
-        x={isWide ? 210 : 62}
+        x={isWide ? 200 : 62}
         y={isWide ? 22 : 14}
         text={left > 0 ? `Blizzard in ${left.toFixed(1)} s` : "Blizzard!"}
         hue={left > 0 ? "blue" : "warning"}
         look="solid"
         size={isWide ? 15 : 13}
       />
-      <Text x={width / 2} y={y - 21} text={`Wait: ${wait} ms`} size={isWide ? 15 : 13} />
-      <rect x={xOf(0)} y={y - 7} width={length} height={14} rx={4} style={{ fill: tint("blue") }} />
-      <rect
-        x={xOf(0)}
-        y={y - 7}
-        width={xOf(wait) - xOf(0)}
-        height={14}
-        rx={4}
-        style={{ fill: color("blue") }}
-      />
-      <Handle setting="set wait" at={(ms) => [xOf(ms), y]} isBare />
+      {wait !== undefined && (
+        <>
+          <Text x={width / 2} y={y - 21} text={`Wait: ${wait} ms`} size={isWide ? 15 : 13} />
+          <rect
+            x={xOf(0)}
+            y={y - 7}
+            width={length}
+            height={14}
+            rx={4}
+            style={{ fill: tint("blue") }}
+          />
+          <rect
+            x={xOf(0)}
+            y={y - 7}
+            width={xOf(wait) - xOf(0)}
+            height={14}
+            rx={4}
+            style={{ fill: color("blue") }}
+          />
+          <Handle setting="set wait" at={(ms) => [xOf(ms), y]} isBare />
+        </>
+      )}
     </>
   );
 }

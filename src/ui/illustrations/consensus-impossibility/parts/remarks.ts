@@ -1,0 +1,15 @@
+import type { Mountain } from "../../../../protocols/consensus-impossibility/mountain.ts";
+
+/** Tells whether all the coins have just landed on the same place, which beats the scheduler. */
+export const doCoinsMatch = ({ hikers }: Mountain): boolean =>
+  hikers.every(({ hasFlipped, value }) => hasFlipped && value === hikers[0]?.value);
+
+/** Returns what the scheduler says about the run, if anything. */
+export function remarkOn(facts: Mountain, isSnowedIn: boolean, hasCrash: boolean): string | null {
+  if (facts.decisions.length === 0)
+    return isSnowedIn ? "No rush. I have cocoa." : doCoinsMatch(facts) ? "Uh-oh." : null;
+  if (isSnowedIn) return "Room for one more?";
+  if (hasCrash) return "I needed that phone!";
+  if (facts.fallback === "coin") return "Coins? No fair!";
+  return facts.fallback === 1 ? "Who changed the sign?" : "Curses!";
+}
