@@ -36,6 +36,13 @@ test("an overtaken event is late, and neither missing nor repeated", () => {
   expect(labAt(script, 5)).toMatchObject({ facts: { pipeline: { letters } } });
 });
 
+test("a published event is false if the log has another one at its version", () => {
+  const script =
+    "rule outbox off; set dual-write publish-first; latency all 100ms; at 1s client c1 withdraw 60; at 1.05s client c2 withdraw 20";
+  const letters = [{}, {}, {}, { amount: -60, isFalse: false }, { amount: -20, isFalse: true }];
+  expect(labAt(script, 1.5)).toMatchObject({ facts: { pipeline: { letters } } });
+});
+
 test("the outbox stays in the picture until it's empty", () => {
   const script = "crash queue; at 1s client c1 deposit 20; at 3s rule outbox off";
   expect(labAt(script, 4)).toHaveProperty("facts.pipeline.outbox.length", 1);

@@ -37,7 +37,7 @@ export const lab: LabGuide = {
         student:
           "Reads need the projection, but commands don’t. Events wait in the queue, and the projection continues from its saved offset when it comes back.",
         expert:
-          "The projection saves its offset, version, and balance atomically, so it resumes without applying anything twice. If it’s s times as fast as the events, it needs outage / (s − 1) to catch up.",
+          "The projection saves its offset, version, and balance atomically, so it resumes without applying anything twice. If it’s k times as fast as the events, it needs outage / (k − 1) to catch up.",
       },
     },
     {

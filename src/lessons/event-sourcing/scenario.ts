@@ -167,7 +167,7 @@ export const scenario = lesson({
     balances,
     branch("fold", "What’s the balance?", { tellers: 1 }),
     branch("race", "Who gets the money?", { tellers: 2 }),
-    branch("publishing", "Do the two sums agree?", { tellers: 1, showsQueue: true }),
+    branch("publishing", "Is the projection right?", { tellers: 1, showsQueue: true }),
     branch("jam", "What should the balance be?", {
       tellers: 1,
       dispute: { version: 4, cash: 20, balance: 60 },
@@ -178,6 +178,13 @@ export const scenario = lesson({
       showsSides: true,
     }),
     backlog,
+    branch("duplicate", "Will the withdrawal count twice?", {
+      tellers: 1,
+      showsQueue: true,
+      showsOutbox: true,
+      closeUp: "relay",
+    }),
+    branch("replay", "Is the money gone?", { tellers: 1, showsQueue: true, closeUp: "disk" }),
     branch("outbox", "Does the projection match the log?", {
       tellers: 1,
       showsQueue: true,
@@ -188,7 +195,7 @@ export const scenario = lesson({
       showsQueue: true,
       showsOutbox: true,
     }),
-    branch("free-play", "Do the two sums agree? (latest events)", {
+    branch("free-play", "The bank’s latest events", {
       tellers: 2,
       showsQueue: true,
       showsOutbox: true,
@@ -230,7 +237,11 @@ export const scenario = lesson({
     "One side for commands, and one for reads": "Is the chalkboard right?",
     "Command side": "Asking for coins",
     "Read side": "Just looking",
-    "first ack lost": "first “Got it!” lost",
+    projection: "chalkboard",
+    withdrawal: "note",
+    stale: "old news",
+    "saved as": "line",
+    "Down for": "Asleep for",
     "one event": "one note",
     ack: "Got it!",
     Relay: "Mail truck",
@@ -239,7 +250,6 @@ export const scenario = lesson({
     events: "lines",
     log: "book",
     conflict: "stop",
-    expects: "read to",
     "is down": "is asleep",
     Balance: "Coins",
     Withdrew: "Took",
@@ -248,7 +258,7 @@ export const scenario = lesson({
     deposit: "put in",
     overdrawn: "too many",
     // The story calls the notes by their numbers.
-    ...Object.fromEntries(Array.from({ length: 9 }, (_, i) => [`v${i + 1}`, String(i + 1)])),
+    ...Object.fromEntries(Array.from({ length: 80 }, (_, i) => [`v${i + 1}`, String(i + 1)])),
   },
   legend: [],
   presets: definePresets(presetTexts, {

@@ -35,6 +35,8 @@ export interface Teller {
 }
 
 export interface Letter extends Entry {
+  /** Whether the log has a different event at this version. */
+  readonly isFalse?: boolean;
   readonly state: "unread" | "read" | "repeat" | "skipped" | "late" | "missing";
 }
 
@@ -76,6 +78,8 @@ export interface Branch {
   readonly lostAcks: number;
   /** Whether the picture names the command side and the read side. */
   readonly showsSides: boolean;
+  /** A close-up leaves out the command side, and shows this part next to the projection. */
+  readonly closeUp: "relay" | "disk" | null;
   readonly dispute: Dispute | null;
   readonly isLab: boolean;
 }
@@ -92,6 +96,7 @@ interface Cast {
   readonly showsQueue?: boolean;
   readonly showsOutbox?: boolean;
   readonly showsSides?: boolean;
+  readonly closeUp?: Branch["closeUp"];
   readonly dispute?: Dispute;
   readonly isLab?: boolean;
 }
@@ -121,7 +126,7 @@ function tellersIn(world: World, checks: History["checks"]): Teller[] {
 }
 
 /** Returns the end of the queue, with a placeholder wherever it skips a version. */
-function lettersOf(queued: readonly Entry[], offset: number): Letter[] {
+function lettersOf(queued: readonly Entry[], offset: number, log: readonly Entry[]): Letter[] {
   const first = Math.max(0, queued.length - MAX_LETTERS);
   const start = Math.max(0, queued.length - LOOKBACK);
   const versions = queued.slice(start).map(({ version }) => version);
@@ -133,7 +138,8 @@ function lettersOf(queued: readonly Entry[], offset: number): Letter[] {
       const copy = progress === "read" ? "skipped" : "repeat";
       const isLate = earlier.some((other) => other > version);
       const state = earlier.includes(version) ? copy : isLate ? "late" : progress;
-      const letter: Letter = { version, amount, state };
+      const isFalse = (log[version - 1]?.amount ?? amount) !== amount;
+      const letter: Letter = { version, amount, state, isFalse };
       const isAfterGap = i > 0 && state === progress && !versions.includes(version - 1);
       return isAfterGap
         ? [{ version: version - 1, amount: 0, state: "missing" }, letter]
@@ -156,7 +162,7 @@ function pipelineIn(world: World, showsOutbox: boolean): Pipeline {
       showsOutbox && (!isDualWrite || outbox.length > 0) ? outbox.slice(0, MAX_LETTERS) : null,
     unsent: outbox.length,
     isDualWrite,
-    letters: lettersOf(queued, offset),
+    letters: lettersOf(queued, offset, logOf(world)),
     backlog: Math.max(0, queued.length - offset),
     ...projected,
     verdict: projectionMatches(world) ? progress : "wrong",
@@ -225,10 +231,11 @@ export const branch = (id: string, title: string, cast: Cast) =>
         tellers: tellersIn(world, checks).slice(0, cast.tellers),
         lines: linesOf(logOf(world)),
         snapshot: (world.node(STORE).disk as Partial<Stored>).snapshot?.version ?? 0,
-        hasFolded,
+        hasFolded: hasFolded || cast.tellers > 1,
         crashed,
         lostAcks,
         showsSides: cast.showsSides === true,
+        closeUp: cast.closeUp ?? null,
         dispute: cast.dispute ?? null,
         isLab: cast.isLab === true,
         pipeline: cast.showsQueue ? pipelineIn(world, cast.showsOutbox === true) : null,

@@ -27,9 +27,13 @@ function Picture({ facts, width, height, time }: PictureProps<Backlog>) {
   const unit = Math.max(1, Math.ceil(Math.max(...points.map(([, count]) => count)) / ROWS));
   const [pitch, row] = [(width - 2 * margin) / columns, (floor - top) / ROWS];
   const [wide, tall] = [pitch - 2, row - 2];
+  const recovered = took === null ? now : (restarted ?? 0) + took;
   const envelopes = Array.from({ length: columns }, (_, column) => {
     const moment = (span * (column + 0.5)) / columns;
-    const count = moment > now ? 0 : (points.findLast(([at]) => at <= moment)?.[1] ?? 0);
+    // Events in transit aren't a backlog, so a pile takes the lower of two samples, and only until the recovery ends.
+    const index = points.findLastIndex(([at]) => at <= moment);
+    const isBehind = crashed !== null && moment > crashed && moment <= recovered && index >= 0;
+    const count = isBehind ? Math.min(...points.slice(index, index + 2).map(([, lag]) => lag)) : 0;
     return Array.from(
       { length: Math.round(count / unit) },
       (_none, i) =>
@@ -39,7 +43,7 @@ function Picture({ facts, width, height, time }: PictureProps<Backlog>) {
   const tick = span > 100 ? 120 : 6;
   const periods = [
     { from: crashed, to: restarted ?? now, hue: "bad" },
-    { from: restarted, to: took === null ? now : (restarted ?? 0) + took, hue: "good" },
+    { from: restarted, to: recovered, hue: "good" },
   ] as const;
   return (
     <>

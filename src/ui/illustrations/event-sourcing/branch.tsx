@@ -7,10 +7,12 @@ import {
   Link,
   SCENERY,
   Text,
+  tint,
   useEnvironment,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { CloseUp } from "./parts/CloseUp.tsx";
 import { Calculator, Counter, COUNTER, hasRoomForLabel } from "./parts/Counter.tsx";
 import { Decision, useIsChoosing } from "./parts/Decision.tsx";
 import { Facade } from "./parts/Facade.tsx";
@@ -74,18 +76,20 @@ function Publishing({ facts, pipeline, width, height, messages, deciding }: Prop
   const { ledger, page, floor, lower, board, belt, relay } = isWide ? WIDE : NARROW;
   const { client, handler, width: calculator } = isWide ? COUNTER.wide : COUNTER.narrow;
   const { queue, view, outbox, isDualWrite } = pipeline;
-  const { isForChild } = useEnvironment();
+  const { isForChild, nodeOf } = useEnvironment();
   const [first] = facts.tellers;
   const isAlone = facts.tellers.length === 1;
   const [tall, middle] = [height - lower - 6, (lower + height) / 2];
   const isUnseen = deciding !== null;
   const hasLabel = (a: string, b: string): boolean =>
-    !facts.isLab || (isWide && hasRoomForLabel(messages, a, b));
+    isWide
+      ? !facts.isLab || hasRoomForLabel(messages, a, b)
+      : !facts.isLab && hasRoomForLabel(messages, a, b);
   // With two tellers, these links would cross the counter, so each one starts at its node's name instead.
   const shortcuts = (isAlone ? [] : facts.tellers).flatMap((teller, i) => [
     ...(facts.isLab ? [{ a: teller.client, b: view, x: board * (0.27 + 0.48 * i) }] : []),
     ...(isDualWrite && (facts.isLab || isWide)
-      ? [{ a: teller.handler, b: queue, x: belt + board * (0.27 + 0.48 * i) }]
+      ? [{ a: teller.handler, b: queue, x: belt + board * (0.18 + 0.44 * i) }]
       : []),
   ]);
   return (
@@ -139,21 +143,21 @@ function Publishing({ facts, pipeline, width, height, messages, deciding }: Prop
                 size={15}
               />
             )}
-          {facts.lostAcks > 0 && outbox.length > 0 && !isUnseen && (
-            <Chip
-              x={relay - (isWide ? 164 : 48)}
-              y={(floor + lower) / 2}
-              anchor="end"
-              text={facts.lostAcks > 1 ? `${facts.lostAcks} acks lost` : "first ack lost"}
-              hue="bad"
-              size={13}
-            />
-          )}
         </>
       )}
-      {(!isDualWrite || outbox) && isWide && (
+      {(!isDualWrite || outbox) && (isWide || (isAlone && !facts.showsSides)) && (
         <At x={relay - 150} y={lower - 8}>
-          <Truck />
+          <Truck isDown={nodeOf(facts.store)?.status === "crashed"} />
+          {isWide && isAlone && pipeline.letters.at(-1)?.state === "skipped" && (
+            <Bubble
+              x={-4}
+              y={-28}
+              side="left"
+              text={"Special delivery!\nWait, again?"}
+              hue="warning"
+              size={16}
+            />
+          )}
         </At>
       )}
       {(!isDualWrite || outbox) && (
@@ -179,7 +183,12 @@ function Publishing({ facts, pipeline, width, height, messages, deciding }: Prop
       )}
       {shortcuts.map(({ a, b, x }) => (
         <g key={a}>
-          <Text x={x} y={floor + 11} text={isWide && b === view ? `${a} reads` : a} size={13} />
+          <Text
+            x={x}
+            y={floor + 11}
+            text={isWide ? (b === view ? `${a} reads` : `from ${a}`) : a}
+            size={13}
+          />
           <Link
             a={a}
             b={b}
@@ -237,16 +246,21 @@ function Strip({ facts, pipeline, width, height, messages }: Props) {
       </At>
       {pipeline.outbox && (
         <>
-          <At x={ledger + page + 2} y={top - 34}>
+          <At x={ledger + page + 2} y={isWide ? 14 : top - 34}>
             <Tray events={pipeline.outbox} width={104} height={26} />
           </At>
+          {isWide && (
+            <At x={belt + 70} y={top - 5}>
+              <Truck />
+            </At>
+          )}
           <Link
             a={facts.store}
             b={pipeline.queue}
-            from={[ledger + page + 20, top - 7]}
+            from={[ledger + page + 20, isWide ? 42 : top - 7]}
             to={[belt - 2, middle]}
             messages={messages.filter(({ label }) => label !== "ack")}
-            hasLabel={isWide}
+            hasLabel={false}
           />
         </>
       )}
@@ -339,6 +353,13 @@ function Picture(all: PictureProps<Branch>) {
         <Strip {...props} pipeline={pipeline} />
       </>
     );
+  if (pipeline && facts.closeUp)
+    return (
+      <>
+        {wall}
+        <CloseUp {...props} pipeline={pipeline} />
+      </>
+    );
   const bottom = tellers.length > 1 && !pipeline ? floor - 4 : page;
   return (
     <>
@@ -349,6 +370,14 @@ function Picture(all: PictureProps<Branch>) {
         rx={10}
         style={{ fill: SCENERY.sky }}
       />
+      {!isShort && tellers.length === 1 && (
+        <rect
+          y={0.74 * floor}
+          width={width}
+          height={0.26 * floor + 2}
+          style={{ fill: tint("blue", 0.22) }}
+        />
+      )}
       {width > 500 && !isShort && !isForChild && tellers.length === 1 && (
         <At x={COUNTER.wide.handler} y={232}>
           <Facade />
@@ -369,6 +398,7 @@ function Picture(all: PictureProps<Branch>) {
                 : `I got only ${facts.dispute.cash}!`)
             }
             isSettled={sumOf(facts) === facts.dispute?.balance}
+            isOverdrawn={sumOf(facts) < 0}
             right={layout.ledger}
             height={row}
             isRace={tellers.length > 1}

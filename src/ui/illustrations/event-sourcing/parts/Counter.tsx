@@ -7,7 +7,7 @@ import {
   Clickable,
   color,
   EDGE,
-  Head,
+  Emblem,
   LabNode,
   Link,
   Mark,
@@ -20,6 +20,7 @@ import {
   type Traveler,
 } from "../../kit/index.ts";
 import { money, type Area } from "./money.ts";
+import { Robber } from "./Robber.tsx";
 
 interface CalculatorProps extends Area {
   readonly teller: Teller;
@@ -28,7 +29,7 @@ interface CalculatorProps extends Area {
   readonly isUnseen: boolean;
 }
 
-/** Draws a handler as a calculator, centered on its origin. In the child's story, a parent holds it. */
+/** Draws a handler as a calculator, centered on its origin. In the child's story, a parent takes its place. */
 export function Calculator({
   teller: { handler, phase, saw },
   width,
@@ -44,10 +45,35 @@ export function Calculator({
   const hasSum = saw && phase !== "loading" && (phase !== "idle" || keepsSum);
   const sum =
     hasSum && `${phase === "appending" ? "sees" : "saw"} ${money(saw.balance)}\nat v${saw.version}`;
-  const down = status === "crashed" && (isForChild ? "asleep" : "crashed");
+  const down = status === "crashed" && "crashed";
   const display = isUnseen
     ? "?"
     : down || sum || (phase === "loading" ? "reading" : status === "up" ? "ready" : status);
+  if (isForChild)
+    return (
+      <Clickable
+        subject={{ type: "node", id: handler }}
+        x={left}
+        y={top}
+        width={width}
+        height={height}
+      >
+        <Person
+          look={handler === "app1" ? 6 : 7}
+          y={-6}
+          size={height}
+          mood={down ? "asleep" : "neutral"}
+        />
+        <Chip
+          y={-top - 11}
+          text={hasSum && !down ? `${handler}: ${money(saw.balance)}` : handler}
+          hue="ink"
+          look="solid"
+          size={13}
+        />
+        {status !== "up" && <Emblem name="zzz" x={-left} y={top + 6} size={0.3 * height} />}
+      </Clickable>
+    );
   const keys = Math.floor((height - head - screen - 8) / 17);
   return (
     <Clickable
@@ -85,15 +111,6 @@ export function Calculator({
           style={{ fill: i % 4 === 3 && !down ? color("orange") : SCENERY.paper }}
         />
       ))}
-      {isForChild && (keys > 1 || isLarge) && (
-        <Head
-          id={handler}
-          x={keys > 1 ? 0 : left}
-          y={keys > 1 ? top - 0.2 * width : top + 4}
-          size={(keys > 1 ? 0.5 : 0.33) * width}
-          mood={down ? "asleep" : "happy"}
-        />
-      )}
       <Text y={top + head / 2 + 1} text={handler} size={isLarge ? 16 : 13} />
       <Text
         y={top + head + screen / 2}
@@ -122,6 +139,7 @@ interface CounterProps {
   /** What the client says about a disputed withdrawal, and whether the balance is right again. */
   readonly complaint: string | null;
   readonly isSettled: boolean;
+  readonly isOverdrawn: boolean;
   readonly isRace: boolean;
   readonly isLab: boolean;
   readonly isUnseen: boolean;
@@ -146,9 +164,10 @@ export const hasRoomForLabel = (messages: readonly Traveler[], ...ends: string[]
     ({ from, to, fate }) => fate === "lost" && ends.includes(from) && ends.includes(to),
   );
 
-function describeCheck(check: Check, isWide: boolean, isLab: boolean): string {
+function describeCheck(check: Check, isWide: boolean, isLab: boolean, isForChild: boolean): string {
   const { expected, found, isAppended, isSkipped } = check;
   if (isSkipped) return isWide ? `not checked\nsaved as v${found + 1}` : "no check";
+  if (isForChild) return isAppended ? "first!" : "count again!";
   if (!isWide) return `v${expected} ${expected === found ? "=" : "≠"} v${found}`;
   const verdict = isAppended ? "saved" : "conflict";
   return isLab
@@ -170,13 +189,14 @@ export function Counter({
   height,
   complaint,
   isSettled,
+  isOverdrawn,
   isRace,
   isLab,
   isUnseen,
   messages,
 }: CounterProps) {
   const { client, handler, phase } = teller;
-  const { nodeOf } = useEnvironment();
+  const { nodeOf, isForChild } = useEnvironment();
   // An earlier check would show the learner how to decide.
   const check = isUnseen ? null : teller.check;
   const isWaiting = isRace && !isLab && (phase === "loading" || phase === "appending");
@@ -191,14 +211,22 @@ export function Counter({
   const wire = isRace && check ? middle - 14 : middle;
   // In a race, a second line in the bubble would cover the other client.
   const latest = nodeOf(client)?.outcomes?.latest;
-  const isStranded = !isLab && !isRace && !latest && nodeOf(handler)?.status === "crashed";
+  const isStranded = !isLab && !latest && nodeOf(handler)?.status === "crashed";
+  const isFooled = !isLab && !isRace && latest?.note === "wrong";
   const words =
     complaint ??
-    (isStranded ? "Hello? Anyone?" : null) ??
+    (isFooled ? `${latest.text}\nWe’re rich!` : null) ??
+    (isStranded ? (isWide ? "Hello? Anyone?" : "Hello?") : null) ??
     (isRace && latest?.note !== undefined ? latest.text : null);
   const isPaid =
     !isUnseen && !complaint && phase === "idle" && latest?.text.startsWith("Withdrew") === true;
-  const mood = isSettled || isPaid ? "happy" : complaint || isStranded ? "worried" : undefined;
+  const isRobber = isPaid && isOverdrawn && !isForChild;
+  const mood =
+    isSettled || isPaid || isFooled
+      ? "happy"
+      : complaint || isStranded || latest?.note === "stale"
+        ? "worried"
+        : undefined;
   const bubble = isSquat
     ? { x: at.client + 28, y: y - 27, side: "right" as const, size: 13, max: 140 }
     : {
@@ -226,7 +254,12 @@ export function Counter({
         />
         <Chip x={at.client} y={y + size / 2 - 2} text={client} hue="ink" look="solid" size={13} />
       </LabNode>
-      {isPaid && isWide && (
+      {isRobber && (
+        <At x={at.client} y={y} scale={size / 80}>
+          <Robber hasSack={isWide} />
+        </At>
+      )}
+      {isPaid && isWide && !isRobber && (
         <At x={at.client + 0.42 * size + 18} y={y + 0.34 * size} scale={Math.max(0.7, size / 100)}>
           {[-24, -10, 4].map((angle) => (
             <g
@@ -270,7 +303,10 @@ export function Counter({
             : !(isRace && check && isWide) ||
               (!isSquat &&
                 messages.some(
-                  ({ fate, from, to }) => fate !== "arrived" && [from, to].includes(handler),
+                  ({ fate, from, to }) =>
+                    fate !== "arrived" &&
+                    [from, to].includes(handler) &&
+                    [from, to].includes(store),
                 ))
         }
       />
@@ -278,7 +314,7 @@ export function Counter({
         <Chip
           x={(at.handler + at.width / 2 + right) / 2}
           y={middle + (isWide ? 24 : 14)}
-          text={describeCheck(check, isWide, isLab)}
+          text={describeCheck(check, isWide, isLab, isForChild)}
           hue={check.expected === check.found ? "good" : check.isAppended ? "bad" : "warning"}
           look={check.expected === check.found ? "soft" : "solid"}
           size={13}

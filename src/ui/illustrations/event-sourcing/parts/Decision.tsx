@@ -10,7 +10,7 @@ import {
 } from "../../kit/index.ts";
 import { COUNTER } from "./Counter.tsx";
 
-/** Each of the role-play's decisions offers one of these choices until it's over. */
+/** Each decision about a new event offers one of these choices until it's over. */
 const ENDINGS = ["Log and outbox", "Report a conflict"];
 
 /** Returns whether the learner is choosing what to do with an event. */
@@ -41,7 +41,6 @@ export function Decision({ event, row, width, ledger, page, floor }: DecisionPro
   const under = { y: floor + 14, anchor: "middle" } as const;
   const spots = [
     { label: "Just the log", ...book, y: 2, height: page - 2, tag: beside },
-    { label: "Append it", ...book, y: 2, height: page - 2, tag: beside },
     { label: "Put it before v5", ...book, y: fifth, height: line, tag: { ...beside, y: fifth } },
     {
       label: "Append it as v6",

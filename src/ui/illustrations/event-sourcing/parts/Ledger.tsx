@@ -78,8 +78,7 @@ export function Ledger({ facts: { store, lines, dispute }, width, height }: Prop
       ))}
       {lines.map(({ version, amount, balance }, i) => {
         const hue = balance < 0 && amount < 0 ? "bad" : hueOfAmount(amount);
-        const correction = dispute && version > dispute.version ? "correction" : null;
-        const note = correction ?? (hue === "bad" ? "overdrawn" : null);
+        const note = dispute && version > dispute.version ? "correction" : null;
         return (
           <At key={version} y={head + pitch * (i + 0.5)}>
             <rect
@@ -161,6 +160,23 @@ export function Fold({ facts: { lines, snapshot, hasFolded }, width, height }: P
                   <Text y={-16} text={signed(amount)} size={15} hue={hueOfAmount(amount)} />
                 )}
               </At>
+            )}
+            {version === start && (
+              <Panel
+                x={-half - 5}
+                y={-tall - 28}
+                width={2 * half + 10}
+                height={tall + 28}
+                hue="good"
+              />
+            )}
+            {version === start && (
+              <Emblem
+                name="camera"
+                x={-half - (isWide ? 26 : 18)}
+                y={-tall - 8}
+                size={isWide ? 38 : 24}
+              />
             )}
             <g opacity={version < start ? 0.25 : 1}>
               {Array.from({ length: coins }, (_, n) => (

@@ -7,10 +7,10 @@ import {
   Clickable,
   color,
   EDGE,
+  Emblem,
   Envelope,
   Explained,
   FAINT,
-  Head,
   Mark,
   SCENERY,
   shade,
@@ -69,13 +69,22 @@ export function Tray({ events, count, width, height }: TrayProps) {
 }
 
 /** Draws the relay as a mail truck, from its bottom left corner. */
-export function Truck() {
+export function Truck({ isDown = false }: { readonly isDown?: boolean }) {
   return (
     <Explained as="Relay: publishes saved events to the queue">
       <g strokeWidth={2} style={{ stroke: EDGE }}>
-        <path d="M76 -32 h14 l10 13 v12 H76 Z" style={{ fill: tint("blue", 0.5) }} />
+        <path
+          d="M76 -32 h14 l10 13 v12 H76 Z"
+          style={{ fill: tint(isDown ? "gray" : "blue", 0.5) }}
+        />
         <path d="M81 -27 h7 l6 8 H81 Z" strokeWidth={1} style={{ fill: SURFACE }} />
-        <rect y={-40} width={76} height={33} rx={4} style={{ fill: SCENERY.sun }} />
+        <rect
+          y={-40}
+          width={76}
+          height={33}
+          rx={4}
+          style={{ fill: isDown ? SCENERY.stone : SCENERY.sun }}
+        />
         {[16, 84].map((x) => (
           <circle key={x} cx={x} cy={-5} r={6} strokeWidth={4} style={{ fill: SCENERY.metal }} />
         ))}
@@ -88,12 +97,12 @@ export function Truck() {
 }
 
 function Slip({
-  letter: { version, amount, state },
+  letter: { version, amount, state, isFalse },
   width,
   height,
 }: Area & { readonly letter: Letter }) {
   const hue =
-    state === "missing"
+    state === "missing" || isFalse
       ? "bad"
       : state === "repeat" || state === "skipped" || state === "late"
         ? "warning"
@@ -125,6 +134,9 @@ function Slip({
         size={state === "skipped" || state === "missing" ? 13 : size}
         hue={hue}
       />
+      {isFalse && width > 50 && (
+        <Chip y={-height - 21} text="not in log" hue="bad" look="solid" size={13} />
+      )}
       {state === "read" && (
         <Explained
           as="Applied: the projection has counted this event"
@@ -236,14 +248,17 @@ export function Board({
   readonly isUnseen?: boolean;
   readonly noteShift?: number | undefined;
 }) {
-  const { nodeOf, isForChild } = useEnvironment();
+  const { nodeOf, isForChild, isLab } = useEnvironment();
   const isDown = nodeOf(view)?.status === "crashed";
   const isWide = width > 150;
   const verdict = isUnseen ? "right" : actual;
   const progress = isUnseen ? "up to ?" : version === 0 ? "empty" : `up to v${version}`;
   const hue = ({ right: "good", behind: "warning", wrong: "bad" } as const)[verdict];
   // A projection that is behind or wrong can have the right balance by chance.
-  const truth = verdict === "right" || balance === sum ? progress : `log says ${money(sum)}`;
+  const truth =
+    verdict === "right" || balance === sum
+      ? progress
+      : `log${isWide ? " says" : ":"} ${money(sum)}`;
   const last = letters.at(-1);
   const summary = isWide && verdict !== "right" ? `${verdict}: ${truth}` : truth;
   return (
@@ -276,9 +291,9 @@ export function Board({
       <Text x={width / 2} y={12} text={view} size={isWide ? 15 : 13} />
       <Text
         x={width / 2}
-        y={height / 2 - 3}
+        y={height / 2 - (isWide ? 7 : 3)}
         text={isUnseen ? "?" : money(balance)}
-        size={Math.min(0.4 * height, 0.3 * width) - (isWide ? 0 : 4)}
+        size={Math.min(0.4 * height, 0.3 * width) - 4}
         weight={800}
         fill={SURFACE}
       />
@@ -290,7 +305,7 @@ export function Board({
       >
         <Chip
           x={width / 2}
-          y={height - 17}
+          y={height - (isWide ? 20 : 17)}
           text={noteShift === undefined ? summary : progress}
           hue={noteShift === undefined && !isUnseen ? hue : "gray"}
           size={13}
@@ -313,8 +328,13 @@ export function Board({
             size={16}
           />
         )}
-      {isForChild && isWide && (
-        <Head look={7} x={30} y={height / 2 - 3} size={40} mood={isDown ? "asleep" : "happy"} />
+      {isForChild && (isWide || !isLab) && (
+        <Emblem
+          name={isDown ? "sleeping-face" : "old-man-medium-light"}
+          x={isWide ? 27 : width - 22}
+          y={isWide ? height / 2 - 7 : -18}
+          size={36}
+        />
       )}
       {isDown && <Mark kind="cross" x={width - 4} y={4} />}
     </Clickable>

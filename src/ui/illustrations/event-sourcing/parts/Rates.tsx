@@ -1,4 +1,4 @@
-import { At, color, Envelope, Handle, Text, tint } from "../../kit/index.ts";
+import { At, color, Handle, Text, tint, useEnvironment } from "../../kit/index.ts";
 
 /** Steady traffic adds this many events per second. */
 const ARRIVALS = 1;
@@ -6,9 +6,10 @@ const ARRIVALS = 1;
 /** Compares the events that arrive each second with those that the projection can apply, above and below y = 0. */
 export function Rates({ speed, isWide }: { readonly speed: number; readonly isWide: boolean }) {
   const [unit, tall, size] = isWide ? [140, 38, 18] : [72, 26, 13];
+  const { isForChild } = useEnvironment();
   const rows = [
-    { text: "Arriving", rate: ARRIVALS, y: -tall / 2 - 2 },
-    { text: "Speed", rate: speed, y: tall / 2 + 2 },
+    { text: isForChild ? "New notes" : "Arriving", rate: ARRIVALS, y: -tall / 2 - 2 },
+    { text: isForChild ? "Grandpa reads" : "Speed", rate: speed, y: tall / 2 + 2 },
   ];
   return (
     <>
@@ -17,7 +18,7 @@ export function Rates({ speed, isWide }: { readonly speed: number; readonly isWi
         <At key={text} y={y}>
           <Text
             x={isWide ? -12 : -6}
-            text={`${text}: ${rate}${isWide ? " per second" : "/s"}`}
+            text={isForChild ? text : `${text}: ${rate}${isWide ? " per second" : "/s"}`}
             anchor="end"
             size={size}
           />
@@ -35,15 +36,18 @@ export function Rates({ speed, isWide }: { readonly speed: number; readonly isWi
             rx={4}
             style={{ fill: tint("orange", 0.5), stroke: color("orange") }}
           />
-          {Array.from({ length: Math.floor(rate) }, (_, i) => (
-            <Envelope key={i} x={(i + 0.5) * unit} hue="orange" size={0.85 * tall} />
-          ))}
         </At>
       ))}
       <Text
         x={ARRIVALS * unit + 4}
         y={rows[0]!.y}
-        text={`↓ ${Number((speed - ARRIVALS).toFixed(2))} ${isWide ? "left for the backlog" : "to spare"}`}
+        text={
+          isForChild
+            ? speed > ARRIVALS
+              ? "↓ catching up"
+              : "too slow!"
+            : `↓ ${Number((speed - ARRIVALS).toFixed(2))} ${isWide ? "left for the backlog" : "to spare"}`
+        }
         anchor="start"
         hue={speed > ARRIVALS ? "good" : "bad"}
         size={size}

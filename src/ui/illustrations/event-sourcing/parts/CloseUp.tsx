@@ -1,0 +1,155 @@
+/** The close-up enlarges the queue and the projection, next to either the relay or the projection's disk. */
+import type { Branch, Pipeline } from "../../../../protocols/event-sourcing/branch.ts";
+import {
+  At,
+  Bubble,
+  Chip,
+  Emblem,
+  Link,
+  Person,
+  Speech,
+  Text,
+  useEnvironment,
+  type PictureProps,
+} from "../../kit/index.ts";
+import { Belt, Board, Tray, Truck } from "./Mail.tsx";
+
+type Props = PictureProps<Branch> & { readonly pipeline: Pipeline };
+
+/** These heights are measured from the top of the queue. */
+const [TOP, MIDDLE, BOTTOM] = [-156, -106, -56];
+const BOARD_WIDTH = 156;
+
+function Relay({
+  facts: { store, lostAcks },
+  pipeline: { queue, outbox, letters },
+  width,
+  messages,
+}: Props) {
+  const { isForChild } = useEnvironment();
+  const isResent = lostAcks > 0 && letters.at(-1)?.state === "repeat";
+  return (
+    <>
+      <At x={width - 194} y={TOP + 4}>
+        <Tray events={outbox ?? []} width={186} height={36} />
+      </At>
+      <At x={width - 196} y={-4}>
+        <Truck />
+        {isResent && (
+          <Bubble
+            x={51}
+            y={-43}
+            text={`No ${isForChild ? "answer" : "ack"}?\nHere’s another!`}
+            hue="warning"
+            size={13}
+          />
+        )}
+      </At>
+      <Link
+        a={store}
+        b={queue}
+        from={[width - 48, TOP + 42]}
+        to={[width - 48, -2]}
+        messages={messages.map((one) =>
+          isResent && !isForChild && one.label === "ack" && one.fate === "flying"
+            ? { ...one, label: "2nd ack" }
+            : one,
+        )}
+      />
+    </>
+  );
+}
+
+function Reader({
+  facts,
+  pipeline: { view },
+  messages,
+  board,
+}: Props & { readonly board: number }) {
+  const { client } = facts.tellers[0]!;
+  const isBroke = useEnvironment().nodeOf(client)?.outcomes?.latest?.text === "Balance: 0";
+  const bubble = { x: 60, y: MIDDLE - 26, size: 15 };
+  return (
+    <>
+      <Person id={client} x={60} y={MIDDLE + 28} size={104} />
+      <Chip x={60} y={MIDDLE + 80} text={client} hue="ink" look="solid" size={13} />
+      {isBroke ? (
+        <Bubble {...bubble} text={"Zero?! Where’s\nmy money?"} size={13} hue="warning" />
+      ) : (
+        <Speech {...bubble} id={client} />
+      )}
+      <Link
+        a={client}
+        b={view}
+        from={[100, MIDDLE + 14]}
+        to={[board - 2, MIDDLE + 14]}
+        messages={messages}
+        hasLabel={false}
+      />
+    </>
+  );
+}
+
+/** Draws the projection's disk. In the child's story, a dog erases the board instead. */
+function Disk({ facts, pipeline: { view, version }, size }: Props & { readonly size: number }) {
+  const { nodeOf, isForChild } = useEnvironment();
+  if (isForChild) return <Emblem name="dog-face" size={size} />;
+  const isLost = nodeOf(view)?.status === "crashed" || version === 0;
+  return (
+    <>
+      <At rotate={isLost ? 12 : 0}>
+        <Emblem name="floppy-disk" size={size} />
+      </At>
+      {isLost && <Emblem name="fire" y={-0.45 * size} size={size} />}
+      <Text
+        y={0.6 * size + 8}
+        text={isLost ? "disk lost" : facts.crashed.includes(view) ? "new disk" : "disk"}
+        hue={isLost ? "bad" : undefined}
+        size={13}
+      />
+    </>
+  );
+}
+
+export function CloseUp(all: Props) {
+  const { facts, pipeline, messages } = all;
+  const scale = all.width > 500 ? 1.5 : 1;
+  const width = all.width / scale;
+  const props = { ...all, width };
+  const board = facts.closeUp === "relay" ? 0.2 * (width - 330) : (width - 100) / 2;
+  const [center, right] = [board + BOARD_WIDTH / 2, board + BOARD_WIDTH];
+  return (
+    <At y={all.height - 102 * scale} scale={scale}>
+      <At x={6}>
+        <Belt pipeline={pipeline} width={width - 12} height={96} isUnseen={false} />
+      </At>
+      <At x={board} y={TOP}>
+        <Board
+          pipeline={pipeline}
+          sum={facts.lines.at(-1)?.balance ?? 0}
+          width={BOARD_WIDTH}
+          height={BOTTOM - TOP}
+          noteShift={0}
+        />
+      </At>
+      <Link
+        a={pipeline.queue}
+        b={pipeline.view}
+        from={[center, -2]}
+        to={[center, BOTTOM + 2]}
+        messages={messages}
+        hasLabel={facts.closeUp === "relay"}
+      />
+      {facts.closeUp === "relay" ? (
+        <Relay {...props} />
+      ) : (
+        <>
+          <Reader {...props} board={board} />
+          <At x={(right + width) / 2} y={MIDDLE}>
+            <Disk {...props} size={52 * scale} />
+          </At>
+        </>
+      )}
+    </At>
+  );
+}
