@@ -29,3 +29,21 @@ test("a marker that waits for an earlier payment isn’t drawn as a coin", () =>
     facts: { banks: [{}, { inlets: [{ waiting: [null] }] }] },
   });
 });
+
+test.each([
+  [0.5, "town"],
+  [1.2, "town"],
+  [1.9, "close-up"],
+])("at %s s, the final challenge’s view is the %s", (time, view) => {
+  expect(figureOf(play(scenario, "1-coins-vanish.txt", time), "town-then-cut")).toMatchObject({
+    facts: { view },
+  });
+});
+
+test("the first snapshot’s diagram includes a payment from well before it", () => {
+  const script =
+    "set banks 2; set workload off; latency all 100ms; at 0.2s fire q nextPayment; at 1s fire p nextSnapshot";
+  expect(figureOf(play(scenario, script, 1.05), "town")).toMatchObject({
+    facts: { diagram: { events: [{ mark: "−10", at: 200_000 }, { mark: "+10" }, { cut: true }] } },
+  });
+});

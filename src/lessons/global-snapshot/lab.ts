@@ -14,7 +14,7 @@ export const lab: LabGuide = {
   window: 5 * SECOND,
   metrics: [
     { type: "count", events: ["finished"], label: "local snapshots done" },
-    { type: "count", events: ["caught"], label: "recorded in flight" },
+    { type: "count", events: ["caught"], label: "recorded in transit" },
   ],
   explanations: [
     {
@@ -42,7 +42,7 @@ export const lab: LabGuide = {
       text: {
         five: "The friends only count their bags. Marbles that are still rolling through a pipe get missed.",
         student:
-          "Banks record only their balances. Money that’s in flight across the cut isn’t recorded anywhere, so the total can come up short.",
+          "Banks record only their balances. Money that’s in transit across the cut isn’t recorded anywhere, so the total can come up short.",
         expert:
           "With FIFO channels, the cut is still consistent, but the [global state](term:global-state) is incomplete. The shortfall is exactly the money in transit.",
       },
@@ -50,7 +50,7 @@ export const lab: LabGuide = {
     {
       settings: { "fifo-channels": "off" },
       text: {
-        five: "Marbles can pass the purple note in these wide pipes, so some get counted twice and some get missed.",
+        five: "Marbles can pass the purple note, so some get counted twice and some get missed.",
         student:
           "Without FIFO channels, a payment that overtakes a marker is counted twice, and a payment that a marker overtakes is missed.",
         expert:
@@ -61,7 +61,7 @@ export const lab: LabGuide = {
       text: {
         five: "After counting your bag, you write down the marbles that come out of each pipe until its purple note arrives.",
         student:
-          "A bank records its balance, then records each incoming channel until that channel’s marker arrives. The result is a [consistent cut](term:consistent-cut), including the money in flight.",
+          "A bank records its balance, then records each incoming channel until that channel’s marker arrives. The result is a [consistent cut](term:consistent-cut), including the money in transit.",
         expert:
           "A snapshot costs n(n − 1) markers. The recorded state might never have occurred, but any [stable property](term:stable-property) that holds in it still holds now.",
       },

@@ -16,7 +16,13 @@ import { presetTexts } from "./text.ts";
 import { lab } from "./lab.ts";
 import { latestSnapshot, tally } from "../../protocols/global-snapshot/metrics.ts";
 import { history } from "../../protocols/global-snapshot/history.ts";
-import { closeUp, labTown, movableCut, town } from "../../protocols/global-snapshot/town.ts";
+import {
+  closeUp,
+  labTown,
+  movableCut,
+  town,
+  townThenCut,
+} from "../../protocols/global-snapshot/town.ts";
 import { cutDiagram } from "../../protocols/global-snapshot/figure.ts";
 import { conservation, consistentCut } from "../../protocols/global-snapshot/invariants.ts";
 import { bankNode } from "../../protocols/global-snapshot/machine.ts";
@@ -60,7 +66,17 @@ export const scenario = lesson({
     conservation: ["A total was wrong", "The count was wrong!"],
   },
   monitors: [consistentCut, conservation],
-  metrics: [latestSnapshot, tally, cutDiagram, town, closeUp, movableCut, labTown, history],
+  metrics: [
+    latestSnapshot,
+    tally,
+    cutDiagram,
+    town,
+    closeUp,
+    movableCut,
+    labTown,
+    townThenCut,
+    history,
+  ],
   board: { figure: "cut", side: "below" },
   names: Object.fromEntries(IDS.map((id, i) => [id, `Bank ${"ABCDEFGHI"[i]}`])),
   childNames: {

@@ -46,6 +46,7 @@ interface Diagram {
 const [BEFORE, AFTER] = [0.25 * SECOND, 0.95 * SECOND];
 /** The diagram never reaches further back than this. Earlier events are drawn at its left edge. */
 const MAX_SPAN = 4 * SECOND;
+const MARGIN = 0.03 * SECOND;
 const MAX_ARROWS = 120;
 
 const paymentKey = (from: NodeId, to: NodeId, number: number) => `${from}>${to} ${number}`;
@@ -87,7 +88,9 @@ function titleOf({ snapshot, cut }: Diagram, isInconsistent: boolean, world: Wor
 
 function draw(state: Diagram, world: World): Spacetime {
   const start = state.cut[0]?.time ?? world.time;
-  const from = Math.max(start - BEFORE, world.time - MAX_SPAN);
+  // The first snapshot's diagram goes back to the first payment, so that its amounts add up to the balances.
+  const first = state.snapshot <= 1 ? (state.arrows[0]?.send.time ?? start) : start;
+  const from = Math.max(Math.min(start - BEFORE, first - MARGIN), world.time - MAX_SPAN);
   const arrows = state.arrows.filter(({ receive }) => (receive?.time ?? Infinity) >= from);
   const ends = arrows.map(({ receive, held }) => receive ?? held);
   const all = [...state.cut, ...arrows.map(({ send }) => send), ...ends.filter((end) => !!end)];
@@ -128,7 +131,7 @@ function draw(state: Diagram, world: World): Spacetime {
         lost: arrives === undefined,
         lit: true,
         label: crosses && isLabeled ? label : "",
-        ...(end ? { progress: 1 } : arrives === undefined && { progress: 0.5 }),
+        ...(end ? { progress: 1 } : arrives === undefined && { progress: 0.75 }),
         ...(isMarker && { control: true }),
         ...(crosses && { crosses }),
       };
@@ -165,8 +168,8 @@ export const diagramMetric = (
           const markers = world.nodes.flatMap(({ spec: { id: to } }) =>
             to === node ? [] : [{ key: markerKey(node, to, snapshot), to, isMarker: true, send }],
           );
-          if (snapshot === state.snapshot)
-            return add({ ...state, cut: [...state.cut, send] }, markers);
+          if (snapshot === state.snapshot || snapshot === 1)
+            return add({ ...state, snapshot, cut: [...state.cut, send] }, markers);
           const arrows = state.arrows.filter(
             ({ isMarker, receive }) => !isMarker && (receive?.time ?? time) >= time - BEFORE,
           );

@@ -117,3 +117,11 @@ export const closeUp = diagramMetric("close-up", (draw, world) =>
 export const movableCut = diagramMetric("movable-cut", (draw, world) =>
   pictureOf(draw, world, "movable"),
 );
+/** The final challenge shows the banks during the audit, and then the cut that they made. */
+export const townThenCut = diagramMetric("town-then-cut", (draw, world) =>
+  pictureOf(
+    draw,
+    world,
+    recordedTotal(world, latestNumber(world)).isComplete ? "close-up" : "town",
+  ),
+);

@@ -1,13 +1,26 @@
 /** The two people who care about the total: a wrong one gets the teller accused. */
 import type { Town } from "../../../../protocols/global-snapshot/town.ts";
-import { At, Bubble, Chip, Person, type Point } from "../../kit/index.ts";
+import { At, Bubble, Chip, EDGE, Person, type Point } from "../../kit/index.ts";
 
 /** What the auditor and the teller say about each total, and how they feel. */
 const OUTCOMES = {
   low: { lines: ["Thief!", "Not me!"], moods: ["worried", "sad"], hue: "bad" },
+  jailed: { lines: ["Off to jail!", "I was framed!"], moods: ["worried", "sad"], hue: "bad" },
+  stuck: { lines: ["Hello?", "Lunch?"], moods: ["worried", "neutral"], hue: "warning" },
   high: { lines: ["Forger!", "What?!"], moods: ["worried", "sad"], hue: "bad" },
+  caught: { lines: ["Gotcha!", "My hero!"], moods: ["happy", "happy"], hue: "good" },
   right: { lines: ["No theft!", "Phew!"], moods: ["happy", "happy"], hue: "good" },
 } as const;
+
+/** The teller goes to jail when at least this many coins are missing, so catching as many saves her. */
+const GRAND_THEFT = 20;
+
+function outcomeOf({ total, money, caught }: Town["audit"], isStuck: boolean) {
+  if (total === null) return isStuck ? OUTCOMES.stuck : null;
+  if (total > money) return OUTCOMES.high;
+  if (total === money) return caught >= GRAND_THEFT ? OUTCOMES.caught : OUTCOMES.right;
+  return money - total >= GRAND_THEFT ? OUTCOMES.jailed : OUTCOMES.low;
+}
 
 const CAST = [
   { name: "Auditor", look: 3, shirt: "purple", side: -1 },
@@ -21,30 +34,39 @@ interface AccusationProps {
   readonly reach: number;
   /** Puts the bubbles beside the people, where there's no room above them. */
   readonly isLow?: boolean;
+  /** An unfinished audit is stuck while a bank is down. */
+  readonly isStuck?: boolean;
 }
 
 export function Accusation({
-  audit: { total, money },
+  audit,
   at: [x, y],
   reach,
   isLow = false,
+  isStuck = false,
 }: AccusationProps) {
-  const outcome =
-    total === null ? null : OUTCOMES[total < money ? "low" : total > money ? "high" : "right"];
+  const outcome = outcomeOf(audit, isStuck);
   const isClose = reach < 60;
   return CAST.map(({ name, look, shirt, side }, i) => (
     <At key={name} x={x + side * reach} y={y}>
       <Person look={look} size={62} shirt={shirt} mood={outcome?.moods[i] ?? "neutral"} />
+      {outcome === OUTCOMES.jailed && name === "Teller" && (
+        <path
+          d="M-30 -33 h60 v64 h-60 Z m15 0 v64 m15 0 v-64 m15 0 v64"
+          strokeWidth={3}
+          style={{ fill: "none", stroke: EDGE }}
+        />
+      )}
       <Chip y={isLow ? 30 : 38} text={name} size={13} hue={shirt} />
       {outcome && (
         <Bubble
           x={isLow ? -26 * side : 0}
           y={isLow ? -10 : -34}
           side={isLow ? (side < 0 ? "right" : "left") : "above"}
-          shift={isLow || isClose ? 0 : -14 * side}
+          shift={isLow || isClose ? 0 : -2.6 * outcome.lines[i]!.length * side}
           text={outcome.lines[i]!}
           hue={outcome.hue}
-          size={isClose ? 15 : 17}
+          size={isClose || isLow ? 15 : 17}
         />
       )}
     </At>

@@ -13,6 +13,7 @@ import {
   Text,
   tint,
   useEnvironment,
+  type Mood,
 } from "../../kit/index.ts";
 
 const OUTLINE = { stroke: EDGE, strokeWidth: 1.8 };
@@ -55,10 +56,12 @@ interface BankProps {
   /** Null if the learner can't know it. */
   readonly balance: number | null;
   readonly scale: number;
+  /** The friend in the child's story has this mood. */
+  readonly mood?: Mood;
 }
 
 /** Draws a bank with its current balance. In the child's story, it's a friend with a bag of marbles. */
-export function Bank({ id, balance, scale }: BankProps) {
+export function Bank({ id, balance, scale, mood }: BankProps) {
   const { isForChild, nodeOf, you } = useEnvironment();
   const isDown = nodeOf(id)?.status === "crashed";
   const stone = { fill: isDown ? SCENERY.metal : SCENERY.wall };
@@ -73,7 +76,7 @@ export function Bank({ id, balance, scale }: BankProps) {
       <At scale={scale}>
         {isForChild ? (
           <>
-            <Person id={id} y={-36} size={66} mood={isDown ? "asleep" : "happy"} />
+            <Person id={id} y={-36} size={66} mood={isDown ? "asleep" : mood} />
             <path
               d="M-38 -14 H38 Q66 52 36 54 H-36 Q-66 52 -38 -14 Z"
               {...OUTLINE}

@@ -1,7 +1,7 @@
 /** The diagram at full size. In one beat, the learner can move its cut. */
 import { useState } from "react";
 import type { Town } from "../../../../protocols/global-snapshot/town.ts";
-import { At, SCENERY, Text, Thumb, useEnvironment, type PictureProps } from "../../kit/index.ts";
+import { At, SCENERY, Text, Thumb, type PictureProps } from "../../kit/index.ts";
 import { Accusation } from "./Accusation.tsx";
 import { Diagram, scaleOf, Sum } from "./Ledger.tsx";
 
@@ -47,7 +47,6 @@ function withCut(facts: Town, moved: Readonly<Record<string, number>>): Town {
 }
 
 export function CloseUp({ facts: actual, width, height, time }: PictureProps<Town>) {
-  const { isForChild } = useEnvironment();
   const [moved, setMoved] = useState<Readonly<Record<string, number>>>({});
   const isMovable = actual.view === "movable" && actual.audit.total !== null;
   const facts = isMovable ? withCut(actual, moved) : actual;
@@ -58,30 +57,24 @@ export function CloseUp({ facts: actual, width, height, time }: PictureProps<Tow
   const { xOf, yOf } = scaleOf(diagram, size.width, size.height);
   const moments = Array.from({ length: 43 }, (_, i) => diagram.from + (i + 4.4) * STEP);
   const isBroken = diagram.messages.some(({ crosses }) => crosses === "backward");
-  const [inside, outside] = isForChild
-    ? ["← counted", "later →"]
-    : ["← in the snapshot", "after it →"];
+  const recordsChannels = facts.banks.some(({ inlets }) =>
+    inlets.some(({ state }) => state !== "idle"),
+  );
   const verdict = isBroken ? "✗ Inconsistent cut" : "✓ Consistent cut";
   return (
     <>
       <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
-      <Text x={12} y={band / 2} anchor="start" text={inside} size={15 * zoom} />
+      <Text x={12} y={band / 2} anchor="start" text="← in the snapshot" size={15 * zoom} />
       <Text
         x={width - 12}
         y={band / 2}
         anchor="end"
-        text={isMovable ? verdict : outside}
+        text={isMovable ? verdict : "after it →"}
         hue={isMovable ? (isBroken ? "bad" : "good") : "ink"}
         size={15 * zoom}
       />
       <At y={band} scale={zoom}>
-        <Diagram
-          facts={facts}
-          {...size}
-          time={time}
-          only={null}
-          hasMarkers={facts.banks.length > 2}
-        />
+        <Diagram facts={facts} {...size} time={time} only={null} hasMarkers={recordsChannels} />
         {isMovable &&
           diagram.events
             .filter(({ cut }) => cut)
@@ -102,7 +95,7 @@ export function CloseUp({ facts: actual, width, height, time }: PictureProps<Tow
               />
             ))}
       </At>
-      {width >= 500 && !isForChild && (
+      {width >= 500 && (
         <Accusation audit={facts.audit} at={[width / 2, bottom + 43]} reach={312} isLow />
       )}
       <At x={width / 2} y={bottom + 32 * zoom}>

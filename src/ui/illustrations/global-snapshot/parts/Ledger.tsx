@@ -14,6 +14,7 @@ import {
   useEnvironment,
   type Point,
 } from "../../kit/index.ts";
+import { labelRow } from "./label-row.ts";
 import { Coin, Marker } from "./Pipe.tsx";
 
 interface SumProps {
@@ -57,6 +58,8 @@ export function Sum({ audit, size, isInline = false }: SumProps) {
 
 /** The room that a recording's label needs on each side. */
 const CLEARANCE = 50;
+/** A timeline with more events than this labels only its recording. */
+const MAX_LABELS = 7;
 
 interface DiagramProps {
   readonly facts: Town;
@@ -106,7 +109,7 @@ export function Diagram({ facts, width, height, time, only, hasMarkers }: Diagra
   const { processes, events } = facts.diagram;
   const messages = inLine(facts);
   const hasLabels = !facts.isLab;
-  const { isForChild } = useEnvironment();
+  const { nodeOf } = useEnvironment();
   const isNarrow = width < 500;
   const { left, right, size, xOf, trackOf, yOf } = scaleOf(facts.diagram, width, height);
   /** Returns the path of the time during which a bank has been recording any channel. */
@@ -114,6 +117,7 @@ export function Diagram({ facts, width, height, time, only, hasMarkers }: Diagra
     const start = events.find(({ cut, node }) => cut && node === id);
     const { inlets } = facts.banks[trackOf(id)]!;
     if (!start || only !== null || inlets.every(({ state }) => state === "idle")) return undefined;
+    if (nodeOf(id)?.status === "crashed") return undefined;
     const ends = messages
       .filter(({ control, to }) => control && to === id)
       .map(({ arrives }) => arrives);
@@ -151,17 +155,20 @@ export function Diagram({ facts, width, height, time, only, hasMarkers }: Diagra
   const shown = events.filter(
     ({ node, mark }) => (only === null || only === node) && (facts.isLab || mark !== "waits"),
   );
-  // A label gives way to a recording, or to an earlier label, that it would cover.
-  const isCrowded = (event: (typeof events)[number]) =>
-    shown.some(
-      (other, i) =>
-        other !== event &&
-        other.mark &&
-        other.node === event.node &&
-        (other.cut
-          ? Math.abs(pointOf(other)[0] - pointOf(event)[0]) < CLEARANCE - 1
-          : i < shown.indexOf(event) && xOf(event.at) - xOf(other.at) < 32),
-    );
+  const labelXs = new Map(
+    processes.flatMap(({ id }) => {
+      const own = shown
+        .filter(({ node, mark }) => node === id && mark)
+        .toSorted((a, b) => pointOf(a)[0] - pointOf(b)[0]);
+      const row = own.length > MAX_LABELS ? own.filter((event) => event.cut) : own;
+      const xs = labelRow(
+        row.map((event) => ({ x: pointOf(event)[0], width: event.cut ? 68 : 30 })),
+        left - 6,
+        width,
+      );
+      return row.map((event, i) => [event, xs[i]!] as const);
+    }),
+  );
   return (
     <>
       <rect width={width} height={height} style={{ fill: SCENERY.paper }} />
@@ -177,7 +184,7 @@ export function Diagram({ facts, width, height, time, only, hasMarkers }: Diagra
               style={{ fill: "none", stroke: color("purple") }}
             />
           )}
-          {hasName && !isNarrow && !isForChild && (
+          {hasName && !isNarrow && (
             <Text
               x={left}
               y={height / 2}
@@ -270,8 +277,10 @@ export function Diagram({ facts, width, height, time, only, hasMarkers }: Diagra
         })}
       {shown.map((event, i) => {
         const [x, y] = pointOf(event);
-        const isLast = trackOf(event.node) === processes.length - 1;
-        const isMiddle = !isLast && trackOf(event.node) > 0;
+        const track = trackOf(event.node);
+        // Markers come and go above and below a middle timeline, so its recording's label sits on the line.
+        const isOnLine = hasMarkers && track > 0 && track < processes.length - 1;
+        const labelX = labelXs.get(event);
         return (
           event.mark && (
             <g key={i}>
@@ -281,19 +290,16 @@ export function Diagram({ facts, width, height, time, only, hasMarkers }: Diagra
                 r={event.cut ? 6 : 4}
                 style={{ fill: color(event.cut ? "purple" : "warning") }}
               />
-              {!hasLabels ? null : event.cut ? (
+              {!hasLabels || labelX === undefined ? null : event.cut ? (
                 <Chip
-                  x={x}
-                  y={y + (isLast ? 1 : -1) * (height > 150 ? 17 : 13)}
+                  x={isOnLine ? x - 48 : labelX}
+                  y={isOnLine ? y : y + (track > 0 ? 1 : -1) * (height > 150 ? 17 : 13)}
                   text={event.mark.replace("records", "had")}
                   size={13}
                   hue="purple"
                 />
               ) : (
-                (!isMiddle || facts.view !== "town") &&
-                !isCrowded(event) && (
-                  <Text x={x} y={y + (isLast ? 15 : -15)} text={event.mark} size={size} />
-                )
+                <Text x={labelX} y={y + (track > 0 ? 15 : -15)} text={event.mark} size={size} />
               )}
             </g>
           )

@@ -73,10 +73,7 @@ export function Pipe({ from, to, inlet, radius, isCut }: PipeProps) {
   const d = `M${from.join(" ")} L${to.join(" ")}`;
   const isIdle = inlet.state !== "recording";
   return (
-    <Explained
-      as={!isIdle && "Recording: the receiver is noting what arrives on this channel"}
-      forChild={!isIdle && "Orange pipe: a friend is counting what rolls out"}
-    >
+    <>
       <path
         d={d}
         strokeWidth={1.7 * radius + (isCut ? 7 : 4)}
@@ -87,6 +84,30 @@ export function Pipe({ from, to, inlet, radius, isCut }: PipeProps) {
         strokeWidth={1.7 * radius}
         style={{ stroke: isIdle ? SURFACE : tint("orange", 0.2) }}
       />
+      {/* The legend copies only a short piece, because a whole pipe would shrink to a hairline. */}
+      {!isIdle && !isCut && (
+        <Explained
+          as="Recording: the receiver is noting what arrives on this channel"
+          forChild="Orange pipe: a friend is counting what rolls out"
+        >
+          <g transform={`translate(${along(from, to, 0.5).join(" ")}) rotate(${angle})`}>
+            <rect
+              x={-2 * radius}
+              y={-0.85 * radius - 2}
+              width={4 * radius}
+              height={1.7 * radius + 4}
+              style={{ fill: color("orange") }}
+            />
+            <rect
+              x={-2 * radius - 1}
+              y={-0.85 * radius}
+              width={4 * radius + 2}
+              height={1.7 * radius}
+              style={{ fill: tint("orange", 0.2) }}
+            />
+          </g>
+        </Explained>
+      )}
       {[0.2, 0.5, 0.8].map((t) => (
         <path
           key={t}
@@ -96,7 +117,7 @@ export function Pipe({ from, to, inlet, radius, isCut }: PipeProps) {
           style={{ fill: "none", stroke: color(isIdle ? "gray" : "orange"), opacity: 0.6 }}
         />
       ))}
-    </Explained>
+    </>
   );
 }
 
@@ -107,7 +128,7 @@ interface ContentsProps extends PipeProps {
   readonly isQuiet: boolean;
   /** Keeps each message behind the ones that were sent before it. */
   readonly isInLine: boolean;
-  /** With two banks, leaves out the count, which the role-play asks for. */
+  /** A coin takes pointer events only while the learner is deciding. */
   readonly isAsking: boolean;
   /** The ID of the message that the learner is deciding about. */
   readonly next: number | undefined;
@@ -123,7 +144,7 @@ export function Contents(props: ContentsProps) {
   const edge = (0.5 * radius) / length;
   const { state, coins, waiting } = inlet;
   const isLevel = from[1] === to[1];
-  const t = 1 - (isLevel ? (isBrief ? 50 : 90) / length : isBrief ? 0.3 : 0.5);
+  const t = 1 - (isLevel ? Math.min(0.4, (isBrief ? 50 : 90) / length) : isBrief ? 0.3 : 0.5);
   const [x, y] = along(
     from,
     to,
@@ -174,7 +195,7 @@ export function Contents(props: ContentsProps) {
         return (
           <At key={key} x={left} y={top}>
             {amount === null ? (
-              <Marker radius={radius} />
+              <Marker radius={(isLevel ? 0.85 : 0.75) * radius} />
             ) : (
               <Token
                 choices={key === String(next) ? CHOICES : []}
@@ -191,7 +212,7 @@ export function Contents(props: ContentsProps) {
       })}
       {waiting.length === 0 ? (
         state !== "idle" &&
-        (isQuiet ? coins > 0 : !isAsking) && (
+        (!isQuiet || coins > 0) && (
           <Explained as="Channel state: the coins that the receiver records as in transit">
             <Chip
               x={x}

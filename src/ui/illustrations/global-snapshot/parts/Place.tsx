@@ -1,17 +1,14 @@
 /** The places to which the learner can drag a payment, when they play a bank. */
 import { Chip, Clickable, useEnvironment, type Point } from "../../kit/index.ts";
 
-/** Each place's caption, and the labels of the role-plays' choices that it stands for. */
+/** Each place has a caption, and the label of the role-plays' choice that it stands for. */
 const PLACES = {
-  vault: { text: "just keep", labels: ["Leave it out", "In my balance", "Nothing"] },
-  photo: { text: "retake", labels: ["Retake my photo"] },
-  audit: {
-    text: "record as in transit",
-    labels: ["Record in transit", "In transit", "10 in transit"],
-  },
+  vault: { text: "just keep", label: "Just keep it" },
+  photo: { text: "retake", label: "Retake my photo" },
+  audit: { text: "record in transit", label: "Record in transit" },
 };
 
-export const CHOICES = Object.values(PLACES).flatMap(({ labels }) => labels);
+export const CHOICES = Object.values(PLACES).map(({ label }) => label);
 
 interface PlaceProps {
   readonly name: keyof typeof PLACES;
@@ -20,12 +17,11 @@ interface PlaceProps {
   readonly height: number;
 }
 
-/** Draws an area with its caption, while one of its choices is on offer. */
+/** Draws an area with its caption, while its choice is on offer. */
 export function Place({ name, center: [x, y], width, height }: PlaceProps) {
   const { actionOn } = useEnvironment();
-  const { text, labels } = PLACES[name];
-  const label = labels.find((one) => actionOn({ type: "choice", label: one }));
-  if (label === undefined) return null;
+  const { text, label } = PLACES[name];
+  if (!actionOn({ type: "choice", label })) return null;
   return (
     <Clickable
       subject={{ type: "choice", label }}
