@@ -11,6 +11,7 @@ test("the lost update leaves one patient without dinner", () => {
   expect(figureAt("1-lost-update", 2.2, "ward")).toMatchObject({
     facts: {
       admitted: 7,
+      firstToAdmit: "ann",
       rows: { patients: 6 },
       steps: [{}, {}, {}, {}, {}, { anomaly: "lost update" }],
     },
@@ -23,6 +24,10 @@ test.each([
   ["2-dirty-read", 2.3, []],
 ])("a patient waits until the doctor commits or crashes in %s", (run, seconds, admitting) => {
   expect(figureAt(run, seconds, "ward")).toMatchObject({ facts: { admitting } });
+});
+
+test("Bob’s patient is the first to get a bed after Ann crashes", () => {
+  expect(figureAt("2-dirty-read", 2.4, "ward")).toMatchObject({ facts: { firstToAdmit: "bob" } });
 });
 
 test("Bob aborts because both doctors wrote the same row", () => {

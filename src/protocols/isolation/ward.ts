@@ -48,6 +48,8 @@ export interface Ward {
   readonly oldCount: number | null;
   /** How many patients are really there. */
   readonly admitted: number;
+  /** The doctor who committed the first new patient. */
+  readonly firstToAdmit: NodeId | null;
   /** The doctors whose new patient is still waiting for a commit. */
   readonly admitting: readonly NodeId[];
   readonly doctors: readonly (Attempt & { readonly id: NodeId })[];
@@ -60,7 +62,7 @@ export interface Ward {
   readonly delay?: Micros;
 }
 
-interface Seen extends Pick<Ward, "table" | "admitted" | "steps"> {
+interface Seen extends Pick<Ward, "table" | "admitted" | "firstToAdmit" | "steps"> {
   readonly attempts: Readonly<Record<NodeId, Attempt>>;
   readonly history: History;
   readonly event: EventId | null;
@@ -157,6 +159,7 @@ function factsOf(seen: Seen, world: World, showsGraph: boolean): Ward {
     rows: { ...INITIAL, ...ICU, ...valuesOf(versions) },
     oldCount: isHeld && counts.length > 1 ? Number(counts[0]!.value) : null,
     admitted: seen.admitted,
+    firstToAdmit: seen.firstToAdmit,
     admitting: clients
       .all(world)
       .filter((node) => clients.getContext(node)?.task === "admit")
@@ -183,6 +186,7 @@ const wardOf = (id: string, draw: (seen: Seen, world: World) => Illustration<War
     start: () => ({
       table: "count",
       admitted: INITIAL.patients,
+      firstToAdmit: null,
       steps: [],
       attempts: {},
       history: NO_HISTORY,
@@ -207,7 +211,9 @@ const wardOf = (id: string, draw: (seen: Seen, world: World) => Illustration<War
           ),
         committed: (seen, { by, writes }, _, world) =>
           after(
-            { ...seen, admitted: seen.admitted + Number("patients" in writes) },
+            "patients" in writes
+              ? { ...seen, admitted: seen.admitted + 1, firstToAdmit: seen.firstToAdmit ?? by }
+              : seen,
             world,
             hasDocuments(world.settings)
               ? { by, kind: "write", text: describeWrite(writes) }

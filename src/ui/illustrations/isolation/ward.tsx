@@ -24,6 +24,7 @@ import {
 import { Arrivals } from "./parts/Arrivals.tsx";
 import { Beds, isAbandoned, verdictOf } from "./parts/Beds.tsx";
 import { Clipboard, rowsIn, Sticky, Whiteboard, wordsFor } from "./parts/Papers.tsx";
+import { knownTo, reactionOf } from "./parts/reactions.ts";
 import { Request, useIsRuling } from "./parts/Request.tsx";
 import { HUES, Schedule } from "./parts/Schedule.tsx";
 
@@ -112,20 +113,23 @@ function Doctor({ side, ...props }: Props & { readonly side: number }) {
   const { facts, width, deciding } = props;
   const { isForChild, nodeOf } = useEnvironment();
   const layout = layoutOf(props);
-  const { id, outcome, conflict, write } = facts.doctors[side]!;
+  const { id, outcome, write } = knownTo(side, props);
   const { size, doctor } = layout;
-  const isAway = (facts.showsAll ?? facts.table === "on call") && facts.rows[id] === "off";
+  // A doctor waits for the reply before going home, but a child leaves as soon as the line is in ink.
+  const isLeaving = !isForChild && outcome === "running" && write?.[id] === "off";
+  const isAway =
+    !isLeaving && (facts.showsAll ?? facts.table === "on call") && facts.rows[id] === "off";
   const node = nodeOf(id);
   const isDown = node?.status === "crashed";
   // The database reports no anomaly, so the doctor sees an ordinary answer.
   const isFooled = !facts.showsAll && facts.steps.some(({ by, anomaly }) => by === id && anomaly);
   const answer = isFooled && !node?.waitingSince ? node?.outcomes?.latest.text : undefined;
-  const isWorried = outcome === "aborted" && !isDown && deciding === null;
+  const reaction = isDown || deciding !== null ? null : reactionOf(side, props);
   const isAnswered = props.messages.some(({ to, fate }) => to === id && fate === "flying");
   // A bubble about a read would lag behind the notes, which already show a later step.
   const isOutdated =
     !facts.showsAll && Boolean(node?.waitingSince) && (isAnswered || write !== null);
-  const words = isWorried && conflict ? "Start over?!" : answer;
+  const words = reaction?.text ?? answer;
   const bubble = { y: -size / 2 - 2, shift: side === 0 ? 20 : -20 };
   return (
     <At x={side === 0 ? doctor[0] : width - doctor[0]} y={doctor[1]}>
@@ -150,7 +154,7 @@ function Doctor({ side, ...props }: Props & { readonly side: number }) {
             id={id}
             size={80}
             shirt={HUES[side]}
-            mood={isWorried ? "worried" : deciding !== null || answer ? "neutral" : undefined}
+            mood={reaction?.mood ?? (deciding !== null || answer ? "neutral" : undefined)}
           />
           {!isForChild && !isAway && (
             <g strokeWidth={2.2} style={{ fill: "none", stroke: EDGE }}>
@@ -186,7 +190,8 @@ function Transaction({ side, ...props }: Props & { readonly side: number }) {
   const attempt = facts.doctors[side]!;
   const mirror = (x: number) => (side === 0 ? x : width - x);
   const other = facts.doctors[1 - side]!;
-  const count = attempt.reads.at(-1)?.["patients"];
+  const known = knownTo(side, props);
+  const count = known.reads.at(-1)?.["patients"];
   // A count that matches only the other doctor's uncommitted write came from that note.
   const isDirty =
     count !== undefined &&
@@ -216,18 +221,17 @@ function Transaction({ side, ...props }: Props & { readonly side: number }) {
       />
       {isDirty && layout === LAYOUTS.wide && !facts.showsAll && (
         <Arrow
-          from={[width - mirror(sticky[0] + 42), sticky[1]]}
-          to={[mirror(clipboard[0] + 64), clipboard[1] - 14]}
+          from={[width - mirror(sticky[0] + 38), sticky[1] + 33]}
+          to={[mirror(clipboard[0] + 64), clipboard[1] + 14]}
+          bend={side === 0 ? 7 : -7}
           hue="warning"
           width={5}
-          label={`from ${other.id}’s note`}
-          labelAt={0.32}
         />
       )}
       {props.height > ROOM.height && (
         <>
           <At x={mirror(clipboard[0])} y={clipboard[1]}>
-            <Clipboard {...note} source={facts.source} />
+            <Clipboard {...note} attempt={known} source={facts.source} />
           </At>
           <At x={mirror(sticky[0])} y={sticky[1]}>
             <Sticky {...note} isSmall={layout !== LAYOUTS.wide} />
@@ -293,7 +297,13 @@ function Graph(props: Props) {
               <Chip
                 x={width / 2}
                 y={y + lift * (bend + 14)}
-                text={isForChild ? `${id} counts on ${other} to stay` : `${id} must go first`}
+                text={
+                  isForChild
+                    ? write
+                      ? `${id} needs ${other} to stay`
+                      : `${id} went first`
+                    : `${id} must go first`
+                }
                 hue={HUES[side]}
                 look="solid"
                 size={font}
@@ -319,6 +329,7 @@ function Room(props: Props) {
   const { facts, width } = props;
   const { size, board, wire, floor } = layoutOf(props);
   const isRuling = useIsRuling();
+  const { isForChild } = useEnvironment();
   // The learner carries the commit that is about to reach the database.
   const request = props.messages
     .filter(({ to, fate }) => isRuling && to === "db" && fate === "flying")
@@ -339,7 +350,7 @@ function Room(props: Props) {
           {!facts.precede && <Transaction side={side} {...props} messages={messages} />}
         </g>
       ))}
-      {facts.delay !== undefined && (
+      {facts.delay !== undefined && !isForChild && (
         <Text
           x={(width - board[0]) / 2 - 6}
           y={14}
@@ -376,6 +387,18 @@ function Picture(props: Props) {
   const middle = (left + width) / 2;
   const wall = facts.table === "ICU" ? tint("green", 0.16) : SCENERY.sky;
   const top = isStrip ? 0 : floor;
+  const { isForChild } = useEnvironment();
+  // The graph sits directly above the schedule that its arrows come from. A child's picture keeps the dog.
+  if (facts.precede && height >= 250 && !isForChild)
+    return (
+      <>
+        <rect width={width} height={height} style={{ fill: wall }} />
+        <At y={floor + 10}>
+          <Schedule facts={facts} width={width} height={height - floor - 10} />
+        </At>
+        <Room {...props} />
+      </>
+    );
   return (
     <>
       <rect

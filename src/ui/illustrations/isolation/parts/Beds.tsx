@@ -7,7 +7,6 @@ import {
   EDGE,
   Emblem,
   Explained,
-  Head,
   SCENERY,
   SURFACE,
   Text,
@@ -15,14 +14,12 @@ import {
   useEnvironment,
   type Mood,
 } from "../../kit/index.ts";
+import { Patient, patientIn } from "./Patient.tsx";
 
 const MAX_BEDS = 9;
 
 /** Returns the most room that a bed gets in a picture of this width. */
 export const bedWidthIn = (width: number): number => (width < 500 ? 50 : 80);
-
-/** Returns a patient's look, which is never one of the doctors' looks. */
-export const lookOfPatient = (index: number): number => 2 + (index % 6);
 
 /** Returns whether the picture shows that no doctor is on call. */
 export const isAbandoned = ({ table, showsAll, rows, doctors }: Ward): boolean =>
@@ -51,7 +48,7 @@ export function verdictOf(facts: Ward): {
 }
 
 /** Draws a bed, seen from its foot. It's empty without a mood. */
-function Bed({ look, mood }: { readonly look: number; readonly mood: Mood | null }) {
+function Bed({ patient, mood }: { readonly patient: number; readonly mood: Mood | null }) {
   return (
     <>
       <g stroke={EDGE} strokeWidth={1.8}>
@@ -61,7 +58,11 @@ function Bed({ look, mood }: { readonly look: number; readonly mood: Mood | null
         />
         <rect x={-24} y={-22} width={48} height={28} rx={8} style={{ fill: SURFACE }} />
       </g>
-      {mood && <Head look={look} mood={mood} y={-11} size={30} />}
+      {mood && (
+        <At y={-11} scale={0.65}>
+          <Patient number={patient} mood={mood} />
+        </At>
+      )}
       <rect
         x={-31}
         y={5}
@@ -111,6 +112,20 @@ function Monitor({ isOn }: { readonly isOn: boolean }) {
   );
 }
 
+/** Draws a dog biscuit in the shape of a bone. */
+function Treat({ size }: { readonly size: number }) {
+  return (
+    <At scale={size / 32}>
+      <path
+        d="M-7 -3.5 H7 A4.5 4.5 0 1 1 13 0 A4.5 4.5 0 1 1 7 3.5 H-7 A4.5 4.5 0 1 1 -13 0 A4.5 4.5 0 1 1 -7 -3.5 Z"
+        transform="rotate(-40)"
+        strokeWidth={1.5}
+        style={{ fill: tint("orange", 0.75), stroke: EDGE }}
+      />
+    </At>
+  );
+}
+
 /** Draws the dog with the treats that he has really had. A ring marks each one that the list has wrong. */
 function Dog({ facts, step }: { readonly facts: Ward; readonly step: number }) {
   const count = Number(facts.rows["patients"]);
@@ -124,7 +139,7 @@ function Dog({ facts, step }: { readonly facts: Ward; readonly step: number }) {
       )}
       {treats.map((i, place) => (
         <At key={place} x={(place + 1.3) * 0.7 * step}>
-          {i < facts.admitted && <Emblem name="meat-on-bone" size={0.5 * step} />}
+          {i < facts.admitted && <Treat size={0.56 * step} />}
           {i >= Math.min(count, facts.admitted) && (
             <circle
               r={0.33 * step}
@@ -168,7 +183,7 @@ export function Beds({ facts, width }: { readonly facts: Ward; readonly width: n
             />
           )}
           <Bed
-            look={lookOfPatient(i)}
+            patient={patientIn(i, facts)}
             mood={!isThere ? null : isHungry || isAbandoned(facts) ? "sad" : "happy"}
           />
           {name && !isPhantom && (
@@ -176,6 +191,7 @@ export function Beds({ facts, width }: { readonly facts: Ward; readonly width: n
               <Monitor isOn={isThere} />
             </At>
           )}
+          {hasDinner && !isThere && <Emblem name="smiling-cat-with-heart-eyes" y={-12} size={40} />}
           {hasDinner && (
             <Explained as="Dinner: the kitchen sends as many as the database counts">
               <Dinner />

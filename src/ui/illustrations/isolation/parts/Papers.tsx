@@ -68,6 +68,8 @@ function reasonOf({ doctors, steps, rows }: Ward): string | null {
   const count = reads?.[0]?.["patients"];
   if (conflict === "read" && count !== undefined)
     return `${id} read ${count},\nbut now it’s ${rows["patients"]}`;
+  if (conflict === "read" && reads?.[0]?.["Lee"] && !rows["Lee"])
+    return `${id} read Lee,\nbut Lee left`;
   return {
     read: `Changed since\n${id} read it`,
     wrote: "Both wrote\nthis row",
@@ -111,7 +113,7 @@ export function Whiteboard({
       />
       {isForChild && (
         <path
-          d={`M${width / 2 - 13} ${0.4 * height} v${0.3 * height}`}
+          d={`M${width / 2 - 3} ${0.22 * height} v${0.3 * height}`}
           strokeWidth={5}
           style={{ stroke: EDGE }}
         />
@@ -142,7 +144,6 @@ export function Whiteboard({
                 size={1.1 * size}
                 width={width - 24}
                 hue={value === "on" ? "good" : "gray"}
-                look={value === "off" ? "open" : "soft"}
               />
             ))
           )}

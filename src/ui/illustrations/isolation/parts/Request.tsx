@@ -42,7 +42,8 @@ export function Request({ from, side, width, board, wire, floor }: RequestProps)
       <g pointerEvents="none">
         <Chip x={width / 2} y={board[1] + board[2] + 9} text="Commit" size={isNarrow ? 13 : 15} />
       </g>
-      <At x={width - bin / 2 - 5} y={floor + (isNarrow ? 7 : 48)}>
+      {/* The wastebasket stands across from the doctor, whose own corner may hold a waiting patient. */}
+      <At x={side === 0 ? width - bin / 2 - 5 : bin / 2 + 5} y={floor + (isNarrow ? 7 : 48)}>
         <Emblem name="wastebasket" y={-0.16 * bin} size={0.58 * bin} />
         <Text y={0.31 * bin} text="Abort" size={isNarrow ? 13 : 15} />
         {ABORTS.map((label) => (

@@ -48,16 +48,16 @@ function transactionsIn(steps: Ward["steps"]) {
   });
 }
 
-/** Leaves out a doctor's committed transactions once the next one begins, unless something went wrong. */
+/** Leaves out a doctor's committed transactions once the next one begins, unless that would hide an anomaly. */
 function currentIn(steps: Ward["steps"]): Ward["steps"] {
-  if (steps.some(({ anomaly }) => anomaly)) return steps;
-  return steps.filter(({ by }, i) =>
+  const current = steps.filter(({ by }, i) =>
     steps
       .slice(i)
       .filter((step) => step.by === by)
       .slice(0, -1)
       .every(({ kind }) => kind !== "commit"),
   );
+  return steps.some((step) => step.anomaly && !current.includes(step)) ? steps : current;
 }
 
 export function Schedule({ facts, width, height }: ScheduleProps) {
@@ -65,6 +65,7 @@ export function Schedule({ facts, width, height }: ScheduleProps) {
   const { measure, isLab } = useEnvironment();
   const isNarrow = width < 500;
   const isLow = height < 90;
+  const band = Math.min(0.4 * height, 46);
   const left = isNarrow ? 30 : 84;
   const room = width - left - (isNarrow ? 4 : 10);
   const slot = Math.floor(room / SLOTS);
@@ -116,9 +117,9 @@ export function Schedule({ facts, width, height }: ScheduleProps) {
           <rect
             key={first}
             x={x}
-            y={y - 0.2 * height}
+            y={y - band / 2}
             width={to + widths[last]! / 2 - x}
-            height={0.4 * height}
+            height={band}
             rx={9}
             style={{ fill: tint(HUES[sideOf(steps[first]!.by)]!, 0.22) }}
           />
