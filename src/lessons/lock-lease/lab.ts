@@ -4,7 +4,7 @@ export const lab: LabGuide = {
   about: {
     five: "Alice, Bob, and Carol are saving coins for a kite. Mom says whose turn it is, and Grandpa keeps a note of how many coins are in the jar.",
     student:
-      "Alice, Bob, and Carol sell bus seats by incrementing a stored count. A [lock service](term:lock-service) decides whose turn it is, so that they don’t overwrite each other’s updates.",
+      "Alice, Bob, and Carol book bus seats by incrementing a stored count. A [lock service](term:lock-service) decides whose turn it is, so that they don’t overwrite each other’s updates.",
     expert:
       "Three clients run read-modify-write cycles on one counter. A single [lock service](term:lock-service) grants the lock and never renews it. The rules decide whether grants expire, survive a restart, and are fenced at the storage.",
   },
@@ -53,7 +53,7 @@ export const lab: LabGuide = {
     {
       settings: { "lease-expiry": "off" },
       text: {
-        five: "A turn lasts until the child says, “I’m done.” If that child runs home without a word, nobody else ever gets a turn.",
+        five: "A turn lasts until the child says, “I’m done.” If that child goes to bed without a word, nobody else ever gets a turn.",
         student:
           "The lock is held until its holder releases it. If the holder crashes or its release is lost, everyone else waits forever.",
         expert:
@@ -84,7 +84,7 @@ export const lab: LabGuide = {
     {
       done: "crash",
       text: {
-        five: "Click the child whose turn it is to send that child home. How long do the others wait?",
+        five: "Click the child whose turn it is to send that child to bed. How long do the others wait?",
         student: "Click whoever holds the lock to crash that client. How long do the others wait?",
       },
     },
@@ -99,7 +99,7 @@ export const lab: LabGuide = {
     {
       done: "rule lease-expiry off",
       text: {
-        five: "Turn off the time limit, and send the next child home during their turn. Does anyone else get one?",
+        five: "Turn off the time limit, and send the next child to bed during their turn. Does anyone else get one?",
         student:
           "Turn off lease expiry, wait for the lock to change hands, and crash the new holder. Does anyone get the lock again?",
       },

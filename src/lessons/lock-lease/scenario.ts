@@ -153,7 +153,7 @@ export const scenario = lesson({
     expired: "over",
     accepted: "okay",
     rejected: "too late",
-    crashed: "went home",
+    crashed: "in bed",
     Lease: "Turn",
     lease: "turn",
     frozen: "asleep",

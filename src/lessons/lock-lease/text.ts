@@ -16,7 +16,7 @@ export const rules: readonly Rule[] = [
   {
     id: LEASE_EXPIRY,
     label: "lease expiry",
-    eli5: "A turn ends when Mom’s timer rings. Without this rule, a child who goes home keeps everyone waiting forever.",
+    eli5: "A turn ends when Mom’s timer rings. Without this rule, a child who goes to bed keeps everyone waiting forever.",
     expert:
       "The service ends a lease when it expires on the service’s clock. Without this rule, a crashed holder or a lost release blocks every client forever, including the holder after it restarts.",
     source: "Gray & Cheriton 1989 §2",

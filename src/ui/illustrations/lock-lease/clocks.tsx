@@ -82,7 +82,9 @@ function Picture(props: PictureProps<Clocks>) {
             />
           ))}
           <Timer left={share} size={1.1 * radius} hue={hue} />
-          {facts.ending === "released" && share === 0 && <Mark kind="check" size={0.8 * radius} />}
+          {facts.ending !== null && share === 0 && (
+            <Mark kind={facts.ending === "released" ? "check" : "cross"} size={0.8 * radius} />
+          )}
           <Text
             y={0.6 * radius + 1.3 * size}
             text={`${id}: ${text}`}

@@ -26,6 +26,7 @@ function Picture(props: PictureProps<Delays>) {
   const yOf = (i: number) => top + (i + 0.7) * row;
   const xOf = (span: number) => left + (width - left - 30) * Math.min(1, span / LATENCIES.at(-1)!);
   const rest = countdown ? leftOn(countdown, time) : 0;
+  const rejected = facts.firstWrite?.isAccepted === false ? facts.firstWrite : null;
   const caption = { x: left, y: -0.5 * size - 15, anchor: "start", size } as const;
   return (
     <>
@@ -35,31 +36,42 @@ function Picture(props: PictureProps<Delays>) {
           x={0.45 * left}
           y={-6}
           size={0.5 * left}
-          token={facts.service.token}
-          isOpen={!holder}
+          token={rejected?.token ?? facts.service.token}
+          isOpen={!holder && !rejected}
         />
         <Text
           {...caption}
           text={
-            holder
-              ? `${holder}’s lease at the service: ${seconds(rest)} left`
-              : "No one has the lock."
+            rejected
+              ? `${rejected.client}’s token ${rejected.token} < ${rejected.newest}, so her write is rejected.`
+              : holder
+                ? `${holder}’s lease at the service: ${seconds(rest)} left`
+                : "No one has the lock."
           }
+          y={holder && !rejected ? caption.y : -2}
           hue="orange"
         />
-        <rect
-          x={left}
-          y={-10}
-          width={xOf(rest) - left}
-          height={20}
-          rx={5}
-          strokeWidth={2}
-          style={{ fill: tint("orange", 0.35), stroke: color("orange") }}
-        />
+        {holder && !rejected && (
+          <rect
+            x={left}
+            y={-10}
+            width={xOf(rest) - left}
+            height={20}
+            rx={5}
+            strokeWidth={2}
+            style={{ fill: tint("orange", 0.35), stroke: color("orange") }}
+          />
+        )}
       </At>
-      {facts.riders.map(({ id }, i) => (
+      {facts.riders.map(({ id, seat }, i) => (
         <At key={id} y={yOf(i + 1)}>
-          <Head id={id} x={0.45 * left} y={-8} size={0.55 * left} mood="neutral" />
+          <Head
+            id={id}
+            x={0.45 * left}
+            y={-8}
+            size={0.55 * left}
+            mood={id === rejected?.client ? "sad" : seat === null ? "neutral" : "happy"}
+          />
           <Text {...caption} text={`${id} → storage takes ${seconds(facts.latencies[i]!)}`} />
           <Arrow
             from={[left, 0]}

@@ -2,14 +2,13 @@
 import type { Depot } from "../../../protocols/lease-lock/depot.ts";
 import {
   At,
+  Bubble,
   Chip,
   Clickable,
   Emblem,
   Link,
   Mark,
   Panel,
-  SCENERY,
-  SURFACE,
   Text,
   Token,
   useEnvironment,
@@ -22,6 +21,8 @@ import { Bus, Fence, Jar } from "./parts/Bus.tsx";
 import { Booth, Passenger } from "./parts/People.tsx";
 import { Program } from "./parts/Program.tsx";
 import { seconds, Square } from "./parts/Props.tsx";
+import { Road } from "./parts/Road.tsx";
+import { Server } from "./parts/Server.tsx";
 
 /** A message that has come this far is visible to the node that the learner plays. */
 const ARRIVING = 0.65;
@@ -34,11 +35,11 @@ const RECENT = 1_000_000;
 function layoutOf(width: number, height: number) {
   if (height > 400)
     return {
-      booth: { x: 76, y: 150, width: 134, height: 190 },
-      riders: 280,
+      booth: { x: 76, y: 136, width: 134, height: 190 },
+      riders: 290,
       person: 84,
-      bus: { x: 490, y: 126, width: 222, height: 240 },
-      fence: 460,
+      bus: { x: 510, y: 162, width: 202, height: 240 },
+      fence: 480,
       ground: 60,
     };
   if (height > 200)
@@ -57,7 +58,7 @@ function layoutOf(width: number, height: number) {
       person: 60,
       bus: { x: 450, y: 8, width: 250, height: 174 },
       fence: 416,
-      ground: 56,
+      ground: 40,
     };
   return {
     booth: null,
@@ -101,18 +102,16 @@ interface ThawProps {
   /** The client's size. The origin is the client's center. */
   readonly size: number;
   readonly isBeside: boolean;
-  /** The distance from the origin to the top of the picture. */
-  readonly headroom: number;
 }
 
 /** Says how long a client was frozen, after the ice is gone. */
-function Thaw({ pause, size, isBeside, headroom }: ThawProps) {
+function Thaw({ pause, size, isBeside }: ThawProps) {
   const { isForChild } = useEnvironment();
   if (!pause?.to) return null;
   return (
     <Chip
-      x={isBeside ? 1.1 * size : 0}
-      y={isBeside ? -0.1 * size : -Math.min(0.5 * size + 16, headroom - 14)}
+      x={isBeside ? 1.3 * size : 0}
+      y={isBeside ? -0.1 * size : -0.5 * size - 16}
       anchor={isBeside ? "start" : "middle"}
       text={isForChild ? "dozed off" : `froze ${seconds(pause.to - pause.from)}`}
       hue="cyan"
@@ -135,7 +134,7 @@ interface RulingProps {
 function Ruling({ write, at: [x, y], bus, isLarge }: RulingProps) {
   const [size, half] = isLarge ? [16, 44] : [13, 34];
   const bin = isLarge
-    ? { x: 540, y: 384, width: 130, height: 56 }
+    ? { x: 546, y: 84, width: 130, height: 56 }
     : { x: 262, y: 116, width: 100, height: 42 };
   const middle = bin.y + bin.height / 2;
   return (
@@ -167,10 +166,21 @@ function Ruling({ write, at: [x, y], bus, isLarge }: RulingProps) {
 
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Depot>) {
   const { isForChild, you, nodeOf, actionOn } = useEnvironment();
-  const { booth, riders: x, person, bus, fence, ground } = layoutOf(width, height);
+  const { booth, riders: column, person, bus, fence, ground } = layoutOf(width, height);
   const { riders, check, isLab } = facts;
   const storageStatus = nodeOf("storage")?.status;
-  const rowOf = (i: number) => ((i + 0.5) * height) / riders.length - 8;
+  const isLarge = height > 400;
+  // While the lock service decides, its links get the room that the storage's links leave.
+  const x = isLarge && deciding === "lock" ? column + 100 : column;
+  const streetRows = riders.length === 2 ? [118, 312] : [60, 190, 320];
+  const rowOf = (i: number) =>
+    isLarge ? streetRows[i]! : ((i + 0.5) * height) / riders.length - 8;
+  const hasProgram =
+    isLarge &&
+    !facts.hasTokens &&
+    !isForChild &&
+    riders.length === 2 &&
+    Boolean(riders[0]?.countdown);
   const foot = bus.y + bus.height;
   const Storage = isForChild ? Jar : Bus;
   const known = messages
@@ -178,6 +188,13 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
     .filter(({ fate }) => !isLab || fate === "flying")
     // A step that ends with a ticket isn't about the release that is just leaving.
     .filter(({ label, progress }) => !label.startsWith("Release") || progress > 0.1)
+    // The service answers a repeated request with a second grant, which changes nothing.
+    .filter(
+      ({ fate, label, to }) =>
+        fate !== "flying" ||
+        !label.startsWith("Grant") ||
+        riders.some(({ id, token }) => id === to && token === null),
+    )
     // A request that has been granted, or a message to or from a crashed node, is old news.
     .filter(
       ({ fate, from, to, label }) =>
@@ -186,7 +203,6 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           !(label === "Acquire" && from === facts.service.holder)),
     )
     .map(shorten);
-  const isLarge = height > 400;
   const isRuling = RULINGS.some((label) => actionOn({ type: "choice", label }));
   const write = isRuling
     ? known.findLast(({ fate, label }) => fate === "flying" && label.startsWith("Write"))
@@ -198,9 +214,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
     const isKept =
       deciding !== null ||
       (end === "storage" ? last?.label !== "Done" : last?.label.startsWith("Grant"));
-    return own.filter(
-      (one) => one !== write && (one.fate === "flying" || (one === last && isKept)),
-    );
+    return own.filter((one) => !write && (one.fate === "flying" || (one === last && isKept)));
   };
   // On a phone, the third rider's messages to the booth pass through the verdict's place.
   const isCrossed =
@@ -230,7 +244,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
     const lift = !isLarge && you === "storage" && !deciding && i === 0 && isSending ? 14 : 0;
     const door: Point = [
       facts.fence === null ? bus.x - 2 : fence - gap,
-      bus.y + (0.7 + 0.2 * spread) * bus.height - lift,
+      bus.y + (isLarge ? 0.46 + 0.34 * spread : 0.7 + 0.2 * spread) * bus.height - lift,
     ];
     return (
       <g key={id}>
@@ -264,16 +278,16 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   return (
     <>
       <Square width={width} height={height} ground={ground} />
-      {isLarge && !isForChild && deciding !== "lock" && (
-        <At x={bus.x - 2} y={foot - 26}>
-          <rect width={width - bus.x + 2} height={42} style={{ fill: SCENERY.metal }} />
-          <path
-            d={`M12 33 H${width - bus.x}`}
-            strokeWidth={3}
-            strokeDasharray="20 18"
-            style={{ stroke: SURFACE }}
-          />
-        </At>
+      {isLarge && !isForChild && (
+        <Road top={foot - 12} {...{ width, height }} hasLine={!hasProgram} />
+      )}
+      {isForChild && !isLab && !isOversold && facts.writes === riders.length && (
+        <Emblem
+          name="kite"
+          x={x + (width > 500 && !booth ? 3.4 : 1.35) * person}
+          y={isLarge ? 56 : 34}
+          size={person}
+        />
       )}
       {isLab && wires}
       {booth && (
@@ -293,13 +307,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             <Unseen id="storage" {...bus} />
           </At>
         ) : (
-          <Clickable
-            subject={{ type: "node", id: "storage" }}
-            x={-4}
-            y={-4}
-            width={bus.width + 8}
-            height={bus.height + 8}
-          >
+          <Server id="storage" x={-4} y={-4} width={bus.width + 8} height={bus.height + 8}>
             <At opacity={storageStatus === "crashed" ? 0.4 : 1}>
               <Storage facts={facts} name={you === "storage" ? "You" : "storage"} {...bus} />
             </At>
@@ -307,9 +315,9 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
               <Mark kind="cross" x={bus.width / 2} y={0.36 * bus.height} size={0.22 * bus.height} />
             )}
             {storageStatus === "paused" && (
-              <Chip x={bus.width / 2} y={0.3 * bus.height} text="frozen" hue="cyan" look="solid" />
+              <Chip x={bus.width / 2} y={0.27 * bus.height} text="frozen" hue="cyan" look="solid" />
             )}
-          </Clickable>
+          </Server>
         )}
       </At>
       {facts.fence !== null && deciding !== "lock" && (
@@ -321,11 +329,23 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         <Chip
           x={width - 8}
           anchor="end"
-          y={bus.y - (isLarge ? 34 : 18)}
-          text={`${verdict.client}: ${verdict.token} ${sign} ${verdict.newest}, ${verdict.isAccepted ? "accepted" : "rejected"}`}
+          y={bus.y - (isLarge ? 44 : 18)}
+          text={
+            isForChild
+              ? `${verdict.isAccepted ? "Go ahead" : "Sorry"}, number ${verdict.token}!`
+              : `${verdict.client}${isLarge ? "’s token" : ":"} ${verdict.token} ${sign} ${verdict.newest}${isLarge ? "\n" : ", "}${verdict.isAccepted ? "accepted" : "rejected"}`
+          }
           hue={verdict.isAccepted ? (isOversold ? "bad" : "good") : "warning"}
           look="solid"
           size={isLarge ? 20 : 13}
+        />
+      )}
+      {isLarge && isOversold && !isForChild && facts.fence === null && (
+        <Bubble
+          x={bus.x + bus.width / 2}
+          y={bus.y - 4}
+          text={"Some of us are\ntrying to sleep!"}
+          size={17}
         />
       )}
       {riders.map((rider, i) => (
@@ -338,29 +358,20 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             isHidden={deciding !== null}
           />
           {deciding === null &&
-            !isLab &&
+            riders.length === 2 &&
             (booth
               ? time - (facts.pauses[rider.id]?.to ?? 0) < RECENT
               : width > 500 && rider.token === null) && (
-              <Thaw
-                pause={facts.pauses[rider.id]}
-                size={person}
-                isBeside={!booth}
-                headroom={rowOf(i)}
-              />
+              <Thaw pause={facts.pauses[rider.id]} size={person} isBeside={!booth} />
             )}
         </At>
       ))}
       {!isLab && wires}
-      {isLarge &&
-        !facts.hasTokens &&
-        !isForChild &&
-        riders.length === 2 &&
-        riders[0]?.countdown && (
-          <At y={height - 24}>
-            <Program id={riders[0].id} />
-          </At>
-        )}
+      {hasProgram && (
+        <At y={height - 22}>
+          <Program id={riders[0]!.id} />
+        </At>
+      )}
       {write && (
         <Ruling
           write={write}

@@ -7,7 +7,6 @@ import {
   Head,
   Mark,
   SCENERY,
-  SURFACE,
   Text,
   tint,
   useEnvironment,
@@ -15,7 +14,7 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { Bus, Fence, Jar } from "./parts/Bus.tsx";
-import { seconds, Square } from "./parts/Props.tsx";
+import { seconds } from "./parts/Props.tsx";
 
 /** The time that the timeline covers, in simulated µs. */
 const SPAN = 12_000_000;
@@ -57,23 +56,14 @@ function Picture({ facts, width, height, time }: PictureProps<Freeze>) {
   const Storage = isForChild ? Jar : Bus;
   return (
     <>
-      <Square width={width} height={height} ground={54} />
-      <rect
-        x={4}
-        y={6}
-        width={right + (isWide ? 18 : 11)}
-        height={height - 12}
-        rx={10}
-
-        style={{ fill: SURFACE }}
-      />
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
       {isWide && (
         <Head
           id={id}
           x={35}
           y={leaseY - 10}
           size={44}
-          mood={pause && !pause.to ? "asleep" : verdict?.mark === "alert" ? "worried" : "neutral"}
+          mood={pause && !pause.to ? "asleep" : verdict?.mark === "alert" ? "sad" : "neutral"}
         />
       )}
       <Text {...words} y={leaseY - 25} text={`${id}’s lease: ${seconds(lease)}`} hue="orange" />
@@ -100,7 +90,12 @@ function Picture({ facts, width, height, time }: PictureProps<Freeze>) {
             style={{ fill: SCENERY.water, stroke: color("cyan") }}
           />
           {xOf(thaw) - xOf(pause.from) > 3.6 * size && (
-            <Text x={(xOf(pause.from) + xOf(thaw)) / 2} y={pauseY} text="frozen" size={size} />
+            <Text
+              x={(xOf(pause.from) + xOf(thaw)) / 2}
+              y={pauseY}
+              text={isWide && pause.to ? `frozen ${seconds(thaw - pause.from)}` : "frozen"}
+              size={size}
+            />
           )}
         </>
       )}

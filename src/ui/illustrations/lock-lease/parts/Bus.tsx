@@ -72,7 +72,11 @@ export function Bus({ facts: { sold, tickets, isLab }, name, width, height }: St
             strokeWidth={1.5}
             style={{ fill: SCENERY.sky, stroke: EDGE }}
           />
-          <Head look={seat + 2} mood="asleep" size={Math.min(0.62 * small, 0.14 * height)} />
+          <Head
+            look={seat + 2}
+            mood={lastDouble === undefined ? "asleep" : "worried"}
+            size={Math.min(0.62 * small, 0.14 * height)}
+          />
         </At>
       ))}
       {seats.map((seat, i) => {
@@ -104,19 +108,19 @@ export function Bus({ facts: { sold, tickets, isLab }, name, width, height }: St
                 mood={isDouble ? "sad" : "happy"}
               />
             ))}
-            {seat === lastDouble && (
-              <Chip
-                x={i === 0 ? 0.2 * large : 0}
-                y={0.34 * height + 12}
-                text="sold twice"
-                hue="bad"
-                look="solid"
-                size={13}
-              />
-            )}
           </At>
         );
       })}
+      {lastDouble !== undefined && (
+        <Chip
+          x={width / 2 + (seats.indexOf(lastDouble) - 1) * Math.min(large, width / 2 - 43)}
+          y={0.435 * height}
+          text="sold twice"
+          hue="bad"
+          look="solid"
+          size={13}
+        />
+      )}
     </>
   );
 }
@@ -193,12 +197,14 @@ interface FenceProps {
 export function Fence({ highest, height }: FenceProps) {
   const isTall = height > 120;
   // Messages would cover a sign on top of the largest fence, so it stands at the foot.
-  const signY = height > 200 ? 28 : (isTall ? -0.9 : -1.02) * height;
+  const signY = height > 200 ? 18 : (isTall ? -0.9 : -1.02) * height;
   const picket = isTall ? 14 : 10;
   return (
     <>
       <g strokeWidth={1.8} style={{ stroke: EDGE, fill: SCENERY.wood }}>
-        <rect x={-1.8 * picket} y={-0.25 * height} width={3.6 * picket} height={7} />
+        {[0.25, 0.75].map((at) => (
+          <rect key={at} x={-1.8 * picket} y={-at * height} width={3.6 * picket} height={7} />
+        ))}
         {[-1, 0, 1].map((i) => (
           <path
             key={i}

@@ -16,7 +16,9 @@ import {
   useEnvironment,
   type Mood,
 } from "../../kit/index.ts";
+import { Cobweb } from "./Cobweb.tsx";
 import { Ice, Padlock, Ticket, Watch } from "./Props.tsx";
+import { Server } from "./Server.tsx";
 
 interface Scene {
   readonly facts: Depot;
@@ -41,18 +43,16 @@ export function Booth({
   const isDiskIgnored = you === "lock" && next !== null && service.savedToken < next - 1;
   const isTall = height > 150;
   // A learner who plays the service has to work out the next token.
-  const hasNext = hasTokens && you !== "lock";
+  const hasNext = hasTokens && !isForChild && you !== "lock";
   const [stripe, prop, size] = [width / 6, isTall ? 46 : 30, isTall ? 15 : 13];
   return (
-    <Clickable
-      subject={{ type: "node", id: "lock" }}
-      x={-width / 2 - 6}
-      y={-6}
-      width={width + 12}
-      height={height + 12}
-    >
-      {isForChild && isTall && (
-        <Person id="lock" y={-32} size={76} mood={isDown ? "asleep" : "happy"} />
+    <Server id="lock" x={-width / 2 - 6} y={-6} width={width + 12} height={height + 12}>
+      {isForChild && (isTall || !isLab) && (
+        <Person
+          id="lock"
+          {...(isTall ? { y: -32, size: 76 } : { x: -width / 2 - 28, y: height - 32, size: 66 })}
+          mood={isDown ? "asleep" : "happy"}
+        />
       )}
       <g strokeWidth={2} style={{ stroke: EDGE }}>
         <rect
@@ -127,7 +127,7 @@ export function Booth({
           )}
         </>
       )}
-    </Clickable>
+    </Server>
   );
 }
 
@@ -146,7 +146,7 @@ export function Passenger({ facts, rider, time, size, isHidden }: PassengerProps
     return (
       <>
         <Person id={id} size={size} mood="neutral" />
-        <Chip y={0.5 * size + 6} text={id} size={13} />
+        <Chip y={0.5 * size + 8} text={id} size={size > 70 ? 15 : 13} />
       </>
     );
   const doing = nodeOf(id)?.view.caption ?? "";
@@ -180,7 +180,10 @@ export function Passenger({ facts, rider, time, size, isHidden }: PassengerProps
           ? "rejected"
           : doing.replace("wants the lock", "waiting").replace("about to write", "will write"),
   }[status];
+  // Without tokens to compare, the quarrel starts once both clients have read the count.
   const isRival =
+    (facts.hasTokens ||
+      facts.riders.every((one) => nodeOf(one.id)?.stateName !== "holding.reading")) &&
     facts.riders.length === 2 &&
     facts.riders.every((one) => one.token !== null && one.status === "up" && !facts.pauses[one.id]);
   const { holder, countdown: lease } = facts.service;
@@ -192,7 +195,8 @@ export function Passenger({ facts, rider, time, size, isHidden }: PassengerProps
     !isForChild &&
     !facts.pauses[id];
   const claim = id === facts.riders[0]?.id ? "It’s mine!" : "No, mine!";
-  const complaint = isDouble ? "That’s my seat!" : isStuck && "Any day now…";
+  const protest = facts.tickets.at(-1)?.client === id ? "Scoot over!" : "You’re on my lap!";
+  const complaint = isDouble ? protest : isStuck && "Any day now…";
   const words = isRival ? claim : canComplain && complaint;
   const isStale = token !== null && !facts.service.isDown && facts.service.holder !== id;
   return (
@@ -203,6 +207,7 @@ export function Passenger({ facts, rider, time, size, isHidden }: PassengerProps
       width={size}
       height={1.1 * size}
     >
+      {isStuck && status === "up" && !facts.isLab && <Cobweb size={size} />}
       <At opacity={status === "crashed" ? 0.45 : 1}>
         <Person id={id} size={size} mood={mood} />
       </At>
@@ -276,7 +281,7 @@ export function Passenger({ facts, rider, time, size, isHidden }: PassengerProps
       )}
       {/* At a phone's size, the label leans left, away from the messages. */}
       <Chip
-        x={size > 70 ? 0 : size === 56 && !facts.isLab ? -7 : 8}
+        x={size > 70 || isForChild ? 0 : size === 56 && !facts.isLab ? -7 : 8}
         y={0.5 * size + 8}
         text={state === "" ? id : `${id}: ${state}`}
         hue={

@@ -21,16 +21,16 @@ export function Program({ id }: { readonly id: string }) {
         <At key={text} x={LEFT + i * PITCH}>
           <Chip
             text={text}
-            width={PITCH - 12}
+            width={PITCH - 18}
             hue={i < finished ? "good" : "gray"}
             look={i < finished ? "solid" : "open"}
             size={15}
           />
-          {i < finished && <Mark kind="check" x={9 - PITCH / 2} y={-15} size={18} />}
+          {i < finished && <Mark kind="check" x={12 - PITCH / 2} y={-15} size={18} />}
         </At>
       ))}
       {node?.status === "paused" && (
-        <Emblem name="snowflake" x={LEFT + (finished - 0.5) * PITCH + 8} size={32} />
+        <Emblem name="snowflake" x={LEFT + (finished - 0.5) * PITCH} size={28} />
       )}
     </>
   );

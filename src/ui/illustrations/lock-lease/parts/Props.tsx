@@ -91,6 +91,7 @@ export function Watch({
   size,
   ...place
 }: Placed & { readonly countdown: Countdown; readonly time: number }) {
+  const { isForChild } = useEnvironment();
   const left = leftOn(countdown, time);
   return (
     <At {...place}>
@@ -100,7 +101,7 @@ export function Watch({
       >
         <Timer left={left / countdown.span} size={size} />
       </Explained>
-      <Text y={0.5 * size + 9} text={seconds(left)} size={size > 36 ? 15 : 13} />
+      {!isForChild && <Text y={0.5 * size + 9} text={seconds(left)} size={size > 36 ? 15 : 13} />}
     </At>
   );
 }
@@ -149,14 +150,24 @@ export function Square({
       />
       {!isForChild &&
         SKYLINE.map((share, i) => (
-          <rect
-            key={i}
-            x={i * block}
-            y={(1 - share) * ground}
-            width={block - 3}
-            height={share * ground}
-            style={{ fill: tint("indigo", 0.38) }}
-          />
+          <g key={i}>
+            <rect
+              x={i * block}
+              y={(1 - share) * ground}
+              width={block - 3}
+              height={share * ground}
+              style={{ fill: tint("indigo", 0.38) }}
+            />
+            {height > 400 && share > 0.28 && (
+              <path
+                d={`M${(i + 0.18) * block} ${(1 - share) * ground + 9} h${0.62 * block}`}
+                strokeWidth={6}
+                strokeLinecap="butt"
+                strokeDasharray={`${0.1 * block} ${(i % 2 === 0 ? 0.15 : 0.4) * block}`}
+                style={{ stroke: SCENERY.sun }}
+              />
+            )}
+          </g>
         ))}
       {!isForChild && height > 400 && (
         <path

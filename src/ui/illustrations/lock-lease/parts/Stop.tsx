@@ -7,11 +7,13 @@ import depot from "../depot.tsx";
 export const stripOf = (width: number): number => (width > 500 ? 200 : 170);
 
 export function Stop(props: PictureProps<Depot>) {
-  const { width, height } = props;
+  const { facts, width, height } = props;
+  // The panel shows the lease, so the riders leave out their own stopwatches.
+  const riders = facts.riders.map((rider) => ({ ...rider, countdown: null }));
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SURFACE }} />
-      <depot.Picture {...props} height={stripOf(width)} />
+      <depot.Picture {...props} facts={{ ...facts, riders }} height={stripOf(width)} />
     </>
   );
 }
