@@ -29,3 +29,13 @@ test.each([
     value,
   );
 });
+
+test.each([
+  ["1-one-order", null, null],
+  ["6-page-1", "pay", "pay"],
+  ["6-page-4-cart", "db", "cart"],
+])("in %s, the bug is in %s, and %s is rolled back", (run, buggy, rolledBack) => {
+  expect(figureOf(play(scenario, `${run}.txt`, 16), "bad-trace")).toMatchObject({
+    facts: { buggy, rolledBack },
+  });
+});

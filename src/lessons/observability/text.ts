@@ -37,6 +37,7 @@ export const childNames = {
   "A good order and a bad one": "A quick pizza and a late one",
   // These are the trace IDs that the story's beats show.
   d4ac: "star",
+  da85: "frog",
   dd4e: "moon",
   b799: "sun",
   "7b45": "cloud",
@@ -59,5 +60,9 @@ export const childNames = {
   alerting: "Ring the alarm!",
   "Metrics for the last 10 s": "The boss’s scorecard",
   "Spans in the latest traces": "The boss’s notes, sorted by tag",
-  "No trace of one so far.": "No notes about one so far.",
+  "the trace of a bad order": "notes about a late pizza",
+  "A good order": "A quick pizza",
+  "The last 10 seconds": "The boss’s scorecard",
+  "How long does each call travel?": "How long is each path?",
+  "rolled back": "old recipe",
 };

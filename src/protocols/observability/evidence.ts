@@ -75,6 +75,9 @@ export interface Shop {
   }[];
   readonly evidence: Evidence;
   readonly isLab: boolean;
+  /** The service that really has the bug. The picture reveals it only after an accusation. */
+  readonly buggy: NodeId | null;
+  readonly rolledBack: NodeId | null;
   /** The sampling rate and the roads, if the learner can change them. */
   readonly rate?: number;
   readonly roads?: readonly Road[];
@@ -116,6 +119,12 @@ function tracksOf(trace: Trace): Track[] {
 
 const services = SERVICES.map((id) => ({ id, emblem: EMBLEMS[id]!, calls: CALLS[id]! }));
 
+const caseIn = (world: World) => ({
+  services,
+  buggy: SERVICES.find((id) => world.node(id).spec.config) ?? null,
+  rolledBack: SERVICES.find((id) => id === world.settings.parameters["culprit"]) ?? null,
+});
+
 const shopWith = (
   id: string,
   title: string,
@@ -126,7 +135,12 @@ const shopWith = (
     type: "illustration",
     name: "observability/shop",
     title,
-    facts: { services, evidence: evidenceOf(ops, world), isLab: false, ...settingsOf?.(world) },
+    facts: {
+      ...caseIn(world),
+      evidence: evidenceOf(ops, world),
+      isLab: false,
+      ...settingsOf?.(world),
+    },
   }));
 
 const timelinesOf =
@@ -218,7 +232,7 @@ export const pictures = [
     type: "illustration",
     name: "observability/shop",
     title: "What do the reports say?",
-    facts: { services, evidence: currentEvidence(world), isLab: true },
+    facts: { ...caseIn(world), evidence: currentEvidence(world), isLab: true },
   })),
   shopWith("reports", "Follow the order", notesOf("reports")),
   shopWith("notes", "Follow the order", notesOf("tags")),

@@ -6,6 +6,7 @@ import {
   color,
   EDGE,
   Emblem,
+  Head,
   Mark,
   Person,
   SCENERY,
@@ -28,10 +29,9 @@ const SAMPLER = 26;
 
 /** Draws the cork board with the evidence. */
 function Board({
-  facts: { evidence, services, isLab, rate },
+  facts: { evidence, services, rate, buggy, rolledBack },
   width,
   height,
-  deciding,
 }: PictureProps<Shop>) {
   const sheet = {
     services,
@@ -65,7 +65,11 @@ function Board({
         )}
         {evidence.type === "notes" && <Notes {...sheet} evidence={evidence} />}
         {evidence.type === "timelines" && (
-          <Timelines {...sheet} evidence={evidence} deciding={deciding} isClickable={!isLab} />
+          <Timelines
+            {...sheet}
+            evidence={evidence}
+            isSolved={buggy !== null && rolledBack === buggy}
+          />
         )}
         {evidence.type === "pieces" && <Pieces {...sheet} evidence={evidence} />}
         {evidence.type === "budget" && <Budget {...sheet} evidence={evidence} />}
@@ -102,7 +106,20 @@ function Siren({ isOn }: { readonly isOn: boolean }) {
   );
 }
 
+/** Draws a detective's hat on a head that has a radius of 21 and is centered on the origin. */
+function Hat() {
+  return (
+    <path
+      d="M-19 -13 L-15 -29 Q0 -24 15 -29 L19 -13 Z M-29 -11 Q0 -21 29 -11 Q0 -8 -29 -11 Z"
+      strokeWidth={2}
+      style={{ fill: SCENERY.wood, stroke: EDGE }}
+    />
+  );
+}
+
 interface OfficeProps {
+  /** Whether the board has an incomplete trace. */
+  readonly hasScraps: boolean;
   /** The top of the office. */
   readonly floor: number;
   readonly isWide: boolean;
@@ -110,13 +127,15 @@ interface OfficeProps {
   readonly isLab: boolean;
 }
 
-/** Draws the collector and its alarm light. A narrow picture has room for only the light. */
-function Office({ floor, isWide, isAlerting, isLab }: OfficeProps) {
+/** Draws the collector and its alarm light. */
+function Office({ floor, isWide, isAlerting, hasScraps, isLab }: OfficeProps) {
   const { nodeOf, you } = useEnvironment();
   const isDown = nodeOf("ops")?.status === "crashed";
   // In the lab, the lack of an alert doesn't mean that all is well.
   const calm = isLab ? "neutral" : "happy";
-  const siren = isWide ? { x: 56, y: floor + 42 } : { x: isLab ? 86 : 100, y: floor - 8 };
+  const mood = isDown ? "asleep" : isAlerting || hasScraps ? "worried" : calm;
+  const name = you === "ops" ? "You" : "ops";
+  const siren = isWide ? { x: 56, y: floor + 42 } : { x: isLab ? 86 : 122, y: floor - 8 };
   const area = isWide
     ? { x: 5, y: floor + 6, width: 103, height: 204 }
     : { x: 66, y: floor - 30, width: 104, height: 32 };
@@ -132,15 +151,21 @@ function Office({ floor, isWide, isAlerting, isLab }: OfficeProps) {
             text={isAlerting ? "Alert!" : "No alert"}
             hue={isAlerting ? "bad" : undefined}
           />
-          <Person
-            id="ops"
-            look={7}
-            shirt={isDown ? "gray" : "indigo"}
-            mood={isDown ? "asleep" : isAlerting ? "worried" : calm}
-            size={84}
-          />
+          <Person id="ops" look={7} shirt={isDown ? "gray" : "indigo"} mood={mood} size={84} />
+          <At y={-20}>
+            <Hat />
+          </At>
           <Emblem name="magnifying-glass-tilted-left" x={36} y={22} size={36} />
-          <Text y={58} text={you === "ops" ? "You" : "ops"} size={15} />
+          <Text y={58} text={name} size={15} />
+        </At>
+      )}
+      {!isWide && !isLab && (
+        <At x={20} y={floor - 10}>
+          <Head id="ops" look={7} mood={mood} size={28} />
+          <At scale={0.6}>
+            <Hat />
+          </At>
+          <Text x={20} y={2} text={name} anchor="start" size={13} />
         </At>
       )}
       {!isWide && isLab && <Text x={108} y={floor - 9} text="ops" anchor="start" size={13} />}
@@ -186,6 +211,10 @@ function Picture(props: PictureProps<Shop>) {
           floor={isChart && isWide ? 110 : floor}
           isWide={isWide}
           isAlerting={isAlerting}
+          hasScraps={
+            evidence.type === "pieces" &&
+            evidence.traces.some(({ tracks }) => tracks.length < facts.services.length)
+          }
           isLab={facts.isLab}
         />
       )}
@@ -198,7 +227,7 @@ function Picture(props: PictureProps<Shop>) {
           isDeciding={props.deciding !== null}
           width={width}
           height={floor}
-          collector={isWide ? [70, floor + 110] : [100, floor]}
+          collector={isWide ? [70, floor + 110] : [20, floor]}
         />
       )}
     </>

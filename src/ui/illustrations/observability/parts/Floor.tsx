@@ -4,6 +4,7 @@ import {
   along,
   Arrow,
   At,
+  Bubble,
   Chip,
   Clickable,
   EDGE,
@@ -18,12 +19,11 @@ import {
   Speech,
   Text,
   useEnvironment,
-  type Mood,
   type Point,
   type Traveler,
 } from "../../kit/index.ts";
-import { causeIn } from "./cause.ts";
 import { TRACE_ID } from "./Traces.tsx";
+import { lookOf, useReactions, type Reaction } from "./workers.ts";
 
 /** Where everyone stands, as fractions of the floor. */
 const SPOTS: Readonly<Record<string, Point>> = {
@@ -78,11 +78,8 @@ function Customer({ id, isWide, isLab }: CustomerProps) {
   );
 }
 
-interface DeskProps {
-  readonly mood: Mood;
-  readonly isCaught: boolean;
+interface DeskProps extends Reaction {
   readonly service: Shop["services"][number];
-  readonly look: number;
   readonly isWide: boolean;
   readonly hasTag: boolean;
   readonly isDeciding: boolean;
@@ -91,7 +88,7 @@ interface DeskProps {
 
 /** Draws a service as a worker behind a desk, with the tag of its latest span. Its face shows only what the board does. */
 function Desk(props: DeskProps) {
-  const { service, look, mood, isCaught, isWide, hasTag, isDeciding, isLab } = props;
+  const { service, mood, says, verdict, isWide, hasTag, isDeciding, isLab } = props;
   const { id, emblem } = service;
   const { nodeOf, isCut } = useEnvironment();
   const view = nodeOf(id)?.view;
@@ -100,6 +97,14 @@ function Desk(props: DeskProps) {
   const isMuted = !isDeciding && isCut(id, "ops");
   const [half, size] = isWide ? [50, 58] : [35, 36];
   const tag = hasTag && !isMuted ? view?.rows?.[0] : undefined;
+  // A narrow picture has room for only a short remark, under the desk.
+  const caption = view?.caption ?? (!isWide && says && says.length < 10 ? says : undefined);
+  const bubble =
+    id === "web"
+      ? { x: -half / 3, y: -size }
+      : service.calls.length > 0
+        ? ({ x: 12, y: -45, side: "right" } as const)
+        : ({ x: -42, y: -34, side: "left" } as const);
   return (
     <Clickable
       subject={{ type: "node", id }}
@@ -108,12 +113,17 @@ function Desk(props: DeskProps) {
       width={2 * half + 8}
       height={size + 24}
     >
-      {isCaught && (
-        <ellipse cy={10 - size / 2} rx={half + 14} ry={0.75 * size} style={{ fill: SCENERY.sun }} />
+      {verdict && (
+        <ellipse
+          cy={10 - size / 2}
+          rx={1.2 * half}
+          ry={0.75 * size}
+          style={{ fill: SCENERY.sun }}
+        />
       )}
       <Person
         id={id}
-        look={look}
+        look={lookOf(id)}
         mood={isDown ? "asleep" : mood}
         shirt={isDown ? "gray" : "blue"}
         x={-half / 3}
@@ -155,12 +165,13 @@ function Desk(props: DeskProps) {
           <Chip y={33} text={isWide ? "can’t report" : "cut off"} hue="bad" size={13} />
         </Clickable>
       )}
-      {isCaught && !isMuted && (
-        <Chip y={33} text="Caught!" hue="bad" look="solid" size={isWide ? 15 : 13} />
+      {verdict && !isMuted && (
+        <Chip y={34} text={verdict} hue="bad" look="solid" size={isWide ? 15 : 13} />
       )}
-      {!tag && !isMuted && !isDown && !isCaught && view?.caption && (
-        <Chip y={33} text={view.caption} hue="warning" size={13} />
+      {!tag && !isMuted && !isDown && !verdict && caption && (
+        <Chip y={33} text={caption} hue="warning" size={13} />
       )}
+      {says && isWide && !isDown && <Bubble {...bubble} text={says} />}
     </Clickable>
   );
 }
@@ -175,47 +186,39 @@ interface FloorProps {
   readonly collector: Point;
 }
 
-export function Floor({
-  facts: { services, evidence, isLab },
-  messages,
-  isDeciding,
-  width,
-  height,
-  collector,
-}: FloorProps) {
+export function Floor({ facts, messages, isDeciding, width, height, collector }: FloorProps) {
+  const { services, evidence, isLab } = facts;
+  const reactionOf = useReactions(facts);
   const { you, nodeOf } = useEnvironment();
   const isWide = width > 500;
   const half = isWide ? 52 : 36;
   const followsOrder = evidence.type === "notes" || evidence.type === "pieces";
-  const hasTags = evidence.type === "notes" ? evidence.hasTags : followsOrder;
+  const hasTags =
+    evidence.type === "notes"
+      ? evidence.hasTags
+      : evidence.type === "pieces" && evidence.traces.length === 0;
   const isAlerting = !isLab && nodeOf("ops")?.stateName === "alerting";
-  const cause = causeIn(evidence);
-  const failing = services
-    .filter(
-      (_, i) => evidence.type === "counts" && evidence.counter === "errors" && evidence.counts[i],
-    )
-    .map(({ id }) => id);
   // The arrows lead back to the culprit, so they wait until the log has named it.
   const lines = evidence.type === "logs" ? evidence.lines : [];
   const order = lines.findLast(({ isCause }) => isCause)?.id;
   const isFailing = (pair: readonly string[]) =>
     pair.every((id) => lines.some((line) => line.id === order && line.service === id));
-  const moodOf = (id: string): Mood =>
-    id === cause ? "sad" : failing.includes(id) ? "worried" : isAlerting ? "neutral" : "happy";
   const spots = isLab ? LAB_SPOTS : SPOTS;
   const customers = isLab ? ["c1", "c2"] : ["c1"];
   const at = (id: string): Point => [
     spots[id]![0] * width,
     spots[id]![1] * height - (isWide ? 6 : 12),
   ];
-  // During an alert, an unrelated order's message would look like a clue. The first scene keeps each call's arrow.
+  // During an alert, an unrelated order's message would look like a clue. A single order keeps each call's arrow.
   const flying = you
     ? []
     : messages.filter(({ fate, label, from }) =>
         fate === "arrived"
-          ? followsOrder && !hasTags && (label.startsWith("call") || customers.includes(from))
+          ? evidence.type === "notes" && (label.startsWith("call") || customers.includes(from))
           : fate === "lost" || !isAlerting,
       );
+  // A message has its trace's color only while the picture shows trace IDs.
+  const drawn = hasTags ? flying : flying.map((message) => ({ ...message, value: undefined }));
   const pairs = [
     ...customers.map((id) => [id, "web"] as const),
     ...services.flatMap(({ id, calls }) => calls.map((callee) => [id, callee] as const)),
@@ -231,14 +234,12 @@ export function Floor({
           <Customer id={id} isWide={isWide} isLab={isLab} />
         </At>
       ))}
-      {services.map((service, i) => (
+      {services.map((service) => (
         <At key={service.id} x={at(service.id)[0]} y={at(service.id)[1]}>
           <Desk
             service={service}
-            look={i + 2}
+            {...reactionOf(service.id)}
             isWide={isWide}
-            mood={moodOf(service.id)}
-            isCaught={service.id === cause}
             hasTag={hasTags}
             isDeciding={isDeciding}
             isLab={isLab}
@@ -261,7 +262,7 @@ export function Floor({
           b={b}
           from={startOf(a, b)}
           to={[at(b)[0] - half, at(b)[1] + 10]}
-          messages={flying}
+          messages={drawn}
           hasLabel={hasTags && isWide}
           isBare={isFailing([a, b])}
         />

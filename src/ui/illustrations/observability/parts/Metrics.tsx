@@ -14,6 +14,8 @@ import {
 import { Paper, type SheetProps } from "./Paper.tsx";
 
 const MAX_PARCELS = 24;
+/** A full bar stands for at least this count, so that a single error looks small. */
+const MIN_SCALE = 5;
 const [DAYS, COLUMNS] = [30, 10];
 
 /** Draws the error budget as a calendar with a coin for each day, and burns the coins that one day would cost. */
@@ -254,7 +256,7 @@ export function Counts({
   width,
   height,
 }: SheetProps<"counts">) {
-  const most = Math.max(1, ...counts);
+  const most = Math.max(MIN_SCALE, ...counts);
   const step = (height - 16) / services.length;
   const lengthOf = (i: number) => ((width - 200) * counts[i]!) / most;
   return (

@@ -1,19 +1,23 @@
-/** The shop's five calls, each on a road whose length shows its latency. */
+/** The shop's five calls, each with a bar whose length shows its latency. */
 import type { Shop } from "../../../../protocols/observability/evidence.ts";
 import {
   At,
-  Chip,
+  Bubble,
   EDGE,
   Emblem,
+  FAINT,
   Handle,
   Head,
   Link,
   SCENERY,
   Text,
+  useEnvironment,
   type Mood,
   type Traveler,
 } from "../../kit/index.ts";
 import { causeIn } from "./cause.ts";
+import { formatDuration } from "./duration.ts";
+import { lookOf } from "./workers.ts";
 
 /** The latencies that an exercise offers, in simulated µs. */
 const DELAYS = [40, 100, 200, 300, 500, 700, 1_000, 1_500, 2_000, 3_000].map((ms) => ms * 1_000);
@@ -25,12 +29,9 @@ interface RoadsProps {
   readonly height: number;
 }
 
-export function Roads({
-  facts: { roads = [], services, evidence },
-  messages,
-  width,
-  height,
-}: RoadsProps) {
+export function Roads({ facts, messages, width, height }: RoadsProps) {
+  const { roads = [], services } = facts;
+  const { isForChild, nodeOf } = useEnvironment();
   const isWide = width > 500;
   const [left, right, size] = isWide ? [150, 180, 16] : [102, 112, 13];
   const row = (height - 6) / roads.length;
@@ -38,9 +39,9 @@ export function Roads({
   // A square root leaves room for the short latencies.
   const endOf = (latency: number): number =>
     left + 42 + (width - left - right - 42) * Math.sqrt(Math.min(1, latency / DELAYS.at(-1)!));
-  const lookOf = (id: string): number => services.findIndex((one) => one.id === id) + 2;
-  const blamed = causeIn(evidence);
-  const moodOf = (id: string): Mood => (id === blamed ? "sad" : blamed ? "neutral" : "happy");
+  const blamed = causeIn(facts);
+  const isAlerting = nodeOf("ops")?.stateName === "alerting";
+  const moodOf = (id: string): Mood => (id === blamed ? "sad" : isAlerting ? "neutral" : "happy");
   const flying = messages.filter(({ fate }) => fate === "flying");
   return roads.map(({ from, to, latency }, i) => {
     const end = endOf(latency);
@@ -54,6 +55,7 @@ export function Roads({
           size={face}
           mood={moodOf(from)}
         />
+        <path d={`M${left} 0 H${width - right}`} strokeWidth={5} style={{ stroke: FAINT }} />
         <rect
           x={left}
           y={-0.32 * row}
@@ -64,27 +66,37 @@ export function Roads({
         />
         <Text
           x={(left + end) / 2 - 5}
-          text={latency < 1e6 ? `${latency / 1e3} ms` : `${latency / 1e6} s`}
+          text={
+            isForChild || latency < 1e6
+              ? formatDuration(latency / 1e3, isForChild)
+              : `${latency / 1e6} s`
+          }
           size={size}
         />
         <Link
           a={from}
           b={to}
           from={[left, 0.32 * row]}
-          to={[end, 0.32 * row]}
+          to={[width - right, 0.32 * row]}
           messages={flying}
           hasLabel={false}
           isBare
         />
-        <At x={end + 14}>
+        <At x={width - right + 16}>
           <Head id={to} look={lookOf(to)} x={face / 2} size={face} mood={moodOf(to)} />
           {isWide && (
             <Emblem name={services.find(({ id }) => id === to)!.emblem} x={face + 18} size={26} />
           )}
           <Text x={face + (isWide ? 36 : 4)} text={to} anchor="start" size={size} />
         </At>
-        {isWide && to === blamed && end < width - 320 && (
-          <Chip x={end + 160} anchor="start" text="“It wasn’t me!”" hue="bad" size={size} />
+        {to === blamed && end < width - right - (isWide ? 140 : 80) && (
+          <Bubble
+            x={width - right + 12}
+            side="left"
+            text={isWide ? "I was framed!" : "Not me!"}
+            hue="bad"
+            size={size}
+          />
         )}
         <Handle
           setting={`latency ${from}>${to}`}

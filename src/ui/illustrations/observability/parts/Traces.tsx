@@ -3,7 +3,6 @@ import type { Track, Timeline } from "../../../../protocols/observability/eviden
 import {
   At,
   Chip,
-  Clickable,
   color,
   EDGE,
   Emblem,
@@ -17,6 +16,7 @@ import {
   tint,
   useEnvironment,
 } from "../../kit/index.ts";
+import { formatDuration } from "./duration.ts";
 import { Paper, type SheetProps } from "./Paper.tsx";
 
 export const TRACE_ID = "Trace ID: a random label that groups related reports";
@@ -60,9 +60,22 @@ export function Notes({ evidence: { tracks, tag }, services, width, height }: Sh
             />
           </>
         )}
-        {!track && <Text x={x} y={0.76 * tall} text={"no report\nyet"} size={size} weight={550} />}
+        {!track && (
+          <Text
+            x={x}
+            y={0.76 * tall}
+            text={isForChild ? "no note\nyet" : "no report\nyet"}
+            size={size}
+            weight={550}
+          />
+        )}
         {track && !isSpan && (
-          <Text x={x} y={0.76 * tall} text={`took\n${track.ms} ms`} size={size} />
+          <Text
+            x={x}
+            y={0.76 * tall}
+            text={`took\n${formatDuration(track.ms, isForChild)}`}
+            size={size}
+          />
         )}
       </At>
     );
@@ -76,8 +89,7 @@ interface WaterfallProps extends Omit<SheetProps<"timelines">, "evidence"> {
   /** The milliseconds that the full width stands for. */
   readonly length: number;
   readonly showsSelfTime: boolean;
-  /** In the lab, a click on a row would crash the service instead of naming it. */
-  readonly isClickable: boolean;
+  readonly showsPath: boolean;
 }
 
 /** Returns up to five round times, in milliseconds, from 0 to `length`. */
@@ -92,14 +104,15 @@ function Waterfall({
   services,
   length,
   showsSelfTime,
-  isClickable,
+  showsPath,
   width,
   height,
 }: WaterfallProps) {
+  const { isForChild } = useEnvironment();
   const isWide = width > 450;
   const [left, right, size] = isWide ? [140, 90, 15] : [88, 68, 13];
   const top = height > 130 ? 32 : 22;
-  const hasAxis = isWide && height > 170 && id !== null;
+  const hasAxis = isWide && height > 170 && !isForChild;
   const bottom = height - (hasAxis ? 22 : 4);
   const step = (bottom - top) / services.length;
   const scale = (width - left - right) / length;
@@ -116,8 +129,21 @@ function Waterfall({
     rx: 3,
   });
   const hasFailed = tracks.some(({ failed }) => failed);
-  const splits = showsSelfTime && !hasFailed;
+  const splits = showsSelfTime && (!hasFailed || tracks.length === services.length);
   const rows = splits ? services.map((one) => one.id) : tracks.map((one) => one.service);
+  const callerOf = (service: string) =>
+    services.find(({ calls }) => calls.includes(service))?.id ?? service;
+  const yOf = (service: string) => top + step * (rows.indexOf(service) + 0.5);
+  // The critical path steps down to each span when it starts, and back up to the caller when it ends.
+  const turns = tracks
+    .flatMap(({ service, spans }) =>
+      spans.flatMap(([from, to]) => [
+        { ms: from, y: yOf(service) },
+        { ms: to, y: yOf(callerOf(service)) },
+      ]),
+    )
+    .toSorted((a, b) => a.ms - b.ms)
+    .map(({ ms, y }) => `H${left + ms * scale} V${y}`);
   return (
     <>
       <Paper width={width} height={height} />
@@ -125,7 +151,7 @@ function Waterfall({
         x={8}
         y={top / 2 + 2}
         anchor="start"
-        text={`A ${kind} order${id ? `: trace ${id}` : ""}`}
+        text={`A ${kind} order: trace ${id}`}
         size={size}
       />
       {hasAxis &&
@@ -135,20 +161,10 @@ function Waterfall({
             <Text y={bottom + 11} text={`${ms} ms`} size={13} hue="gray" weight={500} />
           </At>
         ))}
-      {splits && id && (
+      {splits && (
         <Text x={width - 6} y={top / 2 + 2} anchor="end" text="self time" size={13} hue="gray" />
       )}
-      {!id && (
-        <Text
-          x={width / 2}
-          y={height / 2 + 6}
-          text="No trace of one so far."
-          hue="gray"
-          size={size + 2}
-        />
-      )}
       {splits &&
-        id &&
         services.map(
           ({ id: service }, i) =>
             !tracks.some((one) => one.service === service) && (
@@ -166,28 +182,29 @@ function Waterfall({
         )}
       {/* A band hangs each span from the part of its caller's span that waited for it. */}
       {tracks.flatMap(({ service, spans }) => {
-        const above = rows.indexOf(services.find(({ calls }) => calls.includes(service))?.id ?? "");
-        return above < 0
+        const caller = tracks.find((one) => one.service === callerOf(service));
+        return !caller || caller.service === service
           ? []
-          : spans.map((span, n) => (
-              <rect
-                key={`${service} ${n}`}
-                {...bar(span)}
-                y={top + step * (above + 0.5)}
-                height={step * Math.max(0, rows.indexOf(service) - above)}
-                strokeDasharray="3 3"
-                style={{ fill: tint("blue", 0.12), stroke: color("blue") }}
-              />
-            ));
+          : spans
+              .filter(([from]) => caller.spans.some(([, to]) => from < to))
+              .map((span, n) => (
+                <rect
+                  key={`${service} ${n}`}
+                  {...bar(span)}
+                  y={yOf(caller.service)}
+                  height={yOf(service) - yOf(caller.service)}
+                  strokeDasharray="3 3"
+                  style={{ fill: tint("blue", 0.12), stroke: color("blue") }}
+                />
+              ));
       })}
       {tracks.map(({ service, spans, waits, ms, selfMs, failed }) => {
-        const i = rows.indexOf(service);
         const usual = baseline?.tracks.find((one) => one.service === service)?.ms ?? ms;
         const isSuspect = ms > 2 * usual;
-        const hue = failed || (splits && selfMs === most) ? "bad" : isSuspect ? "warning" : "blue";
+        const hue = (splits ? selfMs === most : failed) ? "bad" : isSuspect ? "warning" : "blue";
         const indent = 8 + depthOf(service) * (isWide ? 12 : 6);
-        const row = (
-          <>
+        return (
+          <At key={service} y={yOf(service)}>
             {isWide && (
               <Emblem
                 name={services.find((one) => one.id === service)!.emblem}
@@ -241,41 +258,51 @@ function Waterfall({
             <Text
               x={width - 6}
               anchor="end"
-              text={failed ? "failed" : `${splits ? selfMs : ms} ms`}
+              text={failed && !splits ? "failed" : formatDuration(splits ? selfMs : ms, isForChild)}
               size={size}
               hue={hue === "bad" ? hue : undefined}
             />
-          </>
-        );
-        return (
-          <At key={service} y={top + step * (i + 0.5)}>
-            {isClickable ? (
-              <Clickable
-                subject={{ type: "node", id: service }}
-                x={3}
-                y={1 - step / 2}
-                width={width - 6}
-                height={step - 2}
-              >
-                {row}
-              </Clickable>
-            ) : (
-              row
-            )}
           </At>
         );
       })}
+      {showsPath && !isForChild && (
+        <Explained as="Critical path: the work that Alice has to wait for">
+          <path
+            d={`M${left} ${top + step / 2} ${turns.join(" ")}`}
+            strokeWidth={3.5}
+            style={{ fill: "none", stroke: color("orange") }}
+          />
+        </Explained>
+      )}
     </>
   );
 }
 
-/** Draws traces on one time scale. In a role-play, the self times appear once the learner has answered. */
+/** Draws a poster in place of a trace that the collector doesn't have. */
+function Wanted({
+  kind,
+  width,
+  height,
+}: Pick<Timeline, "kind"> & Pick<WaterfallProps, "width" | "height">) {
+  return (
+    <>
+      <Paper width={width} height={height} />
+      <At x={width / 2}>
+        <Text y={0.2 * height} text="WANTED" size={Math.max(13, 0.15 * height)} weight={800} />
+        <Emblem name={kind === "bad" ? "snail" : "package"} y={0.52 * height} size={0.4 * height} />
+        <Text y={0.85 * height} text={`the trace of a ${kind} order`} size={16} />
+      </At>
+    </>
+  );
+}
+
+/** Draws traces on one time scale. The self times appear once the culprit has been caught. */
 export function Timelines({
   evidence,
-  deciding,
+  isSolved,
   ...sheet
-}: SheetProps<"timelines"> & { readonly deciding: string | null; readonly isClickable: boolean }) {
-  const { you } = useEnvironment();
+}: SheetProps<"timelines"> & { readonly isSolved: boolean }) {
+  const { isLab } = useEnvironment();
   const { timelines } = evidence;
   const length = Math.max(
     100,
@@ -284,14 +311,19 @@ export function Timelines({
   const step = (sheet.height + 10) / timelines.length;
   return timelines.map((timeline, i) => (
     <At key={timeline.kind} y={i * step}>
-      <Waterfall
-        {...sheet}
-        height={step - 10}
-        timeline={timeline}
-        baseline={timelines[i - 1]}
-        length={length}
-        showsSelfTime={evidence.showsSelfTime || (you !== null && !deciding)}
-      />
+      {timeline.id === null ? (
+        <Wanted kind={timeline.kind} width={sheet.width} height={step - 10} />
+      ) : (
+        <Waterfall
+          {...sheet}
+          height={step - 10}
+          timeline={timeline}
+          baseline={timelines[i - 1]}
+          length={length}
+          showsSelfTime={evidence.showsSelfTime || (isSolved && !isLab)}
+          showsPath={!isLab && timelines.every(({ kind }) => kind === "good")}
+        />
+      )}
     </At>
   ));
 }

@@ -1,0 +1,5 @@
+/** In the child's story, one trip between two cooks takes a minute. */
+const STORY_MINUTE_MS = 40;
+
+export const formatDuration = (ms: number, isForChild: boolean): string =>
+  isForChild ? `${Math.round(ms / STORY_MINUTE_MS)} min` : `${ms} ms`;
