@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Illustration } from "#sdk";
-import type { Batch, Duel, Factory, Rounds } from "../../protocols/paxos/factory.ts";
+import type { Batch, Duel, Factory, Jars, Rounds } from "../../protocols/paxos/factory.ts";
 import { figureOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
@@ -34,6 +34,28 @@ test("Carol makes the batch only after her own ballot succeeds", () => {
     (time) => factsOf<Factory>("factory-carol", "6-highest-ballot", time).batch?.jam,
   );
   expect(jams).toEqual([null, "kiwi"]);
+});
+
+test("the duel ends while Alice backs off", () => {
+  const { bidders } = factsOf<Duel>("duel", "7-outbid", 11.87);
+  expect(bidders.map(({ state }) => state)).toEqual(["backingOff", "done"]);
+});
+
+test("Carol duels with Alice", () => {
+  const { bidders } = factsOf<Duel>("duel", "9-carol-never-waits", 4.5);
+  expect(bidders.map(({ id }) => id)).toEqual(["p1", "p3"]);
+});
+
+test("Bob stays in Carol’s picture after he and Alice crash", () => {
+  expect(factsOf<Factory>("factory-carol", "6-highest-ballot", 1.2).sleeper?.id).toBe("p2");
+});
+
+test("Carol makes plum jam if no one reports a value", () => {
+  expect(factsOf<Jars>("jars-carol", "9-carol-is-free", 2.5)).toEqual({
+    label: "plum",
+    jam: "plum",
+    maker: "p3",
+  });
 });
 
 test("the lab remembers a second chosen value after its ballot is forgotten", () => {

@@ -20,7 +20,7 @@ const named = (prefix: string, names: readonly string[]) =>
 
 export const scenario = lesson({
   id: "paxos",
-  emblems: { acceptor: "ballot-box-with-ballot", l1: "cooking", l2: "convenience-store" },
+  emblems: { acceptor: "ballot-box-with-ballot", l1: "cook", l2: "convenience-store" },
   ...topology({ start: "self", proposers: "2", acceptors: "5", disks: "slow" }),
   variant: (choices) => ({
     ...topology(choices),
@@ -32,12 +32,13 @@ export const scenario = lesson({
     ...named("l", ["Kitchen", "Store"]),
   },
   childNames: {
-    ...named("p", ["Mia", "Ben", "Zoe", "Leo", "Ava"]),
+    ...named("p", ["Mia", "Ben", "Nova", "Leo", "Ava"]),
     ...named("a", ["Owl", "Fox", "Cat", "Duck", "Bear", "Pig", "Hen", "Goat", "Mole"]),
     ...named("l", ["Grandma", "Grandpa"]),
     acceptor: "cook",
     ballot: "number",
     "What each acceptor did in each ballot": "What each cook said to each number",
+    crashed: "asleep",
     partition: "wall",
     "Tonight’s 10,000 jars": "The jam",
     "The jam factory": "One pot of jam",
@@ -74,7 +75,7 @@ export const scenario = lesson({
   presets,
   pace: 0.3,
   recovery: 16 * SECOND,
-  childFaces: { girl: ["Mia", "Zoe", "Ava", "Grandma"], boy: ["Ben", "Leo", "Grandpa"] },
+  childFaces: { girl: ["Mia", "Nova", "Ava", "Grandma"], boy: ["Ben", "Leo", "Grandpa"] },
   lab,
   counterexamples,
 });

@@ -44,6 +44,11 @@ export interface Batch {
   readonly jam: string | null;
 }
 
+export interface Jars extends Batch {
+  /** This proposer does both jobs, if she works alone. */
+  readonly maker?: NodeId;
+}
+
 export interface Learner {
   readonly id: NodeId;
   /** What it has learned. A second value violates agreement. */
@@ -54,6 +59,8 @@ export interface Factory {
   readonly acceptors: readonly Acceptor[];
   /** The proposer on the left, and the one on the right unless the learners are there. */
   readonly proposers: readonly Proposer[];
+  /** This crashed proposer shares the left side with the first one, who has crashed too. */
+  readonly sleeper: Proposer | null;
   readonly learners: readonly Learner[];
   /** Every value that a majority has accepted in one ballot, or null if the picture doesn't tell. */
   readonly chosen: readonly string[] | null;
@@ -86,8 +93,12 @@ export interface Rounds {
 }
 
 export interface Duel {
-  /** Each proposer comes with its ballots that got a reply, in ascending order. */
-  readonly bidders: readonly { readonly id: NodeId; readonly ballots: readonly Ballot[] }[];
+  /** The first and last proposers come with their ballots that got a reply, in ascending order. */
+  readonly bidders: readonly {
+    readonly id: NodeId;
+    readonly state: string;
+    readonly ballots: readonly Ballot[];
+  }[];
   readonly batch: Batch;
 }
 
@@ -163,6 +174,7 @@ function factoryIn(records: Records, world: World): Factory {
       };
     }),
     proposers: proposers.all(world).slice(0, PROPOSERS).map(proposerOf),
+    sleeper: null,
     learners: [],
     chosen: Object.keys(support)
       .filter((value) => support[value]! >= majority(all.length))
@@ -240,6 +252,9 @@ export const pictures = [
     const isViolated = facts.chosen!.length > 1;
     return {
       proposers: [...facts.proposers.slice(0, 1), carol],
+      sleeper: facts.proposers.every(({ state }) => state === "down")
+        ? (facts.proposers.slice(1).find(({ id }) => id !== carol.id) ?? null)
+        : null,
       chosen: isViolated || carol.state === "done" ? facts.chosen : null,
       batch: { label: made, jam: made },
       hasSecrets: !isViolated,
@@ -256,15 +271,16 @@ export const pictures = [
     };
   }),
   picture("duel", (records, world): Illustration<Duel> => {
-    const ids = proposers.names(world);
+    const nodes = proposers.all(world);
     const all = records.rounds.map(({ ballot }) => ballot);
-    const bidders = ids
-      .slice(0, PROPOSERS)
-      .map((id, i) => ({ id, ballots: all.filter((ballot) => (ballot - 1) % ids.length === i) }));
+    const bidders = [...new Set([0, nodes.length - 1])].map((i) => {
+      const { id, state } = proposerOf(nodes[i]!);
+      return { id, state, ballots: all.filter((ballot) => (ballot - 1) % nodes.length === i) };
+    });
     return {
       type: "illustration",
       name: "paxos/duel",
-      title: "Lots of numbers, no jam",
+      title: "Who has the biggest number?",
       facts: { bidders, batch: batchIn(records, world) },
     };
   }),
@@ -274,6 +290,16 @@ export const pictures = [
     title: "Tonight’s 10,000 jars",
     facts: batchIn(records, world),
   })),
+  picture("jars-carol", ({ acted }, world): Illustration<Jars> => {
+    const maker = proposers.names(world).at(-1)!;
+    const made = acted[maker] ?? null;
+    return {
+      type: "illustration",
+      name: "paxos/jars",
+      title: "Tonight’s 10,000 jars",
+      facts: { label: made, jam: made, maker },
+    };
+  }),
   picture("history", (records, world) => ({
     type: "illustration",
     name: "paxos/shelves",

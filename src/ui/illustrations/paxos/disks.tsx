@@ -106,7 +106,7 @@ function Picture({ facts, width, height, time, messages }: PictureProps<Disks>) 
           </At>
         );
       })}
-      <Handle setting="set disks" at={(value) => [left + bar + lengthOf(value), yOf(1)]} />
+      <Handle setting="set disks" at={(value) => [left + bar + lengthOf(value), yOf(1)]} isBare />
     </>
   );
 }

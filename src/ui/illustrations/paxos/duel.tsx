@@ -3,6 +3,7 @@ import type { Duel } from "../../../protocols/paxos/factory.ts";
 import {
   At,
   Bubble,
+  Emblem,
   Person,
   SCENERY,
   Text,
@@ -18,35 +19,59 @@ const PILE = [5, 4, 3, 2, 1].flatMap((length, row) =>
   Array.from({ length }, (_, i) => [i - (length - 1) / 2, -0.5 - 0.9 * row] as const),
 );
 
+const REMARKS: Readonly<Record<string, string>> = { backingOff: "After you.", done: "Finally!" };
+
 function Picture({ facts: { bidders, batch }, width, height }: PictureProps<Duel>) {
-  const { isForChild } = useEnvironment();
+  const { isForChild, you } = useEnvironment();
   const isWide = width > 500;
   const [floor, size, sign] = isWide ? [height - 96, 170, 38] : [height - 80, 76, 27];
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
       <rect y={floor} width={width} height={height - floor} rx={12} style={{ fill: SCENERY.sky }} />
-      {bidders.map(({ id, ballots }, i) => {
+      {bidders.map(({ id, state, ballots }, i) => {
         const inward = i === 0 ? 1 : -1;
-        const used = ballots.slice(0, -1);
+        const isWaiting = state === "backingOff";
+        const used = isWaiting ? ballots : ballots.slice(0, -1);
         const isAhead = (ballots.at(-1) ?? 0) > (bidders[1 - i]?.ballots.at(-1) ?? 0);
         return (
           <At key={id} x={i * width}>
             <At x={inward * (isWide ? 84 : 56)} y={isWide ? floor - 125 : 84}>
-              <Person id={id} size={size} mood={isAhead ? "happy" : "worried"} />
-              <Text y={size / 2 + (isWide ? 22 : 9)} text={id} size={isWide ? 18 : 13} />
+              <Person
+                id={id}
+                size={size}
+                mood={isWaiting ? "neutral" : isAhead ? "happy" : "worried"}
+              />
+              <Text
+                y={size / 2 + (isWide ? 22 : 9)}
+                text={id === you ? "You" : id}
+                size={isWide ? 18 : 13}
+              />
               <Bubble
                 y={-size / 2 - 4}
-                text={isAhead ? "Top that!" : "Not again!"}
+                text={REMARKS[state] ?? (isAhead ? "Top that!" : "Not again!")}
                 size={isWide ? 22 : 14}
               />
               <At x={inward * 0.86 * size} y={-0.62 * size}>
-                <path
-                  d={`M0 0 L${-inward * 0.5 * size} ${0.9 * size}`}
-                  strokeWidth={size / 20}
-                  style={{ stroke: SCENERY.wood }}
-                />
-                <Sign ballot={ballots.at(-1) ?? 0} radius={0.28 * size} />
+                {isWaiting ? (
+                  <>
+                    <Emblem name="game-die" size={0.5 * size} />
+                    <Text
+                      y={0.25 * size + (isWide ? 12 : 20)}
+                      text={`${isForChild ? "roll and" : "random"}${isWide ? " " : "\n"}wait`}
+                      size={isWide ? 17 : 13}
+                    />
+                  </>
+                ) : (
+                  <>
+                    <path
+                      d={`M0 0 L${-inward * 0.5 * size} ${0.9 * size}`}
+                      strokeWidth={size / 20}
+                      style={{ stroke: SCENERY.wood }}
+                    />
+                    <Sign ballot={ballots.at(-1) ?? 0} radius={0.28 * size} />
+                  </>
+                )}
               </At>
             </At>
             <At x={inward * (isWide ? 254 : 102)} y={floor - 32}>

@@ -19,7 +19,7 @@ import { Fruit } from "./parts/Fruit.tsx";
 import { Intent } from "./parts/Intent.tsx";
 import { chipOf, Wire } from "./parts/Wire.tsx";
 
-const LEARNER_EMBLEMS = ["cooking", "convenience-store"];
+const LEARNER_EMBLEMS = ["cook", "convenience-store"];
 
 /** A message must travel this far before a node that is deciding can read it. */
 const READABLE = 0.35;
@@ -49,8 +49,11 @@ function layoutOf({ facts, width, height }: PictureProps<Factory>) {
 
 const linkOf = ({ from, to }: Traveler) => [from, to].toSorted().join();
 const isYes = ({ label }: Traveler) => /^(yes|accepted)/.test(label);
+/** Tells whether a message asks the acceptors for a different value than the one that got this yes. */
+const isRivalOf = (yes: Traveler, { label, value }: Traveler) =>
+  /^accept |\?$/.test(label) && value !== yes.value;
 
-/** Keeps the messages in flight, or else the last ones to arrive, or else the lost ones. A yes also keeps the other yeses, so that a majority can be counted. */
+/** Keeps the messages in flight, or else the last ones to arrive, or else the lost ones. A yes or a rival request also keeps the yeses that arrived, so that a majority can be counted. */
 function newsIn(messages: readonly Traveler[]): readonly Traveler[] {
   const flying = messages.filter(({ fate }) => fate === "flying");
   const newest = new Map(messages.map((one) => [linkOf(one), one]));
@@ -59,7 +62,10 @@ function newsIn(messages: readonly Traveler[]): readonly Traveler[] {
   );
   if (flying.length > 0)
     return [
-      ...arrived.filter((one) => isYes(one) && flying.some(({ label }) => label === one.label)),
+      ...arrived.filter(
+        (one) =>
+          isYes(one) && flying.some((other) => other.label === one.label || isRivalOf(one, other)),
+      ),
       ...flying,
     ];
   const last = arrived.at(-1);
@@ -106,7 +112,7 @@ function Tray({ pitch }: { readonly pitch: number }) {
 function Picture(props: PictureProps<Factory>) {
   const { facts, width, height, messages, deciding } = props;
   const { isForChild, isCut, nodeOf, you } = useEnvironment();
-  const { acceptors, proposers, learners, batch, chosen, hasBallots, isLab } = facts;
+  const { acceptors, proposers, sleeper, learners, batch, chosen, hasBallots, isLab } = facts;
   const { isWide, hasBelt, floor, top, pitch, station, side, person, middle } = layoutOf(props);
   // On a phone, the learner's station and those above it move up, to make room for the “You” under it.
   const lastRaised = isWide ? -1 : acceptors.findIndex(({ id }) => id === you);
@@ -116,7 +122,7 @@ function Picture(props: PictureProps<Factory>) {
     ...proposers.map(({ id }, i) => ({
       id,
       sign: i === 0 ? -1 : 1,
-      y: middle - 0.3 * person,
+      y: middle - (sleeper && i === 0 ? 1.05 : 0.3) * person,
       isProposer: true,
     })),
     ...(isLab ? [] : learners).map(({ id }, i) => ({
@@ -133,12 +139,16 @@ function Picture(props: PictureProps<Factory>) {
   const isTooFar = ({ to, fate, progress }: Traveler) =>
     to === deciding && fate === "flying" && progress < READABLE;
   const isDown = (node: string) => nodeOf(node)?.status === "crashed";
+  // The learner's slow rejection is old news by the next decision.
+  const hasMovedOn =
+    deciding !== null || acceptors.some(({ id, accepted }) => id === you && accepted !== null);
   const running = proposers.filter(({ id }) => !isDown(id));
   const news = newsIn(
     messages.filter(
       (one) =>
         one.label !== "any value?" &&
         !isTooFar(one) &&
+        !(hasMovedOn && one.from === you && one.label.startsWith("reject")) &&
         !(facts.hasSecrets && isDown(one.to)) &&
         ends.some(({ id }) => isOn(id)(one)) &&
         (deciding === null || isOn(deciding)(one)),
@@ -208,7 +218,7 @@ function Picture(props: PictureProps<Factory>) {
             proposer={proposer}
             size={person}
             pad={
-              isLab || isForChild || running.length < 2 || proposer.highest
+              isLab || (!isForChild && running.length < 2) || proposer.highest
                 ? 2 * side - (isWide && !isForChild ? 14 : 8)
                 : 0
             }
@@ -232,6 +242,19 @@ function Picture(props: PictureProps<Factory>) {
             )}
         </At>
       ))}
+      {sleeper && (
+        <At x={side} y={middle + 0.75 * person}>
+          <Partner
+            proposer={sleeper}
+            size={person}
+            pad={0}
+            needed={0}
+            hasBallots={false}
+            isHidden={false}
+            isDismayed={false}
+          />
+        </At>
+      )}
       <At x={width - 4} y={height - (isWide ? 38 : 26)}>
         <Tray pitch={isWide ? 62 : 42} />
       </At>
@@ -254,7 +277,10 @@ function Picture(props: PictureProps<Factory>) {
         !isForChild &&
         proposers.map(({ id }, i) => {
           const own = news.filter(isOn(id));
-          const last = own.findLast(({ label }) => label.includes("has")) ?? own.at(-1);
+          const reports = own.filter(({ label }) => label.includes("has"));
+          // Naming only one of two different reports would favor it.
+          if (new Set(reports.map(({ label }) => label)).size > 1) return null;
+          const last = reports.at(-1) ?? own.at(-1);
           return (
             last && (
               <Chip

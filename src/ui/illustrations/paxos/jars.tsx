@@ -1,5 +1,5 @@
 /** A close look at the batch: does the label match the jam? */
-import type { Batch as Facts } from "../../../protocols/paxos/factory.ts";
+import type { Jars as Facts } from "../../../protocols/paxos/factory.ts";
 import {
   At,
   Bubble,
@@ -11,16 +11,27 @@ import {
 } from "../kit/index.ts";
 import { Batch } from "./parts/Batch.tsx";
 
+/** The driver's remark matches the partners' mood. */
+const REMARKS = { worried: "Honk!\nHonk!", happy: "Save me\na jar!", sad: "Put down\nthat toast!" };
+
 function Picture({ facts, width, height }: PictureProps<Facts>) {
   const { isForChild } = useEnvironment();
-  const { label, jam } = facts;
+  const { label, jam, maker } = facts;
   const [isWide, isShort] = [width > 500, height < 250];
   const size = isShort ? 48 : 0.27 * height;
   const mood = !label || !jam ? "worried" : label === jam ? "happy" : "sad";
-  const partners = [
-    { id: "p1", text: label ? `The labels\nsay ${label}.` : "No labels\nyet.", value: label },
-    { id: "p2", text: jam ? `The jam\nis ${jam}.` : "No jam\nyet.", value: jam },
-  ];
+  const partners = maker
+    ? [
+        {
+          id: maker,
+          text: jam ? `Finally, ${jam}!\nAnd I followed every rule.` : "Fingers crossed…",
+          value: jam,
+        },
+      ]
+    : [
+        { id: "p1", text: label ? `The labels\nsay ${label}.` : "No labels\nyet.", value: label },
+        { id: "p2", text: jam ? `The jam\nis ${jam}.` : "No jam\nyet.", value: jam },
+      ];
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
@@ -39,6 +50,14 @@ function Picture({ facts, width, height }: PictureProps<Facts>) {
           />
         </At>
       ))}
+      {!isShort && !isForChild && (
+        <Bubble
+          x={0.82 * width}
+          y={isWide ? 254 : 182}
+          text={REMARKS[mood]}
+          size={isWide ? 22 : 14}
+        />
+      )}
       <At x={12} y={height - (isShort ? 20 : 50)}>
         <Batch
           batch={facts}

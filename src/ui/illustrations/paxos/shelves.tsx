@@ -11,6 +11,7 @@ import {
   SCENERY,
   Text,
   tint,
+  useEnvironment,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
@@ -32,6 +33,7 @@ function Bars({ width, height }: { readonly width: number; readonly height: numb
 }
 
 function Picture({ facts: { proposers, acceptors, rounds }, width, height }: PictureProps<Rounds>) {
+  const { nodeOf } = useEnvironment();
   const isWide = width > 500;
   const [left, right] = isWide ? [110, width - 150] : [60, width - 68];
   const [span, pitch] = [
@@ -64,11 +66,11 @@ function Picture({ facts: { proposers, acceptors, rounds }, width, height }: Pic
         </g>
       ))}
       {rounds.map(({ ballot, value, promised, accepted }, row) => {
-        const laterOf = (id: string) =>
+        const isBarred = (id: string) =>
           rounds
             .slice(row + 1)
-            .find((one) => one.promised.includes(id) || one.accepted.includes(id));
-        const possible = acceptors.filter((id) => accepted.includes(id) || !laterOf(id)).length;
+            .some((one) => one.promised.includes(id) || one.accepted.includes(id));
+        const possible = acceptors.filter((id) => accepted.includes(id) || !isBarred(id)).length;
         const isChosen = accepted.length >= needed;
         const owner = proposers[(ballot - 1) % proposers.length]!;
         const verdict = isChosen
@@ -99,7 +101,15 @@ function Picture({ facts: { proposers, acceptors, rounds }, width, height }: Pic
             />
             <Head
               id={owner}
-              mood={isChosen ? "happy" : possible < needed ? "sad" : "neutral"}
+              mood={
+                nodeOf(owner)?.status === "crashed"
+                  ? "asleep"
+                  : isChosen
+                    ? "happy"
+                    : possible < needed
+                      ? "sad"
+                      : "neutral"
+              }
               x={left / 2 + 3}
               y={-0.62 * pitch}
               size={Math.min(0.36 * pitch, 0.6 * left)}
@@ -117,14 +127,14 @@ function Picture({ facts: { proposers, acceptors, rounds }, width, height }: Pic
                     <Fruit value={value!} y={-fruit / 2} size={fruit} />
                     <Text y={-fruit - 14} text={value!} size={isWide ? 17 : 13} />
                   </>
-                ) : laterOf(id) ? (
+                ) : isBarred(id) ? (
                   <>
                     <Explained as="Bars: this acceptor promised a higher ballot, so it rejects this one">
                       <Bars width={0.8 * span} height={0.72 * pitch} />
                     </Explained>
                     <Chip
                       y={-0.38 * pitch}
-                      text={`promised${isWide ? " " : "\n"}${laterOf(id)!.ballot}`}
+                      text={`rejects ${ballot}`}
                       hue="orange"
                       size={isWide ? 15 : 13}
                     />

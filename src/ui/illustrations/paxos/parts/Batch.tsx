@@ -103,7 +103,10 @@ interface BatchProps {
 export function Batch({ batch, width, scale }: BatchProps) {
   const { isForChild } = useEnvironment();
   const { label, jam } = batch;
-  const outcome = OUTCOMES[!label || !jam ? "waiting" : label === jam ? "shipped" : "recalled"];
+  // A child's pot needs no label, so one fruit is enough.
+  const isReady = isForChild ? label || jam : label && jam;
+  const isMixed = label && jam && label !== jam;
+  const outcome = OUTCOMES[isMixed ? "recalled" : isReady ? "shipped" : "waiting"];
   const [emblem, text] = isForChild
     ? outcome.child
     : [outcome.emblem, jam && !label ? "No labels" : outcome.text];

@@ -124,7 +124,7 @@ export function Station({
           {words && (
             <Text x={left + (slate + fruit) / 2} text={words} size={hasBallots ? 13 : 18} />
           )}
-          {isWriting && (
+          {isWriting && !isForChild && (
             <Explained as="Disk write: the acceptor is saving its state">
               <Emblem name="floppy-disk" x={width / 2 - 18} y={-height / 2} size={18} />
             </Explained>
@@ -157,8 +157,8 @@ function Notepad({
   readonly proposer: Proposer;
   readonly width: number;
 }) {
-  const { isForChild, isLab } = useEnvironment();
-  const isSpelledOut = width > 100 && !isForChild && !isLab;
+  const { isForChild } = useEnvironment();
+  const isSpelledOut = width > 100 && !isForChild && (highest?.number ?? 0) < 100;
   const heading = isSpelledOut ? 18 : 0;
   const pitch = width > 100 ? 22 : 18;
   // The names in a child's story are longer, so a narrow notepad needs a shorter word.

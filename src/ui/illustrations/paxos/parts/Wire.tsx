@@ -80,7 +80,7 @@ export function Wire({ messages, ...link }: WireProps) {
         const margin = hasLabel ? 0.42 : 0.12;
         const [x, y] = along(start, end, isFlying ? margin + (1 - 2 * margin) * one.progress : 0.5);
         const chip = chipOf(one);
-        const text = end[0] > start[0] ? `${chip.text} ›` : `‹ ${chip.text}`;
+        const points = end[0] > start[0] ? "right" : "left";
         return (
           <g key={one.id}>
             {!isFlying && <Arrow from={start} to={end} gap={3} hue={chip.hue} />}
@@ -91,7 +91,7 @@ export function Wire({ messages, ...link }: WireProps) {
                   "Report: the ballot and value that an acceptor last accepted"
                 }
               >
-                <Chip {...chip} x={x} y={y} text={text} />
+                <Chip {...chip} x={x} y={y} points={points} />
               </Explained>
             ) : (
               isFlying && <Envelope x={x} y={y} hue={chip.hue} />
