@@ -56,7 +56,7 @@ export const terms: readonly Term[] = [
     term: "asynchronous replication",
     also: ["1-safe"],
     about: TOPIC,
-    eli5: "Say “Got it!” right away, and let the helpers copy later.",
+    eli5: "Say “Saved!” right away, and let the helpers copy later.",
     expert:
       "The primary acknowledges a write before any backup has it, so a failover can lose acknowledged writes.",
     related: ["replication-lag", "rpo", "semi-synchronous-replication"],
@@ -66,7 +66,7 @@ export const terms: readonly Term[] = [
     term: "semi-synchronous replication",
     also: ["2-safe"],
     about: TOPIC,
-    eli5: "Say “Got it!” after one helper has copied the photo.",
+    eli5: "Say “Saved!” after one helper has copied the photo.",
     expert:
       "The primary acknowledges a write once any one backup, or a set number of them, has it on disk.",
     related: ["synchronous-replication", "majority"],
@@ -75,7 +75,7 @@ export const terms: readonly Term[] = [
     id: "synchronous-replication",
     term: "synchronous replication",
     about: TOPIC,
-    eli5: "Say “Got it!” after all the helpers have copied the photo.",
+    eli5: "Say “Saved!” after all the helpers have copied the photo.",
     expert:
       "The primary acknowledges a write once every backup has it. No write is lost as long as one copy survives, but one unreachable backup blocks all writes.",
     related: ["semi-synchronous-replication", "availability"],

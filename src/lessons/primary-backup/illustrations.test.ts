@@ -9,12 +9,24 @@ test("the wedding photo is stranded by the failover, and then erased", () => {
 });
 
 test("each mode waits longer, and only the asynchronous reply comes before the second copy", () => {
-  expect(figureOf(play(scenario, "3-what-it-costs.txt", 3.4), "waits")).toMatchObject({
+  expect(figureOf(play(scenario, "3-what-it-costs.txt", 3.6), "waits")).toMatchObject({
     facts: [
       { saved: 200_000, copied: 500_000 },
       { saved: 400_000, copied: 200_000 },
-      { saved: 800_000, copied: 200_000 },
+      {
+        saved: 1_000_000,
+        copied: 200_000,
+        hops: expect.arrayContaining([{ from: "n1", to: "n3", sent: 100_000, arrived: 500_000 }]),
+      },
     ],
+  });
+});
+
+test("a phone times its latest request", () => {
+  const at = (time: number) => figureOf(play(scenario, "3-what-it-costs.txt", time), "roads");
+  expect(at(3)).toMatchObject({ facts: { screens: { c1: { began: 2_500_000, ended: null } } } });
+  expect(at(3.6)).toMatchObject({
+    facts: { screens: { c1: { began: 2_500_000, ended: 3_500_000 } } },
   });
 });
 

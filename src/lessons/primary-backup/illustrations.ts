@@ -27,7 +27,7 @@ const { defineMetric } = defineChecks<typeof logEvents, ReplicationMessage>();
 const servers = nodeSelectors<ServerContext, ServerDisk>(SERVER);
 const operators = nodeSelectors<OperatorContext, Partial<OperatorContext>>(OPERATOR);
 
-/** The most servers, photos per album, and writes that a picture has room for. */
+/** Most pictures have room for this many servers, photos per album, and writes. */
 const MAX_SHOWN = 3;
 const MAX_HOPS = 12;
 const MAX_PINGS = 4;
@@ -40,6 +40,8 @@ export interface Screen {
   readonly isCover: boolean;
   readonly photo: string | null;
   readonly outcome: Outcome | null;
+  readonly began: Micros;
+  readonly ended: Micros | null;
 }
 
 export interface Album {
@@ -179,6 +181,7 @@ function albumsOf(
     isLab = false,
     hasSides = false,
     hasPlug = false,
+    slots = MAX_SHOWN,
     hasTags = false,
     hasReads = false,
   } = {},
@@ -193,20 +196,24 @@ function albumsOf(
       watch: { pings: [], isSuspicious: false },
     }),
     on: {
-      call(story, { node, data: { operation } }) {
+      call(story, { node, time: began, data: { operation } }) {
         const isUpload = operation.f === "write";
         const photo = isUpload ? formatValue(operation.value) : null;
         return {
           ...story,
-          screens: { ...story.screens, [node]: { isUpload, isCover: false, photo, outcome: null } },
+          screens: {
+            ...story.screens,
+            [node]: { isUpload, isCover: false, photo, outcome: null, began, ended: null },
+          },
         };
       },
-      return(story, { node: client, data: { op, operation, outcome, value } }, world) {
+      return(story, { node: client, time: ended, data: { op, operation, outcome, value } }, world) {
         const [isUpload, isOk] = [operation.f === "write", outcome === "ok"];
         const photo = formatValue(isUpload ? operation.value : value);
         const hasPhoto = isUpload || (isOk && operation.f === "read" && value !== null);
         const isCover = operation.f === "read" && operation.key === "x";
-        const screen = { isUpload, isCover, photo: hasPhoto ? photo : null, outcome };
+        const began = story.screens[client]?.began ?? ended;
+        const screen = { isUpload, isCover, photo: hasPhoto ? photo : null, outcome, began, ended };
         const added =
           isUpload && isOk ? [{ client, op, photo, indexes: indexesOf(world, client, op) }] : [];
         return {
@@ -255,7 +262,7 @@ function albumsOf(
           isLost: isLost(upload),
         };
       });
-      const albums = albumsIn(world, story, MAX_SHOWN + (hasPlug ? 1 : 0));
+      const albums = albumsIn(world, story, slots);
       const isReplaced = albums.some(({ isPrimary, epoch }) => isPrimary && epoch > 1);
       const hasBadges = (hasSteps || hasSides) && isReplaced;
       return {
@@ -285,7 +292,7 @@ export interface Roads extends Albums {
   readonly roads: readonly { readonly peer: NodeId; readonly latency: Micros }[];
 }
 
-const albums = albumsOf("albums");
+const albums = albumsOf("albums", { slots: 4 });
 
 const roads: typeof albums = {
   ...albums,
@@ -420,7 +427,7 @@ export const illustrations = [
   albumsOf("failover", { hasSteps: true }),
   albumsOf("lab-albums", { isLab: true }),
   albumsOf("sides", { hasSides: true }),
-  albumsOf("plug", { hasSides: true, hasPlug: true }),
+  albumsOf("plug", { hasSides: true, hasPlug: true, slots: 4 }),
   waitsOf("waits", MAX_SHOWN),
   waitsOf("last-wait", 1),
   designsOf("passive", false),

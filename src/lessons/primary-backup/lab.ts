@@ -43,7 +43,7 @@ export const lab: LabGuide = {
     {
       settings: { "wait-for-backup": "off" },
       text: {
-        five: "The keeper says “Got it!” before the helpers copy anything. If a helper takes over, the last photos can be missing.",
+        five: "The keeper says “Saved!” before the helpers copy anything. If a helper takes over, the last photos can be missing.",
         student:
           "The primary acknowledges writes without waiting for a backup, whatever the replication mode. A failover loses any writes that it hasn’t shipped yet.",
         expert:
@@ -53,7 +53,7 @@ export const lab: LabGuide = {
     {
       settings: { replication: "asynchronous" },
       text: {
-        five: "The keeper says “Got it!” before the helpers copy anything. If a helper takes over, the last photos can be missing.",
+        five: "The keeper says “Saved!” before the helpers copy anything. If a helper takes over, the last photos can be missing.",
         student:
           "With [asynchronous replication](term:asynchronous-replication), the primary doesn’t wait for backups. A failover needs a quorum of servers and loses any writes that weren’t shipped yet.",
         expert:
@@ -73,7 +73,7 @@ export const lab: LabGuide = {
     {
       settings: { replication: "synchronous" },
       text: {
-        five: "The keeper waits for all the helpers before saying “Got it!” If one is missing, every photo has to wait.",
+        five: "The keeper waits for all the helpers before saying “Saved!” If one is missing, every photo has to wait.",
         student:
           "With [synchronous replication](term:synchronous-replication), a write must reach every backup. One unreachable server blocks all writes, even after a failover.",
         expert:
@@ -92,7 +92,7 @@ export const lab: LabGuide = {
     },
     {
       text: {
-        five: "The keeper waits for one helper before saying “Got it!” The ranger needs most of the animals to pick a new keeper.",
+        five: "The keeper waits for one helper before saying “Saved!” The ranger needs most of the animals to pick a new keeper.",
         student:
           "With [semi-synchronous replication](term:semi-synchronous-replication), a write needs the primary and, by default, one backup. A failover then needs all servers but one, so at least one of them has every acknowledged write.",
         expert:
@@ -118,7 +118,7 @@ export const lab: LabGuide = {
     {
       done: "set replication asynchronous",
       text: {
-        five: "Use “Heal all” and choose “No one.” How fast is “Got it!” now?",
+        five: "Use “Heal all” and choose “No one.” How fast is “Saved!” now?",
         student: "Use “Heal all” and switch to Async. How much does latency drop?",
       },
     },

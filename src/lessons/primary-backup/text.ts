@@ -6,7 +6,7 @@ export const rules: readonly Rule[] = [
   {
     id: WAIT_FOR_BACKUP,
     label: "wait for backup",
-    eli5: "Don’t say “Got it!” until a helper has a copy. Otherwise, the photo can get lost.",
+    eli5: "Don’t say “Saved!” until a helper has a copy. Otherwise, the photo can get lost.",
     expert:
       "The primary acknowledges a write only after the required number of backups have it on disk. With this rule off, it acknowledges immediately in every mode, and a failover loses whatever it hasn’t shipped.",
     source: "Alsberg & Day 1976; Polyzois 1992 (1-safe, 2-safe)",

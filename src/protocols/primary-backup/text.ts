@@ -52,7 +52,7 @@ function waitingFor(n: NodeId, { client, key, waits }: Wrote): Pick<Narration, "
   switch (waits) {
     case 0:
       return {
-        eli5: `${n} glues in ${client}’s photo and says “Got it!” right away. The helpers will copy it later.`,
+        eli5: `${n} glues in ${client}’s photo and says “Saved!” right away. The helpers will copy it later.`,
         expert: `${n} logs the write to ${key} and acknowledges it to ${client} before any backup has it.`,
       };
     case 1:
@@ -174,7 +174,7 @@ export const invariantInfo = {
   noAcknowledgedWriteLost: {
     id: "no-lost-write",
     title: "No acknowledged write is lost",
-    eli5: "Once you hear “Got it!” your photo is safe, even if there’s a new keeper.",
+    eli5: "Once you hear “Saved!” your photo is safe, even if there’s a new keeper.",
     source: "Alsberg & Day 1976; Gray & Reuter 1993 §12.6",
   },
   onePrimary: {
@@ -192,7 +192,7 @@ export const verdicts = {
     value: unknown,
     present: { id: string; epoch: number },
   ) => ({
-    eli5: `${client} heard “Got it!” for ${formatValue(value)}, but it isn’t in the album of the new keeper, ${present.id}.`,
+    eli5: `${client} heard “Saved!” for ${formatValue(value)}, but it isn’t in the album of the new keeper, ${present.id}.`,
     expert: `${client}’s write ${key} = ${formatValue(value)} was acknowledged, but ${present.id}, the primary for epoch ${present.epoch}, doesn’t have it.`,
   }),
   twoPrimaries: (other: string, id: string, epoch: number) => ({

@@ -3,6 +3,7 @@ import type { Albums } from "../../../lessons/primary-backup/illustrations.ts";
 import {
   Arrow,
   At,
+  Bubble,
   Chip,
   Crown,
   Panel,
@@ -18,13 +19,14 @@ import {
 import { Book, coverOf } from "./parts/Book.tsx";
 import { Client, Operator } from "./parts/People.tsx";
 import { Photo } from "./parts/Photo.tsx";
+import { isImpatient, remarkOn } from "./parts/remark.ts";
 import { situationOf } from "./parts/situation.ts";
 import { verdictOf } from "./parts/verdict.ts";
 import { photoIn, Wire } from "./parts/Wire.tsx";
 
 const CLIENTS = ["c1", "c2"];
-/** The photo that Alice deletes from her phone as soon as it's saved. */
-const DELETED = "Wedding";
+/** The clients delete these photos from their phones as soon as they're saved. */
+const DELETED = new Set<string | null>(["Wedding", "Beach"]);
 const STEPS = ["1. Detect", "2. Fence", "3. Promote", "4. Redirect"];
 
 function layoutOf(width: number, height: number) {
@@ -40,10 +42,10 @@ function layoutOf(width: number, height: number) {
     row,
     seat: (i: number) => (isTall ? row(i) : ((i + 0.5) * height) / 2),
     phoneX: isWide ? 130 : 78,
-    left: isWide ? 296 : 156,
+    left: isWide ? 280 : 156,
     book: { width: isWide ? 310 : 168, height: isTall ? 0.7 * pitch : pitch - 6 },
     /** How far the cable between the first and last albums bulges. */
-    bulge: isWide ? 76 : 20,
+    bulge: isWide ? 94 : 20,
   };
 }
 
@@ -91,13 +93,13 @@ function Read({ photo, isStale, width, size }: ReadProps) {
       <Panel x={12} y={-size / 2 - 4} width={right - 12} height={size + 8} isDashed />
       <Person
         id="c2"
-        x={isWide ? 78 : 44}
+        x={isWide ? 76 : 44}
         y={-0.14 * size}
         size={0.6 * size}
         mood={isStale ? "worried" : "happy"}
       />
       <Text
-        x={isWide ? 82 : 46}
+        x={isWide ? 76 : 46}
         y={0.33 * size}
         text={isWide ? "c2 would see" : "c2 gets"}
         size={isWide ? 16 : 13}
@@ -121,6 +123,8 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const { isTall, floor, phone, row, seat, phoneX, left, book, bulge } = layoutOf(width, height);
   const { albums, screens, saved, step, isLab, epochs, hasReads } = facts;
   const clients = hasReads ? CLIENTS.slice(0, 1) : CLIENTS;
+  // In the child's story, Ben tells Mia what he saw.
+  const isTold = isForChild && screens["c2"]?.outcome === "ok";
   const hasOperator = isTall && !hasReads;
   const newest = albums.map(({ photos }) => photos.at(-1)?.photo);
   // The epoch at the end of a log matters only when the logs disagree about it.
@@ -140,7 +144,10 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   /** Returns a caller's messages: a client's newest one, or the operator's that are still in flight. */
   const callsOf = (id: string) => {
     const own = known.filter((one) => one.from === id || one.to === id);
-    if (id === "op") return own.filter(({ fate }) => fate === "flying");
+    if (id === "op")
+      return own.filter(
+        ({ fate, label, to }) => fate === "flying" && !(label.startsWith("Seal") && isSilent(to)),
+      );
     // An old reply from a server that has since crashed would cross the newer ones.
     return own
       .slice(-1)
@@ -153,10 +160,11 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const alert = isLab
     ? alertOf(facts, operator?.status === "up" ? operator.view.caption : undefined)
     : null;
-  const verdict =
-    deciding === null
-      ? (alert ?? (isLab || isForChild ? null : situationOf(facts, messages)) ?? verdictOf(facts))
-      : null;
+  // A learner who plays the operator can't look inside the albums until the failover is over.
+  const isOpen = deciding === null && (you === null || albums.some(({ isPrimary }) => isPrimary));
+  const verdict = isOpen
+    ? (alert ?? (isLab || isForChild ? null : situationOf(facts, messages)) ?? verdictOf(facts))
+    : null;
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
@@ -171,31 +179,38 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           <Book
             album={album}
             {...book}
-            epochs={epochs === "photos" && isTied && !isLab ? "servers" : epochs}
-            lost={isLab ? [] : facts.lost}
-            cover={deciding === null ? null : coverOf(album, messages)}
+            epochs={epochs === "photos" && isTied ? "servers" : epochs}
+            lost={isLab ? undefined : facts.lost}
+            cover={isOpen ? null : coverOf(album, messages)}
           />
         </At>
       ))}
       {clients.map((id, i) => {
         const screen = screens[id];
-        const isTrusting = !isLab && !isForChild && screen?.isUpload === true;
+        const isTrusting = !isLab && screen?.isUpload === true;
+        // No one warns a client whose photo is only stranded, but a role-play shows what a mistake costs.
+        const isRobbed = saved.some(
+          (one) =>
+            one.client === id &&
+            one.isLost &&
+            (!isTrusting || isTold || you !== null || one.copies === 0),
+        );
+        // The wires to the first album pass through the second client's bubble.
+        const hasRoom = width > 500 && isTall && !isLab && (i === 0 || !albums[0]?.isPrimary);
+        const remark =
+          hasRoom && screen && remarkOn(screen, { lost: facts.lost, isRobbed, isForChild, time });
         return (
           <At key={id} x={phoneX} y={seat(i)}>
             <Client
               id={id}
               screen={screen}
-              // No one warns a client whose photo is only stranded, but a role-play shows what a mistake costs.
-              isRobbed={saved.some(
-                (one) =>
-                  one.client === id &&
-                  one.isLost &&
-                  (!isTrusting || you !== null || one.copies === 0),
-              )}
-              isDeleted={isTrusting && screen.photo === DELETED && screen.outcome === "ok"}
+              isRobbed={isRobbed}
+              isWorried={!isLab && isImpatient(screen, time)}
+              isDeleted={isTrusting && DELETED.has(screen.photo) && screen.outcome === "ok"}
               size={phone}
               isLab={isLab}
             />
+            {remark && <Bubble x={42} y={-30} shift={-9} side="right" text={remark} size={15} />}
           </At>
         );
       })}
@@ -218,7 +233,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         albums
           .slice(i + 1)
           .map((b, skipped) => {
-            const inset = (skipped > 0 ? -0.2 : 0.2) * book.height;
+            const inset = (skipped > 0 ? -0.35 : 0.2) * book.height;
             const news = known
               .filter(({ from, to }) => [from, to].includes(a.id) && [from, to].includes(b.id))
               .filter((one) => isLab || (isNews(one, albums) && (isTall || one.fate === "flying")));
@@ -232,7 +247,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
                 b={b.id}
                 from={[right, row(i) + inset]}
                 to={[right, row(i + 1 + skipped) - inset]}
-                bend={skipped > 0 ? bulge : (width > 500 && isTall && !isLab ? 0.52 : 0.3) * bulge}
+                bend={skipped > 0 ? bulge : (width > 500 && isTall && !isLab ? 0.41 : 0.3) * bulge}
                 messages={news}
                 size={size}
                 // On a phone, the outer cable is too close to the edge for a label.
@@ -286,7 +301,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         ))}
       {actionOn({ type: "choice", label: "n1" }) && (
         <At
-          x={phoneX + (width > 500 ? 0.85 : 0.6) * phone}
+          x={phoneX + (width > 500 ? 0.75 : 0.6) * phone}
           y={row(2) + 0.15 * phone}
           scale={phone / 72}
         >

@@ -7,8 +7,8 @@ import {
   Chip,
   Crown,
   EDGE,
-  Emblem,
   Explained,
+  FAINT,
   SCENERY,
   Text,
   tint,
@@ -16,6 +16,7 @@ import {
   type PictureProps,
   type Point,
 } from "../kit/index.ts";
+import { Die } from "./parts/Die.tsx";
 import { FilteredPhoto } from "./parts/FilteredPhoto.tsx";
 
 interface DesignProps {
@@ -37,20 +38,14 @@ function Design({ isActive, width, height }: DesignProps) {
   ] as const;
   return (
     <>
-      <rect
-        x={3 - width / 2}
-        width={width - 6}
-        height={height}
-        rx={12}
-        style={{ fill: SCENERY.wall }}
-      />
+      {isActive && <path d={`M${-width / 2} 0 V${height}`} style={{ stroke: FAINT }} />}
       <Text
         y={0.06 * height}
         text={isActive ? "Active: ship the request" : "Passive: ship the result"}
         size={isWide ? 22 : 13}
       />
       {servers.map(([id, x, y], i) => {
-        const from: Point = [0.4 * x, upper + low + 8];
+        const from: Point = [(isWide ? 0.4 : 0.55) * x, upper + low + 8];
         const to: Point = [x, y - low];
         const [midX, midY] = along(from, to, 0.42);
         const isWorking = isActive || i === 0;
@@ -102,7 +97,9 @@ function Design({ isActive, width, height }: DesignProps) {
               {i === 0 && <Crown x={spine / 2 - right} y={-low - 9} size={0.8 * low} />}
               {isWorking && (
                 <Explained as="Die: this server runs the request and makes a random choice">
-                  <Emblem name="game-die" x={right - 0.2 * low} y={-low} size={0.8 * low} />
+                  <At x={right - 0.24 * low} y={-1.14 * low}>
+                    <Die roll={i + 1} size={0.64 * low} />
+                  </At>
                 </Explained>
               )}
             </At>
@@ -123,11 +120,16 @@ function Design({ isActive, width, height }: DesignProps) {
 function Picture({ facts, width, height }: PictureProps<Designs>) {
   const designs = facts.hasActive ? [false, true] : [false];
   const each = width / designs.length;
-  return designs.map((isActive, i) => (
-    <At key={i} x={(i + 0.5) * each}>
-      <Design isActive={isActive} width={each} height={height} />
-    </At>
-  ));
+  return (
+    <>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      {designs.map((isActive, i) => (
+        <At key={i} x={(i + 0.5) * each}>
+          <Design isActive={isActive} width={each} height={height} />
+        </At>
+      ))}
+    </>
+  );
 }
 
 export default {

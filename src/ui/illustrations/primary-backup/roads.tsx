@@ -2,6 +2,7 @@
 import type { Roads } from "../../../lessons/primary-backup/illustrations.ts";
 import {
   At,
+  Bubble,
   Chip,
   color,
   Handle,
@@ -12,13 +13,18 @@ import {
 } from "../kit/index.ts";
 import { Book } from "./parts/Book.tsx";
 import { Client, Operator } from "./parts/People.tsx";
+import { remarkOn } from "./parts/remark.ts";
+import { Stopwatch } from "./parts/Stopwatch.tsx";
 import { verdictOf } from "./parts/verdict.ts";
 import { Wire } from "./parts/Wire.tsx";
 
 const LATENCIES = [10, 25, 50, 100, 200, 300, 400].map((ms) => 1000 * ms);
 /** `near` and `far` are where the fastest road and the slowest road end. */
-const WIDE = { book: { width: 250, height: 76 }, phone: 92, near: 200, far: 440, size: 16 };
-const NARROW = { book: { width: 160, height: 61 }, phone: 66, near: 100, far: 186, size: 13 };
+const WIDE = { book: { width: 250, height: 76 }, phone: 92, near: 200, far: 434, size: 16 };
+const NARROW = { book: { width: 160, height: 61 }, phone: 66, near: 100, far: 181, size: 13 };
+
+/** The learner has to speed up this photo's upload. The phone leaves out the earlier ones. */
+const TIMED = "Cake";
 
 const inMs = (latency: number) => `${Math.round(latency / 1000)} ms`;
 
@@ -41,18 +47,32 @@ function Picture({ facts, width, height, time, messages }: PictureProps<Roads>) 
     .filter(({ label }) => !/^P[io]ng$/.test(label))
     // A seal and its report are out of date once a server has taken over.
     .filter(({ label, fate }) => fate === "flying" || !hasPrimary || !/^seal/i.test(label));
-  const verdict = verdictOf(facts);
+  const verdict = hub === "op" && verdictOf(facts);
+  const upload = screens["c1"]?.photo === TIMED ? screens["c1"] : undefined;
+  const remark =
+    isWide &&
+    screens["c2"] &&
+    remarkOn(screens["c2"], { lost, isRobbed: false, isForChild: false, time });
   /** Draws a node from the middle of its left edge. */
   const draw = (id: string) => {
     const album = albums.find((one) => one.id === id);
-    if (album) return <Book album={album} {...book} epochs="none" cover={null} lost={lost} />;
+    if (album)
+      return (
+        <Book album={album} {...book} epochs="none" cover={null} lost={lost} hasStatus={false} />
+      );
     const isRobbed = saved.some(({ client, isLost }) => client === id && isLost);
     return (
       <At x={1.05 * phone}>
         {id === "op" ? (
           <Operator size={phone} time={time} />
         ) : (
-          <Client id={id} screen={screens[id]} isRobbed={isRobbed} size={phone} isLab={false} />
+          <Client
+            id={id}
+            screen={id === "c1" ? upload : screens[id]}
+            isRobbed={isRobbed}
+            size={phone}
+            isLab={false}
+          />
         )}
       </At>
     );
@@ -61,7 +81,7 @@ function Picture({ facts, width, height, time, messages }: PictureProps<Roads>) 
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
       {roads.map(({ peer, latency }, i) => {
-        const [x, y, end] = [42 - 12 * i, row(i + 1), endOf(latency)];
+        const [x, y, end] = [(isWide ? 62 : 46) - 12 * i, row(i + 1), endOf(latency)];
         return (
           <g key={peer}>
             <path
@@ -69,7 +89,13 @@ function Picture({ facts, width, height, time, messages }: PictureProps<Roads>) 
               strokeWidth={8}
               style={{ fill: "none", stroke: color("gray"), opacity: 0.35 }}
             />
-            <Text x={50} y={y - 22} anchor="start" text={inMs(latency)} size={size} />
+            <Text
+              x={isWide ? 76 : 54}
+              y={y - (isWide ? 28 : 22)}
+              anchor="start"
+              text={inMs(latency)}
+              size={size}
+            />
             <Wire
               a={hub}
               b={peer}
@@ -88,28 +114,32 @@ function Picture({ facts, width, height, time, messages }: PictureProps<Roads>) 
           </g>
         );
       })}
-      {/* An album's status hangs over the album below it, so the upper ones are drawn last. */}
-      {[...roads.entries()].toReversed().map(([i, { peer, latency }]) => (
+      {roads.map(({ peer, latency }, i) => (
         <At key={peer} x={endOf(latency) + 16} y={row(i + 1)}>
           {draw(peer)}
         </At>
       ))}
-      <At x={10} y={row(0)}>
+      <At x={isWide ? 20 : 12} y={row(0)}>
         {draw(hub)}
       </At>
-      {hub === "op" && (
+      {hub === "op" ? (
         <At x={width - 1.5 * phone - 8} y={row(0)}>
           {draw("c2")}
+          {remark && <Bubble y={-12} side="left" text={remark} size={15} />}
+        </At>
+      ) : (
+        <At x={0.72 * width} y={row(0)}>
+          <Stopwatch upload={upload} time={time} size={isWide ? 72 : 42} />
         </At>
       )}
       {verdict && (
         <Chip
-          x={(hub === "op" ? 0.5 : 0.73) * width}
+          x={(isWide ? 0.44 : 0.5) * width}
           y={row(0)}
           {...verdict}
           look="solid"
           size={size}
-          max={0.32 * width}
+          max={(isWide ? 0.4 : 0.32) * width}
         />
       )}
     </>

@@ -24,10 +24,10 @@ const MODES: Readonly<Record<string, readonly [name: string, backups: number]>> 
   synchronous: ["Synchronous", 2],
 };
 /** The time that a timeline covers, in simulated µs. */
-const SPAN = 900_000;
+const SPAN = 1_050_000;
 /** `title`, `bar`, and `shelf` are the distances of a write's words, timeline, and photos from its top. */
-const WIDE = { margin: 62, title: 20, bar: 48, shelf: 104, photo: 58, size: 18 };
-const NARROW = { margin: 38, title: 12, bar: 32, shelf: 69, photo: 34, size: 13 };
+const WIDE = { margin: 62, title: 20, bar: 48, shelf: 113, photo: 50, size: 18 };
+const NARROW = { margin: 38, title: 12, bar: 32, shelf: 71, photo: 34, size: 13 };
 
 const seconds = (micros: number) => `${(micros / 1e6).toFixed(2).replace(/0$/, "")} s`;
 
@@ -49,6 +49,7 @@ function Picture({ facts: writes, width, height, time }: PictureProps<readonly W
   const xOf = (at: number) => margin + (Math.min(at, SPAN) / SPAN) * (width - margin - 20);
   return (
     <>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
       {writes.map((write, i) => {
         const { op, client, mode, photo, began, saved, copied } = write;
         const now = Math.max(0, time - began);
@@ -63,16 +64,11 @@ function Picture({ facts: writes, width, height, time }: PictureProps<readonly W
               .map(({ arrived }, k) => xOf(arrived) + (j - k) * (side + 10)),
           ),
         );
-        const fitsOnBar = xOf(safe) - xOf(waited) > (isWide ? 200 : 90);
+        const room = xOf(safe) - xOf(waited);
         const awaited = places[backups];
         return (
           <At key={`${client} ${op}`} y={i * row}>
-            <rect
-              width={width}
-              height={row - (isTall ? 6 : 0)}
-              rx={12}
-              style={{ fill: SCENERY.wall }}
-            />
+            {i > 0 && <path d={`M0 -2 H${width}`} style={{ stroke: FAINT }} />}
             <Head
               id={client}
               x={margin / 2}
@@ -104,14 +100,16 @@ function Picture({ facts: writes, width, height, time }: PictureProps<readonly W
                   strokeWidth={0.7 * size}
                   style={{ stroke: color("bad") }}
                 />
-                <Chip
-                  x={fitsOnBar ? xOf(waited) + 16 : xOf(safe) + 10}
-                  y={bar}
-                  anchor="start"
-                  hue="bad"
-                  text={isWide ? `only 1 copy for ${seconds(safe - waited)}` : "1 copy"}
-                  size={isWide ? 14 : 13}
-                />
+                {room > 60 && (
+                  <Text
+                    x={xOf(waited) + 10}
+                    y={bar + size + 1}
+                    anchor="start"
+                    hue="bad"
+                    text={room > 130 ? `1 copy for ${seconds(safe - waited)}` : "1 copy"}
+                    size={isWide ? 14 : 13}
+                  />
+                )}
               </>
             )}
             <path

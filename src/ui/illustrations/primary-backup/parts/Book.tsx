@@ -46,16 +46,21 @@ interface BookProps {
   /** The words on the cover, if the album is closed because the learner can't see inside it. */
   readonly cover: string | null;
   /** The acknowledged photos that are lost. An album that erased them shows them crossed out. */
-  readonly lost?: readonly string[];
+  readonly lost?: readonly string[] | undefined;
+  /** Whether there's room for a status label under the album. */
+  readonly hasStatus?: boolean;
   /** Whether it's the operator who takes this server down. */
   readonly hasPlug?: boolean;
 }
 
 function statusOf(
   { isDown, isSealed, isWaiting, erased }: Album,
-  isWide: boolean,
-  isPaused: boolean,
-  hasPlug: boolean,
+  {
+    isWide,
+    isPaused,
+    hasPlug,
+    isHarmless,
+  }: Record<"isWide" | "isPaused" | "hasPlug" | "isHarmless", boolean>,
 ) {
   if (isDown) return { text: hasPlug ? "unplugged" : "crashed", hue: "bad" } as const;
   if (isPaused) return { text: "paused", hue: "gray" } as const;
@@ -64,7 +69,7 @@ function statusOf(
     return { text: isWide ? "holding its reply" : "reply held", hue: "warning" } as const;
   const noun = erased === 1 ? " photo" : " photos";
   return erased > 0
-    ? ({ text: `erased ${erased}${isWide ? noun : ""}`, hue: "bad" } as const)
+    ? ({ text: `erased ${erased}${isWide ? noun : ""}`, hue: isHarmless ? "gray" : "bad" } as const)
     : null;
 }
 
@@ -76,12 +81,13 @@ export function Book({
   epochs,
   clash,
   cover,
-  lost = [],
+  lost,
+  hasStatus = true,
   hasPlug = false,
 }: BookProps) {
   const { isForChild, nodeOf } = useEnvironment();
   const { id, epoch, photos } = album;
-  const erased = album.erased > 0 ? lost : [];
+  const erased = album.erased > 0 ? (lost ?? []) : [];
   const isOpen = cover === null;
   const isDown = album.isDown && isOpen;
   const [top, spine] = [-height / 2, 0.22 * width];
@@ -93,7 +99,10 @@ export function Book({
   // On a narrow spine, an animal's name takes the place of the lowest ring.
   const rings = hasLabel && isForChild && width <= 200 ? RINGS.slice(0, -1) : RINGS;
   const isPaused = nodeOf(id)?.status === "paused";
-  const status = isOpen && isRoomy ? statusOf(album, width > 200, isPaused, hasPlug) : null;
+  const status =
+    isOpen && isRoomy && hasStatus
+      ? statusOf(album, { isWide: width > 200, isPaused, hasPlug, isHarmless: lost?.length === 0 })
+      : null;
   const hue = album.isDown ? "gray" : album.isPrimary ? "orange" : "blue";
   return (
     <Clickable

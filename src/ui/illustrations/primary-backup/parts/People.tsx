@@ -29,6 +29,7 @@ interface ClientProps {
   readonly readName?: string;
   /** Whether the client has deleted the uploaded photo, in the belief that it's safe. */
   readonly isDeleted?: boolean;
+  readonly isWorried?: boolean;
 }
 
 function wordsOn({ isUpload, isCover, photo, outcome }: Screen, isLab: boolean, readName: string) {
@@ -49,17 +50,19 @@ export function Client({
   isLab,
   readName = "Cover",
   isDeleted,
+  isWorried,
   ...props
 }: ClientProps) {
   const node = useEnvironment().nodeOf(id);
   const isDown = node?.status === "crashed";
   const screen = isDown ? undefined : props.screen;
   const width = size > 90 ? 74 : 54;
+  const waitingMood = isWorried ? "worried" : "neutral";
   const mood: Mood | undefined =
     isRobbed && !isDown
       ? "sad"
       : screen?.outcome === null && !(isLab && node?.overdue)
-        ? "neutral"
+        ? waitingMood
         : !isLab && screen?.isUpload && screen.outcome === "ok"
           ? "happy"
           : undefined;
@@ -114,7 +117,7 @@ export function Client({
           size={13}
         />
       )}
-      {isRobbed && <Mark kind="alert" x={width / 2 - 3} y={4 - size / 2} size={24} />}
+      {isRobbed && !isDeleted && <Mark kind="alert" x={width / 2 - 3} y={4 - size / 2} size={24} />}
       {isDown && <Mark kind="cross" size={0.3 * size} />}
     </LabNode>
   );

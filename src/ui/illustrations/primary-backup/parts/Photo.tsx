@@ -37,6 +37,9 @@ function subjectOf(photo: string): string {
   return SUBJECTS[photo] ?? SIGHTS[sum % SIGHTS.length]!;
 }
 
+/** The wedding dress stays pale in the dark theme. */
+const LACE = `light-dark(${SCENERY.paper}, ${color("ink")})`;
+
 interface PhotoProps {
   readonly photo: string;
   readonly size: number;
@@ -49,10 +52,10 @@ function Couple() {
   return (
     <>
       <g strokeWidth={1.2} style={{ stroke: EDGE }}>
-        <path d="M-32 30 Q-34 -20 -14 -20 Q6 -20 4 30 Z" style={{ fill: SCENERY.paper }} />
-        <path d="M-26 30 q0 -16 12 -16 q12 0 12 16 Z" style={{ fill: SCENERY.paper }} />
+        <path d="M-32 30 Q-34 -20 -14 -20 Q6 -20 4 30 Z" style={{ fill: LACE }} />
+        <path d="M-26 30 q0 -16 12 -16 q12 0 12 16 Z" style={{ fill: LACE }} />
         <path d="M2 30 q0 -17 14 -17 q14 0 14 17 Z" style={{ fill: color("indigo") }} />
-        <path d="M11 16 l10 6 v-6 l-10 6 Z" style={{ fill: SCENERY.paper }} />
+        <path d="M11 16 l10 6 v-6 l-10 6 Z" style={{ fill: LACE }} />
       </g>
       <Head id="Alice" mood="happy" x={-14} y={1} size={27} />
       <Head id="Bob" mood="happy" x={16} y={0} size={27} />

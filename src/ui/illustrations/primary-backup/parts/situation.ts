@@ -1,7 +1,7 @@
 import type { Albums } from "../../../../lessons/primary-backup/illustrations.ts";
 import type { Traveler } from "../../kit/index.ts";
 
-/** Describes a split brain or an upload that is still waiting, if there is one. */
+/** Describes a split brain or an upload that hasn't been acknowledged, if there is one. */
 export function situationOf({ albums, screens }: Albums, messages: readonly Traveler[]) {
   const [old, rival] = albums
     .filter(({ isPrimary }) => isPrimary)
@@ -14,7 +14,8 @@ export function situationOf({ albums, screens }: Albums, messages: readonly Trav
         } as const)
       : ({ text: "Split brain: two primaries", hue: "bad" } as const);
   const upload = screens["c1"];
-  if (!upload?.isUpload || upload.outcome !== null) return null;
+  if (!upload?.isUpload || upload.outcome === "ok") return null;
+  if (upload.outcome !== null) return { text: "c1 never saw “Saved”", hue: "bad" } as const;
   const { length } = albums.filter(({ photos }) =>
     photos.some(({ photo }) => photo === upload.photo),
   );

@@ -9,7 +9,14 @@ export function verdictOf({ saved, screens, isLab }: Albums) {
   if (lost.length > 1)
     return { text: `${lost.map((one) => one.photo).join(" and ")} are lost`, hue: "bad" } as const;
   if (copies === 0) return { text: `${photo} is gone forever`, hue: "bad" } as const;
-  if (reachable === 0) return { text: `${photo} is stranded`, hue: "bad" } as const;
+  // The banner doesn't announce a loss while a client is still waiting to find out.
+  if (
+    last.isLost &&
+    reachable === 0 &&
+    Object.values(screens).every(({ outcome }) => outcome !== null)
+  )
+    return { text: `${photo} is lost`, hue: "bad" } as const;
+  if (reachable === 0) return { text: `${photo}: no reachable copy`, hue: "bad" } as const;
   if (last.isLost) return { text: `The new primary lacks ${photo}`, hue: "bad" } as const;
   return reachable === 1
     ? ({ text: `${photo}: only 1 ${copies > 1 ? "reachable " : ""}copy`, hue: "warning" } as const)
