@@ -57,3 +57,24 @@ test("two leaders fork the original list", () => {
     },
   });
 });
+
+test("a server counts as removed only once the change is committed", () => {
+  expect(factsAt("6-the-leader-leaves", 4.07).members[2]!.isRemoved).toBe(false);
+  const { members, clients } = factsAt("6-the-leader-leaves", 4.17);
+  expect(members.map(({ isRemoved }) => isRemoved)).toEqual([false, false, true, false, false]);
+  expect(clients[1]!.says).toBe("Removed n3");
+});
+
+test("the new leader refuses the change only with the fix", () => {
+  expect(factsAt("7-with-the-rule", 5.7).members[0]!.isRefusing).toBe(true);
+  expect(factsAt("7-two-changes-of-one-list", 5.7).members[0]!.isRefusing).toBe(false);
+});
+
+test.each([
+  [4.15, "joint"],
+  [4.19, "stored"],
+])("at %d s, joint consensus is in the phase “%s”", (seconds, phase) => {
+  expect(figureOf(play(scenario, "5-both-majorities.txt", seconds), "phases")).toMatchObject({
+    facts: { phase },
+  });
+});

@@ -6,8 +6,10 @@ import {
   lastIndex,
   majority,
   metricValue,
+  nodeSelectors,
   termAt,
   votersOnly,
+  type ClientContext,
   type Illustration,
   type NodeId,
   type NodeState,
@@ -28,6 +30,7 @@ import {
   tourServerOf,
   type Groups,
   type Tour,
+  type TourClient,
   type TourServer,
 } from "../../protocols/raft/tour.ts";
 import { nameOf } from "../../protocols/raft/view.ts";
@@ -37,6 +40,10 @@ export interface Member extends TourServer {
   readonly lists: readonly (readonly NodeId[])[];
   readonly isListCommitted: boolean;
   readonly isLearner: boolean;
+  /** Whether it was one of the first voters and a committed change removed it, which it may not know. */
+  readonly isRemoved: boolean;
+  /** Whether it's a leader whose latest entry refuses a change. */
+  readonly isRefusing: boolean;
   /** The last write in its log, however far back that is. */
   readonly write: { readonly index: number; readonly text: string } | null;
 }
@@ -94,6 +101,9 @@ function councilsOf(node: NodeState, running: readonly RaftContext[]): Council[]
   }));
 }
 
+const hasDropped = ({ members, commitIndex }: RaftContext, id: NodeId): boolean =>
+  members.index <= commitIndex && !listsOf(members).flat().includes(id);
+
 function lastWriteOf(node: NodeState): Member["write"] {
   const { entries, baseIndex } = logIn(node);
   const position = entries.findLastIndex(
@@ -103,13 +113,37 @@ function lastWriteOf(node: NodeState): Member["write"] {
   return entry ? { index: baseIndex + position + 1, text: nameOf(entry.command) } : null;
 }
 
+const clients = nodeSelectors<ClientContext>("client");
+
+/** Makes the administrator say which change succeeded, or that he's ready to make one. */
+function withChange(client: TourClient, world: World): TourClient {
+  if (client.id !== "a1") return client;
+  const { f, value } = clients.getContext(world.node(client.id))?.last?.operation ?? {};
+  if (client.state === "served" && (f === "add" || f === "remove"))
+    return { ...client, says: `${f === "add" ? "Added" : "Removed"} ${String(value)}` };
+  return { ...client, says: client.says ?? "What’s next?" };
+}
+
 /** The pictures have room for the lesson's five servers, and for three councils. */
 const [SERVERS, COUNCILS] = [5, 3];
 
-function assemblyOf(world: World, tour: Tour, isCounted: boolean): Assembly {
+function assemblyOf(
+  world: World,
+  tour: Tour,
+  isCounted: boolean,
+  order: readonly number[],
+): Assembly {
   const [servers, running] = [serversOf(world), runningIn(world)];
   const { voters = [] } = servers[0]!.spec.config as RaftConfig;
   const first = { index: 0, configuration: votersOnly(voters) };
+  const leaders = servers.filter((node) => raftOf(node) && node.stateName === "leader");
+  const hub = hubOf(world);
+  const wasLeader = (node: NodeState) => Number(node.spec.id === tour.leaders.at(-1)?.id);
+  const longest = servers
+    .filter(raftOf)
+    .toSorted((a, b) => lastIndex(logIn(b)) - lastIndex(logIn(a)) || wasLeader(b) - wasLeader(a));
+  const owners =
+    leaders.length > 0 ? leaders : hub?.stateName === "candidate" ? [hub] : longest.slice(0, 1);
   const members = servers.map((node): Member => {
     const server = tourServerOf(node);
     const { snapshot = null } = node.disk as Partial<RaftDisk>;
@@ -121,24 +155,25 @@ function assemblyOf(world: World, tour: Tour, isCounted: boolean): Assembly {
       lists: server.log.length > 0 || lists.flat().includes(server.id) ? lists : [],
       isListCommitted: own.index <= server.commitIndex,
       write: lastWriteOf(node),
+      isRemoved:
+        voters.includes(server.id) &&
+        owners.length > 0 &&
+        owners.every((owner) => hasDropped(raftOf(owner)!, server.id)),
+      isRefusing: server.role === "leader" && logIn(node).entries.at(-1)?.command.is === "answer",
       isLearner: running.some(({ catchingUp }) => catchingUp?.servers.includes(server.id)),
     };
   });
-  const leaders = servers.filter((node) => raftOf(node) && node.stateName === "leader");
-  const hub = hubOf(world);
-  const wasLeader = (node: NodeState) => Number(node.spec.id === tour.leaders.at(-1)?.id);
-  const longest = servers
-    .filter(raftOf)
-    .toSorted((a, b) => lastIndex(logIn(b)) - lastIndex(logIn(a)) || wasLeader(b) - wasLeader(a));
-  const owners =
-    leaders.length > 0 ? leaders : hub?.stateName === "candidate" ? [hub] : longest.slice(0, 1);
-  // With four voters, D changes sides, so it sits between the two.
-  const order = voters.length === 4 ? [0, 1, 3, 2, 4] : [0, 1, 2, 3, 4];
   const councils = owners.flatMap((node) => councilsOf(node, running)).slice(0, COUNCILS);
-  return { ...tour, members: order.flatMap((i) => members[i] ?? []), councils, isCounted };
+  return {
+    ...tour,
+    clients: tour.clients.map((client) => withChange(client, world)),
+    members: order.flatMap((i) => members[i] ?? []),
+    councils,
+    isCounted,
+  };
 }
 
-const assemblyMetric = (id: string, isCounted: boolean) =>
+const assemblyMetric = (id: string, isCounted: boolean, order = [0, 1, 2, 3, 4]) =>
   tourMetric(id, (world, tour): Illustration<Assembly> | null =>
     serversOf(world).length > SERVERS
       ? null
@@ -146,7 +181,7 @@ const assemblyMetric = (id: string, isCounted: boolean) =>
           type: "illustration",
           name: "raft-membership/council",
           title: "Who counts?",
-          facts: assemblyOf(world, tour, isCounted),
+          facts: assemblyOf(world, tour, isCounted, order),
         },
   );
 
@@ -199,24 +234,32 @@ const overlap = currentMetric(
 
 /** How far the leader has come with joint consensus. */
 export interface Phase {
-  readonly phase: "old" | "joint" | "switching" | "done";
+  readonly phase: "old" | "joint" | "stored" | "switching" | "done";
 }
 
-function phaseOf({ members: { index, configuration }, commitIndex }: RaftContext): Phase["phase"] {
+function phaseOf(hub: NodeState, world: World): Phase["phase"] {
+  const {
+    members: { index, configuration },
+    commitIndex,
+  } = raftOf(hub)!;
   if (index === 0) return "old";
-  if (isJoint(configuration)) return "joint";
+  if (isJoint(configuration))
+    return councilsOf(hub, runningIn(world)).every(
+      ({ backers, voters }) => backers.length >= majority(voters.length),
+    )
+      ? "stored"
+      : "joint";
   return index > commitIndex ? "switching" : "done";
 }
 
 const phases = figureMetric("phases", (world): Illustration<Phase> | null => {
   const hub = hubOf(world);
-  const raft = hub && raftOf(hub);
-  if (!raft) return null;
+  if (!hub) return null;
   return {
     type: "illustration",
     name: "raft-membership/phases",
     title: "From the old list to the new one",
-    facts: { phase: phaseOf(raft) },
+    facts: { phase: phaseOf(hub, world) },
   };
 });
 
@@ -243,6 +286,8 @@ const fork = figureMetric("fork", (world): Illustration<Fork> => {
 export const illustrations = [
   assemblyMetric("council", true),
   assemblyMetric("uncounted", false),
+  // In the 2015 bug, D changes sides, so it sits between the two.
+  assemblyMetric("regrouped", true, [0, 1, 3, 2, 4]),
   overlap,
   phases,
   fork,

@@ -38,7 +38,7 @@ export const rules: readonly Rule[] = [
 export const parameters: readonly Parameter[] = [
   {
     id: "method",
-    label: "Membership changes",
+    label: "Change method",
     help: "Whether a change adds or removes a single server, or uses joint consensus to change any number.",
     values: [
       { value: "single", label: "One at a time" },

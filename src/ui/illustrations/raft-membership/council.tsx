@@ -4,9 +4,11 @@ import {
   along,
   Arrow,
   At,
+  Bubble,
   Chip,
   color,
   Envelope,
+  FAINT,
   Handle,
   Link,
   Panel,
@@ -28,6 +30,8 @@ const WIDE = { banner: 88, top: 166, board: [120, 136], floor: 316, bench: 390 }
 const NARROW = { banner: 64, top: 108, board: [65, 114], floor: 236, bench: 282 } as const;
 /** With two runs on the stage, there's room only for the banner and the benches. */
 const SHORT = { banner: 68, bench: 48, largeBench: 58 };
+/** Once Alice has landed, the wide banner grows into the room for messages. */
+const SHOWTIME_BANNER = 126;
 
 function Benches({
   facts,
@@ -66,7 +70,7 @@ function Benches({
   ));
 }
 
-/** Draws an arc for each follower's most important message. Heartbeats and repeated copies are left out. */
+/** Draws an arc for each follower's most important message. Heartbeats, repeated copies, and a lesson's no-ops are left out. */
 function Messages({
   facts,
   width,
@@ -90,6 +94,7 @@ function Messages({
   const known = messages.filter(
     ({ from, to, label }) =>
       label !== "heartbeat" &&
+      (isLab || label !== "copy no-op") &&
       !(label.startsWith("copy") && isCaughtUp(from, to)) &&
       !isCut(from, to) &&
       !(label === "ok" && isSettled) &&
@@ -153,7 +158,7 @@ function Picture(props: PictureProps<Assembly>) {
   // In the lab, the servers that Alice can reach come first, so that a partition needs only one wall.
   const sideOf = ({ id }: Member) => Number(isLab && isCut("c1", id));
   const members = props.facts.members.toSorted((a, b) => sideOf(a) - sideOf(b));
-  const clients = isLab ? props.facts.clients : withRegret(props.facts.clients);
+  const clients = isLab ? props.facts.clients : withRegret(props.facts);
   const facts = { ...props.facts, members, clients };
   const ids = facts.members.map(({ id }) => id);
   const cuts = useCuts(
@@ -179,7 +184,15 @@ function Picture(props: PictureProps<Assembly>) {
         />
       </>
     );
-  const { banner, top, board, floor, bench } = isWide ? WIDE : NARROW;
+  const layout = isWide ? WIDE : NARROW;
+  const { top, board, floor, bench } = layout;
+  const traveler = isWide && !isLab ? clients.find(({ flewTo }) => flewTo !== null) : undefined;
+  const banner = traveler ? SHOWTIME_BANNER : layout.banner;
+  const isPowerless = ({ id, term }: Member) =>
+    members.some((other) => other.role === "leader" && other.term > term) &&
+    facts.councils.some(
+      (council) => council.owner === id && 2 * council.backers.length <= council.voters.length,
+    );
   const pitch = width / facts.members.length;
   // The toy's voters are the first servers in the row.
   const voters = dialFor("set voters")?.value;
@@ -241,40 +254,50 @@ function Picture(props: PictureProps<Assembly>) {
             width={board[0]}
             height={board[1]}
             isUnknown={deciding !== null && deciding !== member.id}
+            isPowerless={isPowerless(member)}
             isSeated={facts.councils.some((council) => council.voters.includes(member.id))}
           />
         </At>
       ))}
-      <Messages
-        {...props}
-        facts={facts}
-        hasLabels={(isWide || cuts === null) && linked.length === 0}
-      />
+      {traveler ? (
+        <Bubble
+          x={width - 80}
+          y={banner - 3}
+          side="below"
+          text={
+            traveler.state === "misled"
+              ? `Where’s ${traveler.id}?!`
+              : isForChild
+                ? "Hooray!"
+                : "Encore!"
+          }
+          hue={traveler.state === "misled" ? "bad" : "good"}
+          size={15}
+        />
+      ) : (
+        <Messages
+          {...props}
+          facts={facts}
+          hasLabels={(isWide || cuts === null) && linked.length === 0}
+        />
+      )}
+      {/* The first server's links share one cable, so that each cut is directly above the other server. */}
+      {linked.length > 0 && (
+        <path
+          d={`M${pitch / 2 + 8} ${top} V${banner + 8} H${width - pitch / 2 + 8}`}
+          strokeWidth={3}
+          style={{ fill: "none", stroke: FAINT }}
+        />
+      )}
       {linked.map((id, i) => (
         <Link
           key={id}
           a={ids[0]!}
           b={id}
-          from={[pitch / 2 + 8, top - 3]}
-          to={[(i + 1.5) * pitch + 8, top - 3]}
-          bend={isWide ? 12 + 15 * i : 10 + 6 * i}
+          from={[(i + 1.5) * pitch + 8, banner + 8]}
+          to={[(i + 1.5) * pitch + 8, top - 2]}
         />
       ))}
-      {isWide &&
-        !isForChild &&
-        linked.map(
-          (id, i) =>
-            isCut(ids[0]!, id) && (
-              <Chip
-                key={id}
-                x={(i / 2 + 1) * pitch + 8}
-                y={top - 15 * (i + 1)}
-                text={`${ids[0]}–${id}`}
-                hue="bad"
-                size={15}
-              />
-            ),
-        )}
       <Cuts text={cuts} x={width / 2} y={banner + 14} />
       <Benches
         facts={facts}

@@ -20,8 +20,8 @@ const MILESTONES = [
   ["new list\ncommitted", 0.86],
 ] as const;
 
-/** Where the leader is in each phase. It appends the new list as soon as the joint entry is committed. */
-const PLACES = { old: 0.05, joint: 0.265, switching: 0.735, done: 0.93 };
+/** Where the leader is in each phase. It appends the new list as soon as it learns that the joint entry is committed. */
+const PLACES = { old: 0.05, joint: 0.265, stored: 0.5, switching: 0.735, done: 0.93 };
 
 function Picture({ facts: { phase }, width, height }: PictureProps<Phase>) {
   const axis = height - 50;
@@ -66,6 +66,7 @@ function Picture({ facts: { phase }, width, height }: PictureProps<Phase>) {
 const WORDS = {
   old: "The leader uses the old list.",
   joint: "The leader has appended both lists.",
+  stored: "A majority of each list has stored both lists.",
   switching: "Both lists are committed, and the leader has appended the new one.",
   done: "The new list is committed.",
 };

@@ -43,7 +43,7 @@ export function Bench({
   isLeaderless,
   lost,
 }: BenchProps) {
-  const { isForChild, isCut, you } = useEnvironment();
+  const { isForChild, isCut } = useEnvironment();
   const { owner, age, voters, subject, backers } = council;
   const hue = hueOfList(voters);
   const pitch = Math.min(isLarge ? 66 : 44, (width - 16) / voters.length);
@@ -62,7 +62,7 @@ export function Bench({
     <>
       {voters.map((id, i) => {
         const isBacker = marksBackers && lost === null && backers.includes(id);
-        const isAway = you === null && !isBacker && id !== owner && isCut(owner, id);
+        const isAway = !isBacker && id !== owner && isCut(owner, id);
         const side = Math.min(pitch - 5, seat + 2);
         return (
           <At key={id} x={(i - (voters.length - 1) / 2) * pitch}>
@@ -82,12 +82,14 @@ export function Bench({
               />
             </Explained>
             {isForChild ? (
-              <Head
-                id={id}
-                mood={down.includes(id) ? "asleep" : "happy"}
-                y={-0.46 * seat}
-                size={0.7 * side}
-              />
+              <At opacity={isAway ? 0.35 : 1}>
+                <Head
+                  id={id}
+                  mood={down.includes(id) ? "asleep" : "happy"}
+                  y={-0.46 * seat}
+                  size={0.7 * side}
+                />
+              </At>
             ) : (
               <>
                 {isLarge && !isAway && (
@@ -112,6 +114,9 @@ export function Bench({
             {isBacker && (
               <Emblem name="raised-hand" x={0.46 * side} y={-seat - 1} size={0.62 * seat} />
             )}
+            {down.includes(id) && isForChild && (
+              <Emblem name="zzz" x={0.4 * side} y={-seat} size={0.6 * seat} />
+            )}
             {down.includes(id) && !isForChild && (
               <Mark kind="cross" x={0.36 * side} y={-seat} size={0.4 * seat} />
             )}
@@ -131,7 +136,7 @@ export function Bench({
       {lost !== null ? (
         <Chip
           y={front / 2 + 2}
-          text={isRoomy ? `${lost}? Not in our logs.` : `${lost} is lost`}
+          text={isRoomy && !isForChild ? `${lost}? Not in our logs.` : `${lost} is lost`}
           hue="bad"
           look="solid"
           size={isLarge ? 17 : 13}

@@ -2,11 +2,13 @@
 import type { Member } from "../../../../lessons/raft-membership/illustrations.ts";
 import {
   At,
+  Bubble,
   Chip,
   Clickable,
   color,
   Crown,
   EDGE,
+  Emblem,
   Explained,
   Head,
   hueOf,
@@ -27,6 +29,7 @@ const LIST_HUES: Readonly<Record<string, Hue>> = {
   "n1 n2 n3 n4": "cyan",
   "n1 n2 n3 n4 n5": "purple",
   "n1 n2 n4": "lime",
+  "n1 n3 n4 n5": "indigo",
 };
 
 export const hueOfList = (voters: readonly string[]): Hue =>
@@ -79,14 +82,17 @@ function Letters({ ids, size, gap }: { ids: readonly string[]; size: number; gap
   return <Text text={ids.map(useEnvironment().nameOf).join(gap)} size={size} />;
 }
 
-/** Draws the end of a log as small blocks, each with its term. */
+/** Draws the end of a log as small blocks, each with its term. An ellipsis stands for the earlier entries. */
 function Log({ member: { log, commitIndex }, width }: { member: Member; width: number }) {
   const pitch = (width > 80 ? 10 : 7) + 8 * String(log.at(-1)?.term ?? 0).length;
   const count = Math.floor(width / pitch);
   return log.slice(-count).map(({ index, term, text }, i) => {
+    const x = (i - (count - 1) / 2) * pitch;
+    if (i === 0 && index > 1 && log.length > 1)
+      return <Text key={index} x={x} text="…" size={13} />;
     const [hue, isCommitted] = [hueOf(term), index <= commitIndex];
     return (
-      <At key={index} x={(i - (count - 1) / 2) * pitch}>
+      <At key={index} x={x}>
         <rect
           x={1 - pitch / 2}
           y={-8.5}
@@ -111,18 +117,41 @@ interface ClipboardProps {
   readonly isUnknown: boolean;
   /** Whether a leader counts this server as a voter, even if its own list is behind. */
   readonly isSeated: boolean;
+  /** Whether another leader has a higher term, and this one has no majority. */
+  readonly isPowerless: boolean;
 }
 
 /** Draws a server's name and term, its lists, the last city in its log, and the log. The origin is the top's middle. */
-export function Clipboard({ member, width, height, isUnknown, isSeated }: ClipboardProps) {
-  const { isForChild, you, nodeOf } = useEnvironment();
+export function Clipboard({
+  member,
+  width,
+  height,
+  isUnknown,
+  isSeated,
+  isPowerless,
+}: ClipboardProps) {
+  const { isForChild, isLab, you, nodeOf } = useEnvironment();
   const { id, role, term, lists, write, commitIndex, isLearner, isListCommitted } = member;
   const [right, isWide] = [width / 2, width > 100];
   const header = isWide ? 25 : 21;
   const inner = width - (isWide ? 18 : 8);
   // The learner has to work out whether a leader counts itself.
   const isOutsider = role !== "leader" && !isSeated && !lists.flat().includes(id);
-  const note = isLearner ? "learner" : !isOutsider ? null : isWide ? "not a voter" : "no vote";
+  const outsider = member.isRemoved
+    ? "removed"
+    : !isOutsider
+      ? null
+      : isWide
+        ? "not a voter"
+        : "no vote";
+  const note = isLearner ? "learner" : outsider;
+  // The lab marks every crash, but in a lesson, a removed server is no longer a failure.
+  const isRetired = member.isRemoved && !isLab && !isForChild;
+  const says = member.isRefusing
+    ? "Not yet, a1!"
+    : isRetired && isOutsider && role !== "down"
+      ? "So long!"
+      : null;
   const rows = isWide ? [42, 69, 96] : [34, 55, 77];
   // The frame has the color of the newest list, which shows who agrees with whom.
   const newest = isUnknown ? undefined : lists.at(-1);
@@ -180,12 +209,16 @@ export function Clipboard({ member, width, height, isUnknown, isSeated }: Clipbo
         {isUnknown ? (
           <Text y={height / 2 + 10} text="?" size={28} hue="gray" />
         ) : role === "down" ? (
-          <Text
-            y={height / 2 + 10}
-            text={isForChild ? "asleep" : "down"}
-            size={isWide ? 22 : 15}
-            hue="gray"
-          />
+          <>
+            {isForChild && <Head id={id} mood="asleep" y={0.45 * height} size={0.3 * height} />}
+            {isRetired && <Emblem name="luggage" y={0.45 * height} size={0.36 * height} />}
+            <Text
+              y={(isForChild || isRetired ? 0.78 : 0.58) * height}
+              text={isForChild ? "asleep" : isRetired ? "removed" : "down"}
+              size={isWide ? 20 : 14}
+              hue="gray"
+            />
+          </>
         ) : (
           <>
             {lists.map((voters, i) => (
@@ -236,13 +269,29 @@ export function Clipboard({ member, width, height, isUnknown, isSeated }: Clipbo
         )}
       </Clickable>
       {role === "leader" && (
-        <Crown
-          x={isWide ? 22 - right + (isForChild ? 40 : 0) : 14 - right}
-          y={-8}
-          size={isWide ? 32 : 22}
+        <At x={isWide ? 22 - right + (isForChild ? 40 : 0) : 14 - right} y={-8}>
+          <Explained
+            as={isPowerless && "Faded crown: an outdated leader with no majority"}
+            forChild={isPowerless && "Pale crown: a captain without enough players"}
+          >
+            <g opacity={isPowerless ? 0.4 : 1} transform={isPowerless ? "rotate(-25)" : undefined}>
+              <Crown size={isWide ? 32 : 22} />
+            </g>
+          </Explained>
+        </At>
+      )}
+      {says && !isLab && !isUnknown && (
+        <Bubble
+          x={isWide ? 24 : 14}
+          y={-9}
+          text={says}
+          size={isWide ? 17 : 13}
+          shift={member.isRefusing ? 10 : 0}
         />
       )}
-      {role === "down" && !isForChild && <Mark kind="cross" x={right - 3} y={-3} size={18} />}
+      {role === "down" && !isForChild && !isRetired && (
+        <Mark kind="cross" x={right - 3} y={-3} size={18} />
+      )}
       {nodeOf(id)?.status === "paused" && <Chip y={height + 10} text="paused" size={13} />}
       {you === id && <Chip y={height + 8} text="You" hue="blue" look="solid" size={13} />}
     </>
