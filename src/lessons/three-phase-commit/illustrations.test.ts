@@ -73,3 +73,14 @@ test.each([
     facts: { needsMajority, hasPreCommit: true },
   });
 });
+
+test("a backup loses its crown when it follows the majority's decision", () => {
+  expect(factsAt("7-quorums", 4.5, "street")).toMatchObject({
+    shops: [{ isBackup: false }, { isBackup: true }, { isBackup: false }],
+  });
+});
+
+test("the second booking gets the whole party", () => {
+  const booked = { state: "committed" };
+  expect(factsAt("7-quorums", 5.8, "party")).toMatchObject({ shops: [booked, booked, booked] });
+});

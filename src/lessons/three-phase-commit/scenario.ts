@@ -36,6 +36,7 @@ import { bookingsServed } from "../../protocols/two-phase-commit/progress.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import {
   labStreet,
+  party,
   rounds,
   stateDiagram,
   street,
@@ -195,6 +196,7 @@ export const scenario = lesson({
     street,
     labStreet,
     rounds,
+    party,
   ],
   // Every node can be down at the same time.
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.1, down: 6 },

@@ -1,4 +1,4 @@
-/** Collects the facts for the street, the state diagram, and the sequence diagram. */
+/** Collects the facts for the street, the state diagram, the party, and the sequence diagram. */
 import {
   figureMetric,
   MILLISECOND,
@@ -34,8 +34,11 @@ const isTwoPhase = ({ settings }: World): boolean =>
 
 /** Gives a prepared shop its three-phase state. With quorums, its record has the number of the attempt. */
 function withStance(shop: Shop, node: NodeState, world: World): Shop {
-  const isBackup = participants.getContext(node)?.started?.tx === shop.tx;
-  if (shop.lock === null) return { ...shop, isBackup };
+  const context = participants.getContext(node);
+  const isBackup = context?.started?.tx === shop.tx;
+  // With quorums, a backup that finished without any acknowledgments followed someone else's decision.
+  const hasYielded = needsQuorum(world.settings) && context?.acks.length === 0;
+  if (shop.lock === null) return { ...shop, isBackup: isBackup && !hasYielded };
   const progress = node.disk["progress"] as Progress | undefined;
   // The disk can still have the progress of an earlier transaction.
   const { stance = "uncertain", accepted }: Partial<Progress> =
@@ -123,6 +126,13 @@ export const stateDiagram = figureMetric("states", (world): Illustration<States>
   type: "illustration",
   name: "three-phase-commit/states",
   title: "Each participant’s state",
+  facts: { shops: threePhaseStreet(world).shops, isTwoPhase: isTwoPhase(world) },
+}));
+
+export const party = figureMetric("party", (world): Illustration<States> => ({
+  type: "illustration",
+  name: "three-phase-commit/party",
+  title: "The big day",
   facts: { shops: threePhaseStreet(world).shops, isTwoPhase: isTwoPhase(world) },
 }));
 

@@ -6,18 +6,17 @@ import {
   At,
   Bubble,
   color,
-  Emblem,
   Explained,
   Mark,
   SCENERY,
   Text,
   tint,
-  useEnvironment,
   type Drawing,
   type PictureProps,
   type Point,
 } from "../kit/index.ts";
 import { Good, hueOfWord } from "../two-phase-commit/parts/Goods.tsx";
+import { Grandma } from "./parts/Grandma.tsx";
 
 type Move = readonly [from: ShopState, to: ShopState, label: string];
 
@@ -54,14 +53,13 @@ const spaceOf = ({ state }: Shop): ShopState =>
   state === "in doubt" ? "prepared" : state === "abortable" ? "uncertain" : state;
 
 /** Draws the guest of honor, who comments on the state of her party. */
-function Grandma({ facts: { shops }, width, height }: PictureProps<States>) {
+function Commentary({ facts: { shops }, width, height }: PictureProps<States>) {
   const size = 0.2 * height + 28;
   const isOff = shops.some(({ state }) => state === "aborted");
   const isOn = shops.every(({ state }) => state === "committed");
   return (
-    <At x={width - 0.65 * size} y={height - 0.55 * size}>
-      <Emblem name="old-woman-medium-dark" size={size} />
-
+    <At x={width - 0.65 * size} y={height - 0.64 * size}>
+      <Grandma size={0.64 * size} mood={isOff ? "sad" : isOn ? "happy" : "neutral"} />
       <Bubble
         x={-0.5 * size}
         side="left"
@@ -85,7 +83,6 @@ function Picture(props: PictureProps<States>) {
     width,
     height,
   } = props;
-  const { isForChild } = useEnvironment();
   const [isTall, isNarrow] = [height > 250, width < 500];
   const moves = isTwoPhase ? TWO_PHASES : THREE_PHASES;
   const spaces = [...new Set(moves.flatMap(([from, to]) => [from, to]))];
@@ -102,7 +99,7 @@ function Picture(props: PictureProps<States>) {
   return (
     <>
       <rect width={width} height={height} style={{ fill: SCENERY.wall }} />
-      {!isForChild && !isNarrow && <Grandma {...props} />}
+      {!isNarrow && <Commentary {...props} />}
       {moves.map(([from, to, label]) => (
         <Explained
           key={from + to}
@@ -169,7 +166,7 @@ function Picture(props: PictureProps<States>) {
           group.length === 1 ? [0, 1.25 * radius] : [0.46 * radius, 0.78 * radius];
         return (
           <At key={shop.id} x={x - reach * Math.sin(angle)} y={y - reach * Math.cos(angle)}>
-            <Explained as={PIECES[i] ?? false} forChild={PIECES[i] ?? false}>
+            <Explained as={PIECES[i] ?? false}>
               <Good index={i} size={size} isFaded={shop.isDown} />
             </Explained>
             {shop.isDown && <Mark kind="cross" x={size / 2} y={size / 3} size={16} />}

@@ -1,2 +1,54 @@
 /** The street from the two-phase commit lesson, with this protocol’s states and backups. */
-export { streetDrawing as default } from "../two-phase-commit/parts/street-drawing.tsx";
+import type { Street } from "../../../protocols/two-phase-commit/street.ts";
+import { Bubble, type Drawing, type PictureProps, type Traveler } from "../kit/index.ts";
+import { layoutOf } from "../two-phase-commit/parts/layout.ts";
+import { streetDrawing } from "../two-phase-commit/parts/street-drawing.tsx";
+
+const isConfirmation = ({ label }: Traveler): boolean => label === "done";
+
+/** Returns the messages that explain the outcome. */
+function messagesOf({ facts, messages, width }: PictureProps<Street>): readonly Traveler[] {
+  if (facts.isLab) return messages;
+  const decider =
+    facts.needsMajority && facts.shops.find(({ isBackup, lock }) => isBackup && lock === null);
+  const kept = messages
+    // Once a majority has decided, the other nodes only repeat its backup’s decision.
+    .filter(
+      ({ from, label }) => !decider || from === decider.id || !["commit", "abort"].includes(label),
+    )
+    // A phone has room for one label, which belongs on the pre-commit that arrives.
+    .filter(({ fate, label }) => width > 500 || fate !== "lost" || label !== "pre-commit");
+  // The coordinator's side of a split decision stays visible only if it has the last message.
+  return facts.shops.some(({ isMissing }) => isMissing)
+    ? kept.toSorted((a, b) => Number(isConfirmation(a)) - Number(isConfirmation(b)))
+    : kept;
+}
+
+function Picture(props: PictureProps<Street>) {
+  const { shops, isLab, isDown } = props.facts;
+  const { columns, top, shopHeight, isFull, isNarrow } = layoutOf(props.width, props.height);
+  const band = shops[2];
+  const isSolo =
+    !isLab &&
+    isFull &&
+    isDown &&
+    band?.isBackup &&
+    band.lock === null &&
+    shops.every((shop) => shop.isDown === (shop !== band));
+  return (
+    <>
+      <streetDrawing.Picture {...props} messages={isSolo ? [] : messagesOf(props)} />
+      {isSolo && (
+        <Bubble
+          x={columns[2]!}
+          y={top + shopHeight + 6}
+          side="below"
+          text={isNarrow ? "Drum solo!" : "Finally, a drum solo!"}
+          size={isNarrow ? 13 : 18}
+        />
+      )}
+    </>
+  );
+}
+
+export default { ...streetDrawing, Picture } satisfies Drawing<Street>;
