@@ -14,6 +14,17 @@ test("with hybrid clocks, only the typo is discarded", () => {
   });
 });
 
+test("perfect clocks discard Alice’s concurrent write", () => {
+  expect(figureOf(play(scenario, "5-perfect-clocks.txt", 3.2), "street")).toMatchObject({
+    facts: {
+      writes: [
+        { client: "c1", wins: false },
+        { client: "c2", wins: true },
+      ],
+    },
+  });
+});
+
 test("receiving and acknowledging each advance the counter", () => {
   expect(figureOf(play(scenario, "3-go-on-from-there.txt", 1.25), "counter")).toMatchObject({
     facts: {

@@ -64,6 +64,7 @@ export interface Street {
   readonly topic: "stamps" | "drift" | "counter" | "times";
   /** The latest writes, oldest first. `rank` orders them by timestamp, and one `wins` if no write has a higher one. */
   readonly writes: readonly (Price & {
+    client: NodeId;
     at: Micros;
     seconds: number;
     rank: number;
@@ -157,7 +158,9 @@ function choiceOf({ receipt, writes }: Seen): Street["choice"] {
     times: [{ l: receipt.pt, c: 0 }, receipt.own, receipt.at].map((time) => ({
       // Only the latest time's counter matters.
       text:
-        time && time.l > 0 ? describeHLC(time.l === receipt.l ? time : { ...time, c: 0 }) : "none",
+        time && time.l > 0
+          ? describeHLC(time.l === receipt.l ? time : { ...time, c: 0 })
+          : "no stamp",
       isLatest: time?.l === receipt.l,
     })),
     received: receipt.c,
@@ -258,6 +261,7 @@ function factsOf(
     }),
     writes: seen.writes.map((write) => ({
       ...priceOf(write),
+      client: write.client,
       at: write.at,
       seconds: write.stamp.l / 1_000,
       rank: ranked.indexOf(write),
@@ -273,7 +277,7 @@ function factsOf(
   };
 }
 
-const TITLE = "The later timestamp wins";
+const TITLE = "Which price wins?";
 
 /** Creates a picture of two replicas and the clients who use them. */
 const streetOf = (id: string, topic: Street["topic"], shops: NodeId[], clients: NodeId[]) =>

@@ -19,7 +19,8 @@ import {
   type Point,
 } from "../kit/index.ts";
 import { Counter, Drift, Stamps, Times, Undecided } from "./parts/Boards.tsx";
-import { heightOf, readingOf, readout, Shop, SHOP, Trash } from "./parts/Shop.tsx";
+import { heightOf, readingOf, readout, Shop, SHOP, stacked, Trash } from "./parts/Shop.tsx";
+import { Shopper } from "./parts/Shopper.tsx";
 
 type Props = PictureProps<Street>;
 
@@ -27,6 +28,12 @@ const BOARDS = { stamps: Stamps, drift: Drift, counter: Counter, times: Times };
 const TOP = 9;
 /** How wrong an exercise can make a clock, in simulated µs. */
 const OFFSETS = Array.from({ length: 61 }, (_, i) => (i - 30) * 100_000);
+
+const isTypo = (value: string | undefined): boolean => value === "$5" || value === "$50";
+
+/** Returns whether the typo has beaten its correction. */
+const isFireSale = ({ shops }: Street): boolean =>
+  shops.some(({ price, discarded }) => discarded?.lostBy && isTypo(price?.value));
 
 function placesOf({ facts, width, height }: Props) {
   const isStrip = height < 250;
@@ -41,26 +48,33 @@ function placesOf({ facts, width, height }: Props) {
   return { isStrip, isSmall, measures, half, xs, curb, ground, hasSidewalk };
 }
 
-/** Draws a client, who is sad if a shop threw away their newer price. */
-function Client({
-  id,
-  at,
-  size,
-  ...props
-}: Props & { readonly id: string; readonly at: Point; readonly size: number }) {
-  const isLost = props.facts.shops.some(({ discarded }) => discarded?.lostBy === id);
-  const isAsking = props.deciding !== null;
+interface ClientProps extends Props {
+  readonly id: string;
+  readonly at: Point;
+  readonly size: number;
+  /** Whether a shop threw away the price that this client wanted. */
+  readonly isLost: boolean;
+}
+
+/** Draws a client. Only one who is alone takes clicks, because the other exercises are about the shops. */
+function Client({ id, at, size, isLost, facts, deciding }: ClientProps) {
+  const mood = isLost ? "sad" : isFireSale(facts) ? "worried" : undefined;
+  const person = <Person id={id} size={size} mood={deciding === null ? mood : "neutral"} />;
   return (
     <At x={at[0]} y={at[1]}>
-      <Clickable
-        subject={{ type: "node", id }}
-        x={-size / 2}
-        y={-size / 2}
-        width={size}
-        height={size}
-      >
-        <Person id={id} size={size} mood={isAsking ? "neutral" : isLost ? "sad" : undefined} />
-      </Clickable>
+      {facts.clients.length > 1 ? (
+        person
+      ) : (
+        <Clickable
+          subject={{ type: "node", id }}
+          x={-size / 2}
+          y={-size / 2}
+          width={size}
+          height={size}
+        >
+          {person}
+        </Clickable>
+      )}
       <Chip y={size / 2 + 3} text={id} size={13} />
     </At>
   );
@@ -72,7 +86,7 @@ function Sidewalk(props: Props) {
   const { isSmall, xs, curb, ground } = placesOf(props);
   const size = isSmall ? 46 : 74;
   const y = curb - size / 2 - 16;
-  const { nodeOf } = useEnvironment();
+  const { nodeOf, isForChild } = useEnvironment();
   const isAlone = facts.clients.length === 1;
   return facts.clients.map((id, i) => {
     const x = width / 2 + (isAlone ? 0 : (2 * i - 1) * (isSmall ? 44 : 64));
@@ -80,7 +94,12 @@ function Sidewalk(props: Props) {
       !nodeOf(id)?.waitingSince && facts.shops.some(({ discarded }) => discarded?.lostBy === id);
     const bubble = { x, y: y - size / 2 - 2, size: isSmall ? 13 : 14, max: 100 };
     const canSpeak = deciding === null && (!isSmall || isAlone);
-    const isActive = props.messages.some(({ from, to }) => from === id || to === id);
+    const isActive =
+      (isAlone ||
+        !facts.shops.some(({ discarded }) => discarded) ||
+        facts.writes.at(-1)?.client === id ||
+        Boolean(nodeOf(id)?.waitingSince)) &&
+      props.messages.some(({ from, to }) => from === id || to === id);
     // A client's bubble already says what a reply said.
     const messages = props.messages
       .filter(({ to, from }) => deciding === null || [to, from].includes(deciding))
@@ -104,13 +123,13 @@ function Sidewalk(props: Props) {
             )
           );
         })}
-        <Client {...props} id={id} at={[x, y]} size={size} />
+        <Client {...props} id={id} at={[x, y]} size={size} isLost={isMisled} />
         {isAlone && facts.carried && (
           <Chip
             x={x + (isSmall ? 26 : 42)}
             y={y + size / 2 + (isSmall ? 3 : 0)}
             anchor="start"
-            text={`${facts.carried.isSent ? "sent" : isSmall ? "has" : "receipt:"} ${facts.carried.stamp}`}
+            text={`${facts.carried.isSent ? "sent" : isSmall ? "has" : "has seen"} ${facts.carried.stamp}`}
             size={isSmall ? 13 : 16}
             hue="blue"
             look="solid"
@@ -118,7 +137,11 @@ function Sidewalk(props: Props) {
         )}
         {canSpeak &&
           (isMisled ? (
-            <Bubble {...bubble} text={"But it said\n“Saved”!"} hue="warning" />
+            <Bubble
+              {...bubble}
+              text={isForChild ? "But Fox\nsaid okay!" : "But it said\n“Saved”!"}
+              hue="warning"
+            />
           ) : (
             isActive && <Speech id={id} {...bubble} />
           ))}
@@ -157,9 +180,20 @@ function Wire(props: Props) {
   const [left, right, y] = [xs[0]! + half + 4, xs[1]! - half - 4, isSmall ? 88 : 128];
   const shown = messages
     .filter(
-      ({ label, fate }) => label !== "Ack" || (facts.topic === "counter" && fate === "flying"),
+      ({ label, fate, from }) =>
+        label !== "Ack" || (facts.topic === "counter" && fate === "flying" && from === b),
     )
-    .map((one) => (isSmall ? { ...one, label: one.label.replace(" · ", "\n") } : one));
+    // The learner sees a price only when it's about to arrive.
+    .filter(({ progress }) => deciding === null || progress > 0.5)
+    // A resent price adds nothing, unless the earlier copy was lost.
+    .filter(
+      (one, i, all) =>
+        one.fate !== "flying" ||
+        !all
+          .slice(0, i)
+          .some(({ label, to, fate }) => label === one.label && to === one.to && fate !== "lost"),
+    )
+    .map((one) => (isSmall ? { ...one, label: stacked(...one.label.split(" · ")) } : one));
   const offered =
     deciding === null
       ? undefined
@@ -194,7 +228,8 @@ function Wire(props: Props) {
             (crossed.from === a ? crossed.progress : 1 - crossed.progress) * (right - left - 132)
           }
           y={y - 30}
-          text={crossed.from === a ? `${crossed.label} ›` : `‹ ${crossed.label}`}
+          text={crossed.label}
+          points={crossed.from === a ? "right" : "left"}
           hue={hueOf(crossed.value!)}
           look="solid"
           size={13}
@@ -207,27 +242,41 @@ function Wire(props: Props) {
 /** Draws the board under the shops. During a choice, it shows only what the learner's replica knows. */
 function Board({ height, ...props }: Props) {
   const { facts, width, time, messages, deciding } = props;
-  const area = { facts, width, height, time };
+  const area = { facts: { ...facts, writes: facts.writes.slice(-2) }, width, height, time };
   const Topic = deciding === null ? BOARDS[facts.topic] : Counter;
   if (deciding === null || facts.topic !== "times") return <Topic {...area} />;
   const { memory } = facts.shops.find(({ id }) => id === deciding) ?? {};
   const next = messages.find(({ to, fate }) => to === deciding && fate === "flying");
-  const texts = [readout(time), memory ?? "nothing", next?.label.split(" · ")[1] ?? "none"];
+  const texts = [readout(time), memory ?? "nothing", next?.label.split(" · ")[1] ?? "no stamp"];
   return <Undecided texts={texts} width={width} height={height} />;
 }
 
 /** Lets the learner wind the second shop's clock along the bottom of its front. */
 function Winder(props: Props) {
   const { xs, half, ground, measures } = placesOf(props);
+  const setting = `clock ${props.facts.shops[1]!.id}`;
+  if (!useEnvironment().dialFor(setting, OFFSETS)) return null;
   return (
-    <Handle
-      setting={`clock ${props.facts.shops[1]!.id}`}
-      stops={OFFSETS}
-      at={(offset) => [
-        xs[1]! + ((half - 18) * offset) / OFFSETS.at(-1)!,
-        ground - measures.sill / 2,
-      ]}
-    />
+    <>
+      {["slow", "fast"].map((text, i) => (
+        <Text
+          key={text}
+          x={xs[1]! + (2 * i - 1) * (half - 18)}
+          y={ground + 9}
+          text={text}
+          size={13}
+          hue="blue"
+        />
+      ))}
+      <Handle
+        setting={setting}
+        stops={OFFSETS}
+        at={(offset) => [
+          xs[1]! + ((half - 18) * offset) / OFFSETS.at(-1)!,
+          ground - measures.sill / 2,
+        ]}
+      />
+    </>
   );
 }
 
@@ -253,6 +302,19 @@ function Picture(props: Props) {
   if (height < ground) return <Stamps facts={facts} time={time} width={width} height={height} />;
   const isWide = width >= 500;
   const strip = { x: 2 * half + 16, width: width - 4 * half - 110 };
+  const loser = facts.writes.find(
+    ({ value }) =>
+      !isTypo(value) && facts.shops.some(({ discarded }) => discarded?.value === value),
+  );
+  const aside = isWide ? width - 2 * half - 50 : width / 2;
+  // The shopper stands where the trash can isn't needed.
+  const shopperSide =
+    isFireSale(facts) &&
+    !isSmall &&
+    !isForChild &&
+    facts.shops.every(({ price }) => isTypo(price?.value))
+      ? Number(!facts.shops[1]!.discarded)
+      : null;
   return (
     <>
       <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
@@ -283,9 +345,19 @@ function Picture(props: Props) {
       {facts.shops.map((shop, side) => (
         <g key={shop.id}>
           <At x={xs[side]!} y={TOP}>
-            <Shop shop={shop} time={time} measures={measures} isHidden={isHidden(shop.id)} />
+            <Shop
+              shop={isStrip ? { ...shop, memory: null } : shop}
+              time={time}
+              measures={measures}
+              isHidden={isHidden(shop.id)}
+            />
           </At>
-          {hasSidewalk && shop.discarded && !isHidden(shop.id) && (
+          {side === shopperSide && (
+            <At x={xs[side]! + (2 * side - 1) * 86} y={curb - 5}>
+              <Shopper inward={1 - 2 * side} />
+            </At>
+          )}
+          {hasSidewalk && shop.discarded && deciding === null && side !== shopperSide && (
             <At x={xs[side]! + (2 * side - 1) * (isSmall ? 33 : 64)} y={curb - 7}>
               <Trash discarded={shop.discarded} isSmall={isSmall} />
             </At>
@@ -296,15 +368,19 @@ function Picture(props: Props) {
         <>
           <Client
             {...props}
-            id={facts.clients.at(-1)!}
-            at={[isWide ? width - 2 * half - 50 : width / 2, ground - 40]}
+            id={loser?.client ?? facts.clients.at(-1)!}
+            isLost={loser !== undefined}
+            at={[aside, ground - 40]}
             size={60}
           />
+          {loser && (
+            <Bubble x={aside} y={ground - 74} text={`${loser.value} lost!`} max={50} hue="bad" />
+          )}
           {!isWide && facts.shops[0]!.memory === null && <SkewWinder {...props} />}
           {isWide && (
-            <At x={strip.x} y={24}>
-              <rect width={strip.width} height={126} rx={10} style={{ fill: SCENERY.paper }} />
-              <Stamps facts={facts} time={time} width={strip.width} height={126} />
+            <At x={strip.x} y={14}>
+              <rect width={strip.width} height={158} rx={10} style={{ fill: SCENERY.paper }} />
+              <Stamps facts={facts} time={time} width={strip.width} height={158} />
             </At>
           )}
         </>

@@ -16,7 +16,7 @@ import {
   tint,
   useEnvironment,
 } from "../../kit/index.ts";
-import { readout } from "./Shop.tsx";
+import { stacked } from "./Shop.tsx";
 
 interface BoardProps {
   readonly facts: Street;
@@ -32,7 +32,9 @@ const NUMBER = { depth: 24, reach: 19 };
 export function Stamps({ facts: { writes, shops }, width, height, time }: BoardProps) {
   const isNarrow = width < 500;
   const [left, right, size] = isNarrow ? [58, width - 12, 13] : [104, width - 24, 15];
-  const [top, bottom] = [size + 13, height - size - 13];
+  // A toy's handle needs room between the bottom axis and its labels.
+  const drop = useEnvironment().dialFor("set skew") ? 12 : 0;
+  const [top, bottom] = [size + 13, height - size - 13 - drop];
   const times = writes.flatMap(({ at, seconds }) => [at / 1e6, seconds]);
   const from =
     times.length > 0
@@ -104,13 +106,13 @@ export function Stamps({ facts: { writes, shops }, width, height, time }: BoardP
             <Text
               x={above[i]!}
               y={top - size}
-              text={`${value} at ${readout(at)}`}
+              text={`${value} at ${(Math.floor(at / 1e3) / 1e3).toFixed(1)} s`}
               size={size}
               hue={hue}
             />
             <Chip
               x={labelOf(write)}
-              y={bottom + size}
+              y={bottom + size + drop}
               text={wins ? `${stamp} wins` : stamp}
               size={size - (isNarrow ? 0 : 1)}
               hue={hue}
@@ -122,7 +124,7 @@ export function Stamps({ facts: { writes, shops }, width, height, time }: BoardP
       {writes[0] && shops[0]!.memory === null && (
         <Handle
           setting="set skew"
-          at={(skew) => [xOf((writes[0]!.at + skew) / 1e6), bottom - 5]}
+          at={(skew) => [xOf((writes[0]!.at + skew) / 1e6), bottom]}
           isBare
         />
       )}
@@ -194,7 +196,7 @@ export function Counter({ facts, width, height }: BoardProps) {
       <Text
         x={width / 2}
         y={0.14 * height}
-        text={`${facts.shops[1]!.id} adds 1 for every message, in or out`}
+        text={`${facts.shops[1]!.id} adds 1 to receive and 1 to send`}
         size={isNarrow ? 13 : 15}
         hue="gray"
       />
@@ -294,7 +296,7 @@ export function Times(props: BoardProps) {
       <Chip
         x={result}
         y={height / 2}
-        text={`${price.value}\n${price.stamp}`}
+        text={stacked(price.value, price.stamp)}
         size={isNarrow ? 14 : 22}
         width={isNarrow ? 76 : 116}
         hue={hueOf(price.value)}

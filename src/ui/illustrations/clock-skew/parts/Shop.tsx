@@ -42,6 +42,9 @@ export const readingOf = (clock: Clock | null | undefined, time: number): number
 export const readout = (micros: number): string =>
   `${(Math.floor(micros / 1e5 + 1e-6) / 10).toFixed(1)} s`;
 
+/** Puts a price above another line. The child’s story renames a price inside a text only if a space comes before it. */
+export const stacked = (...lines: string[]): string => ` ${lines.join("\n")}`;
+
 /** Draws a price tag with its timestamp, centered on its origin. */
 function Tag({ price, isSmall }: { readonly price: Price; readonly isSmall: boolean }) {
   const [w, h] = isSmall ? [40, 25] : [50, 36];
@@ -89,7 +92,7 @@ function Tag({ price, isSmall }: { readonly price: Price; readonly isSmall: bool
   );
 }
 
-function Television() {
+export function Television() {
   return (
     <g {...OUTLINE}>
       <path d="M-14 30 H14 M0 18 V30" strokeWidth={4} />
@@ -143,6 +146,10 @@ export function Shop({
   const dial = Math.max(4 * m.digits, measure(readout(reading), m.digits, 800) + 10);
   const name = isForChild || isSmall ? id : `Replica ${id}`;
   const size = isSmall ? 13 : 16;
+  // A memory that the wall clock has passed no longer matters, unless the picture explains its counter.
+  const isPassed =
+    memory !== null && !memory.includes("#") && Number.parseFloat(memory) <= reading / 1e6 + 0.05;
+  const brief = memory === "nothing" ? "no memory yet" : `memory: ${memory}`;
   return (
     <Clickable
       subject={{ type: "node", id }}
@@ -229,7 +236,7 @@ export function Shop({
         ) : (
           <>
             {!isTiny && (
-              <At x={-0.59 * half - (isSmall ? 5 : 0)} scale={isSmall ? 0.42 : 1}>
+              <At x={isSmall ? -47 : -59} scale={isSmall ? (isForChild ? 0.42 : 0.32) : 0.94}>
                 {isForChild ? (
                   <Head id={id} mood={isDown ? "asleep" : "happy"} size={54} />
                 ) : (
@@ -261,17 +268,19 @@ export function Shop({
         (isSmall ? (
           <Text
             y={height - m.sill / 2}
-            text={isTiny ? memory : `memory ${memory}`}
+            text={isTiny ? memory : isPassed ? "uses its clock" : brief}
             size={size}
             hue="blue"
           />
+        ) : isPassed ? (
+          <Text y={height - m.sill / 2} text="uses its own clock" hue="gray" />
         ) : (
           <Chip
             y={height - m.sill / 2}
             text={`remembers ${memory}`}
             size={size - 1}
             hue="blue"
-            look={Number.parseFloat(memory) > reading / 1e6 ? "solid" : "soft"}
+            look={memory === "nothing" ? "open" : "solid"}
           />
         ))
       )}
@@ -293,7 +302,13 @@ export function Trash({
       {discarded && (
         <Chip
           y={isSmall ? (isLost ? -52 : -44) : -64}
-          text={isLost ? `${discarded.value}${isSmall ? "\n" : " "}lost!` : discarded.value}
+          text={
+            isLost
+              ? isSmall
+                ? stacked(discarded.value, "lost!")
+                : `${discarded.value} lost!`
+              : discarded.value
+          }
           size={isSmall ? 13 : 18}
           hue={isLost ? "bad" : "gray"}
           look={isLost ? "solid" : "gone"}
