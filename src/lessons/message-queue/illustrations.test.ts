@@ -17,6 +17,17 @@ test("a job that was deleted before the crash is lost", () => {
   expect(factsAt("3-ack-first", 1.6)).toMatchObject({ queue: [], fans: [{ state: "lost" }] });
 });
 
+test("Ann is overtaken once Ben gets his ticket", () => {
+  expect(factsAt("2-worker-crashes", 2.5).fans[0]).toMatchObject({ isOvertaken: false });
+  expect(factsAt("2-worker-crashes", 3.2).fans[0]).toMatchObject({ isOvertaken: true });
+});
+
+test("the sale admits 34 fans, and repeats no name", () => {
+  const { fans, admitted } = factsAt("7-rush", 11.7);
+  expect(admitted).toBe(34);
+  expect(new Set(fans.map(({ name }) => name)).size).toBe(fans.length);
+});
+
 test("backpressure at least doubles the fans who get in", () => {
   expect(factsAt("7-rush", 12).admitted).toBeGreaterThan(2 * factsAt("7-no-bound", 12).admitted);
 });

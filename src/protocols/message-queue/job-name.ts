@@ -3,8 +3,12 @@ import { valueColor } from "#sdk";
 import { producerOf } from "./outcomes.ts";
 
 const CUSTOMERS = [
-  "Ann Ben Cal Dee Eli Fay Gus Hal Ida Jo Kim Lee Abe Bea Cy Dot".split(" "),
-  "Mia Ned Oli Pam Raj Sue Tom Uma Val Wes Yan Zoe Meg Nia Ray Sam".split(" "),
+  "Ann Ben Cal Dee Eli Fay Gus Hal Ida Jo Kim Lee Abe Bea Cy Dot Ava Bo Dev Eva Gia Ian Joy Kai".split(
+    " ",
+  ),
+  "Mia Ned Oli Pam Raj Sue Tom Uma Val Wes Yan Zoe Meg Nia Ray Sam Liz Ted Pia Rob Tia Vic Viv Zac".split(
+    " ",
+  ),
 ];
 
 /** Returns the name that learners see for a job ID such as `p1.3`. */

@@ -46,6 +46,8 @@ export interface Fan {
   readonly name: string;
   readonly tickets: number;
   readonly state: "waiting" | "rejected" | "dead" | "lost" | "inside";
+  /** Whether someone who ordered later from the same website got in while this fan is still outside. */
+  readonly isOvertaken: boolean;
 }
 
 export interface Mailroom {
@@ -93,6 +95,12 @@ const parcelOf = ({ id, poison }: Job): Parcel => ({
   ink: poison ? POISON_INK : jobInk(id),
   isPoison: poison,
 });
+
+function isLater(job: string, other: string): boolean {
+  const [site, number] = job.split(".");
+  const [otherSite, otherNumber] = other.split(".");
+  return site === otherSite && Number(number) > Number(otherNumber);
+}
 
 function stateOf(job: string, world: World): Fan["state"] {
   if (queueOf(world).some(({ body }) => body.id === job)) return "waiting";
@@ -153,6 +161,8 @@ function factsOf(
     name: jobName(job),
     tickets,
     state: tickets > 0 ? "inside" : stateOf(job, world),
+    isOvertaken:
+      tickets === 0 && orders.some((other) => other.tickets > 0 && isLater(other.job, job)),
   }));
   return {
     broker: brokerIn(world),

@@ -2,6 +2,7 @@
 import type { Tickets } from "../../../protocols/message-queue/deliveries.ts";
 import {
   At,
+  Bubble,
   Chip,
   color,
   EDGE,
@@ -19,7 +20,7 @@ import { lookOfFan } from "./parts/Theater.tsx";
 
 const FIRST_NUMBER = 101;
 /** How far the friend's look is from the fan's, so that they never match. */
-const FRIEND = 2;
+const FRIEND = 6;
 const STUB = "M-34 -18 H34 v11 a7 7 0 0 0 0 14 v11 H-34 v-11 a7 7 0 0 0 0 -14 Z";
 
 interface HolderProps {
@@ -27,16 +28,20 @@ interface HolderProps {
   readonly look: number;
   readonly ticket: number | null;
   readonly mood: Mood;
+  /** How far the person leans, in degrees. */
+  readonly lean: number;
   readonly isWide: boolean;
 }
 
 /** Draws someone who stands on y = 0 and holds up a ticket. */
-function Holder({ name, look, ticket, mood, isWide }: HolderProps) {
+function Holder({ name, look, ticket, mood, lean, isWide }: HolderProps) {
   const size = isWide ? 104 : 66;
   const hue: Hue = ticket === FIRST_NUMBER ? "orange" : "purple";
   return (
     <>
-      <Person id={name} look={look} y={-size / 2 - 18} size={size} mood={mood} />
+      <At y={-20 - lean / 2} rotate={lean}>
+        <Person id={name} look={look} y={-size / 2} size={size} mood={mood} />
+      </At>
       <Text y={-8} text={name} />
       {ticket !== null && (
         <At y={isWide ? -38 : -30}>
@@ -53,6 +58,17 @@ function Holder({ name, look, ticket, mood, isWide }: HolderProps) {
   );
 }
 
+/** Draws a theater seat that stands on y = 0. */
+function Seat() {
+  return (
+    <g strokeWidth={2.5} style={{ fill: color("purple"), stroke: EDGE }}>
+      <rect x={-58} y={-116} width={116} height={116} rx={26} />
+      <rect x={-76} y={-48} width={24} height={48} rx={10} />
+      <rect x={52} y={-48} width={24} height={48} rx={10} />
+    </g>
+  );
+}
+
 function Entrance({
   facts: { fan, tickets },
   width,
@@ -64,7 +80,9 @@ function Entrance({
   const hasSpare = tickets > 1;
   const isInside = hasSpare && !isIdempotent;
   const spare = isIdempotent ? FIRST_NUMBER : FIRST_NUMBER + 1;
-  const verdict = isIdempotent ? `#${FIRST_NUMBER} is already used` : "Two people, one seat!";
+  const seat = 0.76 * width;
+  const squeeze = isInside ? (isWide ? 36 : 29) : 0;
+  const verdict = isIdempotent ? "One person, one seat" : "Two people, one seat!";
   return (
     <>
       <Text
@@ -74,7 +92,9 @@ function Entrance({
         size={isWide ? 18 : 14}
         weight={800}
         text={
-          isIdempotent ? "If the number comes from the order" : "If each email gets a new number"
+          isIdempotent
+            ? "Idempotent: the number comes from the order"
+            : "Not idempotent: each email gets a new number"
         }
       />
       <rect
@@ -92,7 +112,8 @@ function Entrance({
         rx={8}
         style={{ fill: SCENERY.velvet }}
       />
-      <At x={4} y={height - 26} scale={width / 430} opacity={0.35}>
+      <rect y={height - 26} width={width} height={22} style={{ fill: SCENERY.stone }} />
+      <At x={4} y={height - 26} scale={width / 440} opacity={0.35}>
         <Skyline />
       </At>
       <At x={0.45 * width} y={height - 4} scale={(height - top - 4) / 180}>
@@ -109,28 +130,42 @@ function Entrance({
           </At>
         </g>
       </At>
-      <At x={(tickets > 0 ? 0.86 : 0.28) * width} y={floor}>
+      <At x={seat} y={floor - 18} scale={isWide ? 1 : 0.66}>
+        <Seat />
+      </At>
+      <At x={tickets > 0 ? seat + squeeze : 0.28 * width} y={floor}>
         <Holder
           name={fan}
           look={lookOfFan(fan)}
           ticket={tickets > 0 ? FIRST_NUMBER : null}
           mood={isInside ? "worried" : "happy"}
+          lean={isInside ? 20 : 0}
           isWide={isWide}
         />
       </At>
-      <At x={(isInside ? 0.66 : 0.2) * width} y={floor}>
+      <At x={isInside ? seat - squeeze : 0.2 * width} y={floor}>
         <Holder
           name="Her friend"
           look={lookOfFan(fan) + FRIEND}
           ticket={hasSpare ? spare : null}
-          mood={isInside ? "happy" : hasSpare ? "sad" : "neutral"}
+          mood={isInside ? "happy" : hasSpare ? "worried" : "neutral"}
+          lean={isInside ? 12 : 0}
           isWide={isWide}
         />
       </At>
+      {hasSpare && isIdempotent && (
+        <Bubble
+          x={0.45 * width - (isWide ? 22 : 16)}
+          y={top + 24}
+          side="left"
+          text={`Nice try.${isWide ? " " : "\n"}#${FIRST_NUMBER} is already in.`}
+          size={isWide ? 18 : 13}
+        />
+      )}
       {hasSpare && (
         <Chip
-          x={(isIdempotent ? 0.19 : 0.76) * width}
-          y={top + (isWide ? 26 : 18)}
+          x={seat}
+          y={top + (isWide ? 23 : 18)}
           text={verdict}
           hue={isIdempotent ? "good" : "bad"}
           look="solid"

@@ -3,6 +3,7 @@ import type { Mailroom } from "../../../protocols/message-queue/mailroom.ts";
 import {
   along,
   At,
+  Bubble,
   Clickable,
   EDGE,
   Head,
@@ -27,9 +28,13 @@ import { Theater } from "./parts/Theater.tsx";
 const WIDE = { roof: 60, belt: 178, heads: 254, floor: 350, site: 56, sign: 62, parcel: 52 };
 const NARROW = { roof: 48, belt: 136, heads: 190, floor: 258, site: 29, sign: 29, parcel: 36 };
 
+const MAX_TRIES = 3;
+
 /** Polls and connection notices would only clutter the picture. */
 const isShown = ({ label }: Traveler): boolean => !/^(next job|connection)/.test(label);
-const isReply = ({ label }: Traveler): boolean => /^(ack|reject|stored)\b/.test(label);
+const isReply = ({ label }: Traveler): boolean =>
+  /^(ack|reject|stored|Ding|Wait|Got)\b/.test(label);
+const isRejection = ({ label }: Traveler): boolean => label.startsWith("reject");
 const sharesLink = (a: Traveler, b: Traveler): boolean =>
   [a.from, a.to].every((id) => id === b.from || id === b.to);
 const isJob = (message: Traveler): boolean => message.fate === "flying" && !isReply(message);
@@ -42,6 +47,13 @@ function shortened(message: Traveler, broker: string, isWide: boolean): Traveler
   if (!label.startsWith("ack")) return message;
   if (fate === "lost") return { ...message, label: "ack" };
   return isWide ? message : { ...message, label: from === broker ? "stored" : "ack: done" };
+}
+
+/** Gives a reply the words that the child's story has for it. */
+function retold(message: Traveler, broker: string): Traveler {
+  if (!isReply(message)) return message;
+  if (message.from !== broker) return { ...message, label: "Ding!" };
+  return { ...message, label: isRejection(message) ? "Wait!" : "Got it!" };
 }
 
 /** Whether a message has arrived and no longer explains what the picture shows. */
@@ -129,53 +141,31 @@ function Strip({ facts, width, height, time }: PictureProps<Mailroom>) {
   );
 }
 
-/** Marks where a job can go when its timeout expires. The belt has the dead-letter queue. */
-function Exits({ width }: PictureProps<Mailroom>) {
-  const { actionOn } = useEnvironment();
-  if (!FATES.some((label) => actionOn({ type: "choice", label }))) return null;
-  const { belt, heads } = width > 500 ? WIDE : NARROW;
-  const corner = { y: belt + 4, width: 100, height: heads - belt - 8 };
-  const tag = [50, corner.height - 11] as const;
-  return (
-    <>
-      <Spot label="Redeliver it" emblem="robot" x={width / 2 - 50} {...corner} tag={tag} />
-      <Spot label="Delete it" emblem="wastebasket" x={4} {...corner} tag={tag} />
-      <Spot
-        label="Keep waiting"
-        emblem="hourglass-not-done"
-        x={width - 104}
-        {...corner}
-        tag={tag}
-      />
-    </>
-  );
-}
+/** Each place to which a job can be dragged has a label, an emblem, and a column. The belt has the dead-letter queue. */
+const SPOTS = [
+  ["Delete it", "wastebasket", -1],
+  ["Redeliver it", "delivery-truck", 0],
+  ["Keep waiting", "hourglass-not-done", 1],
+  ["Drop the oldest", "wastebasket", -1],
+  ["Squeeze it in", "inbox-tray", 0],
+  ["Reject it", "stop-sign", 1],
+] as const;
 
-/** Marks where a new job can go when the queue is full. */
-function Entrances({ facts: { capacity }, width }: PictureProps<Mailroom>) {
-  const { roof, belt, site } = width > 500 ? WIDE : NARROW;
-  const slot = { y: roof + 4, width: width / capacity - 2, height: belt - roof - 26 };
-  return (
-    <>
-      <Spot
-        label="Reject it"
-        x={2}
-        y={3}
-        width={2 * site + 10}
-        height={roof - 2}
-        tag={[site + 5, 9]}
-      />
-      <Spot label="Drop the oldest" x={4} {...slot} tag={[58, slot.height + 34]} />
-      <Spot
-        label="Squeeze it in"
-        x={0.86 * width - 140}
-        y={roof + 4}
-        width={140}
-        height={0.44 * slot.height}
-        tag={[70, 0.22 * slot.height]}
-      />
-    </>
-  );
+/** Marks where a job can go when its timeout expires, or when it finds the queue full. */
+function Destinations({ width }: PictureProps<Mailroom>) {
+  const { isOffered } = useEnvironment();
+  if (![...FATES, "Reject it"].some((label) => isOffered(label))) return null;
+  const { belt, heads } = width > 500 ? WIDE : NARROW;
+  const pitch = Math.min(260, width / 2 - 60);
+  return SPOTS.map(([label, emblem, column]) => (
+    <Spot
+      key={label}
+      {...{ label, emblem }}
+      x={width / 2 + column * pitch}
+      y={belt + 7}
+      height={heads - belt - 10}
+    />
+  ));
 }
 
 function Picture(props: PictureProps<Mailroom>) {
@@ -186,8 +176,12 @@ function Picture(props: PictureProps<Mailroom>) {
   const isWide = width > 500;
   const { roof, belt, heads, floor, site, sign, parcel } = isWide ? WIDE : NARROW;
   const isDeciding = deciding !== null;
+  // The learner finds out that a job is poison only after deciding what follows its last try.
+  const isSecret =
+    isDeciding ||
+    (you === broker && facts.queue.some(({ isPoison, tries }) => isPoison && tries <= MAX_TRIES));
   // A link draws only its newest ended message, so an older one must not replace one that is outdated.
-  const messages = props.messages
+  const current = props.messages
     .filter((one) => isShown(one) && (!isDeciding || one.fate === "flying"))
     .filter(
       (one, _, all) =>
@@ -195,11 +189,19 @@ function Picture(props: PictureProps<Mailroom>) {
         (one === all.findLast((other) => other.fate !== "flying" && sharesLink(one, other)) &&
           !isOutdated(one, facts)),
     )
-    .map((one) => shortened(one, broker, isWide));
+    .filter(({ fate, label }) => !isSecret || fate === "flying" || !label.endsWith("!"));
+  const messages = current.map((one) =>
+    isForChild ? retold(one, broker) : shortened(one, broker, isWide),
+  );
+  const rejected = isDeciding ? [] : current.filter(isRejection);
+  const fans = facts.fans.map((fan) =>
+    fan.state === "waiting" && rejected.some(({ label }) => label === `reject ${fan.name}`)
+      ? { ...fan, state: "rejected" as const }
+      : fan,
+  );
   const labels = !facts.isLab ? "replies and losses" : isWide ? "replies" : "none";
-  const chute = { messages, parcel, isDeciding, labels } as const;
+  const chute = { messages, parcel, isDeciding: isSecret, labels } as const;
   const [middle, street] = [width / 2, isWide ? 32 : 30];
-  const hasFace = isForChild && isWide;
   const house = (
     <Clickable
       subject={{ type: "node", id: broker }}
@@ -213,18 +215,16 @@ function Picture(props: PictureProps<Mailroom>) {
         strokeWidth={2}
         style={{ fill: tint("orange", 0.3), stroke: EDGE }}
       />
-      {hasFace && (
+      {isForChild && (
         <Head
           id={broker}
-          x={middle - 28}
-          y={37}
-          size={38}
+          {...(isWide ? { x: middle - 28, y: 37, size: 38 } : { x: middle, y: 19, size: 25 })}
           mood={facts.isOutOfMemory ? "sad" : "happy"}
         />
       )}
       <Text
-        x={middle + (hasFace ? 22 : 0)}
-        y={street + 4}
+        x={middle + (isForChild && isWide ? 22 : 0)}
+        y={street + (isForChild && !isWide ? 9 : 4)}
         text={you === broker ? "You" : broker}
         size={isWide ? 20 : 14}
         weight={800}
@@ -235,7 +235,7 @@ function Picture(props: PictureProps<Mailroom>) {
           width={width - 10}
           height={belt - roof}
           time={time}
-          isDeciding={isDeciding}
+          isDeciding={isSecret}
         />
       </At>
     </Clickable>
@@ -244,7 +244,12 @@ function Picture(props: PictureProps<Mailroom>) {
     <>
       <rect width={width} height={floor + 8} rx={10} style={{ fill: SCENERY.wall }} />
       <At y={floor + 3}>
-        <Theater facts={facts} width={width} height={height - floor - 3} isUnseen={isDeciding} />
+        <Theater
+          facts={{ ...facts, fans }}
+          width={width}
+          height={height - floor - 3}
+          isUnseen={isDeciding}
+        />
       </At>
       {!isDeciding && house}
       {desks.map((desk, i) => {
@@ -263,7 +268,7 @@ function Picture(props: PictureProps<Mailroom>) {
                 hasTimer={facts.hasTimers}
                 time={time}
                 isWide={isWide}
-                isUnseen={isDeciding}
+                isUnseen={isSecret}
               />
             </At>
             <Chute
@@ -279,7 +284,7 @@ function Picture(props: PictureProps<Mailroom>) {
       {/* The learner's parcel has to pass over the workers. */}
       {isDeciding && (
         <>
-          <Exits {...props} />
+          <Destinations {...props} />
           {house}
         </>
       )}
@@ -290,11 +295,7 @@ function Picture(props: PictureProps<Mailroom>) {
           <g key={id}>
             <At x={x} y={street - 1}>
               <Website
-                isRejected={
-                  messages
-                    .findLast(({ to, fate }) => to === id && fate === "arrived")
-                    ?.label.startsWith("reject") === true
-                }
+                isRejected={rejected.some(({ to, fate }) => to === id && fate === "arrived")}
                 id={id}
                 isWide={isWide}
               />
@@ -310,7 +311,16 @@ function Picture(props: PictureProps<Mailroom>) {
           </g>
         );
       })}
-      <Entrances {...props} />
+      {rejected.length > 0 && !facts.isLab && facts.queue.length === facts.capacity && (
+        <Bubble
+          x={middle}
+          y={roof}
+          side="below"
+          text={isForChild ? "Not now!" : "Full! Try later."}
+          hue="warning"
+          size={isWide ? 19 : 13}
+        />
+      )}
     </>
   );
 }

@@ -211,6 +211,16 @@ function Picture({
           size={size}
         />
       )}
+      {!isTall && isWide && original?.acked !== undefined && late > 0 && (
+        <Chip
+          x={xAt(original.acked) + 4}
+          y={first - 22}
+          text="too late"
+          anchor="start"
+          hue="bad"
+          size={13}
+        />
+      )}
       {repeat?.received !== undefined && xAt(repeat.received) - left > 12.5 * size && (
         <Bubble
           x={xAt(repeat.received) - 4}

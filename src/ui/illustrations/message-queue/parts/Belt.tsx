@@ -79,6 +79,7 @@ function Countdown({
   isWide,
   hasTimer,
 }: CountdownProps) {
+  const { isForChild } = useEnvironment();
   const left = visibleAt === null || !hasTimer ? null : Math.max(0, visibleAt - time);
   const size = isWide ? 22 : 16;
   const seconds = `${((left ?? 0) / 1e6).toFixed(1)} s`;
@@ -94,7 +95,7 @@ function Countdown({
         </Explained>
       )}
       {left !== null && isWide && <Text x={-7} text={seconds} anchor="start" hue="orange" />}
-      {count && (
+      {count && !isForChild && (
         <Text
           y={left === null ? 0 : isWide ? -22 : -18}
           x={left !== null && isWide ? 8 : 0}
@@ -156,7 +157,10 @@ export function Belt({ facts, width, height, time, isDeciding }: BeltProps) {
         height={18}
         rx={isForChild ? 2 : 9}
         strokeWidth={2}
-        style={{ fill: isForChild ? SCENERY.wood : SCENERY.metal, stroke: EDGE }}
+        style={{
+          fill: isFull ? tint("orange", 0.45) : isForChild ? SCENERY.wood : SCENERY.metal,
+          stroke: EDGE,
+        }}
       />
       {Array.from({ length: capacity }, (_, i) => (
         <At key={i} x={8 + slot * (i + 0.5)} y={top}>
@@ -172,6 +176,7 @@ export function Belt({ facts, width, height, time, isDeciding }: BeltProps) {
             />
           )}
           {!isForChild &&
+            !isDown &&
             Math.min(i + 0.5, capacity - i - 0.5) * slot > 88 &&
             i > 1 &&
             i < capacity - 2 && (
@@ -184,19 +189,7 @@ export function Belt({ facts, width, height, time, isDeciding }: BeltProps) {
         </At>
       ))}
       <Text x={16} y={top + 9} text="‹ front" size={13} anchor="start" />
-      {isFull ? (
-        <Chip
-          x={length + 10}
-          y={top + 11}
-          text={fullness}
-          size={13}
-          anchor="end"
-          look="solid"
-          hue={queue.length > capacity ? "bad" : "warning"}
-        />
-      ) : (
-        <Text x={length} y={top + 9} text={fullness} size={13} anchor="end" />
-      )}
+      <Text x={length} y={top + 9} text={fullness} size={13} anchor="end" />
       {deleted && (
         <At x={8 + slot / 2} y={top - 2 - tall / 2}>
           <TornBox name={deleted} width={box} />
@@ -255,8 +248,8 @@ export function Belt({ facts, width, height, time, isDeciding }: BeltProps) {
       {isDown && (
         <At x={width / 2} y={height - 12}>
           <Emblem
-            name={isForChild ? "zzz" : "fire"}
-            x={-74}
+            name={isForChild ? "stop-sign" : "fire"}
+            x={-78}
             y={box < 30 ? 2 : -2}
             size={box < 30 ? 20 : 26}
           />

@@ -7,6 +7,7 @@ import {
   color,
   EDGE,
   Emblem,
+  Envelope,
   Explained,
   Head,
   Mark,
@@ -25,6 +26,20 @@ const FACES = {
   paused: "M-13 -4 h8 M5 -4 h8 M-4 6 h8",
   crashed: "M-12 -8 l6 6 m0 -6 l-6 6 M6 -8 l6 6 m0 -6 l-6 6 M-6 7 h12",
 };
+
+/** The cooks’ looks differ from those of the first three customers. */
+const COOKS: Readonly<Record<string, number>> = { w1: 5, w2: 4, w3: 7 };
+
+/** Draws a bell that is 36 units wide. */
+function Bell() {
+  return (
+    <path
+      d="M-15 8 a15 16 0 0 1 30 0 Z M-18 12 H18 M0 -8 v-5 m-4 0 h8"
+      strokeWidth={2.5}
+      style={{ fill: color("orange"), stroke: EDGE }}
+    />
+  );
+}
 
 /** Draws a robot that is 70 units tall and stands on y = 0. */
 export function Robot({ face }: { readonly face: keyof typeof FACES }) {
@@ -95,7 +110,13 @@ export function Worker({
         <At x={seat} y={top} scale={zoom}>
           {isForChild ? (
             <>
-              <Person id={id} y={-28} size={62} mood={status === "up" ? "happy" : "asleep"} />
+              <Person
+                look={COOKS[id] ?? 0}
+                shirt="gray"
+                y={-28}
+                size={62}
+                mood={status === "up" ? "happy" : "asleep"}
+              />
               <path
                 d="M-13 -52 v-7 a8 8 0 0 1 3 -14 a11 8 0 0 1 20 0 a8 8 0 0 1 3 14 v7 Z"
                 strokeWidth={1.8}
@@ -110,10 +131,12 @@ export function Worker({
       )}
       {job && !isUnseen && work === "sent" && (
         <At x={item} y={top}>
-          <Emblem name="ticket" y={isWide ? -42 : -33} size={46 * zoom} />
+          <At y={isWide ? -38 : -30} scale={zoom}>
+            {isForChild ? <Bell /> : <Envelope hue="good" size={36} />}
+          </At>
           <Text
             y={-10}
-            text={isWide ? `for ${job.name}` : job.name}
+            text={isWide ? `${isForChild ? "for" : "sent to"} ${job.name}` : job.name}
             size={isWide ? 14 : 13}
             hue="good"
           />
@@ -134,9 +157,12 @@ export function Worker({
           {work === "dropped" ? (
             <TornBox name={job.name} width={60 * zoom} />
           ) : (
-            <Explained as={job.isPoison && "Poison message: a corrupted job that fails every time"}>
+            <Explained as={job.isPoison && "Poison message: a job that fails every time"}>
               <Box parcel={job} width={60 * zoom} />
             </Explained>
+          )}
+          {work === "stuck" && job.name === "Ann" && !isLab && (
+            <Emblem name="cat" x={6 * zoom} y={-41 * zoom} size={42 * zoom} />
           )}
           {work === "dropped" && (
             <Mark kind="cross" x={30 * zoom} y={-22 * zoom} size={22 * zoom} />
@@ -200,8 +226,12 @@ export function Website({ id, isWide, isRejected }: WebsiteProps) {
     >
       {isForChild ? (
         <>
-          {isWide && <Head id={id} x={-30} size={42} mood={isDown ? "asleep" : "happy"} />}
-          <Chip x={isWide ? 24 : 0} text={id} hue={isDown ? "gray" : "blue"} />
+          <Head
+            id={id}
+            {...(isWide ? { x: -30, size: 42 } : { y: -11, size: 25 })}
+            mood={isDown ? "asleep" : "happy"}
+          />
+          <Text {...(isWide ? { x: 24, size: 16 } : { y: 10, size: 13 })} text={id} />
         </>
       ) : (
         <>

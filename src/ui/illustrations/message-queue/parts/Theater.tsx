@@ -7,6 +7,7 @@ import {
   EDGE,
   Emblem,
   Head,
+  hueOf,
   Person,
   SCENERY,
   Text,
@@ -26,15 +27,18 @@ const STATES: Record<Fan["state"], { mood: Mood; text: string; hue: Hue }> = {
 
 /** The fans whose names the kit doesn't know, listed by the number of their look. */
 const LOOKS = [
-  "Pam Kim Dot",
-  "Raj Yan",
-  "Ida Sue Meg",
-  "Cal Oli Tom Abe",
-  "Uma Nia",
-  "Gus Ned Wes",
-  "Dee Val Bea",
-  "Lee Ray",
+  "Pam Kim Dot Ava",
+  "Raj Yan Ted",
+  "Ida Sue Meg Liz Joy",
+  "Cal Oli Tom Abe Kai",
+  "Uma Nia Tia",
+  "Gus Ned Wes Rob Zac",
+  "Dee Val Bea Pia Viv",
+  "Lee Ray Ian Vic",
 ];
+
+/** These fans keep their look’s own shirt. The others share those looks, so they wear other colors. */
+const REGULARS = new Set(["Ann", "Ben", "Cal", "Dee", "Eli", "Fay", "Mia", "Ned"]);
 
 /** Picks a fan's look, so that it's the same in every picture. */
 export const lookOfFan = (name: string): number =>
@@ -44,12 +48,16 @@ export const lookOfFan = (name: string): number =>
   );
 
 /** Returns what a fan who is alone on one side of the door says, if anything. */
-function remarkOf(crowd: readonly Fan[]): string | null {
+function remarkOf(crowd: readonly Fan[], { fans, dead }: Mailroom): string | null {
   const [fan, other] = crowd;
   if (!fan || other) return null;
   if (fan.tickets > 1) return "But I only\nbought one!";
   if (fan.state === "lost") return "But I paid!";
-  return fan.state === "dead" ? "Can I talk to\na human?" : null;
+  if (fan.state === "dead") return "Can I talk to\na human?";
+  if (fan.isOvertaken) return "Hey, I was\nhere first!";
+  if (fan.tickets === 0) return null;
+  if (dead?.some(({ name }) => name === fan.name)) return "Failed? I’m in\nthe front row!";
+  return fans.filter(({ isOvertaken }) => isOvertaken).length > 1 ? "Line?\nWhat line?" : null;
 }
 
 interface GuestProps {
@@ -66,7 +74,7 @@ interface GuestProps {
 }
 
 function Guest({
-  fan: { name, state, tickets },
+  fan: { name, state, tickets, isOvertaken },
   room,
   height,
   isStalled,
@@ -77,16 +85,22 @@ function Guest({
     tickets > 1
       ? ({ mood: "worried", text: `${tickets} tickets`, hue: "bad" } as const)
       : STATES[state];
-  const mood: Mood = isStalled && state === "waiting" ? "worried" : look.mood;
-  const who = { id: name, look: lookOfFan(name), mood };
+  const mood: Mood = (isStalled || isOvertaken) && state === "waiting" ? "worried" : look.mood;
+  const who = {
+    id: name,
+    look: lookOfFan(name),
+    mood,
+    shirt: REGULARS.has(name) ? undefined : hueOf(name),
+  };
+  const bust = Math.min(height - 29, 1.15 * room);
   if (room < 34 || rows > 1)
     return <Head {...who} y={-height / 2} size={Math.min(34, room - 2, height / rows - 2)} />;
   if (room < 130)
     return (
       <>
-        <Head {...who} y={-0.45 * height - 10} size={Math.min(0.5 * height, 0.8 * room)} />
+        <Person {...who} y={-21 - bust / 2} size={bust} />
         <Text
-          y={-12}
+          y={-10}
           text={showsCount && tickets > 1 ? `${name} ×${tickets}` : name}
           size={13}
           hue={state === "waiting" ? undefined : look.hue}
@@ -165,9 +179,10 @@ export function Theater({ facts, width, height, isUnseen }: TheaterProps) {
     }));
   };
   const guests = isUnseen ? [] : [...places(outside, -1), ...places(inside, 1)];
-  const hasScenery = width > 500 && height > 90 && !isForChild && !isLab;
+  const hasScenery = width > 500 && !isForChild && !isLab;
+  const zoom = Math.min(1, height / 96);
   const [plea, surprise] = [outside, inside].map(
-    (crowd) => hasScenery && !isUnseen && remarkOf(crowd),
+    (crowd) => hasScenery && !isUnseen && remarkOf(crowd, facts),
   );
   const inset = hasScenery ? 0.74 * side : side / 2;
   const hint = (x: number, text: string) => (
@@ -184,12 +199,12 @@ export function Theater({ facts, width, height, isUnseen }: TheaterProps) {
         style={{ fill: SCENERY.velvet }}
       />
       {hasScenery && !plea && (isUnseen || outside.length < 2) && (
-        <At x={6} y={height}>
+        <At x={6} y={height} scale={zoom}>
           <Skyline />
         </At>
       )}
       {hasScenery && !surprise && (isUnseen || inside.length < 2) && (
-        <At x={width - 156} y={height - 1}>
+        <At x={width - 6 - 150 * zoom} y={height - 1} scale={zoom}>
           <Bandstand />
         </At>
       )}
@@ -217,12 +232,7 @@ export function Theater({ facts, width, height, isUnseen }: TheaterProps) {
           size={0.32 * height}
         />
         {!isUnseen && admitted > 2 && (
-          <Text
-            y={0.78 * height}
-            text={hasScenery ? `${admitted} in` : String(admitted)}
-            size={hasScenery ? 18 : 0.38 * door}
-            weight={800}
-          />
+          <Text y={0.78 * height} text={String(admitted)} size={0.38 * door} weight={800} />
         )}
       </At>
       {(isUnseen || outside.length === 0) &&
