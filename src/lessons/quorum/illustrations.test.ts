@@ -14,7 +14,7 @@ test("quorums of two share a replica, and late responses don’t join them", () 
 
 test("a stand-in holds a write for the replica that it replaces", () => {
   expect(figure("store", "7-stand-ins", 2)).toHaveProperty(
-    "facts.copies.3",
+    "facts.copies.1",
     expect.objectContaining({ id: "n4", isStandIn: true, city: "Oslo", owes: ["n2"] }),
   );
 });

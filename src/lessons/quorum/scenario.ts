@@ -205,6 +205,8 @@ export const scenario = lesson({
     "Read quorum (R)": "How many to ask",
     Replicas: "Animals",
     "the order": "the card",
+    stale: "old news",
+    "Outcome unknown": "Not sure",
     spare: "helper",
     "W =": "tell",
     "R =": "ask",

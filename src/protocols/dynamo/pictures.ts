@@ -57,7 +57,7 @@ export interface Store {
   /** The city that was written last, in real time. */
   readonly home: string;
   readonly sizes: { readonly n: number; readonly r: number; readonly w: number };
-  /** Set before the lesson has introduced overlap, so that the picture doesn't point it out. */
+  /** Set when a beat isn't about overlap, so that the picture doesn't point it out. */
   readonly isPlain?: boolean;
   /** Set in the lab, whose picture has every server and no street. */
   readonly lab?: { readonly isSloppy: boolean };
@@ -77,7 +77,8 @@ function copiesIn(world: World): Copy[] {
   const home = homeIn(world, "x");
   const others = replicasOf(world).flatMap(({ spec: { id } }) => (home.includes(id) ? [] : id));
   const standIns = ruleOn(world.settings, STRICT_QUORUM) ? [] : others.slice(0, MAX_STAND_INS);
-  return [...home, ...standIns].map((id) => copyIn(world, id, standIns.includes(id)));
+  // The stand-ins follow the first replica, because they share its side of the lesson's partition.
+  return home.toSpliced(1, 0, ...standIns).map((id) => copyIn(world, id, standIns.includes(id)));
 }
 
 /** Applies a change to the client's latest request. */
@@ -108,12 +109,20 @@ function factsOf(rounds: Rounds, world: World, clients: readonly NodeId[]): Stor
   return { clients, copies: copiesIn(world), rounds, home, sizes: { n, r, w } };
 }
 
+function titleOf(rounds: Rounds, world: World, clients: readonly NodeId[]): string {
+  if (clients.includes("c3")) return "What does Carol read?";
+  if (!ruleOn(world.settings, STRICT_QUORUM)) return "Who has the new address?";
+  return rounds.some(({ client, isWrite }) => isWrite && client === "c2")
+    ? "Who hears “saved”?"
+    : "Where does the order go?";
+}
+
 const storeWith =
   (...clients: NodeId[]) =>
   (rounds: Rounds, world: World): Illustration<Store> => ({
     type: "illustration",
     name: "quorum/store",
-    title: "Where does the order go?",
+    title: titleOf(rounds, world, clients),
     facts: factsOf(rounds, world, clients),
   });
 

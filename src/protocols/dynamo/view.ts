@@ -115,7 +115,8 @@ const client: NodeRenderer = {
     if (operation.key !== "x") return {};
     const city = formatValue(operation.value);
     const isWrite = operation.f === "write";
-    if (outcome !== "ok") return { note: isWrite ? `saving ${city}` : "no address" };
+    if (outcome === "fail" && !isWrite) return { text: "Timed out", note: "I can’t ship it!" };
+    if (outcome !== "ok") return { note: isWrite ? `Is ${city} saved?` : "I can’t ship it!" };
     if (isWrite) return { text: `Saved ${city}` };
     return value === null ? {} : { text: `Ship to ${formatValue(value)}!` };
   },

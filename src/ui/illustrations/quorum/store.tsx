@@ -2,6 +2,7 @@
 import type { Copy, Store } from "../../../protocols/dynamo/pictures.ts";
 import {
   At,
+  Bubble,
   Chip,
   Clickable,
   Explained,
@@ -28,7 +29,7 @@ interface ReplicaProps {
   readonly copy: Copy;
   readonly layout: Layout;
   readonly isHidden: boolean;
-  /** Whether this replica replaced its own copy during the latest read. */
+  /** Whether this replica has caught up since it answered the latest read. */
   readonly isRepaired: boolean;
   /** The client whose request this replica coordinated most recently, if that's the latest request. */
   readonly client: string | undefined;
@@ -49,7 +50,7 @@ function Replica({
   const hint =
     isLab && owes.length > (isRoomy ? 2 : 1)
       ? `${owes.length} hints`
-      : `${isRoomy && !isForChild ? "hint " : ""}for ${owes.join(" ")}`;
+      : `${isRoomy && !isForChild ? "hint " : ""}${isForChild ? "to" : "for"} ${owes.join(" ")}`;
   const hasHint = owes.length > 0 && (isStandIn || isLab);
   const note = hasHint
     ? hint
@@ -62,7 +63,13 @@ function Replica({
   const card = Math.min(body - 12, (tall - 66) / 0.75);
   return (
     <At x={xOf(id)} y={top + tall / 2}>
-      <Machine id={id} width={body} height={tall} hue={isStandIn ? "cyan" : undefined}>
+      <Machine
+        id={id}
+        width={body}
+        height={tall}
+        hue={isStandIn ? "cyan" : undefined}
+        {...(isHidden && { isDown: false })}
+      >
         {isHidden && <Mark kind="unknown" size={28} />}
         {!isHidden && city === null && (
           <Text
@@ -132,12 +139,28 @@ function Clients({ facts, layout, isDeciding }: ClientsProps) {
   // Three people on a phone have room for one bubble.
   const speaker = rounds.at(-1)?.client ?? clients[0];
   const { dialFor, nodeOf } = useEnvironment();
+  const isHandoff = facts.isPlain && facts.copies.some(({ isStandIn }) => isStandIn);
+  // Alice doesn't ship anything, so she has her own words for what she reads.
+  const last = rounds.at(-1);
+  const ownRead =
+    !isLab && last?.client === "c1" && !last.isWrite && last.isOver && last.stage === "done"
+      ? last.city
+      : null;
+  const bubbleAt = (i: number) =>
+    ({
+      x: (i === 0 ? 0.42 : -0.42) * person,
+      y: isWide ? -6 : 4,
+      side: i === 0 ? "right" : "left",
+      size: isWide ? (isLab ? 15 : 16) : 13,
+      max,
+    }) as const;
   // An old answer would compete with the latest two requests, or give away a decision. Once a parcel goes
   // out, Alice reacts to that instead of her write.
   const hasNews = (id: string): boolean =>
     isLab ||
     Boolean(nodeOf(id)?.waitingSince) ||
     (!isDeciding &&
+      !isHandoff &&
       rounds
         .slice(id === "c1" && moodOfAlice(facts) ? -1 : -2)
         .some(({ client }) => client === id));
@@ -163,16 +186,21 @@ function Clients({ facts, layout, isDeciding }: ClientsProps) {
         />
       )}
       <Chip y={person / 2 + (isTight ? 5 : 8)} text={id} size={13} />
-      {hasNews(id) && (isWide || clients.length < 3 || id === speaker) && (
-        <Speech
-          id={id}
-          x={(i === 0 ? 0.42 : -0.42) * person}
-          y={isWide ? -6 : 4}
-          side={i === 0 ? "right" : "left"}
-          size={isWide ? (isLab ? 15 : 16) : 13}
-          max={max}
-        />
-      )}
+      {hasNews(id) &&
+        (isWide || clients.length < 3 || id === speaker) &&
+        (id === "c1" && ownRead ? (
+          <Bubble
+            {...bubbleAt(i)}
+            text={
+              ownRead === facts.home
+                ? `${ownRead}, that’s right!`
+                : `${ownRead}? But I\njust moved!`
+            }
+            hue={ownRead === facts.home ? "good" : "warning"}
+          />
+        ) : (
+          <Speech id={id} {...bubbleAt(i)} />
+        ))}
     </At>
   ));
 }
@@ -193,8 +221,8 @@ function Sizes({
   const readSize = !lab && last && !last.isWrite ? last.need : sizes.r;
   const [letter, r] = isRace ? ["W", w] : ["R", readSize];
   const isSloppy = lab?.isSloppy ?? copies.some(({ isStandIn }) => isStandIn);
-  // A write without a quorum has nothing for a read to overlap with.
-  const isPartial = !lab && rounds.some(({ isWrite, stage }) => isWrite && stage === "failed");
+  // A request without a quorum has nothing to overlap with.
+  const isPartial = !lab && rounds.some(({ stage }) => stage === "failed");
   const promise = isPartial ? "" : "quorums overlap";
   const sign = r + w > n ? ">" : r + w === n ? "=" : "<";
   return (
@@ -204,11 +232,11 @@ function Sizes({
         y={4}
         text={`${r} + ${w} ${sign} ${n}`}
         size={19}
-        hue={r + w > n && !isSloppy ? "good" : "warning"}
+        hue={r + w > n ? (isSloppy || (isPartial && !isRace) ? "gray" : "good") : "warning"}
       />
       <Text
         y={31}
-        text={r + w <= n ? "might not overlap" : isSloppy ? "but sloppy" : promise}
+        text={r + w <= n ? "might not overlap" : isSloppy ? "sloppy quorums" : promise}
         hue="gray"
         size={13}
       />
@@ -216,8 +244,11 @@ function Sizes({
   );
 }
 
-function Picture({ facts, width, height, messages, deciding }: PictureProps<Store>) {
+function Picture({ facts, width, height, messages, ...step }: PictureProps<Store>) {
   const { isForChild, nodeOf, you } = useEnvironment();
+  // One read spans two decisions, so the other replicas stay hidden until Bob has his answer.
+  const isReading = you !== null && nodeOf(you)?.status !== "crashed" && nodeOf("c2")?.waitingSince;
+  const deciding = isReading ? you : step.deciding;
   const layout = layOut(facts, width, height, you !== null);
   const { street, top, tall, rows, isWide, right } = layout;
   const known = facts.rounds.filter(({ coordinator }) => (deciding ?? coordinator) === coordinator);
@@ -246,7 +277,12 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Stor
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.paper }} />
       <Overlap shared={shared} rows={layout.isLab ? lastRead + 1 : rounds.length} layout={layout} />
-      <Mail facts={{ ...facts, rounds: known }} layout={layout} messages={messages} />
+      <Mail
+        facts={{ ...facts, rounds: known }}
+        layout={layout}
+        messages={messages}
+        isDeciding={deciding !== null}
+      />
       {facts.copies.map((copy) => (
         <Replica
           key={copy.id}
@@ -255,8 +291,8 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Stor
           isHidden={(deciding ?? copy.id) !== copy.id}
           isRepaired={
             !layout.isLab &&
-            last?.coordinator === copy.id &&
-            last.stage === "done" &&
+            last?.stage === "done" &&
+            copy.id in last.heard &&
             last.heard[copy.id] !== last.city &&
             copy.city === last.city
           }
@@ -279,7 +315,8 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Stor
         <Chip
           x={isWide ? right + 42 : layout.left / 2}
           y={top + tall / 2}
-          {...verdict}
+          text={(isForChild && verdict.forChild) || verdict.text}
+          hue={verdict.hue}
           look="solid"
           max={layout.isLab && !isWide ? 56 : 70}
           size={isWide ? 15 : 13}
@@ -292,7 +329,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Stor
         <Text
           x={width / 2}
           y={height - (isWide ? 16 : 19)}
-          text={`${facts.home ? "The last successful write of x, then the latest requests." : "The latest requests for x."}${isWide ? " " : "\n"}The key y isn’t shown.`}
+          text={`${facts.home ? "The last successful write of x, then the latest requests." : "The latest requests for x."}${isWide ? " " : "\n"}Copies of y aren’t shown.`}
           hue="gray"
           size={13}
         />

@@ -5,12 +5,12 @@ import {
   Arrow,
   At,
   Chip,
+  color,
   Envelope,
   Explained,
   hueOf,
   Link,
   Mark,
-  Panel,
   useEnvironment,
   type Point,
   type Traveler,
@@ -23,17 +23,24 @@ interface MailProps {
   readonly facts: Store;
   readonly layout: Layout;
   readonly messages: readonly Traveler[];
+  /** Hides the cuts and the distant responses, which a replica can't see. */
+  readonly isDeciding: boolean;
 }
 
 /** Returns the path from one node to another: an arch between replicas, or a line to a client. */
-function routeOf(a: string, b: string, { xOf, columnOf, top, person, arc }: Layout) {
-  const port = (id: string): Point => [xOf(id), columnOf(id) < 0 ? person + 31 : top];
+function routeOf(a: string, b: string, { xOf, columnOf, top, person, arches, body }: Layout) {
   const span = columnOf(a) < 0 || columnOf(b) < 0 ? 0 : columnOf(b) - columnOf(a);
+  // A longer arch starts farther out, so that the arches nest without touching.
+  const inset = Math.sign(span) * body * ([0, 0.18, -0.1, -0.24][Math.abs(span)] ?? -0.36);
+  const port = (id: string): Point => [
+    xOf(id) + (id === a ? inset : -inset),
+    columnOf(id) < 0 ? person + 31 : top,
+  ];
   // A long line to a client bows upward, so that it doesn't graze the replicas in between.
   const run = xOf(b) - xOf(a);
   if (span === 0 && Math.abs(run) > 400)
     return { from: port(a), to: port(b), bend: Math.sign(run) * 14 };
-  return { from: port(a), to: port(b), bend: span * arc + Math.sign(span) * 4 };
+  return { from: port(a), to: port(b), bend: Math.sign(span) * (arches[Math.abs(span) - 1] ?? 0) };
 }
 
 /** Draws a postcard for a message with a city, an envelope for a read, and a check mark for an acknowledgment. */
@@ -54,8 +61,13 @@ function Token({
   return <Mark kind={label === "timed out" ? "alert" : "check"} size={0.6 * size} />;
 }
 
-export function Mail({ facts: { copies, clients, rounds }, layout, messages }: MailProps) {
-  const { actionOn, dialFor, isCut, isCutEitherWay, nodeOf } = useEnvironment();
+export function Mail({
+  facts: { copies, clients, rounds },
+  layout,
+  messages,
+  isDeciding,
+}: MailProps) {
+  const { actionOn, dialFor, isCut, isCutEitherWay, isForChild, nodeOf } = useEnvironment();
   const ids = copies.map(({ id }) => id);
   const cast = layout.person > 0 ? [...ids, ...clients] : ids;
   const last = rounds.at(-1);
@@ -72,15 +84,19 @@ export function Mail({ facts: { copies, clients, rounds }, layout, messages }: M
       : !(hasControls && isIdle && ids.length === 3) &&
         copies.find(({ id }) => id === to)?.city !== value;
   // An acknowledgment doesn't name its key, so the lab, where y is busy too, leaves them all out.
-  const flying = messages.filter(
+  const inFlight = messages.filter(
     (one) =>
       one.fate === "flying" &&
       cast.includes(one.from) &&
       cast.includes(one.to) &&
       (layout.isLab ? /\bx\b/.test(one.label) : !isInternal(one) || matters(one)),
   );
+  const lead = Math.max(...inFlight.map(({ progress }) => progress));
+  const flying = inFlight.filter(({ progress }) => !isDeciding || progress === lead);
   // When nothing else is in flight, the responses that completed a read stay in the picture, unless they would hide a cut.
+  // A phone with five replicas has no room for them.
   const answers =
+    (layout.isWide || ids.length <= 3) &&
     !layout.isLab &&
     !hasControls &&
     last?.stage === "done" &&
@@ -89,6 +105,7 @@ export function Mail({ facts: { copies, clients, rounds }, layout, messages }: M
       ? Object.entries(last.heard)
           .filter(([from]) => from !== last.coordinator && ids.includes(from))
           .filter(([from]) => !isCut(from, last.coordinator))
+          .filter(([from, value]) => copies.some(({ id, city }) => id === from && city === value))
           .map(([from, value]) => ({
             id: from,
             from,
@@ -103,7 +120,15 @@ export function Mail({ facts: { copies, clients, rounds }, layout, messages }: M
   // A working link is drawn only if there are at most three replicas and the learner can act on it. The lab also
   // draws a cut between a client and its coordinator.
   const linked = copies.flatMap(({ id, isStandIn }) => (layout.isLab && isStandIn ? [] : id));
+  // With only three servers running, a stand-in's links stay in the picture after the learner heals them.
+  const isLifeline = (a: string, b: string): boolean =>
+    !layout.isLab &&
+    ids.filter(isUp).length <= 3 &&
+    isUp(a) &&
+    isUp(b) &&
+    layout.ids.includes(a) !== layout.ids.includes(b);
   const isDrawn = (a: string, b: string): boolean =>
+    isLifeline(a, b) ||
     (linked.length <= 3 &&
       linked.includes(a) &&
       linked.includes(b) &&
@@ -115,42 +140,47 @@ export function Mail({ facts: { copies, clients, rounds }, layout, messages }: M
     layout.isLab && rounds.some((one) => one.client === client && one.coordinator === server);
   const pairs = ids
     .flatMap((a, i) => cast.slice(i + 1).map((b) => [a, b] as const))
-    .filter(([a, b]) => (ids.includes(b) || isInUse(a, b)) && isDrawn(a, b));
+    .filter(([a, b]) => !isDeciding && (ids.includes(b) || isInUse(a, b)) && isDrawn(a, b));
   // Long arches go first, so that they pass behind the icons of short ones.
   const spanOf = ([a, b]: readonly [string, string]) => layout.columnOf(b) - layout.columnOf(a);
   // Many cut links would be a tangle, so neighbors that are all cut off from the first replica get one fence instead.
   const far = ids.filter((id) => id !== ids[0] && isCut(ids[0]!, id) && isUp(id));
   const [first, final] = [far[0] ?? "", far.at(-1) ?? ""];
-  const middle = (layout.xOf(first) + layout.xOf(final)) / 2;
+  const fence = layout.xOf(first) - layout.step / 2;
   const hasFence =
     !layout.isLab &&
     pairs.length > 3 &&
     far.length > 0 &&
     layout.columnOf(final) - layout.columnOf(first) === far.length - 1;
-  // An answer that stayed in the picture would cover the fence's label.
-  const mail = [...flying, ...(hasFence ? [] : answers)].map((message) => ({
-    message,
-    route: routeOf(message.from, message.to, layout),
-  }));
+  // An answer that stayed in the picture would cover the fence's label or a cut.
+  const mail = [...flying, ...(pairs.length > 0 ? [] : answers)].map((message) => {
+    const route = routeOf(message.from, message.to, layout);
+    const isShort = Math.abs(spanOf([message.from, message.to])) === 1;
+    // A child's postcard flies over the animals' heads.
+    const bend =
+      isForChild && isShort && isInternal(message) ? Math.sign(route.bend) * 24 : route.bend;
+    return {
+      message,
+      route: { ...route, bend },
+      reach: isShort || !isInternal(message) ? 0.22 : 0.42,
+    };
+  });
   // A long arrow to a client would cross the arches. The client's face on the coordinator says the same thing.
   const isInTheWay = ({ client, coordinator }: Round): boolean =>
     !layout.isLab &&
     (hasControls || answers.length > 0 || flying.some(isInternal) || pairs.length > 0) &&
     (client === "c3" ||
+      (layout.ids.length < ids.length && client === "c2" && !hasFence) ||
       Math.abs(layout.xOf(client) - layout.xOf(coordinator)) > 0.42 * layout.width);
   return (
     <>
       {hasFence && (
-        <At x={middle} y={layout.top}>
-          <Panel
-            x={(-far.length * layout.step) / 2}
-            y={-26}
-            width={far.length * layout.step}
-            height={layout.tall + 30}
-            hue="bad"
-            isDashed
-          />
-        </At>
+        <path
+          d={`M${fence} ${layout.top - 30} v${layout.tall + 34}`}
+          strokeWidth={3.5}
+          strokeDasharray="7 7"
+          style={{ stroke: color("bad") }}
+        />
       )}
       {last &&
         !(layout.isLab && last.stage === "failed") &&
@@ -163,7 +193,6 @@ export function Mail({ facts: { copies, clients, rounds }, layout, messages }: M
               ? routeOf(last.coordinator, last.client, layout)
               : routeOf(last.client, last.coordinator, layout))}
             hue={last.isWrite ? "orange" : "blue"}
-            isDashed={!last.isOver}
           />
         )}
       {!hasFence &&
@@ -172,9 +201,9 @@ export function Mail({ facts: { copies, clients, rounds }, layout, messages }: M
           .map(([a, b]) => <Link key={a + b} a={a} b={b} {...routeOf(a, b, layout)} />)}
       {hasFence && (
         <Chip
-          x={middle}
-          y={layout.top - 22}
-          text={layout.isWide ? `cut off from ${ids[0]}` : "cut off"}
+          x={fence}
+          y={Math.max(70, layout.top - 36)}
+          text="partition"
           hue="bad"
           look="solid"
           size={13}
@@ -189,8 +218,8 @@ export function Mail({ facts: { copies, clients, rounds }, layout, messages }: M
           />
         </Explained>
       ))}
-      {mail.map(({ message, route }) => {
-        const [x, y] = along(route.from, route.to, 0.3 + 0.45 * message.progress, route.bend);
+      {mail.map(({ message, route, reach }) => {
+        const [x, y] = along(route.from, route.to, 0.4 + reach * message.progress, route.bend);
         return (
           <At key={message.id} x={x} y={y}>
             <Token message={message} size={layout.isWide && layout.person > 0 ? 36 : 26} />

@@ -25,7 +25,7 @@ interface QuorumsProps {
 interface Comparison {
   /** The replicas that are in both quorums. */
   readonly shared: readonly string[];
-  readonly verdict?: { readonly text: string; readonly hue: Hue };
+  readonly verdict?: { readonly text: string; readonly forChild?: string; readonly hue: Hue };
 }
 
 /** Compares the last request's quorum with that of the latest write before it. */
@@ -36,8 +36,8 @@ export function compare(
 ): Comparison {
   const [write, last] = [rounds.slice(0, -1).findLast(({ isWrite }) => isWrite), rounds.at(-1)];
   if (!write || !last) return { shared: [] };
-  if (write.stage === "failed" && !last.isWrite)
-    return { shared: [], verdict: { text: "No write quorum", hue: "warning" } };
+  // A request that timed out has no quorum to compare.
+  if (!last.isWrite && (write.stage === "failed" || last.stage === "failed")) return { shared: [] };
   if (
     !isLab &&
     write.stage === "done" &&
@@ -53,17 +53,21 @@ export function compare(
     const names = isLab && shared.length > 3 ? shared.length : shared.slice(0, 3).join(", ");
     return {
       shared,
-      verdict: { text: isWide ? `Overlap:\n${names}` : `${names}\nin both`, hue: "good" },
+      verdict: {
+        text: isWide ? `Overlap:\n${names}` : `${names}\nin both`,
+        forChild: `${names}\nin both`,
+        hue: "good",
+      },
     };
   }
   if (!isLab && last.isWrite && last.stage === "done" && write.stage !== "open")
     return write.stage === "done"
       ? { shared, verdict: { text: "Conflict", hue: "bad" } }
-      : { shared, verdict: { text: "One\nsucceeds", hue: "good" } };
+      : { shared, verdict: { text: "One\nwinner", hue: "good" } };
   if (write.stage !== "done" || last.stage !== "done") return { shared };
   return !last.isWrite && last.city === write.city
-    ? { shared, verdict: { text: `No\noverlap${isWide ? ",\nbut fresh" : ""}`, hue: "gray" } }
-    : { shared, verdict: { text: "No\noverlap", hue: "bad" } };
+    ? { shared, verdict: { text: "Fresh\nanyway", forChild: "Caught\nup!", hue: "gray" } }
+    : { shared, verdict: { text: "No\noverlap", forChild: "No one\nin both", hue: "bad" } };
 }
 
 interface OverlapProps {
@@ -112,7 +116,7 @@ function Label({
   const size = `${isWrite ? "W" : "R"} = ${need}`;
   return (
     <Text
-      x={32}
+      x={33}
       anchor="start"
       size={isWide ? 15 : 13}
       hue={hue}
@@ -132,7 +136,7 @@ function Tray({ round, layout }: { readonly round: Round; readonly layout: Layou
   const half = row / 2 - 2;
   return (
     <>
-      <Head id={client} x={16} size={row - 10} mood="neutral" />
+      <Head id={client} x={18} size={row - 10} mood="neutral" />
       <Label
         {...{ isWrite, need, layout }}
         hue={layout.isLab && stage === "failed" ? "bad" : hue}
@@ -149,7 +153,7 @@ function Tray({ round, layout }: { readonly round: Round; readonly layout: Layou
           key={first}
           as={
             stage !== "done"
-              ? "Dashed bar: too few for a quorum"
+              ? "Dashed bar: the responses that came in"
               : isWrite
                 ? "Write quorum: the first W replicas to acknowledge"
                 : "Read quorum: the first R responses"

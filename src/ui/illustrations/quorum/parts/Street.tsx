@@ -1,7 +1,8 @@
-/** The road past the three cities. Alice waits in one of them, and each read sends a parcel to one. */
+/** The road past the three cities. Alice waits in one of them, and each read sends a parcel to one. A cat gets the strays. */
 import type { Store } from "../../../../protocols/dynamo/pictures.ts";
 import {
   At,
+  Bubble,
   Chip,
   Clickable,
   Emblem,
@@ -84,6 +85,12 @@ export function Street({ facts, width, height, isDeciding }: StreetProps) {
                 size={13}
               />
             </Clickable>
+            {sent.includes(city) && city !== home && (
+              <At x={0.78 * size} y={-0.24 * size}>
+                <Emblem name="smiling-cat-with-heart-eyes" size={0.58 * size} />
+                {isWide && city === latest && <Bubble x={24} y={-10} side="right" text="For me?" />}
+              </At>
+            )}
             {sent.includes(city) && (
               <At x={-0.72 * size} y={-0.2 * size}>
                 <Emblem name={isForChild ? "envelope" : "package"} size={0.55 * size} />

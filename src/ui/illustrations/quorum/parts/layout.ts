@@ -1,22 +1,65 @@
 /** Where the parts of the store go, from the people at the top to the street at the bottom. */
 import type { Store } from "../../../../protocols/dynamo/pictures.ts";
 
+/** Each layout's `arches` are the heights of links between replicas that are one to four columns apart. */
 const FULL = {
-  wide: { person: 66, top: 150, tall: 112, row: 30, rows: 3, street: 366, arc: 22 },
-  narrow: { person: 44, top: 106, tall: 94, row: 26, rows: 2, street: 264, arc: 13 },
+  wide: {
+    person: 66,
+    top: 150,
+    tall: 112,
+    row: 30,
+    rows: 3,
+    street: 366,
+    arches: [19, 50, 80, 110],
+  },
+  narrow: {
+    person: 44,
+    top: 106,
+    tall: 94,
+    row: 26,
+    rows: 2,
+    street: 264,
+    arches: [17, 38, 48, 58],
+  },
 };
 /** The lab has a note where the street would be. */
 const LAB = {
-  wide: { person: 66, top: 170, tall: 112, row: 32, rows: 4, street: null, arc: 18 },
-  narrow: { person: 44, top: 116, tall: 94, row: 26, rows: 3, street: null, arc: 10 },
+  wide: {
+    person: 66,
+    top: 170,
+    tall: 112,
+    row: 32,
+    rows: 4,
+    street: null,
+    arches: [19, 48, 62, 76],
+  },
+  narrow: {
+    person: 44,
+    top: 116,
+    tall: 94,
+    row: 26,
+    rows: 3,
+    street: null,
+    arches: [14, 24, 34, 44],
+  },
 };
 /** One of two stacked runs has room for only the replicas and their quorums. */
-const STACKED = { person: 0, top: 34, tall: 84, row: 26, rows: 2, street: null, arc: 9 };
+const STACKED = {
+  person: 0,
+  top: 34,
+  tall: 84,
+  row: 26,
+  rows: 2,
+  street: null,
+  arches: [11, 21, 21, 21],
+};
 
 export function layOut({ copies, lab }: Store, width: number, height: number, isRolePlay: boolean) {
   const isWide = width > 500;
   const parts = height < 250 ? STACKED : (lab ? LAB : FULL)[isWide ? "wide" : "narrow"];
-  const [left, right] = isWide ? [132, width - 84] : [lab ? 72 : 80, width - 4];
+  const [left, right] = isWide
+    ? [132, width - 84]
+    : [lab ? 72 : 80, width - (copies.length > 3 ? 4 : 8)];
   const step = (right - left) / copies.length;
   const columnOf = (id: string): number => copies.findIndex((copy) => copy.id === id);
   // The learner's replica has a label under it.
