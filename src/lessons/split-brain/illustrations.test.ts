@@ -24,6 +24,11 @@ test("without tokens, the late write overwrites Bob's", () => {
   });
 });
 
+test("a candidate keeps its old epoch until it wins", () => {
+  const { keepers } = factsAt<Album>("9-you-are-c", 2.87, "album");
+  expect(keepers[2]).toMatchObject({ role: "asking", epoch: 1 });
+});
+
 test("a crash causes an outage, and a blip causes a split brain", () => {
   const crowns = (run: string) =>
     factsAt<Reigns>(run, 9, "reigns").periods.map(({ primaries }) => primaries.length);

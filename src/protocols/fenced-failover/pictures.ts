@@ -52,7 +52,7 @@ export interface Keeper {
   readonly id: NodeId;
   /** The server's top-level state, or `down`. */
   readonly role: string;
-  /** The epoch that it knows about, or that it's running for. */
+  /** The epoch that it knows about, or that it just won. */
   readonly epoch: Epoch;
   readonly votes: readonly NodeId[];
 }
@@ -75,7 +75,7 @@ function keeperOf(node: NodeState): Keeper {
   return {
     id: node.spec.id,
     role,
-    epoch: isRunning ? server.candidacy : epoch,
+    epoch: server && role === "claiming" ? server.candidacy : epoch,
     votes: server && (isRunning || role === "primary") ? server.votes : [],
   };
 }

@@ -4,6 +4,7 @@ import {
   along,
   Arrow,
   At,
+  Bubble,
   Chip,
   color,
   Emblem,
@@ -53,6 +54,9 @@ const PAIRS = [
 /** These two links cross at their middles, so their buttons and scissors go this far along them. */
 const OFF_CENTER: Readonly<Record<string, number>> = { "n1 n2": 0.25, "n3 disk": 0.22 };
 
+/** A label on C's link to the disk goes this far along it, above the link between A and B. */
+const LABEL_AT: Readonly<Record<string, number>> = { "n3 disk": 0.3, "disk n3": 0.7 };
+
 /** The ends of the links that the clients have when they're drawn with their phones. */
 const PHONE_LINKS: Readonly<Record<string, readonly [Point, Point]>> = {
   "c1 n1": [
@@ -81,9 +85,13 @@ const PHONE_LINKS: Readonly<Record<string, readonly [Point, Point]>> = {
   ],
 };
 
-/** An animal wears its epoch on its right, so the links from that side stop short of the badge. */
+/** An animal wears its epoch at its side, so the links from that side stop short of the badge. */
 const CHILD_PHONE_LINKS: typeof PHONE_LINKS = {
   ...PHONE_LINKS,
+  "c1 n1": [
+    [54, 114],
+    [100, 174],
+  ],
   "c2 n2": [
     [666, 114],
     [620, 174],
@@ -134,7 +142,7 @@ function OffCenterLink({ a, b, from, to, at }: OffCenterLinkProps) {
 
 /** Draws the links that matter, with the photos and heartbeats that are on them. */
 function Network({
-  facts: { keepers, rejected, isLab },
+  facts: { keepers, rejected, fence, isLab },
   messages,
   isWide,
   deciding,
@@ -147,6 +155,7 @@ function Network({
   const { isCut, isCutEitherWay, you, nodeOf, isForChild, actionOn } = useEnvironment();
   const places = isWide ? WIDE : NARROW;
   const hasPhones = isWide && !isLab;
+  const hasEpochs = !isForChild || fence !== null;
   const endsOf = (a: string, b: string) => {
     const links = isForChild ? CHILD_PHONE_LINKS : PHONE_LINKS;
     const [out, back] = [links[`${a} ${b}`], links[`${b} ${a}`]];
@@ -154,7 +163,9 @@ function Network({
     if (hasPhones && back) return { from: back[1], to: back[0] };
     const [start, end] = [places[a]!, places[b]!];
     const length = Math.hypot(end[0] - start[0], end[1] - start[1]);
-    const [toServer, toDisk] = start[0] === end[0] && !isLab ? [42, 16] : [60, 30];
+    // C's link to the disk starts below its tally of votes.
+    const drop = keepers[2]!.votes.length > 0 ? 70 : 42;
+    const [toServer, toDisk] = start[0] === end[0] && !isLab ? [drop, 16] : [60, 30];
     const gap = (id: string) =>
       ((id === "disk" ? toDisk : CLIENTS.includes(id) ? 40 : toServer) * (isWide ? 1 : 0.66)) /
       length;
@@ -219,7 +230,10 @@ function Network({
         if (!isUsual && !isUsed) return null;
         // C's link to the disk crosses the whole picture, so it appears only when it matters.
         const isSpare =
-          a === "n3" && !isUsed && keepers.some(({ id, role }) => id === a && role !== "primary");
+          a === "n3" &&
+          you !== a &&
+          !isUsed &&
+          keepers.some(({ id, role }) => id === a && role !== "primary");
         if (
           isSpare &&
           !isLab &&
@@ -274,7 +288,22 @@ function Network({
         const shift = isUpload && !isWide && !isLab ? (message.from === "c1" ? 9 : -9) : 0;
         return (
           <At key={message.id} x={x + shift} y={y}>
-            {cargo && <StampedPhoto {...cargo} size={(isWide ? 50 : 34) - (isUpload ? 10 : 0)} />}
+            {cargo &&
+              isWide &&
+              !isLab &&
+              !isForChild &&
+              nodeOf(message.from)?.status === "crashed" && (
+                <Explained as="Ghost: a write whose sender is already down">
+                  <Emblem name="ghost" x={60} y={-8} size={54} />
+                </Explained>
+              )}
+            {cargo && (
+              <StampedPhoto
+                photo={cargo.photo}
+                epoch={hasEpochs ? cargo.epoch : undefined}
+                size={(isWide ? 50 : 34) - (isUpload ? 10 : 0)}
+              />
+            )}
             {isHeartbeat(message) && (
               <Explained
                 as="Heartbeat: a primary’s “I’m alive” message"
@@ -288,7 +317,8 @@ function Network({
       })}
       {latest.map(({ id, from, to, label }) => {
         const ends = endsOf(from, to);
-        const [x, y] = along(ends.from, ends.to, 0.5);
+        const at = !isWide || isLab ? 0.5 : (LABEL_AT[`${from} ${to}`] ?? 0.5);
+        const [x, y] = along(ends.from, ends.to, at);
         const hue = /^(no|rejected)/.test(label)
           ? "warning"
           : label.startsWith("yes")
@@ -300,7 +330,7 @@ function Network({
             <Chip
               x={x}
               y={y}
-              text={label}
+              text={hasEpochs ? label : label.replace(/^yes.*/, "Yes!")}
               hue={hue}
               look="solid"
               size={isWide ? 15 : 13}
@@ -313,8 +343,15 @@ function Network({
   );
 }
 
+/** Returns what the two clients say once the second one's photo is erased, or the album is complete. */
+function remarksOn({ erased, blocks, uploads }: Album): string[] {
+  if (erased?.client === "c2") return ["What beach?", "My beach!"];
+  const isComplete = blocks.every(Boolean) && CLIENTS.every((id) => uploads[id]?.outcome === "ok");
+  return isComplete && !erased ? ["Finally!", "Now, cake!"] : [];
+}
+
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Album>) {
-  const { isForChild } = useEnvironment();
+  const { isForChild, you } = useEnvironment();
   const [isWide, isTall] = [width > 500, height > 250];
   const places = isWide ? WIDE : NARROW;
   const fence = isTall ? places["disk"]![1] : isWide ? 50 : 62;
@@ -326,6 +363,19 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const [body, person] = isWide
     ? [{ width: 108, height: 92 }, 84]
     : [{ width: 78, height: 64 }, 48];
+  // The deciding vote counts in the tally for as long as its arrow is in the picture.
+  const vote = messages.findLast(
+    (one) => isSpoken(one) && (facts.fence !== null || !one.label.startsWith("Claim")),
+  );
+  const keepers = facts.keepers.map((keeper) =>
+    !isLab &&
+    vote?.to === keeper.id &&
+    vote.label.startsWith("yes") &&
+    ["asking", "primary"].includes(keeper.role)
+      ? { ...keeper, votes: [vote.to, vote.from] }
+      : keeper,
+  );
+  const remarks = hasPhones && you === null ? remarksOn(facts) : [];
   const network = (
     <Network
       facts={facts}
@@ -356,7 +406,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
       </At>
       {isTall ? (
         <>
-          {facts.keepers.map((keeper) => (
+          {keepers.map((keeper) => (
             <At key={keeper.id} x={places[keeper.id]![0]} y={places[keeper.id]![1]}>
               <LabNode id={keeper.id} x={-body.width / 2} y={-body.height / 2} {...body}>
                 <Server
@@ -364,6 +414,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
                   voters={facts.keepers.length}
                   isWide={isWide}
                   time={time}
+                  hasEpoch={!isForChild || facts.fence !== null}
                   isHidden={deciding !== null && deciding !== keeper.id}
                 />
               </LabNode>
@@ -385,6 +436,16 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
                 </At>
               );
             })}
+          {remarks.map((text, i) => (
+            <Bubble
+              key={text}
+              x={i === 0 ? 160 : 568}
+              y={34}
+              side={i === 0 ? "right" : "left"}
+              text={text}
+              size={15}
+            />
+          ))}
           {!hasPhones &&
             CLIENTS.map((id, i) => (
               <At key={id} x={places[id]![0]} y={places[id]![1]}>
@@ -398,7 +459,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
                   <Person id={id} size={person} mood={deciding === null ? moodOf(id) : "neutral"} />
                   <Chip y={isWide ? 54 : 34} text={id} size={isWide ? 15 : 13} />
                 </LabNode>
-                {deciding === null && (
+                {deciding === null && (isLab || facts.uploads[id]?.photo !== "Puppy") && (
                   <Speech
                     id={id}
                     x={isLab ? (1 - 2 * i) * 14 : 0}

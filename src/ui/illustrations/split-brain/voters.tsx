@@ -2,6 +2,7 @@
 import type { Keeper } from "../../../protocols/fenced-failover/pictures.ts";
 import {
   At,
+  Bubble,
   Chip,
   Clickable,
   color,
@@ -14,6 +15,7 @@ import {
   type Point,
 } from "../kit/index.ts";
 import { Server } from "./parts/Server.tsx";
+import { Throne } from "./parts/Throne.tsx";
 
 /** The servers' places, as fractions of the picture. */
 const PLACES: readonly Point[] = [
@@ -34,6 +36,7 @@ function Picture({ facts, width, height, time }: PictureProps<readonly Keeper[]>
     y: PLACES[i]![1] * height,
   }));
   const running = all.filter(({ keeper }) => keeper.role !== "down");
+  const isVacant = facts.every(({ role }) => role !== "primary");
   const majority = Math.floor(all.length / 2) + 1;
   const sides = running
     .map((a) => running.filter((b) => a === b || !isCutEitherWay(a.keeper.id, b.keeper.id)))
@@ -75,6 +78,11 @@ function Picture({ facts, width, height, time }: PictureProps<readonly Keeper[]>
           );
         }),
       )}
+      {isWide && isVacant && (
+        <At x={width / 2} y={0.75 * height}>
+          <Throne isAbandoned={sides.length > 0 && sides.every(({ votes }) => votes < majority)} />
+        </At>
+      )}
       {all.map(({ keeper, x, y }) => (
         <At key={keeper.id} x={x} y={y}>
           <Clickable
@@ -93,13 +101,26 @@ function Picture({ facts, width, height, time }: PictureProps<readonly Keeper[]>
               hasEpoch={false}
             />
           </Clickable>
+          {isWide &&
+            keeper.role === "asking" &&
+            (y < height / 2 ? (
+              <Bubble y={-46} text="Vote for me!" size={16} />
+            ) : (
+              <Bubble
+                x={x < width / 2 ? -56 : 56}
+                side={x < width / 2 ? "left" : "right"}
+                text="Pick me!"
+                size={16}
+              />
+            ))}
         </At>
       ))}
       {sides.map(({ points, votes, hue, x, y }) => (
         <Chip
           key={points}
           x={x}
-          y={y}
+          // The bottom pair's tally moves up to clear the throne.
+          y={isWide && votes === 2 && y > 0.7 * height ? y - 84 : y}
           text={
             isWide
               ? `${votes} ${votes === 1 ? "vote" : "votes"}, needs ${majority}`

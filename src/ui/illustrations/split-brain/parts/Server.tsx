@@ -39,7 +39,7 @@ export function Server({
   isHidden,
   hasEpoch = true,
 }: ServerProps) {
-  const { isForChild, isLab, you, nodeOf } = useEnvironment();
+  const { isForChild, you, nodeOf } = useEnvironment();
   const [right, low] = isWide ? [48, 40] : [34, 27];
   const isDown = role === "down" && !isHidden;
   const isPrimary = role === "primary" && !isHidden;
@@ -47,8 +47,8 @@ export function Server({
   const silence = nodeOf(id)?.timers.find(({ label }) => label === "silence");
   const status =
     nodeOf(id)?.status === "paused" ? "frozen" : role === "starting" ? "standby" : role;
-  // The lab draws links over the animals, so the left one wears its epoch on the outside.
-  const side = isLab && id === "n1" ? -1 : 1;
+  // The left animal wears its epoch on the outside, clear of the links.
+  const side = id === "n1" ? -1 : 1;
   const slot = isWide ? 22 : 15;
   return (
     <>
@@ -106,7 +106,7 @@ export function Server({
       {isPrimary && <Crown y={-1.28 * low} size={1.05 * low} />}
       {isDown &&
         (isForChild ? (
-          <Emblem name="zzz" x={-right} y={-low} />
+          <Emblem name="zzz" y={-1.25 * low} />
         ) : (
           <Mark kind="cross" x={-right} y={-low} size={0.7 * low} />
         ))}

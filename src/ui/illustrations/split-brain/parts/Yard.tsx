@@ -74,6 +74,8 @@ export function Yard({
   const { isForChild, nodeOf } = useEnvironment();
   const status = isLab ? nodeOf("disk")?.status : "up";
   const isDown = status === "crashed";
+  // The child's story has no numbers until someone checks them.
+  const hasEpochs = !isForChild || fence !== null;
   const isWide = width > 500;
   const font = isWide ? 16 : 13;
   const pitch = size + (isWide ? 28 : 18);
@@ -151,7 +153,11 @@ export function Yard({
               style={{ fill: "none", stroke: FAINT }}
             />
             {block && !isHidden && (
-              <StampedPhoto photo={block.photo} epoch={block.epoch} size={size} />
+              <StampedPhoto
+                photo={block.photo}
+                epoch={hasEpochs ? block.epoch : undefined}
+                size={size}
+              />
             )}
             {isHidden && <Text text="?" size={font + 6} hue="gray" />}
             <Text
@@ -162,10 +168,15 @@ export function Yard({
             />
           </At>
         ))}
-        {(!erased || isWide || isHidden) && (
+        {(!erased || !rejected || isWide || isHidden) && (
           <At x={half + (isWide ? 50 : 44)} y={top + depth / 2}>
             {isForChild ? (
-              <Person id="disk" y={-10} size={size} mood={isDown ? "asleep" : "happy"} />
+              <Person
+                id="disk"
+                y={-10}
+                size={size}
+                mood={isDown ? "asleep" : erased ? "worried" : "happy"}
+              />
             ) : (
               <path
                 d="M-20 -30 v28 a20 7 0 0 0 40 0 v-28 a20 7 0 0 0 -40 0 a20 7 0 0 0 40 0 M-20 -16 a20 7 0 0 0 40 0"
@@ -187,7 +198,11 @@ export function Yard({
         </At>
       )}
       {erased && !isHidden && (
-        <At x={isWide ? half + 138 : half + 44} y={top + depth / 2 - 10} rotate={6}>
+        <At
+          x={isWide ? half + 138 : (rejected ? 1 : -1) * (half + 46)}
+          y={top + depth / 2 - 10}
+          rotate={6}
+        >
           <Reject snapshot={erased} size={isWide ? 70 : 44} isErased />
         </At>
       )}
