@@ -93,6 +93,14 @@ function clusterIn(world: World): Cluster {
   return { servers: nodes.map(serverIn), longest };
 }
 
+const TITLES: Readonly<Record<Hall["front"], string>> = {
+  ballots: "Who’s the leader?",
+  majorities: "Two majorities of five",
+  logs: "What’s in each log?",
+  tour: "Where is everyone going?",
+  storage: "Where is the vote kept?",
+};
+
 const hallOf = (
   world: World,
   front: Hall["front"],
@@ -101,7 +109,7 @@ const hallOf = (
 ): Illustration<Hall> => ({
   type: "illustration",
   name: "raft-election/hall",
-  title: "Who’s the leader?",
+  title: TITLES[front],
   facts: {
     ...clusterIn(world),
     ...seating,

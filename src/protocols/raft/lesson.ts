@@ -125,7 +125,7 @@ export const travelerRenderer: NodeRenderer = {
       return { text: `Booked ${formatValue(operation.value)}` };
     if (outcome === "ok" && operation.f === "read" && value !== null)
       return { text: `Off to ${formatValue(value)}!` };
-    if (operation.f === "write") return { note: `book ${formatValue(operation.value)}` };
+    if (operation.f === "write") return { note: `for ${formatValue(operation.value)}` };
     if (outcome !== "ok" && operation.f === "read") return { note: undefined };
     return client.answer!(result);
   },

@@ -2,6 +2,7 @@
 import type { Hall, Server } from "../../../lessons/raft-election/pictures.ts";
 import {
   At,
+  Bubble,
   Chip,
   Clickable,
   color,
@@ -21,10 +22,19 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { hueOfCampaign } from "./parts/campaign.ts";
-import { Ballots, Logs, Majorities, runnersIn, Storage, Tour } from "./parts/Front.tsx";
+import {
+  Ballots,
+  isGearAstray,
+  Logs,
+  Majorities,
+  runnersIn,
+  Storage,
+  Tour,
+} from "./parts/Front.tsx";
 import { cityOf, layOut, roleOf, type Layout } from "./parts/layout.ts";
 import { Mail } from "./parts/Mail.tsx";
 import { Platform } from "./parts/Platform.tsx";
+import { remarkOn, type Remark } from "./parts/remark.ts";
 
 const ALICE = { type: "node", id: "c1" } as const;
 /** How long Alice waits before she looks worried, in simulated µs. */
@@ -65,7 +75,7 @@ function Countdown({ left, width, isWide }: { left: number; width: number; isWid
 }
 
 function Seat({ server, layout, sight, left, isBehind, hasCity }: SeatProps) {
-  const { nameOf, isForChild, you, isCut, nodeOf } = useEnvironment();
+  const { isForChild, you, isCut, nodeOf } = useEnvironment();
   const { id, role, term, vote } = server;
   const { xOf, top, tall, body, isWide, arc, seated } = layout;
   const size = isWide ? 16 : 13;
@@ -73,7 +83,7 @@ function Seat({ server, layout, sight, left, isBehind, hasCity }: SeatProps) {
   const city = cityOf(server);
   const lines = 2 + Number(hasCity) + Number(arc > 0);
   // A vote gets a plate if there's room for one.
-  const Vote = vote !== null && arc > 0 && lines < 4 ? Chip : Text;
+  const Vote = vote !== null && !isBehind && arc > 0 && lines < 4 ? Chip : Text;
   const isSure = server.log.every(
     (entry) => entry.city === null || entry.index <= server.commitIndex,
   );
@@ -86,79 +96,71 @@ function Seat({ server, layout, sight, left, isBehind, hasCity }: SeatProps) {
     : nodeOf(id)?.status === "paused"
       ? "frozen"
       : roleOf(server);
-  const area = { x: -body / 2 - 5, y: -tall / 2 - 5, width: body + 10, height: tall + 10 };
   return (
     <At x={xOf(id)} y={top + tall / 2}>
-      <Clickable
-        subject={{
-          type: "choice",
-          label: `${role === "leader" ? "Follow" : "Vote for"} ${nameOf(id)}`,
-        }}
-        {...area}
+      <Machine
+        id={id}
+        width={body}
+        height={tall}
+        isLeader={role === "leader" && sight !== "none"}
+        hue={sight === "none" ? "gray" : hue}
+        {...(sight === "none" && { isDown: false })}
       >
-        <Machine
-          id={id}
-          width={body}
-          height={tall}
-          isLeader={role === "leader" && sight !== "none"}
-          hue={sight === "none" ? "gray" : hue}
-        >
-          {sight === "none" ? (
-            <Mark kind="unknown" size={28} />
-          ) : (
-            <Explained
-              as={isBehind && role !== "down" && "Gray term: another server is in a higher term"}
-            >
-              <Chip
-                y={yOf(0)}
-                text={isForChild && !isWide ? `no. ${term}` : `term ${term}`}
-                hue={isBehind ? "gray" : "ink"}
-                look={isBehind ? "soft" : "solid"}
-                size={arc > 0 ? size : 13}
-              />
-            </Explained>
-          )}
-          {sight === "all" && (
-            <>
-              <Vote
-                y={yOf(1)}
-                text={vote === null ? "no vote" : isForChild && !isWide ? vote : `voted ${vote}`}
-                hue={vote === null ? "gray" : hueOfCampaign(vote)}
-                size={size}
-              />
+        {sight === "none" ? (
+          <Mark kind="unknown" size={28} />
+        ) : (
+          <Explained
+            as={isBehind && role !== "down" && "Gray term: another server is in a higher term"}
+          >
+            <Chip
+              y={yOf(0)}
+              text={isForChild && !isWide ? `no. ${term}` : `term ${term}`}
+              hue={isBehind ? "gray" : "ink"}
+              look={isBehind ? "soft" : "solid"}
+              size={arc > 0 ? size : 13}
+            />
+          </Explained>
+        )}
+        {sight === "all" && (
+          <>
+            <Vote
+              y={yOf(1)}
+              text={vote === null ? "no vote" : isForChild && !isWide ? vote : `voted ${vote}`}
+              hue={vote === null || isBehind ? "gray" : hueOfCampaign(vote)}
+              size={size}
+            />
 
-              {hasCity && city !== null && (
+            {hasCity && city !== null && (
+              <Explained
+                as={
+                  !isSure &&
+                  role !== "down" &&
+                  "Dashed city: stored, but this server doesn’t know if it’s confirmed"
+                }
+              >
+                <Chip
+                  y={yOf(2) - 1}
+                  text={city}
+                  hue={hueOf(city)}
+                  look={isSure || role === "down" ? "soft" : "open"}
+                  size={isWide ? 15 : 13}
+                />
+              </Explained>
+            )}
+            {you === id && <Text y={yOf(lines - 1) - 4} text={status} hue={hue} size={size} />}
+            {left !== null && (
+              <At y={yOf(lines - 1)}>
                 <Explained
-                  as={
-                    !isSure &&
-                    role !== "down" &&
-                    "Dashed city: stored, but this server doesn’t know if it’s confirmed"
-                  }
+                  as="Election timer: how much longer this server will wait for a leader"
+                  forChild="Timer: how much longer this friend will wait for a captain"
                 >
-                  <Chip
-                    y={yOf(2) - 1}
-                    text={city}
-                    hue={hueOf(city)}
-                    look={isSure || role === "down" ? "soft" : "open"}
-                    size={isWide ? 15 : 13}
-                  />
+                  <Countdown left={left} width={body - (isWide ? 18 : 10)} isWide={isWide} />
                 </Explained>
-              )}
-              {you === id && <Text y={yOf(lines - 1) - 4} text={status} hue={hue} size={size} />}
-              {left !== null && (
-                <At y={yOf(lines - 1)}>
-                  <Explained
-                    as="Election timer: how much longer this server will wait for a leader"
-                    forChild="Timer: how much longer this friend will wait for a captain"
-                  >
-                    <Countdown left={left} width={body - (isWide ? 18 : 10)} isWide={isWide} />
-                  </Explained>
-                </At>
-              )}
-            </>
-          )}
-        </Machine>
-      </Clickable>
+              </At>
+            )}
+          </>
+        )}
+      </Machine>
       {sight !== "none" && arc > 0 && you !== id && (
         <Text
           y={tall / 2 + (isWide ? 15 : 11)}
@@ -178,12 +180,12 @@ function doubleVoter(servers: readonly Server[]): string | undefined {
 }
 
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Hall>) {
-  const { you, isCut, isLab, nodeOf } = useEnvironment();
+  const { you, isCut, isForChild, isLab, nodeOf } = useEnvironment();
   const reachable = facts.servers.filter(({ id }) => !isCut("c1", id));
   // A lesson moves a server only if a partition separates it from Alice.
   const isFar = (id: string): boolean =>
     isCut("c1", id) && (isLab || reachable.every((other) => isCut(other.id, id)));
-  const layout = layOut(facts, width, height, isFar);
+  const layout = layOut(facts, width, height, isFar, isForChild);
   const { seated, floor, isWide, arc, xOf } = layout;
   const { front, longest } = facts;
   const isHeard = (id: string): boolean =>
@@ -212,13 +214,24 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const person = isWide ? 72 : 46;
   const leaders = seated.filter(({ role }) => role === "leader").length;
   const waitingSince = nodeOf("c1")?.waitingSince?.[0];
+  const isAstray = isGearAstray(facts);
+  const remark: Remark | null =
+    isLab || waitingSince || deciding !== null
+      ? null
+      : isAstray
+        ? { text: `Where’s my ${isForChild ? "team" : "guitar"}?!`, mood: "sad" }
+        : remarkOn(reachable, Boolean(nodeOf("c1")?.outcomes));
+  const bubble = {
+    x: 0.42 * person,
+    y: isWide ? -18 : -8,
+    side: "right",
+    size: isWide ? 16 : 13,
+  } as const;
   const mood = waitingSince
     ? leaders === 0 || time - waitingSince > LONG_WAIT
       ? "worried"
       : "neutral"
-    : leaders !== 1 && deciding === null && !nodeOf("c1")?.outcomes
-      ? "worried"
-      : undefined;
+    : remark?.mood;
   const alice = <Person id="c1" size={person} mood={mood} />;
   return (
     <>
@@ -239,9 +252,11 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         <Mail
           layout={layout}
           terms={facts.terms}
-          // The picture of a disk is about the last server.
-          messages={messages.filter(
-            ({ from, to }) => front !== "storage" || [from, to].includes(seated.at(-1)!.id),
+          // The picture of a disk is about the votes and the last server, and a split tour needs no mail.
+          messages={messages.filter(({ from, to, label }) =>
+            front === "storage"
+              ? [from, to].includes(seated.at(-1)!.id) || /^vote for (?!me)/.test(label)
+              : !isAstray,
           )}
           deciding={deciding}
           isLab={isLab}
@@ -266,7 +281,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         <Chip
           x={labelX(cheat)}
           y={(floor + height) / 2}
-          text={"voted\ntwice!"}
+          text={runners.includes(cheat) ? "double\nvotes!" : "voted\ntwice!"}
           hue="bad"
           look="solid"
           size={isWide ? 20 : 14}
@@ -287,14 +302,10 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           ) : (
             alice
           )}
-          {deciding === null && (
-            <Speech
-              id="c1"
-              x={0.42 * person}
-              y={isWide ? -18 : -8}
-              side="right"
-              size={isWide ? 16 : 13}
-            />
+          {remark ? (
+            <Bubble {...bubble} text={remark.text} />
+          ) : (
+            deciding === null && <Speech id="c1" {...bubble} />
           )}
         </At>
       )}

@@ -23,6 +23,7 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { roleOf } from "./parts/layout.ts";
+import { remarkOn } from "./parts/remark.ts";
 
 /** How long a runner's pair of steps takes, in simulated µs. */
 const STRIDE = 160_000;
@@ -119,7 +120,7 @@ function Score({
 function Picture({ facts, width, height, time, messages }: PictureProps<Race>) {
   const { servers, longest, wait } = facts;
   const isToScale = wait !== undefined;
-  const { nodeOf, isForChild } = useEnvironment();
+  const { isForChild } = useEnvironment();
   const isWide = width > 500;
   const isFull = height > 250;
   const top = isFull ? (isWide ? 74 : 56) : 2;
@@ -138,14 +139,15 @@ function Picture({ facts, width, height, time, messages }: PictureProps<Race>) {
         label.startsWith("vote for") &&
         servers.some((server) => server.id === to && server.role !== "down"),
     );
-  const alice = nodeOf("c1");
+  const remark = isToScale ? null : remarkOn(servers, false);
+  const bubble = { x: 0.36 * top, side: "right", size: isWide ? 16 : 13 } as const;
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.paper }} />
-      {isFull && (alice?.outcomes ?? alice?.waitingSince) && (
+      {isFull && (
         <At x={0.55 * top} y={top / 2}>
-          <Person id="c1" size={top - 14} />
-          <Speech id="c1" x={0.36 * top} side="right" size={isWide ? 16 : 13} />
+          <Person id="c1" size={top - 14} mood={remark?.mood} />
+          {remark ? <Bubble {...bubble} text={remark.text} /> : <Speech id="c1" {...bubble} />}
         </At>
       )}
       {isFull && !isToScale && (
@@ -226,7 +228,7 @@ function Picture({ facts, width, height, time, messages }: PictureProps<Race>) {
                 side="left"
                 text={
                   role === "leader"
-                    ? "I won!"
+                    ? `I won term ${term}!`
                     : `Vote for me! I have ${server.ballots.length} of ${servers.length}.`
                 }
                 hue={hue}

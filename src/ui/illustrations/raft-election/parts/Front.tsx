@@ -44,6 +44,18 @@ export function Ballots({ layout, known, isDeciding }: FrontProps) {
   const width = Math.min(132, step - 2);
   const tall = Math.min(96, height - floor - 20);
   const slot = (width - 6) / Math.max(3, needed);
+  if (runners.length === 0)
+    return (
+      <At x={layout.width / 2} y={(floor + height) / 2 + 14}>
+        <Emblem name="ballot-box-with-ballot" x={isWide ? -84 : -62} size={isWide ? 52 : 34} />
+        <Text
+          x={isWide ? -48 : -38}
+          anchor="start"
+          text="No votes to count"
+          size={isWide ? 18 : 14}
+        />
+      </At>
+    );
   return runners.map(({ id, term, ballots, role }) => {
     const hasWon = role === "leader";
     const isDouble = (voter: string): boolean =>
@@ -140,8 +152,12 @@ export function Storage(props: FrontProps) {
   const [right, tall] = [Math.min(54, step / 2 - 4), (height - floor - 14) / 2];
   const say = (voted: string | null) => (voted === null ? "no vote" : `voted ${voted}`);
   const stores = [
-    [isForChild ? "head" : "memory", role === "down" ? "wiped!" : say(vote), SCENERY.grass],
-    [isForChild ? "paper" : "disk", say(savedVote), SCENERY.metal],
+    [
+      isForChild ? "head" : "memory",
+      role === "down" ? (isForChild ? "forgot!" : "wiped!") : say(vote),
+      SCENERY.grass,
+    ],
+    [isForChild ? "notebook" : "disk", say(savedVote), SCENERY.metal],
   ] as const;
   return (
     <>
@@ -149,7 +165,7 @@ export function Storage(props: FrontProps) {
       {stores.map(([name, text, fill], i) => (
         <At key={name} x={xOf(id)} y={floor + 6 + (i + 0.5) * tall}>
           <g strokeWidth={2} style={{ stroke: EDGE, fill }}>
-            {i === 0 && (
+            {i === 0 && !isForChild && (
               <path
                 d={`M${-right} ${10 - tall / 2} v${tall - 18} m${2 * right} 0 v${18 - tall}`}
                 strokeWidth={9}
@@ -162,7 +178,7 @@ export function Storage(props: FrontProps) {
               y={1 - tall / 2}
               width={2 * right}
               height={tall - 3}
-              rx={i === 0 ? 3 : tall / 3}
+              rx={i === 0 || isForChild ? 3 : tall / 3}
             />
           </g>
           <Text y={isWide ? -11 : -8} text={name} size={13} weight={500} />
@@ -170,7 +186,7 @@ export function Storage(props: FrontProps) {
             y={isWide ? 9 : 7}
             text={text}
             size={isWide ? 18 : 13}
-            hue={text === "wiped!" ? "bad" : undefined}
+            hue={i === 0 && role === "down" ? "bad" : undefined}
           />
         </At>
       ))}
@@ -314,6 +330,17 @@ function majorityCity({ servers }: Hall): string | null {
   );
 }
 
+/** Returns whether the gear has gone astray, because Alice's city is in no majority's log. */
+export function isGearAstray(facts: Hall): boolean {
+  const { servers, booked } = facts;
+  const holders = servers.filter(({ log }) => log.some(({ city }) => city === booked));
+  return (
+    booked !== null &&
+    (majorityCity(facts) ?? booked) !== booked &&
+    2 * holders.length < servers.length
+  );
+}
+
 /** Draws the road. The band goes where Alice was told, and its gear goes where most of the servers say. */
 export function Tour({ facts, layout: { floor, width, height, isWide } }: FrontProps) {
   const { isForChild } = useEnvironment();
@@ -328,12 +355,8 @@ export function Tour({ facts, layout: { floor, width, height, isWide } }: FrontP
       ) +
         0.5)) /
     stops.length;
-  const favorite = majorityCity(facts) ?? facts.booked;
-  // The gear doesn't leave for an unconfirmed city. It goes astray only if Alice's city is in no majority's log.
-  const holders = facts.servers.filter(({ log }) => log.some(({ city }) => city === facts.booked));
-  const isAstray =
-    facts.booked !== null && favorite !== facts.booked && 2 * holders.length < facts.servers.length;
-  const gear = isAstray ? favorite : facts.booked;
+  const isAstray = isGearAstray(facts);
+  const gear = isAstray ? majorityCity(facts) : facts.booked;
   const vehicles = [
     {
       name: isForChild ? "soccer-ball" : "minibus",

@@ -85,9 +85,15 @@ function Token({ kind, size, campaign }: TokenProps) {
 /** Returns the arch between two servers, or the line between Alice and a server. */
 function routeOf(a: string, b: string, { xOf, seatOf, top, arc, isWide }: Layout) {
   const alice: Point = isWide ? [62, 100] : [32, 60];
-  const port = (id: string): Point => (seatOf(id) < 0 ? alice : [xOf(id), top - 6]);
   const span = seatOf(a) < 0 || seatOf(b) < 0 ? 0 : seatOf(b) - seatOf(a);
-  return { from: port(a), to: port(b), bend: span * arc };
+  const [side, seats] = [Math.sign(span), Math.abs(span)];
+  // An arch between neighbors ends beside the crowns, and longer ones end above them.
+  const inset = side * (seats === 1 ? (isWide ? 22 : 8) : 3 * (4 - seats));
+  const lift = seats > 1 ? 19 : isWide ? 5 : 14;
+  const rise = seats === 1 ? (isWide ? 18 : 14) : isWide ? seats * (arc - 2) - 8 : 8 * seats + 8;
+  const port = (id: string): Point =>
+    seatOf(id) < 0 ? alice : [xOf(id) + (id === a ? inset : -inset), top - lift];
+  return { from: port(a), to: port(b), bend: side * rise };
 }
 
 /** Leaves out the routine messages that would hide the ones that decide an election. */
@@ -187,10 +193,18 @@ export function Mail({ layout, messages, terms, deciding, isLab }: MailProps) {
               (isScene && cut.length === 0 && kindOf(one)?.name === "heartbeat")))),
   );
   const isCampaigning = current.some((one) => kindOf(one)?.name === "vote for me?");
-  // During a campaign, messages in flight on a cut link would hide the cut and seem to get through.
-  // A cut link has its scissors, so it doesn't need a cross too.
-  const isDoomed = ({ from, to, fate }: Traveler): boolean =>
-    wall < 0 && (fate === "lost" || (isCampaigning && fate === "flying")) && isSevered(from, to);
+  // A message on a cut link would hide its scissors. At a wall, each sender's longest arch stands for the rest.
+  const lengthOf = ({ from, to }: Traveler): number => Math.abs(seatOf(to) - seatOf(from));
+  const isDoomed = (one: Traveler): boolean =>
+    isSevered(one.from, one.to) &&
+    (wall < 0 ||
+      current.some(
+        (other) =>
+          other.from === one.from &&
+          seatOf(other.to) >= 0 &&
+          isSevered(other.from, other.to) &&
+          lengthOf(other) > lengthOf(one),
+      ));
   // The first message that brings a leader a higher term shows that term, and has a scene's sky to itself.
   const news = current.find(
     ({ id, from, to, fate }) =>
@@ -220,14 +234,16 @@ export function Mail({ layout, messages, terms, deciding, isLab }: MailProps) {
     const toWall =
       wallX === null ? -1 : (wallX - route.from[0]) / (route.to[0] - route.from[0] || 1);
     const isBlocked = isCut(from, to) && toWall > 0 && toWall < 1;
-    // A request stops short of its receiver, where it would cover that server's vote.
-    const reach = kind?.name === "vote for me?" ? 0.5 : 0.68;
+    // A token stays clear of its arrowhead.
+    const [start, reach] = lengthOf(message) === 1 ? [0.32, 0.28] : [0.25, 0.52];
     const share = isLost
       ? 0.5 + 0.25 * Number(isSevered(from, to))
       : fate === "arrived" && kind?.name === "no"
         ? 0.5
-        : 0.2 + reach * message.progress;
-    const progress = isBlocked ? toWall * (isLost ? 1 : Math.min(1, 2 * message.progress)) : share;
+        : start + reach * message.progress;
+    const progress = isBlocked
+      ? toWall * (isLost ? 1 : Math.min(0.8, 2 * message.progress))
+      : share;
     const [x, y] = along(route.from, route.to, progress, route.bend);
     return { id, route, kind, campaign: campaignOf(message), isLost, isBlocked, progress, x, y };
   });
@@ -252,12 +268,12 @@ export function Mail({ layout, messages, terms, deciding, isLab }: MailProps) {
       {wallX !== null && (
         <g strokeLinecap="butt">
           <path
-            d={`M${wallX} ${0.36 * top} V${floor}`}
+            d={`M${wallX} ${(isWide ? 0.28 : 0.4) * top} V${floor}`}
             strokeWidth={isWide ? 20 : 8}
             style={{ stroke: color("brown") }}
           />
           <path
-            d={`M${wallX} ${0.36 * top + 2} V${floor}`}
+            d={`M${wallX} ${(isWide ? 0.28 : 0.4) * top + 2} V${floor}`}
             strokeWidth={isWide ? 16 : 5}
             strokeDasharray="13 3"
             style={{ stroke: tint("bad", 0.55) }}
@@ -274,7 +290,7 @@ export function Mail({ layout, messages, terms, deciding, isLab }: MailProps) {
               <Arrow {...route} progress={progress} width={1.5} isDashed />
               <Explained
                 as={!isBlocked && "Lost message: the network dropped it"}
-                forChild="Lost note: it never arrives"
+                forChild="Lost call: it never gets through"
               >
                 <Mark kind="cross" x={x} y={y} size={isWide ? 20 : 16} />
               </Explained>
@@ -304,7 +320,12 @@ export function Mail({ layout, messages, terms, deciding, isLab }: MailProps) {
           pairs.map(([a, b]) => {
             const { from, to, bend } = routeOf(a, b, layout);
             const [x, y] = along(from, to, 0.5, bend);
-            return a !== "c1" && <Chip key={a + b} x={x} y={y - 32} text={`${a}–${b}`} size={13} />;
+            return (
+              a !== "c1" &&
+              seatOf(b) - seatOf(a) > 1 && (
+                <Chip key={a + b} x={x} y={y - 29} text={`${a}–${b}`} size={13} />
+              )
+            );
           })}
         {tagged && (
           <At x={tagged.x} y={tagged.y - (isWide ? 28 : 23)}>

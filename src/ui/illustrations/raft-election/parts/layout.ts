@@ -15,6 +15,7 @@ export function layOut(
   width: number,
   height: number,
   isFar: (id: string) => boolean,
+  isForChild: boolean,
 ) {
   const isWide = width > 500;
   const seating: readonly (string | undefined)[] = servers.length === 3 ? THREE : [first];
@@ -23,7 +24,9 @@ export function layOut(
   const seated: readonly Server[] = servers.toSorted(
     (a, b) => Number(isFar(a.id)) - Number(isFar(b.id)) || rank(a.id) - rank(b.id),
   );
-  const step = (width - (isWide ? 20 : 2)) / seated.length;
+  // An animal's head sticks out to the left of its seat.
+  const indent = isForChild && !isWide ? 12 : 0;
+  const step = (width - indent - (isWide ? 20 : indent / 2 + 2)) / seated.length;
   const seatOf = (id: string): number => seated.findIndex((server) => server.id === id);
   return {
     ...(height < 250 ? STACKED : isWide ? WIDE : NARROW),
@@ -32,7 +35,8 @@ export function layOut(
     body: Math.min(116, step - 8),
     /** How many votes make a majority. */
     needed: Math.floor(seated.length / 2) + 1,
-    xOf: (id: string): number => width / 2 + (seatOf(id) - (seated.length - 1) / 2) * step,
+    xOf: (id: string): number =>
+      (width + indent) / 2 + (seatOf(id) - (seated.length - 1) / 2) * step,
   };
 }
 

@@ -1,0 +1,24 @@
+/** What Alice thinks of the election while she has no booking under way. */
+import type { Server } from "../../../../lessons/raft-election/pictures.ts";
+import type { Mood } from "../../kit/index.ts";
+
+export interface Remark {
+  readonly text: string;
+  readonly mood: Mood;
+}
+
+const worry = (text: string): Remark => ({ text, mood: "worried" });
+
+/** Returns her remark about these servers, or null if her latest booking matters more. */
+export function remarkOn(servers: readonly Server[], hasBooked: boolean): Remark | null {
+  const [leader, rival] = servers.filter(({ role }) => role === "leader");
+  const candidates = servers.filter(({ role }) => role === "candidate");
+  if (!leader) {
+    if (candidates.length > 3) return worry("One at a time!");
+    const isTie = candidates.filter(({ ballots }) => ballots.length === 2).length === 2;
+    return worry(isTie ? "A tie? Really?" : "Pick someone!");
+  }
+  if (rival?.term === leader.term) return worry("Two of you?!");
+  if (candidates.some(({ term }) => term > leader.term)) return worry("What’s the fuss?");
+  return hasBooked ? null : { text: `Congrats, ${leader.id}!`, mood: "happy" };
+}
