@@ -76,9 +76,9 @@ export const logEvents = {
     source: BROADCAST,
     weight: "detail",
   }),
-  waits: (n, { index, what, missing }: Early) => ({
+  waits: (n, { index, missing }: Early) => ({
     eli5: `${n} gets number ${index} too soon, so it waits for ${missing.join(", ")}.`,
-    expert: `${n} holds back number ${index} (${what}) until it delivers ${missing.join(", ")}.`,
+    expert: `${n} holds back number ${index} until it delivers ${missing.join(", ")}.`,
     source: BROADCAST,
   }),
   "out-of-turn": (n, { index, what, missing }: Early) => ({

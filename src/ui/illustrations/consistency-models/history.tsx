@@ -89,10 +89,18 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Requ
   const xOf = (moment: number | null) => left + (right - left) * scale(moment);
   const yOf = (client: string) => top + track * (clients.indexOf(client) + 0.5);
   const middleOf = (one: Request): Point => [(xOf(one.from) + xOf(one.to)) / 2, yOf(one.client)];
+  const isBlocked = (step: Request, x: number) =>
+    shown.some((one) => yOf(one.client) > yOf(step.client) && xOf(one.from) < x && x < xOf(one.to));
 
   // A linearization point comes after every earlier call, and before every later return.
   const points = steps.reduce<number[]>((done, step, i) => {
-    if (kind !== "linearizable") return [...done, middleOf(step)[0]];
+    if (kind !== "linearizable") {
+      const gaps = shown
+        .map(({ to }) => xOf(to) + 0.7 * size)
+        .filter((x) => xOf(step.from) < x && x < xOf(step.to));
+      const middle = middleOf(step)[0];
+      return [...done, [middle, ...gaps.toReversed()].find((x) => !isBlocked(step, x)) ?? middle];
+    }
     const earliest = Math.max(xOf(step.from), done.at(-1) ?? 0);
     const latest = Math.min(...steps.slice(i).map(({ to }) => xOf(to)));
     // A point in the gap between two bars leaves room for its line.
@@ -115,7 +123,9 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Requ
   const clearance = (kind === "none" && isLarge ? 2.9 : 2) * size;
   const loop = kind === "none" ? steps : [];
   const moodOf = (id: string) => {
-    const reads = steps.filter(({ client, f }) => client === id && f === "read");
+    const reads = (loop.length > 0 ? shown : steps).filter(
+      ({ client, f }) => client === id && f === "read",
+    );
     if (reads.length === 0) return "neutral";
     if (kind === "none") return "sad";
     return reads.some((read) => isMovedUp(read, order)) ? "worried" : "happy";
@@ -195,17 +205,11 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Requ
           ))}
           {order.map((step, i) => {
             // A line that would pass behind another client's bar is left out, unless it shows a move.
-            const isBlocked = shown.some(
-              (one) =>
-                yOf(one.client) > yOf(step.client) &&
-                xOf(one.from) < points[i]! &&
-                points[i]! < xOf(one.to),
-            );
             const isMoved = isMovedUp(step, order);
             const [x, y] = slotOf(i);
             return (
               <g key={step.from}>
-                {(isMoved || !isBlocked) && (
+                {(isMoved || !isBlocked(step, points[i]!)) && (
                   <path
                     d={`M${points[i]} ${yOf(step.client)} V${floor - 14} C${points[i]} ${floor + 2} ${x} ${y - size - 20} ${x} ${y - size - 4}`}
                     strokeWidth={isMoved ? 5 : 2}

@@ -9,6 +9,7 @@ import {
   Clickable,
   EDGE,
   Explained,
+  FAINT,
   Handle,
   Head,
   hueOf,
@@ -30,8 +31,9 @@ import {
 import { Basket, BASKETS, Held } from "./parts/Basket.tsx";
 import { Ledger } from "./parts/Ledger.tsx";
 import { MODEL_HUES, Van, Wall } from "./parts/Props.tsx";
-import { driversIn, reactionOf } from "./parts/reaction.ts";
+import { driversIn, reactionOf, turnoutOf } from "./parts/reaction.ts";
 import { Sign, SIGN } from "./parts/Sign.tsx";
+import { Balloons, Fork, Tables } from "./parts/Turnout.tsx";
 
 /**
  * The layouts, by height. `inset` is how far the outer boards are from the edges, `arc` is the height of the longest
@@ -51,11 +53,11 @@ const sagOf = (delay: number) => (delay - 20_000) / 3_200;
 
 const guestOf = (replica: string) => replica.replace("n", "c");
 
-/** Names the writes that a causal update depends on: the latest one from each replica. */
-function causesOf({ updates }: Party, label: string): string {
+/** Names the writes that a causal update depends on: the latest one from each replica, unless it's `known`. */
+function causesOf({ updates }: Party, label: string, known: readonly string[] = []): string {
   const saw = updates.findLast(({ value }) => value === label)?.saw ?? {};
   return updates
-    .filter(({ origin, number }) => saw[origin] === number)
+    .filter(({ origin, number, value }) => saw[origin] === number && !known.includes(value))
     .map(({ value }) => value)
     .join(", ");
 }
@@ -79,11 +81,8 @@ function Park({
         d={`M0 ${horizon} q${width / 4} -50 ${width / 2} -14 t${width / 2} -10 v60 H0 Z`}
         style={{ fill: SCENERY.hill }}
       />
-      <rect
-        y={horizon}
-        width={width}
-        height={height - horizon}
-        rx={12}
+      <path
+        d={`M0 ${horizon} H${width} V${height - 12} q0 12 -12 12 H12 q-12 0 -12 -12 Z`}
         style={{ fill: SCENERY.grass }}
       />
       {Array.from({ length: Math.floor(width / 30) }, (_, i) => (
@@ -116,11 +115,14 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
   const isEverywhere = (value: string) =>
     replicas.every((id) => nodeOf(id)?.view.cells.some(({ text }) => text.endsWith(value)));
   const drivers = driversIn(requests);
+  const turnout = turnoutOf(deciding || isCut("n1", "n3") ? [] : requests);
+  const isPartyOn = turnout.size === 1 && [...turnout.keys()].every(isEverywhere);
   const news = messages.filter(
     ({ label, from, to, fate }) =>
       !label.startsWith("ack") &&
       (!deciding || to === deciding || from === deciding) &&
-      (fate !== "arrived" || !deciding),
+      // A deciding replica can't see the new day, which is still far away in every decision.
+      (!deciding || (fate !== "arrived" && !label.endsWith("Sun"))),
   );
 
   /** Makes a square around a node clickable, in the lab. */
@@ -155,7 +157,12 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
     const flying = own.filter((one) => one.fate === "flying" && !isRepeat(one));
     if (isLab)
       return <Link key={a + b} {...{ a, b, from, to, bend }} messages={flying} hasLabel={false} />;
-    const ended = own.filter(({ fate }) => fate === "lost" || (fate === "arrived" && !isLocal));
+    // A guest's lost request says more than the numbered writes that are lost on the same link.
+    const blocked = own.filter(({ fate, label }) => fate === "lost" && !label.startsWith("#"));
+    const ended =
+      blocked.length > 0
+        ? blocked
+        : own.filter(({ fate }) => fate === "lost" || (fate === "arrived" && !isLocal));
     // A resent copy of a write would only repeat the first.
     const notes = flying.filter(
       (one, i) => flying.findIndex(({ label }) => label === one.label) === i,
@@ -167,48 +174,63 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
         ended.some((one) => one.from === id && one.fate === "arrived" && one.value !== undefined),
       ) && !isCut(a, b);
     const labelOf = ({ label }: Traveler) =>
-      label.replace(isForChild ? / ?write| day/ : /(?<=\d) write/, "").trim();
+      label
+        .replace(isForChild ? / ?write| day/ : /(?<=\d) write/, "")
+        .replace(/(?:write )?(\w+) Yes/, "$1: Yes")
+        .trim();
     const hueFor = ({ label, value = /write (\w+)$/.exec(label)?.[1] }: Traveler) =>
       value === undefined || isVan ? "blue" : hueOf(value);
+    // The middle board has no room for a second line, and it never has to wait in these scenes.
+    const causesFor = (one: Traveler) =>
+      isLocal || one.to === "n2" ? "" : causesOf(facts, one.label);
+    const isShort = !isLocal && [a, b].includes("n2");
+    const placeOf = (one: Traveler) => {
+      // On a phone, the two claims on the van need the whole link to get past each other.
+      const usual = isVan && isShort && width < 500 ? -0.05 : arc > 0 ? 0.14 : 0.25;
+      const margin = isLocal || (isShort && causesFor(one)) ? 0.32 : usual;
+      const t = margin + (1 - 2 * margin) * one.progress;
+      const [x, y] = along(from, to, one.from === a ? t : 1 - t, bend);
+      return [x, isShort ? Math.min(y, from[1] - 9) : y] as const;
+    };
     return (
       <g key={a + b}>
         <Link
           {...{ a, b, from, to, bend }}
-          messages={flying.length > 0 || isTwoWay ? [] : ended}
+          messages={
+            flying.length > 0 || isTwoWay || (isVan && !isCut(a, b))
+              ? []
+              : ended.map((one) => ({ ...one, label: labelOf(one) }))
+          }
           hasLabel={ended.at(-1)?.fate === "lost"}
         />
 
         {notes.map((one) => {
           const isForward = one.from === a;
-          const margin = isLocal ? 0.32 : arc > 0 ? 0.14 : 0.25;
-          const t = margin + (1 - 2 * margin) * one.progress;
-          const [x, y] = along(from, to, isForward ? t : 1 - t, bend);
+          const [x, y] = placeOf(one);
           const hue = hueFor(one);
-          const isCrossing = flying.some((other) => other.from !== one.from);
-          // The middle board has no room for a second line, and it never has to wait in these scenes.
-          const causes = isLocal || one.to === "n2" ? "" : causesOf(facts, one.label);
-          const label = labelOf(one);
-          if (isLocal && arc === 0)
+          const [causes, text] = [causesFor(one), labelOf(one)];
+          // Two notes leave their link only while they pass each other.
+          const isCrossing = notes.some(
+            (other) => other.from !== one.from && Math.abs(placeOf(other)[0] - x) < 6.2 * size,
+          );
+          if (isLocal && (arc === 0 || (held && a === "n3")))
             return <circle key={one.id} cx={x} cy={y} r={6} style={{ fill: tint(hue, 1) }} />;
-          const text = isLocal ? label : isForward ? `${label} ›` : `‹ ${label}`;
           const reach =
-            Math.max(measure(text, size), causes ? measure(`after ${causes}`, size) : 0) / 2 + 10;
+            Math.max(measure(text, size), causes ? measure(`after ${causes}`, size) : 0) / 2 +
+            (isLocal ? 10 : 16);
           const rise = (causes ? 1.2 : 0.6) * size + 7;
           const area = { x: -reach, y: -rise, width: 2 * reach, height: 2 * rise };
           // A tall or low note must clear the boards.
           const lift =
-            causes && replicas.length > 2
+            causes && (isShort || (width < 500 && replicas.length > 2))
               ? 8
               : isCrossing && replicas.length > 2 && !isForward
                 ? 12
                 : 0;
-          // A raised note moves toward the middle, so that it doesn't seem to be on the long link.
-          const shift =
-            height === 450 && isCrossing && isForward && a === "n2" && !isLocal ? -2.2 * size : 0;
           return (
             <At
               key={one.id}
-              x={x + shift}
+              x={x}
               y={
                 y -
                 lift +
@@ -219,7 +241,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
             >
               {isForChild && !isLocal && (
                 <path
-                  d="M24 -20 L-22 -32 L-12 -20 L-22 -8 Z M24 -20 H-12"
+                  d={`M${reach + 22} 0 l-28 -10 l6 10 l-6 10 Z h-34`}
                   transform={isForward ? undefined : "scale(-1 1)"}
                   strokeWidth={1.5}
                   style={{ fill: SURFACE, stroke: EDGE }}
@@ -236,6 +258,9 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
                   >
                     <Chip
                       text={causes ? `${text}\nafter ${causes}` : text}
+                      {...(!isLocal &&
+                        !isForChild &&
+                        ({ points: isForward ? "right" : "left" } as const))}
                       hue={hue}
                       look="solid"
                       size={size}
@@ -277,15 +302,19 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
       )}
       {arc === 0 &&
         stamped.map(({ value, counter, by }, i) => (
-          <Chip
+          <Explained
             key={value}
-            x={width / 2}
-            y={signY + 26 + 26 * i}
-            text={`${value}: time ${counter} at ${by}`}
-            hue={hueOf(value)}
-            look={isEverywhere(value) ? "solid" : "open"}
-            size={13}
-          />
+            as={!isEverywhere(value) && "Dashed write: it hasn’t won at every replica"}
+          >
+            <Chip
+              x={width / 2}
+              y={signY + 26 + 26 * i}
+              text={isForChild ? `${by}’s ${value}` : `${value}: time ${counter} at ${by}`}
+              hue={hueOf(value)}
+              look={isEverywhere(value) ? "solid" : "open"}
+              size={13}
+            />
+          </Explained>
         ))}
       {delay !== undefined && height === 190 && nodeOf("c3")?.annotation === "stale" && (
         <Chip
@@ -329,10 +358,10 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
       )}
       {replicas.length === 2 && isCut("n1", "n3") && (
         <At x={width / 2} y={signY + halfHeight + 12} scale={scale}>
-          <Wall rows={arc > 0 ? 11 : 3} />
+          <Wall rows={arc > 0 ? 13 : 5} />
         </At>
       )}
-      {held && <Held food={held} causes={causesOf(facts, held)} />}
+      {held && <Held food={held} causes={causesOf(facts, held, applied?.["n3"])} />}
       {applied &&
         model !== "Eventual" &&
         replicas.length === 2 &&
@@ -342,6 +371,11 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
             <Ledger replicas={replicas} applied={applied} isWide={width > 500} />
           </At>
         )}
+      {height === 450 && replicas.length === 2 && (
+        <At x={width / 2 + 4} y={guestY + 2}>
+          <Tables turnout={turnout} />
+        </At>
+      )}
       {isVan && (
         <At x={xOf("n1") - 8 * (scale - 1)} y={guestY - 5} scale={scale}>
           <Van>
@@ -375,7 +409,8 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
           170: { x: x - 20 * side, y: guestY, side: side < 0 ? "right" : "left" },
         } as const;
         // The link starts below the board's warning, so that it doesn't cross the words.
-        const hasGap = arc > 0 || nodeOf(id)?.view.severity === "warning";
+        const hasWarning = nodeOf(id)?.view.severity === "warning" && !held;
+        const hasGap = height === 450 || hasWarning;
         const [from, to]: [Point, Point] =
           height === 190
             ? [
@@ -388,6 +423,19 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
               ];
         return (
           <g key={id}>
+            {hasGap && !hasWarning && (
+              <path
+                d={`M${x} ${signY + halfHeight + 2} V${from[1]}`}
+                strokeWidth={2}
+                style={{ stroke: FAINT }}
+              />
+            )}
+            {arc > 0 && (
+              <At x={x - 0.6 * guest} y={guestY} scale={guest / 88}>
+                {isPartyOn && <Balloons />}
+                {reaction?.hasFork && <Fork />}
+              </At>
+            )}
             {clickable(
               client,
               x,
@@ -437,8 +485,10 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
                 delay === undefined ? 0 : -sagOf(delay),
               );
             const isLong = sideOf(b) - sideOf(a) === 2;
+            // The long link swings wide of the notes on the two short ones.
+            const isRoomy = height === 450 && replicas.length > 2;
             const [offset, y] = [
-              isLong ? (height === 450 && replicas.length > 2 ? -halfWidth / 3 : 0) : halfWidth / 3,
+              isLong ? (isRoomy ? -0.8 * halfWidth : 0) : halfWidth / 3,
               signY - halfHeight - (isLong ? 12 : 4),
             ];
             return route(
@@ -446,13 +496,18 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
               b,
               [xOf(a) + offset, y],
               [xOf(b) - offset, y],
-              isLong ? 0.85 * arc : arc / 4,
+              isLong ? (isRoomy ? 0.95 : 0.85) * arc : arc / 4,
             );
           }),
       )}
       {delay !== undefined && (
         <>
-          <Text x={width / 2} y={signY - 26} text={`about ${delay / 1000} ms`} size={size} />
+          <Text
+            x={width / 2}
+            y={signY - 26}
+            text={isForChild ? "flying time" : `about ${delay / 1000} ms`}
+            size={size}
+          />
           <Handle setting="set delay" at={(value) => [width / 2, signY + sagOf(value)]} />
         </>
       )}

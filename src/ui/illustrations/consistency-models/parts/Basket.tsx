@@ -42,11 +42,7 @@ export function Held({ food, causes }: Record<"food" | "causes", string>) {
           style={{ fill: SCENERY.wood, stroke: EDGE }}
         />
       </Explained>
-      {causes.includes(",") ? (
-        <Text y={12} text={`needs ${causes}`} size={13} />
-      ) : (
-        <Text y={12} text={causes ? `waits for ${causes}` : "waits its turn"} size={15} />
-      )}
+      <Text y={12} text={causes ? `waits for ${causes}` : "waits its turn"} size={15} />
     </At>
   );
 }

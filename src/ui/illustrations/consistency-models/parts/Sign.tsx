@@ -61,8 +61,8 @@ export function Sign({ id, isHidden, isTight = false, hasWarning }: SignProps) {
       )}
       {badge && !isHidden && (
         <Explained
-          as="Progress: the last number that this replica has applied"
-          forChild="Number: how far this board has gotten"
+          as="Progress: this replica has applied everything up to this number"
+          forChild="Number: how far this sign has gotten"
         >
           <Chip x={42} y={-36} text={badge.text} hue="ink" look="solid" size={13} />
         </Explained>

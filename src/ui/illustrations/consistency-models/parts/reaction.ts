@@ -7,6 +7,7 @@ interface Reaction {
   readonly text: string;
   readonly mood: Mood;
   readonly hue?: Hue;
+  readonly hasFork?: true;
 }
 
 const HURT = { mood: "sad", hue: "bad" } as const;
@@ -61,7 +62,7 @@ export function reactionOf(
   const food = own.findLast((one) => one.f === "read" && one.key === "y")?.value;
   if (food) {
     if (!hasExisted(requests, value!, food))
-      return { text: `${food} on ${value}?\nNo such plan!`, ...HURT };
+      return { text: `${food} on ${value}?\nWhere is it?`, hasFork: true, ...HURT };
     const plan = `${value}, ${food === NOTHING ? "no food" : food}`;
     return isStale
       ? { text: `${plan}\n(old plan)`, mood: "neutral", hue: "warning" }
@@ -77,4 +78,18 @@ export function reactionOf(
   return isStale
     ? { text: `It’s on ${value}!\n(stale)`, ...BEHIND }
     : { text: `It’s on ${value}!`, ...FINE };
+}
+
+/** Groups the guests by the day that each last read or saved. The result is empty unless the latest request read the day. */
+export function turnoutOf(requests: readonly Request[]): ReadonlyMap<string, readonly string[]> {
+  const turnout = new Map<string, readonly string[]>();
+  const last = requests.at(-1);
+  if (last?.f !== "read" || last.key !== "x") return turnout;
+  if (requests.some(({ to, hasFailed }) => to === null || hasFailed)) return turnout;
+  const days = new Map(
+    requests.filter(({ key }) => key === "x").map(({ client, value }) => [client, value] as const),
+  );
+  for (const [client, day] of days)
+    if (day !== null) turnout.set(day, [...(turnout.get(day) ?? []), client]);
+  return turnout;
 }
