@@ -27,7 +27,7 @@ export const terms: readonly Term[] = [
     term: "virtual node",
     also: ["virtual nodes", "vnodes", "tokens"],
     about: TOPIC,
-    eli5: "One of the many name cards that a friend puts around the table.",
+    eli5: "One of the many hats that a friend puts around the table.",
     expert:
       "One of a node’s V positions on the ring. With random positions, the standard deviation of the nodes’ shares divided by their mean is √((N−1)/(NV+1)), or about 1/√V. A more powerful node can be given more positions.",
     related: ["hash-ring"],

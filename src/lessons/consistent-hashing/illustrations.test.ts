@@ -30,3 +30,19 @@ test("the lab’s counter has no plate for a lost key", () => {
     headline: { title: "2 of 16", text: "keys lost" },
   });
 });
+
+test.each([
+  ["s4", "s5", "5 moves"],
+  ["s5", "s4", "8 moves"],
+])("adding %s and then %s takes %s", (first, second, title) => {
+  const script = `set nodes 3
+set keys 16
+set virtual 1
+set churn off
+set workload off
+at 1s client c1 join ${first}
+at 4s client c1 join ${second}`;
+  expect(figureOf(play(scenario, script, 7), "spare-e")).toMatchObject({
+    facts: { hasTally: true, headline: { title } },
+  });
+});

@@ -4,7 +4,7 @@ export const lab: LabGuide = {
   about: {
     five: "The animal friends take care of Mia and Ben’s books, and a rule says who has each one. When a friend comes or goes, some books have to move.",
     student:
-      "Each key lives on one server, and clients hash the key to find it. [Consistent hashing](term:consistent-hashing) moves only a few keys when a server joins or leaves.",
+      "Each key (k1, k2, and so on) lives on one server, and the Registry lists the servers. [Consistent hashing](term:consistent-hashing) moves only a few keys when a server joins or leaves.",
     expert:
       "Clients compute each key’s owner from a numbered [membership view](term:membership-view). Keys aren’t replicated, and the Registry allows one membership change at a time.",
   },
@@ -73,7 +73,7 @@ export const lab: LabGuide = {
     {
       settings: { placement: "ring" },
       text: {
-        five: "The friends put name cards around a table. A new friend takes only the books just before their cards, and the rest stay put.",
+        five: "The friends put hats around a table. A new friend takes only the books just before their hats, and the rest stay put.",
         student:
           "A key belongs to the first server clockwise on the [hash ring](term:hash-ring). A new server takes over only the arcs that end at its positions.",
         expert:

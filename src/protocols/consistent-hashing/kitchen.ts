@@ -47,6 +47,8 @@ export interface Kitchen extends Pick<Ring, "points" | "keys" | "lookup"> {
   readonly lost: readonly string[];
   /** The recipes that have moved twice, if the picture is about that. */
   readonly movedTwice: readonly string[];
+  /** Whether the headline adds up the moves of several changes. */
+  readonly hasTally: boolean;
   /** The clients whose latest request is about a recipe. */
   readonly cooks: readonly NodeId[];
   /** The arithmetic for the pizza under mod N, or null under any other placement. */
@@ -147,6 +149,10 @@ const kitchenOf = (
       const { points, keys, lookup } = ring;
       const hash = fingerprint(PIZZA) >>> 0;
       const { kept, headline } = stockIn(world, ring);
+      const movedTwice = Object.keys(trips).filter((key) => trips[key]!.length > 2);
+      const moves = Object.values(trips).reduce((sum, { length }) => sum + length - 1, 0);
+      const latest = keys.filter(({ moved }) => moved).length;
+      const hasTally = latest > 0 && moves > latest && keys.every(({ open }) => !open);
       const by = view.members.length;
       return {
         type: "illustration",
@@ -159,12 +165,13 @@ const kitchenOf = (
             const stored = key.emblem && storeOf(world.node(key.node))[key.id];
             return stored ? { ...key, emblem: emblemOfValue(stored.value) } : key;
           }),
-          headline,
+          headline: hasTally ? { title: `${moves} moves`, text: "in all" } : headline,
+          hasTally,
           lost:
             kept.length < keys.length
               ? keys.filter((key) => !kept.includes(key)).map((key) => key.id)
               : [],
-          movedTwice: Object.keys(trips).filter((key) => trips[key]!.length > 2),
+          movedTwice,
           ...(lookup && { lookup }),
           cooks,
           only,
@@ -224,7 +231,7 @@ export const firstSteps = [
   kitchenOf("one-key", "Who has the pizza?", { only: [PIZZA] }),
 ];
 export const withSpares = [
-  kitchenOf("spares", "Who has which recipe?", { spares: ["s4", "s5", "s6"] }),
+  kitchenOf("spares", "Who has which recipe?", { spares: ["s4", "s5", "s6"], countsMoves: true }),
   kitchenOf("spare-e", "Who has which recipe?", { spares: ["s4", "s5"], countsMoves: true }),
   kitchenOf("spare-f", "Who has which recipe?", { spares: ["s4", "s6"] }),
 ];

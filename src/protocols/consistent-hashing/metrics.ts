@@ -49,6 +49,8 @@ interface Moved {
 
 interface Moves {
   readonly last: Moved | null;
+  /** The number of moves in all changes so far. */
+  readonly total: number;
   /** The last join or leave under each placement. */
   readonly turns: Partial<Readonly<Record<Placement, Moved>>>;
 }
@@ -86,20 +88,22 @@ function transferFault(world: World): string | null {
 /** The percentage of keys that the last change moved, next to the expected percentage. */
 export const keysMoved = defineMetric<Moves>({
   id: "moved",
-  start: () => ({ last: null, turns: {} }),
+  start: () => ({ last: null, total: 0, turns: {} }),
   on: { send: { NewView: follow, Transfer: follow } },
-  read({ last }, world) {
+  read({ last, total }, world) {
     const expected = last === null ? null : expectedOf(last.change, last.change.now.placement);
     const fault = last && transferFault(world);
     const moved = last === null || fault !== null ? null : percent(last.keys.size, keysIn(world));
     const assumption = fault ?? (last && changeFault(last.change, last.change.now.placement));
+    const tone = moved === null ? "plain" : moved > 50 ? "bad" : "good";
     return [
       metricValue("moved", "keys moved", moved, {
         unit: "%",
-        tone: moved === null ? "plain" : moved > 50 ? "bad" : "good",
+        tone,
         ...(fault !== null && { note: `Some keys might not have moved, because ${fault}.` }),
       }),
       computedValue("expected", "expected to move", expected, assumption, { unit: "%" }),
+      metricValue("moves", "moves in all", last && total, { tone }),
     ];
   },
   plots({ last, turns }, world) {
@@ -166,9 +170,10 @@ function follow(state: Moves, message: NewView | Transfer): Moves {
   if (message.type === "Transfer") for (const { key } of message.keys) keys.add(key);
   if (keys.size === before?.keys.size) return state;
   const last = { change, keys };
+  const total = state.total + keys.size - (before?.keys.size ?? 0);
   return largerOf(change) === null || keys.size === 0
-    ? { ...state, last }
-    : { last, turns: { ...state.turns, [placement]: last } };
+    ? { ...state, last, total }
+    : { last, total, turns: { ...state.turns, [placement]: last } };
 }
 
 // Load balance
@@ -212,6 +217,7 @@ export const loadSpread = defineMetric<Loads>({
         kind: "current",
         tone: most > 2 * mean ? "bad" : "plain",
       }),
+      metricValue("most", "most keys on one server", most, { kind: "current" }),
     ];
   },
   plots: ({ change }, world) =>

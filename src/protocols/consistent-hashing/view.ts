@@ -76,7 +76,7 @@ function inOrder(keys: Readonly<Record<string, Stored>>): readonly Stored[] {
 }
 
 /** The palette's colors, except the one that looks like the red of a failure. */
-const COLORS = [1, 2, 3, 4, 6, 8, 7];
+const COLORS = [1, 2, 3, 4, 6, 7, 8];
 
 /** Returns the color of a node and of its keys. */
 export function colorOf(node: string): number {

@@ -4,15 +4,12 @@ import {
   along,
   Arrow,
   At,
-  Clickable,
   color,
   EDGE,
   Emblem,
   Explained,
   Link,
-  Person,
   SCENERY,
-  Speech,
   SURFACE,
   Text,
   Token,
@@ -23,8 +20,9 @@ import {
   type Traveler,
 } from "../kit/index.ts";
 import { Board } from "./parts/Board.tsx";
+import { Cook } from "./parts/Cook.tsx";
 import { Hats, VIRTUAL } from "./parts/Hats.tsx";
-import { hueIn, isOverloaded, Plate, Wall } from "./parts/Props.tsx";
+import { hueIn, Plate, Wall } from "./parts/Props.tsx";
 import { Remainders } from "./parts/Remainders.tsx";
 import { Shelf } from "./parts/Shelf.tsx";
 import { counterDepth, Stations, stationX } from "./parts/Stations.tsx";
@@ -61,50 +59,6 @@ const NARROW = {
 const COOKS = ["c1", "c2"];
 /** The role-play offers these servers only when it asks where Alice's request goes. */
 const ASKED = ["s1", "s6"];
-
-/** Draws a client, with their words if they're asking for a recipe. */
-function Cook({
-  id,
-  at: [x, y],
-  size,
-  facts,
-  isNameBeside = false,
-}: {
-  readonly id: string;
-  readonly at: Point;
-  readonly size: number;
-  readonly facts: Kitchen;
-  readonly isNameBeside?: boolean;
-}) {
-  const isCooking = facts.cooks.includes(id);
-  // Under mod N, the picture follows Alice's pizza.
-  const isLetDown =
-    !!facts.division && facts.keys.some(({ emblem, moved }) => moved && emblem === "pizza");
-  const isUneasy =
-    facts.movedTwice.length > 0 || facts.servers.some((one) => isOverloaded(one, facts));
-  const mood = isLetDown || facts.lost.length > 0 ? "sad" : isUneasy ? "worried" : "neutral";
-  return (
-    <At x={x} y={y}>
-      <Person id={id} size={size} mood={isCooking ? undefined : mood} />
-      <Text
-        {...(isNameBeside ? { x: size / 2 + 20, y: 8 } : { y: size / 2 + 10 })}
-        text={id}
-        size={13}
-      />
-      {isCooking && (
-        <Speech
-          id={id}
-          side="right"
-          x={size / 2 + (isNameBeside ? 42 : 0)}
-          // On a phone, the bubble must clear the names at the bottom of the table.
-          y={size === NARROW.cook ? 5 : 0}
-          size={13}
-          max={105}
-        />
-      )}
-    </At>
-  );
-}
 
 /** Mod N: a chalkboard with the pizza's arithmetic, over the numbered stations. */
 function Numbered({ facts, width, height, messages }: Props) {
@@ -156,7 +110,9 @@ function Numbered({ facts, width, height, messages }: Props) {
             <Plate dish={pizza} hue={hueIn(facts, pizza.node)} size={1.3 * plate} />
             <Text
               y={0.65 * plate + 16}
-              text={`on ${pizza.node}, but belongs on ${owner}`}
+              text={
+                isForChild ? `has to go to ${owner}` : `on ${pizza.node}, but belongs on ${owner}`
+              }
               size={width > 500 ? 17 : 13}
             />
           </At>
@@ -219,7 +175,7 @@ function Round({ facts, width, messages, deciding }: Props) {
     ({ label, fate }) => label.startsWith("Transfer") && fate === "flying",
   );
   const [standIn] = facts.replicas;
-  const hasBoard = facts.only !== null && !isForChild;
+  const hasBoard = (facts.only !== null && !isForChild) || standIn !== undefined;
   const talk = messages.filter(({ from, to, fate, label }) =>
     isServer(from) && isServer(to)
       ? (fate === "lost" && !deciding) ||
@@ -229,7 +185,7 @@ function Round({ facts, width, messages, deciding }: Props) {
         (fate === "flying" || (fate === "lost" && width > 500 && !standIn)),
   );
   // While only Bob is cooking, his messages would seem to be Alice's, because they pass right by her.
-  const isAway = (id: string) => id === "c1" && facts.cooks.join() === "c2";
+  const isAway = (id: string) => id === "c1" && facts.cooks.join() === "c2" && !facts.hasTally;
   const endOf = (id: string): Point => {
     const at = cooks[COOKS.indexOf(id)];
     if (at) return width > 500 ? [shelves, at[1]] : [at[0], at[1] - 20];
@@ -302,6 +258,15 @@ function Round({ facts, width, messages, deciding }: Props) {
                   strokeWidth={3}
                   style={{ fill: SURFACE, stroke: isServer(to) ? color(hueIn(facts, to)) : EDGE }}
                 />
+                <path
+                  d="M0 -8 l10 8 l-10 8 Z"
+                  transform={
+                    placeOf(to)[0] > placeOf(transfer.from)[0]
+                      ? `translate(${size * dishes.length + 6} 0)`
+                      : "translate(-6 0) scale(-1 1)"
+                  }
+                  style={{ fill: color(hueIn(facts, to)) }}
+                />
                 {dishes.map(({ emblem }, i) => (
                   <Emblem key={emblem} name={emblem!} x={size * (i + 0.5)} size={size} />
                 ))}
@@ -342,16 +307,15 @@ function Round({ facts, width, messages, deciding }: Props) {
         COOKS.map(
           (id, i) =>
             !isAway(id) && (
-              <Clickable
+              <Cook
                 key={id}
-                subject={{ type: "node", id }}
-                x={cooks[i]![0] - cook / 2}
-                y={cooks[i]![1] - cook / 2}
-                width={cook}
-                height={cook}
-              >
-                <Cook id={id} at={cooks[i]!} size={cook} facts={facts} isNameBeside={width > 500} />
-              </Clickable>
+                id={id}
+                at={cooks[i]!}
+                size={cook}
+                facts={facts}
+                isNameBeside={width > 500}
+                isQuiet={deciding === id}
+              />
             ),
         )
       )}

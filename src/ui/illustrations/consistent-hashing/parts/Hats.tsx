@@ -5,7 +5,7 @@ import { Hat } from "./Props.tsx";
 export const VIRTUAL = "set virtual";
 const HAT = 24;
 
-/** Draws the row to the right of the origin. Later hats overlap more, so that the first few are easy to pick. */
+/** Draws the row to the right of the origin. Its length is logarithmic, so that small counts are easy to pick. */
 export function Hats({ width }: { readonly width: number }) {
   const { dialFor, isForChild } = useEnvironment();
   const { value, stops } = dialFor(VIRTUAL)!;
@@ -17,14 +17,12 @@ export function Hats({ width }: { readonly width: number }) {
         y={-25}
         anchor="start"
         text={
-          isForChild
-            ? `${value} name card${plural} each`
-            : `${value} virtual node${plural} per server`
+          isForChild ? `${value} hat${plural} each` : `${value} virtual node${plural} per server`
         }
       />
       <rect y={12} width={width} height={4} rx={2} style={{ fill: SCENERY.wood }} />
       {Array.from({ length: value }, (_, i) => (
-        <At key={i} x={xOf(i + 1) + HAT / 2} y={19}>
+        <At key={i} x={(xOf(value) * i) / Math.max(1, value - 1) + HAT / 2} y={19}>
           <Hat hue="blue" size={HAT} />
         </At>
       ))}

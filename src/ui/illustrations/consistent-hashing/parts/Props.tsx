@@ -39,7 +39,7 @@ export function Wall({ width, height }: { readonly width: number; readonly heigh
   return <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />;
 }
 
-/** Draws a recipe on a plate whose rim has its server's color. The rim is dashed while no one serves it. */
+/** Draws a recipe on a plate, or on a child's book, whose rim has its server's color. The rim is dashed while no one serves it. */
 export function Plate({
   dish,
   hue,
@@ -49,23 +49,38 @@ export function Plate({
   readonly hue: Hue;
   readonly size: number;
 }) {
+  const { isForChild } = useEnvironment();
+  const across = isForChild ? 0.84 * size : size;
   return (
     <Explained
       as={
         dish.open
-          ? "Unavailable key: no server is serving it right now"
+          ? "Dashed key: it’s changing servers, or its server is down"
           : "Key: a recipe, with a rim in its server’s color"
       }
       forChild={!!dish.open && "Faded book: no one can read it right now"}
     >
-      <circle
-        r={size / 2}
+      <rect
+        x={-across / 2}
+        y={-size / 2}
+        width={across}
+        height={size}
+        rx={isForChild ? 2 : size / 2}
         strokeWidth={size / 11}
         strokeDasharray={dish.open ? "3 5" : undefined}
         style={{ fill: dish.moved ? tint(hue, 0.35) : SURFACE, stroke: color(hue) }}
       />
+      {isForChild && (
+        <rect
+          x={-across / 2}
+          y={-size / 2}
+          width={size / 6}
+          height={size}
+          style={{ fill: color(hue) }}
+        />
+      )}
       {dish.emblem && (
-        <At opacity={dish.open ? 0.35 : 1}>
+        <At x={isForChild ? size / 16 : 0} opacity={dish.open ? 0.35 : 1}>
           <Emblem name={dish.emblem} size={0.7 * size} />
         </At>
       )}
@@ -105,7 +120,8 @@ export function Hat({ hue, size }: { readonly hue: Hue; readonly size: number })
 function moodOf(server: Server, facts: Stock) {
   const isWaiting = facts.keys.some(({ node, open }) => open && node === server.id);
   const isFull = facts.keys[0]?.emblem && server.count === CAPACITY;
-  if (isWaiting || isOverloaded(server, facts)) return "worried";
+  const isReshuffled = facts.keys.filter(({ moved }) => moved).length > 0.7 * facts.keys.length;
+  if (isWaiting || isReshuffled || isOverloaded(server, facts)) return "worried";
   return isFull || facts.headline.severity === "bad" ? "neutral" : "happy";
 }
 
@@ -140,8 +156,8 @@ export function Chef({
       <At opacity={isMember ? 1 : 0.4}>
         <Head
           id={id}
-          // The first look is Alice's.
-          look={(epoch + 2) % 8 || 7}
+          // The first two looks are Alice's and Bob's.
+          look={[3, 4, 5, 6, 2, 7, 2, 3][epoch - 1] ?? 2}
           size={size}
           mood={isDown ? "asleep" : moodOf(server, facts)}
         />
@@ -162,7 +178,7 @@ export function Chef({
           size={size > 30 ? 15 : 13}
         />
       </Explained>
-      {isDown && <Mark kind="cross" x={0.55 * size} y={-0.2 * size} />}
+      {isDown && <Mark kind="cross" x={0.6 * size} y={-0.65 * size} size={size > 30 ? 20 : 14} />}
     </Clickable>
   );
 }

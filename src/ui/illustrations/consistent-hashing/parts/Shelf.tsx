@@ -33,22 +33,32 @@ export function Shelf({ server, facts, width, height, isHidden }: ShelfProps) {
   const gained = arrivals.filter(({ open }) => !open).length;
   const isWide = width > 150;
   const items = server.shelf;
-  const size = Math.min(isWide ? (width - 8) / CAPACITY : 20, (width - 8) / (items.length || 1));
   const hasSlots = isWide && !!facts.keys[0]?.emblem;
   const isOver = isOverloaded(server, facts);
+  const rows = !isWide && items.length > 5 ? 2 : 1;
   const board = height - 10;
   // The label stays close to its own shelf, so that it can't be read as a caption for the one above.
-  const labelY = Math.max(10, board - (isWide ? 40 : 34));
+  const labelY = Math.max(10, board - (isWide ? 40 : rows > 1 ? 42 : 33));
+  // A narrow shelf stacks its recipes in two rows, so that a fuller shelf looks fuller.
+  const columns = isWide
+    ? Math.max(CAPACITY, items.length)
+    : Math.max(5, Math.ceil(items.length / 2));
+  const size = Math.min((width - 8) / columns, isWide ? Infinity : (board - labelY - 12) / rows);
+  const isCracked = isOver && items.length > 0 && !isHidden;
+  const sag = isWide ? 13 : 7;
+  const xOf = (i: number) => 4 + size * ((i % columns) + 0.5);
+  const dropAt = (x: number) => (isCracked ? sag * (1 - Math.abs((2 * x) / width - 1)) : 0);
   const lengthOf = (count: number) => Math.min(width, (width * count) / (0.7 * facts.keys.length));
   return (
     <>
-      <rect
-        y={board}
-        width={width}
-        height={6}
-        rx={2}
+      <path
+        d={
+          isCracked
+            ? `M0 ${board} l${width / 2 - 1} ${sag} l-5 3 l2 4 L0 ${board + 6} Z M${width} ${board} l${2 - width / 2} ${sag} l5 3 l-2 4 L${width} ${board + 6} Z`
+            : `M0 ${board} h${width} v6 H0 Z`
+        }
         strokeWidth={1.5}
-        style={{ fill: SCENERY.wood, stroke: EDGE }}
+        style={{ fill: isCracked ? color("bad") : SCENERY.wood, stroke: EDGE }}
       />
       <Chip
         y={labelY}
@@ -85,7 +95,8 @@ export function Shelf({ server, facts, width, height, isHidden }: ShelfProps) {
       )}
       {hasSlots &&
         !isGone &&
-        Array.from({ length: Math.max(CAPACITY, server.count) }, (_, i) => (
+        !isCracked &&
+        Array.from({ length: CAPACITY }, (_, i) => (
           <rect
             key={i}
             x={5 + size * i}
@@ -93,15 +104,16 @@ export function Shelf({ server, facts, width, height, isHidden }: ShelfProps) {
             width={size - 2}
             height={size}
             rx={4}
-            style={{ fill: i < CAPACITY ? tint(hue, 0.14) : color("bad") }}
+            style={{ fill: tint(hue, 0.14) }}
           />
         ))}
       {!isHidden &&
         items.map(({ emblem, isSent }, i) => (
-          <Explained key={emblem} as={isSent && "Sent key: still on the old owner’s disk"}>
+          <Explained key={emblem} as={isSent && "Sent key: the old owner has sent a copy of it"}>
             <At
-              x={4 + size * (i + 0.5)}
-              y={board - size / 2 - 1}
+              x={xOf(i)}
+              rotate={isCracked ? 25 * Math.sign(width / 2 - xOf(i)) : 0}
+              y={board - size * (Math.floor(i / columns) + 0.5) - 1 + dropAt(xOf(i))}
               opacity={isSent || isDown ? 0.4 : 1}
             >
               {arrivals.some((dish) => dish.emblem === emblem) && (

@@ -16,7 +16,7 @@ import {
   useEnvironment,
   type Point,
 } from "../../kit/index.ts";
-import { Chef, Hat, hueIn, Moved, Plate } from "./Props.tsx";
+import { Chef, Hat, hueIn, isOverloaded, Moved, Plate } from "./Props.tsx";
 
 /** Returns the point at a position from 0 to 1, clockwise from the top. */
 export const polar = (at: number, radius: number): Point => [
@@ -51,13 +51,27 @@ function inTracks(keys: Kitchen["keys"], gap: number) {
   return placed;
 }
 
+/** Piles up the hats of neighboring positions, so that none covers another. */
+function inPiles(points: Kitchen["points"]) {
+  const placed: { at: number; node: string; level: number }[] = [];
+  for (const {
+    at,
+    arc: { node },
+  } of points) {
+    const near = placed.filter((other) => Math.min(span(other.at, at), span(at, other.at)) < 0.016);
+    const level = [0, 1, 2, 3, 4].find((free) => near.every((other) => other.level !== free)) ?? 5;
+    placed.push({ at, node, level });
+  }
+  return placed;
+}
+
 /** The room between the plates in the middle of a phone's table. */
-const CLEAR_WIDTH = 84;
+const CLEAR_WIDTH = 76;
 /** With this many positions, the dividers between them would hide the arcs. */
 const MAX_DIVIDERS = 104;
 
-/** Returns how far a chef on the right steps back, so that the name tag clears the ring and a lookup's arrow. */
-const setbackOf = (at: number) => (at < 0.12 ? 28 : at < 0.5 ? 12 : 0);
+/** Returns how far a chef steps back, so that the name tag clears the ring and a lookup's arrow. */
+const setbackOf = (at: number) => (at < 0.12 ? 28 : at < 0.5 ? 12 : 10);
 
 function VirtualNode(hat: ComponentProps<typeof Hat>) {
   return (
@@ -106,6 +120,12 @@ export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
   // During a decision, the headline would be about the previous change, or would give away the answer.
   const hasHeadline =
     only?.length !== 0 && !(isClock && !isWide) && !hidesLookup && !(isForChild && facts.lookup);
+  // A large move is a failure only if it leaves a key unavailable or a server overloaded.
+  const isBad =
+    headline.severity === "bad" &&
+    (keys.some(({ open }) => open) ||
+      facts.lost.length > 0 ||
+      servers.some((one) => isOverloaded(one, facts)));
   const isWrapped = !isWide && measure(headline.text, 13) > CLEAR_WIDTH;
   return (
     <>
@@ -132,13 +152,11 @@ export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
       )}
       {points.length < MAX_DIVIDERS &&
         servers.every(({ seats: own }) => own.length === 0) &&
-        points
-          .filter(({ at }) => occupied.includes(at))
-          .map(({ at, arc: { node } }) => (
-            <At key={at} {...placeAt(at, radius + 0.1 * rim)} rotate={360 * at}>
-              <VirtualNode hue={hueIn(facts, node)} size={1.4 * rim} />
-            </At>
-          ))}
+        inPiles(points.filter(({ at }) => occupied.includes(at))).map(({ at, node, level }) => (
+          <At key={at} {...placeAt(at, radius + (0.25 + 0.78 * level) * rim)} rotate={360 * at}>
+            <VirtualNode hue={hueIn(facts, node)} size={1.1 * rim} />
+          </At>
+        ))}
       {points.map(({ at, arc: { node, open } }, i) => (
         <path
           key={at}
@@ -152,7 +170,7 @@ export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
       {points.length < MAX_DIVIDERS && (
         <path
           d={occupied.map((at) => spoke(at, radius - rim / 2, radius + rim / 2)).join(" ")}
-          strokeWidth={2.5}
+          strokeWidth={occupied.length > 24 ? 0.6 : 2.5}
           style={{ stroke: SCENERY.paper }}
         />
       )}
@@ -229,8 +247,8 @@ export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
         server.seats.map((at, n) =>
           server.seats.length === 1 ? (
             <g key={server.id}>
-              {server.isMember && (
-                <At {...placeAt(at, radius)}>
+              {!server.hasLeft && (
+                <At {...placeAt(at, radius)} opacity={server.isMember ? 1 : 0.55}>
                   <circle
                     r={rim / 2.6}
                     strokeWidth={2}
@@ -238,7 +256,12 @@ export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
                   />
                 </At>
               )}
-              <At {...placeAt(at, seats + (isWide ? setbackOf(at) : 0))}>
+              <At
+                {...placeAt(
+                  at + (isWide && at > 0.5 && at < 0.9 ? 0.008 : 0),
+                  seats + (isWide ? setbackOf(at) : 0),
+                )}
+              >
                 <Chef
                   server={server}
                   facts={facts}
@@ -279,7 +302,7 @@ export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
             y={-9}
             text={headline.title}
             size={isWide ? 21 : 15}
-            hue={headline.severity === "bad" ? "bad" : undefined}
+            hue={isBad ? "bad" : undefined}
           />
           <Text
             y={isWide || isWrapped ? 18 : 10}
