@@ -74,13 +74,17 @@ function cluster(size: number) {
   // A large cluster keeps its numbers, because there aren't enough names.
   const named = size > MAX_IN_CIRCLE ? [] : ids;
   const names = Object.fromEntries(named.map((id, i) => [id, FRIENDS[i]!]));
+  // A triangle points down, so that no link runs behind the rows under a climber.
+  const offset = size === 3 ? -0.5 : 0;
   return {
     names,
     childNames: { ...names, ...CHILD_WORDS },
     renderers: { [MEMBER]: rendererFor(size) },
     nodes: ids.map((id) => ({ id, kind: MEMBER, behavior: member })),
     layout:
-      size > MAX_IN_CIRCLE ? inGrid(ids) : circleLayout(ids, size > 3 ? { y: 0.5, rx: 0.42 } : {}),
+      size > MAX_IN_CIRCLE
+        ? inGrid(ids)
+        : circleLayout(ids, size > 3 ? { y: 0.5, rx: 0.42 } : { offset }),
   };
 }
 

@@ -78,7 +78,7 @@ function Picture(props: PictureProps<Climbers>) {
   } as const;
   return (
     <>
-      {isForChild ? <Rooms {...props} /> : <Peak width={width} height={height} />}
+      {isForChild ? <Rooms {...props} /> : <Peak width={width} height={height} isPale />}
       {climbers.flatMap(({ id: a }, i) =>
         climbers
           .slice(i + 1)

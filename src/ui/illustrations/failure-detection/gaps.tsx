@@ -2,6 +2,7 @@
 import type { Gaps } from "../../../protocols/failure-detection/club.ts";
 import {
   At,
+  Bubble,
   Chip,
   color,
   Explained,
@@ -98,6 +99,9 @@ function Row({ peer: { id, gaps, mean, deviation, timeout, levels }, width, heig
       )}
       <At x={left / 2} y={ground - figure / 2}>
         <Climber id={id} mood="happy" size={figure} />
+        {isTall && (
+          <Bubble y={-figure / 2 - 4} shift={size} text={"I’m never\nlate!"} size={size} />
+        )}
         <Text y={figure / 2 + size} text={id} size={size} />
       </At>
       {[1, 2, 3].map((second) => (

@@ -20,26 +20,45 @@ import {
   type PictureProps,
   type Point,
 } from "../kit/index.ts";
+import { Daydream } from "./parts/Daydream.tsx";
 import {
   Bedrooms,
   Character,
+  CLOUD,
   dollars,
   Heart,
   Helicopter,
   Peak,
   seconds,
 } from "./parts/Scenery.tsx";
+import { Storm } from "./parts/Storm.tsx";
 import { Timeline } from "./parts/Timeline.tsx";
 
 type Props = PictureProps<Mountain>;
 
 const [AMY, BO] = ["n1", "n2"];
+/** Bo complains if he lies there for longer than this, in µs. */
+const PATIENCE = 3e6;
+/** Amy's shock at a mistake lasts this long, in µs. */
+const SHOCK = 1.4e6;
+/** A bill of this many dollars uses up Amy's savings. */
+const SAVINGS = 15_000;
 
 function stateOf({ facts, time, deciding }: Props) {
   const status = facts.truth.at(-1)?.state ?? "up";
   const last = facts.beats.findLast(({ isLost }) => !isLost)?.at ?? 0;
   const suspects = facts.opinion.at(-1)?.state === "suspects";
-  return { status, suspects, silence: Math.max(0, time - last), isBlind: deciding !== null };
+  const decidedAt = facts.opinion.at(-1)?.from ?? 0;
+  const wait = (suspects ? decidedAt : time) - (facts.truth.at(-1)?.from ?? 0);
+  const isShocked = !suspects && facts.bill > 0 && time - decidedAt < SHOCK;
+  return {
+    status,
+    suspects,
+    wait,
+    isShocked,
+    silence: Math.max(0, time - last),
+    isBlind: deciding !== null,
+  };
 }
 
 function placesOf({ facts, width, height }: Props) {
@@ -59,31 +78,40 @@ function placesOf({ facts, width, height }: Props) {
 
 /** Returns what Bo says to himself, which Amy can't hear. */
 function remarkOf(props: Props): string | null {
-  const { status, suspects } = stateOf(props);
-  if (status === "crashed") return suspects ? "My hero!" : "Ouch.";
-  if (suspects) return "Is that for me?";
+  const { status, suspects, wait, isShocked } = stateOf(props);
+  if (status === "crashed") {
+    if (wait > PATIENCE) return suspects ? "What kept you?" : "Hello? Anyone?";
+    return suspects ? "My hero!" : "Ouch.";
+  }
+  if (suspects && props.facts.bill > 0) return "You again?";
+  if (suspects) return status === "paused" ? "Is that for me?" : "Got any snacks?";
+  if (isShocked) return "Nice pilot!";
   return status === "paused" ? "What a view!" : null;
 }
 
 /** Draws Bo, who is behind a cloud while the learner decides. */
 function Bo(props: Props) {
   const { isForChild } = useEnvironment();
-  const { status, suspects, isBlind } = stateOf(props);
+  const { status, suspects, wait, isBlind } = stateOf(props);
   const { size, margin, y, font, isStrip } = placesOf(props);
+  const hasDaydream = status === "paused" && isForChild && !isStrip;
   const hasFallen = status === "crashed" && !isForChild;
   const onHisFeet = suspects && !isForChild ? "neutral" : "happy";
   const mood =
-    status !== "crashed" ? onHisFeet : isForChild ? "asleep" : suspects ? "happy" : "sad";
+    status !== "crashed"
+      ? onHisFeet
+      : isForChild
+        ? "asleep"
+        : suspects && wait <= PATIENCE
+          ? "happy"
+          : "sad";
   const remark = props.width > 500 && !isStrip && !isBlind && !isForChild && remarkOf(props);
   const problem = status === "crashed" ? "crashed" : "paused";
   return (
     <At x={margin} y={y}>
       {isBlind ? (
-        <At scale={size / 80}>
-          <path
-            d="M-40 36 A22 22 0 0 1 -38 -8 A32 32 0 0 1 24 -18 A28 28 0 0 1 38 36 Z"
-            style={{ fill: SURFACE }}
-          />
+        <At scale={size / 104}>
+          <path d={CLOUD} style={{ fill: SURFACE }} />
           <Mark kind="unknown" y={4} size={36} />
         </At>
       ) : (
@@ -91,7 +119,8 @@ function Bo(props: Props) {
           <At y={hasFallen ? 0.14 * size : 0} rotate={hasFallen ? -78 : 0}>
             <Character id={BO} mood={mood} size={size} />
           </At>
-          {status !== "up" && (
+          {hasDaydream && <Daydream size={size} />}
+          {status !== "up" && !hasDaydream && (
             <Emblem
               name={
                 hasFallen
@@ -124,16 +153,15 @@ function Bo(props: Props) {
 function Amy(props: Props) {
   const { facts, width } = props;
   const { you, isForChild } = useEnvironment();
-  const { suspects, silence, isBlind } = stateOf(props);
+  const { suspects, silence, isShocked, isBlind } = stateOf(props);
   const { size, margin, y, font, isStrip } = placesOf(props);
   const left = suspects ? 0 : Math.max(0, facts.timeout - silence);
-  const mood = isBlind
-    ? "neutral"
-    : suspects || left < 0.4e6
-      ? "worried"
-      : facts.bill > 0
-        ? "neutral"
-        : "happy";
+  const isBroke = !isForChild && facts.bill >= SAVINGS;
+  const complaint = isBroke ? "I’m broke!" : isShocked && !isForChild && "How much?!";
+  const isWorried = isForChild ? isShocked : suspects || left < 0.4e6;
+  const mood = isBlind ? "neutral" : isWorried ? "worried" : complaint ? "sad" : "happy";
+  const count = Math.floor(silence / 1e6);
+  const countdown = isForChild ? (count > 0 ? `${count}…` : "Ready…") : `${seconds(left)} left`;
   const bill = isForChild ? "Oops!" : `−${dollars(facts.bill)}`;
   // A phone's strip only has room for the bill between the helicopter and the stopwatch.
   const isTight = isStrip && width < 500;
@@ -145,8 +173,8 @@ function Amy(props: Props) {
       {!isStrip && !isBlind && (
         <Bubble
           y={-size / 2 - 4}
-          text={suspects ? "He fell!" : "He’s fine"}
-          hue={suspects ? "orange" : "green"}
+          text={suspects ? "He fell!" : complaint || "He’s fine"}
+          hue={suspects ? "orange" : complaint ? "bad" : "green"}
           size={font}
         />
       )}
@@ -155,7 +183,7 @@ function Amy(props: Props) {
           <Timer left={left / Math.max(1, facts.timeout)} size={0.68 * size} />
           <Chip
             y={0.34 * size + 12}
-            text={suspects && !isStrip ? "Time’s up" : `${seconds(left)} left`}
+            text={suspects ? (isForChild ? "Done!" : "Time’s up") : countdown}
             hue="orange"
             size={font}
           />
@@ -175,7 +203,7 @@ function Amy(props: Props) {
           <Chip y={77} text={bill} hue="bad" look="solid" size={19} />
         </At>
       )}
-      {facts.bill > 0 && !hasReceipt && (
+      {(isForChild ? isShocked : facts.bill > 0) && !hasReceipt && (
         <Chip
           x={isTight ? -2.12 * size : isStrip ? -2.5 * size : 0}
           y={isTight ? -0.18 * size : isStrip ? 0.2 * size : 24 - y}
@@ -204,7 +232,7 @@ function Signal(props: Props) {
   );
   return (
     <>
-      <Link a={BO} b={AMY} from={from} to={to} bend={bend} />
+      {(!isBlind || suspects) && <Link a={BO} b={AMY} from={from} to={to} bend={bend} />}
       {hearts.map(({ id, progress }) => {
         const [left, top] = along(from, to, progress, bend);
         return (
@@ -228,13 +256,18 @@ function Signal(props: Props) {
 /** Draws the helicopter over Bo, and whether he needed it. */
 function Rescue(props: Props) {
   const { isForChild } = useEnvironment();
-  const { status, suspects, isBlind } = stateOf(props);
+  const { status, suspects, wait, isBlind } = stateOf(props);
   const { size, margin, y, font, isStrip } = placesOf(props);
   if (!suspects) return null;
   const isRight = status === "crashed";
-  const wait = props.facts.opinion.at(-1)!.from - (props.facts.truth.at(-1)?.from ?? 0);
-  const rescue =
-    wait > 0 && props.width > 500 && !isStrip ? `${seconds(wait)} after his fall` : "Rescue!";
+  const verdict = isRight ? "good" : "bad";
+  if (isForChild && !isStrip) {
+    const text = isRight ? "Good guess!" : "Wrong guess!";
+    return (
+      <Chip x={props.width - margin} y={24} text={text} hue={verdict} look="solid" size={font} />
+    );
+  }
+  const rescue = wait > 0 && props.width > 500 ? `${seconds(wait)} after his fall` : "Rescue!";
   return (
     <At
       x={
@@ -242,14 +275,18 @@ function Rescue(props: Props) {
           ? margin + (props.width > 500 ? 2.6 : 1.6) * size
           : margin + (props.width < 500 ? -0.12 : 0.1) * size
       }
-      y={isStrip ? y - 14 : y - (props.width > 500 ? 1.58 : 1.5) * size}
+      y={
+        isStrip
+          ? y - 14
+          : y - (props.width > 500 ? (props.facts.timeouts ? 1.55 : 1.7) : 1.5) * size
+      }
     >
       {!isForChild && <Helicopter size={1.25 * size} />}
       {!isBlind && (
         <Text
-          y={0.34 * size + 12}
+          y={0.34 * size + (isStrip ? 12 : 16)}
           text={!isRight ? "False alarm!" : isForChild ? "Good guess!" : rescue}
-          hue={isRight ? "good" : "bad"}
+          hue={isRight && wait > PATIENCE && !isForChild ? "ink" : verdict}
           size={1.15 * font}
           weight={800}
         />
@@ -299,9 +336,10 @@ function Picture(props: Props) {
     <>
       <Backdrop width={width} height={ground} />
       <Bo {...props} />
+      <Signal {...props} />
       <Amy {...props} />
       <Rescue {...props} />
-      <Signal {...props} />
+      {facts.timeouts && <Storm facts={facts} width={width} ground={ground} />}
       <At y={ground}>
         <Timeline
           facts={facts}

@@ -5,7 +5,6 @@ import {
   At,
   Chip,
   Explained,
-  Head,
   Panel,
   Text,
   type Drawing,
@@ -73,12 +72,14 @@ function Picture({ facts, width, height }: PictureProps<Notebook>) {
             <Text
               x={KEPT * width}
               y={0.32 * pitch}
-              text={heard > had ? "n3’s is higher" : heard < had ? "hers is higher" : "no change"}
+              text={heard > had ? "n3’s is higher" : heard < had ? "n1’s is higher" : "no change"}
               size={14}
               hue="gray"
             />
           )}
-          <Head id={id} x={WHO * width} y={-0.14 * pitch} size={0.46 * pitch} mood="neutral" />
+          <At x={WHO * width} y={-0.14 * pitch}>
+            <Climber id={id} size={0.56 * pitch} mood="neutral" />
+          </At>
           <Text x={WHO * width} y={0.3 * pitch} text={id} size={font} />
           {[
             { at: HAD, count: had },

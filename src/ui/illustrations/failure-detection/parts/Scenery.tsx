@@ -20,6 +20,8 @@ interface Area {
 export const seconds = (micros: number): string => `${(micros / 1e6).toFixed(1)} s`;
 export const dollars = (amount: number): string => `$${amount.toLocaleString("en-US")}`;
 
+export const CLOUD = "M-40 36 A22 22 0 0 1 -38 -8 A32 32 0 0 1 24 -18 A28 28 0 0 1 38 36 Z";
+
 /** Fills an area with the sky and a snowy peak. A pale one can go behind a diagram. */
 export function Peak({ width, height, isPale }: Area & { readonly isPale?: boolean }) {
   return (
@@ -77,8 +79,12 @@ const OUTFITS: Readonly<Record<string, { readonly look?: number; readonly shirt?
   n10: { look: 3, shirt: "green" },
 };
 
+/** Helmets set Finn and Jon apart from Cy and Dev, who have the same hair. */
+const HELMETS: Readonly<Record<string, Hue>> = { n6: "blue", n10: "orange" };
+
 /** Draws a climber with a backpack and a phone. */
 export function Climber({ id, mood, size }: ClimberProps) {
+  const helmet = HELMETS[id];
   return (
     <At scale={size / 80}>
       <rect
@@ -92,6 +98,14 @@ export function Climber({ id, mood, size }: ClimberProps) {
         style={{ fill: tint("orange", 0.6) }}
       />
       <Person id={id} mood={mood} size={80} {...OUTFITS[id]} />
+      {helmet && (
+        <path
+          d="M-25 -24 Q-27 -48 0 -48 Q27 -48 25 -24 Z"
+          stroke={EDGE}
+          strokeWidth={2}
+          style={{ fill: color(helmet) }}
+        />
+      )}
       <rect
         x={18}
         y={10}

@@ -3,6 +3,7 @@ import type { Mountain, Phase } from "../../../../protocols/failure-detection/mo
 import {
   At,
   color,
+  Emblem,
   Explained,
   Handle,
   SCENERY,
@@ -46,6 +47,18 @@ function expiredBefore(last: number, { beats, opinion }: Mountain) {
   });
 }
 
+/** Returns the start and the end of each long silence that ended before the timeout did. */
+function outlastedIn({ beats, opinion }: Mountain) {
+  const arrivals = beats.filter(({ isLost }) => !isLost).map(({ at }) => at);
+  return arrivals
+    .slice(1)
+    .map((end, i) => [arrivals[i]!, end] as const)
+    .filter(
+      ([start, end]) =>
+        end - start > 1.3 * PERIOD && opinion.every(({ from }) => from <= start || from > end),
+    );
+}
+
 interface TimelineProps {
   readonly facts: Mountain;
   readonly width: number;
@@ -62,7 +75,7 @@ export function Timeline({ facts, width, height, time, isBlind }: TimelineProps)
   const isNarrow = width < 500;
   const { shown, timeouts } = facts;
   const rows = ["n2 is", "n1 hears", "n1 thinks", ...(timeouts ? ["Timeout"] : [])];
-  const axis = height > 100 ? AXIS : 0;
+  const axis = height > 100 && !isForChild ? AXIS : 0;
   const [left, size, row] = [
     isNarrow ? 80 : 96,
     isNarrow ? 13 : 15,
@@ -98,29 +111,50 @@ export function Timeline({ facts, width, height, time, isBlind }: TimelineProps)
             rx={4}
             style={{ fill: tint(hue, 0.4) }}
           />
-          {measure(text, size) + 2 < end - x ? (
+          {measure(text, size) + (isNarrow ? 2 : 4) < end - x ? (
             <Text x={(x + end) / 2} y={y} text={text} size={size} />
           ) : (
             state === "suspects" &&
-            !isForChild &&
             end - x > 2 * half && (
               <At x={(x + end) / 2} y={y}>
-                <Helicopter size={Math.min(end - x - 2, 3.2 * half)} />
+                {isForChild ? (
+                  <Emblem name="zzz" size={1.6 * half} />
+                ) : (
+                  <Helicopter size={Math.min(end - x - 6, 3 * half)} />
+                )}
               </At>
             )
           )}
         </g>
       );
     });
-  const [start, end] = [xOf(last), xOf(isBlind ? time : last + facts.timeout)];
-  const span = seconds(isBlind ? Math.max(0, time - last) : facts.timeout);
-  const label = isBlind ? `${span} of silence` : `timeout ${span}`;
-  const labelX = Math.max(end + (dial ? 6 : 0), xOf(time)) + 12;
+  const deadline = isBlind ? time : last + facts.timeout;
+  // A timeout that ends beyond the timeline runs off the edge of the picture.
+  const [start, end] = [xOf(last), deadline > from + shown ? width + 4 : xOf(deadline)];
+  const spanOf = (wait: number) => (isForChild ? `to ${Math.floor(wait / PERIOD)}` : seconds(wait));
+  const span = spanOf(Math.max(0, deadline - last));
+  const label = isBlind ? `${span} of silence` : `${isForChild ? "count" : "timeout"} ${span}`;
+  const boxHue = isBlind ? "gray" : "orange";
   const toyLabel = isNarrow ? span : label;
   const isInside = measure(toyLabel, size) + 30 < end - start;
-  // When the timeline is full, the label is stacked on two rows.
-  const word = isBlind ? "silence" : "timeout";
-  const spanX = Math.min(labelX - 2, width - measure(span, size) - (isNarrow ? 10 : 6));
+  // The label takes the first place near its box that is clear of lines and hearts.
+  const obstacles = [end, xOf(time), ...facts.beats.map(({ at }) => xOf(at))];
+  const placed = [end + (dial ? 18 : 10), xOf(time) + 12]
+    .flatMap((x) =>
+      (isForChild ? [label] : [label, span]).map((text) => ({
+        x,
+        text,
+        right: x + measure(text, size) + 6,
+      })),
+    )
+    .find(
+      ({ x, right }) =>
+        right < width && x < end + 80 && obstacles.every((at) => at < x - 9 || at > right),
+    );
+  const earlier = [
+    ...expiredBefore(last, facts).map((gap) => ({ gap, isInTime: false })),
+    ...(isToy ? [] : outlastedIn(facts)).map((gap) => ({ gap, isInTime: true })),
+  ];
   return (
     <>
       <rect width={width} height={height} style={{ fill: SCENERY.paper }} />
@@ -140,32 +174,45 @@ export function Timeline({ facts, width, height, time, isBlind }: TimelineProps)
       )}
       {band(facts.opinion, yOf(2))}
       {!isBlind &&
-        expiredBefore(last, facts).map(([since, until]) => {
-          const [x, length, text] = [xOf(since), xOf(until) - xOf(since), seconds(until - since)];
+        earlier.map(({ gap: [since, until], isInTime }) => {
+          const [x, length] = [xOf(since), xOf(until) - xOf(since)];
+          const text = isInTime ? "in time" : spanOf(until - since);
+          const hue = isInTime ? "green" : "orange";
           const hasRoom =
             measure(text, 13) + 28 < length &&
-            facts.beats.every(({ at }) => at <= since || at > until);
+            facts.beats.every(({ at }) => at <= since || at >= until);
           return (
             length > 0 && (
               <g key={until}>
-                <rect
-                  x={x}
-                  y={yOf(1) - half}
-                  width={length}
-                  height={2 * half}
-                  rx={4}
-                  strokeDasharray="5 3"
-                  style={{ fill: tint("orange", 0.08), stroke: color("orange") }}
-                />
+                <Explained
+                  as={isInTime && "Close call: a long gap that the timeout outlasted"}
+                  forChild={isInTime && "Green box: Amy waited long enough"}
+                >
+                  <rect
+                    x={x}
+                    y={yOf(1) - half}
+                    width={length}
+                    height={2 * half}
+                    rx={4}
+                    strokeDasharray={isInTime ? undefined : "5 3"}
+                    style={{ fill: tint(hue, 0.08), stroke: color(hue) }}
+                  />
+                </Explained>
                 {hasRoom && (
-                  <Text x={x + length / 2 + 4} y={yOf(1)} text={text} size={13} hue="orange" />
+                  <Text
+                    x={x + length / 2 + (isInTime ? 0 : 4)}
+                    y={yOf(1)}
+                    text={text}
+                    size={13}
+                    hue={hue}
+                  />
                 )}
               </g>
             )
           );
         })}
       {timeouts?.map(({ from: since, state }, i) => {
-        const tall = row * Math.min(1, state / TALLEST);
+        const tall = Math.min(row, 14 + ((row - 14) * state) / TALLEST);
         const until = Math.max(since, timeouts[i + 1]?.from ?? time);
         return (
           <rect
@@ -174,6 +221,7 @@ export function Timeline({ facts, width, height, time, isBlind }: TimelineProps)
             y={yOf(3.5) - tall}
             width={xOf(until) - xOf(since)}
             height={tall}
+            shapeRendering="crispEdges"
             style={{ fill: tint("orange", 0.45) }}
           />
         );
@@ -186,7 +234,13 @@ export function Timeline({ facts, width, height, time, isBlind }: TimelineProps)
             phase !== timeouts?.findLast(({ from: since }) => since <= 1e6 * (tick - every))) &&
           tick > 0 &&
           1e6 * tick < time - 1e6 && (
-            <Text key={tick} x={xOf(1e6 * tick)} y={yOf(3)} text={seconds(phase.state)} size={13} />
+            <Text
+              key={tick}
+              x={xOf(1e6 * tick)}
+              y={yOf(3.5) - 9}
+              text={seconds(phase.state)}
+              size={13}
+            />
           )
         );
       })}
@@ -205,8 +259,8 @@ export function Timeline({ facts, width, height, time, isBlind }: TimelineProps)
           height={2 * half}
           rx={4}
           strokeWidth={2}
-          strokeDasharray="5 3"
-          style={{ fill: tint("orange", 0.12), stroke: color("orange") }}
+          strokeDasharray={isBlind ? undefined : "5 3"}
+          style={{ fill: tint(boxHue, 0.12), stroke: color(boxHue) }}
         />
       </Explained>
       {isToy ? (
@@ -218,24 +272,17 @@ export function Timeline({ facts, width, height, time, isBlind }: TimelineProps)
           size={size}
           hue="orange"
         />
-      ) : labelX + measure(label, size) < width ? (
-        <Text x={labelX} y={yOf(1)} anchor="start" text={label} size={size} hue="orange" />
       ) : (
-        <At x={spanX} y={yOf(1)}>
-          <rect y={-row / 2} width={width - spanX} height={row} style={{ fill: SCENERY.paper }} />
-          <Text x={2} y={0} anchor="start" text={span} size={size} hue="orange" />
-          {/* A fourth row leaves no room for the word, and that row already names the timeout. */}
-          {!timeouts && (
-            <Text
-              x={Math.min(2, width - spanX - measure(word, 13) - (isNarrow ? 8 : 2))}
-              y={-Math.min(row, 22)}
-              anchor="start"
-              text={word}
-              size={13}
-              hue="orange"
-            />
-          )}
-        </At>
+        placed && (
+          <Text
+            x={placed.x}
+            y={yOf(1)}
+            anchor="start"
+            text={placed.text}
+            size={size}
+            hue={boxHue}
+          />
+        )
       )}
       {!isToy &&
         !isBlind &&
@@ -259,7 +306,7 @@ export function Timeline({ facts, width, height, time, isBlind }: TimelineProps)
               as={
                 isLost
                   ? "Lost heartbeat: sent, but it never arrived"
-                  : "Heartbeat: an “I’m alive” message that arrived"
+                  : "Heartbeat: an “I’m alive” message"
               }
               forChild={
                 isLost
