@@ -43,3 +43,13 @@ test.each(["eager", "sorted"])(
     });
   },
 );
+
+test.each([
+  ["seven", "5-smaller-but-later.txt", { node: "r", stamp: 7, isReceive: false }],
+  ["eight", "8-an-exercise.txt", { node: "p", stamp: 8, isReceive: true }],
+])("the %s picture has a target that the run misses without the learner", (id, run, target) => {
+  const winner = expect.objectContaining({ node: target.node, stamp: target.stamp });
+  expect(figureOf(play(scenario, run, 2), id)).toMatchObject({
+    facts: { target, stones: expect.not.arrayContaining([winner]) },
+  });
+});

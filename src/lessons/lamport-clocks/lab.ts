@@ -43,7 +43,7 @@ export const lab: LabGuide = {
       text: {
         five: "Before you follow a card, you have to hear from everyone. A sleeping friend keeps everybody waiting.",
         student:
-          "A process applies an update only after it hears a later timestamp from every other process. One crashed process blocks all new updates until it’s back.",
+          "A process applies an update only after every other process’s timestamps have caught up with it. One crashed process blocks all new updates until it’s back.",
         expert:
           "Safety holds, but progress needs every process. To continue without one, the others would have to agree on its last update, which takes [consensus](term:consensus).",
       },

@@ -101,7 +101,6 @@ export const scenario = lesson({
     ack: "got it",
     updates: "cards",
     "Each stone shows its timestamp": "Every step gets a number",
-    "Whose clock is right?": "Whose watch is right?",
     "×2": "double",
     "Updates as they arrive": "Cards as they come",
     "Dots are events, and arrows are messages": "Each arrow is a postcard",

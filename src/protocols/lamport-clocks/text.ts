@@ -30,11 +30,11 @@ interface SentAgain {
 const list = (names: readonly string[]): string => names.join(", ");
 
 export const logEvents = {
-  made: (node, { update, ts }: Named & { readonly clock: number }) => ({
+  made: (node, { update, ts, origin }: Named & { readonly clock: number }) => ({
     label: `makes ${update}`,
     mark: String(ts),
-    eli5: `${node} counts up to ${ts} and mails card ${update} to everyone.`,
-    expert: `${node} creates update ${update} at C = ${ts}, queues it, and multicasts it.`,
+    eli5: `${node} counts up to ${ts} and mails a card to everyone.`,
+    expert: `${node} creates update (${ts}, ${origin}), queues it, and multicasts it.`,
     source: "Lamport 1978, IR1 and algorithm rule 1",
   }),
   local: (node, { clock }: { readonly clock: number }) => ({
@@ -60,16 +60,16 @@ export const logEvents = {
     source: "Lamport 1978, IR1",
     weight: "detail",
   }),
-  applied: (node, { update, place, unheard }: Applied) => ({
+  applied: (node, { update, ts, origin, place, unheard }: Applied) => ({
     label: `applies ${update}`,
     ...(unheard.length === 0
       ? {
-          eli5: `${node} has heard from everyone, so it’s safe to do what card ${update} says.`,
-          expert: `${node} applies ${update} at position ${place}, because every other process has sent something later.`,
+          eli5: `${node} has heard from everyone, so it’s safe to do what ${origin}’s card says.`,
+          expert: `${node} applies (${ts}, ${origin}) at position ${place}, because nothing earlier can arrive.`,
         }
       : {
-          eli5: `${node} does what card ${update} says without waiting for ${list(unheard)}.`,
-          expert: `${node} applies ${update} at position ${place} without waiting to hear from ${list(unheard)}.`,
+          eli5: `${node} does what ${origin}’s card says without waiting for ${list(unheard)}.`,
+          expert: `${node} applies (${ts}, ${origin}) at position ${place} without waiting to hear from ${list(unheard)}.`,
         }),
     source: "Lamport 1978, algorithm rule 5",
   }),

@@ -38,6 +38,8 @@ interface Topic {
   readonly tracesPath?: true;
   /** Whether the learner can pick an event to see its past and its future. */
   readonly isPickable?: true;
+  /** An exercise asks for an event like this one. */
+  readonly target?: Pick<Stone, "node" | "stamp"> & { readonly isReceive: boolean };
 }
 
 export interface Trails extends Omit<History, "delivered">, Topic {
@@ -130,14 +132,23 @@ const EVENTS = "Stones are events, and arrows are messages";
 const COUNTS = "Each stone shows its timestamp";
 
 export const trailPictures = [
-  trails("watches", "Whose clock is right?", 1.36, { labels: "clocks" }),
+  trails("watches", "Can clocks tell what came first?", 1.36, { labels: "clocks" }),
   trails("letters", EVENTS, 1.5, { labels: "letters" }),
   trails("path", "Is there a path?", 1.5, { labels: "letters", tracesPath: true }),
   trails("relatives", "Click any stone", 1.5, { labels: "letters", isPickable: true }),
-  trails("secret", "Who knows the secret?", 1.8, { labels: "secret" }),
+  trails("secret", "Who knows about the party?", 1.8, { labels: "secret" }),
   trails("counting", COUNTS, 1.7, { labels: "stamps" }),
   trails("long-count", COUNTS, 2.6, { labels: "stamps" }),
   trails("counted-path", "Is there a path?", 1.7, { labels: "stamps", tracesPath: true }),
   trails("exam", EVENTS, 2, { labels: "letters" }),
   trails("longest", "The longest path", 2, { labels: "both", tracesPath: true }),
+  trails("seven", "Can r get a 7?", 1.8, {
+    labels: "stamps",
+    target: { node: "r", stamp: 7, isReceive: false },
+  }),
+  trails("eight", "Can p get an 8?", 2, {
+    labels: "stamps",
+    tracesPath: true,
+    target: { node: "p", stamp: 8, isReceive: true },
+  }),
 ];

@@ -7,11 +7,11 @@ import {
   Chip,
   Clickable,
   EDGE,
+  Emblem,
   Envelope,
   Explained,
   FAINT,
   Link,
-  Person,
   SCENERY,
   Text,
   Token,
@@ -22,6 +22,7 @@ import {
   type Point,
   type Traveler,
 } from "../kit/index.ts";
+import { Friend } from "./parts/Friend.tsx";
 import { Piggy, Receipt, Slip } from "./parts/Money.tsx";
 import { hueFor } from "./parts/people.ts";
 import { SortedQueue } from "./parts/SortedQueue.tsx";
@@ -69,6 +70,19 @@ function Room(props: Props) {
     <>
       <rect width={width} height={height} style={{ fill: SCENERY.wall }} />
       <rect y={counter} width={width} height={height - counter} style={{ fill: SCENERY.wood }} />
+      {!props.facts.queue &&
+        [0, 1, 2].map((i) => (
+          <g
+            key={i}
+            transform={`translate(${xOf(i)} ${counter + 0.57 * (height - counter)}) scale(${width / 720})`}
+            stroke={EDGE}
+            strokeWidth={2}
+            opacity={0.45}
+          >
+            <rect x={-98} y={-28} width={196} height={72} rx={8} fill="none" />
+            <rect x={-26} y={-6} width={52} height={12} rx={6} fill={EDGE} />
+          </g>
+        ))}
       <path d={`M0 ${counter} H${width}`} strokeWidth={2.5} style={{ stroke: EDGE }} />
       <path
         d={`${wires.join(" ")} M${from.join(" ")} Q${width / 2} ${from[1] - 2 * bend} ${to.join(" ")}`}
@@ -118,7 +132,7 @@ function thoughtOf({ entries, peers }: Queue): string {
 
 /** Draws a person with their piggy bank. In a role-play, the others' balances are hidden until the learner is done. */
 function Saver({ bank, ...props }: Props & { readonly bank: Bank }) {
-  const { you, isForChild } = useEnvironment();
+  const { you, isForChild, isLab: isInLab } = useEnvironment();
   const { people, size, counter, piggy, isLarge } = placesOf(props);
   const { id, error, isDown } = bank;
   const { queue, hasStamps, isLab } = props.facts;
@@ -130,7 +144,10 @@ function Saver({ bank, ...props }: Props & { readonly bank: Bank }) {
     error === 0 ? "Out of order!" : `$${Math.abs(error)} ${error < 0 ? "short" : "too much"}!`;
   // A bubble has room only while no updates are flying overhead.
   const hasBubble =
-    isWrong && !isDown && !isLab && !queue && !props.facts.mail.some(({ operation }) => operation);
+    isWrong &&
+    !isDown &&
+    !isInLab &&
+    (queue ? you === id : !props.facts.mail.some(({ operation }) => operation));
   const state = isDown ? (isForChild ? " (asleep)" : " (crashed)") : you === id ? " (you)" : "";
   return (
     <>
@@ -142,10 +159,10 @@ function Saver({ bank, ...props }: Props & { readonly bank: Bank }) {
           width={size + 8}
           height={size + 8}
         >
-          <Person
+          <Friend
             id={id}
             size={size}
-            shirt={hueFor(id)}
+
             mood={isHidden ? "neutral" : moodOf(bank, props.facts)}
           />
         </Clickable>
@@ -270,7 +287,15 @@ function Signs(props: Props) {
 
 function Picture(props: Props) {
   const { facts, width, height } = props;
-  const { xOf, counter } = placesOf(props);
+  const { xOf, counter, people, size } = placesOf(props);
+  const { isLab } = useEnvironment();
+  const isSettled = facts.banks.every(({ waiting, error }) => waiting === 0 && error === 0);
+  // The final challenge uses the lab's receipts, and it has one update from each person.
+  const isWon =
+    facts.isLab &&
+    !isLab &&
+    isSettled &&
+    facts.banks.every(({ applied }) => applied === facts.banks.length);
   return (
     <>
       <Room {...props} />
@@ -279,7 +304,13 @@ function Picture(props: Props) {
           <Saver bank={bank} {...props} />
         </At>
       ))}
-      {!facts.queue && !facts.isLab && <Signs {...props} />}
+      {(facts.queue ? isSettled && props.deciding === null : !facts.isLab || isWon) && (
+        <Signs {...props} />
+      )}
+      {isWon &&
+        [0.5, 1.5].map((i) => (
+          <Emblem key={i} name="party-popper" x={xOf(i)} y={people} size={size} />
+        ))}
       {facts.queue && (
         <At x={6} y={counter + 10}>
           <SortedQueue queue={facts.queue} width={width - 12} height={height - counter - 16} />

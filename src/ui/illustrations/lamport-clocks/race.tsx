@@ -8,14 +8,15 @@ import {
   Explained,
   FAINT,
   Handle,
-  Head,
   SCENERY,
   Text,
   tint,
+  useEnvironment,
   type Drawing,
   type PictureProps,
   type Point,
 } from "../kit/index.ts";
+import { Face } from "./parts/Friend.tsx";
 import { Piggy } from "./parts/Money.tsx";
 import { hueFor } from "./parts/people.ts";
 
@@ -45,10 +46,13 @@ function Outcome({ bank, isWide }: { readonly bank: Bank; readonly isWide: boole
 
 function Picture({ facts, width, height, time }: PictureProps<Race>) {
   const { applied, delay, isSorted } = facts;
+  const { isForChild } = useEnvironment();
   // The friend in the middle makes no update, so the picture leaves him out.
   const banks = [facts.banks[0]!, facts.banks.at(-1)!];
   const [first, last] = [banks[0]!.id, banks[1]!.id];
-  const flights = facts.flights.filter(({ to }) => to === first || to === last);
+  const flights = facts.flights.filter(({ from, to }) =>
+    [from, to].every((id) => id === first || id === last),
+  );
   const isWide = width > 500;
   const [left, right] = isWide ? [96, width - 238] : [66, width - 122];
   const start = flights[0]?.sent ?? time;
@@ -66,7 +70,7 @@ function Picture({ facts, width, height, time }: PictureProps<Race>) {
         const mood = error !== 0 ? "sad" : applied > 0 && waiting === 0 ? "happy" : "neutral";
         return (
           <At key={id} y={placeOf(id, 0)[1]}>
-            <Head id={id} x={isWide ? 42 : 26} y={-8} size={isWide ? 50 : 34} mood={mood} />
+            <Face id={id} x={isWide ? 42 : 26} y={-8} size={isWide ? 50 : 34} mood={mood} />
             <Text x={isWide ? 42 : 26} y={isWide ? 29 : 21} text={id} size={13} hue={hueFor(id)} />
             <path d={`M${left} 0 H${right}`} strokeWidth={3} style={{ stroke: FAINT }} />
             <At x={width - (isWide ? 64 : 37)}>
@@ -126,7 +130,9 @@ function Picture({ facts, width, height, time }: PictureProps<Race>) {
               x={x - 14}
               anchor="start"
               y={y + (from === first ? -27 : 28)}
-              text={isSorted && own ? `${operation} (${own.ts}, ${from})` : operation}
+              text={
+                isSorted && own && !isForChild ? `${operation} (${own.ts}, ${from})` : operation
+              }
               size={13}
               hue={hue}
             />

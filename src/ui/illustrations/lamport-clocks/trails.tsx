@@ -12,7 +12,6 @@ import {
   Emblem,
   Envelope,
   Explained,
-  Person,
   SCENERY,
   shade,
   SHADOW,
@@ -23,8 +22,10 @@ import {
   type Drawing,
   type Point,
 } from "../kit/index.ts";
+import { Friend } from "./parts/Friend.tsx";
 import { hueFor } from "./parts/people.ts";
 import { relativesOf } from "./parts/relatives.ts";
+import { isOnTarget, remarkOn } from "./parts/remarks.ts";
 import { letterOf, Signpost, wordsOf } from "./parts/Signpost.tsx";
 import { AlarmClock, Counter, formatReading } from "./parts/Timepieces.tsx";
 import { layOutTrails, type TrailProps } from "./parts/trail-layout.ts";
@@ -67,7 +68,8 @@ function Walker({ id, offset, ...props }: TrailProps & Trails["people"][number])
   const { you, isForChild } = useEnvironment();
   const { facts, deciding, time } = props;
   const { isLarge, yOf } = layOutTrails(props);
-  const [x, size, beside] = isLarge ? [46, 78, 116] : [28, 48, 70];
+  const [edge, size, beside] = isLarge ? [46, 78, 116] : [28, 48, 70];
+  const x = facts.labels === "letters" ? 1.62 * edge : edge;
   const own = facts.stones.filter(({ node }) => node === id);
   const hue = hueFor(id);
   const error = offset < 0 ? "slow" : "fast";
@@ -88,13 +90,19 @@ function Walker({ id, offset, ...props }: TrailProps & Trails["people"][number])
         width={size}
         height={size + 4}
       >
-        <Person
+        <Friend
           id={id}
           x={x}
           y={-10}
           size={size}
-          shirt={hue}
-          mood={isUpset ? "sad" : knows ? "happy" : "neutral"}
+
+          mood={
+            isUpset
+              ? "sad"
+              : knows || facts.stones.some((stone) => isOnTarget(stone, facts))
+                ? "happy"
+                : "neutral"
+          }
         />
       </Clickable>
       <Chip x={x} y={size / 2} text={you === id ? "You" : id} hue={hue} look="solid" size={13} />
@@ -112,7 +120,7 @@ function Walker({ id, offset, ...props }: TrailProps & Trails["people"][number])
             <Counter text={count} hue={hue} />
           </Explained>
         )}
-        {knows && <Emblem name="key" size={44} />}
+        {knows && <Emblem name="birthday-cake" size={44} />}
       </At>
       {facts.labels === "clocks" && (
         <Chip
@@ -153,7 +161,7 @@ function Detour({ post, ...props }: TrailProps & { readonly post: Post }) {
   const [tipX, tipY] = at(isFlying ? end : 0.75);
   const hue = hueFor(sent.node);
   const size = isLarge ? 15 : 13;
-  const stamp = labels === "letters" ? "" : `${sent.stamp} `;
+
   return (
     <>
       <polyline
@@ -172,14 +180,27 @@ function Detour({ post, ...props }: TrailProps & { readonly post: Post }) {
         />
       )}
       {end > 0.2 && (
-        <Chip
-          x={tipX}
-          y={tipY}
-          text={isFlying ? `${stamp}to ${post.to} ›` : stamp.trim()}
-          hue={hue}
-          look={isFlying ? "solid" : "soft"}
-          size={size}
-        />
+        <At x={tipX} y={tipY}>
+          {isFlying && (
+            <Explained
+              as="Slow message: sent, but not received yet"
+              forChild="Snail: a very slow card"
+            >
+              <g transform="scale(-1 1)">
+                <Emblem name="snail" x={-0.4 * radius} size={2.8 * radius} />
+              </g>
+              {labels === "letters" && <Envelope hue={hue} size={1.4 * radius} />}
+            </Explained>
+          )}
+          {labels !== "letters" && (
+            <Chip
+              text={String(sent.stamp)}
+              hue={hue}
+              look={isFlying ? "solid" : "soft"}
+              size={size}
+            />
+          )}
+        </At>
       )}
     </>
   );
@@ -233,7 +254,7 @@ function Message({ post, ...props }: TrailProps & { readonly post: Post }) {
       {post.lostAt === null && (
         <At x={tip[0]} y={tip[1]}>
           <Envelope hue={hue} size={isLarge ? 44 : 30} />
-          {isSecret && <Emblem name="key" size={26} />}
+          {isSecret && <Emblem name="birthday-cake" size={26} />}
           {stamp && isOut && (
             <Chip x={1.5 * radius} text={stamp} hue={hue} look="solid" size={font} />
           )}
@@ -263,16 +284,23 @@ interface StoneProps extends TrailProps {
 }
 
 function SteppingStone({ index, focus, pick, ...props }: StoneProps) {
-  const { isForChild } = useEnvironment();
-  const { facts } = props;
+  const { isForChild, measure } = useEnvironment();
+  const { facts, deciding, width } = props;
   const { labels, isPickable, people } = facts;
-  const { pointOf, radius, isLarge } = layOutTrails(props);
+  const { pointOf, radius, left, isLarge } = layOutTrails(props);
   const stone = facts.stones[index]!;
   const isWrong = isTooLow(stone, facts);
   const hue = isWrong ? "bad" : hueFor(stone.node);
   const isConcurrent =
     focus !== null && relativesOf(facts.stones, focus).concurrent.includes(index);
-  const isPale = isConcurrent || (labels === "secret" && !stone.knowsSecret);
+  const isSend = facts.posts.some(({ send }) => send === index);
+  const isUnknown = deciding !== null && deciding !== stone.node && !isSend;
+  const isWinner = isOnTarget(stone, facts);
+  const remark = remarkOn(stone, facts);
+  const font = isLarge ? 15 : 13;
+  // A remark slides sideways to stay clear of the people and the trees.
+  const [x, half] = [pointOf(index)[0], measure(remark ?? "", font) / 2 + 8];
+  const shift = Math.max(left + half, Math.min(x, width - 2 * radius - 4 - half)) - x;
   const reading = stone.time + people.find(({ id }) => id === stone.node)!.offset;
   const text = { letters: letterOf(index), stamps: stone.stamp, both: stone.stamp }[
     labels as string
@@ -297,8 +325,16 @@ function SteppingStone({ index, focus, pick, ...props }: StoneProps) {
   };
   return (
     <g transform={`translate(${pointOf(index).join(" ")})`} {...button}>
-      {isPickable && index === focus && <circle r={1.5 * radius} style={{ fill: "var(--star)" }} />}
-      {isLatest && <circle r={radius + 4} style={{ fill: SURFACE }} />}
+      {((isPickable && index === focus) || isWinner) && (
+        <circle r={1.5 * radius} style={{ fill: "var(--star)" }} />
+      )}
+      {isLatest && !isWinner && <circle r={radius + 4} style={{ fill: SURFACE }} />}
+      {isWinner && (
+        <Emblem name="trophy" x={-2.8 * radius} y={-side * 2.2 * radius} size={3 * radius} />
+      )}
+      {isForChild && !isSend && stone.send === null && (
+        <Emblem name="framed-picture" x={-0.4 * radius} y={-2.4 * radius} size={2 * radius} />
+      )}
       <circle cy={3} r={radius + 1} style={{ fill: SHADOW }} />
       <Explained
         as={
@@ -306,25 +342,35 @@ function SteppingStone({ index, focus, pick, ...props }: StoneProps) {
             ? "Concurrent: no path leads to or from the event being compared"
             : STONES[labels]
         }
-        forChild={!isPale && "Stone: one thing that a friend did"}
+        forChild={!isConcurrent && "Stone: one thing that a friend did"}
       >
         <circle
           r={radius}
           strokeWidth={2}
-          style={{ fill: isPale ? tint(hue) : shade(hue), stroke: isPale ? color(hue) : EDGE }}
+          style={{
+            fill: isConcurrent ? tint(hue) : shade(hue),
+            stroke: isConcurrent ? color(hue) : EDGE,
+          }}
         />
-        {labels === "secret" && stone.knowsSecret && <Emblem name="key" size={1.3 * radius} />}
+        {labels === "secret" && stone.knowsSecret && (
+          <Emblem name="birthday-cake" size={1.3 * radius} />
+        )}
         {text !== undefined && (
-          <Text text={String(text)} size={isLarge ? 21 : 15} fill={isPale ? shade(hue) : SURFACE} />
+          <Text
+            text={isUnknown ? "?" : String(text)}
+            size={isLarge ? 21 : 15}
+            fill={isConcurrent ? shade(hue) : SURFACE}
+          />
         )}
       </Explained>
+      {remark && <Chip x={shift} y={side * (radius + 18)} text={remark} hue={hue} size={font} />}
       {note && (
         <Chip
           y={side * (radius + 15)}
           text={note}
           look={labels === "clocks" ? "solid" : "soft"}
           hue={hue}
-          size={isLarge ? 15 : 13}
+          size={font}
         />
       )}
     </g>
@@ -337,7 +383,7 @@ function Picture(props: TrailProps) {
   const [chosen, setChosen] = useState(Infinity);
   const latest = facts.stones.length - 1;
   const picked = facts.isPickable && latest >= 0 ? Math.min(chosen, latest) : null;
-  const focus = facts.tracesPath ? (facts.path.at(-1) ?? null) : picked;
+  const focus = facts.tracesPath && !facts.target ? (facts.path.at(-1) ?? null) : picked;
   return (
     <>
       <Park {...props} />

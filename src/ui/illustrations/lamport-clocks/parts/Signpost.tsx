@@ -1,5 +1,6 @@
 /** The strip under the trails, which spells out what the picture is about. */
-import { At, Chip, Clickable, color, Head, Mark, Text, useEnvironment } from "../../kit/index.ts";
+import { At, Chip, Clickable, color, Mark, Text, useEnvironment } from "../../kit/index.ts";
+import { Face } from "./Friend.tsx";
 import { hueFor } from "./people.ts";
 import { relativesOf } from "./relatives.ts";
 import { formatReading } from "./Timepieces.tsx";
@@ -9,7 +10,7 @@ import { layOutTrails, type TrailProps } from "./trail-layout.ts";
 export const letterOf = (i: number): string => String.fromCodePoint(97 + i);
 
 /** Returns what a message says in the story about wall clocks. */
-export const wordsOf = (send: number): string => (send === 0 ? "Deposit $50?" : "Yes!");
+export const wordsOf = (send: number): string => (send === 0 ? "Add $50?" : "Yes!");
 
 /** Sorts the messages by the time on their senders' clocks. */
 function SortedByClock(props: TrailProps) {
@@ -63,7 +64,7 @@ function Links({ facts: { people }, width }: TrailProps) {
         >
           {[from, to].map((person, k) => (
             <At key={person} x={k === 0 ? -end : end}>
-              <Head id={person} mood="neutral" size={28} />
+              <Face id={person} mood="neutral" size={28} />
               {isWide && <Text x={k === 0 ? -39 : 39} text={person} hue={hueFor(person)} />}
             </At>
           ))}
@@ -81,6 +82,8 @@ function sentenceOf(
   isForChild: boolean,
 ): string {
   const { stones, path, labels, tracesPath } = facts;
+  if (tracesPath && facts.target && path.length > 0)
+    return `The gold path has ${path.length} events.`;
   if (tracesPath && path.length > 0)
     return path
       .map((i) => (labels === "stamps" ? `${stones[i]!.node}’s ${stones[i]!.stamp}` : letterOf(i)))

@@ -5,13 +5,14 @@ import {
   color,
   Explained,
   FAINT,
-  Head,
   Mark,
   Panel,
   SURFACE,
   Text,
   tint,
+  useEnvironment,
 } from "../../kit/index.ts";
+import { Face } from "./Friend.tsx";
 import { hueFor } from "./people.ts";
 
 /** The axis has at least this many timestamps. */
@@ -28,6 +29,7 @@ interface SortedQueueProps {
  * their latest message. An update is safe once both bars reach it, so the next one's column is outlined.
  */
 export function SortedQueue({ queue: { owner, entries, peers }, width, height }: SortedQueueProps) {
+  const { isForChild } = useEnvironment();
   const isLarge = width > 500;
   const left = isLarge ? 118 : 56;
   const [shelf, axis, first, pitch] = isLarge ? [36, 72, 107, 40] : [37, 59, 81, 25];
@@ -55,14 +57,24 @@ export function SortedQueue({ queue: { owner, entries, peers }, width, height }:
         />
       </Explained>
       <Text x={left / 2} y={isLarge ? shelf : 25} text={`${owner}’s\nlist`} size={size} />
-      <Text x={left / 2} y={axis} text="Stamp" size={size} hue="gray" />
+      <Text x={left / 2} y={axis} text={isForChild ? "Card" : "Stamp"} size={size} hue="gray" />
       {stamps.map((ts) => (
-        <Text key={ts} x={xOf(ts)} y={axis} text={String(ts)} size={isLarge ? 18 : 13} />
+        <Text
+          key={ts}
+          x={xOf(ts)}
+          y={axis}
+          text={ts === last && peers.some((peer) => peer.ts > last) ? `${ts}+` : String(ts)}
+          size={isLarge ? 18 : 13}
+        />
       ))}
       {entries.map(({ origin, number, operation, ts, balance }, i) => (
         <At key={`${origin} ${number}`} x={xOf(ts)} y={shelf - (isLarge || ts % 2 ? 0 : 22)}>
           <Explained
-            as={balance === null && "Queued: received, but not yet applied"}
+            as={
+              balance === null
+                ? "Queued: received, but not yet applied"
+                : i >= safe && "Too soon: applied while an earlier update could still arrive"
+            }
             forChild={balance === null && "Waiting card: it hasn’t been used yet"}
           >
             <Chip
@@ -108,7 +120,14 @@ export function SortedQueue({ queue: { owner, entries, peers }, width, height }:
               style={stamp > ts ? { fill: SURFACE, stroke: FAINT } : { fill: color(hueFor(id)) }}
             />
           ))}
-          {ts > 0 && <Head id={id} x={xOf(ts)} mood="neutral" size={0.8 * pitch} />}
+          {ts > 0 && (
+            <Explained
+              as="Latest stamp: the highest one that Quinn has from this friend"
+              forChild="Face: the biggest number from this friend so far"
+            >
+              <Face id={id} x={xOf(ts)} mood="neutral" size={0.8 * pitch} />
+            </Explained>
+          )}
           {stamps
             .filter((stamp) => stamp > ts && stamp <= (next?.ts ?? 0))
             .map((stamp) => (

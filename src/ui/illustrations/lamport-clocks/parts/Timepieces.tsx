@@ -1,5 +1,5 @@
 /** The two ways to tell time: a wall clock and a counter. */
-import { color, EDGE, SCENERY, SURFACE, Text, type Hue } from "../../kit/index.ts";
+import { color, EDGE, SCENERY, SURFACE, Text, useEnvironment, type Hue } from "../../kit/index.ts";
 
 /** A tenth of a second, in µs. The child's story shows it as a minute. */
 const TENTH = 100_000;
@@ -12,8 +12,10 @@ export function formatReading(reading: number, isForChild: boolean): string {
   return `${Math.floor(minutes / 60)}:${String(minutes % 60).padStart(2, "0")}`;
 }
 
-/** Draws an alarm clock whose hand goes around every two seconds. */
+/** Draws an alarm clock whose hand goes around every two seconds. A child's clock shows hours and minutes. */
 export function AlarmClock({ reading, hue }: { readonly reading: number; readonly hue: Hue }) {
+  const { isForChild } = useEnvironment();
+  const angle = isForChild ? 6 * (reading / TENTH - 10) : (18 * reading) / TENTH;
   return (
     <g strokeWidth={2.2} style={{ fill: color(hue), stroke: EDGE }}>
       <circle cx={-15} cy={-19} r={8} />
@@ -21,7 +23,8 @@ export function AlarmClock({ reading, hue }: { readonly reading: number; readonl
       <path d="M-12 18 l-5 8 M12 18 l5 8" />
       <circle r={22} style={{ fill: SURFACE }} />
       <path d="M0 -19 v3 M19 0 h-3 M0 19 v-3 M-19 0 h3" />
-      <path d="M0 2 V-14" strokeWidth={3.5} transform={`rotate(${(18 * reading) / TENTH})`} />
+      <path d="M0 2 V-14" strokeWidth={3.5} transform={`rotate(${angle})`} />
+      {isForChild && <path d="M0 0 H9" strokeWidth={3.5} />}
     </g>
   );
 }

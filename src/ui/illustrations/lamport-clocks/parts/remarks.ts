@@ -1,0 +1,21 @@
+/** These functions decide how the friends react to the events on their trails. */
+import type { Stone, Trails } from "../../../../protocols/lamport-clocks/trails.ts";
+
+/** Returns whether this event has the timestamp that an exercise asks for. */
+export const isOnTarget = ({ node, stamp, send }: Stone, { target }: Trails): boolean =>
+  node === target?.node && stamp === target.stamp && (send !== null) === target.isReceive;
+
+/** Returns what an event's owner says about it, if anything. */
+export function remarkOn(stone: Stone, facts: Trails): string | null {
+  const { labels, people, posts, stones } = facts;
+  if (isOnTarget(stone, facts)) return stone.send === null ? "“Jackpot!”" : "“High score!”";
+  if (stone !== stones.findLast(({ node }) => node === stone.node)) return null;
+  if (labels === "clocks" && stone.node === people[0]!.id && stone.send !== null)
+    return "“You read my mind!”";
+  if (labels !== "secret" || stone.node !== people.at(-1)!.id) return null;
+  if (stone.knowsSecret) return "“I’ll act surprised.”";
+  const isKept = posts.some(
+    ({ send, to, lostAt }) => lostAt !== null && to === stone.node && stones[send]!.knowsSecret,
+  );
+  return isKept ? "“Did everyone forget my birthday?”" : null;
+}
