@@ -34,6 +34,11 @@ test("100 peers wait ten hours for the server, but under an hour in a swarm", ()
   });
 });
 
+test("the crowd's upload rate has the unit of its story", () => {
+  expect(factsAt<Crowd>("4-thirty", 0, "crowd").rateUnit).toBe("copies per hour");
+  expect(factsAt<Crowd>("5-toy-swarm", 0, "crowd").rateUnit).toBe("chunks per second");
+});
+
 test("free riders add no uplink", () => {
   const { members } = factsAt<Crowd>("7-free-riders", 1, "crowd");
   expect(members.filter(({ canUpload }) => canUpload)).toHaveLength(23);

@@ -44,7 +44,7 @@ export const scenario = lesson({
   },
   board: { figure: "chunks", side: "below" },
   parameters,
-  childFaces: { girl: ["Teacher"] },
+  childFaces: { owl: ["Teacher"] },
   lab,
   rules,
   faults: { ...DEFAULT_FAULTS, stall: true },

@@ -165,6 +165,7 @@ export interface Crowd {
   }[];
   /** The server's upload rate, as a multiple of a peer's. */
   readonly serverRate: number;
+  readonly rateUnit: "copies per hour" | "chunks per second" | "chunk per second";
 }
 
 /** Shows every peer's progress above the uplinks that feed it. Its state is when a chunk last arrived. */
@@ -185,13 +186,17 @@ export const crowd = defineMetric<Micros>({
         canUpload: sharing === "on" && !isRider(node) && node.status !== "crashed",
       }))
       .toSorted((a, b) => Number(a.isRider) - Number(b.isRider));
-    const time = members.every(({ share }) => share === 1) ? last : world.time;
+    const isDone = members.every(({ share }) => share === 1);
+    const time = isDone ? last : world.time;
     const unit = chunksOf(world) > FEW_CHUNKS ? "minutes" : "seconds";
+    const serverRate = numberOf(uplink);
+    const isSingular = serverRate === 1 && !members.some(({ canUpload }) => canUpload);
+    const perSecond = isSingular ? "chunk per second" : "chunks per second";
     return {
       type: "illustration",
       name: "peer-to-peer/crowd",
-      title: `After ${Math.floor(time / SECOND)} ${unit}`,
-      facts: { members, serverRate: numberOf(uplink) },
+      title: `${isDone ? "Done in" : "After"} ${Math.floor(time / SECOND)} ${unit}`,
+      facts: { members, serverRate, rateUnit: unit === "minutes" ? "copies per hour" : perSecond },
     };
   },
 });

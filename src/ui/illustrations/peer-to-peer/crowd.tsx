@@ -36,7 +36,7 @@ const averagesOf = (crowd: Crowd): string =>
 
 function Picture({ facts, width, height }: PictureProps<Crowd>) {
   const { isForChild, dialFor } = useEnvironment();
-  const { members, serverRate } = facts;
+  const { members, serverRate, rateUnit } = facts;
   const [isWide, isTall] = [width > 500, height > 250];
   const left = isWide ? 100 : 56;
   // While the learner can add peers, the row keeps a place for each one, and room for the handle.
@@ -83,31 +83,30 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
       />
       {riders > 0 ? (
         <>
-          <Explained as="Sharers: the average progress of the peers that upload">
-            <Chip
-              x={left}
-              y={18}
-              anchor="start"
-              text={`Sharers: ${averageOf(facts, false)}`}
-              hue="blue"
-              look="solid"
-              size={size}
-            />
-          </Explained>
-          <Explained as="Free riders: the average progress of those that never upload">
-            <Chip
-              x={right}
-              y={18}
-              anchor="end"
-              text={`Free riders: ${averageOf(facts, true)}`}
-              hue="purple"
-              look="solid"
-              size={size}
-            />
-          </Explained>
+          <Chip
+            x={left}
+            y={18}
+            anchor="start"
+            text={isForChild ? "Kids who share" : `Sharers have ${averageOf(facts, false)}`}
+            hue="blue"
+            look="solid"
+            size={size}
+          />
+
+          <Chip
+            x={right}
+            y={18}
+            anchor="end"
+            text={isForChild ? "Kids who don’t" : `Free riders have ${averageOf(facts, true)}`}
+            hue="purple"
+            look="solid"
+            size={size}
+          />
         </>
       ) : (
-        <Text x={width / 2} y={isTall ? 18 : 11} text={averagesOf(facts)} size={size} />
+        !isForChild && (
+          <Text x={width / 2} y={isTall ? 18 : 11} text={averagesOf(facts)} size={size} />
+        )
       )}
       <path
         d={`M${left / 2} ${floor} V${bed + (unit * serverRate) / 2} H${riser}`}
@@ -204,7 +203,7 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
       {isForChild ? (
         <Text x={width / 2} y={rates} text={`Pencils at work: ${1 + helpers}`} size={size} />
       ) : (
-        <At x={width / 2} y={rates}>
+        <At x={width / 2 - (isWide ? 2 * size : 0)} y={rates}>
           <Explained as="S: the upload rate of the server’s uplink, the orange pipe">
             <Chip
               x={-4 * size}
@@ -231,7 +230,7 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
           <Text
             x={5.8 * size}
             anchor="start"
-            text={`= ${serverRate + helpers} in total`}
+            text={`= ${serverRate + helpers} ${isWide ? rateUnit : "in total"}`}
             size={size}
           />
         </At>

@@ -94,7 +94,7 @@ function Picture({ facts: { rings, holder }, width, height }: PictureProps<Flood
       <Head id="Alice" x={cx} y={cy} size={1.25 * head} mood="happy" />
       {isWide && <Chip x={cx} y={cy - 1.1 * head} text="Alice" hue="blue" look="solid" />}
       <Emblem name="video-game" x={x + 0.85 * head} y={y + 0.2 * head} size={head} />
-      <Bubble x={x} y={y - 0.6 * head} text="I have it!" hue="good" size={isWide ? 16 : 13} />
+      <Bubble x={x} y={y - 0.6 * head} text="Here!" hue="good" size={isWide ? 16 : 13} />
       {rings.map((count, hop) => (
         <Chip
           key={hop}

@@ -65,11 +65,10 @@ function Picture({ facts, width, height }: PictureProps<Lookup>) {
           key={peer}
           from={placeOf(route[i]!)}
           to={placeOf(peer)}
-          bend={i === 0 ? 0.08 * radius : -0.2 * radius}
+          bend={i === 0 ? 0.08 * radius : -0.24 * radius}
           gap={disc + 2}
           hue="orange"
           width={isWide ? 4 : 3}
-          label={String(i + 1)}
         />
       ))}
       <polyline
@@ -114,9 +113,9 @@ function Picture({ facts, width, height }: PictureProps<Lookup>) {
       })}
       {isDone && (
         <Chip
-          x={cx + (isWide ? -0.06 : 0.14) * radius}
-          y={cy + (isWide ? -0.56 : 0.5) * radius}
-          text={`Peer ${owner} replies:\n“Ask ${holders.join(" or ")}.”`}
+          x={cx + (isWide ? -0.16 : 0.14) * radius}
+          y={cy + (isWide ? -0.66 : 0.5) * radius}
+          text={`${owner}: “Ask ${holders.join("\nor ")}.”`}
           hue="good"
           size={font}
         />

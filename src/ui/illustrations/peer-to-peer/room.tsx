@@ -22,14 +22,22 @@ import { layOut, stockOf, type Layout } from "./parts/layout.ts";
 import { Outcome } from "./parts/Outcome.tsx";
 import { Station } from "./parts/Station.tsx";
 
-/** Returns the arc from one desk to another. Longer arcs are higher, so that each has its own middle. An outer arc passes over the regular one. */
+/** Each arc's inset and height depend on how many desks it spans, so that longer arcs clear shorter ones. */
+const ARCS = [
+  [0.23, 0.25],
+  [0.06, 0.6],
+  [-0.1, 0.87],
+  [-0.22, 1],
+] as const;
+
+/** Returns the arc from one desk to another. An outer arc passes over the regular one. */
 function arcOf({ xOf, top, pitch }: Layout, a: number, b: number, isOuter = false) {
   const side = Math.sign(b - a);
-  const span = Math.abs(b - a);
-  const inset = side * pitch * (0.32 - 0.08 * span - (isOuter ? 0.2 : 0));
+  const [margin, rise] = ARCS[Math.abs(b - a) - 1]!;
+  const inset = side * pitch * (margin - (isOuter ? 0.2 : 0));
   const from: Point = [xOf(a) + inset, top - 6];
   const to: Point = [xOf(b) - inset, top - 6];
-  return { from, to, bend: side * (top - 26) * (0.12 + 0.215 * span + (isOuter ? 0.24 : 0)) };
+  return { from, to, bend: side * (top - 26) * Math.min(1, rise + (isOuter ? 0.28 : 0)) };
 }
 
 interface TransfersProps {
@@ -212,6 +220,7 @@ export default {
       .map(({ id, chunks, isDown }) =>
         isDown ? `${id} is down.` : `${id} has ${chunks.join(", ") || "nothing"}.`,
       )
+      .concat(facts.ledger ? [`Offers by ${facts.ledger.owner}: ${facts.ledger.count}.`] : [])
       .join(" "),
   Picture,
 } satisfies Drawing<Room>;

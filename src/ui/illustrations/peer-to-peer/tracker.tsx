@@ -48,7 +48,7 @@ function Picture({ facts: { holders }, width, height }: PictureProps<Tracker>) {
       {!isDown && (
         <Arrow from={[index - 0.6 * size, y + 12]} to={[asker + size / 2, y + 12]} hue="good" />
       )}
-      <At x={index} y={y + 0.04 * size}>
+      <At x={index} y={y + 0.04 * size} opacity={isDown ? 0.4 : 1}>
         <Rack size={size} isDown={isDown} />
       </At>
       <Chip

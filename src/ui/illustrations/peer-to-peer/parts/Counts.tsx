@@ -1,6 +1,15 @@
 /** The three things that the room can count on its floor. */
 import type { Ledger, Room } from "../../../../protocols/peer-to-peer/pictures.ts";
-import { At, color, Emblem, Explained, Panel, Text, tint } from "../../kit/index.ts";
+import {
+  At,
+  color,
+  Emblem,
+  Explained,
+  Panel,
+  Text,
+  tint,
+  useEnvironment,
+} from "../../kit/index.ts";
 import { Chunk } from "./Chunk.tsx";
 import { numbersTo, stockOf, type Layout } from "./layout.ts";
 
@@ -97,10 +106,10 @@ export function Copies({ room, layout }: CountProps) {
 }
 
 const REASONS = {
-  "in turn": { text: "who is next in line", emblem: "ticket" },
-  "gave most": { text: "who gave the most", emblem: "handshake" },
-  "at random": { text: "a random fallback", emblem: "person-shrugging" },
-  optimistic: { text: "by a roll of the die", emblem: "game-die" },
+  "in turn": { text: "You’re next in line.", emblem: "ticket" },
+  "gave most": { text: "You gave me the most.", emblem: "handshake" },
+  "at random": { text: "I’ve got time to spare.", emblem: "person-shrugging" },
+  optimistic: { text: "It’s your lucky day.", emblem: "game-die" },
 };
 
 /** Shows what each neighbor recently gave the ledger's owner, and the owner's latest offer with its reason. */
@@ -111,7 +120,8 @@ export function Favors({
   isDeciding,
 }: CountProps & { readonly ledger: Ledger; readonly isDeciding: boolean }) {
   const { width, height, floor, isWide, xOf } = layout;
-  const { owner, givers, count } = ledger;
+  const { you, nameOf } = useEnvironment();
+  const { owner, givers } = ledger;
   // During a decision, the previous offer would look like the answer.
   const offer = isDeciding ? null : ledger.offer;
   const speaker = xOf(room.desks.findIndex(({ id }) => id === owner));
@@ -119,7 +129,12 @@ export function Favors({
   const [size, half] = isWide ? [15, 220] : [13, 172];
   return (
     <>
-      <Text x={isWide ? 62 : xOf(0)} y={floor + 24} text={`Gifts to\n${owner}`} size={size} />
+      <Text
+        x={isWide ? 62 : xOf(0)}
+        y={floor + 24}
+        text={`Gifts to\n${you === owner ? "you" : owner}`}
+        size={size}
+      />
       {room.desks.map(({ id, isServer }, i) => {
         if (isServer || id === owner) return null;
         const gifts = givers.filter((giver) => giver === id).length;
@@ -128,7 +143,7 @@ export function Favors({
             <At opacity={gifts > 0 ? 1 : 0.3}>
               <Explained
                 as="Gifts: chunks recently received from this neighbor"
-                forChild="Presents: pages that this friend shared"
+                forChild="Gifts: pages that this friend shared"
               >
                 <Emblem name="wrapped-gift" x={-16} size={isWide ? 32 : 24} />
               </Explained>
@@ -160,10 +175,10 @@ export function Favors({
           x={reason ? size : 0}
           text={
             offer && reason
-              ? `Offer ${count}: ${offer.to}, ${reason.text}`
+              ? `“Your turn, ${nameOf(offer.to)}! ${reason.text}”`
               : isDeciding
-                ? `Offer ${count + 1}: your call`
-                : "No offers yet"
+                ? "“Hmm…”"
+                : "“Who wants to be my favorite?”"
           }
           size={isWide ? 18 : 13}
         />

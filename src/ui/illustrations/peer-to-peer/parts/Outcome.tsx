@@ -2,6 +2,7 @@
 import type { Room } from "../../../../protocols/peer-to-peer/pictures.ts";
 import { At, Chip, hueOf, tint } from "../../kit/index.ts";
 import { isStranded, numbersTo, type Layout } from "./layout.ts";
+import { Reactions } from "./Reactions.tsx";
 
 interface OutcomeProps {
   readonly room: Room;
@@ -9,39 +10,49 @@ interface OutcomeProps {
   readonly isLate: boolean;
 }
 
-export function Outcome({ room, layout: { width, top, isWide, isShort }, isLate }: OutcomeProps) {
+export function Outcome({ room, layout, isLate }: OutcomeProps) {
+  const { width, top, isWide, isShort } = layout;
   const players = room.desks.filter(({ isServer }) => !isServer);
   const ready = players.filter(({ chunks }) => chunks.length === room.size).length;
   const isWon = ready === players.length;
-  const isStuck =
-    room.uploads.length === 0 && players.some((desk) => !desk.isDown && isStranded(room, desk));
+  const stranded = players.filter((desk) => !desk.isDown && isStranded(room, desk));
+  const isStuck = room.uploads.length === 0 && stranded.length > 0;
+  const stuck =
+    ready === 0
+      ? "No one can finish!"
+      : `${stranded.length === 1 ? stranded[0]!.id : `${stranded.length} players`} can’t finish!`;
   if (!isWon && !isStuck && !isLate) return null;
   const size = !isWide ? 14 : isShort ? 18 : 26;
   return (
-    <At x={width / 2} y={0.48 * top}>
-      {isWon &&
-        !isShort &&
-        room.focus !== "bill" &&
-        numbersTo(11).map((n) => (
-          <path
-            key={n}
-            d="M-20 0 H20 L0 30 Z"
-            transform={`translate(${(n - 6) * 1.7 * size} ${-0.48 * top}) scale(${size / 26})`}
-            style={{ fill: tint(hueOf(n), 0.7) }}
-          />
-        ))}
-      <Chip
-        text={
-          isWon
-            ? players.some(({ isDown }) => isDown)
-              ? "Everyone got it!"
-              : "Everyone’s ready!"
-            : `${isStuck ? "Stuck: " : ""}${ready} of ${players.length} ready`
-        }
-        hue={isWon ? "good" : "bad"}
-        look="solid"
-        size={size}
-      />
-    </At>
+    <>
+      {isWide && !isShort && <Reactions room={room} layout={layout} />}
+      <At x={width / 2} y={0.44 * top}>
+        {isWon &&
+          !isShort &&
+          room.focus !== "bill" &&
+          numbersTo(11).map((n) => (
+            <path
+              key={n}
+              d="M-20 0 H20 L0 30 Z"
+              transform={`translate(${(n - 6) * 1.7 * size} ${-0.44 * top}) scale(${size / 26})`}
+              style={{ fill: tint(hueOf(n), 0.7) }}
+            />
+          ))}
+        <Chip
+          text={
+            isWon
+              ? players.some(({ isDown }) => isDown)
+                ? "Everyone got it!"
+                : "Everyone’s ready!"
+              : isStuck
+                ? stuck
+                : `${ready} of ${players.length} ready`
+          }
+          hue={isWon ? "good" : "bad"}
+          look="solid"
+          size={size}
+        />
+      </At>
+    </>
   );
 }

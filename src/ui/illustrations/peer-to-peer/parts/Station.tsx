@@ -49,7 +49,9 @@ interface StationProps {
 /** Draws one node: a screen with its chunks (a book for a child), and the person in front of it. */
 export function Station({ room, desk, x, layout, isLate }: StationProps) {
   const { isForChild, nodeOf, you } = useEnvironment();
-  const { id, chunks, isDown, isServer, isRider } = desk;
+  const { id, chunks, isDown, isServer } = desk;
+  // A peer knows only what it has received, so its ledger never labels a free rider.
+  const isRider = desk.isRider && !room.ledger;
   const { screen, tile, columns, top, person, pitch, isShort, isWide } = layout;
   const isWhole = chunks.length === room.size;
   const isChosen = !you && room.ledger?.offer?.to === id;
