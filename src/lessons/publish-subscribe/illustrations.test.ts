@@ -37,6 +37,12 @@ test("the rush shows each customer at the front of the line once", () => {
   });
 });
 
+test("the rush shows the served customers once no one is waiting", () => {
+  expect(figureAt("6-one-event", 4, "backlog")).toMatchObject({
+    facts: { orders: [{ key: "Ann", coupons: 1 }] },
+  });
+});
+
 const labAt = (script: string, seconds: number) =>
   figureOf(play(scenario, script, seconds), "free-play");
 

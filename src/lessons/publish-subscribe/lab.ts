@@ -11,7 +11,7 @@ export const lab: LabGuide = {
   picture: "free-play",
   mainSetting: {
     parameter: "rebalancing",
-    captions: { eager: "everyone stops", cooperative: "most keep reading" },
+    captions: { eager: "all stop", cooperative: "few stop" },
   },
   phoneHeight: 610,
   traffic: workloadTraffic,

@@ -105,7 +105,7 @@ export const scenario = lesson({
     topic("topic", "Who gets a coupon?"),
     topic("steps", "Two steps for every order", "steps"),
     topic("generations", "Who owns P0 now?", "generations"),
-    topic("backlog", "Orders that are waiting", "lag"),
+    topic("backlog", "Is anyone still waiting?", "lag"),
     topic("owners", "Are the coupons going out?", "stalls"),
     topic("free-play", "Who gets a coupon? (a few recent orders)", "lab"),
   ],

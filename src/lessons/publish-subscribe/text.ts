@@ -30,6 +30,7 @@ export const childNames = {
   ...Object.fromEntries(HELPERS.map((name, i) => [`c${i + 1}`, name])),
   ...Object.fromEntries(Array.from({ length: 16 }, (_, p) => [`P${p}`, bookOf(p)])),
   owner: "helper",
+  mailer: "helper",
   coupon: "card",
   coupons: "cards",
   Commit: "Bookmark",

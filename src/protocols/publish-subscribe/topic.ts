@@ -149,10 +149,10 @@ function ordersIn(world: World, { orders }: History): Topic["orders"] {
   return all.filter((order) => wrong.includes(order) || others.includes(order));
 }
 
-/** Returns the oldest unserved order of each customer at the front of the line. */
+/** Returns the oldest unserved order of each customer at the front of the line, or the latest orders if no one is waiting. */
 function longestWaits({ orders }: History): Topic["orders"] {
-  return orders
-    .filter(({ coupons }) => coupons === 0)
+  const waiting = orders.filter(({ coupons }) => coupons === 0);
+  return (waiting.length > 0 ? waiting : orders.slice(-MAX_ORDERS))
     .filter(({ key }, i, all) => all.findIndex((one) => one.key === key) === i)
     .slice(0, MAX_ORDERS)
     .map((order) => ({ ...order, isSkipped: false }));

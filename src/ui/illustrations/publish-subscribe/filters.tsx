@@ -1,8 +1,8 @@
 /** A what-if: the events that two topic-based subscriptions and a content-based one would deliver. */
-import { Arrow, At, Chip, EDGE, Head, SCENERY, Text, tint } from "../kit/index.ts";
+import { Arrow, At, Chip, EDGE, Emblem, Head, SCENERY, Text, tint } from "../kit/index.ts";
 import type { Drawing, PictureProps } from "../kit/index.ts";
 import { Letters } from "./parts/Letters.tsx";
-import { Mailbox, Monitor } from "./parts/Subscribers.tsx";
+import { Mailbox } from "./parts/Subscribers.tsx";
 
 const FILTER = "Bob";
 
@@ -23,7 +23,12 @@ function Picture({ facts, width, height }: PictureProps<readonly string[]>) {
       names: facts.filter((name) => name === FILTER),
       prop: <Head id={FILTER} y={-28} size={54} mood="happy" />,
     },
-    { name: "Refund desk", rule: "all returns", names: [], prop: <Monitor isOn /> },
+    {
+      name: "Refund desk",
+      rule: "all returns",
+      names: [],
+      prop: <Emblem name="receipt" y={-30} size={60} />,
+    },
   ];
   return (
     <>

@@ -2,6 +2,7 @@
 import type { Copies } from "../../../protocols/in-sync-replicas/copies.ts";
 import {
   At,
+  Bubble,
   Chip,
   Clickable,
   color,
@@ -164,19 +165,30 @@ function verdictOf({ outcome, isLost }: Copies["orders"][number]) {
   } as const;
 }
 
+/** Returns what the producer says about her orders, if anything. */
+function remarkOf({ orders, logs }: Copies): string | null {
+  const lost = orders.find(({ isLost }) => isLost);
+  if (lost) return lost.item === "Bike" ? "Guess I’ll\nwalk." : "But you\npromised!";
+  if (orders.at(-1)?.outcome === "fail") return "Take my\nmoney!";
+  const isBikeSafe = logs.every(({ items }) => items.includes("Bike"));
+  return isBikeSafe && orders.every(({ outcome }) => outcome === "ok") ? "Time to\nride!" : null;
+}
+
 /** Draws the producer above her list of orders. */
 function Producer({
-  facts: { orders },
+  facts,
   width,
   height,
 }: Pick<PictureProps<Copies>, "facts" | "width" | "height">) {
+  const { orders, leader } = facts;
+  const remark = width > 120 && remarkOf(facts);
   const size = Math.min(0.9 * width, 0.36 * height);
   const pitch = Math.min(64, (height - size - 44) / SLOTS);
   const isLarge = width > 120 && pitch > 40;
   const hues = new Set(orders.map((order) => verdictOf(order).hue));
   const mood = hues.has("bad")
     ? "sad"
-    : hues.has("warning")
+    : hues.has("warning") || leader === null
       ? "worried"
       : hues.has("good")
         ? "happy"
@@ -188,6 +200,7 @@ function Producer({
   return (
     <>
       <Person {...who} x={width / 2} y={12 + size / 2} size={size} mood={mood} />
+      {remark && <Bubble x={width / 2 + 0.3 * size + 14} y={32} side="right" text={remark} />}
       <Chip x={width / 2} y={size + 14} text={SHOP} hue="ink" look="solid" size={13} />
       {orders.map((order, i) => (
         <At key={order.op} y={size + 34 + pitch * (i + 0.5)}>
@@ -254,8 +267,8 @@ function Clipboard({
   );
 }
 
-/** The choices in a role-play that leave the partition without a leader. */
-const VACANCIES = ["No one", "Wait for Broker 3"];
+/** This choice in a role-play leaves the partition without a leader. */
+const VACANCY = "No one";
 
 /** Draws the crown that the learner carries to the next leader, and a safe for keeping it. */
 function Election({
@@ -269,9 +282,9 @@ function Election({
 }) {
   const { actionOn } = useEnvironment();
   const isOffered = (label: string) => actionOn({ type: "choice", label }) !== null;
-  const choices = [...VACANCIES, "b3"];
+  const choices = [VACANCY, "b3"];
   if (!choices.some(isOffered)) return null;
-  const label = VACANCIES.find(isOffered);
+  const label = isOffered(VACANCY) && VACANCY;
   const size = 0.13 * height;
   return (
     <At x={x}>
@@ -354,7 +367,7 @@ function Picture({ facts, width, height, messages: all, deciding }: PictureProps
             <Chip
               x={mark}
               y={height - 16}
-              text={isForChild ? "All copied" : "High watermark"}
+              text={isForChild ? "Copied up to here" : "High watermark"}
               hue="cyan"
               look="solid"
               size={isWide ? 15 : 13}

@@ -2,12 +2,12 @@
 import type { Reader, Shelf, Topic } from "../../../protocols/publish-subscribe/topic.ts";
 import {
   At,
-  Clickable,
   color,
   EDGE,
   Envelope,
   Head,
   hueOf,
+  LabNode,
   Link,
   Mark,
   Panel,
@@ -54,13 +54,7 @@ function Shop({
   const isDown = useEnvironment().nodeOf(SHOP)?.status === "crashed";
   const stripe = width / STRIPES;
   return (
-    <Clickable
-      subject={{ type: "node", id: SHOP }}
-      x={-3}
-      y={-2}
-      width={width + 6}
-      height={height + 4}
-    >
+    <LabNode id={SHOP} x={-3} y={-2} width={width + 6} height={height + 4}>
       <g strokeWidth={1.6} style={{ stroke: EDGE }}>
         <rect x={3} y={4} width={width - 6} height={height - 4} style={{ fill: SCENERY.paper }} />
         {Array.from({ length: STRIPES }, (_, i) => (
@@ -80,7 +74,7 @@ function Shop({
         weight={800}
       />
       {isDown && <Mark kind="cross" x={width} y={10} />}
-    </Clickable>
+    </LabNode>
   );
 }
 
@@ -191,8 +185,9 @@ function Picture(props: PictureProps<Topic>) {
   const isWide = width > 500;
   const { roof, base, heads, floor, shop, sign, station } = isWide ? WIDE : NARROW;
   const isUnseen = deciding !== null;
-  // Commits would distract from the copies in the first scene, and from the flags in the one about stalls.
-  const hasCommits = facts.focus !== "fan-out" && facts.focus !== "stalls";
+  // Commits would distract from the copies in the first scene, and from the flags in the one about stalls. A child
+  // sees only the bookmark move.
+  const hasCommits = facts.focus !== "fan-out" && facts.focus !== "stalls" && !isForChild;
   // The label "Lost: Bob" would suggest that the event is gone, although it's still in the log.
   const messages = shown(props.messages, isUnseen).filter(({ from, fate }) =>
     from === broker ? fate !== "lost" || facts.focus === "lab" : hasCommits || from === SHOP,
@@ -211,10 +206,11 @@ function Picture(props: PictureProps<Topic>) {
   const [left, street] = [width - sign - margin - 14, 0.6 * roof];
   const name = you === broker ? "You" : broker;
   const counter = Math.min(station, width / readers.length - 6);
-  // In steady traffic, the label of a lost message would cover the logs.
+  // The label of a lost message would cover the logs.
+  const hasLoss = (id: string): boolean =>
+    messages.some(({ from, to, fate }) => fate === "lost" && [from, to].includes(id));
   const hasLabel = (id: string): boolean =>
-    (facts.focus !== "lab" && facts.focus !== "stalls") ||
-    (isWide && !messages.some(({ from, to, fate }) => fate === "lost" && [from, to].includes(id)));
+    !hasLoss(id) && (isWide || (facts.focus !== "lab" && facts.focus !== "stalls"));
   return (
     <>
       <rect width={width} height={height} rx={10} style={{ fill: SCENERY.sky }} />
@@ -247,8 +243,8 @@ function Picture(props: PictureProps<Topic>) {
           loss={countsLosses && !isUnseen ? COUPON_VALUE * duplicates : 0}
         />
       </At>
-      <Clickable
-        subject={{ type: "node", id: broker }}
+      <LabNode
+        id={broker}
         x={margin - 3}
         y={roof - 3}
         width={width - 2 * margin + 6}
@@ -276,13 +272,13 @@ function Picture(props: PictureProps<Topic>) {
         <At x={margin} y={roof}>
           <Logs facts={facts} width={width - 2 * margin} height={base - roof} />
         </At>
-      </Clickable>
+      </LabNode>
       <Link
         a={SHOP}
         b={broker}
         from={[shop + margin + 12, street]}
         to={[left - 2, street]}
-        messages={messages}
+        messages={messages.filter(({ fate }) => fate !== "arrived" || facts.focus === "fan-out")}
         hasLabel={hasLabel(SHOP)}
       />
       {readers.map((reader, i) => {
@@ -300,6 +296,15 @@ function Picture(props: PictureProps<Topic>) {
               messages={messagesOf(reader)}
               hasLabel={hasLabel(reader.id)}
             />
+            {facts.focus === "steps" && hasLoss(reader.id) && (
+              <Text
+                x={x + 18}
+                y={(base + heads) / 2}
+                anchor="start"
+                text={isWide ? "commit lost" : "lost"}
+                hue="bad"
+              />
+            )}
             {facts.focus === "lag" &&
               readers.length === 1 &&
               messages

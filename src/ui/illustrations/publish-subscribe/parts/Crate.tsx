@@ -36,7 +36,7 @@ export function Crate({ batch, lag, width }: CrateProps) {
           }
         />
       ))}
-      <Handle setting="set batch" at={(size) => [left + size * pitch + 13, 0]} />
+      <Handle setting="set batch" at={(size) => [left + size * pitch + 13, 0]} isBare />
     </>
   );
 }

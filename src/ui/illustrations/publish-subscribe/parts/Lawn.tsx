@@ -8,14 +8,31 @@ const LONG_WAIT = 3e6;
 
 /** Returns the orders to draw, and where. In a scene about the group, customers stand under their own mailer. */
 function queueOf({ orders, readers, shelves, focus }: Topic, width: number) {
+  const latest = orders.at(-1)!;
+  if (focus === null && orders.every(({ key }) => key === latest.key)) {
+    return [
+      {
+        id: String(orders[0]!.op),
+        x: width / 2,
+        room: width / 3,
+        order: latest,
+        earlier: orders.slice(0, -1),
+      },
+    ];
+  }
   if (focus !== "group" && focus !== "stalls") {
-    const room = width / Math.max(3, orders.length);
-    return orders.map((order, i) => ({
+    // A customer appears once, unless an earlier order went wrong.
+    const shown = orders.filter(
+      (one) =>
+        one.isSkipped || one.coupons > 1 || one === orders.findLast(({ key }) => key === one.key),
+    );
+    const room = width / Math.max(3, shown.length);
+    return shown.map((order, i) => ({
       id: String(order.op),
-      x: width / 2 + room * (i - (orders.length - 1) / 2),
+      x: width / 2 + room * (i - (shown.length - 1) / 2),
       room,
       order,
-      earlier: undefined,
+      earlier: [],
     }));
   }
   const room = width / readers.length;
@@ -31,7 +48,7 @@ function queueOf({ orders, readers, shelves, focus }: Topic, width: number) {
     const place = isByMailer ? own : p;
     const isRepeat = focus === "group" && earlier?.key === order?.key;
     const spot = { id: `P${p}`, x: room * (place + 0.5), room };
-    return order ? [{ ...spot, order, earlier: isRepeat ? earlier : undefined }] : [];
+    return order ? [{ ...spot, order, earlier: isRepeat && earlier ? [earlier] : [] }] : [];
   });
 }
 
@@ -71,6 +88,8 @@ export function Lawn({ facts, width, time, deciding }: PictureProps<Topic>) {
     );
   }
   const canSpeak = isWide && !isForChild && focus === "steps" && orders.length === 1;
+  const isCleared =
+    isWide && focus === "lag" && orders.length < 4 && orders.every(({ coupons }) => coupons > 0);
   return queueOf(facts, width).map(({ id, x, room, order, earlier }) => {
     const isStuck =
       focus === "lag"
@@ -86,6 +105,7 @@ export function Lawn({ facts, width, time, deciding }: PictureProps<Topic>) {
           now={focus === "lag" ? time : null}
           isStuck={isStuck}
         />
+        {isCleared && <Emblem name="party-popper" x={92} size={44} />}
         {remark && <Bubble x={-92} side="left" text={remark} size={17} />}
       </At>
     );

@@ -2,7 +2,6 @@
 import type { Flag, Shelf, Topic } from "../../../../protocols/publish-subscribe/topic.ts";
 import {
   At,
-  Bubble,
   Chip,
   Clickable,
   color,
@@ -18,6 +17,7 @@ import {
   tint,
   useEnvironment,
 } from "../../kit/index.ts";
+import { CustomerHead } from "./Subscribers.tsx";
 
 interface PennantProps {
   readonly flag: Flag;
@@ -99,7 +99,8 @@ export function Log({
   const committed = flags[0]!.offset;
   const lag = length - committed;
   const isRed = showsStalls && isStalled;
-  const isSkipped = focus === "steps" && orders.at(-1)?.isSkipped === true;
+  // Two runs together have no lawn, so each partition shows its customer.
+  const customer = focus === "stalls" && isWide && height > 55 ? entries.at(-1)?.key : undefined;
   const parcel = end / 5.5;
   return (
     <>
@@ -141,7 +142,7 @@ export function Log({
           style={{ fill: "none", stroke: FAINT }}
         />
       ))}
-      {tall > 40 && !isBare && !isSkipped && entries.length < SLOTS && (
+      {tall > 40 && !isBare && entries.length < SLOTS && (
         <Text
           x={xAt(length) + pitch / 2}
           y={floor - 0.81 * tall}
@@ -166,7 +167,7 @@ export function Log({
           />
         </At>
       )}
-      {batch > 1 && (
+      {batch > 1 && lag > 0 && committed + batch <= first + SLOTS && (
         <Explained as="Batch: events that are fetched and committed together">
           <rect
             x={xAt(committed) + 1}
@@ -183,6 +184,9 @@ export function Log({
       {entries.map(({ offset, key }) => {
         const area = { x: 3, y: -tall, width: pitch - 6, height: tall - 1 };
         const isDone = offset < committed && !isBare;
+        const isSkipped = orders.some(
+          (one) => one.isSkipped && one.partition === partition && one.offset === offset,
+        );
         return (
           <At key={offset} x={xAt(offset)} y={floor}>
             <Clickable
@@ -197,11 +201,20 @@ export function Log({
                 rx={3}
                 strokeWidth={1.6}
                 style={{
-                  fill: tint(hueOf(key), isDone ? 0.08 : 0.35),
-                  stroke: isDone ? FAINT : EDGE,
+                  fill: isSkipped ? tint("bad", 0.2) : tint(hueOf(key), isDone ? 0.08 : 0.35),
+                  stroke: isSkipped ? color("bad") : isDone ? FAINT : EDGE,
                 }}
               />
-              {tall > 40 && (
+              {isForChild && tall > 30 && (
+                <path
+                  d={`M9 ${1 - tall} H${pitch - 7}`}
+                  strokeWidth={7}
+                  strokeLinecap="butt"
+                  strokeDasharray="2 5"
+                  style={{ stroke: EDGE }}
+                />
+              )}
+              {tall > 40 && !isForChild && !isSkipped && (
                 <path
                   d={`M4 ${1 - tall} L${pitch / 2} ${-0.45 * tall} L${pitch - 4} ${1 - tall}`}
                   strokeWidth={1.4}
@@ -209,7 +222,13 @@ export function Log({
                 />
               )}
               {tall > 40 && !isBare && (
-                <Text x={pitch / 2} y={-0.81 * tall} text={String(offset)} size={size} />
+                <Text
+                  x={pitch / 2}
+                  y={(isForChild || isSkipped ? -0.68 : -0.81) * tall}
+                  text={isSkipped ? (isWide ? "skipped" : "skip") : String(offset)}
+                  hue={isSkipped ? "bad" : undefined}
+                  size={size}
+                />
               )}
               <Text
                 x={pitch / 2}
@@ -233,19 +252,14 @@ export function Log({
           />
         </At>
       ))}
-      {isSkipped && (
-        <Bubble
-          x={xAt(committed) + 2}
-          y={floor - 14}
-          side="right"
-          text="skipped"
-          hue="bad"
-          size={13}
-        />
+      {customer && (
+        <At x={width - 30} y={floor - 25}>
+          <CustomerHead name={customer} size={40} mood={isStalled ? "sad" : "happy"} />
+        </At>
       )}
       {focus === "stalls" && (
         <Chip
-          x={width - end / 2 - 2}
+          x={width - end / 2 - (customer ? 28 : 2)}
           y={floor - (isWide ? 13 : 8)}
           text={isStalled ? "stalled" : "reading"}
           hue={isStalled ? "bad" : "good"}

@@ -17,6 +17,7 @@ import {
   Text,
   tint,
   useEnvironment,
+  type Mood,
 } from "../../kit/index.ts";
 import { Letters } from "./Letters.tsx";
 
@@ -34,7 +35,7 @@ export function Mailbox({ isOn }: { readonly isOn: boolean }) {
 }
 
 /** Draws a monitor that stands on y = 0. */
-export function Monitor({ isOn }: { readonly isOn: boolean }) {
+function Monitor({ isOn }: { readonly isOn: boolean }) {
   return (
     <g strokeWidth={2} style={{ stroke: EDGE, fill: SCENERY.metal }}>
       <path d="M-15 0 l4 -6 h6 v-8 h10 v8 h6 l4 6 Z" />
@@ -240,6 +241,18 @@ const COUPON = "M-23 -13 H23 v8 a5 5 0 0 0 0 10 v8 H-23 v-8 a5 5 0 0 0 0 -10 Z";
 /** The looks of the customers whose names the kit doesn't know. */
 const LOOKS: Readonly<Record<string, number>> = { Cam: 3, Dan: 5, Gus: 5, Ivy: 6, Joe: 7 };
 
+export function CustomerHead({
+  name,
+  ...head
+}: {
+  readonly name: string;
+  readonly x?: number;
+  readonly size: number;
+  readonly mood: Mood;
+}) {
+  return <Head id={name} look={LOOKS[name] ?? 0} {...head} />;
+}
+
 type Purchase = Pick<
   Topic["orders"][number],
   "key" | "coupons" | "isSkipped" | "placed" | "served"
@@ -249,7 +262,10 @@ type Purchase = Pick<
 function Coupon({
   order: { coupons, isSkipped },
   isWide,
+  pending,
 }: {
+  /** The text that stands in for a coupon that hasn't arrived. */
+  readonly pending: string;
   readonly order: Purchase;
   readonly isWide: boolean;
 }) {
@@ -265,7 +281,7 @@ function Coupon({
         style={{ fill: coupons === 0 ? SURFACE : tint(hue, 0.3), stroke: color(hue) }}
       />
       <Text
-        text={isSkipped ? nothing : coupons === 0 ? "…" : count}
+        text={isSkipped ? nothing : coupons === 0 ? pending : count}
         size={isWide ? 15 : 13}
         hue={hue}
         weight={800}
@@ -276,8 +292,8 @@ function Coupon({
 
 interface CustomerProps {
   readonly order: Purchase;
-  /** The same customer's previous order, whose coupon is drawn first. */
-  readonly earlier?: Purchase | undefined;
+  /** The same customer's previous orders, whose coupons are drawn first. */
+  readonly earlier?: readonly Purchase[];
   readonly width: number;
   /** The time, if the scene is about how long the customer waits. */
   readonly now: number | null;
@@ -286,21 +302,37 @@ interface CustomerProps {
 }
 
 /** Draws a customer and their coupons, centered on the origin. */
-export function Customer({ order, earlier, width, now, isStuck }: CustomerProps) {
-  const { key, coupons, isSkipped, placed, served } = order;
+export function Customer({ order, earlier = [], width, now, isStuck }: CustomerProps) {
+  const { key, coupons, placed, served } = order;
   const isWide = width > 150;
-  const mood = isSkipped ? "sad" : coupons > 0 ? "happy" : isStuck ? "worried" : "neutral";
-  const wait = now === null ? "" : `: ${(((served ?? now) - placed) / 1e6).toFixed(1)} s`;
-  const shown = earlier ? [earlier, order] : isWide && coupons > 1 ? [order, order] : [order];
-  const face = isWide ? (shown.length > 1 ? -52 : now === null ? -36 : -52) : earlier ? -44 : -27;
+  // The first of two coupons for one order is legitimate.
+  const shown = [...earlier, order].flatMap((one) =>
+    isWide && one.coupons > 1 ? [{ ...one, coupons: 1 }, one] : [one],
+  );
+  const mood = shown.some(({ isSkipped }) => isSkipped)
+    ? "sad"
+    : coupons > 0
+      ? "happy"
+      : isStuck
+        ? "worried"
+        : "neutral";
+  const wait = now === null || served !== null ? null : `${((now - placed) / 1e6).toFixed(1)} s`;
+  const face = isWide
+    ? -Math.max(wait ? 52 : 36, 25 * shown.length + 2)
+    : -Math.max(27, 23.5 * shown.length - 3);
   return (
     <>
-      <Head id={key} look={LOOKS[key] ?? 0} x={face} size={isWide ? 52 : 30} mood={mood} />
-      <At x={isWide ? 30 : earlier ? 20 : 16}>
-        <Text y={-15} text={`${key}${isWide ? wait : ""}`} size={isWide ? 16 : 13} weight={800} />
+      <CustomerHead name={key} x={face} size={isWide ? 52 : 30} mood={mood} />
+      <At x={isWide ? 30 : earlier.length > 0 ? 20 : 16}>
+        <Text
+          y={-15}
+          text={isWide && wait ? `${key}: ${wait}` : key}
+          size={isWide ? 16 : 13}
+          weight={800}
+        />
         {shown.map((one, i) => (
           <At key={i} x={(isWide ? 50 : 47) * (i - (shown.length - 1) / 2)} y={10}>
-            <Coupon order={one} isWide={isWide} />
+            <Coupon order={one} isWide={isWide} pending={wait && !isWide ? wait : "…"} />
           </At>
         ))}
       </At>
