@@ -15,6 +15,11 @@ test("a leader answers once a majority confirms it, and a deposed one keeps wait
   expect(factsAt("4-no-answer", 7.865).desks[0]!.check?.backers).toEqual(["n1"]);
 });
 
+test("the finished checks outlast a late confirmation, but not by long", () => {
+  expect(factsAt("3-do-i-still-lead", 4.47).desks[0]!.check?.backers).toEqual(["n1", "n3"]);
+  expect(factsAt("5-you-are-c", 10.5).desks[2]!.check).toBeNull();
+});
+
 test("a new leader has no read index until its no-op is committed", () => {
   expect(factsAt("5-a-new-leader", 7.9).desks[1]).toMatchObject({
     city: "Rome",

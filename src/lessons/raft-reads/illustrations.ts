@@ -3,6 +3,7 @@ import {
   figureMetric,
   formatValue,
   readMonotonic,
+  SECOND,
   TRUE_RATE,
   type Figure,
   type Illustration,
@@ -76,7 +77,7 @@ function timerOf({ clock, stateName }: NodeState, raft: RaftContext, now: Micros
 /** The picture has room for the lesson's three servers. */
 const DESKS = 3;
 
-const airport = tourMetric("airport", (world, tour): Illustration<Airport> | null => {
+const boards = tourMetric("airport", (world, tour): Illustration<Airport> | null => {
   const servers = serversOf(world);
   if (servers.length > DESKS) return null;
   const usesLeases = servers.map(raftOf).some((raft) => raft && readsOf(raft) === "lease");
@@ -98,6 +99,45 @@ const airport = tourMetric("airport", (world, tour): Illustration<Airport> | nul
     facts: { ...tour, desks, usesLeases },
   };
 });
+
+/** The checks for the latest read that a leader answered. */
+interface Answered extends Pick<Desk, "id" | "check"> {
+  readonly at: Micros;
+}
+
+/** A leader forgets a read as soon as it answers, so this metric keeps the finished checks for a second. */
+const airport: VisualMetric<readonly [ReturnType<typeof boards.start>, Answered | null]> = {
+  id: "airport",
+  current: true,
+  start: (...args) => [boards.start(...args), null],
+  observe([before, answered], step, world) {
+    const { node } = step;
+    const tour = boards.observe(before, step, world);
+    const raft = node?.spec.kind === "server" && raftOf(node);
+    if (!raft || raft.served.length === 0 || raft.reads.length > 0) return [tour, answered];
+    return [tour, { id: raft.id, check: checkOf(raft), at: world.time }];
+  },
+  read: () => [],
+  figure([tour, answered], world) {
+    const picture = boards.figure!(tour, world) as Illustration<Airport> | null;
+    if (!picture || !answered || world.time > answered.at + SECOND) return picture;
+    const desks = picture.facts.desks.map((desk) =>
+      desk.id === answered.id && desk.role === "leader"
+        ? { ...desk, check: desk.check ?? answered.check }
+        : desk,
+    );
+    return { ...picture, facts: { ...picture.facts, desks } };
+  },
+};
+
+const concert: typeof boards = {
+  ...boards,
+  id: "concert",
+  figure(tour, world) {
+    const picture = boards.figure!(tour, world) as Illustration<Airport> | null;
+    return picture && { ...picture, name: "raft-reads/concert", title: "Together at last" };
+  },
+};
 
 const flights: typeof airport = {
   ...airport,
@@ -136,7 +176,7 @@ const handover: VisualMetric<readonly [TourState, Handover]> = {
     return (
       picture && {
         ...picture,
-        title: "From A’s last heartbeat to the next leader",
+        title: "From one leader to the next",
         facts: { ...picture.facts, handover: times },
       }
     );
@@ -233,4 +273,4 @@ const margin = figureMetric("margin", (world): Illustration<Margin> | null => {
   };
 });
 
-export const illustrations = [airport, flights, handover, timeline, margin];
+export const illustrations = [airport, concert, flights, handover, timeline, margin];

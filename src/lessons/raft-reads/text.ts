@@ -43,7 +43,7 @@ export const parameters: readonly Parameter[] = [
       },
       {
         value: "log",
-        label: "Via the log",
+        label: "Log",
         help: "Each read is committed as a log entry, just like a write.",
       },
       {

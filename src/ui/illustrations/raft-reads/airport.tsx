@@ -16,8 +16,10 @@ import {
 } from "../kit/index.ts";
 import { Bandmate, describeTour, Skyline } from "../raft-replication/parts/Skyline.tsx";
 import { isReply, wordFor } from "../raft-replication/parts/traffic.ts";
-import { Board, Checklist, Hourglass } from "./parts/Board.tsx";
+import { Board, Checklist } from "./parts/Board.tsx";
+import { Cheer } from "./parts/Cheer.tsx";
 import { BOBS_CHOICES, Gates, useGates } from "./parts/Gates.tsx";
+import { Hourglass } from "./parts/Hourglass.tsx";
 import { isOldNews, isStale } from "./parts/stale.ts";
 import { Timeline } from "./parts/Timeline.tsx";
 import { Wall } from "./parts/Wall.tsx";
@@ -34,6 +36,8 @@ interface Plan {
   readonly walls: readonly string[];
   /** The ends of the links between the boards, and from each client to each board. */
   readonly links: Readonly<Record<string, readonly [Point, Point]>>;
+  /** The ends that a link has while something is in its way. */
+  readonly shortLinks: Plan["links"];
 }
 
 const WIDE: Plan = {
@@ -97,6 +101,12 @@ const WIDE: Plan = {
       [444, 404],
     ],
   },
+  shortLinks: {
+    "c2 n3": [
+      [626, 404],
+      [575, 404],
+    ],
+  },
 };
 
 const NARROW: Plan = {
@@ -109,9 +119,9 @@ const NARROW: Plan = {
     [185, 278],
   ],
   props: [
-    [58, 198],
-    [312, 198],
-    [185, 198],
+    [54, 200],
+    [316, 200],
+    [198, 198],
   ],
   clients: [
     [26, 296],
@@ -160,6 +170,16 @@ const NARROW: Plan = {
       [243, 308],
     ],
   },
+  shortLinks: {
+    "c1 n1": [
+      [92, 233],
+      [108, 174],
+    ],
+    "c2 n2": [
+      [274, 233],
+      [260, 174],
+    ],
+  },
 };
 
 /** Draws the links. A client's link appears only while it matters: with its latest message, or as a move. */
@@ -191,7 +211,7 @@ function Links({
   // The clients' links come first, so that those between the servers are on top.
   return Object.entries(plan.links)
     .toSorted(([x], [y]) => x.localeCompare(y))
-    .map(([pair, [from, to]]) => {
+    .map(([pair, ends]) => {
       const [a, b] = pair.split(" ") as [string, string];
       if (deciding !== null && a !== deciding && b !== deciding) return null;
       const shown = isClient(a)
@@ -199,6 +219,7 @@ function Links({
             .filter((one) => isOn(one, a))
             .slice(-1)
             .filter((one) => isOn(one, b) && one.fate !== "lost")
+            .filter((one) => one.fate === "flying" || deskOf(b)?.role !== "down")
         : messages
             .filter((one) => isOn(one, a) && isOn(one, b) && matters(one))
             .toSorted((x, y) => Number(isReply(x)) - Number(isReply(y)) || y.id - x.id)
@@ -215,12 +236,10 @@ function Links({
       )
         return null;
       if (deciding !== null && (shown.length === 0 || isCut(a, b))) return null;
-      // An idle link gives way to a client's arrow to the far board, which would cross it.
-      const isIdle = shown.length === 0 && !isMove && !isCut(a, b) && !isCut(b, a);
-      const [client, far] = a === "n1" ? (["c1", "n2"] as const) : (["c2", "n1"] as const);
-      const latest = messages.findLast((one) => isOn(one, client));
-      if (isIdle && b === "n3" && latest && latest.fate !== "lost" && isOn(latest, far))
-        return null;
+      // A client's arrow stops short of a clipboard or a bubble that would cover it.
+      const hasClipboard = deciding === null && !facts.usesLeases && Boolean(deskOf(b)?.check);
+      const isShort = shown.length > 0 && (plan === NARROW || hasClipboard);
+      const [from, to] = (isShort ? plan.shortLinks[pair] : undefined) ?? ends;
       return (
         <Link
           key={pair}
@@ -284,13 +303,18 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           style={{ stroke: EDGE }}
         />
       )}
-      {gates.length === 0 && (
+      {gates.length === 0 && !facts.handover && (
         <Emblem
           name={isForChild ? "minibus" : "airplane-departure"}
           x={0.14 * width}
           y={0.62 * plan.window}
           size={0.6 * plan.window}
         />
+      )}
+      {isWide && deciding === null && !facts.handover && !isLab && (
+        <At x={602} y={66}>
+          <Cheer facts={facts} />
+        </At>
       )}
       <Gates labels={gates} width={width} height={plan.window} />
       {hasWalls && ids.map((id, i) => isAlone(id) && <Wall key={id} path={plan.walls[i]!} />)}
@@ -324,9 +348,9 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           key={client.id}
           choices={client.id === "c2" && gates.length > 0 ? BOBS_CHOICES : []}
           x={plan.clients[i]![0] - 0.42 * plan.person}
-          y={plan.clients[i]![1] - 0.5 * plan.person}
+          y={plan.clients[i]![1] - 0.55 * plan.person}
           width={(isWide ? 0.84 : 0.7) * plan.person}
-          height={plan.person}
+          height={1.14 * plan.person}
         >
           <Bandmate
             client={

@@ -157,12 +157,12 @@ function Picture({ facts, width, height, time }: PictureProps<Leases>) {
             strokeDasharray="7 5"
             style={{ stroke: color("bad") }}
           />
-          <Chip x={-12} anchor="start" text="n1 cut off" hue="bad" size={13} />
+          <Chip x={isWide ? -12 : -36} anchor="start" text="n1 cut off" hue="bad" size={13} />
         </At>
       )}
       <At x={xOf(time)} y={flag}>
         <path d={`M0 0 V${axis - flag}`} strokeWidth={3} style={{ stroke: EDGE }} />
-        {(cutAt === null || xOf(time) - xOf(cutAt) > 95) && (
+        {(cutAt === null || xOf(time) - xOf(cutAt) > (isWide ? 95 : 66)) && (
           <Chip text="now" hue="ink" look="solid" size={13} />
         )}
       </At>
@@ -217,6 +217,11 @@ function Picture({ facts, width, height, time }: PictureProps<Leases>) {
             to={[xOf(renewedAt), yOf(0) + bar / 2]}
             hue="good"
             label="slow reply"
+          />
+          <path
+            d={`M${xOf(late.sent)} ${flag} V${yOf(0) + bar / 2}`}
+            strokeWidth={2.5}
+            style={{ stroke: EDGE }}
           />
           <Chip x={xOf(late.sent) - 8} y={flag} anchor="start" text="heartbeat sent" size={13} />
           <Bar

@@ -22,7 +22,7 @@ import {
 } from "../../kit/index.ts";
 import { Landmark } from "../../raft-replication/parts/Skyline.tsx";
 
-const ROLE_HUES = { leader: "orange", follower: "blue", asking: "purple", down: "gray" } as const;
+const ROLE_HUES = { leader: "orange", follower: "blue", asking: "blue", down: "gray" } as const;
 /** The speeds that an exercise can give a clock. */
 const RATES = [0.7, 0.8, 0.9, 1, 1.1, 1.2, 1.3];
 
@@ -46,7 +46,7 @@ function Tickets({ desk: { log, commitIndex, check }, width }: Pick<BoardProps, 
       <At key={index} x={3 - width / 2 + (i + 0.5) * pitch}>
         <Explained
           as={index > commitIndex && "Dashed entry: stored in the log, but not applied yet"}
-          forChild={index > commitIndex && "Dotted ticket: not official yet"}
+          forChild={index > commitIndex && "Dotted box: only a maybe"}
         >
           <Chip
             text={text}
@@ -162,7 +162,7 @@ export function Board({ desk, width, height, isUnknown, isStale }: BoardProps) {
           text={id}
           size={isWide ? 19 : 15}
         />
-        {!isUnknown && !isForChild && (
+        {!isUnknown && !isForChild && role !== "down" && (
           <Text
             x={right - 8}
             y={header / 2 - low}
@@ -274,75 +274,6 @@ export function Checklist({
           <Text y={21} text={id} size={13} />
         </At>
       ))}
-    </>
-  );
-}
-
-const LEASE = {
-  as: "Lease: how much longer the leader will answer reads without a check",
-  forChild: "Captain’s egg timer: time left to answer without asking",
-} as const;
-const PROMISE = {
-  as: "Promise: how much longer this follower will refuse to vote",
-  forChild: "Friend’s egg timer: time left on the promise",
-} as const;
-
-/** Draws a lease or a promise as an hourglass, with the time that it has left on its server’s own clock. */
-export function Hourglass({
-  desk: { role, timer, speed },
-  time,
-  isWide,
-}: {
-  desk: Desk;
-  time: number;
-  isWide: boolean;
-}) {
-  const left = Math.max(0, (timer?.ends ?? 0) - time);
-  const share = timer ? Math.min(1, left / timer.length) : 0;
-  const isLeader = role === "leader";
-  const hue = left === 0 ? "gray" : isLeader ? "orange" : "blue";
-  const seconds = `${(Math.ceil((left * speed) / 1e7) / 10).toFixed(1)} s`;
-  const text =
-    left === 0
-      ? isLeader
-        ? "no lease"
-        : "can vote"
-      : `${isLeader ? "lease" : "won’t vote"}${isWide ? `\n${seconds} left` : `: ${seconds}`}`;
-  const clock = speed !== 100 && `clock at ${speed}%`;
-  const legend = isLeader ? LEASE : PROMISE;
-  if (!isWide)
-    return (
-      <Explained {...legend}>
-        <Chip text={clock ? `${text}\n${clock}` : text} hue={hue} size={13} />
-      </Explained>
-    );
-  const [upper, lower] = [Math.sqrt(share), Math.sqrt(1 - share)];
-  const sand = { fill: color(isLeader ? "orange" : "blue") };
-  return (
-    <>
-      <At y={-18}>
-        <Explained {...legend}>
-          <path
-            d="M-23 -32 H23 L2 0 L23 32 H-23 L-2 0 Z"
-            strokeWidth={2}
-            style={{ fill: SURFACE, stroke: EDGE }}
-          />
-          <path d={`M0 -1 l${-20 * upper} ${-29 * upper} h${40 * upper} Z`} style={sand} />
-          <path
-            d={`M${-20 * lower} 31 l${20 * lower} ${-26 * lower} l${20 * lower} ${26 * lower} Z`}
-            opacity={0.45}
-            style={sand}
-          />
-          <path d="M-28 -34 h56 M-28 34 h56" strokeWidth={6} style={{ stroke: SCENERY.wood }} />
-        </Explained>
-        {clock && <Emblem name={speed < 100 ? "snail" : "high-voltage"} x={-40} size={34} />}
-      </At>
-      <Chip
-        y={26 + 8 * (Number(left > 0) + Number(clock !== false) + 1)}
-        text={clock ? `${text}\n${clock}` : text}
-        hue={hue}
-        size={13}
-      />
     </>
   );
 }

@@ -3,9 +3,14 @@ import { At, Clickable, Emblem, Panel, Text, useEnvironment } from "../../kit/in
 import { Landmark } from "../../raft-replication/parts/Skyline.tsx";
 
 const CITIES = ["Lima", "Paris", "Kyiv"];
-/** The choices that leave Bob in the waiting area. */
-const WAITS = ["Make him wait", "Wait for Kyiv", "Check with A or B"];
-const PLACES = [...CITIES, ...WAITS];
+/** The emblem of each choice that leaves Bob in the waiting area. */
+const WAITS: Readonly<Record<string, string>> = {
+  "Make him wait": "chair",
+  "Wait for Kyiv": "chair",
+  "Check with A or B": "raised-hand",
+  "Step down": "person-shrugging",
+};
+const PLACES = [...CITIES, ...Object.keys(WAITS)];
 
 export const BOBS_CHOICES = [...PLACES, "Send him to A"];
 
@@ -35,7 +40,7 @@ export function Gates({
         {CITIES.includes(label) ? (
           <Landmark city={label} {...icon} />
         ) : (
-          <Emblem name={label.startsWith("Check") ? "raised-hand" : "chair"} {...icon} />
+          <Emblem name={WAITS[label]!} {...icon} />
         )}
         <Text
           y={0.72 * height}

@@ -48,7 +48,10 @@ export function Timeline({
   const [held, gap] = [seconds(lease.length), seconds(gapEnds - lease.ends)];
   return (
     <>
-      <rect width={width} height={height} rx={10} style={{ fill: SCENERY.paper }} />
+      <path
+        d={`M0 ${height} V10 q0 -10 10 -10 H${width - 10} q10 0 10 10 V${height} Z`}
+        style={{ fill: SCENERY.paper }}
+      />
       <Text x={left - 6} y={upper} anchor="end" text="lease" hue="orange" size={size} />
       <Text x={left - 6} y={lower} anchor="end" text="promise" hue="blue" size={size} />
       {bar(origin, lease.ends, upper, "orange", [held])}
