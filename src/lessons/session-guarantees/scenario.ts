@@ -108,6 +108,7 @@ export const scenario = lesson({
     c1: "Mia",
     c2: "Ben",
     c3: "Zoe",
+    "Booked for": "Party on",
     Booked: "Picked",
     "read day": "Which day?",
     "read your writes": "find your own notes",

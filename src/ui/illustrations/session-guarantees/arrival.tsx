@@ -7,13 +7,13 @@ import {
   Chip,
   hueOf,
   Panel,
-  Person,
   SCENERY,
   Text,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
 import { daysOf, Hall } from "./parts/Hall.tsx";
+import { Partygoer } from "./parts/Partygoer.tsx";
 import { Page } from "./parts/Props.tsx";
 
 /** `pages` are the places of the two reads, and `page` and `hall` are scales. */
@@ -78,7 +78,7 @@ function Picture({ facts, width, height }: PictureProps<Street>) {
       />
       {visitor && (
         <At x={isWide ? x + 70 : x - 72} y={height - 0.6 * person}>
-          <Person id={visitor} size={person} mood={isOpen ? "happy" : "sad"} />
+          <Partygoer id={visitor} size={person} mood={isOpen ? "happy" : "sad"} />
           <Bubble
             x={0.42 * person}
             side="right"

@@ -83,7 +83,7 @@ function Picture({ width, height }: PictureProps<object>) {
               </At>
               {isWide && i === 3 && (
                 <At x={94}>
-                  <Text y={34} text="but still" size={13} />
+                  <Text y={34} text="party" size={13} />
                   <Page value="Fri" />
                 </At>
               )}

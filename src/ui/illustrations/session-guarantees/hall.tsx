@@ -4,18 +4,19 @@ import {
   At,
   Bubble,
   Chip,
+  EDGE,
+  Emblem,
   hueOf,
   Panel,
-  Person,
   SCENERY,
   Text,
+  tint,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
 import { daysOf, Hall } from "./parts/Hall.tsx";
+import { Guests, Partygoer } from "./parts/Partygoer.tsx";
 import { Page } from "./parts/Props.tsx";
-
-const GUESTS = [-132, -92, -52, 52, 92, 132];
 
 function Picture({ facts, width, height }: PictureProps<Street>) {
   const { today, booked, isAgreed } = daysOf(facts);
@@ -42,10 +43,7 @@ function Picture({ facts, width, height }: PictureProps<Street>) {
       <At x={x} y={ground} scale={scale}>
         <Hall isOpen={isOpen} />
         <Chip y={-134} text={`Booked for ${booked}`} hue={hueOf(booked)} look="solid" size={15} />
-        {isAgreed &&
-          GUESTS.map((at, i) => (
-            <Person key={at} look={i + 1} x={at} y={-8} size={50} mood="happy" />
-          ))}
+        {isAgreed && visitor && <Guests visitor={visitor} />}
       </At>
       <Chip
         x={isWide ? x : 62}
@@ -62,13 +60,29 @@ function Picture({ facts, width, height }: PictureProps<Street>) {
           y={isWide ? 88 + 80 * i : 56}
           scale={isWide ? 1.35 : 1}
         >
-          <Text {...(isWide ? { x: -56 } : { y: -38 })} text={`${id} has`} size={13} />
+          <Text
+            {...(isWide ? { x: -56 } : { y: -38 })}
+            text={isWide ? `${id} has` : id}
+            size={13}
+          />
           <Page value="?" {...day} />
         </At>
       ))}
       {visitor && (
         <At x={x} y={ground + 34 * scale}>
-          <Person id={visitor} size={62 * scale} mood={isOpen ? "happy" : "sad"} />
+          {!isOpen && (
+            <>
+              <At x={-112 * scale} y={30 * scale} scale={scale}>
+                <g strokeWidth={1.4} style={{ stroke: EDGE }}>
+                  <path d="M-42 0 L5 -59 M-5 -59 L42 0" />
+                  <path d="M-42 0 L0 -53 L42 0 Z" style={{ fill: tint("green", 0.6) }} />
+                  <path d="M-17 0 Q-4 -14 0 -38 Q4 -14 17 0 Z" style={{ fill: SCENERY.sun }} />
+                </g>
+              </At>
+              <Emblem name="wrapped-gift" x={-46 * scale} y={14 * scale} size={34 * scale} />
+            </>
+          )}
+          <Partygoer id={visitor} size={62 * scale} mood={isOpen ? "happy" : "sad"} />
           <Bubble
             x={28 * scale}
             y={10 * scale}
@@ -78,7 +92,7 @@ function Picture({ facts, width, height }: PictureProps<Street>) {
                 ? isAgreed
                   ? "Everyone came!"
                   : "Is anyone coming?"
-                : "Hello? Where\nis everybody?"
+                : "Well, at least\nI’m first in line."
             }
             hue={isOpen ? "good" : "bad"}
             size={size}

@@ -85,7 +85,7 @@ function Picture({ facts: { servers, reads, missed }, width, height }: PicturePr
         >
           <Explained as={i < sad && "Missed write: each person stands for 1 in 20 reloads"}>
             <Person
-              look={i}
+              look={3 + ((i + 2 * Math.floor(i / PER_ROW)) % 5)}
               size={0.85 * row}
               mood={i < sad ? "sad" : "happy"}
               shirt={i < sad ? "bad" : "good"}

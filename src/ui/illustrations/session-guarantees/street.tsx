@@ -31,11 +31,15 @@ import { Busy } from "./parts/Busy.tsx";
 import { Choices, CHOICES } from "./parts/Choices.tsx";
 import { Contest, TokenCheck } from "./parts/Comparisons.tsx";
 import { Exchange } from "./parts/Exchange.tsx";
+import { daysOf, Hall } from "./parts/Hall.tsx";
+import { Guests } from "./parts/Partygoer.tsx";
 import { ICONS, Ticket, useWriteName, Vector } from "./parts/Props.tsx";
 
 const WIDE = { boothY: 168, scale: 1.5, arc: 52, personY: 373, person: 72, size: 17 };
 const NARROW = { boothY: 112, scale: 1, arc: 33, personY: 257, person: 56, size: 13 };
 const CURB = 40;
+/** The clerks have looks that no client has. */
+const CLERKS = [6, 5, 4];
 
 const labelOf = ({ f, key, value, server }: Step) =>
   `${f === "read" ? "saw" : "wrote"} ${value}${key === "day" ? "" : ` ${key}`}${server ? ` at ${server}` : ""}`;
@@ -68,7 +72,7 @@ function reactionOf(
   if (facts.trail.at(-2)?.isBadRead && facts.trail.at(-2)?.value !== value)
     return { text: `Now it’s ${value}?\nMake up your mind!`, mood: "worried" };
   return isStale
-    ? { text: `Party on ${value}!\n(stale)`, mood: "neutral" }
+    ? { text: `${value}, as far\nas I know!`, mood: "neutral" }
     : { text: `Party on ${value}!`, ...fine };
 }
 
@@ -159,7 +163,8 @@ function OneVisit({ facts, width, height, messages, deciding }: PictureProps<Str
     .filter(({ vector }) => Object.keys(vector).length > 0)
     .slice(0, isForChild ? 1 : 2);
   const isSaved = visit?.f === "write" && visit.status === "served";
-  const reaction = visit && reactionOf(facts, visit, nodeOf(visit.client)?.annotation === "stale");
+  const { today, booked } = daysOf(facts);
+  const reaction = visit && reactionOf(facts, visit, today !== booked);
   const isOnRight = visit && xOf(visit.server) > width / 2;
   const inward = isOnRight ? -1 : 1;
   /** Returns the colors of a token's entries that the request depends on. */
@@ -183,8 +188,20 @@ function OneVisit({ facts, width, height, messages, deciding }: PictureProps<Str
     .filter(({ fate, from }) => fate === "flying" || nodeOf(from)?.status !== "crashed")
     .map((one) => ({ ...one, label: one.label.split(", ").map(named).join(", ") }));
   const latest = visit?.status === "served" ? facts.trail.at(-1) : undefined;
-  const lost = facts.harm === "lost" && latest?.stamp;
   const winner = latest && host?.copies[latest.key];
+  // The visitor's write lost if the server has received it, but shows another value.
+  const written = facts.trail.findLast(({ f, key }) => f === "write" && key === latest?.key);
+  const lost =
+    facts.harm &&
+    written?.stamp &&
+    written.value !== winner?.value &&
+    (host?.seen[written.stamp.by] ?? 0) >= written.stamp.counter &&
+    written.stamp;
+  // Once a request is served, the check stays only if it made the server fetch something.
+  const hasFetched = calls.some(({ from, to }) => to === host?.id && ids.includes(from));
+  const hasCheck = checked.length > 0 && (!latest || hasFetched);
+  const hasParty =
+    checked.length > 0 && !hasCheck && latest?.f === "read" && written?.value === booked;
   const previous = facts.trail.at(latest ? -2 : -1);
   const exchange = { top: ground, bottom: personY - person / 2, size };
   // The visitor's previous stop stays in the picture, unless a card or the speech bubble needs its place.
@@ -208,22 +225,32 @@ function OneVisit({ facts, width, height, messages, deciding }: PictureProps<Str
         style={{ fill: SCENERY.stone }}
       />
       {isWide &&
-        Array.from({ length: ids.length - 1 }, (_, i) => (
-          <Emblem
-            key={i}
-            name="deciduous-tree"
-            x={(width * (i + 1)) / ids.length}
-            y={ground - 40}
-            size={66}
-          />
-        ))}
-      {counters.map((counter) => {
+        Array.from(
+          { length: ids.length - 1 },
+          (_, i) =>
+            // A clerk who makes room for a cake takes the tree’s place.
+            (ids.length === 2 || !counters[i + 1]!.copies["cake"]) && (
+              <Emblem
+                key={i}
+                name="deciduous-tree"
+                x={(width * (i + 1)) / ids.length}
+                y={ground - 40}
+                size={66}
+              />
+            ),
+        )}
+      {counters.map((counter, i) => {
         const isHidden = deciding !== null && deciding !== counter.id;
         return (
           <At key={counter.id} x={xOf(counter.id)} y={boothY} scale={scale}>
-            <Booth counter={counter} isHidden={isHidden}>
+            <Booth
+              counter={counter}
+              isHidden={isHidden}
+              clerk={CLERKS[i]!}
+              aside={isWide ? (i === 0 ? 80 : -80) : null}
+            >
               {facts.tokens.length > 0 && (
-                <Explained as="Version vector: its newest write from each server">
+                <Explained as="Version vector: the newest write that this server has from each server">
                   <Vector
                     ids={ids}
                     vector={isHidden ? null : counter.seen}
@@ -242,7 +269,7 @@ function OneVisit({ facts, width, height, messages, deciding }: PictureProps<Str
           .toReversed()
           .map((b) => {
             const isLong = ids.indexOf(b) > i + 1;
-            const offset = isLong ? 0 : 20 * scale;
+            const offset = (isLong ? -42 : 20) * scale;
             return (
               <Link
                 key={a + b}
@@ -285,15 +312,17 @@ function OneVisit({ facts, width, height, messages, deciding }: PictureProps<Str
           )}
           {isWide && (
             <At x={xOf(visit.server) < width / 2 ? width - 120 : 120} y={344}>
-              {checked.length > 0 &&
-                (!isSaved ||
-                  calls.some(({ from, to }) => to === host.id && ids.includes(from))) && (
-                  <TokenCheck host={host} needs={visit.needs} />
-                )}
-              {lost && latest && winner && (
+              {hasCheck && <TokenCheck host={host} needs={visit.needs} />}
+              {hasParty && (
+                <At y={46} scale={0.7}>
+                  <Hall isOpen />
+                  <Guests visitor={visit.client} />
+                </At>
+              )}
+              {lost && written && winner && (
                 <Contest
                   winner={winner}
-                  loser={{ value: latest.value, number: lost.counter, by: lost.by }}
+                  loser={{ value: written.value, number: lost.counter, by: lost.by }}
                 />
               )}
             </At>
@@ -378,7 +407,17 @@ function OneVisit({ facts, width, height, messages, deciding }: PictureProps<Str
             </Token>
           </At>
           <At y={height - CURB / 2}>
-            <Trail facts={facts} client={visit.client} size={size} width={width} />
+            {deciding ? (
+              <Text
+                x={10}
+                anchor="start"
+                text={`${visit.client}: you can’t see a client’s history`}
+                hue="gray"
+                size={size}
+              />
+            ) : (
+              <Trail facts={facts} client={visit.client} size={size} width={width} />
+            )}
           </At>
         </>
       )}
@@ -399,7 +438,7 @@ export default {
       ...("visit" in facts && facts.visit
         ? [
             `${facts.visit.client} is at ${facts.visit.server}.`,
-            facts.trail.slice(-3).map(labelOf).join(", "),
+            deciding ? "" : facts.trail.slice(-3).map(labelOf).join(", "),
           ]
         : []),
     ].join(" "),

@@ -3,11 +3,11 @@ import type { ReactNode } from "react";
 import type { Counter } from "../../../../protocols/session-guarantees/illustrations.ts";
 import {
   At,
-  Chip,
   Clickable,
   EDGE,
   Explained,
   hueOf,
+  Person,
   SCENERY,
   shade,
   SURFACE,
@@ -30,6 +30,10 @@ interface BoothProps {
   readonly hasList?: boolean;
   /** Narrows the walls to this fraction, for a crowded street. */
   readonly squeeze?: number;
+  /** The look of the clerk, who shares the window with the calendar. */
+  readonly clerk?: number;
+  /** Where the clerk stands while a cake is in the window, or null if the street has no room. */
+  readonly aside?: number | null;
   /** The version vector. */
   readonly children: ReactNode;
 }
@@ -39,12 +43,15 @@ export function Booth({
   isHidden,
   hasList,
   squeeze = 1,
+  clerk,
+  aside = null,
   children,
 }: BoothProps) {
   const { nodeOf, you } = useEnvironment();
   const isDown = nodeOf(id)?.status === "crashed";
   const { day, cake } = isHidden ? {} : (copies as Partial<Counter["copies"]>);
   const name = you === id ? `${id} (you)` : id;
+  const clerkX = cake ? aside : 26;
   const problem = isDown ? "Crashed" : isBehind ? "Behind" : null;
   return (
     <Clickable subject={{ type: "node", id }} x={-60} y={BOOTH.top - 4} width={120} height={130}>
@@ -82,27 +89,30 @@ export function Booth({
           const value = copies[key]?.value;
           if (value === undefined) return null;
           const hue = isDown ? "gray" : hueOf(value);
-          return (
-            <Chip
-              key={key}
-              y={21 * i - 19}
-              width={102}
-              text={`${key} ${value}`}
-              hue={hue}
-              size={13}
-            />
-          );
+          return <Text key={key} y={18 * i - 17} text={`${key}: ${value}`} hue={hue} size={13} />;
         })
       ) : (
-        <At x={cake ? -26 : 0} y={5} opacity={isDown ? 0.6 : 1}>
+        <At x={cake || clerk !== undefined ? -26 : 0} y={5} opacity={isDown ? 0.6 : 1}>
           <Explained as={day !== undefined && "Copy: the party’s day, and the write that set it"}>
             <Page value="?" {...day} />
           </Explained>
         </At>
       )}
+      {clerk !== undefined && clerkX !== null && (
+        <At x={clerkX} y={cake ? 34 : 9}>
+          <Person
+            look={clerk}
+            size={46}
+            shirt="gray"
+            mood={isDown ? "asleep" : isBehind ? "worried" : "neutral"}
+          />
+        </At>
+      )}
       {cake && !hasList && (
-        <At x={26} y={5}>
-          <Cake {...cake} />
+        <At x={26} y={5} opacity={isDown ? 0.6 : 1}>
+          <Explained as="Cake order: its delivery day, and the write that set it">
+            <Cake {...cake} />
+          </Explained>
         </At>
       )}
       <At y={BOOTH.vectorY}>{children}</At>

@@ -64,11 +64,17 @@ export function Cake({ value, number, by }: Dated) {
           style={{ fill: tint(hueOf(value), 0.35) }}
         />
         <path
-          d="M-20 1 v-4 q0 -4 4 -4 h32 q4 0 4 4 v4 q-5 5 -10 0 q-5 5 -10 0 q-5 5 -10 0 q-5 5 -10 0 M-14 -7 v-8 M14 -7 v-8"
+          d="M-20 1 v-4 q0 -4 4 -4 h32 q4 0 4 4 v4 q-5 5 -10 0 q-5 5 -10 0 q-5 5 -10 0 q-5 5 -10 0"
           style={{ fill: SURFACE }}
         />
         {[-14, 14].map((x) => (
-          <circle key={x} cx={x} cy={-18} r={2.6} style={{ fill: SCENERY.sun }} />
+          <At key={x} x={x}>
+            <rect x={-1.8} y={-16} width={3.6} height={9} style={{ fill: SCENERY.velvet }} />
+            <path
+              d="M0 -26 q6 9 0 9 q-6 0 0 -9"
+              style={{ fill: color("orange"), stroke: "none" }}
+            />
+          </At>
         ))}
         <path d="M-23 23 h46" strokeWidth={2.4} />
       </g>
