@@ -34,6 +34,15 @@ test.each([
   expect(new Set(parcels.map(({ owner }) => owner)).size).toBe(count);
 });
 
+test.each([
+  ["2-hot-range", 2.11, "storm"],
+  ["8-move-the-panda", 6.11, "panda"],
+])("in %s, the shares add up to 100, and the crowd has a cause", (run, seconds, expected) => {
+  const { counters, cause } = factsAt<Crowd>(run, seconds, "crowd");
+  expect(counters.reduce((total, { percent }) => total + percent, 0)).toBe(100);
+  expect(cause).toBe(expected);
+});
+
 test("the global index lists every package in Rome on one shard", () => {
   const { counters } = factsAt<Indexes>("6-cities", 6.9, "global-index");
   expect(counters[2]!.list).toEqual({ city: "Rome", keys: ["20", "420", "900"] });

@@ -2,7 +2,7 @@ import { MILLISECOND, SECOND, workloadTraffic, type LabGuide } from "#sdk";
 
 export const lab: LabGuide = {
   about: {
-    five: "The post office has a card for every package. That’s too many for one clerk, so each clerk gets one box. The manager keeps a list of who has which cards.",
+    five: "The post office has a card for every package. That’s too many for one clerk, so each clerk gets one pile. The manager keeps a list of who has which cards.",
     student:
       "A table is split across [shards](term:shard), and a directory tracks which shard owns each range. If its balancer is on, it can move ranges away from a [hot spot](term:hot-spot).",
   },
@@ -23,7 +23,7 @@ export const lab: LabGuide = {
     {
       down: "shard",
       text: {
-        five: "Each card is in just one box. If that clerk is asleep, you have to wait, but the other clerks keep working.",
+        five: "Each card is in just one pile. If that clerk is asleep, you have to wait, but the other clerks keep working.",
         student:
           "Shards aren’t replicated here, so a crashed shard’s keys are unavailable until it restarts. Requests for other keys don’t depend on it, but a move that involves it blocks the balancer.",
         expert:
@@ -62,7 +62,7 @@ export const lab: LabGuide = {
     {
       settings: { placement: "hash" },
       text: {
-        five: "The cards are shuffled before they go into boxes, so cards that were next to each other end up with different clerks.",
+        five: "The cards are shuffled before they go into piles, so cards that were next to each other end up with different clerks.",
         student:
           "Hash sharding scatters neighboring keys across shards. That spreads out a popular range, but not a single [hot key](term:hot-key), and scans touch many shards.",
         expert:
@@ -71,7 +71,7 @@ export const lab: LabGuide = {
     },
     {
       text: {
-        five: "The cards go into the boxes in order. When everyone asks about the same box, one clerk gets a very long line.",
+        five: "The cards go into the piles in order. When everyone asks about the same pile, one clerk gets a very long line.",
         student:
           "Range sharding keeps neighboring keys together. Scans stay cheap, but a popular range overloads one shard until it’s split and moved.",
         expert:

@@ -55,7 +55,7 @@ test.each([
   ["5-newest", 5.11, 100],
   ["7-ten-shards", 10.5, 19],
   ["7-hundred-shards", 5.5, 11],
-  ["8-one-key", 5.5, 10],
+  ["8-one-key", 5.5, 11],
   ["8-one-key", 8.5, 2],
 ])("%s at %d s: the busiest shard has %d percent", (name, seconds, percent) => {
   const reads = readsAfter(

@@ -111,7 +111,7 @@ export const scenario = lesson({
     s2: "Ben",
     s3: "Cora",
     s4: "Dan",
-    ranges: "boxes",
+    ranges: "piles",
     Shard: "Clerk",
     shard: "clerk",
     shards: "clerks",
@@ -160,6 +160,6 @@ export const scenario = lesson({
   presets,
   recovery: 6 * SECOND,
   counterexamples,
-  childFaces: { girl: ["Ann", "Cora", "Manager"], boy: ["Ben", "Dan"] },
+  childFaces: { girl: ["Ann", "Cora"], boy: ["Ben", "Dan", "Manager"] },
   lab,
 });

@@ -17,6 +17,18 @@ const ownerOf = (key: number, world: World) =>
 const percentOf = ({ reads }: Loads, id: NodeId) =>
   (100 * (reads[id] ?? 0)) / (sum(Object.values(reads)) || 1);
 
+/** Rounds percentages so that they still add up. The largest one is always rounded to the nearest whole number. */
+function roundTogether(exact: readonly number[]): number[] {
+  const rounded = exact.map((percent) => Math.round(percent));
+  const missing = Math.round(sum(exact)) - sum(rounded);
+  const adjusted = exact
+    .map((percent, i) => ({ i, error: missing * (percent - Math.round(percent)) }))
+    .filter(({ i }) => i !== exact.indexOf(Math.max(...exact)))
+    .toSorted((a, b) => b.error - a.error)
+    .slice(0, Math.abs(missing));
+  return rounded.map((n, i) => n + (adjusted.some((one) => one.i === i) ? Math.sign(missing) : 0));
+}
+
 /** Returns the owner of the hot key, or of each of its salted copies. */
 function pandaOwners(world: World): NodeId[] {
   const copies = { "hot-key": 1, salted: SALTS }[world.settings.parameters["traffic"]!] ?? 0;
@@ -30,6 +42,8 @@ export interface Crowd {
   readonly bars: readonly { readonly percent: number; readonly owner: NodeId }[];
   /** The move that the directory has ordered. */
   readonly move: string | null;
+  /** The news story that makes some keys popular. */
+  readonly cause: "storm" | "panda" | null;
 }
 
 function barsOf(keys: readonly number[], world: World): Crowd["bars"] {
@@ -50,24 +64,28 @@ function moveIn(world: World): string | null {
 
 function crowdIn(loads: Loads, world: World): Illustration<Crowd> {
   const holders = pandaOwners(world);
+  const counters = countersIn(world);
+  const percents = roundTogether(counters.map(({ id }) => percentOf(loads, id)));
+  const isStorm = world.settings.parameters["traffic"] === "hot-range";
   return {
     type: "illustration",
     name: "sharding/crowd",
     title: "Who gets the reads?",
     facts: {
-      counters: countersIn(world).map((counter) => ({
+      counters: counters.map((counter, i) => ({
         ...counter,
-        percent: Math.round(percentOf(loads, counter.id)),
+        percent: percents[i]!,
         pandas: holders.filter((id) => id === counter.id).length,
       })),
       map: mapIn(world).slice(0, MAX_RANGES),
       bars: barsOf(loads.latest.keys, world),
+      cause: isStorm ? "storm" : holders.length > 0 ? "panda" : null,
       move: moveIn(world),
     },
   };
 }
 
-export interface Lobby extends Omit<Crowd, "counters"> {
+export interface Lobby extends Omit<Crowd, "counters" | "cause"> {
   /** Each shard's percentage of the latest batch. A hot one got more than twice its fair share. */
   readonly counters: readonly (Counter & { readonly percent: number; readonly isHot: boolean })[];
   readonly isHashed: boolean;
@@ -84,16 +102,19 @@ function lobbyIn({ latest, tallies }: Loads, world: World): Illustration<Lobby> 
   const { parameters } = world.settings;
   const keys = world.time - latest.at > MAX_BATCH_AGE ? [] : latest.keys;
   const owners = keys.map((key) => ownerOf(key, world));
+  const counters = countersIn(world);
+  const reads = counters.map(({ id }) => owners.filter((owner) => owner === id).length);
+  const percents = roundTogether(reads.map((count) => (100 * count) / (keys.length || 1)));
   return {
     type: "illustration",
     name: "sharding/lobby",
     title: "Where did the last second’s reads go?",
     facts: {
-      counters: countersIn(world).map((counter) => {
-        const reads = owners.filter((id) => id === counter.id).length;
-        const percent = Math.round((100 * reads) / (keys.length || 1));
-        return { ...counter, percent, isHot: reads > 2 * numberOf(parameters["reads"]) };
-      }),
+      counters: counters.map((counter, i) => ({
+        ...counter,
+        percent: percents[i]!,
+        isHot: reads[i]! > 2 * numberOf(parameters["reads"]),
+      })),
       map: mapIn(world),
       bars: barsOf(keys, world),
       move: moveIn(world),

@@ -66,8 +66,8 @@ function Picture({ facts: { sizes, limit }, width, height }: PictureProps<Ceilin
             );
           })}
           <Chip
-            // A rack that nearly touches the limit has its label inside.
-            y={((limit - worth) * unit > 2 * size ? -size : 1.1 * size) - worth * unit}
+            // A rack that nearly touches the limit has its label above the line.
+            y={-size - unit * ((limit - worth) * unit > 2 * size ? worth : limit)}
             text={worth.toFixed(1)}
             hue="orange"
             look="solid"

@@ -7,10 +7,12 @@ import {
   Explained,
   Text,
   tint,
+  useEnvironment,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
 import { Booth, hueOfShard, Ranges, Room, Stock } from "./parts/Booth.tsx";
+import { Cause } from "./parts/Cause.tsx";
 import { Chart, Visitors } from "./parts/Reads.tsx";
 
 /** The percentage of the reads that one visitor stands for, and the one at which a shard is swamped. */
@@ -28,6 +30,7 @@ const LAYOUTS = {
 };
 
 function Picture({ facts, width, height }: PictureProps<Crowd>) {
+  const { isForChild } = useEnvironment();
   const { chart, ...layout } = LAYOUTS[height as keyof typeof LAYOUTS];
   // The pandas take the last range's row, so the counters grow if a shard needs both.
   const isFull = ({ pandas, ranges }: Crowd["counters"][number]) =>
@@ -47,9 +50,21 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
           <Chart facts={facts} width={width - 32} height={chart} />
         </At>
       )}
+      {chart > 0 && isWide && facts.cause && !facts.move && (
+        <At x={width - 104} y={41}>
+          <Cause cause={facts.cause} />
+        </At>
+      )}
       {facts.counters.map((counter, i) => {
         const { id, percent, pandas } = counter;
         const isSwamped = percent >= SWAMPED;
+        const mood = isSwamped
+          ? "sad"
+          : percent > 40
+            ? "worried"
+            : percent === 0
+              ? "asleep"
+              : "happy";
         return (
           <At key={id} x={track * (i + 0.5)}>
             <Booth
@@ -58,9 +73,8 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
               y={top}
               width={track - (isWide ? 16 : 4)}
               height={booth}
-              mood={
-                isSwamped ? "sad" : percent > 40 ? "worried" : percent === 0 ? "asleep" : "happy"
-              }
+              mood={chart > 0 ? mood : undefined}
+              hasFreeCorner={counter.ranges.length < MAX_RANGES}
             >
               {chart > 0 && isWide && (
                 <At y={booth - 37}>
@@ -75,10 +89,10 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
                 />
               )}
               {chart > 0 && pandas > 0 && (
-                <Explained as="Panda’s row: how many copies of it this shard has">
-                  <At y={56 + extra}>
-                    <Emblem name="panda" x={-14} size={26} />
-                    <Text x={16} text={`× ${pandas}`} size={13} />
+                <Explained as="Panda’s row: the hot key that the fans ask for">
+                  <At x={isWide ? 0 : 10} y={58 + extra}>
+                    <Emblem name="panda" x={pandas > 1 ? -14 : 0} size={26} />
+                    {pandas > 1 && <Text x={16} text={`× ${pandas}`} size={13} />}
                   </At>
                 </Explained>
               )}
@@ -101,13 +115,15 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
                 step={step}
               />
             </At>
-            <Chip
-              y={floor}
-              text={`${percent}%`}
-              hue={isSwamped ? "bad" : hueOfShard(id)}
-              look="solid"
-              size={isWide ? 19 : 14}
-            />
+            {!isForChild && (
+              <Chip
+                y={floor}
+                text={`${percent}%`}
+                hue={isSwamped ? "bad" : hueOfShard(id)}
+                look="solid"
+                size={isWide ? 19 : 14}
+              />
+            )}
           </At>
         );
       })}

@@ -17,6 +17,7 @@ import {
   type Drawing,
   type PictureProps,
   type Point,
+  type Traveler,
 } from "../kit/index.ts";
 import { Booth, hueOfShard, Card, Ranges, Room, Stock } from "./parts/Booth.tsx";
 import { Islands, verdictOn } from "./parts/Islands.tsx";
@@ -25,7 +26,7 @@ import { Signpost } from "./parts/Signpost.tsx";
 /** Draws a shard's ranges, and its rows as cards. */
 function Shelves({
   counter,
-  facts: { panda, discardedBy },
+  facts: { panda, discardedBy, counters },
   width,
   isWide,
 }: {
@@ -36,6 +37,12 @@ function Shelves({
 }) {
   const step = isWide ? 29 : 22;
   const box = Math.min(width - 12, isWide ? 118 : 100);
+  // While a write is on its way, the fenced row is still the latest one that any shard has stored.
+  const latest = panda.isSaved
+    ? panda.city
+    : counters
+        .flatMap(({ rows }) => rows)
+        .find(({ key, standing }) => key === "420" && standing === "fenced")?.city;
   return (
     <>
       <Ranges counter={counter} size={isWide ? 16 : 13} step={step} />
@@ -59,14 +66,17 @@ function Shelves({
             {key === "420" && box >= 100 && (
               <Emblem name="panda" x={4 - box / 2} size={isWide ? 26 : step} />
             )}
-            {key === "420" && panda.isSaved && city !== panda.city && (
-              <Explained
-                as="Stale row: it doesn’t have the latest write"
-                forChild="Uh-oh: this card has old news"
-              >
-                <Mark kind="alert" x={box / 2 - 2} size={0.75 * step} />
-              </Explained>
-            )}
+            {key === "420" &&
+              latest &&
+              city !== latest &&
+              (panda.isSaved || standing === "copy") && (
+                <Explained
+                  as="Stale row: it doesn’t have the latest write"
+                  forChild="Uh-oh: this card has old news"
+                >
+                  <Mark kind="alert" x={box / 2 - 2} size={0.75 * step} />
+                </Explained>
+              )}
           </Clickable>
         </At>
       ))}
@@ -157,12 +167,19 @@ function Spot({ label, x, y, width, height, tag }: SpotProps) {
   );
 }
 
+/** Returns a message's label. The handover's is shortened for a phone, and put in plain words for a child. */
+function labelOf({ label, fate }: Traveler, isWide: boolean, isForChild: boolean): string {
+  if (!label.startsWith("handover")) return label;
+  if (isForChild) return "Your turn!";
+  return isWide ? label : fate === "lost" ? "handover" : label.replace("420 = ", "");
+}
+
 const WIDE = { booth: 176, directory: 112, islands: 180, alice: 78, aliceY: 335, lower: 262 };
 const NARROW = { booth: 132, directory: 98, islands: 104, alice: 46, aliceY: 238, lower: 190 };
 
 function Picture(props: PictureProps<Depot>) {
-  const { facts, width, height, messages } = props;
-  const { you, actionOn, isForChild } = useEnvironment();
+  const { facts, width, height } = props;
+  const { you, actionOn, isForChild, isCutEitherWay } = useEnvironment();
   if (height < 250) return <Strip {...props} />;
   // Until the learner has dealt with the next write, a look at the new owner would give that decision away.
   const isInSuspense =
@@ -175,6 +192,13 @@ function Picture(props: PictureProps<Depot>) {
   const isWide = width > 500;
   const { booth, directory, islands, alice, aliceY, lower } = isWide ? WIDE : NARROW;
   const isPair = facts.counters.length === 2;
+  // The directory repeats its order until the move ends, which would only distract from a decision.
+  const messages = props.messages.filter(({ from }) => !deciding || from !== "dir");
+  const isStranded = isPair
+    ? facts.panda.dinner === null && isCutEitherWay("s2", "s3")
+    : messages.some(({ to, fate }) => to === "dir" && fate === "lost");
+  const panda = { ...facts.panda, isStranded };
+  const isHungry = verdictOn(panda).hue === "bad";
   const boothWidth = isPair ? (isWide ? 224 : 122) : width / 4 - (isWide ? 16 : 4);
   const xOf = (i: number) =>
     isPair
@@ -182,16 +206,13 @@ function Picture(props: PictureProps<Depot>) {
       : (width * (i + 0.5)) / 4;
   const floor = booth + 12;
   const mapHeight = isWide ? 158 : 134;
-  const [dirX, aliceX] = [directory / 2 + 8, width / 2 - 4];
+  const [dirX, aliceX] = [directory / 2 + (isForChild ? 17 : 8), width / 2 - 4];
   // On a phone, the directory's links keep far enough from the edge for their labels.
   const wireX = isWide ? dirX : 74;
-  // The client still sends a whole range to a shard that has stopped serving part of it.
+  // A shard can't see the client's cache, so a role-play leaves it out.
+  const cache = you ? [] : facts.cache;
   const isOutdated =
-    facts.cache.length === 1 &&
-    facts.counters.some(
-      ({ id, ranges }) =>
-        id === facts.cache[0]!.owner && !ranges.some(({ text }) => text === facts.cache[0]!.range),
-    );
+    cache.length === 1 && !facts.map.some(({ range }) => range === cache[0]!.range);
   const isOnHold = isPair && verdictOn(facts.panda).hue === undefined;
   const flying = messages.filter(({ fate }) => fate === "flying");
   // A confirmation that is still far away would tell the learner that the handover arrived.
@@ -218,7 +239,7 @@ function Picture(props: PictureProps<Depot>) {
         b={b}
         from={from}
         to={to}
-        messages={shown}
+        messages={shown.map((one) => ({ ...one, label: labelOf(one, isWide, isForChild) }))}
         // On a phone, the client stands too close to the directory for a label.
         hasLabel={isWide || b !== "c1"}
       />
@@ -234,10 +255,11 @@ function Picture(props: PictureProps<Depot>) {
           y={12}
           width={boothWidth}
           height={booth}
+          hasFreeCorner={you !== counter.id}
           mood={
             deciding
               ? "neutral"
-              : verdictOn(facts.panda).hue === "bad"
+              : isHungry
                 ? "sad"
                 : counter.ranges.some(({ standing }) => standing !== "served")
                   ? isOnHold && isWide
@@ -284,7 +306,7 @@ function Picture(props: PictureProps<Depot>) {
       </Machine>
       {!deciding && (
         <At x={width - islands - 6} y={lower}>
-          <Islands panda={facts.panda} width={islands} height={height - lower - 7} />
+          <Islands panda={panda} width={islands} height={height - lower - 7} />
         </At>
       )}
       <Person
@@ -292,16 +314,16 @@ function Picture(props: PictureProps<Depot>) {
         x={aliceX}
         y={aliceY}
         size={alice}
-        mood={verdictOn(facts.panda).hue === "bad" ? "sad" : isOnHold ? "neutral" : undefined}
+        mood={isHungry ? "sad" : isOnHold ? "neutral" : undefined}
       />
       <At x={aliceX} y={aliceY + alice / 2 + 10}>
         <Text
-          text={facts.cache.length > 0 ? (isForChild ? "c1 remembers" : "c1’s cache") : "c1"}
+          text={cache.length > 0 ? (isForChild ? "c1 remembers" : "c1’s cache") : "c1"}
           size={13}
         />
         <At y={20}>
-          <Routes routes={facts.cache.slice(0, isWide ? 3 : 2)} step={22} />
-          {isOutdated && !deciding && (
+          <Routes routes={cache.slice(0, isWide ? 3 : 2)} step={22} />
+          {isOutdated && (
             <Chip
               x={isWide ? 50 : 0}
               y={isWide ? 0 : 22}
@@ -323,16 +345,28 @@ function Picture(props: PictureProps<Depot>) {
         ),
         link("dir", id, [wireX, height - 9 - mapHeight], [Math.max(wireX, xOf(i) - 20), floor + 2]),
       ])}
-      {link("dir", "c1", [directory + 10, aliceY + 10], [aliceX - alice / 2, aliceY + 10], true)}
+      {link(
+        "dir",
+        "c1",
+        [dirX + directory / 2 + 2, aliceY + 10],
+        [aliceX - alice / 2, aliceY + 10],
+        true,
+      )}
       {isPair &&
         link("s2", "s3", [xOf(0) + boothWidth / 2, 54], [xOf(1) - boothWidth / 2, 54], true)}
       {!write &&
+        !(isPair && isStranded) &&
         (!isPair || deciding || messages.some(({ from, to }) => from === "c1" || to === "c1")) &&
-        (isWide || (isPair && !you)) &&
+        (isWide ||
+          (isPair &&
+            !you &&
+            !hasMessage("c1", "s2") &&
+            !hasMessage("c1", "s3") &&
+            !actionOn({ type: "link", from: "c1", to: "s2" }))) &&
         (isWide ? (
           <Speech id="c1" x={aliceX + 32} y={aliceY - 4} side="right" max={116} />
         ) : (
-          <Speech id="c1" x={aliceX} y={floor + 4} max={100} size={13} />
+          <Speech id="c1" x={aliceX} y={aliceY - alice / 2 - 3} max={100} size={13} />
         ))}
       {write && (
         <>

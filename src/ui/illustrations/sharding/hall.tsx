@@ -144,10 +144,11 @@ function Picture({ facts, width, height }: PictureProps<Hall>) {
   const step = (width - booth - 22) / COLUMNS;
   const rail = ROWS * step + 9;
   const { id, percent, hot } = facts.busiest;
-  const busiest = `${percent.toFixed(facts.shards.length > 10 ? 1 : 0)}%`;
+  const decimals = facts.shards.length > 10 ? 1 : 0;
+  const busiest = `${percent.toFixed(decimals)}%`;
   const holders = facts.shards.filter(({ hasPanda }) => hasPanda);
   const fans = `Panda fans: ${Math.round(hot)}%${holders.length > 1 ? " per copy" : ""}`;
-  const others = `others: ${Math.max(0, Math.round(percent - hot))}%`;
+  const others = `others: ${Number(Math.max(0, percent - hot).toFixed(decimals))}%`;
   return (
     <>
       <Room width={width} height={height} floor={wall - 8} />
@@ -169,7 +170,15 @@ function Picture({ facts, width, height }: PictureProps<Hall>) {
           width={booth}
           height={track - 16}
         >
-          {!isForChild && (
+          {isForChild ? (
+            <Person
+              look={2}
+              shirt="orange"
+              mood={percent > 10 ? "worried" : "happy"}
+              y={isWide ? 54 : 22}
+              size={isWide ? 70 : 40}
+            />
+          ) : (
             <>
               <Text y={isWide ? 30 : 11} text={busiest} size={isWide ? 26 : 16} />
               <Text y={isWide ? 58 : 29} text={isWide ? "of all reads" : "of reads"} size={13} />

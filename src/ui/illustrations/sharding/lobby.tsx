@@ -31,7 +31,7 @@ const WIDE = {
   booth: 116,
   lines: 3,
   step: 22,
-  aisle: 298,
+  aisle: 314,
   front: 402,
   person: 60,
 };
@@ -40,7 +40,7 @@ const NARROW = {
   booth: 92,
   lines: 2,
   step: 13.5,
-  aisle: 230,
+  aisle: 236,
   front: 293,
   person: 38,
 };

@@ -77,17 +77,30 @@ interface BoothProps {
   /** Overrides the name on the awning. */
   readonly name?: string;
   /** Puts a clerk with this mood behind the counter, or beside the name if the booth is small. */
-  readonly mood?: Mood;
+  readonly mood?: Mood | undefined;
+  /** Whether a small booth has room for its clerk in the lower left corner. */
+  readonly hasFreeCorner?: boolean;
   /** Drawn from just below the awning. */
   readonly children?: ReactNode;
 }
 
 /** Draws a shard as a counter with an awning in its color. */
-export function Booth({ id, x, y, width, height, name = id, mood, children }: BoothProps) {
+export function Booth({
+  id,
+  x,
+  y,
+  width,
+  height,
+  name = id,
+  mood,
+  hasFreeCorner,
+  children,
+}: BoothProps) {
   const { you } = useEnvironment();
   const hue = hueOfShard(id);
   const isRoomy = width > 120;
-  const hasDesk = width >= 150 && height >= 100;
+  const isLarge = width >= 150 && height >= 100;
+  const hasDesk = isLarge || hasFreeCorner;
   const clerk = { id, look: Number(id.slice(1)), mood };
   return (
     <At x={x} y={y}>
@@ -101,7 +114,13 @@ export function Booth({ id, x, y, width, height, name = id, mood, children }: Bo
         />
       </g>
       {mood && hasDesk && (
-        <Person {...clerk} x={25 - width / 2} y={height - 33} size={54} shirt={hue} />
+        <Person
+          {...clerk}
+          x={(isLarge ? 25 : 18) - width / 2}
+          y={height - (isLarge ? 33 : 22)}
+          size={isLarge ? 54 : 32}
+          shirt={hue}
+        />
       )}
       <g strokeWidth={2} style={{ stroke: EDGE }}>
         <rect
@@ -139,7 +158,7 @@ export function Booth({ id, x, y, width, height, name = id, mood, children }: Bo
 const MEANINGS = {
   served: [
     "Range: the part of the table that this shard owns",
-    "Numbers: the cards in this clerk’s box",
+    "Numbers: the cards in this clerk’s booth",
   ],
   fenced: [
     "Fenced range: this shard has stopped serving it",

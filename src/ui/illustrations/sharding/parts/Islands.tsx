@@ -1,5 +1,5 @@
 import type { Panda } from "../../../../protocols/sharding/depot.ts";
-import { At, Chip, EDGE, Emblem, Explained, Mark, SCENERY, Text } from "../../kit/index.ts";
+import { At, Chip, color, EDGE, Emblem, Explained, SCENERY, Text } from "../../kit/index.ts";
 
 /** Each city's place on the map, as a fraction of its width and as a row. */
 const CITIES: Readonly<Record<string, readonly [number, number]>> = {
@@ -14,12 +14,32 @@ const COAST =
 /** The height of the title. */
 const HEADER = 20;
 
+/** A stranded panda's row is out of reach until a fault is repaired. */
+type Plight = Panda & { readonly isStranded?: boolean };
+
 /** Says whether the panda will be fed. */
-export function verdictOn({ city, isSaved, dinner }: Panda) {
+export function verdictOn({ city, isSaved, dinner, isStranded }: Plight) {
   if (city === null) return { text: "Panda is at sea", hue: undefined };
+  if (isStranded) return { text: "Panda goes hungry!", hue: "bad" } as const;
   if (dinner === city) return { text: "Panda gets dinner", hue: "good" } as const;
   if (dinner === null || !isSaved) return { text: "Dinner is on hold", hue: undefined };
   return { text: "Panda goes hungry!", hue: "bad" } as const;
+}
+
+/** Draws a wailing mouth and two fountains of tears over the panda's face, with an empty plate beside it. */
+function Wail() {
+  return (
+    <>
+      <Emblem name="fork-and-knife-with-plate" x={38} y={3} size={26} />
+      <path d="M-6.5 15 a6.5 7.5 0 0 1 13 0 Z" style={{ fill: color("bad"), stroke: EDGE }} />
+      <path
+        d="M-10 2 Q-20 -8 -24 14 M10 2 Q20 -8 24 14 M-10 4 V16 M10 4 V16"
+        strokeWidth={3}
+        strokeDasharray="5 4"
+        style={{ fill: "none", stroke: color("blue") }}
+      />
+    </>
+  );
 }
 
 /** Draws a map with the panda in its real city, and its dinner in the city that the table names. */
@@ -28,7 +48,7 @@ export function Islands({
   width,
   height,
 }: {
-  readonly panda: Panda;
+  readonly panda: Plight;
   readonly width: number;
   readonly height: number;
 }) {
@@ -72,10 +92,14 @@ export function Islands({
               style={{ fill: SCENERY.wood, stroke: EDGE }}
             />
           )}
-          {hue === "bad" && <Mark kind="cross" x={size * 0.8} size={0.6 * size} />}
+          {hue === "bad" && (
+            <At scale={size / 36}>
+              <Wail />
+            </At>
+          )}
         </At>
       )}
-      {hue && dinner && (
+      {hue && dinner && !panda.isStranded && (
         <At {...placeOf(dinner, 0.5)}>
           <Explained
             as="Dinner: sent to the city that the table names"

@@ -17,7 +17,7 @@ const SLOTS = 1_000;
 const TICKS = [0, 100, 250, 500, 750, 999];
 
 interface ChartProps {
-  readonly facts: Omit<Crowd, "counters">;
+  readonly facts: Omit<Crowd, "counters" | "cause">;
   readonly width: number;
   readonly height: number;
   /** What the horizontal axis counts. */
@@ -74,7 +74,7 @@ export function Chart({ facts, width, height, unit = "keys", headroom = 4 }: Cha
           style={{ fill: tint(hueOfShard(owner), 0.6), stroke: SURFACE }}
         />
       ))}
-      {TICKS.map((slot) => (
+      {(step > 15 ? [...TICKS, 50] : TICKS).map((slot) => (
         <Text key={slot} x={(width * slot) / SLOTS} y={base + 21} text={String(slot)} size={13} />
       ))}
       <Text
