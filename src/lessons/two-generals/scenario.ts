@@ -74,9 +74,11 @@ export const scenario = lesson({
   // The generals become children, who carry no swords.
   childFaces: { girl: ["Alice"], boy: ["Bob"] },
   childNames: {
+    "attack at dawn": "Seesaw?",
     attack: "go",
     Attack: "Seesaw",
     ack: "OK",
+    acks: "OKs",
     "in camp": "at home",
     marched: "at play",
     "Victory!": "Whee!",

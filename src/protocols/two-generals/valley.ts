@@ -8,8 +8,6 @@ import type { logEvents } from "./text.ts";
 export interface Capture {
   /** The message's number: 0 is the plan, and the rest are acknowledgments. */
   readonly number: number;
-  /** How far the messenger got, from 0 to 1. */
-  readonly progress: number;
 }
 
 interface Tonight extends Dawn {
@@ -37,7 +35,7 @@ const valleyMetric = (id: string, hasTimetable: boolean) =>
       drop(state, { data }) {
         const { night, number } = data.message as Letter;
         if (night !== state.night) return state;
-        return { ...state, captures: [...state.captures, { number, progress: data.at }] };
+        return { ...state, captures: [...state.captures, { number }] };
       },
       log: {
         planned: (state, { night }, _, world) => ({

@@ -45,7 +45,7 @@ function rowOf({ last, received }: Known, plans: boolean): StoredRow {
     return { value: "uncertain", text: `${sent} lost?`, pending: true, title };
   }
   return received < 0
-    ? { value: "nothing", text: "no news", pending: true }
+    ? { value: "nothing", text: "any plan?", pending: true }
     : { value: "trusted", text: `got ${nameOf(received)}` };
 }
 

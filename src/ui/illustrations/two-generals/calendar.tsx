@@ -7,6 +7,7 @@ import {
   Explained,
   Handle,
   SCENERY,
+  SURFACE,
   Text,
   tint,
   useEnvironment,
@@ -67,9 +68,9 @@ function Runners({
         return (
           <At
             key={i}
-            x={left + (i + 0.5 - 0.15 * direction) * pitch}
+            x={left + (i + 0.5 - 0.12 * direction) * pitch}
             y={road - 3}
-            scale={pitch / 41}
+            scale={pitch / 47}
           >
             <Messenger hue={number === 0 ? "orange" : "blue"} direction={direction} />
           </At>
@@ -87,6 +88,11 @@ function Picture({ facts, width, height }: PictureProps<Calendar>) {
   const top = height - rows * cell - 8;
   const size = isNarrow ? 13 : isTall ? 22 : 16;
   const ground = top - 3 * size - 4;
+  // The lone attacks are rounded separately, because learners count those squares.
+  const [won, lost] = [
+    Math.min(Math.round(facts.both), 100 - Math.round(facts.alone)),
+    Math.round(facts.alone),
+  ];
   const scale = Math.min(ground / 150, width / 620);
   return (
     <>
@@ -115,17 +121,26 @@ function Picture({ facts, width, height }: PictureProps<Calendar>) {
         </At>
       ))}
       {Array.from({ length: 100 }, (_, i) => {
-        const { hue } = ENDS[i + 0.5 < facts.both ? 0 : i + 0.5 < facts.both + facts.alone ? 1 : 2];
+        const { hue } = ENDS[i < won ? 0 : i < won + lost ? 1 : 2];
+        const [x, y] = [9 + cell * Math.floor(i / rows), top + 3 + cell * (i % rows)];
         return (
           <Explained key={i} as="One square: 1% of the nights, colored by how they ended">
             <rect
-              x={9 + cell * Math.floor(i / rows)}
-              y={top + 3 + cell * (i % rows)}
+              x={x}
+              y={y}
               width={cell - 2}
               height={cell - 2}
               rx={cell / 6}
               style={{ fill: hue === "gray" ? tint(hue, 0.55) : color(hue) }}
             />
+            {hue === "bad" && (
+              <path
+                d="M3 3 L7 7 M7 3 L3 7"
+                transform={`translate(${x} ${y}) scale(${(cell - 2) / 10})`}
+                strokeWidth={1.2}
+                style={{ stroke: SURFACE }}
+              />
+            )}
           </Explained>
         );
       })}

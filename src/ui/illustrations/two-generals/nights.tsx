@@ -158,7 +158,11 @@ function Picture(props: PictureProps<Proof>) {
     <>
       {generals.map((id, side) => (
         <At key={id} x={left / 2 + 1} y={tracks[side]!}>
-          <Head id={id} mood="neutral" size={isNarrow ? 26 : 42} />
+          <Head
+            id={id}
+            mood={side === 1 && nights.at(-1)?.night === null ? "sad" : "neutral"}
+            size={isNarrow ? 26 : 42}
+          />
           <Text y={isNarrow ? 25 : 36} text={id} size={isNarrow ? 13 : 15} hue={HUES[side]} />
         </At>
       ))}

@@ -18,8 +18,9 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { Army, City, Tent } from "./parts/Armies.tsx";
+import { King, tauntOf } from "./parts/King.tsx";
 import { Captives, Messenger, Roadblock } from "./parts/Messenger.tsx";
-import { House, Seesaw } from "./parts/Playground.tsx";
+import { House, Seesaw, Storm } from "./parts/Playground.tsx";
 import { Timetable } from "./parts/Timetable.tsx";
 
 /** The generals' shirts, which their armies wear too. */
@@ -70,7 +71,7 @@ function Landscape(props: PictureProps<Valley>) {
             style={{ fill: "var(--star)" }}
           />
         ))}
-      <At x={width * (isDay ? 0.68 : 0.32 + 0.36 * late)} y={0.15 * height}>
+      <At x={width * (isDay ? 0.8 : 0.32 + 0.36 * late)} y={0.15 * height}>
         {isDay ? (
           <circle r={0.075 * height} style={{ fill: SCENERY.sun }} />
         ) : (
@@ -169,7 +170,9 @@ function General({ side, ...props }: PictureProps<Valley> & { readonly side: num
         {isDown && <Mark kind="cross" x={0.4 * size} y={-0.4 * size} size={0.36 * size} />}
       </Clickable>
       {isHidden ? (
-        <Mark kind="unknown" y={-size / 2 - 12} size={26} />
+        <Explained as="Hidden: you can’t see what this general knows">
+          <Mark kind="unknown" y={-size / 2 - 17} size={26} />
+        </Explained>
       ) : (
         props.deciding === null && attackers === null && <Speech id={id} y={-size / 2 - 2} />
       )}
@@ -215,7 +218,7 @@ function Road(props: PictureProps<Valley>) {
   const { facts, width, deciding } = props;
   const messages = props.messages.filter(({ fate }) => fate === "flying");
   const [a, b] = facts.generals as [string, string];
-  const { isCutEitherWay, isLab } = useEnvironment();
+  const { isCutEitherWay, isLab, isForChild } = useEnvironment();
   const { road, margin, scale } = placesOf(props);
   const [start, length] = [margin + 44, width - 2 * margin - 88];
   const isNarrow = width < 500;
@@ -229,9 +232,12 @@ function Road(props: PictureProps<Valley>) {
     return start + Math.max(30 * scale, Math.min(length - 30 * scale, along));
   };
   const captures = deciding === null ? facts.captures : [];
-  const [runner, caught] = [messages.at(-1), captures.at(-1)];
+  const runner = messages.at(-1);
+  const runnerX = runner ? xOf(facts.generals.indexOf(runner.from), runner.progress) : 0;
+  const isLabelCentered = isNarrow || isLab || isCrowd;
+  // A late messenger speaks only where his bubble is clear of the generals' bubbles.
+  const canSpeak = !isLabelCentered && !isForChild && Math.abs(runnerX - width / 2) < 0.21 * width;
   const copiesOf = (number: number) => captures.filter((one) => one.number === number).length;
-  const lost = caught ? copiesOf(caught.number) : 0;
 
   /** Draws the copies of a general's latest captured message. They leave the road while it's in use. */
   const cageOf = (side: number) => {
@@ -239,26 +245,42 @@ function Road(props: PictureProps<Valley>) {
     if (!latest) return null;
     const size = runner ? small : captures.length > 1 ? Math.min(scale, 0.9) : LONE * scale;
     const outward = side === 0 ? -1 : 1;
-    // A cage stays near its label, which is at the middle of the road.
+    const count = copiesOf(latest.number);
     const offset =
       captures.length > 1
         ? outward * (32 * scale + 62 * size)
         : isBlocked
-          ? outward * 56 * scale
-          : (xOf(side, latest.progress) - width / 2) / 5;
+          ? outward * (isForChild ? 76 : 56) * scale
+          : 0;
+    // On a phone, the label stays between the generals' labels.
+    const labelX = !isNarrow ? offset : captures.length > 1 ? 44 * outward : 0;
     return (
-      <At key={side} x={width / 2 + offset} y={runner ? road - 2 * rowHeight : road} scale={size}>
-        <Explained
-          as="Lost message: its sender isn’t told"
-          forChild="Stuck plane: it never gets there"
-        >
-          <Captives
-            count={Math.min(MOST_CAPTIVES, copiesOf(latest.number))}
-            hue={latest.number === 0 ? "orange" : "blue"}
-            direction={-outward}
+      <g key={side}>
+        <At x={width / 2 + offset} y={runner ? road - 2 * rowHeight : road} scale={size}>
+          <Explained
+            as="Lost message: its sender isn’t told"
+            forChild="Stuck plane: it never gets there"
+          >
+            <Captives
+              count={Math.min(MOST_CAPTIVES, count)}
+              hue={latest.number === 0 ? "orange" : "blue"}
+              direction={-outward}
+            />
+          </Explained>
+        </At>
+        {!runner && (
+          <Chip
+            x={width / 2 + labelX}
+            y={road + 24}
+            text={
+              captures.length > 1
+                ? `${count} ${latest.number === 0 ? "plan" : "ack"}${count > 1 ? "s" : ""}`
+                : `${nameOf(latest.number)} captured`
+            }
+            hue="bad"
           />
-        </Explained>
-      </At>
+        )}
+      </g>
     );
   };
 
@@ -298,7 +320,7 @@ function Road(props: PictureProps<Valley>) {
         {isBlocked && (
           <At x={width / 2} y={road + 6} scale={scale}>
             <Explained as="Cut link: no message gets through">
-              <Roadblock />
+              {isForChild ? <Storm /> : <Roadblock />}
             </Explained>
           </At>
         )}
@@ -315,26 +337,16 @@ function Road(props: PictureProps<Valley>) {
       )}
       {[0, 1].map(cageOf)}
       {[0, 1].flatMap(runnersOf)}
-      {runner ? (
+      {runner && (
         <Chip
-          x={
-            isNarrow || isLab || isCrowd
-              ? width / 2
-              : xOf(facts.generals.indexOf(runner.from), runner.progress)
-          }
+          x={isLabelCentered ? width / 2 : runnerX}
           y={road + 24}
           text={runner.label}
           hue={hueOfNote(runner.label)}
         />
-      ) : (
-        caught && (
-          <Chip
-            x={width / 2}
-            y={road + 24}
-            text={`${nameOf(caught.number)}${lost > 1 ? ` × ${lost}` : ""} captured`}
-            hue="bad"
-          />
-        )
+      )}
+      {runner && facts.attackers && canSpeak && (
+        <Bubble x={runnerX} y={road - 67 * scale} text="Am I late?" />
       )}
     </>
   );
@@ -344,16 +356,25 @@ function Picture(props: PictureProps<Valley>) {
   const { isForChild } = useEnvironment();
   const { generals, attackers } = props.facts;
   const { scale, field } = placesOf(props);
+  const taunt = isForChild || props.facts.trips ? null : tauntOf(props.facts);
   return (
     <>
       <Landscape {...props} />
-      <At x={props.width / 2} y={field - 4} scale={scale}>
+      <At x={props.width / 2} y={field - 4} scale={isForChild ? 1.7 * scale : scale}>
         {isForChild ? (
           <Seesaw riders={generals.map((id) => (attackers?.includes(id) ? id : null))} />
         ) : (
-          <City flags={attackers?.length === generals.length ? HUES : null} />
+          <>
+            <City flags={attackers?.length === generals.length ? HUES : null} />
+            <At y={-41}>
+              <King armies={attackers?.length ?? 0} />
+            </At>
+          </>
         )}
       </At>
+      {taunt && (
+        <Bubble x={props.width / 2} y={field - 6 - 104 * scale} text={taunt} hue="purple" />
+      )}
       {generals.map((id, side) => (
         <g key={id}>
           <Camp side={side} {...props} />

@@ -16,17 +16,21 @@ export function Tent({ hue }: { readonly hue: Hue }) {
 function Soldier({
   hue,
   look,
+  hasSpear,
   hasFallen,
 }: {
   readonly hue: Hue;
   readonly look: number;
+  readonly hasSpear: boolean;
   readonly hasFallen: boolean;
 }) {
   return (
     <At rotate={hasFallen ? -80 : 0} opacity={hasFallen ? 0.75 : 1}>
       <g {...OUTLINE}>
-        <path d="M-4 0 V-8 M4 0 V-8 M12 0 V-40" />
-        <path d="M9 -39 L12 -48 L15 -39 Z" style={{ fill: SCENERY.metal }} />
+        <path d="M-4 0 V-8 M4 0 V-8" />
+        {hasSpear && (
+          <path d="M12 0 V-39 M9 -39 L12 -48 L15 -39 Z" style={{ fill: SCENERY.metal }} />
+        )}
         <path d="M-8 -22 H8 V-13 Q8 -6 0 -3 Q-8 -6 -8 -13 Z" style={{ fill: tint(hue, 0.75) }} />
       </g>
       <Head y={-30} size={18} look={look} mood={hasFallen ? "asleep" : "neutral"} />
@@ -47,7 +51,7 @@ const RANKS = [
 export function Army({ hue, hasFallen }: { readonly hue: Hue; readonly hasFallen: boolean }) {
   return RANKS.map(([x, y], i) => (
     <At key={i} x={hasFallen ? 1.3 * x + 6 : x - 6} y={hasFallen ? y - 7 : y}>
-      <Soldier hue={hue} look={2 * i + 1} hasFallen={hasFallen} />
+      <Soldier hue={hue} look={2 * i + 1} hasSpear={y < 0} hasFallen={hasFallen} />
     </At>
   ));
 }

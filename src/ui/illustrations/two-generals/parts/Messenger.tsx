@@ -11,6 +11,7 @@ import {
   useEnvironment,
   type Hue,
 } from "../../kit/index.ts";
+import { Tree } from "./Playground.tsx";
 
 interface MessengerProps {
   readonly hue: Hue;
@@ -55,10 +56,10 @@ export function Messenger({ hue, direction, isCaptured }: MessengerProps) {
   );
 }
 
-/** Draws the captured copies of one message in rows, in one cage. Paper airplanes have no cage. */
+/** Draws the captured copies of one message in rows, in one cage. Paper airplanes are stuck in a tree. */
 export function Captives({ count, ...messenger }: MessengerProps & { readonly count: number }) {
   const { isForChild } = useEnvironment();
-  const [perRow, across, up] = isForChild ? [3, 40, 23] : [5, 23, 50];
+  const [perRow, across, up] = isForChild ? [3, 34, 15] : [5, 23, 50];
   const [columns, rows] = [Math.min(count, perRow), Math.ceil(count / perRow)];
   const half = (columns * across) / 2;
   const bars = Array.from(
@@ -67,8 +68,13 @@ export function Captives({ count, ...messenger }: MessengerProps & { readonly co
   );
   return (
     <>
+      {isForChild && <Tree half={half} height={rows * up + 6} />}
       {Array.from({ length: count }, (_, i) => (
-        <At key={i} x={((i % perRow) + 0.5) * across - half} y={-Math.floor(i / perRow) * up}>
+        <At
+          key={i}
+          x={((i % perRow) + 0.5) * across - half}
+          y={-Math.floor(i / perRow) * up - (isForChild ? 8 : 0)}
+        >
           <Messenger {...messenger} isCaptured />
         </At>
       ))}
@@ -80,7 +86,7 @@ export function Captives({ count, ...messenger }: MessengerProps & { readonly co
           ))}
         </g>
       )}
-      <Mark kind="cross" x={half + 5} y={-rows * up - (isForChild ? 8 : 0)} size={17} />
+      {!isForChild && <Mark kind="cross" x={half + 5} y={-rows * up} size={17} />}
     </>
   );
 }
