@@ -92,7 +92,6 @@ export const historyPictures = [
   history("long-compare", COMPARE, 3.25, "compare"),
   history("one-counter", "What if everyone had just one counter?", 1.7, "lamport"),
   history("past", PAST, 1.7, "past"),
-  history("long-past", PAST, 3.25, "past"),
   history("quiz", "Dots are events, and arrows are messages", 1.7, "quiz"),
   history("solution", "Which events know about a?", 1.7, "answers"),
 ];

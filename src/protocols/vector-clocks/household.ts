@@ -24,7 +24,7 @@ export const household = figureMetric(
     return {
       type: "illustration",
       name: "vector-clocks/household",
-      title: "One entry for every roommate",
+      title: "One entry for every friend",
       facts: { people, letter },
     };
   },

@@ -1,12 +1,12 @@
 /** A space-time diagram whose events are their vectors, above a table with the same vectors as towers of blocks. */
 import type { Flight, History, Moment } from "../../../protocols/vector-clocks/history.ts";
 import {
+  along,
   Arrow,
   At,
   Chip,
   Clickable,
   EDGE,
-  Emblem,
   Envelope,
   Explained,
   Person,
@@ -20,6 +20,7 @@ import {
   type PictureProps,
   type Point,
 } from "../kit/index.ts";
+import { Caption } from "./parts/Caption.tsx";
 import { formatVector, hasNews, hueFor, signOf, Stamp } from "./parts/Vectors.tsx";
 import { countersOf, focusOf, pairOf, trioOf, Workbench } from "./parts/Workbench.tsx";
 
@@ -28,8 +29,8 @@ type Props = PictureProps<History>;
 /** When the timelines begin, in simulated µs. */
 const START = 950_000;
 
-/** A run that ends by this time has room to say what its events are, in simulated µs. */
-const SHORT = 2_000_000;
+/** A message that takes this long is slow, in simulated µs. */
+const SLOW = 550_000;
 
 const letterOf = (i: number): string => String.fromCodePoint(97 + i);
 
@@ -38,7 +39,7 @@ function placesOf({ facts, width, height, time }: Props) {
   const { moments, people, topic } = facts;
   const isLarge = width > 500;
   const hasBench = topic !== "quiz" && topic !== "answers";
-  const bottom = hasBench ? height - (isLarge ? 160 : 118) : height;
+  const bottom = hasBench ? height - (isLarge ? 164 : 122) : height;
   const cell = isLarge ? 23 : 14;
   const gap = 3 * cell + (isLarge ? 26 : 6);
   const [left, right] = isLarge ? [122, width - 50] : [84, width - 30];
@@ -96,14 +97,14 @@ function Track({ id, ...props }: Props & { readonly id: string }) {
 
 /** Shades each timeline up to the last event that `focus` counts. */
 function Past({ focus, ...props }: Props & { readonly focus: Moment }) {
-  const { track, cell, pointOf, yOf, isLarge } = placesOf(props);
+  const { track, cell, pointOf, isLarge } = placesOf(props);
   const left = isLarge ? 86 : 56;
   const edge = props.facts.people.map((id) => {
     const last = props.facts.moments.findLastIndex(
       ({ node, vector }) => node === id && !hasNews(vector, focus.vector),
     );
-    const x = last < 0 ? left : pointOf(last)[0] + 1.5 * cell + 8;
-    return `L${x} ${yOf(id) - 0.42 * track} v${0.84 * track}`;
+    const x = last < 0 ? left : pointOf(last)[0] + 1.5 * cell + (isLarge ? 20 : 4);
+    return `H${x} v${track}`;
   });
   return (
     <Explained
@@ -111,7 +112,7 @@ function Past({ focus, ...props }: Props & { readonly focus: Moment }) {
       forChild="Yellow patch: everything that one friend has heard about"
     >
       <path
-        d={`M${left} ${0.08 * track} ${edge.join(" ")} H${left} Z`}
+        d={`M${left} 0 ${edge.join(" ")} H${left} Z`}
         style={{ fill: SCENERY.sun, opacity: 0.55 }}
       />
     </Explained>
@@ -132,12 +133,16 @@ function Message({ flight, ...props }: Props & { readonly flight: Flight }) {
   if (receive >= 0)
     return <Arrow from={from} to={[pointOf(receive)[0], end]} hue={hue} width={3} />;
   const share = Math.min(1, (props.time - sent.time) / Math.max(1, flight.arrives - sent.time));
-  const tip: Point = [Math.max(x + 6, xAt(props.time)), from[1] + share * (end - from[1])];
+  // A slow message lags behind, so that it stays clear of the one that overtakes it.
+  const isSlow = flight.arrives - sent.time >= SLOW;
+  const tip: Point = isSlow
+    ? along(from, [xAt(flight.arrives) + 2 * cell, end], share ** 3)
+    : [Math.max(x + 6, xAt(props.time)), from[1] + share * (end - from[1])];
   // Only a lone message between two timelines has room for its timestamp.
   const isAlone = props.messages.filter(({ fate }) => fate === "flying").length === 1;
   const isClear =
     Math.abs((tip[1] % track) - track / 2) > 0.3 * track && tip[0] < props.width - 140;
-  const hasStamp = isLarge && hasBench && isAlone && isClear;
+  const hasStamp = isLarge && hasBench && isAlone && isClear && !isSlow;
   return (
     <>
       <Arrow from={from} to={tip} hue={hue} isDashed />
@@ -151,53 +156,12 @@ function Message({ flight, ...props }: Props & { readonly flight: Flight }) {
   );
 }
 
-/** What each person's local events stand for in the story, as a word and an emblem. */
-const CHORES: Readonly<Record<string, readonly (readonly [string, string])[]>> = {
-  q: [
-    ["fridge", "glass-of-milk"],
-    ["pantry", "bread"],
-  ],
-  r: [["balloons", "balloon"]],
-};
-
-/** What the story's messages say, by recipient and timestamp. */
-const TEXTS: Readonly<Record<string, string>> = {
-  "q (1,0,0)": "“Need milk?”",
-  "p (1,2,0)": "“Yes!”",
-  "p (0,0,1)": "“Bread!”",
-  "q (2,0,1)": "“Bread!”",
-};
-
-/** Says what happens at an event, on the side of its timeline that has no arrow. */
-function Caption({ index, ...props }: Props & { readonly index: number }) {
-  const { moments, flights, people } = props.facts;
-  const { node, send, vector } = moments[index]!;
-  const recipientOf = (i: number) => flights.find((one) => one.send === i)?.to;
-  const peer = send === null ? recipientOf(index) : moments[send]!.node;
-  const row = people.indexOf(node);
-  const isAbove = row === 0 || (row === 1 && peer === people[2]);
-  const y = isAbove ? -28 : 29;
-  const words = send === null && TEXTS[`${peer} ${formatVector(vector)}`];
-  if (words) return <Chip y={1.15 * y} text={words} hue={hueFor(node)} size={14} />;
-  if (peer) return <Text y={y} text={send === null ? `texts ${peer}` : "reads it"} size={14} />;
-  const earlier = moments.filter(
-    (one, i) => i < index && one.node === node && one.send === null && !recipientOf(i),
-  );
-  const [text, emblem] = CHORES[node]?.[earlier.length] ?? ["note", "memo"];
-  return (
-    <>
-      <Emblem name={emblem} x={-28} y={y + 1} size={24} />
-      <Text x={-14} y={y} anchor="start" text={text} size={14} />
-    </>
-  );
-}
-
 /** Draws an event as its vector, or as its letter in a quiz. */
 function Event({ index, ...props }: Props & { readonly index: number }) {
   const { facts } = props;
   const { topic, moments, flights } = facts;
   const { pointOf, yOf, cell, isLarge, hasBench } = placesOf(props);
-  const hasCaptions = isLarge && hasBench && topic !== "lamport" && facts.until <= SHORT;
+  const hasCaptions = hasBench && topic !== "lamport";
   const moment = moments[index]!;
   const marked: readonly (Moment | undefined)[] =
     { compare: pairOf(facts), past: [focusOf(facts)], lamport: trioOf(facts) }[topic as string] ??
@@ -308,7 +272,7 @@ function Picture(props: Props) {
         <>
           <rect y={bottom} width={width} height={height - bottom} style={{ fill: SCENERY.paper }} />
           <rect y={bottom} width={width} height={4} style={{ fill: SCENERY.wood }} />
-          <At x={width / 2} y={height - (isLarge ? 60 : 48)}>
+          <At x={width / 2} y={height - (isLarge ? 65 : 53)}>
             <Workbench {...props} cell={isLarge ? 29 : 20} room={isLarge ? 72 : 48} />
           </At>
         </>

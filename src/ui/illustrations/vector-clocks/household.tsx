@@ -96,6 +96,6 @@ export default {
     [370, 330],
   ],
   describe: ({ facts: { people, letter } }) =>
-    `There are ${people.length} roommates.${letter ? ` A message carries ${formatVector(letter.vector)}.` : ""}`,
+    `There are ${people.length} friends.${letter ? ` A message carries ${formatVector(letter.vector)}.` : ""}`,
   Picture,
 } satisfies Drawing<Household>;

@@ -22,6 +22,7 @@ import { Comparison } from "./parts/Comparison.tsx";
 import { Cart, Items, List, Shelves } from "./parts/Groceries.tsx";
 import { CHOICES, Places, useIsSorting } from "./parts/Places.tsx";
 import { Race } from "./parts/Race.tsx";
+import { Remark } from "./parts/Remark.tsx";
 import { hasEverything, lacksOf, Lists, Someone } from "./parts/Roommates.tsx";
 import { placesOf, routeOf, type Props } from "./parts/store-layout.ts";
 import { formatVector, hueFor } from "./parts/Vectors.tsx";
@@ -49,7 +50,6 @@ function Bunting({ width }: { readonly width: number }) {
 }
 
 function Home({ side, ...props }: Props & { readonly side: 1 | 2 }) {
-  const { isForChild } = useEnvironment();
   const { home, ceiling, size, isLarge } = placesOf(props);
   const who = props.facts.roommates[side]!;
   const xOf = (x: number) => (side === 1 ? x : props.width - x);
@@ -71,20 +71,11 @@ function Home({ side, ...props }: Props & { readonly side: 1 | 2 }) {
       )}
       <At x={xOf(isLarge ? 58 : 32)} y={size / 2 + (isLarge ? 20 : 10)}>
         <Someone who={who} {...props} />
+        <Remark who={who} {...props} />
       </At>
       <At x={xOf(0.74 * home)} y={ceiling / 2 + 4}>
         <Lists who={who} hasRoom={false} {...props} />
       </At>
-      {who.hasRestarted && (
-        <Chip
-          x={xOf(isLarge ? 4 : home + 4)}
-          y={isLarge ? ceiling + 16 : 14}
-          anchor={side === 1 ? "start" : "end"}
-          text={isForChild ? "took a nap" : "restarted"}
-          hue="warning"
-          size={isLarge ? 15 : 13}
-        />
-      )}
     </>
   );
 }
@@ -102,6 +93,11 @@ function Shop(props: Props) {
   const latest = deciding === null ? facts.latest : null;
   const choice = facts.hasVersions ? (latest ?? coming) : null;
   const lacks = lacksOf(props);
+  const { you, actionOn } = useEnvironment();
+  // A learner who can cut links is trying to cause a conflict, so a full cart is nothing to celebrate.
+  const canCut = facts.roommates
+    .slice(1)
+    .some(({ id }) => actionOn({ type: "link", from: who.id, to: id }));
   const stripe = width / STRIPES;
   return (
     <>
@@ -136,10 +132,12 @@ function Shop(props: Props) {
           />
         </At>
       )}
-      {!isSorting && hasEverything(props) && (
+      {!isSorting && !canCut && hasEverything(props, you !== null) && (
         <At x={isLarge ? cart + 10 : 88} y={isLarge ? 36 : 30}>
           <Chip text="Party time!" hue="good" look="solid" size={isLarge ? 18 : 13} />
-          {isLarge && <Emblem name="party-popper" x={84} y={6} size={46} />}
+          {isLarge && who.versions.length === 1 && (
+            <Emblem name="party-popper" x={84} y={6} size={46} />
+          )}
         </At>
       )}
       <At x={panel} y={20}>
@@ -229,7 +227,7 @@ function Mail(props: Props) {
               as={!hasVersions && "Slow message: newer ones can overtake it"}
               forChild="Snail: this card is slow"
             >
-              <Emblem name="snail" x={48} y={12} size={32} />
+              <Emblem name="snail" x={54} y={12} size={32} />
             </Explained>
           </g>
         )}
@@ -253,8 +251,14 @@ function Mail(props: Props) {
 }
 
 /** Returns the messages to draw. A learner who is deciding sees only the list that is about to reach them. */
-function visibleOf({ facts, messages, deciding, time }: Props) {
-  if (deciding === null) return messages;
+function visibleOf({ facts, messages, deciding, time }: Props, isRolePlay: boolean) {
+  // In the role-play, a slow list stays out of sight until it's about to arrive.
+  if (deciding === null)
+    return messages.filter(
+      ({ id, progress }) =>
+        !isRolePlay ||
+        !facts.mail.some((one) => one.id === id && one.duration * (1 - progress) >= SOON),
+    );
   if (!facts.coming || facts.coming.arrives - time >= SOON) return [];
   const incoming = messages.filter(({ to, fate }) => to === deciding && fate === "flying");
   const next = facts.mail.find(({ id }) => incoming.some((one) => one.id === id));
@@ -262,7 +266,13 @@ function visibleOf({ facts, messages, deciding, time }: Props) {
 }
 
 function Picture(all: Props) {
-  const props = { ...all, messages: visibleOf(all) };
+  const isRolePlay = useEnvironment().you !== null;
+  // After a wrong choice, the shopper compares nothing, but the learner still needs to see the versions.
+  const shown =
+    isRolePlay && !all.facts.hasVersions
+      ? { ...all.facts, hasVersions: true, latest: null, coming: null }
+      : all.facts;
+  const props = { ...all, facts: shown, messages: visibleOf(all, isRolePlay) };
   const { facts, width, height } = props;
   const { top, isStrip, isLarge } = placesOf(props);
   if (isStrip) return <Shop {...props} />;

@@ -27,10 +27,10 @@ export function Items(props: {
   readonly size: number;
   readonly width: number;
 }) {
-  const { items, size, width } = props;
-  const step = Math.min(size, (width - size) / Math.max(1, items.length - 1));
+  const { items, width } = props;
+  const size = Math.min(props.size, width / items.length);
   return items.map((item, i) => (
-    <Emblem key={item} name={EMBLEMS[item]!} x={(i - (items.length - 1) / 2) * step} size={size} />
+    <Emblem key={item} name={EMBLEMS[item]!} x={(i - (items.length - 1) / 2) * size} size={size} />
   ));
 }
 
@@ -82,8 +82,8 @@ export function Cart({ items }: { readonly items: readonly string[] }) {
   return (
     <>
       <ellipse rx={52} ry={5} style={{ fill: SHADOW }} />
-      <At x={6} y={items.length > 3 ? -86 : -84}>
-        <Items items={items} size={items.length > 3 ? 32 : 50} width={108} />
+      <At x={6} y={-84}>
+        <Items items={items} size={50} width={108} />
       </At>
       <g strokeWidth={2.5} style={{ fill: SCENERY.metal, stroke: EDGE }}>
         <path d="M-48 -70 H60 L48 -30 H-38 Z" />

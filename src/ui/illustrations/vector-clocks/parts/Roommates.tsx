@@ -16,10 +16,14 @@ export function lacksOf({ facts: { roommates, mail }, deciding }: Props): readon
   return [...wanted].filter((item) => !itemsOf(shopper).includes(item));
 }
 
-/** Returns whether the shopper ended up with a single list that has everyone's items, and more than one. */
-export function hasEverything(props: Props): boolean {
+/** The role-play isn't over until the shopper has this many items. */
+const FULL_CART = 4;
+
+/** Returns whether the shopper ended up with everyone's items. Outside the role-play, they must be on a single list. */
+export function hasEverything(props: Props, isRolePlay: boolean): boolean {
   const { roommates, mail } = props.facts;
   const shopper = roommates[0]!;
+  if (isRolePlay) return new Set(itemsOf(shopper)).size === FULL_CART;
   const isSettled = props.deciding === null && mail.length === 0 && shopper.versions.length === 1;
   return isSettled && itemsOf(shopper).length > 1 && lacksOf(props).length === 0;
 }

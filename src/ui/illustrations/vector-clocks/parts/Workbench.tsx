@@ -68,14 +68,14 @@ function Clocks({ facts: { people, moments }, width, cell, room }: Props) {
         x={-0.158 * width}
         y={-room - 14}
         width={0.316 * width}
-        height={room + 1.16 * cell + 38}
+        height={room + 1.16 * cell + 41}
         hue={hueFor(id)}
       />
       <Towers
         vector={clocks[i]!}
         label={`${id}’s clock`}
         cell={cell}
-        block={blockFor(room, ...clocks)}
+        block={blockFor(room - 12, ...clocks)}
         hasHeads={width > 500}
       />
     </At>
@@ -86,7 +86,8 @@ function Merge(props: Props) {
   const { isForChild } = useEnvironment();
   const { width, cell, room } = props;
   const merge = mergeOf(props);
-  if (!merge) return <Clocks {...props} />;
+  // A finished receive would distract a learner who is deciding on a send.
+  if (!merge || (merge.after && props.deciding !== null)) return <Clocks {...props} />;
   const { node, own, stamp, after } = merge;
   const sizes = { cell, block: blockFor(room, own, stamp, after), hasHeads: width > 500 };
   const isMerged = !after || Object.keys(after).every((id) => after[id]! >= stamp[id]!);
