@@ -76,9 +76,9 @@ export function formatTime(ms: number): string {
   return (ms / 1_000).toFixed(3);
 }
 
-/** Formats a timestamp exactly, such as `3.250+2`. A counter of 0 is omitted. */
+/** Formats a timestamp exactly, such as `3.250 #2`. A counter of 0 is omitted. */
 export function formatHLC({ l, c }: HLC): string {
-  return c === 0 ? formatTime(l) : `${formatTime(l)}+${c}`;
+  return c === 0 ? formatTime(l) : `${formatTime(l)} #${c}`;
 }
 
 /** Formats a timestamp to a tenth of a second for the canvas, such as `4.1 s #7`. */

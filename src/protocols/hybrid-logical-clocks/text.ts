@@ -15,9 +15,6 @@ export interface Receipt extends HLC {
   readonly leader: Leader;
 }
 
-/** Writes an exact timestamp with the counter that the pictures use, such as `3.250 #2`. */
-const stampText = (stamp: HLC): string => formatHLC(stamp).replace("+", " #");
-
 interface Stamped {
   readonly value: string;
   readonly stamp: HLC;
@@ -48,13 +45,13 @@ const LWW = "Johnson & Thomas 1975; Shapiro et al. 2011, specification 8";
 export const logEvents = {
   received: (node, receipt: Receipt) => {
     const { from, own, at, pt } = receipt;
-    const [now, clock] = [stampText(receipt), formatTime(pt)];
+    const [now, clock] = [formatHLC(receipt), formatTime(pt)];
     const description =
-      at === null ? "a message without a timestamp from" : `${stampText(at)} from`;
+      at === null ? "a message without a timestamp from" : `${formatHLC(at)} from`;
     return {
       label: now,
       eli5: toChild(node, receipt),
-      expert: `${node} receives ${description} ${from} at pt = ${clock}, and its hybrid clock moves from ${stampText(own)} to ${now}.`,
+      expert: `${node} receives ${description} ${from} at pt = ${clock}, and its hybrid clock moves from ${formatHLC(own)} to ${now}.`,
       source: FIGURE,
       weight: "detail",
     };
@@ -67,14 +64,14 @@ export const logEvents = {
   }),
   written: (node, { value, client, stamp }: Compared) => ({
     label: `writes ${value}`,
-    eli5: `${client} picks “${value}.” ${node} puts it on the sign with the time ${stampText(stamp)} and tells the others.`,
-    expert: `${node} stamps ${client}’s write of ${value} with ${stampText(stamp)}, acknowledges it, and replicates it.`,
+    eli5: `${client} picks “${value}.” ${node} puts it on the sign with the time ${formatHLC(stamp)} and tells the others.`,
+    expert: `${node} stamps ${client}’s write of ${value} with ${formatHLC(stamp)}, acknowledges it, and replicates it.`,
     source: LWW,
   }),
   overruled: (node, { value, client, stamp, other }: Overruled) => ({
     label: `drops ${value}`,
     eli5: `${node} tells ${client} “Okay!” but keeps “${other.value}” on the sign, because its time looks later than the time on “${value}.”`,
-    expert: `${node} acknowledges ${client}’s write of ${value} but discards it, because ${stampText(stamp)} is lower than the ${stampText(other.stamp)} on ${other.value}.`,
+    expert: `${node} acknowledges ${client}’s write of ${value} but discards it, because ${formatHLC(stamp)} is lower than the ${formatHLC(other.stamp)} on ${other.value}.`,
     source: LWW,
     weight: "turn",
   }),
@@ -83,16 +80,16 @@ export const logEvents = {
     ...(other === undefined
       ? {
           eli5: `${node} gets a note that says “${value}” and puts it on the empty sign.`,
-          expert: `${node} stores its first value, ${value}, with timestamp ${stampText(stamp)}.`,
+          expert: `${node} stores its first value, ${value}, with timestamp ${formatHLC(stamp)}.`,
         }
       : compare(stamp, other.stamp) === 0
         ? {
             eli5: `“${value}” and “${other.value}” have the same time. ${by} wins ties with ${other.by}, so ${node} switches to “${value}.”`,
-            expert: `${node} replaces ${other.value} with ${value}. Both have timestamp ${stampText(stamp)}, and ${by} wins the tie with ${other.by}.`,
+            expert: `${node} replaces ${other.value} with ${value}. Both have timestamp ${formatHLC(stamp)}, and ${by} wins the tie with ${other.by}.`,
           }
         : {
             eli5: `“${value}” has a later time than “${other.value},” so ${node} changes the sign.`,
-            expert: `${node} replaces ${other.value} (${stampText(other.stamp)}) with ${value} (${stampText(stamp)}).`,
+            expert: `${node} replaces ${other.value} (${formatHLC(other.stamp)}) with ${value} (${formatHLC(stamp)}).`,
           }),
     source: LWW,
   }),
@@ -101,11 +98,11 @@ export const logEvents = {
     ...(compare(stamp, other.stamp) === 0
       ? {
           eli5: `“${value}” and “${other.value}” have the same time. ${other.by} wins ties with ${by}, so ${node} keeps “${other.value}.”`,
-          expert: `${node} keeps ${other.value} instead of ${value}. Both have timestamp ${stampText(stamp)}, and ${other.by} wins the tie with ${by}.`,
+          expert: `${node} keeps ${other.value} instead of ${value}. Both have timestamp ${formatHLC(stamp)}, and ${other.by} wins the tie with ${by}.`,
         }
       : {
           eli5: `${node} gets a note that says “${value},” but “${other.value}” has a later time, so it stays.`,
-          expert: `${node} keeps ${other.value} (${stampText(other.stamp)}) and discards ${value} (${stampText(stamp)}).`,
+          expert: `${node} keeps ${other.value} (${formatHLC(other.stamp)}) and discards ${value} (${formatHLC(stamp)}).`,
         }),
     source: LWW,
   }),
@@ -117,15 +114,15 @@ export const logEvents = {
     weight: "detail",
   }),
   adopted: (node, clock: HLC) => ({
-    label: stampText(clock),
-    eli5: `From now on, ${node} remembers the latest time on any note, starting with ${stampText(clock)}.`,
-    expert: `${node} starts its hybrid clock at ${stampText(clock)}, which covers its last event and every stored timestamp.`,
+    label: formatHLC(clock),
+    eli5: `From now on, ${node} remembers the latest time on any note, starting with ${formatHLC(clock)}.`,
+    expert: `${node} starts its hybrid clock at ${formatHLC(clock)}, which covers its last event and every stored timestamp.`,
     source: FIGURE,
   }),
   woke: (node, clock: HLC) => ({
     label: "restarts",
-    eli5: `${node} wakes up and remembers that the latest time was ${stampText(clock)}.`,
-    expert: `${node} restarts from disk with (l, c) = ${stampText(clock)}.`,
+    eli5: `${node} wakes up and remembers that the latest time was ${formatHLC(clock)}.`,
+    expert: `${node} restarts from disk with (l, c) = ${formatHLC(clock)}.`,
     source: "Not in Kulkarni et al. 2014; here, (l, c) reaches the disk before it’s sent",
   }),
   "asks-again": (node, { to, attempts }: Request) => ({
@@ -150,12 +147,12 @@ export const logEvents = {
 } satisfies LogEvents;
 
 function toChild(node: NodeId, { from, at, pt, leader, l, c }: Receipt): string {
-  const [clock, now] = [formatTime(pt), stampText({ l, c })];
+  const [clock, now] = [formatTime(pt), formatHLC({ l, c })];
   switch (leader) {
     case "physical":
       return `${node} gets a note from ${from}. The clock says ${clock}, which is later than any note so far, so ${node} uses that.`;
     case "message":
-      return `The note from ${from} says ${stampText(at!)}, but the clock says only ${clock}. ${node} counts up from the note to ${now}.`;
+      return `The note from ${from} says ${formatHLC(at!)}, but the clock says only ${clock}. ${node} counts up from the note to ${now}.`;
     case "own":
       return `${node} gets a note from ${from} and remembers a later time than the clock’s ${clock}, so ${node} counts up to ${now}.`;
     case "both":
