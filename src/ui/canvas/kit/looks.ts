@@ -12,7 +12,7 @@ interface Look {
   readonly names: readonly string[];
 }
 
-const LONG = "M-21 -24 Q-29 0 -27 12 L27 12 Q29 0 21 -24 Z";
+export const LONG = "M-21 -24 Q-29 0 -27 12 L27 12 Q29 0 21 -24 Z";
 export const BOB = "M-21 -26 Q-27 -8 -23 -2 L23 -2 Q27 -8 21 -26 Z";
 const PUFFS = "M-14 -38 C-28 -52 -41 -29 -21 -24 L21 -24 C41 -29 28 -52 14 -38 Z";
 const BANGS = "M-21 -22 C-21 -50 21 -50 21 -22 Q6 -24 -3 -35 Q-9 -25 -21 -22 Z";
@@ -27,7 +27,7 @@ const CURLY =
 export const LOOKS: readonly Look[] = [
   { back: LONG, front: BANGS, shirt: 7, names: ["Alice", "Amy", "Ann", "Maya", "Paula"] },
   { front: SHORT, shirt: 5, names: ["Bob", "Bo", "Ben", "Quinn"] },
-  { back: LONG, front: PARTED, shirt: 0, names: ["Carol", "Beth", "Cat", "Cleo", "Mia", "Rosa"] },
+  { back: LONG, front: CURLY, shirt: 0, names: ["Carol", "Beth", "Cat", "Cleo", "Mia", "Rosa"] },
   { front: CURLY, shirt: 1, names: ["Dave", "Carl", "Dev", "Sam"] },
   { back: PUFFS, front: PARTED, shirt: 3, names: ["Eve", "Eva", "Fay", "Jo", "Nova", "Priya"] },
   { front: SPIKY, shirt: 2, names: ["Adam", "Cy", "Finn"] },

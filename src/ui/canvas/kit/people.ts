@@ -4,7 +4,7 @@ import { circle } from "../draw-context.ts";
 import { centerOf, type Box } from "../geometry.ts";
 import { mix } from "../rgb.ts";
 import { LINE_HEIGHT } from "./anatomy.ts";
-import { BOB, LOOKS } from "./looks.ts";
+import { BOB, LONG, LOOKS } from "./looks.ts";
 import type { CharacterPen, Pen } from "./pen.ts";
 
 export type Mood = "happy" | "neutral" | "worried" | "sad" | "asleep";
@@ -62,7 +62,8 @@ function drawBust(pen: CharacterPen, look: number, mood: Mood, shirt?: string): 
 /** Draws a person's head without shoulders, centered at (0, -22). */
 export function drawHead(pen: CharacterPen, look: number, mood: Mood): void {
   const { edge, hair } = pen.palette;
-  if (LOOKS[look]!.back) pen.path(BOB, { fill: hair[look], stroke: edge });
+  const { back } = LOOKS[look]!;
+  if (back) pen.path(back === LONG ? BOB : back, { fill: hair[look], stroke: edge });
   drawFace(pen, look, mood);
 }
 

@@ -1,9 +1,10 @@
 /** People and machines, drawn as they are on the canvas. Given a node's ID, they show its crash and its child's face. */
-import type { ReactNode } from "react";
+import { useContext, type ReactNode } from "react";
 import type { Face } from "../../../worker/messages/frame.ts";
 import { drawAnimalHead } from "../../canvas/kit/characters.ts";
 import { lookOf, LOOKS } from "../../canvas/kit/looks.ts";
 import { drawHead, drawUser, moodOf, speechOf, type Mood } from "../../canvas/kit/people.ts";
+import { NamesContext } from "../../components/names-context.ts";
 import { At, type Place } from "./At.tsx";
 import { Clickable } from "./Clickable.tsx";
 import { color, EDGE, SHADOW, SURFACE, tint, type Hue } from "./colors.ts";
@@ -47,11 +48,11 @@ export function Person(props: PersonProps) {
   const isIntroduced = useEnvironment().isIntroduced(props.id ?? "");
   return (
     <g data-person={props.id}>
+      {isIntroduced && <circle cx={x} cy={y} r={size / 2} className={styles.spotlight} />}
       {animal ? (
         <Head {...props} size={0.7 * size} />
       ) : (
         <At x={x} y={y} scale={size / 80}>
-          {isIntroduced && <circle r={42} className={styles.spotlight} />}
           {sketch((pen) => drawUser(pen, look, mood, false, shirt && color(shirt)))}
         </At>
       )}
@@ -85,10 +86,14 @@ interface SpeechProps extends Omit<BubbleProps, "text" | "hue"> {
 /** Draws the speech bubble that a node has on the canvas, if it has one. */
 export function Speech({ id, ownWords, ...bubble }: SpeechProps) {
   const node = useEnvironment().nodeOf(id);
+  const rename = useContext(NamesContext);
   const speech = node && speechOf(node, ownWords);
   if (!speech) return null;
   // Without parentheses, a one-word warning such as “stale” would read as the end of the answer.
-  const note = speech.severity === "good" ? speech.note : speech.note?.replace(/^[a-z]+$/, "($&)");
+  const note =
+    speech.severity === "good"
+      ? speech.note
+      : speech.note?.replace(/^[a-z]+$/, (word) => `(${rename(word)})`);
   const text = note === undefined ? speech.text : `${speech.text}\n${note}`;
   return <Bubble {...bubble} text={text} hue={SPEECH_HUES[speech.severity]} />;
 }
