@@ -35,7 +35,7 @@ export function parseBeatText({
   if (!first || !hasLabel(first, WATCH_LABEL))
     throw new LessonError(lineOf(heading), `this beat needs a **${WATCH_LABEL}** line`);
   const watch = parseWatch(first, MAX_WATCH_WORDS.beat);
-  return { caption: title, watch, texts: textsByLevel(rest) };
+  return { caption: bindUnits(title), watch, texts: textsByLevel(rest) };
 }
 
 /** Splits an exercise's text into its optional Watch line and the rest. @throws LessonError if the line is too long. */

@@ -8,6 +8,7 @@ test.each([
   ["8 unlimited 16", "8 16 unlimited"],
   ["majority 1 2 all", "1 2 majority all"],
   ["on off light busy", "off light on busy"],
+  ["semi-synchronous asynchronous synchronous", "asynchronous semi-synchronous synchronous"],
   ["CP AP CA", "CP AP CA"],
   ["plenty 1", "plenty 1"],
 ])("%s is listed as %s", (given, expected) => {

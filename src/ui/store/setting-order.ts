@@ -9,15 +9,18 @@ const UNITS: Readonly<Record<string, number>> = { "": 1, "%": 1, ms: 0.001, s: 1
  */
 const LOWEST: ReadonlySet<string> = new Set(["off", "none", "small"]);
 
-/** Levels of traffic, in ascending order. */
-const TRAFFIC = ["off", "light", "on", "busy", "rush"];
+/** Levels of traffic and modes of replication, each in ascending order. */
+const SCALES = [
+  ["off", "light", "on", "busy", "rush"],
+  ["asynchronous", "semi-synchronous", "synchronous"],
+];
 
 /**
- * Sorts a setting's values in ascending order if they are numbers or traffic levels. Any other list keeps its order.
+ * Sorts a setting's values in ascending order if they are numbers or on a known scale. Any other list keeps its order.
  */
 export function inDisplayOrder(values: Values): Values {
-  if (values.every(({ value }) => TRAFFIC.includes(value)))
-    return values.toSorted((a, b) => TRAFFIC.indexOf(a.value) - TRAFFIC.indexOf(b.value));
+  const scale = SCALES.find((words) => values.every(({ value }) => words.includes(value)));
+  if (scale) return values.toSorted((a, b) => scale.indexOf(a.value) - scale.indexOf(b.value));
   const ranked = values.map((choice) => ({ choice, rank: rankOf(choice.value) }));
   if (ranked.filter(({ rank }) => Number.isFinite(rank)).length < 2) return values;
   return ranked

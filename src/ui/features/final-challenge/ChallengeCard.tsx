@@ -76,7 +76,13 @@ function Targets({ player }: Props) {
   const { scoring } = player.challenge;
   const best = useBestMedal(player.lesson);
   if (best === 0)
- return scoring.type !== "cost" && <p className={styles.scored}><b>Your score, once you pass:</b> {scoring.label}</p>;
+    return (
+      scoring.type !== "cost" && (
+        <p className={styles.scored}>
+          <b>Your score, once you pass:</b> {scoring.label}
+        </p>
+      )
+    );
   const isLowerBetter = scoring.gold < scoring.silver;
   const targets = [
     "Any score",

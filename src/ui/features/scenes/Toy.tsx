@@ -2,6 +2,7 @@ import { useStore } from "zustand";
 import type { Slider } from "../../../lessons/catalog/lesson-scenes.ts";
 import { sliderScale } from "../../../worker/messages/parameter-range.ts";
 import { usePage, useRun } from "../../components/lab-context.ts";
+import { sliderText } from "./slider-text.ts";
 import styles from "./Toy.module.css";
 import { useIsChildTrack, useLessonPlayer } from "./use-lesson-player.ts";
 
@@ -26,13 +27,14 @@ function ToySlider({ slider }: { readonly slider: Slider }) {
   const parameter = usePage((page) =>
     page.manifest?.parameters.find((candidate) => candidate.id === id),
   );
+  const isChild = useIsChildTrack();
   const top = useRun((run) => run.settings.parameters[id]);
   const bottom = second?.run.live.getState().settings.parameters[id];
   const range = parameter?.range && { ...parameter.range, ...limits };
   if (!parameter || !range) return null;
   const { first, last, write, positionOf } = sliderScale(range);
   const value = toy?.values[id] ?? (runs === "bottom" ? bottom : top) ?? parameter.values[0]!.value;
-  const shown = [value.replace(/(?<=\d)(?=[a-z])/, " "), range.unit ?? ""].join(" ").trim();
+  const shown = [sliderText(value, isChild), range.unit ?? ""].join(" ").trim();
   return (
     <label>
       <span>

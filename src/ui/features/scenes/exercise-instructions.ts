@@ -50,7 +50,7 @@ const TOOLS: Readonly<Record<string, readonly [MenuAction["type"], string, strin
   ],
   deliver: [
     "deliver",
-    "Click a message to deliver it now.",
+    "Click a message to make it arrive right away.",
     "Click a message to make it arrive now.",
   ],
   drop: ["drop", "Click a message to drop it.", "Click a message to make it disappear."],
