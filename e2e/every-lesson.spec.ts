@@ -84,6 +84,12 @@ async function read(
   await expect(reader.text.getByRole("heading", { name: "Key takeaways" })).toBeVisible();
 }
 
+async function openExercise(reader: Reader, lesson: string, scene: number): Promise<void> {
+  await reader.goTo(lesson, `${scene + 1}.exercise`);
+  await expect(reader.text.getByRole("group", { name: "Tools" })).toBeAttached();
+  await reader.page.evaluate(() => window.netsplit.ready);
+}
+
 /** Plays a lesson's exercises, role-plays, toys, final challenge, and lab picture. */
 async function playActivities(
   lab: Lab,
@@ -97,9 +103,7 @@ async function playActivities(
       await page.setViewportSize(SCREENS[screen]);
       for (const [s, { turn }] of scenes.scenes.entries()) {
         if (!turn) continue;
-        await reader.goTo(lesson, `${s + 1}.exercise`);
-        await expect(reader.text.getByRole("group", { name: "Tools" })).toBeAttached();
-        await page.evaluate(() => window.netsplit.ready);
+        await openExercise(reader, lesson, s);
         await expectLegibleBeat(page, `the start of exercise ${s + 1} on a ${screen}`);
         if (turn.shows) expect.soft(await findUnreachableMoves(page, turn)).toEqual([]);
         const wrong = turn.hints.find(({ type, tries }) => type !== "reject" && tries[0]);
@@ -182,6 +186,12 @@ for (const lesson of LESSONS) {
           await read(reader, scenes.child!, (caption) =>
             expectLegibleBeat(page, `for a child on a ${screen}: ${caption}`),
           );
+        }
+        for (const [s, { turn, skipped }] of scenes.child!.scenes.entries()) {
+          if (!turn || skipped) continue;
+          await openExercise(reader, lesson, s);
+          await reader.solve(turn);
+          await expectLegibleBeat(page, `a child's solved exercise ${s + 1} on a phone`);
         }
         await page.setViewportSize(SCREENS.laptop);
         await reader.setLevel("Student");
