@@ -18,7 +18,7 @@ export const terms: readonly Term[] = [
     term: "strong eventual consistency",
     also: ["strong convergence"],
     about: TOPIC,
-    eli5: "Notebooks that got the same changes say the same thing, whatever the order.",
+    eli5: "Boards that got the same changes say the same thing, whatever the order.",
     expert:
       "Every update is eventually delivered, and replicas that have delivered the same updates are in equivalent states, without rollback or consensus. Plain eventual consistency lets such replicas differ for a while.",
     related: ["eventual-consistency", "crdt"],

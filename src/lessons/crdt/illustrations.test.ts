@@ -60,3 +60,13 @@ test("in the toy, Disco takes the average delay", () => {
     facts: { race: { delay: 450_000, writes: [{ text: "Disco", sent, arrives }] } },
   });
 });
+
+test("the milk that Alice removed is unwanted only once it’s back", () => {
+  expect(partyAt("5-add-wins.txt", 3.3).replicas[0]).toHaveProperty("unwanted", null);
+  expect(partyAt("5-add-wins.txt", 5).replicas[0]).toHaveProperty("unwanted", "milk");
+});
+
+test("only Alice reads the title", () => {
+  const { replicas } = partyAt("1-last-write-wins.txt", 2.3);
+  expect(replicas.map(({ hasRead }) => hasRead)).toEqual([true, false]);
+});

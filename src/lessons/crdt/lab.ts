@@ -3,7 +3,7 @@ import { NOTHING_TO_REMOVE } from "../../protocols/crdt/state.ts";
 
 export const lab: LabGuide = {
   about: {
-    five: "The animals keep the party plans, each in their own notebook. No one has to ask before writing. They put their pages together later.",
+    five: "The animals keep the party plans, each on their own board. No one has to ask before writing. They put their pages together later.",
     student:
       "The replicas accept updates without coordinating. A [CRDT](term:crdt) is designed to give them the same value once they’ve applied the same updates, whatever the order.",
   },
@@ -64,7 +64,7 @@ export const lab: LabGuide = {
     {
       done: "partition",
       text: {
-        five: "Draw a wall around Owl and Mia. Do the notebooks still match?",
+        five: "Draw a wall around Owl and Mia. Do the boards still match?",
         student:
           "Draw a line that separates Alice and replica A from the rest. Do any requests fail? Do the replicas agree?",
       },
@@ -86,7 +86,7 @@ export const lab: LabGuide = {
     {
       done: "set spread state-based",
       text: {
-        five: "Switch to “Whole pages.” Do the notebooks still end up the same?",
+        five: "Switch to “Whole pages.” Do the boards still end up the same?",
         student:
           "Switch to State-based and partition again. How do the replicas catch up without retransmitting operations?",
       },

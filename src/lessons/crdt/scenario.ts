@@ -152,13 +152,13 @@ export const scenario = lesson({
     increment: "add to",
     decrement: "take from",
     assign: "pick",
-    "Sold a $40 cake": "Gave out a cake",
+    "Sold a $40 cake": "Promised a cake",
     sold: "gave",
     "sell a cake": "give a cake",
     partition: "snow",
     Saved: "Picked",
     Saving: "Picking",
-    "title =": "It’s",
+    merge: "mail",
     "(1, Owl)": "from Owl",
     "(2, Owl)": "newer",
     "(1, Fox)": "from Fox",
@@ -205,7 +205,7 @@ export const scenario = lesson({
   violations: {
     "strong-convergence": [
       "The same updates gave different copies",
-      "Same news, different notebooks!",
+      "Same news, different boards!",
     ],
     "add-wins": ["A cart didn’t match its adds and removes", "The shopping list came out wrong!"],
     "counted-once": ["An update wasn’t counted exactly once", "The count came out wrong!"],
@@ -214,7 +214,7 @@ export const scenario = lesson({
       "An update was applied out of causal order",
       "A note was used out of order!",
     ],
-    eventual: ["The replicas didn’t converge in time", "The notebooks didn’t match in time!"],
+    eventual: ["The replicas didn’t converge in time", "The boards didn’t match in time!"],
     "clients-served": ["A client waited too long", "Someone waited too long!"],
   },
   monitors: [

@@ -3,6 +3,7 @@ import {
   defineChecks,
   figureMetric,
   formatValue,
+  metricValue,
   numberOf,
   type ClientRequest,
   type GCounter,
@@ -103,8 +104,10 @@ export interface Replica {
   readonly held: number;
   /** The value that the client last added or assigned, if a replica that has seen that update no longer has it. */
   readonly lost: string | null;
-  /** Whether the replica has an item that its client failed to remove. */
-  readonly hasUnwanted: boolean;
+  /** An item that the replica has, even though its client's latest update tried to remove it. */
+  readonly unwanted: string | null;
+  /** Whether the client's latest finished request was a read. */
+  readonly hasRead: boolean;
 }
 
 export interface Race {
@@ -123,7 +126,7 @@ export interface Party {
 
 /** The party in the lab, where a copy shows a summary of its long history. */
 export interface BusyParty {
-  readonly replicas: readonly Omit<Replica, "lost" | "hasUnwanted">[];
+  readonly replicas: readonly Omit<Replica, "lost" | "unwanted" | "hasRead">[];
 }
 
 interface Mail {
@@ -131,8 +134,9 @@ interface Mail {
   readonly letters: readonly Letter<Payloads>[];
   /** Each client's latest acknowledged update. */
   readonly requests: Readonly<Record<NodeId, Operation>>;
-  /** The item that each client last tried to remove before its replica had it. */
-  readonly unwanted: Readonly<Record<NodeId, string>>;
+  /** The item that each client's latest update tried to remove, if any. */
+  readonly unwanted: Readonly<Record<NodeId, string | null>>;
+  readonly hasRead: Readonly<Record<NodeId, boolean>>;
 }
 
 /** Returns whether a replica has seen all of another's updates. */
@@ -191,18 +195,23 @@ function newWrites({ writes }: Mail, world: World): Race["writes"] {
 function partyOf(id: string, ids: readonly NodeId[], links: readonly string[], hasRace = false) {
   return defineMetric<Mail>({
     id,
-    start: () => ({ writes: [], letters: [], requests: {}, unwanted: {} }),
+    start: () => ({ writes: [], letters: [], requests: {}, unwanted: {}, hasRead: {} }),
     on: {
       deliver: {
         ClientRequest: (mail, { operation }, { node }, world) =>
           withoutReplaced(mail, node, operation, world),
       },
       return(mail, { node, data: { operation, outcome } }) {
-        if (operation.f === "read" || !ids.includes(node.replace("c", "n"))) return mail;
-        if (outcome === "ok") return { ...mail, requests: { ...mail.requests, [node]: operation } };
-        return operation.f === "remove"
-          ? { ...mail, unwanted: { ...mail.unwanted, [node]: formatValue(operation.value) } }
-          : mail;
+        if (!ids.includes(node.replace("c", "n"))) return mail;
+        const hasRead = { ...mail.hasRead, [node]: operation.f === "read" };
+        if (operation.f === "read") return { ...mail, hasRead };
+        const removed = operation.f === "remove" ? formatValue(operation.value) : null;
+        return {
+          ...mail,
+          hasRead,
+          unwanted: { ...mail.unwanted, [node]: removed },
+          requests: outcome === "ok" ? { ...mail.requests, [node]: operation } : mail.requests,
+        };
       },
     },
     step(mail, step, world) {
@@ -225,7 +234,7 @@ function partyOf(id: string, ids: readonly NodeId[], links: readonly string[], h
       return letters === mail.letters ? mail : { ...mail, letters };
     },
     read: () => [],
-    figure({ writes, letters, requests, unwanted }, world): Illustration<Party> {
+    figure({ writes, letters, requests, unwanted, hasRead }, world): Illustration<Party> {
       const replicas = ids.map((home) => {
         const client = home.replace("n", "c");
         const { waiting = [] }: Partial<ReplicaContext> = contextOrDisk(world.node(home));
@@ -236,7 +245,10 @@ function partyOf(id: string, ids: readonly NodeId[], links: readonly string[], h
           copy,
           held: waiting.length,
           lost: lostBy(requests[client], home, ids, world),
-          hasUnwanted: copy.items.some(({ text, isGone }) => !isGone && text === unwanted[client]),
+          unwanted:
+            copy.items.find(({ text, isGone }) => !isGone && text === unwanted[client])?.text ??
+            null,
+          hasRead: hasRead[client] ?? false,
         };
       });
       const opened = letters.map(({ sent, merge, ...letter }): Letter => ({
@@ -285,7 +297,7 @@ const busyParty = figureMetric("busy-party", (world): Illustration<BusyParty> | 
   return {
     type: "illustration",
     name: "crdt/party",
-    title: type === "or-set" ? `${TITLES[type]}, with one tag per item` : TITLES[type],
+    title: type === "or-set" ? `${TITLES[type]} (showing one tag per item)` : TITLES[type],
     facts: { replicas },
   };
 });
@@ -311,7 +323,11 @@ const inbox = defineMetric<readonly string[]>({
       message.type === "State" ? `n1 = ${copyOf(world, message.payloads).value}` : "add one",
     ];
   },
-  read: () => [],
+  read(_, world) {
+    const { type, value } = copyOf(world, payloadsAt(world, "n2"));
+    if (type !== "g-counter") return [];
+    return [metricValue("likes-at-b", "likes at replica B", Number(value), { kind: "current" })];
+  },
   figure: (arrived, world): Illustration<Inbox> => ({
     type: "illustration",
     name: "crdt/inbox",

@@ -13,7 +13,7 @@ import type { Update } from "./messages.ts";
 import { DEDUPE_OPS, OBJECT, OP_BASED, SPREAD, STATE_BASED, UNIQUE_TAGS } from "./state.ts";
 import type { ObjectType, Schema } from "./objects.ts";
 
-// The child's text follows the lesson's story, in which animals keep notebooks and mail each other their pages.
+// The child's text follows the lesson's story, in which animals keep boards and mail each other their pages.
 
 /** An update's name, and its object's value afterward. */
 interface UpdateData extends Pick<Update, "origin" | "key" | "asked"> {
@@ -35,17 +35,20 @@ interface SentAgain {
 /** Formats an object's value, as in `cart = milk tea`. */
 const formatResult = ({ key, value }: UpdateData) => `${key} = ${value === "" ? "nothing" : value}`;
 
+/** Formats an update's name, as in `n1’s update 2`, so that it can't be mistaken for a tag. */
+const formatUpdate = (name: string) => name.replace(":", "’s update ");
+
 export const logEvents = {
   updated: (node, data: UpdateData & Update) => ({
     label: data.asked,
-    eli5: `${node} changes its own notebook without asking anyone. Now it says ${formatResult(data)}.`,
-    expert: `${node} applies “${data.asked}” locally as update ${data.update}, so ${formatResult(data)}.`,
+    eli5: `${node} changes its own board without asking anyone. Now it says ${formatResult(data)}.`,
+    expert: `${node} applies “${data.asked}” locally as ${formatUpdate(data.update)}, so ${formatResult(data)}.`,
     source: "Shapiro et al. 2011: updates at the source, without synchronization",
   }),
   delivered: (node, data: UpdateData) => ({
     label: `applies ${data.update}`,
-    eli5: `${node} gets a card from ${data.origin} and makes the same change. Now its notebook says ${formatResult(data)}.`,
-    expert: `${node} applies update ${data.update} (${data.asked}) after its dependencies, so ${formatResult(data)}.`,
+    eli5: `${node} gets a card from ${data.origin} and makes the same change. Now its board says ${formatResult(data)}.`,
+    expert: `${node} applies ${formatUpdate(data.update)} (${data.asked}) after its dependencies, so ${formatResult(data)}.`,
     source: "Shapiro et al. 2011: operation-based objects",
   }),
   merged(node, { from, news }: Merged) {
@@ -61,32 +64,32 @@ export const logEvents = {
   copy: (node, { update, origin }: UpdateData) => ({
     label: `ignores duplicate ${update}`,
     eli5: `${node} already got this card from ${origin}, so it doesn’t make the change twice.`,
-    expert: `${node} has already applied update ${update}, so it only acknowledges the duplicate.`,
+    expert: `${node} has already applied ${formatUpdate(update)}, so it only acknowledges the duplicate.`,
     source: "Shapiro et al. 2011: operation-based objects are delivered exactly once",
     weight: "detail",
   }),
   again: (node, data: UpdateData) => ({
     label: `applies ${data.update} again`,
-    eli5: `${node} gets the same card from ${data.origin} and makes the change again! Now its notebook says ${formatResult(data)}.`,
-    expert: `${node} applies a duplicate of update ${data.update} (${data.asked}), so ${formatResult(data)}.`,
+    eli5: `${node} gets the same card from ${data.origin} and makes the change again! Now its board says ${formatResult(data)}.`,
+    expert: `${node} applies a duplicate of ${formatUpdate(data.update)} (${data.asked}), so ${formatResult(data)}.`,
     source: "Shapiro et al. 2011: operation-based objects are delivered exactly once",
     weight: "turn",
   }),
   early: (node, { update, origin, missing }: UpdateData & { readonly missing: string[] }) => ({
     label: `holds ${update}`,
     eli5: `${node} gets a card from ${origin} too soon, so it waits for the one that came before.`,
-    expert: `${node} holds back update ${update}, because it depends on ${missing.join(", ")}.`,
+    expert: `${node} holds back ${formatUpdate(update)}, because it depends on ${missing.map(formatUpdate).join(", ")}.`,
     source: "Birman et al. 1991, CBCAST",
   }),
   "sent-again": (node, { to, updates }: SentAgain) => ({
     label: "resends",
     eli5: `${node} hasn’t heard back from ${to.join(", ")}, so it mails the news again.`,
-    expert: `${node} has no acknowledgment from ${to.join(", ")}, so it resends ${updates.join(", ")}.`,
+    expert: `${node} has no acknowledgment from ${to.join(", ")}, so it resends ${updates.map(formatUpdate).join(", ")}.`,
     source: "Shapiro et al. 2011: operation-based objects need reliable broadcast",
   }),
   woke: (node, { seen }: { readonly seen: VersionVector }) => ({
     label: "restarts",
-    eli5: `${node} wakes up and opens its notebook. Everything is still there.`,
+    eli5: `${node} wakes up and checks its board. Everything is still there.`,
     expert: `${node} restarts from disk with the version vector ${formatVector(seen)}.`,
     source: "Shapiro et al. 2011: a process can crash and recover with its state intact",
   }),
@@ -96,7 +99,7 @@ export const invariantInfo = {
   strongConvergence: {
     id: "strong-convergence",
     title: "Strong convergence",
-    eli5: "Notebooks that got the same changes say the same thing, whatever the order.",
+    eli5: "Boards that got the same changes say the same thing, whatever the order.",
     source: "Shapiro et al. 2011, Strong Eventual Consistency",
   },
   addWins: {

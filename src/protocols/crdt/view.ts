@@ -188,13 +188,19 @@ const answer: NonNullable<NodeRenderer["answer"]> = (result) => {
   const { operation, outcome, data } = result;
   const { f, key = "" } = operation;
   if (data?.["reason"] === NOTHING_TO_REMOVE)
-    return { service: "served", text: `Nothing to ${f}`, note: undefined };
+    return {
+      service: "served",
+      text: f === "remove" ? `No ${formatValue(operation.value)} to remove` : `Nothing to ${f}`,
+      note: undefined,
+    };
   if (outcome !== "ok") return {};
   if (f === "read" && key === "story")
     return { text: `I see “${formatValue(result.value)}”`, note: undefined };
+  if (f === "read" && key === "title" && result.value)
+    return { text: `${formatValue(result.value)} it is!`, note: undefined };
   const value = formatValue(operation.value);
   const texts: Readonly<Record<string, string>> = {
-    read: `${key} = ${Array.isArray(result.value) ? result.value.map(formatValue).join(", ") || "empty" : formatValue(result.value)}`,
+    read: `Our ${key}: ${Array.isArray(result.value) ? result.value.map(formatValue).join(", ") || "empty" : formatValue(result.value)}`,
     increment: key === "stock" ? "Baked a cake" : "I like it! ♥",
     decrement: "Sold a $40 cake",
     assign: `Saved ${value}`,

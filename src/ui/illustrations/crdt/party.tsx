@@ -21,10 +21,12 @@ import {
 } from "../kit/index.ts";
 import { Agreement } from "./parts/Agreement.tsx";
 import { Busy } from "./parts/Busy.tsx";
-import { Contents, emblemOf, emblemOfWord, hueOfReplica, isSame } from "./parts/Contents.tsx";
+import { Buyers } from "./parts/Buyers.tsx";
+import { Contents, emblemOf, hueOfReplica, isSame } from "./parts/Contents.tsx";
 import { Operations, operationsIn } from "./parts/Operations.tsx";
 import { Board, HEADING, Room, Sheet } from "./parts/Props.tsx";
 import { Race } from "./parts/Race.tsx";
+import { isGarbled, remarkOf, type Remark } from "./parts/remarks.ts";
 
 const RULES: Readonly<Record<Copy["type"], string>> = {
   "g-counter": "Keep the larger number in each entry",
@@ -67,9 +69,7 @@ function layoutOf(width: number, height: number, count: number, isRace: boolean)
     [width - side, top],
     [width / 2, height - board.height - 5],
   ];
-  const sheet = isWide
-    ? { width: 176, height: isPair ? 184 : 150, y: 84 }
-    : { width: 114, height: isPair ? 138 : 116, y: 52 };
+  const sheet = { width: isWide ? 176 : 114, height: board.height - 16, y: top + HEADING + 3 };
   return { isWide, isPair, board, tops, sheet, person: isWide ? 92 : 54 };
 }
 
@@ -84,13 +84,6 @@ function openedOf(letters: readonly Letter[], messages: readonly Traveler[]) {
   return message && { message, ...letters.find(({ id }) => id === message.id)! };
 }
 
-/** Returns whether the replicas agree on a text that isn't a word. */
-function isGarbled(replicas: readonly Replica[]): boolean {
-  const { type, value, items } = replicas[0]!.copy;
-  const isAgreed = replicas.every(({ copy }) => copy.value === value);
-  return type === "rga" && items.length > 0 && isAgreed && !emblemOfWord(value);
-}
-
 /** Returns the replica whose board the learner can see, whether they play it or its client. */
 const replicaOf = (player: string | null) => player?.replace("c", "n") ?? null;
 
@@ -101,6 +94,7 @@ interface GuestProps {
   readonly replica: Replica;
   /** Overrides the client's own mood when the merged result is bad for everyone. */
   readonly mood: Mood | undefined;
+  readonly remark: Remark | null;
   readonly size: number;
   /** The direction of the room's middle: 1 for the right, and −1 for the left. */
   readonly inward: number;
@@ -109,22 +103,17 @@ interface GuestProps {
 }
 
 /** Draws a replica's client, with anything that a merge threw away. */
-function Guest({ replica: { client, lost }, mood, size, inward, isSpeaking }: GuestProps) {
+function Guest({ replica: { client, lost }, mood, remark, size, inward, isSpeaking }: GuestProps) {
   const [side, text] = [inward > 0 ? ("right" as const) : ("left" as const), size > 60 ? 15 : 13];
+  const bubble = { x: 0.38 * inward * size, y: -0.1 * size, side, size: text, max: 1.7 * size };
   return (
     <>
-      <Person id={client} size={size} mood={lost === null ? mood : "sad"} />
+      <Person id={client} size={size} mood={lost === null ? (remark?.mood ?? mood) : "sad"} />
       <Text y={0.5 * size + 9} text={client} size={text} />
-      {lost === null && isSpeaking && (
-        <Speech
-          id={client}
-          x={0.36 * inward * size}
-          y={-0.1 * size}
-          side={side}
-          size={text}
-          max={1.7 * size}
-        />
+      {lost === null && remark && (
+        <Bubble {...bubble} x={0.46 * inward * size} text={remark.text} />
       )}
+      {lost === null && !remark && isSpeaking && <Speech id={client} {...bubble} />}
       {lost !== null && (
         <At x={1.15 * inward * size}>
           <Emblem name={emblemOf(lost)} y={-0.26 * size} size={0.5 * size} />
@@ -173,11 +162,21 @@ function Exchange({
     ? merge[1].items.filter((item) => !merge[0].items.some((one) => isSame(one, item)))
     : [];
   const isOversold = replicas.some(({ copy }) => copy.value.startsWith("−"));
+  const ownCopy = replicas.find(({ id }) => id === deciding)?.copy;
+  // Only a merged copy knows every sale, but a learner who is cut off still sees their own buyers.
+  const sales = isMatch || isOversold ? first : ownCopy;
+  const isWaiting = (client: string) =>
+    messages.some(({ fate, from, to }) => fate === "flying" && (from === client || to === client));
+  const isRelevant = ({ id, fate, label }: Traveler) =>
+    fate === "flying"
+      ? label !== "ack" && !(isMatch && merge)
+      : !isPair &&
+        fate === "arrived" &&
+        opened !== undefined &&
+        letters.some((one) => one.id === id);
   // A race draws its own messages.
   const shown = (race ? [] : messages)
-    .filter(
-      (one) => isOpBased || one.id === opened?.id || (one.fate === "flying" && one.label !== "ack"),
-    )
+    .filter((one) => isOpBased || one.id === opened?.id || isRelevant(one))
     .filter((one) => deciding === null || one.to === deciding)
     .filter((one) => one.label !== "ack" || one.fate !== "arrived")
     .map((one) => ({
@@ -192,8 +191,10 @@ function Exchange({
     tops[i]![0] + dx * board.width,
     tops[i]![1] + dy * board.height,
   ];
+  // A lost operation's label needs room between the wire and the bunting.
+  const wireAt = isOpBased && !isPair ? 0.3 : 12 / board.height;
   const wires = [
-    { a: "n1", b: "n2", from: edge(0, 0.5, 0.08), to: edge(1, -0.5, 0.08) },
+    { a: "n1", b: "n2", from: edge(0, 0.5, wireAt), to: edge(1, -0.5, wireAt) },
     ...(isPair
       ? []
       : [
@@ -232,13 +233,8 @@ function Exchange({
           <At key={replica.id} x={i === 0 ? x : width - x} y={height - 0.5 * person - 22}>
             <Guest
               replica={replica}
-              mood={
-                isOversold
-                  ? "sad"
-                  : isGarbled(replicas) || replica.hasUnwanted
-                    ? "worried"
-                    : undefined
-              }
+              mood={isOversold ? "sad" : undefined}
+              remark={isPair && deciding === null ? remarkOf(replica, replicas) : null}
               size={person}
               inward={i === 0 ? 1 : -1}
               isSpeaking={
@@ -246,6 +242,8 @@ function Exchange({
                 !race &&
                 !merge &&
                 !isOversold &&
+                (first.type !== "pn-counter" || !ownCopy) &&
+                (!isMatch || replica.hasRead || isWaiting(replica.client)) &&
                 player !== replica.client &&
                 (deciding === null || deciding === replica.id)
               }
@@ -264,25 +262,22 @@ function Exchange({
           />
         </At>
       )}
-      {isOversold && (
-        <At x={width / 2} y={height - (isWide ? 80 : 60)} scale={isWide ? 1.35 : 1}>
-          <Person look={3} x={-50} size={64} mood="happy" />
-          <Emblem name="birthday-cake" x={-22} y={18} size={44} />
-          <Person look={6} x={44} size={64} mood="sad" />
-          <Chip x={44} y={45} text="no cake" hue="bad" look="solid" size={13} />
+      {player === null && sales?.type === "pn-counter" && (
+        <At x={width / 2} y={height - 0.5 * person - 22}>
+          <Buyers copy={sales} width={width - 2.7 * person} size={person} />
         </At>
       )}
       <At x={width / 2} y={sheet.y}>
         <Operations
           operations={operations}
           width={width - 2 * board.width - (isWide ? 40 : 12)}
-          row={sheet.height / 4}
+          row={inside.height / 4}
         />
         {hasSign && !opened && !race && operations.length === 0 && deciding === null && (
           <Agreement
             isMatch={isMatch}
             isWelcome={isMatch && !isOversold && !isGarbled(replicas)}
-            height={sheet.height}
+            height={inside.height}
           />
         )}
       </At>
@@ -302,7 +297,7 @@ function Exchange({
             <Contents
               copy={opened.sent}
               width={sheet.width - 10}
-              height={sheet.height - HEADING - 6}
+              height={inside.height}
               ids={ids}
             />
           </Sheet>
@@ -327,7 +322,7 @@ function Exchange({
                     ? "Nothing changes"
                     : RULES[opened.sent.type]
               }
-              hue={replicas.some(({ lost }) => lost !== null) ? "gray" : "good"}
+              hue={hueOfReplica(opened.message.from)}
               size={isWide && isPair ? 15 : 13}
             />
           )}

@@ -16,11 +16,11 @@ export function Agreement({ isMatch, isWelcome, height }: AgreementProps) {
         y={0.3 * height}
         text={isMatch ? "=" : "≠"}
         hue={hue}
-        size={0.4 * height}
+        size={Math.max(46, 0.38 * height)}
         weight={800}
       />
       <Text
-        y={0.72 * height}
+        y={0.3 * height + Math.max(50, 0.4 * height)}
         text={`The copies\n${isMatch ? "match" : "differ"}`}
         hue={hue}
         size={Math.max(14, 0.11 * height)}

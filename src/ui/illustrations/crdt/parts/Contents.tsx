@@ -29,11 +29,13 @@ const EMBLEMS: Readonly<Record<string, string>> = {
   cat: "cat-face",
   cats: "cat-face",
   chat: "speech-balloon",
+  chats: "speech-balloon",
+  cart: "shopping-cart",
   chart: "bar-chart",
 };
 export const emblemOf = (name: string) => EMBLEMS[name] ?? "party-popper";
 
-/** Returns the emblem of a word, if someone could have meant the invitation to say it. */
+/** Returns the emblem of a word, unless the word is nonsense. */
 export const emblemOfWord = (word: string): string | undefined => EMBLEMS[word];
 
 /** Returns the color of everything that a replica wrote. */
@@ -82,12 +84,16 @@ function Glow({
 /** Draws a row of hearts for each replica's entry, above their sum. */
 function Likes({ copy, width, height, ids, news }: ContentsProps) {
   const row = Math.min(50, height / (ids.length + 1));
-  const label = Math.min(76, 0.5 * width);
+  const { isForChild } = useEnvironment();
+  const label = Math.min(isForChild ? 56 : 76, (isForChild ? 0.38 : 0.5) * width);
   const heart = Math.min(0.75 * row, (width - label - 10) / 3);
   return (
     <>
       {ids.map((id, i) => {
         const item = copy.items.find(({ by }) => by === id);
+        const count = item?.count ?? 0;
+        // A child counts the hearts, until there are too many to draw.
+        const isCounted = isForChild && count > 3;
         return (
           <At key={id} y={(i + 0.5) * row}>
             <Glow item={item} news={news} width={width} height={row - 2} />
@@ -95,13 +101,13 @@ function Likes({ copy, width, height, ids, news }: ContentsProps) {
               <Chip
                 x={3 - width / 2}
                 anchor="start"
-                text={`${id} = ${item?.count ?? 0}`}
+                text={isForChild && !isCounted ? id : `${id} = ${count}`}
                 hue={hueOfReplica(id)}
                 look={item ? "solid" : "open"}
                 size={width > 150 && row > 28 ? 16 : 13}
               />
             </Explained>
-            {Array.from({ length: Math.min(3, item?.count ?? 0) }, (_, j) => (
+            {Array.from({ length: isCounted ? 0 : Math.min(3, count) }, (_, j) => (
               <Emblem
                 key={j}
                 name="red-heart"
@@ -130,7 +136,12 @@ function Title({ copy, width, height, news }: ContentsProps) {
     return (
       <>
         <Emblem name="party-popper" y={0.38 * height} size={0.4 * height} />
-        <Text y={0.74 * height} text="No title yet" hue="gray" size={width > 150 ? 20 : 14} />
+        <Text
+          y={0.74 * height}
+          text={isForChild ? "No name yet" : "No title yet"}
+          hue="gray"
+          size={width > 150 ? 20 : 14}
+        />
       </>
     );
   }
@@ -166,7 +177,7 @@ function Cart({ copy, width, height, news }: ContentsProps) {
   const { isForChild } = useEnvironment();
   if (copy.items.length === 0)
     return <Emblem name="shopping-cart" y={0.4 * height} size={0.5 * Math.min(width, height)} />;
-  const row = Math.min(0.34 * width, height / Math.max(2, copy.items.length));
+  const row = Math.min(66, 0.5 * width, height / Math.max(2, copy.items.length));
   const isWide = width > 150;
   return copy.items.map((item, i) => {
     const { text, by, count, isGone } = item;
@@ -175,7 +186,7 @@ function Cart({ copy, width, height, news }: ContentsProps) {
       <At key={i} y={(i + 0.5) * row}>
         <Glow item={item} news={news} width={width} height={row - 2} />
         <At x={0.5 * row - width / 2}>
-          <At opacity={isGone ? 0.35 : 1}>
+          <At opacity={isGone && !isForChild ? 0.35 : 1}>
             <Emblem name={emblemOf(text)} size={0.8 * row} />
           </At>
           {isGone && (
@@ -183,18 +194,28 @@ function Cart({ copy, width, height, news }: ContentsProps) {
               as="Tombstone: a record that this tag was removed"
               forChild="Crossed out: someone took this off the list"
             >
-              <At x={0.1 * row} y={0.08 * row} scale={row / 60}>
-                <path
-                  d="M-14 18 V-5 a14 14 0 0 1 28 0 V18 M-18 18 H18"
-                  strokeWidth={2}
-                  style={{ fill: SCENERY.stone, stroke: EDGE }}
-                />
-                <path
-                  d="M-6 -6 L6 6 M6 -6 L-6 6"
-                  strokeWidth={3.5}
-                  style={{ stroke: color("ink") }}
-                />
-              </At>
+              {isForChild ? (
+                <At scale={row / 60}>
+                  <path
+                    d="M-20 -20 L20 20 M20 -20 L-20 20"
+                    strokeWidth={6}
+                    style={{ stroke: color("purple") }}
+                  />
+                </At>
+              ) : (
+                <At x={0.1 * row} y={0.08 * row} scale={row / 60}>
+                  <path
+                    d="M-14 18 V-5 a14 14 0 0 1 28 0 V18 M-18 18 H18"
+                    strokeWidth={2}
+                    style={{ fill: SCENERY.stone, stroke: EDGE }}
+                  />
+                  <path
+                    d="M-6 -6 L6 6 M6 -6 L-6 6"
+                    strokeWidth={3.5}
+                    style={{ stroke: color("ink") }}
+                  />
+                </At>
+              )}
             </Explained>
           )}
         </At>
@@ -231,21 +252,23 @@ function Word({ copy: { items, value }, width, height, news }: ContentsProps) {
   const pitch = width / Math.max(5, items.length);
   const xOf = (i: number) => (i - (items.length - 1) / 2) * pitch;
   const [y, tile] = [0.66 * height, Math.min(pitch - 3, 36)];
+  const emblem = emblemOfWord(value);
+  const isPlural = emblem !== undefined && value.endsWith("s");
   return (
     <>
-      <Emblem
-        name={emblemOfWord(value) ?? "red-question-mark"}
-        y={0.17 * height}
-        size={0.3 * height}
-      />
-      {value === "chat" && (
-        <Text
-          y={0.155 * height}
-          text="Hi!"
-          size={Math.max(13, 0.09 * height)}
-          fill={color("blue")}
-        />
-      )}
+      {(isPlural ? [-1, 1] : [0]).map((side) => (
+        <At key={side} x={0.17 * side * height} y={0.17 * height}>
+          <Emblem name={emblem ?? "red-question-mark"} size={0.3 * height} />
+          {emblem === "speech-balloon" && (
+            <Text
+              y={-0.015 * height}
+              text="Hi!"
+              size={Math.max(13, 0.09 * height)}
+              fill={color("blue")}
+            />
+          )}
+        </At>
+      ))}
       {items.map((item, i) => {
         // Letters that follow the same one are sorted newest first, so that one is the nearest older letter.
         const parent = items.slice(0, i).findLastIndex(({ count }) => count < item.count);
@@ -298,13 +321,14 @@ function Word({ copy: { items, value }, width, height, news }: ContentsProps) {
 
 /** Draws the cakes that were baked and sold, above the difference. */
 function Stock({ copy, width, height, news }: ContentsProps) {
-  const { measure } = useEnvironment();
+  const { measure, isForChild } = useEnvironment();
   const row = height / Math.max(4, copy.items.length + 1);
   const size = width > 180 ? 17 : 13;
   const labelOf = ({ by, text, count }: Item) => `${by} ${text} ${count}`;
-  // The emblem gets whatever room a long name leaves.
+  const countOf = ({ count }: Item) => (count <= 3 ? count : 1);
+  // The emblems get whatever room a long name leaves.
   const emblemSizeOf = (item: Item) =>
-    Math.min(0.85 * row, 0.21 * width, width - measure(labelOf(item), size) - 15);
+    Math.min(0.85 * row, 0.21 * width, (width - measure(labelOf(item), size) - 20) / countOf(item));
   return (
     <>
       {copy.items.map((item, i) => (
@@ -318,18 +342,24 @@ function Stock({ copy, width, height, news }: ContentsProps) {
             look={item.text === "sold" ? "soft" : "solid"}
             size={size}
           />
-          {emblemSizeOf(item) >= 12 && (
-            <Emblem
-              name={emblemOf(item.text)}
-              x={width / 2 - 0.53 * emblemSizeOf(item)}
-              size={emblemSizeOf(item)}
-            />
-          )}
+          {emblemSizeOf(item) >= 12 &&
+            Array.from({ length: countOf(item) }, (_, j) => (
+              <Emblem
+                key={j}
+                name={emblemOf(item.text)}
+                x={width / 2 - (j + 0.53) * emblemSizeOf(item)}
+                size={emblemSizeOf(item)}
+              />
+            ))}
         </At>
       ))}
       <Text
         y={height - row / 2}
-        text={`${copy.value} left`}
+        text={
+          isForChild && copy.value.startsWith("−")
+            ? `${copy.value.slice(1)} short`
+            : `${copy.value} left`
+        }
         hue={copy.value.startsWith("−") ? "bad" : undefined}
         size={0.72 * row}
         weight={800}

@@ -101,7 +101,7 @@ export function Board({
   );
 }
 
-/** Draws a sheet of paper with a folded corner. The origin is its top center. */
+/** Draws a sheet of paper with a folded corner. Its heading is at the bottom, so that its rows line up with the boards'. The origin is its top center. */
 export function Sheet({
   from,
   heading,
@@ -112,17 +112,17 @@ export function Sheet({
   return (
     <>
       <path
-        d={`M${-width / 2} 0 H${width / 2 - 12} l12 12 V${height} H${-width / 2} Z M${width / 2 - 12} 0 v12 h12`}
+        d={`M${-width / 2} -3 H${width / 2 - 12} l12 12 V${height} H${-width / 2} Z M${width / 2 - 12} -3 v12 h12`}
         strokeWidth={2}
         style={{ fill: SCENERY.paper, stroke: color(hueOfReplica(from)) }}
       />
       <Text
-        y={HEADING / 2 + 1}
+        y={height - HEADING / 2}
         text={heading}
         hue={hueOfReplica(from)}
         size={width > 150 ? 15 : 13}
       />
-      <At y={HEADING}>{children}</At>
+      {children}
     </>
   );
 }
