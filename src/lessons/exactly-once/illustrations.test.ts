@@ -90,3 +90,9 @@ test.each([
   const run = play(scenario, `${start}; at 1s ${PAY}`, 3);
   expect(figureOf(run, "writes")).toHaveProperty("facts.bank.changes.length", count);
 });
+
+test("Carol’s late payment counts as spent, although her balance is back at 100", () => {
+  expect(figureAt("2-ask-once", 4.32, "everyone")).toMatchObject({
+    facts: { bank: { accounts: [{ spent: 0 }, { spent: 10 }, { coins: 100, spent: 10 }] } },
+  });
+});

@@ -122,9 +122,6 @@ export const scenario = lesson({
   names: { alice: "Alice", bob: "Bob", carol: "Carol", bank: "Bank" },
   childNames: {
     bank: "Owl",
-    "≤ 1": "1 try",
-    "≥ 1": "retry",
-    "= 1": "retry",
     ID: "Note",
     "Did the payment go through?": "Did the coins move?",
     "All in one write": "One stamp",
@@ -141,7 +138,7 @@ export const scenario = lesson({
   recovery: 6 * SECOND,
   violations: {
     conserved: ["The coins didn’t add up", "The coins didn’t add up!"],
-    "at-most-once": ["A payment ran too often", "Someone paid too much!"],
+    "at-most-once": ["A payment ran more than once", "Someone paid too much!"],
     "at-least-once": ["A payment never went through", "Someone never got their coins!"],
   },
   counterexamples,

@@ -52,9 +52,17 @@ export interface Outage {
   readonly until: Micros | null;
 }
 
+export interface Account {
+  readonly owner: NodeId;
+  readonly coins: number;
+  readonly opening: number;
+  /** The coins that have left the account. In the lab, which never ends, it's only the net loss. */
+  readonly spent: number;
+}
+
 export interface Bank {
   readonly id: NodeId;
-  readonly accounts: readonly { owner: NodeId; coins: number; opening: number }[];
+  readonly accounts: readonly Account[];
   /** The deduplication table, or null if the clients don't use IDs. */
   readonly ids: readonly (Answered & { readonly client: NodeId })[] | null;
   readonly keepsIdsInMemory: boolean;
@@ -164,7 +172,15 @@ function customerOf(id: NodeId, history: History, isLab: boolean, world: World):
   };
 }
 
-function bankAfter(writing: Writing, showsWrites: boolean, world: World): Bank {
+const spentBy = (owner: NodeId, attempts: Attempts): number =>
+  attempts.reduce((sum, one) => sum + (one.client === owner && isCharged(one) ? one.amount : 0), 0);
+
+function bankAfter(
+  { writing, attempts }: History,
+  showsWrites: boolean,
+  isLab: boolean,
+  world: World,
+): Bank {
   const { rules, parameters } = world.settings;
   const [id, live] = [bankIn(world), bankOf(world)];
   const [accounts, opening] = [accountsOf(world), openingOf(world)];
@@ -177,6 +193,7 @@ function bankAfter(writing: Writing, showsWrites: boolean, world: World): Bank {
       owner,
       coins,
       opening: opening[owner] ?? 0,
+      spent: Math.max((opening[owner] ?? 0) - coins, isLab ? 0 : spentBy(owner, attempts)),
     })),
     ids:
       parameters["mode"] === "effectively-once"
@@ -217,7 +234,7 @@ export const street = (
         isLab,
         outage: history.outage,
         timeout: numberOf(world.settings.parameters["resend"]),
-        bank: bankAfter(history.writing, showsWrites, world),
+        bank: bankAfter(history, showsWrites, isLab, world),
       },
     }),
   });
@@ -252,7 +269,7 @@ export const dilemma = defineMetric<Attempts>({
     return {
       type: "illustration",
       name: "exactly-once/dilemma",
-      title: "Neither choice is right for both",
+      title: "Send once, or retry?",
       facts: { once: after(1), retried: after(2) },
     };
   },
@@ -263,7 +280,7 @@ const whatIf = (id: string, picture: Pick<Illustration<null>, "name" | "title">)
 
 /** These pictures show cases that the lesson doesn't simulate, so they have no facts. */
 export const whatIfs = [
-  whatIf("stream", { name: "exactly-once/stream", title: "What if it crashes while it saves?" }),
+  whatIf("stream", { name: "exactly-once/stream", title: "Adding up two payments, with a crash" }),
   whatIf("write-order", { name: "exactly-once/order", title: "What if the ID came first?" }),
   whatIf("names", { name: "exactly-once/names", title: "How many times can a payment run?" }),
 ];

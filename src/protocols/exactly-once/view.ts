@@ -6,7 +6,6 @@ import {
   onDisk,
   plural,
   createRenderer,
-  type Badge,
   type Cell,
   type Field,
   type MessageStyles,
@@ -149,18 +148,6 @@ function describeRequest({ client, id, to, amount }: Request): string {
   return id === null ? `${client} → ${to} ${amount}` : `${client} ${id}: → ${to} ${amount}`;
 }
 
-const BADGES: Readonly<Record<Guarantee, Badge>> = {
-  "at-most-once": { text: "≤ 1", title: "at most once: sends each request once" },
-  "at-least-once": {
-    text: "≥ 1",
-    title: "at least once: retries without an ID",
-  },
-  "effectively-once": {
-    text: "= 1",
-    title: "effectively once: retries with the same ID",
-  },
-};
-
 const client = { role: "client", tone: "plain", shape: "rounded" } satisfies StateStyle;
 
 export const payerRenderer = createRenderer<PayerContext, { op: number }>({
@@ -180,7 +167,6 @@ export const payerRenderer = createRenderer<PayerContext, { op: number }>({
     const guarantee = isWaiting ? payer.guarantee : (parameters["mode"] as Guarantee);
     return {
       tone: "client",
-      badge: BADGES[guarantee],
       ...(op === 0 ? {} : { caption: isWaiting ? pendingCaption(payer) : outcomeCaption(payer) }),
       ...(isWaiting ? { ring: guarantee === "at-most-once" ? "timeout" : "resendInterval" } : {}),
       fields: [

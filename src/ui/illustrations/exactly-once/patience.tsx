@@ -112,7 +112,11 @@ function Picture({
         x={left}
         y={18}
         anchor="start"
-        text={`${isForChild ? "patience" : "timeout"} ${(timeout / 1e6).toFixed(2)} s`}
+        text={
+          isForChild
+            ? "patience"
+            : `timeout ${timeout < 1e6 ? `${Math.round(timeout / 1e3)} ms` : `${timeout / 1e6} s`}`
+        }
         hue="orange"
       />
       {attempts.map(({ sent, request, response }) => (

@@ -16,6 +16,7 @@ import {
 } from "../kit/index.ts";
 import { Building } from "./parts/Building.tsx";
 import { Crossing, isOverlapping } from "./parts/Crossing.tsx";
+import { Payee } from "./parts/Payee.tsx";
 import { Payer } from "./parts/Payer.tsx";
 import { Trip } from "./parts/Trip.tsx";
 
@@ -26,6 +27,8 @@ const TRIP = 56;
 const GROUND = 14;
 /** This many unhandled requests are drawn as a pile. */
 const PILE = 3;
+/** A request rides a snail if its trip takes longer than this, in µs. */
+const SLOW = 1_500_000;
 
 /** Returns the widths of the picture's parts. The bank is wider if one client's writes are the subject. */
 function layoutOf({ bank, customers }: Street, width: number): typeof WIDE {
@@ -36,15 +39,13 @@ function layoutOf({ bank, customers }: Street, width: number): typeof WIDE {
 /** Returns when a request reached the bank or was lost. One that is still in flight comes last. */
 const endOf = ({ request }: Attempt): number => request.ended ?? Number.MAX_SAFE_INTEGER;
 
-/** Returns the latest attempts that fit. Repeats of earlier payments go first, and a double charge last. */
+/** Returns the latest attempts that fit. A double charge always stays. */
 function latest(attempts: readonly Attempt[], room: number): Attempt[] {
   const doubled = attempts.findLast(({ result }) => result === "twice");
   const isEvidence = (one: Attempt): boolean =>
     one === doubled || (one.op === doubled?.op && one.result === "paid");
-  const rankOf = (one: Attempt): number =>
-    isEvidence(one) ? 2 : one.result === "seen" && one.op !== attempts.at(-1)!.op ? 0 : 1;
   const kept = attempts
-    .toSorted((a, b) => rankOf(a) - rankOf(b) || endOf(a) - endOf(b))
+    .toSorted((a, b) => Number(isEvidence(a)) - Number(isEvidence(b)) || endOf(a) - endOf(b))
     .slice(-room);
   return attempts.filter((one) => kept.includes(one));
 }
@@ -63,7 +64,7 @@ interface RowProps extends PictureProps<Street> {
 
 /** Draws one client and their link, centered on y = 0. */
 function Row({ customer, band, facts, width, time, messages, deciding }: RowProps) {
-  const { isCut } = useEnvironment();
+  const { isCut, you } = useEnvironment();
   const { bank, customers, isLab, outage } = facts;
   const layout = layoutOf(facts, width);
   const [left, right] = [layout.payer + 4, width - layout.bank - (width > 500 ? 16 : 10)];
@@ -75,8 +76,26 @@ function Row({ customer, band, facts, width, time, messages, deciding }: RowProp
   const newest = Math.max(...near.map(({ id }) => id));
   const isNear = ({ request }: Attempt): boolean =>
     request.fate === "arrived" || request.message === newest;
-  const known = viewer === "bank" ? customer.attempts.filter(isNear) : customer.attempts;
-  const room = Math.max(1, Math.min(outage ? 4 : 5, Math.floor((band - 4) / TRIP)));
+  const progressOf = ({ request }: Attempt): number =>
+    messages.find(({ id }) => id === request.message)?.progress ?? 1;
+  // A straggler stays hidden between the bank's decisions too, so that its arrival is a surprise.
+  const isExpected = (one: Attempt): boolean =>
+    you !== bank.id ||
+    one.request.fate !== "flying" ||
+    one === customer.attempts.at(-1) ||
+    progressOf(one) > 0.9;
+  // An ID matters only to an app that might retry.
+  const hidesIds = customer.givesUp && !isLab && you === null;
+  const known = customer.attempts
+    .filter(viewer === "bank" ? isNear : isExpected)
+    .map((one) => (hidesIds ? { ...one, id: null } : one));
+  const most = you === bank.id ? 2 : outage ? 4 : 5;
+  const room = Math.max(1, Math.min(most, Math.floor((band - 4) / TRIP)));
+  const isSlow = (one: Attempt): boolean =>
+    known.length === 1 &&
+    !isLab &&
+    one.request.fate === "flying" &&
+    time - one.sent > SLOW * progressOf(one);
   const shown = isLab ? known.slice(-room) : latest(known, room);
   const pitch = Math.min(1.8 * TRIP * layout.zoom, (band - 8) / Math.max(1, shown.length));
   const zoom = Math.max(1, Math.min(layout.zoom, pitch / (TRIP + 6)));
@@ -87,6 +106,8 @@ function Row({ customer, band, facts, width, time, messages, deciding }: RowProp
       ? shown
       : shown.toSorted((a, b) => endOf(a) - endOf(b));
   const area = { x: left - 4, y: 4 - band / 2, width: right - left + 8, height: band - 8 };
+  // The lab's dot moves to the right, away from the labels.
+  const inset = isLab && width > 500 ? 90 : 0;
   const isBroken =
     (isCut(customer.id, bank.id) || (isLab && isCut(bank.id, customer.id))) && !viewer;
   return (
@@ -97,7 +118,12 @@ function Row({ customer, band, facts, width, time, messages, deciding }: RowProp
         opacity={0.7}
         style={{ fill: isLab && isBroken ? tint("bad") : SURFACE }}
       />
-      <Clickable subject={{ type: "link", from: customer.id, to: bank.id }} {...area} />
+      <Clickable
+        subject={{ type: "link", from: customer.id, to: bank.id }}
+        {...area}
+        x={area.x + inset}
+        width={area.width - inset}
+      />
       <g pointerEvents="none">
         {shown.length === 0 && (
           <path
@@ -134,6 +160,7 @@ function Row({ customer, band, facts, width, time, messages, deciding }: RowProp
           <At key={attempt.request.message} y={pitch * (i - (shown.length - 1) / 2)}>
             <Trip
               {...{ attempt, left, right, zoom, messages, viewer }}
+              isSlow={isSlow(attempt)}
               hasRoom={width > 500 && pitch > 100}
               isGhost={width > 500 && !viewer && !isLab && isOvertaken(attempt, customer.attempts)}
             />
@@ -171,11 +198,14 @@ function Row({ customer, band, facts, width, time, messages, deciding }: RowProp
   );
 }
 
-/** Draws the requests that the bank hasn't handled yet, if there are enough to make a pile. */
-function Pile({ facts: { customers }, width }: PictureProps<Street>) {
-  const count = customers
+const pendingIn = ({ customers }: Street): number =>
+  customers
     .flatMap(({ attempts }) => attempts)
     .filter(({ request, result }) => request.fate !== "lost" && result === null).length;
+
+/** Draws the requests that the bank hasn't handled yet, if there are enough to make a pile. */
+function Pile({ facts, width }: PictureProps<Street>) {
+  const count = pendingIn(facts);
   if (count < PILE) return null;
   return (
     <>
@@ -201,7 +231,7 @@ function lookupOf({ customers, bank }: Street): string | undefined {
   // A newer request is on its way, so a remark about this one would be stale.
   if (customers[0]!.attempts.at(-1)!.request.fate === "flying") return undefined;
   if (last.result === "seen") return `#${last.id}? Seen it!`;
-  if (last.result === "old") return `I’m already past #${last.id}.`;
+  if (last.result === "old") return `#${last.id}? Nice try, ghost.`;
   return last.result === "paid" || last.result === "twice" ? `#${last.id}? That’s new.` : undefined;
 }
 
@@ -231,6 +261,11 @@ function Picture(props: PictureProps<Street>) {
       {deciding === null && !facts.isLab && facts.customers.length > 1 && (
         <At x={width - bank / 2 - 5} y={width > 500 ? 96 : 70}>
           <Pile {...props} />
+        </At>
+      )}
+      {width > 500 && pendingIn(facts) < PILE && (
+        <At x={width - bank / 2 - 5} y={116}>
+          <Payee facts={facts} />
         </At>
       )}
       {facts.customers.map((customer, i) => (

@@ -1,5 +1,5 @@
 /** The bank, with its front wall cut away to show the coins, the saved IDs, and the write in progress. */
-import type { Bank } from "../../../../protocols/exactly-once/street.ts";
+import type { Account, Bank } from "../../../../protocols/exactly-once/street.ts";
 import {
   At,
   Bubble,
@@ -24,27 +24,38 @@ interface RoomProps {
 }
 
 const COINS_PER_DISK = 10;
-/** A stack needs this much room above it to show its change below the bank's notices. */
-const HEADROOM = 52;
+/** The stacks leave this much room for the bank's notices, and for each line of their own labels. */
+const [HEADROOM, LINE] = [36, 20];
 /** Stacks get thinner disks once one of them outgrows the usual height, up to a limit. */
 const [USUAL_STACK, TALLEST_STACK] = [16, 30];
+
+const disksOf = ({ coins, spent }: Account): number =>
+  Math.min(TALLEST_STACK, Math.ceil((coins + spent) / COINS_PER_DISK));
+
+/** Returns what went out of an account and what came in, which a net change would hide. */
+const movesOf = ({ coins, opening, spent }: Account): number[] =>
+  [-spent, coins + spent - opening].filter((amount) => amount !== 0);
 
 /** Draws each balance as a stack of coins. Coins that have left are outlines, and new ones are green. */
 function Stacks({ bank, width, height }: RoomProps) {
   const column = width / bank.accounts.length;
   const isLarge = column > 60;
   const floor = height - (isLarge ? 48 : 36);
-  const tallest = Math.max(
-    USUAL_STACK,
-    ...bank.accounts.map(({ coins }) => coins / COINS_PER_DISK),
+  const hasLabels = isLarge && floor > 150;
+  const roomOf = (one: Account): number =>
+    floor - (hasLabels ? HEADROOM + LINE * movesOf(one).length : 4);
+  const step = Math.min(
+    15,
+    (floor - 4) / USUAL_STACK,
+    ...bank.accounts.map((one) => roomOf(one) / disksOf(one)),
   );
-  const step = Math.min(15, (floor - 4) / Math.min(TALLEST_STACK, tallest));
   const half = 0.36 * column;
   return (
     <>
       <rect y={floor} width={width} height={height - floor} rx={3} style={{ fill: SCENERY.wood }} />
-      {bank.accounts.map(({ owner, coins, opening }, i) => {
-        const disks = Math.min(TALLEST_STACK, Math.ceil(Math.max(coins, opening) / COINS_PER_DISK));
+      {bank.accounts.map((account, i) => {
+        const { owner, coins, opening } = account;
+        const disks = disksOf(account);
         return (
           <At key={owner} x={column * (i + 0.5)} y={floor}>
             {Array.from({ length: disks }, (_, n) => {
@@ -66,15 +77,17 @@ function Stacks({ bank, width, height }: RoomProps) {
                 />
               );
             })}
-            {isLarge && coins !== opening && floor - step * disks > HEADROOM && (
-              <Text
-                y={-step * disks - 12}
-                text={`${coins > opening ? "+" : "−"}${Math.abs(coins - opening)}`}
-                size={18}
-                hue={coins > opening ? "good" : "brown"}
-                weight={800}
-              />
-            )}
+            {hasLabels &&
+              movesOf(account).map((amount, line) => (
+                <Text
+                  key={line}
+                  y={-step * disks - 12 - LINE * line}
+                  text={`${amount > 0 ? "+" : "−"}${Math.abs(amount)}`}
+                  size={17}
+                  hue={amount > 0 ? "good" : "brown"}
+                  weight={800}
+                />
+              ))}
             <Text
               y={isLarge ? 15 : 11}
               text={String(coins)}
@@ -98,7 +111,7 @@ function Ledger({ bank, width, height }: RoomProps) {
   const place = keepsIdsInMemory ? "IDs in memory" : you === bank.id ? "Saved IDs" : "IDs on disk";
   // A third row or a long ID needs smaller text, and leaves no room for the response in a narrow book.
   const isCrowded = ids?.some(({ id }, i) => i > 1 || id > 9) === true;
-  const step = isCrowded ? (height - 24) / 3 : isLarge ? 25 : 19;
+  const step = isCrowded ? (height - (isLarge ? 28 : 24)) / 3 : isLarge ? 25 : 19;
   return (
     <>
       {keepsIdsInMemory ? (
@@ -139,7 +152,7 @@ function Ledger({ bank, width, height }: RoomProps) {
           x={width / 2 + 3}
           y={14 + step * (i + (ids.length === 1 ? 1.3 : 1))}
           text={`${client} #${id}${isCrowded && !isLarge ? "" : `: ${answer}`}`}
-          size={!isLarge ? 13 : isCrowded ? 15 : 19}
+          size={!isLarge ? 13 : isCrowded ? 14 : 19}
           weight={800}
         />
       ))}
@@ -165,12 +178,21 @@ function Writes({ bank: { changes, isAtomic, ids, keepsIdsInMemory }, width, hei
       <Text
         x={width / 2}
         y={9}
-        text={isAtomic ? "All in one write" : separate}
+        text={`${isAtomic ? "All in one write" : separate}${width > 180 && changes?.length ? " (latest try)" : ""}`}
         size={height > 100 ? 16 : 13}
       />
-      {changes?.length === 0 && (
-        <Panel x={1} y={22} width={width - 2} height={height - 24} hue="gray" isDashed />
-      )}
+      {changes?.length === 0 &&
+        Array.from({ length: isAtomic ? 1 : count }, (_, i) => (
+          <Panel
+            key={i}
+            x={1 + boxWidth * i}
+            y={22}
+            width={boxWidth - 3}
+            height={height - 24}
+            hue="gray"
+            isDashed
+          />
+        ))}
       {boxes?.map(({ state }, i) => (
         <At key={i} x={boxWidth * i}>
           <Panel

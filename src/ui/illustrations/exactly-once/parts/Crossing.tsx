@@ -116,7 +116,14 @@ export function Crossing({
         ) : (
           <Arrow {...{ from, to, hue, progress }} width={3} isLost={leg.fate === "lost"} />
         )}
-        {isHaunted && <Ghost x={Math.min(x, far - 16 * zoom)} y={y} size={32 * zoom} />}
+        {isHaunted && (
+          <Ghost
+            x={Math.min(x, far - 21 * zoom)}
+            y={y}
+            size={32 * zoom}
+            isBusted={attempts.some(({ request, result }) => request === leg && result === "old")}
+          />
+        )}
         {!isHaunted && leg.fate === "flying" && progress > 0.1 && (
           <Envelope x={x} y={y} hue={hue} />
         )}
@@ -138,9 +145,8 @@ export function Crossing({
             style={{ fill: tint(alarm, 0.25) }}
           />
           <Text
-            x={right + 2}
+            x={(far + right + 4) / 2}
             y={(top + bottom) / 2}
-            anchor="end"
             text={isForChild ? "asleep" : outage.status}
             size={size}
             hue={alarm}

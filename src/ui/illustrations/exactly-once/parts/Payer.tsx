@@ -45,11 +45,8 @@ function Phone({ customer, time }: PhoneProps) {
   const { nodeOf, isForChild } = useEnvironment();
   const { id, screen, payment } = customer;
   const { hue, mark } = SCREENS[screen];
-  // An app that gives up ignores its retry timer, which is the shorter one.
-  const timer = nodeOf(id)
-    ?.timers.filter(({ due }) => due > time)
-    .toSorted((a, b) => a.due - b.due)
-    .at(customer.givesUp ? -1 : 0);
+  const awaited = customer.givesUp ? "timeout" : "resendInterval";
+  const timer = nodeOf(id)?.timers.find(({ label, due }) => label === awaited && due > time);
   const frame = isForChild ? SCENERY.wood : EDGE;
   return (
     <>
@@ -118,6 +115,9 @@ export function Payer({ customer, time, width, height, isHidden }: PayerProps) {
   const size = isWide ? (isTall ? 130 : 96) : 58;
   const x = isTall || !isWide || isHidden ? width / 2 : 50;
   const y = isTall ? (isWide ? 118 : 76) : -14;
+  const isProtesting = isOverpaid && !isHidden && isWide && height > 200;
+  // A client below their phone steps aside to make room for the protest.
+  const stand = isProtesting && isTall ? 56 : x;
   return (
     <Clickable
       subject={{ type: "node", id }}
@@ -126,8 +126,8 @@ export function Payer({ customer, time, width, height, isHidden }: PayerProps) {
       width={width - 6}
       height={height - 8}
     >
-      <Person id={id} x={x} y={y} size={size} mood={mood} />
-      <At x={x} y={y + size / 2 + 2}>
+      <Person id={id} x={stand} y={y} size={size} mood={mood} />
+      <At x={stand} y={y + size / 2 + 2}>
         {name}
       </At>
       {!isHidden && (isTall || isWide) && (
@@ -139,6 +139,12 @@ export function Payer({ customer, time, width, height, isHidden }: PayerProps) {
           <Phone customer={customer} time={time} />
         </At>
       )}
+      {isProtesting &&
+        (isTall ? (
+          <Bubble x={102} y={y - 20} side="right" text={"Hey, my\ncoins!"} size={15} />
+        ) : (
+          <Bubble x={x} y={y - 50} shift={22} text="Hey, my coins!" size={15} />
+        ))}
       {!isHidden && isTall && customer.isRetapped && screen === "waiting" && (
         <Bubble
           x={x}

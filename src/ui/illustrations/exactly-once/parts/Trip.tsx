@@ -29,10 +29,11 @@ interface FlightProps {
   readonly messages: readonly Traveler[];
   /** Whether the learner can't know what became of the message. */
   readonly isSecret: boolean;
+  readonly isSlow?: boolean;
 }
 
 /** Draws a message in flight, or the trail that it left. */
-function Flight({ leg, from, to, y, hue, size, messages, isSecret }: FlightProps) {
+function Flight({ leg, from, to, y, hue, size, messages, isSecret, isSlow }: FlightProps) {
   const { isForChild } = useEnvironment();
   const line = { from: [from, y], to: [to, y], hue, width: size / 9 } as const;
   const xAt = (share: number): number => from + (to - from) * share;
@@ -78,6 +79,11 @@ function Flight({ leg, from, to, y, hue, size, messages, isSecret }: FlightProps
               <Envelope hue={leg.fate === "stalled" ? "warning" : hue} size={size} />
             </Clickable>
           </g>
+          {isSlow && (
+            <g transform="scale(-1 1)">
+              <Emblem name="snail" x={-0.2 * size} y={0.85 * size} size={1.3 * size} />
+            </g>
+          )}
         </At>
       )}
     </>
@@ -132,14 +138,30 @@ export function Result({ attempt }: { readonly attempt: Attempt }) {
   );
 }
 
+interface GhostProps {
+  readonly x: number;
+  readonly y: number;
+  readonly size: number;
+  /** Whether the bank recognized the request as old. */
+  readonly isBusted: boolean;
+}
+
 /** Marks a request that a later one has overtaken. */
-export function Ghost(props: { readonly x: number; readonly y: number; readonly size: number }) {
+export function Ghost({ x, y, size, isBusted }: GhostProps) {
   return (
     <Explained
       as="Ghost: a slow request that a later one overtook"
       forChild="Ghost: a very slow note"
     >
-      <Emblem {...props} name="ghost" />
+      <Emblem {...{ x, y, size }} name="ghost" />
+      {isBusted && (
+        <At x={x} y={y} scale={size / 40}>
+          <g strokeWidth={4} style={{ fill: "none", stroke: color("good") }}>
+            <circle r={22} />
+            <path d="M-15 15 L15 -15" />
+          </g>
+        </At>
+      )}
     </Explained>
   );
 }
@@ -156,6 +178,8 @@ interface TripProps {
   readonly messages: readonly Traveler[];
   /** Whether a later request has overtaken this one. */
   readonly isGhost?: boolean;
+  /** Whether the request is taking far longer than usual. */
+  readonly isSlow?: boolean;
   /** Whether there is room for a note below the receipt. */
   readonly hasRoom?: boolean;
   /** The side that the learner plays, while they decide. */
@@ -171,6 +195,7 @@ export function Trip({
   messages,
   viewer,
   isGhost,
+  isSlow = false,
   hasRoom,
 }: TripProps) {
   const { isForChild, isLab } = useEnvironment();
@@ -187,7 +212,7 @@ export function Trip({
   const answer = response && (isLost(response) ? loss : response.answer);
   const tone = response?.answer === "Refused" ? "warning" : "green";
   const hasCrash =
-    attempt.precedesCrash && attempt.result !== "crashed" && !isLab && viewer !== "client";
+    (attempt.precedesCrash || attempt.result === "crashed") && !isLab && viewer !== "client";
   return (
     <>
       <Text x={(left + end) / 2} y={-label} text={name} size={size} hue="blue" weight={800} />
@@ -199,6 +224,7 @@ export function Trip({
         y={-offset}
         hue="blue"
         isSecret={isBlind}
+        isSlow={isSlow}
       />
       {isLost(request) && (
         <Text
@@ -208,9 +234,6 @@ export function Trip({
           size={size}
           hue="bad"
         />
-      )}
-      {request.fate === "flying" && hasRoom && !viewer && !isLab && (
-        <Text x={(left + end) / 2} y={label - 6} text="on its way" size={15} hue="gray" />
       )}
       {request.fate === "stalled" && !isForChild && (
         <Text
@@ -250,11 +273,18 @@ export function Trip({
           />
         </>
       )}
-      {isGhost && <Ghost x={left + 12 * zoom} y={-label} size={22 * zoom} />}
+      {isGhost && (
+        <Ghost
+          x={left + 12 * zoom}
+          y={-label}
+          size={22 * zoom}
+          isBusted={attempt.result === "old"}
+        />
+      )}
       {viewer !== "client" && (
         <At x={right - 25 * zoom} scale={zoom}>
           <Result attempt={attempt} />
-          {hasCrash && !hasRoom && (
+          {hasCrash && !hasRoom && attempt.result !== "crashed" && (
             <Explained as="Crash: the bank went down after this request">
               <Emblem name={isForChild ? "zzz" : "collision"} x={22} y={20} size={24} />
             </Explained>
@@ -263,12 +293,6 @@ export function Trip({
       )}
       {hasCrash && hasRoom && (
         <At y={34 * zoom}>
-          <path
-            d={`M${left} 0 H${right}`}
-            strokeWidth={2}
-            strokeDasharray="6 5"
-            style={{ stroke: color("bad") }}
-          />
           <Chip
             x={right}
             anchor="end"
