@@ -16,6 +16,12 @@ test("the bully’s worst case adds up to 29 messages", () => {
   });
 });
 
+test("a node’s setback is an OK with no announcement, or a lost crown", () => {
+  expect(factsAt<Towers>("1-the-bully", 2.62, "towers").setbacks).toEqual({});
+  expect(factsAt<Towers>("3-you-are-p3", 4.32, "towers").setbacks).toEqual({ n3: "silenced" });
+  expect(factsAt<Towers>("3-it-comes-back", 4.35, "towers").setbacks).toEqual({ n5: "deposed" });
+});
+
 test("descending IDs travel one to six hops, and only the highest comes back", () => {
   expect(factsAt<Track>("5-worst-order", 2, "track")).toMatchObject({
     messages: 21,

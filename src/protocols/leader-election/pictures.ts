@@ -29,7 +29,11 @@ function membersOf(world: World): Member[] {
   }));
 }
 
+/** A node is either silenced by an `OK` with no announcement since, or deposed by a higher node. */
+export type Setback = "silenced" | "deposed";
+
 export interface Towers {
+  readonly setbacks: Readonly<Record<NodeId, Setback>>;
   /** What the picture shows next to the towers. */
   readonly focus: "rent" | "cost" | "votes";
   readonly members: readonly Member[];
@@ -44,18 +48,21 @@ const RENT_TITLE = "Who would pay Maya’s rent right now?";
 
 type Counts = Pick<Towers, "messages" | "replies" | "carried">;
 
+const NO_COUNTS: Counts = { messages: 0, replies: 0, carried: {} };
+
 function towersOf(
   world: World,
   focus: Towers["focus"],
   title: string,
   { messages, replies, carried }: Counts,
+  setbacks: Towers["setbacks"] = {},
 ): Illustration<Towers> | null {
   if (isRing(world) || world.nodes.length > MAX_TOWERS) return null;
   return {
     type: "illustration",
     name: "leader-election/towers",
     title,
-    facts: { focus, members: membersOf(world), rent: RENT, messages, replies, carried },
+    facts: { focus, members: membersOf(world), rent: RENT, messages, replies, carried, setbacks },
   };
 }
 
@@ -66,8 +73,31 @@ const towersMetric = (id: string, focus: Towers["focus"], title: string) =>
     figure: (counts, world) => towersOf(world, focus, title, counts),
   });
 
+const without = (setbacks: Towers["setbacks"], node: NodeId, setback: Setback) =>
+  setbacks[node] === setback
+    ? Object.fromEntries(Object.entries(setbacks).filter(([id]) => id !== node))
+    : setbacks;
+
+const rentTowers = defineChecks<typeof logEvents, ElectionMessage>().defineMetric<
+  Towers["setbacks"]
+>({
+  id: "towers",
+  current: true,
+  start: () => ({}),
+  on: {
+    log: {
+      silenced: (state, _, { node }) => ({ ...state, [node]: "silenced" as const }),
+      deposed: (state, _, { node }) => ({ ...state, [node]: "deposed" as const }),
+      followed: (state, _, { node }) => without(state, node, "silenced"),
+      called: (state, _, { node }) => without(state, node, "deposed"),
+    },
+  },
+  read: () => [],
+  figure: (state, world) => towersOf(world, "rent", RENT_TITLE, NO_COUNTS, state),
+});
+
 export const towers = [
-  towersMetric("towers", "rent", RENT_TITLE),
+  rentTowers,
   towersMetric("sent", "cost", "What does the election cost?"),
   towersMetric("support", "votes", "What if every payment needed a majority?"),
 ];
@@ -150,7 +180,5 @@ export const eitherAlgorithm: typeof track = {
   ...track,
   id: "either-algorithm",
   figure: (state, world) =>
-    isRing(world)
-      ? track.figure!(state, world)
-      : towersOf(world, "rent", RENT_TITLE, { messages: 0, replies: 0, carried: {} }),
+    isRing(world) ? track.figure!(state, world) : towersOf(world, "rent", RENT_TITLE, NO_COUNTS),
 };

@@ -12,7 +12,8 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { Cables } from "./parts/Cables.tsx";
-import { describeMembers, leadersOf } from "./parts/members.ts";
+import { Grumble } from "./parts/Grumble.tsx";
+import { describeMembers, leadersOf, viewerOf } from "./parts/members.ts";
 import { Stakes } from "./parts/Stakes.tsx";
 import { Cost } from "./parts/Tallies.tsx";
 import { Tower } from "./parts/Tower.tsx";
@@ -31,6 +32,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const split = ids.findIndex(
     (_, i) => i > 0 && ids.slice(0, i).every((a) => ids.slice(i).every((b) => isCut(a, b))),
   );
+  const viewer = viewerOf(members, you, deciding);
   const offersCrown = ids.some((label) => actionOn({ type: "choice", label }));
   const seen = messages.filter(
     ({ from, to }) => you === null || to === you || (from === you && deciding === null),
@@ -88,8 +90,13 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             width={isWide ? 92 : 55}
             height={base + member.rank * shelf}
             time={time}
-            isHidden={deciding !== null && deciding !== member.id}
+            isHidden={viewer !== null && viewer !== member.id}
           />
+          {viewer === null && leadersOf(members).length === 1 && (
+            <At y={-base - member.rank * shelf}>
+              <Grumble member={member} setback={facts.setbacks[member.id]} isWide={isWide} />
+            </At>
+          )}
         </At>
       ))}
       <At x={isWide ? 16 : 8} y={isWide ? 8 : 4}>
@@ -99,6 +106,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             rent={rent}
             isBrief={!isWide}
             isHigh
+            isStuck={focus === "votes" && leadersOf(members).length > 1}
             isHidden={deciding !== null}
           />
         )}

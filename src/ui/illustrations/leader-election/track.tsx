@@ -19,23 +19,25 @@ import {
   type PictureProps,
   type Point,
 } from "../kit/index.ts";
-import { describeMembers, hueOfRank, leadersOf, rankIn } from "./parts/members.ts";
+import { describeMembers, hueOfRank, leadersOf, rankIn, viewerOf } from "./parts/members.ts";
 import { MOVE_LABELS, Moves } from "./parts/Moves.tsx";
 import { Bars, Hops, Rules } from "./parts/Notice.tsx";
 import { Seat } from "./parts/Seat.tsx";
 import { Stakes } from "./parts/Stakes.tsx";
 
-/** The ring's center and radii, its seats' radius, and the width of all its orbits together. */
+/** The ring's center and radii, its seats' radius, the gap before its orbits, and their total width. */
 const PLANS = {
-  large: { cx: 458, cy: 226, rx: 210, ry: 166, seat: 34, orbits: 72 },
-  phone: { cx: 185, cy: 184, rx: 152, ry: 114, seat: 22, orbits: 48 },
-  short: { cx: 434, cy: 101, rx: 212, ry: 68, seat: 17, orbits: 42 },
-  tiny: { cx: 168, cy: 100, rx: 150, ry: 54, seat: 12, orbits: 36 },
+  large: { cx: 458, cy: 221, rx: 210, ry: 176, seat: 34, gap: 58, orbits: 62 },
+  phone: { cx: 185, cy: 184, rx: 152, ry: 114, seat: 22, gap: 34, orbits: 40 },
+  short: { cx: 446, cy: 101, rx: 200, ry: 68, seat: 17, gap: 19, orbits: 42 },
+  tiny: { cx: 168, cy: 100, rx: 150, ry: 54, seat: 12, gap: 11, orbits: 36 },
 };
 /** Larger rings have dots for seats, and no labels. */
 const FEW_SEATS = 12;
 /** With two runs on the stage, a ring grows to the right until it has this many seats. */
 const FULL_RING = 10;
+/** A discarded ID's trail stops this fraction of a hop early, clear of the next trail's dot. */
+const SHORT_BY = 0.2;
 
 /** Says what the latest node to receive an ID does with it. */
 function verdictOf(
@@ -80,21 +82,25 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Trac
     const trip = trips[members[index]!.id];
     return trip?.fate === "discarded" ? (index + trip.hops) % count : -1;
   };
-  /** IDs that end at the same seat share the innermost one's bin. */
-  const hasBin = (index: number): boolean =>
-    binOf(index) >= 0 &&
-    members.every(({ rank }, i) => rank >= members[index]!.rank || binOf(i) !== binOf(index));
+  const insetOf = (rank: number) =>
+    (isCrowd ? 1.25 * seat : plan.gap) + (count - rank + 0.5) * orbit;
+  const viewer = viewerOf(members, you, deciding);
+  const hasBins = isTall && !isCrowd && viewer === null;
   const flying = messages.filter(
-    ({ fate, to }) => fate === "flying" && (deciding === null || to === deciding),
+    ({ fate, from, to }) =>
+      fate === "flying" &&
+      (viewer === null || to === viewer || (from === viewer && deciding === null)),
   );
   const isAlone = Object.values(trips).filter(({ fate }) => fate === "traveling").length <= 1;
   const font = isWide && isTall ? 19 : 13;
   const noun = facts.messages === 1 ? "message" : "messages";
-  const total = `${facts.messages} ${isForChild ? "passed" : isWide && isTall ? `Election\n${noun}` : noun}`;
+  const total = `${facts.messages} ${isWide && isTall ? `Election\n${noun}` : noun}`;
   const lost = members.find(({ id }) => trips[id]?.fate === "lost");
-  const isCurrent = compared?.every((id) => members[indexOf(id)]!.state !== "down");
-  const hasVerdict =
-    compared && isCurrent && !lost && isAlone && isTall && !isCrowd && deciding === null;
+  const isWhole = members.every(({ state }) => state !== "down");
+  const isStuck =
+    lost !== undefined && flying.length === 0 && viewer === null && leadersOf(members).length === 0;
+  const isKnown = viewer === null ? isAlone : deciding === null && compared?.[1] === viewer;
+  const hasVerdict = compared && isWhole && !lost && isKnown && isTall && !isCrowd;
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.grass }} />
@@ -120,16 +126,13 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Trac
         })}
       {members.map(({ id, rank }, i) => {
         const trip = trips[id];
-        if (!trip || (deciding !== null && id !== deciding)) return null;
+        if (!trip || viewer !== null) return null;
         const flight = messages.find(
           ({ fate, label }) => fate === "flying" && label === `election ${id}`,
         );
-        // The learner knows how far their own ID got only when it comes back.
         const reach =
-          deciding === null || trip.hops === count
-            ? trip.hops - (flight ? 1 - flight.progress : 0)
-            : 1;
-        const inset = 1.25 * seat + (count - rank + 0.5) * orbit - (isTall ? 0 : 4);
+          trip.hops - (flight ? 1 - flight.progress : hasBins && binOf(i) >= 0 ? SHORT_BY : 0);
+        const inset = insetOf(rank);
         const steps = Math.ceil((72 * reach) / count) + 1;
         const points = Array.from({ length: steps + 1 }, (_, step) =>
           placeOf(i + (reach * step) / steps, inset),
@@ -163,13 +166,27 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Trac
                 strokeWidth={orbit / 4}
               />
             </Explained>
-            {isTall && !isCrowd && deciding === null && hasBin(i) && (
-              <Emblem name="wastebasket" x={x} y={y} size={0.7 * seat} />
-            )}
             {trip.fate === "lost" && <Mark kind="cross" x={x} y={y} size={0.7 * seat} />}
           </g>
         );
       })}
+      {hasBins &&
+        members.map(({ id }, i) => {
+          // IDs that end at the same seat share one bin, which grows to hold them.
+          const insets = members.filter((_, j) => binOf(j) === i).map(({ rank }) => insetOf(rank));
+          if (insets.length === 0) return null;
+          const [outer, inner] = [Math.min(...insets), Math.max(...insets)];
+          const [x, y] = placeOf(i - SHORT_BY, (outer + inner) / 2 + 0.22 * seat);
+          return (
+            <Emblem
+              key={id}
+              name="wastebasket"
+              x={x}
+              y={y}
+              size={0.7 * seat + 0.8 * (inner - outer)}
+            />
+          );
+        })}
       {members.map((member, i) => {
         const [x, y] = placeOf(i);
         return (
@@ -177,7 +194,9 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Trac
             <Seat
               member={member}
               radius={seat}
-              isHidden={deciding !== null && deciding !== member.id}
+              side={x < cx - 1 ? -1 : 1}
+              isDecided={leadersOf(members).length > 0}
+              isHidden={viewer !== null && viewer !== member.id}
             />
           </At>
         );
@@ -187,7 +206,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Trac
       </At>
       <Handle
         setting="set nodes"
-        at={(seats) => [left + 2 * radiusOf(seats) + seat + (isWide ? 30 : 13), cy]}
+        at={(seats) => [left + 2 * radiusOf(seats) + seat + (isWide ? 38 : 13), cy]}
         isBare
       />
       {(isCrowd || !isTall ? [] : flying).map(({ id, from, label, progress }) => {
@@ -213,20 +232,16 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Trac
           </At>
         );
       })}
-      {lost &&
-        isTall &&
-        flying.length === 0 &&
-        deciding === null &&
-        leadersOf(members).length === 0 && (
-          <Chip
-            x={cx}
-            y={cy}
-            text={`${lost.id}’s ${isForChild ? "card" : "ID"}\nis lost!`}
-            hue="bad"
-            look="solid"
-            size={font + 2}
-          />
-        )}
+      {isStuck && isTall && (
+        <Chip
+          x={cx}
+          y={cy}
+          text={`${lost.id}’s ${isForChild ? "card" : "ID"}\nis lost!`}
+          hue="bad"
+          look="solid"
+          size={font + 2}
+        />
+      )}
       {hasVerdict && (
         <Text x={cx} y={cy} text={verdictOf(compared, isForChild)} size={font + (isWide ? 3 : 0)} />
       )}
@@ -235,10 +250,11 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Trac
           leaders={leadersOf(members)}
           rent={rent}
           isBrief={!isWide}
+          isStuck={isStuck}
           isHidden={deciding !== null}
         />
       </At>
-      {deciding === null && (
+      {viewer === null && !isForChild && (
         <>
           <Text
             x={isWide ? 102 : width - 8}
@@ -247,7 +263,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Trac
             text={total}
             size={isWide ? font + 3 : 13}
           />
-          {isWide && isTall && !isForChild && you === null && (
+          {isWide && isTall && you === null && (
             <At x={12} y={252}>
               {isCrowd ? (
                 <Bars facts={facts} />

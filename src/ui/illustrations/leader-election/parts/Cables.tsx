@@ -63,7 +63,7 @@ const FEW = 6;
 
 /** Draws a cable between every two towers, with its messages. */
 export function Cables({ ids, messages, xOf, floor, depth, size, split }: CablesProps) {
-  const { actionOn, isCutEitherWay, isForChild, isLab, you } = useEnvironment();
+  const { actionOn, isCutEitherWay, isForChild, isLab } = useEnvironment();
   const cableOf = (a: string, b: string) => {
     const [i, j] = [ids.indexOf(a), ids.indexOf(b)];
     const inset = Math.sign(j - i) * (ids.length - Math.abs(j - i)) * 0.055 * (xOf(1) - xOf(0));
@@ -122,13 +122,14 @@ export function Cables({ ids, messages, xOf, floor, depth, size, split }: Cables
     };
   });
   const drawn = shown.filter(({ message }) => message.fate !== "lost");
-  const kinds = drawn.filter(({ text }, i) => drawn.findIndex((one) => one.text === text) === i);
+  const kinds = drawn
+    .filter(({ text }, i) => drawn.findIndex((one) => one.text === text) === i)
+    .toSorted((a, b) => Number(b.text === "OK") - Number(a.text === "OK"));
   const isWide = size > 13;
   // One node's few messages speak for themselves, if they have room. Otherwise, a key names them.
   const isQuoted =
     isWide &&
     !isLab &&
-    you === null &&
     drawn.length <= 2 &&
     drawn.every(
       ({ message, text, y }) =>
@@ -151,9 +152,12 @@ export function Cables({ ids, messages, xOf, floor, depth, size, split }: Cables
           style={{ fill: "none", stroke: FAINT }}
         />
       ))}
-      {pairs.map((pair) => (
-        <Link key={pair.a + pair.b} {...pair} isBare />
-      ))}
+      {/* The shortest cables come last, so that no cable crosses their scissors. */}
+      {pairs
+        .toSorted((p, q) => Math.abs(q.bend) - Math.abs(p.bend))
+        .map((pair) => (
+          <Link key={pair.a + pair.b} {...pair} isBare />
+        ))}
       <g pointerEvents="none">
         {flying
           .filter(({ label }) => label === "alive")

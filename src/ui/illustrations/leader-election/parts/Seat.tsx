@@ -6,7 +6,6 @@ import {
   color,
   Crown,
   Emblem,
-  Envelope,
   Explained,
   Mark,
   Text,
@@ -18,12 +17,22 @@ import { hueOfRank, mascotOf } from "./members.ts";
 interface SeatProps {
   readonly member: Member;
   readonly radius: number;
+  /** A small seat has its number on this side, away from the trails. */
+  readonly side: -1 | 1;
+  /** Participants are marked only until someone wins. */
+  readonly isDecided: boolean;
   /** Hides the node from the learner, who plays another one. */
   readonly isHidden: boolean;
 }
 
 /** Draws a node of the ring at the origin. A large one has its mascot, and a tiny one is only a dot. */
-export function Seat({ member: { id, rank, state }, radius, isHidden }: SeatProps) {
+export function Seat({
+  member: { id, rank, state },
+  radius,
+  side,
+  isDecided,
+  isHidden,
+}: SeatProps) {
   const { you, isForChild, nodeOf } = useEnvironment();
   if (isHidden)
     return (
@@ -54,7 +63,11 @@ export function Seat({ member: { id, rank, state }, radius, isHidden }: SeatProp
         style={{ fill: tint(hue, 0.25), stroke: color(hue) }}
       />
       {mascot && (
-        <At y={hasTag ? -4 : 0} opacity={isDown ? 0.35 : 1}>
+        <At
+          y={hasTag ? -4 : 0}
+          opacity={isDown ? 0.55 : 1}
+          rotate={isDown && !isForChild ? 180 : 0}
+        >
           <Emblem name={mascot} size={1.4 * radius} />
         </At>
       )}
@@ -69,14 +82,16 @@ export function Seat({ member: { id, rank, state }, radius, isHidden }: SeatProp
       )}
       {!mascot && !hasTag && radius > 10 && <Text text={String(rank)} size={14} />}
       {mascot && !hasTag && !isForChild && (
-        <Chip x={radius + 3} y={7} text={String(rank)} hue={hue} size={13} />
+        <Chip x={side * (radius + 10)} text={String(rank)} hue={hue} size={13} />
       )}
-      {hasTag && (state === "candidate" || state === "relaying") && (
-        <Explained
-          as="Participant: this node has already sent an ID in this election"
-          forChild="Envelope: this friend already passed a card"
-        >
-          <Envelope x={-0.75 * radius} y={-0.75 * radius} size={0.65 * radius} hue={hue} />
+      {hasTag && !isDecided && !isForChild && (state === "candidate" || state === "relaying") && (
+        <Explained as="Participant: has already sent an ID, and is waiting for the result">
+          <Emblem
+            name="hourglass-not-done"
+            x={side * 0.85 * radius}
+            y={-0.85 * radius}
+            size={0.8 * radius}
+          />
         </Explained>
       )}
       {state === "leader" && <Crown y={-radius - 4} size={Math.max(22, 1.15 * radius)} />}
@@ -87,7 +102,7 @@ export function Seat({ member: { id, rank, state }, radius, isHidden }: SeatProp
         (isForChild ? (
           <Emblem name="zzz" x={0.8 * radius} y={-0.8 * radius} size={radius} />
         ) : (
-          <Mark kind="cross" x={0.7 * radius} y={-0.7 * radius} size={0.8 * radius} />
+          <Mark kind="cross" x={side * 0.7 * radius} y={-0.7 * radius} size={0.8 * radius} />
         ))}
     </Clickable>
   );

@@ -1,6 +1,7 @@
 import type { Member } from "../../../../protocols/leader-election/pictures.ts";
 import {
   At,
+  Bubble,
   Chip,
   color,
   EDGE,
@@ -20,6 +21,8 @@ interface StakesProps {
   readonly isBrief?: boolean;
   /** Puts the verdict next to the roof, instead of under the house. */
   readonly isHigh?: boolean;
+  /** Says that waiting won’t get the rent paid. */
+  readonly isStuck: boolean;
   /** Hides who leads, from a learner who is making a decision. */
   readonly isHidden: boolean;
 }
@@ -27,8 +30,8 @@ interface StakesProps {
 const [BILL_WIDTH, BILL_HEIGHT] = [74, 26];
 
 /** Draws Maya's home and the rent that each leader pays, 190 by 150 units from the origin. A child sees each captain's ball. */
-export function Stakes({ leaders, rent, isBrief, isHigh, isHidden }: StakesProps) {
-  const { isForChild, isCut } = useEnvironment();
+export function Stakes({ leaders, rent, isBrief, isHigh, isStuck, isHidden }: StakesProps) {
+  const { isForChild, isCut, isLab } = useEnvironment();
   const payers = isHidden ? [] : leaders;
   const count = payers.length;
   const isSplit = isHigh && payers.slice(1).some(({ id }) => isCut(payers[0]!.id, id));
@@ -36,16 +39,29 @@ export function Stakes({ leaders, rent, isBrief, isHigh, isHidden }: StakesProps
     ? "No pressure!"
     : isForChild
       ? (["No ball yet", "One ball. Play!"][count] ?? `${count} balls!`)
-      : (["Rent unpaid", `Maya pays $${rent}`][count] ??
-        `${isSplit ? "Split brain: " : ""}Maya pays $${(rent * count).toLocaleString("en-US")}!`);
+      : ([isStuck ? "Unpaid: late fee!" : "Rent unpaid", `Maya pays $${rent}`][count] ??
+        `${isSplit ? "Split brain: Maya pays" : isHigh ? "Maya would pay" : "Maya pays"} $${(rent * count).toLocaleString("en-US")}!`);
   const hue = isHidden ? "gray" : count === 0 ? "warning" : count === 1 ? "good" : "bad";
-  const mood = count === 0 ? "worried" : count === 1 ? "happy" : "sad";
-  const billWidth = BILL_WIDTH + (leaders.some(({ rank }) => rank >= 10) ? 16 : 0);
+  const mood = count === 0 && !isStuck ? "worried" : count === 1 ? "happy" : "sad";
+  const billWidth =
+    BILL_WIDTH + 8 * Math.max(0, ...leaders.map(({ rank }) => String(rank).length - 1));
   if (isBrief)
     return (
       <>
         {!isForChild && <Person id="Maya" x={20} y={22} size={40} mood={mood} />}
         <Chip x={isForChild ? 4 : 40} y={22} anchor="start" text={verdict} hue={hue} size={13} />
+        {isForChild &&
+          payers
+            .slice(0, isHigh ? 3 : 6)
+            .map(({ id }, i) => (
+              <Emblem
+                key={id}
+                name="soccer-ball"
+                x={isHigh ? 20 + 34 * i : 14 + 18 * (i % 2)}
+                y={isHigh ? 56 : 48 + 18 * Math.floor(i / 2)}
+                size={isHigh ? 32 : 19}
+              />
+            ))}
       </>
     );
   return (
@@ -66,7 +82,7 @@ export function Stakes({ leaders, rent, isBrief, isHigh, isHidden }: StakesProps
         </>
       )}
       {payers.slice(0, isHigh ? 3 : 6).map(({ id, rank }, i) => (
-        <At key={id} x={146} y={(count > 3 ? 108 : 96) - i * (count > 3 ? 18 : 30)}>
+        <At key={id} x={112 + billWidth / 2} y={(count > 3 ? 108 : 96) - i * (count > 3 ? 18 : 30)}>
           {isForChild ? (
             <Emblem name="soccer-ball" size={34} />
           ) : (
@@ -85,6 +101,13 @@ export function Stakes({ leaders, rent, isBrief, isHigh, isHidden }: StakesProps
           )}
         </At>
       ))}
+      {isSplit && !isForChild && !isLab && (
+        <At x={222} y={74}>
+          <Emblem name="partying-face" size={50} />
+          <Text y={35} text="Landlord" size={13} />
+          <Bubble x={27} y={-16} side="right" text="Ka-ching!" size={16} />
+        </At>
+      )}
       <Chip
         x={isHigh ? 116 : 0}
         y={isHigh ? 20 : 134}

@@ -35,13 +35,14 @@ export function Tower({ member, width, height, time, isHidden }: TowerProps) {
   const { id, rank, state } = member;
   const isWide = width > 70;
   const isDown = state === "down" && !isHidden;
-  const hue = isDown || isHidden ? "gray" : hueOfRank(rank);
+  const hue = isDown ? "gray" : hueOfRank(rank);
   const [base, mascot] = isWide ? [54, 50] : [50, 30];
   // The base has the color of the leader that this node follows.
   const leader = isHidden || isDown ? null : state === "leader" ? id : member.leader;
   const shelf = (height - base) / rank;
   const timer = nodeOf(id)?.timers.find(({ label }) => TIMEOUTS.includes(label));
-  const status = isHidden ? "?" : nodeOf(id)?.status === "paused" ? "paused" : statusOf(member);
+  const belief = isForChild && leader && leader !== id ? `follows ${leader}` : statusOf(member);
+  const status = isHidden ? "?" : nodeOf(id)?.status === "paused" ? "paused" : belief;
   return (
     <Clickable
       subject={{ type: "node", id }}
@@ -52,7 +53,11 @@ export function Tower({ member, width, height, time, isHidden }: TowerProps) {
     >
       <g
         strokeWidth={2}
-        style={{ stroke: isDown ? color("gray") : EDGE, fill: tint(hue, isDown ? 0.15 : 0.4) }}
+        strokeDasharray={isHidden ? "4 6" : undefined}
+        style={{
+          stroke: isDown ? color("gray") : EDGE,
+          fill: tint(hue, isDown || isHidden ? 0.15 : 0.4),
+        }}
       >
         {Array.from({ length: rank }, (_, i) => (
           <g key={i}>
@@ -63,13 +68,13 @@ export function Tower({ member, width, height, time, isHidden }: TowerProps) {
               height={shelf}
               rx={3}
             />
-            {!isForChild && (
+            {!isForChild && !isHidden && (
               <circle
                 cx={width / 2 - 15}
                 cy={-base - (i + 0.5) * shelf}
                 r={shelf / 5}
                 stroke="none"
-                style={{ fill: isDown || isHidden ? color("gray") : SURFACE }}
+                style={{ fill: isDown ? color("gray") : SURFACE }}
               />
             )}
           </g>
@@ -102,11 +107,15 @@ export function Tower({ member, width, height, time, isHidden }: TowerProps) {
       <Text
         y={isWide ? -14 : -16}
         text={isWide || status !== "candidate" ? status : "asking"}
-        size={isWide ? 15 : 13}
+        size={isWide && !isForChild ? 15 : 13}
         max={width}
         weight={560}
       />
-      <At y={-height - 0.46 * mascot} opacity={isDown || isHidden ? 0.4 : 1}>
+      <At
+        y={-height - 0.46 * mascot}
+        opacity={isDown ? 0.55 : 1}
+        rotate={isDown && !isForChild ? 180 : 0}
+      >
         <Emblem name={mascotOf(rank) ?? "robot"} size={mascot} />
       </At>
       {state === "leader" && !isHidden && (

@@ -33,7 +33,7 @@ export function Votes({ members, xOf, depth, size }: VotesProps) {
         <At x={(xs[0]! + xs.at(-1)!) / 2}>
           <Text
             y={0.56 * depth}
-            text={`has ${xs.length}, needs ${majorityOf(members)}`}
+            text={`${xs.length} ${xs.length === 1 ? "vote" : "votes"}, needs ${majorityOf(members)}`}
             size={size}
           />
           <Chip
