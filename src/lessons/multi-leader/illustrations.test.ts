@@ -13,6 +13,12 @@ test.each([
   });
 });
 
+test("a distant home leader makes Bob wait five times as long as Alice", () => {
+  expect(figureOf(play(scenario, "7-home.txt", 2.22), "ocean")).toMatchObject({
+    facts: { flights: { c1: { wait: 200_000 }, c2: { wait: 1_000_000 } } },
+  });
+});
+
 test("each sibling is ahead in its own leader's counter", () => {
   const row = [{ vector: [1, 0] }, { vector: [0, 1] }];
   expect(figureOf(play(scenario, "4-siblings.txt", 1.75), "ocean")).toMatchObject({

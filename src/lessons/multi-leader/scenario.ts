@@ -120,6 +120,7 @@ function namesOf(ids: readonly string[]) {
       Merged: "Together",
       Concurrent: "They crossed",
       wasted: "oh no!",
+      undecided: "maybe",
       rebook: "repack",
       includes: "has read",
       higher: "later",

@@ -37,6 +37,8 @@ export interface Site {
 export interface Flight {
   readonly value: string;
   readonly fate: "kept" | "contested" | "replaced" | "lost";
+  /** How long the client waited for the acknowledgment. */
+  readonly wait: Micros;
 }
 
 export interface Ocean {
@@ -51,7 +53,8 @@ export interface Ocean {
 
 interface Seen {
   readonly got: Readonly<Record<NodeId, readonly Write[]>>;
-  readonly paid: Readonly<Record<NodeId, string>>;
+  readonly paid: Readonly<Record<NodeId, Omit<Flight, "fate">>>;
+  readonly calledAt: Readonly<Record<NodeId, Micros>>;
 }
 
 const MAX_LEADERS = 3;
@@ -68,16 +71,26 @@ function withWrites(seen: Seen, leader: NodeId, writes: readonly Write[] = []): 
 
 export const ocean = defineChecks<typeof logEvents, LeaderMessage>().defineMetric<Seen>({
   id: "ocean",
-  start: () => ({ got: {}, paid: {} }),
+  start: () => ({ got: {}, paid: {}, calledAt: {} }),
   on: {
     log: {
       written: (seen, { key, write }, { node }) =>
         key === "x" ? withWrites(seen, node, [write]) : seen,
     },
     deliver: { Changes: (seen, { rows }, { node }) => withWrites(seen, node, rows["x"]) },
-    return: (seen, { node, data: { operation, outcome } }) =>
+    call: (seen, { node, time }) => ({ ...seen, calledAt: { ...seen.calledAt, [node]: time } }),
+    return: (seen, { node, time, data: { operation, outcome } }) =>
       outcome === "ok" && operation.f === "write" && operation.key === "x"
-        ? { ...seen, paid: { ...seen.paid, [node]: formatValue(operation.value) } }
+        ? {
+            ...seen,
+            paid: {
+              ...seen.paid,
+              [node]: {
+                value: formatValue(operation.value),
+                wait: time - (seen.calledAt[node] ?? time),
+              },
+            },
+          }
         : seen,
   },
   read: () => [],
@@ -121,7 +134,10 @@ export const ocean = defineChecks<typeof logEvents, LeaderMessage>().defineMetri
         rule: routing === "home" ? "home" : rule,
         sites,
         flights: Object.fromEntries(
-          Object.entries(paid).map(([client, value]) => [client, { value, fate: fateOf(value) }]),
+          Object.entries(paid).map(([client, one]) => [
+            client,
+            { ...one, fate: fateOf(one.value) },
+          ]),
         ),
       },
     };

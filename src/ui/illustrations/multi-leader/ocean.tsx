@@ -8,11 +8,11 @@ import {
   Bubble,
   Chip,
   color,
+  Emblem,
   hueOf,
   Link,
   Person,
   SCENERY,
-  Speech,
   useEnvironment,
   type Drawing,
   type PictureProps,
@@ -22,6 +22,8 @@ import { Busy } from "./parts/Busy.tsx";
 import { Card, LEADER_HUES } from "./parts/Card.tsx";
 import { Coasts, Sailboat } from "./parts/Coasts.tsx";
 import { Edit } from "./parts/Edit.tsx";
+import { Photos } from "./parts/Photos.tsx";
+import { Remark } from "./parts/Remark.tsx";
 import { Building, BUILDING, hasArrivals, MOODS, Ticket } from "./parts/Shore.tsx";
 import { Strip } from "./parts/Strip.tsx";
 import { Verdict } from "./parts/Verdict.tsx";
@@ -79,6 +81,8 @@ function knowledgeOf({ sites, rule }: Ocean): string | null {
   return `${site.id} already had ${site.got[0]!.value}\nwhen it accepted ${site.got[1]!.value}`;
 }
 
+const hasNuts = ({ value }: { readonly value: string }) => value.includes("nuts");
+
 function Trip({ facts, width, height, time, messages, deciding }: PictureProps<Ocean>) {
   const { nodeOf, isCut, actionOn, you, isForChild } = useEnvironment();
   const { sites, rule, flights } = facts;
@@ -95,7 +99,7 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
   const cardOf = (label: string, from: string) =>
     sites.find(({ id }) => id === from)?.got.findLast(({ value }) => value === label);
   const news = messages.filter(({ label }) => label !== "no news");
-  const flying = news.filter(({ fate }) => fate === "flying");
+  const flying = news.filter(({ fate, from }) => fate === "flying" && from !== deciding);
   const unlanded = news.filter(({ fate }) => fate !== "arrived");
   // The island's cables have no room for postcards, so a write in flight has its vector in its label.
   const stamped = news.map((one) => {
@@ -110,18 +114,37 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
     (rule === "overwrite" || rule === "home") && new Set(plans).size > 1 && !isCrossing;
   const featured =
     rule === "merge" ? (sites.find(({ row }) => row.length > 1) ?? sites[0]) : sites[1];
+  const canCut = actionOn({ type: "link", from: "c1", to: "n2" }) !== null;
+  const hasPhotos = isWide && disagrees && rule === "overwrite" && !canCut && !isCut("c1", "n2");
+  const hasConflict = rule === "home" && sites.some(({ row }) => row.length > 1);
+  const areNutsGone =
+    !nodeOf("c2")?.outcomes?.latest.text.includes("nuts") &&
+    rule === "merge" &&
+    sites.every(({ row, got }) => got.some(hasNuts) && !row.some(hasNuts));
   // The boat leaves before a comparison or a cable needs its place.
   const isCalm =
     !hasIsland &&
     !disagrees &&
     !isCut("c1", "n2") &&
-    actionOn({ type: "link", from: "c1", to: "n2" }) === null &&
+    !canCut &&
     (deciding !== null || sites.every(({ got }) => got.length < 2));
 
   return (
     <>
       <Coasts width={width} height={height} coast={coast} />
       {isCalm && <Sailboat x={width / 2} y={height - 34 * props} scale={props} />}
+      {areNutsGone && (
+        <At x={width / 2} y={height - 54 * scale} scale={scale}>
+          <Emblem name="peanuts" x={-22} y={-16} size={46} />
+          <Sailboat x={0} y={0} scale={1.6} hasJib={false} />
+          <Bubble x={-22} y={-78} shift={22} text="Aw, nuts." size={15} />
+        </At>
+      )}
+      {hasPhotos && (
+        <At x={width / 2} y={270}>
+          <Photos flights={flights} />
+        </At>
+      )}
       {hasIsland && (
         <ellipse
           cx={width / 2}
@@ -159,7 +182,7 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
         const flight = rule === "merge" ? undefined : flights[client];
         const isKnown = deciding === null || deciding === leader;
         const own = sites[side];
-        const gap = isKnown && own && hasArrivals(own, rule) ? 26 * scale : 0;
+        const gap = isKnown && own && hasArrivals(own, rule) ? 30 * scale : 0;
         const usesFar =
           (rule === "home" && far === "n1") ||
           ((rule === "overwrite" || rule === "home") &&
@@ -169,29 +192,22 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
         const [ticketX, ticketY] = mirror(side, ticket);
         const bubble = isWide
           ? ({
-              x: mirror(side, [person[0] - 24, 0])[0],
-              y: y - 58,
+              x: mirror(side, [person[0] - 27, 0])[0],
+              y: y - 42,
+              shift: -6,
               side: side ? "right" : "left",
             } as const)
           : ({
-              x: mirror(side, [76, 0])[0],
+              x: mirror(side, [79, 0])[0],
               y: y - 30,
               side: "above",
-              shift: side ? 12 : -12,
+              shift: side ? 15 : -15,
             } as const);
         const heard = nodeOf(client)?.outcomes?.latest.text ?? "";
-        // The ticket already shows what a client has paid for.
         const isSaved = heard.includes("paid") && !nodeOf(client)?.waitingSince;
         // A lost write is silent, so its client stays cheerful until the next read. A child sees the calendar.
         const isUnaware = isSaved && flight?.fate === "lost" && !isForChild;
-        const isOutdated =
-          flight?.fate === "replaced" &&
-          heard === `I see ${flight.value}` &&
-          !nodeOf(client)?.waitingSince;
         const hasNutsBack = heard.includes("nuts") && nodeOf(client)?.annotation === "wrong";
-        const hasReadList =
-          rule === "merge" && nodeOf(client)?.outcomes?.latest.note === "just read";
-        const hasList = rule === "merge" && heard !== "" && !nodeOf(client)?.waitingSince;
         return (
           <g key={client}>
             <Cable
@@ -242,40 +258,9 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
               }
             />
             <Chip x={x} y={y + tall / 2 + 8} text={client} size={size} />
-            {isKnown &&
-              (hasNutsBack ? (
-                <Bubble
-                  {...bubble}
-                  text={side ? "I’ll buy nuts!" : "Nuts again?"}
-                  hue="bad"
-                  size={size}
-                />
-              ) : hasList ? (
-                <Bubble
-                  {...bubble}
-                  text={
-                    hasReadList
-                      ? `I see ${heard.replaceAll("+", ", ")}`
-                      : heard.startsWith("I see")
-                        ? heard
-                        : "List saved!"
-                  }
-                  hue="good"
-                  size={size}
-                  max={106}
-                />
-              ) : isSaved ? (
-                flight && isUnaware ? (
-                  <Bubble {...bubble} text={`${flight.value}, here\nI come!`} size={size} />
-                ) : (
-                  flight?.fate === "kept" &&
-                  !hasIsland && <Bubble {...bubble} text="It says “done”!" hue="good" size={size} />
-                )
-              ) : flight?.fate === "lost" && heard.startsWith("I see") ? (
-                <Bubble {...bubble} text={"But it said\n“done”!"} hue="bad" size={size} />
-              ) : (
-                !isOutdated && <Speech id={client} {...bubble} size={size} max={106} />
-              ))}
+            {isKnown && !hasIsland && (
+              <Remark id={client} {...{ rule, flight, disagrees, size }} {...bubble} />
+            )}
             {rule === "merge" && own && (
               <At x={ticketX} y={ticketY} scale={props}>
                 <Edit site={own} />
@@ -296,6 +281,7 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
         !isCrossing &&
         !deciding &&
         !knowledge &&
+        !areNutsGone &&
         !isCut("n1", "n2") &&
         [0, 1].map((side) => {
           // A write that has crossed leaves an arrow behind.
@@ -328,18 +314,18 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
             )
           );
         })}
-      {disagrees && (
+      {(disagrees || hasConflict) && (
         <Chip
           x={width / 2}
           y={height - (isWide ? 44 : 30)}
-          text={`They disagree:\n${plans.join(" or ")}?`}
+          text={hasConflict ? "Conflict!" : `They disagree:\n${plans.join(" or ")}?`}
           hue="bad"
           look="solid"
           size={isWide ? 18 : 13}
         />
       )}
       {knowledge && !disagrees && (
-        <Chip x={width / 2} y={52} text={knowledge} hue="good" size={18} />
+        <Chip x={width / 2} y={52} text={knowledge} hue="gray" size={18} />
       )}
       {!hasIsland && !deciding && featured && (
         <At x={width / 2} y={seaY} scale={scale}>
@@ -347,7 +333,7 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
         </At>
       )}
       {hasIsland && isWide && (
-        <At x={width / 2} y={cableY + 78} scale={1.25}>
+        <At x={width / 2} y={cableY + 72} scale={1.2}>
           <Verdict site={sites[2]!} rule={rule} />
         </At>
       )}

@@ -17,11 +17,11 @@ import {
   type Point,
 } from "../kit/index.ts";
 
-/** Each link is two digits. A ring's links go one way. `route` is the first link that L4's write takes. */
+/** Each link is two digits. A ring's links go one way. L4 sends its write on each link that starts with 4. */
 const TOPOLOGIES = [
-  { name: "Ring", links: ["12", "23", "34", "41"], route: "41" },
-  { name: "Star", links: ["41", "12", "13"], route: "41" },
-  { name: "All-to-all", links: ["12", "13", "41", "23", "34", "42"], route: "42" },
+  { name: "Ring", links: ["12", "23", "34", "41"] },
+  { name: "Star", links: ["41", "12", "13"] },
+  { name: "All-to-all", links: ["12", "13", "41", "23", "43", "42"] },
 ];
 const PLACES: Readonly<Record<string, Point>> = {
   1: [0, -1.6],
@@ -34,28 +34,37 @@ const PLACES: Readonly<Record<string, Point>> = {
 const STAR: typeof PLACES = { 1: [0, 0.3], 2: [0.95, 1.6], 3: [0, -1.6], 4: [-0.95, 1.6] };
 
 function Picture({ width, height }: PictureProps<object>) {
-  const [reach, radius, size] = width > 500 ? [78, 27, 20] : [42, 16, 14];
+  const [reach, radius, size] = width > 500 ? [74, 27, 20] : [39, 16, 14];
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.water }} />
-      {TOPOLOGIES.map(({ name, links, route }, i) => {
+      {TOPOLOGIES.map(({ name, links }, i) => {
         const places = name === "Star" ? STAR : PLACES;
         const placeOf = (digit: string): Point => [
           places[digit]![0] * reach,
           places[digit]![1] * reach,
         ];
-        const isBlocked = route.endsWith("1");
+        const isBlocked = !links.includes("42");
         return (
           <At key={name} x={(width * (i + 0.5)) / 3} y={height / 2}>
+            <rect
+              x={0.35 * size - width / 6 - 2}
+              y={8 - height / 2}
+              width={width / 3 + 4 - 0.7 * size}
+              height={height - 16}
+              rx={2 * size}
+              strokeWidth={size / 4}
+              style={{ fill: SCENERY.grass, stroke: SCENERY.sand }}
+            />
             <Text
-              y={-0.42 * height}
+              y={38 - height / 2}
               text={`${name}${width > 500 ? ": " : "\n"}${links.length} links`}
               size={size + 2}
               weight={800}
             />
             {links.map((link) => {
               const [from, to] = [placeOf(link[0]!), placeOf(link[1]!)];
-              if (link === route)
+              if (link.startsWith("4"))
                 return (
                   <Arrow
                     key={link}
@@ -63,7 +72,7 @@ function Picture({ width, height }: PictureProps<object>) {
                     to={to}
                     gap={1.3 * radius}
                     width={5}
-                    hue={isBlocked ? "bad" : "good"}
+                    hue={link.endsWith("1") ? "bad" : "good"}
                   />
                 );
               if (name === "Ring")
@@ -102,16 +111,16 @@ function Picture({ width, height }: PictureProps<object>) {
                   />
                 </g>
                 <Text y={-0.45 * radius} text={`L${digit}`} size={size} fill={SURFACE} />
-                {width > 500 && (digit === "4" || (digit === "2" && !isBlocked)) && (
+                {width > 500 && (digit === "4" || (digit !== "1" && !isBlocked)) && (
                   <Explained as="The write: this leader has it">
-                    <Envelope y={0.62 * radius} size={34} hue="green" />
+                    <Envelope y={0.55 * radius} size={27} hue="green" />
                   </Explained>
                 )}
                 {digit === "1" && <Mark kind="cross" x={1.1 * radius} y={-1.1 * radius} />}
               </At>
             ))}
             <Chip
-              y={0.42 * height}
+              y={height / 2 - 38}
               text={isBlocked ? "Blocked" : "Gets through"}
               hue={isBlocked ? "bad" : "good"}
               look="solid"

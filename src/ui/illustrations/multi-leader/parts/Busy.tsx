@@ -60,8 +60,18 @@ export function Busy({ facts, width, height, time, messages }: PictureProps<Ocea
   };
   const cables = [
     { a: "n1", b: "n2", from: port(0, 1, -0.7), to: port(1, -1, -0.7) },
-    { a: "n1", b: "n3", from: port(0, 1, 0.3), to: port(2, -0.4, -1.5) },
-    { a: "n2", b: "n3", from: port(1, -1, 0.3), to: port(2, 0.4, -1.5) },
+    {
+      a: "n1",
+      b: "n3",
+      from: port(0, 1, 0.3),
+      to: isWide ? port(2, -1, -0.5) : port(2, -0.4, -1.5),
+    },
+    {
+      a: "n2",
+      b: "n3",
+      from: port(1, -1, 0.3),
+      to: isWide ? port(2, 1, -0.5) : port(2, 0.4, -1.5),
+    },
   ].slice(0, sites.length > 2 ? 3 : 1);
   const flying = messages.filter(({ fate, label }) => fate === "flying" && label !== "no news");
   const mail = { messages: flying, hasLabel: false };

@@ -10,6 +10,7 @@ import {
   SURFACE,
   Text,
   tint,
+  useEnvironment,
   type Hue,
 } from "../../kit/index.ts";
 
@@ -27,6 +28,13 @@ export const EMBLEMS: Readonly<Record<string, string>> = {
 };
 
 export const formatTime = (micros: number): string => `${(micros / 1e6).toFixed(1)} s`;
+
+/** Formats a timestamp. A child sees a time of day, with an hour for each second. */
+export function formatStamp(micros: number, isForChild: boolean): string {
+  if (!isForChild) return formatTime(micros);
+  const minutes = Math.max(0, Math.round((60 * micros) / 1e6));
+  return `${Math.floor(minutes / 60) % 12 || 12}:${String(minutes % 60).padStart(2, "0")}`;
+}
 
 /** Returns how far a vector's counter is from the vector's center. */
 export const counterX = ({ length }: readonly number[], index: number, isRoomy = false): number =>
@@ -118,13 +126,16 @@ interface CardProps {
 /** Draws a write, 56 by 74 units. */
 export function Card({ card, rule, isLab }: CardProps) {
   const { value } = card;
+  const { isForChild } = useEnvironment();
   if (rule === "merge" && !isLab)
     return (
       <>
         <List items={value.split("+")} pitch={17} />
-        <At y={27}>
-          <Counters vector={card.vector} />
-        </At>
+        {!isForChild && (
+          <At y={27}>
+            <Counters vector={card.vector} />
+          </At>
+        )}
       </>
     );
   const hue = hueOf(value);
@@ -155,11 +166,18 @@ export function Card({ card, rule, isLab }: CardProps) {
       />
       <Text y={hasStamp ? 8 : 25} text={value} weight={800} />
       <At y={26}>
-        {isLab && rule !== "timestamps" && <Text text={card.by} size={13} hue="gray" />}
+        {isLab && rule !== "timestamps" && (
+          <Explained
+            as="Origin: the leader that accepted this write"
+            forChild="House: where this card came from"
+          >
+            <Text text={`(${card.by})`} size={13} hue="gray" />
+          </Explained>
+        )}
         {!isLab && rule === "vectors" && <Counters vector={card.vector} />}
         {rule === "timestamps" && (
           <Explained as="Timestamp: the clock’s time when a leader accepted this write">
-            <Text text={formatTime(card.at)} size={13} hue={hue} />
+            <Text text={formatStamp(card.at, isForChild && !isLab)} size={13} hue={hue} />
           </Explained>
         )}
       </At>

@@ -1,12 +1,15 @@
 import { At, EDGE, SCENERY, SURFACE } from "../../kit/index.ts";
 
-/** Draws a sailboat. The origin is the middle of its deck. */
-export function Sailboat(place: Record<"x" | "y" | "scale", number>) {
+/** Draws a sailboat, whose jib can make way for a passenger. The origin is the middle of its deck. */
+export function Sailboat({
+  hasJib = true,
+  ...place
+}: Record<"x" | "y" | "scale", number> & { readonly hasJib?: boolean }) {
   return (
     <At {...place}>
       <g strokeWidth={1.4} style={{ stroke: EDGE }}>
         <path d="M0 0 V-48 Q20 -30 24 -6 H0" style={{ fill: SURFACE }} />
-        <path d="M-4 -38 V-6 H-22 Z" style={{ fill: SCENERY.sun }} />
+        {hasJib && <path d="M-4 -38 V-6 H-22 Z" style={{ fill: SCENERY.sun }} />}
         <path d="M-28 0 H28 l-9 12 H-19 Z" style={{ fill: SCENERY.wood }} />
       </g>
     </At>

@@ -47,7 +47,7 @@ export function Building({ site, rule, hue, time, isHidden, isLab }: BuildingPro
   // Three siblings have room for only their names.
   const isList = isLab && row.length > 2;
   const cards = isHidden ? [] : row.slice(0, isList ? 3 : 2);
-  const hasClock = rule === "timestamps" && clock !== undefined;
+  const hasClock = rule === "timestamps" && clock !== undefined && !isForChild;
   const note =
     you === id
       ? " (you)"
@@ -87,10 +87,7 @@ export function Building({ site, rule, hue, time, isHidden, isLab }: BuildingPro
           weight={800}
         />
         {hasClock && (
-          <Explained
-            as="Clock: the time right now, according to this leader"
-            forChild="Clock: what time it is here"
-          >
+          <Explained as="Clock: the time right now, according to this leader">
             <rect
               x={isLab ? 2 : 14}
               y={-61.5}
@@ -128,8 +125,17 @@ export function Building({ site, rule, hue, time, isHidden, isLab }: BuildingPro
       </Clickable>
       {hasArrivals(site, rule) && !isHidden && (
         <At y={59}>
+          <rect
+            x={-62}
+            y={-15}
+            width={124}
+            height={30}
+            rx={3}
+            strokeWidth={1.3}
+            style={{ fill: SCENERY.wall, stroke: EDGE }}
+          />
           <Explained
-            as="Arrival order: first, then second. A crossed-out write was dropped"
+            as="Arrival order: the second write overwrote the first"
             forChild="First and next: a crossed-out pick was thrown away"
           >
             <Arrow from={[-6, 0]} to={[6, 0]} hue="ink" width={1.2} />
@@ -155,7 +161,7 @@ export function Building({ site, rule, hue, time, isHidden, isLab }: BuildingPro
 export const MOODS = {
   kept: undefined,
   contested: "worried",
-  replaced: "worried",
+  replaced: "neutral",
   lost: "sad",
 } as const;
 

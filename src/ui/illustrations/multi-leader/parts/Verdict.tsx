@@ -1,7 +1,7 @@
 /** Shows how a leader compared the latest write with what it had, or how it merges its siblings. */
 import type { Ocean, Postcard, Site } from "../../../../protocols/multi-leader/illustrations.ts";
 import { At, Chip, Panel, Text, tint, useEnvironment } from "../../kit/index.ts";
-import { Counters, counterX, formatTime, LEADER_HUES, List } from "./Card.tsx";
+import { Counters, counterX, formatStamp, LEADER_HUES, List } from "./Card.tsx";
 
 const includes = (a: Postcard, b: Postcard) => a.vector.every((count, i) => count >= b.vector[i]!);
 const itemsOf = ({ value }: Postcard) => value.split("+");
@@ -57,11 +57,17 @@ interface VerdictProps {
 
 /** Draws the comparison. For a write that resolves two siblings, it shows how the vector was made. */
 export function Verdict({ site, rule, isRoomy = false }: VerdictProps) {
-  const { nameOf } = useEnvironment();
+  const { nameOf, isForChild } = useEnvironment();
   if (rule === "merge") return <Union site={site} isRoomy={isRoomy} />;
   const latest = site.got.at(-1);
   const earlier = site.got.slice(0, -1);
   if (!latest || earlier.length === 0 || (rule !== "vectors" && rule !== "timestamps")) return null;
+  if (isForChild && rule === "vectors")
+    return site.row.length > 1 ? (
+      <Chip text={"They crossed.\nKeep both!"} hue="warning" size={14} />
+    ) : (
+      <Chip text={"One plan.\nHooray!"} hue="good" size={14} />
+    );
   const rivals =
     rule === "vectors"
       ? earlier.filter((one) => !earlier.some((other) => other !== one && includes(other, one)))
@@ -85,7 +91,9 @@ export function Verdict({ site, rule, isRoomy = false }: VerdictProps) {
       : isResolved
         ? `The max, plus\n1 for ${latest.by}`
         : rule === "vectors"
-          ? `${winner} replaces\n${cards.find(({ isKept }) => !isKept)?.value ?? "it"}`
+          ? !latest.isKept
+            ? `${latest.value} is older:\nignore it`
+            : `${winner} replaces\n${cards.find(({ isKept }) => !isKept)?.value ?? "it"}`
           : `${winner} has the\nhigher time`;
   return (
     <>
@@ -115,7 +123,7 @@ export function Verdict({ site, rule, isRoomy = false }: VerdictProps) {
               <Counters vector={card.vector} isRoomy={isRoomy} />
             ) : (
               <Chip
-                text={formatTime(card.at)}
+                text={formatStamp(card.at, isForChild)}
                 size={13}
                 hue="ink"
                 look={card.isKept ? "solid" : "open"}

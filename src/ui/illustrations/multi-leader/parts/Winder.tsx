@@ -3,6 +3,11 @@ import { Chip, Handle, Panel, Text, useEnvironment } from "../../kit/index.ts";
 
 const OFFSETS = [-1000, -500, -200, -50, 0, 50, 200, 500, 1000].map((ms) => 1000 * ms);
 
+const describeSkew = (seconds: number) =>
+  seconds === 0
+    ? "Clock: correct"
+    : `Clock: ${Math.abs(seconds)} s ${seconds > 0 ? "fast" : "slow"}`;
+
 export function Winder({ id, isWide }: { readonly id: string; readonly isWide: boolean }) {
   const setting = `clock ${id}`;
   const { dialFor, nodeOf } = useEnvironment();
@@ -15,10 +20,10 @@ export function Winder({ id, isWide }: { readonly id: string; readonly isWide: b
         <Chip
           x={isWide ? (id === "n1" ? -16 : 16) : 0}
           y={-14}
-          text={`Clock: ${Math.abs(skew)} s ${skew > 0 ? "fast" : "slow"}`}
+          text={describeSkew(skew)}
           hue="warning"
           look="solid"
-          size={isWide ? 18 : 13}
+          size={isWide ? 16 : 13}
         />
       )
     );
@@ -27,7 +32,7 @@ export function Winder({ id, isWide }: { readonly id: string; readonly isWide: b
   return (
     <>
       <Panel x={-reach - 16} y={-32} width={2 * reach + 32} height={48} />
-      <Text y={-21} text={`Clock: ${dial.format(dial.value)}`} size={isWide ? 15 : 13} />
+      <Text y={-21} text={describeSkew(dial.value / 1e6)} size={isWide ? 15 : 13} />
       <Handle
         setting={setting}
         stops={OFFSETS}
