@@ -65,7 +65,7 @@ export function ChallengeCard({ player }: Props) {
           </p>
         )}
       </div>
-      <Targets player={player} />
+      {!isGold && <Targets player={player} />}
       <Attempts player={player} />
     </section>
   );

@@ -51,7 +51,7 @@ export function ExerciseControls() {
         {failed && <Lightbulb aria-hidden="true" />}
         <div role="status">
           {hint ? <Text html={hint.text} /> : message()}
-          {met && !isShown && <Win />}
+          {status?.met && !isShown && <Win at={status.met.at} />}
         </div>
       </div>
       <div className={styles.time} data-done={met}>

@@ -1,18 +1,25 @@
 import { useEffect } from "react";
+import { useRun } from "../../components/lab-context.ts";
 import { StarBurst } from "../scenes/Stars.tsx";
 import { useIsChildTrack, useLessonPlayer } from "../scenes/use-lesson-player.ts";
 import { Confetti } from "./Confetti.tsx";
 import { photoKey, takePhoto } from "./photos.ts";
 
+interface WinProps {
+  /** When the goal was reached, in simulated µs. */
+  readonly at?: number;
+}
+
 /** Celebrates a solved exercise or role-play, and photographs it for the summary's album. */
-export function Win() {
+export function Win({ at = 0 }: WinProps) {
   const player = useLessonPlayer();
   const isChild = useIsChildTrack();
-  // The run plays on after a win, so the photo is taken as the learner leaves, before React redraws the stage.
+  const run = useRun((shown) => shown);
+  // The run plays on after a win, so the photo follows it. “Try again” rewinds the run before the win is cleared.
   useEffect(() => {
     const { id, scene } = player.state.getState();
-    return player.state.subscribe(() => takePhoto(photoKey(id, scene, isChild)));
-  }, [player, isChild]);
+    if (run.time >= at) takePhoto(photoKey(id, scene, isChild));
+  }, [player, isChild, run, at]);
   return (
     <>
       <StarBurst />

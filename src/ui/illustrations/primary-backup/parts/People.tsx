@@ -17,9 +17,11 @@ import {
 } from "../../kit/index.ts";
 import { Photo } from "./Photo.tsx";
 
+type Shown = Omit<Screen, "began" | "ended">;
+
 interface ClientProps {
   readonly id: string;
-  readonly screen: Screen | undefined;
+  readonly screen: Shown | undefined;
   /** Whether the album has lost this client's acknowledged photo. */
   readonly isRobbed: boolean;
   /** The height of the phone. The origin is its center. */
@@ -32,7 +34,7 @@ interface ClientProps {
   readonly isWorried?: boolean;
 }
 
-function wordsOn({ isUpload, isCover, photo, outcome }: Screen, isLab: boolean, readName: string) {
+function wordsOn({ isUpload, isCover, photo, outcome }: Shown, isLab: boolean, readName: string) {
   if (outcome === null) return { text: isUpload ? "Saving…" : "Wait…", hue: "gray" } as const;
   if (outcome === "unknown") return { text: "Gave up", hue: "warning" } as const;
   if (outcome !== "ok") return { text: "Failed", hue: "bad" } as const;

@@ -71,7 +71,8 @@ export function Mail({
   const ids = copies.map(({ id }) => id);
   const cast = layout.person > 0 ? [...ids, ...clients] : ids;
   const last = rounds.at(-1);
-  const isInternal = ({ from, to }: Traveler): boolean => ids.includes(from) && ids.includes(to);
+  const isInternal = ({ from, to }: Pick<Traveler, "from" | "to">): boolean =>
+    ids.includes(from) && ids.includes(to);
   // Between requests, an exercise's buttons and handles get the space above the replicas.
   const hasControls =
     actionOn({ type: "link", from: "n1", to: "n2" }) !== null ||
