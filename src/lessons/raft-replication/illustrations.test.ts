@@ -55,3 +55,13 @@ test("a booking of a later show doesn’t move the next one", () => {
     facts: { show: "Oslo", clients: [{ says: "Booked Oslo" }, { says: "Later: Rome" }] },
   });
 });
+
+test("only the servers that stored an overwritten booking report it as erased", () => {
+  const { trains } = factsAt("5-found-and-overwritten", 9.65);
+  expect(trains.map(({ erased }) => erased)).toEqual([null, null, "Lima", "Lima", null]);
+});
+
+test("a client is stuck behind a partition, but not during a healthy write", () => {
+  expect(factsAt("4-two-versions", 4.15).clients[0]!.isStuck).toBe(true);
+  expect(factsAt("2-stored-then-committed", 3.76).clients[0]!.isStuck).toBe(false);
+});

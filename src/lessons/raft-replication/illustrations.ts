@@ -15,6 +15,7 @@ import {
   hubOf,
   tourMetric,
   tourServerOf,
+  type Erased,
   type Groups,
   type Tour,
   type TourEntry,
@@ -38,6 +39,8 @@ export interface Train extends TourServer {
   readonly cargo: readonly Pick<TourEntry, "term" | "text">[];
   /** The city that it has applied. */
   readonly city: string | null;
+  /** The last city that was overwritten in its log. */
+  readonly erased: string | null;
 }
 
 export interface Yard extends Tour {
@@ -68,7 +71,7 @@ function voteOf(node: NodeState, hub: NodeState | undefined): Train["vote"] {
   return candidate.refused.includes(node.spec.id) ? "no" : null;
 }
 
-function yardOf(world: World, tour: Tour, focus: Yard["focus"]): Yard {
+function yardOf(world: World, tour: Tour, erased: Erased, focus: Yard["focus"]): Yard {
   const hub = hubOf(world);
   const leader = hub?.stateName === "leader" ? raftOf(hub) : null;
   const checks = new Map<number, AppendEntries>();
@@ -90,6 +93,7 @@ function yardOf(world: World, tour: Tour, focus: Yard["focus"]): Yard {
       after: append ? { index: append.prevLogIndex, term: append.prevLogTerm } : null,
       cargo: append?.entries.map(({ term, command }) => ({ term, text: nameOf(command) })) ?? [],
       city: city === undefined ? null : formatValue(city),
+      erased: erased[node.spec.id] ?? null,
     };
   });
   const running = serversOf(world).map(raftOf).find(Boolean);
@@ -106,13 +110,13 @@ function yardOf(world: World, tour: Tour, focus: Yard["focus"]): Yard {
 }
 
 function trainsMetric(id: string, focus: Yard["focus"], only?: readonly NodeId[]) {
-  return tourMetric(id, (world, tour): Illustration<Yard> | null => {
+  return tourMetric(id, (world, tour, erased): Illustration<Yard> | null => {
     if (serversOf(world).length > TRACKS) return null;
-    const yard = yardOf(world, tour, focus);
+    const yard = yardOf(world, tour, erased, focus);
     return {
       type: "illustration",
       name: "raft-replication/trains",
-      title: "Each server’s log",
+      title: "The servers’ logs",
       facts: { ...yard, trains: yard.trains.filter((train) => only?.includes(train.id) ?? true) },
     };
   });

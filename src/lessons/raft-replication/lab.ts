@@ -82,7 +82,7 @@ export const lab: LabGuide = {
       text: {
         five: "Turn off “check the line before.” Let a friend sleep for a while, then wake them as the captain falls asleep. What’s missing?",
         student:
-          "Turn off the log matching check. Crash a follower, wait, crash the leader, and restart the follower. Do the logs still match?",
+          "Turn off the consistency check. Crash a follower, wait, crash the leader, and restart the follower. Do the logs still match?",
       },
     },
   ],

@@ -25,7 +25,7 @@ export const rules: readonly Rule[] = [
   },
   {
     id: "log-matching-check",
-    label: "log matching check",
+    label: "consistency check",
     eli5: "Before you copy a line, check that the line before it matches. Otherwise, the notebooks can end up with different plans.",
     expert:
       "A follower rejects AppendEntries unless its entry at prevLogIndex has the term prevLogTerm. Without this rule, logs can diverge, and servers can apply different commands at the same index.",

@@ -3,6 +3,8 @@ import {
   formatValue,
   lastIndex,
   nodeSelectors,
+  SECOND,
+  termAt,
   type ClientContext,
   type Illustration,
   type NodeId,
@@ -11,7 +13,8 @@ import {
   type VisualMetric,
   type World,
 } from "#sdk";
-import { appliedIn, logIn, raftOf, serversOf } from "./selectors.ts";
+import type { Command } from "./messages.ts";
+import { appliedIn, logIn, raftBefore, raftOf, serversOf } from "./selectors.ts";
 import { nameOf } from "./view.ts";
 
 export interface TourEntry {
@@ -34,6 +37,8 @@ export interface TourClient {
   readonly id: NodeId;
   readonly says: string | null;
   readonly state: "idle" | "waiting" | "served" | "failed" | "misled";
+  /** Whether it has been waiting for longer than a healthy cluster takes. */
+  readonly isStuck?: boolean;
   /** The city that its last request returned, if that was a read of the next show. */
   readonly flewTo: string | null;
 }
@@ -53,6 +58,9 @@ interface Booking {
   readonly rank: number;
 }
 
+/** The city of the last booking that was overwritten in each server's log. */
+export type Erased = Readonly<Record<NodeId, string>>;
+
 interface History {
   /** The latest bookings, oldest first. */
   readonly bookings: readonly Booking[];
@@ -63,11 +71,13 @@ interface History {
   /** Each client's latest request, with the bookings that were confirmed when it began. */
   readonly requests: Readonly<Record<NodeId, Request>>;
   readonly leaders: Tour["leaders"];
+  readonly erased: Erased;
 }
 
 interface Request {
   readonly op: number;
   readonly isOpen: boolean;
+  readonly since: number;
   readonly before: History["confirmed"];
   readonly isStale?: boolean;
 }
@@ -78,10 +88,25 @@ const KEPT = 7;
 const REMEMBERED = 32;
 /** The key of the next show. Any other key is a later show. */
 const NEXT = "x";
+const PATIENCE = 0.6 * SECOND;
 
 const clients = nodeSelectors<ClientContext>("client");
 
+const isWrite = (command: Command) => command.is === "operation" && command.operation.f === "write";
+
+/** Returns the last write that this step overwrote in a server's log. */
+function erasedIn(step: StepView) {
+  const [before, after] = [raftBefore(step)?.log, raftOf(step.node)?.log];
+  if (!before || before === after || before.baseIndex !== after?.baseIndex) return undefined;
+  return before.entries.findLast(
+    ({ term, command }, i) => isWrite(command) && termAt(after, before.baseIndex + i + 1) !== term,
+  );
+}
+
 function recordServer(history: History, node: NodeState, step: StepView): History {
+  const lost = erasedIn(step);
+  if (lost)
+    history = { ...history, erased: { ...history.erased, [node.spec.id]: nameOf(lost.command) } };
   for (const { command } of appliedIn(step)) {
     if (command.is !== "operation") continue;
     const { bookings, applied } = history;
@@ -100,7 +125,7 @@ function recordServer(history: History, node: NodeState, step: StepView): Histor
     : history;
 }
 
-function record(history: History, step: StepView): History {
+function record(history: History, step: StepView, world: World): History {
   const { node } = step;
   if (!node) return history;
   const client = clients.getContext(node);
@@ -120,7 +145,7 @@ function record(history: History, step: StepView): History {
     isStale = (booking?.rank ?? 0) < (known.before[key]?.rank ?? 0);
     if (booking && booking.rank > (newest?.rank ?? 0)) confirmed = { ...confirmed, [key]: booking };
   }
-  const request = { op, isOpen, before: confirmed, isStale };
+  const request = { op, isOpen, since: world.time, before: confirmed, isStale };
   return { ...history, confirmed, requests: { ...history.requests, [id]: request } };
 }
 
@@ -132,12 +157,17 @@ function requestText({ f, key = NEXT, value }: NonNullable<ClientContext["operat
   return `${f === "add" ? "Add" : "Remove"} ${String(value)}…`;
 }
 
-function clientOf(node: NodeState, { requests }: History): TourClient {
+function clientOf(node: NodeState, { requests }: History, now: number): TourClient {
   const { id } = node.spec;
   const { operation, last } = clients.getContext(node) ?? {};
   const quiet = { id, flewTo: null };
   if (operation && node.calls.length > 0)
-    return { ...quiet, says: requestText(operation), state: "waiting" };
+    return {
+      ...quiet,
+      says: requestText(operation),
+      state: "waiting",
+      isStuck: now - (requests[id]?.since ?? now) > PATIENCE,
+    };
   if (!last) return { ...quiet, says: node.status === "crashed" ? "Offline" : null, state: "idle" };
   const { f, key = NEXT, value } = last.operation;
   if (last.outcome !== "ok") {
@@ -167,7 +197,7 @@ export function tourServerOf(node: NodeState): TourServer {
       index: lastIndex(log) - length + i + 1,
       term,
       text: nameOf(command),
-      isWrite: command.is === "operation" && command.operation.f === "write",
+      isWrite: isWrite(command),
     })),
   };
 }
@@ -188,20 +218,31 @@ export function hubOf(world: World): NodeState | undefined {
 /** Creates a metric that follows the tour and passes it to `draw`. */
 export function tourMetric<Facts>(
   id: string,
-  draw: (world: World, tour: Tour) => Illustration<Facts> | null,
+  draw: (world: World, tour: Tour, erased: Erased) => Illustration<Facts> | null,
 ): VisualMetric<History> {
   return {
     id,
     current: true,
-    start: () => ({ bookings: [], applied: {}, confirmed: {}, requests: {}, leaders: [] }),
+    start: () => ({
+      bookings: [],
+      applied: {},
+      confirmed: {},
+      requests: {},
+      leaders: [],
+      erased: {},
+    }),
     observe: record,
     read: () => [],
     figure: (history, world) =>
-      draw(world, {
-        show: history.confirmed[NEXT]?.city ?? null,
-        clients: clients.all(world).map((node) => clientOf(node, history)),
-        leaders: history.leaders,
-      }),
+      draw(
+        world,
+        {
+          show: history.confirmed[NEXT]?.city ?? null,
+          clients: clients.all(world).map((node) => clientOf(node, history, world.time)),
+          leaders: history.leaders,
+        },
+        history.erased,
+      ),
   };
 }
 

@@ -34,14 +34,15 @@ function countedBy({ log }: Train): number[] {
   return [write, isNeeded ? last : undefined].flatMap((entry) => entry?.index ?? []);
 }
 
-/** Returns whether a message carries only the entry that a train already ends in. */
+/** Returns whether a message carries only the entries that a train already ends in. */
 function isRepeat({ label, from }: Traveler, { id, log, after, cargo }: Train): boolean {
   const last = log.at(-1);
   return (
     from !== id &&
-    label === `copy ${last?.text}` &&
-    after?.index === last!.index - 1 &&
-    cargo[0]?.term === last!.term
+    label.startsWith("copy") &&
+    last !== undefined &&
+    after?.index === last.index - cargo.length &&
+    cargo.at(-1)?.term === last.term
   );
 }
 
@@ -202,7 +203,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
       {!isShort && (
         <At y={banner + sizes.header / 2}>
           {lead > 0 && <Text x={36} text="calendar" hue="gray" size={13} />}
-          <Text x={lead + 10} anchor="start" text="index" hue="gray" size={13} />
+          <Text x={lead > 0 ? lead + 36 : 10} anchor="start" text="index" hue="gray" size={13} />
           {Array.from({ length: Math.min(columns, longest) }, (_, i) => (
             <Text key={i} x={xOf(first + i)} text={String(first + i)} size={isWide ? 16 : 13} />
           ))}

@@ -11,10 +11,11 @@ import {
   Mark,
   SCENERY,
   SURFACE,
+  Text,
   useEnvironment,
   type Traveler,
 } from "../../kit/index.ts";
-import { Calendar, Car, Engine, Track, Tunnel } from "./Stock.tsx";
+import { Calendar, Car, Engine, Track, Tunnel, Wreck } from "./Stock.tsx";
 import { hueOfMessage, isReply, wordFor } from "./traffic.ts";
 import { withReason } from "./votes.ts";
 
@@ -70,6 +71,9 @@ function Delivery({ train, yard, layout, message }: RowProps & { message: Travel
     if (message.label === "no match" && last && !you)
       lines[1] = `I end at ${last.index} · t${last.term}`;
   }
+  const asked = yard.trains.find(({ id }) => id === message.from)?.log.at(-1);
+  if (isFull && asked && wordFor(message) === "vote?")
+    lines[1] = `${message.from} ends at ${asked.index} · t${asked.term}`;
   const shown = lines.length > 2 ? lines.toSpliced(1, 1) : lines;
   const length = cars.length * pitch + Math.max(...shown.map((line) => measure(line, size))) + 12;
   const far = trunk - length - (isBack && isWide ? 26 : 0);
@@ -130,20 +134,6 @@ function Signal(props: RowProps) {
   if (message) return <Delivery {...props} message={message} />;
   if (train.role === "down") return <Chip {...place} text="down" />;
   if (deciding !== null) return null;
-  if (
-    !isLab &&
-    train.city &&
-    train.log[0]?.index === 1 &&
-    train.log.every(({ text }) => text !== train.city)
-  )
-    return (
-      <Chip
-        {...place}
-        text={`${train.city}${isWide ? " was " : "\n"}erased!`}
-        hue="bad"
-        look="solid"
-      />
-    );
   if (train.isCutOff && !layout.isSplit)
     return (
       <Chip
@@ -162,10 +152,18 @@ function Signal(props: RowProps) {
         size={isWide ? 18 : 13}
       />
     );
+  if (train.role === "asking")
+    return <Chip {...place} text={isWide ? "wants votes" : "asks"} hue="ink" look="solid" />;
+  if (isLab || !train.erased || tail + 66 > trunk) return null;
+  // Erasing a booking is a failure only if it was confirmed.
+  const hue = train.erased === yard.show ? "bad" : "gray";
+  if (!isWide || isForChild)
+    return <Chip {...place} text={`${train.erased}\nerased!`} hue={hue} look="solid" />;
   return (
-    train.role === "asking" && (
-      <Chip {...place} text={isWide ? "wants votes" : "asks"} hue="ink" look="solid" />
-    )
+    <At x={Math.min(tail + 70, trunk - 90)}>
+      <Wreck city={train.erased} hue={hue} />
+      <Text x={38} anchor="start" text="erased!" hue={hue} size={16} />
+    </At>
   );
 }
 
@@ -182,6 +180,7 @@ export function Row(props: RowProps) {
   const isUnknown = deciding !== null && deciding !== train.id && !hasAcknowledged;
   // A request for a vote, or a rejection, tells the learner the term at the end of its sender's log.
   const told = (train.role === "asking" || message?.label === "no match") && train.log.at(-1);
+  const tunnel = told ? (told.index - first) * pitch - 22 : (isWide ? 4 : 2) * pitch;
   const width = pitch - (isWide ? 7 : 3);
   const isLeftBehind = useEnvironment().isLab && first > 1 && endOf(train) < first;
   const compacted = train.baseIndex - first + 1;
@@ -221,22 +220,22 @@ export function Row(props: RowProps) {
       <At x={lead + engine / 2 + 6}>
         <Engine server={train} width={engine} height={car} />
       </At>
-      {isUnknown &&
-        (told ? (
-          <At x={xOf(told.index)}>
-            <Car
-              entry={{ ...told, text: "?" }}
-              width={width}
-              height={car}
-              isCommitted={false}
-              conflicts={false}
-            />
-          </At>
-        ) : (
-          <At x={xOf(first + 0.6)}>
-            <Tunnel width={2 * pitch} height={car} />
-          </At>
-        ))}
+      {isUnknown && tunnel > 0 && (
+        <At x={xOf(first - 0.45) + tunnel / 2}>
+          <Tunnel width={tunnel} height={car} />
+        </At>
+      )}
+      {isUnknown && told && (
+        <At x={xOf(told.index)}>
+          <Car
+            entry={{ ...told, text: "?" }}
+            width={width}
+            height={car}
+            isCommitted={false}
+            conflicts={false}
+          />
+        </At>
+      )}
       {isLeftBehind && (
         <Chip
           x={xOf(first) - width / 2}
@@ -298,12 +297,12 @@ export function Row(props: RowProps) {
                   drawn
                 )}
                 {counted.includes(index) && (train === leader || train.matchIndex >= index) && (
-                  <Explained as="Check mark: the leader knows about this copy">
+                  <Explained as="Check mark: a copy that the leader counts">
                     <Mark
                       kind="check"
-                      x={width / 2 - 2}
-                      y={-car / 2 - (isWide ? 0 : 5)}
-                      size={isWide ? 19 : 13}
+                      x={width / 2}
+                      y={-car / 2 - (isWide ? 3 : 5)}
+                      size={isWide ? 17 : 13}
                     />
                   </Explained>
                 )}

@@ -41,6 +41,11 @@ const HUES = {
   misled: "bad",
 } as const;
 
+function moodOf({ state, says, isStuck }: TourClient): Mood {
+  if (says === "Offline") return "asleep";
+  return state === "waiting" && isStuck ? "worried" : MOODS[state];
+}
+
 /** Draws a city's landmark. */
 export function Landmark({ city, ...place }: { city: string; x: number; y: number; size: number }) {
   const { isForChild } = useEnvironment();
@@ -50,13 +55,15 @@ export function Landmark({ city, ...place }: { city: string; x: number; y: numbe
 interface VenueProps {
   readonly city: string;
   readonly isShow: boolean;
+  /** Whether someone in the band flew to the wrong city. */
+  readonly isStoodUp: boolean;
   readonly visitors: readonly TourClient[];
   readonly width: number;
   readonly height: number;
 }
 
 /** Draws a stage with its fans and the clients who flew there. The origin is the middle of its base. */
-function Venue({ city, isShow, visitors, width, height }: VenueProps) {
+function Venue({ city, isShow, isStoodUp, visitors, width, height }: VenueProps) {
   const { isForChild } = useEnvironment();
   const [half, top] = [width / 2, 12 - height];
   const isEmpty = !isShow && visitors.some(({ state }) => state === "misled");
@@ -99,8 +106,8 @@ function Venue({ city, isShow, visitors, width, height }: VenueProps) {
         Array.from({ length: fans }, (_, i) => (
           <Head
             key={i}
-            look={(i % 6) + 2}
-            mood="happy"
+            look={(i % 5) + 3}
+            mood={isStoodUp ? "sad" : visitors.length > 0 ? "happy" : "neutral"}
             x={(i - (fans - 1) / 2) * 18}
             y={-9}
             size={17}
@@ -146,6 +153,7 @@ export function Skyline({ tour: { show, clients }, width, height, from, isHidden
           <Venue
             city={city}
             isShow={city === show}
+            isStoodUp={Boolean(astray?.flewTo)}
             visitors={clients.filter(({ flewTo }) => flewTo === city)}
             width={slot - 12}
             height={height - 5}
@@ -166,19 +174,13 @@ interface BandmateProps {
 }
 
 /** Draws a client with their name and what they're saying. */
-export function Bandmate({
-  client: { id, state, says },
-  x,
-  y,
-  size,
-  side,
-  shift = 0,
-}: BandmateProps) {
+export function Bandmate({ client, x, y, size, side, shift = 0 }: BandmateProps) {
+  const { id, state, says } = client;
   const tail = side === "above" ? { y: -0.58 * size } : { x: 0.36 * size, y: -0.2 * size };
   return (
     <At x={x} y={y}>
       <LabNode id={id} x={-0.45 * size} y={-0.55 * size} width={0.9 * size} height={size + 12}>
-        <Person id={id} mood={MOODS[state]} size={size} />
+        <Person id={id} mood={moodOf(client)} size={size} />
         <Chip y={0.42 * size} text={id} size={13} />
       </LabNode>
       {says !== null && (
@@ -217,7 +219,7 @@ export function Banner(props: Omit<SkylineProps, "from">) {
         ) : (
           <At key={client.id} x={19} y={(0.26 + 0.48 * i) * height}>
             <LabNode id={client.id} x={-17} y={-15} width={34} height={30}>
-              <Head id={client.id} mood={MOODS[client.state]} size={28} />
+              <Head id={client.id} mood={moodOf(client)} size={28} />
             </LabNode>
             {client.says !== null && (
               <Bubble x={15} side="right" text={client.says} hue={HUES[client.state]} size={13} />

@@ -152,6 +152,16 @@ export function Car({ entry: { term, text }, isCommitted, conflicts, width, heig
   );
 }
 
+/** Draws an erased booking as a derailed car with its wheels in the air. */
+export function Wreck({ city, hue }: { city: string; hue: "bad" | "gray" }) {
+  return (
+    <At y={3} rotate={-14}>
+      <Wheels xs={[-16, 16]} y={-16} r={5} />
+      <Chip text={city} hue={hue} look="solid" size={16} />
+    </At>
+  );
+}
+
 /** Draws a tunnel through a hill, which hides a log that the learner can't know. */
 export function Tunnel({ width, height }: Box) {
   return (
@@ -168,7 +178,7 @@ export function Tunnel({ width, height }: Box) {
         rx={4}
         style={{ fill: SCENERY.stone, stroke: EDGE }}
       />
-      <Text x={4} text={"log\nunknown"} />
+      <Text x={4} text={width > 80 ? "log\nunknown" : "?"} />
     </g>
   );
 }
@@ -198,6 +208,7 @@ export function Track({ width, height }: Box) {
           width={width - 2}
           height={height + 10}
           rx={6}
+          fillOpacity={0.4}
           style={{ fill: SCENERY.paper }}
         />
         <path
