@@ -101,7 +101,7 @@ export const lab: LabGuide = {
       text: {
         five: "Turn off “no holes.” Cut the captain’s line to a friend, then fix it after two seconds. Is a block missing?",
         student:
-          "Turn off “no gaps,” and cut a link between the leader and a follower for two seconds. Does the follower skip changes?",
+          "Turn off “refuse gaps,” and cut a link between the leader and a follower for two seconds. Does the follower skip changes?",
       },
     },
   ],

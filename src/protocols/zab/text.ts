@@ -172,7 +172,7 @@ export const rules: readonly Rule[] = [
   },
   {
     id: NO_GAPS,
-    label: "no gaps",
+    label: "refuse gaps",
     eli5: "A friend who missed a block won’t take the next one. Otherwise, the tower would have a hole.",
     expert:
       "A follower stores a proposal only if it has the previous one. Without this rule, it stores and acknowledges any later proposal.",

@@ -1,5 +1,5 @@
 /** Three ticket booths with their stacks of sales, the wires between them, and the front row that they sell. */
-import type { BoxOffice } from "../../../protocols/zab/box-office.ts";
+import type { BoxOffice, Sale } from "../../../protocols/zab/box-office.ts";
 import {
   along,
   Arrow,
@@ -66,20 +66,25 @@ interface WireProps {
   readonly to: Point;
 }
 
-/** Draws a proposal in flight. It's always labeled, because two of them often share a wire. */
-function Proposal({
+/** Draws a proposal or an acknowledgment in flight. It's always labeled, because two of them often share a wire. */
+function Capsule({
   message,
+  sales,
   wire,
   isBrief,
 }: {
   readonly message: Traveler;
+  /** The sender's sales, which have the zxid of its proposal. */
+  readonly sales: readonly Sale[];
   readonly wire: WireProps;
   readonly isBrief: boolean;
 }) {
-  const { measure } = useEnvironment();
-  const t = 0.02 + 0.96 * message.progress;
+  const { measure, isForChild } = useEnvironment();
+  const t = isBrief ? 0.02 + 0.96 * message.progress : 0.08 + 0.72 * message.progress;
   const [x, y] = along(wire.from, wire.to, message.from === wire.a ? t : 1 - t);
-  const text = isBrief ? message.label.split(" ").at(-1)! : message.label;
+  const sale = sales.find(({ seat, buyer }) => message.label === `seat ${seat} for ${buyer}`);
+  const name = message.label.split(" ").at(-1)!;
+  const text = isBrief || isForChild ? name : sale ? `${sale.zxid} ${name}` : message.label;
   const width = measure(text, 13) + 18;
   return (
     <At x={x} y={y}>
@@ -90,7 +95,12 @@ function Proposal({
         width={width}
         height={32}
       >
-        <Chip text={text} hue={hueOf(message.value!)} look="solid" size={13} />
+        <Chip
+          text={text}
+          hue={message.value === undefined ? "blue" : hueOf(message.value)}
+          look="solid"
+          size={13}
+        />
       </Clickable>
     </At>
   );
@@ -129,7 +139,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<BoxO
   // A lesson leaves out replies that no one needs anymore, and what a new leader sends to a crashed server.
   const isRoutine = (one: Traveler) =>
     one.fate === "arrived"
-      ? one.label.startsWith("stored")
+      ? !/^(commit|seat)/.test(one.label)
       : isSettled(one) || (isInCharge(one.from) && !isUp(one.to));
   // Until the learner's server has adopted a history, it can't know who sits where.
   const isSecret = booths.some(
@@ -196,12 +206,23 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<BoxO
               first={first}
               width={row[0]}
               height={row[1]}
+              gaps={booths.flatMap(({ gaps }) => gaps)}
               isSecret={isSecret}
             />
           </At>
           {CLIENTS.map((id, i) => (
             <At key={id} x={clientX(i)} y={isWide ? 93 : 83}>
-              <Customer id={id} size={person} seats={facts.seats} isSecret={isSecret} />
+              <Customer
+                id={id}
+                size={person}
+                seats={facts.seats}
+                isSecret={isSecret}
+                forgottenBy={
+                  booths.find(({ gaps }) =>
+                    gaps.some((seat) => facts.seats[seat - first]?.owners.includes(id)),
+                  )?.id
+                }
+              />
             </At>
           ))}
         </>
@@ -257,25 +278,32 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<BoxO
           ({ fate, value }) => !isLab && fate === "flying" && value !== undefined,
         );
         const isTarget = !isLab && actionOn({ type: "link", from: a, to: b }) !== null;
-        const isBusy = proposals.length > 0;
-        // A proposal's label would cover any other message that's going its way.
-        const rest = own.filter(
-          (one) => !isBusy || (one.fate === "flying" && one.from !== proposals[0]!.from),
+        const acks = own.filter(
+          ({ fate, label }) => fate === "flying" && label.startsWith("stored"),
         );
-        const heading = proposals[0] ?? own.findLast(({ fate }) => fate === "flying");
+        const labelsAcks = isWide && !isLab && !isForChild && acks.length > 1;
+        const capsules = proposals.length === 0 && labelsAcks ? acks : proposals;
+        const isBusy = capsules.length > 0;
+        const hasLabel = hasRoom && !isBusy && !isForChild && !isTarget;
+        // A capsule would cover any message that's going its way, and a delivered one means nothing without its label.
+        const rest = own.filter((one) =>
+          one.fate === "flying" ? one.from !== capsules[0]?.from : hasLabel || isLab,
+        );
+        const heading = capsules[0] ?? own.findLast(({ fate }) => fate === "flying");
         return (
           <g key={a + b}>
             {heading && !isLab && !isCutEitherWay(a, b) && (
               <Arrow {...(heading.from === a ? wire : { from: wire.to, to: wire.from })} />
             )}
-            <Link
-              {...wire}
-              messages={rest}
-              isBare
-              hasLabel={hasRoom && !isBusy && !isForChild && !isTarget}
-            />
-            {proposals.map((one) => (
-              <Proposal key={one.id} message={one} wire={wire} isBrief={!isWide} />
+            <Link {...wire} messages={rest} isBare hasLabel={hasLabel} />
+            {capsules.map((one) => (
+              <Capsule
+                key={one.id}
+                sales={booths.find(({ id }) => id === one.from)!.sales}
+                message={one}
+                wire={wire}
+                isBrief={!isWide}
+              />
             ))}
           </g>
         );

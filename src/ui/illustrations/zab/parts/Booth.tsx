@@ -35,6 +35,9 @@ const STATUS: Readonly<Record<string, string>> = {
   broadcast: "leader",
 };
 
+/** These builders get their own looks, so that they don't resemble Mia and Ben. */
+const LOOKS: Readonly<Record<string, number>> = { n1: 4, n2: 5 };
+
 const LEGEND = {
   stored: {
     as: "Stored sale: not applied yet (the ID is its epoch and its number)",
@@ -272,7 +275,15 @@ export function Booth({ booth, first, seats, width, height, isShuttered, isCompa
         strokeWidth={1.5}
         style={{ fill: shade(hue), stroke: EDGE }}
       />
-      {isForChild && <Head id={id} x={left + 20} y={10} size={34} />}
+      {isForChild && (
+        <Head
+          look={LOOKS[id] ?? 0}
+          mood={isDown ? "asleep" : gaps.length > 0 ? "sad" : "neutral"}
+          x={left + 20}
+          y={10}
+          size={34}
+        />
+      )}
       <Text
         x={left + (isForChild ? 46 : 10)}
         y={12}

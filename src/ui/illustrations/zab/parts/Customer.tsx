@@ -8,15 +8,19 @@ interface CustomerProps {
   readonly seats: readonly Seat[];
   /** The customer keeps quiet about their ticket if the learner's server can't know about it. */
   readonly isSecret: boolean;
+  /** A server whose history skips the customer's seat. */
+  readonly forgottenBy: string | undefined;
 }
 
 /** Returns what a ticket holder has to say about the front row, if it beats their usual speech. */
-function useRemark({ id, seats }: CustomerProps) {
+function useRemark({ id, seats, forgottenBy }: CustomerProps) {
   const { nodeOf, isLab } = useEnvironment();
   const own = seats.filter(({ owners }) => owners.includes(id));
   if (own.some(({ owners, isSkipped }) => owners.length > 1 || isSkipped))
     return { text: "That’s my seat!", hue: "bad", mood: "sad" } as const;
   if (isLab || own.length === 0) return null;
+  if (forgottenBy)
+    return { text: `${forgottenBy} lost my seat!`, hue: "bad", mood: "sad" } as const;
   if (nodeOf(id)?.view.caption === "One seat, please")
     return { text: "One more, please", hue: undefined, mood: "neutral" } as const;
   return seats.some(({ owners, isSkipped }) => isSkipped && owners.length === 0)

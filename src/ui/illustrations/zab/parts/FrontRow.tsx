@@ -14,14 +14,18 @@ import {
   useEnvironment,
   type Mood,
 } from "../../kit/index.ts";
+import { Coat } from "./Coat.tsx";
 
 /** Draws a theater seat, or a toy block for a child, with the origin at the middle of its cushion. */
 function Chair({
   seat: { owners, isSkipped },
   mood,
+  seated,
 }: {
   readonly seat: Seat;
   readonly mood: Mood;
+  /** The customers who already sit in an earlier seat. */
+  readonly seated: readonly string[];
 }) {
   const { isForChild } = useEnvironment();
   const isWrong = isSkipped || owners.length > 1;
@@ -48,16 +52,21 @@ function Chair({
         </>
       )}
       {isSkipped && owners.length === 0 && <Emblem name="ghost" y={-25} size={42} />}
-      {owners.map((id, i) => (
-        <Head
-          key={id}
-          id={id}
-          x={32 * (i - (owners.length - 1) / 2)}
-          y={-24}
-          size={isWrong ? 32 : 38}
-          mood={isWrong ? "sad" : mood}
-        />
-      ))}
+      {owners.map((id, i) => {
+        const x = 32 * (i - (owners.length - 1) / 2);
+        return seated.includes(id) && !isForChild ? (
+          <Coat key={id} owner={id} x={x} />
+        ) : (
+          <Head
+            key={id}
+            id={id}
+            x={x}
+            y={-24}
+            size={isWrong ? 32 : 38}
+            mood={isWrong ? "sad" : mood}
+          />
+        );
+      })}
     </g>
   );
 }
@@ -70,10 +79,12 @@ interface FrontRowProps {
   readonly height: number;
   /** The seats hide their owners if the viewer can't know them. */
   readonly isSecret: boolean;
+  /** The seats that some server's history skips. */
+  readonly gaps?: readonly number[];
 }
 
 /** Draws the seats in front of the curtain, with the origin at the top center. */
-export function FrontRow({ seats, first, width, height, isSecret }: FrontRowProps) {
+export function FrontRow({ seats, first, width, height, isSecret, gaps }: FrontRowProps) {
   const { isForChild } = useEnvironment();
   const scale = height / 124;
   const pitch = width / (seats.length + (width > 300 ? 0.7 : 0));
@@ -110,7 +121,8 @@ export function FrontRow({ seats, first, width, height, isSecret }: FrontRowProp
               )}
               <Chair
                 seat={isSecret ? { owners: [], isSkipped: false } : seat}
-                mood={isHaunted ? "worried" : "happy"}
+                seated={seats.slice(0, i).flatMap(({ owners }) => owners)}
+                mood={isHaunted || gaps?.includes(first + i) ? "worried" : "happy"}
               />
               {isSecret && <Mark kind="unknown" y={-27} size={30} />}
             </At>
