@@ -38,3 +38,15 @@ test("the lab's picture counts only the running fans that have the newest update
     facts: { informed: 1, spreading: 1, cuts: [["n4", "n5"]] },
   });
 });
+
+test.each([
+  ["at 1.8s crash n9", "n11"],
+  ["at 2.9s crash n9", null],
+])("after “%s”, the front row goes to %s", (move, winner) => {
+  const run = play(
+    scenario,
+    `seed 21; set members 20; set k never; rule anti-entropy off; ${move}`,
+    3.45,
+  );
+  expect(figureOf(run, "front-row")).toMatchObject({ facts: { winner } });
+});

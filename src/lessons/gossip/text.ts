@@ -166,7 +166,7 @@ export const AVATARS = [
 /** The child's words for labels on the canvas and the controls. */
 export const childWords = {
   "no news": "?",
-  Oslo: "Snow day!",
+  Oslo: "Snow day",
   "Oslo, done": "Playing",
   Rome: "School",
   "Wrong city": "Hasn’t heard",
@@ -189,6 +189,7 @@ export const childWords = {
   "Not yet": "Waiting",
   Round: "Turn",
   "No news": "Hasn’t heard",
+  "The later timestamp wins.": "The newer story wins.",
   written: "from",
   wasted: "didn’t help",
   "messages wasted": "calls didn’t help",

@@ -60,6 +60,8 @@ export interface Crowd extends Audience {
    */
   readonly view: "round" | "trail" | "focus" | "start" | "source";
   readonly focus: NodeId | null;
+  /** The fan who has won the race for the front row, in the exercise that has one. */
+  readonly winner: NodeId | null;
   /** When round 0 starts, and how long a round lasts. */
   readonly start: Micros;
   readonly period: Micros;
@@ -125,10 +127,20 @@ const RULES: Readonly<Record<Mode, string>> = {
   "push-pull": "Pass it on, and ask around",
 };
 
+/** Returns Lucy if she has the update while Jo is down, and Max and Tess are still waiting for it. */
+function frontRowOf({ fans }: Audience): NodeId | null {
+  const states = new Map(fans.map(({ id, state }) => [id, state]));
+  const areBehind = ["n12", "n17"].every((id) => states.get(id) === "susceptible");
+  return areBehind && states.get("n9") === "down" && states.get("n11") === "infective"
+    ? "n11"
+    : null;
+}
+
 const crowdMetric = (
   id: string,
   view: Crowd["view"],
   focus: NodeId | null = null,
+  winnerOf?: (audience: Audience) => NodeId | null,
 ): VisualMetric<readonly Call[]> => ({
   ...recorder,
   id,
@@ -136,11 +148,13 @@ const crowdMetric = (
     if (world.nodes.length > MAX_FANS) return null;
     const { start, round: period } = configIn(world);
     const k = limitIn(world.settings);
+    const audience = audienceIn(world);
+    const winner = winnerOf?.(audience) ?? null;
     return {
       type: "illustration",
       name: "gossip/crowd",
       title: k === null ? RULES[modeIn(world.settings)] : "Pass it on until it’s old news",
-      facts: { ...audienceIn(world), calls, view, focus, start, period, k },
+      facts: { ...audience, calls, view, focus, winner, start, period, k },
     };
   },
 });
@@ -301,6 +315,7 @@ export const illustrations = [
   field,
   crowdMetric("crowd", "round"),
   crowdMetric("trail", "trail"),
+  crowdMetric("front-row", "trail", null, frontRowOf),
   crowdMetric("start", "start"),
   crowdMetric("ava", "source", "n1"),
   crowdMetric("sam", "source", "n16"),

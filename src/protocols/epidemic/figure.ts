@@ -93,8 +93,6 @@ function expected(made: Micros | null, world: World): Series["points"] {
 
 /** The number of rounds that fit in the bar chart on a phone. */
 const SHOWN_ROUNDS = 19;
-/** The number of the orange color token. The leader's brown already means that a member has a later update. */
-const ORANGE = 2;
 
 /** Returns how many running members had the newest update after each round, from round 0 to the latest change. */
 function informedByRound({ made, last }: Groups, world: World): number[] {
@@ -147,10 +145,7 @@ export const groups: VisualMetric<Groups> = {
         // Among many bars, only the latest has room for a long number.
         const hasRoom = value < 100 || i === informed.length - 1;
         const text = hasRoom ? { text: String(value) } : {};
-        // Doubling has to stop once half of the members know, so the color changes there.
-        const bar = { label: String(i), value, ...text };
-        if (value === all) return { ...bar, tone: "client" };
-        return 2 * value > all ? { ...bar, epoch: ORANGE } : { ...bar, tone: "candidate" };
+        return { label: String(i), value, ...text, tone: "candidate" };
       }),
     };
   },

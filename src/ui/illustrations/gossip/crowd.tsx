@@ -67,7 +67,7 @@ function Trace(props: { call: Call; isNamed: boolean; from: Point; to: Point; be
           bend={2.4 * path.bend}
           width={2.5}
           isDashed
-          label={named("neither knew yet")}
+          label={named("too early")}
           labelAt={0.25}
         />
       );
@@ -129,7 +129,7 @@ function Source(props: Props & { readonly call: Call }) {
         hue="orange"
         width={4}
         label={`${width > 500 ? "1. " : ""}any news?`}
-        labelAt={0.25}
+        labelAt={width > 500 ? 0.25 : 0.55}
       />
     </g>
   ) : (
@@ -145,7 +145,7 @@ function Source(props: Props & { readonly call: Call }) {
 /** Draws the messages that have ended, and then the ones in flight. */
 function Messages(props: Props) {
   const { facts, messages } = props;
-  const { you, dialFor, isForChild } = useEnvironment();
+  const { you, dialFor } = useEnvironment();
   const isWide = props.width > 500;
   const { path, cx, cy, isFew } = placesOf(props);
   const focus = you ?? facts.focus;
@@ -165,9 +165,12 @@ function Messages(props: Props) {
   const source = facts.calls.findLast(({ to, result }) => to === focus && result === "news");
   if (facts.view === "source" && source) return <Source {...props} call={source} />;
   const isIdle = flying.length === 0 && (isDead || facts.calls.length === 0);
-  if (isIdle && !isFew && !isForChild && !dialFor(FAN_OUT)) return <Turnout {...props} />;
   const isTrail = facts.view === "trail" || facts.view === "start";
-  const calls = isTrail ? facts.calls.filter(({ result }) => result === "news") : current;
+  const calls = isTrail
+    ? facts.calls.filter(
+        ({ result, round }) => result === "news" || (result === "lost" && round === roundAt(props)),
+      )
+    : current;
   const wasted = calls.filter(({ result }) => result === "wasted").length;
   // Questions from fans who already know aren't recorded, so only a round of pushes has a complete count.
   const hasCount = wasted >= 10 && calls.every(({ result }) => result !== "asked");
@@ -175,21 +178,26 @@ function Messages(props: Props) {
   const isQuiet = focus !== null || flying.length + calls.length === 1;
   const named = isQuiet && flying.length === 0 ? calls.at(-1) : undefined;
   const repair = focus === null ? calls.find(({ result }) => result === "repair") : undefined;
-  // The close-up leaves room for only one repair. A comparison that found nothing has a label, so it goes on top.
-  const layered = calls
-    .filter((call) => !isWide || !repair || call.result !== "repair" || call === repair)
-    .toSorted((a, b) => Number(a.result === "empty") - Number(b.result === "empty"));
-  // The banner would hide the crosses of lost messages.
+  // A comparison that found nothing has a label, so it goes on top.
+  const layered = calls.toSorted(
+    (a, b) => Number(a.result === "empty") - Number(b.result === "empty"),
+  );
+  const isPale = (call: Call) =>
+    call.round < roundAt(props) ||
+    (isWide && repair !== undefined && call.result === "repair" && call !== repair);
+  // The stage would hide the crosses of lost messages.
   const isComplete =
     focus === null &&
     useful.length > 0 &&
     facts.fans.every(({ news }) => news) &&
     calls.every(({ result }) => result !== "lost");
+  const isDecided = flying.length === 0 && (isComplete || facts.winner !== null);
+  if ((isIdle || isDecided) && !isFew && !dialFor(FAN_OUT)) return <Turnout {...props} />;
   const peers = facts.fans.length - 1;
   return (
     <g>
       {layered.map((call, i) => (
-        <g key={i} opacity={call.round < roundAt(props) ? 0.28 : 1}>
+        <g key={i} opacity={isPale(call) ? 0.28 : 1}>
           <Trace
             call={call}
             isNamed={call === named || (isWide && call.result === "empty")}
@@ -246,16 +254,6 @@ function Messages(props: Props) {
           size={isWide ? 19 : 13}
         />
       )}
-      {isComplete && (
-        <Chip
-          x={cx}
-          y={dialFor(FAN_OUT) ? cy - 24 : cy}
-          text="Everyone knows!"
-          hue="good"
-          look="solid"
-          size={isWide ? 28 : 16}
-        />
-      )}
     </g>
   );
 }
@@ -263,6 +261,8 @@ function Messages(props: Props) {
 /** Counts the fans in each state, in the order in which a fan goes through them, or names the rival updates. */
 function Tally(props: Props) {
   const { facts, width } = props;
+  const { isForChild } = useEnvironment();
+  const isPlain = facts.view === "start" || (isForChild && facts.k === null);
   const screens = new Map(
     facts.fans.flatMap((fan) => (fan.news ? [[screenOf(fan), fan.news]] : [])),
   );
@@ -292,7 +292,7 @@ function Tally(props: Props) {
       {states.map(({ state, ...style }, i) => {
         const count = facts.fans.filter((fan) => fan.state === state).length;
         const plain = state === "infective" ? "with news" : "without news";
-        const text = `${count} ${facts.view === "start" ? plain : state}`;
+        const text = `${count} ${isPlain ? plain : state}`;
         return (
           <Explained key={state} as={facts.view !== "start" && count > 0 && MEANINGS[state]}>
             <Chip x={left + i * step} y={18} text={text} size={13} {...style} />

@@ -157,7 +157,7 @@ function Chart({
             hue="orange"
             text={
               total > 20
-                ? `Stragglers${isWide ? " ÷ 2.7 per round" : ""}:\nln N ≈ ${Math.round(Math.log(total))} rounds`
+                ? `Stragglers:\nln N ≈ ${Math.round(Math.log(total))} rounds`
                 : "Stragglers:\na slow finish"
             }
           />
@@ -185,9 +185,23 @@ function Exchange({ mode, length }: { mode: keyof typeof RULES; length: number }
       <Head look={0} size={28} mood="happy" />
       <Head look={3} x={length} size={28} mood="neutral" />
       {mode !== "push" && (
-        <Arrow from={[length, -y]} to={[0, -y]} gap={20} hue="orange" label="any news?" />
+        <Arrow
+          from={[length, -y]}
+          to={[0, -y]}
+          gap={20}
+          hue="orange"
+          label="any news?"
+          labelAt={0.3}
+        />
       )}
-      <Arrow from={[0, 1.3 * y]} to={[length, 1.3 * y]} gap={20} hue={KNOWS} label="Oslo" />
+      <Arrow
+        from={[0, 1.3 * y]}
+        to={[length, 1.3 * y]}
+        gap={20}
+        hue={KNOWS}
+        label="Oslo"
+        labelAt={mode === "push" ? 0.5 : 0.25}
+      />
     </g>
   );
 }

@@ -34,7 +34,8 @@ function groupsOf({ fans, newest, updates }: Venues) {
 
 /** Draws the dial for k along the bottom edge, and the number of messages that it cost. */
 function Cost({ facts: { cost }, width, height }: PictureProps<Venues>) {
-  const dial = useEnvironment().dialFor("set k");
+  const { dialFor, isForChild } = useEnvironment();
+  const dial = dialFor("set k");
   if (!cost) return null;
   const isWide = width > 500;
   const xOf = (k: number) => (isWide ? 110 + 56 * k : 22 + 36 * k);
@@ -48,7 +49,12 @@ function Cost({ facts: { cost }, width, height }: PictureProps<Venues>) {
         rx={10}
         style={{ fill: SURFACE, stroke: FAINT }}
       />
-      <Text x={22} anchor="start" text={isWide ? `Stop at k = ${cost.k}` : `${cost.k}`} size={17} />
+      <Text
+        x={22}
+        anchor="start"
+        text={isWide ? `${isForChild ? "Tries:" : "Stop at k ="} ${cost.k}` : `${cost.k}`}
+        size={17}
+      />
       {dial && (
         <path
           d={`M${xOf(1)} 0 H${xOf(dial.value)}`}
@@ -60,7 +66,11 @@ function Cost({ facts: { cost }, width, height }: PictureProps<Venues>) {
       <Text
         x={width - 24}
         anchor="end"
-        text={`${isWide ? "Update sent" : "Sent"} ${cost.sent} times`}
+        text={
+          isForChild
+            ? `${cost.sent} calls`
+            : `${isWide ? "Update sent" : "Sent"} ${cost.sent} times`
+        }
         hue="orange"
         size={isWide ? 20 : 14}
       />
@@ -105,24 +115,27 @@ function Picture(props: PictureProps<Venues>) {
       />
       <path
         d={`M0 ${horizon - 8} H${width} V${height - 14} q0 14 -14 14 H14 q-14 0 -14 -14 Z`}
-        style={{ fill: isForChild ? SURFACE : SCENERY.grass }}
+        style={{ fill: isForChild ? SCENERY.stone : SCENERY.grass }}
       />
       {groups.map(({ news, isOpen, members }, g) => {
         const hue = news ? hueOf(news.city) : "gray";
         const Building = !isForChild ? Stage : news?.city === "Oslo" ? Snowman : School;
         const written =
-          news && groups.length > 2 ? `\nwritten ${(news.written / 1e6).toFixed(1)} s` : "";
+          news && isForChild && groups.length > 2
+            ? `\nwritten ${(news.written / 1e6).toFixed(1)} s`
+            : "";
         return (
           <At key={news?.city ?? "none"} x={column * (g + 0.5)}>
             <At y={horizon} scale={scale}>
-              <Building hue={hue} isOpen={isOpen} />
+              {/* Once school has reopened, a child who has no news finds no padlock. */}
+              <Building hue={hue} isOpen={isOpen || (isForChild && groups.length > 2)} />
             </At>
             <Chip
-              y={horizon - 130 * scale - (isTall ? 22 : 12)}
+              y={horizon - 130 * scale - (isTall ? (groups.length > 2 ? 28 : 22) : 12)}
               text={`${news?.city ?? (groups.length > 2 ? "No news" : "Wrong city")}: ${members.length}${isTall ? written : ""}`}
               hue={hue}
               look={isOpen ? "solid" : "soft"}
-              size={isTall && column > 300 ? 20 : 13}
+              size={isTall && column > 300 ? 20 : isTall && width > 500 ? 17 : 13}
             />
           </At>
         );

@@ -10,6 +10,9 @@ const HEADPHONES =
   "M-24 -4 C-26 -36 26 -36 24 -4 h-4 C20 -29 -20 -29 -20 -4 Z M-27 -6 h8 v16 h-8 Z M19 -6 h8 v16 h-8 Z";
 
 const HATS: Readonly<Record<string, readonly [path: string, fill: string]>> = {
+  n3: [BOW, SCENERY.velvet],
+  n4: [CAP, SCENERY.velvet],
+  n5: [BEANIE, color("orange")],
   n8: [CAP, SURFACE],
   n9: [BUCKET, SCENERY.velvet],
   n10: [BEANIE, color("blue")],

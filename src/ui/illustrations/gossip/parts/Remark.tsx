@@ -22,7 +22,7 @@ function remarkIn({ fans, calls, focus, view }: Crowd, round: number, isForChild
     isSkipped(missed[0]!.id) &&
     recent.every(({ result }) => result === "wasted")
   )
-    return { id: missed[0]!.id, text: "Hello? Anyone?" };
+    return { id: missed[0]!.id, text: "Hello?" };
   const quitter = fans.find(({ id, state }) => id === focus && state === "removed");
   return quitter ? { id: quitter.id, text: "I’ll stop." } : null;
 }

@@ -7,10 +7,14 @@ interface VenueProps {
   readonly isOpen: boolean;
 }
 
+/** Snow stays light in both themes, and coal stays dark. */
+const SNOW = `light-dark(${SURFACE}, ${color("ink")})`;
+const COAL = `light-dark(${EDGE}, ${SURFACE})`;
+
 const BAND = [-44, 0, 44];
 
 /** Draws a concert stage, with either the band in the spotlight or a closed shutter. */
-export function Stage({ hue, isOpen }: VenueProps) {
+export function Stage({ hue, isOpen, isEmpty }: VenueProps & { readonly isEmpty?: boolean }) {
   return (
     <g strokeWidth={2} style={{ stroke: EDGE }}>
       <path d="M-96 0 V-100 Q0 -156 96 -100 V0 Z" style={{ fill: tint(hue, 0.55) }} />
@@ -28,7 +32,7 @@ export function Stage({ hue, isOpen }: VenueProps) {
             <path d="M-6 0 V-16 H6 V0" strokeWidth={4} style={{ fill: "none" }} />
             <rect x={-9} y={-36} width={18} height={22} rx={6} style={{ fill: color(hue) }} />
             <g stroke="none">
-              <Head look={(x + 132) / 44} y={-47} size={23} mood="happy" />
+              <Head look={(x + 132) / 44} y={-47} size={23} mood={isEmpty ? "sad" : "happy"} />
             </g>
             <path
               d={x === 0 ? "M13 0 V-38 L8 -42" : "M-4 -20 L20 -34"}
@@ -65,7 +69,7 @@ export function School({ hue, isOpen }: VenueProps) {
   return (
     <g strokeWidth={2} style={{ stroke: EDGE }}>
       <rect x={-84} y={-80} width={168} height={80} style={{ fill: tint(hue, 0.4) }} />
-      <path d="M-98 -80 L0 -126 L98 -80 Z" style={{ fill: SURFACE }} />
+      <path d="M-98 -80 L0 -126 L98 -80 Z" style={{ fill: SNOW }} />
       <path d="M-22 0 V-64 H22 V0 Z M-70 -60 h30 v30 h-30 Z M40 -60 h30 v30 h-30 Z" style={light} />
       {!isOpen && <Padlock />}
     </g>
@@ -74,12 +78,12 @@ export function School({ hue, isOpen }: VenueProps) {
 
 export function Snowman() {
   return (
-    <g strokeWidth={2} style={{ stroke: EDGE, fill: SURFACE }}>
+    <g strokeWidth={2} style={{ stroke: EDGE, fill: SNOW }}>
       <path d="M-24 -52 L-58 -72 M24 -52 L58 -72" strokeWidth={4} />
       <circle cy={-34} r={34} />
       <circle cy={-84} r={23} />
-      <path d="M-22 -104 H22 M-13 -104 V-124 H13 V-104" strokeWidth={4} style={{ fill: EDGE }} />
-      <path d="M-8 -90 v1 M8 -90 v1 M0 -44 v1 M0 -28 v1" strokeWidth={5} />
+      <path d="M-22 -104 H22 M-13 -104 V-124 H13 V-104" strokeWidth={4} style={{ fill: COAL }} />
+      <path d="M-8 -90 v1 M8 -90 v1 M0 -44 v1 M0 -28 v1" strokeWidth={5} style={{ stroke: COAL }} />
       <path d="M0 -85 L18 -80 L0 -77 Z" style={{ fill: color("orange"), stroke: "none" }} />
     </g>
   );
