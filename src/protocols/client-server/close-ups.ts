@@ -37,7 +37,16 @@ export interface Journey {
   readonly trips: readonly Trip[];
 }
 
+/** A period in which the server does no work. Its end is missing while it lasts. */
+export interface Outage {
+  readonly kind: "paused" | "down";
+  readonly from: Micros;
+  readonly to?: Micros;
+}
+
 interface Journeys {
+  /** The server's latest outage. */
+  readonly outage?: Outage;
   readonly latest: Readonly<Record<NodeId, Journey>>;
   /** When the server last finished a sale, which is when it starts on the next one in its queue. */
   readonly freed: Micros;
@@ -65,6 +74,12 @@ const land = (all: Journeys, id: string, end: Omit<Trip, "left">): Journeys =>
     const open = trips.find(({ kind, ended }) => kind === end.kind && ended === undefined);
     return { trips: trips.map((trip) => (trip === open ? { ...trip, ...end } : trip)) };
   });
+
+const beginOutage = (all: Journeys, node: NodeId, outage: Outage): Journeys =>
+  node === "s1" ? { ...all, outage } : all;
+
+const endOutage = (all: Journeys, node: NodeId, to: Micros): Journeys =>
+  node === "s1" && all.outage ? { ...all, outage: { ...all.outage, to } } : all;
 
 /** Creates a metric that follows each client's latest call. */
 export const following = (id: string, figure: NonNullable<VisualMetric<Journeys>["figure"]>) =>
@@ -111,6 +126,10 @@ export const following = (id: string, figure: NonNullable<VisualMetric<Journeys>
           })),
         Response: (all, { id }, { time }) => land(all, id, { kind: "response", ended: time }),
       },
+      pause: (all, { node, time }) => beginOutage(all, node, { kind: "paused", from: time }),
+      crash: (all, { node, time }) => beginOutage(all, node, { kind: "down", from: time }),
+      resume: (all, { node, time }) => endOutage(all, node, time),
+      restart: (all, { node, time }) => endOutage(all, node, time),
       log: { "came-too-late": (all) => ({ ...all, wasted: all.wasted + 1 }) },
       return(all, { node, time, data: { op, outcome } }) {
         const answered = outcome === "ok";

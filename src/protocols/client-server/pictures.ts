@@ -13,7 +13,7 @@ import {
   type Response,
   type World,
 } from "#sdk";
-import { following, type Journey, type Trip } from "./close-ups.ts";
+import { following, type Journey, type Outage, type Trip } from "./close-ups.ts";
 import { attemptsIn, CLIENT, idOf, loadIn, SERVICE, timeoutIn, type Client } from "./machine.ts";
 import type { logEvents } from "./text.ts";
 
@@ -42,6 +42,7 @@ export interface Office {
   readonly customers: readonly Customer[];
   /** Null if the clients wait forever. */
   readonly timeout: Micros | null;
+  readonly outage: Outage | null;
   readonly serving: Order | null;
   /** The front of the queue, and the length of all of it. */
   readonly queue: readonly Order[];
@@ -67,37 +68,41 @@ const serverIn = (world: World) => contextOf<QueueContext>(world.node("s1"));
 
 /** Creates the box office's metric. Unless `showsAll` is set, Bob and Carol appear only once they have ordered. */
 const officeMetric = (id: string, { showsAll = true, hidesTotal = false } = {}) =>
-  following(id, ({ latest, sales, delivered, wasted, peak }, world): Illustration<Office> => {
-    const { settings, nodes } = world;
-    const { queue = [], served = [] } = serverIn(world) ?? {};
-    const customers = nodes
-      .filter(({ spec }, i) => spec.kind === CLIENT && (showsAll || i === 0 || latest[spec.id]))
-      .map((node): Customer => {
-        const { calls = [], last = null } = contextOf<Client>(node) ?? {};
-        const { sent = 0, sold = 0, trips = [], ended = null } = latest[node.spec.id] ?? {};
-        return { id: node.spec.id, open: calls.length, last, sent, sold, trips, ended };
-      });
-    const wait = queue.length * SERVICE;
-    return {
-      type: "illustration",
-      name: "client-server/office",
-      title: "Tickets for tonight",
-      facts: {
-        customers,
-        timeout: settings.rules["timeout"] === false ? null : timeoutIn(settings.parameters),
-        serving: served[0] ? orderOf(served[0]) : null,
-        queue: queue.slice(0, MAX_SHOWN).map(orderOf),
-        waiting: queue.length,
-        requests: wait > timeoutIn(settings.parameters) ? attemptsIn(settings) : 1,
-        sold: sales,
-        delivered,
-        wasted,
-        hidesTotal,
-        isShedding: peak > 1 && loadIn(settings.parameters) < peak,
-        load: Math.round(100 * loadIn(settings.parameters)),
-      },
-    };
-  });
+  following(
+    id,
+    ({ latest, sales, delivered, wasted, peak, outage }, world): Illustration<Office> => {
+      const { settings, nodes } = world;
+      const { queue = [], served = [] } = serverIn(world) ?? {};
+      const customers = nodes
+        .filter(({ spec }, i) => spec.kind === CLIENT && (showsAll || i === 0 || latest[spec.id]))
+        .map((node): Customer => {
+          const { calls = [], last = null } = contextOf<Client>(node) ?? {};
+          const { sent = 0, sold = 0, trips = [], ended = null } = latest[node.spec.id] ?? {};
+          return { id: node.spec.id, open: calls.length, last, sent, sold, trips, ended };
+        });
+      const wait = queue.length * SERVICE;
+      return {
+        type: "illustration",
+        name: "client-server/office",
+        title: "Tickets for tonight",
+        facts: {
+          customers,
+          timeout: settings.rules["timeout"] === false ? null : timeoutIn(settings.parameters),
+          outage: outage ?? null,
+          serving: served[0] ? orderOf(served[0]) : null,
+          queue: queue.slice(0, MAX_SHOWN).map(orderOf),
+          waiting: queue.length,
+          requests: wait > timeoutIn(settings.parameters) ? attemptsIn(settings) : 1,
+          sold: sales,
+          delivered,
+          wasted,
+          hidesTotal,
+          isShedding: peak > 1 && loadIn(settings.parameters) < peak,
+          load: Math.round(100 * loadIn(settings.parameters)),
+        },
+      };
+    },
+  );
 
 export const office = officeMetric("office", { showsAll: false });
 export const rush = officeMetric("rush");

@@ -11,6 +11,7 @@ import {
   Link,
   Mark,
   Person,
+  SCENERY,
   useEnvironment,
   type Drawing,
   type Mood,
@@ -22,8 +23,10 @@ import { Billboard } from "./parts/Billboard.tsx";
 import { Booth, Pile } from "./parts/Booth.tsx";
 import { Dilemma } from "./parts/Dilemma.tsx";
 import { Load } from "./parts/Load.tsx";
+import { MerryGoRound } from "./parts/MerryGoRound.tsx";
 import { Phone } from "./parts/Phone.tsx";
 import { Note, Street, Ticket } from "./parts/props.tsx";
+import { Shark } from "./parts/Shark.tsx";
 import { Timeline } from "./parts/Timeline.tsx";
 
 interface FlightProps {
@@ -32,6 +35,8 @@ interface FlightProps {
   readonly to: Point;
   readonly size: number;
   readonly isNamed: boolean;
+  /** Whether the shark catches the message if it falls. */
+  readonly hasShark: boolean;
   /** The farthest right that its label's text can reach. */
   readonly limit: number;
 }
@@ -43,23 +48,25 @@ function Flight({
   to,
   size,
   isNamed,
+  hasShark,
   limit,
 }: FlightProps) {
-  const { measure } = useEnvironment();
+  const { measure, isForChild } = useEnvironment();
   const isTicket = sender === "s1";
   const isRetry = value === "retry";
   const isLost = fate === "lost";
-  const reach = isLost ? Math.min(0.75, progress) : progress;
+  const reach = isLost ? Math.max(0.25, Math.min(0.75, progress)) : progress;
   const [x, y] = along(from, to, 0.12 + 0.76 * (isTicket ? 1 - reach : reach));
-  const text = isLost
-    ? size > 40
-      ? `${label} lost`
-      : "lost"
-    : isTicket
-      ? `‹ ${label}`
-      : `${label} ›`;
+  const name = isForChild && isRetry ? "note 2" : label;
+  const text = isLost ? (size > 40 ? `${name} lost` : "lost") : name;
+  const isEaten = hasShark && isLost && !isRetry;
   return (
     <At x={x} y={y + (isRetry ? -0.45 : isLost ? 0.7 : 0) * size}>
+      {isEaten && (
+        <At scale={size / 56}>
+          <Shark />
+        </At>
+      )}
       <Clickable
         subject={{ type: "message", id }}
         x={-size / 2 - 8}
@@ -67,7 +74,7 @@ function Flight({
         width={size + 16}
         height={size + 4}
       >
-        <At rotate={isLost ? 28 : 0} opacity={isLost ? 0.6 : 1}>
+        <At rotate={isLost ? 28 : 0} opacity={isLost && !isEaten ? 0.6 : 1}>
           {isTicket ? <Ticket size={size} /> : <Note size={size} isRetry={isRetry} />}
         </At>
       </Clickable>
@@ -75,7 +82,8 @@ function Flight({
       {isNamed && (
         <Chip
           x={Math.min(0, limit - x - measure(text, 14) / 2)}
-          y={(isLost && !isRetry ? 1 : -1) * (0.6 * size + 10)}
+          y={isEaten ? 2.5 * size + 15 : (isLost && !isRetry ? 1 : -1) * (0.6 * size + 13)}
+          points={isLost ? undefined : isTicket ? "left" : "right"}
           text={text}
           hue={isLost ? "bad" : "gray"}
         />
@@ -89,6 +97,8 @@ const LOST_AT = { request: 0.6, retry: 0.45, response: 0.6 };
 /** A customer looks worried after this fraction of the timeout, or of the usual one if there is none. */
 const LONG_WAIT = 0.75;
 const USUAL_TIMEOUT = 2_000_000;
+/** Alice quotes the movie once the queue is longer than this. */
+const SWAMPED = 50;
 
 /** Returns the call's lost messages. One that was lost during this step stays where it fell. */
 function lossesOf({ id, trips }: Customer, fallen: readonly Traveler[]): Traveler[] {
@@ -131,10 +141,12 @@ function remarkOf({ open, last, sold }: Customer, mood: Mood): string | null {
 
 function Picture(props: PictureProps<Office>) {
   const { facts, width, height, time, messages, deciding } = props;
-  const { you, nodeOf, isLab, isForChild } = useEnvironment();
+  const { you, nodeOf, isLab, isForChild, isCutEitherWay } = useEnvironment();
   const { customers, timeout, load } = facts;
   const [isWide, isTall, isAlone] = [width > 500, height > 250, customers.length === 1];
-  const isBlind = deciding !== null && deciding !== "s1";
+  // A paused server stays hidden from a learner who plays the client, because the next decision is about it.
+  const isBlind =
+    (deciding !== null && deciding !== "s1") || (you === "c1" && nodeOf("s1")?.status === "paused");
   const ground = 0.93 * height;
   const booth = {
     width: isWide ? (isTall ? 170 : 140) : 96,
@@ -144,6 +156,9 @@ function Picture(props: PictureProps<Office>) {
   const hasLoad = load > 0 && isTall;
   const pile = { width: isWide ? 124 : 70, height: hasLoad ? 0.74 * height : ground - 4 };
   const hasPile = !isAlone || facts.waiting > 0;
+  const isSolo = isAlone && isTall && !hasLoad;
+  const hasShark = isSolo && !hasPile && !isForChild && facts.outage === null;
+  const isSwamped = hasLoad && isWide && facts.waiting > SWAMPED;
   const row = (ground - 4) / customers.length;
   /** The height of each customer and each phone. */
   const size = isAlone
@@ -160,6 +175,17 @@ function Picture(props: PictureProps<Office>) {
   return (
     <>
       <Street width={width} height={height} />
+      {isSolo && isForChild && (
+        <>
+          <path
+            d={`M0 ${0.42 * height} Q${0.4 * width} ${0.16 * height} ${width} ${0.46 * height} V${0.89 * height} H0 Z`}
+            style={{ fill: SCENERY.hill }}
+          />
+          <At x={0.42 * width} y={0.33 * height} scale={height / 330}>
+            <MerryGoRound />
+          </At>
+        </>
+      )}
       {customers.map((customer, i) => {
         const { id, sent, sold } = customer;
         const status = nodeOf(id)?.status ?? "up";
@@ -177,9 +203,9 @@ function Picture(props: PictureProps<Office>) {
             ? moodOf(isBlind ? { ...customer, sold: 0 } : customer, time, facts)
             : "asleep";
         const remark = isAlone && isWide && isTall && status === "up" && remarkOf(customer, mood);
-        const hasTimeline = isAlone && isTall && !isBlind && !hasLoad && customer.trips.length > 0;
+        const hasTimeline = isSolo && !isBlind && !isForChild && customer.trips.length > 0;
         // Once the ticket arrives, only the timeline keeps the lost messages.
-        const isSettled = hasTimeline && customer.open === 0 && customer.last === "answered";
+        const isSettled = isSolo && customer.open === 0 && customer.last === "answered";
         const own = isBlind
           ? []
           : [
@@ -190,10 +216,20 @@ function Picture(props: PictureProps<Office>) {
         return (
           <g key={id}>
             {remark && <Bubble x={10 + 0.4 * size} y={y - size / 2 - 4} text={remark} size={17} />}
+            {isSwamped && i === 0 && sold === 0 && status === "up" && (
+              <Bubble
+                x={jack}
+                y={32}
+                side="right"
+                text={"You’re gonna need\na bigger booth."}
+                size={16}
+              />
+            )}
             {hasTimeline && (
               <At x={10} y={10}>
                 <Timeline
                   customer={customer}
+                  outage={facts.outage}
                   time={time}
                   width={wicket[0] - 22}
                   height={isWide ? 126 : 90}
@@ -204,7 +240,7 @@ function Picture(props: PictureProps<Office>) {
               d={`M${from.join(" ")} L${wicket.join(" ")}`}
               strokeWidth={2.5}
               strokeDasharray="1 8"
-              style={{ fill: "none", stroke: color("gray") }}
+              style={{ fill: "none", stroke: color(isCutEitherWay(id, "s1") ? "bad" : "gray") }}
             />
             <Link a={id} b="s1" from={from} to={to} isBare />
             <LabNode id={id} x={8} y={y - size / 2 - 4} width={0.8 * size + 6} height={size + 8}>
@@ -247,6 +283,7 @@ function Picture(props: PictureProps<Office>) {
                 to={to}
                 size={(isAlone ? 56 : 36) * (isWide && isTall ? 1 : 0.66)}
                 isNamed={isAlone && (message.fate === "lost" || message === own.at(-1))}
+                hasShark={hasShark && message === own[0]}
                 limit={to[0] - 12}
               />
             ))}
@@ -276,7 +313,11 @@ function Picture(props: PictureProps<Office>) {
       <Dilemma from={[jack, wicket[1]]} to={wicket} isWide={isWide} />
       {hasLoad && (
         <At x={width - 12} y={isWide ? 12 : 6}>
-          <Load facts={facts} hidesTotal={facts.hidesTotal || deciding !== null} isWide={isWide} />
+          <Load
+            facts={facts}
+            hidesTotal={(facts.hidesTotal && !isForChild) || deciding !== null}
+            isWide={isWide}
+          />
         </At>
       )}
     </>

@@ -8,17 +8,19 @@ import {
   SCENERY,
   Text,
   tint,
+  useEnvironment,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
 import { Cards, Ticket } from "./parts/props.tsx";
 
 /** The time that fits across the picture, in simulated µs. */
-const SPAN = 1_700_000;
+const SPAN = 1_750_000;
 const FILLS = { network: tint("blue", 0.4), queue: SCENERY.velvet, work: SCENERY.sun };
 const seconds = (time: number): string => (time / 1e6).toFixed(1);
 
 function Picture({ facts, width, height, time }: PictureProps<Waits>) {
+  const { isForChild } = useEnvironment();
   const left = 0.18 * width;
   const xOf = (length: number) => (0.68 * width * Math.min(SPAN, Math.max(0, length))) / SPAN;
   const size = width > 500 ? 17 : 13;
@@ -69,13 +71,13 @@ function Picture({ facts, width, height, time }: PictureProps<Waits>) {
                       style={{ fill: isKnown ? FILLS[name] : SCENERY.stone, stroke: EDGE }}
                     />
                   </Explained>
-                  {isKnown && name === "network" && length > 28 && (
+                  {isKnown && name === "network" && length > 26 && !isForChild && (
                     <Text x={x + length / 2} text={seconds(to - from)} size={13} />
                   )}
                   {isKnown && length > 50 && (
                     <Text
                       x={x + length / 2}
-                      text={`${name}\n${seconds(to - from)} s`}
+                      text={isForChild ? name : `${name}\n${seconds(to - from)} s`}
                       size={size}
                     />
                   )}
@@ -83,14 +85,20 @@ function Picture({ facts, width, height, time }: PictureProps<Waits>) {
               );
             })}
             {ended !== undefined && (
-              <Ticket x={xOf(now - began) + 0.065 * width} y={-14} size={0.08 * width} />
+              <Ticket
+                x={xOf(now - began) + 0.065 * width}
+                y={isForChild ? 0 : -14}
+                size={0.08 * width}
+              />
             )}
-            <Text
-              x={xOf(now - began) + 0.065 * width}
-              y={18}
-              text={`${seconds(now - began)} s`}
-              size={size + 3}
-            />
+            {!isForChild && (
+              <Text
+                x={xOf(now - began) + 0.065 * width}
+                y={18}
+                text={`${seconds(now - began)} s`}
+                size={size + 3}
+              />
+            )}
           </At>
         );
       })}

@@ -4,6 +4,7 @@ import {
   At,
   Chip,
   Clickable,
+  color,
   EDGE,
   Explained,
   Head,
@@ -23,7 +24,7 @@ interface Props {
 
 /** Draws the booth below the origin. Its shutter is down if it has crashed, or if the learner can't see inside. */
 export function Booth({ facts, width, height, isHidden }: Props & { readonly isHidden: boolean }) {
-  const { nodeOf, you } = useEnvironment();
+  const { nodeOf, you, isForChild } = useEnvironment();
   const { serving, sold, waiting, customers, load, delivered, wasted } = facts;
   const status = nodeOf("s1")?.status ?? "up";
   const isTall = height > 200;
@@ -31,8 +32,8 @@ export function Booth({ facts, width, height, isHidden }: Props & { readonly isH
   const clerk = Math.min(0.62 * width, sill - 48);
   const isShut = isHidden || status === "crashed";
   const isTwice = customers.length === 1 && sold > 1;
-  const bill = customers.length === 1 && load === 0 ? `: $${PRICE * sold}` : "";
-  const notice = isHidden ? "?" : { up: null, paused: "Frozen", crashed: "Down" }[status];
+  const bill = customers.length === 1 && load === 0 && !isForChild ? `: $${PRICE * sold}` : "";
+  const notice = isHidden ? "?" : { up: null, paused: "Paused", crashed: "Down" }[status];
   const hasTally = isTall && load > 0;
   const tickets = Math.min(sold, 6);
   const pitch = Math.min(0.33, 0.9 / tickets) * width;
@@ -63,6 +64,13 @@ export function Booth({ facts, width, height, isHidden }: Props & { readonly isH
         <rect x={left + 2} width={width - 4} height={28} rx={9} style={{ fill: SCENERY.sun }} />
       </g>
       <Text y={14} text={you === "s1" ? "You" : "s1"} size={width > 130 ? 18 : 14} />
+      {!isShut && isForChild && (
+        <path
+          d={`M${0.1 * width - 0.36 * clerk} ${sill} a${0.36 * clerk} ${0.32 * clerk} 0 0 1 ${0.72 * clerk} 0`}
+          strokeWidth={1.5}
+          style={{ fill: color("blue"), stroke: EDGE }}
+        />
+      )}
       {!isShut && (
         <Person
           id="s1"
@@ -182,7 +190,7 @@ export function Pile({ facts: { queue, waiting }, width, height }: Props) {
         </At>
       ))}
       <Chip
-        y={-37 - rows * row}
+        y={height > 200 ? (width > 100 ? 16 : 11) : -37 - rows * row}
         text={`${waiting} waiting`}
         size={width > 100 ? 16 : 13}
         hue={waiting > 8 ? "bad" : "gray"}

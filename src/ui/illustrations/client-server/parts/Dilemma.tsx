@@ -2,7 +2,11 @@
 import { At, Chip, Clickable, Emblem, Token, useEnvironment, type Point } from "../../kit/index.ts";
 import { Note } from "./props.tsx";
 
-const PLACES = { "Keep waiting": "hourglass-not-done", "Give up": "wastebasket", Retry: "postbox" };
+const PLACES = {
+  "Keep waiting": "hourglass-not-done",
+  "Give up": "wastebasket",
+  Retry: "inbox-tray",
+};
 
 interface Props {
   /** The two ends of the link, from the phone to the booth. */
@@ -19,7 +23,7 @@ export function Dilemma({ from: [left, y], to: [right], isWide }: Props) {
   const places: Readonly<Record<string, Point>> = {
     "Keep waiting": [(left + right) / 2, y - 2.6 * size],
     "Give up": [(left + right) / 2, y + 2.3 * size],
-    // A phone has no room beside the booth, so the mailbox hangs on its front.
+    // A phone has no room beside the booth, so the tray hangs on its front.
     Retry: isWide ? [right - half - 4, y] : [right + 52, y + 2.3 * size],
   };
   return (

@@ -26,7 +26,7 @@ export function Load({ facts, isWide, hidesTotal }: Props) {
   const sum = requests > 1 ? `${load}% + ${extra}` : `${load}%`;
   return (
     <>
-      <Panel x={-width} y={0} width={width} height={3.2 * row} />
+      <Panel x={-width} y={0} width={width} height={(isForChild ? 2.4 : 3.2) * row} />
       <Text
         x={left}
         y={0.68 * row}

@@ -1,15 +1,6 @@
 /** The story of one call so far, with a line for the client, a line for the server, and an arrow for each message. */
-import type { Customer } from "../../../../protocols/client-server/pictures.ts";
-import {
-  Arrow,
-  EDGE,
-  Explained,
-  hueOf,
-  Mark,
-  Panel,
-  Text,
-  useEnvironment,
-} from "../../kit/index.ts";
+import type { Customer, Office } from "../../../../protocols/client-server/pictures.ts";
+import { Arrow, EDGE, Explained, hueOf, Mark, Panel, Text, SCENERY } from "../../kit/index.ts";
 import { Note, Ticket } from "./props.tsx";
 
 /** The least time that fits across the timeline, in simulated µs. */
@@ -17,14 +8,14 @@ const MIN_SPAN = 3_200_000;
 
 interface Props {
   readonly customer: Customer;
+  readonly outage: Office["outage"];
   readonly time: number;
   readonly width: number;
   readonly height: number;
 }
 
-export function Timeline({ customer, time, width, height }: Props) {
-  const { id, trips, open, last } = customer;
-  const { isForChild } = useEnvironment();
+export function Timeline({ customer, outage, time, width, height }: Props) {
+  const { trips, open, last } = customer;
   const size = width > 300 ? 16 : 13;
   const [start, client, server] = [5.4 * size, 0.29 * height, 0.72 * height];
   const began = trips[0]?.left ?? time;
@@ -38,16 +29,31 @@ export function Timeline({ customer, time, width, height }: Props) {
   const seconds = `${Number(((until - began) / 1e6).toFixed(1))} s`;
   const room = xOf(until) - start;
   const isAnswered = retried === undefined && open === 0 && last === "answered";
+  const stopped = xOf(Math.max(began, outage?.from ?? now));
+  const gap = xOf(Math.min(now, outage?.to ?? now)) - stopped;
   return (
     <>
       <Panel x={0} y={0} width={width} height={height} />
-      <Text x={10} y={client} anchor="start" text={isForChild ? id : "Client"} size={size} />
-      <Text x={10} y={server} anchor="start" text={isForChild ? "s1" : "Server"} size={size} />
+      <Text x={10} y={client} anchor="start" text="Client" size={size} />
+      <Text x={10} y={server} anchor="start" text="Server" size={size} />
       {[client, server].map((y) => (
         <Arrow key={y} from={[start - 12, y]} to={[width - 8, y]} width={1.2} />
       ))}
       <Text x={10} y={(client + server) / 2} anchor="start" text="time →" size={13} hue="gray" />
       <path d={`M${start} ${client} H${xOf(waited)}`} strokeWidth={4} style={{ stroke: EDGE }} />
+      {outage && gap > 0 && (
+        <rect
+          x={stopped}
+          y={server}
+          width={gap}
+          height={size + 6}
+          rx={3}
+          style={{ fill: SCENERY.stone, stroke: EDGE }}
+        />
+      )}
+      {outage && gap > 5 * size && (
+        <Text x={stopped + gap / 2} y={server + size / 2 + 2} text={outage.kind} size={size} />
+      )}
       {room > 70 && (
         <Text
           x={start + room / 2}
@@ -64,7 +70,8 @@ export function Timeline({ customer, time, width, height }: Props) {
       {trips.map(({ kind, left, ended, isLost = false }, i) => {
         const isTicket = kind === "response";
         const [from, to] = isTicket ? [server, client] : [client, server];
-        const reach = isLost || ended === undefined ? 0.6 : 1;
+        const isRefused = isLost && !isTicket && outage?.kind === "down";
+        const reach = (isLost && !isRefused) || ended === undefined ? 0.6 : 1;
         return (
           <g key={i}>
             <Arrow
@@ -75,10 +82,7 @@ export function Timeline({ customer, time, width, height }: Props) {
               isLost={isLost}
             />
             {isTicket ? (
-              <Explained
-                as="Response: the server sold a ticket and sent it back"
-                forChild="Ticket: Bear made one and sent it back"
-              >
+              <Explained as="Response: the server sold a ticket and sent it back">
                 <Ticket x={xOf(left)} y={server + size} size={2 * size} />
               </Explained>
             ) : (
