@@ -27,7 +27,7 @@ export const terms: readonly Term[] = [
     term: "least connections",
     also: ["least request", "join the shortest queue"],
     about: TOPIC,
-    eli5: "Giving the order to the cook with the smallest pile.",
+    eli5: "Giving the order to the cook with the shortest line.",
     expert:
       "An algorithm that picks the server with the fewest open requests, which reflects both its speed and its queue. Several balancers that see only their own counts can all rush to the same server.",
     related: ["power-of-two-choices", "round-robin"],
@@ -37,7 +37,7 @@ export const terms: readonly Term[] = [
     term: "power of two choices",
     also: ["two choices", "supermarket model"],
     about: TOPIC,
-    eli5: "Point at any two cooks and pick the one with the smaller pile. It’s almost as good as checking them all.",
+    eli5: "Point at any two cooks and pick the one with the shorter line. It’s almost as good as checking them all.",
     expert:
       "Sampling two servers at random and picking the less loaded one. With many servers at utilization ρ, the fraction that have at least i requests falls from ρ^i to ρ^(2^i − 1) (Vvedenskaya et al. 1996; Mitzenmacher 1996).",
     related: ["least-connections", "m-m-1-queue"],

@@ -62,7 +62,7 @@ export const lab: LabGuide = {
     {
       settings: { algorithm: "least-connections" },
       text: {
-        five: "The waiter gives your order to the cook with the smallest pile.",
+        five: "The waiter gives your order to the cook with the shortest line.",
         student:
           "Least connections picks the server with the fewest unanswered requests, so it steers around slow servers and long queues.",
         expert:
@@ -82,7 +82,7 @@ export const lab: LabGuide = {
     {
       settings: { algorithm: "two-choices" },
       text: {
-        five: "The waiter points at two cooks and picks the one with the smaller pile.",
+        five: "The waiter points at two cooks and picks the one with the shorter line.",
         student:
           "The load balancer samples two servers at random and picks the less busy one. That’s enough to avoid most long queues.",
         expert:
@@ -91,7 +91,7 @@ export const lab: LabGuide = {
     },
     {
       text: {
-        five: "The waiter doesn’t look at the piles. Your order can get stuck behind a giant pizza while another cook is free.",
+        five: "The waiter doesn’t look at the lines. Your order can get stuck behind a giant pizza while another cook is free.",
         student:
           "This algorithm ignores how busy the servers are. A request can wait behind a slow one while another server sits idle.",
         expert:
@@ -110,7 +110,7 @@ export const lab: LabGuide = {
     {
       done: "set algorithm least-connections",
       text: {
-        five: "Switch to “Smallest pile.” Do the piles even out?",
+        five: "Switch to “Shortest line.” Do the lines even out?",
         student: "Switch to “Least connections” and watch the queues. Do they even out?",
       },
     },

@@ -131,19 +131,23 @@ function Message({
   message: { label, fate },
   size,
   isNamed,
+  isRepeat,
 }: {
   readonly message: Traveler;
   readonly size: number;
   readonly isNamed: boolean;
+  /** Whether the customer has been charged a second time. */
+  readonly isRepeat: boolean;
 }) {
   const [kind, name] = label.split(" ");
+  const complaint = fate === "lost" ? "lost" : isRepeat && "Twice?!";
   return (
     <>
       {name ? (
         <Walker
           name={name}
           size={size}
-          mood={fate === "lost" ? "sad" : kind === "For" ? "happy" : "neutral"}
+          mood={complaint ? "sad" : kind === "For" ? "happy" : "neutral"}
         />
       ) : kind === "Alive" ? (
         <Explained as="Alive: a server’s reply to a health check">
@@ -160,9 +164,9 @@ function Message({
       {name && isNamed && (
         <Chip
           y={-0.72 * size - 10}
-          text={fate === "lost" ? `${name}: lost` : label}
+          text={complaint ? `${name}: ${complaint}` : label}
           size={13}
-          hue={fate === "lost" ? "bad" : kind === "For" ? "good" : "blue"}
+          hue={complaint ? "bad" : kind === "For" ? "good" : "blue"}
         />
       )}
     </>
@@ -170,7 +174,7 @@ function Message({
 }
 
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Store>) {
-  const { you, nodeOf, isLab, dialFor } = useEnvironment();
+  const { you, nodeOf, isLab, isForChild, dialFor } = useEnvironment();
   const { counters, picked, compared, algorithm, charges, load } = facts;
   const [isWide, isTall] = [width > 500, height > 250];
   const [checkoutsX, usher] = isWide ? [216, isTall ? 92 : 56] : [122, isTall ? 56 : 40];
@@ -216,16 +220,23 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
     if (isLab && counters[i]!.length > 3) return along(hub, signOf(i), t);
     const tail = Math.max(
       checkoutsX + 30,
-      checkoutsX + front - Math.min(3, counters[i]!.length) * 52,
+      checkoutsX + front - Math.min(4, counters[i]!.length) * 52,
     );
     return t < 0.3
       ? along(hub, signOf(i), t / 0.3)
       : along(signOf(i), [tail, yOf(i)], (t - 0.3) / 0.7);
   };
   const atDoor = messages.find((one) => one.fate === "flying" && isOutside(one));
+  // Once a server is out, health checks would only distract from the responses.
+  const hasResponse =
+    !isLab &&
+    messages.some(
+      ({ label, fate, to }) => label.startsWith("For") && (fate === "flying" || to === "c1"),
+    );
   const shown = messages.filter(
     (one) =>
       isTall &&
+      (isCustomer(one) || !(hasResponse && counters.some(({ isOut }) => isOut))) &&
       // The balancer can't see what is in flight, except for the customer in front of it.
       !(deciding && one.from !== "c1") &&
       // Steady traffic would pile up at the door, which has room for one customer.
@@ -243,9 +254,12 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const isDown = (id: string) => nodeOf(id)?.status === "crashed";
   const isQuiet = shown.filter(isCustomer).length <= (isLab ? 1 : 2) && isWide;
   const hasProblem =
-    counters.some(({ length, fails }) => length > LONG_LINE || fails === 1) || !!charges?.[1];
-  // The previous pick would look like the next one, and only round robin depends on it.
-  const hasArrow = !deciding && (load > 0 || algorithm === "round-robin" || atDoor?.to !== "lb");
+    counters.some(
+      ({ length, fails, isOut, open }) =>
+        length > LONG_LINE || fails === 1 || (isOut && open.length > 0),
+    ) || !!charges?.[1];
+  // The previous pick would look like the next one.
+  const hasArrow = !deciding && (load > 0 || atDoor?.to !== "lb");
   const free = counters.find(({ length }) => length === 0);
   return (
     <>
@@ -332,6 +346,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
               counter={counter}
               {...checkout}
               time={time}
+              isBusy={load > 0}
               isHidden={deciding !== null}
               charge={charges?.includes(counter.id) ? `$${PRICE}` : null}
               hasSign={!isLab && countOf(counter, i) !== null}
@@ -365,6 +380,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         <At x={post} y={hub[1]}>
           <Usher
             size={usher}
+            isBlindfolded={algorithm === "random"}
             mood={nodeOf("lb")?.status === "up" ? (hasProblem ? "worried" : "happy") : "asleep"}
           />
         </At>
@@ -387,7 +403,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           size={15}
         />
       )}
-      {isTall && load > 0 && !isLab && !lever && !charges && (
+      {isTall && load > 0 && !isLab && !isForChild && !lever && !charges && (
         <At x={isWide ? 12 : 4} y={height - 22}>
           <Explained as="Load: the traffic, compared with the store’s full capacity">
             <Text
@@ -430,7 +446,12 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
                 height={isNamed ? 74 : 50}
               >
                 <g pointerEvents="none">
-                  <Message message={message} size={Math.min(30, 0.48 * size)} isNamed={isNamed} />
+                  <Message
+                    message={message}
+                    size={Math.min(30, 0.48 * size)}
+                    isNamed={isNamed}
+                    isRepeat={!!charges?.[1]}
+                  />
                 </g>
               </Token>
             </At>
@@ -440,9 +461,9 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
       {isTall && !isWide && !charges && (
         <Chip
           x={post + 8}
-          y={hub[1] + usher / 2 + (isLab ? 62 : 42)}
+          y={hub[1] + usher / 2 + (isLab ? 62 : 46)}
           text={ALGORITHMS[algorithm] ?? algorithm}
-          max={84}
+          max={74}
           size={13}
         />
       )}
@@ -465,7 +486,9 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             x={checkoutsX + 86}
             y={16}
             anchor="end"
-            text={`${lever[1]}${Math.round(100 * level)}% ${lever[0]}`}
+            text={
+              isForChild ? `s1’s ${lever[0]}` : `${lever[1]}${Math.round(100 * level)}% ${lever[0]}`
+            }
           />
           {[1, level].map((share, i) => (
             <path

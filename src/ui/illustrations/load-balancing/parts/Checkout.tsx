@@ -2,6 +2,7 @@
 import type { Counter } from "../../../../protocols/load-balancing/pictures.ts";
 import {
   At,
+  Bubble,
   Chip,
   Clickable,
   color,
@@ -22,14 +23,28 @@ import { Customer } from "./Customer.tsx";
 /** The work that one parcel stands for, in simulated µs, and the most parcels that fit on a counter. */
 const [PARCEL, MAX_PARCELS] = [200_000, 12];
 /** A line that is longer than this is marked as overloaded. */
-export const LONG_LINE = 7;
+export const LONG_LINE = 6;
+/** Each cook has a different face, and none has Gus's or Priya's. */
+const COOKS: Readonly<Record<string, number>> = { s1: 6, s2: 1, s3: 2, s4: 5 };
+
+interface UsherProps {
+  readonly size: number;
+  readonly mood?: Mood;
+  readonly isBlindfolded?: boolean;
+}
 
 /** Draws the balancer, in a cap and a bow tie. */
-export function Usher({ size, mood = "happy" }: { readonly size: number; readonly mood?: Mood }) {
+export function Usher({ size, mood = "happy", isBlindfolded }: UsherProps) {
   return (
     <At scale={size / 80}>
       <Person id="lb" look={1} shirt="blue" size={80} mood={mood} />
       <g strokeWidth={2} style={{ fill: color("blue"), stroke: EDGE }}>
+        {isBlindfolded && (
+          <path
+            d="M-18 -23 h36 v10 h-36 Z m0 5 l-13 -4 v7 l13 -3 l-9 13 l-4 -5 Z"
+            style={{ fill: SCENERY.sun }}
+          />
+        )}
         <path d="M-19 -28 l-5 -14 q24 -13 48 0 l-5 14 Z m-4 0 q23 8 46 0 Z" />
         <path
           d="M0 -41 l4 4 l-4 4 l-4 -4 Z M-9 11 v10 l18 -10 v10 Z"
@@ -59,7 +74,8 @@ export function Server({ id, size, isHidden, isSwamped }: ServerProps) {
         {isForChild ? (
           <>
             <Person
-              id={id}
+              look={COOKS[id] ?? 0}
+              shirt="gray"
               y={3}
               size={44}
               mood={!isUp ? "asleep" : isSwamped ? "worried" : "happy"}
@@ -103,6 +119,8 @@ interface CheckoutProps {
   readonly isHidden: boolean;
   /** Whether the balancer's sign is beside the line, which then doesn't show a second number. */
   readonly hasSign: boolean;
+  /** Whether traffic is steady, which makes a short line normal. */
+  readonly isBusy: boolean;
   /** What this server has charged for the latest payment. */
   readonly charge: string | null;
 }
@@ -124,6 +142,7 @@ export function Checkout({
   time,
   isHidden,
   hasSign,
+  isBusy,
   charge,
 }: CheckoutProps) {
   const { nodeOf, isForChild } = useEnvironment();
@@ -140,13 +159,19 @@ export function Checkout({
   const box = Math.min(desk / 4 - 1, size / 4);
   const step = Math.min(
     (front - Math.max(52, 0.84 * size)) / Math.max(1, line.length),
-    height < 40 ? 0.7 * size : line.length > 3 ? 0.55 * size : 52,
+    height < 40 ? 0.7 * size : line.length > 3 ? 42 : 52,
   );
   const hasNames = height > 52 && step >= 44;
-  const hasSpeed = speed < 1 && height > 40;
+  const hasSpeed = speed < 1 && height > 40 && !isHidden;
   const isSwamped = counter.length > LONG_LINE && !isHidden;
   const moodAt = (i: number): Mood =>
-    isLost || i > 4 ? "sad" : i > 0 || node?.status === "paused" ? "worried" : "happy";
+    isLost || i > 5
+      ? "sad"
+      : i > (isBusy && !isSwamped ? 3 : 0) || node?.status === "paused"
+        ? "worried"
+        : i
+          ? "neutral"
+          : "happy";
   return (
     <g>
       <rect
@@ -158,7 +183,10 @@ export function Checkout({
         strokeWidth={1.6}
         style={{ fill: SCENERY.wood, stroke: EDGE }}
       />
-      {charge && (
+      {charge && isForChild && (
+        <Emblem name="pizza" x={deskX + desk / 2} y={-0.15 * size} size={0.8 * size} />
+      )}
+      {charge && !isForChild && (
         <Chip
           x={deskX + desk / 2}
           y={-5}
@@ -204,18 +232,18 @@ export function Checkout({
           <Server id={id} size={size} isHidden={isHidden} isSwamped={isSwamped} />
           <Text
             x={(size + label) / 2 - 1}
-            y={hasSpeed ? -8 : 0}
+            y={hasSpeed ? (width > 350 ? 3 : -8) : 0}
             text={id}
             size={isForChild || height < 50 ? 13 : 20}
           />
           {hasSpeed && width > 350 && (
-            <Emblem name="snail" x={(size + label) / 2 - 1} y={-30} size={22} />
+            <Emblem name="snail" x={(size + label) / 2 - 1} y={-20} size={22} />
           )}
           {hasSpeed && (
             <Explained as="Speed: compared with a healthy server">
               <Text
                 x={(size + label) / 2 - 1}
-                y={11}
+                y={width > 350 ? 22 : 11}
                 text={isForChild ? "slow" : `${Math.round(100 * speed)}%`}
                 size={13}
                 fill={color("warning")}
@@ -242,6 +270,9 @@ export function Checkout({
           .toReversed()}
         {isLost && open.length > 0 && (
           <Chip x={deskX + desk / 2} y={-4} text="lost" hue="bad" look="solid" size={13} />
+        )}
+        {isLost && open.length === 1 && width > 350 && hasNames && !isBusy && (
+          <Bubble x={front - 28} y={-8} side="left" text="Hellooo?" size={15} />
         )}
         {!isHidden && !isLost && !hasSign && line.length > 3 && (
           <Chip
