@@ -4,7 +4,9 @@ import { figureOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
 test.each([
-  ["2-fallback", 2.5, "store", { recent: [{ result: "fallback" }] }],
+  ["8-you-are-the-shop", 7.52, "store", { lateCharges: 4 }],
+  ["8-bus", 100, "downtime", { pay: 1, bus: 0.9, both: 0.9 }],
+  ["2-fallback", 2.5, "store", { recent: [{ serial: 1, result: "fallback" }] }],
   ["3-cascade", 30.65, "store", { orders: 89, failedOrders: 56 }],
   ["5-oldest-first", 220, "line", { length: 269, gone: 143, lately: { served: 0 } }],
   ["6-newest-first", 220, "line", { length: 269, newestFirst: true, rates: [11, 10] }],

@@ -22,7 +22,12 @@ import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/microservices/text.ts";
 import { presets } from "./text.ts";
 import { lab } from "./lab.ts";
-import { availability, goodput, outcomes } from "../../protocols/microservices/metrics.ts";
+import {
+  availability,
+  downtime,
+  goodput,
+  outcomes,
+} from "../../protocols/microservices/metrics.ts";
 import {
   boundedBacklog,
   checkoutSurvives,
@@ -102,6 +107,7 @@ export const scenario = lesson({
     goodput,
     store,
     availability,
+    downtime,
     littlesLaw,
     paymentLine,
     monolith,
@@ -131,7 +137,12 @@ export const scenario = lesson({
     "Just for you": "A balloon",
     Bestsellers: "A sticker",
     Loading: "Waiting",
-    fallback: "plan B",
+    fallback: "sticker",
+    Down: "Closed",
+    "One program": "One counter",
+    "Buy now": "Hungry!",
+    "Last 10 s": "Just now",
+    Oldest: "Front",
     "emblem sparkles": "balloon",
     "emblem package": "sandwich",
     orders: "lunches",

@@ -15,6 +15,7 @@ import {
   trackFault,
   withSample,
   type Card,
+  type Illustration,
   type Micros,
   type TableRow,
   type World,
@@ -291,3 +292,22 @@ export const availability = defineMetric<Downtime>({
       : figure;
   },
 });
+
+/** The fractions of the time that Payments, the bus, and both of them were up. */
+export type Uptime = Readonly<Record<"pay" | "bus" | "both", number>>;
+
+export const downtime: typeof availability = {
+  ...availability,
+  id: "downtime",
+  figure(before, world): Illustration<Uptime> | null {
+    if (!hasBus(world)) return null;
+    const { pay, bus, either } = upTo(before, world.time);
+    const up = (lost: Micros) => 1 - lost / Math.max(1, world.time);
+    return {
+      type: "illustration",
+      name: "microservices/downtime",
+      title: "Where does the downtime come from?",
+      facts: { pay: up(pay), bus: up(bus), both: up(either) },
+    };
+  },
+};

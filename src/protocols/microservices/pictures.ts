@@ -16,12 +16,13 @@ import {
   type SlidingWindow,
   type World,
 } from "#sdk";
-import type { Service } from "./messages.ts";
+import type { Service, ShopMessage } from "./messages.ts";
 import { disciplineOf, SERVICE_TIME, speedOf } from "./services.ts";
 import { BULKHEAD, bulkheadOf, rateOf, threadsOf, timeoutOf } from "./settings.ts";
 import type { Shop } from "./shop.ts";
+import type { logEvents } from "./text.ts";
 
-const { defineMetric } = defineChecks();
+const { defineMetric } = defineChecks<typeof logEvents, ShopMessage>();
 
 /** The most threads, queued calls, and finished requests that the pictures show. */
 const [MAX_THREADS, MAX_QUEUED, MAX_ENDED] = [16, 8, 10];
@@ -31,6 +32,8 @@ const SERVICES = ["stock", "pay", "recs"] as const;
 
 /** A request that has ended. */
 export interface Visit {
+  /** Requests are numbered in the order that they end. */
+  readonly serial: number;
   readonly isOrder: boolean;
   readonly result: "served" | "fallback" | "failed" | "unknown";
 }
@@ -43,6 +46,8 @@ interface Visits {
   readonly failedOrders: number;
   readonly paidOrders: number;
   readonly failedPages: number;
+  /** How many cards Payments charged after the Shop had stopped waiting. */
+  readonly lateCharges: number;
   /** One sample per order: 1 if it was paid in time. */
   readonly lately: SlidingWindow;
 }
@@ -69,6 +74,7 @@ export interface Store extends Omit<Visits, "pool" | "lately"> {
   readonly isScored: boolean;
 }
 
+const tasksIn = (world: World) => contextOf<Shop>(world.node("shop"))?.tasks ?? [];
 const serverAt = (world: World, id: NodeId) => contextOf<QueueContext>(world.node(id));
 
 /** Follows the Shop's threads and how its requests end. */
@@ -85,6 +91,7 @@ const following = (id: string, figure: (visits: Visits, world: World) => Illustr
       failedOrders: 0,
       paidOrders: 0,
       failedPages: 0,
+      lateCharges: 0,
       lately: slidingWindow(LATELY),
     }),
     on: {
@@ -96,17 +103,25 @@ const following = (id: string, figure: (visits: Visits, world: World) => Illustr
       },
       return(all, { time, data: { op, operation, outcome, value } }) {
         const isOrder = operation.f === "order";
+        const serial = (all.recent.at(-1)?.serial ?? 0) + 1;
         const success = value === "bestsellers" ? "fallback" : "served";
         const result = outcome === "ok" ? success : outcome === "fail" ? "failed" : "unknown";
         return {
+          ...all,
           pool: all.pool.map((task) => (task?.op === op ? null : task)),
-          recent: [...all.recent.slice(1 - MAX_ENDED), { isOrder, result }],
+          recent: [...all.recent.slice(1 - MAX_ENDED), { serial, isOrder, result }],
           orders: all.orders + Number(isOrder),
           failedOrders: all.failedOrders + Number(isOrder && result === "failed"),
           paidOrders: all.paidOrders + Number(isOrder && result === "served"),
           failedPages: all.failedPages + Number(!isOrder && result === "failed"),
           lately: isOrder ? withSample(all.lately, time, Number(result === "served")) : all.lately,
         };
+      },
+      send: {
+        Response: (all, response, { node }, world) =>
+          node === "pay" && !tasksIn(world).some((task) => task.id === response.id)
+            ? { ...all, lateCharges: all.lateCharges + 1 }
+            : all,
       },
       crash: (all, { node }) => (node === "shop" ? { ...all, pool: [], recent: [] } : all),
     },
@@ -120,7 +135,7 @@ function drawStore(
   { isLab = false, isScored = false } = {},
 ): Illustration<Store> {
   const { settings } = world;
-  const tasks = contextOf<Shop>(world.node("shop"))?.tasks ?? [];
+  const tasks = tasksIn(world);
   const count = Math.min(MAX_THREADS, threadsOf(settings));
   const entryOf = (op: number) => pool.find((entry) => entry?.op === op);
   // After the pool shrinks, the tasks whose threads are gone move to free ones.

@@ -109,7 +109,7 @@ function shopStatus(shop: Shop): string {
   const pages = pagesIn(shop);
   return ruleOn(shop, BULKHEAD) && pages >= size
     ? `${threads - pages} kept for orders`
-    : `${busy} of ${threads} threads`;
+    : `${busy} of ${threads} busy`;
 }
 
 /** The queue length that is drawn as full while the shop's thread limit keeps queues short. */

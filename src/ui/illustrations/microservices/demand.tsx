@@ -1,6 +1,6 @@
 /** Little's law as a rectangle of threads: a column for each second of waiting, and a row for each arrival per second. */
 import type { Demand } from "../../../protocols/microservices/pictures.ts";
-import { At, Chip, Text, type Drawing, type PictureProps } from "../kit/index.ts";
+import { At, Chip, Text, useEnvironment, type Drawing, type PictureProps } from "../kit/index.ts";
 import { Uniformed } from "./parts/Clerk.tsx";
 import { Floor, hueAt, Storefront } from "./parts/props.tsx";
 
@@ -12,6 +12,7 @@ const sumOf = ({ rate, wait }: Demand): string =>
 
 function Picture({ facts, width, height }: PictureProps<Demand>) {
   const { rate, wait, threads, orders, failedOrders } = facts;
+  const { isForChild } = useEnvironment();
   const [size, left] = width > 500 ? [19, 112] : [13, 70];
   const shop = { width: width - left - 16, height: 0.54 * height };
   const [top, middle] = [0.17 * height, left + shop.width / 2];
@@ -28,7 +29,7 @@ function Picture({ facts, width, height }: PictureProps<Demand>) {
       <Text
         x={middle}
         y={0.06 * height}
-        text={`Each page view waits ${wait} seconds`}
+        text={`Each page view takes ${wait} seconds`}
         size={size}
       />
       {Array.from({ length: wait }, (_, i) => (
@@ -61,18 +62,25 @@ function Picture({ facts, width, height }: PictureProps<Demand>) {
         ))}
         {missing > 0 && (
           <Chip
-            x={0.65 * shop.width}
-            y={shop.height / 2 + 6}
-            text={`${missing} more clerks\nwould be needed`}
+            x={shop.width - 8}
+            y={shop.height + 4}
+            anchor="end"
+            text={`${missing} clerks short`}
             hue="bad"
-            size={size}
+            size={Math.min(size, 16)}
           />
         )}
       </At>
-      <Text x={width / 2} y={0.79 * height} text={sumOf(facts)} size={1.2 * size} hue={hue} />
+      <Text
+        x={width / 2}
+        y={0.81 * height}
+        text={isForChild ? `It would take ${rate * wait} waiters!` : sumOf(facts)}
+        size={1.2 * size}
+        hue={hue}
+      />
       <Chip
         x={width / 2}
-        y={0.9 * height}
+        y={0.92 * height}
         text={`${failedOrders} of ${orders} orders found no free clerk`}
         hue="bad"
         look="solid"

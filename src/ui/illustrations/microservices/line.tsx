@@ -36,7 +36,7 @@ function Counter({
   readonly height: number;
   readonly isHidden: boolean;
 }) {
-  const { you } = useEnvironment();
+  const { you, isForChild } = useEnvironment();
   const isLate = waited !== null && waited > timeout && !isHidden;
   const [size, desk, isRoomy] = [Math.min(0.46 * width, 0.36 * height), 0.6 * height, width > 150];
   return (
@@ -79,7 +79,13 @@ function Counter({
         <Text
           x={width / 2}
           y={0.5 * (desk + height) + 4}
-          text={`Waited ${(waited / 1e6).toFixed(1)} s\n${isLate ? "Already left" : "In time"}`}
+          text={
+            isForChild
+              ? isLate
+                ? "This kid\nwent home"
+                : "Pizza time!"
+              : `Waited ${(waited / 1e6).toFixed(1)} s\n${isLate ? "Already left" : "In time"}`
+          }
           size={isRoomy ? 17 : 13}
           hue={isLate ? "bad" : "good"}
         />
@@ -204,7 +210,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Line
         })}
       {isPicking && (
         <Text
-          x={end[0]}
+          x={Math.max(40, end[0])}
           y={end[1] + 0.6 * cell + 14}
           text="Newest"
           size={size}
@@ -234,7 +240,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Line
         <Counter facts={facts} {...counter} isHidden={isHidden} />
         {isTall &&
           !isHidden &&
-          Object.entries({ "Last 10 s": lately, "Whole sale": total }).map(([title, tally], i) => (
+          Object.entries({ "Last 10 s": lately, "In total": total }).map(([title, tally], i) => (
             <At key={title} y={counter.height + (0.055 + 0.21 * i) * height}>
               <Results
                 title={title}

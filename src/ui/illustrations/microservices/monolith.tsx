@@ -29,7 +29,7 @@ function Picture({ width, height }: PictureProps<null>) {
   const whole = { width: four - one - (isWide ? 64 : 28), height: tall };
   const lot = (width - four - 14) / 2;
   const part = { width: lot - 12, height: tall / 2 - 9 };
-  const icon = isWide ? 50 : 28;
+  const icon = isWide ? 50 : isForChild ? 42 : 28;
   return (
     <>
       <Floor width={width} height={height} />
@@ -37,9 +37,11 @@ function Picture({ width, height }: PictureProps<null>) {
       <Text x={four + lot} y={top / 2} text="Microservices" size={1.2 * size} />
       <At x={one} y={top}>
         <Storefront {...whole} hue="orange" />
-        <Explained as="Database: where a program keeps its data">
-          <Database x={whole.width / 2} y={0.53 * tall} scale={icon / 22} />
-        </Explained>
+        {!isForChild && (
+          <Explained as="Database: where a program keeps its data">
+            <Database x={whole.width / 2} y={0.53 * tall} scale={icon / 22} />
+          </Explained>
+        )}
         {Object.values(EMBLEMS).map((emblem, i) => (
           <Emblem
             key={emblem}
@@ -64,8 +66,15 @@ function Picture({ width, height }: PictureProps<null>) {
             text={id === "recs" && !isWide && !isForChild ? "Recs" : id}
             size={label}
           />
-          <Emblem name={emblem} x={0.3 * part.width} y={0.68 * part.height} size={icon} />
-          <Database x={0.72 * part.width} y={0.68 * part.height} scale={icon / 36} />
+          <Emblem
+            name={emblem}
+            x={(isForChild ? 0.5 : 0.3) * part.width}
+            y={0.68 * part.height}
+            size={icon}
+          />
+          {!isForChild && (
+            <Database x={0.72 * part.width} y={0.68 * part.height} scale={icon / 36} />
+          )}
         </At>
       ))}
       {!isForChild &&

@@ -72,7 +72,7 @@ function Picture({ facts, width, height, time }: PictureProps<Store>) {
       </At>
       {recent.slice(-cards).map((visit, i) => (
         <At key={i} x={6 + ((i + 0.5) * (width - 12)) / cards} y={0.84 * height}>
-          <Outcome visit={visit} look={i + 2} isRoomy={isWide} />
+          <Outcome visit={visit} isRoomy={isWide} />
         </At>
       ))}
     </>

@@ -3,7 +3,9 @@ import type { Store } from "../../../protocols/microservices/pictures.ts";
 import {
   along,
   At,
+  Bubble,
   Chip,
+  Envelope,
   Clickable,
   color,
   Emblem,
@@ -18,12 +20,11 @@ import {
 import { Clerk } from "./parts/Clerk.tsx";
 import { Customers } from "./parts/Customers.tsx";
 import { Passes } from "./parts/Passes.tsx";
-import { Timeout } from "./parts/Timeout.tsx";
 import { Floor, hueAt, Storefront } from "./parts/props.tsx";
 import { Stall } from "./parts/Stall.tsx";
 
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Store>) {
-  const { nodeOf, you, isCutEitherWay, dialFor } = useEnvironment();
+  const { nodeOf, you, isCutEitherWay } = useEnvironment();
   const { stalls, hasBus, bulkhead, timeout, isLab, threads } = facts;
   const isWide = width > 500;
   const shop = { x: isWide ? 136 : 84, y: 16, width: isWide ? 196 : 104, height: height - 30 };
@@ -35,11 +36,9 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
     stallY(stalls.findIndex((one) => one.id === id)) + 0.6 * stall.height,
   ];
   const hasPasses = isLab || bulkhead !== null;
-  const hasTimeout = !hasPasses && dialFor("set timeout") !== null;
   const columns = threads.length > 8 ? 3 : 2;
   const row =
-    (shop.height - (hasPasses || hasTimeout ? 126 : 84)) /
-    Math.max(2, Math.ceil(threads.length / columns));
+    (shop.height - (hasPasses ? 126 : 84)) / Math.max(2, Math.ceil(threads.length / columns));
   const size = Math.min(0.78 * row, (0.72 * shop.width) / columns);
   const seatOf = (i: number): Point => [
     shop.x + (((i % columns) + 0.46) * shop.width) / columns,
@@ -50,10 +49,17 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const endOf = (id: string): Point => (id === "bus" ? bus : portOf(id));
   const free = threads.filter((thread) => !thread).length;
   const isDown = (id: string) => nodeOf(id)?.status === "crashed";
-  const halted = { up: null, paused: "Frozen", crashed: "Down" }[nodeOf("shop")?.status ?? "up"];
+  const halted = { up: null, paused: "Paused", crashed: "Down" }[nodeOf("shop")?.status ?? "up"];
   const isSevered = (id: string) => !hasBus && isCutEitherWay("shop", id);
   const pages = threads.filter((thread) => thread?.service === "recs").length;
   const isUpset = ["failed", "unknown"].includes(facts.recent.at(-1)?.result ?? "");
+  const lateCharges =
+    !isLab && !hasBus && !deciding && free === threads.length ? facts.lateCharges : 0;
+  const isOnHold =
+    free === 0 &&
+    pages > threads.length / 2 &&
+    stalls.some(({ speed }) => speed < 1) &&
+    nodeOf("recs")?.status === "up";
   // In steady traffic, a message's label would only flicker.
   const flying = messages.filter(({ fate }) => fate === "flying" && !isLab);
   return (
@@ -89,11 +95,6 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           text={you === "shop" ? "You" : "shop"}
           size={isWide ? 19 : 14}
         />
-        {hasTimeout && (
-          <At x={shop.width / 2} y={shop.height - 48}>
-            <Timeout facts={facts} width={shop.width - (isWide ? 36 : 14)} time={time} />
-          </At>
-        )}
         {hasPasses && (
           <At x={shop.width / 2} y={shop.height - 48}>
             <Text
@@ -117,9 +118,9 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         <Chip
           x={shop.width / 2}
           y={shop.height - 20}
-          text={halted ?? `${free} of ${threads.length} free`}
+          text={halted ?? `${free} of ${threads.length} ${isWide ? "threads " : ""}free`}
           hue={free === 0 || halted ? "bad" : "good"}
-          size={isWide ? 17 : 13}
+          size={isWide ? 15 : 13}
         />
       </At>
       {threads.map((thread, i) => {
@@ -159,12 +160,30 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         <At key={one.id} x={stallX} y={stallY(i)}>
           <Stall
             stall={one}
+            lateCharges={one.id === "pay" ? lateCharges : 0}
             callers={threads.filter((thread) => thread?.service === one.id).length}
             {...stall}
             isHidden={deciding !== null}
           />
         </At>
       ))}
+      {isWide && isOnHold && !deciding && (
+        <Bubble
+          x={stallX - 3}
+          y={portOf("recs")[1] + 36}
+          side="left"
+          shift={12}
+          text={"Your call is\nimportant to us."}
+        />
+      )}
+      {isWide && lateCharges > 0 && nodeOf("pay")?.status === "up" && (
+        <Bubble
+          x={stallX - 3}
+          y={portOf("pay")[1]}
+          side="left"
+          text={"Done! Where did\neverybody go?"}
+        />
+      )}
       {hasBus && (
         <At x={bus[0]} y={bus[1]}>
           <At rotate={isDown("bus") ? 180 : 0}>
@@ -180,6 +199,8 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         </At>
       )}
       {flying.length === 1 &&
+        !isOnHold &&
+        lateCharges === 0 &&
         flying.map(({ id, from, to, label, progress, value }) => {
           const seat = threads.findIndex(
             (thread) => thread?.service === from || thread?.service === to,
@@ -187,16 +208,24 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           const cord: Point = seat < 0 ? exit : [exit[0], seatOf(seat)[1] + 0.6 * size];
           const [start, end] = [from, to].map((node) => (node === "shop" ? cord : endOf(node)));
           const [x, y] = along(start!, end!, 0.2 + 0.6 * progress);
+          const hue = hueAt(value === "page" ? "recs" : "pay");
+          // On a phone, a label is wider than the street.
+          if (!isWide)
+            return (
+              <At key={id} x={x} y={hasBus ? y - 24 : y}>
+                <Envelope hue={hue} size={22} />
+              </At>
+            );
           return (
             <Chip
               key={id}
               x={x}
               y={hasBus ? y - 32 : y}
               text={label}
-              max={isWide ? 120 : 40}
-              hue={hueAt(value === "page" ? "recs" : "pay")}
+              max={120}
+              hue={hue}
               look="solid"
-              size={isWide ? 16 : 13}
+              size={16}
             />
           );
         })}

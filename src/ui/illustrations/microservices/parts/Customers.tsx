@@ -2,6 +2,7 @@
 import type { Store, Visit } from "../../../../protocols/microservices/pictures.ts";
 import {
   At,
+  Bubble,
   Chip,
   EDGE,
   Emblem,
@@ -33,21 +34,28 @@ const SCREENS = {
   unknown: ["collision", "Error"],
 } as const;
 
+/** A lone customer says this about each result. */
+const REMARKS = {
+  served: "That was\neasy!",
+  fallback: "Good\nenough!",
+  failed: "Just take\nmy money!",
+  unknown: "So… did\nit work?",
+};
+
 interface OutcomeProps {
   readonly visit: Visit;
-  readonly look: number;
   readonly isRoomy: boolean;
 }
 
 /** Draws a card with what a customer asked for and what they got. */
-export function Outcome({ visit: { isOrder, result }, look, isRoomy }: OutcomeProps) {
+export function Outcome({ visit: { serial, isOrder, result }, isRoomy }: OutcomeProps) {
   const { isForChild } = useEnvironment();
   const { word, hue, mood } = RESULTS[result];
   const [width, height, x] = isRoomy ? [114, 44, 19] : [62, 34, 0];
   return (
     <>
       <Panel x={-width / 2} y={-height / 2} width={width} height={height} hue={hue} />
-      {isRoomy && <Head x={-35} look={look} size={28} mood={mood} />}
+      {isRoomy && <Head x={-35} look={serial} size={28} mood={mood} />}
       <Text
         x={x}
         y={-8}
@@ -68,6 +76,7 @@ interface Props {
 
 /** Draws the latest customer with their phone. */
 function Shopper({ facts: { recent, threads }, width, height }: Props) {
+  const { isForChild } = useEnvironment();
   const thread = threads.find((one) => one !== null);
   const visit = thread ? undefined : recent.at(-1);
   const isOrder = thread ? thread.service !== "recs" : visit?.isOrder;
@@ -96,7 +105,11 @@ function Shopper({ facts: { recent, threads }, width, height }: Props) {
         strokeWidth={3}
         style={{ fill: result ? tint(result.hue) : SURFACE, stroke: EDGE }}
       />
-      <Emblem name={isOrder ? "package" : "running-shoe"} y={-1.2 * size} size={1.5 * size} />
+      <Emblem
+        name={(isOrder ?? isForChild) ? "package" : "running-shoe"}
+        y={-1.2 * size}
+        size={1.5 * size}
+      />
       <path d={`M${-0.38 * width} ${-0.2 * size} h${0.76 * width}`} style={{ stroke: EDGE }} />
       {isOrder !== undefined && (
         <Text
@@ -105,6 +118,9 @@ function Shopper({ facts: { recent, threads }, width, height }: Props) {
           size={width > 100 ? 18 : 13}
           hue={hueAt(isOrder ? "pay" : "recs")}
         />
+      )}
+      {visit && width > 100 && (
+        <Bubble y={5.7 * size} side="below" text={REMARKS[visit.result]} size={16} />
       )}
       <Emblem name={emblem} y={0.7 * size} size={1.2 * size} />
       <Text y={1.8 * size} text={words} size={width > 100 ? 16 : 13} />
@@ -126,7 +142,7 @@ export function Customers(props: Props) {
       <Text y={26} text={`Latest\n${isForChild ? "kids" : "customers"}`} size={size} />
       {recent.slice(isScored ? -4 : -5).map((visit, i) => (
         <At key={i} y={(0.19 + 0.125 * i) * height}>
-          <Outcome visit={visit} look={i + 2} isRoomy={isRoomy} />
+          <Outcome visit={visit} isRoomy={isRoomy} />
         </At>
       ))}
       {isScored && (
@@ -149,7 +165,7 @@ export function Customers(props: Props) {
           size={size}
         />
       )}
-      {!isScored && failedOrders > 0 && (
+      {!isScored && orders > 1 && failedOrders > 0 && (
         <Chip
           y={0.88 * height}
           text={`${failedOrders} of ${orders}\norders\nfailed`}

@@ -17,6 +17,8 @@ interface Props {
   readonly stall: Facts;
   /** How many of the Shop's threads are waiting for it. */
   readonly callers: number;
+  /** How many cards it charged after the Shop had stopped waiting. */
+  readonly lateCharges: number;
   readonly width: number;
   readonly height: number;
   /** Hides what the Shop can't see. */
@@ -24,14 +26,15 @@ interface Props {
 }
 
 /** Draws the stall from its top left corner, with its calls below it. A call that has timed out is gray. */
-export function Stall({ stall, callers, width, height, isHidden }: Props) {
+export function Stall({ stall, callers, lateCharges, width, height, isHidden }: Props) {
   const { id, abandoned, speed } = stall;
   const { nodeOf, isForChild } = useEnvironment();
   const status = isHidden ? "up" : (nodeOf(id)?.status ?? "up");
   const isRoomy = width > 150;
+  const slowness = isForChild ? "So slow!" : `${Math.round(1 / speed)}× slower`;
   const notice = {
-    up: speed < 1 && !isHidden ? `${Math.round(1 / speed)}× slower` : null,
-    paused: "Frozen",
+    up: speed < 1 && !isHidden ? slowness : lateCharges > 0 ? `${lateCharges} charged` : null,
+    paused: "Paused",
     crashed: "Down",
   }[status];
   const [y, step] = [0.68 * height, width / 8];
@@ -52,7 +55,7 @@ export function Stall({ stall, callers, width, height, isHidden }: Props) {
       <Text x={width / 2} y={isRoomy ? 28 : 22} text={id} size={isRoomy ? 17 : 13} />
       <Emblem
         name={speed < 1 && !isHidden ? "snail" : EMBLEMS[id]}
-        x={0.14 * width}
+        x={(notice ? 0.14 : isForChild ? 0.5 : isHidden ? 0.2 : 0.33) * width}
         y={y}
         size={0.42 * height}
       />
@@ -66,7 +69,7 @@ export function Stall({ stall, callers, width, height, isHidden }: Props) {
           size={isRoomy ? 15 : 13}
         />
       ) : (
-        !isForChild && <Database x={0.84 * width} y={y} scale={height / 80} />
+        !isForChild && <Database x={(isHidden ? 0.8 : 0.67) * width} y={y} scale={height / 80} />
       )}
       {isHidden && <Mark kind="unknown" x={width / 2} y={y} size={0.34 * height} />}
       {status === "crashed" && <Mark kind="cross" x={width - 4} size={24} />}
@@ -77,7 +80,7 @@ export function Stall({ stall, callers, width, height, isHidden }: Props) {
           </Explained>
         </At>
       ))}
-      {length > 0 && (
+      {length > 0 && !isForChild && (
         <Text
           x={width - span - 4}
           y={height + 0.6 * step + 2}
