@@ -336,7 +336,7 @@ test("the forecast picks a moment, and crosses out what a move prevents", async 
   await expect(reader.button("Try again")).toBeEnabled();
   await expect(reader.caption).toHaveText("Coming up: Alice’s seat is confirmed.");
   await cutAndFinish();
-  await expect(reader.caption).toContainText("Cut it sooner.");
+  await expect(reader.caption).toContainText("When did it get there?");
   expect(await axeViolations(page)).toEqual([]);
 
   // A move in the past replaces the later one, and the exercise's own crash still happens.

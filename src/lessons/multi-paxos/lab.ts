@@ -4,7 +4,7 @@ export const lab: LabGuide = {
   about: {
     five: "Some helpers each keep a copy of one list with numbered lines. The head helper calls out each new line, and everyone follows the lines in order.",
     student:
-      "An airline’s servers try to agree on a log of seat changes, one [slot](term:slot) at a time. In Multi-Paxos, a leader runs phase 1 once for all slots, and then only phase 2 for each command.",
+      "Alice and Bob book seats for their friends, and each request gets a [slot](term:slot) in the servers’ log. In Multi-Paxos, a leader runs phase 1 once for all slots, and then only phase 2 for each command.",
   },
   phoneHeight: 630,
   picture: "latest-slots",

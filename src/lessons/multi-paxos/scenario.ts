@@ -159,7 +159,7 @@ export const scenario = lesson({
   childNames: {
     c1: "Mia",
     c2: "Ben",
-    ...serverNames(["Rosa", "Sam", "Lily", "Omar", "Tess", "Hugo", "Ivy", "Finn", "June"]),
+    ...serverNames(["Zoe", "Sam", "Lily", "Omar", "Tess", "Hugo", "Ivy", "Finn", "June"]),
     Alice: "Mia",
     Bob: "Ben",
     "12F": "Pony",
@@ -185,6 +185,7 @@ export const scenario = lesson({
     "hasn’t heard the result": "not sure yet",
     "no-op": "skip",
     gap: "blank",
+    stale: "wrong",
     read: "peek",
     confirmed: "signed up",
     partition: "wall",
@@ -212,7 +213,7 @@ export const scenario = lesson({
   presets,
   recovery: 15 * SECOND,
   childFaces: {
-    girl: ["Rosa", "Lily", "Tess", "Ivy", "June"],
+    girl: ["Zoe", "Lily", "Tess", "Ivy", "June"],
     boy: ["Sam", "Omar", "Hugo", "Finn"],
   },
   lab,

@@ -20,13 +20,15 @@ import {
   type PictureProps,
   type Traveler,
 } from "../kit/index.ts";
+import { Helper } from "./parts/Fair.tsx";
 import { inkOf, ROLE_HUES } from "./parts/hues.ts";
 import { Belt, Cabin, LostBag, SeatList, Suitcase } from "./parts/Luggage.tsx";
 import { Promises } from "./parts/Promises.tsx";
-import { lastWordsOf, Remark } from "./parts/Remark.tsx";
+import { Quorums } from "./parts/Quorums.tsx";
+import { Remark } from "./parts/Remark.tsx";
 import { ServerFace } from "./parts/ServerFace.tsx";
 import { CLIENTS, Terminal } from "./parts/Terminal.tsx";
-import { Quorums, Wires } from "./parts/Wires.tsx";
+import { Wires } from "./parts/Wires.tsx";
 
 const VERDICT_HUES: Readonly<Record<NonNullable<Verdict>, Hue>> = {
   chosen: "good",
@@ -116,30 +118,34 @@ function Row({
           <Belt width={left - server - serverWidth} applied={0} />
         </At>
       )}
-      <Machine
-        id={id}
-        x={x}
-        width={serverWidth}
-        height={hasRemarks ? 72 : Math.min(58, pitch - (isFlat ? 12 : 6))}
-        hue={ROLE_HUES[state]}
-        isLeader={leads && !isCrowded}
-      >
-        {hasRemarks && <ServerFace state={state} y={isHidden ? 0 : -8} />}
-        {!isWide && !isCrowded && !isForChild && (isHidden || promised === 0) && (
-          <ServerFace state={state} scale={0.8} />
-        )}
-        {isFlat && <ServerFace state={state} x={-32} scale={0.7} />}
-        {!isHidden && !isForChild && pitch > 44 && (
-          <Explained as={promised > 0 && "Server’s ballot: the highest one that it has promised"}>
-            <Text
-              x={isFlat ? 21 : 0}
-              y={hasRemarks ? 14 : 0}
-              text={promised > 0 ? ballot : isWide ? role : ""}
-              size={13}
-            />
-          </Explained>
-        )}
-      </Machine>
+      {isForChild && !isCrowded ? (
+        <Helper id={id} state={state} x={x} size={0.66 * pitch} />
+      ) : (
+        <Machine
+          id={id}
+          x={x}
+          width={serverWidth}
+          height={hasRemarks ? 72 : Math.min(58, pitch - (isFlat ? 12 : 6))}
+          hue={ROLE_HUES[state]}
+          isLeader={leads && !isCrowded}
+        >
+          {hasRemarks && <ServerFace state={state} y={isHidden ? 0 : -8} />}
+          {!isWide && !isCrowded && (isHidden || promised === 0) && (
+            <ServerFace state={state} scale={0.8} />
+          )}
+          {isFlat && <ServerFace state={state} x={-32} scale={0.7} />}
+          {!isHidden && !isForChild && pitch > 44 && (
+            <Explained as={promised > 0 && "Server’s ballot: the highest one that it has promised"}>
+              <Text
+                x={isFlat ? 21 : 0}
+                y={hasRemarks ? 14 : 0}
+                text={promised > 0 ? ballot : isWide ? role : ""}
+                size={13}
+              />
+            </Explained>
+          )}
+        </Machine>
+      )}
       {leads && isCrowded && (
         <Crown x={server + (isFlat ? 22 : 4)} y={(isFlat ? 16 : 10) - pitch / 2} size={24} />
       )}
@@ -216,6 +222,18 @@ function isStale({ role, applied, chart }: Desk, desks: readonly Desk[]): boolea
   );
 }
 
+/** After a takeover, leaves out the messages up to the last phase 2 whose slot has been applied. */
+function unsettled(messages: readonly Traveler[], { desks, isLab }: Airport): readonly Traveler[] {
+  if (isLab || desks.every(({ role, promised }) => role !== "down" && promised <= 1))
+    return messages;
+  const end = messages.findLastIndex(({ label, from, to, fate }) => {
+    const slot = Number(/^accept.* slot (\d+)/.exec(label)?.[1]);
+    const proposer = label.startsWith("accepted") ? to : from;
+    return fate !== "flying" && desks.some(({ id, applied }) => id === proposer && applied >= slot);
+  });
+  return messages.filter(({ fate }, i) => i > end || fate === "flying");
+}
+
 function Picture(props: PictureProps<Airport>) {
   const { facts, width, height, messages, deciding } = props;
   const { isForChild, isCut, isCutEitherWay, you } = useEnvironment();
@@ -237,7 +255,7 @@ function Picture(props: PictureProps<Airport>) {
         (viewer === null || from === viewer || (to === viewer && fate !== "lost")),
     );
   // A lesson leaves out the notices of a result that get through or hit a cut link. They would hide the messages that decided it.
-  const internal = news.filter(
+  const internal = unsettled(news, facts).filter(
     ({ from, to, label, fate }) =>
       rowOf(from) >= 0 &&
       rowOf(to) >= 0 &&
@@ -344,7 +362,7 @@ function Picture(props: PictureProps<Airport>) {
             isHidden={viewer !== null && desk.id !== viewer && !hasReported(desk.id)}
           />
           {layout.hasRemarks && desk.role !== "down" && (
-            <Remark x={server + layout.serverWidth + 2} words={lastWordsOf(desk.id, internal)} />
+            <Remark x={server + layout.serverWidth + 2} id={desk.id} messages={internal} />
           )}
           {!isLab && !isCrowded && viewer === null && isStale(desk, desks) && (
             <Chip
@@ -356,7 +374,7 @@ function Picture(props: PictureProps<Airport>) {
               size={13}
             />
           )}
-          {isCrowded && !isForChild && desk.role === "candidate" && (
+          {isCrowded && !isWide && !isForChild && desk.role === "candidate" && (
             <Chip
               x={desk.last === 0 ? left + 4 : right}
               y={-4}
@@ -393,7 +411,7 @@ function Picture(props: PictureProps<Airport>) {
             const [client, desk] = rowOf(one.from) < 0 ? [one.from, one.to] : [one.to, one.from];
             const [x, y] = along(
               [client === "c1" ? 0.14 * width : 0.86 * width, terminal],
-              [server + layout.serverWidth + 8, yOf(rowOf(desk)) - 50],
+              [server + layout.serverWidth + 8, yOf(rowOf(desk)) - (rowOf(desk) === 0 ? 50 : 16)],
               one.from === client ? one.progress : 1 - one.progress,
             );
             return <Envelope key={one.id} x={x} y={y} hue="blue" />;

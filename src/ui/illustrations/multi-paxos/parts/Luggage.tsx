@@ -15,6 +15,7 @@ import {
   useEnvironment,
   type Traveler,
 } from "../../kit/index.ts";
+import { Ride } from "./Fair.tsx";
 import { commandHue } from "./hues.ts";
 
 interface Size {
@@ -125,17 +126,13 @@ export function Belt({ width, applied }: { readonly width: number; readonly appl
         strokeWidth={1.5}
         style={{ fill: SCENERY.metal, stroke: EDGE }}
       />
+      <rect width={Math.min(width, applied)} height={9} rx={4.5} style={{ fill: color("good") }} />
       {applied > 0 && (
         <Explained
           as="Applied: these slots have been run on this server’s seating chart"
           forChild="Green stripe: these lines are done"
         >
-          <rect
-            width={Math.min(width, applied)}
-            height={9}
-            rx={4.5}
-            style={{ fill: color("good") }}
-          />
+          <rect width={Math.min(44, applied)} height={9} rx={4.5} style={{ fill: color("good") }} />
         </Explained>
       )}
       {Array.from({ length: rollers }, (_, i) => (
@@ -193,7 +190,7 @@ export function SeatList({ chart, width, height }: Size & Pick<Desk, "chart">) {
 /** Draws a server's seating chart as a slice of the cabin, from its left edge and its vertical center. */
 export function Cabin({ chart, width, height }: Size & Pick<Desk, "chart">) {
   const { isForChild } = useEnvironment();
-  const seat = Math.min(height - 23, width / 2 - 14);
+  const seat = Math.min(isForChild ? 32 : height - 23, width / 2 - 14);
   return (
     <>
       <rect
@@ -207,8 +204,16 @@ export function Cabin({ chart, width, height }: Size & Pick<Desk, "chart">) {
       {chart.map(({ seat: label, passenger }, i) => (
         <At key={label} x={width / 2 + (i - 0.5) * 0.46 * width} y={-7}>
           <At scale={seat / 40}>
-            <Seat fill={isForChild ? SCENERY.wood : SCENERY.water} />
-            {passenger !== null && <Head id={passenger} mood="neutral" y={-3} size={32} />}
+            {isForChild ? <Ride isPony={i === 0} /> : <Seat fill={SCENERY.water} />}
+            {passenger !== null && (
+              <Head
+                id={passenger === "Alice" ? "c1" : "c2"}
+                mood="neutral"
+                x={isForChild ? -8 : 0}
+                y={isForChild ? -15 : -3}
+                size={32}
+              />
+            )}
           </At>
           <Text y={seat / 2 + 8} text={label} size={13} />
         </At>

@@ -16,14 +16,35 @@ export function lastWordsOf(id: string, messages: readonly Traveler[]): Traveler
   return own.filter(({ label }) => label === own.at(-1)?.label);
 }
 
-export function Remark({ x, words }: { readonly x: number; readonly words: readonly Traveler[] }) {
-  const { isLab } = useEnvironment();
+interface RemarkProps {
+  readonly x: number;
+  readonly id: string;
+  readonly messages: readonly Traveler[];
+}
+
+export function Remark({ x, id, messages }: RemarkProps) {
+  const { isLab, you } = useEnvironment();
+  const sent = messages.filter(({ from }) => from === id);
+  const latest = sent.at(-1)?.label ?? "";
+  const unanswered = lastWordsOf(id, messages);
+  // A request stays next to its replies, so that the picture shows the whole round trip.
+  const isRequest = !isLab && you === null && /^(?:prepare|accept) /.test(latest);
+  const copies = sent.filter((one) => one.label === latest);
+  const words =
+    isRequest && unanswered.length === 0
+      ? [...new Map(copies.map((one) => [one.to, one])).values()]
+      : unanswered;
   const last = words.at(-1);
   if (!last) return null;
   const isLost = last.fate === "lost";
   const listeners = words.filter(({ fate }) => (fate === "lost") === isLost).map(({ to }) => to);
+  const slots = [
+    ...new Set(sent.flatMap((one) => /^accepted slot (\d+)/.exec(one.label)?.[1] ?? [])),
+  ];
+  const isBatch = slots.length > 1 && latest.startsWith("accepted") && you !== null;
+  const summary = isBatch ? `accepted slots ${slots.join(", ")}` : last.label;
   // The lab's slot numbers grow too long for a bubble to list two of them.
-  const label = isLab ? last.label.replace(/: .*,.*/, ": 2 slots") : last.label;
+  const label = isLab ? summary.replace(/: .*,.*/, ": 2 slots") : summary;
   return (
     <Bubble
       x={x}

@@ -16,19 +16,25 @@ import {
 
 export const CLIENTS = ["c1", "c2"];
 
-/** Draws the plane, which takes off with both passengers once they have seats. */
-function Plane({ isFull }: { readonly isFull: boolean }) {
+/** Draws the plane, with the clients who have seats at its windows. */
+function Plane({
+  isFlying,
+  aboard,
+}: {
+  readonly isFlying: boolean;
+  readonly aboard: readonly string[];
+}) {
   return (
-    <At rotate={isFull ? -9 : 0}>
+    <At rotate={isFlying ? -9 : 0}>
       <g strokeWidth={2} style={{ fill: SURFACE, stroke: EDGE }}>
         <path
           d={
-            isFull
+            isFlying
               ? "M-128 -2 h26 M-120 9 h30 M-108 20 h36"
               : "M-125 38 H125 M-54 16 V30 M62 16 V30"
           }
         />
-        {!isFull &&
+        {!isFlying &&
           [-54, 62].map((x) => (
             <circle key={x} cx={x} cy={31} r={6} style={{ fill: SCENERY.metal }} />
           ))}
@@ -40,10 +46,9 @@ function Plane({ isFull }: { readonly isFull: boolean }) {
         ))}
         <path d="M70 -6 h11 l7 7 h-18 Z" strokeWidth={1} style={{ fill: SCENERY.water }} />
       </g>
-      {isFull &&
-        CLIENTS.map((id, i) => (
-          <Head key={id} id={id} mood="happy" x={38 - 80 * i} y={-6} size={30} />
-        ))}
+      {aboard.map((id) => (
+        <Head key={id} id={id} mood="happy" x={id === "c1" ? 38 : -42} y={-6} size={30} />
+      ))}
     </At>
   );
 }
@@ -56,17 +61,25 @@ interface TerminalProps {
 
 export function Terminal({ width, height, facts: { desks, verdicts, isLab } }: TerminalProps) {
   const { isForChild, nodeOf } = useEnvironment();
-  const isFull =
-    !isLab &&
-    desks.some(({ chart }) => chart.every(({ passenger }) => passenger)) &&
-    CLIENTS.every((id) => !nodeOf(id)?.waitingSince);
-  const isTroubled = verdicts.includes("gap") || desks.some(({ role }) => role === "down");
+  const [newest] = desks
+    .filter(({ role }) => role !== "down")
+    .toSorted((a, b) => b.promised - a.promised || b.applied - a.applied);
+  const isSeated = (id: string) =>
+    newest?.chart.some(({ passenger }) => passenger === (id === "c1" ? "Alice" : "Bob"));
+  const aboard = CLIENTS.filter((id) => !isLab && isSeated(id) && nodeOf(id)?.outcomes);
+  const isAnxious =
+    verdicts.includes("gap") ||
+    desks.some(({ role, replaced }) => role === "down" || replaced !== null);
   const isBumped = (id: string) =>
     !isLab && id === "c1" && desks.some(({ chart }) => chart[0]?.passenger === "Bob");
   const isOutdated = (id: string) =>
     isBumped(id) && !nodeOf(id)?.waitingSince && nodeOf(id)?.outcomes?.latest.note === "confirmed";
+  // Bob books last, so the plane leaves once he's aboard and Alice has her answer, even if she has no seat.
+  const answer = nodeOf("c1")?.outcomes?.latest;
+  const isFlying =
+    aboard.includes("c2") && !!answer && (!isBumped("c1") || answer.note !== "confirmed");
   const moodOf = (id: string) => {
-    if (nodeOf(id)?.waitingSince) return isTroubled || isBumped(id) ? "worried" : "neutral";
+    if (nodeOf(id)?.waitingSince) return isAnxious || isBumped(id) ? "worried" : "neutral";
     if (isOutdated(id)) return "neutral";
     return isBumped(id) && !isForChild ? "sad" : undefined;
   };
@@ -83,7 +96,16 @@ export function Terminal({ width, height, facts: { desks, verdicts, isLab } }: T
               <Emblem key={name} name={name} x={70 * (i - 1)} size={62} />
             ))
           ) : (
-            <Plane isFull={isFull} />
+            <Plane isFlying={isFlying} aboard={aboard} />
+          )}
+        </At>
+      )}
+      {!isWide && !isLab && (
+        <At x={width / 2} y={height / 2} scale={0.26}>
+          {isForChild ? (
+            <Emblem name="balloon" size={150} />
+          ) : (
+            <Plane isFlying={isFlying} aboard={aboard} />
           )}
         </At>
       )}

@@ -1,6 +1,6 @@
-/** What is drawn to the left of the servers: their links with the messages, or the two quorums. */
+/** This file draws the links to the left of the servers, with their messages. */
 import type { Airport } from "../../../../protocols/multi-paxos/airport.ts";
-import { Chip, color, Explained, Link, Text, tint, type Traveler } from "../../kit/index.ts";
+import { Link, type Traveler } from "../../kit/index.ts";
 import { lastWordsOf } from "./Remark.tsx";
 
 interface Column {
@@ -40,87 +40,6 @@ export function Wires({
         messages={shown}
         hasLabel={false}
       />
-    );
-  });
-}
-
-/** Marks the servers that accepted slot 1 in its first ballot, and the phase 1 quorum of a later one. */
-export function Quorums({
-  facts,
-  x,
-  yOf,
-  reach,
-}: Column & {
-  /** The servers' right edge, up to which each quorum is shaded. */
-  readonly reach: number;
-}) {
-  const { desks, quorums } = facts;
-  const accepted = desks.map(({ id }) => facts.members.accepted.includes(id));
-  const promised = desks.map(({ id }) => facts.members.promised.includes(id));
-  const groups = [
-    { members: accepted, verb: "accepted", needed: quorums[1], hue: "orange" },
-    { members: promised, verb: "promised", needed: quorums[0], hue: "purple" },
-  ] as const;
-  const pitch = yOf(1) - yOf(0);
-  const span = (x - 12) / 2;
-  return groups.map(({ members, verb, needed, hue }, k) => {
-    const count = members.filter(Boolean).length;
-    const left = 6 + k * span;
-    return (
-      <g key={verb}>
-        {members.map((isMember, row) => {
-          if (!isMember || members[row - 1]) return null;
-          const length = [...members.slice(row), false].indexOf(false);
-          return (
-            <g key={row}>
-              <rect
-                x={left}
-                y={yOf(row - 0.5) + 3}
-                width={reach - left}
-                height={length * pitch - 6}
-                rx={10}
-                fillOpacity={0.16}
-                style={{ fill: color(hue) }}
-              />
-              <Explained
-                as={
-                  k === 0
-                    ? "Phase 2: the servers that accepted the first proposal for slot 1"
-                    : "Phase 1: the servers that promised a later ballot"
-                }
-              >
-                <rect
-                  x={left}
-                  y={yOf(row - 0.5) + 3}
-                  width={span - 4}
-                  height={length * pitch - 6}
-                  rx={10}
-                  strokeWidth={2.5}
-                  strokeDasharray={count < needed ? "6 5" : undefined}
-                  style={{ fill: tint(hue, 0.25), stroke: color(hue) }}
-                />
-              </Explained>
-            </g>
-          );
-        })}
-        {count > 0 && x > 100 && (
-          <Text
-            x={left + span / 2 - 2}
-            y={yOf(k === 0 ? members.indexOf(true) : members.lastIndexOf(true))}
-            text={`Phase ${2 - k}\n${count} ${verb}\n${needed} needed`}
-            size={13}
-          />
-        )}
-        {k === 1 &&
-          x > 100 &&
-          members.map(
-            (isMember, row) =>
-              isMember &&
-              accepted[row] && (
-                <Chip key={row} x={left - 2} y={yOf(row)} text="in both" hue="good" look="solid" />
-              ),
-          )}
-      </g>
     );
   });
 }
