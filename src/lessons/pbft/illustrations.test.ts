@@ -53,3 +53,9 @@ test("the lab has no picture if a replica or a client would be missing", () => {
   for (const script of ["set replicas 7", "set clients 10"])
     expect(figureOf(play(scenario, script, 0), "banks-lab")).toBeNull();
 });
+
+test("B counts a valid view-change message, but not a forged one", () => {
+  expect(figure("banks", "6-you-are-b", 3.05)).toMatchObject({
+    facts: { banks: [{}, { complainers: ["r2"] }, {}, {}] },
+  });
+});

@@ -34,6 +34,8 @@ export interface Bank {
   readonly prepares: Tally;
   readonly commits: Tally;
   readonly hasCertificate: boolean;
+  /** These are the other replicas whose view-change messages it has accepted. */
+  readonly complainers: readonly NodeId[];
   /** Where this bank's gold is. */
   readonly gold: string | null;
 }
@@ -128,6 +130,7 @@ export function banksIn(
           isLiar: node.traitor !== null,
           view,
           gold,
+          complainers: Object.values(replica?.changes ?? {}).map((change) => change.replica),
           ...(replica ? progressOf(replica, isLab) : DOWN),
         };
       }),

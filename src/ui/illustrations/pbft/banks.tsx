@@ -4,8 +4,10 @@ import {
   along,
   Arrow,
   At,
+  Bubble,
   Chip,
   Clickable,
+  Crown,
   EDGE,
   Envelope,
   Explained,
@@ -22,6 +24,7 @@ import {
   type Point,
   type Traveler,
 } from "../kit/index.ts";
+import { Seabed, Snorkel } from "./parts/Atlantis.tsx";
 import { Branch } from "./parts/Branch.tsx";
 import { isCheckpoint } from "./parts/checkpoints.ts";
 import { featured, kindOf, seenBy } from "./parts/letters.ts";
@@ -50,6 +53,8 @@ const NARROW = {
 const LONG = { ...NARROW, doors: [108, 272] };
 /** With more letters than this, only those to one bank have labels. */
 const FEW = 4;
+/** The links across the square bend this far. */
+const DIAGONAL = 26;
 /** A label stays this far from the sides, clear of the banks. */
 const LABEL_INSET = 252;
 
@@ -124,7 +129,7 @@ function Letter({
 function Picture(picture: PictureProps<Banks>) {
   const { facts, width, height, time } = picture;
   const { banks, clients, isSplit, isLab, detail, between } = facts;
-  const { actionOn, isCutEitherWay, isForChild, you } = useEnvironment();
+  const { actionOn, isCutEitherWay, isForChild, nodeOf, you } = useEnvironment();
   const isWide = width > 500;
   const layout = isWide ? WIDE : clients.length < 2 ? LONG : NARROW;
   const { person } = layout;
@@ -148,10 +153,18 @@ function Picture(picture: PictureProps<Banks>) {
       detail === "logs" ? { ...one, label: one.label.replace("pre-prepare ", "") } : one,
     );
   const bankOf = (id: string) => banks.find((bank) => bank.id === id);
-  const isRefused = ({ fate, label, to, value }: Traveler): boolean =>
+  const isFooled = !isLab && nodeOf("c1")?.outcomes?.latest.note === "(fooled)";
+  const heir = banks.find(({ isPrimary, view }) => isPrimary && view > 0);
+  // A client stops grinning about its last result once it asks again.
+  const moodOf = (id: string) =>
+    nodeOf(id)?.waitingSince && nodeOf(id)?.outcomes ? "neutral" : undefined;
+  const isRefused = ({ fate, label, from, to, value }: Traveler): boolean =>
     !isLab &&
     fate === "arrived" &&
     ((/prepare #1 /.test(label) && bankOf(to)?.request !== value) ||
+      (to === viewer &&
+        label.startsWith("view-change") &&
+        !bankOf(to)?.complainers.includes(from)) ||
       (isCheckpoint(label) && bankOf(to)?.gold !== value));
   const reader =
     you ??
@@ -178,11 +191,16 @@ function Picture(picture: PictureProps<Banks>) {
     to !== reader &&
     fate === "flying" &&
     !actionOn({ type: "message", id });
-  // The two letters of a close-up pass on opposite sides of their link.
+  // In a close-up, one letter follows the link, and the other passes below it.
   const bend = between ? (isWide ? 34 : 21) : 10;
-  // A letter along the side of the square curves inward, away from the banks.
+  const isOnLink = (from: string, to: string): boolean =>
+    !isLab && !!bankOf(from) && !!bankOf(to) && !!actionOn({ type: "link", from, to });
   const bendOf = (from: string, to: string): number => {
     const [[x, y], [toX, toY]] = [doors.get(from)!, doors.get(to)!];
+    // A letter follows a link that the learner can cut.
+    if (isOnLink(from, to)) return x === toX || y === toY ? 0 : Math.sign(toY - y) * DIAGONAL;
+    if (between && isWide && x < toX) return 0;
+    // A letter along the side of the square curves inward, away from the banks.
     return x === toX && (x - width / 2) * (toY - y) > 0 ? -2 * bend : bend;
   };
   const spots = letters
@@ -195,8 +213,15 @@ function Picture(picture: PictureProps<Banks>) {
   const covered = spots.filter((a, i) =>
     spots.slice(i + 1).some((b) => Math.abs(a.x - b.x) < 56 && Math.abs(a.y - b.y) < 33),
   );
+  // A reply stays in its envelope until it arrives, unless the learner can drop it.
+  const isSealed = ({ id, to, fate }: Traveler): boolean =>
+    !isLab && fate === "flying" && clients.includes(to) && !actionOn({ type: "message", id });
   const hasLabel = (one: Traveler): boolean =>
-    isWide && isNamed(one) && !covered.some(({ id }) => id === one.id);
+    isWide &&
+    isNamed(one) &&
+    !isSealed(one) &&
+    !isOnLink(one.from, one.to) &&
+    !covered.some(({ id }) => id === one.id);
   const headline = letters.findLast((one) => one.to === reader) ?? letters.at(-1);
   return (
     <g>
@@ -207,8 +232,19 @@ function Picture(picture: PictureProps<Banks>) {
         width={width - 2 * layout.door + 12}
         height={height - 8}
         rx={26}
-        style={{ fill: SCENERY.wall }}
+        style={{ fill: isFooled ? SCENERY.water : SCENERY.wall }}
       />
+      {isFooled && (
+        <At x={width / 2} y={height - 16} scale={isWide ? 1 : 0.42}>
+          <Seabed />
+        </At>
+      )}
+      {heir && detail === "views" && isWide && !isLab && clients.length < 2 && (
+        <At x={width / 2} y={height - 40}>
+          <Crown y={-42} size={60} />
+          <Text text={`Long live ${heir.id}!`} size={24} />
+        </At>
+      )}
       {banks.map((bank, i) => {
         const [x, y] = corner(i, layout.bank, layout.roofs);
         return (
@@ -229,7 +265,7 @@ function Picture(picture: PictureProps<Banks>) {
             b={b}
             from={doors.get(a)!}
             to={doors.get(b)!}
-            bend={k === 1 ? 26 : 0}
+            bend={k === 1 ? DIAGONAL : 0}
             isBare={!isLab && letters.length > 0 && !actionOn({ type: "link", from: a, to: b })}
           />
         )),
@@ -253,7 +289,8 @@ function Picture(picture: PictureProps<Banks>) {
       ))}
       {letters.map(
         ({ id, from, to, value, fate }) =>
-          (letters.length <= FEW || to === reader) && (
+          (letters.length <= FEW || to === reader) &&
+          !isOnLink(from, to) && (
             <Arrow
               key={id}
               from={doors.get(from)!}
@@ -296,7 +333,7 @@ function Picture(picture: PictureProps<Banks>) {
               width={0.82 * person + 41}
               height={person + 8}
             >
-              <Person id={id} size={person} />
+              <Person id={id} size={person} mood={moodOf(id)} />
             </Clickable>
           ) : own ? (
             <Person
@@ -305,8 +342,9 @@ function Picture(picture: PictureProps<Banks>) {
               mood={isSplit ? "sad" : own.gold === null ? "neutral" : "happy"}
             />
           ) : (
-            <Person id={id} size={person} />
+            <Person id={id} size={person} mood={moodOf(id)} />
           )}
+          {isFooled && i === 0 && <Snorkel size={person} />}
           <g pointerEvents="none">
             <Text x={-0.42 * person} text={id} anchor="end" size={13} />
           </g>
@@ -332,7 +370,11 @@ function Picture(picture: PictureProps<Banks>) {
       {!isWide && (
         // On a phone, the letters pass under these words, and can still be tapped there.
         <g pointerEvents="none">
+          {isFooled && (
+            <Bubble x={width / 2} y={seat(0) + 18} side="below" text="Blub!" hue="bad" size={13} />
+          )}
           {!own &&
+            !isFooled &&
             clients.map((id, i) => (
               <Speech
                 key={id}
@@ -344,7 +386,7 @@ function Picture(picture: PictureProps<Banks>) {
                 size={13}
               />
             ))}
-          {headline && kindOf(headline) !== "other" && (
+          {headline && !isForChild && kindOf(headline) !== "other" && (
             <Chip
               x={width / 2}
               y={layout === LONG ? height - 17 : layout.doors[0]! + 22}

@@ -19,14 +19,15 @@ import { Building, Truck } from "./parts/Building.tsx";
 import { City } from "./parts/City.tsx";
 
 function Picture({ facts: { banks, cities }, width, height }: PictureProps<Roads>) {
-  const { nodeOf, isForChild } = useEnvironment();
+  const { nodeOf, isForChild, you } = useEnvironment();
   const isWide = width > 500;
   const [size, tall, roof, font, scale] = isWide ? [146, 70, 40, 17, 3] : [86, 54, 28, 13, 1.9];
   const [top, ground] = [roof + 26, height - 2.5 * font];
   const door = top + tall + 6;
   const gate = ground - 36 * scale;
+  const sidewalk = ground + (isWide ? -18 : 8);
   const xOf = (i: number) => (width * (i + 0.5)) / banks.length;
-  const cityX = (name: string) => width * (cities[0] === name ? 0.36 : 0.83);
+  const cityX = (name: string) => width * (cities[0] === name ? 0.32 : isWide ? 0.79 : 0.68);
   const isHeist = banks.some(({ gold }) => gold === "Atlantis");
   const isSplit = !isForChild && cities.every((name) => banks.some(({ gold }) => gold === name));
   return (
@@ -68,7 +69,11 @@ function Picture({ facts: { banks, cities }, width, height }: PictureProps<Roads
               {isForChild ? (
                 <Head id={id} y={-0.45 * roof} size={0.8 * roof} />
               ) : (
-                <Text y={-0.4 * roof} text={id} size={font + 1} />
+                <Text
+                  y={-0.4 * roof}
+                  text={id === you ? `${id} (you)` : id}
+                  size={id === you ? font : font + 1}
+                />
               )}
               {isPrimary && <Crown y={-roof - 4} size={0.7 * roof} />}
               {nodeOf(id)?.view.rows?.map(({ text = "", value, pending }, k) => (
@@ -94,8 +99,14 @@ function Picture({ facts: { banks, cities }, width, height }: PictureProps<Roads
           </g>
         );
       })}
+      {banks.every(({ gold }) => gold === cities[0]) && !isHeist && (
+        <At x={44} y={sidewalk}>
+          <Person id="c2" mood="happy" size={22 * scale} />
+          <Bubble y={-12 * scale} text={"It’s all\nhere!"} hue="good" size={13} />
+        </At>
+      )}
       {(isHeist || isSplit) && (
-        <At x={cityX(cities[1]) - 32 * scale} y={ground - 9 * scale}>
+        <At x={width - 44} y={sidewalk}>
           <Person id="c1" mood="sad" size={22 * scale} />
           <Bubble
             y={-12 * scale}

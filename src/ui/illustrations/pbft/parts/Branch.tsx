@@ -6,6 +6,7 @@ import {
   Clickable,
   color,
   Crown,
+  Emblem,
   Explained,
   Head,
   hueOf,
@@ -44,9 +45,11 @@ function Seals({
   readonly primary?: string | undefined;
   readonly isTicket?: boolean;
 }) {
-  const { isForChild } = useEnvironment();
+  const { isForChild, you } = useEnvironment();
   const { width, seal } = layout;
-  const votes = Array.from({ length: tally.needs }, (_, i) => tally.voters[i]);
+  // In a role-play, empty places would tell the learner how many votes to wait for.
+  const places = you === null ? tally.needs : tally.voters.length;
+  const votes = Array.from({ length: places }, (_, i) => tally.voters[i]);
   return (
     <g>
       {isTicket && (
@@ -181,7 +184,7 @@ export function Branch({ bank, isWide, isShut, isSplit, time, detail }: BranchPr
               />
             </Explained>
           )}
-          {node?.view.rows?.map(({ text = "", value, pending }, i) => (
+          {node?.view.rows?.map(({ text = "", value, pending }, i, rows) => (
             <Explained
               key={i}
               as={
@@ -193,9 +196,9 @@ export function Branch({ bank, isWide, isShut, isSplit, time, detail }: BranchPr
               forChild={!!pending && "Dashed line: still in pencil"}
             >
               <Chip
-                x={isWide ? 88 * i - 44 : 0}
+                x={isWide ? (isLab ? 88 : 82) * (i - (rows.length - 1) / 2) : 0}
                 y={isWide ? 19 : 13 + 22 * i}
-                width={82}
+                width={76}
                 text={text}
                 hue={hueOf(value)}
                 look={pending ? "open" : "solid"}
@@ -207,7 +210,13 @@ export function Branch({ bank, isWide, isShut, isSplit, time, detail }: BranchPr
             <g>
               <At y={seals}>
                 <Seals
-                  name={hasCertificate ? ticket : `prepare${number}`}
+                  name={
+                    hasCertificate
+                      ? request === "read" && number
+                        ? `read${number}`
+                        : ticket
+                      : `prepare${number}`
+                  }
                   tally={bank.prepares}
                   primary={proposal?.by}
                   isTicket={hasCertificate}
@@ -229,7 +238,11 @@ export function Branch({ bank, isWide, isShut, isSplit, time, detail }: BranchPr
                   "Open vault: this bank has executed a request and shipped its gold"
                 }
               >
-                <Vault isOpen={gold !== null} />
+                {isForChild ? (
+                  <Emblem name={gold === null ? "memo" : "fountain-pen"} size={56} />
+                ) : (
+                  <Vault isOpen={gold !== null} />
+                )}
               </Explained>
             </At>
           )}

@@ -31,6 +31,11 @@ export function featured({ facts, messages }: PictureProps<Banks>): readonly Tra
   const isLike = (one: Traveler, other: Traveler): boolean =>
     kindOf(one) === kindOf(other) && (!isReply(one) || one.to === other.to);
   const wave = flying.length > 0 ? flying : past.filter((one) => isLike(one, past.at(-1)!));
+  // A straggler would mislead: a close-up's lone lost letter explains nothing, and one reply never convinces a client.
+  const isStray = (one: Traveler): boolean =>
+    facts.between ? one.fate === "lost" : one.fate === "arrived" && kindOf(one) === "ok";
+  if (!facts.isLab && new Set(wave.map(({ from }) => from)).size === 1 && wave.every(isStray))
+    return [];
   // Lost letters stay with their wave, and so do the answers that a client is comparing.
   const ended = all.filter(
     (one) =>
