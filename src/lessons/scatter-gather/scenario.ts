@@ -50,7 +50,7 @@ const config: ClientConfig = {
   retry: SECOND,
 };
 
-const HELPERS = ["Max", "Zoe", "Sam", "Ivy"];
+const HELPERS = ["Finn", "Zoe", "Sam", "Ivy"];
 
 /** Creates the nodes, their renderers, and their names, with the leaves in rows below the root. */
 function withServers(count: number) {
@@ -76,7 +76,7 @@ function withServers(count: number) {
       ...Object.fromEntries(ids.map((id, i) => [id, `Leaf ${i + 1}`])),
     },
     childNames: {
-      [ROOT]: "Librarian",
+      [ROOT]: "Fay",
       ...Object.fromEntries(ids.map((id, i) => [id, HELPERS[i] ?? `Helper ${i + 1}`])),
       "search cats": "Cat books",
       Shard: "Shelf",
@@ -87,7 +87,7 @@ function withServers(count: number) {
       hedged: "asked a friend",
       "best hits": "best books",
       Hedge: "Friend",
-      hedge: "Can you help?",
+      hedge: "Help!",
       "have responded": "are back",
       "via hedge": "a friend helped",
       query: "question",
@@ -109,7 +109,7 @@ export const scenario = lesson({
     from.id === ROOT || to.id === ROOT ? { latency: uniformMs(...HOP_MS) } : null,
   parameters,
   validateSettings,
-  childFaces: { girl: ["Librarian", "Zoe", "Ivy"], boy: ["Max", "Sam"] },
+  childFaces: { girl: ["Fay", "Zoe", "Ivy"], boy: ["Finn", "Sam"] },
   lab,
   rules,
   violations: {

@@ -1,7 +1,8 @@
 /** Collects the facts for the picture of the library: the leaves, the root's wait for each shard, and the results. */
-import { contextOf, ruleOn, type Illustration, type Micros, type NodeId } from "#sdk";
+import { contextOf, maxLatency, ruleOn, type Illustration, type Micros, type NodeId } from "#sdk";
 import { picturesFor, timeline } from "./figure.ts";
 import { LEAF, type Leaf } from "./leaf.ts";
+import { ROOT } from "./root.ts";
 import { DEADLINE, timeTo } from "./settings.ts";
 import { shardsUpTo } from "./shards.ts";
 
@@ -10,6 +11,8 @@ export interface Shelf {
   /** Its own shard, and then the one that it has a spare copy of. */
   readonly shards: readonly number[];
   readonly isSlow: boolean;
+  /** The longest time that a query and its response spend on the network. */
+  readonly roundTrip: Micros;
 }
 
 /** The root's wait for one shard. */
@@ -54,6 +57,9 @@ export const library: typeof timeline = {
     const { hits = [], searched = 0, word = "" } = search.reply ?? {};
     const pictures = picturesFor(word);
     const leaves = world.nodes.filter(({ spec }) => spec.kind === LEAF);
+    const root = world.node(ROOT).index;
+    const delayOf = (from: number, to: number) =>
+      maxLatency(world.network.link(from, to)!.conditions.latency);
     return {
       type: "illustration",
       name: "scatter-gather/library",
@@ -63,6 +69,7 @@ export const library: typeof timeline = {
           id: node.spec.id,
           shards: [i + 1, i || leaves.length],
           isSlow: (contextOf<Leaf>(node)?.pending ?? 0) > 0,
+          roundTrip: delayOf(root, node.index) + delayOf(node.index, root),
         })),
         waits: shardsUpTo(search.shards).map((shard) => ({
           shard,

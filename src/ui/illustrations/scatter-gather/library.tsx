@@ -33,11 +33,13 @@ import { Hedge } from "./parts/Hedge.tsx";
 import {
   Bookcase,
   LATE,
+  PATIENCE,
   Room,
   seconds,
   shardHue,
   SmallBookcase,
   wasHedged,
+  wasHedgedNeedlessly,
 } from "./parts/props.tsx";
 
 /** With more leaves than this, they're drawn small, in rows. */
@@ -50,17 +52,23 @@ function moodOf({ asked, waited, isAnswered, hits, waits, searched }: Library, t
   if (waited === null) return time - (asked ?? time) > 600_000 ? "worried" : "neutral";
   if (!isAnswered || hits.length === 0 || waits.some((wait) => wait.isCountedTwice)) return "sad";
   if (searched < waits.length) return "neutral";
-  return waited > 1e6 ? "worried" : "happy";
+  return waited > PATIENCE ? "worried" : "happy";
 }
 
 /** Returns what the client says once her search has ended. */
-function remarkOf({ waited, isAnswered, hits, waits, searched }: Library): string | null {
+function remarkOf({ hedged, waited, isAnswered, hits, waits, searched }: Library): string | null {
   if (waited === null) return null;
-  if (!isAnswered || hits.length === 0) return "Nothing at all?";
+  if (!isAnswered || hits.length === 0) return "I’m getting a dog.";
   if (new Set(hits.map(({ shard, score }) => `${shard} ${score}`)).size < hits.length)
     return "I’m seeing double!";
-  if (searched < waits.length) return "Better than nothing.";
-  return waited > 1e6 ? "What took so long?" : "Ooh, look! Cats!";
+  if (searched < waits.length)
+    return hits.some(({ emblem }) => emblem === "lion")
+      ? "A lion? Well, it’s\ntechnically a cat."
+      : "What am I missing?";
+  if (waited > PATIENCE)
+    return hedged === null ? "What took so long?" : "They were kittens\nwhen I asked!";
+  const rescues = waits.filter(({ answered, original }) => answered !== original).length;
+  return rescues > 1 ? "Outage? Where?" : "Ooh, look! Cats!";
 }
 
 /** Draws a query as an envelope, and a response as three books with their scores. */
@@ -78,19 +86,13 @@ function Parcel({
   if (to !== "root")
     return label === "hedge" && isAlone ? (
       <>
-        <Envelope hue="warning" size={isWide ? 40 : 24} />
-        <Chip
-          y={isWide ? -28 : -20}
-          text="hedge"
-          hue="warning"
-          look="solid"
-          size={isWide ? 15 : 13}
-        />
+        <Envelope hue={hue} size={isWide ? 40 : 24} />
+        <Chip y={isWide ? -28 : -20} text="hedge" hue={hue} look="solid" size={isWide ? 15 : 13} />
       </>
     ) : (
-      <Envelope hue={label === "hedge" ? "warning" : hue} size={isWide ? 36 : 24} />
+      <Envelope hue={hue} size={isWide ? 36 : 24} />
     );
-  const book = isWide ? 27 : 20;
+  const book = isWide ? 28 : 20;
   return label.split(", ").map((score, i) => (
     <At key={i} x={(i - 1) * book}>
       <rect
@@ -114,23 +116,20 @@ interface LeavesProps extends PictureProps<Library> {
 
 function FewLeaves({ facts, width, height, messages, desk }: LeavesProps) {
   const { leaves, waits, began, hedged, waited } = facts;
-  const { isForChild, you } = useEnvironment();
-  // A learner who plays the root sees the leaves' state only once the search is over.
-  const isHidden = you !== null && waited === null;
+  const { you, isLab } = useEnvironment();
+  // A learner who plays the root sees the leaves' state only after the last decision, when a long search is over.
+  const isHidden = you !== null && (waited ?? 0) < LATE;
   const isWide = width > 500;
   const [lot, tall] = [(width - 8) / leaves.length, isWide ? 128 : 92];
   const top = height - tall - (isWide ? 21 : 14);
   // On a phone, books stop farther from the desk, where their paths are far enough apart.
   const half = isWide ? 46 : 35;
   const near = isWide ? 0.54 : 0.6;
-  // A child's label for a hedge is long enough to reach the next path, so its leaf is drawn last.
-  const isOnTop = (id: string): boolean =>
-    isForChild &&
-    messages.some(({ to, label, fate }) => to === id && label === "hedge" && fate === "flying");
-  const ordered = [...leaves.entries()].toSorted(
-    ([, a], [, b]) => Number(isOnTop(a.id)) - Number(isOnTop(b.id)),
-  );
-  return ordered.map(([i, leaf]) => {
+  // If a leaf is far away, the paths show their round trips until the search begins.
+  const trips = leaves.map(({ roundTrip }) => roundTrip);
+  const showsTrips =
+    began === null && !isHidden && !isLab && Math.max(...trips) > 2 * Math.min(...trips);
+  return leaves.map((leaf, i) => {
     const x = 4 + (i + 0.5) * lot;
     const ends: [Point, Point] = [
       [desk[0] + (x - width / 2) / 5, desk[1]],
@@ -148,6 +147,7 @@ function FewLeaves({ facts, width, height, messages, desk }: LeavesProps) {
     const hasResponded = waits.some((wait) => wait.isCountedTwice)
       ? isCountedTwice
       : original !== null && original === answered && !isSpareAsked;
+    const [tripX, tripY] = along(...ends, 0.72);
     // Books go on top of an envelope that they pass.
     flying.sort((a, b) => Number(a.to === "root") - Number(b.to === "root"));
     return (
@@ -163,6 +163,14 @@ function FewLeaves({ facts, width, height, messages, desk }: LeavesProps) {
           />
         )}
         <Link a="root" b={leaf.id} from={ends[0]} to={ends[1]} isBare />
+        {showsTrips && (
+          <Chip
+            x={tripX}
+            y={tripY}
+            text={`${leaf.roundTrip / 1e3} ms${isWide ? "\nround trip" : ""}`}
+            size={isWide ? 16 : 13}
+          />
+        )}
         {flying.length === 0 && (
           <Hedge facts={facts} index={i} ends={ends} isWide={isWide} isHidden={isHidden} />
         )}
@@ -289,12 +297,16 @@ function ManyLeaves({
                 as="Straggler: a leaf that’s slow right now"
                 forChild="Red bookcase: this helper is napping"
               >
-                <circle
-                  r={0.66 * cell}
-                  strokeWidth={3.5}
+                <rect
+                  x={-0.5 * cell}
+                  y={-0.6 * cell}
+                  width={cell}
+                  height={1.2 * cell}
+                  rx={5}
+                  strokeWidth={0.1 * cell}
                   style={{ fill: SCENERY.paper, stroke: color("bad") }}
                 />
-                <SmallBookcase size={cell} hue="bad" />
+                <SmallBookcase size={0.9 * cell} hue="bad" />
               </Explained>
               <Emblem name="zzz" x={-0.6 * cell} y={-0.8 * cell} size={1.1 * cell} />
             </At>
@@ -304,14 +316,18 @@ function ManyLeaves({
         const [x, y] = placeOf(i);
         return (
           <g key={i} pointerEvents="none">
-            <At x={x + 0.2 * cell} y={y}>
+            <At x={x + 0.1 * cell} y={y}>
               <Explained
                 as="Spare: the leaf with the other copy of a late shard"
                 forChild="Yellow bookcase: a friend with the same books"
               >
-                <circle
-                  r={0.66 * cell}
-                  strokeWidth={3.5}
+                <rect
+                  x={-0.5 * cell}
+                  y={-0.6 * cell}
+                  width={cell}
+                  height={1.2 * cell}
+                  rx={5}
+                  strokeWidth={0.1 * cell}
                   style={{ fill: SCENERY.sun, stroke: color("warning") }}
                 />
                 <SmallBookcase size={0.9 * cell} hue="warning" />
@@ -335,18 +351,24 @@ function ManyLeaves({
 
 /** Draws the root behind its desk, whose front edge is at the origin. */
 function Librarian({
-  facts: { began, ended, deadline, waits },
+  facts,
   time,
   size,
+  mindsWaste,
 }: {
   readonly facts: Library;
   readonly time: number;
   readonly size: number;
+  /** Whether the picture shows the wasted hedges, so that the root can regret them. */
+  readonly mindsWaste: boolean;
 }) {
-  const { you, nodeOf } = useEnvironment();
+  const { began, ended, deadline, waits } = facts;
+  const { you, nodeOf, isForChild } = useEnvironment();
   const status = nodeOf("root")?.status ?? "up";
   const elapsed = (ended ?? time) - (began ?? time);
-  const isWorried = ended === null ? elapsed > 250_000 : waits.some((wait) => wait.isCountedTwice);
+  const isWorried =
+    (ended === null && elapsed > 250_000) ||
+    waits.some((wait) => wait.isCountedTwice || (mindsWaste && wasHedgedNeedlessly(wait, facts)));
   const isContent =
     elapsed < LATE && (ended === null || waits.every((wait) => wait.answered !== null));
   const timer =
@@ -369,7 +391,11 @@ function Librarian({
         strokeWidth={2}
         style={{ fill: SCENERY.wood, stroke: EDGE }}
       />
-      <Text y={-14} text={you === "root" ? "You" : "root"} size={size > 70 ? 16 : 13} />
+      <Text
+        y={-14}
+        text={you === "root" ? "You" : isForChild ? "Librarian" : "root"}
+        size={size > 70 ? 16 : 13}
+      />
       {deadline !== null && elapsed > 0.65 * deadline && (
         <Explained
           as="Deadline: when the root stops waiting"
@@ -398,7 +424,7 @@ interface PlaceProps {
 function Place({ label, emblem, at: [x, y], isWide }: PlaceProps) {
   const subject = { type: "choice", label } as const;
   if (!useEnvironment().actionOn(subject)) return null;
-  const [half, size] = isWide ? [44, 52] : [29, 26];
+  const [half, size] = isWide ? [37, 36] : [29, 26];
   return (
     <At x={x} y={y}>
       <Clickable subject={subject} x={-half} y={-size / 2 - 14} width={2 * half} height={size + 28}>
@@ -426,7 +452,7 @@ function Picture(props: PictureProps<Library>) {
   const remark = isWide && isTall && !isLab && remarkOf(facts);
   const leafIds = facts.leaves.map(({ id }) => id);
   const isPickingLeaf = leafIds.some((label) => actionOn({ type: "choice", label }));
-  const [inset, shelf] = isWide ? [52, 204] : [33, 182];
+  const [inset, shelf] = isWide ? [42, 196] : [33, 182];
   const status = nodeOf("c1")?.status ?? "up";
   const wire: [Point, Point] = isWide
     ? [
@@ -473,15 +499,15 @@ function Picture(props: PictureProps<Library>) {
         )}
       </At>
       <At x={desk[0]} y={desk[1]}>
-        <Librarian facts={facts} time={time} size={isWide ? 96 : 60} />
+        <Librarian facts={facts} time={time} size={isWide ? 96 : 60} mindsWaste={isTall} />
       </At>
       {isTall && <Leaves {...props} desk={desk} />}
       <Place label={MERGE} emblem="outbox-tray" at={[width - 2.9 * inset, shelf]} isWide={isWide} />
       <Place label={DISCARD} emblem="wastebasket" at={[width - inset, shelf]} isWide={isWide} />
       {isPickingLeaf && (
-        <At x={desk[0] + (isWide ? 6 : 0)} y={desk[1] + (isWide ? 76 : 30)}>
+        <At x={desk[0] + (isWide ? 6 : 0)} y={desk[1] + (isWide ? 96 : 30)}>
           <Token choices={leafIds} x={-30} y={-23} width={60} height={46}>
-            <Envelope y={-7} hue="warning" size={28} />
+            <Envelope y={-7} hue="gray" size={28} />
             <Text y={13} text="hedge" size={13} />
           </Token>
         </At>

@@ -73,6 +73,18 @@ function Picture({ facts, width, height }: PictureProps<Tail>) {
               size={size}
               hue={isSlow ? "bad" : "good"}
             />
+            {!isTall && p === 50 && width > 500 && (
+              <At x={-125} y={tallOf(facts.percentiles[p - 1]) - 72}>
+                <Person look={p} size={72} mood={isSlow ? "sad" : "happy"} />
+                <Bubble
+                  x={-34}
+                  y={-10}
+                  side="left"
+                  text={isSlow ? "Wait, THIS\nis typical?" : "I’m typical."}
+                  size={size}
+                />
+              </At>
+            )}
             {isTall && (
               <At x={p > 90 ? -3.2 * size : 0} y={p > 90 ? 2.2 * size : -46 - 2.5 * size}>
                 <Person look={p} size={5 * size} mood={isSlow ? "sad" : "happy"} />

@@ -17,7 +17,7 @@ import {
   tint,
   useEnvironment,
 } from "../../kit/index.ts";
-import { LATE, seconds, shardHue } from "./props.tsx";
+import { LATE, PATIENCE, seconds, shardHue } from "./props.tsx";
 
 interface Props {
   readonly facts: Library;
@@ -73,7 +73,11 @@ export function Board({
             ? "missing"
             : answered === null
               ? "waiting"
-              : seconds(answered - (began ?? 0));
+              : isForChild
+                ? isLate
+                  ? "late"
+                  : "back"
+                : seconds(answered - (began ?? 0));
         return (
           <At key={shard} y={top + (i + 0.5) * row}>
             {(isCountedTwice || isMissing) && (
@@ -111,7 +115,7 @@ export function Board({
                 </Explained>
                 {isHedged && (
                   <Explained
-                    as="Hedge: the wait for a second query, sent to the spare copy"
+                    as="Yellow bar: how long the root has waited since it hedged"
                     forChild="Yellow bar: she asked a friend too"
                   >
                     <rect
@@ -209,6 +213,10 @@ export function Screen({
   const cell = (width - 10) / 3;
   const hasUnit = width > 120 && !isForChild && hasResults && waits.length < 10;
   const coverage = `${searched} of ${waits.length}${hasUnit ? " shards" : ""}`;
+  const story =
+    searched < waits.length ? "Good enough!" : wait > PATIENCE ? "Finally!" : "So quick!";
+  const measured = waits.length < 10 ? `${seconds(wait)}, ${coverage}` : seconds(wait);
+  const [success, failure] = isForChild ? [story, "No books!"] : [measured, "No results"];
   return (
     <>
       <rect
@@ -264,16 +272,12 @@ export function Screen({
         x={width / 2}
         y={height - 14}
         text={
-          asked === null
-            ? "cats"
-            : waited === null
-              ? "Searching…"
-              : hasResults && waits.length < 10
-                ? `${seconds(wait)}, ${coverage}`
-                : seconds(wait)
+          asked === null ? "cats" : waited === null ? "Searching…" : hasResults ? success : failure
         }
         size={width > 120 && !hasUnit ? 16 : 13}
-        hue={hasResults && searched < waits.length ? "warning" : wait > 1e6 ? "bad" : undefined}
+        hue={
+          hasResults && searched < waits.length ? "warning" : wait > PATIENCE ? "bad" : undefined
+        }
       />
     </>
   );

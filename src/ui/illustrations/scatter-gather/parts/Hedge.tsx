@@ -1,6 +1,6 @@
 import type { Library } from "../../../../protocols/scatter-gather/library.ts";
 import { along, Arrow, Chip, useEnvironment, type Point } from "../../kit/index.ts";
-import { shardHue, wasHedged } from "./props.tsx";
+import { shardHue, wasHedged, wasHedgedNeedlessly } from "./props.tsx";
 
 interface Props {
   readonly facts: Library;
@@ -13,7 +13,8 @@ interface Props {
 }
 
 /** Draws the hedge that a leaf got for its neighbor's shard, if any, and what came of it. */
-export function Hedge({ facts: { leaves, waits, hedged }, index, ends, isWide, isHidden }: Props) {
+export function Hedge({ facts, index, ends, isWide, isHidden }: Props) {
+  const { leaves, waits, hedged } = facts;
   const { nodeOf, isForChild } = useEnvironment();
   const isDown = nodeOf(leaves[index]!.id)?.status === "crashed";
   const wait = waits.at(index - 1);
@@ -23,13 +24,17 @@ export function Hedge({ facts: { leaves, waits, hedged }, index, ends, isWide, i
   const { answered, original, isCountedTwice, shard } = wait;
   const hasWon = answered !== null && answered !== original;
   const isLost = isDown && !isHidden && !hasWon;
+  // A lost hedge doesn't matter if the first replica was on time.
+  if (isLost && wasHedgedNeedlessly(wait, facts)) return null;
   const [outcome, hue] = isCountedTwice
     ? (["twice", "bad"] as const)
     : hasWon
       ? (["won", "good"] as const)
       : isLost
         ? (["failed", "bad"] as const)
-        : ([answered === null ? "sent" : "wasted", "warning"] as const);
+        : answered === null
+          ? (["sent", "gray"] as const)
+          : (["wasted", "warning"] as const);
   const text = isWide
     ? `Shard ${shard}\n${isCountedTwice ? "counted" : "hedge"} ${outcome}`
     : outcome;
@@ -45,7 +50,7 @@ export function Hedge({ facts: { leaves, waits, hedged }, index, ends, isWide, i
           y={y}
           text={isForChild ? "I helped!" : text}
           hue={hue}
-          look={isCountedTwice ? "solid" : "soft"}
+          look={isCountedTwice || outcome === "wasted" ? "solid" : "soft"}
           size={isWide ? 15 : 13}
         />
       )}

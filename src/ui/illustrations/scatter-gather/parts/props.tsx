@@ -1,5 +1,5 @@
 /** The library's room, and the bookcases that stand for leaves. */
-import type { Shelf, Wait } from "../../../../protocols/scatter-gather/library.ts";
+import type { Library, Shelf, Wait } from "../../../../protocols/scatter-gather/library.ts";
 import {
   At,
   Chip,
@@ -26,6 +26,16 @@ export const LATE = 1_000_000;
 /** Returns whether a shard was still missing at the time when the root hedged. */
 export const wasHedged = (wait: Wait | undefined, hedged: number | null): boolean =>
   wait !== undefined && hedged !== null && (wait.answered ?? Infinity) > hedged;
+
+/** Returns whether a shard was hedged even though its first replica responded first and in good time. */
+export const wasHedgedNeedlessly = (wait: Wait, { began, hedged }: Library): boolean =>
+  wasHedged(wait, hedged) &&
+  wait.original !== null &&
+  wait.original === wait.answered &&
+  wait.original - (began ?? 0) <= LATE;
+
+/** The client complains after this many simulated µs, which is a late response plus her own round trip. */
+export const PATIENCE = LATE + 200_000;
 
 export const seconds = (time: number): string => `${Number((time / 1e6).toFixed(2))} s`;
 
@@ -150,7 +160,14 @@ export function Bookcase({
         <Chip y={height + 2} text={isRoomy ? `${id} was slow` : "was slow"} hue="bad" size={13} />
       )}
       {isHidden && <Mark kind="unknown" x={-left - 8} y={6} size={isRoomy ? 28 : 20} />}
-      {isDown && <Mark kind="cross" x={-left - 8} y={6} size={isRoomy ? 34 : 22} />}
+      {isDown && (
+        <Mark
+          kind="cross"
+          x={isForChild ? left + 12 : -left - 8}
+          y={isRoomy || isForChild ? 6 : 0}
+          size={isRoomy ? 34 : 22}
+        />
+      )}
     </Clickable>
   );
 }
