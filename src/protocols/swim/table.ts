@@ -226,7 +226,7 @@ export const tables = [
   drawnAs(
     "swim/lanes",
     snapshot("links", () => []),
-    "Bo’s links, one lane in each direction",
+    "Bo’s links, in both directions",
   ),
   snapshot("pings", (world) =>
     membersIn(world).flatMap(({ id, probe }): Hop[] =>

@@ -51,10 +51,10 @@ function Track({ outage, time, width, row, xOf }: TrackProps) {
         ? "Oops, crossed off!"
         : "Kicked out: −$20"
       : verdict.isOut
-        ? width > 500
-          ? `Out ${seconds(verdict.at - from)} after going silent`
+        ? width > 500 && !isForChild
+          ? `Out at ${seconds(verdict.at)}, ${seconds(verdict.at - from)} after crashing`
           : `Took ${seconds(verdict.at - from)}`
-        : "Spoke up in time";
+        : "“I’m alive!”";
   return (
     <g>
       <Person id={member} x={LEFT / 2} y={-8} size={Math.min(66, 1.6 * row)} mood={mood} />
@@ -67,7 +67,7 @@ function Track({ outage, time, width, row, xOf }: TrackProps) {
         rx={6}
         style={{ fill: kind === "paused" ? SCENERY.water : SCENERY.metal }}
       />
-      {to === null && (
+      {to === null && kind === "crashed" && (
         <rect
           x={xOf(from)}
           y={-1.35 * row}
@@ -129,7 +129,7 @@ function Track({ outage, time, width, row, xOf }: TrackProps) {
           text={result}
           hue={isMistake ? "bad" : "good"}
           look="solid"
-          size={width > 500 ? 16 : 13}
+          size={width > 500 ? 15 : 13}
         />
       )}
     </g>

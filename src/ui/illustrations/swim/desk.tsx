@@ -23,6 +23,11 @@ import { Verdicts } from "./parts/Verdicts.tsx";
 
 const CLEO = "n3";
 
+const COMPLAINTS: Readonly<Record<string, string>> = {
+  [CLEO]: "But I kept saying\nthat I’m alive!",
+  n4: "I only blinked!",
+};
+
 const WIDE = { columns: [298, 654], rows: [92, 276], size: 84, desk: 360 } as const;
 const NARROW = { columns: [40, 330], rows: [140, 238], size: 42, desk: 282 } as const;
 
@@ -38,7 +43,7 @@ function problemOf({ id, status, rejoins }: Player, { players }: Table) {
 /** Returns what a player says about the outcome of a decision, if anything. */
 function remarkOf({ id, status, rejoins, incarnation, list }: Player, { players }: Table) {
   if (status !== "up") return null;
-  if (rejoins > 0) return "I was right here!\nI want a refund.";
+  if (rejoins > 0) return COMPLAINTS[id] ?? "I was right here!\nI want a refund.";
   if (incarnation > 0) return `I’m alive, #${incarnation}!\nNice try, everyone.`;
   if (
     players.some((other) => other.list.some((one) => one.member === id && one.status === "suspect"))
@@ -64,7 +69,7 @@ function Picture(props: PictureProps<Table>) {
     from: placeOf(from, 50),
     to: placeOf(to, 50),
     // Amy's messages to Cleo curve inward, so that their labels clear both players.
-    bend: from === "n1" && to === CLEO ? 56 : isWide ? 16 : 6,
+    bend: from === "n1" && to === CLEO ? 72 : isWide ? 16 : 6,
   });
   // The players speak only while no probe needs the space between them.
   const isQuiet =
@@ -121,7 +126,7 @@ function Picture(props: PictureProps<Table>) {
             </Clickable>
             {player === speaker && (
               <Bubble
-                x={x === columns[0] ? 56 : -56}
+                x={x === columns[0] ? 72 : -56}
                 y={-8}
                 side={x === columns[0] ? "right" : "left"}
                 text={remarkOf(player, facts) ?? ""}

@@ -53,7 +53,7 @@ function Road({ a, b, from, to, facts, messages, width }: RoadProps) {
     const flying = messages.filter((one) => isOwn(one) && one.fate === "flying");
     return isCut(sender, receiver) ? (
       <Explained
-        as="Cut lane: messages in this direction are lost"
+        as="Cut: messages in this direction are lost"
         forChild="Broken string: no calls get through this way"
       >
         <Arrow {...path} hue="bad" progress={0.5} isDashed isLost />
@@ -89,6 +89,7 @@ function Road({ a, b, from, to, facts, messages, width }: RoadProps) {
 
 function Detours(props: Props) {
   const { facts, width, height } = props;
+  const { isForChild } = useEnvironment();
   const [size, edge] = width > 500 ? [80, 70] : [46, 38];
   const placeOf = (id: string): Point =>
     id === AMY || id === BO
@@ -144,10 +145,16 @@ function Detours(props: Props) {
           {id === AMY && hasAck && (
             <Bubble
               y={-size / 2 - 6}
-              shift={width > 500 ? 8 : 20}
-              text={`${BO}’s here!`}
+              text={`${BO}’s\nhere!`}
               hue="good"
               size={width > 500 ? 18 : 13}
+            />
+          )}
+          {id === BO && width > 500 && !isForChild && (isOut || hasAck) && (
+            <Bubble
+              y={-size / 2 - (isOut ? 32 : 6)}
+              text={isOut ? "My pizza\nmoney!" : "Pizza’s\non me!"}
+              size={18}
             />
           )}
           {id === BO && isOut && <Chip y={-size / 2 - 16} text="out" hue="bad" look="solid" />}
@@ -157,8 +164,24 @@ function Detours(props: Props) {
   );
 }
 
+/** Bo gloats once he has lasted until this time, in simulated µs. */
+const GLOATS_AT = 5_500_000;
+
+/** Returns what Bo says about the attempt to get rid of him. */
+function remarkOf({ facts: { players }, time }: Props, isMuted: boolean): string {
+  if (players.some(({ id, rejoins }) => id !== BO && rejoins > 0))
+    return "If I go, you’re\ncoming with me!";
+  const isOut = players.some(
+    ({ list, rejoins }) =>
+      rejoins > 0 || list.some(({ member, status }) => member === BO && status === "confirm"),
+  );
+  if (isOut) return isMuted ? "Hello? Hello?\nAm I on mute?" : "Hey!\nI was winning!";
+  return time < GLOATS_AT ? "Did I mention\nthat I’m winning?" : "Still here!\nStill winning!";
+}
+
 function BosLinks(props: Props) {
   const { facts, width, height, time } = props;
+  const { isCut } = useEnvironment();
   const isNarrow = width < 500;
   const [edge, half] = isNarrow ? [60, 50] : [112, 94];
   const others = facts.players.filter(({ id }) => id !== BO).map(({ id }) => id);
@@ -183,15 +206,28 @@ function BosLinks(props: Props) {
             isNarrow={isNarrow}
             hasTimedOut={false}
             hasNumbers
-            isAccused={facts.players.some(({ list }) =>
-              list.some(({ member, status }) => member === player.id && status !== "alive"),
-            )}
+            isAccused={
+              player.id === BO &&
+              facts.players.some(({ list }) =>
+                list.some(({ member, status }) => member === player.id && status !== "alive"),
+              )
+            }
             isUpset={player.rejoins > 0}
             time={time}
             timeout={facts.timeout}
           />
         </At>
       ))}
+      <Bubble
+        x={isNarrow ? 44 : 64}
+        y={yOf(BO) - 62}
+        shift={isNarrow ? 30 : 64}
+        text={remarkOf(
+          props,
+          others.every((id) => isCut(BO, id)),
+        )}
+        size={isNarrow ? 13 : 24}
+      />
       <Text
         x={26}
         y={height - 46}
@@ -211,7 +247,7 @@ export default {
   ],
   describe: ({ facts: { hops } }) =>
     [
-      "Each link has a lane in each direction.",
+      "Each link has two directions.",
       ...hops.map(({ from, to, kind, fate }) => `The ${kind} from ${from} to ${to}: ${fate}.`),
     ].join(" "),
   Picture: (props) => (

@@ -35,13 +35,21 @@ function placesOf({ facts, width, height }: PictureProps<Table>) {
   const depth = isNarrow ? 104 : 122;
   const isFar = (id: string) => seats.indexOf(id) < perSide;
   const xOf = (id: string) => (width * ((seats.indexOf(id) % perSide) + 0.5)) / perSide;
-  const edgeOf = (id: string): Point => [
-    xOf(id) - (isNarrow ? 0 : facts.isLab ? 44 : 24),
+  /** Each link has its own place along a seat, so that an arrowhead doesn't merge with another arrow's tail. */
+  const portOf = (id: string, other: string): number => {
+    if (facts.isLab || facts.watched.length > 1) return 0;
+    const across = xOf(other) - xOf(id);
+    return isFar(id) === isFar(other)
+      ? 0.088 * width * Math.sign(across) - 0.055 * across
+      : 0.04 * across;
+  };
+  const edgeOf = (id: string, other: string): Point => [
+    xOf(id) + portOf(id, other) - (isNarrow ? 0 : facts.isLab ? 44 : 16),
     isFar(id) ? depth + 6 : height - depth - 6,
   ];
   /** A path between neighbors curves into the table. A reply takes a slightly different path than its request. */
   const pathOf = (sender: string, receiver: string, offset = 1): Path => {
-    const [from, to] = [edgeOf(sender), edgeOf(receiver)];
+    const [from, to] = [edgeOf(sender, receiver), edgeOf(receiver, sender)];
     const across = to[0] - from[0];
     const curve = (0.1 * across + 10 * Math.sign(across)) * (isFar(sender) ? -1 : 1);
     return {
@@ -65,6 +73,18 @@ function sidesOf(seats: readonly string[], isCut: (from: string, to: string) => 
   return sides;
 }
 
+/** Returns a jagged path between two points. */
+function crackOf(from: Point, to: Point): string {
+  const length = Math.hypot(to[0] - from[0], to[1] - from[1]);
+  const teeth = 2 * Math.ceil(length / 50);
+  const points = Array.from({ length: teeth }, (_, i) => {
+    const [x, y] = along(from, to, (i + 0.5) / teeth);
+    const swing = i % 2 ? 6 : -6;
+    return from[1] === to[1] ? [x, y + swing] : [x + swing, y];
+  });
+  return `M${[from, ...points, to].join(" ")}`;
+}
+
 /** Draws a wall on the table between any two adjacent seats that a partition separates. */
 function Walls({
   sides,
@@ -78,15 +98,15 @@ function Walls({
       if (sides.get(a) === sides.get(b)) return [];
       const [left, right] = [xOf(a) - pitch / 2, xOf(a) + pitch / 2];
       if (xOf(a) === xOf(b))
-        return `M${Math.max(8, left)} ${height / 2} H${Math.min(width - 8, right)}`;
+        return crackOf([Math.max(8, left), height / 2], [Math.min(width - 8, right), height / 2]);
       const isNext = gap === 0 && isFar(a) === isFar(b);
-      return isNext ? `M${right} ${height / 2} V${isFar(a) ? depth : height - depth}` : [];
+      return isNext ? crackOf([right, height / 2], [right, isFar(a) ? depth : height - depth]) : [];
     }),
   );
   if (walls.length === 0) return null;
   return (
     <>
-      <path d={walls.join(" ")} strokeWidth={6} style={{ fill: "none", stroke: color("bad") }} />
+      <path d={walls.join(" ")} strokeWidth={5} style={{ fill: "none", stroke: color("bad") }} />
       {!isNarrow && props.facts.isLab && (
         <Chip
           x={width - 60}
@@ -176,10 +196,6 @@ function Picture(props: PictureProps<Table>) {
     facts.hops.every(({ kind }) => kind === "ping");
   const unanswered =
     facts.hops.length === 1 ? facts.hops.find(({ fate }) => fate === "lost") : undefined;
-  const crack = Array.from({ length: 25 }, (_, i) => [
-    8 + ((width - 16) * i) / 24,
-    height / 2 + (i % 2 ? 7 : -7),
-  ]);
   return (
     <g>
       <rect
@@ -219,8 +235,8 @@ function Picture(props: PictureProps<Table>) {
             />
           );
         })}
-      {isForChild && cuts.length === 0 && (
-        <At x={width / 2} y={height / 2} scale={isNarrow ? 0.6 : 1} opacity={0.4}>
+      {isForChild && isIdle && (
+        <At x={width / 2} y={height / 2} scale={isNarrow ? 0.6 : 1}>
           <Campfire />
         </At>
       )}
@@ -242,17 +258,8 @@ function Picture(props: PictureProps<Table>) {
             ))}
         </g>
       )}
-      {!facts.isLab && !isSplit && <Walls {...props} sides={sides} />}
-      {isSplit && (
-        <g>
-          <polyline
-            points={crack.join(" ")}
-            strokeWidth={5}
-            style={{ fill: "none", stroke: color("bad") }}
-          />
-          <Chip x={width - 56} y={height / 2} text="partition" hue="bad" look="solid" />
-        </g>
-      )}
+      {!facts.isLab && <Walls {...props} sides={sides} />}
+      {isSplit && <Chip x={width - 56} y={height / 2} text="partition" hue="bad" look="solid" />}
       {!isSplit &&
         links.map(([a, b]) => (
           <Link key={`${a} ${b}`} a={a} b={b} {...pathOf(a, b, isFar(a) === isFar(b) ? 0 : 1)} />

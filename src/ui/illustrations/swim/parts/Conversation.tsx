@@ -1,6 +1,6 @@
 /** A direct probe or a new rumor in everyday words, drawn as a chat on the free part of the table. */
 import type { Table } from "../../../../protocols/swim/table.ts";
-import { At, Bubble, Chip, Head, useEnvironment, type PictureProps } from "../../kit/index.ts";
+import { At, Bubble, Chip, Person, useEnvironment, type PictureProps } from "../../kit/index.ts";
 import { HUES } from "./hues.ts";
 
 /** Draws the two players and their words around the origin, or nothing if anyone else is involved. */
@@ -8,14 +8,14 @@ export function Conversation({ facts: { hops, players }, messages, width }: Pict
   const { isForChild } = useEnvironment();
   const [ping, ack] = hops;
   const isWide = width > 500;
-  const [reach, person, size] = isWide ? [200, 44, 20] : [140, 26, 13];
+  const [reach, person, size] = isWide ? [205, 64, 20] : [140, 38, 13];
   const suspect = ping?.kind === "suspect" && !ack && ping.news?.split(" ")[0];
   if (ping && suspect && players.some(({ id, status }) => id === suspect && status === "paused"))
     return (
       <At x={-0.8 * reach}>
-        <Head id={ping.from} size={person} mood="neutral" />
+        <Person id={ping.from} size={person} mood="neutral" />
         <Bubble
-          x={0.6 * person}
+          x={0.45 * person}
           side="right"
           text={`Psst, ${ping.to}! No one can reach ${suspect}.`}
           hue={HUES.suspect}
@@ -33,9 +33,9 @@ export function Conversation({ facts: { hops, players }, messages, width }: Pict
   const isLost = ping.fate === "lost";
   return (
     <At x={news ? 50 : 0} y={news ? -56 : 0}>
-      <Head id={ping.from} x={-reach} size={person} mood={isLost ? "worried" : "neutral"} />
+      <Person id={ping.from} x={-reach} size={person} mood={isLost ? "worried" : "neutral"} />
       <Bubble
-        x={0.8 * person - reach}
+        x={0.55 * person - reach}
         side="right"
         text={
           news
@@ -46,12 +46,18 @@ export function Conversation({ facts: { hops, players }, messages, width }: Pict
         max={1.5 * reach}
         size={size}
       />
-      <Head id={ping.to} x={reach} size={person} mood={ack ? "happy" : "neutral"} />
+      <Person id={ping.to} x={reach} size={person} mood={ack ? "happy" : "neutral"} />
       {ack && (
-        <Bubble x={reach - 0.6 * person} side="left" text="Yes, I am!" hue={HUES.ack} size={size} />
+        <Bubble
+          x={reach - 0.45 * person}
+          side="left"
+          text="Yes, I am!"
+          hue={HUES.ack}
+          size={size}
+        />
       )}
       {isLost && (
-        <Chip x={reach - 0.7 * person} anchor="end" text="silence" look="open" size={size} />
+        <Chip x={reach - 0.5 * person} anchor="end" text="silence" look="open" size={size} />
       )}
     </At>
   );

@@ -83,7 +83,12 @@ function detourTo(last: Hop | undefined, hops: readonly Hop[]): readonly Hop[] {
 /** Draws an arrow for each of the table's hops, and the messages in flight among the watched players. */
 export function Messages({ facts, messages, deciding, width, pathOf }: MessagesProps) {
   const { you, isCut, isCutEitherWay, isForChild } = useEnvironment();
-  const worded = (text: string) => (hasNumbersIn(facts, you) ? text : text.replace(" #0", ""));
+  const worded = (text: string) => {
+    const plain = hasNumbersIn(facts, you) ? text : text.replace(" #0", "");
+    return isForChild
+      ? plain.replace(/(?: is)? out$/, " is out").replace(/new (\w+) joins/, "$1 is back")
+      : plain;
+  };
   const touches = (id: string | null, { from, to }: Pick<Hop, "from" | "to">) =>
     id === null || from === id || to === id;
   // The lab has other traffic, so it shows only the last two hops of a piece of news.
@@ -115,6 +120,20 @@ export function Messages({ facts, messages, deciding, width, pathOf }: MessagesP
   const request = ended.findLast(({ kind, fate }) => kind === "ping-req" && fate === "arrived");
   // A rumor with many hops gets numbers, which show their order.
   const isNumbered = last?.kind === "suspect" && ended.length > 3 && width > 500 && !isForChild;
+  // The news goes on the longest arrow that carried it, because a label would hide a short one.
+  const spanOf = (hop: Hop) => {
+    const { from, to } = pathOf(hop.from, hop.to);
+    return Math.hypot(to[0] - from[0], to[1] - from[1]);
+  };
+  const [longest] = ended
+    .filter(
+      (hop) =>
+        !facts.isLab &&
+        hop.news !== undefined &&
+        hop.news === last?.news &&
+        !isCutEitherWay(hop.from, hop.to),
+    )
+    .toSorted((a, b) => spanOf(b) - spanOf(a));
   const named = flying.findLast(({ label }) => label.includes(" + ")) ?? flying.at(-1);
   return (
     <g>
@@ -133,7 +152,9 @@ export function Messages({ facts, messages, deciding, width, pathOf }: MessagesP
               <Arrow
                 key={`${hop.from} ${hop.to}`}
                 {...pathOf(hop.from, hop.to)}
-                hue={HUES[hop.kind]}
+                hue={
+                  hop.kind === "host" && hop.to !== facts.players[0]?.id ? "purple" : HUES[hop.kind]
+                }
                 width={3}
                 isDashed={deciding !== null ? hop.kind !== "ack" : hop.fate === "flying"}
                 isLost={isLost}
@@ -162,6 +183,7 @@ export function Messages({ facts, messages, deciding, width, pathOf }: MessagesP
             key={from + to}
             kind={kind}
             text={String(i + 1)}
+            at={0.6}
             path={pathOf(from, to)}
             width={width}
           />
@@ -189,7 +211,7 @@ export function Messages({ facts, messages, deciding, width, pathOf }: MessagesP
                   ? 0.3
                   : 0.5
             }
-            path={pathOf(last.from, last.to)}
+            path={pathOf((longest ?? last).from, (longest ?? last).to)}
             width={width}
           />
         )}

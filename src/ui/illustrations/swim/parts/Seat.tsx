@@ -20,6 +20,7 @@ import {
   type Hue,
   type Mood,
 } from "../../kit/index.ts";
+import { Mustache } from "./Mustache.tsx";
 
 /** The fee for rejoining, in dollars. */
 export const FEE = 20;
@@ -36,11 +37,10 @@ interface Headline {
 }
 
 /** Returns the player's host if the picture is about hosts, or else the most serious news on their list. */
-function headlineOf({
-  player: { id, list, awaits },
-  hasNumbers,
-  host,
-}: SeatProps): Headline | null {
+function headlineOf(
+  { player: { id, list, awaits }, hasNumbers, host }: SeatProps,
+  isForChild: boolean,
+): Headline | null {
   if (host)
     return {
       about: [host],
@@ -79,6 +79,7 @@ function headlineOf({
   if (awaits !== null) return { about: [awaits], text: "no ack", hue: "blue" };
   if (rejoined.length !== 1) return null;
   const { member } = rejoined[0]!;
+  if (isForChild) return { about: [member], text: `${member} is back`, hue: "good" };
   return { about: [member, member], text: `new ${member}`, hue: "good", isNew: true };
 }
 
@@ -123,7 +124,7 @@ function Screen(props: SeatProps) {
   const [width, cell] = isNarrow ? [86, 16] : [98, 22];
   const height = 2 * cell + (isNarrow ? 24 : 32);
   const pitch = (width - 10) / Math.max(6, player.list.length);
-  const headline = headlineOf(props);
+  const headline = headlineOf(props, isForChild);
   const middle = isNarrow ? 25 : 35;
   const due = Math.min(...player.list.map((listing) => listing.due ?? Infinity));
   const face = Math.min(
@@ -156,7 +157,7 @@ function Screen(props: SeatProps) {
       {!isBlank && (
         <g>
           <Explained
-            as="Membership list: one dot per player, green if believed alive"
+            as="Membership list: one dot per player, from A to Z, green if believed alive"
             forChild="List: one dot for each friend, and green means awake"
           >
             {player.list.map(({ member, status }, i) => (
@@ -180,6 +181,7 @@ function Screen(props: SeatProps) {
                     mood={isOut ? "asleep" : headline.hue === "good" ? "happy" : "neutral"}
                   />
                 </At>
+                {headline.isNew === true && !isOut && <Mustache y={0.2 * face} scale={face / 46} />}
                 {isOut && <Mark kind="cross" x={0.3 * face} y={0.25 * face} size={0.5 * face} />}
               </At>
             );
@@ -238,9 +240,11 @@ export function Seat(props: SeatProps) {
     : rejoins > 0 && !isForChild
       ? `−$${FEE * rejoins}`
       : props.hasTimedOut
-        ? "time’s up"
+        ? isNarrow
+          ? "ding!"
+          : "time’s up"
         : props.isUnpicked
-          ? "not picked"
+          ? "skipped"
           : null;
   const [width, height] = isNarrow ? [90, 100] : [172, 112];
   return (
@@ -262,6 +266,7 @@ export function Seat(props: SeatProps) {
           <rect x={-27} y={-22} width={54} height={58} rx={14} style={{ fill: SCENERY.metal }} />
         )}
         <Person id={id} size={70} mood={moodOf(props)} />
+        {rejoins > 0 && <Mustache y={-7} scale={1} />}
         {isFrozen && !isForChild && (
           <g strokeWidth={2.5} style={{ stroke: color("cyan") }}>
             <rect
@@ -293,7 +298,7 @@ export function Seat(props: SeatProps) {
       </At>
       {note && (
         <Chip
-          x={isNarrow ? 8 : 18}
+          x={isNarrow ? 15 : 18}
           y={isNarrow ? -44 : -46}
           text={note}
           hue={isFrozen ? "cyan" : rejoins > 0 && !isForChild ? "bad" : "warning"}

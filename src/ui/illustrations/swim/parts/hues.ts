@@ -6,7 +6,7 @@ export const HUES: Readonly<Record<Hop["kind"], Hue>> = {
   ping: "blue",
   "ping-req": "purple",
   ack: "green",
-  host: "orange",
+  host: "blue",
   alive: "good",
   suspect: "warning",
   confirm: "bad",
