@@ -175,6 +175,7 @@ export const scenario = lesson({
   names,
   childNames: {
     ...childNames,
+    "decision?": "is it on?",
     "wait when prepared": "keep your promise",
     "Wait when prepared": "Keep your promise",
   },

@@ -14,8 +14,8 @@ const HUES: Readonly<Record<string, Hue>> = {
   committable: "purple",
   "pre-commit": "purple",
   "got it": "purple",
-  abortable: "brown",
-  "pre-abort": "brown",
+  abortable: "indigo",
+  "pre-abort": "indigo",
 };
 
 /** Returns the color of a state, a vote, or a log record. */

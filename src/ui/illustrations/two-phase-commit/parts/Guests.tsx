@@ -1,10 +1,28 @@
 /** The guests, who show up in party hats once the party is booked or ruined. */
 import type { Street } from "../../../../protocols/two-phase-commit/street.ts";
-import { At, EDGE, hueOf, Person, tint, type PictureProps } from "../../kit/index.ts";
+import {
+  At,
+  Bubble,
+  EDGE,
+  hueOf,
+  Person,
+  tint,
+  useEnvironment,
+  type PictureProps,
+} from "../../kit/index.ts";
 import { layoutOf } from "./layout.ts";
 
-/** These looks leave out the clients and the coordinator. */
-const LOOKS = [2, 5, 4, 6, 7];
+/** These looks leave out the clients and the coordinator. The last guest's look depends on the story's cast. */
+const LOOKS = [4, 7, 5, 6];
+const SPEAKER = 2;
+/** A guest makes one of these remarks if the room, the cake, or the band is missing. */
+const GRIPES = ["A sidewalk\nparty?", "I only came\nfor the cake.", "Should we\njust hum?"];
+
+function remarkOn(shops: Street["shops"]): string {
+  if (shops.every(({ isMissing }) => isMissing)) return "I wore a hat\nfor this?";
+  if (shops.every(({ isMissing }, i) => isMissing === i > 0)) return "Well… it’s a\nnice room.";
+  return GRIPES.find((_, i) => shops[i]?.isMissing) ?? "Best party\never!";
+}
 
 interface GuestsProps extends PictureProps<Street> {
   /** Whether they have to stand at the edges, because the road has wires on it. */
@@ -12,15 +30,18 @@ interface GuestsProps extends PictureProps<Street> {
 }
 
 export function Guests({ facts: { shops }, width, height, isAside }: GuestsProps) {
-  const { columns, isNarrow } = layoutOf(width, height);
+  const { isNarrow } = layoutOf(width, height);
+  const { isForChild } = useEnvironment();
   const isRuined = shops.some(({ isMissing }) => isMissing);
   const size = isNarrow ? 38 : 50;
   const places = isAside
     ? (isNarrow ? [18] : [26, 68]).flatMap((x) => [x, width - x])
-    : columns.flatMap((x) => (isNarrow ? [x - 16, x + 16] : [x - 54, x, x + 54]));
-  return places.map((x, i) => (
+    : isNarrow
+      ? [26, 66, 136, 304, 344]
+      : [93, 147, 300, 573, 627];
+  const guests = places.map((x, i) => (
     <At key={i} x={x} y={height - 0.42 * size} scale={size / 50}>
-      <Person look={LOOKS[i % LOOKS.length]!} size={50} mood={isRuined ? "sad" : "happy"} />
+      <Person look={LOOKS[i] ?? (isForChild ? 3 : 2)} size={50} mood={isRuined ? "sad" : "happy"} />
       <At y={-10} rotate={isRuined ? 42 : 0}>
         <path
           d="M-7 -12 L0 -28 L7 -12 Z"
@@ -30,4 +51,18 @@ export function Guests({ facts: { shops }, width, height, isAside }: GuestsProps
       </At>
     </At>
   ));
+  return (
+    <>
+      {guests}
+      {!isAside && (
+        <Bubble
+          x={places[SPEAKER]! + size / 2}
+          y={height - (isNarrow ? 25 : 29)}
+          side="right"
+          text={remarkOn(shops)}
+          size={isNarrow ? 13 : 15}
+        />
+      )}
+    </>
+  );
 }

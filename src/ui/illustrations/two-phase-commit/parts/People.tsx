@@ -35,7 +35,7 @@ export function Desk({ facts, width, height, deciding, time }: PictureProps<Stre
   const isLarge = isFull && !isNarrow;
   const records = facts.log.slice(isLarge && facts.log.length < 3 ? -2 : -1).join(", ");
   const last = facts.log.at(-1) ?? "";
-  const slip = facts.isLab && last && !isForChild ? `T${facts.tx}: ${last}` : records;
+  const slip = facts.isLab && last && !isForChild ? `T${facts.tx} ${last}` : records;
   const isPaused = facts.isLab && nodeOf(COORDINATOR)?.status === "paused";
   const isYou = you === COORDINATOR && isLarge;
   const hasRestarted = !facts.isDown && !isHidden && facts.crashed?.includes(COORDINATOR);
@@ -51,7 +51,7 @@ export function Desk({ facts, width, height, deciding, time }: PictureProps<Stre
       >
         {(isFull || !isNarrow) && (
           <>
-            <At y={-0.44 * person} rotate={isDown ? 16 : 0} opacity={isHidden ? 0.35 : 1}>
+            <At y={-0.37 * person} rotate={isDown ? 16 : 0} opacity={isHidden ? 0.35 : 1}>
               <Person
                 id={COORDINATOR}
                 look={3}
@@ -68,7 +68,12 @@ export function Desk({ facts, width, height, deciding, time }: PictureProps<Stre
             {hasRestarted && isLarge && !isForChild ? (
               <Chip x={-0.7 * half} y={-18} text="restarted" hue="cyan" size={13} />
             ) : (
-              <Emblem name="laptop" x={-0.64 * half} y={-0.2 * person} size={0.52 * person} />
+              <Emblem
+                name={isForChild ? "mobile-phone" : "laptop"}
+                x={-0.64 * half}
+                y={-0.2 * person}
+                size={0.52 * person}
+              />
             )}
           </>
         )}
@@ -151,9 +156,13 @@ export function Client({ facts, width, height, deciding }: PictureProps<Street>)
   const node = useEnvironment().nodeOf(CLIENT);
   const isWaiting = node?.waitingSince !== undefined;
   const isRefused = isHers && !isWaiting && node?.outcomes?.latest.text === "Refused";
-  const complaint = isRuined ? complaintOf(facts.shops) : isRefused ? "The party\nis off" : null;
+  const reaction = isRuined
+    ? complaintOf(facts.shops)
+    : isRefused
+      ? "No party,\nbut no bill."
+      : null;
   const isAbandoned = isHers && isWaiting && facts.isDown && !isComplete;
-  const words = complaint ?? (isAbandoned ? "Hello? Is my\nparty on?" : null);
+  const words = reaction ?? (isAbandoned ? "Hello? Is my\nparty on?" : null);
   const size = isFull && !isNarrow ? 14 : 13;
   const isTiny = isNarrow && !isFull;
   const bubble = isTiny
@@ -177,13 +186,20 @@ export function Client({ facts, width, height, deciding }: PictureProps<Street>)
                   ? "happy"
                   : isAbandoned
                     ? "worried"
-                    : undefined
+                    : isRefused
+                      ? "neutral"
+                      : undefined
           }
         />
         {!isTiny && <Text y={person / 2 + 10} text={CLIENT} />}
       </LabNode>
       {deciding === null && words && (
-        <Bubble text={words} hue={complaint ? "bad" : "warning"} size={size} {...bubble} />
+        <Bubble
+          text={words}
+          hue={isRuined ? "bad" : isRefused ? hueOfWord("abort") : "warning"}
+          size={size}
+          {...bubble}
+        />
       )}
       {deciding === null && !words && !(isComplete && isWaiting) && (
         <Speech id={CLIENT} size={size} {...bubble} />
@@ -225,8 +241,18 @@ export function Visitor({ facts: { isLab }, width, height }: PictureProps<Street
           height={size}
         />
       )}
-      <Text x={-24} y={8} anchor="end" text={SECOND_CLIENT} />
-      <Speech id={SECOND_CLIENT} x={28} side="right" size={isLab || isNarrow ? 13 : 17} />
+      <Text x={-24} y={-2} anchor="end" text={SECOND_CLIENT} />
+      {!isLab && node.outcomes?.latest.text === "Refused" ? (
+        <Bubble
+          x={28}
+          side="right"
+          text="Locked? It’s not even my party!"
+          hue="bad"
+          size={isNarrow ? 13 : 18}
+        />
+      ) : (
+        <Speech id={SECOND_CLIENT} x={28} side="right" size={isLab || isNarrow ? 13 : 17} />
+      )}
     </At>
   );
 }

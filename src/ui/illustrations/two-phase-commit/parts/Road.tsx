@@ -6,7 +6,10 @@ import { layoutOf } from "./layout.ts";
 import { PhaseSigns } from "./PhaseSigns.tsx";
 import { useBorder } from "./Sides.tsx";
 
+/** A blocked shop's remark changes when it asks for the decision, and again when no reply comes. */
 const WORRIES = ["Do I decorate?", "Do I bake?", "Do we rehearse?"];
+const CALLS = ["Hello?", "Please pick up!", "Is this mic on?"];
+const SIGHS = ["Still waiting…", "Still preheating…", "Still tuning…"];
 
 export function Road(props: PictureProps<Street>) {
   const { shops, log, isDown, hasPeers, needsMajority } = props.facts;
@@ -25,6 +28,10 @@ export function Road(props: PictureProps<Street>) {
     return <Guests {...props} isAside={hasWires || (isSplit && isNarrow)} />;
   if (hasWires || isSplit) return null;
   if (!isDown) return !isForChild && log.length > 0 && <PhaseSigns {...props} />;
+  const isAsking = props.messages.some(
+    ({ label, fate }) => label === "decision?" && fate === "flying",
+  );
+  const doubts = isAsking ? CALLS : SIGHS;
   return shops.map(
     (shop, i) =>
       shop.lock !== null &&
@@ -34,7 +41,7 @@ export function Road(props: PictureProps<Street>) {
           x={columns[i]!}
           y={top + shopHeight + 6}
           side="below"
-          text={WORRIES[i]!}
+          text={(shop.state === "in doubt" ? doubts : WORRIES)[i]!}
           size={isNarrow ? 13 : 18}
         />
       ),

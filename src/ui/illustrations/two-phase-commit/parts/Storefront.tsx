@@ -204,7 +204,11 @@ function Display({ shop, index, width, height, isLab }: WindowProps) {
           style={{ fill: "none", stroke: color("gray") }}
         />
       )}
-      <At x={0.28 * width} y={Math.min(middle + 6, height - 36)} scale={isLarge ? 1.35 : 1}>
+      <At
+        x={0.28 * width}
+        y={Math.min(middle + 6, height - 36)}
+        scale={isLarge ? 1.35 : lock ? 1 : 0.72}
+      >
         <Explained
           as={lock !== null && !meaning && "Lock: no other transaction can use this day"}
           forChild={lock !== null && "Padlock: this day is being saved"}
@@ -217,7 +221,7 @@ function Display({ shop, index, width, height, isLab }: WindowProps) {
           kind={isMissing ? "cross" : "check"}
           x={lock ? width / 2 - 14 : 0.28 * width}
           y={lock ? 15 : Math.min(middle + 6, height - 36) + 4}
-          size={isLarge ? 34 : 22}
+          size={isLarge ? 34 : 19}
         />
       )}
       {isLab && tx > 0 && !isForChild && (
@@ -327,7 +331,7 @@ export function Storefront({ time, isHidden, hasCrashed, ...props }: StorefrontP
           as="Backup coordinator: a participant that has taken over"
           forChild="Crown: this shop makes the calls now"
         >
-          <Crown x={0.14 * width - width / 2} y={-6} size={isLarge ? 48 : 30} />
+          <Crown x={0.14 * width - width / 2} y={isLarge ? -14 : -10} size={isLarge ? 44 : 30} />
         </Explained>
       )}
     </Clickable>

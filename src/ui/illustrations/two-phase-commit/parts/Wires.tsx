@@ -100,6 +100,15 @@ function isNoise(message: Traveler, { shops, log }: Street): boolean {
   return fate === "arrived" && receiver !== undefined && receiver.state === OPPOSITES[label];
 }
 
+/** Returns whether a vote or a refusal is a second copy of one that has already arrived. */
+const isEcho = (message: Traveler, all: readonly Traveler[]): boolean =>
+  message.fate === "flying" &&
+  ["yes", "refused"].includes(message.label) &&
+  all.some(
+    ({ from, label, fate }) =>
+      fate === "arrived" && from === message.from && label === message.label,
+  );
+
 /** Returns whether a message is still too far from the node that is deciding for it to know about. */
 const isDistant = ({ to, fate, progress }: Traveler, deciding: string | null): boolean =>
   to === deciding && fate === "flying" && progress < READABLE;
@@ -117,12 +126,16 @@ function painted(message: Traveler): Traveler {
 export function Wires(props: PictureProps<Street>) {
   const { isCut, actionOn } = useEnvironment();
   const { isNarrow } = layoutOf(props.width, props.height);
-  const { isLab, shops } = props.facts;
+  const { isLab, shops, tally } = props.facts;
+  // A coordinator that is counting votes can't tell why one is missing.
+  const isCounting = props.deciding === COORDINATOR && tally?.answers.some(Boolean) === true;
   const isSplit = useBorder(props) !== null;
   // A cut wire's scissors already say that its messages are lost.
   const shown = props.messages
     .filter(({ fate }) => !isLab || fate === "flying")
-    .filter((message) => isLab || !isNoise(message, props.facts))
+    .filter(
+      (message) => isLab || !(isNoise(message, props.facts) || isEcho(message, props.messages)),
+    )
     .map((message) =>
       isLab
         ? { ...message, label: message.label.replace(/^T\d+: /, "") }
@@ -133,6 +146,7 @@ export function Wires(props: PictureProps<Street>) {
     .filter(({ from, to, fate }) => isLab || fate === "arrived" || !isCut(from, to))
     .filter((message, _, all) => isShown(message, all.at(-1)!, props.deciding))
     .filter((message) => !isDistant(message, props.deciding))
+    .filter(({ label }) => !isCounting || label !== "prepare")
     .map(painted);
   const wires = wiresOf(props).map((wire) => {
     const ends = [wire.a, wire.b];

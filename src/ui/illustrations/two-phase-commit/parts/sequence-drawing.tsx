@@ -218,7 +218,7 @@ function Roster(props: Props) {
 }
 
 function Message({ hop, ...props }: Props & { readonly hop: Hop }) {
-  const { xOf, yOf, isTall, isDetailed } = scalesOf(props);
+  const { xOf, yOf, isTall, isDetailed, isRoster } = scalesOf(props);
   const kind = KINDS[hop.type];
   if (!kind || !props.facts.tracks.includes(hop.from) || !props.facts.tracks.includes(hop.to))
     return null;
@@ -226,7 +226,11 @@ function Message({ hop, ...props }: Props & { readonly hop: Hop }) {
     hop.ended === null
       ? (props.messages.find(({ id }) => id === hop.id)?.progress ?? 0)
       : (hop.lostAt ?? 1);
-  const [from, to] = [yOf(hop.from), yOf(hop.to)];
+  // An arrow stops at the edge of a bar, which would otherwise hide its head.
+  const inset = Math.sign(yOf(hop.to) - yOf(hop.from)) * (isRoster ? 0 : isTall ? 13 : 9);
+  const insetAt = (id: string) => (isDetailed && id === props.facts.tracks[0] ? inset / 4 : inset);
+  const from = yOf(hop.from) + insetAt(hop.from);
+  const to = yOf(hop.to) - (hop.lostAt === null ? 1 : 2) * insetAt(hop.to);
   const rank =
     [...new Set(props.facts.hops.map(({ type }) => type))]
       .filter((type) => type in KINDS)
@@ -258,7 +262,7 @@ function Picture(props: Props) {
   const { facts, width } = props;
   const { tracks, decision, timeout } = facts;
   const { xOf, yOf, start, left, gap, isTall, isNarrow, isDetailed, isRoster } = scalesOf(props);
-  const size = Math.min(isNarrow ? 32 : 36, gap - 3);
+  const size = Math.min(30, gap - 3);
   return (
     <>
       {isDetailed && <Phases {...props} />}

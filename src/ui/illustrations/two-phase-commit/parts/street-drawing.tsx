@@ -1,5 +1,5 @@
 /** The street on which both commit protocols play: a client, a coordinator's desk, and three shops. */
-import type { Street } from "../../../../protocols/two-phase-commit/street.ts";
+import type { Street, Tally } from "../../../../protocols/two-phase-commit/street.ts";
 import {
   At,
   color,
@@ -13,11 +13,18 @@ import { Confetti } from "./Confetti.tsx";
 import { Decision } from "./Decision.tsx";
 import { DESK_HEIGHT, layoutOf } from "./layout.ts";
 import { Client, Clipboard, CutNotes, Desk, Visitor } from "./People.tsx";
-import { Remains } from "./Remains.tsx";
 import { Road } from "./Road.tsx";
 import { Sides, useBorder } from "./Sides.tsx";
 import { Storefront } from "./Storefront.tsx";
 import { Wires } from "./Wires.tsx";
+
+/** A crash leaves the coordinator with this blank list. */
+const ERASED: Tally = {
+  owner: "tm",
+  title: "Memory erased",
+  answers: [null, null, null],
+  verdict: null,
+};
 
 function Backdrop({ width, height }: PictureProps<Street>) {
   const { desk, top, shopHeight, isFull } = layoutOf(width, height);
@@ -94,13 +101,15 @@ function View({ width, height }: PictureProps<Street>) {
   );
 }
 
-function Picture(props: PictureProps<Street>) {
+function Picture(given: PictureProps<Street>) {
+  const { isForChild, you } = useEnvironment();
+  // A learner who is in doubt can't see the other nodes between decisions either.
+  const isInDoubt = given.facts.shops.some(({ id, state }) => id === you && state === "in doubt");
+  const props = isInDoubt ? { ...given, deciding: you } : given;
   const { facts, width, height, time, deciding } = props;
   const { columns, top, shopWidth, shopHeight, isFull, isNarrow } = layoutOf(width, height);
   const { tally } = facts;
-  const { isForChild } = useEnvironment();
   const isNarrated = deciding === null && !facts.isLab;
-  const record = facts.log.at(-1);
   return (
     <>
       <Backdrop {...props} />
@@ -115,10 +124,9 @@ function Picture(props: PictureProps<Street>) {
         !isForChild &&
         facts.isDown &&
         !facts.hasPeers &&
-        !tally &&
-        record && (
-          <At x={width - 96} y={14}>
-            <Remains record={record} />
+        !tally && (
+          <At x={width - 96} y={14} opacity={0.7}>
+            <Clipboard tally={ERASED} isNarrow={false} />
           </At>
         )}
       {isFull && <Sides {...props} />}
