@@ -30,6 +30,12 @@ test("the saga log survives the crash", () => {
   });
 });
 
+test("the log of a completed saga lists every step", () => {
+  expect(factsAt("6-crash", 2.5, "logged-trip")).toMatchObject({
+    entries: ["flight done", "hotel done", "car done"],
+  });
+});
+
 test("the hotel ignores a booking that arrives after its cancellation", () => {
   expect(factsAt("7-overtaken", 3.25, "race")).toMatchObject({
     deeds: [{ text: "A1 canceled" }, { text: "ignored" }],

@@ -23,7 +23,7 @@ export const lab: LabGuide = {
       settings: { "durable-orchestrator": "on" },
       down: "orchestrator",
       text: {
-        five: "Tess and Theo write every call in a notebook. After a nap, they pick up right where they left off.",
+        five: "Tess and Finn write every call in a notebook. After a nap, they pick up right where they left off.",
         student:
           "Each client depends on its own orchestrator. The orchestrator logs every step to disk, so it resumes an unfinished saga when it comes back.",
         expert:

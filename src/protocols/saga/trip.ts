@@ -204,7 +204,11 @@ export const loggedTrip: VisualMetric<Entries> = {
     const picture = trip.figure!(state, world) as Illustration<Agency>;
     const saga = world.node("o1").disk["log"] as Saga | null | undefined;
     const earlier = saga?.phase === "booking" ? SERVICES.slice(0, saga.step) : [];
-    const entries = [...earlier.map((id) => `${id} done`), picture.facts.agents[0]!.log];
+    const { agents, stops } = picture.facts;
+    const entries =
+      saga?.phase === "completed"
+        ? stops.map(({ id }) => `${id} done`)
+        : [...earlier.map((id) => `${id} done`), agents[0]!.log];
     return { ...picture, facts: { ...picture.facts, entries } };
   },
 };

@@ -118,7 +118,7 @@ const ANSWERS = { Booked: "booked", Refused: "refused", Cancelled: "canceled" };
 const GOODS = [
   ["seat", "plane"],
   ["room", "bed"],
-  ["car", "van"],
+  ["rental", "van"],
   ["tour", "landscape"],
   ["show", "drum"],
 ] as const;

@@ -17,23 +17,27 @@ import {
 import { portOf } from "./parts/Bookings.tsx";
 import { DESK_HEIGHT, layoutOf, ROAD } from "./parts/layout.ts";
 import { Desk, Log, Receipt, Traveler } from "./parts/Office.tsx";
+import { isAllSet } from "./parts/remarks.ts";
 import { Land } from "./parts/Scenery.tsx";
 import { Legs, Service, Step } from "./parts/Stops.tsx";
-
-function hasRoad(props: PictureProps<Agency>): boolean {
-  const { isFull, isContest } = layoutOf(props);
-  return isFull && !isContest && props.deciding === null;
-}
+import { Sun } from "./parts/Vacation.tsx";
 
 function Backdrop(props: PictureProps<Agency>) {
-  const { width, height } = props;
-  const { ground, deskTop, isFull } = layoutOf(props);
+  const { facts, width, height, deciding } = props;
+  const { ground, deskTop, isFull, isNarrow, hasRoad } = layoutOf(props);
   const floor = deskTop + DESK_HEIGHT;
   return (
     <>
       <Land width={width} height={height} ground={ground} />
       {isFull && <rect width={width} height={floor + 4} style={{ fill: SCENERY.wall }} />}
-      {hasRoad(props) && (
+      {isFull && deciding === null && facts.agents.some((agent) => isAllSet(agent, facts)) && (
+        <Sun
+          x={isNarrow ? 52 : 128}
+          y={floor + (isNarrow ? 32 : 50)}
+          scale={isNarrow ? 0.55 : 1.05}
+        />
+      )}
+      {hasRoad && (
         <rect
           y={height - ROAD - 4}
           width={width}
@@ -58,7 +62,7 @@ interface WiresProps extends PictureProps<Agency> {
 /** Draws an agent's wires. Of the messages that have ended, only the latest and the latest loss stay. A node that is deciding can't see losses. */
 function Wires({ side, layer, ...props }: WiresProps) {
   const { facts, deciding } = props;
-  const { desks, clients, deskTop, deskWidth, person, ground, scale, xOf, isNarrow } =
+  const { desks, clients, deskTop, deskWidth, person, ground, scale, xOf, isNarrow, isContest } =
     layoutOf(props);
   const { id, client } = facts.agents[side]!;
   const { isCutEitherWay } = useEnvironment();
@@ -71,7 +75,10 @@ function Wires({ side, layer, ...props }: WiresProps) {
         (deciding === null || (fate === "flying" && (to === deciding || from === deciding))),
     );
   const latest = own.at(-1);
-  const messages = own.filter((message) => message.fate === "flying" || message === latest);
+  const messages = own
+    .filter((message) => message.fate === "flying" || message === latest)
+    // A reply that is only just leaving would distract from the contest for the seat.
+    .filter(({ progress }) => !isContest || progress > 0);
   const loss = own.findLast(({ fate }) => fate === "lost");
   const losses = own.filter(
     ({ fate, from, label }) => fate === "lost" && from === loss?.from && label === loss.label,
@@ -136,7 +143,7 @@ function Wires({ side, layer, ...props }: WiresProps) {
           lost.to === id && lost.progress > 0.9 && !isNarrow && !isCutEitherWay(id, stop);
         const opposite = lost.progress < 0.5 === (lost.from === id) ? 0.8 : 0.2;
         const [x, y] = along(from, to, isAtDesk ? 0.38 : opposite);
-        const text = `Lost: ${lost.label}${losses.length > 1 ? ` ×${losses.length}` : ""}`;
+        const text = `Lost${isNarrow ? "" : `: ${lost.label}`}${losses.length > 1 ? ` ×${losses.length}` : ""}`;
         return <Chip key={stop} x={x} y={y} text={text} hue="bad" size={isNarrow ? 13 : 14} />;
       })}
     </>
@@ -159,7 +166,7 @@ function Letter(props: PictureProps<Agency>) {
 
 function Picture(props: PictureProps<Agency>) {
   const { facts, deciding } = props;
-  const { isFull, isPair } = layoutOf(props);
+  const { isFull, isPair, hasRoad } = layoutOf(props);
   const { you } = useEnvironment();
   const Paper = facts.entries && you === null ? Log : Receipt;
   const Progress = facts.isLab ? Legs : Step;
@@ -182,7 +189,7 @@ function Picture(props: PictureProps<Agency>) {
             <Wires key={id} side={side} layer={layer} {...props} />
           )),
         )}
-      {hasRoad(props) &&
+      {hasRoad &&
         facts.stops.map(({ id }, index) => <Progress key={id} index={index} {...props} />)}
       <Letter {...props} />
     </>

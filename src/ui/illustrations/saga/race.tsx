@@ -83,7 +83,9 @@ function Message({ letter, ...props }: PictureProps<Race> & { readonly letter: L
           x={(xOf(sent) + xOf(ended ?? props.time)) / 2 - 34}
           y={from + (share * (to - from)) / 2 + 22}
         >
-          <Emblem name="snail" size={isNarrow ? 28 : 44} />
+          <g transform="scale(-1 1)">
+            <Emblem name="snail" size={isNarrow ? 28 : 44} />
+          </g>
           <Text y={isNarrow ? 24 : 34} text="very slow" hue={hue} size={isNarrow ? 13 : 18} />
         </At>
       )}

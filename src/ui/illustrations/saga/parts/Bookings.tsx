@@ -140,9 +140,9 @@ const MAX_COPIES = 3;
 /** The height of each shape at its center. */
 const HEIGHTS = [68, 97, 78, 92, 94];
 /** Two copies shrink to this scale, and each stands this far from the center. */
-const PAIR = { scale: 0.62, offset: 45 };
+const PAIR = { scale: 0.54, offset: 44 };
 /** How far a third copy stands above the ground. */
-const STACK = 48;
+const STACK = 42;
 
 /** Returns how far a step's single copy rises above the ground. */
 const heightOf = (index: number, scale: number): number => HEIGHTS[index]! * scale;

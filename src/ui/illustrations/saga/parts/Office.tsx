@@ -19,7 +19,8 @@ import {
 } from "../../kit/index.ts";
 import { DESK_HEIGHT, layoutOf } from "./layout.ts";
 import { NodeArea } from "./NodeArea.tsx";
-import { remarkOf } from "./remarks.ts";
+import { contestRemarkOf, isAllSet, remarkOf } from "./remarks.ts";
+import { Sunglasses } from "./Vacation.tsx";
 
 type Props = PictureProps<Agency> & { readonly side: number };
 
@@ -27,19 +28,36 @@ const LOG = "Saga log: the agent’s progress, saved on disk";
 
 export function Traveler({ side, ...props }: Props) {
   const { clients, deskTop, person, isFull, isNarrow, isContest } = layoutOf(props);
-  const { id: agent, client: id } = props.facts.agents[side]!;
+  const agent = props.facts.agents[side]!;
+  const id = agent.client;
   const { nodeOf } = useEnvironment();
   const isPaused = nodeOf(id)?.status === "paused";
   const isKnown = props.deciding === null;
   const hasBill = isKnown && props.facts.agents.length === 1;
-  const remark = hasBill ? remarkOf(props.facts, nodeOf(agent)?.status === "crashed") : null;
+  const isWaiting = nodeOf(id)?.waitingSince !== undefined;
+  const isLeaving = isKnown && !isWaiting && isAllSet(agent, props.facts);
+  const remark = isContest
+    ? contestRemarkOf(agent, side, isWaiting)
+    : hasBill
+      ? remarkOf(props.facts, nodeOf(agent.id)?.status === "crashed")
+      : null;
   const isTiny = isNarrow && !isFull;
   const bubble = isTiny
     ? ({ x: 22, side: "right" } as const)
-    : { y: -person / 2 - 1, shift: (side === 0 ? 1 : -1) * (isNarrow ? 32 : 14) };
+    : {
+        y: -person / 2 - 1,
+        shift: (side === 0 ? 1 : -1) * (isNarrow ? (isContest ? 20 : 32) : 14),
+      };
   return (
     <At x={clients[side]!} y={isTiny ? 28 : deskTop + 16}>
-      {!isNarrow && <Emblem name="luggage" x={side === 0 ? 42 : -42} y={24} size={38} />}
+      {!isNarrow && (
+        <Emblem
+          name={isLeaving ? "beach-with-umbrella" : "luggage"}
+          x={side === 0 ? 50 : -50}
+          y={24}
+          size={38}
+        />
+      )}
       <NodeArea
         id={id}
         isInert={isContest}
@@ -49,6 +67,7 @@ export function Traveler({ side, ...props }: Props) {
         height={person + 20}
       >
         <Person id={id} size={person} mood={isKnown ? remark?.mood : "neutral"} />
+        {isLeaving && <Sunglasses size={person} />}
         {!isTiny && <Text y={person / 2 + 11} text={isPaused ? "paused" : id} />}
       </NodeArea>
       {remark && (
@@ -85,7 +104,7 @@ export function Desk({ side, ...props }: Props) {
         width={deskWidth + 8}
         height={0.95 * person + DESK_HEIGHT + 4}
       >
-        <At y={-0.44 * person} rotate={isDown ? 16 : 0} opacity={isHidden ? 0.35 : 1}>
+        <At y={-0.39 * person} rotate={isDown ? 16 : 0} opacity={isHidden ? 0.35 : 1}>
           <Person
             id={id}
             look={3 + 2 * side}

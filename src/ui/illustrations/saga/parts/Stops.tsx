@@ -33,7 +33,8 @@ const PIVOT = "show";
 export function Service({ index, ...props }: Props) {
   const { nodeOf, you } = useEnvironment();
   const { facts, deciding } = props;
-  const { xOf, ground, column, scale, isNarrow, isFull, isPair, isContest } = layoutOf(props);
+  const { xOf, ground, column, scale, isNarrow, isFull, isPair, isContest, hasRoad } =
+    layoutOf(props);
   const { id, guests, records, isSoldOut, ignored, lab } = facts.stops[index]!;
   const agent = facts.agents[0]!;
   const isRefusing =
@@ -51,7 +52,11 @@ export function Service({ index, ...props }: Props) {
       : isEmpty
         ? "sold out"
         : null;
-  const shown = lab ? [] : records.slice(column < 220 ? -1 : -2);
+  const isLeftOver = !isPair && agent.isCalledOff && guests.length > 0;
+  const isWrong = guests.length > 1 || isLeftOver;
+  // The road already shows each step's outcome, so a record appears above it only when it matters.
+  const isRedundant = hasRoad && !isWrong && !note && you !== id;
+  const shown = lab || isRedundant ? [] : records.slice(column < 220 ? -1 : -2);
   const hasTurnedAway = index === 0 && isContest && records.includes("B1 refused");
   // In the lab, each traveler has their own copy.
   const seated = lab
@@ -93,6 +98,7 @@ export function Service({ index, ...props }: Props) {
           <Bubble
             x={(index === facts.stops.length - 1 ? 0.14 : 0.27) * column}
             y={(index === 1 ? -99 : -84) * scale}
+            shift={index === 1 ? 26 : 0}
             text={note}
             hue="good"
             size={16}
@@ -130,7 +136,7 @@ export function Service({ index, ...props }: Props) {
                       ? record.split(" ")[1]!
                       : record
                 }
-                hue={guests.length > 1 ? "bad" : (ANSWER_HUES[record.split(" ")[1]!] ?? "gray")}
+                hue={isWrong ? "bad" : (ANSWER_HUES[record.split(" ")[1]!] ?? "gray")}
                 size={13}
               />
             </Explained>
@@ -139,7 +145,7 @@ export function Service({ index, ...props }: Props) {
           <Bubble
             x={-10}
             y={-93 * scale}
-            shift={isNarrow ? -12 : -34}
+            shift={isNarrow ? -8 : -34}
             text={
               guests.length > 0
                 ? isNarrow
@@ -147,7 +153,7 @@ export function Service({ index, ...props }: Props) {
                   : "Sorry, c2.\nWe’re full."
                 : isNarrow
                   ? "Empty!"
-                  : "The seat\nis empty!"
+                  : "Wait, c2!\nIt’s empty!"
             }
             hue="warning"
             size={isNarrow ? 13 : 18}

@@ -1,5 +1,5 @@
-/** What the first traveler has to say about her bill. */
-import type { Agency } from "../../../../protocols/saga/trip.ts";
+/** The travelers react to their trips and their bills with these remarks. */
+import type { Agency, Agent } from "../../../../protocols/saga/trip.ts";
 import type { Hue, Mood } from "../../kit/index.ts";
 
 interface Remark {
@@ -8,7 +8,24 @@ interface Remark {
   readonly mood: Mood;
 }
 
-/** Returns her reaction, or null if the trip is going as planned. The bubble has room for one short line. */
+/** Returns whether this agent's traveler has the whole trip at the right price. */
+export const isAllSet = ({ log }: Agent, { isLab, isOvercharged }: Agency): boolean =>
+  log === "completed" && !isLab && !isOvercharged;
+
+/** Returns the reaction of a traveler who competes for the last seat. Two desks leave room for only two words. */
+export function contestRemarkOf(
+  { isCalledOff }: Agent,
+  side: number,
+  isWaiting: boolean,
+): Remark | null {
+  if (isWaiting) return { text: "One seat!", hue: "ink", mood: "neutral" };
+  if (!isCalledOff) return null;
+  return side === 0
+    ? { text: "Refunded.", hue: "blue", mood: "neutral" }
+    : { text: "No trip?!", hue: "bad", mood: "sad" };
+}
+
+/** Returns the first traveler's reaction, or null if the trip is going as planned. The bubble has room for one short line. */
 export function remarkOf(
   { agents, stops, paid, isOvercharged }: Agency,
   isAgentDown: boolean,
