@@ -96,12 +96,11 @@ export const scenario = lesson({
   variantUsesSeed: true,
   names: { c1: "Fay", c2: "Bob", ...replicaNames("A B C D E F G H I") },
   childNames: {
-    c1: "Mia",
+    c1: "Fay",
     c2: "Ben",
     ...replicaNames("Owl Fox Bear Duck Frog Cat Dog Pig Hen"),
     Laptop: "Gift",
-    "Moved to": "Fay moved to",
-    "Address deleted": "Fay moved away",
+    update: "news",
     "Merkle trees": "Secret codes",
     hash: "code",
     "Repair interval": "Compare books",
@@ -132,7 +131,7 @@ export const scenario = lesson({
   rules,
   monitors,
   violations: {
-    "stays-deleted": ["A deleted row came back (a zombie)", "A crossed-out address came back!"],
+    "stays-deleted": ["A deleted row came back (a zombie)", "An old address came back!"],
     "damage-contained": ["A corrupt row was served or copied", "A smudged address got passed on!"],
     eventual: ["The replicas didn’t converge in time", "The books were different for too long!"],
     "clients-served": ["A client wasn’t served in time", "Someone had to wait too long!"],

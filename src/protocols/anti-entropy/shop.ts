@@ -224,11 +224,11 @@ const REMEDIES: readonly Remedy[] = [
   {
     name: "Hinted handoff",
     method: "n1 keeps a note and resends the update later.",
-    flaw: "A crash can lose the note.",
+    flaw: "Notes can get lost.",
   },
   {
     name: "Read repair",
-    method: "A read checks both copies and fixes the older one.",
+    method: "Reads check both copies and fix the older one.",
     flaw: "Unread rows stay wrong.",
   },
   { name: "Anti-entropy", method: "The replicas regularly compare every row.", flaw: null },

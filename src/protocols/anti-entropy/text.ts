@@ -160,7 +160,7 @@ export const parameters: readonly Parameter[] = [
   },
   {
     id: "table",
-    label: "Table",
+    label: "Table layout",
     help: "Either 16 rows, or nine million rows of which n2 missed one in a thousand.",
     values: [
       { value: "small", label: "16 rows" },

@@ -183,21 +183,18 @@ function viewTable({ rows = {}, hasTable = false }: Partial<Stored>, hasChecksum
   };
 }
 
-/** A client, for whom Fay’s address is where her laptop goes. */
+/** A client names the customer whose row it uses. Fay’s address is where her laptop goes. */
 const client: NodeRenderer = {
   ...clientRenderer(message, ({ f, key, value }) => {
-    if (key !== "f") return undefined;
     if (f === "write") return `Saving ${formatValue(value)}…`;
-    return f === "read" ? "Which address?" : "Deleting…";
+    return f === "read" ? `Where’s ${customerOf(key ?? "")}?` : "Deleting…";
   }),
   answer({ operation, outcome, value }) {
     if (outcome !== "ok") return {};
-    if (operation.key !== "f") {
-      const name = operation.f === "write" && CUSTOMERS.get(operation.key ?? "");
-      return name ? { text: `${name} → ${formatValue(operation.value)}` } : {};
-    }
-    if (operation.f === "delete") return { text: "Address deleted", note: undefined };
-    if (operation.f === "write") return { text: `Moved to ${formatValue(operation.value)}` };
+    const name = customerOf(operation.key ?? "");
+    if (operation.f === "delete") return { text: `${name} deleted`, note: undefined };
+    if (operation.f === "write") return { text: `${name} → ${formatValue(operation.value)}` };
+    if (operation.key !== "f" && value !== null) return { text: `${name}: ${formatValue(value)}` };
     return { text: value === null ? "No address" : `Laptop → ${formatValue(value)}` };
   },
 };

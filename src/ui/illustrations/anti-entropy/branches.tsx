@@ -1,9 +1,7 @@
 /** The lab's replicas, each with Fay's and Max's rows, and the two clients. */
-import type { ComponentProps } from "react";
 import type { Branches, Copy } from "../../../protocols/anti-entropy/shop.ts";
 import {
   At,
-  Bubble,
   Chip,
   Clickable,
   hueOf,
@@ -47,22 +45,6 @@ const verdictOf = ({ differing }: Branches): string =>
       : `${differing} rows differ`;
 
 const addressIn = (copy: Copy | null): string => (copy ? (copy.value ?? "deleted") : "no row");
-
-/** Draws a client's speech bubble, with Max's name in place of a command about his row. */
-function Words({ id, ...bubble }: ComponentProps<typeof Speech>) {
-  const node = useEnvironment().nodeOf(id);
-  const said = node?.waitingSince ? node.view.caption : node?.outcomes?.latest.text;
-  const { note, service } = (!node?.waitingSince && node?.outcomes?.latest) || {};
-  const isDeleted = said === "Done" && note === "delete m";
-  const text = (isDeleted ? "Max deleted" : said)
-    ?.replace(/^read m …$/, "Where’s Max?")
-    .replace(/^write m .*/, "Moving Max…")
-    .replace(/^delete m …$/, "Deleting Max…")
-    .replace(/^Read m = /, "Max: ");
-  if (!text || text === said || node?.status === "crashed") return <Speech id={id} {...bubble} />;
-  const hue = service === "served" ? "good" : service || node?.overdue ? "warning" : undefined;
-  return <Bubble {...bubble} text={note && !isDeleted ? `${text}\n${note}` : text} hue={hue} />;
-}
 
 function Picture({ facts, width, height, messages }: PictureProps<Branches>) {
   const { isCutEitherWay, nodeOf } = useEnvironment();
@@ -172,7 +154,7 @@ function Picture({ facts, width, height, messages }: PictureProps<Branches>) {
             </Clickable>
             {nodeOf(id)?.status === "crashed" && <Mark kind="cross" y={person / 2} />}
             <Text x={inward * (person / 2 + 19)} y={person / 4} text={id} />
-            <Words
+            <Speech
               id={id}
               y={person / 2 + 4}
               side="below"

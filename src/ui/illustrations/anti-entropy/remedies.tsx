@@ -49,6 +49,19 @@ function Sketch({ name, reach, isWide }: SketchProps) {
     return (
       <>
         <Person id="c2" size={84 * scale} mood="neutral" />
+        <Arrow
+          from={[38 * scale, 22 * scale]}
+          to={[reach, 22 * scale]}
+          hue={hueOf("Oslo")}
+          width={3}
+        />
+        <Text
+          x={isWide ? 70 : 40}
+          y={isWide ? 42 : 36}
+          text="Oslo"
+          hue={hueOf("Oslo")}
+          size={size}
+        />
         {["Oslo", "Rome"].map((city, i) => (
           <g key={city}>
             <Arrow

@@ -168,7 +168,7 @@ function reactionTo(share: number) {
   if (share === 0) return ["neutral", "How much is coming?"] as const;
   if (share < 0.05) return ["happy", "Under 5%. Easy!"] as const;
   return share < 0.5
-    ? (["worried", "Still heavy…"] as const)
+    ? (["worried", "Can we go lighter?"] as const)
     : (["sad", "All this for a few rows?"] as const);
 }
 

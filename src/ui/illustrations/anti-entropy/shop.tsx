@@ -38,9 +38,9 @@ const WIDE = {
   scale: 1,
 } as const;
 const NARROW = {
-  box: [116, 138],
-  top: 12,
-  margin: 7,
+  box: [110, 138],
+  top: 16,
+  margin: 15,
   floor: 158,
   ground: 292,
   person: 50,
@@ -186,7 +186,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           <Text
             x={width / 2}
             y={above - 19}
-            text={`${copied ?? (isWide && !isForChild ? "Tombstone" : "delete")} copied`}
+            text={`${copied ?? (isForChild ? "News" : isWide ? "Tombstone" : "Delete")} copied`}
             hue={copied === facts.wanted ? "good" : "bad"}
             size={isWide ? 18 : 13}
           />
@@ -199,7 +199,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           text={reason}
           hue="blue"
           size={isWide ? 16 : 13}
-          max={width - 2 * inner - (isWide ? 90 : 18)}
+          max={width - 2 * inner - (isWide ? 90 : 14)}
         />
       )}
     </g>

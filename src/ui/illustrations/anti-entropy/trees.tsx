@@ -25,6 +25,8 @@ type Props = PictureProps<Trees>;
 
 const LEAF_LEVEL = 3;
 const FAYS_LEAF = 2;
+/** This word stands in for a hash that n2 compared but never sent. */
+const UNSEEN = "other";
 
 interface Fork {
   /** The hashes to show, starting with n1's. */
@@ -50,7 +52,7 @@ function forkAt(props: Props, level: number, index: number): Fork {
     return { hashes: both, verdict: "good", isSkipped: false, isRepaired: true };
   // The peer's reply tells n1 which of its hashes differ, but not what the peer has there.
   if (check?.hasArrived && !isKnown)
-    return { hashes: [both[0], "other"], verdict: compare(check.hashes), isSkipped: false };
+    return { hashes: [both[0], UNSEEN], verdict: compare(check.hashes), isSkipped: false };
   if (check && isKnown)
     return {
       hashes: check.hashes,
@@ -72,6 +74,7 @@ function meaningOf({ hashes, verdict, isSkipped, isInFlight }: Fork) {
   if (isInFlight) return "In flight: this hash is in the message";
   if (isSkipped) return false;
   if (verdict === "good") return "Match: A and B have the same hash here";
+  if (hashes[1] === UNSEEN) return "B’s mismatch: B says that its hash differs";
   if (verdict === "bad") return "Mismatch: A’s and B’s hashes differ here";
   if (hashes.length > 1) return "To compare: A’s hash, with B’s under it";
   return hashes.length === 0 && "Unknown: not compared yet";
@@ -196,7 +199,7 @@ function Picture(props: Props) {
   const compared = facts.levels
     .map((_, level) => forks.filter((fork) => fork.level === level && fork.verdict !== null).length)
     .filter((count) => count > 0);
-  const [edge, wire] = isWide ? [96, 46] : [60, 40];
+  const [edge, wire] = isWide ? [96, 46] : [73, 42];
   return (
     <g>
       <rect width={width} height={height} rx={14} style={{ fill: SCENERY.sky }} />

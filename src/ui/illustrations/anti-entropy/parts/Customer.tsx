@@ -9,6 +9,7 @@ const STATES = {
   fixed: { hue: "good", meaning: "Repaired row: it was out of date on one replica" },
   sent: { hue: "blue", meaning: "Extra row: sent only because it shares the leaf" },
 } as const;
+const BOTH_ADDRESSES = "Differing row: A’s address, with B’s under it";
 
 interface CustomerProps {
   readonly name: string;
@@ -26,7 +27,9 @@ export function Customer({ name, index, mood, cities, state, isWide }: CustomerP
   const hasCity = cities.length > 0;
   return (
     <>
-      <Explained as={marked !== null && marked.meaning}>
+      <Explained
+        as={isWide && cities.length > 1 ? BOTH_ADDRESSES : marked !== null && marked.meaning}
+      >
         <rect
           x={-20.5}
           width={41}

@@ -101,7 +101,7 @@ export function Grace({ race, outage, time, left, right, y }: GraceProps) {
       <Text
         x={race?.repairs.length ? xOf(race.repairs[0]!) : middle}
         y={y - 58}
-        text={race?.repairs.length ? "repair" : race ? "no repair yet" : "not started yet"}
+        text={race?.repairs.length ? "repair" : race ? "no repair yet" : "nothing deleted yet"}
         hue="gray"
       />
       {pins.map((at) => (

@@ -48,14 +48,17 @@ export function Record({ copy, isHidden, isZombie = false, width, height }: Reco
   if (value === null && !isForChild)
     return (
       <g>
+        <rect {...card} style={{ ...paper, fill: SCENERY.sky }} />
         <Explained as="Tombstone: a version of the row that says “deleted”">
           <path
-            d={`M${left + 4} ${low} V${top + 0.4 * height} C${left + 4} ${top - 0.14 * height} ${-left - 4} ${top - 0.14 * height} ${-left - 4} ${top + 0.4 * height} V${low} Z`}
+            d={`M${0.72 * left} ${low - 24} V${top + 0.4 * height} a${-0.72 * left} ${0.34 * height} 0 0 1 ${-1.44 * left} 0 V${low - 24} Z`}
             strokeWidth={2.5}
             style={{ fill: SCENERY.stone, stroke: EDGE }}
           />
         </Explained>
-        <Text y={-0.08 * height} text={"Fay:\ndeleted"} size={isBig ? 24 : 17} />
+        <rect {...card} y={low - 26} height={26} style={{ ...paper, fill: SCENERY.grass }} />
+        {isBig && <Text y={top + 27} text="R.I.P." size={14} hue="gray" />}
+        <Text y={isBig ? 2 : -6} text={"Fay:\ndeleted"} size={isBig ? 21 : 16} />
         {stamp}
       </g>
     );

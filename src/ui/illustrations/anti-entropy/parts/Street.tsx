@@ -8,6 +8,7 @@ import {
   EDGE,
   hueOf,
   Mark,
+  Person,
   SCENERY,
   SURFACE,
   Text,
@@ -103,8 +104,9 @@ const THANKS = "It’s\nhere!";
 
 /** Returns what Fay says about the delivery, or about losing both copies of her address. */
 function remarkOn({ wanted, shippedTo, copies }: Shop): string | null {
-  if (shippedTo === GARBLED || copies.every((copy) => copy?.value === GARBLED))
-    return "Where’s\nRomg?";
+  if (shippedTo === GARBLED) return "Where’s\nRomg?";
+  if (shippedTo === null && copies.every((copy) => copy?.value === GARBLED))
+    return "You lost\nboth?!";
   if (shippedTo === null) return null;
   if (shippedTo === wanted) return THANKS;
   return wanted === null ? "Not\nagain!" : "But I\nmoved!";
@@ -157,6 +159,19 @@ export function Street({ facts, width, ground, scale }: StreetProps) {
           </At>
           <Chip x={elsewhere} y={sign} text={other} hue={isWrong ? "bad" : "gray"} size={13} />
         </g>
+      )}
+      {isWrong && shippedTo !== GARBLED && (
+        <At x={elsewhere + 72 * scale} y={ground}>
+          <Person look={5} mood="happy" y={-32 * scale} size={64 * scale} />
+          {scale === 1 && (
+            <Bubble
+              y={-70}
+              shift={14}
+              size={16}
+              text={wanted === null ? "Another\none?!" : `Free\n${isForChild ? "gift" : "laptop"}!`}
+            />
+          )}
+        </At>
       )}
       {remark !== null && scale === 1 && (
         <Bubble
