@@ -26,7 +26,7 @@ export const terms: readonly Term[] = [
     id: "token-bucket",
     term: "token bucket",
     about: TOPIC,
-    eli5: "Each question costs a coin from your jar. New coins drop in slowly.",
+    eli5: "Each question costs a coin from your bucket. New coins drop in slowly.",
     expert:
       "A rate limiter that holds up to b tokens and gains r per second. Each request spends one, so it allows at most b + r·t requests in t seconds.",
     related: ["rate-limit"],

@@ -10,7 +10,7 @@ const SERVICES = [
 function Picture({ width, height }: PictureProps<null>) {
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      <rect width={width} height={height} rx={6} style={{ fill: SCENERY.wall }} />
       <At y={height / 2}>
         <rect x={10} y={-52} width={58} height={104} rx={12} style={{ fill: EDGE }} />
         <Panel x={13} y={-44} width={52} height={88} />
@@ -19,10 +19,10 @@ function Picture({ width, height }: PictureProps<null>) {
         <Machine id="BFF" x={194} width={70} height={62} hue="orange" />
         {SERVICES.map(({ name, emblem, side }) => (
           <g key={name}>
-            <Machine id={name} x={315} y={34 * side} width={70} height={58}>
+            <Machine id={name} x={315} y={56 * side} width={70} height={58}>
               <Emblem name={emblem} size={26} />
             </Machine>
-            <Arrow from={[276, 34 * side]} to={[233, 12 * side]} hue="blue" />
+            <Arrow from={[276, 50 * side]} to={[233, 12 * side]} hue="blue" />
             <Emblem name={emblem} x={194 + 15 * side} y={12} size={26} />
             <Emblem name={emblem} x={39} y={19 * side} size={34} />
           </g>
@@ -33,7 +33,7 @@ function Picture({ width, height }: PictureProps<null>) {
 }
 
 export default {
-  sizes: [[360, 140]],
+  sizes: [[360, 225]],
   describe: () =>
     "A backend for frontend merges the responses from Tickets and Films, and sends the phone one response.",
   Picture,

@@ -19,6 +19,7 @@ import type { Drawing, PictureProps, Point, Traveler } from "../kit/index.ts";
 import { Caller, Entrance, Queue } from "./parts/Cast.tsx";
 import { Allowance, Verdicts, VERDICTS } from "./parts/Controls.tsx";
 import { Desk } from "./parts/Desk.tsx";
+import { Marquee } from "./parts/Marquee.tsx";
 
 const WIDE = { caller: 56, person: 58, wall: 300, gate: 112, booth: 100, queue: 200, desk: 140 };
 const NARROW = { caller: 32, person: 36, wall: 158, gate: 78, booth: 76, queue: 84, desk: 104 };
@@ -89,9 +90,10 @@ function Path({ messages, ...link }: PathProps) {
   );
 }
 
-/** Returns what the bot has to say about how its flood is going. */
+/** Returns what Eve or the bot has to say about how the attack is going. */
 function remarkOn({ booths, visits, throttled }: Theater): string | null {
   const { waiting } = booths[1]!;
+  if (visits["eve"]?.status === "200") return "That worked?";
   if (visits["alice"]?.status === "504") return "Not sorry!";
   if (waiting > 100) return "All mine!";
   return throttled > 90 && waiting < 2 ? "Foiled!" : null;
@@ -121,10 +123,8 @@ function Picture(props: PictureProps<Theater>) {
   const isBotBusy =
     facts.bursts.some(({ client }) => client === "bot") ||
     messages.some(({ from }) => from === "bot");
-  const callers =
-    facts.isLab || ("eve" in facts.visits && !isBotBusy)
-      ? ["alice", "eve", "bot"]
-      : ["alice", "bot"];
+  const rival = "eve" in facts.visits && !isBotBusy ? "eve" : "bot";
+  const callers = facts.isLab ? ["alice", "eve", "bot"] : ["alice", rival];
   const booths = hasDesk || facts.isLab ? facts.booths : facts.booths.slice(1, 2);
   const rowOf = (i: number, count: number): number => (height * (i + 0.5)) / count;
   const gateHeight = Math.min(1.35 * box.gate, height / facts.gates.length - 22);
@@ -150,6 +150,11 @@ function Picture(props: PictureProps<Theater>) {
   return (
     <>
       <Building width={width} height={height} wall={box.wall} half={0.36 * box.gate} />
+      {box === WIDE && hasDesk && !facts.isLab && props.deciding === null && (
+        <At x={lobby + 100}>
+          <Marquee facts={facts} />
+        </At>
+      )}
       {/* A carpet leads to each service, and its width shows a canary's split. */}
       {facts.gates.map((_, g) =>
         booths.map(({ id }, i) => (
@@ -221,7 +226,8 @@ function Picture(props: PictureProps<Theater>) {
         <At key={gate.id} x={box.wall} y={rowOf(g, facts.gates.length) + gateShift}>
           <Entrance
             isHidden={props.deciding !== null && props.deciding !== gate.id}
-            gate={props.deciding === null ? gate : { ...gate, isShut: true }}
+            isUndecided={props.deciding !== null}
+            gate={gate}
             width={box.gate}
             height={gateHeight}
           />

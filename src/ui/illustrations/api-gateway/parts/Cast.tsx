@@ -26,7 +26,7 @@ const NEWS: Readonly<Record<string, readonly [string, string, Hue, Mood]>> = {
   "401": ["401", "Stop!", "bad", "sad"],
   "404": ["404", "Not here!", "bad", "sad"],
   "429": ["429", "Wait!", "warning", "worried"],
-  "504": ["504", "Too slow", "bad", "sad"],
+  "504": ["504", "Sorry!", "bad", "sad"],
   silence: ["no reply", "no reply", "bad", "sad"],
 };
 
@@ -98,10 +98,12 @@ interface EntranceProps {
   readonly height: number;
   /** Hides the count from a learner who plays the other gateway. */
   readonly isHidden: boolean;
+  /** A question mark replaces the barrier while the learner decides. */
+  readonly isUndecided: boolean;
 }
 
 /** Draws a gateway as a doorway whose barrier drops when it turns a request away. */
-export function Entrance({ gate, width, height, isHidden }: EntranceProps) {
+export function Entrance({ gate, width, height, isHidden, isUndecided }: EntranceProps) {
   const { isForChild, nodeOf, you } = useEnvironment();
   const isUp = (nodeOf(gate.id)?.status ?? "up") === "up";
   const [half, top, low] = [0.34 * width, 18 - height / 2, height / 2 - 37];
@@ -111,23 +113,27 @@ export function Entrance({ gate, width, height, isHidden }: EntranceProps) {
       <path
         d={`M${-half} ${low} V${top + 16} Q${-half} ${top} 0 ${top} T${half} ${top + 16} V${low} Z`}
         strokeWidth={2}
-        style={{ fill: gate.isShut ? SCENERY.stone : SCENERY.sun, stroke: EDGE }}
+        style={{ fill: gate.isShut || isUndecided ? SCENERY.stone : SCENERY.sun, stroke: EDGE }}
       />
       {isForChild && height > 110 && (
         <Person id={gate.id} mood={isUp ? "happy" : "asleep"} y={low - 24} size={46} />
       )}
-      <At x={-half} y={low - 0.25 * (low - top)} rotate={gate.isShut ? 0 : -78}>
-        <path d={arm} strokeWidth={10} style={{ stroke: EDGE }} />
-        <path d={arm} strokeWidth={7} style={{ stroke: SURFACE }} />
-        <path
-          d={arm}
-          strokeWidth={7}
-          strokeLinecap="butt"
-          strokeDasharray="8 8"
-          style={{ stroke: color(gate.isShut ? "bad" : "good") }}
-        />
-        <circle r={6} style={{ fill: EDGE }} />
-      </At>
+      {isUndecided ? (
+        <Mark kind="unknown" y={(top + low) / 2} size={0.3 * width} />
+      ) : (
+        <At x={-half} y={low - 0.25 * (low - top)} rotate={gate.isShut ? 0 : -78}>
+          <path d={arm} strokeWidth={10} style={{ stroke: EDGE }} />
+          <path d={arm} strokeWidth={7} style={{ stroke: SURFACE }} />
+          <path
+            d={arm}
+            strokeWidth={7}
+            strokeLinecap="butt"
+            strokeDasharray="8 8"
+            style={{ stroke: color(gate.isShut ? "bad" : "good") }}
+          />
+          <circle r={6} style={{ fill: EDGE }} />
+        </At>
+      )}
       <Text
         y={low + 11}
         text={isUp ? `${isHidden ? "?" : gate.forwarded} let in` : isForChild ? "closed" : "down"}
@@ -174,7 +180,7 @@ export function Queue({ booth: { waiting, alice }, length }: { booth: Booth; len
           style={{ stroke: color(hueOf("bot")) }}
         />
       </Explained>
-      {alice >= 0 && <Head id="alice" x={spot(alice)[0]} size={30} mood="worried" />}
+      {alice >= 0 && <Head id="alice" x={spot(alice)[0] - 24} size={30} mood="worried" />}
       <Chip
         x={6}
         y={4 * dy + 16}

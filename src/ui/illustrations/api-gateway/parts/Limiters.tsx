@@ -31,7 +31,7 @@ const FEW = 3;
 export function Buckets({ facts: { gates, limit, at, bursts }, width, height, time }: Props) {
   const isWide = width > 500;
   const users = new Set(bursts.map(({ client }) => client));
-  const { you } = useEnvironment();
+  const { you, isForChild } = useEnvironment();
   const hasOneUser = users.size === 1 && gates.length === 1 && you === null;
   return OWNERS.map((owner, i) => {
     const column = hasOneUser ? 0 : i;
@@ -98,7 +98,11 @@ export function Buckets({ facts: { gates, limit, at, bursts }, width, height, ti
                 x={isWide ? 27 : 21}
                 anchor="start"
                 size={13}
-                text={`+1 every${isWide ? " " : "\n"}${Number((60 / limit).toPrecision(2))} s`}
+                text={
+                  isForChild
+                    ? "next coin"
+                    : `+1 every${isWide ? " " : "\n"}${Number((60 / limit).toPrecision(2))} s`
+                }
               />
             </At>
           )}
@@ -210,7 +214,7 @@ export function Windows({ facts, width, height, time, deciding }: Props) {
         ))}
       <Explained as="Now: the current time">
         <path
-          d={`M${xOf(now)} ${top} V${axis} m-5 0 l5 -7 l5 7 Z`}
+          d={`M${xOf(now)} ${axis} m-7 0 l7 -11 l7 11 Z`}
           strokeWidth={2}
           style={{ stroke: EDGE, fill: EDGE }}
         />
