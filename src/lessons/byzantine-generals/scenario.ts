@@ -118,7 +118,7 @@ export const scenario = lesson({
     "emblem crossed-swords": "snowflake",
     "All attack, or all retreat": "Stick together!",
     "Crushed!": "Splat!",
-    "Victory!": "Hooray!",
+    "City taken": "Hooray!",
   },
   board: { figure: "told", side: "right" },
   legend: [],

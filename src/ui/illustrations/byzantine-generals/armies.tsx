@@ -100,7 +100,9 @@ function Picture({ facts, width, height }: PictureProps<Siege>) {
             id={general.id}
             size={person}
             hasHorns={general.isTraitor}
-            mood={!outcome || general.isTraitor ? "neutral" : outcome === "split" ? "sad" : "happy"}
+            mood={
+              !outcome ? "neutral" : general.isTraitor === (outcome === "split") ? "happy" : "sad"
+            }
           />
           {general === commander && <Crown y={-0.56 * person} size={0.36 * person} />}
           <Chip
@@ -119,7 +121,7 @@ function Picture({ facts, width, height }: PictureProps<Siege>) {
       {outcome && (
         <Chip
           {...VERDICTS[outcome]}
-          x={width - 72 * props}
+          x={width - Math.max(46, 72 * props)}
           y={ground - 104 * props}
           look="solid"
           size={13}

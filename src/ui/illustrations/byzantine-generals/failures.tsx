@@ -12,6 +12,7 @@ import {
 } from "../kit/index.ts";
 import { Officer, Token } from "./parts/Props.tsx";
 
+/** Each model lists its messages in the order that they're sent, so the first is drawn nearest to the receiver. */
 const MODELS = [
   { name: "Crash-stop: halts forever", mood: "asleep", sends: ["attack", null, null] },
   { name: "Omission: drops messages", mood: "worried", sends: ["attack", null, "attack"] },
@@ -58,7 +59,7 @@ function Picture({ facts: { lieutenants }, width, height }: PictureProps<Siege>)
         <At y={0.14 * pitch}>
           <Arrow from={[0.21 * width, 0]} to={[0.79 * width, 0]} />
           {sends.map((plan, k) => (
-            <At key={k} x={width * (0.35 + 0.15 * k)}>
+            <At key={k} x={width * (0.65 - 0.15 * k)}>
               <Token plan={plan} size={0.6 * person} />
               {plan === "retreat" && <Mark kind="alert" x={0.26 * person} y={-0.22 * person} />}
             </At>

@@ -3,7 +3,9 @@ import type { General, Siege } from "../../../protocols/byzantine-generals/siege
 import {
   Arrow,
   At,
+  Bubble,
   Chip,
+  Clickable,
   Crown,
   EDGE,
   SCENERY,
@@ -15,8 +17,8 @@ import {
 } from "../kit/index.ts";
 import { HUES, Officer } from "./parts/Props.tsx";
 
-const WORDS = { attack: "climb", retreat: "descend" } as const;
-const TILTS = { victory: -7, safe: 7, split: 0 };
+const WORDS = { attack: "climb", retreat: "dive" } as const;
+const TILTS = { victory: -7, safe: 11, split: 0 };
 const BODY = "M-330 -60 H230 Q310 -56 345 20 Q340 76 250 76 H-210 Q-300 50 -330 -60 Z";
 const CLOUD = "M-50 14 a18 18 0 0 1 8 -34 a28 28 0 0 1 52 -8 a22 22 0 0 1 36 42 Z";
 
@@ -32,6 +34,11 @@ function Picture({
   const computers = [commander, ...lieutenants].slice(0, 4);
   const liar = computers.findIndex(({ isTraitor }) => isTraitor);
   const topOf = (i: number) => [(124 * i - 186) * scale, -54 * scale] as const;
+  // The longest arrows are drawn first, so that no arrow covers a label.
+  const farthestFirst = [...computers.entries()].toSorted(
+    ([a], [b]) => Math.abs(b - liar) - Math.abs(a - liar),
+  );
+  const tilt = outcome ? TILTS[outcome] : 0;
   const outline = { stroke: EDGE, strokeWidth: 2.5 };
   return (
     <g>
@@ -41,7 +48,7 @@ function Picture({
           <path d={CLOUD} style={{ fill: SURFACE }} />
         </At>
       ))}
-      <At x={width / 2} y={height / 2} rotate={outcome ? TILTS[outcome] : 0}>
+      <At x={width / 2} y={height / 2} rotate={tilt}>
         <At scale={scale}>
           <path
             d="M-330 -60 L-335 -150 H-290 L-215 -60 Z M-60 76 L-130 160 H-75 L90 76 Z"
@@ -51,7 +58,7 @@ function Picture({
           <path d={BODY} {...outline} style={{ fill: SURFACE }} />
           <path d="M268 -34 Q300 -24 318 0 H268 Z" {...outline} style={{ fill: SCENERY.water }} />
         </At>
-        {computers.map(({ id, votes }, i) => {
+        {farthestFirst.map(([i, { id, votes }]) => {
           const plan = votes.find(({ from }) => from === computers[liar]?.id)?.plan;
           return (
             plan && (
@@ -59,7 +66,10 @@ function Picture({
                 key={id}
                 from={topOf(liar)}
                 to={topOf(i)}
-                bend={Math.sign(i - liar) * (46 * Math.abs(i - liar) - 16)}
+                bend={
+                  Math.sign(i - liar) *
+                  (scale < 1 ? 36 * Math.abs(i - liar) - 10 : 50 * Math.abs(i - liar) - 30)
+                }
                 hue={HUES[plan]}
                 label={WORDS[plan]}
                 width={3}
@@ -73,40 +83,56 @@ function Picture({
           return (
             <At key={id} x={(124 * i - 186) * scale}>
               <At scale={scale}>
-                <rect
-                  x={-46}
-                  y={-50}
-                  width={92}
-                  height={78}
-                  rx={8}
-                  {...outline}
-                  style={{ fill: tint(hue) }}
+                <Clickable subject={{ type: "node", id }} x={-52} y={-56} width={104} height={90}>
+                  <rect
+                    x={-46}
+                    y={-50}
+                    width={92}
+                    height={78}
+                    rx={8}
+                    {...outline}
+                    style={{ fill: tint(hue) }}
+                  />
+                  <Officer
+                    id={id}
+                    y={-4}
+                    size={62}
+                    hasHorns={isTraitor}
+                    mood={obeys ? "happy" : "neutral"}
+                  />
+                </Clickable>
+              </At>
+              {general === commander && <Crown y={-38 * scale} size={22 * scale} />}
+              <At y={46 * scale} rotate={-tilt}>
+                <Chip
+                  x={scale < 1 && general === commander ? -10 : 0}
+                  y={scale < 1 ? 1 : -13}
+                  text={id}
+                  size={13}
                 />
-                <Officer
-                  id={id}
-                  y={-4}
-                  size={62}
-                  hasHorns={isTraitor}
-                  mood={obeys ? "happy" : "neutral"}
+                <Chip
+                  y={scale < 1 ? 26 : 13}
+                  text={wordFor(general)}
+                  hue={hue}
+                  look="solid"
+                  size={scale < 1 ? 13 : 15}
                 />
               </At>
-              {general === commander ? (
-                <Crown y={-38 * scale} size={22 * scale} />
-              ) : (
-                scale === 1 && <Chip y={31} text={id} size={13} />
-              )}
-              <Chip
-                y={scale < 1 ? 50 * scale : 59}
-                text={wordFor(general)}
-                hue={hue}
-                look="solid"
-                size={scale < 1 ? 13 : 15}
-              />
             </At>
           );
         })}
       </At>
-      <Text x={width / 2} y={height - 14} text="“Attack” means “climb.”" />
+      {outcome === "safe" && (
+        <Bubble
+          x={0.9 * width}
+          {...(scale < 1
+            ? { y: height / 2 + 84, side: "below" as const, shift: -14 }
+            : { y: height / 2 - 6, shift: 8 })}
+          text="My coffee!"
+          size={scale < 1 ? 13 : 17}
+        />
+      )}
+      <Text x={width / 2} y={height - 14} text="Attack means climb, and retreat means dive." />
     </g>
   );
 }

@@ -4,6 +4,7 @@ import {
   along,
   Arrow,
   At,
+  Bubble,
   Chip,
   Clickable,
   Crown,
@@ -103,12 +104,13 @@ interface CourierProps {
 function Courier({ message, from, to, bend, gap, layout, hasLabel }: CourierProps) {
   const { id, label, fate, progress } = message;
   const plan = label.endsWith("attack") ? "attack" : "retreat";
-  const [x, y] = along(
-    from,
-    to,
-    (bend === 0 ? 0.34 : 0.22) + (bend === 0 ? 0.2 : hasLabel ? 0.28 : 0.48) * progress,
-    bend,
+  // The token stops before it would cover the arrowhead.
+  const limit = Math.max(
+    0.5,
+    1 - (gap + 0.8 * layout.cell) / Math.hypot(to[0] - from[0], to[1] - from[1]),
   );
+  const [start, end] = bend === 0 ? [0.34, 0.5] : [0.22, hasLabel ? 0.5 : Math.min(0.7, limit)];
+  const [x, y] = along(from, to, start + (end - start) * progress, bend);
   const size = 0.8 * layout.cell;
   return (
     <g>
@@ -159,6 +161,13 @@ function featured(
   const last = messages.at(-1);
   const shown = messages.filter((one) => {
     if (one.label.includes("said")) return false;
+    // In an army of three, the order that a traitor really got stays visible next to the lie.
+    if (
+      (facts.posts ?? lieutenants.length) < FEW &&
+      isOrder(one) &&
+      lieutenants.some(({ id, isTraitor }) => id === one.to && isTraitor)
+    )
+      return viewer === null;
     // Once the army has acted, only the causes remain: the lost messages and the lies of a small army.
     if (facts.outcome) {
       const isLie = isOrder(one) ? commander.isTraitor : isSuspect(one);
@@ -235,7 +244,7 @@ function Picture(picture: PictureProps<Siege>) {
   const moodOf = (general: General): Mood => {
     if ((nodeOf(general.id)?.status ?? "up") !== "up") return "asleep";
     if (isCrushed(general)) return "sad";
-    if (general.isTraitor && outcome === "split") return "happy";
+    if (general.isTraitor && outcome) return outcome === "split" ? "happy" : "sad";
     if (!general.obeys || !outcome) return "neutral";
     return outcome === "split" ? "worried" : "happy";
   };
@@ -300,7 +309,7 @@ function Picture(picture: PictureProps<Siege>) {
           x={outcome === "safe" ? 208 * props : width - 212 * props}
           y={horizon - 80 * props}
           look="solid"
-          size={props < 1 ? 13 : 18}
+          size={props < 1 ? 13 : 17}
         />
       )}
       {generals.map((general) => {
@@ -322,6 +331,15 @@ function Picture(picture: PictureProps<Siege>) {
             </Clickable>
             {general === commander && <Crown y={-0.56 * person} size={0.36 * person} />}
             {general !== commander && nameOf(general)}
+            {hasHorns && outcome && !isLab && layout === WIDE && moodOf(general) !== "asleep" && (
+              <Bubble
+                {...(general === commander
+                  ? { x: -0.42 * person, y: 12, side: "left" as const }
+                  : { y: person / 2 + 20, side: "below" as const })}
+                text={outcome === "split" ? "Mwahaha!" : "Curses!"}
+                size={13}
+              />
+            )}
             {votes.length > 0 && isKnown(general) && (
               <At y={person / 2 + 20}>
                 <Votes

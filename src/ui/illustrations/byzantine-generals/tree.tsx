@@ -18,7 +18,7 @@ import {
 import { Face, HUES, Officer, Token } from "./parts/Props.tsx";
 import { tallyOf } from "./parts/Votes.tsx";
 
-const WIDE = { top: 50, step: 36, votes: 290, person: 74, size: 16 };
+const WIDE = { top: 50, step: 36, votes: 298, person: 74, size: 16 };
 const NARROW = { top: 48, step: 25, votes: 212, person: 50, size: 13 };
 
 function Picture({
@@ -44,6 +44,22 @@ function Picture({
   return (
     <g>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sand }} />
+      <rect
+        x={room / 2 - step}
+        y={votes - 0.75 * step}
+        width={width - room + 2 * step}
+        height={1.5 * step}
+        rx={10}
+        strokeWidth={1.6}
+        style={{ fill: SCENERY.paper, stroke: EDGE }}
+      />
+      <Arrow
+        from={[width / 2, votes + 0.75 * step + 3]}
+        to={[width / 2, floor - person / 2 - 6]}
+        hue={obeys ? HUES[obeys] : "gray"}
+        isDashed={!obeys}
+        width={3}
+      />
       {columns.map(({ about, versions, result }, i) => {
         const x = room * (i + 0.5);
         const bottom = top + step * versions.length + 4;
@@ -65,15 +81,15 @@ function Picture({
                 {exposed.includes(from) &&
                   !exposed.includes(about) &&
                   plan !== versions[0]!.plan && (
-                    <Explained as="Misquote: a traitor changed what this lieutenant said">
+                    <Explained as="Misquote: a traitor changed what a loyal lieutenant said">
                       <rect
-                        x={-1.2 * step}
+                        x={-1.08 * step}
                         y={-0.52 * step}
-                        width={2.4 * step}
+                        width={2.16 * step}
                         height={1.04 * step}
-                        rx={step / 2}
-                        strokeWidth={3.5}
-                        style={{ fill: tint("bad"), stroke: color("bad") }}
+                        rx={4}
+                        strokeWidth={1}
+                        style={{ fill: tint("bad", 0.3), stroke: color("bad") }}
                       />
                     </Explained>
                   )}
@@ -91,17 +107,9 @@ function Picture({
             ))}
             <Arrow
               from={[x, bottom + 2]}
-              to={[x, votes - 0.65 * step]}
+              to={[x, votes - 0.8 * step]}
               hue={hue}
               isDashed={!result}
-            />
-            <Arrow
-              from={[x, votes]}
-              to={[width / 2, floor - person / 3]}
-              gap={0.8 * step}
-              hue={hue}
-              isDashed={!result}
-              width={2}
             />
             <Token x={x} y={votes} plan={result} size={1.2 * step} />
             {result && i > 0 && width > 500 && (

@@ -58,7 +58,7 @@ function World({ ids, liar, orders, reports, decided, listener, layout }: WorldP
                 <g key={k} opacity={isHeard ? 1 : 0.4}>
                   <Arrow
                     {...leg}
-                    gap={(k === 0 ? 0.6 : 0.45) * person}
+                    gap={(k === 0 ? 0.78 : 0.45) * person}
                     hue={HUES[plan]}
                     width={isHeard ? token / 7 : 1.5}
                   />
@@ -131,11 +131,10 @@ function Picture({
         <At key={i} x={column * (i + 0.5)}>
           <Panel
             x={2 - column / 2}
-            y={2}
+            y={4}
             width={column - 4}
-            height={floor}
+            height={floor - 2}
             hue={i === 1 && decided.length > 1 ? "bad" : "lime"}
-            isDashed={i !== 1}
           />
           <Text y={22} text={title} size={size} />
           <World

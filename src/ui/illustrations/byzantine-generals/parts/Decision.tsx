@@ -1,5 +1,5 @@
 import type { General, Siege } from "../../../../protocols/byzantine-generals/siege.ts";
-import { Chip } from "../../kit/index.ts";
+import { Chip, useEnvironment } from "../../kit/index.ts";
 import { HUES } from "./Props.tsx";
 import { tallyOf } from "./Votes.tsx";
 
@@ -12,13 +12,15 @@ interface DecisionProps {
 
 /** Draws what a lieutenant concludes from its board, and why. */
 export function Decision({ general: { votes, obeys: plan }, facts, isTight }: DecisionProps) {
+  const { isForChild } = useEnvironment();
   const tally = tallyOf(votes);
   if (!plan) return null;
   const verb = `${plan}s`;
   const signed = new Set(votes.flatMap((vote) => (!vote.isForged && vote.plan) || []));
   const counted = isTight ? tally.count : `${verb} ${tally.count}`;
-  const reason = signed.size > 1 && !isTight ? `2 orders:\n${verb}` : verb;
-  const text = facts.isSigned || votes.length < 2 ? reason : counted;
+  const reason = signed.size > 1 && !isTight ? `conflict:\n${verb}` : verb;
+  const explained = facts.isSigned || votes.length < 2 ? reason : counted;
+  const text = isForChild && !isTight ? verb : explained;
   return (
     <Chip y={text.includes("\n") ? -8 : 0} text={text} hue={HUES[plan]} look="solid" size={13} />
   );

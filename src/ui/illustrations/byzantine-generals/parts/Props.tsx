@@ -19,6 +19,7 @@ import {
 
 export const HUES = { attack: "purple", retreat: "blue" } as const;
 const OUTLINE = { stroke: EDGE, strokeWidth: 1.6 };
+const SNOW = "light-dark(white, #dfe9f5)";
 const SWORDS = "M-6 6 L6 -6 M6 6 L-6 -6 M-6.5 1.5 L-1.5 6.5 M6.5 1.5 L1.5 6.5";
 const SNOWFLAKE = "M0 -7 V7 M-6 -3.5 L6 3.5 M6 -3.5 L-6 3.5";
 const HOUSE = "M-7 0 L0 -7 L7 0 M-4.5 -1 V6 H4.5 V-1";
@@ -36,8 +37,8 @@ interface Placed {
 }
 
 export const VERDICTS = {
-  victory: { text: "Victory!", hue: "good" },
-  safe: { text: "All safe", hue: "good" },
+  victory: { text: "City taken", hue: HUES.attack },
+  safe: { text: "All safe", hue: HUES.retreat },
   split: { text: "Crushed!", hue: "bad" },
 } as const;
 
@@ -191,7 +192,7 @@ export function Troops({
 export function City({ isTaken }: { readonly isTaken: boolean }) {
   const { isForChild } = useEnvironment();
   return (
-    <g {...OUTLINE} style={{ fill: isForChild ? SURFACE : SCENERY.stone }}>
+    <g {...OUTLINE} style={{ fill: isForChild ? SNOW : SCENERY.stone }}>
       {!isForChild && (
         <path d="M-24 -40 V-54 A24 26 0 0 1 24 -54 V-40 Z" style={{ fill: SCENERY.sun }} />
       )}
@@ -216,10 +217,11 @@ export function City({ isTaken }: { readonly isTaken: boolean }) {
 
 /** Draws the cottages to which the troops retreat. */
 export function Village() {
+  const roof = useEnvironment().isForChild ? SNOW : tint(HUES.retreat, 0.7);
   return [22, -22].map((x) => (
     <g key={x} transform={`translate(${x} ${-x / 5})`} {...OUTLINE}>
       <path d="M-21 0 V-30 H21 V0 Z" style={{ fill: SCENERY.wall }} />
-      <path d="M-28 -30 L0 -56 L28 -30 Z" style={{ fill: tint(HUES.retreat, 0.7) }} />
+      <path d="M-28 -30 L0 -56 L28 -30 Z" style={{ fill: roof }} />
       <path d="M-13 0 V-19 H-2 V0 Z M5 -11 V-21 H15 V-11 Z" style={{ fill: SCENERY.sun }} />
     </g>
   ));
