@@ -286,6 +286,8 @@ export const scenario = lesson({
     Consistent: "Right place",
     Available: "An answer",
     violated: "broken",
+    stale: "old news",
+    "the replicas": "the animals",
     error: "not now",
     majority: "enough",
     version: "note",

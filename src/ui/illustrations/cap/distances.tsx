@@ -81,8 +81,9 @@ function Stretch({ facts, width, height, messages }: Props) {
   const copies = facts.copies.slice(0, SPOTS.length);
   const at = (id: string): Point => {
     const spot = SPOTS[copies.findIndex((copy) => copy.id === id)];
+    // An animal's head sticks out above its note.
     return spot
-      ? [left + spot[0] * (right - left), spot[1] * height]
+      ? [left + spot[0] * (right - left), Math.max(isForChild ? 45 : 0, spot[1] * height)]
       : [id === "c1" ? left - reach : right + reach, 0.27 * height];
   };
   return (

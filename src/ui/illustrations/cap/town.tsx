@@ -33,7 +33,18 @@ function Guarantee({
 }) {
   const [text, isViolated] =
     letter === "C" ? ["Consistent", facts.wasStale] : ["Available", facts.wasRefused];
-  const kind = isViolated ? "cross" : facts.mode.includes(letter) ? "check" : "unknown";
+  const { isCut } = useEnvironment();
+  // A partition puts both of the CA guarantees at risk, until the database gives one of them up.
+  const isAtRisk =
+    facts.mode === "CA" &&
+    !facts.wasStale &&
+    !facts.wasRefused &&
+    isCut(facts.copies[0]!.id, facts.copies.at(-1)!.id);
+  const kind = isViolated
+    ? "cross"
+    : facts.mode.includes(letter) && !isAtRisk
+      ? "check"
+      : "unknown";
   return (
     <>
       <Mark kind={kind} size={1.35 * size} />
@@ -46,7 +57,14 @@ function Guarantee({
         isStruck={isViolated}
       />
       {kind === "unknown" && hasRoom && (
-        <Text x={size} y={size} anchor="start" text="no guarantee" size={13} hue="gray" />
+        <Text
+          x={size}
+          y={size}
+          anchor="start"
+          text={isAtRisk ? "at risk" : "no guarantee"}
+          size={13}
+          hue="gray"
+        />
       )}
     </>
   );
@@ -78,10 +96,10 @@ function Friends({
       <At key={id} x={at(id)[0]} y={at(id)[1]}>
         <Token
           choices={i === 0 ? [] : [ERROR]}
-          x={-0.36 * size}
-          y={-0.47 * size}
-          width={0.7 * size}
-          height={0.97 * size}
+          x={-0.42 * size}
+          y={-0.5 * size}
+          width={0.84 * size}
+          height={size}
         >
           <Person
             id={id}
@@ -132,7 +150,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Town
   const hasNetwork = height > 250;
   const hasGuarantees =
     deciding === null && storyOf(facts) === "meeting" && (isWide || !hasNetwork);
-  const top = hasNetwork ? height - (isWide ? 112 : 76) : 28;
+  const top = hasNetwork ? height - (isWide ? 112 : 76) : isWide ? 36 : 28;
   const area = { facts, width, height: top - 6, deciding };
   return (
     <>
@@ -166,7 +184,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Town
             key={letter}
             {...(hasNetwork
               ? { x: width - 124, y: 22 + 44 * i }
-              : { x: width / 2 - 116 + 140 * i, y: 13 })}
+              : { x: width / 2 - 116 + 140 * i, y: top / 2 })}
           >
             <Guarantee facts={facts} letter={letter} size={isWide ? 17 : 14} hasRoom={hasNetwork} />
           </At>

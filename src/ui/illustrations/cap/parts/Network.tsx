@@ -26,7 +26,7 @@ const WIDE: readonly Point[] = [
   [0.74, 0.47],
 ];
 const NARROW: readonly Point[] = [
-  [0.13, 0.49],
+  [0.155, 0.49],
   [0.3, 0.83],
   [0.5, 0.36],
   [0.7, 0.83],
@@ -170,8 +170,15 @@ export function Network({ facts, width, height, messages, deciding }: NetworkPro
   const level = at("n1")[1];
   return (
     <>
-      {groups.map(({ heard, hue }) => (
-        <Group key={hue} points={heard.map(at)} hue={hue} isWide={isWide} isPast={isPast(heard)} />
+      {groups.map(({ heard, hue }, i) => (
+        <Group
+          key={hue}
+          points={heard.map(at)}
+          hue={hue}
+          isWide={isWide}
+          isPast={isPast(heard)}
+          shared={heard.map((id) => i > 0 && groups[0]!.heard.includes(id))}
+        />
       ))}
       {FRIENDS.map((id, i) => (
         <path
@@ -216,7 +223,7 @@ export function Network({ facts, width, height, messages, deciding }: NetworkPro
       ))}
       {isErased && (
         <Chip
-          x={at("n1")[0]}
+          x={at("n1")[0] + (isWide ? 0 : 16)}
           y={at("n1")[1] - (isWide ? 68 : 44)}
           text={`${saved} erased${hasVersions && isWide ? `:\n${copies[0]!.by} beats n1` : ""}`}
           hue="bad"

@@ -1,6 +1,6 @@
 import type { Copy } from "../../../../protocols/replicated-store/pictures.ts";
-import { Explained, Machine, Mark, Text, useEnvironment } from "../../kit/index.ts";
-import { Note } from "./Things.tsx";
+import { Chip, Explained, hueOf, Machine, Mark, Text, useEnvironment } from "../../kit/index.ts";
+import { Note, Thing } from "./Things.tsx";
 
 interface ReplicaProps {
   readonly copy: Copy;
@@ -27,7 +27,7 @@ export function Replica({
       id={id}
       kind="database"
       width={isWide ? 98 : 78}
-      height={isWide || lines > 1 ? 82 : 58}
+      height={isWide ? 82 : 58}
       // A crash looks like silence to the replica that is deciding.
       {...(isHidden && { isDown: false })}
       isLeader={view?.role === "primary"}
@@ -35,6 +35,18 @@ export function Replica({
     >
       {isHidden ? (
         <Mark kind="unknown" size={24} />
+      ) : !isWide && values.length > 1 ? (
+        values
+          .slice(0, 2)
+          .map((value, i) => <Thing key={value} value={value} x={32 * i - 16} y={-1} size={26} />)
+      ) : !isWide && hasVersion && values[0] ? (
+        <Chip
+          y={-1}
+          text={`${values[0]} v${version}`}
+          hue={hueOf(values[0])}
+          look="solid"
+          size={13}
+        />
       ) : (
         <>
           {values.slice(0, 2).map((value, i) => (

@@ -119,6 +119,15 @@ function Meeting({ facts, width, height, deciding }: StakesProps) {
           </Clickable>
         </At>
       ))}
+      {isStoodUp && deciding === null && width > 500 && places["c2"] === "Zoo" && (
+        <Bubble
+          x={xOf("Zoo") - 24 * scale}
+          y={ground - 22 * scale}
+          side="left"
+          text={isForChild ? "Just me!" : "Lunch?"}
+          size={13}
+        />
+      )}
       {FRIENDS.map((id, i) => {
         const place = refused.includes(id) ? ERROR : (places[id] ?? "");
         if (deciding !== null || !stops.includes(place)) return null;
