@@ -1,5 +1,7 @@
 import { expect, test } from "vitest";
 import type { Illustration } from "#sdk";
+import type { Merkle } from "../../protocols/nakamoto/merkle.ts";
+import { hashOf } from "../../protocols/nakamoto/puzzle.ts";
 import type { Town } from "../../protocols/nakamoto/town.ts";
 import { figureOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
@@ -34,6 +36,13 @@ test.each([
 ])("as confirmations, the shop counts %s", (_, run, seconds, heights) => {
   const { blocks, confirming } = factsAt(run, seconds, "town");
   expect(confirming.map((id) => blocks.find((block) => block.id === id)?.height)).toEqual(heights);
+});
+
+test("the Merkle root is the hash of its two children", () => {
+  const { levels } = (figureOf(play(scenario, "seed 1", 0), "merkle") as Illustration<Merkle>)
+    .facts;
+  expect(levels.map(({ length }) => length)).toEqual([1, 2, 4]);
+  expect(levels[0]).toEqual([hashOf(levels[1]!.join(""), 0)]);
 });
 
 const labAt = (script: string, seconds: number) =>

@@ -29,6 +29,7 @@ import { blockTree } from "../../protocols/nakamoto/figure.ts";
 import { commonPrefix, paymentsStay } from "../../protocols/nakamoto/invariants.ts";
 import { validateTimes } from "../../protocols/nakamoto/settings.ts";
 import { attackMetric, chainMetric } from "../../protocols/nakamoto/metrics.ts";
+import { merkle } from "../../protocols/nakamoto/merkle.ts";
 import { minerNode } from "../../protocols/nakamoto/miner.ts";
 import type { PeerConfig } from "../../protocols/nakamoto/peer.ts";
 import { shopNode, type ShopConfig } from "../../protocols/nakamoto/shop.ts";
@@ -119,7 +120,7 @@ const FIVE_MINERS_PORTRAIT: Readonly<Record<NodeId, Position>> = {
 };
 
 /** The miners' names in the child's story. Their initials are the names that students see. */
-const FRIENDS = ["Ava", "Ben", "Cal", "Dot", "Eli", "Fay", "Gus", "Hal", "Ivy", "Jo", "Kit", "Leo"];
+const FRIENDS = ["Ava", "Ben", "Cy", "Dot", "Eli", "Fay", "Gus", "Hal", "Ivy", "Jo", "Kit", "Leo"];
 
 const presets = definePresets(presetTexts, {
   twins: simultaneousBlocks,
@@ -147,6 +148,7 @@ export const scenario = lesson({
     Block: "Page",
     "Who writes the next block?": "What did each friend roll?",
     "Who found each block?": "More dice, more pages",
+    "What if the miners voted?": "What if the friends voted?",
     previous: "last page",
     "Honest miners": "The friends",
     "emblem pick": "game-die",
@@ -185,6 +187,7 @@ export const scenario = lesson({
     published,
     lottery,
     blockContents,
+    merkle,
     editedBlock,
     winnings,
     takings,
@@ -204,7 +207,7 @@ export const scenario = lesson({
   recovery: 6 * SECOND,
   childFaces: {
     girl: ["Ava", "Dot", "Fay", "Ivy", "Jo", "Baker"],
-    boy: ["Ben", "Cal", "Eli", "Gus", "Hal", "Kit", "Leo"],
+    boy: ["Ben", "Cy", "Eli", "Gus", "Hal", "Kit", "Leo"],
   },
   lab,
   counterexamples,

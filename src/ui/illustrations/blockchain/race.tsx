@@ -2,7 +2,6 @@
 import type { Race } from "../../../protocols/nakamoto/close-ups.ts";
 import {
   Arrow,
-  At,
   Chip,
   EDGE,
   Emblem,
@@ -14,7 +13,6 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { leadOf } from "./parts/lead.ts";
-import { Goods } from "./parts/Props.tsx";
 
 const LEADS = [-3, -2, -1, 0, 1];
 
@@ -29,7 +27,7 @@ function Picture({ facts, width, height }: PictureProps<Race>) {
   const yOf = (step: number) => height * (0.7 - 0.105 * (step + 3));
   const ratio = `${share / 10}/${10 - share / 10}`;
   const climbs = LEADS.filter((step) => step >= lead && step < 1);
-  const hand = yOf(lead) - 0.6 * person;
+  const shoulder = yOf(lead) - 0.6 * person;
   return (
     <g>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
@@ -47,19 +45,16 @@ function Picture({ facts, width, height }: PictureProps<Race>) {
           <Text x={xOf(step)} y={yOf(step) + 18} text={leadOf(step)} size={font} />
         </g>
       ))}
-      <At x={xOf(1)} y={yOf(1) - 0.42 * person}>
-        <Goods size={0.9 * person} />
-        <Emblem name="coin" y={-0.5 * person} size={0.45 * person} />
-      </At>
+      <Emblem name="coin" x={xOf(1)} y={yOf(1) - 0.42 * person} size={0.9 * person} />
       <Arrow
-        from={[xOf(lead) + 0.4 * person, hand]}
+        from={[xOf(lead) + 0.4 * person, shoulder]}
         to={[xOf(lead + 1), yOf(lead + 1) - 6]}
         bend={0.5 * person}
         hue="lime"
         width={3}
       />
       <Arrow
-        from={[xOf(lead) - 0.4 * person, hand]}
+        from={[xOf(lead) - 0.4 * person, shoulder]}
         to={[xOf(lead - 1), yOf(lead - 1) - 6]}
         bend={-0.35 * person}
         hue="blue"
@@ -67,14 +62,14 @@ function Picture({ facts, width, height }: PictureProps<Race>) {
       />
       <Text
         x={xOf(lead + 0.6)}
-        y={hand - person / 2 - 2 * font}
+        y={shoulder - person / 2 - 2 * font}
         text={`Her block\nq = ${share}%`}
         hue="lime"
         size={font}
       />
       <Text
         x={xOf(lead - 1.3)}
-        y={hand - font}
+        y={shoulder - font}
         text={`Honest block\np = ${100 - share}%`}
         hue="blue"
         size={font}

@@ -36,7 +36,7 @@ function HashPower({ share, width }: { readonly share: number; readonly width: n
       <Text
         x={right + 12}
         anchor="start"
-        text={`mallory: ${Math.round(100 * share)}%\nof ${isForChild ? "the dice" : "hash power"}`}
+        text={isForChild ? "Mallory’s dice" : `mallory: ${Math.round(100 * share)}%\nof hash power`}
         hue="lime"
         size={13}
       />
@@ -72,15 +72,22 @@ function HashPower({ share, width }: { readonly share: number; readonly width: n
 }
 
 function Picture({ facts: { sold, lost, share }, width, height }: PictureProps<Takings>) {
+  const { isForChild } = useEnvironment();
   const scale = width > 500 ? 1.1 : 0.6;
   const [floor, coin] = [height - 42, width > 500 ? 27 : 16];
   const sides = [
-    { count: sold - lost, edge: 0, way: 1, text: `shop keeps ${sold - lost}`, hue: "good" },
+    {
+      count: sold - lost,
+      edge: 0,
+      way: 1,
+      text: `shop keeps ${sold - lost} of ${sold}`,
+      hue: "good",
+    },
     {
       count: lost,
       edge: width,
       way: -1,
-      text: `mallory steals ${lost}${lost > 0 ? ` (${Math.round((100 * lost) / sold)}%)` : ""}`,
+      text: `mallory steals ${lost}${lost > 0 && !isForChild ? ` (${Math.round((100 * lost) / sold)}%)` : ""}`,
       hue: lost > 0 ? "bad" : "gray",
     },
   ] as const;

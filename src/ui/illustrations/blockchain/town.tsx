@@ -29,7 +29,8 @@ import {
 } from "../kit/index.ts";
 import { Chain } from "./parts/Chain.tsx";
 import { Day, Election, Lottery } from "./parts/Contests.tsx";
-import { customerMood, remarkOn, shopMood } from "./parts/moods.ts";
+import { Dice } from "./parts/Dice.tsx";
+import { customerMood, punchlineOf, remarkOn, shopMood } from "./parts/moods.ts";
 import { OpenBlocks } from "./parts/OpenBlocks.tsx";
 import { Pile } from "./parts/Pile.tsx";
 import { Cube, Goods, hueFor, Storefront } from "./parts/Props.tsx";
@@ -68,7 +69,10 @@ const CLEARANCE = 0.08;
 function Rig({
   miner: { id, ink, share, tip },
   layout: { rig, scale },
+  isUnknown,
 }: {
+  /** The learner can't see another miner's ledger during a decision. */
+  readonly isUnknown: boolean;
   readonly miner: Miner;
   readonly layout: Layout;
 }) {
@@ -78,7 +82,9 @@ function Rig({
   const status = nodeOf(id)?.status;
   // A machine wears a child's face on its corner, where it would cover the next miner on a phone.
   const isBare = isForChild && scale < 1;
-  const cube = (
+  const cube = isUnknown ? (
+    <Text text="?" hue="gray" size={20} />
+  ) : (
     <Cube
       size={Math.max(0.46 * rig, tip.height > 99 ? 27 : 0)}
       hue={hueFor(tip.ink)}
@@ -87,12 +93,13 @@ function Rig({
   );
   return (
     <g>
-      <Emblem
-        name="pick"
-        x={isBare ? 14 : 0}
-        y={-height / 2 - 12 * scale}
-        size={(22 + 0.6 * share) * Math.max(0.7, scale)}
-      />
+      {!isForChild && status !== "crashed" && (
+        <Emblem
+          name="pick"
+          y={-height / 2 - 12 * scale}
+          size={(22 + 0.6 * share) * Math.max(0.7, scale)}
+        />
+      )}
       {isBare ? (
         <Clickable subject={{ type: "node", id }} x={-23} y={-40} width={46} height={76}>
           <Head id={id} y={-24} size={26} mood={status === "up" ? "happy" : "asleep"} />
@@ -109,9 +116,15 @@ function Rig({
           </At>
         </Machine>
       )}
-      <Explained as="Hash power: this miner’s share of all the computing speed">
-        <Text y={below} text={`${share}%`} size={13} />
-      </Explained>
+      {isForChild ? (
+        <Dice share={share} y={below} columns={scale < 1 ? 3 : 6} />
+      ) : (
+        <Explained
+          as={status !== "crashed" && "Hash power: this miner’s share of all the computing speed"}
+        >
+          <Text y={below} text={status === "crashed" ? "offline" : `${share}%`} size={13} />
+        </Explained>
+      )}
     </g>
   );
 }
@@ -140,12 +153,22 @@ function Rack({ share }: { readonly share: number }) {
 /** Draws the shop and its customer, each with the goods and the coin if it has them. */
 function Trade({ facts, messages, layout }: PictureProps<Town> & { readonly layout: Layout }) {
   const { shop, customer, customerShare, sale } = facts;
-  const { actionOn, nodeOf, you } = useEnvironment();
+  const { actionOn, nodeOf, you, isForChild } = useEnvironment();
   const { middle, scale } = layout;
   const isDown = (id: string): boolean => nodeOf(id)?.status === "crashed";
   const isShipping = messages.some(({ label, fate }) => label === "Bike" && fate === "flying");
   const isSold = sale === "delivered" || sale === "reversed";
+  const isPaying =
+    sale === "unpaid" ||
+    (!isSold && messages.some(({ label, fate }) => label === "Payment" && fate === "flying"));
   const floor = 40 * scale;
+  const buyer = (
+    <Person
+      id={customer}
+      size={76 * scale}
+      mood={isDown(customer) ? "asleep" : customerMood(facts)}
+    />
+  );
   const store = (
     <>
       <At opacity={isDown(shop) ? 0.4 : 1}>
@@ -181,31 +204,35 @@ function Trade({ facts, messages, layout }: PictureProps<Town> & { readonly layo
         <Text y={15} text={shop === you ? "You" : shop} size={13} />
       </At>
       <At x={layout.customer} y={middle}>
-        {customerShare > 0 && (
+        {customerShare > 0 && !isForChild && (
           <At x={scale < 1 ? 19 : 48} y={floor - 4} scale={scale}>
             <Rack share={customerShare} />
           </At>
         )}
-        <Clickable
-          subject={{ type: "node", id: customer }}
-          x={-32 * scale}
-          y={-floor}
-          width={64 * scale}
-          height={2 * floor}
-        >
-          <Person
-            id={customer}
-            size={76 * scale}
-            mood={isDown(customer) ? "asleep" : customerMood(facts)}
-          />
-          {isDown(customer) && <Mark kind="cross" x={28 * scale} y={-floor} />}
-        </Clickable>
+        {facts.links || customerShare > 0 ? (
+          <Clickable
+            subject={{ type: "node", id: customer }}
+            x={-32 * scale}
+            y={-floor}
+            width={64 * scale}
+            height={2 * floor}
+          >
+            {buyer}
+            {isDown(customer) && <Mark kind="cross" x={28 * scale} y={-floor} />}
+          </Clickable>
+        ) : (
+          buyer
+        )}
         <Text y={floor + 15} text={customer} size={13} />
-        {customerShare > 0 && <Text y={floor + 31} text={`${customerShare}%`} size={13} />}
+        {isForChild ? (
+          <Dice share={customerShare} y={floor + 28} columns={scale < 1 ? 4 : 11} />
+        ) : (
+          customerShare > 0 && <Text y={floor + 31} text={`${customerShare}%`} size={13} />
+        )}
       </At>
       {[
         { label: "Wait", x: layout.shop, half: 62 * scale },
-        { label: "Deliver", x: layout.customer, half: 48 * scale },
+        { label: "Deliver", x: layout.customer + (scale < 1 ? 0 : 12), half: scale < 1 ? 30 : 60 },
       ].map(
         ({ label, x, half }) =>
           actionOn({ type: "choice", label }) && (
@@ -243,13 +270,14 @@ function Trade({ facts, messages, layout }: PictureProps<Town> & { readonly layo
           </Token>
         </At>
       )}
-      <At
-        x={sale === "delivered" ? layout.shop + 24 * scale : layout.customer - 38 * scale}
-        y={middle + (sale === "reversed" ? -8 : 8) * scale}
-        opacity={sale === "unpaid" ? 0.4 : 1}
-      >
-        <Emblem name="coin" size={36 * scale} />
-      </At>
+      {!isPaying && (
+        <At
+          x={sale === "delivered" ? layout.shop + 24 * scale : layout.customer - 38 * scale}
+          y={middle + (sale === "reversed" ? -8 : 8) * scale}
+        >
+          <Emblem name="coin" size={36 * scale} />
+        </At>
+      )}
     </g>
   );
 }
@@ -349,7 +377,10 @@ function Picture(picture: PictureProps<Town>) {
     );
   const isCutOff = (i: number): boolean => !links && i in miners && !connected.has(miners[i]!.id);
   const pitch = mines / miners.length;
-  const last = miners.at(-1)!;
+  const punchline = links ? null : punchlineOf(facts);
+  const hasEarned = facts.blocks.some(
+    ({ by, followers }) => by === you && followers.length > miners.length,
+  );
   const font = isWide ? 15 : 13;
   const isPayingShop = messages.some(
     ({ label, to, fate }) => label === "Payment" && to === facts.shop && fate === "flying",
@@ -416,14 +447,6 @@ function Picture(picture: PictureProps<Town>) {
           </At>
         );
       })}
-      {!links && last.neighbors.includes(facts.shop) && (
-        <Link
-          a={last.id}
-          b={facts.shop}
-          from={[xs.get(last.id)! + rig / 2, middle]}
-          to={[layout.shop - 56 * scale, middle]}
-        />
-      )}
       {miners.map((miner, i) => (
         <At key={miner.id} x={xs.get(miner.id)!} y={middle}>
           {won && (
@@ -436,7 +459,11 @@ function Picture(picture: PictureProps<Town>) {
               />
             </At>
           )}
-          <Rig miner={miner} layout={layout} />
+          <Rig
+            miner={miner}
+            layout={layout}
+            isUnknown={deciding !== null && deciding !== miner.id}
+          />
         </At>
       ))}
       {!links &&
@@ -447,6 +474,7 @@ function Picture(picture: PictureProps<Town>) {
               key={id}
               a={miners[i]!.id}
               b={id}
+              isBare
               from={[xs.get(miners[i]!.id)! + rig / 2, middle]}
               to={[xs.get(id)! - rig / 2, middle]}
             />
@@ -471,7 +499,26 @@ function Picture(picture: PictureProps<Town>) {
       {!opened && !won && !contest && (
         <Chain {...{ facts, width, deciding }} heights={layout.rows} largest={layout.block} />
       )}
-      {headline !== null && deciding === null && (
+      {you !== null && hasEarned && (
+        <Bubble
+          x={xs.get(you)!}
+          y={street + 28}
+          text="Payday! +1 coin"
+          hue="good"
+          size={font}
+          shift={isWide ? 0 : -30}
+        />
+      )}
+      {punchline !== null && (
+        <Bubble
+          x={layout.customer - 8}
+          y={street + 28}
+          shift={8 - measure(punchline, font) / 2}
+          text={punchline}
+          size={font}
+        />
+      )}
+      {punchline === null && headline !== null && deciding === null && (
         <Chip
           x={
             links

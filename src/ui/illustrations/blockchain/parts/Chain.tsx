@@ -92,7 +92,7 @@ interface ChainProps {
 }
 
 export function Chain({ facts, width, heights, largest, deciding }: ChainProps) {
-  const { measure, isForChild } = useEnvironment();
+  const { measure, you } = useEnvironment();
   const isLab = facts.links !== null;
   const rows = isLab ? labRowsOf(facts) : rowsOf(facts);
   const top = Math.max(0, ...facts.blocks.map(({ height }) => height));
@@ -129,8 +129,10 @@ export function Chain({ facts, width, heights, largest, deciding }: ChainProps) 
     0,
     ...facts.blocks.flatMap(({ state, height }) => (state ? [] : height)),
   );
+  /** This many empty columns keep a short chain in the middle of the sky. */
+  const indent = Math.max(0, columns - top - 1) / 2;
   const placeOf = ({ id, height }: Block) => ({
-    x: 6 + pitch * (height - first + 0.5),
+    x: 6 + pitch * (indent + height - first + 0.5),
     y: heights[rows.get(id)!]! - lifts[rows.get(id)!]!,
   });
   const isLast = (block: Block): boolean =>
@@ -159,8 +161,14 @@ export function Chain({ facts, width, heights, largest, deciding }: ChainProps) 
       ? []
       : facts.confirming.flatMap((id) => facts.blocks.filter((block) => block.id === id));
   const listOf = (ids: readonly string[]): string => {
-    if (isLab || isForChild) return ids.join(" ");
-    return ids.length > facts.miners.length ? "all\nagree" : ids.join(", ");
+    if (isLab) return ids.join(" ");
+    if (deciding !== null) return ids.includes(deciding) ? "You" : "";
+    if (ids.length > facts.miners.length) return "all\nagree";
+    // The shop has no part in a miner's role-play.
+    return ids
+      .filter((id) => you === null || id === you || id !== facts.shop)
+      .map((id) => (id === you ? "You" : id))
+      .join(", ");
   };
   const emptyRow = [RIVAL, MAIN, SECRET].find((row) =>
     shown.every(({ id }) => rows.get(id) !== row),
@@ -210,7 +218,7 @@ export function Chain({ facts, width, heights, largest, deciding }: ChainProps) 
             {hasBylines && height > 0 && mark === undefined && !forks(block, 1) && hasRoom && (
               <Text
                 y={size / 2 + 13}
-                text={`by ${block.by}`}
+                text={`by ${block.by === you ? "you" : block.by}`}
                 hue={state === "gone" ? "gray" : undefined}
                 size={14}
                 weight={500}
@@ -220,7 +228,7 @@ export function Chain({ facts, width, heights, largest, deciding }: ChainProps) 
             {isLast(block) && (after !== "" || state === "gone") && (
               <Explained
                 as={!state && "Followers: the nodes whose ledger ends with this block"}
-                forChild={!state && "Names: who has this book"}
+                forChild={!state && "Label: who has this book"}
               >
                 <Text
                   x={0.67 * size + (isLab ? 6 : 8)}
@@ -251,9 +259,8 @@ export function Chain({ facts, width, heights, largest, deciding }: ChainProps) 
         const text = block.mark.replace("self", block.by);
         const { x, y } = placeOf(block);
         const half = measure(text, 13) / 2 + 8;
-        // Names can take several lines in the lab or on a child's phone, so a label stays to their left.
-        const isTall = isLab || (isForChild && width < 500);
-        const limit = isTall && isLast(block) ? x + 0.67 * size + 6 - half : x;
+        // Names can take several lines in the lab, so a label stays to their left.
+        const limit = isLab && isLast(block) ? x + 0.67 * size + 6 - half : x;
         return (
           <Chip
             key={block.id}

@@ -6,7 +6,6 @@ import {
   Chip,
   color,
   EDGE,
-  Emblem,
   Explained,
   Head,
   hueOf,
@@ -116,8 +115,8 @@ export function Election({ facts: { miners, customer }, width, height }: Contest
       {miners.map(({ id, ink }, i) => (
         <At
           key={id}
-          x={left / 2 - 6 + 0.24 * left * (i < 3 ? i - 1 : i - 3.5)}
-          y={top + cell * (i < 3 ? 2 : 4)}
+          x={left / 2 - 6 + 0.34 * left * (i < 4 ? (i % 2) - 0.5 : 0)}
+          y={top + cell * (1.3 + 1.7 * Math.floor(i / 2))}
         >
           <Chip
             text={id}
@@ -182,7 +181,14 @@ export function Day({
       {["morning", "noon", "afternoon"].map((text, i) => (
         <Text key={text} x={(length * (i + 1)) / 4} y={-18} text={text} size={13} />
       ))}
-      <Emblem name="zzz" x={length} y={-14} size={20} />
+      <circle
+        cx={passed * length}
+        r={14}
+        strokeWidth={5}
+        strokeDasharray="2.5 6.3"
+        strokeLinecap="butt"
+        style={{ fill: "none", stroke: color("warning") }}
+      />
       <circle
         cx={passed * length}
         r={9}

@@ -26,3 +26,9 @@ export function remarkOn({ won, customerShare }: Town, isForChild: boolean): str
   if (!won || customerShare > 0) return null;
   return `60 ${isForChild ? "costumes" : "fake names"},\nand not one\n${isForChild ? "page" : "block"}!`;
 }
+
+/** Returns what the customer says once her attack has succeeded or she has given up. */
+export function punchlineOf(facts: Town): string | null {
+  if (facts.sale === "reversed") return "Thanks for the bike! I’ll keep the coin.";
+  return customerMood(facts) === "sad" ? "Ugh. I actually paid for something." : null;
+}
