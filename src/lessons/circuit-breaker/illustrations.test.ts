@@ -22,3 +22,9 @@ test("the queue’s chart follows a long run, and an old restart doesn’t repla
     facts: { since: 8, herd: null, isBusy: true },
   });
 });
+
+test("the storefront shows one client, but the whole queue", () => {
+  expect(figureOf(play(scenario, "3-the-storm.txt", 18), "storefront")).toMatchObject({
+    facts: { clients: [{ id: "c1" }], queued: 187 },
+  });
+});

@@ -2,9 +2,9 @@ import { SECOND, type LabGuide } from "#sdk";
 
 export const lab: LabGuide = {
   about: {
-    five: "Three teachers send pancake orders to Chef Sam by paper airplane. When no pancake comes back, extra airplanes can bury him.",
+    five: "Three teachers send pancake orders to Chef Sam on notes. When no pancake comes back, extra notes can bury him.",
     student:
-      "Three clients share one server. Retrying failed requests can keep an overloaded server down in a [retry storm](term:retry-storm), so each client can use a [circuit breaker](term:circuit-breaker) to stop calling for a while.",
+      "Three clients share one server. Retrying failed requests can keep an overloaded server down in a [retry storm](term:retry-storm), so each client can use a [circuit breaker](term:circuit-breaker) to stop calling for a while. Badges count the retries left in each budget.",
     expert:
       "Three open-loop clients share a server with four workers and an unbounded queue. Each client can use its own [circuit breaker](term:circuit-breaker), retry budget, and jittered backoff to prevent a [retry storm](term:retry-storm).",
   },
@@ -29,7 +29,7 @@ export const lab: LabGuide = {
       settings: { breaker: "on" },
       down: "server",
       text: {
-        five: "When too many airplanes bring nothing back, a teacher takes a break. Every so often, she throws just one to see if Chef Sam is awake.",
+        five: "When too many notes bring nothing back, a teacher takes a break. Every so often, she sends just one to see if Chef Sam is awake.",
         student:
           "A breaker opens when half of its last ten attempts have failed. It then rejects requests immediately and lets one trial request through after 2 seconds.",
         expert:
@@ -40,7 +40,7 @@ export const lab: LabGuide = {
       settings: { breaker: "on" },
       fault: "network",
       text: {
-        five: "The teachers each count their own airplanes. If Ms. Lee’s keep getting lost, she takes a break, but the others don’t have to.",
+        five: "The teachers each count their own notes. If Ms. Lee’s keep getting lost, she takes a break, but the others don’t have to.",
         student:
           "Each client has its own breaker. To that client, a cut link looks like a failed server, so its timeouts count toward opening the breaker.",
         expert:
@@ -50,7 +50,7 @@ export const lab: LabGuide = {
     {
       settings: { breaker: "on" },
       text: {
-        five: "If half of her last ten airplanes bring nothing back, a teacher takes a break. That gives Chef Sam time to catch up.",
+        five: "If half of her last ten notes bring nothing back, a teacher takes a break. That gives Chef Sam time to catch up.",
         student:
           "A breaker opens when half of its last ten attempts have failed. Rejecting requests for 2 seconds gives the server time to work through its queue.",
         expert:
@@ -60,7 +60,7 @@ export const lab: LabGuide = {
     {
       settings: { "retry-budget": "on" },
       text: {
-        five: "The teachers never take a break, but each extra airplane costs a sticker. When the stickers run out, each order gets just one airplane.",
+        five: "The teachers never take a break, but each extra note costs a sticker. When the stickers run out, each order gets just one note.",
         student:
           "Without a breaker, every first attempt is sent. The [retry budget](term:retry-budget) limits retries to 10% of requests, so a long queue shrinks only if the server has capacity to spare.",
         expert:
@@ -81,7 +81,7 @@ export const lab: LabGuide = {
     {
       done: "crash s1",
       text: {
-        five: "Click Chef Sam to start his nap. When do the teachers stop throwing airplanes?",
+        five: "Click Chef Sam to start his nap. When do the teachers stop sending notes?",
         student:
           "Crash s1 and watch the breakers open. How many requests do the clients still send?",
       },

@@ -12,7 +12,13 @@ import {
 } from "../../protocols/circuit-breaker/nodes.ts";
 import { usersServed } from "../../protocols/circuit-breaker/progress.ts";
 import { callingLegend, callingRenderers } from "../../protocols/circuit-breaker/view.ts";
-import { bulkhead, herd, store, worstCase } from "../../protocols/circuit-breaker/store.ts";
+import {
+  bulkhead,
+  herd,
+  store,
+  storefront,
+  worstCase,
+} from "../../protocols/circuit-breaker/store.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { faultPresets } from "./presets.ts";
 import { parameters, rules } from "./text.ts";
@@ -42,14 +48,14 @@ export const scenario = lesson({
     c2: "Mr. Diaz",
     c3: "Ms. Hill",
     s1: "Chef Sam",
-    "first attempt": "first airplane",
-    retry: "extra airplane",
+    "first attempt": "first note",
+    retry: "extra note",
     breaker: "break switch",
     "retry budget": "sticker rule",
     jitter: "dice rule",
     Load: "Hungry kids",
     overload: "too many",
-    "Maximum retries": "Extra airplanes",
+    "Maximum retries": "Extra notes",
     "queue over time": "pile as time goes by",
     Goodput: "Happy kids",
     capacity: "what he can cook",
@@ -59,6 +65,7 @@ export const scenario = lesson({
     trial: "test",
     "Rejected!": "Not now!",
     "The big sale": "Pancake day",
+    "three clients": "three teachers",
     "no queue": "no pile",
     queue: "pile",
     timeout: "too slow",
@@ -70,7 +77,7 @@ export const scenario = lesson({
     open: "stop",
     "half-open": "testing",
     workers: "pans",
-    "When the retries arrive": "When the airplanes land",
+    "When the retries arrive": "When the notes arrive",
     Breaker: "Break switch",
   },
   // Like TCP, links deliver messages in order.
@@ -82,8 +89,8 @@ export const scenario = lesson({
   rules,
   violations: {
     "goodput-returns": ["Goodput stayed low", "Too few pancakes!"],
-    "retries-bounded": ["Too many retries", "Too many airplanes!"],
-    "retries-spread": ["Retries went out in a herd", "The airplanes all flew together!"],
+    "retries-bounded": ["Too many retries", "Too many notes!"],
+    "retries-spread": ["Retries went out in a herd", "The notes all came together!"],
     "clients-served": ["A client waited too long", "Someone waited too long!"],
   },
   monitors: [
@@ -92,7 +99,7 @@ export const scenario = lesson({
     invariants.retriesSpread,
     usersServed(callerConfig),
   ],
-  metrics: [loadAndGoodput, store, herd, worstCase, bulkhead],
+  metrics: [loadAndGoodput, store, storefront, herd, worstCase, bulkhead],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0, duplication: 0 },
   timers: callingTimers,
   operations: [{ f: "request", label: "request", arguments: [] }],

@@ -8,7 +8,7 @@ export const rules: readonly Rule[] = [
   {
     id: BREAKER,
     label: "breaker",
-    eli5: "When too many airplanes bring nothing back, a teacher takes a break and then throws just one. Without this rule, the chef’s pile keeps growing.",
+    eli5: "When too many notes bring nothing back, a teacher takes a break and then sends just one. Without this rule, the chef’s pile keeps growing.",
     expert:
       "Opens when half of the last ten attempts fail, rejects requests for a 2 s sleep window, and then allows one trial. Without it, clients keep the queue full of attempts that will time out, so the server recovers slowly or never.",
     source: "Nygard 2007, Release It!, Circuit Breaker",
@@ -18,7 +18,7 @@ export const rules: readonly Rule[] = [
   {
     id: JITTER,
     label: "jitter",
-    eli5: "A teacher rolls dice to see how long to wait before throwing again. Without this rule, the airplanes all arrive together.",
+    eli5: "A teacher rolls dice to see how long to wait before asking again. Without this rule, the notes all arrive together.",
     expert:
       "With full jitter, the wait before a retry is uniform between zero and the exponential bound. Without it, attempts that fail together are retried together.",
     source: "Brooker 2015, Exponential backoff and jitter",
@@ -28,7 +28,7 @@ export const rules: readonly Rule[] = [
   {
     id: RETRY_BUDGET,
     label: "retry budget",
-    eli5: "Each extra airplane costs a sticker, and it takes ten orders to earn one. Without this rule, one order can turn into four airplanes.",
+    eli5: "Each extra note costs a sticker, and it takes ten orders to earn one. Without this rule, one order can turn into four notes.",
     expert:
       "Each client has a token bucket that holds up to 5. A request adds 0.1 and a retry costs 1, so retries add at most 10% to the load. Without it, three retries can quadruple a failing server’s load.",
     source: "Beyer et al. 2016, Site Reliability Engineering, ch. 21",

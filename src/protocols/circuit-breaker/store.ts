@@ -235,6 +235,21 @@ export const herd: VisualMetric<Notes> = {
   }),
 };
 
+/** Draws only the first client, which leaves room to compare two runs. */
+export const storefront: VisualMetric<Notes> = {
+  ...store,
+  id: "storefront",
+  figure(notes, world): Illustration<Store> {
+    const facts = factsOf(notes, world);
+    return {
+      type: "illustration",
+      name: "circuit-breaker/store",
+      title: "c1, one of three clients",
+      facts: { ...facts, clients: facts.clients.slice(0, 1) },
+    };
+  },
+};
+
 /** The most attempts that a request makes, and the load from first attempts in percent. */
 export interface WorstCase {
   readonly attempts: number;

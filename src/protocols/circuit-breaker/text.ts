@@ -1,7 +1,7 @@
 /** The text that this protocol shows to learners. */
 import { formatSeconds, plural, type LogEvents, type Micros } from "#sdk";
 
-// In the child's story, three teachers send pancake orders to a chef by paper airplane.
+// In the child's story, three teachers send pancake orders to a chef on notes.
 
 /** How many of the most recent attempts failed. */
 interface Failures {
@@ -17,29 +17,29 @@ interface WereReset {
 
 export const logEvents = {
   opened: (c, { failures, of }: Failures) => ({
-    eli5: `${c} takes a break, because ${failures} of the last ${of} airplanes brought nothing back.`,
+    eli5: `${c} takes a break, because ${failures} of the last ${of} notes brought nothing back.`,
     expert: `${c}’s breaker opens because ${failures} of its last ${of} attempts failed. It rejects requests until the sleep window ends.`,
     source: "Nygard 2007, Circuit Breaker",
     weight: "turn",
   }),
   tries: (c, _: Failures) => ({
-    eli5: `${c} can throw one test airplane.`,
+    eli5: `${c} can send one test note.`,
     expert: `${c}’s breaker is half-open. It allows one trial request and rejects the rest.`,
     source: "Nygard 2007, Circuit Breaker",
   }),
   closed: (c, _: Failures) => ({
-    eli5: `${c}’s test airplane brought back a pancake, so the whole class can order again.`,
+    eli5: `${c}’s test note brought back a pancake, so the whole class can order again.`,
     expert: `${c}’s trial request succeeded, so its breaker closes.`,
     source: "Nygard 2007, Circuit Breaker",
     weight: "turn",
   }),
   "still-failing": (c, _: Failures) => ({
-    eli5: `${c}’s test airplane brought nothing back, so it’s time for another break.`,
+    eli5: `${c}’s test note brought nothing back, so it’s time for another break.`,
     expert: `${c}’s trial request failed, so its breaker opens for another sleep window.`,
     source: "Nygard 2007, Circuit Breaker",
   }),
   reset: (c, { failed, again }: WereReset) => ({
-    eli5: `${c} finds out that ${plural(failed, "{n} airplane was", "{n} airplanes were")} lost, and will throw ${again} again.`,
+    eli5: `${c} finds out that ${plural(failed, "{n} note was", "{n} notes were")} lost, and will send ${again} again.`,
     expert: `${c}’s connections are reset, so ${plural(failed, "{n} attempt fails", "{n} attempts fail")} immediately. It will retry ${again}.`,
     source: "RFC 9293 §3.5.2",
   }),
@@ -63,13 +63,13 @@ export const invariantInfo = {
   retriesBounded: {
     id: "retries-bounded",
     title: "Retries add only a little load",
-    eli5: "A teacher throws only a few extra airplanes.",
+    eli5: "A teacher sends only a few extra notes.",
     source: "Beyer et al. 2016, Site Reliability Engineering, ch. 21",
   },
   retriesSpread: {
     id: "retries-spread",
     title: "No synchronized retries",
-    eli5: "Extra airplanes don’t all take off at the same time.",
+    eli5: "Extra notes don’t all go out at the same time.",
     source: "Brooker 2015, Exponential backoff and jitter",
   },
 };
@@ -80,11 +80,11 @@ export const verdicts = {
     expert: `The trigger ended at ${formatSeconds(since)}, but ${answered} of the last ${sample} requests succeeded. The overload is sustaining itself.`,
   }),
   overBudget: (node: string, retries: number, requests: number, saved: number) => ({
-    eli5: `${node} threw ${retries} extra airplanes for just ${requests} orders.`,
+    eli5: `${node} sent ${retries} extra notes for just ${requests} orders.`,
     expert: `${node} sent ${retries} retries for ${requests} requests. The budget allows 10%, plus a reserve of ${saved}.`,
   }),
   herd: (node: string, retries: number, time: Micros) => ({
-    eli5: `${node} threw ${retries} extra airplanes at the same time.`,
+    eli5: `${node} sent ${retries} extra notes at the same time.`,
     expert: `${node} sent ${retries} retries at the same instant (${formatSeconds(time)}), because they failed together and had the same backoff.`,
   }),
 };

@@ -20,7 +20,8 @@ import {
 } from "../kit/index.ts";
 import { Attempts, Herd, Load, SECOND } from "./parts/Charts.tsx";
 import { Demand, DEMAND } from "./parts/Demand.tsx";
-import { Shoppers, Switch, Warehouse } from "./parts/Floor.tsx";
+import { Switch, Warehouse } from "./parts/Floor.tsx";
+import { remarkOn, Shoppers } from "./parts/Shoppers.tsx";
 import { STATES, States, Tally } from "./parts/States.tsx";
 
 const WIDE = { shoppers: 3, client: 132, box: 92, lever: 52, server: 256, desk: 142, coin: 24 };
@@ -29,19 +30,28 @@ const NARROW = { shoppers: 2, client: 56, box: 72, lever: 28, server: 128, desk:
 /** A client announces a rejection for this long. */
 const REJECTION_SHOWN = 0.25 * SECOND;
 
-/** Returns what a lone shopper says. Patience runs out with each attempt. */
-function remarkOn({ clients, tries }: Store): string {
-  const { waiting, endings } = clients[0]!;
-  const ending = endings.at(-1);
-  if (waiting === 0 && ending)
-    return ending.isOk ? "Half price! I’ll take it!" : "I’ll shop somewhere else.";
-  return tries.length < 2 ? "Is that guitar on sale?" : "Hello? Anyone there?";
+/** After a queue this long, its chart matters more than the breaker's states. */
+const STORM = 60;
+
+/** Adds a count to the label of messages that arrived on the same link, because they share one arrow. */
+function withCounts(messages: PictureProps<Store>["messages"]) {
+  const arrived = messages.filter(({ fate }) => fate === "arrived");
+  return messages.map((one) => {
+    const { length } = arrived.filter(
+      ({ from, to, label }) => from === one.from && to === one.to && label === one.label,
+    );
+    return length > 1 && one.fate === "arrived"
+      ? { ...one, label: `${length} × ${one.label}` }
+      : one;
+  });
 }
 
 /** Draws the chart that explains this run. */
 function Chart(props: PictureProps<Store>) {
-  const { clients, herd, isBusy, queued, trip } = props.facts;
+  const { clients, herd, isBusy, past, queued, trip } = props.facts;
+  const { isLab } = useEnvironment();
   const { breaker, endings, waiting } = clients[0]!;
+  if (!isLab && past.some(({ length }) => length > STORM)) return <Load {...props} />;
   // The other two states don't matter until the breaker has opened.
   if (breaker !== null) return trip.failures > 0 ? <States {...props} /> : <Tally {...props} />;
   if (herd || (!isBusy && clients.length > 1))
@@ -67,19 +77,22 @@ function Chart(props: PictureProps<Store>) {
 function Picture(props: PictureProps<Store>) {
   const { facts, width, time, messages, deciding } = props;
   const { clients, config, isBusy } = facts;
-  const { isForChild, isLab, nodeOf, dialFor } = useEnvironment();
+  const { isForChild, isLab, nodeOf, dialFor, you } = useEnvironment();
   const box = width > 500 ? WIDE : NARROW;
   const hasDesk = props.height > 300;
   const hasDemand = dialFor("set load") !== null;
   const height = props.height - (hasDesk ? box.desk + 8 : 0) - (hasDemand ? DEMAND : 0);
   const pitch = height / clients.length;
   const wire = box.client + box.box;
-  // The largest picture leaves room for the mark on a paused or crashed server's corner.
-  const inset = box === WIDE && hasDesk ? 6 : 0;
+  // A full-height picture leaves room for the mark on a paused or crashed server's corner.
+  const inset = hasDesk ? (box === WIDE ? 6 : 3) : 0;
+  // In the child's story, the chef's head sticks out above the kitchen.
+  const headroom = isForChild ? 12 - inset : 0;
   const dock = width - box.server - 6 - inset;
-  const tall = height - 14 - 2 * inset;
+  const tall = height - 14 - 2 * inset - headroom;
   const shoppers = Math.max(1, ...clients.map(({ waiting, endings }) => waiting + endings.length));
-  const room = isBusy || shoppers > 1 || clients.length > 1 ? box.shoppers : 1;
+  const isCloseUp = clients.length === 1;
+  const room = isCloseUp ? 1 : box.shoppers;
   const person = Math.min(
     pitch - 10,
     120,
@@ -91,10 +104,14 @@ function Picture(props: PictureProps<Store>) {
     ({ to, fate, progress }) =>
       isPaused && to === config.server && fate === "flying" && progress > 0.9,
   );
-  const moving = messages.filter((one) => !held.includes(one));
   const wasted = facts.tries.filter(
     ({ sent, answered = sent }) => answered - sent >= config.timeout,
   ).length;
+  const hasTrash = wasted > 0 && !isBusy && hasDesk && isCloseUp && shoppers === 1;
+  // The trash shows every late response, so the last one doesn't leave an arrow.
+  const moving = messages.filter(
+    (one) => !held.includes(one) && !(hasTrash && one.fate === "arrived"),
+  );
   const piled = {
     ...facts,
     queued: facts.queued + held.length,
@@ -114,7 +131,15 @@ function Picture(props: PictureProps<Store>) {
           style={{ fill: SCENERY.sand }}
         />
       ))}
-      <At x={dock + box.server / 2} y={height / 2}>
+      {isForChild && isCloseUp && (hasDesk || facts.loss > 0) && (
+        <Emblem
+          name="deciduous-tree"
+          x={hasDesk ? (wire + dock) / 2 : dock - 0.35 * person}
+          y={height / 2}
+          size={(hasDesk ? 1 : 0.7) * person}
+        />
+      )}
+      <At x={dock + box.server / 2} y={(height + headroom) / 2}>
         {deciding === null ? (
           <Warehouse facts={piled} width={box.server} height={tall} />
         ) : (
@@ -127,7 +152,9 @@ function Picture(props: PictureProps<Store>) {
         )}
       </At>
       {clients.map((client, i) => {
-        const { id, breaker, budget, waiting, endings } = client;
+        const { id, budget, waiting, endings } = client;
+        // A learner who never opens plays a run without a breaker.
+        const breaker = client.breaker ?? (you === id ? "closed" : null);
         const last = endings.at(-1);
         const isRejecting =
           (breaker === "open" || (breaker === "halfOpen" && !isBusy)) &&
@@ -164,7 +191,9 @@ function Picture(props: PictureProps<Store>) {
                       ({ fate }, n) =>
                         fate === "flying" || (fate === "lost" && n > visible.length - 6),
                     )
-                  : moving
+                  : isCloseUp
+                    ? moving
+                    : withCounts(moving)
               }
               hasLabel={isQuiet && !isForChild && box === WIDE}
             />
@@ -186,7 +215,7 @@ function Picture(props: PictureProps<Store>) {
                 <Switch state={breaker} length={box.lever} />
               </At>
             )}
-            {state && hasDesk && (
+            {state && (hasDesk || isCloseUp) && (
               <Chip
                 x={wire + 6}
                 y={23}
@@ -197,19 +226,19 @@ function Picture(props: PictureProps<Store>) {
                 size={13}
               />
             )}
-            {budget !== null && !breaker && (
-              <At x={wire + 4 + box.coin / 2} y={-25}>
+            {budget !== null && (!breaker || isCloseUp) && (
+              <At x={wire + 4 + box.coin / 2} y={breaker ? 40 + box.coin / 2 : -25}>
                 {Array.from({ length: config.saved }, (_, n) => (
                   <At key={n} x={1.05 * box.coin * n} opacity={n + 1 <= budget ? 1 : 0.2}>
                     <Explained
                       as="Retry budget: each coin pays for one retry"
-                      forChild="Sticker: pays for one extra airplane"
+                      forChild="Sticker: pays for one extra note"
                     >
                       <Emblem name="coin" size={box.coin} />
                     </Explained>
                   </At>
                 ))}
-                {budget < 1 && (
+                {budget < 1 && !breaker && (
                   <Chip
                     x={-box.coin / 2}
                     y={44}
@@ -224,16 +253,28 @@ function Picture(props: PictureProps<Store>) {
           </At>
         );
       })}
-      {room === 1 && hasDesk && !isForChild && (
+      {isCloseUp && isForChild && (
+        <Text x={box.client - 5 - 0.37 * person} y={(height - person) / 2 - 11} text="Mia" />
+      )}
+      {isCloseUp && !hasDesk && !isForChild && box === WIDE && (
+        <Bubble
+          x={box.client - 12}
+          y={height / 2 - 55}
+          side="right"
+          text={remarkOn(facts, time)}
+          size={16}
+        />
+      )}
+      {isCloseUp && hasDesk && !isForChild && (
         <Bubble
           x={0.6 * box.client}
           y={(height - person) / 2 - 8}
           shift={box === WIDE ? 44 : 62}
-          text={remarkOn(facts)}
+          text={remarkOn(facts, time)}
           size={box === WIDE ? 17 : 13}
         />
       )}
-      {wasted > 0 && !isBusy && hasDesk && room === 1 && (
+      {hasTrash && (
         <At x={(box.client + dock) / 2} y={0.8 * height}>
           <Emblem name="wastebasket" x={-3.6 * box.coin} size={3 * box.coin} />
           {Array.from({ length: wasted }, (_, n) => (
@@ -253,7 +294,7 @@ function Picture(props: PictureProps<Store>) {
       {facts.loss > 0 && box === WIDE && (
         <Chip
           x={dock - 8}
-          y={pitch}
+          y={isCloseUp ? height / 2 - 26 : pitch}
           anchor="end"
           text={`${Math.round(100 * facts.loss)}% get lost`}
           hue="bad"

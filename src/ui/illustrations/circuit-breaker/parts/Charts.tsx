@@ -28,6 +28,7 @@ export const hueFor = (isRetry: boolean): Hue => hueOf(isRetry ? "retry" : "requ
 
 /** Draws each attempt as a bar that fills until its timeout, with the backoff in between. */
 export function Attempts({ facts: { tries, config }, width, height, time }: Props) {
+  const { isForChild } = useEnvironment();
   const { timeout } = config;
   const scale = (width - 24) / (11.5 * SECOND);
   const xOf = (t: number): number => 12 + scale * (t - (tries[0]?.sent ?? 0));
@@ -92,7 +93,7 @@ export function Attempts({ facts: { tries, config }, width, height, time }: Prop
                 <Text
                   x={(-scale * backoff) / 2}
                   y={3.3 * size + 15}
-                  text={`wait ${Number((backoff / SECOND).toFixed(1))} s`}
+                  text={isForChild ? "wait" : `wait ${Number((backoff / SECOND).toFixed(1))} s`}
                   size={13}
                 />
               </>
@@ -172,10 +173,14 @@ export function Load({ facts, width, height, time }: Props) {
         size={13}
         text={
           isForChild
-            ? "Airplanes"
+            ? "Notes"
             : `${rates.first} new + ${rates.retries} ${rates.retries === 1 ? "retry" : "retries"}${width > 500 ? " per second" : "/s"}`
         }
       />
+      <g opacity={0.2}>
+        {bar(0, capacity * facts.speed, 0.22, "gray")}
+        {bar(0, capacity * facts.speed, 0.77, "gray")}
+      </g>
       {bar(0, rates.first, 0.22, hueFor(false))}
       {bar(rates.first, rates.retries, 0.22, hueFor(true))}
       <path
@@ -195,7 +200,11 @@ export function Load({ facts, width, height, time }: Props) {
         anchor="start"
         size={13}
         hue={rates.served > 0 ? "good" : "bad"}
-        text={`Goodput: ${rates.served}${isForChild ? "" : width > 500 ? " per second (4 s average)" : "/s"}`}
+        text={
+          isForChild
+            ? "Pancakes eaten"
+            : `Goodput: ${rates.served}${width > 500 ? " per second (4 s average)" : "/s"}`
+        }
       />
       {bar(0, rates.served, 0.77, "good")}
     </>

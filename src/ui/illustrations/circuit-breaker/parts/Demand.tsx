@@ -35,7 +35,7 @@ export function Demand({ facts: { load, retries }, width }: { facts: Store; widt
         {...words}
         text={
           isForChild
-            ? "Planes"
+            ? "Notes"
             : `${box === WIDE ? "1 try + " : ""}${retries} ${retries === 1 ? "retry" : "retries"}`
         }
       />

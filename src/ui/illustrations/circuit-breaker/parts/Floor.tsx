@@ -1,5 +1,5 @@
-/** What stands on the store's floor: shoppers, a breaker's switch, and the server's warehouse. */
-import type { Client, Store } from "../../../../protocols/circuit-breaker/store.ts";
+/** A breaker's switch and the server's warehouse stand on the store's floor. */
+import type { Store } from "../../../../protocols/circuit-breaker/store.ts";
 import {
   At,
   Chip,
@@ -8,8 +8,6 @@ import {
   Emblem,
   Explained,
   Machine,
-  Mark,
-  Person,
   SCENERY,
   SURFACE,
   Text,
@@ -18,46 +16,6 @@ import {
 } from "../../kit/index.ts";
 import { hueFor, SECOND } from "./Charts.tsx";
 import { STATES } from "./States.tsx";
-
-const MOODS = { check: "happy", cross: "sad", waiting: "worried" } as const;
-/** How long a shopper stays after the request ends, while others are waiting. */
-const LINGER = 2 * SECOND;
-/** With more requests than this waiting, a client is swamped, and served shoppers make room for them. */
-const SWAMPED = 15;
-
-interface ShoppersProps {
-  readonly client: Client;
-  readonly room: number;
-  readonly size: number;
-  readonly time: number;
-}
-
-/** Draws a client's latest shoppers, lined up to the left of the origin. */
-export function Shoppers({ client: { id, endings, waiting }, room, size, time }: ShoppersProps) {
-  const recent = endings.filter(
-    ({ at, isOk }) =>
-      waiting === 0 || time - at < (isOk && waiting > SWAMPED ? LINGER / 8 : LINGER),
-  );
-  const ended = recent
-    .slice(waiting > 0 ? 1 - room : -room)
-    .map(({ isOk }) => (isOk ? "check" : "cross"));
-  const kinds = [
-    ...ended,
-    ...Array.from({ length: Math.min(waiting, room) }, () => "waiting" as const),
-  ];
-  // Before the first request, one shopper stands ready.
-  const shown = kinds.length > 0 ? kinds.slice(0, room) : [null];
-  return shown.map((kind, i) => (
-    <At key={i} x={-0.74 * size * (i + 0.5)}>
-      <Person
-        look={3 * Number(id.slice(1)) + i}
-        size={size}
-        mood={kind ? MOODS[kind] : "neutral"}
-      />
-      {kind && <Mark kind={kind} y={0.4 * size} size={Math.min(30, 0.42 * size)} />}
-    </At>
-  ));
-}
 
 /** Draws a breaker as a knife switch whose hinge is at the origin. */
 export function Switch({ state, length }: { state: string; length: number }) {
@@ -71,7 +29,7 @@ export function Switch({ state, length }: { state: string; length: number }) {
             ? "Open breaker: requests are rejected, not sent"
             : "Half-open breaker: testing the server"
       }
-      forChild={state === "open" && "Switch up: no airplanes for now"}
+      forChild={state === "open" && "Switch up: no notes for now"}
     >
       <At rotate={state === "open" ? -32 : state === "closed" ? 0 : -14}>
         <path d={`M0 0 H${length}`} strokeWidth={7} style={{ stroke: color(hue) }} />
@@ -171,7 +129,7 @@ export function Warehouse({
             <g key={String(isRetry)}>
               <Explained
                 as={isRetry ? "Purple: a retry" : "Blue: a request’s first attempt"}
-                forChild={isRetry ? "Purple: an extra airplane" : "Blue: a first airplane"}
+                forChild={isRetry ? "Purple: an extra note" : "Blue: a first note"}
               >
                 <path d={first} style={style} />
               </Explained>

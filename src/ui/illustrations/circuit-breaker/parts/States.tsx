@@ -37,7 +37,7 @@ export function Tally({ facts: { clients, config }, width, height }: PictureProp
     <At x={width / 2}>
       <Text
         y={0.17 * height}
-        text={`c1’s last ${config.window} ${isForChild ? "airplanes" : "attempts"}`}
+        text={`c1’s last ${config.window} ${isForChild ? "notes" : "attempts"}`}
         size={size}
       />
       {Array.from({ length: config.window }, (_, i) => (
@@ -180,7 +180,7 @@ export function States({ facts, width, height, time }: PictureProps<Store>) {
             style={{ fill: "none", stroke: color("good") }}
           />
           <Arrow from={[closed, low + 22]} to={[closed, low + 2]} hue="good" />
-          {label(open, low + 12, "trial succeeds")}
+          {label(isWide ? (closed + open) / 2 : open, low + 11, "trial succeeds")}
         </>
       )}
     </>

@@ -1,0 +1,76 @@
+/** A client's latest shoppers show how their requests ended, and a lone shopper says so. */
+import type { Client, Store } from "../../../../protocols/circuit-breaker/store.ts";
+import { At, Emblem, Mark, Person, useEnvironment } from "../../kit/index.ts";
+import { SECOND } from "./Charts.tsx";
+
+const MOODS = { check: "happy", cross: "sad", waiting: "worried" } as const;
+/** A shopper stays this long after the request ends, while others are waiting. */
+const LINGER = 2 * SECOND;
+/** With more requests than this waiting, a client is swamped, and served shoppers make room for them. */
+const SWAMPED = 15;
+/** The ninth shopper's look repeats the first one's, so that shopper wears another shirt. */
+const REPEATED_LOOK = 11;
+
+const recentEndings = ({ endings, waiting }: Client, time: number) =>
+  endings.filter(
+    ({ at, isOk }) =>
+      waiting === 0 || time - at < (isOk && waiting > SWAMPED ? LINGER / 8 : LINGER),
+  );
+
+/** Returns what a lone shopper says. Patience runs out with each attempt. */
+export function remarkOn({ clients, tries, trip }: Store, time: number): string {
+  const client = clients[0]!;
+  const ending = recentEndings(client, time).at(-1);
+  if (!ending) return tries.length < 2 ? "Is that guitar on sale?" : "Hello? Anyone there?";
+  if (ending.isOk)
+    return trip.failures > 0 ? "Mine! Sorry, neighbors." : "Half price! I’ll take it!";
+  if (ending.isRejected) return "Well, that was a quick no.";
+  if (client.waiting > SWAMPED) return "Fine. I’ll play air guitar.";
+  if (client.breaker === "open") return "Did someone unplug it?";
+  return client.endings.length > 1 ? "I waited for an error?!" : "I’ll shop somewhere else.";
+}
+
+interface ShoppersProps {
+  readonly client: Client;
+  readonly room: number;
+  readonly size: number;
+  readonly time: number;
+}
+
+/** Draws a client's latest shoppers, lined up to the left of the origin. */
+export function Shoppers({ client, room, size, time }: ShoppersProps) {
+  const { isForChild } = useEnvironment();
+  const { id, waiting } = client;
+  const ended = recentEndings(client, time)
+    .slice(waiting > 0 && room > 1 ? 1 - room : -room)
+    .map(({ isOk }) => (isOk ? "check" : "cross"));
+  const kinds = [
+    ...ended,
+    ...Array.from({ length: Math.min(waiting, room) }, () => "waiting" as const),
+  ];
+  // Before the first request, one shopper stands ready.
+  const shown = kinds.length > 0 ? kinds.slice(0, room) : [null];
+  return shown.map((kind, i) => {
+    const look = 3 * Number(id.slice(1)) + i;
+    return (
+      <At key={i} x={-0.74 * size * (i + 0.5)}>
+        <Person
+          look={look}
+          shirt={look === REPEATED_LOOK ? "gray" : undefined}
+          size={size}
+          mood={kind ? MOODS[kind] : "neutral"}
+        />
+        {kind === "check" && room === 1 ? (
+          <Emblem
+            name={isForChild ? "pancakes" : "guitar"}
+            x={0.06 * size}
+            y={0.35 * size}
+            size={(isForChild ? 0.5 : 0.66) * size}
+          />
+        ) : (
+          kind && <Mark kind={kind} y={0.4 * size} size={Math.min(30, 0.42 * size)} />
+        )}
+      </At>
+    );
+  });
+}
