@@ -123,13 +123,11 @@ const PHOTOS = 2;
 /** Returns the end of a log. Entries after the first `safe` are still waiting for backups. */
 function photosOf(log: readonly Entry[], safe: number) {
   const first = Math.max(0, log.length - PHOTOS);
-  return log
-    .slice(first)
-    .map((entry, i) => ({
-      ...photoOf(entry),
-      label: formatValue(entry.value),
-      pending: first + i >= safe,
-    }));
+  return log.slice(first).map((entry, i) => ({
+    ...photoOf(entry),
+    label: formatValue(entry.value),
+    pending: first + i >= safe,
+  }));
 }
 
 const primary = { role: "primary", tone: "leader", shape: "hexagon", isLeader: true } as const;

@@ -2,6 +2,7 @@ import { useStore } from "zustand";
 import type { Slider } from "../../../lessons/catalog/lesson-scenes.ts";
 import { sliderScale } from "../../../worker/messages/parameter-range.ts";
 import { usePage, useRun } from "../../components/lab-context.ts";
+import { unitText } from "../overlays/Metrics.tsx";
 import { sliderText } from "./slider-text.ts";
 import styles from "./Toy.module.css";
 import { useIsChildTrack, useLessonPlayer } from "./use-lesson-player.ts";
@@ -34,7 +35,7 @@ function ToySlider({ slider }: { readonly slider: Slider }) {
   if (!parameter || !range) return null;
   const { first, last, write, positionOf } = sliderScale(range);
   const value = toy?.values[id] ?? (runs === "bottom" ? bottom : top) ?? parameter.values[0]!.value;
-  const shown = [sliderText(value, isChild), range.unit ?? ""].join(" ").trim();
+  const shown = sliderText(value, isChild) + unitText(range.unit ?? "");
   return (
     <label>
       <span>

@@ -21,7 +21,7 @@ export function TurnHeading({
   return (
     <>
       <p className={styles.where}>
-        {label} <CopyLink />
+        <span className={own.kind}>{label}</span> <CopyLink />
       </p>
       <div role="heading" aria-level={2} className={own.task}>
         <Text html={task} />
