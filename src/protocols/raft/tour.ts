@@ -88,7 +88,7 @@ const KEPT = 7;
 const REMEMBERED = 32;
 /** The key of the next show. Any other key is a later show. */
 const NEXT = "x";
-const PATIENCE = 0.6 * SECOND;
+const LONG_WAIT = 0.6 * SECOND;
 
 const clients = nodeSelectors<ClientContext>("client");
 
@@ -166,7 +166,7 @@ function clientOf(node: NodeState, { requests }: History, now: number): TourClie
       ...quiet,
       says: requestText(operation),
       state: "waiting",
-      isStuck: now - (requests[id]?.since ?? now) > PATIENCE,
+      isStuck: now - (requests[id]?.since ?? now) > LONG_WAIT,
     };
   if (!last) return { ...quiet, says: node.status === "crashed" ? "Offline" : null, state: "idle" };
   const { f, key = NEXT, value } = last.operation;

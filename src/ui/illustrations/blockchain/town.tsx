@@ -29,7 +29,7 @@ import {
 } from "../kit/index.ts";
 import { Chain } from "./parts/Chain.tsx";
 import { Day, Election, Lottery } from "./parts/Contests.tsx";
-import { Dice } from "./parts/Dice.tsx";
+import { HashPower } from "./parts/HashPower.tsx";
 import { customerMood, punchlineOf, remarkOn, shopMood } from "./parts/moods.ts";
 import { OpenBlocks } from "./parts/OpenBlocks.tsx";
 import { Pile } from "./parts/Pile.tsx";
@@ -117,7 +117,7 @@ function Rig({
         </Machine>
       )}
       {isForChild ? (
-        <Dice share={share} y={below} columns={scale < 1 ? 3 : 6} />
+        <HashPower share={share} y={below} columns={scale < 1 ? 3 : 6} />
       ) : (
         <Explained
           as={status !== "crashed" && "Hash power: this miner’s share of all the computing speed"}
@@ -225,7 +225,7 @@ function Trade({ facts, messages, layout }: PictureProps<Town> & { readonly layo
         )}
         <Text y={floor + 15} text={customer} size={13} />
         {isForChild ? (
-          <Dice share={customerShare} y={floor + 28} columns={scale < 1 ? 4 : 11} />
+          <HashPower share={customerShare} y={floor + 28} columns={scale < 1 ? 4 : 11} />
         ) : (
           customerShare > 0 && <Text y={floor + 31} text={`${customerShare}%`} size={13} />
         )}

@@ -18,7 +18,7 @@ import {
 } from "../kit/index.ts";
 
 /** The travelers in line stay calm until this time, in simulated µs. */
-const PATIENCE = 1_500_000;
+const LONG_WAIT = 1_500_000;
 
 const numeral = (count: number) => count.toLocaleString("en-US");
 /** Returns a traveler's look. The first two looks belong to Alice and Bob. */
@@ -34,7 +34,7 @@ function Picture({ facts: { load, capacity, desks }, width, height, time }: Pict
   const left = spots ? 6 : (width - pitch * desks.length) / 2;
   const unanswered = Math.max(0, load - desks.reduce((sum, { rate }) => sum + rate, 0));
   const waiting = Math.round(unanswered / capacity);
-  const isFedUp = time > PATIENCE;
+  const isFedUp = time > LONG_WAIT;
   const step = Math.min(0.8 * person, (width - 20) / Math.max(1, waiting));
   // In the tall picture, the line folds into two rows, and its front is at the last desk.
   const [front, back, perRow] = [0.56 * height, 0.77 * height, Math.max(6, Math.ceil(waiting / 2))];

@@ -38,7 +38,7 @@ type Props = PictureProps<Mountain>;
 
 const [AMY, BO] = ["n1", "n2"];
 /** Bo complains if he lies there for longer than this, in µs. */
-const PATIENCE = 3e6;
+const LONG_WAIT = 3e6;
 /** Amy's shock at a mistake lasts this long, in µs. */
 const SHOCK = 1.4e6;
 /** A bill of this many dollars uses up Amy's savings. */
@@ -80,7 +80,7 @@ function placesOf({ facts, width, height }: Props) {
 function remarkOf(props: Props): string | null {
   const { status, suspects, wait, isShocked } = stateOf(props);
   if (status === "crashed") {
-    if (wait > PATIENCE) return suspects ? "What kept you?" : "Hello? Anyone?";
+    if (wait > LONG_WAIT) return suspects ? "What kept you?" : "Hello? Anyone?";
     return suspects ? "My hero!" : "Ouch.";
   }
   if (suspects && props.facts.bill > 0) return "You again?";
@@ -102,7 +102,7 @@ function Bo(props: Props) {
       ? onHisFeet
       : isForChild
         ? "asleep"
-        : suspects && wait <= PATIENCE
+        : suspects && wait <= LONG_WAIT
           ? "happy"
           : "sad";
   const remark = props.width > 500 && !isStrip && !isBlind && !isForChild && remarkOf(props);
@@ -286,7 +286,7 @@ function Rescue(props: Props) {
         <Text
           y={0.34 * size + (isStrip ? 12 : 16)}
           text={!isRight ? "False alarm!" : isForChild ? "Good guess!" : rescue}
-          hue={isRight && wait > PATIENCE && !isForChild ? "ink" : verdict}
+          hue={isRight && wait > LONG_WAIT && !isForChild ? "ink" : verdict}
           size={1.15 * font}
           weight={800}
         />

@@ -33,7 +33,7 @@ import { Hedge } from "./parts/Hedge.tsx";
 import {
   Bookcase,
   LATE,
-  PATIENCE,
+  LONG_WAIT,
   Room,
   seconds,
   shardHue,
@@ -52,7 +52,7 @@ function moodOf({ asked, waited, isAnswered, hits, waits, searched }: Library, t
   if (waited === null) return time - (asked ?? time) > 600_000 ? "worried" : "neutral";
   if (!isAnswered || hits.length === 0 || waits.some((wait) => wait.isCountedTwice)) return "sad";
   if (searched < waits.length) return "neutral";
-  return waited > PATIENCE ? "worried" : "happy";
+  return waited > LONG_WAIT ? "worried" : "happy";
 }
 
 /** Returns what the client says once her search has ended. */
@@ -65,7 +65,7 @@ function remarkOf({ hedged, waited, isAnswered, hits, waits, searched }: Library
     return hits.some(({ emblem }) => emblem === "lion")
       ? "A lion? Well, it’s\ntechnically a cat."
       : "What am I missing?";
-  if (waited > PATIENCE)
+  if (waited > LONG_WAIT)
     return hedged === null ? "What took so long?" : "They were kittens\nwhen I asked!";
   const rescues = waits.filter(({ answered, original }) => answered !== original).length;
   return rescues > 1 ? "Outage? Where?" : "Ooh, look! Cats!";

@@ -17,7 +17,7 @@ const recentEndings = ({ endings, waiting }: Client, time: number) =>
       waiting === 0 || time - at < (isOk && waiting > SWAMPED ? LINGER / 8 : LINGER),
   );
 
-/** Returns what a lone shopper says. Patience runs out with each attempt. */
+/** Returns what a lone shopper says. The shopper gets more annoyed with each attempt. */
 export function remarkOn({ clients, tries, trip }: Store, time: number): string {
   const client = clients[0]!;
   const ending = recentEndings(client, time).at(-1);

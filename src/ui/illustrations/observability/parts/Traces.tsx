@@ -296,7 +296,7 @@ function Wanted({
   );
 }
 
-/** Draws traces on one time scale. The self times appear once the culprit has been caught. */
+/** Draws traces on one time scale. The self times appear once the slow service has been found. */
 export function Timelines({
   evidence,
   isSolved,

@@ -1,10 +1,10 @@
 import type { Screen } from "../../../../lessons/primary-backup/illustrations.ts";
 
 /** A client complains about an upload that takes longer than this, in simulated µs. */
-const PATIENCE = 800_000;
+const LONG_WAIT = 800_000;
 
 export const isImpatient = (screen: Screen | undefined, time: number): boolean =>
-  screen?.isUpload === true && screen.outcome === null && time - screen.began > PATIENCE;
+  screen?.isUpload === true && screen.outcome === null && time - screen.began > LONG_WAIT;
 
 interface Circumstances {
   readonly lost: readonly string[];

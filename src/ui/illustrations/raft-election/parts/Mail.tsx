@@ -328,7 +328,8 @@ export function Mail({ layout, messages, terms, deciding, isLab }: MailProps) {
             );
           })}
         {tagged && (
-          <At x={tagged.x} y={tagged.y - (isWide ? 28 : 23)}>
+          // On a phone, the tag stays to the right of Alice.
+          <At x={isWide ? tagged.x : Math.max(88, tagged.x)} y={tagged.y - (isWide ? 28 : 23)}>
             <Chip
               text={`term ${terms[tagged.id]}`}
               hue="ink"

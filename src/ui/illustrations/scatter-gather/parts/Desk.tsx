@@ -17,7 +17,7 @@ import {
   tint,
   useEnvironment,
 } from "../../kit/index.ts";
-import { LATE, PATIENCE, seconds, shardHue } from "./props.tsx";
+import { LATE, LONG_WAIT, seconds, shardHue } from "./props.tsx";
 
 interface Props {
   readonly facts: Library;
@@ -214,7 +214,7 @@ export function Screen({
   const hasUnit = width > 120 && !isForChild && hasResults && waits.length < 10;
   const coverage = `${searched} of ${waits.length}${hasUnit ? " shards" : ""}`;
   const story =
-    searched < waits.length ? "Good enough!" : wait > PATIENCE ? "Finally!" : "So quick!";
+    searched < waits.length ? "Good enough!" : wait > LONG_WAIT ? "Finally!" : "So quick!";
   const measured = waits.length < 10 ? `${seconds(wait)}, ${coverage}` : seconds(wait);
   const [success, failure] = isForChild ? [story, "No books!"] : [measured, "No results"];
   return (
@@ -276,7 +276,7 @@ export function Screen({
         }
         size={width > 120 && !hasUnit ? 16 : 13}
         hue={
-          hasResults && searched < waits.length ? "warning" : wait > PATIENCE ? "bad" : undefined
+          hasResults && searched < waits.length ? "warning" : wait > LONG_WAIT ? "bad" : undefined
         }
       />
     </>

@@ -35,7 +35,7 @@ export const wasHedgedNeedlessly = (wait: Wait, { began, hedged }: Library): boo
   wait.original - (began ?? 0) <= LATE;
 
 /** The client complains after this many simulated µs, which is a late response plus her own round trip. */
-export const PATIENCE = LATE + 200_000;
+export const LONG_WAIT = LATE + 200_000;
 
 export const seconds = (time: number): string => `${Number((time / 1e6).toFixed(2))} s`;
 

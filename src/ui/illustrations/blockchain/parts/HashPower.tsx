@@ -4,7 +4,7 @@ import { Emblem } from "../../kit/index.ts";
 const SHARE_PER_DIE = 5;
 
 /** Draws a child's hash power as rows of dice, which start at `y`. */
-export function Dice({
+export function HashPower({
   share,
   y,
   columns,
