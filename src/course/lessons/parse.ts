@@ -47,6 +47,7 @@ import {
 import { withMinutes } from "./minutes.ts";
 import { OPENING, parseOpening } from "./opening.ts";
 import { parsePseudocode, PSEUDOCODE } from "./pseudocode.ts";
+import { spreadAnswers } from "./spread-answers.ts";
 import {
   EXERCISE_PREFIX,
   parseBeatText,
@@ -405,7 +406,7 @@ function studentTrack(whole: Section, readRun: ReadRun): SceneLesson {
   return {
     title: whole.title,
     question: renderHtml(whole.body.slice(0, start)),
-    scenes,
+    scenes: spreadAnswers(scenes),
     remember: renderHtml(remember.body),
     exam: parseExam(exam),
     lecture: lecture ? renderHtml(lecture.body) : null,
