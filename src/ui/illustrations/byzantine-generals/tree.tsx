@@ -30,7 +30,7 @@ function Picture({
   const { top, step, votes, person, size } = width > 500 ? WIDE : NARROW;
   const { you } = useEnvironment();
   // The learner works out the first lieutenant's majority, and then all the others together.
-  const isFirstCounted = deciding === null || branches.every(({ result }) => result);
+  const isFirstCounted = branches.every(({ result }) => result);
   const isRevealed = (i: number) => you === null || obeys !== null || (i === 0 && isFirstCounted);
   const columns = [
     { about: order.from, versions: [order], result: order.plan },

@@ -120,7 +120,7 @@ export function Display({
               as={
                 sent.length > 0
                   ? "Dirty: holds a write that has no ack yet"
-                  : "Clean: holds only committed writes"
+                  : "Clean: holds only acknowledged writes"
               }
             >
               <Chip
