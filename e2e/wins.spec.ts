@@ -42,5 +42,15 @@ test("a win throws confetti and leaves its photo in the summary's album", async 
   await expect(page.locator("body")).toHaveAttribute("data-confetti", "thrown");
   await reader.button("Next").click();
   await expect(confetti).toHaveCount(0);
+
+  await test.step("an exercise without an illustration leaves a photo of the canvas", async () => {
+    await page.emulateMedia({ reducedMotion: "reduce" });
+    await reader.goTo("cap", "2.exercise");
+    await expect(reader.button("Back to lesson")).toBeVisible();
+    await page.evaluate(() => window.netsplit.ready);
+    await reader.solve(scenesOf("cap").scenes[1]!.turn!);
+    await reader.goTo("cap", "end");
+    await expect(album.locator("[data-photo]")).toHaveAttribute("data-photo", "The network");
+  });
   expect(lab.consoleErrors).toEqual([]);
 });

@@ -5,7 +5,7 @@ import starStyles from "../scenes/Stars.module.css";
 import { useStars } from "../scenes/Stars.tsx";
 import { useIsChildTrack, useLessonPlayer } from "../scenes/use-lesson-player.ts";
 import styles from "./Album.module.css";
-import { photoKey, photoOf } from "./photos.ts";
+import { findPhoto, photoKey, type Photo } from "./photos.ts";
 
 /** Shows a frame for each of the lesson's exercises, with a photo of the learner's own win. A click opens the exercise. */
 export function Album() {
@@ -16,7 +16,7 @@ export function Album() {
   return (
     <ul className={styles.album} aria-label="Exercises">
       {exercises.map(({ scene, earned }) => {
-        const photo = earned ? photoOf(photoKey(id, scene, isChild)) : undefined;
+        const photo = earned ? findPhoto(photoKey(id, scene, isChild)) : undefined;
         return (
           <li key={scene}>
             <button
@@ -25,7 +25,7 @@ export function Album() {
               onClick={() => void player.goToExercise(scene)}
             >
               <span className={styles.frame} aria-hidden="true">
-                {photo && <Photo svg={photo} />}
+                {photo && <Print photo={photo} />}
                 {earned ? <Star className={starStyles.star} data-earned="true" /> : <Play />}
               </span>
               {lesson?.scenes[scene]?.title}
@@ -38,14 +38,14 @@ export function Album() {
   );
 }
 
-function Photo({ svg }: { readonly svg: SVGSVGElement }) {
+function Print({ photo }: { readonly photo: Photo }) {
   const host = useRef<HTMLSpanElement>(null);
   // A shadow root keeps the photo's IDs and data attributes from being mistaken for the stage's.
   const root = useRef<ShadowRoot>(null);
   useLayoutEffect(() => {
     root.current ??= host.current!.attachShadow({ mode: "closed" });
-    svg.setAttribute("style", "display: block; width: 100%; height: 100%");
-    root.current.replaceChildren(svg);
-  }, [svg]);
-  return <span ref={host} inert data-photo={svg.ariaLabel} className={styles.photo} />;
+    photo.setAttribute("style", "display: block; width: 100%; height: 100%; object-fit: contain");
+    root.current.replaceChildren(photo);
+  }, [photo]);
+  return <span ref={host} inert data-photo={photo.ariaLabel} className={styles.photo} />;
 }

@@ -5,6 +5,9 @@ import { useIsChildTrack, useLessonPlayer } from "../scenes/use-lesson-player.ts
 import { Confetti } from "./Confetti.tsx";
 import { photoKey, takePhoto } from "./photos.ts";
 
+/** The canvas paints after React renders, so a photo is taken again after this many wall ms. */
+const RETAKE_DELAY = 300;
+
 interface WinProps {
   /** When the goal was reached, in simulated µs. */
   readonly at?: number;
@@ -18,7 +21,11 @@ export function Win({ at = 0 }: WinProps) {
   // The run plays on after a win, so the photo follows it. “Try again” rewinds the run before the win is cleared.
   useEffect(() => {
     const { id, scene } = player.state.getState();
-    if (run.time >= at) takePhoto(photoKey(id, scene, isChild));
+    if (run.time < at) return;
+    const key = photoKey(id, scene, isChild);
+    takePhoto(key);
+    const retake = setTimeout(() => takePhoto(key), RETAKE_DELAY);
+    return () => clearTimeout(retake);
   }, [player, isChild, run, at]);
   return (
     <>
