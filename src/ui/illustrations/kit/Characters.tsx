@@ -121,6 +121,7 @@ export function Machine(props: MachineProps) {
   const environment = useEnvironment();
   const status = environment.nodeOf(id)?.status;
   const isDown = props.isDown ?? status === "crashed";
+  const isStopped = isDown || status === "paused";
   const hue = isDown ? "gray" : (props.hue ?? (props.isLeader ? "orange" : "blue"));
   const [right, low, top] = [width / 2, height / 2, -height / 2];
   const middle = top + HEADER / 2;
@@ -161,7 +162,13 @@ export function Machine(props: MachineProps) {
           )}
         </g>
         {hasFace && (
-          <Head id={id} mood={isDown ? "asleep" : "happy"} x={-right - 4} y={top - 2} size={24} />
+          <Head
+            id={id}
+            mood={isStopped ? "asleep" : "happy"}
+            x={-right - 4}
+            y={top - 2}
+            size={24}
+          />
         )}
         <Text y={middle} text={id} hue={isDown ? "gray" : undefined} />
         <At y={HEADER / 2} opacity={isDown ? 0.55 : 1}>
@@ -169,9 +176,7 @@ export function Machine(props: MachineProps) {
         </At>
       </Clickable>
       {props.isLeader && !isDown && <Crown y={top - 8} size={26} />}
-      {(isDown || status === "paused") && (
-        <Mark kind={isDown ? "cross" : "waiting"} x={right} y={top} />
-      )}
+      {isStopped && <Mark kind={isDown ? "cross" : "waiting"} x={right} y={top} />}
       {environment.you === id && <Chip y={low + 9} text="You" hue="blue" look="solid" size={13} />}
     </At>
   );

@@ -122,6 +122,14 @@ export interface BubbleProps extends Words {
 const TAIL = 8;
 const TURNS = { above: 0, right: 90, below: 180, left: 270 };
 
+/** Returns how far a tail must lean to stay attached to a shifted bubble, along the rotated tail's x-axis. */
+function tailBase(side: keyof typeof TURNS, shift: number, width: number, height: number): number {
+  const length = side === "above" || side === "below" ? width : height;
+  const straight = Math.max(0, length / 2 - 13);
+  const lean = Math.sign(shift) * Math.max(0, Math.abs(shift) - straight);
+  return side === "above" || side === "right" ? lean : -lean;
+}
+
 /** Draws a speech bubble. */
 export function Bubble({ x = 0, y = 0, side = "above", shift = 0, ...words }: BubbleProps) {
   const block = useBlock(words);
@@ -133,6 +141,7 @@ export function Bubble({ x = 0, y = 0, side = "above", shift = 0, ...words }: Bu
     left: [-across, shift],
     right: [across, shift],
   }[side] as [number, number];
+  const base = tailBase(side, shift, width, height);
   const { hue } = words;
   const paint = hue
     ? { fill: tint(hue, 0.11), stroke: color(hue) }
@@ -142,8 +151,8 @@ export function Bubble({ x = 0, y = 0, side = "above", shift = 0, ...words }: Bu
       <g strokeWidth={1.8} style={paint}>
         <rect data-plate {...centered(width, height)} rx={9} transform={`translate(${dx} ${dy})`} />
         <g transform={`rotate(${TURNS[side]})`}>
-          <path d="M-7 -9.5 L0 0 L7 -9.5" stroke="none" />
-          <path d={`M-6 ${-TAIL} L0 0 L6 ${-TAIL}`} fill="none" />
+          <path d={`M${base - 7} -9.5 l1 1.5 L0 0 L${base + 6} ${-TAIL} l1 -1.5`} stroke="none" />
+          <path d={`M${base - 6} ${-TAIL} L0 0 L${base + 6} ${-TAIL}`} fill="none" />
         </g>
       </g>
       <Text {...words} x={dx} y={dy} />

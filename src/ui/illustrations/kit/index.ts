@@ -16,6 +16,7 @@ export {
   type Hue,
 } from "./colors.ts";
 export { useEnvironment, type Drawing, type PictureProps, type Traveler } from "./drawing.ts";
+export { ExampleTag } from "./ExampleTag.tsx";
 export { Explained } from "./Explained.tsx";
 export { Handle, Thumb } from "./Handle.tsx";
 export { Link } from "./Link.tsx";

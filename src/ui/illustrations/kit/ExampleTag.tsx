@@ -1,0 +1,12 @@
+import type { ComponentProps } from "react";
+import { Chip } from "./Text.tsx";
+
+interface ExampleTagProps extends Pick<ComponentProps<typeof Chip>, "x" | "y" | "size" | "anchor"> {
+  /** Puts the words on two lines. */
+  readonly isStacked?: boolean;
+}
+
+/** Marks a picture, or a part of one, that shows something that the run doesn't simulate. */
+export function ExampleTag({ isStacked = false, ...place }: ExampleTagProps) {
+  return <Chip {...place} text={`Example,${isStacked ? "\n" : " "}not this run`} look="solid" />;
+}
