@@ -56,7 +56,7 @@ test("titles, flags, hints, and the timeline each have their own room", async ({
     const pin = page.locator("main [class*=_pin_]").first();
     for (const screen of Object.values(SCREENS)) {
       await page.setViewportSize(screen);
-      await expect.poll(() => gapBetween(hint, pin)).toBeGreaterThan(-4);
+      await expect.poll(() => gapBetween(hint, pin)).toBeGreaterThan(0);
       await expect
         .poll(() => gapBetween(page.getByRole("timer"), reader.button("Rewind")))
         .toBeGreaterThanOrEqual(6);

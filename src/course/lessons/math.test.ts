@@ -31,6 +31,17 @@ it("replaces inline and display formulas with MathML and leaves other code alone
   expect(JSON.stringify(paragraph)).toContain('"<"');
 });
 
+it("keeps the punctuation after an inline formula on the formula's line", () => {
+  const tree = {
+    children: [element("code", ["language-math"], [text("n")]), text("), and so on.")],
+  };
+  rehypeMath()(tree as never);
+  expect(tree.children).toMatchObject([
+    { children: [{ tagName: "math" }, text("),")] },
+    text(" and so on."),
+  ]);
+});
+
 it("fails the build if a formula doesn't parse", () => {
   const broken = element("code", ["language-math"], [text(String.raw`\frac{1`)]);
   expect(() => rehypeMath()({ children: [broken] } as never)).toThrow(/frac/);

@@ -93,14 +93,26 @@ function typeset(code: Element, displayMode: boolean): Element {
   };
 }
 
+/** Moves the punctuation after a formula into its wrapper, because a line could otherwise break between the two. */
+function keepPunctuation(formula: Element, next: Node | undefined): void {
+  if (!next || !isText(next)) return;
+  const value = /^[.,;:?!)]+/.exec(next.value)?.[0];
+  if (value === undefined) return;
+  formula.children.push({ type: "text", value });
+  next.value = next.value.slice(value.length);
+}
+
 export function rehypeMath() {
   const walk = (parent: { children?: Node[] }): void => {
     parent.children?.forEach((node, at, siblings) => {
       // A display formula arrives as <pre><code>, so replace the whole <pre>.
       const inner = isElement(node) && node.tagName === "pre" ? node.children[0] : node;
       const kind = mathMode(inner);
-      if (kind && isElement(inner)) siblings[at] = typeset(inner, kind === "display");
-      else if ("children" in node) walk(node);
+      if (kind && isElement(inner)) {
+        const formula = typeset(inner, kind === "display");
+        if (kind === "inline") keepPunctuation(formula, siblings[at + 1]);
+        siblings[at] = formula;
+      } else if ("children" in node) walk(node);
     });
   };
   return walk;

@@ -83,10 +83,9 @@ function Targets({ player }: Props) {
         </p>
       )
     );
-  const isLowerBetter = scoring.gold < scoring.silver;
   const targets = [
     "Any score",
-    `${formatScore(scoring, scoring.silver)} or ${isLowerBetter ? "less" : "more"}`,
+    `${formatScore(scoring, scoring.silver)} or better`,
     formatScore(scoring, scoring.gold),
   ];
   return (
