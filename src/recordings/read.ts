@@ -218,7 +218,7 @@ function readFault(
   const [verb = "", who = "", ...rest] = text.split(/\s+/);
   if (!FAULTS.includes(verb)) throw new RecordingError(line, unknownWord("fault", verb, FAULTS));
   if (/[;\n]/.test(text))
-    throw new RecordingError(line, "an intervention must be a single script command");
+    throw new RecordingError(line, "an action must be a single script command");
   if (verb === "heal" && names.includes(who)) return { type: "heal", link: null };
   const others = nodes.filter((node) => node !== who).join(" ");
   const action = verb === "isolate" ? `partition ${who} ${rest.join(" ")} | ${others}` : text;

@@ -7,6 +7,7 @@ import type { Scenario } from "../sim/scenario.ts";
 import { USAGE } from "../sim/script.ts";
 import { searchRecords } from "../sdk/teaching/search-record.ts";
 import type { NodeRenderer, StyledChart } from "../sdk/view/view.ts";
+import { withDefaultLabels } from "../sdk/view/violation-labels.ts";
 import type { Chart, Manifest } from "./messages/manifest.ts";
 
 /** Builds the manifest, which holds the static facts that the page needs when it opens a scenario. */
@@ -32,7 +33,7 @@ export function manifestOf(scenario: LessonScenario): Manifest {
     ...(scenario.names && { names: scenario.names }),
     ...(scenario.childNames && { childNames: scenario.childNames }),
     ...(scenario.childFaces && { childFaces: scenario.childFaces }),
-    ...(scenario.violations && { violations: scenario.violations }),
+    violations: withDefaultLabels(scenario.violations),
     links: isLargeCluster(scenario.nodes) ? "all" : linksOf(scenario),
     ...(scenario.isSpareLink && { spareLinks: spareLinksOf(scenario) }),
     parameters: scenario.parameters,

@@ -26,6 +26,7 @@ import {
   type Section,
 } from "./markdown.ts";
 import { OPENING, parseOpening } from "./opening.ts";
+import { spreadAnswers } from "./spread-answers.ts";
 import {
   EXERCISE_PREFIX,
   parseBeatText,
@@ -79,7 +80,7 @@ export function childTrack(
     title: top.title,
     question: renderHtml(top.body),
     opening: parseOpening(required(named(OPENING), false), top.body, "child"),
-    scenes: told,
+    scenes: spreadAnswers(told),
     remember: renderHtml(required(named(REMEMBER), false).body),
     exam: [],
     lecture: null,

@@ -115,3 +115,13 @@ test("a lesson survives being saved as a file, also with Windows line endings", 
     }),
   );
 });
+
+test("a saved lesson may still hyphenate “halfway”", () => {
+  const [current, hyphenated] = ["halfway", "half-way"].map(
+    (word) =>
+      compileLesson(withFile(LESSON_FILE, TEXT.replace(/`to [^`]+`/, `\`to n1>n2 ${word}\``)))
+        .lesson,
+  );
+  expect(JSON.stringify(current)).toContain('"way":"halfway"');
+  expect(hyphenated).toEqual(current);
+});

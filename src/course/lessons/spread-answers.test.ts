@@ -17,3 +17,9 @@ test("one position isn't correct all through a lesson", () => {
   );
   expect(positions).toEqual([0, 0, 0, 1, 2, 0, 1, 2]);
 });
+
+test("questions that the child's story skips don't count", () => {
+  const skipped: Question = { ...question, skipped: true };
+  const scene: Pick<LessonScene, "parts"> = { parts: [skipped, skipped, skipped, question] };
+  expect(spreadAnswers([scene as LessonScene])).toEqual([scene]);
+});

@@ -17,6 +17,8 @@ export function spreadAnswers(scenes: readonly LessonScene[]): LessonScene[] {
   };
   return scenes.map((scene) => ({
     ...scene,
-    parts: scene.parts.map((part) => (part.type === "question" ? spread(part) : part)),
+    parts: scene.parts.map((part) =>
+      part.type === "question" && !part.skipped ? spread(part) : part,
+    ),
   }));
 }

@@ -51,11 +51,11 @@ export function parsePace(text: string, line: number): number {
   return pace;
 }
 
-const WAYS = ["leaves", "half-way", "arrives"] as const;
+const WAYS = ["leaves", "halfway", "arrives"] as const;
 
 /**
  * Parses the point at which a lesson step pauses playback, such as `1.4s`, `c1 returns`, `n5 becomes leader`, `n1>n2
- * half-way`, or `n1>n2 arrives write x`.
+ * halfway`, or `n1>n2 arrives write x`.
  */
 function stop(text: string, line: number): Stop {
   const at = parseDuration(text);
@@ -64,12 +64,13 @@ function stop(text: string, line: number): Stop {
   if (what === "returns" && rest.length === 0) return { returns: who };
   if (what === "becomes" && rest.length > 0) return { becomes: rest.join(" "), node: who };
   const [from = "", to = ""] = who.split(">");
-  const way = WAYS.find((name) => name === what);
+  // Lessons that instructors have already saved may use the hyphenated spelling.
+  const way = WAYS.find((name) => name === what.replace("half-way", "halfway"));
   if (way && from !== "" && to !== "")
     return { from, to, way, label: rest.length === 0 ? null : rest.join(" ") };
   throw new LessonError(
     line,
-    `“${text}” isn’t a stopping point; write a time (1.4s), c1 returns, n5 becomes leader, or n1>n2 leaves, half-way or arrives`,
+    `“${text}” isn’t a stopping point; write a time (1.4s), c1 returns, n5 becomes leader, or n1>n2 leaves, halfway, or arrives`,
   );
 }
 

@@ -1,5 +1,6 @@
 /** Checks that a lesson flags the violations that it plays through. */
 import { expect } from "vitest";
+import { withDefaultLabels } from "../../sdk/view/violation-labels.ts";
 import type { LessonScenario } from "#sdk";
 import type { Run } from "../../sim/run.ts";
 import { isFalse } from "../../sim/monitor.ts";
@@ -72,7 +73,7 @@ export function expectLabels(
 ): void {
   for (const flag of flags) {
     expect(monitors.map(({ id }) => id)).toContain(flag);
-    const labels = violations?.[flag];
+    const labels = withDefaultLabels(violations)[flag];
     expect(labels, `add “${flag}” to the \`violations\` of ${lesson}`).toBeDefined();
     expect(
       labels!.filter(({ length }) => length > MAX_LABEL_LENGTH),

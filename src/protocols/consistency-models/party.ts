@@ -52,7 +52,7 @@ export function pictureOf({ key = "x", value, pending = false }: StoredRow): Pho
     };
   if (isDay(value)) return { value, label: value, subject: "balloons", pending };
   // Any other value is a food, unless it's one of the album's photos.
-  const { subject } = photoOf({ key, value });
+  const { subject } = photoOf({ value });
   return { value, label: value, subject: subject === "landscape" ? "fruit" : subject, pending };
 }
 

@@ -222,11 +222,7 @@ const diskStyles = {
 /** Returns the disk's contents, which survive a crash. */
 function holdingsOf({ highest = 0, blocks = [], overwritten = [] }: Partial<DiskContext>) {
   return {
-    photos: blocks
-      .slice(-PHOTOS)
-      .flatMap((entry) =>
-        entry === null ? [] : { ...photoOf(entry), label: formatValue(entry.value) },
-      ),
+    photos: blocks.slice(-PHOTOS).flatMap((entry) => (entry === null ? [] : photoOf(entry))),
     cells: cellsOf(blocks, SHOWN, { overwritten }),
     fields: onDisk({
       "highest epoch": highest,

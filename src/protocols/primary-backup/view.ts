@@ -125,7 +125,6 @@ function photosOf(log: readonly Entry[], safe: number) {
   const first = Math.max(0, log.length - PHOTOS);
   return log.slice(first).map((entry, i) => ({
     ...photoOf(entry),
-    label: formatValue(entry.value),
     pending: first + i >= safe,
   }));
 }

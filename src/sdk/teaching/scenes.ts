@@ -207,7 +207,7 @@ export type Stop =
   | {
       readonly from: NodeId;
       readonly to: NodeId;
-      readonly way: "leaves" | "half-way" | "arrives";
+      readonly way: "leaves" | "halfway" | "arrives";
       /** If set, matches only messages whose label starts with this text. */
       readonly label: string | null;
     };

@@ -93,7 +93,7 @@ function messageTime(
       ({ type, message }) => message === sent.message && (type === "deliver" || type === "drop"),
     );
     const arrives = end?.time ?? Infinity;
-    const time = { leaves: sent.time, "half-way": (sent.time + arrives) / 2, arrives }[way];
+    const time = { leaves: sent.time, halfway: (sent.time + arrives) / 2, arrives }[way];
     if (time > after && time < Infinity) return Math.round(time);
   }
   return undefined;

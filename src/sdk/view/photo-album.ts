@@ -15,11 +15,10 @@ const SUBJECTS = new Map<string, Photo["subject"]>([
   ["Cake", "cake"],
 ]);
 
-/** Returns the photo for a write. A value without a picture of its own is a landscape, and only x goes unlabeled. */
-export function photoOf(write: { readonly key: string; readonly value: unknown }): Photo {
+/** Returns the photo for a write, labeled with its value. A value without a picture of its own is a landscape. */
+export function photoOf(write: { readonly value: unknown }): Photo {
   const value = formatValue(write.value);
-  const label = write.key === "x" ? value : `${write.key} ${value}`;
-  return { value, label, subject: SUBJECTS.get(value) ?? "landscape" };
+  return { value, label: value, subject: SUBJECTS.get(value) ?? "landscape" };
 }
 
 function requestOf({ f, key, value }: Operation): string {

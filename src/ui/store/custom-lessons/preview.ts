@@ -51,7 +51,7 @@ function within({ scenes }: SceneLesson, wanted: Position): Position {
 
 const visit = (hash: string): void => location.replace(hash);
 
-/** Hands the preview's controls to the editor. */
+/** Passes the preview's controls to the editor. */
 export function offerPreview(lab: Lab): void {
   const player = getLessonPlayer(lab);
   const isInLesson = (): boolean => {

@@ -6,7 +6,7 @@ import { openPort, type Port, type WorkerLike } from "../port.ts";
 /** How many results are kept. It's more than a lesson can have runs, so an edit simulates only the run that changed. */
 const KEPT = 120;
 /** How long one run may take before it counts as a problem, in wall ms. */
-const PATIENCE = 30_000;
+const TIMEOUT = 30_000;
 
 const ignore = (): void => undefined;
 
@@ -43,7 +43,7 @@ export class RunPlayer {
       const timer = setTimeout(() => {
         isSlow = true;
         port.close();
-      }, PATIENCE);
+      }, TIMEOUT);
       const run = await playRun((request) => port.request(request), script);
       clearTimeout(timer);
       return isSlow
