@@ -8,6 +8,7 @@ import { lab } from "./lab.ts";
 import { MANAGER, managerNode, SKILL } from "../../protocols/agents/manager.ts";
 import type { AgentCard } from "../../protocols/agents/messages.ts";
 import { pictures } from "../../protocols/agents/restaurant.ts";
+import { blackboards } from "../../protocols/agents/blackboard.ts";
 import { steps } from "../../protocols/agents/close-ups.ts";
 import { finalStates, flaws, tally } from "../../protocols/agents/metrics.ts";
 import { doneOnce, oneFinalState } from "../../protocols/agents/invariants.ts";
@@ -57,7 +58,7 @@ export const scenario = lesson({
   lab,
   rules,
   monitors: [doneOnce, oneFinalState, jobsEnd],
-  metrics: [tally, steps, flaws, finalStates, ...pictures],
+  metrics: [tally, steps, flaws, finalStates, ...pictures, ...blackboards],
   operations: ["delegate", "cancel"].map((f) => ({ f, label: f, arguments: [] })),
   timers: ["nextJob", "deadline", "timeout", ...Object.keys(DELAYS)],
   recovery: 10 * SECOND,

@@ -62,7 +62,13 @@ interface History {
 
 export interface Restaurant extends Omit<History, "awards" | "prices" | "completed"> {
   /** What the lower part of the picture shows. */
-  readonly detail: "none" | "states" | "menu" | "bill" | "race";
+  readonly detail: "none" | "states" | "menu" | "bill" | "race" | "disks";
+  /** The award on the manager's disk, with the task's number once she knows it. */
+  readonly contract: {
+    readonly job: number;
+    readonly agent: NodeId;
+    readonly number: string | null;
+  } | null;
   readonly contractors: readonly Contractor[];
   readonly reported: readonly TaskState[];
   /** The latest task's stored state and steps. */
@@ -94,6 +100,7 @@ function factsOf(
   isLab: boolean,
 ): Omit<Restaurant, "detail"> {
   const manager = managers.getContext(managers.one(world));
+  const saved = managers.one(world).disk as Partial<Manager>;
   const tasksOf = (id: NodeId) => agents.contextOrDisk(world.node(id)).tasks ?? [];
   // If two agents have the same job, the one that the manager is waiting for counts.
   const task = (
@@ -112,6 +119,9 @@ function factsOf(
   const first = step - (step % MAX_DISHES);
   return {
     ...history,
+    contract: saved.contractor
+      ? { job: saved.job!, agent: saved.contractor, number: saved.taskId?.slice(1) ?? null }
+      : null,
     reported: manager?.reported ?? [],
     state: task?.state ?? null,
     dishes: Array.from({ length: Math.min(MAX_DISHES, steps - first) }, (_none, i) => ({
@@ -162,7 +172,11 @@ const restaurantOf = (
     on: {
       call: (before, { data }) =>
         data.operation.f === "delegate" ? { ...before, ...NEW_JOB, job: data.op } : before,
-      crash: (before) => ({ ...before, isRecognized: false }),
+      crash: (before, { node }) => ({
+        ...before,
+        isRecognized: false,
+        heard: node === "c1" ? null : before.heard,
+      }),
       send: {
         CancelTask: (before, _, { time }) => ({ ...before, cancel: { from: time, to: null } }),
       },
@@ -258,6 +272,7 @@ export const pictures = [
   restaurantOf("menu", "c1’s menu", "menu"),
   restaurantOf("bill", "What does c1 owe?", "bill"),
   restaurantOf("bills", "What does c1 owe?", "bill", ["a1", "a2", "b1"]),
+  restaurantOf("disks", "What survives a crash?", "disks"),
   restaurantOf("race", "Which ending gets recorded first?", "race"),
   restaurantOf("free-play", "Who gets the job?", "menu", ["a1", "a2", "b1", "b2"], { isLab: true }),
   diners,

@@ -22,13 +22,14 @@ import {
 import { Agent, STATE_HUES } from "./parts/Agent.tsx";
 import { Bistro, Office } from "./parts/Buildings.tsx";
 import { Bill, Menu, States, totalOf } from "./parts/Details.tsx";
+import { Disks } from "./parts/Disks.tsx";
 import { Race } from "./parts/Race.tsx";
 import { reactionTo } from "./parts/reactions.ts";
 import { Workbench } from "./parts/Workbench.tsx";
 
 type Props = PictureProps<Restaurant>;
 
-const DETAILS = { none: null, states: States, menu: Menu, bill: Bill, race: Race };
+const DETAILS = { none: null, states: States, menu: Menu, bill: Bill, race: Race, disks: Disks };
 
 /** Draws the restaurant's front, and Alice with her timer and the last thing that she heard. */
 function Front({ facts, width, height, time, deciding, messages }: Props) {

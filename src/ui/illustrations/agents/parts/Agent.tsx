@@ -25,7 +25,12 @@ export const STATE_HUES: Readonly<Record<TaskState, Hue>> = {
   canceled: "purple",
   failed: "bad",
 };
-const HUES: Readonly<Record<string, Hue>> = { a1: "purple", a2: "cyan", b1: "orange", b2: "lime" };
+export const AGENT_HUES: Readonly<Record<string, Hue>> = {
+  a1: "purple",
+  a2: "cyan",
+  b1: "orange",
+  b2: "lime",
+};
 
 const FACES = {
   idle: "M-9 -14 v3 M9 -14 v3 M-5 -4 q5 3 10 0",
@@ -150,13 +155,13 @@ export function Agent({
           {isForChild ? (
             <Head id={id} y={-6} size={60} />
           ) : (
-            <Robot hue={HUES[id]!} face={isDown ? "crashed" : face} />
+            <Robot hue={AGENT_HUES[id]!} face={isDown ? "crashed" : face} />
           )}
         </At>
         <Chip
           y={size / 2 - 6}
           text={you === id ? `${id} (you)` : id}
-          hue={HUES[id]}
+          hue={AGENT_HUES[id]}
           look="solid"
           size={size > 60 ? 15 : 13}
         />
