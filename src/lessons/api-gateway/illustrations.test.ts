@@ -27,3 +27,23 @@ test.each([
 test("the lab has no picture with two gateways", () => {
   expect(figureOf(play(scenario, "set gateways 2", 1), "lobby")).toBeNull();
 });
+
+test("the comparison of buckets has Alice’s first four requests and the run’s rate", () => {
+  expect(figureOf(play(scenario, "5-bucket.txt", 42.1), "leaky")).toHaveProperty("facts", {
+    arrivals: [
+      { at: 1.1, isForwarded: true },
+      { at: 1.6, isForwarded: true },
+      { at: 2.1, isForwarded: true },
+      { at: 2.6, isForwarded: false },
+    ],
+    interval: 20,
+  });
+  expect(figureOf(play(scenario, "set limit 100; set workload off", 1), "leaky")).toHaveProperty(
+    "facts",
+    { arrivals: [], interval: 0.6 },
+  );
+});
+
+test("there is no comparison of buckets without a token bucket", () => {
+  expect(figureOf(play(scenario, "set limiter window", 1), "leaky")).toBeNull();
+});

@@ -13,7 +13,8 @@ import {
 import { API_KEYS, CANARY, ROUTES, STABLE } from "../../protocols/api-gateway/api.ts";
 import { appConfig, appNode, botNode } from "../../protocols/api-gateway/callers.ts";
 import { intruders, rejected, versions } from "../../protocols/api-gateway/close-ups.ts";
-import { aggregation, leakyBucket, lobby, theater } from "../../protocols/api-gateway/theater.ts";
+import { firstRequests } from "../../protocols/api-gateway/first-requests.ts";
+import { aggregation, lobby, theater } from "../../protocols/api-gateway/theater.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/api-gateway/text.ts";
 import { presets } from "./text.ts";
@@ -140,7 +141,6 @@ export const scenario = lesson({
       "Someone got in without a real card!",
     ],
     "within-limit": ["One client got too many requests in", "One guest asked too many questions!"],
-    "clients-served": ["A client waited too long", "Someone waited too long!"],
   },
   monitors: [onlyKnownClients, withinLimit, appsServed],
   metrics: [
@@ -151,7 +151,7 @@ export const scenario = lesson({
     rejected,
     theater,
     lobby,
-    leakyBucket,
+    firstRequests,
     aggregation,
   ],
   dashboard: ["allowance", "worst", "versions"],

@@ -209,13 +209,6 @@ export const lobby: VisualMetric<Notes> = {
   },
 };
 
-export const leakyBucket = figureMetric("leaky", (): Illustration<null> => ({
-  type: "illustration",
-  name: "api-gateway/leaky",
-  title: "What if four requests arrive together?",
-  facts: null,
-}));
-
 export const aggregation = figureMetric("aggregation", (): Illustration<null> => ({
   type: "illustration",
   name: "api-gateway/aggregation",

@@ -1,5 +1,15 @@
 /** This what-if shows a gateway that merges two services' responses into one for a phone's screen. */
-import { Arrow, At, EDGE, Emblem, Machine, Panel, SCENERY, Text } from "../kit/index.ts";
+import {
+  Arrow,
+  At,
+  ExampleTag,
+  EDGE,
+  Emblem,
+  Machine,
+  Panel,
+  SCENERY,
+  Text,
+} from "../kit/index.ts";
 import type { Drawing, PictureProps } from "../kit/index.ts";
 
 const SERVICES = [
@@ -28,6 +38,7 @@ function Picture({ width, height }: PictureProps<null>) {
           </g>
         ))}
       </At>
+      <ExampleTag x={10} y={20} anchor="start" size={13} />
     </>
   );
 }
@@ -35,6 +46,6 @@ function Picture({ width, height }: PictureProps<null>) {
 export default {
   sizes: [[360, 225]],
   describe: () =>
-    "A backend for frontend merges the responses from Tickets and Films, and sends the phone one response.",
+    "This is an example, not this run. A backend for frontend merges the responses from Tickets and Films, and sends the phone one response.",
   Picture,
 } satisfies Drawing<null>;

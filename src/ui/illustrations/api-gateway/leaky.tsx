@@ -1,7 +1,12 @@
-/** A what-if: when each request of one burst gets through a token bucket, and through a leaky bucket. */
+/**
+ * This picture shows when Alice's first requests got through the token bucket. The simulation has no leaky bucket, so the
+ * second row is marked as an example, and it's computed from the same arrivals and rate.
+ */
+import type { FirstRequests } from "../../../protocols/api-gateway/first-requests.ts";
 import {
   At,
   Chip,
+  ExampleTag,
   color,
   EDGE,
   Emblem,
@@ -13,8 +18,17 @@ import {
 } from "../kit/index.ts";
 import type { Drawing, PictureProps } from "../kit/index.ts";
 
-/** The burst is one request more than the bucket holds. */
-const [SIZE, BURST, INTERVAL] = [3, [0, 1, 2, 3], 20];
+const TICKS = [0, 1, 2, 3];
+
+const forwardedAt = ({ arrivals }: FirstRequests): number[] =>
+  arrivals.filter(({ isForwarded }) => isForwarded).map(({ at }) => at);
+
+/** Returns when a leaky bucket would release each request. */
+function releasedAt({ arrivals, interval }: FirstRequests): number[] {
+  const times: number[] = [];
+  for (const { at } of arrivals) times.push(Math.max(at, (times.at(-1) ?? -Infinity) + interval));
+  return times;
+}
 
 /** Draws a bucket that holds either tokens or waiting requests. */
 function Bucket({ isLeaky }: { readonly isLeaky: boolean }) {
@@ -34,30 +48,54 @@ function Bucket({ isLeaky }: { readonly isLeaky: boolean }) {
   );
 }
 
-function Picture({ width, height }: PictureProps<null>) {
-  const xOf = (i: number): number => 104 + (i * (width - 132)) / SIZE;
+function Picture({ facts, width, height }: PictureProps<FirstRequests>) {
+  const [forwarded, released] = [forwardedAt(facts), releasedAt(facts)];
+  const rejected = facts.arrivals.length - forwarded.length;
+  const end = Math.max(TICKS.length, ...released);
+  const step = Math.floor(end / (TICKS.length - 1));
+  const xOf = (seconds: number): number => 104 + (seconds / end) * (width - 132);
+  const rows = [
+    { text: "This run’s token bucket: a burst", times: forwarded, isLeaky: false },
+    { text: "Leaky bucket: a steady drip", times: released, isLeaky: true },
+  ];
   return (
     <>
       <rect width={width} height={height} rx={6} style={{ fill: SCENERY.wall }} />
-      {["Token bucket: a burst", "Leaky bucket: a steady drip"].map((text, row) => (
-        <At key={row} y={height / 2 + (row === 0 ? -16 : 78)}>
-          <At x={42} y={-26}>
-            <Bucket isLeaky={row === 1} />
+      <At y={height / 2 + 12}>
+        <rect
+          x={4}
+          width={width - 8}
+          height={height / 2 - 16}
+          rx={6}
+          strokeDasharray="4 3"
+          style={{ fill: SCENERY.paper, stroke: EDGE }}
+        />
+        <ExampleTag x={90} y={2} anchor="start" size={13} />
+      </At>
+      {rows.map(({ text, times, isLeaky }) => (
+        <At key={text} y={height / 2 + (isLeaky ? 82 : -24)}>
+          <At x={42} y={-24}>
+            <Bucket isLeaky={isLeaky} />
           </At>
-          <Text x={90} y={row === 0 ? -74 : -44} anchor="start" text={text} size={14} />
+          <Text x={90} y={isLeaky ? -42 : -74} anchor="start" text={text} size={14} />
           <path d={`M90 0 H${width - 12}`} strokeWidth={2} style={{ stroke: FAINT }} />
-          {BURST.map((i) => (
-            <g key={i}>
-              <Text x={xOf(i)} y={12} text={`${i * INTERVAL} s`} hue="gray" size={13} />
-              {(row === 1 || i < SIZE) && (
-                <At x={xOf(row * i)} y={row === 0 ? -12 - 19 * i : -12}>
-                  <Envelope size={24} hue={hueOf("alice")} />
-                </At>
-              )}
-            </g>
+          {TICKS.map((i) => (
+            <Text key={i} x={xOf(i * step)} y={12} text={`${i * step} s`} hue="gray" size={13} />
           ))}
-          {row === 0 && (
-            <Chip x={124} y={-48} anchor="start" text="The fourth gets a 429" hue="bad" size={13} />
+          {times.map((at, i) => (
+            <At key={i} x={xOf(at)} y={isLeaky ? -12 : -12 - 19 * i}>
+              <Envelope size={24} hue={hueOf("alice")} />
+            </At>
+          ))}
+          {!isLeaky && rejected > 0 && (
+            <Chip
+              x={134}
+              y={-48}
+              anchor="start"
+              text={`${rejected} rejected with a 429`}
+              hue="bad"
+              size={13}
+            />
           )}
         </At>
       ))}
@@ -67,7 +105,7 @@ function Picture({ width, height }: PictureProps<null>) {
 
 export default {
   sizes: [[360, 225]],
-  describe: () =>
-    `A token bucket passes ${SIZE} requests immediately and rejects the next. A leaky bucket passes one every ${INTERVAL} seconds.`,
+  describe: ({ facts }) =>
+    `The token bucket passed ${forwardedAt(facts).length} of Alice’s first ${facts.arrivals.length} requests. The leaky bucket is an example, not this run. It would pass one every ${facts.interval} seconds.`,
   Picture,
-} satisfies Drawing<null>;
+} satisfies Drawing<FirstRequests>;
