@@ -88,9 +88,9 @@ export const lab: LabGuide = {
     {
       done: "traitor",
       text: {
-        five: "Use “Heal all.” Right-click the captain and pick “splits the army.” Do the friends stay together?",
+        five: "Use “Heal all.” Right-click the captain and pick “alternates its story.” Do the friends stay together?",
         student:
-          "Use “Heal all,” right-click the commander, and choose “splits the army.” Do the lieutenants still agree?",
+          "Use “Heal all,” right-click the commander, and choose “alternates its story.” Do the lieutenants still agree?",
       },
     },
     {

@@ -40,7 +40,7 @@ export const byzantineBehaviors: readonly ByzantineBehavior[] = [
   },
   {
     id: "splits",
-    label: "splits the army",
+    label: "alternates its story",
     help: "Says “attack” to every other lieutenant, starting with the first, and “retreat” to the rest.",
     kinds: GENERALS,
     says: rewritePlan((_, to) => (isOdd(to) ? "attack" : "retreat")),
