@@ -171,7 +171,6 @@ export const scenario = lesson({
     "bounded-l": ["A timestamp strayed from the wall clocks", "A note’s time was way off!"],
     "bounded-c": ["A counter didn’t follow from earlier events", "The counting went wrong!"],
     eventual: ["The replicas didn’t converge in time", "The signs didn’t match in time!"],
-    "clients-served": ["A client waited too long", "Someone waited too long!"],
   },
   monitors: [
     assuming(invariants.noLostUpdate, disksSurvive),

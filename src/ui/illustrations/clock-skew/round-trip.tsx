@@ -5,6 +5,7 @@ import {
   At,
   Bubble,
   Chip,
+  ExampleTag,
   color,
   Emblem,
   FAINT,
@@ -124,6 +125,7 @@ function Picture(props: Props) {
           </At>
         </>
       )}
+      <ExampleTag x={width - 8} y={2 * size} anchor="end" size={size} isStacked />
     </>
   );
 }
@@ -134,6 +136,6 @@ export default {
     [370, 330],
   ],
   describe: ({ facts }) =>
-    `The server answers ${readout(facts.answered)}. Adding half the round trip, ${readout(halfOf(facts))}, gives ${readout(facts.answered + halfOf(facts))}.`,
+    `This is an example, not this run. The server answers ${readout(facts.answered)}. Adding half the round trip, ${readout(halfOf(facts))}, gives ${readout(facts.answered + halfOf(facts))}.`,
   Picture,
 } satisfies Drawing<RoundTrip>;
