@@ -90,3 +90,28 @@ test("a new transaction doesn’t inherit the reads of one whose rollback was lo
     facts: { doctors: [{ reads: [{ patients: 5 }] }, {}] },
   });
 });
+
+test.each([
+  [1.15, ["ann"], [null, null]],
+  [1.32, ["ann", "bob"], ["bob", null]],
+  [1.44, ["ann", "bob"], ["bob", "ann"]],
+])("readers would share their locks and block writers at %f s", (seconds, readers, blockers) => {
+  expect(figureAt("8-pivot", seconds, "locks")).toMatchObject({
+    facts: blockers.map((waitsFor) => ({ readers, waitsFor })),
+  });
+});
+
+test("a job lasts from its first request to its last response, and a retry is a new job", () => {
+  const jobs = [
+    { by: "ann", task: "sign-off", from: 1_000_000, to: 1_600_000, isAborted: false },
+    { by: "bob", from: 1_120_000, to: 1_720_000, isAborted: true },
+    { by: "bob", to: null },
+  ];
+  expect(figureAt("8-pivot", 2, "shift")).toMatchObject({ facts: { jobs } });
+});
+
+test("the job that caused an anomaly names it", () => {
+  expect(figureAt("6-write-skew", 2, "shift")).toMatchObject({
+    facts: { jobs: [{ by: "ann" }, { by: "bob", anomaly: "write skew" }] },
+  });
+});

@@ -28,9 +28,11 @@ import { legend, renderers } from "../../protocols/isolation/view.ts";
 import {
   hallway,
   labWard,
+  locks,
   plainWard,
   precedence,
   schedule,
+  shift,
   ward,
 } from "../../protocols/isolation/ward.ts";
 
@@ -93,7 +95,6 @@ export const scenario = lesson({
     "snapshot-isolation": ["Snapshot isolation was violated", "The list didn’t hold still!"],
     serializable: ["No serial order fits (not serializable)", "That wasn’t like taking turns!"],
     "somebody-on-call": ["No one was left on call", "Waffles was left alone!"],
-    "clients-served": ["A client waited too long", "Someone waited too long!"],
   },
   monitors,
   metrics: [
@@ -105,6 +106,8 @@ export const scenario = lesson({
     hallway,
     labWard,
     precedence,
+    locks,
+    shift,
     levels,
     nights,
   ],

@@ -12,6 +12,8 @@ import {
 import type { Database } from "./database.ts";
 import type { Doctor } from "./doctor.ts";
 import { followHistory, NO_HISTORY, type History } from "./history.ts";
+import { followJobs, type Job } from "./jobs.ts";
+import { locksOf, type RowLocks } from "./locks.ts";
 import { DOCTORS, hasDocuments, ICU, INITIAL, isAtLeast, isRepeatableRead } from "./settings.ts";
 import { misses, running, valuesOf, type Values } from "./store.ts";
 import { describeRead, describeWrite, parameters, type logEvents } from "./text.ts";
@@ -60,10 +62,13 @@ export interface Ward {
   readonly showsAll?: true;
   /** The average network delay, if the picture shows it as the distance to the database. */
   readonly delay?: Micros;
+  /** The latest transactions, if the picture shows them on a time axis instead of the steps. */
+  readonly jobs?: readonly Job[];
 }
 
 interface Seen extends Pick<Ward, "table" | "admitted" | "firstToAdmit" | "steps"> {
   readonly attempts: Readonly<Record<NodeId, Attempt>>;
+  readonly jobs: readonly Job[];
   readonly history: History;
   readonly event: EventId | null;
 }
@@ -180,7 +185,20 @@ function factsOf(seen: Seen, world: World, showsGraph: boolean): Ward {
   };
 }
 
-const wardOf = (id: string, draw: (seen: Seen, world: World) => Illustration<Ward> | null) =>
+/** Names a new anomaly on the latest step or job of the doctor who caused it. */
+function withAnomaly<T extends Step | Job>(
+  items: readonly T[],
+  found: History["newest"],
+): readonly T[] {
+  if (!found) return items;
+  const last = items.findLast(({ by }) => by === found.nodes[0]);
+  return items.map((item) => (item === last ? { ...item, anomaly: found.name } : item));
+}
+
+const wardOf = (
+  id: string,
+  draw: (seen: Seen, world: World) => Illustration<Ward | readonly RowLocks[]> | null,
+) =>
   defineChecks<typeof logEvents>().defineMetric<Seen>({
     id,
     start: () => ({
@@ -189,6 +207,7 @@ const wardOf = (id: string, draw: (seen: Seen, world: World) => Illustration<War
       firstToAdmit: null,
       steps: [],
       attempts: {},
+      jobs: [],
       history: NO_HISTORY,
       event: null,
     }),
@@ -230,11 +249,9 @@ const wardOf = (id: string, draw: (seen: Seen, world: World) => Illustration<War
     step(seen, step, world) {
       const history = followHistory(seen.history, step, world);
       const found = history.newest === seen.history.newest ? null : history.newest;
-      const last = seen.steps.findLast(({ by }) => by === found?.nodes[0]);
-      const steps = seen.steps.map((old) =>
-        old === last ? { ...old, anomaly: found!.name } : old,
-      );
-      return { ...seen, steps, history, event: world.lastEvent };
+      const steps = withAnomaly(seen.steps, found);
+      const jobs = followJobs(withAnomaly(seen.jobs, found), world);
+      return { ...seen, steps, jobs, history, event: world.lastEvent };
     },
     read: () => [],
     figure: draw,
@@ -281,4 +298,16 @@ export const schedule = wardOf("schedule", (seen, world) => ({
   name: "isolation/schedule",
   title: "Schedule",
   facts: factsOf(seen, world, false),
+}));
+
+export const shift = wardOf("shift", (seen, world) => {
+  const facts: Ward = { ...factsOf(seen, world, false), jobs: seen.jobs };
+  return { type: "illustration", name: "isolation/ward", title: facts.level, facts };
+});
+
+export const locks = wardOf("locks", (seen, world) => ({
+  type: "illustration",
+  name: "isolation/locks",
+  title: "If the database used locks",
+  facts: locksOf(factsOf(seen, world, false).doctors),
 }));

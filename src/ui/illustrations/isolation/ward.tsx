@@ -27,6 +27,7 @@ import { Clipboard, rowsIn, Sticky, Whiteboard, wordsFor } from "./parts/Papers.
 import { knownTo, reactionOf } from "./parts/reactions.ts";
 import { Request, useIsRuling } from "./parts/Request.tsx";
 import { HUES, Schedule } from "./parts/Schedule.tsx";
+import { Timetable } from "./parts/Timetable.tsx";
 
 type Props = PictureProps<Ward>;
 
@@ -420,7 +421,17 @@ function Picture(props: Props) {
             {!isStrip && <Arrivals facts={facts} width={width} />}
           </At>
           <At y={desk}>
-            <Schedule facts={facts} width={width} height={height - desk} />
+            {facts.jobs ? (
+              <Timetable
+                doctors={facts.doctors}
+                jobs={facts.jobs}
+                time={props.time}
+                width={width}
+                height={height - desk}
+              />
+            ) : (
+              <Schedule facts={facts} width={width} height={height - desk} />
+            )}
           </At>
         </>
       )}

@@ -1,0 +1,36 @@
+/** Tracks when each doctor's transactions begin and end, so that a picture can show which ones overlap. */
+import { nodeSelectors, type Micros, type NodeId, type World } from "#sdk";
+import type { Doctor } from "./doctor.ts";
+
+/** One transaction, from the doctor's first request to the database's last response. A retry is a new job. */
+export interface Job {
+  readonly by: NodeId;
+  readonly number: number;
+  readonly task: string;
+  readonly from: Micros;
+  /** The end is null while the job is running. */
+  readonly to: Micros | null;
+  readonly isAborted?: boolean;
+  readonly anomaly?: string;
+}
+
+const clients = nodeSelectors<Doctor>("client");
+const MAX_JOBS = 10;
+
+/** Ends the jobs that are no longer running, and adds the ones that just began. */
+export function followJobs(before: readonly Job[], world: World): readonly Job[] {
+  let jobs = before;
+  for (const node of clients.all(world)) {
+    const by = node.spec.id;
+    const doctor = node.stateName === "busy" ? clients.getContext(node) : null;
+    const open = jobs.find((job) => job.by === by && job.to === null);
+    if (open?.number === doctor?.number) continue;
+    const end = { to: world.time, isAborted: node.stateName === "waiting" };
+    jobs = jobs.map((job) => (job === open ? { ...job, ...end } : job));
+    if (doctor)
+      jobs = jobs
+        .concat({ by, number: doctor.number, task: doctor.task, from: world.time, to: null })
+        .slice(-MAX_JOBS);
+  }
+  return jobs;
+}

@@ -1,0 +1,146 @@
+/** The two on-call rows with the padlocks that two-phase locking would put on them, and the writes that would wait. */
+import type { RowLocks } from "../../../protocols/isolation/locks.ts";
+import {
+  Arrow,
+  At,
+  Chip,
+  color,
+  EDGE,
+  Mark,
+  Person,
+  SCENERY,
+  SURFACE,
+  Text,
+  tint,
+  type Drawing,
+  type Hue,
+  type PictureProps,
+} from "../kit/index.ts";
+import { HUES } from "./parts/Schedule.tsx";
+
+type Rows = readonly RowLocks[];
+
+const WIDE = { person: 116, card: 250, tall: 160, font: 20 };
+const NARROW = { person: 56, card: 136, tall: 116, font: 13 };
+
+/** Draws a padlock with its holder's name, in proportion to the font size. */
+function Padlock({
+  holder,
+  hue,
+  font,
+}: {
+  readonly holder: string;
+  readonly hue: Hue;
+  readonly font: number;
+}) {
+  return (
+    <>
+      <At scale={font / 13}>
+        <g style={{ stroke: color(hue) }}>
+          <path d="M-11 -14 v-6 a11 11 0 0 1 22 0 v6" strokeWidth={4} style={{ fill: "none" }} />
+          <rect
+            x={-20}
+            y={-14}
+            width={40}
+            height={28}
+            rx={6}
+            strokeWidth={2}
+            style={{ fill: tint(hue, 0.3) }}
+          />
+        </g>
+      </At>
+      <Text text={holder} size={font} />
+      <Text y={1.8 * font} text="read lock" hue={hue} size={Math.max(13, font - 4)} />
+    </>
+  );
+}
+
+function Picture({ facts: rows, width, height }: PictureProps<Rows>) {
+  const { person, card, tall, font } = width < 500 ? NARROW : WIDE;
+  const isDeadlock = rows.every(({ waitsFor }) => waitsFor !== null);
+  const edge = width / 2 - 0.6 * person;
+  return (
+    <>
+      <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
+      {rows.map(({ id, readers, waitsFor }, side) => {
+        const sign = side === 0 ? -1 : 1;
+        const [from, to] = [sign * (edge - 0.45 * person), sign * (card / 2 + font)];
+        return (
+          <At key={id} x={width / 2} y={(0.5 + 0.275 * sign) * height}>
+            <rect
+              x={-card / 2}
+              y={-tall / 2}
+              width={card}
+              height={tall}
+              rx={10}
+              strokeWidth={2}
+              style={{ fill: SURFACE, stroke: EDGE }}
+            />
+            <Text y={1.2 * font - tall / 2} text={`${id}’s row: on call`} size={font + 1} />
+            {rows.map(
+              ({ id: holder }, i) =>
+                readers.includes(holder) && (
+                  <At key={holder} x={(i - 0.5) * 0.47 * card} y={0.13 * tall}>
+                    <Padlock holder={holder} hue={HUES[i]!} font={font} />
+                  </At>
+                ),
+            )}
+            <At x={sign * edge}>
+              <Person
+                id={id}
+                size={person}
+                shirt={HUES[side]}
+                mood={waitsFor ? "worried" : "neutral"}
+              />
+              <Chip y={person / 2 + 6} text={id} hue={HUES[side]} look="solid" size={font} />
+            </At>
+            {waitsFor && (
+              <>
+                <Arrow from={[from, 0]} to={[to, 0]} hue={HUES[side]} width={font / 4} />
+                <Mark kind="waiting" x={(sign * card) / 2} size={1.6 * font} />
+                <Text
+                  x={(from + to) / 2}
+                  y={-1.3 * font}
+                  text="write"
+                  hue={HUES[side]}
+                  size={font}
+                />
+                <Chip
+                  x={(-sign * (width + card)) / 4}
+                  text={`${id} waits for\n${waitsFor}’s lock`}
+                  hue="warning"
+                  size={font}
+                />
+              </>
+            )}
+          </At>
+        );
+      })}
+      {isDeadlock && (
+        <Chip
+          x={width / 2}
+          y={height / 2}
+          text="Deadlock: one must abort"
+          hue="warning"
+          look="solid"
+          size={font + 2}
+        />
+      )}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: ({ facts }) =>
+    facts
+      .map(
+        ({ id, readers, waitsFor }) =>
+          `Read locks on ${id}’s row: ${readers.join(" and ") || "none"}.${waitsFor ? ` ${id}’s write waits for ${waitsFor}.` : ""}`,
+      )
+      .join(" "),
+  Picture,
+} satisfies Drawing<Rows>;
