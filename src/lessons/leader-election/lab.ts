@@ -40,9 +40,9 @@ export const lab: LabGuide = {
       text: {
         five: "A friend who can’t hear anyone taller says, “I’m the captain!” With a wall in between, each side gets its own captain.",
         student:
-          "A node that gets no response from any higher node declares itself the leader. It doesn’t need a majority, so each side of a [partition](term:partition) elects its own. That’s split brain. The guarantees can still hold, because they cover each side separately.",
+          "A node that gets no response from any higher node declares itself the leader. It doesn’t need a majority, so each side of a [partition](term:partition) elects its own. That’s split brain. The algorithm guarantees only one leader per side.",
         expert:
-          "A partition breaks the synchronous model, so a timeout no longer proves a crash. The lab checks for one leader per connected group; one leader overall would take a majority.",
+          "A partition breaks the synchronous model, so a timeout no longer proves a crash. The algorithm guarantees one leader per connected group; one leader overall would take a majority.",
       },
     },
     {

@@ -17,7 +17,11 @@ import counterexamples from "./counterexamples.json" with { type: "json" };
 import { ELECTOR, type ElectionConfig } from "../../protocols/leader-election/state.ts";
 import { eitherAlgorithm, towers, track } from "../../protocols/leader-election/pictures.ts";
 import { cost, leaders } from "../../protocols/leader-election/metrics.ts";
-import { oneLeader, highestWins } from "../../protocols/leader-election/invariants.ts";
+import {
+  noSplitBrain,
+  oneLeader,
+  highestWins,
+} from "../../protocols/leader-election/invariants.ts";
 import { ring } from "../../protocols/leader-election/ring.ts";
 import { legend, renderer } from "../../protocols/leader-election/view.ts";
 import { presets } from "./text.ts";
@@ -84,6 +88,7 @@ const START = { algorithm: "bully", nodes: "6", seats: "mixed" };
 
 export const scenario = lesson({
   id: "leader-election",
+  version: 2,
   emblems: Object.fromEntries(
     Object.entries(ANIMALS).map(([id, name]) => [id, name.toLowerCase()]),
   ),
@@ -96,10 +101,11 @@ export const scenario = lesson({
       ? `${nodes} bullies start with too many messages to watch; choose at most ${MAX_BULLIES} nodes, or the ring`
       : null,
   rules,
-  monitors: [highestWins, oneLeader],
+  monitors: [highestWins, oneLeader, noSplitBrain],
   violations: {
     "strongest-wins": ["A lower ID won (safety violated)", "A shorter friend became captain!"],
     "one-leader": ["The nodes didn’t agree on one leader", "The friends didn’t pick one captain!"],
+    "no-split-brain": ["Multiple leaders (safety violated)", "Too many captains!"],
   },
   metrics: [cost, leaders, ...towers, track, eitherAlgorithm],
   presets,

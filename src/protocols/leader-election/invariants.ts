@@ -218,3 +218,33 @@ export const oneLeader = defineMonitor<Leadership>({
   },
   check: ({ result }) => result,
 });
+
+// ── At most one leader overall ────────────────────────────────────────────────────────────────────────────────────────
+
+/** Returns the running nodes that act as the leader. */
+export const leadersIn = ({ nodes }: World): NodeId[] =>
+  nodes
+    .filter(({ status, stateName }) => status !== "crashed" && stateName === "leader")
+    .map(({ spec }) => spec.id);
+
+/** The bully algorithm doesn't guarantee this property, because even a restart briefly leaves two leaders. */
+export const noSplitBrain = defineMonitor<CheckResult>({
+  id: "no-split-brain",
+  title: "At most one node leads at a time",
+  eli5: "The whole team never has two captains at the same time.",
+  source: "Garcia-Molina 1982; Chang & Roberts 1979",
+  guaranteed: ({ parameters }) => parameters["algorithm"] === "ring",
+  start: () => HOLDS,
+  step(result, step, world) {
+    const nodes = leadersIn(world);
+    if (nodes.length < 2) return HOLDS;
+    if (result.nodes?.join() === nodes.join()) return result;
+    return violated({
+      eli5: `There’s more than one captain: ${nodes.join(", ")}.`,
+      expert: `More than one node acts as the leader: ${nodes.join(", ")}.`,
+      nodes,
+      events: [firstEventId(step)],
+    }).result;
+  },
+  check: (result) => result,
+});

@@ -24,7 +24,7 @@ import {
 } from "#sdk";
 import type { ElectionMessage } from "./messages.ts";
 import { OK_SILENCES, SWALLOW_SMALLER } from "./state.ts";
-import { isRing, maxDelayIn } from "./invariants.ts";
+import { isRing, leadersIn, maxDelayIn } from "./invariants.ts";
 import type { logEvents } from "./text.ts";
 
 interface Count {
@@ -203,12 +203,6 @@ export const cost = counting({
     });
   },
 });
-
-/** Returns the running nodes that act as the leader. */
-const leadersIn = ({ nodes }: World): NodeId[] =>
-  nodes
-    .filter(({ status, stateName }) => status !== "crashed" && stateName === "leader")
-    .map(({ spec }) => spec.id);
 
 /** Counts the nodes that act as the leader. */
 export const leaders = currentMetric("leaders", (world) => [
