@@ -116,7 +116,6 @@ export const scenario = lesson({
     ],
     answered: ["A lost request wasn’t resent", "An order was lost!"],
     "no-phantoms": ["A lost request was still counted", "The waiter counted a lost order!"],
-    "clients-served": ["A client waited too long", "Someone waited too long!"],
   },
   monitors: [...balancingInvariants, requestsServed(TIMES)],
   metrics: [

@@ -3,6 +3,7 @@ import {
   Arrow,
   At,
   Bubble,
+  ExampleTag,
   EDGE,
   FAINT,
   SCENERY,
@@ -23,15 +24,15 @@ const QUEUES = [
 
 function Picture({ width, height }: PictureProps<null>) {
   const [size, text, step] = width > 500 ? [76, 17, 46] : [44, 13, 21];
-  const row = (height - 44) / QUEUES.length;
+  const row = (height - 66) / QUEUES.length;
   const [usherX, signX, serverX] = [0.12 * width, 0.37 * width, width - 1.2 * size];
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
-      <Text x={signX} y={21} text="Stale count" size={text} />
-      <Text x={0.72 * width} y={21} text="The line right now" size={text} />
+      <Text x={signX} y={47} text="Stale count" size={text} />
+      <Text x={0.72 * width} y={47} text="The line right now" size={text} />
       {QUEUES.map(({ id, count, line }, i) => (
-        <At key={id} y={36 + (i + 0.5) * row}>
+        <At key={id} y={60 + (i + 0.5) * row}>
           <rect
             x={signX}
             y={3 - row / 2}
@@ -72,6 +73,7 @@ function Picture({ width, height }: PictureProps<null>) {
           </At>
         </At>
       ))}
+      <ExampleTag x={width / 2} y={18} size={text} />
     </>
   );
 }
@@ -82,6 +84,6 @@ export default {
     [370, 330],
   ],
   describe: () =>
-    "Three balancers see a stale count of 0 for s2. They all pick it, so its line is the longest.",
+    "This is an example, not this run. Three balancers see a stale count of 0 for s2. They all pick it, so its line is the longest.",
   Picture,
 } satisfies Drawing<null>;

@@ -3,6 +3,7 @@ import {
   At,
   Bubble,
   Chip,
+  ExampleTag,
   EDGE,
   FAINT,
   SCENERY,
@@ -74,6 +75,7 @@ function Picture({ width, height }: PictureProps<null>) {
           </At>
         </At>
       ))}
+      <ExampleTag x={width / 2} y={0.19 * height} size={width > 500 ? 17 : 13} />
     </>
   );
 }
@@ -83,6 +85,7 @@ export default {
     [720, 450],
     [370, 330],
   ],
-  describe: () => "A layer 4 balancer sees only the address. A layer 7 balancer reads the request.",
+  describe: () =>
+    "This is an example, not this run. A layer 4 balancer sees only the address. A layer 7 balancer reads the request.",
   Picture,
 } satisfies Drawing<null>;
