@@ -4,14 +4,21 @@ import { figureOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
 test.each([
-  ["8-you-are-the-shop", 7.52, "store", { lateCharges: 4 }],
+  ["9-you-are-the-shop", 7.52, "store", { lateCharges: 4 }],
   ["8-bus", 100, "downtime", { pay: 1, bus: 0.9, both: 0.9 }],
+  ["8-bus", 10_000, "hours", { bus: 0.999 }],
+  ["8-bus", 5, "roads", { recent: [{ result: "served" }, { result: "failed" }] }],
   ["2-fallback", 2.5, "store", { recent: [{ serial: 1, result: "fallback" }] }],
   ["3-cascade", 30.65, "store", { orders: 89, failedOrders: 56 }],
   ["5-oldest-first", 220, "line", { length: 269, gone: 143, lately: { served: 0 } }],
   ["6-newest-first", 220, "line", { length: 269, newestFirst: true, rates: [11, 10] }],
 ])("%s at %d s: the picture “%s” has the right facts", (run, time, id, facts) => {
   expect(figureOf(play(scenario, `${run}.txt`, time), id)).toMatchObject({ facts });
+});
+
+test("the traffic picture remembers 30 requests", () => {
+  const run = play(scenario, "3-cascade.txt", 30.65);
+  expect(figureOf(run, "traffic")).toHaveProperty("facts.recent.length", 30);
 });
 
 test("the lab’s picture forgets failures once orders succeed again", () => {

@@ -13,10 +13,12 @@ import {
   littlesLaw,
   monolith,
   paymentLine,
+  roads,
   scoredStore,
   store,
   storeNow,
   threadPool,
+  traffic,
 } from "../../protocols/microservices/pictures.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/microservices/text.ts";
@@ -24,6 +26,7 @@ import { presets } from "./text.ts";
 import { lab } from "./lab.ts";
 import {
   availability,
+  busHours,
   downtime,
   goodput,
   outcomes,
@@ -99,7 +102,6 @@ export const scenario = lesson({
     "checkout-goodput": ["Most orders failed for a while", "Most kids missed lunch!"],
     "bounded-backlog": ["A queue grew too long", "The line got too long!"],
     "fresh-before-expired": ["An expired request was served first", "An old ticket went first!"],
-    "clients-served": ["A client waited too long", "Someone waited too long!"],
   },
   monitors: [checkoutSurvives, boundedBacklog, freshBeforeExpired, keepsGoodput, customersServed],
   metrics: [
@@ -114,6 +116,9 @@ export const scenario = lesson({
     storeNow,
     threadPool,
     scoredStore,
+    traffic,
+    roads,
+    busHours,
   ],
   // Calls use TCP, which never delivers a message twice.
   faults: { ...DEFAULT_FAULTS, stall: true, duplication: 0 },

@@ -296,18 +296,31 @@ export const availability = defineMetric<Downtime>({
 /** The fractions of the time that Payments, the bus, and both of them were up. */
 export type Uptime = Readonly<Record<"pay" | "bus" | "both", number>>;
 
-export const downtime: typeof availability = {
+/** Returns a metric that supplies the measured uptimes to a drawing. */
+const uptimePicture = (
+  id: string,
+  drawing: Pick<Illustration, "name" | "title">,
+): typeof availability => ({
   ...availability,
-  id: "downtime",
+  id,
   figure(before, world): Illustration<Uptime> | null {
     if (!hasBus(world)) return null;
     const { pay, bus, either } = upTo(before, world.time);
     const up = (lost: Micros) => 1 - lost / Math.max(1, world.time);
     return {
       type: "illustration",
-      name: "microservices/downtime",
-      title: "Where does the downtime come from?",
+      ...drawing,
       facts: { pay: up(pay), bus: up(bus), both: up(either) },
     };
   },
-};
+});
+
+export const busHours = uptimePicture("hours", {
+  name: "microservices/hours",
+  title: "1,000 hours in the life of the Bus",
+});
+
+export const downtime = uptimePicture("downtime", {
+  name: "microservices/downtime",
+  title: "Where does the downtime come from?",
+});

@@ -25,7 +25,9 @@ import type { logEvents } from "./text.ts";
 const { defineMetric } = defineChecks<typeof logEvents, ShopMessage>();
 
 /** The most threads, queued calls, and finished requests that the pictures show. */
-const [MAX_THREADS, MAX_QUEUED, MAX_ENDED] = [16, 8, 10];
+const [MAX_THREADS, MAX_QUEUED, MAX_ENDED] = [16, 8, 30];
+/** The lab counts the orders among this many of the latest requests. */
+const LAB_ENDED = 10;
 /** The line's picture counts the orders that ended within this time. */
 const LATELY = 10 * SECOND;
 const SERVICES = ["stock", "pay", "recs"] as const;
@@ -67,7 +69,6 @@ export interface Store extends Omit<Visits, "pool" | "lately"> {
   /** The most threads that may wait for recommendations, or null without a bulkhead. */
   readonly bulkhead: number | null;
   readonly stalls: readonly Stall[];
-  readonly hasBus: boolean;
   /** Whether to show the links and the bulkhead's use. In the lab, `orders` counts only the recent ones. */
   readonly isLab: boolean;
   /** Whether to count the failed page views, which are the final challenge's score. */
@@ -166,7 +167,6 @@ function drawStore(
       stalls,
       timeout: timeoutOf(settings),
       bulkhead: settings.rules[BULKHEAD] ? bulkheadOf(settings) : null,
-      hasBus: hasBus(world),
       isLab,
       isScored,
     },
@@ -184,10 +184,26 @@ export const threadPool = following("pool", (visits, world) => ({
   name: "microservices/pool",
 }));
 
+export const traffic = following("traffic", (visits, world) => ({
+  ...drawStore(visits, world),
+  name: "microservices/traffic",
+  title: "Who gets turned away?",
+}));
+
+export const roads = following("roads", (visits, world) =>
+  hasBus(world)
+    ? {
+        ...drawStore(visits, world),
+        name: "microservices/roads",
+        title: "All roads lead to the Bus",
+      }
+    : null,
+);
+
 /** The lab's store. It counts only the latest customers, and it has no room for a large pool or the bus's links. */
 export const storeNow = following("store-now", (visits, world) => {
   if (threadsOf(world.settings) > MAX_THREADS || hasBus(world)) return null;
-  const orders = visits.recent.filter(({ isOrder }) => isOrder);
+  const orders = visits.recent.slice(-LAB_ENDED).filter(({ isOrder }) => isOrder);
   const failedOrders = orders.filter(({ result }) => result !== "served").length;
   return drawStore({ ...visits, orders: orders.length, failedOrders }, world, { isLab: true });
 });

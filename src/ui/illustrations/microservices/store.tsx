@@ -8,9 +8,7 @@ import {
   Envelope,
   Clickable,
   color,
-  Emblem,
   Link,
-  Mark,
   Text,
   useEnvironment,
   type Drawing,
@@ -25,7 +23,7 @@ import { Stall } from "./parts/Stall.tsx";
 
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Store>) {
   const { nodeOf, you, isCutEitherWay } = useEnvironment();
-  const { stalls, hasBus, bulkhead, timeout, isLab, threads } = facts;
+  const { stalls, bulkhead, timeout, isLab, threads } = facts;
   const isWide = width > 500;
   const shop = { x: isWide ? 136 : 84, y: 16, width: isWide ? 196 : 104, height: height - 30 };
   const stall = { width: isWide ? 188 : 124, height: isWide ? 96 : 66 };
@@ -45,16 +43,13 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
     shop.y + 40 + (Math.floor(i / columns) + 0.48) * row,
   ];
   const exit: Point = [shop.x + shop.width, portOf("pay")[1] + 16];
-  const bus: Point = [(exit[0] + stallX) / 2, exit[1]];
-  const endOf = (id: string): Point => (id === "bus" ? bus : portOf(id));
   const free = threads.filter((thread) => !thread).length;
   const isDown = (id: string) => nodeOf(id)?.status === "crashed";
   const halted = { up: null, paused: "Paused", crashed: "Down" }[nodeOf("shop")?.status ?? "up"];
-  const isSevered = (id: string) => !hasBus && isCutEitherWay("shop", id);
+  const isSevered = (id: string) => isCutEitherWay("shop", id);
   const pages = threads.filter((thread) => thread?.service === "recs").length;
   const isUpset = ["failed", "unknown"].includes(facts.recent.at(-1)?.result ?? "");
-  const lateCharges =
-    !isLab && !hasBus && !deciding && free === threads.length ? facts.lateCharges : 0;
+  const lateCharges = !isLab && !deciding && free === threads.length ? facts.lateCharges : 0;
   const isOnHold =
     free === 0 &&
     pages > threads.length / 2 &&
@@ -73,7 +68,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         stalls.map(({ id }) => (
           <polyline
             key={id}
-            points={[exit, ...(hasBus ? [bus] : []), portOf(id)].join(" ")}
+            points={[exit, portOf(id)].join(" ")}
             strokeWidth={2}
             strokeDasharray="1 8"
             style={{ fill: "none", stroke: color("gray") }}
@@ -126,13 +121,13 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
       {threads.map((thread, i) => {
         if (!thread) return null;
         const [x, y] = [seatOf(i)[0], seatOf(i)[1] + 0.5 * size];
-        const [toX, toY] = hasBus ? bus : portOf(thread.service);
+        const [toX, toY] = portOf(thread.service);
         const [wall, sag] = [exit[0], y + 0.1 * size + 4 * (i % 2)];
         const route = `M${x} ${y} V${sag} H${wall} C${(wall + toX) / 2} ${sag} ${(wall + toX) / 2} ${toY} ${toX} ${toY}`;
         return (
           <path
             key={i}
-            d={hasBus ? `${route} L${portOf(thread.service).join(" ")}` : route}
+            d={route}
             strokeWidth={isWide ? 3.5 : 2.2}
             strokeDasharray={isSevered(thread.service) ? "3 8" : undefined}
             style={{ fill: "none", stroke: color(hueAt(thread.service)) }}
@@ -184,20 +179,6 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           text={"Done! Where did\neverybody go?"}
         />
       )}
-      {hasBus && (
-        <At x={bus[0]} y={bus[1]}>
-          <At rotate={isDown("bus") ? 180 : 0}>
-            <Emblem name="bus" size={isWide ? 76 : 38} />
-          </At>
-          <Chip
-            y={isWide ? 50 : 32}
-            text={isDown("bus") && isWide ? "bus: down" : "bus"}
-            size={isWide ? 16 : 13}
-            hue={isDown("bus") ? "bad" : "gray"}
-          />
-          {isDown("bus") && <Mark kind="cross" y={isWide ? -44 : -26} size={isWide ? 32 : 20} />}
-        </At>
-      )}
       {flying.length === 1 &&
         !isOnHold &&
         lateCharges === 0 &&
@@ -206,27 +187,18 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             (thread) => thread?.service === from || thread?.service === to,
           );
           const cord: Point = seat < 0 ? exit : [exit[0], seatOf(seat)[1] + 0.6 * size];
-          const [start, end] = [from, to].map((node) => (node === "shop" ? cord : endOf(node)));
+          const [start, end] = [from, to].map((node) => (node === "shop" ? cord : portOf(node)));
           const [x, y] = along(start!, end!, 0.2 + 0.6 * progress);
           const hue = hueAt(value === "page" ? "recs" : "pay");
           // On a phone, a label is wider than the street.
           if (!isWide)
             return (
-              <At key={id} x={x} y={hasBus ? y - 24 : y}>
+              <At key={id} x={x} y={y}>
                 <Envelope hue={hue} size={22} />
               </At>
             );
           return (
-            <Chip
-              key={id}
-              x={x}
-              y={hasBus ? y - 32 : y}
-              text={label}
-              max={120}
-              hue={hue}
-              look="solid"
-              size={16}
-            />
+            <Chip key={id} x={x} y={y} text={label} max={120} hue={hue} look="solid" size={16} />
           );
         })}
     </>
