@@ -1,10 +1,16 @@
 /** Tests the evidence on the collector's board at the lesson's decisive moments. */
 import { expect, test } from "vitest";
+import type { Illustration } from "#sdk";
+import type { Shop } from "../../protocols/observability/evidence.ts";
 import { figureOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
 test.each([
   ["2-slow", 15.1, "budget", "rate", 25],
+  ["2-slow", 15.1, "sli", "failed", 0],
+  ["5-errors", 15.1, "sli", "failed", 7],
+  ["6-page-4", 15.1, "bad-trace", "timelines.0.isReplacement", false],
+  ["6-page-4", 19.1, "bad-trace", "timelines.0.isReplacement", true],
   ["2-slow", 15.1, "self-time", "timelines.0.tracks.2.selfMs", 852],
   ["2-slow", 15.1, "order-times", "mean", 827],
   ["5-errors", 15.1, "errors", "counts", [7, 0, 0, 7, 7]],
@@ -38,4 +44,21 @@ test.each([
   expect(figureOf(play(scenario, `${run}.txt`, 16), "bad-trace")).toMatchObject({
     facts: { buggy, rolledBack },
   });
+});
+
+test.each([
+  ["6-page-1", 15.1, 24.1],
+  ["6-page-1-web", 15.1, 24.1],
+  ["6-page-2", 15.1, 24.1],
+  ["6-page-3", 15.1, 24.1],
+  ["6-page-4-cart", 15.1, 24.1],
+  ["6-page-4", 15.1, 16.1],
+  ["6-page-4", 19.1, 29.1],
+  ["8-case-solved", 20.1, 31.1],
+  ["8-case-db", 20.1, 28.1],
+])("in %s, the trace from the choice at %d s is still on the board at %d s", (run, from, to) => {
+  const evidenceAt = (time: number) =>
+    (figureOf(play(scenario, `${run}.txt`, time), "bad-trace") as Illustration<Shop>).facts
+      .evidence;
+  expect(evidenceAt(to)).toEqual(evidenceAt(from));
 });

@@ -132,7 +132,6 @@ export const scenario = lesson({
   violations: {
     "one-trace": ["One order got several trace IDs", "One pizza got different tags!"],
     "whole-traces": ["Only part of a trace was kept", "Some of a pizza’s notes are missing!"],
-    "clients-served": ["A client waited too long", "Someone waited too long!"],
   },
   monitors: [oneTrace, wholeTraces, ordersServed],
   operations: [{ f: "order", label: "order", arguments: [] }],

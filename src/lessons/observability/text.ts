@@ -62,6 +62,7 @@ export const childNames = {
   "Spans in the latest traces": "The boss’s notes, sorted by tag",
   "the trace of a bad order": "notes about a late pizza",
   "A good order": "A quick pizza",
+  "A failed order": "A ruined pizza",
   "The last 10 seconds": "The boss’s scorecard",
   "How long does each call travel?": "How long is each path?",
   "rolled back": "old recipe",

@@ -73,7 +73,8 @@ export const currentTrace = panel("trace", (ops) =>
 
 const formatMs = (time: number): string => `${Math.round(time / MILLISECOND)}`;
 
-const countCell = (n: number) => ({ text: `${n}`, tone: n > 0 ? "traitor" : "plain" }) as const;
+const countCell = (n: number, tone: "traitor" | "leader") =>
+  ({ text: `${n}`, tone: n > 0 ? tone : "plain" }) as const;
 
 function metricsOf(ops: Collector): Figure {
   const row = (label: string, cell: (id: string) => TableCell) => ({
@@ -84,10 +85,10 @@ function metricsOf(ops: Collector): Figure {
   const errors = (id: string) => total(ops, id, "errors");
   const rows = [
     row("calls", (id) => ({ text: `${calls(id)}` })),
-    row("errors", (id) => countCell(errors(id))),
+    row("errors", (id) => countCell(errors(id), "traitor")),
     // The objective is about whole orders, so only the front service counts slow calls.
     row("slow", (id) =>
-      id === FRONT ? countCell(total(ops, id, "bad") - errors(id)) : { text: "–" },
+      id === FRONT ? countCell(total(ops, id, "bad") - errors(id), "leader") : { text: "–" },
     ),
     row("mean ms", (id) => ({
       text: calls(id) ? formatMs(total(ops, id, "time") / calls(id)) : "–",

@@ -35,7 +35,14 @@ export interface Timeline {
   /** The trace's ID, or null if the collector has no such trace. */
   readonly id: string | null;
   readonly tracks: readonly Track[];
+  /** Whether this trace took the place of a less complete one on the board. */
+  readonly isReplacement?: boolean;
 }
+
+export type Outcome = "good" | "slow" | "failed";
+
+/** The number of recent orders, how many of them were bad, and how many of the bad ones failed. */
+export type Tally = Readonly<Record<"orders" | "bad" | "failed", number>>;
 
 /** A trace's ID, and the value that decides its color. */
 interface Tag {
@@ -47,11 +54,11 @@ export type Evidence = Readonly<
   | { type: "none"; reason: string }
   | { type: "notes"; tracks: readonly Track[]; hasTags: boolean; tag: Tag | null }
   | { type: "timelines"; timelines: readonly Timeline[]; showsSelfTime: boolean }
-  | { type: "budget"; orders: number; bad: number; rate: number | null; showsRate: boolean }
-  | { type: "sampled"; orders: number; bad: number; kept: number }
+  | (Tally & { type: "budget"; rate: number | null; showsRate: boolean })
+  | (Tally & { type: "sampled"; kept: number })
   | {
       type: "times";
-      orders: readonly { ms: number; isBad: boolean }[];
+      orders: readonly { ms: number; outcome: Outcome }[];
       mean: number;
       limit: number;
     }
@@ -143,23 +150,42 @@ const shopWith = (
     },
   }));
 
+const timelineOf = (kind: Timeline["kind"], trace: Trace | undefined): Timeline => ({
+  kind,
+  id: trace ? formatId(trace[0]!.trace) : null,
+  tracks: tracksOf(trace ?? []),
+});
+
 const timelinesOf =
   (kinds: readonly Timeline["kind"][], showsSelfTime = false) =>
   (ops: Collector): Evidence => ({
     type: "timelines",
     showsSelfTime,
-    timelines: kinds.map((kind) => {
-      const trace = latestTrace(ops, kind);
-      return { kind, id: trace ? formatId(trace[0]!.trace) : null, tracks: tracksOf(trace ?? []) };
-    }),
+    timelines: kinds.map((kind) => timelineOf(kind, latestTrace(ops, kind))),
   });
+
+/** Returns the oldest bad trace, so that the evidence holds still during a case. Only a trace with more spans replaces it. */
+function pinnedTraceOf({ traces }: Collector): Evidence {
+  const bad = traces.filter((trace) => trace.some((span) => span.service === FRONT && isBad(span)));
+  const [pinned] = bad.toSorted((a, b) => b.length - a.length);
+  return {
+    type: "timelines",
+    showsSelfTime: false,
+    timelines: [{ ...timelineOf("bad", pinned), isReplacement: pinned !== bad[0] }],
+  };
+}
+
+const tallyOf = (ops: Collector): Tally => ({
+  orders: total(ops, FRONT, "calls"),
+  bad: total(ops, FRONT, "bad"),
+  failed: total(ops, FRONT, "errors"),
+});
 
 const budgetOf =
   (topic: "sli" | "slo" | "burn") =>
   (ops: Collector): Evidence => ({
     type: "budget",
-    orders: total(ops, FRONT, "calls"),
-    bad: total(ops, FRONT, "bad"),
+    ...tallyOf(ops),
     rate: topic === "sli" ? null : (burnRate(ops) ?? 0),
     showsRate: topic === "burn",
   });
@@ -178,9 +204,10 @@ function timesOf(ops: Collector): Evidence {
   const spans = calls === 0 ? [] : ops.traces.flat().filter(({ service }) => service === FRONT);
   return {
     type: "times",
-    orders: spans
-      .slice(-Math.min(calls, MAX_ORDERS))
-      .map((span) => ({ ms: toMs(span.duration), isBad: isBad(span) })),
+    orders: spans.slice(-Math.min(calls, MAX_ORDERS)).map((span) => ({
+      ms: toMs(span.duration),
+      outcome: span.failed ? "failed" : isBad(span) ? "slow" : "good",
+    })),
     mean: toMs(total(ops, FRONT, "time") / (calls || 1)),
     limit: toMs(SLO.within),
   };
@@ -242,13 +269,12 @@ export const pictures = [
   shopWith("budget", "How long will the budget last?", budgetOf("burn")),
   shopWith("sampled", "Which orders leave a trace?", (ops) => ({
     type: "sampled",
-    orders: total(ops, FRONT, "calls"),
-    bad: total(ops, FRONT, "bad"),
+    ...tallyOf(ops),
     kept: ops.traces.filter((trace) => trace.some(isBad)).length,
   })),
   shopWith("order-times", "How long each order took", timesOf),
   shopWith("good-trace", "Follow the order", timelinesOf(["good"])),
-  shopWith("bad-trace", "Who did it?", timelinesOf(["bad"])),
+  shopWith("bad-trace", "Who did it?", pinnedTraceOf),
   shopWith("both", "A good order and a bad one", timelinesOf(["good", "bad"])),
   shopWith("self-time", "Working or waiting?", timelinesOf(["bad"], true)),
   shopWith("errors", "Errors in the last 10 seconds", countsOf("errors")),
@@ -266,6 +292,6 @@ export const pictures = [
   })),
   shopWith("pieces", "Spans in the latest traces", piecesOf),
   shopWith("kept-pieces", "Spans in the latest traces", piecesOf, withRate),
-  shopWith("last-case", "Who did it?", timelinesOf(["bad"]), withRate),
+  shopWith("last-case", "Who did it?", pinnedTraceOf, withRate),
   shopWith("roads", "How long does each call travel?", timelinesOf(["bad"], true), withRoads),
 ];

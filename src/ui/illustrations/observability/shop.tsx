@@ -201,7 +201,7 @@ function Picture(props: PictureProps<Shop>) {
         width={width}
         height={height - floor}
         rx={12}
-        style={{ fill: isAlerting ? tint("bad", 0.14) : SCENERY.night }}
+        style={{ fill: SCENERY.night }}
       />
       <At x={office} y={floor + 4}>
         <Board {...props} width={width - office - (isWide ? 4 : 0)} height={height - floor - 8} />

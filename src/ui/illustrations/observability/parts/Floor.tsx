@@ -166,10 +166,10 @@ function Desk(props: DeskProps) {
         </Clickable>
       )}
       {verdict && !isMuted && (
-        <Chip y={34} text={verdict} hue="bad" look="solid" size={isWide ? 15 : 13} />
+        <Chip y={34} text={verdict} hue="indigo" look="solid" size={isWide ? 15 : 13} />
       )}
       {!tag && !isMuted && !isDown && !verdict && caption && (
-        <Chip y={33} text={caption} hue="warning" size={13} />
+        <Chip y={33} text={caption} hue="indigo" size={13} />
       )}
       {says && isWide && !isDown && <Bubble {...bubble} text={says} />}
     </Clickable>

@@ -11,6 +11,7 @@ import {
   tint,
   useEnvironment,
 } from "../../kit/index.ts";
+import { outcomeAt, OutcomeMark, OUTCOMES } from "./OutcomeMark.tsx";
 import { Paper, type SheetProps } from "./Paper.tsx";
 
 const MAX_PARCELS = 24;
@@ -96,18 +97,17 @@ function Calendar({
 }
 
 /** Draws the recent orders, and what their rate would do to the error budget. */
-export function Budget({
-  evidence: { orders, bad, rate, showsRate },
-  width,
-  height,
-}: SheetProps<"budget">) {
+export function Budget({ evidence, width, height }: SheetProps<"budget">) {
+  const { orders, bad, rate, showsRate } = evidence;
   const { isForChild } = useEnvironment();
   const size = width > 450 ? 20 : 13;
   const count = Math.min(orders, MAX_PARCELS);
   const hasTwoRows = rate === null && count > 10 && height > 140;
   const columns = hasTwoRows ? Math.ceil(count / 2) : count;
   const step = Math.min(width > 450 ? 56 : 36, (width - 24) / (columns || 1));
-  const marked = Math.round((bad * count) / orders);
+  const outcomes = Array.from({ length: count }, (_, i) =>
+    outcomeAt(((i + 0.5) * orders) / count, evidence),
+  );
   const percent = Math.round((100 * bad) / (orders || 1));
   const top = rate === null ? height : 0.34 * height;
   return (
@@ -127,22 +127,16 @@ export function Budget({
                 : `Right now, ${percent}% are bad`
         }
       />
-      {Array.from({ length: count }, (_, i) => (
+      {outcomes.map((outcome, i) => (
         <At
           key={i}
           x={width / 2 + step * ((i % columns) - (columns - 1) / 2)}
           y={(hasTwoRows ? (i < columns ? 0.39 : 0.75) : 0.53) * top}
         >
-          <Explained
-            as={
-              i < marked
-                ? "Bad order: it failed, or took more than 1 second"
-                : "Good order: it succeeded within 1 second"
-            }
-          >
+          <Explained as={OUTCOMES[outcome].legend}>
             <Emblem name={isForChild ? "pizza" : "package"} size={0.9 * step} />
-            <Mark
-              kind={i < marked ? "cross" : "check"}
+            <OutcomeMark
+              outcome={outcome}
               y={0.5 * step}
               size={Math.max(12, 24 * Math.min(1, step / 36))}
             />
@@ -159,7 +153,8 @@ export function Budget({
 }
 
 /** Draws the recent orders, the bad ones that head sampling kept, and the ones that tail sampling would keep. */
-export function Sampled({ evidence: { orders, bad, kept }, width, height }: SheetProps<"sampled">) {
+export function Sampled({ evidence, width, height }: SheetProps<"sampled">) {
+  const { orders, bad, kept } = evidence;
   const [left, size] = width > 450 ? [130, 15] : [104, 13];
   const step = Math.min(34, (width - left - 8) / Math.min(MAX_PARCELS, orders || 1));
   const rows = [
@@ -174,13 +169,13 @@ export function Sampled({ evidence: { orders, bad, kept }, width, height }: Shee
         <At key={label} y={(height * (row + 0.55)) / 3.1}>
           <Text x={8} anchor="start" text={label} size={size} />
           {count === 0 && (
-            <Text x={left} anchor="start" text="none of the bad orders" hue="bad" size={size} />
+            <Text x={left} anchor="start" text="none of the bad orders" hue="gray" size={size} />
           )}
           {Array.from({ length: Math.min(count, MAX_PARCELS) }, (_, i) => (
             <At key={i} x={left + step * (i + 0.5)} y={-0.2 * step}>
               <Emblem name="package" size={0.95 * step} />
-              <Mark
-                kind={i < bad ? "cross" : "check"}
+              <OutcomeMark
+                outcome={outcomeAt(i, evidence)}
                 y={0.55 * step}
                 size={Math.max(12, 0.6 * step)}
               />
@@ -209,7 +204,7 @@ export function Times({ evidence: { orders, mean, limit }, width, height }: Shee
   return (
     <>
       <Paper width={width} height={height} />
-      {orders.map(({ ms, isBad }, i) => (
+      {orders.map(({ ms, outcome }, i) => (
         <g key={i}>
           <rect
             x={10 + i * step}
@@ -217,13 +212,13 @@ export function Times({ evidence: { orders, mean, limit }, width, height }: Shee
             width={step - 3}
             height={yOf(0) - yOf(ms)}
             rx={2}
-            style={{ fill: color(isBad ? "bad" : "good") }}
+            style={{ fill: color(OUTCOMES[outcome].hue) }}
           />
-          <Mark
+          <OutcomeMark
             x={8.5 + (i + 0.5) * step}
-            y={yOf(isBad ? p99 : ms) - 0.65 * mark}
+            y={yOf(outcome === "good" ? ms : p99) - 0.65 * mark}
             size={mark}
-            kind={isBad ? "cross" : "check"}
+            outcome={outcome}
           />
         </g>
       ))}
@@ -239,7 +234,7 @@ export function Times({ evidence: { orders, mean, limit }, width, height }: Shee
             x={chart + 2}
             anchor="start"
             text={`${name}: ${(ms / 1000).toFixed(1)} s`}
-            hue={name === "limit" ? "gray" : ms > limit ? "bad" : "good"}
+            hue={name === "limit" ? "gray" : ms > limit ? OUTCOMES.slow.hue : "good"}
             look={name === "average" ? "solid" : "soft"}
             size={size}
           />
@@ -279,7 +274,7 @@ export function Counts({
             height={0.66 * step}
             rx={3}
             style={{
-              fill: color(counter === "errors" ? "bad" : counts[i] === most ? "warning" : "blue"),
+              fill: color(counter === "errors" ? "bad" : counts[i] === most ? "indigo" : "blue"),
             }}
           />
           <Text

@@ -94,7 +94,7 @@ export function Roads({ facts, messages, width, height }: RoadsProps) {
             x={width - right + 12}
             side="left"
             text={isWide ? "I was framed!" : "Not me!"}
-            hue="bad"
+            hue="indigo"
             size={size}
           />
         )}

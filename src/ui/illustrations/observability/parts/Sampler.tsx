@@ -1,4 +1,4 @@
-import { color, EDGE, Handle, SCENERY, Text, tint } from "../../kit/index.ts";
+import { Clickable, color, EDGE, Handle, SCENERY, Text, tint } from "../../kit/index.ts";
 
 const SHEETS = 20;
 
@@ -37,6 +37,13 @@ export function Sampler({ rate, width }: { readonly rate: number; readonly width
           }
         />
       ))}
+      <Clickable
+        subject={{ type: "choice", label: "Keep every trace" }}
+        x={left - 4}
+        y={-13}
+        width={length + 8}
+        height={26}
+      />
       <Handle setting="set sampling" at={(kept) => [left + kept * length + 8, 0]} isBare />
     </>
   );

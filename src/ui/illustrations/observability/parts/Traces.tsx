@@ -11,12 +11,14 @@ import {
   hueOf,
   Mark,
   SCENERY,
+  shade,
   SURFACE,
   Text,
   tint,
   useEnvironment,
 } from "../../kit/index.ts";
 import { formatDuration } from "./duration.ts";
+import { OUTCOMES } from "./OutcomeMark.tsx";
 import { Paper, type SheetProps } from "./Paper.tsx";
 
 export const TRACE_ID = "Trace ID: a random label that groups related reports";
@@ -99,7 +101,7 @@ function ticksOf(length: number): number[] {
 }
 
 function Waterfall({
-  timeline: { kind, id, tracks },
+  timeline: { kind, id, tracks, isReplacement },
   baseline,
   services,
   length,
@@ -129,6 +131,7 @@ function Waterfall({
     rx: 3,
   });
   const hasFailed = tracks.some(({ failed }) => failed);
+  const outcome = kind === "good" ? kind : hasFailed ? "failed" : "slow";
   const splits = showsSelfTime && (!hasFailed || tracks.length === services.length);
   const rows = splits ? services.map((one) => one.id) : tracks.map((one) => one.service);
   const callerOf = (service: string) =>
@@ -151,7 +154,7 @@ function Waterfall({
         x={8}
         y={top / 2 + 2}
         anchor="start"
-        text={`A ${kind} order: trace ${id}`}
+        text={`${isReplacement ? "A second" : "A"} ${outcome} order: trace ${id}`}
         size={size}
       />
       {hasAxis &&
@@ -174,9 +177,9 @@ function Waterfall({
                   anchor="start"
                   text={service}
                   size={size}
-                  hue="warning"
+                  hue="gray"
                 />
-                <Text x={width - 6} anchor="end" text="missing" size={size} hue="warning" />
+                <Text x={width - 6} anchor="end" text="missing" size={size} hue="gray" />
               </At>
             ),
         )}
@@ -201,7 +204,9 @@ function Waterfall({
       {tracks.map(({ service, spans, waits, ms, selfMs, failed }) => {
         const usual = baseline?.tracks.find((one) => one.service === service)?.ms ?? ms;
         const isSuspect = ms > 2 * usual;
-        const hue = (splits ? selfMs === most : failed) ? "bad" : isSuspect ? "warning" : "blue";
+        const isSlow = splits ? selfMs === most : isSuspect;
+        const showsFailure = failed && !splits;
+        const hue = showsFailure ? OUTCOMES.failed.hue : isSlow ? OUTCOMES.slow.hue : "blue";
         const indent = 8 + depthOf(service) * (isWide ? 12 : 6);
         return (
           <At key={service} y={yOf(service)}>
@@ -218,13 +223,14 @@ function Waterfall({
                 key={n}
                 as={
                   splits
-                    ? hue === "bad" && "Most self time: the span that spent the longest on its own"
-                    : hue === "blue" &&
-                      "Span: one service’s part of an order, drawn below its caller"
+                    ? isSlow && "Most self time: the span that spent the longest on its own"
+                    : failed
+                      ? "Failed span: this service returned an error"
+                      : !isSlow && "Span: one service’s part of an order, drawn below its caller"
                 }
                 forChild={hue === "blue" && "Bar: how long one cook took"}
               >
-                <rect {...bar(span)} style={{ fill: color(hue) }} />
+                <rect {...bar(span)} style={{ fill: isSuspect ? shade(hue) : color(hue) }} />
               </Explained>
             ))}
             {isSuspect && bar(spans[0]!).width > 70 && (
@@ -258,9 +264,9 @@ function Waterfall({
             <Text
               x={width - 6}
               anchor="end"
-              text={failed && !splits ? "failed" : formatDuration(splits ? selfMs : ms, isForChild)}
+              text={showsFailure ? "failed" : formatDuration(splits ? selfMs : ms, isForChild)}
               size={size}
-              hue={hue === "bad" ? hue : undefined}
+              hue={hue === "blue" ? undefined : hue}
             />
           </At>
         );
@@ -270,7 +276,7 @@ function Waterfall({
           <path
             d={`M${left} ${top + step / 2} ${turns.join(" ")}`}
             strokeWidth={3.5}
-            style={{ fill: "none", stroke: color("orange") }}
+            style={{ fill: "none", stroke: color("ink") }}
           />
         </Explained>
       )}
