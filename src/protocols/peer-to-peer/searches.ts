@@ -77,29 +77,23 @@ export interface Lookup extends Tracker {
   readonly peers: readonly number[];
   readonly key: number;
   readonly owner: number;
-  /** One peer's finger table: each distance, and the first peer that's at least that far ahead. */
-  readonly table: {
-    readonly peer: number;
-    readonly fingers: readonly (readonly [distance: number, peer: number])[];
-  } | null;
   /** The peers that the lookup has visited so far. */
   readonly route: readonly number[];
 }
 
 /** Works out the lookup in figure 4 of the Chord paper (Stoica et al. 2003), up to a number of hops. */
-function chordExample(hops: number, tableOf: number | null): Lookup {
+function chordExample(hops: number): Lookup {
   const [size, key, start] = [64, 54, 8];
   const peers = [1, 8, 14, 21, 32, 38, 42, 48, 51, 56];
   const ownerOf = (number: number) => peers.find((peer) => peer >= number % size) ?? peers[0]!;
   const fingersOf = (peer: number) =>
-    [1, 2, 4, 8, 16, 32].map((distance) => [distance, ownerOf(peer + distance)] as const);
+    [1, 2, 4, 8, 16, 32].map((distance) => ownerOf(peer + distance));
   const routeFrom = (peer: number): number[] => {
-    const next = fingersOf(peer).findLast(([, to]) => to > peer && to < key);
-    return [peer, ...(next ? routeFrom(next[1]) : [ownerOf(key)])];
+    const next = fingersOf(peer).findLast((to) => to > peer && to < key);
+    return [peer, ...(next ? routeFrom(next) : [ownerOf(key)])];
   };
-  const table = tableOf === null ? null : { peer: tableOf, fingers: fingersOf(tableOf) };
   const route = routeFrom(start).slice(0, hops + 1);
-  return { size, peers, key, owner: ownerOf(key), table, route, holders: HOLDERS };
+  return { size, peers, key, owner: ownerOf(key), route, holders: HOLDERS };
 }
 
 const lookupMetric = (id: string, facts: Lookup) =>
@@ -111,7 +105,6 @@ const lookupMetric = (id: string, facts: Lookup) =>
   }));
 
 export const lookups = [
-  lookupMetric("ring", chordExample(0, null)),
-  lookupMetric("fingers", chordExample(1, 8)),
-  lookupMetric("lookup", chordExample(3, null)),
+  lookupMetric("ring", chordExample(0)),
+  lookupMetric("lookup", chordExample(3)),
 ];

@@ -1,4 +1,4 @@
-/** A lookup in a DHT: the ring of peers, one peer's finger table, and the route to the key's owner. */
+/** A lookup in a DHT: the ring of peers and the route to the key's owner. */
 import type { Lookup } from "../../../protocols/peer-to-peer/searches.ts";
 import {
   Arrow,
@@ -6,7 +6,6 @@ import {
   Chip,
   color,
   Emblem,
-  Explained,
   FAINT,
   Head,
   Panel,
@@ -20,16 +19,13 @@ import {
 } from "../kit/index.ts";
 
 function Picture({ facts, width, height }: PictureProps<Lookup>) {
-  const { size, peers, key, owner, table, route, holders } = facts;
+  const { size, peers, key, owner, route, holders } = facts;
   const isWide = width > 500;
   const [cx, cy, radius, disc] = isWide ? [284, 225, 170, 23] : [132, 180, 116, 14];
   const placeOf = (number: number, r = radius): Point => {
     const angle = (2 * Math.PI * number) / size;
     return [cx + r * Math.sin(angle), cy - r * Math.cos(angle)];
   };
-  const start = table?.peer ?? route[0]!;
-  const fingers = table?.fingers ?? [];
-  const next = route[route.indexOf(start) + 1];
   const isDone = route.includes(owner);
   const before = peers[peers.indexOf(owner) - 1]!;
   const [keyX, keyY] = placeOf(key, radius + (isWide ? 96 : 0));
@@ -45,21 +41,6 @@ function Picture({ facts, width, height }: PictureProps<Lookup>) {
         strokeWidth={10}
         style={{ fill: "none", stroke: tint("good", 0.6) }}
       />
-      {[...new Set(fingers.map(([, peer]) => peer))]
-        .filter((peer) => peer !== next)
-        .map((peer) => (
-          <Explained key={peer} as="Finger: a shortcut that this peer knows">
-            <Arrow
-              from={placeOf(start)}
-              to={placeOf(peer)}
-              bend={-0.2 * radius}
-              gap={disc + 2}
-              hue="blue"
-              width={2}
-              isDashed
-            />
-          </Explained>
-        ))}
       {route.slice(1).map((peer, i) => (
         <Arrow
           key={peer}
@@ -152,8 +133,6 @@ function Picture({ facts, width, height }: PictureProps<Lookup>) {
             );
           })}
         </At>
-      ) : table ? (
-        <Text x={column} y={cy - 3.6 * row} text={`Peer ${start}’s\nfinger table`} size={font} />
       ) : (
         <>
           {isWide && (
@@ -178,22 +157,6 @@ function Picture({ facts, width, height }: PictureProps<Lookup>) {
           />
         </>
       )}
-      {fingers.map(([distance, peer], i) => (
-        <Chip
-          key={distance}
-          x={column}
-          y={cy + (i - 2.4) * row}
-          text={
-            isWide
-              ? `${start} + ${distance} = ${start + distance} → peer ${peer}`
-              : `+${distance} → ${peer}`
-          }
-          width={isWide ? 188 : 86}
-          size={isWide ? 15 : font}
-          hue={peer === next ? "orange" : "blue"}
-          look={peer === next ? "solid" : "soft"}
-        />
-      ))}
     </>
   );
 }

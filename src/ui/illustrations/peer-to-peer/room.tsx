@@ -68,9 +68,12 @@ function Transfers({ uploads, ids, layout, time, gift, targets }: TransfersProps
     const arc = arcOf(layout, a, b, isTrade && a > b);
     const timer = nodeOf(from)?.timers.find(({ label }) => label === "upload");
     const done = isSent || !timer ? 1 : Math.min(1, (time - timer.set) / (timer.due - timer.set));
+    // A link's button fills a short arc, so the chunk then waits at the arrow's tail.
+    const tail: Point = [arc.from[0] - 0.3 * size * Math.sign(b - a), arc.from[1] - 0.4 * size];
     const place = DODGES.map((dodge) => 0.2 + 0.55 * done + dodge)
       .filter((t) => t > 0.1 && t < 0.9)
       .map((t) => along(arc.from, arc.to, t, arc.bend))
+      .concat(targets.length > 0 ? [tail] : [])
       .find(isFree);
     if (place) taken.push(place);
     return { key: `${from} ${to} ${chunk}`, arc, chunk, place, isGift: upload === gift };

@@ -107,7 +107,7 @@ export function Copies({ room, layout }: CountProps) {
 
 const REASONS = {
   "in turn": { text: "You’re next in line.", emblem: "ticket" },
-  "gave most": { text: "You gave me the most.", emblem: "handshake" },
+  "gave most": { text: "No one gave me more.", emblem: "handshake" },
   "at random": { text: "I’ve got time to spare.", emblem: "person-shrugging" },
   optimistic: { text: "It’s your lucky day.", emblem: "game-die" },
 };
