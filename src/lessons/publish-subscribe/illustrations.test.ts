@@ -43,6 +43,14 @@ test("the rush shows the served customers once no one is waiting", () => {
   });
 });
 
+test("a repeat customer's tally counts every order and coupon", () => {
+  expect(figureAt("8-three-eager", 11.9, "owners")).toHaveProperty("facts.tallies", {
+    Ann: { orders: 2, coupons: 1 },
+    Bob: { orders: 2, coupons: 2 },
+    Cam: { orders: 2, coupons: 2 },
+  });
+});
+
 const labAt = (script: string, seconds: number) =>
   figureOf(play(scenario, script, seconds), "free-play");
 

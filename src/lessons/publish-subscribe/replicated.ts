@@ -25,12 +25,7 @@ export const replicated: LessonVariant = {
   ],
   links: (from, to) => (from.kind === REPLICA || to.kind === REPLICA ? { latency } : null),
   monitors,
-  metrics: [
-    replication,
-    copies("copies", "controller"),
-    copies("watermark", "watermark"),
-    copies("minimum", "minimum"),
-  ],
+  metrics: [replication, copies],
   timers: [...clientTimers, "heartbeat", "sessionTimeout", "isrCheck", "fetchRetry"],
   renderers,
   legend,

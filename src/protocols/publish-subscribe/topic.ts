@@ -58,18 +58,25 @@ export interface Order extends Entry {
   readonly mailer: NodeId | null;
 }
 
+/** A customer's totals since the start of the run. */
+export interface Tally {
+  readonly orders: number;
+  readonly coupons: number;
+}
+
 export interface Topic {
   readonly broker: NodeId;
   readonly shelves: readonly Shelf[];
   readonly readers: readonly Reader[];
   readonly orders: readonly (Order & { readonly isSkipped: boolean })[];
+  readonly tallies: Readonly<Record<string, Tally>>;
   readonly batch: number;
   readonly commitsFirst: boolean;
   /** The extra detail that the scene is about. The lab shows both lag and stalls. */
   readonly focus: "fan-out" | "group" | "steps" | "generations" | "lag" | "stalls" | "lab" | null;
 }
 
-interface History {
+interface History extends Pick<Topic, "tallies"> {
   readonly orders: readonly Order[];
   readonly tasks: Readonly<Record<NodeId, Task>>;
   readonly counted: readonly string[];
@@ -86,6 +93,11 @@ const screens = nodeSelectors<Subscriber>("subscriber");
 function withTask(state: History, id: NodeId, change: Partial<Task>): History {
   const task = state.tasks[id];
   return task ? { ...state, tasks: { ...state.tasks, [id]: { ...task, ...change } } } : state;
+}
+
+function addToTally({ tallies }: History, key: string, field: keyof Tally): Topic["tallies"] {
+  const tally = tallies[key] ?? { orders: 0, coupons: 0 };
+  return { ...tallies, [key]: { ...tally, [field]: tally[field] + 1 } };
 }
 
 /** Returns the logs, each with up to `spare` empty slots at its end. */
@@ -163,11 +175,11 @@ export const topic = (id: string, title: string, focus: Topic["focus"] = null) =
   defineChecks<typeof logEvents, TopicMessage>().defineMetric<History>({
     id,
     current: true,
-    start: () => ({ orders: [], tasks: {}, counted: [] }),
+    start: () => ({ orders: [], tallies: {}, tasks: {}, counted: [] }),
     on: {
       deliver: {
         Records(state, { entries }, { node }) {
-          const name = entries.length > 1 ? `× ${entries.length}` : entries[0]!.key;
+          const name = entries.length > 1 ? "batch" : entries[0]!.key;
           return {
             ...state,
             tasks: { ...state.tasks, [node]: { name, isSent: false, commit: "open" } },
@@ -177,6 +189,7 @@ export const topic = (id: string, title: string, focus: Topic["focus"] = null) =
       log: {
         appended: (state, entry, { time }) => ({
           ...state,
+          tallies: addToTally(state, entry.key, "orders"),
           orders: [
             ...state.orders.slice(
               1 - (focus === "lab" || focus === "lag" ? LONG_MEMORY : MAX_ORDERS),
@@ -192,7 +205,8 @@ export const topic = (id: string, title: string, focus: Topic["focus"] = null) =
               ? { ...one, coupons: one.coupons + 1, served: one.served ?? time, mailer: node }
               : one,
           );
-          return withTask({ ...state, orders }, node, { isSent: true });
+          const tallies = addToTally(state, key, "coupons");
+          return withTask({ ...state, orders, tallies }, node, { isSent: true });
         },
         committed: (state, { member }) => withTask(state, member, { commit: "saved" }),
         fenced: (state, { member }) => withTask(state, member, { commit: "refused" }),
@@ -214,6 +228,7 @@ export const topic = (id: string, title: string, focus: Topic["focus"] = null) =
           shelves: shelvesIn(world, focus === "stalls" ? 1 : 2),
           readers,
           orders: focus === "lag" ? longestWaits(history) : ordersIn(world, history),
+          tallies: history.tallies,
           batch: numberOf(world.settings.parameters["batch"]),
           commitsFirst: !ruleOn(world.settings, COMMIT_AFTER),
           focus,

@@ -1,4 +1,4 @@
-/** The producer and her orders, the three brokers' logs as aligned shelves, and either the watermark or the controller. */
+/** The producer and her orders, the three brokers' logs as aligned shelves, and what subscribers can read. */
 import type { Copies } from "../../../protocols/in-sync-replicas/copies.ts";
 import {
   At,
@@ -11,7 +11,6 @@ import {
   Emblem,
   Explained,
   FAINT,
-  Handle,
   Head,
   hueOf,
   Link,
@@ -20,7 +19,6 @@ import {
   SCENERY,
   Text,
   tint,
-  Token,
   useEnvironment,
   type Drawing,
   type PictureProps,
@@ -39,40 +37,20 @@ interface ShelfProps {
   readonly log: Copies["logs"][number];
   readonly erased: readonly string[];
   readonly isLeader: boolean;
-  readonly isOutOfSync: boolean;
   /** The items that the other brokers have. */
   readonly elsewhere: readonly string[];
   readonly width: number;
   readonly height: number;
-  /** Whether the learner plays the controller, which can't see the logs. */
-  readonly isUnseen: boolean;
 }
 
 /** Draws a broker from its top left corner. */
-function Shelf({
-  log: { id, items },
-  erased,
-  isLeader,
-  isOutOfSync,
-  elsewhere,
-  width,
-  height,
-  isUnseen,
-}: ShelfProps) {
+function Shelf({ log: { id, items }, erased, isLeader, elsewhere, width, height }: ShelfProps) {
   const { nodeOf, isForChild } = useEnvironment();
   const isDown = nodeOf(id)?.status === "crashed";
   const head = height > 80 ? 26 : 17;
   const [pitch, room] = [width / SLOTS, height - head - 5];
   const [across, down] = [0.39 * pitch, 0.4 * room];
-  const role = isDown
-    ? "crashed"
-    : isLeader
-      ? "leader"
-      : isUnseen
-        ? "running"
-        : isOutOfSync
-          ? "out of sync"
-          : "follower";
+  const role = isDown ? "crashed" : isLeader ? "leader" : "follower";
   const gone = erased.find((item) => !items.includes(item));
   return (
     <Clickable subject={{ type: "node", id }} x={-4} y={-4} width={width + 8} height={height + 8}>
@@ -112,26 +90,22 @@ function Shelf({
           mood={isDown ? "asleep" : "happy"}
         />
       )}
-      {isUnseen ? (
-        <Mark kind="unknown" x={width / 2} y={head + room / 2} size={0.6 * room} />
-      ) : (
-        items.map((item, i) => (
-          <At key={i} x={pitch * (i + 0.5)} y={head + room / 2}>
-            {room > 40 && (
-              <path
-                d={`M${-across} ${-down} H${across} V${down} H${-across} Z M${across} ${-down} L0 0 L${-across} ${-down}`}
-                strokeWidth={1.4}
-                style={{ fill: tint(hueOf(item), 0.2), stroke: EDGE }}
-              />
-            )}
-            <Emblem name={emblemOf(item)} size={(room > 40 ? 0.7 : 0.88) * Math.min(pitch, room)} />
-            {room > 60 && !elsewhere.includes(item) && (
-              <Chip y={room / 2 - 4} text="only copy" hue="warning" look="solid" size={13} />
-            )}
-          </At>
-        ))
-      )}
-      {gone && !isUnseen && items.length < SLOTS && (
+      {items.map((item, i) => (
+        <At key={i} x={pitch * (i + 0.5)} y={head + room / 2}>
+          {room > 40 && (
+            <path
+              d={`M${-across} ${-down} H${across} V${down} H${-across} Z M${across} ${-down} L0 0 L${-across} ${-down}`}
+              strokeWidth={1.4}
+              style={{ fill: tint(hueOf(item), 0.2), stroke: EDGE }}
+            />
+          )}
+          <Emblem name={emblemOf(item)} size={(room > 40 ? 0.7 : 0.88) * Math.min(pitch, room)} />
+          {room > 60 && !elsewhere.includes(item) && (
+            <Chip y={room / 2 - 4} text="only copy" hue="warning" look="solid" size={13} />
+          )}
+        </At>
+      ))}
+      {gone && items.length < SLOTS && (
         <At x={pitch * (items.length + 0.5)} y={head + room / 2}>
           <At opacity={0.45}>
             <Emblem name={emblemOf(gone)} size={0.88 * Math.min(pitch, room)} />
@@ -218,102 +192,9 @@ function Producer({
   );
 }
 
-/** Draws the controller's list of in-sync replicas on a clipboard, from its top left corner. */
-function Clipboard({
-  facts: { logs, isr },
-  width,
-  isTall,
-}: Pick<PictureProps<Copies>, "facts" | "width"> & { readonly isTall: boolean }) {
-  const { you } = useEnvironment();
-  const size = width > 100 && isTall ? 18 : 13;
-  const line = 2.1 * size;
-  return (
-    <>
-      <Text x={width / 2} y={-22} text={you ? "You" : "Controller"} size={size} weight={800} />
-      <g strokeWidth={2} style={{ stroke: EDGE }}>
-        <rect width={width} height={4.9 * line} rx={8} style={{ fill: SCENERY.wood }} />
-        <rect
-          x={5}
-          y={10}
-          width={width - 10}
-          height={4.9 * line - 16}
-          strokeWidth={1}
-          style={{ fill: SCENERY.paper }}
-        />
-        <rect
-          x={0.3 * width}
-          y={-7}
-          width={0.4 * width}
-          height={20}
-          rx={5}
-          style={{ fill: SCENERY.metal }}
-        />
-      </g>
-      <Explained as="In-sync replicas: the brokers that were last known to be keeping up">
-        <Text x={width / 2} y={line} text="In sync" size={size} weight={800} />
-      </Explained>
-      {logs.map(({ id }, i) => (
-        <Text
-          key={id}
-          x={width / 2}
-          y={line * (i + 2)}
-          text={id}
-          size={size}
-          isStruck={!isr?.includes(id)}
-          hue={isr?.includes(id) ? "good" : "gray"}
-        />
-      ))}
-    </>
-  );
-}
-
-/** This choice in a role-play leaves the partition without a leader. */
-const VACANCY = "No one";
-
-/** Draws the crown that the learner carries to the next leader, and a safe for keeping it. */
-function Election({
-  x,
-  width,
-  height,
-}: {
-  readonly x: number;
-  readonly width: number;
-  readonly height: number;
-}) {
-  const { actionOn } = useEnvironment();
-  const isOffered = (label: string) => actionOn({ type: "choice", label }) !== null;
-  const choices = [VACANCY, "b3"];
-  if (!choices.some(isOffered)) return null;
-  const label = isOffered(VACANCY) && VACANCY;
-  const size = 0.13 * height;
-  return (
-    <At x={x}>
-      {label && (
-        <At y={0.73 * height}>
-          <Clickable
-            subject={{ type: "choice", label }}
-            x={-width / 2}
-            y={0}
-            width={width}
-            height={0.25 * height}
-          >
-            <Emblem name="locked" y={0.07 * height} size={0.1 * height} />
-            <Text y={0.18 * height} text={label} max={width - 8} size={width > 100 ? 15 : 13} />
-          </Clickable>
-        </At>
-      )}
-      <At y={0.11 * height}>
-        <Token choices={choices} x={-0.6 * size} y={-size / 2} width={1.2 * size} height={size}>
-          <Crown size={0.9 * size} />
-        </Token>
-      </At>
-    </At>
-  );
-}
-
-function Picture({ facts, width, height, messages: all, deciding }: PictureProps<Copies>) {
+function Picture({ facts, width, height, messages: all }: PictureProps<Copies>) {
   const { isForChild, nodeOf } = useEnvironment();
-  const { logs, leader, watermark, isr, minimum } = facts;
+  const { logs, leader, watermark } = facts;
   const [isWide, isTall] = [width > 500, height > 250];
   const { orders, left, shelf, panel } = isWide ? WIDE : NARROW;
   const [top, gap] = isTall ? (isWide ? [16, 54] : [12, 44]) : [7, 6];
@@ -323,20 +204,14 @@ function Picture({ facts, width, height, messages: all, deciding }: PictureProps
   const isUp = (id: string): boolean => nodeOf(id)?.status !== "crashed";
   const isOpen = leader !== null && isUp(leader);
   // The cross of a lost message would look like another crash, and an arrow to a follower like an order that it took.
-  const messages =
-    deciding === null
-      ? all
-          .filter(({ value, fate }) => value !== undefined && fate !== "lost")
-          .filter(({ from, to }) => from !== SHOP || to === leader)
-          .filter(({ from, to, fate }) => fate === "flying" || (isUp(from) && isUp(to)))
-      : [];
-  const mark = left + (shelf * (watermark ?? 0)) / SLOTS;
-  const readable = logs.find(({ id }) => id === leader)?.items.slice(0, watermark ?? 0) ?? [];
+  const messages = all
+    .filter(({ value, fate }) => value !== undefined && fate !== "lost")
+    .filter(({ from, to }) => from !== SHOP || to === leader)
+    .filter(({ from, to, fate }) => fate === "flying" || (isUp(from) && isUp(to)));
+  const mark = left + (shelf * watermark) / SLOTS;
+  const readable = logs.find(({ id }) => id === leader)?.items.slice(0, watermark) ?? [];
   const right = left + shelf + 2;
   const [first, , last] = logs;
-  const edgeOf = (count: number): number => yOf(count - 1) + tall + 12;
-  const isEnough = (isr?.length ?? 0) >= (minimum ?? 0);
-  const hue = isEnough ? "good" : "bad";
   return (
     <>
       <rect width={width} height={height} rx={10} style={{ fill: SCENERY.sky }} />
@@ -349,42 +224,31 @@ function Picture({ facts, width, height, messages: all, deciding }: PictureProps
             x={76}
             y={8}
             anchor="start"
-            text={isOpen && isEnough ? "Open" : "Closed"}
-            hue={isOpen && isEnough ? "good" : "bad"}
+            text={isOpen ? "Open" : "Closed"}
+            hue={isOpen ? "good" : "bad"}
             look="solid"
             size={16}
           />
         </At>
       )}
-      {watermark !== null && isTall && (
+      {isTall && (
         <>
           <path
             d={`M${mark} ${top - 8} V${height - 20}`}
             strokeWidth={5}
             style={{ stroke: color("cyan") }}
           />
-          <Explained as="High watermark: consumers can read only the events to its left">
+          <Explained as="Copied up to here: subscribers can read only the events to its left">
             <Chip
               x={mark}
               y={height - 16}
-              text={isForChild ? "Copied up to here" : "High watermark"}
+              text="Copied up to here"
               hue="cyan"
               look="solid"
               size={isWide ? 15 : 13}
             />
           </Explained>
         </>
-      )}
-      {minimum !== null && (
-        <rect
-          x={left - 9}
-          y={top - 9}
-          width={shelf + 18}
-          height={edgeOf(minimum) - top + 9}
-          rx={10}
-          strokeWidth={2.5}
-          style={{ fill: tint(hue, 0.2), stroke: color(hue) }}
-        />
       )}
       {logs.map((log, i) => (
         <g key={log.id}>
@@ -393,14 +257,12 @@ function Picture({ facts, width, height, messages: all, deciding }: PictureProps
               log={log}
               erased={facts.erased[log.id] ?? []}
               isLeader={log.id === leader}
-              isOutOfSync={isr?.includes(log.id) === false}
               elsewhere={logs.flatMap((other) => (other === log ? [] : other.items))}
               width={shelf}
               height={tall}
-              isUnseen={deciding !== null}
             />
           </At>
-          {watermark !== null && isTall && (
+          {isTall && (
             <path
               d={`M${mark} ${yOf(i) + (isWide ? 27 : 18)} V${yOf(i) + tall}`}
               strokeWidth={5}
@@ -440,49 +302,22 @@ function Picture({ facts, width, height, messages: all, deciding }: PictureProps
           hasLabel={false}
         />
       )}
-      <At x={width - panel - margin} y={isTall ? 0.28 * height : isr ? 34 : 0.13 * height}>
-        {isr && <Clipboard facts={facts} width={panel} isTall={isTall} />}
-        {watermark !== null && (
-          <At x={panel / 2}>
-            <Text
-              text={isForChild ? "Ready to\nship" : "Consumers\ncan read"}
-              size={isWide ? 17 : 13}
-            />
-            <Emblem name="delivery-truck" y={0.5 * panel} size={0.6 * panel} />
-            {readable.map((item, i) => (
-              <Emblem
-                key={i}
-                name={emblemOf(item)}
-                x={0.33 * panel * (i - (readable.length - 1) / 2)}
-                y={0.98 * panel}
-                size={0.32 * panel}
-              />
-            ))}
-          </At>
-        )}
+      <At x={width - panel / 2 - margin} y={(isTall ? 0.28 : 0.13) * height}>
+        <Text
+          text={isForChild ? "Ready to\nship" : "Subscribers\ncan read"}
+          size={isWide ? 17 : 13}
+        />
+        <Emblem name="delivery-truck" y={0.5 * panel} size={0.6 * panel} />
+        {readable.map((item, i) => (
+          <Emblem
+            key={i}
+            name={emblemOf(item)}
+            x={0.33 * panel * (i - (readable.length - 1) / 2)}
+            y={0.98 * panel}
+            size={0.32 * panel}
+          />
+        ))}
       </At>
-      {minimum !== null && (
-        <>
-          <Chip
-            x={left + 8}
-            y={edgeOf(minimum)}
-            anchor="start"
-            text={`${isWide ? "Minimum" : "Min"}: ${minimum}`}
-            hue={hue}
-            look="solid"
-            size={isWide ? 16 : 13}
-          />
-          <Text
-            x={width - panel / 2 - margin}
-            y={0.78 * height}
-            text={`${isr?.length} in sync:\n${isEnough ? "enough" : "too few"}`}
-            hue={hue}
-            size={isWide ? 18 : 13}
-          />
-          <Handle setting="set min-isr" at={(count) => [left - 9, edgeOf(count)]} />
-        </>
-      )}
-      <Election x={width - panel / 2 - margin} width={panel} height={height} />
     </>
   );
 }
@@ -494,9 +329,7 @@ export default {
     [720, 190],
     [360, 170],
   ],
-  describe: ({ facts: { logs, leader, isr }, deciding }) =>
-    deciding === null
-      ? `The leader is ${leader ?? "no one"}. ${logs.map(({ id, items }) => `${id} has ${items.join(", ") || "nothing"}.`).join(" ")}`
-      : `In sync: ${isr?.join(", ") ?? "unknown"}.`,
+  describe: ({ facts: { logs, leader } }) =>
+    `The leader is ${leader ?? "no one"}. ${logs.map(({ id, items }) => `${id} has ${items.join(", ") || "nothing"}.`).join(" ")}`,
   Picture,
 } satisfies Drawing<Copies>;

@@ -101,11 +101,12 @@ export function Lawn({ facts, width, time, deciding }: PictureProps<Topic>) {
         <Customer
           order={order}
           earlier={earlier}
+          tally={focus === "lag" || focus === "stalls" ? facts.tallies[order.key] : undefined}
           width={room}
           now={focus === "lag" ? time : null}
           isStuck={isStuck}
         />
-        {isCleared && <Emblem name="party-popper" x={92} size={44} />}
+        {isCleared && <Emblem name="party-popper" x={96} size={44} />}
         {remark && <Bubble x={-92} side="left" text={remark} size={17} />}
       </At>
     );

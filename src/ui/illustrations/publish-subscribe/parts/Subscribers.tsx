@@ -1,5 +1,5 @@
 /** The subscribers, and the customers who wait for their coupons. */
-import type { Reader, Topic } from "../../../../protocols/publish-subscribe/topic.ts";
+import type { Reader, Tally, Topic } from "../../../../protocols/publish-subscribe/topic.ts";
 import {
   At,
   Chip,
@@ -262,10 +262,7 @@ type Purchase = Pick<
 function Coupon({
   order: { coupons, isSkipped },
   isWide,
-  pending,
 }: {
-  /** The text that stands in for a coupon that hasn't arrived. */
-  readonly pending: string;
   readonly order: Purchase;
   readonly isWide: boolean;
 }) {
@@ -281,7 +278,7 @@ function Coupon({
         style={{ fill: coupons === 0 ? SURFACE : tint(hue, 0.3), stroke: color(hue) }}
       />
       <Text
-        text={isSkipped ? nothing : coupons === 0 ? pending : count}
+        text={isSkipped ? nothing : coupons === 0 ? "…" : count}
         size={isWide ? 15 : 13}
         hue={hue}
         weight={800}
@@ -290,10 +287,42 @@ function Coupon({
   );
 }
 
+/** Draws one coupon that counts all of a repeat customer's coupons and orders. */
+function CouponCount({
+  tally: { orders, coupons },
+  isWide,
+}: {
+  readonly tally: Tally;
+  readonly isWide: boolean;
+}) {
+  const hue = coupons > orders ? "bad" : coupons === orders ? "good" : "warning";
+  return (
+    <Explained
+      as="Coupons: how many arrived, out of one per order"
+      forChild="Cards: how many have come so far"
+    >
+      <path
+        d={COUPON}
+        transform={`scale(${isWide ? 1.7 : 1.15} 1)`}
+        strokeWidth={1.5}
+        style={{ fill: tint(hue, 0.15), stroke: color(hue) }}
+      />
+      <Text
+        text={`${coupons}${isWide ? " of " : "/"}${orders}`}
+        size={isWide ? 15 : 13}
+        hue={hue}
+        weight={800}
+      />
+    </Explained>
+  );
+}
+
 interface CustomerProps {
   readonly order: Purchase;
   /** The same customer's previous orders, whose coupons are drawn first. */
   readonly earlier?: readonly Purchase[];
+  /** The totals replace the coupons in scenes that have too many orders to draw. */
+  readonly tally?: Tally | undefined;
   readonly width: number;
   /** The time, if the scene is about how long the customer waits. */
   readonly now: number | null;
@@ -302,7 +331,7 @@ interface CustomerProps {
 }
 
 /** Draws a customer and their coupons, centered on the origin. */
-export function Customer({ order, earlier = [], width, now, isStuck }: CustomerProps) {
+export function Customer({ order, earlier = [], tally, width, now, isStuck }: CustomerProps) {
   const { key, coupons, placed, served } = order;
   const isWide = width > 150;
   // The first of two coupons for one order is legitimate.
@@ -318,7 +347,7 @@ export function Customer({ order, earlier = [], width, now, isStuck }: CustomerP
         : "neutral";
   const wait = now === null || served !== null ? null : `${((now - placed) / 1e6).toFixed(1)} s`;
   const face = isWide
-    ? -Math.max(wait ? 52 : 36, 25 * shown.length + 2)
+    ? -Math.max(tally ? 52 : 36, 25 * shown.length + 2)
     : -Math.max(27, 23.5 * shown.length - 3);
   return (
     <>
@@ -326,15 +355,21 @@ export function Customer({ order, earlier = [], width, now, isStuck }: CustomerP
       <At x={isWide ? 30 : earlier.length > 0 ? 20 : 16}>
         <Text
           y={-15}
-          text={isWide && wait ? `${key}: ${wait}` : key}
+          text={isWide && wait ? `${key}: ${wait}` : (wait ?? key)}
           size={isWide ? 16 : 13}
           weight={800}
         />
-        {shown.map((one, i) => (
-          <At key={i} x={(isWide ? 50 : 47) * (i - (shown.length - 1) / 2)} y={10}>
-            <Coupon order={one} isWide={isWide} pending={wait && !isWide ? wait : "…"} />
+        {tally ? (
+          <At y={10}>
+            <CouponCount tally={tally} isWide={isWide} />
           </At>
-        ))}
+        ) : (
+          shown.map((one, i) => (
+            <At key={i} x={(isWide ? 50 : 47) * (i - (shown.length - 1) / 2)} y={10}>
+              <Coupon order={one} isWide={isWide} />
+            </At>
+          ))
+        )}
       </At>
     </>
   );
