@@ -248,7 +248,6 @@ export const scenario = lesson({
     "last-write": ["A read missed the last write", "Someone got an old answer!"],
     "read-repaired": ["A stale copy wasn’t repaired in time", "An old copy wasn’t fixed!"],
     eventual: ["The copies didn’t converge in time", "The copies didn’t match!"],
-    "clients-served": ["A client waited too long", "Someone waited too long!"],
   },
   counterexamples,
   lab,

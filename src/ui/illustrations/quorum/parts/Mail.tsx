@@ -94,10 +94,11 @@ export function Mail({
   );
   const lead = Math.max(...inFlight.map(({ progress }) => progress));
   const flying = inFlight.filter(({ progress }) => !isDeciding || progress === lead);
+  const isCrowded = !layout.isWide && ids.length > 3;
   // When nothing else is in flight, the responses that completed a read stay in the picture, unless they would hide a cut.
   // A phone with five replicas has no room for them.
   const answers =
-    (layout.isWide || ids.length <= 3) &&
+    !isCrowded &&
     !layout.isLab &&
     !hasControls &&
     last?.stage === "done" &&
@@ -148,9 +149,10 @@ export function Mail({
   const far = ids.filter((id) => id !== ids[0] && isCut(ids[0]!, id) && isUp(id));
   const [first, final] = [far[0] ?? "", far.at(-1) ?? ""];
   const fence = layout.xOf(first) - layout.step / 2;
+  const isStacked = layout.person === 0;
   const hasFence =
     !layout.isLab &&
-    pairs.length > 3 &&
+    (pairs.length > 3 || (isStacked && far.length > 1)) &&
     far.length > 0 &&
     layout.columnOf(final) - layout.columnOf(first) === far.length - 1;
   // An answer that stayed in the picture would cover the fence's label or a cut.
@@ -163,7 +165,8 @@ export function Mail({
     return {
       message,
       route: { ...route, bend },
-      reach: isShort || !isInternal(message) ? 0.22 : 0.42,
+      // Crowded arches converge at their ends, so the postcards stay near the middle.
+      reach: isShort || !isInternal(message) ? 0.22 : isCrowded ? 0.14 : 0.42,
     };
   });
   // A long arrow to a client would cross the arches. The client's face on the coordinator says the same thing.
@@ -203,7 +206,7 @@ export function Mail({
       {hasFence && (
         <Chip
           x={fence}
-          y={Math.max(70, layout.top - 36)}
+          y={isStacked ? 15 : Math.max(70, layout.top - 36)}
           text="partition"
           hue="bad"
           look="solid"
