@@ -12,6 +12,11 @@ test("a split vote leaves two ballots in each box", () => {
   expect(servers.map(({ ballots }) => ballots.length)).toEqual([0, 2, 0, 2, 0]);
 });
 
+test("the rivals are the servers that run in the rigged election", () => {
+  const { servers, rivals } = hall("rivals", "3-two-candidates", 1.5);
+  expect(rivals).toEqual(servers.filter(({ role }) => role === "candidate").map(({ id }) => id));
+});
+
 test("a forgotten vote ends up in two boxes, and a saved one in only one", () => {
   const boxes = (run: string) =>
     hall("hall", run, 2.75).servers.filter(({ ballots }) => ballots.includes("n5"));

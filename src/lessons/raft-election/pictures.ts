@@ -54,8 +54,8 @@ export interface Race extends Cluster {
 export interface Hall extends Cluster {
   /** What the picture shows in front of the servers. */
   readonly front: "ballots" | "majorities" | "logs" | "tour" | "storage";
-  /** The server that sits first, so that a straight line can cut it off. */
-  readonly first?: NodeId;
+  /** The candidates whose links an exercise offers. */
+  readonly rivals?: readonly NodeId[];
   /** The term that each message in flight carries, by its ID. */
   readonly terms: Readonly<Record<number, number>>;
   /** The last city that was confirmed to Alice. Only the tour has it. */
@@ -105,14 +105,14 @@ const hallOf = (
   world: World,
   front: Hall["front"],
   booked: string | null = null,
-  seating: Pick<Hall, "first"> = {},
+  focus: Pick<Hall, "rivals"> = {},
 ): Illustration<Hall> => ({
   type: "illustration",
   name: "raft-election/hall",
   title: TITLES[front],
   facts: {
     ...clusterIn(world),
-    ...seating,
+    ...focus,
     front,
     booked,
     terms: Object.fromEntries(
@@ -142,17 +142,16 @@ const raceToScale: VisualMetric<NonNullable<Race["wait"]>> = {
   figure: (wait, world) => raceOf({ ...clusterIn(world), wait }),
 };
 
-const tourMetric = (id: string, seating?: Pick<Hall, "first">) =>
-  defineChecks().defineMetric<string | null>({
-    id,
-    start: () => null,
-    on: {
-      return: (booked, { data: { operation, outcome } }) =>
-        outcome === "ok" && operation.f === "write" ? formatValue(operation.value) : booked,
-    },
-    read: () => [],
-    figure: (booked, world) => hallOf(world, "tour", booked, seating),
-  });
+const tour = defineChecks().defineMetric<string | null>({
+  id: "tour",
+  start: () => null,
+  on: {
+    return: (booked, { data: { operation, outcome } }) =>
+      outcome === "ok" && operation.f === "write" ? formatValue(operation.value) : booked,
+  },
+  read: () => [],
+  figure: (booked, world) => hallOf(world, "tour", booked),
+});
 
 export const pictures = [
   figureMetric("hall", (world) =>
@@ -161,8 +160,8 @@ export const pictures = [
   figureMetric("majorities", (world) => hallOf(world, "majorities")),
   figureMetric("logs", (world) => hallOf(world, "logs")),
   figureMetric("storage", (world) => hallOf(world, "storage")),
-  tourMetric("tour"),
-  tourMetric("coup", { first: "n3" }),
+  figureMetric("rivals", (world) => hallOf(world, "ballots", null, { rivals: ["n2", "n4"] })),
+  tour,
   figureMetric("race", (world) => raceOf(clusterIn(world))),
   raceToScale,
   figureMetric("states", (world) => ({

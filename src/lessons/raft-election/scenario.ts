@@ -198,7 +198,6 @@ const own = lesson({
       "A leader stayed on without a majority",
       "The captain couldn’t hear the team!",
     ],
-    "clients-served": ["A client waited too long", "Someone waited too long!"],
   },
   metrics: [figure16, leaders, ...pictures],
   faults: raftFaults,

@@ -182,10 +182,7 @@ function doubleVoter(servers: readonly Server[]): string | undefined {
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Hall>) {
   const { you, isCut, isForChild, isLab, nodeOf } = useEnvironment();
   const reachable = facts.servers.filter(({ id }) => !isCut("c1", id));
-  // A lesson moves a server only if a partition separates it from Alice.
-  const isFar = (id: string): boolean =>
-    isCut("c1", id) && (isLab || reachable.every((other) => isCut(other.id, id)));
-  const layout = layOut(facts, width, height, isFar, isForChild);
+  const layout = layOut(facts, width, height, isCut, isForChild);
   const { seated, floor, isWide, arc, xOf } = layout;
   const { front, longest } = facts;
   const isHeard = (id: string): boolean =>
@@ -252,6 +249,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         <Mail
           layout={layout}
           terms={facts.terms}
+          rivals={facts.rivals}
           // The picture of a disk is about the votes and the last server, and a split tour needs no mail.
           messages={messages.filter(({ from, to, label }) =>
             front === "storage"

@@ -15,11 +15,12 @@ import {
   tint,
   useEnvironment,
   type Hue,
-  type Point,
   type Traveler,
 } from "../../kit/index.ts";
 import { hueOfCampaign } from "./campaign.ts";
 import type { Layout } from "./layout.ts";
+import { landingOf, routeOf } from "./route.ts";
+import { Wall, wallAlong } from "./Wall.tsx";
 
 interface Kind {
   readonly name: string;
@@ -82,20 +83,6 @@ function Token({ kind, size, campaign }: TokenProps) {
   );
 }
 
-/** Returns the arch between two servers, or the line between Alice and a server. */
-function routeOf(a: string, b: string, { xOf, seatOf, top, arc, isWide }: Layout) {
-  const alice: Point = isWide ? [62, 100] : [32, 60];
-  const span = seatOf(a) < 0 || seatOf(b) < 0 ? 0 : seatOf(b) - seatOf(a);
-  const [side, seats] = [Math.sign(span), Math.abs(span)];
-  // An arch between neighbors ends beside the crowns, and longer ones end above them.
-  const inset = side * (seats === 1 ? (isWide ? 22 : 8) : 3 * (4 - seats));
-  const lift = seats > 1 ? 19 : isWide ? 5 : 14;
-  const rise = seats === 1 ? (isWide ? 18 : 14) : isWide ? seats * (arc - 2) - 8 : 8 * seats + 8;
-  const port = (id: string): Point =>
-    seatOf(id) < 0 ? alice : [xOf(id) + (id === a ? inset : -inset), top - lift];
-  return { from: port(a), to: port(b), bend: side * rise };
-}
-
 /** Leaves out the routine messages that would hide the ones that decide an election. */
 function decisive(messages: readonly Traveler[], { seated }: Layout): readonly Traveler[] {
   const serverOf = (id: string) => seated.find((server) => server.id === id);
@@ -141,39 +128,42 @@ interface MailProps {
   readonly layout: Layout;
   readonly messages: readonly Traveler[];
   readonly terms: Readonly<Record<number, number>>;
+  readonly rivals: readonly string[] | undefined;
   readonly deciding: string | null;
   readonly isLab: boolean;
 }
 
-export function Mail({ layout, messages, terms, deciding, isLab }: MailProps) {
+export function Mail({ layout, messages, terms, rivals, deciding, isLab }: MailProps) {
   const { isCut, isCutEitherWay, actionOn, you, isForChild } = useEnvironment();
-  const { seated, isWide, width, top, floor, xOf, seatOf, step } = layout;
+  const { seated, isWide, width, seatOf, enclosure } = layout;
   const ids = seated.map(({ id }) => id);
   const isSevered = (a: string, b: string): boolean => isCut(a, b) && isCut(b, a);
-  // A partition is a wall between two seats that no link crosses.
-  const wall = ids.findIndex(
-    (_, i) => i > 0 && ids.slice(0, i).every((a) => ids.slice(i).every((b) => isSevered(a, b))),
-  );
+  const isEnclosed = (id: string): boolean => enclosure?.ids.includes(id) ?? false;
   const links = ids.flatMap((a, i) => ids.slice(i + 1).map((b) => [a, b] as const));
   const cut = links.filter(([a, b]) => isSevered(a, b));
   // The lab has every link between servers and any cut link of Alice's, except for those that cross the wall.
   const alices = ids
-    .slice(0, wall < 0 ? undefined : wall)
+    .filter((id) => !isEnclosed(id))
     .flatMap((id) => (isCutEitherWay("c1", id) ? [["c1", id] as const] : []));
-  // A lesson has intact links only in an exercise, until the learner has cut one. The long ones would make a tangle.
+  // A lesson has intact links only in an exercise, until the learner has cut one. All ten would make a tangle,
+  // so an election has the links from candidates to voters, and any other exercise has the short ones.
   const pairs = isLab
-    ? [...links.filter(([a, b]) => seatOf(a) >= wall || seatOf(b) < wall), ...alices]
+    ? [...links.filter(([a, b]) => isEnclosed(a) === isEnclosed(b)), ...alices]
     : alices.length === ids.length
       ? alices
-      : wall >= 0
+      : enclosure
         ? []
         : cut.length > 0
           ? cut
           : links.filter(
               ([from, to]) =>
-                seatOf(to) - seatOf(from) <= 2 && actionOn({ type: "link", from, to }),
+                (rivals
+                  ? rivals.includes(from) !== rivals.includes(to)
+                  : seatOf(to) - seatOf(from) <= 2) && actionOn({ type: "link", from, to }),
             );
-  const wallX = wall < 0 ? null : xOf(ids[wall]!) - step / 2;
+  // A delivered message rests on its receiver, where a leader has its crown.
+  const hasRoom = ({ to }: Traveler): boolean =>
+    seated.some(({ id, role }) => id === to && role !== "leader");
   const isLatest = (one: Traveler, i: number): boolean =>
     !messages.slice(i + 1).some(({ from, to }) => from === one.from && to === one.to);
   const isScene = !isLab && you === null;
@@ -189,15 +179,18 @@ export function Mail({ layout, messages, terms, deciding, isLab }: MailProps) {
           isLatest(one, i) &&
           (one.fate === "lost"
             ? isCut(one.from, one.to)
-            : kindOf(one)?.name === "no" ||
-              (isScene && cut.length === 0 && kindOf(one)?.name === "heartbeat")))),
+            : hasRoom(one) &&
+              (kindOf(one)?.name === "no" ||
+                (isScene && cut.length === 0 && kindOf(one)?.name === "heartbeat"))))),
   );
   const isCampaigning = current.some((one) => kindOf(one)?.name === "vote for me?");
   // A message on a cut link would hide its scissors. At a wall, each sender's longest arch stands for the rest.
   const lengthOf = ({ from, to }: Traveler): number => Math.abs(seatOf(to) - seatOf(from));
   const isDoomed = (one: Traveler): boolean =>
     isSevered(one.from, one.to) &&
-    (wall < 0 ||
+    (!enclosure ||
+      // A roof leaves room for a cross, but not for a token.
+      (enclosure.hasRoof && one.fate === "flying") ||
       current.some(
         (other) =>
           other.from === one.from &&
@@ -227,25 +220,28 @@ export function Mail({ layout, messages, terms, deciding, isLab }: MailProps) {
     // On a link that works in one direction, that direction flies above the lost replies.
     const isRaised =
       isCut(to, from) && !isCut(from, to) && Math.abs(seatOf(to) - seatOf(from)) <= 2;
-    const route = isRaised
-      ? { ...arch, bend: arch.bend + 1.2 * layout.arc * Math.sign(arch.bend) }
-      : arch;
+    const hasLanded = fate === "arrived";
+    const route = {
+      from: arch.from,
+      to: hasLanded ? landingOf(message, shown, layout) : arch.to,
+      bend: arch.bend + (isRaised ? 1.2 * layout.arc * Math.sign(arch.bend) : 0),
+    };
     const isLost = fate === "lost";
-    const toWall =
-      wallX === null ? -1 : (wallX - route.from[0]) / (route.to[0] - route.from[0] || 1);
-    const isBlocked = isCut(from, to) && toWall > 0 && toWall < 1;
+    const toWall = isCut(from, to) && !hasLanded ? wallAlong(route, layout) : undefined;
+    const isBlocked = toWall !== undefined;
     // A token stays clear of its arrowhead.
     const [start, reach] = lengthOf(message) === 1 ? [0.32, 0.28] : [0.25, 0.52];
     const share = isLost
       ? 0.5 + 0.25 * Number(isSevered(from, to))
-      : fate === "arrived" && kind?.name === "no"
-        ? 0.5
+      : hasLanded
+        ? 1
         : start + reach * message.progress;
     const progress = isBlocked
       ? toWall * (isLost ? 1 : Math.min(0.8, 2 * message.progress))
       : share;
     const [x, y] = along(route.from, route.to, progress, route.bend);
-    return { id, route, kind, campaign: campaignOf(message), isLost, isBlocked, progress, x, y };
+    const campaign = campaignOf(message);
+    return { id, route, kind, campaign, hasLanded, isLost, isBlocked, progress, x, y };
   });
   const size = isWide ? 32 : 22;
   // Messages that would pile up at the wall share one token.
@@ -265,48 +261,36 @@ export function Mail({ layout, messages, terms, deciding, isLab }: MailProps) {
   );
   return (
     <>
-      {wallX !== null && (
-        <g strokeLinecap="butt">
-          <path
-            d={`M${wallX} ${(isWide ? 0.28 : 0.4) * top} V${floor}`}
-            strokeWidth={isWide ? 20 : 8}
-            style={{ stroke: color("brown") }}
-          />
-          <path
-            d={`M${wallX} ${(isWide ? 0.28 : 0.4) * top + 2} V${floor}`}
-            strokeWidth={isWide ? 16 : 5}
-            strokeDasharray="13 3"
-            style={{ stroke: tint("bad", 0.55) }}
-          />
-        </g>
-      )}
+      <Wall layout={layout} />
       {pairs.map(([a, b]) => (
         <Link key={a + b} a={a} b={b} {...routeOf(a, b, layout)} />
       ))}
       <g pointerEvents="none">
-        {flights.map(({ id, route, kind, campaign, isLost, isBlocked, progress, x, y }) =>
-          isLost ? (
-            <g key={id}>
-              <Arrow {...route} progress={progress} width={1.5} isDashed />
-              <Explained
-                as={!isBlocked && "Lost message: the network dropped it"}
-                forChild="Lost call: it never gets through"
-              >
-                <Mark kind="cross" x={x} y={y} size={isWide ? 20 : 16} />
-              </Explained>
-            </g>
-          ) : (
-            (kind || you !== null) && (
-              <Arrow
-                key={id}
-                {...route}
-                hue={campaign ?? kind?.hue ?? "gray"}
-                width={2}
-                gap={6}
-                progress={isBlocked ? progress : 1}
-              />
-            )
-          ),
+        {flights.map(
+          ({ id, route, kind, campaign, hasLanded, isLost, isBlocked, progress, x, y }) =>
+            isLost ? (
+              <g key={id}>
+                <Arrow {...route} progress={progress} width={1.5} isDashed />
+                <Explained
+                  as={!isBlocked && "Lost message: the network dropped it"}
+                  forChild="Lost call: it never gets through"
+                >
+                  <Mark kind="cross" x={x} y={y} size={isWide ? 20 : 16} />
+                </Explained>
+              </g>
+            ) : (
+              (kind || you !== null) && (
+                <g key={id} opacity={hasLanded ? 0.35 : 1}>
+                  <Arrow
+                    {...route}
+                    hue={campaign ?? kind?.hue ?? "gray"}
+                    width={2}
+                    gap={hasLanded ? 0 : 6}
+                    progress={isBlocked ? progress : 1}
+                  />
+                </g>
+              )
+            ),
         )}
         {tokens.map(({ id, kind, campaign, x, y }) => (
           <At key={id} x={x} y={y}>
