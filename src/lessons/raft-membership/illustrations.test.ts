@@ -58,6 +58,17 @@ test("two leaders fork the original list", () => {
   });
 });
 
+test("each server names the change that its list made", () => {
+  const { members } = factsAt("7-two-changes-of-one-list", 5.88);
+  expect(members.map(({ change }) => change)).toEqual([
+    "remove n3",
+    "remove n3",
+    "add n5",
+    null,
+    "add n5",
+  ]);
+});
+
 test("a server counts as removed only once the change is committed", () => {
   expect(factsAt("6-the-leader-leaves", 4.07).members[2]!.isRemoved).toBe(false);
   const { members, clients } = factsAt("6-the-leader-leaves", 4.17);

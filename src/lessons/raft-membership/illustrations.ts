@@ -39,6 +39,8 @@ export interface Member extends TourServer {
   /** Its list of voters, or the old and the new list. A server that has never been in the cluster has none. */
   readonly lists: readonly (readonly NodeId[])[];
   readonly isListCommitted: boolean;
+  /** The first difference between its newest list and the original one, such as `add n4`. */
+  readonly change: string | null;
   readonly isLearner: boolean;
   /** Whether it was one of the first voters and a committed change removed it, which it may not know. */
   readonly isRemoved: boolean;
@@ -63,6 +65,8 @@ export interface Assembly extends Tour {
   readonly councils: readonly Council[];
   /** Whether to show the count. It's left out where it would answer the next question. */
   readonly isCounted: boolean;
+  /** The index of the first log entry that matters to the scene. */
+  readonly logFrom: number;
 }
 
 const runningIn = (world: World) => serversOf(world).flatMap((node) => raftOf(node) ?? []);
@@ -104,6 +108,12 @@ function councilsOf(node: NodeState, running: readonly RaftContext[]): Council[]
 const hasDropped = ({ members, commitIndex }: RaftContext, id: NodeId): boolean =>
   members.index <= commitIndex && !listsOf(members).flat().includes(id);
 
+function changeOf(before: readonly NodeId[], after: readonly NodeId[]): string | null {
+  const added = after.find((id) => !before.includes(id));
+  const removed = before.find((id) => !after.includes(id));
+  return added ? `add ${added}` : removed ? `remove ${removed}` : null;
+}
+
 function lastWriteOf(node: NodeState): Member["write"] {
   const { entries, baseIndex } = logIn(node);
   const position = entries.findLastIndex(
@@ -127,11 +137,17 @@ function withChange(client: TourClient, world: World): TourClient {
 /** The pictures have room for the lesson's five servers, and for three councils. */
 const [SERVERS, COUNCILS] = [5, 3];
 
+/** What a scene shows of the cluster. `order` picks the servers and arranges them. */
+interface Focus {
+  readonly isCounted?: boolean;
+  readonly order?: readonly number[];
+  readonly logFrom?: number;
+}
+
 function assemblyOf(
   world: World,
   tour: Tour,
-  isCounted: boolean,
-  order: readonly number[],
+  { isCounted = true, order = [0, 1, 2, 3, 4], logFrom = 1 }: Focus,
 ): Assembly {
   const [servers, running] = [serversOf(world), runningIn(world)];
   const { voters = [] } = servers[0]!.spec.config as RaftConfig;
@@ -154,6 +170,7 @@ function assemblyOf(
       ...server,
       lists: server.log.length > 0 || lists.flat().includes(server.id) ? lists : [],
       isListCommitted: own.index <= server.commitIndex,
+      change: changeOf(voters, own.configuration.voters),
       write: lastWriteOf(node),
       isRemoved:
         voters.includes(server.id) &&
@@ -170,18 +187,25 @@ function assemblyOf(
     members: order.flatMap((i) => members[i] ?? []),
     councils,
     isCounted,
+    logFrom,
   };
 }
 
-const assemblyMetric = (id: string, isCounted: boolean, order = [0, 1, 2, 3, 4]) =>
+const DRAWINGS = {
+  council: { name: "raft-membership/council", title: "Who counts?" },
+  logs: { name: "raft-membership/logs", title: "Who stores what?" },
+  locks: { name: "raft-membership/locks", title: "One lock for each list" },
+  seesaw: { name: "raft-membership/seesaw", title: "It takes more than half" },
+} as const;
+
+const assemblyMetric = (id: string, drawing: keyof typeof DRAWINGS, focus: Focus = {}) =>
   tourMetric(id, (world, tour): Illustration<Assembly> | null =>
     serversOf(world).length > SERVERS
       ? null
       : {
           type: "illustration",
-          name: "raft-membership/council",
-          title: "Who counts?",
-          facts: assemblyOf(world, tour, isCounted, order),
+          ...DRAWINGS[drawing],
+          facts: assemblyOf(world, tour, focus),
         },
   );
 
@@ -283,11 +307,20 @@ const fork = figureMetric("fork", (world): Illustration<Fork> => {
   };
 });
 
+const WITHOUT_E = [0, 1, 2, 3];
+/** In the 2015 bug, D changes sides, so it stands between the two. */
+const REGROUPED = [0, 1, 3, 2, 4];
+
 export const illustrations = [
-  assemblyMetric("council", true),
-  assemblyMetric("uncounted", false),
-  // In the 2015 bug, D changes sides, so it sits between the two.
-  assemblyMetric("regrouped", true, [0, 1, 3, 2, 4]),
+  assemblyMetric("council", "council"),
+  assemblyMetric("uncounted", "council", { isCounted: false }),
+  assemblyMetric("quartet", "council", { isCounted: false, order: WITHOUT_E }),
+  assemblyMetric("catching-up", "logs", { isCounted: false, order: WITHOUT_E }),
+  assemblyMetric("caught-up", "logs", { order: WITHOUT_E }),
+  assemblyMetric("seesaw", "seesaw"),
+  assemblyMetric("locks", "locks"),
+  assemblyMetric("rivals", "council", { order: REGROUPED }),
+  assemblyMetric("regrouped", "logs", { order: REGROUPED, logFrom: 3 }),
   overlap,
   phases,
   fork,

@@ -223,7 +223,6 @@ const own = lesson({
     "leader-completeness": ["A new leader was missing a committed entry", "A plan went missing!"],
     "state-machine-safety": ["Applied entries differed", "The plans didn’t match!"],
     linearizable: ["A read was stale", "That answer was old!"],
-    "clients-served": ["A client waited too long", "Someone waited too long!"],
   },
   metrics: [members, majorities, staleReads, ...illustrations],
   faults: raftFaults,

@@ -1,7 +1,7 @@
 /** Draws how two leaders changed the same list of voters in different ways. */
 import type { Fork } from "../../../lessons/raft-membership/illustrations.ts";
 import { Arrow, Chip, Text, type Drawing, type PictureProps } from "../kit/index.ts";
-import { hueOfList } from "./parts/Clipboard.tsx";
+import { hueOfList } from "./parts/List.tsx";
 
 function changeOf(before: readonly string[], after: readonly string[]): string {
   const added = after.find((id) => !before.includes(id));

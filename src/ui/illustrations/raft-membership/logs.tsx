@@ -1,0 +1,42 @@
+/** Draws each server's log as a printout, with every entry spelled out. */
+import type { Assembly } from "../../../lessons/raft-membership/illustrations.ts";
+import { EDGE, SCENERY, type Drawing, type PictureProps } from "../kit/index.ts";
+import { Cluster } from "./parts/Cluster.tsx";
+import { describeAssembly } from "./parts/describe.ts";
+import { destinationOf, Showtime } from "./parts/Showtime.tsx";
+import { Tallies } from "./parts/Tallies.tsx";
+
+function Picture(props: PictureProps<Assembly>) {
+  const { facts, width, height } = props;
+  if (destinationOf(facts)) return <Showtime {...props} />;
+  const isWide = width > 500;
+  const { members, logFrom } = facts;
+  const [size, top, half, line] = isWide ? [76, 262, 48, 25] : [44, 170, 33, 22];
+  // A whole log needs one more line than the newest entries do.
+  const length = line * (logFrom === 1 ? 4.7 : 3.7);
+  const tear = `l${half / 6} 4 l${half / 6} -4 `.repeat(6);
+  return (
+    <>
+      <rect width={width} height={height} rx={10} style={{ fill: SCENERY.dawn }} />
+      {members.map(({ id }, i) => (
+        <path
+          key={id}
+          d={`M${((i + 0.5) * width) / members.length - half} ${top} v${length} ${tear} V${top}`}
+          strokeWidth={1.2}
+          style={{ fill: SCENERY.paper, stroke: EDGE }}
+        />
+      ))}
+      <Cluster {...props} size={size} detail={{ logFrom }} />
+      <Tallies facts={facts} width={width} top={top + length + 7} bottom={height - 1} />
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: describeAssembly,
+  Picture,
+} satisfies Drawing<Assembly>;

@@ -1,0 +1,87 @@
+/** Messages fly in arcs above the row of servers. */
+import type { ReactNode } from "react";
+import type { Assembly } from "../../../../lessons/raft-membership/illustrations.ts";
+import {
+  along,
+  Arrow,
+  At,
+  Chip,
+  Envelope,
+  useEnvironment,
+  type PictureProps,
+  type Point,
+} from "../../kit/index.ts";
+import { hueOfMessage, messageAt, wordFor } from "../../raft-replication/parts/traffic.ts";
+
+/** Draws an arc for each follower's most important message. Heartbeats, repeated copies, and a lesson's no-ops are left out. */
+export function Messages({
+  facts,
+  width,
+  messages,
+  deciding,
+  hasLabels,
+  top,
+  fallback,
+}: PictureProps<Assembly> & { hasLabels: boolean; top: number; fallback: ReactNode }) {
+  const { isForChild, isCut, isLab } = useEnvironment();
+  const isWide = width > 500;
+  const ids = facts.members.map(({ id }) => id);
+  const isJoint = facts.councils.some(({ age }) => age !== null);
+  const pointOf = (id: string): Point => [((ids.indexOf(id) + 0.5) * width) / ids.length, top - 3];
+  const lastOf = (id: string) => facts.members.find((member) => member.id === id)?.log.at(-1);
+  const isCaughtUp = (from: string, to: string) =>
+    lastOf(from)?.index === lastOf(to)?.index && lastOf(from)?.term === lastOf(to)?.term;
+  // Once no one is waiting, a late reply would only distract from the result.
+  const isSettled = !isLab && facts.clients.every(({ state }) => state !== "waiting");
+  const known = messages.filter(
+    ({ from, to, label }) =>
+      label !== "heartbeat" &&
+      (isLab || label !== "copy no-op") &&
+      !(label.startsWith("copy") && isCaughtUp(from, to)) &&
+      !isCut(from, to) &&
+      !(label === "ok" && isSettled) &&
+      (deciding === null || from === deciding || to === deciding),
+  );
+  const shown = ids
+    .flatMap((id) => messageAt(id, ids, known) ?? [])
+    .map((message) => {
+      const [from, to] = [pointOf(message.from), pointOf(message.to)];
+      const span = Math.abs(ids.indexOf(message.from) - ids.indexOf(message.to));
+      const bend =
+        Math.sign(to[0] - from[0]) *
+        (isWide ? Math.min(52, 28 * span) : Math.min(26, 12 + 7 * span));
+      return { message, from, to, bend };
+    });
+  if (shown.length === 0) return fallback;
+  // Only the highest arc gets a label, because the others usually carry the same thing.
+  const named = hasLabels
+    ? shown.toSorted((a, b) => Math.abs(b.bend) - Math.abs(a.bend))[0]?.message
+    : undefined;
+  return (
+    <>
+      {shown.map(({ message, ...arc }) => (
+        <Arrow key={message.id} {...arc} gap={4} hue={hueOfMessage(message)} width={2} />
+      ))}
+      {shown
+        .toSorted((a, b) => Number(a.message === named) - Number(b.message === named))
+        .map(({ message, from, to, bend }) => {
+          const [x, y] = along(from, to, 0.35 + 0.3 * message.progress, bend);
+          const label = isJoint ? message.label.replace("new list", "both lists") : message.label;
+          return (
+            <At key={message.id} x={x} y={y}>
+              {message === named ? (
+                <Chip
+                  text={isWide && !isForChild ? label : wordFor(message)}
+                  hue={hueOfMessage(message)}
+                  look="solid"
+                  size={13}
+                />
+              ) : (
+                <Envelope hue={hueOfMessage(message)} size={isWide ? 24 : 15} />
+              )}
+            </At>
+          );
+        })}
+    </>
+  );
+}

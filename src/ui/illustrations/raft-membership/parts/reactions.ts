@@ -1,0 +1,46 @@
+/** These helpers decide how a server reacts to the count of its voters. */
+import type {
+  Assembly,
+  Council,
+  Member,
+} from "../../../../lessons/raft-membership/illustrations.ts";
+
+export type Expression = "calm" | "glad" | "worried" | "angry" | "retired" | "down";
+
+/** Returns how many more voters a list needs for a majority. */
+export const shortfallOf = ({ voters, backers }: Council): number =>
+  Math.max(0, Math.floor(voters.length / 2) + 1 - backers.length);
+
+const isShort = ({ id }: Member, { councils }: Assembly) =>
+  councils.some((council) => council.owner === id && shortfallOf(council) > 0);
+
+const isOutranked = ({ term }: Member, { members }: Assembly) =>
+  members.some((other) => other.role === "leader" && other.term > term);
+
+/** Returns whether another leader has a higher term, and this one has no majority. */
+export const isPowerless = (member: Member, facts: Assembly): boolean =>
+  isOutranked(member, facts) && isShort(member, facts);
+
+export const isBacker = ({ id }: Member, { councils, isCounted }: Assembly): boolean =>
+  isCounted && councils.some(({ backers }) => backers.includes(id));
+
+export function expressionOf(member: Member, facts: Assembly): Expression {
+  const { id, role, lists, isRemoved } = member;
+  if (role === "down") return "down";
+  if (isRemoved) return lists.flat().includes(id) ? "worried" : "retired";
+  if (facts.clients.some(({ state }) => state === "misled")) return "worried";
+  if (facts.clients.some(({ flewTo }) => flewTo !== null) && !facts.isCounted) return "glad";
+  if (facts.isCounted && isShort(member, facts)) return "worried";
+  const rivals = facts.members.filter((one) => one.role === "leader" && !isShort(one, facts));
+  if (rivals.length > 1 && rivals.includes(member)) return "angry";
+  return isBacker(member, facts) ? "glad" : "calm";
+}
+
+export function remarkOf(member: Member, facts: Assembly): string | null {
+  const expression = expressionOf(member, facts);
+  if (member.isRefusing) return "Not yet, a1!";
+  if (expression === "retired") return "So long!";
+  if (expression === "angry")
+    return member.id === facts.councils[0]?.owner ? "I lead!" : "No, I do!";
+  return facts.isCounted && isShort(member, facts) ? "Anyone?" : null;
+}

@@ -1,0 +1,143 @@
+/** Draws a majority as a seesaw. The voters that say yes have to outweigh all the others, including the dead ones. */
+import type { Assembly } from "../../../lessons/raft-membership/illustrations.ts";
+import {
+  At,
+  Bubble,
+  Chip,
+  EDGE,
+  Handle,
+  SCENERY,
+  Text,
+  tint,
+  useEnvironment,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+import { Banner } from "../raft-replication/parts/Skyline.tsx";
+import { describeAssembly } from "./parts/describe.ts";
+import { withRegret } from "./parts/loss.ts";
+import { remarkOf } from "./parts/reactions.ts";
+import { Robot } from "./parts/Robot.tsx";
+import { destinationOf, Showtime } from "./parts/Showtime.tsx";
+import { countOf, Verdict } from "./parts/Tallies.tsx";
+
+const WIDE = { banner: 88, pivot: 250, stand: 66, rider: 90, bystander: 62, text: 19 };
+const NARROW = { banner: 64, pivot: 176, stand: 44, rider: 54, bystander: 42, text: 13 };
+/** The plank's tilt when one side is heavier, in degrees. */
+const TILT = 7;
+
+function Picture(props: PictureProps<Assembly>) {
+  const { facts, width, height } = props;
+  const { isForChild, dialFor } = useEnvironment();
+  if (destinationOf(facts)) return <Showtime {...props} />;
+  const { banner, pivot, stand, rider, bystander, text } = width > 500 ? WIDE : NARROW;
+  const [council] = facts.councils;
+  const [voters, backers] = [council?.voters ?? [], council?.backers ?? []];
+  const silent = voters.filter((id) => !backers.includes(id));
+  const outsiders = facts.members.map(({ id }) => id).filter((id) => !voters.includes(id));
+  const tilt = TILT * Math.sign(silent.length - backers.length);
+  const [middle, half, gap] = [width / 2, 0.46 * width, 1.25 * bystander];
+  const setting = dialFor("set voters")?.value;
+  const placeOf = (id: string) => {
+    if (outsiders.includes(id)) {
+      const x = width - 14 - (outsiders.length - outsiders.indexOf(id) - 0.5) * gap;
+      return { x, y: height - 28, rotate: 0, size: bystander };
+    }
+    const side = backers.includes(id) ? backers : silent;
+    const pitch = (0.92 * half) / Math.max(2.4, side.length);
+    const start = side === backers ? -half : half - side.length * pitch;
+    const offset = start + (side.indexOf(id) + 0.5) * pitch;
+    const y = pivot + offset * Math.tan((tilt * Math.PI) / 180);
+    return { x: middle + offset, y, rotate: tilt, size: Math.min(rider, 0.82 * pitch) };
+  };
+  return (
+    <>
+      <rect width={width} height={height} rx={10} style={{ fill: SCENERY.grass }} />
+      <Banner tour={withRegret(facts)} width={width} height={banner} isHidden={false} />
+      <At x={middle} y={pivot}>
+        <ellipse cy={stand - 4} rx={half + 8} ry={0.36 * stand} style={{ fill: SCENERY.sand }} />
+        <path
+          d={`M0 6 L${0.6 * stand} ${stand} H${-0.6 * stand} Z`}
+          strokeWidth={2}
+          style={{ fill: SCENERY.metal, stroke: EDGE }}
+        />
+        <At rotate={tilt}>
+          {[-half, 0].map((x) => (
+            <g key={x}>
+              <rect
+                x={x}
+                width={half}
+                height={text + 10}
+                rx={5}
+                strokeWidth={2}
+                style={{ fill: x < 0 ? tint("good", 0.35) : SCENERY.wood, stroke: EDGE }}
+              />
+              <Text
+                x={x + half / 2}
+                y={text / 2 + 5}
+                text={x < 0 ? "yes" : "silent"}
+                size={text + 1}
+              />
+            </g>
+          ))}
+        </At>
+      </At>
+      {facts.members.map((member) => {
+        const { size, ...place } = placeOf(member.id);
+        // A remark would cover the toy's handle.
+        const remark = setting ? null : remarkOf(member, facts);
+        return (
+          <At key={member.id} {...place}>
+            <At y={-size}>
+              <Robot member={member} facts={facts} size={size} />
+              {remark && place.rotate === 0 && (
+                <Bubble
+                  y={member.role === "leader" ? -0.26 * size : -3}
+                  text={remark}
+                  size={text}
+                />
+              )}
+            </At>
+          </At>
+        );
+      })}
+      {outsiders.length > 0 && (
+        <Text
+          x={width - 14 - (outsiders.length * gap) / 2}
+          y={height - 14}
+          text="no vote"
+          size={Math.min(text, 16)}
+        />
+      )}
+      {council && (
+        <At x={0.27 * width} y={height - 4.2 * text}>
+          <Text
+            text={`${countOf(council)} ${isForChild ? "say yes" : council.subject}`}
+            size={1.1 * text}
+          />
+          <Verdict council={council} facts={facts} y={2 * text} size={text + 2} />
+        </At>
+      )}
+      {setting && (
+        <Chip
+          x={0.5 * width}
+          y={banner + 22}
+          text={`${setting} ${isForChild ? "players" : "voters"}`}
+          hue="blue"
+          look="solid"
+          size={text}
+        />
+      )}
+      <Handle setting="set voters" at={(count) => [width * (0.28 + 0.13 * count), banner + 22]} />
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: describeAssembly,
+  Picture,
+} satisfies Drawing<Assembly>;
