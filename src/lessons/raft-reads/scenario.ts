@@ -175,7 +175,6 @@ const own = lesson({
       "Two leaders in one term (safety violated)",
       "Two captains won the same vote!",
     ],
-    "clients-served": ["A client waited too long", "Someone waited too long!"],
   },
   portrait,
   board: { figure: "lease", side: "below" },

@@ -172,11 +172,11 @@ const NARROW: Plan = {
   },
   shortLinks: {
     "c1 n1": [
-      [92, 233],
-      [108, 174],
+      [98, 233],
+      [106, 174],
     ],
     "c2 n2": [
-      [274, 233],
+      [270, 233],
       [260, 174],
     ],
   },
@@ -208,6 +208,8 @@ function Links({
   const isHealing =
     !isLab &&
     ["n2", "n3"].some((to) => isCut("c1", to) && actionOn({ type: "link", from: "c1", to }));
+  // Until someone asks, routine heartbeats would distract from the links that the learner can heal.
+  const isQuiet = isHealing && facts.clients.every(({ state }) => state !== "waiting");
   // The clients' links come first, so that those between the servers are on top.
   return Object.entries(plan.links)
     .toSorted(([x], [y]) => x.localeCompare(y))
@@ -221,7 +223,7 @@ function Links({
             .filter((one) => isOn(one, b) && one.fate !== "lost")
             .filter((one) => one.fate === "flying" || deskOf(b)?.role !== "down")
         : messages
-            .filter((one) => isOn(one, a) && isOn(one, b) && matters(one))
+            .filter((one) => isOn(one, a) && isOn(one, b) && !isQuiet && matters(one))
             .toSorted((x, y) => Number(isReply(x)) - Number(isReply(y)) || y.id - x.id)
             .slice(-1)
             .map((one) => ({

@@ -222,8 +222,8 @@ export function Checklist({
   const { isForChild } = useEnvironment();
   const { readIndex, backers } = check;
   const hue = 2 * backers.length > ids.length ? "good" : "warning";
-  const index = readIndex === null ? "no read index" : `read index #${readIndex}`;
-  const count = `${backers.length} of ${ids.length} say yes`;
+  const index = readIndex === null ? "no index yet" : `index #${readIndex}`;
+  const count = `${backers.length} of ${ids.length} agree`;
   if (!isWide)
     return (
       <Chip
