@@ -56,3 +56,17 @@ test.each([
   expect(agents).toHaveLength(2);
   expect(stops[0]!.lab!.leftBehind > 0).toBe(isLeft);
 });
+
+test("the comic of the lost update follows the flight’s bookings", () => {
+  const [alice, bob] = [{ guest: "c1" }, { guest: "c2" }];
+  expect(factsAt("3-both-book", 1.3, "lost-update")).toHaveLength(1);
+  expect(factsAt("3-both-book", 2.05, "lost-update")).toMatchObject([
+    { traveler: "c1", isUndo: false, seats: [alice] },
+    { traveler: "c2", isUndo: false, seats: [alice, bob] },
+    { traveler: "c1", isUndo: true, seats: [null, bob] },
+  ]);
+  expect(factsAt("3-last-seat", 2.05, "lost-update")).toMatchObject([
+    { seats: [alice] },
+    { seats: [null] },
+  ]);
+});

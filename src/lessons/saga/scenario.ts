@@ -23,13 +23,8 @@ import { presetTexts } from "./text.ts";
 import { lab } from "./lab.ts";
 import { ORCHESTRATOR, SERVICE } from "../../protocols/saga/messages.ts";
 import { funnel } from "../../protocols/saga/funnel.ts";
-import {
-  choreography,
-  race,
-  lostUpdate,
-  semanticLock,
-  twoPhase,
-} from "../../protocols/saga/diagrams.ts";
+import { choreography, race, semanticLock, twoPhase } from "../../protocols/saga/diagrams.ts";
+import { lostUpdate } from "../../protocols/saga/lost-update.ts";
 import { labTrips, loggedTrip, trip } from "../../protocols/saga/trip.ts";
 import { sequence, tally } from "../../protocols/saga/metrics.ts";
 import { orchestrator } from "../../protocols/saga/orchestrator.ts";

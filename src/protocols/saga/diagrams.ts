@@ -85,10 +85,3 @@ export const semanticLock = figureMetric("semantic-lock", (): Illustration<null>
   title: "What if the seat said “pending”?",
   facts: null,
 }));
-
-export const lostUpdate = figureMetric("lost-update", (): Illustration<null> => ({
-  type: "illustration",
-  name: "saga/overwritten",
-  title: "What if a compensation restored the old value?",
-  facts: null,
-}));

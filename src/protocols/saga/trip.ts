@@ -80,7 +80,7 @@ type Deed =
 type Entries = readonly { readonly node: NodeId; readonly deed: Deed }[];
 
 /** The first traveler has the trips A1, A2, and so on, and the second has B1 and B2. */
-const travelerOf = (trip: string): NodeId => (trip.startsWith("A") ? "c1" : "c2");
+export const travelerOf = (trip: string): NodeId => (trip.startsWith("A") ? "c1" : "c2");
 
 const record =
   (deed: Deed) =>

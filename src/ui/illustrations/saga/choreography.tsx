@@ -1,6 +1,15 @@
 /** A saga with no orchestrator: bookings pass forward between the services, and a refusal passes back. */
 import type { Choreography } from "../../../protocols/saga/diagrams.ts";
-import { Arrow, At, Bubble, Person, Text, type Drawing, type PictureProps } from "../kit/index.ts";
+import {
+  Arrow,
+  At,
+  Bubble,
+  ExampleTag,
+  Person,
+  Text,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
 import { Booking } from "./parts/Bookings.tsx";
 import { Land, Sign } from "./parts/Scenery.tsx";
 
@@ -18,7 +27,7 @@ function Picture({ facts: { services }, width, height }: PictureProps<Choreograp
       <Person id="c1" x={0.09 * width} y={0.17 * height} size={0.19 * height} mood="neutral" />
       <Bubble
         x={0.17 * width}
-        y={0.11 * height}
+        y={0.16 * height}
         side="right"
         text={
           width > 500
@@ -54,6 +63,7 @@ function Picture({ facts: { services }, width, height }: PictureProps<Choreograp
           />
         </g>
       ))}
+      <ExampleTag x={width / 2} y={size + 6} size={size} />
     </>
   );
 }
@@ -64,6 +74,6 @@ export default {
     [370, 330],
   ],
   describe: ({ facts }) =>
-    `Each booking triggers the next: ${facts.services.join(", then ")}. A refusal triggers cancellations in the opposite direction.`,
+    `This is an example, not this run. Each booking triggers the next: ${facts.services.join(", then ")}. A refusal triggers cancellations in the opposite direction.`,
   Picture,
 } satisfies Drawing<Choreography>;

@@ -1,5 +1,16 @@
 /** A what-if with two-phase commit: the agent is down, so every service stays locked, and Bob has to wait. */
-import { At, Bubble, Chip, color, EDGE, Emblem, Person, SCENERY, Text } from "../kit/index.ts";
+import {
+  At,
+  Bubble,
+  Chip,
+  ExampleTag,
+  color,
+  EDGE,
+  Emblem,
+  Person,
+  SCENERY,
+  Text,
+} from "../kit/index.ts";
 import type { Drawing, PictureProps } from "../kit/index.ts";
 import { Booking } from "./parts/Bookings.tsx";
 import { Land } from "./parts/Scenery.tsx";
@@ -75,6 +86,7 @@ function Picture({ facts: services, width, height }: PictureProps<readonly strin
           <Bubble y={-person / 2 - 3} text={words} size={size} />
         </At>
       ))}
+      <ExampleTag x={width / 2} y={size + 6} size={size} />
     </>
   );
 }
@@ -85,6 +97,6 @@ export default {
     [370, 330],
   ],
   describe: () =>
-    "With two-phase commit, all three services stay locked while o1 is down, so c2 can’t book.",
+    "This is an example, not this run. With two-phase commit, all three services stay locked while o1 is down, so c2 can’t book.",
   Picture,
 } satisfies Drawing<readonly string[]>;

@@ -1,15 +1,38 @@
-/** A what-if with a lost update, as a comic: two travelers book, and then there are two ways to undo Alice's booking. */
-import { At, Bubble, Chip, color, EDGE, Emblem, Person } from "../kit/index.ts";
+/**
+ * This comic shows the flight's bookings and its compensation in this run. The simulation has no compensation that restores
+ * an old value, so the last panel is marked as an example.
+ */
+import type { SeatChange } from "../../../protocols/saga/lost-update.ts";
+import { At, Bubble, Chip, ExampleTag, color, EDGE, Emblem, Person } from "../kit/index.ts";
 import { SCENERY, SURFACE, Text, type Drawing, type PictureProps } from "../kit/index.ts";
 import { Window } from "./parts/Bookings.tsx";
 
 const SEATS = [0, 1, 2];
-const PANELS = [
-  { title: "1. Alice books\none of 3 seats", guests: ["c1"], hue: "gray" },
-  { title: "2. Bob books\nanother", guests: ["c1", "c2"], hue: "gray" },
-  { title: "3. Undo her trip with\n“set free seats to 3”", guests: [], hue: "bad" },
-  { title: "Or undo it with\n“add 1 free seat”", guests: [undefined, "c2"], hue: "good" },
-] as const;
+
+type Changes = readonly SeatChange[];
+
+interface ComicPanel {
+  readonly title: string;
+  readonly guests: readonly (string | undefined)[];
+  readonly hue: "gray" | "good" | "bad";
+  /** This traveler's booking is at stake when the other one is undone. */
+  readonly bystander: string | undefined;
+}
+
+/** Returns a panel for each change. If the first booking was undone after a second one, it adds the lost update. */
+function panelsOf(changes: Changes): ComicPanel[] {
+  const panels = changes.map(({ traveler, isUndo, seats }, i): ComicPanel => ({
+    title: `${i + 1}. ${isUndo ? `Undo ${traveler}’s seat\nwith “subtract 1”` : `${traveler} books a seat`}`,
+    guests: seats.map((seat) => seat?.guest),
+    hue: isUndo ? "good" : "gray",
+    bystander: isUndo ? seats[1]?.guest : undefined,
+  }));
+  const bystander = panels.at(-1)?.bystander;
+  if (!bystander) return panels;
+  return [...panels, { title: "Or “set it back to 0”", guests: [], hue: "bad", bystander }];
+}
+
+const countIn = (guests: ComicPanel["guests"]): string => `${guests.filter(Boolean).length} booked`;
 
 function Airliner({ guests }: { readonly guests: readonly (string | undefined)[] }) {
   return (
@@ -28,7 +51,7 @@ function Airliner({ guests }: { readonly guests: readonly (string | undefined)[]
   );
 }
 
-function Picture({ width, height }: PictureProps<null>) {
+function Picture({ facts, width, height }: PictureProps<Changes>) {
   const [scale, size] = width > 500 ? [1.05, 18] : [0.62, 13];
   const [column, row] = [width / 2, height / 2];
   const person = 62 * scale;
@@ -40,31 +63,51 @@ function Picture({ width, height }: PictureProps<null>) {
         strokeWidth={6}
         style={{ stroke: SURFACE }}
       />
-      {PANELS.map(({ title, guests, hue }, i) => (
+      {panelsOf(facts).map(({ title, guests, hue, bystander }, i) => (
         <At key={title} x={(i % 2) * column} y={Math.floor(i / 2) * row}>
-          <Text x={column / 2} y={1.8 * size} text={title} size={size} />
-          <At x={column / 2} y={0.5 * row} scale={scale}>
+          {hue === "bad" && (
+            <>
+              <rect
+                x={3}
+                y={3}
+                width={column - 6}
+                height={row - 6}
+                rx={8}
+                strokeWidth={2}
+                strokeDasharray="6 5"
+                style={{ fill: SCENERY.paper, stroke: EDGE }}
+              />
+              <ExampleTag x={column / 2} y={size + 6} size={size} />
+            </>
+          )}
+          <Text
+            x={column / 2}
+            y={hue === "bad" ? 2 * size + 15 : 1.8 * size}
+            text={title}
+            size={size}
+          />
+          <At x={column / 2} y={0.53 * row} scale={scale}>
             <Airliner guests={guests} />
           </At>
           <Chip
             x={0.7 * size}
             y={row - 1.6 * size}
             anchor="start"
-            text={`${SEATS.filter((seat) => !guests[seat]).length} free`}
+            text={countIn(guests)}
             hue={hue}
             size={size}
           />
           <At x={column - 0.6 * person} y={row - 0.6 * person}>
             {hue === "gray" && <Emblem name="cloud" size={0.9 * person} />}
-            {hue !== "gray" && (
-              <Person id="c2" size={person} mood={hue === "bad" ? "sad" : "happy"} />
+            {bystander && (
+              <Person id={bystander} size={person} mood={hue === "bad" ? "sad" : "happy"} />
             )}
-            {hue !== "gray" && (
+            {bystander && (
               <Bubble
                 x={-0.45 * person}
                 y={0.1 * person}
                 side="left"
-                text={hue === "bad" ? "My seat!" : "Phew."}
+                text={hue === "bad" ? "Hey!" : "Phew."}
                 hue={hue}
                 size={size}
               />
@@ -81,7 +124,12 @@ export default {
     [720, 450],
     [370, 330],
   ],
-  describe: () =>
-    "Alice and Bob each book one of 3 seats. Undoing her booking with “set free seats to 3” frees his seat too, but “add 1 free seat” doesn’t.",
+  describe: ({ facts }) =>
+    panelsOf(facts)
+      .map(
+        ({ title, guests, hue }) =>
+          `${hue === "bad" ? "The last panel is an example, not this run. " : ""}${title}: ${countIn(guests)}.`,
+      )
+      .join(" ") || "No one has booked a seat yet.",
   Picture,
-} satisfies Drawing<null>;
+} satisfies Drawing<Changes>;

@@ -4,6 +4,7 @@ import {
   At,
   Bubble,
   Chip,
+  ExampleTag,
   Explained,
   Person,
   SURFACE,
@@ -64,6 +65,7 @@ function Picture({ width, height }: PictureProps<null>) {
       />
       <Person id="c2" x={bob} y={ground - person / 2 - 8} size={person} mood={mood} />
       <Text x={bob} y={ground + 4} text="c2" size={size} />
+      {i === 0 && <ExampleTag x={width - 8} y={size + 6} anchor="end" size={size} />}
       {i > 0 && <path d={`M0 0 H${width}`} strokeWidth={6} style={{ stroke: SURFACE }} />}
     </At>
   ));
@@ -75,6 +77,6 @@ export default {
     [370, 330],
   ],
   describe: () =>
-    "While Alice’s seat is pending, Bob is told to try again. After her trip is compensated, he gets it.",
+    "This is an example, not this run. While Alice’s seat is pending, Bob is told to try again. After her trip is compensated, he gets it.",
   Picture,
 } satisfies Drawing<null>;
