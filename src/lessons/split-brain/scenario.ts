@@ -199,7 +199,6 @@ export const scenario = lesson({
       "Two primaries competed for the disk",
       "Two keepers fought over the album!",
     ],
-    "clients-served": ["A client waited too long", "Someone waited too long!"],
   },
   monitors: [...failoverInvariants, progress],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.1, duplication: 0.1, down: 2 },
