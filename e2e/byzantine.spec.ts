@@ -6,7 +6,19 @@ import { visit } from "./pages/visit.ts";
 
 test.use({ hasTouch: true });
 
-test("the learner forges two traitors' messages in an exercise, and the lab shows which messages are forged", async ({
+test("the learner recruits a traitor in the picture", async ({ page }) => {
+  const reader = new Reader(page);
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto("./#/byzantine-generals?scene=4.2");
+  await reader.button("Your turn").click();
+  await page.locator('#stage [data-subject="node g3"]').tap();
+  await page.getByRole("menuitem", { name: /alternates its story/ }).tap();
+  await expect(page.getByText("Carl turns Byzantine").first()).toBeVisible();
+  await new Lab(page).goTo(4);
+  await expect(reader.caption).toHaveText("Solved!");
+});
+
+test("the learner forges two messages in an exercise, and the lab shows which messages are forged", async ({
   page,
 }) => {
   const lab = new Lab(page);
@@ -14,16 +26,13 @@ test("the learner forges two traitors' messages in an exercise, and the lab show
   const choice = (name: string) => page.getByRole("combobox", { name });
   const send = page.getByRole("button", { name: "Apply" });
   await page.emulateMedia({ reducedMotion: "reduce" });
-  await page.goto("./#/byzantine-generals?scene=4.2");
-  await reader.button("Your turn").click();
-  await choice("Commander tells Beth").press("ArrowDown");
-  await choice("Commander tells Beth").press("ArrowDown");
-  await expect(choice("Commander tells Beth")).toHaveValue("retreat");
-  await choice("Byzantine node").selectOption("g3");
-  await choice("Carl tells Beth").selectOption("retreat");
+  await page.goto("./#/pbft?scene=3.exercise");
+  await choice("A tells B").press("ArrowDown");
+  await expect(choice("A tells B")).toHaveValue("swapped");
+  await choice("A tells C").selectOption("swapped");
   await send.tap();
   await expect(send).toBeDisabled();
-  await lab.goTo(4);
+  await lab.goTo(1.45);
   await expect(reader.caption).toHaveText("Solved!");
 
   await visit(page, "#/byzantine-generals/lab");

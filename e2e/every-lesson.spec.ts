@@ -4,7 +4,7 @@
  */
 import { existsSync } from "node:fs";
 import { expect, test, type Page } from "@playwright/test";
-import type { SceneLesson } from "../src/sdk/teaching/scenes.ts";
+import type { Exercise, SceneLesson } from "../src/sdk/teaching/scenes.ts";
 import { sweep } from "../tools/vite/test-tiers.ts";
 import { checkFinalChallenge } from "./lesson-steps/final-challenge.ts";
 import { checkLabPicture } from "./lesson-steps/lab-picture.ts";
@@ -90,6 +90,20 @@ async function openExercise(reader: Reader, lesson: string, scene: number): Prom
   await reader.page.evaluate(() => window.netsplit.ready);
 }
 
+/** Makes a known mistake in the open exercise, checks the picture, and starts the exercise over. */
+async function failAndRetry(reader: Reader, exercise: Exercise, where: string): Promise<void> {
+  const { page } = reader;
+  const wrong = exercise.hints.find(({ type, tries }) => type !== "reject" && tries[0]);
+  if (!wrong) return;
+  await reader.attempt(wrong.tries[0]!, exercise.ends);
+  await expect(reader.button("Rewind")).toBeVisible();
+  await expectLegibleBeat(page, where);
+  await reader.text.focus();
+  await page.keyboard.press("t");
+  await expect(page.getByRole("button", { name: "Play", exact: true })).toBeVisible();
+  await page.evaluate(() => window.netsplit.ready);
+}
+
 /** Plays a lesson's exercises, role-plays, toys, final challenge, and lab picture. */
 async function playActivities(
   lab: Lab,
@@ -106,16 +120,8 @@ async function playActivities(
         await openExercise(reader, lesson, s);
         await expectLegibleBeat(page, `the start of exercise ${s + 1} on a ${screen}`);
         if (turn.shows) expect.soft(await findUnreachableMoves(page, turn)).toEqual([]);
-        const wrong = turn.hints.find(({ type, tries }) => type !== "reject" && tries[0]);
-        if (wrong && screen === "phone") {
-          await reader.attempt(wrong.tries[0]!, turn.ends);
-          await expect(reader.button("Rewind")).toBeVisible();
-          await expectLegibleBeat(page, `failed exercise ${s + 1} on a phone`);
-          await reader.text.focus();
-          await page.keyboard.press("t");
-          await expect(page.getByRole("button", { name: "Play", exact: true })).toBeVisible();
-          await page.evaluate(() => window.netsplit.ready);
-        }
+        if (screen === "phone")
+          await failAndRetry(reader, turn, `failed exercise ${s + 1} on a phone`);
         await reader.solve(turn);
         await expectLegibleBeat(page, `solved exercise ${s + 1} on a ${screen}`);
       }
@@ -190,6 +196,7 @@ for (const lesson of LESSONS) {
         for (const [s, { turn, skipped }] of scenes.child!.scenes.entries()) {
           if (!turn || skipped) continue;
           await openExercise(reader, lesson, s);
+          await failAndRetry(reader, turn, `a child's failed exercise ${s + 1} on a phone`);
           await reader.solve(turn);
           await expectLegibleBeat(page, `a child's solved exercise ${s + 1} on a phone`);
         }
