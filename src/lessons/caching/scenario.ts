@@ -175,7 +175,6 @@ export const scenario = lesson({
     "bounded-staleness": ["A read was stale by more than the TTL", "Old news stayed up too long!"],
     "one-load": ["A query was duplicated", "Too many kids asked the cook!"],
     durable: ["An acknowledged write wasn’t durable", "The cook didn’t have the new lunch!"],
-    "clients-served": ["A client waited too long", "Someone waited too long!"],
   },
   counterexamples,
 });

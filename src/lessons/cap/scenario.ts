@@ -327,7 +327,6 @@ export const scenario = lesson({
   violations: {
     linearizable: ["Stale read (consistency violated)", "Someone got an old answer!"],
     eventual: ["The copies didn’t converge in time", "The copies didn’t match!"],
-    "clients-served": ["A client waited too long", "Someone waited too long!"],
   },
   counterexamples,
 });

@@ -123,7 +123,6 @@ export const scenario = lesson({
   violations: {
     linearizable: ["A wrong answer (not linearizable)", "Someone got a wrong answer!"],
     "update-propagation": ["The chain’s copies diverged", "The notebooks didn’t match!"],
-    "clients-served": ["A client waited too long", "Someone waited too long!"],
   },
   monitors,
   metrics,

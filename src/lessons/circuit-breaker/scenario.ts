@@ -91,7 +91,6 @@ export const scenario = lesson({
     "goodput-returns": ["Goodput stayed low", "Too few pancakes!"],
     "retries-bounded": ["Too many retries", "Too many notes!"],
     "retries-spread": ["Retries went out in a herd", "The notes all came together!"],
-    "clients-served": ["A client waited too long", "Someone waited too long!"],
   },
   monitors: [
     invariants.goodputReturns,

@@ -91,7 +91,6 @@ export const scenario = lesson({
   violations: {
     "every-call-ends": ["A call got stuck with no timeout", "Someone got stuck waiting!"],
     "one-loss-is-no-harm": ["One lost request made a call fail", "One lost note meant no ticket!"],
-    "clients-served": ["A client waited too long", "Someone waited too long!"],
   },
   monitors: [everyCallEnds, survivesOneLoss, progress],
   metrics: [

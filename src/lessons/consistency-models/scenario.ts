@@ -294,7 +294,6 @@ export const scenario = lesson({
     sequential: ["No single order fits (not sequential)", "Their stories don’t fit together!"],
     causal: ["A read missed a cause (not causal)", "The news came in the wrong order!"],
     eventual: ["The copies didn’t converge in time", "The signs don’t match!"],
-    "clients-served": ["A client waited too long", "Someone waited too long!"],
   },
   counterexamples,
   board: { figure: "order", side: "below" },

@@ -215,7 +215,6 @@ export const scenario = lesson({
       "A note was used out of order!",
     ],
     eventual: ["The replicas didn’t converge in time", "The boards didn’t match in time!"],
-    "clients-served": ["A client waited too long", "Someone waited too long!"],
   },
   monitors: [
     ...[

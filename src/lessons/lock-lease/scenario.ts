@@ -110,7 +110,6 @@ export const scenario = lesson({
     ],
     tokens: ["A token repeated or went backward", "A new turn got an old number!"],
     "bounded-wait": ["A holder blocked others for too long", "One turn went on too long!"],
-    "clients-served": ["A client waited too long", "Someone waited too long!"],
   },
   monitors: [
     ...[

@@ -203,7 +203,6 @@ export const scenario = lesson({
   violations: {
     "no-write-lost": ["A write was silently lost", "Someone’s pick got thrown away!"],
     eventual: ["The copies didn’t converge in time", "The copies didn’t match!"],
-    "clients-served": ["A client waited too long", "Someone waited too long!"],
   },
   counterexamples,
   lab,

@@ -201,7 +201,6 @@ export const scenario = lesson({
   violations: {
     "one-value-per-slot": ["Two values won one slot", "Two names got one line!"],
     linearizable: ["An answer was wrong", "An answer was wrong!"],
-    "clients-served": ["A client waited too long", "Someone waited too long!"],
   },
   metrics: [...metrics, staleReads, logs, airport, quorumSizes, latestSlots, duel, trips],
   board: { figure: "logs", side: "below" },

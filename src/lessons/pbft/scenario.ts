@@ -94,7 +94,6 @@ export const scenario = lesson({
     ],
     validity: ["A forged request ran", "A fake wish got inked!"],
     linearizable: ["A client accepted a wrong answer", "Someone got a wrong answer!"],
-    "clients-served": ["A client waited too long", "Someone waited too long!"],
   },
   metrics: [
     phases,

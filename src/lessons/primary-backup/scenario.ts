@@ -212,7 +212,6 @@ export const scenario = lesson({
   violations: {
     "no-lost-write": ["An acknowledged write was lost", "A saved photo got lost!"],
     "one-primary": ["Two primaries in one epoch", "Two keepers got the same number!"],
-    "clients-served": ["A client waited too long", "Someone waited too long!"],
   },
   monitors: [...replicationInvariants, assuming(progress, disksSurvive)],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.1, duplication: 0.1, down: 2 },

@@ -193,7 +193,6 @@ const own = lesson({
       "An entry on a majority stayed uncommitted",
       "A line got stuck waiting!",
     ],
-    "clients-served": ["A client waited too long", "Someone waited too long!"],
   },
   metrics: [latencies("latency", readWriteSeries), lostCommits, ...illustrations],
   faults: raftFaults,

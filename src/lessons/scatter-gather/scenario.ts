@@ -119,7 +119,6 @@ export const scenario = lesson({
       "She didn’t ask the other helper!",
     ],
     "every-search-ends": ["A search got stuck", "The librarian got stuck!"],
-    "clients-served": ["A client waited too long", "Someone waited too long!"],
   },
   monitors: [honestResult, bothReplicasQueried, everySearchEnds, searchesServed(config.timeout)],
   metrics: [latency, timeline, merge, library, searches, odds, tail],

@@ -187,7 +187,6 @@ export const scenario = lesson({
       "A client’s writes were applied out of order",
       "Someone’s notes got out of order!",
     ],
-    "clients-served": ["A client waited too long", "Someone waited too long!"],
   },
   counterexamples,
   lab,

@@ -183,7 +183,6 @@ export const scenario = lesson({
     ac3: ["Committed without everyone’s yes", "Not every shop said yes!"],
     ac4: ["Aborted for no reason", "The party was called off for no reason!"],
     ac5: ["A node stayed undecided too long", "Someone was left wondering!"],
-    "clients-served": ["A client waited too long", "Someone waited too long!"],
   },
   monitors: [...invariants, bookingsServed(client.timeout + SECOND, terminationFault)],
   metrics: [

@@ -171,7 +171,6 @@ export const scenario = lesson({
       "A new leader missed an applied sale",
       "The captain missed a glued block!",
     ],
-    "clients-served": ["A client waited too long", "Someone waited too long!"],
   },
   metrics: [
     crashExperimentMetric("Zab", () => 0),

@@ -1,5 +1,5 @@
 /** Collects the facts for the picture of the replicas' logs and of the producer's latest orders. */
-import { defineChecks, numberOf, type Illustration, type NodeId, type Outcome } from "#sdk";
+import { defineChecks, type Illustration, type NodeId, type Outcome } from "#sdk";
 import type { Stored } from "./replica.ts";
 import { logAt, partitionIn, replicasIn } from "./selectors.ts";
 import type { logEvents } from "./text.ts";
@@ -26,63 +26,55 @@ export interface Copies extends Pick<History, "erased"> {
   /** An order is lost if it was confirmed and the leader lacks it. */
   readonly orders: readonly (Order & { readonly isLost: boolean })[];
   readonly leader: NodeId | null;
-  /** The leader's high watermark, or null if the picture is about the controller instead. */
-  readonly watermark: number | null;
-  /** The in-sync replicas, or null if the picture is about the watermark instead. */
-  readonly isr: readonly NodeId[] | null;
-  /** The number of in-sync replicas that a write needs, if the picture is about that. */
-  readonly minimum: number | null;
+  /** The leader's high watermark. */
+  readonly watermark: number;
 }
 
-/** Creates a picture of the replicas. */
-export const copies = (id: string, focus: "watermark" | "controller" | "minimum") =>
-  defineChecks<typeof logEvents>().defineMetric<History>({
-    id,
-    current: true,
-    start: () => ({ orders: [], erased: {} }),
-    on: {
-      call: (all, { data: { op, operation } }) => ({
+export const copies = defineChecks<typeof logEvents>().defineMetric<History>({
+  id: "watermark",
+  current: true,
+  start: () => ({ orders: [], erased: {} }),
+  on: {
+    call: (all, { data: { op, operation } }) => ({
+      ...all,
+      orders: [...all.orders.slice(1 - SHOWN), { op, item: operation.key ?? "", outcome: null }],
+    }),
+    return: (all, { data: { op, outcome } }) => ({
+      ...all,
+      orders: all.orders.map((order) => (order.op === op ? { ...order, outcome } : order)),
+    }),
+    log: {
+      truncated: (all, { keys }, { node }) => ({
         ...all,
-        orders: [...all.orders.slice(1 - SHOWN), { op, item: operation.key ?? "", outcome: null }],
+        erased: { ...all.erased, [node]: keys.slice(0, SHOWN) },
       }),
-      return: (all, { data: { op, outcome } }) => ({
-        ...all,
-        orders: all.orders.map((order) => (order.op === op ? { ...order, outcome } : order)),
-      }),
-      log: {
-        truncated: (all, { keys }, { node }) => ({
-          ...all,
-          erased: { ...all.erased, [node]: keys.slice(0, SHOWN) },
-        }),
+    },
+  },
+  read: () => [],
+  figure({ orders, erased }, world): Illustration<Copies> {
+    const { leader } = partitionIn(world);
+    const disk = (leader === null ? {} : world.node(leader).disk) as Partial<Stored>;
+    const isMissing = (op: number): boolean =>
+      leader !== null && !disk.log?.findLast((entry) => entry.op === op);
+    return {
+      type: "illustration",
+      name: "publish-subscribe/replicas",
+      title: "How many copies are there?",
+      facts: {
+        logs: replicasIn(world).map((replica) => ({
+          id: replica,
+          items: logAt(world, replica)
+            .slice(0, SHOWN)
+            .map(({ key }) => key),
+        })),
+        orders: orders.map((order) => ({
+          ...order,
+          isLost: order.outcome === "ok" && isMissing(order.op),
+        })),
+        erased,
+        leader,
+        watermark: Math.min(SHOWN, disk.highWatermark ?? 0),
       },
-    },
-    read: () => [],
-    figure({ orders, erased }, world): Illustration<Copies> {
-      const { leader, isr } = partitionIn(world);
-      const disk = (leader === null ? {} : world.node(leader).disk) as Partial<Stored>;
-      const isMissing = (op: number): boolean =>
-        leader !== null && !disk.log?.findLast((entry) => entry.op === op);
-      return {
-        type: "illustration",
-        name: "publish-subscribe/replicas",
-        title: "How many copies are there?",
-        facts: {
-          logs: replicasIn(world).map((replica) => ({
-            id: replica,
-            items: logAt(world, replica)
-              .slice(0, SHOWN)
-              .map(({ key }) => key),
-          })),
-          orders: orders.map((order) => ({
-            ...order,
-            isLost: order.outcome === "ok" && isMissing(order.op),
-          })),
-          erased,
-          leader,
-          watermark: focus === "watermark" ? Math.min(SHOWN, disk.highWatermark ?? 0) : null,
-          isr: focus === "watermark" ? null : isr,
-          minimum: focus === "minimum" ? numberOf(world.settings.parameters["min-isr"]) : null,
-        },
-      };
-    },
-  });
+    };
+  },
+});

@@ -92,7 +92,7 @@ const NARROW: Layout = {
   ],
 };
 /** These links cross others, so they appear only when they matter. */
-const DIAGONALS = ["c1 n2", "c2 n1", "n1 n3"];
+const DIAGONALS = ["c1 n2", "c2 n1"];
 const CORNER = ["c1", "n1"];
 /** The radius of the partition's bend. */
 const BEND = 50;
