@@ -43,6 +43,18 @@ test("titles, flags, hints, and the timeline each have their own room", async ({
     await page.setViewportSize(SCREENS.laptop);
   });
 
+  await test.step("a flag that only an exercise raises doesn't cover a phone's header", async () => {
+    await page.setViewportSize(SCREENS.phone);
+    await reader.goTo("saga", "5.exercise");
+    await expect(reader.text.getByRole("group", { name: "Tools" })).toBeAttached();
+    await page.evaluate(() => window.netsplit.ready);
+    await reader.solve(scenesOf("saga").scenes[4]!.turn!);
+    await expect
+      .poll(() => gapBetween(page.getByRole("banner"), page.locator("[data-violation]")))
+      .toBeGreaterThanOrEqual(0);
+    await page.setViewportSize(SCREENS.laptop);
+  });
+
   await test.step("a move's pin fits between the hint and the timeline", async () => {
     const { hints, ends } = scenesOf("raft-reads").scenes[3]!.turn!;
     await reader.goTo("raft-reads", "4.exercise");

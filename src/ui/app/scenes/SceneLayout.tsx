@@ -66,8 +66,12 @@ export function SceneLayout({ route }: SceneLayoutProps) {
   const place = usePage((page) => page.lecture);
   const stacked = useMedia(STACKED);
   const title = usePage((page) => page.lessonMeta?.title);
-  const flags = useStore(getLessonPlayer(lab).state, ({ lesson, scene, challenge }) =>
-    challenge ? challenge.flagsViolations : flagsViolations(lesson, scene),
+  const flags = useStore(
+    getLessonPlayer(lab).state,
+    ({ lesson, scene, challenge, exercise, role }) =>
+      challenge
+        ? challenge.flagsViolations
+        : flagsViolations(lesson, scene, Boolean(exercise ?? role)),
   );
   const finished = useStore(
     getLessonPlayer(lab).state,
@@ -136,12 +140,21 @@ export function SceneLayout({ route }: SceneLayoutProps) {
   );
 }
 
-/** Returns whether any beat of a scene can flag a violation. The summary keeps showing the last scene. */
-function flagsViolations(lesson: SceneLesson | null, index: number): boolean {
+/**
+ * Returns whether any beat of a scene can flag a violation, or its exercise or role-play if one `isActive`. The summary
+ * keeps showing the last scene.
+ */
+function flagsViolations(lesson: SceneLesson | null, index: number, isActive: boolean): boolean {
   if (!lesson || index < 0) return false;
-  const { flags, parts } =
-    lesson.scenes[index] ?? lesson.scenes.findLast(({ skipped }) => !skipped)!;
-  return [flags, ...parts.map((part) => (part.type === "beat" ? part.flags : []))].some(
-    (ids) => ids?.length,
-  );
+  const scene = lesson.scenes[index] ?? lesson.scenes.findLast(({ skipped }) => !skipped)!;
+  const { parts, turn, rolePlay } = scene;
+  const steps = (rolePlay?.decisions ?? []).flatMap(({ lead, choices }) => [
+    lead,
+    ...choices.map(({ outcome }) => outcome),
+  ]);
+  return [
+    scene,
+    ...parts.filter((part) => part.type === "beat"),
+    ...(isActive ? [turn, rolePlay?.setting, ...steps] : []),
+  ].some((one) => one?.flags?.length);
 }
