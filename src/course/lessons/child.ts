@@ -30,6 +30,7 @@ import { spreadAnswers } from "./spread-answers.ts";
 import {
   EXERCISE_PREFIX,
   parseBeatText,
+  parsePrompts,
   parseQuestion,
   parseRequests,
   parseTimers,
@@ -228,9 +229,10 @@ function relabel(
 
 function childExercise(exercise: Exercise, quote: Section | null): Exercise | null {
   if (!quote) return null;
-  let { timers, requests } = exercise;
+  let { timers, requests, prompts } = exercise;
   applyDirectives(quote, {
     timers: (rest, at) => void (timers = parseTimers(rest, at)),
+    prompts: (rest, at) => void (prompts = parsePrompts(rest, at, exercise.tools)),
     requests: (rest, at) => void (requests = parseRequests(rest, at)),
   });
   const line = lineOf(quote.heading);
@@ -253,6 +255,7 @@ function childExercise(exercise: Exercise, quote: Section | null): Exercise | nu
     task: renderParagraph(quote.heading.children!, EXERCISE_PREFIX.length),
     watch,
     timers,
+    ...(prompts && { prompts }),
     ...(requests && { requests }),
     hints: exercise.hints.map((hint, i) => ({ ...hint, text: renderHtml(hints[i]!.children!) })),
     done: renderParagraph(done.children!.slice(1)) + renderHtml(more),

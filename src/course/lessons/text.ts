@@ -78,6 +78,26 @@ export function parseRequests(text: string, line: number): NonNullable<Exercise[
   });
 }
 
+/**
+ * Parses a `prompts` directive, such as `crash = Click a counter to close it.`
+ * @throws LessonError if it's malformed, or if it names a tool that isn't among `tools`.
+ */
+export function parsePrompts(
+  text: string,
+  line: number,
+  tools: readonly string[],
+): NonNullable<Exercise["prompts"]> {
+  const usage = "give each tool its instruction, as in: prompts crash = Click a shop to close it.";
+  return parseLabels(text, line, usage).map(([tool, prompt]) => {
+    if (!tools.includes(tool))
+      throw new LessonError(
+        line,
+        `this exercise has no tool “${tool}”; it has ${tools.join(", ")}`,
+      );
+    return { tool, text: prompt };
+  });
+}
+
 function parseLabels(text: string, line: number, usage: string): [string, string][] {
   return text.split("|").map((entry) => {
     const [subject, label, ...more] = entry.split("=").map((part) => part.trim());

@@ -325,6 +325,8 @@ export interface Exercise extends Task {
   readonly watch: string | null;
   /** What the instructions call a node, with its article, such as `a server`. */
   readonly noun?: string;
+  /** The instructions that a child's story gives for its tools, in place of the standard ones. */
+  readonly prompts?: readonly { readonly tool: string; readonly text: string }[];
   /** What firing each timer means in the story. If any are listed, a click on a node offers only these. */
   readonly timers: readonly { readonly timer: string; readonly label: string }[];
   /** The requests that the `client` tool offers as buttons, each with its script line. Without them, it offers a form. */

@@ -108,9 +108,11 @@ export function instructionsOf({ exercise, manifest, isChild }: Playing): readon
       return { type: "fire", text: `${click} to have it ${trigger.action}.` };
     const known =
       TOOLS[tool === "heal" && onlyStalls ? "heal stalled" : tool] ?? TOOLS[tool.split(" ")[0]!];
+    if (!known) return [];
+    const own = exercise.prompts?.find((prompt) => prompt.tool === tool)?.text;
     const handle = exercise.shows ? HANDLES[tool] : undefined;
-    if (known && handle) return { type: known[0], text: handle[isChild ? 1 : 0] };
+    if (handle) return { type: known[0], text: own ?? handle[isChild ? 1 : 0] };
     const divides = tool === "partition" || tool === "stall |";
-    return known ? { type: known[0], text: isChild ? known[2] : reword(known[1]), divides } : [];
+    return { type: known[0], text: own ?? (isChild ? known[2] : reword(known[1])), divides };
   });
 }
