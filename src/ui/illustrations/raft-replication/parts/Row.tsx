@@ -258,11 +258,9 @@ export function Row(props: RowProps) {
           .map((entry) => {
             const { index, term, text } = entry;
             const rival = leader?.log.find((one) => one.index === index);
-            // In a role-play, finding a conflict before it's applied is the learner's job.
+            // In a role-play, finding a conflict is the learner's job.
             const conflicts =
-              (!you || index <= train.commitIndex) &&
-              rival !== undefined &&
-              (rival.term !== term || rival.text !== text);
+              !you && rival !== undefined && (rival.term !== term || rival.text !== text);
             const drawn = (
               <Explained
                 as={
