@@ -76,6 +76,12 @@ test("a server counts as removed only once the change is committed", () => {
   expect(clients[1]!.says).toBe("Removed n3");
 });
 
+test("a departing leader’s only backer is marked before the count is shown", () => {
+  expect(figureOf(play(scenario, "6-the-leader-leaves.txt", 4.07), "marked")).toMatchObject({
+    facts: { isCounted: false, marksBackers: true, councils: [{ backers: ["n1"] }] },
+  });
+});
+
 test("the new leader refuses the change only with the fix", () => {
   expect(factsAt("7-with-the-rule", 5.7).members[0]!.isRefusing).toBe(true);
   expect(factsAt("7-two-changes-of-one-list", 5.7).members[0]!.isRefusing).toBe(false);

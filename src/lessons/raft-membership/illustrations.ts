@@ -65,6 +65,8 @@ export interface Assembly extends Tour {
   readonly councils: readonly Council[];
   /** Whether to show the count. It's left out where it would answer the next question. */
   readonly isCounted: boolean;
+  /** Whether the voters that count get a raised hand and a check mark. */
+  readonly marksBackers: boolean;
   /** The index of the first log entry that matters to the scene. */
   readonly logFrom: number;
 }
@@ -140,6 +142,7 @@ const [SERVERS, COUNCILS] = [5, 3];
 /** What a scene shows of the cluster. `order` picks the servers and arranges them. */
 interface Focus {
   readonly isCounted?: boolean;
+  readonly marksBackers?: boolean;
   readonly order?: readonly number[];
   readonly logFrom?: number;
 }
@@ -147,7 +150,7 @@ interface Focus {
 function assemblyOf(
   world: World,
   tour: Tour,
-  { isCounted = true, order = [0, 1, 2, 3, 4], logFrom = 1 }: Focus,
+  { isCounted = true, marksBackers = isCounted, order = [0, 1, 2, 3, 4], logFrom = 1 }: Focus,
 ): Assembly {
   const [servers, running] = [serversOf(world), runningIn(world)];
   const { voters = [] } = servers[0]!.spec.config as RaftConfig;
@@ -187,6 +190,7 @@ function assemblyOf(
     members: order.flatMap((i) => members[i] ?? []),
     councils,
     isCounted,
+    marksBackers,
     logFrom,
   };
 }
@@ -315,6 +319,7 @@ export const illustrations = [
   assemblyMetric("council", "council"),
   assemblyMetric("uncounted", "council", { isCounted: false }),
   assemblyMetric("quartet", "council", { isCounted: false, order: WITHOUT_E }),
+  assemblyMetric("marked", "council", { isCounted: false, marksBackers: true, order: WITHOUT_E }),
   assemblyMetric("catching-up", "logs", { isCounted: false, order: WITHOUT_E }),
   assemblyMetric("caught-up", "logs", { order: WITHOUT_E }),
   assemblyMetric("seesaw", "seesaw"),

@@ -16,22 +16,24 @@ interface HoldingsProps {
 /** The lesson's runs change nothing that matters after this log index. */
 const LAST_INDEX = 5;
 
+/** A term has only one real no-op. A later empty entry is the simulator's record of a reply, which textbook Raft doesn't log. */
+const withoutReplies = (log: Member["log"]) =>
+  log.filter(({ text, term }, i) => text !== "no-op" || log[i - 1]?.term !== term);
+
 function Log({ member, from, isWide }: { member: Member; from: number; isWide: boolean }) {
   const { isForChild } = useEnvironment();
-  return member.log
+  return withoutReplies(member.log)
     .filter(
       ({ index, text }) =>
         index >= from && index <= LAST_INDEX && !(isForChild && text === "no-op"),
     )
-    .map(({ index, text, term, isWrite }, i, shown) => {
+    .map(({ index, text, isWrite }, i) => {
       const isList = text === "new list";
-      // A term has only one real no-op, so a later empty entry records a refusal.
-      const name = text === "no-op" && shown[i - 1]?.term === term ? "refusal" : text;
       return (
         <At key={index} y={i * (isWide ? 25 : 22)}>
-          <Explained as={name === "no-op" && "No-op: the empty entry that starts a leader’s term"}>
+          <Explained as={text === "no-op" && "No-op: the empty entry that starts a leader’s term"}>
             <Chip
-              text={isList ? (member.change ?? name) : name}
+              text={isList ? (member.change ?? text) : text}
               width={isWide ? 84 : 60}
               hue={isList ? hueOfList(member.lists.at(-1) ?? []) : isWrite ? hueOf(text) : "gray"}
               look={index <= member.commitIndex ? "solid" : "open"}

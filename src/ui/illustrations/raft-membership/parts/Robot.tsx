@@ -45,7 +45,7 @@ export function Robot({ member, facts, size, isUnknown = false, hasTerm = false 
   const { isForChild, you, nodeOf } = useEnvironment();
   const { id, role, term, lists } = member;
   const isDown = role === "down";
-  const newest = isUnknown ? undefined : lists.at(-1);
+  const newest = lists.at(-1);
   const fill = isDown || !newest ? SCENERY.stone : tint(hueOfList(newest), 0.45);
   const [isRaised, isFaded] = [isBacker(member, facts), isPowerless(member, facts)];
   const showsTerm = hasTerm && !isForChild && !isUnknown;

@@ -129,7 +129,7 @@ export function Showtime({ facts, width, height }: PictureProps<Assembly>) {
       ))}
       {hasRow && (
         <Row
-          facts={{ ...facts, isCounted: false }}
+          facts={{ ...facts, isCounted: false, marksBackers: false }}
           width={width}
           top={hall + (isWide ? 30 : 22)}
           size={isWide ? 82 : 52}

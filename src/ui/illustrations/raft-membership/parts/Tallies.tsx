@@ -55,7 +55,7 @@ interface TalliesProps {
 
 export function Tallies({ facts, width, top, bottom, isAsked = false }: TalliesProps) {
   const { isForChild } = useEnvironment();
-  const { councils, members, isCounted } = facts;
+  const { councils, members, isCounted, marksBackers } = facts;
   const isWide = width > 500;
   const pitch = width / members.length;
   const xOf = (voter: string) => (members.findIndex(({ id }) => id === voter) + 0.5) * pitch;
@@ -66,10 +66,11 @@ export function Tallies({ facts, width, top, bottom, isAsked = false }: TalliesP
     const xs = council.voters.map(xOf);
     const [first, last] = [Math.min(...xs), Math.max(...xs)];
     // A short list's strip grows until its words fit.
-    const span = Math.max(last - first + pitch - 12, isWide ? 420 : 230);
+    const span = Math.max(last - first + pitch - 12, isWide ? 276 : 222);
+    const isRoomy = span >= 420;
     const middle = Math.min(Math.max((first + last) / 2, span / 2 + 4), width - span / 2 - 4);
     const hue = hueOfList(council.voters);
-    const deed = isWide ? ` ${isForChild ? "say yes" : council.subject}` : "";
+    const deed = isRoomy ? ` ${isForChild ? "say yes" : council.subject}` : "";
     const words = `${titleOf(council)}: ${countOf(council)}${deed}`;
     const fit = span < 500 ? Math.min(size, 15) : size;
     return (
@@ -84,7 +85,7 @@ export function Tallies({ facts, width, top, bottom, isAsked = false }: TalliesP
         />
         {council.voters.map((id) => (
           <At key={id} x={xOf(id)} y={0.25 * room}>
-            {isCounted && council.backers.includes(id) ? (
+            {marksBackers && council.backers.includes(id) ? (
               <Mark kind="check" size={spot} />
             ) : (
               <Explained as="Spot: the server above it is a voter on this list">
@@ -103,7 +104,7 @@ export function Tallies({ facts, width, top, bottom, isAsked = false }: TalliesP
             <Verdict
               council={council}
               facts={facts}
-              x={middle + (isWide ? 9.6 : 4.7) * fit}
+              x={middle + (isRoomy ? 9.6 : 4.5) * fit}
               y={0.67 * room}
               size={Math.max(13, fit - 2)}
               isBare={room < 46}

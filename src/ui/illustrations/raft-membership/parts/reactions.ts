@@ -21,8 +21,8 @@ const isOutranked = ({ term }: Member, { members }: Assembly) =>
 export const isPowerless = (member: Member, facts: Assembly): boolean =>
   isOutranked(member, facts) && isShort(member, facts);
 
-export const isBacker = ({ id }: Member, { councils, isCounted }: Assembly): boolean =>
-  isCounted && councils.some(({ backers }) => backers.includes(id));
+export const isBacker = ({ id }: Member, { councils, marksBackers }: Assembly): boolean =>
+  marksBackers && councils.some(({ backers }) => backers.includes(id));
 
 export function expressionOf(member: Member, facts: Assembly): Expression {
   const { id, role, lists, isRemoved } = member;
