@@ -59,7 +59,7 @@ function Miscount({
 
 function Picture(props: Props) {
   const { facts, width, height, time, messages, deciding } = props;
-  const { isCut, isForChild, nodeOf } = useEnvironment();
+  const { isCut, isForChild, nodeOf, you } = useEnvironment();
   const isPaired = height < 250;
   if (isPaired && (!isForChild || facts.banks.length > 2)) return <Strip {...props} />;
   if (facts.view !== "town" && !isForChild) return <CloseUp {...props} />;
@@ -67,7 +67,9 @@ function Picture(props: Props) {
   const isRoomy = !isNarrow && !facts.isLab && facts.banks.length > 2;
   const layout = layoutOf(props, isForChild);
   const { scale, radius, horizon, desk, sum } = layout;
-  const isHidden = (id: string) => deciding !== null && deciding !== id;
+  // In a role-play, the learner sees inside only their own bank until the audit is over.
+  const viewer = deciding ?? (facts.audit.total === null ? you : null);
+  const isHidden = (id: string) => viewer !== null && viewer !== id;
   const isDown = (id: string) => nodeOf(id)?.status === "crashed";
   const { total, money } = facts.audit;
   const mood = total === null ? "neutral" : total === money ? "happy" : "worried";
@@ -85,7 +87,9 @@ function Picture(props: Props) {
       radius,
       // A crashed bank records nothing, and in a role-play, the learner decides what to record.
       inlet:
-        deciding !== null || (isDown(id) && inlet.state === "recording")
+        deciding !== null ||
+        (id === viewer && facts.audit.caught === 0) ||
+        (isDown(id) && inlet.state === "recording")
           ? { ...inlet, state: "idle" as const, waiting: [] }
           : inlet,
       isCut: isCut(inlet.from, id),
@@ -95,7 +99,7 @@ function Picture(props: Props) {
           from === inlet.from &&
           to === id &&
           !label.startsWith("ack") &&
-          !isHidden(to),
+          (deciding === null || to === deciding),
       ),
     })),
   );
@@ -198,7 +202,7 @@ function Picture(props: Props) {
           size={isNarrow ? 13 : 17}
         />
       )}
-      {deciding === null && (
+      {viewer === null && (
         <At x={sum[0]} y={sum[1]}>
           <Sum
             audit={facts.audit}
@@ -213,7 +217,7 @@ function Picture(props: Props) {
             width={width}
             height={height - desk}
             time={time}
-            only={deciding}
+            only={viewer}
             hasMarkers={facts.banks.length === 2}
           />
         </At>
