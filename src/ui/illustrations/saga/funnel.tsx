@@ -32,6 +32,10 @@ function Picture({ facts, width, height }: PictureProps<Funnel>) {
   /** Returns how far down the first column a failure rate reaches, on average. */
   const levelOf = (percent: number) => top + ((base - top) * percent) / 100;
   const level = levelOf(facts.failureRate);
+  // Every column has its own line, and the first one stays attached to the handle.
+  const averages = facts.stops.map(({ booked, refused }, i) =>
+    i === 0 ? level : base - unit * (booked + refused) * (1 - facts.failureRate / 100),
+  );
   const undone = facts.stops.slice(1).map(({ refused }) => refused);
   return (
     <>
@@ -92,7 +96,7 @@ function Picture({ facts, width, height }: PictureProps<Funnel>) {
         </At>
       ))}
       <path
-        d={`M${edge} ${level} h${2 * half}`}
+        d={averages.map((y, i) => `M${edge + column * i} ${y} h${2 * half}`).join(" ")}
         strokeWidth={2.5}
         strokeDasharray="6 5"
         style={{ stroke: color("bad") }}

@@ -53,6 +53,7 @@ export function Service({ index, ...props }: Props) {
         ? "sold out"
         : null;
   const isLeftOver = !isPair && agent.isCalledOff && guests.length > 0;
+  const isDuplicated = guests.length > 1 && !isPair;
   const isWrong = guests.length > 1 || isLeftOver;
   // The road already shows each step's outcome, so a record appears above it only when it matters.
   const isRedundant = hasRoad && !isWrong && !note && you !== id;
@@ -121,6 +122,7 @@ export function Service({ index, ...props }: Props) {
               key={i}
               as={
                 !isTight &&
+                !isDuplicated &&
                 (isPair
                   ? "Service’s record: A1 is Alice’s trip, and B1 is Bob’s"
                   : "Service’s record: a trip’s ID and status (A1 is Alice’s first trip)")
@@ -130,7 +132,7 @@ export function Service({ index, ...props }: Props) {
                 x={104 * (i - (shown.length - 1) / 2)}
                 y={33}
                 text={
-                  guests.length > 1 && !isPair
+                  isDuplicated
                     ? `${guests.length} booked`
                     : isTight
                       ? record.split(" ")[1]!
