@@ -121,7 +121,7 @@ export const scenario = lesson({
   rules,
   faults: { ...DEFAULT_FAULTS, stall: true },
   violations: {
-    linearizable: ["A wrong answer (not linearizable)", "Someone got a wrong answer!"],
+    linearizable: ["Reads aren’t linearizable", "Someone got a wrong answer!"],
     "update-propagation": ["The chain’s copies diverged", "The notebooks didn’t match!"],
   },
   monitors,

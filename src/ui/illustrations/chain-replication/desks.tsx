@@ -34,6 +34,7 @@ function Picture({ facts: { load, capacity, desks }, width, height, time }: Pict
   const left = spots ? 6 : (width - pitch * desks.length) / 2;
   const unanswered = Math.max(0, load - desks.reduce((sum, { rate }) => sum + rate, 0));
   const waiting = Math.round(unanswered / capacity);
+  const isOpen = desks.some(({ rate }) => rate > 0);
   const isFedUp = time > LONG_WAIT;
   const step = Math.min(0.8 * person, (width - 20) / Math.max(1, waiting));
   // In the tall picture, the line folds into two rows, and its front is at the last desk.
@@ -58,7 +59,7 @@ function Picture({ facts: { load, capacity, desks }, width, height, time }: Pict
         d={`M0 ${counter + 12} H${width} V${height - 12} q0 12 -12 12 H12 q-12 0 -12 -12 Z`}
         style={{ fill: SCENERY.stone }}
       />
-      {isTall && waiting > 0 && (
+      {isTall && isOpen && waiting > 0 && (
         <path
           d={`M${lastDesk} ${counter + 20} V${front + 0.3 * person} H${0.07 * width} V${back + 0.3 * person} H${0.94 * width}`}
           strokeWidth={0.5 * person}
@@ -82,7 +83,7 @@ function Picture({ facts: { load, capacity, desks }, width, height, time }: Pict
         const isBusy = rate > capacity / 2;
         return (
           <At key={id} x={left + (i + 0.5) * pitch} y={counter}>
-            {isTall && (
+            {isTall && isOpen && (
               <Emblem
                 name={isBusy ? "airplane-departure" : "zzz"}
                 y={-18 - 0.4 * pitch}
@@ -124,17 +125,19 @@ function Picture({ facts: { load, capacity, desks }, width, height, time }: Pict
           />
         </At>
       )}
-      <Chip
-        x={width / 2}
-        y={height - (isTall ? 30 : 14)}
-        text={
-          waiting > 0
-            ? `About ${numeral(100 * Math.round(unanswered / 100))} per second are left waiting`
-            : "No one is left waiting"
-        }
-        hue={waiting > desks.length / 2 ? "bad" : waiting > 0 ? "warning" : "good"}
-        size={isTall && width > 500 ? 18 : 13}
-      />
+      {isOpen && (
+        <Chip
+          x={width / 2}
+          y={height - (isTall ? 30 : 14)}
+          text={
+            waiting > 0
+              ? `About ${numeral(100 * Math.round(unanswered / 100))} per second are left waiting`
+              : "No one is left waiting"
+          }
+          hue={waiting > desks.length / 2 ? "bad" : waiting > 0 ? "warning" : "good"}
+          size={isTall && width > 500 ? 18 : 13}
+        />
+      )}
       {isTall && (
         <Text
           x={width / 2}

@@ -60,6 +60,8 @@ export function Display({
           ? "blue"
           : "purple";
   const hasNotice = Boolean(children) && sent.length === 0;
+  // When the writes fill the tray, the “dirty” badge moves to the top of the board.
+  const isTrayFull = sent.length >= (isWide ? 2 : 1);
   const name = you === id ? "You" : id;
   const ink = isForChild || isHidden || isDown || !committed;
   return (
@@ -115,7 +117,7 @@ export function Display({
       )}
       {!isHidden && !hasNotice && (
         <At y={height - tray / 2}>
-          {hasVersions && sent.length < (isWide ? 2 : 1) && (
+          {hasVersions && (
             <Explained
               as={
                 sent.length > 0
@@ -125,6 +127,7 @@ export function Display({
             >
               <Chip
                 x={left + 5}
+                y={isTrayFull ? tray / 2 - height - 10 : 0}
                 anchor="start"
                 text={sent.length > 0 ? "dirty" : "clean"}
                 hue={sent.length > 0 ? "orange" : "good"}
