@@ -17,7 +17,7 @@ import { Calculator, Counter, COUNTER, hasRoomForLabel } from "./parts/Counter.t
 import { Decision, useIsChoosing } from "./parts/Decision.tsx";
 import { Facade } from "./parts/Facade.tsx";
 import { Fold, Ledger } from "./parts/Ledger.tsx";
-import { Belt, Board, Tray, Truck } from "./parts/Mail.tsx";
+import { Belt, Board, Garage, Tray, Truck } from "./parts/Mail.tsx";
 import { money, signed } from "./parts/money.ts";
 
 /** The ledger's left edge and bottom, the counter's bottom, and where the parts below it begin and end. */
@@ -81,6 +81,8 @@ function Publishing({ facts, pipeline, width, height, messages, deciding }: Prop
   const isAlone = facts.tellers.length === 1;
   const [tall, middle] = [height - lower - 6, (lower + height) / 2];
   const isUnseen = deciding !== null;
+  const hasRelay = !isDualWrite || outbox !== null;
+  const isDown = nodeOf(facts.store)?.status === "crashed";
   const hasLabel = (a: string, b: string): boolean =>
     isWide
       ? !facts.isLab || hasRoomForLabel(messages, a, b)
@@ -117,6 +119,11 @@ function Publishing({ facts, pipeline, width, height, messages, deciding }: Prop
         messages={isUnseen ? [] : messages}
       />
 
+      {hasRelay && isWide && (
+        <At x={ledger + 1.5} y={page - 3}>
+          <Garage width={114} height={lower - page - 7} isDown={isDown} />
+        </At>
+      )}
       {outbox && (
         <>
           <At x={ledger} y={page + 3}>
@@ -145,9 +152,9 @@ function Publishing({ facts, pipeline, width, height, messages, deciding }: Prop
             )}
         </>
       )}
-      {(!isDualWrite || outbox) && (isWide || (isAlone && !facts.showsSides)) && (
-        <At x={relay - 150} y={lower - 8}>
-          <Truck isDown={nodeOf(facts.store)?.status === "crashed"} />
+      {hasRelay && (isWide || (isAlone && !facts.showsSides)) && (
+        <At x={relay - 150} y={lower - (isWide ? 15 : 8)}>
+          <Truck isDown={isDown} />
           {isWide && isAlone && pipeline.letters.at(-1)?.state === "skipped" && (
             <Bubble
               x={-4}
@@ -160,7 +167,7 @@ function Publishing({ facts, pipeline, width, height, messages, deciding }: Prop
           )}
         </At>
       )}
-      {(!isDualWrite || outbox) && (
+      {hasRelay && (
         <Link
           a={facts.store}
           b={queue}
@@ -246,18 +253,23 @@ function Strip({ facts, pipeline, width, height, messages }: Props) {
       </At>
       {pipeline.outbox && (
         <>
+          {isWide && (
+            <At x={ledger + page - 3} y={5.5}>
+              <Garage width={222} height={51} />
+            </At>
+          )}
           <At x={ledger + page + 2} y={isWide ? 14 : top - 34}>
             <Tray events={pipeline.outbox} width={104} height={26} />
           </At>
           {isWide && (
-            <At x={belt + 70} y={top - 5}>
+            <At x={ledger + page + 112} y={52}>
               <Truck />
             </At>
           )}
           <Link
             a={facts.store}
             b={pipeline.queue}
-            from={[ledger + page + 20, isWide ? 42 : top - 7]}
+            from={[ledger + page + 20, isWide ? 59 : top - 7]}
             to={[belt - 2, middle]}
             messages={messages.filter(({ label }) => label !== "ack")}
             hasLabel={false}

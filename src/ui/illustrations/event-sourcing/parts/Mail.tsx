@@ -68,10 +68,18 @@ export function Tray({ events, count, width, height }: TrayProps) {
   );
 }
 
+/** Draws the annex that houses the relay, in the store's color because they share a server. */
+export function Garage({ isDown = false, ...area }: Area & { readonly isDown?: boolean }) {
+  const hue = isDown ? "gray" : "brown";
+  return (
+    <rect {...area} rx={4} strokeWidth={3} style={{ fill: tint(hue, 0.3), stroke: shade(hue) }} />
+  );
+}
+
 /** Draws the relay as a mail truck, from its bottom left corner. */
 export function Truck({ isDown = false }: { readonly isDown?: boolean }) {
   return (
-    <Explained as="Relay: publishes saved events to the queue">
+    <Explained as="Relay: runs on the store’s server and publishes its events">
       <g strokeWidth={2} style={{ stroke: EDGE }}>
         <path
           d="M76 -32 h14 l10 13 v12 H76 Z"
