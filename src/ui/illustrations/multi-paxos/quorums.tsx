@@ -1,9 +1,9 @@
-/** Three servers above the seats of the two quorums. A seat that one quorum gives up goes to the other. */
+/** Three servers above a bar for each quorum's size. The bars start at opposite ends and still overlap. */
 import type { Airport } from "../../../protocols/multi-paxos/airport.ts";
 import {
   At,
-  Chip,
   color,
+  Explained,
   Handle,
   Machine,
   Person,
@@ -18,8 +18,8 @@ import { ROLE_HUES } from "./parts/hues.ts";
 import { Suitcase } from "./parts/Luggage.tsx";
 import { ServerFace } from "./parts/ServerFace.tsx";
 
-const MARGIN = 6;
-const BAND = 42;
+const MARGIN = 16;
+const ROW = 33;
 
 function Picture({ facts: { desks, quorums }, width, height }: PictureProps<Airport>) {
   const isWide = width > 500;
@@ -28,18 +28,18 @@ function Picture({ facts: { desks, quorums }, width, height }: PictureProps<Airp
   const isStuck =
     running.length <
     (running.some(({ role }) => role === "leader") ? phase2 : Math.max(phase1, phase2));
-  const seat = (width - 2 * MARGIN) / (phase1 + phase2);
-  const floor = height - BAND - MARGIN;
-  const middle = floor / 2 - 2;
-  const [person, pitch] = isWide ? [70, 164] : [50, 66];
+  const floor = height - 2 * ROW - 4;
+  const middle = floor / 2 + 8;
+  const [person, pitch] = isWide ? [70, 160] : [50, 63];
+  const edgeOf = (count: number) => width - MARGIN - (desks.length - count) * pitch;
   const groups = [
     { name: "Phase 2 (to book)", size: phase2, first: 0, hue: "orange" },
-    { name: "Phase 1 (to take over)", size: phase1, first: phase2, hue: "purple" },
+    { name: "Phase 1 (to take over)", size: phase1, first: desks.length - phase1, hue: "purple" },
   ] as const;
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
-      <rect width={width} height={floor - 26} rx={12} style={{ fill: SCENERY.sky }} />
+      <rect width={width} height={floor - 3} rx={12} style={{ fill: SCENERY.sky }} />
       <At x={0.56 * person} y={middle - 14}>
         <Person id="c1" size={person} mood={isStuck ? "worried" : undefined} />
         <Text y={person / 2 + 8} text="c1" size={13} />
@@ -49,7 +49,7 @@ function Picture({ facts: { desks, quorums }, width, height }: PictureProps<Airp
         <Machine
           key={id}
           id={id}
-          x={width - 6 - (desks.length - i - 0.5) * pitch}
+          x={edgeOf(i + 0.5)}
           y={middle}
           width={isWide ? 142 : 58}
           height={60}
@@ -64,41 +64,44 @@ function Picture({ facts: { desks, quorums }, width, height }: PictureProps<Airp
           )}
         </Machine>
       ))}
-      {groups.map(({ name, size, first, hue }, k) => (
-        <g key={name}>
-          <Text
-            x={k === 0 ? MARGIN + 2 : width - MARGIN - 2}
-            y={floor - 12}
-            anchor={k === 0 ? "start" : "end"}
-            text={`${name}: ${size}`}
-            hue={hue}
-            size={isWide ? 15 : 13}
-          />
-          <rect
-            x={MARGIN + first * seat + 2}
-            y={floor}
-            width={size * seat - 4}
-            height={BAND}
-            rx={10}
-            strokeWidth={2.5}
-            strokeDasharray={running.length < size ? "6 5" : undefined}
-            style={{ fill: tint(hue, 0.25), stroke: color(hue) }}
-          />
-          {Array.from({ length: size }, (_, i) => (
-            <Chip
-              key={i}
-              x={MARGIN + (first + i + 0.5) * seat}
-              y={floor + BAND / 2}
-              width={0.6 * seat}
-              text={running[i]?.id ?? "no one"}
-              hue={running[i] ? hue : "bad"}
-              look={running[i] ? "solid" : "open"}
+      {groups.map(({ name, size, first, hue }, row) => {
+        const isShort = running.length < size;
+        return (
+          <At key={name} y={floor + (row + 0.5) * ROW}>
+            <Text x={edgeOf(0) - 8} anchor="end" text={name} hue={hue} size={isWide ? 16 : 13} />
+            <rect
+              x={edgeOf(first) + 3}
+              y={4 - ROW / 2}
+              width={size * pitch - 6}
+              height={ROW - 8}
+              rx={8}
+              strokeWidth={2.5}
+              strokeDasharray={isShort ? "6 5" : undefined}
+              style={{ fill: tint(hue, 0.25), stroke: color(hue) }}
+            />
+            <Text
+              x={edgeOf(row === 0 ? 0 : desks.length) + (row === 0 ? 11 : -11)}
+              anchor={row === 0 ? "start" : "end"}
+              text={isShort ? `needs ${size}, has ${running.length}` : `any ${size}`}
               size={isWide ? 16 : 13}
             />
-          ))}
-        </g>
-      ))}
-      <Handle setting="set quorum" at={(size) => [MARGIN + size * seat, floor + BAND / 2]} isBare />
+          </At>
+        );
+      })}
+      {phase1 + phase2 > desks.length && (
+        <Explained as="Overlap: even from opposite ends, the quorums share a server">
+          <rect
+            x={edgeOf(desks.length - phase1)}
+            y={floor}
+            width={(phase1 + phase2 - desks.length) * pitch}
+            height={2 * ROW}
+            rx={10}
+            strokeWidth={2.5}
+            style={{ fill: "none", stroke: color("good") }}
+          />
+        </Explained>
+      )}
+      <Handle setting="set quorum" at={(size) => [edgeOf(size), floor + ROW / 2]} isBare />
     </>
   );
 }

@@ -63,7 +63,7 @@ function Picture({ facts, width, height }: PictureProps<readonly Booking[]>) {
                 hue={hue}
               />
               {name !== null && (
-                <Explained as="Face: the moment when this passenger’s booking is chosen">
+                <Explained as="Face: the leader learns that this booking is chosen">
                   <Head
                     id={name}
                     mood="happy"
