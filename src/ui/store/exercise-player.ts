@@ -30,7 +30,15 @@ const LINK_TOOLS: ReadonlySet<string> = new Set(["cut", "heal", "stall", "latenc
 export interface Playing {
   readonly exercise: Pick<
     Exercise,
-    "tools" | "choices" | "noun" | "timers" | "requests" | "solution" | "title" | "shows"
+    | "tools"
+    | "choices"
+    | "noun"
+    | "prompts"
+    | "timers"
+    | "requests"
+    | "solution"
+    | "title"
+    | "shows"
   >;
   readonly manifest: Manifest;
   /** The IDs of the nodes on the canvas. */
