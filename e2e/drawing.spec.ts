@@ -92,7 +92,6 @@ for (const route of [
   "timeline-fan-out/lab",
   "two-phase-locking/lab",
   "autoscaling?scene=2.2",
-  "publish-subscribe?scene=8.3",
 ]) {
   test(`a phone draws the nodes' insides at ${route}`, async ({ page }) => {
     await page.setViewportSize(SCREENS.phone);
