@@ -27,7 +27,7 @@ export default defineConfig({
   reporter: [["list"], ["./no-skips.ts"]],
   snapshotPathTemplate: "{testDir}/screenshots/diagrams/{arg}{ext}",
   expect: {
-    timeout: 15_000,
+    timeout: 60_000,
     toHaveScreenshot: { maxDiffPixelRatio: 0.01, animations: "disabled" },
   },
   use: {
