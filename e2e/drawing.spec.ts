@@ -88,11 +88,7 @@ test("the measurement finds small, covered, crossed, and cut off text", async ({
   });
 });
 
-for (const route of [
-  "timeline-fan-out/lab",
-  "two-phase-locking/lab",
-  "autoscaling?scene=2.2",
-]) {
+for (const route of ["timeline-fan-out/lab", "two-phase-locking/lab", "autoscaling?scene=2.2"]) {
   test(`a phone draws the nodes' insides at ${route}`, async ({ page }) => {
     await page.setViewportSize(SCREENS.phone);
     await page.emulateMedia({ reducedMotion: "reduce" });
