@@ -17,6 +17,8 @@ export const BOB = "M-21 -26 Q-27 -8 -23 -2 L23 -2 Q27 -8 21 -26 Z";
 const PUFFS = "M-14 -38 C-28 -52 -41 -29 -21 -24 L21 -24 C41 -29 28 -52 14 -38 Z";
 const BANGS = "M-21 -22 C-21 -50 21 -50 21 -22 Q6 -24 -3 -35 Q-9 -25 -21 -22 Z";
 const PARTED = "M-21 -22 C-21 -50 21 -50 21 -22 Q10 -27 0 -36 Q-10 -27 -21 -22 Z";
+const WAVY =
+  "M-21 -22 C-21 -50 21 -50 21 -22 Q15 -25 14 -33 Q9 -27 5 -33 Q0 -27 -5 -33 Q-9 -27 -14 -33 Q-15 -25 -21 -22 Z";
 const SHORT = "M-21 -25 C-20 -51 20 -51 21 -25 Q15 -34 0 -34 Q-15 -34 -21 -25 Z";
 const SPIKY =
   "M-21 -24 L-22 -38 L-15 -38 L-11 -46 L-4 -42 L3 -47 L8 -42 L16 -44 L17 -37 L22 -35 L21 -24 Q14 -35 3 -32 Q-12 -36 -21 -24 Z";
@@ -27,7 +29,7 @@ const CURLY =
 export const LOOKS: readonly Look[] = [
   { back: LONG, front: BANGS, shirt: 7, names: ["Alice", "Amy", "Ann", "Maya", "Paula"] },
   { front: SHORT, shirt: 5, names: ["Bob", "Bo", "Ben", "Quinn"] },
-  { back: LONG, front: CURLY, shirt: 0, names: ["Carol", "Beth", "Cat", "Cleo", "Mia", "Rosa"] },
+  { back: LONG, front: WAVY, shirt: 0, names: ["Carol", "Beth", "Cat", "Cleo", "Mia", "Rosa"] },
   { front: CURLY, shirt: 1, names: ["Dave", "Carl", "Dev", "Sam"] },
   { back: PUFFS, front: PARTED, shirt: 3, names: ["Eve", "Eva", "Fay", "Jo", "Nova", "Priya"] },
   { front: SPIKY, shirt: 2, names: ["Adam", "Cy", "Finn"] },
