@@ -78,6 +78,16 @@ test("an interrupted download of everything resumes, and then the whole site wor
   const link = await page.evaluate(() => location.href);
   await waitUntilCached(page);
 
+  const listings = await page.evaluateHandle(() => {
+    const counter = { count: 0 };
+    Cache.prototype.keys = new Proxy(Reflect.get(Cache.prototype, "keys"), {
+      apply(keys, cache) {
+        counter.count++;
+        return keys.call(cache);
+      },
+    });
+    return counter;
+  });
   const limit = host.bytes + 1_000_000;
   host.intercept = (_, body) => (host.bytes < limit ? body : "drop");
   await startDownload(page);
@@ -92,6 +102,8 @@ test("an interrupted download of everything resumes, and then the whole site wor
   await expect(page.getByText("Everything is saved")).toBeVisible({ timeout: 600_000 });
   const assets = host.sent.map(({ path }) => path).filter((path) => path.startsWith("assets/"));
   expect(assets).toEqual([...new Set(assets)]);
+  // The page lists the cache once per attempt. Listing it after every file would take quadratic time.
+  expect((await listings.jsonValue()).count).toBeLessThan(30);
 
   await goOffline(page, host);
   await page.goto(link);

@@ -30,11 +30,17 @@ export function siteFiles(): Promise<SiteFiles> {
   ));
 }
 
+/** The paths that this visit has found in the offline cache or added to it. */
+const kept = new Set<string>();
+
 /** Saves the files that aren't saved yet. Without an offline cache, they still go into the browser's HTTP cache. */
 export async function keep(paths: readonly string[]): Promise<void> {
   if (!CAN_WORK_OFFLINE) return download(paths.map((path) => offlineCache.root + path));
-  const saved = await offlineCache.paths();
-  await offlineCache.save([...new Set(paths)].filter((path) => !saved.has(path)));
+  // This runs after every fetch, so listing the whole cache here would make downloading the site take quadratic time.
+  const unchecked = [...new Set(paths)].filter((path) => !kept.has(path));
+  const copies = await Promise.all(unchecked.map((path) => offlineCache.get(path)));
+  await offlineCache.save(unchecked.filter((_, i) => !copies[i]));
+  for (const path of unchecked) kept.add(path);
 }
 
 /** Saves what this visit has fetched so far, and goes on saving whatever it fetches later. */
