@@ -49,8 +49,22 @@ test("a win throws confetti and leaves its photo in the summary's album", async 
     await expect(reader.button("Back to lesson")).toBeVisible();
     await page.evaluate(() => window.netsplit.ready);
     await reader.solve(scenesOf("cap").scenes[1]!.turn!);
+    // A photo is in a closed shadow root, so the test records it on its way in.
+    const photos = await page.evaluateHandle(() => {
+      const canvases: HTMLCanvasElement[] = [];
+      ShadowRoot.prototype.replaceChildren = function (photo) {
+        if (photo instanceof HTMLCanvasElement) canvases.push(photo);
+        DocumentFragment.prototype.replaceChildren.call(this, photo);
+      };
+      return canvases;
+    });
     await reader.goTo("cap", "end");
     await expect(album.locator("[data-photo]")).toHaveAttribute("data-photo", "The network");
+    const colors = await photos.evaluate(([photo]) => {
+      const { data } = photo!.getContext("2d")!.getImageData(0, 0, photo!.width, photo!.height);
+      return new Set(new Uint32Array(data.buffer)).size;
+    });
+    expect(colors, "the photo isn't blank").toBeGreaterThan(50);
   });
   expect(lab.consoleErrors).toEqual([]);
 });
