@@ -22,7 +22,7 @@ import { axeViolations } from "./pages/scan.ts";
 /** The moments at which a lab's picture is measured, in simulated seconds. A partition starts at 4 s. */
 const LAB_MOMENTS = [1.03, 3.37, 4.1, 9.4];
 
-/** The lessons that also get an accessibility scan, a reading of the child's story, and a play of every activity. */
+/** The lessons that get every check. The others are only read on a phone, and their labs' screenshots are compared. */
 const SAMPLE = sweep(LESSONS);
 
 async function expectLegibleBeat(page: Page, where: string): Promise<void> {
@@ -155,6 +155,72 @@ async function playActivities(
       checkLabPicture(lab, lesson));
 }
 
+/** Reads the child's story and plays its exercises. The lesson's summary must be open. */
+async function checkChildStory(reader: Reader, lesson: string, scenes: SceneLesson): Promise<void> {
+  const { page } = reader;
+  await test.step("the child's story can be read to the end, and is legible", async () => {
+    await reader.setLevel("Like I’m five");
+    for (const screen of ["laptop", "phone"] as const) {
+      await page.setViewportSize(SCREENS[screen]);
+      await reader.button("Restart lesson").click();
+      await reader.text.focus();
+      await read(reader, scenes.child!, (caption) =>
+        expectLegibleBeat(page, `for a child on a ${screen}: ${caption}`),
+      );
+    }
+    for (const [s, { turn, skipped }] of scenes.child!.scenes.entries()) {
+      if (!turn || skipped) continue;
+      await openExercise(reader, lesson, s);
+      await failAndRetry(reader, turn, `a child's failed exercise ${s + 1} on a phone`);
+      await reader.solve(turn);
+      await expectLegibleBeat(page, `a child's solved exercise ${s + 1} on a phone`);
+    }
+    await page.setViewportSize(SCREENS.laptop);
+    await reader.setLevel("Student");
+  });
+}
+
+/** Checks the open lab's layout on a laptop and a phone. */
+async function checkLabLayout(lab: Lab): Promise<void> {
+  const { page } = lab;
+  await test.step("its lab opens with a quiet first screen", () => expectQuietFirstScreen(lab));
+  await test.step("its lab fits on a phone", () => expectPhoneFirstScreen(lab));
+
+  await test.step("its lab is legible before and during a partition", async () => {
+    await page.emulateMedia({ reducedMotion: "no-preference" });
+    await lab.goTo(0);
+    const ids = (await lab.state()).nodes.map(({ id }) => id);
+    const split = Math.min(2, ids.length - 1);
+    await page.evaluate(
+      (line) => window.netsplit.do(line),
+      `at 4s partition ${ids.slice(0, split).join(" ")} | ${ids.slice(split).join(" ")}`,
+    );
+    for (const screen of ["laptop", "phone"] as const) {
+      await page.setViewportSize(SCREENS[screen]);
+      for (const seconds of LAB_MOMENTS) {
+        await lab.goTo(seconds);
+        await expectLegible(page, `the lab on a ${screen} at ${seconds} s`);
+      }
+    }
+  });
+}
+
+async function checkBeatLinks(reader: Reader, lesson: string, scenes: SceneLesson): Promise<void> {
+  const { page } = reader;
+  await page.setViewportSize(SCREENS.laptop);
+  await test.step("every beat has a link, and is legible on a laptop", async () => {
+    await page.emulateMedia({ reducedMotion: "reduce" });
+    for (const [s, { parts }] of scenes.scenes.entries()) {
+      for (const [b, { caption }] of parts.filter((part) => part.type === "beat").entries()) {
+        const beat = `${s + 1}.${b + 1}`;
+        await reader.goTo(lesson, beat);
+        await reader.waitForBeat(caption);
+        await expectLegibleBeat(page, `beat ${beat} on a laptop`);
+      }
+    }
+  });
+}
+
 for (const lesson of LESSONS) {
   // Only the CAP lesson is tagged `@fast`, so the quick subset of the tests checks just that lesson.
   test(lesson === "cap" ? `${lesson} @fast` : lesson, async ({ page }) => {
@@ -179,30 +245,12 @@ for (const lesson of LESSONS) {
         expect(await axeViolations(page)).toEqual([]));
     await page.emulateMedia({ colorScheme: "light" });
 
-    await test.step("can be read to the end with one key, and every beat is legible", () =>
-      read(reader, scenes, (caption) => expectLegibleBeat(page, `on a laptop: ${caption}`)));
-
-    if (SAMPLE.includes(lesson))
-      await test.step("the child's story can be read to the end, and is legible", async () => {
-        await reader.setLevel("Like I’m five");
-        for (const screen of ["laptop", "phone"] as const) {
-          await page.setViewportSize(SCREENS[screen]);
-          await reader.button("Restart lesson").click();
-          await reader.text.focus();
-          await read(reader, scenes.child!, (caption) =>
-            expectLegibleBeat(page, `for a child on a ${screen}: ${caption}`),
-          );
-        }
-        for (const [s, { turn, skipped }] of scenes.child!.scenes.entries()) {
-          if (!turn || skipped) continue;
-          await openExercise(reader, lesson, s);
-          await failAndRetry(reader, turn, `a child's failed exercise ${s + 1} on a phone`);
-          await reader.solve(turn);
-          await expectLegibleBeat(page, `a child's solved exercise ${s + 1} on a phone`);
-        }
-        await page.setViewportSize(SCREENS.laptop);
-        await reader.setLevel("Student");
-      });
+    await test.step("can be read to the end with one key, and every beat is legible on a phone", async () => {
+      await page.setViewportSize(SCREENS.phone);
+      await read(reader, scenes, (caption) => expectLegibleBeat(page, `on a phone: ${caption}`));
+      await page.setViewportSize(SCREENS.laptop);
+    });
+    if (SAMPLE.includes(lesson)) await checkChildStory(reader, lesson, scenes);
 
     await test.step("its lab matches the approved screenshot", async () => {
       await lab.open(lesson);
@@ -210,40 +258,11 @@ for (const lesson of LESSONS) {
       await whilePainting(page, () => expect(lab.canvas).toHaveScreenshot(`${lesson}.png`));
     });
 
-    await test.step("its lab opens with a quiet first screen", () => expectQuietFirstScreen(lab));
-    await test.step("its lab fits on a phone", () => expectPhoneFirstScreen(lab));
-
-    await test.step("its lab is legible before and during a partition", async () => {
-      await page.emulateMedia({ reducedMotion: "no-preference" });
-      await lab.goTo(0);
-      const ids = (await lab.state()).nodes.map(({ id }) => id);
-      const split = Math.min(2, ids.length - 1);
-      await page.evaluate(
-        (line) => window.netsplit.do(line),
-        `at 4s partition ${ids.slice(0, split).join(" ")} | ${ids.slice(split).join(" ")}`,
-      );
-      for (const screen of ["laptop", "phone"] as const) {
-        await page.setViewportSize(SCREENS[screen]);
-        for (const seconds of LAB_MOMENTS) {
-          await lab.goTo(seconds);
-          await expectLegible(page, `the lab on a ${screen} at ${seconds} s`);
-        }
-      }
-    });
-
-    await test.step("every beat has a link, and is legible on a phone", async () => {
-      await page.emulateMedia({ reducedMotion: "reduce" });
-      for (const [s, { parts }] of scenes.scenes.entries()) {
-        for (const [b, { caption }] of parts.filter((part) => part.type === "beat").entries()) {
-          const beat = `${s + 1}.${b + 1}`;
-          await reader.goTo(lesson, beat);
-          await reader.waitForBeat(caption);
-          await expectLegibleBeat(page, `beat ${beat} on a phone`);
-        }
-      }
-    });
-
-    if (SAMPLE.includes(lesson)) await playActivities(lab, reader, lesson, scenes);
+    if (SAMPLE.includes(lesson)) {
+      await checkLabLayout(lab);
+      await checkBeatLinks(reader, lesson, scenes);
+      await playActivities(lab, reader, lesson, scenes);
+    }
     expect(lab.consoleErrors).toEqual([]);
   });
 }

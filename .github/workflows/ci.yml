@@ -81,8 +81,6 @@ jobs:
       - run: npx playwright install --with-deps chromium
         if: matrix.stage == 'e2e-slow'
       - run: npm test -- --only ${{ matrix.stage }} --shard ${{ matrix.shard }}/3
-        env:
-          NETSPLIT_ALL_STEPS: "1"
       - uses: actions/upload-artifact@v7
         if: failure()
         with:

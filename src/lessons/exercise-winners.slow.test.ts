@@ -5,6 +5,7 @@
  *     npx vitest run --project=slow src/lessons/exercise-winners --update
  */
 import { expect, test } from "vitest";
+import { sweep } from "../../tools/vite/test-tiers.ts";
 import { SECOND, type Intervention, type LessonScenario, type Micros } from "#sdk";
 import { Attempt } from "../sdk/teaching/attempt.ts";
 import type { Exercise, LessonScene } from "../sdk/teaching/scenes.ts";
@@ -100,7 +101,7 @@ async function listWinners({ stage }: LessonScene, task: Exercise): Promise<stri
   ].join("\n  ");
 }
 
-test.each(ids)("%s", async (id) => {
+test.each(sweep(ids))("%s", async (id) => {
   const sections: string[] = [];
   for (const [i, scene] of lessonOf(id).scenes.entries())
     if (scene.turn) sections.push(`Scene ${i + 1}: ${await listWinners(scene, scene.turn)}\n`);

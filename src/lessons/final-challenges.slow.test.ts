@@ -5,6 +5,7 @@
  *     npx vitest run --project=slow src/lessons/final-challenges --update
  */
 import { expect, test } from "vitest";
+import { sweep } from "../../tools/vite/test-tiers.ts";
 import { finalChallengeLoader } from "./catalog/final-challenges.ts";
 import { expectLabels } from "./testing/flags.ts";
 import { scenarioNamedIn } from "./testing/load-scenario.ts";
@@ -14,7 +15,7 @@ const ids = Object.keys(import.meta.glob("./*/final-challenge.md")).map(
   (path) => path.split("/")[1]!,
 );
 
-test.each(ids)("%s", async (id) => {
+test.each(sweep(ids))("%s", async (id) => {
   const challenge = await finalChallengeLoader(id)!();
   const scenario = await scenarioNamedIn(challenge.rounds[0]!.lines[0]!.text);
   for (const { setting } of challenge.rounds) expectLabels(scenario, setting.flags);

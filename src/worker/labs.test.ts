@@ -22,7 +22,7 @@ const lessonFiles = import.meta.glob<SceneLesson>("/src/lessons/*/lesson.md", {
 /** A lab must show some activity within this time, in simulated µs. */
 const RESPONSE_TIME = 3 * SECOND;
 
-const labIds = testSize(["cap", "raft-election", "caching"], scenarioIds);
+const labIds = testSize(["cap", "raft-election", "caching"], sweep(scenarioIds));
 const scenarios = await Promise.all(labIds.map(async (id) => (await loadScenario(id))!));
 const labsWith = (feature: "requests" | "traffic") =>
   scenarios.filter(({ lab }) => lab?.[feature]).map((scenario) => [scenario.id, scenario] as const);
@@ -179,7 +179,7 @@ describe.each(labIds)("the %s lab", (id) => {
   });
 });
 
-test.each(testSize(labIds, sweep(labIds)))(
+test.each(labIds)(
   "the %s lab is alive when it's entered from the start or end of any scene",
   async (id) => {
     const lesson = await lessonFiles[`/src/lessons/${id}/lesson.md`]!();

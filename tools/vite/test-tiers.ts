@@ -23,13 +23,13 @@ export function propertyRuns(full: number): number {
   return testSize(Math.ceil(full / 10), full);
 }
 
-const SWEEP_INTERVAL = 6;
+const SAMPLE_INTERVAL = 12;
 
 /**
- * Returns the items for a sweep, which is a slow check that is repeated for each lesson or file (see docs/testing.md). If
- * NETSPLIT_ALL_STEPS is set, that's all of them. Otherwise, it's every sixth one and the CAP lesson.
+ * Returns the items for a sweep, which is a slow check that is repeated for each lesson or file (see docs/testing.md).
+ * That's all of them, unless NETSPLIT_SAMPLE is set. In that case, it's every twelfth one and the CAP lesson.
  */
 export function sweep<T>(items: readonly T[]): readonly T[] {
-  if (process.env["NETSPLIT_ALL_STEPS"]) return items;
-  return items.filter((item, i) => item === "cap" || i % SWEEP_INTERVAL === 0);
+  if (!process.env["NETSPLIT_SAMPLE"]) return items;
+  return items.filter((item, i) => item === "cap" || i % SAMPLE_INTERVAL === 0);
 }

@@ -4,7 +4,8 @@
  */
 import { describe } from "vitest";
 import type { LessonScenario } from "#sdk";
-import { IS_SLOW_TIER } from "../../../tools/vite/test-tiers.ts";
+import { IS_SLOW_TIER, sweep } from "../../../tools/vite/test-tiers.ts";
+import { lessons } from "../catalog/lessons.ts";
 import { testConformance } from "./conformance.ts";
 import { testHostileFaults } from "./hostile.ts";
 import { testOutages } from "./outage.ts";
@@ -24,9 +25,10 @@ export function testLesson(scenario: LessonScenario, faults?: FaultOptions): voi
   describe("random faults", () => {
     testSeeds(scenario, faults);
   });
-  describe("hostile faults", () => {
-    testHostileFaults(scenario);
-  });
+  if (!IS_SLOW_TIER || sweep(lessons.map(({ id }) => id).toSorted()).includes(scenario.id))
+    describe("hostile faults", () => {
+      testHostileFaults(scenario);
+    });
   // The remaining tests are the same in the fast and slow test tiers, so only the fast tier runs them.
   if (IS_SLOW_TIER) return;
   describe("metrics", () => {

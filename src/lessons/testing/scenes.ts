@@ -436,11 +436,14 @@ function testPseudocode(scenario: LessonScenario, lesson: SceneLesson): void {
   if (!pseudocode) return;
   test("every tag in the pseudocode occurs in one of the lesson's runs", async () => {
     const scripts = lesson.scenes.flatMap(splitIntoSegments).flatMap(scriptsOf);
-    const runs = await Promise.all([...new Set(scripts)].map((script) => play(script)));
-    const occurring = new Set(
-      runs.filter((run) => run.scenario.id === scenario.id).flatMap(tagsOf),
-    );
-    const unknown = pseudocode.flatMap(({ tags }) => tags).filter((tag) => !occurring.has(tag));
+    const occurring = new Set<string>();
+    let unknown = pseudocode.flatMap(({ tags }) => tags);
+    for (const script of new Set(scripts)) {
+      const run = await play(script);
+      if (run.scenario.id === scenario.id) for (const tag of tagsOf(run)) occurring.add(tag);
+      unknown = unknown.filter((tag) => !occurring.has(tag));
+      if (unknown.length === 0) break;
+    }
     expect(unknown, `the runs have: ${[...occurring].toSorted().join(", ")}`).toEqual([]);
   });
 }

@@ -2,6 +2,7 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
+import { sweep } from "../../../tools/vite/test-tiers.ts";
 import { SECOND, type Illustration, type LessonScenario } from "#sdk";
 import { play } from "../../lessons/testing/play.ts";
 import { readFigures } from "../../sdk/view/read-metrics.ts";
@@ -102,7 +103,7 @@ async function* runsOf(
       yield [script, play(scenario, script, 0), 6_000_000];
 }
 
-test.each(folders)("%s", async (lesson) => {
+test.each(sweep(folders))("%s", async (lesson) => {
   const seen = new Set<string>();
   const drawn = new Set<string>();
   for await (const [label, run, end] of runsOf(lesson))
@@ -128,7 +129,7 @@ const LAB_SEEDS = Number(process.env["NETSPLIT_SEEDS"] ?? 4);
 /** A run with heavy traffic ends after this many steps. */
 const MAX_STEPS = 20_000;
 
-test.each(folders)("the picture in %s's lab can show any run", async (lesson) => {
+test.each(sweep(folders))("the picture in %s's lab can show any run", async (lesson) => {
   const scenario = await scenarios[`/src/lessons/${lesson}/scenario.ts`]!();
   const picture = scenario.lab?.picture;
   if (picture === undefined)
