@@ -296,7 +296,7 @@ function Picture(props: PictureProps<Store>) {
           x={dock - 8}
           y={isCloseUp ? height / 2 - 26 : pitch}
           anchor="end"
-          text={`${Math.round(100 * facts.loss)}% get lost`}
+          text={`${isForChild ? "Some" : `${Math.round(100 * facts.loss)}%`} get lost`}
           hue="bad"
           size={13}
         />

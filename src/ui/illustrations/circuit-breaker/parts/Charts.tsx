@@ -189,10 +189,10 @@ export function Load({ facts, width, height, time }: Props) {
         style={{ stroke: EDGE }}
       />
       <Text
-        x={start + Math.max(36, unit * capacity * facts.speed)}
+        x={start + Math.max(isForChild ? 40 : 36, unit * capacity * facts.speed)}
         y={0.48 * height}
         size={13}
-        text={isForChild ? "his limit" : `capacity: ${Math.round(capacity * facts.speed)}`}
+        text={isForChild ? "all he can do" : `capacity: ${Math.round(capacity * facts.speed)}`}
       />
       <Text
         x={start}
