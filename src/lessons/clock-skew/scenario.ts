@@ -139,6 +139,10 @@ export const scenario = lesson({
     "hybrid clock": "count up from notes",
     "client timestamps": "kids pass on the time",
     ...CHILD_PLACES,
+    // The story’s times have no unit.
+    " s": "",
+    " s fast": " ahead",
+    " s slow": " behind",
     partition: "wall",
     "True time and timestamp of each write": "When each note was really written",
     "true time": "real time",
@@ -147,6 +151,7 @@ export const scenario = lesson({
     write: "plan",
     "Wall clock": "Clock",
     Message: "Note",
+    "adds 1 to receive and 1 to send": "counts every note that comes or goes",
     receiving: "note in",
     sending: "note out",
     saved: "okay",

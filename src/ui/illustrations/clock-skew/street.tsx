@@ -21,6 +21,7 @@ import {
 import { Counter, Drift, Stamps, Times, Undecided } from "./parts/Boards.tsx";
 import { heightOf, readingOf, readout, Shop, SHOP, stacked, Trash } from "./parts/Shop.tsx";
 import { Shopper } from "./parts/Shopper.tsx";
+import { useStoryTime } from "./parts/use-story-time.ts";
 
 type Props = PictureProps<Street>;
 
@@ -87,6 +88,7 @@ function Sidewalk(props: Props) {
   const size = isSmall ? 46 : 74;
   const y = curb - size / 2 - 16;
   const { nodeOf, isForChild } = useEnvironment();
+  const roundTimes = useStoryTime();
   const isAlone = facts.clients.length === 1;
   return facts.clients.map((id, i) => {
     const x = width / 2 + (isAlone ? 0 : (2 * i - 1) * (isSmall ? 44 : 64));
@@ -103,7 +105,8 @@ function Sidewalk(props: Props) {
     // A client's bubble already says what a reply said.
     const messages = props.messages
       .filter(({ to, from }) => deciding === null || [to, from].includes(deciding))
-      .filter(({ fate }) => !canSpeak || fate !== "arrived");
+      .filter(({ fate }) => !canSpeak || fate !== "arrived")
+      .map((one) => ({ ...one, label: roundTimes(one.label) }));
     return (
       <g key={id}>
         {facts.shops.map((shop, side) => {
@@ -129,7 +132,7 @@ function Sidewalk(props: Props) {
             x={x + (isSmall ? 26 : 42)}
             y={y + size / 2 + (isSmall ? 3 : 0)}
             anchor="start"
-            text={`${facts.carried.isSent ? "sent" : isSmall ? "has" : "has seen"} ${facts.carried.stamp}`}
+            text={`${facts.carried.isSent ? "sent" : isSmall ? "has" : "has seen"} ${roundTimes(facts.carried.stamp)}`}
             size={isSmall ? 13 : 16}
             hue="blue"
             look="solid"
@@ -176,6 +179,7 @@ function Skew(props: Props) {
 function Wire(props: Props) {
   const { facts, messages, deciding } = props;
   const { isSmall, xs, half } = placesOf(props);
+  const roundTimes = useStoryTime();
   const [a, b] = facts.shops.map(({ id }) => id) as [string, string];
   const [left, right, y] = [xs[0]! + half + 4, xs[1]! - half - 4, isSmall ? 88 : 128];
   const shown = messages
@@ -193,6 +197,7 @@ function Wire(props: Props) {
           .slice(0, i)
           .some(({ label, to, fate }) => label === one.label && to === one.to && fate !== "lost"),
     )
+    .map((one) => ({ ...one, label: roundTimes(one.label) }))
     .map((one) => (isSmall ? { ...one, label: stacked(...one.label.split(" · ")) } : one));
   const offered =
     deciding === null
@@ -297,6 +302,7 @@ function SkewWinder(props: Props) {
 function Picture(props: Props) {
   const { facts, width, height, time, deciding } = props;
   const { isForChild } = useEnvironment();
+  const roundTimes = useStoryTime();
   const { isStrip, isSmall, measures, xs, half, curb, ground, hasSidewalk } = placesOf(props);
   const isHidden = (id: string) => deciding !== null && deciding !== id;
   if (height < ground) return <Stamps facts={facts} time={time} width={width} height={height} />;
@@ -336,7 +342,7 @@ function Picture(props: Props) {
           <Text
             x={width / 2}
             y={isSmall ? 35 : 66}
-            text={readout(time)}
+            text={roundTimes(readout(time))}
             size={isSmall ? 20 : 22}
             weight={800}
           />

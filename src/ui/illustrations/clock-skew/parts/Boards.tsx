@@ -17,6 +17,7 @@ import {
   useEnvironment,
 } from "../../kit/index.ts";
 import { stacked } from "./Shop.tsx";
+import { useStoryTime } from "./use-story-time.ts";
 
 interface BoardProps {
   readonly facts: Street;
@@ -30,10 +31,12 @@ const NUMBER = { depth: 24, reach: 19 };
 
 /** Links each write's true time to its timestamp. Where arrows cross, the later write has the earlier timestamp. */
 export function Stamps({ facts: { writes, shops }, width, height, time }: BoardProps) {
+  const { dialFor, isForChild } = useEnvironment();
+  const roundTimes = useStoryTime();
   const isNarrow = width < 500;
   const [left, right, size] = isNarrow ? [58, width - 12, 13] : [104, width - 24, 15];
   // A toy's handle needs room between the bottom axis and its labels.
-  const drop = useEnvironment().dialFor("set skew") ? 12 : 0;
+  const drop = dialFor("set skew") ? 12 : 0;
   const [top, bottom] = [size + 13, height - size - 13 - drop];
   const times = writes.flatMap(({ at, seconds }) => [at / 1e6, seconds]);
   const from =
@@ -106,14 +109,18 @@ export function Stamps({ facts: { writes, shops }, width, height, time }: BoardP
             <Text
               x={above[i]!}
               y={top - size}
-              text={`${value} at ${(Math.floor(at / 1e3) / 1e3).toFixed(1)} s`}
+              text={
+                isForChild
+                  ? `${i > 0 ? "then " : ""}${value}`
+                  : `${value} at ${(Math.floor(at / 1e3) / 1e3).toFixed(1)} s`
+              }
               size={size}
               hue={hue}
             />
             <Chip
               x={labelOf(write)}
               y={bottom + size + drop}
-              text={wins ? `${stamp} wins` : stamp}
+              text={roundTimes(wins ? `${stamp} wins` : stamp)}
               size={size - (isNarrow ? 0 : 1)}
               hue={hue}
               look={wins ? "solid" : "soft"}
@@ -230,6 +237,7 @@ const stepOf = (width: number) => (width < 500 ? 82 : 140);
 
 /** Shows the three times that a hybrid clock chooses from. */
 function Sources({ times, width, height }: SourcesProps) {
+  const roundTimes = useStoryTime();
   const isNarrow = width < 500;
   const size = isNarrow ? 13 : 15;
   return times.map(({ text, isLatest }, i) => (
@@ -238,7 +246,7 @@ function Sources({ times, width, height }: SourcesProps) {
       <Text x={isNarrow ? 0 : 12} y={-0.28 * height} text={SOURCES[i]![0]} size={size} />
       <Chip
         y={2}
-        text={text}
+        text={roundTimes(text)}
         size={isNarrow ? 14 : 18}
         hue={isLatest ? "blue" : "gray"}
         look={isLatest ? "solid" : "open"}
@@ -273,6 +281,7 @@ export function Undecided({
 /** Shows the three times, and the timestamp that results. */
 export function Times(props: BoardProps) {
   const { facts, width, height } = props;
+  const roundTimes = useStoryTime();
   if (!facts.choice) return <Stamps {...props} />;
   const { times, received, price } = facts.choice;
   const isNarrow = width < 500;
@@ -296,7 +305,7 @@ export function Times(props: BoardProps) {
       <Chip
         x={result}
         y={height / 2}
-        text={stacked(price.value, price.stamp)}
+        text={stacked(price.value, roundTimes(price.stamp))}
         size={isNarrow ? 14 : 22}
         width={isNarrow ? 76 : 116}
         hue={hueOf(price.value)}

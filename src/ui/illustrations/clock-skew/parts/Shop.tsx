@@ -17,6 +17,7 @@ import {
   tint,
   useEnvironment,
 } from "../../kit/index.ts";
+import { useStoryTime } from "./use-story-time.ts";
 
 const OUTLINE = { stroke: EDGE, strokeWidth: 2 };
 const STRIPES = 8;
@@ -49,6 +50,7 @@ export const stacked = (...lines: string[]): string => ` ${lines.join("\n")}`;
 function Tag({ price, isSmall }: { readonly price: Price; readonly isSmall: boolean }) {
   const [w, h] = isSmall ? [40, 25] : [50, 36];
   const hue = hueOf(price.value);
+  const roundTimes = useStoryTime();
   return (
     <Clickable
       subject={{ type: "choice", label: price.value }}
@@ -77,12 +79,16 @@ function Tag({ price, isSmall }: { readonly price: Price; readonly isSmall: bool
             ? "Hybrid timestamp: a time, and a counter (#) that breaks ties"
             : "Timestamp: what the replica’s clock said when the price was written"
         }
-        forChild="Time tag: the time that was written on this plan"
+        forChild={
+          price.stamp.includes("#")
+            ? "Time tag: this plan’s time, and then its counting number"
+            : "Time tag: the time that was written on this plan"
+        }
       >
         <Chip
           x={2}
           y={0.5 * h}
-          text={price.stamp}
+          text={roundTimes(price.stamp)}
           size={isSmall ? 13 : 16}
           hue={hue}
           look="solid"
@@ -127,6 +133,7 @@ export function Shop({
   isHidden,
 }: ShopProps) {
   const { nodeOf, isForChild, you, measure } = useEnvironment();
+  const roundTimes = useStoryTime();
   const [isSmall, isTiny] = [m.width < SHOP.large.width, m === SHOP.tiny];
   const { clock, status = "up" } = nodeOf(id) ?? {};
   const reading = readingOf(clock, time);
@@ -143,7 +150,7 @@ export function Shop({
   const [half, height, eaves] = [m.width / 2, heightOf(m), m.clock + m.fascia];
   const [glass, stripe] = [eaves + m.awning, (m.width + 8) / STRIPES];
   const isDown = status === "crashed";
-  const dial = Math.max(4 * m.digits, measure(readout(reading), m.digits, 800) + 10);
+  const dial = Math.max(4 * m.digits, measure(roundTimes(readout(reading)), m.digits, 800) + 10);
   const name = isForChild || isSmall ? id : `Replica ${id}`;
   const size = isSmall ? 13 : 16;
   // A memory that the wall clock has passed no longer matters, unless the picture explains its counter.
@@ -197,7 +204,7 @@ export function Shop({
         />
         <Text
           y={m.clock / 2}
-          text={isHidden ? "?" : readout(reading)}
+          text={isHidden ? "?" : roundTimes(readout(reading))}
           size={m.digits}
           fill={SURFACE}
           weight={800}
@@ -268,7 +275,7 @@ export function Shop({
         (isSmall ? (
           <Text
             y={height - m.sill / 2}
-            text={isTiny ? memory : isPassed ? "uses its clock" : brief}
+            text={isTiny ? memory : isPassed ? "uses its clock" : roundTimes(brief)}
             size={size}
             hue="blue"
           />
@@ -277,7 +284,7 @@ export function Shop({
         ) : (
           <Chip
             y={height - m.sill / 2}
-            text={`remembers ${memory}`}
+            text={roundTimes(`remembers ${memory}`)}
             size={size - 1}
             hue="blue"
             look={memory === "nothing" ? "open" : "solid"}
