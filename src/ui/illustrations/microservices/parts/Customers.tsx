@@ -16,7 +16,7 @@ import {
 } from "../../kit/index.ts";
 import { hueAt } from "./props.tsx";
 
-export const RESULTS = {
+const RESULTS = {
   served: { word: "served", hue: "good", mood: "happy" },
   fallback: { word: "fallback", hue: "warning", mood: "neutral" },
   failed: { word: "failed", hue: "bad", mood: "sad" },
