@@ -16,6 +16,27 @@ export const presets: readonly Preset[] = [
   },
 ];
 
+/** The story’s tags replace the trace IDs that its beats show. A key with a space also matches inside a longer text. */
+const CHILD_TAGS = Object.fromEntries(
+  Object.entries({
+    d4ac: "star",
+    da85: "frog",
+    dd4e: "moon",
+    b799: "sun",
+    "7b45": "cloud",
+    "2c88": "rain",
+    "2ca4": "leaf",
+    "0c2d": "fish",
+    "6d28": "boat",
+    "0a68": "kite",
+  }).flatMap(([id, tag]): [string, string][] => [
+    [id, tag],
+    [`#${id}`, tag],
+    [` #${id}`, ` ${tag}`],
+    [`trace #${id}`, `${tag} tag`],
+  ]),
+);
+
 export const childNames = {
   c1: "Mia",
   c2: "Ben",
@@ -35,17 +56,7 @@ export const childNames = {
   trace: "tag",
   bad: "late",
   "A good order and a bad one": "A quick pizza and a late one",
-  // These are the trace IDs that the story's beats show.
-  d4ac: "star",
-  da85: "frog",
-  dd4e: "moon",
-  b799: "sun",
-  "7b45": "cloud",
-  "2c88": "rain",
-  "2ca4": "leaf",
-  "0c2d": "fish",
-  "6d28": "boat",
-  "0a68": "kite",
+  ...CHILD_TAGS,
   "emblem globe-with-meridians": "memo",
   "emblem shopping-cart": "tomato",
   "emblem file-cabinet": "bread",

@@ -16,11 +16,16 @@ import {
   type Traveler,
 } from "../../kit/index.ts";
 import { causeIn } from "./cause.ts";
-import { formatDuration } from "./duration.ts";
 import { lookOf } from "./workers.ts";
 
 /** The latencies that an exercise offers, in simulated µs. */
 const DELAYS = [40, 100, 200, 300, 500, 700, 1_000, 1_500, 2_000, 3_000].map((ms) => ms * 1_000);
+
+function describeLatency(latency: number, isForChild: boolean): string {
+  if (!isForChild) return latency < 1e6 ? `${latency / 1e3} ms` : `${latency / 1e6} s`;
+  if (latency <= DELAYS[0]!) return "fast";
+  return latency < 2e6 ? "slower" : "much slower";
+}
 
 interface RoadsProps {
   readonly facts: Shop;
@@ -64,15 +69,7 @@ export function Roads({ facts, messages, width, height }: RoadsProps) {
           rx={4}
           style={{ fill: SCENERY.stone, stroke: EDGE }}
         />
-        <Text
-          x={(left + end) / 2 - 5}
-          text={
-            isForChild || latency < 1e6
-              ? formatDuration(latency / 1e3, isForChild)
-              : `${latency / 1e6} s`
-          }
-          size={size}
-        />
+        <Text x={(left + end) / 2 - 5} text={describeLatency(latency, isForChild)} size={size} />
         <Link
           a={from}
           b={to}

@@ -75,7 +75,11 @@ export function Notes({ evidence: { tracks, tag }, services, width, height }: Sh
           <Text
             x={x}
             y={0.76 * tall}
-            text={`took\n${formatDuration(track.ms, isForChild)}`}
+            text={
+              isForChild
+                ? formatDuration(track.ms, true).replace(" ", "\n")
+                : `took\n${track.ms} ms`
+            }
             size={size}
           />
         )}
@@ -112,7 +116,9 @@ function Waterfall({
 }: WaterfallProps) {
   const { isForChild } = useEnvironment();
   const isWide = width > 450;
-  const [left, right, size] = isWide ? [140, 90, 15] : [88, 68, 13];
+  const [left, right, size] = isWide
+    ? [140, isForChild ? 100 : 90, 15]
+    : [88, isForChild ? 86 : 68, 13];
   const top = height > 130 ? 32 : 22;
   const hasAxis = isWide && height > 170 && !isForChild;
   const bottom = height - (hasAxis ? 22 : 4);
@@ -154,7 +160,7 @@ function Waterfall({
         x={8}
         y={top / 2 + 2}
         anchor="start"
-        text={`${isReplacement ? "A second" : "A"} ${outcome} order: trace ${id}`}
+        text={`${isReplacement ? "A second" : "A"} ${outcome} order${isForChild && !showsPath ? "" : `: trace ${id}`}`}
         size={size}
       />
       {hasAxis &&
@@ -264,7 +270,13 @@ function Waterfall({
             <Text
               x={width - 6}
               anchor="end"
-              text={showsFailure ? "failed" : formatDuration(splits ? selfMs : ms, isForChild)}
+              text={
+                showsFailure
+                  ? isForChild
+                    ? "gave up"
+                    : "failed"
+                  : formatDuration(splits ? selfMs : ms, isForChild)
+              }
               size={size}
               hue={hue === "blue" ? undefined : hue}
             />
