@@ -29,6 +29,14 @@ test("the silent primary’s proposal reaches only B and C", () => {
   });
 });
 
+test("the backups vote for a forged #1, but they can’t undo the one that they executed", () => {
+  const backup = { request: "Bern", hasCertificate: true, executedInstead: "Lima", gold: "Bern" };
+  const primary = { request: "Bern", executedInstead: null, gold: "Lima" };
+  expect(figure("bern-or-lima", "6-b-believes", 3.35)).toMatchObject({
+    facts: { banks: [backup, primary, backup, backup] },
+  });
+});
+
 test("one request takes 32 messages", () => {
   const phases = [4, 3, 9, 12, 4].map((length) => ({
     hops: Array.from({ length }, () => expect.anything()),

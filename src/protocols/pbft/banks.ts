@@ -34,6 +34,8 @@ export interface Bank {
   readonly prepares: Tally;
   readonly commits: Tally;
   readonly hasCertificate: boolean;
+  /** This is the request that the bank already executed as `seq`, if it differs from `request`. */
+  readonly executedInstead: string | null;
   /** These are the other replicas whose view-change messages it has accepted. */
   readonly complainers: readonly NodeId[];
   /** Where this bank's gold is. */
@@ -75,6 +77,7 @@ function progressOf(replica: Replica, isLab: boolean) {
     return { needs, voters: [...new Set([...own, ...voters])].slice(0, needs) };
   };
   const certificate = slot && replica.prepared[slot.prePrepare.seq];
+  const done = slot && replica.done[slot.prePrepare.seq];
   const prepares = tally("Prepare");
   return {
     isPrimary: isPrimary(replica),
@@ -90,6 +93,7 @@ function progressOf(replica: Replica, isLab: boolean) {
       certificate !== undefined &&
       certificate.view === slot?.prePrepare.view &&
       digestOf(certificate.request) === slot.digest,
+    executedInstead: done && done !== slot?.digest ? placeOf(nameOf(done)) : null,
   };
 }
 
@@ -101,6 +105,7 @@ const DOWN = {
   prepares: NO_VOTES,
   commits: NO_VOTES,
   hasCertificate: false,
+  executedInstead: null,
 };
 
 export function banksIn(

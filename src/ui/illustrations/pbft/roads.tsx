@@ -60,7 +60,7 @@ function Picture({ facts: { banks, cities }, width, height }: PictureProps<Roads
           <Chip y={font} text={name} hue={hueOf(name)} look="solid" size={font + 2} />
         </At>
       ))}
-      {banks.map(({ id, gold, isLiar, isPrimary }, i) => {
+      {banks.map(({ id, gold, isLiar, isPrimary, request, executedInstead }, i) => {
         const hasLeft = gold !== null && cities.includes(gold);
         return (
           <g key={id}>
@@ -96,6 +96,20 @@ function Picture({ facts: { banks, cities }, width, height }: PictureProps<Roads
                 </g>
               )}
             </At>
+            {request !== null && executedInstead !== null && (
+              <Bubble
+                x={xOf(i)}
+                y={door}
+                side="below"
+                text={
+                  isWide
+                    ? `I voted for ${request}\nas #1, but I can’t\nundo ${executedInstead}.`
+                    : `New vote:\n#1 ${request}`
+                }
+                hue={hueOf(request)}
+                size={isWide ? 15 : 13}
+              />
+            )}
           </g>
         );
       })}
