@@ -14,6 +14,12 @@ test("a server that lacks the token's write is behind", () => {
   });
 });
 
+test("Bob stands by once Alice is the visitor", () => {
+  expect(streetAt("7-challenge", 4)).toMatchObject({
+    facts: { visit: { client: "c1" }, bystander: { client: "c2", value: "Fri" } },
+  });
+});
+
 test.each([
   ["4-backwards", 1.85, "backward"],
   ["5-no-question", 2.85, "mismatch"],

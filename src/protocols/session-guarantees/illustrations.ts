@@ -59,6 +59,8 @@ export interface Street {
   /** The visitor's write vector and read vector, if a guarantee that uses them is on. */
   readonly tokens: readonly { readonly past: "read" | "write"; readonly vector: VersionVector }[];
   readonly visit: Visit | null;
+  /** The latest step of any client other than the visitor. */
+  readonly bystander: Step | null;
   /** The latest writes of all clients. */
   readonly writes: readonly Step[];
   /** The visitor's latest steps, and what went wrong with the last of them. */
@@ -157,6 +159,7 @@ const visits = (id: string, picture: Pick<Illustration<Street>, "name" | "title"
             .filter((past) => active.some((one) => one.past === past))
             .map((past) => ({ past, vector: session?.[past] ?? {} })),
           visit,
+          bystander: steps.findLast(({ client }) => client !== visit?.client) ?? null,
           writes: steps.filter(({ f }) => f === "write"),
           trail: trail.map((step, i) => ({
             ...step,

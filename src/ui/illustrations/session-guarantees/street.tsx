@@ -35,8 +35,25 @@ import { daysOf, Hall } from "./parts/Hall.tsx";
 import { Guests } from "./parts/Partygoer.tsx";
 import { ICONS, Ticket, useWriteName, Vector } from "./parts/Props.tsx";
 
-const WIDE = { boothY: 168, scale: 1.5, arc: 52, personY: 373, person: 72, size: 17 };
-const NARROW = { boothY: 112, scale: 1, arc: 33, personY: 257, person: 56, size: 13 };
+/** `asides` has the bystander’s place for each server that the visitor can be at. */
+const WIDE = {
+  boothY: 168,
+  scale: 1.5,
+  arc: 52,
+  personY: 373,
+  person: 72,
+  size: 17,
+  asides: [420, 660, 300],
+};
+const NARROW = {
+  boothY: 112,
+  scale: 1,
+  arc: 33,
+  personY: 257,
+  person: 56,
+  size: 13,
+  asides: [326, 44, 44],
+};
 const CURB = 40;
 /** The clerks have looks that no client has. */
 const CLERKS = [6, 5, 4];
@@ -133,7 +150,7 @@ function OneVisit({ facts, width, height, messages, deciding }: PictureProps<Str
   const { nodeOf, isForChild } = useEnvironment();
   const layout = width > 500 ? WIDE : NARROW;
   const { boothY, scale, arc, personY, person, size } = layout;
-  const { counters, writes } = facts;
+  const { counters, writes, bystander } = facts;
   const isWide = width > 500;
   const nameWrite = useWriteName();
   const ids = counters.map(({ id }) => id);
@@ -210,6 +227,8 @@ function OneVisit({ facts, width, height, messages, deciding }: PictureProps<Str
       ? (ids.indexOf(previous.server) - ids.indexOf(visit.server)) * inward
       : 0;
   const hasPrevious = facts.tokens.length === 0 && !lost && (distance < 0 || distance > 1);
+  // The child’s other character stays in the picture, unless he or she is among the party’s guests.
+  const hasBystander = isForChild && !(isWide && hasParty) && tokens.length > 0;
 
   return (
     <>
@@ -325,6 +344,16 @@ function OneVisit({ facts, width, height, messages, deciding }: PictureProps<Str
                   loser={{ value: written.value, number: lost.counter, by: lost.by }}
                 />
               )}
+            </At>
+          )}
+          {hasBystander && bystander && (
+            <At
+              key={bystander.client}
+              x={layout.asides[ids.indexOf(visit.server)]!}
+              y={personY - 8}
+            >
+              <Person id={bystander.client} size={0.85 * person} mood="neutral" />
+              <Chip y={0.5 * person} text={bystander.client} size={13} />
             </At>
           )}
           <At key={visit.client} x={xOf(visit.server)}>
