@@ -39,6 +39,19 @@ test("a message neither hides a link's icon nor takes its click", async ({ page 
   await expect(new Reader(page).text).toContainText("You cut the link");
 });
 
+test("a leader gets no votes across a partition that its followers haven't noticed", async ({
+  page,
+}) => {
+  const lab = new Lab(page);
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto("./#/leader-election?scene=8.4");
+  await new Reader(page).waitForBeat("With a split of four and two, only P4’s side could pay.");
+  await page.evaluate(() => window.netsplit.seek(2_420_000));
+  await expect(lab.picture).toContainText("1 vote, needs 4");
+  await expect(lab.picture).toContainText("P6 can’t pay");
+  expect(await findIllustrationProblems(page)).toEqual([]);
+});
+
 test("a click in the picture makes a move", async ({ page }) => {
   const lab = new Lab(page);
   await openAmbush(page);

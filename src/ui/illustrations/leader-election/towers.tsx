@@ -102,7 +102,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
       <At x={isWide ? 16 : 8} y={isWide ? 8 : 4}>
         {focus !== "cost" && !offersCrown && (
           <Stakes
-            leaders={focus === "votes" ? backedLeadersOf(members) : leadersOf(members)}
+            leaders={focus === "votes" ? backedLeadersOf(members, isCut) : leadersOf(members)}
             rent={rent}
             isBrief={!isWide}
             isHigh
