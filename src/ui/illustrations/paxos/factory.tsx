@@ -223,7 +223,8 @@ function Picture(props: PictureProps<Factory>) {
                 : 0
             }
             isRejected={news.some(
-              ({ to, label }) => to === proposer.id && label.startsWith("reject"),
+              ({ to, label, fate }) =>
+                to === proposer.id && fate === "arrived" && label.startsWith("reject"),
             )}
             needed={(acceptors.length >> 1) + 1}
             hasBallots={hasBallots}
