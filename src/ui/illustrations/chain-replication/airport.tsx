@@ -579,7 +579,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
               />
               {message?.from === id && message.fate === "arrived" && !isLab && (
                 <Chip
-                  x={xOf(id) - 10}
+                  x={Math.max(68, xOf(id) - 10)}
                   y={elbow}
                   anchor="end"
                   text={`${id}: “${message.label}”`}

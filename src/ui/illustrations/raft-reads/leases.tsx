@@ -161,7 +161,7 @@ function Picture({ facts, width, height, time }: PictureProps<Leases>) {
         </At>
       )}
       <At x={xOf(time)} y={flag}>
-        <path d={`M0 0 V${axis - flag}`} strokeWidth={3} style={{ stroke: EDGE }} />
+        <path d={`M0 12 V${axis - flag}`} strokeWidth={3} style={{ stroke: EDGE }} />
         {(cutAt === null || xOf(time) - xOf(cutAt) > (isWide ? 95 : 66)) && (
           <Chip text="now" hue="ink" look="solid" size={13} />
         )}

@@ -265,12 +265,12 @@ function Picture(props: PictureProps<Table>) {
           <Link key={`${a} ${b}`} a={a} b={b} {...pathOf(a, b, isFar(a) === isFar(b) ? 0 : 1)} />
         ))}
       <g pointerEvents="none">
+        <Messages {...props} pathOf={pathOf} />
         {isStory && (
           <At x={width / 2} y={height - depth - (isNarrow ? 28 : 46)}>
             <Conversation {...props} />
           </At>
         )}
-        <Messages {...props} pathOf={pathOf} />
         {isStory && <Announcements {...props} isSplit={isSplit} />}
         {facts.isLab &&
           links.map(([a, b]) => (

@@ -228,11 +228,6 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<BoxO
         </>
       )}
       {hasMajorities && <Majorities {...{ booths, xOf, top, ground }} width={booth[0]} />}
-      {phases && !isForChild && (
-        <At x={width / 2} y={row[1] + 20}>
-          <Phases phases={phases} isWide={isWide} />
-        </At>
-      )}
       {booths.map((one, i) => (
         <At key={one.id} x={xOf(i)} y={top}>
           <LabNode
@@ -348,6 +343,12 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<BoxO
         </At>
       )}
       <Cuts text={cuts} x={width / 2} y={row[1] + 16} />
+      {/* The phases are drawn last, because a client's link across one would look like a strikethrough. */}
+      {phases && !isForChild && (
+        <At x={width / 2} y={row[1] + 20}>
+          <Phases phases={phases} isWide={isWide} />
+        </At>
+      )}
     </>
   );
 }
