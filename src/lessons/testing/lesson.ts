@@ -25,10 +25,10 @@ export function testLesson(scenario: LessonScenario, faults?: FaultOptions): voi
   describe("random faults", () => {
     testSeeds(scenario, faults);
   });
-  if (!IS_SLOW_TIER || sweep(lessons.map(({ id }) => id).toSorted()).includes(scenario.id))
-    describe("hostile faults", () => {
-      testHostileFaults(scenario);
-    });
+  if (IS_SLOW_TIER && !sweep(lessons.map(({ id }) => id).toSorted()).includes(scenario.id)) return;
+  describe("hostile faults", () => {
+    testHostileFaults(scenario);
+  });
   // The remaining tests are the same in the fast and slow test tiers, so only the fast tier runs them.
   if (IS_SLOW_TIER) return;
   describe("metrics", () => {
