@@ -27,9 +27,9 @@ const SAMPLE_INTERVAL = 12;
 
 /**
  * Returns the items for a sweep, which is a slow check that is repeated for each lesson or file (see docs/testing.md).
- * That's all of them, unless NETSPLIT_SAMPLE is set. In that case, it's every twelfth one and the CAP lesson.
+ * That's all of them, unless NETSPLIT_PARTIAL_SWEEPS is set. Then it's every twelfth one and the CAP lesson.
  */
 export function sweep<T>(items: readonly T[]): readonly T[] {
-  if (!process.env["NETSPLIT_SAMPLE"]) return items;
+  if (!process.env["NETSPLIT_PARTIAL_SWEEPS"]) return items;
   return items.filter((item, i) => item === "cap" || i % SAMPLE_INTERVAL === 0);
 }
