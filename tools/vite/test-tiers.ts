@@ -23,11 +23,11 @@ export function propertyRuns(full: number): number {
   return testSize(Math.ceil(full / 10), full);
 }
 
-const SAMPLE_INTERVAL = 12;
+const SAMPLE_INTERVAL = 24;
 
 /**
  * Returns the items for a sweep, which is a slow check that is repeated for each lesson or file (see docs/testing.md).
- * That's all of them, unless NETSPLIT_PARTIAL_SWEEPS is set. Then it's every twelfth one and the CAP lesson.
+ * That's all of them, unless NETSPLIT_PARTIAL_SWEEPS is set. Then it's every 24th one and the CAP lesson.
  */
 export function sweep<T>(items: readonly T[]): readonly T[] {
   if (!process.env["NETSPLIT_PARTIAL_SWEEPS"]) return items;

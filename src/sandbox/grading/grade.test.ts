@@ -4,7 +4,7 @@
  */
 import { describe, expect, test } from "vitest";
 import { SECOND } from "#sdk";
-import { IS_SLOW_TIER, seedCount, testSize } from "../../../tools/vite/test-tiers.ts";
+import { IS_SLOW_TIER, seedCount, sweep, testSize } from "../../../tools/vite/test-tiers.ts";
 import { Run } from "../../sim/run.ts";
 import { parseScript } from "../../sim/script.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
@@ -23,7 +23,7 @@ function missedGoals(challenge: Challenge, edits: string, seed: number): string[
 
 const CHEAPEST = CHALLENGES.filter(({ id }) => id === "payments" || id === "group-chat");
 
-describe.each(testSize(CHEAPEST, CHALLENGES))("$id", (challenge) => {
+describe.each(testSize(CHEAPEST, sweep(CHALLENGES)))("$id", (challenge) => {
   const { reference, naive, wrongFixes, loopholes } = ATTEMPTS[challenge.id]!;
   const failures = Object.entries({
     "the starting design": ["", naive] as const,
