@@ -55,6 +55,7 @@ function Picture({
             />
             <At x={services} y={y}>
               {isWide && <Emblem name={speed < 1 ? "snail" : EMBLEMS[id]} x={25} size={36} />}
+              {!isWide && speed < 1 && <Emblem name="snail" x={-7} y={-2} size={20} />}
               <Text x={inset} y={-2} anchor="start" text={id} size={font} />
               {held > 0 && (
                 <Text
