@@ -25,6 +25,7 @@ export function testLesson(scenario: LessonScenario, faults?: FaultOptions): voi
   describe("random faults", () => {
     testSeeds(scenario, faults);
   });
+  // In the slow tier, the hostile faults are a sweep, so a partial run tests only some lessons.
   if (IS_SLOW_TIER && !sweep(lessons.map(({ id }) => id).toSorted()).includes(scenario.id)) return;
   describe("hostile faults", () => {
     testHostileFaults(scenario);

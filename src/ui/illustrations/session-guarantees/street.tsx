@@ -35,7 +35,7 @@ import { daysOf, Hall } from "./parts/Hall.tsx";
 import { Guests } from "./parts/Partygoer.tsx";
 import { ICONS, Ticket, useWriteName, Vector } from "./parts/Props.tsx";
 
-/** `asides` has the bystander’s place for each server that the visitor can be at. */
+/** `bystanderXs` has the bystander’s place for each server that the visitor can be at. */
 const WIDE = {
   boothY: 168,
   scale: 1.5,
@@ -43,7 +43,7 @@ const WIDE = {
   personY: 373,
   person: 72,
   size: 17,
-  asides: [420, 660, 300],
+  bystanderXs: [420, 660, 300],
 };
 const NARROW = {
   boothY: 112,
@@ -52,7 +52,7 @@ const NARROW = {
   personY: 257,
   person: 56,
   size: 13,
-  asides: [326, 44, 44],
+  bystanderXs: [326, 44, 44],
 };
 const CURB = 40;
 /** The clerks have looks that no client has. */
@@ -227,7 +227,7 @@ function OneVisit({ facts, width, height, messages, deciding }: PictureProps<Str
       ? (ids.indexOf(previous.server) - ids.indexOf(visit.server)) * inward
       : 0;
   const hasPrevious = facts.tokens.length === 0 && !lost && (distance < 0 || distance > 1);
-  // The child’s other character stays in the picture, unless he or she is among the party’s guests.
+  // The child’s story keeps the other client in the picture, unless the party already shows them.
   const hasBystander = isForChild && !(isWide && hasParty) && tokens.length > 0;
 
   return (
@@ -349,7 +349,7 @@ function OneVisit({ facts, width, height, messages, deciding }: PictureProps<Str
           {hasBystander && bystander && (
             <At
               key={bystander.client}
-              x={layout.asides[ids.indexOf(visit.server)]!}
+              x={layout.bystanderXs[ids.indexOf(visit.server)]!}
               y={personY - 8}
             >
               <Person id={bystander.client} size={0.85 * person} mood="neutral" />
