@@ -5,6 +5,7 @@ import { useTimeSlider } from "../playback/use-time-slider.ts";
 import { seconds, spoken } from "../times.ts";
 import { timeScale } from "./time-scale.ts";
 import styles from "./Timeline.module.css";
+import { useIsChildTrack } from "./use-lesson-player.ts";
 
 interface Mark {
   readonly at: number;
@@ -29,14 +30,17 @@ const percent = (place: number): string => `${100 * place}%`;
 /** The clock and timeline of an exercise or a round, with a playhead that the learner can drag. */
 export function Timeline({ from, to, seek, events = [], moves = [] }: TimelineProps) {
   const time = useRun((run) => run.time);
+  const isChild = useIsChildTrack();
   const times = events.map(({ at }) => at);
   const { places, placeOf, timeAt } = timeScale(from, to, times);
   const slider = useTimeSlider({ from, timeAt, seek: async (wanted) => seek?.(wanted) });
   return (
     <div className={styles.timeline}>
-      <span role="timer" aria-label="Simulated time">
-        {seconds(time, to - from < 5_000_000 ? 2 : 1)}
-      </span>
+      {!isChild && (
+        <span role="timer" aria-label="Simulated time">
+          {seconds(time, to - from < 5_000_000 ? 2 : 1)}
+        </span>
+      )}
       <div
         role="slider"
         tabIndex={0}
