@@ -164,3 +164,31 @@ test("the measurement notices text that is small, cut off, overlapped, covered, 
     "test: “crossed” is crossed by a line",
   ]);
 });
+
+test("a message moves on every frame, and doesn't trail behind its place", async ({ page }) => {
+  await page.clock.install();
+  await page.goto("./#/agents?scene=1.exercise");
+  await expect(page.locator('#stage [data-subject^="link"][role=button]').first()).toBeVisible();
+  const message = page.locator('#stage g:has(> [data-subject^="message"])').first();
+  const place = () => message.evaluate((group) => group.style.transform);
+  await page.clock.pauseAt(Date.now() + 600_000);
+  await page.evaluate(() => void window.netsplit.play());
+  await page.clock.runFor(32);
+  // These frames take less time altogether than the panels wait between two updates.
+  for (let frame = 0; frame < 6; frame++) {
+    await page.evaluate(() => window.netsplit.ready);
+    const before = await place();
+    await page.clock.runFor(16);
+    await expect.poll(place).not.toBe(before);
+  }
+  await expect(message).toHaveCSS("transition-duration", /^0s/);
+});
+
+test("a child's exercise shows no times", async ({ page }) => {
+  await openAmbush(page);
+  await expect(page.getByRole("timer")).toBeVisible();
+  await new Reader(page).setLevel("Like I’m five");
+  await expect(new Reader(page).text).toContainText("Make a storm!");
+  await expect(page.getByRole("slider", { name: "Time" })).toBeVisible();
+  await expect(page.getByRole("timer")).toHaveCount(0);
+});

@@ -16,6 +16,7 @@ import type { NavigationSlice } from "./slices/navigation.ts";
 import type { NotificationsSlice } from "./slices/notifications.ts";
 import type { PanelsSlice } from "./slices/panels.ts";
 import type { PresenterSlice } from "./slices/presenter.ts";
+import type { SceneSlice } from "./slices/scene.ts";
 import type { SelectionSlice } from "./slices/selection.ts";
 import type { SessionSlice } from "./slices/session.ts";
 import type { ToolsSlice } from "./slices/tools.ts";
@@ -31,6 +32,7 @@ type State = ChallengeSlice &
   NotificationsSlice &
   PanelsSlice &
   PresenterSlice &
+  SceneSlice &
   SelectionSlice &
   SessionSlice &
   ToolsSlice &
@@ -183,7 +185,9 @@ export class Simulation {
       }
       if (reply.frame.followed)
         for (const follower of this.followers) follower(reply.frame.followed);
-      const interval = this.frameRate.low ? SLOW_PANEL_INTERVAL : PANEL_INTERVAL;
+      // A figure that replaces the canvas is one of the panels, and so are its flags.
+      const favorsCanvas = this.frameRate.low && !this.page.getState().staged?.shows;
+      const interval = favorsCanvas ? SLOW_PANEL_INTERVAL : PANEL_INTERVAL;
       if (!this.playing || this.now() - this.#shownAt >= interval)
         this.taps.after(this.#updatePanels);
     } else if (reply.type === "tick")

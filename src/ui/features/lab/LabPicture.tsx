@@ -19,8 +19,8 @@ export function LabPicture() {
   const manifest = usePage((page) => page.manifest);
   const overTcp = usePage((page) => page.overTcp);
   const run = usePage((page) => page.shown);
-  const figure = run.figures[manifest?.lab?.picture ?? ""];
-  if (!manifest || figure?.type !== "illustration") return null;
+  const picture = manifest?.lab?.picture;
+  if (!manifest || picture === undefined) return null;
   const actionOn: Environment["actionOn"] = (subject) => {
     if (subject.type !== "node" && subject.type !== "link") return null;
     const action = clickAction(subject, run, manifest, overTcp);
@@ -41,9 +41,9 @@ export function LabPicture() {
       <Flags run={run} ids={manifest.invariants.map(({ id }) => id)} />
       <div className={styles.room} data-key-figure>
         <Illustrated
-          figure={figure}
+          id={picture}
           run={run}
-          since={run.time - LINGER * manifest.pace}
+          linger={LINGER * manifest.pace}
           overrides={{ isLab: true, actionOn }}
         />
         <PartitionLayer onPartition={recordGesture} />

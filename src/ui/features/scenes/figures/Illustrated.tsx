@@ -14,24 +14,28 @@ import type { Run } from "../../../store/run.ts";
 import styles from "./Illustrated.module.css";
 import { fitSize } from "./illustration-size.ts";
 import { travelersOf } from "./travelers.ts";
+import { useAnimatedRun } from "./use-animated-run.ts";
 import { usePageEnvironment } from "./use-environment.ts";
 import { WhichRun } from "./which-run.ts";
 
 interface IllustratedProps {
-  readonly figure: Illustration;
+  /** The ID of the metric that draws the illustration. */
+  readonly id: string;
   readonly run: Run;
-  /** The picture also gets the messages that ended after this time, in simulated µs. Defaults to the step's start. */
-  readonly since?: number;
+  /** How long a message stays after it has ended, in simulated µs. By default, it stays for the rest of the step. */
+  readonly linger?: number;
   /** Replaces parts of the environment, whose defaults are for a lesson. */
   readonly overrides?: Partial<Environment>;
 }
+
+type FrameProps = Omit<IllustratedProps, "id"> & { readonly figure: Illustration };
 
 function lazyDrawing(name: string) {
   return lazy(async () => {
     const load = (await drawingLoadersOf(name.split("/")[0]!)).get(name);
     if (!load) throw new Error(`There is no illustration named “${name}.”`);
     const drawing = (await load()) as Drawing<unknown>;
-    return { default: (props: IllustratedProps) => <Frame drawing={drawing} {...props} /> };
+    return { default: (props: FrameProps) => <Frame drawing={drawing} {...props} /> };
   });
 }
 
@@ -49,22 +53,28 @@ export async function preloadDrawings(lesson: string): Promise<void> {
 }
 
 /** Shows an illustration with its title. It suspends until the drawing has loaded, and throws if there is none. */
-export function Illustrated(props: IllustratedProps): ReactNode {
-  return <ChildWords>{createElement(componentFor(props.figure.name), props)}</ChildWords>;
+export function Illustrated({ id, ...props }: IllustratedProps): ReactNode {
+  const run = useAnimatedRun(props.run);
+  const figure = run.figures[id];
+  if (figure?.type !== "illustration") return null;
+  return (
+    <ChildWords>{createElement(componentFor(figure.name), { ...props, run, figure })}</ChildWords>
+  );
 }
 
 function Frame({
   drawing,
   figure,
   run,
-  since,
+  linger,
   overrides,
-}: IllustratedProps & { readonly drawing: Drawing<unknown> }) {
+}: FrameProps & { readonly drawing: Drawing<unknown> }) {
   const [ref, room] = useRoom();
   const [environment, deciding] = usePageEnvironment(run);
-  const stepStart = usePage(({ staged }) =>
-    staged?.linger ? run.time - staged.linger : staged?.since,
-  );
+  const since = usePage(({ staged }) => {
+    const stay = linger ?? staged?.linger;
+    return stay ? run.time - stay : staged?.since;
+  });
   const isBottom = use(WhichRun) === "bottom";
   const repeatsTitle = usePage(
     ({ shown }) =>
@@ -81,7 +91,7 @@ function Frame({
     width,
     height,
     time: run.time,
-    messages: travelersOf(run, since ?? stepStart ?? run.time),
+    messages: travelersOf(run, since ?? run.time),
     deciding,
   };
   return (

@@ -22,7 +22,7 @@ export function LazyFigure(props: NamedFigureProps) {
   return (
     <LazyBoundary fallback={<div hidden data-loading-figure />}>
       {figure?.type === "illustration" ? (
-        <Illustrated figure={figure} run={props.run} />
+        <Illustrated id={props.name} run={props.run} />
       ) : (
         <NamedFigure {...props} />
       )}

@@ -1,0 +1,42 @@
+import { use, useEffect, useRef, useState } from "react";
+import { flushSync } from "react-dom";
+import { useStore } from "zustand";
+import { useLab } from "../../../components/lab-context.ts";
+import type { Run } from "../../../store/run.ts";
+import { useLessonPlayer } from "../use-lesson-player.ts";
+import { WhichRun } from "./which-run.ts";
+
+/** A picture rests for this many times as long as it took to render, which leaves time for painting and input. */
+const REST_FACTOR = 3;
+/** The longest rest, in wall ms. */
+const MAX_REST = 200;
+
+/**
+ * Returns the state of a run that a picture should draw. The page takes a `snapshot` only a few times per second, so
+ * during playback this returns the frames in between too, as many as the device has time for.
+ */
+export function useAnimatedRun(snapshot: Run): Run {
+  const lab = useLab();
+  const second = useStore(useLessonPlayer().state, (state) => state.second?.run.live);
+  const live = use(WhichRun) === "bottom" ? second : lab.live;
+  const [latest, setLatest] = useState<{ readonly after: Run; readonly run: Run } | null>(null);
+  const restsUntil = useRef(0);
+  useEffect(() => {
+    return live?.subscribe((run) => {
+      const start = performance.now();
+      const isAnimated = lab.playbackControls.playing && !lab.page.getState().reducedMotion;
+      // All of a run's states share one list of events, so another list means that another run has opened.
+      if (
+        !isAnimated ||
+        run.rows !== snapshot.rows ||
+        lab.taps.answering ||
+        start < restsUntil.current
+      )
+        return;
+      flushSync(() => setLatest({ after: snapshot, run }));
+      const end = performance.now();
+      restsUntil.current = end + Math.min(MAX_REST, REST_FACTOR * (end - start));
+    });
+  }, [lab, live, snapshot]);
+  return latest?.after === snapshot ? latest.run : snapshot;
+}
