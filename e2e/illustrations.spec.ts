@@ -2,7 +2,7 @@
 import { expect, test, type Page } from "@playwright/test";
 import { findIllustrationProblems } from "./pages/illustrations.ts";
 import { Lab } from "./pages/lab.ts";
-import { Reader } from "./pages/reader.ts";
+import { Reader, scenesOf } from "./pages/reader.ts";
 import { axeViolations } from "./pages/scan.ts";
 
 const valley = (page: Page) => page.locator('[data-illustration="two-generals/valley"]');
@@ -172,7 +172,7 @@ test("a message moves on every frame, and doesn't trail behind its place", async
   const message = page.locator('#stage g:has(> [data-subject^="message"])').first();
   const place = () => message.evaluate((group) => group.style.transform);
   await page.clock.pauseAt(Date.now() + 600_000);
-  await page.evaluate(() => void window.netsplit.play());
+  await page.evaluate(() => window.netsplit.play());
   await page.clock.runFor(32);
   // These frames take less time altogether than the panels wait between two updates.
   for (let frame = 0; frame < 6; frame++) {
@@ -191,4 +191,16 @@ test("a child's exercise shows no times", async ({ page }) => {
   await expect(new Reader(page).text).toContainText("Make a storm!");
   await expect(page.getByRole("slider", { name: "Time" })).toBeVisible();
   await expect(page.getByRole("timer")).toHaveCount(0);
+});
+
+test("a picture's description keeps other nodes' data secret between a role-play's decisions", async ({
+  page,
+}) => {
+  const lab = new Lab(page);
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto("./#/quorum?scene=8.exercise");
+  await new Reader(page).playRole(scenesOf("quorum").scenes[7]!.rolePlay!, async (step) => {
+    if (!step.endsWith("decision 4")) await expect(lab.picture).not.toHaveAccessibleName(/C has/);
+  });
+  await expect(lab.picture).toHaveAccessibleName(/C has/);
 });

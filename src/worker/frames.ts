@@ -119,6 +119,8 @@ export class Frames {
   private settings: unknown = null;
   private metrics: readonly unknown[] = [];
   private readAt = 0;
+  /** The latest event when the metrics were read, if they drew an illustration. Any new event can change one. */
+  private illustratedAt: number | null = null;
   private results: readonly unknown[] = [];
   private branches = "";
   private branch: Branch | null = null;
@@ -452,15 +454,19 @@ export class Frames {
       whole ||
       this.isLight ||
       this.metrics.some((state, i) => state !== world.metrics[i]) ||
+      (this.illustratedAt ?? world.lastEvent) !== world.lastEvent ||
       world.time - this.readAt >= METRICS_INTERVAL;
     if (!mayDiffer || !this.isDue(METRICS_PACE, mayLag))
       return { metricValues: null, figures: null };
     this.readAt = world.time;
     this.metrics = world.metrics.slice();
     const { scenario } = this.run;
+    const figures = readFigures(scenario, world);
+    const isIllustrated = Object.values(figures).some((figure) => figure?.type === "illustration");
+    this.illustratedAt = isIllustrated ? world.lastEvent : null;
     return {
       metricValues: readMetricValues(scenario, world),
-      figures: readFigures(scenario, world),
+      figures,
       ...("status" in scenario && { status: (scenario as SandboxScenario).status(world) }),
     };
   }

@@ -17,6 +17,12 @@ test("a user who has waited too long looks it, whatever the last answer was", ()
   expect(outcomeMarks(waiting)).toEqual(["served", "overdue"]);
 });
 
+test("the previous answer's annotation doesn't appear under a new question", () => {
+  const user = servedNode(1, { waitingSince: [0], annotation: "stale" });
+  const asking = { ...user, view: { ...user.view, caption: "Which city?" } };
+  expect(speechOf(asking)).toEqual({ text: "Which city?", severity: "plain" });
+});
+
 test("a user gets marks only if they say more than the speech bubble", () => {
   const users = [servedNode(3), servedNode(4), servedNode(0, { overdue: 1 })];
   expect(users.map((user) => hasHistory(user, true))).toEqual([false, true, true]);

@@ -202,7 +202,9 @@ export function speechOf(frame: NodeFrame, ownWords = false): Speech | null {
     };
   if (!outcomes || (waitingSince && caption !== null)) {
     const severity = view.severity ?? "plain";
-    return caption === null ? null : { text: caption, note: annotation ?? undefined, severity };
+    // An annotation is about the previous answer, so it doesn't belong under a new question.
+    const remark = waitingSince ? undefined : (annotation ?? undefined);
+    return caption === null ? null : { text: caption, note: remark, severity };
   }
   const { text, note, service } = outcomes.latest;
   const severity = SEVERITIES[service];

@@ -40,9 +40,11 @@ export function Arrow(props: ArrowProps) {
   const { from, to, bend = 0, hue = "gray", width = 2.5, gap = 0, progress = 1, label } = props;
   const length = Math.hypot(to[0] - from[0], to[1] - from[1], 2 * bend) || 1;
   const at = (t: number): Point => along(from, to, t, bend);
-  const head = 5 + 1.8 * width;
   const start = Math.min(0.5, gap / length);
   const end = start + (1 - 2 * start) * Math.max(0, Math.min(1, progress));
+  const fullHead = 5 + 1.8 * width;
+  // A growing arrow's head starts small, so that it doesn't stick out behind the start.
+  const head = progress < 1 ? Math.min(fullHead, (end - start) * length) : fullHead;
   // The line stops inside the head, so that the tip stays sharp.
   const neck = props.isLost ? end : Math.max(start, end - (0.8 * head) / length);
   const line = Array.from({ length: SEGMENTS + 1 }, (_, i) =>

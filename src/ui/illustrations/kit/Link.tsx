@@ -56,8 +56,9 @@ export function Link(props: LinkProps) {
   const hasIcon = !cut && !isLab && Boolean(actionOn(subject)?.handle);
   const place = (message: Traveler, margin: number): Point => {
     const edge = Math.min(0.5, margin / length);
-    // A message skips over the icon, so that the learner can always see where to click.
-    const gap = hasIcon ? Math.min(1 - 2 * edge, (2 * (margin + ICON)) / length) : 0;
+    // A message skips over the icon, so that the learner can always see where to click, or where the cut is.
+    const skips = hasIcon || (cut && message.fate === "flying");
+    const gap = skips ? Math.min(1 - 2 * edge, (2 * (margin + ICON)) / length) : 0;
     const t = edge + (1 - 2 * edge - gap) * message.progress + (message.progress > 0.5 ? gap : 0);
     return along(from, to, message.from === a ? t : 1 - t, bend);
   };

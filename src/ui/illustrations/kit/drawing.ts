@@ -34,7 +34,10 @@ export interface PictureProps<Facts> {
 export interface Drawing<Facts> {
   /** The sizes at which the picture can be drawn. The page uses the one that suits its place. */
   readonly sizes: readonly [Size, ...Size[]];
-  /** Returns a sentence or two for screen readers, with the same facts as the picture. */
+  /**
+   * Returns a sentence or two for screen readers, with the same facts as the picture. Its `deciding` stays set between
+   * a role-play's decisions, so that it can't give away a later one.
+   */
   describe(props: PictureProps<Facts>): string;
   /** Returns SVG elements. */
   Picture(this: void, props: PictureProps<Facts>): ReactNode;

@@ -21,6 +21,7 @@ export { Explained } from "./Explained.tsx";
 export { Handle, Thumb } from "./Handle.tsx";
 export { Link } from "./Link.tsx";
 export { Crown, Emblem, Envelope, Mark, Panel, Timer } from "./Props.tsx";
+export { shareLeft } from "./share-left.ts";
 export { pushApart, spread } from "./spread.ts";
 export { Bubble, Chip, Text } from "./Text.tsx";
 export { Token } from "./Token.tsx";

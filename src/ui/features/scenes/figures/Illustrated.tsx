@@ -70,7 +70,7 @@ function Frame({
   overrides,
 }: FrameProps & { readonly drawing: Drawing<unknown> }) {
   const [ref, room] = useRoom();
-  const [environment, deciding] = usePageEnvironment(run);
+  const [environment, deciding, willDecide] = usePageEnvironment(run);
   const since = usePage(({ staged }) => {
     const stay = linger ?? staged?.linger;
     return stay ? run.time - stay : staged?.since;
@@ -102,7 +102,7 @@ function Frame({
         key={size.join()}
         data-illustration={figure.name}
         role="group"
-        aria-label={drawing.describe(props)}
+        aria-label={drawing.describe({ ...props, deciding: willDecide })}
         viewBox={`0 0 ${width} ${height}`}
         width={Math.floor(width * scale)}
         height={Math.floor(height * scale)}

@@ -28,8 +28,13 @@ function useFontChanges(): void {
 
 const loadMoves = () => import("./picture-moves.tsx");
 
-/** Returns what the kit needs, and the learner's node if it has yet to make the current choice. */
-export function usePageEnvironment(run: Run): [Environment, deciding: string | null] {
+/**
+ * Returns what the kit needs. In a role-play, `deciding` is the learner's node until the current choice is made, and
+ * `willDecide` is that node until the last one is.
+ */
+export function usePageEnvironment(
+  run: Run,
+): [Environment, deciding: string | null, willDecide: string | null] {
   useFontChanges();
   const rename = useContext(NamesContext);
   const manifest = usePage((page) => page.manifest);
@@ -81,5 +86,6 @@ export function usePageEnvironment(run: Run): [Environment, deciding: string | n
     isOffered: (label) => offered.some(({ text }) => text === label),
     dialFor,
   };
-  return [environment, isAsking ? you : null];
+  const hasMore = rolePlay?.decisions[role!.decision + 1] !== undefined;
+  return [environment, isAsking ? you : null, isAsking || hasMore ? you : null];
 }
