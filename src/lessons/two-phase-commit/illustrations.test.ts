@@ -29,6 +29,19 @@ test.each([
   });
 });
 
+test.each([
+  [1.35, false],
+  [1.45, true],
+])(
+  "at %s s, whether the careless coordinator’s party lacks its cake is %s",
+  (seconds, isMissing) => {
+    expect(factsAt("1-no-cake", seconds, "street")).toMatchObject({
+      isCareless: true,
+      shops: [{}, { isMissing }, {}],
+    });
+  },
+);
+
 test("each lock is held until the coordinator is back", () => {
   const lock = { kind: "lock", from: 1_200_000, to: 2_950_000 };
   expect(factsAt("5-no-record", 3.3, "lock-times")).toMatchObject({

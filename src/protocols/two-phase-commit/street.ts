@@ -3,6 +3,7 @@ import {
   defineChecks,
   figureMetric,
   nodeSelectors,
+  ruleOn,
   type Illustration,
   type NodeId,
   type NodeState,
@@ -65,6 +66,8 @@ export interface Street {
   readonly hasPreCommit?: boolean;
   /** Whether only a majority of the participants can decide. */
   readonly needsMajority?: boolean;
+  /** Whether the coordinator commits without every vote, which isn’t two-phase commit. */
+  readonly isCareless?: boolean;
   /** Whether to mark the part of the world that the participants can see. */
   readonly marksView?: boolean;
   /** The nodes that have crashed so far, even if they're running again. The lab leaves this out. */
@@ -117,10 +120,12 @@ export function streetOf(world: World, isLab = false): Street {
   const isCommitted = (tx: Tx): boolean =>
     records.findLast((record) => record.tx === tx)?.decision === "commit" ||
     participants.flatMap(entriesOf).some((entry) => entry.tx === tx && entry.status === "commit");
+  // In a lesson, nothing is missing from the party until a shop has committed or every shop has finished.
   const isOn = ({ tx }: Shop): boolean =>
     isLab
       ? isCommitted(tx)
-      : log.includes("commit") || shops.some(({ state }) => state === "committed");
+      : (log.includes("commit") && shops.every(({ lock }) => lock === null)) ||
+        shops.some(({ state }) => state === "committed");
   const { yes = [], no = [] } = coordinatorIn(coordinator)?.transactions.at(-1) ?? {};
   const answers = shops.map(({ id }) => (yes.includes(id) ? "yes" : no.includes(id) ? "no" : null));
   const isDown = coordinator.status === "crashed";
@@ -164,7 +169,7 @@ const streetMetric = (id: string, title: string, marksView: boolean) =>
     type: "illustration",
     name: "two-phase-commit/street",
     title,
-    facts: { ...streetOf(world), marksView },
+    facts: { ...streetOf(world), marksView, isCareless: !ruleOn(world.settings, "unanimity") },
   }));
 
 export const street = streetMetric("street", "Booking the party", false);

@@ -22,8 +22,10 @@ import { Countdown, LogSlip } from "./Storefront.tsx";
 
 export const COORDINATOR = "tm";
 export const CLIENT = "c1";
-const SECOND_CLIENT = "c2";
+export const SECOND_CLIENT = "c2";
 const PARTS = ["room", "cake", "band"];
+/** The client can't see a crash, so she worries only after waiting for this many simulated µs. */
+const LONG_WAIT = 850_000;
 
 export function Desk({ facts, width, height, deciding, time }: PictureProps<Street>) {
   const { you, isForChild, nodeOf } = useEnvironment();
@@ -37,6 +39,7 @@ export function Desk({ facts, width, height, deciding, time }: PictureProps<Stre
   const last = facts.log.at(-1) ?? "";
   const slip = facts.isLab && last && !isForChild ? `T${facts.tx} ${last}` : records;
   const isPaused = facts.isLab && nodeOf(COORDINATOR)?.status === "paused";
+  const awaitsAcks = nodeOf(COORDINATOR)?.timers.some(({ label }) => label === "ackTimeout");
   const isYou = you === COORDINATOR && isLarge;
   const hasRestarted = !facts.isDown && !isHidden && facts.crashed?.includes(COORDINATOR);
   const status = isDown && !isForChild ? " down" : isPaused ? " paused" : isYou ? " (you)" : "";
@@ -61,7 +64,7 @@ export function Desk({ facts, width, height, deciding, time }: PictureProps<Stre
             </At>
             <At x={0.62 * half} y={-0.26 * person}>
               {isDown && <Emblem name={isForChild ? "zzz" : "collision"} size={0.55 * person} />}
-              {!isHidden && last === "started" && (
+              {!isHidden && (last === "started" || awaitsAcks) && (
                 <Countdown id={COORDINATOR} time={time} size={0.42 * person} />
               )}
             </At>
@@ -147,7 +150,7 @@ function complaintOf(shops: Street["shops"]): string {
 }
 
 /** Draws the client, next to a table with the parts of her party that are booked. */
-export function Client({ facts, width, height, deciding }: PictureProps<Street>) {
+export function Client({ facts, width, height, time, deciding }: PictureProps<Street>) {
   const { client, person, isFull, isNarrow } = layoutOf(width, height);
   // In the lab, the shops can be at someone else's transaction, or at a cancellation.
   const isHers = !facts.isLab;
@@ -161,7 +164,7 @@ export function Client({ facts, width, height, deciding }: PictureProps<Street>)
     : isRefused
       ? "No party,\nbut no bill."
       : null;
-  const isAbandoned = isHers && isWaiting && facts.isDown && !isComplete;
+  const isAbandoned = isHers && time - (node?.waitingSince?.[0] ?? time) > LONG_WAIT && !isComplete;
   const words = reaction ?? (isAbandoned ? "Hello? Is my\nparty on?" : null);
   const size = isFull && !isNarrow ? 14 : 13;
   const isTiny = isNarrow && !isFull;

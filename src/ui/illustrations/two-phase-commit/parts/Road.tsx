@@ -12,7 +12,7 @@ const CALLS = ["Hello?", "Please pick up!", "Is this mic on?"];
 const SIGHS = ["Still waiting…", "Still preheating…", "Still tuning…"];
 
 export function Road(props: PictureProps<Street>) {
-  const { shops, log, isDown, hasPeers, needsMajority } = props.facts;
+  const { shops, log, isDown, hasPeers, needsMajority, isCareless } = props.facts;
   const { columns, top, shopHeight, isNarrow } = layoutOf(props.width, props.height);
   const { isForChild, nodeOf, actionOn, isCutEitherWay } = useEnvironment();
   const isSplit = useBorder(props) !== null;
@@ -27,7 +27,7 @@ export function Road(props: PictureProps<Street>) {
   if (shops.some(({ isMissing }) => isMissing) || shops.every(({ state }) => state === "committed"))
     return <Guests {...props} isAside={hasWires || (isSplit && isNarrow)} />;
   if (hasWires || isSplit) return null;
-  if (!isDown) return !isForChild && log.length > 0 && <PhaseSigns {...props} />;
+  if (!isDown) return !isForChild && !isCareless && log.length > 0 && <PhaseSigns {...props} />;
   const isAsking = props.messages.some(
     ({ label, fate }) => label === "decision?" && fate === "flying",
   );

@@ -83,10 +83,12 @@ interface CountdownProps {
   readonly size: number;
 }
 
-/** Draws the node's longest timer, if it has one. */
+/** Draws the timeout for votes or acknowledgments, or else the node's longest timer. */
 export function Countdown({ id, time, size }: CountdownProps) {
   const timers = useEnvironment().nodeOf(id)?.timers ?? [];
-  const [timer] = timers.toSorted((a, b) => b.due - b.set - (a.due - a.set));
+  const timer =
+    timers.find(({ label }) => label === "voteTimeout" || label === "ackTimeout") ??
+    timers.toSorted((a, b) => b.due - b.set - (a.due - a.set))[0];
   return (
     timer && (
       <Explained

@@ -87,16 +87,17 @@ function isShown(message: Traveler, newest: Traveler, deciding: string | null): 
 }
 
 /** Returns whether a message would distract from the ones that decide the outcome. */
-function isNoise(message: Traveler, { shops, log }: Street): boolean {
+function isNoise(message: Traveler, { shops, log, isDown }: Street): boolean {
   const { from, to, fate, label, progress } = message;
   const receiver = shops.find(({ id }) => id === to);
   if (label === "got it" && fate === "flying") return progress < DEPARTED;
   if (label === "your state?") return fate !== "flying";
-  if (from === CLIENT && fate === "flying") return log.length > 0;
+  if (from === CLIENT) return log.length > 0;
+  if (to === COORDINATOR && isDown && label in OPPOSITES) return true;
   if (label === "ack") return fate !== "flying" || progress < DEPARTED;
   if (label === "decision?" && (from === COORDINATOR || progress === 0)) return true;
   if (label === "decision?" && to === COORDINATOR) return fate !== "flying";
-  if (fate === "lost") return from === CLIENT ? log.length > 0 : from !== COORDINATOR;
+  if (fate === "lost") return from !== COORDINATOR;
   return fate === "arrived" && receiver !== undefined && receiver.state === OPPOSITES[label];
 }
 

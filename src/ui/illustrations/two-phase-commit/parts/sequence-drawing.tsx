@@ -136,7 +136,7 @@ function Bar({ period: { node, kind, from, to }, ...props }: Props & { readonly 
             : { fill: tint("bad", 0.25), stroke: color("bad") }
         }
       />
-      {width > (kind === "down" ? 50 : 36) && height > 14 && (
+      {width > (kind === "down" ? 50 : isDetailed ? 46 : 36) && height > 14 && (
         <Text x={width / 2} text={isDetailed && width < 110 ? "locked" : text} size={13} />
       )}
     </At>

@@ -9,6 +9,7 @@ import {
   type Drawing,
   type PictureProps,
 } from "../../kit/index.ts";
+import { Airmail } from "./Airmail.tsx";
 import { Confetti } from "./Confetti.tsx";
 import { Decision } from "./Decision.tsx";
 import { DESK_HEIGHT, layoutOf } from "./layout.ts";
@@ -156,6 +157,7 @@ function Picture(given: PictureProps<Street>) {
         </At>
       ))}
       {isFull && <Wires {...props} />}
+      {isNarrated && <Airmail {...props} />}
       {isFull && <Visitor {...props} />}
       {isFull && facts.isLab && <CutNotes {...props} />}
       <Decision {...props} />
