@@ -31,7 +31,10 @@ function Picture({ facts, width, height, time }: PictureProps<Backlog>) {
   const envelopes = Array.from({ length: columns }, (_, column) => {
     const moment = (span * (column + 0.5)) / columns;
     // Events in transit aren't a backlog, so a pile takes the lower of two samples, and only until the recovery ends.
-    const index = points.findLastIndex(([at]) => at <= moment);
+    const index = Math.min(
+      points.length - 2,
+      points.findLastIndex(([at]) => at <= moment),
+    );
     const isBehind = crashed !== null && moment > crashed && moment <= recovered && index >= 0;
     const count = isBehind ? Math.min(...points.slice(index, index + 2).map(([, lag]) => lag)) : 0;
     return Array.from(

@@ -71,7 +71,7 @@ function SplitWrite({ facts, pipeline, width }: Props) {
 }
 
 /** Draws the path from the ledger to the projection, below the counter. */
-function Publishing({ facts, pipeline, width, height, messages, deciding }: Props) {
+function Publishing({ facts, pipeline, width, height, time, messages, deciding }: Props) {
   const isWide = width > 500;
   const { ledger, page, floor, lower, board, belt, relay } = isWide ? WIDE : NARROW;
   const { client, handler, width: calculator } = isWide ? COUNTER.wide : COUNTER.narrow;
@@ -104,6 +104,7 @@ function Publishing({ facts, pipeline, width, height, messages, deciding }: Prop
         <Board
           pipeline={pipeline}
           sum={sumOf(facts)}
+          time={time}
           isUnseen={isUnseen}
           width={board - 6}
           height={tall}
@@ -221,7 +222,7 @@ function Publishing({ facts, pipeline, width, height, messages, deciding }: Prop
 }
 
 /** Draws the same path in one row, to compare two runs. */
-function Strip({ facts, pipeline, width, height, messages }: Props) {
+function Strip({ facts, pipeline, width, height, time, messages }: Props) {
   const isWide = width > 500;
   const [ledger, page, belt, length, board] = isWide
     ? [104, 112, 300, 220, 160]
@@ -283,6 +284,7 @@ function Strip({ facts, pipeline, width, height, messages }: Props) {
         <Board
           pipeline={pipeline}
           sum={sumOf(facts)}
+          time={time}
           width={board}
           height={98}
           noteShift={isWide ? -12 : undefined}

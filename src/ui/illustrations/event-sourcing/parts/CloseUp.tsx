@@ -12,6 +12,7 @@ import {
   useEnvironment,
   type PictureProps,
 } from "../../kit/index.ts";
+import { Countdown } from "./Countdown.tsx";
 import { Belt, Board, Tray, Truck } from "./Mail.tsx";
 
 type Props = PictureProps<Branch> & { readonly pipeline: Pipeline };
@@ -24,10 +25,14 @@ function Relay({
   facts: { store, lostAcks },
   pipeline: { queue, outbox, letters },
   width,
+  time,
   messages,
 }: Props) {
   const { isForChild } = useEnvironment();
-  const isResent = lostAcks > 0 && letters.at(-1)?.state === "repeat";
+  const isSending = messages.some(
+    ({ from, to, fate }) => from === store && to === queue && fate === "flying",
+  );
+  const isResent = lostAcks > 0 && (isSending || letters.at(-1)?.state === "repeat");
   return (
     <>
       <At x={width - 194} y={TOP + 4}>
@@ -35,6 +40,7 @@ function Relay({
       </At>
       <At x={width - 196} y={-4}>
         <Truck />
+        {!isResent && <Countdown id={store} label="resend" time={time} x={38} y={-62} size={34} />}
         {isResent && (
           <Bubble
             x={51}
@@ -103,7 +109,15 @@ function Disk({ facts, pipeline: { view, version }, size }: Props & { readonly s
       {isLost && <Emblem name="fire" y={-0.45 * size} size={size} />}
       <Text
         y={0.6 * size + 8}
-        text={isLost ? "disk lost" : facts.crashed.includes(view) ? "new disk" : "disk"}
+        text={
+          version === 0
+            ? "disk lost"
+            : isLost
+              ? "disk fails"
+              : facts.crashed.includes(view)
+                ? "new disk"
+                : "disk"
+        }
         hue={isLost ? "bad" : undefined}
         size={13}
       />
@@ -129,6 +143,7 @@ export function CloseUp(all: Props) {
           sum={facts.lines.at(-1)?.balance ?? 0}
           width={BOARD_WIDTH}
           height={BOTTOM - TOP}
+          time={all.time}
           noteShift={0}
         />
       </At>

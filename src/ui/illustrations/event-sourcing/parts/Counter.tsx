@@ -208,7 +208,7 @@ export function Counter({
   const y = isRace ? height - size / 2 - 10 : 0.58 * height;
   const tall = isRace ? (isWide ? Math.min(104, height - 12) : 56) : isWide ? 140 : 80;
   const middle = isRace && isWide ? height / 2 + 2 : y;
-  const wire = isRace && check ? middle - 14 : middle;
+  const wire = isRace && !isUnseen ? middle - 14 : middle;
   // In a race, a second line in the bubble would cover the other client.
   const latest = nodeOf(client)?.outcomes?.latest;
   const isStranded = !isLab && !latest && nodeOf(handler)?.status === "crashed";
@@ -219,7 +219,10 @@ export function Counter({
     (isStranded ? (isWide ? "Hello? Anyone?" : "Hello?") : null) ??
     (isRace && latest?.note !== undefined ? latest.text : null);
   const isPaid =
-    !isUnseen && !complaint && phase === "idle" && latest?.text.startsWith("Withdrew") === true;
+    !isUnseen &&
+    !complaint &&
+    !nodeOf(client)?.waitingSince &&
+    latest?.text.startsWith("Withdrew") === true;
   const isRobber = isPaid && isOverdrawn && !isForChild;
   const mood =
     isSettled || isPaid || isFooled

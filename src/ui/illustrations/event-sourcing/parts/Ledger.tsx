@@ -132,14 +132,20 @@ export function Ledger({ facts: { store, lines, dispute }, width, height }: Prop
 }
 
 /** Draws the balance after each event as a pile of coins. The piles before a snapshot are faded. */
-export function Fold({ facts: { lines, snapshot, hasFolded }, width, height }: Props) {
+export function Fold({
+  facts: { lines, snapshot, hasFolded, tellers, dispute },
+  width,
+  height,
+}: Props) {
   const isWide = width > 500;
   const total = isWide ? 150 : 78;
   const column = (width - total) / Math.max(5, lines.length);
   const floor = height - (isWide ? 32 : 26);
   const scale = (floor - 26) / Math.max(100, ...lines.map(({ balance }) => Math.abs(balance)));
   const sum = lines.at(-1)?.balance ?? 0;
-  const start = snapshot < (lines.at(-1)?.version ?? 0) ? snapshot : 0;
+  // The race and the dispute come before snapshots are taught, so they hide one that is brand new.
+  const isEarly = (tellers.length > 1 || dispute !== null) && snapshot === lines.at(-1)?.version;
+  const start = isEarly ? 0 : snapshot;
   const half = 0.24 * column;
   return (
     <>

@@ -19,6 +19,7 @@ import {
   tint,
   useEnvironment,
 } from "../../kit/index.ts";
+import { Countdown } from "./Countdown.tsx";
 import { hueOfAmount, money, signed, type Area } from "./money.ts";
 
 interface TrayProps extends Area {
@@ -248,11 +249,13 @@ export function Board({
   pipeline: { view, balance, version, verdict: actual, letters },
   isUnseen = false,
   sum,
+  time,
   noteShift,
   width,
   height,
 }: PipelineProps & {
   readonly sum: number;
+  readonly time: number;
   readonly isUnseen?: boolean;
   readonly noteShift?: number | undefined;
 }) {
@@ -319,8 +322,24 @@ export function Board({
           size={13}
         />
       </Explained>
-      {noteShift !== undefined && verdict !== "right" && balance !== sum && (
-        <Chip x={width / 2 + noteShift} y={-17} text={summary} hue={hue} look="solid" />
+      {!isUnseen && !isLab && (
+        <Countdown
+          id={view}
+          label="work"
+          time={time}
+          x={width - (isWide ? 26 : 14)}
+          y={height / 2 - 4}
+          size={isWide ? 26 : 14}
+        />
+      )}
+      {noteShift !== undefined && verdict !== "right" && (
+        <Chip
+          x={width / 2 + noteShift}
+          y={-17}
+          text={balance === sum ? verdict : summary}
+          hue={hue}
+          look="solid"
+        />
       )}
       {noteShift !== undefined &&
         verdict === "right" &&
