@@ -62,7 +62,7 @@ export const scenario = lesson({
   rules,
   faults: { ...DEFAULT_FAULTS, stall: true },
   violations: {
-    "consistent-cut": ["A cut was inconsistent", "Marbles counted twice!"],
+    "consistent-cut": ["The recorded cut was inconsistent", "Marbles counted twice!"],
     conservation: ["A total was wrong", "The count was wrong!"],
   },
   monitors: [consistentCut, conservation],

@@ -29,7 +29,7 @@ function Strip({ facts, width, height, time }: Props) {
       <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
       <Diagram facts={facts} width={width} height={top} time={time} only={null} hasMarkers />
       <At x={width / 2} y={top + 18}>
-        <Sum audit={facts.audit} size={width < 500 ? 14 : 16} isInline />
+        <Sum facts={facts} size={width < 500 ? 14 : 16} isInline />
       </At>
     </>
   );
@@ -189,7 +189,10 @@ function Picture(props: Props) {
           audit={deciding === null ? facts.audit : { ...facts.audit, total: null }}
           at={isRoomy ? [92, 388] : sum}
           reach={isRoomy ? 42 : 188}
-          isStuck={facts.banks.some(({ id }) => isDown(id))}
+          isStuck={
+            facts.banks.some(({ id }) => isDown(id)) &&
+            pipes.every((pipe) => isDown(pipe.receiver) || pipe.messages.length === 0)
+          }
         />
       )}
       {facts.checkpoint !== null && !facts.isLab && facts.banks.length > 2 && (
@@ -204,10 +207,7 @@ function Picture(props: Props) {
       )}
       {viewer === null && (
         <At x={sum[0]} y={sum[1]}>
-          <Sum
-            audit={facts.audit}
-            size={isNarrow ? 17 : facts.banks.length > 2 || isPaired ? 20 : 26}
-          />
+          <Sum facts={facts} size={isNarrow ? 17 : facts.banks.length > 2 || isPaired ? 20 : 26} />
         </At>
       )}
       {desk < height && (

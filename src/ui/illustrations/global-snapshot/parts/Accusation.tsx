@@ -34,7 +34,7 @@ interface AccusationProps {
   readonly reach: number;
   /** Puts the bubbles beside the people, where there's no room above them. */
   readonly isLow?: boolean;
-  /** An unfinished audit is stuck while a bank is down. */
+  /** An unfinished audit is stuck while a bank is down and nothing is on its way to the other banks. */
   readonly isStuck?: boolean;
 }
 

@@ -99,7 +99,7 @@ export function CloseUp({ facts: actual, width, height, time }: PictureProps<Tow
         <Accusation audit={facts.audit} at={[width / 2, bottom + 43]} reach={312} isLow />
       )}
       <At x={width / 2} y={bottom + 32 * zoom}>
-        <Sum audit={facts.audit} size={18 * zoom} />
+        <Sum facts={facts} size={18 * zoom} />
       </At>
     </>
   );

@@ -18,16 +18,23 @@ import { labelRow } from "./label-row.ts";
 import { Coin, Marker } from "./Pipe.tsx";
 
 interface SumProps {
-  readonly audit: Town["audit"];
+  readonly facts: Town;
   readonly size: number;
   /** Puts the verdict beside the sum instead of below it. */
   readonly isInline?: boolean;
 }
 
 /** Adds up the audit, and says whether the total is right. */
-export function Sum({ audit, size, isInline = false }: SumProps) {
+export function Sum({ facts: { audit, banks }, size, isInline = false }: SumProps) {
   const { balances, caught, total, money } = audit;
-  const terms = [...balances.map((balance) => balance ?? "?"), ...(caught > 0 ? [caught] : [])];
+  // Without a term for the channels that are still being recorded, the balances would look like the whole sum.
+  const isPending =
+    !balances.includes(null) &&
+    banks.some(({ inlets }) => inlets.some(({ state }) => state === "recording"));
+  const terms = [
+    ...balances.map((balance) => balance ?? "?"),
+    ...(caught > 0 ? [caught] : isPending ? ["?"] : []),
+  ];
   const text = `${terms.join(" + ")} = ${total ?? "?"}`;
   const { measure } = useEnvironment();
   const extra = (total ?? money) - money;
@@ -251,13 +258,16 @@ export function Diagram({ facts, width, height, time, only, hasMarkers }: Diagra
         })}
       {only === null &&
         hasLabels &&
-        messages.map(({ sending, receipt, crosses, label }, i) => {
-          if (!label || receipt === null) return null;
+        messages.map(({ sending, receipt, arrives, to, crosses, label }, i) => {
+          const send = events[sending]!;
+          // A payment in flight gets its label once its arrow is long enough to carry it.
+          const isShort = receipt === null && time - send.at < 0.7 * (arrives - send.at);
+          if (!label || isShort) return null;
           // The label goes beside the part of the arrow that is outside the cut, so that the crossing stays visible.
           const isBackward = crosses === "backward";
           const [x, y] = along(
-            pointOf(events[sending]!),
-            pointOf(events[receipt]!),
+            pointOf(send),
+            receipt === null ? [xOf(arrives), yOf(to)] : pointOf(events[receipt]!),
             isBackward ? 0.3 : 0.66,
           );
           const isAtEdge = x > width - 130;

@@ -161,6 +161,12 @@ export function Contents(props: ContentsProps) {
     }));
   const held = first === undefined ? [] : [{ key: "waiting", amount: first, position: 1 }];
   const items = isInLine ? [...rolling, ...held] : [...held, ...rolling];
+  // A fast message is blocked from the moment that it would have passed the one ahead of it.
+  const isBlocked =
+    waiting.length > 0 ||
+    (isInLine &&
+      !isAsking &&
+      rolling.some(({ position }, i) => position > (rolling[i - 1]?.position ?? 1)));
   const spacing = (2 * radius + 2) / length;
   for (const [i, item] of items.entries()) {
     const ahead = items[i - 1];
@@ -210,7 +216,7 @@ export function Contents(props: ContentsProps) {
           </At>
         );
       })}
-      {waiting.length === 0 ? (
+      {!isBlocked ? (
         state !== "idle" &&
         (!isQuiet || coins > 0) && (
           <Explained as="Channel state: the coins that the receiver records as in transit">
