@@ -55,7 +55,7 @@ function Padlock({
   );
 }
 
-function Picture({ facts: rows, width, height }: PictureProps<Rows>) {
+function Picture({ facts: rows, width, height, messages }: PictureProps<Rows>) {
   const { person, card, tall, font } = width < 500 ? NARROW : WIDE;
   const isDeadlock = rows.every(({ waitsFor }) => waitsFor !== null);
   const edge = width / 2 - 0.6 * person;
@@ -65,6 +65,11 @@ function Picture({ facts: rows, width, height }: PictureProps<Rows>) {
       {rows.map(({ id, readers, waitsFor }, side) => {
         const sign = side === 0 ? -1 : 1;
         const [from, to] = [sign * (edge - 0.45 * person), sign * (card / 2 + font)];
+        const request = messages.find((one) => one.from === id && one.fate === "flying");
+        const progress = waitsFor ? 1 : (request?.progress ?? 0);
+        const isReading = !readers.includes(id);
+        // A read goes to both rows, and a write goes only to the doctor's own.
+        const targets = isReading ? [0, -0.55 * sign * height] : [0];
         return (
           <At key={id} x={width / 2} y={(0.5 + 0.275 * sign) * height}>
             <rect
@@ -94,17 +99,31 @@ function Picture({ facts: rows, width, height }: PictureProps<Rows>) {
               />
               <Chip y={person / 2 + 6} text={id} hue={HUES[side]} look="solid" size={font} />
             </At>
-            {waitsFor && (
+            {progress > 0 && (
               <>
-                <Arrow from={[from, 0]} to={[to, 0]} hue={HUES[side]} width={font / 4} />
-                <Mark kind="waiting" x={(sign * card) / 2} size={1.6 * font} />
+                {targets.map((y) => (
+                  <Arrow
+                    key={y}
+                    from={[from, 0]}
+                    to={[to, y]}
+                    progress={progress}
+                    hue={HUES[side]}
+                    width={font / 4}
+                  />
+                ))}
                 <Text
                   x={(from + to) / 2}
-                  y={-1.3 * font}
-                  text="write"
+                  y={(isReading ? sign : -1) * 1.3 * font}
+                  text={isReading ? "read" : "write"}
                   hue={HUES[side]}
                   size={font}
                 />
+              </>
+            )}
+            {waitsFor && (
+              <>
+                <Mark kind="waiting" x={(sign * card) / 2} size={1.6 * font} />
+
                 <Chip
                   x={(-sign * (width + card)) / 4}
                   text={`${id} waits for\n${waitsFor}’s lock`}

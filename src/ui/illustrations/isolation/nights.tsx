@@ -25,9 +25,8 @@ const DOCTORS = ["Ann", "Bob"];
 
 function summaryOf({ schedules }: Nights): string {
   const wrong = schedules.filter(({ isWrong }) => isWrong).length;
-  return wrong === 0
-    ? `${schedules.length} schedules`
-    : `No doctor in ${wrong} of ${schedules.length}`;
+  const tested = schedules.filter(({ isWrong }) => isWrong !== null).length;
+  return wrong === 0 ? `${schedules.length} schedules` : `No doctor in ${wrong} of ${tested}`;
 }
 
 function Picture({ facts, width, height }: PictureProps<Nights>) {

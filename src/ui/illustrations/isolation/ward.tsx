@@ -209,7 +209,13 @@ function Transaction({ side, ...props }: Props & { readonly side: number }) {
     .map((one) => ({
       ...one,
       value: undefined,
-      label: shorten(one.label, one.to === "db", width < 500),
+      // A crashed doctor can't ask for a rollback. The database only notices that the connection closed.
+      label:
+        one.label === "roll back" && nodeOf(one.from)?.status === "crashed"
+          ? width < 500
+            ? "hung up"
+            : "disconnected"
+          : shorten(one.label, one.to === "db", width < 500),
     }));
   return (
     <>
@@ -219,6 +225,8 @@ function Transaction({ side, ...props }: Props & { readonly side: number }) {
         from={[mirror(doctor[0] + size / 2), wire]}
         to={[mirror((width - board[0]) / 2 - 2), wire]}
         messages={flying}
+        // In the toy, a label wouldn't fit between the handle and the database.
+        hasLabel={facts.delay === undefined}
       />
       {isDirty && layout === LAYOUTS.wide && !facts.showsAll && (
         <Arrow

@@ -14,6 +14,7 @@ export function knownTo(
   return {
     ...attempt,
     outcome: "running",
+    conflict: undefined,
     reads: isReading ? attempt.reads.slice(0, -1) : attempt.reads,
   };
 }
