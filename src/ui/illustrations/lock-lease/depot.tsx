@@ -70,6 +70,13 @@ function layoutOf(width: number, height: number) {
   };
 }
 
+/** Returns the ends of a wire to the storage, for a phone with two riders. Each passes between the labels and the fence's sign. */
+function phoneRouteOf(row: number, hasFence: boolean): { from: Point; to: Point } {
+  return row === 0
+    ? { from: [60, 126], to: [hasFence ? 172 : 218, 196] }
+    : { from: [130, 250], to: [222, 250] };
+}
+
 const shorten = (message: Traveler): Traveler => ({
   ...message,
   label: message.label
@@ -225,10 +232,22 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
     );
   const isOld =
     (isLab || you !== null) && check !== null && time - check.time > (isLab ? LINGER : RECENT);
-  const verdict = deciding === null && !isCrossed && !isOld ? check : null;
+  // The last verdict would seem to be about a request that the storage hasn't answered yet.
+  const isPending =
+    !isLab &&
+    you === null &&
+    messages.findLast(({ from, to }) => [from, to].includes("storage"))?.to === "storage";
+  const verdict = deciding === null && !isCrossed && !isOld && !isPending ? check : null;
   const isOversold =
     !isLab && new Set(facts.tickets.map(({ seat }) => seat)).size < facts.tickets.length;
   const sign = check && (["<", "=", ">"] as const)[Math.sign(check.token - check.newest) + 1]!;
+  const isDuo = riders.length === 2 && booth !== null && !isLab;
+  const isCramped = isDuo && !isLarge;
+  // On a phone, the lower rider's wire to the booth passes the fence and crosses the upper rider's messages.
+  const isBlocked =
+    isCramped &&
+    (facts.fence !== null ||
+      messagesOf(riders[0]!.id, "storage").some(({ from, to }) => [from, to].includes("storage")));
   const wires = riders.map(({ id, token, seat, countdown }, i) => {
     const spread = i - (riders.length - 1) / 2;
     // A wire starts at the rider's body, or beyond the prop on that side.
@@ -242,8 +261,9 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
     // Between decisions, the riders' labels take that room, so the top rider's request stays above the sign.
     const isSending = known.some(({ from, fate }) => from === id && fate === "flying");
     const lift = !isLarge && you === "storage" && !deciding && i === 0 && isSending ? 14 : 0;
+    // The lower of two riders stands so close to the fence that a message needs the room beyond it to move.
     const door: Point = [
-      facts.fence === null ? bus.x - 2 : fence - gap,
+      facts.fence === null || (isDuo && i === 1) ? bus.x - 2 : fence - gap,
       bus.y + (isLarge ? 0.46 + 0.34 * spread : 0.7 + 0.2 * spread) * bus.height - lift,
     ];
     return (
@@ -258,15 +278,14 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
               booth.y + (0.5 + 0.3 * spread) * booth.height,
             ]}
             messages={messagesOf(id, "lock")}
-            hasLabel={!isForChild && !isLab}
+            hasLabel={!isForChild && !isLab && !(isBlocked && i === 1)}
             isBare={!(isLarge || isLab) || deciding === "storage"}
           />
         )}
         <Link
           a={id}
           b="storage"
-          from={right}
-          to={door}
+          {...(isCramped ? phoneRouteOf(i, facts.fence !== null) : { from: right, to: door })}
           messages={messagesOf(id, "storage")}
           // On a phone, the strip has no room for a label between the riders and the fence.
           hasLabel={!isLab && (booth !== null || width > 500)}
@@ -361,12 +380,12 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             riders.length === 2 &&
             (booth
               ? time - (facts.pauses[rider.id]?.to ?? 0) < RECENT
-              : width > 500 && rider.token === null) && (
+              : width > 500 && rider.token === null && rider.seat !== null) && (
               <Thaw pause={facts.pauses[rider.id]} size={person} isBeside={!booth} />
             )}
         </At>
       ))}
-      {!isLab && wires}
+      {!isLab && (isCramped ? wires.toReversed() : wires)}
       {hasProgram && (
         <At y={height - 22}>
           <Program id={riders[0]!.id} />

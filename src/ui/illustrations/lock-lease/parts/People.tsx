@@ -20,6 +20,9 @@ import { Cobweb } from "./Cobweb.tsx";
 import { Ice, Padlock, Ticket, Watch } from "./Props.tsx";
 import { Server } from "./Server.tsx";
 
+/** An ordinary turn takes less than this many µs. */
+const TURN = 2_000_000;
+
 interface Scene {
   readonly facts: Depot;
   readonly time: number;
@@ -140,7 +143,7 @@ interface PassengerProps extends Scene {
 
 /** Draws a client, with the padlock that they believe is theirs and their own view of its lease. */
 export function Passenger({ facts, rider, time, size, isHidden }: PassengerProps) {
-  const { isForChild, nodeOf, isCut } = useEnvironment();
+  const { isForChild, nodeOf } = useEnvironment();
   const { id, status, token, countdown, seat } = rider;
   if (isHidden)
     return (
@@ -151,13 +154,12 @@ export function Passenger({ facts, rider, time, size, isHidden }: PassengerProps
     );
   const doing = nodeOf(id)?.view.caption ?? "";
   // In the lab, a ticket says nothing about the client's next turn.
-  const hasTicket = seat !== null && (!facts.isLab || doing === "done");
+  const hasTicket =
+    seat !== null && (facts.isLab ? doing === "done" : !doing.startsWith("writing"));
   const isDouble = hasTicket && facts.tickets.filter((one) => one.seat === seat).length > 1;
-  // Waiting for a turn is normal, unless a fault is the reason.
+  // A client can't see a fault, only that the others' turns are taking too long.
   const isHeldUp =
-    ["lock", facts.service.holder ?? id].some(
-      (other) => nodeOf(other)?.status !== "up" || isCut(other, "lock"),
-    ) || isCut(id, "lock");
+    time - (nodeOf(id)?.waitingSince?.[0] ?? time) > TURN * (facts.riders.length - 1);
   const isRejected = doing === "not saved";
   const mood: Mood =
     status !== "up"
@@ -187,7 +189,8 @@ export function Passenger({ facts, rider, time, size, isHidden }: PassengerProps
     facts.riders.length === 2 &&
     facts.riders.every((one) => one.token !== null && one.status === "up" && !facts.pauses[one.id]);
   const { holder, countdown: lease } = facts.service;
-  const isStuck = doing.startsWith("wants") && !lease && nodeOf(holder ?? id)?.status === "crashed";
+  const isStuck =
+    doing.startsWith("wants") && isHeldUp && !lease && nodeOf(holder ?? id)?.status === "crashed";
   const canComplain =
     status === "up" &&
     facts.riders.length === 2 &&
