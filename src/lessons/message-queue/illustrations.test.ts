@@ -1,7 +1,7 @@
 /** Tests the facts of the pictures at the decisive moments of the lesson's runs. */
 import { expect, test } from "vitest";
 import type { Illustration } from "#sdk";
-import type { Deliveries } from "../../protocols/message-queue/deliveries.ts";
+import type { Deliveries, Tickets } from "../../protocols/message-queue/deliveries.ts";
 import type { Mailroom } from "../../protocols/message-queue/mailroom.ts";
 import { figureOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
@@ -64,4 +64,19 @@ test("the dead-letter queue appears once it holds a job", () => {
   expect(figureOf(play(scenario, "8-with-dlq.txt", 30), "untimed")).toMatchObject({
     facts: { dead: [{ tries: 3 }, { tries: 3 }], admitted: 1, hasTimers: false },
   });
+});
+
+test("a redelivery has its arrival time while it's still in flight", () => {
+  const round = factsAt<Deliveries>("5-too-short", 2.15, "race").rounds[1];
+  expect(round?.arrives).toBe(2_200_000);
+  expect(round?.received).toBeUndefined();
+});
+
+test("the door knows when the spare ticket was sent", () => {
+  expect(factsAt<Tickets>("4-ack-lost", 5.2, "door").tickets[1]).toBeCloseTo(4_950_000, -5);
+});
+
+test("only the broker that has a dead-letter queue shows an empty one", () => {
+  expect(factsAt("8-with-dlq", 4, "untimed-dlq").dead).toEqual([]);
+  expect(factsAt("6-without-end", 4, "untimed-dlq").dead).toBeNull();
 });

@@ -140,6 +140,7 @@ export const scenario = lesson({
     jobs,
     mailroom("mailroom"),
     mailroom("untimed", { hasTimers: false }),
+    mailroom("untimed-dlq", { hasBin: true, hasTimers: false }),
     mailroom("with-dlq", { hasBin: true }),
     mailroom("free-play", { hasBin: true, isLab: true }),
     timeline("race", 1_400 * MILLISECOND),

@@ -11,6 +11,8 @@ export interface Round {
   readonly worker: NodeId;
   readonly sent: Micros;
   readonly due: Micros;
+  /** The job reaches the worker at this time, if nothing stops it. */
+  readonly arrives: Micros;
   readonly received?: Micros;
   readonly done?: Micros;
   readonly crashed?: Micros;
@@ -35,7 +37,8 @@ export interface Deliveries {
 
 export interface Tickets {
   readonly fan: string;
-  readonly tickets: number;
+  /** A worker sent a ticket at each of these times. */
+  readonly tickets: readonly Micros[];
 }
 
 const MAX_ROUNDS = 5;
@@ -57,10 +60,15 @@ const storyMetric = <Facts>(
     start: () => ({ job: null, rounds: [] }),
     on: {
       send: {
-        ReceiveMessageResult(story, { messages }, { peer, time }, { settings }) {
+        ReceiveMessageResult(story, { messages }, { peer, time, data }, { settings }) {
           const job = messages[0]!.body.id;
           if (job !== (story.job ?? job) || story.rounds.length === MAX_ROUNDS) return story;
-          const round = { worker: peer, sent: time, due: time + visibilityOf(settings) };
+          const round = {
+            worker: peer,
+            sent: time,
+            arrives: data.arrives,
+            due: time + visibilityOf(settings),
+          };
           return { job, rounds: [...story.rounds, round] };
         },
         "basic.ack": (story, { job }, { node, data }) =>
@@ -93,10 +101,10 @@ export const timeline = (id: string, span: Micros) =>
     facts: { broker: brokerIn(world), fan: fanOf(story), rounds: story.rounds, span },
   }));
 
-/** Counts the job's tickets, to show what the door would do under two ways of numbering them. */
+/** Lists the job's tickets, to show what the door would do under two ways of numbering them. */
 export const door = storyMetric<Tickets>("door", (story) => ({
   type: "illustration",
   name: "message-queue/door",
   title: "Two ways to number a ticket",
-  facts: { fan: fanOf(story), tickets: story.rounds.filter(({ done }) => done).length },
+  facts: { fan: fanOf(story), tickets: story.rounds.flatMap(({ done }) => done ?? []) },
 }));

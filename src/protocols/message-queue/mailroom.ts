@@ -2,6 +2,7 @@
 import {
   defineChecks,
   nodeSelectors,
+  ruleOn,
   type Illustration,
   type Micros,
   type NodeId,
@@ -180,7 +181,7 @@ function factsOf(
     visibility: visibilityOf(world.settings),
     isOutOfMemory,
     dead:
-      hasBin || deadOf(world).length > 0
+      (hasBin && ruleOn(world.settings, "dead-letter")) || deadOf(world).length > 0
         ? deadOf(world)
             .slice(-MAX_DEAD)
             .map(({ body, receiveCount }) => ({ ...parcelOf(body), tries: receiveCount }))

@@ -21,6 +21,8 @@ import { lookOfFan } from "./parts/Theater.tsx";
 const FIRST_NUMBER = 101;
 /** How far the friend's look is from the fan's, so that they never match. */
 const FRIEND = 6;
+/** The friend takes this many µs to carry the spare ticket to the door. */
+const WALK = 200_000;
 const STUB = "M-34 -18 H34 v11 a7 7 0 0 0 0 14 v11 H-34 v-11 a7 7 0 0 0 0 -14 Z";
 
 interface HolderProps {
@@ -73,12 +75,15 @@ function Entrance({
   facts: { fan, tickets },
   width,
   height,
+  time,
   isIdempotent,
 }: PictureProps<Tickets> & { readonly isIdempotent: boolean }) {
   const isWide = width > 500;
   const [top, floor] = [isWide ? 34 : 26, height - 8];
-  const hasSpare = tickets > 1;
-  const isInside = hasSpare && !isIdempotent;
+  const hasSpare = tickets.length > 1;
+  const walked = Math.min(1, (time - (tickets[1] ?? time)) / WALK);
+  const isChecked = walked === 1;
+  const isInside = isChecked && !isIdempotent;
   const spare = isIdempotent ? FIRST_NUMBER : FIRST_NUMBER + 1;
   const seat = 0.76 * width;
   const squeeze = isInside ? (isWide ? 36 : 29) : 0;
@@ -123,9 +128,9 @@ function Entrance({
           <circle
             cy={-157}
             r={12}
-            style={{ fill: color(hasSpare && isIdempotent ? "warning" : "good") }}
+            style={{ fill: color(isInside ? "good" : isChecked ? "warning" : "gray") }}
           />
-          <At x={-34} y={-55} rotate={hasSpare && isIdempotent ? 0 : -65}>
+          <At x={-34} y={-55} rotate={isInside ? -65 : 0}>
             <rect y={-5} width={70} height={10} rx={5} style={{ fill: color("warning") }} />
           </At>
         </g>
@@ -133,27 +138,27 @@ function Entrance({
       <At x={seat} y={floor - 18} scale={isWide ? 1 : 0.66}>
         <Seat />
       </At>
-      <At x={tickets > 0 ? seat + squeeze : 0.28 * width} y={floor}>
+      <At x={tickets.length > 0 ? seat + squeeze : 0.28 * width} y={floor}>
         <Holder
           name={fan}
           look={lookOfFan(fan)}
-          ticket={tickets > 0 ? FIRST_NUMBER : null}
+          ticket={tickets.length > 0 ? FIRST_NUMBER : null}
           mood={isInside ? "worried" : "happy"}
           lean={isInside ? 20 : 0}
           isWide={isWide}
         />
       </At>
-      <At x={isInside ? seat - squeeze : 0.2 * width} y={floor}>
+      <At x={isInside ? seat - squeeze : (0.1 + 0.15 * walked) * width} y={floor}>
         <Holder
           name="Her friend"
           look={lookOfFan(fan) + FRIEND}
           ticket={hasSpare ? spare : null}
-          mood={isInside ? "happy" : hasSpare ? "worried" : "neutral"}
+          mood={isInside ? "happy" : isChecked ? "worried" : "neutral"}
           lean={isInside ? 12 : 0}
           isWide={isWide}
         />
       </At>
-      {hasSpare && isIdempotent && (
+      {isChecked && isIdempotent && (
         <Bubble
           x={0.45 * width - (isWide ? 22 : 16)}
           y={top + 24}
@@ -162,7 +167,7 @@ function Entrance({
           size={isWide ? 18 : 13}
         />
       )}
-      {hasSpare && (
+      {isChecked && (
         <Chip
           x={seat}
           y={top + (isWide ? 23 : 18)}
@@ -191,7 +196,7 @@ export default {
     [370, 330],
   ],
   describe: ({ facts: { fan, tickets } }) =>
-    tickets > 1
+    tickets.length > 1
       ? `With a new number, ${fan}’s spare ticket would let her friend in. With the same number, it wouldn’t.`
       : `${fan} has no spare ticket yet.`,
   Picture,

@@ -194,11 +194,7 @@ function Picture(props: PictureProps<Mailroom>) {
     isForChild ? retold(one, broker) : shortened(one, broker, isWide),
   );
   const rejected = isDeciding ? [] : current.filter(isRejection);
-  const fans = facts.fans.map((fan) =>
-    fan.state === "waiting" && rejected.some(({ label }) => label === `reject ${fan.name}`)
-      ? { ...fan, state: "rejected" as const }
-      : fan,
-  );
+  const isDelivering = current.some((one) => one.from === broker && isJob(one));
   const labels = !facts.isLab ? "replies and losses" : isWide ? "replies" : "none";
   const chute = { messages, parcel, isDeciding: isSecret, labels } as const;
   const [middle, street] = [width / 2, isWide ? 32 : 30];
@@ -236,6 +232,7 @@ function Picture(props: PictureProps<Mailroom>) {
           height={belt - roof}
           time={time}
           isDeciding={isSecret}
+          isDelivering={isDelivering}
         />
       </At>
     </Clickable>
@@ -244,12 +241,7 @@ function Picture(props: PictureProps<Mailroom>) {
     <>
       <rect width={width} height={floor + 8} rx={10} style={{ fill: SCENERY.wall }} />
       <At y={floor + 3}>
-        <Theater
-          facts={{ ...facts, fans }}
-          width={width}
-          height={height - floor - 3}
-          isUnseen={isDeciding}
-        />
+        <Theater facts={facts} width={width} height={height - floor - 3} isUnseen={isDeciding} />
       </At>
       {!isDeciding && house}
       {desks.map((desk, i) => {

@@ -38,7 +38,7 @@ interface RoundProps {
 
 /** Draws a delivery, the work, and the ack, below the timeout that has to cover all three. */
 function Trip({ round, time, xAt, top, y, half, isDetailed }: RoundProps) {
-  const { sent, due, received, done, crashed, ackDue, ackLost, acked } = round;
+  const { sent, due, arrives, received, done, crashed, ackDue, ackLost, acked } = round;
   const isInTime = acked !== undefined && acked <= due;
   const hue = isInTime ? "good" : "orange";
   const bar = (from: number, to: number, middle: number) => ({
@@ -51,7 +51,7 @@ function Trip({ round, time, xAt, top, y, half, isDetailed }: RoundProps) {
   const stop = done ?? crashed ?? time;
   const size = isDetailed && half > 15 ? 17 : 13;
   const share = done && ackDue ? Math.min(1, (time - done) / (ackDue - done)) : 0;
-  const ackHue = ackLost || (acked && !isInTime) ? "bad" : "good";
+  const ackHue = ackLost || (time >= due && !isInTime) ? "bad" : "good";
   const hasHandle = useEnvironment().dialFor("set visibility") !== null;
   const isCutOff = xAt(due) >= xAt(Infinity);
   const wait = xAt(due) - xAt(sent);
@@ -72,6 +72,14 @@ function Trip({ round, time, xAt, top, y, half, isDetailed }: RoundProps) {
           y={top}
           size={size}
           text={isCutOff ? "new timeout" : `${wait > 100 ? "timeout " : ""}${seconds(due - sent)}`}
+        />
+      )}
+      {!received && time > sent && time < arrives && (
+        <Arrow
+          from={[xAt(sent), top + half]}
+          to={[xAt(arrives), y - half]}
+          hue="blue"
+          progress={(time - sent) / (arrives - sent)}
         />
       )}
       {received && (

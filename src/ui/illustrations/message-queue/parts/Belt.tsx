@@ -113,10 +113,12 @@ interface BeltProps {
   readonly height: number;
   readonly time: number;
   readonly isDeciding: boolean;
+  /** This is true while a job is on its way to a worker. */
+  readonly isDelivering?: boolean;
 }
 
 /** Draws the queue from its top left corner. Jobs beyond its capacity pile up on top of the others. */
-export function Belt({ facts, width, height, time, isDeciding }: BeltProps) {
+export function Belt({ facts, width, height, time, isDeciding, isDelivering = false }: BeltProps) {
   const { isForChild, nodeOf } = useEnvironment();
   const { queue, capacity, dead, visibility, isOutOfMemory } = facts;
   const isWide = width > 500;
@@ -134,7 +136,9 @@ export function Belt({ facts, width, height, time, isDeciding }: BeltProps) {
   const isEmpty = queue.length === 0 && !dead?.length && !isDown && !isDeciding && !facts.isLab;
   const latest = facts.fans.at(-1);
   const wasHandedOut =
-    latest?.state === "lost" || facts.desks.some(({ job }) => job?.name === latest?.name);
+    isDelivering ||
+    latest?.state === "lost" ||
+    facts.desks.some(({ job }) => job?.name === latest?.name);
   const deleted = isEmpty && wasHandedOut ? latest?.name : undefined;
   const hasProblem = isDown || queue.length > capacity;
   const fault = isOutOfMemory ? "Out of memory" : "Crashed";

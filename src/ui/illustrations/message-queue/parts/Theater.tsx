@@ -93,7 +93,7 @@ function Guest({
     shirt: REGULARS.has(name) ? undefined : hueOf(name),
   };
   const bust = Math.min(height - 29, 1.15 * room);
-  if (room < 34 || rows > 1)
+  if (room < 32 || rows > 1)
     return <Head {...who} y={-height / 2} size={Math.min(34, room - 2, height / rows - 2)} />;
   if (room < 130)
     return (
@@ -137,7 +137,7 @@ function Guest({
 
 const MAX_OUTSIDE = 16;
 /** A larger crowd stands in at least two rows. */
-const MAX_ABREAST = 9;
+const MAX_ABREAST = 10;
 /** The room that a head needs in the crowd. */
 const SEAT = 16;
 /** The height of the captions in the lab. */
@@ -159,7 +159,8 @@ export function Theater({ facts, width, height, isUnseen }: TheaterProps) {
   const caption = [waiting > 0 && `${waiting} waiting`, hasLost && "some lost"]
     .filter(Boolean)
     .join(", ");
-  const isStalled = queue.length > capacity || desks.every(({ work }) => work === "stuck");
+  const clogs = queue.filter(({ isPoison, tries }) => isPoison && tries > 0).length;
+  const isStalled = queue.length > capacity || clogs >= desks.length;
   const { isForChild } = useEnvironment();
   const door = width > 500 ? 64 : 40;
   const side = (width - door) / 2;
