@@ -15,6 +15,8 @@ test.each([
   ["2-slow", 15.1, "order-times", "mean", 827],
   ["5-errors", 15.1, "errors", "counts", [7, 0, 0, 7, 7]],
   ["8-case", 15.1, "calls", "counts.2", 43],
+  ["6-no-context", 2.02, "pieces", "incoming.length", 5],
+  ["1-one-order", 2.02, "pieces", "incoming.4.id", "#d4ac"],
   ["6-no-context", 2.1, "pieces", "traces.4.tracks.length", 1],
   ["1-one-order", 2.1, "pieces", "traces.0.tracks.length", 5],
 ])("%s at %d s: the picture “%s” has the right %s", (run, time, id, path, value) => {

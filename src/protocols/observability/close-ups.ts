@@ -6,16 +6,20 @@ import type { Service, ShopMessage } from "./service.ts";
 import { EMBLEMS, SERVICES } from "./shop.ts";
 import { formatId, traceInk } from "./telemetry.ts";
 
+/** Returns the spans in the reports that are on their way to the collector. */
+export const spansInFlight = (world: World): Trace =>
+  (world.arriving() as readonly ShopMessage[]).flatMap((message) =>
+    message.type === "Report" ? message.spans : [],
+  );
+
 /** Returns the IDs of the traces that have a span that is still open, unreported, or in flight. */
 function unfinishedIn(world: World): ReadonlySet<number> {
   const held = SERVICES.flatMap((id) => {
     const { jobs = [], ended = [] } = contextOf<Service>(world.node(id)) ?? {};
     return [...jobs.map(({ context }) => context), ...ended];
   });
-  const sent = (world.arriving() as readonly ShopMessage[]).flatMap((message) =>
-    message.type === "Report" ? message.spans : [],
-  );
-  return new Set([...held, ...sent].map(({ trace }) => trace));
+
+  return new Set([...held, ...spansInFlight(world)].map(({ trace }) => trace));
 }
 
 /** Returns the five latest traces. One that is still arriving is left out, because it would look broken. */

@@ -1,4 +1,4 @@
-/** Collects the facts for the picture of the shop. The evidence on its board is only what the collector has received. */
+/** Collects the facts for the picture of the shop. The evidence on its board is only what the services have reported. */
 import {
   figureMetric,
   maxLatency,
@@ -9,7 +9,7 @@ import {
   type NodeId,
   type World,
 } from "#sdk";
-import { finishedTraces } from "./close-ups.ts";
+import { finishedTraces, spansInFlight } from "./close-ups.ts";
 import { burnRate, total, type Collector, type Trace } from "./collector.ts";
 import { latestTrace, panel } from "./dashboard.ts";
 import { CALLS, EMBLEMS, FRONT, SERVICES } from "./shop.ts";
@@ -64,7 +64,12 @@ export type Evidence = Readonly<
     }
   | { type: "counts"; counter: "calls" | "errors"; counts: readonly number[] }
   | { type: "logs"; lines: readonly (Tag & { service: NodeId; text: string; isCause: boolean })[] }
-  | { type: "pieces"; traces: readonly (Tag & { tracks: readonly Track[] })[] }
+  | {
+      type: "pieces";
+      traces: readonly (Tag & { tracks: readonly Track[] })[];
+      /** The spans that are still on their way. */
+      incoming: readonly (Tag & { service: NodeId })[];
+    }
 >;
 
 /** The way from a caller to the service that it calls. */
@@ -217,6 +222,9 @@ const tagOf = (trace: number) => ({ id: formatId(trace), ink: traceInk(trace) })
 
 const piecesOf = (ops: Collector, world: World): Evidence => ({
   type: "pieces",
+  incoming: spansInFlight(world)
+    .slice(0, SERVICES.length)
+    .map(({ trace, service }) => ({ ...tagOf(trace), service })),
   traces: finishedTraces(ops, world).map((trace) => ({
     ...tagOf(trace[0]!.trace),
     tracks: tracksOf(trace),

@@ -17,6 +17,7 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { Floor } from "./parts/Floor.tsx";
+import { Incoming } from "./parts/Incoming.tsx";
 import { Budget, Counts, Logs, Sampled, Times } from "./parts/Metrics.tsx";
 import { Paper } from "./parts/Paper.tsx";
 import { Roads } from "./parts/Roads.tsx";
@@ -30,6 +31,7 @@ const SAMPLER = 26;
 /** Draws the cork board with the evidence. */
 function Board({
   facts: { evidence, services, rate, buggy, rolledBack },
+  messages,
   width,
   height,
 }: PictureProps<Shop>) {
@@ -71,7 +73,12 @@ function Board({
             isSolved={buggy !== null && rolledBack === buggy}
           />
         )}
-        {evidence.type === "pieces" && <Pieces {...sheet} evidence={evidence} />}
+        {evidence.type === "pieces" &&
+          (evidence.traces.length === 0 && evidence.incoming.length > 0 ? (
+            <Incoming {...sheet} evidence={evidence} messages={messages} />
+          ) : (
+            <Pieces {...sheet} evidence={evidence} />
+          ))}
         {evidence.type === "budget" && <Budget {...sheet} evidence={evidence} />}
         {evidence.type === "sampled" && <Sampled {...sheet} evidence={evidence} />}
         {evidence.type === "times" && <Times {...sheet} evidence={evidence} />}
@@ -120,6 +127,7 @@ function Hat() {
 interface OfficeProps {
   /** Whether the board has an incomplete trace. */
   readonly hasScraps: boolean;
+  readonly hasBadOrders: boolean;
   /** The top of the office. */
   readonly floor: number;
   readonly isWide: boolean;
@@ -128,11 +136,11 @@ interface OfficeProps {
 }
 
 /** Draws the collector and its alarm light. */
-function Office({ floor, isWide, isAlerting, hasScraps, isLab }: OfficeProps) {
+function Office({ floor, isWide, isAlerting, hasScraps, hasBadOrders, isLab }: OfficeProps) {
   const { nodeOf, you } = useEnvironment();
   const isDown = nodeOf("ops")?.status === "crashed";
-  // In the lab, the lack of an alert doesn't mean that all is well.
-  const calm = isLab ? "neutral" : "happy";
+  // The lack of an alert doesn't mean that all is well.
+  const calm = isLab || hasBadOrders ? "neutral" : "happy";
   const mood = isDown ? "asleep" : isAlerting || hasScraps ? "worried" : calm;
   const name = you === "ops" ? "You" : "ops";
   const siren = isWide ? { x: 56, y: floor + 42 } : { x: isLab ? 86 : 122, y: floor - 8 };
@@ -211,6 +219,11 @@ function Picture(props: PictureProps<Shop>) {
           floor={isChart && isWide ? 110 : floor}
           isWide={isWide}
           isAlerting={isAlerting}
+          hasBadOrders={
+            evidence.type === "counts"
+              ? evidence.counter === "errors" && evidence.counts.some(Boolean)
+              : "bad" in evidence && evidence.bad > 0
+          }
           hasScraps={
             evidence.type === "pieces" &&
             evidence.traces.some(({ tracks }) => tracks.length < facts.services.length)
@@ -225,9 +238,9 @@ function Picture(props: PictureProps<Shop>) {
           facts={facts}
           messages={messages}
           isDeciding={props.deciding !== null}
+          boardX={office}
           width={width}
           height={floor}
-          collector={isWide ? [70, floor + 110] : [20, floor]}
         />
       )}
     </>

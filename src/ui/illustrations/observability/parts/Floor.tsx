@@ -39,15 +39,17 @@ const SPOTS: Readonly<Record<string, Point>> = {
 const LAB_SPOTS: typeof SPOTS = { ...SPOTS, c1: [0.07, 0.31], c2: [0.07, 0.79] };
 
 interface CustomerProps {
+  /** Whether an alert is on and its bug is still there. */
+  readonly hasIncident: boolean;
   readonly id: string;
   readonly isWide: boolean;
   readonly isLab: boolean;
 }
 
 /** Draws a customer, centered on the origin. A narrow picture has no room for two speech bubbles. */
-function Customer({ id, isWide, isLab }: CustomerProps) {
+function Customer({ id, hasIncident, isWide, isLab }: CustomerProps) {
   const { nodeOf } = useEnvironment();
-  const isAnxious = !isLab && nodeOf("ops")?.stateName === "alerting";
+  const isAnxious = hasIncident && Boolean(nodeOf(id)?.waitingSince);
   const size = !isWide ? 42 : isLab ? 56 : 76;
   const [name, bubble] = isLab ? [size / 2 + 8, size / 2 + 2] : isWide ? [50, 42] : [31, 24];
   const person = (
@@ -182,22 +184,23 @@ interface FloorProps {
   readonly isDeciding: boolean;
   readonly width: number;
   readonly height: number;
-  /** Where the reports go. */
-  readonly collector: Point;
+  /** The left edge of the board, where the reports go. */
+  readonly boardX: number;
 }
 
-export function Floor({ facts, messages, isDeciding, width, height, collector }: FloorProps) {
+export function Floor({ facts, messages, isDeciding, width, height, boardX }: FloorProps) {
   const { services, evidence, isLab } = facts;
   const reactionOf = useReactions(facts);
   const { you, nodeOf } = useEnvironment();
   const isWide = width > 500;
   const half = isWide ? 52 : 36;
-  const followsOrder = evidence.type === "notes" || evidence.type === "pieces";
+
   const hasTags =
     evidence.type === "notes"
       ? evidence.hasTags
       : evidence.type === "pieces" && evidence.traces.length === 0;
-  const isAlerting = !isLab && nodeOf("ops")?.stateName === "alerting";
+  const isFixed = facts.buggy !== null && facts.rolledBack === facts.buggy;
+  const hasIncident = !isLab && !isFixed && nodeOf("ops")?.stateName === "alerting";
   // The arrows lead back to the culprit, so they wait until the log has named it.
   const lines = evidence.type === "logs" ? evidence.lines : [];
   const order = lines.findLast(({ isCause }) => isCause)?.id;
@@ -215,7 +218,7 @@ export function Floor({ facts, messages, isDeciding, width, height, collector }:
     : messages.filter(({ fate, label, from }) =>
         fate === "arrived"
           ? evidence.type === "notes" && (label.startsWith("call") || customers.includes(from))
-          : fate === "lost" || !isAlerting,
+          : fate === "lost" || !hasIncident,
       );
   // A message has its trace's color only while the picture shows trace IDs.
   const drawn = hasTags ? flying : flying.map((message) => ({ ...message, value: undefined }));
@@ -229,9 +232,26 @@ export function Floor({ facts, messages, isDeciding, width, height, collector }:
       : [at(a)[0] + half, at(a)[1] + 10];
   return (
     <>
+      {/* Each report goes down between the desks, and then along the board to its note. */}
+      {flying
+        .filter(({ to, fate }) => to === "ops" && fate === "flying" && evidence.type === "notes")
+        .map(({ id, from, progress }) => {
+          const share = (services.findIndex((one) => one.id === from) + 0.5) / services.length;
+          const [deskX, deskY] = at(from);
+          const corner: Point = [deskY < height / 3 ? deskX - half - 14 : deskX, height + 12];
+          const [x, y] =
+            progress < 0.7
+              ? along([corner[0], deskY + 32], corner, progress / 0.7)
+              : along(
+                  corner,
+                  [boardX + share * (width - boardX), corner[1]],
+                  (progress - 0.7) / 0.3,
+                );
+          return <Envelope key={id} x={x} y={y} hue="indigo" size={isWide ? 30 : 20} />;
+        })}
       {customers.map((id) => (
         <At key={id} x={at(id)[0]} y={at(id)[1]}>
-          <Customer id={id} isWide={isWide} isLab={isLab} />
+          <Customer id={id} hasIncident={hasIncident} isWide={isWide} isLab={isLab} />
         </At>
       ))}
       {services.map((service) => (
@@ -267,12 +287,6 @@ export function Floor({ facts, messages, isDeciding, width, height, collector }:
           isBare={isFailing([a, b])}
         />
       ))}
-      {flying
-        .filter(({ to, fate }) => to === "ops" && fate === "flying" && followsOrder)
-        .map(({ id, from, progress }) => {
-          const [x, y] = along(at(from), collector, progress);
-          return <Envelope key={id} x={x} y={y} hue="indigo" size={isWide ? 30 : 20} />;
-        })}
     </>
   );
 }
