@@ -6,7 +6,9 @@ import {
   Emblem,
   Person,
   SCENERY,
+  shareLeft,
   Text,
+  Timer,
   useEnvironment,
   type Drawing,
   type PictureProps,
@@ -21,8 +23,8 @@ const PILE = [5, 4, 3, 2, 1].flatMap((length, row) =>
 
 const REMARKS: Readonly<Record<string, string>> = { backingOff: "After you.", done: "Finally!" };
 
-function Picture({ facts: { bidders, batch }, width, height }: PictureProps<Duel>) {
-  const { isForChild, you } = useEnvironment();
+function Picture({ facts: { bidders, batch }, width, height, time }: PictureProps<Duel>) {
+  const { isForChild, nodeOf, you } = useEnvironment();
   const isWide = width > 500;
   const [floor, size, sign] = isWide ? [height - 96, 170, 38] : [height - 80, 76, 27];
   return (
@@ -34,6 +36,8 @@ function Picture({ facts: { bidders, batch }, width, height }: PictureProps<Duel
         const isWaiting = state === "backingOff";
         const used = isWaiting ? ballots : ballots.slice(0, -1);
         const isAhead = (ballots.at(-1) ?? 0) > (bidders[1 - i]?.ballots.at(-1) ?? 0);
+        const timer = nodeOf(id)?.timers[0];
+        const boast = state === "accepting" && !isForChild ? "Phase 2…" : "Top that!";
         return (
           <At key={id} x={i * width}>
             <At x={inward * (isWide ? 84 : 56)} y={isWide ? floor - 125 : 84}>
@@ -49,13 +53,20 @@ function Picture({ facts: { bidders, batch }, width, height }: PictureProps<Duel
               />
               <Bubble
                 y={-size / 2 - 4}
-                text={REMARKS[state] ?? (isAhead ? "Top that!" : "Not again!")}
+                text={REMARKS[state] ?? (isAhead ? boast : "Not again!")}
                 size={isWide ? 22 : 14}
               />
               <At x={inward * 0.86 * size} y={-0.62 * size}>
                 {isWaiting ? (
                   <>
                     <Emblem name="game-die" size={0.5 * size} />
+                    {timer && (
+                      <Timer
+                        x={inward * 0.44 * size}
+                        left={shareLeft(timer, time)}
+                        size={0.3 * size}
+                      />
+                    )}
                     <Text
                       y={0.25 * size + (isWide ? 12 : 20)}
                       text={`${isForChild ? "roll and" : "random"}${isWide ? " " : "\n"}wait`}

@@ -154,8 +154,12 @@ function Picture(props: PictureProps<Factory>) {
         (deciding === null || isOn(deciding)(one)),
     ),
   );
-  // The proposers' faces show the damage, even though they can't know about it.
-  const isDismayed = (chosen?.length ?? 0) > 1;
+  // The proposers' faces show the damage only after the last replies have arrived.
+  const isDismayed =
+    (chosen?.length ?? 0) > 1 &&
+    proposers.every(
+      ({ state, proposal }) => state !== "accepting" || !chosen?.includes(proposal ?? ""),
+    );
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />

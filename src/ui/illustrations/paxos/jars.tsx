@@ -3,6 +3,7 @@ import type { Jars as Facts } from "../../../protocols/paxos/factory.ts";
 import {
   At,
   Bubble,
+  Chip,
   Person,
   SCENERY,
   useEnvironment,
@@ -10,11 +11,12 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { Batch } from "./parts/Batch.tsx";
+import { Wire } from "./parts/Wire.tsx";
 
 /** The driver's remark matches the partners' mood. */
 const REMARKS = { worried: "Honk!\nHonk!", happy: "Save me\na jar!", sad: "Put down\nthat toast!" };
 
-function Picture({ facts, width, height }: PictureProps<Facts>) {
+function Picture({ facts, width, height, messages }: PictureProps<Facts>) {
   const { isForChild } = useEnvironment();
   const { label, jam, maker } = facts;
   const [isWide, isShort] = [width > 500, height < 250];
@@ -50,6 +52,19 @@ function Picture({ facts, width, height }: PictureProps<Facts>) {
           />
         </At>
       ))}
+      {isShort && isWide && label === null && (
+        <>
+          <Wire
+            a="p1"
+            b="a2"
+            from={[170, 28]}
+            to={[440, 28]}
+            messages={messages.filter(({ fate }) => fate === "flying")}
+            hasLabel={!isForChild}
+          />
+          <Chip x={442} y={28} anchor="start" text={isForChild ? "a2" : "Acceptor a2"} hue="blue" />
+        </>
+      )}
       {!isShort && !isForChild && (
         <Bubble
           x={0.82 * width}

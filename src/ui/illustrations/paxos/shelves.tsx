@@ -32,8 +32,13 @@ function Bars({ width, height }: { readonly width: number; readonly height: numb
   ));
 }
 
-function Picture({ facts: { proposers, acceptors, rounds }, width, height }: PictureProps<Rounds>) {
-  const { nodeOf } = useEnvironment();
+function Picture({
+  facts: { proposers, acceptors, rounds },
+  width,
+  height,
+  messages,
+}: PictureProps<Rounds>) {
+  const { isCut, nodeOf } = useEnvironment();
   const isWide = width > 500;
   const [left, right] = isWide ? [110, width - 150] : [60, width - 68];
   const [span, pitch] = [
@@ -101,15 +106,6 @@ function Picture({ facts: { proposers, acceptors, rounds }, width, height }: Pic
             />
             <Head
               id={owner}
-              mood={
-                nodeOf(owner)?.status === "crashed"
-                  ? "asleep"
-                  : isChosen
-                    ? "happy"
-                    : possible < needed
-                      ? "sad"
-                      : "neutral"
-              }
               x={left / 2 + 3}
               y={-0.62 * pitch}
               size={Math.min(0.36 * pitch, 0.6 * left)}
@@ -159,6 +155,25 @@ function Picture({ facts: { proposers, acceptors, rounds }, width, height }: Pic
                 )}
               </At>
             ))}
+            {/* A proposal rolls in only near its acceptor, so that it never sits in another one's place. */}
+            {messages
+              .filter(
+                ({ from, to, label, fate, progress }) =>
+                  fate === "flying" &&
+                  progress > 0.5 &&
+                  label.startsWith(`accept ${ballot}:`) &&
+                  !isCut(from, to) &&
+                  nodeOf(to)?.status !== "crashed",
+              )
+              .map((one) => (
+                <Fruit
+                  key={one.id}
+                  value={one.value ?? ""}
+                  x={left + (acceptors.indexOf(one.to) + 0.5 - 0.7 * (1 - one.progress)) * span}
+                  y={-0.12 * pitch}
+                  size={0.22 * pitch}
+                />
+              ))}
             <Text
               x={(right + width) / 2 - 4}
               y={-0.4 * pitch}

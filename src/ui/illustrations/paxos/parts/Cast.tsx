@@ -124,7 +124,7 @@ export function Station({
           {words && (
             <Text x={left + (slate + fruit) / 2} text={words} size={hasBallots ? 13 : 18} />
           )}
-          {isWriting && !isForChild && (
+          {isWriting && hasBallots && !isForChild && (
             <Explained as="Disk write: the acceptor is saving its state">
               <Emblem name="floppy-disk" x={width / 2 - 18} y={-height / 2} size={18} />
             </Explained>

@@ -56,7 +56,7 @@ interface WireProps {
 }
 
 export function Wire({ messages, ...link }: WireProps) {
-  const { actionOn, isCutEitherWay, isLab } = useEnvironment();
+  const { actionOn, isCutEitherWay, isLab, measure } = useEnvironment();
   const { a, b, from, to } = link;
   if (isLab)
     return (
@@ -67,38 +67,44 @@ export function Wire({ messages, ...link }: WireProps) {
     link.hasLabel && !isCutEitherWay(a, b) && !actionOn({ type: "link", from: a, to: b });
   const own = messages.filter((one) => [a, b].includes(one.from) && [a, b].includes(one.to));
   const styled = own.filter((one) => one.fate !== "lost" && lookOf(one));
+  const named = hasLabel ? styled.find((one) => one === own.at(-1)) : undefined;
+  const draw = (one: Traveler) => {
+    const [start, end] = one.from === a ? [from, to] : [to, from];
+    const isFlying = one.fate === "flying";
+    const chip = chipOf(one);
+    // A chip travels from touching its sender to touching its receiver, and it stays there.
+    const half = Math.max(...chip.text.split("\n").map((line) => measure(line, 13))) / 2 + 11;
+    const margin = one === named ? Math.min(0.5, half / Math.abs(end[0] - start[0])) : 0.12;
+    const [x, y] = along(start, end, margin + (1 - 2 * margin) * one.progress);
+    return (
+      <g key={one.id}>
+        {!isFlying && one !== named && <Arrow from={start} to={end} gap={3} hue={chip.hue} />}
+        {one === named ? (
+          <Explained
+            as={
+              one.label.includes(", has") &&
+              "Report: the ballot and value that an acceptor last accepted"
+            }
+          >
+            <Chip {...chip} x={x} y={y} points={end[0] > start[0] ? "right" : "left"} />
+          </Explained>
+        ) : (
+          isFlying && <Envelope x={x} y={y} hue={chip.hue} />
+        )}
+      </g>
+    );
+  };
+  // Only the newest message has a label, and older ones pass behind it.
+  const isLinkOnTop = hasLabel && !named;
   return (
     <>
+      {isLinkOnTop && styled.map(draw)}
       <Link
         {...link}
-        hasLabel={hasLabel}
+        hasLabel={isLinkOnTop}
         messages={own.filter((one) => !styled.includes(one)).map(shortened)}
       />
-      {styled.map((one) => {
-        const [start, end] = one.from === a ? [from, to] : [to, from];
-        const isFlying = one.fate === "flying";
-        const margin = hasLabel ? 0.42 : 0.12;
-        const [x, y] = along(start, end, isFlying ? margin + (1 - 2 * margin) * one.progress : 0.5);
-        const chip = chipOf(one);
-        const points = end[0] > start[0] ? "right" : "left";
-        return (
-          <g key={one.id}>
-            {!isFlying && <Arrow from={start} to={end} gap={3} hue={chip.hue} />}
-            {hasLabel && one === own.at(-1) ? (
-              <Explained
-                as={
-                  one.label.includes(", has") &&
-                  "Report: the ballot and value that an acceptor last accepted"
-                }
-              >
-                <Chip {...chip} x={x} y={y} points={points} />
-              </Explained>
-            ) : (
-              isFlying && <Envelope x={x} y={y} hue={chip.hue} />
-            )}
-          </g>
-        );
-      })}
+      {!isLinkOnTop && styled.map(draw)}
     </>
   );
 }
