@@ -61,3 +61,24 @@ test("the operator's pings go unanswered until it chooses another primary", () =
   expect(at(3.1)).toMatchObject({ facts: { watch: { isSuspicious: true } } });
   expect(at(3.6)).toMatchObject({ facts: { watch: null } });
 });
+
+test("the albums stay closed to the operator until there’s a new primary", () => {
+  expect(figureOf(play(scenario, "8-op-failover.txt", 3.05), "reports")).toMatchObject({
+    facts: { isClosed: true },
+  });
+  expect(figureOf(play(scenario, "8-op-failover.txt", 3.75), "reports")).toMatchObject({
+    facts: { isClosed: false },
+  });
+});
+
+test("the redirect step begins when Bob’s request reaches the new primary", () => {
+  expect(figureOf(play(scenario, "4-failover.txt", 3.7), "failover")).toMatchObject({
+    facts: { step: 3, screens: { c2: { outcome: null } } },
+  });
+});
+
+test("the filtered copies wait for the primary’s update", () => {
+  expect(figureOf(play(scenario, "1-one-primary.txt", 1.85), "passive")).toMatchObject({
+    facts: { isShipped: false },
+  });
+});

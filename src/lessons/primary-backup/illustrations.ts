@@ -91,6 +91,8 @@ export interface Albums {
   readonly epochs: "none" | "servers" | "photos";
   /** Whether the picture shows what a read from each backup would return. */
   readonly hasReads: boolean;
+  /** Whether the albums are closed, because the learner plays the operator and there's no primary. */
+  readonly isClosed: boolean;
   readonly isLab: boolean;
 }
 
@@ -106,7 +108,7 @@ interface Story extends Pick<Albums, "screens" | "watch"> {
   /** The acknowledged uploads, with the newest one last. */
   readonly uploads: readonly Upload[];
   readonly reports: Readonly<Record<NodeId, LogPosition>>;
-  /** Whether a client has been served since the operator last chose a primary. */
+  /** Whether a client's request has reached a server since the operator last chose a primary. */
   readonly isServing: boolean;
 }
 
@@ -184,6 +186,7 @@ function albumsOf(
     slots = MAX_SHOWN,
     hasTags = false,
     hasReads = false,
+    isRolePlay = false,
   } = {},
 ) {
   return defineMetric<Story>({
@@ -220,10 +223,10 @@ function albumsOf(
           ...story,
           screens: { ...story.screens, [client]: screen },
           uploads: [...story.uploads, ...added].slice(-RECENT),
-          isServing: story.isServing || isOk,
         };
       },
       deliver: {
+        ClientRequest: (story) => (story.isServing ? story : { ...story, isServing: true }),
         Pong: (story, { primary }) =>
           primary ? withPings(story, (pings) => [...pings.slice(0, -1), true]) : story,
       },
@@ -279,6 +282,7 @@ function albumsOf(
           hasPlug,
           epochs: hasTags || isLab ? "photos" : hasBadges ? "servers" : "none",
           hasReads,
+          isClosed: isRolePlay && !albums.some(({ isPrimary }) => isPrimary),
           isLab,
         },
       };
@@ -408,14 +412,19 @@ function waitsOf(id: string, count: number) {
 
 export interface Designs {
   readonly hasActive: boolean;
+  /** Whether the backups have everything that the primary has. */
+  readonly isShipped: boolean;
 }
 
 const designsOf = (id: string, hasActive: boolean) =>
-  figureMetric(id, (): Illustration<Designs> => ({
+  figureMetric(id, (world): Illustration<Designs> => ({
     type: "illustration",
     name: "primary-backup/designs",
     title: "Alice’s request: “Add a random filter”",
-    facts: { hasActive },
+    facts: {
+      hasActive,
+      isShipped: new Set(servers.all(world).map((node) => logOf(node).length)).size === 1,
+    },
   }));
 
 export const illustrations = [
@@ -423,6 +432,7 @@ export const illustrations = [
   roads,
   blindSpot,
   albumsOf("epochs", { hasTags: true }),
+  albumsOf("reports", { hasTags: true, isRolePlay: true }),
   albumsOf("reads", { hasReads: true }),
   albumsOf("failover", { hasSteps: true }),
   albumsOf("lab-albums", { isLab: true }),

@@ -62,7 +62,17 @@ function isNews(message: Traveler, albums: Albums["albums"]): boolean {
   const { label, from, to, fate } = message;
   const recipient = albums.find(({ id }) => id === to);
   if (label.startsWith("refused")) return recipient?.isPrimary ?? false;
-  if (label.startsWith("has")) return albums.every(({ epoch }) => epoch === 1);
+  if (label.startsWith("has"))
+    return (
+      albums.every(({ epoch }) => epoch === 1) ||
+      (fate === "flying" && recipient?.isWaiting === true)
+    );
+  // A replaced primary's late photo would seem to be the one that the new primary's log brings.
+  if (
+    albums.some(({ id, isDown }) => id === from && isDown) &&
+    albums.some(({ isPrimary }) => isPrimary)
+  )
+    return false;
   // A log of one photo changes nothing at a server that has only that photo.
   const isSame = recipient?.photos.length === 1 && recipient.photos[0]!.photo === message.value;
   if (isSame && recipient.erased === 0) return false;
@@ -131,6 +141,8 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const isTied = new Set(albums.map(({ photos }) => photos.at(-1)?.epoch)).size === 1;
   const right = left + book.width + 2;
   const size = width > 500 && isTall ? 46 : isLab ? 24 : 30;
+  // The plain picture comes before the lesson explains seals and epochs.
+  const isPlain = epochs === "none" && step === null;
   const isSilent = (id: string) =>
     !albums.some(({ isPrimary }) => isPrimary) && albums.some((one) => one.id === id && one.isDown);
   // The lab has too much traffic for labels, or for messages that have ended.
@@ -146,7 +158,8 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
     const own = known.filter((one) => one.from === id || one.to === id);
     if (id === "op")
       return own.filter(
-        ({ fate, label, to }) => fate === "flying" && !(label.startsWith("Seal") && isSilent(to)),
+        ({ fate, label, to }) =>
+          fate === "flying" && (label === "Ping" || (!isSilent(to) && !isCutEitherWay(id, to))),
       );
     // An old reply from a server that has since crashed would cross the newer ones.
     return own
@@ -160,8 +173,9 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const alert = isLab
     ? alertOf(facts, operator?.status === "up" ? operator.view.caption : undefined)
     : null;
-  // A learner who plays the operator can't look inside the albums until the failover is over.
-  const isOpen = deciding === null && (you === null || albums.some(({ isPrimary }) => isPrimary));
+  const isOpen = deciding === null && !facts.isClosed;
+  const hasOperatorLabels =
+    !isPlain && !callsOf("op").some(({ label }) => label.endsWith("is primary"));
   const verdict = isOpen
     ? (alert ?? (isLab || isForChild ? null : situationOf(facts, messages)) ?? verdictOf(facts))
     : null;
@@ -177,7 +191,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
       {albums.map((album, i) => (
         <At key={album.id} x={left} y={row(i)}>
           <Book
-            album={album}
+            album={isPlain ? { ...album, isSealed: false } : album}
             {...book}
             epochs={epochs === "photos" && isTied ? "servers" : epochs}
             lost={isLab ? undefined : facts.lost}
@@ -236,7 +250,10 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             const inset = (skipped > 0 ? -0.35 : 0.2) * book.height;
             const news = known
               .filter(({ from, to }) => [from, to].includes(a.id) && [from, to].includes(b.id))
-              .filter((one) => isLab || (isNews(one, albums) && (isTall || one.fate === "flying")));
+              .filter((one) => isLab || (isNews(one, albums) && (isTall || one.fate === "flying")))
+              .map((one) =>
+                isPlain && one.label.startsWith("refused") ? { ...one, label: "no" } : one,
+              );
             const isIdle = news.length === 0 && !a.isPrimary && !b.isPrimary;
             const isPlayable = isLab || actionOn({ type: "link", from: a.id, to: b.id }) !== null;
             if (isIdle && !isPlayable && !isCutEitherWay(a.id, b.id)) return null;
@@ -275,7 +292,8 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
               }
               to={[left - 3, row(j) + 10 * (i - 1)]}
               messages={calls}
-              hasLabel={!isLab}
+              hasLabel={!isLab && (id !== "op" || hasOperatorLabels)}
+              hasCrown
               size={size}
             />
           );
@@ -324,7 +342,7 @@ export default {
   describe: ({ facts, messages, deciding }) =>
     facts.albums
       .map((album) =>
-        deciding === null
+        deciding === null && !facts.isClosed
           ? `${album.id}${album.isDown ? " is down and" : ""} has ${album.photos.map(({ photo }) => photo).join(", ") || "no photos"}.`
           : `${album.id}: ${coverOf(album, messages)}.`,
       )

@@ -1,4 +1,4 @@
-/** Passive and active replication side by side, with a request whose result is random. It's a fixed example. */
+/** Passive and active replication side by side, with a request whose result is random. The filters are a fixed example. */
 import type { Designs } from "../../../lessons/primary-backup/illustrations.ts";
 import {
   along,
@@ -18,15 +18,19 @@ import {
 } from "../kit/index.ts";
 import { Die } from "./parts/Die.tsx";
 import { FilteredPhoto } from "./parts/FilteredPhoto.tsx";
+import { Photo } from "./parts/Photo.tsx";
 
 interface DesignProps {
   readonly isActive: boolean;
+  /** How far the primary's update has traveled, from 0 to 1. */
+  readonly progress: number;
   readonly width: number;
   readonly height: number;
 }
 
 /** Draws one design around the vertical line through the origin. A die marks each server that runs the request. */
-function Design({ isActive, width, height }: DesignProps) {
+function Design({ isActive, progress, width, height }: DesignProps) {
+  const isShipped = progress === 1;
   const isWide = height > 400;
   const [right, low] = [Math.min(80, 0.21 * width), isWide ? 50 : 30];
   const [upper, lower, aside] = [0.27 * height, 0.73 * height, Math.min(170, 0.245 * width)];
@@ -47,14 +51,14 @@ function Design({ isActive, width, height }: DesignProps) {
       {servers.map(([id, x, y], i) => {
         const from: Point = [(isWide ? 0.4 : 0.55) * x, upper + low + 8];
         const to: Point = [x, y - low];
-        const [midX, midY] = along(from, to, 0.42);
-        const isWorking = isActive || i === 0;
+        const [midX, midY] = along(from, to, isShipped ? 0.42 : 0.3 + 0.45 * progress);
+        const isWorking = (isActive && isShipped) || i === 0;
         return (
           <g key={id}>
-            {i > 0 && (
+            {i > 0 && progress > 0 && (
               <>
                 <Arrow from={from} to={to} gap={4} width={3} />
-                <At x={midX} y={midY}>
+                <At key={String(isShipped)} x={midX} y={midY}>
                   {isActive ? (
                     <Chip text={"random\nfilter"} hue="ink" look="open" size={isWide ? 16 : 13} />
                   ) : (
@@ -92,7 +96,11 @@ function Design({ isActive, width, height }: DesignProps) {
               </g>
               <Text x={spine / 2 - right} text={id} size={0.6 * low} weight={800} />
               <At x={spine / 2 - 2}>
-                <FilteredPhoto filter={isWorking ? i : 0} size={isWide ? 84 : 40} />
+                {isShipped || i === 0 ? (
+                  <FilteredPhoto filter={isWorking ? i : 0} size={isWide ? 84 : 40} />
+                ) : (
+                  <Photo photo="Puppy" size={isWide ? 84 : 40} />
+                )}
               </At>
               {i === 0 && <Crown x={spine / 2 - right} y={-low - 9} size={0.8 * low} />}
               {isWorking && (
@@ -106,18 +114,24 @@ function Design({ isActive, width, height }: DesignProps) {
           </g>
         );
       })}
-      <Chip
-        y={0.93 * height}
-        text={isActive ? "The copies differ" : "The copies match"}
-        hue={isActive ? "bad" : "good"}
-        look="solid"
-        size={isWide ? 18 : 14}
-      />
+      {isShipped && (
+        <Chip
+          y={0.93 * height}
+          text={isActive ? "The copies differ" : "The copies match"}
+          hue={isActive ? "bad" : "good"}
+          look="solid"
+          size={isWide ? 18 : 14}
+        />
+      )}
     </>
   );
 }
 
-function Picture({ facts, width, height }: PictureProps<Designs>) {
+function Picture({ facts, width, height, messages }: PictureProps<Designs>) {
+  const update = messages.find(
+    ({ label, fate }) => fate === "flying" && label.startsWith("Update"),
+  );
+  const progress = facts.isShipped ? 1 : (update?.progress ?? 0);
   const designs = facts.hasActive ? [false, true] : [false];
   const each = width / designs.length;
   return (
@@ -125,7 +139,7 @@ function Picture({ facts, width, height }: PictureProps<Designs>) {
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
       {designs.map((isActive, i) => (
         <At key={i} x={(i + 0.5) * each}>
-          <Design isActive={isActive} width={each} height={height} />
+          <Design isActive={isActive} progress={progress} width={each} height={height} />
         </At>
       ))}
     </>

@@ -53,10 +53,10 @@ const WIDE: Layout = {
   links: [
     ["op", "n1", [190, 342], [250, 256]],
     ["op", "n3", [278, 408], [418, 408]],
-    ["c1", "n1", [154, 84], [268, 158]],
-    ["c1", "n2", [154, 66], [420, 170]],
+    ["c1", "n1", [156, 60], [292, 156]],
+    ["c1", "n2", [156, 56], [420, 170]],
     ["c2", "n1", [474, 70], [290, 158]],
-    ["c2", "n2", [608, 70], [680, 158]],
+    ["c2", "n2", [610, 60], [694, 156]],
     ["c1", "n3", [154, 72], [470, 338]],
     ["n1", "n2", [302, 200], [418, 200]],
     ["n1", "n3", [302, 226], [418, 346]],
@@ -81,9 +81,9 @@ const NARROW: Layout = {
   links: [
     ["op", "n1", [108, 244], [148, 182]],
     ["op", "n3", [164, 290], [209, 290]],
-    ["c1", "n1", [80, 72], [104, 110]],
+    ["c1", "n1", [80, 78], [110, 110]],
     ["c1", "n2", [108, 56], [210, 114]],
-    ["c2", "n2", [316, 56], [344, 110]],
+    ["c2", "n2", [326, 56], [348, 110]],
     ["c1", "n3", [108, 60], [250, 248]],
     ["n1", "n2", [161, 136], [209, 136]],
     ["n1", "n3", [161, 160], [209, 256]],
@@ -106,7 +106,10 @@ function matters(message: Traveler, { albums, watch }: Albums): boolean {
   if (label.endsWith("is primary"))
     return label.includes(to) && watch === null && albums[0]!.epoch === 1;
   if (label.endsWith(": full log"))
-    return to === "n1" && fate === "arrived" && albums[0]!.erased > 0;
+    return (
+      to === "n1" &&
+      (fate === "flying" ? albums[0]!.epoch > 1 : fate === "arrived" && albums[0]!.erased > 0)
+    );
   if (label.startsWith("refused")) return recipient?.isPrimary ?? false;
   if (label.startsWith("Update: "))
     return (
@@ -165,7 +168,15 @@ function Network({
   const { actionOn, isForChild, isCutEitherWay, nodeOf } = useEnvironment();
   const isInCorner = ([x, y]: Point) =>
     Math.hypot(Math.max(0, x - corner[0] + BEND), Math.max(0, y - corner[1] + BEND)) < BEND;
-  return links.map(([a, b, from, to]) => {
+  // A's link to C crosses the operator's link to B, so it goes on top while it carries a message.
+  // A clickable link stays where it is, so that the tab order never changes.
+  const isOnTop = ([a, b]: Layout["links"][number]) =>
+    a === "n1" &&
+    b === "n3" &&
+    !actionOn({ type: "link", from: a, to: b }) &&
+    messages.some(({ from, to }) => [from, to].includes(a) && [from, to].includes(b));
+  const layers = links.toSorted((p, q) => Number(isOnTop(p)) - Number(isOnTop(q)));
+  return layers.map(([a, b, from, to]) => {
     const own = messages
       .filter((one) => [a, b].includes(one.from) && [a, b].includes(one.to))
       // A link that has healed forgets what it lost.
@@ -198,9 +209,10 @@ function Network({
     const border = STEPS.find((t) => isInCorner(along(start, end, t)) !== isInCorner(start)) ?? 0.5;
     const limit = isCrossing ? border : isCutEitherWay(a, b) ? 0.33 : 0.9;
     const progress = last?.fate === "lost" ? limit : Math.min(limit, last?.progress ?? 0);
-    const [x, y] = along(start, end, 0.3 * progress);
     // A cut link has no room for a photo between its start and the cut.
     const photo = last && !isCutEitherWay(a, b) && photoIn(last);
+    const [x, y] = along(start, end, (photo && size > NARROW.photo ? 0.75 : 0.3) * progress);
+    const hue = last?.fate === "lost" ? "bad" : "blue";
     // A's links are too short to show a lost message next to their buttons.
     const hasRoom = isCrossing || !isBlocked || a !== "n1";
     // A healed link makes a hole in the partition.
@@ -216,7 +228,8 @@ function Network({
             from={from}
             to={to}
             messages={isStopped ? [] : own.slice(-1)}
-            size={size}
+            // A client's photo has to fit between its phone and the labels on an album.
+            size={a.startsWith("c") ? 0.76 * size : size}
             // On a phone, the operator's link to C is too short for a label.
             hasLabel={!a.startsWith("c") && !(a === "op" && b === "n3" && size === NARROW.photo)}
           />
@@ -226,7 +239,7 @@ function Network({
             <Arrow
               from={start}
               to={end}
-              hue="bad"
+              hue={hue}
               progress={progress}
               isLost={last.fate === "lost"}
             />
@@ -235,7 +248,7 @@ function Network({
             ) : (
               a === "op" &&
               !isForChild && (
-                <Chip x={x + 16} y={y} anchor="start" text={last.label} hue="bad" size={13} />
+                <Chip x={x + 16} y={y} anchor="start" text={last.label} hue={hue} size={13} />
               )
             )}
           </>

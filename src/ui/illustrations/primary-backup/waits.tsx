@@ -66,6 +66,9 @@ function Picture({ facts: writes, width, height, time }: PictureProps<readonly W
         );
         const room = xOf(safe) - xOf(waited);
         const awaited = places[backups];
+        // The confirmation's arrow climbs at the pace at which the photo came, and it follows the current time.
+        const climb = saved === null ? Math.min(1, now / (arrivals[backups]?.arrived ?? 1) - 1) : 1;
+        const [low, high] = [shelf - side / 2, bar + 0.8 * size];
         return (
           <At key={`${client} ${op}`} y={i * row}>
             {i > 0 && <path d={`M0 -2 H${width}`} style={{ stroke: FAINT }} />}
@@ -117,10 +120,10 @@ function Picture({ facts: writes, width, height, time }: PictureProps<readonly W
               strokeWidth={0.7 * size}
               style={{ stroke: color("orange") }}
             />
-            {saved !== null && awaited !== undefined && (
+            {awaited !== undefined && (saved !== null || xOf(now) > awaited) && (
               <Arrow
-                from={[awaited, shelf - side / 2]}
-                to={[xOf(saved), bar + 0.8 * size]}
+                from={[awaited, low]}
+                to={[xOf(waited), low + climb * (high - low)]}
                 hue="good"
                 isDashed
               />

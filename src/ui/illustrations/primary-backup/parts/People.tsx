@@ -9,6 +9,7 @@ import {
   Mark,
   Person,
   SCENERY,
+  shareLeft,
   SURFACE,
   Text,
   Timer,
@@ -180,7 +181,7 @@ export function Operator({ size, time }: OperatorProps) {
               x={0.33 * size}
               y={0.02 * size}
               size={0.38 * size}
-              left={timer ? (timer.due - time) / (timer.due - timer.set) : 0}
+              left={timer ? shareLeft(timer, time) : 0}
             />
           </Explained>
         )}

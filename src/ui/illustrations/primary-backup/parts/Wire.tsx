@@ -1,4 +1,4 @@
-import { along, Link, useEnvironment, type Point, type Traveler } from "../../kit/index.ts";
+import { along, Crown, Link, useEnvironment, type Point, type Traveler } from "../../kit/index.ts";
 import { Photo } from "./Photo.tsx";
 
 /** Returns the photo that a message carries, if it has exactly one. */
@@ -32,17 +32,21 @@ interface WireProps {
   readonly messages: readonly Traveler[];
   readonly size: number;
   readonly hasLabel?: boolean;
+  /** Draws the message that promotes its recipient as a crown. */
+  readonly hasCrown?: boolean;
 }
 
 /** Draws a link on which photos travel as themselves. It leaves out lost messages. */
-export function Wire({ messages, size, hasLabel = true, ...link }: WireProps) {
+export function Wire({ messages, size, hasLabel = true, hasCrown = false, ...link }: WireProps) {
   const { isForChild } = useEnvironment();
   const { a, b, from, to, bend } = link;
   const own = messages.filter((one) => [a, b].includes(one.from) && [a, b].includes(one.to));
   const flying = own.filter(({ fate }) => fate === "flying");
-  const photos = flying.filter(photoIn);
+  const pictured = flying.filter(
+    (one) => photoIn(one) ?? (hasCrown && one.label.endsWith(`: ${one.to} is primary`)),
+  );
   const words =
-    photos.length > 0
+    pictured.length > 0
       ? []
       : flying.length > 0
         ? flying
@@ -55,14 +59,19 @@ export function Wire({ messages, size, hasLabel = true, ...link }: WireProps) {
         messages={words.map(shorten)}
         hasLabel={hasLabel && !isForChild && last !== undefined && !photoIn(last)}
       />
-      {photos.map((one) => {
+      {pictured.map((one) => {
         const [x, y] = along(
           from,
           to,
           0.1 + 0.8 * (one.from === a ? one.progress : 1 - one.progress),
           bend,
         );
-        return <Photo key={one.id} x={x} y={y} photo={photoIn(one)!} size={size} />;
+        const photo = photoIn(one);
+        return photo ? (
+          <Photo key={one.id} x={x} y={y} photo={photo} size={size} />
+        ) : (
+          <Crown key={one.id} x={x} y={y} size={0.9 * size} />
+        );
       })}
     </>
   );

@@ -2,10 +2,12 @@ import type { Albums } from "../../../../lessons/primary-backup/illustrations.ts
 import type { Traveler } from "../../kit/index.ts";
 
 /** Describes a split brain or an upload that hasn't been acknowledged, if there is one. */
-export function situationOf({ albums, screens }: Albums, messages: readonly Traveler[]) {
+export function situationOf({ albums, screens, epochs }: Albums, messages: readonly Traveler[]) {
   const [old, rival] = albums
     .filter(({ isPrimary }) => isPrimary)
     .toSorted((a, b) => a.epoch - b.epoch);
+  if (old && rival && epochs === "none")
+    return { text: `${old.id} still thinks that it’s the primary`, hue: "warning" } as const;
   if (old && rival)
     return messages.some(({ label, to }) => to === old.id && label.startsWith("refused"))
       ? ({

@@ -4,7 +4,11 @@ import type { Albums } from "../../../../lessons/primary-backup/illustrations.ts
 export function verdictOf({ saved, screens, isLab }: Albums) {
   const lost = saved.filter(({ isLost }) => isLost);
   const last = lost.at(-1) ?? saved.at(-1);
-  if (!last || (!last.isLost && !isLab && screens[last.client]?.photo !== last.photo)) return null;
+  if (
+    !last ||
+    (!last.isLost && !isLab && (screens[last.client]?.photo ?? last.photo) !== last.photo)
+  )
+    return null;
   const { photo, copies, reachable } = last;
   if (lost.length > 1)
     return { text: `${lost.map((one) => one.photo).join(" and ")} are lost`, hue: "bad" } as const;
