@@ -30,12 +30,12 @@ test("a dead voter keeps its seat", () => {
 test("a leader’s outline keeps its color when another leader comes or goes", () => {
   const outlinesAt = (seconds: number) =>
     figureOf(play(scenario, "7-two-changes-of-one-list.txt", seconds), "majorities");
-  const c = { label: expect.stringContaining("n3"), tone: "write" };
+  const d = { label: expect.stringContaining("n4"), tone: "write" };
   const a = { label: expect.stringContaining("n1"), tone: "read" };
   expect([5.045, 5.88, 7.41].map(outlinesAt)).toMatchObject([
-    { outlines: [c, a] },
+    { outlines: [d, a] },
     { outlines: [a] },
-    { outlines: [a, c] },
+    { outlines: [a, d] },
   ]);
 });
 
@@ -51,7 +51,7 @@ test("two leaders fork the original list", () => {
     facts: {
       original: ["n1", "n2", "n3", "n4"],
       branches: [
-        ["n1", "n2", "n4"],
+        ["n1", "n2", "n3"],
         ["n1", "n2", "n3", "n4", "n5"],
       ],
     },
@@ -61,10 +61,10 @@ test("two leaders fork the original list", () => {
 test("each server names the change that its list made", () => {
   const { members } = factsAt("7-two-changes-of-one-list", 5.88);
   expect(members.map(({ change }) => change)).toEqual([
-    "remove n3",
-    "remove n3",
-    "add n5",
+    "remove n4",
+    "remove n4",
     null,
+    "add n5",
     "add n5",
   ]);
 });
@@ -94,4 +94,9 @@ test.each([
   expect(figureOf(play(scenario, "5-both-majorities.txt", seconds), "phases")).toMatchObject({
     facts: { phase },
   });
+});
+
+test("a partition blocks a leader, but a slow link doesn’t", () => {
+  expect(factsAt("2-one-at-a-time", 4.15).councils[0]!.isBlocked).toBe(true);
+  expect(factsAt("5-both-majorities", 4.15).councils[0]!.isBlocked).toBe(false);
 });

@@ -58,6 +58,8 @@ export interface Council {
   /** What is being counted, such as `has Oslo`, and the running voters that count. */
   readonly subject: string;
   readonly backers: readonly NodeId[];
+  /** Whether crashes or cut links keep the owner from reaching a majority. */
+  readonly isBlocked: boolean;
 }
 
 export interface Assembly extends Tour {
@@ -85,7 +87,11 @@ function subjectOf(command: Command): string | null {
 }
 
 /** Counts a server's votes until its first follower replies, and from then on the copies of its latest entry. */
-function councilsOf(node: NodeState, running: readonly RaftContext[]): Council[] {
+function councilsOf(node: NodeState, world: World): Council[] {
+  const running = runningIn(world);
+  const reachable = serversOf(world).filter(
+    (peer) => raftOf(peer) && (peer === node || !world.network.link(node.index, peer.index)?.cut),
+  );
   const { id, log, members, granted, matchIndex } = raftOf(node)!;
   const position = log.entries.findLastIndex(({ command }) => subjectOf(command) !== null);
   const entry = log.entries[position];
@@ -104,6 +110,8 @@ function councilsOf(node: NodeState, running: readonly RaftContext[]): Council[]
     voters,
     subject: isVoting ? `voted for ${id}` : `stored ${(entry && subjectOf(entry.command)) ?? "it"}`,
     backers: voters.filter((voter) => backers.includes(voter)),
+    isBlocked:
+      reachable.filter(({ spec }) => voters.includes(spec.id)).length < majority(voters.length),
   }));
 }
 
@@ -139,7 +147,7 @@ function withChange(client: TourClient, world: World): TourClient {
 /** The pictures have room for the lesson's five servers, and for three councils. */
 const [SERVERS, COUNCILS] = [5, 3];
 
-/** What a scene shows of the cluster. `order` picks the servers and arranges them. */
+/** What a scene shows of the cluster. `order` picks the servers. */
 interface Focus {
   readonly isCounted?: boolean;
   readonly marksBackers?: boolean;
@@ -183,7 +191,7 @@ function assemblyOf(
       isLearner: running.some(({ catchingUp }) => catchingUp?.servers.includes(server.id)),
     };
   });
-  const councils = owners.flatMap((node) => councilsOf(node, running)).slice(0, COUNCILS);
+  const councils = owners.flatMap((node) => councilsOf(node, world)).slice(0, COUNCILS);
   return {
     ...tour,
     clients: tour.clients.map((client) => withChange(client, world)),
@@ -272,7 +280,7 @@ function phaseOf(hub: NodeState, world: World): Phase["phase"] {
   } = raftOf(hub)!;
   if (index === 0) return "old";
   if (isJoint(configuration))
-    return councilsOf(hub, runningIn(world)).every(
+    return councilsOf(hub, world).every(
       ({ backers, voters }) => backers.length >= majority(voters.length),
     )
       ? "stored"
@@ -312,8 +320,6 @@ const fork = figureMetric("fork", (world): Illustration<Fork> => {
 });
 
 const WITHOUT_E = [0, 1, 2, 3];
-/** In the 2015 bug, D changes sides, so it stands between the two. */
-const REGROUPED = [0, 1, 3, 2, 4];
 
 export const illustrations = [
   assemblyMetric("council", "council"),
@@ -324,8 +330,7 @@ export const illustrations = [
   assemblyMetric("caught-up", "logs", { order: WITHOUT_E }),
   assemblyMetric("seesaw", "seesaw"),
   assemblyMetric("locks", "locks"),
-  assemblyMetric("rivals", "council", { order: REGROUPED }),
-  assemblyMetric("regrouped", "logs", { order: REGROUPED, logFrom: 3 }),
+  assemblyMetric("regrouped", "logs", { logFrom: 3 }),
   overlap,
   phases,
   fork,

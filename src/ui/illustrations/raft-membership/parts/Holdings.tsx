@@ -47,7 +47,7 @@ function Log({ member, from, isWide }: { member: Member; from: number; isWide: b
 
 /** Draws a server's lists and one more detail. The origin is the middle of the first list. */
 export function Holdings({ member, facts, detail, isWide }: HoldingsProps) {
-  const { isForChild } = useEnvironment();
+  const { isForChild, isLab } = useEnvironment();
   const { role, lists, write, isRemoved, isListCommitted } = member;
   const [pitch, size] = isWide ? [29, 16] : [22, 13];
   if (role === "down")
@@ -56,7 +56,12 @@ export function Holdings({ member, facts, detail, isWide }: HoldingsProps) {
   return (
     <>
       {member.isLearner ? (
-        <Chip text="learner" hue="ink" look="solid" size={size} />
+        <Chip
+          text={detail === "city" && !isLab ? "joining" : "learner"}
+          hue="ink"
+          look="solid"
+          size={size}
+        />
       ) : lists.length === 0 ? (
         <Text text={isSeated ? "no list" : isWide ? "not a voter" : "no vote"} size={size} />
       ) : (

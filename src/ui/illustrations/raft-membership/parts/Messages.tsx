@@ -11,9 +11,11 @@ import {
   type PictureProps,
   type Point,
 } from "../../kit/index.ts";
-import { hueOfMessage, messageAt, wordFor } from "../../raft-replication/parts/traffic.ts";
+import { hueOfMessage, isReply, messageAt, wordFor } from "../../raft-replication/parts/traffic.ts";
+import { Errand } from "./Errand.tsx";
+import { isNoise } from "./noise.ts";
 
-/** Draws an arc for each follower's most important message. Heartbeats, repeated copies, and a lesson's no-ops are left out. */
+/** Draws an arc for each follower's most important message. Heartbeats and repeated copies are left out. */
 export function Messages({
   facts,
   width,
@@ -31,17 +33,15 @@ export function Messages({
   const lastOf = (id: string) => facts.members.find((member) => member.id === id)?.log.at(-1);
   const isCaughtUp = (from: string, to: string) =>
     lastOf(from)?.index === lastOf(to)?.index && lastOf(from)?.term === lastOf(to)?.term;
-  // Once no one is waiting, a late reply would only distract from the result.
-  const isSettled = !isLab && facts.clients.every(({ state }) => state !== "waiting");
-  const known = messages.filter(
-    ({ from, to, label }) =>
-      label !== "heartbeat" &&
-      (isLab || label !== "copy no-op") &&
-      !(label.startsWith("copy") && isCaughtUp(from, to)) &&
-      !isCut(from, to) &&
-      !(label === "ok" && isSettled) &&
-      (deciding === null || from === deciding || to === deciding),
-  );
+  const known = messages
+    .filter((one) => isLab || !isNoise(one, messages, facts))
+    .filter(
+      ({ from, to, label }) =>
+        label !== "heartbeat" &&
+        !(label.startsWith("copy") && isCaughtUp(from, to)) &&
+        !isCut(from, to) &&
+        (deciding === null || from === deciding || to === deciding),
+    );
   const shown = ids
     .flatMap((id) => messageAt(id, ids, known) ?? [])
     .map((message) => {
@@ -52,7 +52,21 @@ export function Messages({
         (isWide ? Math.min(52, 28 * span) : Math.min(26, 12 + 7 * span));
       return { message, from, to, bend };
     });
-  if (shown.length === 0) return fallback;
+  if (shown.length === 0) {
+    const isClient = (id: string) => facts.clients.some((client) => client.id === id);
+    const errand = known.find(
+      ({ fate, from, to }) =>
+        fate === "flying" && [from, to].some(isClient) && [from, to].some((id) => ids.includes(id)),
+    );
+    if (!errand || isLab || !hasLabels) return fallback;
+    const isRequest = isClient(errand.from);
+    const [x, y] = pointOf(isRequest ? errand.to : errand.from);
+    return (
+      <At key={errand.id} x={x} y={y}>
+        <Errand message={errand} isRequest={isRequest} isWide={isWide} />
+      </At>
+    );
+  }
   // Only the highest arc gets a label, because the others usually carry the same thing.
   const named = hasLabels
     ? shown.toSorted((a, b) => Math.abs(b.bend) - Math.abs(a.bend))[0]?.message
@@ -65,7 +79,9 @@ export function Messages({
       {shown
         .toSorted((a, b) => Number(a.message === named) - Number(b.message === named))
         .map(({ message, from, to, bend }) => {
-          const [x, y] = along(from, to, 0.35 + 0.3 * message.progress, bend);
+          // The arcs of a broadcast start together, so its messages need a head start to stay apart.
+          const start = isReply(message) ? 0.15 : 0.3;
+          const [x, y] = along(from, to, start + (0.85 - start) * message.progress, bend);
           const label = isJoint ? message.label.replace("new list", "both lists") : message.label;
           return (
             <At key={message.id} x={x} y={y}>

@@ -5,10 +5,12 @@ import { describeTour } from "../../raft-replication/parts/Skyline.tsx";
 
 export const describeAssembly: Drawing<Assembly>["describe"] = ({ facts, deciding }) =>
   [
-    ...facts.members.map(
-      ({ id, role, lists }) =>
-        `${id} (${role}) lists ${lists.map((list) => list.join(" ")).join(" and ") || "no one"}.`,
-    ),
+    ...facts.members
+      .filter(({ id }) => (deciding ?? id) === id)
+      .map(
+        ({ id, role, lists }) =>
+          `${id} (${role}) lists ${lists.map((list) => list.join(" ")).join(" and ") || "no one"}.`,
+      ),
     ...(facts.isCounted && deciding === null ? facts.councils : []).map(
       ({ owner, voters, backers, subject }) =>
         `On ${owner}’s list, ${backers.length} of ${voters.length} ${subject}.`,

@@ -1,15 +1,15 @@
 /** This helper tells the story of a booking that the cluster has lost or can't commit. */
 import type { Assembly } from "../../../../lessons/raft-membership/illustrations.ts";
 
-/** Returns the facts with clients who stop smiling once someone has been misled or is waiting for too many crashed voters. */
+/** Returns the facts with clients who stop smiling once someone has been misled or has long been waiting for too many crashed voters. */
 export function withRegret(facts: Assembly): Assembly {
   const { clients, councils, members } = facts;
   const down = members.filter(({ role }) => role === "down");
-  const isStuck = councils.some(
+  const isDoomed = councils.some(
     ({ voters }) => 2 * down.filter(({ id }) => voters.includes(id)).length >= voters.length,
   );
   const isRuined = clients.some(
-    ({ state }) => state === "misled" || (isStuck && (state === "waiting" || state === "failed")),
+    ({ state, isStuck }) => state === "misled" || (isDoomed && (isStuck || state === "failed")),
   );
   if (!isRuined) return facts;
   return {

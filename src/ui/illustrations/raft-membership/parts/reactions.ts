@@ -11,8 +11,9 @@ export type Expression = "calm" | "glad" | "worried" | "angry" | "retired" | "do
 export const shortfallOf = ({ voters, backers }: Council): number =>
   Math.max(0, Math.floor(voters.length / 2) + 1 - backers.length);
 
+/** Returns whether a server lacks a majority and has no way to reach one. */
 const isShort = ({ id }: Member, { councils }: Assembly) =>
-  councils.some((council) => council.owner === id && shortfallOf(council) > 0);
+  councils.some((council) => council.owner === id && council.isBlocked && shortfallOf(council) > 0);
 
 const isOutranked = ({ term }: Member, { members }: Assembly) =>
   members.some((other) => other.role === "leader" && other.term > term);
@@ -27,7 +28,9 @@ export const isBacker = ({ id }: Member, { councils, marksBackers }: Assembly): 
 export function expressionOf(member: Member, facts: Assembly): Expression {
   const { id, role, lists, isRemoved } = member;
   if (role === "down") return "down";
-  if (isRemoved) return lists.flat().includes(id) ? "worried" : "retired";
+  if (isRemoved && !lists.flat().includes(id)) return "retired";
+  // A server that missed its own removal notices nothing until it times out.
+  if (isRemoved) return role === "asking" ? "worried" : "calm";
   if (facts.clients.some(({ state }) => state === "misled")) return "worried";
   if (facts.clients.some(({ flewTo }) => flewTo !== null) && !facts.isCounted) return "glad";
   if (facts.isCounted && isShort(member, facts)) return "worried";
