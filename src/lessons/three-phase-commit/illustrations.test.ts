@@ -24,6 +24,16 @@ test.each([
   });
 });
 
+test.each([
+  ["2-three-phases", 1.35, ["yes", "yes", "yes"]],
+  ["4-one-pre-commit", 2.45, ["uncertain", "committable", "uncertain"]],
+])(
+  "in %s, the answers that led to a pre-commit stay while it’s in flight",
+  (run, seconds, answers) => {
+    expect(factsAt(run, seconds, "street")).toMatchObject({ tally: { answers } });
+  },
+);
+
 test("a backup that aborts counts no committable participant", () => {
   expect(factsAt("3-no-pre-commit", 3.5, "street")).toMatchObject({
     tally: { verdict: "0 committable" },
@@ -31,6 +41,7 @@ test("a backup that aborts counts no committable participant", () => {
 });
 
 test.each([
+  [1.55, "tm", "1 of 3: waiting"],
   [1.7, "tm", "1 of 3: too few"],
   [2.7, "p2", "2 of 3 replied"],
   [3.6, "p2", "2 of 3: enough"],

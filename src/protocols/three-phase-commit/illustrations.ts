@@ -54,7 +54,7 @@ function withStance(shop: Shop, node: NodeState, world: World): Shop {
 }
 
 /** Compares a number of answers with a majority, if the protocol needs one. */
-function countOf(heard: number, world: World, otherwise = "too few"): string | null {
+function countOf(heard: number, world: World, otherwise: string): string | null {
   const all = participants.all(world).length;
   if (!needsQuorum(world.settings)) return null;
   return `${heard} of ${all}: ${isEnough(world.settings, heard, all) ? "enough" : otherwise}`;
@@ -68,7 +68,13 @@ function backupTally(shops: readonly Shop[], latest: number, world: World): Tall
     .flatMap(({ id }) => participants.getContext(world.node(id)) ?? [])
     .toSorted((a, b) => size(b) - size(a));
   if (!backup) return null;
-  if (backup.acks.length > 0)
+  // The reports stay on the list until the proposal that they led to reaches the shops that sent them.
+  const reporters = shops.filter(
+    ({ id, isDown, lock }) => id in backup.reports && !isDown && lock !== null,
+  );
+  const isProposing =
+    backup.acks.length === 1 && new Set(reporters.map(({ state }) => state)).size > 1;
+  if (backup.acks.length > 0 && !isProposing)
     return {
       owner: backup.id,
       title: `${backup.id}’s notes`,
@@ -93,12 +99,19 @@ function threePhaseStreet(world: World, isLab = false): Street {
   const shops = plain.shops.map((shop) => withStance(shop, world.node(shop.id), world));
   const coordinator = coordinators.one(world);
   const hasPreCommitted = plain.tx > 0 && coordinator.disk["preCommitted"] === plain.tx;
-  const acks = hasPreCommitted ? coordinators.getContext(coordinator)?.acks : undefined;
+  // The votes stay on the list until a pre-commit arrives.
+  const hasSpread = shops.some(({ state }) => state !== "uncertain");
+  const acks =
+    hasPreCommitted && hasSpread ? coordinators.getContext(coordinator)?.acks : undefined;
   const replies: Tally | undefined = acks && {
     owner: coordinator.spec.id,
     title: "Replies",
     answers: shops.map(({ id }) => (acks.includes(id) ? "got it" : null)),
-    verdict: countOf(acks.length, world),
+    verdict: countOf(
+      acks.length,
+      world,
+      coordinator.stateName.endsWith("asking") ? "too few" : "waiting",
+    ),
   };
   return {
     ...plain,

@@ -16,10 +16,12 @@ function messagesOf({ facts, messages, width }: PictureProps<Street>): readonly 
     .filter(
       ({ from, label }) => !decider || from === decider.id || !["commit", "abort"].includes(label),
     )
+    // An old vote would look like a reply to the pre-commit.
+    .filter(({ label }) => label !== "yes" || !facts.log.includes("pre-commit"))
     // A phone has room for one label, which belongs on the pre-commit that arrives.
     .filter(({ fate, label }) => width > 500 || fate !== "lost" || label !== "pre-commit");
   // The coordinator's side of a split decision stays visible only if it has the last message.
-  return facts.shops.some(({ isMissing }) => isMissing)
+  return facts.shops.some(({ isMissing, isBackup }) => isMissing || isBackup)
     ? kept.toSorted((a, b) => Number(isConfirmation(a)) - Number(isConfirmation(b)))
     : kept;
 }
