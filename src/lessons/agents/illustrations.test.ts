@@ -56,3 +56,13 @@ test("the winner of a second auction charges its second bid", () => {
     { agent: "a1", number: "1", price: 9 },
   ]);
 });
+
+test.each([
+  ["3-twice", 1_700_000],
+  ["4-silence", 2_200_000],
+])("in %s, lost reports don’t end the silence", (run, since) => {
+  expect(figureOf(play(scenario, `${run}.txt`, 3.5), "bill")).toHaveProperty(
+    "facts.silentSince",
+    since,
+  );
+});

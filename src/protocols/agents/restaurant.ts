@@ -42,6 +42,8 @@ export interface Contractor {
 interface History {
   readonly job: number;
   readonly heard: TaskState | null;
+  /** When the manager last awarded the job or got a report on it. */
+  readonly silentSince: Micros | null;
   /** How many copies of the award have arrived, and whether an agent has recognized one as a duplicate. */
   readonly copies: number;
   readonly isRecognized: boolean;
@@ -84,6 +86,7 @@ export interface Restaurant extends Omit<History, "awards" | "prices" | "complet
 const NEW_JOB = {
   job: 0,
   heard: null,
+  silentSince: null,
   copies: 0,
   isRecognized: false,
   awards: {},
@@ -182,8 +185,8 @@ const restaurantOf = (
       },
       deliver: {
         SendMessage: (before) => ({ ...before, copies: before.copies + 1 }),
-        TaskStatus: (before, { job, state }) =>
-          job === before.job ? { ...before, heard: state } : before,
+        TaskStatus: (before, { job, state }, { time }) =>
+          job === before.job ? { ...before, heard: state, silentSince: time } : before,
         CancelTask: (before, _, { time }) => ({
           ...before,
           cancel: before.cancel && { ...before.cancel, to: before.cancel.to ?? time },
@@ -195,9 +198,9 @@ const restaurantOf = (
           ...before,
           save: { from: time, to: time + DELAYS.save },
         }),
-        awarded(before, { to }, _, world) {
+        awarded(before, { to }, { time }, world) {
           const price = managers.getContext(managers.one(world))?.bids[to] ?? 0;
-          return { ...before, awards: { ...before.awards, [to]: price } };
+          return { ...before, silentSince: time, awards: { ...before.awards, [to]: price } };
         },
         stored(before, { job, taskId, state }, { node }) {
           if (state === "completed") return withCompletion(before, job, node, taskId);

@@ -12,6 +12,7 @@ import {
   Mark,
   Person,
   SCENERY,
+  shareLeft,
   Text,
   Timer,
   useEnvironment,
@@ -32,8 +33,8 @@ type Props = PictureProps<Restaurant>;
 const DETAILS = { none: null, states: States, menu: Menu, bill: Bill, race: Race, disks: Disks };
 
 /** Draws the restaurant's front, and Alice with her timer and the last thing that she heard. */
-function Front({ facts, width, height, time, deciding, messages }: Props) {
-  const { heard, reported, charges, repeats, isLab } = facts;
+function Front({ facts, width, height, time, deciding }: Props) {
+  const { heard, reported, repeats, isLab } = facts;
   const { nodeOf, you, isForChild } = useEnvironment();
   const isDown = nodeOf("c1")?.status === "crashed";
   const size = Math.min(0.62 * width, 0.36 * height);
@@ -54,18 +55,13 @@ function Front({ facts, width, height, time, deciding, messages }: Props) {
     !isLab &&
     facts.detail === "bill" &&
     facts.state !== null;
-  const isBilledTwice = deciding === null && charges.length > 1;
-  const isOverdue = isInTheDark && facts.state === "completed";
-  const mood = isBilledTwice
-    ? "sad"
-    : isOverdue || told.length > 1 || told[0] === "failed"
+  const mood =
+    told.length > 1 || told[0] === "failed"
       ? "worried"
       : told[0] === "completed"
         ? "happy"
         : "neutral";
-  const isNewsComing = messages.some(({ to, fate }) => to === "c1" && fate === "flying");
-  const reaction =
-    isNewsComing || isLab || isDown || deciding !== null || height < 180 ? null : reactionTo(facts);
+  const reaction = isLab || isHidden || isDown ? null : reactionTo(facts, time);
   const y = height / 2 - (height < 180 && width > 120 ? 24 : 12);
   return (
     <>
@@ -77,7 +73,7 @@ function Front({ facts, width, height, time, deciding, messages }: Props) {
         size={size}
         mood={isDown ? "asleep" : (reaction?.mood ?? mood)}
       />
-      {reaction && (
+      {reaction && deciding === null && height >= 180 && (
         <Bubble
           x={width / 2}
           y={y - size / 2 - (timer ? 13 : 2)}
@@ -106,7 +102,7 @@ function Front({ facts, width, height, time, deciding, messages }: Props) {
             x={width - (width > 120 ? 30 : 20)}
             y={y - size / 2}
             size={width > 120 ? 30 : 20}
-            left={(timer.due - time) / (timer.due - timer.set)}
+            left={shareLeft(timer, time)}
           />
         </Explained>
       )}
@@ -152,7 +148,7 @@ function Front({ facts, width, height, time, deciding, messages }: Props) {
 
 function Picture(props: Props) {
   const { facts, messages, width, height, time, deciding } = props;
-  const { isCutEitherWay } = useEnvironment();
+  const { isCutEitherWay, nodeOf } = useEnvironment();
   const isWide = width > 500;
   const Detail = height < 250 ? null : DETAILS[facts.detail];
   const scene = Detail ? (isWide ? (facts.detail === "bill" ? 310 : 280) : 204) : height;
@@ -165,9 +161,16 @@ function Picture(props: Props) {
     facts.state !== null &&
     /^(bid|your price)/.test(label) &&
     (fate === "arrived" || (fate === "lost" && facts.detail !== "none"));
+  // An old arrow would seem to reach a crashed node, to come from one, or to report on work that has since failed.
+  const isOutdated = ({ fate, from, to }: Traveler) =>
+    fate === "arrived" &&
+    deciding !== "c1" &&
+    ([from, to].some((id) => nodeOf(id)?.status === "crashed") ||
+      (facts.state === "failed" && facts.heard === "working"));
   // A message that hasn't moved yet would hide the one that caused it, and the auction ends with the award.
   const isStale = (one: Traveler) =>
     isLeftover(one) ||
+    isOutdated(one) ||
     (facts.detail === "none" && one.label === "submitted") ||
     (one.fate === "flying" && one.progress === 0);
   const known = messages.filter(
@@ -182,7 +185,11 @@ function Picture(props: Props) {
   const isOnLink = latest?.fate === "arrived" && latest.label.startsWith("award");
   const awards =
     isWide && facts.detail === "bill" && isAlone ? Math.min(2, facts.copies - Number(isOnLink)) : 0;
-  const isSaving = facts.state === "working" && facts.save !== null && time < facts.save.to;
+  // A cancellation doesn't stop a save that has begun.
+  const isSaving =
+    (facts.state === "working" || facts.state === "canceled") &&
+    facts.save !== null &&
+    time < facts.save.to;
   const note = isSaving ? "Saving…" : facts.isRecognized ? `Seen ID ${facts.job}!` : null;
   const office = { x: x - size / 2 - 1, y: isAlone ? Math.max(3, row / 2 - size / 2 - 22) : 2 };
   // On a phone, a lone agent's floor is lower, to make room for two tickets.

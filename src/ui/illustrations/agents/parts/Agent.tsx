@@ -141,7 +141,11 @@ export function Agent({
   const shown = isHidden || isBidding ? [] : tickets.slice(-Math.max(1, Math.floor(row / step)));
   const left = size / 2 + 8;
   const state = shown.at(-1)?.state;
-  const face = state ? STATE_FACES[state] : isHired && !isHidden ? "proud" : "idle";
+  const face = state
+    ? STATE_FACES[state]
+    : isHired && tickets.length > 0 && !isHidden
+      ? "proud"
+      : "idle";
   return (
     <>
       <Clickable

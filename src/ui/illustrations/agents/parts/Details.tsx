@@ -77,6 +77,7 @@ export function Menu({
   facts: {
     dishes,
     state,
+    heard,
     page: { job, steps, first },
     isChecked,
     isLab,
@@ -181,7 +182,8 @@ export function Menu({
           <Text y={isWide ? 64 : 34} text="checker" size={13} />
         </At>
       ) : (
-        state === "completed" && (
+        state === "completed" &&
+        (isLab || heard === "completed") && (
           <At x={width - (isWide ? 66 : 27)} y={height / 2}>
             {isWide && isWrong && !isForChild && (
               <Bubble

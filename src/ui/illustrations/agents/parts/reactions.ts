@@ -3,22 +3,21 @@ import type { Mood } from "../../kit/index.ts";
 
 /** Alice is shocked by a winning bid of this many dollars or more. */
 const STEEP_PRICE = 8;
+/** Alice worries after this much silence, in simulated µs, which is longer than a menu takes. */
+const LONG_SILENCE = 1_500_000;
 
 /** Returns what Alice says about the state of her job, in a long and a short form, or null if she has no comment. */
-export function reactionTo({
-  detail,
-  contractors,
-  charges,
-  state,
-  heard,
-  cancel,
-}: Restaurant): { long: string; short: string; mood: Mood } | null {
+export function reactionTo(
+  { detail, contractors, charges, heard, silentSince, cancel }: Restaurant,
+  time: number,
+): { long: string; short: string; mood: Mood } | null {
   const price = contractors.find(({ isHired }) => isHired)?.bid ?? 0;
   if (detail === "none" && price >= STEEP_PRICE)
     return { long: `$${price}?! That’s robbery!`, short: `$${price}?! Ouch!`, mood: "sad" };
-  if (charges.length > 1) return { long: "I ordered ONE!", short: "Two?!", mood: "sad" };
-  if (state !== "completed") return null;
-  if (detail === "bill" && heard !== "completed")
+  if (charges.length > 1 && heard === "completed")
+    return { long: "I ordered ONE!", short: "Two?!", mood: "sad" };
+  const isWaiting = heard === null || heard === "submitted" || heard === "working";
+  if (detail === "bill" && isWaiting && time - (silentSince ?? time) > LONG_SILENCE)
     return { long: "Hello? Anyone?", short: "Hello?", mood: "worried" };
   if (cancel && heard === "completed")
     return { long: "It was worth a try.", short: "Oh, well.", mood: "neutral" };
