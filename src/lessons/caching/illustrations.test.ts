@@ -7,6 +7,8 @@ import { scenario } from "./scenario.ts";
 test.each([
   ["3-an-old-value-comes-late", 1.08, "cafeteria", "answers.0.dish", "soup"],
   ["3-an-old-value-comes-late", 1.15, "story", "3.verdict", "stale"],
+  ["1-a-miss-and-a-hit", 1.05, "route", "answers.0.until", 1_090_000],
+  ["4-a-lease", 1.015, "cafeteria", "kiosks.0.granted", 1],
   ["4-a-lease", 1.08, "cafeteria", "kiosks.0.lease", 1],
   ["4-a-lease", 1.08, "cafeteria", "validFrom", 2],
   ["4-a-lease", 1.115, "story", "3.verdict", "refused"],

@@ -9,7 +9,7 @@ import {
   type VisualMetric,
 } from "#sdk";
 import { LOADING, type Cache } from "./cache.ts";
-import type { Database } from "./database.ts";
+import { QUERY, type Database } from "./database.ts";
 import { LEASE, SINGLE_FLIGHT, type CachingMessage, type Lease } from "./messages.ts";
 import type { logEvents } from "./text.ts";
 import type { WebServer } from "./web-server.ts";
@@ -22,6 +22,8 @@ export interface Kiosk {
   readonly doing: "idle" | "reading" | "writing" | "read" | "wrote" | "timed out";
   /** The number of its lease, counting from 1, until the cache has seen its answer. */
   readonly lease: number | null;
+  /** The number of the lease that the cache last sent it, even if that is still in flight. */
+  readonly granted: number | null;
   /** Whether its acknowledged write was lost in a crash. */
   readonly isLost: boolean;
   /** Whether its read missed a write that was stored before the read began. */
@@ -68,6 +70,9 @@ interface Refusal {
 interface Answer {
   readonly to: NodeId;
   readonly dish: string;
+  /** When the query started, and when its answer is due to leave. */
+  readonly from: Micros;
+  readonly until: Micros;
 }
 
 interface Notes {
@@ -137,10 +142,13 @@ export const cafeteria = defineChecks<typeof logEvents, CachingMessage>().define
       }),
     },
     deliver: {
-      Query: (notes, _, { peer: to }, world) => ({
+      Query: (notes, _, { peer: to, time }, world) => ({
         ...notes,
         queries: notes.queries + 1,
-        answers: [...notes.answers, { to, dish: dishOn(world.node("db").disk) }].slice(-SHOWN),
+        answers: [
+          ...notes.answers,
+          { to, dish: dishOn(world.node("db").disk), from: time, until: time + QUERY },
+        ].slice(-SHOWN),
       }),
       Put: (notes, _, { peer: writer }) => ({ ...notes, writer, isWiped: false }),
       Set: (notes, { lease }, { peer: by }) => ({
@@ -197,7 +205,7 @@ export const cafeteria = defineChecks<typeof logEvents, CachingMessage>().define
     const kiosks = webs.all(world).map((node): Kiosk => {
       const { id } = node.spec;
       const server = webs.getContext(node);
-      const blank = { id, dish: null, lease: null, isLost: false, isOld: false };
+      const blank = { id, dish: null, lease: null, granted: null, isLost: false, isOld: false };
       if (!server?.operation) return { ...blank, doing: "idle" };
       const { operation, last } = server;
       const isDone = last?.operation === operation;
@@ -211,6 +219,7 @@ export const cafeteria = defineChecks<typeof logEvents, CachingMessage>().define
         dish,
         doing: isDone ? (writes ? "wrote" : "read") : writes ? "writing" : "reading",
         lease: hasLeases && ticket ? ticket.number : null,
+        granted: hasLeases ? (held.find(({ by }) => by === id)?.number ?? null) : null,
         isLost:
           policy === "write-back" &&
           id === writer &&

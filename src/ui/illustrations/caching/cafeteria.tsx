@@ -13,6 +13,7 @@ import {
   hueOf,
   Link,
   Mark,
+  shareLeft,
   Text,
   Timer,
   useEnvironment,
@@ -23,7 +24,7 @@ import {
 import { Answers } from "./parts/Answers.tsx";
 import { complaintOf } from "./parts/complaint.ts";
 import { Flies } from "./parts/Flies.tsx";
-import { latestOf, Messages } from "./parts/Messages.tsx";
+import { Acknowledgments, latestOf, Messages } from "./parts/Messages.tsx";
 import { Burst, Chalkboard, Dish, Hall, Kitchen, Slips, Ticket } from "./parts/Props.tsx";
 import { Route } from "./parts/Route.tsx";
 import { WebServer } from "./parts/WebServer.tsx";
@@ -80,11 +81,7 @@ function Chalk({ facts, width, time, deciding }: Props) {
             as="Time to live (TTL): how long until this copy expires"
             forChild="Timer: how long until the chalk fades"
           >
-            <Timer
-              y={-size}
-              size={2.2 * size}
-              left={(timer.due - time) / (timer.due - timer.set)}
-            />
+            <Timer y={-size} size={2.2 * size} left={shareLeft(timer, time)} />
           </Explained>
           {!isForChild && <Text y={size} size={size} text={countdownOf(timer.due - time)} />}
         </At>
@@ -134,7 +131,7 @@ function Chalk({ facts, width, time, deciding }: Props) {
 }
 
 /** Draws the real menu, and the oldest answer that's waiting to leave the kitchen. */
-function Counter({ facts, width, deciding }: Props) {
+function Counter({ facts, width, time, deciding }: Props) {
   const box = layoutOf(width);
   const isDown = useEnvironment().nodeOf("db")?.status === "crashed";
   const isHidden = deciding !== null && !isDown;
@@ -147,7 +144,7 @@ function Counter({ facts, width, deciding }: Props) {
         <Chip y={0.58 * box.dish} text={facts.menu} hue={hueOf(facts.menu)} size={box.text} />
       </At>
       <At x={box.width / 2} y={box.height / 2}>
-        <Answers facts={facts} isWide={box === WIDE} />
+        <Answers facts={facts} time={time} isWide={box === WIDE} />
       </At>
     </>
   );
@@ -248,8 +245,8 @@ function Picture(props: Props) {
   const relevant = messages.filter(
     ({ to }) => to === "cache" || to === "db" || nodeOf(to)?.status !== "crashed",
   );
-  const shown = latestOf(relevant, you === "cache" ? you : deciding);
-  const isRevoked = (lease: number): boolean => !deciding && lease < (facts.validFrom ?? 0);
+  const viewer = you === "cache" ? you : deciding;
+  const shown = latestOf(relevant, viewer);
   /** Returns whether a web server's lease takes up its screen, which is free while it waits. */
   const isOnScreen = ({ id, dish, lease }: Kiosk): boolean =>
     isWide && !isForChild && !dish && lease !== null && nodeOf(id)?.status !== "crashed";
@@ -261,6 +258,7 @@ function Picture(props: Props) {
       {links.map(({ a, b }) => (
         <Wire key={a + b} a={a} b={b} from={portOf(a, b)} to={portOf(b, a)} />
       ))}
+      {!facts.route && <Acknowledgments messages={messages} viewer={viewer} portOf={portOf} />}
       <Clickable subject={{ type: "node", id: "cache" }} {...around(board)}>
         <Chalkboard {...board} isDown={nodeOf("cache")?.status === "crashed"}>
           <Chalk {...props} />
@@ -344,7 +342,6 @@ function Picture(props: Props) {
           facts={facts}
           shown={shown}
           portOf={portOf}
-          isRevoked={isRevoked}
           kitchenX={kitchen.x}
           isWide={isWide}
         />

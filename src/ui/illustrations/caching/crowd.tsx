@@ -1,6 +1,7 @@
 /** The noon crowd. A reader stands at the kitchen while it queries, and by the chalkboard while it's told to wait. */
 import type { Crowd } from "../../../protocols/caching/metrics.ts";
 import {
+  along,
   At,
   Bubble,
   Chip,
@@ -8,6 +9,7 @@ import {
   Explained,
   Handle,
   Person,
+  shareLeft,
   Text,
   Timer,
   tint,
@@ -29,6 +31,7 @@ function Picture({
   width,
   height,
   time,
+  messages,
 }: PictureProps<Crowd>) {
   const { nodeOf, dialFor, isForChild } = useEnvironment();
   const timer = nodeOf("cache")?.timers[0];
@@ -92,12 +95,7 @@ function Picture({
             as="Time to live (TTL): how long until this copy expires"
             forChild="Timer: how long until the chalk fades"
           >
-            <Timer
-              x={0.7 * dish}
-              y={10}
-              size={0.5 * dish}
-              left={(timer.due - time) / (timer.due - timer.set)}
-            />
+            <Timer x={0.7 * dish} y={10} size={0.5 * dish} left={shareLeft(timer, time)} />
           </Explained>
         )}
       </Chalkboard>
@@ -163,6 +161,20 @@ function Picture({
           mood={counts.board > 0 && place === "kitchen" ? "neutral" : MOODS[place]}
         />
       ))}
+      {messages.map(({ id, from, to, fate, value, progress }) => {
+        const head = heads[Number(to.slice(1)) - 1];
+        if (!isTall || from !== "cache" || fate !== "flying" || !value || !head) return null;
+        const [x, y] = along(
+          [margin + box.width / 2, box.y + box.height],
+          [head.x, head.y],
+          progress,
+        );
+        return (
+          <Explained key={id} as="Hit: the cache’s copy, on its way to a reader">
+            <Dish dish={value} size={0.8 * size} x={x} y={y} />
+          </Explained>
+        );
+      })}
       {holder && <Ticket x={holder.x - 6} y={holder.y + 0.5 * size + 16} />}
       {counts.board > 0 && (
         <Chip

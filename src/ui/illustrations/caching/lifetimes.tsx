@@ -68,7 +68,12 @@ function Costs({ facts: { asked, wrong }, width, height }: PictureProps<Lifetime
           />
         ))}
       </Kitchen>
-      <Chip x={0.25 * width} {...label} text={`${wrong} stale reads`} hue="bad" />
+      <Chip
+        x={0.25 * width}
+        {...label}
+        text={`${wrong} stale ${wrong === 1 ? "read" : "reads"}`}
+        hue={wrong > 0 ? "bad" : "gray"}
+      />
       <Chip
         x={width - 14 - box.width / 2}
         {...label}

@@ -1,13 +1,15 @@
 import type { Cafeteria } from "../../../../protocols/caching/cafeteria.ts";
-import { At, Chip, EDGE, Explained, hueOf, SCENERY, Text } from "../../kit/index.ts";
+import { At, Chip, EDGE, Explained, hueOf, SCENERY, Text, Timer } from "../../kit/index.ts";
 import { Dish } from "./Props.tsx";
 
 /** Draws the oldest answer that's waiting to leave, on a cart if there's room. The origin is the kitchen's bottom right. */
 export function Answers({
   facts: { answers, menu },
+  time,
   isWide,
 }: {
   readonly facts: Cafeteria;
+  readonly time: number;
   readonly isWide: boolean;
 }) {
   const [answer] = answers;
@@ -31,6 +33,18 @@ export function Answers({
           </g>
         )}
         <Dish dish={answer.dish} size={isWide ? 60 : 23} />
+      </Explained>
+      <Explained
+        as="Query timer: how long until the database answers"
+        forChild="Little timer: how long until the cook answers"
+      >
+        <Timer
+          x={isWide ? 32 : 0}
+          y={isWide ? 10 : 23}
+          size={isWide ? 26 : 18}
+          hue="purple"
+          left={(answer.until - time) / (answer.until - answer.from)}
+        />
       </Explained>
       {isWide ? (
         <Text y={38} text={label.text} size={15} />

@@ -5,6 +5,7 @@ import {
   Arrow,
   At,
   Chip,
+  Envelope,
   Explained,
   hueOf,
   Token,
@@ -14,7 +15,7 @@ import {
 } from "../../kit/index.ts";
 import { Dish, Ticket } from "./Props.tsx";
 
-/** The labels of the acknowledgments that the picture leaves out, unless they're lost. */
+/** The labels of the acknowledgments that get no arrow, unless they're lost. */
 const ACKS = ["written", "deleted"];
 /** The distance that two labels need between their centers. */
 const ROOM = 125;
@@ -55,14 +56,38 @@ interface Props {
   readonly shown: readonly Traveler[];
   /** Returns where the link between two nodes meets the first one. */
   readonly portOf: (id: string, other: string) => Point;
-  readonly isRevoked: (lease: number) => boolean;
   readonly kitchenX: number;
   readonly isWide: boolean;
 }
 
+interface AcknowledgmentsProps extends Pick<Props, "portOf"> {
+  readonly messages: readonly Traveler[];
+  readonly viewer: string | null;
+}
+
+/** Draws each acknowledgment in flight as an envelope that curves back around its request's label. */
+export function Acknowledgments({ messages, viewer, portOf }: AcknowledgmentsProps) {
+  return messages
+    .filter(
+      ({ from, to, label, fate, progress }) =>
+        ACKS.includes(label) &&
+        fate === "flying" &&
+        progress > 0 &&
+        (!viewer || from === viewer || to === viewer),
+    )
+    .map(({ id, from, to, progress }) => {
+      const [x, y] = along(portOf(from, to), portOf(to, from), 0.1 + 0.8 * progress, -44);
+      return (
+        <g key={id} pointerEvents="none">
+          <Envelope x={x} y={y} hue="good" />
+        </g>
+      );
+    });
+}
+
 /** Draws each message as an arrow with its dish and its lease. Clicks pass through to the links. */
-export function Messages({ facts, shown, portOf, isRevoked, kitchenX, isWide }: Props) {
-  const { isForChild, isLab, you } = useEnvironment();
+export function Messages({ facts, shown, portOf, kitchenX, isWide }: Props) {
+  const { isForChild, isLab, you, measure } = useEnvironment();
   const { refused, kiosks, answers } = facts;
   // The lab can be paused at any moment, so it checks where the labels are right now.
   const middles = shown.map(
@@ -75,7 +100,7 @@ export function Messages({ facts, shown, portOf, isRevoked, kitchenX, isWide }: 
   const drawn = isCrowded && !isSpread ? shown.slice(-1) : shown;
   const isRefused = ({ from, fate, label }: Traveler): boolean =>
     from === refused?.by && fate === "arrived" && label.startsWith("set");
-  const size = isWide ? 48 : 30;
+  const [size, font] = isWide ? [48, 16] : [30, 13];
   return (
     <g pointerEvents="none">
       {drawn.map((one) => (
@@ -104,9 +129,12 @@ export function Messages({ facts, shown, portOf, isRevoked, kitchenX, isWide }: 
         const usual = placeOf(one);
         const [x, y] = along(start, end, low === null ? usual : isWebServer(to) ? low : 1 - low);
         const isSetting = fate === "flying" && label.startsWith("set");
+        const isGranting = fate === "flying" && label.startsWith("miss") && drawn.length === 1;
         const lease = isRefused(one)
           ? refused?.lease
-          : isSetting && kiosks.find((kiosk) => kiosk.id === from)?.lease;
+          : isGranting
+            ? kiosks.find((kiosk) => kiosk.id === to)?.granted
+            : isSetting && kiosks.find((kiosk) => kiosk.id === from)?.lease;
         const isLostReply = ACKS.includes(label);
         const words = isLostReply
           ? "reply lost"
@@ -116,7 +144,8 @@ export function Messages({ facts, shown, portOf, isRevoked, kitchenX, isWide }: 
               ? forChild(label)
               : label;
         return (
-          <At key={id} x={x} y={y}>
+          // A new key keeps the label from gliding backward when its message arrives.
+          <At key={`${id} ${fate}`} x={x} y={y}>
             <g pointerEvents={isSetting && you === "cache" ? "auto" : undefined}>
               <Token
                 choices={isSetting ? ["Store it", "Refuse it"] : []}
@@ -132,15 +161,15 @@ export function Messages({ facts, shown, portOf, isRevoked, kitchenX, isWide }: 
                     text={words}
                     hue={fate === "lost" ? "bad" : value ? hueOf(value) : "blue"}
                     look="solid"
-                    size={isWide ? 16 : 13}
+                    size={font}
                   />
                 )}
                 {typeof lease === "number" && (
                   <Ticket
-                    x={size + 6}
-                    y={-0.36 * size}
+                    x={isGranting ? measure(words, font) / 2 + 32 : size + 6}
+                    y={isGranting ? 0 : -0.36 * size}
                     number={lease}
-                    isRevoked={isRevoked(lease)}
+                    isRevoked={isRefused(one)}
                   />
                 )}
               </Token>

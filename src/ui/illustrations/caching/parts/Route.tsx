@@ -62,14 +62,25 @@ export function Route({ hops, messages, portOf, isWide }: Props) {
       {arrows.map(({ id, start, end, hue, progress }) => (
         <Arrow key={id} from={start} to={end} hue={hue} width={3.5} progress={progress} />
       ))}
+      {arrows.map(({ id, start, end, progress, type, dish }) => {
+        const [x, y] = along(start, end, 0.9 * progress);
+        return (
+          progress < 1 &&
+          dish &&
+          type !== "Updated" && <Dish key={id} dish={dish} size={isWide ? 38 : 22} x={x} y={y} />
+        );
+      })}
       {arrows.map(({ id, start, end, hue, progress, type, dish, isLevel, from, to, step }) => {
         // Neighboring labels take turns being high and low.
         const isFlat = from === "cache" && to !== "w1";
         const place =
           isLevel || (isFlat && isWide) ? 0.5 : from === "db" ? 0.3 : isWide ? 0.64 : 0.66;
-        const [x, y] = along(start, end, Math.min(place, Math.max(0.3, progress)));
+        // A label waits for its arrow, because a moving one would run into its neighbors.
+        // It also lets a dish go by first.
+        if (progress < (dish && type !== "Updated" ? place + 0.3 : place - 0.2)) return null;
+        const [x, y] = along(start, end, place);
         const name = isLevel && !isWide ? "" : ` ${NAMES[type][Number(isForChild)]}`;
-        const hasDish = isWide && dish && type !== "Updated" && type !== "Put";
+        const hasDish = isWide && progress === 1 && dish && type !== "Updated" && type !== "Put";
         return (
           <At key={id} x={x} y={y}>
             {hasDish && (
