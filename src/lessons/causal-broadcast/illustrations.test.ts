@@ -55,3 +55,15 @@ test("the lab’s picture counts the held messages that it has no room for", () 
     facts: { phones: [{ chat: [{}, {}, {}] }, {}, { held: [{}, {}], queued: 3 }] },
   });
 });
+
+test("Cat’s phone checks nothing until a message arrives", () => {
+  expect(figureOf(play(scenario, "3-two-conditions.txt", 1.4), "rule")).toMatchObject({
+    facts: { checks: [] },
+  });
+});
+
+test("a crashed sender’s lost message stays in the picture before anything waits for it", () => {
+  expect(figureOf(play(scenario, "5-lost.txt", 1.3), "rule")).toMatchObject({
+    facts: { phones: [{ lost: [] }, { lost: [] }, { lost: [{ text: "Friday?" }] }] },
+  });
+});

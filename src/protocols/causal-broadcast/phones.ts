@@ -27,7 +27,7 @@ export interface Phone {
   /** The first messages in the hold-back queue, and how many it has in all. */
   readonly held: readonly Line[];
   readonly queued: number;
-  /** The messages that its held ones are waiting for, and that aren't on their way. */
+  /** These missing messages aren't on their way, and either a held message needs them or their sender has crashed. */
   readonly lost: readonly Line[];
   readonly ticket: { readonly day: string; readonly isRight: boolean } | null;
   /** The newest dinner suggestion in the chat. It's null if the chat is about tickets. */
@@ -35,7 +35,7 @@ export interface Phone {
 }
 
 export interface Check extends Line {
-  readonly state: "coming" | "held" | "delivered";
+  readonly state: "held" | "delivered";
   /** The members whose entries keep the message from being delivered. */
   readonly failing: readonly NodeId[];
 }
@@ -89,10 +89,13 @@ function countShown(vector: VersionVector, chat: readonly Post[]): VersionVector
 
 function factsOf({ nodes, packets, settings }: World): Phones {
   const flying = [...packets.values()];
-  /** Returns the posts that a member's queue needs, but that it doesn't have and isn't about to get. */
+  /** Returns the posts to mark as lost on their way to a member. */
   function lostFor(index: number, { queue, vector }: Member): Line[] {
     const [first] = queue;
-    if (!first) return [];
+    const matters = (post: Post) =>
+      first
+        ? counts(first.vector, post)
+        : nodes.some(({ spec, status }) => spec.id === post.sender && status === "crashed");
     const coming = flying
       .flatMap(({ to, message }) => (to === index ? [message as ChatMessage] : []))
       .filter((message) => message.type === "Post");
@@ -102,7 +105,7 @@ function factsOf({ nodes, packets, settings }: World): Phones {
       .flatMap((node) =>
         (members.contextOrDisk(node).chat ?? []).filter(({ sender }) => sender === node.spec.id),
       )
-      .filter((post) => counts(first.vector, post) && !counts(vector, post))
+      .filter((post) => matters(post) && !counts(vector, post))
       .filter((post) => ![...queue, ...coming].some((other) => isSame(post, other)))
       .map(lineOf);
   }
@@ -173,7 +176,7 @@ export const labPhones = figureMetric("lab-phones", (world) => {
   });
 });
 
-/** Checks the messages that the last member most recently held back, or else those on their way to it. */
+/** Checks the messages that the last member most recently held back. */
 export const deliveryRules = defineChecks<typeof logEvents>().defineMetric<{
   readonly held: readonly Post[];
 }>({
@@ -190,12 +193,9 @@ export const deliveryRules = defineChecks<typeof logEvents>().defineMetric<{
     if (world.nodes.length !== MEMBERS) return null;
     const node = world.nodes.at(-1)!;
     const own = members.getContext(node)?.vector ?? {};
-    const coming = [...world.packets.values()]
-      .flatMap(({ to, message }) => (to === node.index ? [message as ChatMessage] : []))
-      .filter((message) => message.type === "Post");
-    const checks = (held.length > 0 ? held : coming).slice(0, MAX_HELD).map((post): Check => ({
+    const checks = held.slice(0, MAX_HELD).map((post): Check => ({
       ...lineOf(post),
-      state: held.length === 0 ? "coming" : counts(own, post) ? "delivered" : "held",
+      state: counts(own, post) ? "delivered" : "held",
       failing: missingFor(own, post).map(({ sender }) => sender),
     }));
     return pictureOf(`Has ${node.spec.id} missed anything?`, { ...factsOf(world), checks });

@@ -113,7 +113,7 @@ function Picture(props: PictureProps<Concerts>) {
           <Handset
             phone={facts.phones.at(-1)!}
             hasStamps={facts.hasStamps}
-            hasTray={false}
+            hasTray={facts.hasStamps}
             width={phone - 6}
             height={height - 8}
           />

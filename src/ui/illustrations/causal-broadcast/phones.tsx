@@ -24,7 +24,7 @@ import {
 } from "../kit/index.ts";
 import { Gates } from "./parts/Gates.tsx";
 import { Handset, moodOf } from "./parts/Handset.tsx";
-import { Balloon, entryWidth, hueFor, Stamp } from "./parts/Messages.tsx";
+import { Balloon, entryWidth, hueFor, keyOf, Stamp } from "./parts/Messages.tsx";
 import { Stickers, stickersOn } from "./parts/Stickers.tsx";
 
 type Props = PictureProps<Phones>;
@@ -106,6 +106,17 @@ function openAmong({ messages, facts }: Props): readonly Traveler[] {
   return posts.filter((post) => post === posts.find((one) => linkOf(one) === linkOf(post)));
 }
 
+/** Returns how much longer a message will be in flight, in µs. */
+const timeLeftOf = ({ id, progress }: Traveler, { mail }: Phones): number =>
+  (1 - progress) * (mail.find((one) => one.id === id)?.duration ?? 0);
+
+/** Returns whether a message repeats a post that its recipient is already holding back. */
+function isRepeat({ id, to }: Traveler, { mail, phones }: Phones): boolean {
+  const post = mail.find((one) => one.id === id)?.post;
+  const held = phones.find((one) => one.id === to)?.held ?? [];
+  return held.some((line) => post && keyOf(line) === keyOf(post));
+}
+
 /** Labels the route on which a message was lost. */
 function Loss({
   a,
@@ -177,12 +188,24 @@ function Message({
         />
       </At>
     );
-  // A short route has room for one message, so a slow one moves up to let a newer one pass.
-  const isOvertaken =
-    bend === 0 &&
-    props.messages.some(
-      (one) => one.fate === "flying" && one.from === from && one.to === to && one.id > id,
+  const newer = props.messages.filter(
+    (one) => one.fate === "flying" && one.from === from && one.to === to && one.id > id,
+  );
+  // The outer route has no room above it, so a slow message ducks under it in an envelope while a newer one passes.
+  if (
+    bend !== 0 &&
+    newer.some((one) => timeLeftOf(one, props.facts) < timeLeftOf(message, props.facts))
+  )
+    return (
+      <At x={x} y={top - size - 6}>
+        <g transform={`scale(${-direction} 1)`}>
+          <Emblem name="snail" x={22} size={20} />
+        </g>
+        <Envelope hue={hue} />
+      </At>
     );
+  // A short route has room for one message, so a slow one moves up to let a newer one pass.
+  const isOvertaken = bend === 0 && newer.length > 0;
   const lift = (isCrossing ? direction * (height / 2 + 1) : 0) + (isOvertaken ? height + 5 : 0);
   const isOuterBusy = props.messages.some(
     (one) => one.fate === "flying" && ![one.from, one.to].includes(phones[1]!.id),
@@ -289,10 +312,11 @@ function Losses(props: Props) {
 
 function Picture(all: Props) {
   const { isForChild, you } = useEnvironment();
-  const isInSight = ({ id, progress }: Traveler) =>
-    all.deciding === null ||
-    (1 - progress) * (all.facts.mail.find((one) => one.id === id)?.duration ?? 0) <= IN_SIGHT;
-  const messages = all.messages.filter((one) => you === null || (one.to === you && isInSight(one)));
+  const isInSight = (one: Traveler) =>
+    all.deciding === null || timeLeftOf(one, all.facts) <= IN_SIGHT;
+  const messages = all.messages
+    .filter((one) => you === null || (one.to === you && isInSight(one)))
+    .filter((one) => all.facts.isLab ?? !isRepeat(one, all.facts));
   const props = { ...all, messages };
   const { facts, height, deciding } = props;
   const { xOf, top, phone: width, size } = placesOf(props);

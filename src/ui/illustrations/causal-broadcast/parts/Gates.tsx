@@ -14,8 +14,8 @@ import {
 import { Balloon, hueFor } from "./Messages.tsx";
 
 /** Draws a barrier on a post, which swings up to let a message pass. */
-function Gate({ state }: { readonly state: "open" | "shut" | "unknown" }) {
-  const hue = ({ open: "good", shut: "warning", unknown: "gray" } as const)[state];
+function Gate({ isShut }: { readonly isShut: boolean }) {
+  const hue = isShut ? "warning" : "good";
   return (
     <>
       <rect
@@ -26,7 +26,7 @@ function Gate({ state }: { readonly state: "open" | "shut" | "unknown" }) {
         rx={2}
         style={{ fill: SCENERY.metal, stroke: EDGE }}
       />
-      <At rotate={state === "open" ? -62 : 0}>
+      <At rotate={isShut ? 0 : -62}>
         <path d="M0 0 H36" strokeWidth={8} style={{ stroke: color(hue) }} />
         <path
           d="M10 0 H34"
@@ -68,7 +68,7 @@ function Row({ check, own, xOf, isLarge }: RowProps) {
         y={isLarge ? 35 : 29}
         text={state}
         size={13}
-        hue={({ coming: "gray", held: "warning", delivered: "good" } as const)[state]}
+        hue={state === "held" ? "warning" : "good"}
       />
       {Object.entries(vector).map(([id, count], i) => {
         const isShut = failing.includes(id);
@@ -103,7 +103,7 @@ function Row({ check, own, xOf, isLarge }: RowProps) {
                   "Closed gate: this entry of the timestamp is too high for now"
                 }
               >
-                <Gate state={state === "coming" ? "unknown" : isShut ? "shut" : "open"} />
+                <Gate isShut={isShut} />
               </Explained>
             </At>
             {state === "delivered" && id === sender && (

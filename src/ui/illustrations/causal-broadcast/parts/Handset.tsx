@@ -20,9 +20,14 @@ import { Dinner } from "./Dinner.tsx";
 import { Balloon, entryWidth, hueFor, keyOf, Stamp } from "./Messages.tsx";
 import { Stickers, stickersOn } from "./Stickers.tsx";
 
-export function moodOf({ status, ticket, held, chat, dinner }: Phone): Mood {
+/** Returns whether the owner knows that their ticket is wrong. The answer that came too early doesn't tell them. */
+const regretsTicket = ({ ticket, chat }: Phone): boolean =>
+  ticket?.isRight === false && !chat.at(-1)?.isEarly;
+
+export function moodOf(phone: Phone): Mood {
+  const { status, ticket, held, chat, dinner } = phone;
   if (status !== "up") return "asleep";
-  if (ticket) return ticket.isRight ? "happy" : "sad";
+  if (ticket) return regretsTicket(phone) ? "sad" : "happy";
   if (dinner === "mix-up" || chat.some(({ isEarly }) => isEarly)) return "sad";
   if (held.length > 0) return "worried";
   return dinner && dinner !== "undecided" ? "happy" : "neutral";
@@ -40,13 +45,18 @@ function gapsOf({ vector, held, queued }: Phone) {
     );
 }
 
-/** Draws a ticket, which is red if it's for the wrong day. */
-function Ticket(props: NonNullable<Phone["ticket"]> & { readonly isLarge: boolean }) {
+/** Draws a ticket, which turns red once its owner learns that it's for the wrong day. */
+function Ticket(
+  props: NonNullable<Phone["ticket"]> & {
+    readonly isRegretted: boolean;
+    readonly isLarge: boolean;
+  },
+) {
   const { isForChild } = useEnvironment();
-  const { day, isRight, isLarge } = props;
+  const { day, isRight, isRegretted, isLarge } = props;
   const [x, y] = isLarge ? [68, 28] : [46, 19];
-  const hue = isRight ? "good" : "bad";
-  const note = isRight ? "Admit one" : isForChild ? "Wrong day!" : "$60 lost!";
+  const hue = isRight ? "good" : isRegretted ? "bad" : "gray";
+  const note = isRegretted ? (isForChild ? "Wrong day!" : "$60 lost!") : "Admit one";
   return (
     <>
       <path
@@ -279,7 +289,7 @@ export function Handset(props: HandsetProps) {
       )}
       {ticket && held.length === 0 ? (
         <At y={height - 0.55 * tray} rotate={-3}>
-          <Ticket {...ticket} isLarge={isLarge} />
+          <Ticket {...ticket} isRegretted={regretsTicket(phone)} isLarge={isLarge} />
         </At>
       ) : (
         hasTray && (
