@@ -57,3 +57,9 @@ test("Bob's first read finds the head dirty, and his second finds it clean", () 
     facts: { reads: [{ arrival: { id: "n1", isDirty: true } }, { arrival: { isDirty: false } }] },
   });
 });
+
+test("a returning server isn’t labeled as the tail until it has its copy", () => {
+  expect(figureOf(play(scenario, "4-middle.txt", 6.55), "airport")).toMatchObject({
+    facts: { boards: [{}, {}, { id: "n2", role: "joining" }] },
+  });
+});

@@ -113,7 +113,9 @@ function boardOf(id: NodeId, world: World, isLab: boolean): Board {
   return {
     id,
     role:
-      isLab && ["paused", "joining"].includes(state) ? state : roleIn(server?.chain ?? chain, id),
+      state === "joining" || (isLab && state === "paused")
+        ? state
+        : roleIn(server?.chain ?? chain, id),
     isDown: server === null,
     committed: committedIn(replica),
     sent: replica.sent

@@ -42,6 +42,10 @@ const TO_THE_TAIL = ["Ask the tail", "Send him to D"];
 
 /** A message that has come this far has as good as reached the learner's server. */
 const ARRIVING = 0.7;
+/** A server's next heartbeat is due this long after the master got its last one, in µs. */
+const HEARTBEAT_DUE = 900_000;
+/** A client starts to worry about a blocked request after this long, in µs. */
+const PATIENCE = 600_000;
 
 const isBetween = (a: string, b: string) => (one: Traveler) =>
   (one.from === a && one.to === b) || (one.from === b && one.to === a);
@@ -217,29 +221,46 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const flying = known.filter(({ fate }) => fate === "flying");
   // What the servers told each other before Bob's latest question is no part of its answer.
   const asked = known.findLastIndex(({ from, fate }) => from === "c2" && fate === "arrived");
-  const recent = known.filter(({ fate }, i) => fate !== "arrived" || i > asked);
+  // Once the plane has moved, the messages that led Bob to its old gate are out of date.
+  const isOutdated = last?.isRight === true && last.gate !== plane;
+  const recent = known.filter(
+    ({ fate, label }, i) =>
+      fate !== "arrived" || (i > asked && !(isOutdated && label.startsWith("v"))),
+  );
   const inReach = boards.filter(({ id }) => !isCut("c2", id)).map(({ id }) => id);
   const isSilent = ({ id, isDown }: Airport["boards"][number]) => isDown || isCut(id, MASTER);
   const members = boards.filter(({ id }) => chain.includes(id));
-  // The master never removes its last server.
+  const elapsed = time - facts.now;
+  const isMissed = ({ timeout }: Airport["boards"][number]) =>
+    timeout !== null && timeout.span - timeout.left + elapsed * timeout.rate >= HEARTBEAT_DUE;
+  // The master notices nothing until a heartbeat is missing, and it never removes its last server.
   const overdue = members.every(isSilent)
     ? undefined
-    : members.find((one) => isSilent(one) && one.timeout);
+    : members.find((one) => isSilent(one) && isMissed(one));
   const isLeaseEnding = (one: Airport["boards"][number]) =>
     isSilent(one) || (isLab && (nodeOf(MASTER)?.status !== "up" || isCut(MASTER, one.id)));
   /** Keeps a client from smiling about an earlier answer while they wait. The lab uses the canvas's moods. */
   const moodWhileWaiting = (id: string): Mood | undefined => {
-    if (isLab || !nodeOf(id)?.waitingSince) return undefined;
-    return deciding === null && (nodeOf(id)?.overdue || members.some(isSilent))
-      ? "worried"
-      : "neutral";
+    const since = nodeOf(id)?.waitingSince?.[0];
+    if (isLab || since === undefined) return undefined;
+    const isBlocked = members.some(isSilent) && time - since > PATIENCE;
+    return deciding === null && (nodeOf(id)?.overdue || isBlocked) ? "worried" : "neutral";
   };
-  const elapsed = time - facts.now;
+
   const isBobAway = deciding !== null && facts.directions.length > 0 && !nodeOf("c2")?.waitingSince;
   const remark =
     width > 500 && !isLab && !nodeOf("c2")?.waitingSince && remarkOf({ directions, plane });
   /** Whether the picture has room for longer labels. */
   const isRoomy = isLarge && !isLab;
+  const hasPartition =
+    hasStaff &&
+    !isLab &&
+    deciding === null &&
+    boards.length > 1 &&
+    inReach.length === 1 &&
+    inReach[0] === boards.at(-1)!.id &&
+    isCut(MASTER, boards.at(-1)!.id) &&
+    !last;
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
@@ -247,22 +268,15 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         d={`M0 ${floor} H${width} V${height - 12} q0 12 -12 12 H12 q-12 0 -12 -12 Z`}
         style={{ fill: SCENERY.stone }}
       />
-      {hasStaff &&
-        !isLab &&
-        deciding === null &&
-        boards.length > 1 &&
-        inReach.length === 1 &&
-        inReach[0] === boards.at(-1)!.id &&
-        isCut(MASTER, boards.at(-1)!.id) &&
-        !last && (
-          <Partition
-            right={row.right - (isLarge ? 1.31 : 1.23) * board}
-            left={(alice[0] + bob[0]) / 2 + 0.14 * person}
-            top={row.top - 10}
-            turn={bottom + (isLarge ? 26 : 14)}
-            bottom={height}
-          />
-        )}
+      {hasPartition && (
+        <Partition
+          right={row.right - (isLarge ? 1.31 : 1.23) * board}
+          left={(alice[0] + bob[0]) / 2 + 0.14 * person}
+          top={row.top - 10}
+          turn={bottom + (isLarge ? 36 : 23)}
+          bottom={height}
+        />
+      )}
       {gates.map((gate) => (
         <At key={gate} x={gateAt(gate)} y={hall.top}>
           <Clickable
@@ -352,7 +366,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
                 id === one.id &&
                 label === "heartbeat" &&
                 you === null &&
-                (isLab || chain.includes(id)) &&
+                (isLab || (chain.includes(id) && members.some(isSilent))) &&
                 (isLab || !actionOn({ type: "link", from: MASTER, to: id })),
             );
             return (
@@ -491,7 +505,11 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           const hasRoom =
             isLarge && skipped === 0 && own.every(({ label }) => label.length <= MAX_LABEL);
           const [inset, y, bend] =
-            skipped > 0 ? [0.35 * board, bottom, isLarge ? -34 : -16] : [board / 2, middle, 0];
+            skipped > 0
+              ? isLarge
+                ? [0.35 * board, bottom, -34]
+                : [0.46 * board, bottom + 4, -12]
+              : [board / 2, middle, 0];
           const ends = {
             from: [xOf(a) + inset, y] as Point,
             to: [xOf(b) - inset, y] as Point,
@@ -553,9 +571,11 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         const [x, y] = client === "c1" ? alice : bob;
         // From a gate, Bob's wire rises through the gap on its left.
         const riser = client === "c2" && last ? gateAt(last.gate) - pitch / 2 : x;
-        const message = known.findLast(
-          (one) => (one.from === client || one.to === client) && one.fate !== "lost",
-        );
+        const latest = known.findLast((one) => one.from === client || one.to === client);
+        const isOver =
+          latest?.fate === "lost" ||
+          (isOutdated && latest?.fate === "arrived" && latest.to === "c2");
+        const message = isOver ? undefined : latest;
         const server = message && (message.from === client ? message.to : message.from);
         const wired = boards.filter(
           ({ id }) => id === server || (isLab && isCutEitherWay(client, id)),
@@ -601,7 +621,14 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
               message={message}
               from={[riser, foot]}
               to={portOf(server)}
-              elbow={elbow}
+
+              // Alice's wire stays on her side of a partition.
+              elbow={
+                hasPartition && client === "c1" && portOf(server)[0] !== riser
+                  ? bottom + (isLarge ? 13 : 10)
+                  : elbow
+              }
+              isAtGate={riser !== x}
               hasLabel={hasLabel}
             />
           );
@@ -683,7 +710,8 @@ export default {
   ],
   describe: ({ facts: { boards, chain, plane }, deciding }) =>
     [
-      `The chain is ${chain.join(", ")}.`,
+      // A server that was cut off doesn't know that the master removed it.
+      deciding === null || chain.includes(deciding) ? `The chain is ${chain.join(", ")}.` : "",
       ...boards
         .filter(({ id }) => deciding === null || id === deciding)
         .map(

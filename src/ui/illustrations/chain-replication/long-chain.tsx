@@ -22,6 +22,8 @@ const COLUMNS = 5;
 
 const isWrite = ({ label, to }: Traveler) => to !== "c2" && /^(write gate|gate =|done)/.test(label);
 const isRead = ({ from, to }: Traveler) => from === "c2" || to === "c2";
+/** Returns how far along its link a message in flight is drawn, so that it stays clear of both ends. */
+const shareOf = ({ progress }: Traveler) => 0.25 + 0.55 * progress;
 const hasArrived = ({ fate }: Traveler) => fate === "arrived";
 
 function Picture({ facts: boards, width, height, messages }: PictureProps<readonly Board[]>) {
@@ -69,6 +71,16 @@ function Picture({ facts: boards, width, height, messages }: PictureProps<readon
           </At>
         </g>
       ))}
+      {messages
+        .filter(({ label, fate }) => fate === "flying" && label.startsWith("ack"))
+        .map((ack) => {
+          const { from, to } = endsOf(ack.from, ack.to);
+          return (
+            <At key={ack.id} {...(from[1] === to[1] ? { y: 18 } : { x: -20 })}>
+              <Arrow from={from} to={to} hue="good" width={3} progress={shareOf(ack)} />
+            </At>
+          );
+        })}
       {trips.map(({ client, hops, hue, bend }) => {
         const [x, y] = clients[client]!;
         const count = hops.filter(hasArrived).length;
@@ -98,7 +110,7 @@ function Picture({ facts: boards, width, height, messages }: PictureProps<readon
               const [left, top] = along(
                 ends.from,
                 ends.to,
-                hasArrived(hop) ? 0.5 : hop.progress,
+                hasArrived(hop) ? 0.5 : shareOf(hop),
                 bend,
               );
               const lift = ends.from[1] === ends.to[1] ? -20 : 0;
@@ -110,7 +122,7 @@ function Picture({ facts: boards, width, height, messages }: PictureProps<readon
                     hue={hue}
                     width={4}
                     gap={2}
-                    progress={hasArrived(hop) ? 1 : hop.progress}
+                    progress={hasArrived(hop) ? 1 : shareOf(hop)}
                   />
                   {hasArrived(hop) ? (
                     <Explained as="Hop count: each message adds one network delay">
@@ -123,7 +135,11 @@ function Picture({ facts: boards, width, height, messages }: PictureProps<readon
                       />
                     </Explained>
                   ) : (
-                    <Envelope x={left + (lift === 0 ? 24 : 0)} y={top + lift} hue={hue} />
+                    <Envelope
+                      x={left + (lift === 0 && client === "c1" ? 21 : 0)}
+                      y={top + lift}
+                      hue={hue}
+                    />
                   )}
                 </g>
               );

@@ -18,10 +18,11 @@ interface CallProps {
   readonly to: Point;
   readonly elbow: number;
   readonly hasLabel: boolean;
+  readonly isAtGate: boolean;
 }
 
 /** Draws a client's latest message on one wire that points at its recipient. A gate number keeps its color. */
-export function Call({ client, message, from, to, elbow, hasLabel }: CallProps) {
+export function Call({ client, message, from, to, elbow, hasLabel, isAtGate }: CallProps) {
   const { actionOn, isCutEitherWay } = useEnvironment();
   const { label, fate } = message;
   const isRequest = message.from === client;
@@ -29,8 +30,8 @@ export function Call({ client, message, from, to, elbow, hasLabel }: CallProps) 
   const value = /^\d+$/.test(label) ? label : undefined;
   const hue = value === undefined ? "blue" : hueOf(value);
   const [tail, tip] = isRequest ? [from, to] : [to, from];
-  // Alice's straight wire has no gates beside it, so a message can use its whole length.
-  const start: Point = client === "c1" && from[0] === to[0] ? from : [from[0], elbow];
+  // A message can use the whole length of a straight wire that has no gates beside it.
+  const start: Point = !isAtGate && from[0] === to[0] ? from : [from[0], elbow];
   const end: Point = from[0] === to[0] ? to : [to[0], elbow];
   const [x, y] = along(start, end, 0.5);
   const isCut = isCutEitherWay(client, server);
