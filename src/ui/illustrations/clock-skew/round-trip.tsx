@@ -47,6 +47,7 @@ function Picture(props: Props) {
   const [server, replica, board] = [0.18 * height, 0.56 * height, 0.76 * height];
   const [left, right] = [0.26 * width, 0.92 * width];
   const middle = (left + right) / 2;
+  const back = (time - answered) / (received - answered);
   const parties = [
     { name: "Time server", emblem: "alarm-clock", y: server },
     { name: "Replica n1", emblem: "convenience-store", y: replica },
@@ -89,7 +90,7 @@ function Picture(props: Props) {
           <Arrow
             from={[middle, server]}
             to={[right, replica]}
-            progress={Math.min(1, (time - answered) / (received - answered))}
+            progress={back}
             hue="purple"
             width={4}
           />
@@ -101,6 +102,24 @@ function Picture(props: Props) {
             size={size + 3}
           />
         </>
+      )}
+      {time < received && (
+        <Text
+          x={width / 2}
+          y={(board + height) / 2}
+          text={`true time: ${readout(time)}`}
+          size={isWide ? 28 : 19}
+        />
+      )}
+      {time > answered && time < received && (
+        <Chip
+          x={middle + back * (right - middle)}
+          y={server + back * (replica - server) + size}
+          text={readout(answered)}
+          hue="purple"
+          look="solid"
+          size={size}
+        />
       )}
       {time >= received && (
         <>

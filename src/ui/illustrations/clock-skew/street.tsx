@@ -19,6 +19,7 @@ import {
   type Point,
 } from "../kit/index.ts";
 import { Counter, Drift, Stamps, Times, Undecided } from "./parts/Boards.tsx";
+import { isFireSale, isGone, isTypo, typoReadBy } from "./parts/reactions.ts";
 import { heightOf, readingOf, readout, Shop, SHOP, stacked, Trash } from "./parts/Shop.tsx";
 import { Shopper } from "./parts/Shopper.tsx";
 import { useStoryTime } from "./parts/use-story-time.ts";
@@ -29,12 +30,6 @@ const BOARDS = { stamps: Stamps, drift: Drift, counter: Counter, times: Times };
 const TOP = 9;
 /** How wrong an exercise can make a clock, in simulated µs. */
 const OFFSETS = Array.from({ length: 61 }, (_, i) => (i - 30) * 100_000);
-
-const isTypo = (value: string | undefined): boolean => value === "$5" || value === "$50";
-
-/** Returns whether the typo has beaten its correction. */
-const isFireSale = ({ shops }: Street): boolean =>
-  shops.some(({ price, discarded }) => discarded?.lostBy && isTypo(price?.value));
 
 function placesOf({ facts, width, height }: Props) {
   const isStrip = height < 250;
@@ -58,8 +53,15 @@ interface ClientProps extends Props {
 }
 
 /** Draws a client. Only one who is alone takes clicks, because the other exercises are about the shops. */
-function Client({ id, at, size, isLost, facts, deciding }: ClientProps) {
-  const mood = isLost ? "sad" : isFireSale(facts) ? "worried" : undefined;
+function Client({ id, at, size, isLost, ...props }: ClientProps) {
+  const { facts, deciding } = props;
+  const { nodeOf, isForChild } = useEnvironment();
+  const isAlarmed = isFireSale(props) || (!isForChild && typoReadBy(id, props) !== null);
+  // The canvas's mood would give away a loss that the client can't see yet.
+  const isUnsure =
+    Boolean(nodeOf(id)?.waitingSince) ||
+    facts.shops.some(({ discarded }) => discarded?.lostBy === id);
+  const mood = isLost ? "sad" : isAlarmed ? "worried" : isUnsure ? "neutral" : undefined;
   const person = <Person id={id} size={size} mood={deciding === null ? mood : "neutral"} />;
   return (
     <At x={at[0]} y={at[1]}>
@@ -92,8 +94,11 @@ function Sidewalk(props: Props) {
   const isAlone = facts.clients.length === 1;
   return facts.clients.map((id, i) => {
     const x = width / 2 + (isAlone ? 0 : (2 * i - 1) * (isSmall ? 44 : 64));
-    const isMisled =
-      !nodeOf(id)?.waitingSince && facts.shops.some(({ discarded }) => discarded?.lostBy === id);
+    const doomed = nodeOf(id)?.waitingSince
+      ? null
+      : facts.shops.find(({ discarded }) => discarded?.lostBy === id)?.discarded;
+    const isMisled = doomed ? isGone(doomed.value, id, props) : false;
+    const typo = isForChild ? null : typoReadBy(id, props);
     const bubble = { x, y: y - size / 2 - 2, size: isSmall ? 13 : 14, max: 100 };
     const canSpeak = deciding === null && (!isSmall || isAlone);
     const isActive =
@@ -118,7 +123,7 @@ function Sidewalk(props: Props) {
                 a={id}
                 b={shop.id}
                 from={[x + (outward * size) / 2, y + size / 3]}
-                to={[xs[side]! + outward * (isSmall ? 4 : 10), ground + 6]}
+                to={[xs[side]! + outward * (isSmall ? 0 : 10), ground + 6]}
                 messages={messages.map((one) =>
                   isSmall ? { ...one, label: one.label.replace("Write ", "") } : one,
                 )}
@@ -145,8 +150,10 @@ function Sidewalk(props: Props) {
               text={isForChild ? "But Fox\nsaid okay!" : "But it said\n“Saved”!"}
               hue="warning"
             />
+          ) : typo ? (
+            <Bubble {...bubble} text={`Only ${typo}?!`} hue="warning" />
           ) : (
-            isActive && <Speech id={id} {...bubble} />
+            isActive && !doomed && <Speech id={id} {...bubble} />
           ))}
       </g>
     );
@@ -249,9 +256,13 @@ function Board({ height, ...props }: Props) {
   const { facts, width, time, messages, deciding } = props;
   const area = { facts: { ...facts, writes: facts.writes.slice(-2) }, width, height, time };
   const Topic = deciding === null ? BOARDS[facts.topic] : Counter;
-  if (deciding === null || facts.topic !== "times") return <Topic {...area} />;
-  const { memory } = facts.shops.find(({ id }) => id === deciding) ?? {};
-  const next = messages.find(({ to, fate }) => to === deciding && fate === "flying");
+  // Until a new write arrives, the last one's times would disagree with the shop's clock.
+  const isDecided =
+    deciding === null &&
+    messages.some(({ label, fate }) => label.startsWith("Write") && fate === "arrived");
+  if (isDecided || facts.topic !== "times") return <Topic {...area} />;
+  const { id, memory } = facts.shops[1]!;
+  const next = messages.find(({ to, fate }) => to === id && fate === "flying");
   const texts = [readout(time), memory ?? "nothing", next?.label.split(" · ")[1] ?? "no stamp"];
   return <Undecided texts={texts} width={width} height={height} />;
 }
@@ -309,13 +320,15 @@ function Picture(props: Props) {
   const isWide = width >= 500;
   const strip = { x: 2 * half + 16, width: width - 4 * half - 110 };
   const loser = facts.writes.find(
-    ({ value }) =>
-      !isTypo(value) && facts.shops.some(({ discarded }) => discarded?.value === value),
+    ({ value, client }) =>
+      !isTypo(value) &&
+      isGone(value, client, props) &&
+      facts.shops.some(({ discarded }) => discarded?.value === value),
   );
   const aside = isWide ? width - 2 * half - 50 : width / 2;
   // The shopper stands where the trash can isn't needed.
   const shopperSide =
-    isFireSale(facts) &&
+    isFireSale(props) &&
     !isSmall &&
     !isForChild &&
     facts.shops.every(({ price }) => isTypo(price?.value))
@@ -364,7 +377,7 @@ function Picture(props: Props) {
             </At>
           )}
           {hasSidewalk && shop.discarded && deciding === null && side !== shopperSide && (
-            <At x={xs[side]! + (2 * side - 1) * (isSmall ? 33 : 64)} y={curb - 7}>
+            <At x={xs[side]! + (2 * side - 1) * (isSmall ? 46 : 64)} y={curb - 7}>
               <Trash discarded={shop.discarded} isSmall={isSmall} />
             </At>
           )}

@@ -261,7 +261,7 @@ function Sources({ times, width, height }: SourcesProps) {
   ));
 }
 
-/** Shows the three times while the learner is choosing among them. */
+/** Shows the three times before one of them is chosen. */
 export function Undecided({
   texts,
   width,
