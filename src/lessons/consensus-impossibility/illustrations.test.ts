@@ -78,3 +78,23 @@ test("the role-play has Bob’s view, and the final challenge has a blizzard", (
     facts: { blizzard: { at: 2_500_000 } },
   });
 });
+
+test.each([
+  [1.15, [null, null, null]],
+  [1.18, [null, "n1", "n1"]],
+  [1.29, [null, null, "n1"]],
+])("at %d s, the hikers name only the late texts that have arrived", (seconds, stragglers) => {
+  const hikers = stragglers.map((straggler) => ({ straggler }));
+  expect(figure("mountain", "3-first-round", seconds)).toMatchObject({ facts: { hikers } });
+});
+
+test("the first scene doesn’t mention the fallback", () => {
+  expect(figure("quiet-mountain", "4-bob-decides-early", 1.26)).toMatchObject({
+    facts: { hikers: [{ reason: null }, {}, { reason: null }] },
+  });
+});
+
+test("no rule is marked until Bob has heard from Carol", () => {
+  expect(JSON.stringify(figure("rulebook", "2-crashed", 1.15))).not.toContain("current");
+  expect(JSON.stringify(figure("rulebook", "2-crashed", 1.23))).toContain("current");
+});

@@ -102,7 +102,7 @@ const rulesFigure = (id: string, isMarked: boolean) =>
     const peer = isMarked ? peers.getContext(peers.all(world)[1]!) : null;
     const mark = (i: number) => void (cards[i] = { ...cards[i], state: "current" });
     if (peer?.step === "decided") mark(0);
-    if (peer?.step === "proposing")
+    if (peer?.step === "proposing" && Object.keys(heard(peer)).length >= peer.n - peer.f)
       mark(Math.max(0, 2 - Object.values(heard(peer)).filter((value) => value !== null).length));
     return { type: "cards", title: "How many proposals name a place?", rows: [{ cards }] };
   });

@@ -18,6 +18,8 @@ export interface Hiker extends Pick<Durable, "step" | "round" | "value" | "propo
   readonly id: NodeId;
   /** The values that it has for the current step, including its own. */
   readonly heard: Readonly<Record<NodeId, Proposed>>;
+  /** A hiker whose text for the previous step arrived too late to count. */
+  readonly straggler: NodeId | null;
   readonly hasFlipped: boolean;
   readonly reason: Round["reasons"][NodeId] | null;
   /** Whether it has decided in the latest instance of consensus, and not just in an earlier one. */
@@ -53,6 +55,13 @@ const BLIZZARD = 2.5 * SECOND;
 const instanceIn = (world: World): number =>
   Math.max(1, ...peers.all(world).map((node) => peers.contextOrDisk(node).instance ?? 0));
 
+function stragglerOf(id: NodeId, step: Hiker["step"], round: number, rounds: readonly Round[]) {
+  if (step !== "voting" && step !== "proposing") return null;
+  const [previous, missed] = step === "voting" ? [round - 1, "Proposal"] : [round, "Vote"];
+  const late = rounds.find((one) => one.round === previous)?.late;
+  return late?.find(({ to, type }) => to === id && type === missed)?.from ?? null;
+}
+
 function mountainIn(rounds: readonly Round[], world: World): Illustration<Mountain> {
   const latest = instanceIn(world);
   const hikers = peers
@@ -77,6 +86,7 @@ function mountainIn(rounds: readonly Round[], world: World): Illustration<Mounta
         value: own,
         proposal,
         hasFlipped,
+        straggler: stragglerOf(id, step, round, rounds),
         reason: rounds.find((one) => one.round === round)?.reasons[id] ?? null,
         hasArrived: step === "decided" && instance === latest,
         heard: !peer ? {} : step === "idle" ? { [id]: own } : heard(peer),
@@ -101,10 +111,14 @@ function mountainIn(rounds: readonly Round[], world: World): Illustration<Mounta
 
 export const mountain = roundsFigure("mountain", mountainIn);
 
-/** Leaves out the scheduler and the signpost, for the steps that come before them. */
+/** Leaves out the scheduler and the fallback, for the steps that come before them. */
 export const quietMountain = roundsFigure("quiet-mountain", (rounds, world) => {
   const picture = mountainIn(rounds, world);
-  return { ...picture, facts: { ...picture.facts, isHostile: false, delayed: [], fallback: null } };
+  const hikers = picture.facts.hikers.map((hiker) => ({ ...hiker, reason: null }));
+  return {
+    ...picture,
+    facts: { ...picture.facts, hikers, isHostile: false, delayed: [], fallback: null },
+  };
 });
 
 /** Has the signpost, but doesn't blame the scheduler for a paused phone. */

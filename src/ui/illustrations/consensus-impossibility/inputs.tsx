@@ -14,9 +14,11 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { Backdrop } from "./parts/Backdrop.tsx";
+import { cueAt, LAST_CUE } from "./parts/cues.ts";
 import { Bridge, Cabin, hueFor, nameOf, Token } from "./parts/Places.tsx";
 
-function Picture({ facts: { ids, isMasked }, width, height }: PictureProps<Inputs>) {
+function Picture({ facts: { ids, isMasked }, width, height, time }: PictureProps<Inputs>) {
+  const cue = cueAt(time);
   const room = width / (ids.length + 1);
   const middle = ids.length >> 1;
   const row = Math.min((0.4 * height) / ids.length, 0.42 * room);
@@ -26,14 +28,18 @@ function Picture({ facts: { ids, isMasked }, width, height }: PictureProps<Input
   return (
     <g>
       <Backdrop width={width} height={height} horizon={0.3 * height} />
-      <Panel
-        x={middle * room}
-        y={8}
-        width={2 * room}
-        height={0.84 * height}
-        hue={isMasked ? "bad" : "warning"}
-      />
+      {cue >= LAST_CUE && (
+        <Panel
+          x={middle * room}
+          y={8}
+          width={2 * room}
+          height={0.84 * height}
+          hue={isMasked ? "bad" : "warning"}
+        />
+      )}
       {Array.from({ length: ids.length + 1 }, (_, ones) => {
+        // The two unanimous starts come first, because validity fixes their decisions.
+        if (cue < (ones === 0 ? 0 : ones === ids.length ? 1 : ones + 1)) return null;
         const decision = ones > middle ? 1 : 0;
         const isAtFlip = ones === middle || ones === middle + 1;
         return (
@@ -49,7 +55,7 @@ function Picture({ facts: { ids, isMasked }, width, height }: PictureProps<Input
                     size={0.66 * row}
                     mood={isDead ? "asleep" : "neutral"}
                   />
-                  {i === ones - 1 && !isMasked && (
+                  {i === ones - 1 && cue >= ones && !isMasked && (
                     <Explained as="Ring: the one input that differs from the column to its left">
                       <circle
                         cx={row / 2}
@@ -83,31 +89,33 @@ function Picture({ facts: { ids, isMasked }, width, height }: PictureProps<Input
           </At>
         );
       })}
-      {/* On a phone, the sign is wider than the gap between the panels, so it needs a plate. */}
-      <Sign
-        x={(middle + 1) * room}
-        y={top + (middle + 0.5) * row}
-        text={isMasked ? "=" : "≠"}
-        size={width > 500 ? 1.6 * size : 16}
-      />
-      <Text
-        x={(middle + 1) * room}
-        y={ground - 0.15 * room}
-        text="≠"
-        size={1.6 * size}
-        hue={isMasked ? "bad" : undefined}
-      />
-      <Chip
-        x={width / 2}
-        y={0.93 * height}
-        text={
-          isMasked
-            ? "Same view, different decisions? Impossible!"
-            : `Changing only ${ids[middle]}’s input flips the decision.`
-        }
-        hue={isMasked ? "bad" : "warning"}
-        size={size}
-      />
+      <At opacity={cue >= LAST_CUE ? 1 : 0}>
+        {/* On a phone, the sign is wider than the gap between the panels, so it needs a plate. */}
+        <Sign
+          x={(middle + 1) * room}
+          y={top + (middle + 0.5) * row}
+          text={isMasked ? "=" : "≠"}
+          size={width > 500 ? 1.6 * size : 16}
+        />
+        <Text
+          x={(middle + 1) * room}
+          y={ground - 0.15 * room}
+          text="≠"
+          size={1.6 * size}
+          hue={isMasked ? "bad" : undefined}
+        />
+        <Chip
+          x={width / 2}
+          y={0.93 * height}
+          text={
+            isMasked
+              ? "Same view, different decisions? Impossible!"
+              : `Changing only ${ids[middle]}’s input flips the decision.`
+          }
+          hue={isMasked ? "bad" : "warning"}
+          size={size}
+        />
+      </At>
     </g>
   );
 }

@@ -2,12 +2,10 @@
 import type { Hiker, Mountain } from "../../../protocols/consensus-impossibility/mountain.ts";
 import {
   along,
-  Arrow,
   At,
   Bubble,
   Chip,
   Clickable,
-  color,
   Emblem,
   Explained,
   Link,
@@ -26,93 +24,13 @@ import {
 import { Backdrop } from "./parts/Backdrop.tsx";
 import { Blizzard } from "./parts/Blizzard.tsx";
 import { Count } from "./parts/Count.tsx";
+import { layoutFor, WIDE, type Layout } from "./parts/layout.ts";
 import { Phone, phoneSize } from "./parts/Phone.tsx";
-import {
-  Bridge,
-  Cabin,
-  Coin,
-  hueFor,
-  Imp,
-  nameOf,
-  Pine,
-  Tent,
-  Token,
-  valueOf,
-} from "./parts/Places.tsx";
+import { Bridge, Cabin, Coin, hueFor, Imp, nameOf, Pine, Tent } from "./parts/Places.tsx";
 import { doCoinsMatch, remarkOn } from "./parts/remarks.ts";
 import { SNOW, Snowman } from "./parts/Snowman.tsx";
+import { Deliveries, Texts } from "./parts/Texts.tsx";
 
-interface Layout {
-  readonly hikers: readonly Point[];
-  /** A strip has room for only the second hiker's phone. */
-  readonly phones: readonly (Point | null)[];
-  readonly imp: Point;
-  readonly horizon: number;
-  readonly person: number;
-  readonly row: number;
-  readonly props: number;
-}
-
-const WIDE: Layout = {
-  hikers: [
-    [360, 84],
-    [554, 346],
-    [166, 346],
-  ],
-  phones: [
-    [472, 76],
-    [660, 350],
-    [60, 350],
-  ],
-  imp: [360, 236],
-  horizon: 140,
-  person: 76,
-  row: 29,
-  props: 1,
-};
-const NARROW: Layout = {
-  hikers: [
-    [164, 52],
-    [256, 262],
-    [114, 262],
-  ],
-  phones: [
-    [240, 58],
-    [328, 268],
-    [42, 268],
-  ],
-  imp: [180, 202],
-  horizon: 100,
-  person: 44,
-  row: 20,
-  props: 0.55,
-};
-const STRIP: Layout = {
-  hikers: [
-    [335, 116],
-    [490, 116],
-    [180, 116],
-  ],
-  phones: [null, [566, 96], null],
-  imp: [335, 36],
-  horizon: 110,
-  person: 60,
-  row: 24,
-  props: 0.7,
-};
-const NARROW_STRIP: Layout = {
-  hikers: [
-    [142, 112],
-    [248, 112],
-    [40, 112],
-  ],
-  phones: [null, [322, 120], null],
-  imp: [180, 36],
-  horizon: 46,
-  person: 40,
-  row: 17,
-  props: 0.4,
-};
 /** From this round on, a hiker who hasn't decided looks worried. */
 const LONG = 4;
 /** The snow starts after the first of these rounds, and it has buried the hikers by the second. */
@@ -196,7 +114,7 @@ function Landscape({
         const arrivals = facts.hikers.filter(
           ({ hasArrived, value }) => deciding === null && hasArrived && value === bit,
         );
-        const isAgreed = arrivals.length > 0 && facts.decisions.length === 1;
+        const isAgreed = arrivals.length > 1 && decisions.length === 1;
         return (
           <At key={bit} x={bit === 1 ? 80 * props : width - 80 * props} y={horizon}>
             <At scale={props}>
@@ -206,7 +124,9 @@ function Landscape({
               </At>
             </At>
             <Text y={18} text={nameOf(bit)} hue={hueFor(bit)} size={props < 1 ? 13 : 16} />
-            {arrivals.length > 0 && !isAgreed && <Mark kind="alert" y={-92 * props} size={30} />}
+            {arrivals.length > 0 && decisions.length > 1 && (
+              <Mark kind="alert" y={-92 * props} size={30} />
+            )}
           </At>
         );
       })}
@@ -231,108 +151,6 @@ function wordsOf({ step, value, proposal, hasFlipped, reason }: Hiker) {
     text: `${step === "decided" ? "decided" : hasFlipped ? "flipped" : "votes"} ${nameOf(value)}`,
     hue: hueFor(value),
   };
-}
-
-/** Draws the texts in flight. The scheduler reaches out to each one that it's delaying. */
-function Texts({
-  facts,
-  messages,
-  deciding,
-  layout,
-  places,
-}: PictureProps<Mountain> & { readonly layout: Layout; readonly places: readonly Point[] }) {
-  const { nodeOf } = useEnvironment();
-  const placeOf = (id: string) => places[facts.hikers.findIndex((one) => one.id === id)];
-  const flying = messages.filter(
-    ({ fate, label }) => fate === "flying" && deciding === null && !label.startsWith("decided"),
-  );
-  // Hikers who stand together at a meeting place share one link.
-  const targetOf = (id: string): string => {
-    const hiker = facts.hikers.find((one) => one.id === id);
-    return hiker && !layout.hikers.includes(placeOf(id)!) ? nameOf(hiker.value) : id;
-  };
-  // Only the oldest text on each link is drawn, so that a delayed one stays in sight.
-  return [
-    ...new Map(flying.toReversed().map((one) => [one.from + targetOf(one.to), one])).values(),
-  ].map((message) => {
-    const [from, to] = [placeOf(message.from), placeOf(message.to)];
-    if (!from || !to || Math.hypot(to[0] - from[0], to[1] - from[1]) < 2.3 * layout.person)
-      return null;
-    // A text to a hiker who has left matters only if the group has split.
-    if (!layout.hikers.includes(to) && facts.decisions.length < 2) return null;
-    if (facts.decisions.length > 0 && nodeOf(message.to)?.status === "paused") return null;
-    const type = message.label.startsWith("vote") ? "Vote" : "Proposal";
-    const isHeld = facts.delayed.some(
-      (one) => one.from === message.from && one.to === message.to && one.type === type,
-    );
-    // A coin has the stage to itself for a moment.
-    const hasFlipped = facts.hikers.some((one) => one.id === message.from && one.hasFlipped);
-    if (hasFlipped && type === "Vote" && !isHeld && message.progress < 0.4) return null;
-    const [bend, size] = [20 * layout.props, 1.1 * layout.row];
-    const [x, y] = along(from, to, 0.32 + 0.34 * message.progress, bend);
-    const value = valueOf(message);
-    return (
-      <g key={message.id}>
-        <Arrow
-          from={from}
-          to={to}
-          bend={bend}
-          gap={(layout.hikers.includes(to) ? 0.7 : 1.5) * layout.person}
-          hue={hueFor(value)}
-          width={1.6}
-          isDashed
-        />
-        {isHeld && (
-          <g style={{ stroke: color("orange") }}>
-            <path
-              d={`M${layout.imp[0]} ${layout.imp[1] + 18 * layout.props} Q${(x + layout.imp[0]) / 2} ${y + 30 * layout.props} ${x} ${y}`}
-              strokeWidth={7 * layout.props}
-              fill="none"
-            />
-            <circle cx={x} cy={y} r={0.7 * size} style={{ fill: color("orange") }} />
-          </g>
-        )}
-        {facts.decisions.length > 1 && (
-          <Explained
-            as="Snail: this text is slow, but it’s still on its way"
-            forChild="Snail: a slow letter"
-          >
-            <g transform={`translate(${x} ${y + 0.9 * size}) scale(${to[0] > from[0] ? -1 : 1} 1)`}>
-              <Emblem name="snail" x={-0.25 * size} size={1.3 * size} />
-            </g>
-          </Explained>
-        )}
-        <Token x={x} y={y} value={value} size={size} isProposal={type === "Proposal"} />
-      </g>
-    );
-  });
-}
-
-/** Draws a solid arrow for each text that a hiker has counted in this step. */
-function Deliveries({
-  facts: { hikers },
-  messages,
-  deciding,
-  layout,
-}: PictureProps<Mountain> & { readonly layout: Layout }) {
-  const bend = 20 * layout.props;
-  return hikers.flatMap(({ id, heard, step }, i) =>
-    hikers.map((sender, k) => {
-      const value = heard[sender.id];
-      const isBusy =
-        deciding === null &&
-        messages.some(({ from, to, fate }) => from === sender.id && to === id && fate === "flying");
-      if (i === k || value === undefined || isBusy || (deciding ?? id) !== id) return null;
-      const [from, to] = [layout.hikers[k]!, layout.hikers[i]!];
-      const [x, y] = along(from, to, 0.6, bend);
-      return (
-        <g key={sender.id + id}>
-          <Arrow {...{ from, to, bend }} gap={0.85 * layout.person} hue={hueFor(value)} />
-          <Token {...{ x, y, value }} size={1.1 * layout.row} isProposal={step === "proposing"} />
-        </g>
-      );
-    }),
-  );
 }
 
 interface FootprintsProps {
@@ -383,7 +201,7 @@ function Picture(given: PictureProps<Mountain>) {
   const picture = { ...given, deciding: given.deciding ?? given.facts.viewer ?? null };
   const { facts, width, height, deciding } = picture;
   const { nodeOf, you, isLab, actionOn } = useEnvironment();
-  const layout = height > 300 ? (width > 500 ? WIDE : NARROW) : width > 500 ? STRIP : NARROW_STRIP;
+  const layout = layoutFor(width, height);
   const { person, phones, imp, props } = layout;
   const hasWalked = ({ hasArrived }: Hiker): boolean =>
     hasArrived && deciding === null && height > 300 && !isLab;
@@ -503,6 +321,7 @@ function Picture(given: PictureProps<Mountain>) {
                   senders={facts.hikers.map((one) => one.id)}
                   row={layout.row}
                   isHidden={isHidden}
+                  time={you === null ? picture.time : undefined}
                 />
                 {layout === WIDE &&
                   !isHidden &&
@@ -570,7 +389,7 @@ export default {
   ],
   describe: ({ facts, deciding }) =>
     facts.hikers
-      .filter(({ id }) => deciding === null || id === deciding)
+      .filter(({ id }) => id === (deciding ?? facts.viewer ?? id))
       .map((hiker) => `${hiker.id}: ${wordsOf(hiker).text}.`)
       .join(" ") || "Three hikers have to agree.",
   Picture,

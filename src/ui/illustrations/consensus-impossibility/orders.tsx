@@ -1,10 +1,12 @@
 /** The second half of the proof, as a what-if: two texts arrive in either order, and the hikers can't tell which. */
 import type { Orders } from "../../../protocols/consensus-impossibility/valence.ts";
 import {
+  along,
   Arrow,
   At,
   Chip,
   EDGE,
+  Emblem,
   Envelope,
   Explained,
   Head,
@@ -18,6 +20,7 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { Backdrop } from "./parts/Backdrop.tsx";
+import { cueAt, LAST_CUE } from "./parts/cues.ts";
 import { Bridge, Cabin, hueFor, nameOf } from "./parts/Places.tsx";
 
 /** Each sender's text keeps its color throughout the proof. */
@@ -52,47 +55,85 @@ function Place({
 }
 
 /** Draws three orders of arrival, in which the first hiker's text comes later and later. */
-function Pivot({ facts: { ids }, width, height }: PictureProps<Orders>) {
+function Pivot({ facts: { ids }, width, height, time }: PictureProps<Orders>) {
+  const cue = cueAt(time);
   const [scale, font] = width > 500 ? [1, 16] : [0.58, 13];
   const pitch = 0.255 * height;
   const xOf = (k: number) => width * (0.14 + 0.2 * k);
   return (
     <>
-      <Panel x={12} y={0.1 * height + pitch} width={width - 24} height={2 * pitch} hue="warning" />
+      {cue >= LAST_CUE && (
+        <Panel
+          x={12}
+          y={0.1 * height + pitch}
+          width={width - 24}
+          height={2 * pitch}
+          hue="warning"
+        />
+      )}
       {["First", "Second", "Third"].map((text, k) => (
         <Chip key={text} x={xOf(k)} y={0.065 * height} text={text} size={font} />
       ))}
-      {([0, 2] as const).map((sender) => (
-        <Arrow
-          key={sender}
-          from={[xOf(ROWS[1].indexOf(sender)), 0.1 * height + 1.5 * pitch - 6]}
-          to={[xOf(ROWS[2].indexOf(sender)), 0.1 * height + 2.5 * pitch - 6]}
-          gap={62 * scale}
-          hue={HUES[sender]}
-          width={5 * scale}
-        />
-      ))}
-      {ROWS.map((senders, row) => (
-        <At key={row} y={0.1 * height + (row + 0.5) * pitch}>
-          <Arrow from={[xOf(0), -6]} to={[0.74 * width, -6]} />
-          {senders.map((sender, k) => (
-            <At key={sender} x={xOf(k)} y={-6}>
-              <Envelope hue={HUES[sender]} size={88 * scale} />
-              <Head id={ids[sender]!} mood="neutral" size={40 * scale} />
-              <Text y={30 * scale + 14} text={`${ids[sender]}’s`} hue={HUES[sender]} size={font} />
+      {cue >= LAST_CUE &&
+        ([0, 2] as const).map((sender) => (
+          <Arrow
+            key={sender}
+            from={[xOf(ROWS[1].indexOf(sender)), 0.1 * height + 1.5 * pitch - 6]}
+            to={[xOf(ROWS[2].indexOf(sender)), 0.1 * height + 2.5 * pitch - 6]}
+            gap={62 * scale}
+            hue={HUES[sender]}
+            width={5 * scale}
+          />
+        ))}
+      {ROWS.map((order, row) => {
+        if (cue < 1.5 * row - 0.75) return null;
+        // A row starts as a copy of the one above it, and then two of its texts trade places.
+        const isSwapped = cue >= 1.5 * row;
+        const senders: readonly number[] = isSwapped ? order : ROWS[row - 1]!;
+        const value = row < 2 ? 1 : 0;
+        return (
+          <At key={row} y={0.1 * height + (row + 0.5) * pitch}>
+            <Arrow from={[xOf(0), -6]} to={[0.74 * width, -6]} isDashed />
+            {isSwapped && (
+              <>
+                <Arrow
+                  from={[xOf(row), -6]}
+                  to={[0.75 * width, -6]}
+                  hue={hueFor(value)}
+                  width={9 * scale}
+                />
+                <Explained as="Lock: from here on, the decision is settled">
+                  <Emblem name="locked" x={xOf(row + 0.5)} y={-6 - 5 * scale} size={38 * scale} />
+                </Explained>
+              </>
+            )}
+            {ROWS[0].map((sender) => (
+              <At key={sender} x={xOf(senders.indexOf(sender))} y={-6}>
+                <Envelope hue={HUES[sender]} size={88 * scale} />
+                <Head id={ids[sender]!} mood="neutral" size={40 * scale} />
+                <Text
+                  y={30 * scale + 14}
+                  text={`${ids[sender]}’s`}
+                  hue={HUES[sender]}
+                  size={font}
+                />
+              </At>
+            ))}
+            <At x={0.85 * width} y={20 * scale} opacity={isSwapped ? 1 : 0}>
+              <Place value={value} scale={0.88 * scale} font={font} />
             </At>
-          ))}
-          <At x={0.85 * width} y={20 * scale}>
-            <Place value={row < 2 ? 1 : 0} scale={0.88 * scale} font={font} />
           </At>
-        </At>
-      ))}
+        );
+      })}
     </>
   );
 }
 
-/** Draws the three phones after each of the two orders. */
-function Phones({ facts: { ids, step }, width, height }: PictureProps<Orders>) {
+/** Draws the two texts reaching the phones, one at a time, in each of the two orders. */
+function Phones({ facts: { ids, step }, width, height, time }: PictureProps<Orders>) {
+  const cue = cueAt(time);
+  const isCompared = cue >= LAST_CUE - 1;
+  const hasCrash = step === "fork" && isCompared;
   const [scale, font] = width > 500 ? [1, 16] : [0.54, 13];
   const receiverOf = (sender: number): number => (step === "swap" && sender === 2 ? 0 : 1);
   const [middle, ground] = [0.46 * height, 0.8 * height];
@@ -112,11 +153,12 @@ function Phones({ facts: { ids, step }, width, height }: PictureProps<Orders>) {
               text={`${k + 1}. ${ids[sender]} to ${ids[receiverOf(sender)]}`}
               hue={HUES[sender]}
               size={font}
+              look={Math.floor(cue) === k ? "solid" : "soft"}
               width={0.3 * width}
             />
           ))}
           {ids.map((id, i) => {
-            const isDead = step === "fork" && i === 1;
+            const isDead = hasCrash && i === 1;
             return (
               <At key={id} x={98 * scale * (i - 1)} y={middle} scale={scale}>
                 <Person id={id} y={-82} size={60} mood={isDead ? "asleep" : "neutral"} />
@@ -129,31 +171,45 @@ function Phones({ facts: { ids, step }, width, height }: PictureProps<Orders>) {
                   strokeWidth={4}
                   style={{ fill: isDead ? SCENERY.metal : SURFACE, stroke: EDGE }}
                 />
-                {senders
-                  .filter((sender) => receiverOf(sender) === i)
-                  .map((sender, k) => (
-                    <At key={sender} y={-22 + 48 * k} opacity={isDead ? 0.55 : 1}>
-                      <Explained as="Text: a message that arrived, with its sender’s face">
-                        <Envelope hue={HUES[sender]} size={56} />
-                        <Head id={ids[sender]!} mood="neutral" size={26} />
-                      </Explained>
-                    </At>
-                  ))}
-                {scale === 1 && senders.every((sender) => receiverOf(sender) !== i) && (
-                  <Text text={"nothing\nnew"} hue="gray" />
-                )}
-                {isDead && <Mark kind="cross" x={36} y={-52} size={32} />}
+                {scale === 1 &&
+                  isCompared &&
+                  senders.every((sender) => receiverOf(sender) !== i) && (
+                    <Text text={"nothing\nnew"} hue="gray" />
+                  )}
               </At>
             );
           })}
-          <At y={ground}>
+          <At y={middle} scale={scale}>
+            {senders.map((sender, k) => {
+              const receiver = receiverOf(sender);
+              const slot = step === "fork" ? 48 * k - 22 : -22;
+              // Both texts are already in flight, so they wait below the phones until their turn.
+              const [x, y] = along(
+                [49 * (sender - 1), 130],
+                [98 * (receiver - 1), slot],
+                Math.max(0, Math.min(1, cue - k)),
+              );
+              return (
+                <At key={sender} x={x} y={y} opacity={hasCrash ? 0.55 : 1}>
+                  <Explained as="Text: a message, with its sender’s face">
+                    <Envelope hue={HUES[sender]} size={56} />
+                    <Head id={ids[sender]!} mood="neutral" size={26} />
+                  </Explained>
+                </At>
+              );
+            })}
+            {hasCrash && <Mark kind="cross" x={36} y={-52} size={32} />}
+          </At>
+          <At y={ground} opacity={isCompared ? 1 : 0}>
             <Place value={side === 0 ? 1 : 0} scale={Math.max(0.75, scale)} font={font} />
           </At>
         </At>
       ))}
-      <Text x={width / 2} y={middle} text="=" size={48 * scale} />
-      <Text x={width / 2} y={ground - 40 * scale} text="≠" hue="bad" size={48 * scale} />
-      <Text x={width / 2} y={ground} text="Impossible!" hue="bad" size={font} />
+      {isCompared && <Text x={width / 2} y={middle} text="=" size={48 * scale} />}
+      <At opacity={cue >= LAST_CUE ? 1 : 0}>
+        <Text x={width / 2} y={ground - 40 * scale} text="≠" hue="bad" size={48 * scale} />
+        <Text x={width / 2} y={ground} text="Impossible!" hue="bad" size={font} />
+      </At>
     </>
   );
 }
@@ -164,13 +220,15 @@ function Picture(picture: PictureProps<Orders>) {
     <g>
       <Backdrop width={width} height={height} horizon={0.3 * height} />
       {facts.step === "pivot" ? <Pivot {...picture} /> : <Phones {...picture} />}
-      <Chip
-        x={width / 2}
-        y={0.935 * height}
-        text={VERDICTS[facts.step]}
-        hue="warning"
-        size={width > 500 ? 17 : 13}
-      />
+      {cueAt(picture.time) >= LAST_CUE && (
+        <Chip
+          x={width / 2}
+          y={0.935 * height}
+          text={VERDICTS[facts.step]}
+          hue="warning"
+          size={width > 500 ? 17 : 13}
+        />
+      )}
     </g>
   );
 }

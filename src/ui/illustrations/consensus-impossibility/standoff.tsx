@@ -9,6 +9,8 @@ import {
   Person,
   SCENERY,
   Text,
+  Timer,
+  useEnvironment,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
@@ -25,7 +27,10 @@ const verdictOf = ({ wait, delay }: Standoff): string =>
       ? "The text is too late."
       : "It’s a close call.";
 
-function Picture({ facts, width, height }: PictureProps<Standoff>) {
+function Picture({ facts, width, height, time }: PictureProps<Standoff>) {
+  const timer = useEnvironment()
+    .nodeOf("n2")
+    ?.timers.find(({ label }) => label === "wait");
   const { wait, delay } = facts;
   const isInTime = wait > delay;
   const scale = (width - LEFT - 16) / Math.max(LONG_WAIT, wait, delay);
@@ -45,6 +50,15 @@ function Picture({ facts, width, height }: PictureProps<Standoff>) {
         size={0.32 * height}
         mood={isInTime ? "happy" : "worried"}
       />
+      {timer && (
+        <Timer
+          x={15}
+          y={top + 14}
+          left={(timer.due - time) / Math.max(1, timer.due - timer.set)}
+          hue="blue"
+          size={22}
+        />
+      )}
       <At x={LEFT / 2} y={low + 6} scale={height / 270}>
         <Imp isBeaten={isInTime} />
       </At>

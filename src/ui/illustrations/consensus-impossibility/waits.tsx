@@ -17,7 +17,8 @@ import { Imp } from "./parts/Places.tsx";
 function Picture({ facts: { waits, limit, isDecided }, width, height }: PictureProps<Waits>) {
   const [scale, font] = width > 500 ? [1, 17] : [0.62, 13];
   const [left, top] = [100 * scale, 0.29 * height];
-  const unit = (0.78 * width - left) / Math.max(limit, ...waits);
+  // The scale leaves room past the limit, so that the limit stays put when a wait exceeds it.
+  const unit = (0.78 * width - left) / Math.max(1.1 * limit, ...waits);
   const wall = left + limit * unit;
   return (
     <g>

@@ -3,9 +3,18 @@ import type { Hiker } from "../../../../protocols/consensus-impossibility/mounta
 import { Chip } from "../../kit/index.ts";
 import { hueFor, nameOf } from "./Places.tsx";
 
-/** Draws the count once the phone has at least two texts. */
-export function Count({ hiker: { step, heard } }: { readonly hiker: Hiker }) {
+/** Draws the count once the phone has at least two texts. Until then, it names a text that missed the previous count. */
+export function Count({ hiker: { step, heard, straggler } }: { readonly hiker: Hiker }) {
   const values = Object.values(heard);
+  if (values.length < 2 && straggler !== null)
+    return (
+      <Chip
+        y={-5}
+        text={`${straggler}’s ${step === "voting" ? "proposal" : "vote"}\ncame too late`}
+        hue="orange"
+        size={13}
+      />
+    );
   if (values.length < 2 || (step !== "voting" && step !== "proposing")) return null;
   const cabins = values.filter((value) => value === 1).length;
   const bridges = values.filter((value) => value === 0).length;

@@ -10,6 +10,7 @@ import {
   SCENERY,
   SURFACE,
   Text,
+  Timer,
   useEnvironment,
 } from "../../kit/index.ts";
 import { Token } from "./Places.tsx";
@@ -20,7 +21,12 @@ interface PhoneProps {
   /** The height of a row. */
   readonly row: number;
   readonly isHidden: boolean;
+  /** Given the time at the playhead, the phone shows its wait for a straggler. */
+  readonly time?: number | undefined;
 }
+
+/** A phone that has every text shows its wait only if it's at least this long, in µs. */
+const LONG_WAIT = 100_000;
 
 /** Returns the width and height of a phone with this many rows. */
 export const phoneSize = (row: number, rows: number) => [44 + 1.5 * row, 44 + rows * row] as const;
@@ -55,6 +61,7 @@ export function Phone({
   senders,
   row,
   isHidden,
+  time,
 }: PhoneProps) {
   const { nodeOf, isForChild } = useEnvironment();
   const status = nodeOf(id)?.status ?? "up";
@@ -70,6 +77,21 @@ export function Phone({
           decided: "decided",
         }[step];
   const isOn = !isOff && !isHidden;
+  const wait = nodeOf(id)?.timers.find(({ label }) => label === "wait");
+  const stopwatch = wait && time !== undefined && (
+    <Explained
+      as="Timeout: when it runs out, this hiker stops waiting for texts"
+      forChild="Stopwatch: how long I’ll keep waiting"
+    >
+      <Timer
+        left={(wait.due - time) / Math.max(1, wait.due - wait.set)}
+        hue="blue"
+        size={0.8 * row}
+      />
+    </Explained>
+  );
+  const isSittingOut =
+    wait && wait.due - wait.set >= LONG_WAIT && senders.every((sender) => sender in heard);
   return (
     <At y={-height / 2}>
       <rect
@@ -99,16 +121,27 @@ export function Phone({
         senders.map((sender, i) => (
           <At key={sender} y={40 + (i + 0.5) * row}>
             <Head id={sender} mood="neutral" x={-0.6 * row} size={0.72 * row} />
-            <Explained {...entryOf(heard[sender], step)}>
-              <Token
-                x={0.6 * row}
-                value={heard[sender]}
-                size={0.84 * row}
-                isProposal={step === "proposing"}
-              />
-            </Explained>
+            {stopwatch && !(sender in heard) ? (
+              <At x={0.6 * row} y={1}>
+                {stopwatch}
+              </At>
+            ) : (
+              <Explained {...entryOf(heard[sender], step)}>
+                <Token
+                  x={0.6 * row}
+                  value={heard[sender]}
+                  size={0.84 * row}
+                  isProposal={step === "proposing"}
+                />
+              </Explained>
+            )}
           </At>
         ))}
+      {isOn && isSittingOut && (
+        <At x={width / 2 - 3} y={height - 3}>
+          {stopwatch}
+        </At>
+      )}
     </At>
   );
 }

@@ -26,7 +26,7 @@ export const nameOf = (value: Proposed): string =>
 export const hueFor = (value: Proposed): Hue => (value === null ? "gray" : hueOf(nameOf(value)));
 
 /** Returns the place that a text names. */
-export const valueOf = ({ label }: Traveler) =>
+export const valueOf = ({ label }: Traveler): 0 | 1 | null =>
   label.endsWith("Cabin") ? 1 : label.endsWith("Bridge") ? 0 : null;
 
 interface TokenProps {
