@@ -65,14 +65,15 @@ function scaleOf(requests: readonly Request[]): (moment: number | null) => numbe
 function Picture({ facts, width, height, messages, deciding }: PictureProps<Requests>) {
   const [isTall, isWide] = [height > 300, width > 500];
   const isLarge = isTall && isWide;
-  // A read shows its result as soon as the reply is on its way.
+  const { isOffered, you } = useEnvironment();
+  // A role-play asks about a read's result, so it shows the result as soon as the reply is on its way.
   const replyTo = ({ client }: Request) =>
-    messages.find(({ to, fate }) => to === client && fate === "flying")?.label ?? null;
+    messages.find(({ to, fate }) => you !== null && to === client && fate === "flying")?.label ??
+    null;
   const shown = facts.requests.filter(isShown);
   // Carol is in every history, so her lane is there before she sends anything.
   const active = new Set(shown.map(({ client }) => client));
   const clients = [...(active.size === 1 ? active.add("c3") : active)].toSorted();
-  const { isOffered } = useEnvironment();
   const writes = shown.filter(({ f }) => f === "write");
   const places = writes.map(choiceAfter);
   const isBuilding = isTall && places.some(isOffered);

@@ -8,6 +8,7 @@ import {
   Chip,
   Clickable,
   EDGE,
+  Envelope,
   Explained,
   FAINT,
   Handle,
@@ -29,6 +30,7 @@ import {
   type Traveler,
 } from "../kit/index.ts";
 import { Basket, BASKETS, Held } from "./parts/Basket.tsx";
+import { placeClaim } from "./parts/claims.ts";
 import { Ledger } from "./parts/Ledger.tsx";
 import { MODEL_HUES, Van, Wall } from "./parts/Props.tsx";
 import { driversIn, reactionOf, turnoutOf } from "./parts/reaction.ts";
@@ -178,17 +180,20 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
         .replace(isForChild ? / ?write| day/ : /(?<=\d) write/, "")
         .replace(/(?:write )?(\w+) Yes/, "$1: Yes")
         .trim();
-    const hueFor = ({ label, value = /write (\w+)$/.exec(label)?.[1] }: Traveler) =>
+    const hueFor = ({ label, value = /(?:^|write )([A-Z]\w*)$/.exec(label)?.[1] }: Traveler) =>
       value === undefined || isVan ? "blue" : hueOf(value);
-    // The middle board has no room for a second line, and it never has to wait in these scenes.
+    // The middle board has no room for a second line, and it never has to wait in these scenes. Stacked runs have no room either.
     const causesFor = (one: Traveler) =>
-      isLocal || one.to === "n2" ? "" : causesOf(facts, one.label);
+      isLocal || arc === 0 || one.to === "n2" ? "" : causesOf(facts, one.label);
     const isShort = !isLocal && [a, b].includes("n2");
+    // A stacked run's link is too short for a note to stay clear of a handle or a wall.
+    const hasEnvelopes = arc === 0 && !isLocal && (delay !== undefined || isCut(a, b));
     const placeOf = (one: Traveler) => {
-      // On a phone, the two claims on the van need the whole link to get past each other.
-      const usual = isVan && isShort && width < 500 ? -0.05 : arc > 0 ? 0.14 : 0.25;
+      const usual = hasEnvelopes ? 0.08 : arc > 0 ? 0.14 : 0.25;
       const margin = isLocal || (isShort && causesFor(one)) ? 0.32 : usual;
-      const t = margin + (1 - 2 * margin) * one.progress;
+      // A message on a cut link stops in front of the wall.
+      const reached = (isCut(one.from, one.to) ? 0.5 : 1) * one.progress;
+      const t = margin + (1 - 2 * margin) * reached;
       const [x, y] = along(from, to, one.from === a ? t : 1 - t, bend);
       return [x, isShort ? Math.min(y, from[1] - 9) : y] as const;
     };
@@ -215,6 +220,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
           );
           if (isLocal && (arc === 0 || (held && a === "n3")))
             return <circle key={one.id} cx={x} cy={y} r={6} style={{ fill: tint(hue, 1) }} />;
+          if (hasEnvelopes) return <Envelope key={one.id} x={x} y={y} hue={hue} />;
           const reach =
             Math.max(measure(text, size), causes ? measure(`after ${causes}`, size) : 0) / 2 +
             (isLocal ? 10 : 16);
@@ -227,18 +233,14 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
               : isCrossing && replicas.length > 2 && !isForward
                 ? 12
                 : 0;
+          const dodge =
+            (isForward ? -1.75 : arc > 0 ? 1.3 : 0) + (replicas.length === 2 && arc > 0 ? 1 : 0);
+          const [left, top] =
+            isVan && !isLocal
+              ? placeClaim(one, notes, { a, from, to, bend, isShort }, size)
+              : [x, y - lift + (isCrossing ? dodge * size : 0)];
           return (
-            <At
-              key={one.id}
-              x={x}
-              y={
-                y -
-                lift +
-                (isCrossing
-                  ? ((isForward ? -1.75 : 1.3) + (replicas.length === 2 && arc > 0 ? 1 : 0)) * size
-                  : 0)
-              }
-            >
+            <At key={one.id} x={left} y={top}>
               {isForChild && !isLocal && (
                 <path
                   d={`M${reach + 22} 0 l-28 -10 l6 10 l-6 10 Z h-34`}
@@ -288,10 +290,10 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
       />
       {model && !isForChild && height === 450 && (
         <>
-          <path d="M30 0 v26 M122 0 v26" strokeWidth={2} style={{ stroke: EDGE }} />
+          <path d="M30 0 v14 M122 0 v14" strokeWidth={2} style={{ stroke: EDGE }} />
           <Chip
             x={76}
-            y={38}
+            y={26}
             width={128}
             text={model}
             hue={MODEL_HUES[model]}
@@ -316,15 +318,18 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
             />
           </Explained>
         ))}
-      {delay !== undefined && height === 190 && nodeOf("c3")?.annotation === "stale" && (
-        <Chip
-          x={xOf("n3")}
-          y={height - 16}
-          text="Sun came after her read"
-          hue="warning"
-          size={13}
-        />
-      )}
+      {delay !== undefined &&
+        height === 190 &&
+        nodeOf("c3")?.annotation === "stale" &&
+        isEverywhere("Sun") && (
+          <Chip
+            x={xOf("n3")}
+            y={height - 16}
+            text="Sun came after her read"
+            hue="warning"
+            size={13}
+          />
+        )}
       {replicas.map((id) => (
         <At key={id} x={xOf(id)} y={signY} scale={scale}>
           {clickable(
@@ -491,13 +496,8 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
               isLong ? (isRoomy ? -0.8 * halfWidth : 0) : halfWidth / 3,
               signY - halfHeight - (isLong ? 12 : 4),
             ];
-            return route(
-              a,
-              b,
-              [xOf(a) + offset, y],
-              [xOf(b) - offset, y],
-              isLong ? (isRoomy ? 0.95 : 0.85) * arc : arc / 4,
-            );
+            const bow = isVan ? 60 * scale : (isRoomy ? 0.95 : 0.85) * arc;
+            return route(a, b, [xOf(a) + offset, y], [xOf(b) - offset, y], isLong ? bow : arc / 4);
           }),
       )}
       {delay !== undefined && (
@@ -522,13 +522,16 @@ export default {
     [720, 190],
     [360, 170],
   ],
-  describe: ({ facts: { replicas, requests } }) =>
+  describe: ({ facts: { replicas, requests }, deciding }) =>
     [
       `${replicas.join(" and ")} each keep the plan on a notice board.`,
-      ...replicas.map(guestOf).flatMap((id) => {
-        const reaction = reactionOf(id, requests, false);
-        return reaction ? [`${id} says, “${reaction.text.replace("\n", " ")}”`] : [];
-      }),
+      ...replicas
+        .filter((id) => (deciding ?? id) === id)
+        .map(guestOf)
+        .flatMap((id) => {
+          const reaction = reactionOf(id, requests, false);
+          return reaction ? [`${id} says, “${reaction.text.replace("\n", " ")}”`] : [];
+        }),
     ].join(" "),
   Picture,
 } satisfies Drawing<Party>;

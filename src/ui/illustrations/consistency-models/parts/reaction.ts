@@ -43,7 +43,7 @@ export function reactionOf(
   const isVan = key === "bob" || key === "carol";
   if (last.hasFailed) return { text: "No answer!", ...HURT };
   if (last.to === null) {
-    const question = isVan ? "Is the van free?" : key === "x" ? "Which day?" : "Any food?";
+    const question = isVan ? "Is the van taken?" : key === "x" ? "Which day?" : "Any food?";
     const news = isVan ? "I want the van…" : `Saving ${value}…`;
     return { text: f === "read" ? question : news, mood: "neutral" };
   }
