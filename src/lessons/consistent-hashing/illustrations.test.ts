@@ -46,3 +46,8 @@ at 4s client c1 join ${second}`;
     facts: { hasTally: true, headline: { title } },
   });
 });
+
+test("the pizza’s former owner stays the same while the pizza moves", () => {
+  for (const seconds of [0.95, 1.5, 3])
+    expect(factsAt("2-one-node-more", seconds).formerOwners["k16"]).toBe("s3");
+});

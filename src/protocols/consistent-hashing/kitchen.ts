@@ -12,7 +12,7 @@ import {
   type World,
 } from "#sdk";
 import { awaited, ringIn, ringOf, ringPosition } from "./figure.ts";
-import { PLACEMENT_NAMES } from "./placement.ts";
+import { PLACEMENT_NAMES, tableOf } from "./placement.ts";
 import { changeIn, keysIn, nodesIn, storeOf } from "./selectors.ts";
 import type { NodeContext } from "./state.ts";
 import { emblemOfValue, firstValue, isMenu } from "./values.ts";
@@ -43,6 +43,8 @@ export interface Kitchen extends Pick<Ring, "points" | "keys" | "lookup"> {
   readonly servers: readonly Server[];
   /** The members' positions, from 0 to 1. The `points` also include those of a server that just left. */
   readonly occupied: readonly number[];
+  /** Each key's server before the latest change. */
+  readonly formerOwners: Readonly<Record<string, NodeId>>;
   /** The keys that aren't on any disk or in flight. */
   readonly lost: readonly string[];
   /** The recipes that have moved twice, if the picture is about that. */
@@ -167,6 +169,7 @@ const kitchenOf = (
           }),
           headline: hasTally ? { title: `${moves} moves`, text: "in all" } : headline,
           hasTally,
+          formerOwners: tableOf(changeIn(world).before ?? view, keysIn(world)),
           lost:
             kept.length < keys.length
               ? keys.filter((key) => !kept.includes(key)).map((key) => key.id)

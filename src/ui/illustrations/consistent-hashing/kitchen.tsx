@@ -4,13 +4,11 @@ import {
   along,
   Arrow,
   At,
-  color,
-  EDGE,
   Emblem,
+  Envelope,
   Explained,
   Link,
   SCENERY,
-  SURFACE,
   Text,
   Token,
   useEnvironment,
@@ -27,6 +25,7 @@ import { Remainders } from "./parts/Remainders.tsx";
 import { Shelf } from "./parts/Shelf.tsx";
 import { counterDepth, Stations, stationX } from "./parts/Stations.tsx";
 import { polar, span, Table } from "./parts/Table.tsx";
+import { Tray, TRAY_ROW, trayWidth } from "./parts/Tray.tsx";
 
 type Props = PictureProps<Kitchen>;
 
@@ -59,6 +58,12 @@ const NARROW = {
 const COOKS = ["c1", "c2"];
 /** The role-play offers these servers only when it asks where Alice's request goes. */
 const ASKED = ["s1", "s6"];
+
+const cookOn = ({ from, to }: Traveler) => COOKS.find((id) => id === from || id === to);
+
+/** Returns whether the learner is deciding as another server, which can't see this server's shelf. */
+const isHidden = (id: string, { servers }: Kitchen, deciding: string | null) =>
+  id !== deciding && servers.some((one) => one.id === deciding);
 
 /** Mod N: a chalkboard with the pizza's arithmetic, over the numbered stations. */
 function Numbered({ facts, width, height, messages }: Props) {
@@ -121,6 +126,7 @@ function Numbered({ facts, width, height, messages }: Props) {
       {width > 500 &&
         !isForChild &&
         pizza?.node === owner &&
+        facts.keys.every(({ open }) => !open) &&
         isFourthJoining &&
         facts.keys.some(({ moved }) => moved) && (
           <At x={230} y={edge + 52}>
@@ -170,9 +176,19 @@ function Round({ facts, width, messages, deciding }: Props) {
       : around(seat, radius);
   };
   const isServer = (id: string) => servers.some((one) => one.id === id);
-  const isBlind = deciding !== null && isServer(deciding);
   const transfers = messages.filter(
     ({ label, fate }) => label.startsWith("Transfer") && fate === "flying",
+  );
+  // Servers also acknowledge empty transfers, which the picture leaves out.
+  const acknowledgments = messages.filter(
+    ({ from, to, label, fate }) =>
+      label === "Received" &&
+      fate === "flying" &&
+      deciding === null &&
+      facts.keys.some(
+        ({ id, node, moved, emblem }) =>
+          emblem && moved && node === from && facts.formerOwners[id] === to,
+      ),
   );
   const [standIn] = facts.replicas;
   const hasBoard = (facts.only !== null && !isForChild) || standIn !== undefined;
@@ -184,31 +200,61 @@ function Round({ facts, width, messages, deciding }: Props) {
         [from, to].some((id) => COOKS.includes(id)) &&
         (fate === "flying" || (fate === "lost" && width > 500 && !standIn)),
   );
+  const newest = talk.at(-1);
+  // One client's lost request stays in the picture during the other client's request.
+  const earlier =
+    newest && cookOn(newest)
+      ? talk.findLast((one) => cookOn(one) && cookOn(one) !== cookOn(newest))
+      : undefined;
+  const shown = talk.filter((one) => one === newest || (one === earlier && one.fate === "lost"));
   // While only Bob is cooking, his messages would seem to be Alice's, because they pass right by her.
   const isAway = (id: string) => id === "c1" && facts.cooks.join() === "c2" && !facts.hasTally;
+  const isLowerRight = (id: string) => Math.floor(4 * (seatOf(id) ?? 0)) === 1;
+  /** Returns whether a chef sits on the right with no one below, which leaves room for a link on a phone. */
+  const isBeside = (id: string) =>
+    (seatOf(id) ?? 1) < 0.3 && servers.every((one) => isLowerRight(one.id) === (one.id === id));
   const endOf = (id: string): Point => {
     const at = cooks[COOKS.indexOf(id)];
-    if (at) return width > 500 ? [shelves, at[1]] : [at[0], at[1] - 20];
+    if (at) return width > 500 ? [shelves, at[1]] : [at[0], at[1] - 26];
     const seat = seatOf(id);
     // Where there's no room beside the chef, a link ends inside the rim, so that it doesn't cross a name.
-    if (width < 500 || seat === undefined) return along(center, placeOf(id), 0.8);
+    const inside = along(center, placeOf(id), 0.8);
+    if (seat === undefined) return inside;
     const [x, y] = around(seat, seats);
-    return seat > 0.25 && seat < 0.5 ? [x + 10, y + 48] : [x + 26, y + 8];
+    if (width > 500) return isLowerRight(id) ? [x + 10, y + 48] : [x + 26, y + 8];
+    return isBeside(id) ? [x - 14, y + 32] : inside;
   };
   /** Bends a client's link away from the other client, or under the table. */
   const bendOf = ({ from, to }: Traveler): number => {
-    const isLow = (id: string) => width > 500 && (seatOf(id) ?? 0) > 0.25;
+    const isLow = (id: string) => (seatOf(id) ?? 0) > 0.25;
     if (isServer(from) && isServer(to))
       return width > 500 ? 20 * Math.sign(endOf(from)[0] - endOf(to)[0]) : 0;
+    // On a phone, Bob's link curves around the trays on the rim.
+    if (width < 500 && [from, to].includes("c2"))
+      return 20 * (Number(isBeside(from)) - Number(isBeside(to)));
+    // On a phone, Alice's link arches over the name of the chef beside her.
+    if (width < 500) return 14 * (Number(from === "c1") - Number(to === "c1"));
     return 14 * (Number(isLow(to)) - Number(isLow(from)));
   };
-  /** Returns a tray's place. Between two seats, it takes the shorter way around the rim. */
-  const trayAt = ({ from, to, progress }: Traveler): Point => {
+  const recipe = radius / 6.5;
+  /** Returns the place of a message with `count` recipes. Between two seats, it takes the shorter way around. */
+  const handoffAt = ({ from, to, progress }: Traveler, count: number): Point => {
     const [start, end] = [seatOf(from), seatOf(to)];
     if (start === undefined || end === undefined)
-      return along(placeOf(from), placeOf(to), progress);
-    const way = span(start, end + 0.5) - 0.5;
-    return around(start + way * (0.25 + 0.5 * progress), radius + 6);
+      return [
+        shelves - 4 - trayWidth(count, recipe) / 2,
+        along(placeOf(from), placeOf(to), progress)[1],
+      ];
+    const at = start + (span(start, end + 0.5) - 0.5) * (0.25 + 0.5 * progress);
+    // A large tray slides across the table, between the chefs' names and the headline.
+    return count > TRAY_ROW
+      ? [around(at, 0.8 * radius)[0], around(at, 0.57 * radius)[1]]
+      : around(at, radius - 8);
+  };
+  const headingOf = ({ from, to }: Traveler) => {
+    const [start, end] = [placeOf(from), placeOf(to)];
+    if (seatOf(from) === undefined) return end[1] > start[1] ? "down" : "up";
+    return end[0] > start[0] ? "right" : "left";
   };
   return (
     <>
@@ -227,7 +273,7 @@ function Round({ facts, width, messages, deciding }: Props) {
             facts={facts}
             width={width - shelves - 8}
             height={step}
-            isHidden={isBlind && server.id !== deciding}
+            isHidden={isHidden(server.id, facts, deciding)}
           />
         </At>
       ))}
@@ -239,43 +285,33 @@ function Round({ facts, width, messages, deciding }: Props) {
           ({ carrier, emblem }) =>
             carrier === id && emblem && !received.some((one) => one.emblem === emblem),
         );
-        const [x, y] = trayAt(transfer);
-        const size = radius / 6.5;
+        const [x, y] = handoffAt(transfer, dishes.length);
         return (
           dishes.length > 0 && (
-            <Explained
-              key={id}
-              as="Handoff: keys in flight to their new server"
-              forChild="Tray: books on their way to another friend"
-            >
-              <At x={x - (size * dishes.length) / 2} y={y}>
-                <rect
-                  x={-5}
-                  y={-0.65 * size}
-                  width={size * dishes.length + 10}
-                  height={1.3 * size}
-                  rx={9}
-                  strokeWidth={3}
-                  style={{ fill: SURFACE, stroke: isServer(to) ? color(hueIn(facts, to)) : EDGE }}
-                />
-                <path
-                  d="M0 -8 l10 8 l-10 8 Z"
-                  transform={
-                    placeOf(to)[0] > placeOf(transfer.from)[0]
-                      ? `translate(${size * dishes.length + 6} 0)`
-                      : "translate(-6 0) scale(-1 1)"
-                  }
-                  style={{ fill: color(hueIn(facts, to)) }}
-                />
-                {dishes.map(({ emblem }, i) => (
-                  <Emblem key={emblem} name={emblem!} x={size * (i + 0.5)} size={size} />
-                ))}
-              </At>
-            </Explained>
+            <At key={id} x={x} y={y}>
+              <Tray
+                emblems={dishes.map(({ emblem }) => emblem!)}
+                size={recipe}
+                hue={hueIn(facts, to)}
+                points={headingOf(transfer)}
+              />
+            </At>
           )
         );
       })}
-      {talk.slice(-1).map((one) => (
+      {acknowledgments.map((one) => {
+        const [x, y] = handoffAt(one, 1);
+        return (
+          <Explained
+            key={one.id}
+            as="Acknowledgment: the new server has the keys"
+            forChild="Note: “I got the books!”"
+          >
+            <Envelope x={x} y={y} hue={hueIn(facts, one.from)} size={1.1 * recipe} />
+          </Explained>
+        );
+      })}
+      {shown.map((one) => (
         <Link
           key={one.id}
           a={one.from}
@@ -359,7 +395,10 @@ export default {
     [720, 190],
     [360, 170],
   ],
-  describe: ({ facts }) =>
-    `Keys on each server: ${facts.servers.map(({ id, count }) => `${id} has ${count}`).join(", ")}.`,
+  describe: ({ facts, deciding }) =>
+    `Keys on each server: ${facts.servers
+      .filter(({ id }) => !isHidden(id, facts, deciding))
+      .map(({ id, count }) => `${id} has ${count}`)
+      .join(", ")}.`,
   Picture,
 } satisfies Drawing<Kitchen>;

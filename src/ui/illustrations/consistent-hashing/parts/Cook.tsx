@@ -23,13 +23,15 @@ interface Remark {
 function opinionOf(facts: Kitchen, isForChild: boolean): Remark | null {
   const pizza = facts.keys.find(({ emblem }) => emblem === "pizza");
   if (facts.lost.length > 0) return { text: "Those were\nGrandma’s!", mood: "sad", hue: "bad" };
-  if (facts.servers.some((one) => isOverloaded(one, facts)))
+  // Only the ring's picture has shelves.
+  if (!facts.division && facts.servers.some((one) => isOverloaded(one, facts)))
     return { text: "Did that shelf\njust crack?", mood: "worried", hue: "warning" };
   if (facts.movedTwice.length > 0)
     return { text: "Moved again?!", mood: "worried", hue: "warning" };
   if (facts.hasTally) return { text: "Smooth moves!", mood: "happy", hue: "good" };
   if (!pizza?.moved) return null;
-  if (isForChild && !facts.division) return { text: "That was quick!", mood: "happy", hue: "good" };
+  if (isForChild && !facts.division)
+    return pizza.open ? null : { text: "That was quick!", mood: "happy", hue: "good" };
   return { text: "It’s always\nthe pizza.", mood: facts.division ? "sad" : "neutral" };
 }
 

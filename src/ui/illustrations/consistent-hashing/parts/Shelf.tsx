@@ -34,7 +34,7 @@ export function Shelf({ server, facts, width, height, isHidden }: ShelfProps) {
   const isWide = width > 150;
   const items = server.shelf;
   const hasSlots = isWide && !!facts.keys[0]?.emblem;
-  const isOver = isOverloaded(server, facts);
+  const isOver = !server.hasLeft && isOverloaded(server, facts);
   const rows = !isWide && items.length > 5 ? 2 : 1;
   const board = height - 10;
   // The label stays close to its own shelf, so that it can't be read as a caption for the one above.
@@ -134,6 +134,7 @@ export function Shelf({ server, facts, width, height, isHidden }: ShelfProps) {
             width={lengthOf(server.count)}
             height={19}
             rx={3}
+            opacity={server.hasLeft ? 0.4 : 1}
             style={{ fill: color(hue) }}
           />
           <path

@@ -27,6 +27,20 @@ export const stationX = ({ servers }: Kitchen, id: string, width: number) =>
   (width * (servers.findIndex((one) => one.id === id) + 0.5)) / servers.length;
 export const counterDepth = (plate: number) => 3.3 * plate + 16;
 
+type Dish = Kitchen["keys"][number];
+
+const formerSlotOf = ({ keys, formerOwners }: Kitchen, dish: Dish): number =>
+  keys.filter(({ id }) => formerOwners[id] === formerOwners[dish.id]).indexOf(dish);
+
+/** Returns a plate's slot at its station. A plate that stays keeps its slot, and new plates fill the gaps. */
+function slotOf(facts: Kitchen, dish: Dish): number {
+  if (!dish.moved) return formerSlotOf(facts, dish);
+  const pile = facts.keys.filter(({ node }) => node === dish.node);
+  const taken = new Set(pile.filter(({ moved }) => !moved).map((one) => formerSlotOf(facts, one)));
+  const gaps = [...pile.keys()].filter((slot) => !taken.has(slot));
+  return gaps[pile.filter(({ moved }) => moved).indexOf(dish)]!;
+}
+
 export function Stations({ facts, messages, width, top, plate }: StationsProps) {
   const { isForChild } = useEnvironment();
   const { servers, keys, division } = facts;
@@ -77,23 +91,25 @@ export function Stations({ facts, messages, width, top, plate }: StationsProps) 
           />
         </At>
       ))}
-      {keys.map((dish) => {
-        const spot = spotOf(dish.node, keys.filter(({ node }) => node === dish.node).indexOf(dish));
-        const trip = messages.find(({ id }) => id === dish.carrier);
-        const [x, y] = trip
-          ? along([stationX(facts, trip.from, width), spot[1]], spot, trip.progress, plate / 2)
-          : spot;
-        return (
-          <At key={dish.id} x={x} y={y}>
-            <Plate
-              dish={trip ? { ...dish, open: false } : dish}
-              hue={hueIn(facts, dish.node)}
-              size={dish.id === facts.lookup?.key ? 1.2 * size : size}
-            />
-            {dish.moved && <Moved size={size} />}
-          </At>
-        );
-      })}
+      {keys
+        .toSorted((a, b) => Number(!!a.moved) - Number(!!b.moved))
+        .map((dish) => {
+          const spot = spotOf(dish.node, slotOf(facts, dish));
+          const trip = dish.open && messages.find(({ id }) => id === dish.carrier);
+          const [x, y] = trip
+            ? along(spotOf(trip.from, formerSlotOf(facts, dish)), spot, trip.progress)
+            : spot;
+          return (
+            <At key={dish.id} x={x} y={y}>
+              <Plate
+                dish={trip ? { ...dish, open: false } : dish}
+                hue={hueIn(facts, dish.node)}
+                size={dish.id === facts.lookup?.key ? 1.2 * size : size}
+              />
+              {dish.moved && !trip && <Moved size={size} />}
+            </At>
+          );
+        })}
       {hasMoved && plate > 40 && (
         <Text
           x={width / 2}
