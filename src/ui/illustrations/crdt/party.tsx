@@ -27,6 +27,7 @@ import { Operations, operationsIn } from "./parts/Operations.tsx";
 import { Board, HEADING, Room, Sheet } from "./parts/Props.tsx";
 import { Race } from "./parts/Race.tsx";
 import { isGarbled, remarkOf, type Remark } from "./parts/remarks.ts";
+import { Requests } from "./parts/Requests.tsx";
 
 const RULES: Readonly<Record<Copy["type"], string>> = {
   "g-counter": "Keep the larger number in each entry",
@@ -92,7 +93,7 @@ const isEqual = (a: Copy, b: Copy) =>
 
 interface GuestProps {
   readonly replica: Replica;
-  /** Overrides the client's own mood when the merged result is bad for everyone. */
+  /** Overrides the client's own mood once it has seen a bad result. */
   readonly mood: Mood | undefined;
   readonly remark: Remark | null;
   readonly size: number;
@@ -108,7 +109,7 @@ function Guest({ replica: { client, lost }, mood, remark, size, inward, isSpeaki
   const bubble = { x: 0.38 * inward * size, y: -0.1 * size, side, size: text, max: 1.7 * size };
   return (
     <>
-      <Person id={client} size={size} mood={lost === null ? (remark?.mood ?? mood) : "sad"} />
+      <Person id={client} size={size} mood={mood ?? remark?.mood} />
       <Text y={0.5 * size + 9} text={client} size={text} />
       {lost === null && remark && (
         <Bubble {...bubble} x={0.46 * inward * size} text={remark.text} />
@@ -146,7 +147,11 @@ function Exchange({
   const { copy: first } = replicas[0]!;
   const isMatch = first.items.length > 0 && replicas.every(({ copy }) => isEqual(copy, first));
   const hasSign = isMatch || (isPair && replicas.some(({ copy }) => copy.items.length > 0));
-  const latest = openedOf(letters, messages);
+  // A copy that is about to be dropped stays sealed, so that it doesn't seem to cross the cut.
+  const latest = openedOf(
+    letters,
+    messages.filter(({ fate, from, to }) => fate !== "flying" || !isCut(from, to)),
+  );
   // Once the boards match, an older copy between them would look like a disagreement, and a fourth copy is clutter.
   const opened =
     isMatch && latest?.message.fate === "arrived" && (!isPair || !isEqual(latest.sent, first))
@@ -229,11 +234,26 @@ function Exchange({
       ))}
       {replicas.slice(0, 2).map((replica, i) => {
         const x = isPair ? 0.75 * person : 0.5 * person;
+        const [left, top] = [i === 0 ? x : width - x, height - 0.5 * person - 22];
+        const [boardX, boardY] = edge(i, 0, 1);
+        // A client finds out about a lost title by reading it, except in the race, which has no reads.
+        const knowsLoss =
+          replica.lost !== null &&
+          (replica.hasRead || race !== null || first.type !== "lww-register");
         return (
-          <At key={replica.id} x={i === 0 ? x : width - x} y={height - 0.5 * person - 22}>
+          <At key={replica.id} x={left} y={top}>
+            {player !== replica.client && (deciding ?? replica.id) === replica.id && (
+              <Requests
+                replica={replica}
+                messages={messages}
+                head={[0, -0.6 * person]}
+                board={[boardX - left, boardY - top]}
+                size={isWide ? 32 : 24}
+              />
+            )}
             <Guest
               replica={replica}
-              mood={isOversold ? "sad" : undefined}
+              mood={knowsLoss || replica.copy.value.startsWith("−") ? "sad" : undefined}
               remark={isPair && deciding === null ? remarkOf(replica, replicas) : null}
               size={person}
               inward={i === 0 ? 1 : -1}

@@ -5,6 +5,7 @@ import {
   At,
   Chip,
   Emblem,
+  Envelope,
   Panel,
   Text,
   tint,
@@ -49,7 +50,7 @@ function State({ state, isWide }: StateProps) {
   );
 }
 
-function Picture({ facts, width, height }: PictureProps<Paths>) {
+function Picture({ facts, width, height, messages }: PictureProps<Paths>) {
   const paths = Object.entries(facts).map(([id, path]) => ({
     id,
     states: path.slice(-MAX_STATES),
@@ -58,6 +59,9 @@ function Picture({ facts, width, height }: PictureProps<Paths>) {
   const [margin, gap, size] = isWide ? [74, 58, 17] : [36, 27, 13];
   const row = height / paths.length;
   const isAgreed = new Set(paths.map(({ states }) => states.at(-1)?.join())).size === 1;
+  const likesAt = (id: string) => facts[id]?.at(-1)?.reduce((a, b) => a + b) ?? 0;
+  const isBehind = (id: string) => paths.some((other) => likesAt(other.id) > likesAt(id));
+  const yOf = (id: string) => (paths.findIndex((path) => path.id === id) + 0.6) * row;
   return (
     <>
       {paths.map(({ id }, i) => (
@@ -79,11 +83,26 @@ function Picture({ facts, width, height }: PictureProps<Paths>) {
           ))}
         </At>
       )}
-      {paths.map(({ id, states }, i) => {
-        const step = (width - 2 * margin) / Math.max(1, states.length - 1);
+      {messages
+        .filter(
+          ({ fate, from, to, label }) =>
+            fate === "flying" && label !== "ack" && to in facts && likesAt(from) > likesAt(to),
+        )
+        .map(({ id, from, to, progress }) => (
+          <Envelope
+            key={id}
+            x={width - margin}
+            y={yOf(from) + (yOf(to) - yOf(from)) * (0.3 + 0.7 * progress)}
+            hue={hueOfReplica(from)}
+            size={2 * size}
+          />
+        ))}
+      {paths.map(({ id, states }) => {
+        // A replica that is behind keeps the last column free for the merge that it still needs.
+        const step = (width - 2 * margin) / Math.max(1, states.length - (isBehind(id) ? 0 : 1));
         const [hue, own] = [hueOfReplica(id), WRITERS.indexOf(id)];
         return (
-          <At key={id} y={(i + 0.6) * row}>
+          <At key={id} y={yOf(id)}>
             <Chip
               x={margin - gap + 3}
               y={-0.41 * row}
