@@ -53,7 +53,8 @@ function latest(attempts: readonly Attempt[], room: number): Attempt[] {
 /** Whether a request is still out there, or has caused harm, after a later one reached the bank. */
 function isOvertaken({ request, result }: Attempt, all: readonly Attempt[]): boolean {
   const later = all.filter((one) => one.request.message > request.message);
-  const isLate = request.fate === "flying" || result === "old" || result === "twice";
+  const isLate =
+    (request.fate !== "lost" && result === null) || result === "old" || result === "twice";
   return isLate && later.some((one) => one.result === "paid");
 }
 
@@ -99,7 +100,10 @@ function Row({ customer, band, facts, width, time, messages, deciding }: RowProp
   const shown = isLab ? known.slice(-room) : latest(known, room);
   const pitch = Math.min(1.8 * TRIP * layout.zoom, (band - 8) / Math.max(1, shown.length));
   const zoom = Math.max(1, Math.min(layout.zoom, pitch / (TRIP + 6)));
-  const isCrossing = customers.length === 1 && !viewer && isOverlapping(shown);
+  const isCrossing =
+    customers.length === 1 &&
+    !viewer &&
+    (isOverlapping(shown) || (you === null && shown.some(isSlow)));
   const rows = isCrossing
     ? []
     : isLab || viewer === "client"
@@ -226,13 +230,16 @@ function Pile({ facts, width }: PictureProps<Street>) {
 function lookupOf({ customers, bank }: Street): string | undefined {
   const arrived = customers[0]!.attempts.filter(({ request }) => request.fate === "arrived");
   const last = arrived.toSorted((a, b) => endOf(a) - endOf(b)).at(-1);
-  if (customers.length > 1 || !bank.ids?.length || !last?.id || last.precedesCrash)
-    return undefined;
+  if (customers.length > 1 || !bank.ids || !last?.id || last.precedesCrash) return undefined;
   // A newer request is on its way, so a remark about this one would be stale.
   if (customers[0]!.attempts.at(-1)!.request.fate === "flying") return undefined;
   if (last.result === "seen") return `#${last.id}? Seen it!`;
   if (last.result === "old") return `#${last.id}? Nice try, ghost.`;
-  return last.result === "paid" || last.result === "twice" ? `#${last.id}? That’s new.` : undefined;
+  const isUnderWay =
+    last.result === null && arrived.every((one) => one === last || one.response || one.isClosed);
+  return isUnderWay || last.result === "paid" || last.result === "twice"
+    ? `#${last.id}? That’s new.`
+    : undefined;
 }
 
 function Picture(props: PictureProps<Street>) {
@@ -285,7 +292,9 @@ export default {
   describe: ({ facts: { customers, bank }, deciding }) =>
     deciding !== null && deciding !== bank.id
       ? "You can see your phone and your requests, but not the inside of the bank."
-      : `Requests sent: ${customers.map(({ id, attempts }) => `${id} ${attempts.length}`).join(", ")}. ` +
+      : (deciding === null
+          ? `Requests sent: ${customers.map(({ id, attempts }) => `${id} ${attempts.length}`).join(", ")}. `
+          : "") +
         `Balances: ${bank.accounts.map(({ owner, coins }) => `${owner} ${coins}`).join(", ")}.`,
   Picture,
 } satisfies Drawing<Street>;

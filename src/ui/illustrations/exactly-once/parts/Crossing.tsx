@@ -20,6 +20,12 @@ const GAPS = { client: 24, bank: 50 };
 const DROP = 9;
 /** The least height of an outage's band. */
 const BAND = 18;
+/** An event that hasn't happened yet is sorted after this time. */
+const FUTURE = 1e15;
+/** A slow request that is still alone sinks this far, which leaves room for a retry above it. */
+const SINK = GAPS.client + DROP + GAPS.bank;
+/** It gets there after this fraction of its trip. */
+const SUNK_AT = 0.3;
 
 /** Returns whether a request was sent while an earlier one, or its response, was still going to get through. */
 export function isOverlapping(attempts: readonly Attempt[]): boolean {
@@ -39,13 +45,14 @@ function levelsOf(attempts: readonly Attempt[], outage: Outage | null) {
     [sent, request.ended, ...(response ? [response.ended] : [])].map((time, step) => ({
       i,
       step,
-      time: time ?? Number.MAX_SAFE_INTEGER,
+      // The oldest message in flight is the slowest, so it will end last.
+      time: time ?? FUTURE + attempts.length - i,
     })),
   );
   const ends = (outage ? [outage.from, outage.until] : []).map((time, step) => ({
     i: null,
     step,
-    time: time ?? Number.MAX_SAFE_INTEGER,
+    time: time ?? FUTURE,
   }));
   const band: number[] = [];
   const last = { client: -Infinity, bank: -Infinity };
@@ -92,7 +99,7 @@ export function Crossing({
   const isWide = right - left > 200;
   const zoom = isWide ? 1.25 : 1;
   const stretch = Math.min(2.6, (height - 110) / span);
-  const yOf = (level: number): number => (level - span / 2) * stretch;
+  const yOf = (level: number): number => 55 - height / 2 + level * stretch;
   const [near, far] = [left + (isWide ? 80 * zoom : 46), right - 52 * zoom];
   const size = isWide ? 15 : 13;
   const flight = (
@@ -105,10 +112,16 @@ export function Crossing({
     const flown = messages.find(({ id }) => id === leg.message)?.progress ?? 0;
     const progress = { arrived: 1, lost: 0.5, flying: flown, stalled: flown }[leg.fate];
     if (progress < 0.02) return null;
-    // A ghost in flight is drawn at the present moment, below the messages that overtook it.
-    const isDrifting = isHaunted && leg.fate === "flying";
-    const [x, level] = along(from, to, Math.min(progress, isHaunted ? 0.8 : 1));
-    const y = isDrifting ? to[1] : level;
+    // A slow request is drawn below the messages that overtake it, and it stops at the bank's door.
+    const isAlone = attempts.length === 1;
+    const isDrifting =
+      isHaunted ||
+      isAlone ||
+      (leg.fate === "flying" && attempts.slice(0, -1).some(({ request }) => request === leg));
+    const [x, level] = isDrifting
+      ? along([near + 11, to[1]], [far - 18 * zoom, to[1]], progress)
+      : along(from, to, progress);
+    const y = isAlone ? yOf(SINK * Math.min(1, progress / SUNK_AT)) : level;
     return (
       <>
         {isDrifting ? (
@@ -118,15 +131,13 @@ export function Crossing({
         )}
         {isHaunted && (
           <Ghost
-            x={Math.min(x, far - 21 * zoom)}
+            x={x}
             y={y}
             size={32 * zoom}
             isBusted={attempts.some(({ request, result }) => request === leg && result === "old")}
           />
         )}
-        {!isHaunted && leg.fate === "flying" && progress > 0.1 && (
-          <Envelope x={x} y={y} hue={hue} />
-        )}
+        {!isHaunted && leg.fate === "flying" && x > near + 10 && <Envelope x={x} y={y} hue={hue} />}
       </>
     );
   };

@@ -12,6 +12,7 @@ import {
   Mark,
   Person,
   SCENERY,
+  shareLeft,
   SURFACE,
   Text,
   Timer,
@@ -28,6 +29,9 @@ const SCREENS = {
   unknown: { text: "Did I pay?", hue: "warning", mood: "worried", mark: "unknown" },
   off: { text: "Off", hue: "gray", mood: "neutral", mark: null },
 } as const;
+
+/** In a scene, a client starts to worry after waiting this many µs. */
+const LONG_WAIT = 250_000;
 
 function statusOf({ screen, tries, taps }: Customer): string {
   if (screen !== "waiting") return SCREENS[screen].text;
@@ -73,12 +77,7 @@ function Phone({ customer, time }: PhoneProps) {
           as="Timeout: how much longer the app waits for a response"
           forChild="Timer: how much longer this friend will wait"
         >
-          <Timer
-            y={9}
-            size={34}
-            hue="blue"
-            left={timer ? (timer.due - time) / (timer.due - timer.set) : 1}
-          />
+          <Timer y={9} size={34} hue="blue" left={timer ? shareLeft(timer, time) : 1} />
         </Explained>
       )}
       {screen === "idle" && <Emblem name="coin" size={36} />}
@@ -104,9 +103,14 @@ interface PayerProps extends PhoneProps {
 /** Draws a client in an area that starts at x = 0 and is centered on y = 0. A narrow one has no room for the phone. */
 export function Payer({ customer, time, width, height, isHidden }: PayerProps) {
   const { isLab, nodeOf } = useEnvironment();
-  const { id, screen, tries, isOverpaid } = customer;
-  // In the lab, someone is always waiting, so only a retry or a long wait is a reason to worry.
-  const isRoutine = isLab && screen === "waiting" && tries <= 1 && !nodeOf(id)?.overdue;
+  const { id, screen, tries, attempts } = customer;
+  // A client who is still waiting has no idea what the bank did.
+  const isOverpaid = customer.isOverpaid && screen !== "waiting";
+  // Only a retry or a long wait is a reason to worry.
+  const isOverdue = isLab
+    ? nodeOf(id)?.overdue
+    : time - (attempts.at(-1)?.sent ?? time) > LONG_WAIT;
+  const isRoutine = screen === "waiting" && tries <= 1 && !isOverdue;
   const known: Mood = isOverpaid ? "sad" : isRoutine ? "neutral" : SCREENS[screen].mood;
   const mood = isHidden ? "neutral" : known;
   const name = <Chip text={id} hue="ink" look="solid" size={13} />;

@@ -102,9 +102,11 @@ const RESULTS = {
 
 /** Draws a receipt if the bank moved coins, and otherwise a round stamp. It's 48 units wide. */
 export function Result({ attempt }: { readonly attempt: Attempt }) {
-  const { result, amount, isHalfDone } = attempt;
+  const { request, result, amount, isHalfDone, isClosed } = attempt;
   const { isForChild } = useEnvironment();
-  if (!result) return null;
+  // A request's envelope waits at the bank until it has a result.
+  if (!result)
+    return request.fate === "arrived" && !isClosed ? <Envelope hue="blue" size={24} /> : null;
   if (result === "crashed") return <Emblem name={isForChild ? "zzz" : "collision"} size={42} />;
   const { hue, text } = RESULTS[result];
   const isReceipt = result === "paid" || result === "late" || result === "twice";
