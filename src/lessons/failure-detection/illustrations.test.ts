@@ -38,3 +38,9 @@ test("in the lab's picture, a crashed node has no opinions, and both of its peer
     facts: { climbers: [{ status: "crashed", opinions: [] }, peer, peer] },
   });
 });
+
+test("the current gap starts at the last heartbeat that arrived, not at a lost one", () => {
+  expect(figureOf(play(scenario, "7-one-loss.txt", 31.5), "piles")).toMatchObject({
+    facts: { peers: [{ heardAt: 30_100_000 }] },
+  });
+});

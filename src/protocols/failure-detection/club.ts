@@ -88,6 +88,8 @@ export interface Gaps {
     readonly gaps: readonly Micros[];
     readonly mean: Micros;
     readonly deviation: Micros;
+    /** When the peer's latest heartbeat arrived, or 0 if none has. */
+    readonly heardAt: Micros;
     /** Null if the picture shows only the gaps. */
     readonly timeout: Micros | null;
     /** The silences at which φ reaches 1, 2, and 3. Empty unless the picture is about φ. */
@@ -121,6 +123,7 @@ const gapsOf = (id: string, title: string, thresholds: readonly number[] | null)
         return {
           id: watch.peer,
           gaps: times.slice(1).map((time, i) => time - times[i]!),
+          heardAt: times.at(-1) ?? 0,
           mean: watch.sample.mean,
           deviation: Math.max(MIN_DEVIATION, watch.sample.deviation),
           timeout: thresholds && timeoutOf(watcher, watch),

@@ -47,6 +47,29 @@ function Picture({ facts, width, height, messages }: PictureProps<Club>) {
               />
             )),
         )}
+      {!showsBills &&
+        messages
+          .filter(({ from, fate }) => from === first && fate !== "arrived")
+          .map(({ id, to, fate, progress }) => {
+            const [x, y] = along(
+              placeOf(0),
+              placeOf(climbers.findIndex((one) => one.id === to)),
+              fate === "lost" ? 0.4 : 0.22 + 0.78 * progress,
+            );
+            return (
+              <At key={id} x={x} y={y}>
+                <Explained
+                  as={
+                    fate === "lost"
+                      ? "Lost heartbeat: sent, but it never arrived"
+                      : "Heartbeat: an “I’m alive” message (only Amy’s are drawn)"
+                  }
+                >
+                  <Heart size={0.42 * size} isLost={fate === "lost"} />
+                </Explained>
+              </At>
+            );
+          })}
       {climbers.map(({ id, alarms }, i) => {
         const [x, y] = placeOf(i);
 
@@ -67,29 +90,6 @@ function Picture({ facts, width, height, messages }: PictureProps<Club>) {
           </At>
         );
       })}
-      {!showsBills &&
-        messages
-          .filter(({ from, fate }) => from === first && fate !== "arrived")
-          .map(({ id, to, fate, progress }) => {
-            const [x, y] = along(
-              placeOf(0),
-              placeOf(climbers.findIndex((one) => one.id === to)),
-              fate === "lost" ? 0.4 : progress,
-            );
-            return (
-              <At key={id} x={x} y={y}>
-                <Explained
-                  as={
-                    fate === "lost"
-                      ? "Lost heartbeat: sent, but it never arrived"
-                      : "Heartbeat: an “I’m alive” message (only Amy’s are drawn)"
-                  }
-                >
-                  <Heart size={0.42 * size} isLost={fate === "lost"} />
-                </Explained>
-              </At>
-            );
-          })}
       {Array.from({ length: Math.min(flights, MAX_HELICOPTERS) }, (_, i) => (
         <At
           key={i}

@@ -26,14 +26,15 @@ const RECENT = 8.5e6;
 
 interface RhythmProps {
   readonly gaps: readonly number[];
+  readonly silence: number;
   readonly width: number;
   readonly size: number;
 }
 
 /** Draws the latest heartbeats as they arrived, from the top left corner. The newest is on the right. */
-function Rhythm({ gaps, width, size }: RhythmProps) {
+function Rhythm({ gaps, silence, width, size }: RhythmProps) {
   const ages = gaps
-    .reduceRight((later, gap) => [...later, later.at(-1)! + gap], [0])
+    .reduceRight((later, gap) => [...later, later.at(-1)! + gap], [silence])
     .filter((age) => age < RECENT);
   return (
     <>
@@ -41,9 +42,12 @@ function Rhythm({ gaps, width, size }: RhythmProps) {
       <Text x={width / 2} y={size} text="Latest heartbeats" size={size} />
       <path d={`M8 ${2.8 * size} H${width - 8}`} strokeWidth={2} style={{ stroke: FAINT }} />
       {ages.map((age, i) => (
-        <At key={i} x={width - size - ((width - 2 * size) * age) / RECENT} y={2.8 * size}>
+        <g
+          key={i}
+          transform={`translate(${width - size - ((width - 2 * size) * age) / RECENT} ${2.8 * size})`}
+        >
           <Heart size={width / 18} />
-        </At>
+        </g>
       ))}
     </>
   );
@@ -51,11 +55,18 @@ function Rhythm({ gaps, width, size }: RhythmProps) {
 
 interface RowProps {
   readonly peer: Gaps["peers"][number];
+  /** The time since the latest heartbeat, in µs. */
+  readonly silence: number;
   readonly width: number;
   readonly height: number;
 }
 
-function Row({ peer: { id, gaps, mean, deviation, timeout, levels }, width, height }: RowProps) {
+function Row({
+  peer: { id, gaps, mean, deviation, timeout, levels },
+  silence,
+  width,
+  height,
+}: RowProps) {
   const isNarrow = width < 500;
   const [left, size, figure] = isNarrow ? [56, 13, 42] : [116, 16, 80];
   const ground = height - 2 * size;
@@ -115,8 +126,23 @@ function Row({ peer: { id, gaps, mean, deviation, timeout, levels }, width, heig
       ))}
       {timeout === null && (
         <At x={0.52 * width} y={10}>
-          <Rhythm gaps={gaps} width={0.46 * width} size={size} />
+          <Rhythm gaps={gaps} silence={silence} width={0.46 * width} size={size} />
         </At>
+      )}
+      {timeout === null && (
+        <Explained
+          as="Current gap: it grows until the next heartbeat arrives"
+          forChild="Orange line: the quiet time so far"
+        >
+          <rect
+            x={left}
+            y={ground + 1}
+            width={Math.max(5, xOf(silence) - left)}
+            height={5}
+            rx={2}
+            style={{ fill: color("orange") }}
+          />
+        </Explained>
       )}
       {bins.map((bin, i) => (
         <Explained
@@ -171,10 +197,15 @@ function Row({ peer: { id, gaps, mean, deviation, timeout, levels }, width, heig
   );
 }
 
-function Picture({ facts: { peers }, width, height }: PictureProps<Gaps>) {
+function Picture({ facts: { peers }, width, height, time }: PictureProps<Gaps>) {
   return peers.map((peer, i) => (
     <At key={peer.id} y={(i * height) / peers.length}>
-      <Row peer={peer} width={width} height={height / peers.length} />
+      <Row
+        peer={peer}
+        silence={Math.max(0, time - peer.heardAt)}
+        width={width}
+        height={height / peers.length}
+      />
     </At>
   ));
 }

@@ -41,6 +41,8 @@ const [AMY, BO] = ["n1", "n2"];
 const LONG_WAIT = 3e6;
 /** Amy's shock at a mistake lasts this long, in µs. */
 const SHOCK = 1.4e6;
+/** A lost heartbeat falls for this long, in µs. */
+const FALL = 0.6e6;
 /** A bill of this many dollars uses up Amy's savings. */
 const SAVINGS = 15_000;
 
@@ -219,7 +221,7 @@ function Amy(props: Props) {
 
 /** Draws the signal over the peak, with Bo's heartbeats on it. */
 function Signal(props: Props) {
-  const { messages, width } = props;
+  const { facts, messages, time, width } = props;
   const { suspects, isBlind } = stateOf(props);
   const { size, margin, y, ground } = placesOf(props);
   const from: Point = [margin + 0.5 * size, y - 0.4 * size];
@@ -230,8 +232,16 @@ function Signal(props: Props) {
   const hearts = messages.filter(
     (one) => one.from === BO && one.to === AMY && one.fate === "flying" && (!isBlind || suspects),
   );
+  const lost = messages.findLast((one) => one.from === BO && one.fate === "lost");
+  const fallen = (time - (facts.beats.findLast(({ isLost }) => isLost)?.at ?? -Infinity)) / FALL;
+  const [lostX, lostY] = along(from, to, lost?.progress ?? 0, bend);
   return (
     <>
+      {lost && !isBlind && fallen < 1 && (
+        <At key={lost.id} x={lostX} y={lostY + heart * fallen} opacity={1 - fallen ** 2}>
+          <Heart size={heart} isLost />
+        </At>
+      )}
       {(!isBlind || suspects) && <Link a={BO} b={AMY} from={from} to={to} bend={bend} />}
       {hearts.map(({ id, progress }) => {
         const [left, top] = along(from, to, progress, bend);
@@ -267,6 +277,8 @@ function Rescue(props: Props) {
       <Chip x={props.width - margin} y={24} text={text} hue={verdict} look="solid" size={font} />
     );
   }
+  // On a phone's strip, the helicopter leaves room for the bill.
+  const isTight = isStrip && props.width < 500;
   const rescue = wait > 0 && props.width > 500 ? `${seconds(wait)} after his fall` : "Rescue!";
   return (
     <At
@@ -281,7 +293,11 @@ function Rescue(props: Props) {
           : y - (props.width > 500 ? (props.facts.timeouts ? 1.55 : 1.7) : 1.5) * size
       }
     >
-      {!isForChild && <Helicopter size={1.25 * size} />}
+      {!isForChild && (
+        <At x={isTight ? -14 : 0}>
+          <Helicopter size={(isTight ? 1.1 : 1.25) * size} />
+        </At>
+      )}
       {!isBlind && (
         <Text
           y={0.34 * size + (isStrip ? 12 : 16)}
@@ -335,8 +351,8 @@ function Picture(props: Props) {
   return (
     <>
       <Backdrop width={width} height={ground} />
-      <Bo {...props} />
       <Signal {...props} />
+      <Bo {...props} />
       <Amy {...props} />
       <Rescue {...props} />
       {facts.timeouts && <Storm facts={facts} width={width} ground={ground} />}

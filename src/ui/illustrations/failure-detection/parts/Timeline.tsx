@@ -151,6 +151,8 @@ export function Timeline({ facts, width, height, time, isBlind }: TimelineProps)
       ({ x, right }) =>
         right < width && x < end + 80 && obstacles.every((at) => at < x - 9 || at > right),
     );
+  // In a toy, the line for the present skips the row that holds the timeout's label.
+  const skip = isToy ? `V${yOf(1) - half} m0 ${2 * half}` : "";
   const earlier = [
     ...expiredBefore(last, facts).map((gap) => ({ gap, isInTime: false })),
     ...(isToy ? [] : outlastedIn(facts)).map((gap) => ({ gap, isInTime: true })),
@@ -319,7 +321,7 @@ export function Timeline({ facts, width, height, time, isBlind }: TimelineProps)
           </At>
         ))}
       <path
-        d={`M${xOf(time)} 3 V${height - axis - 3}`}
+        d={`M${xOf(time)} 3 ${skip} V${height - axis - 3}`}
         strokeWidth={2}
         style={{ stroke: color("ink") }}
       />
