@@ -109,16 +109,17 @@ function Room(props: Props) {
   );
 }
 
-/** In the lab, this many queued updates are normal, as long as everyone is up. */
+/** This many queued updates are normal, as long as everyone is up. */
 const USUAL_WAITING = 3;
 
-function moodOf(bank: Bank, { isLab, banks }: Banks): Mood {
+function moodOf(bank: Bank, { queue, banks }: Banks): Mood {
   const { isDown, error, isOutOfOrder, entries, waiting } = bank;
   if (isDown) return "asleep";
   if (error !== 0 || isOutOfOrder) return "sad";
   if (entries.length === 0) return "neutral";
   if (entries.every(({ balance }) => balance !== null)) return "happy";
-  const isRoutine = isLab && waiting <= USUAL_WAITING && !banks.some((one) => one.isDown);
+  const isRoutine =
+    queue?.owner !== bank.id && waiting <= USUAL_WAITING && !banks.some((one) => one.isDown);
   return isRoutine ? "neutral" : "worried";
 }
 
@@ -208,8 +209,12 @@ function Mail(props: Props) {
   const indexOf = (id: string) => banks.findIndex((bank) => bank.id === id);
   const flying = props.messages.flatMap((message) => {
     const content = mail.find(({ id }) => id === message.id);
-    // Acknowledgments appear once the queue has something to sort.
-    const isShown = content?.operation ?? (queue !== null && queue.entries.length > 1);
+    // An acknowledgment appears once it's under way, but not during a decision about a lone update.
+    const isShown =
+      content?.operation ??
+      (queue !== null &&
+        message.progress > 0 &&
+        (props.deciding === null || queue.entries.length > 1));
     const matters = isShown && (!queue || message.to === queue.owner);
     return content && matters && message.fate === "flying" ? [{ ...message, ...content }] : [];
   });
@@ -240,7 +245,7 @@ function Mail(props: Props) {
             <Explained
               as={
                 operation
-                  ? "Update: a change to the balance, on its way to another copy"
+                  ? !queue && "Update: a change to the balance, on its way to another copy"
                   : "Ack: a stamped reply that says, “I got an update”"
               }
             >

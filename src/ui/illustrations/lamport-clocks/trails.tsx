@@ -30,12 +30,14 @@ import { letterOf, Signpost, wordsOf } from "./parts/Signpost.tsx";
 import { AlarmClock, Counter, formatReading } from "./parts/Timepieces.tsx";
 import { layOutTrails, type TrailProps } from "./parts/trail-layout.ts";
 
+/** Draws the trails, which are pale where time hasn't reached yet. */
 function Park(props: TrailProps) {
-  const { width, height } = props;
-  const { people, ground, radius, yOf, isLarge } = layOutTrails(props);
+  const { width, height, time } = props;
+  const { people, ground, radius, xAt, yOf, isLarge } = layOutTrails(props);
   const half = radius + 2;
   // The trails begin after the counters, which would otherwise look like everyone's first event.
   const start = isLarge ? 152 : 90;
+  const trailTo = (x: number) => `M${start} ${-half} H${x} l18 ${half} l-18 ${half} H${start} Z`;
   return (
     <>
       <rect width={width} height={height} style={{ fill: SCENERY.grass }} />
@@ -43,8 +45,9 @@ function Park(props: TrailProps) {
       <rect width={start} height={ground} style={{ fill: SCENERY.wall }} />
       {people.map(({ id }) => (
         <g key={id} transform={`translate(0 ${yOf(id)})`}>
+          <path d={trailTo(width - 24)} style={{ fill: SCENERY.sand, opacity: 0.45 }} />
           <path
-            d={`M${start} ${-half} H${width - 24} l18 ${half} l-18 ${half} H${start} Z`}
+            d={trailTo(Math.min(width - 24, xAt(time) + radius))}
             style={{ fill: SCENERY.sand }}
           />
           <Emblem
@@ -156,8 +159,9 @@ function Detour({ post, ...props }: TrailProps & { readonly post: Post }) {
       y + (yOf(post.to) - y) * (1.15 * early + 0.5 * late + t ** 3),
     ];
   };
-  const share = Math.max(0, props.time - sent.time) / (post.arrives - sent.time);
-  const end = isFlying ? 0.84 * Math.sqrt(Math.min(1, share)) : 0.87;
+  const share = Math.min(1, Math.max(0, props.time - sent.time) / (post.arrives - sent.time));
+  // The snail stays between the trails until it's about to arrive.
+  const end = isFlying ? 0.84 * Math.sqrt(share) + 0.14 * share ** 12 : 0.87;
   const [tipX, tipY] = at(isFlying ? end : 0.75);
   const hue = hueFor(sent.node);
   const size = isLarge ? 15 : 13;
@@ -179,7 +183,7 @@ function Detour({ post, ...props }: TrailProps & { readonly post: Post }) {
           width={3.5}
         />
       )}
-      {end > 0.2 && (
+      {Math.abs(tipY - y) > 2 * radius && (
         <At x={tipX} y={tipY}>
           {isFlying && (
             <Explained
@@ -258,7 +262,14 @@ function Message({ post, ...props }: TrailProps & { readonly post: Post }) {
           {stamp && isOut && (
             <Chip x={1.5 * radius} text={stamp} hue={hue} look="solid" size={font} />
           )}
-          {caption && isOut && <Chip y={isLarge ? 30 : 23} text={caption} hue={hue} size={font} />}
+          {caption && isOut && (
+            <Chip
+              y={Math.sign(tip[1] - from[1]) * (isLarge ? 30 : 23)}
+              text={caption}
+              hue={hue}
+              size={font}
+            />
+          )}
         </At>
       )}
     </>
@@ -276,6 +287,12 @@ const STONES = {
   both: STAMPED,
 } as const;
 
+/** Returns whether a learner who is deciding can't know an event's timestamp, because no message carried it. */
+const isUnknown = (index: number, { facts: { stones, posts }, deciding }: TrailProps): boolean =>
+  deciding !== null &&
+  deciding !== stones[index]!.node &&
+  !posts.some(({ send }) => send === index);
+
 interface StoneProps extends TrailProps {
   readonly index: number;
   /** The event with which this one is compared. */
@@ -285,7 +302,7 @@ interface StoneProps extends TrailProps {
 
 function SteppingStone({ index, focus, pick, ...props }: StoneProps) {
   const { isForChild, measure } = useEnvironment();
-  const { facts, deciding, width } = props;
+  const { facts, width } = props;
   const { labels, isPickable, people } = facts;
   const { pointOf, radius, left, isLarge } = layOutTrails(props);
   const stone = facts.stones[index]!;
@@ -294,7 +311,7 @@ function SteppingStone({ index, focus, pick, ...props }: StoneProps) {
   const isConcurrent =
     focus !== null && relativesOf(facts.stones, focus).concurrent.includes(index);
   const isSend = facts.posts.some(({ send }) => send === index);
-  const isUnknown = deciding !== null && deciding !== stone.node && !isSend;
+
   const isWinner = isOnTarget(stone, facts);
   const remark = remarkOn(stone, facts);
   const font = isLarge ? 15 : 13;
@@ -357,7 +374,7 @@ function SteppingStone({ index, focus, pick, ...props }: StoneProps) {
         )}
         {text !== undefined && (
           <Text
-            text={isUnknown ? "?" : String(text)}
+            text={isUnknown(index, props) ? "?" : String(text)}
             size={isLarge ? 21 : 15}
             fill={isConcurrent ? shade(hue) : SURFACE}
           />
@@ -382,7 +399,9 @@ function Picture(props: TrailProps) {
   const { people, ground, radius, pointOf } = layOutTrails(props);
   const [chosen, setChosen] = useState(Infinity);
   const latest = facts.stones.length - 1;
-  const picked = facts.isPickable && latest >= 0 ? Math.min(chosen, latest) : null;
+  // The comparison waits for the local event that it's about, unless the learner picks a stone first.
+  const isReady = chosen <= latest || facts.stones[latest]?.send === null;
+  const picked = facts.isPickable && isReady ? Math.min(chosen, latest) : null;
   const focus = facts.tracesPath && !facts.target ? (facts.path.at(-1) ?? null) : picked;
   return (
     <>
@@ -420,10 +439,12 @@ export default {
     [720, 450],
     [370, 330],
   ],
-  describe({ facts: { stones, labels } }) {
+  describe(props) {
+    const { stones, labels } = props.facts;
     const events = stones.map(({ node, send, stamp, knowsSecret }, i) => {
       const source = send === null ? "" : `, which receives from ${letterOf(send)}`;
-      const count = labels === "stamps" || labels === "both" ? `, with timestamp ${stamp}` : "";
+      const hasStamp = (labels === "stamps" || labels === "both") && !isUnknown(i, props);
+      const count = hasStamp ? `, with timestamp ${stamp}` : "";
       const secret = labels === "secret" && knowsSecret ? ", and knows the secret" : "";
       return `${node} has event ${letterOf(i)}${source}${count}${secret}.`;
     });
