@@ -40,3 +40,9 @@ test("the lab shows the ring too, with only its latest election", () => {
     facts: { messages: 1 },
   });
 });
+
+test("the tally is empty until a node notices the leader’s crash", () => {
+  expect(figureOf(play(scenario, "2-the-weakest.txt", 1.95), "sent")).toMatchObject({
+    facts: { messages: 0 },
+  });
+});

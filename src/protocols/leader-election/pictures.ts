@@ -66,11 +66,19 @@ function towersOf(
   };
 }
 
+/** Returns whether every running node still follows a leader that has crashed, so that the next election hasn't begun. */
+const isUnnoticed = (world: World): boolean =>
+  membersOf(world).every(
+    ({ state, leader }) =>
+      state === "down" || (leader !== null && world.node(leader).status === "crashed"),
+  );
+
 const towersMetric = (id: string, focus: Towers["focus"], title: string) =>
   counting({
     id,
     read: () => [],
-    figure: (counts, world) => towersOf(world, focus, title, counts),
+    figure: (counts, world) =>
+      towersOf(world, focus, title, isUnnoticed(world) ? NO_COUNTS : counts),
   });
 
 const without = (setbacks: Towers["setbacks"], node: NodeId, setback: Setback) =>

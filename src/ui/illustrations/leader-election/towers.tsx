@@ -34,6 +34,10 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   );
   const viewer = viewerOf(members, you, deciding);
   const offersCrown = ids.some((label) => actionOn({ type: "choice", label }));
+  // An announcement in flight can still bring its sender more votes.
+  const isAnnouncing = messages.some(
+    ({ fate, label }) => fate === "flying" && label.endsWith("leads"),
+  );
   const seen = messages.filter(
     ({ from, to }) => you === null || to === you || (from === you && deciding === null),
   );
@@ -106,7 +110,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             rent={rent}
             isBrief={!isWide}
             isHigh
-            isStuck={focus === "votes" && leadersOf(members).length > 1}
+            isStuck={focus === "votes" && !isAnnouncing && leadersOf(members).length > 1}
             isHidden={deciding !== null}
           />
         )}

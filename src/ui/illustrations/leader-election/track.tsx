@@ -130,8 +130,9 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Trac
         const flight = messages.find(
           ({ fate, label }) => fate === "flying" && label === `election ${id}`,
         );
+        const isBinned = hasBins && (flight ? rankIn(flight.to) > rank : binOf(i) >= 0);
         const reach =
-          trip.hops - (flight ? 1 - flight.progress : hasBins && binOf(i) >= 0 ? SHORT_BY : 0);
+          trip.hops - Math.max(flight ? 1 - flight.progress : 0, isBinned ? SHORT_BY : 0);
         const inset = insetOf(rank);
         const steps = Math.ceil((72 * reach) / count) + 1;
         const points = Array.from({ length: steps + 1 }, (_, step) =>
@@ -166,6 +167,15 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Trac
                 strokeWidth={orbit / 4}
               />
             </Explained>
+            {/* Without room for cards, a dot marks each ID that is still traveling. */}
+            {trip.fate === "traveling" && (isCrowd || !isTall) && (
+              <circle
+                cx={x}
+                cy={y}
+                r={(isWide ? 6 : 4) * (isCrowd ? 1.5 : 1)}
+                style={{ fill: paint, stroke: SURFACE }}
+              />
+            )}
             {trip.fate === "lost" && <Mark kind="cross" x={x} y={y} size={0.7 * seat} />}
           </g>
         );

@@ -58,6 +58,9 @@ function Glyph({ text, hue, size }: ReturnType<typeof styleOf> & { readonly size
   );
 }
 
+/** The network drops a blocked message halfway, so this function stretches that half over the way to the wall. */
+const toWall = (progress: number): number => Math.min(1, 2 * progress);
+
 /** With more messages than this in flight, each arrow stops at its message. */
 const FEW = 6;
 
@@ -105,9 +108,11 @@ export function Cables({ ids, messages, xOf, floor, depth, size, split }: Cables
       : whole;
     const { text, hue } = styleOf(message);
     const end = message.fate === "lost" && !isBlocked ? 0.85 : 1;
-    // An announcement that has arrived rests near its receiver.
-    const rest = message.fate === "lost" ? end : text.includes("leads") ? 0.72 : 0.5;
-    const t = message.fate === "flying" ? end * (0.12 + 0.76 * message.progress) : rest;
+    // A message starts just under the floor, and it rests just under its receiver once it has arrived.
+    const margin = isBlocked ? 0.12 : Math.min(0.2, size / Math.abs(4 * cable.bend));
+    const share =
+      message.fate === "arrived" ? 1 : isBlocked ? toWall(message.progress) : message.progress;
+    const t = message.fate === "lost" ? end : margin + (1 - 2 * margin) * share;
     const [x, y] = along(cable.from, cable.to, t, cable.bend);
     return {
       message,
@@ -119,6 +124,8 @@ export function Cables({ ids, messages, xOf, floor, depth, size, split }: Cables
       end: news.length > FEW ? t : end,
       x,
       y,
+      // A quote stays under the middle of its cable, so that it can be read while the message moves.
+      quote: along(cable.from, cable.to, 0.5, cable.bend),
     };
   });
   const drawn = shown.filter(({ message }) => message.fate !== "lost");
@@ -132,12 +139,12 @@ export function Cables({ ids, messages, xOf, floor, depth, size, split }: Cables
     !isLab &&
     drawn.length <= 2 &&
     drawn.every(
-      ({ message, text, y }) =>
+      ({ message, text, quote }) =>
         message.from === drawn[0]!.message.from &&
         !text.includes("leads") &&
-        y < floor + 0.55 * depth,
+        quote[1] < floor + 0.55 * depth,
     ) &&
-    (kinds.length < 2 || Math.abs(kinds[0]!.x - kinds[1]!.x) > 104);
+    (kinds.length < 2 || Math.abs(kinds[0]!.quote[0] - kinds[1]!.quote[0]) > 104);
   const pairs = ids.flatMap((a, i) =>
     ids.slice(i + 1, i < split ? split : undefined).map((b) => ({ a, b, ...cableOf(a, b) })),
   );
@@ -163,7 +170,9 @@ export function Cables({ ids, messages, xOf, floor, depth, size, split }: Cables
           .filter(({ label }) => label === "alive")
           .map(({ id, from, to, progress }) => {
             const cable = cableOf(from, to);
-            const [x, y] = along(cable.from, cable.to, progress * (wallOn(cable) ?? 1), cable.bend);
+            const wall = wallOn(cable);
+            const t = wall === null ? progress : wall * toWall(progress);
+            const [x, y] = along(cable.from, cable.to, t, cable.bend);
             return (
               <Explained
                 key={id}
@@ -209,7 +218,7 @@ export function Cables({ ids, messages, xOf, floor, depth, size, split }: Cables
         ))}
         {isQuoted
           ? kinds.map(({ text, hue }) => {
-              const { x, y } = drawn.findLast((one) => one.text === text)!;
+              const [x, y] = drawn.findLast((one) => one.text === text)!.quote;
               return (
                 <Bubble
                   key={text}

@@ -85,7 +85,7 @@ export function Seat({
         <Chip x={side * (radius + 10)} text={String(rank)} hue={hue} size={13} />
       )}
       {hasTag && !isDecided && !isForChild && (state === "candidate" || state === "relaying") && (
-        <Explained as="Participant: has already sent an ID, and is waiting for the result">
+        <Explained as="Participant: has already sent an ID in this undecided election">
           <Emblem
             name="hourglass-not-done"
             x={side * 0.85 * radius}

@@ -9,6 +9,7 @@ import {
   Emblem,
   Explained,
   Mark,
+  shareLeft,
   SURFACE,
   Text,
   Timer,
@@ -135,7 +136,7 @@ export function Tower({ member, width, height, time, isHidden }: TowerProps) {
           <Timer
             x={0.85 * mascot}
             y={-height - 0.4 * mascot}
-            left={(timer.due - time) / (timer.due - timer.set)}
+            left={shareLeft(timer, time)}
             size={0.55 * mascot}
           />
         </Explained>
