@@ -22,9 +22,10 @@ import { Busy } from "./parts/Busy.tsx";
 import { Card, LEADER_HUES } from "./parts/Card.tsx";
 import { Coasts, Sailboat } from "./parts/Coasts.tsx";
 import { Edit } from "./parts/Edit.tsx";
+import { useMood } from "./parts/mood.ts";
 import { Photos } from "./parts/Photos.tsx";
 import { Remark } from "./parts/Remark.tsx";
-import { Building, BUILDING, hasArrivals, MOODS, Ticket } from "./parts/Shore.tsx";
+import { Building, BUILDING, hasArrivals, Ticket } from "./parts/Shore.tsx";
 import { Strip } from "./parts/Strip.tsx";
 import { Verdict } from "./parts/Verdict.tsx";
 import { Winder } from "./parts/Winder.tsx";
@@ -85,6 +86,7 @@ const hasNuts = ({ value }: { readonly value: string }) => value.includes("nuts"
 
 function Trip({ facts, width, height, time, messages, deciding }: PictureProps<Ocean>) {
   const { nodeOf, isCut, actionOn, you, isForChild } = useEnvironment();
+  const moodOf = useMood();
   const { sites, rule, flights } = facts;
   const isWide = width > 500;
   const { coast, site, scale, person, tall, ticket, props, seaY, size, tracks } = isWide
@@ -98,12 +100,15 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
   const islandY = seaY + (isWide ? 4 : -8);
   const cardOf = (label: string, from: string) =>
     sites.find(({ id }) => id === from)?.got.findLast(({ value }) => value === label);
-  const news = messages.filter(({ label }) => label !== "no news");
+  // A write that echoes back to its own leader tells that leader nothing. A client's write gets its city's color.
+  const news = messages
+    .filter(({ label, from, to }) => label !== "no news" && cardOf(label, from)?.by !== to)
+    .map((one) => ({ ...one, value: one.value ?? /^write (\w+)$/.exec(one.label)?.[1] }));
   const flying = news.filter(({ fate, from }) => fate === "flying" && from !== deciding);
   const unlanded = news.filter(({ fate }) => fate !== "arrived");
-  // The island's cables have no room for postcards, so a write in flight has its vector in its label.
+  // The island's cables have no room for postcards, so a write in flight has its vector in its label, except on a phone.
   const stamped = news.map((one) => {
-    const card = one.fate === "flying" ? cardOf(one.label, one.from) : undefined;
+    const card = isWide && one.fate === "flying" ? cardOf(one.label, one.from) : undefined;
     return card ? { ...one, label: `${one.label} (${card.vector.join(", ")})` } : one;
   });
   const isCrossing = flying.some(({ from, to }) => from[0] === to[0]);
@@ -112,8 +117,15 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
   const plans = sites.flatMap(({ row }) => (row.length === 1 ? row[0]!.value : []));
   const disagrees =
     (rule === "overwrite" || rule === "home") && new Set(plans).size > 1 && !isCrossing;
+  // The comparison is East's, unless West has just resolved a conflict.
+  const resolver =
+    rule === "vectors" && you === null && !isForChild
+      ? sites.find(({ id, got, row }) => got.length > 2 && row.length === 1 && row[0]!.by === id)
+      : undefined;
   const featured =
-    rule === "merge" ? (sites.find(({ row }) => row.length > 1) ?? sites[0]) : sites[1];
+    rule === "merge"
+      ? (sites.find(({ row }) => row.length > 1) ?? sites[0])
+      : (resolver ?? sites[1]);
   const canCut = actionOn({ type: "link", from: "c1", to: "n2" }) !== null;
   const hasPhotos = isWide && disagrees && rule === "overwrite" && !canCut && !isCut("c1", "n2");
   const hasConflict = rule === "home" && sites.some(({ row }) => row.length > 1);
@@ -189,6 +201,9 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
             actionOn({ type: "link", from: client, to: far }) !== null) ||
           isCut(client, far) ||
           news.some(({ from, to }) => from === client && to === far);
+        const isInFlight = flying.some(({ from, to }) =>
+          [from, to].every((id) => id === client || id === far),
+        );
         const [ticketX, ticketY] = mirror(side, ticket);
         const bubble = isWide
           ? ({
@@ -204,9 +219,6 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
               shift: side ? 15 : -15,
             } as const);
         const heard = nodeOf(client)?.outcomes?.latest.text ?? "";
-        const isSaved = heard.includes("paid") && !nodeOf(client)?.waitingSince;
-        // A lost write is silent, so its client stays cheerful until the next read. A child sees the calendar.
-        const isUnaware = isSaved && flight?.fate === "lost" && !isForChild;
         const hasNutsBack = heard.includes("nuts") && nodeOf(client)?.annotation === "wrong";
         return (
           <g key={client}>
@@ -238,8 +250,8 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
                 to={mirror(1 - side, [wall, base - 14])}
                 bend={isWide ? -42 : -38}
                 messages={news}
-                // On a phone, the label of a lost write would cover the leader's last two writes.
-                hasLabel={isWide || gap === 0 || !isCut(client, far)}
+                // On a phone, a label would cover the client's bubble in flight, or the leader's last two writes once it's lost.
+                hasLabel={isWide || (!isInFlight && (gap === 0 || !isCut(client, far)))}
               />
             )}
             <Person
@@ -247,15 +259,7 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
               x={x}
               y={y}
               size={tall}
-              mood={
-                hasNutsBack
-                  ? side
-                    ? "neutral"
-                    : "sad"
-                  : isUnaware
-                    ? "happy"
-                    : flight && MOODS[flight.fate]
-              }
+              mood={hasNutsBack ? (side ? "neutral" : "sad") : moodOf(client, flight)}
             />
             <Chip x={x} y={y + tall / 2 + 8} text={client} size={size} />
             {isKnown && !hasIsland && (

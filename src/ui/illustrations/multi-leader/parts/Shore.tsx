@@ -157,14 +157,6 @@ export function Building({ site, rule, hue, time, isHidden, isLab }: BuildingPro
   );
 }
 
-/** How a traveler feels about each fate of their flight. */
-export const MOODS = {
-  kept: undefined,
-  contested: "worried",
-  replaced: "neutral",
-  lost: "sad",
-} as const;
-
 const STAMPS = {
   kept: null,
   contested: { text: "undecided", hue: "warning" },

@@ -1,0 +1,24 @@
+/** How a traveler feels about their flight. */
+import type { Flight } from "../../../../protocols/multi-leader/illustrations.ts";
+import { useEnvironment, type Mood } from "../../kit/index.ts";
+
+/** How a traveler feels about each fate of their flight. */
+const MOODS = {
+  kept: undefined,
+  contested: "worried",
+  replaced: "neutral",
+  lost: "sad",
+} as const;
+
+/** Returns a function that gives a client's mood, or undefined if the client should look as it does on the canvas. */
+export function useMood(): (client: string, flight: Flight | undefined) => Mood | undefined {
+  const { nodeOf, isForChild } = useEnvironment();
+  return (client, flight) => {
+    if (!flight) return undefined;
+    // A lost write is silent, so its client stays cheerful until a read returns. A child sees the calendar.
+    const seemsKept = flight.fate === "kept" || (flight.fate === "lost" && !isForChild);
+    return seemsKept && nodeOf(client)?.outcomes?.latest.text.includes("paid")
+      ? "happy"
+      : MOODS[flight.fate];
+  };
+}
