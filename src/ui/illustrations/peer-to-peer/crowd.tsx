@@ -21,12 +21,16 @@ import { Rack } from "./parts/Station.tsx";
 
 /** The pipe keeps its scale up to this many peers, so that adding one visibly thickens it. */
 const FEW_PEERS = 10;
+/** A peer is sad if it trails the leader by more than this fraction of the file. */
+const FAR_BEHIND = 0.4;
 
 /** Returns the average progress of the free riders or of the sharers, as text. */
 function averageOf({ members }: Crowd, isRider: boolean): string {
   const group = members.filter((member) => member.isRider === isRider);
   const sum = group.reduce((total, { share }) => total + share, 0);
-  return `${Math.round((100 * sum) / Math.max(1, group.length))}%`;
+  // Rounding never makes an unfinished download look complete.
+  const most = sum < group.length ? 99 : 100;
+  return `${Math.min(most, Math.round((100 * sum) / Math.max(1, group.length)))}%`;
 }
 
 const averagesOf = (crowd: Crowd): string =>
@@ -179,7 +183,7 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
               mood={
                 share === 1
                   ? "happy"
-                  : share < 0.6 * best
+                  : share < best - FAR_BEHIND
                     ? "sad"
                     : helpers === 0 && share > 0.2
                       ? "asleep"

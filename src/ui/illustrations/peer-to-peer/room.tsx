@@ -173,10 +173,14 @@ function Picture({ facts: room, width, height, time, deciding }: PictureProps<Ro
         />
       )}
       {(focus === "uplinks" || focus === "bill") && !isShort && kickoff !== null && (
-        <At x={width - (isWide ? 52 : 36)} y={isWide ? 34 : 22}>
-          <Timer left={1 - time / kickoff} size={isWide ? 42 : 24} />
+        <At x={width - (isWide ? 52 : 36)} y={isWide ? 34 : 14}>
+          <Timer
+            {...(!isWide && { x: 20, y: 28 })}
+            left={1 - time / kickoff}
+            size={isWide ? 42 : 24}
+          />
           <Chip
-            y={isWide ? 38 : 26}
+            y={isWide ? 38 : 0}
             text={left > 0 ? `${left} s left` : "Time!"}
             size={isWide ? 16 : 13}
             hue="orange"
@@ -223,7 +227,14 @@ export default {
       .map(({ id, chunks, isDown }) =>
         isDown ? `${id} is down.` : `${id} has ${chunks.join(", ") || "nothing"}.`,
       )
-      .concat(facts.ledger ? [`Offers by ${facts.ledger.owner}: ${facts.ledger.count}.`] : [])
+      .concat(
+        facts.ledger
+          ? [
+              `Offers by ${facts.ledger.owner}: ${facts.ledger.count}.`,
+              `Gifts came from ${facts.ledger.givers.join(", ") || "no one"}.`,
+            ]
+          : [],
+      )
       .join(" "),
   Picture,
 } satisfies Drawing<Room>;

@@ -1,6 +1,6 @@
 /** The banner that goes up in the players' room once the download has succeeded or failed. */
 import type { Room } from "../../../../protocols/peer-to-peer/pictures.ts";
-import { At, Chip, hueOf, tint } from "../../kit/index.ts";
+import { At, Chip, hueOf, tint, useEnvironment } from "../../kit/index.ts";
 import { isStranded, numbersTo, type Layout } from "./layout.ts";
 import { Reactions } from "./Reactions.tsx";
 
@@ -11,12 +11,22 @@ interface OutcomeProps {
 }
 
 export function Outcome({ room, layout, isLate }: OutcomeProps) {
+  const { isCutEitherWay } = useEnvironment();
   const { width, top, isWide, isShort } = layout;
   const players = room.desks.filter(({ isServer }) => !isServer);
   const ready = players.filter(({ chunks }) => chunks.length === room.size).length;
   const isWon = ready === players.length;
   const stranded = players.filter((desk) => !desk.isDown && isStranded(room, desk));
-  const isStuck = room.uploads.length === 0 && stranded.length > 0;
+  // The banner waits for the last trade, so that it doesn't flash in the pauses between uploads.
+  const canTrade = players.some(
+    ({ id, chunks, isDown, isRider }) =>
+      !isDown &&
+      !isRider &&
+      stranded.some(
+        (other) => !isCutEitherWay(id, other.id) && chunks.some((n) => !other.chunks.includes(n)),
+      ),
+  );
+  const isStuck = room.uploads.length === 0 && !canTrade && stranded.length > 0;
   const stuck =
     ready === 0
       ? "No one can finish!"
@@ -30,11 +40,11 @@ export function Outcome({ room, layout, isLate }: OutcomeProps) {
         {isWon &&
           !isShort &&
           room.focus !== "bill" &&
-          numbersTo(11).map((n) => (
+          numbersTo(9).map((n) => (
             <path
               key={n}
               d="M-20 0 H20 L0 30 Z"
-              transform={`translate(${(n - 6) * 1.7 * size} ${-0.44 * top}) scale(${size / 26})`}
+              transform={`translate(${(n - 5) * 1.7 * size} ${-0.44 * top}) scale(${size / 26})`}
               style={{ fill: tint(hueOf(n), 0.7) }}
             />
           ))}

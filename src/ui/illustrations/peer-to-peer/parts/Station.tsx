@@ -54,7 +54,8 @@ export function Station({ room, desk, x, layout, isLate }: StationProps) {
   const isRider = desk.isRider && !room.ledger;
   const { screen, tile, columns, top, person, pitch, isShort, isWide } = layout;
   const isWhole = chunks.length === room.size;
-  const isChosen = !you && room.ledger?.offer?.to === id;
+  const isChosen =
+    !you && room.uploads.some(({ from, to }) => from === room.ledger?.owner && to === id);
   const waiting: Mood = isStranded(room, desk) || isLate ? "sad" : isChosen ? "happy" : "neutral";
   const mood: Mood = isDown ? "asleep" : isWhole ? "happy" : waiting;
   const nameY = isShort ? layout.desk + 27 : layout.desk + person + (isWide ? 20 : 12);
