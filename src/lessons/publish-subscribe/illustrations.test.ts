@@ -65,3 +65,17 @@ test("in the lab, a restarted mailer has forgotten its event", () => {
     null,
   );
 });
+
+test("in a scene, a restarted mailer has forgotten its event too", () => {
+  expect(figureAt("2-away", 3.48, "topic")).toHaveProperty("facts.readers.1.task", null);
+});
+
+test("Ann's event isn't skipped while the broker is still waiting for the crashed mailer", () => {
+  expect(figureAt("4-commit-first", 4, "steps")).toMatchObject({
+    facts: {
+      sessionTimeout: 3_000_000,
+      readers: [{ expires: 5_100_000 }, {}],
+      orders: [{ isSkipped: false }],
+    },
+  });
+});

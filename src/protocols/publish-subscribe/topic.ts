@@ -48,6 +48,8 @@ export interface Reader {
   /** The generation in which it got a partition, or null if it has none. */
   readonly generation: number | null;
   readonly isInSetup: boolean;
+  /** The broker removes this member at this time, unless it checks in first. */
+  readonly expires: Micros | null;
 }
 
 export interface Order extends Entry {
@@ -71,6 +73,7 @@ export interface Topic {
   readonly orders: readonly (Order & { readonly isSkipped: boolean })[];
   readonly tallies: Readonly<Record<string, Tally>>;
   readonly batch: number;
+  readonly sessionTimeout: Micros;
   readonly commitsFirst: boolean;
   /** The extra detail that the scene is about. The lab shows both lag and stalls. */
   readonly focus: "fan-out" | "group" | "steps" | "generations" | "lag" | "stalls" | "lab" | null;
@@ -78,7 +81,7 @@ export interface Topic {
 
 interface History extends Pick<Topic, "tallies"> {
   readonly orders: readonly Order[];
-  readonly tasks: Readonly<Record<NodeId, Task>>;
+  readonly tasks: Readonly<Record<NodeId, Task | null>>;
   readonly counted: readonly string[];
 }
 
@@ -140,6 +143,7 @@ function readersIn(world: World, { tasks, counted }: History, isLab: boolean): R
       task: isLab ? currentTask(consumers.getContext(node)) : (tasks[id] ?? null),
       names: kind === "subscriber" ? shown : counted,
       generation: claims[0]?.since ?? null,
+      expires: world.node(BROKER).timers.find((timer) => timer.id === id)?.time ?? null,
       isInSetup: claims.length > 0 && claims.every(({ ready }) => !ready),
     };
   });
@@ -154,8 +158,13 @@ function isSkipped({ coupons, partition, offset, op }: Order, world: World): boo
 }
 
 /** Returns the latest orders, but keeps up to two older ones that went wrong. */
-function ordersIn(world: World, { orders }: History): Topic["orders"] {
-  const all = orders.map((order) => ({ ...order, isSkipped: isSkipped(order, world) }));
+function ordersIn(world: World, { orders }: History, focus: Topic["focus"]): Topic["orders"] {
+  // In the scene about a takeover, an event isn't skipped until the next owner starts reading.
+  const undecided = focus === "steps" ? stalledPartitions(world) : [];
+  const all = orders.map((order) => ({
+    ...order,
+    isSkipped: !undecided[order.partition] && isSkipped(order, world),
+  }));
   const wrong = all.filter((order) => order.isSkipped || order.coupons > 1).slice(-2);
   const others = all.filter((order) => !wrong.includes(order)).slice(wrong.length - MAX_ORDERS);
   return all.filter((order) => wrong.includes(order) || others.includes(order));
@@ -177,6 +186,7 @@ export const topic = (id: string, title: string, focus: Topic["focus"] = null) =
     current: true,
     start: () => ({ orders: [], tallies: {}, tasks: {}, counted: [] }),
     on: {
+      restart: (state, { node }) => ({ ...state, tasks: { ...state.tasks, [node]: null } }),
       deliver: {
         Records(state, { entries }, { node }) {
           const name = entries.length > 1 ? "batch" : entries[0]!.key;
@@ -227,9 +237,10 @@ export const topic = (id: string, title: string, focus: Topic["focus"] = null) =
           broker: BROKER,
           shelves: shelvesIn(world, focus === "stalls" ? 1 : 2),
           readers,
-          orders: focus === "lag" ? longestWaits(history) : ordersIn(world, history),
+          orders: focus === "lag" ? longestWaits(history) : ordersIn(world, history, focus),
           tallies: history.tallies,
           batch: numberOf(world.settings.parameters["batch"]),
+          sessionTimeout: numberOf(world.settings.parameters["session"]),
           commitsFirst: !ruleOn(world.settings, COMMIT_AFTER),
           focus,
         },

@@ -1,16 +1,33 @@
 /** A what-if: the events that two topic-based subscriptions and a content-based one would deliver. */
-import { Arrow, At, Chip, EDGE, Emblem, Head, SCENERY, Text, tint } from "../kit/index.ts";
+import {
+  Arrow,
+  At,
+  Chip,
+  EDGE,
+  Emblem,
+  Envelope,
+  Head,
+  hueOf,
+  SCENERY,
+  Text,
+  tint,
+} from "../kit/index.ts";
 import type { Drawing, PictureProps } from "../kit/index.ts";
 import { Letters } from "./parts/Letters.tsx";
 import { Mailbox } from "./parts/Subscribers.tsx";
 
 const FILTER = "Bob";
 
-function Picture({ facts, width, height }: PictureProps<readonly string[]>) {
+function Picture({ facts, width, height, messages }: PictureProps<readonly string[]>) {
   const isWide = width > 500;
   const [size, pitch, zoom] = isWide ? [17, 66, 1] : [13, 38, 0.66];
   const column = (width - 24) / 3;
   const [base, inbox, floor] = [0.3 * height, 0.64 * height, 0.9 * height];
+  // Each imagined delivery travels alongside the real one to the mailer.
+  const flying = messages.find(
+    ({ to, fate, value }) => to === "c1" && fate === "flying" && value !== undefined,
+  );
+  const inboxOf = (names: readonly string[]) => names.filter((name) => name !== flying?.value);
   const topics = [
     { name: "orders", x: 12, span: 2, names: facts },
     { name: "returns", x: 16 + 2 * column, span: 1, names: [] },
@@ -70,10 +87,17 @@ function Picture({ facts, width, height }: PictureProps<readonly string[]>) {
             isDashed={names.length === 0}
             width={3}
           />
+          {flying?.value && names.includes(flying.value) && (
+            <Envelope
+              y={base + (inbox - 40 * zoom - base) * flying.progress}
+              size={36 * zoom}
+              hue={hueOf(flying.value)}
+            />
+          )}
           <Chip y={0.435 * height} text={rule} hue={i === 1 ? "purple" : "blue"} size={size} />
           <Text
             y={base + 14 * zoom + 2}
-            x={8}
+            x={22 * zoom}
             anchor="start"
             text={
               isWide ? (i === 1 ? "content-based" : "topic-based") : i === 1 ? "content" : "topic"
@@ -82,8 +106,8 @@ function Picture({ facts, width, height }: PictureProps<readonly string[]>) {
             hue={i === 1 ? "purple" : "blue"}
           />
           <At y={inbox}>
-            <Letters names={names} pitch={pitch} />
-            {names.length === 0 && <Text text="nothing" hue="gray" size={size} />}
+            <Letters names={inboxOf(names)} pitch={pitch} />
+            {inboxOf(names).length === 0 && <Text text="nothing" hue="gray" size={size} />}
           </At>
           <At y={floor} scale={1.1 * zoom}>
             {prop}

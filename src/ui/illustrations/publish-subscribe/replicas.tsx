@@ -28,6 +28,8 @@ import {
 const WIDE = { orders: 150, left: 236, shelf: 280, panel: 138 };
 const NARROW = { orders: 98, left: 124, shelf: 132, panel: 84 };
 const SLOTS = 3;
+/** The producer starts to worry after waiting this many µs. */
+const LONG_WAIT = 600_000;
 const SHOP = "shop";
 const EMBLEMS: Readonly<Record<string, string>> = { Book: "books", Bike: "bicycle", Kite: "kite" };
 
@@ -153,23 +155,27 @@ function Producer({
   facts,
   width,
   height,
-}: Pick<PictureProps<Copies>, "facts" | "width" | "height">) {
+  time,
+}: Pick<PictureProps<Copies>, "facts" | "width" | "height" | "time">) {
+  const { isForChild, isLab, nodeOf } = useEnvironment();
   const { orders, leader } = facts;
   const remark = width > 120 && remarkOf(facts);
   const size = Math.min(0.9 * width, 0.36 * height);
   const pitch = Math.min(64, (height - size - 44) / SLOTS);
   const isLarge = width > 120 && pitch > 40;
   const hues = new Set(orders.map((order) => verdictOf(order).hue));
+  const isPatient = nodeOf(SHOP)?.waitingSince?.every((since) => time - since < LONG_WAIT);
   const mood = hues.has("bad")
     ? "sad"
-    : hues.has("warning") || leader === null
-      ? "worried"
-      : hues.has("good")
-        ? "happy"
-        : "neutral";
+    : isPatient
+      ? "neutral"
+      : hues.has("warning") || leader === null
+        ? "worried"
+        : hues.has("good")
+          ? "happy"
+          : "neutral";
   const icon = isLarge ? 44 : 20;
   // The kit gives Maya the same look as Ann, who is in the earlier scenes.
-  const { isForChild, isLab } = useEnvironment();
   const who = isForChild || isLab ? { id: SHOP } : { look: 6 };
   return (
     <>
@@ -192,7 +198,7 @@ function Producer({
   );
 }
 
-function Picture({ facts, width, height, messages: all }: PictureProps<Copies>) {
+function Picture({ facts, width, height, time, messages: all }: PictureProps<Copies>) {
   const { isForChild, nodeOf } = useEnvironment();
   const { logs, leader, watermark } = facts;
   const [isWide, isTall] = [width > 500, height > 250];
@@ -205,7 +211,9 @@ function Picture({ facts, width, height, messages: all }: PictureProps<Copies>) 
   const isOpen = leader !== null && isUp(leader);
   // The cross of a lost message would look like another crash, and an arrow to a follower like an order that it took.
   const messages = all
-    .filter(({ value, fate }) => value !== undefined && fate !== "lost")
+    .filter(({ value, fate, from, to }) =>
+      value === undefined ? fate === "flying" && from === leader && to === SHOP : fate !== "lost",
+    )
     .filter(({ from, to }) => from !== SHOP || to === leader)
     .filter(({ from, to, fate }) => fate === "flying" || (isUp(from) && isUp(to)));
   const mark = left + (shelf * watermark) / SLOTS;
@@ -216,7 +224,7 @@ function Picture({ facts, width, height, messages: all }: PictureProps<Copies>) 
     <>
       <rect width={width} height={height} rx={10} style={{ fill: SCENERY.sky }} />
       <rect width={orders + 8} height={height} rx={10} style={{ fill: SCENERY.grass }} />
-      <Producer facts={facts} width={orders} height={height} />
+      <Producer facts={facts} width={orders} height={height} time={time} />
       {isWide && isTall && (
         <At y={height - 40}>
           <Emblem name="convenience-store" x={40} size={60} />
@@ -276,6 +284,17 @@ function Picture({ facts, width, height, messages: all }: PictureProps<Copies>) 
               from={[orders + 6, 0.22 * height + 14 * i]}
               to={[left - 3, yOf(i) + tall / 2]}
               messages={messages}
+              hasLabel={false}
+            />
+          )}
+          {!isTall && (
+            <Link
+              isBare
+              a={SHOP}
+              b={log.id}
+              from={[orders + (isWide ? -20 : -26), 0.22 * height]}
+              to={[left - 3, yOf(i) + tall / 2]}
+              messages={messages.filter(({ fate }) => fate === "flying")}
               hasLabel={false}
             />
           )}

@@ -24,6 +24,7 @@ import {
 import { Crate } from "./parts/Crate.tsx";
 import { Lawn } from "./parts/Lawn.tsx";
 import { Log } from "./parts/Log.tsx";
+import { Silence } from "./parts/Silence.tsx";
 import { Customer, Station } from "./parts/Subscribers.tsx";
 
 /** The broker's top and bottom, the subscribers' top, and the floor. Then the widths of the shop, the sign, and a station. */
@@ -33,10 +34,19 @@ const SHOP = "shop";
 const STRIPES = 6;
 const COUPON_VALUE = 20;
 
-/** Returns the messages that carry events or commits, with short labels. */
-function shown(messages: readonly Traveler[], hidesLost: boolean): Traveler[] {
+/** Returns the messages that carry events or commits, with short labels. Those that match `extra` appear only in flight. */
+function shown(
+  messages: readonly Traveler[],
+  hidesLost: boolean,
+  extra: string | null,
+): Traveler[] {
   return messages
-    .filter(({ label, value }) => value !== undefined || /^(commit|refused)|events$/.test(label))
+    .filter(
+      ({ label, value, fate }) =>
+        value !== undefined ||
+        /^(commit|refused)|events$/.test(label) ||
+        (label === extra && fate === "flying"),
+    )
     .filter(({ to, fate }) => to !== SHOP && !(hidesLost && fate === "lost"))
     .map((one) => ({ ...one, label: one.value ?? one.label.replace(/:.*/, "") }));
 }
@@ -185,18 +195,20 @@ function Picture(props: PictureProps<Topic>) {
   const isWide = width > 500;
   const { roof, base, heads, floor, shop, sign, station } = isWide ? WIDE : NARROW;
   const isUnseen = deciding !== null;
+  const isTakeover = (facts.focus === "steps" || facts.focus === "generations") && you === null;
+  const extra = isTakeover ? "take P0" : facts.focus === "lag" && facts.batch > 1 ? "fetch" : null;
   // Commits would distract from the copies in the first scene, and from the flags in the one about stalls. A child
   // sees only the bookmark move.
   const hasCommits = facts.focus !== "fan-out" && facts.focus !== "stalls" && !isForChild;
   // The label "Lost: Bob" would suggest that the event is gone, although it's still in the log.
-  const messages = shown(props.messages, isUnseen).filter(({ from, fate }) =>
+  const messages = shown(props.messages, isUnseen, extra).filter(({ from, fate }) =>
     from === broker ? fate !== "lost" || facts.focus === "lab" : hasCommits || from === SHOP,
   );
-  /** Returns a subscriber's messages, without the events that it discards or the arrows from before its crash. */
+  /** Returns a subscriber's messages, without the events that it discards or the arrows from before it stopped. */
   const messagesOf = ({ id, kind, generation, isInSetup }: Reader): Traveler[] =>
     messages.filter(({ fate, value }) => {
       if (isInSetup) return false;
-      if (nodeOf(id)?.status === "crashed") return fate !== "arrived";
+      if (nodeOf(id)?.status !== "up") return fate !== "arrived";
       return kind !== "mailer" || generation !== null || value === undefined;
     });
   const mailers = readers.filter(({ kind }) => kind === "mailer").length;
@@ -296,6 +308,14 @@ function Picture(props: PictureProps<Topic>) {
               messages={messagesOf(reader)}
               hasLabel={hasLabel(reader.id)}
             />
+            {isTakeover && reader.expires !== null && (
+              <At x={x - 64} y={(base + heads) / 2 + 2}>
+                <Silence
+                  left={(reader.expires - props.time) / facts.sessionTimeout}
+                  size={isWide ? 36 : 26}
+                />
+              </At>
+            )}
             {facts.focus === "steps" && hasLoss(reader.id) && (
               <Text
                 x={x + 18}
@@ -334,12 +354,14 @@ export default {
     [720, 190],
     [360, 170],
   ],
-  describe: ({ facts: { shelves } }) =>
-    shelves
-      .map(
-        ({ length, flags }, p) =>
-          `P${p} has length ${length}, and the mailers’ committed offset is ${flags[0]!.offset}.`,
-      )
-      .join(" "),
+  describe: ({ facts: { shelves, focus } }) =>
+    focus === "fan-out"
+      ? `Events in the topic: ${shelves[0]!.length}.`
+      : shelves
+          .map(
+            ({ length, flags }, p) =>
+              `P${p} has length ${length}, and the mailers’ committed offset is ${flags[0]!.offset}.`,
+          )
+          .join(" "),
   Picture,
 } satisfies Drawing<Topic>;

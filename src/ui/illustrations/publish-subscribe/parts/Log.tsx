@@ -254,7 +254,7 @@ export function Log({
       ))}
       {customer && (
         <At x={width - 30} y={floor - 25}>
-          <CustomerHead name={customer} size={40} mood={isStalled ? "sad" : "happy"} />
+          <CustomerHead name={customer} size={40} mood={isStalled && lag > 0 ? "sad" : "happy"} />
         </At>
       )}
       {focus === "stalls" && (

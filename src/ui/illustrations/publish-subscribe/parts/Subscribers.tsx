@@ -144,7 +144,7 @@ export function Station(props: StationProps) {
   const latest = isLab && kind !== "mailer" && status !== "crashed" ? names.at(-1) : undefined;
   // The first scene compares the three subscribers, so a mailer without an event says "nothing" too.
   const heard = kind !== "mailer" ? names : facts.focus === "fan-out" && !reader.task ? [] : null;
-  const copy = facts.focus === "fan-out" ? heard?.at(-1) : undefined;
+  const copy = facts.focus === "fan-out" && heard ? (heard.at(-1) ?? reader.task?.name) : undefined;
   const prop = isForChild ? (
     <Head id={id} y={-28} size={54} mood={status === "up" ? "happy" : "asleep"} />
   ) : kind === "mailer" ? (
