@@ -20,6 +20,7 @@ import {
 } from "../kit/index.ts";
 import { Postcard } from "./parts/City.tsx";
 import { Clock, OFFSETS } from "./parts/Clock.tsx";
+import { Deadline } from "./parts/Deadline.tsx";
 import { layOut, type Layout } from "./parts/layout.ts";
 import { Mail } from "./parts/Mail.tsx";
 import { compare, Edges, Overlap, Quorums } from "./parts/Quorums.tsx";
@@ -28,6 +29,7 @@ import { moodOfAlice, Street } from "./parts/Street.tsx";
 interface ReplicaProps {
   readonly copy: Copy;
   readonly layout: Layout;
+  readonly time: number;
   readonly isHidden: boolean;
   /** Whether this replica has caught up since it answered the latest read. */
   readonly isRepaired: boolean;
@@ -39,6 +41,7 @@ interface ReplicaProps {
 function Replica({
   copy: { id, city, stamp, owes, isStandIn },
   layout,
+  time,
   isHidden,
   isRepaired,
   client,
@@ -119,6 +122,15 @@ function Replica({
               size={isRoomy ? 21 : 15}
             />
           </Explained>
+        )}
+        {!isLab && !isHidden && (
+          <Deadline
+            id={id}
+            time={time}
+            x={body / 2 - (isRoomy ? 12 : 7)}
+            y={isForChild ? -6 : 10}
+            size={isRoomy ? 26 : 18}
+          />
         )}
         <Clock id={id} layout={layout} />
       </At>
@@ -287,6 +299,7 @@ function Picture({ facts, width, height, messages, ...step }: PictureProps<Store
         <Replica
           key={copy.id}
           copy={copy}
+          time={step.time}
           layout={layout}
           isHidden={(deciding ?? copy.id) !== copy.id}
           isRepaired={

@@ -18,6 +18,7 @@ import {
 import { Postcard } from "./City.tsx";
 import { OFFSETS } from "./Clock.tsx";
 import type { Layout } from "./layout.ts";
+import { routeOf, routeToFence } from "./routes.ts";
 
 interface MailProps {
   readonly facts: Store;
@@ -27,21 +28,11 @@ interface MailProps {
   readonly isDeciding: boolean;
 }
 
-/** Returns the path from one node to another: an arch between replicas, or a line to a client. */
-function routeOf(a: string, b: string, { xOf, columnOf, top, person, arches, body }: Layout) {
-  const span = columnOf(a) < 0 || columnOf(b) < 0 ? 0 : columnOf(b) - columnOf(a);
-  // A longer arch starts farther out, so that the arches nest without touching.
-  const inset = Math.sign(span) * body * ([0, 0.18, -0.1, -0.24][Math.abs(span)] ?? -0.36);
-  const port = (id: string): Point => [
-    xOf(id) + (id === a ? inset : -inset),
-    columnOf(id) < 0 ? person + 31 : top,
-  ];
-  // A long line to a client bows upward, so that it doesn't graze the replicas in between.
-  const run = xOf(b) - xOf(a);
-  if (span === 0 && Math.abs(run) > 400)
-    return { from: port(a), to: port(b), bend: Math.sign(run) * 14 };
-  return { from: port(a), to: port(b), bend: Math.sign(span) * (arches[Math.abs(span) - 1] ?? 0) };
-}
+/** Fills in the city of a client's write or of the answer to its read, which only the label names. */
+const withCity = (message: Traveler): Traveler => ({
+  ...message,
+  value: message.value ?? /^(?:write x|x =) ([A-Z]\w*)$/.exec(message.label)?.[1],
+});
 
 /** Draws a postcard for a message with a city, an envelope for a read, and a check mark for an acknowledgment. */
 function Token({
@@ -58,7 +49,8 @@ function Token({
         <Envelope size={0.75 * size} />
       </Explained>
     );
-  return <Mark kind={label === "timed out" ? "alert" : "check"} size={0.6 * size} />;
+  if (label.includes(" = ")) return <Envelope hue="gray" size={0.75 * size} />;
+  return <Mark kind={label === "ack" || label === "done" ? "check" : "alert"} size={0.6 * size} />;
 }
 
 export function Mail({
@@ -79,11 +71,18 @@ export function Mail({
     dialFor("clock n1", OFFSETS) !== null;
   const isIdle = rounds.every(({ stage }) => stage !== "open");
   // A lesson leaves out responses that no one is waiting for, and cities that their recipient already has.
-  const matters = ({ to, value, label }: Traveler): boolean =>
-    value === undefined || label.startsWith("x =")
-      ? !isIdle
-      : !(hasControls && isIdle && ids.length === 3) &&
-        copies.find(({ id }) => id === to)?.city !== value;
+  const isWaiting = (id: string, isForWrite: boolean): boolean =>
+    rounds.some(
+      (one) => one.stage === "open" && one.coordinator === id && one.isWrite === isForWrite,
+    );
+  const matters = ({ from, to, value, label }: Traveler): boolean => {
+    if (label === "ack" || label.startsWith("x =")) return isWaiting(to, label === "ack");
+    if (value === undefined) return isWaiting(from, false);
+    return (
+      !(hasControls && isIdle && ids.length === 3) &&
+      copies.find(({ id }) => id === to)?.city !== value
+    );
+  };
   // An acknowledgment doesn't name its key, so the lab, where y is busy too, leaves them all out.
   const inFlight = messages.filter(
     (one) =>
@@ -93,11 +92,12 @@ export function Mail({
       (layout.isLab ? /\bx\b/.test(one.label) : !isInternal(one) || matters(one)),
   );
   const lead = Math.max(...inFlight.map(({ progress }) => progress));
-  const flying = inFlight.filter(({ progress }) => !isDeciding || progress === lead);
+  const flying = inFlight.filter(({ progress }) => !isDeciding || progress === lead).map(withCity);
   const isCrowded = !layout.isWide && ids.length > 3;
   // When nothing else is in flight, the responses that completed a read stay in the picture, unless they would hide a cut.
-  // A phone with five replicas has no room for them.
+  // A phone with five replicas has no room for them, and they would distract from a pending handoff.
   const answers =
+    !copies.some(({ isStandIn, owes }) => isStandIn && owes.length > 0) &&
     !isCrowded &&
     !layout.isLab &&
     !hasControls &&
@@ -114,7 +114,7 @@ export function Mail({
             to: last.coordinator,
             value,
             label: "",
-            progress: 0.45,
+            progress: 0.5,
             fate: "arrived",
           }))
       : [];
@@ -155,6 +155,7 @@ export function Mail({
     (pairs.length > 3 || (isStacked && far.length > 1)) &&
     far.length > 0 &&
     layout.columnOf(final) - layout.columnOf(first) === far.length - 1;
+  const sign: Point = [fence, isStacked ? 15 : Math.max(70, layout.top - 36)];
   // An answer that stayed in the picture would cover the fence's label or a cut.
   const mail = [...flying, ...(pairs.length > 0 ? [] : answers)].map((message) => {
     const route = routeOf(message.from, message.to, layout);
@@ -162,19 +163,32 @@ export function Mail({
     // A child's postcard flies over the animals' heads.
     const bend =
       isForChild && isShort && isInternal(message) ? Math.sign(route.bend) * 24 : route.bend;
-    return {
-      message,
-      route: { ...route, bend },
-      // Crowded arches converge at their ends, so the postcards stay near the middle.
-      reach: isShort || !isInternal(message) ? 0.22 : isCrowded ? 0.14 : 0.42,
-    };
+    if (isCut(message.from, message.to) && !isDeciding) {
+      // The network drops a message halfway along a cut link.
+      const toCut = Math.min(1, 2 * message.progress);
+      return hasFence && isInternal(message)
+        ? {
+            message,
+            route: { ...routeToFence(message.from, sign, layout), isLost: true },
+            t: 0.25 + 0.5 * toCut,
+          }
+        : { message, route: { ...route, progress: 0.45 }, t: 0.15 + 0.25 * toCut };
+    }
+    // Crowded arches converge at their ends, so the postcards stay near the middle.
+    const t =
+      isCrowded && isInternal(message)
+        ? 0.34 + 0.2 * message.progress
+        : 0.2 + 0.6 * message.progress;
+    return { message, route: { ...route, bend }, t };
   });
   // A long arrow to a client would cross the arches. The client's face on the coordinator says the same thing.
   const isInTheWay = ({ client, coordinator }: Round): boolean =>
     !layout.isLab &&
     (hasControls || answers.length > 0 || flying.some(isInternal) || pairs.length > 0) &&
     (client === "c3" ||
-      (layout.ids.length < ids.length && client === "c2" && !hasFence) ||
+      (layout.ids.length < ids.length &&
+        client === "c2" &&
+        (!hasFence || flying.some(isInternal))) ||
       Math.abs(layout.xOf(client) - layout.xOf(coordinator)) > 0.42 * layout.width);
   return (
     <>
@@ -189,6 +203,7 @@ export function Mail({
       {last &&
         !(layout.isLab && last.stage === "failed") &&
         !isInTheWay(last) &&
+        flying.every(isInternal) &&
         cast.includes(last.client) &&
         cast.includes(last.coordinator) &&
         isUp(last.coordinator) && (
@@ -203,16 +218,6 @@ export function Mail({
         pairs
           .toSorted((p, q) => spanOf(q) - spanOf(p))
           .map(([a, b]) => <Link key={a + b} a={a} b={b} {...routeOf(a, b, layout)} />)}
-      {hasFence && (
-        <Chip
-          x={fence}
-          y={isStacked ? 15 : Math.max(70, layout.top - 36)}
-          text="partition"
-          hue="bad"
-          look="solid"
-          size={13}
-        />
-      )}
       {mail.map(({ message: { id, value, fate }, route }) => (
         <Explained key={id} as={fate === "flying" && "Dashed arrow: still in flight"}>
           <Arrow
@@ -222,14 +227,17 @@ export function Mail({
           />
         </Explained>
       ))}
-      {mail.map(({ message, route, reach }) => {
-        const [x, y] = along(route.from, route.to, 0.4 + reach * message.progress, route.bend);
+      {mail.map(({ message, route, t }) => {
+        const [x, y] = along(route.from, route.to, t, route.bend);
         return (
           <At key={message.id} x={x} y={y}>
             <Token message={message} size={layout.isWide && layout.person > 0 ? 36 : 26} />
           </At>
         );
       })}
+      {hasFence && (
+        <Chip x={sign[0]} y={sign[1]} text="partition" hue="bad" look="solid" size={13} />
+      )}
     </>
   );
 }
