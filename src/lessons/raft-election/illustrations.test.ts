@@ -35,3 +35,8 @@ test("a booking that only a minority stores doesn’t move the band", () => {
   expect(servers[2]!.commitIndex).toBe(2);
   expect(booked).not.toBe("Lima");
 });
+
+test("replies count as acknowledgments only while they bring news of a booking", () => {
+  expect(hall("tour", "6-a-vote-is-forgotten", 5.36).acknowledgments).toHaveLength(3);
+  expect(hall("tour", "1-heartbeats", 3.95).acknowledgments).toEqual([]);
+});

@@ -11,6 +11,7 @@ import {
   type VisualMetric,
   type World,
 } from "#sdk";
+import type { RaftMessage } from "../../protocols/raft/messages.ts";
 import { logIn, raftOf, serversOf } from "../../protocols/raft/selectors.ts";
 import type { RaftDisk } from "../../protocols/raft/state.ts";
 
@@ -58,6 +59,8 @@ export interface Hall extends Cluster {
   readonly rivals?: readonly NodeId[];
   /** The term that each message in flight carries, by its ID. */
   readonly terms: Readonly<Record<number, number>>;
+  /** The IDs of the replies in flight that bring a leader news of an unconfirmed booking. */
+  readonly acknowledgments: readonly number[];
   /** The last city that was confirmed to Alice. Only the tour has it. */
   readonly booked: string | null;
 }
@@ -93,6 +96,19 @@ function clusterIn(world: World): Cluster {
   return { servers: nodes.map(serverIn), longest };
 }
 
+function acknowledgmentsIn(world: World): number[] {
+  return [...world.packets.values()].flatMap(({ id, from, to, message }) => {
+    const [reply, leader] = [message as RaftMessage, world.nodes[to]!];
+    const raft = leader.stateName === "leader" && raftOf(leader);
+    if (!raft || reply.type !== "AppendEntriesReply" || !reply.success) return [];
+    const known = Math.max(raft.commitIndex, raft.matchIndex[world.nodes[from]!.spec.id] ?? 0);
+    const isNews = serverIn(leader).log.some(
+      ({ index, city }) => city !== null && index > known && index <= reply.index,
+    );
+    return isNews ? [id] : [];
+  });
+}
+
 const TITLES: Readonly<Record<Hall["front"], string>> = {
   ballots: "Who’s the leader?",
   majorities: "Two majorities of five",
@@ -115,6 +131,7 @@ const hallOf = (
     ...focus,
     front,
     booked,
+    acknowledgments: acknowledgmentsIn(world),
     terms: Object.fromEntries(
       [...world.packets.values()].flatMap(({ id, message }) =>
         "term" in message ? [[id, Number(message.term)]] : [],

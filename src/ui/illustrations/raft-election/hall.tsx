@@ -21,6 +21,7 @@ import {
   type Hue,
   type PictureProps,
 } from "../kit/index.ts";
+import { withOneRoundTrip } from "./parts/bookings.ts";
 import { hueOfCampaign } from "./parts/campaign.ts";
 import {
   Ballots,
@@ -225,10 +226,11 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
     size: isWide ? 16 : 13,
   } as const;
   const mood = waitingSince
-    ? leaders === 0 || time - waitingSince > LONG_WAIT
+    ? time - waitingSince > LONG_WAIT
       ? "worried"
       : "neutral"
     : remark?.mood;
+  const mail = isLab || you !== null ? messages : withOneRoundTrip(messages, facts, isCut);
   const alice = <Person id="c1" size={person} mood={mood} />;
   return (
     <>
@@ -250,10 +252,12 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           layout={layout}
           terms={facts.terms}
           rivals={facts.rivals}
-          // The picture of a disk is about the votes and the last server, and a split tour needs no mail.
-          messages={messages.filter(({ from, to, label }) =>
+          // The picture of a disk is about the votes, their causes, and the last server, and a split tour needs no mail.
+          messages={mail.filter(({ from, to, label }) =>
             front === "storage"
-              ? [from, to].includes(seated.at(-1)!.id) || /^vote for (?!me)/.test(label)
+              ? [from, to].includes(seated.at(-1)!.id) ||
+                /^vote for (?!me)/.test(label) ||
+                seated.some(({ id, term }) => id === to && term === 0)
               : !isAstray,
           )}
           deciding={deciding}

@@ -135,8 +135,8 @@ function Picture({ facts, width, height, time, messages }: PictureProps<Race>) {
     messages.some(
       ({ from, to, fate, label }) =>
         fate === "flying" &&
-        (from === id || to === id) &&
-        label.startsWith("vote for") &&
+        (label === "vote for me?" ? from : to) === id &&
+        /^(vote for|no$)/.test(label) &&
         servers.some((server) => server.id === to && server.role !== "down"),
     );
   const remark = isToScale ? null : remarkOn(servers, false);

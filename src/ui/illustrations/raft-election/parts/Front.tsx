@@ -44,7 +44,8 @@ export function Ballots({ layout, known, isDeciding }: FrontProps) {
   const width = Math.min(132, step - 2);
   const tall = Math.min(96, height - floor - 20);
   const slot = (width - 6) / Math.max(3, needed);
-  if (runners.length === 0)
+  // The losers' boxes matter only next to a winner's or a candidate's.
+  if (runners.every(({ role }) => role === "follower"))
     return (
       <At x={layout.width / 2} y={(floor + height) / 2 + 14}>
         <Emblem name="ballot-box-with-ballot" x={isWide ? -84 : -62} size={isWide ? 52 : 34} />

@@ -34,6 +34,7 @@ const KINDS: readonly Kind[] = [
   { name: "no", label: /^(no\b|would not)/, hue: "bad" },
   { name: "heartbeat", label: /^(heartbeat|still here|I’m the)/, hue: "orange" },
   { name: "new plan", label: /^(copy|book|pick)/i, hue: "blue" },
+  { name: "ok", label: /^(stored|done)$/, hue: "good" },
 ];
 
 /** What is written on each kind of slip. */
@@ -61,7 +62,8 @@ interface TokenProps {
 
 function Token({ kind, size, campaign }: TokenProps) {
   if (!kind) return <circle r={size / 7} style={{ fill: color("gray") }} />;
-  if (kind.name === "new plan") return <Envelope size={size} />;
+  if (kind.name === "new plan" || kind.name === "ok")
+    return <Envelope size={size} hue={kind.hue} />;
   const ink = color(kind.hue);
   return (
     <At scale={size / 24}>
@@ -84,7 +86,11 @@ function Token({ kind, size, campaign }: TokenProps) {
 }
 
 /** Leaves out the routine messages that would hide the ones that decide an election. */
-function decisive(messages: readonly Traveler[], { seated }: Layout): readonly Traveler[] {
+function decisive(
+  messages: readonly Traveler[],
+  { seated }: Layout,
+  isBooking: boolean,
+): readonly Traveler[] {
   const serverOf = (id: string) => seated.find((server) => server.id === id);
   const isAboutVotes = (one: Traveler): boolean => (kindOf(one)?.name ?? "") in SIGNS;
   const areRivals = ({ from, to }: Traveler): boolean =>
@@ -95,21 +101,23 @@ function decisive(messages: readonly Traveler[], { seated }: Layout): readonly T
     kindOf(one)?.name === "no" &&
     (serverOf(one.to)?.role === "leader" ||
       (one.fate === "arrived" && serverOf(one.to)?.vote !== one.to));
+  // A message to a crashed server matters only if it's Alice's, or if that server crashed just after it voted.
+  const isWasted = ({ from, to }: Traveler): boolean =>
+    serverOf(to)?.role === "down" &&
+    from !== "c1" &&
+    !messages.some((one) => one.from === to && kindOf(one)?.name === "vote");
   const kept = messages.filter(
     (one) =>
       one.fate === "lost" ||
-      (kindOf(one) &&
-        !isMoot(one) &&
-        serverOf(one.to)?.role !== "down" &&
-        !(isAboutVotes(one) && areRivals(one))),
+      (kindOf(one) && !isMoot(one) && !isWasted(one) && !(isAboutVotes(one) && areRivals(one))),
   );
   const flying = kept.filter(({ fate }) => fate === "flying");
   const without = (...names: string[]) =>
     kept.filter((one) => !names.includes(kindOf(one)?.name ?? ""));
   if (flying.some((one) => kindOf(one)?.name === "vote for me?")) return without("heartbeat", "no");
-  // The heartbeats of two leaders in one term would bury both crowns.
+  // The heartbeats of two leaders in one term would bury both crowns, and a sole leader's would bury a booking.
   const [first, second] = seated.filter(({ role }) => role === "leader");
-  if (flying.some(isAboutVotes) || (second && first?.term === second.term))
+  if (flying.some(isAboutVotes) || (second ? first?.term === second.term : isBooking))
     return without("heartbeat");
   // A round of heartbeats stays whole until its last one arrives.
   const isRound =
@@ -134,7 +142,7 @@ interface MailProps {
 }
 
 export function Mail({ layout, messages, terms, rivals, deciding, isLab }: MailProps) {
-  const { isCut, isCutEitherWay, actionOn, you, isForChild } = useEnvironment();
+  const { isCut, isCutEitherWay, actionOn, nodeOf, you, isForChild } = useEnvironment();
   const { seated, isWide, width, seatOf, enclosure } = layout;
   const ids = seated.map(({ id }) => id);
   const isSevered = (a: string, b: string): boolean => isCut(a, b) && isCut(b, a);
@@ -199,9 +207,11 @@ export function Mail({ layout, messages, terms, rivals, deciding, isLab }: MailP
           lengthOf(other) > lengthOf(one),
       ));
   // The first message that brings a leader a higher term shows that term, and has a scene's sky to itself.
+  // A pre-vote only proposes a term.
   const news = current.find(
-    ({ id, from, to, fate }) =>
+    ({ id, from, to, fate, label }) =>
       fate === "flying" &&
+      !label.startsWith("would") &&
       !isCut(from, to) &&
       seated.some(
         (server) => server.id === to && server.role === "leader" && (terms[id] ?? 0) > server.term,
@@ -211,7 +221,9 @@ export function Mail({ layout, messages, terms, rivals, deciding, isLab }: MailP
     ? current
     : news && !isCampaigning
       ? [news]
-      : decisive(current, layout).filter((one) => !isDoomed(one));
+      : decisive(current, layout, Boolean(nodeOf("c1")?.waitingSince?.[0])).filter(
+          (one) => !isDoomed(one),
+        );
   // Every arrow is drawn before any token, so that no arrow crosses over one.
   const flights = shown.map((message) => {
     const { id, from, to, fate } = message;
@@ -229,8 +241,8 @@ export function Mail({ layout, messages, terms, rivals, deciding, isLab }: MailP
     const isLost = fate === "lost";
     const toWall = isCut(from, to) && !hasLanded ? wallAlong(route, layout) : undefined;
     const isBlocked = toWall !== undefined;
-    // A token stays clear of its arrowhead.
-    const [start, reach] = lengthOf(message) === 1 ? [0.32, 0.28] : [0.25, 0.52];
+    // A token stays clear of its arrowhead, and of the tokens on the lowest arches.
+    const [start, reach] = lengthOf(message) === 1 ? [0.2, 0.5] : [0.15, isWide ? 0.7 : 0.63];
     const share = isLost
       ? 0.5 + 0.25 * Number(isSevered(from, to))
       : hasLanded
@@ -241,7 +253,9 @@ export function Mail({ layout, messages, terms, rivals, deciding, isLab }: MailP
       : share;
     const [x, y] = along(route.from, route.to, progress, route.bend);
     const campaign = campaignOf(message);
-    return { id, route, kind, campaign, hasLanded, isLost, isBlocked, progress, x, y };
+    // An arrow on a cut link ends at its token, because it will never reach the receiver.
+    const extent = isCut(from, to) && !hasLanded ? progress : 1;
+    return { id, route, kind, campaign, hasLanded, isLost, isBlocked, progress, extent, x, y };
   });
   const size = isWide ? 32 : 22;
   // Messages that would pile up at the wall share one token.
@@ -267,7 +281,7 @@ export function Mail({ layout, messages, terms, rivals, deciding, isLab }: MailP
       ))}
       <g pointerEvents="none">
         {flights.map(
-          ({ id, route, kind, campaign, hasLanded, isLost, isBlocked, progress, x, y }) =>
+          ({ id, route, kind, campaign, hasLanded, isLost, isBlocked, progress, extent, x, y }) =>
             isLost ? (
               <g key={id}>
                 <Arrow {...route} progress={progress} width={1.5} isDashed />
@@ -286,7 +300,7 @@ export function Mail({ layout, messages, terms, rivals, deciding, isLab }: MailP
                     hue={campaign ?? kind?.hue ?? "gray"}
                     width={2}
                     gap={hasLanded ? 0 : 6}
-                    progress={isBlocked ? progress : 1}
+                    progress={extent}
                   />
                 </g>
               )

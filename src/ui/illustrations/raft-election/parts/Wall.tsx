@@ -22,7 +22,9 @@ export function wallAlong({ from, to, bend }: ReturnType<typeof routeOf>, layout
 
 export function Wall({ layout }: { readonly layout: Layout }) {
   const { isCut } = useEnvironment();
-  const { enclosure, isWide, top, floor } = layout;
+  const { enclosure, isWide, top, tall } = layout;
+  // On a phone, a server's role can be as wide as its seat, so the wall ends above that line.
+  const floor = isWide ? layout.floor : top + tall;
   if (!enclosure) return null;
   const { left, right, roof } = boundsOf(enclosure, layout);
   const r = isWide ? 26 : 18;

@@ -14,8 +14,12 @@ export function remarkOn(servers: readonly Server[], hasBooked: boolean): Remark
   const [leader, rival] = servers.filter(({ role }) => role === "leader");
   const candidates = servers.filter(({ role }) => role === "candidate");
   if (!leader) {
+    const running = servers.filter(({ role }) => role !== "down");
+    // Nothing tells Alice that the leader has crashed.
+    if (hasBooked && candidates.length === 0 && running.length < servers.length) return null;
     if (candidates.length > 3) return worry("One at a time!");
-    const isTie = candidates.filter(({ ballots }) => ballots.length === 2).length === 2;
+    const isTie =
+      running.length === 4 && candidates.filter(({ ballots }) => ballots.length === 2).length === 2;
     return worry(isTie ? "A tie? Really?" : "Pick someone!");
   }
   if (rival?.term === leader.term) return worry("Two of you?!");
