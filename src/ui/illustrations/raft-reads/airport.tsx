@@ -20,6 +20,7 @@ import { Board, Checklist } from "./parts/Board.tsx";
 import { Cheer } from "./parts/Cheer.tsx";
 import { BOBS_CHOICES, Gates, useGates } from "./parts/Gates.tsx";
 import { Hourglass } from "./parts/Hourglass.tsx";
+import { isRoutine } from "./parts/routine.ts";
 import { isOldNews, isStale } from "./parts/stale.ts";
 import { Timeline } from "./parts/Timeline.tsx";
 import { Wall } from "./parts/Wall.tsx";
@@ -194,10 +195,12 @@ function Links({
   const isOn = (one: Traveler, id: string) => one.from === id || one.to === id;
   const isBrief = plan === NARROW || isForChild;
   const deskOf = (id: string) => facts.desks.find((desk) => desk.id === id);
-  // A lost heartbeat stays in the picture while a read is waiting for its reply.
-  const matters = ({ fate, from, to }: Traveler): boolean =>
+  // A lost heartbeat stays in the picture while a read is waiting for its reply, and so does a reply that is held up.
+  const matters = ({ fate, from, to, label }: Traveler): boolean =>
     fate === "flying"
-      ? isLab || (deskOf(to)?.role !== "down" && (!isCut(from, to) || Boolean(deskOf(from)?.check)))
+      ? isLab ||
+        (deskOf(to)?.role !== "down" &&
+          (!isCut(from, to) || label === "ok" || Boolean(deskOf(from)?.check)))
       : fate === "lost" && !isLab && !isBrief && isCut(from, to) && Boolean(deskOf(from)?.check);
   // On a phone, the props leave no room for a label on the links to the bottom board.
   const isCrowded =
@@ -224,11 +227,15 @@ function Links({
             .filter((one) => one.fate === "flying" || deskOf(b)?.role !== "down")
         : messages
             .filter((one) => isOn(one, a) && isOn(one, b) && !isQuiet && matters(one))
+            .filter((one) => isLab || !isRoutine(one, facts))
             .toSorted((x, y) => Number(isReply(x)) - Number(isReply(y)) || y.id - x.id)
             .slice(-1)
             .map((one) => ({
               ...one,
-              label: isBrief ? wordFor(one) : one.label.replace(/(from|no,) term/, "term"),
+              label:
+                isBrief || one.label.includes("vote")
+                  ? wordFor(one)
+                  : one.label.replace(/(from|no,) term/, "term").replace("copy ", ""),
             }));
       const isMove = actionOn({ type: "link", from: a, to: b }) !== null;
       if (

@@ -157,12 +157,18 @@ function Picture({ facts, width, height, time }: PictureProps<Leases>) {
             strokeDasharray="7 5"
             style={{ stroke: color("bad") }}
           />
-          <Chip x={isWide ? -12 : -36} anchor="start" text="n1 cut off" hue="bad" size={13} />
+          <Chip
+            x={isWide ? 12 : -36}
+            anchor={isWide ? "end" : "start"}
+            text="n1 cut off"
+            hue="bad"
+            size={13}
+          />
         </At>
       )}
       <At x={xOf(time)} y={flag}>
         <path d={`M0 12 V${axis - flag}`} strokeWidth={3} style={{ stroke: EDGE }} />
-        {(cutAt === null || xOf(time) - xOf(cutAt) > (isWide ? 95 : 66)) && (
+        {(cutAt === null || xOf(time) - xOf(cutAt) > (isWide ? 34 : 66)) && (
           <Chip text="now" hue="ink" look="solid" size={13} />
         )}
       </At>
@@ -205,6 +211,10 @@ function Picture({ facts, width, height, time }: PictureProps<Leases>) {
           </g>
         );
       })}
+      {/* The outage grows with the time, until a new leader's election fixes its length. */}
+      {lease && cutAt !== null && time > lease.to! && facts.leaders.length === 1 && (
+        <Bar {...look} from={xOf(lease.to!)} to={xOf(time)} y={yOf(0)} hue="gray" text="outage" />
+      )}
       {late && (
         <>
           <Arrow
