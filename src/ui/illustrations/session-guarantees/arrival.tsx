@@ -22,11 +22,16 @@ const NARROW = { panel: 146, pages: [39, 119], page: 1, x: 258, hall: 0.66, pers
 
 function Picture({ facts, width, height }: PictureProps<Street>) {
   const { today, booked } = daysOf(facts);
-  const isOpen = today === booked;
   const isWide = width > 500;
   const { panel, pages, page, x, hall, person, size } = isWide ? WIDE : NARROW;
   const ground = height - (isWide ? 22 : 52);
   const reads = facts.trail.filter(({ f }) => f === "read").slice(-2);
+  // The visitor doesn't pick a day until the second read returns.
+  const hasAnswer = reads.length === 2;
+  const isOpen = hasAnswer && today === booked;
+  const remark = isOpen
+    ? ({ text: `It’s ${today}.\nParty time!`, hue: "good" } as const)
+    : ({ text: `It’s ${today}. Where\nis everybody?`, hue: "bad" } as const);
   const visitor = facts.visit?.client;
   const row = height / 2 - 2;
   return (
@@ -35,7 +40,7 @@ function Picture({ facts, width, height }: PictureProps<Street>) {
         width={width}
         height={height}
         rx={12}
-        style={{ fill: isOpen ? SCENERY.sky : SCENERY.night }}
+        style={{ fill: isOpen || !hasAnswer ? SCENERY.sky : SCENERY.night }}
       />
       <rect
         y={ground - 10}
@@ -78,12 +83,15 @@ function Picture({ facts, width, height }: PictureProps<Street>) {
       />
       {visitor && (
         <At x={isWide ? x + 70 : x - 72} y={height - 0.6 * person}>
-          <Partygoer id={visitor} size={person} mood={isOpen ? "happy" : "sad"} />
+          <Partygoer
+            id={visitor}
+            size={person}
+            mood={isOpen ? "happy" : hasAnswer ? "sad" : "neutral"}
+          />
           <Bubble
             x={0.42 * person}
             side="right"
-            text={isOpen ? `It’s ${today}.\nParty time!` : `It’s ${today}. Where\nis everybody?`}
-            hue={isOpen ? "good" : "bad"}
+            {...(hasAnswer ? remark : { text: "Let me\ncheck again…" })}
             size={size}
           />
         </At>

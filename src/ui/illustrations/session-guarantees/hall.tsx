@@ -1,11 +1,13 @@
 /** The party hall on the day that the latest client believes in, next to what each server says. */
 import type { Street } from "../../../protocols/session-guarantees/illustrations.ts";
 import {
+  along,
   At,
   Bubble,
   Chip,
   EDGE,
   Emblem,
+  Envelope,
   hueOf,
   Panel,
   SCENERY,
@@ -13,25 +15,37 @@ import {
   tint,
   type Drawing,
   type PictureProps,
+  type Point,
 } from "../kit/index.ts";
 import { daysOf, Hall } from "./parts/Hall.tsx";
 import { Guests, Partygoer } from "./parts/Partygoer.tsx";
 import { Page } from "./parts/Props.tsx";
 
-function Picture({ facts, width, height }: PictureProps<Street>) {
+function Picture({ facts, width, height, messages }: PictureProps<Street>) {
   const { today, booked, isAgreed } = daysOf(facts);
-  const isOpen = today === booked;
+  // The visitor doesn't come on any day until the booking is acknowledged.
+  const booking =
+    facts.visit?.f === "write" && facts.visit.status !== "served" ? facts.visit : null;
+  const isOpen = !booking && today === booked;
+  const isLockedOut = !booking && !isOpen;
   const isWide = width > 500;
   const [scale, size] = isWide ? [1.5, 18] : [1, 13];
   const [x, ground] = isWide ? [270, 320] : [width / 2, 256];
   const visitor = facts.visit?.client;
+  const ids = facts.counters.map(({ id }) => id);
+  /** Returns the point beside a server's calendar where its messages start and end. */
+  const portOf = (id: string): Point =>
+    isWide ? [698, 88 + 80 * ids.indexOf(id)] : [170 + 74 * ids.indexOf(id), 90];
+  const remark = isOpen
+    ? ({ text: isAgreed ? "Everyone came!" : "Is anyone coming?", hue: "good" } as const)
+    : ({ text: "Well, at least\nI’m first in line.", hue: "bad" } as const);
   return (
     <>
       <rect
         width={width}
         height={height}
         rx={12}
-        style={{ fill: isOpen ? SCENERY.sky : SCENERY.night }}
+        style={{ fill: isLockedOut ? SCENERY.night : SCENERY.sky }}
       />
       <rect
         y={ground - 16}
@@ -43,15 +57,17 @@ function Picture({ facts, width, height }: PictureProps<Street>) {
       <At x={x} y={ground} scale={scale}>
         <Hall isOpen={isOpen} />
         <Chip y={-134} text={`Booked for ${booked}`} hue={hueOf(booked)} look="solid" size={15} />
-        {isAgreed && visitor && <Guests visitor={visitor} />}
+        {isOpen && isAgreed && visitor && <Guests visitor={visitor} />}
       </At>
-      <Chip
-        x={isWide ? x : 62}
-        y={isWide ? 44 : 48}
-        text={`Today is${isWide ? " " : "\n"}${today}`}
-        hue={hueOf(today)}
-        size={size + 6}
-      />
+      {!booking && (
+        <Chip
+          x={isWide ? x : 62}
+          y={isWide ? 44 : 48}
+          text={`Today is${isWide ? " " : "\n"}${today}`}
+          hue={hueOf(today)}
+          size={size + 6}
+        />
+      )}
       {isWide && <Panel x={522} y={40} width={174} height={252} />}
       {facts.counters.map(({ id, copies: { day } }, i) => (
         <At
@@ -68,9 +84,15 @@ function Picture({ facts, width, height }: PictureProps<Street>) {
           <Page value="?" {...day} />
         </At>
       ))}
+      {messages.map(({ id, from, to, fate, value, progress }) => {
+        if (fate !== "flying" || value === undefined || !ids.includes(from) || !ids.includes(to))
+          return null;
+        const [left, top] = along(portOf(from), portOf(to), progress);
+        return <Envelope key={id} x={left} y={top} hue={hueOf(value)} size={22 * scale} />;
+      })}
       {visitor && (
         <At x={x} y={ground + 34 * scale}>
-          {!isOpen && (
+          {isLockedOut && (
             <>
               <At x={-112 * scale} y={30 * scale} scale={scale}>
                 <g strokeWidth={1.4} style={{ stroke: EDGE }}>
@@ -82,19 +104,16 @@ function Picture({ facts, width, height }: PictureProps<Street>) {
               <Emblem name="wrapped-gift" x={-46 * scale} y={14 * scale} size={34 * scale} />
             </>
           )}
-          <Partygoer id={visitor} size={62 * scale} mood={isOpen ? "happy" : "sad"} />
+          <Partygoer
+            id={visitor}
+            size={62 * scale}
+            mood={isOpen ? "happy" : booking ? "neutral" : "sad"}
+          />
           <Bubble
             x={28 * scale}
             y={10 * scale}
             side="right"
-            text={
-              isOpen
-                ? isAgreed
-                  ? "Everyone came!"
-                  : "Is anyone coming?"
-                : "Well, at least\nI’m first in line."
-            }
-            hue={isOpen ? "good" : "bad"}
+            {...(booking ? { text: `Book ${booking.value}, please` } : remark)}
             size={size}
           />
         </At>

@@ -33,7 +33,9 @@ import { Contest, TokenCheck } from "./parts/Comparisons.tsx";
 import { Exchange } from "./parts/Exchange.tsx";
 import { daysOf, Hall } from "./parts/Hall.tsx";
 import { Guests } from "./parts/Partygoer.tsx";
+import { Patience } from "./parts/Patience.tsx";
 import { ICONS, Ticket, useWriteName, Vector } from "./parts/Props.tsx";
+import { Slip } from "./parts/Slip.tsx";
 
 /** `bystanderXs` has the bystander’s place for each server that the visitor can be at. */
 const WIDE = {
@@ -146,7 +148,7 @@ function Trail({
   );
 }
 
-function OneVisit({ facts, width, height, messages, deciding }: PictureProps<Street>) {
+function OneVisit({ facts, width, height, time, messages, deciding }: PictureProps<Street>) {
   const { nodeOf, isForChild } = useEnvironment();
   const layout = width > 500 ? WIDE : NARROW;
   const { boothY, scale, arc, personY, person, size } = layout;
@@ -198,6 +200,7 @@ function OneVisit({ facts, width, height, messages, deciding }: PictureProps<Str
   };
   // Only the servers that have something to tell answer, so an old question would mislead.
   const calls = messages
+    .filter(({ from, to }) => ids.includes(from) && ids.includes(to))
     .filter(
       ({ fate, value }) =>
         (fate === "flying" && visit?.status !== "failed") || (value !== undefined && !deciding),
@@ -215,12 +218,21 @@ function OneVisit({ facts, width, height, messages, deciding }: PictureProps<Str
     (host?.seen[written.stamp.by] ?? 0) >= written.stamp.counter &&
     written.stamp;
   // Once a request is served, the check stays only if it made the server fetch something.
-  const hasFetched = calls.some(({ from, to }) => to === host?.id && ids.includes(from));
+  const hasFetched = calls.some(({ to }) => to === host?.id);
   const hasCheck = checked.length > 0 && (!latest || hasFetched);
   const hasParty =
     checked.length > 0 && !hasCheck && latest?.f === "read" && written?.value === booked;
   const previous = facts.trail.at(latest ? -2 : -1);
   const exchange = { top: ground, bottom: personY - person / 2, size };
+  const slip = messages.findLast(
+    ({ fate, from, to }) =>
+      fate === "flying" && [from, to].every((id) => id === visit?.client || id === visit?.server),
+  );
+  const detour = {
+    from: [-0.7 * person * inward, personY],
+    to: [(isWide ? -100 : -40) * inward, ground + 8],
+    bend: isWide ? 26 * inward : 0,
+  } as const;
   // The visitor's previous stop stays in the picture, unless a card or the speech bubble needs its place.
   const distance =
     visit && previous?.server
@@ -360,6 +372,24 @@ function OneVisit({ facts, width, height, messages, deciding }: PictureProps<Str
             {latest && tokens.length === 0 && (
               <Exchange step={latest} {...exchange} side={inward} />
             )}
+            {slip && !latest && !deciding && (
+              <Slip
+                key={slip.id}
+                message={slip}
+                isRequest={slip.from === visit.client}
+                detour={tokens.length > 0 ? detour : null}
+                {...exchange}
+              />
+            )}
+            {!slip && (
+              <Patience
+                client={visit.client}
+                time={time}
+                x={-0.8 * person * inward}
+                y={personY}
+                size={0.45 * person}
+              />
+            )}
             {/* The visitor holds the tokens up on a stick. */}
             {tokens.length > 0 && (
               <rect
@@ -431,7 +461,9 @@ function OneVisit({ facts, width, height, messages, deciding }: PictureProps<Str
                 id={visit.client}
                 y={personY}
                 size={person}
-                mood={host.isBehind ? "worried" : reaction.mood}
+                mood={
+                  host.isBehind || (visit.status === "sent" && !slip) ? "worried" : reaction.mood
+                }
               />
             </Token>
           </At>
