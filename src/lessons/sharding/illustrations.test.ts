@@ -65,3 +65,12 @@ test("the lab's picture has no crowds once the website stops sending reads", () 
   expect(lobbyAt(1.4)).toMatchObject({ facts: { counters: [{ isHot: true }, {}, {}, {}] } });
   expect(lobbyAt(5)).toMatchObject({ facts: { counters: [{ percent: 0 }, {}, {}, {}] } });
 });
+
+test("refused readers stay at the old owner until they’re redirected", () => {
+  const { counters } = factsAt<Crowd>("5-newest", 4.3, "crowd");
+  expect(counters.map(({ percent }) => percent)).toEqual([0, 0, 0, 100]);
+});
+
+test("the hot key’s share doesn’t drop until the first salted reads", () => {
+  expect(factsAt<Hall>("8-one-key", 5.8, "hall").busiest.hot).toBeCloseTo(10);
+});

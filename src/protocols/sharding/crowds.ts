@@ -1,11 +1,19 @@
 /** Collects the facts for the pictures of the visitors' reads, and of how keys find their shards. */
-import { figureMetric, numberOf, SECOND, type Illustration, type NodeId, type World } from "#sdk";
+import {
+  contextOf,
+  figureMetric,
+  numberOf,
+  SECOND,
+  type Illustration,
+  type NodeId,
+  type World,
+} from "#sdk";
 import { sum } from "./balancer.ts";
 import { countersIn, MAX_COUNTERS, type Counter } from "./depot.ts";
 import { capacity, capacityOf, type Loads } from "./metrics.ts";
 import { formatRange, rangeAt, slotOf, SLOTS, type RangeMap } from "./ranges.ts";
 import { directoryIn, mapIn, shards } from "./selectors.ts";
-import { HOT_KEY, SALTS, SCANNED } from "./web.ts";
+import { HOT_KEY, SALTS, SCANNED, type Web } from "./web.ts";
 
 /** The number of slots in each bar of the histogram. */
 const BAR = 25;
@@ -30,8 +38,8 @@ function roundTogether(exact: readonly number[]): number[] {
 }
 
 /** Returns the owner of the hot key, or of each of its salted copies. */
-function pandaOwners(world: World): NodeId[] {
-  const copies = { "hot-key": 1, salted: SALTS }[world.settings.parameters["traffic"]!] ?? 0;
+function pandaOwners(world: World, traffic = world.settings.parameters["traffic"]!): NodeId[] {
+  const copies = { "hot-key": 1, salted: SALTS }[traffic] ?? 0;
   return Array.from({ length: copies }, (_, salt) => ownerOf(HOT_KEY + salt, world));
 }
 
@@ -62,10 +70,19 @@ function moveIn(world: World): string | null {
   return move ? `${formatRange(move.range)} to ${move.range.owner}` : null;
 }
 
+/** Counts each refused read for the shard that refused it, until the web server sends it to the new owner. */
+function withRefused(loads: Loads, world: World): Loads {
+  const reads = { ...loads.reads };
+  for (const { shard, batch, keys } of contextOf<Web>(world.node("web"))?.refused ?? [])
+    if (batch >= loads.first) reads[shard] = (reads[shard] ?? 0) + keys.length;
+  return { ...loads, reads };
+}
+
 function crowdIn(loads: Loads, world: World): Illustration<Crowd> {
   const holders = pandaOwners(world);
   const counters = countersIn(world);
-  const percents = roundTogether(counters.map(({ id }) => percentOf(loads, id)));
+  const asked = withRefused(loads, world);
+  const percents = roundTogether(counters.map(({ id }) => percentOf(asked, id)));
   const isStorm = world.settings.parameters["traffic"] === "hot-range";
   return {
     type: "illustration",
@@ -139,7 +156,8 @@ export interface Hall {
 
 function hallIn(loads: Loads, world: World): Illustration<Hall> {
   const ids = shards.names(world).slice(0, MAX_SHARDS);
-  const holders = pandaOwners(world);
+  // The pandas match the reads that were counted, which lag behind a change of traffic.
+  const holders = pandaOwners(world, loads.traffic.split(" ")[0] || undefined);
   const id = ids.reduce((a, b) => ((loads.reads[b] ?? 0) > (loads.reads[a] ?? 0) ? b : a));
   const percent = percentOf(loads, id);
   const part = holders.filter((holder) => holder === id).length / (holders.length || 1);

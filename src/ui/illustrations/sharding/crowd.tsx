@@ -29,7 +29,7 @@ const LAYOUTS = {
   170: { chart: 0, booth: 42, step: 20 },
 };
 
-function Picture({ facts, width, height }: PictureProps<Crowd>) {
+function Picture({ facts, width, height, messages }: PictureProps<Crowd>) {
   const { isForChild } = useEnvironment();
   const { chart, ...layout } = LAYOUTS[height as keyof typeof LAYOUTS];
   // The pandas take the last range's row, so the counters grow if a shard needs both.
@@ -42,6 +42,8 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
   const top = chart + 14;
   const floor = top + booth;
   const track = width / 4;
+  const xOf = (id: string) => track * (facts.counters.findIndex((one) => one.id === id) + 0.5);
+  const copy = messages.find(({ label, fate }) => fate === "flying" && label.startsWith("copy"));
   return (
     <>
       <Room width={width} height={height} floor={floor - 12} />
@@ -50,12 +52,12 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
           <Chart facts={facts} width={width - 32} height={chart} />
         </At>
       )}
-      {chart > 0 && isWide && facts.cause && !facts.move && (
+      {chart > 0 && isWide && facts.cause && (
         <At x={width - 104} y={41}>
           <Cause cause={facts.cause} />
         </At>
       )}
-      {facts.counters.map((counter, i) => {
+      {facts.counters.map((counter) => {
         const { id, percent, pandas } = counter;
         const isSwamped = percent >= SWAMPED;
         const mood = isSwamped
@@ -66,7 +68,7 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
               ? "asleep"
               : "happy";
         return (
-          <At key={id} x={track * (i + 0.5)}>
+          <At key={id} x={xOf(id)}>
             <Booth
               id={id}
               x={0}
@@ -127,6 +129,17 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
           </At>
         );
       })}
+      {copy && facts.move && (
+        <Chip
+          x={xOf(copy.from) + (xOf(copy.to) - xOf(copy.from)) * copy.progress}
+          y={floor + 30}
+          text={facts.move.split(" ")[0]!}
+          points={xOf(copy.to) > xOf(copy.from) ? "right" : "left"}
+          hue={hueOfShard(copy.to)}
+          look="solid"
+          size={isWide ? 17 : 13}
+        />
+      )}
     </>
   );
 }

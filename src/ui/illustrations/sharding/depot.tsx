@@ -104,11 +104,20 @@ function Routes({ routes, step }: { readonly routes: Depot["map"]; readonly step
   ));
 }
 
+/** Returns a clerk's mood, which depends only on the clerk's own ranges. A small booth has no room for sweat. */
+function moodOf({ ranges }: Counter, isWide: boolean) {
+  if (isWide && ranges.some(({ standing }) => standing === "fenced")) return "worried";
+  return ranges.every(({ standing }) => standing === "served") ? "happy" : "neutral";
+}
+
+const isWriting = ({ panda }: Depot) => panda.city !== null && !panda.isSaved;
+
 /** The two counters and the panda, for comparing two runs. */
 function Strip({ facts, width, height, messages }: PictureProps<Depot>) {
   const isWide = width > 500;
   const [booth, islands] = isWide ? [170, 190] : [112, 112];
   const xOf = (i: number) => 6 + booth / 2 + i * (isWide ? 335 : 116);
+  const flying = messages.filter(({ fate }) => fate === "flying");
   return (
     <>
       <Room width={width} height={height} floor={height - 30} />
@@ -126,14 +135,16 @@ function Strip({ facts, width, height, messages }: PictureProps<Depot>) {
       ))}
       {isWide && (
         <>
-          <Link
-            a="s2"
-            b="s3"
-            from={[176, 40]}
-            to={[341, 40]}
-            messages={messages.filter(({ fate }) => fate === "flying")}
+          <Link a="s2" b="s3" from={[176, 40]} to={[341, 40]} messages={flying} />
+          <Link a="c1" b="s2" from={[236, 150]} to={[30, 150]} messages={flying} isBare />
+          <Link a="c1" b="s3" from={[280, 150]} to={[486, 150]} messages={flying} isBare />
+          <Person
+            id="c1"
+            x={258}
+            y={150}
+            size={64}
+            mood={isWriting(facts) ? "neutral" : undefined}
           />
-          <Person id="c1" x={258} y={150} size={64} />
           <Speech id="c1" x={258} y={114} max={140} size={13} />
         </>
       )}
@@ -213,7 +224,6 @@ function Picture(props: PictureProps<Depot>) {
   const cache = you ? [] : facts.cache;
   const isOutdated =
     cache.length === 1 && !facts.map.some(({ range }) => range === cache[0]!.range);
-  const isOnHold = isPair && verdictOn(facts.panda).hue === undefined;
   const flying = messages.filter(({ fate }) => fate === "flying");
   // A confirmation that is still far away would tell the learner that the handover arrived.
   const known = messages.filter(
@@ -256,17 +266,7 @@ function Picture(props: PictureProps<Depot>) {
           width={boothWidth}
           height={booth}
           hasFreeCorner={you !== counter.id}
-          mood={
-            deciding
-              ? "neutral"
-              : isHungry
-                ? "sad"
-                : counter.ranges.some(({ standing }) => standing !== "served")
-                  ? isOnHold && isWide
-                    ? "worried"
-                    : "neutral"
-                  : "happy"
-          }
+          mood={deciding ? "neutral" : isHungry ? "sad" : moodOf(counter, isWide)}
         >
           {(isWide || !isPair) && (!deciding || deciding === counter.id) && (
             <At y={booth - 37}>
@@ -314,7 +314,7 @@ function Picture(props: PictureProps<Depot>) {
         x={aliceX}
         y={aliceY}
         size={alice}
-        mood={isHungry ? "sad" : isOnHold ? "neutral" : undefined}
+        mood={isHungry ? "sad" : isWriting(facts) ? "neutral" : undefined}
       />
       <At x={aliceX} y={aliceY + alice / 2 + 10}>
         <Text

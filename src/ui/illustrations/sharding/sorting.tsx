@@ -13,13 +13,21 @@ import {
 } from "../kit/index.ts";
 import { Booth, hueOfShard, Card, Ranges, Room } from "./parts/Booth.tsx";
 
-function Picture({ facts: { counters, parcels, isHashed }, width, height }: PictureProps<Sorting>) {
+function Picture({
+  facts: { counters, parcels, isHashed },
+  width,
+  height,
+  messages,
+}: PictureProps<Sorting>) {
   const isWide = width > 500;
   const [belt, mixer, slots, top] = [0.17 * height, 0.29 * height, 0.41 * height, 0.66 * height];
   const [box, size] = isWide ? [70, 20] : [44, 14];
   const track = width / 4;
   // In a scan, all the keys on one shard share a request.
   const isScan = parcels.length > counters.length;
+  /** Returns how far the scan's request to a shard has come, from 0 to 1. */
+  const progressTo = (id: string) =>
+    messages.find(({ from, to }) => isScan && from === "web" && to === id)?.progress ?? 1;
   return (
     <>
       <Room width={width} height={height} floor={height - 40} />
@@ -58,6 +66,7 @@ function Picture({ facts: { counters, parcels, isHashed }, width, height }: Pict
               to={[target, top - (isScan ? 36 : 6)]}
               hue={hue}
               width={3.5}
+              progress={0.2 + 0.8 * progressTo(owner)}
             />
             {isHashed && (
               <Chip
@@ -90,7 +99,8 @@ function Picture({ facts: { counters, parcels, isHashed }, width, height }: Pict
         </At>
       )}
       {counters.map((counter, i) => {
-        const count = parcels.filter(({ owner }) => owner === counter.id).length;
+        const isAsked =
+          parcels.some(({ owner }) => owner === counter.id) && progressTo(counter.id) === 1;
         return (
           <Booth
             key={counter.id}
@@ -99,9 +109,9 @@ function Picture({ facts: { counters, parcels, isHashed }, width, height }: Pict
             y={top}
             width={track - (isWide ? 16 : 4)}
             height={height - top - 14}
-            mood={count > 0 ? "happy" : "asleep"}
+            mood={isAsked ? "happy" : "asleep"}
           >
-            {isScan && count > 0 && (
+            {isScan && isAsked && (
               <Chip
                 y={-48}
                 text="1 request"

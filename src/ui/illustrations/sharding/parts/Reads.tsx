@@ -87,7 +87,8 @@ export function Chart({ facts, width, height, unit = "keys", headroom = 4 }: Cha
       />
       {facts.move && (
         <Chip
-          x={width}
+          // A wide chart leaves its right end to the news.
+          x={step > 15 ? width - 184 : width}
           y={32}
           anchor="end"
           text={`dir: move ${facts.move}`}
