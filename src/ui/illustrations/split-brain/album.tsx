@@ -115,6 +115,18 @@ const isHeartbeat = ({ label }: Traveler) => label.startsWith("Heartbeat");
 const isSpoken = ({ label, fate }: Traveler) =>
   fate !== "lost" && /^(vote|yes|no|Claim|rejected)\b/.test(label);
 
+/** Keeps a write at the end of its link until the disk has stored or rejected it. */
+function withPendingWrites(messages: readonly Traveler[]): Traveler[] {
+  return messages.map((one, i) => {
+    const isPending =
+      one.to === "disk" &&
+      one.fate === "arrived" &&
+      cargoOf(one) &&
+      !messages.slice(i).some(({ from, to }) => from === "disk" && to === one.from);
+    return isPending ? { ...one, fate: "flying", progress: 1 } : one;
+  });
+}
+
 interface OffCenterLinkProps {
   readonly a: string;
   readonly b: string;
@@ -173,6 +185,8 @@ function Network({
   };
   const seen = messages
     .filter(({ to, fate }) => deciding === null || (to === deciding && fate !== "lost"))
+    // A retry on a cut link would look like a second copy of the photo.
+    .filter(({ from, to }) => isLab || !CLIENTS.includes(from) || !isCut(from, to))
     // A frozen server's backlog would bury the photo that is waiting for it.
     .filter((one) => cargoOf(one) !== null || nodeOf(one.to)?.status !== "paused");
   const spoken = seen.filter(
@@ -185,10 +199,15 @@ function Network({
   // A rejection is old news once its photo has been saved.
   const latest = spoken
     .slice(-1)
-    // A refusal is old news once its candidate has given up.
+    // A refusal is old news once its candidate has won or given up.
     .filter(
       ({ label, to }) =>
-        !label.startsWith("no") || keepers.some(({ id, role }) => id === to && role !== "standby"),
+        !label.startsWith("no") || keepers.some(({ id, role }) => id === to && role === "asking"),
+    )
+    // A claim makes way for the writes that follow it.
+    .filter(
+      ({ id, from, to }) =>
+        to !== "disk" || !seen.some((one) => one.id > id && one.from === from && cargoOf(one)),
     )
     .filter(({ from, fate }) => from !== "disk" || fate === "flying" || Boolean(rejected));
   // A client's last reply stays in the picture, to show which server it came from.
@@ -215,7 +234,12 @@ function Network({
         );
   const shown = isLab
     ? [...flying.filter(isHeartbeat), ...photos]
-    : flying.filter((one) => !isHeartbeat(one) || !isCut(one.from, one.to));
+    : flying.filter(
+        (one) =>
+          !isHeartbeat(one) ||
+          (!isCut(one.from, one.to) &&
+            !keepers.some(({ id, role }) => id === one.from && role === "standby")),
+      );
   return (
     <>
       {/* In the lab, the servers' buttons go above the clients'. */}
@@ -315,7 +339,7 @@ function Network({
           </At>
         );
       })}
-      {latest.map(({ id, from, to, label }) => {
+      {latest.map(({ id, from, to, label, fate, progress }) => {
         const ends = endsOf(from, to);
         const at = !isWide || isLab ? 0.5 : (LABEL_AT[`${from} ${to}`] ?? 0.5);
         const [x, y] = along(ends.from, ends.to, at);
@@ -326,7 +350,17 @@ function Network({
             : "purple";
         return (
           <g key={id}>
-            <Arrow {...ends} hue={hue} width={isWide ? 4 : 3} />
+            {/* The arrow fills in as its message travels. */}
+            <g opacity={fate === "flying" ? 0.4 : 1}>
+              <Arrow {...ends} hue={hue} width={isWide ? 4 : 3} />
+            </g>
+            {fate === "flying" && (
+              <polyline
+                points={[ends.from, along(ends.from, ends.to, 0.92 * progress)].join(" ")}
+                strokeWidth={isWide ? 5 : 4}
+                style={{ stroke: color(hue) }}
+              />
+            )}
             <Chip
               x={x}
               y={y}
@@ -356,14 +390,15 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const places = isWide ? WIDE : NARROW;
   const fence = isTall ? places["disk"]![1] : isWide ? 50 : 62;
   const moodOf = (id: string) => (facts.erased?.client === id ? "sad" : undefined);
-  const write = messages.find((one) => one.fate === "flying" && one.to === "disk" && cargoOf(one));
+  const traffic = facts.isLab ? messages : withPendingWrites(messages);
+  const write = traffic.find((one) => one.fate === "flying" && one.to === "disk" && cargoOf(one));
   const { isLab } = facts;
   // The lab's buttons and the narrow picture leave no room for the clients' phones.
   const hasPhones = isWide && !isLab;
   const [body, person] = isWide
     ? [{ width: 108, height: 92 }, 84]
     : [{ width: 78, height: 64 }, 48];
-  // The deciding vote counts in the tally for as long as its arrow is in the picture.
+  // The deciding vote counts once it arrives or the learner is deciding on it, and for as long as its arrow stays.
   const vote = messages.findLast(
     (one) => isSpoken(one) && (facts.fence !== null || !one.label.startsWith("Claim")),
   );
@@ -371,6 +406,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
     !isLab &&
     vote?.to === keeper.id &&
     vote.label.startsWith("yes") &&
+    (vote.fate === "arrived" || deciding !== null) &&
     ["asking", "primary"].includes(keeper.role)
       ? { ...keeper, votes: [vote.to, vote.from] }
       : keeper,
@@ -379,7 +415,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const network = (
     <Network
       facts={facts}
-      messages={messages.filter(({ label }) => facts.fence !== null || !label.startsWith("Claim"))}
+      messages={traffic.filter(({ label }) => facts.fence !== null || !label.startsWith("Claim"))}
       isWide={isWide}
       deciding={deciding}
     />
@@ -480,7 +516,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             mood={moodOf("c2")}
           />
           {write && (
-            <At x={width * (0.05 + 0.22 * write.progress)} y={30}>
+            <At x={width * (0.05 + (isWide ? 0.29 : 0.22) * write.progress)} y={30}>
               <StampedPhoto {...cargoOf(write)!} size={38} />
             </At>
           )}

@@ -45,7 +45,9 @@ function Picture({
   const won = fired && periods.find(({ from }) => from >= fired)?.from;
   const waits: { name: string; hue: Hue; from: number; to: number }[] = [];
   if (heard) waits.push({ name: "timeout", hue: "blue", from: heard, to: heard + timeout });
-  const election = heard && won ? { from: heard + timeout, to: won } : null;
+  // An election's bar grows until someone wins or the fault is over.
+  const until = won ?? (fired && !fault?.to ? time : null);
+  const election = heard && until ? { from: heard + timeout, to: until } : null;
   if (election) waits.push({ name: "election", hue: "purple", ...election });
   return (
     <>

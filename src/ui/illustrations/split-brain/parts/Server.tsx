@@ -11,6 +11,7 @@ import {
   Head,
   Mark,
   SCENERY,
+  shareLeft,
   SURFACE,
   Text,
   Timer,
@@ -29,6 +30,9 @@ interface ServerProps {
   readonly isHidden: boolean;
   readonly hasEpoch?: boolean;
 }
+
+/** After this much silence, in simulated µs, a standby has missed a heartbeat, and its timer appears. */
+const OVERDUE = 500_000;
 
 /** Draws a server (an animal for a child) with its crown, its epoch, and the votes that it has collected. */
 export function Server({
@@ -113,14 +117,17 @@ export function Server({
       {you === id && (
         <Chip x={-right - 6} y={-0.9 * low} text="You" hue="blue" look="solid" size={13} />
       )}
+      {you === null && status === "standby" && silence && time - silence.set > OVERDUE && (
+        <Explained
+          as="Timeout: how much longer this standby will wait for a heartbeat"
+          forChild="Timer: how much longer this friend will wait"
+        >
+          <Timer y={-1.25 * low} left={shareLeft(silence, time)} size={0.6 * low} />
+        </Explained>
+      )}
       {you === id && silence && (
         <Explained as="Timeout: how much longer you’ll wait for a heartbeat">
-          <Timer
-            x={-right - 0.45 * low}
-            y={0}
-            left={(silence.due - time) / (silence.due - silence.set)}
-            size={0.7 * low}
-          />
+          <Timer x={-right - 0.45 * low} y={0} left={shareLeft(silence, time)} size={0.7 * low} />
         </Explained>
       )}
       {status === "frozen" && !isHidden && (
