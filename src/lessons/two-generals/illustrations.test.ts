@@ -40,3 +40,9 @@ test("losing ack 2 leaves two levels of knowledge", () => {
     facts: { received: 1 },
   });
 });
+
+test("the valley knows how many messengers carry each message", () => {
+  expect(figureOf(play(scenario, "6-ten-copies.txt", 1.2), "valley")).toMatchObject({
+    facts: { copies: 10 },
+  });
+});

@@ -21,6 +21,8 @@ interface Tonight extends Dawn {
 
 export interface Valley extends Omit<Tonight, "first" | "departed"> {
   readonly generals: readonly NodeId[];
+  /** How many messengers carry each message. */
+  readonly copies: number;
   readonly dusk: Micros;
   readonly dawn: Micros;
   /** The travel times of the plan and the first ack, if the picture has a timetable. */
@@ -77,6 +79,7 @@ const valleyMetric = (id: string, hasTimetable: boolean) =>
         captures,
         attackers,
         generals: world.nodes.map(({ spec }) => spec.id),
+        copies: Number(world.settings.parameters["copies"]),
         dusk: duskOf(night, world.settings),
         dawn: dawnOf(night, world.settings),
         ...(hasTimetable && {

@@ -59,6 +59,7 @@ function Night({ night, ...props }: PictureProps<Proof> & { readonly night: Proo
   const { received, last, isLost, attacks } = night;
   const step = (column - 26) / (last + 1);
   const sent = night.night === null ? 0 : Math.min(last, received + 1) + 1;
+  const flying = props.messages.find(({ fate }) => fate === "flying");
   const title = night.night === null ? "No plan" : `Night ${night.night}`;
   return (
     <>
@@ -86,6 +87,7 @@ function Night({ night, ...props }: PictureProps<Proof> & { readonly night: Proo
         const [from, to] = [tracks[number % 2]!, tracks[1 - (number % 2)]!];
         const [x, hasArrived] = [13 + number * step, number <= received];
         const hue = number === 0 ? "orange" : "blue";
+        const progress = hasArrived ? 1 : isLost ? 0.62 : (flying?.progress ?? 0);
         return (
           <g key={number}>
             <Arrow
@@ -93,9 +95,9 @@ function Night({ night, ...props }: PictureProps<Proof> & { readonly night: Proo
               to={[x + step, to]}
               gap={7}
               hue={hue}
-              progress={hasArrived ? 1 : 0.62}
+              progress={progress}
               isLost={!hasArrived && isLost}
-              label={isNarrow ? undefined : nameOf(number)}
+              label={isNarrow || progress < 0.39 ? undefined : nameOf(number)}
               labelAt={0.39}
             />
             {hasArrived && (

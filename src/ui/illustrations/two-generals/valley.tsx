@@ -218,12 +218,13 @@ function Road(props: PictureProps<Valley>) {
   const { facts, width, deciding } = props;
   const messages = props.messages.filter(({ fate }) => fate === "flying");
   const [a, b] = facts.generals as [string, string];
-  const { isCutEitherWay, isLab, isForChild } = useEnvironment();
+  const { isCutEitherWay, isLab, isForChild, measure } = useEnvironment();
   const { road, margin, scale } = placesOf(props);
   const [start, length] = [margin + 44, width - 2 * margin - 88];
   const isNarrow = width < 500;
   const isBlocked = isCutEitherWay(a, b);
-  const isCrowd = messages.length > 1;
+  // The last runner of a crowd stays small, instead of doubling in size as he arrives.
+  const isCrowd = messages.length > 1 || facts.copies > 1;
   const small = isNarrow ? 0.46 : 0.8;
   const rowHeight = 50 * small;
   /** Returns the position of a lone messenger, who stays clear of the generals. */
@@ -235,6 +236,8 @@ function Road(props: PictureProps<Valley>) {
   const runner = messages.at(-1);
   const runnerX = runner ? xOf(facts.generals.indexOf(runner.from), runner.progress) : 0;
   const isLabelCentered = isNarrow || isLab || isCrowd;
+  // The label follows its messenger, but it stops short of the generals' labels.
+  const reach = isLabelCentered ? 0 : length / 2 - 20 - measure(runner?.label ?? "", 14) / 2;
   // A late messenger speaks only where his bubble is clear of the generals' bubbles.
   const canSpeak = !isLabelCentered && !isForChild && Math.abs(runnerX - width / 2) < 0.21 * width;
   const copiesOf = (number: number) => captures.filter((one) => one.number === number).length;
@@ -243,7 +246,7 @@ function Road(props: PictureProps<Valley>) {
   const cageOf = (side: number) => {
     const latest = captures.findLast(({ number }) => number % 2 === side);
     if (!latest) return null;
-    const size = runner ? small : captures.length > 1 ? Math.min(scale, 0.9) : LONE * scale;
+    const size = runner ? small : captures.length > 1 ? (isNarrow ? 0.5 : 0.9) : LONE * scale;
     const outward = side === 0 ? -1 : 1;
     const count = copiesOf(latest.number);
     const offset =
@@ -339,7 +342,7 @@ function Road(props: PictureProps<Valley>) {
       {[0, 1].flatMap(runnersOf)}
       {runner && (
         <Chip
-          x={isLabelCentered ? width / 2 : runnerX}
+          x={width / 2 + Math.max(-reach, Math.min(reach, runnerX - width / 2))}
           y={road + 24}
           text={runner.label}
           hue={hueOfNote(runner.label)}
