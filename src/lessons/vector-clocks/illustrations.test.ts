@@ -55,3 +55,9 @@ test("in the toy, the dragged message takes the average delay", () => {
     facts: { race: { delay: 450_000, texts: [{}, dragged] } },
   });
 });
+
+test("Quinn’s clock is in the picture before he crashes", () => {
+  expect(figureOf(play(scenario, "7-it-forgets.txt", 1.15), "restart")).toMatchObject({
+    facts: { roommates: [{ isWatched: false }, { isWatched: true, clock: { q: 2 } }, {}] },
+  });
+});

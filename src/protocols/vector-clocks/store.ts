@@ -21,6 +21,8 @@ export interface Roommate {
   /** Whether a restart has left the clock behind this person's own edits. */
   readonly isReset: boolean;
   readonly hasRestarted: boolean;
+  /** Whether the picture follows this person's clock through a crash. */
+  readonly isWatched: boolean;
   readonly versions: readonly Version[];
   /** The items that the latest event threw away. */
   readonly lost: readonly string[];
@@ -56,7 +58,7 @@ export interface Store {
   readonly race: Race | null;
 }
 
-const SHOPPER = "p";
+const [SHOPPER, WATCHED] = ["p", "q"];
 const [ROOMMATES, MAX_TEXTS] = [3, 3];
 const processes = nodeSelectors<Process, Partial<ProcessDisk>>("process");
 
@@ -87,7 +89,7 @@ function withNewTexts(texts: Race["texts"], { nodes, packets }: World): Race["te
   return [...texts, ...added];
 }
 
-const pictureOf = (view: "store" | "race") =>
+const pictureOf = (view: "store" | "race" | "restart") =>
   defineChecks<typeof logEvents>().defineMetric<Memory>({
     id: view,
     current: true,
@@ -126,6 +128,7 @@ const pictureOf = (view: "store" | "race") =>
           clock: vector,
           isReset: vector !== null && versions.some((one) => one.vector[id]! > vector[id]!),
           hasRestarted: restarted.includes(id),
+          isWatched: view === "restart" && id === WATCHED,
           versions,
           lost: ignored?.items.filter((item) => !kept.includes(item)) ?? [],
         };
@@ -153,4 +156,4 @@ const pictureOf = (view: "store" | "race") =>
     },
   });
 
-export const storePictures = [pictureOf("store"), pictureOf("race")];
+export const storePictures = [pictureOf("store"), pictureOf("race"), pictureOf("restart")];

@@ -138,10 +138,11 @@ function Message({ flight, ...props }: Props & { readonly flight: Flight }) {
   const tip: Point = isSlow
     ? along(from, [xAt(flight.arrives) + 2 * cell, end], share ** 3)
     : [Math.max(x + 6, xAt(props.time)), from[1] + share * (end - from[1])];
-  // Only a lone message between two timelines has room for its timestamp.
+  // A lone message has room for its timestamp if it's between two timelines or ahead of every event.
   const isAlone = props.messages.filter(({ fate }) => fate === "flying").length === 1;
-  const isClear =
-    Math.abs((tip[1] % track) - track / 2) > 0.3 * track && tip[0] < props.width - 140;
+  const isBetween = Math.abs((tip[1] % track) - track / 2) > 0.3 * track;
+  const isAhead = moments.every((_, i) => pointOf(i)[0] + cell < tip[0]);
+  const isClear = (isBetween || isAhead) && tip[0] < props.width - 140;
   const hasStamp = isLarge && hasBench && isAlone && isClear && !isSlow;
   return (
     <>

@@ -10,6 +10,7 @@ import {
   Emblem,
   Explained,
   Link,
+  Panel,
   SCENERY,
   SURFACE,
   tint,
@@ -85,7 +86,7 @@ const STRIPES = 18;
 /** Draws the store, from its top left corner. The cart holds whatever is on the shopper's lists. */
 function Shop(props: Props) {
   const { facts, width, time, deciding } = props;
-  const { top, cart, lists, panel, isLarge } = placesOf(props);
+  const { top, cart, lists, panel, isLarge, isStrip } = placesOf(props);
   const isSorting = useIsSorting();
   const height = props.height - top;
   const who = facts.roommates[0]!;
@@ -99,6 +100,8 @@ function Shop(props: Props) {
     .slice(1)
     .some(({ id }) => actionOn({ type: "link", from: who.id, to: id }));
   const stripe = width / STRIPES;
+  // A strip has no homes, so the friend who crashes appears in place of the shelves.
+  const watched = isStrip && facts.roommates.find(({ isWatched }) => isWatched);
   return (
     <>
       <rect width={width} height={height} style={{ fill: SCENERY.wall }} />
@@ -155,6 +158,19 @@ function Shop(props: Props) {
             </At>
             <Emblem name="wastebasket" y={0.14 * height} size={0.5 * height} />
           </At>
+        ) : watched ? (
+          <>
+            <Panel
+              x={0}
+              y={0}
+              width={width - panel - 4}
+              height={height - 24}
+              hue={watched.isDown ? "gray" : hueFor(watched.id)}
+            />
+            <At x={(width - panel) / 2 - 2} y={height / 2 - 32}>
+              <Someone who={watched} {...props} />
+            </At>
+          </>
         ) : (
           <Shelves width={width - panel - 10} height={height - 30} />
         )}
@@ -183,8 +199,11 @@ const PAIRS = [
 function Tracks(props: Props) {
   const indexOf = (id: string) => props.facts.roommates.findIndex((one) => one.id === id);
   const { isLarge } = placesOf(props);
+  // An old arrow would make the next list on its road look as if it had already arrived.
+  const isBusy = (from: string, to: string) =>
+    props.messages.some((one) => one.fate === "flying" && one.from === from && one.to === to);
   return props.messages
-    .filter(({ fate }) => fate !== "lost")
+    .filter(({ from, to, fate }) => fate === "flying" || (fate === "arrived" && !isBusy(from, to)))
     .map(({ id, from, to, fate, progress }) => {
       const [a, b] = [indexOf(from), indexOf(to)];
       // Arrows in opposite directions each get a track.

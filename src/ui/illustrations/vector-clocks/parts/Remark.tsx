@@ -18,7 +18,11 @@ export function Remark({ who, ...props }: Props & { readonly who: Roommate }) {
   const dish = lacksOf(props)
     .map((item) => DISHES[`${who.id} ${item}`])
     .find(Boolean);
-  if (who.isDown || (!dish && !who.hasRestarted)) return null;
+  // The road starts under the bubble, which makes way for a list that is leaving.
+  const isSending = props.messages.some(
+    ({ from, fate, progress }) => from === who.id && fate === "flying" && progress < 0.6,
+  );
+  if (who.isDown || isSending || (!dish && !who.hasRestarted)) return null;
   const excuse = isForChild ? "I took\na nap" : "I just\ncrashed";
   return (
     <Bubble

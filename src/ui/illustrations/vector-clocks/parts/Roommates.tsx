@@ -28,19 +28,14 @@ export function hasEverything(props: Props, isRolePlay: boolean): boolean {
   return isSettled && itemsOf(shopper).length > 1 && lacksOf(props).length === 0;
 }
 
-/** Draws a person with their name. Their clock appears only if it stamps a merge, or if a crash put it at risk. */
+/** Draws a person with their name. Their clock appears only if it stamps a merge, or if a crash puts it at risk. */
 export function Someone({ who, ...props }: Props & { readonly who: Roommate }) {
   const { you, isForChild } = useEnvironment();
   const { size, isLarge } = placesOf(props);
   const { id, isDown, clock, isReset, hasRestarted, lost, versions } = who;
   const isHidden = props.deciding !== null && props.deciding !== id;
   const { roommates } = props.facts;
-  // During a role-play's choice, the shopper's face must not reveal what's on the hidden lists.
-  const isMissingItem =
-    id === roommates[0]!.id &&
-    props.deciding === null &&
-    roommates.flatMap(itemsOf).some((item) => !itemsOf(who).includes(item));
-  const isHappy = versions.length === 1 && !isMissingItem;
+  const isHappy = versions.length === 1;
   const isUpset =
     lost.length > 0 ||
     lacksOf(props).some((item) => id === roommates[0]!.id || itemsOf(who).includes(item));
@@ -66,7 +61,7 @@ export function Someone({ who, ...props }: Props & { readonly who: Roommate }) {
         look="solid"
         size={13}
       />
-      {props.facts.hasVersions && clock && (isMerging || hasRestarted) && (
+      {props.facts.hasVersions && clock && (isMerging || who.isWatched) && (
         <At x={isLarge ? 20 : 0} y={size / 2 + 30}>
           <Explained as="Clock: this person’s own vector, which ticks at each of their events">
             {isLarge && (

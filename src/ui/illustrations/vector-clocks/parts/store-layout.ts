@@ -21,8 +21,8 @@ export function routeOf(props: Props, a: number, b: number): [Point, Point] {
   const { width } = props;
   if (Math.min(a, b) > 0)
     return [
-      [home + 14, ceiling / 2],
-      [width - home - 14, ceiling / 2],
+      [home + 24, ceiling / 2],
+      [width - home - 24, ceiling / 2],
     ];
   const side = Math.max(a, b) === 1 ? -1 : 1;
   return [
