@@ -15,6 +15,14 @@ test("the laptop goes to Rome although Fay entered Oslo", () => {
   expect(shopAt("1-missed.txt", 2)).toMatchObject({ wanted: "Oslo", shippedTo: "Rome" });
 });
 
+test("Fay lives in Oslo while her update is still in flight", () => {
+  expect(shopAt("1-missed.txt", 1.05).wanted).toBe("Oslo");
+});
+
+test("a second lookup clears the wrong delivery", () => {
+  expect(shopAt("1-missed.txt", 3.75).shippedTo).toBeNull();
+});
+
 test("an old row beats a purged delete, but not a tombstone", () => {
   expect(shopAt("5-forgotten.txt", 3.7).reason).toBe("Anything beats an empty spot.");
   expect(shopAt("5-tombstone.txt", 3.7).reason).toBe("The newer one wins.");

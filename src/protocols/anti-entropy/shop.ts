@@ -37,7 +37,7 @@ export interface Race {
 interface Story {
   /** The address that Fay last entered, or null if she deleted it. */
   readonly wanted: string | null;
-  /** The address that a client has read since then, if any. */
+  /** The address that the latest request for her row read, if any. */
   readonly shippedTo: string | null;
   /** The version that one replica last sent to the other. */
   readonly cargo: Version | null;
@@ -102,6 +102,13 @@ const shopMetric = (id: string, extra?: "grace" | "checksums" | "delivery") =>
       before: copiesIn(world),
     }),
     on: {
+      // A new request ends the previous delivery, and Fay has already moved by the time that she reports it.
+      call(state, { data: { operation } }) {
+        const { f, key, value } = operation;
+        if (key !== "f") return state;
+        const move = f === "write" && typeof value === "string" && { wanted: value, reason: null };
+        return { ...state, ...move, shippedTo: null };
+      },
       log: {
         written(state, { key, value }, { time }) {
           if (key !== "f") return state;

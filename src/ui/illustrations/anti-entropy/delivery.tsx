@@ -4,6 +4,7 @@ import {
   Arrow,
   At,
   Chip,
+  Link,
   Machine,
   Person,
   SCENERY,
@@ -16,7 +17,12 @@ import { House } from "./parts/Street.tsx";
 
 const REPLICAS = ["n1", "n2"];
 
-function Picture({ facts: { copies, shippedTo, receiver }, width, height }: PictureProps<Shop>) {
+function Picture({
+  facts: { copies, shippedTo, receiver, cargo },
+  width,
+  height,
+  messages,
+}: PictureProps<Shop>) {
   const isWide = width > 500;
   const [box, margin, gap] = isWide ? [170, 16, 124] : [112, 5, 32];
   const street = 2 * (box + margin) + gap;
@@ -25,11 +31,26 @@ function Picture({ facts: { copies, shippedTo, receiver }, width, height }: Pict
   const hasRow = copies.some((copy) => copy?.value);
   const reach = (receiver === "n1" ? -1 : 1) * (gap / 2 - 4);
   const hue = hasRow ? "bad" : "good";
+  const copying = messages
+    .filter(({ fate, label }) => fate === "flying" && label.includes("Fay"))
+    .map((one) => ({ ...one, label: cargo?.value ?? "delete", value: cargo?.value ?? "gone" }));
+  // A phone's gap is so narrow that the link starts and ends behind the replicas.
+  const half = gap / 2 + (isWide ? 0 : 20);
   return (
     <>
       <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
       <rect y={ground} width={width} height={36} style={{ fill: SCENERY.grass }} />
       <rect width={street} height={height} style={{ fill: SCENERY.wall }} />
+      {receiver === null && (
+        <Link
+          a="n1"
+          b="n2"
+          from={[street / 2 - half, height / 2 + 16]}
+          to={[street / 2 + half, height / 2 + 16]}
+          messages={copying}
+          hasLabel={isWide}
+        />
+      )}
       {REPLICAS.map((id, i) => (
         <Machine
           key={id}

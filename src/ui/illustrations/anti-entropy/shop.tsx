@@ -20,7 +20,7 @@ import { BitFlip } from "./parts/BitFlip.tsx";
 import { Grace } from "./parts/Grace.tsx";
 import { choicesFor, Merge } from "./parts/Merge.tsx";
 import { formatTime, Record } from "./parts/Record.tsx";
-import { GARBLED, Street } from "./parts/Street.tsx";
+import { GARBLED, isBeyondRepair, Street } from "./parts/Street.tsx";
 
 /** Each replica, and the client that uses it. */
 const SIDES = [
@@ -54,7 +54,7 @@ function moodOfFay({ wanted, shippedTo, copies }: Shop): Mood {
 
 function moodOfBob({ wanted, shippedTo, copies }: Shop): Mood {
   if (shippedTo !== null) return shippedTo === wanted ? "happy" : "worried";
-  return copies.every((copy) => copy?.value === GARBLED) ? "worried" : "neutral";
+  return isBeyondRepair(copies) ? "worried" : "neutral";
 }
 
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Shop>) {
@@ -76,6 +76,9 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         : fate === "flying",
     )
     .map((message) => {
+      // Eve shares a leaf with Fay, so a leaf that has only Eve's row says that Fay has none.
+      if (/^Eve: \w+$/.test(message.label) && message.value === undefined)
+        return { ...message, label: "no row for Fay" };
       if (!cargo || message.from[0] !== message.to[0] || !message.label.includes("Fay"))
         return message;
       const stamp = isForChild || message.fate === "lost" ? "" : `, ${formatTime(cargo.at)}`;
@@ -152,7 +155,11 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
               x={x}
               y={ground - person / 2}
               size={person}
-              mood={deciding === null ? (side === 0 ? moodOfFay : moodOfBob)(facts) : "neutral"}
+              mood={
+                deciding === null && !nodeOf(client)?.waitingSince
+                  ? (side === 0 ? moodOfFay : moodOfBob)(facts)
+                  : "neutral"
+              }
             />
             <Text x={x} y={ground + 11} text={client} />
             <Link
@@ -219,7 +226,7 @@ export default {
           ? []
           : `${id} has ${copy ? (copy.value ?? "a tombstone") : "no row"} for Fay.`;
       }),
-      ...(shippedTo === null ? [] : [`The delivery goes to ${shippedTo}.`]),
+      ...(shippedTo === null || deciding !== null ? [] : [`The delivery goes to ${shippedTo}.`]),
     ].join(" "),
   Picture,
 } satisfies Drawing<Shop>;

@@ -100,13 +100,16 @@ interface StreetProps {
   readonly scale: number;
 }
 
+/** Returns whether the replicas can tell that both copies are corrupt, which takes checksums. */
+export const isBeyondRepair = (copies: Shop["copies"]): boolean =>
+  copies.every((copy) => copy?.value === GARBLED && copy.checksums !== null);
+
 const THANKS = "It’s\nhere!";
 
 /** Returns what Fay says about the delivery, or about losing both copies of her address. */
 function remarkOn({ wanted, shippedTo, copies }: Shop): string | null {
   if (shippedTo === GARBLED) return "Where’s\nRomg?";
-  if (shippedTo === null && copies.every((copy) => copy?.value === GARBLED))
-    return "You lost\nboth?!";
+  if (shippedTo === null && isBeyondRepair(copies)) return "You lost\nboth?!";
   if (shippedTo === null) return null;
   if (shippedTo === wanted) return THANKS;
   return wanted === null ? "Not\nagain!" : "But I\nmoved!";
