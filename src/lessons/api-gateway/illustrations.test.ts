@@ -47,3 +47,11 @@ test("the comparison of buckets has Alice’s first four requests and the run’
 test("there is no comparison of buckets without a token bucket", () => {
   expect(figureOf(play(scenario, "set limiter window", 1), "leaky")).toBeNull();
 });
+
+test("a request counts as forwarded only once it has reached the gateway", () => {
+  const [before, after] = [1.55, 1.65].map((time) =>
+    figureOf(play(scenario, "1-routes.txt", time), "theater"),
+  );
+  expect(before).not.toHaveProperty("facts.visits.alice.forwardedAt");
+  expect(after).toHaveProperty("facts.visits.alice.forwardedAt", 1_600_000);
+});

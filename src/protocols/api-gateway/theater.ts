@@ -35,6 +35,8 @@ interface Visit {
   readonly status: string;
   readonly path: string;
   readonly apiKey: string;
+  /** When a gateway forwarded the request, if one has. */
+  readonly forwardedAt?: Micros;
 }
 
 interface Notes {
@@ -175,11 +177,16 @@ export const theater = defineChecks<
         : notes;
     },
     log: {
-      forwarded: (notes, { client }, { node, time }) => ({
-        ...notes,
-        bursts: withRequest(notes.bursts, node, client, time),
-        shut: withBarrier(notes, node, false),
-      }),
+      forwarded(notes, { client }, { node, time }) {
+        const { visits } = notes;
+        const visit = visits[client];
+        return {
+          ...notes,
+          visits: visit ? { ...visits, [client]: { ...visit, forwardedAt: time } } : visits,
+          bursts: withRequest(notes.bursts, node, client, time),
+          shut: withBarrier(notes, node, false),
+        };
+      },
       throttled: (notes, _, { node }) => ({
         ...notes,
         throttled: notes.throttled + 1,

@@ -133,9 +133,11 @@ function Picture(props: PictureProps<Theater>) {
   const counter = width - box.booth - 8;
   const person = Math.min(box.person * 1.3, height / callers.length - (box === WIDE ? 46 : 40));
   const boothHeight = Math.min(0.85 * box.booth, height / booths.length - 12);
-  // After a rejection, or behind a queue, an old message in the lobby would look like the answer.
+  // After a rejection, behind a queue, or ahead of a new request, an old message in the lobby would look like the answer.
   const isCalm =
-    facts.gates.every(({ isShut }) => !isShut) && booths.every(({ waiting }) => waiting < 2);
+    !messages.some(({ from, fate }) => from === "alice" && fate === "flying") &&
+    facts.gates.every(({ isShut }) => !isShut) &&
+    booths.every(({ waiting }) => waiting < 2);
   const inside =
     isCalm && props.deciding === null ? messages : messages.filter(({ fate }) => fate === "flying");
   const [street, lobby] = [box.wall - box.gate / 2, box.wall + box.gate / 2];
@@ -249,7 +251,11 @@ function Picture(props: PictureProps<Theater>) {
               />
             )}
           <At x={-8}>
-            <Queue booth={booth} length={box.queue} />
+            <Queue
+              booth={booth}
+              length={box.queue}
+              waited={props.time - (facts.visits["alice"]?.forwardedAt ?? -Infinity)}
+            />
           </At>
           <Machine
             id={booth.id}
@@ -297,7 +303,7 @@ export default {
     [720, 190],
     [360, 170],
   ],
-  describe: ({ facts: { gates, throttled, booths } }) =>
-    `Let in: ${gates.map(({ forwarded }) => forwarded).join(" and ")}. Over the limit: ${throttled}. Waiting at films: ${booths[1]!.waiting}.`,
+  describe: ({ facts: { gates, throttled, booths }, deciding }) =>
+    `Let in: ${gates.map(({ id, forwarded }) => (deciding === null || deciding === id ? forwarded : "unknown")).join(" and ")}. Over the limit: ${throttled}. Waiting at films: ${booths[1]!.waiting}.`,
   Picture,
 } satisfies Drawing<Theater>;

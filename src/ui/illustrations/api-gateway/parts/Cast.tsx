@@ -16,6 +16,7 @@ import {
   SCENERY,
   SURFACE,
   Text,
+  Timer,
   useEnvironment,
   type Hue,
   type Mood,
@@ -148,8 +149,20 @@ const MOST_DRAWN = 256;
 /** How many requests a service handles before the gateway times out. */
 const IN_TIME = 100;
 
+/** The gateway waits this long for a service, in simulated µs. */
+const TIMEOUT = 1e6;
+
+interface QueueProps {
+  readonly booth: Booth;
+  readonly length: number;
+  /** How long ago the gateway forwarded Alice's request, in simulated µs. */
+  readonly waited: number;
+}
+
 /** Draws a queue that grows to the left of the origin, with a dot for each request. */
-export function Queue({ booth: { waiting, alice }, length }: { booth: Booth; length: number }) {
+export function Queue({ booth: { waiting, alice }, length, waited }: QueueProps) {
+  // The lab's queues are too close together for a timer.
+  const hasTimer = !useEnvironment().isLab && waited < TIMEOUT;
   if (waiting < 2) return null;
   const dx = length / 26;
   const dy = Math.max(dx, 5.5);
@@ -180,7 +193,19 @@ export function Queue({ booth: { waiting, alice }, length }: { booth: Booth; len
           style={{ stroke: color(hueOf("bot")) }}
         />
       </Explained>
-      {alice >= 0 && <Head id="alice" x={spot(alice)[0] - 24} size={30} mood="worried" />}
+      {alice >= 0 && (
+        <At x={Math.max(24 - length, spot(alice)[0] - 24)}>
+          <Head id="alice" size={30} mood="worried" />
+          {hasTimer && (
+            <Explained
+              as="Timeout: how much longer Gateway waits for the response"
+              forChild="Timer: how much time is left for an answer"
+            >
+              <Timer y={-27} size={22} left={1 - waited / TIMEOUT} hue={hueOf("alice")} />
+            </Explained>
+          )}
+        </At>
+      )}
       <Chip
         x={6}
         y={4 * dy + 16}

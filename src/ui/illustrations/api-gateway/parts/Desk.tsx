@@ -22,10 +22,12 @@ const PER_ROW = 20;
 const MOST_DOTS = 3 * PER_ROW;
 
 /** Draws the list of valid keys and the routing table, with the latest request's entries marked. */
-function Lists({ facts: { keys, visits, bursts }, width, height }: Props) {
+function Lists({ facts: { keys, visits, gates }, width, height }: Props) {
   const client = "eve" in visits ? "eve" : "alice";
   const visit = visits[client];
-  const isRouted = visit?.status !== "silence" && bursts.some((one) => one.client === client);
+  const isRouted = visit?.status !== "silence" && visit?.forwardedAt !== undefined;
+  // The key is crossed out when the gateway refuses it, before the response reaches Eve.
+  const isRefused = visit?.status === "401" || (visit?.status === "waiting" && gates[0]!.isShut);
   const size = width > 500 ? 17 : 13;
   const yOf = (row: number): number => height * (0.15 + 0.235 * row);
   return (
@@ -48,16 +50,12 @@ function Lists({ facts: { keys, visits, bursts }, width, height }: Props) {
       ))}
       {keys && client === "eve" && visit && (
         <At x={0.2 * width} y={yOf(3)}>
-          <Mark
-            kind={visit.status === "401" ? "cross" : "unknown"}
-            x={-4 * size}
-            size={1.3 * size}
-          />
+          <Mark kind={isRefused ? "cross" : "unknown"} x={-4 * size} size={1.3 * size} />
           <Text
             x={-3 * size}
             anchor="start"
             text={`eve tries ${visit.apiKey}`}
-            hue={visit.status === "401" ? "bad" : "gray"}
+            hue={isRefused ? "bad" : "gray"}
             size={size}
           />
         </At>

@@ -28,9 +28,15 @@ const OWNERS = ["alice", "bot"];
 const FEW = 3;
 
 /** Draws each key's bucket, which refills as time passes. If only one key is in use, its spending replaces the other bucket. */
-export function Buckets({ facts: { gates, limit, at, bursts }, width, height, time }: Props) {
+export function Buckets({
+  facts: { gates, limit, at, bursts, visits, isLab },
+  width,
+  height,
+  time,
+}: Props) {
   const isWide = width > 500;
   const users = new Set(bursts.map(({ client }) => client));
+  if (users.size === 0 && "alice" in visits && !isLab) users.add("alice");
   const { you, isForChild } = useEnvironment();
   const hasOneUser = users.size === 1 && gates.length === 1 && you === null;
   return OWNERS.map((owner, i) => {
@@ -154,9 +160,11 @@ export function Windows({ facts, width, height, time, deciding }: Props) {
   const now = time / SECOND;
   const isFixed = limiter === "window";
   const isZoomed = isFixed && limit > FEW && now > 58.5 && now < 62.5;
+  // A long log keeps one scale for the whole minute in which it slides past a flood.
+  const isSliding = !isFixed && limit > FEW && now > 58.5;
   const [from, to] = isZoomed
     ? [58.5, 62.5]
-    : [0, now < 4 ? 4 : now < 78 ? 80 : Math.max(125, now)];
+    : [0, now < 4 ? 4 : now < 78 && !isSliding ? 80 : Math.max(125, now)];
   const [left, right] = [gates.length > 1 ? 80 : 52, width - (width > 500 ? 96 : 78)];
   const xOf = (t: number) =>
     left + (right - left) * Math.max(0, Math.min(1, (t - from) / (to - from)));
@@ -174,7 +182,7 @@ export function Windows({ facts, width, height, time, deciding }: Props) {
     : to > 80
       ? [0, 60, 120]
       : [0, 1, 2, 3, 4].map((i) => (i * to) / 4);
-  const isEdgeInTheWay = width <= 500 && !isFixed && start > 0 && to === 80;
+  const isEdgeInTheWay = !isFixed && start > 0 && (isSliding || (width <= 500 && to === 80));
   const flood = bursts.filter(({ client }) => client === "bot");
   const total = flood.reduce((sum, { count }) => sum + count, 0);
   const isDetailed = width > 500 && !isForChild;

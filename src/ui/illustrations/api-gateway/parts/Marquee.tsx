@@ -9,7 +9,8 @@ function titleFor({ gates, booths, visits, throttled, canary }: Theater): string
   if (canary === 0) return "The Bug Stops Here";
   if (canary !== null && films.failed > films.ok) return "A Bug’s Life";
   if (alice === "504") return "Alice in Waitingland";
-  if (films.waiting > 100) return "Attack of the Clones";
+  const isFlooding = films.waiting > 20 && gates.some(({ isShut }) => !isShut);
+  if (films.waiting > 100 || isFlooding) return "Attack of the Clones";
   if (alice === "429") return "Try Another Day";
   if (throttled > 20) return "Bot Busters";
   if (eve === "200") return "The Great Freeloader";
