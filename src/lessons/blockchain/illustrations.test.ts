@@ -63,3 +63,12 @@ test("the lab moves on from a reversed sale, and counts it in the title", () => 
     pictures.filter(({ title, facts }) => title.includes("reversed") && facts.sale === "unpaid"),
   ).not.toEqual([]);
 });
+
+test.each([
+  [2.5, ["m3", "m4"]],
+  [7.2, []],
+  [8.7, ["m3", "m4"]],
+])("at %d s, the payment is pending only where it’s known and not in the chain", (seconds, ids) => {
+  const { miners } = factsAt("4-split-network", seconds, "town");
+  expect(miners.filter(({ hasPayment }) => hasPayment).map(({ id }) => id)).toEqual(ids);
+});

@@ -10,7 +10,7 @@ import {
   type TreeBlock,
   type World,
 } from "#sdk";
-import { downFrom, EMPTY, GENESIS, heightOf } from "./chain.ts";
+import { downFrom, EMPTY, GENESIS, heightOf, spendingOf } from "./chain.ts";
 import { blockTree, saleCaption, treeOf, type Found } from "./figure.ts";
 import { honestShare, type PeerConfig, type PeerContext } from "./peer.ts";
 import { hashOf, losingTicket, winningTicket } from "./puzzle.ts";
@@ -29,6 +29,8 @@ export interface Miner {
   readonly tip: { readonly height: number; readonly ink: number | null };
   /** The blocks in the picture that it doesn't have. */
   readonly lacks: readonly string[];
+  /** Whether it has a payment that is waiting to go into a block. */
+  readonly hasPayment: boolean;
   /** Its latest tries, oldest first, in the lottery's picture. */
   readonly tickets: readonly { readonly nonce: number; readonly hash: string }[];
   /** Whether its last ticket won. A winner stays in view until the other miners have its block. */
@@ -108,6 +110,7 @@ function minersIn(world: World, blocks: readonly TreeBlock[], hasTickets: boolea
       lacks: blocks.flatMap((block) =>
         block.height === 0 || chain.blocks[block.id] ? [] : block.id,
       ),
+      hasPayment: peer?.pool.some(({ coin }) => !spendingOf(chain, coin)) ?? false,
       tickets: hasTickets ? draw() : [],
       hasWon,
     };

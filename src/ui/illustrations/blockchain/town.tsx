@@ -67,7 +67,7 @@ const CLEARANCE = 0.08;
 
 /** Draws a miner with its latest block. Under it is its hash power. */
 function Rig({
-  miner: { id, ink, share, tip },
+  miner: { id, ink, share, tip, hasPayment },
   layout: { rig, scale },
   isUnknown,
 }: {
@@ -76,7 +76,7 @@ function Rig({
   readonly miner: Miner;
   readonly layout: Layout;
 }) {
-  const { you, isForChild, nodeOf } = useEnvironment();
+  const { you, isForChild, isLab, nodeOf } = useEnvironment();
   const height = 28 + 0.72 * rig;
   const below = height / 2 + (id === you ? 31 : 18);
   const status = nodeOf(id)?.status;
@@ -115,6 +115,14 @@ function Rig({
             {cube}
           </At>
         </Machine>
+      )}
+      {hasPayment && you === null && !isLab && (
+        <Explained
+          as="Pending payment: this miner will put it in its next block"
+          forChild="Little coin: a payment to write down"
+        >
+          <Emblem name="coin" x={0.45 * rig} y={height / 2 - 5} size={0.42 * rig} />
+        </Explained>
       )}
       {isForChild ? (
         <HashPower share={share} y={below} columns={scale < 1 ? 3 : 6} />
@@ -156,12 +164,17 @@ function Trade({ facts, messages, layout }: PictureProps<Town> & { readonly layo
   const { actionOn, nodeOf, you, isForChild } = useEnvironment();
   const { middle, scale } = layout;
   const isDown = (id: string): boolean => nodeOf(id)?.status === "crashed";
-  const isShipping = messages.some(({ label, fate }) => label === "Bike" && fate === "flying");
+  const shipment = messages.find(({ label, fate }) => label === "Bike" && fate === "flying");
   const isSold = sale === "delivered" || sale === "reversed";
   const isPaying =
     sale === "unpaid" ||
     (!isSold && messages.some(({ label, fate }) => label === "Payment" && fate === "flying"));
   const floor = 40 * scale;
+  const [goodsX, goodsY] = along(
+    [layout.shop + 22 * scale, middle + 6 * scale],
+    [layout.customer - 4 * scale, middle + 24 * scale],
+    shipment?.progress ?? Number(isSold),
+  );
   const buyer = (
     <Person
       id={customer}
@@ -254,23 +267,18 @@ function Trade({ facts, messages, layout }: PictureProps<Town> & { readonly layo
             </At>
           ),
       )}
-      {!isShipping && (
-        <At
-          x={isSold ? layout.customer - 4 * scale : layout.shop + 22 * scale}
-          y={middle + (isSold ? 24 : 6) * scale}
+      <At x={goodsX} y={goodsY}>
+        <Token
+          choices={["Deliver", "Wait"]}
+          x={-28 * scale}
+          y={-26 * scale}
+          width={56 * scale}
+          height={52 * scale}
         >
-          <Token
-            choices={["Deliver", "Wait"]}
-            x={-28 * scale}
-            y={-26 * scale}
-            width={56 * scale}
-            height={52 * scale}
-          >
-            <Goods size={(isSold ? 50 : 48) * scale} />
-          </Token>
-        </At>
-      )}
-      {!isPaying && (
+          <Goods size={(isSold ? 50 : 48) * scale} />
+        </Token>
+      </At>
+      {!isPaying && !shipment && (
         <At
           x={sale === "delivered" ? layout.shop + 24 * scale : layout.customer - 38 * scale}
           y={middle + (sale === "reversed" ? -8 : 8) * scale}
@@ -282,7 +290,7 @@ function Trade({ facts, messages, layout }: PictureProps<Town> & { readonly layo
   );
 }
 
-/** Draws a block, a payment, or the goods on an arc over the street. */
+/** Draws blocks, a request for blocks, or a payment on an arc over the street. */
 function Parcel({
   message: { label, value, progress },
   from,
@@ -301,8 +309,13 @@ function Parcel({
     <g>
       <Arrow from={from} to={to} bend={bend} hue={hue} width={1.6} isDashed />
       <At x={x} y={y}>
-        {label === "Bike" ? (
-          <Goods size={52 * scale} />
+        {label.startsWith("Blocks") && (
+          <At x={9 * scale} y={-7 * scale}>
+            <Cube size={22 * scale} hue={hue} text="" />
+          </At>
+        )}
+        {label.endsWith("?") ? (
+          <Mark kind="unknown" size={26 * scale} />
         ) : label === "Payment" ? (
           <Emblem name="coin" size={38 * scale} />
         ) : (
@@ -355,7 +368,7 @@ function Picture(picture: PictureProps<Town>) {
   const { facts, width, height, messages, deciding } = picture;
   const { miners, headline, sale, links, opened, won, contest, day } = facts;
   const connected = useConnected(facts);
-  const { measure, isForChild, you } = useEnvironment();
+  const { measure, isCut, isForChild, you } = useEnvironment();
   const remark = remarkOn(facts, isForChild);
   const isWide = width > 500;
   const layout = links ? (isWide ? WIDE_LAB : NARROW_LAB) : isWide ? WIDE : NARROW;
@@ -389,22 +402,31 @@ function Picture(picture: PictureProps<Town>) {
   const isAside = ({ label, from, to }: Traveler): boolean =>
     !links &&
     (label === "Payment"
-      ? isPayingShop && to !== facts.shop
-      : label !== "Bike" &&
-        (to === facts.customer || (from === facts.customer && facts.customerShare === 0)));
+      ? (isPayingShop && to !== facts.shop) ||
+        miners.some(({ id, hasPayment }) => id === to && hasPayment)
+      : to === facts.customer || (from === facts.customer && facts.customerShare === 0));
+  const isBehind = (id: string): boolean =>
+    miners.some((one) => one.id === id && miners.some(({ tip }) => tip.height > one.tip.height));
   // Gossip would only distract from the lottery's tickets, and from a finished theft.
-  const isQuiet = !links && (sale === "reversed" || (contest === "lottery" && !isForChild));
+  const isQuiet = ({ to }: Traveler): boolean =>
+    !links && ((sale === "reversed" && !isBehind(to)) || (contest === "lottery" && !isForChild));
   const parcels = messages
-    .filter((message) => !isQuiet && !isEcho(message) && !isAside(message))
+    .filter((message) => !isQuiet(message) && !isEcho(message) && !isAside(message))
     .filter(
       ({ fate, label, from, to, progress }) =>
         fate === "flying" &&
         Math.min(progress, 1 - progress) > CLEARANCE &&
         (you === null || to === you || (from === you && deciding === null)) &&
-        !label.endsWith("?") &&
+        label !== "Bike" &&
+        !isCut(from, to) &&
         xs.has(from) &&
         xs.has(to),
     );
+  // The headline would hide the customer's secret branch as it flies over the shop.
+  const isPublishing =
+    !links &&
+    sale === "delivered" &&
+    messages.some(({ label, fate }) => fate === "flying" && label.startsWith("Blocks"));
   return (
     <g>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
@@ -518,7 +540,7 @@ function Picture(picture: PictureProps<Town>) {
           size={font}
         />
       )}
-      {punchline === null && headline !== null && deciding === null && (
+      {punchline === null && headline !== null && deciding === null && !isPublishing && (
         <Chip
           x={
             links
@@ -541,6 +563,8 @@ export default {
     [370, 330],
   ],
   describe: ({ facts, deciding }) =>
-    `${facts.miners.map(({ id, tip }) => `${id} is at block ${tip.height}`).join(", ")}. ${(deciding === null && facts.headline) || ""}`,
+    deciding === null
+      ? `${facts.miners.map(({ id, tip }) => `${id} is at block ${tip.height}`).join(", ")}. ${facts.headline ?? ""}`
+      : `${deciding} is at block ${facts.blocks.find(({ followers }) => followers.includes(deciding))?.height ?? 0}.`,
   Picture,
 } satisfies Drawing<Town>;

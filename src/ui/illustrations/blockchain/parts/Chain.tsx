@@ -259,8 +259,12 @@ export function Chain({ facts, width, heights, largest, deciding }: ChainProps) 
         const text = block.mark.replace("self", block.by);
         const { x, y } = placeOf(block);
         const half = measure(text, 13) / 2 + 8;
-        // Names can take several lines in the lab, so a label stays to their left.
-        const limit = isLab && isLast(block) ? x + 0.67 * size + 6 - half : x;
+        const followers = listOf(block.followers.filter((one) => one !== facts.customer));
+        // Names can take several lines in the lab or on a phone, so a label stays to their left.
+        const limit =
+          (isLab || (width < 500 && measure(followers, 13) > 1.8 * names)) && isLast(block)
+            ? x + 0.67 * size + 6 - half
+            : x;
         return (
           <Chip
             key={block.id}

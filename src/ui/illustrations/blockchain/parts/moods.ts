@@ -2,6 +2,12 @@
 import type { Town } from "../../../../protocols/nakamoto/town.ts";
 import type { Mood } from "../../kit/index.ts";
 
+/** The customer gives up on her fake names once the miners have found this many blocks. */
+const MANY_BLOCKS = 8;
+
+const hasLostHope = (won: Town["won"]): boolean =>
+  won !== undefined && won.reduce((a, b) => a + b, 0) >= MANY_BLOCKS;
+
 export function shopMood({ sale, blocks, shop, confirming }: Town): Mood {
   if (sale === "reversed") return "sad";
   if (sale === "delivered") return "happy";
@@ -11,7 +17,7 @@ export function shopMood({ sale, blocks, shop, confirming }: Town): Mood {
 
 export function customerMood({ sale, blocks, customer, contest, opened, won }: Town): Mood {
   if (sale === "reversed" || contest === "election") return "happy";
-  if (won || opened?.some(({ isValid }) => !isValid)) return "worried";
+  if (hasLostHope(won) || opened?.some(({ isValid }) => !isValid)) return "worried";
   if (sale !== "delivered") return "neutral";
   const latest = blocks
     .filter(({ by }) => by === customer)
@@ -23,7 +29,7 @@ export function customerMood({ sale, blocks, customer, contest, opened, won }: T
 
 /** Returns what the customer says about the miners' winnings, if she didn't mine. */
 export function remarkOn({ won, customerShare }: Town, isForChild: boolean): string | null {
-  if (!won || customerShare > 0) return null;
+  if (!hasLostHope(won) || customerShare > 0) return null;
   return `60 ${isForChild ? "costumes" : "fake names"},\nand not one\n${isForChild ? "page" : "block"}!`;
 }
 
