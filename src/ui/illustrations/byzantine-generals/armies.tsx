@@ -13,12 +13,13 @@ import {
 } from "../kit/index.ts";
 import { Decision } from "./parts/Decision.tsx";
 import { City, HUES, Officer, Seal, Token, Troops, VERDICTS, Village } from "./parts/Props.tsx";
+import { inFlight, planIn } from "./parts/trips.ts";
 
 /** `spread` is the distance between the generals, and `props` is the scenery's scale. */
 const WIDE = { spread: 170, row: 56, person: 62, token: 34, props: 0.85 };
 const NARROW = { spread: 130, row: 42, person: 44, token: 26, props: 0.55 };
 
-function Picture({ facts, width, height }: PictureProps<Siege>) {
+function Picture({ facts, width, height, messages }: PictureProps<Siege>) {
   const { commander, lieutenants, outcome, isSigned } = facts;
   const { isForChild } = useEnvironment();
   const { spread, row, person, token, props } = width > 500 ? WIDE : NARROW;
@@ -63,6 +64,24 @@ function Picture({ facts, width, height }: PictureProps<Siege>) {
       })}
       {listener?.votes.map(({ from, plan, isForged }) => {
         const i = generals.findIndex(({ id }) => id === from);
+        const trip = inFlight(messages, from, listener.id);
+        if (trip && i >= 0) {
+          const x = xOf(i) + (xOf(1) - xOf(i)) * (0.2 + 0.3 * trip.progress);
+          return (
+            <g key={from}>
+              <Arrow
+                from={[xOf(i), row]}
+                to={[xOf(1), row]}
+                gap={0.55 * person}
+                hue={HUES[planIn(trip)]}
+                progress={trip.progress}
+                width={2}
+                isDashed
+              />
+              <Token x={x} y={row} plan={planIn(trip)} size={token} />
+            </g>
+          );
+        }
         if (!plan || i < 0) return null;
         return (
           <g key={from}>

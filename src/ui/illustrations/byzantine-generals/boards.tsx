@@ -13,13 +13,19 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { Face, HUES, Officer, Token } from "./parts/Props.tsx";
+import { planIn } from "./parts/trips.ts";
 import { tallyOf } from "./parts/Votes.tsx";
 
 /** `left` and `right` are the edges of the boards, and `top` is where the first one starts. */
 const WIDE = { left: 170, right: 520, top: 104, face: 44, font: 16 };
 const NARROW = { left: 56, right: 266, top: 76, face: 28, font: 13 };
 
-function Picture({ facts: { lieutenants, about, outcome }, width, height }: PictureProps<Siege>) {
+function Picture({
+  facts: { lieutenants, about, outcome },
+  width,
+  height,
+  messages,
+}: PictureProps<Siege>) {
   const isWide = width > 500;
   const { left, right, top, face, font } = isWide ? WIDE : NARROW;
   const rows = lieutenants.filter(({ votes }) => votes.length > 0);
@@ -29,6 +35,10 @@ function Picture({ facts: { lieutenants, about, outcome }, width, height }: Pict
     (height - top - 14) / Math.max(4, rows.length),
   ];
   const xOf = (k: number) => left + cell * (k + 0.5);
+  const rowOf = (id: string): number => rows.findIndex((row) => row.id === id);
+  const reports = messages.filter(
+    ({ fate, label }) => fate === "flying" && label.startsWith(about ? `${about} said` : "I heard"),
+  );
   const side = (right + width) / 2;
   return (
     <g>
@@ -103,6 +113,23 @@ function Picture({ facts: { lieutenants, about, outcome }, width, height }: Pict
               />
             )}
           </At>
+        );
+      })}
+      {reports.map((report) => {
+        const k = columns.findIndex(({ id }) => id === report.from);
+        const [from, to] = [rowOf(report.from), rowOf(report.to)];
+        if (k < 0 || to < 0) return null;
+        // A report leaves its sender's own board. A traitor has none, so that report starts under the column's heading.
+        const start = Math.max(-0.25, from);
+        const y = top + pitch * (0.5 + start + (to - start) * report.progress);
+        return (
+          <Token
+            key={report.id}
+            x={xOf(k)}
+            y={y}
+            plan={planIn(report)}
+            size={0.42 * Math.min(cell, pitch)}
+          />
         );
       })}
     </g>

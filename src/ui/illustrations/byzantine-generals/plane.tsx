@@ -16,6 +16,7 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { HUES, Officer } from "./parts/Props.tsx";
+import { inFlight, planIn } from "./parts/trips.ts";
 
 const WORDS = { attack: "climb", retreat: "dive" } as const;
 const TILTS = { victory: -7, safe: 11, split: 0 };
@@ -29,6 +30,7 @@ function Picture({
   facts: { commander, lieutenants, outcome },
   width,
   height,
+  messages,
 }: PictureProps<Siege>) {
   const scale = width / 720;
   const computers = [commander, ...lieutenants].slice(0, 4);
@@ -59,7 +61,11 @@ function Picture({
           <path d="M268 -34 Q300 -24 318 0 H268 Z" {...outline} style={{ fill: SCENERY.water }} />
         </At>
         {farthestFirst.map(([i, { id, votes }]) => {
-          const plan = votes.find(({ from }) => from === computers[liar]?.id)?.plan;
+          const trip = inFlight(messages, computers[liar]?.id, id);
+          const progress = trip?.progress ?? 1;
+          const plan = trip
+            ? planIn(trip)
+            : votes.find(({ from }) => from === computers[liar]?.id)?.plan;
           return (
             plan && (
               <Arrow
@@ -71,7 +77,9 @@ function Picture({
                   (scale < 1 ? 36 * Math.abs(i - liar) - 10 : 50 * Math.abs(i - liar) - 30)
                 }
                 hue={HUES[plan]}
-                label={WORDS[plan]}
+                label={progress > 0.5 ? WORDS[plan] : undefined}
+                progress={progress}
+                isDashed={trip !== undefined}
                 width={3}
               />
             )

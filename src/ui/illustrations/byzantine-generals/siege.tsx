@@ -26,6 +26,7 @@ import { Decision } from "./parts/Decision.tsx";
 import { Heard } from "./parts/Heard.tsx";
 import { Marching } from "./parts/Marching.tsx";
 import { City, HUES, Officer, Seal, Token, Troops, VERDICTS, Village } from "./parts/Props.tsx";
+import { planIn, restOn, type Path } from "./parts/trips.ts";
 import { Votes } from "./parts/Votes.tsx";
 
 /** `row` is the outer lieutenants' height, `dip` how much lower the middle ones stand, and `props` the scenery's scale. */
@@ -90,12 +91,8 @@ function Landscape({
 const gapOf = (bend: number, { person }: Layout): number =>
   bend === 0 ? 0.5 * person + 24 : 0.62 * person;
 
-interface CourierProps {
+interface CourierProps extends Path {
   readonly message: Traveler;
-  readonly from: Point;
-  readonly to: Point;
-  readonly bend: number;
-  readonly gap: number;
   readonly layout: Layout;
   readonly hasLabel: boolean;
 }
@@ -103,15 +100,12 @@ interface CourierProps {
 /** Draws a message as a token on an arrow. A signed one has a seal. */
 function Courier({ message, from, to, bend, gap, layout, hasLabel }: CourierProps) {
   const { id, label, fate, progress } = message;
-  const plan = label.endsWith("attack") ? "attack" : "retreat";
-  // The token stops before it would cover the arrowhead.
-  const limit = Math.max(
-    0.5,
-    1 - (gap + 0.8 * layout.cell) / Math.hypot(to[0] - from[0], to[1] - from[1]),
-  );
-  const [start, end] = bend === 0 ? [0.34, 0.5] : [0.22, hasLabel ? 0.5 : Math.min(0.7, limit)];
-  const [x, y] = along(from, to, start + (end - start) * progress, bend);
+  const plan = planIn(message);
   const size = 0.8 * layout.cell;
+  // On a phone, two orders start farther out, where their labels fit side by side.
+  const start = bend !== 0 ? 0.22 : hasLabel && layout === NARROW ? 0.42 : 0.3;
+  const end = restOn({ from, to, bend, gap }, size);
+  const [x, y] = along(from, to, start + (end - start) * progress, bend);
   return (
     <g>
       <Arrow
@@ -137,8 +131,10 @@ function Courier({ message, from, to, bend, gap, layout, hasLabel }: CourierProp
           )}
           {hasLabel && (
             <Chip
+              // An order's label drifts inward, so that it doesn't cover the arrowhead.
+              x={bend === 0 ? 26 * progress * Math.sign(from[0] - to[0]) : 0}
               y={(bend !== 0 && from[0] < to[0] ? -1 : 1) * (size / 2 + 12)}
-              text={label}
+              text={label.startsWith("I heard") ? `${message.from}: ${label}` : label}
               hue={HUES[plan]}
               size={13}
             />
@@ -174,6 +170,8 @@ function featured(
       return one.fate === "lost" || (isLie && lieutenants.length <= FEW);
     }
     if (isOrder(one) !== isOrder(last!)) return false;
+    // While the learner recruits, the picture follows the votes that the first lieutenant counts.
+    if (facts.posts) return isOrder(one) || one.to === lieutenants[0]?.id;
     if (viewer !== null) return (deciding === null ? one.from : one.to) === viewer;
     return (
       isOrder(one) ||
@@ -250,6 +248,9 @@ function Picture(picture: PictureProps<Siege>) {
   };
   const planOf = (one: General) => (one === commander && !outcome ? null : one.obeys);
   const shown = featured(picture, viewer);
+  // The orders give up their labels to make room for the reports.
+  const labelsOrders =
+    shown.every(({ from }) => from === commander.id) && (props === 1 || !outcome);
   const verdict = outcome && VERDICTS[outcome];
   const nameOf = ({ id, isTraitor }: General) => (
     <Chip
@@ -388,7 +389,7 @@ function Picture(picture: PictureProps<Siege>) {
             key={message.id}
             {...{ message, from, to, bend, layout }}
             gap={isOverhead ? 0.12 * person : gapOf(bend, layout)}
-            hasLabel={posts === 2 && (props === 1 || (isOrder && !outcome))}
+            hasLabel={posts === 2 && (isOrder ? labelsOrders : props === 1)}
           />
         );
       })}

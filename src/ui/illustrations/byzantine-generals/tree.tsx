@@ -37,8 +37,8 @@ function Picture({
     ...branches.map((branch, i) => (isRevealed(i) ? branch : { ...branch, result: null })),
   ];
   const tally = tallyOf(columns.map(({ about, result }) => ({ from: about, plan: result })));
-  // The learner sees the traitors only once their lieutenant has decided.
-  const exposed = obeys && deciding === null ? traitors : [];
+  // In a role-play, the learner sees the traitors only once their lieutenant has decided.
+  const exposed = you === null || (obeys && deciding === null) ? traitors : [];
   const room = width / columns.length;
   const floor = height - person / 2 - 8;
   return (
@@ -152,7 +152,7 @@ export default {
     [370, 330],
   ],
   describe: ({ facts, deciding }) =>
-    deciding !== null
+    deciding !== null || facts.obeys === null
       ? facts.branches
           .map(
             ({ about, versions }) =>

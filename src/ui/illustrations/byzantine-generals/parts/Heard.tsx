@@ -1,14 +1,11 @@
 /** Where a lieutenant's votes came from. */
 import type { Vote } from "../../../../protocols/byzantine-generals/siege.ts";
-import { along, Arrow, type Point } from "../../kit/index.ts";
+import { along, Arrow } from "../../kit/index.ts";
 import { HUES, Seal, Token } from "./Props.tsx";
+import { restOn, type Path } from "./trips.ts";
 
-interface HeardProps {
+interface HeardProps extends Path {
   readonly vote: Vote;
-  readonly from: Point;
-  readonly to: Point;
-  readonly bend: number;
-  readonly gap: number;
   /** The token's width. */
   readonly size: number;
   readonly isSigned: boolean;
@@ -22,7 +19,7 @@ export function Heard({
   ...path
 }: HeardProps) {
   if (!plan || isAssumed) return null;
-  const [x, y] = along(path.from, path.to, 0.5, path.bend);
+  const [x, y] = along(path.from, path.to, restOn(path, size), path.bend);
   return (
     <>
       <Arrow {...path} hue={HUES[plan]} width={2} />
