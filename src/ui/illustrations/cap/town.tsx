@@ -144,7 +144,7 @@ function Friends({
   });
 }
 
-function Picture({ facts, width, height, messages, deciding }: PictureProps<Town>) {
+function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Town>) {
   const { isForChild } = useEnvironment();
   const isWide = width > 500;
   const hasNetwork = height > 250;
@@ -160,7 +160,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Town
       {hasNetwork && (
         <>
           <rect width={width} height={area.height} rx={12} style={{ fill: SCENERY.paper }} />
-          <Network {...area} messages={messages} />
+          <Network {...area} time={time} messages={messages} />
           <Friends {...area} />
         </>
       )}
@@ -208,8 +208,8 @@ export default {
       ...(deciding === null
         ? Object.entries(places).map(([id, place]) => `${id} expects ${place}.`)
         : []),
-      ...(wasStale ? ["A read was stale."] : []),
-      ...(wasRefused ? ["A running replica returned an error."] : []),
+      ...(wasStale && deciding === null ? ["A read was stale."] : []),
+      ...(wasRefused && deciding === null ? ["A running replica returned an error."] : []),
     ].join(" "),
   Picture,
 } satisfies Drawing<Town>;

@@ -1,4 +1,5 @@
 import {
+  At,
   color,
   Emblem,
   Envelope,
@@ -34,15 +35,21 @@ export function Letter({
       />
     );
   }
-  if (value !== undefined)
+  // A conflict travels with both of its values, which only the label names.
+  const values = /(\w+)\|(\w+)$/.exec(label)?.slice(1) ?? (value === undefined ? [] : [value]);
+  if (values.length > 0)
     return (
       <Explained as={!isLost && "Message: carries this value"}>
-        <circle
-          r={size / 2}
-          strokeWidth={2.5}
-          style={{ fill: SURFACE, stroke: color(hueOf(value)) }}
-        />
-        <Thing value={value} size={0.68 * size} />
+        {values.map((one, i) => (
+          <At key={i} x={0.8 * size * (i - (values.length - 1) / 2)}>
+            <circle
+              r={size / 2}
+              strokeWidth={2.5}
+              style={{ fill: SURFACE, stroke: color(hueOf(one)) }}
+            />
+            <Thing value={one} size={0.68 * size} />
+          </At>
+        ))}
       </Explained>
     );
   if (label === "Heartbeat")
@@ -52,7 +59,7 @@ export function Letter({
       </Explained>
     );
   if (/refused|unknown/.test(label)) return <Mark kind="alert" size={0.66 * size} />;
-  const isQuestion = /Query|read/i.test(label);
+  const isQuestion = /Query|read|Sync$/i.test(label);
   return (
     <Explained
       as={

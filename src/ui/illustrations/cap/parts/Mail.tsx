@@ -60,8 +60,10 @@ export function Mail({ messages, deliveries, at, crack, isWide }: MailProps) {
         const { from, to, fate, progress, value, label } = message;
         const [start, end] = [at(from), at(to)];
         const isDoomed = crack !== null && isCut(from, to);
-        const first = exitOf(from, to, size / 2);
-        const last = isDoomed ? crossing(start, end, crack) : 1 - exitOf(to, from, size / 2);
+        // A message starts half hidden by its sender, so that it has room to move even between close neighbors.
+        const first = exitOf(from, to, 0);
+        const heading = Math.sign(end[0] - start[0]);
+        const last = isDoomed ? crossing(start, end, crack) : 1 - exitOf(to, from, size / 3);
         const share = fate === "lost" ? 1 : Math.min(1, (isDoomed ? 2 : 1) * progress);
         const [x, y] = along(start, end, first + share * (last - first));
         return (
@@ -82,10 +84,10 @@ export function Mail({ messages, deliveries, at, crack, isWide }: MailProps) {
                   }
                   forChild="Bonk: this airplane hit the wall"
                 >
-                  <At x={-6}>
+                  <At x={-6 * heading}>
                     <Letter message={message} size={0.85 * size} isLost />
                   </At>
-                  <Mark kind="cross" x={7} y={7} size={0.55 * size} />
+                  <Mark kind="cross" x={7 * heading} y={7} size={0.55 * size} />
                 </Explained>
               ) : (
                 <Letter message={message} size={size} />

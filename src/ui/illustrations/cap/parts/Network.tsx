@@ -11,6 +11,7 @@ import {
   type Point,
   type Traveler,
 } from "../../kit/index.ts";
+import { Deadline } from "./Deadline.tsx";
 import { Group } from "./Group.tsx";
 import { Mail } from "./Mail.tsx";
 import { Replica } from "./Replica.tsx";
@@ -51,6 +52,7 @@ interface NetworkProps {
   readonly facts: Town;
   readonly width: number;
   readonly height: number;
+  readonly time: number;
   readonly messages: readonly Traveler[];
   readonly deciding: string | null;
 }
@@ -60,7 +62,7 @@ const lastOnEachLink = (messages: readonly Traveler[]): Traveler[] => [
   ...new Map(messages.map((one) => [linkOf(one), one])).values(),
 ];
 
-export function Network({ facts, width, height, messages, deciding }: NetworkProps) {
+export function Network({ facts, width, height, time, messages, deciding }: NetworkProps) {
   const { isCut, isForChild, nodeOf } = useEnvironment();
   const isWide = width > 500;
   const copies = facts.copies.slice(0, WIDE.length);
@@ -134,14 +136,13 @@ export function Network({ facts, width, height, messages, deciding }: NetworkPro
       : isOver &&
         (value === undefined ||
           copies.some(({ id, values }) => id === to && values.includes(value)));
-  // Each link shows only its latest message. Acknowledgments, and losses that no longer matter, would be clutter.
-  const latest = lastOnEachLink(
-    shown
-      .filter(
-        ({ from, to, label }) => !/^ack/i.test(label) && !(isCut(from, to) && isSettled(from)),
-      )
-      .filter((one) => !isLeftover(one)),
-  );
+  // Acknowledgments, and losses that no longer matter, would be clutter.
+  const relevant = shown
+    .filter(({ from, to, label }) => !/^ack/i.test(label) && !(isCut(from, to) && isSettled(from)))
+    .filter((one) => !isLeftover(one));
+  // Each link shows only its latest message, but a value that is already on its way finishes its trip first.
+  const underway = relevant.filter(({ fate, value }) => fate === "flying" && value !== undefined);
+  const latest = lastOnEachLink([...relevant, ...underway.toReversed()]);
   const groups = isSplitBrain
     ? primaries.slice(0, 2).map(
         (primary, i) =>
@@ -219,6 +220,7 @@ export function Network({ facts, width, height, messages, deciding }: NetworkPro
             isHidden={isHidden(copy.id)}
             hasVersion={hasVersions}
           />
+          {deciding === null && <Deadline id={copy.id} time={time} isWide={isWide} />}
         </At>
       ))}
       {isErased && (
@@ -232,7 +234,7 @@ export function Network({ facts, width, height, messages, deciding }: NetworkPro
         />
       )}
       {isSplit && <Chip x={width / 2} y={height - 16} text="partition" hue="bad" size={13} />}
-      {counts.map(({ heard, hue, isRefused }) => {
+      {counts.map(({ heard, hue, phase, isRefused }) => {
         const hasMajority = deciding === null && 2 * heard.length > ids.length;
         const verdict = isPast(heard)
           ? " earlier"
@@ -240,7 +242,9 @@ export function Network({ facts, width, height, messages, deciding }: NetworkPro
             ? ": majority"
             : isRefused
               ? ": too few"
-              : "";
+              : phase === "store"
+                ? ": round 2"
+                : "";
         const [x, y] = at(heard[0]!);
         return (
           <Explained

@@ -42,6 +42,8 @@ export function storyOf({ copies }: Town): "meeting" | "cart" | "seat" {
 export function isBroken(facts: Town): boolean {
   const { c1, c2 } = facts.places;
   if (c1 === undefined || c2 === undefined || c1 === c2) return false;
+  // Every story starts at Zoo, so Alice hasn't been misled about it unless a stale read sent her there.
+  if (c1 === "Zoo" && !facts.wasStale) return false;
   return storyOf(facts) !== "cart" || !facts.copies.some(({ values }) => values.includes(c1));
 }
 
