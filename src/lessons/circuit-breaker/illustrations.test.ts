@@ -5,6 +5,10 @@ import { scenario } from "./scenario.ts";
 
 test.each([
   ["2-four-attempts", 13.05, "tries.length", 4],
+  ["1-a-lost-request", 2, "clients.0.isRetrying", false],
+  ["1-a-lost-request", 3.2, "clients.0.isRetrying", true],
+  ["3-the-storm", 11.99, "clients.0.endings.2.serial", 21],
+  ["3-the-storm", 10, "past.8.peak", 50],
   ["3-the-storm", 18, "queued", 187],
   ["3-the-storm", 18, "rates.served", 0],
   ["5-the-breaker-opens", 8.7, "clients.2.breaker", "open"],

@@ -35,6 +35,8 @@ import type { logEvents } from "./text.ts";
 type Flow = "first" | "retries" | "served";
 
 interface Ending {
+  /** A client's requests are numbered in the order that they end. */
+  readonly serial: number;
   readonly at: Micros;
   readonly isOk: boolean;
   /** Whether the breaker made it fail fast. */
@@ -46,6 +48,8 @@ export interface Client {
   /** Its latest requests to end, oldest first. */
   readonly endings: readonly Ending[];
   readonly waiting: number;
+  /** Whether one of the waiting requests has had an attempt fail. */
+  readonly isRetrying: boolean;
   /** `closed`, `open`, or `halfOpen`, or null without a breaker. */
   readonly breaker: string | null;
   /** Whether each attempt that the breaker remembers succeeded. */
@@ -64,8 +68,12 @@ interface Notes {
   readonly wasBusy: boolean;
   /** The second at which `past` begins. */
   readonly since: number;
-  /** The queue's length at the start of each recent second, and whether the server was slow then. */
-  readonly past: readonly { readonly length: number; readonly isSlow: boolean }[];
+  /** The queue's length at the start of each recent second, its peak in that second, and whether the server was slow. */
+  readonly past: readonly {
+    readonly length: number;
+    readonly peak: number;
+    readonly isSlow: boolean;
+  }[];
   /** When the server last reset its connections, and the tenth of a second in which each retry then arrived. */
   readonly herd: { readonly since: Micros; readonly slots: readonly number[] } | null;
   readonly flows: Readonly<Record<Flow, SlidingWindow>>;
@@ -114,6 +122,8 @@ function factsOf(notes: Notes, world: World): Store {
       id: node.spec.id,
       endings: (caller && endings[node.spec.id]) ?? [],
       waiting: caller?.calls.length ?? 0,
+      isRetrying:
+        caller?.calls.some(({ attempt, phase }) => attempt > 1 || phase === "waiting") ?? false,
       breaker: caller && ruleOn(settings, BREAKER) ? node.stateName : null,
       outcomes: caller?.outcomes ?? [],
       budget: caller && ruleOn(settings, RETRY_BUDGET) ? caller.budget : null,
@@ -190,7 +200,10 @@ export const store = defineChecks<typeof logEvents, Request | Response>().define
     return(notes, { node, time: at, data }) {
       const isOk = data.outcome === "ok";
       const isRejected = data.data?.["reason"] === REJECTED;
-      const own = [...(notes.endings[node] ?? []), { at, isOk, isRejected }].slice(-MOST.endings);
+      const serial = (notes.endings[node]?.at(-1)?.serial ?? 0) + 1;
+      const own = [...(notes.endings[node] ?? []), { serial, at, isOk, isRejected }].slice(
+        -MOST.endings,
+      );
       const flows = isOk ? counted(notes, "served", at) : notes.flows;
       return { ...notes, flows, endings: { ...notes.endings, [node]: own } };
     },
@@ -207,8 +220,14 @@ export const store = defineChecks<typeof logEvents, Request | Response>().define
   },
   step(notes, _, world) {
     const second = Math.floor(world.time / SECOND);
-    if (second < notes.since + notes.past.length) return notes;
-    const now = { length: serverOf(world)?.queue.length ?? 0, isSlow: speedOf(world.settings) < 1 };
+    const length = serverOf(world)?.queue.length ?? 0;
+    if (second < notes.since + notes.past.length) {
+      const last = notes.past.at(-1)!;
+      return length > last.peak
+        ? { ...notes, past: notes.past.with(-1, { ...last, peak: length }) }
+        : notes;
+    }
+    const now = { length, peak: length, isSlow: speedOf(world.settings) < 1 };
     const since = Math.max(0, second + 1 - MOST.seconds);
     const kept = notes.past.slice(since - notes.since);
     const past = Array.from({ length: second + 1 - since }, (__, i) => kept[i] ?? now);

@@ -1,7 +1,22 @@
 /** The retries that follow a restart, stacked by when they arrive. */
 import type { Store } from "../../../protocols/circuit-breaker/store.ts";
-import type { Drawing } from "../kit/index.ts";
+import { At, type Drawing, type PictureProps } from "../kit/index.ts";
+import { Backoffs, MAX_BACKOFFS } from "./parts/Backoffs.tsx";
 import { Herd } from "./parts/Charts.tsx";
+
+function Picture(props: PictureProps<Store>) {
+  const pitch = props.width / 19;
+  return (
+    <>
+      {props.facts.clients.map(({ id }, i) => (
+        <At key={id} x={8 + MAX_BACKOFFS * pitch * i} y={40}>
+          <Backoffs id={id} time={props.time} pitch={pitch} />
+        </At>
+      ))}
+      <Herd {...props} />
+    </>
+  );
+}
 
 export default {
   sizes: [
@@ -10,5 +25,5 @@ export default {
   ],
   describe: ({ facts: { herd } }) =>
     `Retries: ${herd?.slots.length ?? 0}. Tenths of a second that they cover: ${new Set(herd?.slots).size}.`,
-  Picture: Herd,
+  Picture,
 } satisfies Drawing<Store>;

@@ -18,6 +18,7 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { Backoffs } from "./parts/Backoffs.tsx";
 import { Attempts, Herd, Load, SECOND } from "./parts/Charts.tsx";
 import { Demand, DEMAND } from "./parts/Demand.tsx";
 import { Switch, Warehouse } from "./parts/Floor.tsx";
@@ -33,16 +34,14 @@ const REJECTION_SHOWN = 0.25 * SECOND;
 /** After a queue this long, its chart matters more than the breaker's states. */
 const STORM = 60;
 
-/** Adds a count to the label of messages that arrived on the same link, because they share one arrow. */
+/** Adds a count to the label of identical messages on one link, because they travel together and share one arrow. */
 function withCounts(messages: PictureProps<Store>["messages"]) {
-  const arrived = messages.filter(({ fate }) => fate === "arrived");
   return messages.map((one) => {
-    const { length } = arrived.filter(
-      ({ from, to, label }) => from === one.from && to === one.to && label === one.label,
+    const { length } = messages.filter(
+      ({ from, to, label, fate }) =>
+        from === one.from && to === one.to && label === one.label && fate === one.fate,
     );
-    return length > 1 && one.fate === "arrived"
-      ? { ...one, label: `${length} × ${one.label}` }
-      : one;
+    return length > 1 && one.fate !== "lost" ? { ...one, label: `${length} × ${one.label}` } : one;
   });
 }
 
@@ -197,6 +196,14 @@ function Picture(props: PictureProps<Store>) {
               }
               hasLabel={isQuiet && !isForChild && box === WIDE}
             />
+            {facts.herd &&
+              !breaker &&
+              !isLab &&
+              !moving.some(({ from, to }) => from === id || to === id) && (
+                <At x={start + 4}>
+                  <Backoffs id={id} time={time} pitch={box === WIDE ? 36 : 28} />
+                </At>
+              )}
             <Machine
               id={id}
               x={box.client + box.box / 2}

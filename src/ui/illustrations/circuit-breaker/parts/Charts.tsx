@@ -27,7 +27,7 @@ export const SECOND = 1e6;
 export const hueFor = (isRetry: boolean): Hue => hueOf(isRetry ? "retry" : "request");
 
 /** Draws each attempt as a bar that fills until its timeout, with the backoff in between. */
-export function Attempts({ facts: { tries, config }, width, height, time }: Props) {
+export function Attempts({ facts: { tries, config, clients }, width, height, time }: Props) {
   const { isForChild } = useEnvironment();
   const { timeout } = config;
   const scale = (width - 24) / (11.5 * SECOND);
@@ -58,7 +58,9 @@ export function Attempts({ facts: { tries, config }, width, height, time }: Prop
             ? ["OK", "good"]
             : ["waiting", "gray"];
         const bar = { y: -size, height: 2 * size, rx: 7 };
-        const backoff = i > 0 ? sent - tries[i - 1]!.sent - timeout : 0;
+        // The latest backoff grows until the retry leaves.
+        const until = tries[i + 1]?.sent ?? (clients[0]!.waiting > 0 ? time : sent);
+        const backoff = i < 3 ? until - sent - timeout : 0;
         const middle = (scale * timeout) / 2;
         return (
           <At key={i} x={xOf(sent)} y={y}>
@@ -84,19 +86,19 @@ export function Attempts({ facts: { tries, config }, width, height, time }: Prop
             )}
             <Chip x={middle} y={2.1 * size} text={text} hue={hue} size={size} />
             {backoff > 0 && (
-              <>
+              <At x={scale * timeout}>
                 <path
-                  d={`M${-scale * backoff} ${3.3 * size} v5 H0 v-5`}
+                  d={`M${scale * backoff} ${3.3 * size} v5 H0 v-5`}
                   strokeWidth={2}
                   style={{ fill: "none", stroke: EDGE }}
                 />
                 <Text
-                  x={(-scale * backoff) / 2}
+                  x={(scale * backoff) / 2}
                   y={3.3 * size + 15}
                   text={isForChild ? "wait" : `wait ${Number((backoff / SECOND).toFixed(1))} s`}
                   size={13}
                 />
-              </>
+              </At>
             )}
           </At>
         );
@@ -113,7 +115,7 @@ export function Load({ facts, width, height, time }: Props) {
   /** The seconds since the left edge of the chart. */
   const now = time / SECOND - since;
   const span = Math.max(24, now);
-  const peak = Math.max(queued, ...past.map(({ length }) => length));
+  const peak = Math.max(queued, ...past.map((second) => second.peak));
   const xOf = (t: number): number => left + ((right - left) * t) / span;
   const yOf = (length: number): number => base - ((base - top) * length) / Math.max(80, peak);
   const line = [
@@ -145,7 +147,9 @@ export function Load({ facts, width, height, time }: Props) {
       {slow.length > 0 && (
         <>
           <path
-            d={slow.map((t) => `M${xOf(t)} ${top} H${xOf(t + 1)} V${base} H${xOf(t)} Z`).join(" ")}
+            d={slow
+              .map((t) => `M${xOf(t)} ${top} H${xOf(Math.min(now, t + 1))} V${base} H${xOf(t)} Z`)
+              .join(" ")}
             style={{ fill: SCENERY.dawn }}
           />
           <Text
@@ -199,7 +203,7 @@ export function Load({ facts, width, height, time }: Props) {
         y={0.68 * height}
         anchor="start"
         size={13}
-        hue={rates.served > 0 ? "good" : "bad"}
+        hue={rates.served === 0 ? "bad" : 2 * rates.served < rates.first ? "warning" : "good"}
         text={
           isForChild
             ? "Pancakes eaten"

@@ -128,8 +128,12 @@ export function Warehouse({
           first && (
             <g key={String(isRetry)}>
               <Explained
-                as={isRetry ? "Purple: a retry" : "Blue: a request’s first attempt"}
-                forChild={isRetry ? "Purple: an extra note" : "Blue: a first note"}
+                as={
+                  isRetry
+                    ? "Retry: another attempt at the same request"
+                    : "First attempt: a new request"
+                }
+                forChild={isRetry ? "Extra note: the same order again" : "First note: a new order"}
               >
                 <path d={first} style={style} />
               </Explained>

@@ -8,8 +8,6 @@ const MOODS = { check: "happy", cross: "sad", waiting: "worried" } as const;
 const LINGER = 2 * SECOND;
 /** With more requests than this waiting, a client is swamped, and served shoppers make room for them. */
 const SWAMPED = 15;
-/** The ninth shopper's look repeats the first one's, so that shopper wears another shirt. */
-const REPEATED_LOOK = 11;
 
 const recentEndings = ({ endings, waiting }: Client, time: number) =>
   endings.filter(
@@ -18,10 +16,10 @@ const recentEndings = ({ endings, waiting }: Client, time: number) =>
   );
 
 /** Returns what a lone shopper says. The shopper gets more annoyed with each attempt. */
-export function remarkOn({ clients, tries, trip }: Store, time: number): string {
+export function remarkOn({ clients, trip }: Store, time: number): string {
   const client = clients[0]!;
   const ending = recentEndings(client, time).at(-1);
-  if (!ending) return tries.length < 2 ? "Is that guitar on sale?" : "Hello? Anyone there?";
+  if (!ending) return client.isRetrying ? "Hello? Anyone there?" : "Is that guitar on sale?";
   if (ending.isOk)
     return trip.failures > 0 ? "Mine! Sorry, neighbors." : "Half price! I’ll take it!";
   if (ending.isRejected) return "Well, that was a quick no.";
@@ -40,25 +38,31 @@ interface ShoppersProps {
 /** Draws a client's latest shoppers, lined up to the left of the origin. */
 export function Shoppers({ client, room, size, time }: ShoppersProps) {
   const { isForChild } = useEnvironment();
-  const { id, waiting } = client;
+  const { id, waiting, endings, isRetrying } = client;
+  const number = Number(id.slice(1));
+  const next = (endings.at(-1)?.serial ?? 0) + 1;
   const ended = recentEndings(client, time)
     .slice(waiting > 0 && room > 1 ? 1 - room : -room)
-    .map(({ isOk }) => (isOk ? "check" : "cross"));
-  const kinds = [
+    .map(({ serial, isOk }) => ({ serial, kind: isOk ? "check" : "cross" }) as const);
+  const line = [
     ...ended,
-    ...Array.from({ length: Math.min(waiting, room) }, () => "waiting" as const),
+    ...Array.from(
+      { length: Math.min(waiting, room) },
+      (_, i) => ({ serial: next + i, kind: "waiting" }) as const,
+    ),
   ];
   // Before the first request, one shopper stands ready.
-  const shown = kinds.length > 0 ? kinds.slice(0, room) : [null];
-  return shown.map((kind, i) => {
-    const look = 3 * Number(id.slice(1)) + i;
+  const shown = line.length > 0 ? line.slice(0, room) : [{ serial: next, kind: null }];
+  return shown.map(({ serial, kind }, i) => {
+    // Each line has its own sequence of faces. A close-up always has the same shopper.
+    const look = 3 * number + (room > 1 ? serial * (2 * number - 1) : 0);
     return (
-      <At key={i} x={-0.74 * size * (i + 0.5)}>
+      <At key={look} x={-0.74 * size * (i + 0.5)}>
         <Person
           look={look}
-          shirt={look === REPEATED_LOOK ? "gray" : undefined}
+
           size={size}
-          mood={kind ? MOODS[kind] : "neutral"}
+          mood={kind && (kind !== "waiting" || isRetrying) ? MOODS[kind] : "neutral"}
         />
         {kind === "check" && room === 1 ? (
           <Emblem
