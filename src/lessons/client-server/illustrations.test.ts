@@ -39,3 +39,10 @@ test("a crash doesn’t undo the tickets that were sold", () => {
   const run = play(scenario, "set load none; at 1s client c1 request; at 9s crash s1", 10);
   expect(figureOf(run, "rush")).toHaveProperty("facts.sold", 1);
 });
+
+test("a request’s work starts when it leaves the queue, before its sale is done", () => {
+  const figure = figureOf(play(scenario, "5-three-calls.txt", 1.8), "time-spent");
+  expect(figure).toHaveProperty("facts.1.started");
+  expect(figure).not.toHaveProperty("facts.1.finished");
+  expect(figure).not.toHaveProperty("facts.2.started");
+});

@@ -118,12 +118,21 @@ export const stubs = figureMetric("stubs", (): Illustration<null> => ({
 export type Waits = readonly (Journey & { readonly client: NodeId })[];
 
 /** Splits each client's response time into network, queue, and work. */
-export const timeSpent = following("time-spent", ({ latest }): Illustration<Waits> => ({
-  type: "illustration",
-  name: "client-server/waits",
-  title: "Where the time goes",
-  facts: Object.entries(latest).map(([client, journey]) => ({ ...journey, client })),
-}));
+export const timeSpent = following(
+  "time-spent",
+  ({ latest, freed }, world): Illustration<Waits> => ({
+    type: "illustration",
+    name: "client-server/waits",
+    title: "Where the time goes",
+    facts: Object.entries(latest).map(([client, journey]) => ({
+      ...journey,
+      client,
+      ...(serverIn(world)?.served[0]?.id === journey.id && {
+        started: Math.max(journey.arrived ?? freed, freed),
+      }),
+    })),
+  }),
+);
 
 /** Compares Alice's bill with her bill at a server that filters duplicates. The fact is the number of sales. */
 export const orderNumbers = following("order-numbers", ({ latest }): Illustration<number> => ({

@@ -17,7 +17,15 @@ const SCHEDULES = [
   { name: "Double the wait", sends: [0, 1, 3, 7, 15] },
 ];
 
-function Picture({ facts: timeout, width, height }: PictureProps<number>) {
+function Picture({ facts: timeout, width, height, time }: PictureProps<number>) {
+  /** The timeouts that have passed since the first request. */
+  const now = Math.min(15, time / 1e6 / timeout);
+  const retriesIn = (sends: readonly number[]): string => {
+    const count = sends.findLastIndex((at) => at <= now);
+    return `${count} ${count === 1 ? "retry" : "retries"}`;
+  };
+  // The clerks react only once the two schedules are clearly different.
+  const hasVerdict = now > 4;
   const step = (0.88 * width) / 15;
   const size = width > 500 ? 19 : 14;
   return (
@@ -34,29 +42,37 @@ function Picture({ facts: timeout, width, height }: PictureProps<number>) {
           />
           {width > 500 && (
             <At x={0.81 * width} y={-0.23 * height}>
-              <Person look={4} size={0.16 * height} mood={row ? "happy" : "sad"} />
-              <Bubble x={-36} side="left" text={row ? "Thank you!" : "Please stop!"} size={16} />
+              <Person
+                look={4}
+                size={0.16 * height}
+                mood={hasVerdict ? (row ? "happy" : "sad") : "neutral"}
+              />
+              {hasVerdict && (
+                <Bubble x={-36} side="left" text={row ? "Thank you!" : "Please stop!"} size={16} />
+              )}
             </At>
           )}
           <Chip
             x={0.1 * width}
             y={-0.23 * height}
             anchor="start"
-            text={`${name}: ${sends.length - 1} retries${width > 500 ? ` in ${15 * timeout} s` : ""}`}
+            text={`${name}: ${retriesIn(sends)}${width > 500 ? ` in ${Math.floor(now * timeout)} s` : ""}`}
             size={size}
-            hue={row ? "good" : "bad"}
+            hue={hasVerdict ? (row ? "good" : "bad") : "gray"}
           />
           {sends.map((at, i) => {
             const gap = at - (sends[i - 1] ?? 0);
+            if (i > 0 && now <= at - gap) return null;
             const rise = Math.min(0.11 * height, 0.3 * gap * step);
             return (
               <g key={at}>
-                <Note x={at * step} size={0.85 * step} isRetry={i > 0} />
+                {at <= now && <Note x={at * step} size={0.85 * step} isRetry={i > 0} />}
                 {i > 0 && (
                   <Arrow
                     from={[(at - gap) * step, -0.4 * step]}
                     to={[at * step, -0.4 * step]}
                     bend={rise}
+                    progress={1 - (at - now) / gap}
                     width={1.8}
                   />
                 )}

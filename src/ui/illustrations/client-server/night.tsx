@@ -44,7 +44,9 @@ function Picture({ facts, width, height }: PictureProps<Night>) {
         <Explained
           key={name}
           as={
-            name === "retry" ? "Purple: retries in the queue" : "Blue: first requests in the queue"
+            name === "retry"
+              ? "Top layer: retries in the queue"
+              : "Bottom layer: first requests in the queue"
           }
         >
           <path

@@ -12,8 +12,11 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { Awning, Cards, Note, PRICE, Ticket } from "./parts/props.tsx";
+import { kindOf } from "./parts/trip-kind.ts";
 
-function Picture({ facts: sold, width, height }: PictureProps<number>) {
+function Picture({ facts: sold, width, height, messages }: PictureProps<number>) {
+  const retry = messages.find((message) => kindOf(message) === "retry");
+  const ticket = messages.find(({ from, fate }) => from === "s1" && fate === "flying");
   const [booth, row, size] = [0.3 * width, 0.46 * height, width > 500 ? 18 : 13];
   const boothX = width - booth / 2 - 14;
   return (
@@ -35,7 +38,7 @@ function Picture({ facts: sold, width, height }: PictureProps<number>) {
               x={0.12 * width}
               y={0.5 * row}
               size={0.52 * row}
-              mood={charged > 1 ? "sad" : sold > 1 ? "happy" : "neutral"}
+              mood={sold < 2 || ticket ? "neutral" : remembers ? "happy" : "sad"}
             />
             <Chip
               x={0.12 * width}
@@ -68,27 +71,41 @@ function Picture({ facts: sold, width, height }: PictureProps<number>) {
             </At>
             {["request", "retry"].map((name, k) => {
               const isRepeat = remembers && k > 0;
+              const progress = k < sold ? 1 : retry?.progress;
+              if (progress === undefined) return null;
               return (
-                <At key={name} y={(0.4 + 0.33 * k) * row} opacity={k < sold ? 1 : 0.25}>
+                <At key={name} y={(0.4 + 0.33 * k) * row}>
                   <Arrow from={[0.24 * width, 0]} to={[boothX - booth / 2 - 4, 0]} />
-                  <Note x={0.31 * width} size={0.075 * width} isRetry={k > 0} />
-                  <Chip x={0.48 * width} text={remembers ? `${name} 41` : name} size={size} />
-                  {width > 500 &&
+                  <Note x={(0.26 + 0.32 * progress) * width} size={0.075 * width} isRetry={k > 0} />
+                  {k > 0 && ticket && (
+                    <Ticket
+                      x={(0.64 - 0.38 * ticket.progress) * width}
+                      y={0.15 * row}
+                      size={0.06 * width}
+                    />
+                  )}
+                  {progress > 0.8 && (
+                    <Chip x={0.39 * width} text={remembers ? `${name} 41` : name} size={size} />
+                  )}
+                  {k < sold &&
+                    width > 500 &&
                     (isRepeat ? (
                       <Emblem name="ledger" x={boothX - 0.32 * booth} size={40} />
                     ) : (
                       <Ticket x={boothX - 0.32 * booth} size={44} />
                     ))}
-                  <Text
-                    x={boothX + (width > 500 ? 26 : 0)}
-                    size={size}
-                    hue={k > 0 ? (remembers ? "good" : "bad") : undefined}
-                    text={
-                      isRepeat
-                        ? "Seen 41:\nresend F7"
-                        : `Sell seat F${7 + k}${remembers ? ",\nrecord 41" : ""}`
-                    }
-                  />
+                  {k < sold && (
+                    <Text
+                      x={boothX + (width > 500 ? 26 : 0)}
+                      size={size}
+                      hue={k > 0 ? (remembers ? "good" : "bad") : undefined}
+                      text={
+                        isRepeat
+                          ? "Seen 41:\nresend F7"
+                          : `Sell seat F${7 + k}${remembers ? ",\nrecord 41" : ""}`
+                      }
+                    />
+                  )}
                 </At>
               );
             })}

@@ -28,6 +28,7 @@ import { Phone } from "./parts/Phone.tsx";
 import { Note, Street, Ticket } from "./parts/props.tsx";
 import { Shark } from "./parts/Shark.tsx";
 import { Timeline } from "./parts/Timeline.tsx";
+import { kindOf } from "./parts/trip-kind.ts";
 
 interface FlightProps {
   readonly message: Traveler;
@@ -102,8 +103,6 @@ const SWAMPED = 50;
 
 /** Returns the call's lost messages. One that was lost during this step stays where it fell. */
 function lossesOf({ id, trips }: Customer, fallen: readonly Traveler[]): Traveler[] {
-  const kindOf = ({ from, value }: Traveler) =>
-    from === "s1" ? "response" : value === "retry" ? "retry" : "request";
   const lost = new Set(trips.filter(({ isLost }) => isLost).map(({ kind }) => kind));
   return [...lost].map((kind, i) => {
     const [from, to] = kind === "response" ? ["s1", id] : [id, "s1"];
@@ -121,8 +120,8 @@ function lossesOf({ id, trips }: Customer, fallen: readonly Traveler[]): Travele
   });
 }
 
-function moodOf({ open, last, sold, sent }: Customer, time: number, facts: Office): Mood {
-  if (last === "gave up" || sold > 1) return "sad";
+function moodOf({ open, last, sold, sent, ended }: Customer, time: number, facts: Office): Mood {
+  if (last === "gave up" || (sold > 1 && ended !== null)) return "sad";
   if (open === 0) return last ? "happy" : "neutral";
   return facts.requests > 1 ||
     facts.waiting > 30 ||
@@ -194,7 +193,7 @@ function Picture(props: PictureProps<Office>) {
           : (i + 0.5) * row - (isTall ? 4 : -4);
         const phoneY = isAlone && isTall ? wicket[1] : y;
         const from: Point = [jack, phoneY];
-        const end = hasPile && !isAlone ? wicket[0] - pile.width - 12 : wicket[0];
+        const end = load > 0 && !isAlone ? wicket[0] - pile.width - 12 : wicket[0];
         const to: Point = along(from, wicket, (end - jack) / (wicket[0] - jack));
         const mine = messages.filter((one) => one.from === id || one.to === id);
         const fallen = mine.filter(({ fate }) => fate === "lost");
@@ -213,6 +212,7 @@ function Picture(props: PictureProps<Office>) {
               ...mine.filter(({ fate }) => fate === "flying"),
             ];
         const isUnserved = sold === 1 && customer.open === 0 && customer.last === "gave up";
+        const hasComplaint = isUnserved || (sold > 1 && customer.ended !== null);
         return (
           <g key={id}>
             {remark && <Bubble x={10 + 0.4 * size} y={y - size / 2 - 4} text={remark} size={17} />}
@@ -230,6 +230,7 @@ function Picture(props: PictureProps<Office>) {
                 <Timeline
                   customer={customer}
                   outage={facts.outage}
+                  messages={mine}
                   time={time}
                   width={wicket[0] - 22}
                   height={isWide ? 126 : 90}
@@ -260,7 +261,7 @@ function Picture(props: PictureProps<Office>) {
                 <Chip y={-phone / 2 - 4} text="You" hue="blue" look="solid" size={13} />
               )}
             </At>
-            {(sold > 1 || isUnserved) && !isBlind && (
+            {hasComplaint && !isBlind && (
               <Chip
                 x={from[0] + (isWide || isAlone ? 4 : -5)}
                 y={
@@ -282,7 +283,9 @@ function Picture(props: PictureProps<Office>) {
                 from={from}
                 to={to}
                 size={(isAlone ? 56 : 36) * (isWide && isTall ? 1 : 0.66)}
-                isNamed={isAlone && (message.fate === "lost" || message === own.at(-1))}
+                isNamed={
+                  isAlone && (message.fate === "lost" || (message === own.at(-1) && !hasComplaint))
+                }
                 hasShark={hasShark && message === own[0]}
                 limit={to[0] - 12}
               />

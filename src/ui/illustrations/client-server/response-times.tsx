@@ -16,6 +16,8 @@ import type { Drawing, PictureProps } from "../kit/index.ts";
 import { Awning, Street, Ticket } from "./parts/props.tsx";
 
 const SECOND = 1e6;
+/** The chart has room for this many calls, so that its bars stay in place as it fills. */
+const CALLS = 200;
 /** The customers' looks leave out the clerk's. */
 const LOOKS = [3, 6, 5, 0, 1, 2, 7];
 
@@ -32,7 +34,7 @@ function Picture({ facts, width, height }: PictureProps<ResponseTimes>) {
   const size = width > 500 ? 17 : 13;
   const [left, right, top, base] = [3.2 * size + 4, width - 24, 0.41 * height, height - 46];
   const longest = Math.max(1.5 * timeout, ...calls.map(({ took }) => took ?? 0));
-  const step = (right - left) / Math.max(1, calls.length);
+  const step = (right - left) / Math.max(CALLS, calls.length);
   const xOf = (i: number) => left + step * (i + 0.5);
   const yOf = (wait: number) => base - ((base - top) * wait) / longest;
   const line = yOf(timeout);

@@ -45,8 +45,6 @@ function Picture({ facts, width, height, time }: PictureProps<Waits>) {
             />
             <Text x={-left / 2} y={0.09 * height + 10} text={client} size={size} />
             {parts.map(([name, from, to], k) => {
-              // A request's time at the server can be split only once its sale is done.
-              const isKnown = k === 0 || finished < time;
               const [x, length] = [
                 xOf(from - began),
                 Math.max(0, xOf(to - began) - xOf(from - began)),
@@ -54,12 +52,8 @@ function Picture({ facts, width, height, time }: PictureProps<Waits>) {
               return (
                 <g key={k}>
                   <Explained
-                    as={
-                      isKnown &&
-                      name === "network" &&
-                      "Network: a message’s travel time, 0.1 s each way"
-                    }
-                    forChild={isKnown && name === "network" && "Blue: flying across the park"}
+                    as={name === "network" && "Network: a message’s travel time, 0.1 s each way"}
+                    forChild={name === "network" && "Blue: flying across the park"}
                   >
                     <rect
                       x={x}
@@ -68,13 +62,13 @@ function Picture({ facts, width, height, time }: PictureProps<Waits>) {
                       height={3.6 * size}
                       rx={4}
                       strokeWidth={1.8}
-                      style={{ fill: isKnown ? FILLS[name] : SCENERY.stone, stroke: EDGE }}
+                      style={{ fill: FILLS[name], stroke: EDGE }}
                     />
                   </Explained>
-                  {isKnown && name === "network" && length > 26 && !isForChild && (
+                  {name === "network" && length > 26 && !isForChild && (
                     <Text x={x + length / 2} text={seconds(to - from)} size={13} />
                   )}
-                  {isKnown && length > 50 && (
+                  {length > 3.8 * size && (
                     <Text
                       x={x + length / 2}
                       text={isForChild ? name : `${name}\n${seconds(to - from)} s`}

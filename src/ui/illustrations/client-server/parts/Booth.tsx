@@ -158,11 +158,12 @@ export function Booth({ facts, width, height, isHidden }: Props & { readonly isH
 }
 
 /** Draws the queue as a pile on a cart whose wheels stand at the origin. The notes shrink when the pile gets too tall. */
-export function Pile({ facts: { queue, waiting }, width, height }: Props) {
+export function Pile({ facts: { queue, waiting, load }, width, height }: Props) {
   const rowOf = (columns: number) => (0.7 * width) / columns;
   const fits = (columns: number) =>
     Math.ceil(queue.length / columns) * rowOf(columns) <= height - 56;
-  const columns = [2, 4, 5, 6, 7, 8, 10].find(fits) ?? 14;
+  // In steady traffic, the notes start small, or else a growing pile would soon seem to collapse.
+  const columns = [load > 0 ? 4 : 2, 4, 5, 6, 7, 8, 10].find(fits) ?? 14;
   const [cell, row] = [width / columns, rowOf(columns)];
   const rows = Math.ceil(queue.length / columns);
   return (

@@ -1,7 +1,9 @@
 /** The story of one call so far, with a line for the client, a line for the server, and an arrow for each message. */
 import type { Customer, Office } from "../../../../protocols/client-server/pictures.ts";
 import { Arrow, EDGE, Explained, hueOf, Mark, Panel, Text, SCENERY } from "../../kit/index.ts";
+import type { Traveler } from "../../kit/index.ts";
 import { Note, Ticket } from "./props.tsx";
+import { kindOf } from "./trip-kind.ts";
 
 /** The least time that fits across the timeline, in simulated µs. */
 const MIN_SPAN = 3_200_000;
@@ -9,12 +11,13 @@ const MIN_SPAN = 3_200_000;
 interface Props {
   readonly customer: Customer;
   readonly outage: Office["outage"];
+  readonly messages: readonly Traveler[];
   readonly time: number;
   readonly width: number;
   readonly height: number;
 }
 
-export function Timeline({ customer, outage, time, width, height }: Props) {
+export function Timeline({ customer, outage, messages, time, width, height }: Props) {
   const { trips, open, last } = customer;
   const size = width > 300 ? 16 : 13;
   const [start, client, server] = [5.4 * size, 0.29 * height, 0.72 * height];
@@ -71,7 +74,11 @@ export function Timeline({ customer, outage, time, width, height }: Props) {
         const isTicket = kind === "response";
         const [from, to] = isTicket ? [server, client] : [client, server];
         const isRefused = isLost && !isTicket && outage?.kind === "down";
-        const reach = (isLost && !isRefused) || ended === undefined ? 0.6 : 1;
+        const flight =
+          ended === undefined &&
+          messages.find((one) => one.fate === "flying" && kindOf(one) === kind);
+        // An arrow grows with its message, from a length that fits its head.
+        const reach = flight ? 0.25 + 0.7 * flight.progress : isLost && !isRefused ? 0.6 : 1;
         return (
           <g key={i}>
             <Arrow

@@ -97,7 +97,7 @@ export function Note({ isRetry, size, ...place }: PropPlace & { readonly isRetry
   return (
     <Explained
       as={isRetry && "Retry: the same request, sent again after a timeout"}
-      forChild={isRetry && "Purple airplane: a second note for the same ticket"}
+      forChild={isRetry && "Extra airplane: a second note for the same ticket"}
     >
       {isForChild ? (
         <At {...place} scale={size / 22}>
