@@ -50,3 +50,19 @@ test.each([
   );
   expect(figureOf(run, "front-row")).toMatchObject({ facts: { winner } });
 });
+
+test("a round that reaches no one new still gets its column", () => {
+  expect(figureOf(play(scenario, "1-one-tells-one.txt", 4.95), "stragglers")).toMatchObject({
+    facts: { informed: [1, 2, 4, 8, 13, 17, 19, 19] },
+  });
+});
+
+test("a rumor isn't over while its last copy is in flight", () => {
+  const script = `set members 20
+rule anti-entropy off
+latency all 400ms
+at 1.8s crash n1`;
+  const { fans, isOver } = crowdAt(script, 1.85);
+  expect(fans.filter(({ state }) => state === "infective")).toEqual([]);
+  expect(isOver).toBe(false);
+});

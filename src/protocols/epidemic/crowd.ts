@@ -37,7 +37,7 @@ export interface Audience {
   readonly fans: readonly Fan[];
   /** When the newest update was written, or null before the first one. */
   readonly newest: Micros | null;
-  /** Whether no one is spreading the update, and anti-entropy is off. */
+  /** Whether no one is spreading the update, no copy is in flight, and anti-entropy is off. */
   readonly isOver: boolean;
 }
 
@@ -74,7 +74,7 @@ function roundIn(world: World): number {
   return Math.floor((world.time - start) / round);
 }
 
-function audienceIn({ nodes, settings }: World): Audience {
+function audienceIn({ nodes, settings, packets }: World): Audience {
   const fans = nodes.map((node): Fan => {
     const isDown = node.status === "crashed";
     const news = isDown ? newsOnDisk(node) : newsOf(node.state);
@@ -86,7 +86,10 @@ function audienceIn({ nodes, settings }: World): Audience {
     };
   });
   const times = fans.flatMap(({ news }) => news?.written ?? []);
-  const isQuiet = times.length > 0 && fans.every(({ state }) => state !== "infective");
+  const isQuiet =
+    times.length > 0 &&
+    fans.every(({ state }) => state !== "infective") &&
+    [...packets.values()].every(({ message }) => message.type !== RUMOR);
   return {
     fans,
     newest: times.length > 0 ? Math.max(...times) : null,
@@ -227,7 +230,7 @@ const bill = defineMetric<number>({
 
 export interface Rounds {
   readonly total: number;
-  /** How many members had the first update after each round, from round 0 to the latest change. */
+  /** How many members had the first update after each round, from round 0 until everyone knows. */
   readonly informed: readonly number[];
   /** Whether each member has an update, if the picture shows the members too. */
   readonly seats?: readonly boolean[];
@@ -239,6 +242,14 @@ interface Progress {
   readonly informed: readonly number[];
   /** The messages that were sent while a member still lacked the update. */
   readonly sent: number;
+}
+
+/** Adds the latest rounds, in which no one has heard the update, unless everyone already has it. */
+function withIdleRounds(informed: readonly number[], world: World): readonly number[] {
+  const last = informed.at(-1)!;
+  if (last >= world.nodes.length) return informed;
+  const length = Math.max(informed.length, Math.min(MAX_ROUNDS, roundIn(world)) + 1);
+  return Array.from({ length }, (_, i) => informed[i] ?? last);
 }
 
 /** Counts the members that know after each round. `extraOf` adds the facts that only one picture needs. */
@@ -266,7 +277,11 @@ const roundsMetric = (id: string, extraOf: (world: World, sent: number) => Parti
       type: "illustration",
       name: "gossip/rounds",
       title: "Who has the update, round by round",
-      facts: { total: world.nodes.length, informed, ...extraOf(world, sent) },
+      facts: {
+        total: world.nodes.length,
+        informed: withIdleRounds(informed, world),
+        ...extraOf(world, sent),
+      },
     }),
   });
 

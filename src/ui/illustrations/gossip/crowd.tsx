@@ -18,6 +18,7 @@ import {
   type Hue,
   type PictureProps,
   type Point,
+  type Traveler,
 } from "../kit/index.ts";
 import { History, TwoPhones } from "./parts/CloseUps.tsx";
 import { FanWithPhone } from "./parts/Fan.tsx";
@@ -57,7 +58,7 @@ function Trace(props: { call: Call; isNamed: boolean; from: Point; to: Point; be
           bend={1.6 * path.bend}
           hue="orange"
           width={1.5}
-          label={named("any news?")}
+          label={named("too early")}
         />
       );
     case "empty":
@@ -145,25 +146,38 @@ function Source(props: Props & { readonly call: Call }) {
 /** Draws the messages that have ended, and then the ones in flight. */
 function Messages(props: Props) {
   const { facts, messages } = props;
-  const { you, dialFor } = useEnvironment();
+  const { you, dialFor, measure } = useEnvironment();
   const isWide = props.width > 500;
-  const { path, cx, cy, isFew } = placesOf(props);
+  const { path, inside, cx, cy, isFew } = placesOf(props);
   const focus = you ?? facts.focus;
   const matters = ({ from, to }: { from: string; to: string }) =>
     focus === null || from === focus || to === focus;
-  const recent = facts.calls.filter((call) => call.round === roundAt(props) && matters(call));
+  // The search for a fan's source leaves out the messages that can't bring that fan anything new.
+  const isSearch = facts.view === "source";
+  const known = facts.fans.find(({ id }) => id === focus)?.news?.city;
+  const canInform = ({ from, to, label }: Traveler) =>
+    label === "any news?" ? from === focus : to === focus && label !== known;
+  const recent = facts.calls.filter(
+    (call) =>
+      call.round === roundAt(props) &&
+      (isSearch ? call.from === focus && call.result === "asked" : matters(call)),
+  );
   const useful = recent.filter(({ result }) => result === "news" || result === "repair");
   // A close look at one fan shows only the message that changed something, if there is one.
   const isSettled = focus !== null && useful.length > 0;
   const flying = messages
     .filter(
-      (one) => one.fate === "flying" && one.label !== "new to me" && matters(one) && !isSettled,
+      (one) =>
+        one.fate === "flying" &&
+        one.label !== "new to me" &&
+        (isSearch ? canInform(one) : matters(one)) &&
+        !isSettled,
     )
     .slice(you === null ? 0 : -1);
   const isDead = facts.fans.every(({ state }) => state !== "infective");
   const current = isSettled || isDead || (focus !== null && flying.length > 0) ? useful : recent;
   const source = facts.calls.findLast(({ to, result }) => to === focus && result === "news");
-  if (facts.view === "source" && source) return <Source {...props} call={source} />;
+  if (isSearch && source) return <Source {...props} call={source} />;
   const isIdle = flying.length === 0 && (isDead || facts.calls.length === 0);
   const isTrail = facts.view === "trail" || facts.view === "start";
   const calls = isTrail
@@ -173,11 +187,15 @@ function Messages(props: Props) {
     : current;
   const wasted = calls.filter(({ result }) => result === "wasted").length;
   // Questions from fans who already know aren't recorded, so only a round of pushes has a complete count.
-  const hasCount = wasted >= 10 && calls.every(({ result }) => result !== "asked");
+  const hasCount =
+    flying.length === 0 && wasted >= 10 && calls.every(({ result }) => result !== "asked");
   const asked = calls.filter(({ result }) => result === "asked").length;
-  const isQuiet = focus !== null || flying.length + calls.length === 1;
+  const isQuiet = focus !== null || flying.length + facts.calls.length === 1;
   const named = isQuiet && flying.length === 0 ? calls.at(-1) : undefined;
-  const repair = focus === null ? calls.find(({ result }) => result === "repair") : undefined;
+  const repair =
+    focus === null && flying.length === 0
+      ? calls.find(({ result }) => result === "repair")
+      : undefined;
   // A comparison that found nothing has a label, so it goes on top.
   const layered = calls.toSorted(
     (a, b) => Number(a.result === "empty") - Number(b.result === "empty"),
@@ -193,6 +211,7 @@ function Messages(props: Props) {
     calls.every(({ result }) => result !== "lost");
   const isDecided = flying.length === 0 && (isComplete || facts.winner !== null);
   if ((isIdle || isDecided) && !isFew && !dialFor(FAN_OUT)) return <Turnout {...props} />;
+  const font = isWide ? 17 : 13;
   const peers = facts.fans.length - 1;
   return (
     <g>
@@ -200,7 +219,10 @@ function Messages(props: Props) {
         <g key={i} opacity={isPale(call) ? 0.28 : 1}>
           <Trace
             call={call}
-            isNamed={call === named || (isWide && call.result === "empty")}
+            isNamed={
+              (call === named && !isPale(call)) ||
+              (isWide && flying.length === 0 && call.result === "empty")
+            }
             {...path(call.from, call.to)}
           />
         </g>
@@ -212,7 +234,9 @@ function Messages(props: Props) {
       )}
       {flying.map(({ id, label, progress, ...ends }, i) => {
         const { from, to, bend } = path(ends.from, ends.to);
-        const [x, y] = along(from, to, isQuiet ? 0.3 + 0.4 * progress : progress, bend);
+        const isNamed = isQuiet && i === flying.length - 1;
+        const spot = along(from, to, isFew ? 0.3 + 0.4 * progress : progress, bend);
+        const [x, y] = isNamed && !isFew ? inside(spot, measure(label, font) / 2 + 8) : spot;
         const holder = facts.fans.find(({ news }) => news?.city === label);
         const isNews = holder !== undefined;
         const hue: Hue = isNews ? hueOf(label) : label === "any news?" ? "orange" : "gray";
@@ -221,14 +245,14 @@ function Messages(props: Props) {
             {flying.length <= 4 && (
               <Arrow from={from} to={to} bend={bend} hue={hue} width={2.5} isDashed />
             )}
-            {isQuiet && i === flying.length - 1 ? (
+            {isNamed ? (
               <Chip
                 x={x}
                 y={y}
                 text={holder && isFew ? screenOf(holder) : label}
                 hue={hue}
                 look="solid"
-                size={isWide ? 17 : 13}
+                size={font}
               />
             ) : (
               <Envelope x={x} y={y} hue={hue} size={isNews ? 22 : 14} />
@@ -242,7 +266,7 @@ function Messages(props: Props) {
           y={dialFor(FAN_OUT) ? cy - 24 : cy}
           text={`${wasted} of ${calls.length} messages wasted`}
           width={isWide ? 240 : 184}
-          size={isWide ? 17 : 13}
+          size={font}
         />
       )}
       {asked === peers && calls.length === peers && (
@@ -263,9 +287,9 @@ function Tally(props: Props) {
   const { facts, width } = props;
   const { isForChild } = useEnvironment();
   const isPlain = facts.view === "start" || (isForChild && facts.k === null);
-  const screens = new Map(
-    facts.fans.flatMap((fan) => (fan.news ? [[screenOf(fan), fan.news]] : [])),
-  );
+  // The story of a replaced update keeps counting that update, down to zero.
+  const holders = [...facts.fans, ...(facts.view === "source" ? facts.calls : [])];
+  const screens = new Map(holders.flatMap((fan) => (fan.news ? [[screenOf(fan), fan.news]] : [])));
   const updates = [...screens].toSorted((a, b) => a[1].written - b[1].written).slice(-2);
   if (updates.length > 1)
     return updates.map(([text, { city }], i) => (
@@ -304,7 +328,7 @@ function Tally(props: Props) {
 }
 
 /** Returns what a fan's screen says. */
-const screenOf = ({ news }: Fan): string =>
+const screenOf = ({ news }: Pick<Fan, "news">): string =>
   news ? `${news.city}, ${(news.written / 1e6).toFixed(1)} s` : "no news";
 
 function Picture(props: Props) {

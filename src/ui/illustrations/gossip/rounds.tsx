@@ -235,7 +235,7 @@ function Picture(props: PictureProps<Rounds>) {
           x={width - 8}
           y={23}
           anchor="end"
-          text={`${race.sent.toLocaleString("en-US")}${isWide ? " " : "\n"}messages`}
+          text={`${race.sent.toLocaleString("en-US")}${isWide ? " " : "\n"}message${race.sent === 1 ? "" : "s"}`}
           hue="blue"
           size={isWide ? 17 : 13}
         />

@@ -1,10 +1,12 @@
 /** The fans in front of the stage that each one believes in. The band plays on only one of them. */
 import type { Venues } from "../../../protocols/epidemic/crowd.ts";
 import {
+  along,
   At,
   Bubble,
   Chip,
   color,
+  Envelope,
   FAINT,
   Handle,
   hueOf,
@@ -38,6 +40,7 @@ function Cost({ facts: { cost }, width, height }: PictureProps<Venues>) {
   const dial = dialFor("set k");
   if (!cost) return null;
   const isWide = width > 500;
+  const plural = cost.sent === 1 ? "" : "s";
   const xOf = (k: number) => (isWide ? 110 + 56 * k : 22 + 36 * k);
   return (
     <At y={height - 34}>
@@ -68,8 +71,8 @@ function Cost({ facts: { cost }, width, height }: PictureProps<Venues>) {
         anchor="end"
         text={
           isForChild
-            ? `${cost.sent} calls`
-            : `${isWide ? "Update sent" : "Sent"} ${cost.sent} times`
+            ? `${cost.sent} call${plural}`
+            : `${isWide ? "Update sent" : "Sent"} ${cost.sent} time${plural}`
         }
         hue="orange"
         size={isWide ? 20 : 14}
@@ -79,7 +82,7 @@ function Cost({ facts: { cost }, width, height }: PictureProps<Venues>) {
 }
 
 function Picture(props: PictureProps<Venues>) {
-  const { facts, width, height } = props;
+  const { facts, width, height, messages } = props;
   const { isForChild } = useEnvironment();
   const groups = groupsOf(facts);
   const isTall = height > 250;
@@ -105,6 +108,16 @@ function Picture(props: PictureProps<Venues>) {
       return { fan, isNamed, x: column * (g + 0.5) + offset, y, size: size * zoom };
     }),
   );
+  const personOf = (id: string) => people.find(({ fan }) => fan.id === id);
+  // The picture shows only the messages that bring a fan something newer.
+  const letters = messages.flatMap(({ id, from, to, label, fate, progress }) => {
+    const [sender, receiver] = [personOf(from), personOf(to)];
+    if (!sender || !receiver) return [];
+    const news = facts.updates.find(({ city }) => city === label) ?? sender.fan.news;
+    if (fate !== "flying" || !news || news.written <= (receiver.fan.news?.written ?? -1)) return [];
+    const [x, y] = along([sender.x, horizon], [receiver.x, horizon], progress, -40 * scale);
+    return [{ id, x, y, hue: hueOf(news.city) }];
+  });
   return (
     <g>
       <rect
@@ -140,33 +153,39 @@ function Picture(props: PictureProps<Venues>) {
           </At>
         );
       })}
-      {people.map(({ fan, isNamed, x, y, size: tall }) => {
-        const mood = moodFor(fan, facts);
-        return (
-          <At key={fan.id} x={x} y={y}>
-            <Person
-              id={fan.id}
-              look={lookFor(fan.id)}
-              mood={mood}
-              shirt={fan.news ? hueOf(fan.news.city) : "gray"}
-              size={tall}
-            />
-            <Hat id={fan.id} size={tall} />
-            {isTall && !facts.cost && !fan.news && groups[0]!.members.length === 1 && (
-              <Bubble
-                y={tall / 2 + 24}
-                side="below"
-                text="Am I early?"
-                size={width > 500 ? 20 : 13}
+      {/* The fans keep their order in the list, so that each one glides to a new stage. */}
+      {facts.fans
+        .flatMap(({ id }) => personOf(id) ?? [])
+        .map(({ fan, isNamed, x, y, size: tall }) => {
+          const mood = moodFor(fan, facts);
+          return (
+            <At key={fan.id} x={x} y={y}>
+              <Person
+                id={fan.id}
+                look={lookFor(fan.id)}
+                mood={mood}
+                shirt={fan.news ? hueOf(fan.news.city) : "gray"}
+                size={tall}
               />
-            )}
-            {isNamed && <Text y={tall / 2 + 12} text={fan.id} />}
-            {isNamed && isTall && mood === "sad" && !isForChild && (
-              <Chip y={tall / 2 + 34} text="−$80" hue="bad" look="solid" size={13} />
-            )}
-          </At>
-        );
-      })}
+              <Hat id={fan.id} size={tall} />
+              {isTall && !facts.cost && !fan.news && groups[0]!.members.length === 1 && (
+                <Bubble
+                  y={tall / 2 + 24}
+                  side="below"
+                  text="Am I early?"
+                  size={width > 500 ? 20 : 13}
+                />
+              )}
+              {isNamed && <Text y={tall / 2 + 12} text={fan.id} />}
+              {isNamed && isTall && mood === "sad" && !isForChild && (
+                <Chip y={tall / 2 + 34} text="−$80" hue="bad" look="solid" size={13} />
+              )}
+            </At>
+          );
+        })}
+      {letters.map(({ id, ...letter }) => (
+        <Envelope key={id} {...letter} size={0.55 * size} />
+      ))}
       <Cost {...props} />
     </g>
   );

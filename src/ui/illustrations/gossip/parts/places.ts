@@ -53,5 +53,10 @@ export function placesOf({ facts, width, height }: PictureProps<Crowd>) {
     const inward = (to[1] - from[1]) * (cx - from[0]) - (to[0] - from[0]) * (cy - from[1]);
     return { from, to, bend: (inward < 0 ? -1 : 1) * (isFew ? 12 : 0.5 * size) };
   };
-  return { isFew, size, cx, cy, ix, iy, place, edge, path };
+  /** Moves a label that reaches `half` to each side into the square, where it can't cover a name. */
+  const inside = ([x, y]: Point, half: number): Point => [
+    Math.max(cx - ix + half, Math.min(cx + ix - half, x)),
+    Math.max(cy - iy + 28, Math.min(cy + iy - 10, y)),
+  ];
+  return { inside, isFew, size, cx, cy, ix, iy, place, edge, path };
 }
