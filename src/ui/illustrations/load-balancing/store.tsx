@@ -217,7 +217,8 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         t,
       );
     // A long line ends in its length, which a message would cover.
-    if (isLab && counters[i]!.length > 3) return along(hub, signOf(i), t);
+    if ((isLab || !countOf(counters[i]!, i)) && counters[i]!.length > 3)
+      return along(hub, signOf(i), t);
     const tail = Math.max(
       checkoutsX + 30,
       checkoutsX + front - Math.min(4, counters[i]!.length) * 52,
@@ -236,7 +237,8 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const shown = messages.filter(
     (one) =>
       isTall &&
-      (isCustomer(one) || !(hasResponse && counters.some(({ isOut }) => isOut))) &&
+      (isCustomer(one) ||
+        !((hasResponse || charges?.[0]) && counters.some(({ isOut }) => isOut))) &&
       // The balancer can't see what is in flight, except for the customer in front of it.
       !(deciding && one.from !== "c1") &&
       // Steady traffic would pile up at the door, which has room for one customer.
@@ -250,16 +252,20 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   // In a quiet store, the latest customer to be served stays at the door.
   const served = messages.findLast(({ to, fate }) => to === "c1" && fate === "arrived");
   if (served && !load && isTall && !isLab && !deciding && !shown.some(isCustomer))
-    shown.push({ ...served, progress: 0.6 });
+    shown.push(served);
   const isDown = (id: string) => nodeOf(id)?.status === "crashed";
   const isQuiet = shown.filter(isCustomer).length <= (isLab ? 1 : 2) && isWide;
+  // The balancer notices a long line only if it reads every count.
   const hasProblem =
     counters.some(
       ({ length, fails, isOut, open }) =>
-        length > LONG_LINE || fails === 1 || (isOut && open.length > 0),
+        (length > LONG_LINE && algorithm === "least-connections") ||
+        fails === 1 ||
+        (isOut && open.length > 0),
     ) || !!charges?.[1];
-  // The previous pick would look like the next one.
-  const hasArrow = !deciding && (load > 0 || atDoor?.to !== "lb");
+  // An old pick would look like the next one, or contradict the counts that have changed since.
+  const keepsArrow = load ? !isTall : atDoor?.to !== "lb";
+  const isWalking = (name: string) => shown.some(({ label }) => label.endsWith(name));
   const free = counters.find(({ length }) => length === 0);
   return (
     <>
@@ -323,7 +329,10 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             opacity={0.5}
             style={{ fill: "none", stroke: SCENERY.wood }}
           />
-          {i === picked && hasArrow && !counter.isOut ? (
+          {i === picked &&
+          !deciding &&
+          (keepsArrow || isExpecting(counter.id)) &&
+          !counter.isOut ? (
             <Arrow from={hub} to={signOf(i)} gap={0.3 * size} hue="blue" width={isTall ? 4.5 : 3} />
           ) : (
             <path
@@ -343,7 +352,8 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           />
           <At x={checkoutsX} y={yOf(i)}>
             <Checkout
-              counter={counter}
+              counter={{ ...counter, open: counter.open.filter((name) => !isWalking(name)) }}
+              isPayment={!!charges}
               {...checkout}
               time={time}
               isBusy={load > 0}
@@ -436,8 +446,10 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           const isNamed =
             isQuiet && !isAtSigns && (!load || (isSampled(picked) && !isOutside(message)));
           const half = isNamed ? 46 : 25;
+          // In a checkout, health checks pass above the labels and the speech bubbles.
+          const lift = isCustomer(message) || x < checkoutsX ? 0 : 0.45 * size;
           return (
-            <At key={message.id} x={x} y={y}>
+            <At key={message.id} x={x} y={y - lift}>
               <Token
                 choices={message.from === "c1" ? ["s1", "s2", "s3"] : []}
                 x={-half}

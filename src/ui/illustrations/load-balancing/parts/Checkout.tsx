@@ -121,6 +121,8 @@ interface CheckoutProps {
   readonly hasSign: boolean;
   /** Whether traffic is steady, which makes a short line normal. */
   readonly isBusy: boolean;
+  /** A payment is a single parcel, however long it takes. */
+  readonly isPayment: boolean;
   /** What this server has charged for the latest payment. */
   readonly charge: string | null;
 }
@@ -143,6 +145,7 @@ export function Checkout({
   isHidden,
   hasSign,
   isBusy,
+  isPayment,
   charge,
 }: CheckoutProps) {
   const { nodeOf, isForChild } = useEnvironment();
@@ -153,7 +156,8 @@ export function Checkout({
   const line = isHidden || isLost ? open : counter.line;
   const timer = node?.timers[0];
   // A paused server makes no progress, although its timer runs on.
-  const left = timer && (node.status === "paused" ? PARCEL : (timer.due - time) * speed);
+  const left =
+    timer && (isPayment || node.status === "paused" ? PARCEL : (timer.due - time) * speed);
   const parcels =
     isHidden || !left ? 0 : Math.max(1, Math.min(MAX_PARCELS, Math.ceil(left / PARCEL)));
   const box = Math.min(desk / 4 - 1, size / 4);
