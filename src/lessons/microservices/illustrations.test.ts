@@ -1,5 +1,7 @@
 /** Tests the facts behind the pictures at the lesson's decisive moments. */
 import { expect, test } from "vitest";
+import type { Illustration } from "#sdk";
+import type { Line, Store } from "../../protocols/microservices/pictures.ts";
 import { figureOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
@@ -32,3 +34,19 @@ test.each(["set threads unlimited", "set wiring bus"])(
     expect(figureOf(play(scenario, line, 1), "store-now")).toBeNull();
   },
 );
+
+test("a thread’s timeout starts over with its second call", () => {
+  const { facts } = figureOf(
+    play(scenario, "1-one-order.txt", 1.35),
+    "store",
+  ) as Illustration<Store>;
+  expect(facts.threads[0]).toMatchObject({ service: "pay", message: 3 });
+  expect(facts.threads[0]!.began).toBeGreaterThan(1_200_000);
+});
+
+test("the order at the front of the line is the next one at the counter", () => {
+  const [before, after] = [29.52, 29.53].map(
+    (time) => (figureOf(play(scenario, "7-start.txt", time), "line") as Illustration<Line>).facts,
+  );
+  expect([after!.serving, ...after!.numbers!]).toEqual(before!.numbers);
+});

@@ -26,6 +26,8 @@ const { defineMetric } = defineChecks<typeof logEvents, ShopMessage>();
 
 /** The most threads, queued calls, and finished requests that the pictures show. */
 const [MAX_THREADS, MAX_QUEUED, MAX_ENDED] = [16, 8, 30];
+/** The line's picture follows each order only while at most this many are waiting. */
+const MAX_FOLLOWED = 66;
 /** The lab counts the orders among this many of the latest requests. */
 const LAB_ENDED = 10;
 /** The line's picture counts the orders that ended within this time. */
@@ -40,9 +42,16 @@ export interface Visit {
   readonly result: "served" | "fallback" | "failed" | "unknown";
 }
 
+/** A thread's current call. Each call has its own timeout. */
+interface CurrentCall {
+  readonly began: Micros;
+  /** The ID of the call's latest message, which is its request or its response. */
+  readonly message: number | null;
+}
+
 interface Visits {
   /** The operation that each thread is running, or null if it's free. An operation takes the first free thread. */
-  readonly pool: readonly ({ readonly op: number; readonly began: Micros } | null)[];
+  readonly pool: readonly ((CurrentCall & { readonly op: number }) | null)[];
   readonly recent: readonly Visit[];
   readonly orders: number;
   readonly failedOrders: number;
@@ -64,7 +73,7 @@ export interface Stall {
 
 export interface Store extends Omit<Visits, "pool" | "lately"> {
   /** What each thread is waiting for, or null if it's free. */
-  readonly threads: readonly ({ readonly service: Service; readonly began: Micros } | null)[];
+  readonly threads: readonly ((CurrentCall & { readonly service: Service }) | null)[];
   readonly timeout: Micros;
   /** The most threads that may wait for recommendations, or null without a bulkhead. */
   readonly bulkhead: number | null;
@@ -77,6 +86,14 @@ export interface Store extends Omit<Visits, "pool" | "lately"> {
 
 const tasksIn = (world: World) => contextOf<Shop>(world.node("shop"))?.tasks ?? [];
 const serverAt = (world: World, id: NodeId) => contextOf<QueueContext>(world.node(id));
+
+/** Returns the number of the operation that made a call, such as 7 for `pay.7`. */
+const opOf = ({ id }: { readonly id: string }): number => Number(id.split(".")[1]);
+
+const withCall = (all: Visits, op: number, call: Partial<CurrentCall>): Visits => ({
+  ...all,
+  pool: all.pool.map((task) => (task?.op === op ? { ...task, ...call } : task)),
+});
 
 /** Follows the Shop's threads and how its requests end. */
 const following = (id: string, figure: (visits: Visits, world: World) => Illustration | null) =>
@@ -99,7 +116,7 @@ const following = (id: string, figure: (visits: Visits, world: World) => Illustr
       call(all, { time: began, data: { op } }) {
         const free = [...all.pool, null].indexOf(null);
         return free < MAX_THREADS
-          ? { ...all, pool: all.pool.toSpliced(free, 1, { op, began }) }
+          ? { ...all, pool: all.pool.toSpliced(free, 1, { op, began, message: null }) }
           : all;
       },
       return(all, { time, data: { op, operation, outcome, value } }) {
@@ -119,10 +136,13 @@ const following = (id: string, figure: (visits: Visits, world: World) => Illustr
         };
       },
       send: {
-        Response: (all, response, { node }, world) =>
+        Request: (all, request, { node, time: began, message }) =>
+          node === "shop" ? withCall(all, opOf(request), { began, message }) : all,
+        Rejected: (all, rejection, { message }) => withCall(all, opOf(rejection), { message }),
+        Response: (all, response, { node, message }, world) =>
           node === "pay" && !tasksIn(world).some((task) => task.id === response.id)
             ? { ...all, lateCharges: all.lateCharges + 1 }
-            : all,
+            : withCall(all, opOf(response), { message }),
       },
       crash: (all, { node }) => (node === "shop" ? { ...all, pool: [], recent: [] } : all),
     },
@@ -145,7 +165,9 @@ function drawStore(
   );
   const threads = Array.from({ length: count }, (_, i) => {
     const task = tasks.find(({ op }) => op === pool[i]?.op) ?? displaced.shift();
-    return task ? { service: task.service, began: entryOf(task.op)?.began ?? world.time } : null;
+    if (!task) return null;
+    const { began = world.time, message = null } = entryOf(task.op) ?? {};
+    return { service: task.service, began, message };
   });
   const stalls = SERVICES.map((id): Stall => {
     const server = serverAt(world, id);
@@ -218,6 +240,10 @@ export interface Line {
   /** How many orders are queued, and how many of those have timed out. */
   readonly length: number;
   readonly gone: number;
+  /** The number of each queued order, oldest first, or null if the line is too long to follow. */
+  readonly numbers: readonly number[] | null;
+  /** The number of the order in service, or 0 if there is none. */
+  readonly serving: number;
   readonly newestFirst: boolean;
   readonly limit: number | null;
   /** How long the order in service has waited, or null if there is none. */
@@ -243,6 +269,8 @@ export const paymentLine: typeof store = {
       title: "The line at pay",
       facts: {
         length: queue.length,
+        numbers: queue.length > MAX_FOLLOWED ? null : queue.map(opOf),
+        serving: job ? opOf(job) : 0,
         gone: queue.filter(({ queued = now }) => now - queued > timeout).length,
         newestFirst,
         limit: limit === Infinity ? null : limit,

@@ -25,8 +25,13 @@ import { Rates } from "./parts/Rates.tsx";
 /** The numbers of columns to try, from the largest figures to the smallest. */
 const COLUMNS = [11, 13, 16, 22, 28, 34, 40];
 
+/** Two runs start with room for this many orders, so that equal lines look equal. */
+const PAIRED_PLACES = 50;
+
+const lookOf = (order: number): number => 3 * order + Math.floor(order / 8);
+
 function Counter({
-  facts: { waited, timeout },
+  facts: { waited, timeout, serving },
   width,
   height,
   isHidden,
@@ -62,7 +67,12 @@ function Counter({
           {isLate ? (
             <Waiting isGone look={0} size={size} />
           ) : (
-            <Person look={1} size={size} mood={isHidden ? "neutral" : "happy"} />
+            <Person
+              look={lookOf(serving)}
+              shirt="indigo"
+              size={size}
+              mood={isHidden ? "neutral" : "happy"}
+            />
           )}
         </At>
       )}
@@ -138,7 +148,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Line
     height: isTall ? 0.5 * height : height - 20,
   };
   const area = { width: width - counter.width - 34, height: height - (isTall ? 74 : 42) };
-  const places = Math.max(length, limit ?? 0);
+  const places = Math.max(length, limit ?? 0, isTall ? 0 : PAIRED_PLACES);
   const rowsIn = (count: number) => Math.floor((area.height * count) / area.width / 1.12);
   const columns = COLUMNS.find((count) => count * rowsIn(count) >= places) ?? COLUMNS.at(-1)!;
   const cell = area.width / columns;
@@ -161,6 +171,14 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Line
   // A role-play's full line needs the floor for its choices.
   const hasRates = isTall && end[1] < 0.5 * height && !(isHidden && limit !== null);
   const isRejecting = rejections > 0;
+  const arriving =
+    isTall && !isHidden && !isRejecting && length === limit
+      ? messages.find(({ fate, to }) => fate === "flying" && to === "pay")
+      : undefined;
+  /** The direction in which the line's last row grows. */
+  const outward = Math.floor((carpet.length - 1) / columns) % 2 ? 1 : -1;
+  // Two runs play too fast for anyone to follow one order.
+  const numbers = isTall ? facts.numbers : null;
   const size = isWide ? 17 : 13;
   return (
     <>
@@ -187,15 +205,18 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Line
         strokeLinejoin="round"
         style={{ fill: "none", stroke: SCENERY.velvet }}
       />
-      {carpet.slice(0, length).map(([x, y], i) => (
-        <g key={i} transform={`translate(${x} ${y})`}>
-          <Waiting
-            isGone={newestFirst ? i >= length - gone : i < gone}
-            look={3 * i + Math.floor(i / 8)}
-            size={0.92 * cell}
-          />
-        </g>
-      ))}
+      {carpet.slice(0, length).map(([x, y], i) => {
+        const order = numbers?.at(newestFirst ? -1 - i : i);
+        return (
+          <At key={order ?? `${i} of ${columns}`} x={x} y={y}>
+            <Waiting
+              isGone={newestFirst ? i >= length - gone : i < gone}
+              look={lookOf(order ?? i)}
+              size={0.92 * cell}
+            />
+          </At>
+        );
+      })}
       {isHidden &&
         length > 1 &&
         Object.entries({ "The oldest": 0, "The newest": length - 1 }).map(([label, i]) => {
@@ -218,12 +239,14 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Line
         />
       )}
       {limit !== null && (
-        <At x={end[0] + (Math.floor((limit - 1) / columns) % 2 ? 0.6 : -0.6) * cell} y={end[1]}>
+        <At x={end[0] + 0.6 * outward * cell} y={end[1]}>
           <path d={`M0 ${-0.5 * cell} v${cell}`} strokeWidth={6} style={{ stroke: color("bad") }} />
-          {isRejecting && isTall && (
-            <At x={(Math.floor((limit - 1) / columns) % 2 ? 0.8 : -0.8) * cell}>
-              <Head look={5} size={0.8 * cell} mood="sad" />
-              <Mark kind="cross" x={0.35 * cell} y={0.25 * cell} size={0.5 * cell} />
+          {(arriving || (isRejecting && isTall)) && (
+            <At x={outward * cell * (1.6 - 0.8 * (arriving?.progress ?? 1))}>
+              <Head look={5} size={0.8 * cell} mood={isRejecting ? "sad" : "neutral"} />
+              {isRejecting && (
+                <Mark kind="cross" x={0.35 * cell} y={0.25 * cell} size={0.5 * cell} />
+              )}
             </At>
           )}
           <Chip

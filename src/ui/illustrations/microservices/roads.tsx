@@ -10,6 +10,7 @@ import {
   Mark,
   SCENERY,
   Text,
+  Timer,
   useEnvironment,
   type Drawing,
   type PictureProps,
@@ -22,7 +23,7 @@ import { EMBLEMS, Floor, hueAt, Storefront } from "./parts/props.tsx";
 const WIDE = { customer: 124, shop: 100, stall: 166, tall: 96, bus: 116, font: 17 };
 const NARROW = { customer: 82, shop: 48, stall: 122, tall: 70, bus: 54, font: 13 };
 
-function Picture({ facts, width, height, messages }: PictureProps<Store>) {
+function Picture({ facts, width, height, time, messages }: PictureProps<Store>) {
   const { nodeOf } = useEnvironment();
   const isWide = width > 500;
   const { customer, shop, stall, tall, bus, font } = isWide ? WIDE : NARROW;
@@ -43,7 +44,8 @@ function Picture({ facts, width, height, messages }: PictureProps<Store>) {
     return building ? [building.door, building.y] : junction;
   };
   const isDown = (id: string) => nodeOf(id)?.status === "crashed";
-  const called = facts.threads.find((thread) => thread !== null)?.service;
+  const call = facts.threads.find((thread) => thread !== null);
+  const called = call?.service;
   return (
     <>
       <Floor width={width} height={height} />
@@ -87,6 +89,14 @@ function Picture({ facts, width, height, messages }: PictureProps<Store>) {
           </g>
         );
       })}
+      {call && isDown("bus") && (
+        <Timer
+          x={shopX + shop / 2}
+          y={(height - tall) / 2 - 28}
+          left={1 - (time - call.began) / facts.timeout}
+          hue={hueAt(call.service)}
+        />
+      )}
       <At x={junction[0]} y={junction[1]}>
         <At y={(isDown("bus") ? 0.12 : -0.12) * bus} rotate={isDown("bus") ? 180 : 0}>
           <Emblem name="bus" size={bus} />
@@ -112,7 +122,13 @@ function Picture({ facts, width, height, messages }: PictureProps<Store>) {
           return (
             <At key={id} x={x} y={y}>
               {isWide ? (
-                <Chip text={label} hue={hue} look="solid" size={16} />
+                <Chip
+                  text={label}
+                  points={placeOf(to)[0] > x ? "right" : "left"}
+                  hue={hue}
+                  look="solid"
+                  size={16}
+                />
               ) : (
                 <Envelope hue={hue} size={22} />
               )}

@@ -1,7 +1,6 @@
 /** The store: each of the Shop's threads is a clerk, tied by a cord to the service that it's waiting for. */
 import type { Store } from "../../../protocols/microservices/pictures.ts";
 import {
-  along,
   At,
   Bubble,
   Chip,
@@ -16,7 +15,8 @@ import {
   type Point,
 } from "../kit/index.ts";
 import { Clerk } from "./parts/Clerk.tsx";
-import { Customers } from "./parts/Customers.tsx";
+import { cordTo, placeOnCord } from "./parts/cord.ts";
+import { Customers, isQuiet } from "./parts/Customers.tsx";
 import { Passes } from "./parts/Passes.tsx";
 import { Floor, hueAt, Storefront } from "./parts/props.tsx";
 import { Stall } from "./parts/Stall.tsx";
@@ -43,6 +43,8 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
     shop.y + 40 + (Math.floor(i / columns) + 0.48) * row,
   ];
   const exit: Point = [shop.x + shop.width, portOf("pay")[1] + 16];
+  /** Returns where a thread's cord leaves the Shop. */
+  const outletOf = (i: number): Point => [exit[0], seatOf(i)[1] + 0.6 * size + 4 * (i % 2)];
   const free = threads.filter((thread) => !thread).length;
   const isDown = (id: string) => nodeOf(id)?.status === "crashed";
   const halted = { up: null, paused: "Paused", crashed: "Down" }[nodeOf("shop")?.status ?? "up"];
@@ -55,8 +57,12 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
     pages > threads.length / 2 &&
     stalls.some(({ speed }) => speed < 1) &&
     nodeOf("recs")?.status === "up";
-  // In steady traffic, a message's label would only flicker.
-  const flying = messages.filter(({ fate }) => fate === "flying" && !isLab);
+  // A call that has reached a paused service is drawn in its queue instead.
+  const flying = messages.filter(
+    ({ fate, progress }) => fate === "flying" && progress < 1 && !isLab,
+  );
+  // In steady traffic, a label would only flicker, and on a phone, it's wider than the street.
+  const hasLabel = isWide && isQuiet(facts) && flying.length === 1 && lateCharges === 0;
   return (
     <>
       <Floor width={width} height={height} />
@@ -121,9 +127,8 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
       {threads.map((thread, i) => {
         if (!thread) return null;
         const [x, y] = [seatOf(i)[0], seatOf(i)[1] + 0.5 * size];
-        const [toX, toY] = portOf(thread.service);
-        const [wall, sag] = [exit[0], y + 0.1 * size + 4 * (i % 2)];
-        const route = `M${x} ${y} V${sag} H${wall} C${(wall + toX) / 2} ${sag} ${(wall + toX) / 2} ${toY} ${toX} ${toY}`;
+        const outlet = outletOf(i);
+        const route = `M${x} ${y} V${outlet[1]} H${outlet[0]} ${cordTo(outlet, portOf(thread.service))}`;
         return (
           <path
             key={i}
@@ -162,6 +167,28 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           />
         </At>
       ))}
+      {flying.map((message) => {
+        const isCall = message.from === "shop";
+        const service = isCall ? message.to : message.from;
+        const seat = threads.findIndex((thread) => thread?.message === message.id);
+        const [x, y] = placeOnCord(message, seat < 0 ? exit : outletOf(seat), portOf(service), 0.2);
+        return (
+          <At key={message.id} x={x} y={y}>
+            {hasLabel ? (
+              <Chip
+                text={message.label}
+                points={isCall ? "right" : "left"}
+                max={120}
+                hue={hueAt(service)}
+                look="solid"
+                size={16}
+              />
+            ) : (
+              <Envelope hue={hueAt(service)} />
+            )}
+          </At>
+        );
+      })}
       {isWide && isOnHold && !deciding && (
         <Bubble
           x={stallX - 3}
@@ -179,28 +206,6 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           text={"Done! Where did\neverybody go?"}
         />
       )}
-      {flying.length === 1 &&
-        !isOnHold &&
-        lateCharges === 0 &&
-        flying.map(({ id, from, to, label, progress, value }) => {
-          const seat = threads.findIndex(
-            (thread) => thread?.service === from || thread?.service === to,
-          );
-          const cord: Point = seat < 0 ? exit : [exit[0], seatOf(seat)[1] + 0.6 * size];
-          const [start, end] = [from, to].map((node) => (node === "shop" ? cord : portOf(node)));
-          const [x, y] = along(start!, end!, 0.2 + 0.6 * progress);
-          const hue = hueAt(value === "page" ? "recs" : "pay");
-          // On a phone, a label is wider than the street.
-          if (!isWide)
-            return (
-              <At key={id} x={x} y={y}>
-                <Envelope hue={hue} size={22} />
-              </At>
-            );
-          return (
-            <Chip key={id} x={x} y={y} text={label} max={120} hue={hue} look="solid" size={16} />
-          );
-        })}
     </>
   );
 }

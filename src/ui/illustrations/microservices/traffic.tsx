@@ -1,8 +1,7 @@
-/** The whole store in one strip: the latest orders, the Shop's threads, and how many of them each service holds. */
+/** The whole store in one strip: the latest orders, the Shop's threads, and their calls in each service's queue. */
 import type { Store } from "../../../protocols/microservices/pictures.ts";
 import {
   At,
-  color,
   Emblem,
   FAINT,
   Text,
@@ -10,27 +9,29 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { Calls } from "./parts/Calls.tsx";
 import { Orders } from "./parts/Orders.tsx";
 import { EMBLEMS, hueAt, Storefront } from "./parts/props.tsx";
 import { Threads } from "./parts/Threads.tsx";
 
-/** `customer` is a center, `door` and `services` are left edges, and `shop` is the Shop's width. */
-const WIDE = { customer: 85, mark: 22, door: 230, shop: 172, services: 510, font: 15 };
-const NARROW = { customer: 46, mark: 17, door: 100, shop: 112, services: 234, font: 13 };
+/** `customer` is a center, `door` and `services` are left edges, and `shop` and `queue` are widths. */
+const WIDE = { customer: 70, mark: 22, door: 150, shop: 164, services: 396, queue: 126, font: 15 };
+const NARROW = { customer: 46, mark: 17, door: 100, shop: 112, services: 234, queue: 94, font: 13 };
 
 function Picture({
   facts: { recent, threads, bulkhead, stalls },
   width,
   height,
+  messages,
 }: PictureProps<Store>) {
   const { isForChild } = useEnvironment();
   const isWide = width > 500;
-  const { customer, mark, door, shop, services, font } = isWide ? WIDE : NARROW;
+  const { customer, mark, door, shop, services, queue, font } = isWide ? WIDE : NARROW;
   const free = threads.filter((thread) => !thread).length;
   const fallbacks = recent.filter(({ result }) => result === "fallback").length;
   const pitch = (shop - 12) / Math.ceil(threads.length / 2);
   const [middle, shopHeight] = [height / 2 - 6, 2 * pitch + 46];
-  const [bend, inset] = [(door + shop + services) / 2, isWide ? 50 : 5];
+  const [icon, inset] = isWide ? [36, queue + 50] : [22, 3];
   const counted = (count: number) =>
     `${count} ${isForChild ? "waiter" : "thread"}${count === 1 ? "" : "s"}`;
   return (
@@ -48,16 +49,22 @@ function Picture({
         const y = middle + 0.3 * height * (i - 1);
         return (
           <g key={id}>
-            <path
-              d={`M${door + shop} ${middle} C${bend} ${middle} ${bend} ${y} ${services} ${y}`}
-              strokeWidth={1.5 + held / 2}
-              style={{ fill: "none", stroke: held > 0 ? color(hueAt(id)) : FAINT }}
+            <Calls
+              service={id}
+              threads={threads}
+              messages={messages}
+              from={[door + shop, middle]}
+              to={[services, y]}
+              length={queue}
             />
             <At x={services} y={y}>
-              {isWide && <Emblem name={speed < 1 ? "snail" : EMBLEMS[id]} x={25} size={36} />}
-              {!isWide && speed < 1 && <Emblem name="snail" x={-7} y={-2} size={20} />}
-              <Text x={inset} y={-2} anchor="start" text={id} size={font} />
-              {held > 0 && (
+              <Emblem
+                name={speed < 1 ? "snail" : EMBLEMS[id]}
+                x={queue + 7 + icon / 2}
+                size={icon}
+              />
+              <Text x={inset} y={isWide ? -2 : -19} anchor="start" text={id} size={font} />
+              {held > 0 && isWide && (
                 <Text
                   x={inset}
                   y={font + 1}
@@ -70,7 +77,7 @@ function Picture({
               {id === "recs" && fallbacks > 0 && !isForChild && (
                 <Text
                   x={inset}
-                  y={2 * font + 4}
+                  y={isWide ? 2 * font + 4 : 21}
                   anchor="start"
                   text={`recent fallbacks: ${fallbacks}`}
                   hue="gray"

@@ -70,14 +70,14 @@ export function Clerk({
         as={
           thread !== null &&
           (thread.service === "recs"
-            ? "Purple clerk: a thread that’s busy with a page view"
-            : "Blue clerk: a thread that’s busy with an order")
+            ? "Page view: a thread that’s handling one"
+            : "Order: a thread that’s handling one")
         }
         forChild={
           thread !== null &&
           (thread.service === "recs"
-            ? "Purple waiter: getting a balloon"
-            : "Blue waiter: getting a lunch")
+            ? "Balloon: a waiter is getting one"
+            : "Lunch: a waiter is getting one")
         }
       >
         <Uniformed

@@ -128,15 +128,18 @@ function Shopper({ facts: { recent, threads }, width, height }: Props) {
   );
 }
 
+/** Returns whether the store has had so few customers that the picture follows them one at a time. */
+export const isQuiet = ({ isScored, isLab, recent, threads }: Store): boolean =>
+  !isScored && !isLab && recent.length + threads.filter(Boolean).length <= 2;
+
 /** Draws the latest customers below the origin. In a quiet store, one customer gets all of the space. */
 export function Customers(props: Props) {
   const { facts, width, height } = props;
-  const { recent, threads, orders, failedOrders, paidOrders, failedPages, isScored, isLab } = facts;
+  const { recent, orders, failedOrders, paidOrders, failedPages, isScored, isLab } = facts;
   const { isForChild } = useEnvironment();
   const isRoomy = width > 100;
   const size = isRoomy ? 16 : 13;
-  if (!isScored && !isLab && recent.length + threads.filter(Boolean).length <= 2)
-    return <Shopper {...props} />;
+  if (isQuiet(facts)) return <Shopper {...props} />;
   return (
     <>
       <Text y={26} text={`Latest\n${isForChild ? "kids" : "customers"}`} size={size} />

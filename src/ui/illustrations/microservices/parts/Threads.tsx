@@ -4,12 +4,12 @@ import { color, EDGE, Explained, SURFACE } from "../../kit/index.ts";
 import { hueAt } from "./props.tsx";
 
 const PAGE_VIEW = {
-  as: "Purple: a thread handling a page view",
-  forChild: "Purple: a waiter getting a balloon",
+  as: "Page view: a thread that’s handling one",
+  forChild: "Balloon: a waiter is getting one",
 } as const;
 const ORDER = {
-  as: "Blue: a thread handling an order",
-  forChild: "Blue: a waiter getting lunch",
+  as: "Order: a thread that’s handling one",
+  forChild: "Lunch: a waiter is getting one",
 } as const;
 const legendOf = ({ service }: { readonly service: string }) =>
   service === "recs" ? PAGE_VIEW : ORDER;
