@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Illustration } from "#sdk";
-import type { Airport, Booking, Duel } from "../../protocols/multi-paxos/airport.ts";
+import type { Airport, Booking, Duel, Tarmac } from "../../protocols/multi-paxos/airport.ts";
 import { figureOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
@@ -21,6 +21,21 @@ test("the quorums keep their members after a takeover", () => {
   const { accepted, promised } = factsOf<Airport>("airport", "7-two-of-five", 2.6).members;
   expect(accepted).toEqual(["n1", "n2"]);
   expect(promised.toSorted()).toEqual(["n2", "n3", "n4", "n5"]);
+});
+
+test("a promise counts only once it has reached the candidate", () => {
+  expect(factsOf<Tarmac>("tarmac", "3-takeover", 1.75).promises).toBe(1);
+  expect(factsOf<Tarmac>("tarmac", "3-takeover", 1.85).promises).toBe(2);
+  expect(factsOf<Tarmac>("tarmac", "1-no-phase-1", 1.85).promises).toBeNull();
+});
+
+test("only the leader waits to resend the gap", () => {
+  const { desks } = factsOf<Airport>("airport", "4-gap", 1.5);
+  expect(desks.map(({ resend }) => resend)).toEqual([
+    { set: 1_100_000, due: 1_600_000 },
+    null,
+    null,
+  ]);
 });
 
 test("the second booking skips phase 1", () => {

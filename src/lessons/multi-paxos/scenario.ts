@@ -33,6 +33,7 @@ import {
   duel,
   latestSlots,
   quorumSizes,
+  tarmac,
   trips,
 } from "../../protocols/multi-paxos/airport.ts";
 import { logs } from "../../protocols/multi-paxos/close-ups.ts";
@@ -202,7 +203,7 @@ export const scenario = lesson({
     "one-value-per-slot": ["Two values won one slot", "Two names got one line!"],
     linearizable: ["An answer was wrong", "An answer was wrong!"],
   },
-  metrics: [...metrics, staleReads, logs, airport, quorumSizes, latestSlots, duel, trips],
+  metrics: [...metrics, staleReads, logs, airport, tarmac, quorumSizes, latestSlots, duel, trips],
   board: { figure: "logs", side: "below" },
   dashboard: ["gap", "drill"],
   operations: dataOperations,

@@ -10,7 +10,7 @@ import {
 } from "#sdk";
 import { entryAt, lastSlot, type Log } from "./log.ts";
 import type { MultiPaxosMessage } from "./messages.ts";
-import { EMPTY, PHASE_1, phase1Quorum, phase2Quorum, servers } from "./state.ts";
+import { EMPTY, PHASE_1, phase1Quorum, phase2Quorum, RESEND, servers } from "./state.ts";
 import type { logEvents } from "./text.ts";
 import { SEATS, shortName } from "./view.ts";
 
@@ -33,13 +33,15 @@ export interface Desk {
   readonly bags: readonly (Bag | null)[];
   /** The passenger whose booking it had in slot 1 before another command replaced it. */
   readonly replaced: string | null;
+  /** When it last sent its open proposal for slot 1, and when it will resend it. */
+  readonly resend: { readonly set: number; readonly due: number } | null;
   /** The last slot in its log. */
   readonly last: number;
   readonly applied: number;
   readonly chart: readonly { readonly seat: string; readonly passenger: string | null }[];
 }
 
-export type Verdict = "chosen" | "not chosen" | "gap" | "two values" | null;
+type Verdict = "chosen" | "not chosen" | "gap" | "two values" | null;
 
 export interface Airport {
   readonly desks: readonly Desk[];
@@ -102,8 +104,10 @@ function airportIn(
     const [verb, , original] = originals[node.spec.id]?.split(" ") ?? [];
     const current = entryAt(logs[i]!, 1);
     const isReplaced = verb === "write" && current && shortName(current.command) !== original;
+    const open = servers.getContext(node)?.proposals.find(({ slot }) => slot === 1);
     return {
       id: node.spec.id,
+      resend: open ? { set: open.due - RESEND, due: open.due } : null,
       replaced: isReplaced ? original! : null,
       role: node.status === "crashed" ? "down" : (role ?? "follower"),
       promised: ruleOn(world.settings, PHASE_1) ? (servers.contextOrDisk(node).promised ?? 0) : 0,
@@ -133,33 +137,57 @@ function airportIn(
   };
 }
 
-export const airport = defineChecks<typeof logEvents, MultiPaxosMessage>().defineMetric<History>({
-  id: "airport",
-  current: true,
-  start: () => NO_HISTORY,
-  on: {
-    deliver: {
-      Promise: (history, _, { node, peer }) =>
-        node === history.heard[0] ? { ...history, heard: [...history.heard, peer] } : history,
-    },
-    log: {
-      preparing: (history, _, { node }) => ({ ...history, heard: [node] }),
-      leading: (history, { ballot }) =>
-        ballot > history.ballot ? { ...history, electors: history.heard } : history,
-      accepted: (history, { ballot, slot, command }, { node }) => {
-        if (slot > 1) return history;
-        const next = { ...history, originals: { [node]: command, ...history.originals } };
-        return ballot > history.ballot
-          ? next
-          : { ...next, ballot, accepted: [...history.accepted, node] };
+/** Defines a figure that needs the history of the quorums. */
+const historyMetric = (
+  id: string,
+  figure: (history: History, world: World) => Illustration<Airport>,
+) =>
+  defineChecks<typeof logEvents, MultiPaxosMessage>().defineMetric<History>({
+    id,
+    current: true,
+    start: () => NO_HISTORY,
+    on: {
+      deliver: {
+        Promise: (history, _, { node, peer }) =>
+          node === history.heard[0] ? { ...history, heard: [...history.heard, peer] } : history,
+      },
+      log: {
+        preparing: (history, _, { node }) => ({ ...history, heard: [node] }),
+        leading: (history, { ballot }) =>
+          ballot > history.ballot ? { ...history, electors: history.heard } : history,
+        accepted: (history, { ballot, slot, command }, { node }) => {
+          if (slot > 1) return history;
+          const next = { ...history, originals: { [node]: command, ...history.originals } };
+          return ballot > history.ballot
+            ? next
+            : { ...next, ballot, accepted: [...history.accepted, node] };
+        },
       },
     },
+    // A figure is redrawn only when its metric's state changes, and any step can change the logs.
+    step: (history) => ({ ...history }),
+    read: () => [],
+    figure,
+  });
+
+export const airport = historyMetric("airport", (history, world) =>
+  airportIn(world, false, history),
+);
+
+export interface Tarmac extends Airport {
+  /** How many promises the latest candidate has received, including its own. It's null if leaders skip phase 1. */
+  readonly promises: number | null;
+}
+
+export const tarmac = historyMetric("tarmac", (history, world): Illustration<Tarmac> => ({
+  type: "illustration",
+  name: "multi-paxos/tarmac",
+  title: "Each log fills its own seating chart",
+  facts: {
+    ...airportIn(world, false, history).facts,
+    promises: ruleOn(world.settings, PHASE_1) ? history.heard.length : null,
   },
-  // A figure is redrawn only when its metric's state changes, and any step can change the logs.
-  step: (history) => ({ ...history }),
-  read: () => [],
-  figure: (history, world) => airportIn(world, false, history),
-});
+}));
 
 export const quorumSizes = figureMetric("quorum-sizes", (world): Illustration<Airport> => ({
   type: "illustration",

@@ -1,12 +1,10 @@
 /** The servers' logs as aligned baggage belts, each leading to that server's seating chart. */
-import type { Airport, Desk, Verdict } from "../../../protocols/multi-paxos/airport.ts";
+import type { Airport, Desk } from "../../../protocols/multi-paxos/airport.ts";
 import {
-  along,
   At,
   Chip,
   color,
   Crown,
-  Envelope,
   Explained,
   hueOf,
   Machine,
@@ -16,26 +14,21 @@ import {
   tint,
   useEnvironment,
   type Drawing,
-  type Hue,
   type PictureProps,
   type Traveler,
 } from "../kit/index.ts";
+import { Copies } from "./parts/Copies.tsx";
+import { Countdown } from "./parts/Countdown.tsx";
 import { Helper } from "./parts/Fair.tsx";
-import { inkOf, ROLE_HUES } from "./parts/hues.ts";
+import { inkOf, ROLE_HUES, VERDICT_HUES } from "./parts/hues.ts";
+import { describeLogs, winnersIn } from "./parts/logs.ts";
 import { Belt, Cabin, LostBag, SeatList, Suitcase } from "./parts/Luggage.tsx";
-import { Promises } from "./parts/Promises.tsx";
 import { Quorums } from "./parts/Quorums.tsx";
 import { Remark } from "./parts/Remark.tsx";
+import { Requests } from "./parts/Requests.tsx";
 import { ServerFace } from "./parts/ServerFace.tsx";
 import { CLIENTS, Terminal } from "./parts/Terminal.tsx";
 import { Wires } from "./parts/Wires.tsx";
-
-const VERDICT_HUES: Readonly<Record<NonNullable<Verdict>, Hue>> = {
-  chosen: "good",
-  "not chosen": "gray",
-  gap: "warning",
-  "two values": "bad",
-};
 
 /** Returns the edges of the picture's columns and rows. */
 function useLayout({ facts, width, height }: PictureProps<Airport>) {
@@ -200,28 +193,6 @@ function Row({
   );
 }
 
-/** While a server runs phase 1, finds the highest ballot in each slot where the running servers hold different values. */
-function winnersIn({ desks, verdicts }: Airport): (number | null)[] {
-  const running = desks.filter(({ role }) => role !== "down");
-  return verdicts.map((_, i) => {
-    const bags = running.flatMap((desk) => desk.bags[i] ?? []);
-    const isContested = new Set(bags.map(({ name }) => name)).size > 1;
-    return isContested && running.some(({ role }) => role === "candidate")
-      ? Math.max(...bags.map(({ ballot }) => ballot))
-      : null;
-  });
-}
-
-/** Returns whether a leader's chart still has a passenger whom a newer leader has replaced. */
-function isStale({ role, applied, chart }: Desk, desks: readonly Desk[]): boolean {
-  const newer = desks.find((other) => other.role === "leader" && other.applied > applied);
-  return (
-    role === "leader" &&
-    newer !== undefined &&
-    chart.some(({ passenger }, i) => passenger !== null && passenger !== newer.chart[i]?.passenger)
-  );
-}
-
 /** After a takeover, leaves out the messages up to the last phase 2 whose slot has been applied. */
 function unsettled(messages: readonly Traveler[], { desks, isLab }: Airport): readonly Traveler[] {
   if (isLab || desks.every(({ role, promised }) => role !== "down" && promised <= 1))
@@ -235,7 +206,7 @@ function unsettled(messages: readonly Traveler[], { desks, isLab }: Airport): re
 }
 
 function Picture(props: PictureProps<Airport>) {
-  const { facts, width, height, messages, deciding } = props;
+  const { facts, width, height, time, messages, deciding } = props;
   const { isForChild, isCut, isCutEitherWay, you } = useEnvironment();
   const layout = useLayout(props);
   const { isWide, isCrowded, terminal, server, left, right, span, top, bottom, yOf } = layout;
@@ -271,11 +242,13 @@ function Picture(props: PictureProps<Airport>) {
   );
   const hasHeadline = (!isWide || isCrowded) && unreachable.flat().length === 0;
   const headline = hasHeadline
-    ? internal.findLast(({ label, fate }) =>
-        isWide
-          ? fate === "flying" || label.startsWith("promise:")
-          : isLab || !label.startsWith("chosen"),
-      )
+    ? internal
+        .filter(({ from, to, fate }) => fate !== "flying" || !isCut(from, to))
+        .findLast(({ label, fate }) =>
+          isWide
+            ? fate === "flying" || label.startsWith("promise:")
+            : isLab || !label.startsWith("chosen"),
+        )
     : undefined;
   const shortened = (verdict: string) =>
     verdict === "not chosen"
@@ -287,7 +260,7 @@ function Picture(props: PictureProps<Airport>) {
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
-      <Terminal width={width} height={terminal} facts={facts} />
+      <Terminal width={width} height={terminal} facts={facts} time={time} />
       {facts.verdicts.slice(skipped, skipped + slots).map((truth, i) => {
         const verdict = viewer === null ? truth : null;
         const hue = verdict ? VERDICT_HUES[verdict] : "gray";
@@ -348,6 +321,18 @@ function Picture(props: PictureProps<Airport>) {
                 />
               ),
           )}
+      {!isLab && viewer === null && (
+        <Copies {...{ desks, left, slots, span, yOf }} messages={internal} />
+      )}
+      {!isLab && isWide && !isCrowded && (
+        <Requests
+          messages={news}
+          wayOf={(client, id) => [
+            [(client === "c1" ? 0.08 : 0.92) * width, terminal + 10],
+            [left - 3, yOf(rowOf(id)) + 16],
+          ]}
+        />
+      )}
       {desks.map((desk, i) => (
         <At key={desk.id} y={yOf(i)}>
           <Row
@@ -364,15 +349,8 @@ function Picture(props: PictureProps<Airport>) {
           {layout.hasRemarks && desk.role !== "down" && (
             <Remark x={server + layout.serverWidth + 2} id={desk.id} messages={internal} />
           )}
-          {!isLab && !isCrowded && viewer === null && isStale(desk, desks) && (
-            <Chip
-              x={isWide ? right + 60 : right - 27}
-              y={isWide ? 44 : -4}
-              text={`${isForChild ? "old" : "stale"}${isWide ? " ↑" : " ›"}`}
-              hue="warning"
-              look="solid"
-              size={13}
-            />
+          {isWide && !isLab && !isCrowded && you === null && facts.verdicts[0] === "gap" && (
+            <Countdown x={left + span - 6} y={-30} timer={desk.resend} time={time} />
           )}
           {isCrowded && !isWide && !isForChild && desk.role === "candidate" && (
             <Chip
@@ -386,9 +364,6 @@ function Picture(props: PictureProps<Airport>) {
           )}
         </At>
       ))}
-      {!isLab && !isCrowded && viewer === null && (
-        <Promises {...{ desks, left, right, span, yOf }} messages={internal} />
-      )}
       {unreachable.map(
         (ids, i) =>
           ids.length > 0 && (
@@ -403,19 +378,6 @@ function Picture(props: PictureProps<Airport>) {
             />
           ),
       )}
-      {!isLab &&
-        isWide &&
-        news
-          .filter((one) => one.fate === "flying" && Math.min(rowOf(one.from), rowOf(one.to)) < 0)
-          .map((one) => {
-            const [client, desk] = rowOf(one.from) < 0 ? [one.from, one.to] : [one.to, one.from];
-            const [x, y] = along(
-              [client === "c1" ? 0.14 * width : 0.86 * width, terminal],
-              [server + layout.serverWidth + 8, yOf(rowOf(desk)) - (rowOf(desk) === 0 ? 50 : 16)],
-              one.from === client ? one.progress : 1 - one.progress,
-            );
-            return <Envelope key={one.id} x={x} y={y} hue="blue" />;
-          })}
       {headline && !isForChild && (
         <Chip
           x={isWide ? 8 : width / 2}
@@ -442,14 +404,9 @@ export default {
     [370, 330],
   ],
   describe: ({ facts, deciding }) =>
-    facts.desks
-      .filter(({ id }) => deciding === null || id === deciding)
-      .map(({ id, bags }) => {
-        const entries = bags.flatMap((bag, i) =>
-          bag ? `${bag.name} in slot ${facts.first + i}` : [],
-        );
-        return `${id} has ${entries.join(", ") || "nothing"}.`;
-      })
-      .join(" "),
+    describeLogs(
+      facts.desks.filter(({ id }) => deciding === null || id === deciding),
+      facts.first,
+    ),
   Picture,
 } satisfies Drawing<Airport>;

@@ -13,6 +13,7 @@ import {
   Speech,
   Text,
   tint,
+  useEnvironment,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
@@ -23,8 +24,8 @@ function Picture({ facts: { attempts, quorum }, width, height }: PictureProps<Du
   const isWide = width > 500;
   const [span, floor] = [(width - 16) / STEPS, height - 30];
   const lowest = 56 + 26 * quorum;
-  const isStuck =
-    attempts.length > 2 && attempts.every(({ acceptors }) => acceptors.length < quorum);
+  const isWaiting = useEnvironment().nodeOf("c1")?.waitingSince !== undefined;
+  const isStuck = attempts.length > 2 && isWaiting;
   const rise = (floor - lowest - 50) / (STEPS - 1);
   return (
     <>

@@ -13,6 +13,7 @@ import {
   Text,
   tint,
   useEnvironment,
+  type Hue,
   type Traveler,
 } from "../../kit/index.ts";
 import { Ride } from "./Fair.tsx";
@@ -81,6 +82,16 @@ export function Suitcase({
   );
 }
 
+/** Draws a bag without a name, which is as large as an envelope. */
+export function CarryOn({ hue }: { readonly hue: Hue }) {
+  return (
+    <g strokeWidth={1.2} style={{ fill: tint(hue, 0.6), stroke: shade(hue) }}>
+      <rect x={-11} y={-7.5} width={22} height={15} rx={3} />
+      <path d="M-3.5 -7.5 v-2.5 h7 v2.5 M-6.5 -7.5 v15 M6.5 -7.5 v15" fill="none" />
+    </g>
+  );
+}
+
 /** Draws the outline of an entry whose message was lost on the way to this slot, if there is one. */
 export function LostBag({
   losses,
@@ -102,7 +113,7 @@ export function LostBag({
         rx={8}
         strokeWidth={2}
         strokeDasharray="2 5"
-        style={{ fill: "none", stroke: color("bad") }}
+        style={{ fill: tint("bad", 0.06), stroke: color("bad") }}
       />
       <Text
         text={height >= 32 && width > 64 ? "message\nlost" : "lost"}
@@ -190,7 +201,7 @@ export function SeatList({ chart, width, height }: Size & Pick<Desk, "chart">) {
 /** Draws a server's seating chart as a slice of the cabin, from its left edge and its vertical center. */
 export function Cabin({ chart, width, height }: Size & Pick<Desk, "chart">) {
   const { isForChild } = useEnvironment();
-  const seat = Math.min(isForChild ? 32 : height - 23, width / 2 - 14);
+  const seat = Math.min(isForChild ? 32 : Infinity, height - 23, width / 2 - 14);
   return (
     <>
       <rect

@@ -13,6 +13,10 @@ import {
   Text,
   useEnvironment,
 } from "../../kit/index.ts";
+import { Countdown } from "./Countdown.tsx";
+
+/** A client worries after this many simulated µs, which is a little longer than a normal booking takes. */
+const LONG_WAIT = 420_000;
 
 export const CLIENTS = ["c1", "c2"];
 
@@ -57,19 +61,21 @@ interface TerminalProps {
   readonly width: number;
   readonly height: number;
   readonly facts: Airport;
+  readonly time: number;
 }
 
-export function Terminal({ width, height, facts: { desks, verdicts, isLab } }: TerminalProps) {
+export function Terminal({ width, height, time, facts: { desks, isLab } }: TerminalProps) {
   const { isForChild, nodeOf } = useEnvironment();
-  const [newest] = desks
-    .filter(({ role }) => role !== "down")
-    .toSorted((a, b) => b.promised - a.promised || b.applied - a.applied);
+  // A crash takes no one off the plane, so the chart of a crashed server counts until another one catches up.
+  const [newest] = desks.toSorted(
+    (a, b) =>
+      b.applied - a.applied ||
+      b.promised - a.promised ||
+      Number(a.role === "down") - Number(b.role === "down"),
+  );
   const isSeated = (id: string) =>
     newest?.chart.some(({ passenger }) => passenger === (id === "c1" ? "Alice" : "Bob"));
   const aboard = CLIENTS.filter((id) => !isLab && isSeated(id) && nodeOf(id)?.outcomes);
-  const isAnxious =
-    verdicts.includes("gap") ||
-    desks.some(({ role, replaced }) => role === "down" || replaced !== null);
   const isBumped = (id: string) =>
     !isLab && id === "c1" && desks.some(({ chart }) => chart[0]?.passenger === "Bob");
   const isOutdated = (id: string) =>
@@ -79,7 +85,8 @@ export function Terminal({ width, height, facts: { desks, verdicts, isLab } }: T
   const isFlying =
     aboard.includes("c2") && !!answer && (!isBumped("c1") || answer.note !== "confirmed");
   const moodOf = (id: string) => {
-    if (nodeOf(id)?.waitingSince) return isAnxious || isBumped(id) ? "worried" : "neutral";
+    const since = nodeOf(id)?.waitingSince?.[0];
+    if (since !== undefined) return time - since > LONG_WAIT ? "worried" : "neutral";
     if (isOutdated(id)) return "neutral";
     return isBumped(id) && !isForChild ? "sad" : undefined;
   };
@@ -125,6 +132,14 @@ export function Terminal({ width, height, facts: { desks, verdicts, isLab } }: T
             <Person id={id} size={size} mood={moodOf(id)} />
           )}
           <Text y={size / 2 + 6} text={id} size={13} />
+          {isWide && !isLab && nodeOf(id)?.waitingSince && (
+            <Countdown
+              x={(i - 0.5) * 78}
+              y={-12}
+              timer={nodeOf(id)?.timers.toSorted((a, b) => a.due - b.due)[0]}
+              time={time}
+            />
+          )}
           {!isOutdated(id) && (
             <Speech
               id={id}

@@ -15,3 +15,15 @@ export const ROLE_HUES = {
   follower: "blue",
   down: "gray",
 } as const;
+
+const OWNER_HUES = ["orange", "purple", "lime"] as const;
+
+/** Returns the color of the server that owns a ballot, in a cluster of three. Ballot 0 has no owner. */
+export const ballotHue = (ballot: number): Hue => OWNER_HUES[(ballot - 1) % 3] ?? "blue";
+
+export const VERDICT_HUES = {
+  chosen: "good",
+  "not chosen": "gray",
+  gap: "warning",
+  "two values": "bad",
+} as const;

@@ -1,0 +1,49 @@
+/** This file draws a server's promise as an awning that covers its whole log. */
+import { color, Explained, shade, SURFACE, Text, useEnvironment } from "../../kit/index.ts";
+import { ballotHue } from "./hues.ts";
+
+interface AwningProps {
+  readonly id: string;
+  readonly ballot: number;
+  readonly width: number;
+  readonly height: number;
+}
+
+/** Draws the awning from its top left corner. Until there is a promise, the log has a plain title. */
+export function Awning({ id, ballot, width, height }: AwningProps) {
+  const { isForChild } = useEnvironment();
+  const center = { x: width / 2, y: height / 2, size: 13 };
+  if (ballot === 0)
+    return (
+      <Text
+        {...center}
+        y={height / 2 + 2}
+        text={`${id}’s ${isForChild ? "list" : "log"}`}
+        hue="gray"
+      />
+    );
+  const hue = ballotHue(ballot);
+  const isWide = width > 200;
+  const flap = width / 11;
+  const text = isForChild ? `Yes to n${((ballot - 1) % 3) + 1}` : `Promised ballot ${ballot}`;
+  const scope = isForChild ? " for every line" : " for all slots";
+  return (
+    <>
+      <Explained as="Awning: this server’s promise to reject lower ballots in every slot">
+        {Array.from({ length: 11 }, (_, i) => (
+          <path
+            key={i}
+            d={`M${i * flap} ${height} a${flap / 2} ${isWide ? 6 : 3} 0 0 0 ${flap} 0`}
+            strokeWidth={1}
+            style={{ fill: i % 2 ? SURFACE : color(hue), stroke: shade(hue) }}
+          />
+        ))}
+        <path
+          d={`M0 ${height} L4 0 H${width - 4} L${width} ${height} Z`}
+          style={{ fill: shade(hue) }}
+        />
+      </Explained>
+      <Text {...center} text={isWide ? text + scope : text} fill={SURFACE} />
+    </>
+  );
+}

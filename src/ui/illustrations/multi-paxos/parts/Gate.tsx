@@ -1,0 +1,124 @@
+/** This file draws a server as an airport gate, with its seating chart and its log. */
+import type { Airport, Desk } from "../../../../protocols/multi-paxos/airport.ts";
+import { At, Chip, Machine, Panel, Text, useEnvironment } from "../../kit/index.ts";
+import { Awning } from "./Awning.tsx";
+import { Helper } from "./Fair.tsx";
+import { ballotHue } from "./hues.ts";
+import { isStale, winnersIn } from "./logs.ts";
+import { Belt, Cabin, Suitcase } from "./Luggage.tsx";
+import { ServerFace } from "./ServerFace.tsx";
+
+/** These are a gate's measurements. `roof` is where its log starts, and `belt` is where the bags stand. */
+export const GATES = {
+  wide: {
+    width: 220,
+    height: 162,
+    server: 84,
+    chart: 116,
+    roof: 58,
+    awning: 20,
+    bag: 45,
+    belt: 135,
+  },
+  narrow: {
+    width: 132,
+    height: 123,
+    server: 48,
+    chart: 80,
+    roof: 48,
+    awning: 16,
+    bag: 32,
+    belt: 100,
+  },
+};
+
+interface GateProps {
+  readonly desk: Desk;
+  readonly facts: Airport;
+  readonly isWide: boolean;
+  /** This puts the server to the right of its chart. */
+  readonly isMirrored: boolean;
+}
+
+/** Draws a gate from its top left corner. */
+export function Gate({ desk, facts, isWide, isMirrored }: GateProps) {
+  const { isForChild } = useEnvironment();
+  const { id, role, promised, bags, applied } = desk;
+  const { width, height, server, chart, roof, awning, bag, belt } =
+    GATES[isWide ? "wide" : "narrow"];
+  const x = isMirrored ? width - server / 2 : server / 2;
+  const span = (width - 6) / 3;
+  const winners = winnersIn(facts);
+  const hasReported =
+    role === "follower" &&
+    facts.desks.some((other) => other.role === "candidate" && other.promised === promised);
+  return (
+    <>
+      <Panel
+        x={0}
+        y={roof}
+        width={width}
+        height={height - roof}
+        hue={promised > 0 && role !== "down" ? ballotHue(promised) : "gray"}
+      />
+      <At opacity={role === "down" ? 0.55 : 1}>
+        <At y={roof}>
+          <Awning id={id} ballot={promised} width={width} height={awning} />
+        </At>
+        <At x={3} y={belt}>
+          <Belt width={3 * span} applied={applied * span} />
+        </At>
+        {bags.slice(0, 3).map((one, i) => (
+          <At key={i} x={3 + (i + 0.5) * span}>
+            {one && (
+              <At y={belt - bag / 2}>
+                <Suitcase bag={one} hasBallots={promised > 0} width={0.9 * span} height={bag} />
+              </At>
+            )}
+            <Text
+              y={(belt + 8 + height) / 2}
+              text={`${isWide || i === 0 ? "Slot " : ""}${i + 1}`}
+              hue={facts.verdicts[i] === "two values" ? "bad" : undefined}
+              size={13}
+            />
+            {hasReported && desk.last === 1 && one?.ballot === winners[i] && (
+              <Chip
+                x={span / 2 + 2}
+                y={belt - bag / 2}
+                anchor="start"
+                text="‹ highest"
+                hue="purple"
+                look="solid"
+                size={13}
+              />
+            )}
+          </At>
+        ))}
+        <At x={isMirrored ? 0 : width - chart} y={roof / 2 - 2}>
+          <Cabin chart={desk.chart} width={chart} height={roof} />
+          {isStale(desk, facts.desks) && (
+            <Chip
+              x={0.27 * chart}
+              y={-roof / 2 - 7}
+              text={isForChild ? "old" : "stale"}
+              hue="warning"
+              look="solid"
+              size={13}
+            />
+          )}
+        </At>
+      </At>
+      <At y={roof / 2 - 2}>
+        {isForChild ? (
+          <At y={-5}>
+            <Helper id={id} state={role} x={x} size={roof - 8} />
+          </At>
+        ) : (
+          <Machine id={id} x={x} width={server} height={roof - 4} isLeader={role === "leader"}>
+            <ServerFace state={role} scale={isWide ? 1 : 0.7} />
+          </Machine>
+        )}
+      </At>
+    </>
+  );
+}

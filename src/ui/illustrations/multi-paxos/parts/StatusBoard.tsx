@@ -1,0 +1,66 @@
+/** This file draws the airport's status board, which has a line for each phase. */
+import type { Tarmac } from "../../../../protocols/multi-paxos/airport.ts";
+import { Chip, useEnvironment, type Hue } from "../../kit/index.ts";
+import { ballotHue, VERDICT_HUES } from "./hues.ts";
+
+/** Returns how far the highest ballot's phase 1 has come. */
+export function phase1Of(
+  { desks, promises, quorums }: Tarmac,
+  isBrief: boolean,
+): { status: string; hue: Hue } {
+  if (promises === null) return { status: "skipped", hue: "warning" };
+  const [owner] = desks
+    .filter(({ role }) => role === "leader" || role === "candidate")
+    .toSorted((a, b) => b.promised - a.promised);
+  if (!owner) return { status: "no leader", hue: "gray" };
+  const hue = ballotHue(owner.promised);
+  if (owner.role === "leader")
+    return { status: isBrief ? "done" : `done once by ${owner.id}`, hue };
+  const count = `${promises} of ${quorums[0]}`;
+  return { status: isBrief ? count : `${count} promises`, hue };
+}
+
+/** Draws the board from the middle of its top edge. */
+export function StatusBoard({
+  facts,
+  isWide,
+}: {
+  readonly facts: Tarmac;
+  readonly isWide: boolean;
+}) {
+  const { isForChild } = useEnvironment();
+  const { status, hue } = phase1Of(facts, !isWide || isForChild);
+  if (!isWide) return <Chip y={19} text={`Phase 1:\n${status}`} hue={hue} width={88} size={13} />;
+  const conflict = facts.verdicts.indexOf("two values");
+  const latest = conflict < 0 ? facts.verdicts.findLastIndex(Boolean) : conflict;
+  const verdict = facts.verdicts[latest];
+  const [proposal] = facts.desks
+    .flatMap(({ bags }) => bags[latest] ?? [])
+    .toSorted((a, b) => Number(b.isKnown) - Number(a.isKnown) || b.ballot - a.ballot);
+  return (
+    <>
+      <Chip
+        y={22}
+        text={`Phase 1: ${status}`}
+        hue={hue}
+        look={facts.promises === null ? "open" : "solid"}
+        width={200}
+        size={15}
+      />
+      {verdict && proposal && (
+        <Chip
+          y={51}
+          text={
+            isForChild || conflict >= 0
+              ? `Slot ${latest + 1}: ${verdict}`
+              : `Phase 2: ${proposal.name} ${verdict}`
+          }
+          hue={VERDICT_HUES[verdict]}
+          look={conflict < 0 ? "soft" : "solid"}
+          width={200}
+          size={15}
+        />
+      )}
+    </>
+  );
+}
