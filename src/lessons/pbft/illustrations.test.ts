@@ -67,3 +67,16 @@ test("B counts a valid view-change message, but not a forged one", () => {
     facts: { banks: [{}, { complainers: ["r2"] }, {}, {}] },
   });
 });
+
+test("all four requests count while the pre-prepares are still in flight", () => {
+  expect(figure("pattern", "1-three-phases", 1.15)).toMatchObject({
+    facts: { phases: [{ hops: { length: 4 } }, { hops: [] }, {}, {}, {}] },
+  });
+});
+
+test("B finds #1 free before the gold is split", () => {
+  expect(figure("desk", "5-no-commit", 2.21)).toMatchObject({ facts: { outcome: { kept: null } } });
+  expect(figure("complaints", "5-no-commit", 2.21)).toMatchObject({
+    facts: { phase: "view-change", isSplit: false },
+  });
+});

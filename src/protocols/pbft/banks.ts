@@ -51,10 +51,10 @@ export interface Banks {
   readonly isLab: boolean;
   /** How much the picture shows: just the logs, the votes too, or also the views and their timers. */
   readonly detail: "logs" | "votes" | "views";
-  /** If it's set, the picture shows only the letters between these replicas. */
+  /** If it's set, the picture features the letters between these replicas. */
   readonly between?: readonly NodeId[];
-  /** If it's set, the picture shows only this phase's letters, and keeps them after they arrive. */
-  readonly phase?: "pre-prepare";
+  /** If it's set, the picture features this phase's letters, and keeps them after they arrive. */
+  readonly phase?: "pre-prepare" | "view-change";
 }
 
 export interface Roads extends Pick<Banks, "banks"> {
@@ -170,6 +170,9 @@ export const towns = [
   figureMetric("proposals", (world) =>
     banksIn(world, false, { detail: "views", phase: "pre-prepare" }),
   ),
+  figureMetric("complaints", (world) =>
+    banksIn(world, false, { detail: "views", phase: "view-change" }),
+  ),
   roadsTo("bern-or-lima", ["Bern", "Lima"]),
   roadsTo("roads", ["Rome", "Oslo"]),
   roadsTo("heist", ["Atlantis", "Oslo"]),
@@ -202,7 +205,7 @@ export const pattern = figureMetric("pattern", (world): Illustration<Pattern> =>
       ids.filter((from) => heard[type][1]?.[from]).map((from) => [from, id] as const),
     );
   const phases = [
-    { name: "request", hops: involved.map(({ id }) => [client, id] as const) },
+    { name: "request", hops: involved.length > 0 ? ids.map((id) => [client, id] as const) : [] },
     {
       name: "pre-prepare",
       hops: involved

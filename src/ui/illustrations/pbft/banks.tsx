@@ -11,7 +11,6 @@ import {
   EDGE,
   Envelope,
   Explained,
-  hueOf,
   Link,
   Mark,
   Person,
@@ -27,7 +26,8 @@ import {
 import { Seabed, Snorkel } from "./parts/Atlantis.tsx";
 import { Branch } from "./parts/Branch.tsx";
 import { isCheckpoint } from "./parts/checkpoints.ts";
-import { featured, kindOf, seenBy } from "./parts/letters.ts";
+import { FaintLetter } from "./parts/FaintLetter.tsx";
+import { featured, hueOfLetter, inBackground, kindOf, seenBy } from "./parts/letters.ts";
 import { Phases } from "./parts/Phases.tsx";
 
 /** `bank` and `door` are distances from the sides. `roofs` and `doors` are heights. A client's letters end at its `porch`. */
@@ -64,6 +64,8 @@ const flown = (progress: number): number => 0.1 + 0.7 * progress;
 const clearOfBanks = (x: number, width: number): number =>
   Math.max(LABEL_INSET, Math.min(width - LABEL_INSET, x));
 
+const linesOf = (label: string): string[] => label.split(/ (?=#|anything)/);
+
 function Letter({
   message,
   from,
@@ -84,8 +86,8 @@ function Letter({
   readonly rest: number;
   readonly bend: number;
 }) {
-  const { id, label, value, fate, progress } = message;
-  const hue = value === undefined ? "gray" : hueOf(value);
+  const { id, label, fate, progress } = message;
+  const hue = hueOfLetter(message);
   const [x, y] = along(
     from,
     to,
@@ -100,7 +102,7 @@ function Letter({
           <Mark kind="cross" />
         ) : hasLabel ? (
           <Chip
-            text={label.replace(" #", "\n#")}
+            text={linesOf(label).join("\n")}
             hue={hue}
             look={isRefused ? "open" : "solid"}
             size={13}
@@ -129,7 +131,7 @@ function Letter({
 function Picture(picture: PictureProps<Banks>) {
   const { facts, width, height, time } = picture;
   const { banks, clients, isSplit, isLab, detail, between } = facts;
-  const { actionOn, isCutEitherWay, isForChild, nodeOf, you } = useEnvironment();
+  const { actionOn, isCut, isCutEitherWay, isForChild, measure, nodeOf, you } = useEnvironment();
   const isWide = width > 500;
   const layout = isWide ? WIDE : clients.length < 2 ? LONG : NARROW;
   const { person } = layout;
@@ -166,8 +168,11 @@ function Picture(picture: PictureProps<Banks>) {
         label.startsWith("view-change") &&
         !bankOf(to)?.complainers.includes(from)) ||
       (isCheckpoint(label) && bankOf(to)?.gold !== value));
+  // The picture follows requests to the primary, because it acts on them first.
+  const isAsking = wave.every(({ from }) => clients.includes(from));
   const reader =
     you ??
+    banks.find(({ isPrimary }) => isAsking && isPrimary)?.id ??
     banks.at(wave.some((one) => ["view-change", "checkpoint"].includes(kindOf(one))) ? 1 : -1)?.id;
   // Once a big wave has arrived, the seals show it, so only one bank's letters remain. The lab also keeps the lost ones.
   const letters = wave.filter(
@@ -184,13 +189,20 @@ function Picture(picture: PictureProps<Banks>) {
       ? false
       : (letters.length <= FEW && !isPassing(one)) ||
         (one.to === reader && !clients.includes(one.from));
-  // In a big wave, the letters to the other banks are only faint arrows.
+  // In a big wave, the letters to the other banks are faint.
   const isFaint = ({ id, to, fate }: Traveler): boolean =>
     !isLab &&
     letters.length > FEW &&
     to !== reader &&
     fate === "flying" &&
     !actionOn({ type: "message", id });
+  const faint = [
+    ...letters.filter(isFaint),
+    ...inBackground(picture).filter(({ from, to }) => doors.has(from) && doors.has(to)),
+  ].filter(({ from, to }) => !isCut(from, to));
+  // The primary's proposals fan out, so they have room to stay where they land.
+  const restOf = (one: Traveler): number =>
+    isRefused(one) ? 0.7 : !isLab && kindOf(one) === "pre-prepare" ? 0.75 : 0.5;
   // In a close-up, one letter follows the link, and the other passes below it.
   const bend = between ? (isWide ? 34 : 21) : 10;
   const isOnLink = (from: string, to: string): boolean =>
@@ -204,14 +216,20 @@ function Picture(picture: PictureProps<Banks>) {
     return x === toX && (x - width / 2) * (toY - y) > 0 ? -2 * bend : bend;
   };
   const spots = letters
-    .filter((one) => one.fate === "flying" && one.label.includes(" #") && isNamed(one))
-    .map(({ id, from, to, progress }) => {
+    .filter((one) => one.fate === "flying" && !clients.includes(one.to) && isNamed(one))
+    .map(({ id, from, to, progress, label }) => {
       const [x, y] = along(doors.get(from)!, doors.get(to)!, flown(progress), bendOf(from, to));
-      return { id, x: clearOfBanks(x, width), y };
+      const lines = linesOf(label);
+      const reach = Math.max(...lines.map((line) => measure(line, 13))) / 2 + 6;
+      return { id, x: clearOfBanks(x, width), y, reach, rise: 8 * lines.length + 2 };
     });
   // Where two labels in flight would collide, only the later one stays.
   const covered = spots.filter((a, i) =>
-    spots.slice(i + 1).some((b) => Math.abs(a.x - b.x) < 56 && Math.abs(a.y - b.y) < 33),
+    spots
+      .slice(i + 1)
+      .some(
+        (b) => Math.abs(a.x - b.x) < a.reach + b.reach && Math.abs(a.y - b.y) < a.rise + b.rise,
+      ),
   );
   // A reply stays in its envelope until it arrives, unless the learner can drop it.
   const isSealed = ({ id, to, fate }: Traveler): boolean =>
@@ -240,7 +258,7 @@ function Picture(picture: PictureProps<Banks>) {
         </At>
       )}
       {heir && detail === "views" && isWide && !isLab && clients.length < 2 && (
-        <At x={width / 2} y={height - 40}>
+        <At x={width / 2} y={height - 30}>
           <Crown y={-42} size={60} />
           <Text text={`Long live ${heir.id}!`} size={24} />
         </At>
@@ -266,7 +284,11 @@ function Picture(picture: PictureProps<Banks>) {
             from={doors.get(a)!}
             to={doors.get(b)!}
             bend={k === 1 ? DIAGONAL : 0}
-            isBare={!isLab && letters.length > 0 && !actionOn({ type: "link", from: a, to: b })}
+            isBare={
+              !isLab &&
+              letters.length + faint.length > 0 &&
+              !actionOn({ type: "link", from: a, to: b })
+            }
           />
         )),
       )}
@@ -287,37 +309,32 @@ function Picture(picture: PictureProps<Banks>) {
           style={{ fill: EDGE }}
         />
       ))}
-      {letters.map(
-        ({ id, from, to, value, fate }) =>
-          (letters.length <= FEW || to === reader) &&
-          !isOnLink(from, to) && (
-            <Arrow
-              key={id}
-              from={doors.get(from)!}
-              to={doors.get(to)!}
-              bend={bendOf(from, to)}
-              gap={9}
-              width={1.8}
-              hue={value === undefined ? "gray" : hueOf(value)}
-              progress={fate === "lost" ? 0.41 : 1}
-              isDashed={fate !== "arrived"}
-            />
-          ),
-      )}
-      <g opacity={0.35}>
-        {letters.filter(isFaint).map(({ id, from, to, value }) => (
+      {letters
+        .filter(({ from, to }) => (letters.length <= FEW || to === reader) && !isOnLink(from, to))
+        .map((one) => (
           <Arrow
-            key={id}
-            from={doors.get(from)!}
-            to={doors.get(to)!}
-            bend={6}
-            gap={12}
+            key={one.id}
+            from={doors.get(one.from)!}
+            to={doors.get(one.to)!}
+            bend={bendOf(one.from, one.to)}
+            gap={9}
             width={1.8}
-            hue={value === undefined ? "gray" : hueOf(value)}
-            isDashed
+            hue={hueOfLetter(one)}
+            progress={one.fate === "lost" ? 0.41 : 1}
+            isDashed={one.fate !== "arrived"}
           />
         ))}
-      </g>
+      {faint.map((one) => (
+        <g key={one.id} opacity={letters.length > FEW ? 0.6 : 1}>
+          <FaintLetter
+            message={one}
+            from={doors.get(one.from)!}
+            to={doors.get(one.to)!}
+            bend={6}
+            size={isWide ? 15 : 10}
+          />
+        </g>
+      ))}
       {isWide && !isLab && !isForChild && detail === "votes" && clients.length < 2 && headline && (
         <At x={width / 2} y={height - 66}>
           <Phases kind={kindOf(headline)} />
@@ -356,14 +373,15 @@ function Picture(picture: PictureProps<Banks>) {
         .toSorted((a, b) => Number(hasLabel(a)) - Number(hasLabel(b)))
         .map((message) => (
           <Letter
-            key={message.id}
+            // A new key keeps a letter that has ended from gliding backward.
+            key={`${message.id} ${message.fate}`}
             width={width}
             message={message}
             from={doors.get(message.from)!}
             to={doors.get(message.to)!}
             hasLabel={hasLabel(message)}
             isRefused={isRefused(message)}
-            rest={isRefused(message) ? 0.7 : 0.5}
+            rest={restOf(message)}
             bend={bendOf(message.from, message.to)}
           />
         ))}
@@ -386,7 +404,7 @@ function Picture(picture: PictureProps<Banks>) {
                 size={13}
               />
             ))}
-          {headline && !isForChild && kindOf(headline) !== "other" && (
+          {headline && !isForChild && !["other", "missed"].includes(kindOf(headline)) && (
             <Chip
               x={width / 2}
               y={layout === LONG ? height - 17 : layout.doors[0]! + 22}

@@ -14,6 +14,7 @@ import {
 } from "../kit/index.ts";
 import { Building, Truck } from "./parts/Building.tsx";
 import { City } from "./parts/City.tsx";
+import { ViewTimer } from "./parts/ViewTimer.tsx";
 
 /** `pitch` is the distance between banks, `inset` is a city's distance from its side, and `city` and `truck` are scales. */
 const WIDE = {
@@ -37,7 +38,7 @@ const NARROW = {
   size: 13,
 };
 
-function Picture({ facts: { banks, cities }, width, height }: PictureProps<Roads>) {
+function Picture({ facts: { banks, cities }, width, height, time }: PictureProps<Roads>) {
   const { pitch, roof, top, inset, city, truck, person, size } = width > 500 ? WIDE : NARROW;
   const ground = height - 2 * size;
   const xOf = (i: number) => width / 2 + pitch * (i - (banks.length - 1) / 2);
@@ -78,6 +79,7 @@ function Picture({ facts: { banks, cities }, width, height }: PictureProps<Roads
         <At key={id} x={xOf(i)} y={top}>
           <Building width={0.82 * pitch} height={roof} roof={roof} hasHorns={isLiar} />
           <Text y={roof / 2} text={id} size={size + 2} />
+          {!isLiar && <ViewTimer id={id} time={time} x={0.3 * pitch} size={0.8 * roof} />}
           {(isPrimary || isFollowed(id)) && <Crown y={-roof - 4} size={0.7 * roof} />}
         </At>
       ))}

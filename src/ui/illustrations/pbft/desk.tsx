@@ -7,6 +7,7 @@ import {
   color,
   Crown,
   EDGE,
+  Envelope,
   Head,
   hueOf,
   SCENERY,
@@ -17,13 +18,14 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { Building, Ticket } from "./parts/Building.tsx";
+import { kindOf } from "./parts/letters.ts";
 
 function verdictOf({ changes, needs, outcome }: Desk): string {
   if (!outcome) return `${changes.length} of ${needs} so far`;
   return outcome.kept === null ? "No proof, so\n#1 is free" : `#1 must stay\n${outcome.kept}`;
 }
 
-function Picture({ facts, width, height }: PictureProps<Desk>) {
+function Picture({ facts, width, height, messages }: PictureProps<Desk>) {
   const { id, needs, changes, outcome } = facts;
   const { isForChild } = useEnvironment();
   const isWide = width > 500;
@@ -31,6 +33,13 @@ function Picture({ facts, width, height }: PictureProps<Desk>) {
   const [row, floor] = [0.29 * height, 0.55 * height];
   const kept = outcome?.kept ?? null;
   const bankY = 0.77 * height;
+  const incoming = messages.filter(
+    (one) => !outcome && one.fate === "flying" && one.to === id && kindOf(one) === "view-change",
+  );
+  // The places are in the senders' order, so that an envelope opens where it lands.
+  const senders = [
+    ...new Set([...(outcome ? [] : [id]), ...[...changes, ...incoming].map(({ from }) => from)]),
+  ].toSorted();
   return (
     <g>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
@@ -44,7 +53,8 @@ function Picture({ facts, width, height }: PictureProps<Desk>) {
         style={{ fill: SCENERY.wood, stroke: EDGE }}
       />
       {Array.from({ length: needs }, (_, i) => {
-        const change = changes[i];
+        const change = changes.find(({ from }) => from === senders[i]);
+        const letter = incoming.find(({ from }) => from === senders[i]);
         const x = 10 + ((width - 20) * (i + 0.5)) / needs;
         return (
           <g key={i}>
@@ -88,6 +98,12 @@ function Picture({ facts, width, height }: PictureProps<Desk>) {
                   strokeDasharray="5 5"
                   style={{ fill: "none", stroke: color("ink") }}
                 />
+              )}
+              {letter && !change && (
+                <At y={69 * letter.progress - 44}>
+                  <Envelope hue="gray" size={76} />
+                  <Chip y={14} text={letter.from} size={13} />
+                </At>
               )}
             </At>
             {change && (

@@ -1,11 +1,23 @@
 /** The textbook diagram of PBFT: a line for each node, and a colored band for each phase. */
 import type { Pattern } from "../../../protocols/pbft/banks.ts";
 import { Arrow, Chip, FAINT, Text, tint, type Drawing, type PictureProps } from "../kit/index.ts";
+import { kindOf } from "./parts/letters.ts";
 
 const HUES = ["gray", "orange", "blue", "green", "gray"] as const;
 const NAMES = 48;
 
-function Picture({ facts: { nodes, phases }, width, height }: PictureProps<Pattern>) {
+function Picture({ facts, width, height, messages }: PictureProps<Pattern>) {
+  const { nodes } = facts;
+  // A message's arrow grows while it's in flight.
+  const phases = facts.phases.map(({ name, hops }) => {
+    const flying = messages.filter(
+      (one) =>
+        one.fate === "flying" &&
+        name === (one.from === nodes[0] ? "request" : one.to === nodes[0] ? "reply" : kindOf(one)),
+    );
+    const all = [...hops.map(([from, to]) => ({ from, to, progress: 1 })), ...flying];
+    return { name, hops: [...new Map(all.map((hop) => [hop.from + hop.to, hop])).values()] };
+  });
   const isWide = width > 500;
   const band = (width - NAMES) / phases.length;
   const size = isWide ? 18 : 13;
@@ -40,12 +52,13 @@ function Picture({ facts: { nodes, phases }, width, height }: PictureProps<Patte
                 style={{ stroke: FAINT }}
               />
             ))}
-            {hops.map(([from, to]) => (
+            {hops.map(({ from, to, progress }) => (
               <Arrow
                 key={from + to}
                 from={[x + 5, rowOf(from)]}
                 to={[x + band - 8, rowOf(to)]}
                 gap={4}
+                progress={progress}
                 hue={hue}
                 width={isWide ? 2 : 1.3}
               />

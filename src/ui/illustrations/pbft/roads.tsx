@@ -17,8 +17,10 @@ import {
 } from "../kit/index.ts";
 import { Building, Truck } from "./parts/Building.tsx";
 import { City } from "./parts/City.tsx";
+import { FaintLetter } from "./parts/FaintLetter.tsx";
+import { kindOf } from "./parts/letters.ts";
 
-function Picture({ facts: { banks, cities }, width, height }: PictureProps<Roads>) {
+function Picture({ facts: { banks, cities }, width, height, messages }: PictureProps<Roads>) {
   const { nodeOf, isForChild, you } = useEnvironment();
   const isWide = width > 500;
   const [size, tall, roof, font, scale] = isWide ? [146, 70, 40, 17, 3] : [86, 54, 28, 13, 1.9];
@@ -30,6 +32,16 @@ function Picture({ facts: { banks, cities }, width, height }: PictureProps<Roads
   const cityX = (name: string) => width * (cities[0] === name ? 0.32 : isWide ? 0.79 : 0.68);
   const isHeist = banks.some(({ gold }) => gold === "Atlantis");
   const isSplit = !isForChild && cities.every((name) => banks.some(({ gold }) => gold === name));
+  const indexOf = (id: string): number => banks.findIndex((bank) => bank.id === id);
+  // The letters about #1 travel to the banks that haven't shipped yet.
+  const letters = messages.filter(
+    ({ fate, label, from, to }) =>
+      you === null &&
+      fate === "flying" &&
+      label.includes(" #1 ") &&
+      indexOf(from) >= 0 &&
+      banks[indexOf(to)]?.gold === null,
+  );
   return (
     <g>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.grass }} />
@@ -113,6 +125,25 @@ function Picture({ facts: { banks, cities }, width, height }: PictureProps<Roads
           </g>
         );
       })}
+      {letters.map((one) => {
+        const [from, to] = [indexOf(one.from), indexOf(one.to)];
+        return (
+          <FaintLetter
+            key={one.id}
+            message={one}
+            from={[xOf(from), door + 19 * scale]}
+            to={[xOf(to), door + 19 * scale]}
+            bend={8 * scale * (from - to)}
+            size={(kindOf(one) === "pre-prepare" ? 12 : 6) * scale}
+          />
+        );
+      })}
+      {cities[0] === "Atlantis" && !isHeist && (
+        <At x={width - 44} y={sidewalk}>
+          <Person id="c1" mood="neutral" size={22 * scale} />
+          <Bubble y={-12 * scale} text={`${cities[1]},\nplease!`} size={13} />
+        </At>
+      )}
       {banks.every(({ gold }) => gold === cities[0]) && !isHeist && (
         <At x={44} y={sidewalk}>
           <Person id="c2" mood="happy" size={22 * scale} />

@@ -15,13 +15,13 @@ import {
   shade,
   SURFACE,
   Text,
-  Timer,
   useEnvironment,
   type Hue,
 } from "../../kit/index.ts";
 import { Building, Ticket, Truck, Vault } from "./Building.tsx";
 import { isCheckpoint } from "./checkpoints.ts";
 import { City } from "./City.tsx";
+import { ViewTimer } from "./ViewTimer.tsx";
 
 /** `seals` is the height of the first row of seals, and `line` the distance between rows. */
 const WIDE = { width: 196, height: 106, roof: 40, seals: 54, line: 31, seal: 24, road: 42 };
@@ -110,7 +110,6 @@ export function Branch({ bank, isWide, isShut, isSplit, time, detail }: BranchPr
   const node = nodeOf(id);
   const isDown = node?.status === "crashed";
   const hasViews = detail === "views";
-  const timer = hasViews && node?.timers.find(({ label }) => /view/i.test(label));
   const hasVotes = detail !== "logs" && bank.prepares.needs > 0 && (isLab || request !== null);
   const ticket =
     hasViews && isWide && !isForChild && !isLab
@@ -171,19 +170,7 @@ export function Branch({ bank, isWide, isShut, isSplit, time, detail }: BranchPr
               </Explained>
             )
           )}
-          {timer && (
-            <Explained
-              as="Timeout: the time left until this bank asks for a new primary"
-              forChild="Stopwatch: counting to ten"
-            >
-              <Timer
-                x={width / 2 - 12}
-                y={-14}
-                size={0.66 * roof}
-                left={(timer.due - time) / Math.max(1, timer.due - timer.set)}
-              />
-            </Explained>
-          )}
+          {hasViews && <ViewTimer id={id} time={time} x={width / 2 - 12} size={0.66 * roof} />}
           {node?.view.rows?.map(({ text = "", value, pending }, i, rows) => (
             <Explained
               key={i}

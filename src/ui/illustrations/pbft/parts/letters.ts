@@ -1,6 +1,6 @@
 /** Chooses the letters that the town square shows. */
 import type { Banks } from "../../../../protocols/pbft/banks.ts";
-import type { PictureProps, Traveler } from "../../kit/index.ts";
+import { hueOf, type Hue, type PictureProps, type Traveler } from "../../kit/index.ts";
 
 /** Until a letter has come this far, the wave that caused it stays in the picture. */
 const UNDER_WAY = 0.15;
@@ -9,20 +9,61 @@ const NEXT_PHASE: Record<string, string> = { "pre-prepare": "prepare", prepare: 
 export const kindOf = ({ label }: Traveler): string =>
   /^[a-z]/.test(label) ? label.split(" ")[0]! : "other";
 
-/** Returns the letters in flight, or else the last wave to have ended. Each direction gets one, preferably about #1. */
-export function featured({ facts, messages }: PictureProps<Banks>): readonly Traveler[] {
+export const hueOfLetter = ({ value }: Traveler): Hue =>
+  value === undefined ? "gray" : hueOf(value);
+
+/** Returns the letters that can change something that the picture shows. */
+function relevant({
+  facts: { banks, detail },
+  messages,
+}: PictureProps<Banks>): readonly Traveler[] {
   // A backup that trusts the primary still sends its votes, but nothing depends on them.
-  const isTrusting = facts.banks.every(({ prepares }) => prepares.needs === 0);
-  const ignored = isTrusting ? ["missed", "prepare", "commit", "ok"] : ["missed"];
-  if (facts.banks.every(({ commits }) => commits.needs === 0)) ignored.push("commit");
-  const isInFocus = ({ from, to }: Traveler): boolean =>
-    [from, to].every((id) => facts.between?.includes(id) ?? true);
-  const all = messages.filter(
-    (one) =>
-      !ignored.includes(kindOf(one)) &&
-      isInFocus(one) &&
-      (facts.phase === undefined || kindOf(one) === facts.phase),
+  const isTrusting = banks.every(({ prepares }) => prepares.needs === 0);
+  const ignored = isTrusting
+    ? ["prepare", "commit", "ok"]
+    : detail === "logs"
+      ? ["pre-prepare", "prepare", "commit"]
+      : [];
+  if (banks.every(({ commits }) => commits.needs === 0)) ignored.push("commit");
+  const isCatchingUp = ({ from }: Traveler): boolean =>
+    detail === "logs" && banks.some(({ id, gold }) => id === from && gold === null);
+  return messages.filter((one) =>
+    kindOf(one) === "missed" ? isCatchingUp(one) : !ignored.includes(kindOf(one)),
   );
+}
+
+/** Returns whether the picture is about this letter. A close-up of two banks ends when the second client joins in. */
+const isInFocus = (one: Traveler, { between, phase, clients }: Banks): boolean =>
+  between
+    ? clients.length < 2 && between.includes(one.from) && between.includes(one.to)
+    : phase === undefined || kindOf(one) === phase;
+
+/** Keeps one letter for each direction, preferably about #1. */
+function onePerDirection(letters: readonly Traveler[]): readonly Traveler[] {
+  const sorted = letters.toSorted(
+    (a, b) => Number(/#1\b/.test(a.label)) - Number(/#1\b/.test(b.label)),
+  );
+  return [...new Map(sorted.map((one) => [`${one.from} ${one.to}`, one])).values()];
+}
+
+/** Returns the letters in flight that the picture isn't about, but that explain the seals and the timers. */
+export function inBackground(picture: PictureProps<Banks>): readonly Traveler[] {
+  const { facts } = picture;
+  // A close-up needs only the proposals that start it.
+  const isCloseUp = facts.between !== undefined && facts.clients.length < 2;
+  const isCause = (one: Traveler): boolean =>
+    isCloseUp ? kindOf(one) === "pre-prepare" : kindOf(one) !== "ok";
+  return onePerDirection(
+    relevant(picture).filter(
+      (one) => one.fate === "flying" && isCause(one) && !isInFocus(one, facts),
+    ),
+  );
+}
+
+/** Returns the letters in flight, or else the last wave to have ended. */
+export function featured(picture: PictureProps<Banks>): readonly Traveler[] {
+  const { facts } = picture;
+  const all = relevant(picture).filter((one) => isInFocus(one, facts));
   const past = all.filter(({ fate }) => fate !== "flying");
   const flying = all.filter(
     ({ fate, progress }) => fate === "flying" && (progress > UNDER_WAY || past.length === 0),
@@ -42,10 +83,7 @@ export function featured({ facts, messages }: PictureProps<Banks>): readonly Tra
       (one.fate === "lost" || (isReply(one) && kindOf(one) === "other")) &&
       wave.some((other) => isLike(one, other)),
   );
-  const letters = [...ended, ...wave].toSorted(
-    (a, b) => Number(/#1\b/.test(a.label)) - Number(/#1\b/.test(b.label)),
-  );
-  return [...new Map(letters.map((one) => [`${one.from} ${one.to}`, one])).values()];
+  return onePerDirection([...ended, ...wave]);
 }
 
 /** Returns the one letter that a role-play's decision is about, or the votes that the learner sent in response. */
