@@ -4,8 +4,8 @@ import { figureOf, play } from "../testing/play.ts";
 import type { Yard } from "./illustrations.ts";
 import { scenario } from "./scenario.ts";
 
-const factsAt = (run: string, seconds: number) =>
-  (figureOf(play(scenario, `${run}.txt`, seconds), "trains") as Illustration<Yard>).facts;
+const factsAt = (run: string, seconds: number, id = "trains") =>
+  (figureOf(play(scenario, `${run}.txt`, seconds), id) as Illustration<Yard>).facts;
 
 test("only a read that misses a confirmed booking misleads its client", () => {
   expect(factsAt("1-no-restriction", 10).clients[0]).toMatchObject({
@@ -64,4 +64,18 @@ test("only the servers that stored an overwritten booking report it as erased", 
 test("a client is stuck behind a partition, but not during a healthy write", () => {
   expect(factsAt("4-two-versions", 4.15).clients[0]!.isStuck).toBe(true);
   expect(factsAt("2-stored-then-committed", 3.76).clients[0]!.isStuck).toBe(false);
+});
+
+test("a picture of the entries shows an election, but not its pre-vote", () => {
+  expect(factsAt("3-who-may-lead", 5.48, "entries").isElecting).toBe(false);
+  expect(factsAt("3-who-may-lead", 5.8, "entries").isElecting).toBe(true);
+});
+
+test("voters compare logs only under the election restriction", () => {
+  expect(factsAt("3-who-may-lead", 5.3).compared?.text).toBe("Rome");
+  expect(factsAt("1-no-restriction", 5.3).compared).toBeNull();
+});
+
+test("every calendar says Rome before the lesson starts", () => {
+  for (const { city } of factsAt("1-no-restriction", 3.42).trains) expect(city).toBe("Rome");
 });

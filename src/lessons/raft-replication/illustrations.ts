@@ -51,8 +51,12 @@ export interface Yard extends Tour {
   readonly ruleOff: string | null;
   /** Whether a leader counts copies of entries from earlier terms. */
   readonly countsOld: boolean;
-  /** What the picture points out: the leader's count of copies, or the consistency check. */
-  readonly focus: "copies" | "check" | null;
+  /** Whether the picture shows the hub's election. A picture of entries or copies leaves out pre-votes. */
+  readonly isElecting: boolean;
+  /** The hub's last entry, while voters are comparing it with their own. */
+  readonly compared: TourEntry | null;
+  /** What the picture points out: the entries alone, the leader's count of copies, or the consistency check. */
+  readonly focus: "entries" | "copies" | "check" | null;
 }
 
 /** The most servers that the picture has room for. */
@@ -64,8 +68,8 @@ const RULES = {
   "empty-entry": "No-ops are off",
 };
 
-function voteOf(node: NodeState, hub: NodeState | undefined): Train["vote"] {
-  const candidate = hub && hub !== node && hub.stateName !== "leader" ? raftOf(hub) : null;
+function voteOf(node: NodeState, hub: NodeState): Train["vote"] {
+  const candidate = hub !== node && raftOf(hub);
   if (!candidate) return null;
   if (candidate.granted.includes(node.spec.id)) return "yes";
   return candidate.refused.includes(node.spec.id) ? "no" : null;
@@ -74,6 +78,8 @@ function voteOf(node: NodeState, hub: NodeState | undefined): Train["vote"] {
 function yardOf(world: World, tour: Tour, erased: Erased, focus: Yard["focus"]): Yard {
   const hub = hubOf(world);
   const leader = hub?.stateName === "leader" ? raftOf(hub) : null;
+  const hasPreVotes = focus !== "entries" && focus !== "copies";
+  const candidate = !leader && (hasPreVotes || hub?.stateName === "candidate") ? hub : undefined;
   const checks = new Map<number, AppendEntries>();
   for (const packet of world.packets.values()) {
     const message = packet.message as RaftMessage;
@@ -88,7 +94,7 @@ function yardOf(world: World, tour: Tour, erased: Erased, focus: Yard["focus"]):
       baseIndex: logIn(node).baseIndex,
       matchIndex: leader?.matchIndex[node.spec.id] ?? 0,
       nextIndex: leader?.nextIndex[node.spec.id] ?? 0,
-      vote: voteOf(node, hub),
+      vote: candidate ? voteOf(node, candidate) : null,
       isCutOff: link !== null && (link.cut || link.conditions.loss >= 1),
       after: append ? { index: append.prevLogIndex, term: append.prevLogTerm } : null,
       cargo: append?.entries.map(({ term, command }) => ({ term, text: nameOf(command) })) ?? [],
@@ -103,6 +109,11 @@ function yardOf(world: World, tour: Tour, erased: Erased, focus: Yard["focus"]):
     ...tour,
     trains,
     countsOld,
+    isElecting: candidate !== undefined,
+    compared:
+      candidate && ruleOn(running!, "log-up-to-date-vote")
+        ? (tourServerOf(candidate).log.at(-1) ?? null)
+        : null,
     hub: hub?.spec.id ?? null,
     ruleOff: ruleOff?.[1] ?? null,
     focus,
@@ -144,6 +155,7 @@ const overlap = figureMetric("overlap", (world): Illustration<Groups> | null => 
 
 export const illustrations = [
   trainsMetric("trains", null),
+  trainsMetric("entries", "entries"),
   trainsMetric("copies", "copies"),
   trainsMetric("check", "check"),
   trainsMetric("two-trains", null, ["n1", "n4"]),

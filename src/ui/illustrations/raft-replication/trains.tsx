@@ -12,9 +12,9 @@ import {
   useEnvironment,
   type Drawing,
   type PictureProps,
-  type Traveler,
 } from "../kit/index.ts";
 import { Cuts, useCuts } from "./parts/lab.tsx";
+import { isNoise, isRepeat } from "./parts/noise.ts";
 import { endOf, Row, type Layout } from "./parts/Row.tsx";
 import { Bandmate, Banner, describeTour } from "./parts/Skyline.tsx";
 import { messageAt } from "./parts/traffic.ts";
@@ -27,30 +27,12 @@ const MIN_COLUMNS = 5;
 const [LEAD, CHASM] = [64, 28];
 
 /** Returns the indexes whose copies matter: the leader's last write if it's recent, and an entry that can commit it. */
-function countedBy({ log }: Train): number[] {
+function countedBy({ log }: Train, countsOld: boolean): number[] {
   const write = log.slice(-3).findLast(({ isWrite }) => isWrite);
   const last = log.at(-1);
-  const isNeeded = last && (last.text === "no-op" || (write && write.term < last.term));
+  const isNeeded =
+    !countsOld && last && (last.text === "no-op" || (write && write.term < last.term));
   return [write, isNeeded ? last : undefined].flatMap((entry) => entry?.index ?? []);
-}
-
-/** Returns whether a message carries only the entries that a train already ends in. */
-function isRepeat({ label, from }: Traveler, { id, log, after, cargo }: Train): boolean {
-  const last = log.at(-1);
-  return (
-    from !== id &&
-    label.startsWith("copy") &&
-    last !== undefined &&
-    after?.index === last.index - cargo.length &&
-    cargo.at(-1)?.term === last.term
-  );
-}
-
-/** Returns whether a message is an acknowledgment with no news, or a heartbeat after the first term has introduced them. */
-function isNoise({ label }: Traveler, train: Train): boolean {
-  return label === "ok"
-    ? train.matchIndex >= endOf(train)
-    : label === "heartbeat" && train.term > 1;
 }
 
 /** Draws who led each term, and the rule that is switched off. */
@@ -122,26 +104,29 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
     xOf,
   };
 
-  const hasRoutine = isLab || facts.focus === "copies" || facts.focus === "check";
   const known = messages.filter(
-    ({ from, to, label }) =>
-      (hasRoutine || (label !== "heartbeat" && label !== "ok")) &&
-      !(isLab && isCut(from, to)) &&
-      (deciding === null || from === deciding || to === deciding),
+    ({ from, to }) =>
+      !isCut(from, to) && (deciding === null || from === deciding || to === deciding),
   );
   const shown = trains.map((train) =>
-    train.role === "down" || train.isCutOff
+    train.role === "down"
       ? undefined
       : messageAt(
           train.id,
           ids,
           known.filter(
-            (message) => !isRepeat(message, train) && (isLab || !isNoise(message, train)),
+            (message) =>
+              (!train.isCutOff || message.to === facts.hub) &&
+              !isRepeat(message, train) &&
+              (isLab || !isNoise(message, train, facts)),
           ),
         ),
   );
   const leader = trains.find(({ id, role }) => id === facts.hub && role === "leader");
-  const counted = leader && facts.focus === "copies" && deciding === null ? countedBy(leader) : [];
+  const counted =
+    leader && facts.focus === "copies" && deciding === null
+      ? countedBy(leader, facts.countsOld)
+      : [];
   const isOld = (index: number) =>
     !facts.countsOld &&
     leader!.log.some((entry) => entry.index === index && entry.term < leader!.term);

@@ -16,7 +16,7 @@ import {
   type Traveler,
 } from "../../kit/index.ts";
 import { Calendar, Car, Engine, Track, Tunnel, Wreck } from "./Stock.tsx";
-import { hueOfMessage, isReply, wordFor } from "./traffic.ts";
+import { hueOfMessage, isAboutVotes, isReply, wordFor } from "./traffic.ts";
 import { withReason } from "./votes.ts";
 
 export interface Layout {
@@ -71,16 +71,18 @@ function Delivery({ train, yard, layout, message }: RowProps & { message: Travel
     if (message.label === "no match" && last && !you)
       lines[1] = `I end at ${last.index} · t${last.term}`;
   }
-  const asked = yard.trains.find(({ id }) => id === message.from)?.log.at(-1);
+  const asked = message.from === yard.hub && yard.compared;
   if (isFull && asked && wordFor(message) === "vote?")
     lines[1] = `${message.from} ends at ${asked.index} · t${asked.term}`;
   const shown = lines.length > 2 ? lines.toSpliced(1, 1) : lines;
   const length = cars.length * pitch + Math.max(...shown.map((line) => measure(line, size))) + 12;
   const far = trunk - length - (isBack && isWide ? 26 : 0);
-  const near = Math.min(far, tail + 26);
+  // A message stops short of the gap that the consistency check is about.
+  const stop = yard.focus === "check" ? Math.max(tail, layout.xOf(train.nextIndex - 0.5)) : tail;
+  const near = Math.min(far, stop + 26);
   const x = near + (far - near) * (isBack ? message.progress : 1 - message.progress);
   const hue = isBack ? hueOfMessage(message) : "ink";
-  const reach = isBack ? Math.min(26, trunk - x - length) : Math.min(26, x - tail);
+  const reach = isBack ? Math.min(26, trunk - x - length) : Math.min(26, x - stop);
   return (
     <At key={message.id} x={x}>
       {reach > 12 && (
@@ -115,10 +117,7 @@ function Signal(props: RowProps) {
   const { nodeOf, isForChild, isLab, you } = useEnvironment();
   if (nodeOf(train.id)?.status === "paused") return <Chip {...place} text="paused" />;
   const isVoting =
-    message !== undefined &&
-    message.to === yard.hub &&
-    isReply(message) &&
-    /vote|^no$/.test(message.label);
+    message !== undefined && message.to === yard.hub && isReply(message) && isAboutVotes(message);
   const vote = isVoting ? wordFor(message) : !message && train.vote;
   const tail = tailOf(train, layout);
   if (vote && isWide && !isForChild && !you && train.role !== "down" && tail + 240 < trunk)
@@ -190,7 +189,11 @@ export function Row(props: RowProps) {
     (train === leader ? yard.trains.find(({ after, role }) => after && role !== "down") : train)
       ?.after;
   const compared =
-    hub?.role === "asking" && hub.id !== deciding && endOf(train) >= first && train.log.at(-1);
+    yard.compared &&
+    yard.hub !== deciding &&
+    !train.isCutOff &&
+    endOf(train) >= first &&
+    train.log.at(-1);
   const rejected = isChecking &&
     message?.label === "no match" &&
     train.nextIndex > first && { index: train.nextIndex - 1 };

@@ -6,6 +6,9 @@ const REPLY = /^(ok|no\b|would vote|would not|vote for term|has )/;
 /** Returns whether a message between servers answers a leader or a candidate. */
 export const isReply = ({ label }: Traveler): boolean => REPLY.test(label);
 
+/** Returns whether a message asks for a vote or a pre-vote, or answers such a request. */
+export const isAboutVotes = ({ label }: Traveler): boolean => /vote|^no$/.test(label);
+
 const isRefusal = ({ label }: Traveler): boolean => /^(no\b|would not)/.test(label);
 
 /** Returns a message's color: red for a refusal, green for any other reply, and purple for a request for votes. */

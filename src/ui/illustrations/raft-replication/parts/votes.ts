@@ -1,9 +1,8 @@
 import type { Train, Yard } from "../../../../lessons/raft-replication/illustrations.ts";
 
 /** Adds the comparison of the two logs to a vote, unless something else decided that vote. */
-export function withReason(vote: string, voter: Train, { trains, hub }: Yard): string {
+export function withReason(vote: string, voter: Train, { compared: theirs, hub }: Yard): string {
   const mine = voter.log.at(-1);
-  const theirs = trains.find(({ id, role }) => id === hub && role === "asking")?.log.at(-1);
   if (!mine || !theirs) return vote;
   const lead = mine.term - theirs.term || mine.index - theirs.index;
   if (lead > 0 !== (vote === "no")) return vote;
