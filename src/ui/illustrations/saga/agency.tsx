@@ -20,17 +20,22 @@ import { Desk, Log, Receipt, Traveler } from "./parts/Office.tsx";
 import { isAllSet } from "./parts/remarks.ts";
 import { Land } from "./parts/Scenery.tsx";
 import { Legs, Service, Step } from "./parts/Stops.tsx";
+import { isBusy } from "./parts/traffic.ts";
 import { Sun } from "./parts/Vacation.tsx";
 
 function Backdrop(props: PictureProps<Agency>) {
   const { facts, width, height, deciding } = props;
   const { ground, deskTop, isFull, isNarrow, hasRoad } = layoutOf(props);
+  const { nodeOf } = useEnvironment();
   const floor = deskTop + DESK_HEIGHT;
+  const isSunny = facts.agents.some(
+    (agent) => isAllSet(agent, facts) && nodeOf(agent.client)?.waitingSince === undefined,
+  );
   return (
     <>
       <Land width={width} height={height} ground={ground} />
       {isFull && <rect width={width} height={floor + 4} style={{ fill: SCENERY.wall }} />}
-      {isFull && deciding === null && facts.agents.some((agent) => isAllSet(agent, facts)) && (
+      {isFull && deciding === null && isSunny && (
         <Sun
           x={isNarrow ? 52 : 128}
           y={floor + (isNarrow ? 32 : 50)}
@@ -84,6 +89,11 @@ function Wires({ side, layer, ...props }: WiresProps) {
     ({ fate, from, label }) => fate === "lost" && from === loss?.from && label === loss.label,
   );
   const hasSeat = facts.stops[0]!.guests.includes(client);
+  // The two agents' wires cross, so only the second agent's message has a label while both are in flight.
+  const isYielding =
+    isContest &&
+    side === 0 &&
+    facts.stops.some((stop) => isBusy(props.messages, facts.agents[1]!.id, stop.id));
   const inward = side === 0 ? 1 : -1;
   const [desk, level] = [desks[side]!, deskTop + 10];
   const wires = facts.stops
@@ -134,7 +144,7 @@ function Wires({ side, layer, ...props }: WiresProps) {
           from={from}
           to={to}
           messages={messages}
-          hasLabel={!lost && !facts.isLab}
+          hasLabel={!lost && !facts.isLab && !isYielding}
         />
       ))}
       {wires.map(({ stop, from, to, lost }) => {

@@ -28,6 +28,10 @@ const REMARKS: Readonly<Record<string, string>> = {
   ignored: "Too late!\nI’ll ignore\nthis one.",
 };
 
+/** Returns whether this letter has told the agent that the trip is canceled. */
+const isConfirmation = ({ type, ended, isLost }: Letter): boolean =>
+  type === "Cancelled" && ended !== null && !isLost;
+
 function placesOf({ facts, width, height, time }: PictureProps<Race>) {
   const isNarrow = width < 500;
   const left = isNarrow ? 80 : 160;
@@ -92,8 +96,8 @@ function Message({ letter, ...props }: PictureProps<Race> & { readonly letter: L
       {type === "Cancel" && (
         <Bubble x={xOf(sent)} y={top - 38} text="No answer. I give up." size={isNarrow ? 13 : 18} />
       )}
-      {type === "Cancelled" && ended !== null && !isLost && (
-        <Text x={xOf(ended) + 4} y={top + 48} anchor="start" text="confirmed" hue={hue} />
+      {isConfirmation(letter) && (
+        <Text x={xOf(ended!) + 4} y={top + 48} anchor="start" text="confirmed" hue={hue} />
       )}
       {isRequest && (
         <Chip
@@ -113,6 +117,8 @@ function Picture(props: PictureProps<Race>) {
   const { facts, width, height } = props;
   const { xOf, left, top, bottom, isNarrow } = placesOf(props);
   const x = isNarrow ? 30 : 64;
+  const hasRetried = facts.letters.filter(({ type }) => type === "Book").length > 1;
+  const isConfirmed = facts.letters.some(isConfirmation);
   return (
     <>
       <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
@@ -130,7 +136,7 @@ function Picture(props: PictureProps<Race>) {
       <Person
         id="o1"
         look={3}
-        mood={facts.deeds.length === 0 ? "worried" : "neutral"}
+        mood={hasRetried && !isConfirmed ? "worried" : "neutral"}
         x={x}
         y={top - (isNarrow ? 23 : 38)}
         size={isNarrow ? 46 : 76}

@@ -39,7 +39,7 @@ export function Traveler({ side, ...props }: Props) {
   const remark = isContest
     ? contestRemarkOf(agent, side, isWaiting)
     : hasBill
-      ? remarkOf(props.facts, nodeOf(agent.id)?.status === "crashed")
+      ? remarkOf(props.facts, nodeOf(agent.id)?.status === "crashed", isWaiting)
       : null;
   const isTiny = isNarrow && !isFull;
   const bubble = isTiny

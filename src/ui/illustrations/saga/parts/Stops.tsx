@@ -17,6 +17,7 @@ import { Booking } from "./Bookings.tsx";
 import { layoutOf, ROAD } from "./layout.ts";
 import { NodeArea } from "./NodeArea.tsx";
 import { Sign } from "./Scenery.tsx";
+import { isBusy } from "./traffic.ts";
 
 type Props = PictureProps<Agency> & { readonly index: number };
 
@@ -44,7 +45,8 @@ export function Service({ index, ...props }: Props) {
   const isDown = !isHidden && nodeOf(id)?.status === "crashed";
   const isTight = column < 100;
   const isEmpty = isSoldOut && guests.length === 0;
-  const note = deciding === null && ignored ? NOTES[ignored] : null;
+  const hasMovedOn = facts.stops.some((stop) => stop.id !== id && isBusy(props.messages, stop.id));
+  const note = deciding === null && !hasMovedOn && ignored ? NOTES[ignored] : null;
   const sign = isDown
     ? "down"
     : nodeOf(id)?.status === "paused"
@@ -58,7 +60,9 @@ export function Service({ index, ...props }: Props) {
   // The road already shows each step's outcome, so a record appears above it only when it matters.
   const isRedundant = hasRoad && !isWrong && !note && you !== id;
   const shown = lab || isRedundant ? [] : records.slice(column < 220 ? -1 : -2);
-  const hasTurnedAway = index === 0 && isContest && records.includes("B1 refused");
+  // The flight's bubble stands over its wires, so it waits until they're clear.
+  const hasTurnedAway =
+    index === 0 && isContest && !isBusy(props.messages, id) && records.includes("B1 refused");
   // In the lab, each traveler has their own copy.
   const seated = lab
     ? facts.agents.map(({ client }) => guests.find((guest) => guest === client))

@@ -27,16 +27,19 @@ export function contestRemarkOf(
 
 /** Returns the first traveler's reaction, or null if the trip is going as planned. The bubble has room for one short line. */
 export function remarkOf(
-  { agents, stops, paid, isOvercharged }: Agency,
+  { agents, stops, paid }: Agency,
   isAgentDown: boolean,
+  isWaiting: boolean,
 ): Remark | null {
-  if (agents[0]!.isCalledOff)
+  // Until her agent answers, the traveler can react only to her bill.
+  if (agents[0]!.isCalledOff && !isWaiting)
     return paid === 0
       ? { text: "No trip, no bill.", hue: "blue", mood: "neutral" }
       : { text: `$${paid}, no trip?!`, hue: "bad", mood: "sad" };
-  if (isOvercharged) return { text: "I wanted one!", hue: "bad", mood: "sad" };
+  if (stops.some(({ charges }) => charges > 1))
+    return { text: "I wanted one!", hue: "bad", mood: "sad" };
   if (isAgentDown) return { text: "Hello? Anyone?", hue: "warning", mood: "worried" };
-  if (!stops.some(({ hasRefused, isCompensated }) => hasRefused || isCompensated)) return null;
+  if (!stops.some(({ refunds }) => refunds > 0)) return null;
   return paid > 0
     ? { text: `And my $${paid}?`, hue: "warning", mood: "worried" }
     : { text: "No charge!", hue: "blue", mood: "neutral" };
