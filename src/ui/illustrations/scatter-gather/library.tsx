@@ -28,6 +28,7 @@ import {
   type Point,
   type Traveler,
 } from "../kit/index.ts";
+import { Books } from "./parts/Books.tsx";
 import { Board, Screen, Tally } from "./parts/Desk.tsx";
 import { Hedge } from "./parts/Hedge.tsx";
 import {
@@ -49,7 +50,7 @@ const [FEW, COLUMNS] = [4, 20];
 const [MERGE, DISCARD] = ["Merge it and reply", "Discard it"];
 
 function moodOf({ asked, waited, isAnswered, hits, waits, searched }: Library, time: number): Mood {
-  if (waited === null) return time - (asked ?? time) > 600_000 ? "worried" : "neutral";
+  if (waited === null) return time - (asked ?? time) > 700_000 ? "worried" : "neutral";
   if (!isAnswered || hits.length === 0 || waits.some((wait) => wait.isCountedTwice)) return "sad";
   if (searched < waits.length) return "neutral";
   return waited > LONG_WAIT ? "worried" : "happy";
@@ -75,16 +76,16 @@ function remarkOf({ hedged, waited, isAnswered, hits, waits, searched }: Library
 function Parcel({
   message: { to, label, value },
   isWide,
-  isAlone,
+  hasRoom,
 }: {
   readonly message: Traveler;
   readonly isWide: boolean;
-  /** Whether its path has room for a label. */
-  readonly isAlone: boolean;
+  /** Whether its path has room for a label or for scores. */
+  readonly hasRoom: boolean;
 }) {
   const hue = shardHue(Number(value));
-  if (to !== "root")
-    return label === "hedge" && isAlone ? (
+  if (to !== "root" || !hasRoom)
+    return label === "hedge" && hasRoom ? (
       <>
         <Envelope hue={hue} size={isWide ? 40 : 24} />
         <Chip y={isWide ? -28 : -20} text="hedge" hue={hue} look="solid" size={isWide ? 15 : 13} />
@@ -92,21 +93,8 @@ function Parcel({
     ) : (
       <Envelope hue={hue} size={isWide ? 36 : 24} />
     );
-  const book = isWide ? 28 : 20;
-  return label.split(", ").map((score, i) => (
-    <At key={i} x={(i - 1) * book}>
-      <rect
-        x={1 - book / 2}
-        y={-0.65 * book}
-        width={book - 2}
-        height={1.3 * book}
-        rx={3}
-        strokeWidth={2.5}
-        style={{ fill: SCENERY.paper, stroke: color(hue) }}
-      />
-      <Text text={score} size={isWide ? 15 : 13} />
-    </At>
-  ));
+  const hits = label.split(", ").map((score) => ({ shard: Number(value), score }));
+  return <Books hits={hits} isLarge={isWide} />;
 }
 
 interface LeavesProps extends PictureProps<Library> {
@@ -148,8 +136,11 @@ function FewLeaves({ facts, width, height, messages, desk }: LeavesProps) {
       ? isCountedTwice
       : original !== null && original === answered && !isSpareAsked;
     const [tripX, tripY] = along(...ends, 0.72);
-    // Books go on top of an envelope that they pass.
-    flying.sort((a, b) => Number(a.to === "root") - Number(b.to === "root"));
+    // Books go on top of an envelope that they pass, and only the leading response shows its books.
+    flying.sort(
+      (a, b) => Number(a.to === "root") - Number(b.to === "root") || a.progress - b.progress,
+    );
+    const response = flying.findLast(({ to }) => to === "root");
     return (
       <g key={leaf.id}>
         {hasResponded ? (
@@ -160,6 +151,17 @@ function FewLeaves({ facts, width, height, messages, desk }: LeavesProps) {
             strokeWidth={2.5}
             strokeDasharray="1 8"
             style={{ stroke: color("gray") }}
+          />
+        )}
+        {/* The books stop where the paths get too close, so their arrow goes the rest of the way. */}
+        {response && (
+          <Arrow
+            from={ends[1]}
+            to={ends[0]}
+            hue={shardHue(Number(response.value))}
+            width={3.5}
+            gap={5}
+            progress={response.progress}
           />
         )}
         <Link a="root" b={leaf.id} from={ends[0]} to={ends[1]} isBare />
@@ -185,11 +187,11 @@ function FewLeaves({ facts, width, height, messages, desk }: LeavesProps) {
           />
         </At>
         {flying.map((message) => {
-          const [left, y] = along(
-            ...ends,
-            near +
-              (0.86 - near) * (message.to === leaf.id ? message.progress : 1 - message.progress),
-          );
+          const isQuery = message.to === leaf.id;
+          const out = isQuery
+            ? 0.08 + 0.78 * Math.sqrt(message.progress)
+            : 0.86 - (0.86 - near) * message.progress;
+          const [left, y] = along(...ends, out);
           return (
             <At key={message.id} x={left} y={y}>
               <Token
@@ -199,7 +201,11 @@ function FewLeaves({ facts, width, height, messages, desk }: LeavesProps) {
                 width={2 * half}
                 height={1.1 * half}
               >
-                <Parcel message={message} isWide={isWide} isAlone={flying.length === 1} />
+                <Parcel
+                  message={message}
+                  isWide={isWide}
+                  hasRoom={isQuery ? flying.length === 1 && out >= near : message === response}
+                />
               </Token>
             </At>
           );
@@ -277,7 +283,7 @@ function ManyLeaves({
           const [x, y] = along(
             desk,
             topOf(i),
-            (0.6 + 0.4 * out) * (1 - 0.14 * Math.floor(i / COLUMNS)),
+            Math.sqrt(out) * (1 - 0.14 * Math.floor(i / COLUMNS)),
           );
           return (
             <Envelope
@@ -314,6 +320,10 @@ function ManyLeaves({
       )}
       {spares.slice(0, 3).map((i) => {
         const [x, y] = placeOf(i);
+        const progress =
+          messages.find(
+            ({ to, label, fate }) => to === leaves[i]!.id && label === "hedge" && fate === "flying",
+          )?.progress ?? 1;
         return (
           <g key={i} pointerEvents="none">
             <At x={x + 0.1 * cell} y={y}>
@@ -339,7 +349,8 @@ function ManyLeaves({
               bend={30}
               width={5}
               hue="warning"
-              label="hedge"
+              progress={progress}
+              label={progress > 0.45 ? "hedge" : undefined}
               labelAt={0.35}
             />
           </g>
@@ -515,12 +526,17 @@ function Picture(props: PictureProps<Library>) {
       {messages
         .filter(({ fate, from, to }) => fate === "flying" && (from === "c1" || to === "c1"))
         .map(({ id, from, progress }) => {
-          const [x, y] = along(
-            [screen.x + screen.width, 0.5 * floor],
-            [desk[0] - 20, 0.5 * floor],
-            from === "c1" ? progress : 1 - progress,
+          const [x, y] = along(...wire, from === "c1" ? progress : 1 - progress);
+          const hasHits = from === "root" && facts.waited === null && facts.hits.length > 0;
+          return (
+            <At key={id} x={x} y={y}>
+              {hasHits ? (
+                <Books hits={facts.hits} isLarge={false} />
+              ) : (
+                <Envelope size={isWide ? 34 : 22} hue="gray" />
+              )}
+            </At>
           );
-          return <Envelope key={id} x={x} y={y} size={isWide ? 34 : 22} hue="gray" />;
         })}
     </>
   );

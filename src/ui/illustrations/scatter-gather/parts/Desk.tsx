@@ -235,12 +235,7 @@ export function Screen({
             size={0.4 * height}
           />
         ) : (
-          <Timer
-            x={width / 2}
-            y={0.42 * height}
-            size={0.4 * height}
-            left={Math.min(1, wait / 2e6)}
-          />
+          <Timer x={width / 2} y={0.42 * height} size={0.4 * height} left={(wait / 2e6) % 1} />
         ))}
       {!hasResults && waited !== null && (
         <Mark kind="cross" x={width / 2} y={0.4 * height} size={0.4 * height} />
