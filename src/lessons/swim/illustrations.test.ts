@@ -36,3 +36,27 @@ test("the lab's picture shows news only while it spreads", () => {
   expect(hopsAt(6.1)).not.toEqual([]);
   expect(hopsAt(8.3)).toEqual([]);
 });
+
+const tableAt = (run: string, seconds: number, id: string) =>
+  (figureOf(play(scenario, `${run}.txt`, seconds), id) as Illustration<Table>).facts;
+
+test("Amy's previous probe is gone before she pings Bo", () => {
+  expect(tableAt("1-one-ping", 1.7, "amy-probes").hops).toEqual([]);
+});
+
+test("a period's pings add up, starting with Amy's", () => {
+  expect(tableAt("1-one-ping", 1.85, "pings").hops).toMatchObject([{ from: "n1", to: "n2" }]);
+  expect(tableAt("1-one-ping", 2.77, "pings").hops).toHaveLength(8);
+});
+
+test("without helpers, Amy misses the ack only after her ack timeout", () => {
+  expect(tableAt("2-no-helpers", 1.85, "rumor").players[0]!.awaits).toBeNull();
+  expect(tableAt("2-no-helpers", 2.5, "rumor").players[0]!.awaits).toBe("n2");
+});
+
+test("a suspicion is in flight before anyone hears it", () => {
+  expect(tableAt("3-crash", 4.8, "rumor")).toMatchObject({
+    hops: [],
+    carriers: [{ kind: "suspect" }],
+  });
+});

@@ -12,6 +12,7 @@ import {
 } from "#sdk";
 import { hostIn, MAX_PLAYERS } from "./close-ups.ts";
 import type { Status, SwimMessage } from "./messages.ts";
+import { overrides } from "./overrides.ts";
 import { suspicionTimeout } from "./parameters.ts";
 import { getContext } from "./selectors.ts";
 import type { logEvents } from "./text.ts";
@@ -35,7 +36,7 @@ export interface Player {
   readonly list: readonly Listing[];
   readonly incarnation: number;
   readonly rejoins: number;
-  /** The target of a probe that has needed helpers and still has no ack. */
+  /** The target of a probe that is past its ack timeout and still has no ack. */
   readonly awaits: NodeId | null;
 }
 
@@ -50,9 +51,16 @@ export interface Hop {
   readonly at?: Micros;
 }
 
+/** A message in flight that will become a hop when it arrives. */
+interface Carrier {
+  readonly id: number;
+  readonly kind: Hop["kind"];
+}
+
 export interface Table {
   readonly players: readonly Player[];
   readonly hops: readonly Hop[];
+  readonly carriers: readonly Carrier[];
   /** The members whose messages to each other are drawn while in flight, besides `hops`. */
   readonly watched: readonly NodeId[];
   readonly timeout: Micros;
@@ -81,7 +89,7 @@ function playersIn({ nodes, time }: World): Player[] {
       list: member ? nodes.map(({ spec }) => listingOf(spec.id)) : [],
       incarnation: member?.incarnation ?? 0,
       rejoins: Math.max(0, (member?.life ?? 1) - 1),
-      awaits: probe && !probe.answered && probe.asked.length > 0 ? probe.target : null,
+      awaits: probe && /requesting|unanswered/.test(node.stateName) ? probe.target : null,
     };
   });
 }
@@ -89,8 +97,11 @@ function playersIn({ nodes, time }: World): Player[] {
 function tableOf(
   world: World,
   hops: readonly Hop[],
-  watched: readonly NodeId[] = [],
-  isLab = false,
+  {
+    watched = [],
+    carriers = [],
+    isLab = false,
+  }: Partial<Pick<Table, "watched" | "carriers" | "isLab">> = {},
 ): Illustration<Table> | null {
   if (world.nodes.length > MAX_PLAYERS) return null;
   const timeout = suspicionTimeout(world.settings, world.nodes.length);
@@ -98,7 +109,7 @@ function tableOf(
     type: "illustration",
     name: "swim/table",
     title: `Who’s still in the game?${isLab ? " (each # is an incarnation number)" : ""}`,
-    facts: { players: playersIn(world), hops, watched, timeout, isLab },
+    facts: { players: playersIn(world), hops, carriers, watched, timeout, isLab },
   };
 }
 
@@ -108,6 +119,12 @@ const KINDS = { Ping: "ping", PingReq: "ping-req", Ack: "ack" } as const;
 function proberOf(message: SwimMessage, from: NodeId, to: NodeId): NodeId {
   if (message.type === "PingReq") return from;
   return message.for ?? (message.type === "Ping" ? from : to);
+}
+
+/** Returns whether a message is a ping that isn't sent on another member's behalf. */
+function isOwnPing(sent: unknown): boolean {
+  const message = sent as SwimMessage;
+  return message.type === "Ping" && message.for === null;
 }
 
 interface Probe {
@@ -135,7 +152,11 @@ function probeMetric(id: string, prober: NodeId, watched: readonly NodeId[] = []
       drop: (probe, { node, peer, data }) => record(probe, node, peer, data.message, "lost"),
     },
     read: () => [],
-    figure: ({ hops }, world) => tableOf(world, hops, watched),
+    figure({ hops }, world) {
+      // A direct probe that got its ack is over. Only the role-play, which watches everyone, still needs it.
+      const isOver = hops[1]?.kind === "ack" && hops[1].fate === "arrived" && watched.length === 0;
+      return tableOf(world, isOver ? [] : hops, { watched });
+    },
   });
 }
 
@@ -150,6 +171,48 @@ function tell(
   const hop: Hop = { from, to: node, kind, fate: "arrived", news, at: time };
   return [...hops.filter((one) => one.news === news), hop].slice(-MAX_PLAYERS);
 }
+
+/** Returns the messages whose news will change their receivers' minds. Until there's a rumor, pings to a frozen member count too. */
+function carriersIn({ nodes, packets }: World, hasRumor: boolean): Carrier[] {
+  return [...packets.values()].flatMap(({ id, to, message }): Carrier[] => {
+    const sent = message as SwimMessage;
+    const receiver = getContext(nodes[to]!);
+    if (!receiver) return [];
+    if (nodes[to]!.status === "paused")
+      return !hasRumor && isOwnPing(sent) ? [{ id, kind: "ping" }] : [];
+    const own = {
+      status: "alive",
+      life: receiver.life,
+      incarnation: receiver.incarnation,
+    } as const;
+    const news = sent.updates.find((one) => overrides(one, receiver.members[one.member] ?? own));
+    return news ? [{ id, kind: news.status }] : [];
+  });
+}
+
+/** Collects every member's own ping during one of Amy's protocol periods. */
+const pings = defineMetric<readonly Hop[]>({
+  id: "pings",
+  current: true,
+  start: () => [],
+  on: {
+    send: (hops, { node, data }) => (node === "n1" && isOwnPing(data.message) ? [] : hops),
+    deliver: (hops, { node, peer, data }) =>
+      isOwnPing(data.message)
+        ? [
+            ...hops.filter(({ from }) => from !== peer).slice(1 - MAX_PLAYERS),
+            { from: peer, to: node, kind: "ping", fate: "arrived" },
+          ]
+        : hops,
+  },
+  read: () => [],
+  figure(hops, world) {
+    const carriers = [...world.packets.values()]
+      .filter(({ message }) => isOwnPing(message))
+      .map(({ id }): Carrier => ({ id, kind: "ping" }));
+    return tableOf(world, hops, { carriers });
+  },
+});
 
 /** How long the lab keeps showing who told whom. */
 const NEWS_LINGERS = 2 * SECOND;
@@ -183,10 +246,14 @@ const rumorMetric = (id: string, isLab = false, listener?: NodeId) =>
     figure(hops, world) {
       if (listener) {
         const heard = hops.filter(({ to }) => to === listener);
-        return tableOf(world, heard, ["n2", "n5", listener]);
+        return tableOf(world, heard, { watched: ["n2", "n5", listener] });
       }
       const shown = isLab ? hops.filter(({ at = 0 }) => world.time - at < NEWS_LINGERS) : hops;
-      return tableOf(world, shown, [], isLab);
+      return tableOf(
+        world,
+        shown,
+        isLab ? { isLab } : { carriers: carriersIn(world, hops.length > 0) },
+      );
     },
   });
 
@@ -228,11 +295,7 @@ export const tables = [
     snapshot("links", () => []),
     "Bo’s links, in both directions",
   ),
-  snapshot("pings", (world) =>
-    membersIn(world).flatMap(({ id, probe }): Hop[] =>
-      probe ? [{ from: id, to: probe.target, kind: "ping", fate: "arrived" }] : [],
-    ),
-  ),
+  pings,
   snapshot("hosts", (world) =>
     membersIn(world).map((one) => ({
       from: one.id,

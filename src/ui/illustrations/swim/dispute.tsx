@@ -13,6 +13,7 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { Carrier } from "./parts/Carrier.tsx";
 import { HUES, STATUS_NAMES } from "./parts/hues.ts";
 import { Room } from "./parts/Room.tsx";
 
@@ -43,12 +44,17 @@ function Balance({ stories, winner }: Weighing) {
   );
 }
 
-function Picture({ facts, width, height }: PictureProps<Weighing>) {
+function Picture({ facts, width, height, messages }: PictureProps<Weighing>) {
   const [about, from, to] = facts.cast;
   const isWide = width > 500;
   const [size, edge, y] = isWide ? [96, 110, 140] : [54, 62, 100];
   const known = facts.stories[0]!;
   const news = `${STATUS_NAMES[known.status]}, #${known.incarnation}`;
+  const endOf = (id: string) =>
+    [id === to ? width / 2 + 0.52 * size : width - edge - 0.52 * size, y] as const;
+  const letter = messages.find(
+    (one) => one.fate === "flying" && [from, to].includes(one.from) && [from, to].includes(one.to),
+  );
   const people = [
     { id: about, x: edge, says: known.status === "alive" ? `I’m ${news}` : null },
     { id: to, x: width / 2, says: null },
@@ -77,6 +83,14 @@ function Picture({ facts, width, height }: PictureProps<Weighing>) {
         hue={HUES[known.status]}
         width={4}
       />
+      {letter && (
+        <Carrier
+          key={letter.id}
+          path={{ from: endOf(letter.from), to: endOf(letter.to), bend: 0 }}
+          progress={letter.progress}
+          hue={HUES[facts.stories[Number(letter.from === from)]!.status]}
+        />
+      )}
       {facts.isCorrected && (
         <Arrow
           from={[width / 2, y]}

@@ -89,7 +89,7 @@ function Road({ a, b, from, to, facts, messages, width }: RoadProps) {
 
 function Detours(props: Props) {
   const { facts, width, height } = props;
-  const { isForChild } = useEnvironment();
+  const { isForChild, isCut } = useEnvironment();
   const [size, edge] = width > 500 ? [80, 70] : [46, 38];
   const placeOf = (id: string): Point =>
     id === AMY || id === BO
@@ -122,7 +122,10 @@ function Detours(props: Props) {
       ))}
       {STEPS.map(([from, to], i) => {
         const hop = facts.hops.find(
-          (one) => one.from === from && one.to === to && one.fate === "arrived",
+          (one) =>
+            one.from === from &&
+            one.to === to &&
+            (one.fate === "arrived" || (one.fate === "flying" && !isCut(from, to))),
         );
         const [x, y] = along(endOf(from, to), endOf(to, from), 0.5);
         return (
@@ -140,7 +143,11 @@ function Detours(props: Props) {
       })}
       {[AMY, BO, ...HELPERS].map((id) => (
         <At key={id} x={placeOf(id)[0]} y={placeOf(id)[1]}>
-          <Person id={id} size={size} mood={HELPERS.includes(id) ? "neutral" : mood} />
+          <Person
+            id={id}
+            size={size}
+            mood={HELPERS.includes(id) || (id === BO && mood === "worried") ? "neutral" : mood}
+          />
           <Chip y={size / 2 + 4} text={id} size={13} />
           {id === AMY && hasAck && (
             <Bubble

@@ -2,6 +2,7 @@
 import type { Table } from "../../../protocols/swim/table.ts";
 import {
   along,
+  Arrow,
   At,
   Bubble,
   Chip,
@@ -16,6 +17,7 @@ import {
   type PictureProps,
   type Point,
 } from "../kit/index.ts";
+import { Carrier } from "./parts/Carrier.tsx";
 import { Campfire } from "./parts/Centerpiece.tsx";
 import { Conversation } from "./parts/Conversation.tsx";
 import { OneWayCut } from "./parts/Cuts.tsx";
@@ -166,7 +168,7 @@ function Announcements({ isSplit, ...props }: PictureProps<Table> & { readonly i
 }
 
 function Picture(props: PictureProps<Table>) {
-  const { facts, width, height, time } = props;
+  const { facts, width, height, time, messages } = props;
   const { isCut, isForChild } = useEnvironment();
   const { isNarrow, seats, depth, isFar, xOf, pathOf } = placesOf(props);
   const pairs = seats.flatMap((a, i) => seats.slice(i + 1).map((b) => [a, b] as const));
@@ -183,19 +185,28 @@ function Picture(props: PictureProps<Table>) {
     !facts.isLab &&
     cuts.length > 0 &&
     pairs.every(([a, b]) => isCut(a, b) === (isFar(a) !== isFar(b)));
+  const carriers = facts.carriers.flatMap(({ id, kind }) =>
+    messages.filter((one) => one.id === id).map((one) => ({ ...one, kind })),
+  );
   // The players who have no part in a probe or a conversation fade, so that the others stand out.
-  const cast = [...facts.watched, ...facts.hops.flatMap(({ from, to }) => [from, to])];
+  const cast = [
+    ...facts.watched,
+    ...[...facts.hops, ...carriers].flatMap(({ from, to }) => [from, to]),
+  ];
   const isFocused =
     !facts.isLab &&
-    (facts.watched.length > 0 || (cast.length > 0 && facts.hops.every(({ news }) => !news)));
+    (facts.watched.length > 0 || (facts.hops.length > 0 && facts.hops.every(({ news }) => !news)));
   const isStory = !facts.isLab;
   const isIdle = isStory && cast.length === 0 && cuts.length === 0;
   const isFullPeriod =
     isStory &&
     facts.hops.length === seats.length &&
     facts.hops.every(({ kind }) => kind === "ping");
-  const unanswered =
-    facts.hops.length === 1 ? facts.hops.find(({ fate }) => fate === "lost") : undefined;
+  // Pings end at a partition's wall until the first verdict, whose speech bubble needs the room.
+  const hasLostPings =
+    isSplit &&
+    facts.hops.length === 0 &&
+    facts.players.every(({ list }) => list.every(({ status }) => status !== "confirm"));
   return (
     <g>
       <rect
@@ -259,12 +270,30 @@ function Picture(props: PictureProps<Table>) {
         </g>
       )}
       {!facts.isLab && <Walls {...props} sides={sides} />}
+      {hasLostPings &&
+        facts.players.map(
+          ({ id, awaits }) =>
+            awaits !== null &&
+            isCut(id, awaits) && (
+              <Arrow
+                key={id}
+                {...pathOf(id, awaits)}
+                hue={HUES.ping}
+                width={3}
+                progress={0.38}
+                isLost
+              />
+            ),
+        )}
       {isSplit && <Chip x={width - 56} y={height / 2} text="partition" hue="bad" look="solid" />}
       {!isSplit &&
         links.map(([a, b]) => (
           <Link key={`${a} ${b}`} a={a} b={b} {...pathOf(a, b, isFar(a) === isFar(b) ? 0 : 1)} />
         ))}
       <g pointerEvents="none">
+        {carriers.map(({ id, from, to, kind, progress }) => (
+          <Carrier key={id} path={pathOf(from, to)} progress={progress} hue={HUES[kind]} />
+        ))}
         <Messages {...props} pathOf={pathOf} />
         {isStory && (
           <At x={width / 2} y={height - depth - (isNarrow ? 28 : 46)}>
@@ -285,9 +314,12 @@ function Picture(props: PictureProps<Table>) {
       </g>
       {facts.players.map((player) => {
         const { id } = player;
-        const isAccused = facts.players.some(({ list }) =>
-          list.some(({ member, status }) => member === id && status !== "alive"),
-        );
+        // A player knows about an accusation only after refuting one.
+        const isAccused =
+          player.incarnation > 0 &&
+          facts.players.some(({ list }) =>
+            list.some(({ member, status }) => member === id && status !== "alive"),
+          );
         return (
           <At
             key={id}
@@ -307,7 +339,7 @@ function Picture(props: PictureProps<Table>) {
               />
             )}
             <Seat
-              player={unanswered?.from === id ? { ...player, awaits: unanswered.to } : player}
+              player={player}
               isNarrow={isNarrow}
               hasNumbers={hasNumbersIn(facts, null)}
               host={facts.hops.find(({ kind, from }) => kind === "host" && from === id)?.to}

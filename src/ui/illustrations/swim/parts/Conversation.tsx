@@ -24,16 +24,19 @@ export function Conversation({ facts: { hops, players }, messages, width }: Pict
       </At>
     );
   if (ping?.kind !== "ping" || hops.length > 2 || (ack && ack.kind !== "ack")) return null;
+  // A crashed player can't chat, and a ping that arrived without a reply belongs to a whole period's pings.
+  const isDown = players.some(({ id, status }) => id === ping.to && status === "crashed");
+  if (isDown || (ping.fate === "arrived" && !ack)) return null;
   const news = messages
     .find(({ from, to, fate }) => from === ping.from && to === ping.to && fate === "flying")
     ?.label.split(" + ")[1];
   // On a phone, the message's own label takes this place.
   if (news && !isWide) return null;
   const question = `Are you ${isForChild ? "awake" : "there"}?`;
-  const isLost = ping.fate === "lost";
+  const isOverdue = players.some(({ id, awaits }) => id === ping.from && awaits !== null);
   return (
     <At x={news ? 50 : 0} y={news ? -56 : 0}>
-      <Person id={ping.from} x={-reach} size={person} mood={isLost ? "worried" : "neutral"} />
+      <Person id={ping.from} x={-reach} size={person} mood={isOverdue ? "worried" : "neutral"} />
       <Bubble
         x={0.55 * person - reach}
         side="right"
@@ -56,7 +59,7 @@ export function Conversation({ facts: { hops, players }, messages, width }: Pict
           size={size}
         />
       )}
-      {isLost && (
+      {isOverdue && (
         <Chip x={reach - 0.5 * person} anchor="end" text="silence" look="open" size={size} />
       )}
     </At>

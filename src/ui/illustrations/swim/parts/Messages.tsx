@@ -33,6 +33,8 @@ export const hasNumbersIn = ({ isLab, players }: Table, you: string | null): boo
 
 /** An indirect probe takes a ping-req, a ping, and two acks. */
 const DETOUR_LENGTH = 4;
+/** A message on a cut link gets this fraction of the way. */
+const CUT_AT = 0.4;
 
 /** Keeps a label inside the picture. */
 const inside = (x: number, width: number): number => Math.max(74, Math.min(width - 74, x));
@@ -44,15 +46,24 @@ interface FlightProps {
 }
 
 /** Draws a message in flight. The news that it carries rides on its back. */
-function Flight({ label, progress, path, isNamed, width }: Traveler & FlightProps) {
+function Flight({ from, to, label, progress, path, isNamed, width }: Traveler & FlightProps) {
   const [message = "", news] = label.split(" + ");
   const hue = hueOfMessage(message);
-  const { isForChild } = useEnvironment();
+  const { isForChild, isCut, you } = useEnvironment();
   const size = width > 500 && !isForChild ? 15 : 13;
-  const [x, y] = along(path.from, path.to, isNamed ? 0.3 + 0.4 * progress : progress, path.bend);
+  const span = Math.abs(path.to[0] - path.from[0]);
+  // A label keeps clear of the players, and a short one on a long path needs less of a margin.
+  const margin = !isNamed ? 0 : news || you !== null ? 0.3 : Math.min(0.3, 50 / span);
+  const reach = you === null && isCut(from, to) ? CUT_AT : 1;
+  const [x, y] = along(
+    path.from,
+    path.to,
+    Math.min(reach, margin + (1 - 2 * margin) * progress),
+    path.bend,
+  );
   return (
     <g>
-      <Arrow {...path} hue={hue} width={2} isDashed />
+      <Arrow {...path} hue={hue} width={2} progress={reach} isDashed />
       <At x={isNamed ? inside(x, width) : x} y={y}>
         {!isNamed && <Envelope hue={hue} />}
         {isNamed && (
@@ -158,7 +169,7 @@ export function Messages({ facts, messages, deciding, width, pathOf }: MessagesP
                 width={3}
                 isDashed={deciding !== null ? hop.kind !== "ack" : hop.fate === "flying"}
                 isLost={isLost}
-                progress={!isLost ? 1 : isCut(hop.from, hop.to) ? 0.4 : 0.85}
+                progress={!isLost ? 1 : isCut(hop.from, hop.to) ? CUT_AT : 0.85}
               />
             );
           })}
@@ -215,16 +226,18 @@ export function Messages({ facts, messages, deciding, width, pathOf }: MessagesP
             width={width}
           />
         )}
-      {flying.map((message) => (
-        <Flight
-          key={message.id}
-          {...message}
-          label={worded(message.label)}
-          path={pathOf(message.from, message.to)}
-          isNamed={message === named}
-          width={width}
-        />
-      ))}
+      {flying
+        .toSorted((a, b) => Number(a === named) - Number(b === named))
+        .map((message) => (
+          <Flight
+            key={message.id}
+            {...message}
+            label={worded(message.label)}
+            path={pathOf(message.from, message.to)}
+            isNamed={message === named}
+            width={width}
+          />
+        ))}
     </g>
   );
 }

@@ -92,8 +92,9 @@ function moodOf({
   if (status === "crashed") return "asleep";
   if (isUpset) return "sad";
   if (host) return host === id ? "happy" : "neutral";
-  if (status === "paused" || isAccused) return "worried";
-  if (list.some((one) => one.status !== "alive")) return "neutral";
+  const missing = list.filter((one) => one.status !== "alive").length;
+  if (status === "paused" || isAccused || missing > 1) return "worried";
+  if (missing > 0) return "neutral";
   return awaits === null ? "happy" : "worried";
 }
 
