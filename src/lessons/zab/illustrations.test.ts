@@ -35,6 +35,10 @@ test("a takeover goes through three phases, unless one is turned off", () => {
   ]);
 });
 
+test("discovery starts when the candidate asks around", () => {
+  expect(factsOf<BoxOffice>("takeover", "4-discovery", 2.9).phases?.[0]).toBe("now");
+});
+
 test("only C both stores Alice’s sale and has joined epoch 2", () => {
   expect(factsOf<BoxOffice>("majorities", "4-discovery", 3.2).booths).toMatchObject([
     { last: 1, promised: 1 },

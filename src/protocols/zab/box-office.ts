@@ -241,7 +241,8 @@ export const takeover: typeof boxOffice = {
   figure(records, world): Illustration<BoxOffice> {
     const picture = boxOfficeOf(records, world, 1, "A new leader’s three phases");
     const leader = newestIn(picture.facts.booths, ["election", ...PHASES]);
-    const at = PHASES.indexOf(leader?.state ?? "");
+    // Asking for the epochs is part of discovery.
+    const at = leader?.state === "election" ? 0 : PHASES.indexOf(leader?.state ?? "");
     const phases = RULES.map((rule, i): Phase => {
       if (rule !== null && !ruleOn(world.settings, rule)) return "skipped";
       return i < at ? "done" : i === at ? "now" : "next";

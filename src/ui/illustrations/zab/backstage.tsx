@@ -8,6 +8,7 @@ import {
   color,
   EDGE,
   Emblem,
+  Envelope,
   Explained,
   Person,
   SCENERY,
@@ -19,7 +20,7 @@ import {
 
 const FANS = ["c1", "c2"];
 
-function Picture({ facts, width, height }: PictureProps<readonly Ticket[]>) {
+function Picture({ facts, width, height, messages }: PictureProps<readonly Ticket[]>) {
   const { isForChild } = useEnvironment();
   const [floor, size] = [0.7 * height, 0.27 * height];
   /** Where the holder of each number stands. Fans without a ticket wait at the far end. */
@@ -63,8 +64,19 @@ function Picture({ facts, width, height }: PictureProps<readonly Ticket[]>) {
           <Emblem name={name} y={0.3 * size} size={0.45 * size} />
         </At>
       ))}
+      <Chip
+        x={0.795 * width}
+        y={24}
+        width={0.37 * width}
+        text={isForChild ? "Tickets" : "ZooKeeper"}
+        hue="blue"
+        size={18}
+      />
       {FANS.map((id, i) => {
         const number = facts.find(({ holder }) => holder === id)?.seat;
+        const note = messages.find(
+          ({ from, to, fate }) => fate === "flying" && (from === id || to === id),
+        );
         return (
           <At key={id} x={number ? places[number - 1]! : (0.7 + 0.19 * i) * width} y={floor}>
             <Person
@@ -73,6 +85,26 @@ function Picture({ facts, width, height }: PictureProps<readonly Ticket[]>) {
               size={size}
               mood={number === 1 ? "happy" : number === 2 ? "asleep" : "neutral"}
             />
+            {note && !number && (
+              <At
+                key={note.id}
+                y={
+                  -size -
+                  6 -
+                  (floor - size - 60) * (note.from === id ? note.progress : 1 - note.progress)
+                }
+              >
+                {note.from === id ? (
+                  <Envelope size={30} />
+                ) : (
+                  <Chip
+                    text={`lock-${Number.parseInt(note.label, 10) || "?"}`}
+                    look="solid"
+                    size={width > 500 ? 20 : 14}
+                  />
+                )}
+              </At>
+            )}
             {number === 2 && (
               <Bubble
                 y={-size}

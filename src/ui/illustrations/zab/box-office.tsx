@@ -10,6 +10,7 @@ import {
   hueOf,
   LabNode,
   Link,
+  Mark,
   SCENERY,
   useEnvironment,
   type Drawing,
@@ -23,6 +24,8 @@ import { Customer } from "./parts/Customer.tsx";
 import { FrontRow } from "./parts/FrontRow.tsx";
 import { Handovers } from "./parts/Handovers.tsx";
 import { Losses } from "./parts/Losses.tsx";
+import { isHiddenFrom, isUninformed } from "./parts/secrets.ts";
+import { Silence } from "./parts/Silence.tsx";
 import { Majorities, Phases } from "./parts/Takeover.tsx";
 import { Tube } from "./parts/Tube.tsx";
 
@@ -79,13 +82,18 @@ function Capsule({
   readonly wire: WireProps;
   readonly isBrief: boolean;
 }) {
-  const { measure, isForChild } = useEnvironment();
-  const t = isBrief ? 0.02 + 0.96 * message.progress : 0.08 + 0.72 * message.progress;
-  const [x, y] = along(wire.from, wire.to, message.from === wire.a ? t : 1 - t);
+  const { measure, isForChild, isCut } = useEnvironment();
   const sale = sales.find(({ seat, buyer }) => message.label === `seat ${seat} for ${buyer}`);
   const name = message.label.split(" ").at(-1)!;
   const text = isBrief || isForChild ? name : sale ? `${sale.zxid} ${name}` : message.label;
   const width = measure(text, 13) + 18;
+  const length = wire.to[0] - wire.from[0];
+  const margin = (isBrief ? 2 : 22) / length;
+  // A capsule that is headed for a cut slows down, so that it ends in front of the scissors.
+  const isBlocked = isCut(message.from, message.to) && message.progress <= 0.5;
+  const t = margin + (1 - 2 * margin - (isBlocked ? (width + 18) / length : 0)) * message.progress;
+  const [x, y] = along(wire.from, wire.to, message.from === wire.a ? t : 1 - t);
+  if (message.fate === "lost") return <Mark kind="cross" x={x} y={y} />;
   return (
     <At x={x} y={y}>
       <Clickable
@@ -106,7 +114,7 @@ function Capsule({
   );
 }
 
-function Picture({ facts, width, height, messages, deciding }: PictureProps<BoxOffice>) {
+function Picture({ facts, width, height, time, messages, deciding }: PictureProps<BoxOffice>) {
   const { actionOn, isForChild, isCut, isCutEitherWay, dialFor } = useEnvironment();
   const { booths, first, phases, hasMajorities } = facts;
   const { isLab, you, nodeOf } = useEnvironment();
@@ -141,24 +149,39 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<BoxO
     one.fate === "arrived"
       ? !/^(commit|seat)/.test(one.label)
       : isSettled(one) || (isInCharge(one.from) && !isUp(one.to));
-  // Until the learner's server has adopted a history, it can't know who sits where.
-  const isSecret = booths.some(
-    ({ id, state }) => id === you && !["synchronisation", "broadcast"].includes(state),
-  );
+  const isSecret = isUninformed(you, facts);
   /** Returns the answers to a client's reads, which stay in a wide picture to show who gave them. */
   const answersTo = (client: string) =>
     !isLab && isWide && messages.findLast(({ from }) => from === client)?.label.includes("?")
       ? messages.filter(({ to, fate }) => to === client && fate === "arrived")
       : [];
+  /** Names a message by what it means here, if its usual label would be misleading. */
+  const labelOf = ({ label, to }: Traveler) => {
+    if (nodeOf(to)?.view.caption === "One seat, please")
+      return label.replace(/^(\d+) seats? sold/, "ticket $1");
+    return phases?.[1] === "skipped"
+      ? label.replace("copy my history", "I’m the leader").replace("copied", "okay")
+      : label;
+  };
   // A lost proposal leaves its trace in the booth that it was meant for.
   const shown = messages
     .filter((one) => isLab || !isRoutine(one))
+    .map((one) => ({ ...one, label: labelOf(one) }))
     .filter(
       ({ label, fate, from, to }) =>
         label !== "ping" &&
         (fate === "flying" ||
           (fate === "arrived" && isUp(from) && isUp(to) && booths.some(({ id }) => id === to))),
     );
+  // A customer doesn't sit down until the ticket arrives.
+  const taken = facts.seats.map((seat, i) => ({
+    ...seat,
+    owners: seat.owners.filter(
+      (id) =>
+        you !== null ||
+        !shown.some(({ to, label }) => to === id && label === `ticket ${first + i}`),
+    ),
+  }));
   const isCompared =
     booths.some(({ state }) => state === "discovery") &&
     (deciding !== null || shown.some(({ label }) => label.startsWith("my history")));
@@ -170,11 +193,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<BoxO
       ({ from, to, fate, value }) =>
         to === id && fate === "arrived" && value !== undefined && epochOf(from) < epochOf(id),
     );
-  const isShuttered = (id: string) =>
-    id !== you &&
-    (isSecret
-      ? !shown.some(({ from, label }) => from === id && label.startsWith("my history"))
-      : deciding !== null && !isUp(id));
+  const isShuttered = (id: string) => isHiddenFrom(isSecret ? you : deciding, id, facts, shown);
   const wires = (hasHall && !hasMajorities ? WIRES : []).map(([i, j]) => {
     const isOuter = j - i > 1;
     const inset = isOuter ? -booth[0] / 3 : 10;
@@ -202,7 +221,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<BoxO
           />
           <At x={width / 2}>
             <FrontRow
-              seats={facts.seats.slice(0, seats)}
+              seats={taken.slice(0, seats)}
               first={first}
               width={row[0]}
               height={row[1]}
@@ -215,7 +234,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<BoxO
               <Customer
                 id={id}
                 size={person}
-                seats={facts.seats}
+                seats={taken}
                 isSecret={isSecret}
                 forgottenBy={
                   booths.find(({ gaps }) =>
@@ -247,6 +266,9 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<BoxO
               isCompared={isCompared && !hasMajorities && !isShuttered(one.id)}
             />
           </LabNode>
+          {hasHall && !isLab && you === null && !booths.some(({ id }) => isInCharge(id)) && (
+            <Silence id={one.id} time={time} width={booth[0]} />
+          )}
           {isIgnoring(one.id) && (
             <Bubble
               x={isWide ? 22 : 7}
@@ -279,19 +301,29 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<BoxO
         const labelsAcks = isWide && !isLab && !isForChild && acks.length > 1;
         const capsules = proposals.length === 0 && labelsAcks ? acks : proposals;
         const isBusy = capsules.length > 0;
-        const hasLabel = hasRoom && !isBusy && !isForChild && !isTarget;
+        const hasLabel = hasRoom && !isBusy && !isForChild && !isTarget && !isCutEitherWay(a, b);
         // A capsule would cover any message that's going its way, and a delivered one means nothing without its label.
         const rest = own.filter((one) =>
           one.fate === "flying" ? one.from !== capsules[0]?.from : hasLabel || isLab,
         );
         const heading = capsules[0] ?? own.findLast(({ fate }) => fate === "flying");
+        // A lost proposal leaves a cross in its tube while a later one is on the way.
+        const losses = messages.filter(
+          (one) =>
+            proposals.length > 0 &&
+            isBetween(one, a, b) &&
+            one.fate === "lost" &&
+            one.value !== undefined &&
+            isUp(one.from) &&
+            !isCutEitherWay(a, b),
+        );
         return (
           <g key={a + b}>
             {heading && !isLab && !isCutEitherWay(a, b) && (
               <Arrow {...(heading.from === a ? wire : { from: wire.to, to: wire.from })} />
             )}
             <Link {...wire} messages={rest} isBare hasLabel={hasLabel} />
-            {capsules.map((one) => (
+            {[...losses, ...capsules].map((one) => (
               <Capsule
                 key={one.id}
                 sales={booths.find(({ id }) => id === one.from)!.sales}
@@ -315,9 +347,9 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<BoxO
             if (own.length === 0 && !showsCut) return null;
             const key = client + id;
             const from: Point =
-              isWide && j !== 2 * i
+              isWide && !phases && j !== 2 * i
                 ? [clientX(i) + (i === 0 ? 36 : -36), top - 42]
-                : [clientX(i), top - (isWide ? 31 : 10)];
+                : [clientX(i), top - (isWide ? (phases ? 22 : 31) : 6)];
             const to: Point = [xOf(j), top - 6];
             if (!isLab)
               return (
@@ -360,8 +392,9 @@ export default {
     [720, 190],
     [360, 170],
   ],
-  describe: ({ facts }) =>
+  describe: ({ facts, messages, deciding }) =>
     facts.booths
+      .filter(({ id }) => !isHiddenFrom(deciding, id, facts, messages))
       .map(({ id, sales, gaps }) => {
         const held = sales.filter(({ state }) => state === "stored" || state === "applied");
         const list = held

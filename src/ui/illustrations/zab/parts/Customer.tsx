@@ -23,6 +23,9 @@ function useRemark({ id, seats, forgottenBy }: CustomerProps) {
     return { text: `${forgottenBy} lost my seat!`, hue: "bad", mood: "sad" } as const;
   if (nodeOf(id)?.view.caption === "One seat, please")
     return { text: "One more, please", hue: undefined, mood: "neutral" } as const;
+  // A customer can't know that a sale was erased until someone else claims the seat.
+  const latest = nodeOf(id)?.outcomes?.latest;
+  if (latest?.note === "lost") return { text: latest.text, hue: undefined, mood: "happy" } as const;
   return seats.some(({ owners, isSkipped }) => isSkipped && owners.length === 0)
     ? ({ text: "Is that a ghost?", hue: "warning", mood: "worried" } as const)
     : null;
