@@ -8,6 +8,7 @@ import type { Exercise, SceneLesson } from "../src/sdk/teaching/scenes.ts";
 import { sweep } from "../tools/vite/test-tiers.ts";
 import { checkFinalChallenge } from "./lesson-steps/final-challenge.ts";
 import { checkLabPicture } from "./lesson-steps/lab-picture.ts";
+import { checkMotion } from "./lesson-steps/motion.ts";
 import { checkToys } from "./lesson-steps/toys.ts";
 import { challengeFileOf } from "./pages/final-challenge.ts";
 import { findUnreachableMoves } from "./pages/illustrations.ts";
@@ -266,3 +267,21 @@ for (const lesson of LESSONS) {
     expect(lab.consoleErrors).toEqual([]);
   });
 }
+
+for (const lesson of SAMPLE.filter((id) => existsSync(`src/ui/illustrations/${id}`)))
+  test(`${lesson} in motion`, async ({ page }) => {
+    const lab = new Lab(page);
+    const reader = new Reader(page);
+    const scenes = scenesOf(lesson);
+    await page.emulateMedia({ reducedMotion: "reduce" });
+    await page.goto(`./#/${lesson}`);
+    await reader.waitForBeat(scenes.opening.caption);
+    await checkMotion(reader, lesson, scenes, "on a laptop");
+    await page.setViewportSize(SCREENS.phone);
+    await checkMotion(reader, lesson, scenes, "on a phone");
+    await page.setViewportSize(SCREENS.laptop);
+    await reader.setLevel("Like I’m five");
+    await page.setViewportSize(SCREENS.phone);
+    await checkMotion(reader, lesson, scenes.child!, "for a child on a phone");
+    expect(lab.consoleErrors).toEqual([]);
+  });

@@ -296,10 +296,10 @@ export const LAYERS = [
     packages: "any",
     except: [...REACT, "zustand", "xstate"],
   },
-  // This test draws every illustration from real runs.
+  // These tests draw every illustration from real runs.
   {
     name: "illustration test",
-    files: /^ui\/illustrations\/[^/]+\.test\.tsx$/,
+    files: /^ui\/illustrations\/([^/]+\.test\.tsx|test-environment\.ts)$/,
     imports: [
       ...FRAMEWORK,
       "catalog",

@@ -42,7 +42,8 @@ export function lessonOf(id: string): SceneLesson {
   return readLessonFile(fileURLToPath(file));
 }
 
-function eventsOf(run: Run<LessonScenario>): readonly StopEvent[] {
+/** Returns the events that a run has had so far, in the form that `findStopTimes` searches. */
+export function eventsOf(run: Run<LessonScenario>): readonly StopEvent[] {
   const { renderers, nodes } = run.scenario;
   return run.events(1, run.world.lastEvent).map((event) => {
     const { time, type, node, peer, message } = event;

@@ -13,6 +13,7 @@ import { Frames } from "../../worker/frames.ts";
 import { travelersOf } from "../features/scenes/figures/travelers.ts";
 import { applyFrame, emptyRun, type Run as ShownRun } from "../store/run.ts";
 import { EnvironmentContext, type Drawing, type Environment } from "./kit/drawing.ts";
+import { testEnvironment } from "./test-environment.ts";
 
 const scenarios = import.meta.glob<LessonScenario>("/src/lessons/*/scenario.ts", {
   import: "scenario",
@@ -30,17 +31,11 @@ const MOMENTS = [0, 0.2, 0.35, 0.5, 0.65, 0.8, 0.9, 1];
 const LONGEST = 12_000_000;
 
 const environmentFor = (isForChild: boolean, shown: ShownRun): Environment => ({
-  measure: (text, size) => 0.55 * size * text.length,
-  measureAsWritten: (text, size) => 0.55 * size * text.length,
-  nameOf: (id) => id,
+  ...testEnvironment(shown),
   faceOf: () => (isForChild ? "owl" : undefined),
-  nodeOf: (id) => shown.nodes.get(id),
   isCut: () => isForChild,
   isCutEitherWay: () => isForChild,
   isIntroduced: () => isForChild,
-  actionOn: () => null,
-  isOffered: () => false,
-  dialFor: () => null,
   emblemUrl(name) {
     expect(existsSync(`public/emblems/${name}.svg`), `the emblem “${name}”`).toBe(true);
     return name;
@@ -48,7 +43,6 @@ const environmentFor = (isForChild: boolean, shown: ShownRun): Environment => ({
   isForChild,
   // Only the lab's runs are drawn with their nodes.
   isLab: shown.nodes.size > 0,
-  you: null,
 });
 
 /** How many times each illustration has been drawn. */
