@@ -5,7 +5,7 @@
 import { openBuilt } from "./browser.ts";
 import { report } from "./report.ts";
 
-/** Beats in which something is always moving. The last one has two runs with heavy traffic. */
+/** The last beat is a toy, which has two runs with heavy traffic and plays by itself. A still moment lowers the rate. */
 const BEATS = [
   "two-generals?scene=1.1",
   "quorum?scene=3.2",
@@ -23,7 +23,7 @@ for (const rate of [1, 4])
     await page.goto(`${address}#/${beat}`);
     await page.locator("#stage [data-illustration]").first().waitFor();
     await session.send("Emulation.setCPUThrottlingRate", { rate });
-    await page.getByRole("button", { name: /^Replay/ }).click();
+    if (beat !== BEATS.at(-1)) await page.getByRole("button", { name: /^Replay/ }).click();
     await page.waitForFunction(() => window.netsplit.state().playing);
     const { redraws, frames } = await page.evaluate(countRedraws, DURATION);
     report(`${beat}, CPU ${rate}× slower: picture`, redraws, "redraws/s");

@@ -16,7 +16,6 @@ import type { NavigationSlice } from "./slices/navigation.ts";
 import type { NotificationsSlice } from "./slices/notifications.ts";
 import type { PanelsSlice } from "./slices/panels.ts";
 import type { PresenterSlice } from "./slices/presenter.ts";
-import type { SceneSlice } from "./slices/scene.ts";
 import type { SelectionSlice } from "./slices/selection.ts";
 import type { SessionSlice } from "./slices/session.ts";
 import type { ToolsSlice } from "./slices/tools.ts";
@@ -32,7 +31,6 @@ type State = ChallengeSlice &
   NotificationsSlice &
   PanelsSlice &
   PresenterSlice &
-  SceneSlice &
   SelectionSlice &
   SessionSlice &
   ToolsSlice &
@@ -185,9 +183,7 @@ export class Simulation {
       }
       if (reply.frame.followed)
         for (const follower of this.followers) follower(reply.frame.followed);
-      // A figure that replaces the canvas is one of the panels, and so are its flags.
-      const favorsCanvas = this.frameRate.low && !this.page.getState().staged?.shows;
-      const interval = favorsCanvas ? SLOW_PANEL_INTERVAL : PANEL_INTERVAL;
+      const interval = this.frameRate.low ? SLOW_PANEL_INTERVAL : PANEL_INTERVAL;
       if (!this.playing || this.now() - this.#shownAt >= interval)
         this.taps.after(this.#updatePanels);
     } else if (reply.type === "tick")

@@ -8,8 +8,8 @@ import { WhichRun } from "./which-run.ts";
 
 /** A picture rests for this many times as long as it took to render, which leaves time for painting and input. */
 const REST_FACTOR = 3;
-/** The longest rest, in wall ms. */
-const MAX_REST = 200;
+/** The same factor on a device that can't keep up. */
+const SLOW_REST_FACTOR = 6;
 
 /**
  * Returns the state of a run that a picture should draw. The page takes a `snapshot` only a few times per second, so
@@ -35,7 +35,8 @@ export function useAnimatedRun(snapshot: Run): Run {
         return;
       flushSync(() => setLatest({ after: snapshot, run }));
       const end = performance.now();
-      restsUntil.current = end + Math.min(MAX_REST, REST_FACTOR * (end - start));
+      const factor = lab.playbackControls.lagging ? SLOW_REST_FACTOR : REST_FACTOR;
+      restsUntil.current = end + factor * (end - start);
     });
   }, [lab, live, snapshot]);
   return latest?.after === snapshot ? latest.run : snapshot;
