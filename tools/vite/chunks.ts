@@ -68,8 +68,8 @@ function groups(): Rolldown.CodeSplittingGroup[] {
     { name: "canvas", test: (id) => id === CANVAS },
     {
       name: "illustration-kit",
-      // Only the lab and a few exercises draw lines.
-      test: /\/src\/ui\/illustrations\/kit\/(?!strokes)|\/Illustrated\.(tsx|module\.css)/,
+      // Only the lab and a few exercises draw lines, and only toys and exercises have handles.
+      test: /\/src\/ui\/illustrations\/kit\/(?!strokes|Thumb)|\/Illustrated\.(tsx|module\.css)/,
     },
     // The Raft lessons share these small modules, and Raft replication has the largest first visit.
     {

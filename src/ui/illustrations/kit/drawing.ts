@@ -76,6 +76,20 @@ export interface Dial {
   set(value: number): Promise<unknown>;
 }
 
+export interface ThumbProps {
+  readonly dial: Dial;
+  readonly setting?: string;
+  /** Returns the place for a value. */
+  readonly at: (value: number) => readonly [x: number, y: number];
+  /** Leaves out the dotted track. */
+  readonly isBare?: boolean;
+}
+
+/** A toy's or an exercise's dial, with the component that draws it, which loads only when one of those opens. */
+interface SettingDial extends Dial {
+  Thumb(this: void, props: ThumbProps): ReactNode;
+}
+
 /** What the kit's parts need to know about the page. */
 export interface Environment {
   /** Returns the width of text as it will be shown, with display names, in the drawing's units. */
@@ -105,7 +119,7 @@ export interface Environment {
   /** Returns whether a role-play is waiting for a decision that has this choice, even if the learner has tried it. */
   isOffered(this: void, label: string): boolean;
   /** Returns the dial for a setting such as `set ttl`, if the learner can change it right now. */
-  dialFor(this: void, setting: string, stops?: readonly number[]): Dial | null;
+  dialFor(this: void, setting: string, stops?: readonly number[]): SettingDial | null;
 }
 
 export const EnvironmentContext = createContext<Environment | null>(null);

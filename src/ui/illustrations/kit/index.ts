@@ -1,4 +1,4 @@
-/** Everything that a drawing may use. docs/illustrations.md explains how. */
+/** Everything that a drawing may use, besides `Thumb`. docs/illustrations.md explains how. */
 export { along, Arrow, type Point } from "./Arrow.tsx";
 export { At } from "./At.tsx";
 export { Head, Machine, Person, Speech, type Mood } from "./Characters.tsx";
@@ -18,7 +18,7 @@ export {
 export { useEnvironment, type Drawing, type PictureProps, type Traveler } from "./drawing.ts";
 export { ExampleTag } from "./ExampleTag.tsx";
 export { Explained } from "./Explained.tsx";
-export { Handle, Thumb } from "./Handle.tsx";
+export { Handle } from "./Handle.tsx";
 export { Link } from "./Link.tsx";
 export { Crown, Emblem, Envelope, Mark, Panel, Timer } from "./Props.tsx";
 export { shareLeft } from "./share-left.ts";

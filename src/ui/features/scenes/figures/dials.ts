@@ -11,6 +11,8 @@ import type { Playing } from "../../../store/exercise-player.ts";
 import type { Run } from "../../../store/run.ts";
 import { clockOffset } from "../../../store/scripts.ts";
 
+export { Thumb } from "../../../illustrations/kit/Thumb.tsx";
+
 type Parameter = Manifest["parameters"][number];
 
 /** A dial without its effects. `write` returns a value as a script has it. */

@@ -30,6 +30,7 @@ export function useDials(run: Run): Environment["dialFor"] {
       };
       return {
         ...scale,
+        Thumb: code.Thumb,
         isLive: false,
         grab: () => void player.exercise.seek(lab.playbackControls.destination),
         set: async (value) =>
@@ -47,6 +48,7 @@ export function useDials(run: Run): Environment["dialFor"] {
     return (
       scale && {
         ...scale,
+        Thumb: code.Thumb,
         isLive: true,
         grab: () => undefined,
         set: async (value) =>

@@ -1,7 +1,8 @@
 /** The diagram at full size. In one beat, the learner can move its cut. */
 import { useState } from "react";
 import type { Town } from "../../../../protocols/global-snapshot/town.ts";
-import { At, SCENERY, Text, Thumb, type PictureProps } from "../../kit/index.ts";
+import { At, SCENERY, Text, type PictureProps } from "../../kit/index.ts";
+import { Thumb } from "../../kit/Thumb.tsx";
 import { Accusation } from "./Accusation.tsx";
 import { Diagram, scaleOf, Sum } from "./Ledger.tsx";
 
