@@ -9,11 +9,26 @@ import { sweep } from "../../tools/vite/test-tiers.ts";
 import { finalChallengeLoader } from "./catalog/final-challenges.ts";
 import { expectLabels } from "./testing/flags.ts";
 import { scenarioNamedIn } from "./testing/load-scenario.ts";
-import { describeTrials, findFalseMarks, findFlaws, tryEveryPlan } from "./testing/plans.ts";
+import {
+  describeTrials,
+  findFalseMarks,
+  findFlaws,
+  findPlanDependentMarks,
+  tryEveryPlan,
+} from "./testing/plans.ts";
 
 const ids = Object.keys(import.meta.glob("./*/final-challenge.md")).map(
   (path) => path.split("/")[1]!,
 );
+
+/** In these challenges, the plan is an attack that can delay or prevent a marked event. */
+const DISRUPTED = new Set([
+  "event-sourcing",
+  "multi-leader",
+  "split-brain",
+  "two-generals",
+  "two-phase-commit",
+]);
 
 test.each(sweep(ids))("%s", async (id) => {
   const challenge = await finalChallengeLoader(id)!();
@@ -25,4 +40,6 @@ test.each(sweep(ids))("%s", async (id) => {
   );
   expect(findFlaws(challenge, trials)).toEqual([]);
   expect(findFalseMarks(scenario, challenge, trials)).toEqual([]);
+  const dependent = findPlanDependentMarks(scenario, challenge, trials);
+  expect(dependent.length > 0, dependent.join("\n")).toBe(DISRUPTED.has(id));
 });

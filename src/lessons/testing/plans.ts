@@ -53,6 +53,22 @@ export function findFalseMarks(
   );
 }
 
+/** Returns the labels of the marks that are false for at least one plan that plays that far. */
+export function findPlanDependentMarks(
+  scenario: LessonScenario,
+  challenge: FinalChallenge,
+  trials: readonly Trial[],
+): readonly string[] {
+  const labels = trials.flatMap((trial) => {
+    const rounds = trial.results.map(({ stops }, i) => {
+      const round = challenge.rounds[i]!;
+      return { ...round, marks: round.marks.filter(({ at }) => at <= stops) };
+    });
+    return findFalseMarks(scenario, { ...challenge, rounds }, [trial]);
+  });
+  return [...new Set(labels)];
+}
+
 /** Returns a text that lists the passing plans from best to worst, and then the plans that get each hint. */
 export function describeTrials(challenge: FinalChallenge, trials: readonly Trial[]): string {
   const { questions, rounds, scoring } = challenge;
