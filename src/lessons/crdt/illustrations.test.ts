@@ -70,3 +70,8 @@ test("only Alice reads the title", () => {
   const { replicas } = partyAt("1-last-write-wins.txt", 2.3);
   expect(replicas.map(({ hasRead }) => hasRead)).toEqual([true, false]);
 });
+
+test("only A’s copy for B is a return trip", () => {
+  expect(partyAt("2-no-coordination.txt", 1).isReturnTrip).toBe(false);
+  expect(partyAt("2-no-coordination.txt", 1, "a-into-b").isReturnTrip).toBe(true);
+});

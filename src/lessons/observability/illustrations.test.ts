@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import type { Illustration } from "#sdk";
 import type { Shop } from "../../protocols/observability/evidence.ts";
-import { figureOf, play } from "../testing/play.ts";
+import { figureOf, metricValueOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
 test.each([
@@ -63,4 +63,12 @@ test.each([
     (figureOf(play(scenario, `${run}.txt`, time), "bad-trace") as Illustration<Shop>).facts
       .evidence;
   expect(evidenceAt(to)).toEqual(evidenceAt(from));
+});
+
+test.each([
+  ["1-one-order", 2.02, 0],
+  ["1-one-order", 2.1, 1],
+  ["6-no-context", 2.1, 0],
+])("%s at %d s: the collector has %d complete traces", (run, time, count) => {
+  expect(metricValueOf(play(scenario, `${run}.txt`, time), "collected").value).toBe(count);
 });

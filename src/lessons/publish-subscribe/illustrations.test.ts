@@ -79,3 +79,13 @@ test("Ann's event isn't skipped while the broker is still waiting for the crashe
     },
   });
 });
+
+test.each([
+  ["5-pause", 7.75, 0, "open"],
+  ["5-pause", 7.8, 0, "refused"],
+  ["4-commit-first", 2.55, 0, "open"],
+  ["4-commit-first", 2.7, 0, "saved"],
+  ["4-crash", 6.2, 1, "saved"],
+])("in %s at %d s, mailer %d knows its commit as %s", (run, time, i, commit) => {
+  expect(figureAt(run, time, "steps")).toHaveProperty(`facts.readers.${i}.task.commit`, commit);
+});

@@ -243,7 +243,7 @@ export const scenario = lesson({
   pace: 0.35,
   recovery: 9 * SECOND,
   violations: {
-    linearizable: ["A read was stale (not linearizable)", "Someone got an old answer!"],
+    linearizable: ["A read returned an outdated value", "Someone got an old answer!"],
     overlap: ["A read quorum missed an acknowledged write", "No one who was asked had the news!"],
     "last-write": ["A read missed the last write", "Someone got an old answer!"],
     "read-repaired": ["A stale copy wasn’t repaired in time", "An old copy wasn’t fixed!"],

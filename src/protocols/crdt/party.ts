@@ -121,6 +121,8 @@ export interface Party {
   readonly replicas: readonly Replica[];
   readonly letters: readonly Letter[];
   readonly isOpBased: boolean;
+  /** Whether the picture shows the second merge of an exchange, when the clients' answers are old news. */
+  readonly isReturnTrip: boolean;
   readonly race: Race | null;
 }
 
@@ -264,6 +266,7 @@ function partyOf(id: string, ids: readonly NodeId[], links: readonly string[], h
           replicas,
           letters: opened,
           isOpBased: world.settings.parameters[SPREAD] === OP_BASED,
+          isReturnTrip: ids === PAIR && links.includes("n1>n2"),
           race: hasRace ? { writes, delay: numberOf(world.settings.parameters["delay"]) } : null,
         },
       };

@@ -3,6 +3,7 @@ import {
   defineChecks,
   errorCount,
   metricValue,
+  nodeSelectors,
   plural,
   power,
   withBoundedEntry,
@@ -13,6 +14,7 @@ import {
   type TableRow,
   type Micros,
 } from "#sdk";
+import type { Collector } from "./collector.ts";
 import { hasEvidence } from "./dashboard.ts";
 import { verdictOn, type logEvents, type Opened } from "./text.ts";
 import { SERVICES, type Fault } from "./shop.ts";
@@ -88,6 +90,26 @@ export const sampling = defineMetric<Sampled>({
         row("all five", whole, joined ? power(rate, decisions) : 0),
       ],
     };
+  },
+});
+
+const collectors = nodeSelectors<Collector>("collector");
+
+/** Counts the complete traces that the collector holds. `sampling` counts a trace before its spans are reported. */
+export const collected = defineMetric<null>({
+  id: "collected",
+  current: true,
+  start: () => null,
+  read(_, world) {
+    const traces = collectors.getContext(collectors.one(world))?.traces ?? [];
+    const whole = traces.filter((trace) =>
+      SERVICES.every((id) => trace.some(({ service }) => service === id)),
+    );
+    return [
+      metricValue("collected", "complete traces at the collector", whole.length, {
+        kind: "current",
+      }),
+    ];
   },
 });
 

@@ -188,6 +188,8 @@ export const topic = (id: string, title: string, focus: Topic["focus"] = null) =
     on: {
       restart: (state, { node }) => ({ ...state, tasks: { ...state.tasks, [node]: null } }),
       deliver: {
+        CommitReply: (state, { ok }, { node }) =>
+          withTask(state, node, { commit: ok ? "saved" : "refused" }),
         Records(state, { entries }, { node }) {
           const name = entries.length > 1 ? "batch" : entries[0]!.key;
           return {
@@ -218,8 +220,6 @@ export const topic = (id: string, title: string, focus: Topic["focus"] = null) =
           const tallies = addToTally(state, key, "coupons");
           return withTask({ ...state, orders, tallies }, node, { isSent: true });
         },
-        committed: (state, { member }) => withTask(state, member, { commit: "saved" }),
-        fenced: (state, { member }) => withTask(state, member, { commit: "refused" }),
       },
     },
     // Any event can change the picture, and a new state makes the page redraw it.

@@ -127,7 +127,7 @@ function Guest({ replica: { client, lost }, mood, remark, size, inward, isSpeaki
 }
 
 function Exchange({
-  facts: { replicas, letters, isOpBased, race },
+  facts: { replicas, letters, isOpBased, isReturnTrip, race },
   width,
   height,
   time,
@@ -261,6 +261,7 @@ function Exchange({
                 isPair &&
                 !race &&
                 !merge &&
+                !isReturnTrip &&
                 !isOversold &&
                 (first.type !== "pn-counter" || !ownCopy) &&
                 (!isMatch || replica.hasRead || isWaiting(replica.client)) &&

@@ -31,6 +31,7 @@ type Props = PictureProps<Crowd>;
 
 /** How far a reply's arrow curves away from the message that it answers. */
 const REPLY_BEND = 40;
+const REPLIES = new Set(["new to me", "already knew"]);
 
 /** The legend's entry for each state that the tally counts. */
 const MEANINGS = {
@@ -332,7 +333,7 @@ const screenOf = ({ news }: Pick<Fan, "news">): string =>
   news ? `${news.city}, ${(news.written / 1e6).toFixed(1)} s` : "no news";
 
 function Picture(props: Props) {
-  const { facts, width, height, deciding } = props;
+  const { facts, width, height, messages, deciding } = props;
   const { isForChild, isCut, you } = useEnvironment();
   const { isFew, size, cx, cy, ix, iy, place, edge } = placesOf(props);
   const fence = ORDER.map((number) => `n${number}`)
@@ -354,6 +355,11 @@ function Picture(props: Props) {
     ({ from, city, result }) =>
       from === you && city === player?.news?.city && (result === "news" || result === "wasted"),
   );
+  // The learner finds out what came of a push only when its reply arrives.
+  const unanswered = messages
+    .filter(({ to, fate, label }) => to === you && fate === "flying" && REPLIES.has(label))
+    .map(({ from }) => pushes.findLast(({ to }) => to === from));
+  const answered = pushes.filter((push) => !unanswered.includes(push));
   return (
     <g>
       <rect
@@ -378,7 +384,7 @@ function Picture(props: Props) {
       {!isFew && <Tally {...props} />}
       {player && (
         <At x={cx} y={22}>
-          <History calls={pushes.slice(-5)} isWide={width > 500} />
+          <History calls={answered.slice(-5)} isWide={width > 500} />
         </At>
       )}
       {fence.length > 0 && (

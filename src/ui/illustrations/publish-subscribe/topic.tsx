@@ -38,14 +38,14 @@ const COUPON_VALUE = 20;
 function shown(
   messages: readonly Traveler[],
   hidesLost: boolean,
-  extra: string | null,
+  extra: readonly string[],
 ): Traveler[] {
   return messages
     .filter(
       ({ label, value, fate }) =>
         value !== undefined ||
         /^(commit|refused)|events$/.test(label) ||
-        (label === extra && fate === "flying"),
+        (extra.includes(label) && fate === "flying"),
     )
     .filter(({ to, fate }) => to !== SHOP && !(hidesLost && fate === "lost"))
     .map((one) => ({ ...one, label: one.value ?? one.label.replace(/:.*/, "") }));
@@ -196,7 +196,11 @@ function Picture(props: PictureProps<Topic>) {
   const { roof, base, heads, floor, shop, sign, station } = isWide ? WIDE : NARROW;
   const isUnseen = deciding !== null;
   const isTakeover = (facts.focus === "steps" || facts.focus === "generations") && you === null;
-  const extra = isTakeover ? "take P0" : facts.focus === "lag" && facts.batch > 1 ? "fetch" : null;
+  const extra = isTakeover
+    ? ["take P0", ...(isForChild ? [] : ["ok"])]
+    : facts.focus === "lag" && facts.batch > 1
+      ? ["fetch"]
+      : [];
   // Commits would distract from the copies in the first scene, and from the flags in the one about stalls. A child
   // sees only the bookmark move.
   const hasCommits = facts.focus !== "fan-out" && facts.focus !== "stalls" && !isForChild;

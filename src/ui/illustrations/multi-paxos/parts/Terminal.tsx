@@ -81,9 +81,11 @@ export function Terminal({ width, height, time, facts: { desks, isLab } }: Termi
   const isOutdated = (id: string) =>
     isBumped(id) && !nodeOf(id)?.waitingSince && nodeOf(id)?.outcomes?.latest.note === "confirmed";
   // Bob books last, so the plane leaves once he's aboard and Alice has her answer, even if she has no seat.
+  // After a crash or a rival booking, that answer has to come from her check-in.
+  const needsCheckIn = isBumped("c1") || desks.some(({ role }) => role === "down");
   const answer = nodeOf("c1")?.outcomes?.latest;
   const isFlying =
-    aboard.includes("c2") && !!answer && (!isBumped("c1") || answer.note !== "confirmed");
+    aboard.includes("c2") && !!answer && (!needsCheckIn || answer.note !== "confirmed");
   const moodOf = (id: string) => {
     const since = nodeOf(id)?.waitingSince?.[0];
     if (since !== undefined) return time - since > LONG_WAIT ? "worried" : "neutral";

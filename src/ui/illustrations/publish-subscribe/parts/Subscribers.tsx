@@ -138,7 +138,9 @@ export function Station(props: StationProps) {
     kind !== "mailer" ? null : isInSetup ? "setting up" : generation === null ? "idle" : held;
   const note =
     status === "up" ? role : [status, status === "paused" && role].filter(Boolean).join(", ");
-  const isIdle = status === "up" && generation === null;
+  // A refusal takes the partition away, but the scene about generations keeps the refused step in view.
+  const isRefused = facts.focus === "generations" && reader.task?.commit === "refused";
+  const isIdle = status === "up" && generation === null && !isRefused;
   // The lab's counters are narrower, so the screen and the stock count show only the latest name.
   const isLab = facts.focus === "lab";
   const latest = isLab && kind !== "mailer" && status !== "crashed" ? names.at(-1) : undefined;

@@ -115,9 +115,11 @@ function decisive(
   const without = (...names: string[]) =>
     kept.filter((one) => !names.includes(kindOf(one)?.name ?? ""));
   if (flying.some((one) => kindOf(one)?.name === "vote for me?")) return without("heartbeat", "no");
-  // The heartbeats of two leaders in one term would bury both crowns, and a sole leader's would bury a booking.
+  // The heartbeats of two leaders in one term would bury both crowns, and a sole leader's would bury a booking's
+  // copies, which refill the timers too.
+  const isCopying = isBooking && flying.some(({ label }) => label.startsWith("copy"));
   const [first, second] = seated.filter(({ role }) => role === "leader");
-  if (flying.some(isAboutVotes) || (second ? first?.term === second.term : isBooking))
+  if (flying.some(isAboutVotes) || (second ? first?.term === second.term : isCopying))
     return without("heartbeat");
   // A round of heartbeats stays whole until its last one arrives.
   const isRound =
