@@ -18,7 +18,9 @@ function routeOf(from: Point, to: Point, progress: number, { phones, person, row
   const length = Math.hypot(to[0] - from[0], to[1] - from[1]);
   const isArc = !phones[0] && length > 4 * person;
   const bend = isArc ? 52 : 0.7 * row;
-  const [start, end] = isArc ? [0.2, 0.8] : [0.32, Math.min(0.66, 1 - (1.3 * person) / length)];
+  // The route that goes down and to the right starts below the top hiker's phone.
+  const first = to[0] > from[0] && to[1] > from[1] ? 0.39 : 0.32;
+  const [start, end] = isArc ? [0.2, 0.8] : [first, Math.min(0.66, 1 - (1.3 * person) / length)];
   const [x, y] = along(from, to, start + (end - start) * progress, bend);
   return { bend, x, y };
 }
