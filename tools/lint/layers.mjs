@@ -299,7 +299,7 @@ export const LAYERS = [
   // These tests draw every illustration from real runs.
   {
     name: "illustration test",
-    files: /^ui\/illustrations\/([^/]+\.test\.tsx|test-environment\.ts)$/,
+    files: /^ui\/illustrations\/(?:[^/]+\.test\.tsx|test-environment\.ts)$/,
     imports: [
       ...FRAMEWORK,
       "catalog",
