@@ -73,7 +73,7 @@ function Block({ sale, width, height }: Size & { readonly sale: Sale }) {
   // After a long run, a narrow block has no room for the zxid.
   const name = isForChild || measure(`${zxid} ${word}`, 13) > width - 2 ? word : `${zxid} ${word}`;
   return (
-    <At y={isRefused ? -0.2 * height : 0} rotate={isRefused && width > 110 ? -5 : 0}>
+    <At y={isRefused ? -0.2 * height : 0} rotate={isRefused && width > 110 && height > 28 ? -5 : 0}>
       <rect
         x={-width / 2}
         y={-height / 2}
