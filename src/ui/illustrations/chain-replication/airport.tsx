@@ -45,7 +45,7 @@ const ARRIVING = 0.7;
 /** A server's next heartbeat is due this long after the master got its last one, in µs. */
 const HEARTBEAT_DUE = 900_000;
 /** A client starts to worry about a blocked request after this long, in µs. */
-const PATIENCE = 600_000;
+const LONG_WAIT = 600_000;
 
 const isBetween = (a: string, b: string) => (one: Traveler) =>
   (one.from === a && one.to === b) || (one.from === b && one.to === a);
@@ -243,7 +243,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const moodWhileWaiting = (id: string): Mood | undefined => {
     const since = nodeOf(id)?.waitingSince?.[0];
     if (isLab || since === undefined) return undefined;
-    const isBlocked = members.some(isSilent) && time - since > PATIENCE;
+    const isBlocked = members.some(isSilent) && time - since > LONG_WAIT;
     return deciding === null && (nodeOf(id)?.overdue || isBlocked) ? "worried" : "neutral";
   };
 

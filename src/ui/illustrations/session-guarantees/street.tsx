@@ -33,7 +33,7 @@ import { Contest, TokenCheck } from "./parts/Comparisons.tsx";
 import { Exchange } from "./parts/Exchange.tsx";
 import { daysOf, Hall } from "./parts/Hall.tsx";
 import { Guests } from "./parts/Partygoer.tsx";
-import { Patience } from "./parts/Patience.tsx";
+import { AttemptTimer } from "./parts/AttemptTimer.tsx";
 import { ICONS, Ticket, useWriteName, Vector } from "./parts/Props.tsx";
 import { Slip } from "./parts/Slip.tsx";
 
@@ -382,7 +382,7 @@ function OneVisit({ facts, width, height, time, messages, deciding }: PicturePro
               />
             )}
             {!slip && (
-              <Patience
+              <AttemptTimer
                 client={visit.client}
                 time={time}
                 x={-0.8 * person * inward}

@@ -4,7 +4,7 @@ import { Explained, Timer, useEnvironment } from "../../kit/index.ts";
 /** A server that can catch up answers within this many µs, so a shorter wait gets no timer. */
 const USUAL_WAIT = 400_000;
 
-interface PatienceProps {
+interface AttemptTimerProps {
   readonly client: string;
   readonly time: number;
   readonly x: number;
@@ -12,7 +12,7 @@ interface PatienceProps {
   readonly size: number;
 }
 
-export function Patience({ client, time, ...place }: PatienceProps) {
+export function AttemptTimer({ client, time, ...place }: AttemptTimerProps) {
   const node = useEnvironment().nodeOf(client);
   const attempt = node?.timers.find(({ label }) => label === "attempt");
   if (!node || !attempt || time - (node.waitingSince?.[0] ?? time) <= USUAL_WAIT) return null;
