@@ -159,6 +159,17 @@ describe("matching", () => {
     expect(hintAfter("")).toBeNull();
   });
 
+  test("a hint about a setting follows the learner's latest choice within its time limit", () => {
+    const changed = "at 1s set mode AP; at 2s set mode CP";
+    const hintFor = (condition: string, actions: string) =>
+      statusAfter(`1. \`${condition}\` A.\n2. \`else\` B.`, actions).hint;
+    expect(hintFor("if SCRIPT set mode AP", changed)).toBe(1);
+    expect(hintFor("if SCRIPT set mode", changed)).toBe(0);
+    expect(hintFor("if before 1.5s SCRIPT set mode AP", changed)).toBe(0);
+    expect(hintFor("reject SCRIPT set mode AP", changed)).toBe(0);
+    expect(hintFor("if SCRIPT set mode AP", "at 1s set mode AP; at 2s set workload busy")).toBe(0);
+  });
+
   test("hints don't see earlier events or the run's own interventions", () => {
     const hints = "1. `if c1 CALLS write x Zoo` `if SCRIPT client` A.\n2. `if c1 CALLS write` B.";
     expect(statusAfter(hints, "at 2s cut n2-n3").hint).toBe(1);

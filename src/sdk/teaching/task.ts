@@ -56,6 +56,9 @@ export class HintObserver {
   observe(event: TraceEvent): void {
     // The hint no longer changes once the attempt is rejected, because the page stops the run at that point.
     if (event.time < this.task.opens || event.time > this.task.ends || this.rejected) return;
+    for (const [i, { type }] of this.task.hints.entries())
+      if (type === "if")
+        for (const condition of this.#conditions[i]!) condition.forgetIfReplacedBy(event);
     observeAll(this.#conditions.flat(), event, this.scenario);
   }
 
@@ -100,6 +103,8 @@ export class ForecastObserver {
 class Condition {
   /** How many events of the sequence have occurred so far. */
   #reached = 0;
+  /** The setting that the latest matching event changed, if it changed one. */
+  #setting: string | null = null;
 
   constructor(private readonly sequence: TaskEvent) {}
 
@@ -114,10 +119,26 @@ class Condition {
   }
 
   /** Call this only while the condition is waiting. */
-  observe(spellings: readonly string[]): void {
+  observe(event: TraceEvent, spellings: readonly string[]): void {
     const next = this.sequence.events[this.#reached]!;
-    if (spellings.some((text) => matchesClaim(text, next))) this.#reached++;
+    if (!spellings.some((text) => matchesClaim(text, next))) return;
+    this.#reached++;
+    this.#setting = settingChangedBy(event);
   }
+
+  /** Starts over if the condition is a single choice of a setting, and the event changes that setting in time. */
+  forgetIfReplacedBy(event: TraceEvent): void {
+    const { events, before = Infinity } = this.sequence;
+    const isReplaced = this.#setting !== null && this.#setting === settingChangedBy(event);
+    if (isReplaced && events.length === 1 && event.time < before) this.#reached = 0;
+  }
+}
+
+function settingChangedBy(event: TraceEvent): string | null {
+  if (event.type !== "intervention") return null;
+  const { what } = event.data;
+  if (what.type === "set") return `set ${what.parameter}`;
+  return what.type === "rule" ? `rule ${what.rule}` : null;
 }
 
 function observeAll(
@@ -129,7 +150,7 @@ function observeAll(
   let spellings: readonly string[] | undefined;
   for (const condition of conditions)
     if (condition.isWaitingAt(event.time))
-      condition.observe((spellings ??= spellingsOf(event, scenario)));
+      condition.observe(event, (spellings ??= spellingsOf(event, scenario)));
 }
 
 /**
