@@ -105,9 +105,12 @@ describe.each(labIds)("the %s lab", (id) => {
         expect(run.metricValues.map((metricValue) => metricValue.id)).toContain(metric.metric);
     for (const { metric } of guide.alarms ?? [])
       expect(run.metricValues.map((metricValue) => metricValue.id)).toContain(metric);
-    for (const { settings = {}, down } of explanations) {
+    for (const { settings = {}, down, noMajority, cut = [], metric } of explanations) {
       for (const [name, value] of Object.entries(settings)) expect(valuesOf(name)).toContain(value);
-      if (down !== undefined) expect(manifest.nodes.map(({ kind }) => kind)).toContain(down);
+      for (const named of [down, noMajority, ...cut])
+        if (named) expect(manifest.nodes.map(({ kind }) => kind)).toContain(named);
+      if (metric)
+        expect(run.metricValues.map((metricValue) => metricValue.id)).toContain(metric.id);
     }
     expect(Object.keys(explanations.at(-1)!)).toEqual(["text"]);
     for (const line of guide.start ?? []) parseActions(line, scriptSchemaOf(scenario), 0);

@@ -371,8 +371,9 @@ export class Rows {
     const reason = describeReason(data ?? {});
     const answered = data?.["answered"];
     const node = event.node!;
-    // A failed OpenTelemetry span may still have had an effect, so its description must not say “It had no effect.”
-    const isSpan = this.scenario.recorded?.facts.model === "none";
+    // A failed write changes nothing, but a saga, an order, or an OpenTelemetry span can fail after some of its steps.
+    const isAtomic = operation.f === "write" && this.scenario.recorded?.facts.model !== "none";
+    const noEffect = isAtomic ? " It had no effect." : "";
     switch (outcome) {
       case "ok": {
         const shown = formatValue(value);
@@ -408,14 +409,14 @@ export class Rows {
           return {
             label: `${operationText} unanswered`,
             eli5: `${asked()} but didn’t get an answer${reason}.`,
-            expert: `${request} timed out after ${after}${reason}. It had no effect.`,
+            expert: `${request} timed out after ${after}${reason}.${noEffect}`,
             weight: "event",
           };
         // Call it “refused” only if the client reports that it got a response.
         return {
           label: `${operationText} ${answered === true ? "refused" : "failed"}`,
           eli5: `${asked(",")} but it didn’t work${reason}.`,
-          expert: `${request} failed after ${after}${reason}.${isSpan ? "" : " It had no effect."}`,
+          expert: `${request} failed after ${after}${reason}.${noEffect}`,
           weight: "event",
         };
       case "unknown":

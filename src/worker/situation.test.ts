@@ -4,6 +4,9 @@ import { SECOND } from "../sim/time.ts";
 import { scenario } from "../lessons/cap/scenario.ts";
 import { scenario as spanner } from "../lessons/commit-wait/scenario.ts";
 import { scenario as bank } from "../lessons/event-sourcing/scenario.ts";
+import { scenario as saga } from "../lessons/saga/scenario.ts";
+import type { FaultExplanation } from "../sdk/teaching/lab-guide.ts";
+import { findExplanation } from "./messages/find-explanation.ts";
 import { nextSuggestion } from "./messages/situation.ts";
 import { LabSession } from "./testing/lab-session.ts";
 
@@ -155,4 +158,47 @@ test("one client’s reads don’t make a system look fine while the other’s r
   await lab.act("set workload off; crash r1; client c2 read rent");
   await lab.play(SECOND);
   expect(lab.situation().headline).toBe("Some requests can’t get through");
+});
+
+function applies(conditions: Omit<FaultExplanation, "text">): boolean {
+  const explanations = [{ ...conditions, text: { five: "", student: "" } }];
+  return findExplanation({ explanations }, lab.run, lab.manifest.nodes, []) !== undefined;
+}
+
+test.each([
+  [{ fault: "crash" }, "crash c1", "pause n1"],
+  [{ noMajority: "replica" }, "crash n1; crash n2; crash c1", "crash n3"],
+  [{ cut: ["replica", "replica"] }, "cut c1-n1", SPLIT],
+  [{ cut: ["client", "replica"] }, "cut n1-n2", "cut n1>c1"],
+] as const)("an explanation for %j ignores “%s,” but not “%s”", async (conditions, miss, hit) => {
+  await lab.act(miss);
+  expect(applies(conditions)).toBe(false);
+  await lab.act(hit);
+  expect(applies(conditions)).toBe(true);
+});
+
+test("an explanation can depend on a metric value", () => {
+  const { id, value } = lab.run.metricValues.find((metric) => metric.value !== null)!;
+  expect(applies({ metric: { id, atLeast: value!, atMost: value! } })).toBe(true);
+  expect(applies({ metric: { id, atLeast: value! + 1 } })).toBe(false);
+  expect(applies({ metric: { id, atMost: value! - 1 } })).toBe(false);
+  expect(applies({ metric: { id: "missing", atMost: 0 } })).toBe(false);
+});
+
+test("the evidence is about the client in the headline", async () => {
+  const session = await LabSession.open(saga);
+  await session.play(4 * SECOND);
+  await session.act("crash o1");
+  await session.play(2 * SECOND);
+  const { headline, facts } = session.situation();
+  expect(headline).toBe("c1 is stuck waiting");
+  expect(facts.at(-1)).toContain("c1");
+});
+
+test("a saga that fails without compensation isn’t said to have had no effect", async () => {
+  const session = await LabSession.open(saga);
+  await session.act("rule compensate off; crash car");
+  await session.play(10 * SECOND);
+  const failure = session.run.rows.all.findLast(({ outcome }) => outcome === "fail")!;
+  expect(failure.expert).not.toContain("no effect");
 });

@@ -134,12 +134,18 @@ export interface FaultExplanation {
    */
   readonly settings?: Readonly<Record<string, string>>;
   /**
-   * The kind of fault that the explanation applies to: `crash` (a node is down or paused), `network` (a link is cut),
-   * or `none` (no fault is active).
+   * The kind of fault that the explanation applies to: `crash` (a node other than a client is down or paused),
+   * `network` (a link is cut), or `none` (no fault is active).
    */
   readonly fault?: "crash" | "network" | "none";
   /** The explanation applies only if a node of this kind is down or paused. */
   readonly down?: string;
+  /** The explanation applies only if no majority of the nodes of this kind is running. */
+  readonly noMajority?: string;
+  /** The explanation applies only if a cut or a partition separates two nodes of these kinds. */
+  readonly cut?: readonly [string, string];
+  /** The explanation applies only while one of the lesson's metric values is within these limits. */
+  readonly metric?: { readonly id: string; readonly atLeast?: number; readonly atMost?: number };
   readonly text: LeveledText;
 }
 

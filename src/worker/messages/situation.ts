@@ -14,6 +14,7 @@ import {
   type RequestActivity,
   type RunSnapshot,
 } from "./activity.ts";
+import { findExplanation } from "./find-explanation.ts";
 import { textFor, wordingFor, type Level, type Wording } from "./level.ts";
 import type { Manifest } from "./manifest.ts";
 
@@ -80,7 +81,7 @@ export function describeSituation(
   );
   const rulesOff = lesson.rules.filter(({ id }) => run.settings.rules[id] === false);
   const ruleFacts = rulesOff.map(({ label }) => `The rule “${label}” is off.`);
-  const explanation = guide.explanations.find((entry) => applies(entry, run, lesson, faults));
+  const explanation = findExplanation(guide, run, lesson.nodes, faults);
   // Requests that succeed now don't undo an earlier violation.
   const earlier = violation ? [] : violatedGuarantees(run, lesson, wording);
   return {
@@ -194,8 +195,14 @@ function effectOnRequests(
     };
   }
 
-  const evidence = failed.at(-1)?.[wording] ?? longestWait(run, guide, stuck);
-  const facts = [count, evidence];
+  const evidenceFrom = (isWanted: (client: string) => boolean): string =>
+    failed.findLast(({ node }) => isWanted(node!))?.[wording] ??
+    longestWait(
+      run,
+      guide,
+      stuck.filter(({ client }) => isWanted(client)),
+    );
+  const facts = [count, evidenceFrom(() => true)];
   const isAnswering = stuck.length === 0 && failed.every(({ outcome }) => outcome === "ok");
   if (isAnswering)
     return succeeded.length > 0 || faults.length === 0
@@ -218,7 +225,11 @@ function effectOnRequests(
   const state = failed.some(({ node }) => unserved.includes(node!))
     ? `${unserved.length === 1 ? "isn’t" : "aren’t"} being served`
     : `${unserved.length === 1 ? "is" : "are"} stuck waiting`;
-  return { outcome: "failing", headline: `${listNames(unserved)} ${state}`, facts };
+  return {
+    outcome: "failing",
+    headline: `${listNames(unserved)} ${state}`,
+    facts: [count, evidenceFrom((client) => unserved.includes(client))],
+  };
 }
 
 function longestWait(run: RunSnapshot, guide: LabGuide, stuck: RequestActivity["stuck"]): string {
@@ -289,21 +300,4 @@ function effectOnMessages(run: RunSnapshot, guide: LabGuide, scope: Scope): Effe
   }
   if (justChanged || run.time < QUIET_AFTER) return { outcome: "waiting", facts: [] };
   return { outcome: "idle", facts: [`${scope.intro}, no messages have been exchanged.`] };
-}
-
-function applies(
-  { settings = {}, fault, down }: FaultExplanation,
-  run: RunSnapshot,
-  lesson: Lesson,
-  faults: readonly ActiveFault[],
-): boolean {
-  const { parameters, rules } = run.settings;
-  const valueOf = (id: string): string => parameters[id] ?? (rules[id] === false ? "off" : "on");
-  const isDown = (id: string): boolean => run.nodes.get(id)?.status !== "up";
-  return (
-    Object.entries(settings).every(([id, value]) => valueOf(id) === value) &&
-    (fault === undefined ||
-      (fault === "none" ? faults.length === 0 : faults.some(({ type }) => type === fault))) &&
-    (down === undefined || lesson.nodes.some(({ id, kind }) => kind === down && isDown(id)))
-  );
 }
