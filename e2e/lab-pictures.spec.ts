@@ -1,4 +1,5 @@
 /** Tests the illustrations that can take the canvas's place in a lab. `every-lesson.spec.ts` opens them. */
+import { readFile } from "node:fs/promises";
 import { expect, test, type Page } from "@playwright/test";
 import { Lab } from "./pages/lab.ts";
 import { expectLegibleCloseUps } from "./pages/legibility.ts";
@@ -69,4 +70,28 @@ test.describe("on a small phone", () => {
     await lab.picture.getByRole("button", { name: "Crash Bob" }).tap();
     await expect.poll(() => lab.statusOf("g2")).toBe("crashed");
   });
+});
+
+test("an exported image shows the picture, without needing the page", async ({ page }) => {
+  const lab = await openPicture(page, "saga");
+  await lab.goTo(9);
+  await lab.moreTools();
+  await lab.button("Export").click();
+  const download = page.waitForEvent("download");
+  await lab.button(/^Image \(SVG\)/).click();
+  const svg = await readFile(await (await download).path(), "utf8");
+  expect(svg).toContain('data-illustration="saga/');
+  expect(svg).toContain('href="data:image/svg+xml');
+  expect(svg.match(/(var|light-dark|color-mix|color)\(.{20}|href="(?!data:|#)/g)).toBeNull();
+});
+
+test("recording a video switches to the network, which is what the video shows", async ({
+  page,
+}) => {
+  const lab = await openPicture(page, "cap");
+  await lab.moreTools();
+  await lab.button("Record").click();
+  await lab.button(/^WebM/).click();
+  await expect(lab.button("Show picture")).toBeVisible();
+  await expect(lab.button("Stop recording")).toBeVisible();
 });

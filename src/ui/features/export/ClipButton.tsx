@@ -7,6 +7,7 @@ import { Flyout } from "../controls/Flyout.tsx";
 import { clipFormats, record, type ClipFormat, type Recording } from "./clip.ts";
 import styles from "./Export.module.css";
 import { exportFileName } from "./exports.ts";
+import { shownIllustration } from "./shown-illustration.ts";
 
 const GOOD_FOR: Readonly<Record<ClipFormat, string>> = { MP4: "for slides", WebM: "for web pages" };
 
@@ -20,6 +21,10 @@ export function ClipButton() {
   if (formats.length === 0) return null;
   const start = (format: ClipFormat): void => {
     if (!lab.canvasImage) return lab.notifications.toast("There’s no canvas to record.", "wrong");
+    if (shownIllustration()) {
+      lab.page.setState({ prefersPicture: false });
+      lab.notifications.toast("Recording the network. Videos can’t show the picture.");
+    }
     const onEnd = (result: Blob | string): void => {
       setRecording(null);
       if (typeof result === "string") return lab.notifications.toast(result, "wrong");

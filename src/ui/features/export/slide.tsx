@@ -1,4 +1,4 @@
-/** Exports the canvas with its caption and legend as an image for a slide. */
+/** Exports the canvas or the illustration in its place, with the caption, as an image for a slide. */
 import { flushSync } from "react-dom";
 import { createRoot } from "react-dom/client";
 import { findLesson } from "../../../lessons/catalog/lessons.ts";
@@ -10,6 +10,8 @@ import { Mark } from "../../components/Mark.tsx";
 import { legendOf } from "../overlays/Legend.tsx";
 import { systemOf } from "../recording/labels.ts";
 import styles from "./Export.module.css";
+import { illustrationSvg } from "./illustration-svg.ts";
+import { shownIllustration } from "./shown-illustration.ts";
 import { pngFile, svgFile } from "./svg-file.ts";
 import { wordingFor } from "../../../worker/messages/level.ts";
 import { namesAt } from "../../../worker/messages/names.ts";
@@ -22,10 +24,11 @@ import { namesAt } from "../../../worker/messages/names.ts";
 export async function renderSlide(lab: Lab, format: "svg" | "png"): Promise<Blob> {
   const { canvasImage } = lab;
   if (!canvasImage) throw new Error("There’s no canvas to export.");
-  const canvasSvg = await canvasImage.svg();
-  const { clientWidth: width, clientHeight: height } = canvasImage.canvas;
+  const picture = shownIllustration();
+  const { clientWidth: width, clientHeight: height } = picture ?? canvasImage.canvas;
+  const canvasSvg = await (picture ? illustrationSvg(picture) : canvasImage.svg());
   const { manifest, level } = lab.page.getState();
-  const legend = legendOf(manifest);
+  const legend = picture ? [] : legendOf(manifest);
   const caption = currentCaption(lab);
   const names = namesAt(manifest, level);
   const rename = manifest?.design ? renameFor(manifest.design, "generated") : names?.rename;
