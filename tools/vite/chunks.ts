@@ -81,6 +81,11 @@ function groups(): Rolldown.CodeSplittingGroup[] {
       test: /\/protocols\/raft\/(tour|progress|invariants\/log-safety)\.ts/,
       includeDependenciesRecursively: false,
     },
+    // The replication lessons use two or three of these small checks.
+    {
+      name: "replication-checks",
+      test: /\/src\/(sdk|checker|checker\/online)\/(availability|linearizability|leader-fault)\.ts/,
+    },
     // The lessons that check for fresh reads also use the SQL store, and content delivery has a large first visit.
     {
       name: "sql-store",

@@ -10,6 +10,7 @@ import { readLesson } from "../../src/course/lessons/parse.ts";
 import { runReader, type LessonSource } from "../../src/course/lessons/source.ts";
 import type { FinalChallenge } from "../../src/sdk/teaching/final-challenge.ts";
 import type { SceneLesson } from "../../src/sdk/teaching/scenes.ts";
+import { applyPatch, createPatch } from "./patch.ts";
 
 /** Reads a `lesson.md` file and the `runs` folder next to it. */
 export function readLessonSource(file: string, text = readFileSync(file, "utf8")): LessonSource {
@@ -74,8 +75,12 @@ export function lessons(): Plugin {
         const json = JSON.stringify(lesson, (key, value) =>
           isBuild && key === "tries" ? [] : value,
         );
+        const { child, ...student } = JSON.parse(json) as SceneLesson;
+        const code = `const student = ${JSON.stringify(student)};
+          const child = (${applyPatch.toString()})(student, ${JSON.stringify(createPatch(student, child))});
+          export default { ...student, child };`;
         // The static pages read the lesson from `meta`, which saves parsing it twice.
-        return { code: `export default ${json};`, map: null, meta: { lesson } };
+        return { code, map: null, meta: { lesson } };
       },
     },
   };
