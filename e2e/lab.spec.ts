@@ -343,3 +343,16 @@ test("after a busy lesson plays with no tools open, the event log still has its 
   await page.getByRole("searchbox").fill("From Jamal");
   await expect(page.getByRole("list", { name: "Events" })).toContainText("From Jamal");
 });
+
+test("a setting that starts a new run doesn't start the suggestions over", async ({ page }) => {
+  const lab = new Lab(page);
+  const suggestion = page.getByRole("region", { name: "Try this" });
+  await lab.open("three-phase-commit");
+  await page.evaluate(() => window.netsplit.do("crash tm; partition Bakery | Band"));
+  await expect(suggestion).toContainText("Switch to 2PC");
+  await page.getByRole("radio", { name: /^2PC/ }).click();
+  await expect.poll(() => lab.statusOf("tm")).toBe("up");
+  await expect(suggestion).toContainText("Switch to 2PC");
+  await lab.node("tm").click();
+  await expect(suggestion).not.toContainText("Switch to 2PC");
+});

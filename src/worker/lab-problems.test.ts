@@ -38,7 +38,10 @@ test("a partial search result counts as a success, but not as “still working�
   const lab = await labAfter("scatter-gather", crash("s2 s3"));
   await lab.play(10 * SECOND);
   expect(lab.metrics[0]!.value).toBe(100);
-  expect(lab.situation().headline).toBe("Working, but degraded");
+  expect(lab.situation()).toMatchObject({
+    outcome: "degraded",
+    headline: "A shard has no reachable replica",
+  });
   expect(lab.situation().facts.at(-1)).toContain("3 of 4 shards");
 });
 
@@ -61,7 +64,8 @@ test.each([
   ["publish-subscribe", crash("c1 c2 c3"), "Every partition is stalled"],
   ["leader-election", "partition n1 n2 n3 | n4 n5 n6", "Split brain: more than one leader"],
   ["split-brain", "partition n1 | n2 n3 c1 c2", "More than one node is acting as the primary"],
-  ["message-queue", crash("w1 w2 w3"), "Jobs are piling up in the queue"],
+  ["message-queue", crash("w1 w2"), "Jobs are piling up in the queue"],
+  ["message-queue", crash("w1 w2 w3"), "No worker can get a job"],
   ["lock-lease", "pause alice", "More than one client thinks it holds the lock"],
 ])("in %s, “%s” leads to “%s”", async (id, fault, headline) => {
   const lab = await labAfter(id, fault);

@@ -11,7 +11,7 @@ import { scriptSchemaOf } from "../sim/script-schema.ts";
 import { withoutEnd } from "./change-script.ts";
 import { rowsIn } from "./messages/activity.ts";
 import { nextRequest } from "./messages/click-request.ts";
-import { nextSuggestion } from "./messages/situation.ts";
+import { nextSuggestion } from "./messages/suggestions.ts";
 import { loadScenario, scenarioIds } from "./scenarios.ts";
 import { LabSession } from "./testing/lab-session.ts";
 
@@ -106,7 +106,9 @@ describe.each(labIds)("the %s lab", (id) => {
     for (const { metric } of guide.alarms ?? [])
       expect(run.metricValues.map((metricValue) => metricValue.id)).toContain(metric);
     for (const { settings = {}, down, noMajority, cut = [], metric } of explanations) {
-      for (const [name, value] of Object.entries(settings)) expect(valuesOf(name)).toContain(value);
+      for (const [name, value] of Object.entries(settings))
+        if (value !== "off" || !manifest.rules.some((rule) => rule.id === name))
+          expect(valuesOf(name)).toContain(value);
       for (const named of [down, noMajority, ...cut])
         if (named) expect(manifest.nodes.map(({ kind }) => kind)).toContain(named);
       if (metric)
@@ -114,12 +116,12 @@ describe.each(labIds)("the %s lab", (id) => {
     }
     expect(Object.keys(explanations.at(-1)!)).toEqual(["text"]);
     for (const line of guide.start ?? []) parseActions(line, scriptSchemaOf(scenario), 0);
-    for (const { done } of suggestions) {
-      const [verb = "", name = "", value] = done.split(" ");
+    for (const step of suggestions.flatMap(({ done }) => done.split(" then "))) {
+      const [verb = "", name = "", value = valuesOf(name)[0]] = step.split(" ");
       expect(manifest.verbs).toContain(verb);
       if (verb === "set" || verb === "rule") expect(valuesOf(name)).toContain(value);
     }
-    expect(nextSuggestion(run, guide, "student")).toBe(suggestions[0]!.text.student);
+    expect(nextSuggestion(run, guide)).toBe(0);
   });
 
   test("opens alive, and reports no outage while there is no fault", async () => {

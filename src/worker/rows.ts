@@ -424,7 +424,7 @@ export class Rows {
           label:
             answered === true ? `${operationText} outcome unknown` : `${operationText} unanswered`,
           eli5: `${asked()} but never found out if it worked${reason}.`,
-          expert: `${request} got no definite response after ${after}${reason}. It may have taken effect, and if not, it still could.`,
+          expert: `${request} got no definite response after ${after}${reason}.${["read", "search"].includes(operation.f) ? "" : " It may have taken effect, and if not, it still could."}`,
           weight: "event",
         };
     }

@@ -2,12 +2,13 @@
 import { beforeEach, expect, test } from "vitest";
 import { SECOND } from "../sim/time.ts";
 import { scenario } from "../lessons/cap/scenario.ts";
+import { scenario as boxOffice } from "../lessons/client-server/scenario.ts";
 import { scenario as spanner } from "../lessons/commit-wait/scenario.ts";
 import { scenario as bank } from "../lessons/event-sourcing/scenario.ts";
 import { scenario as saga } from "../lessons/saga/scenario.ts";
 import type { FaultExplanation } from "../sdk/teaching/lab-guide.ts";
 import { findExplanation } from "./messages/find-explanation.ts";
-import { nextSuggestion } from "./messages/situation.ts";
+import { nextSuggestion } from "./messages/suggestions.ts";
 import { LabSession } from "./testing/lab-session.ts";
 
 const SPLIT = "partition n1 n2 c1 | n3 n4 n5 c2";
@@ -38,6 +39,29 @@ test("a client that hangs counts against the success rate before its request fai
   await lab.play(1.1 * SECOND);
   expect(lab.situation().headline).toMatch(/^c1 .*stuck waiting$/);
   expect(lab.metrics[0]!.value).toBeLessThan(100);
+});
+
+test.each([
+  ["Visitors", "are", "have"],
+  ["Tess", "is", "has"],
+  ["Iris", "is", "has"],
+  ["Wes", "is", "has"],
+])("verbs agree with the name %s", async (name, is, has) => {
+  lab = await LabSession.open({ ...scenario, names: { c1: name } });
+  await lab.act("crash c2; hold all; client c1 read x");
+  await lab.play(1.1 * SECOND);
+  expect(lab.situation().headline).toBe(`c1 ${is} stuck waiting`);
+  expect(lab.situation().facts.at(-1)).toContain(`c1 ${has} been waiting`);
+  await lab.act("restart c2; crash c1; cut n1-c1");
+  const { headline, facts } = lab.situation();
+  expect([headline, ...facts].join(" ")).toMatch(new RegExp(`c1 ${is} down.* is cut`));
+});
+
+test("an explanation can name a rule that shares its ID with a parameter", async () => {
+  lab = await LabSession.open(boxOffice);
+  expect(lab.situation().why).not.toContain("waits forever");
+  await lab.act("rule timeout off");
+  expect(lab.situation().why).toMatch(/waits forever\.$/);
 });
 
 test("only the side without a majority is reported as unserved", async () => {
@@ -93,7 +117,7 @@ test("stale answers are never reported as working", async () => {
 });
 
 test("rewinding shows the same text and metrics as the first pass", async () => {
-  const snapshot = () => [lab.situation(), lab.metrics, nextSuggestion(lab.run, lab.guide, "five")];
+  const snapshot = () => [lab.situation(), lab.metrics, nextSuggestion(lab.run, lab.guide)];
   const beforeFault = snapshot();
   await lab.play(SECOND);
   await lab.act(SPLIT);
@@ -201,4 +225,20 @@ test("a saga that fails without compensation isn’t said to have had no effect"
   await session.play(10 * SECOND);
   const failure = session.run.rows.all.findLast(({ outcome }) => outcome === "fail")!;
   expect(failure.expert).not.toContain("no effect");
+});
+
+test("a suggestion stays until all of its steps are done, in order", async () => {
+  const suggestions = [{ done: "set mode AP then crash", text: { five: "", student: "" } }];
+  await lab.act("crash n1; set mode AP");
+  expect(nextSuggestion(lab.run, { suggestions })).toBe(0);
+  await lab.act("crash n2");
+  expect(nextSuggestion(lab.run, { suggestions })).toBe(1);
+});
+
+test("a child reads a rule’s name and a failed request in the story’s words", async () => {
+  const session = await LabSession.open(saga);
+  await session.act("rule compensate off; crash flight");
+  await session.play(10 * SECOND);
+  const text = session.situation("five").facts.join(" ");
+  expect(text.match(/“.*?”/g)).toEqual(["“canceling”"]);
 });

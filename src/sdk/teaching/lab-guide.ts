@@ -131,6 +131,7 @@ interface Alarm {
 export interface FaultExplanation {
   /**
    * The explanation applies only if these settings have these values. For a protocol rule, the value is `on` or `off`.
+   * If a rule and a parameter share an ID, the value is `off` while the rule is off, and otherwise the parameter's.
    */
   readonly settings?: Readonly<Record<string, string>>;
   /**
@@ -153,7 +154,8 @@ export interface Suggestion {
   readonly text: LeveledText;
   /**
    * The first words of the script line that completes this suggestion, such as `crash`, `set mode AP`, or `rule
-   * write-back off`. The suggestion is done once the run contains a matching intervention.
+   * write-back off`. The suggestion is done once the run contains a matching intervention. Join several steps with
+   * `then`, as in `set mode AP then heal`.
    */
   readonly done: string;
 }

@@ -11,7 +11,8 @@ export function findExplanation(
   faults: readonly ActiveFault[],
 ): FaultExplanation | undefined {
   const { parameters, rules } = run.settings;
-  const valueOf = (id: string): string => parameters[id] ?? (rules[id] === false ? "off" : "on");
+  // A rule can share its ID with a parameter, as a timeout does with its length.
+  const valueOf = (id: string): string => (rules[id] === false ? "off" : (parameters[id] ?? "on"));
   const kinds = new Map(nodes.map(({ id, kind }) => [id, kind]));
   const stopped = nodes.filter(({ id }) => run.nodes.get(id)?.status !== "up");
   const count = (among: typeof nodes, wanted: string): number =>

@@ -17,6 +17,7 @@ import {
 import { findExplanation } from "./find-explanation.ts";
 import { textFor, wordingFor, type Level, type Wording } from "./level.ts";
 import type { Manifest } from "./manifest.ts";
+import { namesAt, type Names } from "./names.ts";
 
 export interface Situation {
   /**
@@ -33,7 +34,6 @@ export interface Situation {
   readonly why: string | null;
 }
 
-type Lesson = Pick<Manifest, "nodes" | "rules" | "invariants">;
 type Effect = Pick<Situation, "outcome" | "facts"> & { readonly headline?: string };
 
 /** The time range that the explanation describes. `intro` is its opening phrase, such as `In the last 5 seconds`. */
@@ -56,13 +56,17 @@ const INCORRECT = {
   eli5: "It answers, but it’s mixed up",
   expert: "Answering, but not always correctly",
 };
+const IMPERFECT = {
+  eli5: "Nothing is broken, but not everything worked",
+  expert: "No faults, but not every request succeeded",
+};
 const USELESS = { eli5: "The answers are no good", expert: "Answering, but not correctly" };
 const DEGRADED = { eli5: "It works, but not as well", expert: "Working, but degraded" };
 
 /** Describes the run at the playhead for a reader at this level. */
 export function describeSituation(
   run: RunSnapshot,
-  lesson: Lesson,
+  lesson: Manifest,
   guide: LabGuide,
   level: Level,
 ): Situation {
@@ -79,41 +83,48 @@ export function describeSituation(
   const conditions = faults.flatMap(
     ({ summary, detail }) => detail ?? (summary === headline ? [] : `${summary}.`),
   );
-  const rulesOff = lesson.rules.filter(({ id }) => run.settings.rules[id] === false);
+  const names = namesAt(lesson, level);
+  const rulesOff = lesson.rules
+    .filter(({ id }) => run.settings.rules[id] === false)
+    .map((rule) => ({ ...rule, label: names?.reword(rule.label) ?? rule.label }));
   const ruleFacts = rulesOff.map(({ label }) => `The rule “${label}” is off.`);
   const explanation = findExplanation(guide, run, lesson.nodes, faults);
   // Requests that succeed now don't undo an earlier violation.
   const earlier = violation ? [] : violatedGuarantees(run, lesson, wording);
   return {
-    outcome: effect.outcome === "working" && earlier.length > 0 ? "degraded" : effect.outcome,
-    headline,
-    facts: [...conditions, ...ruleFacts, ...effect.facts, ...earlier],
+    outcome:
+      ["working", "neutral"].includes(effect.outcome) && earlier.length > 0
+        ? "degraded"
+        : effect.outcome,
+    headline: withAgreement(headline, names),
+    facts: [...conditions, ...ruleFacts, ...effect.facts, ...earlier].map((fact) =>
+      withAgreement(fact, names),
+    ),
     why: explanation ? textFor(level, explanation.text) + caveatFor(explanation, rulesOff) : null,
   };
 }
 
+/** Matches a plural name such as Visitors, but not Tess, Iris, Gus, or Wes. */
+const PLURAL_NAME = /..[^isu]s$/;
+
+/** Makes the verb plural where a clause starts with a node that has a plural name, as in “Visitors are down.” */
+function withAgreement(text: string, names: Names | null): string {
+  return text.replaceAll(
+    /(^|, and )(\w+) (is|has)(?= |n’t)/g,
+    (clause, start: string, id: string, verb: string) =>
+      PLURAL_NAME.test(names?.byId.get(id) ?? "")
+        ? `${start}${id} ${verb === "is" ? "are" : "have"}`
+        : clause,
+  );
+}
+
 /** An explanation assumes every rule that its conditions don't name. Returns a sentence about those that are off. */
-function caveatFor({ settings = {} }: FaultExplanation, rulesOff: Lesson["rules"]): string {
+function caveatFor({ settings = {} }: FaultExplanation, rulesOff: Manifest["rules"]): string {
   const assumed = rulesOff.filter(({ id }) => !(id in settings)).map(({ label }) => label);
   if (assumed.length === 0) return "";
   return assumed.length === 1
     ? ` With “${assumed[0]}” off, this might not be true.`
     : " With those rules off, this might not be true.";
-}
-
-/** Returns the first suggestion that the user hasn't followed yet, or null if there is none left. */
-export function nextSuggestion(run: RunSnapshot, guide: LabGuide, level: Level): string | null {
-  const done = [
-    ...actionsSoFar(run).map(({ text }) => text),
-    ...Object.entries(run.settings.parameters).map(
-      ([parameter, value]) => `set ${parameter} ${value}`,
-    ),
-    ...Object.entries(run.settings.rules).flatMap(([rule, on]) => (on ? [] : `rule ${rule} off`)),
-  ];
-  const next = guide.suggestions.find(
-    (suggestion) => !done.some((line) => `${line} `.startsWith(`${suggestion.done} `)),
-  );
-  return next ? textFor(level, next.text) : null;
 }
 
 function scopeOf(run: RunSnapshot, { window }: LabGuide): Scope {
@@ -124,7 +135,7 @@ function scopeOf(run: RunSnapshot, { window }: LabGuide): Scope {
   return { from: run.time - window, to: run.time, intro, followsChange: false };
 }
 
-function violatedGuarantees(run: RunSnapshot, lesson: Lesson, wording: Wording): string[] {
+function violatedGuarantees(run: RunSnapshot, lesson: Manifest, wording: Wording): string[] {
   const titles = run.verdicts
     .filter(({ result, guaranteed }) => guaranteed && result.verdict === "violated")
     .map(({ id }) => `“${lesson.invariants.find((guarantee) => guarantee.id === id)?.title}”`);
@@ -195,13 +206,18 @@ function effectOnRequests(
     };
   }
 
-  const evidenceFrom = (isWanted: (client: string) => boolean): string =>
-    failed.findLast(({ node }) => isWanted(node!))?.[wording] ??
-    longestWait(
-      run,
-      guide,
-      stuck.filter(({ client }) => isWanted(client)),
-    );
+  const evidenceFrom = (isWanted: (client: string) => boolean): string => {
+    const failure = failed.findLast(({ node }) => isWanted(node!));
+    if (!failure)
+      return longestWait(
+        run,
+        guide,
+        stuck.filter(({ client }) => isWanted(client)),
+      );
+    if (wording === "expert" || failure.outcome === "ok") return failure[wording];
+    // The event's own text quotes the request and the protocol's reason, which mean nothing to a child.
+    return `${failure.node} tried, but ${failure.outcome === "fail" ? "it didn’t work" : "never found out if it worked"}.`;
+  };
   const facts = [count, evidenceFrom(() => true)];
   const isAnswering = stuck.length === 0 && failed.every(({ outcome }) => outcome === "ok");
   if (isAnswering)
@@ -210,7 +226,7 @@ function effectOnRequests(
       : { outcome: "failing", headline: USELESS[wording], facts };
   // Some systems turn down a request now and then without any fault: a transaction aborts, or a rate limit applies.
   if (faults.length === 0 && total - succeeded.length <= Math.max(1, total / 2))
-    return { outcome: "degraded", facts };
+    return { outcome: "degraded", headline: IMPERFECT[wording], facts };
   const unserved =
     faults.length === 0 && stuck.length === 0
       ? []

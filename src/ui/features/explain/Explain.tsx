@@ -1,9 +1,9 @@
-import { useEffect, useRef } from "react";
+import { useEffect, useRef, useState } from "react";
 import { textFor } from "../../../worker/messages/level.ts";
 import type { LabGuide } from "../../../worker/messages/manifest.ts";
-import { nextSuggestion } from "../../../worker/messages/situation.ts";
+import { nextSuggestion } from "../../../worker/messages/suggestions.ts";
 import { Caption } from "../caption/Caption.tsx";
-import { usePage, useRecording } from "../../components/lab-context.ts";
+import { useLab, usePage, useRecording } from "../../components/lab-context.ts";
 import { Legend } from "../overlays/Legend.tsx";
 import { LazyPictureLegend } from "../picture-legend/LazyPictureLegend.tsx";
 import { LazyBoundary } from "../../components/LazyBoundary.tsx";
@@ -35,6 +35,7 @@ interface ExplainProps {
 export function Explain({ legend = false, caption = true }: ExplainProps) {
   const lesson = usePage((page) => page.lesson);
   const guide = usePage((page) => page.manifest?.lab);
+  const scenario = usePage((page) => page.manifest?.scenario);
   const level = usePage((page) => page.level);
   const showsLinks = usePage((page) => page.level === "expert" || page.moreTools);
   const prefersPicture = usePage((page) => page.prefersPicture);
@@ -72,7 +73,7 @@ export function Explain({ legend = false, caption = true }: ExplainProps) {
                 </section>
               )}
               {prefersPicture && <LazyPictureLegend />}
-              <TryThis guide={guide} lesson={lesson} />
+              <TryThis key={scenario} guide={guide} lesson={lesson} />
               <div className={styles.further}>
                 {level === "expert" && (
                   <LazyBoundary>
@@ -95,7 +96,20 @@ export function Explain({ legend = false, caption = true }: ExplainProps) {
 }
 
 function TryThis({ guide, lesson }: { readonly guide: LabGuide; readonly lesson: string }) {
-  const suggestion = usePage((page) => nextSuggestion(page.shown, guide, page.level));
+  const lab = useLab();
+  // Some settings start a new run, which shouldn't start the suggestions over.
+  const [reached, setReached] = useState(0);
+  useEffect(
+    () =>
+      lab.page.subscribe(({ shown }, before) => {
+        if (shown !== before.shown) setReached((start) => nextSuggestion(shown, guide, start));
+      }),
+    [lab, guide],
+  );
+  const suggestion = usePage(({ shown, level }) => {
+    const next = guide.suggestions[nextSuggestion(shown, guide, reached)];
+    return next && textFor(level, next.text);
+  });
   const isChallenge = usePage((page) => page.attempt !== null);
   if (isChallenge) return null;
   return (

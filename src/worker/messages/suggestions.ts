@@ -1,0 +1,29 @@
+import type { LabGuide, Suggestion } from "../../sdk/teaching/lab-guide.ts";
+import { actionsSoFar, type RunSnapshot } from "./activity.ts";
+
+/**
+ * Returns the index of the first suggestion, from `start` on, that the learner hasn't followed in this run. If there is
+ * none, it returns the number of suggestions.
+ */
+export function nextSuggestion(
+  run: RunSnapshot,
+  { suggestions }: Pick<LabGuide, "suggestions">,
+  start = 0,
+): number {
+  const actions = actionsSoFar(run).map(({ text }) => `${text} `);
+  const { parameters, rules } = run.settings;
+  const settings = new Set([
+    ...Object.entries(parameters).map(([id, value]) => `set ${id} ${value}`),
+    ...Object.entries(rules).flatMap(([id, isOn]) => (isOn ? [] : `rule ${id} off`)),
+  ]);
+  const isFollowed = ({ done }: Suggestion): boolean => {
+    let previous = -1;
+    return done.split(" then ").every((step, n) => {
+      previous = actions.findIndex((line, i) => i > previous && line.startsWith(`${step} `));
+      // A setting that restarts the run leaves no action in it.
+      return previous >= 0 || (n === 0 && settings.has(step));
+    });
+  };
+  const index = suggestions.findIndex((suggestion, i) => i >= start && !isFollowed(suggestion));
+  return index < 0 ? suggestions.length : index;
+}
