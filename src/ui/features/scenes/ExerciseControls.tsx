@@ -10,6 +10,9 @@ import { Text } from "./Text.tsx";
 import { useAttemptEvents } from "./use-attempt-events.ts";
 import { useIsChildTrack, useLessonPlayer } from "./use-lesson-player.ts";
 
+/** If a solution’s moves all come within this many simulated µs of the start, their timing doesn’t matter. */
+const SOON = 500_000;
+
 /** The controls for an exercise, where the learner plays, pauses, and restarts the run. Also reports success or failure. */
 export function ExerciseControls() {
   const lab = useLab();
@@ -17,7 +20,7 @@ export function ExerciseControls() {
   const player = useLessonPlayer();
   const { id, lesson, scene, exercise, startsItself } = useStore(player.state);
   const { status = null, isShown, began = 0 } = exercise ?? {};
-  const { ends = Infinity, hints, forecast, tools } = lesson?.scenes[scene]?.turn ?? {};
+  const { ends = Infinity, hints, forecast, tools, acts = 0 } = lesson?.scenes[scene]?.turn ?? {};
   const child = useIsChildTrack();
   const late = useRun(({ time }) => time > ends);
   // On a phone, the forecast is often out of view, so its next event takes the place of the prompt.
@@ -41,7 +44,7 @@ export function ExerciseControls() {
     if (playing) return child ? "Here we go!" : "Running. You can act at any time.";
     if (status?.actions && !child) return "Make another move, or press Play.";
     if (child) return startsItself ? "Go ahead and try!" : "Try something, and then press Play.";
-    if (tools?.every((tool) => /^(set|rule) /.test(tool)))
+    if (acts <= began + SOON && tools?.every((tool) => /^(set|rule) /.test(tool)))
       return startsItself ? "Choose a setting to test." : "Choose a setting, and then press Play.";
     return "Act now, or drag the timeline to your moment.";
   };

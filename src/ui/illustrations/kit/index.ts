@@ -15,6 +15,7 @@ export {
   tint,
   type Hue,
 } from "./colors.ts";
+export { Deadline } from "./Deadline.tsx";
 export { useEnvironment, type Drawing, type PictureProps, type Traveler } from "./drawing.ts";
 export { ExampleTag } from "./ExampleTag.tsx";
 export { Explained } from "./Explained.tsx";
