@@ -16,7 +16,7 @@ export const lab: LabGuide = {
   stuckAfter: 4 * SECOND,
   metrics: [
     { type: "count", events: ["wrong"], label: "wrong results", bad: true },
-    { type: "count", events: ["timed-out"], label: "timeouts", bad: true },
+    { type: "count", events: ["twice"], label: "jobs done twice", bad: true },
   ],
   explanations: [
     {
@@ -30,26 +30,18 @@ export const lab: LabGuide = {
       },
     },
     {
-      fault: "none",
-      text: {
-        five: "The cheapest baker gets Mia’s order. Baking takes lots of steps, and one little mistake can ruin a cake that looks fine.",
-        student:
-          "The manager awards each job to the lowest bid that arrives before the deadline. A task can complete even though one of its steps was wrong, and the manager can’t tell.",
-        expert:
-          "The protocol guarantees a terminal state, not a correct result. Without checks, a job is correct only if all of its independent steps are.",
-      },
-    },
-    {
       settings: { "one-award": "on" },
+      metric: { id: "stranded", atLeast: 1 },
       text: {
         five: "Mia orders only from a baker who answers. After that, she keeps calling the same baker, no matter how long it takes.",
         student:
-          "An unreachable agent can’t bid, so it gets no new jobs. If it already has the job, the manager keeps asking it, because a second agent might repeat the work.",
+          "Alice can’t tell whether a silent agent is still working on her job. She keeps asking it, because a second agent might repeat the work.",
         expert:
           "Awarding once gives at-most-once execution at the cost of liveness: the manager polls an unreachable contractor indefinitely.",
       },
     },
     {
+      settings: { "one-award": "off" },
       text: {
         five: "If her baker stops answering, Mia finds another one. But the first baker might still be baking, so she could get two cakes.",
         student:
@@ -58,8 +50,35 @@ export const lab: LabGuide = {
           "Awarding again after a timeout gives at-least-once execution. Agents don’t share message IDs, so deduplication can’t prevent the repeat.",
       },
     },
+    {
+      settings: { accuracy: "100%" },
+      text: {
+        five: "Mia picks the cheapest baker who answers. These bakers get every step of a new cake right.",
+        student:
+          "Alice awards each job to the lowest bid that arrives before the deadline. An unreachable agent can’t bid, so it gets no new jobs.",
+        expert:
+          "The auction doubles as failure detection, because an agent that misses the deadline can’t win. A fault blocks an awarded job only if it affects the contractor.",
+      },
+    },
+    {
+      text: {
+        five: "The cheapest baker who answers gets Mia’s order. Baking takes lots of steps, and one little mistake can ruin a cake that looks fine.",
+        student:
+          "Alice hires the cheapest agent that she can reach. Wrong results don’t come from crashes or cuts: one bad step ruins a job, and she can’t tell.",
+        expert:
+          "The protocol guarantees a terminal state, not a correct result. Without checks, a job is correct only if all of its independent steps are.",
+      },
+    },
   ],
   suggestions: [
+    {
+      done: "set accuracy 100%",
+      text: {
+        five: "Too many yucky cakes? Under “More tools,” set “Step accuracy” to 100%.",
+        student:
+          "Small mistakes add up over a long job. Set “Step accuracy” to 100% under “More tools,” and watch the wrong results stop.",
+      },
+    },
     {
       done: "crash",
       text: {

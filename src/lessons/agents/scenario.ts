@@ -10,7 +10,7 @@ import type { AgentCard } from "../../protocols/agents/messages.ts";
 import { pictures } from "../../protocols/agents/restaurant.ts";
 import { blackboards } from "../../protocols/agents/blackboard.ts";
 import { steps } from "../../protocols/agents/close-ups.ts";
-import { finalStates, flaws, tally } from "../../protocols/agents/metrics.ts";
+import { finalStates, flaws, stranded, tally } from "../../protocols/agents/metrics.ts";
 import { doneOnce, oneFinalState } from "../../protocols/agents/invariants.ts";
 import { jobsEnd } from "../../protocols/agents/progress.ts";
 import { legend, renderers } from "../../protocols/agents/view.ts";
@@ -58,7 +58,7 @@ export const scenario = lesson({
   lab,
   rules,
   monitors: [doneOnce, oneFinalState, jobsEnd],
-  metrics: [tally, steps, flaws, finalStates, ...pictures, ...blackboards],
+  metrics: [tally, steps, flaws, finalStates, stranded, ...pictures, ...blackboards],
   operations: ["delegate", "cancel"].map((f) => ({ f, label: f, arguments: [] })),
   timers: ["nextJob", "deadline", "timeout", ...Object.keys(DELAYS)],
   recovery: 10 * SECOND,

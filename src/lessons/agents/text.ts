@@ -70,6 +70,8 @@ export const childNames = {
   measured: "counted",
   computed: "expected",
   "No task has started yet.": "Nobody is baking yet.",
+  "wrong results": "yucky cakes",
+  "jobs done twice": "extra cakes",
   "award only once": "Stick with one baker",
   "Award only once": "Stick with one baker",
 };

@@ -8,6 +8,8 @@ import {
   plural,
   publishedSeries,
   computedValue,
+  currentMetric,
+  groupFault,
   formulaNote,
   SECOND,
   type Annotation,
@@ -193,4 +195,13 @@ export const finalStates = defineMetric<{
       wrongAnswers,
     }),
   ],
+});
+
+/** Counts the manager's open job if a fault separates the manager from the agent that it hired. */
+export const stranded = currentMetric("stranded", (world) => {
+  const node = managers.one(world);
+  const manager = managers.getContext(node);
+  const hired = manager?.open ? manager.contractor : null;
+  const fault = hired ? groupFault(world, [node.spec.id, hired], { maxDelay: SECOND }) : null;
+  return [metricValue("stranded", "jobs hit by a fault now", Number(fault !== null))];
 });

@@ -87,7 +87,7 @@ function Front({ facts, width, height, time, deciding }: Props) {
         <Chip
           x={width / 2}
           y={width > 120 ? 36 : 24}
-          text={`${isForChild ? "Two cakes" : "Done twice"}: ${repeats}`}
+          text={`${isForChild ? "Extra cakes" : "Done twice"}: ${repeats}`}
           hue="bad"
           look="solid"
           size={13}
