@@ -22,6 +22,17 @@ export const lab: LabGuide = {
     { type: "count", events: ["shipped"], label: "repair transfers" },
     { type: "count", events: ["wrong"], label: "wrong reads", bad: true },
   ],
+  alarms: [
+    {
+      metric: "differing",
+      atLeast: 1,
+      outcome: "degraded",
+      headline: {
+        five: "The address books don’t match",
+        student: "The replicas disagree about an address",
+      },
+    },
+  ],
   explanations: [
     {
       fault: "crash",
@@ -35,13 +46,23 @@ export const lab: LabGuide = {
       },
     },
     {
-      fault: "network",
+      cut: ["replica", "replica"],
       text: {
         five: "The animals call each other just once about a new address. Anyone who misses that call keeps the old address until they compare books.",
         student:
           "A replica answers from its own copy and forwards each write only once. If a cut link drops that message, the copies differ until a repair or a newer write gets through.",
         expert:
           "Repair is pairwise, so a third replica can relay rows around a cut link. A partition that outlasts the 10 s [grace period](term:grace-period) can resurrect deleted rows.",
+      },
+    },
+    {
+      cut: ["client", "replica"],
+      text: {
+        five: "If an animal doesn’t pick up, you call the next one. The animals can still tell each other the news.",
+        student:
+          "A client that can’t reach a replica times out and tries the next one. The replicas can still forward writes to each other.",
+        expert:
+          "Any replica accepts any request, so a client needs just one working link. Each unreachable replica that it tries costs a 1 s timeout.",
       },
     },
     {
@@ -62,6 +83,16 @@ export const lab: LabGuide = {
           "Repairs run only once an hour, so a replica that missed a write serves the old value until then, unless the row is written again.",
         expert:
           "The repair interval is longer than the 10 s grace period, so any missed delete becomes a zombie at the next repair.",
+      },
+    },
+    {
+      metric: { id: "differing", atLeast: 1 },
+      text: {
+        five: "One book has a different address, so its code is different too. The animals can spot that when they compare.",
+        student:
+          "A row that differs changes every hash above it. The next repair follows those hashes down the tree and sends only that leaf’s rows.",
+        expert:
+          "The next repair between two differing replicas descends one level per message, and then merges the differing leaves by timestamp.",
       },
     },
     {
@@ -91,7 +122,7 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "set repair hourly",
+      done: "set repair hourly then restart",
       text: {
         five: "Switch to Hourly and let an animal take another nap. Who fixes that book now?",
         student:

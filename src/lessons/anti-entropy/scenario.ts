@@ -111,6 +111,8 @@ export const scenario = lesson({
     Parent: "Chapter",
     fingerprints: "codes",
     "grace period": "Owl’s timer",
+    "repair transfers": "fixes sent",
+    "wrong reads": "wrong answers",
     repairs: "checks",
     repair: "check",
     purged: "erased",

@@ -1,6 +1,8 @@
 /** Measures repair traffic and compares it with the formula, and draws the Merkle trees of n1 and n2. */
 import {
   axis,
+  currentMetric,
+  SECOND,
   defineChecks,
   measuredSeries,
   metricValue,
@@ -21,7 +23,6 @@ import { shops } from "./shop.ts";
 import { trees } from "./trees.ts";
 import { wrongReads } from "./wrong-reads.ts";
 import { LARGE, LETTERS, MISSED, shapeOf } from "./table.ts";
-import { customerOf } from "./view.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents, ReplicaMessage>();
 
@@ -199,10 +200,11 @@ const tree = defineMetric<Walk>({
         };
       }),
     );
+    // A leaf is labeled like a tab in an address book, because there is no room for every name.
     const leaves = levels[3]!.map((_, i) =>
       LETTERS.slice(2 * i, 2 * i + 2)
-        .map(customerOf)
-        .join(" "),
+        .join("–")
+        .toUpperCase(),
     );
     return {
       type: "hashes",
@@ -214,4 +216,15 @@ const tree = defineMetric<Walk>({
   },
 });
 
-export const metrics = [traffic, tree, wrongReads, ...shops, ...trees];
+/** Counts the named rows on which the running replicas disagree. A new write gets a moment to be forwarded first. */
+const differing = currentMetric("differing", (world) => {
+  const tables = replicas
+    .all(world)
+    .flatMap(({ spec, status }) => (status === "up" ? [rowsAt(world, spec.id)] : []));
+  const differs = (key: string): boolean =>
+    tables.some((rows) => (rows[key]?.value ?? null) !== (tables[0]![key]?.value ?? null)) &&
+    tables.every((rows) => world.time - (rows[key]?.at ?? 0) > SECOND / 4);
+  return [metricValue("differing", "named rows that differ", LETTERS.filter(differs).length)];
+});
+
+export const metrics = [traffic, differing, tree, wrongReads, ...shops, ...trees];

@@ -20,8 +20,23 @@ export const CORRUPTION = "Bairavasundaram et al. 2008";
 
 export type Keyed = Row & { readonly key: string };
 
+/** The customers whose addresses are in the rows that the lesson’s story follows. */
+export const CUSTOMERS = new Map([
+  ["c", "Cy"],
+  ["e", "Eve"],
+  ["f", "Fay"],
+  ["h", "Hal"],
+  ["m", "Max"],
+  ["n", "Ned"],
+]);
+
+/** Returns the name of a row's customer, or its key if it isn't in the story. */
+export const customerOf = (key: string) => CUSTOMERS.get(key) ?? key;
+
 const entry = ({ key, value }: Keyed) =>
-  value === null ? `crosses ${key} out` : `writes down that ${key} lives in ${value}`;
+  value === null
+    ? `crosses ${customerOf(key)} out`
+    : `writes down that ${customerOf(key)} lives in ${value}`;
 const version = ({ key, value }: Keyed) =>
   value === null ? `a tombstone for ${key}` : `${key} = ${value}`;
 
@@ -47,18 +62,18 @@ export const logEvents = {
     source: DYNAMO,
   }),
   purged: (replica, { keys }: { keys: readonly string[] }) => ({
-    eli5: `${replica} erases the crossed-out names: ${keys.join(", ")}.`,
+    eli5: `${replica} erases the crossed-out names: ${keys.map(customerOf).join(", ")}.`,
     expert: `${replica} purges the tombstone for ${keys.join(" and ")}.`,
     source: TOMBSTONES,
   }),
   rotted: (replica, row: Keyed) => ({
-    eli5: `A drop of water smudges ${row.key} in ${replica}’s book.`,
+    eli5: `A drop of water smudges ${customerOf(row.key)} in ${replica}’s book.`,
     expert: `A bit flips on ${replica}’s disk, which now holds ${version(row)}. No error is reported.`,
     source: CORRUPTION,
     weight: "turn",
   }),
   "bad-checksum": (replica, { key }: { key: string }) => ({
-    eli5: `${replica} sees that ${key} is smudged and says, “Ask someone else.”`,
+    eli5: `${replica} sees that ${customerOf(key)} is smudged and says, “Ask someone else.”`,
     expert: `Row ${key} fails its checksum at ${replica}, which refuses the read.`,
     source: CORRUPTION,
   }),
@@ -80,17 +95,17 @@ export const invariantInfo = {
 };
 
 export const results = {
-  wrongRead: (client: NodeId, key: string, value: string) => ({
-    eli5: `${client} hears the wrong address for ${key}: ${value}.`,
-    expert: `${client} read ${key} = ${value}, which is neither the last acknowledged value nor a newer one.`,
+  wrongRead: (client: NodeId, key: string, value: string | null) => ({
+    eli5: `${client} asks where ${customerOf(key)} lives and hears “${value ?? "nowhere"}.” That’s wrong!`,
+    expert: `${client} got ${value ?? "nothing"} for ${customerOf(key)}’s address, which doesn’t match the last acknowledged write or any newer one.`,
   }),
   resurrected: (replica: NodeId, { key, value }: Keyed, deleted: Micros) => ({
-    eli5: `${replica} crossed ${key} out, but now the old address, ${value}, is back.`,
+    eli5: `${replica} crossed ${customerOf(key)} out, but now the old address, ${value}, is back.`,
     expert: `Row ${key} was deleted at ${formatSeconds(deleted)}, but ${replica} no longer has the tombstone and has restored ${value}.`,
   }),
   tooLate: "The old value outlasted the 10 s grace period, so this wasn’t guaranteed.",
   served: (replica: NodeId, key: string, { value }: Row) => ({
-    eli5: `${replica} says that ${key} lives in ${value}. Nobody ever wrote that.`,
+    eli5: `${replica} says that ${customerOf(key)} lives in ${value}. Nobody ever wrote that.`,
     expert: `${replica} returns the corrupt value ${key} = ${value}.`,
   }),
   spread: (replica: NodeId, key: string, { value }: Row) => ({

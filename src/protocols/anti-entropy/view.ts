@@ -19,23 +19,10 @@ import {
   type StateStyle,
   type StoredRow,
 } from "#sdk";
-import { help, logEvents } from "./text.ts";
+import { customerOf, CUSTOMERS, help, logEvents } from "./text.ts";
 import { REPLICA, type Replica, type ReplicaMessage, type Stored } from "./machine.ts";
 import { CHECKSUM, isIntact, keys, type Row, type Rows } from "./rows.ts";
 import { isNumbered, LARGE } from "./table.ts";
-
-/** The customers whose addresses are in the rows that the lesson’s story follows. */
-const CUSTOMERS = new Map([
-  ["c", "Cy"],
-  ["e", "Eve"],
-  ["f", "Fay"],
-  ["h", "Hal"],
-  ["m", "Max"],
-  ["n", "Ned"],
-]);
-
-/** Returns the name of a row's customer, or its key if it isn't in the story. */
-export const customerOf = (key: string) => CUSTOMERS.get(key) ?? key;
 
 /** Describes a row for the canvas, such as `Fay: Oslo`. */
 const labelOf = ([key, { value }]: Entry) => `${customerOf(key)}: ${value ?? "deleted"}`;

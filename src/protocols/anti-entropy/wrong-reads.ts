@@ -85,6 +85,10 @@ export const wrongReads: VisualMetric<Reads> = {
           node: last.client,
           word: "wrong",
           cause: last.event,
-          ...results.wrongRead(last.client, last.key, formatValue(last.value)),
+          ...results.wrongRead(
+            last.client,
+            last.key,
+            last.value === null ? null : formatValue(last.value),
+          ),
         },
 };
