@@ -1,6 +1,7 @@
 /** Tests that the checks and metrics claim no more than they know, under faults and with unlisted parameter values. */
 import { expect, test } from "vitest";
 import { figureOf, metricValueOf, play, resultOf } from "../testing/play.ts";
+import { lab } from "./lab.ts";
 import { scenario } from "./scenario.ts";
 
 test.each([
@@ -30,4 +31,11 @@ test("an app has to be served if one of two gateways is down", () => {
   expect(resultOf(play(scenario, "set gateways 2; crash g1", 15), "clients-served").verdict).toBe(
     "holds",
   );
+});
+
+test("the lab’s alarm sounds only if the flood reaches the service", () => {
+  const { metric, atLeast } = lab.alarms![0]!;
+  const valueAfter = (script: string) => metricValueOf(play(scenario, script, 1.5), metric).value;
+  expect(valueAfter("set bot 250; rule rate-limit off")).toBeGreaterThanOrEqual(atLeast);
+  expect(valueAfter("set bot 250")).toBeLessThan(atLeast);
 });

@@ -20,6 +20,17 @@ export const lab: LabGuide = {
     { type: "count", events: ["throttled"], label: "rate-limited" },
     { type: "count", events: ["unauthorized"], label: "rejected keys" },
   ],
+  alarms: [
+    {
+      metric: "backlog",
+      atLeast: 100,
+      outcome: "failing",
+      headline: {
+        five: "The movie desk is swamped",
+        student: "Films is flooded",
+      },
+    },
+  ],
   explanations: [
     {
       down: "gateway",
@@ -42,13 +53,23 @@ export const lab: LabGuide = {
       },
     },
     {
-      fault: "network",
+      cut: ["gateway", "service"],
       text: {
         five: "Every question goes to Gus and then to a desk. There’s no other way around a broken line.",
         student:
-          "A request needs two links: client to gateway, and gateway to service. If the second one is cut, the gateway returns a 504 error after 1 second.",
+          "To the gateway, a cut link looks like a crashed service. It returns a 504 error for each request to that service after 1 second.",
         expert:
           "A 504 means that the outcome is unknown, because either the request or the response may have been lost. The canary analysis counts it as the service’s failure.",
+      },
+    },
+    {
+      fault: "network",
+      text: {
+        five: "A guest who can’t reach a doorkeeper can’t get in. Nobody even says sorry, because nobody heard the question.",
+        student:
+          "A client can’t go around the gateway. If its link is cut, it gets no response at all, not even an error.",
+        expert:
+          "The client gets no status code, so it has to rely on its own timeout. A request that never arrives doesn’t count toward its limit.",
       },
     },
     {
@@ -82,6 +103,16 @@ export const lab: LabGuide = {
       },
     },
     {
+      settings: { bot: "250" },
+      text: {
+        five: "Robot asks and asks, but it only uses up its own turns. Alice still has hers.",
+        student:
+          "Each key has its own limit. The gateway rejects the bot’s extra requests with a 429 before they can fill a service’s queue.",
+        expert:
+          "Per-key limits isolate clients from each other. The gateway still has to receive and reject the whole flood.",
+      },
+    },
+    {
       text: {
         five: "Gus turns Eve away on purpose, because her card is fake. Guests who ask too often have to wait, too.",
         student:
@@ -93,10 +124,10 @@ export const lab: LabGuide = {
   ],
   suggestions: [
     {
-      done: "crash tickets",
+      done: "crash tickets then client then client",
       text: {
-        five: "Click the ticket desk to put it to sleep. Can Alice still ask about movies?",
-        student: "Crash tickets. Can Alice still get the film list?",
+        five: "Click the ticket desk to put it to sleep, and then click Alice twice. Can she still ask about movies?",
+        student: "Crash tickets, and then click Alice twice. Can she still get the film list?",
       },
     },
     {
@@ -107,11 +138,19 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "rule rate-limit off",
+      done: "set bot 250",
       text: {
-        five: "Use “Heal all,” then turn off the question limit. Does anyone stop Robot now?",
+        five: "Use “Heal all.” Under “More tools,” turn Robot’s traffic up to 250. Does Alice still get in?",
         student:
-          "Use “Heal all,” then turn off “rate limit.” How many of the bot’s requests get through now?",
+          "Use “Heal all,” and set “Bot traffic” to 250 under “More tools.” Does Alice notice?",
+      },
+    },
+    {
+      done: "rule rate-limit off then client then client",
+      text: {
+        five: "Turn off the question limit, and then click Alice twice. Can she still ask about movies?",
+        student:
+          "Turn off “rate limit” during the flood, and then click Alice twice. Can she still get the film list?",
       },
     },
   ],

@@ -20,7 +20,7 @@ import { parameters, rules } from "../../protocols/api-gateway/text.ts";
 import { presets } from "./text.ts";
 import { gatewayNode } from "../../protocols/api-gateway/gateway.ts";
 import { lab } from "./lab.ts";
-import { allowance, worst } from "../../protocols/api-gateway/metrics.ts";
+import { allowance, backlog, worst } from "../../protocols/api-gateway/metrics.ts";
 import { onlyKnownClients, withinLimit } from "../../protocols/api-gateway/invariants.ts";
 import { appsServed } from "../../protocols/api-gateway/progress.ts";
 import { legend, renderers } from "../../protocols/api-gateway/view.ts";
@@ -146,6 +146,7 @@ export const scenario = lesson({
   metrics: [
     worst,
     allowance,
+    backlog,
     intruders,
     versions,
     rejected,

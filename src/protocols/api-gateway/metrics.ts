@@ -1,6 +1,7 @@
 /** Compares the bot's forwarded requests with the limiter's bound, and lists what each key has left. */
 import {
   axis,
+  contextOf,
   defineChecks,
   measuredSeries,
   metricValue,
@@ -13,12 +14,13 @@ import {
   ruleOn,
   TRUE_RATE,
   type Micros,
+  type QueueContext,
   type Table,
   type TableRow,
   type World,
   type Intervention,
 } from "#sdk";
-import { API_KEYS } from "./api.ts";
+import { API_KEYS, STABLE } from "./api.ts";
 import type { logEvents } from "./text.ts";
 import { gateways, RATE_LIMIT, type Gateway } from "./gateway.ts";
 import { limiterOf } from "./limiters.ts";
@@ -175,4 +177,16 @@ const allowanceTable = (gateway: Gateway, world: World): Table => ({
     );
     return { label: owner, cells, note: `${left} left` };
   }),
+});
+
+/** Counts the requests that are waiting for the service that the bot floods. */
+export const backlog = defineMetric<null>({
+  id: "backlog",
+  current: true,
+  start: () => null,
+  on: {},
+  read(_, world) {
+    const waiting = contextOf<QueueContext>(world.node(STABLE))?.queue.length ?? null;
+    return [metricValue("backlog", "requests waiting at Films", waiting, { kind: "current" })];
+  },
 });
