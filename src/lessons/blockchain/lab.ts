@@ -16,6 +16,23 @@ export const lab: LabGuide = {
     { type: "count", events: ["found"], label: "blocks mined" },
     { type: "gauge", metric: "apart", label: "nodes out of sync" },
   ],
+  alarms: [
+    {
+      metric: "just-stolen",
+      atLeast: 1,
+      outcome: "failing",
+      headline: { five: "Mallory took her coin back!", student: "Mallory just reversed a payment" },
+    },
+    {
+      metric: "fork-depth",
+      atLeast: 3,
+      outcome: "degraded",
+      headline: {
+        five: "The friends’ books don’t match",
+        student: "The chain has split into rival branches",
+      },
+    },
+  ],
   explanations: [
     {
       settings: { "longest-chain": "off" },
@@ -25,6 +42,26 @@ export const lab: LabGuide = {
           "Each node stays on the branch that it saw first, even if another one grows longer. Every [fork](term:fork) is permanent.",
         expert:
           "Without a fork choice rule, nodes never reorganize, so the common prefix property fails once both branches of a [fork](term:fork) are deep enough.",
+      },
+    },
+    {
+      down: "attacker",
+      text: {
+        five: "While Mallory sleeps, she can’t write any secret pages. The friends don’t need her to keep going.",
+        student:
+          "Mallory can’t mine while she’s down, and a crash erases her secret branch. The honest miners don’t need her.",
+        expert:
+          "The attacker’s unpublished blocks exist only in memory. After a restart, she begins a new attack with another coin.",
+      },
+    },
+    {
+      down: "shop",
+      text: {
+        five: "The baker can’t hand out cakes while she sleeps. She’ll copy the new pages when she wakes up.",
+        student:
+          "The shop doesn’t mine, so the chain doesn’t depend on it. It delivers no bikes until it’s back and has caught up.",
+        expert:
+          "The shop is a full node without hash power. When it returns, it fetches the missing blocks from its peers.",
       },
     },
     {
@@ -42,7 +79,7 @@ export const lab: LabGuide = {
       text: {
         five: "Friends pass pages along any way they can. Groups that can’t reach each other write different pages, and when they meet again, the longer book wins.",
         student:
-          "Nodes relay blocks over any working links. Groups that are completely cut off build separate branches. When they reconnect, the [longest chain](term:longest-chain-rule) wins and the other branch’s blocks are dropped.",
+          "Nodes relay blocks around a cut link, but groups that are completely cut off build separate branches. When they reconnect, only the [longest chain](term:longest-chain-rule) survives.",
         expert:
           "The common prefix property assumes bounded delay. Each side of a partition grows in proportion to its hash power, so healing can reorganize the weaker side to any depth.",
       },
@@ -83,7 +120,7 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "rule longest-chain off",
+      done: "rule longest-chain off then partition then heal",
       text: {
         five: "Turn off “longest book,” split the friends again, and use “Heal all.” Do the books ever match again?",
         student:
@@ -93,9 +130,9 @@ export const lab: LabGuide = {
     {
       done: "set share 51%",
       text: {
-        five: "Turn “longest book” back on. Under “More tools,” give Mallory 51% of the dice. Does the baker get cheated?",
+        five: "Turn “longest book” back on. Under “More tools,” have the baker wait for 2 pages, and give Mallory 51% of the dice. Does the baker get cheated?",
         student:
-          "Turn the rule back on, and give the attacker 51% of the hash power under “More tools.” Are payments still safe?",
+          "Turn the rule back on. Under “More tools,” pick 2 confirmations, and give Mallory 51% of the hash power. Are payments safe?",
       },
     },
   ],

@@ -26,6 +26,7 @@ import {
   winnings,
 } from "../../protocols/nakamoto/close-ups.ts";
 import { blockTree } from "../../protocols/nakamoto/figure.ts";
+import { health } from "../../protocols/nakamoto/health.ts";
 import { commonPrefix, paymentsStay } from "../../protocols/nakamoto/invariants.ts";
 import { validateTimes } from "../../protocols/nakamoto/settings.ts";
 import { attackMetric, chainMetric } from "../../protocols/nakamoto/metrics.ts";
@@ -180,6 +181,7 @@ export const scenario = lesson({
   metrics: [
     chainMetric,
     attackMetric,
+    health,
     blockTree,
     town,
     labTown,
