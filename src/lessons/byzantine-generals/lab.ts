@@ -15,6 +15,26 @@ export const lab: LabGuide = {
     { type: "count", events: ["absent"], label: "missed deadlines" },
     { type: "gauge", metric: "messages-per-order", label: "messages, last order" },
   ],
+  alarms: [
+    {
+      metric: "split",
+      atLeast: 1,
+      outcome: "failing",
+      headline: {
+        five: "The friends split up last time!",
+        student: "The last order split the loyal lieutenants",
+      },
+    },
+    {
+      metric: "disobeyed",
+      atLeast: 1,
+      outcome: "failing",
+      headline: {
+        five: "The friends got the captain’s last plan wrong",
+        student: "The commander’s last order wasn’t followed",
+      },
+    },
+  ],
   explanations: [
     {
       settings: { messages: "signed" },
@@ -64,6 +84,28 @@ export const lab: LabGuide = {
           "A crashed lieutenant counts as a traitor that says nothing. The others record “retreat” for each report that it fails to send.",
         expert:
           "A crash is a special case of a Byzantine fault, and it uses up one of the m faults that OM(m) tolerates. The default value replaces every message that the crashed lieutenant should have sent.",
+      },
+    },
+    {
+      settings: { m: "1" },
+      metric: { id: "traitors", atLeast: 2 },
+      text: {
+        five: "Calling each other once is only enough for one fibber. Two fibbers can team up and trick you.",
+        student:
+          "One round of reports tolerates only one traitor. Two can tip the vote, and stopping them takes seven generals and m = 2.",
+        expert:
+          "With more than m traitors, OM(m) guarantees neither IC1 nor IC2. Two traitors require OM(2) and n ≥ 7.",
+      },
+    },
+    {
+      settings: { m: "2" },
+      metric: { id: "bears", atMost: 1 },
+      text: {
+        five: "It takes seven friends to beat two fibbers, so picking 2 doesn’t help yet. You can invite more friends under “More tools.”",
+        student:
+          "Tolerating two traitors takes seven generals, so this army skips the extra round. You can add generals under “More tools.”",
+        expert:
+          "OM(2) requires n ≥ 7, so the generals run OM(m) with the largest m for which n > 3m.",
       },
     },
     {

@@ -3,7 +3,11 @@ import { lesson, definePresets, SECOND, type FaultPreset } from "#sdk";
 import { cost } from "../../protocols/byzantine-generals/close-ups.ts";
 import { reportedOrders } from "../../protocols/byzantine-generals/figures.ts";
 import { interactiveConsistency } from "../../protocols/byzantine-generals/invariants.ts";
-import { loyalty, messagesPerOrder } from "../../protocols/byzantine-generals/metrics.ts";
+import {
+  loyalty,
+  messagesPerOrder,
+  obedience,
+} from "../../protocols/byzantine-generals/metrics.ts";
 import {
   boards,
   armies,
@@ -73,6 +77,7 @@ export const scenario = lesson({
   metrics: [
     loyalty,
     messagesPerOrder,
+    obedience,
     reportedOrders,
     relayedReports,
     reportTree,

@@ -87,6 +87,42 @@ export const messagesPerOrder = defineMetric<Cost>({
   ],
 });
 
+interface Obedience {
+  readonly outcome: OrderOutcome;
+  /** The size of the smaller camp in the last order, among the lieutenants that aren't traitors. */
+  readonly split: number;
+  /** How many of those lieutenants went against a loyal commander. */
+  readonly disobeyed: number;
+}
+
+/** Measures how the last order ended, for the lab's alarms. Unlike the checks, it includes lieutenants with bad links. */
+export const obedience = defineMetric<Obedience>({
+  id: "obedience",
+  current: true,
+  start: () => ({ outcome: BEFORE_THE_FIRST, split: 0, disobeyed: 0 }),
+  step(state, step, world) {
+    const { outcome } = advanceOutcome(state.outcome, step, world);
+    if (outcome === state.outcome) return state;
+    const plans = lieutenants
+      .all(world)
+      .filter(({ traitor, status }) => traitor === null && status === "up")
+      .map(({ spec }) => outcome.obeyed[spec.id]?.plan);
+    if (outcome.obeyed === state.outcome.obeyed || plans.includes(undefined))
+      return { ...state, outcome };
+    const attackers = plans.filter((plan) => plan === "attack").length;
+    const order = world.nodes[0]!.traitor === null ? outcome.ordered?.plan : undefined;
+    return {
+      outcome,
+      split: Math.min(attackers, plans.length - attackers),
+      disobeyed: order ? plans.filter((plan) => plan !== order).length : 0,
+    };
+  },
+  read: ({ split, disobeyed }) => [
+    metricValue("split", "split from the rest, last order", split || null, { kind: "current" }),
+    metricValue("disobeyed", "disobeyed, last order", disobeyed || null, { kind: "current" }),
+  ],
+});
+
 interface Loyalty {
   readonly traitors: number;
   /** The m that the next order will use. */

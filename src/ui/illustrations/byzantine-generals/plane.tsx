@@ -47,7 +47,7 @@ function Picture({
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
       {[0.3, 0.85, 0.2].map((x, i) => (
         <At key={x} x={x * width} y={(i === 0 ? 0.14 : 0.9) * height} scale={scale}>
-          <path d={CLOUD} style={{ fill: SURFACE }} />
+          <path d={CLOUD} style={{ fill: `light-dark(${SURFACE}, ${SCENERY.metal})` }} />
         </At>
       ))}
       <At x={width / 2} y={height / 2} rotate={tilt}>
@@ -57,7 +57,11 @@ function Picture({
             {...outline}
             style={{ fill: tint("blue", 0.6) }}
           />
-          <path d={BODY} {...outline} style={{ fill: SURFACE }} />
+          <path
+            d={BODY}
+            {...outline}
+            style={{ fill: `light-dark(${SURFACE}, ${SCENERY.stone})` }}
+          />
           <path d="M268 -34 Q300 -24 318 0 H268 Z" {...outline} style={{ fill: SCENERY.water }} />
         </At>
         {farthestFirst.map(([i, { id, votes }]) => {
