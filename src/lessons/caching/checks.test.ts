@@ -61,7 +61,7 @@ test.each([
   ["7-ten-seconds.txt", "hits"],
   ["5-a-stampede.txt", "herd"],
 ])("%s shows its formula", (script, id) => {
-  expect(figureOf(play(scenario, script, 0.5), id)).toMatchObject({
+  expect(figureOf(play(scenario, script, 1.3), id)).toMatchObject({
     below: expect.stringMatching(/^Formula: \d/),
   });
 });

@@ -1,7 +1,7 @@
 /** Tests the facts that the illustrations draw at the lesson's decisive moments. */
 import { expect, test } from "vitest";
 import { readPlots } from "../../sdk/view/read-metrics.ts";
-import { figureOf, play } from "../testing/play.ts";
+import { figureOf, metricValueOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
 test.each([
@@ -58,6 +58,15 @@ test("there is no cafeteria if it would leave out web servers", () => {
 test("the stampede’s chart and picture count the same queries", () => {
   const run = play(scenario, "5-a-stampede.txt", 1.14);
   const plot = readPlots(scenario, run.world).find(({ id }) => id === "queries-sent");
-  expect(plot!.series[0]!.points.at(-1)![1]).toBe(33);
-  expect(figureOf(run, "crowd")).toHaveProperty("facts.queries", 33);
+  expect(plot!.series[0]!.points.at(-1)![1]).toBe(39);
+  expect(figureOf(run, "crowd")).toHaveProperty("facts.queries", 39);
+});
+
+test.each([
+  [1.08, 0],
+  [1.21, 100],
+])("at %d s, the expiration has caused %d queries, not counting the warm-up", (time, queries) => {
+  const run = play(scenario, "5-a-stampede.txt", time);
+  expect(metricValueOf(run, "queries").value).toBe(queries);
+  expect(figureOf(run, "crowd")).toHaveProperty("facts.queries", queries);
 });

@@ -23,6 +23,17 @@ export const lab: LabGuide = {
   ],
   explanations: [
     {
+      down: "cache",
+      noMajority: "database",
+      text: {
+        five: "The board is gone, and the cook is asleep. There’s nobody left to ask!",
+        student:
+          "With both the cache and the database down, reads have nothing to fall back on. The database’s menu is safe on its disk.",
+        expert:
+          "Reads time out at the cache and then retry the database until their 3 s deadline. Only committed writes survive a crash.",
+      },
+    },
+    {
       settings: { policy: "cache-aside", "invalidate-after-write": "on" },
       down: "cache",
       text: {
@@ -74,6 +85,46 @@ export const lab: LabGuide = {
           "The cache can serve reads without the database until its copy expires. Cache misses and writes both need the database.",
         expert:
           "The cache masks the outage for at most one TTL, because it doesn’t serve expired copies. After that, one lease holder at a time retries the query if single flight is on.",
+      },
+    },
+    {
+      cut: ["client", "cache"],
+      text: {
+        five: "A kid who can’t get to the board has to ask the cook. That kid can’t fix the board when lunch changes, either.",
+        student:
+          "A web server that can’t reach the cache tries the database after 100 ms. Its writes can’t finish, because they have to delete or update the copy.",
+        expert:
+          "Reads bypass the cache after 100 ms, without a lease. Writes have no fallback, because skipping the cache would leave a stale copy.",
+      },
+    },
+    {
+      cut: ["cache", "database"],
+      text: {
+        five: "New lunches go from the board to the cook, and that path is blocked.",
+        student:
+          "The cache can’t pass writes on to the database. Write-through can’t acknowledge them, while write-back keeps them only in memory.",
+        expert:
+          "Write-through gives up write availability. Write-back gives up durability, because its copy stays dirty until the link heals.",
+      },
+    },
+    {
+      cut: ["client", "database"],
+      text: {
+        five: "A kid who can’t get to the cook can still read the board, as long as someone else fills it in.",
+        student:
+          "A web server that can’t reach the database can still get cache hits. Its misses need that link, and so do cache-aside writes.",
+        expert:
+          "Hits mask the cut. If the cut-off server gets the lease, single flight makes other readers wait for up to 1 s.",
+      },
+    },
+    {
+      down: "client",
+      text: {
+        five: "The other kids can still read the board and ask the cook. They don’t need the kid who’s asleep.",
+        student:
+          "The other web servers still share the cache. If a server stops between a write and its delete, the TTL limits how long the stale copy survives.",
+        expert:
+          "Web servers are stateless. The TTL covers a lost invalidation, and the 1 s lease timeout covers a lost fill.",
       },
     },
     {
@@ -165,7 +216,7 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "set policy write-back",
+      done: "set policy write-back then crash db",
       text: {
         five: "Switch to “Tell later,” then send the cook to bed again. Can the kids change lunch now?",
         student:

@@ -101,6 +101,7 @@ function variantOf({ servers, policy }: Choices) {
       "Write-back": "Tell later",
       "How long a read takes": "How long the walk takes",
       miss: "kitchen",
+      "cache misses": "trips to the kitchen",
       hit: "board",
       ms: "steps",
       Query: "Ask",
@@ -173,7 +174,7 @@ export const scenario = lesson({
   violations: {
     "no-stale-reads": ["A read was stale", "Someone heard the old lunch!"],
     "bounded-staleness": ["A read was stale by more than the TTL", "Old news stayed up too long!"],
-    "one-load": ["A query was duplicated", "Too many kids asked the cook!"],
+    "one-load": ["Extra readers were sent to the database", "Too many kids asked the cook!"],
     durable: ["An acknowledged write wasn’t durable", "The cook didn’t have the new lunch!"],
   },
   counterexamples,

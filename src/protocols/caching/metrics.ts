@@ -86,7 +86,9 @@ const queryDots = (count: number): Token[] =>
 interface Herd {
   /** Queries sent since the copy was last removed, whether or not they reached the database. */
   readonly queries: number;
-  /** The first fault or change of settings since then. */
+  /** Whether a copy has been removed yet. Until then, the queries only warm the cache. */
+  readonly wasRemoved: boolean;
+  /** The first fault or change of settings since the copy was last removed. */
   readonly fault: string | null;
   /** The number of queries that the database is running. `past` holds its history. */
   readonly running: number;
@@ -102,12 +104,13 @@ const run = (herd: Herd, running: number, time: number): Herd => ({
 const resetQueries = (herd: Herd, world: World): Herd => ({
   ...herd,
   queries: 0,
+  wasRemoved: true,
   fault: herd.fault && faultAtStart(world, DELAYS),
 });
 
 export const herd = defineMetric<Herd>({
   id: "herd",
-  start: () => ({ queries: 0, fault: null, running: 0, past: [[0, 0]] }),
+  start: () => ({ queries: 0, wasRemoved: false, fault: null, running: 0, past: [[0, 0]] }),
   on: {
     log: {
       expired: (state, _, __, world) => resetQueries(state, world),
@@ -126,7 +129,9 @@ export const herd = defineMetric<Herd>({
     const change = changesSettings(step) ? "a setting changed during this measurement" : null;
     return { ...state, fault: faultWhileMeasuring(state.fault, step, world, DELAYS) ?? change };
   },
-  read: ({ queries }) => [metricValue("queries", "queries since the copy expired", queries)],
+  read: ({ queries, wasRemoved }) => [
+    metricValue("queries", "queries since the copy expired", wasRemoved ? queries : 0),
+  ],
   plots: ({ past, running }, { time, nodes }) => [
     {
       id: "queries",

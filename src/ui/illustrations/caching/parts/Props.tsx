@@ -16,6 +16,9 @@ import {
   type Mood,
 } from "../../kit/index.ts";
 
+/** Plates, chalk, and the cook’s uniform stay white in the dark theme. */
+const WHITE = `light-dark(${SURFACE}, ${color("ink")})`;
+
 interface Spot {
   readonly x?: number;
   readonly y?: number;
@@ -71,7 +74,7 @@ export function Dish({ dish, size, ...spot }: Spot & { dish: string; size: numbe
           </>
         ) : dish === "spaghetti" ? (
           <>
-            <ellipse cy={14} rx={30} ry={9} style={{ fill: SURFACE }} />
+            <ellipse cy={14} rx={30} ry={9} style={{ fill: WHITE }} />
             <path d="M-22 13 C-22 -18 22 -18 22 13 Q0 21 -22 13" style={{ fill: SCENERY.sun }} />
             <path d="M-15 12 Q0 -10 15 12 M-8 14 Q0 1 8 14" style={{ stroke: color("orange") }} />
             <circle cx={-7} cy={-10} r={7} style={{ fill: color("brown") }} />
@@ -245,7 +248,7 @@ export function Chalkboard(props: Area & { isDown: boolean; children?: ReactNode
           width={14}
           height={4}
           rx={2}
-          style={{ fill: SURFACE }}
+          style={{ fill: WHITE }}
         />
       </g>
       <Text x={x + width / 2} y={y + 13} text="cache" size={16} />
@@ -276,7 +279,7 @@ export function Kitchen(props: Area & { isDown: boolean; mood: Mood; children: R
       </g>
       <Text x={x + width / 2} y={y + 12} text="db" size={16} />
       <At x={x + 0.8 * width} y={y + height - 8} scale={Math.min(width / 250, (height - 38) / 125)}>
-        <g strokeWidth={2} style={{ fill: SURFACE, stroke: EDGE }}>
+        <g strokeWidth={2} style={{ fill: WHITE, stroke: EDGE }}>
           <path d="M-34 0 V-22 q0 -22 34 -22 t34 22 V0 Z" />
           <g stroke="none">
             <Head look={2} y={-62} size={54} mood={isDown ? "asleep" : mood} />
