@@ -24,6 +24,17 @@ export const lab: LabGuide = {
   explanations: [
     {
       settings: { mode: "CP" },
+      noMajority: "replica",
+      text: {
+        five: "Too many animals are asleep. The careful ones won’t answer until more than half are awake.",
+        student:
+          "In CP mode, each request needs a [majority](term:majority), and too few replicas are running to form one. The ones that are down might have a newer value.",
+        expert:
+          "No quorum exists, so the remaining replicas must refuse. They can’t tell these crashes from a partition with a working majority on the other side.",
+      },
+    },
+    {
+      settings: { mode: "CP" },
       down: "replica",
       text: {
         five: "Careful animals need more than half of the group to be awake. If a kid’s animal is asleep, the kid waits a while and then asks another.",
@@ -48,6 +59,17 @@ export const lab: LabGuide = {
           "In CP mode, a replica answers only after it hears from a [majority](term:majority). If it can’t reach that many, it refuses, and its client soon tries another replica.",
         expert:
           "In CP mode, each operation queries a [majority](term:majority) and then stores at one, which takes two round trips. Any two majorities overlap, so the register is [linearizable](term:linearizability), and a replica that can’t reach one has to refuse.",
+      },
+    },
+    {
+      settings: { mode: "AP" },
+      cut: ["client", "replica"],
+      text: {
+        five: "Quick animals answer right away, even from an old note. A kid who asks an animal behind the wall has to wait and then ask another.",
+        student:
+          "In AP mode, each replica answers from its own copy, even if it’s stale. A client that tries a replica it can’t reach still times out, and then it tries the next one.",
+        expert:
+          "CAP availability covers only requests that reach a replica. A client times out on each unreachable replica in turn, and the one that finally answers can be arbitrarily stale.",
       },
     },
     {
@@ -99,8 +121,9 @@ export const lab: LabGuide = {
     {
       done: "heal",
       text: {
-        five: "Use “Heal all” and watch the animals catch up.",
-        student: "Use “Heal all” and watch the replicas converge. Which writes survive?",
+        five: "Wait until someone hears an old plan. Then use “Heal all” and watch the animals catch up.",
+        student:
+          "Wait for a stale read, then use “Heal all” and watch the replicas converge. Which writes survive?",
       },
     },
     {

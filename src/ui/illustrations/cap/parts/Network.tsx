@@ -7,11 +7,11 @@ import {
   Explained,
   FAINT,
   hueOf,
+  Deadline,
   useEnvironment,
   type Point,
   type Traveler,
 } from "../../kit/index.ts";
-import { Deadline } from "./Deadline.tsx";
 import { Group } from "./Group.tsx";
 import { Mail } from "./Mail.tsx";
 import { Replica } from "./Replica.tsx";
@@ -220,7 +220,16 @@ export function Network({ facts, width, height, time, messages, deciding }: Netw
             isHidden={isHidden(copy.id)}
             hasVersion={hasVersions}
           />
-          {deciding === null && <Deadline id={copy.id} time={time} isWide={isWide} />}
+          {deciding === null && (
+            <Deadline
+              as="Timeout: how much longer this replica will wait"
+              timer="patience"
+              shownBelow={0.6}
+              id={copy.id}
+              time={time}
+              {...(isWide ? { x: -48, y: -28, size: 28 } : { x: -38, y: -24, size: 22 })}
+            />
+          )}
         </At>
       ))}
       {isErased && (
