@@ -17,6 +17,23 @@ export const lab: LabGuide = {
     { type: "count", events: ["held"], label: "messages held back" },
     { type: "count", events: ["repaired"], label: "retransmissions" },
   ],
+  alarms: [
+    {
+      metric: "early",
+      atLeast: 1,
+      outcome: "failing",
+      headline: {
+        five: "A card just went up out of order",
+        student: "A recent message showed up before its cause",
+      },
+    },
+    {
+      metric: "behind",
+      atLeast: 1,
+      outcome: "degraded",
+      headline: { five: "Someone is missing cards", student: "Someone’s chat is missing messages" },
+    },
+  ],
   explanations: [
     {
       settings: { "hold-back-queue": "off" },
@@ -49,6 +66,16 @@ export const lab: LabGuide = {
       },
     },
     {
+      metric: { id: "behind", atLeast: 1 },
+      text: {
+        five: "Now and then, you tell a friend which cards you have. They mail you the ones you missed.",
+        student:
+          "Every two seconds, each member sends its vector to a peer. The peer resends whatever that vector doesn’t count.",
+        expert:
+          "Repair is pull-based. A member’s vector reveals its gaps, and the peer fills them from its buffer of unstable messages.",
+      },
+    },
+    {
       text: {
         five: "Each card says which cards came before it. If you’re missing one of those, the new card waits in a drawer.",
         student:
@@ -75,11 +102,11 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "crash",
+      done: "restart",
       text: {
-        five: "Turn the drawer back on. Send Bob to bed, then wake him up. How does he catch up?",
+        five: "Use “Heal all” and turn the drawer back on. Send Bob to bed, then wake him up. How does he catch up?",
         student:
-          "Turn the queue back on, crash Bob, and restart him a little later. How does he catch up?",
+          "Use “Heal all” and turn the queue back on. Then crash Bob, and restart him later. How does he catch up?",
       },
     },
   ],

@@ -21,7 +21,7 @@ import {
   phones,
   pizzaNight,
 } from "../../protocols/causal-broadcast/phones.ts";
-import { chats, overtaking, races } from "../../protocols/causal-broadcast/metrics.ts";
+import { chats, deliveries, overtaking, races } from "../../protocols/causal-broadcast/metrics.ts";
 import { causalDelivery } from "../../protocols/causal-broadcast/invariants.ts";
 import { MEMBER, memberNode } from "../../protocols/causal-broadcast/machine.ts";
 import { createMemberRenderer, legend } from "../../protocols/causal-broadcast/view.ts";
@@ -77,7 +77,17 @@ export const scenario = lesson({
     "causal-delivery": ["A message was shown out of causal order", "A card went up out of order!"],
   },
   monitors: [causalDelivery],
-  metrics: [chats, overtaking, races, phones, labPhones, pizzaNight, deliveryRules, concerts],
+  metrics: [
+    chats,
+    overtaking,
+    deliveries,
+    races,
+    phones,
+    labPhones,
+    pizzaNight,
+    deliveryRules,
+    concerts,
+  ],
   dashboard: ["chats", "overtaking"],
   timers: ["nextQuestion", "thinking", "nextStatus"],
   presets: definePresets(presetTexts, {

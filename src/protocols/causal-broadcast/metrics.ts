@@ -13,6 +13,10 @@ import {
   plural,
   ruleOn,
   SECOND,
+  slidingWindow,
+  totalsAt,
+  withSample,
+  type SlidingWindow,
   valueColor,
   wipeFault,
   withFirstFault,
@@ -23,7 +27,7 @@ import {
   type World,
 } from "#sdk";
 import type { logEvents } from "./text.ts";
-import { idOf, isSame, formatStamp, type PostId } from "./post.ts";
+import { counts, idOf, isSame, formatStamp, type PostId } from "./post.ts";
 import { MEMBER, MIN_RESEND_AGE, thinkTime, type ChatMessage, type Member } from "./machine.ts";
 import { HOLD_BACK_QUEUE } from "./rules.ts";
 
@@ -227,3 +231,42 @@ export const races: typeof overtaking = {
     };
   },
 };
+
+interface Deliveries {
+  /** The latest messages, and when each was posted. */
+  readonly posts: readonly (PostId & { readonly time: Micros })[];
+  readonly early: SlidingWindow;
+}
+
+const MAX_POSTS = 128;
+/** Without faults, a message reaches everyone well within this time. */
+const OVERDUE_AFTER = 3 * SECOND;
+
+/** Counts the recent deliveries that came before a cause, and the running members that lack an overdue message. */
+export const deliveries = defineChecks<typeof logEvents>().defineMetric<Deliveries>({
+  id: "deliveries",
+  start: () => ({ posts: [], early: slidingWindow(5 * SECOND) }),
+  on: {
+    log: {
+      posted: (state, post, { time }) => ({
+        ...state,
+        posts: [...state.posts.slice(1 - MAX_POSTS), { ...idOf(post), time }],
+      }),
+      delivered: (state, post, { node, time }, world) =>
+        members.getContext(world.node(node))?.early.some((other) => isSame(post, other))
+          ? { ...state, early: withSample(state.early, time) }
+          : state,
+    },
+  },
+  read({ posts, early }, world) {
+    const overdue = posts.filter(({ time }) => world.time - time > OVERDUE_AFTER);
+    const behind = members.all(world).filter((node) => {
+      const member = members.getContext(node);
+      return member && overdue.some((post) => !counts(member.vector, post));
+    });
+    return [
+      errorCount("early", "recently out of order", totalsAt(early, world.time).count),
+      errorCount("behind", "members missing messages", behind.length),
+    ];
+  },
+});

@@ -59,8 +59,8 @@ export const invariantInfo = {
 
 export const verdicts = {
   tooEarly: (node: NodeId, post: PostData, missing: PostData) => ({
-    eli5: `${node} sees “${post.text}” before “${missing.text},” even though ${post.sender} had already read that one.`,
-    expert: `${node} delivers ${post.sender}’s “${post.text}” before ${missing.sender}’s “${missing.text},” which happened before it.`,
+    eli5: `${node} sees “${post.text}” before “${missing.text}” even though ${post.sender} had already read that one.`,
+    expert: `${node} delivers ${post.sender}’s “${post.text}” before ${missing.sender}’s “${missing.text}” even though that one happened first.`,
   }),
   twice: (node: NodeId, { sender, number }: PostData) => ({
     eli5: `${node} pins up ${sender}’s card number ${number} for the second time.`,

@@ -21,12 +21,14 @@ const DAYS = ["Thursday", "Friday"];
 interface HallProps {
   readonly day: string;
   readonly guests: readonly Phone[];
+  /** Whether someone is still standing between the halls. */
+  readonly isUndecided: boolean;
   readonly width: number;
   readonly height: number;
 }
 
 /** Draws a stage with its curtains and its audience, from the middle of its top edge. */
-function Hall({ day, guests, width, height }: HallProps) {
+function Hall({ day, guests, isUndecided, width, height }: HallProps) {
   const { isForChild } = useEnvironment();
   const half = width / 2;
   const stage = 0.58 * height;
@@ -69,7 +71,7 @@ function Hall({ day, guests, width, height }: HallProps) {
         </At>
       ))}
       <Chip y={18} text={day} hue="ink" look="solid" size={width > 200 ? 18 : 13} />
-      {guests.length === 0 && <Text y={0.82 * height} text="no one" />}
+      {guests.length === 0 && !isUndecided && <Text y={0.82 * height} text="no one" />}
       {guests.map((guest, i) => (
         <At
           key={guest.id}
@@ -84,6 +86,41 @@ function Hall({ day, guests, width, height }: HallProps) {
   );
 }
 
+/** Draws the last member between the halls, with the message that she's holding back and the one on its way to her. */
+function Undecided({ facts, messages, width, height }: PictureProps<Concerts>) {
+  const {
+    id,
+    held: [held],
+  } = facts.phones.at(-1)!;
+  const [size, font] = [0.175 * width, width > 500 ? 20 : 13];
+  const y = height - size / 2 - 19;
+  const coming = messages.find(({ to, fate }) => to === id && fate === "flying");
+  const post = facts.mail.find((one) => one.id === coming?.id)?.post;
+  return (
+    <At x={width / 2}>
+      <Person id={id} y={y} size={size} shirt={hueFor(id)} mood="neutral" />
+      <Chip y={y + size / 2 + 6} text={id} size={13} />
+      {held && (
+        <At x={-size / 2 - 3.2 * font} y={y}>
+          <Text y={-1.6 * font} text="held back" size={font} />
+          <Chip text={held.text} hue={hueFor(held.sender)} look="open" size={font} />
+        </At>
+      )}
+      {coming && post && (
+        <Chip
+          x={Math.min(1, 2 * (1 - coming.progress)) * 0.38 * width}
+          y={0.615 * height}
+          text={post.text}
+          points="left"
+          hue={hueFor(post.sender)}
+          look="solid"
+          size={font}
+        />
+      )}
+    </At>
+  );
+}
+
 /** A wide strip draws the race this much larger. */
 const ZOOM = 1.3;
 
@@ -94,6 +131,7 @@ function Picture(props: PictureProps<Concerts>) {
   // In a strip, the race goes to the left of the halls if there's room, and otherwise above them.
   const left = isStrip && isWide ? ZOOM * RACE.width + 6 : 0;
   const top = isStrip && !isWide ? RACE.height : 0;
+  const isUndecided = !isStrip && facts.phones.at(-1)!.ticket === null;
   const hall = (width - left - phone) / DAYS.length;
   return (
     <>
@@ -102,12 +140,14 @@ function Picture(props: PictureProps<Concerts>) {
         <At key={day} x={left + (i + 0.5) * hall} y={top + 3}>
           <Hall
             day={day}
-            guests={facts.phones.filter(({ ticket }) => ticket?.day === day)}
+            isUndecided={isUndecided}
+            guests={facts.phones.filter(({ ticket }) => ticket?.day === day).toReversed()}
             width={hall - 6}
             height={height - top - 6}
           />
         </At>
       ))}
+      {isUndecided && <Undecided {...props} />}
       {isStrip && (
         <At x={width - phone / 2} y={4}>
           <Handset
