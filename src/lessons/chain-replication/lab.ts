@@ -26,9 +26,9 @@ export const lab: LabGuide = {
       settings: { lease: "on" },
       down: "master",
       text: {
-        five: "The teacher is asleep. Notes can still go down the row, but soon nobody has permission to answer questions.",
+        five: "Without the teacher, the animals soon lose permission to answer questions. A kid who asks one gets stuck waiting.",
         student:
-          "Without the master, nobody repairs the chain or renews [leases](term:lease). Writes need only an intact chain, but a server stops answering reads when its lease expires.",
+          "Without the master, nobody repairs the chain or renews [leases](term:lease). Reads stop when the leases expire, and a client that’s stuck on a read can’t send its next write.",
         expert:
           "The master is off the write path, but it grants the 2.5 s read [leases](term:lease). Once they expire, reads stop, because no server can rule out that it was replaced.",
       },
@@ -54,13 +54,33 @@ export const lab: LabGuide = {
       },
     },
     {
-      fault: "network",
+      cut: ["server", "master"],
+      text: {
+        five: "The teacher can’t hear an animal call out, “I’m here!” To her, that’s the same as being asleep.",
+        student:
+          "To the master, a server that’s cut off looks like one that crashed. It removes that server after 3 silent seconds, as long as it can hear another one.",
+        expert:
+          "A server that’s cut off from the master loses its 2.5 s lease before it’s removed at 3 s, so it can’t serve stale reads. That requires the lease rule and bounded clock drift.",
+      },
+    },
+    {
+      cut: ["server", "server"],
       text: {
         five: "A note has to reach each animal in turn. The teacher only skips animals who stop calling out, “I’m here!”",
         student:
           "The master removes only servers that it can’t hear. A cut between neighbors blocks writes for as long as both keep sending heartbeats to the master.",
         expert:
-          "A server that’s cut off from the master loses its 2.5 s lease before it’s removed at 3 s, so it can’t serve stale reads. That requires the lease rule and bounded clock drift.",
+          "Heartbeats test only the paths to the master. A cut between neighbors is a gray failure: writes stall while every health check passes.",
+      },
+    },
+    {
+      cut: ["client", "server"],
+      text: {
+        five: "Every note has to start at the first animal. The teacher doesn’t notice when a kid can’t reach someone.",
+        student:
+          "A client needs the head to write and, by default, the tail to read. The master doesn’t watch clients’ links, so it won’t change the chain for them.",
+        expert:
+          "Servers redirect clients but don’t forward their requests. A client that can’t reach the head can’t write, even though the chain is healthy.",
       },
     },
     {
@@ -119,7 +139,8 @@ export const lab: LabGuide = {
       done: "crash master",
       text: {
         five: "Click the teacher to start a nap. Can you still ask questions?",
-        student: "Crash the master and wait a few seconds. Which stops working, reads or writes?",
+        student:
+          "Crash the master and wait a few seconds. Why do reads stop, even though every server is running?",
       },
     },
   ],
