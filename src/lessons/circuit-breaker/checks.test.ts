@@ -2,6 +2,7 @@
 import { expect, test } from "vitest";
 import { readPlots } from "../../sdk/view/read-metrics.ts";
 import { metricValueOf, play, resultOf } from "../testing/play.ts";
+import { lab } from "./lab.ts";
 import { scenario } from "./scenario.ts";
 
 test.each([
@@ -40,4 +41,11 @@ test.each([
     ({ id }) => id === "amplification",
   );
   expect(plot!.series.map(({ id }) => id)).toEqual(ids);
+});
+
+test("the lab’s alarm tells an overload from normal traffic", () => {
+  const { metric, atLeast } = lab.alarms![0]!;
+  const valueAfter = (script: string) => metricValueOf(play(scenario, script, 8), metric).value;
+  expect(valueAfter("rule breaker off; set load 150%")).toBeGreaterThanOrEqual(atLeast);
+  expect(valueAfter("set load 60%")).toBeLessThan(atLeast);
 });

@@ -4,7 +4,7 @@ export const lab: LabGuide = {
   about: {
     five: "Three teachers send pancake orders to Chef Sam on notes. When no pancake comes back, extra notes can bury him.",
     student:
-      "Three clients share one server. Retrying failed requests can keep an overloaded server down in a [retry storm](term:retry-storm), so each client can use a [circuit breaker](term:circuit-breaker) to stop calling for a while. Badges count the retries left in each budget.",
+      "Three clients share one server. Retrying failed requests can keep an overloaded server down in a [retry storm](term:retry-storm), so each client can use a [circuit breaker](term:circuit-breaker) to stop calling for a while. In the network view, badges count the retries left in each budget.",
     expert:
       "Three open-loop clients share a server with four workers and an unbounded queue. Each client can use its own [circuit breaker](term:circuit-breaker), retry budget, and jittered backoff to prevent a [retry storm](term:retry-storm).",
   },
@@ -23,6 +23,17 @@ export const lab: LabGuide = {
   metrics: [
     { type: "gauge", metric: "queue", label: "requests at server" },
     { type: "count", events: ["opened", "still-failing"], label: "breaker trips" },
+  ],
+  alarms: [
+    {
+      metric: "queue",
+      atLeast: 41,
+      outcome: "degraded",
+      headline: {
+        five: "Chef Sam is buried in notes",
+        student: "The server is overloaded",
+      },
+    },
   ],
   explanations: [
     {
@@ -48,17 +59,28 @@ export const lab: LabGuide = {
       },
     },
     {
-      settings: { breaker: "on" },
+      settings: { breaker: "off" },
+      down: "server",
       text: {
-        five: "If half of her last ten notes bring nothing back, a teacher takes a break. That gives Chef Sam time to catch up.",
+        five: "The teachers keep sending notes while Chef Sam sleeps. Every kid waits and waits for nothing.",
         student:
-          "A breaker opens when half of its last ten attempts have failed. Rejecting requests for 2 seconds gives the server time to work through its queue.",
-        expert:
-          "While the breakers are open, the queue drains at the full service rate μ instead of μ − λ. A breaker can’t tell overload from message loss, so a lossy network can open it too.",
+          "Without a breaker, clients keep calling a server that’s down. Each shopper waits at least 2 seconds for an error.",
+        expert: "Nothing fails fast, so every attempt waits out its 2 s timeout.",
       },
     },
     {
-      settings: { "retry-budget": "on" },
+      settings: { breaker: "off" },
+      fault: "network",
+      text: {
+        five: "A teacher keeps sending notes even when they all get lost. Her kids wait and wait for nothing.",
+        student:
+          "Without a breaker, a client keeps calling over a cut link. Each of its shoppers waits at least 2 seconds for an error.",
+        expert:
+          "Every attempt on a cut link waits out its 2 s timeout, but the client recovers as soon as the link heals.",
+      },
+    },
+    {
+      settings: { breaker: "off", "retry-budget": "on" },
       text: {
         five: "The teachers never take a break, but each extra note costs a sticker. When the stickers run out, each order gets just one note.",
         student:
@@ -68,12 +90,22 @@ export const lab: LabGuide = {
       },
     },
     {
+      settings: { breaker: "off", "retry-budget": "off" },
       text: {
         five: "The teachers never take a break. Chef Sam cooks every order in the pile, even for kids who have stopped waiting.",
         student:
           "Without a breaker, clients keep calling however many attempts fail. The server works through its queue in order, including requests that have already timed out.",
         expert:
           "With k attempts per request at load ρ, a queue longer than the timeout sustains itself if kρ > 1. That’s a [metastable failure](term:metastable-failure).",
+      },
+    },
+    {
+      text: {
+        five: "If half of her last ten notes bring nothing back, a teacher takes a break. Then she sends just one to see if Chef Sam has caught up.",
+        student:
+          "A breaker opens when half of its last ten attempts have failed. It rejects requests for 2 seconds so that the server can catch up, and closes when a trial request succeeds.",
+        expert:
+          "While the breakers are open, the queue drains at the full service rate μ instead of μ − λ. A breaker can’t tell overload from message loss, so a lossy network can open it too.",
       },
     },
   ],
