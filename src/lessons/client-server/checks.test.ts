@@ -1,6 +1,7 @@
 /** The lesson’s checks and metrics under faults and overload. */
 import { expect, test } from "vitest";
 import { figureOf, metricValueOf, play, resultOf } from "../testing/play.ts";
+import { lab } from "./lab.ts";
 import { scenario } from "./scenario.ts";
 
 test.each([
@@ -49,4 +50,11 @@ test.each([
   ["2-request-lost.txt", []],
 ])("in %s, an answer is wrong only if its call was served twice", (script, wrongAnswers) => {
   expect(metricValueOf(play(scenario, script, 5), "twice").wrongAnswers).toEqual(wrongAnswers);
+});
+
+test("the lab’s alarm tells an overload from normal traffic", () => {
+  const { metric, atLeast } = lab.alarms![0]!;
+  const valueAfter = (script: string) => metricValueOf(play(scenario, script, 25), metric).value;
+  expect(valueAfter("set load 200%")).toBeGreaterThanOrEqual(atLeast);
+  expect(valueAfter("set load 30%")).toBeLessThan(atLeast);
 });

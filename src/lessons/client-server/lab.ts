@@ -10,13 +10,41 @@ export const lab: LabGuide = {
   },
   picture: "rush",
   mainSetting: { rule: "retry" },
-  traffic: { parameter: "load", unit: "load", values: ["none", "30%", "50%", "60%", "90%"] },
+  traffic: {
+    parameter: "load",
+    unit: "load",
+    values: ["none", "30%", "50%", "60%", "90%", "200%"],
+  },
   start: ["client c1 request"],
   requests: { "*": ["request"] },
   window: 8 * SECOND,
   stuckAfter: 4 * SECOND,
-  metrics: [{ type: "count", events: ["asked-again"], label: "retries" }, { type: "latency" }],
+  metrics: [
+    { type: "count", events: ["asked-again"], label: "retries" },
+    { type: "gauge", metric: "queued", label: "queued requests" },
+  ],
+  alarms: [
+    {
+      metric: "queued",
+      atLeast: 10,
+      outcome: "degraded",
+      headline: {
+        five: "Bear has too many notes",
+        student: "The queue is too long",
+      },
+    },
+  ],
   explanations: [
+    {
+      settings: { timeout: "off" },
+      text: {
+        five: "The kids never give up waiting. If a note or a ticket gets lost, they wait forever.",
+        student:
+          "Without a [timeout](term:timeout), a client never gives up or retries. If a request or a response is lost, that call waits forever.",
+        expert:
+          "Without a [timeout](term:timeout), nothing triggers a retry. A call never ends if a lost message or a crash leaves it unanswered.",
+      },
+    },
     {
       down: "server",
       text: {
@@ -39,6 +67,7 @@ export const lab: LabGuide = {
       },
     },
     {
+      settings: { retry: "off" },
       fault: "network",
       text: {
         five: "Each kid sends only one note. If the note or the ticket gets lost, there’s no ride.",
@@ -46,6 +75,25 @@ export const lab: LabGuide = {
           "Without retries, one lost message leaves a call unanswered. The client can’t tell whether the server did the work.",
         expert:
           "Sending each request once gives at-most-once semantics. A call that times out may have executed, but it never executes again because of a retry.",
+      },
+    },
+    {
+      settings: { retry: "off" },
+      text: {
+        five: "Each kid sends only one note. Bear can catch up as long as he’s faster than the notes.",
+        student:
+          "Without retries, each call sends one request. A long queue drains as long as the load is below 100%.",
+        expert: "Timeouts no longer add load, so the queue is stable at any load below 100%.",
+      },
+    },
+    {
+      metric: { id: "queued", atLeast: 10 },
+      text: {
+        five: "Kids who get tired of waiting send a second note. That makes Bear’s line even longer!",
+        student:
+          "When the wait exceeds the timeout, every call retries, which doubles the load. Above 50% load, that keeps the queue growing.",
+        expert:
+          "Once the queueing delay exceeds the timeout, the arrival rate doubles. The overload then sustains itself at any load above 50%.",
       },
     },
     {
@@ -60,22 +108,22 @@ export const lab: LabGuide = {
   ],
   suggestions: [
     {
-      done: "cut",
+      done: "cut then client",
       text: {
         five: "Snip the line between c1 and s1, then click c1. What happens when no ticket comes?",
         student:
-          "Cut the link between c1 and s1, then click c1. What happens when no response arrives?",
+          "Cut the link between c1 and the box office, then click c1. What happens when no response arrives?",
       },
     },
     {
       done: "crash s1",
       text: {
         five: "Click s1 to start a nap. Can the kids tell that from a lost note?",
-        student: "Crash s1. Can the clients tell a crash from a cut link?",
+        student: "Crash the box office. Can the clients tell a crash from a cut link?",
       },
     },
     {
-      done: "set load 90%",
+      done: "set load 200%",
       text: {
         five: "Use “Heal all” and slide Traffic all the way up. Do second notes help?",
         student: "Use “Heal all” and turn Traffic all the way up. Do the retries help or hurt?",
@@ -84,8 +132,9 @@ export const lab: LabGuide = {
     {
       done: "rule retry off",
       text: {
-        five: "Turn off “second notes.” Does s1 start to catch up?",
-        student: "Turn off “retry” and watch the server’s queue. Does it keep growing?",
+        five: "When the line is long, slide Traffic back to the middle and turn off “second notes.” Does s1 catch up?",
+        student:
+          "Once 20 requests are queued, lower Traffic to 60%. Does the queue drain? Then turn off “retry.”",
       },
     },
   ],

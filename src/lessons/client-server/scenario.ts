@@ -74,6 +74,7 @@ export const scenario = lesson({
     request: "note",
     retries: "second notes",
     queue: "in line",
+    "queued requests": "notes in line",
     "Load on": "Work for",
     Calls: "First notes",
     "All requests": "All notes",

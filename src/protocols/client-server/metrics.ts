@@ -1,6 +1,7 @@
 /** Metrics for how calls end at the clients, and for how much work the server does. */
 import {
   axis,
+  contextOf,
   defineChecks,
   errorCount,
   formatSeconds,
@@ -18,6 +19,7 @@ import {
   withoutEntry,
   withSample,
   type Micros,
+  type QueueContext,
   type Request,
   type Response,
   type SlidingWindow,
@@ -201,7 +203,13 @@ export const clients = counting({
 export const server = counting({
   id: "server",
   measuredAt: ({ servedAt }) => servedAt,
-  read: ({ served }) => [metricValue("sold", "tickets sold", served)],
+  read({ served }, world) {
+    const waiting = contextOf<QueueContext>(world.node("s1"))?.queue.length ?? null;
+    return [
+      metricValue("sold", "tickets sold", served),
+      metricValue("queued", "requests in the queue", waiting, { kind: "current" }),
+    ];
+  },
   figure({ requests }, { time, settings }) {
     const load = Math.round(100 * loadIn(settings.parameters));
     const total = Math.round(load * (totalsAt(requests, time).mean ?? 1));

@@ -65,15 +65,16 @@ export const parameters: readonly Parameter[] = [
   {
     id: "load",
     label: "Load",
-    help: "The fraction of the time that the server is busy, not counting retries.",
+    help: "The incoming work as a percentage of what the server can handle, not counting retries.",
     values: [
       { value: "30%", label: "30%" },
       { value: "none", label: "Off", help: "Clients send requests only when you click them." },
       { value: "50%", label: "50%" },
       { value: "60%", label: "60%" },
       { value: "90%", label: "90%" },
+      { value: "200%", label: "200%" },
     ],
-    range: { min: "0%", max: "150%" },
+    range: { min: "0%", max: "200%" },
   },
   {
     id: "timeout",

@@ -43,6 +43,11 @@ export function Load({ facts, isWide, hidesTotal }: Props) {
         strokeWidth={2.5}
         style={{ fill: "none", stroke: EDGE }}
       />
+      <path
+        d={`M${left + lengthOf(100)} ${bar.y - 1} v${bar.height + 3}`}
+        strokeWidth={4}
+        style={{ stroke: color("ink") }}
+      />
       {!isForChild && (
         <>
           <Text

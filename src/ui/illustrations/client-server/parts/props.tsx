@@ -144,7 +144,10 @@ export function Awning(props: {
       key={i}
       d={`M${i * stripe - width / 2} 0 v${drop} a${stripe / 2} ${stripe / 3} 0 0 0 ${stripe} 0 V0 Z`}
       strokeWidth={1.5}
-      style={{ fill: i % 2 ? SURFACE : color("orange"), stroke: EDGE }}
+      style={{
+        fill: i % 2 ? `light-dark(${SURFACE}, ${color("ink")})` : color("orange"),
+        stroke: EDGE,
+      }}
     />
   ));
 }
