@@ -19,6 +19,14 @@ export const lab: LabGuide = {
     { type: "count", events: ["lost", "dropped"], label: "newer writes lost", bad: true },
     { type: "latency" },
   ],
+  alarms: [
+    {
+      metric: "diverged",
+      atLeast: 1,
+      outcome: "degraded",
+      headline: { five: "The signs don’t match", student: "The replicas have different prices" },
+    },
+  ],
   explanations: [
     {
       down: "replica",
@@ -31,13 +39,34 @@ export const lab: LabGuide = {
       },
     },
     {
-      fault: "network",
+      cut: ["replica", "replica"],
       text: {
         five: "Animals who can’t reach each other keep changing their own signs. When their notes get through, the one with the latest time wins.",
         student:
           "Replicas accept writes without contacting each other. When they reconnect, the highest timestamp wins, and no clock can tell which of two [concurrent](term:concurrent) writes should survive.",
         expert:
           "Writes on opposite sides of a partition are [concurrent](term:concurrent), so dropping one of them violates no guarantee. Keeping both would take version vectors.",
+      },
+    },
+    {
+      cut: ["client", "replica"],
+      text: {
+        five: "A kid who can’t reach an animal keeps calling, and then gives up. The animals can still send each other notes.",
+        student:
+          "A client doesn’t switch replicas in the middle of a request, so a request on a cut link times out. The replicas can still update each other.",
+        expert:
+          "Clients retry at the same replica until they time out. A write whose reply was lost still replicates.",
+      },
+    },
+    {
+      settings: { "hybrid-clock": "off" },
+      metric: { id: "clocks-wrong", atMost: 0 },
+      text: {
+        five: "Each animal looks only at the clock, and right now all the clocks are right. What if one were fast?",
+        student:
+          "Wall clocks put writes in the right order as long as they agree, as they do now. Choose “One clock ahead” under “More tools” to see them fail.",
+        expert:
+          "With zero skew, wall clock order matches real-time order. A lost update takes a skew larger than the gap between two writes.",
       },
     },
     {
@@ -48,6 +77,16 @@ export const lab: LabGuide = {
           "Timestamps come from each replica’s wall clock alone. A write stamped by a fast clock can beat a later write, which causes a [lost update](term:lost-update).",
         expert:
           "Versions are ordered by wall clock readings, which don’t respect [happened-before](term:happened-before). A write is acknowledged and then discarded if the skew exceeds the time since the write that it replaces.",
+      },
+    },
+    {
+      metric: { id: "off-n1", atLeast: 500 },
+      text: {
+        five: "Owl’s clock is fast, so everyone counts up from Owl’s notes. A new plan can still lose to a note that hasn’t come yet.",
+        student:
+          "Replica A’s fast clock pulls the other [hybrid logical clocks](term:hybrid-logical-clock) forward. A newer write can still lose, but only to one that its replica hadn’t seen.",
+        expert:
+          "Every l follows the fastest clock, so timestamps respect [happened-before](term:happened-before). Concurrent writes can still be ordered against real time.",
       },
     },
     {
@@ -64,7 +103,7 @@ export const lab: LabGuide = {
     {
       done: "partition",
       text: {
-        five: "Draw a line around n1 and c1. Do all the signs still say the same thing?",
+        five: "Draw a line around Owl and Mia. Do all the signs still say the same thing?",
         student:
           "Draw a line that separates Alice and replica A from the rest. Do the replicas still agree?",
       },

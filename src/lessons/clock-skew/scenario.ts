@@ -204,6 +204,7 @@ export const scenario = lesson({
     metrics.clocksOff,
     metrics.clockSpread,
     metrics.lostWrites,
+    metrics.divergence,
     timestamps,
     roundTrip,
     ...streets,

@@ -262,8 +262,14 @@ function Board({ height, ...props }: Props) {
     messages.some(({ label, fate }) => label.startsWith("Write") && fate === "arrived");
   if (isDecided || facts.topic !== "times") return <Topic {...area} />;
   const { id, memory } = facts.shops[1]!;
-  const next = messages.find(({ to, fate }) => to === id && fate === "flying");
-  const texts = [readout(time), memory ?? "nothing", next?.label.split(" · ")[1] ?? "no stamp"];
+  const next = messages.find(
+    ({ to, fate, label }) => to === id && fate === "flying" && label !== "Ack",
+  );
+  const texts = [
+    readout(time),
+    memory ?? "nothing",
+    next ? (next.label.split(" · ")[1] ?? "no stamp") : "none yet",
+  ];
   return <Undecided texts={texts} width={width} height={height} />;
 }
 
@@ -310,22 +316,84 @@ function SkewWinder(props: Props) {
   );
 }
 
-function Picture(props: Props) {
-  const { facts, width, height, time, deciding } = props;
-  const { isForChild } = useEnvironment();
-  const roundTimes = useStoryTime();
-  const { isStrip, isSmall, measures, xs, half, curb, ground, hasSidewalk } = placesOf(props);
-  const isHidden = (id: string) => deciding !== null && deciding !== id;
-  if (height < ground) return <Stamps facts={facts} time={time} width={width} height={height} />;
+/** Fills the gap between the shops of a low picture. A narrow one has room only for the client who is affected. */
+function Strip(props: Props) {
+  const { facts, width, height, time, messages } = props;
+  const { xs, half, ground } = placesOf(props);
   const isWide = width >= 500;
-  const strip = { x: 2 * half + 16, width: width - 4 * half - 110 };
+  const [a, b] = facts.shops.map(({ id }) => id) as [string, string];
   const loser = facts.writes.find(
     ({ value, client }) =>
       !isTypo(value) &&
+      !messages.some(
+        (one) => one.fate === "flying" && one.value === value && one.label !== "Ack",
+      ) &&
       isGone(value, client, props) &&
       facts.shops.some(({ discarded }) => discarded?.value === value),
   );
-  const aside = isWide ? width - 2 * half - 50 : width / 2;
+  const clients = isWide
+    ? facts.clients
+    : [(loser ?? facts.writes.at(-1))?.client ?? facts.clients[0]!];
+  const aside = isWide ? 2 * half + 44 : width / 2;
+  const board = { width: width - 2 * aside - 70, height: height - 36 };
+  return (
+    <>
+      <Link
+        a={a}
+        b={b}
+        from={[xs[0]! + 42, 16]}
+        to={[xs[1]! - 42, 16]}
+        messages={messages.flatMap((one) =>
+          one.fate === "flying" && one.label !== "Ack" && one.value !== undefined
+            ? [{ ...one, label: one.value }]
+            : [],
+        )}
+      />
+      {clients.map((id, i) => {
+        const x = i === 0 ? aside : width - aside;
+        return (
+          <g key={id}>
+            <Client
+              {...props}
+              id={id}
+              isLost={loser?.client === id}
+              at={[x, ground - 34]}
+              size={56}
+            />
+            {loser?.client === id && (
+              <Bubble x={x} y={ground - 66} text={`${loser.value} lost!`} max={50} hue="bad" />
+            )}
+          </g>
+        );
+      })}
+      {!isWide && facts.shops[0]!.memory === null && <SkewWinder {...props} />}
+      {isWide && (
+        <At x={(width - board.width) / 2} y={31}>
+          <rect {...board} rx={10} style={{ fill: SCENERY.paper }} />
+          <Stamps facts={facts} time={time} {...board} />
+        </At>
+      )}
+    </>
+  );
+}
+
+/** Leaves the counters out of the shops' memories, because acknowledgments that aren't drawn advance them. */
+const withoutCounters = (facts: Street): Street => ({
+  ...facts,
+  shops: facts.shops.map((shop) => ({ ...shop, memory: shop.memory?.split(" #")[0] ?? null })),
+});
+
+function Picture(given: Props) {
+  const { isForChild, you } = useEnvironment();
+  const props =
+    given.facts.topic === "times" && !you
+      ? { ...given, facts: withoutCounters(given.facts) }
+      : given;
+  const { facts, width, height, time, deciding } = props;
+  const roundTimes = useStoryTime();
+  const { isStrip, isSmall, measures, xs, curb, ground, hasSidewalk } = placesOf(props);
+  const isHidden = (id: string) => deciding !== null && deciding !== id;
+  if (height < ground) return <Stamps facts={facts} time={time} width={width} height={height} />;
   // The shopper stands where the trash can isn't needed.
   const shopperSide =
     isFireSale(props) &&
@@ -384,25 +452,7 @@ function Picture(props: Props) {
         </g>
       ))}
       {isStrip ? (
-        <>
-          <Client
-            {...props}
-            id={loser?.client ?? facts.clients.at(-1)!}
-            isLost={loser !== undefined}
-            at={[aside, ground - 40]}
-            size={60}
-          />
-          {loser && (
-            <Bubble x={aside} y={ground - 74} text={`${loser.value} lost!`} max={50} hue="bad" />
-          )}
-          {!isWide && facts.shops[0]!.memory === null && <SkewWinder {...props} />}
-          {isWide && (
-            <At x={strip.x} y={14}>
-              <rect width={strip.width} height={158} rx={10} style={{ fill: SCENERY.paper }} />
-              <Stamps facts={facts} time={time} width={strip.width} height={158} />
-            </At>
-          )}
-        </>
+        <Strip {...props} />
       ) : (
         <>
           <Wire {...props} />

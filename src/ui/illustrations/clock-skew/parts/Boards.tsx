@@ -31,7 +31,7 @@ const NUMBER = { depth: 24, reach: 19 };
 
 /** Links each write's true time to its timestamp. Where arrows cross, the later write has the earlier timestamp. */
 export function Stamps({ facts: { writes, shops }, width, height, time }: BoardProps) {
-  const { dialFor, isForChild } = useEnvironment();
+  const { dialFor, isForChild, isLab } = useEnvironment();
   const roundTimes = useStoryTime();
   const isNarrow = width < 500;
   const [left, right, size] = isNarrow ? [58, width - 12, 13] : [104, width - 24, 15];
@@ -43,7 +43,7 @@ export function Stamps({ facts: { writes, shops }, width, height, time }: BoardP
     times.length > 0
       ? Math.floor(Math.min(...times) - 0.2)
       : Math.max(0, Math.floor(time / 1e6 - 0.2));
-  const span = Math.max(5, Math.ceil(Math.max(from, ...times) + 0.2) - from);
+  const span = Math.max(isLab ? 2 : 5, Math.ceil(Math.max(from, ...times) + 0.2) - from);
   const xOf = (seconds: number) => left + ((right - left) * (seconds - from)) / span;
   // Each digit of the time makes the labels wider.
   const gap = (7.3 + 0.8 * (String(Math.floor(Math.max(0, ...times))).length - 1)) * size;
