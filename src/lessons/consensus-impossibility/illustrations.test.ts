@@ -98,3 +98,8 @@ test("no rule is marked until Bob has heard from Carol", () => {
   expect(JSON.stringify(figure("rulebook", "2-crashed", 1.15))).not.toContain("current");
   expect(JSON.stringify(figure("rulebook", "2-crashed", 1.23))).toContain("current");
 });
+
+test.each([2, 2.07, 2.12, 2.19])("the time-lapse shows the same votes at %d s", (seconds) => {
+  const hikers = [1, 1, 0].map((value) => ({ value, step: "voting", straggler: null }));
+  expect(figure("time-lapse", "3-hostile", seconds)).toMatchObject({ facts: { hikers } });
+});

@@ -13,16 +13,46 @@ export const lab: LabGuide = {
   window: 4 * SECOND,
   phoneHeight: 630,
   metrics: [
-    { type: "count", events: ["decided", "learned"], label: "node decisions" },
+    { type: "count", events: ["decided", "learned"], label: "decisions" },
     { type: "count", events: ["fellBack", "tossed"], label: "fallback votes" },
   ],
+  alarms: [
+    {
+      metric: "missing",
+      atLeast: 1,
+      outcome: "failing",
+      headline: {
+        five: "Too few friends can write to each other",
+        student: "Too few nodes are connected to finish a round",
+      },
+    },
+    {
+      metric: "failed-rounds",
+      atLeast: 6,
+      outcome: "degraded",
+      headline: {
+        five: "They keep trying, but they haven’t picked",
+        student: "Round after round, and still no decision",
+      },
+    },
+  ],
   explanations: [
+    {
+      metric: { id: "missing", atLeast: 1 },
+      text: {
+        five: "No one gets enough letters to pick a place. Waiting is better than going off alone.",
+        student:
+          "A node has to hear from at least a [majority](term:majority), counting itself. With too few, it waits, because deciding alone could split the group.",
+        expert:
+          "No node can collect n − f messages, so every round blocks. Termination is lost, but agreement doesn’t depend on it.",
+      },
+    },
     {
       fault: "crash",
       text: {
         five: "Nobody can wait forever for a friend who might be asleep. The friends move on as soon as they have enough letters.",
         student:
-          "To tolerate f crashes among n nodes, each node waits to hear from only n − f of them, including itself. If more than f are down, no round can finish.",
+          "A dead phone looks just like slow texts, so the other nodes don’t wait for it. They move on once enough of them have voted, such as two of three.",
         expert:
           "Each step needs n − f messages. With exactly f nodes down, a node has to hear from every survivor, so the scheduler can’t hide any of their votes.",
       },

@@ -28,7 +28,12 @@ import {
   pivot,
   swap,
 } from "../../protocols/consensus-impossibility/valence.ts";
-import { lengths, roundCounter, stuck } from "../../protocols/consensus-impossibility/metrics.ts";
+import {
+  health,
+  lengths,
+  roundCounter,
+  stuck,
+} from "../../protocols/consensus-impossibility/metrics.ts";
 import {
   bobsMountain,
   calmMountain,
@@ -37,6 +42,7 @@ import {
   mountain,
   quietMountain,
   stormyMountain,
+  timeLapse,
   yourMountain,
 } from "../../protocols/consensus-impossibility/mountain.ts";
 import { agreement, validity } from "../../protocols/consensus-impossibility/invariants.ts";
@@ -86,6 +92,7 @@ export const scenario = lesson({
   },
   metrics: [
     roundCounter,
+    health,
     lengths,
     stuck,
     growingWaits,
@@ -95,6 +102,7 @@ export const scenario = lesson({
     mountain,
     quietMountain,
     stormyMountain,
+    timeLapse,
     bobsMountain,
     calmMountain,
     inboxes,

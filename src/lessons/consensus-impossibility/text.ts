@@ -38,6 +38,7 @@ export const childNames = {
   proposal: "news",
   fallback: "rule",
   Fallback: "Not sure?",
+  "Time-lapse": "Fast-forward",
   Decision: "Pick",
   decided: "picked",
   "How many proposals name a place?": "How many friends saw a winner?",

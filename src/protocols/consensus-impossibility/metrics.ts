@@ -19,7 +19,7 @@ import {
 import { recentRounds } from "./recent-rounds.ts";
 import type { logEvents, RoundData } from "./text.ts";
 import type { Group } from "./round.ts";
-import { escapeProbability } from "./scheduler.ts";
+import { escapeProbability, peers } from "./scheduler.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents>();
 
@@ -28,6 +28,32 @@ export const roundCounter: typeof recentRounds = {
   id: "round",
   measuredAt: (rounds) => rounds.at(-1)?.at ?? null,
   read: (rounds) => [metricValue("round", "round", rounds.at(-1)?.round ?? null)],
+};
+
+/** Measures the two ways in which the nodes can get stuck, for the lab's alarms. */
+export const health: typeof recentRounds = {
+  ...recentRounds,
+  id: "health",
+  current: true,
+  read(rounds, world) {
+    const { n, f } = world.nodes[0]!.spec.config as Group;
+    const running = peers.all(world).filter(({ status }) => status === "up");
+    const heard = running.map(
+      (to) =>
+        running.filter((from) => from === to || !world.network.link(from.index, to.index)!.cut)
+          .length,
+    );
+    const missing = n - f - Math.max(0, ...heard);
+    const failed = rounds.some(({ decided }) => decided !== null)
+      ? 0
+      : (rounds.at(-1)?.round ?? 1) - 1;
+    return [
+      metricValue("missing", "more nodes needed", missing > 0 ? missing : null, {
+        kind: "current",
+      }),
+      metricValue("failed-rounds", "rounds without a decision", failed, { kind: "current" }),
+    ];
+  },
 };
 
 export interface Lengths {

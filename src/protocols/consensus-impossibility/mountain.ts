@@ -40,6 +40,8 @@ export interface Mountain {
   readonly blizzard?: { readonly at: Micros; readonly wait?: number };
   /** The picture shows only what this hiker knows. */
   readonly viewer?: NodeId;
+  /** The picture shows only how each round starts, without texts or timers. */
+  readonly isTimeLapse?: true;
 }
 
 export interface Inboxes {
@@ -118,6 +120,27 @@ export const quietMountain = roundsFigure("quiet-mountain", (rounds, world) => {
   return {
     ...picture,
     facts: { ...picture.facts, hikers, isHostile: false, delayed: [], fallback: null },
+  };
+});
+
+/** Shows only the start of each round, because its steps would flicker during fast playback. */
+export const timeLapse = roundsFigure("time-lapse", (rounds, world): Illustration<Mountain> => {
+  const picture = mountainIn(rounds, world);
+  const hikers = picture.facts.hikers.map((hiker): Hiker =>
+    hiker.step === "idle" || hiker.step === "decided"
+      ? hiker
+      : {
+          ...hiker,
+          step: "voting",
+          heard: { [hiker.id]: hiker.value },
+          straggler: null,
+          reason: null,
+        },
+  );
+  return {
+    ...picture,
+    title: "Time-lapse: how each round starts",
+    facts: { ...picture.facts, hikers, isTimeLapse: true },
   };
 });
 

@@ -273,7 +273,7 @@ function Picture(given: PictureProps<Mountain>) {
         latest > 1 && (
           <Chip x={width / 2} y={height - 30} text={`Round ${latest}`} hue="warning" size={24} />
         )}
-      {!isSnowedIn && <Texts {...picture} {...{ layout, places }} />}
+      {!isSnowedIn && !facts.isTimeLapse && <Texts {...picture} {...{ layout, places }} />}
       {facts.isHostile && deciding === null && (
         <At x={imp[0]} y={imp[1]}>
           <At scale={phones[0] ? Math.max(0.7, props) : 0.8 * props}>
@@ -321,7 +321,7 @@ function Picture(given: PictureProps<Mountain>) {
                   senders={facts.hikers.map((one) => one.id)}
                   row={layout.row}
                   isHidden={isHidden}
-                  time={you === null ? picture.time : undefined}
+                  time={you === null && !facts.isTimeLapse ? picture.time : undefined}
                 />
                 {layout === WIDE &&
                   !isHidden &&
