@@ -15,7 +15,7 @@ export const lab: LabGuide = {
   about: {
     five: "Each animal keeps the party plan on a sign. They send each other the news by paper airplane, and that takes time.",
     student:
-      "Each replica serves one client. The [consistency model](term:consistency-model) decides which values a read can return, and stronger models make clients wait longer.",
+      "Each replica stores the party’s day (x) and food (y) and serves one client. The [consistency model](term:consistency-model) decides which values a read can return, and stronger models make clients wait longer.",
     expert:
       "Five databases replicate the same two registers. Every history is checked against each [consistency model](term:consistency-model), including those that the database doesn’t guarantee.",
   },
@@ -36,6 +36,36 @@ export const lab: LabGuide = {
   ],
   explanations: [
     {
+      metric: { id: "sequencers", atMost: 0 },
+      text: {
+        five: "Only Owl gives out numbers, and Owl is asleep. Anything that needs a number has to wait.",
+        student:
+          "No other replica takes over for the [sequencer](term:sequencer), n1. Every write needs a number from it, and so does every linearizable read.",
+        expert:
+          "The fixed [sequencer](term:sequencer) is a single point of failure for total order broadcast. Replacing it safely takes consensus.",
+      },
+    },
+    {
+      down: "replica",
+      text: {
+        five: "Each kid visits just one animal. If yours is asleep, you have to wait, but the other animals don’t.",
+        student:
+          "Each client uses only its own replica, so a crash leaves that client without service. The other replicas don’t wait for the crashed one.",
+        expert:
+          "Clients never fail over here. At another replica, a local read could miss the client’s own writes.",
+      },
+    },
+    {
+      cut: ["client", "replica"],
+      text: {
+        five: "Each kid visits just one animal. If you can’t get to yours, no sign rule can help you.",
+        student:
+          "Each client uses only its own replica. If it can’t reach that replica, it can’t read or write under any consistency model.",
+        expert:
+          "Clients never fail over here. Even the weak models are available only to a client that can reach its replica.",
+      },
+    },
+    {
       settings: { store: "strong", "ordered-reads": "on" },
       text: {
         five: "Every question and every change needs a number from Owl. An animal who can’t reach Owl has to wait.",
@@ -45,7 +75,7 @@ export const lab: LabGuide = {
           "Every operation goes through total order broadcast, which costs a round trip to n1. The [sequencer](term:sequencer) is fixed, so there’s no failover.",
       },
     },
-    { settings: { store: "strong" }, text: localReads },
+    { settings: { store: "strong", "ordered-reads": "off" }, text: localReads },
     { settings: { store: "sequential" }, text: localReads },
     {
       settings: { store: "causal", "causal-delivery": "on" },
@@ -55,6 +85,17 @@ export const lab: LabGuide = {
           "Each replica answers from its own copy, so a client needs only that replica. For [causal consistency](term:causal-consistency), a remote write waits until the writes it depends on arrive.",
         expert:
           "Operations are local, and each update carries a [version vector](term:version-vector) of its dependencies. Concurrent writes are applied in arrival order, so replicas can diverge.",
+      },
+    },
+    {
+      settings: { store: "eventual", "anti-entropy": "on" },
+      fault: "none",
+      text: {
+        five: "Each animal answers from its own sign right away. If two kids change the same thing at the same time, one change gets thrown away.",
+        student:
+          "Each replica answers from its own copy, so reads can be stale. When writes conflict, the [last write wins](term:last-write-wins), and the other is lost even though it was acknowledged.",
+        expert:
+          "Operations are local, and [last write wins](term:last-write-wins) makes the copies converge. It discards one of two concurrent writes, even without a fault.",
       },
     },
     {
@@ -94,7 +135,7 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "set store eventual",
+      done: "set store eventual then crash",
       text: {
         five: "Switch to “Catch up” and try it all again. Who hears old news?",
         student:

@@ -5,11 +5,13 @@
 import {
   assuming,
   convergence,
+  currentMetric,
   dataOperations,
   disksSurvive,
   nodeGroup,
   lesson,
   linearizable,
+  metricValue,
   MILLISECOND,
   definePresets,
   SECOND,
@@ -195,6 +197,10 @@ function monitorsOf(store: Store): Monitor[] {
   ];
 }
 
+const sequencers = currentMetric("sequencers", (world) => [
+  metricValue("sequencers", "sequencers running", Number(world.node(SEQUENCER).status === "up")),
+]);
+
 /** Returns the parts of the scenario that depend on the store, the number of replicas, and the delay. */
 function variantOf(store: Store, servers = "3", delay = "160ms") {
   const replicas = Array.from({ length: numberOf(servers) }, (_, i) => `n${i + 1}`);
@@ -210,6 +216,7 @@ function variantOf(store: Store, servers = "3", delay = "160ms") {
       staleReads,
       explainingOrder,
       ...illustrations,
+      ...(INVARIANTS[store].includes("sequential") ? [sequencers] : []),
       ...(store === "eventual" ? [lostWrites] : []),
     ],
     timers,
@@ -252,6 +259,7 @@ export const scenario = lesson({
     "request waiting": "Hold on…",
     "read day =": "hears",
     stale: "old news",
+    "stale reads": "old answers",
     write: "picks",
     read: "asks",
     "read day": "hears",
