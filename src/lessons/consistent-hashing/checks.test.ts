@@ -15,7 +15,7 @@ test("jump hash isn’t monotone when a middle node leaves, and its formula does
 test("an uneven ring doesn’t claim bounded loads before its first change", () => {
   const result = resultOf(play(scenario, `${QUIET}; set virtual 1`, 1), "load-bound");
   expect(result.verdict).not.toBe("holds");
-  expect(result.expert).toContain("⌈c·K/N⌉ is 10");
+  expect(result.expert).toContain("the load limit is 10");
 });
 
 test("a stalled change has no load check and no share of moved keys", () => {

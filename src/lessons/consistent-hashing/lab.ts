@@ -31,16 +31,6 @@ export const lab: LabGuide = {
       },
     },
     {
-      down: "membership",
-      text: {
-        five: "Teacher keeps the list of friends and is asleep, so no one can come or go. Mia and Ben can still figure out who has each book.",
-        student:
-          "Clients compute each key’s owner themselves, so requests don’t go through the Registry. While it’s down, no server can join or leave.",
-        expert:
-          "The membership service is off the data path. In production, it would be a replicated service such as etcd or ZooKeeper.",
-      },
-    },
-    {
       down: "node",
       text: {
         five: "Only one friend has each book. If that friend is asleep, you have to wait.",
@@ -51,13 +41,53 @@ export const lab: LabGuide = {
       },
     },
     {
-      fault: "network",
+      cut: ["client", "node"],
       text: {
-        five: "You have to reach the one friend who has your book. Books can’t move along a cut line, either.",
+        five: "You have to reach the one friend who has your book. Nobody else has a copy.",
         student:
-          "A client must reach the one server that owns the key. A cut can also stall a [handoff](term:handoff), and the next membership change waits for that to finish.",
+          "A client must reach the one server that owns the key. It can still use the keys on the servers that it can reach.",
+        expert:
+          "Clients route directly to the owner, and servers don’t proxy requests. A cut makes that server’s keys unavailable to that client.",
+      },
+    },
+    {
+      down: "membership",
+      text: {
+        five: "Teacher keeps the list of friends and is asleep, so no one can come or go. Mia and Ben can still figure out who has each book.",
+        student:
+          "Clients compute each key’s owner themselves, so requests don’t go through the Registry. While it’s down, no server can join or leave.",
+        expert:
+          "The membership service is off the data path. In production, it would be a replicated service such as etcd or ZooKeeper.",
+      },
+    },
+    {
+      cut: ["membership", "node"],
+      text: {
+        five: "Teacher tells the friends who’s coming or going. If one of them can’t hear, the next change has to wait.",
+        student:
+          "Lookups don’t go through the Registry, but joins and leaves do. A change can’t finish until every server in it has reported back.",
+        expert:
+          "The Registry allows one change at a time, so one member that can’t report blocks all later changes.",
+      },
+    },
+    {
+      cut: ["node", "node"],
+      text: {
+        five: "Friends use their line to pass books. If it’s cut, a book that has to move gets stuck.",
+        student:
+          "Servers talk to each other only to move keys. A cut between them can stall a [handoff](term:handoff), and the next membership change waits for that to finish.",
         expert:
           "The old owner stops serving a key when it adopts the new view, and the new owner starts when the transfer arrives. A cut in between leaves the key unavailable.",
+      },
+    },
+    {
+      cut: ["client", "membership"],
+      text: {
+        five: "You don’t need Teacher to find a book. If you ask the wrong friend, they tell you where it went.",
+        student:
+          "A client doesn’t need the Registry to find a key. If its list of servers is out of date, the server that it asks redirects it.",
+        expert:
+          "The Registry is off the data path. A client with a stale view learns the new one from a server’s redirect.",
       },
     },
     {
@@ -68,6 +98,17 @@ export const lab: LabGuide = {
           "With [mod N](term:mod-n), a key’s owner is its hash modulo the number of servers. Changing N changes the owner of most keys.",
         expert:
           "[Mod N](term:mod-n) is balanced but not monotone. Going from N to N + 1 servers moves N/(N + 1) of the keys on average.",
+      },
+    },
+    {
+      settings: { placement: "ring" },
+      metric: { id: "moved", atLeast: 50 },
+      text: {
+        five: "Changing the rule moves lots of books, just once. After that, a new friend takes only the books just before their hats.",
+        student:
+          "Changing the placement or the virtual nodes reshuffles many keys once. After that, a join or a leave moves only that server’s arcs of the [hash ring](term:hash-ring).",
+        expert:
+          "A new placement or a new number of virtual nodes reassigns keys among all servers. Monotonicity covers only joins and leaves.",
       },
     },
     {

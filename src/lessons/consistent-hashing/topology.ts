@@ -90,6 +90,7 @@ function namesFor(servers: readonly NodeId[], keys: readonly string[]) {
       "Who has which recipe?": "Who has which book?",
       "Where does each server sit?": "Where does each friend sit?",
       partition: "wall",
+      "max load ÷ mean": "tallest pile ÷ fair pile",
       Placement: "Book rule",
       "Hash ring": "Round table",
       "Mod N": "Rhyme",

@@ -156,7 +156,7 @@ export const verdicts = {
   }),
   overloaded: (id: string, count: number, most: number) => ({
     eli5: `${id} has ${count} books, but only ${most} fit on a shelf.`,
-    expert: `${id} has ${count} keys, but ⌈c·K/N⌉ is ${most}.`,
+    expert: `${id} has ${count} keys, but the load limit is ${most}.`,
   }),
 };
 

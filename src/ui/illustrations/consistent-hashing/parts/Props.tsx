@@ -6,7 +6,6 @@ import {
   Clickable,
   color,
   EDGE,
-  Emblem,
   Explained,
   Head,
   hueOf,
@@ -17,6 +16,7 @@ import {
   useEnvironment,
   type Hue,
 } from "../../kit/index.ts";
+import { Food } from "./Food.tsx";
 
 type Stock = Pick<Kitchen, "keys" | "servers" | "headline">;
 
@@ -81,7 +81,7 @@ export function Plate({
       )}
       {dish.emblem && (
         <At x={isForChild ? size / 16 : 0} opacity={dish.open ? 0.35 : 1}>
-          <Emblem name={dish.emblem} size={0.7 * size} />
+          <Food name={dish.emblem} size={0.7 * size} />
         </At>
       )}
     </Explained>

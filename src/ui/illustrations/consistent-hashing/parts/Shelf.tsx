@@ -4,7 +4,6 @@ import {
   Chip,
   color,
   EDGE,
-  Emblem,
   Explained,
   hueOf,
   SCENERY,
@@ -12,6 +11,7 @@ import {
   tint,
   useEnvironment,
 } from "../../kit/index.ts";
+import { Food } from "./Food.tsx";
 import { CAPACITY, fairShare, isOverloaded } from "./Props.tsx";
 
 interface ShelfProps {
@@ -123,7 +123,7 @@ export function Shelf({ server, facts, width, height, isHidden }: ShelfProps) {
                   style={{ fill: tint(hue, 0.35), stroke: color(hue) }}
                 />
               )}
-              <Emblem name={emblem} size={(isWide ? 0.88 : 1) * size} />
+              <Food name={emblem} size={(isWide ? 0.88 : 1) * size} />
             </At>
           </Explained>
         ))}

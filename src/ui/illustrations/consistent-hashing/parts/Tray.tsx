@@ -1,5 +1,6 @@
 /** A tray carries recipes to their new server. */
-import { color, Emblem, Explained, SURFACE, type Hue } from "../../kit/index.ts";
+import { color, Explained, SURFACE, type Hue } from "../../kit/index.ts";
+import { Food } from "./Food.tsx";
 
 /** A tray with more recipes than this has several rows. */
 export const TRAY_ROW = 3;
@@ -42,7 +43,7 @@ export function Tray({ emblems, size, hue, points }: TrayProps) {
         style={{ fill: color(hue) }}
       />
       {emblems.map((name, i) => (
-        <Emblem
+        <Food
           key={name}
           name={name}
           x={size * ((i % columns) - (columns - 1) / 2)}
