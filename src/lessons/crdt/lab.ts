@@ -19,6 +19,17 @@ export const lab: LabGuide = {
     { type: "gauge", metric: "alike", label: "replicas that agree" },
     { type: "count", events: ["sent-again"], label: "retransmissions" },
   ],
+  alarms: [
+    {
+      metric: "oldest-update",
+      atLeast: 4_000,
+      outcome: "degraded",
+      headline: {
+        five: "Some news hasn’t reached everyone",
+        student: "Some updates haven’t reached every replica",
+      },
+    },
+  ],
   explanations: [
     {
       down: "replica",
@@ -31,13 +42,23 @@ export const lab: LabGuide = {
       },
     },
     {
-      fault: "network",
+      cut: ["replica", "replica"],
       text: {
         five: "When it snows, no mail gets through. Everyone keeps writing, and they put their pages together when the snow melts.",
         student:
           "A replica never waits for another one, so a client needs only the link to its own replica. Replicas that can’t exchange updates diverge, then merge when they reconnect.",
         expert:
           "Every replica stays available. [Strong eventual consistency](term:strong-eventual-consistency) still holds, because it constrains only replicas that have applied the same updates.",
+      },
+    },
+    {
+      cut: ["client", "replica"],
+      text: {
+        five: "Each kid talks to just one animal. A kid who can’t reach that animal can’t see or change the board.",
+        student:
+          "Each client uses only its own replica, so it can’t read or write without that link. The replicas can still exchange updates.",
+        expert:
+          "Clients stick to one replica, which gives them read-your-writes. Local-first apps avoid this outage by putting the replica on the client’s device.",
       },
     },
     {
@@ -84,7 +105,7 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "set spread state-based",
+      done: "set spread state-based then partition",
       text: {
         five: "Switch to “Whole pages.” Do the boards still end up the same?",
         student:

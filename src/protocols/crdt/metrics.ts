@@ -92,6 +92,9 @@ export const agreement = defineMetric<Agreement>({
         kind: "latency",
         measuredAt: isStuck ? world.time : arrivedAt,
       }),
+      durationValue("oldest-update", "age of the oldest unreplicated update", waited, {
+        kind: "current",
+      }),
     ];
   },
 });
