@@ -1,6 +1,7 @@
 /** Tests that the checks and metrics claim no more than they know. */
 import { expect, test } from "vitest";
-import { figureOf, play } from "../testing/play.ts";
+import { figureOf, metricValueOf, play } from "../testing/play.ts";
+import { lab } from "./lab.ts";
 import { scenario } from "./scenario.ts";
 
 const CRASH = "set traffic steady; set speed 3; at 2s crash view";
@@ -63,4 +64,16 @@ test.each([
 ])("%s gets the right remark", (_, lines, client, word) => {
   const script = `set workload off; latency all 100ms; at 1s client c1 withdraw 60; ${lines}`;
   expect(play(scenario, script, 4).world.node(client).annotation).toBe(word);
+});
+
+test.each([
+  ["at 2s crash queue; at 4s restart queue", undefined],
+  ["at 2s crash queue", "lag"],
+  ["rule outbox off; at 2s crash queue; at 3s restart queue; at 8s rule outbox on", "error"],
+])("after “%s”, the lab's alarm is %s", (script, expected) => {
+  const run = play(scenario, `set traffic steady; ${script}`, 12);
+  const alarm = lab.alarms!.find(
+    ({ metric, atLeast }) => metricValueOf(run, metric).value! >= atLeast,
+  );
+  expect(alarm?.metric).toBe(expected);
 });

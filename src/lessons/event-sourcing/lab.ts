@@ -19,6 +19,20 @@ export const lab: LabGuide = {
     { type: "gauge", metric: "lag", label: "projection lag" },
     { type: "count", events: ["stale", "wrong"], label: "stale or wrong reads", bad: true },
   ],
+  alarms: [
+    {
+      metric: "error",
+      atLeast: 1,
+      outcome: "failing",
+      headline: { five: "The chalkboard is wrong", student: "The projection’s balance is wrong" },
+    },
+    {
+      metric: "lag",
+      atLeast: 4,
+      outcome: "degraded",
+      headline: { five: "The chalkboard is way behind", student: "The projection is far behind" },
+    },
+  ],
   explanations: [
     {
       down: "store",
@@ -82,22 +96,82 @@ export const lab: LabGuide = {
       },
     },
     {
-      fault: "none",
+      metric: { id: "error", atLeast: 1 },
       text: {
-        five: "Mom and Dad add up the book before they hand out coins. If there aren’t enough, the answer is no.",
+        five: "The chalkboard doesn’t match the book, and new notes won’t fix the old mistake.",
         student:
-          "A handler folds the log before each command and refuses a withdrawal that would overdraw the account. The store’s version check stops two handlers from spending the same money.",
+          "The projection didn’t apply the same events that the log holds. The outbox protects new events, but it can’t repair the earlier damage.",
         expert:
-          "Each append is a compare-and-set on the stream’s version. The relay publishes at least once, and the projection deduplicates by version, so reads are eventually consistent.",
+          "The read model has diverged from the fold of the log. Later events are deltas, so they preserve the error.",
+      },
+    },
+    {
+      cut: ["handler", "store"],
+      text: {
+        five: "A parent who can’t get to the book can’t add or hand out coins.",
+        student:
+          "A handler that can’t reach the store can’t load or append events, so its client’s commands wait. Reads don’t use that link.",
+        expert:
+          "The handler keeps no account state, so it can’t validate a command alone. It retries its load every 0.6 s.",
+      },
+    },
+    {
+      cut: ["client", "handler"],
+      text: {
+        five: "Mia needs Mom to add or take coins, and Ben needs Dad. Looking at the chalkboard doesn’t take a parent.",
+        student:
+          "A client that can’t reach its handler can’t deposit or withdraw. Reads take a separate path, to the projection.",
+        expert:
+          "With CQRS, the command path and the query path fail independently. A command whose reply was lost may still have been appended.",
+      },
+    },
+    {
+      cut: ["client", "view"],
+      text: {
+        five: "A kid who can’t see the chalkboard can’t check the total. Asking for coins doesn’t need the chalkboard.",
+        student:
+          "A client that can’t reach the projection can’t read the balance. Deposits and withdrawals take a separate path, through its handler.",
+        expert:
+          "Only the query path is cut. Commands are validated against the log, so they never need the projection.",
+      },
+    },
+    {
+      cut: ["queue", "view"],
+      text: {
+        five: "Grandpa can’t get to the mailbox, so his notes wait there. The chalkboard keeps its old total.",
+        student:
+          "Events wait in the queue until the projection can reach it again. Meanwhile, the projection answers reads with the last balance that it knows.",
+        expert:
+          "The projection can’t tell a cut from a quiet account, so staleness is unbounded. It resumes from its saved offset when the link heals.",
+      },
+    },
+    {
+      cut: ["store", "queue"],
+      text: {
+        five: "Every new line in the book makes its own note, which is sent again and again until it arrives. The chalkboard can be late.",
+        student:
+          "The outbox resends events until they reach the queue, so this cut only delays them. Until then, reads can be stale.",
+        expert:
+          "The relay resends its oldest unacknowledged events every 0.6 s, so this cut adds lag and duplicates but no gaps.",
+      },
+    },
+    {
+      cut: ["handler", "queue"],
+      text: {
+        five: "Mom and Dad don’t need that line, because the notes go from the book straight to the mailbox.",
+        student:
+          "With the outbox on, the store publishes the events, so handlers don’t use their links to the queue.",
+        expert:
+          "Only a dual write uses a handler’s link to the queue. The relay publishes from the store.",
       },
     },
     {
       text: {
-        five: "Every new line in the book makes its own note, which is sent again and again until it arrives. The chalkboard can be late.",
+        five: "Mom and Dad add up the book before they hand out coins. Grandpa’s note takes a moment to arrive, so the chalkboard can be a little late.",
         student:
-          "Commands go through a handler to the store, and reads go to the projection. The outbox resends events until they reach the queue, so a cut there only delays them.",
+          "Handlers check each command against the log. The projection gets each event a moment later, so a read can be stale even without a fault.",
         expert:
-          "The relay resends its oldest unacknowledged events every 0.6 s, so a cut on the publishing path adds lag and duplicates but no gaps. A cut on the command path blocks only the commands that use it.",
+          "Each append is a compare-and-set on the stream’s version. The relay publishes at least once, and the projection deduplicates by version, so reads are eventually consistent.",
       },
     },
   ],
@@ -118,7 +192,7 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "rule outbox off",
+      done: "rule outbox off then restart",
       text: {
         five: "Turn off the tray, then close the mailbox for a little while. Does the chalkboard ever get it right?",
         student:

@@ -22,7 +22,7 @@ import {
 import { balanceOf } from "./account.ts";
 import { annotations, type logEvents } from "./text.ts";
 import { QUEUE, VIEW } from "./messages.ts";
-import { lagOf, logOf, projectedIn, projectionMatches } from "./selectors.ts";
+import { balanceAt, lagOf, logOf, projectedIn, projectionMatches } from "./selectors.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents>();
 
@@ -66,15 +66,20 @@ export const balances = defineMetric<Results>({
     },
   },
   read(_, world) {
-    const balance = balanceOf(logOf(world));
+    const [log, projected] = [logOf(world), projectedIn(world)];
+    const balance = balanceOf(log);
+    const expected = balanceAt(log, Math.min(projected.version, log.length));
     return [
       metricValue("balance", "balance in the log", balance, {
         kind: "current",
         tone: balance < 0 ? "bad" : "plain",
       }),
-      metricValue("projected", "balance in the projection", projectedIn(world).balance, {
+      metricValue("projected", "balance in the projection", projected.balance, {
         kind: "current",
         tone: projectionMatches(world) ? "plain" : "bad",
+      }),
+      metricValue("error", "projection error", Math.abs(projected.balance - expected), {
+        kind: "current",
       }),
     ];
   },

@@ -272,6 +272,7 @@ export function Board({
       : `log${isWide ? " says" : ":"} ${money(sum)}`;
   const last = letters.at(-1);
   const summary = isWide && verdict !== "right" ? `${verdict}: ${truth}` : truth;
+  const slate = isDown ? "gray" : isForChild ? "green" : "ink";
   return (
     <Clickable
       subject={{ type: "node", id: view }}
@@ -297,7 +298,9 @@ export function Board({
         width={width - 12}
         height={height - 28}
         rx={4}
-        style={{ fill: shade(isDown ? "gray" : isForChild ? "green" : "ink") }}
+        style={{
+          fill: `light-dark(${shade(slate)}, ${tint(slate, isDown || isForChild ? 0.3 : 0)})`,
+        }}
       />
       <Text x={width / 2} y={12} text={view} size={isWide ? 15 : 13} />
       <Text
@@ -306,7 +309,7 @@ export function Board({
         text={isUnseen ? "?" : money(balance)}
         size={Math.min(0.4 * height, 0.3 * width) - 4}
         weight={800}
-        fill={SURFACE}
+        fill={`light-dark(${SURFACE}, ${color("ink")})`}
       />
       <Explained
         as={

@@ -1,4 +1,4 @@
-import { color, EDGE, SCENERY, Text } from "../../kit/index.ts";
+import { color, EDGE, SCENERY, SURFACE, Text } from "../../kit/index.ts";
 
 /** Draws a mask and a sack of loot over a person who is 80 units tall and centered on the origin. */
 export function Robber({ hasSack }: { readonly hasSack: boolean }) {
@@ -7,7 +7,7 @@ export function Robber({ hasSack }: { readonly hasSack: boolean }) {
       <path
         d="M-21 -24 H21 l8 -4 l-3 10 l3 8 l-8 -3 Q12 -4 0 -11 Q-12 -4 -21 -12 Z M-12 -16 a4.8 4.8 0 1 0 0 -0.1 Z M2.4 -16 a4.8 4.8 0 1 0 0 -0.1 Z"
         fillRule="evenodd"
-        style={{ fill: color("ink") }}
+        style={{ fill: `light-dark(${color("ink")}, ${SURFACE})` }}
       />
       {hasSack && (
         <>
