@@ -80,6 +80,16 @@ export const lab: LabGuide = {
       },
     },
     {
+      cut: ["client", "bank"],
+      text: {
+        five: "Did the note get lost, or just Owl’s answer? The sender can’t tell, so they keep mailing the same number.",
+        student:
+          "A client that’s cut off can’t tell whether its request or the response was lost. It keeps retrying with the same ID, so the bank can recognize a repeat.",
+        expert:
+          "Retries can’t resolve the outcome until the link heals. The bank then either replays its saved response or executes the request for the first time.",
+      },
+    },
+    {
       text: {
         five: "Every note has a number, and a second try has the same one. If that number is on Owl’s list, she just answers “Done!” again.",
         student:
@@ -106,7 +116,7 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "set mode at-least-once",
+      done: "set mode at-least-once then cut then heal",
       text: {
         five: "Switch to “Keep trying” and lose another answer. Fix the line, and look for a red receipt.",
         student:
@@ -114,7 +124,7 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "set mode at-most-once",
+      done: "set mode at-most-once then cut",
       text: {
         five: "Switch to “Just one try” and cut a line. Does anyone find out if the coins moved?",
         student:

@@ -122,6 +122,20 @@ function Row({ customer, band, facts, width, time, messages, deciding }: RowProp
         opacity={0.7}
         style={{ fill: isLab && isBroken ? tint("bad") : SURFACE }}
       />
+      {rows.map(
+        (_, i) =>
+          i % 2 === 1 && (
+            <rect
+              key={i}
+              x={area.x}
+              y={pitch * (i - shown.length / 2)}
+              width={area.width}
+              height={pitch}
+              rx={8}
+              style={{ fill: tint("blue", 0.1) }}
+            />
+          ),
+      )}
       <Clickable
         subject={{ type: "link", from: customer.id, to: bank.id }}
         {...area}
@@ -145,20 +159,6 @@ function Row({ customer, band, facts, width, time, messages, deciding }: RowProp
             height={band}
             isGhost={(one) => isOvertaken(one, customer.attempts)}
           />
-        )}
-        {rows.map(
-          (_, i) =>
-            i % 2 === 1 && (
-              <rect
-                key={i}
-                x={area.x}
-                y={pitch * (i - shown.length / 2)}
-                width={area.width}
-                height={pitch}
-                rx={8}
-                style={{ fill: tint("blue", 0.1) }}
-              />
-            ),
         )}
         {rows.map((attempt, i) => (
           <At key={attempt.request.message} y={pitch * (i - (shown.length - 1) / 2)}>

@@ -104,8 +104,10 @@ interface PayerProps extends PhoneProps {
 export function Payer({ customer, time, width, height, isHidden }: PayerProps) {
   const { isLab, nodeOf } = useEnvironment();
   const { id, screen, tries, attempts } = customer;
-  // A client who is still waiting has no idea what the bank did.
-  const isOverpaid = customer.isOverpaid && screen !== "waiting";
+  // A client has no idea what the bank did until the news arrives.
+  const doubled = attempts.find(({ result }) => result === "twice");
+  const isNewsPending = doubled?.response?.fate === "flying";
+  const isOverpaid = customer.isOverpaid && screen !== "waiting" && !isNewsPending;
   // Only a retry or a long wait is a reason to worry.
   const isOverdue = isLab
     ? nodeOf(id)?.overdue
