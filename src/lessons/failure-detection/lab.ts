@@ -10,8 +10,19 @@ export const lab: LabGuide = {
   mainSetting: { parameter: "detector" },
   window: 5 * SECOND,
   metrics: [
-    { type: "count", events: ["suspected"], label: "new suspicions" },
-    { type: "count", events: ["trusted"], label: "suspicions cleared" },
+    { type: "gauge", metric: "detection", label: "seconds to detect" },
+    { type: "gauge", metric: "live-suspects", label: "wrongly suspected" },
+  ],
+  alarms: [
+    {
+      metric: "live-suspects",
+      atLeast: 1,
+      outcome: "degraded",
+      headline: {
+        five: "Wrong guess! That friend is awake",
+        student: "False alarm: a live node is suspected",
+      },
+    },
   ],
   explanations: [
     {
@@ -70,7 +81,7 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "set detector 1.5s",
+      done: "set detector 1.5s then crash",
       text: {
         five: "Use “Heal all,” pick 1.5 s, and start another nap. Do the others notice sooner?",
         student:

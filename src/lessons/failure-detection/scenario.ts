@@ -23,6 +23,7 @@ import {
 import { member, MEMBER } from "../../protocols/failure-detection/machine.ts";
 import { mountain, storm } from "../../protocols/failure-detection/mountain.ts";
 import { detour, notebook } from "./notebook.ts";
+import { detection, liveSuspects } from "../../protocols/failure-detection/suspicions.ts";
 import { timeline } from "../../protocols/failure-detection/timeline.ts";
 import { legend, rendererFor } from "../../protocols/failure-detection/view.ts";
 
@@ -66,6 +67,8 @@ const CHILD_WORDS = {
   crashed: "asleep",
   "he’s fine": "“Awake!”",
   suspects: "“Asleep!”",
+  "wrongly suspected": "wrongly called asleep",
+  "seconds to detect": "seconds to notice",
   "false alarm": "wrong!",
 };
 
@@ -107,10 +110,12 @@ export const scenario = lesson({
       "A sleeping friend wasn’t noticed!",
     ],
     "mistakes-end": ["A heartbeat didn’t end a suspicion", "A knock was ignored!"],
-    accuracy: ["Live node suspected (accuracy violated)", "Wrong guess! That friend was awake."],
+    accuracy: ["False alarm (accuracy violated)", "Wrong guess! That friend was awake."],
   },
   metrics: [
     alarms,
+    liveSuspects,
+    detection,
     timeline,
     mountain,
     storm,

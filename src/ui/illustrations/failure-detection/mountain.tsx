@@ -11,7 +11,6 @@ import {
   Link,
   Mark,
   SCENERY,
-  SURFACE,
   Text,
   Timer,
   Token,
@@ -30,6 +29,7 @@ import {
   Helicopter,
   Peak,
   seconds,
+  SNOW,
 } from "./parts/Scenery.tsx";
 import { Storm } from "./parts/Storm.tsx";
 import { Timeline } from "./parts/Timeline.tsx";
@@ -113,7 +113,7 @@ function Bo(props: Props) {
     <At x={margin} y={y}>
       {isBlind ? (
         <At scale={size / 104}>
-          <path d={CLOUD} style={{ fill: SURFACE }} />
+          <path d={CLOUD} style={{ fill: SNOW }} />
           <Mark kind="unknown" y={4} size={36} />
         </At>
       ) : (

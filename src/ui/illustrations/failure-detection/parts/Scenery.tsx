@@ -12,6 +12,9 @@ import {
   type Mood,
 } from "../../kit/index.ts";
 
+/** Snow and fog stay pale in the dark theme. */
+export const SNOW = `light-dark(${SURFACE}, ${EDGE})`;
+
 interface Area {
   readonly width: number;
   readonly height: number;
@@ -38,7 +41,7 @@ export function Peak({ width, height, isPale }: Area & { readonly isPale?: boole
           style={{ fill: SCENERY.metal }}
         />
         <path d="M50 28 L59 52 L63 49 L88 100 H56 L48 68 Z" style={{ fill: SCENERY.stone }} />
-        <path d="M50 28 L57.5 48 L53.5 44 L50.5 53 L47 44 L42.5 48 Z" style={{ fill: SURFACE }} />
+        <path d="M50 28 L57.5 48 L53.5 44 L50.5 53 L47 44 L42.5 48 Z" style={{ fill: SNOW }} />
         <path d="M0 86 Q20 82 36 94 H64 Q80 82 100 86 V100 H0 Z" style={{ fill: SCENERY.hill }} />
       </g>
     </g>
