@@ -13,8 +13,25 @@ export const lab: LabGuide = {
   phoneHeight: 630,
   window: 5 * SECOND,
   metrics: [
-    { type: "count", events: ["finished"], label: "local snapshots done" },
+    { type: "gauge", metric: "total", label: "latest total" },
     { type: "count", events: ["caught"], label: "recorded in transit" },
+  ],
+  alarms: [
+    {
+      metric: "overdue",
+      atLeast: 1,
+      outcome: "degraded",
+      headline: {
+        five: "The count is still waiting for a purple note",
+        student: "The snapshot is still waiting for a marker",
+      },
+    },
+    {
+      metric: "miscounted",
+      atLeast: 1,
+      outcome: "failing",
+      headline: { five: "The last count was wrong", student: "The latest snapshot doesn’t add up" },
+    },
   ],
   explanations: [
     {
@@ -35,6 +52,27 @@ export const lab: LabGuide = {
           "A snapshot needs a marker on every channel, so one cut link keeps it from finishing. Lost payments and markers are sent again after the link heals.",
         expert:
           "Sequence numbers and retransmission provide the reliable FIFO channels that the algorithm assumes. A cut link therefore affects liveness, not safety.",
+      },
+    },
+    {
+      fault: "none",
+      metric: { id: "overdue", atLeast: 1 },
+      text: {
+        five: "The friends check for lost notes every few seconds, and roll them again. Then the count can finish.",
+        student:
+          "The banks check for lost messages every five seconds and resend them. The snapshot finishes when its last marker arrives.",
+        expert:
+          "A cumulative ack every five seconds triggers retransmission. The snapshot then completes without starting over.",
+      },
+    },
+    {
+      settings: { "record-channels": "off", "fifo-channels": "off" },
+      text: {
+        five: "Rolling marbles get missed, and marbles that pass the purple note get counted twice.",
+        student:
+          "Money in transit is missed, and a payment that overtakes a marker is counted twice. The total can be too low or too high.",
+        expert:
+          "The cut can be inconsistent, and channel state is omitted. The two errors can cancel, so a correct total proves nothing.",
       },
     },
     {
@@ -92,9 +130,9 @@ export const lab: LabGuide = {
     {
       done: "rule fifo-channels off",
       text: {
-        five: "Under “More tools,” turn off “no passing” so marbles can pass the note. Are any counted twice?",
+        five: "Count the pipes again. Then turn off “no passing” under “More tools.” Does the count stay right?",
         student:
-          "Under “More tools,” turn off “FIFO channels” and raise the traffic. Can you catch an inconsistent cut?",
+          "Turn recording back on, raise the traffic, and turn off “FIFO channels” under “More tools.” Is the total still right?",
       },
     },
   ],

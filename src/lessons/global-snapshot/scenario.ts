@@ -14,7 +14,7 @@ import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/global-snapshot/text.ts";
 import { presetTexts } from "./text.ts";
 import { lab } from "./lab.ts";
-import { latestSnapshot, tally } from "../../protocols/global-snapshot/metrics.ts";
+import { latestSnapshot, progress, tally } from "../../protocols/global-snapshot/metrics.ts";
 import { history } from "../../protocols/global-snapshot/history.ts";
 import {
   closeUp,
@@ -69,6 +69,7 @@ export const scenario = lesson({
   metrics: [
     latestSnapshot,
     tally,
+    progress,
     cutDiagram,
     town,
     closeUp,

@@ -213,3 +213,44 @@ export const tally = defineChecks<typeof logEvents>().defineMetric<Tally>({
     };
   },
 });
+
+interface Progress extends Collecting {
+  /** When the wait for the next complete snapshot began, or null if none is in progress. */
+  readonly since: Micros | null;
+  /** The total of the latest complete snapshot, in coins. */
+  readonly total: number | null;
+}
+
+/** Without faults, a snapshot is complete well within this time. */
+const OVERDUE_AFTER = 3 * SECOND;
+
+/** Reports the latest snapshot's total, and whether the next one is overdue. */
+export const progress = defineChecks<typeof logEvents>().defineMetric<Progress>({
+  id: "progress",
+  start: () => ({ parts: [], since: null, total: null }),
+  on: {
+    log: {
+      recorded: (state, _, { time }) => ({ ...state, since: state.since ?? time }),
+      finished: whenComplete<Progress, never>((state, { sum, time }) => ({
+        ...state,
+        since: time,
+        total: sum,
+      })),
+    },
+  },
+  step: (state, _, world) =>
+    state.since === world.time && !partsOf(world).flat().some(isOpen)
+      ? { ...state, since: null }
+      : state,
+  read({ since, total }, { nodes, time }) {
+    const error = total === null ? 0 : Math.abs(total - CAPITAL * nodes.length);
+    const isOverdue = since !== null && time - since > OVERDUE_AFTER;
+    return [
+      metricValue("total", "latest total", isOverdue ? null : total, {
+        tone: error > 0 ? "bad" : "plain",
+      }),
+      errorCount("miscounted", "coins miscounted", error),
+      errorCount("overdue", "overdue snapshots", Number(isOverdue)),
+    ];
+  },
+});
