@@ -14,6 +14,17 @@ export const lab: LabGuide = {
     { type: "gauge", metric: "known", label: "have the update" },
     { type: "count", events: ["heard", "caught-up"], label: "newly informed" },
   ],
+  alarms: [
+    {
+      metric: "left-out",
+      atLeast: 1,
+      outcome: "degraded",
+      headline: {
+        five: "The news stopped before everyone heard it",
+        student: "The rumor died before it reached everyone",
+      },
+    },
+  ],
   explanations: [
     {
       fault: "crash",
@@ -37,6 +48,7 @@ export const lab: LabGuide = {
       },
     },
     {
+      settings: { "anti-entropy": "off" },
       fault: "network",
       text: {
         five: "News can go around a broken phone line. But if everyone stops telling it, kids who were cut off never find out.",
@@ -44,6 +56,28 @@ export const lab: LabGuide = {
           "Random contacts route around a cut link, but they can’t cross a partition. Without anti-entropy, nodes that are cut off until the rumor dies never get it.",
         expert:
           "Only infective nodes spread an update. Once every holder is removed, the state is stable, so healing the network changes nothing.",
+      },
+    },
+    {
+      settings: { "anti-entropy": "on" },
+      metric: { id: "left-out", atLeast: 1 },
+      text: {
+        five: "Nobody is telling the news anymore. Every so often, kids compare notes, and that can get it going again.",
+        student:
+          "No node is spreading the update anymore. The nodes that missed it have to wait for [anti-entropy](term:anti-entropy), which compares copies every 20 rounds.",
+        expert:
+          "No holder is infective. Anti-entropy runs every 20 rounds, and any update that it finds becomes a rumor again.",
+      },
+    },
+    {
+      settings: { "anti-entropy": "off" },
+      metric: { id: "left-out", atLeast: 1 },
+      text: {
+        five: "Nobody is telling the news anymore, and nobody compares notes. Kids who missed it won’t find out.",
+        student:
+          "No node is spreading the update anymore. Without [anti-entropy](term:anti-entropy), the nodes that missed it never catch up.",
+        expert:
+          "No holder is infective, so without anti-entropy, the [residue](term:residue) is permanent.",
       },
     },
     {
@@ -80,9 +114,8 @@ export const lab: LabGuide = {
     {
       done: "partition",
       text: {
-        five: "Draw a line through the school while the news is spreading. Does everyone still hear it?",
-        student:
-          "Draw a line through the group while the update is spreading. Does it still reach everyone?",
+        five: "Draw a line through the school to split the kids into two groups.",
+        student: "Draw a line that splits the group in two. Do both sides already have the update?",
       },
     },
     {

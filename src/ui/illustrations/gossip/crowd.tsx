@@ -204,6 +204,8 @@ function Messages(props: Props) {
   const isPale = (call: Call) =>
     call.round < roundAt(props) ||
     (isWide && repair !== undefined && call.result === "repair" && call !== repair);
+  // The learner has to trace a trail backward, so its older arrows fade less.
+  const paleOpacity = facts.view === "trail" ? 0.6 : 0.28;
   // The stage would hide the crosses of lost messages.
   const isComplete =
     focus === null &&
@@ -217,7 +219,7 @@ function Messages(props: Props) {
   return (
     <g>
       {layered.map((call, i) => (
-        <g key={i} opacity={isPale(call) ? 0.28 : 1}>
+        <g key={i} opacity={isPale(call) ? paleOpacity : 1}>
           <Trace
             call={call}
             isNamed={
