@@ -1,5 +1,13 @@
 import { SECOND, workloadTraffic, type LabGuide } from "#sdk";
 
+const skippedCheck = {
+  five: "Ann and Bob each work from a photo of the list, and they skip a check that their plans fit together.",
+  student:
+    "The serializable level relies on two checks, one for conflicting writes and one for [write skew](term:write-skew). With a rule turned off, the database skips that check.",
+  expert:
+    "Every cycle has two consecutive read-write antidependencies only if first committer wins holds. Serializability therefore needs both checks.",
+};
+
 export const lab: LabGuide = {
   about: {
     five: "Ann and Bob take care of a dog and keep notes on the fridge. If they both change the notes at the same time, things can get mixed up.",
@@ -112,15 +120,11 @@ export const lab: LabGuide = {
       },
     },
     {
-      settings: { data: "rows" },
-      text: {
-        five: "Ann and Bob each work from a photo of the list, and they skip a check that their plans fit together.",
-        student:
-          "The serializable level relies on two checks, one for conflicting writes and one for [write skew](term:write-skew). With a rule turned off, the database skips that check.",
-        expert:
-          "Every cycle has two consecutive read-write antidependencies only if first committer wins holds. Serializability therefore needs both checks.",
-      },
+      settings: { data: "rows", serializable: "off", "first-committer-wins": "off" },
+      text: skippedCheck,
     },
+    { settings: { data: "rows", serializable: "off" }, text: skippedCheck },
+    { settings: { data: "rows", "first-committer-wins": "off" }, text: skippedCheck },
     {
       text: {
         five: "If someone changed your page while you were thinking, you start over. No one checks the other pages.",
@@ -133,33 +137,34 @@ export const lab: LabGuide = {
   ],
   suggestions: [
     {
+      done: "set workload off",
+      text: {
+        five: "Slide “Traffic” all the way down, so Ann and Bob wait for your clicks.",
+        student: "Turn Traffic off, so that you decide when each transaction starts.",
+      },
+    },
+    {
       done: "client",
       text: {
-        five: "Click Ann and then Bob right away, so both give the dog a treat. Does someone have to start over?",
+        five: "Click Ann and then Bob right away, so both give the dog a treat. Do both treats get counted?",
         student:
-          "Click Ann and then Bob right away, so both admit a patient. Does one transaction abort?",
-      },
-    },
-    {
-      done: "cut",
-      text: {
-        five: "Click the line between Ann and the fridge. Can Bob still use the list?",
-        student: "Cut the link between Ann and the database. Do Bob’s transactions still abort?",
-      },
-    },
-    {
-      done: "set isolation read-committed",
-      text: {
-        five: "Switch to “Only ink” and watch for a while. Does the list get mixed up?",
-        student:
-          "Switch to “Read committed” and watch for a while. What happens to aborts and anomalies?",
+          "Click Ann and then Bob right away, so both admit a patient. Does one abort, or is an update lost?",
       },
     },
     {
       done: "set isolation snapshot-isolation",
       text: {
-        five: "Switch to “Photos” and keep watching. Is the dog ever left alone?",
-        student: "Switch to “Snapshot” and watch the schedule. Which anomaly is left?",
+        five: "Try that with “Only ink,” and then with “Photos.” When does a treat go missing?",
+        student:
+          "Repeat that at “Read committed,” and then at “Snapshot.” Which level loses an update?",
+      },
+    },
+    {
+      done: "client bob sign-off",
+      text: {
+        five: "When both treats are counted, quickly click both kids again to send them out. Who stays with the dog?",
+        student:
+          "Once both patients are admitted, quickly click both doctors again to sign them off. Who’s on call?",
       },
     },
   ],

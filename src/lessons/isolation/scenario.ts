@@ -144,6 +144,7 @@ export const scenario = lesson({
     "Both wrote\nthis row": "This line\nchanged!",
     "Each read the\nother’s row": "Counting on\neach other!",
     aborts: "stops",
+    anomalies: "mix-ups",
     Schedule: "Steps",
     rows: "list",
     snapshot: "photo",

@@ -16,6 +16,9 @@ import {
 } from "../../kit/index.ts";
 import { Patient, patientIn } from "./Patient.tsx";
 
+/** Pillows and bowls stay pale in the dark theme. */
+const WHITE = `light-dark(${SURFACE}, ${EDGE})`;
+
 const MAX_BEDS = 9;
 
 /** Returns the most room that a bed gets in a picture of this width. */
@@ -56,7 +59,7 @@ function Bed({ patient, mood }: { readonly patient: number; readonly mood: Mood 
           d="M-30 32 V-22 q0 -8 8 -8 H22 q8 0 8 8 V32 H26 V24 H-26 V32 Z"
           style={{ fill: SCENERY.metal }}
         />
-        <rect x={-24} y={-22} width={48} height={28} rx={8} style={{ fill: SURFACE }} />
+        <rect x={-24} y={-22} width={48} height={28} rx={8} style={{ fill: WHITE }} />
       </g>
       {mood && (
         <At y={-11} scale={0.65}>
@@ -81,7 +84,7 @@ function Bed({ patient, mood }: { readonly patient: number; readonly mood: Mood 
 function Dinner() {
   return (
     <g stroke={EDGE} strokeWidth={1.6}>
-      <path d="M-15 10 Q-14 24 0 24 Q14 24 15 10 Z" style={{ fill: SURFACE }} />
+      <path d="M-15 10 Q-14 24 0 24 Q14 24 15 10 Z" style={{ fill: WHITE }} />
       <path d="M5 9 L18 -1" strokeWidth={2.4} />
       <ellipse cy={10} rx={15} ry={4.5} style={{ fill: tint("orange", 0.75) }} />
       <rect x={-23} y={23} width={46} height={5} rx={2.5} style={{ fill: SCENERY.wood }} />
