@@ -15,7 +15,33 @@ export const lab: LabGuide = {
   window: 5 * SECOND,
   metrics: [
     { type: "count", events: ["applied"], label: "updates applied" },
-    { type: "count", events: ["sent-again"], label: "retransmissions" },
+    { type: "gauge", metric: "stuck", label: "updates stuck" },
+  ],
+  alarms: [
+    {
+      metric: "disputed",
+      atLeast: 1,
+      outcome: "failing",
+      headline: {
+        five: "The friends followed the cards in different orders",
+        student: "Updates were applied in different orders",
+      },
+    },
+    {
+      metric: "too-low",
+      atLeast: 1,
+      outcome: "failing",
+      headline: {
+        five: "Some numbers are too small",
+        student: "A recent receive wasn’t stamped after its send",
+      },
+    },
+    {
+      metric: "stuck",
+      atLeast: 1,
+      outcome: "failing",
+      headline: { five: "Cards are stuck waiting", student: "Updates are stuck in the queue" },
+    },
   ],
   explanations: [
     {
@@ -89,9 +115,9 @@ export const lab: LabGuide = {
     {
       done: "restart",
       text: {
-        five: "Wake Rosa up. Does everyone catch up?",
+        five: "Wake your friend up. Does everyone catch up?",
         student:
-          "Restart her and watch the queues drain. Does everyone apply the updates in the same order?",
+          "Restart that computer and watch the queues drain. Does everyone apply the updates in the same order?",
       },
     },
     {
@@ -99,7 +125,7 @@ export const lab: LabGuide = {
       text: {
         five: "Turn off “Numbers jump” and watch the cards. Does an answer get a smaller number than its question?",
         student:
-          "Turn off merge on receive. How long until a message is received at a lower timestamp than it was sent?",
+          "Turn off merge on receive. Does every receive still get a higher timestamp than its send?",
       },
     },
   ],

@@ -24,7 +24,7 @@ import {
 } from "../../protocols/lamport-clocks/banks.ts";
 import { updateLists } from "../../protocols/lamport-clocks/close-ups.ts";
 import { trailPictures } from "../../protocols/lamport-clocks/trails.ts";
-import { orderingCosts } from "../../protocols/lamport-clocks/metrics.ts";
+import { lowReceives, orderingCosts } from "../../protocols/lamport-clocks/metrics.ts";
 import { NOBODY, type ProcessConfig } from "../../protocols/lamport-clocks/state.ts";
 import { processLegend, rendererFor } from "../../protocols/lamport-clocks/view.ts";
 import { PROCESS } from "../../protocols/lamport-clocks/selectors.ts";
@@ -123,6 +123,7 @@ export const scenario = lesson({
   ),
   metrics: [
     orderingCosts,
+    lowReceives,
     updateLists,
     piggyBanks,
     race,

@@ -62,6 +62,7 @@ export const orderingCosts = defineChecks<typeof logEvents>().defineMetric<Costs
       kind: "latency",
     }),
     errorCount("disputed", "recent updates in the wrong order", disputedPositions(world).size),
+    errorCount("stuck", "stuck updates", countStuck(open, world)),
   ],
 });
 
@@ -101,3 +102,31 @@ function disputedPositions(world: World): ReadonlySet<number> {
     });
   return disputed;
 }
+
+/** Without faults, an update is applied well within this time. */
+const STUCK_AFTER = 3 * SECOND;
+
+/** Counts the overdue updates in the queues of the running processes. */
+function countStuck(open: Costs["open"], world: World): number {
+  const queued = processesOf(world)
+    .filter(({ status }) => status === "up")
+    .flatMap((node) => (contextOrDisk(node).queue ?? []).map(keyOf));
+  return new Set(
+    queued.filter((key) => world.time - (open.get(key)?.made ?? Infinity) > STUCK_AFTER),
+  ).size;
+}
+
+/** Counts the recent receive events whose timestamp isn't above their send event's. */
+export const lowReceives = defineChecks<typeof logEvents>().defineMetric<SlidingWindow>({
+  id: "too-low",
+  start: () => slidingWindow(5 * SECOND),
+  on: {
+    log: {
+      ticked: (recent, { clock, stamp }, { time }) =>
+        clock > stamp ? recent : withSample(recent, time),
+    },
+  },
+  read: (recent, { time }) => [
+    errorCount("too-low", "recent receives stamped too low", totalsAt(recent, time).count),
+  ],
+});

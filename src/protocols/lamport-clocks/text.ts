@@ -113,11 +113,11 @@ export const invariantInfo = {
 export const verdicts = {
   clockWentBack: (node: string, before: number, clock: number) => ({
     eli5: `${node}’s number went from ${before} to ${clock}. It’s always supposed to go up!`,
-    expert: `C1 is violated: ${node} stamped one event ${before} and a later event ${clock}.`,
+    expert: `${node} stamped one event ${before} and a later event ${clock}. A clock must always increase.`,
   }),
   receivedBeforeSent: (sent: { by: string; clock: number }, node: string, clock: number) => ({
     eli5: `${sent.by} wrote ${sent.clock} on the card, but ${node} only counted ${clock} for reading it. Reading should get a bigger number!`,
-    expert: `C2 is violated: ${sent.by} sent a message at C = ${sent.clock}, and ${node} received it at C = ${clock}.`,
+    expert: `${sent.by} stamped a message ${sent.clock}, but ${node} stamped its arrival ${clock}, which isn’t later.`,
   }),
   differentOrder: (
     position: number,

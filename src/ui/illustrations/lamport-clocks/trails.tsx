@@ -414,7 +414,11 @@ function Picture(props: TrailProps) {
           <polyline
             points={facts.path.map(pointOf).join(" ")}
             strokeWidth={1.3 * radius}
-            style={{ fill: "none", stroke: "var(--star)", opacity: 0.65 }}
+            style={{
+              fill: "none",
+              stroke: "light-dark(var(--star), color-mix(in srgb, var(--star) 60%, transparent))",
+              opacity: 0.65,
+            }}
           />
         </Explained>
       )}
