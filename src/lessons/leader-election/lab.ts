@@ -23,6 +23,12 @@ export const lab: LabGuide = {
         student: "Split brain: more than one leader",
       },
     },
+    {
+      metric: "leaderless",
+      atLeast: 1,
+      outcome: "degraded",
+      headline: { five: "There’s no captain right now", student: "No leader to pay the rent" },
+    },
   ],
   explanations: [
     {
@@ -37,12 +43,34 @@ export const lab: LabGuide = {
     },
     {
       fault: "network",
+      metric: { id: "leaders", atLeast: 2 },
       text: {
         five: "A friend who can’t hear anyone taller says, “I’m the captain!” With a wall in between, each side gets its own captain.",
         student:
-          "A node that gets no response from any higher node declares itself the leader. It doesn’t need a majority, so each side of a [partition](term:partition) elects its own. That’s split brain. The algorithm guarantees only one leader per side.",
+          "A node that gets no response from any higher node declares itself the leader. It doesn’t need a majority, so each side of a [partition](term:partition) elects its own.",
         expert:
           "A partition breaks the synchronous model, so a timeout no longer proves a crash. The algorithm guarantees one leader per connected group; one leader overall would take a majority.",
+      },
+    },
+    {
+      fault: "network",
+      text: {
+        five: "A friend who can’t hear the captain asks everyone taller, “Are you there?” If anyone answers, that friend waits.",
+        student:
+          "A node that can’t hear the leader starts an election. It backs off if any higher node replies OK, and takes over if none does.",
+        expert:
+          "A node that’s cut off from the coordinator, but not from every higher node, keeps restarting its election.",
+      },
+    },
+    {
+      fault: "crash",
+      metric: { id: "leaders", atLeast: 1 },
+      text: {
+        five: "The captain doesn’t need everyone to be awake. If someone taller wakes up, that friend takes the crown.",
+        student:
+          "The leader doesn’t need a majority, so it keeps its job no matter how many other nodes are down. If a higher node restarts, that node takes over.",
+        expert:
+          "There’s no quorum, so the algorithm tolerates n − 1 crashes. Every recovery starts an election.",
       },
     },
     {
@@ -69,16 +97,15 @@ export const lab: LabGuide = {
     {
       done: "crash n6",
       text: {
-        five: "Click Captain Camel to start a nap. Who takes over?",
-        student: "Click the leader, P6, to crash it. Who takes over?",
+        five: "Click Captain Camel to start a nap. Does anyone take over?",
+        student: "Click the leader, P6, to crash it. Does anyone take over?",
       },
     },
     {
       done: "restart",
       text: {
         five: "Click again to wake Camel up. Who’s captain now?",
-        student:
-          "Click P6 again to restart it. What happens to the healthy leader that replaced it?",
+        student: "Click P6 again to restart it. Does it get its job back?",
       },
     },
     {
@@ -89,11 +116,10 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "set algorithm ring",
+      done: "set algorithm ring then crash",
       text: {
-        five: "Pick “Pass a card,” let two friends nap, and wake one up. Can a card still go all the way around?",
-        student:
-          "Switch to the ring, crash two nodes, and restart one of them. Can its election finish?",
+        five: "Pick “Pass a card,” and try the same things again. What’s different?",
+        student: "Switch to the ring, and try the same faults again. What’s different?",
       },
     },
   ],

@@ -204,7 +204,12 @@ export const cost = counting({
   },
 });
 
-/** Counts the nodes that act as the leader. */
+/** Counts the nodes that act as the leader, and the running nodes while none does. */
 export const leaders = currentMetric("leaders", (world) => [
   metricValue("leaders", "leaders", leadersIn(world).length, badAbove(1)),
+  metricValue(
+    "leaderless",
+    "nodes waiting for an election",
+    leadersIn(world).length > 0 ? 0 : world.nodes.filter(({ status }) => status === "up").length,
+  ),
 ]);
