@@ -1,6 +1,7 @@
 /** Tests that the checks and metrics claim no more than they know, under faults and with unlisted parameter values. */
 import { expect, test } from "vitest";
 import { metricValueOf, play, resultOf } from "../testing/play.ts";
+import { lab } from "./lab.ts";
 import { scenario } from "./scenario.ts";
 
 test.each([
@@ -46,4 +47,13 @@ test("requests that are lost in a crash don't count as short stays", () => {
   const time = (lines: string) =>
     metricValueOf(play(scenario, `set servers 1; set load 150%; ${lines}`, 10.001), "time").value!;
   expect(time("at 10s crash s1")).toBeGreaterThan(1.1 * time("seed 1"));
+});
+
+test("the lab’s alarm tells an overload from normal traffic", () => {
+  const { metric, atLeast } = lab.alarms![0]!;
+  const valueAfter = (script: string) => metricValueOf(play(scenario, script, 10), metric).value;
+  expect(valueAfter("at 1s crash s1; at 1s crash s2; at 1s crash s3")).toBeGreaterThanOrEqual(
+    atLeast,
+  );
+  expect(valueAfter("set load 70%")).toBeLessThan(atLeast);
 });

@@ -18,6 +18,17 @@ export const lab: LabGuide = {
   window: 4 * SECOND,
   stuckAfter: 8 * SECOND,
   metrics: [{ type: "latency" }, { type: "gauge", metric: "longest", label: "most at one server" }],
+  alarms: [
+    {
+      metric: "longest",
+      atLeast: 12,
+      outcome: "degraded",
+      headline: {
+        five: "A line is too long",
+        student: "A queue is too long",
+      },
+    },
+  ],
   explanations: [
     {
       down: "balancer",
@@ -30,6 +41,15 @@ export const lab: LabGuide = {
       },
     },
     {
+      cut: ["client", "balancer"],
+      text: {
+        five: "You can’t order at all unless you can reach the waiter.",
+        student:
+          "Customers can only reach the servers through the balancer, so healthy servers can’t help them.",
+        expert: "Health checks cover only the links to the servers, so they miss this outage.",
+      },
+    },
+    {
       settings: { "health-check": "off" },
       text: {
         five: "The waiter never checks on the cooks. He can hand your order to one who’s asleep.",
@@ -37,6 +57,15 @@ export const lab: LabGuide = {
           "Without health checks, the load balancer never takes a server out of rotation. It can keep sending requests to one that’s down or unreachable.",
         expert:
           "Round robin and random choice keep sending a dead server its full share. Least connections limits the damage, because unanswered requests count against that server.",
+      },
+    },
+    {
+      noMajority: "server",
+      text: {
+        five: "Lots of cooks are asleep. The waiter can pass out orders, but he can’t bake!",
+        student:
+          "At least half of the servers are down. A balancer can spread the load, but it can’t add capacity.",
+        expert: "Above the remaining capacity, no algorithm keeps the queues stable.",
       },
     },
     {
@@ -52,9 +81,8 @@ export const lab: LabGuide = {
     {
       fault: "network",
       text: {
-        five: "The waiter skips any cook he can’t hear. But you can’t order at all unless you can reach the waiter.",
-        student:
-          "A server that’s cut off fails its health checks, just like one that crashed. Customers have no such fallback, because they can only reach the servers through the balancer.",
+        five: "The waiter skips any cook he can’t hear.",
+        student: "A server that’s cut off fails its health checks, just like one that crashed.",
         expert:
           "Probes can’t distinguish a cut link from a crash. An unreachable server keeps working through its queue, so a resent request can be processed twice.",
       },
@@ -117,8 +145,8 @@ export const lab: LabGuide = {
     {
       done: "set load 95%",
       text: {
-        five: "Slide Traffic all the way up. Can the cooks who are awake keep up?",
-        student: "Turn Traffic all the way up. Can the remaining servers keep up?",
+        five: "Let one more cook nap, and slide Traffic all the way up. Can the others keep up?",
+        student: "Crash a second server, and turn Traffic all the way up. Can the rest keep up?",
       },
     },
     {

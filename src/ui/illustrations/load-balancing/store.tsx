@@ -272,7 +272,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
       <path
         d={`M${checkoutsX - 30} 0 H12 q-12 0 -12 12 V${height - 12} q0 12 12 12 H${checkoutsX - 30} Z`}
-        style={{ fill: SCENERY.sand }}
+        style={{ fill: `light-dark(${SCENERY.sand}, ${SCENERY.night})` }}
       />
       <Clickable
         subject={{ type: "node", id: "c1" }}
@@ -327,7 +327,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             d={`M${checkoutsX + 24} ${yOf(i) - 0.22 * size}${` v${0.4 * size} m-5 0 h10 m-5 ${-0.4 * size} q${rope / 2} ${0.4 * size} ${rope} 0`.repeat(4)} v${0.4 * size} m-5 0 h10`}
             strokeWidth={size / 20}
             opacity={0.5}
-            style={{ fill: "none", stroke: SCENERY.wood }}
+            style={{ fill: "none", stroke: `light-dark(${SCENERY.wood}, ${SCENERY.sun})` }}
           />
           {i === picked &&
           !deciding &&

@@ -119,7 +119,7 @@ interface CheckoutProps {
   readonly isHidden: boolean;
   /** Whether the balancer's sign is beside the line, which then doesn't show a second number. */
   readonly hasSign: boolean;
-  /** Whether traffic is steady, which makes a short line normal. */
+  /** Whether traffic is steady, which makes a short line normal. Names and “idle” would then only flicker. */
   readonly isBusy: boolean;
   /** A payment is a single parcel, however long it takes. */
   readonly isPayment: boolean;
@@ -163,9 +163,9 @@ export function Checkout({
   const box = Math.min(desk / 4 - 1, size / 4);
   const step = Math.min(
     (front - Math.max(52, 0.84 * size)) / Math.max(1, line.length),
-    height < 40 ? 0.7 * size : line.length > 3 ? 42 : 52,
+    height < 40 ? 0.7 * size : isBusy || line.length > 3 ? 42 : 52,
   );
-  const hasNames = height > 52 && step >= 44;
+  const hasNames = !isBusy && height > 52 && step >= 44;
   const hasSpeed = speed < 1 && height > 40 && !isHidden;
   const isSwamped = counter.length > LONG_LINE && !isHidden;
   const moodAt = (i: number): Mood =>
@@ -200,9 +200,12 @@ export function Checkout({
           size={width > 350 ? 22 : 13}
         />
       )}
-      {!isHidden && !charge && node?.status === "up" && line.length === 0 && height > 52 && (
-        <Text x={deskX + desk / 2} y={-1} text="idle" size={13} hue="good" />
-      )}
+      {!isBusy &&
+        !isHidden &&
+        !charge &&
+        node?.status === "up" &&
+        line.length === 0 &&
+        height > 52 && <Text x={deskX + desk / 2} y={-1} text="idle" size={13} hue="good" />}
       <Explained as="Boxes: the work that’s left on the current request">
         {Array.from({ length: parcels }, (_, i) => {
           const [x, y] = [
@@ -275,7 +278,7 @@ export function Checkout({
         {isLost && open.length > 0 && (
           <Chip x={deskX + desk / 2} y={-4} text="lost" hue="bad" look="solid" size={13} />
         )}
-        {isLost && open.length === 1 && width > 350 && hasNames && !isBusy && (
+        {isLost && open.length === 1 && width > 350 && hasNames && (
           <Bubble x={front - 28} y={-8} side="left" text="Hellooo?" size={15} />
         )}
         {!isHidden && !isLost && !hasSign && line.length > 3 && (
