@@ -28,6 +28,21 @@ export const lab: LabGuide = {
         student: "More than one client thinks it holds the lock",
       },
     },
+    {
+      metric: "stalled",
+      atLeast: 1,
+      outcome: "failing",
+      headline: { five: "No one is getting to add a coin", student: "No seats are getting booked" },
+    },
+    {
+      metric: "absent",
+      atLeast: 1,
+      outcome: "degraded",
+      headline: {
+        five: "It’s a sleeping child’s turn",
+        student: "The lock’s holder isn’t running",
+      },
+    },
   ],
   explanations: [
     {
@@ -71,6 +86,46 @@ export const lab: LabGuide = {
       },
     },
     {
+      metric: { id: "believers", atLeast: 2 },
+      text: {
+        five: "One child didn’t notice that time was up. Once Grandpa has seen a newer number, he says “Too late!” to the old one.",
+        student:
+          "The old holder hasn’t noticed that its [lease](term:lease) expired. The storage rejects its [fencing token](term:fencing-token) after seeing a newer one.",
+        expert:
+          "A lease can’t stop a paused client from believing that it holds the lock. Safety now rests on the storage’s token check.",
+      },
+    },
+    {
+      metric: { id: "absent", atLeast: 1 },
+      text: {
+        five: "Mom can’t see who’s asleep. She waits for her timer, and then she picks the next child.",
+        student:
+          "The service can’t tell a stopped holder from a slow one. Everyone else has to wait until the [lease](term:lease) expires.",
+        expert:
+          "Expiry is the only failure detector. A client that stops while it’s queued still gets a grant, which wastes a full term.",
+      },
+    },
+    {
+      cut: ["holder", "lock"],
+      text: {
+        five: "A child who can’t reach Mom can’t ask for a turn or say, “I’m done.” Mom’s timer ends that turn anyway.",
+        student:
+          "A client that can’t reach the lock service can’t acquire or release the lock. Any [lease](term:lease) that it has simply expires.",
+        expert:
+          "A lost grant or release wastes at most one term. A holder that can still reach the storage can finish its write.",
+      },
+    },
+    {
+      cut: ["holder", "storage"],
+      text: {
+        five: "A child who can’t reach Grandpa still gets turns, but can’t change the note. Everyone else waits for the timer.",
+        student:
+          "A client that can’t reach the storage still gets the lock, but it can’t book a seat. The others wait while it wastes its [lease](term:lease).",
+        expert:
+          "The service never contacts the storage, so it keeps granting leases to a client that can’t use them.",
+      },
+    },
+    {
       text: {
         five: "Each turn has a time limit and a number. When time is up, Mom picks the next child. Once Grandpa has seen a newer number, he says “Too late!” to older ones.",
         student:
@@ -89,7 +144,7 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "pause",
+      done: "resume",
       text: {
         five: "Right-click the child whose turn it is, and pause them. Resume later. Is it still their turn?",
         student:
@@ -97,11 +152,11 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "rule lease-expiry off",
+      done: "rule lease-expiry off then crash",
       text: {
         five: "Turn off the time limit, and send the next child to bed during their turn. Does anyone else get one?",
         student:
-          "Turn off lease expiry, wait for the lock to change hands, and crash the new holder. Does anyone get the lock again?",
+          "Use “Heal all,” turn off lease expiry, wait for the lock to change hands, and crash the new holder. Does anyone get the lock again?",
       },
     },
   ],
