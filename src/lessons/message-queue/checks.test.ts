@@ -1,6 +1,7 @@
 /** Tests that the checks and metrics claim no more than they know, under faults and with unlisted parameter values. */
 import { expect, test } from "vitest";
 import { metricValueOf, play, resultOf } from "../testing/play.ts";
+import { lab } from "./lab.ts";
 import { scenario } from "./scenario.ts";
 
 test("backpressure is named as the reason why producers wait", () => {
@@ -25,4 +26,17 @@ test("a job that is done again after many others still counts as a duplicate", (
   const duplicates = done.length - new Set(done).size;
   expect(duplicates).toBeGreaterThan(0);
   expect(metricValueOf(run, "duplicates").value).toBe(duplicates);
+});
+
+test.each([
+  ["crash w1", undefined],
+  ["set workload off; latency all 2s; loss all 10%", undefined],
+  ["crash w1; at 1s pause w2; at 12s cut w3-broker", "unreachable"],
+  ["at 4s set workload rush", "depth"],
+])("after “%s”, the lab's alarm is %s", (script, expected) => {
+  const run = play(scenario, script, 13);
+  const alarm = lab.alarms!.find(
+    ({ metric, atLeast }) => metricValueOf(run, metric).value! >= atLeast,
+  );
+  expect(alarm?.metric).toBe(expected);
 });

@@ -20,8 +20,14 @@ export const lab: LabGuide = {
   ],
   alarms: [
     {
+      metric: "unreachable",
+      atLeast: 100,
+      outcome: "failing",
+      headline: { five: "No cook can get an order", student: "No worker can get a job" },
+    },
+    {
       metric: "depth",
-      atLeast: 8,
+      atLeast: 6,
       outcome: "degraded",
       headline: { five: "The orders are piling up", student: "Jobs are piling up in the queue" },
     },
@@ -58,6 +64,27 @@ export const lab: LabGuide = {
       },
     },
     {
+      metric: { id: "unreachable", atLeast: 100 },
+      text: {
+        five: "Rosa has no cook to give the orders to. They wait on her board until one comes back.",
+        student:
+          "The broker can’t reach any worker, so jobs wait in the queue. Producers don’t notice until it’s full.",
+        expert:
+          "A confirm means stored, not done, so the producers’ success rate hides this outage. Monitor the queue’s depth instead.",
+      },
+    },
+    {
+      settings: { backpressure: "on", workload: "rush" },
+      metric: { id: "depth", atLeast: 6 },
+      text: {
+        five: "It’s a rush! When Rosa’s board is full, she says, “Not now,” and the waiter tries again later.",
+        student:
+          "When the queue is full, the broker rejects new jobs, and producers retry later. That backpressure slows them to the workers’ pace.",
+        expert:
+          "The broker nacks jobs beyond its capacity, so the accepted rate falls to the service rate. Producers see that as latency, not as errors.",
+      },
+    },
+    {
       down: "worker",
       text: {
         five: "An order stays on Rosa’s board until its pizza is done. If a cook falls asleep, another cook can take it.",
@@ -68,13 +95,23 @@ export const lab: LabGuide = {
       },
     },
     {
-      fault: "network",
+      cut: ["worker", "broker"],
       text: {
         five: "If Rosa doesn’t hear that a pizza is done, she hands out the order again when her timer rings. The customer might get two pizzas.",
         student:
-          "An unacknowledged job is redelivered after its [visibility timeout](term:visibility-timeout). If only the acknowledgment was lost, the job is done twice. A producer that’s cut off keeps resending.",
+          "An unacknowledged job is redelivered after its [visibility timeout](term:visibility-timeout). If only the acknowledgment was lost, the job is done twice.",
         expert:
           "The visibility timeout is a lease without fencing. The broker ignores an ack with an old [receipt handle](term:receipt-handle), but it can’t undo that worker’s side effects.",
+      },
+    },
+    {
+      cut: ["client", "broker"],
+      text: {
+        five: "A waiter who can’t hear Rosa keeps repeating the order. If she heard it the first time, she might pin it up twice.",
+        student:
+          "A producer that’s cut off keeps resending its job. If only the acknowledgment was lost, the broker queues that job twice.",
+        expert:
+          "Publishing is at least once too. This broker doesn’t deduplicate, so a lost confirm creates a second message.",
       },
     },
     {
@@ -114,7 +151,7 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "rule ack-after-work off",
+      done: "rule ack-after-work off then crash",
       text: {
         five: "Turn off “Wait for the bell,” then send a cook to bed during the next pizza. Where does the order go?",
         student:

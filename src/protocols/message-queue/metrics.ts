@@ -2,6 +2,7 @@
 import {
   defineChecks,
   errorCount,
+  groupFault,
   metricValue,
   type Annotation,
   type EventId,
@@ -11,13 +12,15 @@ import {
 import { annotations, type logEvents } from "./text.ts";
 import { after, producerOf, type Outcomes } from "./outcomes.ts";
 import { capacityOf, type StoredMessage } from "./state.ts";
-import { deadOf, queueOf } from "./selectors.ts";
+import { brokerIn, deadOf, queueOf, WORKER } from "./selectors.ts";
 
 interface Tally {
   readonly outcomes: Outcomes;
   readonly queue: readonly StoredMessage[];
   readonly dead: readonly StoredMessage[];
   readonly capacity: number;
+  /** The percentage of the workers that can't exchange messages with the broker. */
+  readonly unreachable: number;
   /** The number of deliveries after each message's first. */
   readonly redeliveries: number;
   /** The number of distinct jobs finished. `duplicates` counts the repeats. */
@@ -36,6 +39,15 @@ function annotateDuplicate(job: string, times: number, worker: NodeId, cause: Ev
   };
 }
 
+function unreachableIn(world: World): number {
+  const broker = brokerIn(world);
+  const workers = world.nodes.filter(({ spec }) => spec.kind === WORKER);
+  const lost = workers.filter(({ spec }) =>
+    groupFault(world, [broker, spec.id], { maxLoss: 0.99 }),
+  );
+  return Math.round((100 * lost.length) / workers.length);
+}
+
 const sizes = (world: World) => ({
   queue: queueOf(world),
   dead: deadOf(world),
@@ -47,6 +59,7 @@ export const queueTally = defineChecks<typeof logEvents>().defineMetric<Tally>({
   start: (world) => ({
     outcomes: new Map(),
     ...sizes(world),
+    unreachable: unreachableIn(world),
     redeliveries: 0,
     done: 0,
     duplicates: 0,
@@ -78,9 +91,12 @@ export const queueTally = defineChecks<typeof logEvents>().defineMetric<Tally>({
   step(tally, _, world) {
     const { queue, dead, capacity } = sizes(world);
     const same = queue === tally.queue && dead === tally.dead && capacity === tally.capacity;
-    return same ? tally : { ...tally, queue, dead, capacity };
+    const unreachable = unreachableIn(world);
+    return same && unreachable === tally.unreachable
+      ? tally
+      : { ...tally, queue, dead, capacity, unreachable };
   },
-  read: ({ queue, dead, capacity, done, redeliveries, duplicates }) => [
+  read: ({ queue, dead, capacity, unreachable, done, redeliveries, duplicates }) => [
     metricValue("depth", "in the queue", queue.length, {
       kind: "current",
       tone: queue.length > capacity ? "bad" : "plain",
@@ -95,6 +111,7 @@ export const queueTally = defineChecks<typeof logEvents>().defineMetric<Tally>({
     metricValue("redeliveries", "redeliveries", redeliveries),
     errorCount("duplicates", "duplicates", duplicates),
     metricValue("dead", "dead-lettered", dead.length, { kind: "current" }),
+    metricValue("unreachable", "workers unreachable", unreachable, { kind: "current", unit: "%" }),
   ],
   annotate: ({ remark }, before) => (remark === before.remark ? null : remark),
 });

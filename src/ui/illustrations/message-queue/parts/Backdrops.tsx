@@ -35,7 +35,7 @@ export function Bandstand() {
       <g strokeWidth={1.6} style={{ stroke: EDGE }}>
         <path
           d="M2 -12 V-90 H148 V-12 h-10 q2 -44 -16 -68 q-24 8 -47 -2 q-23 10 -47 2 q-18 24 -16 68 Z"
-          style={{ fill: color("purple") }}
+          style={{ fill: `light-dark(${color("purple")}, ${tint("purple", 0.5)})` }}
         />
         <rect y={-12} width={150} height={11} rx={2} style={{ fill: SCENERY.wood }} />
       </g>
