@@ -1,6 +1,7 @@
 /** Tests that the checks and metrics claim no more than they know, under faults and with unlisted parameter values. */
 import { expect, test } from "vitest";
 import { figureOf, metricValueOf, play, resultOf } from "../testing/play.ts";
+import { lab } from "./lab.ts";
 import { scenario } from "./scenario.ts";
 
 const SALE = "set pages 0; set orders 11; set threads unlimited; rule newest-first off";
@@ -70,4 +71,11 @@ test("the computed goodput is right for a short timeout", () => {
 test.each(["pause pay", "cut shop-pay"])("“%s” counts as downtime", (fault) => {
   const run = play(scenario, `set orders 0; set pages 0; at 5s ${fault}`, 10);
   expect(figureOf(run, "availability")).toHaveProperty("rows.0.cards.0.tokens.0.text", "50.00%");
+});
+
+test("the lab’s alarm tells a hard dependency from a soft one", () => {
+  const { metric, atLeast } = lab.alarms![0]!;
+  const valueAfter = (script: string) => metricValueOf(play(scenario, script, 2), metric).value;
+  expect(valueAfter("at 1s crash pay")).toBeGreaterThanOrEqual(atLeast);
+  expect(valueAfter("at 1s crash recs")).toBeLessThan(atLeast);
 });

@@ -18,6 +18,17 @@ export const lab: LabGuide = {
     { type: "count", events: ["no-thread"], label: "refused (no thread)", bad: true },
     { type: "count", events: ["bulkhead-full"], label: "stopped by bulkhead" },
   ],
+  alarms: [
+    {
+      metric: "hard-down",
+      atLeast: 1,
+      outcome: "failing",
+      headline: {
+        five: "Nobody can get lunch",
+        student: "Checkout is down",
+      },
+    },
+  ],
   explanations: [
     {
       down: "client",
@@ -30,17 +41,28 @@ export const lab: LabGuide = {
       },
     },
     {
-      settings: { bulkhead: "on" },
-      down: "service",
+      metric: { id: "hard-down", atLeast: 1 },
       text: {
-        five: "Only a few waiters can wait for balloons, so the rest can bring lunch. But every lunch needs both the kitchen and the cashier.",
+        five: "Every lunch needs both the kitchen and the cashier. Waiters who are stuck there can’t get balloons, either.",
         student:
-          "A call to a failed service holds its thread until it times out. The [bulkhead](term:bulkhead) limits how many threads Recommendations can hold, but orders still need Inventory and Payments.",
+          "Every order needs Inventory and Payments, and neither has a [bulkhead](term:bulkhead). Stuck orders can take every thread, so page views fail too.",
         expert:
-          "Only Recommendations has a [bulkhead](term:bulkhead) and a fallback. Calls to a failed hard dependency can hold up to rate × timeout threads, which can starve page views too.",
+          "A hard dependency has no fallback. Without its own [bulkhead](term:bulkhead), it holds up to rate × timeout threads and can starve page views.",
       },
     },
     {
+      settings: { bulkhead: "on" },
+      down: "service",
+      text: {
+        five: "Only a few waiters can wait for balloons, so the rest can bring lunch.",
+        student:
+          "A call to a failed service holds its thread until it times out. The [bulkhead](term:bulkhead) limits how many threads Recommendations can hold, which leaves the rest for orders.",
+        expert:
+          "Calls inside the [bulkhead](term:bulkhead) wait out the timeout, and other page views skip the call. Orders never call Recommendations.",
+      },
+    },
+    {
+      settings: { bulkhead: "off" },
       down: "service",
       text: {
         five: "Waiters keep standing in line even when no one’s there to help them. If they all get stuck, no one is left to bring lunch.",
@@ -71,7 +93,7 @@ export const lab: LabGuide = {
       },
     },
     {
-      settings: { recs: "slow" },
+      settings: { recs: "slow", bulkhead: "off" },
       text: {
         five: "The balloon pump is broken, and any waiter can get stuck in that line. Then who will bring lunch?",
         student:
@@ -98,6 +120,26 @@ export const lab: LabGuide = {
           "With no thread limit, any excess load piles up at the services. Payments can handle 10 orders per second, and its queue policy decides who gets served.",
         expert:
           "Without a thread limit, there’s no [backpressure](term:backpressure). Above 10 orders per second, an unbounded FIFO queue drives goodput to zero, while LIFO or a short queue keeps it near capacity.",
+      },
+    },
+    {
+      settings: { orders: "20" },
+      text: {
+        five: "Kids want lunch twice as fast as the cashier can ring them up. Their waiters get stuck in line.",
+        student:
+          "Payments can handle only 10 of these 20 orders per second. Queued orders hold threads, so page views get refused too.",
+        expert:
+          "The thread pool acts as [backpressure](term:backpressure) for Payments, but it sheds page views along with orders.",
+      },
+    },
+    {
+      settings: { bulkhead: "off" },
+      text: {
+        five: "Now any waiter can go for balloons. That’s fine as long as the balloon line moves quickly.",
+        student:
+          "Without a bulkhead, page views can take any thread. That matters only when Recommendations falls behind.",
+        expert:
+          "Healthy calls are short, so they hold few threads. The missing limit shows only when their latency rises.",
       },
     },
     {

@@ -136,6 +136,7 @@ export const scenario = lesson({
     clerk: "waiter",
     clerks: "waiters",
     threads: "waiters",
+    "no thread": "no waiter",
     "page views": "balloons",
     order: "lunch",
     "page view": "balloon",

@@ -284,7 +284,14 @@ export const paymentLine: typeof store = {
   }),
   read(_, world) {
     const length = serverAt(world, "pay")?.queue.length ?? null;
-    return [metricValue("line", "orders waiting at pay", length, { kind: "current" })];
+    const down = ["stock", "pay"].filter((id) => world.node(id).status !== "up").length;
+    return [
+      metricValue("line", "orders waiting at pay", length, { kind: "current" }),
+      metricValue("hard-down", "hard dependencies down", down, {
+        kind: "current",
+        tone: down > 0 ? "bad" : "plain",
+      }),
+    ];
   },
 };
 

@@ -2,7 +2,7 @@
 import type { Store } from "../../../protocols/microservices/pictures.ts";
 import { At, EDGE, Explained, Text, tint, type Drawing, type PictureProps } from "../kit/index.ts";
 import { Clerk } from "./parts/Clerk.tsx";
-import { Outcome } from "./parts/Customers.tsx";
+import { latestVisits, Outcome } from "./parts/Customers.tsx";
 import { Floor, hueAt, Storefront } from "./parts/props.tsx";
 
 function Picture({ facts, width, height, time }: PictureProps<Store>) {
@@ -70,7 +70,7 @@ function Picture({ facts, width, height, time }: PictureProps<Store>) {
           </At>
         )}
       </At>
-      {recent.slice(-cards).map((visit, i) => (
+      {latestVisits(recent, cards).map((visit, i) => (
         <At key={i} x={6 + ((i + 0.5) * (width - 12)) / cards} y={0.84 * height}>
           <Outcome visit={visit} isRoomy={isWide} />
         </At>

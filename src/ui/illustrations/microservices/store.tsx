@@ -164,6 +164,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             callers={threads.filter((thread) => thread?.service === one.id).length}
             {...stall}
             isHidden={deciding !== null}
+            isBusy={!isQuiet(facts)}
           />
         </At>
       ))}

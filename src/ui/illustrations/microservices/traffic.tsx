@@ -16,7 +16,7 @@ import { Threads } from "./parts/Threads.tsx";
 
 /** `customer` is a center, `door` and `services` are left edges, and `shop` and `queue` are widths. */
 const WIDE = { customer: 70, mark: 22, door: 150, shop: 164, services: 396, queue: 126, font: 15 };
-const NARROW = { customer: 46, mark: 17, door: 100, shop: 112, services: 234, queue: 94, font: 13 };
+const NARROW = { customer: 46, mark: 17, door: 98, shop: 108, services: 226, queue: 90, font: 13 };
 
 function Picture({
   facts: { recent, threads, bulkhead, stalls },
@@ -28,9 +28,8 @@ function Picture({
   const isWide = width > 500;
   const { customer, mark, door, shop, services, queue, font } = isWide ? WIDE : NARROW;
   const free = threads.filter((thread) => !thread).length;
-  const fallbacks = recent.filter(({ result }) => result === "fallback").length;
   const pitch = (shop - 12) / Math.ceil(threads.length / 2);
-  const [middle, shopHeight] = [height / 2 - 6, 2 * pitch + 46];
+  const [middle, shopHeight] = [height / 2 + (isWide ? -4 : 4), 2 * pitch + 46];
   const [icon, inset] = isWide ? [36, queue + 50] : [22, 3];
   const counted = (count: number) =>
     `${count} ${isForChild ? "waiter" : "thread"}${count === 1 ? "" : "s"}`;
@@ -63,8 +62,9 @@ function Picture({
                 x={queue + 7 + icon / 2}
                 size={icon}
               />
-              <Text x={inset} y={isWide ? -2 : -19} anchor="start" text={id} size={font} />
-              {held > 0 && isWide && (
+              <Text x={inset} y={isWide ? -2 : -20} anchor="start" text={id} size={font} />
+              {/* The other services hold a thread so briefly that their counts would flicker. */}
+              {id === "recs" && isWide && (
                 <Text
                   x={inset}
                   y={font + 1}
@@ -72,16 +72,6 @@ function Picture({
                   text={isForChild ? `${counted(held)} here` : `holds ${counted(held)}`}
                   hue={hueAt(id)}
                   size={font}
-                />
-              )}
-              {id === "recs" && fallbacks > 0 && !isForChild && (
-                <Text
-                  x={inset}
-                  y={isWide ? 2 * font + 4 : 21}
-                  anchor="start"
-                  text={`recent fallbacks: ${fallbacks}`}
-                  hue="gray"
-                  size={13}
                 />
               )}
             </At>

@@ -7,13 +7,12 @@ import {
   Explained,
   Person,
   SCENERY,
-  SURFACE,
   Timer,
   type Hue,
   type Mood,
 } from "../../kit/index.ts";
 import { Pass } from "./Passes.tsx";
-import { hueAt } from "./props.tsx";
+import { hueAt, WHITE } from "./props.tsx";
 
 /** A thread that has waited this long, in simulated µs, is drawn as stuck. */
 const STUCK = 500_000;
@@ -30,7 +29,7 @@ export function Uniformed({ look, size, hue, mood }: UniformedProps) {
   return (
     <>
       <Person look={look} size={size} shirt={hue} mood={mood} />
-      <g transform={`scale(${size / 80})`} strokeWidth={2} style={{ fill: SURFACE, stroke: EDGE }}>
+      <g transform={`scale(${size / 80})`} strokeWidth={2} style={{ fill: WHITE, stroke: EDGE }}>
         <path d="M-21 -27 l2 -14 q19 -9 38 0 l2 14 q-21 -5 -42 0 Z M-8 24 h16 v13 h-16 Z" />
         <path
           d="M-18 -33 q18 -5 36 0"

@@ -42,6 +42,10 @@ const REMARKS = {
   unknown: "So… did\nit work?",
 };
 
+/** Returns the latest visits. A new one takes the place of the oldest, so that the other cards hold still. */
+export const latestVisits = (recent: readonly Visit[], count: number): Visit[] =>
+  recent.slice(-count).toSorted((a, b) => ((a.serial - 1) % count) - ((b.serial - 1) % count));
+
 interface OutcomeProps {
   readonly visit: Visit;
   readonly isRoomy: boolean;
@@ -143,7 +147,7 @@ export function Customers(props: Props) {
   return (
     <>
       <Text y={26} text={`Latest\n${isForChild ? "kids" : "customers"}`} size={size} />
-      {recent.slice(isScored ? -4 : -5).map((visit, i) => (
+      {latestVisits(recent, isScored ? 4 : 5).map((visit, i) => (
         <At key={i} y={(0.19 + 0.125 * i) * height}>
           <Outcome visit={visit} isRoomy={isRoomy} />
         </At>

@@ -23,10 +23,12 @@ interface Props {
   readonly height: number;
   /** Hides what the Shop can't see. */
   readonly isHidden: boolean;
+  /** Whether traffic is steady, so that the count of a short, healthy queue would only flicker. */
+  readonly isBusy: boolean;
 }
 
 /** Draws the stall from its top left corner, with its calls below it. A call that has timed out is gray. */
-export function Stall({ stall, callers, lateCharges, width, height, isHidden }: Props) {
+export function Stall({ stall, callers, lateCharges, width, height, isHidden, isBusy }: Props) {
   const { id, abandoned, speed } = stall;
   const { nodeOf, isForChild } = useEnvironment();
   const status = isHidden ? "up" : (nodeOf(id)?.status ?? "up");
@@ -80,7 +82,7 @@ export function Stall({ stall, callers, lateCharges, width, height, isHidden }: 
           </Explained>
         </At>
       ))}
-      {length > 0 && !isForChild && (
+      {length > (isBusy && !notice ? 4 : 0) && !isForChild && (
         <Text
           x={width - span - 4}
           y={height + 0.6 * step + 2}

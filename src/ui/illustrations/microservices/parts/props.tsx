@@ -13,6 +13,9 @@ import {
   type Hue,
 } from "../../kit/index.ts";
 
+/** Ghosts, hats, and the stripes of awnings stay white in the dark theme. */
+export const WHITE = `light-dark(${SURFACE}, ${color("ink")})`;
+
 export const EMBLEMS = {
   shop: "convenience-store",
   stock: "package",
@@ -29,7 +32,14 @@ interface Size {
 }
 
 export function Floor({ width, height }: Size) {
-  return <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sand }} />;
+  return (
+    <rect
+      width={width}
+      height={height}
+      rx={12}
+      style={{ fill: `light-dark(${SCENERY.sand}, ${SCENERY.night})` }}
+    />
+  );
 }
 
 /** Draws a building with a striped awning, from its top left corner. */
@@ -53,7 +63,7 @@ export function Storefront({
         <path
           key={i}
           d={`M${i * stripe - 4} -4 v9 a${stripe / 2} 7 0 0 0 ${stripe} 0 v-9 Z`}
-          style={{ fill: i % 2 ? SURFACE : color(hue) }}
+          style={{ fill: i % 2 ? WHITE : color(hue) }}
         />
       ))}
     </g>
@@ -98,7 +108,7 @@ export function Waiting({
       <g transform={`scale(${size / 24})`} strokeWidth={1.3} style={{ stroke: color("gray") }}>
         <path
           d="M-9 11 V-2 a9 9 0 0 1 18 0 V11 l-4.5 -3 l-4.5 3 l-4.5 -3 Z"
-          style={{ fill: SURFACE }}
+          style={{ fill: WHITE }}
         />
         <path d="M-3.5 -3 v2 M3.5 -3 v2" strokeWidth={2.6} />
       </g>
