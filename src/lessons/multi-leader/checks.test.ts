@@ -1,7 +1,7 @@
 /** Tests that the checks and metrics claim no more than they know, and that clients are served. */
 import { expect, test } from "vitest";
 import type { Figure } from "#sdk";
-import { figureOf, play, resultOf } from "../testing/play.ts";
+import { figureOf, metricValueOf, play, resultOf } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
 const CROSSING =
@@ -57,4 +57,12 @@ test.each([
   const run = play(scenario, script, 3);
   const remarks = run.events(1, run.trace.last).filter(({ type }) => type === "remark");
   expect(remarks.map(({ node }) => node)).toEqual(clients);
+});
+
+test("a write that last write wins discards is reported for a few seconds", () => {
+  const discarded = (resolution: string, seconds: number) => {
+    const script = `set workload off; set leaders 2; set resolution ${resolution}; at 1s client c1 write x Oslo; at 1.1s client c2 write x Rome`;
+    return metricValueOf(play(scenario, script, seconds), "discarded").value;
+  };
+  expect([discarded("lww", 3), discarded("lww", 8), discarded("merge", 3)]).toEqual([2, 0, 0]);
 });

@@ -21,6 +21,17 @@ export const lab: LabGuide = {
     { type: "count", events: ["conflict"], label: "conflicts detected" },
     { type: "latency" },
   ],
+  alarms: [
+    {
+      metric: "discarded",
+      atLeast: 1,
+      outcome: "degraded",
+      headline: {
+        five: "Someone’s wish was thrown away!",
+        student: "A write was silently discarded",
+      },
+    },
+  ],
   explanations: [
     {
       down: "leader",
@@ -53,13 +64,23 @@ export const lab: LabGuide = {
       },
     },
     {
-      fault: "network",
+      cut: ["leader", "leader"],
       text: {
         five: "Houses that get no mail keep changing their own calendars. They only find out that they disagree when the postcards get through.",
         student:
           "Leaders accept writes even when they can’t reach each other. They detect [write conflicts](term:write-conflict) only when the writes meet, after the clients were told that they succeeded.",
         expert:
           "Each leader numbers its writes, so after the network heals, peers find the gap and request the missing rows. The longer the partition, the more rows conflict.",
+      },
+    },
+    {
+      cut: ["client", "leader"],
+      text: {
+        five: "If you can’t reach one house, you wait a bit and then call the next house. Any calendar will do.",
+        student:
+          "A client that can’t reach its leader waits 2 seconds and tries the next one. Any leader can accept its write.",
+        expert:
+          "Clients retry at the next leader after 2 s. Switching leaders gives up read-your-writes, because replication is asynchronous.",
       },
     },
     {
@@ -94,9 +115,9 @@ export const lab: LabGuide = {
     {
       done: "heal",
       text: {
-        five: "Wait a little, then use “Heal all.” What happens to the different wishes?",
+        five: "Click Mia and Ben until each picks a trip, then use “Heal all.” What happens to the different wishes?",
         student:
-          "Wait until both sides have written, then use “Heal all.” What happens to the conflicting writes?",
+          "Click c1 and c2 until both have written x, then use “Heal all.” What happens to the conflicting writes?",
       },
     },
     {
@@ -107,7 +128,7 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "set resolution lww",
+      done: "set resolution lww then partition then heal",
       text: {
         five: "Switch to “Later card wins” and split the family again. Whose wish disappears?",
         student:

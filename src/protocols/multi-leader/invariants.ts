@@ -16,6 +16,7 @@ import {
   quorumFault,
   withBoundedEntry,
   type Micros,
+  type StepView,
   type World,
   type WrongAnswer,
 } from "#sdk";
@@ -28,6 +29,19 @@ export const leaders = nodeSelectors<Leader>(LEADER);
 /** Returns a write that was dropped even though none of the surviving writes had seen it. */
 const unseen = (all: Row, kept: Row) =>
   dropped(all, kept).find((write) => !kept.some(({ vector }) => hasSeen(vector, write)));
+
+/** Returns the first write that a leader silently dropped when a peer's changes arrived in this step. */
+export function lossIn(step: StepView) {
+  const [before, after] = [leaders.contextBefore(step), leaders.getContext(step.node)];
+  const delivery = step.events.find((event) => event.type === "deliver");
+  if (!before || !after || !delivery || before.received === after.received) return null;
+  for (const [key, arriving] of Object.entries(rowsIn(delivery.data.message))) {
+    const kept = rowAt(after.table, key);
+    const gone = unseen([...rowAt(before.table, key), ...arriving], kept);
+    if (gone) return { leader: after.id, key, gone, winner: kept[0]! };
+  }
+  return null;
+}
 
 /** The requests behind the clients' latest writes, by `idOf`, in the form in which a loss is reported. */
 type Requests = ReadonlyMap<string, readonly WrongAnswer[]>;
@@ -69,22 +83,15 @@ const noWriteLost = defineChecks<typeof logEvents>().defineInvariant<Requests>({
     },
   },
   step(requests, step) {
-    const [before, after] = [leaders.contextBefore(step), leaders.getContext(step.node)];
-    const delivery = step.events.find((event) => event.type === "deliver");
-    if (!before || !after || !delivery || before.received === after.received) return requests;
-    for (const [key, arriving] of Object.entries(rowsIn(delivery.data.message))) {
-      const kept = rowAt(after.table, key);
-      const gone = unseen([...rowAt(before.table, key), ...arriving], kept);
-      if (!gone) continue;
-      const nodes = [...new Set([after.id, gone.tag.by, kept[0]!.tag.by])];
-      return violated({
-        ...lost(after.id, key, gone, kept[0]!),
-        nodes,
-        events: [firstEventId(step)],
-        wrongAnswers: requests.get(idOf(key, gone)) ?? [],
-      });
-    }
-    return requests;
+    const loss = lossIn(step);
+    if (!loss) return requests;
+    const { leader, key, gone, winner } = loss;
+    return violated({
+      ...lost(leader, key, gone, winner),
+      nodes: [...new Set([leader, gone.tag.by, winner.tag.by])],
+      events: [firstEventId(step)],
+      wrongAnswers: requests.get(idOf(key, gone)) ?? [],
+    });
   },
 });
 

@@ -22,6 +22,7 @@ import {
 import type { logEvents } from "./text.ts";
 import { leaderIndex, writeRateOf } from "./machine.ts";
 import { versions } from "./close-ups.ts";
+import { discards } from "./discards.ts";
 import { busyOcean, ocean, topologies } from "./illustrations.ts";
 import { undoneRemovals } from "./undone-removals.ts";
 import { leaders } from "./invariants.ts";
@@ -245,4 +246,13 @@ const trips: typeof conflicts = {
   },
 };
 
-export const metrics = [conflicts, trips, ocean, busyOcean, versions, undoneRemovals, topologies];
+export const metrics = [
+  conflicts,
+  trips,
+  ocean,
+  busyOcean,
+  versions,
+  undoneRemovals,
+  topologies,
+  discards,
+];

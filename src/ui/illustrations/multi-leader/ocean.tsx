@@ -1,8 +1,6 @@
 /** Two coasts, each with a leader and a traveler, and the writes that cross the ocean. A third leader is on an island. */
-import type { ComponentProps } from "react";
 import type { Ocean } from "../../../protocols/multi-leader/illustrations.ts";
 import {
-  along,
   Arrow,
   At,
   Bubble,
@@ -10,7 +8,6 @@ import {
   color,
   Emblem,
   hueOf,
-  Link,
   Person,
   SCENERY,
   useEnvironment,
@@ -19,6 +16,7 @@ import {
   type Point,
 } from "../kit/index.ts";
 import { Busy } from "./parts/Busy.tsx";
+import { Cable } from "./parts/Cable.tsx";
 import { Card, LEADER_HUES } from "./parts/Card.tsx";
 import { Coasts, Sailboat } from "./parts/Coasts.tsx";
 import { Edit } from "./parts/Edit.tsx";
@@ -55,25 +53,6 @@ const NARROW = {
   size: 13,
   tracks: [-26, 52],
 } as const;
-
-/** Draws a link that is dark enough to stand out on the sea. */
-function Cable(link: ComponentProps<typeof Link>) {
-  const { a, b, from, to, bend } = link;
-  const isCut = useEnvironment().isCutEitherWay(a, b);
-  const points = Array.from({ length: 17 }, (_, i) => along(from, to, i / 16, bend));
-  return (
-    <>
-      {!isCut && (
-        <polyline
-          points={points.join(" ")}
-          strokeWidth={2}
-          style={{ fill: "none", stroke: color("gray") }}
-        />
-      )}
-      <Link {...link} isBare />
-    </>
-  );
-}
 
 /** Says that a leader knew about the write that it replaced, if one did. */
 function knowledgeOf({ sites, rule }: Ocean): string | null {

@@ -4,7 +4,6 @@ import {
   At,
   Chip,
   Clickable,
-  Link,
   Person,
   SCENERY,
   Speech,
@@ -12,6 +11,7 @@ import {
   type PictureProps,
   type Point,
 } from "../../kit/index.ts";
+import { Cable } from "./Cable.tsx";
 import { LEADER_HUES } from "./Card.tsx";
 import { Coasts } from "./Coasts.tsx";
 import { Building, BUILDING } from "./Shore.tsx";
@@ -80,7 +80,7 @@ export function Busy({ facts, width, height, time, messages }: PictureProps<Ocea
       <Coasts width={width} height={height} coast={coast} />
       {sites.length > 2 && <ellipse cx={width / 2} {...island} style={{ fill: SCENERY.sand }} />}
       {cables.map((cable) => (
-        <Link key={cable.a + cable.b} {...cable} {...mail} />
+        <Cable key={cable.a + cable.b} {...cable} {...mail} />
       ))}
       {sites.flatMap((_, i) => {
         const [client, [x, y]] = [`c${i + 1}`, placeOf(places.people, i)];
@@ -89,7 +89,7 @@ export function Busy({ facts, width, height, time, messages }: PictureProps<Ocea
           const [left, base] = port(j, 0, 1);
           const reach = scale * BUILDING.side - 8;
           return (
-            <Link
+            <Cable
               key={client + id}
               {...{ a: client, b: id, ...mail }}
               from={[x, y - person / 2]}

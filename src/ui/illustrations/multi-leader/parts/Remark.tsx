@@ -34,7 +34,8 @@ export function Remark({ id, rule, flight, disagrees, ...bubble }: RemarkProps) 
   }
   if (!flight) return usual;
   const { value, fate, wait } = flight;
-  if (fate === "contested") return say(id === "c1" ? "We need to talk." : "Uh-oh.");
+  const seesSiblings = isForChild || node?.outcomes?.latest.note === "which one?";
+  if (fate === "contested" && seesSiblings) return say(id === "c1" ? "We need to talk." : "Uh-oh.");
   if (fate === "replaced")
     return hasRead && !heard.endsWith(value)
       ? say(`${heard.replace("I see ", "")} it is!`, "good")

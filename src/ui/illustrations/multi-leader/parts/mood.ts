@@ -15,8 +15,8 @@ export function useMood(): (client: string, flight: Flight | undefined) => Mood 
   const { nodeOf, isForChild } = useEnvironment();
   return (client, flight) => {
     if (!flight) return undefined;
-    // A lost write is silent, so its client stays cheerful until a read returns. A child sees the calendar.
-    const seemsKept = flight.fate === "kept" || (flight.fate === "lost" && !isForChild);
+    // No one tells a client what became of its write, so it stays cheerful until a read returns. A child sees the calendar.
+    const seemsKept = flight.fate === "kept" || !isForChild;
     return seemsKept && nodeOf(client)?.outcomes?.latest.text.includes("paid")
       ? "happy"
       : MOODS[flight.fate];
