@@ -59,11 +59,22 @@ export const lab: LabGuide = {
       },
     },
     {
-      fault: "network",
+      settings: { quorum: "majority" },
+      noMajority: "server",
+      text: {
+        five: "Too many helpers are asleep to settle a new line. The old lines are safe until they wake up.",
+        student:
+          "Without a [majority](term:majority) of the servers, no new command can be chosen. Confirmed bookings are safe on disk until the servers restart.",
+        expert:
+          "No phase 2 quorum is left, so the log can’t grow. Promises and accepted entries are durable, so a later phase 1 recovers every chosen command.",
+      },
+    },
+    {
+      cut: ["server", "server"],
       text: {
         five: "A line is settled once enough helpers have it. If a line gets lost, the lines after it wait until the head helper calls it out again.",
         student:
-          "The leader needs a phase 2 quorum to choose each command, and it steps down without one. Followers only redirect, so a client has to reach the leader. Commands are applied in order, so one [gap](term:log-gap) holds up every later slot.",
+          "The leader needs a phase 2 quorum to choose each command, and it steps down without one. A server that stops hearing from the leader tries to take over, and a client has to reach whoever leads.",
         expert:
           "The leader resends accepts every 500 ms and steps down after a 2.4 s check without a phase 2 quorum. An isolated server can depose a healthy leader when it returns with a higher ballot.",
       },
@@ -76,6 +87,16 @@ export const lab: LabGuide = {
           "The leader only needs enough servers for a phase 2 quorum. If the leader is down, requests wait while another server tries to take over with a higher ballot.",
         expert:
           "After 1.5 to 3 s without a leader, a server prepares all unapplied slots. It proposes each slot’s highest-ballot value again and fills gaps with no-ops.",
+      },
+    },
+    {
+      cut: ["client", "server"],
+      text: {
+        five: "Only the head helper can add a line. The other helpers can only tell you who that is.",
+        student:
+          "Followers only redirect, so a client needs its own link to the leader. Losing that link doesn’t trigger an election.",
+        expert:
+          "Followers redirect requests instead of forwarding them. Heartbeats still flow between the servers, so a leader that a client can’t reach stays in charge.",
       },
     },
     {
@@ -105,7 +126,7 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "set quorum all",
+      done: "set quorum all then crash",
       text: {
         five: "Pick “All,” and send any helper to bed. Can the others settle a line?",
         student:

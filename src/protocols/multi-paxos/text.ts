@@ -98,9 +98,12 @@ export const oneValueInfo = {
   source: LAMPORT,
 };
 
+/** Rewords a write to a seat, so that `write 30D Ada` becomes `30D for Ada`. */
+const asBooking = (command: string): string => command.replace(/^write (\d+[A-Z]) /, "$1 for ");
+
 export const twoValues = (first: Acceptance, second: Acceptance) => ({
   eli5: `Line ${first.slot} was settled twice, so now there are two different lists.`,
-  expert: `Two commands are chosen for slot ${first.slot}: “${first.command}” with ballot ${first.ballot}, and “${second.command}” with ballot ${second.ballot}.`,
+  expert: `Two commands are chosen for slot ${first.slot}: “${asBooking(first.command)}” with ballot ${first.ballot}, and “${asBooking(second.command)}” with ballot ${second.ballot}.`,
 });
 
 /** Help for the inspector's rows. */

@@ -154,6 +154,8 @@ const message: NodeRenderer["message"] = (sent, isBrief) => {
 
 const client: NodeRenderer = {
   ...clientRenderer(message, ask),
+  request: ({ f, key = "", value }) =>
+    f === "write" && SEATS.includes(key) ? `${key} for ${formatValue(value)}` : undefined,
   answer({ operation: { f, key = "", value: written }, outcome, value }) {
     if (outcome !== "ok" || !SEATS.includes(key)) return {};
     if (f === "write") return { text: describeEntry(key, formatValue(written)), note: "confirmed" };

@@ -42,7 +42,7 @@ function Picture({ facts, width, height, time, messages }: PictureProps<Tarmac>)
   ];
   const [foot, floor] = [top + gate.height, height - (isWide ? 26 : 16)];
   const sideRoute = (xOf: (x: number) => number): Route => [
-    [xOf(truck + 2), foot - 2],
+    [xOf(truck + 2), top + gate.belt],
     [xOf(truck + 2), foot + ramp],
     [xOf(middle - truck), floor],
     [xOf(middle + 2), floor],
@@ -82,7 +82,13 @@ function Picture({ facts, width, height, time, messages }: PictureProps<Tarmac>)
       <Requests messages={messages} wayOf={wayOf} />
       {desks.map((desk, i) => (
         <At key={desk.id} x={corners[i]![0]} y={corners[i]![1]}>
-          <Gate desk={desk} facts={facts} isWide={isWide} isMirrored={i === 0} />
+          <Gate
+            desk={desk}
+            facts={facts}
+            isWide={isWide}
+            isMirrored={i === 0}
+            hasSlotNumbers={isWide || i === 2}
+          />
         </At>
       ))}
       {/* An overwritten bag tumbles out of the bottom gate's first slot. */}

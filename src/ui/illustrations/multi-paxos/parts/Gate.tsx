@@ -38,10 +38,11 @@ interface GateProps {
   readonly isWide: boolean;
   /** This puts the server to the right of its chart. */
   readonly isMirrored: boolean;
+  readonly hasSlotNumbers: boolean;
 }
 
 /** Draws a gate from its top left corner. */
-export function Gate({ desk, facts, isWide, isMirrored }: GateProps) {
+export function Gate({ desk, facts, isWide, isMirrored, hasSlotNumbers }: GateProps) {
   const { isForChild } = useEnvironment();
   const { id, role, promised, bags, applied } = desk;
   const { width, height, server, chart, roof, awning, bag, belt } =
@@ -58,7 +59,7 @@ export function Gate({ desk, facts, isWide, isMirrored }: GateProps) {
         x={0}
         y={roof}
         width={width}
-        height={height - roof}
+        height={(hasSlotNumbers ? height : belt + 11) - roof}
         hue={promised > 0 && role !== "down" ? ballotHue(promised) : "gray"}
       />
       <At opacity={role === "down" ? 0.55 : 1}>
@@ -75,12 +76,14 @@ export function Gate({ desk, facts, isWide, isMirrored }: GateProps) {
                 <Suitcase bag={one} hasBallots={promised > 0} width={0.9 * span} height={bag} />
               </At>
             )}
-            <Text
-              y={(belt + 8 + height) / 2}
-              text={`${isWide || i === 0 ? "Slot " : ""}${i + 1}`}
-              hue={facts.verdicts[i] === "two values" ? "bad" : undefined}
-              size={13}
-            />
+            {hasSlotNumbers && (
+              <Text
+                y={(belt + 8 + height) / 2}
+                text={`${isWide || i === 0 ? "Slot " : ""}${i + 1}`}
+                hue={facts.verdicts[i] === "two values" ? "bad" : undefined}
+                size={13}
+              />
+            )}
             {hasReported && desk.last === 1 && one?.ballot === winners[i] && (
               <Chip
                 x={span / 2 + 2}
@@ -94,19 +97,21 @@ export function Gate({ desk, facts, isWide, isMirrored }: GateProps) {
             )}
           </At>
         ))}
-        <At x={isMirrored ? 0 : width - chart} y={roof / 2 - 2}>
-          <Cabin chart={desk.chart} width={chart} height={roof} />
-          {isStale(desk, facts.desks) && (
-            <Chip
-              x={0.27 * chart}
-              y={-roof / 2 - 7}
-              text={isForChild ? "old" : "stale"}
-              hue="warning"
-              look="solid"
-              size={13}
-            />
-          )}
-        </At>
+        {(isWide || role !== "down") && (
+          <At x={isMirrored ? 0 : width - chart} y={roof / 2 - 2}>
+            <Cabin chart={desk.chart} width={chart} height={roof} />
+            {isStale(desk, facts.desks) && (
+              <Chip
+                x={0.27 * chart}
+                y={-roof / 2 - 7}
+                text={isForChild ? "old" : "stale"}
+                hue="warning"
+                look="solid"
+                size={13}
+              />
+            )}
+          </At>
+        )}
       </At>
       <At y={roof / 2 - 2}>
         {isForChild ? (

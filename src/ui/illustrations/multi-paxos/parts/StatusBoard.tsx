@@ -1,6 +1,6 @@
 /** This file draws the airport's status board, which has a line for each phase. */
 import type { Tarmac } from "../../../../protocols/multi-paxos/airport.ts";
-import { Chip, useEnvironment, type Hue } from "../../kit/index.ts";
+import { Chip, Text, useEnvironment, type Hue } from "../../kit/index.ts";
 import { ballotHue, VERDICT_HUES } from "./hues.ts";
 
 /** Returns how far the highest ballot's phase 1 has come. */
@@ -30,7 +30,9 @@ export function StatusBoard({
 }) {
   const { isForChild } = useEnvironment();
   const { status, hue } = phase1Of(facts, !isWide || isForChild);
-  if (!isWide) return <Chip y={19} text={`Phase 1:\n${status}`} hue={hue} width={88} size={13} />;
+  // A phone has little room, and the crown already shows that phase 1 is done.
+  if (!isWide)
+    return status === "done" ? null : <Text y={19} text={`Phase 1:\n${status}`} size={13} />;
   const conflict = facts.verdicts.indexOf("two values");
   const latest = conflict < 0 ? facts.verdicts.findLastIndex(Boolean) : conflict;
   const verdict = facts.verdicts[latest];
