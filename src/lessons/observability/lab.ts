@@ -4,8 +4,15 @@ const serviceDown = {
   five: "Every pizza needs all five cooks. When one is asleep, the cooks who are waiting complain too, so it’s hard to tell who started it.",
   student:
     "Every order needs all five services. When one stops responding, its caller times out and the error travels up to Web, so healthy services report failures too.",
+  expert: "A dead service exports nothing, so look for the missing span below the deepest error.",
+};
+
+const callCut = {
+  five: "A cook who can’t reach a helper waits, and then gives up. The helper never even hears about that pizza.",
+  student:
+    "A call across a cut link times out, and the error travels up to Web. The service at the other end never sees the call, so it reports nothing wrong.",
   expert:
-    "A dead service exports nothing, so look for the missing span below the deepest error. If Web itself is down, the SLI has no data, and no new alert fires.",
+    "In a trace, a cut looks like a crash: the span below the deepest error is missing. Only the callee’s own reports show that it’s alive.",
 };
 
 export const lab: LabGuide = {
@@ -23,9 +30,51 @@ export const lab: LabGuide = {
   window: 5 * SECOND,
   stuckAfter: 3 * SECOND,
   metrics: [{ type: "latency" }],
+  alarms: [
+    {
+      metric: "unheard",
+      atLeast: 1,
+      outcome: "degraded",
+      headline: {
+        five: "Notes aren’t reaching the boss",
+        student: "Reports aren’t reaching the collector",
+      },
+    },
+    {
+      metric: "alerts",
+      atLeast: 1,
+      outcome: "degraded",
+      headline: {
+        five: "The boss is ringing the alarm!",
+        student: "The collector’s alert is firing",
+      },
+    },
+  ],
   explanations: [
+    {
+      metric: { id: "front-down", atLeast: 1 },
+      text: {
+        five: "Wally takes every order and counts the late pizzas. While he’s asleep, no one tells the boss about hungry customers.",
+        student:
+          "Every order enters through Web, which also counts the bad ones. While it’s down, no service reports the lost orders.",
+        expert:
+          "The SLI is measured at Web, so this outage produces no data instead of errors. Alert on missing data, and probe from outside.",
+      },
+    },
     { down: "service", text: serviceDown },
     { down: "database", text: serviceDown },
+    {
+      cut: ["client", "service"],
+      text: {
+        five: "The cooks can’t write notes about an order that they never got. So the boss doesn’t know that someone is hungry!",
+        student:
+          "An order that never reaches Web isn’t reported, so it can’t raise an alert. That’s why teams also send test orders from outside.",
+        expert:
+          "A server-side SLI omits requests that never arrive. Only client telemetry or an external probe sees this failure.",
+      },
+    },
+    { cut: ["service", "service"], text: callCut },
+    { cut: ["service", "database"], text: callCut },
     {
       down: "collector",
       text: {
@@ -37,13 +86,13 @@ export const lab: LabGuide = {
       },
     },
     {
-      fault: "network",
+      metric: { id: "unheard", atLeast: 1 },
       text: {
-        five: "A broken line between cooks ruins the pizza. A broken line to the boss only loses the notes.",
+        five: "A broken line to the boss doesn’t hurt the pizza. But that cook’s notes get lost, so you’re missing a clue.",
         student:
-          "A cut between two services makes the caller time out. A cut between a service and the collector only loses reports, which leaves gaps in the traces. An order that never reaches Web isn’t reported at all.",
+          "Orders don’t need the link to the collector, but reports do. A lost span leaves a gap in the trace, which can make an innocent caller look slow.",
         expert:
-          "A cut on the request path causes timeouts. A cut on the telemetry path loses spans, and a lost span’s duration looks like its parent’s self time.",
+          "A lost span’s duration looks like its parent’s self time. Without Web’s reports, the SLI has no data either.",
       },
     },
     {
@@ -57,13 +106,33 @@ export const lab: LabGuide = {
       },
     },
     {
-      settings: { fault: "hidden" },
+      settings: { fault: "hidden", culprit: "unknown" },
       text: {
         five: "One cook was given a bad recipe. Look at the bars, and pick that cook to bring back the old recipe.",
         student:
           "One service shipped with a bug that makes some orders slow or fail. Use the trace to find it, and name it under “Culprit” to roll it back.",
         expert:
           "After 5 s, a bug affects 40% of one service’s calls until you roll it back. Look for high self time, the deepest failed span, or repeated child spans.",
+      },
+    },
+    {
+      metric: { id: "fixed", atLeast: 1 },
+      text: {
+        five: "You found the bad recipe! That cook is using the old one again.",
+        student:
+          "You rolled back the right service, so the bug is gone. An alert can take another 10 seconds to clear, because it counts recent orders.",
+        expert:
+          "You rolled back the right service. An alert clears once the burn rate over 10 s or 30 s drops to 10.",
+      },
+    },
+    {
+      settings: { fault: "hidden" },
+      text: {
+        five: "That cook’s recipe was fine, so the bad one is still out there. Look at the bars, and pick again.",
+        student:
+          "That service is innocent, so the bug is still there. In a bad order’s trace, where does the delay or the error start?",
+        expert:
+          "That rollback missed the bug. Look for high self time, the deepest failed span, or repeated child spans.",
       },
     },
     {
@@ -78,7 +147,7 @@ export const lab: LabGuide = {
   ],
   suggestions: [
     {
-      done: "set culprit cart",
+      done: "set culprit",
       text: {
         five: "Wait for a late pizza. Which cook works for a long time, and doesn’t just wait? Pick that cook.",
         student:

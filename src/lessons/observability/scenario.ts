@@ -19,7 +19,7 @@ import { currentTrace, panels } from "../../protocols/observability/dashboard.ts
 import { parameters, rules } from "../../protocols/observability/text.ts";
 import { childNames, presets } from "./text.ts";
 import { lab } from "./lab.ts";
-import { collected, sampling, verdict } from "../../protocols/observability/metrics.ts";
+import { collected, incident, sampling, verdict } from "../../protocols/observability/metrics.ts";
 import { oneTrace, wholeTraces } from "../../protocols/observability/invariants.ts";
 import { shopService } from "../../protocols/observability/service.ts";
 import {
@@ -61,7 +61,7 @@ function shopWith(fault: Fault | null) {
     })),
     { id: OPS, kind: "collector", behavior: collector },
   ];
-  const metrics = [...dashboard, collected, currentTrace, ...pictures];
+  const metrics = [...dashboard, collected, incident(fault), currentTrace, ...pictures];
   return { nodes, metrics, dashboard: dashboard.map(({ id }) => id) };
 }
 

@@ -87,6 +87,8 @@ export interface Shop {
   }[];
   readonly evidence: Evidence;
   readonly isLab: boolean;
+  /** Whether the customers keep ordering, as opposed to placing one scripted order. */
+  readonly hasTraffic: boolean;
   /** The service that really has the bug. The picture reveals it only after an accusation. */
   readonly buggy: NodeId | null;
   readonly rolledBack: NodeId | null;
@@ -133,6 +135,7 @@ const services = SERVICES.map((id) => ({ id, emblem: EMBLEMS[id]!, calls: CALLS[
 
 const caseIn = (world: World) => ({
   services,
+  hasTraffic: world.settings.parameters["workload"] !== "off",
   buggy: SERVICES.find((id) => world.node(id).spec.config) ?? null,
   rolledBack: SERVICES.find((id) => id === world.settings.parameters["culprit"]) ?? null,
 });

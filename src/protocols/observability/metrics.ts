@@ -1,5 +1,6 @@
 /** Measures what no node knows: how much of each order was sampled, and whether the learner named the right service. */
 import {
+  currentMetric,
   defineChecks,
   errorCount,
   metricValue,
@@ -17,7 +18,7 @@ import {
 import type { Collector } from "./collector.ts";
 import { hasEvidence } from "./dashboard.ts";
 import { verdictOn, type logEvents, type Opened } from "./text.ts";
-import { SERVICES, type Fault } from "./shop.ts";
+import { FRONT, SERVICES, type Fault } from "./shop.ts";
 import { PROPAGATE, rateIn, WHOLE } from "./telemetry.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents>();
@@ -131,4 +132,21 @@ export const verdict = (fault: Fault | null) =>
     read: () => [],
     annotate: (last) => last,
     figure: (last) => last && { type: "table", title: "Your answer", rows: [], below: last.expert },
+  });
+
+/** Describes the state of the investigation, without naming the buggy service. */
+export const incident = (fault: Fault | null) =>
+  currentMetric("incident", (world) => {
+    const ops = collectors.one(world);
+    const isWatching = ops.status === "up";
+    const unheard = SERVICES.filter(
+      (id) => !isWatching || world.network.link(world.node(id).index, ops.index)!.cut,
+    );
+    const isFixed = fault !== null && world.settings.parameters["culprit"] === fault[0];
+    return [
+      metricValue("alerts", "alerts firing", Number(isWatching && ops.stateName === "alerting")),
+      metricValue("unheard", "services that can’t report", unheard.length),
+      metricValue("fixed", "bugs rolled back", Number(isFixed)),
+      metricValue("front-down", "web servers down", Number(world.node(FRONT).status !== "up")),
+    ];
   });

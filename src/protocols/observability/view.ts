@@ -109,6 +109,7 @@ const serviceRenderer = (body: "server" | "database"): NodeRenderer => ({
 });
 
 const answer: NonNullable<NodeRenderer["answer"]> = ({ outcome, data }) => {
+  if (outcome === "unknown") return { text: "No answer", note: undefined };
   if (outcome !== "ok") return { text: "Order failed", note: undefined };
   return data?.["slow"] === true
     ? { service: "degraded", text: "Too slow", note: undefined }

@@ -19,6 +19,7 @@ import {
   Speech,
   Text,
   useEnvironment,
+  type Mood,
   type Point,
   type Traveler,
 } from "../../kit/index.ts";
@@ -39,22 +40,20 @@ const SPOTS: Readonly<Record<string, Point>> = {
 const LAB_SPOTS: typeof SPOTS = { ...SPOTS, c1: [0.07, 0.31], c2: [0.07, 0.79] };
 
 interface CustomerProps {
-  /** Whether an alert is on and its bug is still there. */
-  readonly hasIncident: boolean;
+  /** The mood to show in place of a reaction to each order. */
+  readonly steadyMood: Mood | undefined;
   readonly id: string;
   readonly isWide: boolean;
   readonly isLab: boolean;
 }
 
 /** Draws a customer, centered on the origin. A narrow picture has no room for two speech bubbles. */
-function Customer({ id, hasIncident, isWide, isLab }: CustomerProps) {
-  const { nodeOf } = useEnvironment();
-  const isAnxious = hasIncident && Boolean(nodeOf(id)?.waitingSince);
+function Customer({ id, steadyMood, isWide, isLab }: CustomerProps) {
   const size = !isWide ? 42 : isLab ? 56 : 76;
   const [name, bubble] = isLab ? [size / 2 + 8, size / 2 + 2] : isWide ? [50, 42] : [31, 24];
   const person = (
     <>
-      <Person id={id} size={size} mood={isAnxious ? "worried" : undefined} />
+      <Person id={id} size={size} mood={steadyMood} />
       <Text y={name} text={id} />
     </>
   );
@@ -73,7 +72,7 @@ function Customer({ id, hasIncident, isWide, isLab }: CustomerProps) {
       ) : (
         person
       )}
-      {(isWide || !isLab) && (
+      {!steadyMood && (isWide || !isLab) && (
         <Speech id={id} y={-bubble} shift={isWide ? 8 : 10} max={isWide ? 100 : 56} size={13} />
       )}
     </>
@@ -201,6 +200,9 @@ export function Floor({ facts, messages, isDeciding, width, height, boardX }: Fl
       : evidence.type === "pieces" && evidence.traces.length === 0;
   const isFixed = facts.buggy !== null && facts.rolledBack === facts.buggy;
   const hasIncident = !isLab && !isFixed && nodeOf("ops")?.stateName === "alerting";
+  // A scene fast-forwards through its traffic, so a reaction to each order would flicker.
+  const mood = hasIncident ? "worried" : isFixed ? "happy" : "neutral";
+  const steadyMood = facts.hasTraffic && !isLab ? mood : undefined;
   // The arrows lead back to the culprit, so they wait until the log has named it.
   const lines = evidence.type === "logs" ? evidence.lines : [];
   const order = lines.findLast(({ isCause }) => isCause)?.id;
@@ -251,7 +253,7 @@ export function Floor({ facts, messages, isDeciding, width, height, boardX }: Fl
         })}
       {customers.map((id) => (
         <At key={id} x={at(id)[0]} y={at(id)[1]}>
-          <Customer id={id} hasIncident={hasIncident} isWide={isWide} isLab={isLab} />
+          <Customer id={id} steadyMood={steadyMood} isWide={isWide} isLab={isLab} />
         </At>
       ))}
       {services.map((service) => (

@@ -255,7 +255,10 @@ function Waterfall({
                     as="Waiting: time spent in a service that this one called"
                     forChild="Gray: waiting for another cook"
                   >
-                    <rect {...bar(wait)} style={{ fill: tint("gray", 0.12), stroke: FAINT }} />
+                    <rect
+                      {...bar(wait)}
+                      style={{ fill: tint("gray", 0.22), stroke: color("gray") }}
+                    />
                   </Explained>
                   {bar(wait).width > 70 && (
                     <Text
