@@ -17,6 +17,53 @@ export const lab: LabGuide = {
     { type: "count", events: ["round-begun"], label: "rounds started" },
     { type: "count", events: ["round-completed"], label: "rounds completed" },
   ],
+  alarms: [
+    {
+      metric: "missing",
+      atLeast: 1,
+      outcome: "failing",
+      headline: {
+        five: "Too many cooks are asleep",
+        student: "No majority is left, so no round can complete",
+      },
+    },
+    {
+      metric: "no-proposer",
+      atLeast: 1,
+      outcome: "failing",
+      headline: {
+        five: "No kid can ask enough cooks",
+        student: "No proposer can complete a round",
+      },
+    },
+    {
+      metric: "cut-off",
+      atLeast: 1,
+      outcome: "degraded",
+      headline: {
+        five: "A kid can’t reach enough cooks",
+        student: "A proposer can’t reach a majority",
+      },
+    },
+    {
+      metric: "rejections",
+      atLeast: 6,
+      outcome: "degraded",
+      headline: {
+        five: "The kids keep interrupting each other",
+        student: "The proposers keep outbidding each other",
+      },
+    },
+    {
+      metric: "decided",
+      atLeast: 2,
+      outcome: "failing",
+      headline: {
+        five: "Different fruits ended up in the pot",
+        student: "More than one value was chosen",
+      },
+    },
+  ],
   explanations: [
     {
       settings: { "adopt-highest-accepted": "off" },
@@ -49,6 +96,16 @@ export const lab: LabGuide = {
       },
     },
     {
+      noMajority: "acceptor",
+      text: {
+        five: "You need more than half of the cooks, so all you can do is try again. A fruit that already won is still on their slates.",
+        student:
+          "Without a [majority](term:majority) of the acceptors, every round times out and starts over. A value that was already chosen stays chosen, because it’s on their disks.",
+        expert:
+          "Neither phase can reach a quorum, so Paxos loses liveness but stays safe. Proposers retry with higher ballots until a majority recovers.",
+      },
+    },
+    {
       settings: { backoff: "off" },
       text: {
         five: "No one waits before trying again, so the kids can keep interrupting each other.",
@@ -61,9 +118,9 @@ export const lab: LabGuide = {
     {
       down: "acceptor",
       text: {
-        five: "You need an answer from more than half of the cooks. If too many are asleep, you try again with a higher number.",
+        five: "You don’t have to wait for a sleeping cook. Answers from more than half of the cooks are enough.",
         student:
-          "Each phase needs responses from a [majority](term:majority) of the acceptors. With fewer than that, the round times out and the proposer retries with a higher ballot number.",
+          "Each phase needs only a [majority](term:majority) of the acceptors, and a majority is still running. Any two majorities overlap, so a chosen value can’t be missed.",
         expert:
           "With 2f + 1 acceptors, both phases tolerate f crashes. An acceptor recovers its promise and its accepted proposal from disk, so it can rejoin immediately.",
       },
@@ -79,13 +136,23 @@ export const lab: LabGuide = {
       },
     },
     {
-      fault: "network",
+      cut: ["proposer", "acceptor"],
       text: {
         five: "Your notes have to reach more than half of the cooks. If they don’t, you try again with a higher number.",
         student:
           "A proposer can finish a round only if it can reach a [majority](term:majority) of the acceptors. Otherwise it times out and retries with a higher ballot number.",
         expert:
           "At most one side of a partition has a majority. A proposer on another side keeps raising its ballot, so it can preempt a round after the partition heals.",
+      },
+    },
+    {
+      cut: ["learner", "acceptor"],
+      text: {
+        five: "Grandma and Grandpa only listen. A fruit can win even if they don’t hear about it.",
+        student:
+          "The kitchen and the store only listen, so no round depends on their links. Each one learns the value once a majority of the acceptors report it.",
+        expert:
+          "Learners belong to no quorum. Cutting their links can delay learning, but it can’t affect which value is chosen.",
       },
     },
     {
@@ -102,9 +169,15 @@ export const lab: LabGuide = {
     {
       done: "crash",
       text: {
-        five: "Click a cook, like Owl, to send that cook to bed. How many cooks have to stay awake?",
-        student:
-          "Click acceptors to crash them, one at a time. How many can be down before rounds stop completing?",
+        five: "Click Owl to start a nap. Do the kids still get enough answers?",
+        student: "Click acceptor A to crash it. Do rounds still complete?",
+      },
+    },
+    {
+      done: "crash a3",
+      text: {
+        five: "Send Fox to bed too, and then Cat. How many cooks have to stay awake?",
+        student: "Crash B too, and then C. When do rounds stop completing?",
       },
     },
     {

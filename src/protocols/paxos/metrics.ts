@@ -2,7 +2,7 @@
 import { defineChecks, majority, metricValue, durationValue, type Micros, type NodeId } from "#sdk";
 import type { PaxosMessage, Proposal } from "./messages.ts";
 import type { logEvents } from "./text.ts";
-import { acceptanceIn, acceptors, learnedIn } from "./selectors.ts";
+import { acceptanceIn, acceptors, learnedIn, proposers } from "./selectors.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents, PaxosMessage>();
 
@@ -92,4 +92,32 @@ export const decided = defineMetric<readonly string[]>({
       tone: length > 1 ? "bad" : "plain",
     }),
   ],
+});
+
+/** Measures what keeps rounds from completing, for the lab's alarms. Its state is the number of rejections in a row. */
+export const health = defineMetric<number>({
+  id: "health",
+  current: true,
+  start: () => 0,
+  on: { log: { "round-refused": (count) => count + 1, "round-completed": () => 0 } },
+  read(rejections, world) {
+    const needed = majority(acceptors.names(world).length);
+    const running = acceptors.all(world).filter(({ status }) => status === "up");
+    const active = proposers.all(world).filter(({ status }) => status === "up");
+    const isOpen = (from: number, to: number) => !world.network.link(from, to)!.cut;
+    const cutOff = active.filter(
+      ({ index }) =>
+        running.filter((one) => isOpen(index, one.index) && isOpen(one.index, index)).length <
+        needed,
+    ).length;
+    // A count of zero is left empty, so that it takes no room above the canvas.
+    const current = (id: string, label: string, count: number) =>
+      metricValue(id, label, count > 0 ? count : null, { kind: "current" });
+    return [
+      current("missing", "more acceptors needed", needed - running.length),
+      current("no-proposer", "more connected proposers needed", 1 - (active.length - cutOff)),
+      current("cut-off", "proposers without a majority", cutOff),
+      current("rejections", "rounds rejected in a row", rejections),
+    ];
+  },
 });
