@@ -17,6 +17,17 @@ export const lab: LabGuide = {
   phoneHeight: 630,
   stuckAfter: 1 * SECOND,
   metrics: [{ type: "latency" }, { type: "count", events: ["timeout"], label: "view timeouts" }],
+  alarms: [
+    {
+      metric: "excess-faults",
+      atLeast: 1,
+      outcome: "degraded",
+      headline: {
+        five: "Too many friends are asleep or fibbing",
+        student: "More replicas are faulty than PBFT tolerates",
+      },
+    },
+  ],
   explanations: [
     {
       settings: { "matching-replies": "off" },
@@ -39,6 +50,16 @@ export const lab: LabGuide = {
       },
     },
     {
+      metric: { id: "excess-faults", atLeast: 1 },
+      text: {
+        five: "Four friends can handle one sleeper or one fibber, but not two. Too many sleepers make you wait, and too many fibbers can fool you.",
+        student:
+          "Four replicas tolerate one fault, and seven tolerate two. Beyond that, crashes can leave too few for a [quorum](term:byzantine-quorum), and liars can back each other up.",
+        expert:
+          "With more than f faulty replicas, liveness is no longer guaranteed. Safety is at risk only if more than f of them are Byzantine.",
+      },
+    },
+    {
       down: "replica",
       text: {
         five: "A sleeping friend counts the same as a fibber. If the caller falls asleep, the others wait a bit and try the next caller.",
@@ -49,13 +70,33 @@ export const lab: LabGuide = {
       },
     },
     {
-      fault: "network",
+      cut: ["replica", "replica"],
       text: {
         five: "The friends can only go on if most of them can hear each other. Half of them isn’t enough.",
         student:
           "PBFT makes progress with a [quorum](term:byzantine-quorum) of connected replicas, such as three of four or five of seven. A backup that waits too long asks for a new primary, and it stops voting until the view changes, even if its links heal.",
         expert:
           "Safety doesn’t depend on timing, but progress needs a connected [quorum](term:byzantine-quorum) of 2f + 1. A view-change message is a commitment not to vote in the old view, so a backup that times out alone only follows checkpoints until the others change views.",
+      },
+    },
+    {
+      metric: { id: "liars", atLeast: 1 },
+      text: {
+        five: "A fibber can say anything, but the honest friends won’t back it up. You only believe what enough friends tell you.",
+        student:
+          "A lie counts only if enough replicas repeat it, and the honest ones won’t. If a lying primary holds up requests, the backups replace it.",
+        expert:
+          "At most f Byzantine replicas can’t supply f + 1 matching replies or a certificate on their own. A primary that stalls requests triggers a view change.",
+      },
+    },
+    {
+      cut: ["client", "replica"],
+      text: {
+        five: "You don’t have to hear from every friend. You just need enough answers that match.",
+        student:
+          "A client that gets no result resends its request to every replica. It needs f + 1 matching responses, so with four replicas, two working links are enough.",
+        expert:
+          "After a timeout, the client broadcasts its request, and the backups relay it to the primary. The client needs links to f + 1 correct replicas.",
       },
     },
     {

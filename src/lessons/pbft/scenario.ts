@@ -18,6 +18,7 @@ import { labBanks, pattern, towns } from "../../protocols/pbft/banks.ts";
 import { desk } from "../../protocols/pbft/desk.ts";
 import { waits } from "../../protocols/pbft/costs.ts";
 import { forgery } from "../../protocols/pbft/forgery.ts";
+import { health } from "../../protocols/pbft/health.ts";
 import { phases } from "../../protocols/pbft/figures.ts";
 import {
   agreement,
@@ -98,6 +99,7 @@ export const scenario = lesson({
   metrics: [
     phases,
     throughput,
+    health,
     ...towns,
     desk,
     labBanks,

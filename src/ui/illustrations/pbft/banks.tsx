@@ -58,8 +58,16 @@ const DIAGONAL = 26;
 /** A label stays this far from the sides, clear of the banks. */
 const LABEL_INSET = 252;
 
-/** Returns how far along its arrow a letter in flight is. */
-const flown = (progress: number): number => 0.1 + 0.7 * progress;
+/** Each kind of letter stops this far along its arrow. Votes converge on one bank, so their labels need to stop sooner. */
+const STOPS: Record<string, number> = {
+  "pre-prepare": 0.75,
+  prepare: 0.6,
+  commit: 0.6,
+  checkpoint: 0.55,
+  "view-change": 0.5,
+  "new-view": 0.7,
+  ok: 0.65,
+};
 
 const clearOfBanks = (x: number, width: number): number =>
   Math.max(LABEL_INSET, Math.min(width - LABEL_INSET, x));
@@ -72,7 +80,7 @@ function Letter({
   to,
   hasLabel,
   isRefused,
-  rest,
+  fraction,
   bend,
   width,
 }: {
@@ -82,18 +90,13 @@ function Letter({
   readonly to: Point;
   readonly hasLabel: boolean;
   readonly isRefused: boolean;
-  /** How far along its arrow the letter stays once it has arrived. */
-  readonly rest: number;
+  /** How far along its arrow the letter is. */
+  readonly fraction: number;
   readonly bend: number;
 }) {
-  const { id, label, fate, progress } = message;
+  const { id, label, fate } = message;
   const hue = hueOfLetter(message);
-  const [x, y] = along(
-    from,
-    to,
-    fate === "flying" ? flown(progress) : fate === "lost" ? 0.41 : rest,
-    bend,
-  );
+  const [x, y] = along(from, to, fraction, bend);
   const reach = hasLabel ? 46 : 17;
   return (
     <At x={hasLabel && fate !== "lost" ? clearOfBanks(x, width) : x} y={y}>
@@ -182,9 +185,13 @@ function Picture(picture: PictureProps<Banks>) {
   // The labels of two letters that pass each other would overlap.
   const isPassing = (one: Traveler): boolean =>
     isLab && letters.some(({ from, to }) => from === one.to && to === one.from);
+  // The votes to one bank start far apart, so they have room for labels all the way.
+  const isConverging = ({ from, to }: Traveler): boolean =>
+    !isLab && letters.length > FEW && to === reader && !clients.includes(from);
   const isNamed = (one: Traveler): boolean =>
     one.fate === "flying" &&
     one.progress < 0.35 &&
+    !isConverging(one) &&
     (isLab || detail !== "logs" || !clients.includes(one.to))
       ? false
       : (letters.length <= FEW && !isPassing(one)) ||
@@ -200,9 +207,6 @@ function Picture(picture: PictureProps<Banks>) {
     ...letters.filter(isFaint),
     ...inBackground(picture).filter(({ from, to }) => doors.has(from) && doors.has(to)),
   ].filter(({ from, to }) => !isCut(from, to));
-  // The primary's proposals fan out, so they have room to stay where they land.
-  const restOf = (one: Traveler): number =>
-    isRefused(one) ? 0.7 : !isLab && kindOf(one) === "pre-prepare" ? 0.75 : 0.5;
   // In a close-up, one letter follows the link, and the other passes below it.
   const bend = between ? (isWide ? 34 : 21) : 10;
   const isOnLink = (from: string, to: string): boolean =>
@@ -215,10 +219,21 @@ function Picture(picture: PictureProps<Banks>) {
     // A letter along the side of the square curves inward, away from the banks.
     return x === toX && (x - width / 2) * (toY - y) > 0 ? -2 * bend : bend;
   };
+  // A letter stays where its flight ends, so that its label doesn't jump.
+  const fractionOf = (one: Traveler): number => {
+    if (one.fate === "lost") return 0.41;
+    const stop = isLab
+      ? undefined
+      : isOnLink(one.from, one.to) || viewer !== null
+        ? 0.75
+        : STOPS[kindOf(one)];
+    return one.fate === "flying" ? 0.1 + ((stop ?? 0.8) - 0.1) * one.progress : (stop ?? 0.5);
+  };
   const spots = letters
     .filter((one) => one.fate === "flying" && !clients.includes(one.to) && isNamed(one))
-    .map(({ id, from, to, progress, label }) => {
-      const [x, y] = along(doors.get(from)!, doors.get(to)!, flown(progress), bendOf(from, to));
+    .map((one) => {
+      const { id, from, to, label } = one;
+      const [x, y] = along(doors.get(from)!, doors.get(to)!, fractionOf(one), bendOf(from, to));
       const lines = linesOf(label);
       const reach = Math.max(...lines.map((line) => measure(line, 13))) / 2 + 6;
       return { id, x: clearOfBanks(x, width), y, reach, rise: 8 * lines.length + 2 };
@@ -381,7 +396,7 @@ function Picture(picture: PictureProps<Banks>) {
             to={doors.get(message.to)!}
             hasLabel={hasLabel(message)}
             isRefused={isRefused(message)}
-            rest={restOf(message)}
+            fraction={fractionOf(message)}
             bend={bendOf(message.from, message.to)}
           />
         ))}

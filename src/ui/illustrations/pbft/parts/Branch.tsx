@@ -158,7 +158,7 @@ export function Branch({ bank, isWide, isShut, isSplit, time, detail }: BranchPr
           ) : (
             hasViews &&
             !isChanging && (
-              <Explained as="View: which primary’s turn it is, counting from 0">
+              <Explained as="View: which primary’s turn it is">
                 <Chip
                   x={-width / 2}
                   y={isLab && !isWide ? -19 : -12}
