@@ -15,7 +15,28 @@ export const lab: LabGuide = {
     { type: "gauge", metric: "done", label: "peers with the file" },
     { type: "count", events: ["stored"], label: "chunks received" },
   ],
+  alarms: [
+    {
+      metric: "unreachable",
+      atLeast: 1,
+      outcome: "failing",
+      headline: {
+        five: "Not everyone can finish the book",
+        student: "Not every peer can finish the download",
+      },
+    },
+  ],
   explanations: [
+    {
+      metric: { id: "took", atLeast: 0 },
+      text: {
+        five: "Every kid has the whole book! To play again, use “Restart” under “More tools.”",
+        student:
+          "Every peer has the whole file, so there’s nothing left to upload. For another download, use “Restart” under “More tools.”",
+        expert:
+          "Every peer is a seed, so no one requests a chunk. For another download, use “Restart” under “More tools.”",
+      },
+    },
     {
       settings: { sharing: "off" },
       text: {
@@ -78,9 +99,9 @@ export const lab: LabGuide = {
     {
       done: "set sharing off",
       text: {
-        five: "Start over with “Restart” under “More tools,” and turn off “Kids share.” How long does the teacher take alone?",
+        five: "Bring the teacher back, and turn off “Kids share.” How fast can she copy the missing pages alone?",
         student:
-          "Use “Restart” under “More tools,” then turn off “Peer uploads.” How long does the server take alone?",
+          "Bring the server back, and turn off “Peer uploads.” How quickly do the missing chunks arrive now?",
       },
     },
     {

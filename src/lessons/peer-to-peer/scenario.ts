@@ -5,7 +5,13 @@ import { parameters, rules } from "../../protocols/peer-to-peer/text.ts";
 import { presetTexts } from "./text.ts";
 import { lab } from "./lab.ts";
 import { flood, lookups, searches, tracker } from "../../protocols/peer-to-peer/searches.ts";
-import { chunkTable, progress, uploads, waits } from "../../protocols/peer-to-peer/metrics.ts";
+import {
+  chunkTable,
+  progress,
+  unreachable,
+  uploads,
+  waits,
+} from "../../protocols/peer-to-peer/metrics.ts";
 import { eachChunkOnce, reciprocation } from "../../protocols/peer-to-peer/invariants.ts";
 import { crowd, rooms } from "../../protocols/peer-to-peer/pictures.ts";
 import { swarmOf } from "../../protocols/peer-to-peer/swarm.ts";
@@ -59,6 +65,7 @@ export const scenario = lesson({
   metrics: [
     chunkTable,
     progress,
+    unreachable,
     uploads,
     ...rooms,
     tracker,

@@ -11,6 +11,7 @@ import {
   percentValue,
   computedValue,
   contextOf,
+  currentMetric,
   faultInStep,
   formulaNote,
   numberOf,
@@ -22,7 +23,7 @@ import {
   type TableCell,
   type World,
 } from "#sdk";
-import { countOf, has, isWhole } from "./bitfield.ts";
+import { chunksIn, countOf, every, has, isWhole } from "./bitfield.ts";
 import type { logEvents } from "./text.ts";
 import { PEER, SERVER, type NodeConfig, type Piece, type SwarmNode } from "./state.ts";
 import { copyTimeOf, FEW_CHUNKS } from "./swarm.ts";
@@ -31,6 +32,10 @@ const peers = nodeSelectors<SwarmNode>(PEER);
 const configOf = ({ spec }: NodeState): NodeConfig => spec.config as NodeConfig;
 const bitfieldOf = (node: NodeState): string => peers.contextOrDisk(node).have ?? "0";
 const chunksOf = ({ settings }: World): number => numberOf(settings.parameters["chunks"]);
+const chunksInFlight = (world: World): number[] =>
+  [...world.packets.values()].flatMap(({ message }) =>
+    message.type === "Piece" ? [(message as Piece).chunk] : [],
+  );
 
 /** Draws an arrow for each upload in progress. */
 export const uploads = figureMetric("uploads", ({ nodes }) => ({
@@ -69,9 +74,7 @@ export const chunkTable = figureMetric("chunks", (world) => {
   if (chunksOf(world) > FEW_CHUNKS || world.nodes.length > 11) return progressBars(world);
   const chunks = Array.from({ length: chunksOf(world) }, (_, i) => i + 1);
   const running = world.nodes.filter(({ status }) => status !== "crashed");
-  const inFlight = [...world.packets.values()].flatMap(({ message }) =>
-    message.type === "Piece" ? [(message as Piece).chunk] : [],
-  );
+  const inFlight = chunksInFlight(world);
   const missing = chunks.filter(
     (chunk) =>
       !inFlight.includes(chunk) &&
@@ -99,6 +102,40 @@ export const chunkTable = figureMetric("chunks", (world) => {
       { label: "Copies", cells: chunks.map(copiesOf) },
     ],
   };
+});
+
+/** Returns how many of these chunks can't get to a peer along any path of running nodes that upload. */
+function countUnreachable(world: World, peer: NodeState, wanted: readonly number[]): number {
+  const server = world.node(SERVER);
+  const isSharing = world.settings.parameters["sharing"] === "on";
+  const isCut = (from: NodeState, to: NodeState) => world.network.link(from.index, to.index)?.cut;
+  const canUpload = (from: NodeState, to: NodeState): boolean =>
+    from.status === "up" &&
+    configOf(from).role !== "free rider" &&
+    !isCut(from, to) &&
+    !isCut(to, from);
+  let missing = wanted;
+  // A set also iterates over the entries that the loop adds, so this is a breadth-first search.
+  const sources = new Set([peer]);
+  for (const node of sources) {
+    if (canUpload(server, node)) return 0;
+    const have = bitfieldOf(node);
+    missing = missing.filter((chunk) => !has(have, chunk));
+    if (missing.length === 0 || !isSharing) break;
+    for (const id of configOf(node).neighbors)
+      if (canUpload(world.node(id), node)) sources.add(world.node(id));
+  }
+  return missing.length;
+}
+
+/** Finds the first running peer that can't finish its download, and counts the chunks that it can't get. */
+export const unreachable = currentMetric("unreachable", (world) => {
+  const inFlight = chunksInFlight(world);
+  const wanted = chunksIn(every(chunksOf(world))).filter((chunk) => !inFlight.includes(chunk));
+  let count = 0;
+  for (const peer of peers.all(world))
+    if (peer.status === "up") count ||= countUnreachable(world, peer, wanted);
+  return [metricValue("unreachable", "chunks out of a peer’s reach", count)];
 });
 
 /** Chunks stored so far by all peers that upload, and by all free riders. */
