@@ -1,12 +1,13 @@
 /** Tests how an old primary steps down, and how lost writes and recovery time are reported. */
 import { expect, test } from "vitest";
-import { SECOND } from "#sdk";
+import { SECOND, type LessonScenario } from "#sdk";
 import { Run } from "../../sim/run.ts";
 import { parseScript } from "../../sim/script.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
+import { metricValueOf } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
-function played(seconds: number, ...lines: readonly string[]): Run {
+function played(seconds: number, ...lines: readonly string[]): Run<LessonScenario> {
   const text = ["scenario primary-backup", "set workload off", ...lines].join("\n");
   const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
   run.seek(seconds * SECOND);
@@ -21,6 +22,21 @@ test("a primary steps down at the first update of a newer epoch", () => {
   expect(run.world.node("n1").stateName).toMatch(/^backup/);
   const lost = run.world.results.map(({ verdict }) => verdict);
   expect(lost, "no write is acknowledged by the old primary and lost").not.toContain("violated");
+});
+
+test("the lab raises its alarm while a replaced primary still acts as one", () => {
+  const { metric, atLeast } = scenario.lab!.alarms![0]!;
+  const run = played(8, "seed 1", "at 1s partition n1 c1 | n2 n3 op c2");
+  expect(metricValueOf(run, metric).value).toBe(atLeast);
+});
+
+test("the lab doesn't count an old primary's restart as a failover", () => {
+  const counted = scenario.lab!.metrics.flatMap((one) => (one.type === "count" ? one.events : []));
+  const run = played(12, "seed 1", "at 2s crash n1", "at 9s restart n1");
+  const failovers = [...run.events(1, run.trace.last)].filter(
+    (event) => event.type === "log" && counted.includes(event.data.name),
+  );
+  expect(failovers).toHaveLength(1);
 });
 
 test("a read from the new primary ends the outage", () => {

@@ -17,7 +17,18 @@ export const lab: LabGuide = {
   },
   window: 3 * SECOND,
   stuckAfter: 1 * SECOND,
-  metrics: [{ type: "latency" }, { type: "count", events: ["took-over"], label: "failovers" }],
+  metrics: [{ type: "latency" }, { type: "count", events: ["chose"], label: "failovers" }],
+  alarms: [
+    {
+      metric: "primaries",
+      atLeast: 2,
+      outcome: "degraded",
+      headline: {
+        five: "There’s more than one keeper!",
+        student: "More than one server is acting as the primary",
+      },
+    },
+  ],
   explanations: [
     {
       down: "operator",
@@ -30,6 +41,17 @@ export const lab: LabGuide = {
       },
     },
     {
+      noMajority: "server",
+      metric: { id: "primaries", atMost: 0 },
+      text: {
+        five: "The keeper is asleep, and too few animals are awake to pick a new one. Wake someone up!",
+        student:
+          "There’s no primary, and a [failover](term:failover) needs replies from a quorum of the servers. The ones that are down might have the only copies of a write.",
+        expert:
+          "The operator must seal a quorum before it promotes anyone. Otherwise, it could pick a log that’s missing acknowledged writes.",
+      },
+    },
+    {
       settings: { failover: "by-hand" },
       down: "server",
       text: {
@@ -38,6 +60,17 @@ export const lab: LabGuide = {
           "Failover is manual, so the operator only raises an alarm if the primary is unreachable. Right-click a client and send a failover request to promote a backup.",
         expert:
           "Detection is automatic, but promotion isn’t. That avoids needless failovers and adds a person’s response time to every outage.",
+      },
+    },
+    {
+      metric: { id: "primaries", atMost: 0 },
+      down: "server",
+      text: {
+        five: "Nobody is keeping the album right now. The ranger waits a bit, then looks for the helper with the most photos.",
+        student:
+          "After 1.6 seconds without a reply from the primary, the operator starts a [failover](term:failover). It seals the servers that it can reach and, if enough reply, promotes the most up-to-date one.",
+        expert:
+          "The outage covers detection, sealing a quorum, promotion, and the clients’ search for the new primary. Detection usually takes the longest.",
       },
     },
     {
@@ -78,6 +111,16 @@ export const lab: LabGuide = {
           "With [synchronous replication](term:synchronous-replication), a write must reach every backup. One unreachable server blocks all writes, even after a failover.",
         expert:
           "Any surviving server has every acknowledged write, but write availability is the product of all the servers’, and the slowest backup sets the latency.",
+      },
+    },
+    {
+      noMajority: "server",
+      text: {
+        five: "The keeper needs a helper to copy each photo. With no helper awake, nobody hears “Saved!”",
+        student:
+          "A semi-synchronous primary can’t acknowledge a write alone. If too few backups are running, writes wait for one to restart.",
+        expert:
+          "The primary blocks when it lacks a write quorum. That gives up availability to keep every acknowledged write on more than one disk.",
       },
     },
     {
@@ -123,7 +166,7 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "partition",
+      done: "partition then heal",
       text: {
         five: "Draw a line around the keeper and c1, wait, then use “Heal all.” Which photos get erased?",
         student:

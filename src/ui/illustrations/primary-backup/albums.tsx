@@ -58,14 +58,18 @@ function alertOf({ lost }: Albums, doing = "watching") {
 }
 
 /** Whether a message between two servers matters to the story. A failover's routine traffic doesn't. */
-function isNews(message: Traveler, albums: Albums["albums"]): boolean {
+function isNews(message: Traveler, albums: Albums["albums"], all: readonly Traveler[]): boolean {
   const { label, from, to, fate } = message;
   const recipient = albums.find(({ id }) => id === to);
   if (label.startsWith("refused")) return recipient?.isPrimary ?? false;
+  // A confirmation that a request is about to wait for mustn't appear halfway along its wire.
+  const isAsked = all.some(
+    (one) => CLIENTS.includes(one.from) && one.to === to && one.fate === "flying",
+  );
   if (label.startsWith("has"))
     return (
       albums.every(({ epoch }) => epoch === 1) ||
-      (fate === "flying" && recipient?.isWaiting === true)
+      (fate === "flying" && (isAsked || recipient?.isWaiting === true))
     );
   // A replaced primary's late photo would seem to be the one that the new primary's log brings.
   if (
@@ -250,7 +254,9 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             const inset = (skipped > 0 ? -0.35 : 0.2) * book.height;
             const news = known
               .filter(({ from, to }) => [from, to].includes(a.id) && [from, to].includes(b.id))
-              .filter((one) => isLab || (isNews(one, albums) && (isTall || one.fate === "flying")))
+              .filter(
+                (one) => isLab || (isNews(one, albums, known) && (isTall || one.fate === "flying")),
+              )
               .map((one) =>
                 isPlain && one.label.startsWith("refused") ? { ...one, label: "no" } : one,
               );
