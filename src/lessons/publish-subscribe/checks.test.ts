@@ -1,6 +1,7 @@
 /** Tests that the checks and metrics claim no more than they know, under faults and with unlisted parameter values. */
 import { expect, test } from "vitest";
 import { figureOf, metricValueOf, play, resultOf } from "../testing/play.ts";
+import { lab } from "./lab.ts";
 import { scenario } from "./scenario.ts";
 
 const FAST =
@@ -30,4 +31,12 @@ test("the delay is stale once the consumers are down, even though publishing con
   const run = play(scenario, "set consumers 1; at 3s crash c1", 9);
   expect(metricValueOf(run, "delay").stale).toBe(true);
   expect(resultOf(run, "clients-served").verdict).toBe("holds");
+});
+
+test.each([
+  ["", false],
+  ["at 4s crash c1; at 4s crash c2", true],
+])("after “%s”, whether the lab warns about lag is %s", (script, isRaised) => {
+  const { atLeast } = lab.alarms!.find(({ metric }) => metric === "lag")!;
+  expect(metricValueOf(play(scenario, script, 25), "lag").value! >= atLeast).toBe(isRaised);
 });

@@ -35,6 +35,12 @@ export const lab: LabGuide = {
       outcome: "degraded",
       headline: { five: "Some cards have to wait", student: "Some partitions are stalled" },
     },
+    {
+      metric: "lag",
+      atLeast: 10,
+      outcome: "degraded",
+      headline: { five: "The orders are piling up", student: "The mailers are far behind" },
+    },
   ],
   explanations: [
     {
@@ -56,6 +62,16 @@ export const lab: LabGuide = {
           "Consumers now commit before they process. If one crashes in between, the partition’s next owner starts after those events, so they’re skipped.",
         expert:
           "Committing first gives at-most-once processing. A crash can lose up to one batch per consumer.",
+      },
+    },
+    {
+      noMajority: "consumer",
+      text: {
+        five: "Even one helper can take all the books, but that’s slow. If no one is awake, the orders wait.",
+        student:
+          "Even one consumer can take over every partition, but it can fall behind. If none is running, events wait in the log.",
+        expert:
+          "A group needs no quorum, because the broker assigns the partitions. Lag grows whenever the survivors consume more slowly than the shop publishes.",
       },
     },
     {
@@ -90,13 +106,44 @@ export const lab: LabGuide = {
       },
     },
     {
-      fault: "network",
+      cut: ["consumer", "broker"],
       text: {
         five: "If Owl can’t hear a helper, she gives that helper’s books to someone she can hear. The toy shop only needs to reach Owl.",
         student:
           "A consumer that’s cut off loses its partitions when its session times out. Events wait in the log, so the shop only needs its own link to the broker.",
         expert:
           "The broker can’t tell a cut link from a crash. A consumer that’s cut off may finish its batch but can’t commit it, so the next owner can process duplicates.",
+      },
+    },
+    {
+      cut: ["client", "broker"],
+      text: {
+        five: "The toy shop can’t get new orders to Owl. The helpers can still finish the ones in her books.",
+        student:
+          "The shop can’t publish without its link to the broker. Consumers can still read the events that are already in the log.",
+        expert:
+          "The log decouples the producer from the consumers, but not from the broker. A publish that times out may or may not have been appended.",
+      },
+    },
+    {
+      cut: ["subscriber", "broker"],
+      text: {
+        five: "Parrot can’t hear Owl, and he has no bookmark. Owl won’t repeat the orders that he misses.",
+        student:
+          "The screen has no offset in the log. The broker sends it each event once, so it never gets the events that it misses while it’s cut off.",
+        expert:
+          "The screen’s subscription is at most once, as in Redis Pub/Sub. Healing the link replays nothing.",
+      },
+    },
+    {
+      fault: "none",
+      metric: { id: "standing", atLeast: 1 },
+      text: {
+        five: "When a helper joins the team, Owl passes out the books again. A book has to wait until its helper is ready.",
+        student:
+          "A consumer that joins starts a rebalance. An eager one stalls every partition, and a cooperative one stalls only those that move.",
+        expert:
+          "A join starts a new generation. Eager members revoke everything, while cooperative members revoke only the partitions that change owners.",
       },
     },
     {
@@ -121,13 +168,19 @@ export const lab: LabGuide = {
     {
       done: "set rebalancing cooperative",
       text: {
-        five: "Switch to “Just a few” and wake Fox up. Does the whole team stop reading?",
-        student:
-          "Switch to “Cooperative” and restart Mailer 1. How many partitions stall during this rebalance?",
+        five: "Once someone has Fox’s book, switch to “Just a few.”",
+        student: "Once another mailer has taken over, switch to “Cooperative.”",
       },
     },
     {
-      done: "crash screen",
+      done: "restart c1",
+      text: {
+        five: "Wake Fox up. Does the whole team stop reading?",
+        student: "Restart Mailer 1. How many partitions stall during this rebalance?",
+      },
+    },
+    {
+      done: "restart screen",
       text: {
         five: "Send Parrot to bed, then wake him up. Does he hear the orders he missed?",
         student:

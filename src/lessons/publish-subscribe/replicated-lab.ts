@@ -58,13 +58,23 @@ export const replicatedLab: LabGuide = {
       },
     },
     {
-      fault: "network",
+      cut: ["replica", "replica"],
       text: {
         five: "Anyone who can’t keep up with the copying gets taken off the list.",
         student:
           "The leader asks the controller to remove a follower that hasn’t caught up for 3 seconds. A leader that can’t reach the controller is replaced, but it doesn’t find out.",
         expert:
           "A replaced leader can’t shrink its ISR or advance its high watermark, so it acknowledges nothing new with acks=all. With acks=1, it acknowledges events that it later truncates.",
+      },
+    },
+    {
+      cut: ["controller", "replica"],
+      text: {
+        five: "If Wolf can’t hear an animal, he thinks it’s asleep. He can put someone else in charge of the book.",
+        student:
+          "The controller treats a broker that it can’t reach as crashed. If that broker is the leader, it can be replaced without finding out.",
+        expert:
+          "A replaced leader can’t shrink its ISR or advance its high watermark, so it acknowledges nothing new with acks=all.",
       },
     },
     {

@@ -1,12 +1,11 @@
 /** From top to bottom: the shop, the broker's logs, the subscribers, and the customers. */
-import type { Reader, Shelf, Topic } from "../../../protocols/publish-subscribe/topic.ts";
+import type { Reader, Topic } from "../../../protocols/publish-subscribe/topic.ts";
 import {
   At,
   color,
   EDGE,
   Envelope,
   Head,
-  hueOf,
   LabNode,
   Link,
   Mark,
@@ -24,6 +23,7 @@ import {
 import { Crate } from "./parts/Crate.tsx";
 import { Lawn } from "./parts/Lawn.tsx";
 import { Log } from "./parts/Log.tsx";
+import { isRush, WaitingLine } from "./parts/Rush.tsx";
 import { Silence } from "./parts/Silence.tsx";
 import { Customer, Station } from "./parts/Subscribers.tsx";
 
@@ -169,22 +169,11 @@ function StartFlag() {
 }
 
 /** Draws the events of a batch in flight, next to its link. */
-function Convoy({
-  message,
-  shelf,
-  size,
-}: {
-  readonly shelf: Shelf;
-  readonly message: Traveler;
-  readonly size: number;
-}) {
+function Convoy({ message, size }: { readonly message: Traveler; readonly size: number }) {
   const count = Number(/^(\d+) events/.exec(message.label)?.[1] ?? 0);
-  return shelf.entries
-    .filter(({ offset }) => offset >= shelf.flags[0]!.offset)
-    .slice(0, Math.min(count, 5))
-    .map(({ key }, i) => (
-      <Envelope key={i} x={56 + 1.1 * size * (i + 0.5)} size={size} hue={hueOf(key)} />
-    ));
+  return Array.from({ length: Math.min(count, 5) }, (_, i) => (
+    <Envelope key={i} x={56 + 1.1 * size * (i + 0.5)} size={size} hue="blue" />
+  ));
 }
 
 function Picture(props: PictureProps<Topic>) {
@@ -205,9 +194,13 @@ function Picture(props: PictureProps<Topic>) {
   // sees only the bookmark move.
   const hasCommits = facts.focus !== "fan-out" && facts.focus !== "stalls" && !isForChild;
   // The label "Lost: Bob" would suggest that the event is gone, although it's still in the log.
-  const messages = shown(props.messages, isUnseen, extra).filter(({ from, fate }) =>
+  const relevant = shown(props.messages, isUnseen, extra).filter(({ from, fate }) =>
     from === broker ? fate !== "lost" || facts.focus === "lab" : hasCommits || from === SHOP,
   );
+  const isBlur = isRush(facts) && facts.batch === 1;
+  const messages = isBlur
+    ? relevant.filter(({ fate }) => fate === "flying").map((one) => ({ ...one, value: undefined }))
+    : relevant;
   /** Returns a subscriber's messages, without the events that it discards or the arrows from before it stopped. */
   const messagesOf = ({ id, kind, generation, isInSetup }: Reader): Traveler[] =>
     messages.filter(({ fate, value }) => {
@@ -226,7 +219,7 @@ function Picture(props: PictureProps<Topic>) {
   const hasLoss = (id: string): boolean =>
     messages.some(({ from, to, fate }) => fate === "lost" && [from, to].includes(id));
   const hasLabel = (id: string): boolean =>
-    !hasLoss(id) && (isWide || (facts.focus !== "lab" && facts.focus !== "stalls"));
+    !isBlur && !hasLoss(id) && (isWide || (facts.focus !== "lab" && facts.focus !== "stalls"));
   return (
     <>
       <rect width={width} height={height} rx={10} style={{ fill: SCENERY.sky }} />
@@ -329,13 +322,12 @@ function Picture(props: PictureProps<Topic>) {
                 hue="bad"
               />
             )}
-            {facts.focus === "lag" &&
-              readers.length === 1 &&
+            {isRush(facts) &&
               messages
                 .filter(({ to, fate }) => to === reader.id && fate === "flying")
                 .map((message) => (
                   <At key={message.id} x={x} y={base + 14 + (heads - base - 26) * message.progress}>
-                    <Convoy message={message} shelf={facts.shelves[0]!} size={isWide ? 40 : 20} />
+                    <Convoy message={message} size={isWide ? 40 : 20} />
                   </At>
                 ))}
           </g>
@@ -345,7 +337,7 @@ function Picture(props: PictureProps<Topic>) {
         <StartFlag />
       </At>
       <At y={(floor + height) / 2 + (isWide ? 4 : 2)}>
-        <Lawn {...props} />
+        {isRush(facts) ? <WaitingLine {...props} /> : <Lawn {...props} />}
       </At>
     </>
   );

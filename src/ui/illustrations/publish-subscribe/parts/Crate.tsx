@@ -32,7 +32,9 @@ export function Crate({ batch, lag, width }: CrateProps) {
           d={`M${left + i * pitch + 1.5} -11 h${pitch - 3} v22 h${3 - pitch} Z m${pitch - 3} 0 l${1.5 - pitch / 2} 11 l${1.5 - pitch / 2} -11`}
           strokeWidth={1.2}
           style={
-            i < lag ? { fill: SCENERY.wood, stroke: EDGE } : { fill: SCENERY.paper, stroke: FAINT }
+            i < lag
+              ? { fill: tint("blue", 0.35), stroke: EDGE }
+              : { fill: SCENERY.paper, stroke: FAINT }
           }
         />
       ))}

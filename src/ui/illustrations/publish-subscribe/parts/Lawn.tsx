@@ -1,10 +1,8 @@
 /** The lawn under the subscribers, where the customers wait for their coupons. */
 import type { Topic } from "../../../../protocols/publish-subscribe/topic.ts";
 import { At, Bubble, Emblem, Text, useEnvironment, type PictureProps } from "../../kit/index.ts";
+import { LONG_WAIT } from "./Rush.tsx";
 import { Customer } from "./Subscribers.tsx";
-
-/** A customer in the rush starts to worry after this many µs. */
-const LONG_WAIT = 3e6;
 
 /** Returns the orders to draw, and where. In a scene about the group, customers stand under their own mailer. */
 function queueOf({ orders, readers, shelves, focus }: Topic, width: number) {

@@ -17,6 +17,7 @@ import {
   tint,
   useEnvironment,
 } from "../../kit/index.ts";
+import { isRush } from "./Rush.tsx";
 import { CustomerHead } from "./Subscribers.tsx";
 
 interface PennantProps {
@@ -73,14 +74,12 @@ const SLOTS = 6;
 const MAX_PILE = 20;
 
 /** Draws a partition from its top left corner. Events that don't fit on the shelf pile up at its end. */
-export function Log({
-  facts: { batch, focus, shelves, orders },
-  shelf,
-  partition,
-  width,
-  height,
-}: LogProps) {
-  const { entries, flags, length, isStalled } = shelf;
+export function Log({ facts, shelf, partition, width, height }: LogProps) {
+  const { batch, focus, shelves, orders } = facts;
+  const { flags, length, isStalled } = shelf;
+  // In the rush, the events have no labels, and they move past a flag that stays in place.
+  const isPlain = isRush(facts);
+  const entries = shelf.entries.filter(({ offset }) => !isPlain || offset >= flags[0]!.offset - 1);
   const isWide = width > 500;
   const { isForChild } = useEnvironment();
   // The first scene comes before logs and flags, and the second comes before partitions.
@@ -142,7 +141,7 @@ export function Log({
           style={{ fill: "none", stroke: FAINT }}
         />
       ))}
-      {tall > 40 && !isBare && entries.length < SLOTS && (
+      {tall > 40 && !isBare && !isPlain && entries.length < SLOTS && (
         <Text
           x={xAt(length) + pitch / 2}
           y={floor - 0.81 * tall}
@@ -167,7 +166,7 @@ export function Log({
           />
         </At>
       )}
-      {batch > 1 && lag > 0 && committed + batch <= first + SLOTS && (
+      {batch > 1 && (lag > 0 || isPlain) && committed + batch <= first + SLOTS && (
         <Explained as="Batch: events that are fetched and committed together">
           <rect
             x={xAt(committed) + 1}
@@ -201,7 +200,9 @@ export function Log({
                 rx={3}
                 strokeWidth={1.6}
                 style={{
-                  fill: isSkipped ? tint("bad", 0.2) : tint(hueOf(key), isDone ? 0.08 : 0.35),
+                  fill: isSkipped
+                    ? tint("bad", 0.2)
+                    : tint(isPlain ? "blue" : hueOf(key), isDone ? 0.08 : 0.35),
                   stroke: isSkipped ? color("bad") : isDone ? FAINT : EDGE,
                 }}
               />
@@ -221,7 +222,7 @@ export function Log({
                   style={{ fill: "none", stroke: isDone ? FAINT : EDGE }}
                 />
               )}
-              {tall > 40 && !isBare && (
+              {tall > 40 && !isBare && !isPlain && (
                 <Text
                   x={pitch / 2}
                   y={(isForChild || isSkipped ? -0.68 : -0.81) * tall}
@@ -230,13 +231,15 @@ export function Log({
                   size={size}
                 />
               )}
-              <Text
-                x={pitch / 2}
-                y={tall > 40 ? -0.23 * tall : -tall / 2}
-                text={focus === "stalls" && isWide ? `${offset}: ${key}` : key}
-                size={isWide ? Math.min(focus === "stalls" ? 16 : 20, 0.62 * tall) : 13}
-                weight={800}
-              />
+              {!isPlain && (
+                <Text
+                  x={pitch / 2}
+                  y={tall > 40 ? -0.23 * tall : -tall / 2}
+                  text={focus === "stalls" && isWide ? `${offset}: ${key}` : key}
+                  size={isWide ? Math.min(focus === "stalls" ? 16 : 20, 0.62 * tall) : 13}
+                  weight={800}
+                />
+              )}
             </Clickable>
           </At>
         );
@@ -283,7 +286,7 @@ export function Log({
             (_, i) => (
               <Envelope
                 key={i}
-                hue="brown"
+                hue={isPlain ? "blue" : "brown"}
                 x={parcel * ((i % 5) + 0.7)}
                 y={-Math.min(0.7 * parcel, (floor - 26) / 4) * (Math.floor(i / 5) + 0.5)}
                 size={0.92 * parcel}
@@ -295,7 +298,7 @@ export function Log({
               x={end / 2 - 3}
               y={(isWide ? 18 : 14) - floor}
               text={`Lag: ${lag}`}
-              hue={lag > 5 ? "warning" : "good"}
+              hue={lag > 5 || isPlain ? "warning" : "good"}
               look="solid"
               size={size}
             />

@@ -20,6 +20,7 @@ import {
   type Mood,
 } from "../../kit/index.ts";
 import { Letters } from "./Letters.tsx";
+import { isRush } from "./Rush.tsx";
 
 const COMMITS = { open: "gray", saved: "good", refused: "bad" } as const;
 
@@ -83,10 +84,12 @@ function Copy({ name, width }: { readonly name: string; readonly width: number }
 }
 
 /** Draws what a mailer is working on: an event, and in some scenes its two steps in order. */
-function Work({ facts: { focus, commitsFirst }, reader: { id, task }, width }: StationProps) {
+function Work({ facts, reader: { id, task }, width }: StationProps) {
+  const { focus, commitsFirst, batch } = facts;
   const isDown = useEnvironment().nodeOf(id)?.status === "crashed";
   if (!task) return null;
   const size = width > 150 ? 16 : 13;
+  if (isRush(facts)) return <Text y={-26} text={`${batch} at a time`} size={size} />;
   const hasSteps = focus === "steps" || (focus === "generations" && !commitsFirst);
   if (focus === "fan-out") return <Copy name={task.name} width={width} />;
   if (!hasSteps && isDown && task.isSent) return null;
