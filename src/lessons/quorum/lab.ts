@@ -44,13 +44,34 @@ export const lab: LabGuide = {
       },
     },
     {
-      fault: "network",
+      settings: { r: "1" },
+      cut: ["replica", "replica"],
+      text: {
+        five: "An animal whose phone lines are down misses the news. If you ask only that animal, you can get an old address.",
+        student:
+          "With R = 1, a replica that’s cut off still answers reads from its own copy, which can be [stale](term:stale-read). A write still has to reach W replicas.",
+        expert:
+          "With R = 1, an isolated replica is a read quorum by itself. Unless W = N, writes can complete without it, so its staleness is unbounded.",
+      },
+    },
+    {
+      cut: ["replica", "replica"],
       text: {
         five: "The animal you call has to reach enough other animals. If too many phone lines are down, that animal gives up.",
         student:
           "The node that coordinates a request must reach R of the key’s replicas for a read, or W for a write. Otherwise the request times out.",
         expert:
           "A coordinator gives up after 1.5 s without a quorum. A write that times out isn’t rolled back, so [read repair](term:read-repair) or a hint can still spread it.",
+      },
+    },
+    {
+      cut: ["client", "replica"],
+      text: {
+        five: "If a kid calls on a broken line, nobody picks up. Next time, the kid calls a different animal.",
+        student:
+          "A client sends each request to one of the key’s replicas. If that link is cut, the request times out, and the client avoids that replica for a while.",
+        expert:
+          "Any replica can coordinate, so the client routes its next few requests elsewhere. It doesn’t retry, because a repeated write would get a new timestamp.",
       },
     },
     {
@@ -96,10 +117,18 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "partition",
+      done: "cut",
       text: {
-        five: "Draw a line around n3 and c3. Does anyone hear an old address?",
-        student: "With R = 1, separate n3 and c3 from the rest, and watch the stale reads.",
+        five: "Snip the lines from n3 to n1 and n2. Does anyone hear an old address?",
+        student: "With R = 1, cut n3’s links to n1 and n2, and watch for a stale read.",
+      },
+    },
+    {
+      done: "set r 2",
+      text: {
+        five: "With both lines snipped, wait for an old address. Then set “How many to ask” to 2. Does that help?",
+        student:
+          "With both links cut, wait for a stale read. Then set R to 2. What happens to n3’s reads instead?",
       },
     },
   ],

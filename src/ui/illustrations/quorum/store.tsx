@@ -14,13 +14,13 @@ import {
   SCENERY,
   Speech,
   Text,
+  Deadline,
   useEnvironment,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
 import { Postcard } from "./parts/City.tsx";
 import { Clock, OFFSETS } from "./parts/Clock.tsx";
-import { Deadline } from "./parts/Deadline.tsx";
 import { layOut, type Layout } from "./parts/layout.ts";
 import { Mail } from "./parts/Mail.tsx";
 import { compare, Edges, Overlap, Quorums } from "./parts/Quorums.tsx";
@@ -125,6 +125,9 @@ function Replica({
         )}
         {!isLab && !isHidden && (
           <Deadline
+            as="Timeout: how much longer the coordinator will wait"
+            timer="timeout"
+            shownBelow={0.85}
             id={id}
             time={time}
             x={body / 2 - (isRoomy ? 12 : 7)}
