@@ -1,10 +1,11 @@
 import { cityRequests, SECOND, workloadTraffic, type LabGuide } from "#sdk";
+import { alarms, clientCut, lostMajority, noLeader } from "../../protocols/raft/lab.ts";
 
 export const lab: LabGuide = {
   about: {
     five: "The animals on Mia’s soccer team need a captain to keep track of where they’ll play. If the captain stops calling, they vote for a new one.",
     student:
-      "The servers elect a [leader](term:leader) to handle Alice’s bookings. It sends [heartbeats](term:heartbeat) (AppendEntries), and a follower that misses them asks for votes (RequestVote).",
+      "The servers elect a [leader](term:leader) to handle Alice’s bookings for two shows. It sends [heartbeats](term:heartbeat) (AppendEntries), and a follower that misses them asks for votes (RequestVote).",
   },
   picture: "hall",
   mainSetting: { parameter: "random-timeouts" },
@@ -16,7 +17,9 @@ export const lab: LabGuide = {
     { type: "count", events: ["election-started"], label: "elections started" },
     { type: "count", events: ["election-won"], label: "leaders elected" },
   ],
+  alarms,
   explanations: [
+    lostMajority,
     {
       settings: { "random-timeouts": "off" },
       text: {
@@ -28,23 +31,25 @@ export const lab: LabGuide = {
       },
     },
     {
-      fault: "network",
+      cut: ["server", "server"],
       text: {
         five: "A friend who can’t hear the captain asks for a vote. It takes more than half of the team to pick a captain or to settle a plan.",
         expert:
           "Any two quorums intersect, so a deposed leader can append but can’t commit. With check quorum, it steps down by itself. With pre-vote, the minority’s terms don’t grow.",
         student:
-          "A follower can’t tell a cut link from a crashed leader. Winning an election and committing a write both take a [majority](term:majority), so a minority can do neither. Followers only redirect, so a client also has to reach the leader.",
+          "A follower can’t tell a cut link from a crashed leader. Winning an election and committing a write both take a [majority](term:majority), so Alice needs to reach a leader that has one.",
       },
     },
+    noLeader,
+    clientCut,
     {
       down: "server",
       text: {
-        five: "If the captain stops calling, someone’s egg timer rings, and that friend asks for votes. It takes more than half of the team to win.",
+        five: "The team has a captain, and more than half of the friends are awake. That’s enough to keep playing.",
         expert:
           "A cluster of 2f + 1 servers tolerates f crashes. A restarted server reloads currentTerm, votedFor, and its log from disk, and rejoins as a follower.",
         student:
-          "The cluster needs a majority of its servers. If the leader goes silent, a follower’s [election timeout](term:election-timeout) expires and it asks for votes. Requests wait until there’s a new leader.",
+          "A leader needs only a [majority](term:majority), so the cluster can do without a crashed server. That server restarts as a follower, even if it used to lead.",
       },
     },
     {
@@ -83,7 +88,7 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "set random-timeouts off",
+      done: "set random-timeouts off then crash",
       text: {
         five: "Use “Heal all,” turn off “Surprise timers,” and send the captain to bed. Is it harder to pick a new one?",
         student:

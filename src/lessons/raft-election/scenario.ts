@@ -30,6 +30,7 @@ import {
 import type { RaftClientConfig } from "../../protocols/raft/client.ts";
 import { withElectionParameters } from "../../protocols/raft/election-parameters.ts";
 import * as elections from "../../protocols/raft/invariants/elections.ts";
+import { leaderless } from "../../protocols/raft/lab.ts";
 import { raftServer } from "../../protocols/raft/machine.ts";
 import {
   faultsOfCluster,
@@ -199,7 +200,7 @@ const own = lesson({
       "The captain couldn’t hear the team!",
     ],
   },
-  metrics: [figure16, leaders, ...pictures],
+  metrics: [figure16, leaders, leaderless, ...pictures],
   faults: raftFaults,
   operations: dataOperations,
   keys: ["x", "y"],

@@ -174,12 +174,17 @@ export function Mail({ layout, messages, terms, rivals, deciding, isLab }: MailP
   // A delivered message rests on its receiver, where a leader has its crown.
   const hasRoom = ({ to }: Traveler): boolean =>
     seated.some(({ id, role }) => id === to && role !== "leader");
-  const isLatest = (one: Traveler, i: number): boolean =>
-    !messages.slice(i + 1).some(({ from, to }) => from === one.from && to === one.to);
   const isScene = !isLab && you === null;
+  // A roof leaves room for a cross but not for a token, so the last loss stays until the next one replaces it.
+  const visible = messages.filter(
+    ({ from, to, fate }) =>
+      !(isScene && enclosure?.hasRoof && fate === "flying" && isSevered(from, to)),
+  );
+  const isLatest = (one: Traveler, i: number): boolean =>
+    !visible.slice(i + 1).some(({ from, to }) => from === one.from && to === one.to);
   // A role-play is about the learner's messages, but a rival's refusal would give a decision away.
   // Losses, refusals, and a scene's heartbeats leave a mark.
-  const current = messages.filter(
+  const current = visible.filter(
     (one, i) =>
       (deciding === null
         ? you === null || one.from === you || one.to === you
@@ -199,8 +204,6 @@ export function Mail({ layout, messages, terms, rivals, deciding, isLab }: MailP
   const isDoomed = (one: Traveler): boolean =>
     isSevered(one.from, one.to) &&
     (!enclosure ||
-      // A roof leaves room for a cross, but not for a token.
-      (enclosure.hasRoof && one.fate === "flying") ||
       current.some(
         (other) =>
           other.from === one.from &&
@@ -273,8 +276,15 @@ export function Mail({ layout, messages, terms, rivals, deciding, isLab }: MailP
   const tagged = !isLab && !isForChild && flights.find(({ id }) => id === news?.id);
   // A message of no kind is a reply, which is drawn as a dot.
   const kinds = [...KINDS, undefined].filter((kind) =>
-    shown.some((one) => one.fate !== "lost" && kindOf(one) === kind),
+    (isLab ? messages : shown).some((one) => one.fate !== "lost" && kindOf(one) === kind),
   );
+  // The key stays between two rounds of heartbeats, because it would blink otherwise.
+  if (isScene && kinds.length === 0 && seated.some(({ role }) => role === "leader"))
+    kinds.push(
+      ...KINDS.filter(
+        (kind) => kind.name === "heartbeat" && messages.some((one) => kindOf(one) === kind),
+      ),
+    );
   return (
     <>
       <Wall layout={layout} />
