@@ -1,4 +1,5 @@
 import { cityRequests, SECOND, workloadTraffic, type LabGuide } from "#sdk";
+import { alarms, clientCut } from "../../protocols/raft/lab.ts";
 
 export const lab: LabGuide = {
   about: {
@@ -9,15 +10,28 @@ export const lab: LabGuide = {
   picture: "council",
   mainSetting: { parameter: "method" },
   traffic: workloadTraffic,
-  start: ["fire n1 electionTimeout"],
+  // Sam’s first automatic change removes n1, so the lab would open with an outage if n1 led.
+  start: ["fire n2 electionTimeout"],
   requests: { ...cityRequests, a1: ["add n4", "add n5", "remove n4", "remove n5"] },
+  validRejections: ["no own commit", "change under way"],
   window: 4 * SECOND,
   stuckAfter: 2 * SECOND,
   metrics: [
     { type: "count", events: ["change-requested"], label: "changes requested" },
     { type: "latency" },
   ],
+  alarms,
   explanations: [
+    {
+      down: "server",
+      metric: { id: "leaderless", atLeast: 1 },
+      text: {
+        five: "Picking a captain takes more than half of the names on the list. A team of two needs both friends awake!",
+        student:
+          "An election takes a [majority](term:majority) of the current voters, so a list of two can’t survive a crash. Without a leader, Sam can’t remove a crashed voter.",
+        expert: "Once a majority of the voters is lost, no leader can be elected to remove them.",
+      },
+    },
     {
       down: "server",
       text: {
@@ -25,11 +39,11 @@ export const lab: LabGuide = {
         student:
           "Progress takes a [majority](term:majority) of the current voters, and a crashed voter counts until it’s removed. A server outside the configuration doesn’t count, but it has to catch up before it can join.",
         expert:
-          "Quorums are computed from the latest configuration in each server’s log, whether or not its voters are up. Once a majority is lost, no leader can be elected to remove the failed voters.",
+          "Quorums are computed from the latest configuration in each server’s log, whether or not its voters are up.",
       },
     },
     {
-      fault: "network",
+      cut: ["server", "server"],
       text: {
         five: "Only friends on the team’s list get a say. The captain has to reach more than half of them, even to change the list.",
         student:
@@ -38,6 +52,7 @@ export const lab: LabGuide = {
           "A configuration takes effect when it’s appended, so the two sides can be using different ones. The rules ensure that any two configurations that can still decide have intersecting quorums.",
       },
     },
+    clientCut,
     {
       settings: { method: "joint", "joint-consensus": "off" },
       text: {
@@ -53,18 +68,18 @@ export const lab: LabGuide = {
       text: {
         five: "The coach can swap lots of friends in one step. During the swap, a plan needs more than half of the old team and more than half of the new team.",
         student:
-          "With [joint consensus](term:joint-consensus), one change can replace several servers. During the change, every decision needs a majority of the old voters and a majority of the new ones.",
+          "With [joint consensus](term:joint-consensus), one change can replace several servers, using majorities of both the old and new voters. When Sam removes the leader, requests can fail until there’s a new one.",
         expert:
           "The leader commits C_old,new with a quorum of each set, and then commits C_new. At no point can C_old and C_new both decide alone.",
       },
     },
     {
       text: {
-        five: "The coach adds or crosses out one name at a time. That way, the old team and the new team are almost the same.",
+        five: "The coach adds or crosses out one name at a time. If it’s the captain’s name, everyone has to wait for a new captain.",
         student:
-          "A [single-server change](term:single-server-change) adds or removes one voter, so every majority of the old configuration overlaps every majority of the new one. A new leader refuses changes until it has committed an entry of its own.",
+          "A [single-server change](term:single-server-change) adds or removes one voter, so every majority of the old configuration overlaps every majority of the new one. When Sam removes the leader, requests can fail until there’s a new one.",
         expert:
-          "Majorities of n and n + 1 voters total n + 2, so they intersect. The leader must first commit the previous change and an entry in its own term.",
+          "Majorities of n and n + 1 voters total n + 2, so they intersect. A removed leader steps down, which costs an election.",
       },
     },
   ],

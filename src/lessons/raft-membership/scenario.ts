@@ -41,6 +41,7 @@ import {
   travelerRenderer,
 } from "../../protocols/raft/lesson.ts";
 import { majorities, members } from "../../protocols/raft/members-figure.ts";
+import { leaderless } from "../../protocols/raft/lab.ts";
 import { raftServer } from "../../protocols/raft/machine.ts";
 import { withProgressCheck } from "../../protocols/raft/progress.ts";
 import type { RaftConfig } from "../../protocols/raft/state.ts";
@@ -224,7 +225,7 @@ const own = lesson({
     "state-machine-safety": ["Applied entries differed", "The plans didn’t match!"],
     linearizable: ["A read was stale", "That answer was old!"],
   },
-  metrics: [members, majorities, staleReads, ...illustrations],
+  metrics: [members, majorities, staleReads, leaderless, ...illustrations],
   faults: raftFaults,
   operations: [...dataOperations, ...membershipOperations],
   keys: ["x"],

@@ -1,6 +1,6 @@
 /** Most of the lesson's pictures have the band on top, and then the servers with their messages and remarks. */
 import type { Assembly } from "../../../../lessons/raft-membership/illustrations.ts";
-import { Bubble, FAINT, Link, useEnvironment, type PictureProps } from "../../kit/index.ts";
+import { Bubble, EDGE, Link, useEnvironment, type PictureProps } from "../../kit/index.ts";
 import { Cuts, useCuts } from "../../raft-replication/parts/lab.tsx";
 import { Banner } from "../../raft-replication/parts/Skyline.tsx";
 import type { Detail } from "./Holdings.tsx";
@@ -63,7 +63,7 @@ export function Cluster({ detail, size, ...props }: ClusterProps) {
         <path
           d={`M${pitch / 2} ${top} V${banner + 8} H${width - pitch / 2}`}
           strokeWidth={3}
-          style={{ fill: "none", stroke: FAINT }}
+          style={{ fill: "none", stroke: EDGE }}
         />
       )}
       <Row facts={facts} width={width} top={top} size={size} detail={detail} deciding={deciding} />
