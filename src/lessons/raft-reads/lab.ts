@@ -1,4 +1,5 @@
 import { cityRequests, SECOND, workloadTraffic, type LabGuide } from "#sdk";
+import { alarms, clientCut, lostMajority, noLeader } from "../../protocols/raft/lab.ts";
 
 export const lab: LabGuide = {
   about: {
@@ -17,6 +18,7 @@ export const lab: LabGuide = {
     { type: "count", events: ["stale"], label: "stale reads", bad: true },
     { type: "latency" },
   ],
+  alarms,
   explanations: [
     {
       settings: { reads: "follower" },
@@ -38,12 +40,14 @@ export const lab: LabGuide = {
           "The lease runs for E on the leader’s clock. It’s safe only if no follower’s clock runs faster than the leader’s.",
       },
     },
+    lostMajority,
+    noLeader,
     {
       settings: { reads: "lease", "read-index": "on" },
       text: {
         five: "The friends promise not to pick a new captain until their egg timers ring. While that promise lasts, the captain answers you right away.",
         student:
-          "The leader answers reads by itself while it holds a [lease](term:lease), which a majority renews with each heartbeat. Replacing a lost leader takes an election. Leases rely on bounded clock drift.",
+          "The leader answers reads by itself while it holds a [lease](term:lease), which a majority renews with each heartbeat. Leases rely on bounded clock drift.",
         expert:
           "The lease runs for E / ε from the time that the last acknowledged round was sent. After that, reads fall back to ReadIndex. Safety requires the ratio of any two clock rates to stay within ε.",
       },
@@ -69,10 +73,20 @@ export const lab: LabGuide = {
       },
     },
     {
+      cut: ["server", "server"],
       text: {
-        five: "Before answering, the captain asks, “Am I still your captain?” If no friend says yes, or if there’s no captain, you don’t get an answer.",
+        five: "The captain needs a friend to say, “You’re still captain!” Mia and Ben have to reach a captain who can hear one.",
         student:
-          "With [ReadIndex](term:readindex), the leader answers a read only after a majority confirms that it’s still the leader. Without a leader that can reach a majority, clients get no response.",
+          "With [ReadIndex](term:readindex), a leader that’s cut off from the majority can’t answer. Clients on the minority side get no response instead of a stale one.",
+        expert: "ReadIndex needs a quorum round, so a minority can’t serve reads.",
+      },
+    },
+    clientCut,
+    {
+      text: {
+        five: "Before answering, the captain asks, “Am I still your captain?” More than half of the team has to agree.",
+        student:
+          "With [ReadIndex](term:readindex), the leader answers a read only after a majority confirms that it’s still the leader. It doesn’t need every follower.",
         expert:
           "The leader records commitIndex, waits for a quorum to acknowledge a later heartbeat round, and answers once lastApplied reaches that index. It must first commit an entry in its own term.",
       },

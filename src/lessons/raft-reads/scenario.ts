@@ -39,6 +39,7 @@ import {
   serverIds,
   travelerRenderer,
 } from "../../protocols/raft/lesson.ts";
+import { leaderless } from "../../protocols/raft/lab.ts";
 import { raftServer } from "../../protocols/raft/machine.ts";
 import { withProgressCheck } from "../../protocols/raft/progress.ts";
 import type { RaftConfig } from "../../protocols/raft/state.ts";
@@ -144,7 +145,13 @@ const own = lesson({
     ),
     electionSafety,
   ],
-  metrics: [latencies("latency", readWriteSeries), staleReads, leases, ...illustrations],
+  metrics: [
+    latencies("latency", readWriteSeries),
+    staleReads,
+    leases,
+    leaderless,
+    ...illustrations,
+  ],
   operations: dataOperations,
   keys: ["x"],
   timers: raftTimers,
