@@ -1,10 +1,11 @@
 import { cityRequests, SECOND, workloadTraffic, type LabGuide } from "#sdk";
+import { alarms, clientCut, lostMajority, noLeader } from "../../protocols/raft/lab.ts";
 
 export const lab: LabGuide = {
   about: {
     five: "The animals on Mia and Ben’s soccer team each keep a notebook of games. The captain writes each new game down and calls the others so they can copy it.",
     student:
-      "Each server keeps a copy of the same [log](term:log) of Alice and Bob’s bookings. The leader appends every request, sends it to the followers with AppendEntries (“copy”), and responds once the entry is [committed](term:commit).",
+      "Each server keeps a copy of the same [log](term:log) of Alice and Bob’s bookings for two shows. The leader appends every request, sends it to the followers with AppendEntries (“copy”), and responds once the entry is [committed](term:commit).",
   },
   picture: "trains",
   mainSetting: { rule: "log-matching-check" },
@@ -13,27 +14,31 @@ export const lab: LabGuide = {
   window: 4 * SECOND,
   stuckAfter: 2 * SECOND,
   metrics: [{ type: "latency" }, { type: "count", events: ["entry-committed"], label: "commits" }],
+  alarms,
   explanations: [
+    lostMajority,
     {
       settings: { "log-matching-check": "off" },
       text: {
-        five: "The friends copy each new line without checking the line above it. A friend who missed a call can end up with a different notebook.",
+        five: "The friends copy each new line without checking the line above it. Let one sleep for a while, and then wake them just as you send the captain to bed.",
         expert:
-          "Without the check of prevLogIndex and prevLogTerm, Log Matching no longer holds, so servers can apply different commands at the same index.",
+          "Without the check of prevLogIndex and prevLogTerm, Log Matching no longer holds, so servers can apply different commands at the same index. Restart a lagging follower during an election to see it.",
         student:
-          "Followers accept new entries without checking the previous one. A follower that missed entries or kept outdated ones can end up with a log that differs from the leader’s.",
+          "Followers accept new entries without checking the previous one, so logs can diverge. Crash a follower for a while, and restart it right after you crash the leader.",
       },
     },
     {
-      fault: "network",
+      cut: ["server", "server"],
       text: {
         five: "A game is settled only when more than half of the friends have written it down. A captain who can’t reach that many can’t settle anything.",
         expert:
           "commitIndex advances only to a current-term entry that a majority of matchIndex values cover. A deposed leader’s uncommitted suffix is truncated where it conflicts with the new leader’s log.",
         student:
-          "A leader commits an entry only after a [majority](term:majority) stores it. A leader that’s cut off can still append entries, but a newer leader may overwrite them. Followers only redirect, so a client has to reach the leader.",
+          "A client needs a leader that can reach a [majority](term:majority). A leader that’s cut off can still append entries, but a newer leader may overwrite them.",
       },
     },
+    noLeader,
+    clientCut,
     {
       down: "server",
       text: {
@@ -41,7 +46,7 @@ export const lab: LabGuide = {
         expert:
           "The election restriction gives every new leader all committed entries. A restarted follower catches up through AppendEntries, or through InstallSnapshot if the leader has compacted its log.",
         student:
-          "Committing an entry takes a [majority](term:majority), not every server. If the leader is down, requests wait for an election. A server that comes back gets its missing entries from the leader.",
+          "Committing an entry takes a [majority](term:majority), not every server. A server that comes back gets its missing entries from the leader.",
       },
     },
     {
@@ -72,17 +77,22 @@ export const lab: LabGuide = {
     {
       done: "partition",
       text: {
-        five: "Draw a line around the captain and Mia, and then use “Heal all” after a while. Which lines get crossed out?",
-        student:
-          "Separate the leader and Alice from the rest, wait for a new leader, and use “Heal all.” Which entries get overwritten?",
+        five: "Draw a line around the captain and Mia. Can they settle a game?",
+        student: "Separate the leader and Alice from the rest. Do her entries commit?",
+      },
+    },
+    {
+      done: "heal",
+      text: {
+        five: "Wait for a new captain, and use “Heal all.” Which lines get erased?",
+        student: "Wait for a new leader, and use “Heal all.” Which entries get overwritten?",
       },
     },
     {
       done: "rule log-matching-check off",
       text: {
-        five: "Turn off “check the line before.” Let a friend sleep for a while, then wake them as the captain falls asleep. What’s missing?",
-        student:
-          "Turn off the consistency check. Crash a follower, wait, crash the leader, and restart the follower. Do the logs still match?",
+        five: "Turn off “check the line before.” Can you mix up the notebooks?",
+        student: "Turn off the consistency check. Can you make the logs diverge?",
       },
     },
   ],

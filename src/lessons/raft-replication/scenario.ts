@@ -41,6 +41,7 @@ import {
   raftTimers,
   serverIds,
 } from "../../protocols/raft/lesson.ts";
+import { leaderless } from "../../protocols/raft/lab.ts";
 import { raftServer } from "../../protocols/raft/machine.ts";
 import { withProgressCheck } from "../../protocols/raft/progress.ts";
 import type { RaftConfig } from "../../protocols/raft/state.ts";
@@ -194,7 +195,7 @@ const own = lesson({
       "A line got stuck waiting!",
     ],
   },
-  metrics: [latencies("latency", readWriteSeries), lostCommits, ...illustrations],
+  metrics: [latencies("latency", readWriteSeries), lostCommits, leaderless, ...illustrations],
   faults: raftFaults,
   operations: dataOperations,
   keys: ["x", "y"],

@@ -15,9 +15,10 @@ import {
 } from "../kit/index.ts";
 import { Cuts, useCuts } from "./parts/lab.tsx";
 import { isNoise, isRepeat } from "./parts/noise.ts";
-import { endOf, Row, type Layout } from "./parts/Row.tsx";
+import { Booking, ReplyRoute } from "./parts/Routes.tsx";
+import { endOf, Row, stopOf, tailOf, type Layout } from "./parts/Row.tsx";
 import { Bandmate, Banner, describeTour } from "./parts/Skyline.tsx";
-import { messageAt } from "./parts/traffic.ts";
+import { isReply, messageAt } from "./parts/traffic.ts";
 
 const WIDE = { engine: 96, banner: 84, header: 26, footer: 32, pitch: 68, siding: 140, car: 38 };
 const NARROW = { engine: 46, banner: 66, header: 20, footer: 20, pitch: 48, siding: 62, car: 31 };
@@ -118,7 +119,9 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
             (message) =>
               (!train.isCutOff || message.to === facts.hub) &&
               !isRepeat(message, train) &&
-              (isLab || !isNoise(message, train, facts)),
+              (isLab
+                ? message.label !== "ok" || train.matchIndex < endOf(train)
+                : !isNoise(message, train, facts)),
           ),
         ),
   );
@@ -138,9 +141,20 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
     .map((client) =>
       deciding !== null && client.state === "served" ? { ...client, says: null } : client,
     );
+  // Alice's latest message shows if it's a booking on its way to a leader, or a leader's confirmation.
+  const booking = known.findLast(({ from, to }) => from === "c1" || to === "c1");
+  const hasBooking =
+    booking &&
+    !isLab &&
+    deciding === null &&
+    (booking.label === "done" || (booking.fate === "flying" && booking.label.startsWith("book")));
+  const bookedAt = trains.findIndex(
+    ({ id, role }) => role === "leader" && (id === booking?.from || id === booking?.to),
+  );
   // In the toy, the last server has two entries, so its first batch starts at index 3.
   const batch = dialFor("set batch")?.value;
-  const batches = batch ? Math.ceil((last - 2) / batch) : 0;
+  const missing = last - endOf(trains.at(-1)!);
+  const batches = batch ? Math.ceil((last - missing - 2) / batch) : 0;
   const dock = yOf(trains.length - 1) - sizes.car / 2 - 6;
   return (
     <>
@@ -168,7 +182,11 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
             x={xOf((last + 3) / 2)}
             y={height - sizes.footer / 2}
             text={
-              isForChild ? "" : `${last - 2} entries in ${batches} batch${batches > 1 ? "es" : ""}`
+              isForChild
+                ? ""
+                : missing > 0
+                  ? `${missing} still missing`
+                  : `Caught up in ${batches} batch${batches > 1 ? "es" : ""}`
             }
             size={isWide ? 18 : 13}
           />
@@ -203,6 +221,19 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
           {!isForChild && <Chip x={width / 2} text="partition" size={13} />}
         </At>
       )}
+      {shown.map((message, i) => {
+        const to = message && isReply(message) ? ids.indexOf(message.to) : -1;
+        return (
+          to >= 0 && (
+            <ReplyRoute
+              key={i}
+              from={[stopOf(trains[i]!, facts, layout) + 6, yOf(i)]}
+              to={[tailOf(trains[to]!, layout) + 6, yOf(to)]}
+              turn={trunk + 4 - (isSplit && i >= border ? platform : 0)}
+            />
+          )
+        );
+      })}
       {trains.map((train, i) => (
         <At key={train.id} y={yOf(i)}>
           <Row
@@ -215,6 +246,14 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
           />
         </At>
       ))}
+      {hasBooking && bookedAt >= 0 && (
+        <Booking
+          message={booking}
+          x={lead + 5}
+          clientY={(isWide ? 0.6 : 0.45) * banner}
+          serverY={yOf(bookedAt)}
+        />
+      )}
       {bob && (
         <Bandmate
           client={bob}

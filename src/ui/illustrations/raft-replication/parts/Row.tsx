@@ -41,8 +41,12 @@ export interface Layout {
 export const endOf = ({ log, baseIndex }: Train): number => log.at(-1)?.index ?? baseIndex;
 
 /** Returns the x coordinate just behind a train's last car. */
-const tailOf = (train: Train, { xOf, pitch, first }: Layout): number =>
+export const tailOf = (train: Train, { xOf, pitch, first }: Layout): number =>
   xOf(Math.max(endOf(train), first - 1)) + pitch / 2;
+
+/** Returns where a train's messages start and stop, which is short of the gap that a consistency check is about. */
+export const stopOf = (train: Train, { focus }: Yard, layout: Layout): number =>
+  Math.max(tailOf(train, layout), focus === "check" ? layout.xOf(train.nextIndex - 0.5) : 0);
 
 interface RowProps {
   readonly train: Train;
@@ -77,8 +81,7 @@ function Delivery({ train, yard, layout, message }: RowProps & { message: Travel
   const shown = lines.length > 2 ? lines.toSpliced(1, 1) : lines;
   const length = cars.length * pitch + Math.max(...shown.map((line) => measure(line, size))) + 12;
   const far = trunk - length - (isBack && isWide ? 26 : 0);
-  // A message stops short of the gap that the consistency check is about.
-  const stop = yard.focus === "check" ? Math.max(tail, layout.xOf(train.nextIndex - 0.5)) : tail;
+  const stop = stopOf(train, yard, layout);
   const near = Math.min(far, stop + 26);
   const x = near + (far - near) * (isBack ? message.progress : 1 - message.progress);
   const hue = isBack ? hueOfMessage(message) : "ink";

@@ -41,8 +41,7 @@ const HUES = {
   misled: "bad",
 } as const;
 
-function moodOf({ state, says, isStuck }: TourClient): Mood {
-  if (says === "Offline") return "asleep";
+function moodOf({ state, isStuck }: TourClient): Mood {
   return state === "waiting" && isStuck ? "worried" : MOODS[state];
 }
 
