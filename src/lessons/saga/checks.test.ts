@@ -61,3 +61,12 @@ test("an open booking stays in the isolation check however many others are never
   ];
   expect(resultAfter(play(scenario, "", 0), "isolation", events).verdict).toBe("violated");
 });
+
+test.each([
+  ["rule compensate off", 0],
+  ["set sold-out car", 0],
+  ["set sold-out car; rule compensate off", 2],
+])("after “%s”, one trip leaves %i bookings behind", (lines, count) => {
+  const run = play(scenario, `set workload off; set failures 0; ${lines}; at 1s client c1 book`, 4);
+  expect(metricValueOf(run, "stranded").value).toBe(count);
+});

@@ -15,8 +15,8 @@ export const lab: LabGuide = {
   window: 6 * SECOND,
   stuckAfter: 2 * SECOND,
   metrics: [
+    { type: "gauge", metric: "stranded", label: "bookings left behind" },
     { type: "count", events: ["cancelled"], label: "bookings canceled" },
-    { type: "latency" },
   ],
   explanations: [
     {
@@ -42,6 +42,18 @@ export const lab: LabGuide = {
     },
     {
       settings: { compensate: "off" },
+      fault: "none",
+      metric: { id: "stranded", atMost: 0 },
+      text: {
+        five: "Canceling only matters when a trip falls through halfway. Click Hotel to close it, and see what happens!",
+        student:
+          "Compensation matters only when a trip fails partway through. Wait for a refusal, or crash Hotel to force a failure.",
+        expert:
+          "A saga that completes never compensates, so this bug hides until a later step fails. Crash Hotel to force that.",
+      },
+    },
+    {
+      settings: { compensate: "off" },
       text: {
         five: "When a trip falls through, the agent doesn’t cancel anything. Your seat stays booked for a trip you’ll never take.",
         student:
@@ -61,13 +73,23 @@ export const lab: LabGuide = {
       },
     },
     {
-      fault: "network",
+      cut: ["orchestrator", "service"],
       text: {
         five: "The agent can’t tell whether a call got through. To be safe, the agent cancels that booking too and keeps calling until someone answers.",
         student:
           "A service that’s cut off may have made the booking anyway. After three attempts, the orchestrator cancels that step too, retrying until the service confirms.",
         expert:
           "A compensation can overtake its step. The service has to record the cancellation so that it can ignore the late step.",
+      },
+    },
+    {
+      cut: ["client", "orchestrator"],
+      text: {
+        five: "A kid who can’t call the agent can’t ask for a trip. The agent still finishes any trip that’s already started.",
+        student:
+          "A client that’s cut off from its orchestrator can’t start a trip or hear the result. A saga that already started finishes without the client.",
+        expert:
+          "The client isn’t a participant, so its timeout triggers no compensation. The trip may be booked without its knowledge.",
       },
     },
     {
@@ -97,7 +119,7 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "crash o1",
+      done: "restart o1",
       text: {
         five: "Send Tess to bed in the middle of a trip, then wake her up. Does she remember?",
         student: "Crash Agent A in the middle of a trip, then restart it. Where does it pick up?",
@@ -106,9 +128,15 @@ export const lab: LabGuide = {
     {
       done: "rule compensate off",
       text: {
-        five: "Turn off “canceling” and close the car rental again. Who cancels the seats now?",
-        student:
-          "Turn off “compensate” and crash the car service again. Which bookings are left behind?",
+        five: "Turn off “canceling,” so the agents stop calling back.",
+        student: "Turn off “compensate,” so that failed trips aren’t undone.",
+      },
+    },
+    {
+      done: "crash hotel",
+      text: {
+        five: "Now click Hotel to close it. Who cancels the seats?",
+        student: "Now crash the hotel service. Which bookings are left behind?",
       },
     },
   ],

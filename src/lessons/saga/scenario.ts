@@ -26,7 +26,7 @@ import { funnel } from "../../protocols/saga/funnel.ts";
 import { choreography, race, semanticLock, twoPhase } from "../../protocols/saga/diagrams.ts";
 import { lostUpdate } from "../../protocols/saga/lost-update.ts";
 import { labTrips, loggedTrip, trip } from "../../protocols/saga/trip.ts";
-import { sequence, tally } from "../../protocols/saga/metrics.ts";
+import { sequence, stranded, tally } from "../../protocols/saga/metrics.ts";
 import { orchestrator } from "../../protocols/saga/orchestrator.ts";
 import { invariants, sagaFault } from "../../protocols/saga/invariants.ts";
 import { service, type ServiceConfig } from "../../protocols/saga/service.ts";
@@ -158,6 +158,7 @@ export const scenario = lesson({
       ]),
     ),
     Compensate: "Canceling",
+    "bookings left behind": "wasted bookings",
   },
   links: (a, b) => (serves(a, b) || serves(b, a) ? { latency: uniformMs(80, 120) } : null),
   parameters,
@@ -173,6 +174,7 @@ export const scenario = lesson({
   monitors: [...invariants, assuming(progress, disksSurvive)],
   metrics: [
     tally,
+    stranded,
     sequence,
     trip,
     loggedTrip,

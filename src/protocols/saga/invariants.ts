@@ -39,7 +39,7 @@ const withBooking = (
 ): Bookings => [...all, { trip, node, event: id }];
 
 /** Returns whether a trip's orchestrator is running and has stopped working on it. */
-function isOver(trip: string, world: World): boolean {
+export function isOver(trip: string, world: World): boolean {
   const own = orchestrators.all(world).find(({ spec }) => trip.startsWith(spec.config as string))!;
   const context = orchestrators.getContext(own);
   return context !== null && (own.stateName === "idle" || nameOf(context.trip) !== trip);

@@ -17,6 +17,7 @@ import {
   type StepView,
 } from "#sdk";
 import type { logEvents } from "./text.ts";
+import { isOver } from "./invariants.ts";
 import { ORCHESTRATOR, SERVICE } from "./messages.ts";
 import type { Orchestrator } from "./orchestrator.ts";
 import type { ServiceConfig } from "./service.ts";
@@ -90,6 +91,44 @@ export const sequence = defineMetric<Rows>({
   read: () => [],
   figure: (rows) =>
     rows.length === 0 ? null : { type: "table", title: "Steps (T) and compensations (C)", rows },
+});
+
+// ── Bookings left behind ──────────────────────────────────────────────────────────────────────────────────────
+
+interface Stranded {
+  /** The trip of each booking whose saga is still in progress. */
+  readonly open: readonly string[];
+  readonly count: number;
+}
+
+/** Counts the bookings that remain from trips that failed or were forgotten. */
+export const stranded = defineMetric<Stranded>({
+  id: "stranded",
+  start: () => ({ open: [], count: 0 }),
+  on: {
+    log: {
+      booked: ({ open, count }, { trip }) => ({ open: [...open, trip], count }),
+      cancelled: ({ open, count }, { trip }) =>
+        open.includes(trip)
+          ? { open: open.toSpliced(open.indexOf(trip), 1), count }
+          : { open, count: Math.max(0, count - 1) },
+      completed: ({ open, count }, { trip }) => ({
+        open: open.filter((one) => one !== trip),
+        count,
+      }),
+    },
+  },
+  step(state, _, world) {
+    const open = state.open.filter((trip) => !isOver(trip, world));
+    const left = state.open.length - open.length;
+    return left === 0 ? state : { open, count: state.count + left };
+  },
+  read: ({ count }) => [
+    metricValue("stranded", "bookings left behind", count, {
+      kind: "current",
+      tone: count > 0 ? "bad" : "plain",
+    }),
+  ],
 });
 
 // ── All trips, counted ────────────────────────────────────────────────────────────────────────────────────────

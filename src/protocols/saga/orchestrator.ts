@@ -107,7 +107,7 @@ function sendResult(node: Node): void {
     ok,
     value: null,
     leader: null,
-    ...(!ok && { reason: "no-trip" }),
+    ...(!ok && { reason: "part-of-the-trip-fell-through" }),
   });
 }
 

@@ -28,16 +28,18 @@ function Backdrop(props: PictureProps<Agency>) {
   const { ground, deskTop, isFull, isNarrow, hasRoad } = layoutOf(props);
   const { nodeOf } = useEnvironment();
   const floor = deskTop + DESK_HEIGHT;
-  const isSunny = facts.agents.some(
+  const sunMargin = isNarrow ? 52 : 128;
+  const sunnySide = facts.agents.findIndex(
     (agent) => isAllSet(agent, facts) && nodeOf(agent.client)?.waitingSince === undefined,
   );
   return (
     <>
       <Land width={width} height={height} ground={ground} />
       {isFull && <rect width={width} height={floor + 4} style={{ fill: SCENERY.wall }} />}
-      {isFull && deciding === null && isSunny && (
+      {isFull && deciding === null && sunnySide >= 0 && (
         <Sun
-          x={isNarrow ? 52 : 128}
+          key={sunnySide}
+          x={sunnySide === 0 ? sunMargin : width - sunMargin}
           y={floor + (isNarrow ? 32 : 50)}
           scale={isNarrow ? 0.55 : 1.05}
         />

@@ -63,7 +63,7 @@ function Plane(seat: SeatProps) {
       <circle cx={46} cy={-6} r={6} style={{ fill: EDGE }} />
       <path
         d="M-76 -58 L-40 -68 H42 Q72 -64 82 -36 Q80 -18 50 -18 H-34 Q-62 -26 -76 -58 Z"
-        style={{ fill: SURFACE }}
+        style={{ fill: `light-dark(${SURFACE}, ${SCENERY.metal})` }}
       />
       <path d="M52 -56 Q64 -54 70 -43 H52 Z" style={{ fill: SCENERY.water }} />
       <path d="M-36 -38 H-6 L-44 -8 H-58 Z" style={{ fill: color("blue") }} />
@@ -117,7 +117,10 @@ function Tour(seat: SeatProps) {
   return (
     <>
       <path d="M-70 0 L0 -92 L32 -46 L44 -60 L70 0 Z" style={{ fill: SCENERY.hill }} />
-      <path d="M0 -92 L-19 -67 L-2 -73 L16 -69 Z" style={{ fill: SURFACE }} />
+      <path
+        d="M0 -92 L-19 -67 L-2 -73 L16 -69 Z"
+        style={{ fill: `light-dark(${SURFACE}, ${EDGE})` }}
+      />
       <Window {...seat} x={0} y={-22} />
     </>
   );
