@@ -1,5 +1,13 @@
 import { SECOND, workloadTraffic, type LabGuide } from "#sdk";
 
+const noDeadline = {
+  five: "The librarian waits until she’s heard about every shelf. If one shelf never gets checked, Alice gets no books at all.",
+  student:
+    "Without a deadline, the root waits for every shard. If one shard never responds, the client gets no result at all.",
+  expert:
+    "The root never retransmits, so without a deadline, losing every query or response for one shard blocks the search until the client times out.",
+};
+
 export const lab: LabGuide = {
   about: {
     five: "Alice asks the librarian for the best books about cats. The librarian sends a helper to each shelf, so one sleepy helper can keep Alice waiting.",
@@ -13,6 +21,17 @@ export const lab: LabGuide = {
   window: 5 * SECOND,
   stuckAfter: 2.5 * SECOND,
   metrics: [{ type: "latency" }, { type: "count", events: ["hedged"], label: "hedged searches" }],
+  alarms: [
+    {
+      metric: "lost-shards",
+      atLeast: 1,
+      outcome: "degraded",
+      headline: {
+        five: "There’s a shelf that no one can check",
+        student: "A shard has no reachable replica",
+      },
+    },
+  ],
   explanations: [
     {
       down: "root",
@@ -25,17 +44,17 @@ export const lab: LabGuide = {
       },
     },
     {
-      settings: { hedge: "on", deadline: "on" },
+      cut: ["client", "root"],
       text: {
-        five: "If a helper takes too long, the librarian asks another one who knows the same shelf. When time’s up, Alice gets whatever they’ve found.",
+        five: "Alice can’t reach the librarian. The helpers are no use if no one hears her question.",
         student:
-          "When a shard is late, the root sends a [hedged request](term:hedged-request) to its second replica. If neither responds by the deadline, it returns a [partial result](term:partial-result).",
+          "Alice talks only to the root. Hedging protects the root’s queries to the leaves, but nothing backs up her own link.",
         expert:
-          "With independent delays, hedging cuts the probability of a slow shard from p to p². A crashed first replica adds the hedge delay to every search, because the root has no failure detector. The success rate includes partial results, but not empty ones.",
+          "Hedges and the deadline apply only below the root. The client never resends, so a lost request or reply costs its whole timeout.",
       },
     },
     {
-      settings: { deadline: "on" },
+      settings: { hedge: "off", deadline: "on" },
       text: {
         five: "The librarian asks only one helper per shelf. If that helper doesn’t come back, she waits until time’s up and leaves that shelf out.",
         student:
@@ -44,13 +63,25 @@ export const lab: LabGuide = {
           "A search with fan-out n hits a straggler with probability 1 − (1 − p)ⁿ, and one unreachable leaf makes every search last until the deadline. The success rate includes partial results, but not empty ones.",
       },
     },
+    { settings: { hedge: "off", deadline: "off" }, text: noDeadline },
+    { settings: { deadline: "off" }, text: noDeadline },
+    {
+      metric: { id: "lost-shards", atLeast: 1 },
+      text: {
+        five: "Only two helpers know each shelf. When the librarian can’t reach either one, she waits until time’s up and leaves that shelf out.",
+        student:
+          "A hedge can’t help when both replicas of a shard are unreachable. The root waits until its deadline and replies without that shard.",
+        expert:
+          "The root has no failure detector, so every search lasts until the deadline. The success rate includes [partial results](term:partial-result), but not empty ones.",
+      },
+    },
     {
       text: {
-        five: "The librarian waits until she’s heard about every shelf. If one shelf never gets checked, Alice gets no books at all.",
+        five: "If a helper takes too long, the librarian asks another one who knows the same shelf. When time’s up, Alice gets whatever they’ve found.",
         student:
-          "Without a deadline, the root waits for every shard. If one shard never responds, the client gets no result at all.",
+          "When a shard is late, the root sends a [hedged request](term:hedged-request) to its second replica. If neither responds by the deadline, it returns a [partial result](term:partial-result).",
         expert:
-          "The root never retransmits, so without a deadline, losing every query or response for one shard blocks the search until the client times out.",
+          "With independent delays, hedging cuts the probability of a slow shard from p to p². A crashed first replica adds the hedge delay to every search, because the root has no failure detector. The success rate includes partial results, but not empty ones.",
       },
     },
   ],

@@ -18,7 +18,14 @@ import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/scatter-gather/text.ts";
 import { presetTexts } from "./text.ts";
 import { lab } from "./lab.ts";
-import { HOP_MS, latency, odds, searches, tail } from "../../protocols/scatter-gather/metrics.ts";
+import {
+  HOP_MS,
+  latency,
+  lostShards,
+  odds,
+  searches,
+  tail,
+} from "../../protocols/scatter-gather/metrics.ts";
 import { merge, timeline } from "../../protocols/scatter-gather/figure.ts";
 import { library } from "../../protocols/scatter-gather/library.ts";
 import { LEAF, leaf } from "../../protocols/scatter-gather/leaf.ts";
@@ -121,7 +128,7 @@ export const scenario = lesson({
     "every-search-ends": ["A search got stuck", "The librarian got stuck!"],
   },
   monitors: [honestResult, bothReplicasQueried, everySearchEnds, searchesServed(config.timeout)],
-  metrics: [latency, timeline, merge, library, searches, odds, tail],
+  metrics: [latency, timeline, merge, library, searches, odds, tail, lostShards],
   board: { figure: "timeline", side: "below" },
   dashboard: ["latency"],
   faults: { ...DEFAULT_FAULTS, stall: true, down: 2 },

@@ -1,6 +1,7 @@
 /** Measures the client's search latency at each fan-out, and compares it with the formula for a network without faults. */
 import {
   axis,
+  currentMetric,
   defineChecks,
   measuredSeries,
   metricValue,
@@ -26,8 +27,9 @@ import {
 } from "#sdk";
 import type { logEvents } from "./text.ts";
 import { STALL } from "./leaf.ts";
+import { ROOT } from "./root.ts";
 import { DEADLINE, HEDGE, timeTo, tuning } from "./settings.ts";
-import { shardsUpTo } from "./shards.ts";
+import { firstReplica, secondReplica, shardsUpTo } from "./shards.ts";
 
 /** The minimum and maximum message delay, in simulated ms. */
 export const HOP_MS = [80, 120] as const;
@@ -330,4 +332,19 @@ export const tail = picturing("tail", (all): Illustration<Tail> => {
     title: "Searches, sorted by latency",
     facts: { percentiles, stall: STALL },
   };
+});
+
+/** Counts the shards that a search needs, but whose two replicas are both stopped or cut off from the root. */
+export const lostShards = currentMetric("lost-shards", (world) => {
+  const { servers, fanOut } = tuning(world.settings);
+  const { network } = world;
+  const root = world.node(ROOT).index;
+  const isUnreachable = (id: string) => {
+    const { status, index } = world.node(id);
+    return status !== "up" || network.link(root, index)!.cut || network.link(index, root)!.cut;
+  };
+  const lost = shardsUpTo(fanOut).filter(
+    (shard) => isUnreachable(firstReplica(shard)) && isUnreachable(secondReplica(shard, servers)),
+  );
+  return [metricValue("lost-shards", "unreachable shards", lost.length)];
 });

@@ -329,7 +329,7 @@ function ManyLeaves({
             <At x={x + 0.1 * cell} y={y}>
               <Explained
                 as="Spare: the leaf with the other copy of a late shard"
-                forChild="Yellow bookcase: a friend with the same books"
+                forChild="Lit-up bookcase: a friend with the same books"
               >
                 <rect
                   x={-0.5 * cell}

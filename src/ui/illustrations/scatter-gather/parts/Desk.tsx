@@ -115,8 +115,8 @@ export function Board({
                 </Explained>
                 {isHedged && (
                   <Explained
-                    as="Yellow bar: how long the root has waited since it hedged"
-                    forChild="Yellow bar: she asked a friend too"
+                    as="Lower bar: how long the root has waited since it hedged"
+                    forChild="Lower bar: she asked a friend too"
                   >
                     <rect
                       x={xOf(hedged)}
