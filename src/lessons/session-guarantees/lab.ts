@@ -33,13 +33,23 @@ export const lab: LabGuide = {
       },
     },
     {
-      fault: "network",
+      cut: ["server", "server"],
       text: {
         five: "A clerk who’s missing a note you need has to call around. If the call can’t get through, the clerk can’t help you.",
         student:
           "A server that lacks a write that the session requires must fetch it first. If it can’t reach a server with that write, it doesn’t answer.",
         expert:
           "A session stays available on the side of the partition that has its dependencies. Anywhere else, its requests block until those writes arrive.",
+      },
+    },
+    {
+      cut: ["client", "server"],
+      text: {
+        five: "If the road to one place is blocked, you can try reading the board at another. But a note that you send down that road gets stuck.",
+        student:
+          "A client that can’t reach a server retries its read at another one, with the same token. It doesn’t retry a write there, because both servers might apply it.",
+        expert:
+          "The session lives in the client, so reads can fail over without losing a guarantee. A write times out with an unknown outcome.",
       },
     },
     {
@@ -53,10 +63,40 @@ export const lab: LabGuide = {
       },
     },
     {
+      settings: { "monotonic-reads": "off" },
       text: {
-        five: "The clerk checks your ticket. If the board is missing one of your notes, the clerk calls for it first.",
+        five: "The clerk doesn’t check which notes you’ve already seen. The next board might show you older news.",
         student:
-          "Each request carries a [version vector](term:version-vector), and a server that’s behind it catches up first. A read can still miss another client’s newest write.",
+          "Without monotonic reads, a server answers even if it lacks what the client has already read. A later read can return an older value.",
+        expert:
+          "Reads no longer carry the read vector, so other sessions’ writes can appear and then vanish.",
+      },
+    },
+    {
+      settings: { "writes-follow-reads": "off" },
+      text: {
+        five: "The clerk pins up your answer without checking for the question that you saw.",
+        student:
+          "Without writes follow reads, a server accepts a write even if it lacks what the client has read. Others can then see an effect without its cause.",
+        expert:
+          "Writes no longer carry the read vector, so they can be ordered and propagated before their dependencies.",
+      },
+    },
+    {
+      settings: { "monotonic-writes": "off" },
+      text: {
+        five: "The clerk pins up your new note without checking for your old one. The old one might win!",
+        student:
+          "Without monotonic writes, a server accepts a write even if it lacks the client’s previous one. The older write can then win.",
+        expert:
+          "Writes no longer carry the write vector. A client that reads back each write is still protected by read your writes and writes follow reads.",
+      },
+    },
+    {
+      text: {
+        five: "The clerk checks your ticket and calls for any notes that it lists. You always find your own notes, but a friend’s newest note might not be there yet.",
+        student:
+          "Each request carries a [version vector](term:version-vector), and a server that’s behind it catches up first. A read can still miss another client’s newest write, which session guarantees allow.",
         expert:
           "A server runs a request only once its [version vector](term:version-vector) covers the session’s. That orders each session’s operations, but it doesn’t prevent stale reads across sessions.",
       },
@@ -64,7 +104,7 @@ export const lab: LabGuide = {
   ],
   suggestions: [
     {
-      done: "client",
+      done: "client then client",
       text: {
         five: "Click Mia to pin up a note, then click again to look for it. Is it there?",
         student:

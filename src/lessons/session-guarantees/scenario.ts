@@ -114,6 +114,7 @@ export const scenario = lesson({
     "read your writes": "find your own notes",
     "Read your writes": "Find your own notes",
     "Latest write from each server": "Newest note from each board",
+    "waits to catch up": "calls for missing notes",
     Crashed: "Closed",
     Book: "Pin up",
     stale: "old news",
