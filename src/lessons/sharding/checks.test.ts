@@ -73,3 +73,10 @@ test("a client that has cached its shard must be served without the directory", 
   const run = play(scenario, "set balancer off; at 5s crash dir", 15);
   expect(resultOf(run, "clients-served").verdict).toBe("holds");
 });
+
+test("the visitors’ reads go unanswered after a crash, but not during a move", () => {
+  const unanswered = (script: string) =>
+    metricValueOf(play(scenario, script, 8), "unanswered").value;
+  expect(unanswered("seed 1")).toBe(0);
+  expect(unanswered("at 1s crash s2")).toBeGreaterThanOrEqual(1);
+});

@@ -16,8 +16,16 @@ export const lab: LabGuide = {
   window: 5 * SECOND,
   stuckAfter: 1_500 * MILLISECOND,
   metrics: [
-    { type: "count", events: ["hot"], label: "hot spots found" },
+    { type: "gauge", metric: "busiest", label: "busiest shard’s average" },
     { type: "count", events: ["moved"], label: "ranges moved" },
+  ],
+  alarms: [
+    {
+      metric: "unanswered",
+      atLeast: 1,
+      outcome: "degraded",
+      headline: { five: "Some visitors got no answer", student: "Visitors’ reads went unanswered" },
+    },
   ],
   explanations: [
     {
@@ -25,7 +33,7 @@ export const lab: LabGuide = {
       text: {
         five: "Each card is in just one pile. If that clerk is asleep, you have to wait, but the other clerks keep working.",
         student:
-          "Shards aren’t replicated here, so a crashed shard’s keys are unavailable until it restarts. Requests for other keys don’t depend on it, but a move that involves it blocks the balancer.",
+          "Shards aren’t replicated here, so a crashed shard’s keys are unavailable until it restarts. The success rate counts only Alice and Bob, whose keys might be elsewhere.",
         expert:
           "A move is never aborted, so one that involves this shard blocks all later moves. Production systems replicate each shard, usually with consensus.",
       },
@@ -50,13 +58,53 @@ export const lab: LabGuide = {
       },
     },
     {
-      fault: "network",
+      cut: ["client", "shard"],
       text: {
         five: "You have to reach the one clerk who has your card. If you don’t know who that is, you need the manager, too.",
         student:
           "A client must reach the one shard that owns its key. It needs the directory only for a range it hasn’t cached, or after a refusal or a timeout.",
         expert:
-          "Single ownership doesn’t depend on timing, because the source fences itself on disk before the handover. If the handover is cut off, the range has no owner until it’s resent.",
+          "Shards don’t forward requests, and a key has no second replica. After a timeout, the client asks the directory in case the range has moved.",
+      },
+    },
+    {
+      cut: ["client", "directory"],
+      text: {
+        five: "You can still go to a clerk you remember. But if your card has moved, only the manager can say where it went.",
+        student:
+          "A client that can’t reach the directory has only its cached ranges. If one of them moves, the client can’t find the new owner.",
+        expert:
+          "A stale cache costs availability but not safety, because the old owner refuses the request.",
+      },
+    },
+    {
+      cut: ["web", "shard"],
+      text: {
+        five: "The visitors can’t reach a clerk, and no one else has that clerk’s cards. Mia and Leo have their own lines.",
+        student:
+          "The visitors can’t read the keys of a shard that they can’t reach. Alice and Bob have their own links, and the success rate counts only their requests.",
+        expert:
+          "The web server’s reads for that shard time out. The shard never sees them, so it looks idle to the balancer.",
+      },
+    },
+    {
+      cut: ["web", "directory"],
+      text: {
+        five: "The visitors can’t ask the manager where the cards are. When cards move, they keep going to the old clerk.",
+        student:
+          "The website routes its visitors’ reads with a cached map. Without the directory, it can’t follow a range that has moved.",
+        expert:
+          "The web server refreshes its map only after a refusal. Refused reads wait for that map until they time out.",
+      },
+    },
+    {
+      fault: "network",
+      text: {
+        five: "To move cards, the two clerks and the manager have to talk. A broken line can leave a move stuck halfway.",
+        student:
+          "Links between shards and to the directory carry load reports and moves, but not reads or writes. A move that needs a cut link waits until it heals.",
+        expert:
+          "The source fences itself on disk before the handover. If the handover is cut off, the range has no owner until it’s resent.",
       },
     },
     {
@@ -83,7 +131,7 @@ export const lab: LabGuide = {
     {
       done: "crash",
       text: {
-        five: "Click the clerk that c1 is talking to. Can anyone else help c1?",
+        five: "Click the clerk that c1 is talking to. Does anyone else have that clerk’s cards?",
         student:
           "Click the shard that c1 is using to crash it. Can another shard answer for its keys?",
       },

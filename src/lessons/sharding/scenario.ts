@@ -118,6 +118,7 @@ export const scenario = lesson({
     machines: "clerks",
     fenced: "stopped",
     reads: "questions",
+    "busiest shard’s average": "usual longest line",
     "Shard by": "Cards are",
     Range: "In order",
     Hash: "Shuffled",
@@ -160,6 +161,6 @@ export const scenario = lesson({
   presets,
   recovery: 6 * SECOND,
   counterexamples,
-  childFaces: { girl: ["Ann", "Cora"], boy: ["Ben", "Dan", "Manager"] },
+  childFaces: { girl: ["Ann", "Cora"], boy: ["Ben", "Dan", "Leo", "Manager"] },
   lab,
 });

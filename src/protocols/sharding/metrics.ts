@@ -193,6 +193,9 @@ export const capacity = defineMetric<Loads>({
       percentValue("answered", "reads answered", share ?? 0, share === null ? 0 : 1, {
         kind: "availability",
       }),
+      percentValue("unanswered", "reads unanswered", 1 - (share ?? 1), share === null ? 0 : 1, {
+        kind: "current",
+      }),
       durationValue("slowest", "slowest shard", slowest, { kind: "latency" }),
     ];
   },
