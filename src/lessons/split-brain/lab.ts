@@ -44,6 +44,17 @@ export const lab: LabGuide = {
       },
     },
     {
+      settings: { majority: "on" },
+      noMajority: "server",
+      text: {
+        five: "It takes most of the animals to pick a new keeper, and too many are asleep. A keeper who’s still awake can keep going.",
+        student:
+          "Too few servers are running to form a [majority](term:majority), so no standby can take over. A primary that’s still running needs only the disk.",
+        expert:
+          "The quorum is needed for elections, not for writes. A survivor can’t tell these crashes from a partition, so it can’t promote itself.",
+      },
+    },
+    {
       settings: { fencing: "off" },
       text: {
         five: "Grandpa glues in whatever anyone sends him. If two animals both think they’re in charge, one photo can cover another.",
@@ -64,13 +75,33 @@ export const lab: LabGuide = {
       },
     },
     {
-      fault: "network",
+      cut: ["server", "disk"],
+      text: {
+        five: "A keeper who can’t reach Grandpa can’t save photos, and soon gives up the job. A new keeper has to reach Grandpa, too.",
+        student:
+          "A primary that gets no answer from the disk steps down. To take over, a standby needs both a majority of the votes and its own link to the disk.",
+        expert:
+          "A primary resigns when its disk requests time out, because its heartbeats would otherwise block a failover. A successor serves only after the disk accepts its claim.",
+      },
+    },
+    {
+      cut: ["server", "server"],
       text: {
         five: "It takes most of the animals to pick a new keeper, who gets a higher number. After that, Grandpa says “Too late!” to the old one.",
         student:
-          "A standby needs a majority of the votes and access to the disk to take over. The old primary may still be running, so the disk rejects its older epoch. That’s called [fencing](term:fencing). Cutting only a client off from the primary causes no failover.",
+          "A standby needs a majority of the votes and access to the disk to take over. The old primary may still be running, so the disk rejects its older epoch, which is called [fencing](term:fencing).",
         expert:
           "Safety doesn’t depend on the timeout. The claim is the point of takeover: the disk accepts the old epoch until then and rejects it afterward.",
+      },
+    },
+    {
+      cut: ["client", "server"],
+      text: {
+        five: "The animals can still hear each other, so a broken line to a kid doesn’t change the keeper. A kid who can’t reach the keeper has to wait.",
+        student:
+          "Only the primary serves requests, so a client that can’t reach it is stuck. That causes no failover, because the standbys still hear its heartbeats.",
+        expert:
+          "Heartbeats test only the paths between servers. Losing a client’s path to the primary is a gray failure that no standby detects.",
       },
     },
     {
@@ -87,24 +118,31 @@ export const lab: LabGuide = {
     {
       done: "cut",
       text: {
-        five: "Cut both lines from Owl to the other two animals. How many animals think they’re in charge?",
-        student: "Cut A’s links to B and C. How does A find out that it’s been replaced?",
+        five: "Cut the line from Owl to Fox. Can Fox take over?",
+        student: "Cut the link between A and B. Can B get enough votes to take over?",
+      },
+    },
+    {
+      done: "heal",
+      text: {
+        five: "Cut Owl off from both Fox and Bear. Watch who stops Owl, and then use “Heal all.”",
+        student:
+          "Cut A off from both B and C. Watch how it finds out that it’s been replaced, and then use “Heal all.”",
       },
     },
     {
       done: "rule fencing off",
       text: {
-        five: "Use “Heal all,” turn off “Checking,” and cut the keeper off from both animals again. Who stops the old keeper?",
-        student:
-          "Use “Heal all,” turn off fencing, and cut the primary off from both standbys again. How many primaries are there?",
+        five: "Turn off “Checking.” Does anything go wrong with just one keeper?",
+        student: "Turn off fencing. Does anything go wrong while there’s only one primary?",
       },
     },
     {
       done: "crash",
       text: {
-        five: "Use “Heal all,” and send the keeper to bed. Can the others tell that from a snowstorm?",
+        five: "Cut the keeper off from both animals again, and count the crowns. Then send the old keeper to bed.",
         student:
-          "Use “Heal all,” and crash the primary. Can the standbys tell a crash from a cut link?",
+          "Cut the primary off from both standbys again, and count the primaries. Then crash the old one to stop it.",
       },
     },
   ],
