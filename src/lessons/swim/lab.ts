@@ -13,6 +13,26 @@ export const lab: LabGuide = {
     { type: "count", events: ["suspects"], label: "new suspicions" },
     { type: "count", events: ["asks-others"], label: "indirect probes" },
   ],
+  alarms: [
+    {
+      metric: "live-failed",
+      atLeast: 1,
+      outcome: "failing",
+      headline: {
+        five: "A friend who’s awake is crossed off",
+        student: "A running player is listed as failed",
+      },
+    },
+    {
+      metric: "live-suspects",
+      atLeast: 1,
+      outcome: "degraded",
+      headline: {
+        five: "A friend who’s awake has a question mark",
+        student: "A running player is suspected",
+      },
+    },
+  ],
   explanations: [
     {
       settings: { suspicion: "off" },
@@ -35,6 +55,17 @@ export const lab: LabGuide = {
       },
     },
     {
+      fault: "network",
+      metric: { id: "live-failed", atLeast: 1 },
+      text: {
+        five: "If nobody can hear you say, “I’m awake!” you get crossed off. Two groups can even cross each other off.",
+        student:
+          "A suspect whose refutation can’t get through is declared failed. In a long partition, each side drops the other and plays on alone.",
+        expert:
+          "SWIM has no quorum, so each side of a long partition confirms the other as failed. A confirmed member has to rejoin with a new identity.",
+      },
+    },
+    {
       fault: "crash",
       text: {
         five: "A friend who doesn’t answer gets a question mark, and the news spreads. If nobody hears from that friend for a long time, everyone crosses them off.",
@@ -42,6 +73,16 @@ export const lab: LabGuide = {
           "A member that fails a probe becomes a [suspect](term:suspicion), and the news spreads by gossip. Unless it refutes the suspicion in time, it’s declared failed.",
         expert:
           "Detection takes a period or two, and dissemination takes O(log n) periods. Most of the delay is the suspicion timeout, which is λ⌈log₂(n + 1)⌉ periods.",
+      },
+    },
+    {
+      metric: { id: "live-failed", atLeast: 1 },
+      text: {
+        five: "A friend who got crossed off has to join again. It takes a little while for everyone to hear about it.",
+        student:
+          "A player who was declared failed has to rejoin with a new identity. That news takes a few periods to reach every list.",
+        expert:
+          "Confirm overrides every incarnation, so a confirmed member must rejoin with a new identity. The join is piggybacked like any other update.",
       },
     },
     {
@@ -56,7 +97,7 @@ export const lab: LabGuide = {
       },
     },
     {
-      fault: "network",
+      settings: { "indirect-probe": "off" },
       text: {
         five: "Nobody asks for help with a call. One broken string is enough to give a friend a question mark.",
         student:
@@ -93,17 +134,17 @@ export const lab: LabGuide = {
     {
       done: "crash",
       text: {
-        five: "Click a friend to send them to bed. Watch the news spread.",
+        five: "Turn “ask for help” back on, and click a friend to send them to bed. Watch the news spread.",
         student:
-          "Crash a member and watch the suspicion spread. How long until it’s declared failed?",
+          "Turn “indirect probe” back on, and crash a player. How quickly does the suspicion reach everyone?",
       },
     },
     {
       done: "partition",
       text: {
-        five: "Draw a line through the middle of the group. What does each side think happened?",
+        five: "Use “Heal all,” and draw a line through the middle of the group. What does each side think happened?",
         student:
-          "Draw a line that splits the group in half. What does each side conclude about the other?",
+          "Use “Heal all,” and draw a line that splits the group in half. Who gets suspected, and what happens when their time runs out?",
       },
     },
   ],

@@ -3,7 +3,7 @@ import { circleLayout, lesson, DEFAULT_FAULTS, numberOf } from "#sdk";
 import { beliefs, disputeAt, load, period } from "../../protocols/swim/close-ups.ts";
 import { opinions } from "../../protocols/swim/figure.ts";
 import { accuracy, noFalseSuspicion, strongCompleteness } from "../../protocols/swim/invariants.ts";
-import { failures, firstPings } from "../../protocols/swim/metrics.ts";
+import { failures, firstPings, misjudged } from "../../protocols/swim/metrics.ts";
 import { outages } from "../../protocols/swim/outages.ts";
 import { tables } from "../../protocols/swim/table.ts";
 import { parameters } from "../../protocols/swim/text.ts";
@@ -43,6 +43,8 @@ const CHILD_WORDS = {
   suspected: "asleep?",
   "wrongly failed": "wrong!",
   "indirect probe": "ask for help",
+  "indirect probes": "calls for help",
+  "new suspicions": "new question marks",
   "is out": "asleep",
   "are out": "asleep",
   suspects: "maybes",
@@ -103,6 +105,7 @@ export const scenario = lesson({
   metrics: [
     firstPings,
     failures,
+    misjudged,
     opinions,
     load,
     period,

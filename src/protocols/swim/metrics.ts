@@ -11,6 +11,8 @@ import {
   publishedSeries,
   durationValue,
   computedValue,
+  currentMetric,
+  metricValue,
   faultInStep,
   formulaNote,
   ruleOn,
@@ -24,7 +26,7 @@ import {
 } from "#sdk";
 import { getContext } from "./selectors.ts";
 import { faultAmong } from "./faults.ts";
-import type { SwimMessage } from "./messages.ts";
+import type { Status, SwimMessage } from "./messages.ts";
 import type { logEvents } from "./text.ts";
 import { probeOrder, protocolPeriod, SUSPICION, suspicionPeriods } from "./parameters.ts";
 import * as formulas from "./published.ts";
@@ -378,3 +380,15 @@ function timeoutPlot(last: Failure | null, world: World): Plot {
     ],
   };
 }
+
+/** Counts the running members that another running member lists as suspected or as failed. */
+export const misjudged = currentMetric("misjudged", ({ nodes }) => {
+  const running = nodes.flatMap((node) => (node.status === "up" ? (getContext(node) ?? []) : []));
+  const listedAs = (status: Status): number =>
+    running.filter(({ id }) => running.some(({ members }) => members[id]?.status === status))
+      .length;
+  return [
+    metricValue("live-suspects", "running but suspected", listedAs("suspect")),
+    metricValue("live-failed", "running but listed as failed", listedAs("confirm")),
+  ];
+});

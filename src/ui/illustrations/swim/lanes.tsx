@@ -89,7 +89,7 @@ function Road({ a, b, from, to, facts, messages, width }: RoadProps) {
 
 function Detours(props: Props) {
   const { facts, width, height } = props;
-  const { isForChild, isCut } = useEnvironment();
+  const { isCut } = useEnvironment();
   const [size, edge] = width > 500 ? [80, 70] : [46, 38];
   const placeOf = (id: string): Point =>
     id === AMY || id === BO
@@ -107,6 +107,8 @@ function Detours(props: Props) {
   );
   const hasAck = facts.hops.some(({ to, fate }) => to === AMY && fate === "arrived");
   const mood = isOut ? "sad" : hasAck ? "happy" : "worried";
+  // Bo knows only that he was pinged. He can't tell whether his ack gets to Amy, or what she decides.
+  const isPinged = facts.hops.some(({ to, fate }) => to === BO && fate === "arrived");
   // The lanes meet Amy and Bo at different heights, so that their arrowheads stay apart.
   const endOf = (id: string, other: string): Point => {
     const [[x, y], [farX, farY]] = [placeOf(id), placeOf(other)];
@@ -146,23 +148,19 @@ function Detours(props: Props) {
           <Person
             id={id}
             size={size}
-            mood={HELPERS.includes(id) || (id === BO && mood === "worried") ? "neutral" : mood}
+            mood={id === AMY ? mood : id === BO && isPinged ? "happy" : "neutral"}
           />
           <Chip y={size / 2 + 4} text={id} size={13} />
-          {id === AMY && hasAck && (
+          {id === AMY && (hasAck || isOut) && (
             <Bubble
               y={-size / 2 - 6}
-              text={`${BO}’s\nhere!`}
-              hue="good"
+              text={`${BO}’s\n${isOut ? "gone" : "here"}!`}
+              hue={isOut ? "bad" : "good"}
               size={width > 500 ? 18 : 13}
             />
           )}
-          {id === BO && width > 500 && !isForChild && (isOut || hasAck) && (
-            <Bubble
-              y={-size / 2 - (isOut ? 32 : 6)}
-              text={isOut ? "My pizza\nmoney!" : "Pizza’s\non me!"}
-              size={18}
-            />
+          {id === BO && isPinged && !isOut && (
+            <Bubble y={-size / 2 - 6} text={"Still\nhere!"} size={width > 500 ? 18 : 13} />
           )}
           {id === BO && isOut && <Chip y={-size / 2 - 16} text="out" hue="bad" look="solid" />}
         </At>

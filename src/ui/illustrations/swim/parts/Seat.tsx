@@ -26,7 +26,7 @@ import { Mustache } from "./Mustache.tsx";
 export const FEE = 20;
 
 /** The colors of a dot on a membership list. */
-const DOTS = { alive: tint("good", 0.5), suspect: color("warning"), confirm: color("bad") };
+const DOTS = { alive: tint("good", 0.7), suspect: color("warning"), confirm: color("bad") };
 
 interface Headline {
   readonly about: readonly string[];
