@@ -49,11 +49,11 @@ export const lab: LabGuide = {
       },
     },
     {
-      fault: "network",
+      cut: ["coordinator", "participant"],
       text: {
         five: "The shops think that anyone who doesn’t pick up is asleep. If the phones break at the wrong moment, one group starts the party while the other calls it off.",
         student:
-          "3PC assumes that a silent node has crashed. If a partition lets the pre-commit reach only one side, that side commits while the other aborts. A missing vote aborts the booking.",
+          "3PC treats a node that’s cut off as crashed, so new bookings abort. If a partition lets the pre-commit reach only one side, that side commits while the other aborts.",
         expert:
           "This fault is outside the [synchronous model](term:synchronous-model) that 3PC assumes. Each side runs to a decision on its own, so AC1 isn’t guaranteed.",
       },
@@ -66,6 +66,46 @@ export const lab: LabGuide = {
           "The participants finish an open transaction with the [termination protocol](term:termination-protocol). They commit if one of them has a pre-commit and abort otherwise. New bookings have to wait for the coordinator.",
         expert:
           "The first participant to time out runs the [termination protocol](term:termination-protocol). It repeats the pre-commit round before committing, so it can safely crash too.",
+      },
+    },
+    {
+      down: "participant",
+      text: {
+        five: "A new party needs a promise from every shop. If one is asleep, Penny calls the party off.",
+        student:
+          "Even 3PC needs a yes from every participant, so new bookings abort while one is down. If it already voted yes, the others can finish without it.",
+        expert:
+          "Nonblocking doesn’t mean available: every participant still has a veto. One that recovers in doubt has to ask for the decision.",
+      },
+    },
+    {
+      cut: ["client", "coordinator"],
+      text: {
+        five: "A kid who can’t call Penny can’t book a party. Penny still finishes any booking that she already started.",
+        student:
+          "A client that can’t reach the coordinator can’t start a booking or hear its result. A transaction that already started finishes without the client.",
+        expert:
+          "The client has no vote, so its absence blocks no one. Its timeout leaves the outcome unknown, not aborted.",
+      },
+    },
+    {
+      cut: ["client", "participant"],
+      text: {
+        five: "That line is only for asking a shop if a day is free. Parties get booked through Penny.",
+        student:
+          "Clients contact a participant only to read. Bookings go through the coordinator, so they don’t need this link.",
+        expert:
+          "A read goes to one participant, outside the commit protocol. No vote or decision crosses this link.",
+      },
+    },
+    {
+      cut: ["participant", "participant"],
+      text: {
+        five: "The shops only call each other when Penny goes quiet. That’s when this broken line could mix them up.",
+        student:
+          "Participants contact each other only if the coordinator goes silent. This cut would then make them mistake each other for crashed.",
+        expert:
+          "A normal commit doesn’t use this link. During termination, the cut could produce two backup coordinators.",
       },
     },
     {
@@ -92,11 +132,11 @@ export const lab: LabGuide = {
       text: {
         five: "Use “Heal all.” Draw a line between the shops during Penny’s second call. Do they all do the same thing?",
         student:
-          "Use “Heal all,” then separate the bakery and the band from the rest while the pre-commits are in flight. Do both sides agree?",
+          "Use “Heal all,” then separate the bakery and the band from the rest just after the votes arrive. Do both sides agree?",
       },
     },
     {
-      done: "set protocol 2PC",
+      done: "set protocol 2PC then crash",
       text: {
         five: "Pick “2 calls,” and send Penny to bed right after the shops promise. How long do they wait?",
         student:
