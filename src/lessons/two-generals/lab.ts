@@ -13,6 +13,20 @@ export const lab: LabGuide = {
     { type: "count", events: ["attacked"], label: "decisions to attack" },
     { type: "count", events: ["stayed"], label: "decisions to stay" },
   ],
+  alarms: [
+    {
+      metric: "lone-attack",
+      atLeast: 1,
+      outcome: "failing",
+      headline: { five: "Someone went to the seesaw alone", student: "One general attacked alone" },
+    },
+    {
+      metric: "no-attack",
+      atLeast: 1,
+      outcome: "degraded",
+      headline: { five: "Both friends stayed home", student: "Neither general attacked" },
+    },
+  ],
   explanations: [
     {
       settings: { "wait-for-confirmation": "off" },
@@ -45,6 +59,16 @@ export const lab: LabGuide = {
       },
     },
     {
+      metric: { id: "no-attack", atLeast: 1 },
+      text: {
+        five: "When both friends are still waiting for a plane, they both stay home. Someone ends up alone only if the very last plane gets lost.",
+        student:
+          "If the chain breaks before its last message, both generals are still waiting at dawn, so both stay. That’s safe, but it never takes the city.",
+        expert:
+          "Losing any message but the last preserves agreement and gives up only progress. A link that stays cut loses every plan.",
+      },
+    },
+    {
       text: {
         five: "Each friend goes only if every plane they’re waiting for arrives. But whoever throws the last plane never finds out if it landed.",
         student:
@@ -58,9 +82,15 @@ export const lab: LabGuide = {
     {
       done: "cut",
       text: {
-        five: "Click the line just as Bob’s answer is flying back. Who goes to the seesaw?",
-        student:
-          "Click the link to cut it while Bob’s acknowledgment is in flight. Who attacks at dawn?",
+        five: "Click the line to cut it. Who goes to the seesaw?",
+        student: "Click the link to cut it. Who attacks once the plans stop arriving?",
+      },
+    },
+    {
+      done: "set confirmations 0",
+      text: {
+        five: "Leave the line cut, and pick 0 so Alice doesn’t wait for an answer. Who goes now?",
+        student: "Leave the link cut, and use 0 acknowledgments. Who attacks now?",
       },
     },
     {
@@ -71,11 +101,11 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "set confirmations 2",
+      done: "set confirmations 2 then cut",
       text: {
-        five: "Pick 2, and cut the line while the last plane is flying. Who’s alone now?",
+        five: "Pick 2. Pause while the last plane is flying, and cut the line. Who’s alone now?",
         student:
-          "Use 2 acknowledgments, and cut the link while the last one is in flight. Who attacks alone now?",
+          "Use 2 acknowledgments. Pause, drag the timeline until the last one is in flight, and cut the link. Who attacks alone now?",
       },
     },
   ],

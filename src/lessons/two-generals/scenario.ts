@@ -5,7 +5,7 @@ import { parameters, rules } from "../../protocols/two-generals/text.ts";
 import { knowledge } from "../../protocols/two-generals/knowledge.ts";
 import { proofSteps } from "../../protocols/two-generals/proof.ts";
 import { timetable, valley } from "../../protocols/two-generals/valley.ts";
-import { calendar, lastNights, tally } from "../../protocols/two-generals/metrics.ts";
+import { calendar, lastDawn, lastNights, tally } from "../../protocols/two-generals/metrics.ts";
 import {
   allArrive,
   coordinatedAttack,
@@ -49,7 +49,16 @@ export const scenario = lesson({
   },
   monitors: [coordinatedAttack, onlyTheLast, allArrive],
   // Only three nights fit in the lab on a phone.
-  metrics: [tally, lastNights("recent", 3), valley, timetable, knowledge, calendar, ...proofSteps],
+  metrics: [
+    tally,
+    lastDawn,
+    lastNights("recent", 3),
+    valley,
+    timetable,
+    knowledge,
+    calendar,
+    ...proofSteps,
+  ],
   faults: { ...DEFAULT_FAULTS, drift: 0 },
   presets: [
     {

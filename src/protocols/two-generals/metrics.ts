@@ -2,6 +2,7 @@
 import {
   axis,
   defineChecks,
+  errorCount,
   measuredSeries,
   metricValue,
   plural,
@@ -281,3 +282,18 @@ export const calendar = {
     };
   },
 };
+
+interface LastDawn extends Dawn {
+  readonly end: keyof Probabilities | null;
+}
+
+/** Reports how the latest night ended. */
+export const lastDawn = defineMetric<LastDawn>({
+  id: "last-dawn",
+  start: () => ({ ...BEFORE_DAWN, end: null }),
+  on: { log: atDawn<LastDawn, never>((state, outcome) => ({ ...state, end: endOf(outcome) })) },
+  read: ({ end }) => [
+    errorCount("lone-attack", "lone attacks at the last dawn", Number(end === "alone")),
+    metricValue("no-attack", "attacks called off at the last dawn", Number(end === "nobody")),
+  ],
+});

@@ -73,7 +73,7 @@ function Landscape(props: PictureProps<Valley>) {
         ))}
       <At x={width * (isDay ? 0.8 : 0.32 + 0.36 * late)} y={0.15 * height}>
         {isDay ? (
-          <circle r={0.075 * height} style={{ fill: SCENERY.sun }} />
+          <circle r={0.075 * height} style={{ fill: `light-dark(${SCENERY.sun}, var(--star))` }} />
         ) : (
           <path d="M6 -15 A16 16 0 1 0 14 8 A13 13 0 0 1 6 -15" style={{ fill: "var(--star)" }} />
         )}

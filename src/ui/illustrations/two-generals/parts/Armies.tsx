@@ -74,7 +74,7 @@ export function City({ flags }: { readonly flags: readonly Hue[] | null }) {
       ))}
       <path
         d="M-14 0 V-18 A14 14 0 0 1 14 -18 V0 Z"
-        style={{ fill: flags ? EDGE : SCENERY.wood }}
+        style={{ fill: flags ? `light-dark(${EDGE}, var(--surface))` : SCENERY.wood }}
       />
       {!flags && <path d="M0 0 V-32 M-14 -12 H14" />}
     </g>

@@ -26,7 +26,12 @@ export function King({ armies }: { readonly armies: number }) {
   return (
     <>
       <g stroke={EDGE} strokeWidth={1.6}>
-        {hasLost && <path d="M14 -2 L29 -44 L50 -38 L45 -24 L24 -30" style={{ fill: SURFACE }} />}
+        {hasLost && (
+          <path
+            d="M14 -2 L29 -44 L50 -38 L45 -24 L24 -30"
+            style={{ fill: `light-dark(${SURFACE}, var(--ink))` }}
+          />
+        )}
         <path d="M-16 0 Q-16 -13 0 -13 Q16 -13 16 0 Z" style={{ fill: tint("purple", 0.8) }} />
       </g>
       <Head
