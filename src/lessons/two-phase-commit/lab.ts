@@ -50,13 +50,43 @@ export const lab: LabGuide = {
       },
     },
     {
-      fault: "network",
+      cut: ["coordinator", "participant"],
       text: {
         five: "If Penny doesn’t get enough promises, the party is off. A shop that promised but can’t hear the answer has to keep waiting.",
         student:
           "The coordinator aborts if the votes that it needs don’t arrive in time. A participant that voted yes keeps its lock until the decision gets through.",
         expert:
           "Safety doesn’t depend on timing. A lost vote causes an abort, and a lost decision blocks that participant until a retransmission arrives.",
+      },
+    },
+    {
+      cut: ["client", "coordinator"],
+      text: {
+        five: "A kid who can’t call Penny can’t book a party. Penny still finishes any booking that she already started.",
+        student:
+          "A client that can’t reach the coordinator can’t start a booking or hear its result. A transaction that already started finishes without the client.",
+        expert:
+          "The client has no vote, so its absence blocks no one. Its timeout leaves the outcome unknown, not aborted.",
+      },
+    },
+    {
+      cut: ["client", "participant"],
+      text: {
+        five: "That line is only for asking a shop if a day is free. Parties get booked through Penny.",
+        student:
+          "Clients contact a participant only to read. Bookings go through the coordinator, so they don’t need this link.",
+        expert:
+          "A read goes to one participant, outside the commit protocol. No vote or decision crosses this link.",
+      },
+    },
+    {
+      cut: ["participant", "participant"],
+      text: {
+        five: "The shops don’t need to call each other, because Penny tells them everything.",
+        student:
+          "Votes and decisions all go through the coordinator. Participants would only contact each other to ask about a missing decision.",
+        expert:
+          "Only cooperative termination uses the links between participants, so this cut doesn’t affect a normal commit.",
       },
     },
     {
@@ -93,11 +123,11 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "rule wait-when-prepared off",
+      done: "rule wait-when-prepared off then cut",
       text: {
-        five: "Turn off “keep your promise,” and cut a shop’s line right after it promises. Do all the shops do the same thing?",
+        five: "Use “Heal all,” and turn off “keep your promise.” Then cut a shop’s line right after it promises. Do all the shops do the same thing?",
         student:
-          "Turn off “wait when prepared,” and cut a participant’s link just after its vote arrives. Do all three still agree?",
+          "Use “Heal all,” and turn off “wait when prepared.” Then cut a participant’s link just after its vote arrives. Do all three still agree?",
       },
     },
   ],

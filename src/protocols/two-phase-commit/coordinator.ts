@@ -122,7 +122,8 @@ const recover = action((node) => {
 });
 
 const rejectRequest = action((node, { op }: ClientRequest) => {
-  const reason = "ask-a-participant";
+  // A client sends a read here only after its participant fails to respond.
+  const reason = "the-shop-did-not-answer";
   node.reply({ type: "ClientReply", op, ok: false, value: null, leader: null, reason });
 });
 

@@ -364,6 +364,7 @@ export function bookingClientRenderer(renderMessage: NodeRenderer["message"]): N
       const view = base.view(...args);
       return view.caption === undefined ? view : { ...view, caption: withDayNames(view.caption) };
     },
+    request: ({ f, key = "" }) => `${f} ${withDayNames(key)}`,
     answer({ operation: { f, key = "" }, outcome, value, data }) {
       const day = withDayNames(key);
       if (outcome === "ok") {
