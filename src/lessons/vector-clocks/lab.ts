@@ -13,7 +13,18 @@ export const lab: LabGuide = {
   window: 4 * SECOND,
   metrics: [
     { type: "count", events: ["received"], label: "messages received" },
-    { type: "count", events: ["local"], label: "local events" },
+    { type: "gauge", metric: "missed", label: "stamped too low" },
+  ],
+  alarms: [
+    {
+      metric: "missed",
+      atLeast: 1,
+      outcome: "failing",
+      headline: {
+        five: "The numbers are missing the news",
+        student: "A recent send and its receive look concurrent",
+      },
+    },
   ],
   explanations: [
     {
@@ -34,6 +45,17 @@ export const lab: LabGuide = {
           "Clocks aren’t saved to disk, so a restarted process counts from zero. It reuses timestamps, and its new events can look older than earlier ones.",
         expert:
           "After a reset, V(a) < V(b) no longer implies a → b, so a store can silently discard a newer version. The fix is to persist the counter or to restart under a new ID.",
+      },
+    },
+    {
+      down: "process",
+      cut: ["process", "process"],
+      text: {
+        five: "A sleeping friend can’t pass news along, and neither can a cut line. Your number for a friend grows only if their news can reach you.",
+        student:
+          "A crashed process can’t relay news around a cut link. An entry keeps growing only where a path of messages still leads from its owner.",
+        expert:
+          "Entry j advances only along a causal path from j. Without one in either direction, two processes’ new events are concurrent.",
       },
     },
     {

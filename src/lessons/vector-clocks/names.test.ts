@@ -22,8 +22,10 @@ test("two events with the same name are distinguished by their times", () => {
     at 2s fire q nextEvent`,
   );
   expect(clockCondition!.verdict).toBe("violated");
-  expect(clockCondition!.expert).toContain("q1 at 1.00 s → q1 at 2.00 s");
-  expect(clockCondition!.eli5).toContain("q1 at 1.00 s came before q1 at 2.00 s");
+  expect(clockCondition!.expert).toContain(
+    "q’s event at 1.00 s happened before q’s event at 2.00 s",
+  );
+  expect(clockCondition!.eli5).toContain("q’s event at 1.00 s came before q’s event at 2.00 s");
 });
 
 test("a wiped disk is outside the model, so it isn’t a violation", () => {

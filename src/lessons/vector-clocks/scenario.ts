@@ -16,7 +16,7 @@ import { clocks } from "../../protocols/vector-clocks/clocks.ts";
 import { historyPictures } from "../../protocols/vector-clocks/history.ts";
 import { household } from "../../protocols/vector-clocks/household.ts";
 import { storePictures } from "../../protocols/vector-clocks/store.ts";
-import { lostItems } from "../../protocols/vector-clocks/metrics.ts";
+import { lostItems, missedCauses } from "../../protocols/vector-clocks/metrics.ts";
 import { legend, rendererFor } from "../../protocols/vector-clocks/view.ts";
 import { parameters, rules } from "../../protocols/vector-clocks/text.ts";
 
@@ -95,7 +95,7 @@ export const scenario = lesson({
     "clock-condition": ["Vectors got two events’ order wrong", "The numbers got mixed up!"],
   },
   monitors: [strongClockCondition],
-  metrics: [lostItems, ...storePictures, clocks, household, ...historyPictures],
+  metrics: [lostItems, missedCauses, ...storePictures, clocks, household, ...historyPictures],
   board: { figure: "spacetime", side: "below" },
   faults: { ...DEFAULT_FAULTS, loss: 0.3, duplication: 0.3, down: 2 },
   legend,

@@ -49,7 +49,7 @@ function checkEvent(
   for (const before of order.recent) {
     const precedes = (past[before.node] ?? 0) >= before.id;
     if (isLess(before.vector, vector) === precedes && !isLess(vector, before.vector)) continue;
-    const [e, f] = [before, now].map((one) => `${one.event} at ${formatSeconds(one.time)}`);
+    const [e, f] = [before, now].map((one) => `${one.node}’s event at ${formatSeconds(one.time)}`);
     const [u, v] = [before, now].map((one) => formatVector(one.vector));
     return violated({
       ...verdicts.wrongOrder(precedes, e!, f!, u!, v!),

@@ -1,6 +1,15 @@
-/** Measures what happens to the shopping list. */
-import { defineChecks, errorCount } from "#sdk";
+/** Measures what happens to the shopping list, and whether the vectors order each message’s events. */
+import {
+  defineChecks,
+  errorCount,
+  SECOND,
+  slidingWindow,
+  totalsAt,
+  withSample,
+  type SlidingWindow,
+} from "#sdk";
 import type { logEvents } from "./text.ts";
+import { isLess } from "./vector.ts";
 
 const countLost = (count: number, { lost }: { readonly lost: readonly string[] }) =>
   count + lost.length;
@@ -14,4 +23,19 @@ export const lostItems = defineChecks<typeof logEvents>().defineMetric<number>({
     settings.parameters["payload"] === "clock"
       ? []
       : [errorCount("lost", "list items lost", count)],
+});
+
+/** Counts the recent receive events whose vector isn't greater than their send event's. */
+export const missedCauses = defineChecks<typeof logEvents>().defineMetric<SlidingWindow>({
+  id: "missed",
+  start: () => slidingWindow(4 * SECOND),
+  on: {
+    log: {
+      received: (recent, { stamp, vector }, { time }) =>
+        isLess(stamp, vector) ? recent : withSample(recent, time),
+    },
+  },
+  read: (recent, { time }) => [
+    errorCount("missed", "recent receives stamped too low", totalsAt(recent, time).count),
+  ],
 });

@@ -72,7 +72,7 @@ export const verdicts = {
       ? `${e} came before ${f}, but the numbers ${u} and ${v} don’t show it.`
       : `The numbers ${u} and ${v} put ${e} and ${f} in an order that isn’t true.`,
     expert: precedes
-      ? `${e} → ${f}, but (${u}) isn’t less than (${v}).`
+      ? `${e} happened before ${f}, but (${u}) isn’t less than (${v}).`
       : `${e} has (${u}) and ${f} has (${v}), an order that doesn’t match happened-before.`,
   }),
 };
