@@ -20,11 +20,21 @@ export const lab: LabGuide = {
   ],
   explanations: [
     {
+      noMajority: "server",
+      text: {
+        five: "Too many friends are asleep to glue a block. Wake someone up!",
+        student:
+          "Without a [majority](term:majority), the servers can’t commit a sale or establish a leader. Restart a server.",
+        expert:
+          "Both broadcast and discovery need a quorum, so Zab stays safe but can’t make progress.",
+      },
+    },
+    {
       settings: { "no-gaps": "off" },
       text: {
-        five: "A friend who missed a block takes the next one anyway. Now the tower has a hole!",
+        five: "A friend who missed a block takes the next one anyway. That leaves a hole in the tower!",
         student:
-          "Followers store any later proposal, even if they missed the one before it. A server can then deliver a change without the change that it builds on.",
+          "Followers store any later proposal, even if they missed the one before it. That leaves a gap, unless the leader’s ping arrives first and starts a repair.",
         expert:
           "An ACK covers every earlier zxid, so a follower with a gap also acknowledges proposals that it never stored. Local primary order no longer holds.",
       },
@@ -50,21 +60,41 @@ export const lab: LabGuide = {
       },
     },
     {
-      fault: "network",
+      cut: ["server", "server"],
       text: {
         five: "A block gets glued when more than half of the friends have it. A friend who missed a block won’t take the next one until the hole is filled.",
         student:
-          "The leader commits a change once a [majority](term:majority) stores it. A follower that missed a proposal doesn’t store later ones until it catches up, so its history has no gaps. To increment, a client has to reach the leader.",
+          "To buy a seat, a client has to reach a leader that has a [majority](term:majority). A follower that missed a proposal doesn’t store later ones until it catches up, so its history has no gaps.",
         expert:
           "A follower gives up on its leader after 2 s of silence, and a leader steps down after a 2.5 s check without a quorum. A follower that detects a gap sends CEPOCH and gets the leader’s history.",
       },
     },
     {
+      metric: { id: "leaders", atMost: 0 },
+      text: {
+        five: "The building stops until there’s a captain. A new captain finds the newest tower and has the friends match it first.",
+        student:
+          "Sales wait until there’s a leader. A candidate has to start a new [epoch](term:epoch), find the latest history, and copy it to a majority.",
+        expert:
+          "A prospective leader must finish discovery and synchronization with a quorum before it broadcasts.",
+      },
+    },
+    {
+      cut: ["client", "server"],
+      text: {
+        five: "Only the captain can add a block. A kid who calls on a cut line has to wait and then try someone else.",
+        student:
+          "Any server can answer a read, but only the leader sells seats. A client that tries a cut link has to time out before it tries another server.",
+        expert:
+          "Reads go to a random server, and increments have to reach the leader. Each attempt on a cut link costs a timeout.",
+      },
+    },
+    {
       down: "server",
       text: {
-        five: "More than half of the friends have to be awake to glue a block. If the captain falls asleep, the building stops until there’s a new captain.",
+        five: "More than half of the friends are awake, and that’s enough to glue a block. A kid who asks a sleeping friend has to wait and try again.",
         student:
-          "Zab needs a [majority](term:majority) of the servers. If the leader is down, increments wait until a new leader has established a new [epoch](term:epoch).",
+          "The leader needs only a [majority](term:majority) to keep selling. A client that tries a crashed server has to time out before it tries another.",
         expert:
           "Epochs and histories are on disk. A new leader adopts the history with the highest (epoch, zxid) in a quorum, and a restarted server discards any uncommitted proposals that this history lacks.",
       },
@@ -99,9 +129,23 @@ export const lab: LabGuide = {
     {
       done: "rule no-gaps off",
       text: {
-        five: "Turn off “no holes.” Cut the captain’s line to a friend, then fix it after two seconds. Is a block missing?",
+        five: "Turn off “no holes,” so that the friends take any block.",
+        student: "Turn off “refuse gaps,” so that followers accept any later sale.",
+      },
+    },
+    {
+      done: "cut",
+      text: {
+        five: "Turn “Traffic” all the way up, and cut the captain’s line to a friend.",
         student:
-          "Turn off “refuse gaps,” and cut a link between the leader and a follower for two seconds. Does the follower skip changes?",
+          "Turn the traffic all the way up, and cut a link between the leader and a follower.",
+      },
+    },
+    {
+      done: "heal",
+      text: {
+        five: "When that friend has missed a block, use “Heal all.” Is there a hole?",
+        student: "Once that follower has missed a sale, use “Heal all.” Does it skip the sale?",
       },
     },
   ],

@@ -2,6 +2,8 @@
 import {
   afterMs,
   crashExperimentMetric,
+  currentMetric,
+  metricValue,
   nodeGroup,
   ifFound,
   isolate,
@@ -65,6 +67,10 @@ const leaderOf = (world: World) =>
     .filter(({ status, stateName }) => status === "up" && stateName === "broadcast")
     .map((node) => servers.getContext(node)!)
     .toSorted((a, b) => b.currentEpoch - a.currentEpoch)[0]?.id ?? null;
+
+const leaders = currentMetric("leaders", (world) => [
+  metricValue("leaders", "current leaders", Number(leaderOf(world) !== null)),
+]);
 
 /** The time to replace a leader: two quorum checks, the followers' timeout, and two attempts at a new epoch. */
 const FAILOVER = 14 * SECOND;
@@ -177,6 +183,7 @@ export const scenario = lesson({
     epochs,
     badDeliveries,
     clientResults,
+    leaders,
     boxOffice,
     latestSales,
     takeover,

@@ -182,6 +182,10 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         !shown.some(({ to, label }) => to === id && label === `ticket ${first + i}`),
     ),
   }));
+  // A gap does no harm until its server applies a later sale.
+  const skippers = booths.filter(({ gaps, sales }) =>
+    sales.some(({ seat, state }) => state === "applied" && gaps.some((gap) => gap < seat)),
+  );
   const isCompared =
     booths.some(({ state }) => state === "discovery") &&
     (deciding !== null || shown.some(({ label }) => label.startsWith("my history")));
@@ -225,7 +229,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
               first={first}
               width={row[0]}
               height={row[1]}
-              gaps={booths.flatMap(({ gaps }) => gaps)}
+              gaps={skippers.flatMap(({ gaps }) => gaps)}
               isSecret={isSecret}
             />
           </At>
@@ -237,7 +241,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
                 seats={taken}
                 isSecret={isSecret}
                 forgottenBy={
-                  booths.find(({ gaps }) =>
+                  skippers.find(({ gaps }) =>
                     gaps.some((seat) => facts.seats[seat - first]?.owners.includes(id)),
                   )?.id
                 }

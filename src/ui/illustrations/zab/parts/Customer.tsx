@@ -19,8 +19,7 @@ function useRemark({ id, seats, forgottenBy }: CustomerProps) {
   if (own.some(({ owners, isSkipped }) => owners.length > 1 || isSkipped))
     return { text: "That’s my seat!", hue: "bad", mood: "sad" } as const;
   if (isLab || own.length === 0) return null;
-  if (forgottenBy)
-    return { text: `${forgottenBy} lost my seat!`, hue: "bad", mood: "sad" } as const;
+  if (forgottenBy) return { text: `${forgottenBy} skipped me!`, hue: "bad", mood: "sad" } as const;
   if (nodeOf(id)?.view.caption === "One seat, please")
     return { text: "One more, please", hue: undefined, mood: "neutral" } as const;
   // A customer can't know that a sale was erased until someone else claims the seat.
