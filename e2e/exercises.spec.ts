@@ -26,7 +26,7 @@ test("a learner who acts too late can rewind and try again earlier @fast", async
   await lab.goTo(1.25);
   await page.evaluate(() => window.netsplit.do("cut n1-n2"));
   await lab.goTo(60);
-  await expect(reader.caption).toContainText("Oslo had already reached B.");
+  await expect(reader.caption).toContainText("Oslo still reached B.");
 
   await reader.button("Rewind").click();
   await expect.poll(async () => (await lab.state()).time).toBe(1_150_000);

@@ -87,7 +87,7 @@ export const lab: LabGuide = {
   ],
   suggestions: [
     {
-      done: "set purge off",
+      done: "set purge off then client",
       text: {
         five: "Stop Owl from sending the news. Then tap Maya to change the price.",
         student:

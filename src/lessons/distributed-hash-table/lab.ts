@@ -97,7 +97,7 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "partition",
+      done: "partition then heal",
       text: {
         five: "Draw a wall through the circle. Which photo can Mia still get?",
         student:
@@ -105,7 +105,7 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "rule replicate-k off",
+      done: "rule replicate-k off then crash",
       text: {
         five: "Stop the friends from making copies. How many can go to bed now?",
         student: "Turn off “store k copies,” and crash peers slowly. When does Alice lose a photo?",

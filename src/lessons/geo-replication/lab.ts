@@ -105,7 +105,7 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "partition",
+      done: "partition then heal",
       text: {
         five: "Draw a storm between Owl and the others. Who’s the boss now?",
         student:

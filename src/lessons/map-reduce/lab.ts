@@ -106,7 +106,7 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "crash co",
+      done: "crash co then restart co",
       text: {
         five: "Click Owl in the middle of a count. Can the helpers finish alone?",
         student: "Crash the coordinator during a job, and then restart it. How much work is lost?",

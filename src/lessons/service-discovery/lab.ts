@@ -116,7 +116,7 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "rule keep-last-known off",
+      done: "rule keep-last-known off then heal",
       text: {
         five: "Stop Bear from keeping his old list, and then use “Heal all.”",
         student:

@@ -165,7 +165,7 @@ export const spreading: VisualMetric<Spread> = {
   },
   read(state, world) {
     const {
-      census: { newest, known, sent },
+      census: { newest, known, sent, up, infective },
       rounds,
       died,
       fit,
@@ -207,6 +207,9 @@ export const spreading: VisualMetric<Spread> = {
           unit: "%",
         },
       ),
+      metricValue("left-out", "nodes left out now", newest && (infective > 0 ? 0 : up - known), {
+        kind: "current",
+      }),
     ];
   },
   plots: (state, world) => [spreadOf(state, world), residuesBy(state.residues, world)],

@@ -1,10 +1,20 @@
 /** Metrics for clock error, timestamp error, and lost writes. */
-import { defineChecks, errorCount, metricValue, MILLISECOND, offsetOf, type Micros } from "#sdk";
+import {
+  defineChecks,
+  errorCount,
+  groupFault,
+  SECOND,
+  type NodeState,
+  metricValue,
+  MILLISECOND,
+  offsetOf,
+  type Micros,
+} from "#sdk";
 import type { HLC } from "./clock.ts";
 import { annotations, type logEvents } from "./text.ts";
 import { afterStep, NOTHING_KNOWN, type Knowledge, type Loss } from "./lost-updates.ts";
 import type { StoreMessage } from "./messages.ts";
-import { readingsOf, REPLICA, replicasOf } from "./selectors.ts";
+import { contextOrDisk, readingsOf, REPLICA, replicasOf } from "./selectors.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents>();
 
@@ -106,3 +116,26 @@ function describeCause({ stamped: { at, ahead, from } }: Loss): string {
     ? `The older write got its timestamp from ${fast}.`
     : `${at} gave the older write a timestamp that was ${seconds(ahead)} ahead. That time came from ${fast}, and it spread through messages.`;
 }
+
+const valuesAt = (node: NodeState): string =>
+  Object.values(contextOrDisk(node).registers ?? {})
+    .map(({ value }) => value)
+    .join();
+
+/** Counts the running replicas that disagree with one that a fault keeps them from updating promptly. */
+export const divergence = defineMetric<null>({
+  id: "diverged",
+  current: true,
+  start: () => null,
+  read(_, world) {
+    const running = replicasOf(world).filter(({ status }) => status === "up");
+    const diverged = running.filter((a) =>
+      running.some(
+        (b) =>
+          valuesAt(a) !== valuesAt(b) &&
+          groupFault(world, [a.spec.id, b.spec.id], { maxDelay: 2 * SECOND }) !== null,
+      ),
+    );
+    return [metricValue("diverged", "diverged replicas", diverged.length, { kind: "current" })];
+  },
+});

@@ -11,10 +11,11 @@ import {
   type Micros,
   type NodeId,
   type TraceEvent,
+  type World,
 } from "#sdk";
 import { annotations, type logEvents } from "./text.ts";
-import type { Lease } from "./service-state.ts";
-import { believesItHoldsLock, STORAGE } from "./selectors.ts";
+import { termOf, type Lease } from "./service-state.ts";
+import { believesItHoldsLock, serviceOf, STORAGE } from "./selectors.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents>();
 
@@ -29,6 +30,8 @@ interface Tally {
   readonly longest: Micros | null;
   /** The clients that believe they hold the lock. */
   readonly believers: ReadonlySet<NodeId>;
+  /** When the latest write was accepted, or when a client ended an idle period. */
+  readonly progressAt: Micros;
   readonly annotation: Annotation | null;
 }
 
@@ -67,6 +70,17 @@ function longestWait({ longest, waiting }: Tally, now: Micros): Micros | null {
   return waiting.size === 0 ? longest : Math.max(longest ?? 0, now - Math.min(...waiting.values()));
 }
 
+const countActive = ({ waiting, believers }: Tally): number => waiting.size + believers.size;
+
+/** Counts the clients that want to write, if no write has been accepted for as long as two leases. */
+const countStalled = (tally: Tally, { time, settings }: World): number =>
+  time - tally.progressAt > 2 * termOf(settings) ? countActive(tally) : 0;
+
+function isHolderAbsent(world: World): boolean {
+  const holder = serviceOf(world)?.lease?.client;
+  return holder !== undefined && world.node(holder).status !== "up";
+}
+
 /** Measures accepted, lost, and rejected writes, the current number of holders, and the longest wait. */
 export const lockTally = defineMetric<Tally>({
   id: "lock",
@@ -77,12 +91,14 @@ export const lockTally = defineMetric<Tally>({
     waiting: new Map(),
     longest: null,
     believers: new Set(),
+    progressAt: 0,
     annotation: null,
   }),
   on: {
     call: (tally, { node, time }) => ({
       ...tally,
       waiting: new Map(tally.waiting).set(node, time),
+      progressAt: countActive(tally) === 0 ? time : tally.progressAt,
     }),
     crash: (tally, { node, time }) => believing(endWait(tally, node, time), node, false),
     restart: (tally, { node, data }, world) =>
@@ -91,8 +107,9 @@ export const lockTally = defineMetric<Tally>({
     log: {
       granted: afterGrant,
       holds: (tally, _, { node, time }) => endWait(tally, node, time),
-      wrote: (tally, { before, value = 0 }) => ({
+      wrote: (tally, { before, value = 0 }, { time }) => ({
         ...tally,
+        progressAt: time,
         taken: tally.taken + 1,
         risen: tally.risen + value - before,
       }),
@@ -102,7 +119,7 @@ export const lockTally = defineMetric<Tally>({
       }),
     },
   },
-  read: (tally, { time }) => [
+  read: (tally, world) => [
     metricValue("taken", "writes accepted", tally.taken),
     errorCount("lost", "lost updates", tally.taken - tally.risen),
     metricValue("refused", "writes rejected", tally.refused),
@@ -110,7 +127,9 @@ export const lockTally = defineMetric<Tally>({
       ...badAbove(1),
       kind: "current",
     }),
-    durationValue("wait", "longest wait", longestWait(tally, time)),
+    durationValue("wait", "longest wait", longestWait(tally, world.time)),
+    errorCount("stalled", "stalled clients", countStalled(tally, world)),
+    errorCount("absent", "holders that are down or paused", Number(isHolderAbsent(world))),
   ],
   annotate: ({ annotation }, before) => (annotation === before.annotation ? null : annotation),
 });

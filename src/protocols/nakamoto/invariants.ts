@@ -109,7 +109,7 @@ function obstacleIn({ fault, since }: Synchrony, { time, settings }: World): str
 }
 
 /** Counts the blocks of the shorter chain that the other chain lacks. */
-function depthOfFork(one: Chain, other: Chain): number {
+export function depthOfFork(one: Chain, other: Chain): number {
   if (one.tip === other.tip) return 0;
   const { a, b } = branches(one, other);
   return Math.min(a.length, b.length);

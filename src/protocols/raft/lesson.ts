@@ -119,12 +119,23 @@ export const travelerRenderer: NodeRenderer = {
     if (f === "members") return "Swap servers …";
     return f === "write" ? `Book ${formatValue(value)} …` : undefined;
   }),
+  request({ f, key, value }) {
+    const show = key === "y" ? "2nd show" : "show";
+    if (f === "read") return `find ${show}`;
+    return f === "write"
+      ? `book ${formatValue(value)}${key === "y" ? ` (${show})` : ""}`
+      : undefined;
+  },
   answer(result) {
     const { operation, outcome, value } = result;
+    if (outcome === "ok" && operation.key === "y") {
+      const city = operation.f === "read" ? value : operation.value;
+      return { text: city === null ? "No 2nd show" : `2nd show: ${formatValue(city)}` };
+    }
     if (outcome === "ok" && operation.f === "write")
       return { text: `Booked ${formatValue(operation.value)}` };
-    if (outcome === "ok" && operation.f === "read" && value !== null)
-      return { text: `Off to ${formatValue(value)}!` };
+    if (outcome === "ok" && operation.f === "read")
+      return { text: value === null ? "No show yet" : `Off to ${formatValue(value)}!` };
     if (operation.f === "write") return { note: `for ${formatValue(operation.value)}` };
     if (outcome !== "ok" && operation.f === "read") return { note: undefined };
     return client.answer!(result);

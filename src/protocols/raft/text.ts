@@ -463,7 +463,7 @@ export const verdicts = {
   }),
   logsDiffer: (id: string, other: string, agreed: number, index: number, term: number) => ({
     eli5: `${id} and ${other} have the same line ${agreed}, but they disagree about line ${index}.`,
-    expert: `${id} and ${other} both hold entry ${agreed} of term ${term}, yet their entries ${index} differ.`,
+    expert: `${id} and ${other} both hold entry ${agreed} of term ${term}, but they differ at entry ${index}.`,
   }),
   entryRemoved: (after: { id: string; currentTerm: number }, index: number) => ({
     eli5: `Captain ${after.id} erased line ${index}.`,

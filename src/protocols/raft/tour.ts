@@ -150,8 +150,7 @@ function record(history: History, step: StepView, world: World): History {
 }
 
 function requestText({ f, key = NEXT, value }: NonNullable<ClientContext["operation"]>): string {
-  if (key !== NEXT) return f === "read" ? "And later?" : `Later: ${formatValue(value)}…`;
-  if (f === "read") return "Where to?";
+  if (f === "read") return key === NEXT ? "Where to?" : "Second show?";
   if (f === "write") return `Book ${formatValue(value)}…`;
   if (f === "members") return "New list…";
   return `${f === "add" ? "Add" : "Remove"} ${String(value)}…`;
@@ -168,7 +167,8 @@ function clientOf(node: NodeState, { requests }: History, now: number): TourClie
       state: "waiting",
       isStuck: now - (requests[id]?.since ?? now) > LONG_WAIT,
     };
-  if (!last) return { ...quiet, says: node.status === "crashed" ? "Offline" : null, state: "idle" };
+  if (!last)
+    return { ...quiet, says: node.status === "crashed" ? "Phone’s off" : null, state: "idle" };
   const { f, key = NEXT, value } = last.operation;
   if (last.outcome !== "ok") {
     const says =
@@ -177,7 +177,8 @@ function clientOf(node: NodeState, { requests }: History, now: number): TourClie
   }
   const city = formatValue(f === "read" ? last.value : value);
   const state = f === "read" && requests[id]?.isStale ? "misled" : "served";
-  if (key !== NEXT) return { ...quiet, says: `Later: ${city}`, state };
+  if (key !== NEXT)
+    return { ...quiet, says: city === "nothing" ? "No 2nd show" : `2nd show: ${city}`, state };
   if (f !== "read") return { ...quiet, says: f === "write" ? `Booked ${city}` : "Done!", state };
   if (city === "nothing") return { ...quiet, says: "No show yet", state };
   return { id, says: `Off to ${city}!`, state, flewTo: city };
