@@ -95,3 +95,11 @@ test("recording a video switches to the network, which is what the video shows",
   await expect(lab.button("Show picture")).toBeVisible();
   await expect(lab.button("Stop recording")).toBeVisible();
 });
+
+test("the end of a lesson leads to the lab's picture", async ({ page }) => {
+  const lab = new Lab(page);
+  await page.goto("./#/two-generals?scene=end");
+  await lab.ready("two-generals");
+  await lab.button("Break it yourself").click();
+  await expect(lab.picture.getByRole("button", { name: "Crash Bob" })).toBeVisible();
+});

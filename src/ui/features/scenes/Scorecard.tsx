@@ -21,6 +21,11 @@ export function Scorecard() {
     return `${own.filter(({ earned }) => earned).length} of ${own.length}`;
   };
   const earned = stars.filter((star) => star.earned).length;
+  const openLab = (): void => {
+    // The learner has just learned to read the lesson's picture, so the lab starts with it.
+    lab.page.setState({ prefersPicture: true });
+    void lab.loader.open({ lab: true });
+  };
   return (
     <section className={styles.veil} aria-label="Your stars">
       <div className={styles.card}>
@@ -44,9 +49,7 @@ export function Scorecard() {
         <Album />
         <p className={styles.actions}>
           <ChallengeOffer />
-          {!isEmbedded && (
-            <Button onClick={() => void lab.loader.open({ lab: true })}>Break it yourself</Button>
-          )}
+          {!isEmbedded && <Button onClick={openLab}>Break it yourself</Button>}
         </p>
       </div>
     </section>
