@@ -110,6 +110,12 @@ test("a job lasts from its first request to its last response, and a retry is a 
   expect(figureAt("8-pivot", 2, "shift")).toMatchObject({ facts: { jobs } });
 });
 
+test("a sign-off that finds no one else on call is shown as a stay", () => {
+  expect(figureAt("8-pivot", 2.5, "shift")).toMatchObject({
+    facts: { jobs: [{ task: "sign-off" }, { task: "sign-off" }, { by: "bob", task: "stay" }] },
+  });
+});
+
 test("the job that caused an anomaly names it", () => {
   expect(figureAt("6-write-skew", 2, "shift")).toMatchObject({
     facts: { jobs: [{ by: "ann" }, { by: "bob", anomaly: "write skew" }] },

@@ -57,6 +57,8 @@ export interface Hall extends Cluster {
   readonly front: "ballots" | "majorities" | "logs" | "tour" | "storage";
   /** The candidates whose links an exercise offers. */
   readonly rivals?: readonly NodeId[];
+  /** The servers that sit closest to Alice. */
+  readonly first?: readonly NodeId[];
   /** The term that each message in flight carries, by its ID. */
   readonly terms: Readonly<Record<number, number>>;
   /** The IDs of the replies in flight that bring a leader news of an unconfirmed booking. */
@@ -121,7 +123,7 @@ const hallOf = (
   world: World,
   front: Hall["front"],
   booked: string | null = null,
-  focus: Pick<Hall, "rivals"> = {},
+  focus: Pick<Hall, "rivals" | "first"> = {},
 ): Illustration<Hall> => ({
   type: "illustration",
   name: "raft-election/hall",
@@ -159,16 +161,20 @@ const raceToScale: VisualMetric<NonNullable<Race["wait"]>> = {
   figure: (wait, world) => raceOf({ ...clusterIn(world), wait }),
 };
 
-const tour = defineChecks().defineMetric<string | null>({
-  id: "tour",
-  start: () => null,
-  on: {
-    return: (booked, { data: { operation, outcome } }) =>
-      outcome === "ok" && operation.f === "write" ? formatValue(operation.value) : booked,
-  },
-  read: () => [],
-  figure: (booked, world) => hallOf(world, "tour", booked),
-});
+/** Scene 5 seats C and D on Alice's side of the wall, and they stay there after it's gone. */
+const SPLIT = { first: ["n3", "n4"] };
+
+const tourOf = (id: string, focus: Pick<Hall, "first"> = {}) =>
+  defineChecks().defineMetric<string | null>({
+    id,
+    start: () => null,
+    on: {
+      return: (booked, { data: { operation, outcome } }) =>
+        outcome === "ok" && operation.f === "write" ? formatValue(operation.value) : booked,
+    },
+    read: () => [],
+    figure: (booked, world) => hallOf(world, "tour", booked, focus),
+  });
 
 export const pictures = [
   figureMetric("hall", (world) =>
@@ -178,7 +184,9 @@ export const pictures = [
   figureMetric("logs", (world) => hallOf(world, "logs")),
   figureMetric("storage", (world) => hallOf(world, "storage")),
   figureMetric("rivals", (world) => hallOf(world, "ballots", null, { rivals: ["n2", "n4"] })),
-  tour,
+  figureMetric("split-hall", (world) => hallOf(world, "ballots", null, SPLIT)),
+  tourOf("tour"),
+  tourOf("split-tour", SPLIT),
   figureMetric("race", (world) => raceOf(clusterIn(world))),
   raceToScale,
   figureMetric("states", (world) => ({

@@ -190,10 +190,7 @@ const own = lesson({
     "state-machine-safety": ["Applied entries differed", "The plans didn’t match!"],
     "effect-once": ["A request took effect twice", "One thing happened twice!"],
     linearizable: ["A read was stale", "That answer was old!"],
-    "stored-is-committed": [
-      "An entry on a majority stayed uncommitted",
-      "A line got stuck waiting!",
-    ],
+    "stored-is-committed": ["A commit was delayed", "A line got stuck waiting!"],
   },
   metrics: [latencies("latency", readWriteSeries), lostCommits, leaderless, ...illustrations],
   faults: raftFaults,

@@ -202,7 +202,7 @@ export const scenario = lesson({
   violations: {
     "all-or-compensated": ["A trip was left half done", "A trip was left half done!"],
     "at-most-once": ["Duplicate booking", "Something got booked again!"],
-    isolation: ["Dirty read: refused for nothing", "Someone was turned away for nothing!"],
+    isolation: ["Dirty read of an unfinished trip", "Someone was turned away for nothing!"],
   },
   counterexamples,
 });

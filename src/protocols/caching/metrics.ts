@@ -327,7 +327,7 @@ export const crowd = defineMetric<Rush>({
   plots: ({ queries, sent }, { time }) => [
     {
       id: "queries-sent",
-      title: "Since the copy expired",
+      title: "How many queries for one refill?",
       x: axis("time", { unit: "s" }),
       y: axis("queries sent", { from: 0 }),
       series: [

@@ -17,6 +17,12 @@ export interface Job {
 const clients = nodeSelectors<Doctor>("client");
 const MAX_JOBS = 10;
 
+/** Renames a doctor's latest sign-off, which found no one else on call. */
+export function withStay(jobs: readonly Job[], by: NodeId): readonly Job[] {
+  const latest = jobs.findLast((job) => job.by === by && job.task === "sign-off");
+  return jobs.map((job) => (job === latest ? { ...job, task: "stay" } : job));
+}
+
 /** Ends the jobs that are no longer running, and adds the ones that just began. */
 export function followJobs(before: readonly Job[], world: World): readonly Job[] {
   let jobs = before;

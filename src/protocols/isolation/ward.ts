@@ -12,7 +12,7 @@ import {
 import type { Database } from "./database.ts";
 import type { Doctor } from "./doctor.ts";
 import { followHistory, NO_HISTORY, type History } from "./history.ts";
-import { followJobs, type Job } from "./jobs.ts";
+import { followJobs, withStay, type Job } from "./jobs.ts";
 import { locksOf, type RowLocks } from "./locks.ts";
 import { DOCTORS, hasDocuments, ICU, INITIAL, isAtLeast, isRepeatableRead } from "./settings.ts";
 import { misses, running, valuesOf, type Values } from "./store.ts";
@@ -221,6 +221,7 @@ const wardOf = (
             { by, kind: "read", text: describeRead(rows) },
             ({ reads }) => ({ reads: [...reads.slice(-1), rows] }),
           ),
+        stays: (seen, _, { node }) => ({ ...seen, jobs: withStay(seen.jobs, node) }),
         wrote: (seen, { by, writes }, _, world) =>
           after(
             { ...seen, table: tableOf(writes) },

@@ -150,7 +150,8 @@ function stored({ booked = 0, trips = {} }: Partial<Stored>, step: number) {
       if (value === INKS.Cancelled) return { value, label: "available", subject, pending: true };
       const isBooked = value === INKS.Booked;
       const owner = rows.length > 1 ? `${name}’s` : "a";
-      const label = `${isBooked ? owner : "no"} ${good}`;
+      const isShared = bookedFirst[1]?.answer === "Booked";
+      const label = isShared ? `${name} too` : `${isBooked ? owner : "no"} ${good}`;
       return { value, label, subject: isBooked ? subject : ("cross" as const) };
     }),
     rows: rows.slice(-1),

@@ -148,6 +148,7 @@ function Message({
           name={name}
           size={size}
           mood={complaint ? "sad" : kind === "For" ? "happy" : "neutral"}
+          isServed={kind === "For" && fate !== "lost"}
         />
       ) : kind === "Alive" ? (
         <Explained as="Alive: a server’s reply to a health check">
@@ -181,8 +182,9 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const lever = LEVERS.find(([id]) => dialFor(`set ${id}`));
   const level = lever ? dialFor(`set ${lever[0]}`)!.value : 0;
   const top = lever ? 29 : 8;
+  // The role-play asks before the balancer samples A and C.
   const isSampled = (i: number) =>
-    algorithm === "two-choices" && isTall && !deciding && compared.includes(i);
+    algorithm === "two-choices" && isTall && (deciding ? [0, 2] : compared).includes(i);
   const isExpecting = (id: string) =>
     messages.some((one) => one.to === id && one.fate === "flying" && isCustomer(one));
   /** Returns the count on a server's sign. A short picture has no signs, because it omits the requests in flight. */
@@ -190,7 +192,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
     if (!isTall) return null;
     // A sign keeps the count that the balancer compared until the new customer joins the line.
     if (algorithm === "two-choices")
-      return deciding || isSampled(i) ? `${isExpecting(id) ? seen : count}` : "?";
+      return isSampled(i) ? `${isExpecting(id) ? seen : count}` : "?";
     return algorithm === "least-connections" ? `${count}` : null;
   };
   const row = (height - top - 8) / counters.length;
@@ -254,7 +256,8 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   if (served && !load && isTall && !isLab && !deciding && !shown.some(isCustomer))
     shown.push(served);
   const isDown = (id: string) => nodeOf(id)?.status === "crashed";
-  const isQuiet = shown.filter(isCustomer).length <= (isLab ? 1 : 2) && isWide;
+  const isQuiet =
+    shown.filter(isCustomer).length <= (isLab ? 1 : 2) && isWide && !shown.filter(isOutside)[1];
   // The balancer notices a long line only if it reads every count.
   const hasProblem =
     counters.some(

@@ -38,7 +38,7 @@ function Writes({ facts: { leaders, load } }: { readonly facts: Trips }) {
       {Array.from({ length: count }, (_, i) => (
         <circle key={i} cx={DOT * i} r={3} style={{ fill: color("blue") }} />
       ))}
-      <Text x={348} anchor="end" text={`${count} writes per second`} size={13} weight={500} />
+      <Text x={348} anchor="end" text={`Writes per leader: ${load}`} size={13} weight={500} />
       <Handle setting="set load" at={(rate) => [DOT * leaders * rate + 6, 0]} isBare />
     </>
   );

@@ -240,12 +240,22 @@ function Picture(props: PictureProps<Topic>) {
             hue="blue"
             isDashed
           />
+          {you === broker && (
+            <Panel
+              x={(width * mailers) / readers.length + 1}
+              y={heads - 6}
+              width={width / readers.length - 3}
+              height={floor - heads + 12}
+              hue="brown"
+              isDashed
+            />
+          )}
           {isWide && !isForChild && (
             <Text x={width / 3} y={heads - 16} text="consumer group" hue="blue" size={13} />
           )}
         </>
       )}
-      <At x={margin + 12} y={margin - 1}>
+      <At x={margin + 12} y={4}>
         <Shop
           width={shop}
           height={roof - margin - 4}

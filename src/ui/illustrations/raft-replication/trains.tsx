@@ -173,7 +173,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
               x={xOf(2.5 + i * batch) + 1}
               y={dock}
               width={Math.min(batch, last - 2 - i * batch) * pitch - 2}
-              height={sizes.car + 15}
+              height={sizes.car + (isWide ? 22 : 15)}
               rx={8}
               style={{ fill: SCENERY.sun, stroke: EDGE }}
             />

@@ -164,7 +164,7 @@ function Network({
   readonly isWide: boolean;
   readonly deciding: string | null;
 }) {
-  const { isCut, isCutEitherWay, you, nodeOf, isForChild, actionOn } = useEnvironment();
+  const { isCut, isCutEitherWay, you, nodeOf, isForChild } = useEnvironment();
   const places = isWide ? WIDE : NARROW;
   const hasPhones = isWide && !isLab;
   const hasEpochs = !isForChild || fence !== null;
@@ -252,19 +252,6 @@ function Network({
           !CLIENTS.includes(a) ||
           (isLab ? isPrimary || isCutEitherWay(a, b) : a[1] === b[1] || (a === "c2" && b === you));
         if (!isUsual && !isUsed) return null;
-        // C's link to the disk crosses the whole picture, so it appears only when it matters.
-        const isSpare =
-          a === "n3" &&
-          you !== a &&
-          !isUsed &&
-          keepers.some(({ id, role }) => id === a && role !== "primary");
-        if (
-          isSpare &&
-          !isLab &&
-          !isCutEitherWay(a, b) &&
-          !actionOn({ type: "link", from: a, to: b })
-        )
-          return null;
         const { from, to } = endsOf(a, b);
         const at = deciding === null ? OFF_CENTER[`${a} ${b}`] : undefined;
         if (at) return <OffCenterLink key={a + b} a={a} b={b} from={from} to={to} at={at} />;

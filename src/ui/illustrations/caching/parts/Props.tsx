@@ -31,7 +31,7 @@ interface Area {
   readonly height: number;
 }
 
-/** Draws a dish. Anything but spaghetti, pizza, and tacos comes in a steaming bowl of its own color. */
+/** Draws a dish. Anything but spaghetti, pizza, fish, and tacos comes in a steaming bowl of its own color. */
 export function Dish({ dish, size, ...spot }: Spot & { dish: string; size: number }) {
   const bowl = dish === "soup" ? "orange" : hueOf(dish);
   return (
@@ -71,6 +71,15 @@ export function Dish({ dish, size, ...spot }: Spot & { dish: string; size: numbe
               strokeWidth={3}
               style={{ stroke: color("orange") }}
             />
+          </>
+        ) : dish === "fish" ? (
+          <>
+            <ellipse cy={14} rx={30} ry={9} style={{ fill: WHITE }} />
+            <path
+              d="M-26 2 Q-8 -22 14 -2 L26 -11 V15 L14 6 Q-8 26 -26 2 Z"
+              style={{ fill: tint(bowl, 0.6) }}
+            />
+            <path d="M-17 0 h1 M-10 -5 q5 7 0 14" />
           </>
         ) : dish === "spaghetti" ? (
           <>

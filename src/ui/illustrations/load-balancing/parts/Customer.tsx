@@ -22,9 +22,13 @@ export function Customer({ name, ...props }: CustomerProps) {
   return <Person look={look} shirt={SHIRTS[i % 5]} {...props} />;
 }
 
-/** Draws a customer's request on its way, or the response if the customer is happy. */
-export function Walker({ name, size, mood }: CustomerProps) {
-  const isServed = mood === "happy";
+/** Draws a customer's request on its way, or the response. */
+export function Walker({
+  name,
+  size,
+  mood,
+  isServed,
+}: CustomerProps & { readonly isServed?: boolean }) {
   return (
     <>
       <circle

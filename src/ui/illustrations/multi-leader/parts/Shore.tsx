@@ -48,6 +48,8 @@ export function Building({ site, rule, hue, time, isHidden, isLab }: BuildingPro
   const isList = isLab && row.length > 2;
   const cards = isHidden ? [] : row.slice(0, isList ? 3 : 2);
   const hasClock = rule === "timestamps" && clock !== undefined && !isForChild;
+  // The lab also has a row y, which may already hold a plan.
+  const emptyText = isLab && !isForChild ? "row x is empty" : "no plan yet";
   const note =
     you === id
       ? " (you)"
@@ -106,7 +108,7 @@ export function Building({ site, rule, hue, time, isHidden, isLab }: BuildingPro
           </Explained>
         )}
         {cards.length === 0 && (
-          <Text text={isHidden ? "?" : "no plan yet"} hue="gray" size={isHidden ? 30 : 13} />
+          <Text text={isHidden ? "?" : emptyText} hue="gray" size={isHidden ? 30 : 13} />
         )}
         {cards.map((card, i) => (
           <At

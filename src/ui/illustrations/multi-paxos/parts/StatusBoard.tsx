@@ -39,6 +39,14 @@ export function StatusBoard({
   const [proposal] = facts.desks
     .flatMap(({ bags }) => bags[latest] ?? [])
     .toSorted((a, b) => Number(b.isKnown) - Number(a.isKnown) || b.ballot - a.ballot);
+  // A replaced leader can still propose another command for a slot that's already chosen.
+  const [doomed] = facts.desks.flatMap(({ id, role, bags }) => {
+    const bag = bags[latest];
+    const isOutbid = bag && proposal && bag.ballot < proposal.ballot && bag.name !== proposal.name;
+    return !isForChild && verdict === "chosen" && role === "leader" && isOutbid
+      ? `${id}’s ${bag.name}: not chosen`
+      : [];
+  });
   return (
     <>
       <Chip
@@ -55,9 +63,9 @@ export function StatusBoard({
           text={
             isForChild || conflict >= 0
               ? `Slot ${latest + 1}: ${verdict}`
-              : `Phase 2: ${proposal.name} ${verdict}`
+              : (doomed ?? `Phase 2: ${proposal.name} ${verdict}`)
           }
-          hue={VERDICT_HUES[verdict]}
+          hue={VERDICT_HUES[doomed ? "not chosen" : verdict]}
           look={conflict < 0 ? "soft" : "solid"}
           width={200}
           size={15}

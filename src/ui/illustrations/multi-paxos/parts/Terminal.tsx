@@ -24,9 +24,12 @@ export const CLIENTS = ["c1", "c2"];
 function Plane({
   isFlying,
   aboard,
+  inFront,
 }: {
   readonly isFlying: boolean;
   readonly aboard: readonly string[];
+  /** The client who gets the front window, which is seat 12F. */
+  readonly inFront: string;
 }) {
   return (
     <At rotate={isFlying ? -9 : 0}>
@@ -51,7 +54,7 @@ function Plane({
         <path d="M70 -6 h11 l7 7 h-18 Z" strokeWidth={1} style={{ fill: SCENERY.water }} />
       </g>
       {aboard.map((id) => (
-        <Head key={id} id={id} mood="happy" x={id === "c1" ? 38 : -42} y={-6} size={30} />
+        <Head key={id} id={id} mood="happy" x={id === inFront ? 38 : -42} y={-6} size={30} />
       ))}
     </At>
   );
@@ -76,6 +79,7 @@ export function Terminal({ width, height, time, facts: { desks, isLab } }: Termi
   const isSeated = (id: string) =>
     newest?.chart.some(({ passenger }) => passenger === (id === "c1" ? "Alice" : "Bob"));
   const aboard = CLIENTS.filter((id) => !isLab && isSeated(id) && nodeOf(id)?.outcomes);
+  const inFront = newest?.chart[0]?.passenger === "Bob" ? "c2" : "c1";
   const isBumped = (id: string) =>
     !isLab && id === "c1" && desks.some(({ chart }) => chart[0]?.passenger === "Bob");
   const isOutdated = (id: string) =>
@@ -105,7 +109,7 @@ export function Terminal({ width, height, time, facts: { desks, isLab } }: Termi
               <Emblem key={name} name={name} x={70 * (i - 1)} size={62} />
             ))
           ) : (
-            <Plane isFlying={isFlying} aboard={aboard} />
+            <Plane isFlying={isFlying} aboard={aboard} inFront={inFront} />
           )}
         </At>
       )}
@@ -114,7 +118,7 @@ export function Terminal({ width, height, time, facts: { desks, isLab } }: Termi
           {isForChild ? (
             <Emblem name="balloon" size={150} />
           ) : (
-            <Plane isFlying={isFlying} aboard={aboard} />
+            <Plane isFlying={isFlying} aboard={aboard} inFront={inFront} />
           )}
         </At>
       )}

@@ -100,6 +100,8 @@ export function Log({ facts, shelf, partition, width, height }: LogProps) {
   const isRed = showsStalls && isStalled;
   // Two runs together have no lawn, so each partition shows its customer.
   const customer = focus === "stalls" && isWide && height > 55 ? entries.at(-1)?.key : undefined;
+  const shownFlags = flags.slice(0, isBare ? 0 : height > 100 ? 2 : 1);
+  const overflow = length - first - SLOTS;
   const parcel = end / 5.5;
   return (
     <>
@@ -182,7 +184,7 @@ export function Log({ facts, shelf, partition, width, height }: LogProps) {
       )}
       {entries.map(({ offset, key }) => {
         const area = { x: 3, y: -tall, width: pitch - 6, height: tall - 1 };
-        const isDone = offset < committed && !isBare;
+        const isDone = !isBare && shownFlags.every((flag) => offset < flag.offset);
         const isSkipped = orders.some(
           (one) => one.isSkipped && one.partition === partition && one.offset === offset,
         );
@@ -244,7 +246,7 @@ export function Log({ facts, shelf, partition, width, height }: LogProps) {
           </At>
         );
       })}
-      {flags.slice(0, isBare ? 0 : height > 100 ? 2 : 1).map((flag, i) => (
+      {shownFlags.map((flag, i) => (
         <At key={i} x={xAt(flag.offset)} y={floor}>
           <Pennant
             flag={flag}
@@ -255,6 +257,15 @@ export function Log({ facts, shelf, partition, width, height }: LogProps) {
           />
         </At>
       ))}
+      {focus === "stalls" && !customer && overflow > 0 && (
+        <Text
+          x={width - end - 4}
+          y={floor - tall - 9}
+          anchor="end"
+          text={`+${overflow} more`}
+          size={13}
+        />
+      )}
       {customer && (
         <At x={width - 30} y={floor - 25}>
           <CustomerHead name={customer} size={40} mood={isStalled && lag > 0 ? "sad" : "happy"} />
@@ -281,18 +292,15 @@ export function Log({ facts, shelf, partition, width, height }: LogProps) {
       )}
       {focus === "lag" && (
         <At x={width - end} y={floor}>
-          {Array.from(
-            { length: Math.max(0, Math.min(MAX_PILE, length - first - SLOTS)) },
-            (_, i) => (
-              <Envelope
-                key={i}
-                hue={isPlain ? "blue" : "brown"}
-                x={parcel * ((i % 5) + 0.7)}
-                y={-Math.min(0.7 * parcel, (floor - 26) / 4) * (Math.floor(i / 5) + 0.5)}
-                size={0.92 * parcel}
-              />
-            ),
-          )}
+          {Array.from({ length: Math.max(0, Math.min(MAX_PILE, overflow)) }, (_, i) => (
+            <Envelope
+              key={i}
+              hue={isPlain ? "blue" : "brown"}
+              x={parcel * ((i % 5) + 0.7)}
+              y={-Math.min(0.7 * parcel, (floor - 26) / 4) * (Math.floor(i / 5) + 0.5)}
+              size={0.92 * parcel}
+            />
+          ))}
           <Explained as="Lag: events in the log that the mailer hasn’t committed">
             <Chip
               x={end / 2 - 3}

@@ -137,12 +137,13 @@ export function Station(props: StationProps) {
   const share =
     facts.focus === "group" && !isForChild && owned.length > 0 && `owns ${owned.join(", ")}`;
   const held = facts.focus === "generations" ? `generation ${generation}` : share;
-  const role =
-    kind !== "mailer" ? null : isInSetup ? "setting up" : generation === null ? "idle" : held;
-  const note =
-    status === "up" ? role : [status, status === "paused" && role].filter(Boolean).join(", ");
   // A refusal takes the partition away, but the scene about generations keeps the refused step in view.
   const isRefused = facts.focus === "generations" && reader.task?.commit === "refused";
+  const unassigned = isRefused ? "old generation" : "idle";
+  const role =
+    kind !== "mailer" ? null : isInSetup ? "setting up" : generation === null ? unassigned : held;
+  const note =
+    status === "up" ? role : [status, status === "paused" && role].filter(Boolean).join(", ");
   const isIdle = status === "up" && generation === null && !isRefused;
   // The lab's counters are narrower, so the screen and the stock count show only the latest name.
   const isLab = facts.focus === "lab";

@@ -260,7 +260,7 @@ export function Logs({ layout: { xOf, floor, height, body, isWide }, known }: Fr
     known.some(({ log }) =>
       log.some((one) => one.index === index && one.term === term && one.city !== city),
     );
-  return known.flatMap(({ id, log }) =>
+  return known.flatMap(({ id, log, role, commitIndex }) =>
     log.length === 0 ? (
       <Text
         key={id}
@@ -289,6 +289,7 @@ export function Logs({ layout: { xOf, floor, height, body, isWide }, known }: Fr
               height={row - 2}
               rx={4}
               strokeWidth={i === log.length - 1 ? 3 : 1}
+              strokeDasharray={city && role !== "down" && index > commitIndex ? "5 5" : undefined}
               style={{
                 fill: tint(city === null ? "gray" : hueOf(city), 0.25),
                 stroke: color(clashes(log[i]!) ? "bad" : "gray"),

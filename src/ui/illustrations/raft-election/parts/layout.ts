@@ -7,9 +7,9 @@ const NARROW = { top: 108, tall: 116, floor: 246, arc: 13 };
 /** One of two stacked runs has no room for Alice or for messages. */
 const STACKED = { top: 22, tall: 72, floor: 100, arc: 0 };
 
-/** Lays out the hall. The servers sit in alphabetical order, unless a partition's wall would be impossible to draw. */
+/** Lays out the hall. The servers sit in alphabetical order, unless a partition's wall needs another one. */
 export function layOut(
-  { servers }: Hall,
+  { servers, first, front }: Hall,
   width: number,
   height: number,
   isCut: IsCut,
@@ -21,8 +21,11 @@ export function layOut(
       row.map(({ id }) => id),
       isCut,
     );
-  const bySide = servers.toSorted((a, b) => Number(isCut("c1", a.id)) - Number(isCut("c1", b.id)));
-  const seated: readonly Server[] = !enclose(servers) && enclose(bySide) ? bySide : servers;
+  const isFar = (id: string): boolean => (first ? !first.includes(id) : isCut("c1", id));
+  const bySide = servers.toSorted((a, b) => Number(isFar(a.id)) - Number(isFar(b.id)));
+  // The tour is about Alice's bookings, so she has to be on the correct side of the wall.
+  const fits = enclose(servers)?.ids.every((id) => front !== "tour" || isFar(id));
+  const seated: readonly Server[] = first || (!fits && enclose(bySide)) ? bySide : servers;
   // An animal's head sticks out to the left of its seat.
   const indent = isForChild && !isWide ? 12 : 0;
   const step = (width - indent - (isWide ? 20 : indent / 2 + 2)) / seated.length;
