@@ -163,7 +163,8 @@ test("a failed attempt that matches no hint gets a neutral message", async ({ pa
   const lab = new Lab(page);
   const reader = new Reader(page);
   await page.emulateMedia({ reducedMotion: "reduce" });
-  await page.goto("./#/lock-lease?scene=3.2");
+  const link = editedLockLease(/^(\d\.) (`[^`]+` )+/gm, "$1 `if SCRIPT partition` ");
+  await page.goto(`./${link}?scene=3.2`);
   await reader.button("Your turn").click();
   await expect(reader.button("Play")).toBeVisible();
   await page.evaluate(() => window.netsplit.do("drift bob 2"));
@@ -172,14 +173,14 @@ test("a failed attempt that matches no hint gets a neutral message", async ({ pa
 });
 
 /** Returns a link to a copy of the lock lesson that has its clock and latency exercises on the canvas. */
-function lockLeaseOnCanvas(): string {
+const lockLeaseOnCanvas = () => editedLockLease(/`show (stopwatches|delays)`/g, "`show stage`");
+
+/** Returns a link to a copy of the lock lesson in which every match of a pattern is replaced. */
+function editedLockLease(pattern: RegExp, replacement: string): string {
   const folder = "src/lessons/lock-lease";
   const paths = ["lesson.md", ...readdirSync(`${folder}/runs`).map((name) => `runs/${name}`)];
   const read = (path: string): string =>
-    readFileSync(`${folder}/${path}`, "utf8").replaceAll(
-      /`show (stopwatches|delays)`/g,
-      "`show stage`",
-    );
+    readFileSync(`${folder}/${path}`, "utf8").replaceAll(pattern, replacement);
   return linkTo(formatLessonFile(new Map(paths.map((path) => [path, read(path)]))));
 }
 

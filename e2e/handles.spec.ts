@@ -56,7 +56,7 @@ test("in an exercise, a drag is one move, which can fail or win", async ({ page 
   await expect(moves).toHaveCount(0);
 
   await windAndFinish(-25);
-  await expect(reader.caption).toContainText("Right direction");
+  await expect(reader.caption).toContainText("A slow clock is the right idea");
   await reader.button("Rewind").click();
   await expect(moves).toHaveCount(0);
   await windAndFinish(-90);
