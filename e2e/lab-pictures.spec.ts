@@ -96,10 +96,15 @@ test("recording a video switches to the network, which is what the video shows",
   await expect(lab.button("Stop recording")).toBeVisible();
 });
 
-test("the end of a lesson leads to the lab's picture", async ({ page }) => {
-  const lab = new Lab(page);
-  await page.goto("./#/two-generals?scene=end");
-  await lab.ready("two-generals");
-  await lab.button("Break it yourself").click();
-  await expect(lab.picture.getByRole("button", { name: "Crash Bob" })).toBeVisible();
-});
+for (const [lesson, lastScenario] of [
+  ["cap", "cap"],
+  ["two-generals", "exactly-once"],
+] as const)
+  test(`the end of ${lesson} leads to the picture in its own lab`, async ({ page }) => {
+    const lab = new Lab(page);
+    await page.goto(`./#/${lesson}?scene=end`);
+    await lab.ready(lastScenario);
+    await lab.button("Break it yourself").click();
+    await expect(lab.button("Show network")).toBeVisible();
+    await expect(lab.picture).toHaveAttribute("data-illustration", new RegExp(`^${lesson}/`));
+  });

@@ -3,6 +3,8 @@ import { useStore } from "zustand";
 import { finalChallengeLoader } from "../../../lessons/catalog/final-challenges.ts";
 import { Button } from "../../components/Button.tsx";
 import { useLab, usePage } from "../../components/lab-context.ts";
+import { isCustomLesson } from "../../store/lesson-loader.ts";
+import { linkToLab } from "../../store/routes.ts";
 import { Medal, MEDALS, useBestMedal } from "../final-challenge/Medal.tsx";
 import { Album } from "../wins/Album.tsx";
 import styles from "./Scorecard.module.css";
@@ -24,7 +26,10 @@ export function Scorecard() {
   const openLab = (): void => {
     // The learner has just learned to read the lesson's picture, so the lab starts with it.
     lab.page.setState({ prefersPicture: true });
-    void lab.loader.open({ lab: true });
+    // If the last scene runs another lesson's scenario, continuing that run would open the wrong lab.
+    const { lesson, manifest } = lab.page.getState();
+    const isBorrowed = lesson !== null && !isCustomLesson(lesson) && manifest?.scenario !== lesson;
+    void lab.loader.open(isBorrowed ? { address: linkToLab(lesson), shows: true } : { lab: true });
   };
   return (
     <section className={styles.veil} aria-label="Your stars">
