@@ -339,7 +339,10 @@ export function Mail({ layout, messages, terms, rivals, deciding, isLab }: MailP
           })}
         {tagged && (
           // On a phone, the tag stays to the right of Alice.
-          <At x={isWide ? tagged.x : Math.max(88, tagged.x)} y={tagged.y - (isWide ? 28 : 23)}>
+          <At
+            x={isWide ? tagged.x : Math.max(88, tagged.x)}
+            y={isWide ? wideTagY(tagged, width) : tagged.y - 23}
+          >
             <Chip
               text={`term ${terms[tagged.id]}`}
               hue="ink"
@@ -362,4 +365,13 @@ export function Mail({ layout, messages, terms, rivals, deciding, isLab }: MailP
       ))}
     </>
   );
+}
+
+/** Returns the height of a message's term tag. It hangs below the longest arc, which passes just under the leader count. */
+function wideTagY(
+  { y, route }: { readonly y: number; readonly route: ReturnType<typeof routeOf> },
+  width: number,
+): number {
+  const isLongest = Math.abs(route.to[0] - route.from[0]) > 0.7 * width;
+  return isLongest ? Math.min(y + 28, route.from[1]) : y - 28;
 }
