@@ -97,7 +97,7 @@ test("recording a video switches to the network, which is what the video shows",
 });
 
 for (const [lesson, lastScenario] of [
-  ["cap", "cap"],
+  ["paxos", "paxos"],
   ["two-generals", "exactly-once"],
 ] as const)
   test(`the end of ${lesson} leads to the picture in its own lab`, async ({ page }) => {
@@ -107,4 +107,5 @@ for (const [lesson, lastScenario] of [
     await lab.button("Break it yourself").click();
     await expect(lab.button("Show network")).toBeVisible();
     await expect(lab.picture).toHaveAttribute("data-illustration", new RegExp(`^${lesson}/`));
+    await expect.poll(() => lab.script()).not.toMatch(/rule \S+ off|crash|cut|partition/);
   });

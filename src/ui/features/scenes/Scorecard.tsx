@@ -26,10 +26,10 @@ export function Scorecard() {
   const openLab = (): void => {
     // The learner has just learned to read the lesson's picture, so the lab starts with it.
     lab.page.setState({ prefersPicture: true });
-    // If the last scene runs another lesson's scenario, continuing that run would open the wrong lab.
-    const { lesson, manifest } = lab.page.getState();
-    const isBorrowed = lesson !== null && !isCustomLesson(lesson) && manifest?.scenario !== lesson;
-    void lab.loader.open(isBorrowed ? { address: linkToLab(lesson), shows: true } : { lab: true });
+    // The last scene's run may be broken already, so start a new one. A custom lesson has no lab of its own.
+    const { lesson } = lab.page.getState();
+    const hasLab = lesson !== null && !isCustomLesson(lesson);
+    void lab.loader.open(hasLab ? { address: linkToLab(lesson), shows: true } : { lab: true });
   };
   return (
     <section className={styles.veil} aria-label="Your stars">
