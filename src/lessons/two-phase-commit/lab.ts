@@ -1,4 +1,5 @@
 import { SECOND, workloadTraffic, type LabGuide } from "#sdk";
+import { clientCuts } from "../../protocols/two-phase-commit/lab.ts";
 
 export const lab: LabGuide = {
   about: {
@@ -59,26 +60,7 @@ export const lab: LabGuide = {
           "Safety doesn’t depend on timing. A lost vote causes an abort, and a lost decision blocks that participant until a retransmission arrives.",
       },
     },
-    {
-      cut: ["client", "coordinator"],
-      text: {
-        five: "A kid who can’t call Penny can’t book a party. Penny still finishes any booking that she already started.",
-        student:
-          "A client that can’t reach the coordinator can’t start a booking or hear its result. A transaction that already started finishes without the client.",
-        expert:
-          "The client has no vote, so its absence blocks no one. Its timeout leaves the outcome unknown, not aborted.",
-      },
-    },
-    {
-      cut: ["client", "participant"],
-      text: {
-        five: "That line is only for asking a shop if a day is free. Parties get booked through Penny.",
-        student:
-          "Clients contact a participant only to read. Bookings go through the coordinator, so they don’t need this link.",
-        expert:
-          "A read goes to one participant, outside the commit protocol. No vote or decision crosses this link.",
-      },
-    },
+    ...clientCuts,
     {
       cut: ["participant", "participant"],
       text: {
