@@ -116,7 +116,7 @@ test("the opening card lights up its cast in the picture", async ({ page }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto("./#/two-generals");
   await expect(valley(page)).toBeVisible();
-  const glow = valley(page).locator("[class*=spotlight]");
+  const glow = valley(page).locator("[data-introduced]");
   await new Reader(page).text.getByText("are the generals").hover();
   await expect(glow.first()).toBeVisible();
   await new Reader(page).text.getByText("carry notes along the road").hover();

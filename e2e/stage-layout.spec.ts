@@ -65,7 +65,7 @@ test("titles, flags, hints, and the timeline each have their own room", async ({
       ends,
     );
     const hint = page.locator("main [data-outcome=failed]");
-    const pin = page.locator("main [class*=_pin_]").first();
+    const pin = page.locator("main [data-pin]").first();
     for (const screen of Object.values(SCREENS)) {
       await page.setViewportSize(screen);
       await expect.poll(() => gapBetween(hint, pin)).toBeGreaterThan(0);

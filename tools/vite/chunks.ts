@@ -106,9 +106,16 @@ function chunkFileNames({ facadeModuleId, moduleIds }: Rolldown.PreRenderedChunk
   return `assets/${lesson === undefined ? "[name]" : `${kind}-${lesson}`}-[hash].js`;
 }
 
-/** Names a class of a CSS module. Vite's names also have a line number, which compresses badly. */
+/** The classes of each CSS module, in the order in which they were named. */
+const classesByFile = new Map<string, string[]>();
+
+/** Names a class of a CSS module by its file and a number, which compresses better than Vite's readable names. */
 function generateScopedName(name: string, path: string): string {
-  return `_${name}_${digest([relative(".", path).replaceAll("\\", "/")]).slice(0, 6)}`;
+  const file = relative(".", path).replaceAll("\\", "/");
+  const classes = classesByFile.get(file) ?? [];
+  if (!classes.includes(name)) classes.push(name);
+  classesByFile.set(file, classes);
+  return `_${digest([file]).slice(0, 6)}${classes.indexOf(name).toString(36)}`;
 }
 
 export function chunks(): Plugin {

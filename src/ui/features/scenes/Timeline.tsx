@@ -65,7 +65,7 @@ export function Timeline({ from, to, seek, events = [], moves = [] }: TimelinePr
           </span>
         ))}
         {moves.map(({ at, mark }, i) => (
-          <span key={i} className={styles.pin} style={{ left: percent(placeOf(at)) }}>
+          <span key={i} data-pin className={styles.pin} style={{ left: percent(placeOf(at)) }}>
             {mark}
           </span>
         ))}

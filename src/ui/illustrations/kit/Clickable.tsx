@@ -53,7 +53,7 @@ export function Clickable({ subject, children, ...area }: ClickableProps) {
   return (
     <g data-subject={Object.values(subject).join(" ")} data-center={`${x} ${y}`} {...button}>
       {subject.type === "node" && isIntroduced(subject.id) && (
-        <rect {...area} rx={14} className={styles.spotlight} />
+        <rect {...area} rx={14} className={styles.spotlight} data-introduced />
       )}
       {action && (
         <rect {...area} rx={10} className={styles.target} data-quiet={action.isQuiet}>
@@ -66,15 +66,24 @@ export function Clickable({ subject, children, ...area }: ClickableProps) {
         </At>
       )}
       {children}
+      {action?.sticker && (
+        <At x={area.x + area.width - 6} y={area.y + 10}>
+          {action.sticker}
+        </At>
+      )}
     </g>
   );
 }
 
-/** Makes a node clickable in the lab, but not in the lesson's exercises. */
+/** Makes a node clickable in the lab and the final challenge, but not in the lesson's exercises. */
 export function LabNode({
   id,
   ...area
 }: Omit<ClickableProps, "subject"> & { readonly id: string }) {
-  const { isLab } = useEnvironment();
-  return isLab ? <Clickable subject={{ type: "node", id }} {...area} /> : area.children;
+  const { isLab, isChallenge } = useEnvironment();
+  return isLab || isChallenge ? (
+    <Clickable subject={{ type: "node", id }} {...area} />
+  ) : (
+    area.children
+  );
 }

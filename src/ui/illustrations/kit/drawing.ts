@@ -56,6 +56,8 @@ interface Action {
   run(at: { x: number; y: number }): void;
   /** Drawn at the center of the clickable area, under its contents. */
   readonly handle?: ReactNode;
+  /** Drawn at the top right corner of the clickable area, over its contents. */
+  readonly sticker?: ReactNode;
   /** Whether the area has an outline only under the pointer or the focus. */
   readonly isQuiet?: boolean;
   /** Handles a right-click. */
@@ -108,6 +110,8 @@ export interface Environment {
   readonly isForChild: boolean;
   /** Whether the picture has taken the canvas's place in the lab. */
   readonly isLab: boolean;
+  /** Whether the picture is part of a final challenge. */
+  readonly isChallenge?: boolean;
   /** The learner's node, throughout a role-play. */
   readonly you: string | null;
   /** Returns whether this direction of a link delivers nothing, because of a cut or a partition. */
