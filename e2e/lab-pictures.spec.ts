@@ -108,4 +108,14 @@ for (const [lesson, lastScenario] of [
     await expect(lab.button("Show network")).toBeVisible();
     await expect(lab.picture).toHaveAttribute("data-illustration", new RegExp(`^${lesson}/`));
     await expect.poll(() => lab.script()).not.toMatch(/rule \S+ off|crash|cut|partition/);
+    const back = page.getByRole("link", { name: "Lesson", exact: true });
+    await expect(back).toHaveAttribute("href", `#/${lesson}?scene=end`);
   });
+
+test("the Lab button continues an illustrated scene in the picture", async ({ page }) => {
+  const lab = new Lab(page);
+  await page.goto("./#/saga?scene=2.1");
+  await expect(lab.picture).toBeVisible();
+  await lab.button("Lab").click();
+  await expect(lab.button("Show network")).toBeVisible();
+});

@@ -363,6 +363,8 @@ export function createRunLoader({
     const own = (staged && manifest?.scenario) ?? lesson!;
     const hash = linkToLab(own);
     const left = { type: "scenes", lesson: lesson!, at: readAddress(address ?? "").scene } as const;
+    // Past the opening card, the learner knows the scene's picture, so the run continues in a picture too.
+    if (staged?.shows && left.at && left.at !== "start") page.setState({ prefersPicture: true });
     const generation = ++latest;
     address = asRouted(hash);
     page.setState({ ...labState(own), left, presenter: false, selected: null, tool: "point" });

@@ -25,13 +25,13 @@ export function GestureHint({ touch, narrow, showsLinks, showsPicture }: Gesture
   const words = child
     ? {
         crash: `${click} someone for a nap`,
-        cut: `${click} a ${showsPicture ? "dot" : "line"} to snip it`,
+        cut: `${click} ${showsPicture ? "scissors to snip" : "a line to snip it"}`,
         partition: "Draw a wall",
       }
     : {
         crash: `${click} a ${hasClients ? "server" : "node"} to crash it`,
         cut: showsPicture
-          ? `${click} a dot to cut${narrow ? "" : " a link"}`
+          ? `${click} scissors to cut${narrow ? "" : " a link"}`
           : `${click} a link to cut it`,
         partition: `Draw a line to split${touch || narrow ? "" : " the network"}`,
       };

@@ -1,3 +1,4 @@
+import { Scissors } from "lucide-react";
 import { useLab, usePage } from "../../components/lab-context.ts";
 import type { Environment } from "../../illustrations/kit/drawing.ts";
 import { clickAction } from "../../store/clicks.ts";
@@ -9,6 +10,16 @@ import styles from "./LabPicture.module.css";
 
 /** How long a message stays in the picture after it has arrived or been lost, in real µs at the lab's initial speed. */
 const LINGER = 1_000_000;
+
+/** Marks a link that can be cut. A plain dot would look like a message. */
+function CutButton() {
+  return (
+    <>
+      <circle r={8} className={styles.cut} />
+      <Scissors x={-5} y={-5} size={10} strokeWidth={2.5} color="var(--act)" />
+    </>
+  );
+}
 
 /**
  * Shows the lab's run in the lesson's illustration, under a flag for its violations. A click on a node or a link, or a
@@ -32,7 +43,7 @@ export function LabPicture() {
         void lab.interventions.tryIntervene(line).then((done) => done && recordGesture(line)),
       // Nearly everything in the lab can be clicked, so outlines would crowd the picture.
       isQuiet: true,
-      handle: subject.type === "link" && <circle r={4.5} className={styles.dot} />,
+      handle: subject.type === "link" && <CutButton />,
       openMenu: (at) => lab.selection.openMenu(subject, at),
     };
   };

@@ -23,13 +23,16 @@ export function Scorecard() {
     return `${own.filter(({ earned }) => earned).length} of ${own.length}`;
   };
   const earned = stars.filter((star) => star.earned).length;
-  const openLab = (): void => {
+  const openLab = async (): Promise<void> => {
     // The learner has just learned to read the lesson's picture, so the lab starts with it.
     lab.page.setState({ prefersPicture: true });
     // The last scene's run may be broken already, so start a new one. A custom lesson has no lab of its own.
     const { lesson } = lab.page.getState();
     const hasLab = lesson !== null && !isCustomLesson(lesson);
-    void lab.loader.open(hasLab ? { address: linkToLab(lesson), shows: true } : { lab: true });
+    await lab.loader.open(hasLab ? { address: linkToLab(lesson), shows: true } : { lab: true });
+    // The lab's Lesson link returns to this summary.
+    if (hasLab && lab.loader.address === linkToLab(lesson))
+      lab.page.setState({ left: { type: "scenes", lesson, at: "end" } });
   };
   return (
     <section className={styles.veil} aria-label="Your stars">
@@ -54,7 +57,7 @@ export function Scorecard() {
         <Album />
         <p className={styles.actions}>
           <ChallengeOffer />
-          {!isEmbedded && <Button onClick={openLab}>Break it yourself</Button>}
+          {!isEmbedded && <Button onClick={() => void openLab()}>Break it yourself</Button>}
         </p>
       </div>
     </section>
