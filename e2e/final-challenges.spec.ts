@@ -3,8 +3,8 @@
  * tested without a browser.
  */
 import { expect, test, type Page } from "@playwright/test";
-import { swipe } from "./pages/drag.ts";
-import { choose, option } from "./pages/final-challenge.ts";
+import { centerOf, dragWithMouse, swipe } from "./pages/drag.ts";
+import { choose, option, verdictOf } from "./pages/final-challenge.ts";
 import { SCREENS } from "./pages/legibility.ts";
 import { Reader } from "./pages/reader.ts";
 import { axeViolations } from "./pages/scan.ts";
@@ -19,7 +19,7 @@ test("a learner improves a plan, and keeps the medal after a reload", async ({ p
   // The rounds play in motion, and stop at the first failure.
   await choose(page, "quorum", ["1", "5"]);
   await reader.button("Run my plan").click();
-  await expect(reader.caption).toContainText("only four replicas", { timeout: 60_000 });
+  await expect(verdictOf(page)).toContainText("only four replicas", { timeout: 60_000 });
   await expect(rounds.getByRole("button", { name: "(passed)" })).toHaveCount(1);
   await expect(rounds.getByRole("button", { name: "(failed)" })).toHaveCount(1);
   await expect(page.getByText("Alice’s write succeeds. (failed)")).toBeVisible();
@@ -35,7 +35,7 @@ test("a learner improves a plan, and keeps the medal after a reload", async ({ p
   await choose(page, "quorum", ["3", "3"]);
   await reader.button("Run my plan").click();
   await reader.button("Skip ahead").click();
-  await expect(reader.caption).toContainText("Silver!");
+  await expect(verdictOf(page)).toContainText("Silver!");
   await expect(page.getByRole("list", { name: "Medals" })).toContainText("Silver (won)");
   const tried = page.getByRole("list", { name: "Plans that you’ve tried" }).getByRole("button");
   await expect(tried).toHaveText([/3 · 3.*0\.34/, /1 · 5.*1 of 3/]);
@@ -55,12 +55,46 @@ test("the keyboard plays a challenge, and the child's story leaves it", async ({
   await option(page, "Read quorum (R)", "1").press("ArrowRight");
   await expect(option(page, "Read quorum (R)", "2")).toBeChecked();
   await reader.button("Run my plan").press("Enter");
-  await expect(reader.caption).toContainText("No replica was in both quorums");
+  await expect(verdictOf(page)).toContainText("No replica was in both quorums");
 
   await reader.setLevel("Like I’m five");
   await expect(reader.text.getByRole("heading", { name: "Key takeaways" })).toBeVisible();
   await expect(page.getByRole("region", { name: "Your stars" })).toBeVisible();
   await expect(reader.button("Take the final challenge")).toHaveCount(0);
+});
+
+test("a learner plans in the picture, and then looks back at each round", async ({ page }) => {
+  const reader = new Reader(page);
+  const picture = page.locator("#stage [data-illustration]");
+  const rounds = page.getByRole("list", { name: "Rounds" });
+  const photos = rounds.locator("[data-photo]");
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto("./#/saga?scene=final");
+  await picture.getByRole("button", { name: /: Flight$/ }).click();
+  await picture.getByRole("button", { name: /: 1.65/ }).click();
+  await picture.getByRole("button", { name: /: 1.85/ }).press("Enter");
+  const slider = (name: string) => centerOf(option(page, "That request takes", name));
+  await dragWithMouse(page, await slider("0.2 s"), await slider("2 s"));
+  await page.mouse.up();
+  await reader.button("Run my plan").click();
+  await expect(verdictOf(page)).toContainText("Gold!");
+
+  // Each photo has the description of the picture that it was taken of.
+  const endings = await photos.evaluateAll((all) => all.map((photo) => photo.dataset["photo"]!));
+  expect(new Set(endings).size).toBe(3);
+  for (const [i, ending] of endings.entries()) {
+    await rounds.getByRole("button").nth(i).click();
+    await expect(picture).toHaveAccessibleName(ending);
+  }
+  await page.getByRole("slider", { name: "Time" }).press("Home");
+  await expect(picture).not.toHaveAccessibleName(endings[2]!);
+  for (const [i, ending] of endings.entries())
+    await expect(photos.nth(i)).toHaveAttribute("data-photo", ending);
+  await expect(verdictOf(page)).toContainText("Gold!");
+  expect(await axeViolations(page)).toEqual([]);
+
+  await picture.getByRole("button", { name: /: Hotel$/ }).click();
+  await expect(photos).toHaveCount(0);
 });
 
 test.describe("a move on the schedule", () => {

@@ -1,8 +1,67 @@
 import { readFileSync } from "node:fs";
-import { expect } from "@playwright/test";
-import { choose } from "../pages/final-challenge.ts";
+import { expect, type Page } from "@playwright/test";
+import type { FinalChallenge } from "../../src/sdk/teaching/final-challenge.ts";
+import { readFinalChallengeFile } from "../../tools/vite/lessons.ts";
+import { centerOf, dragWithMouse } from "../pages/drag.ts";
+import { challengeFileOf, choose, verdictOf } from "../pages/final-challenge.ts";
 import { expectLegibleCloseUps, SCREENS } from "../pages/legibility.ts";
 import type { Reader } from "../pages/reader.ts";
+
+/** The narrowest window that has the plan under the stage. */
+const SMALL_LAPTOP = { width: 1280, height: 780 };
+
+const planOn = (page: Page) => page.getByRole("group", { name: "Your plan" });
+const settle = (page: Page) => expect(verdictOf(page)).toHaveAttribute("aria-busy", "false");
+
+async function expectPlanToFit(page: Page): Promise<void> {
+  const overflow = () => planOn(page).evaluate((plan) => plan.scrollWidth - plan.clientWidth);
+  await expect.poll(overflow, "the plan's overflow").toBeLessThanOrEqual(4);
+}
+
+/** Checks that every round draws the picture's controls, and changes the plan with each of them. */
+async function planInPicture(page: Page, { questions, rounds }: FinalChallenge): Promise<void> {
+  const picture = page.locator("#stage");
+  const controls = questions.flatMap(({ label, handle, options }) => {
+    const parts = picture.locator(`[aria-label^="${label}${handle ? "," : ":"} "]`);
+    const isDrawn = handle !== null || options.some(({ subjects }) => subjects.length > 0);
+    return isDrawn ? { label, handle, parts } : [];
+  });
+  for (const [i, { title }] of rounds.entries()) {
+    await page.getByRole("list", { name: "Rounds" }).getByRole("button").nth(i).click();
+    await settle(page);
+    for (const { label, parts } of controls)
+      await expect(parts.first(), `“${label}” in “${title}”`).toBeVisible();
+    await expectLegibleCloseUps(page, `while planning “${title}”`);
+  }
+  for (const { label, handle, parts } of controls) {
+    const chosen = async () => {
+      await settle(page);
+      const radios = planOn(page).getByRole("group", { name: label, exact: true }).locator("input");
+      return radios.evaluateAll((all) => all.findIndex((radio) => radio.matches(":checked")));
+    };
+    const seen = new Set<number>();
+    if (handle) {
+      const ends = [];
+      for (const key of ["End", "Home"]) {
+        await parts.first().press(key);
+        await settle(page);
+        await expectLegibleCloseUps(page, `“${label}” after ${key}`);
+        ends.push(await centerOf(parts.locator("circle").first()));
+      }
+      seen.add(await chosen());
+      await dragWithMouse(page, ends[1]!, ends[0]!);
+      await page.mouse.up();
+      seen.add(await chosen());
+    } else
+      for (const part of [parts.first(), parts.last()]) {
+        seen.add(await chosen());
+        await part.locator("> [data-quiet]").click();
+        seen.add(await chosen());
+        await expectLegibleCloseUps(page, `“${label}” after a click`);
+      }
+    expect.soft(seen.size, `the options of “${label}” that were reached`).toBeGreaterThan(1);
+  }
+}
 
 async function runPlan(reader: Reader): Promise<void> {
   await reader.button("Run my plan").click();
@@ -17,11 +76,16 @@ export async function checkFinalChallenge(reader: Reader, lesson: string): Promi
   await runPlan(reader);
   await expect(page.locator("[data-outcome=failed]")).toBeVisible();
   await expectLegibleCloseUps(page, "failed, on a laptop");
+  await page.setViewportSize(SMALL_LAPTOP);
+  await expectPlanToFit(page);
 
   // The best plan is on the fourth line, followed by its score.
   const golden = readFileSync(`src/lessons/${lesson}/golden/plans.golden.txt`, "utf8");
   const [, plan, score] = /^ +(.+): (.+) \(gold\)$/.exec(golden.split("\n")[3]!)!;
   await page.setViewportSize(SCREENS.phone);
+  await choose(page, lesson, plan!.split(" | "));
+  await expectPlanToFit(page);
+  await planInPicture(page, readFinalChallengeFile(challengeFileOf(lesson)));
   await choose(page, lesson, plan!.split(" | "));
   await runPlan(reader);
   await expect(reader.caption).toContainText("Gold!");

@@ -15,3 +15,7 @@ export async function choose(page: Page, lesson: string, labels: readonly string
   const { questions } = readFinalChallengeFile(challengeFileOf(lesson));
   for (const [i, { label }] of questions.entries()) await option(page, label, labels[i]!).check();
 }
+
+/** The hint or the medal. It's under the stage or in the pane, depending on the window's size. */
+export const verdictOf = (page: Page) =>
+  page.locator("[data-challenge-controls]").getByRole("status");

@@ -30,6 +30,7 @@ const LESSON_PARTS = [
   "ui/store/role-player.ts",
   "ui/store/challenge-player.ts",
   "ui/features/final-challenge/FinalChallenge.tsx",
+  "ui/features/final-challenge/picture-plan.tsx",
   "sdk/teaching/round.ts",
   "sdk/teaching/attempt.ts",
   "ui/store/exercise-moves.ts",
@@ -142,11 +143,13 @@ function offlineFiles(bundle: Rolldown.OutputBundle): Map<string, string | Uint8
   return new Map([...built, ...copied].toSorted(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-/** Returns the path of every emblem that a drawing or a chunk of simulation code could name. The paths that don't exist are harmless. */
+/** Returns the path of every emblem that a drawing, a final challenge, or a chunk of simulation code could name. The paths that don't exist are harmless. */
 export function emblemsNamedBy(file?: EmittedFile & { readonly code?: string }): string[] {
   if (
     !file?.moduleIds?.some((id) =>
-      /[\\/]src[\\/](protocols|lessons[\\/].*scenario|ui[\\/]illustrations)/.test(id),
+      /[\\/]src[\\/](protocols|lessons[\\/].*(scenario|final-challenge)|ui[\\/]illustrations)/.test(
+        id,
+      ),
     )
   )
     return [];

@@ -143,43 +143,57 @@ function parseMark(rest: string, line: number): ScheduleMark {
 function parseQuestion(section: Section): PlanQuestion {
   const { heading, title, body } = section;
   let isTimed = false;
-  applyDirectives(section, { timed: () => void (isTimed = true) });
+  let icon: string | null = null;
+  let handle: string | null = null;
+  const subjects: string[] = [];
+  applyDirectives(section, {
+    timed: () => void (isTimed = true),
+    icon: (rest) => void (icon = rest),
+    drag: (rest) => void (handle = rest),
+    click: (rest) => void subjects.push(rest),
+  });
   const items = counted("options", body[0]?.children ?? [], heading);
   const initial = items.findIndex(({ checked }) => checked);
   if (initial < 0) throw new LessonError(lineOf(heading), "mark the initial option with [x]");
-  const options = items.map(parseOption);
+  const options = items.map((item) => parseOption(item, subjects));
   checkLength("options", options.map(({ label }) => label).join("  "), heading);
   if (isTimed && new Set(options.map(moveTimeOf)).size < options.length)
     throw new LessonError(lineOf(heading), "each option of a timed question needs its own time");
-  return { label: title, options, initial, isTimed };
+  return { label: title, options, initial, isTimed, icon, handle };
 }
 
-/** Parses an option's label in italics, its directives, and its help. */
-function parseOption(item: Node): PlanOption {
+/** Parses an option's label in italics, its directives, and its help. It inherits its question's `subjects`. */
+function parseOption(item: Node, inherited: readonly string[]): PlanOption {
   const [label, ...nodes] = item.children?.[0]?.children ?? [];
   if (label?.type !== "emphasis")
     throw new LessonError(lineOf(item), "write an option like: - [ ] _Two_ `do set r 2`");
   const { directives, text } = splitItem(nodes);
   const lines: ScriptLine[] = [];
+  const subjects = [...inherited];
   let cost = 0;
+  let icon: string | null = null;
   applyDirectives(
     { directives },
     {
       do: (rest, at) => void lines.push(...rest.split(/;\s*/).map((one) => scriptLine(one, at))),
       cost: (rest, at) => void (cost = number(rest, at)),
+      icon: (rest) => void (icon = rest),
+      click: (rest) => void subjects.push(rest),
     },
   );
   checkLength("help", text, item);
-  return { label: bindUnits(textOf(label)), help: text, lines, cost };
+  return { label: bindUnits(textOf(label)), help: text, lines, cost, icon, subjects };
 }
 
 function parseRound(section: Section, shared: Shared): Round {
   const { heading, title } = section;
   let { linger, measure } = shared;
   let ends = 0;
+  let icon: string | null = null;
   const marks = [...shared.marks];
   const setting = parseSetting(section, () => null, shared.setting, {
     ends: (rest, at) => void (ends = duration(rest, at)),
+    icon: (rest) => void (icon = rest),
     linger: (rest, at) => void (linger = duration(rest, at)),
     mark: (rest, at) => void marks.push(parseMark(rest, at)),
     measure: (rest, at) => void (measure = rest === "none" ? null : parseMeasure(rest, at)),
@@ -204,6 +218,7 @@ function parseRound(section: Section, shared: Shared): Round {
   const pace = setting.pace || (ends - setting.opens) / SECOND / ROUND_SECONDS;
   return {
     title,
+    icon,
     watch,
     setting: { ...setting, script: "", pace },
     lines: [...shared.lines, ...scriptIn(section.body)],

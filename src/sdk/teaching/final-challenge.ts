@@ -23,6 +23,10 @@ export interface PlanQuestion {
   readonly initial: number;
   /** Whether the options are times for one move, which the learner drags along the schedule. */
   readonly isTimed: boolean;
+  /** The emblem on the token that the learner slides between the options, or null if they are cards. */
+  readonly icon: string | null;
+  /** The `setting` of the picture's handle that also answers this question, or null if it has none. */
+  readonly handle: string | null;
 }
 
 export interface PlanOption {
@@ -31,6 +35,10 @@ export interface PlanOption {
   readonly help: string;
   readonly lines: readonly ScriptLine[];
   readonly cost: number;
+  /** The emblem on the option's card. */
+  readonly icon: string | null;
+  /** The parts of the picture that select this option: node IDs, links such as `a-b`, or the labels of choices. */
+  readonly subjects: readonly string[];
 }
 
 /** A line of script. `at` is its time in simulated µs, or null for a line that sets up the run. */
@@ -44,6 +52,8 @@ export type Plan = readonly number[];
 
 export interface Round {
   readonly title: string;
+  /** The emblem that stands for the round until it has been played. */
+  readonly icon: string | null;
   /** Plain text that says what happens in this round. */
   readonly watch: string;
   /** How the round is drawn, and when it opens. Its script is empty, because that depends on the plan. */

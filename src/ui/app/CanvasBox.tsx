@@ -19,7 +19,7 @@ import app from "./App.module.css";
 import styles from "./Workspace.module.css";
 import { designInsets } from "./design-insets.ts";
 import { LazyCanvasMenu } from "./LazyCanvasMenu.tsx";
-import { NARROW_SANDBOX, PHONE, useMedia } from "./use-media.ts";
+import { NARROW_SANDBOX, PHONE, useMedia } from "../components/use-media.ts";
 import { useRoomyCanvas } from "./use-roomy-canvas.ts";
 import { lazy } from "../components/lazy.tsx";
 

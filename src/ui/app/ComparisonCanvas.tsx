@@ -5,7 +5,7 @@ import type { Target } from "../store/target.ts";
 import styles from "./App.module.css";
 import { designInsets } from "./design-insets.ts";
 import { showCanvas } from "./show-canvas.ts";
-import { NARROW_SANDBOX } from "./use-media.ts";
+import { NARROW_SANDBOX } from "../components/use-media.ts";
 
 /**
  * The canvas for the second run in a side-by-side comparison. It is read-only, because that run follows the main run's

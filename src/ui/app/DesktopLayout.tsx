@@ -12,7 +12,7 @@ import styles from "./Workspace.module.css";
 import { ChallengeDock, ToolColumn } from "./lazy-panels.tsx";
 import { RunBar } from "./RunBar.tsx";
 import { Canvases } from "./Canvases.tsx";
-import { useMedia } from "./use-media.ts";
+import { useMedia } from "../components/use-media.ts";
 import { useRoomyCanvas } from "./use-roomy-canvas.ts";
 import { lazy } from "../components/lazy.tsx";
 

@@ -9,7 +9,7 @@ import { Header } from "../features/header/Header.tsx";
 import { PlaybackBar } from "../features/playback/PlaybackBar.tsx";
 import { DesktopLayout } from "./DesktopLayout.tsx";
 import { Canvases } from "./Canvases.tsx";
-import { PHONE, useMedia } from "./use-media.ts";
+import { PHONE, useMedia } from "../components/use-media.ts";
 import { prefetchPanels } from "./lazy-panels.tsx";
 import { whenIdle } from "./system.ts";
 

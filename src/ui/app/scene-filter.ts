@@ -3,7 +3,7 @@ import type { Scene } from "../canvas/scene.ts";
 import type { Cast, SceneView } from "../store/slices/scene.ts";
 import type { Run } from "../store/run.ts";
 import type { Manifest } from "../../worker/messages/manifest.ts";
-import { PHONE } from "./use-media.ts";
+import { PHONE } from "../components/use-media.ts";
 
 type FilteredScene = Pick<Scene, "manifest" | "nodes" | "network">;
 

@@ -20,7 +20,7 @@ import { progress } from "./progress.ts";
 import { formatRejection } from "./rejection.ts";
 
 /** How long a passed round stays on the stage before the next one, in wall ms. */
-const ROUND_REST = 900;
+const ROUND_REST = { played: 900, skipped: 500 };
 /** A round that the learner has passed before plays this many times faster, if they pass it again. */
 const REPEAT_SPEED = 3;
 
@@ -42,6 +42,8 @@ export interface ChallengeState {
   readonly results: readonly RoundResult[];
   /** How many of those rounds have finished playing. */
   readonly played: number;
+  /** Whether the stage is changing to another round or plan, and so may not match `round` and `plan`. */
+  readonly isStaging: boolean;
   /** The plans that the learner has run, oldest first. Running a plan again moves it to the end. */
   readonly attempts: readonly Attempt[];
 }
@@ -71,6 +73,7 @@ export class ChallengePlayer {
       phase: "planning",
       results: [],
       played: 0,
+      isStaging: true,
       attempts: [],
     }));
   }
@@ -103,6 +106,17 @@ export class ChallengePlayer {
     if (isCurrent()) this.session.state.setState({ settled: true });
   }
 
+  /** Shows how a round ended, if the finished plan played it. Otherwise, shows the round's beginning. */
+  async show(round: number): Promise<void> {
+    const { phase, results } = this.state.getState();
+    if (phase !== "finished") return this.preview(round);
+    const isCurrent = this.#begin();
+    await this.#stage(round, isCurrent);
+    const result = results[round];
+    if (result && isCurrent()) await this.session.lab.playbackControls.seek(result.stops);
+    if (isCurrent()) this.session.state.setState({ settled: true });
+  }
+
   /** Runs the plan, or skips to the result if it's already running. */
   async next(): Promise<void> {
     if (this.state.getState().phase !== "running") return this.#run();
@@ -127,11 +141,12 @@ export class ChallengePlayer {
       }
       results.push(result);
       const isLast = !result.passed || results.length === this.challenge.rounds.length;
-      if (isLast || !this.#skips) await this.#play(index, [...results], isCurrent);
+      await this.#play(index, [...results], isCurrent);
       if (!isCurrent()) return;
-      this.state.setState({ results: [...results], played: results.length });
+      this.state.setState({ played: results.length });
       if (isLast) break;
-      if (!this.#skips) await wait(ROUND_REST);
+      await wait(this.#skips ? ROUND_REST.skipped : ROUND_REST.played);
+      if (!isCurrent()) return;
     }
     this.#finish(plan, results);
   }
@@ -142,7 +157,7 @@ export class ChallengePlayer {
     const { passed, stops } = results.at(-1)!;
     await this.#stage(index, isCurrent);
     if (!isCurrent()) return;
-    this.state.setState({ round: index, results });
+    this.state.setState({ results });
     const isRepeat = passed && this.state.getState().attempts.some((old) => old.passed > index);
     const pace = this.challenge.rounds[index]!.setting.pace * (isRepeat ? REPEAT_SPEED : 1);
     const arrived = !this.#skips && (await playbackControls.playTo(stops, pace));
@@ -173,12 +188,14 @@ export class ChallengePlayer {
   async #stage(index: number, isCurrent: () => boolean, at: number | null = null): Promise<void> {
     const round = this.challenge.rounds[index]!;
     const script = roundScript(round, optionsOf(this.challenge, this.state.getState().plan));
+    this.state.setState({ isStaging: true });
     await this.beats.play(sceneOf(round, script, at), 0, "end");
+    if (!isCurrent()) return;
+    this.state.setState({ round: index, isStaging: false });
     const { page } = this.session.lab;
     const { staged } = page.getState();
     // Any link may carry a message later in the round.
-    if (isCurrent() && staged)
-      page.setState({ staged: { ...staged, busy: undefined, linger: round.linger } });
+    if (staged) page.setState({ staged: { ...staged, busy: undefined, linger: round.linger } });
   }
 }
 

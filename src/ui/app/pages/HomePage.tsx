@@ -1,6 +1,6 @@
 import { PageHeader } from "../../features/header/PageHeader.tsx";
 import { Home } from "../../features/home/Home.tsx";
-import { useMedia } from "../use-media.ts";
+import { useMedia } from "../../components/use-media.ts";
 import { LiveCluster } from "./LiveCluster.tsx";
 
 /** The home page, at `#/`. */

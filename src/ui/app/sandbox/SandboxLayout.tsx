@@ -13,7 +13,7 @@ import { useChallenge } from "../../features/sandbox/challenges/use-challenge.ts
 import shared from "../Workspace.module.css";
 import { Canvases } from "../Canvases.tsx";
 import { RunBar } from "../RunBar.tsx";
-import { NARROW_SANDBOX, useMedia } from "../use-media.ts";
+import { NARROW_SANDBOX, useMedia } from "../../components/use-media.ts";
 import { usePageTitle } from "../use-page-title.ts";
 import { MachineNames } from "./MachineNames.tsx";
 import { DesignLinks, SandboxHeader } from "./SandboxHeader.tsx";

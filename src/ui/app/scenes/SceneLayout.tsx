@@ -16,7 +16,7 @@ import type { Route } from "../../store/routes.ts";
 import { CUSTOM_LABEL, isCustomLesson, preloadLesson } from "../../store/lesson-loader.ts";
 import { getLessonPlayer } from "../../store/lesson-player.ts";
 import { useLecture } from "../presenter/use-lecture.tsx";
-import { useMedia } from "../use-media.ts";
+import { useMedia } from "../../components/use-media.ts";
 import { listenToSceneKeys } from "./keys.ts";
 import { lazy } from "../../components/lazy.tsx";
 import { LazyBoundary } from "../../components/LazyBoundary.tsx";

@@ -19,7 +19,7 @@ import shared from "../Workspace.module.css";
 import { Canvases } from "../Canvases.tsx";
 import { PanelContent } from "../lazy-panels.tsx";
 import { RunBar } from "../RunBar.tsx";
-import { PHONE, useMedia } from "../use-media.ts";
+import { PHONE, useMedia } from "../../components/use-media.ts";
 import { WorkshopHeader } from "./WorkshopHeader.tsx";
 import styles from "./WorkshopLayout.module.css";
 import { lazy } from "../../components/lazy.tsx";

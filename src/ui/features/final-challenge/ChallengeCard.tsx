@@ -1,13 +1,11 @@
+import type { PropsWithChildren } from "react";
 import { useStore } from "zustand";
 import { formatScore, medalOf, optionsOf, reaches } from "../../../worker/messages/plan.ts";
-import { Segmented } from "../../components/Segmented.tsx";
 import type { ChallengePlayer } from "../../store/challenge-player.ts";
 import { Text } from "../scenes/Text.tsx";
 import { Solved, TurnHeading } from "../scenes/TurnText.tsx";
 import styles from "./ChallengeCard.module.css";
 import { Medal, MEDALS, useBestMedal } from "./Medal.tsx";
-import { OptionHelp } from "./OptionHelp.tsx";
-import { Schedule } from "./Schedule.tsx";
 
 /** How many of the latest attempts are listed. */
 const MAX_ATTEMPTS = 4;
@@ -16,15 +14,12 @@ interface Props {
   readonly player: ChallengePlayer;
 }
 
-/** Shows the final challenge's task, the plan's controls, the medals, and the plans that the learner has tried. */
-export function ChallengeCard({ player }: Props) {
-  const { task, briefing, questions, scoring, done } = player.challenge;
-  const { plan, phase, attempts } = useStore(player.state);
+/** Shows the final challenge's task, its `children`, the medals, and the plans that the learner has tried. */
+export function ChallengeCard({ player, children }: PropsWithChildren<Props>) {
+  const { task, briefing, scoring, done } = player.challenge;
+  const { phase, attempts } = useStore(player.state);
   const score = phase === "finished" ? attempts.at(-1)!.score : null;
   const isGold = score !== null && reaches(scoring, score, scoring.gold);
-  const chosen = optionsOf(player.challenge, plan);
-  const untimed = [...questions.entries()].filter(([, { isTimed }]) => !isTimed);
-  const cost = chosen.reduce((sum, option) => sum + option.cost, 0);
   return (
     <section className={styles.card} aria-label="Final challenge">
       <TurnHeading task={task} label="Final challenge" />
@@ -34,37 +29,7 @@ export function ChallengeCard({ player }: Props) {
         </div>
       )}
       <Solved html={isGold ? done : null} />
-      <div className={styles.plan} role="group" aria-label="Your plan">
-        {questions.some(({ isTimed }) => isTimed) && <Schedule player={player} />}
-        {untimed.map(([i, { label, options }]) => (
-          <div key={label}>
-            <p className={styles.label}>
-              <b aria-hidden="true">{label}</b>
-              {chosen[i]!.cost !== 0 && (
-                <span className={styles.cost}>Adds {formatScore(scoring, chosen[i]!.cost)}</span>
-              )}
-            </p>
-            <Segmented
-              wide
-              name={label}
-              choices={options.map((option, value) => ({
-                value: String(value),
-                label: option.label,
-                title: option.help || undefined,
-              }))}
-              value={String(plan[i])}
-              onChange={(value) => void player.choose(i, Number(value))}
-            />
-            <OptionHelp options={options} chosen={plan[i]!} />
-          </div>
-        ))}
-        {scoring.type === "cost" && (
-          <p className={styles.label}>
-            <b>{scoring.label}</b>
-            <b>{formatScore(scoring, cost)}</b>
-          </p>
-        )}
-      </div>
+      {children}
       {!isGold && <Targets player={player} />}
       <Attempts player={player} />
     </section>
@@ -77,11 +42,14 @@ function Targets({ player }: Props) {
   const best = useBestMedal(player.lesson);
   if (best === 0)
     return (
-      scoring.type !== "cost" && (
-        <p className={styles.scored}>
-          <b>Your score, once you pass:</b> {scoring.label}
-        </p>
-      )
+      <p className={styles.scored}>
+        <Medal rank={3} />
+        <span>
+          Pass every round with one plan to win a medal.
+          <br />
+          <b>Your score:</b> {scoring.label}
+        </span>
+      </p>
     );
   const targets = [
     "Any score",

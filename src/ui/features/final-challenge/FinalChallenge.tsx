@@ -1,6 +1,10 @@
+import { usePage } from "../../components/lab-context.ts";
+import { useMedia } from "../../components/use-media.ts";
 import type { ChallengePlayer } from "../../store/challenge-player.ts";
 import { ChallengeCard } from "./ChallengeCard.tsx";
 import { ChallengeControls } from "./ChallengeControls.tsx";
+import { PlanEditor } from "./PlanEditor.tsx";
+import { RoundCards } from "./RoundCards.tsx";
 
 export interface FinalChallengeProps {
   readonly player: ChallengePlayer;
@@ -8,11 +12,22 @@ export interface FinalChallengeProps {
   readonly part: "card" | "controls";
 }
 
-/** Shows a part of a lesson's final challenge. */
+/**
+ * Shows a part of a lesson's final challenge. If the window has room, the plan is under the picture that it changes,
+ * and the pane lists the rounds. Otherwise, they trade places, because the pane can scroll.
+ */
 export function FinalChallenge({ player, part }: FinalChallengeProps) {
-  return part === "card" ? (
-    <ChallengeCard player={player} />
-  ) : (
-    <ChallengeControls player={player} />
+  const hasSchedule = player.challenge.questions.some(({ isTimed }) => isTimed);
+  const hasRoom = useMedia(`(min-width: 1280px) and (min-height: ${hasSchedule ? 780 : 680}px)`);
+  const isPlanBelow = !usePage((page) => page.presenter) && hasRoom;
+  if (part === "controls")
+    return isPlanBelow ? <PlanEditor player={player} /> : <ChallengeControls player={player} />;
+  return (
+    <>
+      <ChallengeCard player={player}>
+        {isPlanBelow ? <RoundCards player={player} /> : <PlanEditor player={player} />}
+      </ChallengeCard>
+      {isPlanBelow && <ChallengeControls player={player} isInPane />}
+    </>
   );
 }

@@ -1,5 +1,5 @@
 import type { PlanOption } from "../../../worker/messages/plan.ts";
-import styles from "./ChallengeCard.module.css";
+import styles from "./Plan.module.css";
 
 interface Props {
   readonly options: readonly PlanOption[];

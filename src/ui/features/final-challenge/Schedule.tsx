@@ -4,15 +4,17 @@ import { useRun } from "../../components/lab-context.ts";
 import { useWidth } from "../../components/use-measurement.ts";
 import type { ChallengePlayer } from "../../store/challenge-player.ts";
 import { timeTicks } from "../scenes/figures/time-ticks.ts";
-import { MoveTrack } from "./MoveTrack.tsx";
 import { OptionHelp } from "./OptionHelp.tsx";
 import { axisOf, markRows, placeMarks, shareOf, type Axis } from "./schedule-layout.ts";
 import styles from "./Schedule.module.css";
+import { Track } from "./Track.tsx";
 
 /** These sizes are in CSS pixels. A token is parked to the right of the axis when its move isn't made. */
-const PARKING_WIDTH = 44;
+const PARKING_WIDTH = 56;
 const TICK_SPACING = 48;
 const LINE_HEIGHT = 21;
+
+const MAX_TICKS = 8;
 
 /** Shows every round's events on one time axis, above the plan's timed moves, which the learner drags along it. */
 export function Schedule({ player }: { readonly player: ChallengePlayer }) {
@@ -27,17 +29,23 @@ export function Schedule({ player }: { readonly player: ChallengePlayer }) {
   const xOf = (time: number | null): number =>
     time === null ? width - PARKING_WIDTH / 2 : length * shareOf(axis, time);
   return (
-    <div ref={box} className={styles.schedule} role="group" aria-label="Schedule">
-      <div className={styles.axis} aria-hidden="true">
-        {timeTicks(axis.from, axis.to, length / TICK_SPACING).map(({ at, text }) => (
-          <span key={at} style={{ left: xOf(at) }}>
-            <small>{text}</small>
-          </span>
-        ))}
+    <div className={styles.schedule} role="group" aria-label="Schedule">
+      <p className={styles.hint}>
+        Drag {timed.length > 1 ? "each token" : "the token"} to its moment.
+      </p>
+      <div ref={box} className={styles.axis} aria-hidden="true">
+        {timeTicks(axis.from, axis.to, Math.min(MAX_TICKS, length / TICK_SPACING)).map(
+          ({ at, text }) => (
+            <span key={at} style={{ left: xOf(at) }}>
+              <small>{text}</small>
+            </span>
+          ),
+        )}
         {timed.map(([i]) => {
           const at = moveTimeOf(chosen[i]!);
           return at !== null && <span key={`move ${i}`} data-move style={{ left: xOf(at) }} />;
         })}
+        {canPark && <small style={{ left: xOf(null) }}>Skip</small>}
         <Playhead axis={axis} length={length} />
       </div>
       {markRows(challenge.rounds).map(({ round, marks }) => {
@@ -63,9 +71,6 @@ export function Schedule({ player }: { readonly player: ChallengePlayer }) {
           </div>
         );
       })}
-      <p className={styles.hint}>
-        Drag {timed.length > 1 ? "each move" : "the move"} to its moment:
-      </p>
       {timed.map(([i, question]) => (
         <div key={question.label} className={styles.move}>
           <p aria-hidden="true">
@@ -73,14 +78,11 @@ export function Schedule({ player }: { readonly player: ChallengePlayer }) {
               {question.label}: <strong>{chosen[i]!.label}</strong>
               {chosen[i]!.cost !== 0 && ` (${formatScore(challenge.scoring, chosen[i]!.cost)})`}
             </b>
-            {moveTimeOf(chosen[i]!) !== null && (
-              <small>{question.options.find((option) => moveTimeOf(option) === null)?.label}</small>
-            )}
           </p>
-          <MoveTrack
+          <Track
             question={question}
             chosen={plan[i]!}
-            xOf={xOf}
+            xOf={(option) => xOf(moveTimeOf(question.options[option]!))}
             width={width}
             onChoose={(option) => void player.choose(i, option)}
           />

@@ -9,7 +9,7 @@ import {
 /** The space on each side of the axis's first and last times, as a share of the time between them. */
 const MARGIN = 0.06;
 /** A generous estimate of a label's size, in CSS pixels. */
-const CHARACTER_WIDTH = 7;
+const CHARACTER_WIDTH = 7.4;
 const LABEL_PADDING = 16;
 
 /** The times at the two ends of the schedule's axis. */

@@ -1,11 +1,11 @@
 import { Play, Star } from "lucide-react";
-import { useLayoutEffect, useRef } from "react";
 import { useStore } from "zustand";
 import starStyles from "../scenes/Stars.module.css";
 import { useStars } from "../scenes/Stars.tsx";
 import { useIsChildTrack, useLessonPlayer } from "../scenes/use-lesson-player.ts";
 import styles from "./Album.module.css";
-import { findPhoto, photoKey, type Photo } from "./photos.ts";
+import { findPhoto, photoKey } from "./photos.ts";
+import { Print } from "./Print.tsx";
 
 /** Shows a frame for each of the lesson's exercises, with a photo of the learner's own win. A click opens the exercise. */
 export function Album() {
@@ -36,16 +36,4 @@ export function Album() {
       })}
     </ul>
   );
-}
-
-function Print({ photo }: { readonly photo: Photo }) {
-  const host = useRef<HTMLSpanElement>(null);
-  // A shadow root keeps the photo's IDs and data attributes from being mistaken for the stage's.
-  const root = useRef<ShadowRoot>(null);
-  useLayoutEffect(() => {
-    root.current ??= host.current!.attachShadow({ mode: "closed" });
-    photo.setAttribute("style", "display: block; width: 100%; height: 100%; object-fit: contain");
-    root.current.replaceChildren(photo);
-  }, [photo]);
-  return <span ref={host} inert data-photo={photo.ariaLabel} className={styles.photo} />;
 }

@@ -24,14 +24,20 @@ function copyOfCanvas(canvas: HTMLCanvasElement): HTMLCanvasElement {
   return copy;
 }
 
-/** Copies the stage's illustration, or its canvas if there is no illustration. */
-export function takePhoto(key: string): void {
+/** Copies the stage's illustration, or its canvas if there is no illustration. Returns null if it's empty. */
+export function copyStage(): Photo | null {
   const picture = document.querySelector<SVGSVGElement>("#stage [data-illustration]");
   const canvas = document.querySelector<HTMLCanvasElement>(
     "#stage [data-canvas]:not([inert]) canvas",
   );
-  if (picture) photos.set(key, copyWithoutControls(picture));
-  else if (canvas?.width && canvas.height) photos.set(key, copyOfCanvas(canvas));
+  if (picture) return copyWithoutControls(picture);
+  return canvas?.width && canvas.height ? copyOfCanvas(canvas) : null;
+}
+
+/** Keeps a copy of the stage under this key. */
+export function takePhoto(key: string): void {
+  const photo = copyStage();
+  if (photo) photos.set(key, photo);
 }
 
 /** Returns the latest photo that was taken with this key, if there is one. */

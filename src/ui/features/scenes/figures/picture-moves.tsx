@@ -4,25 +4,14 @@ import type { Environment, Subject } from "../../../illustrations/kit/drawing.ts
 import { describeMoves, makeOrOffer, movesFor } from "../../../store/exercise-moves.ts";
 import type { Playing } from "../../../store/exercise-player.ts";
 import type { Lab } from "../../../store/lab.ts";
-import type { MenuAction } from "../../../store/menu-actions.ts";
 import type { Run } from "../../../store/run.ts";
+import { Badge } from "./Badge.tsx";
 
 interface Situation {
   readonly lab: Lab;
   readonly run: Run;
   readonly playing: Playing;
   readonly isSolved: boolean;
-}
-
-/** Marks a link with the icon of what a click does to it. */
-function Badge({ type }: Pick<MenuAction, "type">) {
-  const Icon = ACTION_ICONS[type];
-  return (
-    <>
-      <circle r={13.5} strokeWidth={2} style={{ fill: "var(--act)", stroke: "var(--raised)" }} />
-      <Icon x={-7.5} y={-7.5} size={15} strokeWidth={2.5} color="var(--raised)" />
-    </>
-  );
 }
 
 /** Returns what a click on a node, link, or message does, or null if the exercise has no move for it. */
@@ -46,6 +35,6 @@ export function moveOn(
     run: (at) => makeOrOffer(lab, playing, { target: subject, at }, "click"),
     // A solved exercise still takes moves, but its picture is left clear to show the result.
     isQuiet: hasBadge || isSolved,
-    handle: hasBadge && !isSolved && <Badge type={first.type} />,
+    handle: hasBadge && !isSolved && <Badge icon={ACTION_ICONS[first.type]} />,
   };
 }

@@ -27,6 +27,7 @@ function useFontChanges(): void {
 }
 
 const loadMoves = () => import("./picture-moves.tsx");
+const loadPlanning = () => import("../../final-challenge/picture-plan.tsx");
 
 /**
  * Returns what the kit needs. In a role-play, `deciding` is the learner's node until the current choice is made, and
@@ -42,8 +43,9 @@ export function usePageEnvironment(
   const staged = usePage((page) => page.staged);
   const lab = useLab();
   const player = useLessonPlayer();
-  const { lesson, scene, role, settled, exercise } = useStore(player.state);
+  const { lesson, scene, role, settled, exercise, challenge } = useStore(player.state);
   const code = useCode(loadMoves, exercise !== null);
+  const planning = useCode(loadPlanning, challenge !== null);
   const dialFor = useDials(run);
   const rolePlay = role ? lesson?.scenes[scene]?.rolePlay : undefined;
   const isAsking = player.role?.isAsking === true;
@@ -85,6 +87,7 @@ export function usePageEnvironment(
     actionOn,
     isOffered: (label) => offered.some(({ text }) => text === label),
     dialFor,
+    ...(challenge && planning?.planControls(challenge)),
   };
   const hasMore = rolePlay?.decisions[role!.decision + 1] !== undefined;
   return [environment, isAsking ? you : null, isAsking || hasMore ? you : null];

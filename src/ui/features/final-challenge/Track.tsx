@@ -1,7 +1,7 @@
-import { ChevronsLeftRight } from "lucide-react";
 import { useId, useRef, type PointerEvent } from "react";
 import { moveTimeOf, type PlanQuestion } from "../../../worker/messages/plan.ts";
-import styles from "./Schedule.module.css";
+import { Emblem } from "./Emblem.tsx";
+import styles from "./Track.module.css";
 
 /** How far the pointer must move before a press becomes a drag, in CSS pixels. */
 const DRAG_THRESHOLD = 4;
@@ -10,19 +10,21 @@ interface Props {
   readonly question: PlanQuestion;
   /** The index of the chosen option. */
   readonly chosen: number;
-  /** Returns the distance from the track's left edge to a time in simulated µs, or to the spot for no move. */
-  readonly xOf: (time: number | null) => number;
+  /** Returns the distance from the track's left edge to the option with this index, in CSS pixels. */
+  readonly xOf: (option: number) => number;
   /** The track's length, in CSS pixels. */
   readonly width: number;
   readonly onChoose: (option: number) => void;
 }
 
-/** Shows a timed move as a token that snaps to its possible times. It's built from radio buttons, so keys work too. */
-export function MoveTrack({ question: { label, options }, chosen, xOf, width, onChoose }: Props) {
+/** Shows a question as a token that snaps to its options. It's built from radio buttons, so keys work too. */
+export function Track({ question, chosen, xOf, width, onChoose }: Props) {
+  const { label, options, icon, isTimed } = question;
+  const isParking = (index: number) => isTimed && moveTimeOf(options[index]!) === null;
   const group = useId();
   const pressedAt = useRef<number | null>(null);
   const stops = options
-    .map((option, index) => ({ option, index, x: xOf(moveTimeOf(option)) }))
+    .map((option, index) => ({ option, index, x: xOf(index) }))
     .toSorted((a, b) => a.x - b.x);
   // Each stop takes the clicks that are closer to it than to its neighbors.
   const borders = [0, ...stops.slice(1).map(({ x }, i) => (x + stops[i]!.x) / 2), width];
@@ -60,15 +62,12 @@ export function MoveTrack({ question: { label, options }, chosen, xOf, width, on
             checked={index === chosen}
             onChange={() => onChoose(index)}
           />
-          <span data-parking={moveTimeOf(option) === null} style={{ left: x - borders[i]! }} />
+          <span data-parking={isParking(index)} style={{ left: x - borders[i]! }} />
+          {!isTimed && <b>{option.label}</b>}
         </label>
       ))}
-      <span
-        className={styles.token}
-        data-parked={moveTimeOf(options[chosen]!) === null}
-        style={{ left: xOf(moveTimeOf(options[chosen]!)) }}
-      >
-        <ChevronsLeftRight aria-hidden="true" />
+      <span className={styles.token} data-parked={isParking(chosen)} style={{ left: xOf(chosen) }}>
+        <Emblem name={icon} />
       </span>
     </fieldset>
   );

@@ -1,0 +1,97 @@
+import { useId } from "react";
+import { useStore } from "zustand";
+import { formatScore, optionsOf, type PlanQuestion } from "../../../worker/messages/plan.ts";
+import { useWidth } from "../../components/use-measurement.ts";
+import type { ChallengePlayer } from "../../store/challenge-player.ts";
+import { Emblem } from "./Emblem.tsx";
+import { OptionHelp } from "./OptionHelp.tsx";
+import styles from "./Plan.module.css";
+import { Schedule } from "./Schedule.tsx";
+import { Track } from "./Track.tsx";
+
+/** Shows the controls of the learner's plan: a schedule for its timed moves, and cards or a slider for each other question. */
+export function PlanEditor({ player }: { readonly player: ChallengePlayer }) {
+  const { questions, scoring } = player.challenge;
+  const plan = useStore(player.state, (state) => state.plan);
+  const chosen = optionsOf(player.challenge, plan);
+  const untimed = [...questions.entries()].filter(([, { isTimed }]) => !isTimed);
+  const columns = untimed.map(([, { options }]) => `minmax(min-content, ${options.length}fr)`);
+  const cost = chosen.reduce((sum, option) => sum + option.cost, 0);
+  return (
+    <div className={styles.plan} role="group" aria-label="Your plan">
+      <p className={styles.tab}>
+        <b>Your plan</b>
+        {pictureHint(questions)}
+        {scoring.type === "cost" && (
+          <strong>
+            {scoring.label}: {formatScore(scoring, cost)}
+          </strong>
+        )}
+      </p>
+      {untimed.length < questions.length && <Schedule player={player} />}
+      <div className={styles.questions} style={{ gridTemplateColumns: columns.join(" ") }}>
+        {untimed.map(([i, question]) => {
+          const Control = question.icon === null ? Cards : Slider;
+          return (
+            <div key={question.label}>
+              <p className={styles.label}>
+                <b aria-hidden="true">{question.label}</b>
+                {question.options.some((option) => option.cost !== 0) && (
+                  <span>+{formatScore(scoring, chosen[i]!.cost)}</span>
+                )}
+              </p>
+              <Control
+                question={question}
+                chosen={plan[i]!}
+                onChoose={(option) => void player.choose(i, option)}
+              />
+              <OptionHelp options={question.options} chosen={plan[i]!} />
+            </div>
+          );
+        })}
+      </div>
+    </div>
+  );
+}
+
+/** Says how the plan can be changed in the picture, if it can. */
+function pictureHint(questions: readonly PlanQuestion[]) {
+  const canClick = questions.some(({ options }) => options.some((o) => o.subjects.length > 0));
+  const canDrag = questions.some(({ handle }) => handle !== null);
+  return (
+    (canClick || canDrag) && <span>Set it here, or use the blue controls in the picture.</span>
+  );
+}
+
+interface ControlProps {
+  readonly question: PlanQuestion;
+  /** The index of the chosen option. */
+  readonly chosen: number;
+  readonly onChoose: (option: number) => void;
+}
+
+function Cards({ question: { label, options }, chosen, onChoose }: ControlProps) {
+  const group = useId();
+  return (
+    <fieldset className={styles.cards} aria-label={label}>
+      {options.map((option, i) => (
+        <label key={option.label} title={option.help || undefined}>
+          <input type="radio" name={group} checked={i === chosen} onChange={() => onChoose(i)} />
+          <Emblem name={option.icon} />
+          {option.label}
+        </label>
+      ))}
+    </fieldset>
+  );
+}
+
+function Slider(props: ControlProps) {
+  const [box, width] = useWidth();
+  const { options } = props.question;
+  const longest = Math.max(...options.map(({ label }) => label.length));
+  return (
+    <div ref={box} style={{ minWidth: `${0.5 * (longest + 1) * options.length}em` }}>
+      <Track {...props} width={width} xOf={(i) => (width * (i + 0.5)) / options.length} />
+    </div>
+  );
+}

@@ -1,0 +1,26 @@
+import { useLayoutEffect, useState } from "react";
+import { useStore } from "zustand";
+import type { RoundResult } from "../../../worker/messages/plan.ts";
+import { useRun } from "../../components/lab-context.ts";
+import type { ChallengePlayer } from "../../store/challenge-player.ts";
+import { copyStage, type Photo } from "../wins/photos.ts";
+
+/** Returns a photo of how a round ended with the current plan, or null if the stage hasn't shown that. */
+export function useRoundPhoto(player: ChallengePlayer, index: number): Photo | null {
+  const { round, results, isStaging } = useStore(player.state);
+  const result = results[index];
+  const isAtEnd = useRun((run) => run.time === result?.stops);
+  const shown = isAtEnd && round === index && !isStaging ? result : undefined;
+  const [taken, setTaken] = useState<{ of: RoundResult; photo: Photo | null } | null>(null);
+  useLayoutEffect(() => {
+    if (!shown) return;
+    const take = (): void => setTaken({ of: shown, photo: copyStage() });
+    // The picture can lag behind the clock, or its drawing can still be loading.
+    const observer = new MutationObserver(take);
+    const changes = { subtree: true, childList: true, attributes: true, characterData: true };
+    observer.observe(document.querySelector("#stage")!, changes);
+    take();
+    return () => observer.disconnect();
+  }, [shown]);
+  return taken && taken.of === result ? taken.photo : null;
+}
