@@ -56,6 +56,9 @@ test("the keyboard plays a challenge, and the child's story leaves it", async ({
   await expect(option(page, "Read quorum (R)", "2")).toBeChecked();
   await reader.button("Run my plan").press("Enter");
   await expect(verdictOf(page)).toContainText("No replica was in both quorums");
+  await expect(reader.button("Edit plan")).toBeFocused();
+  await page.keyboard.press("Enter");
+  await expect(reader.text).toContainText(/last plan failed round 1.*No replica/);
 
   await reader.setLevel("Like I’m five");
   await expect(reader.text.getByRole("heading", { name: "Key takeaways" })).toBeVisible();
@@ -93,8 +96,9 @@ test("a learner plans in the picture, and then looks back at each round", async 
   await expect(verdictOf(page)).toContainText("Gold!");
   expect(await axeViolations(page)).toEqual([]);
 
-  await picture.getByRole("button", { name: /: Hotel$/ }).click();
+  await reader.button("Edit plan").click();
   await expect(photos).toHaveCount(0);
+  await picture.getByRole("button", { name: /: Hotel$/ }).click();
 });
 
 test.describe("a move on the schedule", () => {

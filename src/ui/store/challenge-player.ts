@@ -31,6 +31,8 @@ export interface Attempt {
   readonly passed: number;
   /** Its score, or null unless it passed every round. */
   readonly score: number | null;
+  /** The index of the hint that it got in the round that it failed, if any. */
+  readonly hint: number | null;
 }
 
 export interface ChallengeState {
@@ -117,14 +119,17 @@ export class ChallengePlayer {
     if (isCurrent()) this.session.state.setState({ settled: true });
   }
 
-  /** Runs the plan, or skips to the result if it's already running. */
+  /** Moves on to the next phase: it runs the plan, skips to the result, or returns to planning. */
   async next(): Promise<void> {
-    if (this.state.getState().phase !== "running") return this.#run();
+    const { phase, round } = this.state.getState();
+    if (phase === "planning") return this.run();
+    if (phase === "finished") return this.preview(round);
     this.#skips = true;
     this.session.lab.playbackControls.pause();
   }
 
-  async #run(): Promise<void> {
+  /** Plays the plan from the first round until it fails one or passes them all. */
+  async run(): Promise<void> {
     const isCurrent = this.#begin();
     const { plan } = this.state.getState();
     const { page, queries } = this.session.lab;
@@ -168,7 +173,11 @@ export class ChallengePlayer {
     const passed = results.filter((result) => result.passed).length;
     const score = passed === results.length ? scoreOf(this.challenge, plan, results) : null;
     const earlier = this.state.getState().attempts.filter((old) => old.plan.join() !== plan.join());
-    this.state.setState({ phase: "finished", attempts: [...earlier, { plan, passed, score }] });
+    const { hint } = results.at(-1)!;
+    this.state.setState({
+      phase: "finished",
+      attempts: [...earlier, { plan, passed, score, hint }],
+    });
     this.session.state.setState({ settled: true });
     if (score === null) return;
     const stars = medalOf(this.challenge.scoring, score);

@@ -1,4 +1,4 @@
-import { ChevronLeft, Lightbulb, Play } from "lucide-react";
+import { ChevronLeft, Lightbulb, Pencil, Play, RotateCcw } from "lucide-react";
 import { useStore } from "zustand";
 import { formatScore, medalOf, type FinalChallenge } from "../../../worker/messages/plan.ts";
 import { useLab } from "../../components/lab-context.ts";
@@ -54,6 +54,7 @@ export function ChallengeControls({ player, isInPane = false }: ControlsProps) {
         </div>
         {!isInPane && score === null && <Checks player={player} round={round} />}
       </div>
+      {isInPane && phase === "planning" && <LastHint player={player} />}
       <RoundTimeline player={player} />
       <div className={`${bar.steps} ${styles.buttons}`}>
         <button
@@ -65,15 +66,40 @@ export function ChallengeControls({ player, isInPane = false }: ControlsProps) {
           <ChevronLeft aria-hidden="true" />
           <span>Summary</span>
         </button>
+        {phase === "finished" && (
+          <button
+            type="button"
+            className={styles.replay}
+            aria-label="Watch again"
+            title="Watch again"
+            onClick={tap(() => player.run())}
+          >
+            <RotateCcw aria-hidden="true" />
+          </button>
+        )}
         <button
           type="button"
-          className={phase === "planning" ? bar.next : bar.again}
+          className={phase === "running" || score !== null ? bar.again : bar.next}
           onClick={tap(() => player.next())}
         >
-          {phase !== "running" && <Play aria-hidden="true" />}
-          {{ planning: "Run my plan", running: "Skip ahead", finished: "Watch again" }[phase]}
+          {phase === "planning" && <Play aria-hidden="true" />}
+          {phase === "finished" && <Pencil aria-hidden="true" />}
+          {{ planning: "Run my plan", running: "Skip ahead", finished: "Edit plan" }[phase]}
         </button>
       </div>
+    </div>
+  );
+}
+
+/** Keeps the hint for the last plan in view while the learner works on the next one. */
+function LastHint({ player }: Props) {
+  const last = useStore(player.state, (state) => state.attempts.at(-1));
+  const hint = last && player.challenge.rounds[last.passed]?.hints[last.hint ?? -1];
+  if (!hint) return null;
+  return (
+    <div className={styles.lastHint}>
+      <b>Your last plan failed round {last.passed + 1}.</b>
+      <Text html={hint.text} />
     </div>
   );
 }

@@ -12,7 +12,7 @@ export function OptionHelp({ options, chosen }: Props) {
   return (
     <p className={styles.help}>
       {options.map(({ help }, option) => (
-        <span key={option} data-chosen={option === chosen}>
+        <span key={option} data-hidden={option !== chosen}>
           {help}
         </span>
       ))}

@@ -12,7 +12,7 @@ import { Track } from "./Track.tsx";
 /** Shows the controls of the learner's plan: a schedule for its timed moves, and cards or a slider for each other question. */
 export function PlanEditor({ player }: { readonly player: ChallengePlayer }) {
   const { questions, scoring } = player.challenge;
-  const plan = useStore(player.state, (state) => state.plan);
+  const { plan, phase } = useStore(player.state);
   const chosen = optionsOf(player.challenge, plan);
   const untimed = [...questions.entries()].filter(([, { isTimed }]) => !isTimed);
   const columns = untimed.map(([, { options }]) => `minmax(min-content, ${options.length}fr)`);
@@ -21,7 +21,9 @@ export function PlanEditor({ player }: { readonly player: ChallengePlayer }) {
     <div className={styles.plan} role="group" aria-label="Your plan">
       <p className={styles.tab}>
         <b>Your plan</b>
-        {pictureHint(questions)}
+        {questions.some(isInPicture) && (
+          <span data-hidden={phase !== "planning"}>Set it here or in the picture.</span>
+        )}
         {scoring.type === "cost" && (
           <strong>
             {scoring.label}: {formatScore(scoring, cost)}
@@ -37,7 +39,9 @@ export function PlanEditor({ player }: { readonly player: ChallengePlayer }) {
               <p className={styles.label}>
                 <b aria-hidden="true">{question.label}</b>
                 {question.options.some((option) => option.cost !== 0) && (
-                  <span>+{formatScore(scoring, chosen[i]!.cost)}</span>
+                  <span data-hidden={chosen[i]!.cost === 0}>
+                    +{formatScore(scoring, chosen[i]!.cost)}
+                  </span>
                 )}
               </p>
               <Control
@@ -54,13 +58,8 @@ export function PlanEditor({ player }: { readonly player: ChallengePlayer }) {
   );
 }
 
-/** Says how the plan can be changed in the picture, if it can. */
-function pictureHint(questions: readonly PlanQuestion[]) {
-  const canClick = questions.some(({ options }) => options.some((o) => o.subjects.length > 0));
-  const canDrag = questions.some(({ handle }) => handle !== null);
-  return (
-    (canClick || canDrag) && <span>Set it here, or use the blue controls in the picture.</span>
-  );
+function isInPicture({ handle, options }: PlanQuestion): boolean {
+  return handle !== null || options.some(({ subjects }) => subjects.length > 0);
 }
 
 interface ControlProps {

@@ -30,15 +30,16 @@ function stickerOn(node: string, { options, icon, isTimed }: PlanQuestion, chose
   );
 }
 
-/** Returns the actions and the dials of the picture's controls. There are none while the plan runs. */
+/** Returns the actions and the dials of the picture's controls. They exist only while the learner is planning. */
 export function planControls(player: ChallengePlayer): Partial<Environment> {
   const { questions } = player.challenge;
   const { plan, phase } = player.state.getState();
-  const open = phase === "running" ? [] : [...questions.entries()];
-  // A finished plan can still change, but its picture is left clear to show the result.
-  const isFinished = phase === "finished";
+  const isPlanning = phase === "planning";
+  const open = isPlanning ? [...questions.entries()] : [];
   return {
     isChallenge: true,
+    isPlanning,
+    plan,
     actionOn(subject) {
       for (const [i, question] of open)
         for (const name of namesOf(subject)) {
@@ -50,12 +51,9 @@ export function planControls(player: ChallengePlayer): Partial<Environment> {
           return {
             label: `${question.label}: ${question.options[next]!.label}`,
             run: () => void player.choose(i, next),
-            isQuiet: hasBadge || isFinished,
-            handle: hasBadge && !isFinished && <Badge icon={Pointer} />,
-            sticker:
-              phase === "planning" &&
-              subject.type === "node" &&
-              stickerOn(name, question, plan[i]!),
+            isQuiet: hasBadge,
+            handle: hasBadge && <Badge icon={Pointer} />,
+            sticker: subject.type === "node" && stickerOn(name, question, plan[i]!),
           };
         }
       return null;

@@ -32,6 +32,10 @@ test.each([
   expect(handleValues(questionOf(options))).toEqual(values);
 });
 
+test("a choice without a label selects nothing", () => {
+  expect(optionAfterClick(questionOf([{}, {}]), 0, "")).toBeNull();
+});
+
 test("a timed question's handle uses the moves' times", () => {
   const options = [{}, { lines: [{ at: 5, text: "at 5us set t 1" }] }];
   expect(handleValues(questionOf(options, true))).toEqual([Number.NaN, 5]);

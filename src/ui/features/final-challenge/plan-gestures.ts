@@ -17,7 +17,8 @@ export function optionAfterClick(
   const isSelected = current.includes(subject);
   const toggled = isSelected ? current.filter((one) => one !== subject) : [...current, subject];
   const hasExactly = (wanted: readonly string[]) => (i: number) =>
-    options[i]!.subjects.toSorted().join() === wanted.toSorted().join();
+    options[i]!.subjects.length === wanted.length &&
+    wanted.every((one) => options[i]!.subjects.includes(one));
   const all = [...options.keys()];
   const later = all.slice(chosen + 1);
   return (

@@ -67,7 +67,7 @@ export function Clickable({ subject, children, ...area }: ClickableProps) {
       )}
       {children}
       {action?.sticker && (
-        <At x={area.x + area.width - 6} y={area.y + 10}>
+        <At x={area.x + area.width - 12} y={area.y + 12}>
           {action.sticker}
         </At>
       )}

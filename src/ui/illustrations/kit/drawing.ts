@@ -112,6 +112,10 @@ export interface Environment {
   readonly isLab: boolean;
   /** Whether the picture is part of a final challenge. */
   readonly isChallenge?: boolean;
+  /** Whether the learner is making a final challenge's plan, rather than watching it run or looking at its result. */
+  readonly isPlanning?: boolean;
+  /** In a final challenge, the index of the chosen option for each question. */
+  readonly plan?: readonly number[];
   /** The learner's node, throughout a role-play. */
   readonly you: string | null;
   /** Returns whether this direction of a link delivers nothing, because of a cut or a partition. */
