@@ -150,7 +150,7 @@ describe.each(labIds)("the %s lab", (id) => {
       await session.play(2 * SECOND);
       await session.act(fault);
       const { headline, facts } = session.situation();
-      expect([headline, ...facts].join(" "), fault).toMatch(/ is (down|cut)|can’t hear/);
+      expect([headline, ...facts].join(" "), fault).toMatch(/ (is|are) down| is cut|can’t hear/);
       const hasEffect = (): boolean => !["waiting", "idle"].includes(session.situation().outcome);
       const isSilent = (await session.timeUntil(hasEffect, RESPONSE_TIME)) === Infinity;
       expect(isSilent, fault).toBe(false);

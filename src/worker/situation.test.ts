@@ -1,10 +1,12 @@
 /** Tests the lab's explanation pane and metrics against runs of the CAP lesson whose outcomes are known. */
 import { beforeEach, expect, test } from "vitest";
 import { SECOND } from "../sim/time.ts";
+import { scenario as gateway } from "../lessons/api-gateway/scenario.ts";
 import { scenario } from "../lessons/cap/scenario.ts";
 import { scenario as boxOffice } from "../lessons/client-server/scenario.ts";
 import { scenario as spanner } from "../lessons/commit-wait/scenario.ts";
 import { scenario as bank } from "../lessons/event-sourcing/scenario.ts";
+import { scenario as shop } from "../lessons/microservices/scenario.ts";
 import { scenario as saga } from "../lessons/saga/scenario.ts";
 import type { FaultExplanation } from "../sdk/teaching/lab-guide.ts";
 import { findExplanation } from "./messages/find-explanation.ts";
@@ -241,4 +243,18 @@ test("a child reads a rule’s name and a failed request in the story’s words"
   await session.play(10 * SECOND);
   const text = session.situation("five").facts.join(" ");
   expect(text.match(/“.*?”/g)).toEqual(["“canceling”"]);
+});
+
+test("cutting off an attacker isn't an outage", async () => {
+  lab = await LabSession.open(gateway);
+  await lab.act("cut eve-g1; client eve request films");
+  const isAboutEve = () => lab.situation().headline.startsWith("eve ");
+  expect(await lab.timeUntil(isAboutEve, 10 * SECOND)).toBe(Infinity);
+});
+
+test("fallback answers count as working, but degraded", async () => {
+  lab = await LabSession.open(shop);
+  await lab.act("crash recs");
+  await lab.play(20 * SECOND);
+  expect(lab.situation().headline).toBe("Working, but degraded");
 });

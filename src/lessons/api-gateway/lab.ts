@@ -14,6 +14,7 @@ export const lab: LabGuide = {
   start: ["client alice request films"],
   requests: { "*": ["request films", "request tickets"] },
   validRejections: ["401 Unauthorized"],
+  attackers: ["eve"],
   window: 10 * SECOND,
   stuckAfter: 1 * SECOND,
   metrics: [

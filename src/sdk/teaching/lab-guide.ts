@@ -42,6 +42,8 @@ export interface LabGuide {
    * rate excludes those requests.
    */
   readonly validRejections?: readonly string[];
+  /** Clients that the system shouldn't serve. The success rate excludes their requests unless those succeed. */
+  readonly attackers?: readonly string[];
   /**
    * The height that the canvas needs on a phone to draw the nodes' insides, in CSS pixels. Set it only if the usual
    * height, which is about 520, isn't enough. A phone that would lose its controls from the first screen ignores it.

@@ -79,7 +79,7 @@ function firstWhere(rows: readonly TraceRow[], test: (row: TraceRow) => boolean)
 export function requestsIn(
   run: RunSnapshot,
   period: Period,
-  { stuckAfter = Infinity, validRejections = [] }: LabGuide,
+  { stuckAfter = Infinity, validRejections = [], attackers = [] }: LabGuide,
 ): RequestActivity {
   const rows = rowsIn(run, "notable", { from: period.from, to: run.time });
   const returns = rows.filter(
@@ -102,8 +102,8 @@ export function requestsIn(
     (lost.size > 0 && lost.has(`${request.client} ${request.began}`));
   return {
     succeeded: finished.filter(isSuccess),
-    failed: finished.filter((row) => !isSuccess(row)),
-    stuck: open.filter(isStuck),
+    failed: finished.filter((row) => !isSuccess(row) && !attackers.includes(row.node!)),
+    stuck: open.filter((request) => isStuck(request) && !attackers.includes(request.client)),
   };
 }
 
