@@ -254,7 +254,9 @@ test("cutting off an attacker isn't an outage", async () => {
 
 test("fallback answers count as working, but degraded", async () => {
   lab = await LabSession.open(shop);
-  await lab.act("crash recs");
-  await lab.play(20 * SECOND);
-  expect(lab.situation().headline).toBe("Working, but degraded");
+  await lab.act("partition stock shop | pay recs");
+  await lab.play(9 * SECOND);
+  await lab.act("heal");
+  const isDegraded = () => lab.situation().headline === "Working, but degraded";
+  expect(await lab.timeUntil(isDegraded, 15 * SECOND)).toBeLessThan(Infinity);
 });
