@@ -18,7 +18,7 @@ const PAYMENTS = [10, 20];
 const MOMENTS = ["Adds the 10", "Adds the 20,\nbut crashes", "Restarts, and\nredoes the 20"];
 const CASES = [
   {
-    title: "Total first, then offset",
+    title: "Two separate writes",
     hue: "bad",
     totals: ["Total: 10", "10 + 20 = 30", "30 + 20 = 50"],
     crash: "offset not saved",
@@ -39,12 +39,8 @@ function List({ done, cell }: { readonly done: number; readonly cell: number }) 
     <>
       {PAYMENTS.map((amount, i) => (
         <At key={amount} x={cell * (i - 0.5)}>
-          <rect
-            x={-cell / 2}
-            y={-0.32 * cell}
-            width={cell}
-            height={0.64 * cell}
-            rx={4}
+          <circle
+            r={0.38 * cell}
             strokeWidth={2}
             style={{ fill: i < done ? tint("gray") : SCENERY.sun, stroke: EDGE }}
           />
@@ -52,13 +48,21 @@ function List({ done, cell }: { readonly done: number; readonly cell: number }) 
         </At>
       ))}
       <Explained as="Offset: the saved place in the list, just before the next payment">
-        <At x={cell * (done - 1)} scale={cell / 68}>
+        <At x={cell * (done - 1)}>
           <path
-            d="M0 22 V-48 h26 l-7 9 l7 9 H0"
+            d={`M0 ${0.32 * cell} V${-0.5 * cell}`}
             strokeWidth={4}
-            style={{ fill: "none", stroke: color("indigo") }}
+            style={{ stroke: color("indigo") }}
           />
-          <path d="M0 -48 h26 l-7 9 l7 9 H0 Z" style={{ fill: color("indigo") }} />
+          <Chip
+            x={4}
+            y={-0.38 * cell - 13}
+            anchor="end"
+            text="offset"
+            hue="indigo"
+            look="solid"
+            size={13}
+          />
         </At>
       </Explained>
     </>
@@ -81,7 +85,7 @@ function Picture({ width, height }: PictureProps<null>) {
           <Text x={22} y={size + 2} anchor="start" text={title} size={size} weight={800} />
           <Text x={width - 22} y={size + 2} anchor="end" text={verdict} hue={hue} size={size} />
           {totals.map((total, i) => (
-            <At key={i} x={xOf(i)} y={0.45 * band}>
+            <At key={i} x={xOf(i)} y={0.46 * band}>
               {i > 0 && <Arrow from={[-0.19 * width, 6]} to={[-0.13 * width, 6]} />}
               {i === 1 && (
                 <Text y={0.38 * band} text={crash} hue={hue} size={Math.max(13, size - 3)} />
@@ -91,7 +95,7 @@ function Picture({ width, height }: PictureProps<null>) {
                 <Emblem name="collision" x={1.2 * cell} y={-0.3 * cell} size={0.7 * cell} />
               )}
               <Chip
-                y={0.22 * band}
+                y={0.225 * band}
                 text={total}
                 hue={i === 2 ? hue : "indigo"}
                 look={i === 2 ? "solid" : "soft"}

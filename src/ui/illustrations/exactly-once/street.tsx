@@ -18,13 +18,15 @@ import { Building } from "./parts/Building.tsx";
 import { Crossing, isOverlapping } from "./parts/Crossing.tsx";
 import { Payee } from "./parts/Payee.tsx";
 import { Payer } from "./parts/Payer.tsx";
+import { Preview, TimeoutBar } from "./parts/Plan.tsx";
 import { Trip } from "./parts/Trip.tsx";
 
 const WIDE = { payer: 186, bank: 232, zoom: 1.55 };
 const NARROW = { payer: 88, bank: 134, zoom: 1 };
 /** The height of a trip that isn't zoomed. */
 const TRIP = 56;
-const GROUND = 14;
+/** The ground is higher in the final challenge, where it holds the timeout. */
+const GROUND = { usual: 14, challenge: 34 };
 /** This many unhandled requests are drawn as a pile. */
 const PILE = 3;
 /** A request rides a snail if its trip takes longer than this, in µs. */
@@ -65,7 +67,7 @@ interface RowProps extends PictureProps<Street> {
 
 /** Draws one client and their link, centered on y = 0. */
 function Row({ customer, band, facts, width, time, messages, deciding }: RowProps) {
-  const { isCut, you } = useEnvironment();
+  const { isCut, you, isPlanning } = useEnvironment();
   const { bank, customers, isLab, outage } = facts;
   const layout = layoutOf(facts, width);
   const [left, right] = [layout.payer + 4, width - layout.bank - (width > 500 ? 16 : 10)];
@@ -150,6 +152,11 @@ function Row({ customer, band, facts, width, time, messages, deciding }: RowProp
             strokeDasharray="2 7"
             style={{ stroke: FAINT }}
           />
+        )}
+        {isPlanning && (
+          <At x={(left + right) / 2}>
+            <Preview facts={facts} width={width} />
+          </At>
         )}
         {isCrossing && (
           <Crossing
@@ -245,23 +252,25 @@ function lookupOf({ customers, bank }: Street): string | undefined {
 function Picture(props: PictureProps<Street>) {
   const { facts, width, height, deciding } = props;
   const { bank } = layoutOf(facts, width);
-  const band = (height - GROUND) / facts.customers.length;
+  const { isChallenge, isPlanning } = useEnvironment();
+  const ground = isChallenge ? GROUND.challenge : GROUND.usual;
+  const band = (height - ground) / facts.customers.length;
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
       <rect
-        y={height - GROUND}
+        y={height - ground}
         width={width}
-        height={GROUND}
+        height={ground}
         rx={6}
         style={{ fill: SCENERY.grass }}
       />
       <At x={width - bank - 5} y={6}>
         <Building
-          bank={facts.bank}
+          bank={isPlanning ? { ...facts.bank, changes: [] } : facts.bank}
           remark={width > 500 ? lookupOf(facts) : undefined}
           width={bank}
-          height={height - 6 - GROUND / 2}
+          height={height - ground + 1}
           isShut={deciding !== null && deciding !== facts.bank.id}
         />
       </At>
@@ -280,6 +289,11 @@ function Picture(props: PictureProps<Street>) {
           <Row {...props} customer={customer} band={band} />
         </At>
       ))}
+      {isChallenge && (
+        <At y={height - 15}>
+          <TimeoutBar facts={facts} width={width} />
+        </At>
+      )}
     </>
   );
 }

@@ -193,6 +193,19 @@ function Writes({ bank: { changes, isAtomic, ids, keepsIdsInMemory }, width, hei
             isDashed
           />
         ))}
+      {changes?.length === 0 &&
+        ["Take\ncoins", "Give\ncoins", "Save\nID"]
+          .slice(0, count)
+          .map((text, i) => (
+            <Text
+              key={text}
+              x={column * (i + 0.5)}
+              y={height / 2 + 10}
+              text={text}
+              hue="gray"
+              size={width > 180 ? 16 : 13}
+            />
+          ))}
       {boxes?.map(({ state }, i) => (
         <At key={i} x={boxWidth * i}>
           <Panel
@@ -248,9 +261,9 @@ export function Building({
     <Clickable
       subject={{ type: "node", id: bank.id }}
       x={-5}
-      y={-3}
-      width={width + 9}
-      height={height + 6}
+      y={-1}
+      width={width + 6}
+      height={height + 4}
     >
       <g strokeWidth={2} style={{ stroke: EDGE, fill: SCENERY.stone }}>
         <rect

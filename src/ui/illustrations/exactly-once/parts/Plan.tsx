@@ -1,0 +1,51 @@
+/** The parts of the street that show the learner's plan in the final challenge. */
+import type { Street } from "../../../../protocols/exactly-once/street.ts";
+import { At, color, Envelope, Handle, Text, tint } from "../../kit/index.ts";
+
+interface PlanProps {
+  readonly facts: Street;
+  readonly width: number;
+}
+
+/** The longest timeout that final-challenge.md offers, in µs. */
+const LONGEST = 1_500_000;
+
+/** Draws the retry timeout as a bar that is centered on y = 0. */
+export function TimeoutBar({ facts: { timeout, customers }, width }: PlanProps) {
+  const [left, size] = width > 500 ? [190, 17] : [140, 13];
+  const xOf = (span: number): number => left + ((width - left - 24) * span) / LONGEST;
+  const { givesUp } = customers[0]!;
+  const hue = givesUp ? "gray" : "orange";
+  return (
+    <>
+      <Text
+        x={left - 8}
+        anchor="end"
+        text={givesUp ? "No retries" : `Retry after ${timeout / 1e6} s`}
+        size={size}
+      />
+      <rect
+        x={left}
+        y={-8}
+        width={xOf(timeout) - left}
+        height={16}
+        rx={4}
+        style={{ fill: tint(hue, 0.4), stroke: color(hue) }}
+      />
+      <Handle setting="set resend" at={(span) => [xOf(span), 0]} />
+    </>
+  );
+}
+
+/** Draws the requests that an app would send without a response, centered on the origin. */
+export function Preview({ facts: { customers, bank }, width }: PlanProps) {
+  const [pitch, size] = width > 500 ? [76, 17] : [42, 13];
+  const { givesUp } = customers[0]!;
+  return (givesUp ? ["only one try"] : ["try", "retry", "retry"]).map((text, i, all) => (
+    <At key={i} x={pitch * (i - (all.length - 1) / 2)}>
+      {bank.ids && <Text y={-0.45 * pitch} text="#1" hue="indigo" size={size} />}
+      <Envelope size={0.66 * pitch} hue={i === 0 ? "blue" : "orange"} />
+      <Text y={0.45 * pitch} text={text} size={size} />
+    </At>
+  ));
+}
