@@ -180,7 +180,7 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "restart screen",
+      done: "crash screen then restart screen",
       text: {
         five: "Send Parrot to bed, then wake him up. Does he hear the orders he missed?",
         student:

@@ -50,7 +50,9 @@ function Shelf({ log: { id, items }, erased, isLeader, elsewhere, width, height 
   const { nodeOf, isForChild } = useEnvironment();
   const isDown = nodeOf(id)?.status === "crashed";
   const head = height > 80 ? 26 : 17;
-  const [pitch, room] = [width / SLOTS, height - head - 5];
+  // A low, wide shelf has its name on the left, which leaves its full height for the items.
+  const [side, top] = height <= 80 && width > 200 ? [84, 4] : [0, head];
+  const [pitch, room] = [(width - side) / SLOTS, height - top - 5];
   const [across, down] = [0.39 * pitch, 0.4 * room];
   const role = isDown ? "crashed" : isLeader ? "leader" : "follower";
   const gone = erased.find((item) => !items.includes(item));
@@ -64,9 +66,9 @@ function Shelf({ log: { id, items }, erased, isLeader, elsewhere, width, height 
           style={{ fill: isDown ? SCENERY.metal : tint("orange", isLeader ? 0.45 : 0.2) }}
         />
         <rect
-          x={4}
-          y={head}
-          width={width - 8}
+          x={side + 4}
+          y={top}
+          width={width - side - 8}
           height={room}
           rx={6}
           strokeWidth={1}
@@ -74,14 +76,14 @@ function Shelf({ log: { id, items }, erased, isLeader, elsewhere, width, height 
         />
       </g>
       {[1, 2].map((i) => (
-        <path key={i} d={`M${pitch * i} ${head} v${room}`} style={{ stroke: FAINT }} />
+        <path key={i} d={`M${side + pitch * i} ${top} v${room}`} style={{ stroke: FAINT }} />
       ))}
       <Text
         x={isForChild ? head + 8 : 8}
-        y={head / 2 + 1}
-        text={width > 200 && !isForChild ? `${id}: ${role}` : id}
+        y={side ? height / 2 : head / 2 + 1}
+        text={width > 200 && !isForChild ? `${id}${side ? "\n" : ": "}${role}` : id}
         anchor="start"
-        size={head > 20 ? 16 : 13}
+        size={head > 20 || side ? 16 : 13}
       />
       {isForChild && (
         <Head
@@ -93,22 +95,25 @@ function Shelf({ log: { id, items }, erased, isLeader, elsewhere, width, height 
         />
       )}
       {items.map((item, i) => (
-        <At key={i} x={pitch * (i + 0.5)} y={head + room / 2}>
-          {room > 40 && (
+        <At key={i} x={side + pitch * (i + 0.5)} y={top + room / 2}>
+          {room > 40 && !side && (
             <path
               d={`M${-across} ${-down} H${across} V${down} H${-across} Z M${across} ${-down} L0 0 L${-across} ${-down}`}
               strokeWidth={1.4}
               style={{ fill: tint(hueOf(item), 0.2), stroke: EDGE }}
             />
           )}
-          <Emblem name={emblemOf(item)} size={(room > 40 ? 0.7 : 0.88) * Math.min(pitch, room)} />
+          <Emblem
+            name={emblemOf(item)}
+            size={(room > 40 && !side ? 0.7 : 0.88) * Math.min(pitch, room)}
+          />
           {room > 60 && !elsewhere.includes(item) && (
             <Chip y={room / 2 - 4} text="only copy" hue="warning" look="solid" size={13} />
           )}
         </At>
       ))}
       {gone && items.length < SLOTS && (
-        <At x={pitch * (items.length + 0.5)} y={head + room / 2}>
+        <At x={side + pitch * (items.length + 0.5)} y={top + room / 2}>
           <At opacity={0.45}>
             <Emblem name={emblemOf(gone)} size={0.88 * Math.min(pitch, room)} />
           </At>
@@ -199,7 +204,7 @@ function Producer({
 }
 
 function Picture({ facts, width, height, time, messages: all }: PictureProps<Copies>) {
-  const { isForChild, nodeOf } = useEnvironment();
+  const { isForChild, isLab, nodeOf, actionOn } = useEnvironment();
   const { logs, leader, watermark } = facts;
   const [isWide, isTall] = [width > 500, height > 250];
   const { orders, left, shelf, panel } = isWide ? WIDE : NARROW;
@@ -225,7 +230,7 @@ function Picture({ facts, width, height, time, messages: all }: PictureProps<Cop
       <rect width={width} height={height} rx={10} style={{ fill: SCENERY.sky }} />
       <rect width={orders + 8} height={height} rx={10} style={{ fill: SCENERY.grass }} />
       <Producer facts={facts} width={orders} height={height} time={time} />
-      {isWide && isTall && (
+      {isWide && isTall && (isLab || !isOpen) && (
         <At y={height - 40}>
           <Emblem name="convenience-store" x={40} size={60} />
           <Chip
@@ -279,6 +284,7 @@ function Picture({ facts, width, height, time, messages: all }: PictureProps<Cop
           )}
           {isTall && (
             <Link
+              isBare={log.id !== leader && !actionOn({ type: "link", from: SHOP, to: log.id })}
               a={SHOP}
               b={log.id}
               from={[orders + 6, 0.22 * height + 14 * i]}

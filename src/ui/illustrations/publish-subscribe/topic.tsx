@@ -2,6 +2,7 @@
 import type { Reader, Topic } from "../../../protocols/publish-subscribe/topic.ts";
 import {
   At,
+  Clickable,
   color,
   EDGE,
   Envelope,
@@ -23,6 +24,7 @@ import {
 import { Crate } from "./parts/Crate.tsx";
 import { Lawn } from "./parts/Lawn.tsx";
 import { Log } from "./parts/Log.tsx";
+import { SessionBar } from "./parts/Plan.tsx";
 import { isRush, WaitingLine } from "./parts/Rush.tsx";
 import { Silence } from "./parts/Silence.tsx";
 import { Customer, Station } from "./parts/Subscribers.tsx";
@@ -178,7 +180,7 @@ function Convoy({ message, size }: { readonly message: Traveler; readonly size: 
 
 function Picture(props: PictureProps<Topic>) {
   const { facts, width, height, deciding } = props;
-  const { isForChild, you, nodeOf } = useEnvironment();
+  const { isForChild, you, nodeOf, isPlanning } = useEnvironment();
   if (height < 250) return <Strip {...props} />;
   const { broker, readers, orders } = facts;
   const isWide = width > 500;
@@ -292,6 +294,13 @@ function Picture(props: PictureProps<Topic>) {
           <Logs facts={facts} width={width - 2 * margin} height={base - roof} />
         </At>
       </LabNode>
+      <Clickable
+        subject={{ type: "choice", label: "sign" }}
+        x={left - 4}
+        y={0.2 * roof - 4}
+        width={sign + 8}
+        height={0.8 * roof + 4}
+      />
       <Link
         a={SHOP}
         b={broker}
@@ -347,7 +356,13 @@ function Picture(props: PictureProps<Topic>) {
         <StartFlag />
       </At>
       <At y={(floor + height) / 2 + (isWide ? 4 : 2)}>
-        {isRush(facts) ? <WaitingLine {...props} /> : <Lawn {...props} />}
+        {isPlanning ? (
+          <SessionBar {...props} />
+        ) : isRush(facts) ? (
+          <WaitingLine {...props} />
+        ) : (
+          <Lawn {...props} />
+        )}
       </At>
     </>
   );

@@ -9,6 +9,7 @@ import {
   Envelope,
   Explained,
   FAINT,
+  Handle,
   hueOf,
   SCENERY,
   shade,
@@ -81,11 +82,12 @@ export function Log({ facts, shelf, partition, width, height }: LogProps) {
   const isPlain = isRush(facts);
   const entries = shelf.entries.filter(({ offset }) => !isPlain || offset >= flags[0]!.offset - 1);
   const isWide = width > 500;
-  const { isForChild } = useEnvironment();
+  const { isForChild, isPlanning = false } = useEnvironment();
   // The first scene comes before logs and flags, and the second comes before partitions.
   const isBare = focus === "fan-out";
   const name = focus === null && shelves.length === 1 && !isForChild ? "Log" : `P${partition}`;
-  const left = isBare ? 14 : isWide ? 66 : 36;
+  const isSpelledOut = focus === "group" && isWide && !isForChild;
+  const left = isBare ? 14 : isSpelledOut ? 100 : isWide ? 66 : 36;
   const showsStalls = focus === "stalls" || focus === "lab";
   const end = focus === "lag" || showsStalls ? (isWide ? 130 : 66) : 8;
   const pitch = (width - left - end) / SLOTS;
@@ -126,24 +128,27 @@ export function Log({ facts, shelf, partition, width, height }: LogProps) {
       <Text
         x={left / 2}
         y={floor - tall / 2}
-        text={isBare ? "" : name}
+        text={isBare ? "" : isSpelledOut ? `Partition\n${name}` : name}
         size={isWide ? 17 : 13}
         max={left - 4}
         weight={800}
       />
-      {Array.from({ length: SLOTS - entries.length }, (_, i) => (
-        <rect
-          key={i}
-          x={left + pitch * (entries.length + i) + 4}
-          y={floor - tall}
-          width={pitch - 8}
-          height={tall - 1}
-          rx={3}
-          strokeWidth={1.2}
-          style={{ fill: "none", stroke: FAINT }}
-        />
-      ))}
-      {tall > 40 && !isBare && !isPlain && entries.length < SLOTS && (
+      {Array.from(
+        { length: Math.min(isPlanning || isBare ? SLOTS : batch, SLOTS - entries.length) },
+        (_, i) => (
+          <rect
+            key={i}
+            x={left + pitch * (entries.length + i) + 4}
+            y={floor - tall}
+            width={pitch - 8}
+            height={tall - 1}
+            rx={3}
+            strokeWidth={1.2}
+            style={{ fill: "none", stroke: FAINT }}
+          />
+        ),
+      )}
+      {tall > 40 && !isBare && !isPlain && !isPlanning && entries.length < SLOTS && (
         <Text
           x={xAt(length) + pitch / 2}
           y={floor - 0.81 * tall}
@@ -168,20 +173,25 @@ export function Log({ facts, shelf, partition, width, height }: LogProps) {
           />
         </At>
       )}
-      {batch > 1 && (lag > 0 || isPlain) && committed + batch <= first + SLOTS && (
-        <Explained as="Batch: events that are fetched and committed together">
-          <rect
-            x={xAt(committed) + 1}
-            y={floor - tall - 3}
-            width={xAt(committed + batch) - xAt(committed)}
-            height={tall + 5}
-            rx={5}
-            strokeWidth={2.5}
-            strokeDasharray="7 5"
-            style={{ fill: "none", stroke: color("orange") }}
-          />
-        </Explained>
-      )}
+      {(isPlanning || (batch > 1 && (lag > 0 || isPlain))) &&
+        committed + batch <= first + SLOTS && (
+          <Explained as="Batch: events that are fetched and committed together">
+            <rect
+              x={xAt(committed) + 1}
+              y={floor - tall - 3}
+              width={xAt(committed + batch) - xAt(committed)}
+              height={tall + 5}
+              rx={5}
+              strokeWidth={2.5}
+              strokeDasharray="7 5"
+              style={{
+                fill: isPlanning ? color("orange") : "none",
+                fillOpacity: 0.2,
+                stroke: color("orange"),
+              }}
+            />
+          </Explained>
+        )}
       {entries.map(({ offset, key }) => {
         const area = { x: 3, y: -tall, width: pitch - 6, height: tall - 1 };
         const isDone = !isBare && shownFlags.every((flag) => offset < flag.offset);
@@ -237,7 +247,7 @@ export function Log({ facts, shelf, partition, width, height }: LogProps) {
                 <Text
                   x={pitch / 2}
                   y={tall > 40 ? -0.23 * tall : -tall / 2}
-                  text={focus === "stalls" && isWide ? `${offset}: ${key}` : key}
+                  text={key}
                   size={isWide ? Math.min(focus === "stalls" ? 16 : 20, 0.62 * tall) : 13}
                   weight={800}
                 />
@@ -257,6 +267,18 @@ export function Log({ facts, shelf, partition, width, height }: LogProps) {
           />
         </At>
       ))}
+      {isPlanning && (isWide || batch > 1) && (
+        <Text
+          x={left + 8}
+          y={floor - tall / 2}
+          anchor="start"
+          text={isWide ? `Batch: ${batch}` : "Batch"}
+          size={size}
+        />
+      )}
+      {isPlanning && partition === 0 && (
+        <Handle setting="set batch" at={(count) => [xAt(count), floor - tall / 2 + 3]} isBare />
+      )}
       {focus === "stalls" && !customer && overflow > 0 && (
         <Text
           x={width - end - 4}

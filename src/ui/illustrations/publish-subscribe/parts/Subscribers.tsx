@@ -86,9 +86,19 @@ function Copy({ name, width }: { readonly name: string; readonly width: number }
 /** Draws what a mailer is working on: an event, and in some scenes its two steps in order. */
 function Work({ facts, reader: { id, task }, width }: StationProps) {
   const { focus, commitsFirst, batch } = facts;
-  const isDown = useEnvironment().nodeOf(id)?.status === "crashed";
-  if (!task) return null;
+  const { nodeOf, isPlanning } = useEnvironment();
+  const isDown = nodeOf(id)?.status === "crashed";
   const size = width > 150 ? 16 : 13;
+  if (isPlanning)
+    return (
+      <Text
+        x={-10}
+        y={-1.6 * size}
+        text={`Commit\n${commitsFirst ? "first" : "last"}`}
+        size={size}
+      />
+    );
+  if (!task) return null;
   if (isRush(facts)) return <Text y={-26} text={`${batch} at a time`} size={size} />;
   const hasSteps = focus === "steps" || (focus === "generations" && !commitsFirst);
   if (focus === "fan-out") return <Copy name={task.name} width={width} />;
