@@ -80,3 +80,8 @@ test("only the broker that has a dead-letter queue shows an empty one", () => {
   expect(factsAt("8-with-dlq", 4, "untimed-dlq").dead).toEqual([]);
   expect(factsAt("6-without-end", 4, "untimed-dlq").dead).toBeNull();
 });
+
+test("the picture knows whether the broker waits for an ack", () => {
+  expect(factsAt("1-hand-over", 1).waitsForAck).toBe(true);
+  expect(factsAt("3-ack-first", 1).waitsForAck).toBe(false);
+});

@@ -12,7 +12,7 @@ import { jobInk, jobName, POISON_INK } from "./job-name.ts";
 import type { Job, QueueMessage } from "./messages.ts";
 import type { ProducerContext } from "./producer.ts";
 import { brokerIn, deadOf, isStillLive, PRODUCER, queueOf, WORKER } from "./selectors.ts";
-import { capacityOf, visibilityOf } from "./state.ts";
+import { ACK_AFTER_WORK, capacityOf, visibilityOf } from "./state.ts";
 import type { logEvents } from "./text.ts";
 import type { WorkerContext } from "./worker.ts";
 
@@ -57,6 +57,8 @@ export interface Mailroom {
   readonly queue: readonly Queued[];
   readonly capacity: number;
   readonly visibility: Micros;
+  /** Whether the broker keeps a job until a worker acknowledges it. */
+  readonly waitsForAck: boolean;
   readonly isOutOfMemory: boolean;
   /** The latest dead letters, or null if the picture has no dead-letter queue. */
   readonly dead: readonly DeadLetter[] | null;
@@ -178,6 +180,7 @@ function factsOf(
       visibleAt,
     })),
     capacity: capacityOf(world.settings),
+    waitsForAck: ruleOn(world.settings, ACK_AFTER_WORK),
     visibility: visibilityOf(world.settings),
     isOutOfMemory,
     dead:

@@ -20,6 +20,7 @@ import {
 } from "../kit/index.ts";
 import { Belt, FATES } from "./parts/Belt.tsx";
 import { Box, gripOf } from "./parts/Box.tsx";
+import { TimeoutBar } from "./parts/Plan.tsx";
 import { Spot } from "./parts/Spot.tsx";
 import { Website, Worker } from "./parts/Staff.tsx";
 import { Theater } from "./parts/Theater.tsx";
@@ -60,6 +61,9 @@ function retold(message: Traveler, broker: string): Traveler {
 function isOutdated({ fate, to, label }: Traveler, facts: Mailroom): boolean {
   if (fate !== "arrived") return false;
   if (facts.isOutOfMemory) return true;
+  // In a crowd, the arrows of routine messages would distract from the queue.
+  if (facts.fans.length > facts.desks.length && !label.startsWith("reject") && to !== facts.broker)
+    return true;
   const desk = facts.desks.find(({ id }) => id === to);
   if (desk) return desk.work !== "busy" && desk.work !== "stuck";
   return facts.fans.findLast(({ name }) => label === `ack: ${name} stored`)?.state === "inside";
@@ -170,7 +174,7 @@ function Destinations({ width }: PictureProps<Mailroom>) {
 
 function Picture(props: PictureProps<Mailroom>) {
   const { facts, width, height, time, deciding } = props;
-  const { isForChild, you } = useEnvironment();
+  const { isForChild, you, isChallenge, isPlanning } = useEnvironment();
   if (height < 250) return <Strip {...props} />;
   const { broker, producers, desks } = facts;
   const isWide = width > 500;
@@ -244,6 +248,13 @@ function Picture(props: PictureProps<Mailroom>) {
         <Theater facts={facts} width={width} height={height - floor - 3} isUnseen={isDeciding} />
       </At>
       {!isDeciding && house}
+      <Clickable
+        subject={{ type: "choice", label: "sign" }}
+        x={middle - sign - 5}
+        y={2}
+        width={2 * sign + 10}
+        height={roof - 2}
+      />
       {desks.map((desk, i) => {
         const x = (width * (i + 0.5)) / desks.length;
         // The desk reports a lost ack only once the link has stopped labeling it.
@@ -303,6 +314,20 @@ function Picture(props: PictureProps<Mailroom>) {
           </g>
         );
       })}
+      {isChallenge && (
+        <At x={middle + sign + 14} y={isWide ? 40 : 32}>
+          <TimeoutBar facts={facts} width={middle - sign - 50} />
+        </At>
+      )}
+      {isPlanning && (
+        <Bubble
+          x={middle}
+          y={belt + 2}
+          side="below"
+          text={`I delete a job\n${facts.waitsForAck ? "after its ack" : "on delivery"}.`}
+          size={isWide ? 18 : 13}
+        />
+      )}
       {rejected.length > 0 && !facts.isLab && facts.queue.length === facts.capacity && (
         <Bubble
           x={middle}

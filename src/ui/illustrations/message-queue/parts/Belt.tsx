@@ -17,6 +17,7 @@ import {
   useEnvironment,
 } from "../../kit/index.ts";
 import { Box, BOX_HEIGHT, gripOf, TornBox } from "./Box.tsx";
+import { Crate } from "./Plan.tsx";
 
 /** A role-play offers one of these choices when a job's timeout is about to expire. */
 export const FATES = ["Redeliver it", "Dead-letter it"];
@@ -119,7 +120,7 @@ interface BeltProps {
 
 /** Draws the queue from its top left corner. Jobs beyond its capacity pile up on top of the others. */
 export function Belt({ facts, width, height, time, isDeciding, isDelivering = false }: BeltProps) {
-  const { isForChild, nodeOf } = useEnvironment();
+  const { isForChild, nodeOf, isPlanning } = useEnvironment();
   const { queue, capacity, dead, visibility, isOutOfMemory } = facts;
   const isWide = width > 500;
   const isDown = isOutOfMemory || nodeOf(facts.broker)?.status === "crashed";
@@ -129,8 +130,12 @@ export function Belt({ facts, width, height, time, isDeciding, isDelivering = fa
   const box = Math.min(isWide ? 62 : 43, slot - (isWide ? 10 : 2));
   const top = height - 22;
   const tall = BOX_HEIGHT * box;
-  const fullness = `${queue.length} of ${capacity}${queue.length === capacity ? ": full" : ""}`;
+  const fullness =
+    queue.length > capacity
+      ? `${queue.length} ${isForChild ? "orders" : "jobs"}`
+      : `${queue.length} of ${capacity}${queue.length === capacity ? ": full" : ""}`;
   const expiring = queue.find(({ visibleAt }) => visibleAt !== null);
+  const namesHidden = queue.length === 1 && !facts.hasTimers && isWide && !isForChild;
   const isFull = queue.length >= capacity;
   // If the broker holds nothing, it has deleted the latest job that it handed out.
   const isEmpty = queue.length === 0 && !dead?.length && !isDown && !isDeciding && !facts.isLab;
@@ -166,6 +171,11 @@ export function Belt({ facts, width, height, time, isDeciding, isDelivering = fa
           stroke: EDGE,
         }}
       />
+      {isPlanning && (
+        <At x={8} y={top - tall - 30}>
+          <Crate slot={slot} height={tall + 29} />
+        </At>
+      )}
       {Array.from({ length: capacity }, (_, i) => (
         <At key={i} x={8 + slot * (i + 0.5)} y={top}>
           {i >= queue.length + (deleted ? 1 : 0) && (
@@ -181,7 +191,7 @@ export function Belt({ facts, width, height, time, isDeciding, isDelivering = fa
           )}
           {!isForChild &&
             !isDown &&
-            Math.min(i + 0.5, capacity - i - 0.5) * slot > 88 &&
+            Math.min(i + 0.5, capacity - i - 0.5) * slot > (isWide ? 160 : 88) &&
             i > 1 &&
             i < capacity - 2 && (
               <path
@@ -192,7 +202,13 @@ export function Belt({ facts, width, height, time, isDeciding, isDelivering = fa
             )}
         </At>
       ))}
-      <Text x={16} y={top + 9} text="‹ front" size={13} anchor="start" />
+      <Text
+        x={16}
+        y={top + 9}
+        text={isWide && !isForChild ? "‹ front of the queue" : "‹ front"}
+        size={13}
+        anchor="start"
+      />
       <Text x={length} y={top + 9} text={fullness} size={13} anchor="end" />
       {deleted && (
         <At x={8 + slot / 2} y={top - 2 - tall / 2}>
@@ -218,6 +234,9 @@ export function Belt({ facts, width, height, time, isDeciding, isDelivering = fa
           <At key={job.id} x={8 + slot * (place + 0.5)} y={top - 2 - tall * (isOnTop ? 1.5 : 0.5)}>
             {!isOnTop && !isCovered && !isDown && (
               <At y={-tall / 2 - (isWide ? 14 : 12)}>
+                {namesHidden && job === expiring && job.tries === 1 && (
+                  <Text text="hidden" hue="gray" size={14} />
+                )}
                 <Countdown
                   {...{ job, visibility, time }}
                   hasTimer={facts.hasTimers}
