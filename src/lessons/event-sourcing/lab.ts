@@ -192,7 +192,7 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "rule outbox off then restart",
+      done: "rule outbox off then crash queue then restart queue",
       text: {
         five: "Turn off the tray, then close the mailbox for a little while. Does the chalkboard ever get it right?",
         student:

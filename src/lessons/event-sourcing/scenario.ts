@@ -185,6 +185,11 @@ export const scenario = lesson({
       closeUp: "relay",
     }),
     branch("replay", "Is the money gone?", { tellers: 1, showsQueue: true, closeUp: "disk" }),
+    branch("pile", "How far behind is the projection?", {
+      tellers: 1,
+      showsQueue: true,
+      closeUp: "queue",
+    }),
     branch("outbox", "Does the projection match the log?", {
       tellers: 1,
       showsQueue: true,

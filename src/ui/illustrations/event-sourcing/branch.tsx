@@ -392,7 +392,7 @@ function Picture(all: PictureProps<Branch>) {
           style={{ fill: tint("blue", 0.22) }}
         />
       )}
-      {width > 500 && !isShort && !isForChild && tellers.length === 1 && (
+      {width > 500 && !isShort && !isForChild && !pipeline && tellers.length === 1 && (
         <At x={COUNTER.wide.handler} y={232}>
           <Facade />
         </At>
@@ -404,7 +404,12 @@ function Picture(all: PictureProps<Branch>) {
       {tellers.map((teller, i) => (
         <At key={teller.client} y={row * i}>
           <Counter
-            {...{ teller, store, messages }}
+            {...{ teller, store }}
+            messages={
+              pipeline && tellers.length === 1
+                ? messages.filter(({ fate }) => fate !== "arrived")
+                : messages
+            }
             complaint={
               facts.dispute &&
               (sumOf(facts) === facts.dispute.balance

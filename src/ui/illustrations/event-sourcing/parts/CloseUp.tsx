@@ -1,4 +1,4 @@
-/** The close-up enlarges the queue and the projection, next to either the relay or the projection's disk. */
+/** The close-up enlarges the queue and the projection, next to either the relay or the client. */
 import type { Branch, Pipeline } from "../../../../protocols/event-sourcing/branch.ts";
 import {
   At,
@@ -131,7 +131,9 @@ export function CloseUp(all: Props) {
   const width = all.width / scale;
   const props = { ...all, width };
   const board = facts.closeUp === "relay" ? 0.2 * (width - 330) : (width - 100) / 2;
-  const [center, right] = [board + BOARD_WIDTH / 2, board + BOARD_WIDTH];
+  // A long backlog comes with a longer balance.
+  const boardWidth = BOARD_WIDTH + (facts.closeUp === "queue" ? 50 : 0);
+  const [center, right] = [board + boardWidth / 2, board + boardWidth];
   return (
     <At y={all.height - 102 * scale} scale={scale}>
       <At x={6}>
@@ -141,7 +143,7 @@ export function CloseUp(all: Props) {
         <Board
           pipeline={pipeline}
           sum={facts.lines.at(-1)?.balance ?? 0}
-          width={BOARD_WIDTH}
+          width={boardWidth}
           height={BOTTOM - TOP}
           time={all.time}
           noteShift={0}
@@ -161,7 +163,7 @@ export function CloseUp(all: Props) {
         <>
           <Reader {...props} board={board} />
           <At x={(right + width) / 2} y={MIDDLE}>
-            <Disk {...props} size={52 * scale} />
+            {facts.closeUp === "disk" && <Disk {...props} size={52 * scale} />}
           </At>
         </>
       )}

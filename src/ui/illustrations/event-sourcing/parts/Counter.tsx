@@ -37,7 +37,7 @@ export function Calculator({
   keepsSum,
   isUnseen,
 }: CalculatorProps) {
-  const { nodeOf, isForChild } = useEnvironment();
+  const { nodeOf, isForChild, isPlanning } = useEnvironment();
   const status = isUnseen ? "up" : (nodeOf(handler)?.status ?? "up");
   const [left, top] = [-width / 2, -height / 2];
   const isLarge = width > 100;
@@ -75,13 +75,15 @@ export function Calculator({
       </Clickable>
     );
   const keys = Math.floor((height - head - screen - 8) / 17);
+  // The plan’s sticker needs room beside the name.
+  const margin = isPlanning ? 12 : 4;
   return (
     <Clickable
       subject={{ type: "node", id: handler }}
-      x={left - 4}
-      y={top - 4}
-      width={width + 8}
-      height={height + 8}
+      x={left - margin}
+      y={top - margin}
+      width={width + 2 * margin}
+      height={height + margin + 4}
     >
       <rect
         x={left}
@@ -196,7 +198,7 @@ export function Counter({
   messages,
 }: CounterProps) {
   const { client, handler, phase } = teller;
-  const { nodeOf, isForChild } = useEnvironment();
+  const { nodeOf, isForChild, isPlanning } = useEnvironment();
   // An earlier check would show the learner how to decide.
   const check = isUnseen ? null : teller.check;
   const isWaiting = isRace && !isLab && (phase === "loading" || phase === "appending");
@@ -245,7 +247,7 @@ export function Counter({
         id={client}
         x={at.client - 0.42 * size}
         y={y - size / 2}
-        width={0.84 * size}
+        width={0.84 * size + (isPlanning ? 16 : 0)}
         height={size + 8}
       >
         <Person
@@ -313,7 +315,7 @@ export function Counter({
                 ))
         }
       />
-      {isRace && check && (
+      {isRace && check && !isPlanning && (
         <Chip
           x={(at.handler + at.width / 2 + right) / 2}
           y={middle + (isWide ? 24 : 14)}

@@ -233,7 +233,7 @@ export function Belt({
             y={floor - (Math.floor(i / perRow) + 0.6) * (floor / (PILE_ROWS + 0.4))}
             rotate={((i * 37) % 21) - 10}
           >
-            <Envelope hue="orange" size={width / perRow} />
+            <Envelope hue="orange" size={Math.min(26, width / perRow)} />
           </At>
         ))}
       {isDown && <Mark kind="cross" x={width - 6} y={4} />}
