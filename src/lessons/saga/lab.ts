@@ -119,7 +119,7 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "restart o1",
+      done: "crash o1 then restart o1",
       text: {
         five: "Send Tess to bed in the middle of a trip, then wake her up. Does she remember?",
         student: "Crash Agent A in the middle of a trip, then restart it. Where does it pick up?",

@@ -19,6 +19,7 @@ import { DESK_HEIGHT, layoutOf, ROAD } from "./parts/layout.ts";
 import { Desk, Log, Receipt, Traveler } from "./parts/Office.tsx";
 import { isAllSet } from "./parts/remarks.ts";
 import { Land } from "./parts/Scenery.tsx";
+import { SLOWED, Snail } from "./parts/Snail.tsx";
 import { Legs, Service, Step } from "./parts/Stops.tsx";
 import { isBusy } from "./parts/traffic.ts";
 import { Sun } from "./parts/Vacation.tsx";
@@ -72,7 +73,7 @@ function Wires({ side, layer, ...props }: WiresProps) {
   const { desks, clients, deskTop, deskWidth, person, ground, scale, xOf, isNarrow, isContest } =
     layoutOf(props);
   const { id, client } = facts.agents[side]!;
-  const { isCutEitherWay } = useEnvironment();
+  const { isCutEitherWay, isPlanning, plan } = useEnvironment();
   const own = props.messages
     .map(painted)
     .filter(
@@ -114,6 +115,7 @@ function Wires({ side, layer, ...props }: WiresProps) {
       const lost = loss && isOnWire(loss) && !isCovered && loss;
       return { stop: stop.id, from, to, lost };
     });
+  const slow = isPlanning && plan ? wires.find(({ stop }) => stop === SLOWED[plan[0]!]) : undefined;
   if (layer === "lines")
     return wires.map(({ stop, from, to }) => (
       <g key={stop}>
@@ -146,9 +148,19 @@ function Wires({ side, layer, ...props }: WiresProps) {
           from={from}
           to={to}
           messages={messages}
-          hasLabel={!lost && !facts.isLab && !isYielding}
+          hasLabel={
+            !lost && !facts.isLab && !isYielding && stop !== slow?.stop && !(slow && isNarrow)
+          }
         />
       ))}
+      {slow && (
+        <Snail
+          from={slow.from}
+          to={slow.to}
+          size={isNarrow ? 30 : 44}
+          hasLabel={!wires.some(({ stop }) => isBusy(messages, stop))}
+        />
+      )}
       {wires.map(({ stop, from, to, lost }) => {
         if (!lost) return null;
         const isAtDesk =
@@ -164,10 +176,10 @@ function Wires({ side, layer, ...props }: WiresProps) {
 
 /** Draws the agent's next message under its desk, while the learner has to choose a recipient. */
 function Letter(props: PictureProps<Agency>) {
-  const { actionOn } = useEnvironment();
+  const { isOffered } = useEnvironment();
   const { desks, deskTop } = layoutOf(props);
   const choices = props.facts.stops.map(({ id }) => id);
-  if (!choices.some((label) => actionOn({ type: "choice", label }))) return null;
+  if (!choices.some((label) => isOffered(label))) return null;
   const [x, y] = [desks[0]!, deskTop + DESK_HEIGHT + 34];
   return (
     <Token choices={choices} x={x - 30} y={y - 20} width={60} height={40}>

@@ -16,7 +16,7 @@ import { Booking } from "./parts/Bookings.tsx";
 function summaryOf({ stops }: Funnel): string {
   const booked = stops.at(-1)?.booked ?? 0;
   const ended = stops.reduce((sum, { refused }) => sum + refused, booked);
-  return `${booked} of ${ended} trips booked: ${Math.round((100 * booked) / Math.max(1, ended))}%`;
+  return `${booked} of ${ended} trips booked`;
 }
 
 function Picture({ facts, width, height }: PictureProps<Funnel>) {
@@ -113,7 +113,7 @@ function Picture({ facts, width, height }: PictureProps<Funnel>) {
       <Chip
         x={width / 2}
         y={height - 17}
-        text={`Trips to compensate: ${undone.join(" + ")} = ${undone.reduce((sum, count) => sum + count, 0)}`}
+        text={`Trips to compensate: ${undone.reduce((sum, count) => sum + count, 0)}`}
         hue="blue"
         size={isNarrow ? 13 : 15}
       />

@@ -19,7 +19,7 @@ const PANELS = [
   {
     title: "1. Alice’s trip is unfinished",
     guest: "c1",
-    sign: "A1 pending",
+    sign: "pending for c1",
     reply: "Try again soon.",
     hue: "warning",
     mood: "neutral",
@@ -27,7 +27,7 @@ const PANELS = [
   {
     title: "2. Her trip is compensated, and Bob retries",
     guest: "c2",
-    sign: "B1 pending",
+    sign: "pending for c2",
     reply: "It’s yours!",
     hue: "good",
     mood: "happy",
@@ -61,7 +61,7 @@ function Picture({ width, height }: PictureProps<null>) {
         to={[plane + 90 * scale, ground - 14 * scale]}
         hue="orange"
         width={4}
-        label="book B1"
+        label="book"
       />
       <Person id="c2" x={bob} y={ground - person / 2 - 8} size={person} mood={mood} />
       <Text x={bob} y={ground + 4} text="c2" size={size} />

@@ -128,19 +128,21 @@ export function Service({ index, ...props }: Props) {
                 !isTight &&
                 !isDuplicated &&
                 (isPair
-                  ? "Service’s record: A1 is Alice’s trip, and B1 is Bob’s"
+                  ? "Service’s record: the status of a traveler’s booking"
                   : "Service’s record: a trip’s ID and status (A1 is Alice’s first trip)")
               }
             >
               <Chip
-                x={104 * (i - (shown.length - 1) / 2)}
+                x={112 * (i - (shown.length - 1) / 2)}
                 y={33}
                 text={
                   isDuplicated
                     ? `${guests.length} booked`
                     : isTight
                       ? record.split(" ")[1]!
-                      : record
+                      : isContest
+                        ? record.replace("A1", "c1:").replace("B1", "c2:")
+                        : record
                 }
                 hue={isWrong ? "bad" : (ANSWER_HUES[record.split(" ")[1]!] ?? "gray")}
                 size={13}
