@@ -105,7 +105,7 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "rule wait-when-prepared off then cut",
+      done: "heal then rule wait-when-prepared off then cut",
       text: {
         five: "Use “Heal all,” and turn off “keep your promise.” Then cut a shop’s line right after it promises. Do all the shops do the same thing?",
         student:

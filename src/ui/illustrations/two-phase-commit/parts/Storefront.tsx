@@ -157,14 +157,17 @@ interface WindowProps {
   readonly width: number;
   readonly height: number;
   readonly isLab: boolean;
+  /** Leaves out the log, and the open padlock behind an outcome’s mark. */
+  readonly isPlain?: boolean;
 }
 
 /** Draws the goods, chained up while they're locked, and the participant's state. The origin is at the top center. */
-function Display({ shop, index, width, height, isLab }: WindowProps) {
+function Display({ shop, index, width, height, isLab, isPlain }: WindowProps) {
   const { isForChild } = useEnvironment();
   const { tx, state, lock, locks, isDown, isMissing } = shop;
   const hue = isMissing ? "bad" : hueOfWord(state);
-  const isLarge = height > 80;
+  const isLarge = height > 80 && width > 110;
+  const hasMark = isMissing || state === "committed";
   const meaning = MEANINGS[state];
   const [middle, left] = [(height - 18) / 2, -0.18 * width];
   const label = state === "free" ? (isMissing ? "not booked" : null) : state;
@@ -198,10 +201,10 @@ function Display({ shop, index, width, height, isLab }: WindowProps) {
         size={Math.min(height - 24, 0.5 * width)}
         isFaded={isDown || isMissing || state === "aborted"}
       />
-      {lock && (
+      {lock && isLarge && (
         <path
           d={`M${-width / 2} ${middle} Q${left} ${middle + 30} ${width / 2} ${middle - 10}`}
-          strokeWidth={isLarge ? 6 : 4}
+          strokeWidth={6}
           strokeDasharray="6 7"
           style={{ fill: "none", stroke: color("gray") }}
         />
@@ -215,10 +218,10 @@ function Display({ shop, index, width, height, isLab }: WindowProps) {
           as={lock !== null && !meaning && "Lock: no other transaction can use this day"}
           forChild={lock !== null && "Padlock: this day is being saved"}
         >
-          <Padlock day={lock} />
+          {(lock !== null || !isPlain || !hasMark) && <Padlock day={lock} />}
         </Explained>
       </At>
-      {(isMissing || state === "committed") && (
+      {hasMark && (
         <Mark
           kind={isMissing ? "cross" : "check"}
           x={lock ? width / 2 - 14 : 0.28 * width}
@@ -234,7 +237,14 @@ function Display({ shop, index, width, height, isLab }: WindowProps) {
       )}
       {label && (
         <Explained as={meaning ?? false}>
-          <Chip y={height - 10} text={label} hue={hue} look="solid" size={isLarge ? 15 : 13} />
+          <Chip
+            text={label}
+            hue={hue}
+            look="solid"
+            {...(height > 115
+              ? { y: height - 14, size: 19 }
+              : { y: height - 10, size: isLarge ? 15 : 13 })}
+          />
         </Explained>
       )}
     </>
@@ -250,11 +260,11 @@ interface StorefrontProps extends WindowProps {
 
 /** Draws a shop with the origin at the top center of its roof. */
 export function Storefront({ time, isHidden, hasCrashed, ...props }: StorefrontProps) {
-  const { shop, index, width, height, isLab } = props;
+  const { shop, index, width, height, isLab, isPlain } = props;
   const { you, isForChild, nodeOf } = useEnvironment();
   const isLarge = height > 140;
   const roof = isLarge ? 32 : 24;
-  const pane = height - roof - SLIP - 10;
+  const pane = height - roof - (isPlain ? 0 : SLIP) - 10;
   const isDown = shop.isDown && !isHidden;
   const isYou = you === shop.id;
   const isBack = hasCrashed === true && !isHidden && !isForChild && isLarge;
@@ -303,14 +313,16 @@ export function Storefront({ time, isHidden, hasCrashed, ...props }: StorefrontP
           </>
         ) : (
           <>
-            <Display shop={shop} index={index} width={width - 12} height={pane} isLab={isLab} />
-            <At y={pane + SLIP / 2 + 4}>
-              <LogSlip
-                text={shop.record ?? "empty"}
-                isBold={shop.record?.includes("#") ?? false}
-                width={width - 6}
-              />
-            </At>
+            <Display {...props} width={width - 12} height={pane} />
+            {!isPlain && (
+              <At y={pane + SLIP / 2 + 4}>
+                <LogSlip
+                  text={shop.record ?? "empty"}
+                  isBold={shop.record?.includes("#") ?? false}
+                  width={width - 6}
+                />
+              </At>
+            )}
           </>
         )}
       </At>

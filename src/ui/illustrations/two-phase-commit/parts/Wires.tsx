@@ -40,7 +40,7 @@ const DEPARTED = 0.2;
 /** The state of a shop that ignores each decision. */
 const OPPOSITES: Readonly<Record<string, string>> = { commit: "aborted", abort: "committed" };
 
-function wiresOf({ facts, width, height }: PictureProps<Street>): Wire[] {
+export function wiresOf({ facts, width, height }: PictureProps<Street>): Wire[] {
   const { client, person, desk, deskWidth, columns, top, shopHeight, isNarrow } = layoutOf(
     width,
     height,

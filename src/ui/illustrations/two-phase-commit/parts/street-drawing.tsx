@@ -111,6 +111,11 @@ function Picture(given: PictureProps<Street>) {
   const { columns, top, shopWidth, shopHeight, isFull, isNarrow } = layoutOf(width, height);
   const { tally } = facts;
   const isNarrated = deciding === null && !facts.isLab;
+  const isScene = isNarrated && you === null;
+  // In three-phase commit, a shop’s log only repeats its state, unless attempts are numbered.
+  const isPlain =
+    isScene &&
+    (isFull ? facts.isCareless === true || facts.needsMajority === false : !facts.marksView);
   return (
     <>
       <Backdrop {...props} />
@@ -137,11 +142,14 @@ function Picture(given: PictureProps<Street>) {
       <Rift {...props} />
       <Desk {...props} />
       <Client {...props} />
-      {isFull && tally && (deciding ?? tally.owner) === tally.owner && (
-        <At x={width - (isNarrow ? 62 : 96)} y={isNarrow ? 7 : 14}>
-          <Clipboard tally={deciding ? { ...tally, verdict: null } : tally} isNarrow={isNarrow} />
-        </At>
-      )}
+      {isFull &&
+        !(isScene && facts.isCareless) &&
+        tally &&
+        (deciding ?? tally.owner) === tally.owner && (
+          <At x={width - (isNarrow ? 62 : 96)} y={isNarrow ? 7 : 14}>
+            <Clipboard tally={deciding ? { ...tally, verdict: null } : tally} isNarrow={isNarrow} />
+          </At>
+        )}
       {facts.shops.map((shop, i) => (
         <At key={shop.id} x={columns[i]!} y={top}>
           <Storefront
@@ -151,6 +159,7 @@ function Picture(given: PictureProps<Street>) {
             height={shopHeight}
             time={time}
             isLab={facts.isLab}
+            isPlain={isPlain}
             hasCrashed={facts.crashed?.includes(shop.id) ?? false}
             isHidden={deciding !== null && deciding !== shop.id}
           />
