@@ -110,7 +110,7 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "partition",
+      done: "restart then partition",
       text: {
         five: "Use “Heal all.” Draw a line between the shops during Penny’s second call. Do they all do the same thing?",
         student:

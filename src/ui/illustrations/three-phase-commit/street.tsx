@@ -1,6 +1,15 @@
 /** The street from the two-phase commit lesson, with this protocol’s states and backups. */
 import type { Street } from "../../../protocols/two-phase-commit/street.ts";
-import { Bubble, type Drawing, type PictureProps, type Traveler } from "../kit/index.ts";
+import {
+  Bubble,
+  Emblem,
+  Handle,
+  useEnvironment,
+  type Drawing,
+  type PictureProps,
+  type Point,
+  type Traveler,
+} from "../kit/index.ts";
 import { layoutOf } from "../two-phase-commit/parts/layout.ts";
 import { streetDrawing } from "../two-phase-commit/parts/street-drawing.tsx";
 
@@ -29,6 +38,13 @@ function messagesOf({ facts, messages, width }: PictureProps<Street>): readonly 
 function Picture(props: PictureProps<Street>) {
   const { shops, isLab, isDown } = props.facts;
   const { columns, top, shopHeight, isFull, isNarrow } = layoutOf(props.width, props.height);
+  const { isPlanning, plan } = useEnvironment();
+  // In final-challenge.md, option n of the second question cuts off the n shops on the right.
+  const crackAt = (count: number): Point => [
+    Math.max(13, Math.min(props.width - 13, props.width * (1 - count / shops.length))),
+    top + 0.27 * shopHeight,
+  ];
+  const [x, y] = crackAt(plan?.[1] ?? 0);
   const band = shops[2];
   const isSolo =
     !isLab &&
@@ -40,6 +56,8 @@ function Picture(props: PictureProps<Street>) {
   return (
     <>
       <streetDrawing.Picture {...props} messages={isSolo ? [] : messagesOf(props)} />
+      {isPlanning && !isNarrow && <Emblem name="scissors" x={x} y={y + 28} size={26} />}
+      <Handle setting="crack" at={crackAt} isBare />
       {isSolo && (
         <Bubble
           x={columns[2]!}
