@@ -1,4 +1,4 @@
-import { Check, Circle, X } from "lucide-react";
+import { Check, Target, X } from "lucide-react";
 import { useStore } from "zustand";
 import type { ChallengePlayer } from "../../store/challenge-player.ts";
 import { useRun } from "../../components/lab-context.ts";
@@ -22,7 +22,7 @@ export function Checks({ player, round }: Props) {
       {player.challenge.rounds[round]!.checks.map(({ text }, i) => {
         const outcome = result?.checks[i];
         const { passed, value, unit = "" } = outcome && outcome.at <= now ? outcome : UNDECIDED;
-        const Icon = passed === undefined ? Circle : passed ? Check : X;
+        const Icon = passed === undefined ? Target : passed ? Check : X;
         return (
           <li key={text} data-passed={passed}>
             <Icon aria-hidden="true" />

@@ -14,6 +14,9 @@ interface SceneCaptionProps {
   readonly lecture: ReactNode;
 }
 
+/** Matches the first of two sentences that each fit on a line of a wide stage, but that don't fit together. */
+const TWO_SENTENCES = /^(?=.{70})(.{20,66}[.?!]”?) (?=[A-Z].{19,66}$)/;
+
 /** Shows the caption for the current step (beat) of the lesson, and the buttons that move forward and back. */
 export function SceneCaption({ lecture }: SceneCaptionProps) {
   const tap = useTap();
@@ -47,7 +50,7 @@ export function SceneCaption({ lecture }: SceneCaptionProps) {
           )}
         </p>
         <p className={styles.caption} role="status" aria-busy={!settled}>
-          {player.caption}
+          {player.caption.replace(TWO_SENTENCES, "$1\n")}
         </p>
       </div>
       <div className={styles.steps}>
