@@ -22,6 +22,8 @@ test.each([
   ["1-a-miss-and-a-hit", 1.15, "route", "route.4.type", "Set"],
   ["9-write-back", 1.52, "story", "0.menu", "soup"],
   ["9-write-through", 1.52, "story", "0.copy", "spaghetti"],
+  ["9-write-back", 1, "cafeteria", "policy", "write-back"],
+  ["6-you-are-the-cache", 1, "cafeteria", "onMiss", "single-flight"],
   ["1-challenge", 1.5, "orders", "queries", 1],
   ["6-single-flight", 1.5, "crowd", "queries", 1],
 ])("%s at %d s: “%s” has the right %s", (run, time, id, path, value) => {

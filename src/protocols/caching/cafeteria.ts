@@ -34,8 +34,8 @@ export interface Cafeteria {
   readonly kiosks: readonly Kiosk[];
   readonly copy: string | null;
   readonly isDirty: boolean;
-  /** Whether the cache talks to the database. */
-  readonly hasCacheLink: boolean;
+  readonly policy: "cache-aside" | "write-through" | "write-back";
+  readonly onMiss: "query" | "lease" | "single-flight";
   readonly refused: Refusal | null;
   /** Whether a crash emptied the cache, and nothing has been stored since. */
   readonly isWiped: boolean;
@@ -240,7 +240,12 @@ export const cafeteria = defineChecks<typeof logEvents, CachingMessage>().define
         kiosks,
         copy,
         isDirty: cache?.copy?.version === null,
-        hasCacheLink: policy !== "cache-aside",
+        policy: policy as Cafeteria["policy"],
+        onMiss: ruleOn(world.settings, SINGLE_FLIGHT)
+          ? "single-flight"
+          : ruleOn(world.settings, LEASE)
+            ? "lease"
+            : "query",
         refused,
         isWiped: notes.isWiped,
         menu,

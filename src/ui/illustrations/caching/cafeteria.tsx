@@ -25,6 +25,7 @@ import { Answers } from "./parts/Answers.tsx";
 import { complaintOf } from "./parts/complaint.ts";
 import { Flies } from "./parts/Flies.tsx";
 import { Acknowledgments, latestOf, Messages } from "./parts/Messages.tsx";
+import { Rules, TtlBar } from "./parts/Plan.tsx";
 import { Burst, Chalkboard, Dish, Hall, Kitchen, Slips, Ticket } from "./parts/Props.tsx";
 import { Route } from "./parts/Route.tsx";
 import { WebServer } from "./parts/WebServer.tsx";
@@ -46,7 +47,7 @@ const countdownOf = (left: number): string =>
 /** Draws what's written on the chalkboard, with the origin at its center. */
 function Chalk({ facts, width, time, deciding }: Props) {
   const { copy, menu, isDirty, refused, validFrom, loader, isWiped } = facts;
-  const { nodeOf, isForChild } = useEnvironment();
+  const { nodeOf, isForChild, isPlanning } = useEnvironment();
   const box = layoutOf(width);
   const { text: size } = box;
   const node = nodeOf("cache");
@@ -83,6 +84,9 @@ function Chalk({ facts, width, time, deciding }: Props) {
           >
             <Timer y={-size} size={2.2 * size} left={shareLeft(timer, time)} />
           </Explained>
+          {!isForChild && box === WIDE && !isPlanning && (
+            <Text y={2.2 * size} size={14} text="TTL" />
+          )}
           {!isForChild && <Text y={size} size={size} text={countdownOf(timer.due - time)} />}
         </At>
       )}
@@ -111,6 +115,7 @@ function Chalk({ facts, width, time, deciding }: Props) {
               x={side}
               y={-size}
               size={2 * size}
+              hue="blue"
               left={(loader.until - time) / (loader.until - loader.from)}
             />
           </Explained>
@@ -123,7 +128,7 @@ function Chalk({ facts, width, time, deciding }: Props) {
           <Chip y={0.25 * box.dish} text={`${refused.dish} refused`} hue="good" size={size} />
         </>
       )}
-      {validFrom !== null && !deciding && (
+      {validFrom !== null && !deciding && !isPlanning && (
         <Text y={low - 2} text={`Valid leases: #${validFrom} and up`} size={size} />
       )}
     </>
@@ -206,7 +211,7 @@ function Places({ width }: { readonly width: number }) {
 
 function Picture(props: Props) {
   const { facts, width, height, messages, deciding } = props;
-  const { nodeOf, isLab, isForChild, you } = useEnvironment();
+  const { nodeOf, isLab, isForChild, you, isPlanning } = useEnvironment();
   const box = layoutOf(width);
   const isWide = box === WIDE;
   const board = { x: box.margin, y: box.top, width: box.width, height: box.height };
@@ -237,7 +242,7 @@ function Picture(props: Props) {
     return [x + box.dish * (other === "cache" ? 0.3 * turn - 0.6 : 0.26 + 0.3 * turn), y];
   };
   const links = facts.kiosks.flatMap(({ id }) => ["cache", "db"].map((b) => ({ a: id, b })));
-  if (facts.hasCacheLink) links.push({ a: "cache", b: "db" });
+  if (facts.policy !== "cache-aside") links.push({ a: "cache", b: "db" });
   const { queries = 0 } = facts;
   const complaint =
     isLab || deciding || nodeOf("db")?.status === "crashed" ? null : complaintOf(facts);
@@ -323,6 +328,17 @@ function Picture(props: Props) {
         </At>
       ))}
       <Places width={width} />
+      <At x={board.x + 12} y={floor - box.text - 8}>
+        <TtlBar width={box.width - 32} size={box.text} />
+      </At>
+      {isPlanning && (
+        <Rules
+          facts={facts}
+          width={width}
+          corner={[board.x + box.width, floor]}
+          writer={[xOf(1), door]}
+        />
+      )}
       {complaint && isWide && (
         <Bubble x={kitchen.x - 2} y={box.top + 26} side="left" text={complaint} size={box.text} />
       )}

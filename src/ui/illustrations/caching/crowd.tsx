@@ -10,6 +10,7 @@ import {
   Handle,
   Person,
   shareLeft,
+  SURFACE,
   Text,
   Timer,
   tint,
@@ -171,7 +172,14 @@ function Picture({
         );
         return (
           <Explained key={id} as="Hit: the cache’s copy, on its way to a reader">
-            <Dish dish={value} size={0.8 * size} x={x} y={y} />
+            <At x={x} y={y}>
+              <circle
+                r={0.55 * size}
+                strokeWidth={2.5}
+                style={{ fill: SURFACE, stroke: color("good") }}
+              />
+              <Dish dish={value} size={0.8 * size} />
+            </At>
           </Explained>
         );
       })}

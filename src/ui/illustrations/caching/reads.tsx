@@ -1,37 +1,66 @@
-/** A thousand reads as dots: the hits stay on the chalkboard, and each miss becomes an order in the kitchen. */
+/** A thousand reads in groups of ten: the hits stay on the chalkboard, and each miss becomes an order in the kitchen. */
 import type { Thousand } from "../../../protocols/caching/metrics.ts";
-import { Arrow, Chip, color, Person, Text, type Drawing, type PictureProps } from "../kit/index.ts";
-import { Chalkboard, Hall, Kitchen, Slip } from "./parts/Props.tsx";
+import {
+  Arrow,
+  At,
+  Chip,
+  color,
+  Explained,
+  Person,
+  SURFACE,
+  Text,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+import { Chalkboard, Dish, Hall, Kitchen, Slip } from "./parts/Props.tsx";
 
-const READS = 1_000;
+/** The number of reads that one bowl or one purple tile stands for. */
+const GROUP = 10;
 const STUDENTS = 9;
 const MOST_ORDERS = 60;
 
 function Picture({ facts: { hits, queries }, width, height }: PictureProps<Thousand>) {
   const isTall = height > 300;
-  const [columns, rows] = isTall ? [40, 25] : [50, 20];
+  const [columns, rows] = isTall || width < 500 ? [10, 10] : [20, 5];
   const box = {
     y: 8,
     width: (width > 500 ? 0.41 : 0.44) * width,
     height: isTall ? 0.62 * height : height - 42,
   };
-  const [dx, dy] = [(box.width - 20) / columns, (box.height - 36) / rows];
-  const dots = (from: number, to: number): string =>
-    Array.from({ length: to - from }, (_, i) => {
-      const [column, row] = [Math.floor((from + i) / rows), (from + i) % rows];
-      return `M${10 - box.width / 2 + dx * (column + 0.5)} ${27 - box.height / 2 + dy * (row + 0.5)}h0.01`;
-    }).join("");
-  const dot = 0.75 * Math.min(dx, dy);
+  const [dx, dy] = [(box.width - 20) / columns, (box.height - 42) / rows];
   const perRow = isTall && queries <= 25 ? 5 : 10;
   const order = Math.min((0.6 * box.width) / perRow, (box.height - 42) / 4);
-  const level = 0.8 * box.height;
+  const level = box.height - 7 - dy / 2;
   const label = { y: box.height + 26, size: width > 500 ? 16 : 13, look: "solid" } as const;
   return (
     <>
       <Hall width={width} height={height} floor={box.height + 12} />
       <Chalkboard x={12} {...box} isDown={false}>
-        <path d={dots(0, hits)} strokeWidth={dot} style={{ stroke: color("good"), opacity: 0.5 }} />
-        <path d={dots(hits, READS)} strokeWidth={1.3 * dot} style={{ stroke: color("purple") }} />
+        {Array.from({ length: columns * rows }, (_, i) => (
+          <At
+            key={i}
+            x={10 - box.width / 2 + dx * (Math.floor(i / rows) + 0.5)}
+            y={27 - box.height / 2 + dy * ((i % rows) + 0.5)}
+          >
+            {i < Math.round(hits / GROUP) ? (
+              <Explained as="Bowl: ten hits">
+                <Dish dish="soup" size={0.9 * Math.min(dx, dy)} />
+              </Explained>
+            ) : (
+              <Explained as="Purple tile: ten misses">
+                <rect
+                  x={-dx / 2}
+                  y={-dy / 2}
+                  width={dx}
+                  height={dy}
+                  rx={4}
+                  strokeWidth={2}
+                  style={{ fill: color("purple"), stroke: SURFACE }}
+                />
+              </Explained>
+            )}
+          </At>
+        ))}
       </Chalkboard>
       <Kitchen
         x={width - 12 - box.width}

@@ -1,5 +1,6 @@
 import type { Cafeteria } from "../../../../protocols/caching/cafeteria.ts";
 import { At, Chip, EDGE, Explained, hueOf, SCENERY, Text, Timer } from "../../kit/index.ts";
+import { Flies } from "./Flies.tsx";
 import { Dish } from "./Props.tsx";
 
 /** Draws the oldest answer that's waiting to leave, on a cart if there's room. The origin is the kitchen's bottom right. */
@@ -14,6 +15,7 @@ export function Answers({
 }) {
   const [answer] = answers;
   if (!answer) return null;
+  const isStale = answer.dish !== menu;
   const label = {
     text:
       answers.length > 1 ? `${answers.length} ${isWide ? "answers" : "ready"}` : `for ${answer.to}`,
@@ -39,21 +41,23 @@ export function Answers({
         forChild="Little timer: how long until the cook answers"
       >
         <Timer
-          x={isWide ? 32 : 0}
-          y={isWide ? 10 : 23}
+          x={isWide ? -62 : 0}
+          y={isWide ? -10 : 23}
           size={isWide ? 26 : 18}
           hue="purple"
           left={(answer.until - time) / (answer.until - answer.from)}
         />
       </Explained>
       {isWide ? (
-        <Text y={38} text={label.text} size={15} />
+        <Text
+          y={38}
+          text={isStale ? `${label.text},\nnow stale` : label.text}
+          size={isStale ? 13 : 15}
+        />
       ) : (
         <Chip x={-12} anchor="end" {...label} look="open" size={13} />
       )}
-      {isWide && answer.dish !== menu && (
-        <Chip y={-19} text="now stale" hue="warning" look="solid" size={15} />
-      )}
+      {isWide && isStale && <Flies size={60} y={0} />}
     </At>
   );
 }
