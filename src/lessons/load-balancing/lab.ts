@@ -143,7 +143,7 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "set load 95%",
+      done: "crash then crash then set load 95%",
       text: {
         five: "Let one more cook nap, and slide Traffic all the way up. Can the others keep up?",
         student: "Crash a second server, and turn Traffic all the way up. Can the rest keep up?",

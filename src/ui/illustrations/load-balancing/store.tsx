@@ -329,7 +329,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           <path
             d={`M${checkoutsX + 24} ${yOf(i) - 0.22 * size}${` v${0.4 * size} m-5 0 h10 m-5 ${-0.4 * size} q${rope / 2} ${0.4 * size} ${rope} 0`.repeat(4)} v${0.4 * size} m-5 0 h10`}
             strokeWidth={size / 20}
-            opacity={0.5}
+            opacity={isTall ? 0.5 : 0}
             style={{ fill: "none", stroke: `light-dark(${SCENERY.wood}, ${SCENERY.sun})` }}
           />
           {i === picked &&

@@ -64,7 +64,7 @@ interface ServerProps {
 
 /** Draws a server as a checkout machine with a face, or as a cook. */
 export function Server({ id, size, isHidden, isSwamped }: ServerProps) {
-  const { nodeOf, isForChild } = useEnvironment();
+  const { nodeOf, isForChild, isChallenge } = useEnvironment();
   const status = isHidden ? "up" : (nodeOf(id)?.status ?? "up");
   const isUp = status === "up";
   const mouth = !isUp || isHidden ? "M-4 6 h8" : isSwamped ? "M-5 8 q5 -6 10 0" : "M-5 4 q5 6 10 0";
@@ -103,7 +103,13 @@ export function Server({ id, size, isHidden, isSwamped }: ServerProps) {
           </g>
         )}
       </At>
-      {status === "crashed" && <Mark kind="cross" size={26} />}
+      {status === "crashed" &&
+        // In the final, A is down only if the plan turns it off.
+        (isChallenge && id === "s1" ? (
+          <Chip text="off" size={18} />
+        ) : (
+          <Mark kind="cross" size={26} />
+        ))}
       {status === "paused" && <Emblem name="zzz" x={-20} y={-16} size={24} />}
     </At>
   );
@@ -148,7 +154,7 @@ export function Checkout({
   isPayment,
   charge,
 }: CheckoutProps) {
-  const { nodeOf, isForChild } = useEnvironment();
+  const { nodeOf, isForChild, isChallenge } = useEnvironment();
   const { id, speed, open } = counter;
   const { size, label, desk, deskX, front } = checkoutLayout(width, height);
   const node = nodeOf(id);
@@ -159,14 +165,16 @@ export function Checkout({
   const left =
     timer && (isPayment || node.status === "paused" ? PARCEL : (timer.due - time) * speed);
   const parcels =
-    isHidden || !left ? 0 : Math.max(1, Math.min(MAX_PARCELS, Math.ceil(left / PARCEL)));
+    isHidden || !left || height < 40
+      ? 0
+      : Math.max(1, Math.min(MAX_PARCELS, Math.ceil(left / PARCEL)));
   const box = Math.min(desk / 4 - 1, size / 4);
   const step = Math.min(
     (front - Math.max(52, 0.84 * size)) / Math.max(1, line.length),
     height < 40 ? 0.7 * size : isBusy || line.length > 3 ? 42 : 52,
   );
   const hasNames = !isBusy && height > 52 && step >= 44;
-  const hasSpeed = speed < 1 && height > 40 && !isHidden;
+  const hasSpeed = speed < 1 && height > 40 && !isHidden && !isLost;
   const isSwamped = counter.length > LONG_LINE && !isHidden;
   const moodAt = (i: number): Mood =>
     isLost || i > 5
@@ -230,7 +238,8 @@ export function Checkout({
       </Explained>
       <At x={width - label - size / 2}>
         <Clickable
-          subject={{ type: "node", id }}
+          // A node would get the plan's sticker, which covers its name.
+          subject={isChallenge ? { type: "choice", label: `lane ${id}` } : { type: "node", id }}
           x={-size / 2 - 3}
           y={-size / 2 - 2}
           width={size + label + (width > 350 ? 0 : 6)}
