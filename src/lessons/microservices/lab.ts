@@ -168,7 +168,7 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "crash pay",
+      done: "rule bulkhead on then crash pay",
       text: {
         five: "Use “Heal all,” turn the balloon rule back on, and click Cashier to send the cashier home. Can anyone get lunch?",
         student:

@@ -33,9 +33,10 @@ function Picture({ facts, width, height }: PictureProps<Uptime>) {
       <Floor width={width} height={height} />
       <Emblem name="bus" x={20 + icon / 2} y={top - 48} size={icon} />
       <Chip
-        x={30 + icon + 4.6 * font}
+        x={30 + icon}
+        anchor="start"
         y={top - 38}
-        text={`Up for ${inWords(up)}`}
+        text={`Up for ${inWords(up)}\nbetween failures (MTBF)`}
         hue="good"
         size={font}
       />
@@ -49,14 +50,15 @@ function Picture({ facts, width, height }: PictureProps<Uptime>) {
         <At x={lastX} y={height - top}>
           <Arrow from={[-26, 36]} to={[-2, 4]} hue="bad" width={3} />
           <Chip
-            x={-24 - 4.4 * font}
+            x={-30}
+            anchor="end"
             y={44}
-            text={`Down for ${inWords(HOURS - up)}`}
+            text={`Down for ${inWords(HOURS - up)}\nto repair (MTTR)`}
             hue="bad"
             look="solid"
             size={font}
           />
-          <At x={-34 - 8.8 * font - icon / 2} y={52} rotate={180}>
+          <At x={-48 - 8.8 * font - icon / 2} y={52} rotate={180}>
             <Emblem name="bus" size={icon} />
           </At>
         </At>

@@ -1,6 +1,15 @@
 /** The Shop's threads in one row, over the latest customers. Page views flood the row until they reach the bulkhead. */
 import type { Store } from "../../../protocols/microservices/pictures.ts";
-import { At, EDGE, Explained, Text, tint, type Drawing, type PictureProps } from "../kit/index.ts";
+import {
+  At,
+  EDGE,
+  Explained,
+  Handle,
+  Text,
+  tint,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
 import { Clerk } from "./parts/Clerk.tsx";
 import { latestVisits, Outcome } from "./parts/Customers.tsx";
 import { Floor, hueAt, Storefront } from "./parts/props.tsx";
@@ -68,6 +77,9 @@ function Picture({ facts, width, height, time }: PictureProps<Store>) {
               />
             </Explained>
           </At>
+        )}
+        {bulkhead !== null && (
+          <Handle setting="set bulkhead-size" at={(count) => [seat * count, 52]} isBare />
         )}
       </At>
       {latestVisits(recent, cards).map((visit, i) => (

@@ -18,11 +18,12 @@ import { Clerk } from "./parts/Clerk.tsx";
 import { cordTo, placeOnCord } from "./parts/cord.ts";
 import { Customers, isQuiet } from "./parts/Customers.tsx";
 import { Passes } from "./parts/Passes.tsx";
+import { Timeout } from "./parts/Plan.tsx";
 import { Floor, hueAt, Storefront } from "./parts/props.tsx";
 import { Stall } from "./parts/Stall.tsx";
 
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Store>) {
-  const { nodeOf, you, isCutEitherWay } = useEnvironment();
+  const { nodeOf, you, isChallenge, isCutEitherWay } = useEnvironment();
   const { stalls, bulkhead, timeout, isLab, threads } = facts;
   const isWide = width > 500;
   const shop = { x: isWide ? 136 : 84, y: 16, width: isWide ? 196 : 104, height: height - 30 };
@@ -33,7 +34,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
     stallX,
     stallY(stalls.findIndex((one) => one.id === id)) + 0.6 * stall.height,
   ];
-  const hasPasses = isLab || bulkhead !== null;
+  const hasPasses = isLab || isChallenge || bulkhead !== null;
   const columns = threads.length > 8 ? 3 : 2;
   const row =
     (shop.height - (hasPasses ? 126 : 84)) / Math.max(2, Math.ceil(threads.length / columns));
@@ -70,6 +71,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         <Customers facts={facts} width={shop.x - (isWide ? 14 : 2)} height={height} />
       </At>
       {!isLab &&
+        !isChallenge &&
         free === threads.length &&
         stalls.map(({ id }) => (
           <polyline
@@ -168,6 +170,11 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           />
         </At>
       ))}
+      {isChallenge && (
+        <At x={(exit[0] + stallX) / 2} y={5}>
+          <Timeout timeout={timeout} isWide={isWide} />
+        </At>
+      )}
       {flying.map((message) => {
         const isCall = message.from === "shop";
         const service = isCall ? message.to : message.from;

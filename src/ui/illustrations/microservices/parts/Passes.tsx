@@ -1,5 +1,5 @@
 /** The bulkhead, drawn as a rack of passes. A thread needs one to call Recommendations. */
-import { At, color, EDGE, shade, SURFACE } from "../../kit/index.ts";
+import { At, color, EDGE, Handle, shade, SURFACE, useEnvironment } from "../../kit/index.ts";
 import { hueAt } from "./props.tsx";
 
 /** Draws a pass, or the empty place that it was taken from. */
@@ -26,12 +26,20 @@ interface PassesProps {
   readonly size: number;
 }
 
-/** Draws all the passes in a row that is centered on the origin. */
+/** Draws all the passes in a row that is centered on the origin. A row with a handle grows from the left. */
 export function Passes({ count, taken, width, size }: PassesProps) {
-  const step = Math.min(1.25 * size, width / count);
-  return Array.from({ length: count }, (_, i) => (
-    <At key={i} x={(i - (count - 1) / 2) * step}>
-      <Pass size={0.8 * step} isTaken={i < taken} />
-    </At>
-  ));
+  const most = useEnvironment().dialFor("set bulkhead-size")?.stops.at(-1);
+  const places = most === undefined ? count : most + 1;
+  const step = Math.min(1.25 * size, width / places);
+  const xOf = (i: number) => (i - (places - 1) / 2) * step;
+  return (
+    <>
+      <Handle setting="set bulkhead-size" at={(passes) => [xOf(passes - 0.5) + 12, 0]} />
+      {Array.from({ length: count }, (_, i) => (
+        <At key={i} x={xOf(i)}>
+          <Pass size={0.8 * step} isTaken={i < taken} />
+        </At>
+      ))}
+    </>
+  );
 }

@@ -11,6 +11,7 @@ import {
   Text,
   useEnvironment,
 } from "../../kit/index.ts";
+import { QueuePlaces } from "./Plan.tsx";
 import { Database, EMBLEMS, hueAt, Storefront } from "./props.tsx";
 
 interface Props {
@@ -75,6 +76,11 @@ export function Stall({ stall, callers, lateCharges, width, height, isHidden, is
       )}
       {isHidden && <Mark kind="unknown" x={width / 2} y={y} size={0.34 * height} />}
       {status === "crashed" && <Mark kind="cross" x={width - 4} size={24} />}
+      {length === 0 && (
+        <At y={height + 0.6 * step + 4}>
+          <QueuePlaces step={step} hasHandle={id === "pay"} />
+        </At>
+      )}
       {line.map((isGone, i) => (
         <At key={i} x={width - step / 2 - i * pitch} y={height + 0.6 * step + 2}>
           <Explained as={isGone === true && "Gray call: it timed out, but it’s still queued"}>
