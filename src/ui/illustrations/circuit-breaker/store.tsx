@@ -22,11 +22,12 @@ import { Backoffs } from "./parts/Backoffs.tsx";
 import { Attempts, Herd, Load, SECOND } from "./parts/Charts.tsx";
 import { Demand, DEMAND } from "./parts/Demand.tsx";
 import { Switch, Warehouse } from "./parts/Floor.tsx";
+import { Plan } from "./parts/Plan.tsx";
 import { remarkOn, Shoppers } from "./parts/Shoppers.tsx";
 import { STATES, States, Tally } from "./parts/States.tsx";
 
-const WIDE = { shoppers: 3, client: 132, box: 92, lever: 52, server: 256, desk: 142, coin: 24 };
-const NARROW = { shoppers: 2, client: 56, box: 72, lever: 28, server: 128, desk: 116, coin: 12 };
+const WIDE = { client: 132, box: 92, lever: 52, server: 256, desk: 142, coin: 24 };
+const NARROW = { client: 56, box: 72, lever: 28, server: 128, desk: 116, coin: 12 };
 
 /** A client announces a rejection for this long. */
 const REJECTION_SHOWN = 0.25 * SECOND;
@@ -76,11 +77,13 @@ function Chart(props: PictureProps<Store>) {
 function Picture(props: PictureProps<Store>) {
   const { facts, width, time, messages, deciding } = props;
   const { clients, config, isBusy } = facts;
-  const { isForChild, isLab, nodeOf, dialFor, you } = useEnvironment();
+  const { isForChild, isLab, nodeOf, dialFor, you, isPlanning } = useEnvironment();
   const box = width > 500 ? WIDE : NARROW;
   const hasDesk = props.height > 300;
-  const hasDemand = dialFor("set load") !== null;
+  // Until a round starts, there's nothing to chart, so the plan takes the chart's place.
+  const hasDemand = isPlanning ? !hasDesk : dialFor("set load") !== null;
   const height = props.height - (hasDesk ? box.desk + 8 : 0) - (hasDemand ? DEMAND : 0);
+  const deskY = props.height - box.desk - 1;
   const pitch = height / clients.length;
   const wire = box.client + box.box;
   // A full-height picture leaves room for the mark on a paused or crashed server's corner.
@@ -91,7 +94,7 @@ function Picture(props: PictureProps<Store>) {
   const tall = height - 14 - 2 * inset - headroom;
   const shoppers = Math.max(1, ...clients.map(({ waiting, endings }) => waiting + endings.length));
   const isCloseUp = clients.length === 1;
-  const room = isCloseUp ? 1 : box.shoppers;
+  const room = isCloseUp ? 1 : isBusy || box === NARROW ? 2 : 3;
   const person = Math.min(
     pitch - 10,
     120,
@@ -308,15 +311,20 @@ function Picture(props: PictureProps<Store>) {
           size={13}
         />
       )}
-      {hasDemand && (
+      {hasDemand && !isPlanning && (
         <At y={height}>
           <Demand facts={facts} width={width} />
         </At>
       )}
       {hasDesk && (
-        <At y={props.height - box.desk - 1}>
+        <At y={deskY}>
           <Panel x={1} y={0} width={width - 2} height={box.desk} />
-          <Chart {...props} facts={piled} height={box.desk} />
+          {!isPlanning && <Chart {...props} facts={piled} height={box.desk} />}
+        </At>
+      )}
+      {isPlanning && (
+        <At y={hasDemand ? height : deskY}>
+          <Plan {...props} height={hasDemand ? DEMAND : box.desk} />
         </At>
       )}
     </>

@@ -207,7 +207,9 @@ export function Load({ facts, width, height, time }: Props) {
         text={
           isForChild
             ? "Pancakes eaten"
-            : `Goodput: ${rates.served}${width > 500 ? " per second (4 s average)" : "/s"}`
+            : width > 500
+              ? `Served in time (goodput): ${rates.served} per second`
+              : `Goodput: ${rates.served}/s`
         }
       />
       {bar(0, rates.served, 0.77, "good")}
@@ -249,6 +251,9 @@ export function Herd({ facts: { herd, config, queued }, width, height }: Props) 
         hue="good"
         size={width > 500 ? 15 : 13}
       />
+      {!herd?.slots.length && (
+        <Text x={width / 2} y={(line + base) / 2} text="None have arrived yet." size={15} />
+      )}
       {SLOTS.map((slot) => {
         const count = herd?.slots.filter((one) => one === slot).length ?? 0;
         return (

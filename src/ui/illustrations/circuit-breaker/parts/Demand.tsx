@@ -11,6 +11,10 @@ const SHOPPER = 0.1;
 const WIDE = { crowd: 104, length: 210, label: 356, mail: 474, pitch: 42, size: 15 };
 const NARROW = { crowd: 72, length: 94, label: 181, mail: 240, pitch: 20, size: 13 };
 
+/** Returns the label for a row of envelopes, which mentions the first attempt if there's room. */
+export const attemptsLabel = (retries: number, hasRoom: boolean): string =>
+  `${hasRoom ? "1 try + " : ""}${retries} ${retries === 1 ? "retry" : "retries"}`;
+
 /** Draws the row below the origin. */
 export function Demand({ facts: { load, retries }, width }: { facts: Store; width: number }) {
   const { dialFor, isForChild } = useEnvironment();
@@ -33,11 +37,7 @@ export function Demand({ facts: { load, retries }, width }: { facts: Store; widt
       <Text
         x={box.label}
         {...words}
-        text={
-          isForChild
-            ? "Notes"
-            : `${box === WIDE ? "1 try + " : ""}${retries} ${retries === 1 ? "retry" : "retries"}`
-        }
+        text={isForChild ? "Notes" : attemptsLabel(retries, box === WIDE)}
       />
       {Array.from({ length: 1 + retries }, (_, i) => (
         <Envelope

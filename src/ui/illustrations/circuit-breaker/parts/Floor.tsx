@@ -14,7 +14,7 @@ import {
   tint,
   useEnvironment,
 } from "../../kit/index.ts";
-import { hueFor, SECOND } from "./Charts.tsx";
+import { hueFor } from "./Charts.tsx";
 import { STATES } from "./States.tsx";
 
 /** Draws a breaker as a knife switch whose hinge is at the origin. */
@@ -110,6 +110,7 @@ export function Warehouse({
         GOODS.map((name, i) => (
           <At
             key={name}
+            opacity={isBusy ? 0.35 : 1}
             x={left + (across * ((i % 3) + 0.5)) / 3}
             y={floor - tall * (0.8 - 0.25 * Math.floor(i / 3))}
           >
@@ -146,7 +147,7 @@ export function Warehouse({
         <At x={left} y={floor - (cell * inTime) / columns}>
           <path d={`M0 0 H${across}`} strokeWidth={3} style={{ stroke: EDGE }} />
           <Explained as="Timeout line: an attempt that joins the queue above it will be too late">
-            <Chip x={across / 2} text={`${config.timeout / SECOND} s wait`} hue="ink" size={13} />
+            <Chip x={across / 2} text="↑ too late" hue="ink" size={13} />
           </Explained>
         </At>
       )}

@@ -63,11 +63,11 @@ export function Tally({ facts: { clients, config }, width, height }: PictureProp
   );
 }
 
-/** Draws the first client's breaker as a state machine, with all four of its transitions. */
+/** Draws the first client's breaker as a state machine. */
 export function States({ facts, width, height, time }: PictureProps<Store>) {
   const { clients, trip, config } = facts;
   const { breaker, outcomes } = clients[0]!;
-  const { isForChild, you } = useEnvironment();
+  const { isForChild, isLab, you } = useEnvironment();
   const isWide = width > 500;
   // The transitions are the role-play's answers, so they appear only once the learner has closed the breaker again.
   const hasArrows = you === null || breaker === "closed";
@@ -172,6 +172,11 @@ export function States({ facts, width, height, time }: PictureProps<Store>) {
             upper - 19,
             isForChild ? "rest" : `after ${config.sleepWindow / SECOND} s`,
           )}
+        </>
+      )}
+      {/* The lesson leaves out the trial's outcomes while the breaker is open. */}
+      {hasArrows && (isLab || breaker !== "open") && (
+        <>
           <Arrow from={[halfOpen - half, lower]} to={[open + half, lower]} gap={4} hue="bad" />
           {label((open + halfOpen) / 2, lower - 13, "trial fails")}
           <path
