@@ -26,7 +26,7 @@ function Picture({ width, height }: PictureProps<null>) {
         <Panel x={13} y={-44} width={52} height={88} />
         <Arrow from={[156, 0]} to={[74, 0]} hue="blue" width={4} />
         <Text x={114} y={-28} text={"One\nresponse"} />
-        <Machine id="BFF" x={194} width={70} height={62} hue="orange" />
+        <Machine id="Gateway" x={194} width={70} height={62} hue="orange" />
         {SERVICES.map(({ name, emblem, side }) => (
           <g key={name}>
             <Machine id={name} x={315} y={56 * side} width={70} height={58}>

@@ -5,6 +5,7 @@ import {
   At,
   Bubble,
   Chip,
+  Clickable,
   EDGE,
   Emblem,
   Envelope,
@@ -108,7 +109,7 @@ function emblemOf({ id, waiting, ok, failed }: Booth): string {
 
 function Picture(props: PictureProps<Theater>) {
   const { facts, width } = props;
-  const { isForChild, actionOn } = useEnvironment();
+  const { isForChild, isChallenge, isPlanning, actionOn } = useEnvironment();
   // The request that the learner decides about is drawn as a token instead.
   const pending = VERDICTS.some((label) => actionOn({ type: "choice", label }))
     ? props.messages.findLast(({ fate, to }) => fate === "flying" && to === props.deciding)
@@ -152,7 +153,7 @@ function Picture(props: PictureProps<Theater>) {
   return (
     <>
       <Building width={width} height={height} wall={box.wall} half={0.36 * box.gate} />
-      {box === WIDE && hasDesk && !facts.isLab && props.deciding === null && (
+      {box === WIDE && hasDesk && !facts.isLab && props.deciding === null && !isPlanning && (
         <At x={lobby + 100}>
           <Marquee facts={facts} />
         </At>
@@ -235,6 +236,13 @@ function Picture(props: PictureProps<Theater>) {
           />
         </At>
       ))}
+      <Clickable
+        subject={{ type: "choice", label: "wall" }}
+        x={street - 5}
+        y={2}
+        width={box.gate + 10}
+        height={height - 4}
+      />
       {booths.map((booth, i) => (
         <At key={booth.id} x={counter} y={rowOf(i, booths.length)}>
           {!facts.isLab &&
@@ -272,7 +280,7 @@ function Picture(props: PictureProps<Theater>) {
         </At>
       ))}
       <At x={lobby + 10}>
-        <Allowance facts={facts} length={width - lobby - 26} />
+        <Allowance facts={facts} length={isChallenge ? counter - lobby - 26 : width - lobby - 26} />
       </At>
       {pending && (
         <Verdicts
@@ -289,7 +297,15 @@ function Picture(props: PictureProps<Theater>) {
       {hasDesk && (
         <At y={height + 7}>
           <Panel x={1} y={0} width={width - 2} height={box.desk} />
-          <Desk {...props} height={box.desk} />
+          <Clickable
+            subject={{ type: "choice", label: "limiter" }}
+            x={2}
+            y={1}
+            width={width - 4}
+            height={box.desk - 2}
+          >
+            <Desk {...props} height={box.desk} />
+          </Clickable>
         </At>
       )}
     </>

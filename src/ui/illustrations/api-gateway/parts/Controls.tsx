@@ -1,16 +1,17 @@
-/** The parts of the theater that the learner drags: the limit in a toy, and a request in a role-play. */
+/** The parts of the theater that the learner drags: the limit in a toy or a plan, and a request in a role-play. */
 import type { Theater } from "../../../../protocols/api-gateway/theater.ts";
 import { At, Chip, Clickable, color, EDGE, Envelope, Handle, hueOf } from "../../kit/index.ts";
 import { SURFACE, Text, Token, useEnvironment, type Point } from "../../kit/index.ts";
 
-/** The limit at the right end of the allowance, and the number of requests in each of its cells. */
-const [HIGHEST, CELL] = [250, 10];
+/** The number of requests in each cell of the allowance. */
+const CELL = 10;
 
 /** Draws the requests that a key gets as a strip of cells, and fills those that the bot has used. */
 export function Allowance({ facts: { limit, gates }, length }: { facts: Theater; length: number }) {
-  const { dialFor, isForChild } = useEnvironment();
-  if (!dialFor("set limit")) return null;
-  const xOf = (count: number) => (length * count) / HIGHEST;
+  const { dialFor, isForChild, isChallenge } = useEnvironment();
+  const highest = dialFor("set limit")?.stops.at(-1);
+  if (!highest) return null;
+  const xOf = (count: number) => (length * count) / highest;
   const used = limit - (gates[0]!.left["bot"] ?? limit);
   const strip = { y: 25, height: 16 };
   const cuts = Array.from({ length: Math.floor(limit / CELL) }, (_, i) => xOf(CELL * (i + 1)));
@@ -19,7 +20,13 @@ export function Allowance({ facts: { limit, gates }, length }: { facts: Theater;
       <Text
         y={12}
         anchor="start"
-        text={isForChild ? `${limit} questions each` : `bot used ${used} of ${limit}`}
+        text={
+          isForChild
+            ? `${limit} questions each`
+            : isChallenge
+              ? `Limit: ${limit}${length > 200 ? " at each gateway" : ""}`
+              : `bot used ${used} of ${limit}`
+        }
         size={length > 200 ? 15 : 13}
       />
       <rect {...strip} width={xOf(limit)} style={{ fill: SURFACE }} />

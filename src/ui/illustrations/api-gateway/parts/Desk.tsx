@@ -22,7 +22,7 @@ const PER_ROW = 20;
 const MOST_DOTS = 3 * PER_ROW;
 
 /** Draws the list of valid keys and the routing table, with the latest request's entries marked. */
-function Lists({ facts: { keys, visits, gates }, width, height }: Props) {
+function Lists({ facts: { keys, visits, gates, isLab }, width, height }: Props) {
   const client = "eve" in visits ? "eve" : "alice";
   const visit = visits[client];
   const isRouted = visit?.status !== "silence" && visit?.forwardedAt !== undefined;
@@ -30,24 +30,30 @@ function Lists({ facts: { keys, visits, gates }, width, height }: Props) {
   const isRefused = visit?.status === "401" || (visit?.status === "waiting" && gates[0]!.isShut);
   const size = width > 500 ? 17 : 13;
   const yOf = (row: number): number => height * (0.15 + 0.235 * row);
+  // The keys don't matter until Eve arrives.
+  const hasKeys = isLab || client === "eve" || !keys;
+  const tableX = (hasKeys ? 0.68 : 0.5) * width;
   return (
     <>
-      <Text
-        x={0.2 * width}
-        y={yOf(0)}
-        text={keys ? "Valid keys" : "No key check!"}
-        size={size}
-        hue={keys ? undefined : "bad"}
-      />
+      {hasKeys && (
+        <Text
+          x={0.2 * width}
+          y={yOf(0)}
+          text={keys ? "Valid keys" : "No key check!"}
+          size={size}
+          hue={keys ? undefined : "bad"}
+        />
+      )}
       {!keys && <Emblem name="unlocked" x={0.2 * width} y={yOf(2)} size={0.5 * height} />}
-      {Object.entries(keys ?? {}).map(([owner, key], i) => (
-        <At key={owner} x={0.2 * width} y={yOf(i + 1)}>
-          <Explained as="API key: a client’s password, sent with every request">
-            <Emblem name="key" x={-4 * size} size={1.3 * size} />
-          </Explained>
-          <Text x={-3 * size} anchor="start" text={`${owner}: ${key}`} size={size} />
-        </At>
-      ))}
+      {hasKeys &&
+        Object.entries(keys ?? {}).map(([owner, key], i) => (
+          <At key={owner} x={0.2 * width} y={yOf(i + 1)}>
+            <Explained as="API key: a client’s password, sent with every request">
+              <Emblem name="key" x={-4 * size} size={1.3 * size} />
+            </Explained>
+            <Text x={-3 * size} anchor="start" text={`${owner}: ${key}`} size={size} />
+          </At>
+        ))}
       {keys && client === "eve" && visit && (
         <At x={0.2 * width} y={yOf(3)}>
           <Mark kind={isRefused ? "cross" : "unknown"} x={-4 * size} size={1.3 * size} />
@@ -60,12 +66,12 @@ function Lists({ facts: { keys, visits, gates }, width, height }: Props) {
           />
         </At>
       )}
-      <Text x={0.68 * width} y={yOf(0)} text="Where each path goes" size={size} />
+      <Text x={tableX} y={yOf(0)} text="Where each path goes" size={size} />
       {PATHS.map((path, i) => {
         const hue = isRouted && visit?.path === path ? "good" : "gray";
         const look = hue === "good" ? "solid" : "soft";
         return (
-          <At key={path} x={0.68 * width} y={yOf(1.2 + 1.3 * i)}>
+          <At key={path} x={tableX} y={yOf(1.2 + 1.3 * i)}>
             <Chip
               x={-1.5 * size}
               anchor="end"

@@ -82,7 +82,12 @@ export function Buckets({
           <rect x={-50} y={-38} width={100} height={8} rx={4} style={{ fill: EDGE }} />
         </At>
         <At x={0.46 * height}>
-          <Text y={-0.26 * height} text={owner} anchor="start" size={size} />
+          <Text
+            y={(gates.length > 1 && !isWide ? -0.33 : -0.26) * height}
+            text={gates.length > 1 ? `${owner} at${isWide ? " " : "\n"}g1` : owner}
+            anchor="start"
+            size={size}
+          />
           <Chip
             anchor="start"
             y={-0.03 * height}
@@ -202,6 +207,16 @@ export function Windows({ facts, width, height, time, deciding }: Props) {
         style={{ fill: tint("blue", 0.12), stroke: color("blue") }}
       />
       <Text x={Math.max(left + 30, (xOf(start) + xOf(end)) / 2)} y={13} text={title} hue="blue" />
+      {isZoomed && start === 0 && (
+        <Text
+          x={xOf(60) + 8}
+          y={(top + axis) / 2}
+          anchor="start"
+          text={isForChild ? "← new page here" : "← counts reset here"}
+          hue="blue"
+          size={width > 500 ? 17 : 13}
+        />
+      )}
       {isFixed && start === 60 && (
         <>
           <Panel
