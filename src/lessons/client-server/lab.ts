@@ -130,7 +130,7 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "rule retry off",
+      done: "set load 60% then rule retry off",
       text: {
         five: "When the line is long, slide Traffic back to the middle and turn off “second notes.” Does s1 catch up?",
         student:

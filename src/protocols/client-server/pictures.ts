@@ -42,6 +42,7 @@ export interface Office {
   readonly customers: readonly Customer[];
   /** Null if the clients wait forever. */
   readonly timeout: Micros | null;
+  readonly canRetry: boolean;
   readonly outage: Outage | null;
   readonly serving: Order | null;
   /** The front of the queue, and the length of all of it. */
@@ -88,6 +89,7 @@ const officeMetric = (id: string, { showsAll = true, hidesTotal = false } = {}) 
         facts: {
           customers,
           timeout: settings.rules["timeout"] === false ? null : timeoutIn(settings.parameters),
+          canRetry: attemptsIn(settings) > 1,
           outage: outage ?? null,
           serving: served[0] ? orderOf(served[0]) : null,
           queue: queue.slice(0, MAX_SHOWN).map(orderOf),

@@ -69,6 +69,16 @@ function Picture({ facts, width, height }: PictureProps<Night>) {
         strokeWidth={2}
         style={{ fill: "none", stroke: EDGE }}
       />
+      {limit <= most && (
+        <Chip
+          x={right}
+          y={Math.max(top, yOf(limit) - 13)}
+          anchor="end"
+          text="↑ calls time out"
+          hue="bad"
+          size={13}
+        />
+      )}
       {[0, most].map((count) => (
         <Text key={count} x={left - 6} y={yOf(count)} anchor="end" text={`${count}`} size={13} />
       ))}

@@ -25,6 +25,7 @@ import { Dilemma } from "./parts/Dilemma.tsx";
 import { Load } from "./parts/Load.tsx";
 import { MerryGoRound } from "./parts/MerryGoRound.tsx";
 import { Phone } from "./parts/Phone.tsx";
+import { Crowd, Patience } from "./parts/Plan.tsx";
 import { Note, Street, Ticket } from "./parts/props.tsx";
 import { Shark } from "./parts/Shark.tsx";
 import { Timeline } from "./parts/Timeline.tsx";
@@ -140,8 +141,12 @@ function remarkOf({ open, last, sold }: Customer, mood: Mood): string | null {
 
 function Picture(props: PictureProps<Office>) {
   const { facts, width, height, time, messages, deciding } = props;
-  const { you, nodeOf, isLab, isForChild, isCutEitherWay } = useEnvironment();
-  const { customers, timeout, load } = facts;
+  const { you, nodeOf, isLab, isForChild, isPlanning, isCutEitherWay } = useEnvironment();
+  const { timeout } = facts;
+  // While the learner plans, Alice stands alone, which leaves room for the plan.
+  const { customers, load } = isPlanning
+    ? { customers: facts.customers.slice(0, 1), load: 0 }
+    : facts;
   const [isWide, isTall, isAlone] = [width > 500, height > 250, customers.length === 1];
   // A paused server stays hidden from a learner who plays the client, because the next decision is about it.
   const isBlind =
@@ -312,6 +317,16 @@ function Picture(props: PictureProps<Office>) {
           ))}
           <Chip y={24} text="turned away" hue="warning" size={isWide ? 16 : 13} />
         </At>
+      )}
+      {isPlanning && (
+        <>
+          <At x={10} y={10}>
+            <Patience width={wicket[0] - 22} isWide={isWide} canRetry={facts.canRetry} />
+          </At>
+          <At x={size + 14} y={ground - 14}>
+            <Crowd width={wicket[0] - size - 14} isWide={isWide} />
+          </At>
+        </>
       )}
       <Dilemma from={[jack, wicket[1]]} to={wicket} isWide={isWide} />
       {hasLoad && (

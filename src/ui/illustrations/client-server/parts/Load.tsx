@@ -58,7 +58,12 @@ export function Load({ facts, isWide, hidesTotal }: Props) {
             size={size}
             weight={500}
           />
-          <Text x={left + lengthOf(100)} y={2.55 * row} text="Limit: 100%" size={size} />
+          <Text
+            x={left + lengthOf(100)}
+            y={2.55 * row}
+            text={isWide ? "Server’s limit: 100%" : "Limit: 100%"}
+            size={size}
+          />
         </>
       )}
     </>

@@ -1,0 +1,101 @@
+/** The final challenge's controls: how long the app waits, what it does next, and the size of the crowd. */
+import {
+  At,
+  Chip,
+  Clickable,
+  color,
+  Emblem,
+  Handle,
+  Panel,
+  Person,
+  Text,
+  tint,
+  useEnvironment,
+} from "../../kit/index.ts";
+import { Note } from "./props.tsx";
+
+/** The load that one person in the crowd stands for. */
+const PERSON = 0.1;
+
+interface Props {
+  readonly width: number;
+  readonly isWide: boolean;
+}
+
+/** Draws a call that gets no response, in a panel whose top left corner is the origin. */
+export function Patience({ width, isWide, canRetry }: Props & { readonly canRetry: boolean }) {
+  const dial = useEnvironment().dialFor("set timeout");
+  if (!dial) return null;
+  const [height, button, size] = isWide ? [116, 128, 18] : [84, 84, 13];
+  const [start, end, y] = [3.2 * size, width - button - 26, 0.62 * height];
+  const xOf = (timeout: number) => start + (end - start) * Math.sqrt(timeout / dial.stops.at(-1)!);
+  return (
+    <>
+      <Panel x={0} y={0} width={width} height={height} />
+      <Text
+        x={0.8 * size}
+        y={0.24 * height}
+        anchor="start"
+        text={`Wait ${dial.format(dial.value)}${isWide ? " for a response" : ""}, then…`}
+        size={size}
+      />
+      <path d={`M${start} ${y} H${end}`} strokeWidth={12} style={{ stroke: tint("orange") }} />
+      <path
+        d={`M${start} ${y} H${xOf(dial.value)}`}
+        strokeWidth={12}
+        style={{ stroke: color("orange") }}
+      />
+      <At x={2 * size} y={y}>
+        <Note size={2.4 * size} isRetry={false} />
+      </At>
+      <Handle setting="set timeout" at={(timeout) => [xOf(timeout), y]} isBare />
+      <At x={width - 8 - button / 2}>
+        <Clickable
+          subject={{ type: "choice", label: "retry" }}
+          x={-button / 2}
+          y={8}
+          width={button}
+          height={height - 16}
+        >
+          <At y={0.38 * height}>
+            {canRetry ? (
+              <Note size={3 * size} isRetry />
+            ) : (
+              <Emblem name="person-shrugging" size={3 * size} />
+            )}
+          </At>
+          <Text y={0.77 * height} text={canRetry ? "retry once" : "give up"} size={size} />
+        </Clickable>
+      </At>
+    </>
+  );
+}
+
+/** Draws premiere night's load as a line of people, from the origin to the right. */
+export function Crowd({ width, isWide }: Props) {
+  const dial = useEnvironment().dialFor("set load");
+  if (!dial) return null;
+  const size = isWide ? 54 : 28;
+  const xOf = (load: number) => ((width - size) * load) / dial.stops.at(-1)!;
+  return (
+    <>
+      {Array.from({ length: Math.floor(dial.value / PERSON) }, (_, i) => (
+        <Person
+          key={i}
+          look={i + 1}
+          x={xOf(PERSON * (i + 0.5))}
+          y={-size / 2}
+          size={size}
+          mood="happy"
+        />
+      ))}
+      <Handle setting="set load" at={(load) => [xOf(load) + size / 2, -size / 2]} isBare />
+      <Chip
+        x={width / 2 - 8}
+        y={18}
+        text={`Premiere: ${dial.format(dial.value)} load`}
+        size={isWide ? 17 : 13}
+      />
+    </>
+  );
+}
