@@ -127,7 +127,7 @@ function trainsMetric(id: string, focus: Yard["focus"], only?: readonly NodeId[]
     return {
       type: "illustration",
       name: "raft-replication/trains",
-      title: "The servers’ logs",
+      title: "Each train is one server’s log",
       facts: { ...yard, trains: yard.trains.filter((train) => only?.includes(train.id) ?? true) },
     };
   });

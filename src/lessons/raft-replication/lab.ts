@@ -5,7 +5,7 @@ export const lab: LabGuide = {
   about: {
     five: "The animals on Mia and Ben’s soccer team each keep a notebook of games. The captain writes each new game down and calls the others so they can copy it.",
     student:
-      "Each server keeps a copy of the same [log](term:log) of Alice and Bob’s bookings for two shows. The leader appends every request, sends it to the followers with AppendEntries (“copy”), and responds once the entry is [committed](term:commit).",
+      "Each server keeps a copy of the same [log](term:log) of Alice and Bob’s bookings for a show and a band practice. The leader appends every request, sends it to the followers with AppendEntries (“copy”), and responds once the entry is [committed](term:commit).",
   },
   picture: "trains",
   mainSetting: { rule: "log-matching-check" },
@@ -82,7 +82,7 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "heal",
+      done: "partition then heal",
       text: {
         five: "Wait for a new captain, and use “Heal all.” Which lines get erased?",
         student: "Wait for a new leader, and use “Heal all.” Which entries get overwritten?",

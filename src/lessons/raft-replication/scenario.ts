@@ -206,7 +206,7 @@ const own = lesson({
     asks: "Me!",
     "Off to": "To the",
     index: "line",
-    "The servers’ logs": "The team’s notebooks",
+    "Each train is one server’s log": "The team’s notebooks",
     entries: "lines",
     term: "captain",
     "consistency check": "check the line before",

@@ -120,7 +120,7 @@ export const travelerRenderer: NodeRenderer = {
     return f === "write" ? `Book ${formatValue(value)} …` : undefined;
   }),
   request({ f, key, value }) {
-    const show = key === "y" ? "2nd show" : "show";
+    const show = key === "y" ? "practice" : "show";
     if (f === "read") return `find ${show}`;
     return f === "write"
       ? `book ${formatValue(value)}${key === "y" ? ` (${show})` : ""}`
@@ -130,7 +130,7 @@ export const travelerRenderer: NodeRenderer = {
     const { operation, outcome, value } = result;
     if (outcome === "ok" && operation.key === "y") {
       const city = operation.f === "read" ? value : operation.value;
-      return { text: city === null ? "No 2nd show" : `2nd show: ${formatValue(city)}` };
+      return { text: city === null ? "No practice yet" : `Practice in ${formatValue(city)}` };
     }
     if (outcome === "ok" && operation.f === "write")
       return { text: `Booked ${formatValue(operation.value)}` };

@@ -15,7 +15,7 @@ import {
 } from "../kit/index.ts";
 import { Cuts, useCuts } from "./parts/lab.tsx";
 import { isNoise, isRepeat } from "./parts/noise.ts";
-import { Booking, ReplyRoute } from "./parts/Routes.tsx";
+import { Booking, Route } from "./parts/Routes.tsx";
 import { endOf, Row, stopOf, tailOf, type Layout } from "./parts/Row.tsx";
 import { Bandmate, Banner, describeTour } from "./parts/Skyline.tsx";
 import { isReply, messageAt } from "./parts/traffic.ts";
@@ -133,6 +133,13 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
   const isOld = (index: number) =>
     !facts.countsOld &&
     leader!.log.some((entry) => entry.index === index && entry.term < leader!.term);
+  // A repair is about the leader and the logs that still end in term 1.
+  const isBystander = (train: Train) =>
+    facts.focus === "check" &&
+    !you &&
+    !isForChild &&
+    train !== leader &&
+    train.log.at(-1)?.term !== 1;
   // Bob stands beyond the chasm, and a server that is deciding can't see who got a confirmation.
   const bob = isSplit && facts.clients[1];
   const platform = isWide ? 130 : 54;
@@ -222,20 +229,23 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
         </At>
       )}
       {shown.map((message, i) => {
-        const to = message && isReply(message) ? ids.indexOf(message.to) : -1;
+        const hasRoute =
+          message &&
+          !isBystander(trains[i]!) &&
+          (isReply(message) || (message.label.startsWith("copy") && facts.focus !== "check"));
+        if (!hasRoute) return null;
+        const [from, to] = [ids.indexOf(message.from), ids.indexOf(message.to)];
         return (
-          to >= 0 && (
-            <ReplyRoute
-              key={i}
-              from={[stopOf(trains[i]!, facts, layout) + 6, yOf(i)]}
-              to={[tailOf(trains[to]!, layout) + 6, yOf(to)]}
-              turn={trunk + 4 - (isSplit && i >= border ? platform : 0)}
-            />
-          )
+          <Route
+            key={i}
+            from={[stopOf(trains[from]!, facts, layout) + 6, yOf(from)]}
+            to={[tailOf(trains[to]!, layout) + 6, yOf(to)]}
+            turn={trunk + 4 - (isSplit && i >= border ? platform : 0)}
+          />
         );
       })}
       {trains.map((train, i) => (
-        <At key={train.id} y={yOf(i)}>
+        <At key={train.id} y={yOf(i)} opacity={isBystander(train) ? 0.4 : 1}>
           <Row
             train={train}
             yard={facts}

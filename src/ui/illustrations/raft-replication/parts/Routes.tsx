@@ -1,8 +1,8 @@
 /** The routes of the messages that leave their own track. */
 import { Arrow, color, type Point, type Traveler } from "../../kit/index.ts";
 
-/** Draws the line that takes a reply around the end of the tracks to the train that asked. */
-export function ReplyRoute({ from, to, turn }: { from: Point; to: Point; turn: number }) {
+/** Draws the line that takes a message around the end of the tracks to its receiver. */
+export function Route({ from, to, turn }: { from: Point; to: Point; turn: number }) {
   const bend = 10 * Math.sign(to[1] - from[1]);
   return (
     <>

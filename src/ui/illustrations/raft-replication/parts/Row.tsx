@@ -8,6 +8,7 @@ import {
   Clickable,
   color,
   Explained,
+  Handle,
   Mark,
   SCENERY,
   SURFACE,
@@ -48,6 +49,8 @@ export const tailOf = (train: Train, { xOf, pitch, first }: Layout): number =>
 export const stopOf = (train: Train, { focus }: Yard, layout: Layout): number =>
   Math.max(tailOf(train, layout), focus === "check" ? layout.xOf(train.nextIndex - 0.5) : 0);
 
+const placeOf = ({ index, term }: NonNullable<Train["after"]>) => `#${index}, term ${term}`;
+
 interface RowProps {
   readonly train: Train;
   readonly yard: Yard;
@@ -71,15 +74,14 @@ function Delivery({ train, yard, layout, message }: RowProps & { message: Travel
   const label = isBack && message.label.includes("vote") ? wordFor(message) : message.label;
   const lines = cars.length > 0 ? [peer] : isFull ? [label, peer] : [wordFor(message)];
   if (isFull && yard.focus === "check") {
-    if (isCopy && train.after) lines.push(`after ${train.after.index} · t${train.after.term}`);
-    if (message.label === "no match" && last && !you)
-      lines[1] = `I end at ${last.index} · t${last.term}`;
+    if (isCopy && train.after)
+      lines.splice(0, 2, `${cars.length > 0 ? "goes" : label} after`, placeOf(train.after));
+    if (message.label === "no match" && last && !you) lines[1] = `I end at ${placeOf(last)}`;
   }
   const asked = message.from === yard.hub && yard.compared;
-  if (isFull && asked && wordFor(message) === "vote?")
-    lines[1] = `${message.from} ends at ${asked.index} · t${asked.term}`;
-  const shown = lines.length > 2 ? lines.toSpliced(1, 1) : lines;
-  const length = cars.length * pitch + Math.max(...shown.map((line) => measure(line, size))) + 12;
+  if (isFull && asked && tail + 170 < trunk && wordFor(message) === "vote?")
+    lines[1] = `${message.from} ends at ${placeOf(asked)}`;
+  const length = cars.length * pitch + Math.max(...lines.map((line) => measure(line, size))) + 12;
   const far = trunk - length - (isBack && isWide ? 26 : 0);
   const stop = stopOf(train, yard, layout);
   const near = Math.min(far, stop + 26);
@@ -103,7 +105,7 @@ function Delivery({ train, yard, layout, message }: RowProps & { message: Travel
       <Chip
         x={cars.length * pitch}
         anchor="start"
-        text={shown.join("\n")}
+        text={lines.join("\n")}
         hue={isBack ? hue : "gray"}
         look={isBack ? "solid" : "soft"}
         size={size}
@@ -130,7 +132,7 @@ function Signal(props: RowProps) {
         side="right"
         text={withReason(vote, train, yard)}
         hue={vote === "yes" ? "good" : "bad"}
-        size={16}
+        size={15}
       />
     );
   if (message) return <Delivery {...props} message={message} />;
@@ -155,7 +157,14 @@ function Signal(props: RowProps) {
       />
     );
   if (train.role === "asking")
-    return <Chip {...place} text={isWide ? "wants votes" : "asks"} hue="ink" look="solid" />;
+    return (
+      <Chip
+        {...place}
+        text={isWide ? "wants votes\n(has its own)" : "asks"}
+        hue="ink"
+        look="solid"
+      />
+    );
   if (isLab || !train.erased || tail + 66 > trunk) return null;
   // Erasing a booking is a failure only if it was confirmed.
   const hue = train.erased === yard.show ? "bad" : "gray";
@@ -172,7 +181,7 @@ function Signal(props: RowProps) {
 /** Draws a track. The origin is at its left end, level with the middle of the cars. */
 export function Row(props: RowProps) {
   const { train, yard, layout, message, counted, deciding } = props;
-  const { isForChild, you } = useEnvironment();
+  const { isForChild, isLab, you } = useEnvironment();
   const { isWide, engine, lead, pitch, car, first, trunk, xOf } = layout;
   const hub = yard.trains.find(({ id }) => id === yard.hub);
   const leader = hub?.role === "leader" && deciding === null ? hub : undefined;
@@ -184,7 +193,7 @@ export function Row(props: RowProps) {
   const told = (train.role === "asking" || message?.label === "no match") && train.log.at(-1);
   const tunnel = told ? (told.index - first) * pitch - 22 : (isWide ? 4 : 2) * pitch;
   const width = pitch - (isWide ? 7 : 3);
-  const isLeftBehind = useEnvironment().isLab && first > 1 && endOf(train) < first;
+  const isLeftBehind = isLab && first > 1 && endOf(train) < first;
   const compacted = train.baseIndex - first + 1;
   const isChecking = yard.focus === "check" && deciding === null;
   const checked =
@@ -201,6 +210,8 @@ export function Row(props: RowProps) {
     message?.label === "no match" &&
     train.nextIndex > first && { index: train.nextIndex - 1 };
   const framed = train.role !== "down" && !isUnknown && (checked || compared || rejected);
+  // Every run starts with the same entries, which fade once there are newer ones.
+  const hasNews = !isLab && !isForChild && !you && yard.trains.some((one) => endOf(one) > 2);
   const isBehind =
     leader &&
     train !== leader &&
@@ -267,6 +278,8 @@ export function Row(props: RowProps) {
             // In a role-play, finding a conflict is the learner's job.
             const conflicts =
               !you && rival !== undefined && (rival.term !== term || rival.text !== text);
+            const isFaded =
+              hasNews && (index === 1 || text === "Rome") && index !== (framed && framed.index);
             const drawn = (
               <Explained
                 as={
@@ -286,7 +299,7 @@ export function Row(props: RowProps) {
               </Explained>
             );
             return (
-              <At key={index} x={xOf(index)} opacity={train.role === "down" ? 0.8 : 1}>
+              <At key={index} x={xOf(index)} opacity={isFaded ? 0.5 : 1}>
                 {you === train.id ? (
                   <Clickable
                     subject={{ type: "choice", label: `Entry ${index}` }}
@@ -338,6 +351,11 @@ export function Row(props: RowProps) {
         </At>
       )}
       <Signal {...props} />
+      {/* In final-challenge.md, B starts with three cars, and C and D with two. */}
+      <Handle
+        setting={`log ${train.id}`}
+        at={(i) => [xOf(i + (train.id === "n2" ? 3.5 : 2.5)), car / 2]}
+      />
     </>
   );
 }

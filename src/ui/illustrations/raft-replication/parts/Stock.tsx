@@ -140,13 +140,13 @@ export function Car({ entry: { term, text }, isCommitted, conflicts, width, heig
         }}
       />
       {!isForChild && (
-        <Wheels xs={[-0.33 * width, 0.33 * width]} y={low + 1} r={isWide ? 5 : 3.5} />
+        <Wheels xs={[-0.33 * width, 0.33 * width]} y={low + 2} r={isWide ? 4.5 : 3.5} />
       )}
-      <At y={isForChild ? 0 : isWide ? -8 : -7.5}>
+      <At y={isForChild ? 0 : isWide ? -9 : -7.5}>
         <Text text={text} size={isWide ? 16 : 13} fill={ink} />
       </At>
       {!isForChild && (
-        <Text y={isWide ? 9 : 7.5} text={`t${term}`} size={13} weight={500} fill={ink} />
+        <Text y={7.5} text={`${isWide ? "term " : "t"}${term}`} size={13} weight={500} fill={ink} />
       )}
     </>
   );

@@ -8,5 +8,5 @@ export function withReason(vote: string, voter: Train, { compared: theirs, hub }
   if (lead > 0 !== (vote === "no")) return vote;
   if (mine.term === theirs.term)
     return `${vote}: my log is ${lead > 0 ? "longer" : lead < 0 ? "shorter" : "the same"}`;
-  return `${vote}: my t${mine.term} ${lead > 0 ? "beats" : "loses to"} ${hub}’s t${theirs.term}`;
+  return `${vote}: term ${mine.term} ${lead > 0 ? "beats" : "loses to"} ${hub}’s term ${theirs.term}`;
 }
