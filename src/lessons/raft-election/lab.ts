@@ -5,7 +5,7 @@ export const lab: LabGuide = {
   about: {
     five: "The animals on Mia’s soccer team need a captain to keep track of where they’ll play. If the captain stops calling, they vote for a new one.",
     student:
-      "The servers elect a [leader](term:leader) to handle Alice’s bookings for two shows. It sends [heartbeats](term:heartbeat) (AppendEntries), and a follower that misses them asks for votes (RequestVote).",
+      "The servers elect a [leader](term:leader) to handle Alice’s bookings for a show and a band practice. It sends [heartbeats](term:heartbeat) (AppendEntries), and a follower that misses them asks for votes (RequestVote).",
   },
   picture: "hall",
   mainSetting: { parameter: "random-timeouts" },
@@ -88,7 +88,7 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "set random-timeouts off then crash",
+      done: "heal then set random-timeouts off then crash",
       text: {
         five: "Use “Heal all,” turn off “Surprise timers,” and send the captain to bed. Is it harder to pick a new one?",
         student:

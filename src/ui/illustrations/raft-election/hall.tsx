@@ -7,6 +7,7 @@ import {
   Clickable,
   color,
   Explained,
+  Handle,
   hueOf,
   Machine,
   Mark,
@@ -76,19 +77,24 @@ function Countdown({ left, width, isWide }: { left: number; width: number; isWid
 }
 
 function Seat({ server, layout, sight, left, isBehind, hasCity }: SeatProps) {
-  const { isForChild, you, isCut, nodeOf } = useEnvironment();
+  const { isForChild, isLab, you, isCut, nodeOf, dialFor } = useEnvironment();
   const { id, role, term, vote } = server;
   const { xOf, top, tall, body, isWide, arc, seated } = layout;
   const size = isWide ? 16 : 13;
   const hue = role === "candidate" ? hueOfCampaign(id) : ROLE_HUES[role];
   const city = cityOf(server);
-  const lines = 2 + Number(hasCity) + Number(arc > 0);
+  // The tour is about bookings, so it leaves out the votes.
+  const hasVote = isLab || !hasCity;
+  const lines = 1 + Number(hasVote) + Number(hasCity) + Number(arc > 0);
   // A vote gets a plate if there's room for one.
   const Vote = vote !== null && !isBehind && arc > 0 && lines < 4 ? Chip : Text;
   const isSure = server.log.every(
     (entry) => entry.city === null || entry.index <= server.commitIndex,
   );
   const yOf = (line: number): number => ((line - (lines - 1) / 2) * (tall - 28)) / lines;
+  const end = body / 2 - (isWide ? 9 : 5);
+  const length = 2 * end - (isWide ? 26 : 18);
+  const dial = dialFor(`drift ${id}`);
   const isDeaf = seated.every(
     (other) => other === server || (isCut(other.id, id) && !isCut(id, other.id)),
   );
@@ -124,13 +130,14 @@ function Seat({ server, layout, sight, left, isBehind, hasCity }: SeatProps) {
         )}
         {sight === "all" && (
           <>
-            <Vote
-              y={yOf(1)}
-              text={vote === null ? "no vote" : isForChild && !isWide ? vote : `voted ${vote}`}
-              hue={vote === null || isBehind ? "gray" : hueOfCampaign(vote)}
-              size={size}
-            />
-
+            {hasVote && (
+              <Vote
+                y={yOf(1)}
+                text={vote === null ? "no vote" : isForChild && !isWide ? vote : `voted ${vote}`}
+                hue={vote === null || isBehind ? "gray" : hueOfCampaign(vote)}
+                size={size}
+              />
+            )}
             {hasCity && city !== null && (
               <Explained
                 as={
@@ -140,11 +147,11 @@ function Seat({ server, layout, sight, left, isBehind, hasCity }: SeatProps) {
                 }
               >
                 <Chip
-                  y={yOf(2) - 1}
+                  y={yOf(lines - 2) - 1}
                   text={city}
                   hue={hueOf(city)}
                   look={isSure || role === "down" ? "soft" : "open"}
-                  size={isWide ? 15 : 13}
+                  size={isWide ? (hasVote ? 15 : 20) : 13}
                 />
               </Explained>
             )}
@@ -155,8 +162,13 @@ function Seat({ server, layout, sight, left, isBehind, hasCity }: SeatProps) {
                   as="Election timer: how much longer this server will wait for a leader"
                   forChild="Timer: how much longer this friend will wait for a captain"
                 >
-                  <Countdown left={left} width={body - (isWide ? 18 : 10)} isWide={isWide} />
+                  <Countdown left={left} width={2 * end} isWide={isWide} />
                 </Explained>
+                <Handle
+                  setting={`drift ${id}`}
+                  at={(rate) => [end - length + length / rate, 0]}
+                  isBare
+                />
               </At>
             )}
           </>
@@ -165,7 +177,7 @@ function Seat({ server, layout, sight, left, isBehind, hasCity }: SeatProps) {
       {sight !== "none" && arc > 0 && you !== id && (
         <Text
           y={tall / 2 + (isWide ? 15 : 11)}
-          text={status}
+          text={dial ? (isWide ? "waits " : "") + dial.format(dial.value) : status}
           hue={isDeaf ? "bad" : hue}
           size={size}
         />
@@ -181,11 +193,13 @@ function doubleVoter(servers: readonly Server[]): string | undefined {
 }
 
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Hall>) {
-  const { you, isCut, isForChild, isLab, nodeOf } = useEnvironment();
+  const { you, isCut, isForChild, isLab, isChallenge, nodeOf } = useEnvironment();
   const reachable = facts.servers.filter(({ id }) => !isCut("c1", id));
   const layout = layOut(facts, width, height, isCut, isForChild);
   const { seated, floor, isWide, arc, xOf } = layout;
-  const { front, longest } = facts;
+  const { front } = facts;
+  // final-challenge.md turns off the randomness that can double a timeout.
+  const longest = facts.longest / (isChallenge ? 2 : 1);
   const isHeard = (id: string): boolean =>
     messages.some(({ from, to, fate }) => from === id && to === deciding && fate === "flying");
   const sightOf = (id: string) => ((deciding ?? id) === id ? "all" : isHeard(id) ? "term" : "none");
@@ -235,7 +249,9 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.paper }} />
-      {front !== "tour" && <Platform layout={layout} hasBunting={front !== "logs"} />}
+      {front !== "tour" && (
+        <Platform layout={layout} hasBunting={front !== "logs" && front !== "storage" && arc > 0} />
+      )}
       {hasMail && isWide && deciding === null && !isLab && leaders !== 1 && (
         <Chip
           x={width / 2}

@@ -272,7 +272,12 @@ export function Logs({ layout: { xOf, floor, height, body, isWide }, known }: Fr
       />
     ) : (
       log.map(({ index, term, city }, i) => (
-        <At key={`${id} ${i}`} x={xOf(id)} y={floor + 5 + (i + 0.5) * row}>
+        <At
+          key={`${id} ${i}`}
+          x={xOf(id)}
+          y={floor + 5 + (i + 0.5) * row}
+          opacity={i < log.length - 1 ? 0.55 : 1}
+        >
           <Explained
             as={
               clashes(log[i]!)
