@@ -102,14 +102,14 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "set reads follower",
+      done: "partition then set reads follower",
       text: {
         five: "Pick “Anyone” while the line is there. Does Mia hear the newest plan?",
         student: "Switch to “Any server” during the partition, and watch the stale reads.",
       },
     },
     {
-      done: "set reads lease",
+      done: "heal then set reads lease",
       text: {
         five: "Use “Heal all” and pick “Egg timer.” Does the captain still ask around before answering?",
         student:

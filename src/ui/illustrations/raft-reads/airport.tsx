@@ -269,8 +269,10 @@ function Links({
     });
 }
 
+const span = (length = 0) => ({ ends: length, length });
+
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Airport>) {
-  const { actionOn, isCut, isForChild, isLab, nameOf } = useEnvironment();
+  const { actionOn, isCut, isForChild, isLab, isPlanning, nameOf, dialFor } = useEnvironment();
   const gates = useGates();
   const isWide = width > 500;
   const plan = isWide ? WIDE : NARROW;
@@ -280,6 +282,15 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
     ids.every((other) => other === id || isCut(id, other));
   // A wall would hide the links that the learner can heal.
   const hasWalls = deciding === null && actionOn({ type: "link", from: "n1", to: "n3" }) === null;
+  // The final challenge's plan takes the skyline's place.
+  const timeout = isPlanning && dialFor("set election-timeout");
+  const handover =
+    facts.handover ??
+    (timeout && {
+      lease: span(facts.desks.find(({ role }) => role === "leader")?.timer?.length),
+      promise: span(timeout.value),
+      successor: null,
+    });
   const floor = 0.57 * height;
   const propOf = (desk: Desk) => {
     if (deciding !== null || desk.role === "down") return null;
@@ -302,7 +313,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         width={width}
         height={plan.window}
         from={isWide ? 150 : 110}
-        isHidden={deciding !== null || facts.handover !== undefined}
+        isHidden={deciding !== null || Boolean(handover)}
       />
       {!isForChild && (
         <path
@@ -312,7 +323,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           style={{ stroke: EDGE }}
         />
       )}
-      {gates.length === 0 && !facts.handover && (
+      {gates.length === 0 && !handover && (
         <Emblem
           name={isForChild ? "minibus" : "airplane-departure"}
           x={0.14 * width}
@@ -320,7 +331,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           size={0.6 * plan.window}
         />
       )}
-      {isWide && deciding === null && !facts.handover && !isLab && (
+      {isWide && deciding === null && !handover && !isLab && (
         <At x={602} y={66}>
           <Cheer facts={facts} />
         </At>
@@ -341,6 +352,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
               width={plan.board[0]}
               height={plan.board[1]}
               isUnknown={deciding !== null && deciding !== desk.id}
+              isPlain={facts.usesLeases && !isLab}
               isStale={deciding === null && !isLab && isStale(desk, facts)}
             />
           </Clickable>
@@ -375,8 +387,13 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           />
         </Token>
       ))}
-      {facts.handover && (
-        <Timeline handover={facts.handover} width={width} height={plan.window - 2} time={time} />
+      {handover && (
+        <Timeline
+          handover={handover}
+          width={width}
+          height={plan.window - 2}
+          time={facts.handover ? time : 0}
+        />
       )}
     </>
   );

@@ -33,6 +33,8 @@ interface BoardProps {
   /** Hides everything but the name, from a learner who plays another server. */
   readonly isUnknown: boolean;
   readonly isStale: boolean;
+  /** Leaves out the log, and gives its room to the screen. */
+  readonly isPlain?: boolean;
 }
 
 /** Draws the end of a log as a row of tickets, each in its term's color. */
@@ -70,8 +72,8 @@ function Tickets({ desk: { log, commitIndex, check }, width }: Pick<BoardProps, 
           </Explained>
         )}
         {isWide && !isForChild && (
-          <Explained as="Index and term: an entry’s place in the log (#) and the term that created it (t)">
-            <Text y={21} text={`#${index} t${term}`} size={13} weight={500} />
+          <Explained as="Index and term: # is an entry’s place, and its color is its term">
+            <Text y={21} text={`#${index}`} size={13} weight={500} />
           </Explained>
         )}
       </At>
@@ -99,8 +101,8 @@ function Throttle({ desk: { id, speed }, width }: Pick<BoardProps, "desk" | "wid
 }
 
 /** Draws a server. Its screen shows the city that it has applied, and its log is underneath. */
-export function Board({ desk, width, height, isUnknown, isStale }: BoardProps) {
-  const { isForChild, you, nodeOf, dialFor } = useEnvironment();
+export function Board({ desk, width, height, isUnknown, isStale, isPlain }: BoardProps) {
+  const { isForChild, isPlanning, you, nodeOf, dialFor } = useEnvironment();
   const { id, term, city } = desk;
   // The exercise about clocks leaves the first leader's clock alone.
   const Shelf = id !== "n1" && dialFor(`drift ${id}`, RATES) ? Throttle : Tickets;
@@ -109,7 +111,9 @@ export function Board({ desk, width, height, isUnknown, isStale }: BoardProps) {
   const isWide = width > 150;
   const [right, low] = [width / 2, height / 2];
   const [header, screen] = isWide ? [26, 48] : [22, 32];
-  const middle = header + screen / 2 - low;
+  const hasShelf = !isPlain || Shelf === Throttle;
+  const tall = hasShelf ? screen : height - header - 6;
+  const middle = header + tall / 2 - low;
   const fault = role === "down" ? "down" : nodeOf(id)?.status === "paused" ? "paused" : null;
   const isLit = !isUnknown && fault === null && city !== null;
   // Without room in the header, the sign for a stale board takes the landmark's place.
@@ -142,7 +146,7 @@ export function Board({ desk, width, height, isUnknown, isStale }: BoardProps) {
             x={6 - right}
             y={header - low}
             width={width - 12}
-            height={screen}
+            height={tall}
             rx={5}
             style={{ fill: isLit ? SURFACE : SCENERY.stone }}
           />
@@ -164,7 +168,7 @@ export function Board({ desk, width, height, isUnknown, isStale }: BoardProps) {
         />
         {!isUnknown && !isForChild && role !== "down" && (
           <Text
-            x={right - 8}
+            x={right - (isPlanning ? 26 : 8)}
             y={header / 2 - low}
             anchor="end"
             text={`term ${term}`}
@@ -182,7 +186,7 @@ export function Board({ desk, width, height, isUnknown, isStale }: BoardProps) {
           hue={isLit ? undefined : "gray"}
         />
       </Clickable>
-      {!isUnknown && role !== "down" && (
+      {hasShelf && !isUnknown && role !== "down" && (
         <At y={header + screen + 15 - low}>
           <Shelf desk={desk} width={width} />
         </At>

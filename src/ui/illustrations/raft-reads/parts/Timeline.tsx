@@ -52,8 +52,22 @@ export function Timeline({
         d={`M0 ${height} V10 q0 -10 10 -10 H${width - 10} q10 0 10 10 V${height} Z`}
         style={{ fill: SCENERY.paper }}
       />
-      <Text x={left - 6} y={upper} anchor="end" text="lease" hue="orange" size={size} />
-      <Text x={left - 6} y={lower} anchor="end" text="promise" hue="blue" size={size} />
+      <Text
+        x={left - 6}
+        y={upper}
+        anchor="end"
+        text={lease.length > 0 ? "lease" : "no lease"}
+        hue="orange"
+        size={size}
+      />
+      <Text
+        x={left - 6}
+        y={lower}
+        anchor="end"
+        text={lease.length > 0 ? "promise" : "timeout"}
+        hue="blue"
+        size={size}
+      />
       {bar(origin, lease.ends, upper, "orange", [held])}
       {bar(lease.ends, gapEnds, upper, "gray", [`outage: ${gap}`, "outage", gap])}
       {bar(origin, promise.ends, lower, "blue", [])}
