@@ -100,7 +100,7 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "set method joint",
+      done: "restart then set method joint",
       text: {
         five: "Use “Heal all” and pick “Both teams.” How many names can change in one step now?",
         student:

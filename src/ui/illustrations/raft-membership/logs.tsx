@@ -3,6 +3,7 @@ import type { Assembly } from "../../../lessons/raft-membership/illustrations.ts
 import { EDGE, SCENERY, type Drawing, type PictureProps } from "../kit/index.ts";
 import { Cluster } from "./parts/Cluster.tsx";
 import { describeAssembly } from "./parts/describe.ts";
+import { shortfallOf } from "./parts/reactions.ts";
 import { destinationOf, Showtime } from "./parts/Showtime.tsx";
 import { Tallies } from "./parts/Tallies.tsx";
 
@@ -14,6 +15,14 @@ function Picture(props: PictureProps<Assembly>) {
   const [size, top, half, line] = isWide ? [76, 262, 48, 25] : [44, 170, 33, 22];
   // A whole log needs one more line than the newest entries do.
   const length = line * (logFrom === 1 ? 4.7 : 3.7);
+  // A replaced leader's failed count is left out, along with its raised hands.
+  const councils = facts.councils.filter(
+    (one, _, all) =>
+      all.length === 1 || shortfallOf(one) <= 0 || one.owner === facts.leaders.at(-1)?.id,
+  );
+  const hands = facts.councils.map((one) =>
+    councils.includes(one) ? one : { ...one, backers: [] },
+  );
   const tear = `l${half / 6} 4 l${half / 6} -4 `.repeat(6);
   return (
     <>
@@ -26,8 +35,13 @@ function Picture(props: PictureProps<Assembly>) {
           style={{ fill: SCENERY.paper, stroke: EDGE }}
         />
       ))}
-      <Cluster {...props} size={size} detail={{ logFrom }} />
-      <Tallies facts={facts} width={width} top={top + length + 7} bottom={height - 1} />
+      <Cluster {...props} facts={{ ...facts, councils: hands }} size={size} detail={{ logFrom }} />
+      <Tallies
+        facts={{ ...facts, councils }}
+        width={width}
+        top={top + length + 7}
+        bottom={height - 1}
+      />
     </>
   );
 }

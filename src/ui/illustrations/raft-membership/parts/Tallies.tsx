@@ -1,16 +1,6 @@
 /** A leader's count is a strip that has a spot directly under each of its voters. */
 import type { Assembly, Council } from "../../../../lessons/raft-membership/illustrations.ts";
-import {
-  At,
-  Chip,
-  color,
-  Explained,
-  Mark,
-  SURFACE,
-  Text,
-  tint,
-  useEnvironment,
-} from "../../kit/index.ts";
+import { At, Chip, color, Mark, SURFACE, Text, tint, useEnvironment } from "../../kit/index.ts";
 import { hueOfList } from "./List.tsx";
 import { shortfallOf } from "./reactions.ts";
 
@@ -88,13 +78,14 @@ export function Tallies({ facts, width, top, bottom, isAsked = false }: TalliesP
             {marksBackers && council.backers.includes(id) ? (
               <Mark kind="check" size={spot} />
             ) : (
-              <Explained as="Spot: the server above it is a voter on this list">
+              <>
                 <circle
                   r={spot / 2 - 1}
                   strokeWidth={2}
                   style={{ fill: SURFACE, stroke: color(hue) }}
                 />
-              </Explained>
+                {spot > 19 && !isForChild && <Text text={id} size={Math.max(13, spot / 2)} />}
+              </>
             )}
           </At>
         ))}
@@ -111,7 +102,12 @@ export function Tallies({ facts, width, top, bottom, isAsked = false }: TalliesP
             />
           </>
         ) : (
-          <Text x={middle} y={0.67 * room} text={titleOf(council)} size={size} />
+          <Text
+            x={middle}
+            y={0.67 * room}
+            text={titleOf(council) + (isForChild ? "" : " of voters")}
+            size={size}
+          />
         )}
       </At>
     );
