@@ -142,7 +142,7 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "heal",
+      done: "cut then heal",
       text: {
         five: "When that friend has missed a block, use “Heal all.” Is there a hole?",
         student: "Once that follower has missed a sale, use “Heal all.” Does it skip the sale?",

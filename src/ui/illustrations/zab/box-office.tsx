@@ -210,6 +210,9 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
     };
     return { wire, isOuter };
   });
+  // No one can buy a seat during a takeover, so the hall fades until the broadcast phase.
+  const isClosed = hasMajorities || (phases?.[2] === "next" && you === null);
+  const hallOpacity = isClosed ? 0.4 : 1;
   const newest = shown.findLast(({ from, to }) => !CLIENTS.includes(from) && !CLIENTS.includes(to));
   return (
     <>
@@ -223,7 +226,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             rx={12}
             style={{ fill: isForChild ? SCENERY.grass : SCENERY.sand }}
           />
-          <At x={width / 2}>
+          <At x={width / 2} opacity={hallOpacity}>
             <FrontRow
               seats={taken.slice(0, seats)}
               first={first}
@@ -234,7 +237,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             />
           </At>
           {CLIENTS.map((id, i) => (
-            <At key={id} x={clientX(i)} y={isWide ? 93 : 83}>
+            <At key={id} x={clientX(i)} y={isWide ? 93 : 83} opacity={hallOpacity}>
               <Customer
                 id={id}
                 size={person}

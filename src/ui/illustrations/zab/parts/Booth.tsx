@@ -56,8 +56,14 @@ interface Size {
   readonly height: number;
 }
 
+interface BlockProps extends Size {
+  readonly sale: Sale;
+  /** Whether the learner's plan drops the sale's first message to this server. */
+  readonly wasDropped: boolean;
+}
+
 /** Draws one sale, centered. A sale that never made it into the history hangs askew. */
-function Block({ sale, width, height }: Size & { readonly sale: Sale }) {
+function Block({ sale, wasDropped, width, height }: BlockProps) {
   const { isForChild, measure } = useEnvironment();
   const { state, zxid, buyer } = sale;
   const hue = hueOf(buyer === "c1" ? "3" : "4");
@@ -69,7 +75,8 @@ function Block({ sale, width, height }: Size & { readonly sale: Sale }) {
     : isMissed
       ? { fill: "none", stroke: color("gray") }
       : { fill: state === "applied" ? shade(hue) : tint(hue), stroke: shade(hue) };
-  const word = state === "lost" && !isForChild ? "missed" : isMissed ? state : (buyer ?? "");
+  const arrived = wasDropped ? "resent" : (buyer ?? "");
+  const word = state === "lost" && !isForChild ? "missed" : isMissed ? state : arrived;
   // After a long run, a narrow block has no room for the zxid.
   const name = isForChild || measure(`${zxid} ${word}`, 13) > width - 2 ? word : `${zxid} ${word}`;
   return (
@@ -141,7 +148,7 @@ interface BoothProps extends Size {
 
 /** Draws a booth with the origin at the top center. */
 export function Booth({ booth, first, seats, width, height, isShuttered, isCompared }: BoothProps) {
-  const { isForChild, you, nameOf, nodeOf, isLab } = useEnvironment();
+  const { isForChild, you, nameOf, nodeOf, isLab, isPlanning, plan } = useEnvironment();
   const { id, state, sales, gaps, last, skipped } = booth;
   const [isDown, leads] = [state === "down", state === "broadcast"];
   const isRising = ["election", "discovery", "synchronisation"].includes(state);
@@ -168,6 +175,8 @@ export function Booth({ booth, first, seats, width, height, isShuttered, isCompa
   const hasBin =
     !isLab && booth.discarded.length > 0 && sales.every(({ seat }) => seat < first + seats - 1);
   const isLeftBehind = first > 1 && last < first;
+  // The first question in final-challenge.md drops seat 1 for no one, B, or C.
+  const missesFirst = Boolean(isPlanning) && id === [null, "n2", "n3"][plan?.[0] ?? 0];
   return (
     <>
       <rect
@@ -210,6 +219,17 @@ export function Booth({ booth, first, seats, width, height, isShuttered, isCompa
                 hue="gray"
               />
             ))}
+            {isPlanning &&
+              Array.from({ length: seats }, (_, i) => (
+                <Clickable
+                  key={i}
+                  subject={{ type: "choice", label: `${nameOf(id)}${first + i}` }}
+                  x={left + 1}
+                  y={levelOf(first + i) - pitch / 2}
+                  width={width - 2}
+                  height={pitch}
+                />
+              ))}
             {isLeftBehind && (
               <Text
                 x={blockX}
@@ -246,7 +266,7 @@ export function Booth({ booth, first, seats, width, height, isShuttered, isCompa
               .map((sale) => (
                 <At key={sale.seat} x={blockX} y={levelOf(sale.seat)}>
                   <Explained {...LEGEND[sale.state]}>
-                    <Block sale={sale} {...block} />
+                    <Block sale={sale} wasDropped={missesFirst && sale.seat === 1} {...block} />
                   </Explained>
                 </At>
               ))}
