@@ -66,7 +66,7 @@ const FEW = 6;
 
 /** Draws a cable between every two towers, with its messages. */
 export function Cables({ ids, messages, xOf, floor, depth, size, split }: CablesProps) {
-  const { actionOn, isCutEitherWay, isForChild, isLab } = useEnvironment();
+  const { actionOn, isCutEitherWay, isForChild, isLab, isPlanning } = useEnvironment();
   const cableOf = (a: string, b: string) => {
     const [i, j] = [ids.indexOf(a), ids.indexOf(b)];
     const inset = Math.sign(j - i) * (ids.length - Math.abs(j - i)) * 0.055 * (xOf(1) - xOf(0));
@@ -148,14 +148,18 @@ export function Cables({ ids, messages, xOf, floor, depth, size, split }: Cables
   const pairs = ids.flatMap((a, i) =>
     ids.slice(i + 1, i < split ? split : undefined).map((b) => ({ a, b, ...cableOf(a, b) })),
   );
+  // The cables that a plan can cut stand out, and the others give way to a crowd of messages.
+  const isOffered = (from: string, to: string) =>
+    isPlanning && !isCutEitherWay(from, to) && actionOn({ type: "link", from, to }) !== null;
+  const faintness = shown.length > FEW && !isLab ? 0 : shown.length > 0 || isPlanning ? 0.3 : 0.8;
   return (
     <>
       {pairs.map(({ a, b, from, to, bend }) => (
         <path
           key={a + b}
           d={`M${from.join(" ")} Q${along(from, to, 0.5, 2 * bend).join(" ")} ${to.join(" ")}`}
-          strokeWidth={1.6}
-          opacity={shown.length > 0 ? 0.3 : 0.8}
+          strokeWidth={isOffered(a, b) ? 3 : 1.6}
+          opacity={isOffered(a, b) ? 1 : faintness}
           style={{ fill: "none", stroke: FAINT }}
         />
       ))}
@@ -257,6 +261,7 @@ export function Cables({ ids, messages, xOf, floor, depth, size, split }: Cables
           const isNamed =
             isWide &&
             !isLab &&
+            !isPlanning &&
             pairs.every((pair) => !isCutEitherWay(pair.a, pair.b)) &&
             actionOn({ type: "link", from: a, to: b });
           return (
