@@ -45,3 +45,12 @@ test("the hikers outwait the scheduler only if its delays are limited", () => {
   expect(closeUp("standoff", "7-patient", 2)).toMatchObject({ facts: { wait: 200, delay: 240 } });
   expect(closeUp("standoff", "7-limited", 2)).toMatchObject({ facts: { wait: 200, delay: 150 } });
 });
+
+test("the final challenge’s picture knows which links are slow", () => {
+  const run = play(scenario, "2-slow.txt", 1.05);
+  const { links = [] } = (figureOf(run, "your-mountain") as Illustration<Mountain>).facts;
+  expect(links.filter(({ delay }) => delay > 150_000).map(({ from }) => from)).toEqual([
+    "n1",
+    "n1",
+  ]);
+});

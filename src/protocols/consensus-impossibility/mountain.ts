@@ -42,6 +42,8 @@ export interface Mountain {
   readonly viewer?: NodeId;
   /** The picture shows only how each round starts, without texts or timers. */
   readonly isTimeLapse?: true;
+  /** How long each link takes, if the learner plans the delays. */
+  readonly links?: Inboxes["links"];
 }
 
 export interface Inboxes {
@@ -62,6 +64,15 @@ function stragglerOf(id: NodeId, step: Hiker["step"], round: number, rounds: rea
   const [previous, missed] = step === "voting" ? [round - 1, "Proposal"] : [round, "Vote"];
   const late = rounds.find((one) => one.round === previous)?.late;
   return late?.find(({ to, type }) => to === id && type === missed)?.from ?? null;
+}
+
+function linksOf(hikers: readonly Hiker[], world: World): Inboxes["links"] {
+  const ids = hikers.map(({ id }) => id);
+  return ids.flatMap((to) =>
+    ids
+      .filter((from) => from !== to)
+      .map((from) => ({ from, to, delay: meanDelay(world, from, to) })),
+  );
 }
 
 function mountainIn(rounds: readonly Round[], world: World): Illustration<Mountain> {
@@ -159,7 +170,15 @@ export const bobsMountain = roundsFigure("bobs-mountain", (rounds, world) => {
 /** Always shows the scheduler, because the learner plays it. */
 export const yourMountain = roundsFigure("your-mountain", (rounds, world) => {
   const picture = mountainIn(rounds, world);
-  return { ...picture, facts: { ...picture.facts, isHostile: true, blizzard: { at: BLIZZARD } } };
+  return {
+    ...picture,
+    facts: {
+      ...picture.facts,
+      links: linksOf(picture.facts.hikers, world),
+      isHostile: true,
+      blizzard: { at: BLIZZARD },
+    },
+  };
 });
 
 /** Adds the deadline of the exercise in which the learner picks the wait. */
@@ -177,12 +196,7 @@ export const inboxes = roundsFigure("inboxes", (rounds, world): Illustration<Inb
       ? { ...hiker, heard: heard({ ...peer, step: "voting" }) }
       : hiker;
   });
-  const ids = hikers.map(({ id }) => id);
-  const links = ids.flatMap((to) =>
-    ids
-      .filter((from) => from !== to)
-      .map((from) => ({ from, to, delay: meanDelay(world, from, to) })),
-  );
+  const links = linksOf(hikers, world);
   return {
     type: "illustration",
     name: "consensus-impossibility/inboxes",

@@ -24,6 +24,7 @@ import {
 import { Backdrop } from "./parts/Backdrop.tsx";
 import { Blizzard } from "./parts/Blizzard.tsx";
 import { Count } from "./parts/Count.tsx";
+import { Delays } from "./parts/Delays.tsx";
 import { layoutFor, WIDE, type Layout } from "./parts/layout.ts";
 import { Phone, phoneSize } from "./parts/Phone.tsx";
 import { Bridge, Cabin, Coin, hueFor, Imp, nameOf, Pine, Tent } from "./parts/Places.tsx";
@@ -139,7 +140,7 @@ function wordsOf({ step, value, proposal, hasFlipped, reason }: Hiker) {
   if (step === "idle") return { text: `wants ${nameOf(value)}`, hue: hueFor(value) };
   if (step === "voting" && reason)
     return {
-      text: `${reason === "proposal" ? "1 proposal" : reason}: ${nameOf(value)}`,
+      text: `${reason === "proposal" ? "follows" : `${reason}:`} ${nameOf(value)}`,
       hue: hueFor(value),
     };
   if (step === "proposing")
@@ -200,7 +201,7 @@ function areaOf({ hikers, phones, person, row }: Layout, i: number, hasPhone: bo
 function Picture(given: PictureProps<Mountain>) {
   const picture = { ...given, deciding: given.deciding ?? given.facts.viewer ?? null };
   const { facts, width, height, deciding } = picture;
-  const { nodeOf, you, isLab, actionOn } = useEnvironment();
+  const { nodeOf, you, isLab, isPlanning, actionOn } = useEnvironment();
   const layout = layoutFor(width, height);
   const { person, phones, imp, props } = layout;
   const hasWalked = ({ hasArrived }: Hiker): boolean =>
@@ -274,7 +275,7 @@ function Picture(given: PictureProps<Mountain>) {
           <Chip x={width / 2} y={height - 30} text={`Round ${latest}`} hue="warning" size={24} />
         )}
       {!isSnowedIn && !facts.isTimeLapse && <Texts {...picture} {...{ layout, places }} />}
-      {facts.isHostile && deciding === null && (
+      {facts.isHostile && deciding === null && (layout === WIDE || !isPlanning) && (
         <At x={imp[0]} y={imp[1]}>
           <At scale={phones[0] ? Math.max(0.7, props) : 0.8 * props}>
             <Explained
@@ -292,7 +293,9 @@ function Picture(given: PictureProps<Mountain>) {
                 <Emblem name="hot-beverage" x={42} y={14} size={40} />
               ))}
           </At>
-          {layout === WIDE && <Chip y={50} text="Scheduler" hue="orange" size={13} />}
+          {layout === WIDE && (
+            <Chip y={50} text={facts.links ? "You" : "Scheduler"} hue="orange" size={13} />
+          )}
           {canJoke && remark !== null && <Bubble y={-42} text={remark} hue="orange" size={16} />}
         </At>
       )}
@@ -376,6 +379,9 @@ function Picture(given: PictureProps<Mountain>) {
           </g>
         );
       })}
+      {facts.links && isPlanning && (
+        <Delays links={facts.links} hikers={facts.hikers} layout={layout} />
+      )}
     </g>
   );
 }
