@@ -57,3 +57,8 @@ test("the lab follows the end of the log, which a crashed server doesn’t have"
   expect(desks.map(({ bags }) => bags.some(Boolean))).toEqual([false, true, true]);
   expect(figureOf(play(scenario, "set servers 5", 0), "latest-slots")).toBeNull();
 });
+
+test("a bag names its seat, unless it’s a no-op", () => {
+  const { desks } = factsOf<Tarmac>("ballots", "4-no-op", 2.9);
+  expect(desks[1]!.bags.slice(0, 2)).toMatchObject([{ seat: undefined }, { seat: "30D" }]);
+});

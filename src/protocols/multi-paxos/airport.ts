@@ -19,6 +19,8 @@ const [DESKS, SLOTS, BALLOTS] = [5, 4, 8];
 
 export interface Bag {
   readonly name: string;
+  /** The seat that the command books or looks up, if any. */
+  readonly seat: string | undefined;
   readonly ballot: number;
   /** Whether its server knows that it's chosen. */
   readonly isKnown: boolean;
@@ -114,7 +116,12 @@ function airportIn(
       bags: slots.map((slot) => {
         const entry = entryAt(logs[i]!, slot);
         return (
-          entry && { name: shortName(entry.command), ballot: entry.ballot, isKnown: entry.chosen }
+          entry && {
+            name: shortName(entry.command),
+            seat: SEATS.find((seat) => seat === entry.command.request?.operation.key),
+            ballot: entry.ballot,
+            isKnown: entry.chosen,
+          }
         );
       }),
       last: lastSlot(logs[i]!),
@@ -132,7 +139,7 @@ function airportIn(
   return {
     type: "illustration",
     name: "multi-paxos/airport",
-    title: nodes.length <= 3 ? "Each log fills its own seating chart" : "Each server’s log",
+    title: "Each server’s log",
     facts: { desks, first, verdicts, quorums, members, isLab },
   };
 }
@@ -177,17 +184,24 @@ export const airport = historyMetric("airport", (history, world) =>
 export interface Tarmac extends Airport {
   /** How many promises the latest candidate has received, including its own. It's null if leaders skip phase 1. */
   readonly promises: number | null;
+  /** The picture shows either the seating charts or the entries' ballots. */
+  readonly focus: "seats" | "ballots";
 }
 
-export const tarmac = historyMetric("tarmac", (history, world): Illustration<Tarmac> => ({
-  type: "illustration",
-  name: "multi-paxos/tarmac",
-  title: "Each log fills its own seating chart",
-  facts: {
-    ...airportIn(world, false, history).facts,
-    promises: ruleOn(world.settings, PHASE_1) ? history.heard.length : null,
-  },
-}));
+const tarmacMetric = (id: string, focus: Tarmac["focus"], title: string) =>
+  historyMetric(id, (history, world): Illustration<Tarmac> => ({
+    type: "illustration",
+    name: "multi-paxos/tarmac",
+    title,
+    facts: {
+      ...airportIn(world, false, history).facts,
+      promises: ruleOn(world.settings, PHASE_1) ? history.heard.length : null,
+      focus,
+    },
+  }));
+
+export const tarmac = tarmacMetric("tarmac", "seats", "Each log fills its own seating chart");
+export const ballots = tarmacMetric("ballots", "ballots", "Each server’s promise and log");
 
 export const quorumSizes = figureMetric("quorum-sizes", (world): Illustration<Airport> => ({
   type: "illustration",

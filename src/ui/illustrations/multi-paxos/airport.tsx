@@ -24,6 +24,7 @@ import { inkOf, ROLE_HUES, VERDICT_HUES } from "./parts/hues.ts";
 import { describeLogs, winnersIn } from "./parts/logs.ts";
 import { Belt, Cabin, LostBag, SeatList, Suitcase } from "./parts/Luggage.tsx";
 import { Quorums } from "./parts/Quorums.tsx";
+import { ClusterSize, MOST_SERVERS } from "./parts/Sizes.tsx";
 import { Remark } from "./parts/Remark.tsx";
 import { Requests } from "./parts/Requests.tsx";
 import { ServerFace } from "./parts/ServerFace.tsx";
@@ -32,24 +33,26 @@ import { Wires } from "./parts/Wires.tsx";
 
 /** Returns the edges of the picture's columns and rows. */
 function useLayout({ facts, width, height }: PictureProps<Airport>) {
-  const { isForChild, you } = useEnvironment();
-  const [isWide, isCrowded] = [width > 500, facts.desks.length > 3];
-  const hasCharts = isWide || !isCrowded;
+  const { isForChild, isChallenge, you } = useEnvironment();
+  const [isWide, isCrowded] = [width > 500, isChallenge === true || facts.desks.length > 3];
+  const hasCharts = !isCrowded;
   const hasRemarks = isWide && !isCrowded && !isForChild;
   const terminal = isWide ? 92 : 58;
-  const server = isWide ? (hasRemarks ? 72 : 188) : 46;
+  const server = isWide ? (hasRemarks ? 72 : 188) : isChallenge ? 118 : 46;
   const serverWidth = isWide ? (isCrowded ? 112 : 76) : 54;
   const [left, right] = [
     server + serverWidth + (hasRemarks ? 124 : 6),
-    width - (hasCharts ? (isWide ? 122 : 84) : 8),
+    width - (hasCharts ? (isWide ? 122 : 84) : isChallenge ? 32 : 8),
   ];
   const hasFourth = facts.verdicts[3] !== null;
-  const slots = (isWide && (facts.isLab || you !== null)) || (hasFourth && !facts.isLab) ? 4 : 3;
+  const fewest = isChallenge ? 2 : 3;
+  const slots =
+    (isWide && (facts.isLab || you !== null)) || (hasFourth && !facts.isLab) ? 4 : fewest;
   // On a phone, the lab leaves out the oldest slot instead of squeezing in a fourth.
   const skipped = slots === 3 && hasFourth ? 1 : 0;
   const top = terminal + (isWide ? 36 : 44);
   const bottom = height - 26;
-  const pitch = (bottom - top) / facts.desks.length;
+  const pitch = (bottom - top) / (isChallenge ? MOST_SERVERS : facts.desks.length);
   const yOf = (row: number) => top + (row + 0.5) * pitch;
   return {
     isWide,
@@ -65,6 +68,8 @@ function useLayout({ facts, width, height }: PictureProps<Airport>) {
     skipped,
     first: facts.first + skipped,
     isLab: facts.isLab,
+    // Ballots matter only once there is more than one.
+    hasBallots: !isCrowded && facts.desks.some(({ promised }) => promised > 1),
     top,
     bottom,
     pitch,
@@ -103,6 +108,8 @@ function Row({
   const state = isHidden && role !== "down" ? "follower" : role;
   const leads = state === "leader";
   const { hasRemarks, isCrowded } = layout;
+  const isCompared =
+    !isLab && !isCrowded && !isHidden && role !== "down" && last === 1 && winners[0] !== null;
   const isFlat = isWide && isCrowded;
   return (
     <>
@@ -130,6 +137,7 @@ function Row({
           {!isHidden && !isForChild && pitch > 44 && (
             <Explained as={promised > 0 && "Server’s ballot: the highest one that it has promised"}>
               <Text
+                weight={500}
                 x={isFlat ? 21 : 0}
                 y={hasRemarks ? 14 : 0}
                 text={promised > 0 ? ballot : isWide ? role : ""}
@@ -163,7 +171,7 @@ function Row({
             {isHidden ? (
               <Mark kind="unknown" />
             ) : one ? (
-              <Suitcase bag={one} hasBallots={promised > 0} width={wide} height={bag} />
+              <Suitcase bag={one} hasBallots={layout.hasBallots} width={wide} height={bag} />
             ) : (
               <LostBag losses={losses} slot={first + i} width={wide} height={bag} />
             )}
@@ -175,9 +183,27 @@ function Row({
                 <Chip y={bag / 2 + 10} text={replaced} look="gone" size={13} />
               </Explained>
             )}
-            {!isHidden && role !== "down" && one?.ballot === winners[skipped + i] && (
-              <Chip y={bag / 2 + 10} text="highest" hue="purple" look="solid" size={13} />
+            {isCompared && one && (
+              <Chip
+                x={span / 2 + 4}
+                points="left"
+                anchor="start"
+                size={isWide ? 18 : 13}
+                {...(one.ballot === winners[0]
+                  ? ({
+                      text: `Highest ballot:\nadopt ${one.name}`,
+                      hue: "good",
+                      look: "solid",
+                    } as const)
+                  : { text: "Lower ballot" })}
+              />
             )}
+            {!isCompared &&
+              !isHidden &&
+              role !== "down" &&
+              one?.ballot === winners[skipped + i] && (
+                <Chip y={bag / 2 + 10} text="highest" hue="purple" look="solid" size={13} />
+              )}
           </At>
         ))}
         {layout.hasCharts && isHidden && (
@@ -321,7 +347,7 @@ function Picture(props: PictureProps<Airport>) {
                 />
               ),
           )}
-      {!isLab && viewer === null && (
+      {!isLab && viewer === null && winnersIn(facts)[0] === null && (
         <Copies {...{ desks, left, slots, span, yOf }} messages={internal} />
       )}
       {!isLab && isWide && !isCrowded && (
@@ -364,6 +390,13 @@ function Picture(props: PictureProps<Airport>) {
           )}
         </At>
       ))}
+      <ClusterSize
+        count={desks.length}
+        x={server}
+        width={layout.serverWidth}
+        edge={right}
+        yOf={yOf}
+      />
       {unreachable.map(
         (ids, i) =>
           ids.length > 0 && (

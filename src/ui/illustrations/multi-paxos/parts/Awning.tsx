@@ -1,5 +1,5 @@
 /** This file draws a server's promise as an awning that covers its whole log. */
-import { color, Explained, shade, SURFACE, Text, useEnvironment } from "../../kit/index.ts";
+import { color, Explained, shade, SURFACE, Text, tint, useEnvironment } from "../../kit/index.ts";
 import { ballotHue } from "./hues.ts";
 
 interface AwningProps {
@@ -7,10 +7,12 @@ interface AwningProps {
   readonly ballot: number;
   readonly width: number;
   readonly height: number;
+  /** Once the logs have entries, the awning fades, so that they stand out. */
+  readonly isQuiet: boolean;
 }
 
 /** Draws the awning from its top left corner. Until there is a promise, the log has a plain title. */
-export function Awning({ id, ballot, width, height }: AwningProps) {
+export function Awning({ id, ballot, width, height, isQuiet }: AwningProps) {
   const { isForChild } = useEnvironment();
   const center = { x: width / 2, y: height / 2, size: 13 };
   if (ballot === 0)
@@ -27,6 +29,20 @@ export function Awning({ id, ballot, width, height }: AwningProps) {
   const flap = width / 11;
   const text = isForChild ? `Yes to n${((ballot - 1) % 3) + 1}` : `Promised ballot ${ballot}`;
   const scope = isForChild ? " for every line" : " for all slots";
+  if (isQuiet)
+    return (
+      <>
+        <rect
+          x={2}
+          y={2}
+          width={width - 4}
+          height={height - 1}
+          rx={8}
+          style={{ fill: tint(hue, 0.3) }}
+        />
+        <Text {...center} y={height / 2 + 1} text={text} weight={500} />
+      </>
+    );
   return (
     <>
       <Explained as="Awning: this server’s promise to reject lower ballots in every slot">

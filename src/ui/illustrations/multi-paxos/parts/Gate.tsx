@@ -1,10 +1,10 @@
 /** This file draws a server as an airport gate, with its seating chart and its log. */
-import type { Airport, Desk } from "../../../../protocols/multi-paxos/airport.ts";
+import type { Desk, Tarmac } from "../../../../protocols/multi-paxos/airport.ts";
 import { At, Chip, Machine, Panel, Text, useEnvironment } from "../../kit/index.ts";
 import { Awning } from "./Awning.tsx";
 import { Helper } from "./Fair.tsx";
-import { ballotHue } from "./hues.ts";
-import { isStale, winnersIn } from "./logs.ts";
+import { ROLE_HUES } from "./hues.ts";
+import { isStale } from "./logs.ts";
 import { Belt, Cabin, Suitcase } from "./Luggage.tsx";
 import { ServerFace } from "./ServerFace.tsx";
 
@@ -32,9 +32,16 @@ export const GATES = {
   },
 };
 
+const TITLES = {
+  leader: "Leader",
+  candidate: "Wants\nto lead",
+  follower: "Follower",
+  down: "Crashed",
+};
+
 interface GateProps {
   readonly desk: Desk;
-  readonly facts: Airport;
+  readonly facts: Tarmac;
   readonly isWide: boolean;
   /** This puts the server to the right of its chart. */
   readonly isMirrored: boolean;
@@ -49,22 +56,19 @@ export function Gate({ desk, facts, isWide, isMirrored, hasSlotNumbers }: GatePr
     GATES[isWide ? "wide" : "narrow"];
   const x = isMirrored ? width - server / 2 : server / 2;
   const span = (width - 6) / 3;
-  const winners = winnersIn(facts);
-  const hasReported =
-    role === "follower" &&
-    facts.desks.some((other) => other.role === "candidate" && other.promised === promised);
+  const hasChart = facts.focus === "seats" || isForChild;
   return (
     <>
-      <Panel
-        x={0}
-        y={roof}
-        width={width}
-        height={(hasSlotNumbers ? height : belt + 11) - roof}
-        hue={promised > 0 && role !== "down" ? ballotHue(promised) : "gray"}
-      />
+      <Panel x={0} y={roof} width={width} height={(hasSlotNumbers ? height : belt + 11) - roof} />
       <At opacity={role === "down" ? 0.55 : 1}>
         <At y={roof}>
-          <Awning id={id} ballot={promised} width={width} height={awning} />
+          <Awning
+            id={id}
+            ballot={promised}
+            width={width}
+            height={awning}
+            isQuiet={facts.desks.some(({ last }) => last > 0)}
+          />
         </At>
         <At x={3} y={belt}>
           <Belt width={3 * span} applied={applied * span} />
@@ -73,31 +77,31 @@ export function Gate({ desk, facts, isWide, isMirrored, hasSlotNumbers }: GatePr
           <At key={i} x={3 + (i + 0.5) * span}>
             {one && (
               <At y={belt - bag / 2}>
-                <Suitcase bag={one} hasBallots={promised > 0} width={0.9 * span} height={bag} />
+                <Suitcase bag={one} hasBallots={!hasChart} width={0.9 * span} height={bag} />
               </At>
             )}
             {hasSlotNumbers && (
               <Text
                 y={(belt + 8 + height) / 2}
                 text={`${isWide || i === 0 ? "Slot " : ""}${i + 1}`}
-                hue={facts.verdicts[i] === "two values" ? "bad" : undefined}
-                size={13}
-              />
-            )}
-            {hasReported && desk.last === 1 && one?.ballot === winners[i] && (
-              <Chip
-                x={span / 2 + 2}
-                y={belt - bag / 2}
-                anchor="start"
-                text="‹ highest"
-                hue="purple"
-                look="solid"
+                hue={facts.verdicts[i] === "two values" ? "bad" : "gray"}
+                weight={500}
                 size={13}
               />
             )}
           </At>
         ))}
-        {(isWide || role !== "down") && (
+        {(!hasChart || role === "down") && !isForChild && (
+          <Text
+            x={isMirrored ? chart - 4 : width - chart + 4}
+            y={roof / 2}
+            anchor={isMirrored ? "end" : "start"}
+            text={TITLES[role]}
+            hue={role === "follower" ? "gray" : ROLE_HUES[role]}
+            size={isWide ? 17 : 13}
+          />
+        )}
+        {hasChart && role !== "down" && (
           <At x={isMirrored ? 0 : width - chart} y={roof / 2 - 2}>
             <Cabin chart={desk.chart} width={chart} height={roof} />
             {isStale(desk, facts.desks) && (

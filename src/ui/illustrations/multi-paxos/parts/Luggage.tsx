@@ -24,7 +24,7 @@ interface Size {
   readonly height: number;
 }
 
-/** Draws a centered entry. It's dashed until its server knows that it's chosen. */
+/** Draws a centered entry, with its ballot or else its seat. It's dashed until its server knows that it's chosen. */
 export function Suitcase({
   bag,
   width,
@@ -34,7 +34,8 @@ export function Suitcase({
   const { isForChild } = useEnvironment();
   const hue = commandHue(bag.name);
   const fill = bag.isKnown ? SURFACE : "var(--ink)";
-  const hasBallot = hasBallots && height >= 32 && !isForChild;
+  const ballot = `${width > (bag.ballot < 10 ? 52 : 62) ? "ballot " : "b"}${bag.ballot}`;
+  const detail = height >= 32 && !isForChild && (hasBallots ? ballot : bag.seat);
   const size = height > 56 && width > 80 ? 20 : height > 44 && width > 52 ? 17 : 13;
   return (
     <>
@@ -68,16 +69,8 @@ export function Suitcase({
           style={{ fill: bag.isKnown ? shade(hue) : tint(hue), stroke: shade(hue) }}
         />
       </Explained>
-      <Text y={hasBallot ? -0.55 * size : 0} text={bag.name} size={size} fill={fill} />
-      {hasBallot && (
-        <Text
-          y={0.62 * size}
-          text={`${width > (bag.ballot < 10 ? 52 : 62) ? "ballot " : "b"}${bag.ballot}`}
-          size={13}
-          weight={500}
-          fill={fill}
-        />
-      )}
+      <Text y={detail ? -0.55 * size : 0} text={bag.name} size={size} fill={fill} />
+      {detail && <Text y={0.62 * size} text={detail} size={13} weight={500} fill={fill} />}
     </>
   );
 }

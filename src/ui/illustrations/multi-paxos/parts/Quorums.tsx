@@ -1,6 +1,7 @@
 /** This file draws the two quorums as outlines around their servers. */
 import type { Airport } from "../../../../protocols/multi-paxos/airport.ts";
 import { At, Chip, color, Explained, Panel, Text, useEnvironment } from "../../kit/index.ts";
+import { QuorumSizes } from "./Sizes.tsx";
 
 interface QuorumsProps {
   readonly facts: Airport;
@@ -13,8 +14,8 @@ interface QuorumsProps {
 /** Outlines the servers that accepted slot 1 in its first ballot, and the phase 1 quorum of a later one. */
 export function Quorums({ facts, x, yOf, reach }: QuorumsProps) {
   const { desks, quorums } = facts;
-  const { isCut } = useEnvironment();
-  const isWide = x > 100;
+  const { isCut, isChallenge, isPlanning } = useEnvironment();
+  const isWide = x > 150;
   const candidate = desks.find(({ role }) => role === "candidate");
   const accepted = desks.map(({ id }) => facts.members.accepted.includes(id));
   const promised = desks.map((desk) =>
@@ -29,6 +30,9 @@ export function Quorums({ facts, x, yOf, reach }: QuorumsProps) {
   if (rows[0] === rows[1]) rows[1] = -1;
   const shared = promised.findIndex((is, row) => is && accepted[row] && !rows.includes(row));
   const pitch = yOf(1) - yOf(0);
+  // The planned sizes stay until the run has a real quorum to show.
+  if (isPlanning || (isChallenge && rows.every((row) => row < 0)))
+    return <QuorumSizes facts={facts} width={x} yOf={yOf} />;
   // The scene with the partition asks for the size of phase 1, so it gets no signs.
   if (isWide && !isCut(desks[0]!.id, desks.at(-1)!.id) && rows.every((row) => row < 0))
     return groups.map(({ needed, hue }, k) => (
@@ -74,6 +78,9 @@ export function Quorums({ facts, x, yOf, reach }: QuorumsProps) {
             <Text y={-10} text={`Phase ${2 - k}`} size={18} />
             <Text y={12} text={`${count} ${verb}, ${needed} needed`} size={13} />
           </At>
+        )}
+        {!isWide && isChallenge && rows[k]! >= 0 && (
+          <Text x={x / 2 + 4} y={yOf(rows[k]!)} text={`Phase ${2 - k}`} size={13} />
         )}
         {isWide && k === 1 && shared >= 0 && (
           <Chip

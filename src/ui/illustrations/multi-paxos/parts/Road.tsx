@@ -103,6 +103,8 @@ export function Traffic({
       </At>
     );
   }
+  // Only the first leader's round trips are counted in the lesson.
+  if (a.promised > 1) return null;
   if (isForChild || !request || request.label.includes("read") || reply?.fate !== "arrived")
     return null;
   if (!["prepare promise", "accept accepted"].includes(`${verbOf(request)} ${verbOf(reply)}`))

@@ -47,17 +47,21 @@ export function StatusBoard({
       ? `${id}’s ${bag.name}: not chosen`
       : [];
   });
+  // After a takeover, the board shows only what is still unsettled.
+  const hasTakenOver = facts.promises !== null && facts.desks.some(({ promised }) => promised > 1);
   return (
     <>
-      <Chip
-        y={22}
-        text={`Phase 1: ${status}`}
-        hue={hue}
-        look={facts.promises === null ? "open" : "solid"}
-        width={200}
-        size={15}
-      />
-      {verdict && proposal && (
+      {!(hasTakenOver && status.startsWith("done")) && (
+        <Chip
+          y={22}
+          text={`Phase 1: ${status}`}
+          hue={hue}
+          look={facts.promises === null ? "open" : "solid"}
+          width={200}
+          size={15}
+        />
+      )}
+      {verdict && proposal && (!hasTakenOver || doomed || conflict >= 0) && (
         <Chip
           y={51}
           text={
