@@ -118,7 +118,7 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "traitor",
+      done: "traitor r3",
       text: {
         five: "Use “Heal all.” Right-click Duck and have Duck make things up. Is anyone fooled?",
         student:
@@ -126,11 +126,11 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "rule matching-replies off",
+      done: "rule matching-replies off then set workload",
       text: {
         five: "Turn off “double-checking” while Duck is fibbing, and turn up the traffic. What happens when the fibber answers first?",
         student:
-          "Turn off “matching replies” while D is lying, and turn up the traffic. What happens when D answers a read first?",
+          "Turn off “matching replies” while D is lying, and then turn up the traffic. What happens when D answers a read first?",
       },
     },
   ],

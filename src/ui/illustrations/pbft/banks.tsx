@@ -29,6 +29,7 @@ import { isCheckpoint } from "./parts/checkpoints.ts";
 import { FaintLetter } from "./parts/FaintLetter.tsx";
 import { featured, hueOfLetter, inBackground, kindOf, seenBy } from "./parts/letters.ts";
 import { Phases } from "./parts/Phases.tsx";
+import { StallBar } from "./parts/StallBar.tsx";
 
 /** `bank` and `door` are distances from the sides. `roofs` and `doors` are heights. A client's letters end at its `porch`. */
 const WIDE = {
@@ -134,7 +135,18 @@ function Letter({
 function Picture(picture: PictureProps<Banks>) {
   const { facts, width, height, time } = picture;
   const { banks, clients, isSplit, isLab, detail, between } = facts;
-  const { actionOn, isCut, isCutEitherWay, isForChild, measure, nodeOf, you } = useEnvironment();
+  const {
+    actionOn,
+    dialFor,
+    isChallenge,
+    isCut,
+    isCutEitherWay,
+    isForChild,
+    isPlanning,
+    measure,
+    nodeOf,
+    you,
+  } = useEnvironment();
   const isWide = width > 500;
   const layout = isWide ? WIDE : clients.length < 2 ? LONG : NARROW;
   const { person } = layout;
@@ -224,10 +236,13 @@ function Picture(picture: PictureProps<Banks>) {
     if (one.fate === "lost") return 0.41;
     const stop = isLab
       ? undefined
-      : isOnLink(one.from, one.to) || viewer !== null
+      : isOnLink(one.from, one.to) ||
+          viewer !== null ||
+          (detail === "logs" && one.label.startsWith("#"))
         ? 0.75
         : STOPS[kindOf(one)];
-    return one.fate === "flying" ? 0.1 + ((stop ?? 0.8) - 0.1) * one.progress : (stop ?? 0.5);
+    const end = stop ?? (clients.includes(one.from) ? 0.7 : 0.5);
+    return one.fate === "flying" ? 0.1 + (end - 0.1) * one.progress : end;
   };
   const spots = letters
     .filter((one) => one.fate === "flying" && !clients.includes(one.to) && isNamed(one))
@@ -255,6 +270,7 @@ function Picture(picture: PictureProps<Banks>) {
     !isSealed(one) &&
     !isOnLink(one.from, one.to) &&
     !covered.some(({ id }) => id === one.id);
+  const stall = isPlanning ? dialFor("set stall") : null;
   const headline = letters.findLast((one) => one.to === reader) ?? letters.at(-1);
   return (
     <g>
@@ -276,6 +292,11 @@ function Picture(picture: PictureProps<Banks>) {
         <At x={width / 2} y={height - 30}>
           <Crown y={-42} size={60} />
           <Text text={`Long live ${heir.id}!`} size={24} />
+        </At>
+      )}
+      {stall && (
+        <At x={layout.door + 4} y={height - (isWide ? 42 : 19)}>
+          <StallBar stall={stall.value} width={width - 2 * layout.door - 8} />
         </At>
       )}
       {banks.map((bank, i) => {
@@ -357,12 +378,12 @@ function Picture(picture: PictureProps<Banks>) {
       )}
       {clients.map((id, i) => (
         <At key={id} x={width / 2} y={seat(i)}>
-          {isLab ? (
+          {isLab || isChallenge ? (
             <Clickable
               subject={{ type: "node", id }}
               x={-0.42 * person - 38}
               y={-person / 2 - 4}
-              width={0.82 * person + 41}
+              width={0.82 * person + (isChallenge ? 62 : 41)}
               height={person + 8}
             >
               <Person id={id} size={person} mood={moodOf(id)} />
@@ -419,7 +440,7 @@ function Picture(picture: PictureProps<Banks>) {
                 size={13}
               />
             ))}
-          {headline && !isForChild && !["other", "missed"].includes(kindOf(headline)) && (
+          {headline && !stall && !isForChild && !["other", "missed"].includes(kindOf(headline)) && (
             <Chip
               x={width / 2}
               y={layout === LONG ? height - 17 : layout.doors[0]! + 22}

@@ -70,7 +70,7 @@ function Picture({ facts, width, height, messages }: PictureProps<Desk>) {
                         <Ticket width={96} height={46} />
                         <Text y={-9} text={`#1 ${change.certificate.request}`} size={16} />
                         {!isForChild && (
-                          <Text y={11} text={`signed in v${change.certificate.view}`} size={13} />
+                          <Text y={11} text={`from view ${change.certificate.view}`} size={13} />
                         )}
                       </>
                     ) : (

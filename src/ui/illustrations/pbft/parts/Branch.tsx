@@ -111,12 +111,8 @@ export function Branch({ bank, isWide, isShut, isSplit, time, detail }: BranchPr
   const isDown = node?.status === "crashed";
   const hasViews = detail === "views";
   const hasVotes = detail !== "logs" && bank.prepares.needs > 0 && (isLab || request !== null);
-  const ticket =
-    hasViews && isWide && !isForChild && !isLab
-      ? `#${bank.seq} in v${proposal?.view}`
-      : isWide
-        ? "certificate"
-        : "proof";
+  const ticket = isWide ? "certificate" : "proof";
+  const hasCheckpoint = !isForChild && node?.view.rows?.some(({ text = "" }) => isCheckpoint(text));
   const hue = request === null ? "gray" : hueOf(request);
   // Three digits would run into the seals.
   const number =
@@ -157,13 +153,14 @@ export function Branch({ bank, isWide, isShut, isSplit, time, detail }: BranchPr
             <Chip x={-width / 2} y={-12} anchor="start" text={id} size={13} />
           ) : (
             hasViews &&
+            (isLab || bank.view > 0) &&
             !isChanging && (
               <Explained as="View: which primary’s turn it is">
                 <Chip
                   x={-width / 2}
-                  y={isLab && !isWide ? -19 : -12}
+                  y={!isWide ? -19 : -12}
                   anchor="start"
-                  text={`${isLab ? `view${isWide ? " " : "\n"}` : "v"}${bank.view}`}
+                  text={`view${isWide ? " " : "\n"}${bank.view}`}
                   hue={hueOf(bank.view)}
                   size={13}
                 />
@@ -216,6 +213,11 @@ export function Branch({ bank, isWide, isShut, isSplit, time, detail }: BranchPr
                 </At>
               )}
             </g>
+          ) : hasCheckpoint && !isLab ? (
+            <>
+              <Emblem name="camera" y={0.55 * height} size={0.42 * height} />
+              <Text y={0.87 * height} text="checkpoint" size={isWide ? 16 : 13} />
+            </>
           ) : (
             <At y={isWide ? 70 : 67} scale={isWide ? 1.1 : 0.62}>
               <Explained
@@ -248,7 +250,7 @@ export function Branch({ bank, isWide, isShut, isSplit, time, detail }: BranchPr
               x={width / 2}
               y={street}
               anchor="end"
-              text={isForChild ? "New caller!" : `wants ${isLab ? "view " : "v"}${bank.view}`}
+              text={isForChild ? "New caller!" : `wants view ${bank.view}`}
               hue="warning"
               size={13}
             />
