@@ -174,7 +174,7 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "crash a3",
+      done: "crash a2 then crash a3",
       text: {
         five: "Send Fox to bed too, and then Cat. How many cooks have to stay awake?",
         student: "Crash B too, and then C. When do rounds stop completing?",

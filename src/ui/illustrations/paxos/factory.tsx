@@ -17,6 +17,7 @@ import { Listener, Partner, Station } from "./parts/Cast.tsx";
 import { Desk } from "./parts/Desk.tsx";
 import { Fruit } from "./parts/Fruit.tsx";
 import { Intent } from "./parts/Intent.tsx";
+import { Starts } from "./parts/Starts.tsx";
 import { chipOf, Wire } from "./parts/Wire.tsx";
 
 const LEARNER_EMBLEMS = ["cook", "convenience-store"];
@@ -111,7 +112,7 @@ function Tray({ pitch }: { readonly pitch: number }) {
 
 function Picture(props: PictureProps<Factory>) {
   const { facts, width, height, messages, deciding } = props;
-  const { isForChild, isCut, nodeOf, you } = useEnvironment();
+  const { isPlanning, isForChild, isCut, nodeOf, you } = useEnvironment();
   const { acceptors, proposers, sleeper, learners, batch, chosen, hasBallots, isLab } = facts;
   const { isWide, hasBelt, floor, top, pitch, station, side, person, middle } = layoutOf(props);
   // On a phone, the learner's station and those above it move up, to make room for the “You” under it.
@@ -172,7 +173,12 @@ function Picture(props: PictureProps<Factory>) {
             rx={12}
             style={{ fill: SCENERY.sky }}
           />
-          {deciding === null && (
+          {isPlanning && (
+            <At y={floor}>
+              <Starts width={width} height={height - floor} />
+            </At>
+          )}
+          {deciding === null && !isPlanning && (
             <At x={12} y={height - 18}>
               <Batch batch={batch!} width={width - 16} scale={isWide ? 1.12 : 0.9} />
             </At>
@@ -186,6 +192,10 @@ function Picture(props: PictureProps<Factory>) {
       )}
       {ends
         .filter(({ id }) => you !== null || !(facts.hasSecrets && isDown(id)))
+        // A learner's links appear once there is something to learn.
+        .filter(
+          ({ isProposer }) => isProposer || acceptors.some(({ accepted }) => accepted !== null),
+        )
         .flatMap(({ id, sign, y, isProposer }) =>
           acceptors.map((acceptor, row) => (
             <Wire

@@ -1,0 +1,51 @@
+/** This file draws the final challenge's plan as a bar for each proposer's first attempt. */
+import { At, Chip, Handle, hueOf, Text, useEnvironment } from "../../kit/index.ts";
+
+/**
+ * These are the axis's start and length, and the length of an undisturbed phase, in simulated µs. They match
+ * final-challenge.md, where the starts range from 1 s to 1.9 s, and a phase is two 100 ms trips and a 200 ms disk write.
+ */
+const [START, LENGTH, PHASE] = [1_000_000, 1_700_000, 400_000];
+const PROPOSERS = [
+  { id: "p1", fruit: "fig" },
+  { id: "p2", fruit: "kiwi" },
+];
+
+export function Starts({ width, height }: Record<"width" | "height", number>) {
+  const { dialFor } = useEnvironment();
+  const isWide = width > 500;
+  const [left, size] = isWide ? [160, 17] : [92, 13];
+  const scale = (width - left - 8) / LENGTH;
+  const xOf = (time: number) => left + (time - START) * scale;
+  return PROPOSERS.map(({ id, fruit }, i) => {
+    const start = dialFor(`fire ${id}`)?.value ?? START;
+    return (
+      <At key={id} y={height * (0.27 + 0.46 * i)}>
+        <Text
+          x={8}
+          anchor="start"
+          text={`${id},${isWide ? " " : "\n"}ballot ${i + 1}`}
+          size={size}
+        />
+        <path
+          d={`M${left} 0 H${width - 8}`}
+          strokeWidth={2}
+          strokeDasharray="2 6"
+          style={{ stroke: "var(--act)" }}
+        />
+        {["prepare", "accept"].map((text, k) => (
+          <Chip
+            key={text}
+            x={xOf(start + (k + 0.5) * PHASE)}
+            width={PHASE * scale - 2}
+            text={text}
+            hue={k === 0 ? "orange" : hueOf(fruit)}
+            look="solid"
+            size={size}
+          />
+        ))}
+        <Handle setting={`fire ${id}`} at={(time) => [xOf(time) - 11, 0]} isBare />
+      </At>
+    );
+  });
+}
