@@ -128,7 +128,7 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "traitor",
+      done: "traitor g0",
       text: {
         five: "Use “Heal all.” Right-click the captain and pick “alternates its story.” Do the friends stay together?",
         student:

@@ -26,6 +26,7 @@ import { Decision } from "./parts/Decision.tsx";
 import { Heard } from "./parts/Heard.tsx";
 import { Marching } from "./parts/Marching.tsx";
 import { City, HUES, Officer, Seal, Token, Troops, VERDICTS, Village } from "./parts/Props.tsx";
+import { plannedReport } from "./parts/reports.ts";
 import { planIn, restOn, type Path } from "./parts/trips.ts";
 import { Votes } from "./parts/Votes.tsx";
 
@@ -213,7 +214,7 @@ function Links({ places }: { readonly places: ReadonlyMap<string, Point> }) {
 function Picture(picture: PictureProps<Siege>) {
   const { facts, width, height, deciding } = picture;
   const { commander, lieutenants, outcome } = facts;
-  const { isLab, nodeOf, you } = useEnvironment();
+  const { isLab, isPlanning, nodeOf, plan: choices, you } = useEnvironment();
   const layout = width > 500 ? WIDE : NARROW;
   const { horizon, person, props } = layout;
   const count = lieutenants.length;
@@ -341,10 +342,22 @@ function Picture(picture: PictureProps<Siege>) {
                 size={13}
               />
             )}
+            {isPlanning && hasHorns && general !== commander && layout === WIDE && (
+              <Bubble
+                y={person / 2 + 20}
+                side="below"
+                text={"Here’s what\nI’ll report."}
+                size={13}
+              />
+            )}
             {votes.length > 0 && isKnown(general) && (
               <At y={person / 2 + 20}>
                 <Votes
-                  votes={boardOf(general, facts)}
+                  votes={
+                    isPlanning && choices
+                      ? plannedReport(picture, choices, id)
+                      : boardOf(general, facts)
+                  }
                   room={2 * inset - (props < 1 ? 10 : 20)}
                   commander={commander.id}
                   largest={layout.cell}
