@@ -128,11 +128,11 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "set share 51%",
+      done: "rule longest-chain on then set confirmations 2 then set share 51%",
       text: {
         five: "Turn “longest book” back on. Under “More tools,” have the baker wait for 2 pages, and give Mallory 51% of the dice. Does the baker get cheated?",
         student:
-          "Turn the rule back on. Under “More tools,” pick 2 confirmations, and give Mallory 51% of the hash power. Are payments safe?",
+          "Turn the rule back on. Under “More tools,” pick 2 confirmations, and then give Mallory 51% of the hash power. Are payments safe?",
       },
     },
   ],

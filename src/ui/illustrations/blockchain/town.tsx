@@ -10,6 +10,7 @@ import {
   EDGE,
   Emblem,
   Explained,
+  Handle,
   Head,
   hueOf,
   Link,
@@ -76,8 +77,10 @@ function Rig({
   readonly miner: Miner;
   readonly layout: Layout;
 }) {
-  const { you, isForChild, isLab, nodeOf } = useEnvironment();
+  const { you, isChallenge, isForChild, isLab, isPlanning, nodeOf } = useEnvironment();
   const height = 28 + 0.72 * rig;
+  // The plan's sticker needs room beside the name, and it takes the crash mark's place.
+  const width = isChallenge ? Math.max(rig, 58) : rig;
   const below = height / 2 + (id === you ? 31 : 18);
   const status = nodeOf(id)?.status;
   // A machine wears a child's face on its corner, where it would cover the next miner on a phone.
@@ -110,7 +113,13 @@ function Rig({
           )}
         </Clickable>
       ) : (
-        <Machine id={id} hue={hueOf(ink)} width={rig} height={height}>
+        <Machine
+          id={id}
+          hue={status === "crashed" ? "gray" : hueOf(ink)}
+          isDown={status === "crashed" && !isPlanning}
+          width={width}
+          height={height}
+        >
           <At x={-2} y={2}>
             {cube}
           </At>
@@ -121,7 +130,7 @@ function Rig({
           as="Pending payment: this miner will put it in its next block"
           forChild="Little coin: a payment to write down"
         >
-          <Emblem name="coin" x={0.45 * rig} y={height / 2 - 5} size={0.42 * rig} />
+          <Emblem name="coin" x={0.45 * width} y={height / 2 - 5} size={0.42 * rig} />
         </Explained>
       )}
       {isForChild ? (
@@ -137,9 +146,12 @@ function Rig({
   );
 }
 
+/** In the final challenge, the rack is twice as tall, which leaves room to drag it. */
+const machinesFor = (percent: number): number => Math.round(percent / 5);
+
 /** Draws the customer's machines, one for each tenth of all hash power, standing on the origin. */
 function Rack({ share }: { readonly share: number }) {
-  const count = Math.ceil(share / 10);
+  const count = useEnvironment().isChallenge ? machinesFor(share) : Math.ceil(share / 10);
   return (
     <>
       <Emblem name="pick" y={-17 * count - 12} size={22 + 0.4 * share} />
@@ -161,7 +173,7 @@ function Rack({ share }: { readonly share: number }) {
 /** Draws the shop and its customer, each with the goods and the coin if it has them. */
 function Trade({ facts, messages, layout }: PictureProps<Town> & { readonly layout: Layout }) {
   const { shop, customer, customerShare, sale } = facts;
-  const { actionOn, nodeOf, you, isForChild } = useEnvironment();
+  const { actionOn, nodeOf, you, isForChild, isPlanning } = useEnvironment();
   const { middle, scale } = layout;
   const isDown = (id: string): boolean => nodeOf(id)?.status === "crashed";
   const shipment = messages.find(({ label, fate }) => label === "Bike" && fate === "flying");
@@ -235,6 +247,12 @@ function Trade({ facts, messages, layout }: PictureProps<Town> & { readonly layo
           </Clickable>
         ) : (
           buyer
+        )}
+        {isPlanning && (
+          <Handle
+            setting="set share"
+            at={(share) => [scale < 1 ? 19 : 48, floor - 4 - 17 * scale * machinesFor(100 * share)]}
+          />
         )}
         <Text y={floor + 15} text={customer} size={13} />
         {isForChild ? (
@@ -501,6 +519,16 @@ function Picture(picture: PictureProps<Town>) {
               to={[xs.get(id)! - rig / 2, middle]}
             />
           ))}
+      {isWide && !links && !isForChild && you === null && !miners.some((_, i) => isCutOff(i)) && (
+        <Text
+          x={4 + mines / 2}
+          y={height - 12}
+          text="Miners and their hash power"
+          hue="gray"
+          size={13}
+          weight={500}
+        />
+      )}
       <Trade {...picture} layout={layout} />
       {parcels.map((message) => (
         <Parcel

@@ -52,7 +52,7 @@ export function Lottery({ facts: { miners }, xs, width, height }: ContestProps) 
                     strokeWidth={isWinner ? 3.5 : 1.2}
                     style={{ fill: isWinner ? tint(hue, 0.25) : SCENERY.paper, stroke: color(hue) }}
                   />
-                  {isWide && (
+                  {isWide && age === 0 && (
                     <Text
                       y={-11}
                       text={`${isForChild ? "roll" : "nonce"} ${nonce}`}
@@ -62,7 +62,8 @@ export function Lottery({ facts: { miners }, xs, width, height }: ContestProps) 
                     />
                   )}
                   <Text
-                    y={isWide ? 10 : 0}
+                    y={isWide && age === 0 ? 10 : 0}
+                    weight={age > 0 ? 500 : 680}
                     text={hash}
                     hue={age > 0 || isWinner ? hue : undefined}
                     size={font}
