@@ -52,8 +52,8 @@ test("none of the latest writes wins while an older one has a higher timestamp",
   });
 });
 
-test("the example of Cristian’s algorithm has the numbers in its caption", () => {
+test("A’s own fast clock measures the round trip", () => {
   expect(figureOf(play(scenario, "2-drift.txt", 31), "round-trip")).toMatchObject({
-    facts: { asked: 30_100_000, answered: 30_500_000, received: 30_900_000 },
+    facts: { sent: 33_330_000, answered: 30_500_000, received: 33_770_000 },
   });
 });

@@ -19,6 +19,7 @@ import {
   type Point,
 } from "../kit/index.ts";
 import { Counter, Drift, Stamps, Times, Undecided } from "./parts/Boards.tsx";
+import { Errands } from "./parts/Errands.tsx";
 import { isFireSale, isGone, isTypo, typoReadBy } from "./parts/reactions.ts";
 import { heightOf, readingOf, readout, Shop, SHOP, stacked, Trash } from "./parts/Shop.tsx";
 import { Shopper } from "./parts/Shopper.tsx";
@@ -177,7 +178,7 @@ function Skew(props: Props) {
       {[-reach, reach].map((x) => (
         <Arrow key={x} from={[0, 0]} to={[x, 0]} hue="orange" />
       ))}
-      <Chip text={`${skew} s apart`} hue="orange" size={16} />
+      <Chip text={`skew: ${skew} s`} hue="orange" size={16} />
     </At>
   );
 }
@@ -394,6 +395,11 @@ function Picture(given: Props) {
   const { isStrip, isSmall, measures, xs, curb, ground, hasSidewalk } = placesOf(props);
   const isHidden = (id: string) => deciding !== null && deciding !== id;
   if (height < ground) return <Stamps facts={facts} time={time} width={width} height={height} />;
+  // The other boards are busy, so they get a trash can only for a lost update.
+  const showsAllTrash = facts.topic === "stamps" || you !== null || isForChild;
+  // A learner can move the playhead while planning, and Bob's requests then need the room.
+  const isSidewalkFree =
+    facts.writes.length < 2 && !props.messages.some(({ from }) => facts.clients.includes(from));
   // The shopper stands where the trash can isn't needed.
   const shopperSide =
     isFireSale(props) &&
@@ -444,11 +450,15 @@ function Picture(given: Props) {
               <Shopper inward={1 - 2 * side} />
             </At>
           )}
-          {hasSidewalk && shop.discarded && deciding === null && side !== shopperSide && (
-            <At x={xs[side]! + (2 * side - 1) * (isSmall ? 46 : 64)} y={curb - 7}>
-              <Trash discarded={shop.discarded} isSmall={isSmall} />
-            </At>
-          )}
+          {hasSidewalk &&
+            shop.discarded &&
+            (showsAllTrash || shop.discarded.lostBy !== null) &&
+            deciding === null &&
+            side !== shopperSide && (
+              <At x={xs[side]! + (2 * side - 1) * (isSmall ? 46 : 64)} y={curb - 7}>
+                <Trash discarded={shop.discarded} isSmall={isSmall} />
+              </At>
+            )}
         </g>
       ))}
       {isStrip ? (
@@ -457,8 +467,11 @@ function Picture(given: Props) {
         <>
           <Wire {...props} />
           {hasSidewalk && <Sidewalk {...props} />}
-          {!isSmall && !isForChild && deciding === null && <Skew {...props} />}
+          {!isSmall && !isForChild && facts.topic !== "counter" && deciding === null && (
+            <Skew {...props} />
+          )}
           <Winder {...props} />
+          {isSidewalkFree && <Errands xs={xs} ground={ground} curb={curb} width={width} />}
           <At y={curb}>
             <rect width={width} height={height - curb} style={{ fill: SCENERY.paper }} />
             <Board {...props} height={height - curb - 2} />

@@ -1,0 +1,59 @@
+/** Bob's plan in the final challenge: where he checks the price, and where he saves the new one. */
+import { Arrow, Chip, color, Handle, hueOf, SURFACE, useEnvironment } from "../../kit/index.ts";
+
+/** The shops that Bob checks, for each option in final-challenge.md: nowhere, at B, at C, and at both. */
+const CHECKED: readonly (readonly number[])[] = [[], [0], [1], [0, 1]];
+
+interface ErrandsProps {
+  /** The two shops' centers. */
+  readonly xs: readonly number[];
+  /** The top and the bottom of the sidewalk. */
+  readonly ground: number;
+  readonly curb: number;
+  readonly width: number;
+}
+
+export function Errands({ xs, ground, curb, width }: ErrandsProps) {
+  const { isPlanning, plan } = useEnvironment();
+  if (!isPlanning || !plan) return null;
+  const [checked, chosen] = [CHECKED[plan[1]!]!, plan[2]!];
+  const [y, size, hue] = [curb - 46, width > 500 ? 17 : 13, hueOf("$800")];
+  // These match the last question in final-challenge.md: at B, at C, and at C a second later.
+  const spots = [xs[0]!, xs[1]! - 36, width - 3.6 * size];
+  const x = spots[chosen]!;
+  return (
+    <>
+      {checked.map((i) => (
+        <Chip key={i} x={xs[i]!} y={ground + 20} text="↑ check here first" hue="blue" size={size} />
+      ))}
+      {spots.map((spot) => (
+        <circle
+          key={spot}
+          cx={spot}
+          cy={y}
+          r={11}
+          strokeWidth={2}
+          strokeDasharray="4 4"
+          style={{ fill: SURFACE, stroke: color("blue") }}
+        />
+      ))}
+      <Arrow
+        from={[width * (chosen === 0 ? 0.46 : 0.54), y]}
+        to={[x, y]}
+        gap={14}
+        hue={hue}
+        width={4}
+        isDashed
+      />
+      <Chip
+        x={x}
+        y={y + 29}
+        text={chosen === 2 ? "$800 later" : "save $800"}
+        hue={hue}
+        look="solid"
+        size={size}
+      />
+      <Handle setting="save" at={(i) => [spots[i]!, y]} isBare />
+    </>
+  );
+}
