@@ -143,7 +143,7 @@ function pictureOf(
       isDown: node.status === "crashed",
       balance: isWhole ? formatDollars(valueAfter(log)) : `${applied} updates`,
       error: isWhole ? valueAfter(log) - expected : 0,
-      entries: entriesOf(disk, isLab ? MAX_WAITING : undefined),
+      entries: entriesOf(disk, isLab && target === undefined ? MAX_WAITING : undefined),
       clock,
       applied,
       waiting: queue.length,

@@ -25,6 +25,7 @@ import {
 import { Friend } from "./parts/Friend.tsx";
 import { Piggy, Receipt, Slip } from "./parts/Money.tsx";
 import { hueFor } from "./parts/people.ts";
+import { PlannedUpdate } from "./parts/PlannedUpdate.tsx";
 import { SortedQueue } from "./parts/SortedQueue.tsx";
 
 type Props = PictureProps<Banks>;
@@ -63,6 +64,7 @@ const PAIRS = [
 
 function Room(props: Props) {
   const { width, height } = props;
+  const { isChallenge } = useEnvironment();
   const { counter, people, size, xOf } = placesOf(props);
   const wires = [0, 1].map((i) => `M${xOf(i) + size / 2} ${people + 4} H${xOf(i + 1) - size / 2}`);
   const [from, to, bend] = routeOf(props, 0, 2);
@@ -71,6 +73,7 @@ function Room(props: Props) {
       <rect width={width} height={height} style={{ fill: SCENERY.wall }} />
       <rect y={counter} width={width} height={height - counter} style={{ fill: SCENERY.wood }} />
       {!props.facts.queue &&
+        !isChallenge &&
         [0, 1, 2].map((i) => (
           <g
             key={i}
@@ -133,7 +136,7 @@ function thoughtOf({ entries, peers }: Queue): string {
 
 /** Draws a person with their piggy bank. In a role-play, the others' balances are hidden until the learner is done. */
 function Saver({ bank, ...props }: Props & { readonly bank: Bank }) {
-  const { you, isForChild, isLab: isInLab } = useEnvironment();
+  const { you, isForChild, isChallenge, isLab: isInLab } = useEnvironment();
   const { people, size, counter, piggy, isLarge } = placesOf(props);
   const { id, error, isDown } = bank;
   const { queue, hasStamps, isLab } = props.facts;
@@ -176,9 +179,9 @@ function Saver({ bank, ...props }: Props & { readonly bank: Bank }) {
       )}
       <At y={counter - 43 * piggy} opacity={isHidden || isDown ? 0.6 : 1}>
         <Piggy text={isHidden ? "?" : bank.balance} scale={piggy} isCracked={isWrong} />
-        {you === id && (
+        {(you === id || isChallenge) && (
           <Clickable
-            subject={{ type: "choice", label: APPLY }}
+            subject={{ type: "choice", label: isChallenge ? `piggy ${id}` : APPLY }}
             x={-70 * piggy}
             y={-44 * piggy}
             width={140 * piggy}
@@ -198,6 +201,9 @@ function Saver({ bank, ...props }: Props & { readonly bank: Bank }) {
           <Receipt bank={bank} hasStamps={hasStamps} isLab={isLab} isLarge={isLarge} />
         </At>
       )}
+      <At y={props.height - 13}>
+        <PlannedUpdate bank={bank} isLarge={isLarge} />
+      </At>
     </>
   );
 }

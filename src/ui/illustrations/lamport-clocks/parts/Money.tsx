@@ -155,7 +155,7 @@ export function Receipt(props: {
             )}
             <Text
               x={half - margin}
-              text={isCramped ? `at ${ts}` : (balance ?? "…")}
+              text={isCramped ? `${ts < 100 ? "stamp" : "at"} ${ts}` : (balance ?? "…")}
               anchor="end"
               size={balance === null || balance.includes("$") ? size : 13}
             />

@@ -98,7 +98,7 @@ function sentenceOf(
   if (stamp <= theirs) return `${node} ignores the ${theirs}: ${own} + 1 = ${stamp}`;
   return isForChild
     ? `${node} keeps counting: ${stamp - 1}, then ${stamp}!`
-    : `${node}: max(own ${own}, message’s ${theirs}) + 1 = ${stamp}`;
+    : `${node}: the larger of ${own} and ${theirs}, plus 1, is ${stamp}`;
 }
 
 /** Sorts the other events by how they relate to the picked one. */

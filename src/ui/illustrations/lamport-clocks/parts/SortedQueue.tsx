@@ -16,7 +16,9 @@ import { Face } from "./Friend.tsx";
 import { hueFor } from "./people.ts";
 
 /** The axis has at least this many timestamps. */
-const STAMPS = 10;
+const STAMPS = 6;
+/** A peer's latest message extends the axis only this far. */
+const MAX_HEARD = 10;
 
 interface SortedQueueProps {
   readonly queue: Queue;
@@ -32,8 +34,12 @@ export function SortedQueue({ queue: { owner, entries, peers }, width, height }:
   const { isForChild } = useEnvironment();
   const isLarge = width > 500;
   const left = isLarge ? 118 : 56;
-  const [shelf, axis, first, pitch] = isLarge ? [36, 72, 107, 40] : [37, 59, 81, 25];
-  const last = Math.max(STAMPS, ...entries.map(({ ts }) => ts));
+  const [shelf, axis, first, pitch] = isLarge ? [40, 72, 107, 40] : [37, 59, 81, 25];
+  const last = Math.max(
+    STAMPS,
+    ...entries.map(({ ts }) => ts),
+    ...peers.map(({ ts }) => Math.min(ts, MAX_HEARD)),
+  );
   const slot = (width - left - 12) / last;
   const edgeOf = (ts: number) => left + Math.min(ts, last) * slot;
   const xOf = (ts: number) => edgeOf(ts) - slot / 2;
@@ -81,12 +87,12 @@ export function SortedQueue({ queue: { owner, entries, peers }, width, height }:
               text={operation}
               hue={balance !== null && i >= safe ? "bad" : hueFor(origin)}
               look={balance === null ? "open" : "solid"}
-              size={size}
+              size={slot > 70 ? 20 : size}
             />
           </Explained>
           {isLarge && (
             <Mark
-              y={-21}
+              y={-22}
               size={18}
               kind={balance === null ? "waiting" : i < safe ? "check" : "alert"}
             />
@@ -134,13 +140,13 @@ export function SortedQueue({ queue: { owner, entries, peers }, width, height }:
               <Explained
                 key={stamp}
                 as="Open stamp: nothing this high has come from this friend yet"
-                forChild="Question mark: a card with this number could still come"
+                forChild="Still waiting: a card with this number could still come"
               >
                 <Text
                   x={xOf(stamp)}
-                  text="?"
+                  text={slot > 70 ? "not yet" : "?"}
                   hue={hueFor(id)}
-                  size={isLarge ? 18 : 13}
+                  size={size}
                   weight={800}
                 />
               </Explained>
