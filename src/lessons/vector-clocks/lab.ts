@@ -105,10 +105,10 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "rule merge-on-receive off",
+      done: "heal then rule merge-on-receive off",
       text: {
-        five: "Use “Heal all” and turn off “copy bigger numbers.” Which numbers still change?",
-        student: "Use “Heal all” and turn off merge on receive. Which entries still change?",
+        five: "Use “Heal all,” and then turn off “copy bigger numbers.” Which numbers still change?",
+        student: "Use “Heal all,” and then turn off merge on receive. Which entries still change?",
       },
     },
   ],

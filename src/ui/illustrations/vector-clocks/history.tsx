@@ -160,6 +160,7 @@ function Message({ flight, ...props }: Props & { readonly flight: Flight }) {
 /** Draws an event as its vector, or as its letter in a quiz. */
 function Event({ index, ...props }: Props & { readonly index: number }) {
   const { facts } = props;
+  const { you } = useEnvironment();
   const { topic, moments, flights } = facts;
   const { pointOf, yOf, cell, isLarge, hasBench } = placesOf(props);
   const hasCaptions = hasBench && topic !== "lamport";
@@ -167,6 +168,11 @@ function Event({ index, ...props }: Props & { readonly index: number }) {
   const marked: readonly (Moment | undefined)[] =
     { compare: pairOf(facts), past: [focusOf(facts)], lamport: trioOf(facts) }[topic as string] ??
     [];
+  const isAside =
+    (topic === "compare" || topic === "lamport") &&
+    you === null &&
+    marked.every(Boolean) &&
+    !marked.includes(moment);
   const relation = signOf(moments[0]!.vector, moment.vector) === "<" ? "→" : "∥";
   const sendsDown = flights.some(({ send, to }) => send === index && yOf(to) > yOf(moment.node));
   return (
@@ -203,7 +209,9 @@ function Event({ index, ...props }: Props & { readonly index: number }) {
             as="Vector: how many of Paula’s, Quinn’s, and Rosa’s events are known here"
             forChild="Three numbers: one each for Paula, Quinn, and Rosa"
           >
-            <Stamp vector={moment.vector} cell={cell} />
+            <g opacity={isAside ? 0.4 : 1}>
+              <Stamp vector={moment.vector} cell={cell} />
+            </g>
           </Explained>
         </>
       )}
@@ -232,9 +240,15 @@ function Event({ index, ...props }: Props & { readonly index: number }) {
         >
           <Chip
             y={(sendsDown ? -1 : 1) * (cell + 10)}
-            text={index === 0 ? "a" : `a ${relation} ${letterOf(index)}`}
+            text={
+              index === 0
+                ? "a"
+                : isLarge
+                  ? `${letterOf(index)}: ${relation === "→" ? "after a" : "concurrent"}`
+                  : `a ${relation} ${letterOf(index)}`
+            }
             hue={relation === "→" ? "good" : "gray"}
-            size={isLarge ? 18 : 13}
+            size={isLarge ? 16 : 13}
           />
         </Explained>
       )}

@@ -13,6 +13,7 @@ import {
   Panel,
   SCENERY,
   SURFACE,
+  Text,
   tint,
   Token,
   useEnvironment,
@@ -20,6 +21,7 @@ import {
   type Point,
 } from "../kit/index.ts";
 import { Comparison } from "./parts/Comparison.tsx";
+import { Departures } from "./parts/Departures.tsx";
 import { Cart, Items, List, Shelves } from "./parts/Groceries.tsx";
 import { CHOICES, Places, useIsSorting } from "./parts/Places.tsx";
 import { Race } from "./parts/Race.tsx";
@@ -53,6 +55,9 @@ function Bunting({ width }: { readonly width: number }) {
 function Home({ side, ...props }: Props & { readonly side: 1 | 2 }) {
   const { home, ceiling, size, isLarge } = placesOf(props);
   const who = props.facts.roommates[side]!;
+  const { isChallenge } = useEnvironment();
+  // In final-challenge.md, Quinn's first text has milk, and Rosa's has bread.
+  const wish = side === 1 ? "milk" : "bread";
   const xOf = (x: number) => (side === 1 ? x : props.width - x);
   return (
     <>
@@ -76,6 +81,14 @@ function Home({ side, ...props }: Props & { readonly side: 1 | 2 }) {
       </At>
       <At x={xOf(0.74 * home)} y={ceiling / 2 + 4}>
         <Lists who={who} hasRoom={false} {...props} />
+        {isChallenge && who.versions.length === 0 && (
+          <>
+            <At y={-0.3 * size}>
+              <Items items={[wish]} size={0.7 * size} width={size} />
+            </At>
+            <Text y={0.45 * size} text={`wants\n${wish}`} size={isLarge ? 17 : 13} />
+          </>
+        )}
       </At>
     </>
   );
@@ -237,9 +250,12 @@ function Mail(props: Props) {
     const [a, b] = [indexOf(from), indexOf(to)];
     const [x, y] = along(...routeOf(props, a, b), a < b ? progress : 1 - progress);
     const isPassing = flying.some((one) => one.from === from && one.to === to && one.id < id);
+    // Lists that cross between the homes each get a lane.
+    const isCrossing = a > 0 && b > 0 && flying.some((one) => one.from === to && one.to === from);
+    const lane = isCrossing ? (a < b ? -22 : 34) : 0;
     const outward = Math.sign(x - props.width / 2);
     return (
-      <At key={id} x={x - (isPassing ? 92 * outward : 0)} y={y}>
+      <At key={id} x={x - (isPassing ? 92 * outward : 0)} y={y + lane}>
         {version.duration >= SLOW && (
           <g transform={`scale(${outward} 1)`}>
             <Explained
@@ -285,7 +301,8 @@ function visibleOf({ facts, messages, deciding, time }: Props, isRolePlay: boole
 }
 
 function Picture(all: Props) {
-  const isRolePlay = useEnvironment().you !== null;
+  const { you, isChallenge } = useEnvironment();
+  const isRolePlay = you !== null;
   // After a wrong choice, the shopper compares nothing, but the learner still needs to see the versions.
   const shown =
     isRolePlay && !all.facts.hasVersions
@@ -316,6 +333,7 @@ function Picture(all: Props) {
         />
       ))}
       {isLarge &&
+        !isChallenge &&
         TREES.map(([x, y]) => <Emblem key={x} name="deciduous-tree" x={x} y={y} size={54} />)}
       <Tracks {...props} />
       <Home side={1} {...props} />
@@ -340,6 +358,7 @@ function Picture(all: Props) {
       <g pointerEvents={props.deciding === null ? "none" : undefined}>
         <Mail {...props} />
       </g>
+      <Departures {...props} />
     </>
   );
 }

@@ -49,7 +49,7 @@ export function Someone({ who, ...props }: Props & { readonly who: Roommate }) {
   const isMerging =
     !props.facts.race &&
     id === roommates[0]!.id &&
-    (versions.length > 1 || versions.some(({ vector }) => vector[id]! > 0));
+    ((you === id && versions.length > 1) || versions.some(({ vector }) => vector[id]! > 0));
   const name = isDown ? (isForChild ? "asleep" : "crashed") : you === id ? "You" : id;
   return (
     <>
