@@ -102,11 +102,11 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "restart",
+      done: "heal then rule hold-back-queue on then crash then restart",
       text: {
-        five: "Use “Heal all” and turn the drawer back on. Send Bob to bed, then wake him up. How does he catch up?",
+        five: "Use “Heal all,” and then turn the drawer back on. Send Bob to bed, then wake him up. How does he catch up?",
         student:
-          "Use “Heal all” and turn the queue back on. Then crash Bob, and restart him later. How does he catch up?",
+          "Use “Heal all,” and then turn the queue back on. Crash Bob, and restart him later. How does he catch up?",
       },
     },
   ],

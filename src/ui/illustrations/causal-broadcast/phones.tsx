@@ -177,8 +177,8 @@ function Message({
     (one) => one.fate === "flying" && one.from === to && one.to === from,
   );
   const direction = Math.sign(b - a);
-  // Two balloons would crowd a short route, so messages that cross there stay in their envelopes.
-  if (isCrossing && bend === 0)
+  // Two balloons would crowd a route, so messages that cross stay in their envelopes.
+  if (isCrossing)
     return (
       <At x={x} y={y - direction * (isLarge ? 16 : 11)} scale={isLarge ? 1.4 : 1}>
         <Envelope hue={hue} size={24} />
@@ -206,7 +206,7 @@ function Message({
     );
   // A short route has room for one message, so a slow one moves up to let a newer one pass.
   const isOvertaken = bend === 0 && newer.length > 0;
-  const lift = (isCrossing ? direction * (height / 2 + 1) : 0) + (isOvertaken ? height + 5 : 0);
+  const lift = isOvertaken ? height + 5 : 0;
   const isOuterBusy = props.messages.some(
     (one) => one.fate === "flying" && ![one.from, one.to].includes(phones[1]!.id),
   );
@@ -311,7 +311,7 @@ function Losses(props: Props) {
 }
 
 function Picture(all: Props) {
-  const { isForChild, you } = useEnvironment();
+  const { isForChild, isChallenge, you } = useEnvironment();
   const isInSight = (one: Traveler) =>
     all.deciding === null || timeLeftOf(one, all.facts) <= IN_SIGHT;
   const messages = all.messages
@@ -322,7 +322,7 @@ function Picture(all: Props) {
   const { xOf, top, phone: width, size } = placesOf(props);
   const checks = isForChild ? null : facts.checks;
   const last = facts.phones.at(-1)!;
-  const tall = height - top - 7;
+  const tall = height - top - (isChallenge ? 15 : 7);
   const open = openAmong(props);
   return (
     <>

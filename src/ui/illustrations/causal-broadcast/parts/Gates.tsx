@@ -73,12 +73,13 @@ function Row({ check, own, xOf, isLarge }: RowProps) {
       {Object.entries(vector).map(([id, count], i) => {
         const isShut = failing.includes(id);
         const seen = own[id] ?? 0;
-        const [rule, comparison] =
-          id === sender
-            ? [1, `${count} ${isShut ? ">" : "="} ${seen} + 1`]
-            : [2, `${count} > ${seen}`];
+        const needed = id === sender ? count - 1 : count;
+        const missing = needed > seen + 1 ? `#${seen + 1}–${needed}` : `#${needed}`;
+        const reason = isLarge
+          ? `Rule ${id === sender ? 1 : 2}:\nneeds ${missing}`
+          : `needs\n${missing}`;
         return (
-          <At key={id} x={xOf(i)}>
+          <At key={id} x={xOf(i)} opacity={count === 0 ? 0.35 : 1}>
             {state === "held" && isShut && (
               <Panel
                 hue="warning"
@@ -106,18 +107,10 @@ function Row({ check, own, xOf, isLarge }: RowProps) {
                 <Gate isShut={isShut} />
               </Explained>
             </At>
-            {state === "delivered" && id === sender && (
-              <Text
-                y={isLarge ? 30 : 22}
-                text={`${isLarge ? "her count" : "count"}\nwas ${count - 1}`}
-                size={size}
-                hue="good"
-              />
-            )}
             {state === "held" && (isShut || id === sender) && (
               <Text
                 y={isLarge ? 30 : 22}
-                text={`Rule ${rule}:\n${isLarge ? comparison : comparison.replaceAll(" ", "")}`}
+                text={isShut ? reason : "Rule 1:\npassed"}
                 size={size}
                 hue={isShut ? "warning" : "good"}
               />

@@ -17,6 +17,7 @@ import {
   type Mood,
 } from "../../kit/index.ts";
 import { Dinner } from "./Dinner.tsx";
+import { Draft } from "./Draft.tsx";
 import { Balloon, entryWidth, hueFor, keyOf, Stamp } from "./Messages.tsx";
 import { Stickers, stickersOn } from "./Stickers.tsx";
 
@@ -154,7 +155,7 @@ function Tray({ phone, hasStamps, width, height }: HandsetProps) {
 
 /** Draws the phone downward from the middle of its top edge. A ticket or a dinner takes the place of an empty tray. */
 export function Handset(props: HandsetProps) {
-  const { isForChild, you, measure, isLab } = useEnvironment();
+  const { isForChild, you, measure, isLab, isPlanning = false } = useEnvironment();
   const { phone, hasStamps, isHidden, width, height } = props;
   const { id, status, vector, held, ticket, dinner } = phone;
   const needsTray = isLab || held.length > 0 || (you === id && dinner === "undecided");
@@ -170,6 +171,7 @@ export function Handset(props: HandsetProps) {
   const hasLabel = stampWidth < 0.62 * width;
   // In a role-play, finding the gaps is the learner's job.
   const gaps = you === null && hasTray ? gapsOf(phone).slice(0, Math.max(0, 3 - chat.length)) : [];
+  const hasDraft = isPlanning && dinner === "undecided" && !hasTray;
   const isOff = status !== "up";
   return (
     <>
@@ -256,21 +258,27 @@ export function Handset(props: HandsetProps) {
             forChild="Empty spot: a card that hasn’t come yet"
           >
             <Balloon
-              width={isLarge ? 124 : 96}
+              width={isLarge ? 156 : 96}
               height={row - 5}
               hue={hueFor(sender)}
               side={-1}
               isDashed
             />
             <Text
-              text={isForChild ? `${sender}’s card?` : `${sender}’s #${number}?`}
+              text={
+                isForChild
+                  ? `${sender}’s card?`
+                  : isLarge
+                    ? `${sender}’s #${number} missing`
+                    : `${sender}’s #${number}?`
+              }
               hue={hueFor(sender)}
               size={size}
             />
           </Explained>
         </At>
       ))}
-      {dinner && !hasTray && !isHidden && !isOff && (
+      {dinner && !hasDraft && !hasTray && !isHidden && !isOff && (
         <At y={height}>
           <Dinner dinner={dinner} isLarge={isLarge} />
         </At>
@@ -307,6 +315,9 @@ export function Handset(props: HandsetProps) {
           </At>
         )
       )}
+      <At y={height + 2}>
+        <Draft id={id} width={width} hasLabel={hasDraft} />
+      </At>
     </>
   );
 }
