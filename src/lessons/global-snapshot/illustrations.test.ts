@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { figureOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
@@ -45,5 +46,23 @@ test("the first snapshot’s diagram includes a payment from well before it", ()
     "set banks 2; set workload off; latency all 100ms; at 0.2s fire q nextPayment; at 1s fire p nextSnapshot";
   expect(figureOf(play(scenario, script, 1.05), "town")).toMatchObject({
     facts: { diagram: { events: [{ mark: "−10", at: 200_000 }, { mark: "+10" }, { cut: true }] } },
+  });
+});
+
+test("the final challenge’s planner shows the payments of its rounds", () => {
+  const text = readFileSync(new URL("final-challenge.md", import.meta.url), "utf8");
+  const payments = text.split("\n### ").flatMap((round) =>
+    [...round.matchAll(/([\d.]+)s (\w) note paid`\s.* (\w) note credited/g)].map(
+      ([, at, from, to]) => ({
+        day: round.split("\n")[0],
+        from,
+        to,
+        at: Math.round(Number(at) * 1e6),
+      }),
+    ),
+  );
+  const delay = 1_000 * Number(/latency all (\d+)ms/.exec(text)![1]);
+  expect(figureOf(play(scenario, "5-three-banks.txt", 1), "town-then-cut")).toMatchObject({
+    facts: { week: { payments, delay } },
   });
 });

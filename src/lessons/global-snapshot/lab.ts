@@ -128,11 +128,11 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "rule fifo-channels off",
+      done: "rule record-channels on then rule fifo-channels off",
       text: {
         five: "Count the pipes again. Then turn off “no passing” under “More tools.” Does the count stay right?",
         student:
-          "Turn recording back on, raise the traffic, and turn off “FIFO channels” under “More tools.” Is the total still right?",
+          "Turn recording back on, and then turn off “FIFO channels” under “More tools.” Is the total still right, even with more traffic?",
       },
     },
   ],

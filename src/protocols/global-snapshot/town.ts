@@ -29,7 +29,19 @@ export interface Branch {
   readonly inlets: readonly Inlet[];
 }
 
+/** The payments of the final challenge's rounds, and how long a message takes. A test compares them with its file. */
+const WEEK = {
+  delay: 500_000,
+  payments: [
+    { day: "Monday", from: "p", to: "q", at: 800_000 },
+    { day: "Wednesday", from: "r", to: "p", at: 1_100_000 },
+    { day: "Friday", from: "r", to: "p", at: 600_000 },
+    { day: "Friday", from: "p", to: "q", at: 1_300_000 },
+  ],
+} as const;
+
 export interface Town {
+  readonly week: typeof WEEK | null;
   readonly banks: readonly Branch[];
   /** The recorded balances, the coins recorded in transit, and their sum once the snapshot is complete. */
   readonly audit: {
@@ -57,6 +69,7 @@ function pictureOf(
   draw: () => Spacetime,
   world: World,
   use: Town["view"] | "lab",
+  week: Town["week"] = null,
 ): Illustration<Town> | null {
   if (world.nodes.length > MAX_BANKS) return null;
   const number = latestNumber(world);
@@ -100,6 +113,7 @@ function pictureOf(
       banks,
       audit,
       arrivals,
+      week,
       diagram: draw(),
       isLab: use === "lab",
       view: use === "lab" ? "town" : use,
@@ -123,5 +137,6 @@ export const townThenCut = diagramMetric("town-then-cut", (draw, world) =>
     draw,
     world,
     recordedTotal(world, latestNumber(world)).isComplete ? "close-up" : "town",
+    WEEK,
   ),
 );

@@ -18,6 +18,7 @@ import { endsOf, layoutOf } from "./parts/layouts.ts";
 import { Diagram, Sum } from "./parts/Ledger.tsx";
 import { Contents, Pipe } from "./parts/Pipe.tsx";
 import { Place } from "./parts/Place.tsx";
+import { inPlannedOrder, Planner } from "./parts/Planner.tsx";
 
 type Props = PictureProps<Town>;
 
@@ -59,10 +60,12 @@ function Miscount({
 
 function Picture(props: Props) {
   const { facts, width, height, time, messages, deciding } = props;
-  const { isCut, isForChild, nodeOf, you } = useEnvironment();
+  const { isCut, isForChild, nodeOf, you, isPlanning } = useEnvironment();
+  if (isPlanning) return <Planner {...props} />;
   const isPaired = height < 250;
   if (isPaired && (!isForChild || facts.banks.length > 2)) return <Strip {...props} />;
-  if (facts.view !== "town" && !isForChild) return <CloseUp {...props} />;
+  if (facts.view !== "town" && !isForChild)
+    return <CloseUp {...props} facts={facts.week ? inPlannedOrder(facts) : facts} />;
   const isNarrow = width < 500;
   const isRoomy = !isNarrow && !facts.isLab && facts.banks.length > 2;
   const layout = layoutOf(props, isForChild);

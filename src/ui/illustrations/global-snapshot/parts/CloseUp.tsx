@@ -75,7 +75,13 @@ export function CloseUp({ facts: actual, width, height, time }: PictureProps<Tow
         size={15 * zoom}
       />
       <At y={band} scale={zoom}>
-        <Diagram facts={facts} {...size} time={time} only={null} hasMarkers={recordsChannels} />
+        <Diagram
+          facts={facts}
+          {...size}
+          time={time}
+          only={null}
+          hasMarkers={recordsChannels && facts.banks.length > 2}
+        />
         {isMovable &&
           diagram.events
             .filter(({ cut }) => cut)

@@ -148,7 +148,11 @@ export function Diagram({ facts, width, height, time, only, hasMarkers }: Diagra
   const edge = cut
     .map(([x, y], i) => `L${x} ${i === 0 ? 0 : y} V${i === cut.length - 1 ? height : y}`)
     .join(" ");
-  const hasName = hasLabels && cut.length === 2 && facts.view === "close-up";
+  const hasName =
+    hasLabels &&
+    cut.length === 2 &&
+    facts.view === "close-up" &&
+    messages.filter(({ control }) => !control).length === 1;
   /** A small, busy diagram keeps only the markers that are on their way or that made a bank record. */
   const isKey = (receipt: number | null) =>
     hasLabels && facts.view === "town" && (receipt === null || events[receipt]!.cut === true);
@@ -231,7 +235,7 @@ export function Diagram({ facts, width, height, time, only, hasMarkers }: Diagra
           const [x, y] = along(from, to, control ? 0.27 : processes.length > 2 ? 0.72 : 0.42);
           const hasProp = hasLabels && height > 150 && progress > 0.4;
           return (
-            <g key={i}>
+            <g key={i} opacity={control && facts.view === "close-up" ? 0.45 : 1}>
               <Arrow
                 from={from}
                 to={to}
@@ -270,7 +274,7 @@ export function Diagram({ facts, width, height, time, only, hasMarkers }: Diagra
             receipt === null ? [xOf(arrives), yOf(to)] : pointOf(events[receipt]!),
             isBackward ? 0.3 : 0.66,
           );
-          const isAtEdge = x > width - 130;
+          const isAtEdge = x > width - (isBackward ? 130 : 96);
           // In a wide, flat diagram, a label beside its arrow would land on the marker that follows.
           const isOnArrow = !isBackward && !isNarrow && facts.view === "town";
           return (
@@ -290,6 +294,8 @@ export function Diagram({ facts, width, height, time, only, hasMarkers }: Diagra
         const track = trackOf(event.node);
         // Markers come and go above and below a middle timeline, so its recording's label sits on the line.
         const isOnLine = hasMarkers && track > 0 && track < processes.length - 1;
+        // In the final challenge, every payment arrives from the timeline below.
+        const isFromBelow = facts.week !== null && event.mark?.startsWith("+");
         const labelX = labelXs.get(event);
         return (
           event.mark && (
@@ -309,7 +315,12 @@ export function Diagram({ facts, width, height, time, only, hasMarkers }: Diagra
                   hue="purple"
                 />
               ) : (
-                <Text x={labelX} y={y + (track > 0 ? 15 : -15)} text={event.mark} size={size} />
+                <Text
+                  x={labelX}
+                  y={y + (track > 0 && !isFromBelow ? 15 : -15)}
+                  text={event.mark}
+                  size={size}
+                />
               )}
             </g>
           )
