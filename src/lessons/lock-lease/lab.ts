@@ -144,7 +144,7 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "resume",
+      done: "pause then resume",
       text: {
         five: "Right-click the child whose turn it is, and pause them. Resume later. Is it still their turn?",
         student:
@@ -156,7 +156,7 @@ export const lab: LabGuide = {
       text: {
         five: "Turn off the time limit, and send the next child to bed during their turn. Does anyone else get one?",
         student:
-          "Use “Heal all,” turn off lease expiry, wait for the lock to change hands, and crash the new holder. Does anyone get the lock again?",
+          "With everyone running, turn off lease expiry, wait for the lock to change hands, and crash the new holder. Does anyone get the lock again?",
       },
     },
   ],

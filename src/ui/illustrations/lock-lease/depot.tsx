@@ -18,6 +18,7 @@ import {
   type Traveler,
 } from "../kit/index.ts";
 import { Bus, Fence, Jar } from "./parts/Bus.tsx";
+import { LeaseBar } from "./parts/LeaseBar.tsx";
 import { Booth, Passenger } from "./parts/People.tsx";
 import { Program } from "./parts/Program.tsx";
 import { seconds, Square } from "./parts/Props.tsx";
@@ -172,9 +173,15 @@ function Ruling({ write, at: [x, y], bus, isLarge }: RulingProps) {
 }
 
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Depot>) {
-  const { isForChild, you, nodeOf, actionOn } = useEnvironment();
+  const { isForChild, you, nodeOf, actionOn, isChallenge } = useEnvironment();
   const { booth, riders: column, person, bus, fence, ground } = layoutOf(width, height);
-  const { riders, check, isLab } = facts;
+  const { check, isLab } = facts;
+  // The scenes about fencing leave out the riders' stopwatches, because only their tokens matter.
+  const isAboutTokens =
+    facts.hasTokens && booth !== null && !isLab && !isChallenge && !isForChild && you === null;
+  const riders = facts.riders.map((rider) =>
+    isAboutTokens ? { ...rider, countdown: null } : rider,
+  );
   const storageStatus = nodeOf("storage")?.status;
   const isLarge = height > 400;
   // While the lock service decides, its links get the room that the storage's links leave.
@@ -240,7 +247,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const verdict = deciding === null && !isCrossed && !isOld && !isPending ? check : null;
   const isOversold =
     !isLab && new Set(facts.tickets.map(({ seat }) => seat)).size < facts.tickets.length;
-  const sign = check && (["<", "=", ">"] as const)[Math.sign(check.token - check.newest) + 1]!;
+  const age = check && check.token < check.newest ? "too old" : "highest";
   const isDuo = riders.length === 2 && booth !== null && !isLab;
   const isCramped = isDuo && !isLarge;
   // On a phone, the lower rider's wire to the booth passes the fence and crosses the upper rider's messages.
@@ -298,7 +305,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
     <>
       <Square width={width} height={height} ground={ground} />
       {isLarge && !isForChild && (
-        <Road top={foot - 12} {...{ width, height }} hasLine={!hasProgram} />
+        <Road top={foot - 12} {...{ width, height }} hasLine={!hasProgram && !isChallenge} />
       )}
       {isForChild && !isLab && !isOversold && facts.writes === riders.length && (
         <Emblem
@@ -339,6 +346,15 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           </Server>
         )}
       </At>
+      {isChallenge && (
+        <Clickable
+          subject={{ type: "choice", label: "fence" }}
+          x={bus.x - 5}
+          y={bus.y - 5}
+          width={bus.width + 8}
+          height={bus.height + 8}
+        />
+      )}
       {facts.fence !== null && deciding !== "lock" && (
         <At x={fence} y={foot}>
           <Fence highest={facts.fence} height={(isLarge ? 0.9 : 0.75) * bus.height} />
@@ -352,7 +368,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           text={
             isForChild
               ? `${verdict.isAccepted ? "Go ahead" : "Sorry"}, number ${verdict.token}!`
-              : `${verdict.client}${isLarge ? "’s token" : ":"} ${verdict.token} ${sign} ${verdict.newest}${isLarge ? "\n" : ", "}${verdict.isAccepted ? "accepted" : "rejected"}`
+              : `${verdict.client}’s ${verdict.token}${isLarge ? ` is ${age}:\n` : ": "}${verdict.isAccepted ? "accepted" : "rejected"}`
           }
           hue={verdict.isAccepted ? (isOversold ? "bad" : "good") : "warning"}
           look="solid"
@@ -389,6 +405,11 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
       {hasProgram && (
         <At y={height - 22}>
           <Program id={riders[0]!.id} />
+        </At>
+      )}
+      {isChallenge && (
+        <At x={12} y={height - (isLarge ? 28 : 13)}>
+          <LeaseBar width={isLarge ? 410 : 146} />
         </At>
       )}
       {write && (

@@ -46,10 +46,10 @@ export function Booth({
   const isDiskIgnored = you === "lock" && next !== null && service.savedToken < next - 1;
   const isTall = height > 150;
   // A learner who plays the service has to work out the next token.
-  const hasNext = hasTokens && !isForChild && you !== "lock";
+  const hasNext = hasTokens && !isForChild && you !== "lock" && (isLab || holder === null);
   const [stripe, prop, size] = [width / 6, isTall ? 46 : 30, isTall ? 15 : 13];
   return (
-    <Server id="lock" x={-width / 2 - 6} y={-6} width={width + 12} height={height + 12}>
+    <Server id="lock" x={-width / 2 - 4} y={-4} width={width + 8} height={height + 8}>
       {isForChild && (isTall || !isLab) && (
         <Person
           id="lock"
