@@ -4,7 +4,7 @@ import { scenario } from "./scenario.ts";
 
 test("Bob marches alone after his ack is captured", () => {
   expect(figureOf(play(scenario, "2-the-confirmation-is-lost.txt", 2.6), "valley")).toMatchObject({
-    facts: { attackers: ["g2"], captures: [{ number: 1 }] },
+    facts: { attackers: ["g2"], acks: 1, captures: [{ number: 1 }] },
   });
 });
 

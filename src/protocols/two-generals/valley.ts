@@ -23,6 +23,8 @@ export interface Valley extends Omit<Tonight, "first" | "departed"> {
   readonly generals: readonly NodeId[];
   /** How many messengers carry each message. */
   readonly copies: number;
+  /** How many acknowledgments follow the plan. */
+  readonly acks: number;
   readonly dusk: Micros;
   readonly dawn: Micros;
   /** The travel times of the plan and the first ack, if the picture has a timetable. */
@@ -80,6 +82,7 @@ const valleyMetric = (id: string, hasTimetable: boolean) =>
         attackers,
         generals: world.nodes.map(({ spec }) => spec.id),
         copies: Number(world.settings.parameters["copies"]),
+        acks: Number(world.settings.parameters["confirmations"]),
         dusk: duskOf(night, world.settings),
         dawn: dawnOf(night, world.settings),
         ...(hasTimetable && {

@@ -156,6 +156,8 @@ function Night({ night, ...props }: PictureProps<Proof> & { readonly night: Proo
 function Picture(props: PictureProps<Proof>) {
   const { generals, nights, proven } = props.facts;
   const { isNarrow, left, column, tracks } = placesOf(props);
+  // Each step compares two nights, so the others are dimmed.
+  const latest = Math.min(proven || Infinity, nights.length) - 1;
   return (
     <>
       {generals.map((id, side) => (
@@ -169,7 +171,11 @@ function Picture(props: PictureProps<Proof>) {
         </At>
       ))}
       {nights.map((night, i) => (
-        <At key={night.night} x={left + i * column}>
+        <At
+          key={night.night}
+          x={left + i * column}
+          opacity={i === latest || i === latest - 1 ? 1 : 0.45}
+        >
           <Night night={night} {...props} />
         </At>
       ))}
@@ -193,7 +199,8 @@ function Picture(props: PictureProps<Proof>) {
         )}
       {nights.slice(0, proven).map(
         ({ night, sameFor }, i) =>
-          sameFor !== null && (
+          sameFor !== null &&
+          i === latest && (
             <Explained
               key={night}
               as="Indistinguishable: this general received the same messages on both nights"
@@ -201,7 +208,7 @@ function Picture(props: PictureProps<Proof>) {
               <Chip
                 x={left + i * column}
                 y={tracks[sameFor]! + (sameFor === 0 ? -1 : 1) * 21}
-                text={isNarrow ? "=" : "looks the same"}
+                text={isNarrow ? "=" : `looks the same to ${generals[sameFor]}`}
                 hue={HUES[sameFor]}
                 look="solid"
                 size={13}

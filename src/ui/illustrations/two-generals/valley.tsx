@@ -17,6 +17,7 @@ import {
   type Hue,
   type PictureProps,
 } from "../kit/index.ts";
+import { Ambush } from "./parts/Ambush.tsx";
 import { Army, City, Tent } from "./parts/Armies.tsx";
 import { King, tauntOf } from "./parts/King.tsx";
 import { Captives, Messenger, Roadblock } from "./parts/Messenger.tsx";
@@ -277,7 +278,7 @@ function Road(props: PictureProps<Valley>) {
             y={road + 24}
             text={
               captures.length > 1
-                ? `${count} ${latest.number === 0 ? "plan" : "ack"}${count > 1 ? "s" : ""}`
+                ? `${count} ${latest.number === 0 ? "plan" : "ack"}${count > 1 ? "s" : ""}${isNarrow ? "" : " lost"}`
                 : `${nameOf(latest.number)} captured`
             }
             hue="bad"
@@ -356,10 +357,10 @@ function Road(props: PictureProps<Valley>) {
 }
 
 function Picture(props: PictureProps<Valley>) {
-  const { isForChild } = useEnvironment();
-  const { generals, attackers } = props.facts;
+  const { isForChild, isChallenge } = useEnvironment();
+  const { generals, attackers, trips } = props.facts;
   const { scale, field } = placesOf(props);
-  const taunt = isForChild || props.facts.trips ? null : tauntOf(props.facts);
+  const taunt = isForChild || trips ? null : tauntOf(props.facts);
   return (
     <>
       <Landscape {...props} />
@@ -385,7 +386,7 @@ function Picture(props: PictureProps<Valley>) {
         </g>
       ))}
       <Road {...props} />
-      <Timetable {...props} />
+      {isChallenge ? <Ambush {...props} /> : <Timetable {...props} />}
     </>
   );
 }

@@ -1,0 +1,105 @@
+/** The enemy's plan in the final challenge: every trip of the night, on a timeline with dawn and the roadblock. */
+import type { Valley } from "../../../../protocols/two-generals/valley.ts";
+import {
+  color,
+  Emblem,
+  Explained,
+  Handle,
+  Panel,
+  SCENERY,
+  shade,
+  SURFACE,
+  Text,
+  useEnvironment,
+  type PictureProps,
+} from "../../kit/index.ts";
+
+/** The length of the timeline, in simulated µs. It covers the longest night in final-challenge.md, which is 4.5 s. */
+const SPAN = 5_400_000;
+/** When the road closes, for each option of the last question in final-challenge.md. */
+const CLOSINGS = [undefined, 2_000_000, 3_200_000, 4_000_000, 4_800_000];
+/** The heights of each general's row, and of the row for the roadblock. */
+const [ROWS, ROAD] = [[50, 80], 22] as const;
+
+export function Ambush({
+  facts: { trips, acks, generals, dusk, dawn },
+  width,
+  time,
+}: PictureProps<Valley>) {
+  const { plan, isPlanning } = useEnvironment();
+  if (!trips || !plan) return null;
+  const closes = CLOSINGS[plan[2]!];
+  const [left, size] = width < 500 ? [50, 13] : [66, 16];
+  const xOf = (at: number) => left + (width - left - 12) * Math.min(1, (at - dusk) / SPAN);
+  const startOf = (i: number) => dusk + Math.ceil(i / 2) * trips[0] + Math.floor(i / 2) * trips[1];
+  const deadline = Math.min(dawn, closes ?? dawn);
+  const sent = Array.from({ length: acks + 1 }, (_, i) => i).filter((i) => startOf(i) < deadline);
+  return (
+    <>
+      <Panel x={6} y={6} width={width - 12} height={108} />
+      <rect
+        x={xOf(dawn)}
+        y={10}
+        width={width - 10 - xOf(dawn)}
+        height={100}
+        rx={6}
+        style={{ fill: SCENERY.dawn }}
+      />
+      <path d={`M${xOf(dawn)} 10 v100`} strokeWidth={3} style={{ stroke: color("orange") }} />
+      {!isPlanning && time > dusk && (
+        <path
+          d={`M${left} 103 H${xOf(Math.min(time, dawn))}`}
+          strokeWidth={4}
+          style={{ stroke: color("orange") }}
+        />
+      )}
+      <Text x={xOf(dawn) + 6} y={101} anchor="start" text="Dawn" size={size} />
+      <Text x={14} y={ROAD} anchor="start" text="Road" hue="gray" size={size} />
+      {closes === undefined ? (
+        <Text x={left + 4} y={ROAD} anchor="start" text="stays open" hue="gray" size={size} />
+      ) : (
+        <>
+          <path
+            d={`M${width - 14} ${ROAD} H${xOf(closes)} V92`}
+            strokeWidth={3}
+            style={{ fill: "none", stroke: color("bad") }}
+          />
+          <Emblem name="construction" x={xOf(closes) - (isPlanning ? 28 : 0)} y={ROAD} size={24} />
+          <Handle setting="roadblock" at={(at) => [xOf(at), ROAD]} isBare />
+        </>
+      )}
+      {sent.map((i) => {
+        const [x, y] = [xOf(startOf(i)), ROWS[i % 2]!];
+        const length = xOf(startOf(i + 1)) - x;
+        const hue = startOf(i + 1) > deadline ? "bad" : "blue";
+        const room = length - (i < 2 ? 11 : 0);
+        const [name, short] = i === 0 ? ["plan", ""] : [`ack ${i}`, String(i)];
+        return (
+          <g key={i}>
+            <Explained as={hue === "bad" && "Red trip: dawn or the roadblock comes first"}>
+              <rect
+                x={x}
+                y={y - 11}
+                width={length}
+                height={22}
+                rx={5}
+                style={{ fill: shade(hue) }}
+              />
+            </Explained>
+            <Text x={x + room / 2} y={y} text={room > 33 ? name : short} size={13} fill={SURFACE} />
+          </g>
+        );
+      })}
+      {generals.map((id, i) => (
+        <g key={id}>
+          <Text x={14} y={ROWS[i]!} anchor="start" text={id} size={size} />
+          <Handle
+            setting={`latency ${id}>${generals[1 - i]}`}
+            at={(trip) => [xOf(startOf(i) + trip), ROWS[i]!]}
+            isBare
+          />
+        </g>
+      ))}
+    </>
+  );
+}
