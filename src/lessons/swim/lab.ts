@@ -132,7 +132,7 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "crash",
+      done: "rule indirect-probe on then crash",
       text: {
         five: "Turn “ask for help” back on, and click a friend to send them to bed. Watch the news spread.",
         student:
@@ -140,7 +140,7 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "partition",
+      done: "heal then partition",
       text: {
         five: "Use “Heal all,” and draw a line through the middle of the group. What does each side think happened?",
         student:

@@ -109,6 +109,9 @@ function Detours(props: Props) {
   const mood = isOut ? "sad" : hasAck ? "happy" : "worried";
   // Bo knows only that he was pinged. He can't tell whether his ack gets to Amy, or what she decides.
   const isPinged = facts.hops.some(({ to, fate }) => to === BO && fate === "arrived");
+  // If every detour works, the ones without labels fade.
+  const isClear = links.slice(1).every(([a = "", b = ""]) => !isCut(a, b) && !isCut(b, a));
+  const isSpare = (id: string) => isClear && HELPERS.indexOf(id) > 0;
   // The lanes meet Amy and Bo at different heights, so that their arrowheads stay apart.
   const endOf = (id: string, other: string): Point => {
     const [[x, y], [farX, farY]] = [placeOf(id), placeOf(other)];
@@ -120,7 +123,9 @@ function Detours(props: Props) {
   return (
     <g>
       {links.map(([a = "", b = ""]) => (
-        <Road key={a + b} {...props} a={a} b={b} from={endOf(a, b)} to={endOf(b, a)} />
+        <g key={a + b} opacity={isSpare(a) || isSpare(b) ? 0.3 : 1}>
+          <Road {...props} a={a} b={b} from={endOf(a, b)} to={endOf(b, a)} />
+        </g>
       ))}
       {STEPS.map(([from, to], i) => {
         const hop = facts.hops.find(
@@ -204,6 +209,23 @@ function BosLinks(props: Props) {
           to={[width - edge - half, yOf(id)]}
         />
       ))}
+      {!isNarrow &&
+        others.map((id, i) => {
+          const [isDeaf, isMute] = [isCut(id, BO), isCut(BO, id)];
+          const oneWay = isDeaf ? `${BO} can’t hear ${id}` : `${id} can’t hear ${BO}`;
+          return (
+            (isDeaf || isMute) && (
+              <Text
+                key={id}
+                x={width / 2}
+                y={height / 2 + [-134, -32, 134][i]!}
+                text={isDeaf && isMute ? "Neither can hear" : oneWay}
+                hue="bad"
+                size={16}
+              />
+            )
+          );
+        })}
       {facts.players.map((player) => (
         <At key={player.id} x={player.id === BO ? edge : width - edge} y={yOf(player.id)}>
           <Seat

@@ -40,6 +40,7 @@ interface Headline {
 function headlineOf(
   { player: { id, list, awaits }, hasNumbers, host }: SeatProps,
   isForChild: boolean,
+  hasWords: boolean,
 ): Headline | null {
   if (host)
     return {
@@ -62,9 +63,10 @@ function headlineOf(
     return { about: about(suspects), text: `${suspects.length} suspects`, hue: "warning" };
   if (suspects[0]) {
     const { member, incarnation } = suspects[0];
+    const label = hasWords ? "suspect" : `${member}?`;
     return {
       about: [member],
-      text: `${member}?${hasNumbers ? ` #${incarnation}` : ""}`,
+      text: hasNumbers ? `${label} #${incarnation}` : label,
       hue: "warning",
     };
   }
@@ -72,7 +74,7 @@ function headlineOf(
     const { member, incarnation } = refuted;
     return {
       about: [member],
-      text: `${member === id ? "I’m alive" : `${member} ✓`} #${incarnation}`,
+      text: `${member === id ? "I’m alive" : hasWords ? "alive" : `${member} ✓`} #${incarnation}`,
       hue: "good",
     };
   }
@@ -121,11 +123,12 @@ interface SeatProps {
 /** Draws the list as a row of dots, and under it the faces of the members that it has news about. */
 function Screen(props: SeatProps) {
   const { player, isNarrow, time, timeout } = props;
-  const { isForChild } = useEnvironment();
+  const { isForChild, isLab, isChallenge } = useEnvironment();
   const [width, cell] = isNarrow ? [86, 16] : [98, 22];
   const height = 2 * cell + (isNarrow ? 24 : 32);
   const pitch = (width - 10) / Math.max(6, player.list.length);
-  const headline = headlineOf(props, isForChild);
+  // A story is about one player, whose face is enough, so the screen has room to spell out the status.
+  const headline = headlineOf(props, isForChild, !isForChild && !isLab && !isChallenge);
   const middle = isNarrow ? 25 : 35;
   const due = Math.min(...player.list.map((listing) => listing.due ?? Infinity));
   const face = Math.min(
