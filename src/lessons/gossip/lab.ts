@@ -119,7 +119,7 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "heal",
+      done: "partition then fire then heal",
       text: {
         five: "Right-click a kid to start some news. When the news stops spreading, use “Heal all.” Does everyone find out?",
         student:
@@ -127,7 +127,7 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "set mode pull",
+      done: "set mode pull then fire",
       text: {
         five: "Switch to “Ask” and start some more news. Do the phones ever stop ringing?",
         student:

@@ -24,6 +24,7 @@ import { History, TwoPhones } from "./parts/CloseUps.tsx";
 import { FanWithPhone } from "./parts/Fan.tsx";
 import { FAN_OUT, FanOut } from "./parts/FanOut.tsx";
 import { ORDER, placesOf } from "./parts/places.ts";
+import { Playbook } from "./parts/Playbook.tsx";
 import { Remark } from "./parts/Remark.tsx";
 import { Turnout } from "./parts/Turnout.tsx";
 
@@ -288,7 +289,7 @@ function Messages(props: Props) {
 /** Counts the fans in each state, in the order in which a fan goes through them, or names the rival updates. */
 function Tally(props: Props) {
   const { facts, width } = props;
-  const { isForChild } = useEnvironment();
+  const { isChallenge, isForChild } = useEnvironment();
   const isPlain = facts.view === "start" || (isForChild && facts.k === null);
   // The story of a replaced update keeps counting that update, down to zero.
   const holders = [...facts.fans, ...(facts.view === "source" ? facts.calls : [])];
@@ -310,12 +311,14 @@ function Tally(props: Props) {
     { state: "infective", look: "solid", hue },
     ...(facts.k === null ? [] : [{ state: "removed", look: "soft", hue } as const]),
   ] as const;
+  // A final challenge has rounds of its own.
+  const round = isChallenge && width > 500 ? "Gossip round" : "Round";
   const hasRound = width > 500 || states.length < 3;
   const step = width > 500 ? 150 : 120;
   const left = width / 2 - (step * (states.length - (hasRound ? 2 : 1))) / 2;
   return (
     <g>
-      {hasRound && <Text x={left - step} y={18} text={`Round ${roundAt(props)}`} size={17} />}
+      {hasRound && <Text x={left - step} y={18} text={`${round} ${roundAt(props)}`} size={17} />}
       {states.map(({ state, ...style }, i) => {
         const count = facts.fans.filter((fan) => fan.state === state).length;
         const plain = state === "infective" ? "with news" : "without news";
@@ -336,7 +339,7 @@ const screenOf = ({ news }: Pick<Fan, "news">): string =>
 
 function Picture(props: Props) {
   const { facts, width, height, messages, deciding } = props;
-  const { isForChild, isCut, you } = useEnvironment();
+  const { isForChild, isCut, isLab, isPlanning, you } = useEnvironment();
   const { isFew, size, cx, cy, ix, iy, place, edge } = placesOf(props);
   const fence = ORDER.map((number) => `n${number}`)
     .filter((id) => facts.fans.length === ORDER.length && isCut("n1", id))
@@ -344,14 +347,23 @@ function Picture(props: Props) {
   // The fence closes around the top right corner, where the fans who are cut off stand.
   const [first, last]: [Point, Point] = [fence[0] ?? [0, 0], fence.at(-1) ?? [0, 0]];
   const [left, low] = [first[0] - 0.6 * size, last[1] + 0.7 * size];
+  const high = first[1] < cy - 0.7 * iy ? 32 : first[1] - size - 2;
   const pen = [
-    [left, 32],
+    [left, high],
     [left, first[1]],
     ...fence,
     [last[0], low],
     [width - 2, low],
-    [width - 2, 32],
+    [width - 2, high],
   ];
+  // Once a close look at one fan has its outcome, the bystanders fade.
+  const exchange = facts.calls.findLast(({ from, to, result }) =>
+    facts.view === "source"
+      ? to === facts.focus && result === "news"
+      : from === facts.focus && result === "wasted",
+  );
+  const isBystander = (id: string) =>
+    !isFew && exchange !== undefined && id !== exchange.from && id !== exchange.to;
   const player = facts.fans.find(({ id }) => id === you);
   const pushes = facts.calls.filter(
     ({ from, city, result }) =>
@@ -397,14 +409,21 @@ function Picture(props: Props) {
             strokeDasharray="10 9"
             style={{ fill: tint("bad", 0.12), stroke: color("bad") }}
           />
-          <Chip x={cx + 0.55 * ix} y={cy - 0.7 * iy} text="partition" hue="bad" />
+          {!isPlanning && (
+            <Chip
+              x={cx + 0.55 * ix}
+              y={cy - 0.7 * iy}
+              text={isForChild || isLab ? "partition" : "no signal"}
+              hue="bad"
+            />
+          )}
         </g>
       )}
       {facts.fans.map((fan) => {
         const [x, y] = place(fan.id);
         const isHidden = deciding !== null && deciding !== fan.id;
         return (
-          <At key={fan.id} x={x} y={y}>
+          <At key={fan.id} x={x} y={y} opacity={isBystander(fan.id) ? 0.45 : 1}>
             <FanWithPhone fan={fan} audience={facts} size={size} isHidden={isHidden} />
             {isFew && !isHidden && (
               <Chip
@@ -417,7 +436,13 @@ function Picture(props: Props) {
           </At>
         );
       })}
-      <Messages {...props} />
+      {isPlanning ? (
+        <At x={cx} y={cy + 8}>
+          <Playbook isWide={width > 500} />
+        </At>
+      ) : (
+        <Messages {...props} />
+      )}
       <Remark {...props} round={roundAt(props)} />
       <At x={cx - (width > 500 ? 180 : 110)} y={cy + 0.35 * iy}>
         <FanOut pitch={width > 500 ? 66 : 36} size={width > 500 ? 34 : 17} hasPlate />

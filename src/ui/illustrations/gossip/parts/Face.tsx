@@ -16,15 +16,12 @@ const EYES = "M-6 -5 v2 M6 -5 v2";
 const SMILING = `${EYES} M-7 5 q7 7 14 0`;
 const FROWNING = `${EYES} M-6 9 q6 -5 12 0`;
 
-/** Draws a face in a chart, which smiles in the update's color once its fan knows. */
+/** Draws a dot in a chart, which becomes a smile in the update's color once its fan knows. */
 export function Smiley({ hue, size }: { readonly hue: Hue | null; readonly size: number }) {
   return (
     <g transform={`scale(${size / 40})`} strokeWidth={2.5}>
-      <circle r={18} style={{ fill: hue ? shade(hue) : tint("orange", 0.35) }} />
-      <path
-        d={hue ? SMILING : FROWNING}
-        style={{ fill: "none", stroke: hue ? SURFACE : shade("orange") }}
-      />
+      <circle r={hue ? 18 : 10} style={{ fill: hue ? shade(hue) : tint("orange", 0.35) }} />
+      {hue && <path d={SMILING} style={{ fill: "none", stroke: SURFACE }} />}
     </g>
   );
 }

@@ -1,0 +1,80 @@
+/** The final challenge's plan: how one phone gossips in each half of the night. */
+import {
+  Arrow,
+  At,
+  Emblem,
+  Handle,
+  Head,
+  hueOf,
+  Panel,
+  Text,
+  useEnvironment,
+} from "../../kit/index.ts";
+
+/** The options of each question, in the order that `final-challenge.md` lists them. */
+const FAN_OUTS = [1, 2, 5];
+const MODES = [
+  { name: "push", verb: "Tell" },
+  { name: "pull", verb: "Ask" },
+  { name: "both", verb: "Tell or ask" },
+] as const;
+
+function Half({ half, isWide }: { readonly half: "First" | "Second"; readonly isWide: boolean }) {
+  const { plan = [] } = useEnvironment();
+  const [modeIndex = 0, peersIndex = 0] = plan.slice(half === "First" ? 0 : 2);
+  const [modeSetting, peersSetting] = [`${half} mode`, `${half} fan-out`];
+  const mode = MODES[modeIndex]!;
+  const count = FAN_OUTS[peersIndex]!;
+  const [width, height, size, font] = isWide ? [210, 232, 30, 17] : [114, 172, 18, 13];
+  const [phone, row, toggle] = [0.55 * height, height - 28, isWide ? 62 : 50];
+  const pitch = width / 5.6;
+  return (
+    <At y={-height / 2}>
+      <Panel x={-width / 2} y={0} width={width} height={height} />
+      <Text y={font} text={`${half} half`} size={font} />
+      <Text
+        y={toggle + 1.6 * font}
+        text={`${mode.verb} ${count}${isWide ? ` peer${count > 1 ? "s" : ""}` : ""}`}
+        size={font}
+      />
+      <Emblem name="mobile-phone" y={phone - 4} size={1.1 * size} />
+      {[0, 1, 2, 3, 4].map((i) => {
+        const x = (i - 2) * pitch;
+        const isQuestion = mode.name === "pull";
+        const path = { from: [0.2 * x, phone + size / 2], to: [x, row - 1.15 * size] } as const;
+        return (
+          <At key={i} opacity={i < count ? 1 : 0.2}>
+            {i < count && (
+              <Arrow {...path} hue={isQuestion ? "orange" : hueOf("Oslo")} width={2.5} />
+            )}
+            {i < count && mode.name === "both" && (
+              <Arrow {...path} hue="orange" width={2.5} isDashed />
+            )}
+            <Head look={i + 1} x={x} y={row - 0.55 * size} size={size} mood="neutral" />
+          </At>
+        );
+      })}
+      <Handle setting={peersSetting} at={(i) => [(FAN_OUTS[i]! - 3) * pitch, row + 12]} />
+      {MODES.map(({ name }, i) => (
+        <Text
+          key={name}
+          x={0.32 * width * (i - 1)}
+          y={toggle - 21}
+          text={name}
+          size={13}
+          hue={name === mode.name ? "blue" : "gray"}
+        />
+      ))}
+      <Handle setting={modeSetting} at={(i) => [0.32 * width * (i - 1), toggle]} />
+    </At>
+  );
+}
+
+/** Draws both halves side by side, around the origin. */
+export function Playbook({ isWide }: { readonly isWide: boolean }) {
+  return (["First", "Second"] as const).map((half, i) => (
+    <At key={half} x={(i - 0.5) * (isWide ? 222 : 118)}>
+      <Half half={half} isWide={isWide} />
+    </At>
+  ));
+}
