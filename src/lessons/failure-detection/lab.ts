@@ -74,14 +74,14 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "cut",
+      done: "restart then cut",
       text: {
         five: "Wake that friend up, then cut the line between two friends. Who guesses wrong?",
         student: "Restart that node, then cut a link. Who suspects a node that’s still running?",
       },
     },
     {
-      done: "set detector 1.5s then crash",
+      done: "heal then set detector 1.5s then crash",
       text: {
         five: "Use “Heal all,” pick 1.5 s, and start another nap. Do the others notice sooner?",
         student:

@@ -15,7 +15,7 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
-import { Climber, Heart, Helicopter, Peak, seconds } from "./parts/Scenery.tsx";
+import { Climber, Heart, Helicopter, seconds } from "./parts/Scenery.tsx";
 
 /** The longest gap on the axis, and the width of one pile of bricks, in µs. */
 const [LONGEST, BIN] = [3.6e6, 0.1e6];
@@ -89,11 +89,7 @@ function Row({
   return (
     <>
       {/* A mountain would look like a second bell curve. */}
-      {timeout === null ? (
-        <Peak width={width} height={ground} isPale />
-      ) : (
-        <rect width={width} height={ground} style={{ fill: SCENERY.sky }} />
-      )}
+      <rect width={width} height={ground} style={{ fill: SCENERY.sky }} />
       <rect
         x={alarm}
         width={width - alarm}
@@ -184,10 +180,10 @@ function Row({
           anchor={isLeftward ? "end" : "start"}
           text={
             levels.length > 0
-              ? `${seconds(at)}: 1 in ${(10 ** (i + 1)).toLocaleString("en-US")}, so φ = ${i + 1}`
+              ? `φ = ${i + 1}${i === flags.length - 1 ? `: call at ${seconds(at)}` : ""}`
               : `timeout ${seconds(at)}`
           }
-          width={levels.length > 0 ? (12.8 + 0.9 * i) * size : 0}
+          width={levels.length > 0 ? (i === flags.length - 1 ? 10.5 : 4) * size : 0}
           hue="orange"
           look={i === flags.length - 1 ? "solid" : "soft"}
           size={size}

@@ -20,6 +20,7 @@ import {
   type Point,
 } from "../kit/index.ts";
 import { Daydream } from "./parts/Daydream.tsx";
+import { Outages } from "./parts/Outages.tsx";
 import {
   Bedrooms,
   Character,
@@ -347,7 +348,8 @@ function Dispatch(props: Props) {
 function Picture(props: Props) {
   const { facts, width, height, time, deciding } = props;
   const { ground } = placesOf(props);
-  const Backdrop = useEnvironment().isForChild ? Bedrooms : Peak;
+  const { isForChild, isPlanning } = useEnvironment();
+  const Backdrop = isForChild ? Bedrooms : Peak;
   return (
     <>
       <Backdrop width={width} height={ground} />
@@ -357,13 +359,17 @@ function Picture(props: Props) {
       <Rescue {...props} />
       {facts.timeouts && <Storm facts={facts} width={width} ground={ground} />}
       <At y={ground}>
-        <Timeline
-          facts={facts}
-          width={width}
-          height={height - ground}
-          time={time}
-          isBlind={deciding !== null}
-        />
+        {isPlanning ? (
+          <Outages width={width} height={height - ground} />
+        ) : (
+          <Timeline
+            facts={facts}
+            width={width}
+            height={height - ground}
+            time={time}
+            isBlind={deciding !== null}
+          />
+        )}
       </At>
       <Dispatch {...props} />
     </>
