@@ -20,6 +20,7 @@ import { BitFlip } from "./parts/BitFlip.tsx";
 import { Grace } from "./parts/Grace.tsx";
 import { choicesFor, Merge } from "./parts/Merge.tsx";
 import { formatTime, Record } from "./parts/Record.tsx";
+import { Repairs } from "./parts/Repairs.tsx";
 import { GARBLED, isBeyondRepair, Street } from "./parts/Street.tsx";
 
 /** Each replica, and the client that uses it. */
@@ -174,6 +175,11 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         );
       })}
       <Link a="n1" b="n2" from={[inner, y]} to={[width - inner, y]} messages={shown} />
+      {!reason && (
+        <At x={width / 2} y={floor - (isWide ? 50 : 38)}>
+          <Repairs isWide={isWide} />
+        </At>
+      )}
       {isWide &&
         !isForChild &&
         !reason &&

@@ -83,8 +83,8 @@ function meaningOf({ hashes, verdict, isSkipped, isInFlight }: Fork) {
 /** Draws a fork's hashes on a plate, or on a leaf at the lowest level. */
 function Plate({ fork, isLeaf, isWide }: { fork: Fork; isLeaf: boolean; isWide: boolean }) {
   const { verdict, isSkipped } = fork;
-  // Two hashes that are known to match are written only once.
-  const hashes = verdict === "good" ? fork.hashes.slice(0, 1) : fork.hashes;
+  // Two hashes that are known to match are replaced by a word.
+  const hashes = verdict === "good" ? ["same"] : fork.hashes;
   const [w, h, r] = isWide ? [37, 22, 20] : [21, 18, 12];
   const isPair = hashes.length > 1;
   const fill =
@@ -103,7 +103,7 @@ function Plate({ fork, isLeaf, isWide }: { fork: Fork; isLeaf: boolean; isWide: 
         as={meaningOf(fork)}
         forChild={
           verdict === "good"
-            ? "Same: both books have this code"
+            ? "Same: the two codes match"
             : verdict === "bad" && "Different: the two codes don’t match"
         }
       >
@@ -145,6 +145,8 @@ function Rows(props: Props & { readonly top: number }) {
     const { isSkipped, verdict } = forkAt(props, LEAF_LEVEL, leaf);
     const isRuledOut = isSkipped || (verdict === "good" && !isSent && facts.view !== "both");
     const differs = facts.view !== "one" && isOpen && cities[0] !== cities[1];
+    // Only the leaves that the story is about show their addresses.
+    const hasCity = isOpen && (isSent || leaf === FAYS_LEAF || verdict === "bad");
     const isFixed = isSent && facts.fixed.includes(i);
     return (
       <At
@@ -157,7 +159,7 @@ function Rows(props: Props & { readonly top: number }) {
           name={name}
           index={i}
           mood={isFixed ? "happy" : isOpen || isRuledOut ? "neutral" : "worried"}
-          cities={cities.slice(0, differs ? 2 : Number(isOpen))}
+          cities={cities.slice(0, differs ? 2 : Number(hasCity))}
           state={differs ? "differs" : isFixed ? "fixed" : isSent ? "sent" : null}
           isWide={isWide}
         />
