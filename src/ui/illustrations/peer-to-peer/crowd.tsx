@@ -2,6 +2,7 @@
 import type { Crowd } from "../../../protocols/peer-to-peer/pictures.ts";
 import {
   At,
+  Bubble,
   Chip,
   color,
   EDGE,
@@ -38,6 +39,39 @@ const averagesOf = (crowd: Crowd): string =>
     ? `Sharers: ${averageOf(crowd, false)} · Free riders: ${averageOf(crowd, true)}`
     : `${averageOf(crowd, false)} downloaded`;
 
+/** Draws a sharer and a free rider, who react to how their groups are doing. */
+function Spokespeople({ crowd, width }: { readonly crowd: Crowd; readonly width: number }) {
+  const [size, font] = width > 500 ? [92, 20] : [52, 13];
+  const percentOf = (isRider: boolean) => Number.parseInt(averageOf(crowd, isRider), 10);
+  const isDone = percentOf(true) === 100;
+  const isBehind = percentOf(true) < 0.75 * percentOf(false) || (percentOf(false) > 95 && !isDone);
+  const [sharer, rider] = isDone
+    ? ["You’re\nwelcome.", "Finally!"]
+    : isBehind
+      ? ["Sharing\npays off!", "Hey, wait\nfor us!"]
+      : ["We do all\nthe work!", "Why would\nwe share?"];
+  return (
+    <>
+      <Person
+        look={0}
+        x={0.8 * size}
+        size={size}
+        shirt="blue"
+        mood={isBehind || isDone ? "happy" : "sad"}
+      />
+      <Bubble x={1.25 * size} side="right" text={sharer} hue="blue" size={font} />
+      <Person
+        look={5}
+        x={width - 0.8 * size}
+        size={size}
+        shirt="purple"
+        mood={isBehind ? "sad" : "happy"}
+      />
+      <Bubble x={width - 1.25 * size} side="left" text={rider} hue="purple" size={font} />
+    </>
+  );
+}
+
 function Picture({ facts, width, height }: PictureProps<Crowd>) {
   const { isForChild, dialFor } = useEnvironment();
   const { members, serverRate, rateUnit } = facts;
@@ -50,7 +84,12 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
   const riders = members.filter(({ isRider }) => isRider).length;
   const fence = left + (members.length - riders) * pitch;
   const head = Math.max(14, Math.min(isTall ? 40 : 24, pitch));
-  const [goal, floor] = [head + (isTall ? 38 : 22), (isTall ? 0.66 : 0.63) * height];
+  // A story with free riders is about who gets ahead, so only their toy keeps the pipes.
+  const hasPipes = riders === 0 || !isTall || dialFor("set riders") !== null;
+  const [goal, floor] = [
+    head + (isTall ? 38 : 22),
+    (hasPipes ? (isTall ? 0.66 : 0.63) : 0.72) * height,
+  ];
   const pipe = floor + (isTall ? 16 : 8);
   const unit =
     (height - pipe - (isTall ? 40 : 29)) / (serverRate + Math.max(FEW_PEERS, members.length));
@@ -112,12 +151,14 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
           <Text x={width / 2} y={isTall ? 18 : 11} text={averagesOf(facts)} size={size} />
         )
       )}
-      <path
-        d={`M${left / 2} ${floor} V${bed + (unit * serverRate) / 2} H${riser}`}
-        strokeWidth={unit * serverRate}
-        strokeLinecap="butt"
-        style={{ fill: "none", stroke: color("orange") }}
-      />
+      {hasPipes && (
+        <path
+          d={`M${left / 2} ${floor} V${bed + (unit * serverRate) / 2} H${riser}`}
+          strokeWidth={unit * serverRate}
+          strokeLinecap="butt"
+          style={{ fill: "none", stroke: color("orange") }}
+        />
+      )}
       <At x={left / 2} y={floor - 0.46 * rack}>
         {isForChild ? <Person id="server" size={rack} /> : <Rack size={rack} />}
       </At>
@@ -154,12 +195,14 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
         const bar = Math.min(44, 0.8 * pitch);
         return (
           <g key={i}>
-            <path
-              d={`M${x} ${floor} ${canUpload ? `V${bed - (i + 0.5) * unit} H${riser}` : "v8"}`}
-              strokeWidth={canUpload ? 0.85 * unit : 3}
-              strokeLinecap="butt"
-              style={{ fill: "none", stroke: canUpload ? color("blue") : FAINT }}
-            />
+            {hasPipes && (
+              <path
+                d={`M${x} ${floor} ${canUpload ? `V${bed - (i + 0.5) * unit} H${riser}` : "v8"}`}
+                strokeWidth={canUpload ? 0.85 * unit : 3}
+                strokeLinecap="butt"
+                style={{ fill: "none", stroke: canUpload ? color("blue") : FAINT }}
+              />
+            )}
             <rect
               x={x - bar / 2}
               y={top}
@@ -193,35 +236,41 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
           </g>
         );
       })}
-      <path
-        d={`M${riser} ${bed + unit * serverRate} V${spout} H${right + 10}`}
-        strokeWidth={bore}
-        strokeLinecap="butt"
-        style={{ fill: "none", stroke: flow }}
-      />
-      <path
-        d={`M${right - 2} ${spout} l13 ${-bore / 2 - 6} v${bore + 12} Z`}
-        style={{ fill: flow }}
-      />
+      {hasPipes && (
+        <>
+          <path
+            d={`M${riser} ${bed + unit * serverRate} V${spout} H${right + 10}`}
+            strokeWidth={bore}
+            strokeLinecap="butt"
+            style={{ fill: "none", stroke: flow }}
+          />
+          <path
+            d={`M${right - 2} ${spout} l13 ${-bore / 2 - 6} v${bore + 12} Z`}
+            style={{ fill: flow }}
+          />
+        </>
+      )}
       <path d={`M0 ${floor} H${width}`} strokeWidth={2} style={{ stroke: EDGE }} />
-      {isForChild ? (
+      {!hasPipes ? (
+        <At y={(floor + height) / 2 + 4}>
+          <Spokespeople crowd={facts} width={width} />
+        </At>
+      ) : isForChild ? (
         <Text x={width / 2} y={rates} text={`Pencils at work: ${1 + helpers}`} size={size} />
       ) : (
         <At x={width / 2 - (isWide ? 2 * size : 0)} y={rates}>
-          <Explained as="S: the upload rate of the server’s uplink, the orange pipe">
+          <Explained as="Server’s uplink: the orange pipe, with its upload rate">
             <Chip
               x={-4 * size}
               anchor="end"
-              text={`Server: S = ${serverRate}`}
+              text={`Server: ${serverRate}`}
               hue="orange"
               look="solid"
               size={size}
             />
           </Explained>
           <Text x={-3.2 * size} text="+" size={size} />
-          <Explained
-            as={helpers > 0 && "Peers’ uplinks: each blue pipe adds u = 1 to the upload rate"}
-          >
+          <Explained as={helpers > 0 && "Peers’ uplinks: each blue pipe adds 1 to the upload rate"}>
             <Chip
               x={1.4 * size}
               width={7.6 * size}

@@ -72,16 +72,16 @@ function Picture({ facts, width, height }: PictureProps<Lookup>) {
               strokeWidth={2.5}
               style={{ fill: tint(hue, 0.3), stroke: color(hue) }}
             />
-            {isWide && (
+            {isWide && hue !== "gray" && (
               <Head
                 look={peer === route[0] ? 0 : 3 + (peers.indexOf(peer) % 5)}
                 size={1.5 * disc}
-                mood={isDone && hue !== "gray" ? "happy" : "neutral"}
+                mood={isDone ? "happy" : "neutral"}
               />
             )}
             <Text
-              x={isWide ? (38 * (x - cx)) / radius : 0}
-              y={isWide ? (36 * (y - cy)) / radius : 0}
+              x={isWide && hue !== "gray" ? (38 * (x - cx)) / radius : 0}
+              y={isWide && hue !== "gray" ? (36 * (y - cy)) / radius : 0}
               text={String(peer)}
               size={font}
               hue={isWide ? hue : undefined}

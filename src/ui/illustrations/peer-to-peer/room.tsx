@@ -4,6 +4,7 @@ import {
   along,
   Arrow,
   At,
+  Bubble,
   Chip,
   EDGE,
   hueOf,
@@ -17,6 +18,7 @@ import {
   type Point,
 } from "../kit/index.ts";
 import { Chunk } from "./parts/Chunk.tsx";
+import { Cord } from "./parts/Cord.tsx";
 import { Copies, Favors, Uplinks } from "./parts/Counts.tsx";
 import { layOut, stockOf, type Layout } from "./parts/layout.ts";
 import { Outcome } from "./parts/Outcome.tsx";
@@ -105,8 +107,11 @@ function Transfers({ uploads, ids, layout, time, gift, targets }: TransfersProps
   );
 }
 
+/** What a player asks for with each option of the third question in `final-challenge.md`. */
+const REQUESTS = ["Chunk 1 first, please!", "The rarest chunk, please!"];
+
 function Picture({ facts: room, width, height, time, deciding }: PictureProps<Room>) {
-  const { actionOn, isCut, isCutEitherWay, you } = useEnvironment();
+  const { actionOn, isCut, isCutEitherWay, isPlanning, plan, you } = useEnvironment();
   const { desks, ledger, focus, kickoff } = room;
   const layout = layOut(width, height, desks.length);
   const { isShort, isWide, floor } = layout;
@@ -205,7 +210,16 @@ function Picture({ facts: room, width, height, time, deciding }: PictureProps<Ro
         <Link key={link.a + link.b} {...link} isBare />
       ))}
       {!isShort && focus === "uplinks" && <Uplinks room={room} layout={layout} />}
-      {!isShort && (focus === "copies" || focus === "bill") && (
+      {isPlanning && uploads.length === 0 && desks[0]!.sent === 0 && (
+        <Bubble
+          x={layout.xOf(2)}
+          y={layout.top - 4}
+          text={REQUESTS[plan?.[2] ?? 0]!}
+          size={isWide ? 20 : 13}
+        />
+      )}
+      {isPlanning && kickoff !== null && <Cord layout={layout} kickoff={kickoff} />}
+      {!isShort && !isPlanning && (focus === "copies" || focus === "bill") && (
         <Copies room={room} layout={layout} />
       )}
       {!isShort && ledger && (

@@ -48,7 +48,7 @@ interface StationProps {
 
 /** Draws one node: a screen with its chunks (a book for a child), and the person in front of it. */
 export function Station({ room, desk, x, layout, isLate }: StationProps) {
-  const { isForChild, nodeOf, you } = useEnvironment();
+  const { isChallenge, isForChild, nodeOf, you } = useEnvironment();
   const { id, chunks, isDown, isServer } = desk;
   // A peer knows only what it has received, so its ledger never labels a free rider.
   const isRider = desk.isRider && !room.ledger;
@@ -63,15 +63,17 @@ export function Station({ room, desk, x, layout, isLate }: StationProps) {
   const isPaused = nodeOf(id)?.status === "paused";
   const frame = isReady ? color("good") : isForChild ? color("brown") : EDGE;
   const role = isWide && !isShort && !isForChild && (isRider ? "free rider" : isReady && "seed");
+  // A plan’s sticker goes in the corner of the clickable area, where it mustn’t cover a chunk.
+  const reach = isChallenge ? layout.desk : top - 6;
   const hasHead = isShort && isWide && (!isServer || isForChild);
   return (
     <At x={x}>
       <Clickable
         subject={{ type: "node", id }}
         x={2 - pitch / 2}
-        y={top - 6}
+        y={reach}
         width={pitch - 4}
-        height={nameY - top + 18}
+        height={nameY - reach + 12}
       >
         <At opacity={isDown ? 0.35 : 1}>
           {!isForChild && (
