@@ -47,6 +47,20 @@ at 4s client c1 join ${second}`;
   });
 });
 
+test.each([
+  [["s6", "s4", "s5"], "5 moves"],
+  [["s5", "s4", "s6"], "10 moves"],
+])("adding %s takes %s, not counting D’s earlier departure", (order, title) => {
+  const script = [
+    "set nodes 4; set keys 16; set virtual 1; set churn off; set workload off",
+    "at 100ms client c1 leave s4",
+    ...order.map((id, i) => `at ${4 + 3 * i}s client c1 join ${id}`),
+  ].join("; ");
+  expect(figureOf(play(scenario, script, 13), "three-spares")).toMatchObject({
+    facts: { headline: { title } },
+  });
+});
+
 test("the pizza’s former owner stays the same while the pizza moves", () => {
   for (const seconds of [0.95, 1.5, 3])
     expect(factsAt("2-one-node-more", seconds).formerOwners["k16"]).toBe("s3");

@@ -140,7 +140,7 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "set placement mod",
+      done: "restart then set placement mod",
       text: {
         five: "Use “Heal all,” then switch to “Rhyme.” How many books move when a friend comes or goes?",
         student:
@@ -148,7 +148,7 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "set virtual 1",
+      done: "set placement ring then set virtual 1",
       text: {
         five: "Go back to “Round table.” Under “More tools,” set “Virtual nodes” to 1. Are the piles still fair?",
         student:

@@ -115,13 +115,15 @@ interface Options {
   readonly spares?: readonly NodeId[];
   readonly copies?: number;
   readonly countsMoves?: boolean;
+  /** Moves before this time, in µs, only set the scene and aren't counted. */
+  readonly since?: number;
   readonly only?: Kitchen["only"];
 }
 
 const kitchenOf = (
   id: string,
   title: string,
-  { spares = [], copies = 1, countsMoves = false, only = null }: Options = {},
+  { spares = [], copies = 1, countsMoves = false, since = 0, only = null }: Options = {},
 ) =>
   defineChecks().defineMetric<Requests>({
     id,
@@ -136,7 +138,7 @@ const kitchenOf = (
       },
     },
     step(requests, _, world) {
-      if (!countsMoves || !isMenu(keysIn(world))) return requests;
+      if (!countsMoves || world.time < since || !isMenu(keysIn(world))) return requests;
       const trips = { ...requests.trips };
       for (const node of nodesIn(world))
         for (const key of Object.keys(storeOf(node)))
@@ -156,6 +158,8 @@ const kitchenOf = (
       const latest = keys.filter(({ moved }) => moved).length;
       const hasTally = latest > 0 && moves > latest && keys.every(({ open }) => !open);
       const by = view.members.length;
+      // A departure that only sets the scene isn't shown as a change.
+      const isSetup = since > 0 && by < (changeIn(world).before?.members.length ?? 0);
       return {
         type: "illustration",
         name: "consistent-hashing/kitchen",
@@ -187,6 +191,11 @@ const kitchenOf = (
                   ...clockwiseFrom(virtualNodes(view.members, view.virtual, fingerprint), hash),
                 ].slice(1, copies)
               : [],
+          ...(isSetup && {
+            keys: keys.map((key) => ({ ...key, moved: false })),
+            servers: serversIn(world, ring, spares).map((one) => ({ ...one, hasLeft: false })),
+            headline: { title: `${keys.length} keys`, text: `${by} servers` },
+          }),
         },
       };
     },
@@ -235,6 +244,11 @@ export const firstSteps = [
 ];
 export const withSpares = [
   kitchenOf("spares", "Who has which recipe?", { spares: ["s4", "s5", "s6"], countsMoves: true }),
+  kitchenOf("three-spares", "Who has which recipe?", {
+    spares: ["s4", "s5", "s6"],
+    countsMoves: true,
+    since: 3_900_000,
+  }),
   kitchenOf("spare-e", "Who has which recipe?", { spares: ["s4", "s5"], countsMoves: true }),
   kitchenOf("spare-f", "Who has which recipe?", { spares: ["s4", "s6"] }),
 ];

@@ -26,6 +26,7 @@ import { Shelf } from "./parts/Shelf.tsx";
 import { counterDepth, Stations, stationX } from "./parts/Stations.tsx";
 import { polar, span, Table } from "./parts/Table.tsx";
 import { Tray, TRAY_ROW, trayWidth } from "./parts/Tray.tsx";
+import { Week } from "./parts/Week.tsx";
 
 type Props = PictureProps<Kitchen>;
 
@@ -67,7 +68,7 @@ const isHidden = (id: string, { servers }: Kitchen, deciding: string | null) =>
 
 /** Mod N: a chalkboard with the pizza's arithmetic, over the numbered stations. */
 function Numbered({ facts, width, height, messages }: Props) {
-  const { isForChild } = useEnvironment();
+  const { isForChild, isPlanning } = useEnvironment();
   const { hash, by, remainder } = facts.division!;
   const [top, plate, board, size] = width > 500 ? [178, 42, 66, 20] : [128, 23, 50, 13];
   const edge = top + counterDepth(plate);
@@ -133,7 +134,7 @@ function Numbered({ facts, width, height, messages }: Props) {
             <Remainders by={by} />
           </At>
         )}
-      <Cook id="c1" at={alice} size={3.2 * size} facts={facts} />
+      {!isPlanning && <Cook id="c1" at={alice} size={3.2 * size} facts={facts} />}
       {facts.servers.map(({ id }) => (
         <Link
           key={id}
@@ -154,7 +155,7 @@ function Numbered({ facts, width, height, messages }: Props) {
 function Round({ facts, width, messages, deciding }: Props) {
   const { center, radius, seats, shelves, shelvesEnd, cook, cooks, hats } =
     width > 500 ? WIDE : NARROW;
-  const { actionOn, dialFor, isForChild } = useEnvironment();
+  const { actionOn, dialFor, isForChild, isPlanning } = useEnvironment();
   const { servers } = facts;
   const stocked = servers.filter(
     ({ isMember, hasLeft, count }) => isMember || hasLeft || count > 0,
@@ -342,7 +343,8 @@ function Round({ facts, width, messages, deciding }: Props) {
       ) : (
         COOKS.map(
           (id, i) =>
-            !isAway(id) && (
+            !isAway(id) &&
+            !isPlanning && (
               <Cook
                 key={id}
                 id={id}
@@ -384,6 +386,7 @@ function Picture(props: Props) {
       ) : (
         <Scene {...props} />
       )}
+      <Week isWide={width > 500} />
     </>
   );
 }

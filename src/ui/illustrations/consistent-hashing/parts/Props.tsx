@@ -34,6 +34,9 @@ export const hueIn = ({ servers }: Stock, id: string): Hue => {
   return server ? hueOf(server.epoch) : "gray";
 };
 
+/** Returns a chef's look. The first two looks are Alice's and Bob's. */
+export const lookOf = (epoch: number) => [3, 4, 5, 6, 2, 7, 2, 3][epoch - 1] ?? 2;
+
 /** Draws the kitchen's wall. */
 export function Wall({ width, height }: { readonly width: number; readonly height: number }) {
   return <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />;
@@ -156,8 +159,7 @@ export function Chef({
       <At opacity={isMember ? 1 : 0.4}>
         <Head
           id={id}
-          // The first two looks are Alice's and Bob's.
-          look={[3, 4, 5, 6, 2, 7, 2, 3][epoch - 1] ?? 2}
+          look={lookOf(epoch)}
           size={size}
           mood={isDown ? "asleep" : moodOf(server, facts)}
         />

@@ -43,7 +43,7 @@ export function Shelf({ server, facts, width, height, isHidden }: ShelfProps) {
   const columns = isWide
     ? Math.max(CAPACITY, items.length)
     : Math.max(5, Math.ceil(items.length / 2));
-  const size = Math.min((width - 8) / columns, isWide ? Infinity : (board - labelY - 12) / rows);
+  const size = Math.min((width - 8) / columns, (board - labelY - 12) / rows);
   const isCracked = isOver && items.length > 0 && !isHidden;
   const sag = isWide ? 13 : 7;
   const xOf = (i: number) => 4 + size * ((i % columns) + 0.5);

@@ -51,20 +51,6 @@ function inTracks(keys: Kitchen["keys"], gap: number) {
   return placed;
 }
 
-/** Piles up the hats of neighboring positions, so that none covers another. */
-function inPiles(points: Kitchen["points"]) {
-  const placed: { at: number; node: string; level: number }[] = [];
-  for (const {
-    at,
-    arc: { node },
-  } of points) {
-    const near = placed.filter((other) => Math.min(span(other.at, at), span(at, other.at)) < 0.016);
-    const level = [0, 1, 2, 3, 4].find((free) => near.every((other) => other.level !== free)) ?? 5;
-    placed.push({ at, node, level });
-  }
-  return placed;
-}
-
 /** The room between the plates in the middle of a phone's table. */
 const CLEAR_WIDTH = 76;
 /** With this many positions, the dividers between them would hide the arcs. */
@@ -96,10 +82,13 @@ export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
   const { isForChild, measure } = useEnvironment();
   const { points, occupied, servers, headline, only } = facts;
   // The child's question about the mango comes before the beat that adds the other keys.
-  const keys =
+  const placed =
     only && !(isForChild && only.length > 0)
       ? facts.keys.filter(({ id }) => only.includes(id))
       : facts.keys;
+  // The picture of replicas is about one key.
+  const keys =
+    facts.replicas.length > 0 ? placed.filter(({ id }) => id === facts.lookup?.key) : placed;
   const isClock = only !== null && !isForChild;
   const plate = radius / 4.8;
   const rim = radius / 11;
@@ -152,11 +141,13 @@ export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
       )}
       {points.length < MAX_DIVIDERS &&
         servers.every(({ seats: own }) => own.length === 0) &&
-        inPiles(points.filter(({ at }) => occupied.includes(at))).map(({ at, node, level }) => (
-          <At key={at} {...placeAt(at, radius + (0.25 + 0.78 * level) * rim)} rotate={360 * at}>
-            <VirtualNode hue={hueIn(facts, node)} size={1.1 * rim} />
-          </At>
-        ))}
+        points
+          .filter(({ at }) => occupied.includes(at))
+          .map(({ at, arc: { node } }) => (
+            <At key={at} {...placeAt(at, radius + 0.25 * rim)} rotate={360 * at}>
+              <VirtualNode hue={hueIn(facts, node)} size={1.1 * rim} />
+            </At>
+          ))}
       {points.map(({ at, arc: { node, open } }, i) => (
         <path
           key={at}
@@ -295,7 +286,7 @@ export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
           ),
         ),
       )}
-      {isWide && !isForChild && <SeatNames facts={facts} radius={radius + 51} />}
+      {isWide && !isForChild && <SeatNames facts={facts} radius={radius + 46} />}
       {hasHeadline && (
         <>
           <Text
@@ -320,18 +311,11 @@ export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
 function SeatNames({ facts, radius }: { readonly facts: Kitchen; readonly radius: number }) {
   const names: { at: number; text: string; epoch: number }[] = [];
   const all = facts.servers.flatMap(({ id, epoch, seats, isMember }) =>
-    isMember && seats.length > 1 ? seats.map((at, n) => ({ at, text: `${id} #${n}`, epoch })) : [],
+    isMember && seats.length > 1 ? seats.map((at) => ({ at, text: id, epoch })) : [],
   );
   for (const name of all.toSorted((a, b) => a.at - b.at))
-    names.push({ ...name, at: Math.max(name.at, (names.at(-1)?.at ?? -1) + 0.041) });
+    names.push({ ...name, at: Math.max(name.at, (names.at(-1)?.at ?? -1) + 0.026) });
   return names.map(({ at, text, epoch }) => (
-    <Chip
-      key={text}
-      {...placeAt(at, radius)}
-      text={text}
-      hue={hueOf(epoch)}
-      look="solid"
-      size={13}
-    />
+    <Chip key={at} {...placeAt(at, radius)} text={text} hue={hueOf(epoch)} look="solid" size={13} />
   ));
 }
