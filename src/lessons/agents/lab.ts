@@ -10,6 +10,8 @@ export const lab: LabGuide = {
   },
   picture: "free-play",
   mainSetting: { rule: "one-award" },
+  // At the default accuracy, most jobs go wrong, which would hide the effect of any fault.
+  start: ["set accuracy 100%"],
   traffic: workloadTraffic,
   requests: { "*": ["delegate"] },
   window: 4 * SECOND,
@@ -72,14 +74,6 @@ export const lab: LabGuide = {
   ],
   suggestions: [
     {
-      done: "set accuracy 100%",
-      text: {
-        five: "Too many yucky cakes? Under “More tools,” set “Step accuracy” to 100%.",
-        student:
-          "Small mistakes add up over a long job. Set “Step accuracy” to 100% under “More tools,” and watch the wrong results stop.",
-      },
-    },
-    {
       done: "crash",
       text: {
         five: "Click the baker who’s baking Mia’s cake. Does she order from someone else?",
@@ -99,6 +93,14 @@ export const lab: LabGuide = {
       text: {
         five: "Cut the line to a baker who’s baking. How many cakes get made?",
         student: "Cut the link to an agent while it’s working. How many times is the job done?",
+      },
+    },
+    {
+      done: "set accuracy 95%",
+      text: {
+        five: "Under “More tools,” set “Step accuracy” to 95%. How many cakes turn out yucky?",
+        student:
+          "Small mistakes add up over a long job. Set “Step accuracy” to 95% under “More tools.” How many results are wrong?",
       },
     },
   ],

@@ -96,7 +96,9 @@ function Picture({ facts, width, height }: PictureProps<Diners>) {
   const columns = height > 250 ? 10 : 17;
   const rows = Math.ceil(SEATS / columns);
   const [step, row] = [(width - 20) / columns, (height - 42 - MENU) / rows];
-  const size = 0.6 * Math.min(step, row);
+  // Two rooms together are too crowded for the diners to hold menus.
+  const hasMenus = height > 250;
+  const size = (hasMenus ? 0.6 : 0.72) * Math.min(step, row);
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
@@ -125,30 +127,32 @@ function Picture({ facts, width, height }: PictureProps<Diners>) {
               width={step - 2}
               height={row - 3}
               rx={6}
-              style={{ fill: tint(hue, 0.3) }}
+              style={{ fill: tint(hue, hasMenus ? 0.3 : 0.5) }}
             />
             <Head
               look={3 * i + Math.floor(i / columns)}
               mood={mood}
-              x={-0.1 * step}
-              y={-0.1 * row}
+              x={hasMenus ? -0.1 * step : 0}
+              y={hasMenus ? -0.1 * row : 0}
               size={size}
             />
-            <At x={0.3 * step} y={0.24 * row} scale={size / (height > 250 ? 50 : 44)} rotate={8}>
-              <Explained as={meaning}>
-                <rect
-                  x={-11}
-                  y={-14}
-                  width={22}
-                  height={28}
-                  rx={2}
-                  strokeWidth={1.5}
-                  strokeDasharray={mark ? undefined : "4 3"}
-                  style={{ fill: mark ? SCENERY.paper : tint(hue), stroke: EDGE }}
-                />
-                {mark && <Mark kind={mark} size={18} />}
-              </Explained>
-            </At>
+            {hasMenus && (
+              <At x={0.3 * step} y={0.24 * row} scale={size / 50} rotate={8}>
+                <Explained as={meaning}>
+                  <rect
+                    x={-11}
+                    y={-14}
+                    width={22}
+                    height={28}
+                    rx={2}
+                    strokeWidth={1.5}
+                    strokeDasharray={mark ? undefined : "4 3"}
+                    style={{ fill: mark ? SCENERY.paper : tint(hue), stroke: EDGE }}
+                  />
+                  {mark && <Mark kind={mark} size={18} />}
+                </Explained>
+              </At>
+            )}
           </At>
         );
       })}

@@ -42,7 +42,7 @@ function Picture({ facts: { menus, examples }, width, height }: PictureProps<Len
         <Text
           x={board / 2}
           y={0.6 * line}
-          text="It takes only one of these"
+          text="One mistake ruins a menu"
           size={isWide ? 17 : 13}
         />
         {examples.map(({ emblem, right, wrong }, i) => (

@@ -24,6 +24,7 @@ import { Agent, STATE_HUES } from "./parts/Agent.tsx";
 import { Bistro, Office } from "./parts/Buildings.tsx";
 import { Bill, Menu, States, totalOf } from "./parts/Details.tsx";
 import { Disks } from "./parts/Disks.tsx";
+import { Mail } from "./parts/Mail.tsx";
 import { Race } from "./parts/Race.tsx";
 import { reactionTo } from "./parts/reactions.ts";
 import { Workbench } from "./parts/Workbench.tsx";
@@ -148,9 +149,9 @@ function Front({ facts, width, height, time, deciding }: Props) {
 
 function Picture(props: Props) {
   const { facts, messages, width, height, time, deciding } = props;
-  const { isCutEitherWay, nodeOf } = useEnvironment();
+  const { isCutEitherWay, isPlanning, nodeOf } = useEnvironment();
   const isWide = width > 500;
-  const Detail = height < 250 ? null : DETAILS[facts.detail];
+  const Detail = height < 250 ? null : isPlanning ? Mail : DETAILS[facts.detail];
   const scene = Detail ? (isWide ? (facts.detail === "bill" ? 310 : 280) : 204) : height;
   const [front, room] = isWide ? [170, 160] : [104, 98];
   const row = (scene - 12) / facts.contractors.length;
@@ -250,6 +251,7 @@ function Picture(props: Props) {
                 note={isAlone && deciding === null ? note : null}
                 isBidding={facts.detail === "none" || (facts.isLab && agent.tickets.length === 0)}
                 showsInterruption={facts.isLab}
+                hasIds={facts.isLab || facts.detail === "bill"}
                 isHidden={deciding === "c1"}
               />
             </At>

@@ -67,6 +67,7 @@ export function Robot({ hue, face }: { readonly hue: Hue; readonly face: keyof t
 }
 
 interface StubProps {
+  readonly hasId: boolean;
   readonly ticket: Ticket;
   readonly width: number;
   readonly size: number;
@@ -77,7 +78,7 @@ interface StubProps {
 const OPEN_STATES: readonly TaskState[] = ["submitted", "working", "input-required"];
 
 /** Draws a task's record, from the middle of its left edge. */
-function Stub({ ticket: { number, job, state }, width, size, isInterrupted }: StubProps) {
+function Stub({ ticket: { number, job, state }, width, size, hasId, isInterrupted }: StubProps) {
   const hue = isInterrupted ? "gray" : STATE_HUES[state];
   const { isForChild } = useEnvironment();
   const half = 1.35 * size;
@@ -88,11 +89,13 @@ function Stub({ ticket: { number, job, state }, width, size, isInterrupted }: St
         strokeWidth={2}
         style={{ fill: tint(hue), stroke: color(hue) }}
       />
-      <Explained as="Task record: the agent’s task number, and the ID of Alice’s message">
+      <Explained
+        as={hasId && "Task record: the agent’s task number, and the ID of Alice’s message"}
+      >
         <Text
           x={width / 2}
           y={-0.6 * size}
-          text={isForChild ? `order ${job}` : `task ${number}, ID ${job}`}
+          text={isForChild ? `order ${job}` : `task ${number}${hasId ? `, ID ${job}` : ""}`}
           size={Math.max(13, size - 2)}
           weight={500}
         />
@@ -122,6 +125,8 @@ interface AgentProps {
   readonly isHidden: boolean;
   /** Whether a crash shows on its open tickets too. */
   readonly showsInterruption: boolean;
+  /** Whether its tickets show message IDs, which matter only if a job might be repeated. */
+  readonly hasIds: boolean;
 }
 
 export function Agent({
@@ -133,6 +138,7 @@ export function Agent({
   isBidding,
   isHidden,
   showsInterruption,
+  hasIds,
 }: AgentProps) {
   const { nodeOf, isForChild, you } = useEnvironment();
   const isDown = !isHidden && nodeOf(id)?.status === "crashed";
@@ -175,6 +181,7 @@ export function Agent({
         <At key={ticket.number} x={left} y={step * (i - (shown.length - 1) / 2)}>
           <Stub
             ticket={ticket}
+            hasId={hasIds || you !== null}
             width={room}
             size={text}
             isInterrupted={showsInterruption && isDown && OPEN_STATES.includes(ticket.state)}

@@ -15,14 +15,12 @@ export function Disks({
     {
       owner: "c1",
       x: radius + 4,
-      text:
-        contract &&
-        `task ${contract.number ?? "?"}, ID ${contract.job}\nawarded to ${contract.agent}`,
+      text: contract && `task ${contract.number ?? "?"}\nawarded to ${contract.agent}`,
     },
     {
       owner: id,
       x: width - radius - 4,
-      text: ticket && `task ${ticket.number}, ID ${ticket.job}\n${ticket.state}`,
+      text: ticket && `task ${ticket.number}\n${ticket.state}`,
     },
   ];
   return disks.map(({ owner, x, text }) => (
