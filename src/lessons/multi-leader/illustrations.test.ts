@@ -40,3 +40,8 @@ test("the lab knows whose last answer was about the row that it doesn't draw", (
     "c1",
   ]);
 });
+
+test("the picture knows how slow the link between the leaders is", () => {
+  const run = play(scenario, "latency n1-n2 2.5s", 1);
+  expect(figureOf(run, "ocean")).toHaveProperty("facts.delay", 2_500_000);
+});

@@ -9,7 +9,7 @@ export const lab: LabGuide = {
   picture: "busy-ocean",
   mainSetting: { parameter: "resolution" },
   traffic: workloadTraffic,
-  start: ["client c1 read x"],
+  start: ["client c1 write x Oslo"],
   requests: {
     c1: ["write x Oslo", "read x", "write x Paris", "read x"],
     c2: ["write x Rome", "read x", "write x Cairo", "read x"],
@@ -113,15 +113,15 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "heal",
+      done: "partition then client then client then heal",
       text: {
         five: "Click Mia and Ben until each picks a trip, then use “Heal all.” What happens to the different wishes?",
         student:
-          "Click c1 and c2 until both have written x, then use “Heal all.” What happens to the conflicting writes?",
+          "Click c1 and c2 until both have picked a trip, then use “Heal all.” What happens to the conflicting writes?",
       },
     },
     {
-      done: "crash",
+      done: "crash n1",
       text: {
         five: "Click the Farm to turn out its lights. Who does Mia call now?",
         student: "Click n1 to crash it. Where do c1’s requests go, and how long do they take?",

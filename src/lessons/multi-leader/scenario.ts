@@ -102,7 +102,14 @@ function namesOf(ids: readonly string[]) {
   const named = (names: readonly string[]) =>
     Object.fromEntries(ids.map((id, i) => [id, ids.length <= 3 ? names[i]! : `L${i + 1}`]));
   return {
-    names: { c1: "Alice", c2: "Bob", c3: "Carol", ...named(["West", "East", "South"]) },
+    names: {
+      c1: "Alice",
+      c2: "Bob",
+      c3: "Carol",
+      x: "trip",
+      y: "wish",
+      ...named(["West", "East", "South"]),
+    },
     childNames: {
       c1: "Mia",
       c2: "Ben",
@@ -115,7 +122,7 @@ function namesOf(ids: readonly string[]) {
       "Last write wins": "Later card wins",
       concurrent: "crossed",
       "Each has a write that the other lacks": "The postcards crossed in the mail",
-      "Each leader’s row x (row y isn’t shown)": "One line from each house’s calendar",
+      "Each leader’s trip (its other row isn’t shown)": "One line from each house’s calendar",
       dropped: "erased",
       Merged: "Together",
       Concurrent: "They crossed",

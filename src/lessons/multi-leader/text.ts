@@ -2,7 +2,7 @@
 export const presetTexts = {
   "write-at-once": {
     label: "Write at two leaders",
-    help: "c1 sets x to Oslo while c2 sets it to Rome.",
+    help: "c1 sets the trip to Oslo while c2 sets it to Rome.",
   },
   "cut-off-a-site": {
     label: "Isolate a data center",

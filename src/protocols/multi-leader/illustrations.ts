@@ -6,6 +6,7 @@ import {
   defineChecks,
   figureMetric,
   formatValue,
+  meanDelay,
   nodeSelectors,
   ruleOn,
   type ClientContext,
@@ -44,6 +45,8 @@ export interface Flight {
 export interface Ocean {
   readonly rule: "overwrite" | "timestamps" | "vectors" | "merge" | "home";
   readonly sites: readonly Site[];
+  /** How long a message takes from the first leader to the second. */
+  readonly delay: Micros;
   readonly flights: Readonly<Record<NodeId, Flight>>;
   /** In the lab, the leader that each client last sent a request to. */
   readonly targets?: Readonly<Record<NodeId, NodeId>>;
@@ -133,6 +136,7 @@ export const ocean = defineChecks<typeof logEvents, LeaderMessage>().defineMetri
       facts: {
         rule: routing === "home" ? "home" : rule,
         sites,
+        delay: meanDelay(world, "n1", "n2"),
         flights: Object.fromEntries(
           Object.entries(paid).map(([client, one]) => [
             client,
@@ -163,7 +167,7 @@ export const busyOcean: typeof ocean = {
       .map(({ id }) => id);
     return {
       ...figure,
-      title: "Each leader’s row x (row y isn’t shown)",
+      title: "Each leader’s trip (its other row isn’t shown)",
       facts: { ...figure.facts, targets: Object.fromEntries(targets), offTopic },
     };
   },

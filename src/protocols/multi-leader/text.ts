@@ -136,7 +136,7 @@ export const parameters: readonly Parameter[] = [
       {
         value: "home",
         label: "Home leader",
-        help: "Writes to x go to n1, and all other writes go to n2.",
+        help: "Writes to the trip go to n1, and all other writes go to n2.",
       },
     ],
   },

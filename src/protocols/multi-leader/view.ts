@@ -102,7 +102,7 @@ function viewTable({ table = EMPTY, count = 0 }: Partial<Stored>) {
   const rows = writes.map(({ key, write }): StoredRow => {
     const value = formatValue(write.value);
     return {
-      ...(key === "x" ? { value } : { key, value }),
+      ...(key === "x" ? { value } : { key, value, text: `${key}: ${value}` }),
       title: `${key} = ${value}, written at ${write.tag.by}`,
     };
   });

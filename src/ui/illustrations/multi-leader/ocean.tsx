@@ -54,6 +54,9 @@ const NARROW = {
   tracks: [-26, 52],
 } as const;
 
+/** A link with a longer delay than this, in simulated µs, gets a snail in the final challenge. */
+const SLOW = 1e6;
+
 /** Says that a leader knew about the write that it replaced, if one did. */
 function knowledgeOf({ sites, rule }: Ocean): string | null {
   const site = sites.find(({ id, got }) => got.length === 2 && got[1]!.by === id);
@@ -64,7 +67,7 @@ function knowledgeOf({ sites, rule }: Ocean): string | null {
 const hasNuts = ({ value }: { readonly value: string }) => value.includes("nuts");
 
 function Trip({ facts, width, height, time, messages, deciding }: PictureProps<Ocean>) {
-  const { nodeOf, isCut, actionOn, you, isForChild } = useEnvironment();
+  const { nodeOf, isCut, actionOn, you, isForChild, isChallenge, isPlanning } = useEnvironment();
   const moodOf = useMood();
   const { sites, rule, flights } = facts;
   const isWide = width > 500;
@@ -114,6 +117,7 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
     sites.every(({ row, got }) => got.some(hasNuts) && !row.some(hasNuts));
   // The boat leaves before a comparison or a cable needs its place.
   const isCalm =
+    !isChallenge &&
     !hasIsland &&
     !disagrees &&
     !isCut("c1", "n2") &&
@@ -167,6 +171,9 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
         // A cut stops both leaders' writes, so a label for only one of them would mislead.
         messages={isCut("n1", "n2") ? [] : news.filter(({ fate }) => hasIsland || fate === "lost")}
       />
+      {isChallenge && facts.delay > SLOW && (
+        <Emblem name="snail" x={width / 2} y={cableY} size={30} />
+      )}
       {[0, 1].map((side) => {
         const [leader, client, far] = [`n${side + 1}`, `c${side + 1}`, `n${2 - side}`];
         const [x, y] = mirror(side, person);
@@ -175,7 +182,7 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
         const own = sites[side];
         const gap = isKnown && own && hasArrivals(own, rule) ? 30 * scale : 0;
         const usesFar =
-          (rule === "home" && far === "n1") ||
+          ((rule === "home" || isPlanning === true) && far === "n1") ||
           ((rule === "overwrite" || rule === "home") &&
             actionOn({ type: "link", from: client, to: far }) !== null) ||
           isCut(client, far) ||
@@ -241,7 +248,7 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
               mood={hasNutsBack ? (side ? "neutral" : "sad") : moodOf(client, flight)}
             />
             <Chip x={x} y={y + tall / 2 + 8} text={client} size={size} />
-            {isKnown && !hasIsland && (
+            {isKnown && !hasIsland && !hasPhotos && (isWide || !isPlanning) && (
               <Remark id={client} {...{ rule, flight, disagrees, size }} {...bubble} />
             )}
             {rule === "merge" && own && (
@@ -264,7 +271,8 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
         !isCrossing &&
         !deciding &&
         !knowledge &&
-        !areNutsGone &&
+        rule !== "merge" &&
+        !isChallenge &&
         !isCut("n1", "n2") &&
         [0, 1].map((side) => {
           // A write that has crossed leaves an arrow behind.

@@ -7,7 +7,6 @@ import {
   Person,
   SCENERY,
   Speech,
-  useEnvironment,
   type PictureProps,
   type Point,
 } from "../../kit/index.ts";
@@ -48,7 +47,6 @@ const NARROW = {
 
 export function Busy({ facts, width, height, time, messages }: PictureProps<Ocean>) {
   const { sites, rule, targets, offTopic } = facts;
-  const { isForChild } = useEnvironment();
   const isWide = width > 500;
   const { coast, scale, person, island, ...places } = isWide ? WIDE : NARROW;
   const placeOf = ([[x, y], middle]: readonly [Point, Point], i: number): Point =>
@@ -127,8 +125,8 @@ export function Busy({ facts, width, height, time, messages }: PictureProps<Ocea
         const [id, [x, y]] = [`c${i + 1}`, placeOf(places.people, i)];
         const inward = i === 1 ? -1 : 1;
         const isBeside = isWide || i === 2;
-        // A child's bubble doesn't name the row, so an answer about y would seem to contradict the calendars.
-        const isQuiet = isForChild && offTopic?.includes(id);
+        // An answer about the row that isn't drawn would seem to contradict the calendars.
+        const isQuiet = offTopic?.includes(id);
         return (
           <At key={id} x={x} y={y}>
             <Clickable

@@ -40,7 +40,7 @@ export const hasArrivals = ({ row, got }: Site, rule: Ocean["rule"]): boolean =>
 /** Draws a leader with the versions that it holds. Under it are the last two writes that it got, in order. */
 export function Building({ site, rule, hue, time, isHidden, isLab }: BuildingProps) {
   const { id, row, got } = site;
-  const { nodeOf, you, isForChild } = useEnvironment();
+  const { nodeOf, you, isForChild, isChallenge } = useEnvironment();
   const node = nodeOf(id);
   const clock = node?.clock;
   const isDown = node?.status === "crashed";
@@ -48,8 +48,8 @@ export function Building({ site, rule, hue, time, isHidden, isLab }: BuildingPro
   const isList = isLab && row.length > 2;
   const cards = isHidden ? [] : row.slice(0, isList ? 3 : 2);
   const hasClock = rule === "timestamps" && clock !== undefined && !isForChild;
-  // The lab also has a row y, which may already hold a plan.
-  const emptyText = isLab && !isForChild ? "row x is empty" : "no plan yet";
+  // The lab also has a row y, which may already hold a plan, and the final challenge has a plan of its own.
+  const emptyText = (isLab && !isForChild) || isChallenge ? "no trip yet" : "no plan yet";
   const note =
     you === id
       ? " (you)"

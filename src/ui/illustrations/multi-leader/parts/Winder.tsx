@@ -10,11 +10,11 @@ const describeSkew = (seconds: number) =>
 
 export function Winder({ id, isWide }: { readonly id: string; readonly isWide: boolean }) {
   const setting = `clock ${id}`;
-  const { dialFor, nodeOf } = useEnvironment();
+  const { dialFor, nodeOf, isPlanning } = useEnvironment();
   const dial = dialFor(setting, OFFSETS);
-  if (!dial) {
-    const clock = nodeOf(id)?.clock;
-    const skew = clock ? Math.round((clock.local - clock.since) / 1e5) / 10 : 0;
+  const clock = nodeOf(id)?.clock;
+  const skew = clock ? Math.round((clock.local - clock.since) / 1e5) / 10 : 0;
+  if (!dial && !isPlanning) {
     return (
       skew !== 0 && (
         <Chip
@@ -32,7 +32,9 @@ export function Winder({ id, isWide }: { readonly id: string; readonly isWide: b
   return (
     <>
       <Panel x={-reach - 16} y={-32} width={2 * reach + 32} height={48} />
-      <Text y={-21} text={describeSkew(dial.value / 1e6)} size={isWide ? 15 : 13} />
+      <Text y={-21} text={describeSkew(dial ? dial.value / 1e6 : skew)} size={isWide ? 15 : 13} />
+      {/* Each clock has three options in final-challenge.md, numbered from 0. */}
+      <Handle setting={`skew ${id}`} at={(stop) => [reach * (stop - 1), 1]} />
       <Handle
         setting={setting}
         stops={OFFSETS}
