@@ -318,6 +318,16 @@ const roads: typeof albums = {
   },
 };
 
+/** The final challenge's albums, whose title can't name a single mode. */
+const mixedModes: typeof albums = {
+  ...albums,
+  id: "mixed-modes",
+  figure: (story, world): Illustration<Albums> => ({
+    ...(albums.figure!(story, world) as Illustration<Albums>),
+    title: "Each upload has its own mode",
+  }),
+};
+
 const blindSpot: typeof albums = {
   ...albums,
   id: "blind-spot",
@@ -430,6 +440,7 @@ const designsOf = (id: string, hasActive: boolean) =>
 export const illustrations = [
   albums,
   roads,
+  mixedModes,
   blindSpot,
   albumsOf("epochs", { hasTags: true }),
   albumsOf("reports", { hasTags: true, isRolePlay: true }),

@@ -159,7 +159,7 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "set replication asynchronous",
+      done: "restart then set replication asynchronous",
       text: {
         five: "Use “Heal all” and choose “No one.” How fast is “Saved!” now?",
         student: "Use “Heal all” and switch to Async. How much does latency drop?",

@@ -19,6 +19,7 @@ import {
 import { Book, coverOf } from "./parts/Book.tsx";
 import { Client, Operator } from "./parts/People.tsx";
 import { Photo } from "./parts/Photo.tsx";
+import { Plan, PLANNED } from "./parts/Plan.tsx";
 import { isImpatient, remarkOn } from "./parts/remark.ts";
 import { situationOf } from "./parts/situation.ts";
 import { verdictOf } from "./parts/verdict.ts";
@@ -133,7 +134,8 @@ function Read({ photo, isStale, width, size }: ReadProps) {
 }
 
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Albums>) {
-  const { isForChild, isCutEitherWay, nodeOf, actionOn, you } = useEnvironment();
+  const { isForChild, isCutEitherWay, nodeOf, actionOn, you, isChallenge, isPlanning } =
+    useEnvironment();
   const { isTall, floor, phone, row, seat, phoneX, left, book, bulge } = layoutOf(width, height);
   const { albums, screens, saved, step, isLab, epochs, hasReads } = facts;
   const clients = hasReads ? CLIENTS.slice(0, 1) : CLIENTS;
@@ -197,6 +199,8 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           <Book
             album={isPlain ? { ...album, isSealed: false } : album}
             {...book}
+            hasStatus={!isPlanning}
+            {...(isChallenge && { minSlots: PLANNED.length + 1 })}
             epochs={epochs === "photos" && isTied ? "servers" : epochs}
             lost={isLab ? undefined : facts.lost}
             cover={isOpen ? null : coverOf(album, messages)}
@@ -256,9 +260,6 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
               .filter(({ from, to }) => [from, to].includes(a.id) && [from, to].includes(b.id))
               .filter(
                 (one) => isLab || (isNews(one, albums, known) && (isTall || one.fate === "flying")),
-              )
-              .map((one) =>
-                isPlain && one.label.startsWith("refused") ? { ...one, label: "no" } : one,
               );
             const isIdle = news.length === 0 && !a.isPrimary && !b.isPrimary;
             const isPlayable = isLab || actionOn({ type: "link", from: a.id, to: b.id }) !== null;
@@ -305,7 +306,15 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           );
         }),
       )}
-      {isTall && verdict && (step === null || isForChild) && (
+      {isPlanning && (
+        <At x={left}>
+          <Plan {...book} row={row} />
+        </At>
+      )}
+      {isPlanning && (
+        <Text x={width / 2} y={floor + 19} text="How many copies before “Saved”?" size={16} />
+      )}
+      {isTall && !isPlanning && verdict && (step === null || isForChild) && (
         <Chip x={width / 2} y={floor + 17} {...verdict} look="solid" size={16} />
       )}
       {isTall &&

@@ -20,7 +20,8 @@ import {
 } from "../../kit/index.ts";
 import { ErasedPhoto, Photo } from "./Photo.tsx";
 
-const MIN_SLOTS = 3;
+/** The width of the spine, as a fraction of the album's. */
+const SPINE = 0.22;
 /** The places of the binder's rings, as fractions of its height. */
 const RINGS = [-0.3, -0.1, 0.1, 0.3];
 /** A report that has come this far has reached the operator. */
@@ -51,6 +52,7 @@ interface BookProps {
   readonly hasStatus?: boolean;
   /** Whether it's the operator who takes this server down. */
   readonly hasPlug?: boolean;
+  readonly minSlots?: number;
 }
 
 function statusOf(
@@ -73,6 +75,15 @@ function statusOf(
     : null;
 }
 
+/** Returns the size of an album's photos, and a function that gives the center of each slot. */
+export function slotsOf(width: number, height: number, count: number) {
+  const pitch = ((1 - SPINE) * width - 8) / count;
+  return {
+    size: Math.min(pitch - 5, height - 14),
+    xOf: (i: number) => SPINE * width + 2 + (i + 0.5) * pitch,
+  };
+}
+
 /** Draws a server as a photo album on a shelf, with its log in order. The origin is the middle of its left edge. */
 export function Book({
   album,
@@ -84,20 +95,21 @@ export function Book({
   lost,
   hasStatus = true,
   hasPlug = false,
+  minSlots = 3,
 }: BookProps) {
   const { isForChild, nodeOf } = useEnvironment();
   const { id, epoch, photos } = album;
   const erased = album.erased > 0 ? (lost ?? []) : [];
   const isOpen = cover === null;
   const isDown = album.isDown && isOpen;
-  const [top, spine] = [-height / 2, 0.22 * width];
-  const slots = Array.from({ length: Math.max(MIN_SLOTS, photos.length) }, (_, i) => i);
-  const pitch = (width - spine - 8) / slots.length;
-  const size = Math.min(pitch - 5, height - 14);
+  const [top, spine] = [-height / 2, SPINE * width];
+  const slots = Array.from({ length: Math.max(minSlots, photos.length) }, (_, i) => i);
+  const { size, xOf } = slotsOf(width, height, slots.length);
   const isRoomy = height > 60;
-  const hasLabel = isRoomy && (isForChild || (isOpen && epochs !== "none"));
-  // On a narrow spine, an animal's name takes the place of the lowest ring.
-  const rings = hasLabel && isForChild && width <= 200 ? RINGS.slice(0, -1) : RINGS;
+  const hasRole = isOpen && spine > 60 && epochs === "none" && !album.isDown;
+  const hasLabel = isRoomy && (isForChild || hasRole || (isOpen && epochs !== "none"));
+  // A label that fills the spine takes the place of the lowest ring.
+  const rings = hasLabel && (isForChild ? width <= 200 : spine > 60) ? RINGS.slice(0, -1) : RINGS;
   const isPaused = nodeOf(id)?.status === "paused";
   const status =
     isOpen && isRoomy && hasStatus
@@ -163,9 +175,16 @@ export function Book({
         <At x={spine / 2 - 1} y={0.28 * height}>
           {isForChild ? (
             <Text text={id} size={13} />
+          ) : hasRole ? (
+            <Text text={album.isPrimary ? "primary" : "backup"} size={14} />
           ) : (
             <Explained as="Epoch: a number that goes up with each new primary">
-              <Chip text={`e${epoch}`} hue={hueOf(epoch)} look="solid" size={13} />
+              <Chip
+                text={`${spine > 60 && epoch < 10 ? "epoch " : "e"}${epoch}`}
+                hue={hueOf(epoch)}
+                look="solid"
+                size={13}
+              />
             </Explained>
           )}
         </At>
@@ -174,14 +193,14 @@ export function Book({
         <Explained as={cover === "?" && "Closed album: you haven’t been told what’s inside"}>
           <Text
             x={(width + spine) / 2}
-            text={cover}
+            text={width > 200 ? cover.replace("in e", "in epoch ") : cover}
             size={cover === "?" ? 26 : width > 200 ? 18 : 13}
           />
         </Explained>
       )}
       {isOpen &&
         slots.map((i) => (
-          <At key={i} x={spine + 2 + (i + 0.5) * pitch} opacity={isDown ? 0.55 : 1}>
+          <At key={i} x={xOf(i)} opacity={isDown ? 0.55 : 1}>
             {photos[i] ? (
               <Photo photo={photos[i].photo} size={size} />
             ) : erased[i - photos.length] ? (
@@ -224,7 +243,7 @@ export function Book({
                 <Explained as="End of the log: the epoch in which the last photo was written">
                   <Chip
                     y={top + 3}
-                    text={`${width > 200 ? "ends in " : ""}e${photos[i].epoch}`}
+                    text={`${width > 200 ? "ends in epoch " : "e"}${photos[i].epoch}`}
                     hue={hueOf(photos[i].epoch)}
                     size={13}
                   />

@@ -12,7 +12,7 @@ const SHORTER: readonly (readonly [RegExp, string])[] = [
   [/^get back cover$/, "back?"],
   [/^(?:sealed, )?has (\d+).*/, "has $1"],
   [/^Seal, epoch \d+/, "seal"],
-  [/^refused.* (\d+)$/, "no: e$1"],
+  [/^refused.*/, "no!"],
   [/.*: (\w+) is primary/, "$1 leads"],
   [/.*full log|^Update, .*/, "log"],
   [/^not the leader$/, "not me"],

@@ -11,7 +11,7 @@ export function situationOf({ albums, screens, epochs }: Albums, messages: reado
   if (old && rival)
     return messages.some(({ label, to }) => to === old.id && label.startsWith("refused"))
       ? ({
-          text: `${old.id} is fenced: e${old.epoch} is older than e${rival.epoch}`,
+          text: `${old.id} is fenced: epoch ${old.epoch} is older than ${rival.epoch}`,
           hue: "purple",
         } as const)
       : ({ text: "Split brain: two primaries", hue: "bad" } as const);
