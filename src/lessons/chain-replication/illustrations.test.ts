@@ -63,3 +63,11 @@ test("a returning server isn’t labeled as the tail until it has its copy", () 
     facts: { boards: [{}, {}, { id: "n2", role: "joining" }] },
   });
 });
+
+test.each([
+  ["2-tail.txt", false],
+  ["2-anywhere.txt", true],
+  ["7-dirty.txt", true],
+])("in %s, it's %s that every server answers reads", (run, expected) => {
+  expect(airportAt(run, 1.3).readsAnywhere).toBe(expected);
+});

@@ -17,6 +17,7 @@ import { chainIn, servers } from "./invariants.ts";
 import type { Master } from "./master.ts";
 import { LEASE, LEASED, MASTER, SILENCE, type ChainMessage } from "./messages.ts";
 import { EMPTY, type Replica } from "./replica.ts";
+import { readsAnywhere } from "./server.ts";
 import type { logEvents } from "./text.ts";
 
 const masters = nodeSelectors<Master>(MASTER);
@@ -68,6 +69,8 @@ export interface Airport {
   readonly boards: readonly Board[];
   readonly chain: readonly NodeId[];
   readonly isCraq: boolean;
+  /** Whether every server answers reads, instead of only the tail. */
+  readonly readsAnywhere: boolean;
   /** The newest gate that any server has committed. */
   readonly plane: string | null;
   /** Bob's last two answers, or only his last one in the lab. */
@@ -141,6 +144,7 @@ const airportIn = (world: World, directions: readonly Direction[], isLab = false
     .map((id) => boardOf(id, world, isLab)),
   chain: chainIn(world).slice(0, MAX_BOARDS),
   isCraq: world.settings.parameters["reads"] === "apportioned",
+  readsAnywhere: readsAnywhere(world.settings),
   plane: planeIn(world),
   directions,
   gates: GATES,
@@ -255,7 +259,7 @@ export const tradeOff = figureMetric("trade-off", (world): Illustration<readonly
 });
 
 /** The reads per second that travelers ask for, that one server can answer, and that each server does answer. */
-export interface Desks {
+export interface Desks extends Pick<Airport, "readsAnywhere"> {
   readonly load: number;
   readonly capacity: number;
   readonly desks: readonly { readonly id: NodeId; readonly rate: number }[];

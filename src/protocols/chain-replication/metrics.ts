@@ -261,6 +261,7 @@ const desks: typeof throughput = {
     name: "chain-replication/desks",
     title: `${numeral(loadIn(world))} reads per second: who answers?`,
     facts: {
+      readsAnywhere: readsAnywhere(world.settings),
       load: loadIn(world),
       capacity: SECOND / READ_TIME,
       desks: servers

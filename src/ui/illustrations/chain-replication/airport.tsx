@@ -8,6 +8,7 @@ import {
   Bubble,
   Chip,
   Clickable,
+  color,
   EDGE,
   Emblem,
   Explained,
@@ -177,7 +178,8 @@ function LabClients({ alice, bob, person, width, height }: LabClientsProps) {
 }
 
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Airport>) {
-  const { isCut, isCutEitherWay, actionOn, isForChild, nodeOf, you } = useEnvironment();
+  const { isCut, isCutEitherWay, actionOn, isForChild, nodeOf, you, isPlanning, plan } =
+    useEnvironment();
   const { boards, plane, isCraq, isLab } = facts;
   // A server doesn't know where Bob went, or what a master that it can't reach has decided.
   const directions = deciding === null ? facts.directions : [];
@@ -252,6 +254,8 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
     width > 500 && !isLab && !nodeOf("c2")?.waitingSince && remarkOf({ directions, plane });
   /** Whether the picture has room for longer labels. */
   const isRoomy = isLarge && !isLab;
+  // The third question in final-challenge.md picks Bob's server, and its options are in the chain's order.
+  const planned = isPlanning && plan ? boards[plan[2]!] : undefined;
   const hasPartition =
     hasStaff &&
     !isLab &&
@@ -649,6 +653,26 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           </g>
         );
       })}
+      {planned && (
+        <>
+          <path
+            d={`M${bob[0]} ${standing - 0.6 * person} V${elbow + 6} H${xOf(planned.id)} V${bottom}`}
+            strokeWidth={3}
+            strokeDasharray="6 6"
+            style={{ fill: "none", stroke: color("blue") }}
+          />
+          {boards.slice(facts.readsAnywhere ? 0 : -1).map(({ id }) => (
+            <Chip
+              key={id}
+              x={xOf(id)}
+              y={bottom + 18}
+              text={isLarge ? "answers reads" : "answers"}
+              hue="good"
+              size={isLarge ? 15 : 13}
+            />
+          ))}
+        </>
+      )}
       {TO_THE_TAIL.map((label) => (
         <At
           key={label}

@@ -23,14 +23,27 @@ const NARROW = { hall: 170, middle: 234, arc: 47, size: 13 };
 function watchesOf({ facts: { boards, now }, time }: PictureProps<Airport>) {
   const { id, lease, timeout } = boards.at(-1)!;
   const watches = [
-    { owner: id, name: `${id}’s lease`, countdown: lease, over: "expired" },
-    { owner: "master", name: "master’s timeout", countdown: timeout, over: `${id} removed` },
+    {
+      owner: id,
+      name: `${id}’s lease`,
+      countdown: lease,
+      over: "expired",
+      effect: `At zero, ${id} stops answering`,
+    },
+    {
+      owner: "master",
+      name: "master’s timeout",
+      countdown: timeout,
+      over: `${id} removed`,
+      effect: `At zero, ${id} is replaced`,
+    },
   ];
-  return watches.map(({ owner, name, countdown, over }) => {
+  return watches.map(({ owner, name, countdown, over, effect }) => {
     const left = countdown ? countdown.left - (time - now) * countdown.rate : 0;
     return {
       owner,
       name,
+      effect,
       share: left / (countdown?.span ?? 1),
       text: left > 0 ? `${(left / 1e6).toFixed(1)} s left` : over,
     };
@@ -56,7 +69,7 @@ function Picture(props: PictureProps<Airport>) {
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
       <airport.Picture {...props} height={hall} />
-      {watches.map(({ owner, name, share, text }, i) => (
+      {watches.map(({ owner, name, share, text, effect }, i) => (
         <At key={name} x={(0.25 + 0.5 * i) * width} y={middle - (hasSpeeds ? 0 : 0.6 * size)}>
           {hasSpeeds && (
             <>
@@ -80,9 +93,12 @@ function Picture(props: PictureProps<Airport>) {
           <At y={0.55 * arc + 1.1 * size}>
             <Text text={name} size={size} />
             <Text y={1.5 * size} text={text} size={1.4 * size} hue={hue} weight={800} />
-            {hasSpeeds && (
-              <Text y={3 * size} text={`clock speed × ${rateOf(owner)}`} size={size} hue="gray" />
-            )}
+            <Text
+              y={3 * size}
+              text={hasSpeeds ? `clock speed × ${rateOf(owner)}` : effect}
+              size={size}
+              hue="gray"
+            />
           </At>
           <Handle setting={`drift ${owner}`} stops={RATES} at={onArc} isBare />
         </At>

@@ -1,4 +1,4 @@
-/** The servers as help desks in a storm. Each figure stands for the reads that one server can answer. */
+/** The servers as help desks in a storm. Each figure stands for a fixed number of reads per second. */
 import type { Desks } from "../../../protocols/chain-replication/airport.ts";
 import {
   At,
@@ -8,6 +8,7 @@ import {
   EDGE,
   Emblem,
   Handle,
+  LabNode,
   Person,
   SCENERY,
   Text,
@@ -24,16 +25,25 @@ const numeral = (count: number) => count.toLocaleString("en-US");
 /** Returns a traveler's look. The first two looks belong to Alice and Bob. */
 const lookOf = (i: number) => 2 + (i % 6);
 
-function Picture({ facts: { load, capacity, desks }, width, height, time }: PictureProps<Desks>) {
+function Picture({
+  facts: { load, capacity, desks, readsAnywhere },
+  width,
+  height,
+  time,
+}: PictureProps<Desks>) {
+  const { dialFor, isChallenge, isPlanning, isForChild } = useEnvironment();
   const isTall = height > 200;
   // The toy's row has a spot for every desk that the learner can add, and room for the handle at its end.
-  const spots = useEnvironment().dialFor("set replicas")?.stops.at(-1);
-  const pitch = (width - (spots ? 32 : 12)) / Math.max(10, desks.length);
-  const person = Math.min(1.15 * pitch, isTall ? 76 : 46);
+  const spots = dialFor("set replicas")?.stops.at(-1);
+  const pitch = (width - (spots ? 32 : 12)) / Math.max(isChallenge ? 4 : 10, desks.length);
+  const person = Math.min(1.15 * pitch, isTall && width > 500 ? 76 : 46);
+  const sign = 0.6 * Math.min(pitch, person);
   const counter = (isTall ? 0.24 : 0.14) * height;
   const left = spots ? 6 : (width - pitch * desks.length) / 2;
   const unanswered = Math.max(0, load - desks.reduce((sum, { rate }) => sum + rate, 0));
-  const waiting = Math.round(unanswered / capacity);
+  // The final challenge has a lighter load, so it takes more travelers per desk to make a crowd.
+  const perDesk = isChallenge ? 4 : 1;
+  const waiting = Math.round((perDesk * unanswered) / capacity);
   const isOpen = desks.some(({ rate }) => rate > 0);
   const isFedUp = time > LONG_WAIT;
   const step = Math.min(0.8 * person, (width - 20) / Math.max(1, waiting));
@@ -86,21 +96,47 @@ function Picture({ facts: { load, capacity, desks }, width, height, time }: Pict
             {isTall && isOpen && (
               <Emblem
                 name={isBusy ? "airplane-departure" : "zzz"}
-                y={-18 - 0.4 * pitch}
-                size={0.6 * pitch}
+                y={-18 - 0.67 * sign}
+                size={sign}
               />
             )}
-            <rect
-              x={3 - pitch / 2}
-              y={-16}
-              width={pitch - 6}
-              height={32}
-              rx={5}
-              strokeWidth={2}
-              style={{ fill: isBusy ? tint("good", 0.45) : SCENERY.wood, stroke: EDGE }}
-            />
-            <Text text={id} size={17} />
-            {isBusy && <Person look={lookOf(i)} y={20 + person / 2} size={person} mood="happy" />}
+            <LabNode id={id} x={-pitch / 2} y={-21} width={pitch} height={42}>
+              <rect
+                x={3 - pitch / 2}
+                y={-16}
+                width={pitch - 6}
+                height={32}
+                rx={5}
+                strokeWidth={2}
+                style={{ fill: isBusy ? tint("good", 0.45) : SCENERY.wood, stroke: EDGE }}
+              />
+              <Text
+                text={i === desks.length - 1 && pitch > 60 && !isForChild ? `${id} · tail` : id}
+                size={17}
+              />
+            </LabNode>
+            {isPlanning && (
+              <Chip
+                y={-38}
+                size={width > 500 ? 17 : 13}
+                {...(readsAnywhere || i === desks.length - 1
+                  ? { text: "open", hue: "good" }
+                  : { text: "closed" })}
+              />
+            )}
+            {Array.from(
+              { length: Math.min(perDesk, Math.round((perDesk * rate) / capacity)) },
+              (_, j) => (
+                <Person
+                  key={j}
+                  look={lookOf(i + j)}
+                  x={0.21 * pitch * (j - (perDesk - 1) / 2)}
+                  y={20 + person / 2}
+                  size={person}
+                  mood="happy"
+                />
+              ),
+            )}
           </At>
         );
       })}
@@ -142,7 +178,7 @@ function Picture({ facts: { load, capacity, desks }, width, height, time }: Pict
         <Text
           x={width / 2}
           y={20}
-          text={`Each traveler is ${numeral(capacity)} reads per second.`}
+          text={`Each traveler is ${numeral(capacity / perDesk)} reads per second.`}
           hue="gray"
         />
       )}

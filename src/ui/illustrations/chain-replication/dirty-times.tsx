@@ -6,6 +6,7 @@ import {
   color,
   EDGE,
   Explained,
+  LabNode,
   Mark,
   Person,
   SCENERY,
@@ -48,7 +49,9 @@ function Picture({ facts: { rows, dirty, reads }, width, height, time }: Picture
         const role = i === 0 ? "head" : i === rows.length - 1 ? "tail" : "middle";
         return (
           <g key={id}>
-            <Text x={left / 2} y={y} text={`${id}\n${role}`} size={size} />
+            <LabNode id={id} x={4} y={y - pitch / 2 + 2} width={left - 8} height={pitch - 4}>
+              <Text x={left / 2} y={y} text={`${id}\n${role}`} size={size} />
+            </LabNode>
             <g strokeWidth={2} style={{ stroke: EDGE }}>
               <rect
                 x={left}

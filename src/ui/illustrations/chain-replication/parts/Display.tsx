@@ -45,11 +45,13 @@ export function Display({
   leaked,
   children,
 }: DisplayProps) {
-  const { isForChild, you } = useEnvironment();
+  const { isForChild, you, isPlanning } = useEnvironment();
   const { id, role, isDown, committed, sent } = board;
   const [left, header, tray] = [-width / 2, height > 110 ? 28 : 20, height > 110 ? 36 : 24];
   const screen = height - header - tray;
   const isWide = width > 110;
+  // A narrow heading has to leave room for the plan's sticker.
+  const longestRole = isPlanning ? 4 : 6;
   const hasVersions = isCraq && !isForChild;
   const hue =
     isDown || role === "removed"
@@ -87,7 +89,11 @@ export function Display({
       </g>
       <Text
         y={header / 2 + 1}
-        text={isWide || (width > 85 && role.length < 7 && !isForChild) ? `${name} · ${role}` : name}
+        text={
+          isWide || (width > 85 && role.length <= longestRole && !isForChild)
+            ? `${name} · ${role}`
+            : name
+        }
         size={isWide && (width > 140 || role.length < 8) ? 15 : 13}
       />
       {isForChild && (
