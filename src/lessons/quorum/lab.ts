@@ -110,14 +110,14 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "set r 1",
+      done: "restart then set r 1",
       text: {
         five: "Use “Heal all” and set “How many to ask” to 1. How fast are the answers now?",
         student: "Use “Heal all” and set R to 1. What happens to latency?",
       },
     },
     {
-      done: "cut",
+      done: "cut then cut",
       text: {
         five: "Snip the lines from n3 to n1 and n2. Does anyone hear an old address?",
         student: "With R = 1, cut n3’s links to n1 and n2, and watch for a stale read.",

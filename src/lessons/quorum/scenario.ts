@@ -191,7 +191,14 @@ export const scenario = lesson({
   version: 3,
   ...variantOf({}),
   variant: variantOf,
-  names: { c1: "Alice", c2: "Bob", c3: "Carol", ...serverNames("A B C D E F G H I") },
+  names: {
+    c1: "Alice",
+    c2: "Bob",
+    c3: "Carol",
+    x: "city",
+    y: "job",
+    ...serverNames("A B C D E F G H I"),
+  },
   childNames: {
     c1: "Mia",
     c2: "Ben",

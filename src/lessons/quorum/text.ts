@@ -99,7 +99,7 @@ export const parameters: readonly Parameter[] = [
   {
     id: "keys",
     label: "Keys",
-    help: "How many addresses the database holds: only x, or both x and y.",
+    help: "How many addresses the database holds: only Alice’s city, or her job’s address too.",
     values: ["2", "1"].map((value) => ({ value, label: value })),
     range: integerRange(1, 2),
     atStart: true,
@@ -119,27 +119,27 @@ export const presetTexts = {
   apart: {
     label: "Make n3 miss a write",
     key: "O",
-    help: "n3 is cut off from n1 and n2 for 2.5 s while x is written. The coordinator keeps a hint for each replica that it can’t reach.",
+    help: "n3 is cut off from n1 and n2 for 2.5 s while the city is written. The coordinator keeps a hint for each replica that it can’t reach.",
   },
   "apart-and-read": {
     label: "Read from a stale replica",
     key: "R",
-    help: "n3 misses a write, and all three clients read x before the hint is delivered.",
+    help: "n3 misses a write, and all three clients read the city before the hint is delivered.",
   },
   split: {
-    label: "Partition x’s replicas",
+    label: "Partition the city’s replicas",
     key: "S",
-    help: "Cuts off n2, n3, c2, and c3 from the rest, which leaves one replica of x on c1’s side and two on the other.",
+    help: "Cuts off n2, n3, c2, and c3 from the rest, which leaves one replica of the city on c1’s side and two on the other.",
   },
   "split-and-write": {
     label: "Partition with a sloppy quorum",
     key: "N",
-    help: "With the same partition and a sloppy quorum, c1 writes x three times. Other nodes hold hints for n2 and n3.",
+    help: "With the same partition and a sloppy quorum, c1 writes the city three times. Other nodes hold hints for n2 and n3.",
   },
   "both-write": {
     label: "Concurrent writes",
     key: "W",
-    help: "c1 and c2 write x at the same time, and the later timestamp wins.",
+    help: "c1 and c2 write the city at the same time, and the later timestamp wins.",
   },
   "fast-clock": {
     label: "A fast clock",

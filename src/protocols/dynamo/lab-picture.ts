@@ -120,7 +120,7 @@ export const labPicture = defineChecks<typeof logEvents, DynamoMessage>().define
     return {
       type: "illustration",
       name: "quorum/store",
-      title: "Do the quorums for x overlap?",
+      title: "Do the quorums overlap?",
       facts: {
         clients: ["c1", "c2", "c3"],
         copies: ids.map((id) => copyIn(world, id, !home.includes(id))),

@@ -233,7 +233,11 @@ function contentsOf(
       pending: true,
       title,
     }));
-  const rows: StoredRow[] = [...own, ...standIn];
+  // The page gives the lesson's two keys their display names in a row's text, but not in its key.
+  const named = own.map((row) =>
+    /^[xy]$/.test(row.key) ? { ...row, text: `${row.key}: ${row.value}` } : row,
+  );
+  const rows: StoredRow[] = [...named, ...standIn];
   const photos = rows.map(({ value, pending = false }) => ({
     value,
     label: value,

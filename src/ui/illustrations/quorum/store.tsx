@@ -57,7 +57,7 @@ function Replica({
   const hasHint = owes.length > 0 && (isStandIn || isLab);
   const note = hasHint
     ? hint
-    : isForChild
+    : isForChild || (isLab && !layout.isWide)
       ? ""
       : isRepaired && isRoomy
         ? "repaired"
@@ -75,11 +75,7 @@ function Replica({
       >
         {isHidden && <Mark kind="unknown" size={28} />}
         {!isHidden && city === null && (
-          <Text
-            text={!isLab ? "spare" : isStandIn ? "not a\nreplica\nof x" : "no x\nyet"}
-            hue="gray"
-            size={13}
-          />
+          <Text text={!isLab || isStandIn ? "spare" : "empty"} hue="gray" size={13} />
         )}
         {!isHidden && city !== null && (
           <>
@@ -169,16 +165,24 @@ function Clients({ facts, layout, isDeciding }: ClientsProps) {
       size: isWide ? (isLab ? 15 : 16) : 13,
       max,
     }) as const;
+  /** Returns whether a client's bubble is about the key that the lab's picture leaves out. */
+  const isOffTopic = (id: string): boolean => {
+    const node = nodeOf(id);
+    return /\by\b/.test(
+      (node?.waitingSince ? node.view.caption : node?.outcomes?.latest.text) ?? "",
+    );
+  };
   // An old answer would compete with the latest two requests, or give away a decision. Once a parcel goes
   // out, Alice reacts to that instead of her write.
   const hasNews = (id: string): boolean =>
-    isLab ||
-    Boolean(nodeOf(id)?.waitingSince) ||
-    (!isDeciding &&
-      !isHandoff &&
-      rounds
-        .slice(id === "c1" && moodOfAlice(facts) ? -1 : -2)
-        .some(({ client }) => client === id));
+    isLab
+      ? !isOffTopic(id)
+      : Boolean(nodeOf(id)?.waitingSince) ||
+        (!isDeciding &&
+          !isHandoff &&
+          rounds
+            .slice(id === "c1" && moodOfAlice(facts) ? -1 : -2)
+            .some(({ client }) => client === id));
   // On a phone, the names make room for the clocks that the learner can set.
   const isTight = !isWide && layout.ids.some((id) => dialFor(`clock ${id}`, OFFSETS));
   return clients.map((id, i) => (
@@ -259,8 +263,19 @@ function Sizes({
   );
 }
 
-function Picture({ facts, width, height, messages, ...step }: PictureProps<Store>) {
-  const { isForChild, nodeOf, you } = useEnvironment();
+function Picture({ facts: all, width, height, messages, ...step }: PictureProps<Store>) {
+  const { isForChild, nodeOf, you, isPlanning = false } = useEnvironment();
+  const isUp = (id: string) => nodeOf(id)?.status !== "crashed";
+  // On a phone, the lab leaves out the healthy spares that a strict quorum never uses.
+  const facts =
+    width < 500 && all.lab?.isSloppy === false
+      ? {
+          ...all,
+          copies: all.copies.filter(
+            ({ id, isStandIn, city }) => !isStandIn || city !== null || !isUp(id),
+          ),
+        }
+      : all;
   // One read spans two decisions, so the other replicas stay hidden until Bob has his answer.
   const isReading = you !== null && nodeOf(you)?.status !== "crashed" && nodeOf("c2")?.waitingSince;
   const deciding = isReading ? you : step.deciding;
@@ -281,17 +296,17 @@ function Picture({ facts, width, height, messages, ...step }: PictureProps<Store
   const isQuiet = facts.isPlain || (hasTwoWrites && !isRace);
   const { shared, verdict } = compare(isQuiet ? [] : compared, facts, layout);
   const last = known.at(-1);
-  // Until the first request, five healthy replicas show the quorums that the learner has planned.
-  const isPlanning =
-    !layout.isLab &&
-    you === null &&
-    facts.sizes.n === 5 &&
-    facts.rounds.length === 0 &&
-    facts.copies.every(({ id }) => nodeOf(id)?.status !== "crashed");
+  const { n, r, w } = facts.sizes;
+  // With five replicas, a real quorum can have gaps where replicas have crashed, so it has no single edge.
+  const hasEdges = isPlanning || facts.copies.length === 3;
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.paper }} />
       <Overlap shared={shared} rows={layout.isLab ? lastRead + 1 : rounds.length} layout={layout} />
+      {/* The planned quorums are drawn as far apart as they can be. */}
+      {isPlanning && (
+        <Overlap shared={layout.ids.slice(n - r, w).filter(isUp)} rows={2} layout={layout} />
+      )}
       <Mail
         facts={{ ...facts, rounds: known }}
         layout={layout}
@@ -320,8 +335,7 @@ function Picture({ facts, width, height, messages, ...step }: PictureProps<Store
         />
       ))}
       <Quorums rounds={rounds} layout={layout} />
-      {/* With five replicas, the quorums have gaps where replicas have crashed, so they have no single edge. */}
-      {(facts.copies.length === 3 || isPlanning) && (
+      {hasEdges && (
         <Edges rounds={rounds} layout={layout} planned={isPlanning ? facts.sizes : undefined} />
       )}
       {isWide && !isForChild && deciding === null && !isQuiet && (
@@ -344,8 +358,12 @@ function Picture({ facts, width, height, messages, ...step }: PictureProps<Store
       {layout.isLab && layout.person > 0 && (
         <Text
           x={width / 2}
-          y={height - (isWide ? 16 : 19)}
-          text={`${facts.home ? "The last successful write of x, then the latest requests." : "The latest requests for x."}${isWide ? " " : "\n"}Copies of y aren’t shown.`}
+          y={height - (isWide ? 16 : 13)}
+          text={
+            isWide && facts.home
+              ? "The city’s last successful write, then its latest requests. The other key isn’t shown."
+              : "Only the city’s copies and requests are shown."
+          }
           hue="gray"
           size={13}
         />

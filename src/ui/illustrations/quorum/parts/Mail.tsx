@@ -89,10 +89,13 @@ export function Mail({
       one.fate === "flying" &&
       cast.includes(one.from) &&
       cast.includes(one.to) &&
-      (layout.isLab ? /\bx\b/.test(one.label) : !isInternal(one) || matters(one)),
+      (!layout.isLab || /\bx\b/.test(one.label)) &&
+      ((layout.isLab && layout.isWide) || !isInternal(one) || matters(one)),
   );
   const lead = Math.max(...inFlight.map(({ progress }) => progress));
   const flying = inFlight.filter(({ progress }) => !isDeciding || progress === lead).map(withCity);
+  // On a phone, the lab's steady traffic would be a tangle of arrows, so its messages travel without them.
+  const isTight = layout.isLab && !layout.isWide;
   const isCrowded = !layout.isWide && ids.length > 3;
   // When nothing else is in flight, the responses that completed a read stay in the picture, unless they would hide a cut.
   // A phone with five replicas has no room for them, and they would distract from a pending handoff.
@@ -201,6 +204,7 @@ export function Mail({
         />
       )}
       {last &&
+        !isTight &&
         !(layout.isLab && last.stage === "failed") &&
         !isInTheWay(last) &&
         flying.every(isInternal) &&
@@ -218,15 +222,16 @@ export function Mail({
         pairs
           .toSorted((p, q) => spanOf(q) - spanOf(p))
           .map(([a, b]) => <Link key={a + b} a={a} b={b} {...routeOf(a, b, layout)} />)}
-      {mail.map(({ message: { id, value, fate }, route }) => (
-        <Explained key={id} as={fate === "flying" && "Dashed arrow: still in flight"}>
-          <Arrow
-            {...route}
-            hue={value === undefined ? "gray" : hueOf(value)}
-            isDashed={fate === "flying"}
-          />
-        </Explained>
-      ))}
+      {!isTight &&
+        mail.map(({ message: { id, value, fate }, route }) => (
+          <Explained key={id} as={fate === "flying" && "Dashed arrow: still in flight"}>
+            <Arrow
+              {...route}
+              hue={value === undefined ? "gray" : hueOf(value)}
+              isDashed={fate === "flying"}
+            />
+          </Explained>
+        ))}
       {mail.map(({ message, route, t }) => {
         const [x, y] = along(route.from, route.to, t, route.bend);
         return (

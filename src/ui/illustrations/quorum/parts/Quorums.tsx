@@ -257,7 +257,11 @@ export function Edges({
           strokeDasharray="6 5"
           style={{ fill: planned ? tint(hue, 0.25) : "none", stroke: color(hue) }}
         />
-        <Handle setting={setting} at={(size) => [edgeOf(size), 0]} isBare />
+        <Handle
+          setting={setting}
+          at={(size) => [Math.min(layout.width - 14, edgeOf(size) + (isWrite ? 6 : -6)), 0]}
+          isBare
+        />
       </At>
     );
   });

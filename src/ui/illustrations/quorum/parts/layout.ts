@@ -35,12 +35,12 @@ const LAB = {
   },
   narrow: {
     person: 44,
-    top: 116,
+    top: 126,
     tall: 94,
     row: 26,
     rows: 3,
     street: null,
-    arches: [14, 24, 34, 44],
+    arches: [15, 36, 42, 48],
   },
 };
 /** One of two stacked runs has room for only the replicas and their quorums. */
