@@ -127,7 +127,7 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "crash",
+      done: "set mode CP then crash",
       text: {
         five: "Make the animals “careful.” Then send them to bed, one at a time. How many have to stay awake?",
         student: "Switch to CP and crash replicas one at a time. How many can the store lose?",

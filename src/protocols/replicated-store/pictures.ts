@@ -137,6 +137,16 @@ const town: VisualMetric<readonly [Meeting, Counts]> = {
   }),
 };
 
+/** The final challenge's picture, which draws the town's links one by one. */
+const wires: typeof town = {
+  ...town,
+  id: "wires",
+  figure: (state, world): Illustration<Town> => ({
+    ...(town.figure!(state, world) as Illustration<Town>),
+    name: "cap/wires",
+  }),
+};
+
 export interface Distances extends Town {
   /** How each client's latest request went, such as “took 0.6 s.” */
   readonly results: Readonly<Record<NodeId, string | undefined>>;
@@ -206,4 +216,4 @@ const guarantees = figureMetric("guarantees", (): Illustration<null> => ({
   facts: null,
 }));
 
-export const pictures = [town, distances, majorities, cluster, proof, guarantees];
+export const pictures = [town, wires, distances, majorities, cluster, proof, guarantees];

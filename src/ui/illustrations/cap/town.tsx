@@ -70,7 +70,7 @@ function Guarantee({
   );
 }
 
-function Friends({
+export function Friends({
   facts,
   width,
   height,
