@@ -51,3 +51,8 @@ test("the lab follows a new primary that overwrites earlier blocks", () => {
   const { facts } = figureOf(play(scenario, script, 13), "lab-album") as Illustration<Album>;
   expect(facts.blocks.at(-1)).toMatchObject({ epoch: 2 });
 });
+
+test("the album knows how slow A's link to the disk is", () => {
+  const run = play(scenario, "latency n1>disk 5s", 1);
+  expect(figureOf(run, "album")).toHaveProperty("facts.delay", 5_000_000);
+});

@@ -123,7 +123,7 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "heal",
+      done: "cut then cut then heal",
       text: {
         five: "Cut Owl off from both Fox and Bear. Watch who stops Owl, and then use “Heal all.”",
         student:
@@ -138,7 +138,7 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "crash",
+      done: "rule fencing off then cut then cut then crash",
       text: {
         five: "Cut the keeper off from both animals again, and count the crowns. Then send the old keeper to bed.",
         student:

@@ -3,6 +3,7 @@ import {
   defineChecks,
   figureMetric,
   formatValue,
+  meanDelay,
   nodeSelectors,
   ruleOn,
   SECOND,
@@ -64,6 +65,8 @@ export interface Album extends Pick<Writes, "rejected" | "erased" | "uploads"> {
   /** The lowest epoch that the disk accepts, or null if it doesn't check. */
   readonly fence: Epoch | null;
   readonly first: number;
+  /** How long the first server's messages take to reach the disk. */
+  readonly delay: Micros;
   readonly isLab: boolean;
 }
 
@@ -177,6 +180,7 @@ const albumOf = (id: string, isLab: boolean) =>
           uploads,
           blocks,
           first,
+          delay: meanDelay(world, "n1", "disk"),
           isLab,
           erased: isOver(erasedAt) ? null : erased,
           rejected: isRetried || isOver(rejectedAt) ? null : rejected,

@@ -45,6 +45,8 @@ const NARROW: Places = {
   n3: [185, 48],
   disk: [185, 226],
 };
+/** This matches the bicycle's delay in final-challenge.md, in simulated µs. The only longer one is the snail's. */
+const SLOW = 500_000;
 const CLIENTS = ["c1", "c2"];
 const SERVERS = ["n1", "n2", "n3"];
 const PAIRS = [
@@ -154,7 +156,7 @@ function OffCenterLink({ a, b, from, to, at }: OffCenterLinkProps) {
 
 /** Draws the links that matter, with the photos and heartbeats that are on them. */
 function Network({
-  facts: { keepers, rejected, fence, isLab },
+  facts: { keepers, rejected, fence, isLab, delay },
   messages,
   isWide,
   deciding,
@@ -164,7 +166,7 @@ function Network({
   readonly isWide: boolean;
   readonly deciding: string | null;
 }) {
-  const { isCut, isCutEitherWay, you, nodeOf, isForChild } = useEnvironment();
+  const { isCut, isCutEitherWay, you, nodeOf, isForChild, isChallenge } = useEnvironment();
   const places = isWide ? WIDE : NARROW;
   const hasPhones = isWide && !isLab;
   const hasEpochs = !isForChild || fence !== null;
@@ -240,6 +242,8 @@ function Network({
           (!isCut(one.from, one.to) &&
             !keepers.some(({ id, role }) => id === one.from && role === "standby")),
       );
+  const road = endsOf("n1", "disk");
+  const [signX, signY] = along(road.from, road.to, 0.5);
   return (
     <>
       {/* In the lab, the servers' buttons go above the clients'. */}
@@ -252,6 +256,10 @@ function Network({
           !CLIENTS.includes(a) ||
           (isLab ? isPrimary || isCutEitherWay(a, b) : a[1] === b[1] || (a === "c2" && b === you));
         if (!isUsual && !isUsed) return null;
+        // The links between a crashed server and the others no longer matter.
+        const isDead =
+          SERVERS.includes(a) && SERVERS.includes(b) && nodeOf(a)?.status === "crashed";
+        if (isDead && !isLab && !isChallenge && you === null) return null;
         const { from, to } = endsOf(a, b);
         const at = deciding === null ? OFF_CENTER[`${a} ${b}`] : undefined;
         if (at) return <OffCenterLink key={a + b} a={a} b={b} from={from} to={to} at={at} />;
@@ -267,6 +275,21 @@ function Network({
           />
         );
       })}
+      {isChallenge && delay >= SLOW && (
+        <At x={signX} y={signY}>
+          <Emblem name={delay > SLOW ? "snail" : "bicycle"} size={30} />
+          {isWide && (
+            <Chip
+              x={-60}
+              y={14}
+              anchor="end"
+              text={`${delay / 1e6} s to the disk`}
+              hue="warning"
+              size={14}
+            />
+          )}
+        </At>
+      )}
       {replies.map(({ id, from, to, progress, fate }) => (
         <Arrow
           key={id}
@@ -296,7 +319,10 @@ function Network({
         const [start, span] = isUpload ? [lead, 0.7 - lead] : cargo ? [0.15, 0.42] : [0.1, 0.8];
         const [x, y] = along(ends.from, ends.to, start + span * message.progress);
         // In the narrow picture, an upload moves aside for its client's name.
-        const shift = isUpload && !isWide && !isLab ? (message.from === "c1" ? 9 : -9) : 0;
+        const shift =
+          isUpload && !isWide && !isLab
+            ? (message.from === "c1" ? 1 : -1) * (20 - 11 * message.progress)
+            : 0;
         return (
           <At key={message.id} x={x + shift} y={y}>
             {cargo &&
