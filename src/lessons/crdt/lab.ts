@@ -91,14 +91,14 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "client",
+      done: "partition then client c1",
       text: {
         five: "Click Mia to put jam on the shopping list. Who can see it?",
         student: "Click Alice to add jam to the cart. Which replicas show it?",
       },
     },
     {
-      done: "heal",
+      done: "client c1 then heal",
       text: {
         five: "Use “Heal all.” Does everyone get the jam?",
         student: "Use “Heal all” and watch the replicas merge. Does the jam survive?",

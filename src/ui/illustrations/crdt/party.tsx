@@ -28,6 +28,7 @@ import { Board, HEADING, Room, Sheet } from "./parts/Props.tsx";
 import { Race } from "./parts/Race.tsx";
 import { isGarbled, remarkOf, type Remark } from "./parts/remarks.ts";
 import { Requests } from "./parts/Requests.tsx";
+import { Sync, SYNCS } from "./parts/Sync.tsx";
 
 const RULES: Readonly<Record<Copy["type"], string>> = {
   "g-counter": "Keep the larger number in each entry",
@@ -143,7 +144,12 @@ function Exchange({
     replicas.length,
     Boolean(race),
   );
-  const ids = replicas.map(({ id }) => id);
+  // A third replica gets an entry only if someone has added to it, because a row of zeros on every board is clutter.
+  const ids = replicas
+    .map(({ id }) => id)
+    .filter(
+      (id, i) => i < 2 || replicas.some(({ copy }) => copy.items.some(({ by }) => by === id)),
+    );
   const { copy: first } = replicas[0]!;
   const isMatch = first.items.length > 0 && replicas.every(({ copy }) => isEqual(copy, first));
   const hasSign = isMatch || (isPair && replicas.some(({ copy }) => copy.items.length > 0));
@@ -152,9 +158,11 @@ function Exchange({
     letters,
     messages.filter(({ fate, from, to }) => fate !== "flying" || !isCut(from, to)),
   );
-  // Once the boards match, an older copy between them would look like a disagreement, and a fourth copy is clutter.
+  // Once the boards match, an older copy between them would look like a disagreement, and a fourth copy or a third word is clutter.
   const opened =
-    isMatch && latest?.message.fate === "arrived" && (!isPair || !isEqual(latest.sent, first))
+    isMatch &&
+    latest?.message.fate === "arrived" &&
+    (!isPair || first.type === "rga" || !isEqual(latest.sent, first))
       ? undefined
       : latest;
   const merge = opened?.message.fate === "arrived" ? opened.merge : null;
@@ -365,6 +373,15 @@ function Exchange({
             />
           </g>
         ))}
+      {SYNCS.map((sync, i) => (
+        <At
+          key={sync.name}
+          x={width / 2 + (i - 1) * (width / 2 - tops[0]![0])}
+          y={edge(0, 0, 1)[1] + 5}
+        >
+          <Sync sync={sync} isWide={isWide} />
+        </At>
+      ))}
       {race && (
         <At x={width / 2} y={tops[0]![1]}>
           <Race
