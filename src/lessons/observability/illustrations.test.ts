@@ -72,3 +72,11 @@ test.each([
 ])("%s at %d s: the collector has %d complete traces", (run, time, count) => {
   expect(metricValueOf(play(scenario, `${run}.txt`, time), "collected").value).toBe(count);
 });
+
+test.each([
+  ["40ms", "cart"],
+  ["1500ms", "web"],
+])("with a slow call from Cart and a call of %s from Web, the trace blames %s", (latency, id) => {
+  const script = `set fault none; set workload off; latency cart>db 1s; at 1s latency web>pay 3s; at 1.05s latency web>pay ${latency}; at 1.1s client c1 order`;
+  expect(play(scenario, script, 6).world.node(id).annotation).toBe("blamed");
+});

@@ -162,10 +162,10 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "crash db",
+      done: "restart ops then crash db",
       text: {
         five: "Wake the boss and send Dot to bed. How many cooks get stuck?",
-        student: "Restart the collector and crash the database. Which spans turn red?",
+        student: "Restart the collector, and then crash the database. Which spans turn red?",
       },
     },
   ],

@@ -19,7 +19,13 @@ import { currentTrace, panels } from "../../protocols/observability/dashboard.ts
 import { parameters, rules } from "../../protocols/observability/text.ts";
 import { childNames, presets } from "./text.ts";
 import { lab } from "./lab.ts";
-import { collected, incident, sampling, verdict } from "../../protocols/observability/metrics.ts";
+import {
+  blame,
+  collected,
+  incident,
+  sampling,
+  verdict,
+} from "../../protocols/observability/metrics.ts";
 import { oneTrace, wholeTraces } from "../../protocols/observability/invariants.ts";
 import { shopService } from "../../protocols/observability/service.ts";
 import {
@@ -61,7 +67,14 @@ function shopWith(fault: Fault | null) {
     })),
     { id: OPS, kind: "collector", behavior: collector },
   ];
-  const metrics = [...dashboard, collected, incident(fault), currentTrace, ...pictures];
+  const metrics = [
+    ...dashboard,
+    collected,
+    incident(fault),
+    blame(fault),
+    currentTrace,
+    ...pictures,
+  ];
   return { nodes, metrics, dashboard: dashboard.map(({ id }) => id) };
 }
 

@@ -102,7 +102,7 @@ const toMs = (time: Micros) => Math.round(time / MILLISECOND);
 const lengthOf = (intervals: readonly Interval[]) =>
   intervals.reduce((sum, [from, to]) => sum + to - from, 0);
 
-function tracksOf(trace: Trace): Track[] {
+export function tracksOf(trace: Trace): Track[] {
   const origin = Math.min(...trace.map(({ start }) => start));
   return SERVICES.flatMap((service) => {
     const own = trace.filter((span) => span.service === service);
@@ -290,7 +290,7 @@ export const pictures = [
   shopWith("self-time", "Working or waiting?", timelinesOf(["bad"], true)),
   shopWith("errors", "Errors in the last 10 seconds", countsOf("errors")),
   shopWith("calls", "Calls in the last 10 seconds", countsOf("calls")),
-  shopWith("log-lines", "Latest log lines", ({ lines }) => ({
+  shopWith("log-lines", "Where do the logs lead?", ({ lines }) => ({
     type: "logs",
     lines: lines
       .toSorted((a, b) => a.at - b.at)

@@ -16,7 +16,8 @@ import {
   type Micros,
 } from "#sdk";
 import type { Collector } from "./collector.ts";
-import { hasEvidence } from "./dashboard.ts";
+import { hasEvidence, latestTrace } from "./dashboard.ts";
+import { tracksOf } from "./evidence.ts";
 import { verdictOn, type logEvents, type Opened } from "./text.ts";
 import { FRONT, SERVICES, type Fault } from "./shop.ts";
 import { PROPAGATE, rateIn, WHOLE } from "./telemetry.ts";
@@ -149,4 +150,29 @@ export const incident = (fault: Fault | null) =>
       metricValue("fixed", "bugs rolled back", Number(isFixed)),
       metricValue("front-down", "web servers down", Number(world.node(FRONT).status !== "up")),
     ];
+  });
+
+/** Names the service with the most self time in a scripted order that was slow. It says nothing if there's a bug to find. */
+export const blame = (fault: Fault | null) =>
+  defineMetric<Annotation | null>({
+    id: "blame",
+    current: true,
+    start: () => null,
+    step(last, _, world) {
+      if (fault || world.settings.parameters["workload"] !== "off") return last;
+      const ops = collectors.getContext(collectors.one(world));
+      const tracks = tracksOf((ops && latestTrace(ops, "bad")) ?? []);
+      if (tracks.length < SERVICES.length || tracks.some(({ failed }) => failed)) return last;
+      const node = tracks.toSorted((a, b) => b.selfMs - a.selfMs)[0]!.service;
+      if (node === last?.node) return last;
+      return {
+        node,
+        cause: world.lastEvent,
+        word: "blamed",
+        eli5: `The notes make ${node} look slow.`,
+        expert: `In the slow order’s trace, ${node} has the most self time.`,
+      };
+    },
+    read: () => [],
+    annotate: (last) => last,
   });

@@ -22,6 +22,7 @@ import { Budget, Counts, Logs, Sampled, Times } from "./parts/Metrics.tsx";
 import { Paper } from "./parts/Paper.tsx";
 import { Roads } from "./parts/Roads.tsx";
 import { Sampler } from "./parts/Sampler.tsx";
+import { Scheme } from "./parts/Scheme.tsx";
 import { Notes, Pieces, Timelines } from "./parts/Traces.tsx";
 
 const MARGIN = 8;
@@ -30,11 +31,12 @@ const SAMPLER = 26;
 
 /** Draws the cork board with the evidence. */
 function Board({
-  facts: { evidence, services, rate, buggy, rolledBack },
+  facts: { evidence, services, rate, buggy, rolledBack, hasTraffic },
   messages,
   width,
   height,
 }: PictureProps<Shop>) {
+  const { isPlanning } = useEnvironment();
   const sheet = {
     services,
     width: width - 2 * MARGIN,
@@ -66,7 +68,8 @@ function Board({
           </>
         )}
         {evidence.type === "notes" && <Notes {...sheet} evidence={evidence} />}
-        {evidence.type === "timelines" && (
+        {isPlanning && <Scheme {...sheet} />}
+        {evidence.type === "timelines" && !isPlanning && (
           <Timelines
             {...sheet}
             evidence={evidence}
@@ -77,13 +80,13 @@ function Board({
           (evidence.traces.length === 0 && evidence.incoming.length > 0 ? (
             <Incoming {...sheet} evidence={evidence} messages={messages} />
           ) : (
-            <Pieces {...sheet} evidence={evidence} />
+            <Pieces {...sheet} hasIds={!hasTraffic} evidence={evidence} />
           ))}
         {evidence.type === "budget" && <Budget {...sheet} evidence={evidence} />}
         {evidence.type === "sampled" && <Sampled {...sheet} evidence={evidence} />}
         {evidence.type === "times" && <Times {...sheet} evidence={evidence} />}
         {evidence.type === "counts" && <Counts {...sheet} evidence={evidence} />}
-        {evidence.type === "logs" && <Logs {...sheet} evidence={evidence} />}
+        {evidence.type === "logs" && !isPlanning && <Logs {...sheet} evidence={evidence} />}
       </At>
       {rate !== undefined && (
         <At y={height - SAMPLER / 2 - 5}>
@@ -196,9 +199,11 @@ function Picture(props: PictureProps<Shop>) {
     return <Board {...props} />;
   const isWide = width > 500;
   const { evidence } = facts;
-  // A chart needs the whole stage, and it says nothing about any one service.
+  // A chart needs the whole stage, and so does the first trace. Neither accuses a service.
   const isChart =
-    evidence.type === "times" || (evidence.type === "budget" && evidence.rate !== null);
+    evidence.type === "times" ||
+    (evidence.type === "timelines" && !facts.isLab && evidence.timelines[0]?.kind === "good") ||
+    (evidence.type === "budget" && evidence.rate !== null);
   const [floor, office] = isWide ? [isChart ? 0 : 232, 112] : [isChart ? 34 : 160, 0];
   const isAlerting = nodeOf("ops")?.stateName === "alerting";
   return (

@@ -23,6 +23,7 @@ import {
   type Point,
   type Traveler,
 } from "../../kit/index.ts";
+import { delayOf } from "./delays.ts";
 import { TRACE_ID } from "./Traces.tsx";
 import { lookOf, useReactions, type Reaction } from "./workers.ts";
 
@@ -190,7 +191,7 @@ interface FloorProps {
 export function Floor({ facts, messages, isDeciding, width, height, boardX }: FloorProps) {
   const { services, evidence, isLab } = facts;
   const reactionOf = useReactions(facts);
-  const { you, nodeOf } = useEnvironment();
+  const { you, nodeOf, plan } = useEnvironment();
   const isWide = width > 500;
   const half = isWide ? 52 : 36;
 
@@ -214,13 +215,13 @@ export function Floor({ facts, messages, isDeciding, width, height, boardX }: Fl
     spots[id]![0] * width,
     spots[id]![1] * height - (isWide ? 6 : 12),
   ];
-  // During an alert, an unrelated order's message would look like a clue. A single order keeps each call's arrow.
+  // A fast-forwarded message would flicker, or look like a clue. A single order keeps each call's arrow.
   const flying = you
     ? []
     : messages.filter(({ fate, label, from }) =>
         fate === "arrived"
           ? evidence.type === "notes" && (label.startsWith("call") || customers.includes(from))
-          : fate === "lost" || !hasIncident,
+          : fate === "lost" || (!hasIncident && (!steadyMood || hasTags)),
       );
   // A message has its trace's color only while the picture shows trace IDs.
   const drawn = hasTags ? flying : flying.map((message) => ({ ...message, value: undefined }));
@@ -268,6 +269,12 @@ export function Floor({ facts, messages, isDeciding, width, height, boardX }: Fl
           />
         </At>
       ))}
+      {pairs
+        .filter(([, b]) => delayOf(b, plan) > 0)
+        .map(([a, b]) => {
+          const [x, y] = along(startOf(a, b), [at(b)[0] - half, at(b)[1] + 10], 0.5);
+          return <Emblem key={b} name="snail" x={x} y={y} size={30} />;
+        })}
       {pairs.filter(isFailing).map(([a, b]) => (
         <Arrow
           key={b}

@@ -129,11 +129,12 @@ function Waterfall({
     const caller = services.find(({ calls }) => calls.includes(service));
     return caller ? 1 + depthOf(caller.id) : 0;
   };
+  const thickness = Math.min(36, 0.72 * step);
   const bar = ([from, to]: Track["spans"][number]) => ({
     x: left + from * scale,
-    y: -0.36 * step,
+    y: -thickness / 2,
     width: Math.max(2, (to - from) * scale),
-    height: 0.72 * step,
+    height: thickness,
     rx: 3,
   });
   const hasFailed = tracks.some(({ failed }) => failed);
@@ -291,9 +292,18 @@ function Waterfall({
           <path
             d={`M${left} ${top + step / 2} ${turns.join(" ")}`}
             strokeWidth={3.5}
-            style={{ fill: "none", stroke: color("ink") }}
+            style={{ fill: "none", stroke: color("orange") }}
           />
         </Explained>
+      )}
+      {showsPath && !isForChild && height > 250 && (
+        <Chip
+          x={left + (tracks.find(({ service }) => service === "pay")?.spans[0]?.[0] ?? 0) * scale}
+          y={yOf("db") + step / 2 - 4}
+          text="critical path"
+          hue="orange"
+          size={size}
+        />
       )}
     </>
   );
@@ -350,7 +360,13 @@ export function Timelines({
 }
 
 /** Draws each trace as a small waterfall, in which a missing span is a question mark. */
-export function Pieces({ evidence: { traces }, services, width, height }: SheetProps<"pieces">) {
+export function Pieces({
+  evidence: { traces },
+  services,
+  hasIds,
+  width,
+  height,
+}: SheetProps<"pieces"> & { readonly hasIds: boolean }) {
   const step = width / Math.max(1, traces.length);
   const { isForChild } = useEnvironment();
   const row = (height - 52) / services.length;
@@ -373,7 +389,16 @@ export function Pieces({ evidence: { traces }, services, width, height }: SheetP
   return traces.map(({ id, ink, tracks }, i) => (
     <At key={id} x={i * step + 2}>
       <Paper width={step - 4} height={height} />
-      <Chip x={step / 2 - 2} y={18} text={id} hue={hueOf(ink)} size={13} />
+      {hasIds ? (
+        <Chip x={step / 2 - 2} y={18} text={id} hue={hueOf(ink)} size={13} />
+      ) : (
+        <Text
+          x={step / 2 - 2}
+          y={18}
+          text={tracks.length === services.length ? "complete" : "broken"}
+          size={step > 100 ? 15 : 13}
+        />
+      )}
       {services.map((service, n) => {
         const spans = tracks.find((one) => one.service === service.id)?.spans;
         return (
@@ -395,7 +420,7 @@ export function Pieces({ evidence: { traces }, services, width, height }: SheetP
                 width={Math.max(3, (to - from) * scale)}
                 height={0.72 * row}
                 rx={2}
-                style={{ fill: color(hueOf(ink)) }}
+                style={{ fill: color(hasIds ? hueOf(ink) : "blue") }}
               />
             ))}
           </At>

@@ -1,0 +1,76 @@
+/** The final challenge's plan: how long two callers will wait, compared with their timeouts. */
+import { At, color, EDGE, Emblem, Handle, Text, tint, useEnvironment } from "../../kit/index.ts";
+import { delayOf, DELAYS } from "./delays.ts";
+import { Paper } from "./Paper.tsx";
+
+/**
+ * How long each call normally takes, and when its caller gives up, in seconds. The usual times are
+ * the run's spans (51 and 176 ms) plus an 80 ms round trip, and the timeouts match service.ts.
+ */
+const BANK = { usual: 0.13, timeout: 2 };
+const PAY = { usual: 0.26, timeout: 3 };
+/** The seconds that the full width stands for. */
+const LENGTH = 5;
+
+export function Scheme({ width, height }: { readonly width: number; readonly height: number }) {
+  const { plan } = useEnvironment();
+  const size = width > 450 ? 16 : 13;
+  const xOf = (seconds: number) => 16 + ((width - 32) * seconds) / LENGTH;
+  // Payments responds when it hears from Bank or gives up, so Web waits through that delay too.
+  const inherited = Math.min(delayOf("bank", plan), BANK.timeout - BANK.usual);
+  const calls = [
+    { caller: "web", id: "pay", start: PAY.usual + inherited, timeout: PAY.timeout },
+    { caller: "pay", id: "bank", start: BANK.usual, timeout: BANK.timeout },
+  ];
+  return (
+    <>
+      <Paper width={width} height={height} />
+      {calls.map(({ caller, id, start, timeout }, i) => {
+        const end = start + delayOf(id, plan);
+        const hue = end > timeout ? "bad" : "gray";
+        const bar = { y: -size, height: 2 * size, rx: 4 };
+        return (
+          <At key={id} y={height * (0.29 + 0.48 * i)}>
+            <Text
+              x={16}
+              y={-1.9 * size}
+              anchor="start"
+              text={`${id} answers ${caller} after ${end.toFixed(1)} s`}
+              size={size}
+            />
+            <rect
+              {...bar}
+              x={16}
+              width={xOf(end) - 16}
+              style={{ fill: tint("orange", 0.5), stroke: EDGE }}
+            />
+            <rect
+              {...bar}
+              x={16}
+              width={xOf(start) - 16}
+              style={{ fill: tint("gray", 0.25), stroke: EDGE }}
+            />
+            {start > 1 && (
+              <Text x={xOf(start / 2) - 4} text={size > 13 ? "Bank’s delay" : "bank"} size={13} />
+            )}
+            {end > start && <Emblem name="snail" x={xOf(start) + 1.2 * size} size={1.7 * size} />}
+            <path
+              d={`M${xOf(timeout)} ${-size - 3} v${2 * size + 18}`}
+              strokeWidth={3}
+              style={{ stroke: color(hue) }}
+            />
+            <Text
+              x={xOf(timeout) + 6}
+              y={size + 11}
+              anchor="start"
+              text={`${caller} gives up at ${timeout} s`}
+              size={Math.min(size, 14)}
+              hue={hue}
+            />
+            <Handle setting={`${id}-delay`} at={(option) => [xOf(start + DELAYS[option]!), 0]} />
+          </At>
+        );
+      })}
+    </>
+  );
+}
