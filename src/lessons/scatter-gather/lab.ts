@@ -102,11 +102,11 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "crash s3",
+      done: "rule hedge on then crash s3",
       text: {
         five: "Turn “ask a friend” back on and put s3 to sleep, too. Does every shelf get checked?",
         student:
-          "Turn “hedged requests” back on and crash s3 as well. How many shards does each result cover?",
+          "Turn “hedged requests” back on, and then crash s3 as well. How many shards does each result cover?",
       },
     },
   ],

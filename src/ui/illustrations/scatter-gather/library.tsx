@@ -30,6 +30,7 @@ import {
 } from "../kit/index.ts";
 import { Books } from "./parts/Books.tsx";
 import { Board, Screen, Tally } from "./parts/Desk.tsx";
+import { Forecast } from "./parts/Forecast.tsx";
 import { Hedge } from "./parts/Hedge.tsx";
 import {
   Bookcase,
@@ -459,7 +460,7 @@ function Picture(props: PictureProps<Library>) {
   const desk: Point = [isWide ? 346 : 160, floor];
   const alice = isWide ? { x: 50, y: 92, size: 100 } : { x: 36, y: 120, size: 54 };
 
-  const { nodeOf, actionOn, isLab } = useEnvironment();
+  const { nodeOf, actionOn, isPlanning, isLab } = useEnvironment();
   const remark = isWide && isTall && !isLab && remarkOf(facts);
   const leafIds = facts.leaves.map(({ id }) => id);
   const isPickingLeaf = leafIds.some((label) => actionOn({ type: "choice", label }));
@@ -475,6 +476,24 @@ function Picture(props: PictureProps<Library>) {
         [122, 108],
       ];
   const Leaves = isFew ? FewLeaves : ManyLeaves;
+  // While the learner plans the final challenge, the root's board fills the wall.
+  if (isTall && isPlanning) {
+    const [left, bottom] = isWide ? [140, 214] : [6, 170];
+    return (
+      <>
+        <Room width={width} height={height} />
+        {isWide && (
+          <At x={70} y={bottom - 30}>
+            <Librarian facts={facts} time={time} size={96} mindsWaste={false} />
+          </At>
+        )}
+        <Leaves {...props} desk={[width / 2, bottom]} />
+        <At x={left} y={8}>
+          <Forecast facts={facts} width={width - left - 6} height={bottom - 8} />
+        </At>
+      </>
+    );
+  }
   return (
     <>
       <Room width={width} height={height} />

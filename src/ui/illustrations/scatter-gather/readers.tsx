@@ -7,8 +7,7 @@ import {
   EDGE,
   Explained,
   Handle,
-  Head,
-  SCENERY,
+  SURFACE,
   Text,
   tint,
   type Drawing,
@@ -58,10 +57,25 @@ function Curve({
       <Text
         x={width / 2}
         y={16}
-        text={`Fan-out ${fanOut}: the formula gives ${Math.round(100 * oddsAt(fanOut))}%`}
+        text={`With ${fanOut} ${fanOut === 1 ? "leaf" : "leaves"}, expect ${Math.round(100 * oddsAt(fanOut))}% to be slow`}
       />
       <Handle setting="set fan-out" at={at} isBare />
     </>
+  );
+}
+
+/** Draws a plain face, so that only its color and its mouth stand out in a crowd. */
+function Face({ size, isSlow }: { readonly size: number; readonly isSlow: boolean }) {
+  return (
+    <g transform={`scale(${size / 30})`}>
+      <circle r={15} style={{ fill: isSlow ? color("bad") : tint("good", 0.3) }} />
+      <path
+        d={`M-5 -5 v2 M5 -5 v2 ${isSlow ? "M-6 8 q6 -7 12 0" : "M-7 4 q7 8 14 0"}`}
+        strokeWidth={2.4}
+        strokeLinecap="round"
+        style={{ fill: "none", stroke: isSlow ? SURFACE : color("good") }}
+      />
+    </g>
   );
 }
 
@@ -93,27 +107,8 @@ function Picture({ facts, width, height }: PictureProps<Readers>) {
                 : "Fast search: every shard responded quickly"
             }
           >
-            <rect
-              x={-0.46 * cell}
-              y={-0.44 * row}
-              width={0.92 * cell}
-              height={0.9 * row}
-              rx={cell / 4}
-              style={{ fill: time > stall ? tint("bad", 0.8) : tint("good", 0.25) }}
-            />
-            <Head
-              look={3 * i + Math.floor(i / 7)}
-              size={0.6 * cell}
-              mood={time > stall ? "asleep" : "happy"}
-            />
+            <Face size={0.88 * Math.min(cell, row)} isSlow={time > stall} />
           </Explained>
-          <rect
-            x={-cell / 2}
-            y={0.34 * row}
-            width={cell}
-            height={0.14 * row}
-            style={{ fill: SCENERY.wood }}
-          />
         </At>
       ))}
       {hasCurve && (

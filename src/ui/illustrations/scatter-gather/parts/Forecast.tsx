@@ -1,0 +1,122 @@
+/** The final challenge's plan: when each shard should respond, and when the root hedges and gives up. */
+import type { Library } from "../../../../protocols/scatter-gather/library.ts";
+import {
+  At,
+  color,
+  EDGE,
+  Emblem,
+  Explained,
+  Handle,
+  SCENERY,
+  Text,
+  tint,
+  useEnvironment,
+} from "../../kit/index.ts";
+import { seconds, shardHue } from "./props.tsx";
+
+/** The time that the full width stands for, in simulated µs. */
+const LENGTH = 2_000_000;
+
+interface ForecastProps {
+  readonly facts: Library;
+  readonly width: number;
+  readonly height: number;
+}
+
+export function Forecast({
+  facts: { leaves, hedgeDelay, deadline },
+  width,
+  height,
+}: ForecastProps) {
+  const { nodeOf } = useEnvironment();
+  const [left, size] = width > 500 ? [80, 16] : [62, 13];
+  const row = (height - 64) / leaves.length;
+  const xOf = (time: number) => left + ((width - left - 22) * Math.min(time, LENGTH)) / LENGTH;
+  const tripTo = (i: number): number => {
+    const { id, roundTrip } = leaves[i % leaves.length]!;
+    return nodeOf(id)?.status === "up" ? roundTrip : Infinity;
+  };
+  const extra = leaves.filter((_, i) => tripTo(i) > hedgeDelay).length;
+  const end = deadline ?? LENGTH;
+  return (
+    <>
+      <rect
+        width={width}
+        height={height}
+        rx={8}
+        strokeWidth={4}
+        style={{ fill: SCENERY.paper, stroke: SCENERY.wood }}
+      />
+      <rect
+        x={xOf(end)}
+        y={32}
+        width={width - 4 - xOf(end)}
+        height={height - 64}
+        style={{ fill: tint("bad", 0.12) }}
+      />
+      {width - xOf(end) > 6 * size && (
+        <Text x={(xOf(end) + width) / 2} y={32 + row / 2} text="too late" hue="bad" size={size} />
+      )}
+      {leaves.map(({ id }, i) => {
+        const bar = (from: number, trip: number) => ({
+          x: xOf(from),
+          width: xOf(from + trip) - xOf(from),
+          height: 0.4 * row,
+          rx: 3,
+          ...(trip === Infinity && { fillOpacity: 0.15, strokeDasharray: "3 4" }),
+        });
+        const isHedged = tripTo(i) > hedgeDelay;
+        const arrival = Math.min(tripTo(i), hedgeDelay + tripTo(i + 1));
+        return (
+          <At key={id} y={32 + (i + 0.5) * row}>
+            <Text x={9} anchor="start" text={`Shard ${i + 1}`} hue={shardHue(i + 1)} size={size} />
+            <Explained
+              as={tripTo(i) < LENGTH && "Bar: the query’s round trip, dashed if it never ends"}
+            >
+              <rect
+                {...bar(0, tripTo(i))}
+                y={(isHedged ? -0.4 : -0.2) * row}
+                style={{ fill: color(shardHue(i + 1)), stroke: EDGE }}
+              />
+            </Explained>
+            {isHedged && (
+              <Explained as="Lower bar: an extra query, to the spare copy">
+                <rect
+                  {...bar(hedgeDelay, tripTo(i + 1))}
+                  style={{ fill: SCENERY.sun, stroke: EDGE }}
+                />
+              </Explained>
+            )}
+            {arrival <= end && (
+              <Explained as="Cat: this shard’s first response arrives">
+                <Emblem name="cat-face" x={xOf(arrival)} size={0.8 * row} />
+              </Explained>
+            )}
+          </At>
+        );
+      })}
+      <path
+        d={`M${xOf(hedgeDelay)} 18 V${height - 32} M${xOf(end)} 32 V${height - 18}`}
+        strokeWidth={2}
+        strokeDasharray="4 4"
+        style={{ stroke: EDGE }}
+      />
+      <Text
+        x={xOf(hedgeDelay) + 20}
+        y={18}
+        anchor="start"
+        text={`hedge after ${hedgeDelay / 1e3} ms${width > 500 ? `: ${extra} extra ${extra === 1 ? "query" : "queries"}` : ""}`}
+        size={size}
+      />
+      <Text
+        x={xOf(end) - 20}
+        y={height - 18}
+        anchor="end"
+        text={`deadline: ${seconds(end)}`}
+        size={size}
+      />
+      <Handle setting="set hedge-after" at={(time) => [xOf(time), 18]} isBare />
+      <Handle setting="set deadline-after" at={(time) => [xOf(time), height - 18]} isBare />
+    </>
+  );
+}
