@@ -137,7 +137,7 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "crash dir",
+      done: "restart then crash dir",
       text: {
         five: "Use “Heal all,” then click the manager to start a nap. Can Mia and Leo still find their cards?",
         student:

@@ -3,6 +3,7 @@ import type { Crowd } from "../../../protocols/sharding/crowds.ts";
 import {
   At,
   Chip,
+  Clickable,
   Emblem,
   Explained,
   Text,
@@ -13,6 +14,7 @@ import {
 } from "../kit/index.ts";
 import { Booth, hueOfShard, Ranges, Room, Stock } from "./parts/Booth.tsx";
 import { Cause } from "./parts/Cause.tsx";
+import { Attractions, Cuts } from "./parts/Cuts.tsx";
 import { Chart, Visitors } from "./parts/Reads.tsx";
 
 /** The percentage of the reads that one visitor stands for, and the one at which a shard is swamped. */
@@ -30,7 +32,7 @@ const LAYOUTS = {
 };
 
 function Picture({ facts, width, height, messages }: PictureProps<Crowd>) {
-  const { isForChild } = useEnvironment();
+  const { isForChild, isPlanning } = useEnvironment();
   const { chart, ...layout } = LAYOUTS[height as keyof typeof LAYOUTS];
   // The pandas take the last range's row, so the counters grow if a shard needs both.
   const isFull = ({ pandas, ranges }: Crowd["counters"][number]) =>
@@ -49,7 +51,11 @@ function Picture({ facts, width, height, messages }: PictureProps<Crowd>) {
       <Room width={width} height={height} floor={floor - 12} />
       {chart > 0 && (
         <At x={16} y={6}>
-          <Chart facts={facts} width={width - 32} height={chart} />
+          {isPlanning ? (
+            <Cuts map={facts.map} width={width - 32} height={chart + 2} />
+          ) : (
+            <Chart facts={facts} width={width - 32} height={chart} />
+          )}
         </At>
       )}
       {chart > 0 && isWide && facts.cause && (
@@ -59,7 +65,7 @@ function Picture({ facts, width, height, messages }: PictureProps<Crowd>) {
       )}
       {facts.counters.map((counter) => {
         const { id, percent, pandas } = counter;
-        const isSwamped = percent >= SWAMPED;
+        const isSwamped = !isPlanning && percent >= SWAMPED;
         const mood = isSwamped
           ? "sad"
           : percent > 40
@@ -109,18 +115,31 @@ function Picture({ facts, width, height, messages }: PictureProps<Crowd>) {
             />
             {percent === 0 && <Emblem name="zzz" y={(floor + height) / 2} size={1.3 * step} />}
             <At y={floor + (!isWide ? 22 : chart > 0 ? 33 : 27)}>
-              <Visitors
-                shard={id}
-                count={percent / PER_VISITOR}
-                mood={isSwamped ? "sad" : percent > 40 ? "neutral" : "happy"}
-                rows={5}
-                step={step}
-              />
+              {isPlanning ? (
+                <Attractions map={facts.map} id={id} width={0.78 * track} />
+              ) : (
+                <Visitors
+                  shard={id}
+                  count={percent / PER_VISITOR}
+                  mood={isSwamped ? "sad" : percent > 40 ? "neutral" : "happy"}
+                  rows={5}
+                  step={step}
+                />
+              )}
             </At>
+            {isPlanning && (
+              <Clickable
+                subject={{ type: "choice", label: id }}
+                x={-0.41 * track}
+                y={floor + 4}
+                width={0.82 * track}
+                height={height - floor - 8}
+              />
+            )}
             {!isForChild && (
               <Chip
                 y={floor}
-                text={`${percent}%`}
+                text={isPlanning ? `${counter.size} keys` : `${percent}%`}
                 hue={isSwamped ? "bad" : hueOfShard(id)}
                 look="solid"
                 size={isWide ? 19 : 14}

@@ -42,7 +42,12 @@ function Counters({
     const hue = hueOfShard(hasPanda ? "s2" : "s1");
     const box = { x: -0.4 * step, width: 0.8 * step };
     return (
-      <At key={id} x={step * ((i % columns) + 0.5)} y={tall * Math.floor(i / columns)}>
+      <At
+        key={id}
+        x={step * ((i % columns) + 0.5)}
+        y={tall * Math.floor(i / columns)}
+        opacity={rows > 1 && !hasPanda ? 0.5 : 1}
+      >
         <rect {...box} height={floor} style={{ fill: SURFACE }} />
         <rect
           {...box}
@@ -75,13 +80,8 @@ function Counters({
             />
           )
         )}
-        {rows > 1 && !hasPanda && load < IDLE && (
-          <At y={awning + room / 2} opacity={0.5}>
-            <Emblem name="zzz" size={0.5 * step} />
-          </At>
-        )}
-        {rows === 1 && step > 50 && !isForChild && load > 0 && (
-          <Text y={awning + 26} text={`${Math.round(100 * load)}%\nbusy`} size={15} />
+        {rows === 1 && step > 50 && !isForChild && load > 0.99 && (
+          <Text y={awning + 26} text={"100%\nbusy"} size={16} weight={800} />
         )}
       </At>
     );

@@ -21,15 +21,13 @@ const summary = ({ boxes, unit }: Joining) =>
   `${boxes.filter(({ before, after }) => before !== after).length} of ${boxes.length} ${unit} move`;
 
 interface CrateProps {
-  readonly text: string;
   readonly width: number;
   readonly height: number;
-  readonly size: number;
   readonly hue: Hue;
 }
 
 /** Draws a partition as a crate with many cards sticking out of it, centered on the origin. */
-function Crate({ text, width, height, size, hue }: CrateProps) {
+function Crate({ width, height, hue }: CrateProps) {
   const rim = -0.2 * height;
   return (
     <>
@@ -48,7 +46,6 @@ function Crate({ text, width, height, size, hue }: CrateProps) {
         strokeWidth={2}
         style={{ stroke: color(hue) }}
       />
-      <Text y={0.19 * height} text={text} size={size} />
     </>
   );
 }
@@ -56,7 +53,6 @@ function Crate({ text, width, height, size, hue }: CrateProps) {
 function Picture({ facts, width, height }: PictureProps<Joining>) {
   const { captions } = facts;
   const boxes = facts.boxes.map((box, key) => ({ ...box, key }));
-  const Item = facts.unit === "keys" ? Card : Crate;
   const isWide = width > 500;
   const [track, half] = [width / (SHARDS + 1), height / 2];
   const [box, tall] = isWide ? [52, 38] : [29, 26];
@@ -67,7 +63,11 @@ function Picture({ facts, width, height }: PictureProps<Joining>) {
         x={width / 2}
         y={17}
         size={isWide ? 18 : 14}
-        text={row === 0 ? captions[0] : `${captions[1]} (${summary(facts)})`}
+        text={
+          row === 0
+            ? `Before: ${captions[0].toLowerCase()}`
+            : `After: ${captions[1].toLowerCase()} (${summary(facts)})`
+        }
       />
       {row === 0 && (
         <Chip
@@ -102,13 +102,17 @@ function Picture({ facts, width, height }: PictureProps<Joining>) {
                     facts.unit !== "keys" && "Partition: a fixed group of keys that move together"
                   }
                 >
-                  <Item
-                    text={String(key)}
-                    width={box}
-                    height={tall}
-                    size={isWide ? 18 : 13}
-                    hue={hueOfShard(`s${before + 1}`)}
-                  />
+                  {facts.unit === "keys" ? (
+                    <Card
+                      text={String(key)}
+                      width={box}
+                      height={tall}
+                      size={isWide ? 18 : 13}
+                      hue={hueOfShard(`s${before + 1}`)}
+                    />
+                  ) : (
+                    <Crate width={box} height={tall} hue={hueOfShard(`s${before + 1}`)} />
+                  )}
                 </Explained>
                 {row === 1 && before !== i && (
                   <Explained as="Moved: its color shows the shard that it came from">

@@ -40,8 +40,7 @@ export function Room({
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
       <path
         d={`M0 ${floor} H${width} V${height - 12} q0 12 -12 12 H12 q-12 0 -12 -12 Z`}
-        // In the dark theme, sand would hide the links that cross the floor.
-        style={{ fill: `light-dark(${SCENERY.sand}, ${tint("orange", 0.07)})` }}
+        style={{ fill: SCENERY.sand }}
       />
     </>
   );

@@ -1,0 +1,122 @@
+/** The final challenge's map: the blocks of keys that can change owners, and the crowds that they will draw. */
+import type { Crowd } from "../../../../protocols/sharding/crowds.ts";
+import {
+  At,
+  Chip,
+  color,
+  Emblem,
+  Explained,
+  Handle,
+  Text,
+  tint,
+  useEnvironment,
+} from "../../kit/index.ts";
+import { hueOfShard } from "./Booth.tsx";
+
+/** The options of the first two questions in final-challenge.md: where each shard's new keys start. */
+const CUTS = [
+  { id: "s4", keys: [25, 50, 75, 125] },
+  { id: "s3", keys: [25, 50, 125] },
+];
+/** The first key of each block, and then the end of the last one. Every option's key is among them. */
+const EDGES = [0, 25, 50, 75, 100, 125, 250, 420, 425, 430, 500];
+const STORM = [0, 25, 50, 75];
+const PANDAS = Array.from({ length: 10 }, (_, i) => 420 + i);
+
+const ownerOf = (map: Crowd["map"], key: number): string =>
+  map.find(({ low, high }) => low <= key && key <= high)?.owner ?? "s1";
+
+interface MapProps {
+  readonly map: Crowd["map"];
+  readonly width: number;
+}
+
+/** Draws the blocks in their owners' colors, with one cut above them and one below. */
+export function Cuts({ map, width, height }: MapProps & { readonly height: number }) {
+  const { plan } = useEnvironment();
+  const step = width / (EDGES.length - 1);
+  const tall = height - 52;
+  return (
+    <>
+      {EDGES.slice(0, -1).map((key, i) => {
+        const hue = hueOfShard(ownerOf(map, key));
+        const emblem = STORM.includes(key) ? "snowflake" : PANDAS.includes(key) && "panda";
+        return (
+          <At key={key} x={step * (i + 0.5)} y={26}>
+            <rect
+              x={1 - step / 2}
+              width={step - 2}
+              height={tall}
+              rx={5}
+              strokeWidth={1.5}
+              style={{ fill: tint(hue, 0.35), stroke: color(hue) }}
+            />
+            {step > 60 && <Text x={-24} y={11} text={ownerOf(map, key)} size={15} weight={800} />}
+            {emblem === "panda" && step > 60 && <Text x={22} y={9} text="×5" size={13} />}
+            {emblem && (
+              <Emblem name={emblem} y={tall / 2 - (step > 60 ? 1 : 7)} size={0.5 * tall} />
+            )}
+            <Text
+              y={tall - 9}
+              text={step > 60 ? `${key}–${EDGES[i + 1]! - 1}` : String(key)}
+              size={13}
+            />
+          </At>
+        );
+      })}
+      {CUTS.map(({ id, keys }, i) => {
+        const xOf = (option: number) => step * EDGES.indexOf(keys[option]!);
+        const x = xOf(plan?.[i] ?? 0);
+        const y = i === 0 ? 12 : height - 12;
+        return (
+          <g key={id}>
+            <path
+              d={`M${x} ${y} V${i === 0 ? height - 26 : 26}`}
+              strokeWidth={4}
+              style={{ stroke: color(hueOfShard(id)) }}
+            />
+            <Chip
+              x={x + 44}
+              y={y}
+              text={`to ${id}`}
+              points="right"
+              hue={hueOfShard(id)}
+              look="solid"
+              size={13}
+            />
+            <Handle setting={`cut-${id}`} at={(option) => [xOf(option), y]} isBare />
+          </g>
+        );
+      })}
+    </>
+  );
+}
+
+/** Draws the popular keys that a shard owns, downward from the origin. */
+export function Attractions({ map, id, width }: MapProps & { readonly id: string }) {
+  const own = (keys: readonly number[]) => keys.filter((key) => ownerOf(map, key) === id);
+  return (
+    <>
+      {own(STORM).map((key, i, { length }) => (
+        <Explained key={key} as="Snowflake: 25 keys that the storm will hit">
+          <Emblem
+            name="snowflake"
+            x={((i - (length - 1) / 2) * width) / 4}
+            y={0.1 * width}
+            size={width / 4}
+          />
+        </Explained>
+      ))}
+      {own(PANDAS).map((key, i) => (
+        <Explained key={key} as="Panda: one of ten copies of the panda’s row">
+          <Emblem
+            name="panda"
+            x={(((i % 5) - 2) * width) / 5}
+            y={(i < 5 ? 0.46 : 0.68) * width}
+            size={width / 5}
+          />
+        </Explained>
+      ))}
+    </>
+  );
+}
