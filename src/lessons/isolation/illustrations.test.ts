@@ -1,6 +1,8 @@
 /** Tests what the pictures show at the decisive moments of the lesson's runs. */
+import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { ALLOWED } from "../../protocols/isolation/charts.ts";
+import { ROSTER } from "../../protocols/isolation/jobs.ts";
 import { figureOf, metricValueOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
@@ -119,5 +121,20 @@ test("a sign-off that finds no one else on call is shown as a stay", () => {
 test("the job that caused an anomaly names it", () => {
   expect(figureAt("6-write-skew", 2, "shift")).toMatchObject({
     facts: { jobs: [{ by: "ann" }, { by: "bob", anomaly: "write skew" }] },
+  });
+});
+
+test("the planner has the same jobs as the final challenge’s scripts", () => {
+  const source = readFileSync(new URL("final-challenge.md", import.meta.url), "utf8");
+  const due = (job: string) =>
+    [...source.matchAll(/at (\S+)s client (\w+) ([\w-]+)/g)]
+      .filter(([line]) => line.includes(job))
+      .map(([, at, , task]) => ({ task, at: Number(at) }));
+  expect(due("ann")).toEqual(ROSTER.ann.flatMap(({ jobs }) => jobs));
+  expect(due("bob admit").map(({ at }) => at)).toEqual(ROSTER.admissions);
+  expect(due("bob icu-list").map(({ at }) => at)).toEqual(ROSTER.admissions.toReversed());
+  expect(due("bob sign-off").map(({ at }) => at)).toEqual(ROSTER.departures);
+  expect(figureAt("6-write-skew", 2, "shift")).toMatchObject({
+    facts: { showsLevel: true, week: { allows: ["write skew"] } },
   });
 });

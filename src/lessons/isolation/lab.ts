@@ -144,7 +144,7 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "client",
+      done: "client ann then client bob",
       text: {
         five: "Click Ann and then Bob right away, so both give the dog a treat. Do both treats get counted?",
         student:
@@ -152,7 +152,7 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "set isolation snapshot-isolation",
+      done: "set isolation snapshot-isolation then client then client",
       text: {
         five: "Try that with “Only ink,” and then with “Photos.” When does a treat go missing?",
         student:
@@ -160,11 +160,11 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "client bob sign-off",
+      done: "client ann sign-off then client bob sign-off",
       text: {
-        five: "When both treats are counted, quickly click both kids again to send them out. Who stays with the dog?",
+        five: "When both treats are counted, quickly click Ann and then Bob again to send them out. Who stays with the dog?",
         student:
-          "Once both patients are admitted, quickly click both doctors again to sign them off. Who’s on call?",
+          "Once both patients are admitted, quickly click Ann and then Bob again to sign them off. Who’s on call?",
       },
     },
   ],

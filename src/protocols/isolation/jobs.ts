@@ -40,3 +40,35 @@ export function followJobs(before: readonly Job[], world: World): readonly Job[]
   }
   return jobs;
 }
+
+/** When the final challenge's jobs are due, in seconds. A run can't see its future, so a test compares this with the scripts. */
+export const ROSTER = {
+  /** How long a job takes without a retry. */
+  duration: 0.6,
+  ann: [
+    {
+      day: "Monday",
+      jobs: [
+        { task: "admit", at: 1 },
+        { task: "sign-off", at: 2.6 },
+      ],
+    },
+    {
+      day: "Tuesday",
+      jobs: [
+        { task: "icu-admit", at: 1.7 },
+        { task: "sign-off", at: 3 },
+      ],
+    },
+    {
+      day: "Wednesday",
+      jobs: [
+        { task: "admit", at: 1.7 },
+        { task: "sign-off", at: 3.6 },
+      ],
+    },
+  ],
+  /** The times that Bob can choose from. */
+  admissions: [1.3, 2],
+  departures: [2.7, 3.2, 3.7, 4.2, 4.7],
+};

@@ -9,10 +9,11 @@ import {
   type NodeId,
   type World,
 } from "#sdk";
+import { ALLOWED } from "./charts.ts";
 import type { Database } from "./database.ts";
 import type { Doctor } from "./doctor.ts";
 import { followHistory, NO_HISTORY, type History } from "./history.ts";
-import { followJobs, withStay, type Job } from "./jobs.ts";
+import { followJobs, ROSTER, withStay, type Job } from "./jobs.ts";
 import { locksOf, type RowLocks } from "./locks.ts";
 import { DOCTORS, hasDocuments, ICU, INITIAL, isAtLeast, isRepeatableRead } from "./settings.ts";
 import { misses, running, valuesOf, type Values } from "./store.ts";
@@ -64,6 +65,10 @@ export interface Ward {
   readonly delay?: Micros;
   /** The latest transactions, if the picture shows them on a time axis instead of the steps. */
   readonly jobs?: readonly Job[];
+  /** The jobs that are due in the final challenge, and the anomalies that the level allows. */
+  readonly week?: typeof ROSTER & { readonly allows: readonly string[] };
+  /** Whether a sign in the picture names the level. */
+  readonly showsLevel?: true;
 }
 
 interface Seen extends Pick<Ward, "table" | "admitted" | "firstToAdmit" | "steps"> {
@@ -258,16 +263,16 @@ const wardOf = (
     figure: draw,
   });
 
-export const ward = wardOf("ward", (seen, world) => {
-  const facts = factsOf(seen, world, false);
-  return { type: "illustration", name: "isolation/ward", title: facts.level, facts };
-});
-
 const QUESTIONS = {
   count: "How many patients are there?",
   ICU: "Who’s in the ICU?",
   "on call": "Is anyone on call?",
 };
+
+export const ward = wardOf("ward", (seen, world) => {
+  const facts: Ward = { ...factsOf(seen, world, false), showsLevel: true };
+  return { type: "illustration", name: "isolation/ward", title: QUESTIONS[facts.table], facts };
+});
 
 /** The same picture without the level's name, for the first scene and for runs that have their own titles. */
 export const plainWard = wardOf("plain-ward", (seen, world) => {
@@ -302,8 +307,9 @@ export const schedule = wardOf("schedule", (seen, world) => ({
 }));
 
 export const shift = wardOf("shift", (seen, world) => {
-  const facts: Ward = { ...factsOf(seen, world, false), jobs: seen.jobs };
-  return { type: "illustration", name: "isolation/ward", title: facts.level, facts };
+  const week = { ...ROSTER, allows: ALLOWED[String(world.settings.parameters["isolation"])] ?? [] };
+  const facts: Ward = { ...factsOf(seen, world, false), jobs: seen.jobs, week, showsLevel: true };
+  return { type: "illustration", name: "isolation/ward", title: "The doctors’ shifts", facts };
 });
 
 export const locks = wardOf("locks", (seen, world) => ({

@@ -50,7 +50,13 @@ function Picture({ facts, width, height }: PictureProps<Nights>) {
         </At>
       ))}
       {isWide && (
-        <Text x={250} y={top / 2} anchor="start" text="R: read, W: write, C: commit" size={15} />
+        <Text
+          x={250}
+          y={top / 2}
+          anchor="start"
+          text="Three dots: read, sign off, commit"
+          size={15}
+        />
       )}
       <Chip
         x={width - 8}
@@ -81,7 +87,7 @@ function Picture({ facts, width, height }: PictureProps<Nights>) {
               width={w - 6}
               height={h - 6}
               rx={6}
-              strokeWidth={1.6}
+              strokeWidth={isWrong === false ? 4 : 0.6}
               style={
                 isWrong === null
                   ? { fill: SCENERY.paper, stroke: EDGE }
@@ -106,7 +112,7 @@ function Picture({ facts, width, height }: PictureProps<Nights>) {
                 d={`M${first.join(" ")} H${last[0]}`}
                 strokeWidth={0.96 * bead}
                 strokeLinecap="round"
-                style={{ stroke: tint(HUES[side]!, 0.5) }}
+                style={{ stroke: tint(HUES[side]!, 0.35) }}
               />
             ))}
             {points.map(([x, y], k) =>
@@ -122,23 +128,13 @@ function Picture({ facts, width, height }: PictureProps<Nights>) {
                   />
                 </Explained>
               ) : (
-                <g key={k}>
-                  <circle
-                    cx={x}
-                    cy={y}
-                    r={0.48 * bead}
-                    style={{ fill: shade(HUES[steps[k] ? 0 : 1]!) }}
-                  />
-                  {isWide && (
-                    <Text
-                      x={x}
-                      y={y}
-                      text={"RWC"[steps.slice(0, k).filter((one) => one === steps[k]).length]!}
-                      size={13}
-                      fill={SURFACE}
-                    />
-                  )}
-                </g>
+                <circle
+                  key={k}
+                  cx={x}
+                  cy={y}
+                  r={0.27 * bead}
+                  style={{ fill: shade(HUES[steps[k] ? 0 : 1]!) }}
+                />
               ),
             )}
             {isWrong !== null && (

@@ -23,7 +23,9 @@ import {
 } from "../kit/index.ts";
 import { Arrivals } from "./parts/Arrivals.tsx";
 import { Beds, isAbandoned, verdictOf } from "./parts/Beds.tsx";
+import { LevelSign } from "./parts/LevelSign.tsx";
 import { Clipboard, rowsIn, Sticky, Whiteboard, wordsFor } from "./parts/Papers.tsx";
+import { Planner } from "./parts/Planner.tsx";
 import { knownTo, reactionOf } from "./parts/reactions.ts";
 import { Request, useIsRuling } from "./parts/Request.tsx";
 import { HUES, Schedule } from "./parts/Schedule.tsx";
@@ -67,6 +69,8 @@ const LAYOUTS = {
     desk: 0,
   },
 } as const;
+
+const BOARD_UNDER_SIGN = [156, 54, 178] as const;
 
 /** A wide strip has the doctors in a room of this size, the beds to its right, and the schedule below. */
 const ROOM = { width: 400, height: 116 };
@@ -185,7 +189,7 @@ function Doctor({ side, ...props }: Props & { readonly side: number }) {
 /** Draws a doctor's link to the database, and what their transaction has read and written. */
 function Transaction({ side, ...props }: Props & { readonly side: number }) {
   const { facts, width, messages } = props;
-  const { nodeOf } = useEnvironment();
+  const { nodeOf, isForChild } = useEnvironment();
   const layout = layoutOf(props);
   const { size, doctor, board, wire, clipboard, sticky } = layout;
   const attempt = facts.doctors[side]!;
@@ -200,6 +204,15 @@ function Transaction({ side, ...props }: Props & { readonly side: number }) {
     count === other.write?.["patients"] &&
     other.outcome === "running" &&
     !attempt.write;
+  // A committed write is on the whiteboard, so its notes stay only if they help to explain the outcome.
+  const isFiled =
+    !isForChild &&
+    facts.table !== "on call" &&
+    attempt.outcome === "committed" &&
+    attempt.write !== null;
+  const isLast = other.outcome === "committed" && facts.steps.at(-1)?.by === attempt.id;
+  const showsReads =
+    !isFiled || isLast || facts.steps.some(({ anomaly }) => anomaly === "lost update");
   const note = { attempt, hue: HUES[side]!, isSmall: width < 500 };
   // The notes show the values, so the messages only need short labels in the doctor's color.
   const flying = messages
@@ -230,8 +243,8 @@ function Transaction({ side, ...props }: Props & { readonly side: number }) {
       />
       {isDirty && layout === LAYOUTS.wide && !facts.showsAll && (
         <Arrow
-          from={[width - mirror(sticky[0] + 38), sticky[1] + 33]}
-          to={[mirror(clipboard[0] + 64), clipboard[1] + 14]}
+          from={[width - mirror(sticky[0] + 38), sticky[1] + 18]}
+          to={[mirror(clipboard[0] + 64), clipboard[1]]}
           bend={side === 0 ? 7 : -7}
           hue="warning"
           width={5}
@@ -240,10 +253,10 @@ function Transaction({ side, ...props }: Props & { readonly side: number }) {
       {props.height > ROOM.height && (
         <>
           <At x={mirror(clipboard[0])} y={clipboard[1]}>
-            <Clipboard {...note} attempt={known} source={facts.source} />
+            {showsReads && <Clipboard {...note} attempt={known} source={facts.source} />}
           </At>
           <At x={mirror(sticky[0])} y={sticky[1]}>
-            <Sticky {...note} isSmall={layout !== LAYOUTS.wide} />
+            {!isFiled && <Sticky {...note} isSmall={layout !== LAYOUTS.wide} />}
           </At>
         </>
       )}
@@ -336,7 +349,10 @@ function Graph(props: Props) {
 /** Draws the doctors and the database between them. */
 function Room(props: Props) {
   const { facts, width } = props;
-  const { size, board, wire, floor } = layoutOf(props);
+  const layout = layoutOf(props);
+  const { size, wire, floor } = layout;
+  const hasSign = facts.showsLevel && layout === LAYOUTS.wide;
+  const board = hasSign ? BOARD_UNDER_SIGN : layout.board;
   const isRuling = useIsRuling();
   const { isForChild } = useEnvironment();
   // The learner carries the commit that is about to reach the database.
@@ -352,6 +368,14 @@ function Room(props: Props) {
         <At x={width / 2} y={board[1]}>
           <Whiteboard facts={facts} width={board[0]} height={board[2]} />
         </At>
+      )}
+      {hasSign && (
+        <At x={width / 2} y={6}>
+          <LevelSign level={facts.level} />
+        </At>
+      )}
+      {facts.showsLevel && !hasSign && !request && props.height > ROOM.height && (
+        <Text x={width / 2} y={136} text={facts.level} size={13} weight={800} />
       )}
       {facts.doctors.map(({ id }, side) => (
         <g key={id}>
@@ -396,7 +420,10 @@ function Picture(props: Props) {
   const middle = (left + width) / 2;
   const wall = facts.table === "ICU" ? tint("green", 0.16) : SCENERY.sky;
   const top = isStrip ? 0 : floor;
-  const { isForChild } = useEnvironment();
+  const { isForChild, isPlanning } = useEnvironment();
+  const isRuling = useIsRuling();
+  if (facts.week && isPlanning && height >= 250)
+    return <Planner level={facts.level} week={facts.week} width={width} height={height} />;
   // The graph sits directly above the schedule that its arrows come from. A child's picture keeps the dog.
   if (facts.precede && height >= 250 && !isForChild)
     return (
@@ -443,14 +470,16 @@ function Picture(props: Props) {
           </At>
         </>
       )}
-      <Chip
-        x={middle}
-        y={floor}
-        text={text}
-        hue={isBad ? "bad" : isWon ? "good" : "gray"}
-        look={isBad || isWon ? "solid" : "soft"}
-        size={width < 500 ? 13 : 16}
-      />
+      {!isRuling && (
+        <Chip
+          x={middle}
+          y={floor}
+          text={text}
+          hue={isBad ? "bad" : isWon ? "good" : "gray"}
+          look={isBad || isWon ? "solid" : "soft"}
+          size={width < 500 ? 13 : 16}
+        />
+      )}
       <Room {...props} {...(isStrip && ROOM)} />
     </>
   );
@@ -465,6 +494,7 @@ export default {
   ],
   describe: ({ facts }) =>
     [
+      ...(facts.showsLevel ? [`${facts.level}.`] : []),
       `The database says ${wordsFor(rowsIn(facts)).replace("\n", ", ")}.`,
       ...facts.steps.map(({ by, text }) => `${by}: ${text}.`),
       ...(facts.precede ?? []).map((id) => `${id} must go first.`),

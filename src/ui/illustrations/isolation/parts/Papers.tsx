@@ -93,7 +93,7 @@ export function Whiteboard({
   const size = width < 130 ? 13 : 17;
   const hasOld = table === "count" && oldCount !== null;
   const reason = height > 150 ? reasonOf(facts) : null;
-  const middle = (height + 3 * size) / 2 - (hasOld || reason ? 1.1 * size : 2);
+  const middle = (height + 3 * size) / 2 - (reason ? 1.4 * size : hasOld ? 1.1 * size : 2);
   const box = { x: -width / 2, y: 0, width, height };
   return (
     <Clickable subject={{ type: "node", id: "db" }} {...box}>

@@ -32,6 +32,7 @@ function wordsOf(
   isLow: boolean,
 ): string {
   if (isNarrow) return text.replace(" ", "\n").replace("Kim, Lee", "both");
+  if (!isLow && !anomaly) return text.replace(/^sees \d on$/, "$& call");
   return anomaly ? `${text}${isLow ? ": " : "\n"}${anomaly.replace("able read", "able")}` : text;
 }
 

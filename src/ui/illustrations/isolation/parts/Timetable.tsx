@@ -1,14 +1,14 @@
 /** A whole shift on a time axis, with a bar for each job and a band wherever two jobs overlap. */
 import type { Job } from "../../../../protocols/isolation/jobs.ts";
 import type { Ward } from "../../../../protocols/isolation/ward.ts";
-import { Chip, color, FAINT, Head, SCENERY, Text } from "../../kit/index.ts";
+import { color, FAINT, Head, SCENERY, Text } from "../../kit/index.ts";
 import { HUES } from "./Schedule.tsx";
 
 /** The axis covers the final challenge's rounds, in seconds. */
-const [START, END] = [0.95, 5.35];
-const TICKS = [1, 2, 3, 4, 5];
+export const [START, END] = [0.95, 5.35];
+export const TICKS = [1, 2, 3, 4, 5];
 const AXIS_HEIGHT = 18;
-const LABELS: Readonly<Record<string, string>> = {
+export const LABELS: Readonly<Record<string, string>> = {
   "icu-list": "list ICU",
   "icu-admit": "add Lee",
   "sign-off": "sign off",
@@ -85,14 +85,6 @@ export function Timetable({ doctors, jobs, time, width, height }: TimetableProps
           {!isNarrow && <Text x={59} y={yOf(side)} text={id} hue={HUES[side]} size={15} />}
         </g>
       ))}
-      {jobs.length === 0 && (
-        <Chip
-          x={(left + width) / 2}
-          y={AXIS_HEIGHT + row}
-          text="Jobs appear here, with overlaps in yellow"
-          size={isNarrow ? 13 : 15}
-        />
-      )}
       {bars.map(({ job, side, from, to }) => {
         const hue = job.anomaly ? "bad" : job.isAborted ? "gray" : HUES[side]!;
         return (
