@@ -15,7 +15,7 @@ export const lab: LabGuide = {
   about: {
     five: "Each animal keeps the party plan on a sign. They send each other the news by paper airplane, and that takes time.",
     student:
-      "Each replica stores the party’s day (x) and food (y) and serves one client. The [consistency model](term:consistency-model) decides which values a read can return, and stronger models make clients wait longer.",
+      "Each replica stores the party’s day and food, and serves one client. The [consistency model](term:consistency-model) decides which values a read can return, and stronger models make clients wait longer.",
     expert:
       "Five databases replicate the same two registers. Every history is checked against each [consistency model](term:consistency-model), including those that the database doesn’t guarantee.",
   },
@@ -127,7 +127,7 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "crash n1",
+      done: "heal then crash n1",
       text: {
         five: "Use “Heal all,” then send Owl to bed. Who still gets answers?",
         student:
@@ -135,11 +135,11 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "set store eventual then crash",
+      done: "set store eventual then partition then crash",
       text: {
         five: "Switch to “Catch up” and try it all again. Who hears old news?",
         student:
-          "Switch to Eventual and repeat both faults. What happens to latency and stale reads?",
+          "Switch to Eventual, draw the line again, and then crash n1. What happens to latency and stale reads?",
       },
     },
   ],

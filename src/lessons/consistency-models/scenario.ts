@@ -38,6 +38,7 @@ import {
 import { storeClient, type StoreClientConfig } from "../../protocols/consistency-models/client.ts";
 import { consistency } from "../../protocols/consistency-models/invariants.ts";
 import { rules, storeParameter } from "../../protocols/consistency-models/text.ts";
+import { requestOf } from "../../protocols/consistency-models/party.ts";
 import { stores } from "../../protocols/consistency-models/stores.ts";
 import { lostWrites } from "../../protocols/consistency-models/lost-writes.ts";
 import { costOf } from "../../protocols/consistency-models/metrics.ts";
@@ -220,7 +221,7 @@ function variantOf(store: Store, servers = "3", delay = "160ms") {
       ...(store === "eventual" ? [lostWrites] : []),
     ],
     timers,
-    renderers,
+    renderers: { ...renderers, client: { ...renderers["client"]!, request: requestOf } },
     legend,
   } satisfies LessonVariant;
 }
@@ -238,7 +239,11 @@ export const scenario = lesson({
   version: 2,
   ...variantOf("strong"),
   variant: ({ store, servers, delay }) => variantOf(store as Store, servers, delay),
-  names: namesOf("A B C D E F G H I", "Alice Bob Carol Dave Erin Frank Grace Henry Iris"),
+  names: {
+    ...namesOf("A B C D E F G H I", "Alice Bob Carol Dave Erin Frank Grace Henry Iris"),
+    x: "day",
+    y: "food",
+  },
   childNames: {
     ...namesOf(
       "Owl Fox Bear Duck Frog Deer Mole Wolf Hare",

@@ -45,6 +45,12 @@ const MODELS = [
   { name: "Causal", at: 0.25, row: 2, allows: ["stale day", "two drivers", "never agree"] },
   { name: "Eventual", at: 0.75, row: 2, allows: ["stale day", "two drivers", "missing cause"] },
 ] as const;
+/** What has to wait in each row. A sequential database can make either its reads or its writes local. */
+const COSTS = [
+  { text: "Reads and writes wait", x: 540, y: 44 },
+  { text: "Reads or writes wait", x: 356, y: 232 },
+  { text: "No request waits", x: 360, y: 312 },
+];
 const IMPLICATIONS = [
   [0, 1],
   [1, 2],
@@ -76,6 +82,7 @@ function Picture({ width, height }: PictureProps<object>) {
           />
         );
       })}
+      {isWide && COSTS.map((cost) => <Text key={cost.text} {...cost} size={15} hue="gray" />)}
       {MODELS.map((model) => {
         const [x, y] = topOf(model);
         const step = isWide ? 106 : 57;

@@ -48,6 +48,15 @@ const LAYOUTS = {
   170: { inset: 60, signY: 50, scale: 1, arc: 0, guestY: 136, guest: 48, size: 13 },
 } as const;
 
+/** These updates leave out Sat, which every replica has, because “Sun after Sat” would read like a calendar. */
+const DAYS = new Set(["Thu", "Fri", "Sun"]);
+
+/** What Bob and Carol plan to do, for each option of the last two questions in final-challenge.md. */
+const EXTRAS: Readonly<Record<string, readonly string[]>> = {
+  c2: ["", "read\nthe food", "write\nFruit"],
+  c3: ["", "read\nthe food", "write\nPie"],
+};
+
 const FLAGS = ["orange", "purple", "cyan", "lime"] as const;
 
 /** Returns how far a link sags if messages take this many µs to cross it. A slower link is longer. */
@@ -99,7 +108,7 @@ function Park({
 }
 
 function Picture({ facts, width, height, messages, deciding }: PictureProps<Party>) {
-  const { nodeOf, isForChild, isCut, measure } = useEnvironment();
+  const { nodeOf, isForChild, isChallenge, isPlanning, plan, isCut, measure } = useEnvironment();
   const { replicas, requests, delay, isLab, model = "", stamped = [], applied } = facts;
   const { inset, signY, scale, arc, guestY, guest, size } = {
     ...LAYOUTS[height as keyof typeof LAYOUTS],
@@ -127,9 +136,9 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
       (!deciding || (fate !== "arrived" && !label.endsWith("Sun"))),
   );
 
-  /** Makes a square around a node clickable, in the lab. */
+  /** Makes a square around a node clickable, in the lab and the final challenge. */
   const clickable = (id: string, x: number, y: number, half: number, children: ReactNode) =>
-    isLab ? (
+    isLab || isChallenge ? (
       <Clickable
         subject={{ type: "node", id }}
         x={x - half}
@@ -184,7 +193,9 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
       value === undefined || isVan ? "blue" : hueOf(value);
     // The middle board has no room for a second line, and it never has to wait in these scenes. Stacked runs have no room either.
     const causesFor = (one: Traveler) =>
-      isLocal || arc === 0 || one.to === "n2" ? "" : causesOf(facts, one.label);
+      isLocal || arc === 0 || one.to === "n2"
+        ? ""
+        : causesOf(facts, one.label, DAYS.has(one.label) ? ["Sat"] : []);
     const isShort = !isLocal && [a, b].includes("n2");
     // A stacked run's link is too short for a note to stay clear of a handle or a wall.
     const hasEnvelopes = arc === 0 && !isLocal && (delay !== undefined || isCut(a, b));
@@ -288,19 +299,27 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
         horizon={signY + halfHeight - 6}
         hue={MODEL_HUES[model]}
       />
-      {model && !isForChild && height === 450 && (
-        <>
-          <path d="M30 0 v14 M122 0 v14" strokeWidth={2} style={{ stroke: EDGE }} />
-          <Chip
-            x={76}
-            y={26}
-            width={128}
-            text={model}
-            hue={MODEL_HUES[model]}
-            look="solid"
-            size={18}
-          />
-        </>
+      {model && !isForChild && (height === 450 || (isChallenge && height === 330)) && (
+        <At scale={height === 450 ? 1 : 0.75}>
+          <Clickable
+            subject={{ type: "choice", label: "model" }}
+            x={5}
+            y={5}
+            width={142}
+            height={42}
+          >
+            <path d="M30 0 v14 M122 0 v14" strokeWidth={2} style={{ stroke: EDGE }} />
+            <Chip
+              x={76}
+              y={26}
+              width={128}
+              text={model}
+              hue={MODEL_HUES[model]}
+              look="solid"
+              size={18}
+            />
+          </Clickable>
+        </At>
       )}
       {arc === 0 &&
         stamped.map(({ value, counter, by }, i) => (
@@ -311,7 +330,11 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
             <Chip
               x={width / 2}
               y={signY + 26 + 26 * i}
-              text={isForChild ? `${by}’s ${value}` : `${value}: time ${counter} at ${by}`}
+              text={
+                isForChild
+                  ? `${by}’s ${value}`
+                  : `${value}${isEverywhere(value) && width > 500 ? " wins" : ""}: time ${counter} at ${by}`
+              }
               hue={hueOf(value)}
               look={isEverywhere(value) ? "solid" : "open"}
               size={13}
@@ -407,6 +430,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
         const reaction = isKnown
           ? reactionOf(client, requests, nodeOf(client)?.annotation === "stale")
           : null;
+        const extra = isPlanning && EXTRAS[client]?.[plan?.[side + 1] ?? 0];
         const bubble = {
           450: { x: x + 34, y: guestY - 14, side: "right" },
           330: { x, y: guestY + 42, side: "below" },
@@ -463,7 +487,15 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
             {isLab && (
               <Speech {...bubble[height as 450]} id={client} size={Math.min(size, 15)} max={98} />
             )}
-            {reaction && (
+            {extra && (
+              <Bubble
+                {...bubble[height as 450]}
+                {...(height === 450 && { x: x + 46, y: guestY + 12 })}
+                text={`I’ll ${extra}`}
+                size={Math.min(size, 15)}
+              />
+            )}
+            {reaction && !extra && (
               <Bubble
                 {...bubble[height as 450]}
                 text={reaction.text}
