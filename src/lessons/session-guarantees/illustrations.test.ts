@@ -36,3 +36,10 @@ test("the lab's picture has every client, and no room for five servers", () => {
   });
   expect(figureOf(play(scenario, "set servers 5", 0), "busy-street")).toBeNull();
 });
+
+test("the street lists only the guarantees that are on", () => {
+  const run = play(scenario, "rule read-your-writes off; rule monotonic-writes off", 0.1);
+  expect(figureOf(run, "street")).toMatchObject({
+    facts: { guarantees: ["monotonic-reads", "writes-follow-reads"] },
+  });
+});

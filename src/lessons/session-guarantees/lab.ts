@@ -96,7 +96,7 @@ export const lab: LabGuide = {
       text: {
         five: "The clerk checks your ticket and calls for any notes that it lists. You always find your own notes, but a friend’s newest note might not be there yet.",
         student:
-          "Each request carries a [version vector](term:version-vector), and a server that’s behind it catches up first. A read can still miss another client’s newest write, which session guarantees allow.",
+          "Stale reads are normal here, even with all four guarantees. A server catches up to the client’s [version vector](term:version-vector), which can lack another client’s newest write.",
         expert:
           "A server runs a request only once its [version vector](term:version-vector) covers the session’s. That orders each session’s operations, but it doesn’t prevent stale reads across sessions.",
       },
@@ -119,10 +119,10 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "crash",
+      done: "rule read-your-writes on then crash n1",
       text: {
         five: "Turn the rule back on and close the Bakery. Who has to wait?",
-        student: "Turn the rule back on and crash n1. Which requests have to wait?",
+        student: "Turn the rule back on, and then crash n1. Which requests have to wait?",
       },
     },
   ],

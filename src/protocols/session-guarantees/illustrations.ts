@@ -58,6 +58,8 @@ export interface Street {
   readonly counters: readonly Counter[];
   /** The visitor's write vector and read vector, if a guarantee that uses them is on. */
   readonly tokens: readonly { readonly past: "read" | "write"; readonly vector: VersionVector }[];
+  /** The IDs of the guarantees that are on. */
+  readonly guarantees: readonly string[];
   readonly visit: Visit | null;
   /** The latest step of any client other than the visitor. */
   readonly bystander: Step | null;
@@ -158,6 +160,7 @@ const visits = (id: string, picture: Pick<Illustration<Street>, "name" | "title"
           tokens: (["write", "read"] as const)
             .filter((past) => active.some((one) => one.past === past))
             .map((past) => ({ past, vector: session?.[past] ?? {} })),
+          guarantees: active.map((one) => one.id),
           visit,
           bystander: steps.findLast(({ client }) => client !== visit?.client) ?? null,
           writes: steps.filter(({ f }) => f === "write"),

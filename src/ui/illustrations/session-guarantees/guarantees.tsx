@@ -7,7 +7,6 @@ import {
   Panel,
   SCENERY,
   Text,
-  useEnvironment,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
@@ -42,7 +41,6 @@ const CELLS = [
 ];
 
 function Picture({ width, height }: PictureProps<object>) {
-  const { isForChild } = useEnvironment();
   const isWide = width > 500;
   const [left, top, size, scale] = isWide ? [90, 44, 20, 1.45] : [48, 30, 14, 1];
   const [across, down] = [(width - left) / 2, (height - top) / 2];
@@ -55,11 +53,7 @@ function Picture({ width, height }: PictureProps<object>) {
       {(["write", "read"] as const).map((past, i) => (
         <At key={past} x={left / 2} y={top + down * (i + 0.5)}>
           <Emblem name={ICONS[past]} y={-1.6 * size} size={2 * size} />
-          <Text
-            y={size}
-            text={isForChild ? (i === 0 ? "I\nwrote" : "I\nsaw") : `${past}\nvector`}
-            size={size - 1}
-          />
+          <Text y={size} text={`What\nI ${i === 0 ? "wrote" : "saw"}`} size={size - 1} />
         </At>
       ))}
       {CELLS.map(({ name, before, after, story }, i) => (

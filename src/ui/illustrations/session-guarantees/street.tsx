@@ -36,6 +36,7 @@ import { Guests } from "./parts/Partygoer.tsx";
 import { AttemptTimer } from "./parts/AttemptTimer.tsx";
 import { ICONS, Ticket, useWriteName, Vector } from "./parts/Props.tsx";
 import { Slip } from "./parts/Slip.tsx";
+import { Switches } from "./parts/Switches.tsx";
 
 /** `bystanderXs` has the bystander’s place for each server that the visitor can be at. */
 const WIDE = {
@@ -149,7 +150,7 @@ function Trail({
 }
 
 function OneVisit({ facts, width, height, time, messages, deciding }: PictureProps<Street>) {
-  const { nodeOf, isForChild } = useEnvironment();
+  const { nodeOf, isForChild, isPlanning } = useEnvironment();
   const layout = width > 500 ? WIDE : NARROW;
   const { boothY, scale, arc, personY, person, size } = layout;
   const { counters, writes, bystander } = facts;
@@ -253,7 +254,7 @@ function OneVisit({ facts, width, height, time, messages, deciding }: PicturePro
       />
       <path
         d={`M0 ${height - CURB} H${width} V${height - 12} q0 12 -12 12 H12 q-12 0 -12 -12 Z`}
-        style={{ fill: SCENERY.stone }}
+        style={{ fill: isPlanning ? SCENERY.sand : SCENERY.stone }}
       />
       {isWide &&
         Array.from(
@@ -315,7 +316,22 @@ function OneVisit({ facts, width, height, time, messages, deciding }: PicturePro
             );
           }),
       )}
-      {visit && reaction && (
+      {isPlanning && isWide && (
+        <At x={54} y={personY - 26}>
+          <Person id="c1" size={96} mood="happy" />
+          <Chip y={56} text="c1" size={size} />
+        </At>
+      )}
+      {isPlanning && (
+        <At x={isWide ? 104 : 0} y={ground + 22}>
+          <Switches
+            guarantees={facts.guarantees}
+            width={isWide ? width - 110 : width}
+            height={height - ground - 22}
+          />
+        </At>
+      )}
+      {visit && reaction && !isPlanning && (
         <>
           <Choices
             booth={[xOf(visit.server), boothY]}
@@ -343,7 +359,7 @@ function OneVisit({ facts, width, height, time, messages, deciding }: PicturePro
           )}
           {isWide && (
             <At x={xOf(visit.server) < width / 2 ? width - 120 : 120} y={344}>
-              {hasCheck && <TokenCheck host={host} needs={visit.needs} />}
+              {hasCheck && <TokenCheck host={host} needs={visit.needs} writes={writes} />}
               {hasParty && (
                 <At y={46} scale={0.7}>
                   <Hall isOpen />

@@ -1,5 +1,9 @@
 /** The two comparisons that a server makes, each on a card that is centered on the origin. */
-import type { Counter, Visit } from "../../../../protocols/session-guarantees/illustrations.ts";
+import type {
+  Counter,
+  Step,
+  Visit,
+} from "../../../../protocols/session-guarantees/illustrations.ts";
 import { At, Chip, Mark, Panel, Text, useEnvironment } from "../../kit/index.ts";
 import { Page, useWriteName } from "./Props.tsx";
 
@@ -9,9 +13,11 @@ const CARD = { x: -105, y: -56, width: 210, height: 112 };
 export function TokenCheck({
   host: { id, seen },
   needs,
+  writes,
 }: {
   readonly host: Counter;
   readonly needs: Visit["needs"];
+  readonly writes: readonly Step[];
 }) {
   const nameWrite = useWriteName();
   const { isForChild } = useEnvironment();
@@ -21,6 +27,12 @@ export function TokenCheck({
   if (!entry) return null;
   const [by, needed] = entry;
   const hue = gap ? "warning" : "good";
+  /** Adds what a write says to its name, as in “Sun A2.” */
+  const labelOf = (number: number): string => {
+    const write = writes.find(({ stamp }) => stamp?.by === by && stamp.counter === number);
+    const name = nameWrite(by, number);
+    return write ? `${write.key === "day" ? write.value : write.key} ${name}` : name;
+  };
   const rows = [
     [`${id} has`, seen[by] ?? 0],
     [`${isForChild ? "Ticket" : "Token"} needs`, needed],
@@ -30,8 +42,8 @@ export function TokenCheck({
       <Panel {...CARD} hue={hue} />
       {rows.map(([text, number], i) => (
         <At key={text} y={32 * i - 32}>
-          <Text x={-88} anchor="start" text={text} size={18} />
-          <Chip x={66} width={44} text={nameWrite(by, number)} hue={hue} look="solid" size={18} />
+          <Text x={-95} anchor="start" text={text} size={17} />
+          <Chip x={57} width={78} text={labelOf(number)} hue={hue} look="solid" size={17} />
         </At>
       ))}
       <Text

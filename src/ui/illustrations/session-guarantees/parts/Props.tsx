@@ -127,7 +127,7 @@ export function Vector({ ids, vector, hues }: VectorProps) {
       }));
   const step = VECTOR_WIDTH / cells.length;
   return cells.map(({ text, hue, isSet }, i) => (
-    <At key={i} x={step * (i + 0.5) - VECTOR_WIDTH / 2}>
+    <At key={i} x={step * (i + 0.5) - VECTOR_WIDTH / 2} opacity={text === "–" && !hue ? 0.4 : 1}>
       <rect
         x={1.5 - step / 2}
         y={-9.5}
