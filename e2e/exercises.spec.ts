@@ -18,7 +18,9 @@ test("a learner who acts too late can rewind and try again earlier @fast", async
   const reader = new Reader(page);
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto("./#/quorum?scene=1.3");
-  await reader.waitForBeat("Alice’s write succeeds, although C doesn’t have Oslo yet.");
+  await reader.waitForBeat(
+    "A and B form a write quorum, so Alice’s write succeeds before C has Oslo.",
+  );
   await page.keyboard.press("Space");
   await reader.button("Your turn").click();
   await expect(reader.button("Play")).toBeVisible();
@@ -192,7 +194,9 @@ test("for a tool that takes an amount, a click selects the target and the amount
   await page.emulateMedia({ reducedMotion: "reduce" });
   const link = lockLeaseOnCanvas();
   await page.goto(`./${link}?scene=3.2`);
-  await reader.waitForBeat("Alice checks her clock, sees time left, and keeps going.");
+  await reader.waitForBeat(
+    "Alice’s clock shows time left, so now two clients believe that they hold the lock.",
+  );
   await reader.button("Your turn").click();
   await lab.node("alice").click();
   const speed = page.getByRole("slider", { name: "Clock rate for Alice" });
@@ -230,7 +234,9 @@ test("in a partition exercise, drawing a line on the canvas creates a partition"
 test("T opens the exercise and focuses its tools, and Space plays it", async ({ page }) => {
   const reader = new Reader(page);
   await page.goto("./#/quorum?scene=2.3");
-  await reader.waitForBeat("A and B stored the write. B and C answered the read.");
+  await reader.waitForBeat(
+    "B is in both quorums. If R + W > N, every read quorum overlaps every write quorum.",
+  );
   await page.keyboard.press("t");
   await expect(page.getByRole("group", { name: "Tools" })).toBeFocused();
   for (const key of ["ArrowRight", "Space"]) await page.keyboard.press(key);

@@ -221,7 +221,9 @@ test("when presenting a lesson, a clicker advances it, questions are large, and 
   const reader = new Reader(page);
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto("./#/quorum?scene=1.3");
-  await reader.waitForBeat("Alice’s write succeeds, although C doesn’t have Oslo yet.");
+  await reader.waitForBeat(
+    "A and B form a write quorum, so Alice’s write succeeds before C has Oslo.",
+  );
   const before = (await reader.caption.boundingBox())!;
   await page.keyboard.press("f");
   await expect(page.getByRole("banner")).toHaveCount(0);
@@ -239,7 +241,9 @@ test("when presenting a lesson, a clicker advances it, questions are large, and 
   await page.keyboard.press("PageDown");
   await expect(black).toHaveCount(0);
   await page.keyboard.press("PageDown");
-  await reader.waitForBeat("Bob reads from C, the only replica that still has Rome.");
+  await reader.waitForBeat(
+    "Bob asks C, which still has Rome. C waits for a read quorum of R = 2 replicas.",
+  );
   await page.keyboard.press("Escape");
   await expect(page.getByRole("banner")).toHaveCount(0);
   await page.keyboard.press("f");

@@ -23,7 +23,9 @@ for (const size of [
     await page.setViewportSize(size);
     await page.emulateMedia({ reducedMotion: "reduce" });
     await page.goto("./#/quorum?scene=1.3");
-    await reader.waitForBeat("Alice’s write succeeds, although C doesn’t have Oslo yet.");
+    await reader.waitForBeat(
+      "A and B form a write quorum, so Alice’s write succeeds before C has Oslo.",
+    );
     const wide = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
     expect(wide).toBeLessThanOrEqual(0);
     const next = (await reader.button("Next").boundingBox())!;

@@ -82,7 +82,7 @@ test.each([
 
 test.each([
   ["`ends 2.5s`", "`ends 2.5s` `mark Alice writes`", "a time, and an event"],
-  ["- [x] _1_", "`timed`\n\n- [x] _1_", "needs its own time"],
+  ["`drag set r`", "`timed`", "needs its own time"],
   ["## Gold", "## Solved", "the sections must be"],
   ["`gold 0.24 s`", "", "give a score and its medals"],
   ["wait RETURNS", "delay RETURNS", "must be count EVENT"],

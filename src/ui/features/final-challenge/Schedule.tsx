@@ -76,7 +76,8 @@ export function Schedule({ player }: { readonly player: ChallengePlayer }) {
           <p aria-hidden="true">
             <b>
               {question.label}: <strong>{chosen[i]!.label}</strong>
-              {chosen[i]!.cost !== 0 && ` (${formatScore(challenge.scoring, chosen[i]!.cost)})`}
+              {chosen[i]!.cost !== 0 &&
+                `\u00A0(+${formatScore(challenge.scoring, chosen[i]!.cost)})`}
             </b>
           </p>
           <Track
