@@ -84,6 +84,7 @@ for (const lesson of [
   "autoscaling",
   "geo-replication",
   "content-delivery",
+  "raft-election",
   "raft-replication",
 ])
   test(`a first visit to ${lesson} stays within the budget`, async ({ page, host, site }) => {
