@@ -129,7 +129,7 @@ test.describe("a move on the schedule", () => {
     await page.mouse.move(to!.x, to!.y + 60, { steps: 5 });
     await page.mouse.up();
     await expectEarliestCrash(page);
-    await option(page, MOVE, "Before it decides").press("ArrowRight");
+    await page.keyboard.press("ArrowRight");
     await expect(option(page, MOVE, "After it decides")).toBeChecked();
     expect(await axeViolations(page)).toEqual([]);
   });
@@ -140,6 +140,15 @@ test.describe("a move on the schedule", () => {
     await option(page, MOVE, "Before it decides").check();
     await expectEarliestCrash(page);
     expect(await picture!.evaluate((svg) => svg.isConnected)).toBe(true);
+  });
+
+  test("can be reached on a short phone, whose picture keeps its controls", async ({ page }) => {
+    await page.setViewportSize({ width: 320, height: 568 });
+    await openSchedule(page);
+    await expect(page.getByRole("group", { name: MOVE, exact: true })).toBeInViewport({ ratio: 1 });
+    await expect(page.locator("#stage").getByRole("button", { name: /^Whose link/ })).toHaveCount(
+      3,
+    );
   });
 
   test("follows a finger on a phone", async ({ page }) => {

@@ -8,7 +8,7 @@ import { expectLegibleCloseUps, SCREENS } from "../pages/legibility.ts";
 import type { Reader } from "../pages/reader.ts";
 
 /** The narrowest window that has the plan under the stage. */
-const SMALL_LAPTOP = { width: 1280, height: 780 };
+const SMALL_LAPTOP = { width: 1280, height: 820 };
 
 const planOn = (page: Page) => page.getByRole("group", { name: "Your plan" });
 const settle = (page: Page) => expect(verdictOf(page)).toHaveAttribute("aria-busy", "false");

@@ -108,14 +108,14 @@ export class ChallengePlayer {
     if (isCurrent()) this.session.state.setState({ settled: true });
   }
 
-  /** Shows how a round ended, if the finished plan played it. Otherwise, shows the round's beginning. */
+  /** Shows how a round ended, if the finished plan played it. Otherwise, returns to planning with that round. */
   async show(round: number): Promise<void> {
     const { phase, results } = this.state.getState();
-    if (phase !== "finished") return this.preview(round);
+    const result = results[round];
+    if (phase !== "finished" || !result) return this.preview(round);
     const isCurrent = this.#begin();
     await this.#stage(round, isCurrent);
-    const result = results[round];
-    if (result && isCurrent()) await this.session.lab.playbackControls.seek(result.stops);
+    if (isCurrent()) await this.session.lab.playbackControls.seek(result.stops);
     if (isCurrent()) this.session.state.setState({ settled: true });
   }
 

@@ -1,4 +1,5 @@
 import { ChevronLeft, Lightbulb, Pencil, Play, RotateCcw } from "lucide-react";
+import { useRef } from "react";
 import { useStore } from "zustand";
 import { formatScore, medalOf, type FinalChallenge } from "../../../worker/messages/plan.ts";
 import { useLab } from "../../components/lab-context.ts";
@@ -26,6 +27,12 @@ interface ControlsProps extends Props {
 /** Shows the plan's result and the button that runs it. Under the stage, it also shows the rounds and their checks. */
 export function ChallengeControls({ player, isInPane = false }: ControlsProps) {
   const tap = useTap();
+  const mainButton = useRef<HTMLButtonElement>(null);
+  const replay = (): Promise<void> => {
+    // The replay button is about to disappear.
+    mainButton.current!.focus();
+    return player.run();
+  };
   const lessonPlayer = useLessonPlayer();
   const settled = useStore(lessonPlayer.state, (state) => state.settled);
   const { round, phase, results, attempts } = useStore(player.state);
@@ -72,7 +79,7 @@ export function ChallengeControls({ player, isInPane = false }: ControlsProps) {
             className={styles.replay}
             aria-label="Watch again"
             title="Watch again"
-            onClick={tap(() => player.run())}
+            onClick={tap(replay)}
           >
             <RotateCcw aria-hidden="true" />
           </button>
@@ -80,7 +87,9 @@ export function ChallengeControls({ player, isInPane = false }: ControlsProps) {
         <button
           type="button"
           className={phase === "running" || score !== null ? bar.again : bar.next}
-          onClick={tap(() => player.next())}
+          ref={mainButton}
+          // The second half of a double click would skip the run that the first one started.
+          onClick={(event) => event.detail < 2 && tap(() => player.next())()}
         >
           {phase === "planning" && <Play aria-hidden="true" />}
           {phase === "finished" && <Pencil aria-hidden="true" />}
@@ -115,7 +124,7 @@ function RoundTimeline({ player }: Props) {
       <Timeline
         from={shown.setting.opens}
         to={shown.ends}
-        seek={phase === "finished" && results[round] ? seek : null}
+        seek={phase === "finished" ? seek : null}
       />
     </div>
   );

@@ -18,7 +18,7 @@ export interface FinalChallengeProps {
  */
 export function FinalChallenge({ player, part }: FinalChallengeProps) {
   const hasSchedule = player.challenge.questions.some(({ isTimed }) => isTimed);
-  const hasRoom = useMedia(`(min-width: 1280px) and (min-height: ${hasSchedule ? 780 : 680}px)`);
+  const hasRoom = useMedia(`(min-width: 1280px) and (min-height: ${hasSchedule ? 820 : 680}px)`);
   const isPlanBelow = !usePage((page) => page.presenter) && hasRoom;
   if (part === "controls")
     return isPlanBelow ? <PlanEditor player={player} /> : <ChallengeControls player={player} />;

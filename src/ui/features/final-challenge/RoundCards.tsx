@@ -56,7 +56,7 @@ function RoundCard({ player, index }: Props & { readonly index: number }) {
         </button>
         <Checks player={player} round={index} />
       </div>
-      {isCurrent && !isWon && <p>{watch}</p>}
+      {(isCurrent || player.challenge.rounds.length <= 2) && !isWon && <p>{watch}</p>}
     </li>
   );
 }

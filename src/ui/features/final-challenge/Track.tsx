@@ -36,7 +36,13 @@ export function Track({ question, chosen, xOf, width, onChoose }: Props) {
       track.setPointerCapture(event.pointerId);
     }
     const x = event.clientX - track.getBoundingClientRect().left;
-    const { index } = stops.findLast((_, i) => borders[i]! <= x) ?? stops[0]!;
+    const stop = Math.max(
+      0,
+      stops.findLastIndex((_, i) => borders[i]! <= x),
+    );
+    const { index } = stops[stop]!;
+    // The arrow keys continue from the focused stop.
+    track.querySelectorAll("input")[stop]!.focus({ preventScroll: true });
     if (index !== chosen) onChoose(index);
   };
   const release = (): void => void (pressedAt.current = null);

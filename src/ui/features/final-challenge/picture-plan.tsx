@@ -73,7 +73,9 @@ export function planControls(player: ChallengePlayer): Partial<Environment> {
         isLive: true,
         format: (stop) => question.options[values.indexOf(stop)]!.label,
         grab: () => undefined,
-        set: (stop) => player.choose(i, values.indexOf(stop)),
+        // A key can start the run in the middle of a drag.
+        set: async (stop) =>
+          player.state.getState().phase === "planning" && player.choose(i, values.indexOf(stop)),
       };
     },
   };

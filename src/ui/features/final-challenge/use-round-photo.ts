@@ -1,9 +1,12 @@
-import { useLayoutEffect, useState } from "react";
+import { useLayoutEffect, useReducer } from "react";
 import { useStore } from "zustand";
 import type { RoundResult } from "../../../worker/messages/plan.ts";
 import { useRun } from "../../components/lab-context.ts";
 import type { ChallengePlayer } from "../../store/challenge-player.ts";
 import { copyStage, type Photo } from "../wins/photos.ts";
+
+/** The photos outlive their cards, which a change of layout replaces. */
+const photos = new WeakMap<RoundResult, Photo | null>();
 
 /** Returns a photo of how a round ended with the current plan, or null if the stage hasn't shown that. */
 export function useRoundPhoto(player: ChallengePlayer, index: number): Photo | null {
@@ -11,10 +14,13 @@ export function useRoundPhoto(player: ChallengePlayer, index: number): Photo | n
   const result = results[index];
   const isAtEnd = useRun((run) => run.time === result?.stops);
   const shown = isAtEnd && round === index && !isStaging ? result : undefined;
-  const [taken, setTaken] = useState<{ of: RoundResult; photo: Photo | null } | null>(null);
+  const [, rerender] = useReducer((count: number) => count + 1, 0);
   useLayoutEffect(() => {
     if (!shown) return;
-    const take = (): void => setTaken({ of: shown, photo: copyStage() });
+    const take = (): void => {
+      photos.set(shown, copyStage());
+      rerender();
+    };
     // The picture can lag behind the clock, or its drawing can still be loading.
     const observer = new MutationObserver(take);
     const changes = { subtree: true, childList: true, attributes: true, characterData: true };
@@ -22,5 +28,5 @@ export function useRoundPhoto(player: ChallengePlayer, index: number): Photo | n
     take();
     return () => observer.disconnect();
   }, [shown]);
-  return taken && taken.of === result ? taken.photo : null;
+  return (result && photos.get(result)) ?? null;
 }

@@ -125,11 +125,12 @@ function CurrentPart({ lesson, here, brief, notes }: CurrentPartProps) {
           </p>
           <h2>{title}</h2>
           <div className={styles.meaning} aria-busy={!settled}>
+            {/* The explanation continues the caption, so nothing comes between them. */}
+            <BeatText texts={here.texts} level={level} />
             <p className={styles.watch}>
               <Eye aria-hidden="true" />
               {here.watch}
             </p>
-            <BeatText texts={here.texts} level={level} />
           </div>
         </>
       )}

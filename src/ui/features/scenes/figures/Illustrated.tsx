@@ -62,6 +62,9 @@ export function Illustrated({ id, ...props }: IllustratedProps): ReactNode {
   );
 }
 
+/** A size that is shorter than this, in the drawing's units, is a strip. */
+const MIN_FULL_HEIGHT = 300;
+
 function Frame({
   drawing,
   figure,
@@ -83,7 +86,9 @@ function Frame({
         (top) => top?.type === "illustration" && top.title === figure.title,
       ),
   );
-  const { size, scale } = fitSize(drawing.sizes, room);
+  // A drawing's strips leave out too much for a final challenge, including its controls.
+  const full = drawing.sizes.filter((one) => environment.isChallenge && one[1] >= MIN_FULL_HEIGHT);
+  const { size, scale } = fitSize(full.length > 0 ? full : drawing.sizes, room);
   const [width, height] = size;
   const { facts } = figure;
   const props = {
