@@ -89,7 +89,7 @@ export const lab: LabGuide = {
       text: {
         five: "Nobody has to wait for a sleeping friend. With fewer dice rolling, new pages just take longer.",
         student:
-          "Mining doesn’t need a quorum, so the remaining miners keep going. Blocks arrive more slowly, and the attacker has a larger share of the remaining hash power.",
+          "Mining doesn’t need a quorum, so the remaining miners keep going. On average, blocks now take longer, and Mallory has less hash power to outrun.",
         expert:
           "The difficulty is fixed here, so losing hash power lengthens the block interval. Losing honest miners also raises q/p, which makes every confirmation worth less.",
       },

@@ -50,6 +50,7 @@ test("a flood's three hops reach 97 of 100 peers", () => {
 
 test("the example lookup takes the route in the Chord paper", () => {
   expect(factsAt<Lookup>("5-hundred", 0, "lookup").route).toEqual([8, 42, 51, 56]);
+  expect(factsAt<Lookup>("5-hundred", 0, "lookup").fingers).toEqual([14, 14, 14, 21, 32, 42]);
 });
 
 test("the lab's room has no deadline", () => {

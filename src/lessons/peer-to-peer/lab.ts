@@ -22,7 +22,7 @@ export const lab: LabGuide = {
       outcome: "failing",
       headline: {
         five: "Not everyone can finish the book",
-        student: "Not every peer can finish the download",
+        student: "At least one peer can’t finish the download",
       },
     },
   ],

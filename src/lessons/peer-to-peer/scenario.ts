@@ -60,7 +60,7 @@ export const scenario = lesson({
       "The server repeated a chunk too soon",
       "The teacher copied a page again too soon!",
     ],
-    reciprocation: ["A peer skipped its uploaders twice in a row", "A kid who shared got skipped!"],
+    reciprocation: ["Sharers aren’t paid back", "A kid who shared got skipped!"],
   },
   metrics: [
     chunkTable,

@@ -153,10 +153,16 @@ const crowdMetric = (
     const k = limitIn(world.settings);
     const audience = audienceIn(world);
     const winner = winnerOf?.(audience) ?? null;
+    const latest = calls.at(-1)?.round;
+    const isRepairing = calls.some(({ round, result }) => round === latest && result === "repair");
     return {
       type: "illustration",
       name: "gossip/crowd",
-      title: k === null ? RULES[modeIn(world.settings)] : "Pass it on until it’s old news",
+      title: isRepairing
+        ? "Compare notes, even on old news"
+        : k === null
+          ? RULES[modeIn(world.settings)]
+          : "Pass it on until it’s old news",
       facts: { ...audience, calls, view, focus, winner, start, period, k },
     };
   },

@@ -160,7 +160,7 @@ export const logEvents = {
 export const invariantInfo = {
   oneEffectivePrimary: {
     id: "one-effective-primary",
-    title: "One effective primary",
+    title: "At most one effective primary",
     eli5: "Two animals might wear crowns, but only one at a time gets photos into the book.",
     source: "Budhiraja et al. 1993, Pb1; Burrows 2006 §2.4",
   },

@@ -72,7 +72,7 @@ export const logEvents = {
 export const invariantInfo = {
   noTrafficToTheDead: {
     id: "no-traffic-to-the-dead",
-    title: "No traffic to dead servers",
+    title: "Dead servers soon get no traffic",
     eli5: "The waiter soon stops taking orders to a cook who isn’t there.",
     source: "Chandra & Toueg 1996, strong completeness; here with a bound",
   },

@@ -78,7 +78,7 @@ const MAX_MINERS = 5;
 /** How long one hash would take with all of the hash power, in µs. */
 const HASH_TIME = 1.6 * MILLISECOND;
 /** How many tries ago each of a miner's tickets was drawn. */
-const AGES = [4, 3, 2, 1, 0];
+const AGES = [5, 4, 3, 2, 1, 0];
 
 function minersIn(world: World, blocks: readonly TreeBlock[], hasTickets: boolean): Miner[] {
   const lowest = Math.min(...miners.contexts(world).map(({ chain }) => heightOf(chain)));

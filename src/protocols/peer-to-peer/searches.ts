@@ -79,6 +79,8 @@ export interface Lookup extends Tracker {
   readonly owner: number;
   /** The peers that the lookup has visited so far. */
   readonly route: readonly number[];
+  /** The finger table of the peer that starts the lookup. */
+  readonly fingers: readonly number[];
 }
 
 /** Works out the lookup in figure 4 of the Chord paper (Stoica et al. 2003), up to a number of hops. */
@@ -93,7 +95,15 @@ function chordExample(hops: number): Lookup {
     return [peer, ...(next ? routeFrom(next) : [ownerOf(key)])];
   };
   const route = routeFrom(start).slice(0, hops + 1);
-  return { size, peers, key, owner: ownerOf(key), route, holders: HOLDERS };
+  return {
+    size,
+    peers,
+    key,
+    owner: ownerOf(key),
+    route,
+    fingers: fingersOf(start),
+    holders: HOLDERS,
+  };
 }
 
 const lookupMetric = (id: string, facts: Lookup) =>

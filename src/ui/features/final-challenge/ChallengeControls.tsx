@@ -28,10 +28,10 @@ interface ControlsProps extends Props {
 export function ChallengeControls({ player, isInPane = false }: ControlsProps) {
   const tap = useTap();
   const mainButton = useRef<HTMLButtonElement>(null);
-  const replay = (): Promise<void> => {
+  const replay = (): void => {
     // The replay button is about to disappear.
     mainButton.current!.focus();
-    return player.run();
+    tap(() => player.run())();
   };
   const lessonPlayer = useLessonPlayer();
   const settled = useStore(lessonPlayer.state, (state) => state.settled);
@@ -79,7 +79,7 @@ export function ChallengeControls({ player, isInPane = false }: ControlsProps) {
             className={styles.replay}
             aria-label="Watch again"
             title="Watch again"
-            onClick={tap(replay)}
+            onClick={replay}
           >
             <RotateCcw aria-hidden="true" />
           </button>

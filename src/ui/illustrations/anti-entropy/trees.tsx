@@ -26,7 +26,7 @@ type Props = PictureProps<Trees>;
 const LEAF_LEVEL = 3;
 const FAYS_LEAF = 2;
 /** This word stands in for a hash that n2 compared but never sent. */
-const UNSEEN = "other";
+const UNSEEN = "differs";
 
 interface Fork {
   /** The hashes to show, starting with n1's. */

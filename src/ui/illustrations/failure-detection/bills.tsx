@@ -74,7 +74,11 @@ function Picture({ facts: { detectors }, width, height }: PictureProps<Bills>) {
                 size={isNarrow ? 38 : 50}
               />
             </Explained>
-            <Text y={height - 17} text={`${name} ${seconds(wait)}`} size={size} />
+            <Text
+              y={height - 17}
+              text={`${name}${name === "Phi" ? (isNarrow ? " avg." : " average") : ""} ${seconds(wait)}`}
+              size={size}
+            />
           </At>
         );
       })}

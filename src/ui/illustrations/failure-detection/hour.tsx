@@ -16,7 +16,7 @@ const [MINUTES_PER_STACK, STACKS, MAX_HEIGHT] = [10, 6, 12];
 const totalOf = (counts: readonly number[]): number =>
   counts.reduce((sum, count) => sum + count, 0);
 
-function Picture({ facts: { perMinute, expected }, width, height }: PictureProps<Hour>) {
+function Picture({ facts: { perMinute }, width, height }: PictureProps<Hour>) {
   const size = width < 500 ? 13 : 18;
   const [ground, column] = [height - 3.6 * size, (width - 36) / STACKS];
   const stacks = Array.from({ length: STACKS }, (_, i) =>
@@ -33,7 +33,7 @@ function Picture({ facts: { perMinute, expected }, width, height }: PictureProps
       <Chip
         x={width / 2}
         y={1.6 * size}
-        text={`${totalOf(perMinute)} false alarms (expected: ${Math.round(expected)})`}
+        text={`${totalOf(perMinute)} false alarms in an hour`}
         hue="bad"
         look="solid"
         size={size + 3}

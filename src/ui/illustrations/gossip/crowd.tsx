@@ -413,7 +413,9 @@ function Picture(props: Props) {
             <Chip
               x={cx + 0.55 * ix}
               y={cy - 0.7 * iy}
-              text={isForChild || isLab ? "partition" : "no signal"}
+              text={
+                isForChild || isLab ? "partition" : width > 500 ? "subway:\nno signal" : "no signal"
+              }
               hue="bad"
             />
           )}
@@ -423,7 +425,7 @@ function Picture(props: Props) {
         const [x, y] = place(fan.id);
         const isHidden = deciding !== null && deciding !== fan.id;
         return (
-          <At key={fan.id} x={x} y={y} opacity={isBystander(fan.id) ? 0.45 : 1}>
+          <At key={fan.id} x={x} y={y} opacity={isBystander(fan.id) ? 0.75 : 1}>
             <FanWithPhone fan={fan} audience={facts} size={size} isHidden={isHidden} />
             {isFew && !isHidden && (
               <Chip

@@ -69,7 +69,7 @@ function Picture({ facts, width, height }: PictureProps<Doubling>) {
               <Text
                 x={left / 2}
                 y={band * (round + 0.4) + 19}
-                text={`Round ${round}`}
+                text={round === 0 ? "Start" : `Round ${round}`}
                 size={13}
                 hue="gray"
               />

@@ -157,7 +157,7 @@ function Chart({
             hue="orange"
             text={
               total > 20
-                ? `Stragglers:\nln N ≈ ${Math.round(Math.log(total))} rounds`
+                ? `Stragglers: ln N ≈ ${Math.round(Math.log(total))}\nRounds here: ${informed.length - 1 - half}`
                 : "Stragglers:\na slow finish"
             }
           />
@@ -223,7 +223,11 @@ function Picture(props: PictureProps<Rounds>) {
         </At>
         {dialFor(FAN_OUT) ? (
           <At x={isWide ? 200 : 24} y={PEERS - 13}>
-            <FanOut pitch={isWide ? 52 : 34} size={isWide ? 24 : 20} />
+            <FanOut
+              pitch={isWide ? 52 : 34}
+              size={isWide ? 24 : 20}
+              alsoAsks={race.mode === "push-pull"}
+            />
           </At>
         ) : (
           <At x={isWide ? 240 : 24} y={25}>

@@ -17,8 +17,8 @@ import {
 
 /** Each anomaly's heading, and a reminder of the scene that showed it. The easiest to prevent come first. */
 const COLUMNS: Readonly<Record<string, readonly [heading: string, emblem: string]>> = {
-  "dirty read": ["dirty\nread", "wastebasket"],
-  "non-repeatable read": ["non-repeatable\nread", "clipboard"],
+  "dirty read": ["dirty\nread", "smiling-cat-with-heart-eyes"],
+  "non-repeatable read": ["non-repeatable\nread", "thinking-face"],
   "lost update": ["lost\nupdate", "pot-of-food"],
   "write skew": ["write\nskew", "house"],
   phantom: ["phantom", "ghost"],

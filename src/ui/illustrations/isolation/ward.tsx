@@ -205,14 +205,13 @@ function Transaction({ side, ...props }: Props & { readonly side: number }) {
     other.outcome === "running" &&
     !attempt.write;
   // A committed write is on the whiteboard, so its notes stay only if they help to explain the outcome.
-  const isFiled =
-    !isForChild &&
-    facts.table !== "on call" &&
-    attempt.outcome === "committed" &&
-    attempt.write !== null;
+  const isFiled = !isForChild && attempt.outcome === "committed" && attempt.write !== null;
   const isLast = other.outcome === "committed" && facts.steps.at(-1)?.by === attempt.id;
   const showsReads =
-    !isFiled || isLast || facts.steps.some(({ anomaly }) => anomaly === "lost update");
+    !isFiled ||
+    isLast ||
+    facts.table === "on call" ||
+    facts.steps.some(({ anomaly }) => anomaly === "lost update");
   const note = { attempt, hue: HUES[side]!, isSmall: width < 500 };
   // The notes show the values, so the messages only need short labels in the doctor's color.
   const flying = messages

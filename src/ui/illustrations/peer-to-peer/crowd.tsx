@@ -101,7 +101,7 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
   const bed = pipe + unit * members.length;
   /** The riser takes all the uplinks back up to the players. It's as wide as they are together, if that fits. */
   const bore = Math.min(isWide ? 22 : 11, unit * (serverRate + helpers));
-  const [riser, spout] = [width - 6 - bore / 2, (goal + floor) / 2];
+  const [riser, spout] = [width - 6 - bore / 2, floor - bore / 2 - 8];
   const flow = color(helpers > 0 ? "blue" : "orange");
   const rates = height - (isTall ? 20 : 14);
   return (

@@ -19,7 +19,7 @@ import {
 } from "../kit/index.ts";
 
 function Picture({ facts, width, height }: PictureProps<Lookup>) {
-  const { size, peers, key, owner, route, holders } = facts;
+  const { size, peers, key, owner, route, fingers, holders } = facts;
   const isWide = width > 500;
   const [cx, cy, radius, disc] = isWide ? [284, 225, 170, 23] : [132, 180, 116, 14];
   const placeOf = (number: number, r = radius): Point => {
@@ -41,12 +41,26 @@ function Picture({ facts, width, height }: PictureProps<Lookup>) {
         strokeWidth={10}
         style={{ fill: "none", stroke: tint("good", 0.6) }}
       />
+      {isDone &&
+        [...new Set(fingers)]
+          .filter((peer) => peer !== route[1])
+          .map((peer) => (
+            <Arrow
+              key={peer}
+              from={placeOf(route[0]!)}
+              to={placeOf(peer)}
+              bend={-0.14 * radius}
+              gap={disc + 2}
+              hue="gray"
+              width={2}
+            />
+          ))}
       {route.slice(1).map((peer, i) => (
         <Arrow
           key={peer}
           from={placeOf(route[i]!)}
           to={placeOf(peer)}
-          bend={i === 0 ? 0.08 * radius : -0.24 * radius}
+          bend={i === 0 ? -0.08 * radius : -0.24 * radius}
           gap={disc + 2}
           hue="orange"
           width={isWide ? 4 : 3}
@@ -94,8 +108,8 @@ function Picture({ facts, width, height }: PictureProps<Lookup>) {
       })}
       {isDone && (
         <Chip
-          x={cx + (isWide ? -0.16 : 0.14) * radius}
-          y={cy + (isWide ? -0.66 : 0.5) * radius}
+          x={cx + (isWide ? -0.16 : -0.12) * radius}
+          y={cy + (isWide ? -0.66 : -0.64) * radius}
           text={`${owner}: “Ask ${holders.join("\nor ")}.”`}
           hue="good"
           size={font}

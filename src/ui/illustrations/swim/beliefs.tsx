@@ -13,7 +13,7 @@ function Picture({ facts, width, height }: PictureProps<Beliefs>) {
   const moves = [
     { from: [xOf(0), top], to: [xOf(1) - 12, top], label: "no ack", hue: "warning" },
     { from: [xOf(1) + 12, top], to: [xOf(2), top], label: "timeout", hue: "bad" },
-    { from: [xOf(1) + 12, bottom], to: [xOf(0) - 12, bottom], label: "speaks up", hue: "good" },
+    { from: [xOf(1) + 12, bottom], to: [xOf(0) - 12, bottom], label: "objects", hue: "good" },
   ] as const;
   return (
     <g>

@@ -23,6 +23,8 @@ const SPAN = 20;
 const LEFT = 70;
 /** The exercise, which has the only tall picture, asks for a verdict by this time. */
 const DEADLINE = 18 * SECOND;
+/** When the exercise's two countdowns start. Its list of events in lesson.md checks these times. */
+const STARTS = [2.775 * SECOND, 4.003 * SECOND];
 const SETTING = "set multiplier";
 
 const seconds = (micros: number): string => `${+(micros / SECOND).toFixed(1)} s`;
@@ -143,8 +145,9 @@ function Picture({ facts, time, width, height }: PictureProps<Outages>) {
   const outages = facts.outages.slice(isTall ? -2 : -1);
   const hasHandle = useEnvironment().dialFor(SETTING) !== null;
   const [row, top] = [0.27 * track, 0.53 * track];
-  // Until someone is suspected, the timeout is drawn as if it started now.
-  const start = outages[0]?.countdown?.from ?? time;
+  // Until someone is suspected, the timeout is drawn from its known start, or else from now.
+  const startOf = (i: number) => Math.max(time, isTall ? STARTS[i]! : 0);
+  const start = outages[0]?.countdown?.from ?? startOf(0);
   const waiting =
     outages.length === 0
       ? [0]
@@ -189,13 +192,13 @@ function Picture({ facts, time, width, height }: PictureProps<Outages>) {
       {waiting.map((i) => (
         <At key={i} y={track * i}>
           <path
-            d={`M${xOf(time)} ${top} H${xOf(time + facts.timeout)}`}
+            d={`M${xOf(startOf(i))} ${top} H${xOf(startOf(i) + facts.timeout)}`}
             strokeWidth={9}
             style={{ stroke: color("orange") }}
           />
-          <Timer x={xOf(time)} y={top} left={1} size={24} />
+          <Timer x={xOf(startOf(i))} y={top} left={1} size={24} />
           <Text
-            x={xOf(time) - 12}
+            x={xOf(startOf(i)) - 12}
             y={top + 0.8 * row}
             anchor="start"
             hue="orange"

@@ -8,6 +8,7 @@ import {
   Explained,
   hueOf,
   SCENERY,
+  SURFACE,
   Text,
   useEnvironment,
 } from "../../kit/index.ts";
@@ -31,11 +32,21 @@ export function Record({ copy, isHidden, isZombie = false, width, height }: Reco
   const card = { x: left, y: top, width, height, rx: 6, strokeWidth: 2 };
   const paper = { fill: SCENERY.paper, stroke: EDGE };
   const isBig = width > 140;
+  const otherRows = (
+    <rect
+      {...card}
+      x={left + 8}
+      y={top - 8}
+      width={width - 16}
+      style={{ ...paper, fill: SCENERY.sand }}
+    />
+  );
   if (isHidden) return <Text text="?" size={48} hue="gray" />;
   if (!copy)
     return (
       <g>
-        <rect {...card} strokeDasharray="7 7" style={{ fill: "none", stroke: color("gray") }} />
+        {otherRows}
+        <rect {...card} strokeDasharray="7 7" style={{ fill: SURFACE, stroke: color("gray") }} />
         <Text text={isForChild ? "Erased" : "No row\nfor Fay"} size={isBig ? 20 : 15} hue="gray" />
       </g>
     );
@@ -48,6 +59,7 @@ export function Record({ copy, isHidden, isZombie = false, width, height }: Reco
   if (value === null && !isForChild)
     return (
       <g>
+        {otherRows}
         <rect {...card} style={{ ...paper, fill: SCENERY.sky }} />
         <Explained as="Tombstone: a version of the row that says “deleted”">
           <path
@@ -66,13 +78,7 @@ export function Record({ copy, isHidden, isZombie = false, width, height }: Reco
   const isCaught = checksums !== null && checksums[0] !== checksums[1];
   return (
     <g>
-      <rect
-        {...card}
-        x={left + 8}
-        y={top - 8}
-        width={width - 16}
-        style={{ ...paper, fill: SCENERY.sand }}
-      />
+      {otherRows}
       <rect {...card} style={paper} />
       {value === null ? (
         <Text text="Fay" size={38} isStruck hue="bad" />

@@ -27,13 +27,13 @@ interface ContestProps {
 }
 
 /** A miner's stack has one ticket for this much hash power, in percent. */
-const SHARE_PER_TICKET = 6;
+const SHARE_PER_TICKET = 5;
 
 /** Draws each miner's latest tickets above it, and the rule that picks the winner. */
 export function Lottery({ facts: { miners }, xs, width, height }: ContestProps) {
   const { isForChild } = useEnvironment();
   const isWide = width > 500;
-  const [half, row, font] = isWide ? [40, 50, 19] : [22, 35, 13];
+  const [half, row, font] = isWide ? [40, 45, 19] : [22, 29, 13];
   const winner = miners.find(({ hasWon }) => hasWon);
   return (
     <>

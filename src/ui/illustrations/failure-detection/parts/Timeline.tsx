@@ -307,7 +307,7 @@ export function Timeline({ facts, width, height, time, isBlind }: TimelineProps)
             <Explained
               as={
                 isLost
-                  ? "Lost heartbeat: sent, but it never arrived"
+                  ? "Lost heartbeat: sent, but Amy hears only silence"
                   : "Heartbeat: an “I’m alive” message"
               }
               forChild={

@@ -19,10 +19,12 @@ interface FanOutProps {
   readonly size: number;
   /** Puts the row on a plate, for a picture whose arrows pass behind it. */
   readonly hasPlate?: boolean;
+  /** Stripes the arrows with the color of a question, for push-pull. */
+  readonly alsoAsks?: boolean;
 }
 
 /** Draws the row to the right of the origin, and nothing unless the learner can change the fan-out. */
-export function FanOut({ pitch, size, hasPlate }: FanOutProps) {
+export function FanOut({ pitch, size, hasPlate, alsoAsks }: FanOutProps) {
   const { dialFor, isForChild } = useEnvironment();
   const dial = dialFor(FAN_OUT);
   if (!dial) return null;
@@ -52,6 +54,16 @@ export function FanOut({ pitch, size, hasPlate }: FanOutProps) {
               bend={5 + 3 * slot}
               hue={hueOf("Oslo")}
               width={2}
+            />
+          )}
+          {slot <= value && alsoAsks && (
+            <Arrow
+              from={above(0)}
+              to={above(slot)}
+              bend={5 + 3 * slot}
+              hue="orange"
+              width={3}
+              isDashed
             />
           )}
           <Head look={slot} x={slot * pitch} size={size} mood="neutral" />

@@ -60,7 +60,7 @@ function Half({ half, isWide }: { readonly half: "First" | "Second"; readonly is
           key={name}
           x={0.32 * width * (i - 1)}
           y={toggle - 21}
-          text={name}
+          text={isWide && name === "both" ? "push-pull" : name}
           size={13}
           hue={name === mode.name ? "blue" : "gray"}
         />

@@ -4,7 +4,7 @@ import { Clickable, EDGE, Emblem, SCENERY, Text, useEnvironment } from "../../ki
 const SIGNS: Readonly<Record<string, readonly [emblem: string, rule: string]>> = {
   "Read uncommitted": ["eyes", "reads see unfinished writes"],
   "Read committed": ["floppy-disk", "reads see only committed writes"],
-  "Repeatable read": ["clipboard", "a row reads the same every time"],
+  "Repeatable read": ["clipboard", "repeats reads, rechecks at commit"],
   Snapshot: ["camera", "reads see a photo from the start"],
   Serializable: ["shield", "as if the doctors took turns"],
 };

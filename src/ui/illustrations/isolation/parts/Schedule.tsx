@@ -30,9 +30,10 @@ function wordsOf(
   { text, anomaly }: Ward["steps"][number],
   isNarrow: boolean,
   isLow: boolean,
+  isCrowded: boolean,
 ): string {
   if (isNarrow) return text.replace(" ", "\n").replace("Kim, Lee", "both");
-  if (!isLow && !anomaly) return text.replace(/^sees \d on$/, "$& call");
+  if (!isLow && !isCrowded && !anomaly) return text.replace(/^sees \d on$/, "$& call");
   return anomaly ? `${text}${isLow ? ": " : "\n"}${anomaly.replace("able read", "able")}` : text;
 }
 
@@ -70,16 +71,17 @@ export function Schedule({ facts, width, height }: ScheduleProps) {
   const left = isNarrow ? 30 : 84;
   const room = width - left - (isNarrow ? 4 : 10);
   const slot = Math.floor(room / SLOTS);
+  const recent = isLab ? facts.steps : currentIn(facts.steps);
+  const isCrowded = recent.length > SLOTS;
   const widthOf = (step: Ward["steps"][number]) =>
     isNarrow
       ? slot
       : PADDING +
         Math.max(
-          ...wordsOf(step, false, isLow)
+          ...wordsOf(step, false, isLow, isCrowded)
             .split("\n")
             .map((line) => measure(line, 15)),
         );
-  const recent = isLab ? facts.steps : currentIn(facts.steps);
   // The schedule shows as many of the latest steps as fit.
   const steps = recent.filter((_, i) => sum(recent.slice(i).map(widthOf)) <= room);
   const widths = steps.map(widthOf);
@@ -165,7 +167,7 @@ export function Schedule({ facts, width, height }: ScheduleProps) {
             <Chip
               x={x}
               y={y}
-              text={wordsOf(step, isNarrow, isLow)}
+              text={wordsOf(step, isNarrow, isLow, isCrowded)}
               size={isNarrow ? 13 : 15}
               hue={anomaly ? "bad" : kind === "abort" ? "warning" : HUES[sideOf(by)]!}
               look={

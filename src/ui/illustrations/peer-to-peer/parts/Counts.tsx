@@ -33,7 +33,7 @@ export function Uplinks({ room, layout }: CountProps) {
         {numbersTo(Math.min(sent, MAX_PILE)).map((n, j) => (
           <Explained
             key={n}
-            as="Upload: one chunk that this computer has sent"
+            as="Upload: one chunk sent by the server (orange) or a peer (blue)"
             forChild="Block: one page copied for someone else"
           >
             <rect

@@ -176,6 +176,10 @@ function Screen(props: SeatProps) {
           </Explained>
           {headline?.about.map((member, i, { length }) => {
             const isOut = headline.hue === "bad" || (headline.isNew === true && i === 0);
+            const isNew =
+              member === player.id
+                ? player.rejoins > 0
+                : player.list.some((one) => one.member === member && one.isNew);
             return (
               <At key={i} x={(face + (length > 2 ? 1 : 6)) * (i - (length - 1) / 2)} y={middle}>
                 <At opacity={isOut ? 0.55 : 1}>
@@ -185,7 +189,7 @@ function Screen(props: SeatProps) {
                     mood={isOut ? "asleep" : headline.hue === "good" ? "happy" : "neutral"}
                   />
                 </At>
-                {headline.isNew === true && !isOut && <Mustache y={0.2 * face} scale={face / 46} />}
+                {isNew && !isOut && <Mustache y={0.2 * face} scale={face / 46} />}
                 {isOut && <Mark kind="cross" x={0.3 * face} y={0.25 * face} size={0.5 * face} />}
               </At>
             );
