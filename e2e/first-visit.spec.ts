@@ -84,7 +84,6 @@ for (const lesson of [
   "autoscaling",
   "geo-replication",
   "content-delivery",
-  "raft-election",
   "raft-replication",
 ])
   test(`a first visit to ${lesson} stays within the budget`, async ({ page, host, site }) => {

@@ -25,7 +25,7 @@ import { Dilemma } from "./parts/Dilemma.tsx";
 import { Load } from "./parts/Load.tsx";
 import { MerryGoRound } from "./parts/MerryGoRound.tsx";
 import { Phone } from "./parts/Phone.tsx";
-import { Crowd, Patience } from "./parts/Plan.tsx";
+import { Crowd, TimeoutBar } from "./parts/Plan.tsx";
 import { Note, Street, Ticket } from "./parts/props.tsx";
 import { Shark } from "./parts/Shark.tsx";
 import { Timeline } from "./parts/Timeline.tsx";
@@ -321,7 +321,7 @@ function Picture(props: PictureProps<Office>) {
       {isPlanning && (
         <>
           <At x={10} y={10}>
-            <Patience width={wicket[0] - 22} isWide={isWide} canRetry={facts.canRetry} />
+            <TimeoutBar width={wicket[0] - 22} isWide={isWide} canRetry={facts.canRetry} />
           </At>
           <At x={size + 14} y={ground - 14}>
             <Crowd width={wicket[0] - size - 14} isWide={isWide} />

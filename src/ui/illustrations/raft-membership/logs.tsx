@@ -15,12 +15,12 @@ function Picture(props: PictureProps<Assembly>) {
   const [size, top, half, line] = isWide ? [76, 262, 48, 25] : [44, 170, 33, 22];
   // A whole log needs one more line than the newest entries do.
   const length = line * (logFrom === 1 ? 4.7 : 3.7);
-  // A replaced leader's failed count is left out, along with its raised hands.
+  // A replaced leader's failed count is left out, along with its votes.
   const councils = facts.councils.filter(
     (one, _, all) =>
       all.length === 1 || shortfallOf(one) <= 0 || one.owner === facts.leaders.at(-1)?.id,
   );
-  const hands = facts.councils.map((one) =>
+  const currentCouncils = facts.councils.map((one) =>
     councils.includes(one) ? one : { ...one, backers: [] },
   );
   const tear = `l${half / 6} 4 l${half / 6} -4 `.repeat(6);
@@ -35,7 +35,12 @@ function Picture(props: PictureProps<Assembly>) {
           style={{ fill: SCENERY.paper, stroke: EDGE }}
         />
       ))}
-      <Cluster {...props} facts={{ ...facts, councils: hands }} size={size} detail={{ logFrom }} />
+      <Cluster
+        {...props}
+        facts={{ ...facts, councils: currentCouncils }}
+        size={size}
+        detail={{ logFrom }}
+      />
       <Tallies
         facts={{ ...facts, councils }}
         width={width}

@@ -250,12 +250,12 @@ function Mail(props: Props) {
     const [a, b] = [indexOf(from), indexOf(to)];
     const [x, y] = along(...routeOf(props, a, b), a < b ? progress : 1 - progress);
     const isPassing = flying.some((one) => one.from === from && one.to === to && one.id < id);
-    // Lists that cross between the homes each get a lane.
+    // Lists that cross between the homes travel at different heights.
     const isCrossing = a > 0 && b > 0 && flying.some((one) => one.from === to && one.to === from);
-    const lane = isCrossing ? (a < b ? -22 : 34) : 0;
+    const offset = isCrossing ? (a < b ? -22 : 34) : 0;
     const outward = Math.sign(x - props.width / 2);
     return (
-      <At key={id} x={x - (isPassing ? 92 * outward : 0)} y={y + lane}>
+      <At key={id} x={x - (isPassing ? 92 * outward : 0)} y={y + offset}>
         {version.duration >= SLOW && (
           <g transform={`scale(${outward} 1)`}>
             <Explained

@@ -23,7 +23,7 @@ interface Props {
 }
 
 /** Draws a call that gets no response, in a panel whose top left corner is the origin. */
-export function Patience({ width, isWide, canRetry }: Props & { readonly canRetry: boolean }) {
+export function TimeoutBar({ width, isWide, canRetry }: Props & { readonly canRetry: boolean }) {
   const dial = useEnvironment().dialFor("set timeout");
   if (!dial) return null;
   const [height, button, size] = isWide ? [116, 128, 18] : [84, 84, 13];
