@@ -348,7 +348,10 @@ test("a setting that starts a new run doesn't start the suggestions over", async
   const lab = new Lab(page);
   const suggestion = page.getByRole("region", { name: "Try this" });
   await lab.open("three-phase-commit");
-  await page.evaluate(() => window.netsplit.do("crash tm; partition Bakery | Band"));
+  await lab.node("tm").click();
+  await lab.button("Heal all").click();
+  await expect.poll(() => lab.statusOf("tm")).toBe("up");
+  await page.evaluate(() => window.netsplit.do("partition Bakery | Band"));
   await expect(suggestion).toContainText("Switch to 2PC");
   await page.getByRole("radio", { name: /^2PC/ }).click();
   await expect.poll(() => lab.statusOf("tm")).toBe("up");
