@@ -40,6 +40,9 @@ for (const size of [
     await reader.button("Show answer").tap();
     await reader.button("Your turn").tap();
     await expect(reader.text).toContainText("Keep Oslo away from B");
+    // The exercise's preview has the same words, so wait for the exercise itself.
+    await expect(reader.text.getByRole("group", { name: "Tools" })).toBeAttached();
+    await page.evaluate(() => window.netsplit.ready);
     await lab.link("n1", "n2").tap();
     await expect(lab.link("n1", "n2")).toHaveAccessibleName(/cut/);
     await reader.button("Play").tap();
