@@ -4,7 +4,7 @@
  */
 import { expect, test, type Page } from "@playwright/test";
 import { centerOf, dragWithMouse, swipe } from "./pages/drag.ts";
-import { choose, option, verdictOf } from "./pages/final-challenge.ts";
+import { choose, menu, option, verdictOf } from "./pages/final-challenge.ts";
 import { SCREENS } from "./pages/legibility.ts";
 import { Reader } from "./pages/reader.ts";
 import { axeViolations } from "./pages/scan.ts";
@@ -40,7 +40,7 @@ test("a learner improves a plan, and keeps the medal after a reload", async ({ p
   const tried = page.getByRole("list", { name: "Plans that you’ve tried" }).getByRole("button");
   await expect(tried).toHaveText([/3 · 3.*0\.34/, /1 · 5.*1 of 3/]);
   await tried.last().click();
-  await expect(option(page, "Write quorum (W)", "5")).toBeChecked();
+  await expect(menu(page, "Write quorum (W)").locator(":checked")).toHaveText("5");
 
   await reader.button("Back to summary").click();
   await expect(page).toHaveURL(/scene=end/);
@@ -52,13 +52,15 @@ test("the keyboard plays a challenge, and the child's story leaves it", async ({
   const reader = new Reader(page);
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto("./#/quorum?scene=final");
-  await option(page, "Read quorum (R)", "1").press("ArrowRight");
-  await expect(option(page, "Read quorum (R)", "2")).toBeChecked();
+  await menu(page, "Read quorum (R)").press("ArrowDown");
+  await expect(menu(page, "Read quorum (R)").locator(":checked")).toHaveText("2");
   await reader.button("Run my plan").press("Enter");
   await expect(verdictOf(page)).toContainText("No replica was in both quorums");
   await expect(reader.button("Edit plan")).toBeFocused();
   await page.keyboard.press("Enter");
   await expect(reader.text).toContainText(/last plan failed round 1.*No replica/);
+  await page.setViewportSize({ width: 1200, height: 800 });
+  await expect(page.locator("#stage")).toBeFocused();
 
   await reader.setLevel("Like I’m five");
   await expect(reader.text.getByRole("heading", { name: "Key takeaways" })).toBeVisible();

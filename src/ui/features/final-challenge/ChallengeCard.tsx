@@ -4,6 +4,7 @@ import { formatScore, medalOf, optionsOf, reaches } from "../../../worker/messag
 import type { ChallengePlayer } from "../../store/challenge-player.ts";
 import { Text } from "../scenes/Text.tsx";
 import { Solved, TurnHeading } from "../scenes/TurnText.tsx";
+import { Confetti } from "../wins/Confetti.tsx";
 import styles from "./ChallengeCard.module.css";
 import { Medal, MEDALS, useBestMedal } from "./Medal.tsx";
 
@@ -29,6 +30,7 @@ export function ChallengeCard({ player, children }: PropsWithChildren<Props>) {
         </div>
       )}
       <Solved html={isGold ? done : null} />
+      {score !== null && <Confetti pieces={60 * medalOf(scoring, score)} />}
       {children}
       {!isGold && <Targets player={player} />}
       <Attempts player={player} />
@@ -75,12 +77,12 @@ function Targets({ player }: Props) {
   );
 }
 
-/** Lists the latest plans. A click goes back to one. */
+/** Lists the latest plans, once there are two to compare. A click goes back to one. */
 function Attempts({ player }: Props) {
   const { challenge } = player;
   const { scoring, rounds } = challenge;
   const attempts = useStore(player.state, (state) => state.attempts);
-  if (attempts.length === 0) return null;
+  if (attempts.length < 2) return null;
   return (
     <>
       <h3 className={styles.heading}>Plans that you’ve tried</h3>

@@ -9,7 +9,6 @@ import bar from "../scenes/SceneCaption.module.css";
 import { Text } from "../scenes/Text.tsx";
 import { Timeline } from "../scenes/Timeline.tsx";
 import { useLessonPlayer } from "../scenes/use-lesson-player.ts";
-import { Confetti } from "../wins/Confetti.tsx";
 import styles from "./ChallengeControls.module.css";
 import { Checks } from "./Checks.tsx";
 import { Medal, MEDALS } from "./Medal.tsx";
@@ -39,6 +38,9 @@ export function ChallengeControls({ player, isInPane = false }: ControlsProps) {
   const { watch, hints } = player.challenge.rounds[round]!;
   const score = phase === "finished" ? attempts.at(-1)!.score : null;
   const hint = phase === "finished" ? hints[results[round]?.hint ?? -1] : undefined;
+  // While the learner plans, the time changes only with a timed move.
+  const showsTime =
+    !isInPane || phase !== "planning" || player.challenge.questions.some(({ isTimed }) => isTimed);
   const outcome = score !== null ? "solved" : hint && "failed";
   return (
     <div
@@ -62,7 +64,7 @@ export function ChallengeControls({ player, isInPane = false }: ControlsProps) {
         {!isInPane && score === null && <Checks player={player} round={round} />}
       </div>
       {isInPane && phase === "planning" && <LastHint player={player} />}
-      <RoundTimeline player={player} />
+      {showsTime && <RoundTimeline player={player} />}
       <div className={`${bar.steps} ${styles.buttons}`}>
         <button
           type="button"
@@ -143,7 +145,6 @@ function Award({
   return (
     <div className={styles.award}>
       <Medal rank={rank} />
-      <Confetti pieces={60 * rank} />
       <strong>{MEDALS[rank]}!</strong>
       <p>
         <b>

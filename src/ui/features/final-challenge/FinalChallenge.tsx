@@ -1,3 +1,4 @@
+import { useEffect, useRef } from "react";
 import { usePage } from "../../components/lab-context.ts";
 import { useMedia } from "../../components/use-media.ts";
 import type { ChallengePlayer } from "../../store/challenge-player.ts";
@@ -20,8 +21,19 @@ export function FinalChallenge({ player, part }: FinalChallengeProps) {
   const hasSchedule = player.challenge.questions.some(({ isTimed }) => isTimed);
   const hasRoom = useMedia(`(min-width: 1280px) and (min-height: ${hasSchedule ? 820 : 680}px)`);
   const isPlanBelow = !usePage((page) => page.presenter) && hasRoom;
+  const wasPlanBelow = useRef(isPlanBelow);
+  // A change of layout, such as after zooming, removes the focused control.
+  useEffect(() => {
+    if (wasPlanBelow.current !== isPlanBelow && document.activeElement === document.body)
+      document.getElementById("stage")?.focus({ preventScroll: true });
+    wasPlanBelow.current = isPlanBelow;
+  }, [isPlanBelow]);
   if (part === "controls")
-    return isPlanBelow ? <PlanEditor player={player} /> : <ChallengeControls player={player} />;
+    return isPlanBelow ? (
+      <PlanEditor player={player} isCompact />
+    ) : (
+      <ChallengeControls player={player} />
+    );
   return (
     <>
       <ChallengeCard player={player}>

@@ -6,22 +6,32 @@ import type { ChallengePlayer } from "../../store/challenge-player.ts";
 import { Emblem } from "./Emblem.tsx";
 import { OptionHelp } from "./OptionHelp.tsx";
 import styles from "./Plan.module.css";
+import { PlanMenu, type ControlProps } from "./PlanMenu.tsx";
 import { Schedule } from "./Schedule.tsx";
 import { Track } from "./Track.tsx";
 
+interface Props {
+  readonly player: ChallengePlayer;
+  /** Whether the questions that have a control in the picture shrink to menus. */
+  readonly isCompact?: boolean;
+}
+
 /** Shows the controls of the learner's plan: a schedule for its timed moves, and cards or a slider for each other question. */
-export function PlanEditor({ player }: { readonly player: ChallengePlayer }) {
+export function PlanEditor({ player, isCompact = false }: Props) {
   const { questions, scoring } = player.challenge;
   const { plan, phase } = useStore(player.state);
   const chosen = optionsOf(player.challenge, plan);
   const untimed = [...questions.entries()].filter(([, { isTimed }]) => !isTimed);
-  const columns = untimed.map(([, { options }]) => `minmax(min-content, ${options.length}fr)`);
+  const isMenu = (question: PlanQuestion): boolean => isCompact && isInPicture(question);
+  const columns = untimed.map(
+    ([, question]) => `minmax(min-content, ${isMenu(question) ? 2.5 : question.options.length}fr)`,
+  );
   const cost = chosen.reduce((sum, option) => sum + option.cost, 0);
   return (
     <div className={styles.plan} role="group" aria-label="Your plan">
       <p className={styles.tab}>
         <b>Your plan</b>
-        {questions.some(isInPicture) && (
+        {!isCompact && questions.some(isInPicture) && (
           <span data-hidden={phase !== "planning"}>Set it here or in the picture.</span>
         )}
         {scoring.type === "cost" && (
@@ -33,12 +43,12 @@ export function PlanEditor({ player }: { readonly player: ChallengePlayer }) {
       {untimed.length < questions.length && <Schedule player={player} />}
       <div className={styles.questions} style={{ gridTemplateColumns: columns.join(" ") }}>
         {untimed.map(([i, question]) => {
-          const Control = question.icon === null ? Cards : Slider;
+          const Control = isMenu(question) ? PlanMenu : question.icon === null ? Cards : Slider;
           return (
             <div key={question.label}>
               <p className={styles.label}>
                 <b aria-hidden="true">{question.label}</b>
-                {question.options.some((option) => option.cost !== 0) && (
+                {!isMenu(question) && question.options.some((option) => option.cost !== 0) && (
                   <span data-hidden={chosen[i]!.cost === 0}>
                     +{formatScore(scoring, chosen[i]!.cost)}
                   </span>
@@ -46,6 +56,7 @@ export function PlanEditor({ player }: { readonly player: ChallengePlayer }) {
               </p>
               <Control
                 question={question}
+                scoring={scoring}
                 chosen={plan[i]!}
                 onChoose={(option) => void player.choose(i, option)}
               />
@@ -60,13 +71,6 @@ export function PlanEditor({ player }: { readonly player: ChallengePlayer }) {
 
 function isInPicture({ handle, options }: PlanQuestion): boolean {
   return handle !== null || options.some(({ subjects }) => subjects.length > 0);
-}
-
-interface ControlProps {
-  readonly question: PlanQuestion;
-  /** The index of the chosen option. */
-  readonly chosen: number;
-  readonly onChoose: (option: number) => void;
 }
 
 function Cards({ question: { label, options }, chosen, onChoose }: ControlProps) {

@@ -12,7 +12,7 @@ interface Props {
   readonly player: ChallengePlayer;
 }
 
-/** Lists every round with its checks, and with a photo of how it ended. A click puts a round on the stage. */
+/** Lists the rounds, each with a photo of how it ended. A click puts a round on the stage and shows its checks. */
 export function RoundCards({ player }: Props) {
   return (
     <ol className={styles.rounds} aria-label="Rounds">
@@ -40,7 +40,7 @@ function RoundCard({ player, index }: Props & { readonly index: number }) {
     if (isWon) card.current!.closest("aside")!.scrollTo(0, 0);
   }, [isWon]);
   return (
-    <li ref={card} data-passed={passed}>
+    <li ref={card} data-passed={passed} data-folded={!isCurrent && !isWon}>
       <span className={styles.frame} aria-hidden="true">
         {photo ? <Print photo={photo} /> : <Emblem name={icon} />}
         <b>{passed === undefined ? index + 1 : passed ? <Check /> : <X />}</b>
@@ -54,9 +54,9 @@ function RoundCard({ player, index }: Props & { readonly index: number }) {
         >
           {title}
         </button>
-        <Checks player={player} round={index} />
+        {(isCurrent || isWon) && <Checks player={player} round={index} />}
       </div>
-      {(isCurrent || player.challenge.rounds.length <= 2) && !isWon && <p>{watch}</p>}
+      {isCurrent && !isWon && <p>{watch}</p>}
     </li>
   );
 }
