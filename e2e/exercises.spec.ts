@@ -83,6 +83,29 @@ test("a wrong solution is rejected with a hint, and the right one is then solved
   expect(lab.consoleErrors).toEqual([]);
 });
 
+test("after a failure, another move starts the next attempt by itself", async ({ page }) => {
+  const lab = new Lab(page);
+  const reader = new Reader(page);
+  const failWith = async (moves: string): Promise<void> => {
+    await expect(reader.button("Play")).toBeVisible();
+    await reader.attempt([moves], 60e6);
+    await expect(reader.button("Rewind")).toBeVisible();
+  };
+  await page.goto("./#/cap?scene=1.exercise");
+  await failWith("crash n3");
+  await lab.node("n1").click();
+  await expect(reader.caption).toHaveText("Solved!", { timeout: 60_000 });
+  await expect(lab.node("n3")).not.toHaveAccessibleName(/down/);
+
+  await test.step("a setting that the learner didn't change stays", async () => {
+    await reader.goTo("quorum", "4.exercise");
+    await failWith("set r 4; set w 5");
+    await reader.text.getByRole("radio", { name: "2", exact: true }).last().click();
+    await expect(reader.caption).toHaveText("Solved!", { timeout: 60_000 });
+  });
+  expect(lab.consoleErrors).toEqual([]);
+});
+
 test("Rewind takes back a wrong move, even if the exercise's script acted after it", async ({
   page,
 }) => {

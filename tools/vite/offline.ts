@@ -27,6 +27,7 @@ const LESSON_PARTS = [
   "ui/features/scenes/Toy.tsx",
   "ui/features/overlays/Legend.tsx",
   "ui/features/picture-legend/PictureLegend.tsx",
+  "ui/store/exercise-player.ts",
   "ui/store/role-player.ts",
   "ui/store/challenge-player.ts",
   "ui/features/final-challenge/FinalChallenge.tsx",

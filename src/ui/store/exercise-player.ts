@@ -1,6 +1,7 @@
 /** Plays a scene's exercise: it opens the run, sets its speed, follows the attempt, and rewinds it. */
 import type { Exercise } from "../../lessons/catalog/lesson-scenes.ts";
 import type { Manifest } from "../../worker/messages/manifest.ts";
+import { movesAmong, planRetry } from "./exercise-retry.ts";
 import { ExerciseStarter } from "./exercise-starter.ts";
 import type { LessonSession } from "./lesson-session.ts";
 import { repeatReporting } from "./lost-files.ts";
@@ -67,6 +68,8 @@ export function withLoneClientsLinked(
 
 export class ExercisePlayer {
   readonly #starter: ExerciseStarter;
+  /** The rewind that a move after a failure has started. A slider's next values wait for it. */
+  #retrying: Promise<string | null> | null = null;
 
   constructor(
     private readonly session: LessonSession,
@@ -75,6 +78,11 @@ export class ExercisePlayer {
   ) {
     const { lab, state } = session;
     this.#starter = new ExerciseStarter(() => lab.playbackControls.play());
+    lab.interventions.adaptWith((line) => {
+      if (this.#retrying) return this.#retrying.then((first) => first && line);
+      if (!this.#hasFailed) return line;
+      return (this.#retrying = this.#retry(line).finally(() => (this.#retrying = null)));
+    });
     lab.playback.store.subscribe(({ phase }) => {
       if (phase !== "playing" || !state.getState().startsItself) return;
       this.#starter.cancel();
@@ -269,6 +277,34 @@ export class ExercisePlayer {
     lab.page.setState({ selected: null });
     await lab.attempts.takeBack(REWIND_MARGIN, exercise.began);
     if (isCurrent()) this.#armStarter();
+  }
+
+  get #hasFailed(): boolean {
+    const status = this.session.state.getState().exercise?.status;
+    return (
+      !status?.met &&
+      (this.session.lab.live.getState().time > this.#end || status?.rejected === true)
+    );
+  }
+
+  /** Rewinds a failed attempt, so that a new move isn't too late. Returns the commands to run, if any. */
+  async #retry(line: string): Promise<string | null> {
+    const { lab, state } = this.session;
+    const { began, setup } = state.getState().exercise!;
+    const { exercise } = this.playing!;
+    const branch = lab.live.getState().branches.find(({ current }) => current);
+    const moves = movesAmong(branch?.interventions ?? [], setup);
+    const retry = planRetry(line, { moves, began }, exercise.solution.length === 1);
+    if (!retry) {
+      lab.notifications.toast(
+        `This attempt is over. Press ${moves.length > 0 ? "Rewind" : "Try again"} first.`,
+      );
+      return null;
+    }
+    const isCurrent = this.session.watch();
+    if (moves.length > 0) await lab.attempts.takeBack(Infinity, retry.at);
+    if (isCurrent()) await this.seek(retry.at);
+    return isCurrent() ? retry.lines.join("; ") : null;
   }
 
   /** Plays or pauses the exercise, or rewinds it if its time is up or the attempt was rejected. */

@@ -77,8 +77,15 @@ export function createInterventions(
     return rejection === null;
   };
 
+  let adapt: ((text: string) => Promise<string | null> | string) | undefined;
+
   /** Like {@link intervene}, but shows a rejection in a toast. Returns whether the commands were accepted. */
-  const tryIntervene = async (text: string): Promise<boolean> => succeeded(await intervene(text));
+  const tryIntervene = async (text: string): Promise<boolean> => {
+    const adapted = adapt?.(text) ?? text;
+    // Commands that need no preparation reach the worker before the caller's next request.
+    const lines = typeof adapted === "string" ? adapted : await adapted;
+    return lines !== null && succeeded(await intervene(lines));
+  };
 
   /**
    * Sets the intensity of chaos mode, which injects random faults. They are recorded in the script like the user's own.
@@ -116,6 +123,11 @@ export function createInterventions(
     intervene,
     tryIntervene,
     setChaosLevel,
+
+    /** Lets an exercise prepare for the commands of `tryIntervene`, and replace them, or refuse them with null. */
+    adaptWith(adapter: typeof adapt): void {
+      adapt = adapter;
+    },
 
     /** Heals every link, and restarts or resumes every node that's down. */
     async healAll(): Promise<void> {

@@ -236,7 +236,7 @@ test("opening another lesson in the lab clears the link back to the scenes", asy
 test("an exercise plays slowly while there is something to do, and then speeds up", async () => {
   const { lab } = worker;
   await enter("2.1");
-  await getLessonPlayer(lab).exercise.start();
+  await getLessonPlayer(lab).startTurn();
   const speeds: number[] = [];
   for (const at of [2, 3.5, 4.5]) {
     await lab.playbackControls.seek(at * S);

@@ -10,7 +10,7 @@ import { splitIntoSegments, type SceneSegment } from "../../worker/messages/stop
 import { namesAt } from "../../worker/messages/names.ts";
 import { BeatPlayer, type Approach } from "./beat-player.ts";
 import type { ChallengePlayer } from "./challenge-player.ts";
-import { ExercisePlayer } from "./exercise-player.ts";
+import type { ExercisePlayer } from "./exercise-player.ts";
 import {
   LessonSession,
   type LessonPlayerDependencies,
@@ -40,7 +40,8 @@ import { loadReporting } from "./lost-files.ts";
 export class LessonPlayer {
   readonly state: StoreApi<LessonPlayerState>;
   readonly toy: ToyPlayer;
-  readonly exercise: ExercisePlayer;
+  /** Plays exercises. It loads when the first one starts. */
+  exercise: ExercisePlayer | null = null;
   /** Plays role-plays. It loads when the first one starts. */
   role: RolePlayer | null = null;
   /** The final challenge that was opened last. It keeps its plans while the learner rereads the lesson. */
@@ -64,7 +65,6 @@ export class LessonPlayer {
     this.#runs = new SceneRuns(this.#session);
     this.#beats = new BeatPlayer(this.#session, this.#runs);
     this.toy = new ToyPlayer(this.#session, this.#runs);
-    this.exercise = new ExercisePlayer(this.#session, this.#runs, this.toy);
     lab.page.subscribe((page, before) => {
       if (page.level !== before.level) this.#switchTrack();
     });
@@ -330,7 +330,7 @@ export class LessonPlayer {
   async startTurn(): Promise<void> {
     const { lesson, scene } = this.state.getState();
     const rolePlay = lesson?.scenes[scene]?.rolePlay;
-    if (!rolePlay) return this.exercise.start();
+    if (!rolePlay) return this.exercise?.start() ?? this.#startFirstExercise();
     const isCurrent = this.#session.interrupt();
     const load = () => import("./role-player.ts");
     const { RolePlayer } = await loadReporting(this.lab.page, "Couldn’t load the exercise.", load);
@@ -339,6 +339,16 @@ export class LessonPlayer {
     );
     this.toy.cancel();
     if (isCurrent()) await this.role.start(rolePlay);
+  }
+
+  #startFirstExercise(): Promise<void> {
+    return this.lab.openings.track(async () => {
+      const isCurrent = this.#session.watch();
+      const load = () => import("./exercise-player.ts");
+      const file = await loadReporting(this.lab.page, "Couldn’t load the exercise.", load);
+      this.exercise ??= new file.ExercisePlayer(this.#session, this.#runs, this.toy);
+      if (isCurrent()) await this.exercise.start();
+    });
   }
 
   /** Starts the lesson's final challenge. If it has none, shows the summary. */
@@ -416,7 +426,7 @@ export class LessonPlayer {
   leave(): void {
     this.#session.interrupt();
     this.#source = null;
-    this.exercise.cancelStart();
+    this.exercise?.cancelStart();
     this.#runs.closeSecond();
     this.#runs.forget();
     this.lab.playbackControls.pause();
@@ -448,7 +458,7 @@ export class LessonPlayer {
     // Skipping a toy's Watch line keeps what the learner has already set.
     const kept = moving && part === this.#session.part ? toy : null;
     const paused = this.lab.page.getState().reducedMotion;
-    this.exercise.cancelStart();
+    this.exercise?.cancelStart();
     this.toy.cancel();
     if (toy ?? challenge) this.lab.playbackControls.pause();
     if (challenge) this.#runs.forget();

@@ -106,7 +106,7 @@ export interface LessonPlayerDependencies {
   readonly openings: Openings;
   readonly queries: Pick<Queries, "gradeRound">;
   makeWorker(): WorkerLike;
-  readonly interventions: Pick<Interventions, "tryIntervene">;
+  readonly interventions: Pick<Interventions, "tryIntervene" | "adaptWith">;
   readonly loader: Pick<RunLoader, "open" | "address">;
   readonly tools: Pick<ToolActions, "setTool">;
   readonly playbackControls: Pick<

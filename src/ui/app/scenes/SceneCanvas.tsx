@@ -73,7 +73,7 @@ export function SceneCanvas({ grows }: SceneCanvasProps) {
       {
         act: (text) => void lab.interventions.tryIntervene(text),
         select(target) {
-          if (target && getLessonPlayer(lab).exercise.playing)
+          if (target && getLessonPlayer(lab).exercise?.playing)
             void offerMoves(lab, target, pressed, "click");
           else lab.page.setState({ selected: target });
         },
@@ -84,12 +84,12 @@ export function SceneCanvas({ grows }: SceneCanvasProps) {
           return () => undefined;
         },
         menu(target, at) {
-          if (getLessonPlayer(lab).exercise.playing) void offerMoves(lab, target, at, "menu");
+          if (getLessonPlayer(lab).exercise?.playing) void offerMoves(lab, target, at, "menu");
           else if (!getLessonPlayer(lab).state.getState().challenge)
             lab.selection.openMenu(target, at);
         },
         describeSelection(target) {
-          const { playing } = getLessonPlayer(lab).exercise;
+          const playing = getLessonPlayer(lab).exercise?.playing;
           return (
             moves &&
             playing &&
@@ -138,6 +138,6 @@ export function SceneCanvas({ grows }: SceneCanvasProps) {
 /** Handles a click or a request for a menu during an exercise. */
 async function offerMoves(lab: Lab, target: Target, at: Menu["at"], how: "click" | "menu") {
   const { makeOrOffer } = await loadMoves();
-  const { playing } = getLessonPlayer(lab).exercise;
+  const playing = getLessonPlayer(lab).exercise?.playing;
   if (playing) makeOrOffer(lab, playing, { target, at }, how);
 }

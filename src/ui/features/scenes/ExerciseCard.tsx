@@ -12,7 +12,7 @@ import { useLessonPlayer } from "./use-lesson-player.ts";
 export function ExerciseCard({ exercise }: { readonly exercise: Exercise }) {
   const player = useLessonPlayer();
   const state = useStore(player.state, (all) => all.exercise);
-  const { playing } = player.exercise;
+  const playing = player.exercise?.playing;
   const met = state?.status?.met ?? null;
   if (state === null) return null;
   return (

@@ -70,7 +70,7 @@ export function ExerciseControls() {
             <button
               type="button"
               className={styles.again}
-              onClick={tap(() => player.exercise.showSolution())}
+              onClick={tap(() => player.exercise!.showSolution())}
             >
               Show solution
             </button>
@@ -80,7 +80,7 @@ export function ExerciseControls() {
             type="button"
             className={styles.again}
             disabled={isUntouched}
-            onClick={tap(() => player.exercise.start())}
+            onClick={tap(() => player.exercise!.start())}
           >
             <RotateCcw aria-hidden="true" />
             Try again
@@ -94,7 +94,7 @@ export function ExerciseControls() {
           <button
             type="button"
             className={styles.next}
-            onClick={tap(() => player.exercise.goBack())}
+            onClick={tap(() => player.exercise!.goBack())}
           >
             <RotateCcw aria-hidden="true" />
             {acted ? "Rewind" : "Try again"}

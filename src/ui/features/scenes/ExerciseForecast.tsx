@@ -58,7 +58,7 @@ export function ExerciseForecast() {
             <button
               type="button"
               title="Go to this moment"
-              onClick={() => void player.exercise.seek(at + ROUNDING)}
+              onClick={() => void player.exercise!.seek(at + ROUNDING)}
             >
               <span className={styles.when}>{Number((at / 1e6).toFixed(2))} s</span>
               {mark}

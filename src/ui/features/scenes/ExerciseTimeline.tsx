@@ -14,7 +14,7 @@ export function ExerciseTimeline() {
       from={began}
       // An attempt is over just after its last moment.
       to={exercise.ends + 1}
-      seek={(time) => player.exercise.seek(time)}
+      seek={(time) => player.exercise!.seek(time)}
       events={forecast.map(({ at, state, number, text }) => ({
         at,
         title: text,

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import type { TraceRow } from "../../../worker/messages/frame.ts";
-import { describeMove, forecastAt, movesAmong, type Move } from "./attempt-events.ts";
+import { movesAmong, type Move } from "../../store/exercise-retry.ts";
+import { describeMove, forecastAt } from "./attempt-events.ts";
 
 const step = (at: number, text: string, event: number | null = null): Move => ({
   at,

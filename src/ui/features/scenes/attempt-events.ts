@@ -1,10 +1,8 @@
 /** Lists what happens in an attempt at an exercise: the events in its forecast, and the learner's moves. */
 import type { Exercise } from "../../../lessons/catalog/lesson-scenes.ts";
-import type { BranchFrame, TraceRow } from "../../../worker/messages/frame.ts";
+import type { TraceRow } from "../../../worker/messages/frame.ts";
 import type { Manifest } from "../../../worker/messages/manifest.ts";
-
-type Interventions = BranchFrame["interventions"];
-export type Move = Interventions[number];
+import type { Move } from "../../store/exercise-retry.ts";
 
 export interface ForecastEvent {
   /** The event's time, in simulated µs. */
@@ -27,17 +25,6 @@ export function forecastAt(
     text,
     state: happened[i] ? "happened" : time >= event.before ? "prevented" : "upcoming",
   }));
-}
-
-/** Returns the interventions that aren't part of the exercise's setup. Dragging a slider counts as one move. */
-export function movesAmong(all: Interventions, setup: Interventions): readonly Move[] {
-  const left = [...setup];
-  const moves = all.filter(({ at, text }) => {
-    const index = left.findIndex((step) => step.at === at && step.text === text);
-    return index < 0 || void left.splice(index, 1);
-  });
-  const settingOf = (move?: Move) => /^set \S+/.exec(move?.text ?? "")?.[0];
-  return moves.filter((move, i) => !settingOf(move) || settingOf(move) !== settingOf(moves[i + 1]));
 }
 
 const MESSAGE_VERBS: Readonly<Record<string, string>> = {

@@ -1,6 +1,7 @@
 import { useStore } from "zustand";
 import { useRun } from "../../components/lab-context.ts";
-import { forecastAt, movesAmong } from "./attempt-events.ts";
+import { movesAmong } from "../../store/exercise-retry.ts";
+import { forecastAt } from "./attempt-events.ts";
 import { useLessonPlayer } from "./use-lesson-player.ts";
 
 /** Returns the current exercise with its forecast and the learner's moves, or null outside an exercise. */

@@ -19,7 +19,7 @@ export function useDials(run: Run): Environment["dialFor"] {
   const code = useCode(loadDials, (toy ?? exercise) !== null);
   return (setting, stops = []) => {
     if (!code || !manifest) return null;
-    const { playing } = player.exercise;
+    const playing = player.exercise?.playing;
     if (playing) {
       const scale = !exercise?.status?.met && code.exerciseScale(setting, stops, playing, run);
       if (!scale) return null;
@@ -32,7 +32,7 @@ export function useDials(run: Run): Environment["dialFor"] {
         ...scale,
         Thumb: code.Thumb,
         isLive: false,
-        grab: () => void player.exercise.seek(lab.playbackControls.destination),
+        grab: () => void player.exercise!.seek(lab.playbackControls.destination),
         set: async (value) =>
           isSameAttempt() && lab.interventions.tryIntervene(`${setting} ${scale.write(value)}`),
       };

@@ -63,7 +63,7 @@ export function usePageEnvironment(
     const choice = offered.findIndex(({ text }) => text === label);
     if (label && choice >= 0 && !role!.tried.at(-1)!.includes(choice))
       return { label: `Choose ${label}`, run: () => void player.role!.choose(choice) };
-    const { playing } = player.exercise;
+    const playing = player.exercise?.playing;
     // Beside the canvas, a picture isn't the place for moves.
     if (!playing || !code || subject.type === "choice" || !staged?.shows) return null;
     return code.moveOn(subject, { lab, run, playing, isSolved: exercise?.status?.met != null });

@@ -1,0 +1,27 @@
+import { expect, test } from "vitest";
+import { planRetry } from "./exercise-retry.ts";
+
+const after = (...lines: string[]) => ({
+  began: 1,
+  moves: lines.map((text, i) => ({ at: 5 + i, text })),
+});
+
+test("a setting applies from the beginning, with the latest value of each other setting", () => {
+  const failed = after("set r 2", "set w 1", "crash n1", "set r 4");
+  expect(planRetry("set w 2", failed, false)).toEqual({ at: 1, lines: ["set r 4", "set w 2"] });
+});
+
+test("in a task of one move, the new move replaces all the others", () => {
+  expect(planRetry("rule b on", after("rule a on"), true)).toEqual({ at: 1, lines: ["rule b on"] });
+  expect(planRetry("crash n3", after("crash n1", "crash n2"), true)).toEqual({
+    at: 5,
+    lines: ["crash n3"],
+  });
+  expect(planRetry("crash n3", after(), true)?.at).toBe(1);
+});
+
+test("a move that depends on the failed attempt starts nothing", () => {
+  for (const line of ["restart n1", "heal", "drop 12"])
+    expect(planRetry(line, after("crash n1"), true)).toBeNull();
+  expect(planRetry("crash n2", after("crash n1"), false)).toBeNull();
+});

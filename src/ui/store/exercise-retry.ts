@@ -1,0 +1,47 @@
+/** Finds an attempt's moves, and decides what another move means once that attempt has failed. */
+import type { BranchFrame } from "../../worker/messages/frame.ts";
+
+type Interventions = BranchFrame["interventions"];
+export type Move = Interventions[number];
+
+/** Matches a move that changes a setting, up to its value. */
+const SETTING = /^(set|rule|latency|clock|drift) \S+/;
+/** Matches a move that doesn't depend on an earlier move, or on a message or a timer of the failed attempt. */
+const INDEPENDENT = /^(crash|pause|cut|stall|partition|client|lie) /;
+
+/** Returns the interventions that aren't part of the exercise's setup. Dragging a slider counts as one move. */
+export function movesAmong(all: Interventions, setup: Interventions): readonly Move[] {
+  const left = [...setup];
+  const moves = all.filter(({ at, text }) => {
+    const index = left.findIndex((step) => step.at === at && step.text === text);
+    return index < 0 || void left.splice(index, 1);
+  });
+  const settingOf = (move?: Move) => /^set \S+/.exec(move?.text ?? "")?.[0];
+  return moves.filter((move, i) => !settingOf(move) || settingOf(move) !== settingOf(moves[i + 1]));
+}
+
+/**
+ * Plans the attempt that a move starts. A setting applies from the beginning, along with the learner's other settings
+ * if the task takes several moves. In a task of one move, another move takes the failed one's place and time.
+ *
+ * @param line The new move, as a script line without a time.
+ * @param failed The failed attempt's moves, and when it began in simulated µs.
+ * @returns The time to go back to and the lines to run then, or null if the learner must rewind and pick a moment.
+ */
+export function planRetry(
+  line: string,
+  failed: { readonly moves: readonly Pick<Move, "at" | "text">[]; readonly began: number },
+  takesOneMove: boolean,
+): { readonly at: number; readonly lines: readonly string[] } | null {
+  const { moves, began } = failed;
+  if (SETTING.test(line)) {
+    const kept = takesOneMove
+      ? []
+      : moves.map(({ text }) => text).filter((text) => SETTING.test(text));
+    const latest = new Map([...kept, line].map((text) => [SETTING.exec(text)![0], text]));
+    return { at: began, lines: [...latest.values()] };
+  }
+  return takesOneMove && INDEPENDENT.test(line)
+    ? { at: moves[0]?.at ?? began, lines: [line] }
+    : null;
+}
