@@ -19,18 +19,18 @@ export function predictionId({ scene, part }: Position): string {
 export function starsOf(id: string, { scenes }: SceneLesson, done: readonly Done[]): Star[] {
   const own = doneIn(done, id);
   return scenes.flatMap(({ parts, turn, rolePlay, skipped }, scene) => {
-    const star = (what: Star["what"], key: string): Star => ({
-      what,
-      scene,
-      earned: own.some((entry) => entry.what === what && entry.id === key),
-    });
-    const questions = parts.flatMap((one, part) =>
-      one.type === "question" && !one.skipped
-        ? [star("prediction", predictionId({ scene, part }))]
-        : [],
-    );
-    return skipped
-      ? []
-      : [...questions, ...((turn ?? rolePlay) ? [star("turn", String(scene + 1))] : [])];
+    if (skipped) return [];
+    const questions = [...parts.keys()].filter((part) => parts[part]!.type === "question");
+    // A new version of the lesson can add or remove steps, so a saved star goes to its scene's nearest question.
+    const answered = own
+      .filter((entry) => entry.what === "prediction" && entry.id.startsWith(`${scene + 1}-`))
+      .map((entry) => Number(entry.id.split("-")[1]) - 1)
+      .map((saved) => questions.toSorted((a, b) => Math.abs(a - saved) - Math.abs(b - saved))[0]);
+    const stars = questions
+      .filter((part) => !parts[part]!.skipped)
+      .map((part): Star => ({ what: "prediction", scene, earned: answered.includes(part) }));
+    const earned = own.some((entry) => entry.what === "turn" && entry.id === String(scene + 1));
+    if (turn ?? rolePlay) stars.push({ what: "turn", scene, earned });
+    return stars;
   });
 }
