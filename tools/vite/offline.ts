@@ -47,6 +47,7 @@ const LESSON_PARTS = [
   "ui/canvas/trails.ts",
   "ui/canvas/outlines.ts",
   "ui/canvas/kit/characters.ts",
+  "ui/canvas/kit/props.ts",
   "ui/canvas/kit/world-map.ts",
   "ui/canvas/kit/hash-ring.ts",
   "ui/canvas/kit/photo-subjects.ts",

@@ -2,7 +2,6 @@
 import type { NodeFrame, Parts } from "../../../worker/messages/frame.ts";
 import { lieOf } from "./draw-node.ts";
 import { describeThreads, rowText } from "./insides.ts";
-import { describeCertificate, describeLock } from "./props.ts";
 import { endOf, readerText } from "./tapes.ts";
 
 export type Row = NonNullable<Parts["rows"]>[number];
@@ -79,4 +78,20 @@ export function describeChunks({ contributors, sums }: Chunks): string {
     ({ text, sources }) => `${text} from ${sources.length} of ${contributors} nodes`,
   );
   return `sums ${parts.join("; ")}`;
+}
+
+export function describeLock(
+  { holder, label, token }: NonNullable<Parts["lock"]>,
+  nameOf: (id: string) => string,
+): string {
+  if (holder === null) return "unlocked";
+  return `lock${label === undefined ? "" : ` on ${label}`} held by ${nameOf(holder)}${token === undefined ? "" : ` with token ${token}`}`;
+}
+
+export function describeCertificate({
+  value,
+  signers,
+  needed,
+}: NonNullable<Parts["certificate"]>): string {
+  return `certificate for ${value} with ${signers.length} of ${needed} signatures`;
 }

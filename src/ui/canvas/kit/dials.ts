@@ -2,7 +2,6 @@
 import type { Countdown, NodeFrame } from "../../../worker/messages/frame.ts";
 import { boxAround, type Box } from "../geometry.ts";
 import type { Dial, Pen } from "./pen.ts";
-import { localTime } from "./props.ts";
 
 /**
  * Returns how much of a countdown is left at a simulated time, from 1 to 0. `whole` is the duration of a full ring, in
@@ -76,4 +75,9 @@ function drawHands(pen: Pen, { x, y, r, color }: Dial, local: number, time: numb
   const size = Math.abs(skew);
   const amount = size < 1 ? `${Math.round(size * 1_000)} ms` : `${Number(size.toFixed(1))} s`;
   pen.text(`${skew > 0 ? "+" : "−"}${amount}`, x, y + r + 12, { color: palette.warning });
+}
+
+/** Returns the time on a node's clock at a simulated time, both in µs. */
+function localTime({ local, since, rate }: NodeFrame["clock"], time: number): number {
+  return local + ((time - since) * rate) / 1_000_000;
 }

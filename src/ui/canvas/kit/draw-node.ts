@@ -32,14 +32,6 @@ import {
   speechOf,
 } from "./people.ts";
 import { drawPhotos } from "./photos.ts";
-import {
-  drawBucket,
-  drawCertificate,
-  drawClock,
-  drawLock,
-  drawRanges,
-  drawTickets,
-} from "./props.ts";
 import { drawTapes, type Slide, type TapeRange } from "./tapes.ts";
 
 export interface NodeOptions {
@@ -242,13 +234,15 @@ function drawOutsides(
   const { view } = frame;
   if (slots.queue && view.queue)
     drawQueue(pen, slots.queue, view.queue, view.queue.capacity ?? room.queue!);
-  if (slots.bucket && view.bucket) drawBucket(pen, slots.bucket, view.bucket);
-  if (slots.lock && view.lock) drawLock(pen, slots.lock, view.lock, nameOf);
-  if (slots.clock) drawClock(pen, slots.clock);
-  if (slots.ranges && view.ranges?.length) drawRanges(pen, slots.ranges, view.ranges);
+  const { props } = lazyParts;
+  if (!props) return;
+  if (slots.bucket && view.bucket) props.drawBucket(pen, slots.bucket, view.bucket);
+  if (slots.lock && view.lock) props.drawLock(pen, slots.lock, view.lock, nameOf);
+  if (slots.clock) props.drawClock(pen, slots.clock);
+  if (slots.ranges && view.ranges?.length) props.drawRanges(pen, slots.ranges, view.ranges);
   if (slots.certificate && view.certificate)
-    drawCertificate(pen, slots.certificate, view.certificate, nameOf);
-  if (slots.tickets && view.tickets?.length) drawTickets(pen, slots.tickets, view.tickets);
+    props.drawCertificate(pen, slots.certificate, view.certificate, nameOf);
+  if (slots.tickets && view.tickets?.length) props.drawTickets(pen, slots.tickets, view.tickets);
 }
 
 function drawInsides(

@@ -4,8 +4,8 @@ import type { Room } from "../../../worker/messages/frame.ts";
 import { hasMap, type Scene } from "../scene.ts";
 import { hasEmblem, loadEmblem } from "./emblems.ts";
 
-function hasRoomFor(part: keyof Room): (scene: Scene) => boolean {
-  return ({ manifest }) => manifest.nodes.some(({ room }) => room?.[part]);
+function hasRoomFor(...parts: (keyof Room)[]): (scene: Scene) => boolean {
+  return ({ manifest }) => manifest.nodes.some(({ room }) => parts.some((part) => room?.[part]));
 }
 
 const PARTS = {
@@ -18,6 +18,10 @@ const PARTS = {
   rowLocks: { isUsed: hasRoomFor("rowLocks"), load: () => import("./locked-rows.ts") },
   pods: { isUsed: hasRoomFor("pods"), load: () => import("./pods.ts") },
   chunks: { isUsed: hasRoomFor("chunks"), load: () => import("./chunks.ts") },
+  props: {
+    isUsed: hasRoomFor("bucket", "lock", "clock", "ranges", "certificate", "tickets"),
+    load: () => import("./props.ts"),
+  },
   trails: {
     isUsed: ({ trails, packets }: Scene) =>
       trails !== undefined && trails.length + packets.size > 0,

@@ -1,6 +1,7 @@
 /** Draws the objects that stand beside or under a body: a token bucket, lock, clock, key ranges, certificate, or tickets. */
-import type { NodeFrame, Parts } from "../../../worker/messages/frame.ts";
+import type { Parts } from "../../../worker/messages/frame.ts";
 import { boxAround, centerOf, type Box } from "../geometry.ts";
+import { describeCertificate, describeLock } from "./describe.ts";
 import { DASHED, type Pen } from "./pen.ts";
 
 type Part<K extends keyof Parts> = NonNullable<Parts[K]>;
@@ -57,19 +58,6 @@ export function drawLock(
   });
   pen.plates.push(slot);
   pen.sign(slot, describeLock(lock, nameOf));
-}
-
-export function describeLock(
-  { holder, label, token }: Part<"lock">,
-  nameOf: (id: string) => string,
-): string {
-  if (holder === null) return "unlocked";
-  return `lock${label === undefined ? "" : ` on ${label}`} held by ${nameOf(holder)}${token === undefined ? "" : ` with token ${token}`}`;
-}
-
-/** Returns the time on a node's clock at a simulated time, both in µs. */
-export function localTime({ local, since, rate }: NodeFrame["clock"], time: number): number {
-  return local + ((time - since) * rate) / 1_000_000;
 }
 
 /** Draws a clock's face. Its hands and its skew move with time, so `dials.ts` draws them. */
@@ -137,10 +125,6 @@ export function drawCertificate(
   }
   pen.plates.push(card);
   pen.sign(card, describeCertificate(certificate));
-}
-
-export function describeCertificate({ value, signers, needed }: Part<"certificate">): string {
-  return `certificate for ${value} with ${signers.length} of ${needed} signatures`;
 }
 
 /** Draws the last tickets that fit, after a count of the earlier ones. */
