@@ -20,7 +20,6 @@ const LETTERS = "ABCDEFGHIJKLMNOPQRSTUVWXYZ".split("");
 
 const CHILD_WORDS = {
   "Who’s still in the game?": "Who’s still awake?",
-  "each # is an incarnation number": "a bigger # is newer news",
   "Silence versus timeout": "Who speaks up in time?",
   "Checks per period": "Calls at the same time",
   SWIM: "One call each",

@@ -108,7 +108,7 @@ function tableOf(
   return {
     type: "illustration",
     name: "swim/table",
-    title: `Who’s still in the game?${isLab ? " (each # is an incarnation number)" : ""}`,
+    title: "Who’s still in the game?",
     facts: { players: playersIn(world), hops, carriers, watched, timeout, isLab },
   };
 }
@@ -294,6 +294,21 @@ export const tables = [
     "swim/lanes",
     snapshot("links", () => []),
     "Bo’s links, in both directions",
+  ),
+  drawnAs(
+    "swim/jury",
+    snapshot("jury", () => []),
+    "What does each list say?",
+  ),
+  drawnAs(
+    "swim/thousand",
+    snapshot("thousand", () => []),
+    "If each teller reaches one new player per period",
+  ),
+  drawnAs(
+    "swim/seesaw",
+    snapshot("seesaw", () => []),
+    "Write Eva’s update about Bo",
   ),
   pings,
   snapshot("hosts", (world) =>

@@ -134,7 +134,7 @@ export const invariantInfo = {
   },
   strongCompleteness: {
     id: "completeness",
-    title: "Strong completeness",
+    title: "Completeness: everyone notices every crash",
     eli5: "If a friend really is asleep, everyone crosses that name off before long.",
     source: "Das, Gupta & Motivala 2002 §4.3; Chandra & Toueg 1996",
   },

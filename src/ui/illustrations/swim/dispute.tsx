@@ -1,48 +1,10 @@
 /** Two conflicting updates on a balance. It stays level until the second one arrives, and then the winner sinks. */
 import type { Weighing } from "../../../protocols/swim/close-ups.ts";
-import {
-  Arrow,
-  At,
-  Bubble,
-  EDGE,
-  Mark,
-  Panel,
-  Person,
-  SCENERY,
-  Text,
-  type Drawing,
-  type PictureProps,
-} from "../kit/index.ts";
+import { Arrow, At, Bubble, Person, Text, type Drawing, type PictureProps } from "../kit/index.ts";
+import { Balance } from "./parts/Balance.tsx";
 import { Carrier } from "./parts/Carrier.tsx";
 import { HUES, STATUS_NAMES } from "./parts/hues.ts";
 import { Room } from "./parts/Room.tsx";
-
-const ARM = 105;
-/** How far the winner sinks, and the matching angle of the beam, in degrees. */
-const [DROP, TILT] = [16, 8.7];
-
-function Balance({ stories, winner }: Weighing) {
-  const lean = winner === null ? 0 : 2 * winner - 1;
-  return (
-    <g>
-      <g strokeWidth={2} style={{ fill: SCENERY.wood, stroke: EDGE }}>
-        <path d="M0 0 L20 29 H-20 Z" />
-        <At rotate={lean * TILT}>
-          <rect x={-ARM - 40} y={-4} width={2 * ARM + 80} height={8} rx={4} />
-        </At>
-      </g>
-      {stories.map(({ source, status, incarnation }, i) => (
-        <At key={i} x={(2 * i - 1) * ARM} y={(2 * i - 1) * lean * DROP - 11}>
-          <Text y={-68} text={source} />
-          <Panel x={-48} y={-56} width={96} height={56} hue={HUES[status]} />
-          <Text y={-43} text={STATUS_NAMES[status]} hue={HUES[status]} />
-          <Text y={-19} text={`#${incarnation}`} size={26} />
-          {winner !== null && <Mark x={48} y={-22} kind={winner === i ? "check" : "cross"} />}
-        </At>
-      ))}
-    </g>
-  );
-}
 
 function Picture({ facts, width, height, messages }: PictureProps<Weighing>) {
   const [about, from, to] = facts.cast;

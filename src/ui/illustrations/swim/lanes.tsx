@@ -214,16 +214,16 @@ function BosLinks(props: Props) {
           const [isDeaf, isMute] = [isCut(id, BO), isCut(BO, id)];
           const oneWay = isDeaf ? `${BO} can’t hear ${id}` : `${id} can’t hear ${BO}`;
           return (
-            (isDeaf || isMute) && (
-              <Text
-                key={id}
-                x={width / 2}
-                y={height / 2 + [-134, -32, 134][i]!}
-                text={isDeaf && isMute ? "Neither can hear" : oneWay}
-                hue="bad"
-                size={16}
-              />
-            )
+            <Text
+              key={id}
+              x={width / 2}
+              y={height / 2 + [-134, -32, 134][i]!}
+              text={
+                isDeaf !== isMute ? oneWay : isDeaf ? "Neither can hear" : `${id}’s link: no cut`
+              }
+              hue={isDeaf || isMute ? "bad" : "gray"}
+              size={16}
+            />
           );
         })}
       {facts.players.map((player) => (

@@ -131,7 +131,6 @@ function Announcements({ isSplit, ...props }: PictureProps<Table> & { readonly i
     height,
   } = props;
   const { isNarrow, depth, isFar, xOf } = placesOf(props);
-  const { isForChild } = useEnvironment();
   return players.map(({ id, incarnation, list, rejoins }) => {
     const news = hops.at(-1);
     if (rejoins > 0 && !isNarrow && isFar(id) && news?.news?.includes(id))
@@ -142,9 +141,7 @@ function Announcements({ isSplit, ...props }: PictureProps<Table> & { readonly i
           y={depth + 14}
           side="below"
           shift={20}
-          text={
-            news.kind === "confirm" || isForChild ? "But I’m\nright here!" : "Hi, I’m\nnew here."
-          }
+          text={"But I’m\nright here!"}
           size={18}
         />
       );

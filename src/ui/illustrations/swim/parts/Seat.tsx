@@ -120,7 +120,7 @@ interface SeatProps {
   readonly timeout: number;
 }
 
-/** Draws the list as a row of dots, and under it the faces of the members that it has news about. */
+/** Draws the faces of the members that the list has news about. If there are several, a row of dots shows the whole list. */
 function Screen(props: SeatProps) {
   const { player, isNarrow, time, timeout } = props;
   const { isForChild, isLab, isChallenge } = useEnvironment();
@@ -129,7 +129,8 @@ function Screen(props: SeatProps) {
   const pitch = (width - 10) / Math.max(6, player.list.length);
   // A story is about one player, whose face is enough, so the screen has room to spell out the status.
   const headline = headlineOf(props, isForChild, !isForChild && !isLab && !isChallenge);
-  const middle = isNarrow ? 25 : 35;
+  const hasDots = isLab || (headline?.about.length ?? 0) > 1;
+  const middle = (isNarrow ? 25 : 35) - (hasDots ? 0 : 5);
   const due = Math.min(...player.list.map((listing) => listing.due ?? Infinity));
   const face = Math.min(
     isNarrow ? 21 : 34,
@@ -160,20 +161,22 @@ function Screen(props: SeatProps) {
       )}
       {!isBlank && (
         <g>
-          <Explained
-            as="Membership list: one dot per player, from A to Z, green if believed alive"
-            forChild="List: one dot for each friend, and green means awake"
-          >
-            {player.list.map(({ member, status }, i) => (
-              <circle
-                key={member}
-                cx={pitch * (i - (player.list.length - 1) / 2)}
-                cy={isNarrow ? 8 : 10}
-                r={isNarrow ? 3 : 4}
-                style={{ fill: DOTS[status] }}
-              />
-            ))}
-          </Explained>
+          {hasDots && (
+            <Explained
+              as="Membership list: one dot per player, from A to Z, green if believed alive"
+              forChild="List: one dot for each friend, and green means awake"
+            >
+              {player.list.map(({ member, status }, i) => (
+                <circle
+                  key={member}
+                  cx={pitch * (i - (player.list.length - 1) / 2)}
+                  cy={isNarrow ? 8 : 10}
+                  r={isNarrow ? 3 : 4}
+                  style={{ fill: DOTS[status] }}
+                />
+              ))}
+            </Explained>
+          )}
           {headline?.about.map((member, i, { length }) => {
             const isOut = headline.hue === "bad" || (headline.isNew === true && i === 0);
             const isNew =
