@@ -20,12 +20,12 @@ test("every hiker flips a coin after a tie", () => {
 });
 
 test("a round is bivalent only while the scheduler is winning", () => {
-  const both = { reachable: [1, 0] };
-  expect(figure("endless", "4-mirrored", 1.55)).toMatchObject({
-    facts: { rounds: [both, both, both] },
-  });
+  for (const seconds of [1.05, 1.3, 1.55, 2.25])
+    expect(figure("endless", "4-mirrored", seconds)).toMatchObject({
+      facts: { reachable: [1, 0] },
+    });
   expect(figure("endless", "4-fallback-1", 1.55)).toMatchObject({
-    facts: { rounds: [{ reachable: [1] }] },
+    facts: { reachable: [1] },
   });
 });
 

@@ -102,7 +102,7 @@ export const lab: LabGuide = {
       done: "crash",
       text: {
         five: "Click a friend to start a nap. Can the other two still pick a place?",
-        student: "Click a node to crash it. Can the other two still decide?",
+        student: "Click a hiker to crash their phone. Can the other two still decide?",
       },
     },
     {

@@ -24,8 +24,10 @@ import {
   endless,
   flip,
   fork,
+  goals,
   masked,
   pivot,
+  relay,
   swap,
 } from "../../protocols/consensus-impossibility/valence.ts";
 import {
@@ -108,6 +110,8 @@ export const scenario = lesson({
     inboxes,
     labMountain,
     endless,
+    goals,
+    relay,
     pivot,
     swap,
     fork,

@@ -75,7 +75,7 @@ function linksOf(hikers: readonly Hiker[], world: World): Inboxes["links"] {
   );
 }
 
-function mountainIn(rounds: readonly Round[], world: World): Illustration<Mountain> {
+export function mountainIn(rounds: readonly Round[], world: World): Illustration<Mountain> {
   const latest = instanceIn(world);
   const hikers = peers
     .all(world)

@@ -1,5 +1,6 @@
 /** Collects the facts for the pictures of the FLP proof: which decisions are still reachable from a set of votes. */
 import { figureMetric, type Illustration, type NodeId, type World } from "#sdk";
+import { mountainIn, type Mountain } from "./mountain.ts";
 import { roundsFigure } from "./recent-rounds.ts";
 import type { Bit, Group } from "./round.ts";
 import { peers } from "./scheduler.ts";
@@ -17,7 +18,7 @@ function canDecide(value: Bit, votes: readonly Bit[], { nodes, settings }: World
   return 2 * (votes.length - against) > n || (isFallback && 2 * (against - f) <= n);
 }
 
-/** The pictures have room for this many nodes and rounds. */
+/** The pictures have room for this many nodes. */
 const SHOWN = 3;
 
 export interface Inputs {
@@ -65,32 +66,39 @@ export const fork = figureMetric("fork", (world) =>
   orders(world, "fork", `What if both texts go to ${peers.names(world)[1]}?`),
 );
 
-export interface Trail {
-  /** The run's latest rounds, with the decisions that each can still lead to. */
-  readonly rounds: readonly {
-    readonly round: number;
-    readonly votes: readonly { readonly id: NodeId; readonly value: Bit }[];
-    readonly reachable: readonly Bit[];
-  }[];
+export interface Ridge extends Pick<Mountain, "hikers" | "fallback"> {
+  /** The decisions that the latest complete set of votes can lead to. */
+  readonly reachable: readonly Bit[];
 }
 
-export const endless = roundsFigure("endless", (rounds, world): Illustration<Trail> => {
-  const { length } = peers.names(world);
-  const shown = rounds
-    .filter(({ votes }) => Object.keys(votes).length === length)
-    .slice(-SHOWN)
-    .map(({ round, votes }) => ({
-      round,
-      votes: peers
-        .names(world)
-        .slice(0, SHOWN)
-        .map((id) => ({ id, value: votes[id]! })),
-      reachable: BITS.filter((value) => canDecide(value, Object.values(votes), world)),
-    }));
+export const endless = roundsFigure("endless", (rounds, world): Illustration<Ridge> => {
+  const { hikers, fallback } = mountainIn(rounds, world).facts;
+  const votes = rounds
+    .map((round) => Object.values(round.votes))
+    .findLast(({ length }) => length === peers.names(world).length);
+  const reachable = BITS.filter((value) => !votes || canDecide(value, votes, world));
   return {
     type: "illustration",
-    name: "consensus-impossibility/trail",
-    title: "Always bivalent, never decided",
-    facts: { rounds: shown },
+    name: "consensus-impossibility/ridge",
+    title: "Which decisions are still possible?",
+    facts: { hikers, fallback, reachable },
   };
 });
+
+export interface Cast {
+  readonly ids: readonly NodeId[];
+}
+
+export const goals = figureMetric("goals", (world): Illustration<Cast> => ({
+  type: "illustration",
+  name: "consensus-impossibility/goals",
+  title: "Three ways to fail",
+  facts: { ids: peers.names(world).slice(0, SHOWN) },
+}));
+
+export const relay = figureMetric("relay", (world): Illustration<Cast> => ({
+  type: "illustration",
+  name: "consensus-impossibility/relay",
+  title: "One crash takes two rounds",
+  facts: { ids: peers.names(world).slice(0, SHOWN) },
+}));
