@@ -184,6 +184,7 @@ export {
   type InvariantInfo,
   type ViolationEvidence,
 } from "./invariants.ts";
+export { fixedPicture } from "./fixed-picture.ts";
 export {
   axis,
   badAbove,

@@ -10,7 +10,7 @@ const BEATS = [
   "two-generals?scene=1.1",
   "quorum?scene=3.2",
   "scatter-gather?scene=1.1",
-  "microservices?scene=4.4",
+  "microservices?scene=4.3",
 ];
 /** The longest that each beat is watched, in wall ms. */
 const DURATION = 5_000;

@@ -318,7 +318,7 @@ export const LAYERS = [
     name: "illustration kit",
     files: /^ui\/illustrations\/kit\//,
     imports: ["loading", "messages", "canvas", "components"],
-    packages: ["react"],
+    packages: ["react", "react-dom", "canvas-confetti"],
   },
   // A drawing gets its facts from the worker, so it needs only their types.
   {

@@ -68,13 +68,17 @@ function groups(): Rolldown.CodeSplittingGroup[] {
     { name: "canvas", test: (id) => id === CANVAS },
     {
       name: "illustration-kit",
-      // Only the lab and a few exercises draw lines, and only toys and exercises have handles.
-      test: /\/src\/ui\/illustrations\/kit\/(?!strokes|Thumb)|\/Illustrated\.(tsx|module\.css)/,
+      // Only the lab and a few exercises draw lines, and only things to play with have handles and confetti.
+      test: /\/src\/ui\/illustrations\/kit\/(?!strokes|Thumb|Button|Cheer|Confetti|use-dial)|\/Illustrated\.(tsx|module\.css)/,
     },
-    // The Raft lessons share these small modules, and Raft replication has the largest first visit.
+    // The Raft lessons share these small modules, and they have the largest first visits.
     {
       name: "raft-parts",
       test: /\/illustrations\/raft-replication\/parts\/(lab|traffic|Skyline)\./,
+    },
+    {
+      name: "membership-parts",
+      test: /\/illustrations\/raft-membership\/parts\/(Cluster|Tallies|Showtime|describe)\./,
     },
     {
       name: "raft-logs",

@@ -89,7 +89,7 @@ export function SceneCanvas({ grows }: SceneCanvasProps) {
             lab.selection.openMenu(target, at);
         },
         describeSelection(target) {
-          const playing = getLessonPlayer(lab).exercise?.playing;
+          const playing = getLessonPlayer(lab).exercise?.playing ?? null;
           return (
             moves &&
             playing &&
@@ -138,6 +138,6 @@ export function SceneCanvas({ grows }: SceneCanvasProps) {
 /** Handles a click or a request for a menu during an exercise. */
 async function offerMoves(lab: Lab, target: Target, at: Menu["at"], how: "click" | "menu") {
   const { makeOrOffer } = await loadMoves();
-  const playing = getLessonPlayer(lab).exercise?.playing;
+  const playing = getLessonPlayer(lab).exercise?.playing ?? null;
   if (playing) makeOrOffer(lab, playing, { target, at }, how);
 }

@@ -4,7 +4,7 @@ import { formatScore, medalOf, optionsOf, reaches } from "../../../worker/messag
 import type { ChallengePlayer } from "../../store/challenge-player.ts";
 import { Text } from "../scenes/Text.tsx";
 import { Solved, TurnHeading } from "../scenes/TurnText.tsx";
-import { Confetti } from "../wins/Confetti.tsx";
+import { Confetti } from "../../illustrations/kit/Confetti.tsx";
 import styles from "./ChallengeCard.module.css";
 import { Medal, MEDALS, useBestMedal } from "./Medal.tsx";
 

@@ -15,6 +15,9 @@ export interface ControlProps {
   readonly onChoose: (option: number) => void;
 }
 
+/** Compares two texts, either of which can have a nonbreaking space before its unit. */
+const isSameText = (a: string, b: string): boolean => a.normalize("NFKC") === b.normalize("NFKC");
+
 /** Shows a question as a small menu, which doesn't compete with its control in the picture. */
 export function PlanMenu({
   question: { label, icon, options },
@@ -22,11 +25,11 @@ export function PlanMenu({
   chosen,
   onChoose,
 }: ControlProps) {
-  const choices = options.map((option, i) => ({
-    value: String(i),
-    label:
-      option.cost === 0 ? option.label : `${option.label} (+${formatScore(scoring, option.cost)})`,
-  }));
+  const choices = options.map((option, i) => {
+    const cost = formatScore(scoring, option.cost);
+    const addsCost = option.cost !== 0 && !isSameText(option.label, cost);
+    return { value: String(i), label: addsCost ? `${option.label} (+${cost})` : option.label };
+  });
   return (
     <div className={styles.menu}>
       <Emblem name={icon ?? options[chosen]!.icon} />

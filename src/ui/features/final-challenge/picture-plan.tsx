@@ -72,7 +72,6 @@ export function planControls(player: ChallengePlayer): Partial<Environment> {
         Thumb,
         isLive: true,
         format: (stop) => question.options[values.indexOf(stop)]!.label,
-        grab: () => undefined,
         // A key can start the run in the middle of a drag.
         set: async (stop) =>
           player.state.getState().phase === "planning" && player.choose(i, values.indexOf(stop)),

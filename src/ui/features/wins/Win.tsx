@@ -2,7 +2,7 @@ import { useEffect } from "react";
 import { useRun } from "../../components/lab-context.ts";
 import { StarBurst } from "../scenes/Stars.tsx";
 import { useIsChildTrack, useLessonPlayer } from "../scenes/use-lesson-player.ts";
-import { Confetti } from "./Confetti.tsx";
+import { Confetti } from "../../illustrations/kit/Confetti.tsx";
 import { photoKey, takePhoto } from "./photos.ts";
 
 /** The canvas paints after React renders, so a photo is taken again after this many wall ms. */

@@ -68,7 +68,7 @@ export function Thumb({ dial, setting, at, isBare }: ThumbProps) {
     const places = points.map((point) => new DOMPoint(...point).matrixTransform(toWindow));
     const { top } = event.currentTarget.ownerSVGElement!.getBoundingClientRect();
     let chosen = index;
-    dial.grab();
+    dial.grab?.();
     setTouched(true);
     setHeld({ points, isLabelBelow: places.some((place) => place.y - top < LABEL_ROOM) });
     followDrag(event, {

@@ -36,9 +36,9 @@ export interface Drawing<Facts> {
   readonly sizes: readonly [Size, ...Size[]];
   /**
    * Returns a sentence or two for screen readers, with the same facts as the picture. Its `deciding` stays set between
-   * a role-play's decisions, so that it can't give away a later one.
+   * a role-play's decisions, so that it can't give away a later one. `plan` is set while the learner plans a final challenge.
    */
-  describe(props: PictureProps<Facts>): string;
+  describe(props: PictureProps<Facts> & { readonly plan?: readonly number[] | undefined }): string;
   /** Returns SVG elements. */
   Picture(this: void, props: PictureProps<Facts>): ReactNode;
 }
@@ -74,7 +74,7 @@ export interface Dial {
   readonly isLive: boolean;
   format(this: void, value: number): string;
   /** Called when a drag starts. */
-  grab(): void;
+  grab?(): void;
   set(value: number): Promise<unknown>;
 }
 

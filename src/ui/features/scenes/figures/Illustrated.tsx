@@ -99,6 +99,7 @@ function Frame({
     messages: travelersOf(run, since ?? run.time),
     deciding,
   };
+  const context = { ...environment, ...overrides };
   return (
     <figure ref={ref} className={styles.figure}>
       <figcaption data-repeated={repeatsTitle || undefined}>{figure.title}</figcaption>
@@ -107,12 +108,16 @@ function Frame({
         key={size.join()}
         data-illustration={figure.name}
         role="group"
-        aria-label={drawing.describe({ ...props, deciding: willDecide })}
+        aria-label={drawing.describe({
+          ...props,
+          deciding: willDecide,
+          plan: context.isPlanning ? context.plan : undefined,
+        })}
         viewBox={`0 0 ${width} ${height}`}
         width={Math.floor(width * scale)}
         height={Math.floor(height * scale)}
       >
-        <EnvironmentContext value={{ ...environment, ...overrides }}>
+        <EnvironmentContext value={context}>
           <drawing.Picture {...props} />
         </EnvironmentContext>
       </svg>

@@ -50,7 +50,6 @@ export function useDials(run: Run): Environment["dialFor"] {
         ...scale,
         Thumb: code.Thumb,
         isLive: true,
-        grab: () => undefined,
         set: async (value) =>
           player.state.getState().scene === scene && player.toy.setSlider(id, scale.write(value)),
       }

@@ -1,0 +1,18 @@
+import { useState } from "react";
+import type { Dial } from "./drawing.ts";
+
+/** Returns a dial for a `Thumb` whose number changes only the picture. `stops` are in ascending order. */
+export function useDial(
+  label: string,
+  stops: readonly number[],
+  initial: number,
+  format: Dial["format"] = String,
+): Dial {
+  const [value, setValue] = useState(initial);
+  return { label, stops, value, format, isLive: true, set: async (stop) => setValue(stop) };
+}
+
+/** Returns a dial whose value is an index into `names`. */
+export function useNamedDial(label: string, names: readonly string[], initial: number): Dial {
+  return useDial(label, [...names.keys()], initial, (i) => names[i]!);
+}
