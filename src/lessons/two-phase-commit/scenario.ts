@@ -44,7 +44,7 @@ import type { ParticipantConfig } from "../../protocols/two-phase-commit/partici
 import { participant } from "../../protocols/two-phase-commit/participant.ts";
 import { bookingsServed } from "../../protocols/two-phase-commit/progress.ts";
 import { participantsOf } from "../../protocols/two-phase-commit/selectors.ts";
-import { labStreet, replicas, street, twoWorlds } from "../../protocols/two-phase-commit/street.ts";
+import { examples, labStreet, street, twoWorlds } from "../../protocols/two-phase-commit/street.ts";
 import { lockTimes, rounds } from "../../protocols/two-phase-commit/timeline.ts";
 import { commitLegend, commitRenderers } from "../../protocols/two-phase-commit/view.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
@@ -126,7 +126,7 @@ function variant({ participants = "3", "vote-timeout": timeout = "1500" }: Choic
       street,
       labStreet,
       twoWorlds,
-      replicas,
+      ...examples,
       rounds,
       lockTimes,
     ],
@@ -176,6 +176,7 @@ export const scenario = lesson({
   childNames: {
     ...childNames,
     "decision?": "is it on?",
+    "decision? ↑": "is it on? ↑",
     "wait when prepared": "keep your promise",
     "Wait when prepared": "Keep your promise",
   },

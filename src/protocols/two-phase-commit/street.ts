@@ -193,10 +193,28 @@ export const labStreet = figureMetric("lab-street", (world): Illustration<Street
   return picture && { ...picture, name: "two-phase-commit/street" };
 });
 
-/** A what-if that this lesson doesn't simulate, so it has no facts. */
-export const replicas = figureMetric("replicas", (): Illustration<null> => ({
-  type: "illustration",
-  name: "two-phase-commit/replicas",
-  title: "What if three machines had the log?",
-  facts: null,
-}));
+const replicas = (id: string, hasCrashed: boolean) =>
+  figureMetric(id, (): Illustration<boolean> => ({
+    type: "illustration",
+    name: "two-phase-commit/replicas",
+    title: "What if three machines had the log?",
+    facts: hasCrashed,
+  }));
+
+/** These pictures don't depend on the run. */
+export const examples = [
+  replicas("replicas", false),
+  replicas("takeover", true),
+  figureMetric("locking", (): Illustration<null> => ({
+    type: "illustration",
+    name: "two-phase-commit/locking",
+    title: "Inside the hall: booking a whole weekend",
+    facts: null,
+  })),
+  figureMetric("recovery", (): Illustration<null> => ({
+    type: "illustration",
+    name: "two-phase-commit/recovery",
+    title: "What’s the last record in your log?",
+    facts: null,
+  })),
+];

@@ -15,7 +15,7 @@ import {
 import { DESK_HEIGHT, layoutOf } from "./parts/layout.ts";
 import { LogSlip, Storefront } from "./parts/Storefront.tsx";
 
-const REPLICAS = ["Crashed", "Standby 1", "Standby 2"];
+const REPLICAS = ["Coordinator", "Standby 1", "Standby 2"];
 /** The first two machines logged the decision, and the last two are read during the takeover. */
 const MAJORITIES = [
   { text: "These two\nlogged it", short: "2 logged it", hue: "good" },
@@ -31,9 +31,18 @@ const COMMITTED = {
   isMissing: false,
 } as const;
 
-function Picture({ width, height, time }: PictureProps<null>) {
+const PREPARED = {
+  ...COMMITTED,
+  state: "prepared",
+  lock: "Mon",
+  locks: 1,
+  record: "voted yes",
+} as const;
+
+function Picture({ facts: hasCrashed, width, height, time }: PictureProps<boolean>) {
   const { columns, top, shopWidth, shopHeight, person, desk, isNarrow } = layoutOf(width, height);
   const [level, drop] = [desk[1] + 12, isNarrow ? 34 : 40];
+  const down = hasCrashed ? 0 : -1;
   const pad = isNarrow ? 3 : 10;
   const deskWidth = shopWidth - (isNarrow ? 0 : 30);
   return (
@@ -45,7 +54,7 @@ function Picture({ width, height, time }: PictureProps<null>) {
         height={height}
         style={{ fill: SCENERY.sand }}
       />
-      {MAJORITIES.map(({ text, short, hue }, i) => (
+      {MAJORITIES.slice(0, hasCrashed ? 2 : 1).map(({ text, short, hue }, i) => (
         <g key={hue}>
           <rect
             x={columns[i]! - deskWidth / 2 - pad}
@@ -75,22 +84,22 @@ function Picture({ width, height, time }: PictureProps<null>) {
       ))}
       {REPLICAS.map((role, i) => (
         <At key={role} x={columns[i]!} y={level}>
-          <At y={-0.44 * person} rotate={i === 0 ? 16 : 0}>
-            <Person look={3 + i} size={person} mood={i === 0 ? "asleep" : "neutral"} />
+          <At y={-0.44 * person} rotate={i === down ? 16 : 0}>
+            <Person look={3 + i} size={person} mood={i === down ? "asleep" : "neutral"} />
           </At>
-          {i === 0 && (
+          {i === down && (
             <Emblem name="collision" x={-0.7 * person} y={-0.3 * person} size={0.55 * person} />
           )}
-          {i === 1 && <Crown x={0.7 * person} y={-0.2 * person} size={0.55 * person} />}
+          {i === down + 1 && <Crown x={0.7 * person} y={-0.2 * person} size={0.55 * person} />}
           <rect
             x={-deskWidth / 2}
             width={deskWidth}
             height={DESK_HEIGHT}
             rx={5}
             strokeWidth={2}
-            style={{ fill: i === 0 ? SCENERY.stone : SCENERY.wood, stroke: EDGE }}
+            style={{ fill: i === down ? SCENERY.stone : SCENERY.wood, stroke: EDGE }}
           />
-          <Text y={13} text={role} hue={i === 0 ? "bad" : undefined} size={isNarrow ? 13 : 15} />
+          <Text y={13} text={role} hue={i === down ? "bad" : undefined} size={isNarrow ? 13 : 15} />
           <At y={37}>
             <LogSlip text={i < 2 ? "commit" : "started"} isBold width={deskWidth - 8} />
           </At>
@@ -98,18 +107,20 @@ function Picture({ width, height, time }: PictureProps<null>) {
       ))}
       {columns.map((x, i) => (
         <g key={x}>
-          <Arrow
-            from={[columns[1]! + 30 * (i - 1), level + DESK_HEIGHT]}
-            to={[x, top + drop - 8]}
-            gap={4}
-            hue="good"
-            width={3.5}
-            label="commit"
-            labelAt={0.55}
-          />
+          {hasCrashed && (
+            <Arrow
+              from={[columns[1]! + 30 * (i - 1), level + DESK_HEIGHT]}
+              to={[x, top + drop - 8]}
+              gap={4}
+              hue="good"
+              width={3.5}
+              label="commit"
+              labelAt={0.55}
+            />
+          )}
           <At x={x} y={top + drop}>
             <Storefront
-              shop={{ id: `p${i + 1}`, ...COMMITTED }}
+              shop={{ id: `p${i + 1}`, ...(hasCrashed ? COMMITTED : PREPARED) }}
               index={i}
               width={shopWidth}
               height={shopHeight}
@@ -129,7 +140,8 @@ export default {
     [720, 450],
     [370, 330],
   ],
-  describe: () =>
-    "Two of three machines have “commit” in their logs. The first has crashed, so the second tells the participants.",
+  describe: ({ facts: hasCrashed }) =>
+    "Two of three machines have “commit” in their logs." +
+    (hasCrashed ? " The first has crashed, so the second tells the participants." : ""),
   Picture,
-} satisfies Drawing<null>;
+} satisfies Drawing<boolean>;

@@ -40,6 +40,9 @@ const ROSTER = 5;
 /** The least distance between two stops of the handle that adds them. */
 const MIN_STEP = 27;
 
+/** A timeout meets the toy's goal if the last vote beats it by at most this many µs. */
+const SNUG = 100_000;
+
 function scalesOf({ facts: { hops, tracks, span }, width, height, time }: Props) {
   const [isTall, isNarrow] = [height > 250, width < 500];
   const start = hops[0]?.sent ?? time;
@@ -185,6 +188,17 @@ function Timeout({ timeout, ...props }: Props & { readonly timeout: number }) {
         strokeDasharray="5 4"
         style={{ fill: SURFACE, stroke: color("orange") }}
       />
+      {decision?.text === "commit" && start + timeout - decision.at <= SNUG && (
+        <Chip
+          x={props.width - 8}
+          y={rowAt(1)}
+          anchor="end"
+          text="★ Just in time!"
+          hue="good"
+          look="solid"
+          size={props.width > 500 ? 18 : 13}
+        />
+      )}
       {(!decision || end - xOf(decision.at) > 66) && (
         <Chip x={end} y={rowAt(0) - 24} text="timeout" hue="orange" size={13} />
       )}
@@ -280,7 +294,9 @@ function Picture(props: Props) {
         // The first participant's arrows have the labels, so they go on top.
         .toReversed()
         .map((hop) => (
-          <Message key={hop.id} hop={hop} {...props} />
+          <g key={hop.id} opacity={isTall && ![hop.from, hop.to].includes(tracks[1]!) ? 0.25 : 1}>
+            <Message hop={hop} {...props} />
+          </g>
         ))}
       {facts.periods.map(
         (period, i) => tracks.includes(period.node) && <Bar key={i} period={period} {...props} />,
