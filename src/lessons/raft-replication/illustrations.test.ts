@@ -79,3 +79,10 @@ test("voters compare logs only under the election restriction", () => {
 test("every calendar says Rome before the lesson starts", () => {
   for (const { city } of factsAt("1-no-restriction", 3.42).trains) expect(city).toBe("Rome");
 });
+
+test("a snapshot replaces the leader's log, and then the follower's", () => {
+  const basesAt = (seconds: number) =>
+    factsAt("9-snapshot", seconds, "catch-up").trains.map(({ baseIndex }) => baseIndex);
+  expect(basesAt(6.9)).toEqual([7, 0]);
+  expect(basesAt(8)).toEqual([7, 7]);
+});

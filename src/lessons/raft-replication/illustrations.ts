@@ -133,6 +133,19 @@ function trainsMetric(id: string, focus: Yard["focus"], only?: readonly NodeId[]
   });
 }
 
+/** Shows only a leader and one follower, which comes after it in the cluster. */
+function pairMetric(id: string, focus: Yard["focus"], pair: readonly NodeId[]) {
+  return tourMetric(id, (world, tour, erased): Illustration<Yard> => {
+    const yard = yardOf(world, tour, erased, focus);
+    return {
+      type: "illustration",
+      name: "raft-replication/repair",
+      title: "The leader and one follower, up close",
+      facts: { ...yard, trains: yard.trains.filter((train) => pair.includes(train.id)) },
+    };
+  });
+}
+
 /** Compares the servers that store the hub's last write with those that voted for it. */
 const overlap = figureMetric("overlap", (world): Illustration<Groups> | null => {
   const [hub, servers] = [hubOf(world), serversOf(world)];
@@ -159,5 +172,7 @@ export const illustrations = [
   trainsMetric("copies", "copies"),
   trainsMetric("check", "check"),
   trainsMetric("two-trains", null, ["n1", "n4"]),
+  pairMetric("repair", "check", ["n1", "n3"]),
+  pairMetric("catch-up", null, ["n3", "n5"]),
   overlap,
 ];

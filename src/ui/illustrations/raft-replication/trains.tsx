@@ -4,7 +4,6 @@ import {
   At,
   Chip,
   EDGE,
-  Handle,
   hueOf,
   SCENERY,
   Text,
@@ -62,7 +61,7 @@ function Footer({ facts: { leaders, ruleOff: note }, width }: { facts: Yard; wid
 }
 
 function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard>) {
-  const { isForChild, isCut, isLab, dialFor, you } = useEnvironment();
+  const { isForChild, isCut, isLab, you } = useEnvironment();
   // In a scene, the servers on Alice's side of a partition come first.
   const isFar = ({ id }: Train) => !isLab && you === null && isCut("c1", id);
   const trains = facts.trains.toSorted((a, b) => Number(isFar(a)) - Number(isFar(b)));
@@ -133,13 +132,6 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
   const isOld = (index: number) =>
     !facts.countsOld &&
     leader!.log.some((entry) => entry.index === index && entry.term < leader!.term);
-  // A repair is about the leader and the logs that still end in term 1.
-  const isBystander = (train: Train) =>
-    facts.focus === "check" &&
-    !you &&
-    !isForChild &&
-    train !== leader &&
-    train.log.at(-1)?.term !== 1;
   // Bob stands beyond the chasm, and a server that is deciding can't see who got a confirmation.
   const bob = isSplit && facts.clients[1];
   const platform = isWide ? 130 : 54;
@@ -158,11 +150,6 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
   const bookedAt = trains.findIndex(
     ({ id, role }) => role === "leader" && (id === booking?.from || id === booking?.to),
   );
-  // In the toy, the last server has two entries, so its first batch starts at index 3.
-  const batch = dialFor("set batch")?.value;
-  const missing = last - endOf(trains.at(-1)!);
-  const batches = batch ? Math.ceil((last - missing - 2) / batch) : 0;
-  const dock = yOf(trains.length - 1) - sizes.car / 2 - 6;
   return (
     <>
       <rect width={width} height={height} rx={10} style={{ fill: SCENERY.wall }} />
@@ -172,33 +159,6 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
         height={banner}
         isHidden={deciding !== null}
       />
-      {batch && (
-        <>
-          {Array.from({ length: batches }, (_, i) => (
-            <rect
-              key={i}
-              x={xOf(2.5 + i * batch) + 1}
-              y={dock}
-              width={Math.min(batch, last - 2 - i * batch) * pitch - 2}
-              height={sizes.car + (isWide ? 22 : 15)}
-              rx={8}
-              style={{ fill: SCENERY.sun, stroke: EDGE }}
-            />
-          ))}
-          <Text
-            x={xOf((last + 3) / 2)}
-            y={height - sizes.footer / 2}
-            text={
-              isForChild
-                ? ""
-                : missing > 0
-                  ? `${missing} still missing`
-                  : `Caught up in ${batches} batch${batches > 1 ? "es" : ""}`
-            }
-            size={isWide ? 18 : 13}
-          />
-        </>
-      )}
       {counted.map((index) => (
         <rect
           key={index}
@@ -231,7 +191,6 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
       {shown.map((message, i) => {
         const hasRoute =
           message &&
-          !isBystander(trains[i]!) &&
           (isReply(message) || (message.label.startsWith("copy") && facts.focus !== "check"));
         if (!hasRoute) return null;
         const [from, to] = [ids.indexOf(message.from), ids.indexOf(message.to)];
@@ -245,7 +204,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
         );
       })}
       {trains.map((train, i) => (
-        <At key={train.id} y={yOf(i)} opacity={isBystander(train) ? 0.4 : 1}>
+        <At key={train.id} y={yOf(i)}>
           <Row
             train={train}
             yard={facts}
@@ -293,7 +252,6 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
           />
         </At>
       ))}
-      <Handle setting="set batch" at={(size) => [xOf(2.5 + size), dock]} />
       <Cuts text={cuts} x={width / 2} y={height - 12} />
       {!isShort && !isForChild && deciding === null && cuts === null && (
         <At y={height - sizes.footer / 2}>

@@ -63,7 +63,7 @@ interface RowProps {
 
 /** Draws a message on its follower's track. Entries roll in as cars if there's room for them. */
 function Delivery({ train, yard, layout, message }: RowProps & { message: Traveler }) {
-  const { measure, isForChild, you } = useEnvironment();
+  const { measure, isForChild } = useEnvironment();
   const { isWide, trunk, pitch, car } = layout;
   const [isBack, isCopy] = [isReply(message), message.label.startsWith("copy")];
   const [tail, last, size] = [tailOf(train, layout), train.log.at(-1), isWide ? 14 : 13];
@@ -76,7 +76,8 @@ function Delivery({ train, yard, layout, message }: RowProps & { message: Travel
   if (isFull && yard.focus === "check") {
     if (isCopy && train.after)
       lines.splice(0, 2, `${cars.length > 0 ? "goes" : label} after`, placeOf(train.after));
-    if (message.label === "no match" && last && !you) lines[1] = `I end at ${placeOf(last)}`;
+    if (message.label === "no match" && last && tail + 170 < trunk)
+      lines[1] = `I end at ${placeOf(last)}`;
   }
   const asked = message.from === yard.hub && yard.compared;
   if (isFull && asked && tail + 170 < trunk && wordFor(message) === "vote?")
@@ -160,7 +161,7 @@ function Signal(props: RowProps) {
     return (
       <Chip
         {...place}
-        text={isWide ? "wants votes\n(has its own)" : "asks"}
+        text={isWide ? (isForChild ? "Pick me!" : "wants votes\n(has its own)") : "asks"}
         hue="ink"
         look="solid"
       />
