@@ -278,9 +278,19 @@ export const dilemma = defineMetric<Attempts>({
 const whatIf = (id: string, picture: Pick<Illustration<null>, "name" | "title">) =>
   figureMetric(id, (): Illustration<null> => ({ type: "illustration", ...picture, facts: null }));
 
-/** These pictures show cases that the lesson doesn't simulate, so they have no facts. */
+const stream = (id: string, isAtomic: boolean) =>
+  figureMetric(id, (): Illustration<boolean> => ({
+    type: "illustration",
+    name: "exactly-once/stream",
+    title: `Adding 10 + 20 with ${isAtomic ? "a transaction" : "separate writes"}`,
+    facts: isAtomic,
+  }));
+
+/** These pictures show cases that the lesson doesn't simulate. */
 export const whatIfs = [
-  whatIf("stream", { name: "exactly-once/stream", title: "Adding up two payments, with a crash" }),
+  stream("stream", false),
+  stream("atomic-stream", true),
+  whatIf("copies", { name: "exactly-once/copies", title: "Which requests are safe to repeat?" }),
   whatIf("write-order", { name: "exactly-once/order", title: "What if the ID came first?" }),
   whatIf("names", { name: "exactly-once/names", title: "How many times can a payment run?" }),
 ];

@@ -1,37 +1,36 @@
 /** A what-if: a stream processor adds up two payments, and crashes while it saves the second. */
 import {
-  Arrow,
   At,
   Chip,
   color,
   EDGE,
   Emblem,
+  ExampleTag,
   Explained,
   Panel,
   SCENERY,
   Text,
   tint,
+  type Drawing,
+  type PictureProps,
 } from "../kit/index.ts";
-import type { Drawing, PictureProps } from "../kit/index.ts";
 
 const PAYMENTS = [10, 20];
-const MOMENTS = ["Adds the 10", "Adds the 20,\nbut crashes", "Restarts, and\nredoes the 20"];
-const CASES = [
+
+/** Returns the comic's three panels, with or without a transaction. */
+const momentsOf = (isAtomic: boolean) => [
+  { title: "Add the 10", total: 10, note: "both saved" },
   {
-    title: "Two separate writes",
-    hue: "bad",
-    totals: ["Total: 10", "10 + 20 = 30", "30 + 20 = 50"],
-    crash: "offset not saved",
-    verdict: "20 counted twice",
+    title: "Add the 20,\nand crash",
+    total: isAtomic ? 10 : 30,
+    note: isAtomic ? "neither saved" : "offset not saved",
   },
   {
-    title: "Both in one transaction",
-    hue: "good",
-    totals: ["Total: 10", "Still 10", "10 + 20 = 30"],
-    crash: "neither saved",
-    verdict: "20 counted once",
+    title: "Restart at\nthe offset",
+    total: isAtomic ? 30 : 50,
+    note: isAtomic ? "20 added once" : "20 added twice",
   },
-] as const;
+];
 
 /** Draws the list of payments, with a flag after the ones that are done. */
 function List({ done, cell }: { readonly done: number; readonly cell: number }) {
@@ -69,40 +68,36 @@ function List({ done, cell }: { readonly done: number; readonly cell: number }) 
   );
 }
 
-function Picture({ width, height }: PictureProps<null>) {
-  const [top, size, cell] = width < 500 ? [44, 13, 42] : [66, 18, 68];
-  const band = (height - top) / CASES.length;
-  const xOf = (moment: number): number => 12 + ((width - 24) * (moment + 0.5)) / MOMENTS.length;
+function Picture({ facts: isAtomic, width, height }: PictureProps<boolean>) {
+  const [size, cell] = width < 500 ? [13, 50] : [22, 84];
+  const column = (width - 8) / 3;
+  const verdict = isAtomic ? "good" : "bad";
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
-      {MOMENTS.map((text, i) => (
-        <Text key={i} x={xOf(i)} y={top / 2 + 2} text={text} size={size} />
-      ))}
-      {CASES.map(({ title, hue, totals, crash, verdict }, row) => (
-        <At key={title} y={top + row * band}>
-          <Panel x={12} y={0} width={width - 24} height={band - 12} hue={hue} />
-          <Text x={22} y={size + 2} anchor="start" text={title} size={size} weight={800} />
-          <Text x={width - 22} y={size + 2} anchor="end" text={verdict} hue={hue} size={size} />
-          {totals.map((total, i) => (
-            <At key={i} x={xOf(i)} y={0.46 * band}>
-              {i > 0 && <Arrow from={[-0.19 * width, 6]} to={[-0.13 * width, 6]} />}
-              {i === 1 && (
-                <Text y={0.38 * band} text={crash} hue={hue} size={Math.max(13, size - 3)} />
-              )}
-              <List done={i === 2 ? 2 : 1} cell={cell} />
-              {i === 1 && (
-                <Emblem name="collision" x={1.2 * cell} y={-0.3 * cell} size={0.7 * cell} />
-              )}
-              <Chip
-                y={0.225 * band}
-                text={total}
-                hue={i === 2 ? hue : "indigo"}
-                look={i === 2 ? "solid" : "soft"}
-                size={size}
-              />
-            </At>
-          ))}
+      <ExampleTag x={width - 10} y={18} anchor="end" size={13} />
+      {momentsOf(isAtomic).map(({ title, total, note }, i) => (
+        <At key={title} x={4 + column * (i + 0.5)}>
+          <Panel
+            x={3 - column / 2}
+            y={38}
+            width={column - 6}
+            height={height - 48}
+            hue={i === 2 ? verdict : undefined}
+          />
+          <Text y={0.19 * height} text={title} size={size} />
+          <Emblem name={i === 1 ? "collision" : "robot"} y={0.36 * height} size={cell} />
+          <At y={0.62 * height}>
+            <List done={i === 2 ? 2 : 1} cell={cell} />
+          </At>
+          <Chip
+            y={0.79 * height}
+            text={`Total: ${total}`}
+            hue={i === 2 ? verdict : "indigo"}
+            look={i === 2 ? "solid" : "soft"}
+            size={size + 4}
+          />
+          <Text y={0.9 * height} text={note} hue={i === 0 ? "gray" : verdict} size={size} />
         </At>
       ))}
     </>
@@ -114,7 +109,9 @@ export default {
     [720, 450],
     [370, 330],
   ],
-  describe: () =>
-    "The list has payments of 10 and 20. If a crash saves the total without the offset, the total ends at 50. With one transaction, it ends at 30.",
+  describe: ({ facts }) =>
+    momentsOf(facts)
+      .map(({ title, total, note }) => `${title}: ${note}, total ${total}.`)
+      .join(" "),
   Picture,
-} satisfies Drawing<null>;
+} satisfies Drawing<boolean>;

@@ -16,9 +16,10 @@ import {
 } from "../kit/index.ts";
 import { Building } from "./parts/Building.tsx";
 import { Crossing, isOverlapping } from "./parts/Crossing.tsx";
+import { Desk } from "./parts/Desk.tsx";
 import { Payee } from "./parts/Payee.tsx";
 import { Payer } from "./parts/Payer.tsx";
-import { Preview, TimeoutBar } from "./parts/Plan.tsx";
+import { IdLabel, Preview, TimeoutBar } from "./parts/Plan.tsx";
 import { Trip } from "./parts/Trip.tsx";
 
 const WIDE = { payer: 186, bank: 232, zoom: 1.55 };
@@ -252,7 +253,8 @@ function lookupOf({ customers, bank }: Street): string | undefined {
 function Picture(props: PictureProps<Street>) {
   const { facts, width, height, deciding } = props;
   const { bank } = layoutOf(facts, width);
-  const { isChallenge, isPlanning } = useEnvironment();
+  const { isChallenge, isPlanning, isOffered } = useEnvironment();
+  if (deciding !== null && isOffered("Pay it")) return <Desk {...props} />;
   const ground = isChallenge ? GROUND.challenge : GROUND.usual;
   const band = (height - ground) / facts.customers.length;
   return (
@@ -289,6 +291,11 @@ function Picture(props: PictureProps<Street>) {
           <Row {...props} customer={customer} band={band} />
         </At>
       ))}
+      {isPlanning && (
+        <At x={width - bank / 2 - 5} y={width > 500 ? 96 : 66}>
+          <IdLabel facts={facts} width={width} />
+        </At>
+      )}
       {isChallenge && (
         <At y={height - 15}>
           <TimeoutBar facts={facts} width={width} />
@@ -309,6 +316,9 @@ export default {
       : (deciding === null
           ? `Requests sent: ${customers.map(({ id, attempts }) => `${id} ${attempts.length}`).join(", ")}. `
           : "") +
-        `Balances: ${bank.accounts.map(({ owner, coins }) => `${owner} ${coins}`).join(", ")}.`,
+        `Balances: ${bank.accounts.map(({ owner, coins }) => `${owner} ${coins}`).join(", ")}.` +
+        (bank.ids ?? [])
+          .map(({ client, id, answer }) => ` Saved: ${client} #${id}, ${answer}.`)
+          .join(""),
   Picture,
 } satisfies Drawing<Street>;

@@ -178,7 +178,7 @@ function Writes({ bank: { changes, isAtomic, ids, keepsIdsInMemory }, width, hei
       <Text
         x={width / 2}
         y={9}
-        text={`${isAtomic ? "All in one write" : separate}${width > 180 && changes?.length ? " (latest try)" : ""}`}
+        text={isAtomic ? "All in one write" : separate}
         size={height > 100 ? 16 : 13}
       />
       {changes?.length === 0 &&

@@ -1,6 +1,6 @@
 /** The parts of the street that show the learner's plan in the final challenge. */
 import type { Street } from "../../../../protocols/exactly-once/street.ts";
-import { At, color, Envelope, Handle, Text, tint } from "../../kit/index.ts";
+import { At, Chip, color, Envelope, Handle, Text, tint } from "../../kit/index.ts";
 
 interface PlanProps {
   readonly facts: Street;
@@ -37,11 +37,23 @@ export function TimeoutBar({ facts: { timeout, customers }, width }: PlanProps) 
   );
 }
 
+/** Says where the bank saves each ID. */
+export function IdLabel({ facts: { bank }, width }: PlanProps) {
+  const onDisk = bank.isAtomic ? "with coins" : "after coins";
+  return (
+    <Chip
+      text={`IDs: ${bank.keepsIdsInMemory ? "in memory" : onDisk}`}
+      hue={bank.ids ? "indigo" : "gray"}
+      size={width > 500 ? 17 : 13}
+    />
+  );
+}
+
 /** Draws the requests that an app would send without a response, centered on the origin. */
 export function Preview({ facts: { customers, bank }, width }: PlanProps) {
   const [pitch, size] = width > 500 ? [76, 17] : [42, 13];
   const { givesUp } = customers[0]!;
-  return (givesUp ? ["only one try"] : ["try", "retry", "retry"]).map((text, i, all) => (
+  return (givesUp ? ["one try, then give up"] : ["try", "retry", "retry"]).map((text, i, all) => (
     <At key={i} x={pitch * (i - (all.length - 1) / 2)}>
       {bank.ids && <Text y={-0.45 * pitch} text="#1" hue="indigo" size={size} />}
       <Envelope size={0.66 * pitch} hue={i === 0 ? "blue" : "orange"} />
