@@ -1,5 +1,6 @@
 /** Tests the facts that the illustrations draw at the lesson's decisive moments. */
 import { expect, test } from "vitest";
+import type { Lifetimes } from "../../protocols/caching/metrics.ts";
 import { readPlots } from "../../sdk/view/read-metrics.ts";
 import { figureOf, metricValueOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
@@ -71,4 +72,10 @@ test.each([
   const run = play(scenario, "5-a-stampede.txt", time);
   expect(metricValueOf(run, "queries").value).toBe(queries);
   expect(figureOf(run, "crowd")).toHaveProperty("facts.queries", queries);
+});
+
+test.each([3, 4, 5, 6])("the toy's limits are met from about 4 to 5 s (TTL %d s)", (ttl) => {
+  const script = `seed 1; set ttl ${ttl}; set writes 0; rule invalidate-after-write off; at 1.4s client w2 write menu spaghetti`;
+  const { facts } = figureOf(play(scenario, script, 20), "lifetimes") as { facts: Lifetimes };
+  expect(facts.wrong <= 40 && facts.asked.length <= 5).toBe(ttl === 4 || ttl === 5);
 });

@@ -16,7 +16,8 @@ import {
 import { cache } from "../../protocols/caching/cache.ts";
 import { cafeteria, orders, route } from "../../protocols/caching/cafeteria.ts";
 import { waits } from "../../protocols/caching/close-ups.ts";
-import { eviction, fullBoard } from "../../protocols/caching/eviction.ts";
+import { evictGame, eviction, fullBoard } from "../../protocols/caching/eviction.ts";
+import { earlyRefresh, gap } from "../../protocols/caching/gap.ts";
 import { story } from "../../protocols/caching/story.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { database } from "../../protocols/caching/database.ts";
@@ -162,6 +163,9 @@ export const scenario = lesson({
     lifetimes,
     fullBoard,
     eviction,
+    evictGame,
+    gap,
+    earlyRefresh,
   ],
   operations: dataOperations,
   keys: [KEY],

@@ -30,3 +30,10 @@ const evictionMetric = (id: string, isDone: boolean) =>
 
 export const fullBoard = evictionMetric("full-board", false);
 export const eviction = evictionMetric("eviction", true);
+
+export const evictGame = figureMetric("evict-game", (): Illustration<null> => ({
+  type: "illustration",
+  name: "caching/evict-game",
+  title: "Five menus, and room for three",
+  facts: null,
+}));

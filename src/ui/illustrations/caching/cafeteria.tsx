@@ -381,7 +381,9 @@ export default {
     [720, 450],
     [370, 330],
   ],
-  describe: ({ facts, deciding }) =>
-    `The cache has ${facts.copy ?? "no copy"}.${deciding ? "" : ` The database has ${facts.menu}.`}`,
+  describe: ({ facts, deciding, plan }) =>
+    plan
+      ? "The cache has a bar for its TTL, and two signs show your rules for misses and writes."
+      : `The cache has ${facts.copy ?? "no copy"}.${deciding ? "" : ` The database has ${facts.menu}.`}`,
   Picture,
 } satisfies Drawing<Cafeteria>;

@@ -6,6 +6,7 @@ import {
   Chip,
   color,
   EDGE,
+  Emblem,
   Explained,
   Handle,
   Panel,
@@ -24,14 +25,16 @@ const PANEL = 140;
 const BAR = { y: 60, height: 36, rx: 5 };
 /** Each sad student stands for this many wrong answers. */
 const PER_STUDENT = 10;
+const GOAL = { wrong: 40, queries: 5 };
 
 /** Draws the students who were told the wrong lunch, and the queries that the kitchen got. */
-function Costs({ facts: { asked, wrong }, width, height }: PictureProps<Lifetimes>) {
+function Costs({ facts: { asked, wrong }, width, height, time }: PictureProps<Lifetimes>) {
+  const isWon = time >= SPAN * SECOND && wrong <= GOAL.wrong && asked.length <= GOAL.queries;
   const box = { y: 12, width: 0.43 * width, height: height - 56 };
   const size = Math.min(box.width / 5, box.height / 3.2);
   const students = Math.min(21, Math.ceil(wrong / PER_STUDENT));
   const rows = Math.ceil(students / 7);
-  const label = { y: height - 24, size: width > 500 ? 20 : 14, look: "solid" } as const;
+  const label = { y: height - 24, size: width > 500 ? 20 : 13, look: "solid" } as const;
   return (
     <>
       {Array.from({ length: students }, (_, i) => (
@@ -44,7 +47,13 @@ function Costs({ facts: { asked, wrong }, width, height }: PictureProps<Lifetime
           mood="sad"
         />
       ))}
-      {wrong > 0 && rows < 3 && (
+      {isWon && (
+        <At x={0.27 * width} y={0.22 * height}>
+          <Emblem name="trophy" size={1.3 * size} />
+          <Chip y={size} text="Both goals met!" hue="good" size={label.size} />
+        </At>
+      )}
+      {!isWon && wrong > 0 && rows < 3 && (
         <Bubble
           x={14 + 0.41 * size}
           y={box.y + box.height - 1.04 * size * rows - 4}
@@ -57,7 +66,7 @@ function Costs({ facts: { asked, wrong }, width, height }: PictureProps<Lifetime
         x={width - 14 - box.width}
         {...box}
         isDown={false}
-        mood={asked.length > 4 ? "worried" : "happy"}
+        mood={asked.length > GOAL.queries ? "worried" : "happy"}
       >
         {asked.map((at, i) => (
           <Slip
@@ -71,14 +80,14 @@ function Costs({ facts: { asked, wrong }, width, height }: PictureProps<Lifetime
       <Chip
         x={0.25 * width}
         {...label}
-        text={`${wrong} stale ${wrong === 1 ? "read" : "reads"}`}
-        hue={wrong > 0 ? "bad" : "gray"}
+        text={`${wrong} stale ${wrong === 1 ? "read" : "reads"} (limit ${GOAL.wrong})`}
+        hue={wrong > GOAL.wrong ? "bad" : "good"}
       />
       <Chip
         x={width - 14 - box.width / 2}
         {...label}
-        text={`${asked.length} ${asked.length === 1 ? "query" : "queries"}`}
-        hue="purple"
+        text={`${asked.length} ${asked.length === 1 ? "query" : "queries"} (limit ${GOAL.queries})`}
+        hue={asked.length > GOAL.queries ? "bad" : "good"}
       />
     </>
   );

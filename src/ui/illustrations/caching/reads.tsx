@@ -1,66 +1,65 @@
-/** A thousand reads in groups of ten: the hits stay on the chalkboard, and each miss becomes an order in the kitchen. */
+/** A thousand reads: the hits stay on the chalkboard, and each miss becomes an order in the kitchen. */
 import type { Thousand } from "../../../protocols/caching/metrics.ts";
 import {
   Arrow,
   At,
   Chip,
   color,
-  Explained,
-  Person,
-  SURFACE,
+  Panel,
   Text,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
 import { Chalkboard, Dish, Hall, Kitchen, Slip } from "./parts/Props.tsx";
 
-/** The number of reads that one bowl or one purple tile stands for. */
-const GROUP = 10;
-const STUDENTS = 9;
 const MOST_ORDERS = 60;
 
-function Picture({ facts: { hits, queries }, width, height }: PictureProps<Thousand>) {
+/** The time that a hit and a miss take, in ms. */
+const [HIT, MISS] = [20, 100];
+
+/** Draws how long a hit, a miss, and the average read take. */
+function Waits({ facts, width, height }: PictureProps<Thousand>) {
+  const percent = Math.round(facts.hits / 10);
+  const rows = [
+    [`${percent}% hit`, HIT, "good"],
+    [`${100 - percent}% miss`, MISS, "purple"],
+    ["Average", (percent * HIT + (100 - percent) * MISS) / 100, "blue"],
+  ] as const;
+  const [size, left, scale] = [width > 500 ? 19 : 14, 0.22 * width, (0.57 * width) / MISS];
+  return rows.map(([text, wait, hue], i) => (
+    <At key={hue} x={left} y={height * (0.78 + 0.08 * i)}>
+      <Text x={-10} anchor="end" text={text} size={size} />
+      <rect
+        y={-0.6 * size}
+        width={scale * wait}
+        height={1.2 * size}
+        rx={5}
+        style={{ fill: color(hue) }}
+      />
+      <Text x={scale * wait + 8} anchor="start" text={`${wait} ms`} hue={hue} size={size} />
+    </At>
+  ));
+}
+
+function Picture(props: PictureProps<Thousand>) {
+  const { width, height } = props;
+  const { hits, queries } = props.facts;
   const isTall = height > 300;
-  const [columns, rows] = isTall || width < 500 ? [10, 10] : [20, 5];
   const box = {
     y: 8,
     width: (width > 500 ? 0.41 : 0.44) * width,
-    height: isTall ? 0.62 * height : height - 42,
+    height: isTall ? 0.58 * height : height - 42,
   };
-  const [dx, dy] = [(box.width - 20) / columns, (box.height - 42) / rows];
   const perRow = isTall && queries <= 25 ? 5 : 10;
   const order = Math.min((0.6 * box.width) / perRow, (box.height - 42) / 4);
-  const level = box.height - 7 - dy / 2;
+  const level = 0.7 * box.height;
   const label = { y: box.height + 26, size: width > 500 ? 16 : 13, look: "solid" } as const;
   return (
     <>
       <Hall width={width} height={height} floor={box.height + 12} />
       <Chalkboard x={12} {...box} isDown={false}>
-        {Array.from({ length: columns * rows }, (_, i) => (
-          <At
-            key={i}
-            x={10 - box.width / 2 + dx * (Math.floor(i / rows) + 0.5)}
-            y={27 - box.height / 2 + dy * ((i % rows) + 0.5)}
-          >
-            {i < Math.round(hits / GROUP) ? (
-              <Explained as="Bowl: ten hits">
-                <Dish dish="soup" size={0.9 * Math.min(dx, dy)} />
-              </Explained>
-            ) : (
-              <Explained as="Purple tile: ten misses">
-                <rect
-                  x={-dx / 2}
-                  y={-dy / 2}
-                  width={dx}
-                  height={dy}
-                  rx={4}
-                  strokeWidth={2}
-                  style={{ fill: color("purple"), stroke: SURFACE }}
-                />
-              </Explained>
-            )}
-          </At>
-        ))}
+        <Dish dish="soup" y={-0.04 * box.height} size={0.52 * box.height} />
+        <Text y={0.3 * box.height} text={`${hits} hits`} size={0.15 * box.height} />
       </Chalkboard>
       <Kitchen
         x={width - 12 - box.width}
@@ -97,17 +96,8 @@ function Picture({ facts: { hits, queries }, width, height }: PictureProps<Thous
         hue="good"
       />
       <Chip x={width - 6 - box.width / 2} {...label} text={`${queries} queries`} hue="purple" />
-      {isTall &&
-        Array.from({ length: STUDENTS }, (_, i) => (
-          <Person
-            key={i}
-            look={i}
-            x={(width * (i + 1)) / (STUDENTS + 1)}
-            y={0.86 * height}
-            size={0.1 * width}
-            mood="happy"
-          />
-        ))}
+      {isTall && <Panel x={4} y={0.725 * height} width={width - 8} height={0.265 * height} />}
+      {isTall && <Waits {...props} />}
     </>
   );
 }

@@ -5,7 +5,7 @@ import { Dish } from "./Props.tsx";
 
 /** Draws the oldest answer that's waiting to leave, on a cart if there's room. The origin is the kitchen's bottom right. */
 export function Answers({
-  facts: { answers, menu },
+  facts: { answers, menu, policy },
   time,
   isWide,
 }: {
@@ -21,8 +21,12 @@ export function Answers({
       answers.length > 1 ? `${answers.length} ${isWide ? "answers" : "ready"}` : `for ${answer.to}`,
     hue: hueOf(answer.dish),
   };
+  // The space between the chalkboard and the kitchen is free unless they have a link.
+  const isCentered = isWide && policy === "cache-aside";
+  const corner = isWide ? { x: -26, y: 40 } : { x: -11, y: 16 };
+  const timer = isWide ? { x: -62, y: -10 } : { x: 0, y: 23 };
   return (
-    <At x={isWide ? -26 : -11} y={isWide ? 40 : 16}>
+    <At {...(isCentered ? { x: -336, y: -72, scale: 1.25 } : corner)}>
       <Explained
         as="Slow answer: already looked up, but not sent yet"
         forChild="Slow answer: the cook hasn’t handed it over yet"
@@ -41,8 +45,7 @@ export function Answers({
         forChild="Little timer: how long until the cook answers"
       >
         <Timer
-          x={isWide ? -62 : 0}
-          y={isWide ? -10 : 23}
+          {...(isCentered ? { x: -36, y: -36 } : timer)}
           size={isWide ? 26 : 18}
           hue="purple"
           left={(answer.until - time) / (answer.until - answer.from)}

@@ -135,6 +135,8 @@ export function Messages({ facts, shown, portOf, kitchenX, isWide }: Props) {
           : isGranting
             ? kiosks.find((kiosk) => kiosk.id === to)?.granted
             : isSetting && kiosks.find((kiosk) => kiosk.id === from)?.lease;
+        // On a phone, only a dish fits between the chalkboard and the kitchen.
+        const isTight = !isWide && !isWebServer(from) && !isWebServer(to);
         const isLostReply = ACKS.includes(label);
         const words = isLostReply
           ? "reply lost"
@@ -155,7 +157,7 @@ export function Messages({ facts, shown, portOf, kitchenX, isWide }: Props) {
                 height={1.3 * size + 15}
               >
                 {value && <Dish dish={value} size={size} y={-0.3 * size} />}
-                {(!isForChild || !value) && (
+                {(!value || !(isForChild || isTight)) && (
                   <Chip
                     y={value ? 0.36 * size : 0}
                     text={words}
