@@ -57,3 +57,18 @@ test("A’s own fast clock measures the round trip", () => {
     facts: { sent: 33_330_000, answered: 30_500_000, received: 33_770_000 },
   });
 });
+
+test("stepping moves the wall clock back, but not the monotonic clock", () => {
+  expect(figureOf(play(scenario, "2-set-right.txt", 3), "stopwatch")).toMatchObject({
+    facts: [
+      { wall: 4.1e6, monotonic: 1.1e6 },
+      { wall: 2.1e6, monotonic: 2.1e6 },
+    ],
+  });
+});
+
+test("B’s hybrid clock jumps once, when the typo arrives", () => {
+  expect(figureOf(play(scenario, "4-catching-up.txt", 7), "plateau")).toMatchObject({
+    facts: { memories: [{ at: 1.2e6, reading: 4.1e6 }] },
+  });
+});

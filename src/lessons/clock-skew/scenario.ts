@@ -34,6 +34,7 @@ import { replicaNode } from "../../protocols/hybrid-logical-clocks/machine.ts";
 import { writeOf } from "../../protocols/hybrid-logical-clocks/messages.ts";
 import * as metrics from "../../protocols/hybrid-logical-clocks/metrics.ts";
 import { type ReplicaConfig } from "../../protocols/hybrid-logical-clocks/state.ts";
+import { readings } from "../../protocols/hybrid-logical-clocks/readings.ts";
 import { roundTrip } from "../../protocols/hybrid-logical-clocks/round-trip.ts";
 import { streets } from "../../protocols/hybrid-logical-clocks/street.ts";
 import * as view from "../../protocols/hybrid-logical-clocks/view.ts";
@@ -149,6 +150,9 @@ export const scenario = lesson({
     timestamp: "note says",
     "Which price wins?": "Where will they play?",
     write: "plan",
+    Write: "Pick",
+    Saving: "I pick",
+    Saved: "Okay",
     "Wall clock": "Clock",
     Message: "Note",
     "adds 1 to receive and 1 to send": "counts every note that comes or goes",
@@ -208,6 +212,7 @@ export const scenario = lesson({
     timestamps,
     roundTrip,
     ...streets,
+    ...readings,
   ],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.3, duplication: 0.3, drift: 0.1 },
   operations: dataOperations,

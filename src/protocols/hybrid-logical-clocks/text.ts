@@ -171,7 +171,7 @@ export const invariantInfo = {
   },
   clockCondition: {
     id: "clock-condition",
-    title: "Clock condition",
+    title: "Effects are stamped after causes",
     eli5: "If one thing causes another, the second one gets a later time.",
     source: "Kulkarni et al. 2014, Theorem 1",
   },
@@ -183,7 +183,7 @@ export const invariantInfo = {
   },
   boundedC: {
     id: "bounded-c",
-    title: "The counter is bounded",
+    title: "The counter (#) doesn’t run away",
     eli5: "The extra number counts up one at a time, and it starts over when the time moves forward.",
     source: "Kulkarni et al. 2014, Theorem 4, Corollary 2",
   },

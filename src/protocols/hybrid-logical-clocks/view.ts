@@ -204,6 +204,7 @@ const client = createRenderer<ClientContext>({
 
 export const clientRenderer = {
   ...client,
+  request: ({ f, value }) => (f === "read" ? "check the price" : `save ${formatValue(value)}`),
   tone: (stateName: string) => (stateName === "asking" ? "client" : "plain"),
 } satisfies NodeRenderer;
 

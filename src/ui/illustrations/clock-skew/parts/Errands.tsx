@@ -23,8 +23,16 @@ export function Errands({ xs, ground, curb, width }: ErrandsProps) {
   const x = spots[chosen]!;
   return (
     <>
-      {checked.map((i) => (
-        <Chip key={i} x={xs[i]!} y={ground + 20} text="↑ check here first" hue="blue" size={size} />
+      {xs.map((shopX, i) => (
+        <Chip
+          key={i}
+          x={shopX}
+          y={ground + 20}
+          text={`Check first: ${checked.includes(i) ? "yes" : "no"}`}
+          look={checked.includes(i) ? "solid" : "open"}
+          hue="blue"
+          size={size}
+        />
       ))}
       {spots.map((spot) => (
         <circle
@@ -48,7 +56,7 @@ export function Errands({ xs, ground, curb, width }: ErrandsProps) {
       <Chip
         x={x}
         y={y + 29}
-        text={chosen === 2 ? "$800 later" : "save $800"}
+        text={["Save at B", "Save at C", "Save later"][chosen]!}
         hue={hue}
         look="solid"
         size={size}
