@@ -1,6 +1,22 @@
 /** One player on trial. Each of the others stands on the mat that matches their own list's entry for that player. */
 import type { Player, Table } from "../../../protocols/swim/table.ts";
-import { At, Bubble, Chip, color, Explained, Head, Mark, Panel, Person, SCENERY, Text, Timer, useEnvironment, type Drawing, type PictureProps } from "../kit/index.ts";
+import {
+  At,
+  Bubble,
+  Chip,
+  color,
+  Explained,
+  Head,
+  Mark,
+  Panel,
+  Person,
+  SCENERY,
+  Text,
+  Timer,
+  useEnvironment,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
 import { HUES, STATUS_NAMES } from "./parts/hues.ts";
 import { Mustache } from "./parts/Mustache.tsx";
 import { Room } from "./parts/Room.tsx";
@@ -91,12 +107,15 @@ function Picture({ facts, width, height, time }: PictureProps<Table>) {
         </At>
       ))}
       {isNew && jurors.every(({ entry }) => entry.isNew) && (
-<At x={16 + 2.5 * pitch} y={(top + height) / 2 - 14}>
-<At opacity={0.55}><Head id={accused.id} size={2 * head} mood="asleep" /></At>
-<Mark kind="cross" x={0.7 * head} y={0.6 * head} size={0.8 * head} />
-<Text y={head + 28} text={"Old identity:\nout for good"} size={size} hue="bad" />
-</At>)}
-{jurors.map(({ id, entry: { status, due } }, i) => (
+        <At x={16 + 2.5 * pitch} y={(top + height) / 2 - 14}>
+          <At opacity={0.55}>
+            <Head id={accused.id} size={2 * head} mood="asleep" />
+          </At>
+          <Mark kind="cross" x={0.7 * head} y={0.6 * head} size={0.8 * head} />
+          <Text y={head + 28} text={"Old identity:\nout for good"} size={size} hue="bad" />
+        </At>
+      )}
+      {jurors.map(({ id, entry: { status, due } }, i) => (
         <At
           key={id}
           x={20 + MATS.indexOf(status) * pitch + (((i % columns) + 0.45) * (pitch - 12)) / columns}

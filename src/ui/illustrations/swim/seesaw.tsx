@@ -10,6 +10,7 @@ import {
   type Hue,
   type PictureProps,
 } from "../kit/index.ts";
+import { Cheer } from "../kit/Cheer.tsx";
 import { Thumb } from "../kit/Thumb.tsx";
 import { Balance } from "./parts/Balance.tsx";
 import { STATUS_NAMES } from "./parts/hues.ts";
@@ -17,7 +18,7 @@ import { Room } from "./parts/Room.tsx";
 
 const STATUSES = ["alive", "suspect", "confirm"] as const;
 const STOPS = [0, 1, 2];
-const KNOWN = { source: "n6’s list", status: "alive", incarnation: 1 } as const;
+const KNOWN = { source: "n6’s list", status: "alive", life: 1, incarnation: 1 } as const;
 
 function reactionTo(
   status: (typeof STATUSES)[number],
@@ -70,7 +71,6 @@ function Switch({ label, names, pitch, value, onChange }: SwitchProps) {
           value,
           isLive: true,
           format: (i) => names[i]!,
-          grab() {},
           set: async (i) => onChange(i),
         }}
       />
@@ -98,7 +98,7 @@ function Picture({ width, height }: PictureProps<unknown>) {
       </At>
       <At x={width / 2} y={0.69 * height} scale={scale}>
         <Balance
-          stories={[KNOWN, { source: "n5 says", status, incarnation }]}
+          stories={[KNOWN, { ...KNOWN, source: "n5 says", status, incarnation }]}
           winner={overrides ? 1 : 0}
         />
       </At>
@@ -120,6 +120,7 @@ function Picture({ width, height }: PictureProps<unknown>) {
           onChange={setIncarnation}
         />
       </At>
+      <Cheer when={hue === "good"} />
     </>
   );
 }

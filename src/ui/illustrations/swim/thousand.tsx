@@ -72,7 +72,6 @@ function Picture({ width, height }: PictureProps<unknown>) {
           value: period,
           isLive: true,
           format: String,
-          grab() {},
           set: async (value) => setPeriod(value),
         }}
       />
