@@ -177,6 +177,32 @@ export const busyOcean: typeof ocean = {
 export const topologies = figureMetric("topologies", (): Illustration<object> => ({
   type: "illustration",
   name: "multi-leader/topologies",
-  title: "What if L1 crashes?",
+  title: "Who gets West’s write?",
   facts: {},
 }));
+
+/** An example of one second with ten leaders. */
+export const rivals = figureMetric("rivals", (): Illustration<object> => ({
+  type: "illustration",
+  name: "multi-leader/rivals",
+  title: "One write and its nine rivals",
+  facts: {},
+}));
+
+/** An example of operational transformation, which the simulated leaders don’t use. */
+export const transform = figureMetric("transform", (): Illustration<object> => ({
+  type: "illustration",
+  name: "multi-leader/transform",
+  title: "Which line did Alice mean?",
+  facts: {},
+}));
+
+export const vacation: typeof ocean = {
+  ...ocean,
+  id: "vacation",
+  figure: (seen, world): Illustration<Ocean> => ({
+    ...(ocean.figure!(seen, world) as Illustration<Ocean>),
+    name: "multi-leader/vacation",
+    title: "Vacation photos",
+  }),
+};

@@ -23,7 +23,7 @@ import type { logEvents } from "./text.ts";
 import { leaderIndex, writeRateOf } from "./machine.ts";
 import { versions } from "./close-ups.ts";
 import { discards } from "./discards.ts";
-import { busyOcean, ocean, topologies } from "./illustrations.ts";
+import { busyOcean, ocean, rivals, topologies, transform, vacation } from "./illustrations.ts";
 import { undoneRemovals } from "./undone-removals.ts";
 import { leaders } from "./invariants.ts";
 import { EMPTY, loadKey, rowAt, withRow, type Table, type Write } from "./rows.ts";
@@ -254,5 +254,8 @@ export const metrics = [
   versions,
   undoneRemovals,
   topologies,
+  rivals,
+  transform,
+  vacation,
   discards,
 ];

@@ -134,6 +134,11 @@ const client: NodeRenderer = {
     if (key !== "x") return undefined;
     return f === "read" ? "Checking…" : `Saving ${formatValue(value)}…`;
   }),
+  request({ f, key, value }) {
+    if (key !== "x" && key !== "y") return undefined;
+    if (f === "read") return key === "x" ? "check the trip" : "check the wish";
+    return `${key === "x" ? "save" : "wish for"} ${formatValue(value)}`;
+  },
   answer({ operation, outcome, value, data }) {
     if (outcome !== "ok") return {};
     const text = formatValue(operation.f === "read" ? value : operation.value);

@@ -21,7 +21,6 @@ import { Card, LEADER_HUES } from "./parts/Card.tsx";
 import { Coasts, Sailboat } from "./parts/Coasts.tsx";
 import { Edit } from "./parts/Edit.tsx";
 import { useMood } from "./parts/mood.ts";
-import { Photos } from "./parts/Photos.tsx";
 import { Remark } from "./parts/Remark.tsx";
 import { Building, BUILDING, hasArrivals, Ticket } from "./parts/Shore.tsx";
 import { Strip } from "./parts/Strip.tsx";
@@ -94,7 +93,8 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
     return card ? { ...one, label: `${one.label} (${card.vector.join(", ")})` } : one;
   });
   const isCrossing = flying.some(({ from, to }) => from[0] === to[0]);
-  const knowledge = isWide && you === null && !isCrossing ? knowledgeOf(facts) : null;
+  const knowledge =
+    isWide && you === null && !isCrossing && !isForChild && !hasIsland ? knowledgeOf(facts) : null;
 
   const plans = sites.flatMap(({ row }) => (row.length === 1 ? row[0]!.value : []));
   const disagrees =
@@ -109,7 +109,6 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
       ? (sites.find(({ row }) => row.length > 1) ?? sites[0])
       : (resolver ?? sites[1]);
   const canCut = actionOn({ type: "link", from: "c1", to: "n2" }) !== null;
-  const hasPhotos = isWide && disagrees && rule === "overwrite" && !canCut && !isCut("c1", "n2");
   const hasConflict = rule === "home" && sites.some(({ row }) => row.length > 1);
   const areNutsGone =
     !nodeOf("c2")?.outcomes?.latest.text.includes("nuts") &&
@@ -133,11 +132,6 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
           <Emblem name="peanuts" x={-22} y={-16} size={46} />
           <Sailboat x={0} y={0} scale={1.6} hasJib={false} />
           <Bubble x={-22} y={-78} shift={22} text="Aw, nuts." size={15} />
-        </At>
-      )}
-      {hasPhotos && (
-        <At x={width / 2} y={270}>
-          <Photos flights={flights} />
         </At>
       )}
       {hasIsland && (
@@ -171,6 +165,22 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
         // A cut stops both leaders' writes, so a label for only one of them would mislead.
         messages={isCut("n1", "n2") ? [] : news.filter(({ fate }) => hasIsland || fate === "lost")}
       />
+      {isPlanning && isWide && (
+        <>
+          <Chip
+            x={width / 2}
+            y={cableY - 40}
+            text={`n1–n2: ${facts.delay > SLOW ? "slow" : "normal"}`}
+            size={18}
+          />
+          <Chip
+            x={width / 2}
+            y={seaY - 20}
+            text={`c2–n1: ${isCut("c2", "n1") ? "cut" : "working"}`}
+            size={18}
+          />
+        </>
+      )}
       {isChallenge && facts.delay > SLOW && (
         <Emblem name="snail" x={width / 2} y={cableY} size={30} />
       )}
@@ -248,7 +258,7 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
               mood={hasNutsBack ? (side ? "neutral" : "sad") : moodOf(client, flight)}
             />
             <Chip x={x} y={y + tall / 2 + 8} text={client} size={size} />
-            {isKnown && !hasIsland && !hasPhotos && (isWide || !isPlanning) && (
+            {isKnown && !hasIsland && (isWide || !isPlanning) && (
               <Remark id={client} {...{ rule, flight, disagrees, size }} {...bubble} />
             )}
             {rule === "merge" && own && (
@@ -256,7 +266,7 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
                 <Edit site={own} />
               </At>
             )}
-            {flight && isKnown && (
+            {flight && isKnown && !hasIsland && (
               <At x={ticketX} y={ticketY} scale={props}>
                 <Ticket flight={flight} />
               </At>
@@ -271,6 +281,7 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
         !isCrossing &&
         !deciding &&
         !knowledge &&
+        rule !== "home" &&
         rule !== "merge" &&
         !isChallenge &&
         !isCut("n1", "n2") &&

@@ -1,134 +1,171 @@
-/** Three ways to connect four leaders, and whether a write gets from L4 to L2 while L1 is down. */
+/** Three ways to connect four leaders. The learner moves a storm, and sees how far West’s write gets. */
 import {
   Arrow,
   At,
   Chip,
   color,
-  EDGE,
-  Envelope,
-  Explained,
-  Mark,
+  Emblem,
+  ExampleTag,
+  Panel,
   SCENERY,
-  shade,
-  SURFACE,
   Text,
   type Drawing,
   type PictureProps,
   type Point,
 } from "../kit/index.ts";
+import { Cheer } from "../kit/Cheer.tsx";
+import { Thumb } from "../kit/Thumb.tsx";
+import { Island } from "./parts/Island.tsx";
+import { usePick } from "./parts/use-pick.ts";
 
-/** Each link is two digits. A ring's links go one way. L4 sends its write on each link that starts with 4. */
+const LEADERS = [
+  { name: "West", hue: "indigo", x: 0.13, y: 0.52 },
+  { name: "North", hue: "purple", x: 0.8, y: 0.29 },
+  { name: "East", hue: "orange", x: 0.53, y: 0.52 },
+  { name: "South", hue: "cyan", x: 0.8, y: 0.78 },
+] as const;
+
+/** West's write follows the `route`, in order. The `spare` links carry only the other leaders' writes. */
 const TOPOLOGIES = [
-  { name: "Ring", links: ["12", "23", "34", "41"] },
-  { name: "Star", links: ["41", "12", "13"] },
-  { name: "All-to-all", links: ["12", "13", "41", "23", "43", "42"] },
-];
-const PLACES: Readonly<Record<string, Point>> = {
-  1: [0, -1.6],
-  2: [1, 0],
-  3: [0, 1.6],
-  4: [-1, 0],
-};
+  {
+    name: "Ring",
+    route: [
+      [0, 1],
+      [1, 2],
+      [2, 3],
+    ],
+    spare: [[3, 0]],
+  },
+  {
+    name: "Star",
+    route: [
+      [0, 2],
+      [2, 1],
+      [2, 3],
+    ],
+    spare: [],
+  },
+  {
+    name: "All-to-all",
+    route: [
+      [0, 1],
+      [0, 2],
+      [0, 3],
+    ],
+    spare: [
+      [1, 2],
+      [2, 3],
+      [1, 3],
+    ],
+  },
+] as const;
 
-/** A star has L1, its hub, in the middle. */
-const STAR: typeof PLACES = { 1: [0, 0.3], 2: [0.95, 1.6], 3: [0, -1.6], 4: [-0.95, 1.6] };
+/** A ring has no center, so its leaders move to these places. */
+const RING = [
+  { x: 0.13, y: 0.52 },
+  { x: 0.47, y: 0.3 },
+  { x: 0.8, y: 0.52 },
+  { x: 0.47, y: 0.76 },
+];
+
+function verdictOf(stranded: readonly string[], links: number): string {
+  return stranded.length > 0
+    ? `${stranded.join(" and ")} can’t get Oslo!`
+    : `${links} links: every live leader gets Oslo`;
+}
 
 function Picture({ width, height }: PictureProps<object>) {
-  const [reach, radius, size] = width > 500 ? [74, 27, 20] : [39, 16, 14];
+  const shape = usePick(
+    "Topology",
+    TOPOLOGIES.map(({ name }) => name),
+  );
+  const storm = usePick("Storm", ["At sea", ...LEADERS.slice(1).map(({ name }) => name)]);
+  const { name: topology, route, spare } = TOPOLOGIES[shape.value]!;
+  const scale = width > 500 ? 1.45 : 1;
+  const places = shape.value === 0 ? RING : LEADERS;
+  const placeOf = (i: number): Point => [places[i]!.x * width, places[i]!.y * height];
+  const stormAt = (i: number): Point =>
+    i === 0 ? [0.1 * width, 0.33 * height] : [placeOf(i)[0] + 48 * scale, placeOf(i)[1] + 10];
+  const shapeAt = (i: number): Point => [width * (0.2 + 0.3 * i), 36 * scale];
+  const reached = new Set([0]);
+  for (const [from, to] of route) if (reached.has(from) && to !== storm.value) reached.add(to);
+  const stranded = LEADERS.filter((_, i) => !reached.has(i) && i !== storm.value).map(
+    ({ name }) => name,
+  );
+  const [stormX, stormY] = stormAt(storm.value);
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.water }} />
-      {TOPOLOGIES.map(({ name, links }, i) => {
-        const places = name === "Star" ? STAR : PLACES;
-        const placeOf = (digit: string): Point => [
-          places[digit]![0] * reach,
-          places[digit]![1] * reach,
-        ];
-        const isBlocked = !links.includes("42");
+      <Panel x={0.06 * width} y={3} width={0.88 * width} height={48 * scale} />
+      {TOPOLOGIES.map(({ name }, i) => (
+        <Text
+          key={name}
+          x={shapeAt(i)[0]}
+          y={14 * scale}
+          text={name}
+          size={14 * scale}
+          hue={i === shape.value ? "blue" : "gray"}
+        />
+      ))}
+      {spare.map((link) =>
+        places === RING ? (
+          <Arrow
+            key={link.join()}
+            from={placeOf(link[0])}
+            to={placeOf(link[1])}
+            gap={44 * scale}
+            width={2}
+          />
+        ) : (
+          <polyline
+            key={link.join()}
+            points={link.map(placeOf).join(" ")}
+            strokeWidth={2}
+            style={{ stroke: color("gray") }}
+          />
+        ),
+      )}
+      {route.map(([from, to]) => (
+        <Arrow
+          key={to}
+          from={placeOf(from)}
+          to={placeOf(to)}
+          gap={38 * scale}
+          width={reached.has(to) ? 5 : 2}
+          hue={reached.has(to) ? "green" : "gray"}
+          isLost={to === storm.value}
+          progress={to === storm.value ? 0.8 : 1}
+        />
+      ))}
+      {LEADERS.map(({ name, hue }, i) => {
+        const isDown = i > 0 && i === storm.value;
         return (
-          <At key={name} x={(width * (i + 0.5)) / 3} y={height / 2}>
-            <rect
-              x={0.35 * size - width / 6 - 2}
-              y={8 - height / 2}
-              width={width / 3 + 4 - 0.7 * size}
-              height={height - 16}
-              rx={2 * size}
-              strokeWidth={size / 4}
-              style={{ fill: SCENERY.grass, stroke: SCENERY.sand }}
-            />
+          <At key={name} x={placeOf(i)[0]} y={placeOf(i)[1]} scale={scale}>
+            <Island name={name} hue={isDown ? "gray" : hue} />
             <Text
-              y={38 - height / 2}
-              text={`${name}${width > 500 ? ": " : "\n"}${links.length} links`}
-              size={size + 2}
-              weight={800}
-            />
-            {links.map((link) => {
-              const [from, to] = [placeOf(link[0]!), placeOf(link[1]!)];
-              if (link.startsWith("4"))
-                return (
-                  <Arrow
-                    key={link}
-                    from={from}
-                    to={to}
-                    gap={1.3 * radius}
-                    width={5}
-                    hue={link.endsWith("1") ? "bad" : "good"}
-                  />
-                );
-              if (name === "Ring")
-                return <Arrow key={link} from={from} to={to} gap={1.3 * radius} />;
-              return (
-                <polyline
-                  key={link}
-                  points={[from, to].join(" ")}
-                  strokeWidth={2.5}
-                  style={{ stroke: color("gray") }}
-                />
-              );
-            })}
-            {Object.keys(PLACES).map((digit) => (
-              <At key={digit} x={placeOf(digit)[0]} y={placeOf(digit)[1]}>
-                <g strokeWidth={2} style={{ stroke: EDGE }}>
-                  <rect
-                    x={-radius}
-                    y={-radius}
-                    width={2 * radius}
-                    height={2 * radius}
-                    rx={3}
-                    style={{ fill: digit === "1" ? SCENERY.stone : SCENERY.wall }}
-                  />
-                  <rect
-                    x={-radius}
-                    y={-radius}
-                    width={2 * radius}
-                    height={1.1 * radius}
-                    rx={3}
-                    style={{ fill: shade(digit === "1" ? "gray" : "indigo") }}
-                  />
-                  <path
-                    d={`M${-0.25 * radius} ${radius} v${-0.6 * radius} h${0.5 * radius} v${0.6 * radius}`}
-                    style={{ fill: SCENERY.wood }}
-                  />
-                </g>
-                <Text y={-0.45 * radius} text={`L${digit}`} size={size} fill={SURFACE} />
-                {width > 500 && (digit === "4" || (digit !== "1" && !isBlocked)) && (
-                  <Explained as="The write: this leader has it">
-                    <Envelope y={0.55 * radius} size={27} hue="green" />
-                  </Explained>
-                )}
-                {digit === "1" && <Mark kind="cross" x={1.1 * radius} y={-1.1 * radius} />}
-              </At>
-            ))}
-            <Chip
-              y={height / 2 - 38}
-              text={isBlocked ? "Blocked" : "Gets through"}
-              hue={isBlocked ? "bad" : "good"}
-              look="solid"
-              size={size}
+              y={9}
+              size={16}
+              text={reached.has(i) ? "Oslo" : isDown ? "down" : "?"}
+              hue={reached.has(i) ? "green" : "bad"}
             />
           </At>
         );
       })}
+      <Emblem name="cloud-with-lightning" x={stormX} y={stormY - 22 * scale} size={44 * scale} />
+      <ExampleTag x={10} y={0.79 * height} anchor="start" size={13} isStacked />
+      <g aria-live="polite">
+        <Chip
+          x={width / 2}
+          y={height - 16 * scale}
+          text={verdictOf(stranded, route.length + spare.length)}
+          hue={stranded.length > 0 ? "bad" : "good"}
+          look="solid"
+          size={13 * scale}
+        />
+      </g>
+      <Cheer when={topology === "All-to-all" && storm.value > 0} />
+      <Thumb dial={shape} at={shapeAt} />
+      <Thumb dial={storm} at={stormAt} isBare />
     </>
   );
 }
@@ -139,6 +176,6 @@ export default {
     [370, 330],
   ],
   describe: () =>
-    "With L1 down, a write from L4 can’t reach L2 in a ring or a star. With all-to-all links, it goes directly.",
+    "Four leaders need four links in a ring, three in a star, and six for all-to-all. A crash blocks the rest of a ring, and a crashed hub blocks a whole star.",
   Picture,
 } satisfies Drawing<object>;

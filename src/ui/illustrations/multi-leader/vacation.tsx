@@ -1,0 +1,27 @@
+/** Where the two tickets lead. */
+import type { Ocean } from "../../../protocols/multi-leader/illustrations.ts";
+import { At, SCENERY, type Drawing, type PictureProps } from "../kit/index.ts";
+import { Photos } from "./parts/Photos.tsx";
+
+function Picture({ facts, width, height }: PictureProps<Ocean>) {
+  return (
+    <>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wood }} />
+      <At x={width / 2} y={height / 2} scale={width / 280}>
+        <Photos flights={facts.flights} />
+      </At>
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: ({ facts }) =>
+    Object.entries(facts.flights)
+      .map(([id, { value }]) => `${id} is alone in ${value}.`)
+      .join(" "),
+  Picture,
+} satisfies Drawing<Ocean>;
