@@ -80,3 +80,10 @@ test.each([
   const script = `set fault none; set workload off; latency cart>db 1s; at 1s latency web>pay 3s; at 1.05s latency web>pay ${latency}; at 1.1s client c1 order`;
   expect(play(scenario, script, 6).world.node(id).annotation).toBe("blamed");
 });
+
+test("the parallel calls take as long as they did in the trace", () => {
+  expect(figureOf(play(scenario, "1-one-order.txt", 2.1), "parallel")).toHaveProperty("facts", {
+    cart: 205,
+    pay: 176,
+  });
+});

@@ -97,6 +97,9 @@ export interface Shop {
   readonly roads?: readonly Road[];
 }
 
+/** The lengths of the two spans that Web waits for, in milliseconds. */
+export type Calls = Readonly<Record<"cart" | "pay", number>>;
+
 const MAX_ORDERS = 24;
 const toMs = (time: Micros) => Math.round(time / MILLISECOND);
 const lengthOf = (intervals: readonly Interval[]) =>
@@ -265,7 +268,37 @@ function currentEvidence(world: World): Evidence {
   return timelinesOf([total(ops, FRONT, "bad") > 0 ? "bad" : "good"])(ops);
 }
 
+function callsOf(ops: Collector): Calls {
+  const tracks = tracksOf(latestTrace(ops, "good") ?? []);
+  const msOf = (id: NodeId) => tracks.find(({ service }) => service === id)?.ms ?? 0;
+  return { cart: msOf("cart"), pay: msOf("pay") };
+}
+
 export const pictures = [
+  panel("parallel", (ops): Illustration<Calls> => ({
+    type: "illustration",
+    name: "observability/parallel",
+    title: "If Web made both calls at the same time",
+    facts: callsOf(ops),
+  })),
+  figureMetric("targets", (): Illustration<null> => ({
+    type: "illustration",
+    name: "observability/targets",
+    title: "Good orders over 30 days",
+    facts: null,
+  })),
+  figureMetric("labels", (): Illustration<readonly string[]> => ({
+    type: "illustration",
+    name: "observability/labels",
+    title: "What the collector has to store",
+    facts: services.map(({ emblem }) => emblem),
+  })),
+  figureMetric("pager", (): Illustration<null> => ({
+    type: "illustration",
+    name: "observability/pager",
+    title: "One month’s six bugs, by burn rate",
+    facts: null,
+  })),
   figureMetric("free-play", (world): Illustration<Shop> => ({
     type: "illustration",
     name: "observability/shop",
@@ -283,7 +316,7 @@ export const pictures = [
     ...tallyOf(ops),
     kept: ops.traces.filter((trace) => trace.some(isBad)).length,
   })),
-  shopWith("order-times", "How long each order took", timesOf),
+  shopWith("order-times", "Orders, from fastest to slowest", timesOf),
   shopWith("good-trace", "Follow the order", timelinesOf(["good"])),
   shopWith("bad-trace", "Who did it?", pinnedTraceOf),
   shopWith("both", "A good order and a bad one", timelinesOf(["good", "bad"])),

@@ -18,11 +18,12 @@ import {
 } from "../kit/index.ts";
 import { Floor } from "./parts/Floor.tsx";
 import { Incoming } from "./parts/Incoming.tsx";
-import { Budget, Counts, Logs, Sampled, Times } from "./parts/Metrics.tsx";
+import { Budget, Counts, Logs, Times } from "./parts/Metrics.tsx";
 import { Paper } from "./parts/Paper.tsx";
 import { Roads } from "./parts/Roads.tsx";
+import { Sampled } from "./parts/Sampled.tsx";
 import { Sampler } from "./parts/Sampler.tsx";
-import { Scheme } from "./parts/Scheme.tsx";
+import { describeScheme, Scheme } from "./parts/Scheme.tsx";
 import { Notes, Pieces, Timelines } from "./parts/Traces.tsx";
 
 const MARGIN = 8;
@@ -202,6 +203,7 @@ function Picture(props: PictureProps<Shop>) {
   // A chart needs the whole stage, and so does the first trace. Neither accuses a service.
   const isChart =
     evidence.type === "times" ||
+    evidence.type === "sampled" ||
     (evidence.type === "timelines" && !facts.isLab && evidence.timelines[0]?.kind === "good") ||
     (evidence.type === "budget" && evidence.rate !== null);
   const [floor, office] = isWide ? [isChart ? 0 : 232, 112] : [isChart ? 34 : 160, 0];
@@ -291,6 +293,7 @@ export default {
     [360, 170],
     [360, 125],
   ],
-  describe: ({ facts }) => summarize(facts.evidence, facts.services),
+  describe: ({ facts, plan }) =>
+    plan ? describeScheme(plan) : summarize(facts.evidence, facts.services),
   Picture,
 } satisfies Drawing<Shop>;

@@ -5,6 +5,7 @@ import {
   color,
   Emblem,
   Explained,
+  Head,
   hueOf,
   Mark,
   Text,
@@ -152,41 +153,6 @@ export function Budget({ evidence, width, height }: SheetProps<"budget">) {
   );
 }
 
-/** Draws the recent orders, the bad ones that head sampling kept, and the ones that tail sampling would keep. */
-export function Sampled({ evidence, width, height }: SheetProps<"sampled">) {
-  const { orders, bad, kept } = evidence;
-  const [left, size] = width > 450 ? [130, 15] : [104, 13];
-  const step = Math.min(34, (width - left - 8) / Math.min(MAX_PARCELS, orders || 1));
-  const rows = [
-    { label: "Recent orders", count: orders },
-    { label: "Head sampling\nkept", count: Math.min(kept, bad) },
-    { label: "Tail sampling\nwould keep", count: bad },
-  ];
-  return (
-    <>
-      <Paper width={width} height={height} />
-      {rows.map(({ label, count }, row) => (
-        <At key={label} y={(height * (row + 0.55)) / 3.1}>
-          <Text x={8} anchor="start" text={label} size={size} />
-          {count === 0 && (
-            <Text x={left} anchor="start" text="none of the bad orders" hue="gray" size={size} />
-          )}
-          {Array.from({ length: Math.min(count, MAX_PARCELS) }, (_, i) => (
-            <At key={i} x={left + step * (i + 0.5)} y={-0.2 * step}>
-              <Emblem name="package" size={0.95 * step} />
-              <OutcomeMark
-                outcome={outcomeAt(i, evidence)}
-                y={0.55 * step}
-                size={Math.max(12, 0.6 * step)}
-              />
-            </At>
-          ))}
-        </At>
-      ))}
-    </>
-  );
-}
-
 /** Draws each order's duration, with lines at the average, the limit, and the 99th percentile. */
 export function Times({ evidence: { orders, mean, limit }, width, height }: SheetProps<"times">) {
   const p99 =
@@ -195,7 +161,7 @@ export function Times({ evidence: { orders, mean, limit }, width, height }: Shee
   const size = width > 450 ? 18 : 13;
   const chart = width - 8.3 * size;
   const step = (chart - 10) / (orders.length || 1);
-  const mark = Math.min(24, 0.85 * step);
+  const mark = Math.min(28, step);
   const lines = [
     ["p99", p99],
     ["limit", limit],
@@ -204,24 +170,27 @@ export function Times({ evidence: { orders, mean, limit }, width, height }: Shee
   return (
     <>
       <Paper width={width} height={height} />
-      {orders.map(({ ms, outcome }, i) => (
-        <g key={i}>
-          <rect
-            x={10 + i * step}
-            y={yOf(ms)}
-            width={step - 3}
-            height={yOf(0) - yOf(ms)}
-            rx={2}
-            style={{ fill: color(OUTCOMES[outcome].hue) }}
-          />
-          <OutcomeMark
-            x={8.5 + (i + 0.5) * step}
-            y={yOf(outcome === "good" ? ms : p99) - 0.65 * mark}
-            size={mark}
-            outcome={outcome}
-          />
-        </g>
-      ))}
+      {orders
+        .toSorted((a, b) => a.ms - b.ms)
+        .map(({ ms, outcome }, i) => (
+          <g key={i}>
+            <rect
+              x={10 + i * step}
+              y={yOf(ms)}
+              width={step - 3}
+              height={yOf(0) - yOf(ms)}
+              rx={2}
+              style={{ fill: color(OUTCOMES[outcome].hue) }}
+            />
+            <Head
+              x={8.5 + (i + 0.5) * step}
+              y={yOf(outcome === "good" ? ms : p99) - 0.65 * mark}
+              size={mark}
+              look={i}
+              mood={outcome === "good" ? "happy" : "sad"}
+            />
+          </g>
+        ))}
       {lines.map(([name, ms]) => (
         <At key={name} y={yOf(ms)}>
           <path

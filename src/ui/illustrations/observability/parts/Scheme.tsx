@@ -12,6 +12,9 @@ const PAY = { usual: 0.26, timeout: 3 };
 /** The seconds that the full width stands for. */
 const LENGTH = 5;
 
+export const describeScheme = (plan: readonly number[]): string =>
+  `web waits up to ${PAY.timeout} s for pay, which waits up to ${BANK.timeout} s for bank. You delay the response from pay by ${delayOf("pay", plan)} s, and from bank by ${delayOf("bank", plan)} s.`;
+
 export function Scheme({ width, height }: { readonly width: number; readonly height: number }) {
   const { plan } = useEnvironment();
   const size = width > 450 ? 16 : 13;
@@ -35,7 +38,7 @@ export function Scheme({ width, height }: { readonly width: number; readonly hei
               x={16}
               y={-1.9 * size}
               anchor="start"
-              text={`${id} answers ${caller} after ${end.toFixed(1)} s`}
+              text={`Delay ${id} → ${caller}: ${delayOf(id, plan)} s (answer at ${end.toFixed(1)} s)`}
               size={size}
             />
             <rect

@@ -95,7 +95,7 @@ interface WaterfallProps extends Omit<SheetProps<"timelines">, "evidence"> {
   /** The milliseconds that the full width stands for. */
   readonly length: number;
   readonly showsSelfTime: boolean;
-  readonly showsPath: boolean;
+  readonly tellsChildTag: boolean;
 }
 
 /** Returns up to five round times, in milliseconds, from 0 to `length`. */
@@ -110,7 +110,7 @@ function Waterfall({
   services,
   length,
   showsSelfTime,
-  showsPath,
+  tellsChildTag,
   width,
   height,
 }: WaterfallProps) {
@@ -144,16 +144,6 @@ function Waterfall({
   const callerOf = (service: string) =>
     services.find(({ calls }) => calls.includes(service))?.id ?? service;
   const yOf = (service: string) => top + step * (rows.indexOf(service) + 0.5);
-  // The critical path steps down to each span when it starts, and back up to the caller when it ends.
-  const turns = tracks
-    .flatMap(({ service, spans }) =>
-      spans.flatMap(([from, to]) => [
-        { ms: from, y: yOf(service) },
-        { ms: to, y: yOf(callerOf(service)) },
-      ]),
-    )
-    .toSorted((a, b) => a.ms - b.ms)
-    .map(({ ms, y }) => `H${left + ms * scale} V${y}`);
   return (
     <>
       <Paper width={width} height={height} />
@@ -161,7 +151,7 @@ function Waterfall({
         x={8}
         y={top / 2 + 2}
         anchor="start"
-        text={`${isReplacement ? "A second" : "A"} ${outcome} order${isForChild && !showsPath ? "" : `: trace ${id}`}`}
+        text={`${isReplacement ? "A second" : "A"} ${outcome} order${isForChild && !tellsChildTag ? "" : `: trace ${id}`}`}
         size={size}
       />
       {hasAxis &&
@@ -287,24 +277,6 @@ function Waterfall({
           </At>
         );
       })}
-      {showsPath && !isForChild && (
-        <Explained as="Critical path: the work that Alice has to wait for">
-          <path
-            d={`M${left} ${top + step / 2} ${turns.join(" ")}`}
-            strokeWidth={3.5}
-            style={{ fill: "none", stroke: color("orange") }}
-          />
-        </Explained>
-      )}
-      {showsPath && !isForChild && height > 250 && (
-        <Chip
-          x={left + (tracks.find(({ service }) => service === "pay")?.spans[0]?.[0] ?? 0) * scale}
-          y={yOf("db") + step / 2 - 4}
-          text="critical path"
-          hue="orange"
-          size={size}
-        />
-      )}
     </>
   );
 }
@@ -352,7 +324,7 @@ export function Timelines({
           baseline={timelines[i - 1]}
           length={length}
           showsSelfTime={evidence.showsSelfTime || (isSolved && !isLab)}
-          showsPath={!isLab && timelines.every(({ kind }) => kind === "good")}
+          tellsChildTag={!isLab && timelines.every(({ kind }) => kind === "good")}
         />
       )}
     </At>
