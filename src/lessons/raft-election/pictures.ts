@@ -54,7 +54,7 @@ export interface Race extends Cluster {
 
 export interface Hall extends Cluster {
   /** What the picture shows in front of the servers. */
-  readonly front: "ballots" | "majorities" | "logs" | "tour" | "storage";
+  readonly front: "ballots" | "majorities" | "logs" | "tour";
   /** The candidates whose links an exercise offers. */
   readonly rivals?: readonly NodeId[];
   /** The servers that sit closest to Alice. */
@@ -116,7 +116,6 @@ const TITLES: Readonly<Record<Hall["front"], string>> = {
   majorities: "Two majorities of five",
   logs: "What’s in each log?",
   tour: "Where is everyone going?",
-  storage: "Where is the vote kept?",
 };
 
 const hallOf = (
@@ -176,23 +175,27 @@ const tourOf = (id: string, focus: Pick<Hall, "first"> = {}) =>
     figure: (booked, world) => hallOf(world, "tour", booked, focus),
   });
 
+const clusterMetric = (id: string, name: Illustration<Cluster>["name"], title: string) =>
+  figureMetric(id, (world): Illustration<Cluster> => ({
+    type: "illustration",
+    name,
+    title,
+    facts: clusterIn(world),
+  }));
+
 export const pictures = [
   figureMetric("hall", (world) =>
     serversOf(world).length > SEATS ? null : hallOf(world, "ballots"),
   ),
   figureMetric("majorities", (world) => hallOf(world, "majorities")),
   figureMetric("logs", (world) => hallOf(world, "logs")),
-  figureMetric("storage", (world) => hallOf(world, "storage")),
+  clusterMetric("storage", "raft-election/storage", "Where is the vote kept?"),
+  clusterMetric("comparison", "raft-election/comparison", "Whose log is more up to date?"),
   figureMetric("rivals", (world) => hallOf(world, "ballots", null, { rivals: ["n2", "n4"] })),
   figureMetric("split-hall", (world) => hallOf(world, "ballots", null, SPLIT)),
   tourOf("tour"),
   tourOf("split-tour", SPLIT),
   figureMetric("race", (world) => raceOf(clusterIn(world))),
   raceToScale,
-  figureMetric("states", (world) => ({
-    type: "illustration",
-    name: "raft-election/states",
-    title: "Raft’s three states",
-    facts: clusterIn(world),
-  })),
+  clusterMetric("states", "raft-election/states", "Raft’s three states"),
 ];

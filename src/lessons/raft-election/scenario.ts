@@ -215,6 +215,7 @@ const own = lesson({
     heartbeat: "still here",
     "election timers": "egg timers",
     term: "election",
+    leaders: "captains",
     majority: "votes",
     "emblem guitar": "soccer-ball",
   },

@@ -24,15 +24,7 @@ import {
 } from "../kit/index.ts";
 import { withOneRoundTrip } from "./parts/bookings.ts";
 import { hueOfCampaign } from "./parts/campaign.ts";
-import {
-  Ballots,
-  isGearAstray,
-  Logs,
-  Majorities,
-  runnersIn,
-  Storage,
-  Tour,
-} from "./parts/Front.tsx";
+import { Ballots, isGearAstray, Logs, Majorities, runnersIn, Tour } from "./parts/Front.tsx";
 import { cityOf, layOut, roleOf, type Layout } from "./parts/layout.ts";
 import { Mail } from "./parts/Mail.tsx";
 import { Platform } from "./parts/Platform.tsx";
@@ -211,9 +203,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
       : sightOf(id) === "all" || (front === "logs" && sightOf(id) === "term"),
   );
   const props = { facts, layout, known, isDeciding: deciding !== null };
-  const Front = { ballots: Ballots, majorities: Ballots, logs: Logs, tour: Tour, storage: Storage }[
-    front
-  ];
+  const Front = { ballots: Ballots, majorities: Ballots, logs: Logs, tour: Tour }[front];
   const cheat = front === "ballots" ? doubleVoter(known) : undefined;
   // A candidate's own box is in front of it, so its label goes between the boxes.
   const runners = runnersIn(known).map(({ id }) => id);
@@ -249,9 +239,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.paper }} />
-      {front !== "tour" && (
-        <Platform layout={layout} hasBunting={front !== "logs" && front !== "storage" && arc > 0} />
-      )}
+      {front !== "tour" && <Platform layout={layout} hasBunting={front !== "logs" && arc > 0} />}
       {hasMail && isWide && deciding === null && !isLab && leaders !== 1 && (
         <Chip
           x={width / 2}
@@ -268,14 +256,8 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           layout={layout}
           terms={facts.terms}
           rivals={facts.rivals}
-          // The picture of a disk is about the votes, their causes, and the last server, and a split tour needs no mail.
-          messages={mail.filter(({ from, to, label }) =>
-            front === "storage"
-              ? [from, to].includes(seated.at(-1)!.id) ||
-                /^vote for (?!me)/.test(label) ||
-                seated.some(({ id, term }) => id === to && term === 0)
-              : !isAstray,
-          )}
+          // A split tour needs no mail.
+          messages={isAstray ? [] : mail}
           deciding={deciding}
           isLab={isLab}
         />

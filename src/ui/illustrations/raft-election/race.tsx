@@ -31,6 +31,8 @@ const STRIDE = 160_000;
 const FULL_TRACK = 8e6;
 /** The height of the strip under a track that is drawn to scale. */
 const RULER = 38;
+/** The toy's target: the longest wait, in simulated µs, and the most elections. */
+const GOAL = { wait: 3e6, elections: 2 };
 
 const seconds = (micros: number): number => Number((micros / 1e6).toFixed(2));
 
@@ -100,9 +102,13 @@ function Score({
 }) {
   const elections = Math.max(...servers.map(({ term }) => term));
   const isWide = width > 500;
+  const gap = isWide ? "\n" : " ";
   const scores = [
-    [`${isWide ? "c1’s wait" : "wait"}: ${(wait / 1e6).toFixed(1)} s`, wait > 4e6],
-    [`elections: ${elections}`, elections > 3],
+    [
+      `${isWide ? "c1’s wait" : "wait"}: ${(wait / 1e6).toFixed(1)} s${gap}(max ${seconds(GOAL.wait)})`,
+      wait > GOAL.wait,
+    ],
+    [`elections: ${elections}${gap}(max ${GOAL.elections})`, elections > GOAL.elections],
   ] as const;
   return scores.map(([text, isHigh], i) => (
     <Chip
@@ -139,7 +145,12 @@ function Picture({ facts, width, height, time, messages }: PictureProps<Race>) {
         /^(vote for|no$)/.test(label) &&
         servers.some((server) => server.id === to && server.role !== "down"),
     );
-  const remark = isToScale ? null : remarkOn(servers, false);
+  const isOnTarget =
+    wait?.to &&
+    wait.to - wait.from <= GOAL.wait &&
+    servers.every(({ term }) => term <= GOAL.elections);
+  const praise = isOnTarget ? ({ text: "Just right!", mood: "happy" } as const) : null;
+  const remark = isToScale ? praise : remarkOn(servers, false);
   const bubble = { x: 0.36 * top, side: "right", size: isWide ? 16 : 13 } as const;
   return (
     <>

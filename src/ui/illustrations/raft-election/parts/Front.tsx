@@ -1,4 +1,4 @@
-/** What can stand in front of the servers: ballot boxes, logs, a disk, or the band's tour. */
+/** What can stand in front of the servers: ballot boxes, logs, or the band's tour. */
 import type { Hall, Server } from "../../../../lessons/raft-election/pictures.ts";
 import {
   At,
@@ -143,56 +143,6 @@ export function Ballots({ layout, known, isDeciding }: FrontProps) {
       </At>
     );
   });
-}
-
-/** Draws the ballot boxes and, beside them, what the last server has in its memory and on its disk. */
-export function Storage(props: FrontProps) {
-  const { isForChild } = useEnvironment();
-  const { xOf, floor, height, step, isWide } = props.layout;
-  const { id, role, vote, savedVote } = props.known.at(-1)!;
-  const [right, tall] = [Math.min(54, step / 2 - 4), (height - floor - 14) / 2];
-  const say = (voted: string | null) => (voted === null ? "no vote" : `voted ${voted}`);
-  const stores = [
-    [
-      isForChild ? "head" : "memory",
-      role === "down" ? (isForChild ? "forgot!" : "wiped!") : say(vote),
-      SCENERY.grass,
-    ],
-    [isForChild ? "notebook" : "disk", say(savedVote), SCENERY.metal],
-  ] as const;
-  return (
-    <>
-      <Ballots {...props} />
-      {stores.map(([name, text, fill], i) => (
-        <At key={name} x={xOf(id)} y={floor + 6 + (i + 0.5) * tall}>
-          <g strokeWidth={2} style={{ stroke: EDGE, fill }}>
-            {i === 0 && !isForChild && (
-              <path
-                d={`M${-right} ${10 - tall / 2} v${tall - 18} m${2 * right} 0 v${18 - tall}`}
-                strokeWidth={9}
-                strokeLinecap="butt"
-                strokeDasharray="3 5"
-              />
-            )}
-            <rect
-              x={-right}
-              y={1 - tall / 2}
-              width={2 * right}
-              height={tall - 3}
-              rx={i === 0 || isForChild ? 3 : tall / 3}
-            />
-          </g>
-          <Text y={isWide ? -11 : -8} text={name} size={13} weight={500} />
-          <Text
-            y={isWide ? 9 : 7}
-            text={text}
-            size={isWide ? 18 : 13}
-            hue={i === 0 && role === "down" ? "bad" : undefined}
-          />
-        </At>
-      ))}
-    </>
-  );
 }
 
 /** Draws a loop around a majority for each of two candidates. One that is short of votes borrows from its rival. */

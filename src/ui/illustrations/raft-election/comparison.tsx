@@ -1,0 +1,117 @@
+/** Draws a candidate's log beside a voter's, with the two questions that decide the vote. */
+import type { Cluster, Server } from "../../../lessons/raft-election/pictures.ts";
+import {
+  Arrow,
+  At,
+  Chip,
+  hueOf,
+  Machine,
+  Panel,
+  SCENERY,
+  Text,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+
+/** The picture's height before scaling. */
+const HEIGHT = 330;
+const QUESTIONS = [
+  { text: "1. Last entry’s term", field: "term" },
+  { text: "2. Log length", field: "index" },
+] as const;
+
+function Contender({ id, role, term, log }: Server) {
+  return (
+    <>
+      <Machine id={id} y={66} width={96} height={74} isLeader={role === "leader"}>
+        <Text text={`term ${term}\n${role}`} size={15} />
+      </Machine>
+      {log.slice(-3).map((entry, i) => (
+        <Chip
+          key={entry.index}
+          y={128 + 30 * i}
+          width={112}
+          text={`${entry.city ?? "start"}, term ${entry.term}`}
+          hue={entry.city === null ? "gray" : hueOf(entry.city)}
+          look={entry === log.at(-1) ? "solid" : "soft"}
+        />
+      ))}
+    </>
+  );
+}
+
+function Picture({ facts: { servers }, width, height, messages }: PictureProps<Cluster>) {
+  const [, candidate, voter] = servers;
+  if (!candidate || !voter) return null;
+  const [pair, reach] = [[candidate.id, voter.id], width > 500 ? 165 : 124];
+  const mail = messages.filter(
+    ({ from, to, fate }) => fate !== "lost" && pair.includes(from) && pair.includes(to),
+  );
+  return (
+    <>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.paper }} />
+      <g transform={`translate(${width / 2} 0) scale(${height / HEIGHT})`}>
+        {[candidate, voter].map((server, i) => {
+          const x = reach * (2 * i - 1);
+          const end = x - 54 * Math.sign(x);
+          const sent = mail.filter(({ from }) => from === server.id);
+          const message = sent.findLast(({ label }) => label === "vote for me?") ?? sent.at(-1);
+          const hue = message?.label.startsWith("no") ? "bad" : "blue";
+          return (
+            <g key={server.id}>
+              <At x={x}>
+                <Contender {...server} />
+              </At>
+              {message && (
+                <At y={50 + 42 * i}>
+                  <Text y={-15} text={message.label} hue={hue} size={15} />
+                  <Arrow from={[end, 0]} to={[-end, 0]} progress={message.progress} hue={hue} />
+                </At>
+              )}
+            </g>
+          );
+        })}
+        {QUESTIONS.map(({ text, field }, i) => {
+          const [left = 0, right = 0] = [candidate, voter].map(({ log }) => log.at(-1)?.[field]);
+          return (
+            <At key={field} y={240 + 56 * i}>
+              <Panel
+                x={-reach - 56}
+                y={-24}
+                width={2 * reach + 112}
+                height={48}
+                hue={left === right ? "gray" : "orange"}
+              />
+              <Text x={-reach} text={String(left)} size={26} />
+              <Text x={reach} text={String(right)} size={26} />
+              <Text y={-10} text={text} weight={500} />
+              <Text
+                y={10}
+                text={
+                  left === right ? "a tie" : `${(left < right ? candidate : voter).id} is behind`
+                }
+                size={16}
+              />
+            </At>
+          );
+        })}
+      </g>
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: ({ facts }) =>
+    facts.servers
+      .slice(1, 3)
+      .map(
+        ({ id, role, term, log }) =>
+          `${id} (${role}, term ${term}) has a log that ends with entry ${log.at(-1)?.index ?? 0}, from term ${log.at(-1)?.term ?? 0}.`,
+      )
+      .join(" "),
+  Picture,
+} satisfies Drawing<Cluster>;
