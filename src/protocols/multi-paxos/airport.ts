@@ -274,3 +274,24 @@ export const duel = defineChecks<typeof logEvents>().defineMetric<readonly Attem
     facts: { attempts, quorum: phase2Quorum(settings) },
   }),
 });
+
+export const lineup = historyMetric("lineup", (history, world) => ({
+  ...airportIn(world, false, history),
+  name: "multi-paxos/lineup",
+  title: "Slot 1 at each server",
+}));
+
+export interface Upkeep {
+  readonly topic: "snapshot" | "reconfiguration";
+}
+
+const upkeep = (topic: Upkeep["topic"], title: string) =>
+  figureMetric(topic, (): Illustration<Upkeep> => ({
+    type: "illustration",
+    name: "multi-paxos/upkeep",
+    title,
+    facts: { topic },
+  }));
+
+export const snapshot = upkeep("snapshot", "Two ways to catch up");
+export const reconfiguration = upkeep("reconfiguration", "Who votes on each slot?");

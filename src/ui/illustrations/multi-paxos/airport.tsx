@@ -436,10 +436,12 @@ export default {
     [720, 450],
     [370, 330],
   ],
-  describe: ({ facts, deciding }) =>
-    describeLogs(
-      facts.desks.filter(({ id }) => deciding === null || id === deciding),
-      facts.first,
-    ),
+  describe: ({ facts, deciding, plan }) =>
+    plan
+      ? `Of ${facts.desks.length} servers, phase 1 needs any ${facts.quorums[0]}, and phase 2 needs any ${facts.quorums[1]}.`
+      : describeLogs(
+          facts.desks.filter(({ id }) => deciding === null || id === deciding),
+          facts.first,
+        ),
   Picture,
 } satisfies Drawing<Airport>;

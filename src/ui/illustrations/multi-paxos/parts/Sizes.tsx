@@ -85,16 +85,14 @@ export function ClusterSize({
           size={13}
         />
       ))}
-      {count < MOST_SERVERS && (
-        <Text
-          x={edge - 4}
-          y={yOf(count - 0.5) + 16}
-          anchor="end"
-          text="Drag to add servers"
-          hue="blue"
-          size={14}
-        />
-      )}
+      <Text
+        x={edge - 4}
+        y={yOf(count - 0.5) + 16}
+        anchor="end"
+        text={`${count} servers`}
+        hue="blue"
+        size={14}
+      />
       <Handle setting="set servers" at={(size) => [edge + 15, yOf(size - 0.5)]} />
     </>
   );

@@ -1,0 +1,170 @@
+/** Five servers side by side, with their entries for slot 1 and the quorums that they belong to. */
+import type { Airport, Desk } from "../../../protocols/multi-paxos/airport.ts";
+import {
+  At,
+  Chip,
+  Clickable,
+  color,
+  Machine,
+  Mark,
+  Person,
+  SCENERY,
+  Text,
+  Token,
+  useEnvironment,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+import { ROLE_HUES } from "./parts/hues.ts";
+import { describeLogs } from "./parts/logs.ts";
+import { Belt, Suitcase } from "./parts/Luggage.tsx";
+import { ServerFace } from "./parts/ServerFace.tsx";
+import { CLIENTS, Terminal } from "./parts/Terminal.tsx";
+
+const PASSENGERS = ["Alice", "Bob"];
+
+/** Returns whether the learner can't see this server's log, because it sent no promise. */
+const isHidden = ({ role }: Desk, deciding: string | null): boolean =>
+  deciding !== null && role === "down";
+
+/** Shades each quorum's members. Phase 2 reaches up to its label, and phase 1 reaches down. */
+function Bands({ facts: { desks, members, quorums }, width, height }: PictureProps<Airport>) {
+  const span = width / desks.length;
+  // Before anything is accepted, phase 1's members are the servers that promised a candidate's ballot.
+  const ballot = desks.find(({ role }) => role === "candidate")?.promised;
+  const promised =
+    members.accepted.length > 0
+      ? members.promised
+      : desks.filter((desk) => desk.promised === ballot).map(({ id }) => id);
+  const bands = [
+    { ids: members.accepted, phase: 2, hue: "orange", top: 0.235, label: 0.3 },
+    { ids: promised, phase: 1, hue: "purple", top: 0.365, label: 0.92 },
+  ] as const;
+  return bands.map(({ ids, phase, hue, top, label }) => {
+    const columns = desks.flatMap(({ id }, i) => (ids.includes(id) ? [i] : []));
+    const starts = columns.filter((i) => !columns.includes(i - 1));
+    const ends = columns.filter((i) => !columns.includes(i + 1));
+    const middle = starts.length > 0 ? (starts[0]! + ends[0]! + 1) / 2 : 0;
+    return (
+      <g key={phase}>
+        {starts.map((start, k) => (
+          <rect
+            key={start}
+            x={start * span + 2}
+            y={top * height}
+            width={(ends[k]! - start + 1) * span - 4}
+            height={0.62 * height}
+            rx={14}
+            strokeWidth={3}
+            fillOpacity={0.14}
+            style={{ fill: color(hue), stroke: color(hue) }}
+          />
+        ))}
+        {starts.length > 0 && (
+          <Text
+            x={span * middle}
+            y={label * height}
+            text={`Phase ${phase}\nneeds ${quorums[phase - 1]}`}
+            hue={hue}
+            size={width > 500 ? 18 : 13}
+          />
+        )}
+      </g>
+    );
+  });
+}
+
+/** Draws the two passengers, and the ticket that the learner gives to one of them. */
+function Counter({ width, height }: PictureProps<Airport>) {
+  const size = 0.19 * height;
+  return (
+    <At y={0.15 * height}>
+      {CLIENTS.map((id, i) => (
+        <At key={id} x={width * (0.15 + 0.7 * i)}>
+          <Clickable
+            subject={{ type: "choice", label: PASSENGERS[i]! }}
+            x={-0.7 * size}
+            y={-0.6 * size}
+            width={1.4 * size}
+            height={1.2 * size + 22}
+          >
+            <Person id={id} size={size} mood="neutral" />
+            <Text y={size / 2 + 13} text={id} />
+          </Clickable>
+        </At>
+      ))}
+      <At x={width / 2} y={8}>
+        <Token choices={PASSENGERS} x={-54} y={-28} width={108} height={56}>
+          <Chip text="Slot 1" hue="orange" look="solid" size={22} />
+        </Token>
+      </At>
+    </At>
+  );
+}
+
+function Picture(picture: PictureProps<Airport>) {
+  const { facts, width, height, time, deciding } = picture;
+  const { you, isCutEitherWay } = useEnvironment();
+  const span = width / facts.desks.length;
+  const scale = width > 500 ? 1.45 : 1;
+  return (
+    <g>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      {you === null && <Bands {...picture} />}
+      {facts.desks.map((desk, i) => {
+        const {
+          id,
+          role,
+          bags: [bag],
+        } = desk;
+        return (
+          <At key={id} x={(i + 0.5) * span}>
+            {i > 0 && you === null && isCutEitherWay(facts.desks[i - 1]!.id, id) && (
+              <path
+                d={`M${-span / 2} ${0.22 * height} V${height - 4}`}
+                strokeWidth={5}
+                strokeDasharray="9 10"
+                style={{ stroke: color("bad") }}
+              />
+            )}
+            <At y={0.52 * height} scale={scale}>
+              <Machine id={id} width={54} hue={ROLE_HUES[role]} isLeader={role === "leader"}>
+                <ServerFace state={role} scale={0.85} />
+              </Machine>
+            </At>
+            <At y={(you === null ? 0.73 : 0.8) * height} scale={scale}>
+              <At x={-32} y={24}>
+                <Belt width={64} applied={0} />
+              </At>
+              {isHidden(desk, deciding) ? (
+                <Mark kind="unknown" size={32} />
+              ) : bag ? (
+                <Suitcase bag={bag} width={62} height={46} hasBallots={you !== null} />
+              ) : (
+                <Text y={10} text="empty" hue="gray" weight={500} size={13} />
+              )}
+            </At>
+          </At>
+        );
+      })}
+      {deciding === null ? (
+        <Terminal width={width} height={width > 500 ? 92 : 58} facts={facts} time={time} />
+      ) : (
+        <Counter {...picture} />
+      )}
+    </g>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: ({ facts, deciding }) =>
+    describeLogs(
+      facts.desks.filter((desk) => !isHidden(desk, deciding)),
+      facts.first,
+    ),
+  Picture,
+} satisfies Drawing<Airport>;
