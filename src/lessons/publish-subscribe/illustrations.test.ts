@@ -1,5 +1,7 @@
 /** Tests the facts of the pictures at the decisive moments of the lesson's runs. */
 import { expect, test } from "vitest";
+import type { Illustration } from "#sdk";
+import type { Waits } from "../../protocols/publish-subscribe/close-ups.ts";
 import { figureOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
@@ -88,4 +90,14 @@ test.each([
   ["4-crash", 6.2, 1, "saved"],
 ])("in %s at %d s, mailer %d knows its commit as %s", (run, time, i, commit) => {
   expect(figureAt(run, time, "steps")).toHaveProperty(`facts.readers.${i}.task.commit`, commit);
+});
+
+test.each([
+  [1, false],
+  [3, true],
+  [10, false],
+])("with batches of %i, whether everyone waits under 2 s is %s", (batch, isMet) => {
+  const script = `seed 1; set others none; set consumers 1; set partitions 1; set session 45s; set batch ${batch}; latency all 100ms`;
+  const { facts } = figureOf(play(scenario, script, 30), "waits") as Illustration<Waits>;
+  expect(facts.waits.every((wait) => wait < 2e6)).toBe(isMet);
 });

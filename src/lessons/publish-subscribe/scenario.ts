@@ -13,7 +13,7 @@ import {
   type Position,
 } from "#sdk";
 import { brokerNode, emptyTopic } from "../../protocols/publish-subscribe/broker.ts";
-import { filters, savedIds } from "../../protocols/publish-subscribe/close-ups.ts";
+import { filters, savedIds, waits, whatIfs } from "../../protocols/publish-subscribe/close-ups.ts";
 import { topic } from "../../protocols/publish-subscribe/topic.ts";
 import { consumerNode } from "../../protocols/publish-subscribe/consumer.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
@@ -100,6 +100,8 @@ export const scenario = lesson({
     rebalanceDowntime,
     savedIds,
     filters,
+    waits,
+    ...whatIfs,
     topic("fan-out", "Who hears about the order?", "fan-out"),
     topic("group", "Which mailer serves whom?", "group"),
     topic("topic", "Who gets a coupon?"),

@@ -19,6 +19,7 @@ export const names = {
 };
 
 export const childNames = {
+  idle: "waiting",
   shop: "Toy shop",
   broker: "Owl",
   screen: "Parrot",

@@ -1,5 +1,12 @@
-/** Collects the facts for a picture of what deduplication would do with the processed events. */
-import { figureMetric, defineChecks, type Illustration, type NodeId } from "#sdk";
+/** Collects the facts for the pictures that each explain one idea. */
+import {
+  figureMetric,
+  defineChecks,
+  numberOf,
+  type Illustration,
+  type Micros,
+  type NodeId,
+} from "#sdk";
 import type { Entry } from "./messages.ts";
 import { MAIL, topicIn } from "./metrics.ts";
 import type { logEvents } from "./text.ts";
@@ -50,3 +57,61 @@ export const filters = figureMetric("filters", (world): Illustration<readonly st
     .logs[0]!.slice(0, 3)
     .map(({ key }) => key),
 }));
+
+const routing = (id: string, hasFilters: boolean) =>
+  figureMetric(id, (): Illustration<boolean> => ({
+    type: "illustration",
+    name: "publish-subscribe/routing",
+    title: "What if there were four brokers?",
+    facts: hasFilters,
+  }));
+
+/** These pictures show cases that the lesson doesn't simulate. */
+export const whatIfs = [
+  routing("flooding", false),
+  routing("routing", true),
+  figureMetric("cleanup", (): Illustration<null> => ({
+    type: "illustration",
+    name: "publish-subscribe/cleanup",
+    title: "Which events does the log keep?",
+    facts: null,
+  })),
+];
+
+export interface Waits {
+  readonly batch: number;
+  /** The time from the log to the coupon, for each of the last ten coupons. */
+  readonly waits: readonly Micros[];
+}
+
+interface Orders extends Pick<Waits, "waits"> {
+  readonly logged: readonly { readonly op: Entry["op"]; readonly time: Micros }[];
+}
+
+const MAX_LOGGED = 64;
+
+export const waits = defineMetric<Orders>({
+  id: "waits",
+  start: () => ({ logged: [], waits: [] }),
+  on: {
+    log: {
+      appended: (all, { op }, { time }) => ({
+        ...all,
+        logged: [...all.logged, { op, time }].slice(-MAX_LOGGED),
+      }),
+      processed(all, { group, op }, { time }) {
+        const order = all.logged.find((one) => one.op === op);
+        return order && group === MAIL
+          ? { ...all, waits: [...all.waits, time - order.time].slice(-10) }
+          : all;
+      },
+    },
+  },
+  read: () => [],
+  figure: (all, { settings }): Illustration<Waits> => ({
+    type: "illustration",
+    name: "publish-subscribe/waits",
+    title: "Seconds that the last ten customers waited",
+    facts: { batch: numberOf(settings.parameters["batch"]), waits: all.waits },
+  }),
+});

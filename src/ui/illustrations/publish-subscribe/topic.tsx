@@ -21,7 +21,6 @@ import {
   type PictureProps,
   type Traveler,
 } from "../kit/index.ts";
-import { Crate } from "./parts/Crate.tsx";
 import { Lawn } from "./parts/Lawn.tsx";
 import { Log } from "./parts/Log.tsx";
 import { SessionBar } from "./parts/Plan.tsx";
@@ -113,12 +112,10 @@ function Logs({ facts, width, height }: Pick<PictureProps<Topic>, "facts" | "wid
   );
 }
 
-/** Draws the logs alone, above a batch, or above two mailers and their customer, to compare two runs. */
+/** Draws the logs alone, or above two mailers and their customer, to compare two runs. */
 function Strip({ facts, width, height }: PictureProps<Topic>) {
   const hasMailers = facts.focus === "steps";
-  const hasCrate = facts.focus === "lag";
   const order = facts.orders.at(-1);
-  const { length, flags } = facts.shelves[0]!;
   return (
     <>
       <rect
@@ -128,17 +125,8 @@ function Strip({ facts, width, height }: PictureProps<Topic>) {
         style={{ fill: hasMailers ? SCENERY.grass : SCENERY.sky }}
       />
       <At x={2} y={2}>
-        <Logs
-          facts={facts}
-          width={width - 4}
-          height={hasMailers ? 0.45 * height : height - (hasCrate ? 46 : 4)}
-        />
+        <Logs facts={facts} width={width - 4} height={hasMailers ? 0.45 * height : height - 4} />
       </At>
-      {hasCrate && (
-        <At y={height - 21}>
-          <Crate batch={facts.batch} lag={length - flags[0]!.offset} width={width} />
-        </At>
-      )}
       {hasMailers &&
         facts.readers.slice(0, 2).map((reader, i) => (
           <At key={reader.id} x={(width * (i + 0.52)) / 3} y={height - 3}>
@@ -216,6 +204,7 @@ function Picture(props: PictureProps<Topic>) {
   const margin = isWide ? 12 : 5;
   const [left, street] = [width - sign - margin - 14, 0.6 * roof];
   const name = you === broker ? "You" : broker;
+  const subtitle = isPlanning ? `partitions: ${facts.shelves.length}` : "topic “orders”";
   const counter = Math.min(station, width / readers.length - 6);
   // The label of a lost message would cover the logs.
   const hasLoss = (id: string): boolean =>
@@ -286,7 +275,7 @@ function Picture(props: PictureProps<Topic>) {
         <Text
           x={left + sign / 2}
           y={street}
-          text={isForChild ? name : `${name} · topic “orders”`}
+          text={isForChild ? name : `${name} · ${subtitle}`}
           size={isWide ? 18 : 13}
           weight={800}
         />

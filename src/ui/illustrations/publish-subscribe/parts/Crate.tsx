@@ -1,17 +1,15 @@
-import { color, EDGE, FAINT, Handle, SCENERY, Text, tint } from "../../kit/index.ts";
+import { color, EDGE, Handle, Text, tint } from "../../kit/index.ts";
 
 interface CrateProps {
   readonly batch: number;
-  /** The number of events that the group hasn't committed. */
-  readonly lag: number;
   readonly width: number;
 }
 
 /** The largest batch size. */
 const SLOTS = 20;
 
-/** Draws a batch as a crate that is centered on y = 0, with one slot for each event. Uncommitted events fill it. */
-export function Crate({ batch, lag, width }: CrateProps) {
+/** Draws a batch as a crate that is centered on y = 0, with one slot for each event. */
+export function Crate({ batch, width }: CrateProps) {
   const left = width > 500 ? 96 : 72;
   const pitch = (width - left - 32) / SLOTS;
   return (
@@ -31,11 +29,7 @@ export function Crate({ batch, lag, width }: CrateProps) {
           key={i}
           d={`M${left + i * pitch + 1.5} -11 h${pitch - 3} v22 h${3 - pitch} Z m${pitch - 3} 0 l${1.5 - pitch / 2} 11 l${1.5 - pitch / 2} -11`}
           strokeWidth={1.2}
-          style={
-            i < lag
-              ? { fill: tint("blue", 0.35), stroke: EDGE }
-              : { fill: SCENERY.paper, stroke: FAINT }
-          }
+          style={{ fill: tint("blue", 0.35), stroke: EDGE }}
         />
       ))}
       <Handle setting="set batch" at={(size) => [left + size * pitch + 13, 0]} isBare />

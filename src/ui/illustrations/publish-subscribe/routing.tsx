@@ -1,0 +1,194 @@
+/** A what-if: four orders travel along a chain of brokers, and each link can hold back the cheaper ones. */
+import { useState } from "react";
+import { Cheer } from "../kit/Cheer.tsx";
+import {
+  Arrow,
+  At,
+  Chip,
+  color,
+  Emblem,
+  ExampleTag,
+  Head,
+  Mark,
+  Panel,
+  SCENERY,
+  SURFACE,
+  Text,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+import { Thumb } from "../kit/Thumb.tsx";
+
+const PRICES = [20, 50, 100, 200];
+const SUBSCRIBERS = [
+  { name: "Insurer", least: 200 },
+  { name: "Gift desk", least: 50 },
+  { name: "Auditor", least: 100 },
+];
+/** The best filters let 3, 3, and 2 orders cross the links. */
+const FEWEST = 8;
+const BROKERS = ["A", "B", "C", "D"];
+
+/** Returns the orders that cross a link, given the lowest price that each link forwards. */
+const crossing = (filters: readonly number[], link: number): number[] =>
+  PRICES.filter((price) => price >= Math.max(...filters.slice(0, link + 1)));
+
+const missedBy = (filters: readonly number[], link: number): number =>
+  PRICES.filter(
+    (price) => price >= SUBSCRIBERS[link]!.least && !crossing(filters, link).includes(price),
+  ).length;
+
+const copiesOf = (filters: readonly number[]): number =>
+  filters.flatMap((_, link) => crossing(filters, link)).length;
+
+const isSolved = (filters: readonly number[]): boolean =>
+  copiesOf(filters) === FEWEST && filters.every((_, link) => missedBy(filters, link) === 0);
+
+const yOf = (price: number): number => 152 - 32 * PRICES.indexOf(price);
+
+function Subscriber({ index, missed }: { readonly index: number; readonly missed: number }) {
+  const { name, least } = SUBSCRIBERS[index]!;
+  return (
+    <>
+      <Arrow from={[0, 212]} to={[0, 232]} hue={missed ? "bad" : "good"} />
+      <Head look={index + 3} y={256} size={44} mood={missed ? "sad" : "happy"} />
+      {missed > 0 && <Mark kind="cross" x={24} y={240} />}
+      <Text y={298} text={`${name}\nwants $${least}+`} size={13} hue={missed ? "bad" : undefined} />
+    </>
+  );
+}
+
+function Filter({
+  link,
+  value,
+  onChange,
+}: {
+  readonly link: number;
+  readonly value: number;
+  readonly onChange: (value: number) => void;
+}) {
+  const dial = {
+    label: `The cheapest order that broker ${BROKERS[link]} forwards`,
+    stops: PRICES,
+    value,
+    isLive: true,
+    format: (price: number) => `$${price}`,
+    set: (price: number) => Promise.resolve(onChange(price)),
+  };
+  return (
+    <>
+      <path d={`M-30 ${yOf(value) + 16} H40`} strokeWidth={4} style={{ stroke: color("blue") }} />
+      <Thumb dial={dial} at={(price) => [42, yOf(price) + 16]} />
+    </>
+  );
+}
+
+function Score({
+  filters,
+  hasGoal,
+}: {
+  readonly filters: readonly number[];
+  readonly hasGoal: boolean;
+}) {
+  const sent = copiesOf(filters);
+  const starved = SUBSCRIBERS.find((_, link) => missedBy(filters, link) > 0);
+  if (starved)
+    return <Chip text={`${starved.name} is missing orders!`} hue="bad" look="solid" size={14} />;
+  if (isSolved(filters))
+    return <Chip text={`★ ${sent} copies, and none wasted!`} hue="good" look="solid" size={14} />;
+  return (
+    <Chip
+      text={`${sent} copies between brokers${hasGoal ? `. Goal: ${FEWEST}` : ""}`}
+      hue="warning"
+      size={14}
+    />
+  );
+}
+
+function Picture({ facts: hasFilters, width, height }: PictureProps<boolean>) {
+  const [chosen, setChosen] = useState([20, 20, 20]);
+  const filters = hasFilters ? chosen : [20, 20, 20];
+  const scale = height / 330;
+  const [left, half] = width > 500 ? [48, 32] : [28, 24];
+  const pitch = (width / scale - 2 * left - 20) / 3;
+  return (
+    <>
+      <rect width={width} height={height} rx={10} style={{ fill: SCENERY.sky }} />
+      <rect
+        y={0.76 * height}
+        width={width}
+        height={0.24 * height}
+        rx={10}
+        style={{ fill: SCENERY.grass }}
+      />
+      <ExampleTag x={4} y={21} anchor="start" size={13} isStacked />
+      <Cheer when={isSolved(filters)} />
+      <g transform={`scale(${scale})`}>
+        <At x={width / scale / 2 + (width > 500 ? 0 : 48)} y={20}>
+          <Score filters={filters} hasGoal={hasFilters} />
+        </At>
+        <Emblem name="convenience-store" x={left} y={256} size={46} />
+        <Text x={left} y={290} text="Shop" size={13} />
+        <Arrow from={[left, 234]} to={[left, 217]} hue="blue" />
+        {SUBSCRIBERS.map(({ name }, link) => (
+          <g key={name} transform={`translate(${left + pitch * (link + 0.5)})`}>
+            <Arrow
+              from={[-pitch / 2, 198]}
+              to={[pitch / 2, 198]}
+              gap={half + 2}
+              hue="blue"
+              width={crossing(filters, link).length + 1}
+            />
+            <rect
+              x={-32}
+              y={40}
+              width={64}
+              height={144}
+              rx={10}
+              opacity={0.6}
+              style={{ fill: SURFACE }}
+            />
+            {PRICES.map((price) => (
+              <Chip
+                key={price}
+                y={yOf(price)}
+                width={52}
+                text={`$${price}`}
+                size={14}
+                hue="blue"
+                look={crossing(filters, link).includes(price) ? "solid" : "gone"}
+                points="right"
+              />
+            ))}
+            <At x={pitch / 2}>
+              <Subscriber index={link} missed={missedBy(filters, link)} />
+            </At>
+            {hasFilters && (
+              <Filter
+                link={link}
+                value={filters[link]!}
+                onChange={(price) => setChosen((all) => all.with(link, price))}
+              />
+            )}
+          </g>
+        ))}
+        {BROKERS.map((name, i) => (
+          <At key={name} x={left + pitch * i} y={198}>
+            <Panel x={-half} y={-17} width={2 * half} height={34} hue="orange" />
+            <Text text={width > 500 ? `Broker ${name}` : name} size={13} />
+          </At>
+        ))}
+      </g>
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: () =>
+    "Orders of $20, $50, $100, and $200 travel from broker A through B and C to D. The subscriber at B wants orders of $200 and up, the one at C $50 and up, and the one at D $100 and up.",
+  Picture,
+} satisfies Drawing<boolean>;

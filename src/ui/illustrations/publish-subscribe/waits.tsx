@@ -1,0 +1,79 @@
+/** How long each of the latest customers waited for a coupon, above the batch that the learner can resize. */
+import type { Waits } from "../../../protocols/publish-subscribe/close-ups.ts";
+import {
+  At,
+  Chip,
+  Head,
+  SCENERY,
+  Text,
+  tint,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+import { Crate } from "./parts/Crate.tsx";
+
+/** The toy's goal and the longest wait that fits, in µs. */
+const [GOAL, LONGEST] = [2e6, 9e6];
+
+function Picture({ facts: { waits, batch }, width, height }: PictureProps<Waits>) {
+  const [left, head, size] = width > 500 ? [70, 56, 18] : [44, 30, 13];
+  const floor = height - 84;
+  const yOf = (wait: number): number => floor - (floor - head - 44) * Math.min(1, wait / LONGEST);
+  const pitch = (width - left - 8) / 10;
+  const isMet = waits.every((wait) => wait < GOAL);
+  const problem = batch < 3 ? "Too many trips to the broker" : "The batch takes too long to fill";
+  return (
+    <>
+      <rect width={width} height={height} rx={10} style={{ fill: SCENERY.sky }} />
+      <rect
+        y={yOf(GOAL)}
+        width={width}
+        height={floor - yOf(GOAL)}
+        style={{ fill: SCENERY.grass }}
+      />
+      <Text x={left / 2} y={yOf(GOAL / 2)} text={"Goal:\n2 s"} size={size} />
+      {waits.length === 10 && (
+        <Chip
+          x={width / 2}
+          y={22}
+          text={isMet ? "★ Everyone’s happy!" : problem}
+          hue={isMet ? "good" : "warning"}
+          look="solid"
+          size={size + 3}
+        />
+      )}
+      {waits.map((wait, i) => (
+        <At key={i} x={left + pitch * (i + 0.5)}>
+          <rect
+            x={-0.3 * pitch}
+            y={yOf(wait)}
+            width={0.6 * pitch}
+            height={floor - yOf(wait)}
+            rx={5}
+            style={{ fill: tint(wait < GOAL ? "good" : "indigo", 0.55) }}
+          />
+          <Head
+            look={i}
+            y={yOf(wait) - 0.55 * head}
+            size={head}
+            mood={wait < GOAL ? "happy" : "worried"}
+          />
+          <Text y={floor + 15} text={(Math.floor(wait / 1e5) / 10).toFixed(1)} size={size} />
+        </At>
+      ))}
+      <At y={height - 28}>
+        <Crate batch={batch} width={width} />
+      </At>
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: ({ facts: { waits, batch } }) =>
+    `With batches of ${batch}, the latest customers waited up to ${(Math.max(0, ...waits) / 1e6).toFixed(1)} seconds.`,
+  Picture,
+} satisfies Drawing<Waits>;
