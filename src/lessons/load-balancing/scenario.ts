@@ -16,8 +16,8 @@ import {
 } from "#sdk";
 import {
   bill,
-  herd,
-  layers,
+  examples,
+  slow,
   store,
   timeAtServer,
 } from "../../protocols/load-balancing/pictures.ts";
@@ -125,8 +125,8 @@ export const scenario = lesson({
     store,
     bill,
     timeAtServer,
-    herd,
-    layers,
+    slow,
+    ...examples,
   ],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0, duplication: 0, down: 2 },
   operations: balancedOperations,

@@ -223,7 +223,7 @@ const everyRequestAnswered = defineInvariant<Answers>({
   },
 });
 
-// ── No phantom requests ───────────────────────────────────────────────────────────────────────────────────────
+// ── Lost requests stop being counted ──────────────────────────────────────────────────────────────────────────
 
 /** Returns whether a request is still at its server, or in flight to or from it. */
 function exists(world: World, { id, server }: Pick<Dispatched, "id" | "server">): boolean {

@@ -2,6 +2,7 @@
 import {
   defineChecks,
   figureMetric,
+  fixedPicture,
   SECOND,
   type Illustration,
   type NodeId,
@@ -91,6 +92,10 @@ function drawStore(world: World, extra?: Partial<Store>): Illustration<Store> | 
 }
 
 export const store = figureMetric("store", (world) => drawStore(world));
+export const slow = figureMetric("slow", (world): Illustration<Store> | null => {
+  const picture = drawStore(world);
+  return picture && { ...picture, name: "load-balancing/slow" };
+});
 
 /** The latest request, and the servers that finished it. */
 interface Payment {
@@ -132,16 +137,16 @@ export const timeAtServer = figureMetric("wait", (world): Illustration<Load> => 
   },
 }));
 
-export const herd = figureMetric("herd", (): Illustration<null> => ({
-  type: "illustration",
-  name: "load-balancing/herd",
-  title: "What if there were three balancers?",
-  facts: null,
-}));
-
-export const layers = figureMetric("layers", (): Illustration<null> => ({
-  type: "illustration",
-  name: "load-balancing/layers",
-  title: "What can a balancer see?",
-  facts: null,
-}));
+/** These pictures take no facts from the run. */
+export const examples = [
+  fixedPicture("herd", {
+    name: "load-balancing/herd",
+    title: "What if there were three balancers?",
+  }),
+  fixedPicture("layers", { name: "load-balancing/layers", title: "What can a balancer see?" }),
+  fixedPicture("turns", { name: "load-balancing/turns", title: "Four rounds" }),
+  fixedPicture("picks", { name: "load-balancing/picks", title: "25 more customers" }),
+  fixedPicture("checks", { name: "load-balancing/checks", title: "Health checks" }),
+  fixedPicture("sticky", { name: "load-balancing/visit", title: "Hana’s cart" }, false),
+  fixedPicture("dns", { name: "load-balancing/visit", title: "No balancer" }, true),
+];

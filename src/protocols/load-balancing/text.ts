@@ -84,7 +84,7 @@ export const invariantInfo = {
   },
   noPhantoms: {
     id: "no-phantoms",
-    title: "No phantom requests",
+    title: "Lost requests stop being counted",
     eli5: "The waiter doesn’t keep counting orders that got lost.",
     source: "nginx, proxy_read_timeout; HAProxy Configuration Manual, timeout server",
   },

@@ -1,0 +1,67 @@
+/** The schedule of health checks around the crash in scene 7, before the balancer notices. */
+import {
+  Arrow,
+  At,
+  Chip,
+  Emblem,
+  SCENERY,
+  Text,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+import { Server, Usher } from "./parts/Checkout.tsx";
+
+function Picture({ width, height }: PictureProps<null>) {
+  const [size, text] = [0.15 * width, width > 500 ? 20 : 13];
+  const [top, low] = [0.26 * height, 0.72 * height];
+  const xOf = (seconds: number) => width * (0.24 + 0.43 * (seconds - 1));
+  return (
+    <>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      <At x={0.1 * width} y={top}>
+        <Usher size={size} />
+      </At>
+      <At x={0.1 * width} y={low}>
+        <Server id="s2" size={size} isHidden={false} isSwamped={false} />
+        <Text y={0.5 * size + text} text="s2" size={text} />
+      </At>
+      {[top, low].map((y) => (
+        <Arrow key={y} from={[xOf(0.9), y]} to={[width - 8, y]} />
+      ))}
+      <Arrow from={[xOf(1.09), low]} to={[xOf(1.19), top]} hue="good" width={4} />
+      {[1, 1.5, 2, 2.5].map((at) => (
+        <g key={at}>
+          <Chip
+            x={xOf(at)}
+            y={top - 2 * text}
+            text={`${at.toFixed(1)} s`}
+            size={text}
+            hue="blue"
+            look={at > 1 ? "open" : "solid"}
+          />
+          <Arrow
+            from={[xOf(at), top]}
+            to={[xOf(at + 0.09), low]}
+            hue="blue"
+            width={4}
+            isDashed={at > 1}
+          />
+          <Chip x={xOf(at + 0.03)} y={0.55 * height} text="Alive?" hue="blue" size={text} />
+        </g>
+      ))}
+      <Chip x={xOf(1.19)} y={0.4 * height} text="Yes!" hue="good" look="solid" size={text} />
+      <Emblem name="collision" x={xOf(1.22)} y={low} size={0.55 * size} />
+      <Text x={xOf(1.22)} y={low + 0.45 * size} text="crash" hue="bad" size={text} />
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: () =>
+    "s2 answered the check at 1.0 s and then crashed. More checks are due at 1.5, 2.0, and 2.5 s.",
+  Picture,
+} satisfies Drawing<null>;

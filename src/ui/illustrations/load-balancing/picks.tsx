@@ -1,0 +1,75 @@
+/** A rush of 25 customers is routed with stale counts. The learner decides how many servers are compared for each. */
+import { At, Chip, Person, type Drawing, type PictureProps } from "../kit/index.ts";
+import { Cheer } from "../kit/Cheer.tsx";
+import { Lanes } from "./parts/Lanes.tsx";
+import { useNamedDial } from "../kit/use-dial.ts";
+
+const COUNTS = [4, 0, 8, 2, 6];
+/** The expected arrivals at each server, rounded to total 25, with one, two, or three independent picks, and with every server. */
+const ARRIVALS = [
+  [5, 5, 5, 5, 5],
+  [5, 9, 1, 7, 3],
+  [4, 12, 0, 8, 1],
+  [0, 25, 0, 0, 0],
+];
+const LIMIT = 10;
+
+function Picture({ width, height }: PictureProps<null>) {
+  const dial = useNamedDial("Servers compared", ["1", "2", "3", "all"], 3);
+  const lines = COUNTS.map((count, i) => count + ARRIVALS[dial.value]![i]!);
+  const longest = Math.max(...lines);
+  const isWon = longest <= LIMIT;
+  const text = width > 500 ? 19 : 13;
+  const contentsOf = (lane: number, size: number) => {
+    const [length, front] = [lines[lane]!, width - 2.3 * size];
+    const step = (front - 1.2 * size) / Math.max(13, length);
+    return (
+      <>
+        <Chip
+          x={16}
+          anchor="start"
+          text={String(length)}
+          hue={length > LIMIT ? "bad" : "gray"}
+          size={text}
+        />
+        {Array.from({ length }, (_, i) => (
+          <At key={i} x={front - i * step} opacity={i < COUNTS[lane]! ? 0.4 : 1}>
+            <Person look={i + 3 * lane} size={size} mood={i < LIMIT ? "happy" : "sad"} />
+          </At>
+        ))}
+      </>
+    );
+  };
+  const calm = isWon ? "good" : null;
+  return (
+    <>
+      <Cheer when={isWon} />
+      <Lanes
+        width={width}
+        height={height}
+        dial={dial}
+        hues={lines.map((length) => (length > LIMIT ? "bad" : calm))}
+        contentsOf={contentsOf}
+      />
+      <Chip
+        x={8}
+        y={22}
+        anchor="start"
+        text={isWon ? "Here, two works best!" : `Longest line: ${longest} (limit ${LIMIT})`}
+        hue={calm ?? "bad"}
+        look="solid"
+        size={text}
+      />
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: () =>
+    "In this example, the longest line is 13 with one pick, 9 with two, 12 with three, and 25 when all servers are compared.",
+  Picture,
+} satisfies Drawing<null>;

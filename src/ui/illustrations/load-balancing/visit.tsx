@@ -1,0 +1,132 @@
+/** Examples of one customer who is tied to a server, by a sticky session or by DNS. */
+import {
+  Arrow,
+  At,
+  Bubble,
+  Chip,
+  Emblem,
+  ExampleTag,
+  Machine,
+  SCENERY,
+  Text,
+  useEnvironment,
+  type Drawing,
+  type Mood,
+  type PictureProps,
+  type Point,
+} from "../kit/index.ts";
+import { Cheer } from "../kit/Cheer.tsx";
+import { Thumb } from "../kit/Thumb.tsx";
+import { Server, Usher } from "./parts/Checkout.tsx";
+import { Customer } from "./parts/Customer.tsx";
+import { useNamedDial } from "../kit/use-dial.ts";
+
+/** The fact is whether DNS picks the server, instead of a balancer. */
+type Props = PictureProps<boolean>;
+
+/** What Hana says after the crash if her cart was kept in B, in the database, or in C. */
+const REACTIONS = ["Where’s\nmy cart?!", "Any server\nwill do!", "What if C\ncrashes?"];
+const MOODS = ["sad", "happy", "worried"] as const;
+
+function layoutOf({ width, height }: Props) {
+  const at = (x: number, y: number): Point => [x * width, y * height];
+  const place = (x: number, y: number) => ({ x: x * width, y: y * height });
+  return { at, place, size: 0.16 * width, text: width > 500 ? 20 : 13 };
+}
+
+function Hana({ says, mood, ...props }: Props & { readonly says: string; readonly mood: Mood }) {
+  const { place, size, text } = layoutOf(props);
+  return (
+    <At {...place(0.12, 0.52)}>
+      <Customer name="Hana" size={1.1 * size} mood={mood} />
+      <Bubble y={-0.6 * size} text={says} size={text} hue={mood === "sad" ? "bad" : undefined} />
+    </At>
+  );
+}
+
+function Dns(props: Props) {
+  const { at, place, size, text } = layoutOf(props);
+  return (
+    <>
+      <Hana {...props} says="Hellooo?" mood="sad" />
+      <Arrow from={at(0.21, 0.48)} to={at(0.52, 0.27)} hue="bad" width={5} isLost />
+      <Chip {...place(0.36, 0.38)} text={"Remembered:\nstore = s2"} size={text} />
+      <Emblem name="blue-book" {...place(0.33, 0.74)} size={size} />
+      <Text {...place(0.3, 0.92)} text="DNS now says: store = s3" size={text} />
+      <Bubble {...place(0.7, 0.77)} side="right" text={"I’m right\nhere!"} size={text} />
+    </>
+  );
+}
+
+function Sticky(props: Props) {
+  const { at, place, size, text } = layoutOf(props);
+  const isDown = useEnvironment().nodeOf("s2")?.status === "crashed";
+  const dial = useNamedDial("Where the cart is kept", ["In B", "Shared", "In C"], 0);
+  const home = isDown ? dial.value : 0;
+  const isShared = home === 1;
+  const homes = [at(0.77, 0.2), at(0.88, 0.53), at(0.77, 0.82)];
+  return (
+    <>
+      <Hana
+        {...props}
+        says={isDown ? REACTIONS[home]! : "It’s me\nagain!"}
+        mood={isDown ? MOODS[home]! : "happy"}
+      />
+      <Cheer when={isShared} />
+      <Emblem name="cookie" {...place(0.12, 0.73)} size={0.45 * size} />
+      <Text {...place(0.12, 0.83)} text={`Cookie: ${isDown ? "s3" : "s2"}`} size={text} />
+      <Arrow from={at(0.2, 0.52)} to={at(0.29, 0.52)} hue="blue" width={5} />
+      <At {...place(0.36, 0.52)}>
+        <Usher size={size} />
+      </At>
+      <Arrow from={at(0.43, 0.52)} to={at(0.53, isDown ? 0.7 : 0.32)} hue="blue" width={5} />
+      {isDown && (
+        <Machine
+          id="Database"
+          kind="database"
+          {...place(0.88, 0.5)}
+          width={1.25 * size}
+          height={size + 20}
+          hue={isShared ? "good" : "gray"}
+        />
+      )}
+      {isShared && <Arrow from={at(0.77, 0.58)} to={at(0.68, 0.68)} hue="good" width={5} />}
+      <At x={homes[home]![0]} y={homes[home]![1]} opacity={isDown && home === 0 ? 0.4 : 1}>
+        <Emblem name="wrapped-gift" y={-0.17 * size} size={0.4 * size} />
+        <Emblem name="shopping-cart" size={0.75 * size} />
+      </At>
+      {isDown && (
+        <Thumb dial={dial} at={(i) => [homes[i]![0], homes[i]![1] + 0.25 * size]} isBare />
+      )}
+    </>
+  );
+}
+
+function Picture(props: Props) {
+  const { place, size, text } = layoutOf(props);
+  return (
+    <>
+      <rect width={props.width} height={props.height} rx={12} style={{ fill: SCENERY.wall }} />
+      <ExampleTag x={8} y={20} anchor="start" size={13} />
+      {["s2", "s3"].map((id, i) => (
+        <At key={id} {...place(0.61, 0.21 + 0.56 * i)}>
+          <Server id={id} size={size} isHidden={false} isSwamped={false} />
+          <Text y={0.5 * size + text} text={id} size={1.2 * text} />
+        </At>
+      ))}
+      {props.facts ? <Dns {...props} /> : <Sticky {...props} />}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: ({ facts }) =>
+    facts
+      ? "In this example, DNS points to s3, but Hana keeps trying s2, which crashed."
+      : "In this example, a cookie ties Hana to s2, whose memory is where her cart starts out.",
+  Picture,
+} satisfies Drawing<boolean>;
