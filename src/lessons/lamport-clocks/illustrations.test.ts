@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import type { Rig } from "../../protocols/lamport-clocks/rig.ts";
 import { figureOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
@@ -52,4 +53,17 @@ test.each([
   expect(figureOf(play(scenario, run, 2), id)).toMatchObject({
     facts: { target, stones: expect.not.arrayContaining([winner]) },
   });
+});
+
+test("only the total order has a place for Rosa’s concurrent event", () => {
+  const run = play(scenario, "5-smaller-but-later.txt", 1.7);
+  expect(figureOf(run, "partial")).toMatchObject({ facts: { line: [0, 1, 2, 3] } });
+  expect(figureOf(run, "total")).toMatchObject({ facts: { line: [0, 4, 1, 2, 3] } });
+});
+
+test("the puzzle’s only solution needs a tie", () => {
+  const { facts } = figureOf(play(scenario, "6-one-order.txt", 1), "rig") as { facts: Rig };
+  expect(facts.outcomes.filter(({ line }) => line.at(-1)!.balance === facts.target)).toMatchObject([
+    { p: 3, r: 2 },
+  ]);
 });

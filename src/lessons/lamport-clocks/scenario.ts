@@ -21,8 +21,10 @@ import {
   race,
   sortedQueueAt,
   targetBanks,
+  tube,
 } from "../../protocols/lamport-clocks/banks.ts";
 import { updateLists } from "../../protocols/lamport-clocks/close-ups.ts";
+import { rig } from "../../protocols/lamport-clocks/rig.ts";
 import { trailPictures } from "../../protocols/lamport-clocks/trails.ts";
 import { lowReceives, orderingCosts } from "../../protocols/lamport-clocks/metrics.ts";
 import { NOBODY, type ProcessConfig } from "../../protocols/lamport-clocks/state.ts";
@@ -131,6 +133,8 @@ export const scenario = lesson({
     targetBanks,
     sortedQueueAt("q"),
     ...trailPictures,
+    rig,
+    tube,
   ],
   dashboard: ["lists"],
   board: { figure: "spacetime", side: "below" },

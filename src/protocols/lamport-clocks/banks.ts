@@ -172,6 +172,11 @@ export const sortedQueueAt = (id: NodeId) =>
     pictureOf(world, `When is it safe for ${id} to go on?`, { owner: id }),
   );
 
+export const tube = figureMetric("tube", (world) => {
+  const picture = pictureOf(world, "First in, first out");
+  return picture && { ...picture, name: "lamport-clocks/tube" };
+});
+
 export const labBanks = figureMetric("lab-banks", (world) =>
   pictureOf(world, "Same updates, same order?", { isLab: true }),
 );

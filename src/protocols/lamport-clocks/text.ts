@@ -92,7 +92,7 @@ export const logEvents = {
 export const invariantInfo = {
   clockCondition: {
     id: "clock-condition",
-    title: "Clock condition",
+    title: "Effects are stamped after causes",
     eli5: "An answer always gets a bigger number than its question.",
     source: "Lamport 1978, conditions C1 and C2",
   },
@@ -104,7 +104,7 @@ export const invariantInfo = {
   },
   causesFirst: {
     id: "causes-first",
-    title: "The order extends happened-before",
+    title: "Causes are applied first",
     eli5: "If you read a card and then write one, yours comes later on everyone’s list.",
     source: "Lamport 1978: if a → b then a ⇒ b",
   },

@@ -1,5 +1,13 @@
 /** Collects the facts for the space-time pictures: the events, the plain messages, and the paths that they form. */
-import { defineChecks, SECOND, type Illustration, type Micros, type NodeId } from "#sdk";
+import {
+  defineChecks,
+  SECOND,
+  type Illustration,
+  type Micros,
+  type NodeId,
+  type World,
+} from "#sdk";
+import { compare } from "./clock.ts";
 import type { Letter } from "./messages.ts";
 import type { logEvents, Receipt } from "./text.ts";
 
@@ -50,6 +58,12 @@ export interface Trails extends Omit<History, "delivered">, Topic {
   readonly path: readonly number[];
 }
 
+export interface Lineup extends Pick<Trails, "stones" | "path"> {
+  readonly isTotal: boolean;
+  /** The indexes of the events that have a place in line, from the front. */
+  readonly line: readonly number[];
+}
+
 const [PROCESSES, MAX_STONES] = [3, 24];
 const KEEPER_OF_SECRET = "p";
 
@@ -88,8 +102,11 @@ function pathOf(stones: readonly Stone[]): number[] {
   return pathTo(end);
 }
 
-/** Returns a picture of a run's first `seconds`. */
-const trails = (id: string, title: string, seconds: number, topic: Topic) =>
+/** Creates a metric that records a run's first events and draws them. */
+const recorded = (
+  id: string,
+  figure: (history: History, world: World) => Illustration<Trails | Lineup> | null,
+) =>
   defineChecks<typeof logEvents, Letter>().defineMetric<History>({
     id,
     current: true,
@@ -119,19 +136,41 @@ const trails = (id: string, title: string, seconds: number, topic: Topic) =>
       },
     },
     read: () => [],
-    figure({ stones, posts }, { nodes }): Illustration<Trails> | null {
-      if (nodes.length !== PROCESSES) return null;
-      const people = nodes.map(({ spec, clock }) => ({ id: spec.id, offset: clock.set }));
-      const until = seconds * SECOND;
-      const facts = { ...topic, path: pathOf(stones), stones, posts, people, until };
-      return { type: "illustration", name: "lamport-clocks/trails", title, facts };
-    },
+    figure,
+  });
+
+const keyOf = ({ stamp, node }: Stone) => ({ ts: stamp, origin: node });
+
+const lineup = (id: string, title: string, isTotal: boolean) =>
+  recorded(id, ({ stones }) => {
+    const path = pathOf(stones);
+    const line = isTotal
+      ? [...stones.keys()].toSorted((a, b) => compare(keyOf(stones[a]!), keyOf(stones[b]!)))
+      : path;
+    return {
+      type: "illustration",
+      name: "lamport-clocks/lineup",
+      title,
+      facts: { stones, path, line, isTotal },
+    };
+  });
+
+/** Returns a picture of a run's first `seconds`. */
+const trails = (id: string, title: string, seconds: number, topic: Topic) =>
+  recorded(id, ({ stones, posts }, { nodes }) => {
+    if (nodes.length !== PROCESSES) return null;
+    const people = nodes.map(({ spec, clock }) => ({ id: spec.id, offset: clock.set }));
+    const until = seconds * SECOND;
+    const facts = { ...topic, path: pathOf(stones), stones, posts, people, until };
+    return { type: "illustration", name: "lamport-clocks/trails", title, facts };
   });
 
 const EVENTS = "Stones are events, and arrows are messages";
 const COUNTS = "Each stone shows its timestamp";
 
 export const trailPictures = [
+  lineup("partial", "A partial order", false),
+  lineup("total", "A total order", true),
   trails("watches", "Can clocks tell what came first?", 1.36, { labels: "clocks" }),
   trails("letters", EVENTS, 1.5, { labels: "letters" }),
   trails("path", "Is there a path?", 1.5, { labels: "letters", tracesPath: true }),

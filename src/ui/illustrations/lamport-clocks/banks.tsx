@@ -39,6 +39,9 @@ const LAYOUTS = {
 /** The role-play's choices that have a place in the picture: the learner's piggy bank, and their list. */
 const [APPLY, WAIT] = ["Double now", "Wait"];
 
+/** How often Quinn checks his balance, for each option in final-challenge.md. */
+const CHECKS = ["never", "3×", "once"];
+
 function placesOf({ width }: Props) {
   const isLarge = width > 500;
   const layout = LAYOUTS[isLarge ? "wide" : "narrow"];
@@ -64,7 +67,6 @@ const PAIRS = [
 
 function Room(props: Props) {
   const { width, height } = props;
-  const { isChallenge } = useEnvironment();
   const { counter, people, size, xOf } = placesOf(props);
   const wires = [0, 1].map((i) => `M${xOf(i) + size / 2} ${people + 4} H${xOf(i + 1) - size / 2}`);
   const [from, to, bend] = routeOf(props, 0, 2);
@@ -72,20 +74,7 @@ function Room(props: Props) {
     <>
       <rect width={width} height={height} style={{ fill: SCENERY.wall }} />
       <rect y={counter} width={width} height={height - counter} style={{ fill: SCENERY.wood }} />
-      {!props.facts.queue &&
-        !isChallenge &&
-        [0, 1, 2].map((i) => (
-          <g
-            key={i}
-            transform={`translate(${xOf(i)} ${counter + 0.57 * (height - counter)}) scale(${width / 720})`}
-            stroke={EDGE}
-            strokeWidth={2}
-            opacity={0.45}
-          >
-            <rect x={-98} y={-28} width={196} height={72} rx={8} fill="none" />
-            <rect x={-26} y={-6} width={52} height={12} rx={6} fill={EDGE} />
-          </g>
-        ))}
+
       <path d={`M0 ${counter} H${width}`} strokeWidth={2.5} style={{ stroke: EDGE }} />
       <path
         d={`${wires.join(" ")} M${from.join(" ")} Q${width / 2} ${from[1] - 2 * bend} ${to.join(" ")}`}
@@ -136,7 +125,7 @@ function thoughtOf({ entries, peers }: Queue): string {
 
 /** Draws a person with their piggy bank. In a role-play, the others' balances are hidden until the learner is done. */
 function Saver({ bank, ...props }: Props & { readonly bank: Bank }) {
-  const { you, isForChild, isChallenge, isLab: isInLab } = useEnvironment();
+  const { you, isForChild, isChallenge, isPlanning, plan, isLab: isInLab } = useEnvironment();
   const { people, size, counter, piggy, isLarge } = placesOf(props);
   const { id, error, isDown } = bank;
   const { queue, hasStamps, isLab } = props.facts;
@@ -152,7 +141,8 @@ function Saver({ bank, ...props }: Props & { readonly bank: Bank }) {
     !isDown &&
     !isInLab &&
     (queue ? you === id : !props.facts.mail.some(({ operation }) => operation));
-  const state = isDown ? (isForChild ? " (asleep)" : " (crashed)") : you === id ? " (you)" : "";
+  const checks = isPlanning && isLarge && plan && id === "q" ? ` checks: ${CHECKS[plan[1]!]}` : "";
+  const state = isDown ? (isForChild ? " (asleep)" : " (crashed)") : you === id ? " (you)" : checks;
   return (
     <>
       <At y={people} opacity={isDown ? 0.5 : 1}>

@@ -22,6 +22,7 @@ import {
   type Drawing,
   type Point,
 } from "../kit/index.ts";
+import { Pressable } from "../kit/Button.tsx";
 import { Friend } from "./parts/Friend.tsx";
 import { hueFor } from "./parts/people.ts";
 import { relativesOf } from "./parts/relatives.ts";
@@ -332,16 +333,8 @@ function SteppingStone({ index, focus, pick, ...props }: StoneProps) {
         : isWrong
           ? "too low!"
           : isConcurrent && !isPickable && "concurrent";
-  const button = isPickable && {
-    role: "button",
-    tabIndex: 0,
-    cursor: "pointer",
-    "aria-label": `Compare the other events with ${letterOf(index)}`,
-    onFocus: () => pick(index),
-    onClick: () => pick(index),
-  };
-  return (
-    <g transform={`translate(${pointOf(index).join(" ")})`} {...button}>
+  const drawing = (
+    <g transform={`translate(${pointOf(index).join(" ")})`}>
       {((isPickable && index === focus) || isWinner) && (
         <circle r={1.5 * radius} style={{ fill: "var(--star)" }} />
       )}
@@ -390,6 +383,17 @@ function SteppingStone({ index, focus, pick, ...props }: StoneProps) {
           size={font}
         />
       )}
+    </g>
+  );
+  if (!isPickable) return drawing;
+  return (
+    <g onFocus={() => pick(index)}>
+      <Pressable
+        label={`Compare the other events with ${letterOf(index)}`}
+        onPress={() => pick(index)}
+      >
+        {drawing}
+      </Pressable>
     </g>
   );
 }

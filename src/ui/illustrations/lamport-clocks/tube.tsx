@@ -1,0 +1,82 @@
+/** The link from Rosa to Quinn as a tube that is too narrow for one message to pass another. */
+import type { Banks } from "../../../protocols/lamport-clocks/banks.ts";
+import {
+  At,
+  Bubble,
+  Chip,
+  EDGE,
+  SCENERY,
+  shade,
+  SURFACE,
+  Text,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+import { Friend } from "./parts/Friend.tsx";
+import { hueFor } from "./parts/people.ts";
+
+function Picture({ facts, width, height, messages }: PictureProps<Banks>) {
+  const [size, font] = width > 500 ? [150, 24] : [80, 15];
+  const [y, radius] = [0.56 * height, 1.3 * font];
+  const latest = messages.findLast(({ fate }) => fate === "arrived");
+  return (
+    <>
+      <rect width={width} height={height} style={{ fill: SCENERY.wall }} />
+      <rect y={y + size / 2} width={width} height={height} style={{ fill: SCENERY.wood }} />
+      <g strokeWidth={3} style={{ stroke: EDGE, fill: SCENERY.metal }}>
+        <rect
+          x={size}
+          y={y - radius - 4}
+          width={width - 2 * size}
+          height={2 * radius + 8}
+          style={{ fill: SCENERY.water }}
+        />
+        {[size, width - size].map((x) => (
+          <rect
+            key={x}
+            x={x - 8}
+            y={y - radius - 12}
+            width={16}
+            height={size / 2 + radius + 12}
+            rx={5}
+          />
+        ))}
+      </g>
+      <Chip x={width / 2} y={y + 0.75 * size} text="← No passing" size={font} />
+      {["q", "r"].map((id, i) => (
+        <At key={id} x={size / 2 + i * (width - size)} y={y}>
+          <Friend id={id} size={size} mood="happy" />
+          <Chip y={0.55 * size} text={id} hue={hueFor(id)} look="solid" size={font} />
+        </At>
+      ))}
+      {facts.mail.map(({ id, ts }) => {
+        const progress = messages.find((one) => one.id === id)?.progress ?? 0;
+        return (
+          <At key={id} x={width - size - progress * (width - 2 * size)} y={y}>
+            <circle r={radius} style={{ fill: shade(hueFor("r")) }} />
+            <Text text={String(ts)} fill={SURFACE} size={1.5 * font} />
+          </At>
+        );
+      })}
+      {latest && (
+        <Bubble
+          x={size / 2}
+          y={y - 0.6 * size}
+          shift={1.1 * size}
+          text={`I have ${latest.label}, so nothing\nlower is left in the tube.`}
+          size={font}
+        />
+      )}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: ({ facts }) =>
+    `Stamps in the tube from r to q, in order: ${facts.mail.map(({ ts }) => ts).join(", ") || "none"}.`,
+  Picture,
+} satisfies Drawing<Banks>;
