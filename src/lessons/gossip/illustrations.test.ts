@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Illustration } from "#sdk";
-import type { Crowd } from "../../protocols/epidemic/crowd.ts";
+import type { Crowd, Venues } from "../../protocols/epidemic/crowd.ts";
 import { figureOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
@@ -65,4 +65,13 @@ at 1.8s crash n1`;
   const { fans, isOver } = crowdAt(script, 1.85);
   expect(fans.filter(({ state }) => state === "infective")).toEqual([]);
   expect(isOver).toBe(false);
+});
+
+test("only k = 4 fills the house within the toy's budget of 110 copies", () => {
+  const winners = [1, 2, 3, 4, 5, 6].filter((k) => {
+    const run = play(scenario, `seed 104; set members 20; set k ${k}; rule anti-entropy off`, 9);
+    const { fans, cost } = (figureOf(run, "bill") as Illustration<Venues>).facts;
+    return cost!.sent <= 110 && fans.every(({ news }) => news);
+  });
+  expect(winners).toEqual([4]);
 });

@@ -4,7 +4,7 @@ export const lab: LabGuide = {
   about: {
     five: "It’s a snow day! Kids pull names from a hat and call each other to spread the news around the school.",
     student:
-      "Nodes spread an update by contacting random peers in rounds. This [gossip](term:rumor-mongering) needs no coordinator, and the number of rounds grows only logarithmically with the group’s size.",
+      "The fans’ phones spread news of the show by contacting random peers in rounds. This [gossip](term:rumor-mongering) needs no coordinator, and the number of rounds grows only logarithmically with the group’s size.",
   },
   picture: "field",
   mainSetting: { parameter: "mode" },

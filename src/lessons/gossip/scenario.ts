@@ -16,9 +16,11 @@ import { AVATARS, childWords, FANS, parameters, rules } from "./text.ts";
 const namesFrom = (names: readonly string[]) =>
   Object.fromEntries(names.map((name, i) => [`n${i + 1}`, name]));
 
-/** Names, pictures, and arrows are only for a small cluster. Among dots, they would add clutter and work in every frame. */
+/** The largest crowd in which every fan gets a display name. */
+const MAX_NAMED = 120;
+
+/** Pictures and arrows are only for a small cluster. Among dots, they would add clutter and work in every frame. */
 const SMALL_CLUSTER = {
-  names: namesFrom(FANS),
   emblems: namesFrom(AVATARS),
   childNames: { ...namesFrom(FANS), ...childWords },
   board: { figure: "told", side: "below" },
@@ -30,6 +32,9 @@ const variantFor = (count: number) => ({
   ...positionsFor(count),
   pace: count < 1_000 ? 0.5 : 0.25,
   board: { figure: "groups-over-time", side: "below" } as const,
+  ...(count <= MAX_NAMED && {
+    names: namesFrom(Array.from({ length: count }, (_, i) => FANS[i] ?? `Fan ${i + 1}`)),
+  }),
   ...(count <= FANS.length && SMALL_CLUSTER),
 });
 

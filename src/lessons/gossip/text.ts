@@ -186,6 +186,8 @@ export const childWords = {
   infective: "calling",
   removed: "playing",
   partition: "storm",
+  "No signal": "The storm broke the phones",
+  Fan: "Kid",
   "Not yet": "Waiting",
   Round: "Turn",
   "No news": "Hasn’t heard",

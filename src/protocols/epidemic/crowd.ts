@@ -46,8 +46,7 @@ export interface Call {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly round: number;
-  /** An `empty` call is a comparison between two fans who both lack the update. */
-  readonly result: "news" | "repair" | "wasted" | "lost" | "asked" | "empty";
+  readonly result: "news" | "repair" | "wasted" | "lost" | "asked";
   readonly city: string | null;
   readonly news: Announcement | null;
 }
@@ -115,8 +114,6 @@ const recorder: Omit<VisualMetric<readonly Call[]>, "id" | "figure"> = {
       if (logged("heard")) return [{ ...call, result: "news" }];
       if (logged("caught-up")) return [{ ...call, result: "repair" }];
       if (kind === RUMOR) return [{ ...call, result: "wasted" }];
-      if (kind === "Compare" && !news && !newsOf(world.node(node!).state))
-        return [{ ...call, result: "empty" }];
       return kind === "Ask" && !news ? [{ ...call, result: "asked" }] : [];
     });
     return ended.length === 0 ? calls : [...calls, ...ended].slice(-MAX_CALLS);
@@ -332,6 +329,19 @@ const field = figureMetric("field", (world): Illustration<Field> | null => {
   };
 });
 
+/** Gives a metric's facts to another drawing. */
+const drawnAs = <State>(
+  name: Illustration["name"],
+  title: string,
+  metric: VisualMetric<State>,
+): VisualMetric<State> => ({
+  ...metric,
+  figure(state, world) {
+    const figure = metric.figure?.(state, world) as Illustration | null;
+    return figure && { ...figure, name, title };
+  },
+});
+
 export const illustrations = [
   field,
   crowdMetric("crowd", "round"),
@@ -341,6 +351,12 @@ export const illustrations = [
   crowdMetric("ava", "source", "n1"),
   crowdMetric("sam", "source", "n16"),
   crowdMetric("pia", "focus", "n13"),
+  drawnAs("gossip/subway", "Who missed the news?", crowdMetric("subway", "round")),
+  drawnAs(
+    "gossip/tail",
+    "Still waiting, out of 1,000 fans",
+    roundsMetric("tail", () => ({})),
+  ),
   doubling,
   venues,
   bill,

@@ -1,4 +1,4 @@
-/** The fans around a square in a park, and the messages that cross it. */
+/** The fans around a square, and the messages that cross it. */
 import type { Call, Crowd, Fan } from "../../../protocols/epidemic/crowd.ts";
 import {
   along,
@@ -24,7 +24,7 @@ import { History, TwoPhones } from "./parts/CloseUps.tsx";
 import { FanWithPhone } from "./parts/Fan.tsx";
 import { FAN_OUT, FanOut } from "./parts/FanOut.tsx";
 import { ORDER, placesOf } from "./parts/places.ts";
-import { Playbook } from "./parts/Playbook.tsx";
+import { describePlaybook, Playbook } from "./parts/Playbook.tsx";
 import { Remark } from "./parts/Remark.tsx";
 import { Turnout } from "./parts/Turnout.tsx";
 
@@ -61,17 +61,6 @@ function Trace(props: { call: Call; isNamed: boolean; from: Point; to: Point; be
           hue="orange"
           width={1.5}
           label={named("too early")}
-        />
-      );
-    case "empty":
-      return (
-        <Arrow
-          {...path}
-          bend={2.4 * path.bend}
-          width={2.5}
-          isDashed
-          label={named("too early")}
-          labelAt={0.25}
         />
       );
     case "wasted":
@@ -194,17 +183,7 @@ function Messages(props: Props) {
   const asked = calls.filter(({ result }) => result === "asked").length;
   const isQuiet = focus !== null || flying.length + facts.calls.length === 1;
   const named = isQuiet && flying.length === 0 ? calls.at(-1) : undefined;
-  const repair =
-    focus === null && flying.length === 0
-      ? calls.find(({ result }) => result === "repair")
-      : undefined;
-  // A comparison that found nothing has a label, so it goes on top.
-  const layered = calls.toSorted(
-    (a, b) => Number(a.result === "empty") - Number(b.result === "empty"),
-  );
-  const isPale = (call: Call) =>
-    call.round < roundAt(props) ||
-    (isWide && repair !== undefined && call.result === "repair" && call !== repair);
+  const isPale = (call: Call) => call.round < roundAt(props);
   // The learner has to trace a trail backward, so its older arrows fade less.
   const paleOpacity = facts.view === "trail" ? 0.6 : 0.28;
   // The stage would hide the crosses of lost messages.
@@ -219,23 +198,15 @@ function Messages(props: Props) {
   const peers = facts.fans.length - 1;
   return (
     <g>
-      {layered.map((call, i) => (
+      {calls.map((call, i) => (
         <g key={i} opacity={isPale(call) ? paleOpacity : 1}>
           <Trace
             call={call}
-            isNamed={
-              (call === named && !isPale(call)) ||
-              (isWide && flying.length === 0 && call.result === "empty")
-            }
+            isNamed={call === named && !isPale(call)}
             {...path(call.from, call.to)}
           />
         </g>
       ))}
-      {repair && isWide && (
-        <At x={cx - 120} y={cy}>
-          <TwoPhones facts={facts} call={repair} isWide />
-        </At>
-      )}
       {flying.map(({ id, label, progress, ...ends }, i) => {
         const { from, to, bend } = path(ends.from, ends.to);
         const isNamed = isQuiet && i === flying.length - 1;
@@ -380,7 +351,7 @@ function Picture(props: Props) {
         width={width}
         height={height}
         rx={14}
-        style={{ fill: isForChild ? SCENERY.sky : SCENERY.grass }}
+        style={{ fill: isForChild ? SCENERY.sky : SCENERY.wall }}
       />
       <rect
         x={cx - ix - 8}
@@ -458,10 +429,12 @@ export default {
     [720, 450],
     [370, 330],
   ],
-  describe: ({ facts: { fans }, deciding }) =>
-    fans
-      .filter(({ id }) => deciding === null || id === deciding)
-      .map((fan) => `${fan.id} is ${fan.state} (${screenOf(fan)}).`)
-      .join(" "),
+  describe: ({ facts: { fans }, deciding, plan }) =>
+    plan
+      ? describePlaybook(plan)
+      : fans
+          .filter(({ id }) => deciding === null || id === deciding)
+          .map((fan) => `${fan.id} is ${fan.state} (${screenOf(fan)}).`)
+          .join(" "),
   Picture,
 } satisfies Drawing<Crowd>;

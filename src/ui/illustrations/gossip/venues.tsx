@@ -14,6 +14,7 @@ import {
   SCENERY,
   SURFACE,
   Text,
+  tint,
   useEnvironment,
   type Drawing,
   type PictureProps,
@@ -25,6 +26,9 @@ import { School, Snowman, Stage } from "./parts/Venue.tsx";
 /** In a tall picture, a group of at most this many has its names shown. */
 const MAX_NAMED = 3;
 
+/** The most copies that the toy may send. */
+const BUDGET = 110;
+
 /** Groups the fans by their update, oldest first. The first group has none. */
 function groupsOf({ fans, newest, updates }: Venues) {
   return [null, ...updates].map((news) => ({
@@ -35,13 +39,15 @@ function groupsOf({ fans, newest, updates }: Venues) {
 }
 
 /** Draws the dial for k along the bottom edge, and the number of messages that it cost. */
-function Cost({ facts: { cost }, width, height }: PictureProps<Venues>) {
+function Cost({ facts: { cost, fans, isOver }, width, height }: PictureProps<Venues>) {
   const { dialFor, isForChild } = useEnvironment();
   const dial = dialFor("set k");
   if (!cost) return null;
   const isWide = width > 500;
   const plural = cost.sent === 1 ? "" : "s";
-  const xOf = (k: number) => (isWide ? 110 + 56 * k : 22 + 36 * k);
+  const xOf = (k: number) => (isWide ? 125 + 44 * k : 34 + 22 * k);
+  const isWon = isOver && cost.sent <= BUDGET && fans.every(({ news }) => news);
+  const verdict = isWon ? "Full house!" : cost.sent > BUDGET ? "Spam!" : "Sent";
   return (
     <At y={height - 34}>
       <rect
@@ -50,7 +56,7 @@ function Cost({ facts: { cost }, width, height }: PictureProps<Venues>) {
         width={width - 24}
         height={44}
         rx={10}
-        style={{ fill: SURFACE, stroke: FAINT }}
+        style={{ fill: isWon ? tint("good") : SURFACE, stroke: FAINT }}
       />
       <Text
         x={22}
@@ -72,9 +78,9 @@ function Cost({ facts: { cost }, width, height }: PictureProps<Venues>) {
         text={
           isForChild
             ? `${cost.sent} call${plural}`
-            : `${isWide ? "Update sent" : "Sent"} ${cost.sent} time${plural}`
+            : `${verdict} ${cost.sent} of ${BUDGET}${isWide ? " copies" : ""}`
         }
-        hue="orange"
+        hue={isWon ? "good" : cost.sent > BUDGET ? "bad" : "orange"}
         size={isWide ? 20 : 14}
       />
     </At>

@@ -6,6 +6,8 @@ import {
   Clickable,
   color,
   EDGE,
+  Emblem,
+  Explained,
   hueOf,
   Mark,
   Person,
@@ -41,7 +43,7 @@ interface FanProps {
 
 /** Draws a fan, centered on the origin. An infective fan glows and holds the phone high, and a removed one lowers it. */
 export function FanWithPhone({ fan, audience, size, isHidden = false }: FanProps) {
-  const { you } = useEnvironment();
+  const { you, isForChild } = useEnvironment();
   const { id, news } = fan;
   const state = isHidden ? "susceptible" : fan.state;
   const hue = news && !isHidden && state !== "down" ? hueOf(news.city) : "gray";
@@ -83,6 +85,11 @@ export function FanWithPhone({ fan, audience, size, isHidden = false }: FanProps
           />
         )}
       </At>
+      {state === "removed" && !isForChild && (
+        <Explained as="Bored: a removed fan">
+          <Emblem name="zzz" x={0.47 * size} y={-0.25 * size} size={0.4 * size} />
+        </Explained>
+      )}
       {isHidden && <Mark kind="unknown" x={0.47 * size} y={0.2 * size} size={0.42 * size} />}
       {state === "down" && <Mark kind="cross" x={0.45 * size} y={0.1 * size} />}
       <Chip

@@ -19,12 +19,24 @@ const MODES = [
   { name: "both", verb: "Tell or ask" },
 ] as const;
 
-function Half({ half, isWide }: { readonly half: "First" | "Second"; readonly isWide: boolean }) {
-  const { plan = [] } = useEnvironment();
+const HALVES = ["First", "Second"] as const;
+type HalfName = (typeof HALVES)[number];
+
+function choicesFor(half: HalfName, plan: readonly number[]) {
   const [modeIndex = 0, peersIndex = 0] = plan.slice(half === "First" ? 0 : 2);
+  return { mode: MODES[modeIndex]!, count: FAN_OUTS[peersIndex]! };
+}
+
+export const describePlaybook = (plan: readonly number[]): string =>
+  HALVES.map((half) => {
+    const { mode, count } = choicesFor(half, plan);
+    return `${half} half: ${mode.verb} ${count} peer${count > 1 ? "s" : ""} per round.`;
+  }).join(" ");
+
+function Half({ half, isWide }: { readonly half: HalfName; readonly isWide: boolean }) {
+  const { plan = [] } = useEnvironment();
+  const { mode, count } = choicesFor(half, plan);
   const [modeSetting, peersSetting] = [`${half} mode`, `${half} fan-out`];
-  const mode = MODES[modeIndex]!;
-  const count = FAN_OUTS[peersIndex]!;
   const [width, height, size, font] = isWide ? [210, 232, 30, 17] : [114, 172, 18, 13];
   const [phone, row, toggle] = [0.55 * height, height - 28, isWide ? 62 : 50];
   const pitch = width / 5.6;
@@ -72,7 +84,7 @@ function Half({ half, isWide }: { readonly half: "First" | "Second"; readonly is
 
 /** Draws both halves side by side, around the origin. */
 export function Playbook({ isWide }: { readonly isWide: boolean }) {
-  return (["First", "Second"] as const).map((half, i) => (
+  return HALVES.map((half, i) => (
     <At key={half} x={(i - 0.5) * (isWide ? 222 : 118)}>
       <Half half={half} isWide={isWide} />
     </At>
