@@ -324,7 +324,7 @@ const mixedModes: typeof albums = {
   id: "mixed-modes",
   figure: (story, world): Illustration<Albums> => ({
     ...(albums.figure!(story, world) as Illustration<Albums>),
-    title: "Each upload has its own mode",
+    title: "How many backups to wait for?",
   }),
 };
 
@@ -437,7 +437,27 @@ const designsOf = (id: string, hasActive: boolean) =>
     },
   }));
 
+const ranking: typeof albums = {
+  ...albums,
+  id: "ranking",
+  figure: (story, world): Illustration<Albums> => ({
+    ...(albums.figure!(story, world) as Illustration<Albums>),
+    name: "primary-backup/ranking",
+    title: "Which log is more up to date?",
+  }),
+};
+
+/** An example. The simulated primary always ships results. */
+const handoff = figureMetric("handoff", (): Illustration<object> => ({
+  type: "illustration",
+  name: "primary-backup/handoff",
+  title: "“Put one random filter on my 1,000 photos”",
+  facts: {},
+}));
+
 export const illustrations = [
+  ranking,
+  handoff,
   albums,
   roads,
   mixedModes,

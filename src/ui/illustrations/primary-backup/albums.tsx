@@ -133,8 +133,16 @@ function Read({ photo, isStale, width, size }: ReadProps) {
   );
 }
 
+const promotedIn = (plan: readonly number[] | undefined): string =>
+  plan?.[PLANNED.length] ? "newest log" : "first to reply";
+
+function describePlan(plan: readonly number[]): string {
+  const waits = PLANNED.map((photo, i) => `${photo} waits for ${plan[i] ?? 0} of 2 backups.`);
+  return `${waits.join(" ")} A failover promotes the ${promotedIn(plan)}.`;
+}
+
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Albums>) {
-  const { isForChild, isCutEitherWay, nodeOf, actionOn, you, isChallenge, isPlanning } =
+  const { isForChild, isCutEitherWay, nodeOf, actionOn, you, isChallenge, isPlanning, plan } =
     useEnvironment();
   const { isTall, floor, phone, row, seat, phoneX, left, book, bulge } = layoutOf(width, height);
   const { albums, screens, saved, step, isLab, epochs, hasReads } = facts;
@@ -143,7 +151,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const isTold = isForChild && screens["c2"]?.outcome === "ok";
   const hasOperator = isTall && !hasReads;
   const newest = albums.map(({ photos }) => photos.at(-1)?.photo);
-  // The epoch at the end of a log matters only when the logs disagree about it.
+  // The epoch at the end of a log matters only to an operator who compares logs that disagree about it.
   const isTied = new Set(albums.map(({ photos }) => photos.at(-1)?.epoch)).size === 1;
   const right = left + book.width + 2;
   const size = width > 500 && isTall ? 46 : isLab ? 24 : 30;
@@ -201,7 +209,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             {...book}
             hasStatus={!isPlanning}
             {...(isChallenge && { minSlots: PLANNED.length + 1 })}
-            epochs={epochs === "photos" && isTied ? "servers" : epochs}
+            epochs={epochs === "photos" && (isTied || you === null) ? "servers" : epochs}
             lost={isLab ? undefined : facts.lost}
             cover={isOpen ? null : coverOf(album, messages)}
           />
@@ -312,7 +320,13 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         </At>
       )}
       {isPlanning && (
-        <Text x={width / 2} y={floor + 19} text="How many copies before “Saved”?" size={16} />
+        <Text
+          x={14}
+          y={floor + 19}
+          anchor="start"
+          text={`A failover promotes: ${promotedIn(plan)}`}
+          size={16}
+        />
       )}
       {isTall && !isPlanning && verdict && (step === null || isForChild) && (
         <Chip x={width / 2} y={floor + 17} {...verdict} look="solid" size={16} />
@@ -354,13 +368,15 @@ export default {
     [720, 190],
     [360, 170],
   ],
-  describe: ({ facts, messages, deciding }) =>
-    facts.albums
-      .map((album) =>
-        deciding === null && !facts.isClosed
-          ? `${album.id}${album.isDown ? " is down and" : ""} has ${album.photos.map(({ photo }) => photo).join(", ") || "no photos"}.`
-          : `${album.id}: ${coverOf(album, messages)}.`,
-      )
-      .join(" "),
+  describe: ({ facts, messages, deciding, plan }) =>
+    plan
+      ? describePlan(plan)
+      : facts.albums
+          .map((album) =>
+            deciding === null && !facts.isClosed
+              ? `${album.id}${album.isDown ? " is down and" : ""} has ${album.photos.map(({ photo }) => photo).join(", ") || "no photos"}.`
+              : `${album.id}: ${coverOf(album, messages)}.`,
+          )
+          .join(" "),
   Picture,
 } satisfies Drawing<Albums>;

@@ -83,7 +83,7 @@ function Picture({ facts: writes, width, height, time }: PictureProps<readonly W
               x={margin}
               y={title}
               anchor="start"
-              text={`${isTall ? `${name}: ` : ""}${client} waits ${seconds(waited)}`}
+              text={`${isTall ? `${name}: ` : ""}${client} waits${isForChild ? "" : ` ${seconds(waited)}`}`}
               size={size}
             />
             <Arrow from={[margin, bar]} to={[width - 10, bar]} width={1.5} />
@@ -109,7 +109,9 @@ function Picture({ facts: writes, width, height, time }: PictureProps<readonly W
                     y={bar + size + 1}
                     anchor="start"
                     hue="bad"
-                    text={room > 130 ? `1 copy for ${seconds(safe - waited)}` : "1 copy"}
+                    text={
+                      room > 130 && !isForChild ? `1 copy for ${seconds(safe - waited)}` : "1 copy"
+                    }
                     size={isWide ? 14 : 13}
                   />
                 )}

@@ -1,5 +1,5 @@
 /** The final challenge's plan: the copies of each photo that must exist before the primary says “Saved.” */
-import { At, color, Explained, Handle, tint, useEnvironment } from "../../kit/index.ts";
+import { At, color, Explained, Handle, Text, tint, useEnvironment } from "../../kit/index.ts";
 import { slotsOf } from "./Book.tsx";
 import { Photo } from "./Photo.tsx";
 
@@ -41,6 +41,16 @@ export function Plan({ width, height, row }: PlanProps) {
             </At>
           </Explained>
         ))}
+        {width > 200 && <Text y={top - 20} text={photo} size={13} />}
+        {width > 200 && (
+          <Text
+            y={endOf(backups) + 24}
+            text={["None", "One", "Both"][backups]!}
+            size={13}
+            hue="blue"
+            weight={500}
+          />
+        )}
         <Handle setting={`copies ${photo}`} at={(count) => [0, endOf(count)]} isBare />
       </At>
     );

@@ -1,7 +1,7 @@
 import type { Albums } from "../../../../lessons/primary-backup/illustrations.ts";
 
 /** Says how safe an acknowledged photo is. A lost one comes first. */
-export function verdictOf({ saved, screens, isLab }: Albums) {
+export function verdictOf({ saved, screens, isLab, lost: missing }: Albums) {
   const lost = saved.filter(({ isLost }) => isLost);
   const last = lost.at(-1) ?? saved.at(-1);
   if (
@@ -9,9 +9,12 @@ export function verdictOf({ saved, screens, isLab }: Albums) {
     (!last.isLost && !isLab && (screens[last.client]?.photo ?? last.photo) !== last.photo)
   )
     return null;
-  const { photo, copies, reachable } = last;
+  const { copies, reachable } = last;
+  const photo = isLab ? `Photo of ${last.photo}` : last.photo;
   if (lost.length > 1)
     return { text: `${lost.map((one) => one.photo).join(" and ")} are lost`, hue: "bad" } as const;
+  if (copies === 0 && missing.length === 2)
+    return { text: `${missing.join(" and ")} are lost`, hue: "bad" } as const;
   if (copies === 0) return { text: `${photo} is gone forever`, hue: "bad" } as const;
   // The banner doesn't announce a loss while a client is still waiting to find out.
   if (
