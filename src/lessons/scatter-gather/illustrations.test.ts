@@ -23,3 +23,13 @@ test.each([
   const figure = figureOf(play(scenario, `${SEARCH}; ${fault}`, 7), "library");
   expect(figure).toHaveProperty(`facts.${path}`, value);
 });
+
+test.each([
+  ["2-straggler", 1],
+  ["5-hedge", 2],
+])("the formula for %s counts %d copies", (run, copies) => {
+  expect(figureOf(play(scenario, `${run}.txt`, 1), "chances")).toHaveProperty("facts", {
+    risk: 0.01,
+    copies,
+  });
+});

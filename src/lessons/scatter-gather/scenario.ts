@@ -19,6 +19,7 @@ import { parameters, rules } from "../../protocols/scatter-gather/text.ts";
 import { presetTexts } from "./text.ts";
 import { lab } from "./lab.ts";
 import {
+  explanations,
   HOP_MS,
   latency,
   lostShards,
@@ -128,7 +129,7 @@ export const scenario = lesson({
     "every-search-ends": ["A search got stuck", "The librarian got stuck!"],
   },
   monitors: [honestResult, bothReplicasQueried, everySearchEnds, searchesServed(config.timeout)],
-  metrics: [latency, timeline, merge, library, searches, odds, tail, lostShards],
+  metrics: [latency, timeline, merge, library, searches, odds, tail, lostShards, ...explanations],
   board: { figure: "timeline", side: "below" },
   dashboard: ["latency"],
   faults: { ...DEFAULT_FAULTS, stall: true, down: 2 },

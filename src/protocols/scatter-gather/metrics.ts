@@ -3,6 +3,7 @@ import {
   axis,
   currentMetric,
   defineChecks,
+  figureMetric,
   measuredSeries,
   metricValue,
   MILLISECOND,
@@ -316,6 +317,34 @@ const readers = (id: string, hasCurve: boolean) =>
 
 export const searches = readers("searches", false);
 export const odds = readers("odds", true);
+
+export interface Chances {
+  /** The chance that a leaf is slow, and how many copies of a shard have to be slow to delay a search. */
+  readonly risk: number;
+  readonly copies: number;
+}
+
+/** These pictures show the formula and two examples, instead of a run's searches. */
+export const explanations = [
+  figureMetric("chances", ({ settings }): Illustration<Chances> => ({
+    type: "illustration",
+    name: "scatter-gather/chances",
+    title: "What to expect from 100 searches",
+    facts: { risk: tuning(settings).slow, copies: settings.rules[HEDGE] ? 2 : 1 },
+  })),
+  figureMetric("shares", (): Illustration<null> => ({
+    type: "illustration",
+    name: "scatter-gather/shares",
+    title: "Three leaves share 24 books",
+    facts: null,
+  })),
+  figureMetric("tied", (): Illustration<null> => ({
+    type: "illustration",
+    name: "scatter-gather/tied",
+    title: "One query, two lines",
+    facts: null,
+  })),
+];
 
 export interface Tail {
   /** The latencies from p1 to p100. */

@@ -568,7 +568,10 @@ export default {
     [720, 190],
     [360, 170],
   ],
-  describe: ({ facts: { waits, waited, isAnswered, hits } }) =>
+  describe: ({ facts: { waits, waited, isAnswered, hits, leaves }, plan }) =>
+    (plan
+      ? `Round trips: ${leaves.map(({ id, roundTrip }) => `${id} ${seconds(roundTrip)}`).join(", ")}. `
+      : "") +
     `${waits.filter((wait) => wait.answered !== null).length} of ${waits.length} shards have responded.` +
     (waited === null || !isAnswered
       ? ""
