@@ -47,8 +47,6 @@ export interface Handover {
 export interface Airport extends Tour {
   readonly desks: readonly Desk[];
   readonly usesLeases: boolean;
-  /** A timeline of this takes the window's place. */
-  readonly handover?: Handover;
 }
 
 function checkOf({ id, reads, served, answeredRound }: RaftContext): Desk["check"] {
@@ -176,8 +174,9 @@ const handover: VisualMetric<readonly [TourState, Handover]> = {
     return (
       picture && {
         ...picture,
+        name: "raft-reads/handover",
         title: "From one leader to the next",
-        facts: { ...picture.facts, handover: times },
+        facts: { ...picture.facts, ...times },
       }
     );
   },
@@ -273,4 +272,11 @@ const margin = figureMetric("margin", (world): Illustration<Margin> | null => {
   };
 });
 
-export const illustrations = [airport, concert, flights, handover, timeline, margin];
+const overlap = figureMetric("overlap", (): Illustration<null> => ({
+  type: "illustration",
+  name: "raft-reads/overlap",
+  title: "Which answers are linearizable?",
+  facts: null,
+}));
+
+export const illustrations = [overlap, airport, concert, flights, handover, timeline, margin];

@@ -20,9 +20,9 @@ import { Board, Checklist } from "./parts/Board.tsx";
 import { Cheer } from "./parts/Cheer.tsx";
 import { BOBS_CHOICES, Gates, useGates } from "./parts/Gates.tsx";
 import { Hourglass } from "./parts/Hourglass.tsx";
+import { PlanBars } from "./parts/PlanBars.tsx";
 import { isRoutine } from "./parts/routine.ts";
 import { isOldNews, isStale } from "./parts/stale.ts";
-import { Timeline } from "./parts/Timeline.tsx";
 import { Wall } from "./parts/Wall.tsx";
 
 interface Plan {
@@ -269,8 +269,6 @@ function Links({
     });
 }
 
-const span = (length = 0) => ({ ends: length, length });
-
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Airport>) {
   const { actionOn, isCut, isForChild, isLab, isPlanning, nameOf, dialFor } = useEnvironment();
   const gates = useGates();
@@ -284,13 +282,6 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const hasWalls = deciding === null && actionOn({ type: "link", from: "n1", to: "n3" }) === null;
   // The final challenge's plan takes the skyline's place.
   const timeout = isPlanning && dialFor("set election-timeout");
-  const handover =
-    facts.handover ??
-    (timeout && {
-      lease: span(facts.desks.find(({ role }) => role === "leader")?.timer?.length),
-      promise: span(timeout.value),
-      successor: null,
-    });
   const floor = 0.57 * height;
   const propOf = (desk: Desk) => {
     if (deciding !== null || desk.role === "down") return null;
@@ -313,7 +304,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         width={width}
         height={plan.window}
         from={isWide ? 150 : 110}
-        isHidden={deciding !== null || Boolean(handover)}
+        isHidden={deciding !== null || Boolean(timeout)}
       />
       {!isForChild && (
         <path
@@ -323,7 +314,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           style={{ stroke: EDGE }}
         />
       )}
-      {gates.length === 0 && !handover && (
+      {gates.length === 0 && !timeout && (
         <Emblem
           name={isForChild ? "minibus" : "airplane-departure"}
           x={0.14 * width}
@@ -331,7 +322,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           size={0.6 * plan.window}
         />
       )}
-      {isWide && deciding === null && !handover && !isLab && (
+      {isWide && deciding === null && !timeout && !isLab && (
         <At x={602} y={66}>
           <Cheer facts={facts} />
         </At>
@@ -387,12 +378,12 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           />
         </Token>
       ))}
-      {handover && (
-        <Timeline
-          handover={handover}
+      {timeout && (
+        <PlanBars
+          lease={facts.desks.find(({ role }) => role === "leader")?.timer?.length ?? 0}
+          timeout={timeout.value}
           width={width}
           height={plan.window - 2}
-          time={facts.handover ? time : 0}
         />
       )}
     </>

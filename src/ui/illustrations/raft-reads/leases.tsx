@@ -67,10 +67,10 @@ interface BarProps {
 
 /** Draws a bar with as much of its label as fits. */
 function Bar({ from, to, y, thickness, size, hue, text, covered = to, isGhost }: BarProps) {
-  const { measure } = useEnvironment();
-  const label = [text, text.split(" (")[0]!, text.split(":")[0]!].find(
-    (one) => measure(one, size) + 6 < covered - from,
-  );
+  const { measure, isForChild } = useEnvironment();
+  const label = [text, text.split(" (")[0]!, text.split(":")[0]!]
+    .slice(isForChild ? -1 : 0)
+    .find((one) => measure(one, size) + 6 < covered - from);
   return (
     <>
       <rect

@@ -41,8 +41,9 @@ export function Hourglass({
       ? isLeader
         ? "no lease"
         : "can vote"
-      : `${isLeader ? "lease" : "won’t vote"}\n${seconds} left`;
-  const clock = speed !== 100 && `clock at ${speed}%`;
+      : `${isLeader ? "lease" : "won’t vote"}${isForChild ? "" : `\n${seconds} left`}`;
+  const clock =
+    speed !== 100 && (isForChild && speed < 100 ? "(slow timer)" : `clock at ${speed}%`);
   const legend = isLeader ? LEASE : PROMISE;
   const brief = clock && !isForChild ? `${seconds}\n${speed}%` : seconds;
   const [upper, lower] = [Math.sqrt(share), Math.sqrt(1 - share)];
