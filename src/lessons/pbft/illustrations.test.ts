@@ -1,4 +1,6 @@
 import { expect, test } from "vitest";
+import type { Illustration } from "#sdk";
+import type { Transfer } from "../../protocols/pbft/transfer.ts";
 import { figureOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
@@ -79,4 +81,13 @@ test("B finds #1 free before the gold is split", () => {
   expect(figure("complaints", "5-no-commit", 2.21)).toMatchObject({
     facts: { phase: "view-change", isSplit: false },
   });
+});
+
+test("only a correct replica’s offer has the signed digest", () => {
+  const { facts } = figure("transfer", "7-three-crates", 4.15) as Illustration<Transfer>;
+  expect(facts.offers.map(({ digest }) => digest === facts.signed?.digest)).toEqual([
+    false,
+    true,
+    false,
+  ]);
 });

@@ -31,6 +31,7 @@ import { progress } from "../../protocols/pbft/progress.ts";
 import { replica } from "../../protocols/pbft/replica.ts";
 import { faultsOf, REPLICA } from "../../protocols/pbft/state.ts";
 import { throughput } from "../../protocols/pbft/throughput.ts";
+import { transfer } from "../../protocols/pbft/transfer.ts";
 import { topics, byzantineBehaviors } from "../../protocols/pbft/byzantine-behaviors.ts";
 import { renderers } from "../../protocols/pbft/view.ts";
 import { valuesPresent } from "../../protocols/pbft/selectors.ts";
@@ -102,6 +103,7 @@ export const scenario = lesson({
     health,
     ...towns,
     desk,
+    transfer,
     labBanks,
     replies,
     forgery,

@@ -158,6 +158,18 @@ const roadsTo = (id: string, cities: Roads["cities"], name = "pbft/roads") =>
     facts: { banks: banksIn(world, false).facts.banks, cities },
   }));
 
+export interface Example {
+  readonly topic: "headcount" | "mac";
+}
+
+const example = (topic: Example["topic"], title: string) =>
+  figureMetric(topic, (): Illustration<Example> => ({
+    type: "illustration",
+    name: "pbft/examples",
+    title,
+    facts: { topic },
+  }));
+
 /** The lesson's pictures of the banks. Each scene uses the one with the least detail that it needs. */
 export const towns = [
   figureMetric("logs", (world) => banksIn(world, false, { detail: "logs" })),
@@ -173,6 +185,13 @@ export const towns = [
   figureMetric("complaints", (world) =>
     banksIn(world, false, { detail: "views", phase: "view-change" }),
   ),
+  figureMetric("teller", (world) => ({
+    ...banksIn(world, false),
+    name: "pbft/teller",
+    title: "What has r3 heard?",
+  })),
+  example("headcount", "The worst case, for f = 1"),
+  example("mac", "Did A really write this?"),
   roadsTo("bern-or-lima", ["Bern", "Lima"]),
   roadsTo("roads", ["Rome", "Oslo"]),
   roadsTo("heist", ["Atlantis", "Oslo"]),
