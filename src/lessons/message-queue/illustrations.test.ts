@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import type { Illustration } from "#sdk";
 import type { Deliveries, Tickets } from "../../protocols/message-queue/deliveries.ts";
 import type { Mailroom } from "../../protocols/message-queue/mailroom.ts";
+import type { Pressure } from "../../protocols/message-queue/pressure.ts";
 import { figureOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
@@ -84,4 +85,24 @@ test("only the broker that has a dead-letter queue shows an empty one", () => {
 test("the picture knows whether the broker waits for an ack", () => {
   expect(factsAt("1-hand-over", 1).waitsForAck).toBe(true);
   expect(factsAt("3-ack-first", 1).waitsForAck).toBe(false);
+});
+
+test.each([
+  [5, 1],
+  [6, 0],
+])("a limit of %i rejects %i of the toy's burst", (capacity, rejections) => {
+  const burst = [1, 1.25, 1.5]
+    .map((at) => `at ${at}s client p1 send job; at ${at}s client p2 send job`)
+    .join("; ");
+  const script = `seed 4; set capacity ${capacity}; latency all 100ms; set workload off; ${burst}`;
+  expect(figureOf(play(scenario, script, 10), "pressure")).toMatchObject({ facts: { rejections } });
+});
+
+test.each([
+  [6, true],
+  [7, false],
+])("with a limit of %i, whether the rush's jobs finish in 2 s is %s", (capacity, isMet) => {
+  const script = `seed 4; set capacity ${capacity}; latency all 100ms; set workload off; at 0.9s set workload rush`;
+  const { facts } = figureOf(play(scenario, script, 10), "pressure") as Illustration<Pressure>;
+  expect(facts.longestWait <= 2e6).toBe(isMet);
 });

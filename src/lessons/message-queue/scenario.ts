@@ -23,6 +23,7 @@ import {
   producerNode,
   type ProducerConfig,
 } from "../../protocols/message-queue/producer.ts";
+import { directCall, pressure } from "../../protocols/message-queue/pressure.ts";
 import { jobsAccepted } from "../../protocols/message-queue/progress.ts";
 import type { BrokerConfig } from "../../protocols/message-queue/state.ts";
 import { queueRenderers } from "../../protocols/message-queue/view.ts";
@@ -146,6 +147,8 @@ export const scenario = lesson({
     timeline("race", 1_400 * MILLISECOND),
     timeline("deliveries", 4_300 * MILLISECOND),
     door,
+    pressure,
+    directCall,
   ],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.3, duplication: 0.3, down: 2 },
   operations: [{ f: "send", label: "send", arguments: ["key"] }],

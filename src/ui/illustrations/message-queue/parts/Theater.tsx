@@ -143,6 +143,29 @@ const SEAT = 16;
 /** The height of the captions in the lab. */
 const CAPTION = 16;
 
+/** Draws a crowd as three faces and a count, from the middle of its left edge. */
+function Audience({ count, width }: { readonly count: number; readonly width: number }) {
+  return (
+    <>
+      {[0, 1, 2].map((look) => (
+        <Head
+          key={look}
+          look={look}
+          mood="happy"
+          x={width * (0.12 + 0.16 * look)}
+          size={0.16 * width}
+        />
+      ))}
+      <Text
+        x={0.76 * width}
+        text={`+${count - 3} more`}
+        size={width > 200 ? 24 : 14}
+        weight={800}
+      />
+    </>
+  );
+}
+
 interface TheaterProps {
   readonly facts: Mailroom;
   readonly width: number;
@@ -166,7 +189,10 @@ export function Theater({ facts, width, height, isUnseen }: TheaterProps) {
   const side = (width - door) / 2;
   const perRow = Math.floor((side - 8) / (width > 500 ? 1.5 * SEAT : SEAT));
   const outside = fans.filter(({ state }) => state !== "inside").slice(0, MAX_OUTSIDE);
-  const inside = fans.filter(({ state }) => state === "inside").slice(-4 * perRow);
+  const audience = fans.filter(({ state }) => state === "inside");
+  // A few faces and a count are easier to read than a whole crowd.
+  const isPacked = audience.length > MAX_ABREAST;
+  const inside = isPacked ? [] : audience;
   const places = (crowd: readonly Fan[], direction: number) => {
     const rows = Math.max(crowd.length > MAX_ABREAST ? 2 : 1, Math.ceil(crowd.length / perRow));
     const columns = Math.ceil(crowd.length / rows);
@@ -204,7 +230,12 @@ export function Theater({ facts, width, height, isUnseen }: TheaterProps) {
           <Skyline />
         </At>
       )}
-      {hasScenery && !surprise && (isUnseen || inside.length < 2) && (
+      {isPacked && !isUnseen && (
+        <At x={width - side} y={height / 2}>
+          <Audience count={admitted} width={side} />
+        </At>
+      )}
+      {hasScenery && !isPacked && !surprise && (isUnseen || inside.length < 2) && (
         <At x={width - 6 - 150 * zoom} y={height - 1} scale={zoom}>
           <Bandstand />
         </At>
@@ -238,7 +269,7 @@ export function Theater({ facts, width, height, isUnseen }: TheaterProps) {
       </At>
       {(isUnseen || outside.length === 0) &&
         hint(inset, isUnseen ? "Who’s still outside?" : isForChild ? "Hungry" : "Outside")}
-      {(isUnseen || inside.length === 0) &&
+      {(isUnseen || audience.length === 0) &&
         hint(width - inset, isUnseen ? "Who got in?" : isForChild ? "Eating" : "At the show")}
       {isLab && <Text x={side / 2} y={9} text={caption} size={13} />}
       {isLab && admitted > inside.length && (

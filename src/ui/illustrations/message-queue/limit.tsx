@@ -1,0 +1,111 @@
+/** A queue whose limit the learner can drag, and the fan whose goal that limit has to meet. */
+import type { Pressure } from "../../../protocols/message-queue/pressure.ts";
+import {
+  At,
+  Chip,
+  EDGE,
+  Emblem,
+  Handle,
+  Head,
+  SCENERY,
+  Text,
+  tint,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+import { Robot } from "./parts/Staff.tsx";
+
+/** The largest limit that the toy offers. */
+const SLOTS = 13;
+/** In the rush, an accepted job should finish within this many µs. */
+const PATIENCE = 2e6;
+
+function goalOf({ isRush, rejections, longestWait }: Pressure) {
+  return isRush
+    ? {
+        goal: `Goal: finish each queued job within ${PATIENCE / 1e6} s`,
+        result: `Longest wait: ${(Math.ceil(longestWait / 1e5) / 10).toFixed(1)} s`,
+        isMet: longestWait <= PATIENCE,
+      }
+    : { goal: "Goal: reject no one", result: `Rejections: ${rejections}`, isMet: rejections === 0 };
+}
+
+function Picture({ facts, width, height }: PictureProps<Pressure>) {
+  const [left, size, zoom] = width > 500 ? [84, 18, 1] : [46, 13, 0.66];
+  const slot = (width - left - 28) / SLOTS;
+  const [belt, row] = [0.5 * height, 0.78 * height];
+  const { goal, result, isMet } = goalOf(facts);
+  const hue = isMet ? "good" : "warning";
+  return (
+    <>
+      <rect width={width} height={height} rx={10} style={{ fill: tint(hue) }} />
+      <At x={left / 2} y={belt} scale={zoom}>
+        <Robot face="up" />
+      </At>
+      <Text x={left} y={16} anchor="start" text={`Limit: ${facts.capacity} jobs`} size={size} />
+      <rect
+        x={left - 3}
+        y={32}
+        width={slot * facts.capacity + 6}
+        height={belt - 32}
+        rx={6}
+        strokeWidth={2}
+        style={{ fill: SCENERY.sky, stroke: EDGE }}
+      />
+      {Array.from({ length: facts.capacity }, (_, i) => (
+        <At
+          key={i}
+          x={left + slot * (i + 0.5)}
+          y={belt / 2 + 16}
+          opacity={i < facts.length ? 1 : 0.12}
+        >
+          <Emblem name="package" size={slot} />
+        </At>
+      ))}
+      <path
+        d={`M${left + slot * facts.capacity + 3} ${belt / 2 + 16} H${width - 16}`}
+        strokeWidth={3}
+        strokeDasharray="1 8"
+        style={{ stroke: EDGE }}
+      />
+      <Handle
+        setting="set capacity"
+        at={(count) => [left + slot * count + 12, belt / 2 + 16]}
+        isBare
+      />
+      <Head
+        look={facts.isRush ? 1 : 0}
+        x={left / 2 + 2}
+        y={row}
+        size={62 * zoom}
+        mood={isMet ? "happy" : "sad"}
+      />
+      <Text x={left + 6} y={row - size} anchor="start" text={goal} size={size} />
+      <Chip
+        x={left + 6}
+        y={row + size - 2}
+        anchor="start"
+        text={`${result}${isMet ? " ✓" : ""}`}
+        hue={hue}
+        look="solid"
+        size={size + 2}
+      />
+      <Emblem
+        name={isMet ? "party-popper" : facts.isRush ? "hourglass-not-done" : "stop-sign"}
+        x={width - 56 * zoom}
+        y={row}
+        size={68 * zoom}
+      />
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 190],
+    [360, 160],
+  ],
+  describe: ({ facts }) =>
+    `The queue has room for ${facts.capacity} jobs. ${goalOf(facts).goal}. ${goalOf(facts).result}.`,
+  Picture,
+} satisfies Drawing<Pressure>;
