@@ -18,9 +18,9 @@ test.each([
   expect(figureOf(play(scenario, `${run}.txt`, time), id)).toMatchObject({ facts });
 });
 
-test("the traffic picture remembers 30 requests", () => {
+test("the pool picture remembers 30 requests", () => {
   const run = play(scenario, "3-cascade.txt", 30.65);
-  expect(figureOf(run, "traffic")).toHaveProperty("facts.recent.length", 30);
+  expect(figureOf(run, "pool")).toHaveProperty("facts.recent.length", 30);
 });
 
 test("the lab’s picture forgets failures once orders succeed again", () => {

@@ -18,11 +18,11 @@ import {
   store,
   storeNow,
   threadPool,
-  traffic,
 } from "../../protocols/microservices/pictures.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/microservices/text.ts";
 import { presets } from "./text.ts";
+import { examples } from "../../protocols/microservices/examples.ts";
 import { lab } from "./lab.ts";
 import {
   availability,
@@ -116,9 +116,9 @@ export const scenario = lesson({
     storeNow,
     threadPool,
     scoredStore,
-    traffic,
     roads,
     busHours,
+    ...examples,
   ],
   // Calls use TCP, which never delivers a message twice.
   faults: { ...DEFAULT_FAULTS, stall: true, duplication: 0 },
@@ -149,6 +149,11 @@ export const scenario = lesson({
     "Buy now": "Hungry!",
     "Last 10 s": "Just now",
     Oldest: "Front",
+    "Your call is": "Hold on!",
+    "important to us": "Still pumping",
+    "Bulkhead passes": "Balloon passes",
+    "emblem convenience-store": "fork-and-knife-with-plate",
+    "emblem shopping-cart": "fork-and-knife-with-plate",
     "emblem sparkles": "balloon",
     "emblem package": "sandwich",
     orders: "lunches",

@@ -206,12 +206,6 @@ export const threadPool = following("pool", (visits, world) => ({
   name: "microservices/pool",
 }));
 
-export const traffic = following("traffic", (visits, world) => ({
-  ...drawStore(visits, world),
-  name: "microservices/traffic",
-  title: "Who gets turned away?",
-}));
-
 export const roads = following("roads", (visits, world) =>
   hasBus(world)
     ? {

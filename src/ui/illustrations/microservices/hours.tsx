@@ -1,68 +1,75 @@
-/** The bus's measured availability, as a grid of 1,000 hours in which the downtime is red. */
+/** The bus's measured availability, as a road of 1,000 hours that ends in a repair. */
 import type { Uptime } from "../../../protocols/microservices/metrics.ts";
 import {
-  Arrow,
   At,
   Chip,
   color,
+  EDGE,
   Emblem,
+  Panel,
+  Text,
   tint,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
 import { Floor } from "./parts/props.tsx";
 
-const [HOURS, COLUMNS] = [1000, 50];
+const HOURS = 1000;
 
 const hoursUp = ({ bus }: Uptime): number => Math.round(bus * HOURS);
 const inWords = (hours: number): string => `${hours} hour${hours === 1 ? "" : "s"}`;
 
 function Picture({ facts, width, height }: PictureProps<Uptime>) {
-  const [font, icon] = width > 500 ? [22, 72] : [16, 56];
+  const [font, icon] = width > 500 ? [21, 140] : [13, 84];
   const up = hoursUp(facts);
-  const cell = (width - 40) / COLUMNS;
-  const top = (height - (cell * HOURS) / COLUMNS) / 2;
-  const [side, lastX] = [0.8 * cell, width - 20 - 0.6 * cell];
-  const squares = Array.from(
-    { length: HOURS },
-    (_, i) =>
-      `M${20 + (i % COLUMNS) * cell} ${top + Math.floor(i / COLUMNS) * cell} h${side} v${side} h${-side} Z`,
-  );
+  const [road, end] = [0.4 * height, 0.8 * width];
   return (
     <>
       <Floor width={width} height={height} />
-      <Emblem name="bus" x={20 + icon / 2} y={top - 48} size={icon} />
+      <rect
+        x={20}
+        y={road}
+        width={width - 40}
+        height={22}
+        rx={6}
+        style={{ fill: tint("good", 0.7) }}
+      />
+      <rect x={end - 5} y={road - 3} width={10} height={28} style={{ fill: color("bad") }} />
+      <Emblem name="bus" x={0.32 * width} y={road - 0.44 * icon} size={icon} />
+      <At x={end} y={road - 0.3 * icon} rotate={180}>
+        <Emblem name="bus" size={icon} />
+      </At>
+      <Emblem name="hammer-and-wrench" x={end} y={road - icon} size={0.4 * icon} />
       <Chip
-        x={30 + icon}
-        anchor="start"
-        y={top - 38}
-        text={`Up for ${inWords(up)}\nbetween failures (MTBF)`}
+        x={0.32 * width}
+        y={0.56 * height}
+        text={`MTBF: ${inWords(up)}\nbetween failures`}
         hue="good"
         size={font}
       />
-      <path d={squares.slice(0, up).join(" ")} style={{ fill: tint("good", 0.55) }} />
-      <path
-        d={squares.slice(up).join(" ")}
-        strokeWidth={2}
-        style={{ fill: color("bad"), stroke: color("bad") }}
+      <Chip
+        x={end}
+        y={0.56 * height}
+        text={`MTTR: ${inWords(HOURS - up)}\nto repair`}
+        hue="bad"
+        size={font}
       />
-      {up < HOURS && (
-        <At x={lastX} y={height - top}>
-          <Arrow from={[-26, 36]} to={[-2, 4]} hue="bad" width={3} />
-          <Chip
-            x={-30}
-            anchor="end"
-            y={44}
-            text={`Down for ${inWords(HOURS - up)}\nto repair (MTTR)`}
-            hue="bad"
-            look="solid"
-            size={font}
-          />
-          <At x={-48 - 8.8 * font - icon / 2} y={52} rotate={180}>
-            <Emblem name="bus" size={icon} />
-          </At>
-        </At>
-      )}
+      <Panel x={20} y={0.7 * height} width={width - 40} height={0.26 * height} />
+      <At x={0.53 * width} y={0.83 * height}>
+        <Text x={-3.8 * font} anchor="end" text="Availability =" size={1.3 * font} />
+        <Text y={-1.1 * font} text={String(up)} hue="good" size={1.3 * font} />
+        <path d={`M${-3 * font} 0 H${3 * font}`} strokeWidth={2} style={{ stroke: EDGE }} />
+        <Text y={1.1 * font} anchor="end" text={String(up)} hue="good" size={1.3 * font} />
+        <Text
+          x={6}
+          y={1.1 * font}
+          anchor="start"
+          text={`+ ${HOURS - up}`}
+          hue="bad"
+          size={1.3 * font}
+        />
+        <Text x={3.8 * font} anchor="start" text={`= ${(100 * up) / HOURS}%`} size={1.3 * font} />
+      </At>
     </>
   );
 }

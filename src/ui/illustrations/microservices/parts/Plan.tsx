@@ -68,6 +68,9 @@ export function QueuePlaces({
           </Explained>
         ))
       )}
+      {hasHandle && !isEndless && step > 20 && (
+        <Chip x={-8} anchor="end" text={`Queue limit: ${dial.value}`} size={15} />
+      )}
       {hasHandle && <Handle setting="set limit" at={(count) => [count * step + 11, 0]} isBare />}
     </>
   );

@@ -1,0 +1,11 @@
+/** Pictures of examples, which take no facts from the run. */
+import { fixedPicture } from "#sdk";
+
+export const examples = [
+  fixedPicture("backpressure", {
+    name: "microservices/backpressure",
+    title: "Who deals with the extra order?",
+  }),
+  fixedPicture("mesh", { name: "microservices/mesh", title: "A little bus for every service" }),
+  fixedPicture("spares", { name: "microservices/spares", title: "Where do two spares help most?" }),
+];
