@@ -13,6 +13,7 @@ import { lab } from "./lab.ts";
 import { strongClockCondition } from "../../protocols/vector-clocks/invariants.ts";
 import { processNode, type ProcessConfig } from "../../protocols/vector-clocks/machine.ts";
 import { clocks } from "../../protocols/vector-clocks/clocks.ts";
+import { examples } from "../../protocols/vector-clocks/examples.ts";
 import { historyPictures } from "../../protocols/vector-clocks/history.ts";
 import { household } from "../../protocols/vector-clocks/household.ts";
 import { storePictures } from "../../protocols/vector-clocks/store.ts";
@@ -78,6 +79,8 @@ export const scenario = lesson({
   },
   childNames: {
     clock: "numbers",
+    stored: "her card",
+    "own + 1": "add one",
     "Conflict: keep both": "Keep both!",
     "Newer: replace": "Take the new one",
     "Old news: ignore": "Old news: toss it",
@@ -95,7 +98,15 @@ export const scenario = lesson({
     "clock-condition": ["Vectors got two events’ order wrong", "The numbers got mixed up!"],
   },
   monitors: [strongClockCondition],
-  metrics: [lostItems, missedCauses, ...storePictures, clocks, household, ...historyPictures],
+  metrics: [
+    lostItems,
+    missedCauses,
+    ...storePictures,
+    clocks,
+    household,
+    ...historyPictures,
+    ...examples,
+  ],
   board: { figure: "spacetime", side: "below" },
   faults: { ...DEFAULT_FAULTS, loss: 0.3, duplication: 0.3, down: 2 },
   legend,

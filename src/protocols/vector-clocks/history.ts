@@ -31,7 +31,15 @@ export interface History extends Omit<Events, "delivered"> {
   readonly people: readonly NodeId[];
   readonly until: Micros;
   /** What the picture explains. A `quiz` shows letters in place of the vectors. */
-  readonly topic: "clocks" | "merge" | "compare" | "past" | "lamport" | "quiz" | "answers";
+  readonly topic:
+    | "maximum"
+    | "clocks"
+    | "merge"
+    | "compare"
+    | "past"
+    | "lamport"
+    | "quiz"
+    | "answers";
 }
 
 const [PEOPLE, MAX_MOMENTS] = [3, 20];
@@ -76,6 +84,8 @@ const history = (id: string, title: string, seconds: number, topic: History["top
       if (nodes.length !== PEOPLE) return null;
       const people = nodes.map(({ spec }) => spec.id);
       const facts = { moments, flights, people, topic, until: seconds * SECOND };
+      if (topic === "maximum")
+        return { type: "illustration", name: "vector-clocks/maximum", title, facts };
       return { type: "illustration", name: "vector-clocks/history", title, facts };
     },
   });
@@ -86,6 +96,7 @@ const PAST = "A vector counts its causal history";
 
 export const historyPictures = [
   history("three-clocks", MERGE, 1.4, "clocks"),
+  history("maximum", "Pick the taller tower for each friend", 1.4, "maximum"),
   history("merge", MERGE, 1.4, "merge"),
   history("long-merge", MERGE, 3.25, "merge"),
   history("compare", COMPARE, 1.7, "compare"),

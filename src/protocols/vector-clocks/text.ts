@@ -60,7 +60,7 @@ export const logEvents = {
 export const invariantInfo = {
   strongClockCondition: {
     id: "clock-condition",
-    title: "Strong clock condition",
+    title: "Vectors match happened-before",
     eli5: "The numbers always show who knew about what.",
     source: "Fidge 1988; Mattern 1989; Schwarz & Mattern 1994",
   },

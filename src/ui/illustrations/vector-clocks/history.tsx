@@ -276,7 +276,6 @@ function Picture(props: Props) {
       {facts.people.map((id) => (
         <Track key={id} id={id} {...props} />
       ))}
-      {isLarge && <Text x={width - 12} y={track - 13} anchor="end" text="time →" hue="gray" />}
       {facts.flights.map((flight) => (
         <Message key={flight.id} flight={flight} {...props} />
       ))}
@@ -286,11 +285,26 @@ function Picture(props: Props) {
       {hasBench && (
         <>
           <rect y={bottom} width={width} height={height - bottom} style={{ fill: SCENERY.paper }} />
-          <rect y={bottom} width={width} height={4} style={{ fill: SCENERY.wood }} />
+          <rect
+            y={bottom}
+            width={isLarge ? width - 66 : width}
+            height={4}
+            style={{ fill: SCENERY.wood }}
+          />
           <At x={width / 2} y={height - (isLarge ? 65 : 53)}>
             <Workbench {...props} cell={isLarge ? 29 : 20} room={isLarge ? 72 : 48} />
           </At>
         </>
+      )}
+      {isLarge && (
+        <Text
+          x={width - 12}
+          y={hasBench ? bottom + 2 : height - 11}
+          anchor="end"
+          text="time →"
+          size={13}
+          hue="gray"
+        />
       )}
     </>
   );

@@ -44,6 +44,8 @@ export function Caption({ index, ...props }: PictureProps<History> & { readonly 
     return words && !you ? <Text y={y} text={words} hue={hueFor(node)} size={13} /> : null;
   if (words) return <Chip y={1.12 * y} text={words} hue={hueFor(node)} size={14} />;
   if (you) return null;
+  // In the race, Quinn's slow message to Paula passes through this spot.
+  if (props.facts.topic === "clocks" && row === 1 && isAbove) return null;
   if (peer) return <Text y={y} text={send === null ? `texts ${peer}` : "reads it"} size={14} />;
   const earlier = moments.filter(
     (one, i) => i < index && one.node === node && one.send === null && !recipientOf(i),
