@@ -4,7 +4,7 @@ export const lab: LabGuide = {
   about: {
     five: "Friends in different rooms knock on the wall to say, “I’m still awake!” If the knocking stops for too long, you guess that your friend is asleep.",
     student:
-      "Every node sends a [heartbeat](term:heartbeat) to the others once per second and suspects a peer whose heartbeats stop for too long. A shorter timeout detects crashes sooner but raises more false alarms.",
+      "Every climber’s phone sends a [heartbeat](term:heartbeat) to the others once per second and suspects a peer whose heartbeats stop for too long. A shorter timeout detects crashes sooner but raises more false alarms.",
   },
   picture: "climbers",
   mainSetting: { parameter: "detector" },
@@ -70,14 +70,14 @@ export const lab: LabGuide = {
       done: "crash",
       text: {
         five: "Click a friend to start a nap. How long until the others notice?",
-        student: "Crash a node. How long does it take the others to suspect it?",
+        student: "Crash a climber’s phone. How long does it take the others to suspect it?",
       },
     },
     {
       done: "restart then cut",
       text: {
         five: "Wake that friend up, then cut the line between two friends. Who guesses wrong?",
-        student: "Restart that node, then cut a link. Who suspects a node that’s still running?",
+        student: "Restart that phone, then cut a link. Who suspects a node that’s still running?",
       },
     },
     {

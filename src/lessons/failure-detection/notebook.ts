@@ -1,4 +1,4 @@
-/** Worked examples of gossip-style heartbeating and SWIM, which this lesson's nodes don't run. */
+/** Worked examples of worst-case delays, gossip-style heartbeating, and SWIM, which this lesson's nodes don't run. */
 import { figureMetric, type Illustration, type NodeId } from "#sdk";
 
 /** One climber's heartbeat count, as n1 had it and as n3 reports it. Times are in seconds on n1's clock. */
@@ -10,25 +10,29 @@ interface Row {
 }
 
 export interface Notebook {
+  /** Whether n1 has already taken the higher counts. */
+  readonly isMerged: boolean;
   readonly now: number;
   readonly timeout: number;
   readonly rows: readonly Row[];
 }
 
-export const notebook = figureMetric("notebook", (): Illustration<Notebook> => ({
-  type: "illustration",
-  name: "failure-detection/notebook",
-  title: "What if the club gossiped instead?",
-  facts: {
-    now: 20,
-    timeout: 5,
-    rows: [
-      { id: "n4", had: 15, roseAt: 17, heard: 18 },
-      { id: "n5", had: 18, roseAt: 19, heard: 16 },
-      { id: "n2", had: 12, roseAt: 14, heard: 12 },
-    ],
-  },
-}));
+const notebookOf = (id: string, title: string, isMerged: boolean) =>
+  figureMetric(id, (): Illustration<Notebook> => ({
+    type: "illustration",
+    name: "failure-detection/notebook",
+    title,
+    facts: {
+      isMerged,
+      now: 20,
+      timeout: 5,
+      rows: [
+        { id: "n4", had: 15, roseAt: 17, heard: 18 },
+        { id: "n5", had: 18, roseAt: 19, heard: 16 },
+        { id: "n2", had: 12, roseAt: 14, heard: 12 },
+      ],
+    },
+  }));
 
 /** A climber who gets no answer from a peer, and the helper who tries for her. */
 export interface Detour {
@@ -43,3 +47,23 @@ export const detour = figureMetric("detour", (): Illustration<Detour> => ({
   title: "What if Amy got a second opinion?",
   facts: { asker: "n1", helper: "n3", peer: "n2" },
 }));
+
+export interface WorstCase {
+  readonly kind: "synchronous" | "rescue" | "asynchronous";
+}
+
+const worstCase = (kind: WorstCase["kind"], title: string) =>
+  figureMetric(kind, (): Illustration<WorstCase> => ({
+    type: "illustration",
+    name: "failure-detection/worst",
+    title,
+    facts: { kind },
+  }));
+
+export const examples = [
+  notebookOf("notebook", "How many heartbeats has each climber sent?", false),
+  notebookOf("stuck", "Amy’s list, with a 5 s timeout", true),
+  worstCase("synchronous", "Synchronous: no message takes more than 2 s"),
+  worstCase("rescue", "The worst moment to fall"),
+  worstCase("asynchronous", "Asynchronous: delays have no limit"),
+];

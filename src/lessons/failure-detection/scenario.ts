@@ -22,7 +22,7 @@ import {
 } from "../../protocols/failure-detection/invariants.ts";
 import { member, MEMBER } from "../../protocols/failure-detection/machine.ts";
 import { mountain, storm } from "../../protocols/failure-detection/mountain.ts";
-import { detour, notebook } from "./notebook.ts";
+import { detour, examples } from "./notebook.ts";
 import { detection, liveSuspects } from "../../protocols/failure-detection/suspicions.ts";
 import { timeline } from "../../protocols/failure-detection/timeline.ts";
 import { legend, rendererFor } from "../../protocols/failure-detection/view.ts";
@@ -119,7 +119,7 @@ export const scenario = lesson({
     timeline,
     mountain,
     storm,
-    notebook,
+    ...examples,
     detour,
     mesh,
     forecast,

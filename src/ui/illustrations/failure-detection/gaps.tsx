@@ -1,4 +1,5 @@
 /** Each climber's heartbeat gaps, piled up under the bell curve that phi accrual fits to them. */
+import { useState } from "react";
 import type { Gaps } from "../../../protocols/failure-detection/club.ts";
 import {
   At,
@@ -15,6 +16,7 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { Thumb } from "../kit/Thumb.tsx";
 import { Climber, Heart, Helicopter, seconds } from "./parts/Scenery.tsx";
 
 /** The longest gap on the axis, and the width of one pile of bricks, in µs. */
@@ -53,9 +55,22 @@ function Rhythm({ gaps, silence, width, size }: RhythmProps) {
   );
 }
 
+/** The silences that the learner can try, in µs. */
+const SILENCES = Array.from({ length: 25 }, (_, i) => (10 + i) * BIN);
+
+/** Says how rare a gap is that's `z` deviations above the mean. The tail is Börjesson and Sundberg's approximation. */
+function rarityOf(z: number): string {
+  const density = Math.exp(-0.5 * z * z) / Math.sqrt(2 * Math.PI);
+  const oneIn = (0.661 * z + 0.339 * Math.sqrt(z * z + 5.51)) / density;
+  if (oneIn > 1e6) return "Under 1 gap in a million: φ > 6";
+  const rounded = Math.round(Number(oneIn.toPrecision(2))).toLocaleString("en-US");
+  return `1 gap in ${rounded}: φ = ${(Math.floor(10 * Math.log10(oneIn)) / 10).toFixed(1)}`;
+}
+
 interface RowProps {
+  readonly onProbe: (silence: number) => void;
   readonly peer: Gaps["peers"][number];
-  /** The time since the latest heartbeat, in µs. */
+  /** The time since the latest heartbeat, or the silence that the learner is trying, in µs. */
   readonly silence: number;
   readonly width: number;
   readonly height: number;
@@ -63,6 +78,7 @@ interface RowProps {
 
 function Row({
   peer: { id, gaps, mean, deviation, timeout, levels },
+  onProbe,
   silence,
   width,
   height,
@@ -80,12 +96,11 @@ function Row({
   const below = bins.map((bin, i) => bins.slice(0, i).filter((other) => other === bin).length);
   const brick = xOf(BIN) - left;
   const rise = Math.min(0.85 * brick, (ground - 44) / Math.max(1, ...below));
-  // The flags get taller toward the left, so that their labels clear the next poles.
-  const flags = levels.length > 0 || timeout === null ? levels : [timeout];
   const alarm = timeout === null ? width : xOf(timeout);
   const isTall = height > 300;
-  const isLeftward = alarm > 0.62 * width;
-  const topOf = (i: number) => 18 + (isLeftward ? flags.length - 1 - i : i) * 1.9 * size;
+  const isProbed = levels.length > 0;
+  const mark = isProbed ? silence : timeout;
+  const isAlarmed = timeout !== null && mark !== null && mark >= timeout;
   return (
     <>
       {/* A mountain would look like a second bell curve. */}
@@ -158,47 +173,59 @@ function Row({
         </Explained>
       ))}
       {timeout !== null && (
-        <At x={(alarm + width) / 2} y={isTall ? ground / 2 : ground - 0.4 * figure}>
+        <At
+          x={(alarm + width) / 2}
+          y={isTall || isAlarmed ? 0.6 * ground : ground - 0.3 * figure}
+          opacity={isAlarmed ? 1 : 0.4}
+        >
           <Explained as="Alarm zone: a silence this long makes Amy call for help">
             <Helicopter size={isTall ? 2.4 * figure : figure} />
           </Explained>
         </At>
       )}
-      {flags.map((at, i) => (
-        <path
-          key={i}
-          d={`M${xOf(at)} ${ground} V${topOf(i) + 0.8 * size}`}
-          strokeWidth={2.5}
-          style={{ stroke: color("orange") }}
+      {mark !== null && (
+        <>
+          <path
+            d={`M${xOf(mark)} ${ground} V${2.2 * size}`}
+            strokeWidth={3}
+            style={{ stroke: color("orange") }}
+          />
+          <Chip
+            x={Math.max(9 * size, Math.min(xOf(mark), width - 9 * size))}
+            y={1.4 * size}
+            text={isProbed ? rarityOf((mark - mean) / deviation) : `timeout ${seconds(mark)}`}
+            hue="orange"
+            look={isAlarmed ? "solid" : "soft"}
+            size={1.1 * size}
+          />
+        </>
+      )}
+      {isProbed && (
+        <Thumb
+          isBare
+          at={(gap) => [xOf(gap), 0.45 * ground]}
+          dial={{
+            label: "Silence",
+            stops: SILENCES,
+            value: silence,
+            isLive: true,
+            format: seconds,
+            set: async (gap) => onProbe(gap),
+          }}
         />
-      ))}
-      {flags.map((at, i) => (
-        <Chip
-          key={i}
-          x={xOf(at)}
-          y={topOf(i)}
-          anchor={isLeftward ? "end" : "start"}
-          text={
-            levels.length > 0
-              ? `φ = ${i + 1}${i === flags.length - 1 ? `: call at ${seconds(at)}` : ""}`
-              : `timeout ${seconds(at)}`
-          }
-          width={levels.length > 0 ? (i === flags.length - 1 ? 10.5 : 4) * size : 0}
-          hue="orange"
-          look={i === flags.length - 1 ? "solid" : "soft"}
-          size={size}
-        />
-      ))}
+      )}
     </>
   );
 }
 
 function Picture({ facts: { peers }, width, height, time }: PictureProps<Gaps>) {
+  const [probe, setProbe] = useState(2e6);
   return peers.map((peer, i) => (
     <At key={peer.id} y={(i * height) / peers.length}>
       <Row
         peer={peer}
-        silence={Math.max(0, time - peer.heardAt)}
+        silence={peer.levels.length > 0 ? probe : Math.max(0, time - peer.heardAt)}
+        onProbe={setProbe}
         width={width}
         height={height / peers.length}
       />

@@ -20,7 +20,7 @@ import {
   type Point,
 } from "../kit/index.ts";
 import { Daydream } from "./parts/Daydream.tsx";
-import { Outages } from "./parts/Outages.tsx";
+import { describeOutages, Outages } from "./parts/Outages.tsx";
 import {
   Bedrooms,
   Character,
@@ -384,6 +384,7 @@ export default {
     [360, 170],
   ],
   describe(props) {
+    if (props.plan) return describeOutages(props.plan);
     const { status, suspects, isBlind } = stateOf(props);
     const truth = isBlind
       ? ""

@@ -1,111 +1,152 @@
-/** Amy merges the heartbeat counts that Cy has heard into her own, and suspects anyone whose count is stuck. */
+/** The learner merges Cy's heartbeat counts into Amy's. Afterward, Amy suspects anyone whose count is stuck. */
+import { useState } from "react";
 import type { Notebook } from "../../../lessons/failure-detection/notebook.ts";
 import {
-  Arrow,
   At,
   Chip,
-  Explained,
+  ExampleTag,
+  Head,
   Panel,
   Text,
+  Timer,
   type Drawing,
+  type Hue,
   type PictureProps,
 } from "../kit/index.ts";
-import { Climber, Peak } from "./parts/Scenery.tsx";
+import { Cheer } from "../kit/Cheer.tsx";
+import { Thumb } from "../kit/Thumb.tsx";
+import { Climber, Helicopter, Peak } from "./parts/Scenery.tsx";
 
-/** The columns' centers, as fractions of the width. */
-const [WHO, HEARD, HAD, KEPT, AGE] = [0.09, 0.22, 0.49, 0.65, 0.86];
+type Props = PictureProps<Notebook>;
 
-const mergedIn = ({ rows, now, timeout }: Notebook) =>
-  rows.map((row) => {
-    const age = row.heard > row.had ? 0 : now - row.roseAt;
-    return { ...row, kept: Math.max(row.had, row.heard), age, isSuspected: age > timeout };
-  });
+function verdictOn({ rows }: Notebook, copied: readonly string[]): { text: string; hue: Hue } {
+  const wrong = rows.find(({ id, had, heard }) => copied.includes(id) && heard <= had);
+  if (wrong)
+    return {
+      hue: "bad",
+      text:
+        wrong.heard < wrong.had
+          ? `${wrong.id}’s count went backward! That’s old news.`
+          : `The same count isn’t a new sign of life from ${wrong.id}.`,
+    };
+  return copied.length > 0
+    ? { hue: "good", text: "Right! Only a higher count is a new heartbeat." }
+    : { hue: "gray", text: "Which of these counts is news to n1?" };
+}
 
-function Picture({ facts, width, height }: PictureProps<Notebook>) {
-  const isWide = width > 500;
-  const [person, font, top] = isWide ? [76, 18, 112] : [50, 13, 76];
-  const header = 2.8 * font;
-  const pitch = (height - top - header - 14) / facts.rows.length;
+function Merge({ facts, width, height }: Props) {
+  const [copied, setCopied] = useState<readonly string[]>([]);
+  const font = width > 500 ? 20 : 13;
+  const [cy, amy] = [0.42 * height, 0.72 * height];
+  const verdict = verdictOn(facts, copied);
   return (
     <>
-      <Peak width={width} height={height} isPale />
-      {[
-        { id: "n1", at: (HAD + KEPT) / 2 },
-        { id: "n3", at: (WHO + HEARD) / 2 },
-      ].map(({ id, at }) => (
-        <At key={id} x={at * width} y={top - person / 2}>
-          <Climber id={id} size={person} mood="neutral" />
-        </At>
-      ))}
-      <Chip
-        x={AGE * width}
-        y={top - 26}
-        text={`timeout ${facts.timeout} s`}
-        hue="orange"
-        size={font}
-      />
-      <Arrow
-        from={[0.24 * width, top / 2]}
-        to={[0.49 * width, top / 2]}
-        bend={14}
-        hue="purple"
-        width={4}
-        label={isWide ? "one message" : "counts"}
-      />
-      <Panel x={8} y={top} width={0.31 * width - 8} height={height - top - 8} hue="purple" />
-      <Panel x={0.4 * width} y={top} width={0.6 * width - 4} height={height - top - 8} />
-      {[
-        { at: WHO, text: "Count\nfor" },
-        { at: HAD, text: "n1\nhad" },
-        { at: HEARD, text: "n3\nsays" },
-        { at: KEPT, text: "n1\nkeeps" },
-        { at: AGE, text: "Last\nchanged" },
-      ].map(({ at, text }) => (
-        <Text key={at} x={at * width} y={top + header / 2 + 4} text={text} size={font} />
-      ))}
-      {mergedIn(facts).map(({ id, had, heard, kept, age, isSuspected }, i) => (
-        <At key={id} y={top + header + (i + 0.5) * pitch}>
-          {heard > had && (
-            <Arrow from={[0.315 * width, 0]} to={[0.395 * width, 0]} hue="purple" width={4} />
-          )}
-          {isWide && (
-            <Text
-              x={KEPT * width}
-              y={0.32 * pitch}
-              text={heard > had ? "n3’s is higher" : heard < had ? "n1’s is higher" : "no change"}
-              size={14}
-              hue="gray"
-            />
-          )}
-          <At x={WHO * width} y={-0.14 * pitch}>
-            <Climber id={id} size={0.56 * pitch} mood="neutral" />
-          </At>
-          <Text x={WHO * width} y={0.3 * pitch} text={id} size={font} />
-          {[
-            { at: HAD, count: had },
-            { at: HEARD, count: heard },
-          ].map(({ at, count }) => (
-            <Chip
-              key={at}
-              x={at * width}
-              text={`♥ ${count}`}
-              hue="purple"
-              look={count < kept ? "gone" : "soft"}
-              size={1.2 * font}
-            />
-          ))}
-          <Explained as="Heartbeat count: how many that climber is known to have sent">
-            <Chip x={KEPT * width} text={`♥ ${kept}`} hue="purple" look="solid" size={1.2 * font} />
-          </Explained>
-          <Chip
-            x={AGE * width}
-            text={age === 0 ? "just now" : `${age} s ago${isSuspected ? ":\nsuspected" : ""}`}
-            hue={isSuspected ? "orange" : "good"}
-            look={isSuspected ? "solid" : "soft"}
-            size={font}
+      {[cy, amy].map((y) => (
+        <At key={y} y={y}>
+          <Panel
+            x={0.2 * width}
+            y={-0.1 * height}
+            width={0.78 * width}
+            height={0.2 * height}
+            hue={y === cy ? "purple" : undefined}
           />
+          <At x={0.1 * width} y={-8}>
+            <Climber
+              id={y === cy ? "n3" : "n1"}
+              size={3.8 * font}
+              mood={verdict.hue === "bad" ? "worried" : "happy"}
+            />
+            <Text y={2.7 * font} text={y === cy ? "n3 says" : "n1 has"} size={font} />
+          </At>
         </At>
       ))}
+      {facts.rows.map(({ id, had, heard }, i) => {
+        const isCopied = copied.includes(id);
+        const set = async (value: number) =>
+          setCopied((ids) => [...ids.filter((other) => other !== id), ...(value ? [id] : [])]);
+        return (
+          <At key={id} x={width * (0.3 + 0.255 * i)}>
+            <Head id={id} y={0.18 * height} size={2.4 * font} mood="neutral" />
+            <Text y={0.28 * height} text={id} size={font} />
+            {!isCopied && <Chip y={amy} text={`♥ ${had}`} size={1.4 * font} />}
+            <At y={isCopied ? amy : cy}>
+              <Chip
+                text={`♥ ${heard}`}
+                hue={!isCopied ? "purple" : heard > had ? "good" : "bad"}
+                look="solid"
+                size={1.4 * font}
+              />
+            </At>
+            <Thumb
+              at={(value) => [2.4 * font + 13, value ? amy : cy]}
+              dial={{
+                label: `Count ${i + 1}`,
+                stops: [0, 1],
+                value: Number(isCopied),
+                isLive: true,
+                format: (value) => (value ? "Copy" : "Skip"),
+                set,
+              }}
+            />
+          </At>
+        );
+      })}
+      <Chip x={width / 2} y={0.92 * height} size={font} {...verdict} />
+      <Cheer when={verdict.hue === "good"} />
+    </>
+  );
+}
+
+const ageOf = ({ had, heard, roseAt }: Notebook["rows"][number], now: number) =>
+  heard > had ? 0 : now - roseAt;
+
+function Stopwatches({ facts: { rows, now, timeout }, width, height }: Props) {
+  const font = width > 500 ? 20 : 13;
+  return rows.map((row, i) => {
+    const age = ageOf(row, now);
+    const isStuck = age > timeout;
+    return (
+      <At key={row.id} x={width * (0.18 + 0.32 * i)}>
+        <Panel
+          x={-0.15 * width}
+          y={0.12 * height}
+          width={0.3 * width}
+          height={0.82 * height}
+          hue={isStuck ? "orange" : undefined}
+        />
+        <At y={0.29 * height}>
+          <Climber id={row.id} size={5 * font} mood={isStuck ? "neutral" : "happy"} />
+        </At>
+        <Chip
+          y={0.47 * height}
+          text={`${row.id} ♥ ${Math.max(row.had, row.heard)}`}
+          hue="purple"
+          look="solid"
+          size={1.2 * font}
+        />
+        <At y={0.67 * height}>
+          {isStuck ? (
+            <Helicopter size={7 * font} />
+          ) : (
+            <Timer left={1 - age / timeout} size={4 * font} />
+          )}
+        </At>
+        <Text
+          y={0.85 * height}
+          text={`Last went up\n${age === 0 ? "just now" : `${age} s ago`}`}
+          size={font}
+        />
+      </At>
+    );
+  });
+}
+
+function Picture(props: Props) {
+  return (
+    <>
+      <Peak width={props.width} height={props.height} isPale />
+      <ExampleTag x={8} y={18} anchor="start" size={13} />
+      {props.facts.isMerged ? <Stopwatches {...props} /> : <Merge {...props} />}
     </>
   );
 }
@@ -115,11 +156,12 @@ export default {
     [720, 450],
     [370, 330],
   ],
-  describe: ({ facts }) =>
-    mergedIn(facts)
-      .map(
-        ({ id, had, heard, kept, isSuspected }) =>
-          `For ${id}, n1 had ${had}, hears ${heard}, and keeps ${kept}.${isSuspected ? " It’s stuck, so she suspects him." : ""}`,
+  describe: ({ facts: { rows, now, isMerged } }) =>
+    rows
+      .map((row) =>
+        isMerged
+          ? `${row.id}’s count last went up ${ageOf(row, now)} s ago.`
+          : `For ${row.id}, n1 has ${row.had} and hears ${row.heard}.`,
       )
       .join(" "),
   Picture,

@@ -8,26 +8,44 @@ const STARTS = [
   [2, 14, 26],
   [18, 22, 26],
 ] as const;
+const TIMINGS = ["early", "spread", "late"];
 /** Bo sends one heartbeat at each of these seconds. */
 const BEATS = Array.from({ length: 29 }, (_, i) => i + 1);
 /** The most heartbeats that a plan can destroy, which matches the first round's check. */
 const BUDGET = 6;
 
-export function Outages({ width, height }: { readonly width: number; readonly height: number }) {
-  const { plan } = useEnvironment();
-  const isWide = width > 500;
-  const [pitch, size] = [width / 30, isWide ? 17 : 13];
+function forecastOf(plan: readonly number[] | undefined) {
   // The first three questions set the storms' lengths, and the fourth sets their timing.
   const storms = STARTS[plan?.[3] ?? 0]!.map((start, i) => {
     const setting = `storm ${i + 1}`;
     return { start, setting, length: 1 + (plan?.[i] ?? 0) };
   });
   const total = storms.reduce((sum, { length }) => sum + length, 0);
+  return { storms, total, timing: TIMINGS[plan?.[3] ?? 0]! };
+}
+
+export function describeOutages(plan: readonly number[]): string {
+  const { storms, total } = forecastOf(plan);
+  const losses = storms.map(({ start, length }) => `${length} starting at ${start} s`);
+  return `Three storms will destroy ${total} of Bo’s heartbeats: ${losses.join(", ")}. The limit is ${BUDGET}.`;
+}
+
+export function Outages({ width, height }: { readonly width: number; readonly height: number }) {
+  const { plan } = useEnvironment();
+  const isWide = width > 500;
+  const [pitch, size] = [width / 30, isWide ? 17 : 13];
+  const { storms, total, timing } = forecastOf(plan);
   const [top, hearts, grips] = [0.14 * height, 0.55 * height, 0.72 * height];
   return (
     <>
       <rect width={width} height={height} style={{ fill: SCENERY.paper }} />
-      <Text x={6 * pitch - 18} y={top} anchor="end" text="When?" size={size} />
+      <Text
+        x={6 * pitch - 18}
+        y={top}
+        anchor="end"
+        text={`${isWide ? "When: " : ""}${timing}`}
+        size={isWide ? 15 : 13}
+      />
       <Chip
         x={width - 6}
         y={top}
@@ -36,7 +54,7 @@ export function Outages({ width, height }: { readonly width: number; readonly he
         hue={total > BUDGET ? "bad" : "purple"}
         size={size}
       />
-      {storms.map(({ start, setting, length }) => (
+      {storms.map(({ start, setting, length }, i) => (
         <At key={setting} x={(start - 0.5) * pitch}>
           <rect
             y={0.38 * height}
@@ -51,6 +69,12 @@ export function Outages({ width, height }: { readonly width: number; readonly he
             y={0.36 * height}
             size={(0.2 + 0.035 * length) * height}
           />
+          <Text
+            x={pitch}
+            y={0.91 * height}
+            text={isWide ? `Storm ${i + 1}: ${length} ♥` : `${length} ♥`}
+            size={13}
+          />
           <Handle setting={setting} at={(extra) => [(extra + 1) * pitch, grips]} />
         </At>
       ))}
@@ -60,7 +84,6 @@ export function Outages({ width, height }: { readonly width: number; readonly he
             size={0.85 * pitch}
             isLost={storms.some(({ start, length }) => second >= start && second < start + length)}
           />
-          {second % 5 === 0 && <Text y={0.37 * height} text={`${second} s`} size={13} hue="gray" />}
         </At>
       ))}
       <Handle setting="timing" at={(i) => [STARTS[i]![1] * pitch, top]} />
