@@ -264,3 +264,11 @@ export interface Desks extends Pick<Airport, "readsAnywhere"> {
   readonly capacity: number;
   readonly desks: readonly { readonly id: NodeId; readonly rate: number }[];
 }
+
+/** An example, whose length the learner sets in the picture. */
+export const sizing = figureMetric("sizing", (): Illustration<object> => ({
+  type: "illustration",
+  name: "chain-replication/sizing",
+  title: "How long should the chain be?",
+  facts: {},
+}));

@@ -31,6 +31,7 @@ import {
   labAirport,
   longChain,
   MAX_SERVERS,
+  sizing,
   tradeOff,
   type Desks,
 } from "./airport.ts";
@@ -286,4 +287,5 @@ export const metrics = [
   dirtyTimes,
   countdowns,
   tradeOff,
+  sizing,
 ];

@@ -63,7 +63,7 @@ export const logEvents = {
 
 export const invariantInfo = {
   id: "update-propagation",
-  title: "Update propagation",
+  title: "No server is ahead of the one before it",
   eli5: "You can be behind the one before you, but you never skip a note.",
   source: PAPER,
 };

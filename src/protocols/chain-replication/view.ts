@@ -152,6 +152,8 @@ const client: NodeRenderer = {
     if (key !== GATE) return undefined;
     return f === "read" ? "Which gate?" : `Saving gate ${formatValue(value)}…`;
   }),
+  request: ({ f, key = GATE, value }) =>
+    f === "read" ? `which ${key}?` : `move to ${key} ${formatValue(value)}`,
   answer({ operation, outcome, value }) {
     if (outcome !== "ok" || operation.key !== GATE) return {};
     if (operation.f === "write") return { text: `Saved gate ${formatValue(operation.value)}` };

@@ -28,6 +28,7 @@ import {
   type Point,
   type Traveler,
 } from "../kit/index.ts";
+import { Choice } from "./parts/Choice.tsx";
 import { Call } from "./parts/Call.tsx";
 import { Display, Stopwatch } from "./parts/Display.tsx";
 import { Gate, Plane } from "./parts/Hall.tsx";
@@ -263,8 +264,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
     boards.length > 1 &&
     inReach.length === 1 &&
     inReach[0] === boards.at(-1)!.id &&
-    isCut(MASTER, boards.at(-1)!.id) &&
-    !last;
+    isCut(MASTER, boards.at(-1)!.id);
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
@@ -536,7 +536,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
                         : 1
                     }
                   />
-                  {!isForChild && (
+                  {!isForChild && (isLarge || !hasPartition) && (
                     <Text
                       x={(xOf(a) + xOf(b)) / 2}
                       y={y + 15}
@@ -721,6 +721,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
       {isLab && hasStaff && (
         <LabClients alice={alice} bob={bob} person={person} width={width} height={height} />
       )}
+      <Choice width={width} height={height} />
     </>
   );
 }

@@ -17,6 +17,7 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { Choice } from "./parts/Choice.tsx";
 
 /** The travelers in line stay calm until this time, in simulated µs. */
 const LONG_WAIT = 1_500_000;
@@ -182,6 +183,7 @@ function Picture({
           hue="gray"
         />
       )}
+      <Choice width={width} height={height} />
     </>
   );
 }

@@ -15,6 +15,7 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { Choice } from "./parts/Choice.tsx";
 
 /** How far back the timeline goes, in µs. */
 const WINDOW = 1_700_000;
@@ -120,6 +121,7 @@ function Picture({ facts: { rows, dirty, reads }, width, height, time }: Picture
             </g>
           );
         })}
+      <Choice width={width} height={height} />
     </>
   );
 }

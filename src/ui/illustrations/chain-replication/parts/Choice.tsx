@@ -1,0 +1,20 @@
+import { Chip, useEnvironment } from "../../kit/index.ts";
+
+/** These match the options of the third question in final-challenge.md. */
+const SERVERS = ["n1, 20 ms", "n2, 40 ms", "n3, 90 ms"];
+
+/** Names Bob's server in the bottom right corner of a wide picture, while the learner plans. */
+export function Choice({ width, height }: Record<"width" | "height", number>) {
+  const { isPlanning, plan } = useEnvironment();
+  if (!isPlanning || width < 500) return null;
+  return (
+    <Chip
+      x={width - 14}
+      y={height - 22}
+      anchor="end"
+      text={`c2’s server: ${SERVERS[plan?.[2] ?? 0]} away`}
+      hue="blue"
+      size={18}
+    />
+  );
+}
