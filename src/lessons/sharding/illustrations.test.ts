@@ -74,3 +74,9 @@ test("refused readers stay at the old owner until they’re redirected", () => {
 test("the hot key’s share doesn’t drop until the first salted reads", () => {
   expect(factsAt<Hall>("8-one-key", 5.8, "hall").busiest.hot).toBeCloseTo(10);
 });
+
+test("flying the panda to Lima would touch three shards", () => {
+  const { destination, city, counters } = factsAt<Indexes>("6-cities", 6.9, "index-write");
+  expect([counters[0]!.list?.city, counters[2]!.list?.city]).toEqual([destination, city]);
+  expect(counters[1]!.rows).toContainEqual(expect.objectContaining({ key: "420", city }));
+});

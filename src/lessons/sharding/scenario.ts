@@ -15,6 +15,7 @@ import {
 } from "#sdk";
 import { clientConfig, clientNode, keys } from "../../protocols/sharding/client.ts";
 import {
+  batches,
   ceiling,
   crowd,
   hall,
@@ -24,7 +25,13 @@ import {
   partitions,
   scan,
 } from "../../protocols/sharding/crowds.ts";
-import { depot, globalIndex, handover, localIndexes } from "../../protocols/sharding/depot.ts";
+import {
+  depot,
+  globalIndex,
+  handover,
+  indexWrite,
+  localIndexes,
+} from "../../protocols/sharding/depot.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { directoryNode } from "../../protocols/sharding/directory.ts";
 import { parameters, rules } from "../../protocols/sharding/text.ts";
@@ -117,6 +124,10 @@ export const scenario = lesson({
     shards: "clerks",
     machines: "clerks",
     fenced: "stopped",
+    accepted: "Got it!",
+    "copy 420 = Oslo": "photocopy",
+    "420 = Oslo": "Oslo!",
+    "420 →": "It’s in",
     reads: "questions",
     "busiest shard’s average": "usual longest line",
     "Shard by": "Cards are",
@@ -149,6 +160,8 @@ export const scenario = lesson({
     scan,
     localIndexes,
     globalIndex,
+    indexWrite,
+    batches,
   ],
   dashboard: ["capacity", "map"],
   operations: [...dataOperations, { f: "move", label: "move", arguments: ["key", "value"] }],

@@ -272,3 +272,10 @@ export const ceiling = figureMetric("ceiling", (world): Illustration<Ceiling> =>
     facts: { sizes, limit: hot > 0 ? 1 / hot : sizes.at(-1)!.worth },
   };
 });
+
+export const batches = figureMetric("batches", (): Illustration<null> => ({
+  type: "illustration",
+  name: "sharding/batches",
+  title: "The 24 newest packages, colored by shard",
+  facts: null,
+}));

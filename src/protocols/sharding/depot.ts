@@ -147,6 +147,8 @@ export const depot = depotOf("depot", "Who has which packages?", ["s1", "s2", "s
 export const handover = depotOf("handover", "Who is in charge of the panda?", ["s2", "s3"]);
 
 export interface Indexes {
+  /** The city to which the panda moves, if the picture shows that write instead of a search. */
+  readonly destination: string | null;
   readonly city: string;
   readonly counters: readonly (Counter & {
     /** The one city that this shard's part of the index is shown for, with its keys. */
@@ -157,7 +159,7 @@ export interface Indexes {
 const CITY = "Rome";
 
 /** Defines a picture of what a secondary index would list. The protocol keeps no index. */
-const indexOf = (id: string, title: string, isGlobal: boolean) =>
+const indexOf = (id: string, title: string, isGlobal: boolean, destination: string | null = null) =>
   figureMetric(id, (world): Illustration<Indexes> => {
     const stored = countersIn(world);
     const all = stored.flatMap(({ rows }) => rows);
@@ -173,9 +175,10 @@ const indexOf = (id: string, title: string, isGlobal: boolean) =>
       type: "illustration",
       name: "sharding/indexes",
       title,
-      facts: { city: CITY, counters },
+      facts: { city: CITY, counters, destination },
     };
   });
 
 export const localIndexes = indexOf("local-indexes", "If each shard indexes its own rows", false);
 export const globalIndex = indexOf("global-index", "If each city has one list, on one shard", true);
+export const indexWrite = indexOf("index-write", "If the panda flew to Lima", true, "Lima");

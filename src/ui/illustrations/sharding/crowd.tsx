@@ -170,7 +170,10 @@ export default {
     [720, 190],
     [360, 170],
   ],
-  describe: ({ facts }) =>
-    `Shares of the reads: ${facts.counters.map(({ id, percent }) => `${id} ${percent}%`).join(", ")}.`,
+  describe: ({ facts, plan }) =>
+    (plan
+      ? ""
+      : `Shares of the reads: ${facts.counters.map(({ id, percent }) => `${id} ${percent}%`).join(", ")}. `) +
+    `Owners: ${facts.map.map(({ low, high, owner }) => `${low}–${high} ${owner}`).join(", ")}.`,
   Picture,
 } satisfies Drawing<Crowd>;

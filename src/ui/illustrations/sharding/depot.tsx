@@ -19,9 +19,12 @@ import {
   type Point,
   type Traveler,
 } from "../kit/index.ts";
-import { Booth, hueOfShard, Card, Ranges, Room, Stock } from "./parts/Booth.tsx";
+import { Booth, hueOfShard, isAside, Card, Ranges, Room, Stock } from "./parts/Booth.tsx";
 import { Islands, verdictOn } from "./parts/Islands.tsx";
 import { Signpost } from "./parts/Signpost.tsx";
+
+/** Returns the key that a handover between two shards is about. */
+const focusOf = (counters: readonly Counter[]) => (counters.length === 2 ? 420 : undefined);
 
 /** Draws a shard's ranges, and its rows as cards. */
 function Shelves({
@@ -45,7 +48,7 @@ function Shelves({
         .find(({ key, standing }) => key === "420" && standing === "fenced")?.city;
   return (
     <>
-      <Ranges counter={counter} size={isWide ? 16 : 13} step={step} />
+      <Ranges focus={focusOf(counters)} counter={counter} size={isWide ? 16 : 13} step={step} />
       {counter.rows.map(({ key, city, standing }, i) => (
         <At key={key} y={step * (counter.ranges.length + i + 0.5) + 2}>
           <Clickable
@@ -91,17 +94,29 @@ function Shelves({
 }
 
 /** Lists which shard has which range. */
-function Routes({ routes, step }: { readonly routes: Depot["map"]; readonly step: number }) {
-  return routes.map(({ range, owner }, i) => (
-    <Chip
-      key={range}
-      y={step * i}
-      text={`${range} ${owner}`}
-      hue={hueOfShard(owner)}
-      size={13}
-      width={88}
-    />
-  ));
+function Routes({
+  routes,
+  step,
+  focus,
+}: {
+  readonly focus?: number | undefined;
+  readonly routes: Depot["map"];
+  readonly step: number;
+}) {
+  return routes.map(({ range, owner }, i) =>
+    isAside(range, focus) ? (
+      <Text key={range} y={step * i} text={`${range} ${owner}`} size={13} weight={400} hue="gray" />
+    ) : (
+      <Chip
+        key={range}
+        y={step * i}
+        text={`${range} ${owner}`}
+        hue={hueOfShard(owner)}
+        size={13}
+        width={88}
+      />
+    ),
+  );
 }
 
 /** Returns a clerk's mood, which depends only on the clerk's own ranges. A small booth has no room for sweat. */
@@ -111,49 +126,6 @@ function moodOf({ ranges }: Counter, isWide: boolean) {
 }
 
 const isWriting = ({ panda }: Depot) => panda.city !== null && !panda.isSaved;
-
-/** The two counters and the panda, for comparing two runs. */
-function Strip({ facts, width, height, messages }: PictureProps<Depot>) {
-  const isWide = width > 500;
-  const [booth, islands] = isWide ? [170, 190] : [112, 112];
-  const xOf = (i: number) => 6 + booth / 2 + i * (isWide ? 335 : 116);
-  const flying = messages.filter(({ fate }) => fate === "flying");
-  return (
-    <>
-      <Room width={width} height={height} floor={height - 30} />
-      {facts.counters.slice(0, 2).map((counter, i) => (
-        <Booth
-          key={counter.id}
-          id={counter.id}
-          x={xOf(i)}
-          y={10}
-          width={booth}
-          height={height - 24}
-        >
-          <Shelves counter={counter} facts={facts} width={booth} isWide={isWide} />
-        </Booth>
-      ))}
-      {isWide && (
-        <>
-          <Link a="s2" b="s3" from={[176, 40]} to={[341, 40]} messages={flying} />
-          <Link a="c1" b="s2" from={[236, 150]} to={[30, 150]} messages={flying} isBare />
-          <Link a="c1" b="s3" from={[280, 150]} to={[486, 150]} messages={flying} isBare />
-          <Person
-            id="c1"
-            x={258}
-            y={150}
-            size={64}
-            mood={isWriting(facts) ? "neutral" : undefined}
-          />
-          <Speech id="c1" x={258} y={114} max={140} size={13} />
-        </>
-      )}
-      <At x={width - islands - 6} y={8}>
-        <Islands panda={facts.panda} width={islands} height={height - 16} />
-      </At>
-    </>
-  );
-}
 
 /** The role-play's choice that sends a write back to the client. */
 const REFUSE = "Refuse it";
@@ -191,7 +163,6 @@ const NARROW = { booth: 132, directory: 98, islands: 104, alice: 46, aliceY: 238
 function Picture(props: PictureProps<Depot>) {
   const { facts, width, height } = props;
   const { you, actionOn, isForChild, isCutEitherWay } = useEnvironment();
-  if (height < 250) return <Strip {...props} />;
   // Until the learner has dealt with the next write, a look at the new owner would give that decision away.
   const isInSuspense =
     facts.panda.isSaved &&
@@ -299,6 +270,7 @@ function Picture(props: PictureProps<Depot>) {
           ) : (
             <Routes
               routes={facts.map}
+              focus={focusOf(facts.counters)}
               step={(mapHeight - (isWide ? 58 : 50)) / Math.max(3, facts.map.length - 1)}
             />
           )}
@@ -401,8 +373,6 @@ export default {
   sizes: [
     [720, 450],
     [370, 330],
-    [720, 190],
-    [360, 170],
   ],
   describe: ({ facts, deciding }) =>
     facts.counters

@@ -172,7 +172,7 @@ function Picture({ facts, width, height }: PictureProps<Hall>) {
         >
           {isForChild ? (
             <Person
-              look={2}
+              look={5}
               shirt="orange"
               mood={percent > 10 ? "worried" : "happy"}
               y={isWide ? 54 : 22}

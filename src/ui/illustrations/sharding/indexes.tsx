@@ -13,7 +13,21 @@ import {
 } from "../kit/index.ts";
 import { Booth, hueOfShard, Card, Room } from "./parts/Booth.tsx";
 
-const askedIn = ({ city, counters }: Indexes) => counters.filter(({ list }) => list?.city === city);
+const PANDA = "420";
+
+/** Returns what the panda's move would change on a shard, if anything. */
+function changeAt(
+  { list, rows }: Indexes["counters"][number],
+  { city, destination }: Indexes,
+): string | undefined {
+  if (destination === null) return undefined;
+  if (list?.city === destination) return `add\n${PANDA}`;
+  if (list?.city === city) return `remove\n${PANDA}`;
+  return rows.some(({ key }) => key === PANDA) ? "edit\nrow" : undefined;
+}
+
+const askedIn = (facts: Indexes) =>
+  facts.counters.filter((counter) => counter.list?.city === facts.city || changeAt(counter, facts));
 
 function Picture({ facts, width, height }: PictureProps<Indexes>) {
   const isWide = width > 500;
@@ -42,7 +56,9 @@ function Picture({ facts, width, height }: PictureProps<Indexes>) {
                     text={`${key} ${city}`}
                     width={inner}
                     height={step - 4}
-                    hue={city === facts.city ? "lime" : undefined}
+                    hue={
+                      (facts.destination ? key === PANDA : city === facts.city) ? "lime" : undefined
+                    }
                     size={size}
                   />
                 </At>
@@ -54,7 +70,7 @@ function Picture({ facts, width, height }: PictureProps<Indexes>) {
                     y={0}
                     width={inner}
                     height={isWide ? 66 : booth - 2.6 * step - 44}
-                    hue={isAsked ? "lime" : "gray"}
+                    hue={[facts.city, facts.destination].includes(list.city) ? "lime" : "gray"}
                   />
                   <Explained as="Secondary index: the package numbers for one city">
                     <Text y={0.55 * step} text={`${list.city} list`} size={size} />
@@ -75,6 +91,8 @@ function Picture({ facts, width, height }: PictureProps<Indexes>) {
                 to={[track * (i + 0.5), booth + 18]}
                 hue={hueOfShard(id)}
                 width={3.5}
+                label={changeAt(counter, facts)}
+                labelAt={0.55}
               />
             )}
           </g>
@@ -91,13 +109,19 @@ function Picture({ facts, width, height }: PictureProps<Indexes>) {
         x={width / 2 + 30}
         y={0.9 * height}
         side="right"
-        text={`What’s in ${facts.city}?`}
+        text={
+          facts.destination ? `${PANDA} is in ${facts.destination}!` : `What’s in ${facts.city}?`
+        }
         size={size}
       />
       <Text
         x={width / 4}
         y={0.9 * height}
-        text={asked.length === 1 ? "1 lookup" : `${asked.length} lookups`}
+        text={
+          asked.length === 1
+            ? "1 lookup"
+            : `${asked.length} ${facts.destination ? "writes" : "lookups"}`
+        }
         size={size + 5}
       />
     </>
@@ -110,6 +134,6 @@ export default {
     [370, 330],
   ],
   describe: ({ facts }) =>
-    `Finding the packages in ${facts.city} needs ${askedIn(facts).length} of the shards.`,
+    `${facts.destination ? "Moving the panda" : `Finding the packages in ${facts.city}`} needs ${askedIn(facts).length} of the shards.`,
   Picture,
 } satisfies Drawing<Indexes>;

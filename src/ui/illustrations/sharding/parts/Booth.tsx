@@ -167,33 +167,45 @@ const MEANINGS = {
   copy: ["Copy: stored here, but not served yet", "Copies: cards that aren’t in use yet"],
 } as const;
 
+/** Returns whether a range, such as “250–499,” is beside the point in a picture about one key. */
+export function isAside(range: string, focus: number | undefined): boolean {
+  const [low = 0, high = low] = range.split("–").map(Number);
+  return focus !== undefined && (focus < low || focus > high);
+}
+
 /** Lists a shard's ranges. A fenced range is behind a barrier, and a copy is dashed. */
 export function Ranges({
   counter,
   size,
   step,
+  focus,
 }: {
+  readonly focus?: number | undefined;
   readonly counter: Counter;
   readonly size: number;
   readonly step: number;
 }) {
-  return counter.ranges.map(({ text, standing }, i) => (
-    <Explained key={text} as={MEANINGS[standing][0]} forChild={MEANINGS[standing][1]}>
-      <At y={step * (i + 0.5)}>
-        {standing === "fenced" &&
-          [-1, 1].map((side) => (
-            <Emblem key={side} name="construction" x={side * 3.7 * size} size={1.7 * size} />
-          ))}
-        <Chip
-          text={text}
-          width={4.9 * size}
-          size={size}
-          hue={standing === "fenced" ? "gray" : hueOfShard(counter.id)}
-          look={({ served: "soft", fenced: "gone", copy: "open" } as const)[standing]}
-        />
-      </At>
-    </Explained>
-  ));
+  return counter.ranges.map(({ text, standing }, i) =>
+    isAside(text, focus) ? (
+      <Text key={text} y={step * (i + 0.5)} text={text} size={13} weight={400} hue="gray" />
+    ) : (
+      <Explained key={text} as={MEANINGS[standing][0]} forChild={MEANINGS[standing][1]}>
+        <At y={step * (i + 0.5)}>
+          {standing === "fenced" &&
+            [-1, 1].map((side) => (
+              <Emblem key={side} name="construction" x={side * 3.7 * size} size={1.7 * size} />
+            ))}
+          <Chip
+            text={text}
+            width={4.9 * size}
+            size={size}
+            hue={standing === "fenced" ? "gray" : hueOfShard(counter.id)}
+            look={({ served: "soft", fenced: "gone", copy: "open" } as const)[standing]}
+          />
+        </At>
+      </Explained>
+    ),
+  );
 }
 
 interface CardProps {

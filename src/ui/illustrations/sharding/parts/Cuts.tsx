@@ -76,9 +76,10 @@ export function Cuts({ map, width, height }: MapProps & { readonly height: numbe
               style={{ stroke: color(hueOfShard(id)) }}
             />
             <Chip
-              x={x + 44}
+              x={x + 20}
+              anchor="start"
               y={y}
-              text={`to ${id}`}
+              text={`${id} starts at ${keys[plan?.[i] ?? 0]}`}
               points="right"
               hue={hueOfShard(id)}
               look="solid"
