@@ -300,12 +300,12 @@ const phases = figureMetric("phases", (world): Illustration<Phase> | null => {
 });
 
 /** The first list of voters, and the lists in use that have one voter fewer or one more. */
-export interface Fork {
+export interface Fork extends Assembly {
   readonly original: readonly NodeId[];
   readonly branches: readonly (readonly NodeId[])[];
 }
 
-const fork = figureMetric("fork", (world): Illustration<Fork> => {
+const fork = tourMetric("fork", (world, tour): Illustration<Fork> => {
   const { voters: original = [] } = serversOf(world)[0]!.spec.config as RaftConfig;
   const lists = runningIn(world).flatMap(({ members }) => listsOf(members));
   const branches = [-1, 1].flatMap((change) =>
@@ -315,7 +315,7 @@ const fork = figureMetric("fork", (world): Illustration<Fork> => {
     type: "illustration",
     name: "raft-membership/fork",
     title: "How the list changed",
-    facts: { original, branches },
+    facts: { ...assemblyOf(world, tour, {}), original, branches },
   };
 });
 

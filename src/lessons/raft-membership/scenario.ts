@@ -213,7 +213,10 @@ const own = lesson({
       ...logSafety.leaderCompleteness,
       title: "Leaders keep what’s committed: Leader Completeness",
     },
-    logSafety.stateMachineSafety,
+    {
+      ...logSafety.stateMachineSafety,
+      title: "Servers apply the same entries: State Machine Safety",
+    },
     freshReads,
   ],
   violations: {

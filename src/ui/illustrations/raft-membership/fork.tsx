@@ -1,56 +1,93 @@
 /** Draws how two leaders changed the same list of voters in different ways. */
 import type { Fork } from "../../../lessons/raft-membership/illustrations.ts";
-import { Arrow, Chip, Text, type Drawing, type PictureProps } from "../kit/index.ts";
-import { hueOfList } from "./parts/List.tsx";
+import {
+  Arrow,
+  At,
+  Chip,
+  Panel,
+  SCENERY,
+  Text,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+import { hueOfList, List } from "./parts/List.tsx";
+import { Robot } from "./parts/Robot.tsx";
+
+/** The picture's height before scaling. */
+const HEIGHT = 330;
 
 function changeOf(before: readonly string[], after: readonly string[]): string {
   const added = after.find((id) => !before.includes(id));
   return added ? `add ${added}` : `remove ${before.find((id) => !after.includes(id))}`;
 }
 
-function Picture({ facts: { original, branches }, width, height }: PictureProps<Fork>) {
-  const [middle, low] = [width / 2, height - 26];
+/** Draws one list, and the servers that back its leader. */
+function Camp({ facts, list, width }: { facts: Fork; list: readonly string[]; width: number }) {
+  const council = facts.councils.find(({ voters }) => voters.join() === list.join());
+  const backers = facts.members.filter(({ id }) => council?.backers.includes(id));
+  const pitch = (width - 8) / Math.max(3, backers.length);
   return (
     <>
-      <Chip x={middle} y={20} text={original.join(" ")} hue={hueOfList(original)} size={19} />
-      {branches.map((list, i) => {
-        const side = i === 0 ? -1 : 1;
-        return (
-          <g key={list.join()}>
-            <Arrow
-              from={[middle + 24 * side, 39]}
-              to={[middle + 110 * side, low - 20]}
-              hue={hueOfList(list)}
-              width={3}
-            />
-            <Text
-              x={middle + 120 * side}
-              y={0.38 * height}
-              text={changeOf(original, list)}
-              size={16}
-            />
-            <Chip
-              x={middle + 118 * side}
-              y={low}
-              width={108}
-              text={list.join(" ")}
-              hue={hueOfList(list)}
-              size={19}
-            />
-          </g>
-        );
-      })}
-      {branches.length > 1 && (
-        <Text x={middle} y={low} text={"two changes\napart"} hue="bad" size={15} />
-      )}
+      <Panel x={-width / 2} y={0} width={width} height={164} hue={hueOfList(list)} />
+      <At y={22}>
+        <List
+          voters={list}
+          width={124}
+          isCommitted={backers.some(
+            ({ id, isListCommitted }) => id === council?.owner && isListCommitted,
+          )}
+        />
+      </At>
+      {backers.map((member, i) => (
+        <At key={member.id} x={(i - (backers.length - 1) / 2) * pitch} y={94 - 0.38 * pitch}>
+          <Robot member={member} facts={facts} size={0.76 * pitch} />
+        </At>
+      ))}
+      <Text
+        y={146}
+        text={`${backers.length} of ${list.length}${2 * backers.length > list.length ? ": a majority" : ""}`}
+        size={16}
+      />
+    </>
+  );
+}
+
+function Picture({ facts, width, height }: PictureProps<Fork>) {
+  const { original, branches } = facts;
+  const scale = height / HEIGHT;
+  const quarter = width / scale / 4;
+  return (
+    <>
+      <rect width={width} height={height} rx={10} style={{ fill: SCENERY.wall }} />
+      <g transform={`translate(${width / 2} 0) scale(${scale})`}>
+        <Text y={18} text="the original list" hue="gray" />
+        <At y={44}>
+          <List voters={original} width={124} isCommitted />
+        </At>
+        {branches.map((list, i) => {
+          const x = (2 * i - 1) * quarter;
+          return (
+            <g key={list.join()}>
+              <Arrow from={[0.3 * x, 62]} to={[0.9 * x, 116]} hue={hueOfList(list)} width={4} />
+              <Text x={1.25 * x} y={80} text={changeOf(original, list)} size={18} />
+              <At x={x} y={122}>
+                <Camp facts={facts} list={list} width={2 * quarter - 12} />
+              </At>
+            </g>
+          );
+        })}
+        {branches.length > 1 && (
+          <Chip y={308} text="two changes apart" hue="bad" look="solid" size={16} />
+        )}
+      </g>
     </>
   );
 }
 
 export default {
   sizes: [
-    [360, 170],
-    [360, 140],
+    [720, 450],
+    [370, 330],
   ],
   describe: ({ facts: { original, branches } }) =>
     `The list started as ${original.join(", ")}. Changes: ${branches.map((list) => changeOf(original, list)).join(", ") || "none"}.`,

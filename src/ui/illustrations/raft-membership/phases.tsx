@@ -3,63 +3,83 @@ import type { Phase } from "../../../lessons/raft-membership/illustrations.ts";
 import {
   Arrow,
   At,
-  Chip,
   color,
   Crown,
+  Emblem,
   FAINT,
+  Panel,
+  SCENERY,
   Text,
+  tint,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { hueOfList, List } from "./parts/List.tsx";
 
 /** The milestones, and their places as fractions of the width. */
 const MILESTONES = [
-  ["both lists\nappended", 0.14],
-  ["both lists\ncommitted", 0.39],
-  ["new list\nappended", 0.61],
-  ["new list\ncommitted", 0.86],
+  ["C_old,new\nappended", 0.14],
+  ["C_old,new\ncommitted", 0.39],
+  ["C_new\nappended", 0.61],
+  ["C_new\ncommitted", 0.86],
 ] as const;
 
 /** Where the leader is in each phase. It appends the new list as soon as it learns that the joint entry is committed. */
 const PLACES = { old: 0.05, joint: 0.265, stored: 0.5, switching: 0.735, done: 0.93 };
 
-function Picture({ facts: { phase }, width, height }: PictureProps<Phase>) {
-  const axis = height - 50;
-  const [oldEnds, newBegins] = [MILESTONES[1][1] * width, MILESTONES[2][1] * width];
+/** The picture's height before scaling, and the y coordinate of its axis. */
+const [HEIGHT, AXIS] = [330, 268];
+
+/** The lists in 5-both-majorities.txt, and when each one can decide alone. */
+const REIGNS = [
+  { name: "C_old", voters: ["n1", "n2", "n3"], from: 0.02, to: MILESTONES[1][1] },
+  { name: "C_new", voters: ["n3", "n4", "n5"], from: MILESTONES[2][1], to: 0.98 },
+] as const;
+
+function Picture({ facts: { phase }, width: fullWidth, height }: PictureProps<Phase>) {
+  const scale = height / HEIGHT;
+  const width = fullWidth / scale;
   return (
-    <>
-      <Chip
-        x={oldEnds}
-        y={26}
-        anchor="end"
-        width={oldEnds - 4}
-        text={"old list can\ndecide alone"}
-        hue="blue"
+    <g transform={`scale(${scale})`}>
+      <rect width={width} height={HEIGHT} rx={8} style={{ fill: SCENERY.sky }} />
+      <rect
+        x={REIGNS[0].to * width}
+        y={24}
+        width={(REIGNS[1].from - REIGNS[0].to) * width}
+        height={AXIS - 24}
+        style={{ fill: tint("good", 0.25) }}
       />
-      <Chip
-        x={newBegins}
-        y={26}
-        anchor="start"
-        width={width - newBegins - 4}
-        text={"new list can\ndecide alone"}
-        hue="purple"
-      />
-      <Text x={width / 2} y={26} text={"both\nneeded"} hue="good" size={13} />
-      <path
-        d={`M${oldEnds} 48 V${axis} M${newBegins} 48 V${axis}`}
-        strokeWidth={2}
-        strokeDasharray="4 4"
-        style={{ stroke: FAINT }}
-      />
-      <Arrow from={[4, axis]} to={[width - 4, axis]} />
+      {[-17, 17].map((x) => (
+        <Emblem key={x} name="locked" x={width / 2 + x} y={104} size={38} />
+      ))}
+      <Text x={width / 2} y={172} text={"both lists\nneeded"} size={16} />
+      {REIGNS.map(({ name, voters, from, to }) => (
+        <g key={name}>
+          <Panel
+            x={from * width}
+            y={24}
+            width={(to - from) * width}
+            height={190}
+            hue={hueOfList(voters)}
+          />
+          <At x={((from + to) / 2) * width} y={104}>
+            <Text y={-46} text={name} size={24} hue={hueOfList(voters)} />
+            <At scale={1.3}>
+              <List voters={voters} width={88} isCommitted />
+            </At>
+            <Text y={68} text={"can decide\nalone"} size={16} />
+          </At>
+        </g>
+      ))}
+      <Arrow from={[6, AXIS]} to={[width - 6, AXIS]} />
       {MILESTONES.map(([text, place]) => (
-        <At key={text} x={place * width} y={axis}>
-          <circle r={7} style={{ fill: place < PLACES[phase] ? color("good") : FAINT }} />
-          <Text y={27} text={text} size={13} />
+        <At key={text} x={place * width} y={AXIS}>
+          <circle r={8} style={{ fill: place < PLACES[phase] ? color("good") : FAINT }} />
+          <Text y={32} text={text} size={14} />
         </At>
       ))}
-      <Crown x={PLACES[phase] * width} y={axis - 15} />
-    </>
+      <Crown x={PLACES[phase] * width} y={AXIS - 22} size={40} />
+    </g>
   );
 }
 
@@ -73,8 +93,8 @@ const WORDS = {
 
 export default {
   sizes: [
-    [360, 170],
-    [360, 140],
+    [720, 450],
+    [370, 330],
   ],
   describe: ({ facts }) => WORDS[facts.phase],
   Picture,

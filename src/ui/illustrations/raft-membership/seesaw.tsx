@@ -25,10 +25,12 @@ const WIDE = { banner: 88, pivot: 250, stand: 66, rider: 90, bystander: 62, text
 const NARROW = { banner: 64, pivot: 176, stand: 44, rider: 54, bystander: 42, text: 13 };
 /** The plank's tilt when one side is heavier, in degrees. */
 const TILT = 7;
+/** The options of the first question in final-challenge.md. */
+const FIRST_STEPS = ["add n4", "add n5", "remove n2"];
 
 function Picture(props: PictureProps<Assembly>) {
   const { facts, width, height } = props;
-  const { isForChild, dialFor } = useEnvironment();
+  const { isForChild, isPlanning, plan, dialFor } = useEnvironment();
   if (destinationOf(facts)) return <Showtime {...props} />;
   const { banner, pivot, stand, rider, bystander, text } = width > 500 ? WIDE : NARROW;
   const [council] = facts.councils;
@@ -117,6 +119,15 @@ function Picture(props: PictureProps<Assembly>) {
           />
           <Verdict council={council} facts={facts} y={2 * text} size={text + 2} />
         </At>
+      )}
+      {isPlanning && (
+        <Chip
+          x={middle}
+          y={banner + 18}
+          text={`Step 1: ${FIRST_STEPS[plan?.[0] ?? 0]}`}
+          hue="blue"
+          size={text}
+        />
       )}
       {setting && (
         <Chip
