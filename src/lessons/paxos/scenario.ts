@@ -66,7 +66,7 @@ export const scenario = lesson({
       "That fruit hadn’t really won!",
     ],
     progress: ["A learner waited too long for a value", "The news took too long!"],
-    p2c: ["A proposal was unsafe (P2c violated)", "Another fruit might have won already!"],
+    p2c: ["A proposal was unsafe", "Another fruit might have won already!"],
   },
   metrics: [acceptances, cost, decided, health, ballots, ...pictures],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.1, duplication: 0.1, down: 2 },

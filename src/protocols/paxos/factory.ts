@@ -300,6 +300,27 @@ export const pictures = [
       facts: { label: made, jam: made, maker },
     };
   }),
+  picture("rules", () => ({
+    type: "illustration",
+    name: "paxos/rules",
+    title: "Three ways to ruin a batch",
+    facts: null,
+  })),
+  picture("wall", (records, world) => ({
+    type: "illustration",
+    name: "paxos/wall",
+    title: "A close look at a1",
+    facts: factoryIn(records, world),
+  })),
+  picture("podiums", (records, world): Illustration<Factory> => ({
+    type: "illustration",
+    name: "paxos/podiums",
+    title: "What is reported in phase 1?",
+    facts: {
+      ...factoryIn(records, world),
+      proposers: proposers.all(world).slice(-1).map(proposerOf),
+    },
+  })),
   picture("history", (records, world) => ({
     type: "illustration",
     name: "paxos/shelves",

@@ -326,12 +326,15 @@ export default {
     [720, 450],
     [370, 330],
   ],
-  describe: ({ facts, deciding }) =>
-    facts.acceptors
-      .filter(
-        ({ id, isDown }) => (deciding === null || deciding === id) && !(facts.hasSecrets && isDown),
-      )
-      .map(({ id, accepted }) => `${id} has accepted ${accepted?.value ?? "nothing"}.`)
-      .join(" ") || "The acceptors’ slates are hidden.",
+  describe: ({ facts, deciding, plan }) =>
+    plan
+      ? "A timeline shows when each proposer starts. Each prepare phase and each accept phase takes 0.4 seconds."
+      : facts.acceptors
+          .filter(
+            ({ id, isDown }) =>
+              (deciding === null || deciding === id) && !(facts.hasSecrets && isDown),
+          )
+          .map(({ id, accepted }) => `${id} has accepted ${accepted?.value ?? "nothing"}.`)
+          .join(" ") || "The acceptors’ slates are hidden.",
   Picture,
 } satisfies Drawing<Factory>;

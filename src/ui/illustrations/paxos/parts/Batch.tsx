@@ -41,7 +41,7 @@ const OUTCOMES = {
 } as const;
 
 /** Draws a jar that stands on the origin. */
-function Jar({ label, jam }: Facts) {
+export function Jar({ label, jam }: Facts) {
   return (
     <>
       <g strokeWidth={1.6} style={{ stroke: EDGE }}>

@@ -14,7 +14,7 @@ const PROPOSERS = [
 export function Starts({ width, height }: Record<"width" | "height", number>) {
   const { dialFor } = useEnvironment();
   const isWide = width > 500;
-  const [left, size] = isWide ? [160, 17] : [92, 13];
+  const [left, size] = isWide ? [140, 16] : [106, 13];
   const scale = (width - left - 8) / LENGTH;
   const xOf = (time: number) => left + (time - START) * scale;
   return PROPOSERS.map(({ id, fruit }, i) => {
@@ -24,7 +24,7 @@ export function Starts({ width, height }: Record<"width" | "height", number>) {
         <Text
           x={8}
           anchor="start"
-          text={`${id},${isWide ? " " : "\n"}ballot ${i + 1}`}
+          text={`${id}: ${start / 1_000_000} s\nballot ${i + 1}`}
           size={size}
         />
         <path
