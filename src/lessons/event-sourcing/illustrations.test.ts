@@ -60,3 +60,9 @@ test.each([
   const script = `at 1s client c1 deposit 20; at ${time} rule expected-version off`;
   expect(labAt(script, 4)).toHaveProperty("facts.tellers.0.check.isSkipped", isSkipped);
 });
+
+test("v4 is in both the log and the outbox when App 1 crashes", () => {
+  expect(figureOf(play(scenario, "5-outbox.txt", 1.45), "transaction")).toMatchObject({
+    facts: { log: [{}, {}, {}, { version: 4 }], outbox: [{ version: 4 }] },
+  });
+});

@@ -21,6 +21,7 @@ import {
   type World,
 } from "#sdk";
 import { balanceOf, type AccountEvent } from "../../protocols/event-sourcing/account.ts";
+import { insideStore } from "../../protocols/event-sourcing/inside-store.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/event-sourcing/text.ts";
 import { presetTexts } from "./text.ts";
@@ -178,6 +179,13 @@ export const scenario = lesson({
       showsSides: true,
     }),
     backlog,
+    ...insideStore,
+    branch("running-total", "The balance, ready to read", {
+      tellers: 1,
+      showsQueue: true,
+      closeUp: "queue",
+    }),
+    branch("rich", "Goal: the projection says 160", { tellers: 1, showsQueue: true }),
     branch("duplicate", "Will the withdrawal count twice?", {
       tellers: 1,
       showsQueue: true,
@@ -238,6 +246,8 @@ export const scenario = lesson({
     [QUEUE]: "Mailbox",
     [VIEW]: "Chalkboard",
     outbox: "tray",
+    published: "mailed",
+    "Two places, one write": "The magic book",
     "What’s the balance?": "How many coins?",
     "One side for commands, and one for reads": "Is the chalkboard right?",
     "Command side": "Asking for coins",

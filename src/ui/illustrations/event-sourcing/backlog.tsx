@@ -5,9 +5,11 @@ import {
   Chip,
   color,
   EDGE,
+  Head,
   SCENERY,
   Text,
   tint,
+  useEnvironment,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
@@ -15,6 +17,25 @@ import { Rates } from "./parts/Rates.tsx";
 
 /** The most envelopes in a pile, and the shortest time axis, in seconds. */
 const [ROWS, MIN_SPAN] = [14, 36];
+
+/** Judges the toy's recovery time, in seconds, against its goal of about ten. */
+function Verdict({ took, size }: { readonly took: number; readonly size: number }) {
+  const { dialFor, isForChild } = useEnvironment();
+  if (isForChild || !dialFor("set speed")) return null;
+  const miss = took > 12 ? "Too slow!" : took < 8 ? "Too pricey!" : null;
+  return (
+    <>
+      <Head id="c1" size={4 * size} mood={miss ? "worried" : "happy"} />
+      <Chip
+        y={3 * size}
+        text={miss ?? "★ Just right!"}
+        hue={miss ? "warning" : "good"}
+        look="solid"
+        size={size}
+      />
+    </>
+  );
+}
 
 function Picture({ facts, width, height, time }: PictureProps<Backlog>) {
   const { points, crashed, restarted, took, speed } = facts;
@@ -109,6 +130,11 @@ function Picture({ facts, width, height, time }: PictureProps<Backlog>) {
           look="solid"
           size={size}
         />
+      )}
+      {restarted !== null && (took !== null || now > restarted + 13) && (
+        <At x={0.82 * width} y={top + 2.4 * size}>
+          <Verdict took={Math.round(took ?? Infinity)} size={size} />
+        </At>
       )}
       <At x={isWide ? 240 : 128} y={(floor + 48 + height) / 2}>
         <Rates speed={speed} isWide={isWide} />

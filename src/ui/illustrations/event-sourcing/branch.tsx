@@ -336,6 +336,14 @@ function Restarts({ facts: { crashed, store, tellers, pipeline }, width }: Pictu
   );
 }
 
+/** Names the answer to the fourth question in final-challenge.md. */
+function SlowLink({ y }: { readonly y: number }) {
+  const { isPlanning, plan } = useEnvironment();
+  if (!isPlanning) return null;
+  const choice = ["neither", "App 1’s", "App 2’s"][plan?.[3] ?? 0]!;
+  return <Chip x={380} y={y} text={`Slow queue link: ${choice}`} hue="blue" size={15} />;
+}
+
 function Picture(all: PictureProps<Branch>) {
   const { facts, width, height, deciding } = all;
   const { store, tellers, pipeline } = facts;
@@ -430,6 +438,7 @@ function Picture(all: PictureProps<Branch>) {
         <SplitWrite {...props} pipeline={pipeline} />
       )}
       {pipeline && deciding === null && <Restarts {...props} />}
+      {width > 500 && <SlowLink y={floor + 14} />}
       {facts.showsSides &&
         ["Command side", "Read side"].map((text, i) => (
           <Chip

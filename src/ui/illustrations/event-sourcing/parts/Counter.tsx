@@ -264,7 +264,10 @@ export function Counter({
           <Robber hasSack={isWide} />
         </At>
       )}
-      {isPaid && isWide && !isRobber && (
+      {isPaid && isWide && isForChild && (
+        <Emblem name="coin" x={at.client + 0.6 * size} y={y + 0.35 * size} size={0.4 * size} />
+      )}
+      {isPaid && isWide && !isRobber && !isForChild && (
         <At x={at.client + 0.42 * size + 18} y={y + 0.34 * size} scale={Math.max(0.7, size / 100)}>
           {[-24, -10, 4].map((angle) => (
             <g
