@@ -15,6 +15,7 @@ import { callingLegend, callingRenderers } from "../../protocols/circuit-breaker
 import {
   bulkhead,
   herd,
+  loop,
   store,
   storefront,
   worstCase,
@@ -22,6 +23,7 @@ import {
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { faultPresets } from "./presets.ts";
 import { parameters, rules } from "./text.ts";
+import { examples } from "../../protocols/circuit-breaker/examples.ts";
 import { lab } from "./lab.ts";
 
 const layout: Readonly<Record<NodeId, Position>> = {
@@ -105,7 +107,7 @@ export const scenario = lesson({
     invariants.retriesSpread,
     usersServed(callerConfig),
   ],
-  metrics: [loadAndGoodput, store, storefront, herd, worstCase, bulkhead],
+  metrics: [loadAndGoodput, store, storefront, herd, loop, worstCase, bulkhead, ...examples],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0, duplication: 0 },
   timers: callingTimers,
   operations: [{ f: "request", label: "request", arguments: [] }],

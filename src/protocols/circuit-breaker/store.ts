@@ -254,6 +254,24 @@ export const herd: VisualMetric<Notes> = {
   }),
 };
 
+/** Draws a storm as a feedback loop. */
+export const loop: VisualMetric<Notes> = {
+  ...store,
+  id: "loop",
+  figure: (notes, world): Illustration<Store> => ({
+    type: "illustration",
+    name: "circuit-breaker/loop",
+    title: "The storm feeds itself",
+    facts: factsOf(notes, world),
+  }),
+};
+
+/** A close-up has room for one shopper. At an open breaker, that's one who is waiting instead of one who was served. */
+const withoutOldSuccess = (client: Client): Client =>
+  client.breaker === "open" && client.waiting > 0 && client.endings.at(-1)?.isOk
+    ? { ...client, endings: [] }
+    : client;
+
 /** Draws only the first client, which leaves room to compare two runs. */
 export const storefront: VisualMetric<Notes> = {
   ...store,
@@ -264,7 +282,7 @@ export const storefront: VisualMetric<Notes> = {
       type: "illustration",
       name: "circuit-breaker/store",
       title: "c1, one of three clients",
-      facts: { ...facts, clients: facts.clients.slice(0, 1) },
+      facts: { ...facts, clients: facts.clients.slice(0, 1).map(withoutOldSuccess) },
     };
   },
 };

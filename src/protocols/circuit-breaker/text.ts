@@ -56,7 +56,7 @@ export const logEvents = {
 export const invariantInfo = {
   goodputReturns: {
     id: "goodput-returns",
-    title: "Goodput returns",
+    title: "Pages load again after an overload",
     eli5: "Once the chef feels better, the kids soon get pancakes again.",
     source: "Bronson et al. 2021, metastable failures",
   },

@@ -133,7 +133,7 @@ function Picture(props: PictureProps<Store>) {
           style={{ fill: SCENERY.sand }}
         />
       ))}
-      {isForChild && isCloseUp && (hasDesk || facts.loss > 0) && (
+      {isForChild && isCloseUp && ((hasDesk && !isBusy) || facts.loss > 0) && (
         <Emblem
           name="deciduous-tree"
           x={hasDesk ? (wire + dock) / 2 : dock - 0.35 * person}
@@ -338,7 +338,9 @@ export default {
     [720, 190],
     [360, 170],
   ],
-  describe: ({ facts: { queued, clients }, deciding }) =>
-    `${deciding ? "" : `Attempts in the queue: ${queued}. `}Requests waiting at c1: ${clients[0]!.waiting}.`,
+  describe: ({ facts: { queued, clients }, deciding, plan }) =>
+    plan
+      ? "Below the store, a row of envelopes sets the retries, and buttons turn the breaker and the budget on or off."
+      : `${deciding ? "" : `Attempts in the queue: ${queued}. `}Requests waiting at c1: ${clients[0]!.waiting}.`,
   Picture,
 } satisfies Drawing<Store>;

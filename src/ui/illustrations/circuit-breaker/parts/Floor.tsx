@@ -8,6 +8,7 @@ import {
   Emblem,
   Explained,
   Machine,
+  Person,
   SCENERY,
   SURFACE,
   Text,
@@ -100,13 +101,22 @@ export function Warehouse({
   };
   /** How many queued attempts the workers can finish within one timeout at full speed. */
   const inTime = (workers.length * config.timeout) / config.service;
+  const isCalm = status === "up" && speed === 1 && queued <= 8;
   const isOverloaded = queued > inTime;
   const size = width > 200 ? 16 : 13;
   return (
     <Machine id={config.server} width={width} height={height} hue={isOverloaded ? "bad" : "blue"}>
-      {status === "up" &&
-        speed === 1 &&
-        queued <= 8 &&
+      {isCalm && isForChild && (
+        <Person
+          id={config.server}
+          mood="happy"
+          x={left + across / 2}
+          y={floor - 0.6 * tall}
+          size={0.6 * Math.min(across, tall)}
+        />
+      )}
+      {isCalm &&
+        !isForChild &&
         GOODS.map((name, i) => (
           <At
             key={name}
@@ -114,7 +124,7 @@ export function Warehouse({
             x={left + (across * ((i % 3) + 0.5)) / 3}
             y={floor - tall * (0.8 - 0.25 * Math.floor(i / 3))}
           >
-            <Emblem name={isForChild ? "pancakes" : name} size={0.19 * tall} />
+            <Emblem name={name} size={0.19 * tall} />
             <path
               d={`M${-across / 6 + 3} ${0.11 * tall} h${across / 3 - 6}`}
               strokeWidth={5}

@@ -1,0 +1,11 @@
+/** Pictures of examples, which take no facts from the run. */
+import { fixedPicture } from "#sdk";
+
+export const examples = [
+  fixedPicture("twice", { name: "circuit-breaker/twice", title: "What if both attempts run?" }),
+  fixedPicture("spread", { name: "circuit-breaker/spread", title: "When do 20 retries arrive?" }),
+  fixedPicture("threshold", {
+    name: "circuit-breaker/threshold",
+    title: "The worst ten attempts of two days",
+  }),
+];
