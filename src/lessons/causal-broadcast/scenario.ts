@@ -10,6 +10,7 @@ import {
   DEFAULT_FAULTS,
   numberOf,
 } from "#sdk";
+import { examples } from "../../protocols/causal-broadcast/examples.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { MEMBER_IDS, parameters, rules } from "../../protocols/causal-broadcast/text.ts";
 import { presetTexts } from "./text.ts";
@@ -87,6 +88,7 @@ export const scenario = lesson({
     pizzaNight,
     deliveryRules,
     concerts,
+    ...examples,
   ],
   dashboard: ["chats", "overtaking"],
   timers: ["nextQuestion", "thinking", "nextStatus"],

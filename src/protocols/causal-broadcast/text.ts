@@ -52,7 +52,7 @@ export const logEvents = {
 
 export const invariantInfo = {
   id: "causal-delivery",
-  title: "Causal delivery",
+  title: "No message is shown before its causes",
   eli5: "Nobody sees an answer before its question.",
   source: "Birman, Schiper, and Stephenson 1991",
 };

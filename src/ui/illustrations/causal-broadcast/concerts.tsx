@@ -1,4 +1,4 @@
-/** The shows on Thursday and Friday, with everyone who has a ticket, next to the last member's phone. */
+/** The shows on Thursday and Friday, with everyone who has a ticket. */
 import type { Concerts, Phone } from "../../../protocols/causal-broadcast/phones.ts";
 import {
   At,
@@ -12,7 +12,7 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
-import { Handset, moodOf } from "./parts/Handset.tsx";
+import { moodOf } from "./parts/Handset.tsx";
 import { hueFor } from "./parts/Messages.tsx";
 import { Race, RACE } from "./parts/Race.tsx";
 
@@ -33,7 +33,7 @@ function Hall({ day, guests, isUndecided, width, height }: HallProps) {
   const half = width / 2;
   const stage = 0.58 * height;
   const size = Math.min(0.36 * width, 0.38 * height);
-  const act = Math.min(0.26 * width, 0.3 * height);
+  const act = Math.min(0.26 * width, 0.28 * height);
   const hasBand = !isForChild && guests.length > 0 && height > 250;
   const prop = hasBand ? 0.75 * act : act;
   const acts = isForChild ? ["lion", "frog"] : ["guitar", "drum"];
@@ -127,12 +127,11 @@ const ZOOM = 1.3;
 function Picture(props: PictureProps<Concerts>) {
   const { facts, width, height } = props;
   const [isStrip, isWide] = [height < 250, width > 500];
-  const phone = isStrip ? (isWide ? 140 : 116) : 0;
   // In a strip, the race goes to the left of the halls if there's room, and otherwise above them.
   const left = isStrip && isWide ? ZOOM * RACE.width + 6 : 0;
   const top = isStrip && !isWide ? RACE.height : 0;
   const isUndecided = !isStrip && facts.phones.at(-1)!.ticket === null;
-  const hall = (width - left - phone) / DAYS.length;
+  const hall = (width - left) / DAYS.length;
   return (
     <>
       <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
@@ -148,17 +147,7 @@ function Picture(props: PictureProps<Concerts>) {
         </At>
       ))}
       {isUndecided && <Undecided {...props} />}
-      {isStrip && (
-        <At x={width - phone / 2} y={4}>
-          <Handset
-            phone={facts.phones.at(-1)!}
-            hasStamps={facts.hasStamps}
-            hasTray={facts.hasStamps}
-            width={phone - 6}
-            height={height - 8}
-          />
-        </At>
-      )}
+
       {isStrip && (
         <At y={isWide ? (height - ZOOM * RACE.height) / 2 : 0} scale={isWide ? ZOOM : 1}>
           <Race {...props} />

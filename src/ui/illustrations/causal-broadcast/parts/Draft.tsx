@@ -8,11 +8,10 @@ const DRAFTS: Readonly<Record<string, string>> = { ann: "Where?", bob: "Pizza?",
 interface DraftProps {
   readonly id: string;
   readonly width: number;
-  readonly hasLabel: boolean;
 }
 
 /** Draws a slider for the message's time at the origin, and the message above it. */
-export function Draft({ id, width, hasLabel }: DraftProps) {
+export function Draft({ id, width }: DraftProps) {
   const setting = `send ${id}`;
   const dial = useEnvironment().dialFor(setting);
   if (!dial) return null;
@@ -20,16 +19,14 @@ export function Draft({ id, width, hasLabel }: DraftProps) {
   const half = 0.37 * width;
   return (
     <>
-      {hasLabel && (
-        <Chip
-          y={-44}
-          text={`“${DRAFTS[id]}”\nat ${format(value)}`}
-          hue={hueFor(id)}
-          look="open"
-          size={width > 150 ? 20 : 14}
-          width={0.8 * width}
-        />
-      )}
+      <Chip
+        y={-44}
+        text={`“${DRAFTS[id]}”\nat ${format(value)}`}
+        hue={hueFor(id)}
+        look="open"
+        size={width > 150 ? 20 : 14}
+        width={0.8 * width}
+      />
       <path d={`M${-half} 0 H${half}`} strokeWidth={16} style={{ stroke: tint("blue") }} />
       <Handle
         setting={setting}

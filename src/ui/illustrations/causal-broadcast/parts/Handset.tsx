@@ -159,7 +159,9 @@ export function Handset(props: HandsetProps) {
   const { phone, hasStamps, isHidden, width, height } = props;
   const { id, status, vector, held, ticket, dinner } = phone;
   const needsTray = isLab || held.length > 0 || (you === id && dinner === "undecided");
-  const [chat, hasTray] = isHidden ? [[], false] : [phone.chat, props.hasTray && needsTray];
+  const [chat, hasTray] = isHidden
+    ? [[], false]
+    : [phone.chat, props.hasTray && needsTray && !isPlanning];
   const isLarge = width > 150;
   const [row, size, tray] = isLarge ? [36, 16, 88] : [24, 13, 68];
   const hasVector = hasStamps && !isForChild && !isHidden && vector !== null;
@@ -170,8 +172,10 @@ export function Handset(props: HandsetProps) {
   const stampWidth = 3 * entryWidth(vector ?? { [id]: 0 }, cell);
   const hasLabel = stampWidth < 0.62 * width;
   // In a role-play, finding the gaps is the learner's job.
-  const gaps = you === null && hasTray ? gapsOf(phone).slice(0, Math.max(0, 3 - chat.length)) : [];
-  const hasDraft = isPlanning && dinner === "undecided" && !hasTray;
+  const gaps =
+    you === null && (hasTray || isPlanning)
+      ? gapsOf(phone).slice(0, Math.max(0, 3 - chat.length))
+      : [];
   const isOff = status !== "up";
   return (
     <>
@@ -278,7 +282,7 @@ export function Handset(props: HandsetProps) {
           </Explained>
         </At>
       ))}
-      {dinner && !hasDraft && !hasTray && !isHidden && !isOff && (
+      {dinner && !isPlanning && !hasTray && !isHidden && !isOff && (
         <At y={height}>
           <Dinner dinner={dinner} isLarge={isLarge} />
         </At>
@@ -316,7 +320,7 @@ export function Handset(props: HandsetProps) {
         )
       )}
       <At y={height + 2}>
-        <Draft id={id} width={width} hasLabel={hasDraft} />
+        <Draft id={id} width={width} />
       </At>
     </>
   );

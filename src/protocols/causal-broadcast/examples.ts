@@ -1,0 +1,13 @@
+/** These pictures show examples that the run doesn't simulate, so they have no facts. */
+import { fixedPicture } from "#sdk";
+
+export const examples = [
+  fixedPicture("sequencer", {
+    name: "causal-broadcast/sequencer",
+    title: "One order for everyone",
+  }),
+  fixedPicture("shuffle", {
+    name: "causal-broadcast/shuffle",
+    title: "Shuffle your copy of the chat",
+  }),
+];
