@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { Illustration } from "#sdk";
 import type { Shop } from "../../protocols/anti-entropy/shop.ts";
-import type { Trees } from "../../protocols/anti-entropy/trees.ts";
+import type { Shipment, Trees } from "../../protocols/anti-entropy/trees.ts";
 import { figureOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
@@ -65,4 +65,15 @@ test("the deleted address gets a delivery only without a tombstone", () => {
     shippedTo: null,
     copies: [{ value: null }, { value: null }],
   });
+});
+
+test("only a medium leaf stays within both of the toy's limits", () => {
+  const winners = [100, 200, 400].filter((rows) => {
+    const script = `seed 1; set workload off; set replicas 2; set repair hourly; latency all 100ms; set table ${rows}; at 1s fire n1 repair`;
+    const { hashes, sent, total } = (
+      figureOf(play(scenario, script, 3.05), "shipment") as Illustration<Shipment>
+    ).facts;
+    return hashes <= 55_000 && sent!.rows / total < 0.25;
+  });
+  expect(winners).toEqual([200]);
 });

@@ -110,7 +110,7 @@ export const lab: LabGuide = {
       done: "crash n2",
       text: {
         five: "Click Fox to start a nap. Who answers Ben now?",
-        student: "Click B to crash it. Where do Bob’s requests go, and how long do they take?",
+        student: "Click B to crash it. Which address changes does it miss?",
       },
     },
     {

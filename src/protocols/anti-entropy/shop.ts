@@ -2,6 +2,7 @@
 import {
   defineChecks,
   figureMetric,
+  fixedPicture,
   ruleOn,
   type Illustration,
   type Micros,
@@ -219,38 +220,29 @@ const branches = figureMetric("branches", (world): Illustration<Branches> | null
   };
 });
 
-/** A way for n2 to catch up. */
+/** One of three ways for n2 to catch up. The simulated replicas use only the last one. */
 export interface Remedy {
-  readonly name: "Hinted handoff" | "Read repair" | "Anti-entropy";
-  readonly method: string;
-  /** What can keep it from fixing a row, if anything. */
-  readonly flaw: string | null;
+  readonly step: number;
+  /** When the picture starts to move, in simulated µs. */
+  readonly startsAt: number;
 }
 
-const REMEDIES: readonly Remedy[] = [
-  {
-    name: "Hinted handoff",
-    method: "n1 keeps a note and resends the update later.",
-    flaw: "Notes can get lost.",
-  },
-  {
-    name: "Read repair",
-    method: "Reads check both copies and fix the older one.",
-    flaw: "Unread rows stay wrong.",
-  },
-  { name: "Anti-entropy", method: "The replicas regularly compare every row.", flaw: null },
-];
-
-/** A what-if. The simulated replicas use only anti-entropy. */
-const remedies = figureMetric("remedies", (): Illustration<readonly Remedy[]> => ({
-  type: "illustration",
-  name: "anti-entropy/remedies",
-  title: "Three ways that n2 could catch up",
-  facts: REMEDIES,
-}));
+const remedies = ["Hinted handoff", "Read repair", "Anti-entropy"].map((title, step) =>
+  figureMetric(`remedy-${step + 1}`, (): Illustration<Remedy> => ({
+    type: "illustration",
+    name: "anti-entropy/remedies",
+    title,
+    facts: { step, startsAt: 1_900_000 + 300_000 * step },
+  })),
+);
 
 export const shops = [
-  remedies,
+  ...remedies,
+  fixedPicture("lineup", { name: "anti-entropy/lineup", title: "Whose address is wrong?" }),
+  fixedPicture("depth", {
+    name: "anti-entropy/depth",
+    title: "The cost of finding one differing leaf",
+  }),
   branches,
   shopMetric("shop"),
   shopMetric("grace", "grace"),

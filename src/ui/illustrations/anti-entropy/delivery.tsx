@@ -72,14 +72,7 @@ function Picture({
       {receiver !== null && (
         <At x={street / 2} y={height / 2 + 16}>
           <Arrow from={[-reach, 0]} to={[reach, 0]} hue={hue} width={5} />
-          {isWide && (
-            <Text
-              y={-34}
-              text={hasRow ? "Old row\ncopied" : "Tombstone\ncopied"}
-              hue={hue}
-              size={17}
-            />
-          )}
+          {isWide && <Text y={-34} text={"Old row\ncopied"} hue={hue} size={17} />}
         </At>
       )}
       {isWide && shippedTo !== null && (

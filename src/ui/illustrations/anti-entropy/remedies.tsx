@@ -1,159 +1,113 @@
-/** Three ways to catch up, each with a sketch of what passes between the replicas. */
+/** An example in which B missed three updates. Each remedy fixes one that the earlier remedies left behind. */
 import type { Remedy } from "../../../protocols/anti-entropy/shop.ts";
 import {
   Arrow,
   At,
-  EDGE,
-  hueOf,
+  Emblem,
+  ExampleTag,
+  Head,
   Machine,
   Panel,
-  Person,
   SCENERY,
   Text,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
 
-const NO_FLAW = "No row slips through.";
+const ROWS = [
+  { name: "Fay", look: 4, city: "Oslo", old: "Rome" },
+  { name: "Max", look: 3, city: "Bern", old: "Lima" },
+  { name: "Ned", look: 5, city: "Pisa", old: "Kiel" },
+  { name: "Ann", look: 0, city: "Cork", old: "Cork" },
+];
+/** What each remedy does for each row. */
+const NOTES = [
+  ["note resent", "note lost", "note lost", null],
+  [null, "Bob reads both", "never read", null],
+  ["same", "same", "copied", "same"],
+];
+/** How long a fix takes to cross the picture, in simulated µs. */
+const TRIP = 250_000;
 
-interface SketchProps {
-  readonly name: Remedy["name"];
-  /** The distance from the origin to each replica. */
-  readonly reach: number;
-  readonly isWide: boolean;
-}
-
-function Sketch({ name, reach, isWide }: SketchProps) {
-  const [scale, size] = isWide ? [1, 18] : [0.55, 13];
-  if (name === "Hinted handoff")
-    return (
-      <>
-        <Arrow
-          from={[-reach, 22 * scale]}
-          to={[reach, 22 * scale]}
-          hue={hueOf("Oslo")}
-          width={3}
-          isDashed
-        />
-        <At y={-22} scale={size / 18}>
-          <path
-            d="M-44 -30 H44 V18 L32 30 H-44 Z M44 18 H32 V30"
-            strokeWidth={2}
-            style={{ fill: SCENERY.sun, stroke: EDGE }}
-          />
-        </At>
-        <Text y={-22} text={"For n2:\nOslo"} size={size} />
-      </>
-    );
-  if (name === "Read repair")
-    return (
-      <>
-        <Person id="c2" size={84 * scale} mood="neutral" />
-        <Arrow
-          from={[38 * scale, 22 * scale]}
-          to={[reach, 22 * scale]}
-          hue={hueOf("Oslo")}
-          width={3}
-        />
-        <Text
-          x={isWide ? 70 : 40}
-          y={isWide ? 42 : 36}
-          text="Oslo"
-          hue={hueOf("Oslo")}
-          size={size}
-        />
-        {["Oslo", "Rome"].map((city, i) => (
-          <g key={city}>
-            <Arrow
-              from={[(2 * i - 1) * reach, 0]}
-              to={[(2 * i - 1) * 32 * scale, 0]}
-              hue={hueOf(city)}
-              width={3}
-            />
-            <Text
-              x={(2 * i - 1) * (isWide ? 70 : 40)}
-              y={isWide ? -20 : -34}
-              text={city}
-              hue={hueOf(city)}
-              size={size}
-              isStruck={i === 1}
-            />
-          </g>
-        ))}
-      </>
-    );
+function Row({
+  index,
+  facts: { step, startsAt },
+  width,
+  time,
+}: PictureProps<Remedy> & { readonly index: number }) {
+  const { name, look, city, old } = ROWS[index]!;
+  const font = width > 500 ? 20 : 13;
+  const progress = Math.max(0, Math.min(1, (time - startsAt) / TRIP));
+  const isFixing = index === step;
+  const copy = index < step || (isFixing && progress === 1) ? city : old;
+  const note = NOTES[step]![index];
+  const hue = isFixing ? "good" : copy === city ? "gray" : "bad";
   return (
-    <>
-      {[-1, 1].map((side) => (
-        <Arrow
-          key={side}
-          from={[side * 54 * scale, 0]}
-          to={[side * reach, 0]}
-          hue="good"
-          width={3}
-        />
-      ))}
-      <At scale={scale}>
-        {Array.from({ length: 16 }, (_, i) => (
-          <path
-            key={i}
-            d={`M${25 * (i % 4) - 48} ${25 * (i >> 2) - 48} h21 v21 h-21 Z m5 7 h11 m-11 7 h7`}
-            strokeWidth={1.5}
-            style={{ fill: SCENERY.paper, stroke: EDGE }}
+    <At opacity={note ? 1 : 0.45}>
+      {[city, copy].map((value, side) => (
+        <At key={side} x={width * (0.035 + 0.66 * side)}>
+          <Panel
+            x={0}
+            y={-1.8 * font}
+            width={0.27 * width}
+            height={3.6 * font}
+            hue={value !== city ? "bad" : isFixing ? "good" : undefined}
           />
-        ))}
-      </At>
-    </>
+          <Head
+            x={0.07 * width}
+            look={look}
+            size={2.2 * font}
+            mood={value === city ? "happy" : "sad"}
+          />
+          <Text x={0.19 * width} text={`${name}:\n${value}`} size={font} />
+        </At>
+      ))}
+      {(isFixing || step === 2) && (
+        <Arrow
+          from={[0.33 * width, -8]}
+          to={[0.67 * width, -8]}
+          hue={hue}
+          width={isFixing ? 5 : 2}
+          progress={progress}
+        />
+      )}
+      {note && (
+        <At x={width / 2}>
+          {step === 0 && (
+            <Emblem name={isFixing ? "memo" : "wastebasket"} y={-10} size={2.1 * font} />
+          )}
+          {step === 1 &&
+            (isFixing ? (
+              <Head id="c2" mood="happy" y={-12} size={2.1 * font} />
+            ) : (
+              <Emblem name="zzz" y={-10} size={1.8 * font} />
+            ))}
+          <Text y={1.3 * font} text={note} hue={hue} size={font} />
+        </At>
+      )}
+    </At>
   );
 }
 
-function Picture({ facts, width, height }: PictureProps<readonly Remedy[]>) {
-  const isWide = width > 500;
-  const pitch = (height - 8) / facts.length;
-  const [left, big, small, reach, box] = isWide ? [28, 23, 17, 108, 70] : [16, 15, 13, 46, 32];
+function Picture(props: PictureProps<Remedy>) {
+  const { width, height } = props;
   return (
     <>
       <rect width={width} height={height} rx={14} style={{ fill: SCENERY.wall }} />
-      {facts.map(({ name, method, flaw }, i) => (
-        <At key={name} y={8 + i * pitch}>
-          <Panel
-            x={8}
-            y={0}
-            width={width - 16}
-            height={pitch - 8}
-            hue={flaw ? undefined : "good"}
-          />
-          <Text x={left} y={0.18 * pitch} anchor="start" text={name} size={big} />
-          <Text
-            x={left}
-            y={0.47 * pitch}
-            anchor="start"
-            text={method}
-            size={small}
-            weight={500}
-            max={13 * small}
-          />
-          <Text
-            x={left}
-            y={0.76 * pitch}
-            anchor="start"
-            text={flaw ?? NO_FLAW}
-            size={small}
-            hue={flaw ? "bad" : "good"}
-          />
-          <At x={width - left - box - reach} y={pitch / 2 - 2}>
-            {["n1", "n2"].map((id, side) => (
-              <Machine
-                key={id}
-                id={id}
-                kind="database"
-                x={(2 * side - 1) * (reach + box / 2 + 2)}
-                width={box}
-                height={box + 14}
-              />
-            ))}
-            <Sketch name={name} reach={reach} isWide={isWide} />
-          </At>
+      <ExampleTag x={width / 2} y={26} size={13} isStacked={width < 500} />
+      {["n1", "n2"].map((id, side) => (
+        <Machine
+          key={id}
+          id={id}
+          x={width * (0.17 + 0.66 * side)}
+          y={0.53 * height}
+          width={0.3 * width}
+          height={0.88 * height}
+        />
+      ))}
+      {ROWS.map(({ name }, i) => (
+        <At key={name} y={height * (0.27 + 0.195 * i)}>
+          <Row {...props} index={i} />
         </At>
       ))}
     </>
@@ -166,6 +120,6 @@ export default {
     [370, 330],
   ],
   describe: ({ facts }) =>
-    facts.map(({ name, method, flaw }) => `${name}: ${method} ${flaw ?? NO_FLAW}`).join(" "),
+    `An example. ${NOTES[facts.step]!.flatMap((note, i) => (note ? `${ROWS[i]!.name}: ${note}.` : [])).join(" ")}`,
   Picture,
-} satisfies Drawing<readonly Remedy[]>;
+} satisfies Drawing<Remedy>;

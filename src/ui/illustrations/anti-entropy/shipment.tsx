@@ -23,6 +23,9 @@ const PER_SHELF = 10;
 /** The most changed rows that a crate has room for. */
 const MAX_DOTS = 9;
 
+/** The toy's limits on the fraction of the table that is sent, and on the hashes. */
+const [MAX_SHARE, MAX_HASHES] = [0.25, 55_000];
+
 const count = (n: number): string => n.toLocaleString("en-US");
 const percent = (share: number): string => `${(100 * share).toFixed(1)}%`;
 
@@ -164,19 +167,54 @@ function Truck({ facts, width, height }: PictureProps<Shipment>) {
 }
 
 /** Returns how the driver feels about carrying this fraction of the table, and what he says. */
-function reactionTo(share: number) {
+function reactionTo(share: number, hashes: number) {
   if (share === 0) return ["neutral", "How much is coming?"] as const;
-  if (share < 0.05) return ["happy", "Under 5%. Easy!"] as const;
+  if (hashes > MAX_HASHES) return ["worried", "Too much paperwork!"] as const;
+  if (share < MAX_SHARE) return ["happy", "Just right. Let’s roll!"] as const;
   return share < 0.5
     ? (["worried", "Can we go lighter?"] as const)
     : (["sad", "All this for a few rows?"] as const);
+}
+
+/** Draws the toy's two limits: a line on the trailer, and a gauge for the hashes. */
+function Limits({ facts: { hashes }, width, height }: PictureProps<Shipment>) {
+  const [left, length, size] = [0.04 * width, 0.76 * MAX_SHARE * width, width > 500 ? 20 : 13];
+  const hue = hashes > MAX_HASHES ? "bad" : "good";
+  return (
+    <>
+      <rect
+        x={left}
+        y={0.9 * height}
+        width={(length * hashes) / MAX_HASHES}
+        height={0.06 * height}
+        rx={4}
+        style={{ fill: color(hue) }}
+      />
+      <path
+        d={`M${left + length} ${0.59 * height} V${0.78 * height} M${left + length} ${0.875 * height} V${0.985 * height}`}
+        strokeWidth={3}
+        strokeDasharray="6 6"
+        style={{ stroke: EDGE }}
+      />
+      <Chip x={left + length} y={0.635 * height} text="limit" size={13} />
+      <Chip
+        x={0.96 * width}
+        y={0.93 * height}
+        anchor="end"
+        text={`${count(hashes)} hashes (limit ${count(MAX_HASHES)})`}
+        hue={hue}
+        size={size}
+      />
+    </>
+  );
 }
 
 function Picture(props: PictureProps<Shipment>) {
   const { facts, width, height } = props;
   const { sent, total } = facts;
   const size = width > 500 ? 17 : 13;
-  const [mood, words] = reactionTo((sent?.rows ?? 0) / total);
+  const [mood, words] = reactionTo((sent?.rows ?? 0) / total, facts.hashes);
+  const isToy = useEnvironment().dialFor("set table") !== null;
   return (
     <g>
       <rect width={width} height={height} rx={14} style={{ fill: SCENERY.wall }} />
@@ -209,18 +247,22 @@ function Picture(props: PictureProps<Shipment>) {
         text={`Rows that differ: ${percent(facts.needed)}`}
       />
       <Chip
-        hue="orange"
-        x={0.42 * width}
+        hue={!isToy || !sent ? "orange" : sent.rows / total < MAX_SHARE ? "good" : "bad"}
+        x={0.54 * width}
         y={0.69 * height}
         size={1.7 * size}
         text={sent ? `Sent: ${percent(sent.rows / total)}` : "Sent: ?"}
       />
-      <Text
-        x={width / 2}
-        y={0.93 * height}
-        size={size}
-        text={`Traffic: ${count(facts.hashes)} ${facts.hashes === 1 ? "hash" : "hashes"} and ${count(sent?.rows ?? 0)} rows`}
-      />
+      {isToy ? (
+        <Limits {...props} />
+      ) : (
+        <Text
+          x={width / 2}
+          y={0.93 * height}
+          size={size}
+          text={`Traffic: ${count(facts.hashes)} ${facts.hashes === 1 ? "hash" : "hashes"} and ${count(sent?.rows ?? 0)} rows`}
+        />
+      )}
       <Crate {...props} />
     </g>
   );

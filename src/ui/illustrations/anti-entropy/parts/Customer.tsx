@@ -2,7 +2,7 @@
 import { color, EDGE, Explained, Head, SCENERY, Text, tint, type Mood } from "../../kit/index.ts";
 
 /** Each customer's look, in the order of the rows. No one else looks like Fay or Bob. */
-const LOOKS = [0, 6, 5, 3, 2, 4, 3, 7, 6, 0, 2, 7, 3, 5, 7, 0];
+export const LOOKS = [0, 6, 5, 3, 2, 4, 3, 7, 6, 0, 2, 7, 3, 5, 7, 0];
 
 const STATES = {
   differs: { hue: "bad", meaning: "Differing row: A and B have different addresses" },
