@@ -2,6 +2,7 @@
 import {
   compareTags,
   defineChecks,
+  figureMetric,
   formatValue,
   ruleOn,
   type Illustration,
@@ -178,16 +179,12 @@ const plainStore: typeof store = {
   },
 };
 
-const writeBack: typeof store = {
-  ...store,
-  id: "write-back",
-  figure: (rounds, world): Illustration<Store> => ({
-    type: "illustration",
-    name: "quorum/write-back",
-    title: "Answer first, or repair first?",
-    facts: factsOf(rounds, world, []),
-  }),
-};
+const writeBack = figureMetric("write-back", (): Illustration<null> => ({
+  type: "illustration",
+  name: "quorum/write-back",
+  title: "Drag c2 to the earliest safe moment",
+  facts: null,
+}));
 
 export interface Stamped {
   readonly city: string;

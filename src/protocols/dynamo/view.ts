@@ -111,6 +111,11 @@ const client: NodeRenderer = {
     if (key !== "x") return undefined;
     return f === "read" ? "Which city?" : `Saving ${formatValue(value)}…`;
   }),
+  request({ f, key, value }) {
+    if (key !== "x" && key !== "y") return undefined;
+    const field = key === "x" ? "city" : "job";
+    return f === "read" ? `look up the ${field}` : `save ${field} ${formatValue(value)}`;
+  },
   answer({ operation, outcome, value }) {
     if (operation.key !== "x") return {};
     const city = formatValue(operation.value);

@@ -389,7 +389,9 @@ export default {
     [720, 180],
     [360, 180],
   ],
-  describe({ facts: { copies, rounds }, deciding }) {
+  describe({ facts: { copies, rounds, sizes }, deciding, plan }) {
+    if (plan)
+      return `Of ${sizes.n} replicas, a write needs ${sizes.w} and a read needs ${sizes.r}.`;
     const held = copies
       .filter(({ id }) => (deciding ?? id) === id)
       .map(({ id, city }) => `${id} has ${city ?? "nothing"}.`);

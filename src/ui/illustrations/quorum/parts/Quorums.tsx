@@ -125,12 +125,21 @@ function Label({
   );
 }
 
-function Tray({ round, layout }: { readonly round: Round; readonly layout: Layout }) {
+interface TrayProps {
+  readonly round: Round;
+  readonly layout: Layout;
+  /** Whether a later request is the focus, so this one leaves out its details. */
+  readonly isPast: boolean;
+}
+
+function Tray({ round, layout, isPast }: TrayProps) {
   const { ids, left, right, step, row, body, isWide, xOf, columnOf } = layout;
   const { client, isWrite, need, heard, stamps, stage, city } = round;
   const { isForChild } = useEnvironment();
   const stamped = (one: string): string =>
-    stamps?.[one] && body > 88 && !isForChild ? `${one} ${(stamps[one] / 1e6).toFixed(1)} s` : one;
+    stamps?.[one] && body > 88 && !isForChild && !isPast
+      ? `${one} ${(stamps[one] / 1e6).toFixed(1)} s`
+      : one;
   const hue = isWrite ? "orange" : "blue";
   const members = Object.keys(heard).filter((id) => columnOf(id) >= 0);
   const half = row / 2 - 2;
@@ -173,6 +182,7 @@ function Tray({ round, layout }: { readonly round: Round; readonly layout: Layou
         </Explained>
       ))}
       {stage !== "done" &&
+        !isPast &&
         body > 80 &&
         !layout.isLab &&
         ids
@@ -220,7 +230,11 @@ export function Quorums({ rounds, layout }: QuorumsProps) {
   const { trays, row } = layout;
   return rounds.map((round, i) => (
     <At key={`${round.client} ${round.op}`} y={trays + (i + 0.5) * row}>
-      <Tray round={round} layout={layout} />
+      <Tray
+        isPast={i < rounds.length - 1 && round.stage !== "open"}
+        round={round}
+        layout={layout}
+      />
     </At>
   ));
 }
