@@ -138,3 +138,12 @@ test("the planner has the same jobs as the final challenge’s scripts", () => {
     facts: { showsLevel: true, week: { allows: ["write skew"] } },
   });
 });
+
+test("the tally doesn’t give away later scenes", () => {
+  expect(figureAt("9-admissions", 1, "tally-3")).toMatchObject({
+    facts: {
+      anomalies: ["dirty read", "non-repeatable read", "lost update"],
+      levels: [{}, {}, { name: "Repeatable read" }],
+    },
+  });
+});

@@ -13,7 +13,7 @@ import {
   type World,
 } from "#sdk";
 import counterexamples from "./counterexamples.json" with { type: "json" };
-import { levels, nights } from "../../protocols/isolation/charts.ts";
+import { examples, levels, nights, tallies } from "../../protocols/isolation/charts.ts";
 import { database } from "../../protocols/isolation/database.ts";
 import { doctor } from "../../protocols/isolation/doctor.ts";
 import { parameters, rules } from "../../protocols/isolation/text.ts";
@@ -110,6 +110,8 @@ export const scenario = lesson({
     shift,
     levels,
     nights,
+    ...tallies,
+    ...examples,
   ],
   operations: TASKS.map((f) => ({
     f,

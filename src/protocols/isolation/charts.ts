@@ -1,4 +1,4 @@
-/** Collects the facts for two charts: what each isolation level allows, and how every schedule turns out. */
+/** Collects the facts for the charts: what each isolation level allows, and how every schedule turns out. */
 import { figureMetric, nodeSelectors, type Illustration } from "#sdk";
 import { ORDERS, type Tester } from "./tester.ts";
 
@@ -18,18 +18,49 @@ export interface Levels {
   readonly levels: readonly { readonly name: string; readonly allows: readonly string[] }[];
 }
 
+const LEVELS = Object.entries(ALLOWED).map(([id, allows]) => ({
+  name: id[0]!.toUpperCase() + id.slice(1).replace("-isolation", "").replace("-", " "),
+  allows,
+}));
+
 export const levels = figureMetric("levels", (): Illustration<Levels> => ({
   type: "illustration",
   name: "isolation/levels",
   title: "Can it happen at this level?",
-  facts: {
-    anomalies: ANOMALIES,
-    levels: Object.entries(ALLOWED).map(([id, allows]) => ({
-      name: id[0]!.toUpperCase() + id.slice(1).replace("-isolation", "").replace("-", " "),
-      allows,
-    })),
-  },
+  facts: { anomalies: ANOMALIES, levels: LEVELS },
 }));
+
+/** The part of the chart that has been covered after three levels, and after four. */
+export const tallies = [3, 4].map((count) =>
+  figureMetric(`tally-${count}`, (): Illustration<Levels> => ({
+    type: "illustration",
+    name: "isolation/tally",
+    title: "So far: what each level prevents",
+    facts: { anomalies: ANOMALIES.slice(0, count), levels: LEVELS.slice(0, count) },
+  })),
+);
+
+/** These pictures show cases that this database doesn't simulate. */
+export const examples = [
+  figureMetric("menu", (): Illustration<null> => ({
+    type: "illustration",
+    name: "isolation/menu",
+    title: "If dirty writes were allowed",
+    facts: null,
+  })),
+  figureMetric("rounds", (): Illustration<null> => ({
+    type: "illustration",
+    name: "isolation/rounds",
+    title: "What Bob finds in each room",
+    facts: null,
+  })),
+  figureMetric("tickets", (): Illustration<null> => ({
+    type: "illustration",
+    name: "isolation/tickets",
+    title: "If the database used timestamps",
+    facts: null,
+  })),
+];
 
 export interface Nights {
   /** Each schedule, as whether each step is Ann's, and whether it went wrong (null until it has run). */

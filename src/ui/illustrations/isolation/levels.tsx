@@ -2,7 +2,6 @@
 import type { Levels } from "../../../protocols/isolation/charts.ts";
 import {
   At,
-  Clickable,
   color,
   EDGE,
   Emblem,
@@ -67,58 +66,50 @@ function Picture({ facts, width, height }: PictureProps<Levels>) {
       {levels.map(({ name, allows }, k) => (
         <At key={name} y={top + (k + 0.5) * row}>
           <path d={`M${frame + 6} ${-row / 2} H${width - frame - 6}`} style={{ stroke: FAINT }} />
-          <Clickable
-            subject={{ type: "choice", label: name }}
-            x={frame + 3}
-            y={3 - row / 2}
-            width={width - 2 * frame - 6}
-            height={row - 6}
-          >
+          <Text
+            x={frame + (isNarrow ? 6 : 14)}
+            y={isNarrow ? 0 : -10}
+            anchor="start"
+            text={name}
+            size={size}
+            max={left - frame - 14}
+          />
+          {!isNarrow && (
             <Text
-              x={frame + (isNarrow ? 6 : 14)}
-              y={isNarrow ? 0 : -10}
+              x={frame + 14}
+              y={12}
               anchor="start"
-              text={name}
-              size={size}
-              max={left - frame - 14}
+              text={METHODS[name] ?? ""}
+              size={14}
+              weight={500}
+              hue="gray"
             />
-            {!isNarrow && (
-              <Text
-                x={frame + 14}
-                y={12}
-                anchor="start"
-                text={METHODS[name] ?? ""}
-                size={14}
-                weight={500}
-                hue="gray"
-              />
-            )}
-            {anomalies.map((anomaly, i) => (
-              <At key={anomaly} x={xOf(i)}>
-                {allows.includes(anomaly) ? (
-                  <>
-                    <circle
-                      r={0.36 * row}
-                      strokeWidth={2.5}
-                      style={{ fill: tint("bad", 0.2), stroke: color("bad") }}
+          )}
+          {anomalies.map((anomaly, i) => (
+            <At key={anomaly} x={xOf(i)}>
+              {allows.includes(anomaly) ? (
+                <>
+                  <circle
+                    r={0.36 * row}
+                    strokeWidth={2.5}
+                    style={{ fill: tint("bad", 0.2), stroke: color("bad") }}
+                  />
+                  <Text text="yes" hue="bad" size={size} weight={800} />
+                </>
+              ) : (
+                <>
+                  <At scale={row / 46}>
+                    <path
+                      d="M0 -17 Q8 -11 15 -12 Q17 10 0 18 Q-17 10 -15 -12 Q-8 -11 0 -17 Z"
+                      strokeWidth={2}
+                      style={{ fill: tint("good", 0.2), stroke: color("good") }}
                     />
-                    <Text text="yes" hue="bad" size={size} weight={800} />
-                  </>
-                ) : (
-                  <>
-                    <At scale={row / 46}>
-                      <path
-                        d="M0 -17 Q8 -11 15 -12 Q17 10 0 18 Q-17 10 -15 -12 Q-8 -11 0 -17 Z"
-                        strokeWidth={2}
-                        style={{ fill: tint("good", 0.2), stroke: color("good") }}
-                      />
-                    </At>
-                    <Text text="no" hue="good" size={size} weight={800} />
-                  </>
-                )}
-              </At>
-            ))}
-          </Clickable>
+                  </At>
+                  <Text text="no" hue="good" size={size} weight={800} />
+                </>
+              )}
+            </At>
+          ))}
         </At>
       ))}
     </>

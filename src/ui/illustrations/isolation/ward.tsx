@@ -23,9 +23,9 @@ import {
 } from "../kit/index.ts";
 import { Arrivals } from "./parts/Arrivals.tsx";
 import { Beds, isAbandoned, verdictOf } from "./parts/Beds.tsx";
-import { LevelSign } from "./parts/LevelSign.tsx";
+import { LevelChoices, LevelSign } from "./parts/LevelSign.tsx";
 import { Clipboard, rowsIn, Sticky, Whiteboard, wordsFor } from "./parts/Papers.tsx";
-import { Planner } from "./parts/Planner.tsx";
+import { describeWeek, Planner } from "./parts/Planner.tsx";
 import { knownTo, reactionOf } from "./parts/reactions.ts";
 import { Request, useIsRuling } from "./parts/Request.tsx";
 import { HUES, Schedule } from "./parts/Schedule.tsx";
@@ -205,12 +205,14 @@ function Transaction({ side, ...props }: Props & { readonly side: number }) {
     other.outcome === "running" &&
     !attempt.write;
   // A committed write is on the whiteboard, so its notes stay only if they help to explain the outcome.
-  const isFiled = !isForChild && attempt.outcome === "committed" && attempt.write !== null;
+  const isFiled =
+    (!isForChild || facts.table === "on call") &&
+    attempt.outcome === "committed" &&
+    attempt.write !== null;
   const isLast = other.outcome === "committed" && facts.steps.at(-1)?.by === attempt.id;
   const showsReads =
     !isFiled ||
-    isLast ||
-    facts.table === "on call" ||
+    (isLast && facts.table !== "on call") ||
     facts.steps.some(({ anomaly }) => anomaly === "lost update");
   const note = { attempt, hue: HUES[side]!, isSmall: width < 500 };
   // The notes show the values, so the messages only need short labels in the doctor's color.
@@ -419,7 +421,7 @@ function Picture(props: Props) {
   const middle = (left + width) / 2;
   const wall = facts.table === "ICU" ? tint("green", 0.16) : SCENERY.sky;
   const top = isStrip ? 0 : floor;
-  const { isForChild, isPlanning } = useEnvironment();
+  const { isForChild, isPlanning, isOffered } = useEnvironment();
   const isRuling = useIsRuling();
   if (facts.week && isPlanning && height >= 250)
     return <Planner level={facts.level} week={facts.week} width={width} height={height} />;
@@ -455,7 +457,9 @@ function Picture(props: Props) {
             {!isStrip && <Arrivals facts={facts} width={width} />}
           </At>
           <At y={desk}>
-            {facts.jobs ? (
+            {props.deciding !== null && isOffered("Serializable") ? (
+              <LevelChoices width={width} height={height - desk} />
+            ) : facts.jobs ? (
               <Timetable
                 doctors={facts.doctors}
                 jobs={facts.jobs}
@@ -491,9 +495,10 @@ export default {
     [370, 330],
     [360, 170],
   ],
-  describe: ({ facts }) =>
+  describe: ({ facts, plan }) =>
     [
       ...(facts.showsLevel ? [`${facts.level}.`] : []),
+      ...(facts.week && plan ? [describeWeek(facts.week)] : []),
       `The database says ${wordsFor(rowsIn(facts)).replace("\n", ", ")}.`,
       ...facts.steps.map(({ by, text }) => `${by}: ${text}.`),
       ...(facts.precede ?? []).map((id) => `${id} must go first.`),

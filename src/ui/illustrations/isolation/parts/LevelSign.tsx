@@ -1,11 +1,11 @@
 /** A sign that names the isolation level and says what it guarantees. */
-import { Clickable, EDGE, Emblem, SCENERY, Text, useEnvironment } from "../../kit/index.ts";
+import { At, Clickable, EDGE, Emblem, SCENERY, Text, useEnvironment } from "../../kit/index.ts";
 
 const SIGNS: Readonly<Record<string, readonly [emblem: string, rule: string]>> = {
   "Read uncommitted": ["eyes", "reads see unfinished writes"],
   "Read committed": ["floppy-disk", "reads see only committed writes"],
   "Repeatable read": ["clipboard", "repeats reads, rechecks at commit"],
-  Snapshot: ["camera", "reads see a photo from the start"],
+  Snapshot: ["camera", "reads a photo, checks only writes"],
   Serializable: ["shield", "as if the doctors took turns"],
 };
 
@@ -35,4 +35,31 @@ export function LevelSign({ level }: { readonly level: string }) {
       {!isForChild && <Text x={20} y={33} text={sign[1]} size={14} weight={500} />}
     </Clickable>
   );
+}
+
+/** Draws the levels that a role-play is offering, from the top left corner. */
+export function LevelChoices({
+  width,
+  height,
+}: {
+  readonly width: number;
+  readonly height: number;
+}) {
+  const { isOffered } = useEnvironment();
+  const offered = Object.entries(SIGNS).filter(([label]) => isOffered(label));
+  const step = width / offered.length;
+  return offered.map(([label, [emblem]], i) => (
+    <At key={label} x={step * (i + 0.5)}>
+      <Clickable
+        subject={{ type: "choice", label }}
+        x={4 - step / 2}
+        y={6}
+        width={step - 8}
+        height={height - 12}
+      >
+        <Emblem name={emblem} y={0.36 * height} size={0.45 * height} />
+        <Text y={0.76 * height} text={label} size={width < 500 ? 13 : 18} />
+      </Clickable>
+    </At>
+  ));
 }

@@ -1,11 +1,10 @@
-/** The week's jobs before they run. The learner drags Bob's jobs under Ann's, and sees which ones clash. */
+/** The week's jobs before they run. The learner drags Bob's jobs under Ann's, and sees which ones overlap. */
 import type { Ward } from "../../../../protocols/isolation/ward.ts";
 import {
   At,
   Chip,
   color,
   Emblem,
-  Explained,
   FAINT,
   Handle,
   Head,
@@ -34,12 +33,20 @@ interface PlannerProps {
   readonly height: number;
 }
 
+export function describeWeek({ ann, allows }: PlannerProps["week"]): string {
+  const days = ann.map(
+    ({ day, jobs }) =>
+      `${day}: ${jobs.map(({ task, at }) => `${LABELS[task] ?? task} at ${at} s`).join(", ")}`,
+  );
+  return `This level allows ${allows.join(", ")}. Ann’s jobs are on ${days.join("; ")}.`;
+}
+
 export function Planner({ level, week, width, height }: PlannerProps) {
   const [, order = 0, departure = 0] = useEnvironment().plan ?? [];
   const { ann, admissions, departures, duration, allows } = week;
   const isNarrow = width < 500;
   const [left, top, size] = isNarrow ? [38, 98, 13] : [96, 132, 16];
-  const row = (height - top - 50) / (ann.length + 1);
+  const row = (height - top - 68) / (ann.length + 1);
   const xOf = (seconds: number) => left + ((width - left) * (seconds - START)) / (END - START);
   const yOf = (i: number) => top + 24 + (i + 0.5) * row;
   const middleOf = (at: number) => xOf(at + duration / 2);
@@ -50,15 +57,6 @@ export function Planner({ level, week, width, height }: PlannerProps) {
     { task: "sign-off", at: departures[departure]! },
   ];
   const rows = [...ann, { day: null, jobs: bob }];
-  // Times are in tenths of a second, so the margin only absorbs rounding errors.
-  const clashes = ({ task, at }: (typeof bob)[number]) =>
-    bob.some(
-      (job) =>
-        TASKS[job.task]![0] === TASKS[task]![0] &&
-        Math.abs(job.at - at) < duration - 0.01 &&
-        // If Bob starts first, he has both of his lists before Ann commits.
-        (task !== "icu-admit" || job.at > at),
-    );
   return (
     <>
       <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
@@ -92,7 +90,7 @@ export function Planner({ level, week, width, height }: PlannerProps) {
       <rect
         y={yOf(ann.length - 0.5)}
         width={width}
-        height={row + 26}
+        height={row + 44}
         style={{ fill: tint(HUES[1]!, 0.1) }}
       />
       {TICKS.map((tick) => (
@@ -123,8 +121,6 @@ export function Planner({ level, week, width, height }: PlannerProps) {
               hue={hue}
             />
             {jobs.map((job) => {
-              const isClash = day !== null && clashes(job);
-              const isRisky = isClash && allows.includes(TASKS[job.task]![1]);
               const label = LABELS[job.task] ?? job.task;
               return (
                 <At key={job.task} x={middleOf(job.at)}>
@@ -135,7 +131,7 @@ export function Planner({ level, week, width, height }: PlannerProps) {
                     height={row - 8}
                     rx={8}
                     strokeWidth={2}
-                    style={{ fill: isRisky ? SCENERY.sun : tint(hue, 0.25), stroke: color(hue) }}
+                    style={{ fill: tint(hue, 0.25), stroke: color(hue) }}
                   />
                   {!isNarrow && <Emblem name={TASKS[job.task]![0]} y={-10} size={30} />}
                   <Text
@@ -143,30 +139,26 @@ export function Planner({ level, week, width, height }: PlannerProps) {
                     text={isNarrow ? label.replace(" ", "\n") : label}
                     size={size}
                   />
-                  {isClash && (
-                    <Explained
-                      as={
-                        isRisky
-                          ? "Clash: an overlap with Bob that risks an anomaly"
-                          : "Shield: this level makes the overlap safe"
-                      }
-                    >
-                      <Emblem
-                        name={isRisky ? "collision" : "shield"}
-                        x={bar / 2 + (isNarrow ? 11 : 4)}
-                        y={-0.24 * row}
-                        size={0.48 * row}
-                      />
-                    </Explained>
-                  )}
                 </At>
               );
             })}
           </At>
         );
       })}
-      <Handle setting="admission" at={(i) => [middleOf(admissions[i]!), height - 18]} />
-      <Handle setting="departure" at={(i) => [middleOf(departures[i]!), height - 18]} />
+      <Handle setting="admission" at={(i) => [middleOf(admissions[i]!), height - 34]} />
+      <Handle setting="departure" at={(i) => [middleOf(departures[i]!), height - 34]} />
+      <Text
+        x={xOf(admissions[1]!)}
+        y={height - 11}
+        text={`First job: ${order === 0 ? "admit" : "list ICU"}`}
+        size={size}
+      />
+      <Text
+        x={middleOf(departures[2]!)}
+        y={height - 11}
+        text={`Sign off at ${departures[departure]} s`}
+        size={size}
+      />
     </>
   );
 }

@@ -152,6 +152,15 @@ export function Schedule({ facts, width, height }: ScheduleProps) {
       {steps.map((step, i) => {
         const { by, kind, anomaly } = step;
         const [x, y] = placeOf(i);
+        const words = {
+          x,
+          y,
+          text: wordsOf(step, isNarrow, isLow, isCrowded),
+          size: isNarrow ? 13 : 15,
+        };
+        // Earlier steps are plain text, so that the latest one and any trouble stand out.
+        if (!precede && !anomaly && kind !== "abort" && i < steps.length - 1)
+          return <Text key={i} {...words} weight={kind === "commit" ? 750 : 500} />;
         return (
           <Explained
             key={i}
@@ -165,10 +174,7 @@ export function Schedule({ facts, width, height }: ScheduleProps) {
             }
           >
             <Chip
-              x={x}
-              y={y}
-              text={wordsOf(step, isNarrow, isLow, isCrowded)}
-              size={isNarrow ? 13 : 15}
+              {...words}
               hue={anomaly ? "bad" : kind === "abort" ? "warning" : HUES[sideOf(by)]!}
               look={
                 anomaly || kind === "commit" || kind === "abort"

@@ -30,6 +30,7 @@ export function reactionOf(
   if (showsAll) return null;
   const [first, second] = reads.map(wordsFor);
   if (second !== undefined && first !== second) {
+    if (first?.includes("Lee")) return { text: "Where’s Lee?!", mood: "worried" };
     const text = second.includes("Lee") ? "Who’s Lee?!" : `Is it ${first} or ${second}?!`;
     return { text, mood: "worried" };
   }
