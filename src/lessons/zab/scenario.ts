@@ -25,7 +25,7 @@ import {
 import {
   boxOffice,
   latestSales,
-  lock,
+  locks,
   majorities,
   showtime,
   takeover,
@@ -35,6 +35,7 @@ import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/zab/text.ts";
 import { presetTexts } from "./text.ts";
 import { badDeliveries, clientResults, epochs } from "../../protocols/zab/metrics.ts";
+import { examples } from "../../protocols/zab/examples.ts";
 import { monitors } from "../../protocols/zab/invariants.ts";
 import { serverNode } from "../../protocols/zab/machine.ts";
 import { servers } from "../../protocols/zab/state.ts";
@@ -189,7 +190,8 @@ export const scenario = lesson({
     takeover,
     majorities,
     showtime,
-    lock,
+    ...locks,
+    ...examples,
   ],
   dashboard: ["epochs", "drill"],
   operations: ["increment", "read"].map((f) => ({ f, label: f, arguments: [] })),

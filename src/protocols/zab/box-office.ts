@@ -218,17 +218,23 @@ export const showtime: typeof boxOffice = {
   }),
 };
 
+export interface Lock {
+  readonly tickets: readonly Ticket[];
+  /** Only the tickets are simulated. The watch and the expired session are examples. */
+  readonly step: "lock" | "watch" | "expired";
+}
+
 /** Treats the first two tickets as the znodes of a lock. */
-export const lock: typeof boxOffice = {
+export const locks = (["lock", "watch", "expired"] as const).map((step): typeof boxOffice => ({
   ...boxOffice,
-  id: "lock",
-  figure: ({ tickets }): Illustration<readonly Ticket[]> => ({
+  id: step,
+  figure: ({ tickets }): Illustration<Lock> => ({
     type: "illustration",
     name: "zab/backstage",
     title: "The lowest number holds the lock",
-    facts: tickets.filter(({ seat }) => seat <= 2),
+    facts: { step, tickets: tickets.filter(({ seat }) => seat <= 2) },
   }),
-};
+}));
 
 const PHASES = ["discovery", "synchronisation", "broadcast"];
 /** The rule that each phase exists to keep. */

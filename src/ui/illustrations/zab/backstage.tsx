@@ -1,5 +1,5 @@
 /** A lock as a backstage door. The lowest ticket goes in, and the next one watches it. */
-import type { Ticket } from "../../../protocols/zab/box-office.ts";
+import type { Lock } from "../../../protocols/zab/box-office.ts";
 import {
   Arrow,
   At,
@@ -9,6 +9,7 @@ import {
   EDGE,
   Emblem,
   Envelope,
+  ExampleTag,
   Explained,
   Person,
   SCENERY,
@@ -20,8 +21,9 @@ import {
 
 const FANS = ["c1", "c2"];
 
-function Picture({ facts, width, height, messages }: PictureProps<readonly Ticket[]>) {
+function Picture({ facts: { tickets, step }, width, height, messages }: PictureProps<Lock>) {
   const { isForChild } = useEnvironment();
+  const lowest = step === "expired" ? 2 : 1;
   const [floor, size] = [0.7 * height, 0.27 * height];
   /** Where the holder of each number stands. Fans without a ticket wait at the far end. */
   const places = [0.22 * width, 0.76 * width];
@@ -73,17 +75,19 @@ function Picture({ facts, width, height, messages }: PictureProps<readonly Ticke
         size={18}
       />
       {FANS.map((id, i) => {
-        const number = facts.find(({ holder }) => holder === id)?.seat;
+        const number = tickets.find(({ holder }) => holder === id)?.seat;
+        const [isInside, isGone] = [number === lowest, number === lowest - 1];
+        const isWatching = step === "watch" && number === 2;
         const note = messages.find(
           ({ from, to, fate }) => fate === "flying" && (from === id || to === id),
         );
         return (
-          <At key={id} x={number ? places[number - 1]! : (0.7 + 0.19 * i) * width} y={floor}>
+          <At key={id} x={number ? places[isInside ? 0 : 1]! : (0.7 + 0.19 * i) * width} y={floor}>
             <Person
               id={id}
               y={-0.42 * size}
               size={size}
-              mood={number === 1 ? "happy" : number === 2 ? "asleep" : "neutral"}
+              mood={isInside ? "happy" : isGone ? "sad" : isWatching ? "asleep" : "neutral"}
             />
             {note && !number && (
               <At
@@ -105,10 +109,10 @@ function Picture({ facts, width, height, messages }: PictureProps<readonly Ticke
                 )}
               </At>
             )}
-            {number === 2 && (
+            {(isWatching || isGone) && (
               <Bubble
                 y={-size}
-                text={isForChild ? "Tell me when\nit’s my turn!" : "Wake me when\nlock-1 is gone."}
+                text={isGone ? "My phone died!" : "Wake me when\nlock-1 is gone."}
                 size={width > 500 ? 20 : 14}
               />
             )}
@@ -118,13 +122,18 @@ function Picture({ facts, width, height, messages }: PictureProps<readonly Ticke
                 <Chip
                   y={44}
                   text={`lock-${number}`}
-                  hue={number === 1 ? "good" : "gray"}
-                  look="solid"
+                  hue={isInside ? "good" : "gray"}
+                  look={isGone ? "gone" : "solid"}
                   size={20}
                 />
               </Explained>
             )}
-            {number && <Text y={76} text={number === 1 ? "holds the lock" : "next in line"} />}
+            {number && (
+              <Text
+                y={76}
+                text={isInside ? "holds the lock" : isGone ? "session timed out" : "next in line"}
+              />
+            )}
           </At>
         );
       })}
@@ -141,18 +150,24 @@ function Picture({ facts, width, height, messages }: PictureProps<readonly Ticke
           style={{ fill: SCENERY.sun, stroke: EDGE }}
         />
       ))}
-      {facts.length > 1 && (
+      {step !== "lock" && <ExampleTag x={0.795 * width} y={66} isStacked />}
+      {step !== "lock" && (
         <Arrow
           from={[places[1]!, floor + 44]}
           to={[places[0]!, floor + 44]}
           gap={40}
           hue="blue"
-          label="watch"
+          label={step === "watch" ? "watch" : "wake up!"}
         />
       )}
     </>
   );
 }
+
+const EXAMPLES = {
+  watch: "An example: c1 holds the lock with lock-1, and c2 watches that znode.",
+  expired: "An example: lock-1 is deleted, so c2 holds the lock.",
+};
 
 export default {
   sizes: [
@@ -160,7 +175,9 @@ export default {
     [370, 330],
   ],
   describe: ({ facts }) =>
-    facts.map(({ holder, seat }) => `${holder} has lock-${seat}.`).join(" ") ||
-    "No one has a ticket yet.",
+    facts.step !== "lock"
+      ? EXAMPLES[facts.step]
+      : facts.tickets.map(({ holder, seat }) => `${holder} has lock-${seat}.`).join(" ") ||
+        "No one has a ticket yet.",
   Picture,
-} satisfies Drawing<readonly Ticket[]>;
+} satisfies Drawing<Lock>;

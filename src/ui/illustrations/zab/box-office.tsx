@@ -8,7 +8,6 @@ import {
   Chip,
   Clickable,
   hueOf,
-  LabNode,
   Link,
   Mark,
   SCENERY,
@@ -256,8 +255,8 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
       {hasMajorities && <Majorities {...{ booths, xOf, top, ground }} width={booth[0]} />}
       {booths.map((one, i) => (
         <At key={one.id} x={xOf(i)} y={top}>
-          <LabNode
-            id={one.id}
+          <Clickable
+            subject={{ type: "node", id: one.id }}
             x={-booth[0] / 2 - 7}
             y={-5}
             width={booth[0] + 14}
@@ -272,7 +271,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
               isShuttered={isShuttered(one.id)}
               isCompared={isCompared && !hasMajorities && !isShuttered(one.id)}
             />
-          </LabNode>
+          </Clickable>
           {hasHall && !isLab && you === null && !booths.some(({ id }) => isInCharge(id)) && (
             <Silence id={one.id} time={time} width={booth[0]} />
           )}
