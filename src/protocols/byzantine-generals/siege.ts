@@ -122,7 +122,7 @@ function retoldIn(world: World): Illustration<Siege> | null {
   });
   return {
     type: "illustration",
-    name: "byzantine-generals/siege",
+    name: "byzantine-generals/scales",
     title: `What did ${about} say to each lieutenant?`,
     facts: { ...facts, lieutenants, about },
   };
@@ -244,3 +244,34 @@ export const reportTree = figureMetric("tree", (world): Illustration<Reports> | 
     },
   };
 });
+
+export interface Frame extends Siege {
+  /** The index of the lieutenant whom the commander wants to fool. */
+  readonly witness: 0 | 1;
+}
+
+const frameMetric = (id: string, witness: Frame["witness"]) =>
+  figureMetric(id, (world): Illustration<Frame> => ({
+    type: "illustration",
+    name: "byzantine-generals/frame",
+    title: "Make the two boards match",
+    facts: { ...siegeIn(world), witness },
+  }));
+
+/** These pictures each show one part of the siege from up close. */
+export const details = [
+  frameMetric("frame-beth", 0),
+  frameMetric("frame-adam", 1),
+  figureMetric("scales", (world): Illustration<Siege> => ({
+    type: "illustration",
+    name: "byzantine-generals/scales",
+    title: "Each lieutenant weighs the votes",
+    facts: siegeIn(world),
+  })),
+  figureMetric("scrolls", (world): Illustration<Siege> => ({
+    type: "illustration",
+    name: "byzantine-generals/scrolls",
+    title: "The orders that g1 holds",
+    facts: siegeIn(world),
+  })),
+];

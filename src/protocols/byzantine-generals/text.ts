@@ -114,13 +114,13 @@ export const logEvents = {
 export const invariantInfo = {
   ic1: {
     id: "ic1",
-    title: "Agreement: loyal lieutenants obey the same order (IC1)",
+    title: "Agreement: loyal lieutenants obey the same order",
     eli5: "All the honest friends do the same thing.",
     source: "Lamport, Shostak & Pease 1982 §1, IC1",
   },
   ic2: {
     id: "ic2",
-    title: "Validity: a loyal commander is obeyed (IC2)",
+    title: "Validity: a loyal commander is obeyed",
     eli5: "If the captain is honest, every honest friend follows the captain’s plan.",
     source: "Lamport, Shostak & Pease 1982 §1, IC2",
   },

@@ -55,6 +55,8 @@ type Layout = typeof WIDE;
 
 /** With more lieutenants than this, only the orders and the traitors' reports are drawn. */
 const FEW = 3;
+/** These are the options of the first question in final-challenge.md. */
+const RETREATERS = ["Adam", "Adam and Beth", "the men", "the women"];
 
 function Landscape({
   facts,
@@ -182,10 +184,6 @@ function featured(
   });
   return [...new Map(shown.map((one) => [`${one.from} ${one.to}`, one])).values()];
 }
-
-/** Returns a lieutenant's votes. In a picture about one lieutenant's reports, that's only the firsthand version. */
-const boardOf = ({ id, votes }: General, { about }: Siege): General["votes"] =>
-  about ? votes.flatMap(({ from, plan }) => (from === id ? { from: about, plan } : [])) : votes;
 
 /** Returns how far a report curves. Opposite directions get separate paths, and long trips arch over those in between. */
 function bendOf(distance: number, lieutenants: number, width: number): number {
@@ -343,21 +341,12 @@ function Picture(picture: PictureProps<Siege>) {
               />
             )}
             {isPlanning && hasHorns && general !== commander && layout === WIDE && (
-              <Bubble
-                y={person / 2 + 20}
-                side="below"
-                text={"Here’s what\nI’ll report."}
-                size={13}
-              />
+              <Bubble y={person / 2 + 20} side="below" text={"I’m your\naccomplice."} size={13} />
             )}
             {votes.length > 0 && isKnown(general) && (
               <At y={person / 2 + 20}>
                 <Votes
-                  votes={
-                    isPlanning && choices
-                      ? plannedReport(picture, choices, id)
-                      : boardOf(general, facts)
-                  }
+                  votes={isPlanning && choices ? plannedReport(picture, choices, id) : votes}
                   room={2 * inset - (props < 1 ? 10 : 20)}
                   commander={commander.id}
                   largest={layout.cell}
@@ -417,6 +406,16 @@ function Picture(picture: PictureProps<Siege>) {
       })}
       <At x={width / 2} y={layout.top}>
         {nameOf(commander)}
+        {isPlanning && layout === WIDE && (
+          <Chip
+            x={0.6 * person}
+            y={-48}
+            anchor="start"
+            text={`“Retreat” to ${RETREATERS[choices?.[0] ?? 0]}`}
+            hue={HUES.retreat}
+            size={13}
+          />
+        )}
       </At>
       {deciding === null &&
         (["retreat", "attack"] as const).map((plan, i) => (

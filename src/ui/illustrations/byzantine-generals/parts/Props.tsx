@@ -154,7 +154,7 @@ export function Officer({
   );
 }
 
-/** Draws three soldiers under a banner with their general's face. */
+/** Draws three soldiers under a banner with their general's face. In the child's story, it draws the friend who set out. */
 export function Troops({
   id,
   hue,
@@ -164,6 +164,24 @@ export function Troops({
   readonly hue: Hue;
   readonly hasFallen: boolean;
 }) {
+  const { isForChild } = useEnvironment();
+  if (isForChild)
+    return (
+      <g>
+        {hue !== "gray" && <Person id={id} y={-26} size={50} mood={hasFallen ? "sad" : "happy"} />}
+        {(hasFallen || hue === "gray") &&
+          [-14, 0, 14, -7, 7].map((x, i) => (
+            <circle
+              key={x}
+              cx={x}
+              cy={i < 3 ? -3 : -15}
+              r={8}
+              {...OUTLINE}
+              style={{ fill: SNOW }}
+            />
+          ))}
+      </g>
+    );
   return (
     <g>
       <path d="M0 -10 V-62" {...OUTLINE} />

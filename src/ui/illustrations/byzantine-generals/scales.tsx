@@ -1,0 +1,130 @@
+/** The last lieutenant’s reports fall onto the loyal lieutenants’ scales, which weigh their votes. */
+import type { Siege, Vote } from "../../../protocols/byzantine-generals/siege.ts";
+import {
+  along,
+  Arrow,
+  At,
+  Chip,
+  Crown,
+  EDGE,
+  SCENERY,
+  type Drawing,
+  type PictureProps,
+  type Point,
+} from "../kit/index.ts";
+import { HUES, Officer, Token as Order } from "./parts/Props.tsx";
+import { planIn } from "./parts/trips.ts";
+
+function Balance({ votes }: { readonly votes: readonly Vote[] }) {
+  const piles = (["retreat", "attack"] as const).map((plan) =>
+    votes.filter((vote) => vote.plan === plan),
+  );
+  const tilt = 9 * Math.sign(piles[1]!.length - piles[0]!.length);
+  return (
+    <>
+      <path d="M0 0 L13 24 H-13 Z" style={{ fill: SCENERY.stone, stroke: EDGE }} />
+      <At rotate={tilt}>
+        <rect
+          x={-38}
+          y={-5}
+          width={76}
+          height={6}
+          rx={3}
+          style={{ fill: SCENERY.wood, stroke: EDGE }}
+        />
+        {piles.map((pile, side) =>
+          pile.map(({ from, plan }, i) => (
+            <Order key={from} plan={plan} x={44 * side - 22} y={-16 - 22 * i} size={23} />
+          )),
+        )}
+      </At>
+    </>
+  );
+}
+
+function Picture({
+  facts: { commander, lieutenants, about },
+  width,
+  height,
+  messages,
+}: PictureProps<Siege>) {
+  const scale = width > 500 ? 1.5 : 1;
+  const liar = lieutenants.at(-1)!;
+  const others = lieutenants.slice(0, -1);
+  const from: Point = [width / 2, 0.24 * height];
+  const isWeighed = about === undefined;
+  return (
+    <g>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.grass }} />
+      <Officer
+        id={liar.id}
+        x={from[0]}
+        y={0.14 * height}
+        size={56 * scale}
+        mood="happy"
+        hasHorns={liar.isTraitor}
+      />
+      <Chip x={from[0] + 34 * scale} y={0.14 * height} anchor="start" text={liar.id} hue="bad" />
+      <At x={0.14 * width} y={0.12 * height} scale={scale}>
+        <Officer id={commander.id} size={42} mood="neutral" hasHorns={commander.isTraitor} />
+        <Crown y={-24} size={16} />
+        <Chip y={32} text={commander.id} size={13} />
+      </At>
+      {others.map(({ id, votes, obeys }, i) => {
+        const to: Point = [(width * (i + 0.5)) / others.length, (isWeighed ? 0.43 : 0.64) * height];
+        const letter = messages.find((one) => one.from === liar.id && one.to === id);
+        const [x, y] = along(from, to, 0.25 + 0.75 * (letter?.progress ?? 0));
+        return (
+          <g key={id}>
+            {letter && (
+              <Arrow
+                from={from}
+                to={to}
+                hue={HUES[planIn(letter)]}
+                isDashed={letter.fate === "flying"}
+              />
+            )}
+            {letter && (!isWeighed || letter.fate === "flying") && (
+              <Order plan={planIn(letter)} x={x} y={y} size={(isWeighed ? 23 : 40) * scale} />
+            )}
+            {isWeighed && (
+              <At x={to[0]} y={0.68 * height} scale={scale}>
+                <Balance votes={votes} />
+              </At>
+            )}
+            <Officer
+              id={id}
+              x={to[0]}
+              y={0.84 * height}
+              size={46 * scale}
+              mood={obeys ? "worried" : "neutral"}
+              hasHorns={false}
+            />
+            <Chip
+              x={to[0]}
+              y={0.95 * height}
+              text={obeys ? `${scale > 1 ? `${id} ` : ""}${obeys}s` : id}
+              hue={obeys ? HUES[obeys] : "gray"}
+              look={obeys ? "solid" : "soft"}
+            />
+          </g>
+        );
+      })}
+    </g>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: ({ facts }) =>
+    facts.lieutenants
+      .map(
+        ({ id, votes }) =>
+          `${id} has ${votes.flatMap(({ plan }) => plan ?? []).join(", ") || "no votes"}.`,
+      )
+      .join(" "),
+  Picture,
+} satisfies Drawing<Siege>;
