@@ -23,7 +23,7 @@ import { presetTexts } from "./text.ts";
 import { lab } from "./lab.ts";
 import { ORCHESTRATOR, SERVICE } from "../../protocols/saga/messages.ts";
 import { funnel } from "../../protocols/saga/funnel.ts";
-import { choreography, race, semanticLock, twoPhase } from "../../protocols/saga/diagrams.ts";
+import { examples, race, semanticLock, twoPhase } from "../../protocols/saga/diagrams.ts";
 import { lostUpdate } from "../../protocols/saga/lost-update.ts";
 import { labTrips, loggedTrip, trip } from "../../protocols/saga/trip.ts";
 import { sequence, stranded, tally } from "../../protocols/saga/metrics.ts";
@@ -181,7 +181,7 @@ export const scenario = lesson({
     labTrips,
     funnel,
     race,
-    choreography,
+    ...examples,
     twoPhase,
     lostUpdate,
     semanticLock,

@@ -19,6 +19,8 @@ export interface Race {
 }
 
 export interface Choreography {
+  /** Whether the refusal has already triggered the compensations. */
+  readonly isUndone: boolean;
   readonly services: readonly NodeId[];
 }
 
@@ -65,12 +67,34 @@ export const race = defineChecks<typeof logEvents>().defineMetric<Race>({
   }),
 });
 
-export const choreography = figureMetric("choreography", (): Illustration<Choreography> => ({
-  type: "illustration",
-  name: "saga/choreography",
-  title: "What if each service told its neighbor?",
-  facts: { services: SERVICES.slice(0, 3) },
-}));
+const choreography = (id: string, isUndone: boolean) =>
+  figureMetric(id, (): Illustration<Choreography> => ({
+    type: "illustration",
+    name: "saga/choreography",
+    title: "What if each service told its neighbor?",
+    facts: { services: SERVICES.slice(0, 3), isUndone },
+  }));
+
+const pivot = (id: string, title: string, isPuzzle: boolean) =>
+  figureMetric(id, (): Illustration<boolean> => ({
+    type: "illustration",
+    name: "saga/pivot",
+    title,
+    facts: isPuzzle,
+  }));
+
+export const examples = [
+  choreography("choreography", false),
+  choreography("choreography-undone", true),
+  pivot("reorder", "What’s the worst that could happen?", true),
+  pivot("recovery", "Which way after a failure?", false),
+  figureMetric("acid", (): Illustration<null> => ({
+    type: "illustration",
+    name: "saga/acid",
+    title: "A saga’s report card",
+    facts: null,
+  })),
+];
 
 export const twoPhase = figureMetric("two-phase", (): Illustration<readonly NodeId[]> => ({
   type: "illustration",

@@ -34,7 +34,7 @@ export const funnel = defineChecks<typeof logEvents>().defineMetric<Counts>({
     return {
       type: "illustration",
       name: "saga/funnel",
-      title: "How many trips get past each step?",
+      title: "Where does each trip end?",
       facts: {
         failureRate: numberOf(world.settings.parameters["failures"]),
         stops: ids.map((id, i) => ({ id, booked: passed(i), refused: refused[id] ?? 0 })),

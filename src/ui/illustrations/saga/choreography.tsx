@@ -13,7 +13,7 @@ import {
 import { Booking } from "./parts/Bookings.tsx";
 import { Land, Sign } from "./parts/Scenery.tsx";
 
-function Picture({ facts: { services }, width, height }: PictureProps<Choreography>) {
+function Picture({ facts: { services, isUndone }, width, height }: PictureProps<Choreography>) {
   const column = width / services.length;
   const scale = Math.min(1.1, column / 175);
   const [ground, last] = [0.7 * height, services.length - 1];
@@ -29,17 +29,22 @@ function Picture({ facts: { services }, width, height }: PictureProps<Choreograp
         x={0.17 * width}
         y={0.16 * height}
         side="right"
-        text={
-          width > 500
-            ? "I got my money back. But who do I ask about my trip?"
-            : "Who do I ask about my trip?"
-        }
+        text={isUndone ? "Who do I ask about my trip?" : "Two down, one to go!"}
         size={size}
       />
       {services.map((id, i) => (
         <At key={id} x={xOf(i)} y={ground}>
-          <Booking index={i} guests={[]} scale={scale} isSoldOut={i === last} />
-          <Text y={15} text={i < last && width > 500 ? `${id}: refunded` : id} size={16} />
+          <Booking
+            index={i}
+            guests={isUndone || i === last ? [] : ["c1"]}
+            scale={scale}
+            isSoldOut={i === last}
+          />
+          <Text
+            y={15}
+            text={isUndone && i < last && width > 500 ? `${id}: refunded` : id}
+            size={16}
+          />
           {i === last && <Sign y={-22 * scale} text="sold out" hue="bad" size={size} />}
         </At>
       ))}
@@ -53,14 +58,16 @@ function Picture({ facts: { services }, width, height }: PictureProps<Choreograp
             width={5}
             label={`${i + 1}. ${senderOf(i)}booked`}
           />
-          <Arrow
-            from={[xOf(i + 1) - 10, below]}
-            to={[xOf(i) + 10, below]}
-            bend={bend}
-            hue="blue"
-            width={5}
-            label={`${2 * last - i}. ${senderOf(i + 1)}${i + 1 === last ? "refused" : "canceled"}`}
-          />
+          {isUndone && (
+            <Arrow
+              from={[xOf(i + 1) - 10, below]}
+              to={[xOf(i) + 10, below]}
+              bend={bend}
+              hue="blue"
+              width={5}
+              label={`${2 * last - i}. ${senderOf(i + 1)}${i + 1 === last ? "refused" : "canceled"}`}
+            />
+          )}
         </g>
       ))}
       <ExampleTag x={width / 2} y={size + 6} size={size} />
@@ -74,6 +81,6 @@ export default {
     [370, 330],
   ],
   describe: ({ facts }) =>
-    `This is an example, not this run. Each booking triggers the next: ${facts.services.join(", then ")}. A refusal triggers cancellations in the opposite direction.`,
+    `This is an example, not this run. Each booking triggers the next: ${facts.services.join(", then ")}.${facts.isUndone ? " A refusal triggers cancellations in the opposite direction." : ""}`,
   Picture,
 } satisfies Drawing<Choreography>;

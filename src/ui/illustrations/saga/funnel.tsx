@@ -1,122 +1,95 @@
-/** A column above each service shows the trips that it booked, and the ones that it refused. */
+/** Each trip is a face, either above the service that refused it or at the beach. */
 import type { Funnel } from "../../../protocols/saga/funnel.ts";
-import {
-  At,
-  Chip,
-  color,
-  Handle,
-  SCENERY,
-  Text,
-  tint,
-  type Drawing,
-  type PictureProps,
-} from "../kit/index.ts";
+import { At, Chip, Emblem, Handle, Text, type Drawing, type PictureProps } from "../kit/index.ts";
 import { Booking } from "./parts/Bookings.tsx";
+import { Land } from "./parts/Scenery.tsx";
 
-function summaryOf({ stops }: Funnel): string {
+/** The toy's highest failure rate, as a percentage, and the most faces in a crowd. */
+const [MAX_RATE, MAX_FACES] = [40, 70];
+
+function totalsOf({ stops }: Funnel) {
   const booked = stops.at(-1)?.booked ?? 0;
-  const ended = stops.reduce((sum, { refused }) => sum + refused, booked);
-  return `${booked} of ${ended} trips booked`;
+  const ruined = stops.reduce((sum, { refused }) => sum + refused, 0);
+  const ended = booked + ruined;
+  return {
+    booked,
+    summary: `${ruined} of ${ended} trips ruined`,
+    isHalf: ended > 50 && Math.abs(ruined / ended - 0.5) <= 0.06,
+  };
+}
+
+interface CrowdProps {
+  readonly count: number;
+  readonly columns: number;
+  readonly size: number;
+  readonly emblem: string;
+}
+
+/** Draws a pile of faces and its count, upward from the origin. */
+function Crowd({ count, columns, size, emblem }: CrowdProps) {
+  const shown = Math.min(count, MAX_FACES);
+  return (
+    <>
+      {Array.from({ length: shown }, (_, i) => (
+        <Emblem
+          key={i}
+          name={emblem}
+          x={size * ((i % columns) - (Math.min(shown, columns) - 1) / 2)}
+          y={-size * (Math.floor(i / columns) + 0.5)}
+          size={size}
+        />
+      ))}
+      <Text
+        y={-size * Math.ceil(shown / columns) - 12}
+        text={String(count)}
+        size={18}
+        weight={800}
+      />
+    </>
+  );
 }
 
 function Picture({ facts, width, height }: PictureProps<Funnel>) {
-  const isNarrow = width < 500;
-  const margin = isNarrow ? 48 : 76;
-  const column = (width - margin) / facts.stops.length;
-  const scale = Math.min(1, column / 175);
-  const ground = height - 56;
-  const [top, base] = [isNarrow ? 82 : 96, ground - 100 * scale - 4];
-  const most = Math.max(10, ...facts.stops.map(({ booked, refused }) => booked + refused));
-  const [unit, half] = [(base - top) / most, 0.36 * column];
-  const edge = margin + column / 2 - half;
-  /** Returns how far down the first column a failure rate reaches, on average. */
-  const levelOf = (percent: number) => top + ((base - top) * percent) / 100;
-  const level = levelOf(facts.failureRate);
-  // Every column has its own line, and the first one stays attached to the handle.
-  const averages = facts.stops.map(({ booked, refused }, i) =>
-    i === 0 ? level : base - unit * (booked + refused) * (1 - facts.failureRate / 100),
-  );
-  const undone = facts.stops.slice(1).map(({ refused }) => refused);
+  const [size, face] = width > 500 ? [18, 23] : [13, 12.5];
+  const column = width / (facts.stops.length + 2);
+  const ground = 0.74 * height;
+  const { booked, summary, isHalf } = totalsOf(facts);
+  const xOf = (rate: number): number => 24 + ((width - 48) * rate) / MAX_RATE;
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
-      <rect y={ground - 20} width={width} height={76} style={{ fill: SCENERY.grass }} />
+      <Land width={width} height={height} ground={ground} />
       <Chip
         x={width / 2}
-        y={26}
-        text={summaryOf(facts)}
-        hue="good"
+        y={22}
+        text={isHalf ? `★ ${summary}: about half!` : summary}
+        hue={isHalf ? "good" : "ink"}
         look="solid"
-        size={isNarrow ? 16 : 22}
+        size={size + 2}
       />
-      <Text
-        x={width / 2}
-        y={isNarrow ? 49 : 56}
-        text={`On average: ${facts.stops.map(() => (100 - facts.failureRate) / 100).join(" × ")} ≈ ${Math.round(100 * (1 - facts.failureRate / 100) ** facts.stops.length)}%`}
-        size={isNarrow ? 13 : 16}
-        weight={500}
-      />
-      {facts.stops.map(({ id, booked, refused }, i) => (
-        <At key={id} x={margin + column * (i + 0.5)}>
-          <g strokeWidth={1.5}>
-            <rect
-              x={-half}
-              y={base - unit * booked}
-              width={2 * half}
-              height={unit * booked}
-              style={{ fill: tint("good", 0.35), stroke: color("good") }}
-            />
-            <rect
-              x={-half}
-              y={base - unit * (booked + refused)}
-              width={2 * half}
-              height={unit * refused}
-              style={{ fill: tint("bad", 0.45), stroke: color("bad") }}
-            />
-          </g>
-          {refused > 0 && (
-            <Text
-              y={base - unit * (booked + refused) - 11}
-              text={isNarrow ? `−${refused}` : `${refused} refused`}
-              hue="bad"
-              size={15}
-            />
-          )}
-          {unit * booked > 22 && (
-            <Text
-              y={base - (unit * booked) / 2}
-              text={isNarrow ? `${booked}` : `${booked} booked`}
-              size={16}
-            />
-          )}
-          <At y={ground}>
-            <Booking index={i} guests={[]} scale={scale} />
-            <Text y={12} text={id} size={isNarrow ? 13 : 16} />
+      {facts.stops.map(({ id, refused }, i) => (
+        <At key={id} x={column * (i + 0.55)} y={ground}>
+          <Booking index={i} guests={[]} scale={column / 185} />
+          <Text y={13} text={id} size={size} />
+          <At y={-0.6 * column}>
+            <Crowd count={refused} columns={4} size={face} emblem="pouting-face" />
           </At>
         </At>
       ))}
-      <path
-        d={averages.map((y, i) => `M${edge + column * i} ${y} h${2 * half}`).join(" ")}
-        strokeWidth={2.5}
-        strokeDasharray="6 5"
-        style={{ stroke: color("bad") }}
-      />
+      <At x={width - column} y={ground}>
+        <Emblem name="beach-with-umbrella" y={-0.3 * column} size={0.65 * column} />
+        <Text y={13} text="On vacation" size={size} />
+        <At y={-0.6 * column}>
+          <Crowd count={booked} columns={8} size={face} emblem="slightly-smiling-face" />
+        </At>
+      </At>
       <Text
-        x={edge - 20}
-        y={level}
-        anchor="end"
-        text={`${facts.failureRate}%\nfail`}
-        hue="bad"
-        size={isNarrow ? 14 : 20}
-      />
-      <Handle setting="set failures" at={(percent) => [edge - 4, levelOf(percent)]} />
-      <Chip
         x={width / 2}
-        y={height - 17}
-        text={`Trips to compensate: ${undone.reduce((sum, count) => sum + count, 0)}`}
-        hue="blue"
-        size={isNarrow ? 13 : 15}
+        y={height - 46}
+        text={`Each step refuses ${facts.failureRate}%`}
+        size={size + 3}
+        weight={800}
       />
+      <Handle setting="set failures" at={(rate) => [xOf(rate), height - 18]} />
     </>
   );
 }
@@ -126,6 +99,6 @@ export default {
     [720, 450],
     [370, 330],
   ],
-  describe: ({ facts }) => `${summaryOf(facts)}.`,
+  describe: ({ facts }) => `${totalsOf(facts).summary}.`,
   Picture,
 } satisfies Drawing<Funnel>;

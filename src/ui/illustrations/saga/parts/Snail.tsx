@@ -20,7 +20,13 @@ export function Snail({ from, to, size, hasLabel }: SnailProps) {
     <>
       <Emblem name="snail" x={x - 0.6 * size} y={y - 4} size={size} />
       {hasLabel && (
-        <Chip x={x + 16} y={y} anchor="start" text={dial.format(dial.value)} hue="orange" />
+        <Chip
+          x={x + 16}
+          y={y}
+          anchor="start"
+          text={`${size > 36 ? "takes " : ""}${dial.format(dial.value)}`}
+          hue="orange"
+        />
       )}
       <Handle setting="snail" at={at} />
     </>
