@@ -19,6 +19,7 @@ import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/api-gateway/text.ts";
 import { presets } from "./text.ts";
 import { gatewayNode } from "../../protocols/api-gateway/gateway.ts";
+import { examples } from "../../protocols/api-gateway/examples.ts";
 import { lab } from "./lab.ts";
 import { allowance, backlog, worst } from "../../protocols/api-gateway/metrics.ts";
 import { onlyKnownClients, withinLimit } from "../../protocols/api-gateway/invariants.ts";
@@ -76,6 +77,7 @@ const withGateways = (ids: readonly string[]) => ({
     ),
   },
   childNames: {
+    "The Great Gateway": "The Magic Door",
     bot: "Robot",
     tickets: "Ticket desk",
     [STABLE]: "Movies",
@@ -154,6 +156,7 @@ export const scenario = lesson({
     lobby,
     firstRequests,
     aggregation,
+    ...examples,
   ],
   dashboard: ["allowance", "worst", "versions"],
   operations: [{ f: "request", label: "request", arguments: ["key"] }],

@@ -25,6 +25,8 @@ import { Marquee } from "./parts/Marquee.tsx";
 const WIDE = { caller: 56, person: 58, wall: 300, gate: 112, booth: 100, queue: 200, desk: 140 };
 const NARROW = { caller: 32, person: 36, wall: 158, gate: 78, booth: 76, queue: 84, desk: 104 };
 const MOST_REJECTED = 21;
+/** The options of the first question in final-challenge.md. */
+const LIMITERS = ["fixed window", "token bucket", "sliding log"];
 
 /** Draws the night outside, the lit lobby, and the wall with its marquee lights between them. */
 function Building({
@@ -109,7 +111,7 @@ function emblemOf({ id, waiting, ok, failed }: Booth): string {
 
 function Picture(props: PictureProps<Theater>) {
   const { facts, width } = props;
-  const { isForChild, isChallenge, isPlanning, actionOn } = useEnvironment();
+  const { isForChild, isChallenge, isPlanning, plan, actionOn } = useEnvironment();
   // The request that the learner decides about is drawn as a token instead.
   const pending = VERDICTS.some((label) => actionOn({ type: "choice", label }))
     ? props.messages.findLast(({ fate, to }) => fate === "flying" && to === props.deciding)
@@ -305,6 +307,17 @@ function Picture(props: PictureProps<Theater>) {
             height={box.desk - 2}
           >
             <Desk {...props} height={box.desk} />
+            {isPlanning && box === WIDE && (
+              <Chip
+                x={lobby + 16}
+                y={-12}
+                anchor="start"
+                text={`Rate limiter: ${LIMITERS[plan?.[0] ?? 0]!}`}
+                hue="blue"
+                look="solid"
+                size={16}
+              />
+            )}
           </Clickable>
         </At>
       )}
@@ -319,7 +332,9 @@ export default {
     [720, 190],
     [360, 170],
   ],
-  describe: ({ facts: { gates, throttled, booths }, deciding }) =>
-    `Let in: ${gates.map(({ id, forwarded }) => (deciding === null || deciding === id ? forwarded : "unknown")).join(" and ")}. Over the limit: ${throttled}. Waiting at films: ${booths[1]!.waiting}.`,
+  describe: ({ facts: { gates, throttled, booths }, deciding, plan }) =>
+    plan
+      ? `The entrance limits requests with a ${LIMITERS[plan[0] ?? 0]!}.`
+      : `Let in: ${gates.map(({ id, forwarded }) => (deciding === null || deciding === id ? forwarded : "unknown")).join(" and ")}. Over the limit: ${throttled}. Waiting at films: ${booths[1]!.waiting}.`,
   Picture,
 } satisfies Drawing<Theater>;

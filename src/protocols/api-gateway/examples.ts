@@ -1,0 +1,13 @@
+/** Pictures of examples, which take no facts from the run. */
+import { fixedPicture } from "#sdk";
+
+export const examples = [
+  fixedPicture("tls", { name: "api-gateway/tls", title: "Can Eve steal a real key?" }),
+  fixedPicture("permission", { name: "api-gateway/permission", title: "“Cancel Alice’s ticket”" }),
+  fixedPicture("spend", { name: "api-gateway/spend", title: "One minute with a new bucket" }),
+  fixedPicture("sliding", { name: "api-gateway/sliding", title: "A log with a limit of 3" }),
+  fixedPicture("shared-counter", {
+    name: "api-gateway/shared-counter",
+    title: "Two doors, one counter",
+  }),
+];

@@ -1,0 +1,84 @@
+/** A sliding window that the learner drags across three logged requests. */
+import { useState } from "react";
+import {
+  Arrow,
+  At,
+  Bubble,
+  Chip,
+  Envelope,
+  ExampleTag,
+  hueOf,
+  Panel,
+  Person,
+  SCENERY,
+  Text,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+import { Cheer } from "../kit/Cheer.tsx";
+import { Thumb } from "../kit/Thumb.tsx";
+
+/** All times are in seconds. */
+const LOG = [22, 37, 52];
+const WINDOW = 60;
+const STOPS = Array.from({ length: 9 }, (_, i) => WINDOW + 5 * i);
+
+function Picture({ width, height }: PictureProps<null>) {
+  const [now, setNow] = useState(WINDOW);
+  const count = LOG.filter((at) => at > now - WINDOW).length;
+  const isFull = count === LOG.length;
+  const hue = isFull ? "warning" : "good";
+  const xOf = (at: number) => 14 + ((width - 60) * at) / 100;
+  const dial = {
+    label: "The current time",
+    stops: STOPS,
+    value: now,
+    isLive: true,
+    format: (at: number) => `${at} s`,
+    set: async (at: number) => setNow(at),
+  };
+  return (
+    <>
+      <rect width={width} height={height} rx={6} style={{ fill: SCENERY.wall }} />
+      <Cheer when={!isFull} />
+      <ExampleTag x={width - 6} y={16} anchor="end" size={13} />
+      <Panel x={xOf(now - WINDOW)} y={134} width={xOf(WINDOW) - xOf(0)} height={106} hue={hue} />
+      <Text
+        x={xOf(now - WINDOW / 2)}
+        y={152}
+        text={`Last 60 s: ${count} of ${LOG.length}`}
+        hue={hue}
+        size={16}
+      />
+      {LOG.map((at) => (
+        <At key={at} x={xOf(at)} y={198} opacity={at > now - WINDOW ? 1 : 0.35}>
+          <Envelope size={36} hue={hueOf("alice")} />
+          <Chip y={27} text={`${at} s`} size={13} />
+        </At>
+      ))}
+      <Arrow from={[10, 252]} to={[width - 8, 252]} />
+      <At x={xOf(now)}>
+        <Person id="alice" y={94} size={74} mood={isFull ? "worried" : "happy"} />
+        <Bubble
+          x={-34}
+          y={84}
+          side="left"
+          text={isFull ? "429. How about now?" : "There’s room. I’m in!"}
+          hue={hue}
+        />
+        <Text y={280} text={`Now: ${now} s`} />
+      </At>
+      <Thumb dial={dial} at={(at) => [xOf(at), 252]} isBare />
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [480, 300],
+    [360, 300],
+  ],
+  describe: () =>
+    "In this example, the log has requests at 22, 37, and 52 seconds. With a limit of 3, there’s room again after 82 seconds.",
+  Picture,
+} satisfies Drawing<null>;
