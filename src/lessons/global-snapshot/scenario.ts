@@ -10,6 +10,7 @@ import {
   DEFAULT_FAULTS,
   numberOf,
 } from "#sdk";
+import { examples } from "../../protocols/global-snapshot/examples.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/global-snapshot/text.ts";
 import { presetTexts } from "./text.ts";
@@ -18,6 +19,7 @@ import { latestSnapshot, progress, tally } from "../../protocols/global-snapshot
 import { history } from "../../protocols/global-snapshot/history.ts";
 import {
   closeUp,
+  heist,
   labTown,
   movableCut,
   town,
@@ -74,9 +76,11 @@ export const scenario = lesson({
     town,
     closeUp,
     movableCut,
+    heist,
     labTown,
     townThenCut,
     history,
+    ...examples,
   ],
   board: { figure: "cut", side: "below" },
   names: Object.fromEntries(IDS.map((id, i) => [id, `Bank ${"ABCDEFGHI"[i]}`])),

@@ -68,13 +68,13 @@ export const logEvents = {
 export const invariantInfo = {
   consistentCut: {
     id: "consistent-cut",
-    title: "Consistent cut",
+    title: "Every cut is consistent",
     eli5: "No marble is counted in two bags.",
     source,
   },
   conservation: {
     id: "conservation",
-    title: "Conservation of money",
+    title: "Every audit adds up",
     eli5: "The count finds every marble exactly once.",
     source,
   },

@@ -55,8 +55,8 @@ export interface Town {
   readonly arrivals: readonly number[];
   /** Whether this is the lab's picture, which is too busy to label every event. */
   readonly isLab: boolean;
-  /** In a close-up, the diagram fills the picture. The learner can move the cut of a movable one. */
-  readonly view: "town" | "close-up" | "movable";
+  /** In a close-up, the diagram fills the picture. The learner can move the cut of a movable one or a heist. */
+  readonly view: "town" | "close-up" | "movable" | "heist";
   readonly isFifo: boolean;
   /** The total of the previous snapshot, if it's complete and the latest one isn't. */
   readonly checkpoint: number | null;
@@ -131,6 +131,7 @@ export const closeUp = diagramMetric("close-up", (draw, world) =>
 export const movableCut = diagramMetric("movable-cut", (draw, world) =>
   pictureOf(draw, world, "movable"),
 );
+export const heist = diagramMetric("heist", (draw, world) => pictureOf(draw, world, "heist"));
 /** The final challenge shows the banks during the audit, and then the cut that they made. */
 export const townThenCut = diagramMetric("town-then-cut", (draw, world) =>
   pictureOf(

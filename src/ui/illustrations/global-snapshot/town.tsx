@@ -65,7 +65,9 @@ function Picture(props: Props) {
   const isPaired = height < 250;
   if (isPaired && (!isForChild || facts.banks.length > 2)) return <Strip {...props} />;
   if (facts.view !== "town" && !isForChild)
-    return <CloseUp {...props} facts={facts.week ? inPlannedOrder(facts) : facts} />;
+    return (
+      <CloseUp key={facts.view} {...props} facts={facts.week ? inPlannedOrder(facts) : facts} />
+    );
   const isNarrow = width < 500;
   const isRoomy = !isNarrow && !facts.isLab && facts.banks.length > 2;
   const layout = layoutOf(props, isForChild);
@@ -236,19 +238,21 @@ export default {
     [370, 330],
     [360, 170],
   ],
-  describe: ({ facts: { banks, audit }, deciding }) =>
-    [
-      ...banks
-        .filter(({ id }) => deciding === null || deciding === id)
-        .flatMap(({ id, balance, photo, inlets }) => [
-          `${id} has ${balance} coins${photo ? `, and its photo says ${photo.balance}` : ""}.`,
-          ...inlets
-            .filter(({ state }) => deciding === null && state !== "idle")
-            .map(({ from, state, coins }) => `From ${from}: ${state}, ${coins} coins.`),
-        ]),
-      ...(audit.total === null || deciding !== null
-        ? []
-        : [`The total is ${audit.total} of ${audit.money}.`]),
-    ].join(" "),
+  describe: ({ facts: { banks, audit, week }, deciding, plan }) =>
+    plan && week
+      ? `One cut must work for all of these payments: ${week.payments.map(({ day, from, to, at }) => `${from} to ${to} on ${day} at ${at / 1e6} s`).join(", ")}.`
+      : [
+          ...banks
+            .filter(({ id }) => deciding === null || deciding === id)
+            .flatMap(({ id, balance, photo, inlets }) => [
+              `${id} has ${balance} coins${photo ? `, and its photo says ${photo.balance}` : ""}.`,
+              ...inlets
+                .filter(({ state }) => deciding === null && state !== "idle")
+                .map(({ from, state, coins }) => `From ${from}: ${state}, ${coins} coins.`),
+            ]),
+          ...(audit.total === null || deciding !== null
+            ? []
+            : [`The total is ${audit.total} of ${audit.money}.`]),
+        ].join(" "),
   Picture,
 } satisfies Drawing<Town>;

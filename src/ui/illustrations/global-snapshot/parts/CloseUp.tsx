@@ -1,7 +1,8 @@
-/** The diagram at full size. In one beat, the learner can move its cut. */
+/** The diagram at full size. In two beats, the learner can move its cut. */
 import { useState } from "react";
 import type { Town } from "../../../../protocols/global-snapshot/town.ts";
 import { At, SCENERY, Text, type PictureProps } from "../../kit/index.ts";
+import { Cheer } from "../../kit/Cheer.tsx";
 import { Thumb } from "../../kit/Thumb.tsx";
 import { Accusation } from "./Accusation.tsx";
 import { Diagram, scaleOf, Sum } from "./Ledger.tsx";
@@ -49,7 +50,8 @@ function withCut(facts: Town, moved: Readonly<Record<string, number>>): Town {
 
 export function CloseUp({ facts: actual, width, height, time }: PictureProps<Town>) {
   const [moved, setMoved] = useState<Readonly<Record<string, number>>>({});
-  const isMovable = actual.view === "movable" && actual.audit.total !== null;
+  const isHeist = actual.view === "heist";
+  const isMovable = (isHeist || actual.view === "movable") && actual.audit.total !== null;
   const facts = isMovable ? withCut(actual, moved) : actual;
   const { diagram } = facts;
   const [zoom, band] = width < 500 ? [1, 34] : [1.4, 44];
@@ -61,11 +63,25 @@ export function CloseUp({ facts: actual, width, height, time }: PictureProps<Tow
   const recordsChannels = facts.banks.some(({ inlets }) =>
     inlets.some(({ state }) => state !== "idle"),
   );
+  const isPerfectCrime = isHeist && isBroken && facts.audit.total === facts.audit.money;
+  const goal = isPerfectCrime
+    ? "The perfect crime!"
+    : `Goal: ${facts.audit.money}, but inconsistent`;
   const verdict = isBroken ? "✗ Inconsistent cut" : "✓ Consistent cut";
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
-      <Text x={12} y={band / 2} anchor="start" text="← in the snapshot" size={15 * zoom} />
+      <rect
+        width={width}
+        height={height}
+        style={{ fill: isPerfectCrime ? SCENERY.sun : SCENERY.sky }}
+      />
+      <Text
+        x={12}
+        y={band / 2}
+        anchor="start"
+        text={isHeist ? goal : "← in the snapshot"}
+        size={15 * zoom}
+      />
       <Text
         x={width - 12}
         y={band / 2}
@@ -94,7 +110,6 @@ export function CloseUp({ facts: actual, width, height, time }: PictureProps<Tow
                   value: at,
                   isLive: true,
                   format: (moment) => `${(moment / 1e6).toFixed(2)} s`,
-                  grab() {},
                   set: async (moment) => setMoved((cuts) => ({ ...cuts, [node]: moment })),
                 }}
                 at={(moment) => [xOf(moment), yOf(node) + (node === facts.banks[0]!.id ? 18 : -18)]}
@@ -108,6 +123,7 @@ export function CloseUp({ facts: actual, width, height, time }: PictureProps<Tow
       <At x={width / 2} y={bottom + 32 * zoom}>
         <Sum facts={facts} size={18 * zoom} />
       </At>
+      <Cheer when={isHeist ? isPerfectCrime : isMovable && !isBroken} />
     </>
   );
 }

@@ -195,6 +195,17 @@ export function Diagram({ facts, width, height, time, only, hasMarkers }: Diagra
               style={{ fill: "none", stroke: color("purple") }}
             />
           )}
+          {hasName && (
+            <Chip
+              x={cut[0]![0] - 6}
+              y={cut[0]![1] + 24}
+              anchor="end"
+              text="frontier ↗"
+              hue="purple"
+              look="solid"
+              size={13}
+            />
+          )}
           {hasName && !isNarrow && (
             <Text
               x={left}
@@ -272,7 +283,7 @@ export function Diagram({ facts, width, height, time, only, hasMarkers }: Diagra
           const [x, y] = along(
             pointOf(send),
             receipt === null ? [xOf(arrives), yOf(to)] : pointOf(events[receipt]!),
-            isBackward ? 0.3 : 0.66,
+            isBackward ? 0.3 : facts.view === "movable" || facts.view === "heist" ? 0.45 : 0.66,
           );
           const isAtEdge = x > width - (isBackward ? 130 : 96);
           // In a wide, flat diagram, a label beside its arrow would land on the marker that follows.

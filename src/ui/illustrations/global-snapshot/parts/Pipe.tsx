@@ -191,7 +191,7 @@ export function Contents(props: ContentsProps) {
       {isDone && (
         <Explained
           as="Channel done: its recorded state is final"
-          forChild="Check: the purple note came through this pipe"
+          forChild="Check: this pipe is all counted"
         >
           <Mark kind="check" x={mouthX} y={mouthY} size={1.3 * radius} />
         </Explained>

@@ -94,15 +94,13 @@ export function Planner({ facts: { week, audit }, width, height }: PictureProps<
       {cut.map(([x, y], i) => (
         <g key={i}>
           <Emblem name="camera" x={x} y={dials[i] ? y - size - 12 : y - 4} size={2 * size} />
-          {!dials[i] && (
-            <Chip
-              x={Math.min(x, width - 40)}
-              y={y + size + 8}
-              text="on marker"
-              hue="purple"
-              size={13}
-            />
-          )}
+          <Chip
+            x={Math.min(x, width - 44)}
+            y={y + size + 12}
+            text={dials[i] ? `photo ${dials[i].value / 1e6} s` : "on marker"}
+            hue="purple"
+            size={13}
+          />
           <Handle setting={`photo ${ROWS[i]}`} at={(at) => [xOf(at), y]} isBare />
         </g>
       ))}
