@@ -13,7 +13,7 @@ import {
   waits,
 } from "../../protocols/peer-to-peer/metrics.ts";
 import { eachChunkOnce, reciprocation } from "../../protocols/peer-to-peer/invariants.ts";
-import { crowd, rooms } from "../../protocols/peer-to-peer/pictures.ts";
+import { arena, bounds, crowd, rooms } from "../../protocols/peer-to-peer/pictures.ts";
 import { swarmOf } from "../../protocols/peer-to-peer/swarm.ts";
 import { legend, renderers } from "../../protocols/peer-to-peer/view.ts";
 
@@ -68,6 +68,8 @@ export const scenario = lesson({
     unreachable,
     uploads,
     ...rooms,
+    arena,
+    ...bounds,
     tracker,
     flood,
     crowd,

@@ -2,6 +2,7 @@
 import {
   contextOf,
   defineChecks,
+  figureMetric,
   nodeSelectors,
   numberOf,
   SECOND,
@@ -200,3 +201,27 @@ export const crowd = defineMetric<Micros>({
     };
   },
 });
+
+/** Shows the same crowd in rows, for a run in which only the server uploads. */
+export const arena: typeof crowd = {
+  ...crowd,
+  id: "arena",
+  figure(last, world) {
+    const figure = crowd.figure?.(last, world) as Illustration<Crowd> | null;
+    return figure && { ...figure, name: "peer-to-peer/arena" };
+  },
+};
+
+export interface Bound {
+  /** Whether the learner can change the number of players. */
+  readonly isAdjustable: boolean;
+}
+
+export const bounds = ["bound", "million"].map((id) =>
+  figureMetric(id, (): Illustration<Bound> => ({
+    type: "illustration",
+    name: "peer-to-peer/bound",
+    title: "Shortest wait = work ÷ upload rate",
+    facts: { isAdjustable: id === "million" },
+  })),
+);

@@ -8,16 +8,16 @@ const MAX_PEERS = 100;
 
 /** An example overlay, in which every peer has the same number of neighbors and no query arrives twice. */
 export interface Flood {
-  /** The number of peers at each distance from the asker. The last ones are beyond the TTL. */
+  /** The number of peers at each distance from the asker. */
   readonly rings: readonly number[];
-  /** Which peer of the last hop has the file. */
+  /** Which peer of the third hop has the file. */
   readonly holder: number;
 }
 
 export const flood = figureMetric("flood", (): Illustration<Flood> => ({
   type: "illustration",
   name: "peer-to-peer/flood",
-  title: `An example: three neighbors each, and a limit of ${TTL} hops`,
+  title: "An example: three neighbors each",
   facts: { rings: Array.from({ length: TTL + 1 }, (_, hop) => 3 << hop), holder: 2 },
 }));
 
@@ -83,21 +83,23 @@ export interface Lookup extends Tracker {
   readonly fingers: readonly number[];
 }
 
+const RING_SIZE = 64;
+const RING = [1, 8, 14, 21, 32, 38, 42, 48, 51, 56];
+const ownerOf = (number: number) => RING.find((peer) => peer >= number % RING_SIZE) ?? RING[0]!;
+const fingersOf = (peer: number) =>
+  [1, 2, 4, 8, 16, 32].map((distance) => ownerOf(peer + distance));
+
 /** Works out the lookup in figure 4 of the Chord paper (Stoica et al. 2003), up to a number of hops. */
 function chordExample(hops: number): Lookup {
-  const [size, key, start] = [64, 54, 8];
-  const peers = [1, 8, 14, 21, 32, 38, 42, 48, 51, 56];
-  const ownerOf = (number: number) => peers.find((peer) => peer >= number % size) ?? peers[0]!;
-  const fingersOf = (peer: number) =>
-    [1, 2, 4, 8, 16, 32].map((distance) => ownerOf(peer + distance));
+  const [key, start] = [54, 8];
   const routeFrom = (peer: number): number[] => {
     const next = fingersOf(peer).findLast((to) => to > peer && to < key);
     return [peer, ...(next ? routeFrom(next) : [ownerOf(key)])];
   };
   const route = routeFrom(start).slice(0, hops + 1);
   return {
-    size,
-    peers,
+    size: RING_SIZE,
+    peers: RING,
     key,
     owner: ownerOf(key),
     route,
@@ -114,7 +116,28 @@ const lookupMetric = (id: string, facts: Lookup) =>
     facts,
   }));
 
+export interface Shortcuts {
+  readonly size: number;
+  readonly start: number;
+  /** Each peer's finger table. */
+  readonly tables: Readonly<Record<number, readonly number[]>>;
+  /** The file that the learner has to find, if any. */
+  readonly goal: { readonly key: number; readonly owner: number } | null;
+}
+
+const TABLES = Object.fromEntries(RING.map((peer) => [peer, fingersOf(peer)]));
+
+const shortcutsMetric = (id: string, start: number, goal: Shortcuts["goal"]) =>
+  figureMetric(id, (): Illustration<Shortcuts> => ({
+    type: "illustration",
+    name: "peer-to-peer/shortcuts",
+    title: "An example: a ring numbered 0 to 63",
+    facts: { size: RING_SIZE, start, tables: TABLES, goal },
+  }));
+
 export const lookups = [
+  shortcutsMetric("fingers", 8, null),
+  shortcutsMetric("route", 56, { key: 50, owner: ownerOf(50) }),
   lookupMetric("ring", chordExample(0)),
   lookupMetric("lookup", chordExample(3)),
 ];

@@ -57,7 +57,7 @@ export const invariantInfo = {
   },
   reciprocation: {
     id: "reciprocation",
-    title: "No peer skips its uploaders twice in a row",
+    title: "Sharers get paid back",
     eli5: "Kids who shared with you usually get your pages first.",
     source: "Cohen 2003; BEP 3",
   },

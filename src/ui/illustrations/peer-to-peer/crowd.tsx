@@ -6,6 +6,7 @@ import {
   Chip,
   color,
   EDGE,
+  Emblem,
   Explained,
   FAINT,
   Handle,
@@ -151,7 +152,7 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
           <Text x={width / 2} y={isTall ? 18 : 11} text={averagesOf(facts)} size={size} />
         )
       )}
-      {hasPipes && (
+      {hasPipes && !isForChild && (
         <path
           d={`M${left / 2} ${floor} V${bed + (unit * serverRate) / 2} H${riser}`}
           strokeWidth={unit * serverRate}
@@ -195,7 +196,10 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
         const bar = Math.min(44, 0.8 * pitch);
         return (
           <g key={i}>
-            {hasPipes && (
+            {hasPipes && isForChild && canUpload && (
+              <Emblem name="memo" x={x} y={floor + 18} size={Math.min(26, pitch)} />
+            )}
+            {hasPipes && !isForChild && (
               <path
                 d={`M${x} ${floor} ${canUpload ? `V${bed - (i + 0.5) * unit} H${riser}` : "v8"}`}
                 strokeWidth={canUpload ? 0.85 * unit : 3}
@@ -236,7 +240,7 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
           </g>
         );
       })}
-      {hasPipes && (
+      {hasPipes && !isForChild && (
         <>
           <path
             d={`M${riser} ${bed + unit * serverRate} V${spout} H${right + 10}`}

@@ -1,4 +1,5 @@
 /** A flooded query as ripples: one ring of peers per hop, the reply's way back, and the peers beyond the TTL. */
+import { useState } from "react";
 import type { Flood } from "../../../protocols/peer-to-peer/searches.ts";
 import {
   Arrow,
@@ -10,22 +11,29 @@ import {
   FAINT,
   Head,
   SCENERY,
+  Text,
   tint,
   type Drawing,
   type PictureProps,
   type Point,
 } from "../kit/index.ts";
+import { Cheer } from "../kit/Cheer.tsx";
+import { Thumb } from "../kit/Thumb.tsx";
+
+/** How many hops away the file is. */
+const DISTANCE = 3;
 
 /** Each ring's distance from the center, as a fraction of the last one's. */
 const RADII = [0.33, 0.55, 0.78, 1];
 
 function Picture({ facts: { rings, holder }, width, height }: PictureProps<Flood>) {
   const isWide = width > 500;
-  const [cx, cy] = [width / 2, (height - 36) / 2];
+  const [cx, cy] = [width / 2, (height - 72) / 2];
   const head = isWide ? 32 : 20;
   const [rx, ry] = [cx - head, cy - 0.6 * head];
-  const unit = isWide ? " peers" : "";
-  const ttl = rings.length - 1;
+  const [ttl, setTtl] = useState(2);
+  const asked = rings.slice(0, ttl);
+  const verdict = ttl < DISTANCE ? "Not found." : ttl > DISTANCE ? "Overkill!" : "Just right!";
   const placeOf = (hop: number, index: number): Point => {
     if (hop < 0) return [cx, cy];
     const angle = (2 * Math.PI * (index + 0.5)) / rings[hop]!;
@@ -35,25 +43,26 @@ function Picture({ facts: { rings, holder }, width, height }: PictureProps<Flood
     Array.from({ length: count }, (_, i) => ({
       key: `${hop} ${i}`,
       // Only Alice has look 0, and only the holder has Bob's.
-      look: hop === ttl - 1 && i === holder ? 1 : 3 + ((i + 3 * hop) % 5),
+      look: hop === DISTANCE - 1 && i === holder ? 1 : 3 + ((i + 3 * hop) % 5),
       at: placeOf(hop, i),
       asker: placeOf(hop - 1, Math.floor(i / 2)),
       isAsked: hop < ttl,
-      isOnWayBack: hop < ttl && i === Math.floor(holder / 2 ** (ttl - 1 - hop)),
+      isOnWayBack:
+        ttl >= DISTANCE && hop < DISTANCE && i === Math.floor(holder / 2 ** (DISTANCE - 1 - hop)),
     })),
   );
-  const [x, y] = placeOf(ttl - 1, holder);
+  const [x, y] = placeOf(DISTANCE - 1, holder);
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
-      {[2, 1, 0].map((hop) => (
+      {[3, 2, 1, 0].slice(-ttl).map((hop) => (
         <ellipse
           key={hop}
           cx={cx}
           cy={cy}
           rx={RADII[hop]! * rx + 0.6 * head}
           ry={RADII[hop]! * ry + 0.6 * head}
-          style={{ fill: tint("blue", 0.24 - 0.07 * hop) }}
+          style={{ fill: tint("blue", 0.24 - 0.06 * hop) }}
         />
       ))}
       {peers.map(({ key, at, asker, isAsked, isOnWayBack }) =>
@@ -94,17 +103,29 @@ function Picture({ facts: { rings, holder }, width, height }: PictureProps<Flood
       <Head id="Alice" x={cx} y={cy} size={1.25 * head} mood="happy" />
       {isWide && <Chip x={cx} y={cy - 1.1 * head} text="Alice" hue="blue" look="solid" />}
       <Emblem name="video-game" x={x + 0.85 * head} y={y + 0.2 * head} size={head} />
-      <Bubble x={x} y={y - 0.6 * head} text="Here!" hue="good" size={isWide ? 16 : 13} />
-      {rings.map((count, hop) => (
-        <Chip
-          key={hop}
-          x={(width * (hop + 0.5)) / rings.length}
-          y={height - 20}
-          text={hop < ttl ? `Hop ${hop + 1}: ${count}${unit}` : `Missed: ${count}${unit}`}
-          hue={hop < ttl ? "blue" : "gray"}
-          size={isWide ? 17 : 13}
-        />
-      ))}
+      {ttl >= DISTANCE && (
+        <Bubble x={x} y={y - 0.6 * head} text="Here!" hue="good" size={isWide ? 16 : 13} />
+      )}
+      <Chip
+        x={cx}
+        y={height - 54}
+        text={`${verdict} Peers bothered: ${asked.join(" + ")}`}
+        hue={ttl === DISTANCE ? "good" : "warning"}
+        size={isWide ? 17 : 13}
+      />
+      <Text x={0.22 * width} y={height - 20} text={`TTL: ${ttl}`} size={17} />
+      <Thumb
+        at={(value) => [width * (0.22 + 0.14 * value), height - 20]}
+        dial={{
+          label: "Hop limit",
+          stops: [1, 2, 3, 4],
+          value: ttl,
+          isLive: true,
+          format: String,
+          set: async (value) => setTtl(value),
+        }}
+      />
+      <Cheer when={ttl === DISTANCE} />
     </>
   );
 }
@@ -115,6 +136,6 @@ export default {
     [370, 330],
   ],
   describe: ({ facts: { rings } }) =>
-    `The hops reach ${rings.slice(0, -1).join(", ")} new peers, and miss ${rings.at(-1)}. A peer in the last hop has the file.`,
+    `The hops reach ${rings.join(", ")} new peers. The file is ${DISTANCE} hops away.`,
   Picture,
 } satisfies Drawing<Flood>;

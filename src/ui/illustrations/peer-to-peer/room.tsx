@@ -107,8 +107,10 @@ function Transfers({ uploads, ids, layout, time, gift, targets }: TransfersProps
   );
 }
 
+/** The options of the first question in `final-challenge.md`. */
+const SPEEDS = ["slow", "medium", "fast"];
 /** What a player asks for with each option of the third question in `final-challenge.md`. */
-const REQUESTS = ["Chunk 1 first, please!", "The rarest chunk, please!"];
+const REQUESTS = ["Chunks in order, please!", "The rarest chunk, please!"];
 
 function Picture({ facts: room, width, height, time, deciding }: PictureProps<Room>) {
   const { actionOn, isCut, isCutEitherWay, isPlanning, plan, you } = useEnvironment();
@@ -172,7 +174,11 @@ function Picture({ facts: room, width, height, time, deciding }: PictureProps<Ro
           x={10}
           y={22}
           anchor="start"
-          text={`Server uploads this round: ${desks[0]!.sent}`}
+          text={
+            isPlanning
+              ? `Server speed: ${SPEEDS[plan?.[0] ?? 0]}`
+              : `Server uploads this round: ${desks[0]!.sent}`
+          }
           hue="orange"
           size={isWide ? 17 : 13}
         />
