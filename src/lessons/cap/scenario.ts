@@ -267,6 +267,7 @@ export const scenario = lesson({
     n9: "I",
   },
   childNames: {
+    "no guarantee": "maybe not",
     c1: "Mia",
     c2: "Ben",
     n1: "Owl",

@@ -206,7 +206,12 @@ export type Proof = readonly [Copy, Copy];
 const proof = figureMetric("proof", (world): Illustration<Proof> => {
   const all = replicas.all(world);
   const facts = [copyIn(all[0]!), copyIn(all.at(-1)!)] as const;
-  return { type: "illustration", name: "cap/proof", title: "The proof", facts };
+  return {
+    type: "illustration",
+    name: "cap/proof",
+    title: "The proof: drag to try every answer",
+    facts,
+  };
 });
 
 const guarantees = figureMetric("guarantees", (): Illustration<null> => ({
@@ -216,4 +221,11 @@ const guarantees = figureMetric("guarantees", (): Illustration<null> => ({
   facts: null,
 }));
 
-export const pictures = [town, wires, distances, majorities, cluster, proof, guarantees];
+const base = figureMetric("base", (): Illustration<null> => ({
+  type: "illustration",
+  name: "cap/base",
+  title: "What just happened spells BASE",
+  facts: null,
+}));
+
+export const pictures = [base, town, wires, distances, majorities, cluster, proof, guarantees];

@@ -1,10 +1,12 @@
 /** Gilbert and Lynch's proof: two worlds that look the same from Bob's side of the partition. */
+import { useState } from "react";
 import type { Proof } from "../../../protocols/replicated-store/pictures.ts";
 import {
   Arrow,
   At,
   Bubble,
   Chip,
+  ExampleTag,
   color,
   hueOf,
   Machine,
@@ -16,11 +18,14 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { Thumb } from "../kit/Thumb.tsx";
 import { Crack, Note } from "./parts/Things.tsx";
 
 interface WorldProps {
   readonly facts: Proof;
   readonly didWrite: boolean;
+  /** What Bob's replica says in both worlds, or null if it waits. */
+  readonly answer: string | null;
   readonly width: number;
   readonly height: number;
 }
@@ -28,11 +33,13 @@ interface WorldProps {
 /** Where the partition is, as a fraction of the width. */
 const CRACK = 0.5;
 
-function World({ facts: [hers, his], didWrite, width, height }: WorldProps) {
+function World({ facts: [hers, his], didWrite, answer, width, height }: WorldProps) {
   const isWide = width > 500;
   const old = his.values[0] ?? "nothing";
   const plan = didWrite ? (hers.values[0] ?? old) : old;
-  const y = 0.56 * height;
+  const isRight = answer === plan;
+  const mistake = answer === null ? "stuck" : didWrite ? "stale" : "wrong";
+  const y = 0.6 * height;
   const [size, person] = isWide ? [16, 76] : [13, 46];
   const body = isWide ? { width: 104, height: 76 } : { width: 78, height: 58 };
   const [near, far] = [0.28 * width, 0.67 * width];
@@ -44,9 +51,9 @@ function World({ facts: [hers, his], didWrite, width, height }: WorldProps) {
         anchor="start"
         size={isWide ? 18 : 13}
         max={CRACK * width - 30}
-        text={didWrite ? `This run: c1 wrote ${plan}` : "What if she hadn’t?"}
+        text={didWrite ? `c1 wrote ${plan}` : "What if she hadn’t?"}
       />
-      <Person id="c1" x={0.085 * width} y={y} size={person} mood={plan === old ? "happy" : "sad"} />
+      <Person id="c1" x={0.085 * width} y={y} size={person} mood={isRight ? "happy" : "sad"} />
       <Machine kind="database" id={hers.id} x={near} y={y} {...body}>
         <Note value={plan} size={size} />
       </Machine>
@@ -62,16 +69,23 @@ function World({ facts: [hers, his], didWrite, width, height }: WorldProps) {
       <Machine kind="database" id={his.id} x={far} y={y} {...body}>
         <Note value={old} size={size} />
       </Machine>
-      <Bubble x={far} y={y - body.height / 2 - 2} text={`It’s ${old}.`} size={size} />
-      <Arrow
-        from={[far + body.width / 2 + 3, y]}
-        to={[0.9 * width - person / 2, y]}
-        hue={hueOf(old)}
-        width={isWide ? 4 : 2}
+      <Bubble
+        x={far}
+        y={y - body.height / 2 - 2}
+        text={answer === null ? "…" : `It’s ${answer}.`}
+        size={size}
       />
-      <Person id="c2" x={0.9 * width} y={y} size={person} mood={plan === old ? "happy" : "sad"} />
+      {answer !== null && (
+        <Arrow
+          from={[far + body.width / 2 + 3, y]}
+          to={[0.9 * width - person / 2, y]}
+          hue={hueOf(answer)}
+          width={isWide ? 4 : 2}
+        />
+      )}
+      <Person id="c2" x={0.9 * width} y={y} size={person} mood={isRight ? "happy" : "sad"} />
       <Mark
-        kind={plan === old ? "check" : "cross"}
+        kind={isRight ? "check" : "cross"}
         x={0.9 * width}
         y={y - 0.8 * person}
         size={0.4 * person}
@@ -79,8 +93,8 @@ function World({ facts: [hers, his], didWrite, width, height }: WorldProps) {
       <Chip
         x={0.9 * width}
         y={y + person / 2 + 14}
-        text={plan === old ? "right" : "stale"}
-        hue={plan === old ? "good" : "bad"}
+        text={isRight ? "right" : mistake}
+        hue={isRight ? "good" : "bad"}
         look="solid"
         size={size}
       />
@@ -88,7 +102,7 @@ function World({ facts: [hers, his], didWrite, width, height }: WorldProps) {
   );
 }
 
-function Picture({ facts, width, height }: PictureProps<Proof>) {
+function Worlds({ facts, answer, width, height }: Omit<WorldProps, "didWrite">) {
   const row = height / 2 - 8;
   const isWide = width > 500;
   const [left, span] = isWide ? [0.57 * width, 0.2 * width] : [0.55 * width, 0.24 * width];
@@ -108,17 +122,64 @@ function Picture({ facts, width, height }: PictureProps<Proof>) {
       <Crack from={[CRACK * width, 6]} to={[CRACK * width, height - 6]} />
       {[true, false].map((didWrite, i) => (
         <At key={i} y={i * (height - row)}>
-          <World facts={facts} didWrite={didWrite} width={width} height={row} />
+          <World answer={answer} facts={facts} didWrite={didWrite} width={width} height={row} />
         </At>
       ))}
       <Chip
         x={left + span / 2}
-        y={height / 2 - 4}
-        text={`${facts[1].id} sees\nthe same`}
+        y={height / 2}
+        text={`${facts[1].id} sees the same`}
         hue="blue"
         look="solid"
         size={isWide ? 18 : 13}
       />
+    </>
+  );
+}
+
+/** The height of the strip where the learner picks the answer. */
+const CONTROL = 62;
+
+function Picture({ facts, width, height }: PictureProps<Proof>) {
+  const [choice, setChoice] = useState(0);
+  const answers = [...facts.toReversed().map(({ values }) => values[0] ?? "nothing"), null];
+  const format = (i: number) => (answers[i] ? `Say ${answers[i]}` : "Wait");
+  const xOf = (i: number) => width * (0.1 + 0.21 * i);
+  const [stops, size] = [[...answers.keys()], width > 500 ? 18 : 14];
+  const answer = answers[choice] ?? null;
+  const dial = {
+    label: "The answer",
+    stops,
+    value: choice,
+    isLive: true,
+    format,
+    set: async (i: number) => setChoice(i),
+  };
+  return (
+    <>
+      <Worlds facts={facts} answer={answer} width={width} height={height - CONTROL} />
+      <ExampleTag x={10} y={(height - CONTROL) / 2 - 4} anchor="start" size={13} />
+      {stops.map((i) => (
+        <Text
+          key={i}
+          x={xOf(i)}
+          y={height - 44}
+          text={format(i)}
+          size={size}
+          hue={i === choice ? "blue" : "gray"}
+        />
+      ))}
+      <g aria-live="polite">
+        <Chip
+          x={0.8 * width}
+          y={height - 30}
+          text={answer === null ? "Not available" : "Not consistent"}
+          hue="bad"
+          look="solid"
+          size={size + 1}
+        />
+      </g>
+      <Thumb dial={dial} at={(i) => [xOf(i), height - 18]} />
     </>
   );
 }
@@ -129,6 +190,6 @@ export default {
     [370, 330],
   ],
   describe: ({ facts: [hers, his] }) =>
-    `${hers.id} has ${hers.values.join()}, but no message crosses the partition. ${his.id} would see the same if there had been no write, so it answers ${his.values.join()} either way.`,
+    `${hers.id} has ${hers.values.join()}, but no message crosses the partition. ${his.id} would see the same if there had been no write, so any answer is wrong in one world, and waiting gives up availability.`,
   Picture,
 } satisfies Drawing<Proof>;

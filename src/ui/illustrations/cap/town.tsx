@@ -116,6 +116,7 @@ export function Friends({
         {isWide && <Chip y={size / 2 + 12} text={id} size={13} />}
         {isWide &&
           facts.hasSlowLink &&
+          !isForChild &&
           deciding === null &&
           id in facts.places &&
           !node?.waitingSince && (
