@@ -140,6 +140,36 @@ export const illustrations = [
         }
       : null,
   ),
+  figureMetric("points", (): Illustration<object> => ({
+    type: "illustration",
+    name: "consistency-models/points",
+    title: "When did each write take effect?",
+    facts: {},
+  })),
+  figureMetric("loop", (): Illustration<object> => ({
+    type: "illustration",
+    name: "consistency-models/loop",
+    title: "Which request can go first?",
+    facts: {},
+  })),
+  figureMetric("moon", (): Illustration<object> => ({
+    type: "illustration",
+    name: "consistency-models/moon",
+    title: "Strict consistency",
+    facts: {},
+  })),
+  figureMetric("bundles", (): Illustration<object> => ({
+    type: "illustration",
+    name: "consistency-models/bundles",
+    title: "Two plans, four writes",
+    facts: {},
+  })),
+  figureMetric("pipes", (): Illustration<object> => ({
+    type: "illustration",
+    name: "consistency-models/pipes",
+    title: "One pipe for each writer",
+    facts: {},
+  })),
   figureMetric("ladder", (): Illustration<object> => ({
     type: "illustration",
     name: "consistency-models/ladder",

@@ -267,6 +267,7 @@ export const scenario = lesson({
     "stale reads": "old answers",
     write: "picks",
     read: "asks",
+    "her read": "she asked",
     "read day": "hears",
     Saved: "Picked",
     Saving: "Picking",
