@@ -1,7 +1,7 @@
 /** Tests the facts that the pictures show at the decisive moments of the lesson's runs. */
 import { expect, test } from "vitest";
 import type { Illustration } from "#sdk";
-import type { Towers, Track } from "../../protocols/leader-election/pictures.ts";
+import type { Grid, Towers, Track } from "../../protocols/leader-election/pictures.ts";
 import { figureOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
@@ -45,4 +45,20 @@ test("the tally is empty until a node notices the leader’s crash", () => {
   expect(figureOf(play(scenario, "2-the-weakest.txt", 1.95), "sent")).toMatchObject({
     facts: { messages: 0 },
   });
+});
+
+test("the grid has the worst case’s 29 messages, and the best case’s 5", () => {
+  expect(factsAt<Grid>("2-the-weakest", 2.62, "grid").sent).toHaveLength(29);
+  expect(factsAt<Grid>("3-it-comes-back", 2.52, "grid").sent).toHaveLength(5);
+});
+
+test.each([
+  ["n1", 23],
+  ["n2", 15],
+  ["n3", 9],
+  ["n5", 5],
+])("without n4 and n6, %s’s election takes %i messages", (id, count) => {
+  const script = `latency all 100ms; at 1.5s crash n6; at 1.5s crash n4; at 2s fire ${id} leaderTimeout`;
+  const { facts } = figureOf(play(scenario, script, 3), "grid-goal") as Illustration<Grid>;
+  expect(facts.sent).toHaveLength(count);
 });

@@ -15,7 +15,12 @@ import {
 import { bully } from "../../protocols/leader-election/bully.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { ELECTOR, type ElectionConfig } from "../../protocols/leader-election/state.ts";
-import { eitherAlgorithm, towers, track } from "../../protocols/leader-election/pictures.ts";
+import {
+  distances,
+  eitherAlgorithm,
+  towers,
+  track,
+} from "../../protocols/leader-election/pictures.ts";
 import { cost, leaders } from "../../protocols/leader-election/metrics.ts";
 import {
   noSplitBrain,
@@ -107,7 +112,7 @@ export const scenario = lesson({
     "one-leader": ["The nodes didn’t agree on one leader", "The friends didn’t pick one captain!"],
     "no-split-brain": ["Multiple leaders (safety violated)", "Too many captains!"],
   },
-  metrics: [cost, leaders, ...towers, track, eitherAlgorithm],
+  metrics: [cost, leaders, ...towers, track, distances, eitherAlgorithm],
   presets,
   faults: { ...DEFAULT_FAULTS, down: 2 },
   renderers: { [ELECTOR]: renderer },

@@ -104,7 +104,44 @@ const rentTowers = defineChecks<typeof logEvents, ElectionMessage>().defineMetri
   figure: (state, world) => towersOf(world, "rent", RENT_TITLE, NO_COUNTS, state),
 });
 
+export interface Grid {
+  readonly members: readonly Member[];
+  /** The election messages since the latest crash. */
+  readonly sent: readonly { readonly from: NodeId; readonly to: NodeId; readonly type: string }[];
+  /** The number of messages that an exercise asks for. */
+  readonly goal: number | null;
+}
+
+/** The grid stops recording after this many messages. */
+const MAX_SENT = 60;
+
+const gridMetric = (id: string, goal: number | null) =>
+  defineChecks().defineMetric<Grid["sent"]>({
+    id,
+    start: () => [],
+    on: {
+      crash: () => [],
+      send(sent, { node, peer, data }) {
+        const { type } = data.message as ElectionMessage;
+        const counts = ["Election", "OK", "Coordinator"].includes(type) && sent.length < MAX_SENT;
+        return counts ? [...sent, { from: node, to: peer, type }] : sent;
+      },
+    },
+    read: () => [],
+    figure: (sent, world): Illustration<Grid> | null =>
+      isRing(world) || world.nodes.length > MAX_TOWERS
+        ? null
+        : {
+            type: "illustration",
+            name: "leader-election/grid",
+            title: "Who sent what to whom?",
+            facts: { members: membersOf(world), sent, goal },
+          },
+  });
+
 export const towers = [
+  gridMetric("grid", null),
+  gridMetric("grid-goal", 15),
   rentTowers,
   towersMetric("sent", "cost", "What does the election cost?"),
   towersMetric("support", "votes", "What if every payment needed a majority?"),
@@ -189,4 +226,13 @@ export const eitherAlgorithm: typeof track = {
   id: "either-algorithm",
   figure: (state, world) =>
     isRing(world) ? track.figure!(state, world) : towersOf(world, "rent", RENT_TITLE, NO_COUNTS),
+};
+
+export const distances: typeof track = {
+  ...track,
+  id: "distances",
+  figure(state, world) {
+    const picture = track.figure!(state, world) as Illustration<Track> | null;
+    return picture && { ...picture, name: "leader-election/distances" };
+  },
 };

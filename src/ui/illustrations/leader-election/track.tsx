@@ -46,7 +46,7 @@ function verdictOf(
 ): string {
   const order = Math.sign(rankIn(candidate) - rankIn(receiver)) + 1;
   const verdicts = isForChild
-    ? ["Toss it!", "It’s back!", "Pass it on!"]
+    ? [`${receiver} tosses\n${candidate}’s card`, "It’s back!", "Pass it on!"]
     : [
         `${receiver} discards\nID ${rankIn(candidate)}`,
         `${receiver}’s ID\nis back!`,

@@ -231,7 +231,7 @@ export function Cables({ ids, messages, xOf, floor, depth, size, split }: Cables
                   side="below"
                   text={
                     text === "OK"
-                      ? "OK: I’ll\ntake over."
+                      ? `OK${isForChild ? "" : ":"} I’ll\ntake over.`
                       : isForChild
                         ? "Awake?"
                         : "Election:\nYou there?"

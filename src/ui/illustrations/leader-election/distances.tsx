@@ -1,0 +1,71 @@
+/** Straightens each ID's trail into a bar, in front of the bar that it would have in the worst order. */
+import type { Track } from "../../../protocols/leader-election/pictures.ts";
+import {
+  Chip,
+  color,
+  Crown,
+  SCENERY,
+  Text,
+  tint,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+
+const worstOf = ({ members: { length } }: Track): string =>
+  ((length * (length + 1)) / 2).toLocaleString("en-US");
+
+function Picture({ facts, width, height }: PictureProps<Track>) {
+  const { members, trips, messages } = facts;
+  const [left, right, top, floor] = [18, width - 30, 44, height - 34];
+  const [pitch, hop] = [(right - left) / members.length, (floor - top) / members.length];
+  const size = width > 500 ? 21 : 14;
+  const barOf = (rank: number, hops: number) => ({
+    x: left + (rank - 1) * pitch,
+    y: floor - hops * hop,
+    width: 0.8 * pitch,
+    height: hops * hop,
+  });
+  return (
+    <>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.paper }} />
+      {members.map(({ id, rank }) => (
+        <g key={id}>
+          <rect {...barOf(rank, rank)} style={{ fill: tint("orange", 0.35) }} />
+          <rect {...barOf(rank, trips[id]?.hops ?? 0)} style={{ fill: color("good") }} />
+        </g>
+      ))}
+      <Crown x={right - pitch / 2} y={top - 16} size={34} />
+      <Text x={right - 28} y={top - 14} anchor="end" text={`a full lap: ${members.length} hops`} />
+      <Chip
+        x={left}
+        y={76}
+        anchor="start"
+        text={`Worst order: ${worstOf(facts)} hops`}
+        hue="orange"
+        size={size}
+      />
+      <Chip
+        x={left}
+        y={76 + 2.2 * size}
+        anchor="start"
+        text={`This order: ${messages} hops`}
+        hue="good"
+        look="solid"
+        size={size}
+      />
+      <Text x={left} y={floor + 17} anchor="start" text="ID 1" />
+      <Text x={width / 2} y={floor + 17} text="one bar for each ID" hue="gray" />
+      <Text x={right} y={floor + 17} anchor="end" text={`ID ${members.length}`} />
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: ({ facts }) =>
+    `The IDs traveled ${facts.messages} hops in all. In the worst order, they would travel ${worstOf(facts)}.`,
+  Picture,
+} satisfies Drawing<Track>;
