@@ -72,3 +72,8 @@ test.each([
   const { miners } = factsAt("4-split-network", seconds, "town");
   expect(miners.filter(({ hasPayment }) => hasPayment).map(({ id }) => id)).toEqual(ids);
 });
+
+test("editing any payment changes the Merkle root", () => {
+  const { facts } = figureOf(play(scenario, "2-lottery.txt", 0), "merkle") as Illustration<Merkle>;
+  expect(new Set([facts.levels, ...facts.edits].map((levels) => levels[0]![0])).size).toBe(5);
+});

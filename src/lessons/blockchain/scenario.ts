@@ -17,8 +17,10 @@ import { attackerNode, type AttackerConfig } from "../../protocols/nakamoto/atta
 import {
   bikes,
   blockContents,
+  crowd,
   day,
   editedBlock,
+  examples,
   islands,
   race,
   sybil,
@@ -197,6 +199,8 @@ export const scenario = lesson({
     islands,
     day,
     race,
+    crowd,
+    ...examples,
     bikes,
   ],
   // The guarantees assume that messages arrive in time, so the random tests don't cut links. Only the user does.

@@ -83,21 +83,24 @@ export interface Race {
 }
 
 /** Shows the attacker's odds while its secret branch is up to two blocks behind, and it has a minority of the hash power. */
-export const race: typeof blockTree = {
+const raceOf = (id: string, name: string, title: string): typeof blockTree => ({
   ...blockTree,
-  id: "race",
+  id,
   figure({ secret }, world): Illustration<Race> | null {
     const lead = (secret.at(-1)?.height ?? -Infinity) - heightOf(longestChain(world));
     const share = Math.round(100 * shareIn(world.settings));
     if (lead < -2 || lead > 0 || share >= 50) return null;
     return {
       type: "illustration",
-      name: "blockchain/race",
-      title: "Will mallory ever get ahead?",
+      name,
+      title,
       facts: { lead, share },
     };
   },
-};
+});
+
+export const race = raceOf("race", "blockchain/race", "Will mallory ever get ahead?");
+export const crowd = raceOf("crowd", "blockchain/crowd", "100 imaginary Mallorys, on average");
 
 export interface Risks {
   /** The percentage of attacks that succeed, for each share of hash power and number of confirmations. */
@@ -149,3 +152,27 @@ export const takings = defineMetric<Omit<Takings, "share">>({
     facts: { ...count, share: shareIn(settings) },
   }),
 });
+
+export interface Example {
+  readonly topic: "stake" | "selfish";
+}
+
+const example = (topic: Example["topic"], title: string) =>
+  figureMetric(topic, (): Illustration<Example> => ({
+    type: "illustration",
+    name: "blockchain/examples",
+    title,
+    facts: { topic },
+  }));
+
+/** These pictures don't depend on the run. */
+export const examples = [
+  example("stake", "Who has locked up the most coins?"),
+  example("selfish", "Why hide a block?"),
+  figureMetric("forge", (): Illustration<null> => ({
+    type: "illustration",
+    name: "blockchain/forge",
+    title: "Mine it yourself",
+    facts: null,
+  })),
+];

@@ -119,7 +119,7 @@ export function describeLead(lead: number): string {
 export const invariantInfo = {
   commonPrefix: {
     id: "common-prefix",
-    title: "Common prefix at depth k",
+    title: "Ledgers agree on confirmed blocks",
     eli5: "The old pages are the same in everyone’s book.",
     source: "Garay, Kiayias & Leonardos 2015",
   },

@@ -77,11 +77,17 @@ function Rig({
   readonly miner: Miner;
   readonly layout: Layout;
 }) {
-  const { you, isChallenge, isForChild, isLab, isPlanning, nodeOf } = useEnvironment();
+  const { you, isChallenge, isForChild, isLab, isPlanning, nodeOf, plan } = useEnvironment();
   const height = 28 + 0.72 * rig;
   // The plan's sticker needs room beside the name, and it takes the crash mark's place.
   const width = isChallenge ? Math.max(rig, 58) : rig;
   const below = height / 2 + (id === you ? 31 : 18);
+  // The final challenge's second and third questions say when these two miners are knocked out.
+  const question = ["m1", "m3"].indexOf(id) + 1;
+  const knockout =
+    isPlanning && question > 0
+      ? ["stays on", "off at dawn", "off at noon"][plan?.[question] ?? 0]
+      : undefined;
   const status = nodeOf(id)?.status;
   // A machine wears a child's face on its corner, where it would cover the next miner on a phone.
   const isBare = isForChild && scale < 1;
@@ -137,9 +143,17 @@ function Rig({
         <HashPower share={share} y={below} columns={scale < 1 ? 3 : 6} />
       ) : (
         <Explained
-          as={status !== "crashed" && "Hash power: this miner’s share of all the computing speed"}
+          as={
+            status !== "crashed" &&
+            !isPlanning &&
+            "Hash power: this miner’s share of all the computing speed"
+          }
         >
-          <Text y={below} text={status === "crashed" ? "offline" : `${share}%`} size={13} />
+          <Text
+            y={below}
+            text={knockout ?? (status === "crashed" ? "offline" : `${share}%`)}
+            size={13}
+          />
         </Explained>
       )}
     </g>
@@ -519,16 +533,21 @@ function Picture(picture: PictureProps<Town>) {
               to={[xs.get(id)! - rig / 2, middle]}
             />
           ))}
-      {isWide && !links && !isForChild && you === null && !miners.some((_, i) => isCutOff(i)) && (
-        <Text
-          x={4 + mines / 2}
-          y={height - 12}
-          text="Miners and their hash power"
-          hue="gray"
-          size={13}
-          weight={500}
-        />
-      )}
+      {isWide &&
+        !links &&
+        !day &&
+        !isForChild &&
+        you === null &&
+        !miners.some((_, i) => isCutOff(i)) && (
+          <Text
+            x={4 + mines / 2}
+            y={height - 12}
+            text="Miners and their hash power"
+            hue="gray"
+            size={13}
+            weight={500}
+          />
+        )}
       <Trade {...picture} layout={layout} />
       {parcels.map((message) => (
         <Parcel

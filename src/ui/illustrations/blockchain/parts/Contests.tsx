@@ -48,6 +48,7 @@ export function Lottery({ facts: { miners }, xs, width, height }: ContestProps) 
               <At key={`${id} ${age}`} x={xs.get(id)!} y={height - 8 - row * (age + 0.5)}>
                 <Explained as="Ticket: the hash that came out of one try">
                   <path
+                    opacity={age > 0 ? 0.35 : 1}
                     d={`M${-half} ${-low} H${half} V-4 a4 4 0 0 0 0 8 V${low} H${-half} V4 a4 4 0 0 0 0 -8 Z`}
                     strokeWidth={isWinner ? 3.5 : 1.2}
                     style={{ fill: isWinner ? tint(hue, 0.25) : SCENERY.paper, stroke: color(hue) }}
@@ -76,7 +77,7 @@ export function Lottery({ facts: { miners }, xs, width, height }: ContestProps) 
       <At x={0.82 * width} y={height / 2}>
         <Chip
           y={-0.28 * height}
-          text={`${isForChild ? "Only a roll" : "Target: a hash"}\nbelow 0100 wins`}
+          text={isForChild ? "Start with 00\nto win!" : "Target: a hash\nbelow 0100 wins"}
           hue="good"
           size={font}
         />

@@ -1,0 +1,119 @@
+/** The learner mines three edited blocks by hand. Each block’s hash depends on the one before it. */
+import { useState } from "react";
+import { Cheer } from "../kit/Cheer.tsx";
+import {
+  At,
+  Bubble,
+  Chip,
+  ExampleTag,
+  Panel,
+  Person,
+  SCENERY,
+  Text,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+import { Cube } from "./parts/Props.tsx";
+import { Slider } from "./parts/Slider.tsx";
+
+const NONCES = Array.from({ length: 16 }, (_, i) => i);
+const TARGET = 1000;
+
+/** Returns a toy hash. Its constants give the puzzle exactly one solution, the nonces 15, 14, and 5. */
+const hashOf = (previous: number, nonce: number): number =>
+  (previous + 137 * nonce + 18) ** 3 % 9973;
+const digitsOf = (hash: number): string => String(hash).padStart(4, "0");
+
+function Picture({ width, height }: PictureProps<null>) {
+  const [nonces, setNonces] = useState<readonly number[]>([0, 0, 0]);
+  const [tries, setTries] = useState(0);
+  const hashes = nonces.reduce((all, nonce) => all.concat(hashOf(all.at(-1)!, nonce)), [0]);
+  const isForged = hashes.every((hash) => hash < TARGET);
+  const size = width > 500 ? 19 : 13;
+  const row = 0.245 * height;
+  function tryNonce(block: number, nonce: number): void {
+    if (nonce === nonces[block]) return;
+    setNonces((old) => old.with(block, nonce));
+    setTries((old) => old + 1);
+  }
+  return (
+    <g>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <Person
+        id="mallory"
+        x={0.1 * width}
+        y={0.13 * height}
+        size={0.19 * height}
+        mood={isForged ? "happy" : "worried"}
+      />
+      <Bubble
+        x={0.18 * width}
+        y={0.13 * height}
+        side="right"
+        size={size}
+        hue={isForged ? "good" : undefined}
+        text={
+          isForged ? `Forged in ${tries} tries!\nMy arm hurts.` : "Every hash has\nto start with 0."
+        }
+      />
+      <Cheer when={isForged} />
+      <ExampleTag x={width - 8} y={0.13 * height} anchor="end" size={13} isStacked />
+      {nonces.map((nonce, i) => {
+        const hash = hashes[i + 1]!;
+        const hue = hash < TARGET ? "good" : "bad";
+        return (
+          <At key={i} y={0.255 * height + row * (i + 0.5)}>
+            <Panel
+              x={6}
+              y={3 - row / 2}
+              width={width - 12}
+              height={row - 6}
+              hue={hash < TARGET ? "good" : undefined}
+            />
+            <At x={0.09 * width} y={3}>
+              <Cube
+                size={2.8 * size}
+                hue="lime"
+                text={String(i + 1)}
+                state={hash < TARGET ? undefined : "open"}
+              />
+            </At>
+            <Text
+              x={0.2 * width}
+              y={-0.22 * row}
+              anchor="start"
+              text={`${i === 0 ? "“Pay Mallory”" : `previous ${digitsOf(hashes[i]!)}`} + nonce ${nonce}`}
+              size={size}
+            />
+            <Text x={0.87 * width} y={-0.27 * row} text="hash" size={size} weight={500} />
+            <Chip
+              x={0.87 * width}
+              y={0.12 * row}
+              text={digitsOf(hash)}
+              hue={hue}
+              look={hash < TARGET ? "solid" : "soft"}
+              size={1.4 * size}
+            />
+            <Slider
+              label={`Block ${i + 1}’s nonce`}
+              names={NONCES.map((k) => `hash ${digitsOf(hashOf(hashes[i]!, k))}`)}
+              index={nonce}
+              at={(k) => [width * (0.22 + 0.034 * k), 0.18 * row]}
+              onChange={(k) => tryNonce(i, k)}
+            />
+          </At>
+        );
+      })}
+    </g>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: () =>
+    "Three blocks each need a nonce that makes their hash start with 0. Changing one block changes every later hash.",
+  Picture,
+} satisfies Drawing<null>;
