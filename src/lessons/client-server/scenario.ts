@@ -23,6 +23,7 @@ import {
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/client-server/text.ts";
 import { presets } from "./text.ts";
+import { examples } from "../../protocols/client-server/examples.ts";
 import { lab } from "./lab.ts";
 import { clients, doubleSales, server } from "../../protocols/client-server/metrics.ts";
 import { everyCallEnds, survivesOneLoss } from "../../protocols/client-server/invariants.ts";
@@ -109,6 +110,7 @@ export const scenario = lesson({
     orderNumbers,
     stormLoop,
     backoff,
+    ...examples,
   ],
   operations: [{ f: "request", label: "request", arguments: [] }],
   timers: ["nextCall", "timeout", "serviceTime"],

@@ -349,14 +349,16 @@ export default {
     [720, 190],
     [360, 170],
   ],
-  describe: ({ facts: { customers, waiting, sold }, deciding }) =>
-    [
-      ...customers.map(
-        ({ id, open, last }) => `${id}: ${open > 0 ? "waiting" : (last ?? "no order yet")}.`,
-      ),
-      deciding === null || deciding === "s1"
-        ? `Requests waiting: ${waiting}. Tickets sold: ${sold}.`
-        : "",
-    ].join(" "),
+  describe: ({ facts: { customers, waiting, sold }, deciding, plan }) =>
+    plan
+      ? "A bar sets the timeout, a button picks whether to retry, and a line of people sets the load at the premiere."
+      : [
+          ...customers.map(
+            ({ id, open, last }) => `${id}: ${open > 0 ? "waiting" : (last ?? "no order yet")}.`,
+          ),
+          deciding === null || deciding === "s1"
+            ? `Requests waiting: ${waiting}. Tickets sold: ${sold}.`
+            : "",
+        ].join(" "),
   Picture,
 } satisfies Drawing<Office>;

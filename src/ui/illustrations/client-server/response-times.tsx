@@ -38,7 +38,7 @@ function Picture({ facts, width, height }: PictureProps<ResponseTimes>) {
   const xOf = (i: number) => left + step * (i + 0.5);
   const yOf = (wait: number) => base - ((base - top) * wait) / longest;
   const line = yOf(timeout);
-  const failed = calls.flatMap((call, i) => (call.ok ? [] : [{ ...call, i }]));
+  const failed = calls.filter(({ ok }) => !ok);
   const seat = (width - 48) / Math.max(10, failed.length);
   const row = 0.25 * height;
   const barsOf = (ok: boolean) =>
@@ -62,8 +62,8 @@ function Picture({ facts, width, height }: PictureProps<ResponseTimes>) {
         style={{ fill: SCENERY.sun, stroke: EDGE }}
       />
       <Text x={width / 2} y={0.06 * height + 4} text={summaryOf(facts)} size={1.3 * size - 1} />
-      <g strokeWidth={0.8 * step} strokeLinecap="butt">
-        <path d={barsOf(true)} style={{ stroke: tint("blue", 0.7) }} />
+      <g strokeWidth={1.15 * step} strokeLinecap="butt">
+        <path d={barsOf(true)} style={{ stroke: tint("blue", 0.3) }} />
         <path d={barsOf(false)} style={{ stroke: color("bad") }} />
       </g>
       <path d={`M${left} ${base} H${right}`} strokeWidth={2} style={{ stroke: EDGE }} />
@@ -84,16 +84,20 @@ function Picture({ facts, width, height }: PictureProps<ResponseTimes>) {
         />
       ))}
       <Chip x={left + 4} y={line - size - 2} anchor="start" text="timeout" hue="bad" size={size} />
-      {failed.map(({ id, i, took }, k) => {
+      {failed.length > 0 && (
+        <Panel
+          x={20}
+          y={row - 0.55 * seat}
+          width={failed.length * seat + 8}
+          height={1.35 * seat}
+          hue="bad"
+        />
+      )}
+      {failed.map(({ id, took }, k) => {
         const x = 24 + (k + 0.5) * seat;
-        const [from, to] = [row + 0.5 * seat, yOf(took ?? timeout)];
+        const from = row + 0.5 * seat;
         return (
           <g key={id}>
-            <path
-              d={`M${x} ${from} C${x} ${from + 30} ${xOf(i)} ${from + 10} ${xOf(i)} ${to}`}
-              strokeWidth={1.3}
-              style={{ fill: "none", stroke: tint("bad", 0.45) }}
-            />
             <Person
               x={x}
               y={row}
@@ -110,7 +114,12 @@ function Picture({ facts, width, height }: PictureProps<ResponseTimes>) {
           </g>
         );
       })}
-      <Text x={width / 2} y={base + 17} text="One bar for each call, in order →" size={size} />
+      <Text
+        x={width / 2}
+        y={base + 17}
+        text="One bar per call, in order. Red ones gave up."
+        size={size}
+      />
     </>
   );
 }
