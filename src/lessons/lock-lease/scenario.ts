@@ -23,6 +23,7 @@ import { storageNode } from "../../protocols/lease-lock/storage.ts";
 import type { StorageConfig, StorageDisk } from "../../protocols/lease-lock/storage-state.ts";
 import * as view from "../../protocols/lease-lock/view.ts";
 import { HOLDER, LOCK, STORAGE } from "../../protocols/lease-lock/selectors.ts";
+import { examples } from "../../protocols/lease-lock/examples.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, presetTexts, rules } from "./text.ts";
 import * as presetScripts from "./preset-scripts.ts";
@@ -121,7 +122,7 @@ export const scenario = lesson({
     invariants.boundedWait,
     assuming(turnsServed(CLIENTS.length), disksSurvive),
   ],
-  metrics: [lockTally, lockTurns, ...illustrations],
+  metrics: [lockTally, lockTurns, ...illustrations, ...examples],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.3, duplication: 0.3, down: 2 },
   renderers,
   variant: ({ tokens }) => ({ renderers: tokens === "hidden" ? tokenless : renderers }),
@@ -145,10 +146,8 @@ export const scenario = lesson({
     token: "number",
     Read: "How many?",
     Rejected: "Too late!",
-    "From the check to the write": "Was it still her turn?",
     "Does the lease outlast the pause?": "Is the turn longer than the nap?",
     "write gets in": "adds her coin",
-    "the gap": "nap",
     expired: "over",
     accepted: "okay",
     rejected: "too late",

@@ -20,6 +20,7 @@ import {
 import { Bus, Fence, Jar } from "./parts/Bus.tsx";
 import { LeaseBar } from "./parts/LeaseBar.tsx";
 import { Booth, Passenger } from "./parts/People.tsx";
+import { PlanLabels } from "./parts/PlanLabels.tsx";
 import { Program } from "./parts/Program.tsx";
 import { seconds, Square } from "./parts/Props.tsx";
 import { Road } from "./parts/Road.tsx";
@@ -412,6 +413,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           <LeaseBar width={isLarge ? 410 : 146} />
         </At>
       )}
+      {isLarge && <PlanLabels width={width} />}
       {write && (
         <Ruling
           write={write}

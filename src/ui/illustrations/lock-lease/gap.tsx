@@ -2,91 +2,80 @@
 import type { Gap } from "../../../protocols/lease-lock/depot.ts";
 import {
   Arrow,
-  color,
-  FAINT,
-  Mark,
+  At,
+  Bubble,
+  Chip,
+  EDGE,
+  Emblem,
+  Person,
+  SCENERY,
   Text,
-  tint,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
 
-/** The least time that the line covers, in simulated µs. */
-const SPAN = 6_600_000;
-const MARGIN = 14;
-
 function Picture({ facts, width, height, time }: PictureProps<Gap>) {
   const { client, granted, checked, ended, arrived, isAccepted } = facts;
-  if (granted === null)
+  if (granted === null || client === null)
     return <Text x={width / 2} y={height / 2} text="No one has the lock yet." hue="gray" />;
-  const now = Math.max(arrived ?? time, ended ?? time);
-  const xOf = (at: number) =>
-    MARGIN + ((at - granted) / Math.max(SPAN, now - granted)) * (width - 2 * MARGIN);
-  const [bar, line, size] = [0.2 * height, 0.62 * height, 14];
+  const [size, font] = width > 500 ? [130, 22] : [76, 14];
+  const now = Math.max(arrived ?? time, ended ?? time, granted + 1);
+  const xOf = (at: number) => 14 + ((at - granted) / (now - granted)) * (width - size);
+  const [bridge, end] = [0.52 * height, xOf(ended ?? time)];
   const isLate = ended !== null && ended < (arrived ?? time);
-  const hue = isLate ? "bad" : "blue";
   return (
     <>
+      <rect width={width} height={height} style={{ fill: SCENERY.night }} />
+      <rect y={0.7 * height} width={width} height={0.3 * height} style={{ fill: SCENERY.water }} />
+      <g strokeWidth={2.5} style={{ fill: SCENERY.wood, stroke: EDGE }}>
+        {[20, end / 2, end - 20].map((x, i) => (
+          <rect key={i} x={x} y={bridge} width={14} height={0.24 * height} />
+        ))}
+        <rect x={14} y={bridge} width={Math.max(0, end - 14)} height={2 * font} rx={4} />
+      </g>
+      <Text x={24} y={bridge + font} anchor="start" text={`${client}’s lease`} size={font} />
       {isLate && (
-        <rect
-          x={xOf(ended)}
-          y={bar - 14}
-          width={xOf(now) - xOf(ended)}
-          height={line - bar + 28}
-          style={{ fill: tint("bad", 0.16) }}
-        />
-      )}
-      <rect
-        x={MARGIN}
-        y={bar - 14}
-        width={Math.max(0, xOf(ended ?? time) - MARGIN)}
-        height={28}
-        rx={6}
-        strokeWidth={2}
-        style={{ fill: tint("orange", 0.35), stroke: color("orange") }}
-      />
-      <Text x={MARGIN + 6} y={bar} anchor="start" text={`${client}’s lease`} size={size} />
-      {isLate && (
-        <Text x={xOf(ended) + 6} y={bar} anchor="start" text="expired" hue="bad" size={size} />
-      )}
-      <path d={`M${MARGIN} ${line} H${width - MARGIN}`} strokeWidth={2} style={{ stroke: FAINT }} />
-      {checked !== null && (
         <>
-          {xOf(arrived ?? time) - xOf(checked) > 30 && (
-            <Arrow
-              from={[xOf(checked), line]}
-              to={[xOf(arrived ?? time), line]}
-              gap={10}
-              hue={hue}
-              width={4}
-              {...(isLate && { label: "the gap" })}
-            />
-          )}
-          <Mark kind="check" x={xOf(checked)} y={line} />
-          <Text
-            x={xOf(checked) + 10}
-            y={line + 26}
-            anchor="end"
-            text="checks"
-            hue="good"
-            size={size}
-          />
+          <Text x={end - 8} y={bridge + font} anchor="end" text="expires" size={font} />
+          <Emblem name="shark" x={xOf(now)} y={0.72 * height} size={0.8 * size} />
         </>
       )}
-      {arrived !== null && (
+      {[checked, arrived].map(
+        (at, i) =>
+          at !== null && (
+            <At key={i} x={xOf(at)} y={bridge}>
+              <Person
+                id={client}
+                y={-size / 2}
+                size={size}
+                mood={i > 0 && isLate ? "worried" : "happy"}
+              />
+              <Bubble
+                y={-size - 4}
+                text={
+                  i === 0
+                    ? "I check:\nplenty of time!"
+                    : `My write\n${isAccepted ? "gets in" : "fails"}.`
+                }
+                hue={i > 0 && isLate ? "bad" : "good"}
+                size={font}
+              />
+            </At>
+          ),
+      )}
+      {checked !== null && arrived !== null && (
         <>
-          <Mark
-            kind={isAccepted ? (isLate ? "alert" : "check") : "cross"}
-            x={xOf(arrived)}
-            y={line}
+          <Arrow
+            from={[xOf(checked), 0.9 * height]}
+            to={[xOf(arrived), 0.9 * height]}
+            hue="ink"
+            width={4}
           />
-          <Text
-            x={xOf(arrived) + 10}
-            y={line + 26}
-            anchor={isLate ? "end" : "start"}
-            text={isAccepted ? "write gets in" : "write is rejected"}
-            hue={hue}
-            size={size}
+          <Chip
+            x={xOf((checked + arrived) / 2)}
+            y={0.9 * height}
+            text={`${((arrived - checked) / 1e6).toFixed(1)} s later`}
+            size={font}
           />
         </>
       )}
@@ -95,7 +84,10 @@ function Picture({ facts, width, height, time }: PictureProps<Gap>) {
 }
 
 export default {
-  sizes: [[360, 140]],
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
   describe: ({ facts: { ended, arrived } }) =>
     arrived === null
       ? "The write hasn’t arrived yet."

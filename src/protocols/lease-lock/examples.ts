@@ -1,0 +1,8 @@
+/** These pictures show examples that the run doesn't simulate, so they have no facts. */
+import { fixedPicture } from "#sdk";
+
+export const examples = [
+  fixedPicture("checks", { name: "lock-lease/checks", title: "Are three checks enough?" }),
+  fixedPicture("session", { name: "lock-lease/session", title: "An ephemeral node" }),
+  fixedPicture("stakes", { name: "lock-lease/stakes", title: "What if there are two holders?" }),
+];
