@@ -10,6 +10,7 @@ import { hashingOperations } from "../../protocols/consistent-hashing/cluster.ts
 import { progress } from "../../protocols/consistent-hashing/progress.ts";
 import { hashingLegend, hashingRenderers } from "../../protocols/consistent-hashing/view.ts";
 import {
+  closeUps,
   counter,
   firstSteps,
   kitchen,
@@ -47,7 +48,17 @@ export const scenario = lesson({
     "load-bound": ["The load is uneven", "A friend got too many books!"],
     "clients-served": ["A client wasn’t served in time", "Someone had to wait too long!"],
   },
-  metrics: [keysMoved, loadSpread, ring, kitchen, ...firstSteps, ...withSpares, replicas, counter],
+  metrics: [
+    keysMoved,
+    loadSpread,
+    ring,
+    kitchen,
+    ...firstSteps,
+    ...withSpares,
+    replicas,
+    counter,
+    ...closeUps,
+  ],
   hashRing: "ring",
   faults: { ...DEFAULT_FAULTS, stall: true, down: 2 },
   operations: hashingOperations,

@@ -65,7 +65,9 @@ function namesFor(servers: readonly NodeId[], keys: readonly string[]) {
   return {
     names: {
       ...Object.fromEntries(servers.map((id, i) => [id, String.fromCodePoint(65 + i)])),
-      ...(isMenu(keys.length) && Object.fromEntries(keys.map((key) => [key, firstValue(key)]))),
+      ...Object.fromEntries(
+        keys.map((key) => [key, isMenu(keys.length) ? firstValue(key) : `recipe ${key.slice(1)}`]),
+      ),
       [MEMBERSHIP_ID]: "Registry",
       c1: "Alice",
       c2: "Bob",

@@ -3,6 +3,7 @@ import {
   clockwiseFrom,
   defineChecks,
   figureMetric,
+  fixedPicture,
   fingerprint,
   numeral,
   virtualNodes,
@@ -113,6 +114,7 @@ interface Requests {
 interface Options {
   /** The servers to draw even while they aren't members. */
   readonly spares?: readonly NodeId[];
+  readonly name?: Illustration["name"];
   readonly copies?: number;
   readonly countsMoves?: boolean;
   /** Moves before this time, in µs, only set the scene and aren't counted. */
@@ -123,7 +125,14 @@ interface Options {
 const kitchenOf = (
   id: string,
   title: string,
-  { spares = [], copies = 1, countsMoves = false, since = 0, only = null }: Options = {},
+  {
+    name = "consistent-hashing/kitchen",
+    spares = [],
+    copies = 1,
+    countsMoves = false,
+    since = 0,
+    only = null,
+  }: Options = {},
 ) =>
   defineChecks().defineMetric<Requests>({
     id,
@@ -162,7 +171,7 @@ const kitchenOf = (
       const isSetup = since > 0 && by < (changeIn(world).before?.members.length ?? 0);
       return {
         type: "illustration",
-        name: "consistent-hashing/kitchen",
+        name,
         title,
         facts: {
           points,
@@ -254,3 +263,20 @@ export const withSpares = [
 ];
 /** Shows where a store with three replicas would keep the pizza. The protocol itself keeps one copy. */
 export const replicas = kitchenOf("replicas", "What if there were three copies?", { copies: 3 });
+
+export const closeUps = [
+  kitchenOf("handoff", "Where’s the pizza?", { name: "consistent-hashing/handoff" }),
+  fixedPicture("deal", { name: "consistent-hashing/deal", title: "Who gets the hashes 0 to 11?" }),
+  fixedPicture("seating", {
+    name: "consistent-hashing/seating",
+    title: "What if you could pick the seats?",
+  }),
+  fixedPicture("growth", {
+    name: "consistent-hashing/growth",
+    title: "One more server, on average",
+  }),
+  fixedPicture("fingers", {
+    name: "consistent-hashing/fingers",
+    title: "A ring with a server at every position",
+  }),
+];

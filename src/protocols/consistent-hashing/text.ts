@@ -117,13 +117,13 @@ export const invariantInfo = {
   },
   monotone: {
     id: "monotone",
-    title: "Monotonicity",
+    title: "No key moves needlessly",
     eli5: "When a new friend comes, books move only to that friend. The rest stay put.",
     source: "Karger et al. 1997, monotonicity",
   },
   loadBound: {
     id: "load-bound",
-    title: "Loads are bounded",
+    title: "No server gets far more than its share",
     eli5: "No friend gets more books than fit on a shelf.",
     source: "Mirrokni, Thorup & Zadimoghaddam 2016",
   },

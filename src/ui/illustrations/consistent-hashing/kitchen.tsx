@@ -21,7 +21,6 @@ import { Board } from "./parts/Board.tsx";
 import { Cook } from "./parts/Cook.tsx";
 import { Hats, VIRTUAL } from "./parts/Hats.tsx";
 import { hueIn, Plate, Wall } from "./parts/Props.tsx";
-import { Remainders } from "./parts/Remainders.tsx";
 import { Shelf } from "./parts/Shelf.tsx";
 import { counterDepth, Stations, stationX } from "./parts/Stations.tsx";
 import { polar, span, Table } from "./parts/Table.tsx";
@@ -74,7 +73,7 @@ function Numbered({ facts, width, height, messages }: Props) {
   const edge = top + counterDepth(plate);
   const alice: Point = [0.1 * width, height - 3 * size];
   const pizza = facts.keys.find(({ emblem }) => emblem === "pizza");
-  const isFourthJoining = by === 4 && facts.servers.every(({ isMember }) => isMember);
+
   const owner = facts.servers.find(({ label }) => label === String(remainder))?.id;
   return (
     <>
@@ -124,16 +123,6 @@ function Numbered({ facts, width, height, messages }: Props) {
           </At>
         </>
       )}
-      {width > 500 &&
-        !isForChild &&
-        pizza?.node === owner &&
-        facts.keys.every(({ open }) => !open) &&
-        isFourthJoining &&
-        facts.keys.some(({ moved }) => moved) && (
-          <At x={230} y={edge + 52}>
-            <Remainders by={by} />
-          </At>
-        )}
       {!isPlanning && <Cook id="c1" at={alice} size={3.2 * size} facts={facts} />}
       {facts.servers.map(({ id }) => (
         <Link

@@ -73,7 +73,7 @@ export function Cook({
   const remark = isCooking
     ? reportOf(nodeOf(id)?.view.caption ?? "", isForChild)
     : opinionOf(facts, isForChild);
-  // Under mod N, the table of remainders needs the room beside Alice.
+  // Under mod N, the misplaced pizza needs the room beside Alice.
   const speaks = isCooking || (id === "c1" && !isQuiet && !facts.division);
   const bubble = {
     side: "right",

@@ -48,7 +48,7 @@ export function Plate({
   hue,
   size,
 }: {
-  readonly dish: Kitchen["keys"][number];
+  readonly dish: Pick<Kitchen["keys"][number], "emblem" | "open" | "moved">;
   readonly hue: Hue;
   readonly size: number;
 }) {

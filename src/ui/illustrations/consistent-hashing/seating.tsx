@@ -1,0 +1,173 @@
+/** A game in which the learner moves two chefs around an example ring, until all three have the same load. */
+import { useState } from "react";
+import {
+  Arrow,
+  At,
+  Chip,
+  color,
+  Emblem,
+  ExampleTag,
+  hueOf,
+  SCENERY,
+  Text,
+  tint,
+  useEnvironment,
+  type Drawing,
+  type PictureProps,
+  type Point,
+} from "../kit/index.ts";
+import { Cheer } from "../kit/Cheer.tsx";
+import { Thumb } from "../kit/Thumb.tsx";
+import { Food } from "./parts/Food.tsx";
+import { Portrait } from "./parts/Portrait.tsx";
+import { Plate, Wall } from "./parts/Props.tsx";
+
+const SLOTS = 18;
+/** Each recipe's position. The chefs sit halfway between two positions. */
+const RECIPES = Object.entries({
+  mango: 1,
+  doughnut: 2,
+  pizza: 3,
+  carrot: 5,
+  grapes: 9,
+  olive: 12,
+  egg: 14,
+  cookie: 15,
+  strawberry: 17,
+});
+const SEATS = Array.from({ length: SLOTS }, (_, i) => i + 0.5);
+const FAIR = 3;
+
+/** Returns the index of the first chef clockwise from a position. */
+function ownerOf(position: number, seats: readonly number[]): number {
+  const distances = seats.map((seat) => (seat - position + SLOTS) % SLOTS);
+  return distances.indexOf(Math.min(...distances));
+}
+
+function Load({
+  server,
+  foods,
+  font,
+}: {
+  readonly server: number;
+  readonly foods: readonly string[];
+  readonly font: number;
+}) {
+  return (
+    <>
+      <Chip text={`s${server} has ${foods.length}`} hue={hueOf(server)} look="solid" size={font} />
+      {foods.map((name, i) => (
+        <Food
+          key={name}
+          name={name}
+          x={1.6 * font * ((i % FAIR) - 1)}
+          y={font * (1.9 + 1.4 * Math.floor(i / FAIR))}
+          size={1.5 * font}
+        />
+      ))}
+    </>
+  );
+}
+
+function Picture({ width, height }: PictureProps<null>) {
+  const { isForChild } = useEnvironment();
+  const [seats, setSeats] = useState([2.5, 6.5, 10.5]);
+  const [cx, radius, head, font] = width > 500 ? [270, 150, 42, 20] : [142, 100, 25, 13];
+  const placeOf = (position: number, r = radius): Point => [
+    cx + r * Math.sin((2 * Math.PI * position) / SLOTS),
+    height / 2 + 12 - r * Math.cos((2 * Math.PI * position) / SLOTS),
+  ];
+  const loads = seats.map((_, chef) =>
+    RECIPES.filter(([, at]) => ownerOf(at, seats) === chef).map(([name]) => name),
+  );
+  const isFair = loads.every(({ length }) => length === FAIR);
+  return (
+    <>
+      <Wall width={width} height={height} />
+      {!isForChild && <ExampleTag x={6} y={24} anchor="start" size={13} isStacked />}
+      <circle
+        cx={cx}
+        cy={height / 2 + 12}
+        r={radius}
+        style={{ fill: isFair ? tint("good") : SCENERY.paper }}
+      />
+      {SEATS.map((seat) => (
+        <path
+          key={seat}
+          d={`M${placeOf(seat).join(" ")} A${radius} ${radius} 0 0 1 ${placeOf(seat + 1).join(" ")}`}
+          strokeWidth={11}
+          strokeLinecap="butt"
+          style={{ fill: "none", stroke: color(hueOf(1 + ownerOf(seat + 0.5, seats))) }}
+        />
+      ))}
+      {RECIPES.map(([emblem, at]) => {
+        const [[x, y], server] = [placeOf(at, 0.78 * radius), 1 + ownerOf(at, seats)];
+        return (
+          <At key={emblem} x={x} y={y}>
+            <Plate dish={{ emblem }} hue={hueOf(server)} size={0.25 * radius} />
+          </At>
+        );
+      })}
+      {isFair ? (
+        <Emblem name="party-popper" x={cx} y={height / 2 - font} size={3 * font} />
+      ) : (
+        <Arrow
+          from={placeOf(-2.5, 0.4 * radius)}
+          to={placeOf(2.5, 0.4 * radius)}
+          bend={0.14 * radius}
+          width={4}
+        />
+      )}
+      <Text
+        x={cx}
+        y={height / 2 + 1.6 * font}
+        text={isFair ? "That’s fair!" : `Goal: ${FAIR} each`}
+        size={font}
+      />
+      {seats.map((seat, chef) => {
+        const [x, y] = placeOf(seat, radius + 0.6 * head + 12);
+        const { length } = loads[chef]!;
+        const stops = SEATS.filter((one) => one === seat || !seats.includes(one));
+        return (
+          <g key={chef}>
+            <At x={x} y={y}>
+              <Portrait
+                server={chef + 1}
+                size={head}
+                mood={length > FAIR ? "worried" : length < FAIR ? "neutral" : "happy"}
+              />
+            </At>
+            <At x={width > 500 ? 610 : 326} y={height * (0.1 + 0.3 * chef)}>
+              <Load server={chef + 1} foods={loads[chef]!} font={font} />
+            </At>
+            {chef > 0 && (
+              <Thumb
+                isBare
+                at={(value) => placeOf(value)}
+                dial={{
+                  label: `Seat ${chef + 1}`,
+                  stops,
+                  value: seat,
+                  isLive: true,
+                  format: (value) => `${Math.round((100 * value) / SLOTS)}`,
+                  set: async (value) => setSeats((now) => now.with(chef, value)),
+                }}
+              />
+            )}
+          </g>
+        );
+      })}
+      <Cheer when={isFair} />
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: () =>
+    "An example with nine keys. The load is even when each server sits just after three of them, going clockwise.",
+  Picture,
+} satisfies Drawing<null>;
