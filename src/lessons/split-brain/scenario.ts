@@ -36,7 +36,14 @@ import { DISK, SERVER } from "../../protocols/fenced-failover/selectors.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, presetTexts, rules } from "./text.ts";
 import { cutOff, isolateAll, pausePrimary, primaryIn, serversIn } from "./presets.ts";
-import { album, labAlbum, reigns, voters } from "../../protocols/fenced-failover/pictures.ts";
+import {
+  album,
+  defenses,
+  labAlbum,
+  reigns,
+  splits,
+  voters,
+} from "../../protocols/fenced-failover/pictures.ts";
 import { lab } from "./lab.ts";
 
 const serving: ServerConfig = {
@@ -116,6 +123,8 @@ function clusterOf({ servers }: Choices) {
       album,
       labAlbum,
       reigns,
+      splits,
+      defenses,
     ],
   };
 }

@@ -253,3 +253,19 @@ export const reigns = defineMetric<History>({
     },
   }),
 });
+
+/** An example, whose quorum and partition the learner sets in the picture. */
+export const splits = figureMetric("splits", (): Illustration<object> => ({
+  type: "illustration",
+  name: "split-brain/splits",
+  title: "How many votes should a crown take?",
+  facts: {},
+}));
+
+/** A fixed summary. */
+export const defenses = figureMetric("defenses", (): Illustration<object> => ({
+  type: "illustration",
+  name: "split-brain/defenses",
+  title: "Three defenses",
+  facts: {},
+}));

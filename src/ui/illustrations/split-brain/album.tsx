@@ -166,7 +166,8 @@ function Network({
   readonly isWide: boolean;
   readonly deciding: string | null;
 }) {
-  const { isCut, isCutEitherWay, you, nodeOf, isForChild, isChallenge } = useEnvironment();
+  const { isCut, isCutEitherWay, you, nodeOf, isForChild, isChallenge, isPlanning } =
+    useEnvironment();
   const places = isWide ? WIDE : NARROW;
   const hasPhones = isWide && !isLab;
   const hasEpochs = !isForChild || fence !== null;
@@ -275,6 +276,15 @@ function Network({
           />
         );
       })}
+      {isPlanning && isWide && delay < SLOW && (
+        <Chip
+          x={signX - 60}
+          y={signY + 14}
+          anchor="end"
+          text={`Disk link: ${isCut("n1", "disk") ? "cut" : "normal"}`}
+          size={14}
+        />
+      )}
       {isChallenge && delay >= SLOW && (
         <At x={signX} y={signY}>
           <Emblem name={delay > SLOW ? "snail" : "bicycle"} size={30} />
@@ -399,12 +409,11 @@ function remarksOn({ erased, blocks, uploads }: Album): string[] {
 
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Album>) {
   const { isForChild, you } = useEnvironment();
-  const [isWide, isTall] = [width > 500, height > 250];
+  const isWide = width > 500;
   const places = isWide ? WIDE : NARROW;
-  const fence = isTall ? places["disk"]![1] : isWide ? 50 : 62;
+  const fence = places["disk"]![1];
   const moodOf = (id: string) => (facts.erased?.client === id ? "sad" : undefined);
   const traffic = facts.isLab ? messages : withPendingWrites(messages);
-  const write = traffic.find((one) => one.fate === "flying" && one.to === "disk" && cargoOf(one));
   const { isLab } = facts;
   // The lab's buttons and the narrow picture leave no room for the clients' phones.
   const hasPhones = isWide && !isLab;
@@ -446,95 +455,73 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         style={{ fill: isForChild ? SCENERY.water : SCENERY.grass }}
       />
       <At y={fence}>
-        <Yard
-          facts={facts}
-          width={width}
-          size={isWide ? (isTall ? 74 : 66) : 44}
-          isHidden={deciding !== null}
-        />
+        <Yard facts={facts} width={width} size={isWide ? 74 : 44} isHidden={deciding !== null} />
       </At>
-      {isTall ? (
-        <>
-          {keepers.map((keeper) => (
-            <At key={keeper.id} x={places[keeper.id]![0]} y={places[keeper.id]![1]}>
-              <LabNode id={keeper.id} x={-body.width / 2} y={-body.height / 2} {...body}>
-                <Server
-                  keeper={keeper}
-                  voters={facts.keepers.length}
-                  isWide={isWide}
-                  time={time}
-                  hasEpoch={!isForChild || facts.fence !== null}
-                  isHidden={deciding !== null && deciding !== keeper.id}
-                />
-              </LabNode>
-            </At>
-          ))}
-          {isLab && network}
-          {hasPhones &&
-            CLIENTS.map((id, i) => {
-              const upload = deciding === null ? facts.uploads[id] : undefined;
-              return (
-                <At key={id} x={i === 0 ? 116 : width - 48} y={62}>
-                  <Client
-                    id={id}
-                    screen={upload && { ...upload, isUpload: true, isCover: false }}
-                    isRobbed={deciding === null && facts.erased?.client === id}
-                    size={96}
-                    isLab={false}
-                  />
-                </At>
-              );
-            })}
-          {remarks.map((text, i) => (
-            <Bubble
-              key={text}
-              x={i === 0 ? 160 : 568}
-              y={34}
-              side={i === 0 ? "right" : "left"}
-              text={text}
-              size={15}
+      {keepers.map((keeper) => (
+        <At key={keeper.id} x={places[keeper.id]![0]} y={places[keeper.id]![1]}>
+          <LabNode id={keeper.id} x={-body.width / 2} y={-body.height / 2} {...body}>
+            <Server
+              keeper={keeper}
+              voters={facts.keepers.length}
+              isWide={isWide}
+              time={time}
+              hasEpoch={!isForChild || facts.fence !== null}
+              isHidden={deciding !== null && deciding !== keeper.id}
             />
-          ))}
-          {!hasPhones &&
-            CLIENTS.map((id, i) => (
-              <At key={id} x={places[id]![0]} y={places[id]![1]}>
-                <LabNode
-                  id={id}
-                  x={-person / 2}
-                  y={-person / 2 - 2}
-                  width={person}
-                  height={person + 28}
-                >
-                  <Person id={id} size={person} mood={deciding === null ? moodOf(id) : "neutral"} />
-                  <Chip y={isWide ? 54 : 34} text={id} size={isWide ? 15 : 13} />
-                </LabNode>
-                {deciding === null && (isLab || facts.uploads[id]?.photo !== "Puppy") && (
-                  <Speech
-                    id={id}
-                    x={isLab ? (1 - 2 * i) * 14 : 0}
-                    y={isWide ? -46 : -20}
-                    shift={(1 - 2 * i) * ((isWide ? 24 : 40) - (isLab ? 6 : 0))}
-                    size={isWide ? 15 : 13}
-                  />
-                )}
-              </At>
-            ))}
-          {!isLab && network}
-        </>
-      ) : (
-        <>
-          <Person
-            id="c2"
-            {...(isWide ? { x: 164, y: 146, size: 76 } : { x: width - 28, y: 26, size: 44 })}
-            mood={moodOf("c2")}
-          />
-          {write && (
-            <At x={width * (0.05 + (isWide ? 0.29 : 0.22) * write.progress)} y={30}>
-              <StampedPhoto {...cargoOf(write)!} size={38} />
+          </LabNode>
+        </At>
+      ))}
+      {isLab && network}
+      {hasPhones &&
+        CLIENTS.map((id, i) => {
+          const upload = deciding === null ? facts.uploads[id] : undefined;
+          return (
+            <At key={id} x={i === 0 ? 116 : width - 48} y={62}>
+              <Client
+                id={id}
+                screen={upload && { ...upload, isUpload: true, isCover: false }}
+                isRobbed={deciding === null && facts.erased?.client === id}
+                size={96}
+                isLab={false}
+              />
             </At>
-          )}
-        </>
-      )}
+          );
+        })}
+      {remarks.map((text, i) => (
+        <Bubble
+          key={text}
+          x={i === 0 ? 160 : 568}
+          y={34}
+          side={i === 0 ? "right" : "left"}
+          text={text}
+          size={15}
+        />
+      ))}
+      {!hasPhones &&
+        CLIENTS.map((id, i) => (
+          <At key={id} x={places[id]![0]} y={places[id]![1]}>
+            <LabNode
+              id={id}
+              x={-person / 2}
+              y={-person / 2 - 2}
+              width={person}
+              height={person + 28}
+            >
+              <Person id={id} size={person} mood={deciding === null ? moodOf(id) : "neutral"} />
+              <Chip y={isWide ? 54 : 34} text={id} size={isWide ? 15 : 13} />
+            </LabNode>
+            {deciding === null && (isLab || facts.uploads[id]?.photo !== "Puppy") && (
+              <Speech
+                id={id}
+                x={isLab ? (1 - 2 * i) * 14 : 0}
+                y={isWide ? -46 : -20}
+                shift={(1 - 2 * i) * ((isWide ? 24 : 40) - (isLab ? 6 : 0))}
+                size={isWide ? 15 : 13}
+              />
+            )}
+          </At>
+        ))}
+      {!isLab && network}
     </>
   );
 }
@@ -543,8 +530,6 @@ export default {
   sizes: [
     [720, 450],
     [370, 330],
-    [720, 190],
-    [360, 170],
   ],
   describe({ facts: { keepers, blocks }, deciding }) {
     const roles = keepers

@@ -1,12 +1,14 @@
 /** A timeline with a row for each server. A gap between crowns is an outage, and an overlap is a split brain. */
 import type { Reigns } from "../../../protocols/fenced-failover/pictures.ts";
 import {
+  At,
   Chip,
   color,
   Crown,
   Explained,
   FAINT,
   Handle,
+  Person,
   SCENERY,
   Text,
   tint,
@@ -16,9 +18,25 @@ import {
 } from "../kit/index.ts";
 
 /** The timeline covers at least this much of a run, in simulated µs. */
-const MIN_SPAN = 9e6;
+const MIN_SPAN = 6e6;
 /** The left edge of the rows, and the space above and below them. */
 const [LEFT, TOP, BOTTOM] = [34, 30, 46];
+/** The longest outage that the toy's caption allows, in simulated µs. */
+const MAX_OUTAGE = 3e6;
+
+/** Returns how the run has gone so far for the person who is using it. */
+function reactionTo({ periods, fault }: Pick<Reigns, "periods" | "fault">, time: number) {
+  if (fault?.type !== "crash") {
+    const isHappy = periods.every(({ primaries }) => primaries.length < 2);
+    return { id: "c2", isHappy, text: isHappy ? "Just one\ncrown" : "Two\ncrowns!" };
+  }
+  const outage = (periods.find(({ from }) => from > fault.from)?.from ?? time) - fault.from;
+  return {
+    id: "c1",
+    isHappy: outage < MAX_OUTAGE,
+    text: `Down for\n${(outage / 1e6).toFixed(2)} s`,
+  };
+}
 
 function Picture({
   facts: { servers, periods, fault, heard, fired, timeout },
@@ -26,8 +44,9 @@ function Picture({
   height,
   time,
 }: PictureProps<Reigns>) {
+  const aside = width > 500 ? 150 : 76;
   const span = Math.max(MIN_SPAN, time);
-  const xOf = (at: number) => LEFT + ((width - LEFT - 16) * at) / span;
+  const xOf = (at: number) => LEFT + ((width - LEFT - 16 - aside) * at) / span;
   const row = (height - TOP - BOTTOM) / (servers.length + 1);
   const foot = height - BOTTOM;
   const spans = periods.map(({ from, primaries }, i) => {
@@ -43,6 +62,7 @@ function Picture({
   const worst = problems.toSorted((a, b) => b.length - a.length)[0];
   const [isWide, waitY] = [width > 500, foot - row / 2 - 2];
   const won = fired && periods.find(({ from }) => from >= fired)?.from;
+  const { id: client, isHappy, text } = reactionTo({ periods, fault }, time);
   const waits: { name: string; hue: Hue; from: number; to: number }[] = [];
   if (heard) waits.push({ name: "timeout", hue: "blue", from: heard, to: heard + timeout });
   // An election's bar grows until someone wins or the fault is over.
@@ -52,6 +72,23 @@ function Picture({
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      {fault && (
+        <At x={width - aside / 2 - 2}>
+          <Person
+            id={client}
+            y={0.33 * height}
+            size={isWide ? 104 : 64}
+            mood={isHappy ? "happy" : "sad"}
+          />
+          <Chip
+            y={0.72 * height}
+            text={text}
+            hue={isHappy ? "good" : "bad"}
+            look="solid"
+            size={isWide ? 17 : 13}
+          />
+        </At>
+      )}
       {problems.map(({ x, length }) => (
         <rect
           key={x}
@@ -130,20 +167,22 @@ function Picture({
             strokeDasharray="5 4"
             style={{ fill: fault.type === "crash" ? SCENERY.stone : "none", stroke: color("ink") }}
           />
-          <Text
-            x={xOf(fault.from) + 8}
-            y={TOP + row / 2}
-            anchor="start"
-            text={fault.type === "crash" ? "crashed" : "cut off"}
-            size={isWide ? 15 : 13}
-          />
+          {xOf(time) - xOf(fault.from) > 70 && (
+            <Text
+              x={xOf(fault.from) + 8}
+              y={TOP + row / 2}
+              anchor="start"
+              text={fault.type === "crash" ? "crashed" : "cut off"}
+              size={isWide ? 15 : 13}
+            />
+          )}
         </>
       )}
       {election && (
         <Text
           x={Math.min(width - 60, xOf((election.from + election.to) / 2))}
           y={foot + 10}
-          text={`election: ${((election.to - election.from) / 1e6).toFixed(1)} s`}
+          text="election"
           hue="purple"
           size={isWide ? 15 : 13}
         />
