@@ -32,3 +32,13 @@ test("a session whose only copy is down is excused, with that reason", () => {
     "its session has seen",
   );
 });
+
+test.each([
+  ["", 3, 1],
+  ["", 7, 0],
+  ["rule monotonic-reads off;", 3, 0],
+  ["crash n3;", 3, 0],
+])("after “%s”, missing a friend’s write is excused at %d s: %d", (setup, seconds, value) => {
+  const script = `${setup} set workload off; set spreading 300; at 1s client c1 write day Sun via n1; at 2s client c2 read day via n2`;
+  expect(metricValueOf(play(scenario, script, seconds), "allowed-stale").value).toBe(value);
+});

@@ -1,4 +1,5 @@
-import { MILLISECOND, SECOND, workloadTraffic, type LabGuide } from "#sdk";
+import { MILLISECOND, workloadTraffic, type LabGuide } from "#sdk";
+import { LAB_WINDOW } from "../../protocols/session-guarantees/allowed.ts";
 
 /** Returns the requests of a client that writes each of the space-separated values to `key` and reads it back. */
 const writes = (key: string, values: string) =>
@@ -18,9 +19,20 @@ export const lab: LabGuide = {
     c2: writes("cake", "Sat Sun Mon"),
     c3: writes("band", "Sun Mon Fri"),
   },
-  window: 3 * SECOND,
+  window: LAB_WINDOW,
   stuckAfter: 500 * MILLISECOND,
   metrics: [{ type: "count", events: ["behind"], label: "waits to catch up" }, { type: "latency" }],
+  alarms: [
+    {
+      metric: "allowed-stale",
+      atLeast: 1,
+      outcome: "degraded",
+      headline: {
+        five: "Someone got old news, and that’s okay",
+        student: "A stale read that the guarantees allow",
+      },
+    },
+  ],
   explanations: [
     {
       down: "server",
@@ -96,7 +108,7 @@ export const lab: LabGuide = {
       text: {
         five: "The clerk checks your ticket and calls for any notes that it lists. You always find your own notes, but a friend’s newest note might not be there yet.",
         student:
-          "Stale reads are normal here, even with all four guarantees. A server catches up to the client’s [version vector](term:version-vector), which can lack another client’s newest write.",
+          "A token covers only what its own client wrote or saw. Carol can still miss Alice’s newest write, and that stale read violates none of the four guarantees.",
         expert:
           "A server runs a request only once its [version vector](term:version-vector) covers the session’s. That orders each session’s operations, but it doesn’t prevent stale reads across sessions.",
       },

@@ -27,11 +27,13 @@ import {
 } from "../../protocols/session-guarantees/guarantees.ts";
 import {
   busyStreet,
+  diagrams,
   guarantees,
   arrival,
   hall,
   street,
 } from "../../protocols/session-guarantees/illustrations.ts";
+import { allowedStale } from "../../protocols/session-guarantees/allowed.ts";
 import { lab } from "./lab.ts";
 import { own, vectors } from "../../protocols/session-guarantees/metrics.ts";
 import {
@@ -162,7 +164,18 @@ export const scenario = lesson({
       blockedBy: sessionFault,
     }),
   ],
-  metrics: [own, vectors, street, hall, arrival, staleReads, guarantees, busyStreet],
+  metrics: [
+    own,
+    vectors,
+    street,
+    hall,
+    arrival,
+    staleReads,
+    guarantees,
+    busyStreet,
+    allowedStale,
+    ...diagrams,
+  ],
   dashboard: ["vectors"],
   operations: dataOperations,
   presets: definePresets(presetTexts, {

@@ -224,3 +224,24 @@ export const guarantees = figureMetric("guarantees", (): Illustration<object> =>
   title: "Four problems, and what prevents them",
   facts: {},
 }));
+
+export const diagrams = [
+  figureMetric("counter", (): Illustration<object> => ({
+    type: "illustration",
+    name: "session-guarantees/counter",
+    title: "Whose token does B cover?",
+    facts: {},
+  })),
+  figureMetric("prefix", (): Illustration<object> => ({
+    type: "illustration",
+    name: "session-guarantees/prefix",
+    title: "The writes that each server has seen",
+    facts: {},
+  })),
+  figureMetric("chain", (): Illustration<object> => ({
+    type: "illustration",
+    name: "session-guarantees/chain",
+    title: "A chain of causes",
+    facts: {},
+  })),
+];

@@ -79,6 +79,7 @@ function Picture({ facts, width, height, messages }: PictureProps<Street>) {
           <Text
             {...(isWide ? { x: -56 } : { y: -38 })}
             text={isWide ? `${id} has` : id}
+            max={56}
             size={13}
           />
           <Page value="?" {...day} />

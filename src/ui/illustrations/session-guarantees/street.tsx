@@ -507,8 +507,9 @@ export default {
     [720, 450],
     [370, 330],
   ],
-  describe: ({ facts, deciding }) =>
+  describe: ({ facts, deciding, plan }) =>
     [
+      ...(plan ? ["Each of the four guarantees has a switch."] : []),
       ...facts.counters
         .filter(({ id }) => deciding === null || deciding === id)
         .map(({ id, copies }) => `${id} has ${copies["day"]?.value ?? "no day"}.`),

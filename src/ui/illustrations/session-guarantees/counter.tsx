@@ -1,0 +1,149 @@
+/** An example in which the learner picks the writes that B fetches, and each token is compared entry by entry. */
+import { useState } from "react";
+import {
+  At,
+  Chip,
+  Emblem,
+  ExampleTag,
+  Panel,
+  Person,
+  SCENERY,
+  Text,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+import { Cheer } from "../kit/Cheer.tsx";
+import { Thumb } from "../kit/Thumb.tsx";
+import { Ticket, Vector } from "./parts/Props.tsx";
+
+type Entries = Readonly<Record<string, number>>;
+
+const START: Entries = { n1: 1, n2: 2, n3: 0 };
+const SERVERS = Object.keys(START);
+const CLIENTS: readonly { readonly id: string; readonly token: Entries }[] = [
+  { id: "c1", token: { n1: 3, n2: 2 } },
+  { id: "c2", token: { n3: 4 } },
+  { id: "c3", token: { n1: 2, n3: 2 } },
+];
+const PEERS = [
+  { id: "n1", name: "A" },
+  { id: "n3", name: "C" },
+];
+const NUMBERS = [0, 1, 2, 3, 4, 5];
+const [GOAL, MAX_FETCHED] = [2, 4];
+
+const covers = (seen: Entries, token: Entries): boolean =>
+  Object.entries(token).every(([id, number]) => seen[id]! >= number);
+
+function Client({
+  id,
+  token,
+  seen,
+  size,
+}: (typeof CLIENTS)[number] & { readonly seen: Entries; readonly size: number }) {
+  const isServed = covers(seen, token);
+  const hues = Object.fromEntries(
+    Object.entries(token).map(
+      ([by, number]) => [by, seen[by]! >= number ? "good" : "warning"] as const,
+    ),
+  );
+  return (
+    <>
+      <At scale={size / 13}>
+        <Ticket />
+        <Vector ids={SERVERS} vector={token} hues={hues} />
+      </At>
+      <Person id={id} mood={isServed ? "happy" : "worried"} y={3.6 * size} size={4.4 * size} />
+      <Emblem
+        name={isServed ? "party-popper" : "hourglass-not-done"}
+        x={3 * size}
+        y={4 * size}
+        size={2 * size}
+      />
+    </>
+  );
+}
+
+function Picture({ width, height }: PictureProps<object>) {
+  const size = width > 500 ? 20 : 13;
+  const [seen, setSeen] = useState(START);
+  const step = 0.14 * width;
+  const xOf = (number: number) => 0.23 * width + step * number;
+  const fetched = SERVERS.reduce((sum, id) => sum + seen[id]! - START[id]!, 0);
+  const served = CLIENTS.filter(({ token }) => covers(seen, token)).length;
+  const isWon = served >= GOAL && fetched <= MAX_FETCHED;
+  const score = { y: height - 1.3 * size, size, look: isWon ? "solid" : "soft" } as const;
+  return (
+    <>
+      <rect
+        width={width}
+        height={height}
+        rx={12}
+        style={{ fill: isWon ? SCENERY.grass : SCENERY.sand }}
+      />
+
+      <Panel x={4} y={4} width={width - 8} height={0.5 * height} />
+      <ExampleTag x={width - 10} y={30} anchor="end" size={13} isStacked />
+      <At x={width / 2} y={0.1 * height} scale={size / 12}>
+        <Text x={-58} anchor="end" text="n2 has" size={15} />
+        <Vector ids={SERVERS} vector={seen} hues={{}} />
+      </At>
+      {PEERS.map(({ id, name }, row) => (
+        <At key={id} y={(0.26 + 0.16 * row) * height}>
+          <Text x={0.1 * width} text={`From ${name}`} size={size} />
+          {NUMBERS.slice(1).map((number) => (
+            <Chip
+              key={number}
+              x={xOf(number - 0.5)}
+              text={`${name}${number}`}
+              width={step - 8}
+              hue={number > START[id]! ? "blue" : "gray"}
+              look={number <= seen[id]! ? "solid" : "open"}
+              size={1.15 * size}
+            />
+          ))}
+          <Thumb
+            dial={{
+              label: `The latest write from ${name}`,
+              stops: NUMBERS.slice(START[id]),
+              value: seen[id]!,
+              isLive: true,
+              format: String,
+              set: async (number) => setSeen((old) => ({ ...old, [id]: number })),
+            }}
+            at={(number) => [xOf(number), 0]}
+            isBare
+          />
+        </At>
+      ))}
+      {CLIENTS.map((client, i) => (
+        <At key={client.id} x={(width * (i + 0.5)) / CLIENTS.length} y={0.6 * height}>
+          <Client {...client} seen={seen} size={size} />
+        </At>
+      ))}
+      <Chip
+        {...score}
+        x={0.27 * width}
+        text={`Served: ${served} (goal: ${GOAL})`}
+        hue={served >= GOAL ? "good" : "gray"}
+      />
+      <Chip
+        {...score}
+        x={0.73 * width}
+        text={`Fetched: ${fetched} (max ${MAX_FETCHED})`}
+        hue={fetched > MAX_FETCHED ? "bad" : "good"}
+      />
+      <Cheer when={isWon} />
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: () =>
+    "An example: B has A1 and B2. Alice’s token needs A3 and B2, Bob’s needs C4, and Carol’s needs A2 and C2. Serve two of them by fetching at most four writes.",
+  Picture,
+} satisfies Drawing<object>;
