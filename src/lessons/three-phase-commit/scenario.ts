@@ -35,6 +35,7 @@ import { participant as twoPhaseParticipant } from "../../protocols/two-phase-co
 import { bookingsServed } from "../../protocols/two-phase-commit/progress.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import {
+  closeUps,
   labStreet,
   party,
   rounds,
@@ -196,6 +197,7 @@ export const scenario = lesson({
     labStreet,
     rounds,
     party,
+    ...closeUps,
   ],
   // Every node can be down at the same time.
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.1, down: 6 },

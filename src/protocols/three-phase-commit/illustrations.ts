@@ -155,3 +155,28 @@ export const rounds = sequenceMetric("rounds", 600 * MILLISECOND, (facts) => ({
   title: "Messages in each phase",
   facts,
 }));
+
+const silence = (id: string, isSynchronous: boolean) =>
+  figureMetric(id, (): Illustration<boolean> => ({
+    type: "illustration",
+    name: "three-phase-commit/silence",
+    title: "Did the coordinator crash?",
+    facts: isSynchronous,
+  }));
+
+export const closeUps = [
+  silence("fail-stop", true),
+  silence("too-slow", false),
+  figureMetric("termination", (): Illustration<null> => ({
+    type: "illustration",
+    name: "three-phase-commit/termination",
+    title: "What does the backup find among the survivors?",
+    facts: null,
+  })),
+  figureMetric("islands", (world): Illustration<States> => ({
+    type: "illustration",
+    name: "three-phase-commit/islands",
+    title: "Which side can decide?",
+    facts: { shops: threePhaseStreet(world).shops, isTwoPhase: isTwoPhase(world) },
+  })),
+];

@@ -2,6 +2,7 @@
 import type { Street } from "../../../protocols/two-phase-commit/street.ts";
 import {
   Bubble,
+  Chip,
   Emblem,
   Handle,
   useEnvironment,
@@ -57,6 +58,15 @@ function Picture(props: PictureProps<Street>) {
     <>
       <streetDrawing.Picture {...props} messages={isSolo ? [] : messagesOf(props)} />
       {isPlanning && !isNarrow && <Emblem name="scissors" x={x} y={y + 28} size={26} />}
+      {isPlanning && !isNarrow && (
+        <Chip
+          x={Math.max(76, Math.min(props.width - 76, x))}
+          y={top - 22}
+          text={`Shops cut off: ${plan?.[1] ?? 0}`}
+          hue="blue"
+          size={15}
+        />
+      )}
       <Handle setting="crack" at={crackAt} isBare />
       {isSolo && (
         <Bubble
