@@ -1,5 +1,6 @@
 /** Two generals try to agree on an attack over a link that can lose messages. */
 import { lesson, MILLISECOND, DEFAULT_FAULTS, formatSpan, numberOf } from "#sdk";
+import { examples } from "../../protocols/two-generals/examples.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/two-generals/text.ts";
 import { knowledge } from "../../protocols/two-generals/knowledge.ts";
@@ -58,6 +59,7 @@ export const scenario = lesson({
     knowledge,
     calendar,
     ...proofSteps,
+    ...examples,
   ],
   faults: { ...DEFAULT_FAULTS, drift: 0 },
   presets: [

@@ -27,8 +27,23 @@ const nameOf = (number: number): string => (number === 0 ? "plan" : `ack ${numbe
 function placesOf({ width, height, facts }: PictureProps<Proof>) {
   const isNarrow = width < 500;
   const left = isNarrow ? 38 : 70;
-  const column = (width - left - 4) / Math.max(MIN_COLUMNS, facts.nights.length);
-  return { isNarrow, left, column, tracks: [0.33 * height, 0.73 * height], reach: 0.15 * height };
+  // Each step compares two nights, which get more room than the others.
+  const latest = Math.min(facts.proven || Infinity, facts.nights.length) - 1;
+  const isCompared = (i: number) => i === latest || i === latest - 1;
+  const shares = Array.from({ length: Math.max(MIN_COLUMNS, facts.nights.length) }, (_, i) =>
+    !isNarrow && isCompared(i) ? 2.2 : 1,
+  );
+  const sumTo = (end: number) => shares.slice(0, end).reduce((sum, share) => sum + share, 0);
+  const xOf = (i: number) => left + ((width - left - 4) * sumTo(i)) / sumTo(shares.length);
+  return {
+    isNarrow,
+    left,
+    latest,
+    isCompared,
+    xOf,
+    tracks: [0.33 * height, 0.73 * height],
+    reach: 0.15 * height,
+  };
 }
 
 interface InboxProps {
@@ -54,8 +69,14 @@ function Inbox({ side, received, isNarrow }: InboxProps) {
   );
 }
 
-function Night({ night, ...props }: PictureProps<Proof> & { readonly night: ProofNight }) {
-  const { isNarrow, column, tracks, reach } = placesOf(props);
+interface NightProps extends PictureProps<Proof> {
+  readonly night: ProofNight;
+  readonly column: number;
+  readonly isCompared: boolean;
+}
+
+function Night({ night, column, isCompared, ...props }: NightProps) {
+  const { isNarrow, tracks, reach } = placesOf(props);
   const { received, last, isLost, attacks } = night;
   const step = (column - 26) / (last + 1);
   const sent = night.night === null ? 0 : Math.min(last, received + 1) + 1;
@@ -73,7 +94,7 @@ function Night({ night, ...props }: PictureProps<Proof> & { readonly night: Proo
         opacity={night.night === null ? 1 : 0.4}
       />
       <Text x={column / 2} y={24} text={title} size={isNarrow ? 13 : 17} />
-      {!isNarrow && (
+      {!isNarrow && isCompared && (
         <path
           d="M6 -15 A16 16 0 1 0 14 8 A13 13 0 0 1 6 -15"
           transform={`translate(${column / 2 - 43} 24) scale(0.5)`}
@@ -97,7 +118,7 @@ function Night({ night, ...props }: PictureProps<Proof> & { readonly night: Proo
               hue={hue}
               progress={progress}
               isLost={!hasArrived && isLost}
-              label={isNarrow || progress < 0.39 ? undefined : nameOf(number)}
+              label={isNarrow || !isCompared || progress < 0.39 ? undefined : nameOf(number)}
               labelAt={0.39}
             />
             {hasArrived && (
@@ -120,7 +141,7 @@ function Night({ night, ...props }: PictureProps<Proof> & { readonly night: Proo
       {!attacks &&
         tracks.map((y, side) => (
           <At key={side} x={column / 2} y={y + (side === 0 ? -0.8 : 0.8) * reach}>
-            <Inbox side={side} received={received} isNarrow={isNarrow} />
+            <Inbox side={side} received={received} isNarrow={isNarrow || !isCompared} />
           </At>
         ))}
       {attacks?.map((isAttacking, side) => (
@@ -155,9 +176,7 @@ function Night({ night, ...props }: PictureProps<Proof> & { readonly night: Proo
 
 function Picture(props: PictureProps<Proof>) {
   const { generals, nights, proven } = props.facts;
-  const { isNarrow, left, column, tracks } = placesOf(props);
-  // Each step compares two nights, so the others are dimmed.
-  const latest = Math.min(proven || Infinity, nights.length) - 1;
+  const { isNarrow, left, latest, isCompared, xOf, tracks } = placesOf(props);
   return (
     <>
       {generals.map((id, side) => (
@@ -171,12 +190,8 @@ function Picture(props: PictureProps<Proof>) {
         </At>
       ))}
       {nights.map((night, i) => (
-        <At
-          key={night.night}
-          x={left + i * column}
-          opacity={i === latest || i === latest - 1 ? 1 : 0.45}
-        >
-          <Night night={night} {...props} />
+        <At key={night.night} x={xOf(i)} opacity={isCompared(i) ? 1 : 0.45}>
+          <Night night={night} column={xOf(i + 1) - xOf(i)} isCompared={isCompared(i)} {...props} />
         </At>
       ))}
       {nights
@@ -186,9 +201,9 @@ function Picture(props: PictureProps<Proof>) {
             sameFor !== null && (
               <rect
                 key={night}
-                x={left + (i - 1) * column + 3}
+                x={xOf(i - 1) + 3}
                 y={tracks[sameFor]! - 11}
-                width={2 * column - 6}
+                width={xOf(i + 1) - xOf(i - 1) - 6}
                 height={22}
                 rx={11}
                 fillOpacity={i === length - 1 ? 0.25 : 0}
@@ -206,7 +221,7 @@ function Picture(props: PictureProps<Proof>) {
               as="Indistinguishable: this general received the same messages on both nights"
             >
               <Chip
-                x={left + i * column}
+                x={xOf(i)}
                 y={tracks[sameFor]! + (sameFor === 0 ? -1 : 1) * 21}
                 text={isNarrow ? "=" : `looks the same to ${generals[sameFor]}`}
                 hue={HUES[sameFor]}

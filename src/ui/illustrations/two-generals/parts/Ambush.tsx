@@ -29,7 +29,7 @@ export function Ambush({
   const { plan, isPlanning } = useEnvironment();
   if (!trips || !plan) return null;
   const closes = CLOSINGS[plan[2]!];
-  const [left, size] = width < 500 ? [50, 13] : [66, 16];
+  const [left, size] = width < 500 ? [50, 13] : [104, 16];
   const xOf = (at: number) => left + (width - left - 12) * Math.min(1, (at - dusk) / SPAN);
   const startOf = (i: number) => dusk + Math.ceil(i / 2) * trips[0] + Math.floor(i / 2) * trips[1];
   const deadline = Math.min(dawn, closes ?? dawn);
@@ -54,7 +54,14 @@ export function Ambush({
         />
       )}
       <Text x={xOf(dawn) + 6} y={101} anchor="start" text="Dawn" size={size} />
-      <Text x={14} y={ROAD} anchor="start" text="Road" hue="gray" size={size} />
+      <Text
+        x={14}
+        y={ROAD}
+        anchor="start"
+        text={closes === undefined || width < 500 ? "Road" : `Road: ${closes / 1e6} s`}
+        hue="gray"
+        size={size}
+      />
       {closes === undefined ? (
         <Text x={left + 4} y={ROAD} anchor="start" text="stays open" hue="gray" size={size} />
       ) : (
@@ -92,7 +99,13 @@ export function Ambush({
       })}
       {generals.map((id, i) => (
         <g key={id}>
-          <Text x={14} y={ROWS[i]!} anchor="start" text={id} size={size} />
+          <Text
+            x={14}
+            y={ROWS[i]!}
+            anchor="start"
+            text={width < 500 ? id : `${id}: ${trips[i]! / 1e6} s`}
+            size={size}
+          />
           <Handle
             setting={`latency ${id}>${generals[1 - i]}`}
             at={(trip) => [xOf(startOf(i) + trip), ROWS[i]!]}

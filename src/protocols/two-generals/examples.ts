@@ -1,0 +1,10 @@
+/** These pictures show examples that the run doesn't simulate, so they have no facts. */
+import { fixedPicture } from "#sdk";
+
+export const examples = [
+  fixedPicture("rulebook", {
+    name: "two-generals/rulebook",
+    title: "Swords attack, and tents stay in camp",
+  }),
+  fixedPicture("model", { name: "two-generals/model", title: "What the generals assume" }),
+];

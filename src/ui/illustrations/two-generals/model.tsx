@@ -1,0 +1,73 @@
+/** The three assumptions of the two generals' system model. */
+import {
+  At,
+  Bubble,
+  Chip,
+  Emblem,
+  ExampleTag,
+  Person,
+  SCENERY,
+  Text,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+import { Captives, Messenger } from "./parts/Messenger.tsx";
+
+const ASSUMPTIONS = [
+  {
+    name: "Lossy link",
+    text: "Any message\ncan be lost.",
+    words: "Help!",
+    prop: <Captives count={1} hue="blue" direction={1} />,
+  },
+  {
+    name: "Asynchronous",
+    text: "Delays have\nno limit.",
+    words: "Any year now…",
+    prop: (
+      <>
+        <At x={4} y={-24} scale={0.7}>
+          <Messenger hue="orange" direction={-1} />
+        </At>
+        <Emblem name="snail" y={-17} size={42} />
+      </>
+    ),
+  },
+  {
+    name: "Honest nodes",
+    text: "No general\nlies or crashes.",
+    words: "Trust us!",
+    prop: ["g1", "g2"].map((id, i) => (
+      <Person key={id} id={id} x={32 * i - 16} y={-21} size={42} mood="happy" />
+    )),
+  },
+];
+
+function Picture({ width, height }: PictureProps<null>) {
+  const [scale, font] = width > 500 ? [2.8, 23] : [1.7, 14];
+  return (
+    <>
+      <rect width={width} height={height} style={{ fill: SCENERY.night }} />
+      <rect y={0.58 * height} width={width} height={height} style={{ fill: SCENERY.grass }} />
+      <ExampleTag x={8} y={18} anchor="start" size={13} />
+
+      {ASSUMPTIONS.map(({ name, text, words, prop }, i) => (
+        <At key={name} x={(width * (2 * i + 1)) / 6} y={0.66 * height}>
+          <At scale={scale}>{prop}</At>
+          <Bubble y={-64 * scale} text={words} size={font} />
+          <Chip y={1.6 * font} text={name} hue="blue" look="solid" size={font} />
+          <Text y={4.2 * font} text={text} size={font} />
+        </At>
+      ))}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: () => ASSUMPTIONS.map(({ name, text }) => `${name}: ${text}`).join(" "),
+  Picture,
+} satisfies Drawing<null>;
