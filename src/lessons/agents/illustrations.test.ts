@@ -6,6 +6,8 @@ import { figureOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
 test.each([
+  ["6-one-mistake", 1, "lengths", "steps.19.chance", expect.closeTo(0.36)],
+  ["7-corrected", 1, "lengths", "steps.19.chance", expect.closeTo(0.95)],
   ["1-bids", 1.8, "bids", "contractors.2", expect.objectContaining({ bid: 3, isHired: true })],
   ["3-twice", 8, "bill", "charges.length", 2],
   ["3-once", 8, "bill", "charges.length", 1],

@@ -31,6 +31,7 @@ const recipe = MENU.flatMap(({ emblem, spanish, right, wrong }): [string, string
 ]);
 
 export const childNames = {
+  bid: "price",
   ...Object.fromEntries(recipe),
   c1: "Mia",
   a1: "Fox",

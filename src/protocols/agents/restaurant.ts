@@ -2,6 +2,7 @@
 import {
   defineChecks,
   figureMetric,
+  fixedPicture,
   nodeSelectors,
   type Illustration,
   type Micros,
@@ -248,24 +249,31 @@ const diners = {
 };
 
 export interface Lengths {
-  readonly menus: readonly { readonly percent: number; readonly emblems: readonly string[] }[];
-  /** Examples of what a wrong step can say. */
-  readonly examples: readonly Dish[];
+  /** Each dish, and the chance that it and all the earlier ones are right. */
+  readonly steps: readonly { readonly emblem: string; readonly chance: number }[];
 }
 
-/** Computes the share of correct jobs for menus of several lengths. */
+const MENU = menuOf(20);
+
+export const examples = [
+  fixedPicture("tools", { name: "agents/tools", title: "Two standards" }),
+  fixedPicture(
+    "checkpoints",
+    { name: "agents/checkpoints", title: "How often should Bolt save?" },
+    MENU,
+  ),
+  fixedPicture("votes", { name: "agents/votes", title: "Does the cake have nuts?" }),
+];
+
 const lengths = figureMetric("lengths", ({ settings }): Illustration<Lengths> => ({
   type: "illustration",
   name: "agents/lengths",
-  title: "The chance that the whole menu is right",
+  title: "The chance that every dish so far is right",
   facts: {
-    menus: [1, 5, 10, 20, 50].map((steps) => ({
-      percent: Math.round(
-        100 * qualityProbabilities({ ...workOf(settings.parameters), steps }).right,
-      ),
-      emblems: menuOf(steps),
+    steps: MENU.map((emblem, i) => ({
+      emblem,
+      chance: qualityProbabilities({ ...workOf(settings.parameters), steps: i + 1 }).right,
     })),
-    examples: [9, 16, 13].map(dishAt),
   },
 }));
 

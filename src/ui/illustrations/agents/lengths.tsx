@@ -1,10 +1,11 @@
-/** Menus of several lengths, each over a pie that shows how often it's entirely right. */
+/** A staircase with one step per dish, whose height is the chance that every dish so far is right. */
 import type { Lengths } from "../../../protocols/agents/restaurant.ts";
 import {
   At,
-  color,
-  EDGE,
+  Bubble,
+  Chip,
   Emblem,
+  Person,
   SCENERY,
   Text,
   tint,
@@ -12,102 +13,62 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 
-const COLUMNS = 5;
+const LABELED = new Set([1, 5, 10, 15, 20]);
 
-function Picture({ facts: { menus, examples }, width, height }: PictureProps<Lengths>) {
-  const isWide = width > 500;
-  const margin = isWide ? 10 : 0;
-  const track = (width - 2 * margin) / menus.length;
-  const [board, line] = isWide ? [396, 38] : [276, 24];
-  const step = (track - 18) / COLUMNS - (isWide ? 2 : 0);
-  const [table, radius] = [0.64 * height, 0.075 * height];
+function Picture({ facts: { steps }, width, height }: PictureProps<Lengths>) {
+  const [font, pitch] = [width > 500 ? 20 : 13, (width - 40) / steps.length];
+  const [floor, full] = [0.83 * height, 0.52 * height];
+  const isLikely = steps.at(-1)!.chance > 0.5;
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
-      <rect
-        y={table}
-        width={width}
-        height={height - table}
-        rx={10}
-        style={{ fill: SCENERY.wall }}
+      <Chip
+        x={14}
+        y={0.11 * height}
+        anchor="start"
+        text={`Each dish:\n× ${Number(steps[0]!.chance.toFixed(4))}`}
+        hue="good"
+        size={1.2 * font}
       />
-      <At x={isWide ? 20 : 8} y={isWide ? 18 : 10}>
-        <rect
-          width={board}
-          height={4.3 * line}
-          rx={8}
-          strokeWidth={5}
-          style={{ fill: SCENERY.paper, stroke: SCENERY.wood }}
+      {steps.map(({ emblem, chance }, i) => (
+        <At key={i} x={20 + pitch * (i + 0.5)} y={floor}>
+          <rect
+            x={1 - pitch / 2}
+            y={-full * chance}
+            width={pitch - 2}
+            height={full * chance}
+            rx={3}
+            style={{ fill: tint("good", LABELED.has(i + 1) ? 0.9 : 0.45) }}
+          />
+          <Emblem name={emblem} y={0.65 * pitch} size={0.9 * pitch} />
+          {LABELED.has(i + 1) && (
+            <>
+              <Text
+                y={-full * chance - font}
+                text={`${Number((100 * chance).toFixed(chance > 0.99 ? 2 : 0))}%`}
+                size={0.5 * (font + 13)}
+                hue="good"
+              />
+              <Text
+                y={pitch + 1.1 * font}
+                text={i === 0 ? "dish 1" : `${i + 1}`}
+                size={font}
+                weight={500}
+              />
+            </>
+          )}
+        </At>
+      ))}
+      <At x={0.9 * width} y={floor - full * steps.at(-1)!.chance - 0.19 * height}>
+        <Person look={4} size={0.2 * height} mood={isLikely ? "happy" : "worried"} />
+        <Bubble
+          x={-0.1 * height}
+          y={-14}
+          side="left"
+          text={isLikely ? "I’ll have the soup!" : "“Soap of the day”?"}
+          size={font}
         />
-        <Text
-          x={board / 2}
-          y={0.6 * line}
-          text="One mistake ruins a menu"
-          size={isWide ? 17 : 13}
-        />
-        {examples.map(({ emblem, right, wrong }, i) => (
-          <At key={emblem} y={line * (i + 1.6)}>
-            <Emblem name={emblem} x={0.07 * board} size={0.75 * line} />
-            <Text
-              x={0.14 * board}
-              anchor="start"
-              text={right}
-              size={isWide ? 17 : 13}
-              hue="gray"
-              weight={500}
-              isStruck
-            />
-            <Text x={0.56 * board} anchor="start" text={wrong} size={isWide ? 19 : 13} hue="bad" />
-          </At>
-        ))}
       </At>
-      {menus.map(({ percent, emblems }, i) => {
-        const top = table - 36 - step * Math.ceil(emblems.length / COLUMNS);
-        return (
-          <At key={emblems.length} x={margin + track * (i + 0.5)}>
-            <rect
-              x={3 - track / 2}
-              y={top}
-              width={track - 6}
-              height={table - top}
-              rx={4}
-              strokeWidth={2}
-              style={{ fill: SCENERY.paper, stroke: EDGE }}
-            />
-            <Text
-              y={top + 15}
-              text={emblems.length === 1 ? "1 dish" : `${emblems.length} dishes`}
-              size={isWide ? 16 : 13}
-            />
-            {emblems.map((name, n) => (
-              <Emblem
-                key={n}
-                name={name}
-                x={step * ((n % COLUMNS) - 2)}
-                y={top + 30 + step * (Math.floor(n / COLUMNS) + 0.5)}
-                size={step}
-              />
-            ))}
-            <At y={table + 1.6 * radius} rotate={-90}>
-              <circle r={radius} style={{ fill: tint("bad", 0.45) }} />
-              <circle
-                r={radius / 2}
-                pathLength={100}
-                strokeWidth={radius}
-                strokeLinecap="butt"
-                strokeDasharray={`${percent} 100`}
-                style={{ fill: "none", stroke: color("good") }}
-              />
-            </At>
-            <Text
-              y={table + 3.6 * radius}
-              text={`${percent}%${isWide ? " right" : ""}`}
-              size={22}
-              hue="good"
-            />
-          </At>
-        );
-      })}
     </>
   );
 }
@@ -117,7 +78,7 @@ export default {
     [720, 450],
     [370, 330],
   ],
-  describe: ({ facts }) =>
-    `${facts.menus.map(({ emblems, percent }) => `With ${emblems.length}: ${percent}%`).join(". ")}.`,
+  describe: ({ facts: { steps } }) =>
+    `The chance falls with each dish, to ${Math.round(100 * steps.at(-1)!.chance)}% after ${steps.length}.`,
   Picture,
 } satisfies Drawing<Lengths>;

@@ -24,7 +24,7 @@ import { Agent, STATE_HUES } from "./parts/Agent.tsx";
 import { Bistro, Office } from "./parts/Buildings.tsx";
 import { Bill, Menu, States, totalOf } from "./parts/Details.tsx";
 import { Disks } from "./parts/Disks.tsx";
-import { Mail } from "./parts/Mail.tsx";
+import { describeMail, Mail } from "./parts/Mail.tsx";
 import { Race } from "./parts/Race.tsx";
 import { reactionTo } from "./parts/reactions.ts";
 import { Workbench } from "./parts/Workbench.tsx";
@@ -329,12 +329,14 @@ export default {
     [720, 190],
     [360, 170],
   ],
-  describe: ({ facts, deciding }) =>
-    facts.contractors
-      .map(
-        ({ id, bid, tickets }) =>
-          `${id}: ${bid === null ? "no bid" : `bid $${bid}`}${deciding === "c1" ? "" : tickets.map(({ number, state }) => `, task ${number} ${state}`).join("")}.`,
-      )
-      .join(" "),
+  describe: ({ facts, deciding, plan }) =>
+    plan
+      ? describeMail(plan)
+      : facts.contractors
+          .map(
+            ({ id, bid, tickets }) =>
+              `${id}: ${bid === null ? "no bid" : `bid $${bid}`}${deciding === "c1" ? "" : tickets.map(({ number, state }) => `, task ${number} ${state}`).join("")}.`,
+          )
+          .join(" "),
   Picture,
 } satisfies Drawing<Restaurant>;

@@ -29,6 +29,27 @@ const GROUPS = [
 /** The indexes of the award's options. */
 const [DROP, DUPLICATE, DELAY] = [1, 2, 3];
 
+function choiceFor(group: number, plan: readonly number[] | undefined) {
+  const chosen = plan?.[group] ?? 0;
+  // Reports are dropped at fixed times, so a late award makes the plan miss them.
+  const isMissed = group === 1 && chosen > 0 && (plan?.[0] === DROP || plan?.[0] === DELAY);
+  return { chosen, isMissed };
+}
+
+function fateOf(group: number, plan: readonly number[]): string {
+  const { chosen, isMissed } = choiceFor(group, plan);
+  if (isMissed) return "no on-time reports to drop";
+  if (group === 0 && chosen === DUPLICATE) return "duplicate the award";
+  if (group === 0 && chosen === DELAY) return "delay the award";
+  const dropped = Object.entries<readonly number[]>(GROUPS[group]!.drops)
+    .filter(([, options]) => options.includes(chosen))
+    .map(([label]) => label);
+  return `drop ${dropped.join(", ") || "nothing"}`;
+}
+
+export const describeMail = (plan: readonly number[]): string =>
+  GROUPS.map(({ title }, group) => `${title}: ${fateOf(group, plan)}.`).join(" ");
+
 export function Mail({ width, height }: { readonly width: number; readonly height: number }) {
   const { plan } = useEnvironment();
   const isWide = width > 500;
@@ -36,9 +57,7 @@ export function Mail({ width, height }: { readonly width: number; readonly heigh
   // The groups take these fractions of the table, because a report has a longer name than a bid.
   const edges = isWide ? [0, 0.2, 0.68, 1] : [0, 0.145, 0.78, 1];
   return GROUPS.map(({ title, short, hue, drops }, group) => {
-    const chosen = plan?.[group] ?? 0;
-    // Reports are dropped at fixed times, so a late award makes the plan miss them.
-    const isMissed = group === 1 && chosen > 0 && (plan?.[0] === DROP || plan?.[0] === DELAY);
+    const { chosen, isMissed } = choiceFor(group, plan);
     const span = width * (edges[group + 1]! - edges[group]!) - (isWide ? 8 : 2);
     const letters = Object.entries<readonly number[]>(drops);
     const pitch = span / letters.length;
