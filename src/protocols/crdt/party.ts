@@ -373,7 +373,20 @@ const mergeable = figureMetric("mergeable", (): Illustration<object> => ({
   facts: {},
 }));
 
+/** These pictures don't depend on the run. */
+const examples = (
+  [
+    { id: "merge-rules", name: "crdt/rules", title: "n1’s count under three merge rules" },
+    { id: "laws", name: "crdt/laws", title: "The three laws of merging" },
+    { id: "zombie", name: "crdt/zombie", title: "What if a remove just erased the item?" },
+    { id: "positions", name: "crdt/positions", title: "Where does the s belong in c2’s copy?" },
+  ] as const
+).map(({ id, ...picture }) =>
+  figureMetric(id, (): Illustration<object> => ({ type: "illustration", ...picture, facts: {} })),
+);
+
 export const illustrations = [
+  ...examples,
   partyOf("party", PAIR, ["n2>n1"]),
   partyOf("race", PAIR, [], true),
   partyOf("a-into-b", PAIR, ["n1>n2"]),

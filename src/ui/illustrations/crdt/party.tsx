@@ -28,7 +28,7 @@ import { Board, HEADING, Room, Sheet } from "./parts/Props.tsx";
 import { Race } from "./parts/Race.tsx";
 import { isGarbled, remarkOf, type Remark } from "./parts/remarks.ts";
 import { Requests } from "./parts/Requests.tsx";
-import { Sync, SYNCS } from "./parts/Sync.tsx";
+import { describeSyncs, Sync, SYNCS } from "./parts/Sync.tsx";
 
 const RULES: Readonly<Record<Copy["type"], string>> = {
   "g-counter": "Keep the larger number in each entry",
@@ -401,11 +401,13 @@ export default {
     [720, 450],
     [370, 330],
   ],
-  describe: ({ facts, deciding }) =>
-    facts.replicas
-      .filter(({ id }) => deciding === null || id === replicaOf(deciding))
-      .map(({ id, copy }) => `${id} shows ${copy.value || "nothing"}.`)
-      .join(" "),
+  describe: ({ facts, deciding, plan }) =>
+    plan
+      ? describeSyncs(plan)
+      : facts.replicas
+          .filter(({ id }) => deciding === null || id === replicaOf(deciding))
+          .map(({ id, copy }) => `${id} shows ${copy.value || "nothing"}.`)
+          .join(" "),
   Picture: ({ facts, ...props }) =>
     "letters" in facts ? <Exchange facts={facts} {...props} /> : <Busy facts={facts} {...props} />,
 } satisfies Drawing<Party | BusyParty>;

@@ -34,3 +34,6 @@ export function Sync({ sync: { name, question, title, emblem }, isWide }: SyncPr
     </>
   );
 }
+
+export const describeSyncs = (plan: readonly number[]): string =>
+  SYNCS.map(({ title, question }) => `Sync ${title}: ${TIMES[plan[question] ?? 0]!}.`).join(" ");
