@@ -9,7 +9,7 @@ test.use({ hasTouch: true });
 test("the learner recruits a traitor in the picture", async ({ page }) => {
   const reader = new Reader(page);
   await page.emulateMedia({ reducedMotion: "reduce" });
-  await page.goto("./#/byzantine-generals?scene=4.2");
+  await page.goto("./#/byzantine-generals?scene=4.3");
   await reader.button("Your turn").click();
   await page.locator('#stage [data-subject="node g3"]').tap();
   await page.getByRole("menuitem", { name: /alternates its story/ }).tap();

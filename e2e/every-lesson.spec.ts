@@ -9,6 +9,7 @@ import { sweep } from "../tools/vite/test-tiers.ts";
 import { checkFinalChallenge } from "./lesson-steps/final-challenge.ts";
 import { checkLabPicture } from "./lesson-steps/lab-picture.ts";
 import { checkMotion } from "./lesson-steps/motion.ts";
+import { checkThumbs } from "./lesson-steps/thumbs.ts";
 import { checkToys } from "./lesson-steps/toys.ts";
 import { challengeFileOf } from "./pages/final-challenge.ts";
 import { findUnreachableMoves } from "./pages/illustrations.ts";
@@ -217,6 +218,7 @@ async function checkBeatLinks(reader: Reader, lesson: string, scenes: SceneLesso
         await reader.goTo(lesson, beat);
         await reader.waitForBeat(caption);
         await expectLegibleBeat(page, `beat ${beat} on a laptop`);
+        await checkThumbs(page, `beat ${beat} on a laptop`);
       }
     }
   });
@@ -248,7 +250,10 @@ for (const lesson of LESSONS) {
 
     await test.step("can be read to the end with one key, and every beat is legible on a phone", async () => {
       await page.setViewportSize(SCREENS.phone);
-      await read(reader, scenes, (caption) => expectLegibleBeat(page, `on a phone: ${caption}`));
+      await read(reader, scenes, async (caption) => {
+        await expectLegibleBeat(page, `on a phone: ${caption}`);
+        await checkThumbs(page, `on a phone: ${caption}`);
+      });
       await page.setViewportSize(SCREENS.laptop);
     });
     if (SAMPLE.includes(lesson)) await checkChildStory(reader, lesson, scenes);

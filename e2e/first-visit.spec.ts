@@ -85,6 +85,8 @@ for (const lesson of [
   "geo-replication",
   "content-delivery",
   "raft-replication",
+  "raft-reads",
+  "raft-membership",
 ])
   test(`a first visit to ${lesson} stays within the budget`, async ({ page, host, site }) => {
     await visit(page, host, `${site}${lesson}/`);
