@@ -24,7 +24,7 @@ import { axeViolations } from "./pages/scan.ts";
 /** The moments at which a lab's picture is measured, in simulated seconds. A partition starts at 4 s. */
 const LAB_MOMENTS = [1.03, 3.37, 4.1, 9.4];
 
-/** The lessons that get every check. The others are only read on a phone, and their labs' screenshots are compared. */
+/** The lessons that get every check. The others are read on a phone, and their exercises and labs are only opened. */
 const SAMPLE = sweep(LESSONS);
 
 async function expectLegibleBeat(page: Page, where: string): Promise<void> {
@@ -90,6 +90,20 @@ async function openExercise(reader: Reader, lesson: string, scene: number): Prom
   await reader.goTo(lesson, `${scene + 1}.exercise`);
   await expect(reader.text.getByRole("group", { name: "Tools" })).toBeAttached();
   await reader.page.evaluate(() => window.netsplit.ready);
+}
+
+/** Checks that each exercise's picture has a control for every move of its solution. */
+async function checkExerciseControls(
+  reader: Reader,
+  lesson: string,
+  { scenes }: SceneLesson,
+): Promise<void> {
+  for (const [s, { turn }] of scenes.entries()) {
+    if (!turn?.shows) continue;
+    await openExercise(reader, lesson, s);
+    await expectLegibleBeat(reader.page, `the start of exercise ${s + 1}`);
+    expect.soft(await findUnreachableMoves(reader.page, turn), `exercise ${s + 1}`).toEqual([]);
+  }
 }
 
 /** Makes a known mistake in the open exercise, checks the picture, and starts the exercise over. */
@@ -257,6 +271,7 @@ for (const lesson of LESSONS) {
       await page.setViewportSize(SCREENS.laptop);
     });
     if (SAMPLE.includes(lesson)) await checkChildStory(reader, lesson, scenes);
+    else await checkExerciseControls(reader, lesson, scenes);
 
     await test.step("its lab matches the approved screenshot", async () => {
       await lab.open(lesson);

@@ -45,8 +45,8 @@ export function Desk({ facts, width, height, deciding, time }: PictureProps<Stre
   const status = isDown && !isForChild ? " down" : isPaused ? " paused" : isYou ? " (you)" : "";
   return (
     <At x={desk[0]} y={desk[1]}>
-      <LabNode
-        id={COORDINATOR}
+      <Clickable
+        subject={{ type: "node", id: COORDINATOR }}
         x={-half - 5}
         y={-0.9 * person}
         width={deskWidth + 10}
@@ -97,7 +97,7 @@ export function Desk({ facts, width, height, deciding, time }: PictureProps<Stre
         <At y={37}>
           <LogSlip text={isHidden ? "?" : slip || "empty"} isBold width={deskWidth - 8} />
         </At>
-      </LabNode>
+      </Clickable>
     </At>
   );
 }
