@@ -99,7 +99,12 @@ test("the Watch line appears before the motion and stays during it", async ({ pa
   expect(lead).toBeGreaterThan(750);
   expect(during).toBe(true);
   await reader.waitForBeat(caption);
-  await expect(page.locator("main")).not.toContainText(watch);
+  // Afterward, it's above the caption if there's room, and otherwise in the pane.
+  await expect(page.locator("main").getByText(watch)).toBeVisible();
+  await expect(reader.text.getByText(watch)).toBeHidden();
+  await page.setViewportSize({ width: 1200, height: 700 });
+  await expect(page.locator("main").getByText(watch)).toBeHidden();
+  await expect(reader.text.getByText(watch)).toBeVisible();
 });
 
 test("a seek right after `netsplit.ready` holds, even if the lesson loads slowly", async ({

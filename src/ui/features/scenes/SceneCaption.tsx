@@ -41,6 +41,7 @@ export function SceneCaption({ lecture }: SceneCaptionProps) {
       <p className="hidden" role="status">
         {awaitsAnswer ? `Question: ${here.ask}` : ""}
       </p>
+      <p className={styles.setup}>{settled && here?.type === "beat" && here.watch}</p>
       <div className={styles.lines}>
         <p className={styles.watch} aria-live="polite">
           {watch && (
@@ -69,7 +70,12 @@ export function SceneCaption({ lecture }: SceneCaptionProps) {
           </button>
         )}
         {parts && !toy && (
-          <button type="button" className={styles.again} onClick={tap(() => player.again())}>
+          <button
+            type="button"
+            className={styles.again}
+            disabled={here?.type === "beat" && here.moves.length === 0}
+            onClick={tap(() => player.again())}
+          >
             <span>
               Replay <span className={styles.slowly}>slowly</span>
             </span>

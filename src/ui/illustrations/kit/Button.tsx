@@ -1,5 +1,6 @@
 /** Buttons that change only their picture. They aren't in the kit's index, because a first visit doesn't need them. */
 import type { ReactNode } from "react";
+import { flushSync } from "react-dom";
 import { Panel } from "./Props.tsx";
 
 interface PressableProps {
@@ -22,7 +23,11 @@ export function Pressable({ label, onPress, children }: PressableProps) {
         if (event.key !== "Enter" && event.key !== " ") return;
         event.preventDefault();
         event.stopPropagation();
-        onPress();
+        const picture = event.currentTarget.ownerSVGElement!;
+        flushSync(onPress);
+        // A move can remove its own button, and the next Space would then leave the puzzle.
+        if (!picture.contains(document.activeElement))
+          picture.querySelector<SVGElement>("[role=button]")?.focus();
       }}
     >
       {children}

@@ -52,7 +52,13 @@ export function FitBox({ className, onChange, children }: FitBoxProps) {
       findCloseUp();
       fit();
     });
-    changes.observe(content, { childList: true, characterData: true, subtree: true });
+    // An illustration can switch to another of its sizes without changing its elements.
+    changes.observe(content, {
+      attributeFilter: ["viewBox"],
+      childList: true,
+      characterData: true,
+      subtree: true,
+    });
     return () => {
       size.disconnect();
       changes.disconnect();

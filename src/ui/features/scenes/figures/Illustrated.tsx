@@ -90,6 +90,12 @@ function Frame({
   const full = drawing.sizes.filter((one) => environment.isChallenge && one[1] >= MIN_FULL_HEIGHT);
   const { size, scale } = fitSize(full.length > 0 ? full : drawing.sizes, room);
   const [width, height] = size;
+  const svg = useRef<SVGSVGElement>(null);
+  // Another size has other coordinates, so its parts shouldn't glide there. Remounting them would reset a puzzle.
+  useLayoutEffect(() => {
+    for (const animation of svg.current!.getAnimations({ subtree: true }))
+      if (animation instanceof CSSTransition) animation.finish();
+  }, [width, height]);
   const { facts } = figure;
   const props = {
     facts,
@@ -104,8 +110,7 @@ function Frame({
     <figure ref={ref} className={styles.figure}>
       <figcaption data-repeated={repeatsTitle || undefined}>{figure.title}</figcaption>
       <svg
-        // Another size has other coordinates, so its parts shouldn't glide there.
-        key={size.join()}
+        ref={svg}
         data-illustration={figure.name}
         role="group"
         aria-label={drawing.describe({
