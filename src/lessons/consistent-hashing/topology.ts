@@ -65,9 +65,7 @@ function namesFor(servers: readonly NodeId[], keys: readonly string[]) {
   return {
     names: {
       ...Object.fromEntries(servers.map((id, i) => [id, String.fromCodePoint(65 + i)])),
-      ...Object.fromEntries(
-        keys.map((key) => [key, isMenu(keys.length) ? firstValue(key) : `recipe ${key.slice(1)}`]),
-      ),
+      ...(isMenu(keys.length) && Object.fromEntries(keys.map((key) => [key, firstValue(key)]))),
       [MEMBERSHIP_ID]: "Registry",
       c1: "Alice",
       c2: "Bob",

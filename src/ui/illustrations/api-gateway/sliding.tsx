@@ -63,7 +63,7 @@ function Picture({ width, height }: PictureProps<null>) {
           x={-34}
           y={84}
           side="left"
-          text={isFull ? "429. How about now?" : "There’s room. I’m in!"}
+          text={isFull ? "429. And now?" : "There’s room. I’m in!"}
           hue={hue}
         />
         <Text y={280} text={`Now: ${now} s`} />

@@ -1,4 +1,4 @@
-/** The learner mines three edited blocks by hand. Each block’s hash depends on the one before it. */
+/** The learner mines three edited blocks. Each block’s hash depends on the one before it. */
 import { useState } from "react";
 import { Cheer } from "../kit/Cheer.tsx";
 import {

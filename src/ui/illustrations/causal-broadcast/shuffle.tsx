@@ -43,7 +43,7 @@ const ORDERS = [
   },
 ];
 
-function judge(chat: readonly Line[]) {
+function check(chat: readonly Line[]) {
   return ORDERS.map(({ name, rule, precedes }) => {
     const early = chat.find((line, i) => chat.slice(i + 1).some((later) => precedes(later, line)));
     const complaint =
@@ -55,7 +55,7 @@ function judge(chat: readonly Line[]) {
 function Picture({ width, height }: PictureProps<null>) {
   const [chat, setChat] = useState(CHAT.toReversed());
   const font = width > 500 ? 20 : 13;
-  const verdicts = judge(chat);
+  const verdicts = check(chat);
   const isSolved = verdicts[1]!.holds && !verdicts[2]!.holds;
   const yOf = (place: number) => height * (0.245 + 0.17 * place);
   const move = (line: Line, place: number) =>

@@ -19,7 +19,7 @@ import { useDial } from "../kit/use-dial.ts";
 /** Each shopper's wait, in percent of the longest one. */
 const ROLLS = [2, 7, 10, 16, 21, 24, 30, 35, 38, 44, 47, 49, 56, 60, 66, 73, 78, 85, 90, 98];
 /** Time is counted in slots of 0.2 s, in which each worker handles one attempt. */
-const [SLOTS, PATIENCE, WORKERS] = [12, 8, 4];
+const [SLOTS, MAX_WAIT, WORKERS] = [12, 8, 4];
 
 const inSeconds = (slots: number) => `${(slots / 5).toFixed(1)} s`;
 
@@ -33,7 +33,7 @@ function Picture({ width, height }: PictureProps<null>) {
   const slots = ROLLS.map((roll) => Math.floor((roll * dial.value) / 100));
   const levels = slots.map((slot, i) => i - slots.indexOf(slot));
   const extra = Math.max(...levels) + 1 - WORKERS;
-  const gone = slots.filter((slot) => slot >= PATIENCE).length;
+  const gone = slots.filter((slot) => slot >= MAX_WAIT).length;
   const problem = extra > 0 ? "Still a herd!" : gone > 0 && `${gone} shoppers left!`;
   const [dx, dy, floor, size] = [
     (width - 40) / SLOTS,
@@ -57,20 +57,20 @@ function Picture({ width, height }: PictureProps<null>) {
       <Panel
         x={xOf(0)}
         y={floor - dy * WORKERS}
-        width={dx * PATIENCE}
+        width={dx * MAX_WAIT}
         height={dy * WORKERS}
         hue="good"
       />
       <Panel
-        x={xOf(PATIENCE)}
+        x={xOf(MAX_WAIT)}
         y={floor - dy * WORKERS}
-        width={dx * (SLOTS - PATIENCE)}
+        width={dx * (SLOTS - MAX_WAIT)}
         height={dy * WORKERS}
         hue="bad"
         isDashed
       />
       <Text
-        x={xOf(PATIENCE) - 4}
+        x={xOf(MAX_WAIT) - 4}
         y={floor - dy * WORKERS - 1.5 * size}
         anchor="end"
         text={"Room for 4\nat a time"}
@@ -85,11 +85,11 @@ function Picture({ width, height }: PictureProps<null>) {
         size={size}
       />
       {slots.map((slot, i) => (
-        <At key={i} x={xOf(slot + 0.5)} y={yOf(levels[i]!)} opacity={slot < PATIENCE ? 1 : 0.55}>
+        <At key={i} x={xOf(slot + 0.5)} y={yOf(levels[i]!)} opacity={slot < MAX_WAIT ? 1 : 0.55}>
           <Head
             look={i}
             size={0.88 * Math.min(dx, dy)}
-            mood={slot < PATIENCE && levels[i]! < WORKERS ? "happy" : "sad"}
+            mood={slot < MAX_WAIT && levels[i]! < WORKERS ? "happy" : "sad"}
           />
         </At>
       ))}

@@ -20,7 +20,10 @@ const GOALS = [
   { name: "Termination", rule: "Every working node eventually decides.", places: [-50, 30, 110] },
 ] as const;
 
-function Mishap({ ids, goal: { name, places } }: Cast & { readonly goal: (typeof GOALS)[number] }) {
+function Violation({
+  ids,
+  goal: { name, places },
+}: Cast & { readonly goal: (typeof GOALS)[number] }) {
   const isFrozen = name === "Termination";
   return (
     <>
@@ -80,7 +83,7 @@ function Picture({ facts, width, height }: PictureProps<Cast>) {
             style={{ fill: SCENERY.sky }}
           />
           <At x={0.69 * width} y={4} scale={scale}>
-            <Mishap ids={facts.ids} goal={goal} />
+            <Violation ids={facts.ids} goal={goal} />
           </At>
           <Chip x={width - 10} y={22 - row / 2} anchor="end" text="violated" hue="bad" size={13} />
         </At>

@@ -18,7 +18,7 @@ import { Rates } from "./parts/Rates.tsx";
 /** The most envelopes in a pile, and the shortest time axis, in seconds. */
 const [ROWS, MIN_SPAN] = [14, 36];
 
-/** Judges the toy's recovery time, in seconds, against its goal of about ten. */
+/** Checks the toy's recovery time, in seconds, against its goal of about ten. */
 function Verdict({ took, size }: { readonly took: number; readonly size: number }) {
   const { dialFor, isForChild } = useEnvironment();
   if (isForChild || !dialFor("set speed")) return null;

@@ -1,7 +1,7 @@
 /** A rush of 25 customers is routed with stale counts. The learner decides how many servers are compared for each. */
 import { At, Chip, Person, type Drawing, type PictureProps } from "../kit/index.ts";
 import { Cheer } from "../kit/Cheer.tsx";
-import { Lanes } from "./parts/Lanes.tsx";
+import { ServerRows } from "./parts/ServerRows.tsx";
 import { useNamedDial } from "../kit/use-dial.ts";
 
 const COUNTS = [4, 0, 8, 2, 6];
@@ -20,8 +20,8 @@ function Picture({ width, height }: PictureProps<null>) {
   const longest = Math.max(...lines);
   const isWon = longest <= LIMIT;
   const text = width > 500 ? 19 : 13;
-  const contentsOf = (lane: number, size: number) => {
-    const [length, front] = [lines[lane]!, width - 2.3 * size];
+  const contentsOf = (row: number, size: number) => {
+    const [length, front] = [lines[row]!, width - 2.3 * size];
     const step = (front - 1.2 * size) / Math.max(13, length);
     return (
       <>
@@ -33,8 +33,8 @@ function Picture({ width, height }: PictureProps<null>) {
           size={text}
         />
         {Array.from({ length }, (_, i) => (
-          <At key={i} x={front - i * step} opacity={i < COUNTS[lane]! ? 0.4 : 1}>
-            <Person look={i + 3 * lane} size={size} mood={i < LIMIT ? "happy" : "sad"} />
+          <At key={i} x={front - i * step} opacity={i < COUNTS[row]! ? 0.4 : 1}>
+            <Person look={i + 3 * row} size={size} mood={i < LIMIT ? "happy" : "sad"} />
           </At>
         ))}
       </>
@@ -44,7 +44,7 @@ function Picture({ width, height }: PictureProps<null>) {
   return (
     <>
       <Cheer when={isWon} />
-      <Lanes
+      <ServerRows
         width={width}
         height={height}
         dial={dial}

@@ -1,6 +1,6 @@
 /** Four rounds of weighted round robin, in which the learner sets the first server's weight. */
 import { At, Chip, Person, type Drawing, type PictureProps } from "../kit/index.ts";
-import { Lanes } from "./parts/Lanes.tsx";
+import { ServerRows } from "./parts/ServerRows.tsx";
 import { useNamedDial } from "../kit/use-dial.ts";
 
 const ROUNDS = [0, 1, 2, 3];
@@ -9,11 +9,11 @@ function Picture({ width, height }: PictureProps<null>) {
   const dial = useNamedDial("A’s weight", ["25%", "50%", "100%"], 1);
   const turns = ROUNDS.filter((round) => round % (4 / 2 ** dial.value) === 0);
   const text = width > 500 ? 19 : 13;
-  const contentsOf = (lane: number, size: number) =>
+  const contentsOf = (row: number, size: number) =>
     ROUNDS.map((round) => (
-      <At key={round} x={width * (0.12 + 0.19 * round)} opacity={lane > 0 ? 0.55 : 1}>
-        {lane > 0 || turns.includes(round) ? (
-          <Person look={lane + 5 * round} size={size} mood="happy" />
+      <At key={round} x={width * (0.12 + 0.19 * round)} opacity={row > 0 ? 0.55 : 1}>
+        {row > 0 || turns.includes(round) ? (
+          <Person look={row + 5 * round} size={size} mood="happy" />
         ) : (
           <Chip text="skip" hue="warning" look="open" size={text} />
         )}
@@ -21,7 +21,7 @@ function Picture({ width, height }: PictureProps<null>) {
     ));
   return (
     <>
-      <Lanes
+      <ServerRows
         width={width}
         height={height}
         dial={dial}

@@ -18,14 +18,14 @@ import { Robot } from "./parts/Staff.tsx";
 /** The largest limit that the toy offers. */
 const SLOTS = 13;
 /** In the rush, an accepted job should finish within this many µs. */
-const PATIENCE = 2e6;
+const MAX_WAIT = 2e6;
 
 function goalOf({ isRush, rejections, longestWait }: Pressure) {
   return isRush
     ? {
-        goal: `Goal: finish each queued job within ${PATIENCE / 1e6} s`,
+        goal: `Goal: finish each queued job within ${MAX_WAIT / 1e6} s`,
         result: `Longest wait: ${(Math.ceil(longestWait / 1e5) / 10).toFixed(1)} s`,
-        isMet: longestWait <= PATIENCE,
+        isMet: longestWait <= MAX_WAIT,
       }
     : { goal: "Goal: reject no one", result: `Rejections: ${rejections}`, isMet: rejections === 0 };
 }

@@ -27,7 +27,7 @@ const BOOKS = Array.from({ length: 24 }, (_, i) => i);
 /** The longest wait that meets the goal, and the longest that fits at the usual scale, in milliseconds. */
 const [GOAL, LENGTH] = [260, 500];
 
-interface LaneProps {
+interface LeafRowProps {
   readonly leaf: number;
   readonly books: number;
   readonly scale: number;
@@ -36,7 +36,7 @@ interface LaneProps {
 }
 
 /** Draws a block for the time that a leaf spends on each of its books. */
-function Lane({ leaf, books, scale, isLast, size }: LaneProps) {
+function LeafRow({ leaf, books, scale, isLast, size }: LeafRowProps) {
   const { emblem, pace } = LEAVES[leaf]!;
   const hue = shardHue(leaf + 1);
   return (
@@ -86,7 +86,7 @@ function Picture({ width, height }: PictureProps<null>) {
       </At>
       {counts.map((books, leaf) => (
         <At key={leaf} x={left} y={(0.35 + 0.12 * leaf) * height}>
-          <Lane {...{ leaf, books, scale, size }} isLast={times[leaf] === wait} />
+          <LeafRow {...{ leaf, books, scale, size }} isLast={times[leaf] === wait} />
         </At>
       ))}
       <At x={left + GOAL * scale} y={0.28 * height}>

@@ -158,7 +158,7 @@ export function Schedule({ facts, width, height }: ScheduleProps) {
           text: wordsOf(step, isNarrow, isLow, isCrowded),
           size: isNarrow ? 13 : 15,
         };
-        // Earlier steps are plain text, so that the latest one and any trouble stand out.
+        // Earlier steps are plain text, so that the latest one and any anomaly stand out.
         if (!precede && !anomaly && kind !== "abort" && i < steps.length - 1)
           return <Text key={i} {...words} weight={kind === "commit" ? 750 : 500} />;
         return (

@@ -5,7 +5,7 @@ import { Paper, type SheetProps } from "./Paper.tsx";
 
 const [COLUMNS, ROWS] = [6, 3];
 
-function Lane({
+function Sampler({
   evidence,
   width,
   height,
@@ -85,7 +85,7 @@ function Lane({
 export function Sampled(props: SheetProps<"sampled">) {
   return [0, 1].map((row) => (
     <At key={row} y={row * (props.height / 2 + 3)}>
-      <Lane {...props} height={props.height / 2 - 3} isTail={row === 1} />
+      <Sampler {...props} height={props.height / 2 - 3} isTail={row === 1} />
     </At>
   ));
 }

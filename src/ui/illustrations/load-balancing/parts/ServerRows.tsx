@@ -3,17 +3,17 @@ import { At, ExampleTag, FAINT, SCENERY, Text, tint, type Hue } from "../../kit/
 import { Thumb } from "../../kit/Thumb.tsx";
 import { Server } from "./Checkout.tsx";
 
-interface LanesProps {
+interface ServerRowsProps {
   readonly width: number;
   readonly height: number;
   readonly dial: ComponentProps<typeof Thumb>["dial"];
   readonly hues: readonly (Hue | null)[];
-  /** Draws a lane's contents, with the origin at the middle of its left end. */
-  readonly contentsOf: (lane: number, size: number) => ReactNode;
+  /** Draws a row's contents, with the origin at the middle of its left end. */
+  readonly contentsOf: (row: number, size: number) => ReactNode;
 }
 
-/** Draws an example's lanes above the lever that changes them. */
-export function Lanes({ width, height, dial, hues, contentsOf }: LanesProps) {
+/** Draws an example's rows above the lever that changes them. */
+export function ServerRows({ width, height, dial, hues, contentsOf }: ServerRowsProps) {
   const row = (height - 106) / hues.length;
   const text = width > 500 ? 19 : 13;
   const xOf = (stop: number) => width * (0.48 + (0.44 * stop) / (dial.stops.length - 1));
