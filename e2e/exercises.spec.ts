@@ -138,6 +138,7 @@ test("a solved exercise stops at its deadline and shows the messages that decide
   const reader = new Reader(page);
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto("./#/system-models?scene=2.exercise");
+  await expect(reader.button("Play")).toBeVisible();
   await lab.node("s1").click();
   await lab.node("s2").click();
   await reader.button("Play").click();

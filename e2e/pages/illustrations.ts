@@ -150,7 +150,6 @@ export async function findUnreachableMoves(
   page: Page,
   { solution, opens }: Exercise,
 ): Promise<string[]> {
-  const has = async (selector: string) => (await page.locator(`#stage ${selector}`).count()) > 0;
   const appears = (selector: string) =>
     page
       .locator(`#stage ${selector}`)
@@ -174,9 +173,9 @@ export async function findUnreachableMoves(
       isReachable = (await Promise.all(["[data-partition-layer]", ...nodes].map(appears))).every(
         Boolean,
       );
-    } else if (node) isReachable = await has(`[data-subject="node ${node}"]`);
+    } else if (node) isReachable = await appears(`[data-subject="node ${node}"]`);
     else if (a)
-      isReachable = await has(
+      isReachable = await appears(
         `:is([data-subject="link ${a} ${b}"], [data-subject="link ${b} ${a}"])`,
       );
     else if (setting) {

@@ -321,7 +321,7 @@ export class LessonPlayer {
       const part = this.state.getState().lesson!.scenes[scene]!.parts.length - 1;
       const arrival = this.#moveTo({ scene, part }, "end");
       const isCurrent = this.#session.watch();
-      await arrival;
+      await Promise.all([arrival, this.exercise ?? this.#loadExercisePlayer()]);
       if (isCurrent()) await this.startTurn();
     });
   }
@@ -344,11 +344,15 @@ export class LessonPlayer {
   #startFirstExercise(): Promise<void> {
     return this.lab.openings.track(async () => {
       const isCurrent = this.#session.watch();
-      const load = () => import("./exercise-player.ts");
-      const file = await loadReporting(this.lab.page, "Couldn’t load the exercise.", load);
-      this.exercise ??= new file.ExercisePlayer(this.#session, this.#runs, this.toy);
-      if (isCurrent()) await this.exercise.start();
+      const exercise = await this.#loadExercisePlayer();
+      if (isCurrent()) await exercise.start();
     });
+  }
+
+  async #loadExercisePlayer(): Promise<ExercisePlayer> {
+    const load = () => import("./exercise-player.ts");
+    const file = await loadReporting(this.lab.page, "Couldn’t load the exercise.", load);
+    return (this.exercise ??= new file.ExercisePlayer(this.#session, this.#runs, this.toy));
   }
 
   /** Starts the lesson's final challenge. If it has none, shows the summary. */
