@@ -3,7 +3,7 @@
  * tested without a browser.
  */
 import { expect, test, type Page } from "@playwright/test";
-import { centerOf, dragWithMouse, swipe } from "./pages/drag.ts";
+import { swipe } from "./pages/drag.ts";
 import { choose, menu, option, verdictOf } from "./pages/final-challenge.ts";
 import { SCREENS } from "./pages/legibility.ts";
 import { Reader } from "./pages/reader.ts";
@@ -78,9 +78,8 @@ test("a learner plans in the picture, and then looks back at each round", async 
   await picture.getByRole("button", { name: /: Flight$/ }).click();
   await picture.getByRole("button", { name: /: 1.65/ }).click();
   await picture.getByRole("button", { name: /: 1.85/ }).press("Enter");
-  const slider = (name: string) => centerOf(option(page, "That request takes", name));
-  await dragWithMouse(page, await slider("0.2 s"), await slider("2 s"));
-  await page.mouse.up();
+  await picture.getByRole("slider", { name: "That request takes" }).press("End");
+  await expect(menu(page, "That request takes").locator(":checked")).toHaveText("2 s");
   await reader.button("Run my plan").click();
   await expect(verdictOf(page)).toContainText("Gold!");
 

@@ -288,8 +288,8 @@ test.describe("canvas interactions", () => {
     await split(`Isolate ${leader}`);
     await expect.poll(async () => (await cut()).length).toBe(5);
     await split("Ring topology");
+    await expect.poll(async () => (await cut()).join()).not.toContain("Alice");
     await expect.poll(async () => (await cut()).length).toBe(5);
-    expect((await cut()).every((name) => !name.includes("Alice"))).toBe(true);
     await split(`${leader} can’t receive`);
     await expect
       .poll(async () => (await cut()).every((name) => new RegExp(`to ${leader} only`).test(name)))
