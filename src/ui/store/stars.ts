@@ -1,5 +1,5 @@
 /** Counts a lesson's stars. The learner earns one for each question answered on the first try, and one for each exercise. */
-import type { SceneLesson } from "../../lessons/catalog/lesson-scenes.ts";
+import type { LessonScene, ScenePart } from "../../lessons/catalog/lesson-scenes.ts";
 import { doneIn, type Done } from "./progress.ts";
 import type { Position } from "./scene-positions.ts";
 
@@ -15,8 +15,17 @@ export function predictionId({ scene, part }: Position): string {
   return `${scene + 1}-${part + 1}`;
 }
 
+/** What a scene's stars depend on. */
+interface StarredScene extends Pick<LessonScene, "turn" | "rolePlay" | "skipped"> {
+  readonly parts: readonly Pick<ScenePart, "type" | "skipped">[];
+}
+
 /** Lists the stars that a track of the lesson `id` offers, in order, and says which ones `done` has earned. */
-export function starsOf(id: string, { scenes }: SceneLesson, done: readonly Done[]): Star[] {
+export function starsOf(
+  id: string,
+  { scenes }: { readonly scenes: readonly StarredScene[] },
+  done: readonly Done[],
+): Star[] {
   const own = doneIn(done, id);
   return scenes.flatMap(({ parts, turn, rolePlay, skipped }, scene) => {
     if (skipped) return [];
