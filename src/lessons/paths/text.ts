@@ -369,7 +369,7 @@ export const paths: readonly LearningPath[] = [
         challenges: ["three-regions"],
       },
       {
-        when: "15 minutes",
+        when: "20 minutes",
         title: "“How do you lock something safely?”",
         text: "A lease can expire while its holder is paused, so you need fencing tokens.",
         lessons: ["lock-lease"],

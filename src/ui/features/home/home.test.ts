@@ -183,7 +183,7 @@ describe("learning paths", () => {
   it("allow enough time for the lessons in each step of the interview path", () => {
     for (const step of paths.find(({ id }) => id === "interview")!.steps) {
       const needed = step.lessons.reduce((sum, id) => sum + minutesOf(id)!, 0);
-      expect(Number.parseInt(step.when, 10), step.title).toBeGreaterThanOrEqual(needed);
+      expect.soft(Number.parseInt(step.when, 10), step.title).toBeGreaterThanOrEqual(needed);
     }
   });
 
