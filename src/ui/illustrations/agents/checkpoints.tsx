@@ -17,6 +17,7 @@ import {
 } from "../kit/index.ts";
 import { Cheer } from "../kit/Cheer.tsx";
 import { Thumb } from "../kit/Thumb.tsx";
+import { createDial } from "../kit/use-dial.ts";
 import { Robot } from "./parts/Agent.tsx";
 
 const INTERVALS = [1, 2, 4, 5, 10, 20];
@@ -104,14 +105,7 @@ function Picture({ facts: dishes, width, height }: PictureProps<readonly string[
       />
       <Thumb
         at={(value) => [width * (0.47 + 0.09 * INTERVALS.indexOf(value)), height - 26]}
-        dial={{
-          label: "Dishes between checkpoints",
-          stops: INTERVALS,
-          value: interval,
-          isLive: true,
-          format: String,
-          set: async (value) => chooseInterval(value),
-        }}
+        dial={createDial("Dishes between checkpoints", INTERVALS, [interval, chooseInterval])}
       />
       <Cheer when={isWon} />
     </>

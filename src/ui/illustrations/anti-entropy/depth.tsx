@@ -11,6 +11,7 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { Thumb } from "../kit/Thumb.tsx";
+import { createDial } from "../kit/use-dial.ts";
 
 const LEVELS = Array.from({ length: 18 }, (_, i) => 3 + i);
 /** The sideways steps of the path, which repeat. */
@@ -72,14 +73,7 @@ function Picture({ width, height }: PictureProps<null>) {
       </At>
       <Thumb
         at={(value) => [width * (0.1 + (0.8 * (value - 3)) / 17), 0.92 * height]}
-        dial={{
-          label: "Levels",
-          stops: LEVELS,
-          value: levels,
-          isLive: true,
-          format: String,
-          set: async (value) => setLevels(value),
-        }}
+        dial={createDial("Levels", LEVELS, [levels, setLevels])}
       />
     </>
   );

@@ -15,6 +15,7 @@ import {
 import { Cheer } from "../kit/Cheer.tsx";
 import { Button } from "../kit/Button.tsx";
 import { Thumb } from "../kit/Thumb.tsx";
+import { createDial } from "../kit/use-dial.ts";
 import { LOOKS } from "./parts/Customer.tsx";
 
 const BUDGET = 4;
@@ -99,14 +100,12 @@ function Picture({ width, height }: PictureProps<null>) {
       {!isOver && stops.length > 1 && (
         <Thumb
           at={(row) => [xOf(row), 0.63 * height]}
-          dial={{
-            label: "Rows to hash",
+          dial={createDial(
+            "Rows to hash",
             stops,
-            value: cut,
-            isLive: true,
-            format: (row) => `${row - from}`,
-            set: async (row) => setSearch((now) => ({ ...now, cut: row })),
-          }}
+            [cut, (row) => setSearch((now) => ({ ...now, cut: row }))],
+            (row) => `${row - from}`,
+          )}
         />
       )}
       <At x={width / 2} y={0.78 * height}>

@@ -17,6 +17,7 @@ import {
 } from "../kit/index.ts";
 import { Cheer } from "../kit/Cheer.tsx";
 import { Thumb } from "../kit/Thumb.tsx";
+import { createDial } from "../kit/use-dial.ts";
 
 /** All times are in seconds. */
 const LOG = [22, 37, 52];
@@ -29,14 +30,7 @@ function Picture({ width, height }: PictureProps<null>) {
   const isFull = count === LOG.length;
   const hue = isFull ? "warning" : "good";
   const xOf = (at: number) => 14 + ((width - 60) * at) / 100;
-  const dial = {
-    label: "The current time",
-    stops: STOPS,
-    value: now,
-    isLive: true,
-    format: (at: number) => `${at} s`,
-    set: async (at: number) => setNow(at),
-  };
+  const dial = createDial("The current time", STOPS, [now, setNow], (at) => `${at} s`);
   return (
     <>
       <rect width={width} height={height} rx={6} style={{ fill: SCENERY.wall }} />

@@ -15,6 +15,7 @@ import {
 } from "../kit/index.ts";
 import { Cheer } from "../kit/Cheer.tsx";
 import { Thumb } from "../kit/Thumb.tsx";
+import { createDial } from "../kit/use-dial.ts";
 import { Dish, Hall, Slip } from "./parts/Props.tsx";
 
 /** Time is counted in columns. Each lasts 10 ms and has ten reads. */
@@ -43,14 +44,12 @@ function Picture({ facts: { isMovable }, width, height }: PictureProps<Gap>) {
     [0, EXPIRES, "old copy"],
     [EXPIRES + empty, COLUMNS, "new copy"],
   ] as const;
-  const dial = {
-    label: "When the refill starts",
-    stops: STOPS,
-    value: start,
-    isLive: true,
-    format: (column: number) => `${10 * (EXPIRES - column)} ms early`,
-    set: async (column: number) => setStart(column),
-  };
+  const dial = createDial(
+    "When the refill starts",
+    STOPS,
+    [start, setStart],
+    (column) => `${10 * (EXPIRES - column)} ms early`,
+  );
   return (
     <>
       <Hall width={width} height={height} floor={0.385 * height} />

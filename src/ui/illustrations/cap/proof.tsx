@@ -19,6 +19,7 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { Thumb } from "../kit/Thumb.tsx";
+import { createDial } from "../kit/use-dial.ts";
 import { Crack, Note } from "./parts/Things.tsx";
 
 interface WorldProps {
@@ -147,14 +148,7 @@ function Picture({ facts, width, height }: PictureProps<Proof>) {
   const xOf = (i: number) => width * (0.1 + 0.21 * i);
   const [stops, size] = [[...answers.keys()], width > 500 ? 18 : 14];
   const answer = answers[choice] ?? null;
-  const dial = {
-    label: "The answer",
-    stops,
-    value: choice,
-    isLive: true,
-    format,
-    set: async (i: number) => setChoice(i),
-  };
+  const dial = createDial("The answer", stops, [choice, setChoice], format);
   return (
     <>
       <Worlds facts={facts} answer={answer} width={width} height={height - CONTROL} />

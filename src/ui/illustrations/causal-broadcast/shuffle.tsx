@@ -16,6 +16,7 @@ import {
 } from "../kit/index.ts";
 import { Cheer } from "../kit/Cheer.tsx";
 import { Thumb } from "../kit/Thumb.tsx";
+import { createDial } from "../kit/use-dial.ts";
 import { Balloon, hueFor, Stamp } from "./parts/Messages.tsx";
 
 /** Everyone else has the messages in this order. */
@@ -62,7 +63,7 @@ function Picture({ width, height }: PictureProps<null>) {
     setChat((before) => before.filter((one) => one !== line).toSpliced(place, 0, line));
   return (
     <>
-      <rect width={width} height={height} style={{ fill: isSolved ? SCENERY.sun : SCENERY.sky }} />
+      <rect width={width} height={height} style={{ fill: isSolved ? SCENERY.dawn : SCENERY.sky }} />
       <rect y={0.89 * height} width={width} height={height} style={{ fill: SCENERY.wood }} />
       <ExampleTag x={8} y={18} anchor="start" size={13} />
 
@@ -105,14 +106,12 @@ function Picture({ width, height }: PictureProps<null>) {
             </At>
           </At>
           <Thumb
-            dial={{
-              label: `The place of “${line.text}”`,
-              stops: [...CHAT.keys()],
-              value: chat.indexOf(line),
-              isLive: true,
-              format: (place) => `#${place + 1}`,
-              set: async (place) => move(line, place),
-            }}
+            dial={createDial(
+              `The place of “${line.text}”`,
+              [...CHAT.keys()],
+              [chat.indexOf(line), (place) => move(line, place)],
+              (place) => `#${place + 1}`,
+            )}
             at={(place) => [0.51 * width, yOf(place)]}
             isBare
           />

@@ -15,6 +15,7 @@ import {
 } from "../kit/index.ts";
 import { Cheer } from "../kit/Cheer.tsx";
 import { Thumb } from "../kit/Thumb.tsx";
+import { createDial } from "../kit/use-dial.ts";
 import { Plane } from "./parts/Hall.tsx";
 
 const LENGTHS = [1, 2, 3, 4, 5, 6];
@@ -59,14 +60,7 @@ function Picture({ width, height }: PictureProps<object>) {
   const [pitch, size] = [width / 7.6, width > 500 ? 20 : 14];
   const [left, top] = [0.6 * pitch, 0.23 * height];
   const [isQuick, isSafe] = [length + 1 <= MAX_DELAYS, length > CRASHES];
-  const dial = {
-    label: "Replicas",
-    stops: LENGTHS,
-    value: length,
-    isLive: true,
-    format: (n: number) => `n = ${n}`,
-    set: async (n: number) => setLength(n),
-  };
+  const dial = createDial("Replicas", LENGTHS, [length, setLength], (n) => `n = ${n}`);
   return (
     <>
       <rect width={width} height={0.54 * height} rx={12} style={{ fill: SCENERY.sky }} />

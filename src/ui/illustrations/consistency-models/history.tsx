@@ -20,13 +20,17 @@ import {
   type Point,
 } from "../kit/index.ts";
 import { Builder, choiceAfter } from "./parts/Builder.tsx";
-import { explain, isMovedUp } from "./parts/explain.ts";
+import { explain, isMovedUp, missesCause } from "./parts/explain.ts";
 
 const VERDICTS = {
   linearizable: { text: "One order, in real time", hue: "good" },
   sequential: { text: "One order, but not in real time", hue: "warning" },
   none: { text: "A loop: no single order works", hue: "bad" },
+  missed: { text: "A loop, and a read missed a cause", hue: "bad" },
 } as const;
+
+const verdictOn = (requests: readonly Request[], kind = explain(requests).kind) =>
+  VERDICTS[kind === "none" && missesCause(requests) ? "missed" : kind];
 
 /** The width of a pause between requests, as a fraction of the shortest bar. */
 const PAUSE = 0.22;
@@ -331,7 +335,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Requ
         <Chip
           x={width / 2}
           y={height - (isLarge ? 25 : isTall ? 18 : 12)}
-          {...VERDICTS[kind]}
+          {...verdictOn(facts.requests, kind)}
           size={size}
         />
       )}
@@ -350,7 +354,7 @@ export default {
     [
       "The history",
       ...facts.requests.map((one) => `${one.client}: ${labelOf(one, " ")}`),
-      ...(deciding ? [] : [VERDICTS[explain(facts.requests).kind].text]),
+      ...(deciding ? [] : [verdictOn(facts.requests).text]),
     ].join(". "),
   Picture,
 } satisfies Drawing<Requests>;

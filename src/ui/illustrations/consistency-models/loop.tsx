@@ -14,10 +14,10 @@ import { Van } from "./parts/Props.tsx";
 
 /** The requests go clockwise, and each one says why it comes before the next. */
 const STEPS = [
-  { id: "c2", text: "writes Yes", x: 0.2, y: 0.17, why: "program\norder" },
-  { id: "c2", text: "reads No", x: 0.8, y: 0.17, why: "He missed\nher Yes" },
-  { id: "c3", text: "writes Yes", x: 0.8, y: 0.83, why: "program\norder" },
-  { id: "c3", text: "reads No", x: 0.2, y: 0.83, why: "She missed\nhis Yes" },
+  { id: "c2", text: "claims it", x: 0.2, y: 0.17, why: "program\norder" },
+  { id: "c2", text: "sees it free", x: 0.8, y: 0.17, why: "He missed\nher claim" },
+  { id: "c3", text: "claims it", x: 0.8, y: 0.83, why: "program\norder" },
+  { id: "c3", text: "sees it free", x: 0.2, y: 0.83, why: "She missed\nhis claim" },
 ];
 
 function Picture({ width, height }: PictureProps<object>) {

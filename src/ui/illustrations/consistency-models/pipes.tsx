@@ -15,7 +15,7 @@ const PIPES = [
   {
     id: "c1",
     y: 0.3,
-    rule: "Sun can’t pass her own Sat",
+    rule: "Sat was first, so it arrives first",
     writes: [
       { x: 0.3, prop: <Page day="Sun" /> },
       { x: 0.66, prop: <Page day="Sat" /> },
@@ -24,7 +24,7 @@ const PIPES = [
   {
     id: "c2",
     y: 0.7,
-    rule: "But his Cake can pass her Sun",
+    rule: "Cake can arrive at any point",
     writes: [{ x: 0.66, prop: <Dish food="Cake" /> }],
   },
 ];

@@ -18,6 +18,7 @@ import {
 } from "../kit/index.ts";
 import { Cheer } from "../kit/Cheer.tsx";
 import { Thumb } from "../kit/Thumb.tsx";
+import { createDial } from "../kit/use-dial.ts";
 import { Page } from "./parts/Props.tsx";
 
 /** Each write's possible points. No two operations share a moment. */
@@ -112,14 +113,12 @@ function Picture({ width, height }: PictureProps<object>) {
             style={{ stroke: color(hueOf(day)) }}
           />
           <Thumb
-            dial={{
-              label: `When ${day} takes effect`,
+            dial={createDial(
+              `When ${day} takes effect`,
               stops,
-              value: points[i]!,
-              isLive: true,
-              format: (moment) => `${moment / 10} s`,
-              set: async (moment) => setPoints((old) => old.with(i, moment)),
-            }}
+              [points[i]!, (moment) => setPoints((old) => old.with(i, moment))],
+              (moment) => `${moment / 10} s`,
+            )}
             at={(moment) => [xOf(moment), 1.5 * size]}
             isBare
           />

@@ -11,6 +11,7 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { Thumb } from "../kit/Thumb.tsx";
+import { createDial } from "../kit/use-dial.ts";
 import { Portrait } from "./parts/Portrait.tsx";
 import { Moved, Wall } from "./parts/Props.tsx";
 
@@ -65,14 +66,7 @@ function Picture({ width, height }: PictureProps<null>) {
       <Text x={0.44 * width} y={height - 26} text={`hash mod ${servers}`} size={1.15 * font} />
       <Thumb
         at={(value) => [xOf(value - 1), height - 26]}
-        dial={{
-          label: "Servers",
-          stops: [BEFORE, BEFORE + 1],
-          value: servers,
-          isLive: true,
-          format: String,
-          set: async (value) => setServers(value),
-        }}
+        dial={createDial("Servers", [BEFORE, BEFORE + 1], [servers, setServers])}
       />
     </>
   );

@@ -12,6 +12,7 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { Thumb } from "../kit/Thumb.tsx";
+import { createDial } from "../kit/use-dial.ts";
 import { Portrait } from "./parts/Portrait.tsx";
 import { Wall } from "./parts/Props.tsx";
 
@@ -64,14 +65,7 @@ function Picture({ width, height }: PictureProps<null>) {
       />
       <Thumb
         at={(value) => [width * (0.44 + 0.08 * CLUSTERS.indexOf(value)), height - 26]}
-        dial={{
-          label: "Servers",
-          stops: CLUSTERS,
-          value: servers,
-          isLive: true,
-          format: String,
-          set: async (value) => setServers(value),
-        }}
+        dial={createDial("Servers", CLUSTERS, [servers, setServers])}
       />
     </>
   );

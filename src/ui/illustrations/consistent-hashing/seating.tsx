@@ -18,6 +18,7 @@ import {
 } from "../kit/index.ts";
 import { Cheer } from "../kit/Cheer.tsx";
 import { Thumb } from "../kit/Thumb.tsx";
+import { createDial } from "../kit/use-dial.ts";
 import { Food } from "./parts/Food.tsx";
 import { Portrait } from "./parts/Portrait.tsx";
 import { Plate, Wall } from "./parts/Props.tsx";
@@ -144,14 +145,12 @@ function Picture({ width, height }: PictureProps<null>) {
               <Thumb
                 isBare
                 at={(value) => placeOf(value)}
-                dial={{
-                  label: `Seat ${chef + 1}`,
+                dial={createDial(
+                  `Seat ${chef + 1}`,
                   stops,
-                  value: seat,
-                  isLive: true,
-                  format: (value) => `${Math.round((100 * value) / SLOTS)}`,
-                  set: async (value) => setSeats((now) => now.with(chef, value)),
-                }}
+                  [seat, (value) => setSeats((now) => now.with(chef, value))],
+                  (value) => `${Math.round((100 * value) / SLOTS)}`,
+                )}
               />
             )}
           </g>

@@ -12,6 +12,7 @@ import {
 } from "../kit/index.ts";
 import { Cheer } from "../kit/Cheer.tsx";
 import { Thumb } from "../kit/Thumb.tsx";
+import { createDial } from "../kit/use-dial.ts";
 import { Room } from "./parts/Props.tsx";
 
 interface WordProps {
@@ -43,14 +44,7 @@ function Picture({ width, height }: PictureProps<object>) {
   const letters = "chat".split("").toSpliced(position - 1, 0, "s");
   const isRight = position === letters.length;
   const [upper, lower] = [0.25 * height, 0.66 * height];
-  const dial = {
-    label: "Position of the s",
-    stops: [1, 2, 3, 4, 5],
-    value: position,
-    isLive: true,
-    format: String,
-    set: async (next: number) => setPosition(next),
-  };
+  const dial = createDial("Position of the s", [1, 2, 3, 4, 5], [position, setPosition]);
   return (
     <>
       <Room width={width} height={height} floor={0.85 * height} />

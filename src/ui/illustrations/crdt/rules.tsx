@@ -14,6 +14,7 @@ import {
 } from "../kit/index.ts";
 import { Cheer } from "../kit/Cheer.tsx";
 import { Thumb } from "../kit/Thumb.tsx";
+import { createDial } from "../kit/use-dial.ts";
 import { Room } from "./parts/Props.tsx";
 
 /** Alice has added two likes at her replica, and Bob has added one at his. */
@@ -66,14 +67,7 @@ function Picture({ width, height }: PictureProps<object>) {
   const [copies, setCopies] = useState(0);
   const scale = width > 500 ? 1.45 : 1;
   const xOf = (count: number) => width * (0.26 + 0.16 * count);
-  const dial = {
-    label: "Deliveries",
-    stops: STOPS,
-    value: copies,
-    isLive: true,
-    format: String,
-    set: async (count: number) => setCopies(count),
-  };
+  const dial = createDial("Deliveries", STOPS, [copies, setCopies]);
   return (
     <>
       <Room width={width} height={height} floor={0.66 * height} />

@@ -15,6 +15,7 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { Thumb } from "../kit/Thumb.tsx";
+import { createDial } from "../kit/use-dial.ts";
 import { signed } from "./parts/money.ts";
 
 function Picture({ facts, width, height }: PictureProps<readonly Entry[]>) {
@@ -25,14 +26,12 @@ function Picture({ facts, width, height }: PictureProps<readonly Entry[]>) {
   const pitch = (width - 10) / 9;
   const xOf = (version: number): number => 5 + pitch * (version - 0.5);
   const floor = 0.62 * height;
-  const dial = {
-    label: "The last event to add",
-    stops: facts.map(({ version }) => version),
-    value: last,
-    isLive: true,
-    format: (version: number) => `v${version}`,
-    set: (version: number) => Promise.resolve(setChosen(version)),
-  };
+  const dial = createDial(
+    "The last event to add",
+    facts.map(({ version }) => version),
+    [last, setChosen],
+    (version) => `v${version}`,
+  );
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />

@@ -13,6 +13,7 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { Thumb } from "../kit/Thumb.tsx";
+import { createDial } from "../kit/use-dial.ts";
 
 const REQUESTS = [
   { text: "Subtract 10", isIdempotent: false },
@@ -43,14 +44,7 @@ function Stack({ coins }: { readonly coins: number }) {
 function Picture({ width, height }: PictureProps<null>) {
   const [copies, setCopies] = useState(2);
   const scale = width > 500 ? 1.45 : 1;
-  const dial = {
-    label: "Copies",
-    stops: COUNTS,
-    value: copies,
-    isLive: true,
-    format: String,
-    set: (value: number) => Promise.resolve(setCopies(value)),
-  };
+  const dial = createDial("Copies", COUNTS, [copies, setCopies]);
   const xOf = (count: number): number => width * (0.26 + 0.11 * count);
   return (
     <>

@@ -17,6 +17,7 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { Thumb } from "../kit/Thumb.tsx";
+import { createDial } from "../kit/use-dial.ts";
 import { Climber, Heart, Helicopter, seconds } from "./parts/Scenery.tsx";
 
 /** The longest gap on the axis, and the width of one pile of bricks, in µs. */
@@ -204,14 +205,7 @@ function Row({
         <Thumb
           isBare
           at={(gap) => [xOf(gap), 0.45 * ground]}
-          dial={{
-            label: "Silence",
-            stops: SILENCES,
-            value: silence,
-            isLive: true,
-            format: seconds,
-            set: async (gap) => onProbe(gap),
-          }}
+          dial={createDial("Silence", SILENCES, [silence, onProbe], seconds)}
         />
       )}
     </>

@@ -15,6 +15,7 @@ import {
 } from "../kit/index.ts";
 import { Cheer } from "../kit/Cheer.tsx";
 import { Thumb } from "../kit/Thumb.tsx";
+import { createDial } from "../kit/use-dial.ts";
 import { Climber, Helicopter, Peak } from "./parts/Scenery.tsx";
 
 type Props = PictureProps<Notebook>;
@@ -79,14 +80,9 @@ function Merge({ facts, width, height }: Props) {
             </At>
             <Thumb
               at={(value) => [2.4 * font + 13, value ? amy : cy]}
-              dial={{
-                label: `Count ${i + 1}`,
-                stops: [0, 1],
-                value: Number(isCopied),
-                isLive: true,
-                format: (value) => (value ? "Copy" : "Skip"),
-                set,
-              }}
+              dial={createDial(`Count ${i + 1}`, [0, 1], [Number(isCopied), set], (value) =>
+                value ? "Copy" : "Skip",
+              )}
             />
           </At>
         );

@@ -16,6 +16,7 @@ import {
 } from "../kit/index.ts";
 import { Cheer } from "../kit/Cheer.tsx";
 import { Thumb } from "../kit/Thumb.tsx";
+import { createDial } from "../kit/use-dial.ts";
 import { Climber, Heart, Helicopter, Peak } from "./parts/Scenery.tsx";
 
 type Props = PictureProps<WorstCase>;
@@ -172,14 +173,7 @@ function Duel(props: Props) {
       )}
       <Thumb
         at={(value) => [xOf(value), amy + 1.6 * font]}
-        dial={{
-          label: "Timeout",
-          stops: TIMEOUTS,
-          value: timeout,
-          isLive: true,
-          format: (value) => `${value} s`,
-          set: async (value) => setTimeoutTo(value),
-        }}
+        dial={createDial("Timeout", TIMEOUTS, [timeout, setTimeoutTo], (value) => `${value} s`)}
       />
       <Cheer when={timeout === gap} />
     </>

@@ -3,6 +3,7 @@ import { useState } from "react";
 import { Chip, Emblem, Text, type Drawing, type PictureProps } from "../kit/index.ts";
 import { Cheer } from "../kit/Cheer.tsx";
 import { Thumb } from "../kit/Thumb.tsx";
+import { createDial } from "../kit/use-dial.ts";
 import { Pair, type Moment } from "./parts/Pair.tsx";
 
 const [BUSY, IDLE] = ["Working!", "Idle. Zzz…"];
@@ -50,14 +51,7 @@ function Picture({ width, height }: PictureProps<null>) {
       />
       <Emblem name="camera" x={xOf(index)} y={0.82 * height} size={2.6 * font} />
       <Thumb
-        dial={{
-          label: "Time of the snapshot",
-          stops: [...MOMENTS.keys()],
-          value: index,
-          isLive: true,
-          format: hourOf,
-          set: async (i) => setIndex(i),
-        }}
+        dial={createDial("Time of the snapshot", [...MOMENTS.keys()], [index, setIndex], hourOf)}
         at={(i) => [xOf(i), 0.93 * height]}
       />
       <Text x={width - 10} y={20} anchor="end" text={`Snapshot at ${hourOf(index)}`} size={font} />

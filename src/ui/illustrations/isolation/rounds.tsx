@@ -17,6 +17,7 @@ import {
 } from "../kit/index.ts";
 import { Cheer } from "../kit/Cheer.tsx";
 import { Thumb } from "../kit/Thumb.tsx";
+import { createDial } from "../kit/use-dial.ts";
 import { Patient } from "./parts/Patient.tsx";
 import { HUES } from "./parts/Schedule.tsx";
 
@@ -120,14 +121,12 @@ function Picture({ width, height }: PictureProps<null>) {
             size={size}
           />
           <Thumb
-            dial={{
-              label: `When ${name}’s move commits`,
-              stops: TIMES,
-              value: commits[i]!,
-              isLive: true,
-              format: (time) => ["1st", "2nd", "3rd", "last"][time]!,
-              set: async (time) => setCommits((old) => old.with(i, time)),
-            }}
+            dial={createDial(
+              `When ${name}’s move commits`,
+              TIMES,
+              [commits[i]!, (time) => setCommits((old) => old.with(i, time))],
+              (time) => ["1st", "2nd", "3rd", "last"][time]!,
+            )}
             at={(time) => [xOf(time), 0]}
             isBare
           />

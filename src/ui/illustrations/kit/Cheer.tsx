@@ -8,7 +8,7 @@ const HOLD = 500;
 
 /** Throws confetti when `when` becomes true and stays so, and tells screen readers. The puzzle must start unsolved. */
 export function Cheer({ when }: { readonly when: boolean }) {
-  return when && <Celebration />;
+  return <g data-puzzle={when ? "solved" : "unsolved"}>{when && <Celebration />}</g>;
 }
 
 function Celebration() {

@@ -13,6 +13,7 @@ import {
 } from "../kit/index.ts";
 import { Cheer } from "../kit/Cheer.tsx";
 import { Thumb } from "../kit/Thumb.tsx";
+import { createDial } from "../kit/use-dial.ts";
 import { Friend } from "./parts/Friend.tsx";
 import { Piggy } from "./parts/Money.tsx";
 import { hueFor } from "./parts/people.ts";
@@ -77,14 +78,12 @@ function Picture({ facts: { stamps, target, outcomes }, width, height }: Picture
         <At key={id} x={width * (0.25 + 0.5 * i)} y={0.83 * height}>
           <Chip text={`${id}’s stamp: ${chosen[id]}`} hue={hueFor(id)} size={font} />
           <Thumb
-            dial={{
-              label: `${id === "p" ? "Paula" : "Rosa"}’s stamp`,
-              stops: stamps,
-              value: chosen[id],
-              isLive: true,
-              format: (ts) => `stamp ${ts}`,
-              set: async (ts) => setChosen((before) => ({ ...before, [id]: ts })),
-            }}
+            dial={createDial(
+              `${id === "p" ? "Paula" : "Rosa"}’s stamp`,
+              stamps,
+              [chosen[id], (ts) => setChosen((before) => ({ ...before, [id]: ts }))],
+              (ts) => `stamp ${ts}`,
+            )}
             at={(ts) => [0.14 * width * (ts - 2), 0.1 * height]}
           />
         </At>

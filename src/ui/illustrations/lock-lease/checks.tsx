@@ -14,6 +14,7 @@ import {
 } from "../kit/index.ts";
 import { Cheer } from "../kit/Cheer.tsx";
 import { Thumb } from "../kit/Thumb.tsx";
+import { createDial } from "../kit/use-dial.ts";
 import { Ice, Ticket } from "./parts/Props.tsx";
 
 const STEPS = [
@@ -110,14 +111,12 @@ function Picture({ width, height }: PictureProps<null>) {
         );
       })}
       <Thumb
-        dial={{
-          label: "Where Alice freezes",
-          stops: [...STEPS.keys()].slice(1),
-          value: step,
-          isLive: true,
-          format: (i) => `after step ${i}`,
-          set: async (i) => setStep(i),
-        }}
+        dial={createDial(
+          "Where Alice freezes",
+          [...STEPS.keys()].slice(1),
+          [step, setStep],
+          (i) => `after step ${i}`,
+        )}
         at={(i) => [0.48 * width, yOf(i - 0.5)]}
       />
       <Cheer when={isDouble} />

@@ -16,7 +16,7 @@ import {
 import { Cheer } from "../kit/Cheer.tsx";
 import { Thumb } from "../kit/Thumb.tsx";
 import { Island } from "./parts/Island.tsx";
-import { usePick } from "./parts/use-pick.ts";
+import { useNamedDial } from "../kit/use-dial.ts";
 
 const LEADERS = [
   { name: "West", hue: "indigo", x: 0.13, y: 0.52 },
@@ -75,11 +75,12 @@ function verdictOf(stranded: readonly string[], links: number): string {
 }
 
 function Picture({ width, height }: PictureProps<object>) {
-  const shape = usePick(
+  const shape = useNamedDial(
     "Topology",
     TOPOLOGIES.map(({ name }) => name),
+    0,
   );
-  const storm = usePick("Storm", ["At sea", ...LEADERS.slice(1).map(({ name }) => name)]);
+  const storm = useNamedDial("Storm", ["At sea", ...LEADERS.slice(1).map(({ name }) => name)], 0);
   const { name: topology, route, spare } = TOPOLOGIES[shape.value]!;
   const scale = width > 500 ? 1.45 : 1;
   const places = shape.value === 0 ? RING : LEADERS;

@@ -17,7 +17,7 @@ import { Cheer } from "../kit/Cheer.tsx";
 import { Thumb } from "../kit/Thumb.tsx";
 import { EMBLEMS } from "./parts/Card.tsx";
 import { Coasts } from "./parts/Coasts.tsx";
-import { usePick } from "./parts/use-pick.ts";
+import { useNamedDial } from "../kit/use-dial.ts";
 
 const ITEMS = ["jam", "nuts", "tea"];
 const lineY = (index: number): number => 72 + 42 * index;
@@ -48,7 +48,7 @@ function Sheet({ title, items, deleted }: SheetProps) {
 }
 
 function Picture({ width, height }: PictureProps<object>) {
-  const line = usePick("Line to delete", ["line 1", "line 2", "line 3"]);
+  const line = useNamedDial("Line to delete", ["line 1", "line 2", "line 3"], 0);
   const scale = width > 500 ? 1.45 : 1;
   const [west, east] = [0.18 * width, 0.82 * width];
   const tipOf = (index: number): Point => [east - 62 * scale - 14, lineY(index) * scale];

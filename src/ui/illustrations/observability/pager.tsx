@@ -16,6 +16,7 @@ import {
 } from "../kit/index.ts";
 import { Cheer } from "../kit/Cheer.tsx";
 import { Thumb } from "../kit/Thumb.tsx";
+import { createDial } from "../kit/use-dial.ts";
 
 /** Each bug's burn rate, which is also the number of coins that it burns in a day. */
 const RATES = [4, 25, 3, 14, 6, 8];
@@ -129,14 +130,7 @@ function Picture({ width, height }: PictureProps<null>) {
         hue={isBroke ? "bad" : "good"}
       />
       <Thumb
-        dial={{
-          label: "Alert threshold",
-          stops: STOPS,
-          value: limit,
-          isLive: true,
-          format: (rate) => `${rate}×`,
-          set: async (rate) => setLimit(rate),
-        }}
+        dial={createDial("Alert threshold", STOPS, [limit, setLimit], (rate) => `${rate}×`)}
         at={(rate) => [width - 3 * size, ground - rate * unit]}
       />
       <Cheer when={isWon} />

@@ -16,6 +16,7 @@ import {
 } from "../kit/index.ts";
 import { Cheer } from "../kit/Cheer.tsx";
 import { Thumb } from "../kit/Thumb.tsx";
+import { createDial } from "../kit/use-dial.ts";
 
 /** The milliseconds that can be saved in total, and the longest wait that meets the goal. */
 const [SPEEDUP, GOAL] = [100, 150];
@@ -105,14 +106,7 @@ function Picture({ facts: { cart, pay }, width, height }: PictureProps<Calls>) {
         </At>
       ))}
       <Thumb
-        dial={{
-          label: "Cart’s speedup",
-          stops: STOPS,
-          value: saved,
-          isLive: true,
-          format: (ms) => `−${ms} ms`,
-          set: async (ms) => setSaved(ms),
-        }}
+        dial={createDial("Cart’s speedup", STOPS, [saved, setSaved], (ms) => `−${ms} ms`)}
         at={(ms) => [left + (cart - ms) * scale, rows[0]!.y]}
         isBare
       />

@@ -15,6 +15,7 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { Thumb } from "../kit/Thumb.tsx";
+import { createDial } from "../kit/use-dial.ts";
 
 const CROWDS = [10, 30, 100, 1000, 10_000, 100_000, 1_000_000];
 const SERVER_RATE = 10;
@@ -105,14 +106,9 @@ function Picture({ facts: { isAdjustable }, width, height }: PictureProps<Bound>
       {isAdjustable && (
         <Thumb
           at={(value) => [width * (0.08 + 0.14 * CROWDS.indexOf(value)), 0.93 * height]}
-          dial={{
-            label: "Players",
-            stops: CROWDS,
-            value: chosen,
-            isLive: true,
-            format: (value) => value.toLocaleString("en-US"),
-            set: async (value) => setChosen(value),
-          }}
+          dial={createDial("Players", CROWDS, [chosen, setChosen], (value) =>
+            value.toLocaleString("en-US"),
+          )}
         />
       )}
     </>

@@ -19,6 +19,7 @@ import {
 } from "../kit/index.ts";
 import { Cheer } from "../kit/Cheer.tsx";
 import { Thumb } from "../kit/Thumb.tsx";
+import { createDial } from "../kit/use-dial.ts";
 
 /** How many hops away the file is. */
 const DISTANCE = 3;
@@ -116,14 +117,7 @@ function Picture({ facts: { rings, holder }, width, height }: PictureProps<Flood
       <Text x={0.22 * width} y={height - 20} text={`TTL: ${ttl}`} size={17} />
       <Thumb
         at={(value) => [width * (0.22 + 0.14 * value), height - 20]}
-        dial={{
-          label: "Hop limit",
-          stops: [1, 2, 3, 4],
-          value: ttl,
-          isLive: true,
-          format: String,
-          set: async (value) => setTtl(value),
-        }}
+        dial={createDial("Hop limit", [1, 2, 3, 4], [ttl, setTtl])}
       />
       <Cheer when={ttl === DISTANCE} />
     </>

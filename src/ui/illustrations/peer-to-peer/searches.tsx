@@ -22,10 +22,10 @@ function Picture({ facts: { peers, flooded, routed }, width, height }: PicturePr
     const angle = (2 * Math.PI * index) / peers;
     return [radius * Math.sin(angle), -radius * Math.cos(angle)];
   };
-  /** Each of a DHT's hops covers about half of the distance that's left. */
+  /** Each of a DHT's hops covers at least half of the distance that's left. */
   const stops = Array.from(
     { length: routed },
-    (_, hop) => Math.round(0.8 * peers * (1 - 0.5 ** (hop + 1))) + 2 * hop,
+    (_, hop) => (0.9 * peers * (1 - 0.5 ** (hop + 1))) / (1 - 0.5 ** routed),
   );
   const everyone = Array.from({ length: flooded }, (_, i) => i + 1);
   const ways = [

@@ -17,6 +17,7 @@ import {
 } from "../kit/index.ts";
 import { Cheer } from "../kit/Cheer.tsx";
 import { Thumb } from "../kit/Thumb.tsx";
+import { createDial } from "../kit/use-dial.ts";
 import { Die } from "./parts/Die.tsx";
 import { FilteredPhoto } from "./parts/FilteredPhoto.tsx";
 
@@ -57,14 +58,12 @@ function Picture({ width, height }: PictureProps<object>) {
   const { x, cargo, bytes, verdict, hue } = HANDOFFS[done]!;
   const scale = height / 330;
   const placeOf = (steps: number): Point => [HANDOFFS[steps]!.x * width, 122 * scale];
-  const dial = {
-    label: "What A ships",
-    stops: [0, 1, 2],
-    value: done,
-    isLive: true,
-    format: (steps: number) => HANDOFFS[steps]!.cargo,
-    set: async (steps: number) => setDone(steps),
-  };
+  const dial = createDial(
+    "What A ships",
+    [0, 1, 2],
+    [done, setDone],
+    (steps) => HANDOFFS[steps]!.cargo,
+  );
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />

@@ -18,6 +18,7 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { Thumb } from "../kit/Thumb.tsx";
+import { createDial } from "../kit/use-dial.ts";
 
 const PRICES = [20, 50, 100, 200];
 const SUBSCRIBERS = [
@@ -67,14 +68,12 @@ function Filter({
   readonly value: number;
   readonly onChange: (value: number) => void;
 }) {
-  const dial = {
-    label: `The cheapest order that broker ${BROKERS[link]} forwards`,
-    stops: PRICES,
-    value,
-    isLive: true,
-    format: (price: number) => `$${price}`,
-    set: (price: number) => Promise.resolve(onChange(price)),
-  };
+  const dial = createDial(
+    `The cheapest order that broker ${BROKERS[link]} forwards`,
+    PRICES,
+    [value, onChange],
+    (price) => `$${price}`,
+  );
   return (
     <>
       <path d={`M-30 ${yOf(value) + 16} H40`} strokeWidth={4} style={{ stroke: color("blue") }} />

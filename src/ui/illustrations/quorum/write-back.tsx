@@ -16,6 +16,7 @@ import {
 } from "../kit/index.ts";
 import { Cheer } from "../kit/Cheer.tsx";
 import { Thumb } from "../kit/Thumb.tsx";
+import { createDial } from "../kit/use-dial.ts";
 import { Postcard } from "./parts/City.tsx";
 
 /** When each replica gets Oslo, as a fraction of the width. Only the order is to scale. */
@@ -62,14 +63,7 @@ function Picture({ width, height }: PictureProps<null>) {
   const size = width > 500 ? 19 : 13;
   const rowY = (i: number) => height * (0.18 + 0.14 * i);
   const [feet, city] = [0.65 * height, repairs > 0 ? "Oslo" : "Rome"];
-  const dial = {
-    label: "Bob’s wait",
-    stops: [0, 1, 2],
-    value: repairs,
-    isLive: true,
-    format: (n: number) => `${n + 1} of 3`,
-    set: async (n: number) => setRepairs(n),
-  };
+  const dial = createDial("Bob’s wait", [0, 1, 2], [repairs, setRepairs], (n) => `${n + 1} of 3`);
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.paper }} />

@@ -16,6 +16,7 @@ import {
 } from "../kit/index.ts";
 import { Cheer } from "../kit/Cheer.tsx";
 import { Thumb } from "../kit/Thumb.tsx";
+import { createDial } from "../kit/use-dial.ts";
 import { Landmark } from "../raft-replication/parts/Skyline.tsx";
 
 /** The picture's height before scaling. */
@@ -51,14 +52,9 @@ function Picture({ width: fullWidth, height }: PictureProps<null>) {
   const width = fullWidth / scale;
   const unit = (width - 72) / 8;
   const xOf = (at: number) => 62 + (at + 4) * unit;
-  const dial = {
-    label: "When Bob reads",
-    stops: STOPS,
-    value: place,
-    isLive: true,
-    format: (at: number) => (Math.abs(at) < REACH ? "during" : at < 0 ? "before" : "after"),
-    set: (at: number) => Promise.resolve(setPlace(at)),
-  };
+  const dial = createDial("When Bob reads", STOPS, [place, setPlace], (at) =>
+    Math.abs(at) < REACH ? "during" : at < 0 ? "before" : "after",
+  );
   return (
     <g transform={`scale(${scale})`}>
       <rect width={width} height={HEIGHT} rx={8} style={{ fill: SCENERY.wall }} />

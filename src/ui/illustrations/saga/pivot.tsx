@@ -17,6 +17,7 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { Thumb } from "../kit/Thumb.tsx";
+import { createDial } from "../kit/use-dial.ts";
 import { Land } from "./parts/Scenery.tsx";
 
 /** The steps, in a safe order. A step that can't be undone has a `regret`. */
@@ -98,17 +99,19 @@ function Picture(props: PictureProps<boolean>) {
   const worst = worstCase(order);
   const scale = width > 500 ? 1.55 : 1;
   const xOf = (place: number): number => width * (0.133 + 0.245 * place);
-  const dialOf = (step: Step) => ({
-    label: `${step.name}’s place`,
-    stops: [0, 1, 2, 3],
-    value: order.indexOf(step),
-    isLive: true,
-    format: (place: number) => `T${place + 1}`,
-    set: (place: number) =>
-      Promise.resolve(
-        setChosen((all) => all.filter((one) => one !== step).toSpliced(place, 0, step)),
-      ),
-  });
+  const dialOf = (step: Step) =>
+    createDial(
+      `${step.name}’s place`,
+      [0, 1, 2, 3],
+      [
+        order.indexOf(step),
+        (place) =>
+          Promise.resolve(
+            setChosen((all) => all.filter((one) => one !== step).toSpliced(place, 0, step)),
+          ),
+      ],
+      (place) => `T${place + 1}`,
+    );
   return (
     <>
       <Land width={width} height={height} ground={0.8 * height} />

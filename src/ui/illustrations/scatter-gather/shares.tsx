@@ -15,6 +15,7 @@ import {
 } from "../kit/index.ts";
 import { Cheer } from "../kit/Cheer.tsx";
 import { Thumb } from "../kit/Thumb.tsx";
+import { createDial } from "../kit/use-dial.ts";
 import { Room, shardHue } from "./parts/props.tsx";
 
 /** The milliseconds that each leaf spends on a book. */
@@ -112,14 +113,10 @@ function Picture({ width, height }: PictureProps<null>) {
       {dividers.map((value, i) => (
         <Thumb
           key={i}
-          dial={{
-            label: `Divider ${i + 1}`,
-            stops: BOOKS.slice(1),
+          dial={createDial(`Divider ${i + 1}`, BOOKS.slice(1), [
             value,
-            isLive: true,
-            format: String,
-            set: async (book) => setDividers((old) => old.with(i, book)),
-          }}
+            (book) => setDividers((old) => old.with(i, book)),
+          ])}
           at={(book) => [16 + book * spine, shelf + 7]}
           isBare
         />

@@ -14,6 +14,7 @@ import {
 } from "../kit/index.ts";
 import { Cheer } from "../kit/Cheer.tsx";
 import { Thumb } from "../kit/Thumb.tsx";
+import { createDial } from "../kit/use-dial.ts";
 import { Ticket, Vector } from "./parts/Props.tsx";
 
 type Entries = Readonly<Record<string, number>>;
@@ -103,14 +104,10 @@ function Picture({ width, height }: PictureProps<object>) {
             />
           ))}
           <Thumb
-            dial={{
-              label: `The latest write from ${name}`,
-              stops: NUMBERS.slice(START[id]),
-              value: seen[id]!,
-              isLive: true,
-              format: String,
-              set: async (number) => setSeen((old) => ({ ...old, [id]: number })),
-            }}
+            dial={createDial(`The latest write from ${name}`, NUMBERS.slice(START[id]), [
+              seen[id]!,
+              (number) => setSeen((old) => ({ ...old, [id]: number })),
+            ])}
             at={(number) => [xOf(number), 0]}
             isBare
           />

@@ -15,6 +15,7 @@ import {
 } from "../kit/index.ts";
 import { Cheer } from "../kit/Cheer.tsx";
 import { Thumb } from "../kit/Thumb.tsx";
+import { createDial } from "../kit/use-dial.ts";
 import { Booth, extraLook, hueOfShard, Room } from "./parts/Booth.tsx";
 
 const SHARDS = ["s1", "s2", "s3", "s4"];
@@ -114,14 +115,11 @@ function Picture({ width, height }: PictureProps<null>) {
         hue={asked.size > MAX_REQUESTS ? "bad" : "good"}
       />
       <Thumb
-        dial={{
-          label: "Keys per batch",
-          stops: KEYS.map((key) => key + 1),
-          value: batch,
-          isLive: true,
-          format: String,
-          set: async (keys) => setBatch(keys),
-        }}
+        dial={createDial(
+          "Keys per batch",
+          KEYS.map((key) => key + 1),
+          [batch, setBatch],
+        )}
         at={(keys) => [xOf(keys), 0.29 * height]}
       />
       <Cheer when={isWon} />

@@ -12,6 +12,7 @@ import {
 } from "../kit/index.ts";
 import { Cheer } from "../kit/Cheer.tsx";
 import { Thumb } from "../kit/Thumb.tsx";
+import { createDial } from "../kit/use-dial.ts";
 import { Balance } from "./parts/Balance.tsx";
 import { STATUS_NAMES } from "./parts/hues.ts";
 import { Room } from "./parts/Room.tsx";
@@ -65,14 +66,7 @@ function Switch({ label, names, pitch, value, onChange }: SwitchProps) {
       ))}
       <Thumb
         at={(i) => [i * pitch, 0]}
-        dial={{
-          label,
-          stops: STOPS,
-          value,
-          isLive: true,
-          format: (i) => names[i]!,
-          set: async (i) => onChange(i),
-        }}
+        dial={createDial(label, STOPS, [value, onChange], (i) => names[i]!)}
       />
     </>
   );

@@ -12,6 +12,7 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { Thumb } from "../kit/Thumb.tsx";
+import { createDial } from "../kit/use-dial.ts";
 import { Room } from "./parts/Room.tsx";
 
 const PLAYERS = 1000;
@@ -66,14 +67,7 @@ function Picture({ width, height }: PictureProps<unknown>) {
       <Text x={30} y={height - 36} anchor="start" text={`Period ${period}`} size={size} />
       <Thumb
         at={(value) => [width * (0.32 + 0.056 * value), height - 36]}
-        dial={{
-          label: "Period",
-          stops: PERIODS,
-          value: period,
-          isLive: true,
-          format: String,
-          set: async (value) => setPeriod(value),
-        }}
+        dial={createDial("Period", PERIODS, [period, setPeriod])}
       />
     </>
   );

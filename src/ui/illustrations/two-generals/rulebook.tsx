@@ -14,6 +14,7 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { Thumb } from "../kit/Thumb.tsx";
+import { createDial } from "../kit/use-dial.ts";
 import { Tent } from "./parts/Armies.tsx";
 
 const NIGHTS = ["Night 1", "Night 2", "Night 3", "Night 4", "No plan"];
@@ -119,14 +120,10 @@ function Picture({ width, height }: PictureProps<null>) {
             </g>
           ))}
           <Thumb
-            dial={{
-              label: `Nights on which ${name} attacks`,
-              stops,
-              value: reaches[side]!,
-              isLive: true,
-              format: String,
-              set: async (reach) => setReaches((before) => before.with(side, reach)),
-            }}
+            dial={createDial(`Nights on which ${name} attacks`, stops, [
+              reaches[side]!,
+              (reach) => setReaches((before) => before.with(side, reach)),
+            ])}
             at={(reach) => [xOf(reach), 4]}
             isBare
           />

@@ -15,6 +15,7 @@ import {
 } from "../kit/index.ts";
 import { Cheer } from "../kit/Cheer.tsx";
 import { Thumb } from "../kit/Thumb.tsx";
+import { createDial } from "../kit/use-dial.ts";
 import { Skyline } from "./parts/Skyline.tsx";
 import { formatVector, signOf, Stamp } from "./parts/Vectors.tsx";
 
@@ -63,7 +64,7 @@ function Picture({ facts, width, height }: PictureProps<readonly Clue[]>) {
   const isSolved = facts.every(({ vector, sign }) => signOf(mine, vector) === sign);
   return (
     <>
-      <rect width={width} height={height} style={{ fill: isSolved ? SCENERY.sun : SCENERY.sky }} />
+      <rect width={width} height={height} style={{ fill: isSolved ? SCENERY.dawn : SCENERY.sky }} />
       <rect y={floor} width={width} height={height - floor} style={{ fill: SCENERY.wood }} />
       <ExampleTag x={8} y={18} anchor="start" size={13} />
       <At x={0.22 * width} y={floor}>
@@ -78,14 +79,10 @@ function Picture({ facts, width, height }: PictureProps<readonly Clue[]>) {
         {Object.entries(mine).map(([id, value], i) => (
           <Thumb
             key={id}
-            dial={{
-              label: `Entry ${i + 1}`,
-              stops: HEIGHTS,
+            dial={createDial(`Entry ${i + 1}`, HEIGHTS, [
               value,
-              isLive: true,
-              format: String,
-              set: async (count) => setMine((before) => ({ ...before, [id]: count })),
-            }}
+              (count) => setMine((before) => ({ ...before, [id]: count })),
+            ])}
             at={(count) => [(i - 1) * cell, 4 - count * cell]}
             isBare
           />

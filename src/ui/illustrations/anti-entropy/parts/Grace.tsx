@@ -26,7 +26,7 @@ interface GraceProps {
 }
 
 export function Grace({ race, outage, time, left, right, y }: GraceProps) {
-  const { isForChild } = useEnvironment();
+  const { isForChild, isPlanning } = useEnvironment();
   const isWide = right - left > 300;
   const size = isWide ? 16 : 13;
   const middle = (left + right) / 2;
@@ -98,12 +98,14 @@ export function Grace({ race, outage, time, left, right, y }: GraceProps) {
           />
         </>
       )}
-      <Text
-        x={race?.repairs.length ? xOf(race.repairs[0]!) : middle}
-        y={y - 58}
-        text={race?.repairs.length ? "repair" : race ? "no repair yet" : "nothing deleted yet"}
-        hue="gray"
-      />
+      {!isPlanning && (
+        <Text
+          x={race?.repairs.length ? xOf(race.repairs[0]!) : middle}
+          y={y - 58}
+          text={race?.repairs.length ? "repair" : race ? "no repair yet" : "nothing deleted yet"}
+          hue="gray"
+        />
+      )}
       {pins.map((at) => (
         <At key={at} x={xOf(at)} y={y - 34}>
           <path

@@ -56,11 +56,9 @@ function Lists({ facts: { keys, visits, gates, isLab }, width, height }: Props) 
         ))}
       {keys && client === "eve" && visit && (
         <At x={0.2 * width} y={yOf(3)}>
-          <Mark kind={isRefused ? "cross" : "unknown"} x={-4 * size} size={1.3 * size} />
-          <Text
-            x={-3 * size}
-            anchor="start"
-            text={`eve tries ${visit.apiKey}`}
+          <Chip
+            text={isRefused ? `${visit.apiKey} isn’t listed` : `Is ${visit.apiKey} listed?`}
+            look="solid"
             hue={isRefused ? "bad" : "gray"}
             size={size}
           />

@@ -1,5 +1,6 @@
 import type { Point } from "../../kit/index.ts";
 import { Thumb } from "../../kit/Thumb.tsx";
+import { createDial } from "../../kit/use-dial.ts";
 
 interface SliderProps {
   readonly label: string;
@@ -15,14 +16,7 @@ export function Slider({ label, names, index, at, onChange }: SliderProps) {
   return (
     <Thumb
       at={at}
-      dial={{
-        label,
-        stops: [...names.keys()],
-        value: index,
-        isLive: true,
-        format: (i) => names[i]!,
-        set: async (i) => onChange(i),
-      }}
+      dial={createDial(label, [...names.keys()], [index, onChange], (i) => names[i]!)}
     />
   );
 }

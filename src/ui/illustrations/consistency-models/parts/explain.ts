@@ -30,8 +30,8 @@ function search(requests: readonly Request[], precedes: typeof endsBefore): Requ
   return visit(requests, {});
 }
 
-/** Returns a shortest loop in which each request has to come before the next, or nothing if it finds none. */
-function loopIn(requests: readonly Request[]): readonly Request[] {
+/** Returns the relations that make up a history's causal order. An undefined source is a key's initial state. */
+function causalOrderOf(requests: readonly Request[]) {
   const sourceOf = (read: Request) =>
     requests.find(({ f, key, value }) => f === "write" && key === read.key && value === read.value);
   const feeds = (a: Request, b: Request) =>
@@ -42,6 +42,25 @@ function loopIn(requests: readonly Request[]): readonly Request[] {
     a === undefined ||
     (depth > 0 &&
       requests.some((c) => (follows(a, c) || feeds(a, c)) && (c === b || causes(c, b, depth - 1))));
+  return { sourceOf, feeds, follows, causes };
+}
+
+/** Returns whether a read returned a value that a write in its own causal past had replaced. */
+export function missesCause(requests: readonly Request[]): boolean {
+  const { sourceOf, causes } = causalOrderOf(requests);
+  const writes = requests.filter(({ f }) => f === "write");
+  return requests
+    .filter(({ f, to }) => f === "read" && to !== null)
+    .some((read) =>
+      writes.some(
+        (write) => write.key === read.key && causes(sourceOf(read), write) && causes(write, read),
+      ),
+    );
+}
+
+/** Returns a shortest loop in which each request has to come before the next, or nothing if it finds none. */
+function loopIn(requests: readonly Request[]): readonly Request[] {
+  const { sourceOf, feeds, follows, causes } = causalOrderOf(requests);
   const precedes = (a: Request, b: Request): boolean => {
     if (follows(a, b) || feeds(a, b)) return true;
     if (a === b || b.f !== "write" || a.key !== b.key) return false;

@@ -4,6 +4,7 @@ import type { Town } from "../../../../protocols/global-snapshot/town.ts";
 import { At, SCENERY, Text, type PictureProps } from "../../kit/index.ts";
 import { Cheer } from "../../kit/Cheer.tsx";
 import { Thumb } from "../../kit/Thumb.tsx";
+import { createDial } from "../../kit/use-dial.ts";
 import { Accusation } from "./Accusation.tsx";
 import { Diagram, scaleOf, Sum } from "./Ledger.tsx";
 
@@ -73,7 +74,7 @@ export function CloseUp({ facts: actual, width, height, time }: PictureProps<Tow
       <rect
         width={width}
         height={height}
-        style={{ fill: isPerfectCrime ? SCENERY.sun : SCENERY.sky }}
+        style={{ fill: isPerfectCrime ? SCENERY.dawn : SCENERY.sky }}
       />
       <Text
         x={12}
@@ -104,14 +105,12 @@ export function CloseUp({ facts: actual, width, height, time }: PictureProps<Tow
             .map(({ node, at }) => (
               <Thumb
                 key={node}
-                dial={{
-                  label: `The cut on timeline ${facts.banks.findIndex(({ id }) => id === node) + 1}`,
-                  stops: moments,
-                  value: at,
-                  isLive: true,
-                  format: (moment) => `${(moment / 1e6).toFixed(2)} s`,
-                  set: async (moment) => setMoved((cuts) => ({ ...cuts, [node]: moment })),
-                }}
+                dial={createDial(
+                  `The cut on timeline ${facts.banks.findIndex(({ id }) => id === node) + 1}`,
+                  moments,
+                  [at, (moment) => setMoved((cuts) => ({ ...cuts, [node]: moment }))],
+                  (moment) => `${(moment / 1e6).toFixed(2)} s`,
+                )}
                 at={(moment) => [xOf(moment), yOf(node) + (node === facts.banks[0]!.id ? 18 : -18)]}
                 isBare
               />

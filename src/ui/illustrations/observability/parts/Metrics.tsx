@@ -186,7 +186,8 @@ export function Times({ evidence: { orders, mean, limit }, width, height }: Shee
               x={8.5 + (i + 0.5) * step}
               y={yOf(outcome === "good" ? ms : p99) - 0.65 * mark}
               size={mark}
-              look={i}
+              // Look 0 is Alice, and these are other customers.
+              look={1 + (i % 7)}
               mood={outcome === "good" ? "happy" : "sad"}
             />
           </g>

@@ -101,11 +101,13 @@ function decisive(
     kindOf(one)?.name === "no" &&
     (serverOf(one.to)?.role === "leader" ||
       (one.fate === "arrived" && serverOf(one.to)?.vote !== one.to));
-  // A message to a crashed server matters only if it's Alice's, or if that server crashed just after it voted.
-  const isWasted = ({ from, to }: Traveler): boolean =>
-    serverOf(to)?.role === "down" &&
-    from !== "c1" &&
-    !messages.some((one) => one.from === to && kindOf(one)?.name === "vote");
+  // A message to a crashed server matters only if it's Alice's, if it's a vote request on its way, or if that server
+  // crashed just after it voted.
+  const isWasted = (message: Traveler): boolean =>
+    serverOf(message.to)?.role === "down" &&
+    message.from !== "c1" &&
+    !(message.fate === "flying" && kindOf(message)?.name === "vote for me?") &&
+    !messages.some((one) => one.from === message.to && kindOf(one)?.name === "vote");
   const kept = messages.filter(
     (one) =>
       one.fate === "lost" ||
