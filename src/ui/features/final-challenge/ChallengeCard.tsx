@@ -49,7 +49,8 @@ function Targets({ player }: Props) {
         <span>
           Pass every round with one plan to win a medal.
           <br />
-          <b>Your score:</b> {scoring.label}
+          <b>Your score:</b> {scoring.label} ({scoring.gold < scoring.silver ? "lower" : "higher"}{" "}
+          is better)
         </span>
       </p>
     );

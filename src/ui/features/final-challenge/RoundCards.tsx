@@ -12,7 +12,7 @@ interface Props {
   readonly player: ChallengePlayer;
 }
 
-/** Lists the rounds, each with a photo of how it ended. A click puts a round on the stage and shows its checks. */
+/** Lists the rounds, each with its checks and a photo of how it ended. A click puts a round on the stage. */
 export function RoundCards({ player }: Props) {
   return (
     <ol className={styles.rounds} aria-label="Rounds">
@@ -54,7 +54,7 @@ function RoundCard({ player, index }: Props & { readonly index: number }) {
         >
           {title}
         </button>
-        {(isCurrent || isWon) && <Checks player={player} round={index} />}
+        <Checks player={player} round={index} />
       </div>
       {isCurrent && !isWon && <p>{watch}</p>}
     </li>
