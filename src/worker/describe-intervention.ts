@@ -186,7 +186,7 @@ export function describeIntervention(
       const { kind = "" } = scenario.nodes.find(({ id }) => id === what.client) ?? {};
       const request = scenario.renderers[kind]?.request?.(what.operation);
       return inBothWordings(
-        `${what.client} is told to send a request: ${request ?? describeOperation(what.operation)}.`,
+        `${what.client} is told to send ${describeRequest(request ?? describeOperation(what.operation))}`,
       );
     }
     default:
@@ -255,4 +255,10 @@ function describeLatency(latency: Latency): string {
   if (latency.type === "uniform")
     return `${formatSpan(latency.low)} to ${formatSpan(latency.high)}`;
   return `${formatSpan(latency.floor + latency.mean)} on average`;
+}
+
+/** Returns the end of a sentence about a request with this wording, such as `a request: add milk.` */
+export function describeRequest(words: string): string {
+  if (words === "request") return "a request.";
+  return `a request: ${words}${words.endsWith("?") ? "" : "."}`;
 }

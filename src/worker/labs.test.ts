@@ -238,6 +238,23 @@ test.each(labsWith("requests"))(
   },
 );
 
+// The CAP lab draws the keys x and y on its replicas, so its requests name them too.
+test.each(labsWith("requests").filter(([id]) => id !== "cap"))(
+  "the %s lab words its requests without script syntax",
+  async (_id, scenario) => {
+    const session = await LabSession.open(scenario);
+    await session.play(5 * SECOND);
+    const tooltips = Object.values(session.guide.requests!)
+      .flat()
+      .map((request) => session.manifest.requestWords?.[request] ?? request);
+    const log = session.run.rows.all
+      .filter(({ type }) => type === "call" || type === "return")
+      .flatMap(({ eli5, expert }) => [eli5, expert]);
+    const cryptic = /\b(read|write|for) [xy]\b|request: request|undefined/;
+    expect([...tooltips, ...log].find((text) => cryptic.test(text))).toBeUndefined();
+  },
+);
+
 test.each(labsWith("traffic"))(
   "the %s lab has more traffic at higher positions of the slider",
   async (_id, scenario) => {

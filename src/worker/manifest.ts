@@ -4,7 +4,8 @@ import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import type { SandboxScenario } from "../sandbox/scenario.ts";
 import { EDIT_VERBS } from "../sim/edit.ts";
 import type { Scenario } from "../sim/scenario.ts";
-import { USAGE } from "../sim/script.ts";
+import { scriptSchemaOf } from "../sim/script-schema.ts";
+import { parseActions, ScriptError, USAGE } from "../sim/script.ts";
 import { searchRecords } from "../sdk/teaching/search-record.ts";
 import type { NodeRenderer, StyledChart } from "../sdk/view/view.ts";
 import { withDefaultLabels } from "../sdk/view/violation-labels.ts";
@@ -64,7 +65,7 @@ export function manifestOf(scenario: LessonScenario): Manifest {
       ...(preset.key === undefined ? {} : { key: preset.key }),
       ...("opens" in preset ? { opens: preset.opens } : {}),
     })),
-    ...(scenario.lab && { lab: scenario.lab }),
+    ...(scenario.lab && { lab: scenario.lab, requestWords: requestWordsOf(scenario) }),
     invariants: scenario.monitors.map(({ id, title, eli5, source }) => ({
       id,
       title,
@@ -106,4 +107,21 @@ function toned(chart: Chart, renderer: NodeRenderer | undefined): StyledChart {
     return tone === undefined ? state : { ...state, tone };
   });
   return { ...chart, states };
+}
+
+function requestWordsOf(scenario: LessonScenario): Record<string, string> {
+  const words: Record<string, string> = {};
+  const renderer = scenario.renderers["client"];
+  const client = scenario.nodes.find(({ kind }) => kind === "client");
+  if (!client || !renderer?.request) return words;
+  const schema = scriptSchemaOf(scenario);
+  for (const request of Object.values(scenario.lab?.requests ?? {}).flat())
+    try {
+      const { what } = parseActions(`client ${client.id} ${request}`, schema, 0)[0]!;
+      if (what.type === "client") words[request] = renderer.request(what.operation) ?? request;
+    } catch (error) {
+      // A variant of the scenario may not accept every request in the guide.
+      if (!(error instanceof ScriptError)) throw error;
+    }
+  return words;
 }

@@ -14,7 +14,7 @@ import type { MessageView, Narration, NodeRenderer } from "../sdk/view/view.ts";
 import { plural } from "../sim/text/plural.ts";
 import { timerName } from "../sim/text/timer-name.ts";
 import type { TraceRow } from "./messages/frame.ts";
-import { describeIntervention } from "./describe-intervention.ts";
+import { describeIntervention, describeRequest } from "./describe-intervention.ts";
 
 /** The maximum length of an intervention's script line or description in a row, in characters. */
 const MAX_LINE_LENGTH = 160;
@@ -237,8 +237,13 @@ export class Rows {
       case "call": {
         const operationText = this.requestOf(event);
         return {
-          ...plain(`requests ${operationText}`, `${node} asked for “${operationText}.”`),
-          expert: `${node} sent a request: ${operationText}.`,
+          ...plain(
+            `requests ${operationText}`,
+            operationText === "request"
+              ? `${node} asked.`
+              : `${node} asked for “${operationText}.”`,
+          ),
+          expert: `${node} sent ${describeRequest(operationText)}`,
         };
       }
       case "return": {
@@ -390,12 +395,14 @@ export class Rows {
             service,
           };
         }
+        // A story's wording replaces the key, whose name appears nowhere else on the page.
+        const key = operationText.includes(operation.key ?? "") ? operation.key : undefined;
         const description =
           operation.f === "read"
             ? {
                 label: `${operationText} = ${shown}`,
-                eli5: `${node} asked${operation.key === undefined ? "" : ` for ${operation.key}`} and got ${shown}.`,
-                expert: `${node} read ${operation.key === undefined ? "" : `${operation.key} = `}${shown} in ${after}.`,
+                eli5: `${node} asked${key === undefined ? "" : ` for ${key}`} and got ${shown}.`,
+                expert: `${node} read ${key === undefined ? "" : `${key} = `}${shown} in ${after}.`,
               }
             : {
                 label: `${operationText} done`,

@@ -111,6 +111,7 @@ export const renderers = {
     body: "user",
     // A second terminal state can arrive after the request has ended, and the bubble has to show both.
     room: { ownWords: true },
+    request: () => "delegate a task",
     stateStyles: managerStyles,
     logEvents,
     message,

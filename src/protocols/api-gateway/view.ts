@@ -88,6 +88,7 @@ export const renderers = {
   client: createRenderer<ClientContext>({
     body: "user",
     room: {},
+    request: ({ key, value }) => `get ${key ?? String(value)}`,
     answer({ operation, value, data }) {
       const [, code, name] = /^(\d{3}) (.+)/.exec(String(value ?? data?.["reason"])) ?? [];
       if (code === undefined) return { note: undefined };

@@ -153,6 +153,8 @@ const client = { role: "client", tone: "plain", shape: "rounded" } satisfies Sta
 export const payerRenderer = createRenderer<PayerContext, { op: number }>({
   body: "user",
   room: {},
+  request: ({ key = "", value }) =>
+    `pay ${key.replace(/^./, (letter) => letter.toUpperCase())} ${String(value)}`,
   answer: ({ outcome, operation }) =>
     outcome === "ok"
       ? { text: `Paid ${operation.key} ${String(operation.value)}`, note: undefined }

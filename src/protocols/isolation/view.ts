@@ -162,6 +162,8 @@ function modeOf(db: Database): string {
 
 /** The ward's words for the operations whose names in a script aren't plain English. */
 const REQUESTS: Readonly<Record<string, string>> = {
+  admit: "admit a patient",
+  count: "count patients",
   "sign-off": "sign off",
   "sign-on": "sign on",
   "icu-admit": "move Lee in",

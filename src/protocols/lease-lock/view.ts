@@ -271,6 +271,7 @@ const turnField = (op: number): Field[] => onDisk({ turn: op });
 export const holderRenderer = createRenderer<HolderContext, Pick<HolderContext, "op">>({
   body: "user",
   room: { lock: true, status: 1 },
+  request: () => "add one",
   stateStyles: holderStyles,
   logEvents,
   help,

@@ -253,6 +253,7 @@ export const renderers = {
   client: createRenderer<Client>({
     body: "user",
     room: {},
+    request: ({ f, value }) => (f === "read" ? "get city" : `pick ${placeOf(value)}`),
     answer({ operation, outcome, value }) {
       if (value === MADE_UP)
         return { service: "failed", text: `${MADE_UP} it is!`, note: "(fooled)" };

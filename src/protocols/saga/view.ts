@@ -199,6 +199,7 @@ export const renderers: Readonly<Record<string, NodeRenderer>> = {
   },
   client: {
     ...clientRenderer(message, () => "One trip, please"),
+    request: () => "book a trip",
     answer: ({ outcome }) => ({
       ...(outcome !== "unknown" && { text: outcome === "ok" ? "Trip booked" : "No trip" }),
       note: undefined,

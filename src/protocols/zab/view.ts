@@ -182,6 +182,7 @@ const plainClient = clientRenderer(message);
 /** A customer, who says which seat their latest request bought. */
 const client: NodeRenderer = {
   ...plainClient,
+  request: ({ f }) => (f === "read" ? "count seats" : "buy a seat"),
   answer({ operation, outcome, value }) {
     if (outcome !== "ok") return { note: undefined };
     return operation.f === "increment"

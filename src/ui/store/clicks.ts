@@ -36,12 +36,15 @@ export function clickAction(
   return { description: `${verb} ${from}–${to}`, line: `${verb} ${name}` };
 }
 
-function nodeAction(id: string, run: Run, { nodes, lab }: Manifest): ClickAction {
+function nodeAction(id: string, run: Run, { nodes, lab, requestWords }: Manifest): ClickAction {
   const status = run.nodes.get(id)?.status;
   const isClient = nodes.some((node) => node.id === id && node.kind === "client");
   const request = status === "up" && isClient && lab ? nextRequest(run, lab, id) : null;
   if (request !== null)
-    return { description: `send “${request}”`, line: `client ${id} ${request}` };
+    return {
+      description: `send “${requestWords?.[request] ?? request}”`,
+      line: `client ${id} ${request}`,
+    };
   const verb = status === "crashed" ? "restart" : status === "paused" ? "resume" : "crash";
   return { description: `${verb} ${id}`, line: `${verb} ${id}` };
 }

@@ -61,6 +61,8 @@ export interface Manifest extends DisplayNames {
   readonly presets: readonly PresetInfo[];
   /** The lab's guide, which defines its opening screen and explanations. Omitted for recordings of real systems. */
   readonly lab?: LabGuide;
+  /** The story's wording of the guide's requests, such as `book Oslo` for `write x Oslo`. */
+  readonly requestWords?: Readonly<Record<string, string>>;
   readonly invariants: readonly InvariantInfo[];
   /** What the stage's flag says while an invariant is violated, by the invariant's ID. */
   readonly violations?: ViolationLabels;
