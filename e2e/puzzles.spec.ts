@@ -1,6 +1,56 @@
 /** Tests the puzzles that are solved inside a beat's picture. */
-import { expect, test } from "@playwright/test";
-import { SCREENS } from "./pages/legibility.ts";
+import { readdirSync, readFileSync } from "node:fs";
+import { expect, test, type Locator } from "@playwright/test";
+import { expectLegibleCloseUps, SCREENS } from "./pages/legibility.ts";
+import { SOLUTIONS, type Move } from "./puzzle-solutions.ts";
+
+const DRAWINGS = "src/ui/illustrations";
+
+async function play(picture: Locator, move: Move): Promise<void> {
+  if (typeof move === "string") return picture.getByRole("button", { name: move }).tap();
+  const [name, value] = move;
+  const handle = picture.getByRole("slider", { name });
+  await handle.press("Home");
+  // The right arrow raises the value, unless the track runs to the left.
+  await handle.press("ArrowRight");
+  const key = (await handle.getAttribute("aria-valuenow")) === "0" ? "ArrowLeft" : "ArrowRight";
+  await handle.press("Home");
+  let left = Number(await handle.getAttribute("aria-valuemax"));
+  while (left-- > 0 && (await handle.getAttribute("aria-valuetext")) !== value)
+    await handle.press(key);
+  await expect(handle).toHaveAttribute("aria-valuetext", value);
+}
+
+test("every drawing with a puzzle has a tested solution", () => {
+  const puzzles = readdirSync(DRAWINGS, { recursive: true, encoding: "utf8" })
+    .filter(
+      (file) =>
+        file.endsWith(".tsx") &&
+        readFileSync(`${DRAWINGS}/${file}`, "utf8").includes("kit/Cheer.tsx"),
+    )
+    .map((file) => file.replaceAll("\\", "/").replace(".tsx", ""));
+  expect(Object.keys(SOLUTIONS).toSorted()).toEqual(puzzles.toSorted());
+});
+
+test.describe("on a phone", () => {
+  test.use({ viewport: SCREENS.phone, hasTouch: true });
+
+  for (const [drawing, [beat, ...moves]] of Object.entries(SOLUTIONS))
+    test(`${drawing} starts unsolved, and stays legible until it's solved`, async ({ page }) => {
+      const picture = page.locator("#stage [data-illustration]");
+      const puzzle = picture.locator("[data-puzzle]");
+      await page.emulateMedia({ reducedMotion: "reduce" });
+      await page.goto(`./#/${drawing.split("/")[0]}?scene=${beat}`);
+      await expect(puzzle).toHaveAttribute("data-puzzle", "unsolved");
+      for (const move of moves) {
+        await play(picture, move);
+        await expectLegibleCloseUps(page, `after ${String(move)}`);
+      }
+      await expect(puzzle).toHaveAttribute("data-puzzle", "solved");
+      await page.setViewportSize(SCREENS.laptop);
+      await expectLegibleCloseUps(page, "solved on a laptop");
+    });
+});
 
 test("a puzzle keeps the focus between moves, and keeps its solution after a resize", async ({
   page,
