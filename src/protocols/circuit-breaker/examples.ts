@@ -6,6 +6,6 @@ export const examples = [
   fixedPicture("spread", { name: "circuit-breaker/spread", title: "When do 20 retries arrive?" }),
   fixedPicture("threshold", {
     name: "circuit-breaker/threshold",
-    title: "The worst ten attempts of two days",
+    title: "Two bad days, ten attempts each",
   }),
 ];

@@ -108,7 +108,12 @@ function pictureOf(
   return {
     type: "illustration",
     name: "global-snapshot/town",
-    title: number > 1 ? `Snapshot ${number}` : "Count every coin exactly once",
+    title:
+      use === "heist"
+        ? "Can a wrong cut have the right total?"
+        : number > 1
+          ? `Snapshot ${number}`
+          : "Count every coin exactly once",
     facts: {
       banks,
       audit,

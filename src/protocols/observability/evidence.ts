@@ -278,7 +278,7 @@ export const pictures = [
   panel("parallel", (ops): Illustration<Calls> => ({
     type: "illustration",
     name: "observability/parallel",
-    title: "If Web made both calls at the same time",
+    title: "Two parallel calls share 100 ms of speedup",
     facts: callsOf(ops),
   })),
   figureMetric("targets", (): Illustration<null> => ({

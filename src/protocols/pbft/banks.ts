@@ -190,7 +190,7 @@ export const towns = [
     name: "pbft/teller",
     title: "What has r3 heard?",
   })),
-  example("headcount", "The worst case, for f = 1"),
+  example("headcount", "All 3f + 1 banks in the worst case (f = 1)"),
   example("mac", "Did A really write this?"),
   roadsTo("bern-or-lima", ["Bern", "Lima"]),
   roadsTo("roads", ["Rome", "Oslo"]),

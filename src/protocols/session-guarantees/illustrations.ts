@@ -229,7 +229,7 @@ export const diagrams = [
   figureMetric("counter", (): Illustration<object> => ({
     type: "illustration",
     name: "session-guarantees/counter",
-    title: "Whose token does B cover?",
+    title: "Does B have the writes that each client needs?",
     facts: {},
   })),
   figureMetric("prefix", (): Illustration<object> => ({

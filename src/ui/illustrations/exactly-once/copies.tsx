@@ -18,7 +18,7 @@ import { createDial } from "../kit/use-dial.ts";
 const REQUESTS = [
   { text: "Subtract 10", isIdempotent: false },
   { text: "Set to 90", isIdempotent: true },
-  { text: "#1 Subtract 10", isIdempotent: true },
+  { text: "−10, with an ID", isIdempotent: true },
 ];
 const COUNTS = [1, 2, 3, 4, 5, 6];
 

@@ -129,7 +129,7 @@ function Stopwatches({ facts: { rows, now, timeout }, width, height }: Props) {
         </At>
         <Text
           y={0.85 * height}
-          text={`Last went up\n${age === 0 ? "just now" : `${age} s ago`}`}
+          text={`Count changed\n${age === 0 ? "just now" : `${age} s ago`}`}
           size={font}
         />
       </At>

@@ -50,7 +50,7 @@ function Lot({ service, hasSpare, size, text }: LotProps) {
     <>
       <Text
         y={-0.5 * size - text - 3}
-        text={`${id}: ${up}%${hasSpare && size > 50 ? " each" : ""}`}
+        text={`${id}: ${up}%${hasSpare && (size > 50 || id !== "recs") ? " each" : ""}`}
         size={text}
       />
       {[true, hasSpare].map((isBuilt, i) => (

@@ -22,7 +22,7 @@ const SERVER_RATE = 10;
 
 function formatHours(hours: number): string {
   if (hours < 1) return `${Math.floor(600 * hours) / 10} min`;
-  if (hours < 48) return `${hours} h`;
+  if (hours <= 100) return `${hours} h`;
   return hours < 20_000 ? `${Math.round(hours / 24)} days` : `${Math.round(hours / 8766)} years`;
 }
 

@@ -20,11 +20,13 @@ const QUESTIONS = [
   { text: "2. Log length", field: "index" },
 ] as const;
 
-function Contender({ id, role, term, log }: Server) {
+function Contender({ id, role, term, log, vote }: Server) {
+  // A follower that voted for itself was a candidate earlier in this term.
+  const status = role === "follower" && vote === id ? "ran and lost" : role;
   return (
     <>
       <Machine id={id} y={66} width={96} height={74} isLeader={role === "leader"}>
-        <Text text={`term ${term}\n${role}`} size={15} />
+        <Text text={`term ${term}\n${status}`} size={15} />
       </Machine>
       {log.slice(-3).map((entry, i) => (
         <Chip

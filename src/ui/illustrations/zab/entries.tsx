@@ -46,7 +46,7 @@ function Picture({ width, height }: PictureProps<null>) {
             <Chip text={entry} hue="indigo" look="solid" size={size} width={0.76 * edge} />
             <Chip
               y={2.1 * size}
-              text="c1’s is lost"
+              text="c1’s entry lost"
               hue="bad"
               look="open"
               size={size}

@@ -42,7 +42,7 @@ function Picture({ width, height }: PictureProps<null>) {
           <Text text="1 sold" />
         </Machine>
         <Machine id="n2" y={76} width={80} height={60}>
-          <Text text="0 sold" />
+          <Text text="0 → 1 sold" />
         </Machine>
         <Person id="c2" x={pitch} y={70} size={76} mood="happy" />
         {STEPS.map(({ from, to, text, hue }, i) => (
