@@ -34,7 +34,6 @@ const LESSON_PARTS = [
   "ui/features/final-challenge/picture-plan.tsx",
   "sdk/teaching/round.ts",
   "sdk/teaching/attempt.ts",
-  "ui/store/exercise-moves.ts",
   "ui/features/scenes/figures/picture-moves.tsx",
   "ui/features/scenes/EndOfLesson.tsx",
   "ui/features/scenes/figures/Curve.tsx",

@@ -1,8 +1,7 @@
 import { expect, test } from "vitest";
 import type { NodeFrame } from "../../worker/messages/frame.ts";
 import type { Manifest } from "../../worker/messages/manifest.ts";
-import { describeMoves, movesFor } from "./exercise-moves.ts";
-import type { Playing } from "./exercise-player.ts";
+import { describeMoves, movesFor, type Playing } from "./exercise-moves.ts";
 import { emptyRun } from "./run.ts";
 
 const manifest = {

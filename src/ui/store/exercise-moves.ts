@@ -1,10 +1,32 @@
 /** Lists the moves that an exercise allows on a node, link, or message. */
-import type { Playing } from "./exercise-player.ts";
-import type { Lab } from "./lab.ts";
+import type { Exercise } from "../../lessons/catalog/lesson-scenes.ts";
+import type { Manifest } from "../../worker/messages/manifest.ts";
+import type { LessonPlayerDependencies } from "./lesson-session.ts";
 import { actionsFor, type MenuAction } from "./menu-actions.ts";
 import type { Run } from "./run.ts";
 import type { Menu } from "./slices/selection.ts";
 import type { Target } from "./target.ts";
+
+/** An exercise in progress. */
+export interface Playing {
+  readonly exercise: Pick<
+    Exercise,
+    | "tools"
+    | "choices"
+    | "noun"
+    | "prompts"
+    | "timers"
+    | "requests"
+    | "solution"
+    | "title"
+    | "shows"
+  >;
+  readonly manifest: Manifest;
+  /** The IDs of the nodes on the canvas. */
+  readonly cast: readonly string[];
+  /** Whether to use a child's words. */
+  readonly isChild: boolean;
+}
 
 const CHILD_LABELS: Partial<Record<MenuAction["type"], string>> = {
   crash: "Send to bed",
@@ -39,7 +61,7 @@ export function movesFor(target: Target, run: Run, playing: Playing): readonly M
 
 /** Makes a target's only move after a click, and otherwise opens a menu of its moves. A target without any is selected. */
 export function makeOrOffer(
-  lab: Lab,
+  lab: LessonPlayerDependencies,
   playing: Playing,
   { target, at }: Menu,
   how: "click" | "menu",

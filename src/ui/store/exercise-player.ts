@@ -1,6 +1,5 @@
 /** Plays a scene's exercise: it opens the run, sets its speed, follows the attempt, and rewinds it. */
-import type { Exercise } from "../../lessons/catalog/lesson-scenes.ts";
-import type { Manifest } from "../../worker/messages/manifest.ts";
+import { describeMoves, makeOrOffer, movesFor, type Playing } from "./exercise-moves.ts";
 import { movesAmong, planRetry } from "./exercise-retry.ts";
 import { ExerciseStarter } from "./exercise-starter.ts";
 import type { LessonSession } from "./lesson-session.ts";
@@ -9,6 +8,8 @@ import { progress } from "./progress.ts";
 import { formatRejection } from "./rejection.ts";
 import type { Run } from "./run.ts";
 import { waysBetween, type SceneRuns } from "./scene-runs.ts";
+import type { Menu } from "./slices/selection.ts";
+import type { Target } from "./target.ts";
 import type { ToyPlayer } from "./toy-player.ts";
 
 /** “Rewind” goes back to this many simulated µs before the learner's last action. It is about one message delay. */
@@ -26,27 +27,6 @@ const OFF_CANVAS_TOOLS: ReadonlySet<string> = new Set(["client", "lie", "rule", 
 
 /** The exercise tools that need the learner to find a link. */
 const LINK_TOOLS: ReadonlySet<string> = new Set(["cut", "heal", "stall", "latency"]);
-
-/** An exercise in progress. */
-export interface Playing {
-  readonly exercise: Pick<
-    Exercise,
-    | "tools"
-    | "choices"
-    | "noun"
-    | "prompts"
-    | "timers"
-    | "requests"
-    | "solution"
-    | "title"
-    | "shows"
-  >;
-  readonly manifest: Manifest;
-  /** The IDs of the nodes on the canvas. */
-  readonly cast: readonly string[];
-  /** Whether to use a child's words. */
-  readonly isChild: boolean;
-}
 
 /**
  * Adds every link of each client that has used none so far. An exercise's run hasn't been played yet, so a client that
@@ -121,6 +101,18 @@ export class ExercisePlayer {
     if (!exercise || !manifest) return null;
     const cast = (staged?.places ?? manifest.nodes).map(({ id }) => id);
     return { exercise, manifest, cast, isChild: level === "five" };
+  }
+
+  /** Handles a click or a request for a menu. A move reaches the worker before the learner's next command does. */
+  offerMoves(menu: Menu, how: "click" | "menu"): void {
+    const { playing } = this;
+    if (playing) makeOrOffer(this.session.lab, playing, menu, how);
+  }
+
+  /** Says what a click does, in words that follow “Click to.” Returns null if the target has no moves. */
+  describeClick(target: Target): string | null {
+    const { playing } = this;
+    return playing && describeMoves(movesFor(target, this.session.lab.live.getState(), playing));
   }
 
   /** Opens the scene's exercise. Its run then starts by itself, as {@link ExerciseStarter} describes. */

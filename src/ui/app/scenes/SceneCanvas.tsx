@@ -1,6 +1,5 @@
 import { useEffect, useLayoutEffect, useRef } from "react";
 import { useStore } from "zustand";
-import { keepTrying } from "../../../loading/download.ts";
 import type { CanvasView } from "../../canvas/scene.ts";
 import { useInPhase, useLab, usePage } from "../../components/lab-context.ts";
 import { NodePeek } from "../../features/scenes/NodePeek.tsx";
@@ -8,10 +7,7 @@ import { RunStage } from "../../features/scenes/RunStage.tsx";
 import { RunTitle } from "../../features/scenes/RunTitle.tsx";
 import twoRuns from "../../features/scenes/TwoRuns.module.css";
 import { ComparisonCanvas } from "../ComparisonCanvas.tsx";
-import type { Lab } from "../../store/lab.ts";
 import { getLessonPlayer } from "../../store/lesson-player.ts";
-import type { Menu } from "../../store/slices/selection.ts";
-import type { Target } from "../../store/target.ts";
 import styles from "../App.module.css";
 import { LazyCanvasMenu } from "../LazyCanvasMenu.tsx";
 import { showCanvas } from "../show-canvas.ts";
@@ -19,11 +15,6 @@ import { useStageGrowth } from "./use-stage-growth.ts";
 
 export { preloadParts } from "../../canvas/kit/lazy-parts.ts";
 export { CanvasNotes } from "./CanvasNotes.tsx";
-
-/** The code that lists an exercise's moves, once it has loaded. */
-let moves: typeof import("../../store/exercise-moves.ts") | null = null;
-const loadMoves = async () =>
-  (moves ??= await keepTrying(() => import("../../store/exercise-moves.ts")));
 
 interface SceneCanvasProps {
   /** Whether the canvas may take height from the text below it. */
@@ -54,13 +45,14 @@ export function SceneCanvas({ grows }: SceneCanvasProps) {
   const isPlaying = useInPhase("playing");
   useEffect(() => {
     if (!turn) return;
-    void loadMoves().then(() => view.current?.refresh());
+    view.current?.refresh();
     return () => view.current?.refresh();
   }, [turn]);
   // Mounting before the paint lets the canvas draw in the same frame as the page around it.
   useLayoutEffect(() => {
     const element = container.current;
     if (!element) return;
+    const player = getLessonPlayer(lab);
     let pressed = { x: 0, y: 0 };
     const watch = ({ clientX, clientY }: PointerEvent): void => {
       pressed = { x: clientX, y: clientY };
@@ -73,8 +65,8 @@ export function SceneCanvas({ grows }: SceneCanvasProps) {
       {
         act: (text) => void lab.interventions.tryIntervene(text),
         select(target) {
-          if (target && getLessonPlayer(lab).exercise?.playing)
-            void offerMoves(lab, target, pressed, "click");
+          if (target && player.exercise?.playing)
+            player.exercise.offerMoves({ target, at: pressed }, "click");
           else lab.page.setState({ selected: target });
         },
         point: (target) => lab.selection.point(target),
@@ -84,18 +76,10 @@ export function SceneCanvas({ grows }: SceneCanvasProps) {
           return () => undefined;
         },
         menu(target, at) {
-          if (getLessonPlayer(lab).exercise?.playing) void offerMoves(lab, target, at, "menu");
-          else if (!getLessonPlayer(lab).state.getState().challenge)
-            lab.selection.openMenu(target, at);
+          if (player.exercise?.playing) player.exercise.offerMoves({ target, at }, "menu");
+          else if (!player.state.getState().challenge) lab.selection.openMenu(target, at);
         },
-        describeSelection(target) {
-          const playing = getLessonPlayer(lab).exercise?.playing ?? null;
-          return (
-            moves &&
-            playing &&
-            moves.describeMoves(moves.movesFor(target, lab.live.getState(), playing))
-          );
-        },
+        describeSelection: (target) => player.exercise?.describeClick(target) ?? null,
       },
     );
     view.current = stage;
@@ -133,11 +117,4 @@ export function SceneCanvas({ grows }: SceneCanvasProps) {
       <LazyCanvasMenu />
     </>
   );
-}
-
-/** Handles a click or a request for a menu during an exercise. */
-async function offerMoves(lab: Lab, target: Target, at: Menu["at"], how: "click" | "menu") {
-  const { makeOrOffer } = await loadMoves();
-  const playing = getLessonPlayer(lab).exercise?.playing ?? null;
-  if (playing) makeOrOffer(lab, playing, { target, at }, how);
 }

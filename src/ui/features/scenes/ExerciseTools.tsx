@@ -7,7 +7,7 @@ import { useLab, useRun } from "../../components/lab-context.ts";
 import { lazy } from "../../components/lazy.tsx";
 import { LazyBoundary } from "../../components/LazyBoundary.tsx";
 import { Switch } from "../../components/Switch.tsx";
-import type { Playing } from "../../store/exercise-player.ts";
+import type { Playing } from "../../store/exercise-moves.ts";
 import { clientRequests } from "../../store/scripts.ts";
 import { Parameters } from "../controls/Parameters.tsx";
 import { ClientForm } from "../inspect/ClientForm.tsx";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Playing } from "../../store/exercise-player.ts";
+import type { Playing } from "../../store/exercise-moves.ts";
 import { instructionsOf } from "./exercise-instructions.ts";
 
 function textsFor(exercise: Partial<Playing["exercise"]>, isChild = false): string[] {

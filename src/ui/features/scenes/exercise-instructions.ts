@@ -1,5 +1,5 @@
 /** Explains the exercise tools that the learner uses directly on the canvas. */
-import type { Playing } from "../../store/exercise-player.ts";
+import type { Playing } from "../../store/exercise-moves.ts";
 import type { MenuAction } from "../../store/menu-actions.ts";
 
 export interface Instruction {

@@ -7,7 +7,7 @@ import {
   sliderScale,
 } from "../../../../worker/messages/parameter-range.ts";
 import type { Dial } from "../../../illustrations/kit/drawing.ts";
-import type { Playing } from "../../../store/exercise-player.ts";
+import type { Playing } from "../../../store/exercise-moves.ts";
 import type { Run } from "../../../store/run.ts";
 import { clockOffset } from "../../../store/scripts.ts";
 

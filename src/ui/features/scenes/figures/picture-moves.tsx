@@ -1,8 +1,12 @@
 /** Turns an exercise's moves into the actions of an illustration's clickable parts. It loads with the first exercise. */
 import { ACTION_ICONS } from "../../../components/action-icons.ts";
 import type { Environment, Subject } from "../../../illustrations/kit/drawing.ts";
-import { describeMoves, makeOrOffer, movesFor } from "../../../store/exercise-moves.ts";
-import type { Playing } from "../../../store/exercise-player.ts";
+import {
+  describeMoves,
+  makeOrOffer,
+  movesFor,
+  type Playing,
+} from "../../../store/exercise-moves.ts";
 import type { Lab } from "../../../store/lab.ts";
 import type { Run } from "../../../store/run.ts";
 import { Badge } from "./Badge.tsx";
