@@ -149,6 +149,21 @@ test("a solved exercise stops at its deadline and shows the messages that decide
   expect(lab.consoleErrors).toEqual([]);
 });
 
+test("on a slow network, moves count from the moment of their clicks", async ({ page }) => {
+  const lab = new Lab(page);
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  // Files that the page requests after the exercise has opened never arrive.
+  await page.route(/\.js$/, async (route) => {
+    if ((await page.locator("[data-exercise]").count()) === 0) await route.continue();
+  });
+  await page.goto("./#/system-models?scene=2.exercise");
+  await expect(page.locator("[data-exercise]")).toBeVisible();
+  await lab.node("s1").click();
+  await lab.node("s2").click();
+  for (const id of ["s1", "s2"]) await expect(lab.node(id)).toHaveAccessibleName(/down/);
+  await page.unrouteAll({ behavior: "ignoreErrors" });
+});
+
 test("an exercise stops at an exact time", async ({ page }) => {
   const lab = new Lab(page);
   const reader = new Reader(page);

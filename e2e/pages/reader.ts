@@ -60,8 +60,10 @@ export class Reader {
     return this.page.getByRole("complementary", { name: "Explanation" });
   }
 
-  button(name: string): Locator {
-    return this.page.getByRole("button", { name });
+  /** Finds a button by whole words of its name. Playwright's default match would take “Replay slowly” for “Play.” */
+  button(words: string): Locator {
+    const literal = words.replaceAll(/[$()*+.?[\\\]^{|}]/g, "\\$&");
+    return this.page.getByRole("button", { name: new RegExp(`(?<!\\w)${literal}(?!\\w)`) });
   }
 
   /** Follows a link to a position in a lesson, such as `2.3` or `final`. The app must be open. */
