@@ -257,6 +257,12 @@ test("“More tools” remembers that it was opened, and Ctrl K reaches what it 
   await expect(lab.tab("Faults")).toBeVisible();
 });
 
+test("a client's tooltip words its request as the story does", async ({ page }) => {
+  await lab.open("consistent-hashing");
+  await lab.node("c1").hover();
+  await expect(page.locator("[data-tooltip]")).toContainText("Click to send “save pizza = spicy”");
+});
+
 test("a numeric setting takes any value in its range, by typing or with its slider", async ({
   page,
 }) => {

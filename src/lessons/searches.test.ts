@@ -110,11 +110,11 @@ test("turning off a rule changes only the reactions that depend on it", () => {
 });
 
 test("shrinking keeps a parameter that the remaining requests need", () => {
-  const record = hashing.counterexamples!.find(({ off }) => off === "handoff")!;
-  const { seed } = parseScript(record.script.join("\n"), scriptSchemaOf(hashing));
-  const keys = hashing.parameters.find(({ id }) => id === "keys")!.values.at(-1)!.value;
-  const text = `scenario ${hashing.id}\nseed ${seed}\nrule handoff off\nset keys ${keys}\nat 0s client c1 read k80`;
-  expect(parametersAfterShrinking(hashing, "handoff", text)).toEqual({ keys });
+  // The violation needs a read of k19, which isn't one of the default 16 keys.
+  const text = `scenario ${hashing.id}\nseed 1\nrule handoff off
+    set keys 32\nset nodes 3\nset virtual 1\nset churn off\nset workload off
+    at 1s client c1 join s4\nat 1.4s client c2 read k19`;
+  expect(parametersAfterShrinking(hashing, "handoff", text)).toMatchObject({ keys: "32" });
 });
 
 test("shrinking resets an unneeded parameter, unless that makes the settings invalid", () => {

@@ -246,11 +246,11 @@ test.each(labsWith("requests").filter(([id]) => id !== "cap"))(
     await session.play(5 * SECOND);
     const tooltips = Object.values(session.guide.requests!)
       .flat()
-      .map((request) => session.manifest.requestWords?.[request] ?? request);
+      .map((request) => `“${session.manifest.requestWords?.[request] ?? request}”`);
     const log = session.run.rows.all
       .filter(({ type }) => type === "call" || type === "return")
       .flatMap(({ eli5, expert }) => [eli5, expert]);
-    const cryptic = /\b(read|write|for) [xy]\b|request: request|undefined/;
+    const cryptic = /\b(read|write|for) [xy]\b|“[^”]*\bk\d|request: request|undefined/;
     expect([...tooltips, ...log].find((text) => cryptic.test(text))).toBeUndefined();
   },
 );

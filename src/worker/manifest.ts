@@ -10,6 +10,7 @@ import { searchRecords } from "../sdk/teaching/search-record.ts";
 import type { NodeRenderer, StyledChart } from "../sdk/view/view.ts";
 import { withDefaultLabels } from "../sdk/view/violation-labels.ts";
 import type { Chart, Manifest } from "./messages/manifest.ts";
+import { nameKey } from "./name-key.ts";
 
 /** Builds the manifest, which holds the static facts that the page needs when it opens a scenario. */
 export function manifestOf(scenario: LessonScenario): Manifest {
@@ -118,7 +119,12 @@ function requestWordsOf(scenario: LessonScenario): Record<string, string> {
   for (const request of Object.values(scenario.lab?.requests ?? {}).flat())
     try {
       const { what } = parseActions(`client ${client.id} ${request}`, schema, 0)[0]!;
-      if (what.type === "client") words[request] = renderer.request(what.operation) ?? request;
+      if (what.type === "client")
+        words[request] = nameKey(
+          renderer.request(what.operation) ?? request,
+          what.operation,
+          scenario,
+        );
     } catch (error) {
       // A variant of the scenario may not accept every request in the guide.
       if (!(error instanceof ScriptError)) throw error;

@@ -15,6 +15,7 @@ import { plural } from "../sim/text/plural.ts";
 import { timerName } from "../sim/text/timer-name.ts";
 import type { TraceRow } from "./messages/frame.ts";
 import { describeIntervention, describeRequest } from "./describe-intervention.ts";
+import { nameKey } from "./name-key.ts";
 
 /** The maximum length of an intervention's script line or description in a row, in characters. */
 const MAX_LINE_LENGTH = 160;
@@ -356,7 +357,10 @@ export class Rows {
   }
 
   private requestOf({ node, data }: TraceEventOf<"call"> | TraceEventOf<"return">): string {
-    return this.kinds.get(node!)?.request?.(data.operation) ?? describeOperation(data.operation);
+    const words = this.kinds.get(node!)?.request?.(data.operation);
+    return words === undefined
+      ? describeOperation(data.operation)
+      : nameKey(words, data.operation, this.scenario);
   }
 
   private describeReturn(event: TraceEventOf<"return">): RowDescription {
@@ -396,7 +400,10 @@ export class Rows {
           };
         }
         // A story's wording replaces the key, whose name appears nowhere else on the page.
-        const key = operationText.includes(operation.key ?? "") ? operation.key : undefined;
+        const spellings = [operation.key, nameKey(operation.key ?? "", operation, this.scenario)];
+        const key = operationText
+          .split(" ")
+          .find((word) => spellings.includes(word) && word !== shown);
         const description =
           operation.f === "read"
             ? {

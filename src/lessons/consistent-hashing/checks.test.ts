@@ -13,7 +13,7 @@ test("jump hash isn’t monotone when a middle node leaves, and its formula does
 });
 
 test("an uneven ring doesn’t claim bounded loads before its first change", () => {
-  const result = resultOf(play(scenario, `${QUIET}; set virtual 1`, 1), "load-bound");
+  const result = resultOf(play(scenario, `${QUIET}; set keys 32; set virtual 1`, 1), "load-bound");
   expect(result.verdict).not.toBe("holds");
   expect(result.expert).toContain("the load limit is 10");
 });

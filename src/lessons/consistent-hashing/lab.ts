@@ -1,10 +1,11 @@
 import { SECOND, workloadTraffic, type LabGuide } from "#sdk";
+import { STYLES } from "../../protocols/consistent-hashing/values.ts";
 
 export const lab: LabGuide = {
   about: {
     five: "The animal friends take care of Mia and Ben’s books, and a rule says who has each one. When a friend comes or goes, some books have to move.",
     student:
-      "Each key (k1, k2, and so on) lives on one server, and the Registry lists the servers. [Consistent hashing](term:consistent-hashing) moves only a few keys when a server joins or leaves.",
+      "Each key is a recipe that lives on one server, and the Registry lists the servers. [Consistent hashing](term:consistent-hashing) moves only a few keys when a server joins or leaves.",
     expert:
       "Clients compute each key’s owner from a numbered [membership view](term:membership-view). Keys aren’t replicated, and the Registry allows one membership change at a time.",
   },
@@ -12,7 +13,7 @@ export const lab: LabGuide = {
   mainSetting: { parameter: "placement" },
   traffic: workloadTraffic,
   requests: {
-    "*": ["Oslo", "Rome", "Cairo", "Tokyo"].flatMap((city) => [`write k1 ${city}`, "read k1"]),
+    "*": STYLES.flatMap((style) => [`write k16 ${style}`, "read k16"]),
   },
   window: 4 * SECOND,
   stuckAfter: 2 * SECOND,

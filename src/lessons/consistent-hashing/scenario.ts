@@ -26,7 +26,7 @@ import { parameters, rules } from "./text.ts";
 export const scenario = lesson({
   id: "consistent-hashing",
   emblems: { membership: "clipboard" },
-  version: 3,
+  version: 4,
   ...createTopology(Number(MEMBERS[0]), Number(KEYS[0])),
   variant: ({ nodes, keys }) => createTopology(numberOf(nodes), numberOf(keys)),
   links,

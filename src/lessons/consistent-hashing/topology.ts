@@ -14,7 +14,7 @@ import { keysUpTo } from "../../protocols/consistent-hashing/placement.ts";
 
 /** The choices for the initial number of members. Zero is rejected with an explanation. */
 export const MEMBERS = ["4", "1", "2", "3", "6", "8", "0"];
-export const KEYS = ["32", "16", "64", "128", "256"];
+export const KEYS = ["16", "32", "64", "128", "256"];
 
 export const CLIENT_TIMEOUT = 6_000 * MILLISECOND;
 

@@ -25,7 +25,7 @@ import {
 import type { Answer, Change, HashingMessage, Moved, NewView } from "./messages.ts";
 import type { logEvents } from "./text.ts";
 import { keysUpTo, tableOf } from "./placement.ts";
-import { FOODS } from "./values.ts";
+import { STYLES } from "./values.ts";
 import { changeAtStart, isNewer, type ServiceConfig } from "./membership-view.ts";
 
 /** A client's configuration. Times are simulated µs on the client's clock. */
@@ -82,7 +82,7 @@ function randomOperation({ config }: Client, random: RandomValue): Operation {
   const key = pick(drawAgain(random, 1), keysUpTo(config.keys));
   return happens(drawAgain(random, 2), 0.75)
     ? { f: "read", key }
-    : { f: "write", key, value: pick(drawAgain(random, 3), FOODS) };
+    : { f: "write", key, value: pick(drawAgain(random, 3), STYLES) };
 }
 
 /** Returns the request for the current operation. */

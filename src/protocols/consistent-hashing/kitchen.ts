@@ -16,7 +16,7 @@ import { awaited, ringIn, ringOf, ringPosition } from "./figure.ts";
 import { PLACEMENT_NAMES, tableOf } from "./placement.ts";
 import { changeIn, keysIn, nodesIn, storeOf } from "./selectors.ts";
 import type { NodeContext } from "./state.ts";
-import { emblemOfValue, firstValue, isMenu } from "./values.ts";
+import { emblemOf, firstValue, isMenu } from "./values.ts";
 import { colorOf } from "./view.ts";
 
 /** The key of the story's pizza recipe. */
@@ -87,7 +87,7 @@ function serversIn(world: World, ring: Ring, spares: readonly NodeId[]): Server[
       count: stored.length,
       shelf: isMenu(keysIn(world))
         ? stored.map((key) => ({
-            emblem: emblemOfValue(storeOf(node)[key]!.value),
+            emblem: emblemOf(key, storeOf(node)[key]!.value),
             isSent: sent.includes(key),
           }))
         : [],
@@ -178,7 +178,7 @@ const kitchenOf = (
           occupied: (ringIn(view) ?? []).map(({ at }) => ringPosition(at)),
           keys: keys.map((key) => {
             const stored = key.emblem && storeOf(world.node(key.node))[key.id];
-            return stored ? { ...key, emblem: emblemOfValue(stored.value) } : key;
+            return stored ? { ...key, emblem: emblemOf(key.id, stored.value) } : key;
           }),
           headline: hasTally ? { title: `${moves} moves`, text: "in all" } : headline,
           hasTally,
@@ -241,7 +241,7 @@ export const counter = figureMetric("counter", (world): Illustration<Counter> | 
         ring,
         nodesIn(world).map(({ spec }) => spec.id),
       ),
-      keys: kept.map((key) => ({ ...key, emblem: emblemOfValue(valueOf(key.id, key.node)) })),
+      keys: kept.map((key) => ({ ...key, emblem: emblemOf(key.id, valueOf(key.id, key.node)) })),
     },
   };
 });

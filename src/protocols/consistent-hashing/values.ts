@@ -19,6 +19,9 @@ export const FOODS: readonly string[] = [
   "pizza",
 ];
 
+/** The values that clients write in the lab, as in “pizza = spicy.” */
+export const STYLES = ["spicy", "sweet", "salty", "smoky", "crispy", "tangy", "baked", "grilled"];
+
 /** Returns the value that a key such as `k12` starts with. */
 export function firstValue(key: string): string {
   return FOODS[(Number(key.slice(1)) - 1) % FOODS.length]!;
@@ -39,9 +42,8 @@ const EMBLEMS: Readonly<Record<string, string>> = {
 /** Returns whether there are few enough keys for each to be named after its first value. */
 export const isMenu = (keys: number): boolean => keys <= FOODS.length;
 
-/** Returns the picture of the food that a key starts with. */
-export const emblemOf = (key: string): string => emblemOfValue(firstValue(key));
-
-/** Returns the picture of a value. One that isn't a food is a written note. */
-export const emblemOfValue = (value: string): string =>
-  FOODS.includes(value) || value === "cake" ? (EMBLEMS[value] ?? value) : "memo";
+/** Returns the picture of a key's value or, if that isn't a food, of the food that the key starts with. */
+export function emblemOf(key: string, value = ""): string {
+  const food = FOODS.includes(value) || value === "cake" ? value : firstValue(key);
+  return EMBLEMS[food] ?? food;
+}

@@ -21,7 +21,7 @@ import { MEMBERSHIP, type MembershipContext } from "./membership.ts";
 import type { Change, HashingMessage, Stored } from "./messages.ts";
 import { awaitedFrom, NODE, type NodeContext } from "./state.ts";
 import { PLACEMENT_NAMES, tableOf } from "./placement.ts";
-import { FOODS } from "./values.ts";
+import { FOODS, STYLES } from "./values.ts";
 
 // ── Messages ──────────────────────────────────────────────────────────────────────────────────────────────────
 
@@ -233,14 +233,16 @@ const clientRenderer = createRenderer<ClientContext, ClientContext>({
       ? {}
       : value === null
         ? { service: "failed", text: "No such key", note: requestOf(operation) }
-        : {
-            text: `Got ${formatValue(value)}!`,
-            // The value already identifies a key that is named after it.
-            note:
-              operation.key === `k${FOODS.indexOf(formatValue(value)) + 1}`
-                ? undefined
-                : operation.key,
-          },
+        : STYLES.includes(formatValue(value))
+          ? { text: `Got ${formatValue(value)} ${operation.key}!` }
+          : {
+              text: `Got ${formatValue(value)}!`,
+              // The value already identifies a key that is named after it.
+              note:
+                operation.key === `k${FOODS.indexOf(formatValue(value)) + 1}`
+                  ? undefined
+                  : operation.key,
+            },
   stateStyles: { idle: { ...clientStyle, tone: "plain" }, busy: clientStyle },
   logEvents,
   help,
