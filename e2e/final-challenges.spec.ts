@@ -15,6 +15,7 @@ test("a learner improves a plan, and keeps the medal after a reload", async ({ p
   await page.goto("./#/quorum?scene=end");
   await reader.button("Take the final challenge").click();
   await expect(page).toHaveURL(/scene=final/);
+  await expect(reader.text).toContainText("Average wait (lower is better)");
 
   // The rounds play in motion, and stop at the first failure.
   await choose(page, "quorum", ["1", "5"]);

@@ -226,6 +226,19 @@ function Picture(props: PictureProps<Theater>) {
           <Caller id={id} facts={facts} size={person} />
         </At>
       ))}
+      {/* A phone has no room for a label on Eve's request, so its key appears below her link. */}
+      {box === NARROW &&
+        !isForChild &&
+        !facts.isLab &&
+        facts.visits["eve"]?.status === "waiting" &&
+        !pending && (
+          <Chip
+            x={street - 8}
+            y={rowOf(1, 2) + 16}
+            text={`key ${facts.visits["eve"].apiKey}`}
+            size={13}
+          />
+        )}
       {remark && <Bubble x={box.caller} y={rowOf(1, 2) - 55} text={remark} size={13} />}
       {facts.gates.map((gate, g) => (
         <At key={gate.id} x={box.wall} y={rowOf(g, facts.gates.length) + gateShift}>

@@ -14,8 +14,9 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { Thumb } from "../kit/Thumb.tsx";
+import { createDial } from "../kit/use-dial.ts";
 import { leadOf } from "./parts/lead.ts";
-import { Slider } from "./parts/Slider.tsx";
 
 const BLOCKS = [0, 1, 2, 3, 4, 6, 10, 20, 50];
 const LEADS = [-3, -2, -1, 0, 1];
@@ -93,12 +94,11 @@ function Picture({ facts, width, height }: PictureProps<Race>) {
         );
       })}
       <Text x={width / 2} y={0.86 * height} text={`Blocks mined: ${BLOCKS[index]}`} size={size} />
-      <Slider
-        label="Blocks mined"
-        names={BLOCKS.map(String)}
-        index={index}
+      <Thumb
+        dial={createDial("Blocks mined", [...BLOCKS.keys()], [index, setIndex], (i) =>
+          String(BLOCKS[i]),
+        )}
         at={(i) => [width * (0.1 + 0.1 * i), 0.94 * height]}
-        onChange={setIndex}
       />
     </g>
   );

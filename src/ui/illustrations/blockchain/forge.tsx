@@ -13,8 +13,9 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { Thumb } from "../kit/Thumb.tsx";
+import { createDial } from "../kit/use-dial.ts";
 import { Cube } from "./parts/Props.tsx";
-import { Slider } from "./parts/Slider.tsx";
 
 const NONCES = Array.from({ length: 16 }, (_, i) => i);
 const TARGET = 1000;
@@ -94,12 +95,14 @@ function Picture({ width, height }: PictureProps<null>) {
               look={hash < TARGET ? "solid" : "soft"}
               size={1.4 * size}
             />
-            <Slider
-              label={`Block ${i + 1}’s nonce`}
-              names={NONCES.map((k) => `hash ${digitsOf(hashOf(hashes[i]!, k))}`)}
-              index={nonce}
+            <Thumb
+              dial={createDial(
+                `Block ${i + 1}’s nonce`,
+                NONCES,
+                [nonce, (k) => tryNonce(i, k)],
+                (k) => `hash ${digitsOf(hashOf(hashes[i]!, k))}`,
+              )}
               at={(k) => [width * (0.22 + 0.034 * k), 0.18 * row]}
-              onChange={(k) => tryNonce(i, k)}
             />
           </At>
         );

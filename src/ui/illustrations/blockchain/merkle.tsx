@@ -11,7 +11,8 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
-import { Slider } from "./parts/Slider.tsx";
+import { Thumb } from "../kit/Thumb.tsx";
+import { createDial } from "../kit/use-dial.ts";
 
 function Picture({ facts: { payments, levels, edits }, width, height }: PictureProps<Merkle>) {
   // The first position is beside the tree, where Mallory edits nothing.
@@ -66,12 +67,14 @@ function Picture({ facts: { payments, levels, edits }, width, height }: PictureP
         size={0.19 * height}
         mood={position === 0 ? "happy" : "worried"}
       />
-      <Slider
-        label="The payment to edit"
-        names={["none", ...payments]}
-        index={position}
+      <Thumb
+        dial={createDial(
+          "The payment to edit",
+          [0, ...payments.map((_, i) => i + 1)],
+          [position, setPosition],
+          (i) => payments[i - 1] ?? "none",
+        )}
         at={(i) => [placeOf(i), 0.93 * height]}
-        onChange={setPosition}
       />
     </g>
   );

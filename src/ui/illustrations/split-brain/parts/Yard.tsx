@@ -190,10 +190,10 @@ export function Yard({
         {isDown && <Mark kind="cross" x={-half - 4} y={top} size={isWide ? 28 : 20} />}
       </LabNode>
       {rejected && !isHidden && (
-        <At x={-half - (isWide ? 140 : 52)} y={isWide ? 1 : -2} rotate={-6}>
-          <Reject snapshot={rejected} size={isWide ? 70 : 40} />
+        <At x={isWide ? 50 - width / 2 : -half - 52} y={isWide ? -74 : -2} rotate={-6}>
+          <Reject snapshot={rejected} size={isWide ? 62 : 40} />
           {isWide && !isForChild && fence !== null && rejected.epoch < fence && (
-            <Text y={76} text={`e${rejected.epoch} < e${fence}`} size={20} />
+            <Text y={112} text={`e${rejected.epoch} < e${fence}`} size={20} />
           )}
         </At>
       )}
