@@ -164,6 +164,25 @@ test("on a slow network, moves count from the moment of their clicks", async ({ 
   await page.unrouteAll({ behavior: "ignoreErrors" });
 });
 
+test("a node that the task rules out doesn't invite a click, but explains one", async ({
+  page,
+}) => {
+  const lab = new Lab(page);
+  const reader = new Reader(page);
+  const outline = (id: string) => page.locator(`#stage [data-subject="node ${id}"] > [data-quiet]`);
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto("./#/raft-replication?scene=6.exercise");
+  // B is a wrong answer, which the outlines must not give away.
+  await expect(outline("n2")).toHaveAttribute("data-quiet", "false");
+  await expect(outline("n5")).toHaveAttribute("data-quiet", "true");
+  await reader.button("E: crash").click();
+  await expect(reader.caption).toContainText("Leave E running");
+
+  await reader.goTo("system-models", "2.exercise");
+  await expect(lab.node("s1")).toHaveAccessibleDescription(/crash/);
+  await expect(lab.node("c1")).toHaveAccessibleDescription("");
+});
+
 test("an exercise stops at an exact time", async ({ page }) => {
   const lab = new Lab(page);
   const reader = new Reader(page);

@@ -89,6 +89,8 @@ function unknownNames({ directives }: OutlineEntry, run: PlayedRun): readonly Le
       }
       case "light":
         return among("node", run.nodes, rest.split(/[ >]/), "only");
+      case "off-limits":
+        return among("node", run.nodes, words);
       case "rings":
         return among("node", run.nodes, words, "all");
       case "figure":

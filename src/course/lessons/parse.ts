@@ -233,6 +233,7 @@ function parseExercise(section: Section, scene: SceneRun, runs: ReadRun): Exerci
   let figures: Pick<Exercise, "figures" | "shows"> = {};
   let timers: Exercise["timers"] = [];
   let requests: Exercise["requests"];
+  let offLimits: Exercise["offLimits"];
   let noun: Exercise["noun"];
   const choices: NonNullable<Exercise["choices"]>[number][] = [];
   let stage: Pick<Exercise, "stage" | "phoneStage"> = {};
@@ -251,6 +252,7 @@ function parseExercise(section: Section, scene: SceneRun, runs: ReadRun): Exerci
         throw new LessonError(at, "give “a” or “an” and a short noun, as in: noun a server");
       noun = rest;
     },
+    "off-limits": (rest) => void (offLimits = rest.split(" ")),
     timers: (rest, at) => void (timers = parseTimers(rest, at)),
     requests: (rest, at) => void (requests = parseRequests(rest, at)),
     ...drawing.handlers,
@@ -296,6 +298,7 @@ function parseExercise(section: Section, scene: SceneRun, runs: ReadRun): Exerci
     ...(choices.length > 0 && { choices }),
     ...(requests && { requests }),
     ...(noun && { noun }),
+    ...(offLimits && { offLimits }),
     timers,
     ...afterWin,
     acts: Math.max(opens, ...solution.map((step) => duration(step.split(" ")[1] ?? "", line))),

@@ -305,6 +305,13 @@ export function testScenes(scenario: LessonScenario): void {
         if (one)
           expect(one.timers.map(({ timer }) => timer)).toEqual(expect.arrayContaining(fired));
     });
+    for (const id of turn.offLimits ?? [])
+      test(`a move on ${id}, which is off limits, is rejected at once`, async () => {
+        const { rejected } = await attempt({ ...turn, ends: turn.opens + 1 }, [
+          `at ${turn.opens / 1000}ms ${turn.tools[0]} ${id}`,
+        ]);
+        expect(rejected).toBeTruthy();
+      });
     test("the exercise offers no setting that its run would reject", async () => {
       const run = await play(turn.script);
       const { settings } = run.world;

@@ -14,6 +14,7 @@ export interface Playing {
     | "tools"
     | "choices"
     | "noun"
+    | "offLimits"
     | "prompts"
     | "timers"
     | "requests"
@@ -76,6 +77,11 @@ export function makeOrOffer(
     const title = target.type === "node" ? target.id : `This ${target.type}`;
     lab.page.setState({ menu: { target, at, custom: { title, groups: [items] } } });
   }
+}
+
+/** Returns whether the task rules out a target, so that the page shouldn't invite a click on it. */
+export function isOffLimits(target: Target, { exercise }: Playing): boolean {
+  return target.type === "node" && exercise.offLimits?.includes(target.id) === true;
 }
 
 /** Says what a click does, in words that follow “Click to.” Returns null if there are no moves. */

@@ -1,5 +1,11 @@
 /** Plays a scene's exercise: it opens the run, sets its speed, follows the attempt, and rewinds it. */
-import { describeMoves, makeOrOffer, movesFor, type Playing } from "./exercise-moves.ts";
+import {
+  describeMoves,
+  isOffLimits,
+  makeOrOffer,
+  movesFor,
+  type Playing,
+} from "./exercise-moves.ts";
 import { movesAmong, planRetry } from "./exercise-retry.ts";
 import { ExerciseStarter } from "./exercise-starter.ts";
 import type { LessonSession } from "./lesson-session.ts";
@@ -109,10 +115,11 @@ export class ExercisePlayer {
     if (playing) makeOrOffer(this.session.lab, playing, menu, how);
   }
 
-  /** Says what a click does, in words that follow “Click to.” Returns null if the target has no moves. */
+  /** Says what a click does, in words that follow “Click to.” Returns null if there's nothing to suggest. */
   describeClick(target: Target): string | null {
     const { playing } = this;
-    return playing && describeMoves(movesFor(target, this.session.lab.live.getState(), playing));
+    if (!playing || isOffLimits(target, playing)) return null;
+    return describeMoves(movesFor(target, this.session.lab.live.getState(), playing));
   }
 
   /** Opens the scene's exercise. Its run then starts by itself, as {@link ExerciseStarter} describes. */

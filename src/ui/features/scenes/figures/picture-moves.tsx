@@ -3,6 +3,7 @@ import { ACTION_ICONS } from "../../../components/action-icons.ts";
 import type { Environment, Subject } from "../../../illustrations/kit/drawing.ts";
 import {
   describeMoves,
+  isOffLimits,
   makeOrOffer,
   movesFor,
   type Playing,
@@ -38,7 +39,7 @@ export function moveOn(
     label: `${name}: ${describeMoves(moves)}`,
     run: (at) => makeOrOffer(lab, playing, { target: subject, at }, "click"),
     // A solved exercise still takes moves, but its picture is left clear to show the result.
-    isQuiet: hasBadge || isSolved,
+    isQuiet: hasBadge || isSolved || isOffLimits(subject, playing),
     handle: hasBadge && !isSolved && <Badge icon={ACTION_ICONS[first.type]} />,
   };
 }
