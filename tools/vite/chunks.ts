@@ -82,7 +82,7 @@ function groups(): Rolldown.CodeSplittingGroup[] {
     },
     {
       name: "raft-logs",
-      test: /\/protocols\/raft\/(tour|progress|invariants\/log-safety)\.ts/,
+      test: /\/protocols\/raft\/(tour|postcard-view|progress|invariants\/log-safety)\.ts/,
       includeDependenciesRecursively: false,
     },
     // The replication lessons use two or three of these small checks.
