@@ -11,6 +11,7 @@ import { scriptSchemaOf } from "../sim/script-schema.ts";
 import { withoutEnd } from "./change-script.ts";
 import { rowsIn } from "./messages/activity.ts";
 import { nextRequest } from "./messages/click-request.ts";
+import { nameKey } from "./name-key.ts";
 import { nextSuggestion } from "./messages/suggestions.ts";
 import { loadScenario, scenarioIds } from "./scenarios.ts";
 import { LabSession } from "./testing/lab-session.ts";
@@ -209,7 +210,8 @@ function wordsForRequest(scenario: LessonScenario, client: string, request: stri
   const { what } = parseActions(`client ${client} ${request}`, scriptSchemaOf(scenario), 0)[0]!;
   const { kind } = scenario.nodes.find(({ id }) => id === client)!;
   if (what.type !== "client") throw new Error(`${request} isn't a request`);
-  return scenario.renderers[kind]?.request?.(what.operation) ?? request;
+  const words = scenario.renderers[kind]?.request?.(what.operation);
+  return words === undefined ? request : nameKey(words, what.operation, scenario);
 }
 
 test.each(labsWith("requests"))(
