@@ -83,9 +83,52 @@ test("a lesson and its lab open the lesson's design in the Sandbox", async ({ pa
   await page.getByRole("link", { name: "Open in the Sandbox" }).click();
   await expectExample(page, "Product catalog with a cache");
   await button(page, "Crash the cache").click();
+  // A countdown appears above the link once the run is open.
+  await expect(card(page)).toHaveAttribute("aria-busy", "false");
+  await new Lab(page).pause();
   await card(page).getByRole("link", { name: "Lesson: Caching" }).click();
   await expect(page).toHaveTitle(/^Caching/);
 });
+
+for (const request of ["record", "open"])
+  for (const [hash, title] of [
+    ["#/caching", /^Caching/],
+    ["#/glossary", /^Glossary/],
+  ] as const)
+    test(`a user who leaves for ${hash} during an experiment's “${request}” request stays there`, async ({
+      page,
+    }) => {
+      const lab = new Lab(page);
+      await page.emulateMedia({ reducedMotion: "reduce" });
+      await page.goto("./#/caching/lab");
+      await page.getByRole("link", { name: "Open in the Sandbox" }).click();
+      await expectExample(page, "Product catalog with a cache");
+      await button(page, "Crash the cache").evaluate(
+        async (experiment: HTMLElement, [type, address]) => {
+          await window.netsplit.ready;
+          const post = Reflect.get(Worker.prototype, "postMessage");
+          // The page navigates as it sends the request, and the test continues after the reply.
+          await new Promise((resolve) => {
+            Worker.prototype.postMessage = function (message: { type: string; request: number }) {
+              post.call(this, message);
+              if (message.type !== type) return;
+              Worker.prototype.postMessage = post;
+              this.addEventListener(
+                "message",
+                ({ data }) => data.request === message.request && setTimeout(resolve),
+              );
+              location.hash = address;
+            };
+            experiment.click();
+          });
+          await window.netsplit.ready;
+        },
+        [request, hash] as const,
+      );
+      expect(page.url()).not.toContain("sandbox");
+      await expect(page).toHaveTitle(title);
+      expect(lab.consoleErrors).toEqual([]);
+    });
 
 test("the interview path leads from a lesson to an example, a challenge, and the next lesson", async ({
   page,

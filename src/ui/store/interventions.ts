@@ -4,7 +4,13 @@ import type { Manifest } from "../../worker/messages/manifest.ts";
 import type { ChaosLevel } from "../../worker/messages/index.ts";
 import type { RunLoader } from "./load-run.ts";
 import type { Queries } from "./queries.ts";
-import { formatRejection, getRejection, withoutLine, type Rejection } from "./rejection.ts";
+import {
+  ABANDONED,
+  formatRejection,
+  getRejection,
+  withoutLine,
+  type Rejection,
+} from "./rejection.ts";
 import { freshScript, healAll } from "./scripts.ts";
 import type { Simulation } from "./simulation.ts";
 import type { ExplanationActions } from "./slices/explanations.ts";
@@ -24,7 +30,7 @@ export function createInterventions(
   { toast }: Pick<NotificationActions, "toast">,
   { openSearch }: Pick<ExplanationActions, "openSearch">,
   { link, record }: Pick<Queries, "link" | "record">,
-  { open }: Pick<RunLoader, "open">,
+  { open, watchNavigation }: Pick<RunLoader, "open" | "watchNavigation">,
 ) {
   /**
    * Replaces the current run with a new one. The old run keeps its interventions, and the browser's Back button returns
@@ -32,7 +38,9 @@ export function createInterventions(
    */
   const startNewRun = async (script: string, name: string): Promise<Rejection | null> => {
     const { replacedRuns } = page.getState();
+    const hasLeft = watchNavigation();
     const [before, current] = await Promise.all([link().catch(() => undefined), record()]);
+    if (hasLeft()) return ABANDONED;
     const rejection = await open({ script, before });
     // The script was generated, so a line number would mean nothing to the user.
     if (rejection) return { why: withoutLine(rejection), line: 0 };
@@ -173,7 +181,9 @@ export function createInterventions(
 
     /** Replaces the open recording with the simulation that reproduces it, starting from the beginning. */
     async openCounterpart(): Promise<void> {
+      const hasLeft = watchNavigation();
       const [{ text }, before] = await Promise.all([record(), link()]);
+      if (hasLeft()) return;
       succeeded(await open({ script: text, changes: { counterpart: true }, before }));
     },
 

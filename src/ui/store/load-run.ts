@@ -83,6 +83,8 @@ export interface RunLoader {
    * each step. Does nothing if the browser has already navigated elsewhere.
    */
   replaceAddress(hash: string): void;
+  /** Returns a function that says whether the user has navigated away since this call. Slow work must not bring them back. */
+  watchNavigation(this: void): () => boolean;
 }
 
 /** The slices of the page's state that are read or updated when a link or a script is opened. */
@@ -139,11 +141,23 @@ export function createRunLoader({
   let address: string | null = null;
   /** Increases with every open request, so that a late reply to an earlier one can be ignored. */
   let latest = 0;
+  /** Counts the navigations that the loader didn't cause itself. */
+  let navigations = 0;
+
+  function watchNavigation(): () => boolean {
+    const [start, count] = [shownAddress(), navigations];
+    return () => {
+      const shown = shownAddress();
+      // The URL changes a moment before the router reports it.
+      return shown !== start && (navigations !== count || asRouted(shown!) !== address);
+    };
+  }
 
   async function openAddress(hash: string): Promise<Rejection | null> {
     const target = readAddress(hash);
     const route = toRoute(target);
     const routed = asRouted(hash);
+    if (routed !== address) navigations++;
     const before = page.getState();
     const { present, level, compared, captions, lecture, time } = readPresentation(hash);
     const embed = target.embed ? { theme: target.theme ?? ("auto" as const) } : null;
@@ -453,6 +467,7 @@ export function createRunLoader({
     plays = false,
   }: OpenableScript): Promise<Rejection | null> {
     const { playing } = simulation;
+    const hasLeft = watchNavigation();
     const generation = ++latest;
     if (page.getState().manifest === null) simulation.playback.send({ type: "OPEN" });
     else pause();
@@ -480,6 +495,11 @@ export function createRunLoader({
     }
     if (quiet) return null;
     if (generation !== latest) return null;
+    if (hasLeft()) {
+      // The last URL no longer describes the open run, so going back to it has to load it again.
+      if (page.getState().route.type !== "scenes") address = null;
+      return null;
+    }
     const { embed, route, reducedMotion, presenter } = page.getState();
     if (embed === null && (route.type !== "lesson" || isWorkshop(route)))
       page.setState(labState(reply.manifest.scenario));
@@ -495,7 +515,7 @@ export function createRunLoader({
     }
     // Put the run in the URL, so that reloading the page or pressing Back can restore it.
     const packed = await pack(reply.script);
-    if (generation !== latest) return null;
+    if (generation !== latest || hasLeft()) return null;
     const hash = linkTo(reply.manifest.scenario, fitsLink(reply.script, packed) ? packed : null);
     address = asRouted(hash);
     showAddress(hash, before);
@@ -535,6 +555,7 @@ export function createRunLoader({
       showAddress(hash, hash);
     },
 
+    watchNavigation,
     open: (what) => openings.track(() => open(what)),
   };
 }
