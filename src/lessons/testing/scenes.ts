@@ -306,7 +306,7 @@ export function testScenes(scenario: LessonScenario): void {
           expect(one.timers.map(({ timer }) => timer)).toEqual(expect.arrayContaining(fired));
     });
     for (const id of turn.offLimits ?? [])
-      test(`a move on ${id}, which is off limits, is rejected at once`, async () => {
+      test(`a move on ${id}, which is off limits, is rejected immediately`, async () => {
         const { rejected } = await attempt({ ...turn, ends: turn.opens + 1 }, [
           `at ${turn.opens / 1000}ms ${turn.tools[0]} ${id}`,
         ]);
