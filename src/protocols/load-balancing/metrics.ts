@@ -368,6 +368,9 @@ export const queueLengths = defineMetric<Queues>({
   read(state, world) {
     const longest = Math.max(...state.lengths.map(({ value }) => value));
     return [
+      metricValue("first-queue", "requests at the first server", state.lengths[0]!.value, {
+        kind: "current",
+      }),
       metricValue("longest", "most at one server", longest, {
         kind: "current",
         tone: longest >= LONG ? "bad" : "plain",

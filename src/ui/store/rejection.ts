@@ -39,5 +39,5 @@ export function capitalized(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
-/** The result of an action that the user navigated away from before it could open its run. */
-export const ABANDONED: Rejection = { why: "Canceled, because you left the page.", line: 0 };
+/** The result of an action if the user leaves the page before its run opens. */
+export const ABANDONED: Rejection = { why: "Canceled because you left the page.", line: 0 };

@@ -30,9 +30,7 @@ export function measure(
   if (type === "metric") {
     const metric = run.metricValues.find(({ id }) => id === of);
     if (metric?.value == null) return null;
-    const isLong = metric.unit === "ms" && metric.value >= 1000;
-    const [value, unit] = isLong ? [metric.value / 1000, "s"] : [metric.value, metric.unit];
-    const text = `${label}: ${shortNumber(value)}${unitText(unit)}`;
+    const text = `${label}: ${shortNumber(metric.value)}${unitText(metric.unit)}`;
     return metric.stale
       ? { text: `${text} (no recent data)`, tone: "plain" }
       : { text, tone: metric.tone };
