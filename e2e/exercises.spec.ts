@@ -435,3 +435,25 @@ test("a message that is dropped before the run starts is marked as lost", async 
   await page.evaluate((line) => window.netsplit.do(line), move!);
   await expect(picture.locator("[data-mark=cross]")).toHaveCount(1);
 });
+
+test("in an untimed exercise, a late move applies from the start and keeps the other one", async ({
+  page,
+}) => {
+  const lab = new Lab(page);
+  const reader = new Reader(page);
+  const choose = async (label: string): Promise<void> => {
+    await reader.text.getByText(label, { exact: true }).first().click();
+    await expect.poll(async () => (await lab.state()).time).toBe(8_000_000);
+    await expect(reader.text.getByRole("radio", { name: label })).toBeChecked();
+  };
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto("./#/load-balancing?scene=3.exercise");
+  await expect(reader.button("Back to lesson")).toBeVisible();
+  await lab.goTo(15);
+  await choose("Weighted");
+  await lab.goTo(30);
+  await choose("25%");
+  await lab.goTo(60);
+  await expect(reader.caption).toHaveText("Solved!");
+  expect(lab.consoleErrors).toEqual([]);
+});

@@ -1,6 +1,7 @@
-/** Drags the handle in each toy's picture, and measures the picture at both ends of the handle's range. */
+/** Drags the handle in each toy's picture, measures the picture at both ends of its range, and meets the toy's goals. */
 import { expect, test, type Locator, type Page } from "@playwright/test";
-import type { SceneLesson } from "../../src/sdk/teaching/scenes.ts";
+import type { SceneLesson, ToyOutcome } from "../../src/sdk/teaching/scenes.ts";
+import { numberOf } from "../../src/sim/parameter-range.ts";
 import { centerOf, dragWithMouse } from "../pages/drag.ts";
 import { expectLegibleCloseUps, SCREENS } from "../pages/legibility.ts";
 import type { Reader } from "../pages/reader.ts";
@@ -48,6 +49,24 @@ async function expectHandleToWork(page: Page, handle: Locator): Promise<void> {
   await expectLegibleCloseUps(page, "after a drag on a laptop");
 }
 
+/** Moves a slider to a value that is written as in a script. */
+async function slideTo(slider: Locator, value: string): Promise<void> {
+  const step = Number(await slider.getAttribute("data-step"));
+  await slider.fill(String(Math.round(numberOf(value) / step)));
+}
+
+/** Enters each outcome's example in the open toy, and expects the page to report that outcome. */
+export async function meetGoals(page: Page, outcomes: readonly ToyOutcome[]): Promise<void> {
+  const goals = page.getByRole("region", { name: "Goals" });
+  for (const { goal, example } of outcomes) {
+    for (const [i, value] of example.entries())
+      await slideTo(experimentOn(page).getByRole("slider").nth(i), value);
+    await settle(page);
+    await expect(goals.locator("[aria-current=true]")).toHaveText(goal);
+  }
+  await expect(goals).toContainText(`Goals: ${outcomes.length} of ${outcomes.length}`);
+}
+
 /** Tests every beat that has sliders. The page must have a laptop's size, and it has that size afterward. */
 export async function checkToys(
   reader: Reader,
@@ -56,7 +75,7 @@ export async function checkToys(
 ): Promise<void> {
   const { page } = reader;
   for (const [s, { parts }] of scenes.entries())
-    for (const [b, { caption, sliders }] of parts
+    for (const [b, { caption, sliders, outcomes = [] }] of parts
       .filter((part) => part.type === "beat")
       .entries()) {
       if (!sliders) continue;
@@ -66,6 +85,7 @@ export async function checkToys(
         const handle = page.locator("#stage [data-setting]").first();
         await expect(handle, caption).toHaveCount(Number(INVITES_DRAG.test(caption)));
         if (INVITES_DRAG.test(caption)) await expectHandleToWork(page, handle);
+        await meetGoals(page, outcomes);
       });
     }
 }

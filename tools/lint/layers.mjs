@@ -257,10 +257,10 @@ export const LAYERS = [
     ],
     packages: ["node:", "commander"],
   },
-  // This test connects the store's code to the worker's, as the page does.
+  // These tests connect the store's code to the worker's, as the page does.
   {
-    name: "exercise controls test",
-    files: /^ui\/store\/exercise-controls\.slow\.test\.ts$/,
+    name: "store and worker tests",
+    files: /^ui\/store\/((exercise-controls|toy-outcomes)\.slow\.test|testing\/play-toy)\.ts$/,
     imports: ["store", "worker", "messages"],
   },
   {

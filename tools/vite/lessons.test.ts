@@ -67,6 +67,8 @@ test.each([
   ["`light w a`", "`slider delay` `run 2-numbered`", "one fixed time"],
   ["`light w a`", "`slider delay 1 to`", "isn’t a slider"],
   ["`light w a`", "`board tree above`", "board tree below"],
+  ["`tools cut, heal`", "$& `untimed`", "must make every move at"],
+  ["`tools cut, heal`", "`tools drop` `untimed`", "needs a message in flight"],
   ["@log shown", "@shown", "isn’t a tag"],
   ["  otherwise:\n", "", "10 to 20 lines"],
 ])("replacing %j with %j is an error", (from, to, message) => {

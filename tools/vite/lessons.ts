@@ -70,10 +70,10 @@ export function lessons(): Plugin {
         if (existsSync(runs))
           for (const run of readdirSync(runs)) this.addWatchFile(join(runs, run));
         const lesson = readLessonFile(file, text);
-        // Only the tests play a hint's wrong attempts, so a build leaves them out.
+        // Only the tests play a hint's wrong attempts and an outcome's example, so a build leaves them out.
         const isBuild = this.environment.mode === "build";
         const json = JSON.stringify(lesson, (key, value) =>
-          isBuild && key === "tries" ? [] : value,
+          isBuild && (key === "tries" || key === "example") ? [] : value,
         );
         const { child, ...student } = JSON.parse(json) as SceneLesson;
         const code = `const student = ${JSON.stringify(student)};

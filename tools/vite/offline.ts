@@ -25,6 +25,7 @@ const LESSON_PARTS = [
   "ui/features/scenes/figures/Illustrated.tsx",
   "ui/features/scenes/Turn.tsx",
   "ui/features/scenes/Toy.tsx",
+  "ui/features/scenes/RunResults.tsx",
   "ui/features/overlays/Legend.tsx",
   "ui/features/picture-legend/PictureLegend.tsx",
   "ui/store/exercise-player.ts",

@@ -26,6 +26,7 @@ import {
   type Section,
 } from "./markdown.ts";
 import { OPENING, parseOpening } from "./opening.ts";
+import { rewordOutcomes, splitOutcomes } from "./outcomes.ts";
 import { spreadAnswers } from "./spread-answers.ts";
 import {
   EXERCISE_PREFIX,
@@ -171,18 +172,20 @@ function childScene(whole: LessonScene, section: Section, quoted: FindQuote): Le
 /** Marks a part as skipped. A beat keeps its moves, because they determine where the next beat starts. */
 function skip(part: ScenePart): ScenePart {
   return part.type === "beat"
-    ? { ...part, skipped: true, caption: "", watch: "", texts: {} }
+    ? { ...part, skipped: true, caption: "", watch: "", texts: {}, outcomes: undefined }
     : { ...part, skipped: true, ask: "", text: "", answers: [] };
 }
 
 function childPart(part: ScenePart, quote: Section | null): ScenePart {
   if (!quote) return skip(part);
   if (part.type === "question") return parseQuestion(quote);
-  const text = parseBeatText(quote);
+  const { items, rest } = part.sliders ? splitOutcomes(quote) : { items: [], rest: quote };
+  const text = parseBeatText(rest);
   const { beside, sliders } = relabel(quote, part.run?.beside, part.sliders);
   return {
     ...part,
     ...text,
+    outcomes: items.length > 0 ? rewordOutcomes(items, part.outcomes ?? []) : undefined,
     ...(beside && { run: { ...part.run!, beside } }),
     ...(sliders && { sliders }),
   };

@@ -46,6 +46,7 @@ import {
 } from "./markdown.ts";
 import { withMinutes } from "./minutes.ts";
 import { OPENING, parseOpening } from "./opening.ts";
+import { parseOutcomes, splitOutcomes } from "./outcomes.ts";
 import { parsePseudocode, PSEUDOCODE } from "./pseudocode.ts";
 import { spreadAnswers } from "./spread-answers.ts";
 import {
@@ -72,9 +73,11 @@ import {
 function parseBeat(section: Section, { opens }: SceneRun, runs: ReadRun): Beat {
   const line = lineOf(section.heading);
   const step = parseStep(section, line, opens, runs);
-  const beat: Beat = { type: "beat", ...parseBeatText(section), ...step };
-  if (beat.sliders) checkToy(beat, line);
-  return beat;
+  if (!step.sliders) return { type: "beat", ...parseBeatText(section), ...step };
+  const { items, rest } = splitOutcomes(section);
+  const toy: Beat = { type: "beat", ...parseBeatText(rest), ...step };
+  checkToy(toy, line);
+  return items.length > 0 ? { ...toy, outcomes: parseOutcomes(items, step.sliders.length) } : toy;
 }
 
 /** @throws LessonError if a beat with sliders can't be played in a loop under every setting. */
@@ -218,6 +221,17 @@ function parseExerciseText(
   };
 }
 
+/** @throws LessonError if an exercise's moves can't all be made at its start. */
+function checkUntimed(task: Pick<Exercise, "tools" | "opens" | "acts">, line: number): void {
+  const tool = task.tools.find((one) => ["drop", "deliver", "duplicate"].includes(one));
+  if (tool) throw new LessonError(line, `“${tool}” needs a message in flight, so remove “untimed”`);
+  if (task.acts > task.opens)
+    throw new LessonError(
+      line,
+      `an untimed exercise’s solution must make every move at ${formatDuration(task.opens)}`,
+    );
+}
+
 function parseExercise(section: Section, scene: SceneRun, runs: ReadRun): Exercise {
   const line = lineOf(section.heading);
   let { script, opens } = scene;
@@ -235,6 +249,7 @@ function parseExercise(section: Section, scene: SceneRun, runs: ReadRun): Exerci
   let requests: Exercise["requests"];
   let offLimits: Exercise["offLimits"];
   let noun: Exercise["noun"];
+  let isUntimed: Exercise["isUntimed"];
   const choices: NonNullable<Exercise["choices"]>[number][] = [];
   let stage: Pick<Exercise, "stage" | "phoneStage"> = {};
   const drawing = stageDirectives();
@@ -252,6 +267,7 @@ function parseExercise(section: Section, scene: SceneRun, runs: ReadRun): Exerci
         throw new LessonError(at, "give “a” or “an” and a short noun, as in: noun a server");
       noun = rest;
     },
+    untimed: () => void (isUntimed = true),
     "off-limits": (rest) => void (offLimits = rest.split(" ")),
     timers: (rest, at) => void (timers = parseTimers(rest, at)),
     requests: (rest, at) => void (requests = parseRequests(rest, at)),
@@ -280,6 +296,8 @@ function parseExercise(section: Section, scene: SceneRun, runs: ReadRun): Exerci
   if (until !== null && "afterWin" in afterWin)
     throw new LessonError(line, "“until” already ends the exercise, so remove “after-win”");
   checkPhoneStage(stage.stage, stage.phoneStage, line);
+  const acts = Math.max(opens, ...solution.map((step) => duration(step.split(" ")[1] ?? "", line)));
+  if (isUntimed) checkUntimed({ tools, opens, acts }, line);
   const title = section.title.slice(EXERCISE_PREFIX.length);
   const span = { opens, ends: until ?? ends ?? defaultEnd(script) };
   return {
@@ -301,7 +319,8 @@ function parseExercise(section: Section, scene: SceneRun, runs: ReadRun): Exerci
     ...(offLimits && { offLimits }),
     timers,
     ...afterWin,
-    acts: Math.max(opens, ...solution.map((step) => duration(step.split(" ")[1] ?? "", line))),
+    ...(isUntimed && { isUntimed }),
+    acts,
     pace,
     solution,
   };

@@ -13,8 +13,10 @@ export type {
   ResultSource,
   RolePlay,
   Slider,
+  ToyOutcome,
   SceneLesson,
   ScenePart,
+  Comparison,
   Exercise,
 } from "../../sdk/teaching/scenes.ts";
 

@@ -122,6 +122,26 @@ export interface Slider {
   readonly label?: string;
 }
 
+/** One way in which a toy's run can end. */
+export interface ToyOutcome {
+  /** Tells the learner what to bring about, in plain text. */
+  readonly goal: string;
+  /** Explains why the run ends this way. */
+  readonly text: Html;
+  /** Whether the outcome is good for the system's users. */
+  readonly tone: "good" | "mixed" | "bad";
+  /** What must be true at the end of the run. */
+  readonly conditions: readonly Comparison[];
+  /** A value for each slider that produces this outcome. The tests play it. */
+  readonly example: readonly string[];
+}
+
+/** Compares the measurement that has this name with an operand. */
+export type Comparison = readonly [string, "<" | "<=" | "=" | "!=" | ">=" | ">", Operand];
+
+/** A constant or another measurement. Null stands for a missing value. */
+export type Operand = number | string | null | { readonly name: string };
+
 export interface LessonScene extends SceneRun {
   readonly title: string;
   /** Set in the child's track if the story leaves this scene out. */
@@ -169,6 +189,8 @@ export interface Beat {
   readonly watch: string;
   /** Makes this step a toy, which plays in a loop while the learner moves these sliders. */
   readonly sliders?: readonly Slider[];
+  /** The ways in which a toy can end. The first one that matches is the run's outcome. */
+  readonly outcomes?: readonly ToyOutcome[] | undefined;
   /** Set in the child's track if the story leaves this step out. */
   readonly skipped?: true;
   /** The simulation run that the scene switches to at this step, or null to continue the current run. */
@@ -323,6 +345,8 @@ export interface Exercise extends Task {
   readonly task: Html;
   /** Plain text that says what will happen if the learner does nothing, or null. */
   readonly watch: string | null;
+  /** Set if only the choice of moves matters. The page then applies every move at `opens`, whenever it's made. */
+  readonly isUntimed?: true;
   /** What the instructions call a node, with its article, such as `a server`. */
   readonly noun?: string;
   /** The IDs of the nodes that the task rules out. They don't invite a click, and a `reject` hint answers one. */

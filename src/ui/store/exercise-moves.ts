@@ -14,7 +14,7 @@ export interface Playing {
     | "tools"
     | "choices"
     | "noun"
-    | "offLimits"
+    | "offLimits" | "isUntimed"
     | "prompts"
     | "timers"
     | "requests"

@@ -6,7 +6,7 @@ import {
   movesFor,
   type Playing,
 } from "./exercise-moves.ts";
-import { movesAmong, planRetry } from "./exercise-retry.ts";
+import { movesAmong, planRestart, planRetry } from "./exercise-retry.ts";
 import { ExerciseStarter } from "./exercise-starter.ts";
 import type { LessonSession } from "./lesson-session.ts";
 import { repeatReporting } from "./lost-files.ts";
@@ -54,7 +54,7 @@ export function withLoneClientsLinked(
 
 export class ExercisePlayer {
   readonly #starter: ExerciseStarter;
-  /** The rewind that a move after a failure has started. A slider's next values wait for it. */
+  /** The rewind that a late move has started. A slider's next values wait for it. */
   #retrying: Promise<string | null> | null = null;
 
   constructor(
@@ -66,7 +66,7 @@ export class ExercisePlayer {
     this.#starter = new ExerciseStarter(() => lab.playbackControls.play());
     lab.interventions.adaptWith((line) => {
       if (this.#retrying) return this.#retrying.then((first) => first && line);
-      if (!this.#hasFailed) return line;
+      if (!this.#needsRewind) return line;
       return (this.#retrying = this.#retry(line).finally(() => (this.#retrying = null)));
     });
     lab.playback.store.subscribe(({ phase }) => {
@@ -278,22 +278,27 @@ export class ExercisePlayer {
     if (isCurrent()) this.#armStarter();
   }
 
-  get #hasFailed(): boolean {
-    const status = this.session.state.getState().exercise?.status;
-    return (
-      !status?.met &&
-      (this.session.lab.live.getState().time > this.#end || status?.rejected === true)
-    );
+  /** Whether a move would come too late: after a failure, or after the start of an untimed exercise. */
+  get #needsRewind(): boolean {
+    const { exercise } = this.session.state.getState();
+    if (!exercise || exercise.status?.met) return false;
+    const deadline = this.playing?.exercise.isUntimed ? exercise.began : this.#end;
+    return this.session.lab.live.getState().time > deadline || exercise.status?.rejected === true;
   }
 
-  /** Rewinds a failed attempt, so that a new move isn't too late. Returns the commands to run, if any. */
+  /** Rewinds the attempt, so that a new move isn't too late. Returns the commands to run, if any. */
   async #retry(line: string): Promise<string | null> {
     const { lab, state } = this.session;
-    const { began, setup } = state.getState().exercise!;
+    const { began, setup, status } = state.getState().exercise!;
     const { exercise } = this.playing!;
     const branch = lab.live.getState().branches.find(({ current }) => current);
     const moves = movesAmong(branch?.interventions ?? [], setup);
-    const retry = planRetry(line, { moves, began }, exercise.solution.length === 1);
+    const size = exercise.solution.length;
+    const startsOver = status?.rejected || (size === 1 && lab.live.getState().time > this.#end);
+    const earlier = startsOver ? [] : moves.map(({ text }) => text);
+    const retry = exercise.isUntimed
+      ? { at: began, lines: planRestart(line, earlier, size) }
+      : planRetry(line, { moves, began }, size === 1);
     if (!retry) {
       lab.notifications.toast(
         `This attempt is over. Press ${moves.length > 0 ? "Rewind" : "Try again"} first.`,
@@ -301,6 +306,7 @@ export class ExercisePlayer {
       return null;
     }
     const isCurrent = this.session.watch();
+    lab.playbackControls.pause();
     if (moves.length > 0) await lab.attempts.takeBack(Infinity, retry.at);
     if (isCurrent()) await this.seek(retry.at);
     return isCurrent() ? retry.lines.join("; ") : null;

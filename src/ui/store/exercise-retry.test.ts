@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { planRetry } from "./exercise-retry.ts";
+import { planRestart, planRetry } from "./exercise-retry.ts";
 
 const after = (...lines: string[]) => ({
   began: 1,
@@ -24,4 +24,16 @@ test("a move that depends on the failed attempt starts nothing", () => {
   for (const line of ["restart n1", "heal", "drop 12"])
     expect(planRetry(line, after("crash n1"), true)).toBeNull();
   expect(planRetry("crash n2", after("crash n1"), false)).toBeNull();
+});
+
+test.each([
+  { size: 1, earlier: "crash n1", line: "crash n2", lines: "crash n2" },
+  { size: 1, earlier: "set r 2", line: "set w 2", lines: "set r 2; set w 2" },
+  { size: 2, earlier: "crash n1", line: "crash n2", lines: "crash n1; crash n2" },
+  { size: 2, earlier: "crash n1; crash n2", line: "crash n3", lines: "crash n3" },
+  { size: 2, earlier: "set r 2; set w 1", line: "set r 3", lines: "set w 1; set r 3" },
+  { size: 2, earlier: "set r 2; heal a-b", line: "heal a-c", lines: "set r 2; heal a-c" },
+  { size: 2, earlier: "set r 2; heal a-b", line: "set r 3", lines: "heal a-b; set r 3" },
+])("an untimed exercise restarts with $lines after $earlier", ({ size, earlier, line, lines }) => {
+  expect(planRestart(line, earlier.split("; "), size).join("; ")).toBe(lines);
 });

@@ -38,10 +38,30 @@ export function planRetry(
     const kept = takesOneMove
       ? []
       : moves.map(({ text }) => text).filter((text) => SETTING.test(text));
-    const latest = new Map([...kept, line].map((text) => [SETTING.exec(text)![0], text]));
-    return { at: began, lines: [...latest.values()] };
+    return { at: began, lines: latestSettings([...kept, line]) };
   }
   return takesOneMove && INDEPENDENT.test(line)
     ? { at: moves[0]?.at ?? began, lines: [line] }
     : null;
+}
+
+/**
+ * Returns the lines that restart an untimed exercise with a new move. The earlier moves stay until there would be more
+ * than the solution has. After that, only settings do.
+ *
+ * @param line The new move, as a script line without a time.
+ * @param earlier The attempt's moves, in the same form.
+ * @param size The number of moves in the solution.
+ */
+export function planRestart(line: string, earlier: readonly string[], size: number): string[] {
+  const all = latestSettings([...earlier, line]);
+  return all.length <= size
+    ? all
+    : [...all.slice(0, -1).filter((text) => SETTING.test(text)), line];
+}
+
+/** Removes each move whose setting a later move changes again. */
+function latestSettings(lines: readonly string[]): string[] {
+  const settings = lines.map((text) => SETTING.exec(text)?.[0]);
+  return lines.filter((_, i) => !settings[i] || settings.lastIndexOf(settings[i]) === i);
 }

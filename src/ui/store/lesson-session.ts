@@ -1,6 +1,6 @@
 /** The state that the parts of the lesson player share. */
 import { createStore, type StoreApi } from "zustand/vanilla";
-import type { SceneLesson, ScenePart } from "../../lessons/catalog/lesson-scenes.ts";
+import type { Beat, SceneLesson, ScenePart } from "../../lessons/catalog/lesson-scenes.ts";
 import type { AttemptStatus, BranchFrame } from "../../worker/messages/frame.ts";
 import type { Attempts } from "./attempts.ts";
 import type { ChallengePlayer } from "./challenge-player.ts";
@@ -25,6 +25,15 @@ import type { Playback } from "./playback.ts";
 import type { PlaybackControls } from "./playback-controls.ts";
 import type { Taps } from "./taps.ts";
 
+/** A toy's runs at its last moment. */
+export interface ToyEnding {
+  readonly beat: Beat;
+  /** The ID of the figure on the stage, if there is one. */
+  readonly figure: string | null;
+  readonly top: Run;
+  readonly bottom: Run | undefined;
+}
+
 export interface LessonPlayerState extends Position {
   readonly id: string | null;
   /** The lesson as it's told at the learner's level. */
@@ -35,6 +44,8 @@ export interface LessonPlayerState extends Position {
   readonly toy: {
     readonly values: Readonly<Record<string, string>>;
     readonly paused: boolean;
+    /** Set once the toy has reached its end. It stays during a replay. */
+    readonly ending?: ToyEnding;
   } | null;
   /** Whether a change to one of the toy's sliders is being simulated. */
   readonly isToyBusy: boolean;

@@ -30,7 +30,7 @@ export interface Done {
   readonly lesson: string;
   readonly what: Achievement;
   /**
-   * Identifies what was completed. A challenge uses its ID, and a scene or an exercise (`turn`) uses the scene's
+   * Identifies what was completed. A challenge uses its ID, and a scene, a toy (`experiment`), or an exercise (`turn`) uses the scene's
    * number. `opened`, `lesson`, and `medal` entries use the lesson's ID. A Sandbox experiment uses its example's ID and its
    * own number, as in `web-app-2`.
    */

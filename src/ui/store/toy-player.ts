@@ -78,13 +78,26 @@ export class ToyPlayer {
       if (!isCurrent()) return;
       const notice = rejection ? formatRejection(rejection) : failure;
       if (notice) lab.page.setState({ notice });
-      await lab.playbackControls.seek(time);
+      await this.#showEnding(time);
       // Leave each result on the screen for a moment while the slider is still moving.
       await wait(SLIDER_INTERVAL);
       if (!isCurrent()) return;
     }
     this.session.state.setState({ isToyBusy: false });
     void this.#loop();
+  }
+
+  /** Moves both runs to the toy's end, at `time` in simulated µs, and publishes them so that its outcome can be found. */
+  async #showEnding(time: number): Promise<void> {
+    const { lab, state, part: beat } = this.session;
+    const isCurrent = this.session.watch();
+    const second = state.getState().second?.run;
+    await Promise.all([lab.playbackControls.seek(time), second?.stopAt(time)]);
+    const { toy } = state.getState();
+    if (!isCurrent() || !toy || beat?.type !== "beat") return;
+    const figure = lab.page.getState().staged?.shows ?? null;
+    const ending = { beat, figure, top: lab.live.getState(), bottom: second?.live.getState() };
+    state.setState({ toy: { ...toy, ending } });
   }
 
   /** Pauses or resumes the toy. */
@@ -107,8 +120,9 @@ export class ToyPlayer {
     if (part?.type !== "beat" || !part.run || !move) return;
     const isPlaying = (): boolean =>
       isCurrent() && this.session.state.getState().toy?.paused === false;
-    for (let rest = firstRest; isPlaying(); rest = TOY_REST) {
+    for (let rest = firstRest; isCurrent(); rest = TOY_REST) {
       if (lab.live.getState().time >= move.end) {
+        if (!this.session.state.getState().toy?.ending) await this.#showEnding(move.end);
         await wait(rest);
         if (isPlaying()) await lab.playbackControls.seek(part.run.opens);
       }

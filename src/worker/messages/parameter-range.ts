@@ -11,6 +11,7 @@ export function sliderScale(range: ParameterRange) {
   return {
     first,
     last,
+    step,
     // The slider's stops are round numbers even if the range's ends aren't, so its first and last stops are clamped.
     write: (position: number): string =>
       formatInRange(Math.min(max, Math.max(min, position * step)), range),

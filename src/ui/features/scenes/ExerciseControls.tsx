@@ -20,7 +20,14 @@ export function ExerciseControls() {
   const player = useLessonPlayer();
   const { id, lesson, scene, exercise, startsItself } = useStore(player.state);
   const { status = null, isShown, began = 0 } = exercise ?? {};
-  const { ends = Infinity, hints, forecast, tools, acts = 0 } = lesson?.scenes[scene]?.turn ?? {};
+  const {
+    ends = Infinity,
+    hints,
+    forecast,
+    tools,
+    acts = 0,
+    isUntimed,
+  } = lesson?.scenes[scene]?.turn ?? {};
   const child = useIsChildTrack();
   const late = useRun(({ time }) => time > ends);
   // On a phone, the forecast is often out of view, so its next event takes the place of the prompt.
@@ -38,15 +45,22 @@ export function ExerciseControls() {
   const message = (): string => {
     if (met) return "Solved!";
     if (acted) return "That didn’t work. Try again.";
+    if (failed && isUntimed) return "That’s what happens if you do nothing. Now make your move.";
     if (failed) return "Make your move before time runs out. Try again.";
     if (isShown) return "Here’s one solution. Watch what it changes.";
     if (upcoming) return `Coming up: ${upcoming.text}`;
-    if (playing) return child ? "Here we go!" : "Running. You can act at any time.";
+    if (playing && child) return "Here we go!";
+    if (playing)
+      return isUntimed
+        ? "Running. A new move restarts the run."
+        : "Running. You can act at any time.";
     if (status?.actions && !child) return "Make another move, or press Play.";
     if (child) return startsItself ? "Go ahead and try!" : "Try something, and then press Play.";
     if (acts <= began + SOON && tools?.every((tool) => /^(set|rule) /.test(tool)))
       return startsItself ? "Choose a setting to test." : "Choose a setting, and then press Play.";
-    return "Act now, or drag the timeline to your moment.";
+    return isUntimed
+      ? "Take your time, and make your move."
+      : "Act now, or drag the timeline to your moment.";
   };
   return (
     <div className={styles.under}>

@@ -89,7 +89,7 @@ export function ScenePane({ brief, notes }: ScenePaneProps) {
           <>
             <Text html={beat.texts.student ?? ""} />
             <Figures />
-            {beat.sliders && <LazyToy sliders={beat.sliders} />}
+            {beat.sliders && <LazyToy beat={beat} />}
           </>
         ) : (
           <CurrentPart lesson={lesson} here={here} brief={brief} notes={notes} />
@@ -136,7 +136,7 @@ function CurrentPart({ lesson, here, brief, notes }: CurrentPartProps) {
       )}
       {!inTurn && <LazySceneLegend />}
       {!inTurn && <Figures />}
-      {!inTurn && here.type === "beat" && here.sliders && <LazyToy sliders={here.sliders} />}
+      {!inTurn && here.type === "beat" && here.sliders && <LazyToy beat={here} />}
       {inTurn && <LazyTurn key={scene} part="card" />}
       {inTurn && <LazySceneLegend />}
       {state.exercise && <NodePeek acts={false} />}

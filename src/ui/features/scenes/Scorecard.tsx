@@ -51,6 +51,12 @@ export function Scorecard() {
         <dl>
           <dt>Right on the first try</dt>
           <dd>{tally("prediction")}</dd>
+          {stars.some(({ what }) => what === "experiment") && (
+            <>
+              <dt>Experiments completed</dt>
+              <dd>{tally("experiment")}</dd>
+            </>
+          )}
           <dt>Exercises solved</dt>
           <dd>{tally("turn")}</dd>
         </dl>

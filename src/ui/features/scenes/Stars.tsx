@@ -25,7 +25,7 @@ export function StarCount() {
   return (
     <p
       className={styles.count}
-      title="Earn a star for each question that you get right on the first try, and for each exercise that you solve."
+      title="Earn a star for each question that you get right on the first try, and for each experiment and exercise that you complete."
     >
       {/* A new key restarts the animation. */}
       <Star key={earned} aria-hidden="true" className={styles.star} data-earned={earned > 0} />

@@ -1,27 +1,71 @@
+import { useLayoutEffect } from "react";
 import { useStore } from "zustand";
-import type { Slider } from "../../../lessons/catalog/lesson-scenes.ts";
+import type { Beat, Slider, ToyOutcome } from "../../../lessons/catalog/lesson-scenes.ts";
 import { sliderScale } from "../../../worker/messages/parameter-range.ts";
 import { usePage, useRun } from "../../components/lab-context.ts";
+import { recordTrial, toyTrials, type Trial } from "../../store/toy-trials.ts";
 import { unitText } from "../overlays/Metrics.tsx";
 import { sliderText } from "./slider-text.ts";
 import styles from "./Toy.module.css";
+import { ToyOutcomes } from "./ToyOutcomes.tsx";
 import { useIsChildTrack, useLessonPlayer } from "./use-lesson-player.ts";
 
-/** The sliders of a toy, which change the running system. */
-export function Toy({ sliders }: { readonly sliders: readonly Slider[] }) {
+/** The sliders of a toy, which change the running system, and the outcomes that they can produce. */
+export function Toy({ beat }: { readonly beat: Beat }) {
+  const { sliders = [], outcomes } = beat;
   const child = useIsChildTrack();
-  const isBusy = useStore(useLessonPlayer().state, (state) => state.isToyBusy);
+  // A lecturer explains the result, and a slide has no room for the list.
+  const isPresented = usePage((page) => page.presenter);
+  const player = useLessonPlayer();
+  const { id, scene, toy, isToyBusy } = useStore(player.state);
+  const ending = toy?.ending;
+  useLayoutEffect(() => {
+    if (id !== null && ending) recordTrial(id, scene, ending);
+  }, [id, scene, ending]);
+  const trials = useStore(toyTrials).get(beat) ?? [];
+  const latest = ending && trials.at(-1);
+  const repeat = ({ values }: Trial): void => {
+    for (const [i, { parameter }] of sliders.entries())
+      void player.toy.setSlider(parameter, values[i]!);
+  };
+  // A mark is true only for the value that the other slider had at the time.
+  const marksOn = (slider: number): Mark[] =>
+    trials
+      .filter(({ values }) => values.every((one, i) => i === slider || one === latest?.values[i]))
+      .map(({ values, outcome }) => ({ value: values[slider]!, tone: outcomes?.[outcome]?.tone }));
   return (
-    <section className={styles.toy} aria-label="Experiment" aria-busy={isBusy}>
-      <h3>{child ? "Play with it" : "Experiment"}</h3>
-      {sliders.map((slider) => (
-        <ToySlider key={slider.parameter} slider={slider} />
-      ))}
-    </section>
+    <>
+      <section className={styles.toy} aria-label="Experiment" aria-busy={isToyBusy}>
+        <h3>{child ? "Play with it" : "Experiment"}</h3>
+        {sliders.map((slider, i) => (
+          <ToySlider key={slider.parameter} slider={slider} marks={marksOn(i)} />
+        ))}
+      </section>
+      {outcomes && !isPresented && (
+        <ToyOutcomes
+          outcomes={outcomes}
+          trials={trials}
+          current={latest?.outcome ?? -1}
+          onRepeat={repeat}
+        />
+      )}
+    </>
   );
 }
 
-function ToySlider({ slider }: { readonly slider: Slider }) {
+/** A value that the learner has tried, with the tone of its outcome. */
+interface Mark {
+  readonly value: string;
+  readonly tone: ToyOutcome["tone"] | undefined;
+}
+
+function ToySlider({
+  slider,
+  marks,
+}: {
+  readonly slider: Slider;
+  readonly marks: readonly Mark[];
+}) {
   const { parameter: id, runs, limits, label } = slider;
   const player = useLessonPlayer();
   const { toy, second } = useStore(player.state);
@@ -33,7 +77,7 @@ function ToySlider({ slider }: { readonly slider: Slider }) {
   const bottom = second?.run.live.getState().settings.parameters[id];
   const range = parameter?.range && { ...parameter.range, ...limits };
   if (!parameter || !range) return null;
-  const { first, last, write, positionOf } = sliderScale(range);
+  const { first, last, step, write, positionOf } = sliderScale(range);
   const value = toy?.values[id] ?? (runs === "bottom" ? bottom : top) ?? parameter.values[0]!.value;
   const shown = sliderText(value, isChild) + unitText(range.unit ?? "");
   return (
@@ -47,9 +91,19 @@ function ToySlider({ slider }: { readonly slider: Slider }) {
         aria-valuetext={shown}
         min={first}
         max={last}
+        data-step={step}
         value={positionOf(value)}
         onChange={(event) => void player.toy.setSlider(id, write(Number(event.target.value)))}
       />
+      <span className={styles.marks} aria-hidden="true">
+        {marks.map((mark) => (
+          <i
+            key={mark.value}
+            data-tone={mark.tone}
+            style={{ left: `${(100 * (positionOf(mark.value) - first)) / (last - first)}%` }}
+          />
+        ))}
+      </span>
     </label>
   );
 }

@@ -1,0 +1,49 @@
+/** Tests a toy's goals. `every-lesson.spec.ts` meets the goals of the other lessons' toys. */
+import { expect, test } from "@playwright/test";
+import type { Beat } from "../src/sdk/teaching/scenes.ts";
+import { meetGoals } from "./lesson-steps/toys.ts";
+import { Lab } from "./pages/lab.ts";
+import { Reader, scenesOf } from "./pages/reader.ts";
+import { axeViolations } from "./pages/scan.ts";
+
+const toy = scenesOf("load-balancing").scenes[2]!.parts.at(-1) as Beat;
+const outcomes = toy.outcomes!;
+
+test("meeting all of a toy's goals earns a star, and a met goal can be replayed", async ({
+  page,
+}) => {
+  const lab = new Lab(page);
+  const goals = page.getByRole("region", { name: "Goals" });
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto("./#/load-balancing?scene=3.4");
+  await expect(goals).toContainText("Goals: 1 of");
+  await expect(goals.getByRole("button", { disabled: false })).toHaveCount(1);
+  await expect(page.getByRole("banner")).toContainText(/0\/\d+ stars/);
+
+  await meetGoals(page, outcomes);
+  await expect(page.getByRole("banner")).toContainText(/1\/\d+ stars/);
+  expect(await axeViolations(page)).toEqual([]);
+
+  const { goal, text, example } = outcomes[0]!;
+  await goals.getByRole("button", { name: goal }).press("Space");
+  await expect(goals).toContainText(text.replaceAll(/<.*?>/g, ""));
+  await expect(page.getByRole("region", { name: "Experiment" })).toContainText(example[0]!);
+
+  await new Reader(page).goTo("load-balancing", "end");
+  await page.reload();
+  await expect(page.getByRole("region", { name: "Your stars" })).toContainText(
+    /Experiments completed\s*1 of/,
+  );
+  expect(lab.consoleErrors).toEqual([]);
+});
+
+test("a toy that plays by itself reports its outcome when it reaches its end", async ({ page }) => {
+  const goals = page.getByRole("region", { name: "Goals" });
+  const reader = new Reader(page);
+  await page.goto("./#/load-balancing?scene=3.3");
+  await reader.button("Next").waitFor();
+  await page.evaluate(() => window.netsplit.ready);
+  await reader.button("Next").click();
+  await expect(goals).toContainText("Goals: 0 of");
+  await expect(goals).toContainText("Goals: 1 of", { timeout: 40_000 });
+});

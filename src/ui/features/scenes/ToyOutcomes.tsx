@@ -1,0 +1,47 @@
+import { Check } from "lucide-react";
+import type { ToyOutcome } from "../../../lessons/catalog/lesson-scenes.ts";
+import type { Trial } from "../../store/toy-trials.ts";
+import { StarBurst } from "./Stars.tsx";
+import { Text } from "./Text.tsx";
+import styles from "./Toy.module.css";
+
+interface ToyOutcomesProps {
+  readonly outcomes: readonly ToyOutcome[];
+  readonly trials: readonly Trial[];
+  /** The index of the outcome that the sliders' values produce, or -1 until that is known. */
+  readonly current: number;
+  onRepeat(this: void, trial: Trial): void;
+}
+
+/** Lists a toy's goals, checks off those that the learner has met, and explains the current one. */
+export function ToyOutcomes({ outcomes, trials, current, onRepeat }: ToyOutcomesProps) {
+  const found = outcomes.map((_, i) => trials.findLast(({ outcome }) => outcome === i));
+  const count = found.filter(Boolean).length;
+  const shown = outcomes[current];
+  return (
+    <section className={styles.outcomes} aria-label="Goals">
+      <p className={styles.tally}>
+        Goals: {count} of {outcomes.length}
+        {count === outcomes.length && <StarBurst />}
+      </p>
+      <ul className={styles.goals}>
+        {outcomes.map(({ goal, tone }, i) => (
+          <li key={goal} data-tone={tone}>
+            <button
+              type="button"
+              disabled={!found[i]}
+              aria-current={i === current}
+              onClick={() => onRepeat(found[i]!)}
+            >
+              <span className={styles.box}>{found[i] && <Check aria-label="Done:" />}</span>
+              {goal}
+            </button>
+          </li>
+        ))}
+      </ul>
+      <div className={styles.why} aria-live="polite" data-tone={shown?.tone}>
+        {shown && <Text html={shown.text} />}
+      </div>
+    </section>
+  );
+}

@@ -1,0 +1,34 @@
+/** Remembers what the learner has tried in each toy during this visit, and awards the star for finding every outcome. */
+import { createStore } from "zustand/vanilla";
+import type { Beat } from "../../lessons/catalog/lesson-scenes.ts";
+import type { ToyEnding } from "./lesson-session.ts";
+import { progress } from "./progress.ts";
+import { findOutcome, measureToy } from "./toy-outcome.ts";
+
+export interface Trial {
+  /** The value of each slider, as written in a script. */
+  readonly values: readonly string[];
+  /** The index of the outcome, or -1 if none matched. */
+  readonly outcome: number;
+}
+
+/** Each toy's trials, with the latest one last. */
+export const toyTrials = createStore<ReadonlyMap<Beat, readonly Trial[]>>(() => new Map());
+
+/** Records how a toy ended. `scene` is its 0-based index in the lesson whose ID is `lesson`. */
+export function recordTrial(lesson: string, scene: number, ending: ToyEnding): void {
+  const { beat, figure, top, bottom } = ending;
+  const { sliders = [], outcomes } = beat;
+  if (!outcomes) return;
+  const values = sliders.map(
+    ({ parameter, runs }) => (runs === "bottom" ? bottom! : top).settings.parameters[parameter]!,
+  );
+  const earlier = toyTrials.getState().get(beat) ?? [];
+  const trials = [
+    ...earlier.filter((trial) => trial.values.join() !== values.join()),
+    { values, outcome: findOutcome(outcomes, measureToy(figure, top, bottom)) },
+  ];
+  toyTrials.setState((all) => new Map(all).set(beat, trials), true);
+  if (outcomes.every((_, i) => trials.some(({ outcome }) => outcome === i)))
+    progress.done({ lesson, what: "experiment", id: String(scene + 1) });
+}
