@@ -229,3 +229,19 @@ export const changes = defineMetric<number>({
   on: { log: { scaled: (count) => count + 1 } },
   read: (count) => [metricValue("changes", "Scaling decisions", count, { kind: "current" })],
 });
+
+export const turnedAway = defineMetric<{ readonly all: number; readonly priya: number }>({
+  id: "turned-away",
+  current: true,
+  start: () => ({ all: 0, priya: 0 }),
+  on: {
+    return: (counts, { node, data }) =>
+      data.outcome === "fail"
+        ? { all: counts.all + 1, priya: counts.priya + Number(node === "priya") }
+        : counts,
+  },
+  read: ({ all, priya }) => [
+    metricValue("turned-away", "Requests turned away", all, { kind: "current" }),
+    metricValue("priya-turned-away", "Priya’s requests turned away", priya, { kind: "current" }),
+  ],
+});

@@ -14,7 +14,7 @@ import counterexamples from "./counterexamples.json" with { type: "json" };
 import { TICKET_SITE } from "./design.ts";
 import { noFlapping, noShrinkingUnderLoad, progress } from "./invariants.ts";
 import { lab } from "./lab.ts";
-import { capacity, changes, queues, waits } from "./metrics.ts";
+import { capacity, changes, queues, turnedAway, waits } from "./metrics.ts";
 import { parameters, presetTexts, rules } from "./text.ts";
 import { renderersFor } from "./view.ts";
 
@@ -100,7 +100,7 @@ export const scenario = lesson({
   emblems: { server: "ticket", autoscaler: "chart-increasing" },
   rules,
   monitors: [noFlapping, noShrinkingUnderLoad, progress],
-  metrics: [waits, queues, capacity, changes],
+  metrics: [waits, queues, capacity, changes, turnedAway],
   dashboard: ["waits"],
   faults: { ...DEFAULT_FAULTS, loss: 0.1, duplication: 0.1 },
   recovery: 8 * SECOND,

@@ -27,7 +27,11 @@ import {
   balancedOperations,
   balancedTimers,
 } from "../../protocols/load-balancing/nodes.ts";
-import { latencyPercentiles, queueLengths } from "../../protocols/load-balancing/metrics.ts";
+import {
+  latencyPercentiles,
+  queueLengths,
+  sentToFirst,
+} from "../../protocols/load-balancing/metrics.ts";
 import { requestsServed } from "../../protocols/load-balancing/progress.ts";
 import { queueHistory } from "../../protocols/load-balancing/queue-history.ts";
 import {
@@ -122,6 +126,7 @@ export const scenario = lesson({
     latencyPercentiles,
     queueLengths,
     queueHistory,
+    sentToFirst,
     store,
     bill,
     timeAtServer,

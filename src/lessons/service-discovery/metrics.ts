@@ -134,3 +134,22 @@ export const listHealth = currentMetric("list", (world) => {
     metricValue("wrong", "Wrong addresses", wrong.length, badAbove(0)),
   ];
 });
+
+/** Counts the entries that the registry has dropped, by whether their server was running at the time. */
+export const dropped = defineMetric<{ readonly healthy: number; readonly down: number }>({
+  id: "dropped",
+  current: true,
+  start: () => ({ healthy: 0, down: 0 }),
+  on: {
+    log: {
+      deregistered: ({ healthy, down }, { instance }, _, world) =>
+        world.node(instance).status === "up"
+          ? { healthy: healthy + 1, down }
+          : { healthy, down: down + 1 },
+    },
+  },
+  read: ({ healthy, down }) => [
+    metricValue("dropped-healthy", "Servers dropped while healthy", healthy, { kind: "current" }),
+    metricValue("dropped-down", "Servers dropped while down", down, { kind: "current" }),
+  ],
+});

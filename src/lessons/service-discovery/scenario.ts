@@ -5,7 +5,7 @@ import counterexamples from "./counterexamples.json" with { type: "json" };
 import { SERVERS, TRAIN_APP } from "./design.ts";
 import { deadEntriesExpire, noNeedlessOutage, progress } from "./invariants.ts";
 import { lab } from "./lab.ts";
-import { answered, listHealth } from "./metrics.ts";
+import { answered, dropped, listHealth } from "./metrics.ts";
 import { childNames, names, parameters, presetTexts, rules } from "./text.ts";
 import { renderers } from "./view.ts";
 
@@ -17,7 +17,7 @@ export const scenario = lesson({
   parameters,
   rules,
   monitors: [deadEntriesExpire, noNeedlessOutage, progress],
-  metrics: [answered, listHealth],
+  metrics: [answered, listHealth, dropped],
   dashboard: ["answered"],
   faults: { ...DEFAULT_FAULTS, loss: 0.1, duplication: 0.1, down: 2 },
   recovery: 10 * SECOND,

@@ -124,6 +124,15 @@ const delay = defineMetric<Delay>({
       metricValue("backlog", "Posts in the queue", queue?.size ?? 0, { kind: "current" }),
     ];
   },
+  figure({ unseen, took }) {
+    const text = unseen || took === null ? "…" : `${(took / SECOND).toFixed(1)} s`;
+    return {
+      type: "table",
+      title: "How long does Ben’s news take?",
+      columns: ["time"],
+      rows: [{ label: "Until Mia sees it", cells: [{ text }] }],
+    };
+  },
 });
 
 export const metrics = [copies, delay];

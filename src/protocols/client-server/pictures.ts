@@ -199,6 +199,8 @@ export interface Night {
   /** The queue in each second, as its first requests and its retries. */
   readonly seconds: readonly (readonly [first: number, retries: number])[];
   readonly length: number;
+  /** The queue length in the latest second. */
+  readonly waiting: number;
   /** The queue length at which the average wait equals the timeout. */
   readonly limit: number;
 }
@@ -219,7 +221,12 @@ export const night = defineChecks<typeof logEvents>().defineMetric<Night["second
     type: "illustration",
     name: "client-server/night",
     title: "The queue through the night",
-    facts: { seconds, length: NIGHT, limit: timeoutIn(settings.parameters) / SERVICE },
+    facts: {
+      seconds,
+      length: NIGHT,
+      waiting: (seconds.at(-1) ?? [0, 0]).reduce((a, b) => a + b),
+      limit: timeoutIn(settings.parameters) / SERVICE,
+    },
   }),
 });
 

@@ -224,25 +224,21 @@ const membershipRenderer = createRenderer<MembershipContext, MembershipContext>(
 
 // ── Clients ───────────────────────────────────────────────────────────────────────────────────────────────────
 
+const answer: NonNullable<NodeRenderer["answer"]> = ({ operation, outcome, value }) => {
+  if (operation.f !== "read" || outcome !== "ok") return {};
+  if (value === null) return { service: "failed", text: "No such key", note: requestOf(operation) };
+  const name = formatValue(value);
+  if (STYLES.includes(name)) return { text: `Got ${name} ${operation.key}!` };
+  // The value already identifies a key that is named after it.
+  const isKeyImplied = operation.key === `k${FOODS.indexOf(name) + 1}`;
+  return { text: `Got ${name}!`, note: isKeyImplied ? undefined : operation.key };
+};
+
 const clientRenderer = createRenderer<ClientContext, ClientContext>({
   body: "user",
   room: {},
   request: requestOf,
-  answer: ({ operation, outcome, value }) =>
-    operation.f !== "read" || outcome !== "ok"
-      ? {}
-      : value === null
-        ? { service: "failed", text: "No such key", note: requestOf(operation) }
-        : STYLES.includes(formatValue(value))
-          ? { text: `Got ${formatValue(value)} ${operation.key}!` }
-          : {
-              text: `Got ${formatValue(value)}!`,
-              // The value already identifies a key that is named after it.
-              note:
-                operation.key === `k${FOODS.indexOf(formatValue(value)) + 1}`
-                  ? undefined
-                  : operation.key,
-            },
+  answer,
   stateStyles: { idle: { ...clientStyle, tone: "plain" }, busy: clientStyle },
   logEvents,
   help,

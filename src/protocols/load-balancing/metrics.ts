@@ -178,6 +178,17 @@ export const latencyPercentiles = defineMetric<Latencies>({
   },
 });
 
+/** Counts the requests that the balancer has sent to the first server, which is the one that can be slow. */
+export const sentToFirst = defineMetric<number>({
+  id: "first-sent",
+  current: true,
+  start: () => 0,
+  on: { send: { Request: (count, _, { peer }) => count + Number(peer === "s1") } },
+  read: (count) => [
+    metricValue("first-sent", "requests sent to the first server", count, { kind: "current" }),
+  ],
+});
+
 // ── Queues ────────────────────────────────────────────────────────────────────────────────────────────────────
 
 /** A value that changes over time. `at` is its last change, and `area` is its integral up to then. */

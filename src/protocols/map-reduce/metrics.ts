@@ -18,10 +18,25 @@ import type { logEvents } from "./text.ts";
 
 type Times = Readonly<{ allButOne: Micros | null; all: Micros | null }>;
 type Job = Times &
-  Readonly<{ began: Micros; delay: Micros; read: number; expected: Times; fault: string | null }>;
+  Readonly<{
+    began: Micros;
+    delay: Micros;
+    took: Micros | null;
+    read: number;
+    expected: Times;
+    fault: string | null;
+  }>;
 
 const UNKNOWN: Times = { allButOne: null, all: null };
-const NO_JOB: Job = { ...UNKNOWN, began: 0, delay: 0, read: 0, expected: UNKNOWN, fault: null };
+const NO_JOB: Job = {
+  ...UNKNOWN,
+  began: 0,
+  delay: 0,
+  took: null,
+  read: 0,
+  expected: UNKNOWN,
+  fault: null,
+};
 const seconds = (time: Micros | null) => time && Math.round((10 * time) / SECOND) / 10;
 
 function cellsOf({ allButOne, all }: Times): string[] {
@@ -43,6 +58,7 @@ export const mapPhase = defineChecks<typeof logEvents>().defineMetric<Job>({
         ...job,
         [left === 0 ? "all" : "allButOne"]: time - job.began,
       }),
+      "job-done": (job, _, { time }) => ({ ...job, took: time - job.began }),
       finished: (job, { task }) =>
         isMap(task) ? { ...job, read: job.read + splitOf(task).length } : job,
     },
@@ -54,7 +70,7 @@ export const mapPhase = defineChecks<typeof logEvents>().defineMetric<Job>({
         : job,
   },
   step: (job, step, world) => withFirstFault(job, step, world, [job.delay, job.delay]),
-  read({ all, read, expected, fault }, world) {
+  read({ all, took, read, expected, fault }, world) {
     const { slots, mapsLeft = null } = coordinators.oneContext(world) ?? {};
     const lost = slots?.filter(({ alive }) => !alive).length ?? null;
     return [
@@ -63,6 +79,7 @@ export const mapPhase = defineChecks<typeof logEvents>().defineMetric<Job>({
       metricValue("maps-left", "map tasks left", mapsLeft, { kind: "current" }),
       metricValue("votes-read", "votes read by map tasks", read),
       metricValue("lost-workers", "lost workers", lost, { kind: "current" }),
+      metricValue("job-seconds", "seconds for the whole job", seconds(took)),
     ];
   },
   figure(job) {

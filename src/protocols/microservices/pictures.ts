@@ -245,13 +245,16 @@ export interface Line {
   readonly timeout: Micros;
   readonly lately: Tally;
   readonly total: Tally;
+  /** How many orders have timed out since the run began. */
+  readonly timedOut: number;
   /** How many orders arrive per second, and how many Payments can handle. */
   readonly rates: readonly [arriving: number, handled: number];
 }
 
 /** Counts and draws the payment queue. */
 export const paymentLine: typeof store = {
-  ...following("line", ({ lately, orders, paidOrders }, world): Illustration<Line> => {
+  ...following("line", (visits, world): Illustration<Line> => {
+    const { lately, orders, paidOrders, failedOrders } = visits;
     const { sum, count } = totalsAt(lately, world.time);
     const { queue = [], served: [job] = [] } = serverAt(world, "pay") ?? {};
     const now = readMonotonic(world.node("pay").clock, world.time);
@@ -272,6 +275,7 @@ export const paymentLine: typeof store = {
         timeout,
         lately: { served: sum, lost: count - sum },
         total: { served: paidOrders, lost: orders - paidOrders },
+        timedOut: orders - paidOrders - failedOrders,
         rates: [rateOf(world.settings, "orders"), SECOND / SERVICE_TIME.pay],
       },
     };

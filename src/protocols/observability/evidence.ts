@@ -226,15 +226,17 @@ function timesOf(ops: Collector): Evidence {
 
 const tagOf = (trace: number) => ({ id: formatId(trace), ink: traceInk(trace) });
 
-const piecesOf = (ops: Collector, world: World): Evidence => ({
+const piecesOf = (ops: Collector, world: World, limit = Infinity): Evidence => ({
   type: "pieces",
   incoming: spansInFlight(world)
     .slice(0, SERVICES.length)
     .map(({ trace, service }) => ({ ...tagOf(trace), service })),
-  traces: finishedTraces(ops, world).map((trace) => ({
-    ...tagOf(trace[0]!.trace),
-    tracks: tracksOf(trace),
-  })),
+  traces: finishedTraces(ops, world)
+    .slice(-limit)
+    .map((trace) => ({
+      ...tagOf(trace[0]!.trace),
+      tracks: tracksOf(trace),
+    })),
 });
 
 /** Returns the latest reports. The first scene comes before trace IDs, and only a note about a span shows one. */
@@ -335,7 +337,12 @@ export const pictures = [
       })),
   })),
   shopWith("pieces", "Spans in the latest traces", piecesOf),
-  shopWith("kept-pieces", "Spans in the latest traces", piecesOf, withRate),
+  shopWith(
+    "kept-pieces",
+    "Spans in the latest traces",
+    (ops, world) => piecesOf(ops, world, 3),
+    withRate,
+  ),
   shopWith("last-case", "Who did it?", pinnedTraceOf, withRate),
   shopWith("roads", "How long does each call travel?", timelinesOf(["bad"], true), withRoads),
 ];

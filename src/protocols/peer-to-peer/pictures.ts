@@ -164,9 +164,18 @@ export interface Crowd {
     readonly isRider: boolean;
     readonly canUpload: boolean;
   }[];
+  /** Each group's average progress, as a whole percentage. */
+  readonly progress: { readonly sharers: number; readonly riders: number };
   /** The server's upload rate, as a multiple of a peer's. */
   readonly serverRate: number;
   readonly rateUnit: "copies per hour" | "chunks per second" | "chunk per second";
+}
+
+function progressOf(group: Crowd["members"]): number {
+  const sum = group.reduce((total, { share }) => total + share, 0);
+  // Rounding never makes an unfinished download look complete.
+  const most = sum < group.length ? 99 : 100;
+  return Math.min(most, Math.round((100 * sum) / Math.max(1, group.length)));
 }
 
 /** Shows every peer's progress above the uplinks that feed it. Its state is when a chunk last arrived. */
@@ -187,6 +196,10 @@ export const crowd = defineMetric<Micros>({
         canUpload: sharing === "on" && !isRider(node) && node.status !== "crashed",
       }))
       .toSorted((a, b) => Number(a.isRider) - Number(b.isRider));
+    const progress = {
+      sharers: progressOf(members.filter((member) => !member.isRider)),
+      riders: progressOf(members.filter((member) => member.isRider)),
+    };
     const isDone = members.every(({ share }) => share === 1);
     const time = isDone ? last : world.time;
     const unit = chunksOf(world) > FEW_CHUNKS ? "minutes" : "seconds";
@@ -197,7 +210,12 @@ export const crowd = defineMetric<Micros>({
       type: "illustration",
       name: "peer-to-peer/crowd",
       title: `${isDone ? "Done in" : "After"} ${Math.floor(time / SECOND)} ${unit}`,
-      facts: { members, serverRate, rateUnit: unit === "minutes" ? "copies per hour" : perSecond },
+      facts: {
+        members,
+        progress,
+        serverRate,
+        rateUnit: unit === "minutes" ? "copies per hour" : perSecond,
+      },
     };
   },
 });

@@ -82,6 +82,7 @@ export interface Waits {
   readonly batch: number;
   /** The time from the log to the coupon, for each of the last ten coupons. */
   readonly waits: readonly Micros[];
+  readonly longest: Micros;
 }
 
 interface Orders extends Pick<Waits, "waits"> {
@@ -112,6 +113,10 @@ export const waits = defineMetric<Orders>({
     type: "illustration",
     name: "publish-subscribe/waits",
     title: "Seconds that the last ten customers waited",
-    facts: { batch: numberOf(settings.parameters["batch"]), waits: all.waits },
+    facts: {
+      batch: numberOf(settings.parameters["batch"]),
+      waits: all.waits,
+      longest: Math.max(0, ...all.waits),
+    },
   }),
 });

@@ -7,6 +7,8 @@ export interface Funnel {
   readonly stops: readonly { id: NodeId; booked: number; refused: number }[];
   /** The chance that a service refuses a booking, in percent. */
   readonly failureRate: number;
+  /** The fraction of the counted trips that a service refused. */
+  readonly ruinedFraction: number;
 }
 
 type Counts = Readonly<Record<"booked" | "refused", Readonly<Record<NodeId, number>>>>;
@@ -31,12 +33,14 @@ export const funnel = defineChecks<typeof logEvents>().defineMetric<Counts>({
     // Counting backward from the last step leaves out the trips that are still being booked.
     const passed = (i: number): number =>
       ids.slice(i + 1).reduce((sum, id) => sum + (refused[id] ?? 0), booked[ids.at(-1)!] ?? 0);
+    const ruined = ids.reduce((sum, id) => sum + (refused[id] ?? 0), 0);
     return {
       type: "illustration",
       name: "saga/funnel",
       title: "Where does each trip end?",
       facts: {
         failureRate: numberOf(world.settings.parameters["failures"]),
+        ruinedFraction: ruined && ruined / (ruined + passed(ids.length - 1)),
         stops: ids.map((id, i) => ({ id, booked: passed(i), refused: refused[id] ?? 0 })),
       },
     };

@@ -25,17 +25,17 @@ const [COLUMNS, ROWS] = [6, 4];
 /** The number of picks that stand for all hash power. */
 const PICKS = 20;
 
-/** Draws all hash power as a row of picks, or of dice for a child. Mallory's part is on the right, where she stands. */
+/** Draws all hash power as a row of picks, or of dice for a child. Mallory's part grows from the left, like the slider. */
 function HashPower({ share, width }: { readonly share: number; readonly width: number }) {
   const { isForChild } = useEnvironment();
   const [length, picks] = width > 500 ? [width - 162, PICKS] : [width - 124, PICKS / 2];
-  const [left, right] = [12, 12 + length];
+  const left = width - 12 - length;
   const bar = { x: left, y: -13, height: 26, rx: 5 };
   return (
     <>
       <Text
-        x={right + 12}
-        anchor="start"
+        x={left - 12}
+        anchor="end"
         text={isForChild ? "Mallory’s dice" : `mallory: ${Math.round(100 * share)}%\nof hash power`}
         hue="lime"
         size={13}
@@ -43,7 +43,6 @@ function HashPower({ share, width }: { readonly share: number; readonly width: n
       <rect {...bar} width={length} strokeWidth={1.5} style={{ fill: SURFACE, stroke: EDGE }} />
       <rect
         {...bar}
-        x={right - share * length}
         width={share * length}
         strokeWidth={2}
         style={{ fill: tint("lime", 0.55), stroke: color("lime") }}
@@ -66,7 +65,7 @@ function HashPower({ share, width }: { readonly share: number; readonly width: n
           style={{ stroke: color("ink") }}
         />
       </Explained>
-      <Handle setting="set share" at={(value) => [right - value * length, 0]} isBare />
+      <Handle setting="set share" at={(value) => [left + value * length, 0]} isBare />
     </>
   );
 }
@@ -78,15 +77,15 @@ function Picture({ facts: { sold, lost, share }, width, height }: PictureProps<T
   const sides = [
     {
       count: sold - lost,
-      edge: 0,
-      way: 1,
+      edge: width,
+      way: -1,
       text: `shop keeps ${sold - lost} of ${sold}`,
       hue: "good",
     },
     {
       count: lost,
-      edge: width,
-      way: -1,
+      edge: 0,
+      way: 1,
       text: `mallory steals ${lost}${lost > 0 && !isForChild ? ` (${Math.round((100 * lost) / sold)}%)` : ""}`,
       hue: lost > 0 ? "bad" : "gray",
     },
@@ -101,7 +100,7 @@ function Picture({ facts: { sold, lost, share }, width, height }: PictureProps<T
         rx={12}
         style={{ fill: SCENERY.sand }}
       />
-      <At x={68 * scale} y={floor}>
+      <At x={width - 68 * scale} y={floor}>
         <Storefront scale={scale} />
         <Person
           id="shop"
@@ -113,7 +112,7 @@ function Picture({ facts: { sold, lost, share }, width, height }: PictureProps<T
       </At>
       <Person
         id="mallory"
-        x={width - 68 * scale}
+        x={68 * scale}
         y={floor - 38 * scale}
         size={76 * scale}
         mood={4 * lost > sold ? "happy" : "neutral"}

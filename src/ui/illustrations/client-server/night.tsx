@@ -19,11 +19,8 @@ import { Awning, Street } from "./parts/props.tsx";
 /** The chart has room for this many requests, or for a multiple of it. */
 const SCALE = 50;
 
-const waitingIn = ({ seconds }: Night): number =>
-  (seconds.at(-1) ?? [0, 0]).reduce((a, b) => a + b);
-
 function Picture({ facts, width, height }: PictureProps<Night>) {
-  const { seconds, length, limit } = facts;
+  const { seconds, length, waiting, limit } = facts;
   const isWide = width > 500;
   const booth = isWide ? 120 : 86;
   const [left, right, top, base] = [48, width - booth - 34, 22, height - 34];
@@ -33,7 +30,6 @@ function Picture({ facts, width, height }: PictureProps<Night>) {
   const yOf = (count: number) => base - ((base - top) * count) / most;
   const areaOf = (counts: readonly number[]) =>
     `M${left} ${base} ${counts.map((count, i) => `L${xOf(i)} ${yOf(count)}`).join(" ")} V${base} Z`;
-  const waiting = waitingIn(facts);
   const isSwamped = waiting > limit;
   const layers = { retry: totals, request: seconds.map(([first]) => first) };
   return (
@@ -125,6 +121,6 @@ export default {
     [720, 190],
     [360, 170],
   ],
-  describe: ({ facts }) => `Requests waiting: ${waitingIn(facts)}.`,
+  describe: ({ facts }) => `Requests waiting: ${facts.waiting}.`,
   Picture,
 } satisfies Drawing<Night>;

@@ -87,7 +87,7 @@ function Picture({ facts: { cart, pay }, width, height }: PictureProps<Calls>) {
           x={-2.2 * size}
           y={-size}
           side="left"
-          text={`Both calls: ${wait} ms\n${isWon ? "That’s quick!" : "Too slow!"}`}
+          text={`Both calls: ${wait} ms\n${isWon ? "That’s quick!" : `${wait - GOAL} ms to go!`}`}
           hue={isWon ? "good" : "warning"}
           size={size}
         />

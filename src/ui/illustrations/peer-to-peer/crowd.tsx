@@ -26,26 +26,17 @@ const FEW_PEERS = 10;
 /** A peer is sad if it trails the leader by more than this fraction of the file. */
 const FAR_BEHIND = 0.4;
 
-/** Returns the average progress of the free riders or of the sharers, as text. */
-function averageOf({ members }: Crowd, isRider: boolean): string {
-  const group = members.filter((member) => member.isRider === isRider);
-  const sum = group.reduce((total, { share }) => total + share, 0);
-  // Rounding never makes an unfinished download look complete.
-  const most = sum < group.length ? 99 : 100;
-  return `${Math.min(most, Math.round((100 * sum) / Math.max(1, group.length)))}%`;
-}
-
-const averagesOf = (crowd: Crowd): string =>
-  crowd.members.some(({ isRider }) => isRider)
-    ? `Sharers: ${averageOf(crowd, false)} · Free riders: ${averageOf(crowd, true)}`
-    : `${averageOf(crowd, false)} downloaded`;
+const averagesOf = ({ members, progress }: Crowd): string =>
+  members.some(({ isRider }) => isRider)
+    ? `Sharers: ${progress.sharers}% · Free riders: ${progress.riders}%`
+    : `${progress.sharers}% downloaded`;
 
 /** Draws a sharer and a free rider, who react to how their groups are doing. */
 function Spokespeople({ crowd, width }: { readonly crowd: Crowd; readonly width: number }) {
   const [size, font] = width > 500 ? [92, 20] : [52, 13];
-  const percentOf = (isRider: boolean) => Number.parseInt(averageOf(crowd, isRider), 10);
-  const isDone = percentOf(true) === 100;
-  const isBehind = percentOf(true) < 0.75 * percentOf(false) || (percentOf(false) > 95 && !isDone);
+  const { sharers, riders } = crowd.progress;
+  const isDone = riders === 100;
+  const isBehind = riders < 0.75 * sharers || (sharers > 95 && !isDone);
   const [sharer, rider] = isDone
     ? ["You’re\nwelcome.", "Finally!"]
     : isBehind
@@ -75,7 +66,7 @@ function Spokespeople({ crowd, width }: { readonly crowd: Crowd; readonly width:
 
 function Picture({ facts, width, height }: PictureProps<Crowd>) {
   const { isForChild, dialFor } = useEnvironment();
-  const { members, serverRate, rateUnit } = facts;
+  const { members, progress, serverRate, rateUnit } = facts;
   const [isWide, isTall] = [width > 500, height > 250];
   const left = isWide ? 100 : 56;
   // While the learner can add peers, the row keeps a place for each one, and room for the handle.
@@ -92,16 +83,16 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
     (hasPipes ? (isTall ? 0.66 : 0.63) : 0.72) * height,
   ];
   const pipe = floor + (isTall ? 16 : 8);
-  const unit =
-    (height - pipe - (isTall ? 40 : 29)) / (serverRate + Math.max(FEW_PEERS, members.length));
+  const capacity = serverRate + Math.max(FEW_PEERS, members.length);
+  const unit = (height - pipe - (isTall ? 40 : 29)) / capacity;
   const helpers = members.filter(({ canUpload }) => canUpload).length;
   const best = Math.max(...members.map(({ share }) => share));
   const size = isWide && isTall ? 17 : 13;
   const rack = Math.min(left - 12, floor - goal - 16);
   /** The server's pipe is the lowest, and each peer's lies on top of the ones before it. */
   const bed = pipe + unit * members.length;
-  /** The riser takes all the uplinks back up to the players. It's as wide as they are together, if that fits. */
-  const bore = Math.min(isWide ? 22 : 11, unit * (serverRate + helpers));
+  /** The riser takes all the uplinks back up to the players. Its width is proportional to their total rate. */
+  const bore = Math.min(unit, (isWide ? 22 : 11) / capacity) * (serverRate + helpers);
   const [riser, spout] = [width - 6 - bore / 2, floor - bore / 2 - 8];
   const flow = color(helpers > 0 ? "blue" : "orange");
   const rates = height - (isTall ? 20 : 14);
@@ -131,7 +122,7 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
             x={left}
             y={18}
             anchor="start"
-            text={isForChild ? "Kids who share" : `Sharers have ${averageOf(facts, false)}`}
+            text={isForChild ? "Kids who share" : `Sharers have ${progress.sharers}%`}
             hue="blue"
             look="solid"
             size={size}
@@ -141,7 +132,7 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
             x={right}
             y={18}
             anchor="end"
-            text={isForChild ? "Kids who don’t" : `Free riders have ${averageOf(facts, true)}`}
+            text={isForChild ? "Kids who don’t" : `Free riders have ${progress.riders}%`}
             hue="purple"
             look="solid"
             size={size}
@@ -287,7 +278,7 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
           <Text
             x={5.8 * size}
             anchor="start"
-            text={`= ${serverRate + helpers} ${isWide ? rateUnit : "in total"}`}
+            text={`= ${serverRate + helpers} ${isWide ? `${rateUnit} at best` : "at best"}`}
             size={size}
           />
         </At>

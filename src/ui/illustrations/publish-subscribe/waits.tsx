@@ -73,7 +73,7 @@ export default {
     [720, 450],
     [370, 330],
   ],
-  describe: ({ facts: { waits, batch } }) =>
-    `With batches of ${batch}, the latest customers waited up to ${(Math.max(0, ...waits) / 1e6).toFixed(1)} seconds.`,
+  describe: ({ facts: { longest, batch } }) =>
+    `With batches of ${batch}, the latest customers waited up to ${(longest / 1e6).toFixed(1)} seconds.`,
   Picture,
 } satisfies Drawing<Waits>;

@@ -7,14 +7,14 @@ import { Land } from "./parts/Scenery.tsx";
 /** The toy's highest failure rate, as a percentage, and the most faces in a crowd. */
 const [MAX_RATE, MAX_FACES] = [40, 70];
 
-function totalsOf({ stops }: Funnel) {
+function totalsOf({ stops, ruinedFraction }: Funnel) {
   const booked = stops.at(-1)?.booked ?? 0;
   const ruined = stops.reduce((sum, { refused }) => sum + refused, 0);
   const ended = booked + ruined;
   return {
     booked,
     summary: `${ruined} of ${ended} trips ruined`,
-    isHalf: ended > 50 && Math.abs(ruined / ended - 0.5) <= 0.06,
+    isHalf: ended > 50 && ruinedFraction >= 0.44 && ruinedFraction <= 0.56,
   };
 }
 

@@ -27,15 +27,17 @@ interface YardProps {
 
 const PICKET = "M-7 14 V-12 L0 -20 L7 -12 V14 Z";
 
-/** Draws a photo that didn't end up in the album, with the reason under it. */
+/** Draws a photo that didn't end up in the album, with the reason under or beside it. */
 function Reject({
   snapshot,
   size,
   isErased,
+  isBeside,
 }: {
   readonly snapshot: Snapshot;
   readonly size: number;
   readonly isErased?: boolean;
+  readonly isBeside?: boolean;
 }) {
   const arm = 0.42 * size;
   return (
@@ -54,7 +56,8 @@ function Reject({
         />
       )}
       <Chip
-        y={size / 2 + 11}
+        x={isBeside ? size / 2 + 35 : 0}
+        y={isBeside ? 6 : size / 2 + 11}
         text={isErased ? "erased" : "rejected"}
         hue={isErased ? "bad" : "warning"}
         look="solid"
@@ -190,8 +193,8 @@ export function Yard({
         {isDown && <Mark kind="cross" x={-half - 4} y={top} size={isWide ? 28 : 20} />}
       </LabNode>
       {rejected && !isHidden && (
-        <At x={isWide ? 50 - width / 2 : -half - 52} y={isWide ? -74 : -2} rotate={-6}>
-          <Reject snapshot={rejected} size={isWide ? 62 : 40} />
+        <At x={(isWide ? 50 : 19) - width / 2} y={isWide ? -74 : -33} rotate={isWide ? -6 : 0}>
+          <Reject snapshot={rejected} size={isWide ? 62 : 32} isBeside={!isWide} />
           {isWide && !isForChild && fence !== null && rejected.epoch < fence && (
             <Text y={112} text={`e${rejected.epoch} < e${fence}`} size={20} />
           )}
