@@ -306,11 +306,11 @@ export function testScenes(scenario: LessonScenario): void {
           expect(one.timers.map(({ timer }) => timer)).toEqual(expect.arrayContaining(fired));
     });
     test("if the exercise is untimed, it has no hint that only a late move gets", () => {
-        const isAtStart = (move: string): boolean => numberOf(move.split(" ")[1]) === turn.opens;
-        // A `reject` hint also guards submissions, whose scripts can have late moves.
-        const tries = turn.hints.flatMap((hint) => (hint.type === "reject" ? [] : hint.tries));
-        expect(tries.filter((moves) => turn.isUntimed && !moves.every(isAtStart))).toEqual([]);
-      });
+      const isAtStart = (move: string): boolean => numberOf(move.split(" ")[1]) === turn.opens;
+      // A `reject` hint also guards submissions, whose scripts can have late moves.
+      const tries = turn.hints.flatMap((hint) => (hint.type === "reject" ? [] : hint.tries));
+      expect(tries.filter((moves) => turn.isUntimed && !moves.every(isAtStart))).toEqual([]);
+    });
     for (const id of turn.offLimits ?? [])
       test(`a move on ${id}, which is off limits, is rejected immediately`, async () => {
         const { rejected } = await attempt({ ...turn, ends: turn.opens + 1 }, [
