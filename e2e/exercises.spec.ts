@@ -442,7 +442,7 @@ test("in an untimed exercise, a late move applies from the start and keeps the o
   const lab = new Lab(page);
   const reader = new Reader(page);
   const choose = async (label: string): Promise<void> => {
-    await reader.text.getByText(label, { exact: true }).first().click();
+    await reader.text.getByRole("radio", { name: label }).click();
     await expect.poll(async () => (await lab.state()).time).toBe(8_000_000);
     await expect(reader.text.getByRole("radio", { name: label })).toBeChecked();
   };
@@ -455,5 +455,31 @@ test("in an untimed exercise, a late move applies from the start and keeps the o
   await choose("25%");
   await lab.goTo(60);
   await expect(reader.caption).toHaveText("Solved!");
+  expect(lab.consoleErrors).toEqual([]);
+});
+
+test("an untimed exercise offers the moves of its start, and counts a double click once", async ({
+  page,
+}) => {
+  const lab = new Lab(page);
+  const reader = new Reader(page);
+  const expectWin = async (): Promise<void> => {
+    await expect(reader.caption).toHaveText("Make another move, or press Play.");
+    await lab.goTo(60);
+    await expect(reader.caption).toHaveText("Solved!");
+  };
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto("./#/raft-replication?scene=7.exercise");
+  await expect(reader.caption).toContainText("Take your time");
+  // By the end, the exercise's own script has crashed A.
+  await lab.goTo(60);
+  await reader.button("A: crash").click();
+  await expectWin();
+
+  await reader.goTo("raft-replication", "3.exercise");
+  await expect(reader.caption).toContainText("Take your time");
+  await lab.goTo(8.8);
+  await reader.button("B: start an election").dblclick();
+  await expectWin();
   expect(lab.consoleErrors).toEqual([]);
 });

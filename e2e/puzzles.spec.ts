@@ -42,11 +42,13 @@ test.describe("on a phone", () => {
       await page.emulateMedia({ reducedMotion: "reduce" });
       await page.goto(`./#/${drawing.split("/")[0]}?scene=${beat}`);
       await expect(puzzle).toHaveAttribute("data-puzzle", "unsolved");
+      await expect(page.getByText("Solve the puzzle to earn a star.")).toBeAttached();
       for (const move of moves) {
         await play(picture, move);
         await expectLegibleCloseUps(page, `after ${String(move)}`);
       }
       await expect(puzzle).toHaveAttribute("data-puzzle", "solved");
+      await expect(page.getByRole("banner")).toContainText(/1\/\d+ stars/);
       await page.setViewportSize(SCREENS.laptop);
       await expectLegibleCloseUps(page, "solved on a laptop");
     });

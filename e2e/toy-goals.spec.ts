@@ -16,8 +16,8 @@ test("meeting all of a toy's goals earns a star, and a met goal can be replayed"
   const goals = page.getByRole("region", { name: "Goals" });
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto("./#/load-balancing?scene=3.4");
-  await expect(goals).toContainText("Goals: 1 of");
-  await expect(goals.getByRole("button", { disabled: false })).toHaveCount(1);
+  await expect(goals).toContainText("How this run ends");
+  await expect(goals).toContainText("Goals: 0 of");
   await expect(page.getByRole("banner")).toContainText(/0\/\d+ stars/);
 
   await meetGoals(page, outcomes);
@@ -29,7 +29,11 @@ test("meeting all of a toy's goals earns a star, and a met goal can be replayed"
   await expect(goals).toContainText(text.replaceAll(/<.*?>/g, ""));
   await expect(page.getByRole("region", { name: "Experiment" })).toContainText(example[0]!);
 
-  await new Reader(page).goTo("load-balancing", "end");
+  const reader = new Reader(page);
+  await reader.setLevel("Like I’m five");
+  await expect(goals).toContainText("Goals: 3 of 3");
+
+  await reader.goTo("load-balancing", "end");
   await page.reload();
   await expect(page.getByRole("region", { name: "Your stars" })).toContainText(
     /Experiments completed\s*1 of/,
@@ -45,5 +49,6 @@ test("a toy that plays by itself reports its outcome when it reaches its end", a
   await page.evaluate(() => window.netsplit.ready);
   await reader.button("Next").click();
   await expect(goals).toContainText("Goals: 0 of");
-  await expect(goals).toContainText("Goals: 1 of", { timeout: 40_000 });
+  await expect(goals).not.toContainText("How this run ends");
+  await expect(goals).toContainText("How this run ends", { timeout: 40_000 });
 });

@@ -58,10 +58,15 @@ async function slideTo(slider: Locator, value: string): Promise<void> {
 /** Enters each outcome's example in the open toy, and expects the page to report that outcome. */
 export async function meetGoals(page: Page, outcomes: readonly ToyOutcome[]): Promise<void> {
   const goals = page.getByRole("region", { name: "Goals" });
-  for (const { goal, example } of outcomes) {
-    for (const [i, value] of example.entries())
+  const enter = async (values: readonly string[]): Promise<void> => {
+    for (const [i, value] of values.entries())
       await slideTo(experimentOn(page).getByRole("slider").nth(i), value);
     await settle(page);
+  };
+  // The first example may be where the sliders already are, so they move away from it first.
+  await enter(outcomes[1]!.example);
+  for (const { goal, example } of outcomes) {
+    await enter(example);
     await expect(goals.locator("[aria-current=true]")).toHaveText(goal);
   }
   await expect(goals).toContainText(`Goals: ${outcomes.length} of ${outcomes.length}`);

@@ -260,8 +260,8 @@ export const LAYERS = [
   // These tests connect the store's code to the worker's, as the page does.
   {
     name: "store and worker tests",
-    files: /^ui\/store\/((exercise-controls|toy-outcomes)\.slow\.test|testing\/play-toy)\.ts$/,
-    imports: ["store", "worker", "messages"],
+    files: /^ui\/store\/(?:(?:exercise-controls|toy-outcomes)\.slow\.test|testing\/play-toy)\.ts$/,
+    imports: ["store", "worker", "messages", "catalog"],
   },
   {
     name: "store",

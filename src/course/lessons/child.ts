@@ -172,7 +172,15 @@ function childScene(whole: LessonScene, section: Section, quoted: FindQuote): Le
 /** Marks a part as skipped. A beat keeps its moves, because they determine where the next beat starts. */
 function skip(part: ScenePart): ScenePart {
   return part.type === "beat"
-    ? { ...part, skipped: true, caption: "", watch: "", texts: {}, outcomes: undefined }
+    ? {
+        ...part,
+        skipped: true,
+        caption: "",
+        watch: "",
+        texts: {},
+        outcomes: undefined,
+        isPuzzle: undefined,
+      }
     : { ...part, skipped: true, ask: "", text: "", answers: [] };
 }
 
@@ -185,6 +193,8 @@ function childPart(part: ScenePart, quote: Section | null): ScenePart {
   return {
     ...part,
     ...text,
+    // Only the student's version of a puzzle has a tested solution.
+    isPuzzle: undefined,
     outcomes: items.length > 0 ? rewordOutcomes(items, part.outcomes ?? []) : undefined,
     ...(beside && { run: { ...part.run!, beside } }),
     ...(sliders && { sliders }),

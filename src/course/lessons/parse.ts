@@ -72,7 +72,9 @@ import {
 
 function parseBeat(section: Section, { opens }: SceneRun, runs: ReadRun): Beat {
   const line = lineOf(section.heading);
-  const step = parseStep(section, line, opens, runs);
+  let puzzle: Pick<Beat, "isPuzzle"> = {};
+  const more = { puzzle: () => void (puzzle = { isPuzzle: true }) };
+  const step = { ...parseStep(section, line, opens, runs, more), ...puzzle };
   if (!step.sliders) return { type: "beat", ...parseBeatText(section), ...step };
   const { items, rest } = splitOutcomes(section);
   const toy: Beat = { type: "beat", ...parseBeatText(rest), ...step };
@@ -345,6 +347,8 @@ function parseScene(section: Section, readRun: ReadRun): LessonScene {
   if (parts.length === 0) throw new LessonError(line, "the scene has no beats");
   if (parts.slice(0, -1).some((part) => part.type === "beat" && part.sliders))
     throw new LessonError(line, "a toy must be the last beat of its scene");
+  if (parts.filter((part) => part.type === "beat" && part.isPuzzle).length > 1)
+    throw new LessonError(line, "a scene can have only one puzzle");
   return { title: section.title, ...setting, parts, ...ending };
 }
 

@@ -189,6 +189,8 @@ export interface Beat {
   readonly watch: string;
   /** Makes this step a toy, which plays in a loop while the learner moves these sliders. */
   readonly sliders?: readonly Slider[];
+  /** Set if the step's picture is a puzzle, which earns a star. A scene has at most one. */
+  readonly isPuzzle?: true | undefined;
   /** The ways in which a toy can end. The first one that matches is the run's outcome. */
   readonly outcomes?: readonly ToyOutcome[] | undefined;
   /** Set in the child's track if the story leaves this step out. */

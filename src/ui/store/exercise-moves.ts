@@ -28,6 +28,8 @@ export interface Playing {
   readonly cast: readonly string[];
   /** Whether to use a child's words. */
   readonly isChild: boolean;
+  /** In an unsolved, untimed exercise: the run as it opened, and the script lines of the learner's moves. */
+  readonly restart?: { readonly run: Run; readonly made: readonly string[] };
 }
 
 const CHILD_LABELS: Partial<Record<MenuAction["type"], string>> = {
@@ -45,6 +47,21 @@ const CHILD_LABELS: Partial<Record<MenuAction["type"], string>> = {
 
 /** Returns the moves on a target. A click makes the only one, or opens a menu of them. */
 export function movesFor(target: Target, run: Run, playing: Playing): readonly MenuAction[] {
+  const now = movesIn(run, target, playing);
+  const { restart } = playing;
+  if (!restart || run.time <= restart.run.time) return now;
+  // The move will apply at the start, when a node that has since crashed was still up, for example.
+  const isSpent = (line: string): boolean =>
+    now.length === 0 && restart.made.some((made) => isSameMove(made, line));
+  return movesIn(restart.run, target, playing).filter(({ line }) => !isSpent(line));
+}
+
+/** Compares two script lines, which can name a link's ends in either order. */
+function isSameMove(a: string, b: string): boolean {
+  return a === b || a === b.replace(/ (\w+)-(\w+)$/, " $2-$1");
+}
+
+function movesIn(run: Run, target: Target, playing: Playing): readonly MenuAction[] {
   const { exercise, manifest, isChild } = playing;
   const actions = actionsFor(target, run, manifest).flatMap((action) => {
     if (!isAllowed(action, target, exercise)) return [];

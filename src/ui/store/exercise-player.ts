@@ -6,7 +6,7 @@ import {
   movesFor,
   type Playing,
 } from "./exercise-moves.ts";
-import { movesAmong, planRestart, planRetry } from "./exercise-retry.ts";
+import { movesAmong, planRestart, planRetry, type Move } from "./exercise-retry.ts";
 import { ExerciseStarter } from "./exercise-starter.ts";
 import type { LessonSession } from "./lesson-session.ts";
 import { repeatReporting } from "./lost-files.ts";
@@ -56,6 +56,8 @@ export class ExercisePlayer {
   readonly #starter: ExerciseStarter;
   /** The rewind that a late move has started. A slider's next values wait for it. */
   #retrying: Promise<string | null> | null = null;
+  /** The exercise's run before the learner's first move. */
+  #opening: Run | null = null;
 
   constructor(
     private readonly session: LessonSession,
@@ -65,8 +67,11 @@ export class ExercisePlayer {
     const { lab, state } = session;
     this.#starter = new ExerciseStarter(() => lab.playbackControls.play());
     lab.interventions.adaptWith((line) => {
-      if (this.#retrying) return this.#retrying.then((first) => first && line);
-      if (!this.#needsRewind) return line;
+      if (this.#retrying)
+        return this.#retrying.then((first) =>
+          first === null || first.endsWith(line) ? null : line,
+        );
+      if (!this.#needsRewind) return this.#isRepeat(line) ? Promise.resolve(null) : line;
       return (this.#retrying = this.#retry(line).finally(() => (this.#retrying = null)));
     });
     lab.playback.store.subscribe(({ phase }) => {
@@ -106,7 +111,27 @@ export class ExercisePlayer {
     const exercise = attempt && lesson?.scenes[scene]?.turn;
     if (!exercise || !manifest) return null;
     const cast = (staged?.places ?? manifest.nodes).map(({ id }) => id);
-    return { exercise, manifest, cast, isChild: level === "five" };
+    const playing = { exercise, manifest, cast, isChild: level === "five" };
+    if (!exercise.isUntimed || attempt.status?.met || !this.#opening) return playing;
+    return {
+      ...playing,
+      restart: { run: this.#opening, made: this.#moves.map(({ text }) => text) },
+    };
+  }
+
+  /** The learner's moves in the current attempt. */
+  get #moves(): readonly Move[] {
+    const branch = this.session.lab.live.getState().branches.find(({ current }) => current);
+    return movesAmong(
+      branch?.interventions ?? [],
+      this.session.state.getState().exercise?.setup ?? [],
+    );
+  }
+
+  /** Returns whether a line repeats an untimed exercise's only move, as the second half of a double click does. */
+  #isRepeat(line: string): boolean {
+    const { exercise, restart } = this.playing ?? {};
+    return exercise?.solution.length === 1 && restart?.made.at(-1) === line;
   }
 
   /** Handles a click or a request for a menu. A move reaches the worker before the learner's next command does. */
@@ -154,7 +179,8 @@ export class ExercisePlayer {
     const beside =
       task.shows === undefined &&
       task.tools.some((tool) => !OFF_CANVAS_TOOLS.has(tool.split(" ")[0]!));
-    const { time: began, rows, branches } = lab.live.getState();
+    this.#opening = lab.live.getState();
+    const { time: began, rows, branches } = this.#opening;
     const setup = branches.find(({ current }) => current)?.interventions ?? [];
     const ways = new Set([...staged.ways, ...waysBetween(rows.all, -1, began)]);
     const takesLine = task.tools.some((tool) => tool === "partition" || tool === "stall |");
@@ -289,15 +315,15 @@ export class ExercisePlayer {
   /** Rewinds the attempt, so that a new move isn't too late. Returns the commands to run, if any. */
   async #retry(line: string): Promise<string | null> {
     const { lab, state } = this.session;
-    const { began, setup, status } = state.getState().exercise!;
+    const { isShown, ...attempt } = state.getState().exercise!;
+    const { began, status } = attempt;
     const { exercise } = this.playing!;
-    const branch = lab.live.getState().branches.find(({ current }) => current);
-    const moves = movesAmong(branch?.interventions ?? [], setup);
+    const moves = this.#moves;
     const size = exercise.solution.length;
-    const startsOver = status?.rejected || (size === 1 && lab.live.getState().time > this.#end);
-    const earlier = startsOver ? [] : moves.map(({ text }) => text);
+    const earlier = isShown || status?.rejected ? [] : moves.map(({ text }) => text);
+    const hasFailed = lab.live.getState().time > this.#end;
     const retry = exercise.isUntimed
-      ? { at: began, lines: planRestart(line, earlier, size) }
+      ? { at: began, lines: planRestart(line, earlier, { size, hasFailed }) }
       : planRetry(line, { moves, began }, size === 1);
     if (!retry) {
       lab.notifications.toast(
@@ -309,7 +335,10 @@ export class ExercisePlayer {
     lab.playbackControls.pause();
     if (moves.length > 0) await lab.attempts.takeBack(Infinity, retry.at);
     if (isCurrent()) await this.seek(retry.at);
-    return isCurrent() ? retry.lines.join("; ") : null;
+    if (!isCurrent()) return null;
+    // The run no longer plays the lesson's solution.
+    if (isShown && exercise.isUntimed) state.setState({ exercise: { ...attempt, status: null } });
+    return retry.lines.join("; ");
   }
 
   /** Plays or pauses the exercise, or rewinds it if its time is up or the attempt was rejected. */

@@ -35,5 +35,14 @@ test.each([
   { size: 2, earlier: "set r 2; heal a-b", line: "heal a-c", lines: "set r 2; heal a-c" },
   { size: 2, earlier: "set r 2; heal a-b", line: "set r 3", lines: "heal a-b; set r 3" },
 ])("an untimed exercise restarts with $lines after $earlier", ({ size, earlier, line, lines }) => {
-  expect(planRestart(line, earlier.split("; "), size).join("; ")).toBe(lines);
+  expect(planRestart(line, earlier.split("; "), { size, hasFailed: false }).join("; ")).toBe(lines);
+});
+
+test("after a failure, an untimed exercise keeps only the settings of a task with several moves", () => {
+  const earlier = ["set r 2", "crash n3"];
+  expect(planRestart("crash n1", earlier, { size: 3, hasFailed: true })).toEqual([
+    "set r 2",
+    "crash n1",
+  ]);
+  expect(planRestart("set w 2", earlier, { size: 1, hasFailed: true })).toEqual(["set w 2"]);
 });

@@ -46,18 +46,22 @@ export function planRetry(
 }
 
 /**
- * Returns the lines that restart an untimed exercise with a new move. The earlier moves stay until there would be more
- * than the solution has. After that, only settings do.
+ * Returns the lines that restart an untimed exercise with a new move. The earlier moves stay until the attempt fails,
+ * or until there would be more than the solution has. After that, only settings stay, unless a task of one move failed.
  *
  * @param line The new move, as a script line without a time.
  * @param earlier The attempt's moves, in the same form.
- * @param size The number of moves in the solution.
+ * @param attempt `size` is the number of moves in the solution.
  */
-export function planRestart(line: string, earlier: readonly string[], size: number): string[] {
+export function planRestart(
+  line: string,
+  earlier: readonly string[],
+  { size, hasFailed }: { readonly size: number; readonly hasFailed: boolean },
+): string[] {
+  if (hasFailed && size === 1) return [line];
   const all = latestSettings([...earlier, line]);
-  return all.length <= size
-    ? all
-    : [...all.slice(0, -1).filter((text) => SETTING.test(text)), line];
+  if (!hasFailed && all.length <= size) return all;
+  return [...all.slice(0, -1).filter((text) => SETTING.test(text)), line];
 }
 
 /** Removes each move whose setting a later move changes again. */

@@ -1,6 +1,6 @@
 /** The state that the parts of the lesson player share. */
 import { createStore, type StoreApi } from "zustand/vanilla";
-import type { Beat, SceneLesson, ScenePart } from "../../lessons/catalog/lesson-scenes.ts";
+import type { SceneLesson, ScenePart } from "../../lessons/catalog/lesson-scenes.ts";
 import type { AttemptStatus, BranchFrame } from "../../worker/messages/frame.ts";
 import type { Attempts } from "./attempts.ts";
 import type { ChallengePlayer } from "./challenge-player.ts";
@@ -27,9 +27,10 @@ import type { Taps } from "./taps.ts";
 
 /** A toy's runs at its last moment. */
 export interface ToyEnding {
-  readonly beat: Beat;
   /** The ID of the figure on the stage, if there is one. */
   readonly figure: string | null;
+  /** Whether the sliders still have the values that the toy opened with, because the learner hasn't moved one. */
+  readonly isOpening: boolean;
   readonly top: Run;
   readonly bottom: Run | undefined;
 }

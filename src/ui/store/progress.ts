@@ -21,6 +21,7 @@ export const ACHIEVEMENTS = [
   "experiment",
   "revealed",
   "medal",
+  "puzzle",
 ] as const;
 export type Achievement = (typeof ACHIEVEMENTS)[number];
 
@@ -30,7 +31,7 @@ export interface Done {
   readonly lesson: string;
   readonly what: Achievement;
   /**
-   * Identifies what was completed. A challenge uses its ID, and a scene, a toy (`experiment`), or an exercise (`turn`) uses the scene's
+   * Identifies what was completed. A challenge uses its ID, and a scene, a puzzle, a toy (`experiment`), or an exercise (`turn`) uses the scene's
    * number. `opened`, `lesson`, and `medal` entries use the lesson's ID. A Sandbox experiment uses its example's ID and its
    * own number, as in `web-app-2`.
    */

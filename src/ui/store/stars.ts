@@ -1,10 +1,10 @@
-/** Counts a lesson's stars. Each is for a question answered on the first try, all of a toy's outcomes, or an exercise. */
+/** Counts a lesson's stars. Each is for a question answered on the first try, a puzzle, a toy's goals, or an exercise. */
 import type { Beat, LessonScene, ScenePart } from "../../lessons/catalog/lesson-scenes.ts";
 import { doneIn, type Done } from "./progress.ts";
 import type { Position } from "./scene-positions.ts";
 
 export interface Star {
-  readonly what: "prediction" | "experiment" | "turn";
+  readonly what: "prediction" | "puzzle" | "experiment" | "turn";
   /** The 0-based index of the scene that offers the star. */
   readonly scene: number;
   readonly earned: boolean;
@@ -17,7 +17,8 @@ export function predictionId({ scene, part }: Position): string {
 
 /** What a scene's stars depend on. */
 interface StarredScene extends Pick<LessonScene, "turn" | "rolePlay" | "skipped"> {
-  readonly parts: readonly (Pick<ScenePart, "type" | "skipped"> & Pick<Beat, "outcomes">)[];
+  readonly parts: readonly (Pick<ScenePart, "type" | "skipped"> &
+    Pick<Beat, "outcomes" | "isPuzzle">)[];
 }
 
 /** Lists the stars that a track of the lesson `id` offers, in order, and says which ones `done` has earned. */
@@ -42,6 +43,7 @@ export function starsOf(
       const earned = own.some((entry) => entry.what === what && entry.id === String(scene + 1));
       stars.push({ what, scene, earned });
     };
+    if (parts.some(({ isPuzzle }) => isPuzzle)) offer("puzzle");
     if (parts.at(-1)?.outcomes) offer("experiment");
     if (turn ?? rolePlay) offer("turn");
     return stars;

@@ -88,15 +88,20 @@ export class ToyPlayer {
   }
 
   /** Moves both runs to the toy's end, at `time` in simulated µs, and publishes them so that its outcome can be found. */
-  async #showEnding(time: number): Promise<void> {
-    const { lab, state, part: beat } = this.session;
+  async #showEnding(time: number, { isOpening = false } = {}): Promise<void> {
+    const { lab, state } = this.session;
     const isCurrent = this.session.watch();
     const second = state.getState().second?.run;
     await Promise.all([lab.playbackControls.seek(time), second?.stopAt(time)]);
     const { toy } = state.getState();
-    if (!isCurrent() || !toy || beat?.type !== "beat") return;
+    if (!isCurrent() || !toy) return;
     const figure = lab.page.getState().staged?.shows ?? null;
-    const ending = { beat, figure, top: lab.live.getState(), bottom: second?.live.getState() };
+    const ending = {
+      figure,
+      isOpening,
+      top: lab.live.getState(),
+      bottom: second?.live.getState(),
+    };
     state.setState({ toy: { ...toy, ending } });
   }
 
@@ -122,7 +127,8 @@ export class ToyPlayer {
       isCurrent() && this.session.state.getState().toy?.paused === false;
     for (let rest = firstRest; isCurrent(); rest = TOY_REST) {
       if (lab.live.getState().time >= move.end) {
-        if (!this.session.state.getState().toy?.ending) await this.#showEnding(move.end);
+        if (!this.session.state.getState().toy?.ending)
+          await this.#showEnding(move.end, { isOpening: true });
         await wait(rest);
         if (isPlaying()) await lab.playbackControls.seek(part.run.opens);
       }

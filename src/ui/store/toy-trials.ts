@@ -10,25 +10,37 @@ export interface Trial {
   readonly values: readonly string[];
   /** The index of the outcome, or -1 if none matched. */
   readonly outcome: number;
+  /** Whether the learner chose the values. Otherwise, the trial meets no goal. */
+  readonly isOwn: boolean;
 }
 
-/** Each toy's trials, with the latest one last. */
-export const toyTrials = createStore<ReadonlyMap<Beat, readonly Trial[]>>(() => new Map());
+/** Each toy's trials by its {@link toyKey}, with the latest one last. */
+export const toyTrials = createStore<ReadonlyMap<string, readonly Trial[]>>(() => new Map());
+
+/** Identifies a toy in both of a lesson's tracks. */
+export const toyKey = (lesson: string | null, scene: number): string => `${lesson} ${scene}`;
+
+/** Returns the learner's latest trial that met the goal of the outcome with this index. */
+export function trialMeeting(outcome: number, trials: readonly Trial[]): Trial | undefined {
+  return trials.findLast((trial) => trial.isOwn && trial.outcome === outcome);
+}
 
 /** Records how a toy ended. `scene` is its 0-based index in the lesson whose ID is `lesson`. */
-export function recordTrial(lesson: string, scene: number, ending: ToyEnding): void {
-  const { beat, figure, top, bottom } = ending;
+export function recordTrial(lesson: string, scene: number, beat: Beat, ending: ToyEnding): void {
+  const { figure, isOpening, top, bottom } = ending;
   const { sliders = [], outcomes } = beat;
   if (!outcomes) return;
   const values = sliders.map(
     ({ parameter, runs }) => (runs === "bottom" ? bottom! : top).settings.parameters[parameter]!,
   );
-  const earlier = toyTrials.getState().get(beat) ?? [];
+  const earlier = toyTrials.getState().get(toyKey(lesson, scene)) ?? [];
+  const same = earlier.find((trial) => trial.values.join() === values.join());
+  const isOwn = !isOpening || same?.isOwn === true;
   const trials = [
-    ...earlier.filter((trial) => trial.values.join() !== values.join()),
-    { values, outcome: findOutcome(outcomes, measureToy(figure, top, bottom)) },
+    ...earlier.filter((trial) => trial !== same),
+    { values, isOwn, outcome: findOutcome(outcomes, measureToy(figure, top, bottom)) },
   ];
-  toyTrials.setState((all) => new Map(all).set(beat, trials), true);
-  if (outcomes.every((_, i) => trials.some(({ outcome }) => outcome === i)))
+  toyTrials.setState((all) => new Map(all).set(toyKey(lesson, scene), trials), true);
+  if (outcomes.every((_, i) => trialMeeting(i, trials)))
     progress.done({ lesson, what: "experiment", id: String(scene + 1) });
 }

@@ -9,7 +9,7 @@ import { LazyPictureLegend } from "../picture-legend/LazyPictureLegend.tsx";
 import { Figures } from "./figures/Figures.tsx";
 import { NodePeek } from "./NodePeek.tsx";
 import styles from "./Scenes.module.css";
-import { StarBurst } from "./Stars.tsx";
+import { PuzzleStar, StarBurst } from "./Stars.tsx";
 import { Text } from "./Text.tsx";
 import { useFit } from "./use-fit.ts";
 import { useLessonPlayer } from "./use-lesson-player.ts";
@@ -132,6 +132,7 @@ function CurrentPart({ lesson, here, brief, notes }: CurrentPartProps) {
               {here.watch}
             </p>
           </div>
+          {here.isPuzzle && <PuzzleStar scene={scene} />}
         </>
       )}
       {!inTurn && <LazySceneLegend />}

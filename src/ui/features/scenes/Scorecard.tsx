@@ -1,4 +1,5 @@
 import { Star } from "lucide-react";
+import { Fragment } from "react";
 import { useStore } from "zustand";
 import { finalChallengeLoader } from "../../../lessons/catalog/final-challenges.ts";
 import { Button } from "../../components/Button.tsx";
@@ -11,6 +12,14 @@ import styles from "./Scorecard.module.css";
 import starStyles from "./Stars.module.css";
 import { useStars } from "./Stars.tsx";
 import { useIsChildTrack, useLessonPlayer } from "./use-lesson-player.ts";
+
+/** The label for each kind of star. */
+const TALLIES = {
+  prediction: "Right on the first try",
+  puzzle: "Puzzles solved",
+  experiment: "Experiments completed",
+  turn: "Exercises solved",
+};
 
 /** Covers the canvas at the end of a lesson. It sums up the stars, and leads to the exercises, the final challenge, and the lab. */
 export function Scorecard() {
@@ -49,16 +58,14 @@ export function Scorecard() {
         </p>
         <p className={styles.total}>{summaryOf(earned, stars.length)}</p>
         <dl>
-          <dt>Right on the first try</dt>
-          <dd>{tally("prediction")}</dd>
-          {stars.some(({ what }) => what === "experiment") && (
-            <>
-              <dt>Experiments completed</dt>
-              <dd>{tally("experiment")}</dd>
-            </>
-          )}
-          <dt>Exercises solved</dt>
-          <dd>{tally("turn")}</dd>
+          {Object.entries(TALLIES)
+            .filter(([what]) => stars.some((star) => star.what === what))
+            .map(([what, label]) => (
+              <Fragment key={what}>
+                <dt>{label}</dt>
+                <dd>{tally(what)}</dd>
+              </Fragment>
+            ))}
         </dl>
         <Album />
         <p className={styles.actions}>

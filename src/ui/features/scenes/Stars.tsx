@@ -25,12 +25,24 @@ export function StarCount() {
   return (
     <p
       className={styles.count}
-      title="Earn a star for each question that you get right on the first try, and for each experiment and exercise that you complete."
+      title="Earn a star for each question that you get right on the first try, and for each puzzle, experiment, and exercise that you complete."
     >
       {/* A new key restarts the animation. */}
       <Star key={earned} aria-hidden="true" className={styles.star} data-earned={earned > 0} />
       {earned}/{stars.length}
       <span className="hidden"> stars</span>
+    </p>
+  );
+}
+
+/** Offers the star for the puzzle in a scene, given by its 0-based index. */
+export function PuzzleStar({ scene }: { readonly scene: number }) {
+  const star = useStars().find((one) => one.what === "puzzle" && one.scene === scene);
+  if (!star) return null;
+  return (
+    <p className={styles.puzzle}>
+      <Star aria-hidden="true" className={styles.star} data-earned={star.earned} />
+      {star.earned ? "You’ve earned this puzzle’s star." : "Solve the puzzle to earn a star."}
     </p>
   );
 }

@@ -3,7 +3,7 @@ import { useStore } from "zustand";
 import type { Beat, Slider, ToyOutcome } from "../../../lessons/catalog/lesson-scenes.ts";
 import { sliderScale } from "../../../worker/messages/parameter-range.ts";
 import { usePage, useRun } from "../../components/lab-context.ts";
-import { recordTrial, toyTrials, type Trial } from "../../store/toy-trials.ts";
+import { recordTrial, toyKey, toyTrials, type Trial } from "../../store/toy-trials.ts";
 import { unitText } from "../overlays/Metrics.tsx";
 import { sliderText } from "./slider-text.ts";
 import styles from "./Toy.module.css";
@@ -20,9 +20,9 @@ export function Toy({ beat }: { readonly beat: Beat }) {
   const { id, scene, toy, isToyBusy } = useStore(player.state);
   const ending = toy?.ending;
   useLayoutEffect(() => {
-    if (id !== null && ending) recordTrial(id, scene, ending);
-  }, [id, scene, ending]);
-  const trials = useStore(toyTrials).get(beat) ?? [];
+    if (id !== null && ending) recordTrial(id, scene, beat, ending);
+  }, [id, scene, beat, ending]);
+  const trials = useStore(toyTrials).get(toyKey(id, scene)) ?? [];
   const latest = ending && trials.at(-1);
   const repeat = ({ values }: Trial): void => {
     for (const [i, { parameter }] of sliders.entries())

@@ -1,6 +1,6 @@
 import { Check } from "lucide-react";
 import type { ToyOutcome } from "../../../lessons/catalog/lesson-scenes.ts";
-import type { Trial } from "../../store/toy-trials.ts";
+import { trialMeeting, type Trial } from "../../store/toy-trials.ts";
 import { StarBurst } from "./Stars.tsx";
 import { Text } from "./Text.tsx";
 import styles from "./Toy.module.css";
@@ -15,7 +15,7 @@ interface ToyOutcomesProps {
 
 /** Lists a toy's goals, checks off those that the learner has met, and explains the current one. */
 export function ToyOutcomes({ outcomes, trials, current, onRepeat }: ToyOutcomesProps) {
-  const found = outcomes.map((_, i) => trials.findLast(({ outcome }) => outcome === i));
+  const found = outcomes.map((_, i) => trialMeeting(i, trials));
   const count = found.filter(Boolean).length;
   const shown = outcomes[current];
   return (
@@ -30,7 +30,7 @@ export function ToyOutcomes({ outcomes, trials, current, onRepeat }: ToyOutcomes
             <button
               type="button"
               disabled={!found[i]}
-              aria-current={i === current}
+              aria-current={i === current && found[i] !== undefined}
               onClick={() => onRepeat(found[i]!)}
             >
               <span className={styles.box}>{found[i] && <Check aria-label="Done:" />}</span>
@@ -40,6 +40,7 @@ export function ToyOutcomes({ outcomes, trials, current, onRepeat }: ToyOutcomes
         ))}
       </ul>
       <div className={styles.why} aria-live="polite" data-tone={shown?.tone}>
+        {shown && <p className={styles.tally}>How this run ends</p>}
         {shown && <Text html={shown.text} />}
       </div>
     </section>

@@ -128,6 +128,8 @@ export interface Environment {
   isOffered(this: void, label: string): boolean;
   /** Returns the dial for a setting such as `set ttl`, if the learner can change it right now. */
   dialFor(this: void, setting: string, stops?: readonly number[]): SettingDial | null;
+  /** Reports that the learner has solved the picture's puzzle. */
+  onSolved?(this: void): void;
 }
 
 export const EnvironmentContext = createContext<Environment | null>(null);

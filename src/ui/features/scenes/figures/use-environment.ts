@@ -7,6 +7,7 @@ import { useLab, usePage } from "../../../components/lab-context.ts";
 import { NamesContext } from "../../../components/names-context.ts";
 import type { Subject, Environment } from "../../../illustrations/kit/drawing.ts";
 import { forgetTextWidths, measureText } from "../../../illustrations/kit/measure-text.ts";
+import { progress } from "../../../store/progress.ts";
 import type { Run } from "../../../store/run.ts";
 import { withWrongAnswers, wrongAnswersIn } from "../../overlays/wrong-answers.ts";
 import { useLessonPlayer } from "../use-lesson-player.ts";
@@ -87,6 +88,12 @@ export function usePageEnvironment(
     actionOn,
     isOffered: (label) => offered.some(({ text }) => text === label),
     dialFor,
+    onSolved() {
+      const { id, part } = player.state.getState();
+      const beat = lesson?.scenes[scene]?.parts[part];
+      if (beat?.type === "beat" && beat.isPuzzle)
+        progress.done({ lesson: id!, what: "puzzle", id: String(scene + 1) });
+    },
     ...(challenge && planning?.planControls(challenge)),
   };
   const hasMore = rolePlay?.decisions[role!.decision + 1] !== undefined;
