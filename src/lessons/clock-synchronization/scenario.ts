@@ -16,7 +16,7 @@ import {
 import { boxOffice } from "../../protocols/clock-synchronization/box-office.ts";
 import { monitors } from "../../protocols/clock-synchronization/invariants.ts";
 import { estimates, unfairSales } from "../../protocols/clock-synchronization/metrics.ts";
-import { offsets } from "../../protocols/clock-synchronization/offsets.ts";
+import { clockGap, offsets } from "../../protocols/clock-synchronization/offsets.ts";
 import { phone } from "../../protocols/clock-synchronization/phone.ts";
 import { parameters, presetTexts, rules } from "../../protocols/clock-synchronization/text.ts";
 import { timeServer } from "../../protocols/clock-synchronization/time-server.ts";
@@ -61,7 +61,7 @@ export const scenario = lesson({
   ...withVariants(parameters, variant),
   rules,
   monitors,
-  metrics: [offsets, unfairSales, estimates],
+  metrics: [offsets, unfairSales, estimates, clockGap],
   // Random drift would affect only the servers, whose clocks are assumed to be accurate.
   faults: { ...DEFAULT_FAULTS, drift: 0 },
   operations: [{ f: "buy", label: "buy", arguments: [] }],

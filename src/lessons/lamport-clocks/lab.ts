@@ -15,7 +15,7 @@ export const lab: LabGuide = {
   window: 5 * SECOND,
   metrics: [
     { type: "count", events: ["applied"], label: "updates applied" },
-    { type: "gauge", metric: "stuck", label: "updates stuck" },
+    { type: "gauge", metric: "stuck", label: "stuck over 3 s" },
   ],
   alarms: [
     {

@@ -2,6 +2,7 @@
 import {
   currentMetric,
   durationValue,
+  figureMetric,
   MILLISECOND,
   numberOf,
   offsetOf,
@@ -56,9 +57,17 @@ function draw(world: World): Intervals {
   };
 }
 
-function readSkew(world: World) {
+function skewOf(world: World): number {
   const errors = phones.all(world).map((node) => readClock(node, world).at);
-  return [durationValue("skew", "Skew between phones", Math.max(...errors) - Math.min(...errors))];
+  return Math.max(...errors) - Math.min(...errors);
 }
 
+const readSkew = (world: World) => [durationValue("skew", "Skew between phones", skewOf(world))];
+
 export const offsets = currentMetric("offsets", readSkew, draw);
+
+/** The same figure, with the gap between the clocks as its title. */
+export const clockGap = figureMetric("clock-gap", (world): Intervals => ({
+  ...draw(world),
+  title: `The clocks are ${Math.round(skewOf(world) / MILLISECOND)} ms apart`,
+}));

@@ -1,5 +1,5 @@
 /** Three friends behind their phones, and the messages that fly between them. */
-import type { Phones } from "../../../protocols/causal-broadcast/phones.ts";
+import type { Phone, Phones } from "../../../protocols/causal-broadcast/phones.ts";
 import {
   along,
   Arrow,
@@ -18,6 +18,7 @@ import {
   Token,
   useEnvironment,
   type Drawing,
+  type Mood,
   type PictureProps,
   type Point,
   type Traveler,
@@ -310,6 +311,15 @@ function Losses(props: Props) {
   });
 }
 
+/** Returns a friend's mood, which sinks if both of the others picked the other restaurant. */
+function moodAmong(phones: readonly Phone[], phone: Phone): Mood {
+  const diners = phones.filter(({ dinner }) => dinner === "pizza" || dinner === "noodles");
+  const isAlone =
+    diners.length === phones.length &&
+    diners.every((one) => one === phone || one.dinner !== phone.dinner);
+  return isAlone && moodOf(phone) === "happy" ? "sad" : moodOf(phone);
+}
+
 function Picture(all: Props) {
   const { isForChild, isChallenge, you } = useEnvironment();
   const isInSight = (one: Traveler) =>
@@ -341,7 +351,11 @@ function Picture(all: Props) {
               y={-size / 2}
               size={size}
               shirt={phone.status === "crashed" ? "gray" : hueFor(phone.id)}
-              mood={deciding !== null && deciding !== phone.id ? "neutral" : moodOf(phone)}
+              mood={
+                deciding !== null && deciding !== phone.id
+                  ? "neutral"
+                  : moodAmong(facts.phones, phone)
+              }
             />
             {(!checks || phone === last) && (
               <Handset

@@ -139,7 +139,9 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Requ
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.paper }} />
-      {isTall && <Arrow from={[left, 16]} to={[right, 16]} width={2} label="real time" />}
+      {isTall && (
+        <Arrow from={[left, 16]} to={[right, 16]} width={2} label="real time (not to scale)" />
+      )}
       {shown.length === 0 && (
         <Text x={width / 2} y={height / 2} text="No requests yet" hue="gray" />
       )}

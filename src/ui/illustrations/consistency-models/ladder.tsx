@@ -41,14 +41,14 @@ const SURPRISES = {
 /** Each model's place, as a fraction of the width and as a row. */
 const MODELS = [
   { name: "Linearizable", at: 0.5, row: 0, allows: ["no surprises"] },
-  { name: "Sequential", at: 0.25, row: 1, allows: ["stale day"] },
+  { name: "Sequential", at: 0.25, row: 1, allows: ["stale day", "never agree"] },
   { name: "Causal", at: 0.25, row: 2, allows: ["stale day", "two drivers", "never agree"] },
   { name: "Eventual", at: 0.75, row: 2, allows: ["stale day", "two drivers", "missing cause"] },
 ] as const;
 /** What has to wait in each row. A sequential database can make either its reads or its writes local. */
 const COSTS = [
   { text: "Reads and writes wait", x: 540, y: 44 },
-  { text: "Reads or writes wait", x: 356, y: 232 },
+  { text: "Reads or writes wait", x: 376, y: 232 },
   { text: "No request waits", x: 360, y: 312 },
 ];
 const IMPLICATIONS = [

@@ -17,15 +17,15 @@ const PIPES = [
     y: 0.3,
     rule: "Sat was first, so it arrives first",
     writes: [
-      { x: 0.3, prop: <Page day="Sun" /> },
-      { x: 0.66, prop: <Page day="Sat" /> },
+      { x: 0.47, place: "2nd", prop: <Page day="Sun" /> },
+      { x: 0.66, place: "1st", prop: <Page day="Sat" /> },
     ],
   },
   {
     id: "c2",
     y: 0.7,
     rule: "Cake can arrive at any point",
-    writes: [{ x: 0.66, prop: <Dish food="Cake" /> }],
+    writes: [{ x: 0.66, place: "1st", prop: <Dish food="Cake" /> }],
   },
 ];
 
@@ -48,10 +48,11 @@ function Picture({ width, height }: PictureProps<object>) {
             strokeWidth={6}
             style={{ fill: SCENERY.paper, stroke: SCENERY.metal }}
           />
-          <Arrow from={[0.41 * width, 0]} to={[0.55 * width, 0]} width={4} />
+          <Arrow from={[0.22 * width, 0]} to={[0.36 * width, 0]} width={4} />
           <Arrow from={[0.77 * width, 0]} to={[0.83 * width, (0.5 - y) * 0.5 * height]} width={4} />
-          {writes.map(({ x, prop }) => (
+          {writes.map(({ x, place, prop }) => (
             <At key={x} x={x * width} scale={size / 13}>
+              <Text y={-47} text={place} size={13} />
               {prop}
             </At>
           ))}

@@ -7,6 +7,7 @@ import {
   Chip,
   color,
   Emblem,
+  Envelope,
   Link,
   Mark,
   Person,
@@ -127,6 +128,33 @@ function Guest({ replica: { client, lost }, mood, remark, size, inward, isSpeaki
   );
 }
 
+interface BeamProps {
+  readonly message: Traveler;
+  readonly route: { readonly a: string; readonly from: Point; readonly to: Point };
+  readonly corner: Point;
+}
+
+/** Draws a wedge from a bottom corner of the open letter to its envelope. */
+function Beam({ message, route: { a, from, to }, corner: [x, y] }: BeamProps) {
+  const progress = message.fate === "flying" ? message.progress : 0.5;
+  const tip = along(from, to, message.from === a ? progress : 1 - progress);
+  const hue = hueOfReplica(message.from);
+  return (
+    <>
+      <path
+        d={`M${x} ${y - 40} L${tip.join(" ")} L${x} ${y} Z`}
+        fillOpacity={0.3}
+        style={{ fill: color(hue), stroke: color(hue) }}
+      />
+      {message.fate === "arrived" && (
+        <At x={tip[0]} y={tip[1]}>
+          <Envelope size={26} hue={hue} />
+        </At>
+      )}
+    </>
+  );
+}
+
 function Exchange({
   facts: { replicas, letters, isOpBased, isReturnTrip, race },
   width,
@@ -215,9 +243,22 @@ function Exchange({
           { a: "n2", b: "n3", from: edge(1, 0, 1), to: edge(2, 0.5, 0.3) },
         ]),
   ];
+  // A copy to or from the third replica isn't next to its wire, so a beam ties it to its place there.
+  const route = wires
+    .slice(1)
+    .find(({ a, b }) =>
+      [a, b].every((id) => id === opened?.message.from || id === opened?.message.to),
+    );
   return (
     <>
       <Room width={width} height={height} floor={0.68 * height} />
+      {opened && route && (
+        <Beam
+          message={opened.message}
+          route={route}
+          corner={[(width + (route.a === "n1" ? -1 : 1) * sheet.width) / 2, sheet.y + sheet.height]}
+        />
+      )}
       {replicas.map(({ id, copy, held }, i) => (
         <At key={id} x={tops[i]![0]} y={tops[i]![1]}>
           <Board id={id} {...board} legs={isPair ? 0.71 * height - edge(i, 0, 1)[1] : 0}>

@@ -89,10 +89,11 @@ function Row({
   const ground = height - 2 * size;
   const xOf = (gap: number) => left + (width - left - 10) * Math.min(1, gap / LONGEST);
   const peak = (ground - 22) * Math.min(1, Math.sqrt(BIN / deviation));
-  const curve = Array.from({ length: SAMPLES + 1 }, (_, i) => {
-    const gap = (i * LONGEST) / SAMPLES;
-    return `L${xOf(gap)} ${ground - peak * Math.exp(-0.5 * ((gap - mean) / deviation) ** 2)}`;
-  });
+  const curveFrom = (start: number) =>
+    Array.from({ length: SAMPLES + 1 }, (_, i) => {
+      const gap = start + (i * (LONGEST - start)) / SAMPLES;
+      return `L${xOf(gap)} ${ground - peak * Math.exp(-0.5 * ((gap - mean) / deviation) ** 2)}`;
+    });
   const bins = gaps.map((gap) => Math.round(gap / BIN));
   const below = bins.map((bin, i) => bins.slice(0, i).filter((other) => other === bin).length);
   const brick = xOf(BIN) - left;
@@ -101,7 +102,7 @@ function Row({
   const isTall = height > 300;
   const isProbed = levels.length > 0;
   const mark = isProbed ? silence : timeout;
-  const isAlarmed = timeout !== null && mark !== null && mark >= timeout;
+  const isAlarmed = isProbed && timeout !== null && silence >= timeout;
   return (
     <>
       {/* A mountain would look like a second bell curve. */}
@@ -115,9 +116,15 @@ function Row({
       <rect y={ground} width={width} height={height - ground} style={{ fill: SCENERY.grass }} />
       {timeout !== null && (
         <path
-          d={`M${left} ${ground} ${curve.join(" ")} V${ground} Z`}
+          d={`M${left} ${ground} ${curveFrom(0).join(" ")} V${ground} Z`}
           strokeWidth={2}
           style={{ fill: SURFACE, stroke: color("gray") }}
+        />
+      )}
+      {isProbed && (
+        <path
+          d={`M${xOf(silence)} ${ground} ${curveFrom(silence).join(" ")} V${ground} Z`}
+          style={{ fill: color("orange") }}
         />
       )}
       <At x={left / 2} y={ground - figure / 2}>
@@ -176,7 +183,7 @@ function Row({
       {timeout !== null && (
         <At
           x={(alarm + width) / 2}
-          y={isTall || isAlarmed ? 0.6 * ground : ground - 0.3 * figure}
+          y={isAlarmed ? 0.42 * ground : ground - (isTall ? 0.72 : 0.3) * figure}
           opacity={isAlarmed ? 1 : 0.4}
         >
           <Explained as="Alarm zone: a silence this long makes Amy call for help">
@@ -201,6 +208,22 @@ function Row({
           />
         </>
       )}
+      {levels.map((level, i) => {
+        // On a steady link, the levels are so close together that only the threshold fits.
+        const next = levels[i + 1];
+        if (next !== undefined && xOf(next) - xOf(level) < 3.8 * size) return null;
+        return (
+          <At key={i} x={xOf(level)} y={0.68 * ground}>
+            <path
+              d={`M0 0 V${0.32 * ground}`}
+              strokeWidth={2}
+              strokeDasharray="3 4"
+              style={{ stroke: color("gray") }}
+            />
+            <Chip text={`φ = ${i + 1}`} hue={next === undefined ? "orange" : "gray"} size={13} />
+          </At>
+        );
+      })}
       {isProbed && (
         <Thumb
           isBare

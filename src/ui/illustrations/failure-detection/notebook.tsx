@@ -110,8 +110,8 @@ function Stopwatches({ facts: { rows, now, timeout }, width, height }: Props) {
           height={0.82 * height}
           hue={isStuck ? "orange" : undefined}
         />
-        <At y={0.29 * height}>
-          <Climber id={row.id} size={5 * font} mood={isStuck ? "neutral" : "happy"} />
+        <At y={0.29 * height} rotate={isStuck ? -78 : 0}>
+          <Climber id={row.id} size={5 * font} mood={isStuck ? "sad" : "happy"} />
         </At>
         <Chip
           y={0.47 * height}

@@ -80,12 +80,14 @@ function Heartbeat({
         <Heart size={2 * font} />
       </At>
       {delay > 0 && (
-        <Emblem
-          name="snail"
-          x={xOf(sent + 0.35 * delay)}
-          y={bo + 0.35 * (amy - bo) - 8}
-          size={2.4 * font}
-        />
+        <g transform="scale(-1 1)">
+          <Emblem
+            name="snail"
+            x={-xOf(sent + 0.35 * delay)}
+            y={bo + 0.35 * (amy - bo) - 8}
+            size={2.4 * font}
+          />
+        </g>
       )}
     </>
   );
@@ -108,11 +110,13 @@ function Backdrop({
         <g key={y}>
           <path d={`M${xOf(-0.2)} ${y} H${width - 8}`} strokeWidth={3} style={{ stroke: FAINT }} />
           <At x={0.08 * width} y={y}>
-            <Climber
-              id={y === bo ? "n2" : "n1"}
-              size={width / 9}
-              mood={hue === "good" ? "happy" : "worried"}
-            />
+            <At rotate={y === bo && props.facts.kind === "rescue" ? -78 : 0}>
+              <Climber
+                id={y === bo ? "n2" : "n1"}
+                size={width / 9}
+                mood={hue === "good" ? "happy" : "worried"}
+              />
+            </At>
             <Text y={width / 18 + font} text={y === bo ? "n2" : "n1"} size={font} />
           </At>
         </g>
@@ -216,7 +220,7 @@ function Rescue(props: Props) {
       />
       <Heartbeat {...props} sent={0} delay={MAX_DELAY} />
       <Emblem name="collision" x={xOf(0)} y={bo - 1.8 * font} size={2.6 * font} />
-      <At x={xOf(wait)} y={amy - 1.4 * font}>
+      <At x={xOf(wait)} y={bo + 1.6 * font}>
         <Helicopter size={props.width / 7.5} />
       </At>
     </>

@@ -27,6 +27,7 @@ import { Piggy, Receipt, Slip } from "./parts/Money.tsx";
 import { hueFor } from "./parts/people.ts";
 import { PlannedUpdate } from "./parts/PlannedUpdate.tsx";
 import { SortedQueue } from "./parts/SortedQueue.tsx";
+import { Counter } from "./parts/Timepieces.tsx";
 
 type Props = PictureProps<Banks>;
 
@@ -186,6 +187,11 @@ function Saver({ bank, ...props }: Props & { readonly bank: Bank }) {
         look="solid"
         size={isLarge ? 16 : 13}
       />
+      {queue && isLarge && !isForChild && !isHidden && !isDown && (
+        <At x={-72} y={people + size / 2 + 24} scale={0.72}>
+          <Counter text={String(bank.clock)} hue={hueFor(id)} />
+        </At>
+      )}
       {!queue && (
         <At y={counter + 16}>
           <Receipt bank={bank} hasStamps={hasStamps} isLab={isLab} isLarge={isLarge} />

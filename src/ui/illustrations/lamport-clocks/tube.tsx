@@ -53,8 +53,20 @@ function Picture({ facts, width, height, messages }: PictureProps<Banks>) {
         const progress = messages.find((one) => one.id === id)?.progress ?? 0;
         return (
           <At key={id} x={width - size - progress * (width - 2 * size)} y={y}>
-            <circle r={radius} style={{ fill: shade(hueFor("r")) }} />
-            <Text text={String(ts)} fill={SURFACE} size={1.5 * font} />
+            <rect
+              x={-radius}
+              y={-0.8 * radius}
+              width={2 * radius}
+              height={1.6 * radius}
+              rx={4}
+              style={{ fill: shade(hueFor("r")), stroke: SURFACE }}
+            />
+            <path
+              d={`M${-radius} ${-0.8 * radius} L0 ${-0.25 * radius} L${radius} ${-0.8 * radius}`}
+              strokeWidth={2}
+              style={{ fill: "none", stroke: SURFACE }}
+            />
+            <Text y={0.3 * radius} text={String(ts)} fill={SURFACE} size={1.1 * font} />
           </At>
         );
       })}

@@ -16,9 +16,8 @@ const LINES = [
   {
     at: 0.42,
     hue: "good",
-    name: "SLO: 99%",
-    meaning: "Your own target",
-    below: "Below it, you stop and fix things.",
+    name: "Your own target (SLO): 99%",
+    below: "Over 10 bad orders in 1,000?\nYou stop and fix things.",
     emblem: "hammer-and-wrench",
     id: "ops",
     fill: SCENERY.dawn,
@@ -26,9 +25,8 @@ const LINES = [
   {
     at: 0.71,
     hue: "bad",
-    name: "SLA: 98%",
-    meaning: "Your contract",
-    below: "Below it, you owe Alice a refund.",
+    name: "Your contract (SLA): 98%",
+    below: "Over 20 bad orders in 1,000?\nYou owe Alice a refund.",
     emblem: "money-bag",
     id: "c1",
     fill: SCENERY.velvet,
@@ -37,24 +35,23 @@ const LINES = [
 
 function Picture({ width, height }: PictureProps<null>) {
   const size = width > 500 ? 22 : 14;
-  const words = { x: 9 * size, anchor: "start", size } as const;
+  const words = { x: size, anchor: "start", size } as const;
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
       <ExampleTag x={10} y={20} anchor="start" size={13} />
       <At y={0.22 * height}>
-        <Chip x={size} anchor="start" text="SLI: 99.7%" hue="blue" look="solid" size={size} />
-        <Text {...words} text="What you measure" />
+        <Chip {...words} y={-size} text="What you measure (SLI): 99.7%" hue="blue" look="solid" />
+        <Text {...words} y={0.9 * size} text="3 orders in 1,000 are bad." weight={500} />
         <Emblem name="balloon" x={width - 4.5 * size} y={-1.6 * size} size={4.6 * size} />
         <Emblem name="package" x={width - 5.9 * size} y={1.4 * size} size={2.4 * size} />
       </At>
-      {LINES.map(({ at, hue, name, meaning, below, emblem, id, fill }) => (
+      {LINES.map(({ at, hue, name, below, emblem, id, fill }) => (
         <At key={name} y={at * height}>
           <rect width={width} height={0.29 * height} style={{ fill }} />
           <path d={`M2 0 H${width - 2}`} strokeWidth={4} style={{ stroke: color(hue) }} />
           <Chip x={size} anchor="start" text={name} hue={hue} look="solid" size={size} />
-          <Text {...words} y={-0.8 * size} text={meaning} />
-          <Text {...words} x={size} y={0.13 * height} text={below} weight={500} />
+          <Text {...words} y={0.13 * height} text={below} weight={500} />
           <Person
             id={id}
             look={7}

@@ -26,6 +26,7 @@ import { withOneRoundTrip } from "./parts/bookings.ts";
 import { hueOfCampaign } from "./parts/campaign.ts";
 import { Ballots, isGearAstray, Logs, Majorities, runnersIn, Tour } from "./parts/Front.tsx";
 import { cityOf, layOut, roleOf, type Layout } from "./parts/layout.ts";
+import { Duplicates } from "./parts/Duplicates.tsx";
 import { Mail } from "./parts/Mail.tsx";
 import { Platform } from "./parts/Platform.tsx";
 import { remarkOn, type Remark } from "./parts/remark.ts";
@@ -277,6 +278,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         />
       ))}
       <Front {...props} />
+      {isAstray && hasMail && !isLab && !isForChild && <Duplicates {...props} />}
       {cheat !== undefined && (
         <Chip
           x={labelX(cheat)}

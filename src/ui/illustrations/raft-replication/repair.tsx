@@ -65,7 +65,7 @@ function Scrap({ leader, follower, grid }: Pair) {
             y={-34 * Math.floor(i / 3)}
             rotate={i % 2 ? 9 : -9}
           >
-            <Chip text={String(i + 1)} look="open" width={28} />
+            <Chip text={String(i + 1)} width={28} />
           </At>
         ))}
         <Text y={30} text="discarded" hue="gray" />

@@ -248,6 +248,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
             leader={leader!}
             index={index}
             isOld={isOld(index)}
+            hasRoom={isWide && !isLab && tailOf(leader!, layout) + 190 < trunk}
             isWide={isWide}
           />
         </At>
@@ -268,19 +269,21 @@ function Tally({
   leader,
   index,
   isOld,
+  hasRoom,
   isWide,
 }: {
   trains: readonly Train[];
   leader: Train;
   index: number;
   isOld: boolean;
+  hasRoom: boolean;
   isWide: boolean;
 }) {
   const count = trains.filter((train) => train === leader || train.matchIndex >= index).length;
   const name = isWide ? `${leader.log.find((entry) => entry.index === index)!.text}: ` : "";
   const isCommitted = index <= leader.commitIndex;
   const verdict = isCommitted ? "committed too" : "old term, doesn’t count";
-  const old = !useEnvironment().isLab && isWide ? verdict : "old term";
+  const old = hasRoom ? verdict : "old term";
   return (
     <Chip
       anchor="end"

@@ -2,7 +2,6 @@
 import {
   Arrow,
   At,
-  Chip,
   ExampleTag,
   Head,
   SCENERY,
@@ -14,18 +13,20 @@ import { Cake, Page } from "./parts/Props.tsx";
 
 const SUN = <Page value="Sun" />;
 const CAKE = <Cake value="Sun" />;
+/** Each session's `rules` link its neighboring steps. */
 const SESSIONS = [
   {
     id: "c1",
-    rule: "Monotonic\nwrites",
+    rules: ["Monotonic\nwrites", "Read your\nwrites"],
     steps: [
       { verb: "writes", prop: <Page value="Fri" /> },
       { verb: "writes", prop: SUN },
+      { verb: "must see", prop: SUN },
     ],
   },
   {
     id: "c2",
-    rule: "Writes\nfollow reads",
+    rules: ["Writes\nfollow reads"],
     steps: [
       { verb: "sees", prop: SUN },
       { verb: "orders", prop: CAKE },
@@ -33,7 +34,7 @@ const SESSIONS = [
   },
   {
     id: "c3",
-    rule: "Monotonic\nreads",
+    rules: ["Monotonic\nreads"],
     steps: [
       { verb: "sees", prop: CAKE },
       { verb: "must see", prop: SUN },
@@ -42,49 +43,41 @@ const SESSIONS = [
 ];
 
 function Picture({ width, height }: PictureProps<object>) {
-  const size = width > 500 ? 20 : 13;
-  const [top, bottom] = [0.4 * height, 0.87 * height];
+  const isWide = width > 500;
+  const [left, across, top, down, scale] = isWide
+    ? [126, 174, 70, 145, 1.35]
+    : [68, 90, 66, 108, 1];
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
-      <ExampleTag x={width - 8} y={18} anchor="end" size={13} />
+      <ExampleTag x={8} y={height - 18} anchor="start" size={13} />
 
-      {SESSIONS.map(({ id, rule, steps }, i) => {
-        // The chain snakes down and up, so that each read is next to the write that it sees.
-        const [first, last] = i % 2 ? [bottom, top] : [top, bottom];
-        return (
-          <At key={id} x={(width * (i + 0.5)) / SESSIONS.length}>
-            <Head id={id} mood="happy" y={0.17 * height} size={3 * size} />
-            <Arrow
-              from={[0, first - 0.6 * size]}
-              to={[0, last - 0.6 * size]}
-              gap={2.6 * size}
-              hue="blue"
-              width={3}
-            />
-            <Chip
-              y={(top + bottom) / 2 - 0.6 * size}
-              text={rule}
-              hue="blue"
-              size={Math.min(16, size)}
-            />
-            {id !== "c3" && (
-              <Arrow
-                from={[0, last]}
-                to={[width / SESSIONS.length, last]}
-                gap={2.4 * size}
-                width={3}
+      {SESSIONS.map(({ id, rules, steps }, i) => (
+        // The sessions form a staircase, so that each first read is below the write that it sees.
+        <At key={id} x={left + across * i} y={top + down * i}>
+          <Head id={id} mood="happy" x={isWide ? -76 : -45} size={isWide ? 60 : 34} />
+          <Text x={isWide ? -76 : -45} y={34 * scale} text={id} size={13 * scale} weight={800} />
+          {i > 0 && <Arrow from={[0, 45 * scale - down]} to={[0, -28 * scale]} width={3} />}
+          {rules.map((rule, step) => (
+            <At key={rule} x={across * step}>
+              <Arrow from={[0, 0]} to={[across, 0]} gap={28 * scale} hue="blue" width={3} />
+              <Text
+                x={across / 2}
+                y={isWide ? -28 : -43}
+                text={rule}
+                hue="blue"
+                size={isWide ? 17 : 13}
               />
-            )}
-            {steps.map(({ verb, prop }, step) => (
-              <At key={step} y={step === 0 ? first : last} scale={size / 13}>
-                <Text y={-34} text={verb} size={13} />
-                {prop}
-              </At>
-            ))}
-          </At>
-        );
-      })}
+            </At>
+          ))}
+          {steps.map(({ verb, prop }, step) => (
+            <At key={step} x={across * step} scale={scale}>
+              <Text y={34} text={verb} size={13} />
+              {prop}
+            </At>
+          ))}
+        </At>
+      ))}
     </>
   );
 }
@@ -95,6 +88,6 @@ export default {
     [370, 330],
   ],
   describe: () =>
-    "An example: Alice writes Fri and then Sun. Bob sees Sun and orders a cake. Carol sees the cake, so she must see Sun too.",
+    "An example: Alice writes Fri and then Sun, so she must see Sun. Bob sees Sun and orders a cake. Carol sees the cake, so she must see Sun too.",
   Picture,
 } satisfies Drawing<object>;

@@ -25,6 +25,7 @@ const CELLS = [
     before: "Sat",
     after: <Page value="Sun" />,
     story: "My older write won",
+    result: { label: "kept", value: "Sat" },
   },
   {
     name: "Monotonic reads",
@@ -37,6 +38,7 @@ const CELLS = [
     before: "Sun",
     after: <Cake value="Sun" />,
     story: "Sun cake, Fri party",
+    result: { label: "party", value: "Fri" },
   },
 ];
 
@@ -56,7 +58,7 @@ function Picture({ width, height }: PictureProps<object>) {
           <Text y={size} text={`What\nI ${i === 0 ? "wrote" : "saw"}`} size={size - 1} />
         </At>
       ))}
-      {CELLS.map(({ name, before, after, story }, i) => (
+      {CELLS.map(({ name, before, after, story, result }, i) => (
         <At
           key={name}
           x={left + across * ((i % 2) + 0.5) - 3}
@@ -65,23 +67,23 @@ function Picture({ width, height }: PictureProps<object>) {
           <Panel x={3 - across / 2} y={3 - down / 2} width={across - 6} height={down - 6} />
           <Text y={-0.38 * down} text={name} hue="blue" size={size} weight={800} />
           <At y={-0.04 * down} scale={scale}>
-            <At x={isWide && i === 3 ? -62 : -42}>
+            <At x={result ? (isWide ? -62 : -50) : -42}>
               <Page value={before} />
               <Text y={34} text={i < 2 ? "wrote" : "saw"} size={13} />
             </At>
-            <At x={isWide && i === 3 ? -20 : 0}>
-              <Arrow from={[-14, 0]} to={[14, 0]} />
+            <At x={result ? (isWide ? -20 : -42) : 0}>
+              {(isWide || !result) && <Arrow from={[-14, 0]} to={[14, 0]} />}
               <At x={42}>
                 {after}
                 <Text y={34} text={i % 2 ? "wrote" : "saw"} size={13} />
               </At>
-              {isWide && i === 3 && (
-                <At x={94}>
-                  <Text y={34} text="party" size={13} />
-                  <Page value="Fri" />
+              {result && (
+                <At x={92}>
+                  <Text y={34} text={result.label} size={13} />
+                  <Page value={result.value} />
                 </At>
               )}
-              <Mark kind="cross" x={isWide && i === 3 ? 114 : 65} y={-22} size={16} />
+              <Mark kind="cross" x={result ? 110 : 65} y={-22} size={16} />
             </At>
           </At>
           <Text

@@ -29,7 +29,7 @@ import {
 import { Booth, BOOTH } from "./parts/Booth.tsx";
 import { Busy } from "./parts/Busy.tsx";
 import { Choices, CHOICES } from "./parts/Choices.tsx";
-import { Contest, TokenCheck } from "./parts/Comparisons.tsx";
+import { Contest, Numbering, TokenCheck } from "./parts/Comparisons.tsx";
 import { Exchange } from "./parts/Exchange.tsx";
 import { daysOf, Hall } from "./parts/Hall.tsx";
 import { Guests } from "./parts/Partygoer.tsx";
@@ -218,9 +218,10 @@ function OneVisit({ facts, width, height, time, messages, deciding }: PicturePro
     written.value !== winner?.value &&
     (host?.seen[written.stamp.by] ?? 0) >= written.stamp.counter &&
     written.stamp;
+  const numbered = isSaved && !isForChild && !deciding && !lost ? latest?.stamp : null;
   // Once a request is served, the check stays only if it made the server fetch something.
   const hasFetched = calls.some(({ to }) => to === host?.id);
-  const hasCheck = checked.length > 0 && (!latest || hasFetched);
+  const hasCheck = checked.length > 0 && !numbered && (!latest || hasFetched);
   const hasParty =
     checked.length > 0 && !hasCheck && latest?.f === "read" && written?.value === booked;
   const previous = facts.trail.at(latest ? -2 : -1);
@@ -240,6 +241,8 @@ function OneVisit({ facts, width, height, time, messages, deciding }: PicturePro
       ? (ids.indexOf(previous.server) - ids.indexOf(visit.server)) * inward
       : 0;
   const hasPrevious = facts.tokens.length === 0 && !lost && (distance < 0 || distance > 1);
+  const cardX = visit && xOf(visit.server) < width / 2 ? width - 120 : 120;
+  const besidePreviousX = distance < 0 ? width - 90 : width / 2 + 30 * inward;
   // The child’s story keeps the other client in the picture, unless the party already shows them.
   const hasBystander = isForChild && !(isWide && hasParty) && tokens.length > 0;
 
@@ -358,7 +361,7 @@ function OneVisit({ facts, width, height, time, messages, deciding }: PicturePro
             </At>
           )}
           {isWide && (
-            <At x={xOf(visit.server) < width / 2 ? width - 120 : 120} y={344}>
+            <At x={cardX} y={344}>
               {hasCheck && <TokenCheck host={host} needs={visit.needs} writes={writes} />}
               {hasParty && (
                 <At y={46} scale={0.7}>
@@ -372,6 +375,11 @@ function OneVisit({ facts, width, height, time, messages, deciding }: PicturePro
                   loser={{ value: written.value, number: lost.counter, by: lost.by }}
                 />
               )}
+            </At>
+          )}
+          {isWide && numbered && numbered.counter > 1 && (
+            <At key={visit.server} x={hasPrevious ? besidePreviousX : cardX} y={344}>
+              <Numbering {...numbered} />
             </At>
           )}
           {hasBystander && bystander && (

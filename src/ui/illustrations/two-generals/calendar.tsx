@@ -51,7 +51,7 @@ function Runners({
         x={8}
         y={0.58 * road}
         anchor="start"
-        text={`${extra ? "plan +\n" : ""}${count} ${words[count === 1 ? 0 : 1]}`}
+        text={`${extra ? "plan +\n" : ""}${count} ${words[count === 1 ? 0 : 1]}${hasCopies ? "\neach way" : ""}`}
         size={size}
       />
       <rect

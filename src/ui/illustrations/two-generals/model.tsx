@@ -4,7 +4,6 @@ import {
   Bubble,
   Chip,
   Emblem,
-  ExampleTag,
   Person,
   SCENERY,
   Text,
@@ -49,8 +48,6 @@ function Picture({ width, height }: PictureProps<null>) {
     <>
       <rect width={width} height={height} style={{ fill: SCENERY.night }} />
       <rect y={0.58 * height} width={width} height={height} style={{ fill: SCENERY.grass }} />
-      <ExampleTag x={8} y={18} anchor="start" size={13} />
-
       {ASSUMPTIONS.map(({ name, text, words, prop }, i) => (
         <At key={name} x={(width * (2 * i + 1)) / 6} y={0.66 * height}>
           <At scale={scale}>{prop}</At>

@@ -3,6 +3,7 @@ import type { Proof, ProofNight } from "../../../protocols/two-generals/proof.ts
 import {
   Arrow,
   At,
+  Bubble,
   Chip,
   color,
   Emblem,
@@ -138,6 +139,16 @@ function Night({ night, column, isCompared, ...props }: NightProps) {
           </g>
         );
       })}
+      {night.night === null && (
+        <At x={column / 2} y={0.6 * props.height}>
+          <Head id={props.facts.generals[0]!} mood="asleep" size={isNarrow ? 30 : 54} />
+          {isNarrow ? (
+            <Text y={-42} text={"sends\nnothing"} size={13} />
+          ) : (
+            <Bubble y={-36} text={"Not tonight.\nI’ll send nothing."} size={16} />
+          )}
+        </At>
+      )}
       {!attacks &&
         tracks.map((y, side) => (
           <At key={side} x={column / 2} y={y + (side === 0 ? -0.8 : 0.8) * reach}>
@@ -176,7 +187,10 @@ function Night({ night, column, isCompared, ...props }: NightProps) {
 
 function Picture(props: PictureProps<Proof>) {
   const { generals, nights, proven } = props.facts;
-  const { isNarrow, left, latest, isCompared, xOf, tracks } = placesOf(props);
+  const { isNarrow, left, latest, isCompared, xOf, tracks, reach } = placesOf(props);
+  // An arrow carries this general's decision over to the night that looks the same.
+  const forced = proven > 0 ? (nights[latest]?.sameFor ?? null) : null;
+  const decisionOf = (side: number) => tracks[side]! + (side === 0 ? -reach : reach) - 8;
   return (
     <>
       {generals.map((id, side) => (
@@ -194,6 +208,14 @@ function Picture(props: PictureProps<Proof>) {
           <Night night={night} column={xOf(i + 1) - xOf(i)} isCompared={isCompared(i)} {...props} />
         </At>
       ))}
+      {!isNarrow && forced !== null && (
+        <Arrow
+          from={[xOf(latest) - 52, decisionOf(forced)]}
+          to={[xOf(latest) + 52, decisionOf(forced)]}
+          hue={HUES[forced]!}
+          width={4}
+        />
+      )}
       {nights
         .slice(0, proven)
         .map(

@@ -73,11 +73,9 @@ function Row({ check, own, xOf, isLarge }: RowProps) {
       {Object.entries(vector).map(([id, count], i) => {
         const isShut = failing.includes(id);
         const seen = own[id] ?? 0;
-        const needed = id === sender ? count - 1 : count;
-        const missing = needed > seen + 1 ? `#${seen + 1}–${needed}` : `#${needed}`;
-        const reason = isLarge
-          ? `Rule ${id === sender ? 1 : 2}:\nneeds ${missing}`
-          : `needs\n${missing}`;
+        const isSender = id === sender;
+        const terms = isSender ? [count, isShut ? ">" : "=", seen, "+", 1] : [count, ">", seen];
+        const reason = `${isLarge && isShut ? "Fails rule" : "Rule"} ${isSender ? 1 : 2}:\n${terms.join(isLarge ? " " : "")}`;
         return (
           <At key={id} x={xOf(i)} opacity={count === 0 ? 0.35 : 1}>
             {state === "held" && isShut && (
@@ -107,10 +105,10 @@ function Row({ check, own, xOf, isLarge }: RowProps) {
                 <Gate isShut={isShut} />
               </Explained>
             </At>
-            {state === "held" && (isShut || id === sender) && (
+            {state === "held" && (isShut || isSender) && (
               <Text
                 y={isLarge ? 30 : 22}
-                text={isShut ? reason : "Rule 1:\npassed"}
+                text={reason}
                 size={size}
                 hue={isShut ? "warning" : "good"}
               />

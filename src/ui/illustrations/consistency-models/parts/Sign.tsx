@@ -67,11 +67,12 @@ export function Sign({ id, isHidden, isTight = false, hasWarning }: SignProps) {
           <Chip x={42} y={-36} text={badge.text} hue="ink" look="solid" size={13} />
         </Explained>
       )}
+      {hasClaims && <Text y={-14} text="Wants the van?" size={13} hue="blue" />}
       {hasClaims ? (
         Object.entries(CLAIMANTS).map(([key, client], i) => {
           const value = valueOf(key) ?? "No";
           return (
-            <At key={key} y={-6 + 29 * i}>
+            <At key={key} y={5 + 23 * i}>
               <Text x={-45} text={client} anchor="start" />
               <Explained
                 as={
@@ -101,7 +102,12 @@ export function Sign({ id, isHidden, isTight = false, hasWarning }: SignProps) {
         </At>
       )}
       {hasWarning && severity === "warning" && caption && !isHidden && (
-        <Chip y={isTight && !food && !hasClaims ? 39 : 49} text={caption} hue="warning" size={13} />
+        <Chip
+          y={hasClaims ? 51 : isTight && !food ? 39 : 49}
+          text={caption}
+          hue="warning"
+          size={13}
+        />
       )}
       {node.status === "crashed" && <Mark kind="cross" x={56} y={-46} />}
     </g>

@@ -25,7 +25,7 @@ const EMBLEMS: Readonly<Record<string, string>> = {
   Picnic: "sandwich",
   Gala: "trophy",
   baked: "birthday-cake",
-  sold: "shopping-bags",
+  sold: "coin",
   cat: "cat-face",
   cats: "cat-face",
   chat: "speech-balloon",
@@ -368,9 +368,60 @@ function Stock({ copy, width, height, news }: ContentsProps) {
   );
 }
 
+/** Draws a PN-counter as its two G-counters, side by side, above their difference. */
+function Ledger(props: ContentsProps) {
+  const { copy, width, height, ids, news } = props;
+  const { isForChild, isLab } = useEnvironment();
+  if (isForChild || isLab) return <Stock {...props} />;
+  const row = height / (ids.length + 3);
+  const size = width > 150 ? 17 : 13;
+  const y = height - 1.5 * row;
+  return (
+    <>
+      {["baked", "sold"].map((name, column) => {
+        const items = copy.items.filter(({ text }) => text === name);
+        return (
+          <At key={name} x={((column - 0.5) * width) / 2}>
+            {width > 150 && <Emblem name={emblemOf(name)} x={-26} y={row / 2} size={24} />}
+            <Text x={width > 150 ? 13 : 0} y={row / 2} text={name} size={size} />
+            {ids.map((id, i) => {
+              const item = items.find(({ by }) => by === id);
+              return (
+                <At key={id} y={(i + 1.5) * row}>
+                  <Glow item={item} news={news} width={width / 2} height={row - 2} />
+                  <Chip
+                    text={`${id} = ${item?.count ?? 0}`}
+                    hue={hueOfReplica(id)}
+                    look={item ? "solid" : "open"}
+                    size={size}
+                  />
+                </At>
+              );
+            })}
+            <Text
+              y={y}
+              text={String(items.reduce((sum, { count }) => sum + count, 0))}
+              size={size + 3}
+            />
+          </At>
+        );
+      })}
+      <path d={`M${4 - width / 2} ${y - 0.45 * row} h${width - 8}`} style={{ stroke: EDGE }} />
+      <Text y={y} text="−" size={size + 3} />
+      <Text
+        y={height - 0.6 * row}
+        text={`= ${copy.value} left`}
+        hue={copy.value.startsWith("−") ? "bad" : undefined}
+        size={1.5 * size}
+        weight={800}
+      />
+    </>
+  );
+}
+
 const BY_TYPE = {
   "g-counter": Likes,
-  "pn-counter": Stock,
+  "pn-counter": Ledger,
   "lww-register": Title,
   "or-set": Cart,
   rga: Word,

@@ -112,8 +112,13 @@ export function SortedQueue({ queue: { owner, entries, peers }, width, height }:
       )}
       {peers.map(({ id, ts }, i) => (
         <At key={id} y={first + i * pitch}>
-          <Text x={left / 2} text={isLarge ? `Heard from\n${id}` : id} size={13} hue={hueFor(id)} />
-          {stamps.map((stamp) => (
+          <Text
+            x={left / 2}
+            text={isLarge ? `Latest from\n${id}` : id}
+            size={13}
+            hue={hueFor(id)}
+          />
+          {stamps.slice(ts).map((stamp) => (
             <rect
               key={stamp}
               x={edgeOf(stamp - 1) + 2}
@@ -122,10 +127,24 @@ export function SortedQueue({ queue: { owner, entries, peers }, width, height }:
               height={2 * bar}
               rx={5}
               strokeWidth={1.5}
-              strokeDasharray={stamp > ts ? "4 3" : undefined}
-              style={stamp > ts ? { fill: SURFACE, stroke: FAINT } : { fill: color(hueFor(id)) }}
+              strokeDasharray="4 3"
+              style={{ fill: SURFACE, stroke: FAINT }}
             />
           ))}
+          {ts > 0 && (
+            <rect
+              x={left + 2}
+              y={-bar}
+              width={edgeOf(ts) - left - 4}
+              height={2 * bar}
+              rx={bar}
+              strokeWidth={2}
+              style={{ fill: tint(hueFor(id), 0.3), stroke: color(hueFor(id)) }}
+            />
+          )}
+          {xOf(ts) - left > 220 && (
+            <Text x={(left + xOf(ts) - bar) / 2} text="nothing lower can come" size={size} />
+          )}
           {ts > 0 && (
             <Explained
               as="Latest stamp: the highest one that Quinn has from this friend"

@@ -261,6 +261,11 @@ function Waterfall({
                   )}
                 </g>
               ))}
+            {failed && splits && (
+              <Explained as="Red X: this service returned an error">
+                <Mark kind="cross" x={left + spans.at(-1)![1] * scale - 6} size={16} />
+              </Explained>
+            )}
             <Text
               x={width - 6}
               anchor="end"

@@ -157,11 +157,17 @@ function Signal(props: RowProps) {
         size={isWide ? 18 : 13}
       />
     );
+  // A picture of only two trains can't count the votes.
+  const { trains } = yard;
+  const tally =
+    yard.isElecting && train.id === yard.hub && trains.length > 2
+      ? `votes in: ${trains.filter((one) => one === train || one.vote === "yes").length}\nneeds ${Math.floor(trains.length / 2) + 1}`
+      : "wants votes";
   if (train.role === "asking")
     return (
       <Chip
         {...place}
-        text={isWide ? (isForChild ? "Pick me!" : "wants votes\n(has its own)") : "asks"}
+        text={isWide ? (isForChild ? "Pick me!" : tally) : "asks"}
         hue="ink"
         look="solid"
       />
@@ -286,21 +292,24 @@ export function Row(props: RowProps) {
                 as={
                   conflicts
                     ? "Conflict: the newest leader has a different entry here"
-                    : index > train.commitIndex &&
-                      "Dashed entry: this server doesn’t know if it’s final"
+                    : index > train.commitIndex
+                      ? "Dashed entry: this server doesn’t know if it’s final"
+                      : isFaded && "Faded entry: final, and from before this story"
                 }
               >
-                <Car
-                  entry={entry}
-                  width={width}
-                  height={car}
-                  isCommitted={index <= train.commitIndex}
-                  conflicts={conflicts}
-                />
+                <At opacity={isFaded ? 0.65 : 1}>
+                  <Car
+                    entry={entry}
+                    width={width}
+                    height={car}
+                    isCommitted={index <= train.commitIndex}
+                    conflicts={conflicts}
+                  />
+                </At>
               </Explained>
             );
             return (
-              <At key={index} x={xOf(index)} opacity={isFaded ? 0.5 : 1}>
+              <At key={index} x={xOf(index)}>
                 {you === train.id ? (
                   <Clickable
                     subject={{ type: "choice", label: `Entry ${index}` }}

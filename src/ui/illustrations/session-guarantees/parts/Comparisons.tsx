@@ -1,4 +1,4 @@
-/** The two comparisons that a server makes, each on a card that is centered on the origin. */
+/** How a server numbers and compares writes, on cards that are centered on the origin. */
 import type {
   Counter,
   Step,
@@ -51,6 +51,24 @@ export function TokenCheck({
         text={gap ? "Catch up first" : "OK to go ahead"}
         hue={hue}
         size={19}
+        weight={800}
+      />
+    </>
+  );
+}
+
+/** Shows how a server picked a new write's number. */
+export function Numbering({ by, counter }: NonNullable<Step["stamp"]>) {
+  const nameWrite = useWriteName();
+  return (
+    <>
+      <Panel x={-78} y={-44} width={156} height={94} />
+      <Text y={-18} text={`Highest number\n${by} had seen: ${counter - 1}`} size={16} />
+      <Text
+        y={27}
+        text={`${counter - 1} + 1 gives ${nameWrite(by, counter)}`}
+        hue="blue"
+        size={18}
         weight={800}
       />
     </>

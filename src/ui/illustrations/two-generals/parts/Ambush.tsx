@@ -78,7 +78,7 @@ export function Ambush({
       {sent.map((i) => {
         const [x, y] = [xOf(startOf(i)), ROWS[i % 2]!];
         const length = xOf(startOf(i + 1)) - x;
-        const hue = startOf(i + 1) > deadline ? "bad" : "blue";
+        const hue = startOf(i + 1) > deadline ? "bad" : i === 0 ? "orange" : "blue";
         const room = length - (i < 2 ? 11 : 0);
         const [name, short] = i === 0 ? ["plan", ""] : [`ack ${i}`, String(i)];
         return (
