@@ -185,7 +185,7 @@ function Duel(props: Props) {
 }
 
 function Rescue(props: Props) {
-  const { xOf, bo, amy, font } = layoutOf(props);
+  const { xOf, bo, font } = layoutOf(props);
   const wait = MAX_DELAY + SAFE;
   return (
     <>
