@@ -86,7 +86,9 @@ test("the Watch line appears before the motion and stays during it", async ({ pa
       new Promise<{ lead: number; during: boolean }>((resolve) => {
         let since: number | undefined;
         setInterval(() => {
-          const during = document.querySelector("main")!.textContent.includes(text);
+          const during = [...document.querySelectorAll("aside p")].some(
+            (line) => line.textContent === text && line.checkVisibility({ opacityProperty: true }),
+          );
           if (during) since ??= performance.now();
           if (window.netsplit.state().playing)
             resolve({ lead: performance.now() - (since ?? Infinity), during });
@@ -99,11 +101,12 @@ test("the Watch line appears before the motion and stays during it", async ({ pa
   expect(lead).toBeGreaterThan(750);
   expect(during).toBe(true);
   await reader.waitForBeat(caption);
-  // Afterward, it's above the caption if there's room, and otherwise in the pane.
-  await expect(page.locator("main").getByText(watch)).toBeVisible();
-  await expect(reader.text.getByText(watch)).toBeHidden();
-  await page.setViewportSize({ width: 1200, height: 700 });
-  await expect(page.locator("main").getByText(watch)).toBeHidden();
+  // Afterward, the pane reads from the Watch line to the caption. A phone keeps the caption under the stage.
+  const result = await reader.named(caption);
+  await expect(reader.text).toContainText(watch + result);
+  await page.setViewportSize({ width: 390, height: 844 });
+  await expect(reader.text).not.toContainText(result);
+  expect((await reader.caption.boundingBox())!.width).toBeGreaterThan(300);
   await expect(reader.text.getByText(watch)).toBeVisible();
 });
 

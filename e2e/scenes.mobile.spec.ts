@@ -1,6 +1,7 @@
 /** Tests lessons on a phone. The canvas, caption, and Next button stay visible, and exercises work by touch. */
 import { expect, test, type Locator } from "@playwright/test";
 import { Lab } from "./pages/lab.ts";
+import { expectLegibleCloseUps } from "./pages/legibility.ts";
 import { Reader } from "./pages/reader.ts";
 import { axeViolations } from "./pages/scan.ts";
 import { visit } from "./pages/visit.ts";
@@ -54,6 +55,27 @@ test("in landscape, the answers appear next to the canvas", async ({ page }) => 
   await page.setViewportSize({ width: 720, height: 450 });
   await page.goto("./#/quorum?scene=3.1q");
   await expect(new Reader(page).button("2 in 3.")).toBeInViewport();
+});
+
+test("in landscape, the picture is legible, and a toy's goals come into view when it's played", async ({
+  page,
+}) => {
+  const reader = new Reader(page);
+  await page.setViewportSize({ width: 844, height: 390 });
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto("./#/microservices?scene=4.1");
+  await expect(page.locator("#stage [data-illustration]")).toBeInViewport({ ratio: 0.99 });
+  await expectLegibleCloseUps(page, "in landscape");
+  await expect(reader.button("Next")).toBeInViewport({ ratio: 1 });
+
+  await reader.goTo("microservices", "4.3");
+  const goals = page.getByRole("region", { name: "Goals" });
+  await expect(goals).toContainText("How this run ends");
+  await expect(goals).not.toBeInViewport();
+  const slider = page.getByRole("region", { name: "Experiment" }).getByRole("slider").first();
+  await slider.tap({ position: { x: 150, y: 14 } });
+  await expect(goals.locator("[aria-current=true]")).toBeInViewport();
+  await expect(slider).toBeInViewport({ ratio: 1 });
 });
 
 test("a tap on “Next” doesn't carry over to another page", async ({ page }) => {

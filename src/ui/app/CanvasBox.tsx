@@ -84,11 +84,13 @@ export function CanvasBox({ legend = true }: { readonly legend?: boolean }) {
     ? INSETS[inWorkshop ? workshopInsets : roomy ? "roomy" : "compact"]
     : undefined;
   const insets = isDesign ? designInsets(narrow) : labInsets;
+  const isLandscapePhone = useMedia("(max-height: 500px) and (aspect-ratio > 4 / 3)");
   const side = usePage(({ manifest, shown }) => {
     const board = isLab ? manifest?.board : undefined;
     const type = board && shown.figures[board.figure]?.type;
     // The canvas itself draws outlines and arrows.
     if (!board || type === "outlines" || type === "arrows") return undefined;
+    if (isLandscapePhone) return "right";
     return phone ? "below" : board.side;
   });
   // The tools that cut links and draw partitions work on the canvas.

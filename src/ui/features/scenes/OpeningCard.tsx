@@ -3,6 +3,7 @@ import type { Opening } from "../../../lessons/catalog/lesson-scenes.ts";
 import { usePage } from "../../components/lab-context.ts";
 import styles from "./Scenes.module.css";
 import { Text } from "./Text.tsx";
+import { useCaptionInPane } from "./use-caption-in-pane.ts";
 import { useLessonPlayer } from "./use-lesson-player.ts";
 
 /** How long each entry of the cast is highlighted during the introduction, in wall ms. */
@@ -13,11 +14,12 @@ const INTRODUCTION_STEP = 2_500;
  * one the learner points at.
  */
 export function OpeningCard({
-  opening: { minutes, problem, cast, knowFirst },
+  opening: { minutes, caption, problem, cast, knowFirst },
 }: {
   readonly opening: Opening;
 }) {
   const player = useLessonPlayer();
+  const hasCaption = useCaptionInPane();
   const ready = usePage((page) => page.staged !== null);
   const reducedMotion = usePage((page) => page.reducedMotion);
   const [{ lit, touring }, setTour] = useState({ lit: -1, touring: !reducedMotion });
@@ -36,6 +38,7 @@ export function OpeningCard({
         About {minutes} {minutes === 1 ? "minute" : "minutes"}
       </p>
       <h2>Before you start</h2>
+      {hasCaption && <p className={styles.caption}>{caption}</p>}
       <Text html={problem} />
       <ul className={styles.cast} aria-label="Cast">
         {cast.map(({ text }, i) => (

@@ -10,6 +10,9 @@ import { Text } from "./Text.tsx";
 import { useLessonPlayer } from "./use-lesson-player.ts";
 import { useRoleOnCanvas } from "./use-role-on-canvas.ts";
 
+/** Matches a setup and a question that each fit on a line of a wide stage, but that don't fit together. */
+const SETUP = /^(?=.{76})(.{20,70}[.?!]”?) (?=[A-Z].{9,70}$)/;
+
 /** Shows a role-play's question and choices right under the canvas, and then the reply to the learner's choice. */
 export function RolePlayControls() {
   const tap = useTap();
@@ -46,7 +49,7 @@ export function RolePlayControls() {
               <Win />
             </>
           ) : !chosen ? (
-            settled && decision.ask
+            settled && decision.ask.replace(SETUP, "$1\n")
           ) : settled ? (
             <Text html={chosen.reply} />
           ) : (

@@ -5,17 +5,16 @@ import { usePage } from "../../components/lab-context.ts";
 import { useTap } from "../../components/use-tap.ts";
 import { CARD, hasTurn } from "../../store/scene-positions.ts";
 import { LazyFinalChallenge } from "../final-challenge/LazyFinalChallenge.tsx";
+import { LazyToy } from "./LazyToy.tsx";
 import { LazyTurn } from "./LazyTurn.tsx";
 import styles from "./SceneCaption.module.css";
+import { useCaptionInPane } from "./use-caption-in-pane.ts";
 import { useLessonPlayer } from "./use-lesson-player.ts";
 
 interface SceneCaptionProps {
   /** The presenter's buttons, or null if the lesson isn't being presented. */
   readonly lecture: ReactNode;
 }
-
-/** Matches the first of two sentences that each fit on a line of a wide stage, but that don't fit together. */
-const TWO_SENTENCES = /^(?=.{70})(.{20,66}[.?!]”?) (?=[A-Z].{19,66}$)/;
 
 /** Shows the caption for the current step (beat) of the lesson, and the buttons that move forward and back. */
 export function SceneCaption({ lecture }: SceneCaptionProps) {
@@ -25,6 +24,7 @@ export function SceneCaption({ lecture }: SceneCaptionProps) {
     player.state,
   );
   const loading = usePage((page) => page.staged === null);
+  const isInPane = useCaptionInPane();
   const parts = lesson?.scenes[scene]?.parts;
   if (!lesson) return null;
   if (challenge) return <LazyFinalChallenge player={challenge} part="controls" />;
@@ -41,8 +41,9 @@ export function SceneCaption({ lecture }: SceneCaptionProps) {
       <p className="hidden" role="status">
         {awaitsAnswer ? `Question: ${here.ask}` : ""}
       </p>
-      <p className={styles.setup}>{settled && here?.type === "beat" && here.watch}</p>
-      <div className={styles.lines}>
+      {isInPane && here?.type === "beat" && here.sliders && <LazyToy beat={here} part="sliders" />}
+      {/* Screen readers announce these lines even when the pane shows them. */}
+      <div className={isInPane ? "hidden" : styles.lines}>
         <p className={styles.watch} aria-live="polite">
           {watch && (
             <span>
@@ -51,7 +52,7 @@ export function SceneCaption({ lecture }: SceneCaptionProps) {
           )}
         </p>
         <p className={styles.caption} role="status" aria-busy={!settled}>
-          {player.caption.replace(TWO_SENTENCES, "$1\n")}
+          {player.caption}
         </p>
       </div>
       <div className={styles.steps}>

@@ -1,4 +1,4 @@
-import { Check, ChevronUp, Eye, X } from "lucide-react";
+import { Check, X } from "lucide-react";
 import { useEffect, useRef, type ReactNode } from "react";
 import { useStore } from "zustand";
 import type { Question, SceneLesson, ScenePart } from "../../../lessons/catalog/lesson-scenes.ts";
@@ -9,13 +9,15 @@ import { LazyPictureLegend } from "../picture-legend/LazyPictureLegend.tsx";
 import { Figures } from "./figures/Figures.tsx";
 import { NodePeek } from "./NodePeek.tsx";
 import styles from "./Scenes.module.css";
-import { PuzzleStar, StarBurst } from "./Stars.tsx";
+import { StarBurst } from "./Stars.tsx";
 import { Text } from "./Text.tsx";
+import { useCaptionInPane } from "./use-caption-in-pane.ts";
 import { useFit } from "./use-fit.ts";
 import { useLessonPlayer } from "./use-lesson-player.ts";
 import { usePaneScroll } from "./use-pane-scroll.ts";
-import { countScenes, hasTurn } from "../../store/scene-positions.ts";
-import { BeatText, EarlierText } from "./EarlierText.tsx";
+import { hasTurn } from "../../store/scene-positions.ts";
+import { BeatCard } from "./BeatCard.tsx";
+import { EarlierText } from "./EarlierText.tsx";
 import { OpeningCard } from "./OpeningCard.tsx";
 import { LazyTurn } from "./LazyTurn.tsx";
 import { LazySceneLegend } from "./LazySceneLegend.tsx";
@@ -89,7 +91,7 @@ export function ScenePane({ brief, notes }: ScenePaneProps) {
           <>
             <Text html={beat.texts.student ?? ""} />
             <Figures />
-            {beat.sliders && <LazyToy beat={beat} />}
+            {beat.sliders && <LazyToy beat={beat} part="sliders" />}
           </>
         ) : (
           <CurrentPart lesson={lesson} here={here} brief={brief} notes={notes} />
@@ -106,38 +108,27 @@ interface CurrentPartProps extends ScenePaneProps {
 
 function CurrentPart({ lesson, here, brief, notes }: CurrentPartProps) {
   const player = useLessonPlayer();
-  const { id, scene, settled, ...state } = useStore(player.state);
+  const { id, scene, ...state } = useStore(player.state);
   const inTurn = (state.exercise ?? state.role) !== null;
   const level = usePage((page) => page.level);
+  const hasCaption = useCaptionInPane();
   const isEmbedded = usePage((page) => page.embed !== null);
-  const { title } = lesson.scenes[scene]!;
-  const { number, total } = countScenes(lesson, scene);
   return (
     <>
       {(inTurn || here.type === "beat") && notes}
       {inTurn ? null : here.type === "question" ? (
         <QuestionCard question={here} />
       ) : (
-        <>
-          <p className={styles.where}>
-            Scene {number} of {total}
-            {!brief && <EarlierButton />}
-          </p>
-          <h2>{title}</h2>
-          <div className={styles.meaning} aria-busy={!settled}>
-            {/* The explanation continues the caption, so nothing comes between them. */}
-            <BeatText texts={here.texts} level={level} />
-            <p className={styles.watch}>
-              <Eye aria-hidden="true" />
-              {here.watch}
-            </p>
-          </div>
-          {here.isPuzzle && <PuzzleStar scene={scene} />}
-        </>
+        <BeatCard lesson={lesson} beat={here} />
       )}
       {!inTurn && <LazySceneLegend />}
       {!inTurn && <Figures />}
-      {!inTurn && here.type === "beat" && here.sliders && <LazyToy beat={here} />}
+      {!inTurn && here.type === "beat" && here.sliders && (
+        <>
+          {!hasCaption && <LazyToy beat={here} part="sliders" />}
+          <LazyToy beat={here} part="goals" />
+        </>
+      )}
       {inTurn && <LazyTurn key={scene} part="card" />}
       {inTurn && <LazySceneLegend />}
       {state.exercise && <NodePeek acts={false} />}
@@ -155,26 +146,10 @@ function CurrentPart({ lesson, here, brief, notes }: CurrentPartProps) {
   );
 }
 
-/** Scrolls the pane up to the earlier text, which nothing else shows is there. */
-function EarlierButton() {
-  return (
-    <button
-      type="button"
-      className={styles.reread}
-      onClick={({ currentTarget }) => {
-        const pane = currentTarget.closest("aside")!;
-        pane.scrollBy(0, -0.6 * pane.clientHeight);
-      }}
-    >
-      <ChevronUp aria-hidden="true" />
-      Earlier
-    </button>
-  );
-}
-
 function QuestionCard({ question }: { readonly question: Question }) {
   const player = useLessonPlayer();
   const tap = useTap();
+  const hasCaption = useCaptionInPane();
   const answer = useStore(player.state, (state) => state.answer);
   const chosen = answer && question.answers[answer.option];
   const settled = chosen?.right === true;
@@ -184,6 +159,7 @@ function QuestionCard({ question }: { readonly question: Question }) {
   }, [chosen]);
   return (
     <>
+      {hasCaption && <p className={styles.recap}>{player.caption}</p>}
       <p className={styles.where}>Question</p>
       {question.text !== "" && <Text html={question.text} />}
       <h2>{question.ask}</h2>

@@ -8,20 +8,28 @@ import { unitText } from "../overlays/Metrics.tsx";
 import { sliderText } from "./slider-text.ts";
 import styles from "./Toy.module.css";
 import { ToyOutcomes } from "./ToyOutcomes.tsx";
+import { useCaptionInPane } from "./use-caption-in-pane.ts";
 import { useIsChildTrack, useLessonPlayer } from "./use-lesson-player.ts";
 
-/** The sliders of a toy, which change the running system, and the outcomes that they can produce. */
-export function Toy({ beat }: { readonly beat: Beat }) {
+export interface ToyProps {
+  readonly beat: Beat;
+  readonly part: "sliders" | "goals";
+}
+
+/** Shows a part of a toy: the sliders, which change the running system, or the outcomes that they can produce. */
+export function Toy({ beat, part }: ToyProps) {
   const { sliders = [], outcomes } = beat;
   const child = useIsChildTrack();
   // A lecturer explains the result, and a slide has no room for the list.
   const isPresented = usePage((page) => page.presenter);
+  // Otherwise, the sliders are in the pane, and they would scroll away from the learner's finger.
+  const canScroll = useCaptionInPane();
   const player = useLessonPlayer();
   const { id, scene, toy, isToyBusy } = useStore(player.state);
   const ending = toy?.ending;
   useLayoutEffect(() => {
-    if (id !== null && ending) recordTrial(id, scene, beat, ending);
-  }, [id, scene, beat, ending]);
+    if (part === "sliders" && id !== null && ending) recordTrial(id, scene, beat, ending);
+  }, [part, id, scene, beat, ending]);
   const trials = useStore(toyTrials).get(toyKey(id, scene)) ?? [];
   const latest = ending && trials.at(-1);
   const repeat = ({ values }: Trial): void => {
@@ -33,23 +41,26 @@ export function Toy({ beat }: { readonly beat: Beat }) {
     trials
       .filter(({ values }) => values.every((one, i) => i === slider || one === latest?.values[i]))
       .map(({ values, outcome }) => ({ value: values[slider]!, tone: outcomes?.[outcome]?.tone }));
-  return (
-    <>
+  if (part === "sliders")
+    return (
       <section className={styles.toy} aria-label="Experiment" aria-busy={isToyBusy}>
         <h3>{child ? "Play with it" : "Experiment"}</h3>
         {sliders.map((slider, i) => (
           <ToySlider key={slider.parameter} slider={slider} marks={marksOn(i)} />
         ))}
       </section>
-      {outcomes && !isPresented && (
-        <ToyOutcomes
-          outcomes={outcomes}
-          trials={trials}
-          current={latest?.outcome ?? -1}
-          onRepeat={repeat}
-        />
-      )}
-    </>
+    );
+  return (
+    outcomes &&
+    !isPresented && (
+      <ToyOutcomes
+        outcomes={outcomes}
+        trials={trials}
+        current={latest?.outcome ?? -1}
+        scrolls={canScroll && Object.keys(toy?.values ?? {}).length > 0}
+        onRepeat={repeat}
+      />
+    )
   );
 }
 

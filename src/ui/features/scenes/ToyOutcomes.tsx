@@ -1,4 +1,5 @@
 import { Check } from "lucide-react";
+import { useEffect, useRef } from "react";
 import type { ToyOutcome } from "../../../lessons/catalog/lesson-scenes.ts";
 import { trialMeeting, type Trial } from "../../store/toy-trials.ts";
 import { StarBurst } from "./Stars.tsx";
@@ -10,16 +11,22 @@ interface ToyOutcomesProps {
   readonly trials: readonly Trial[];
   /** The index of the outcome that the sliders' values produce, or -1 until that is known. */
   readonly current: number;
+  /** Whether the pane scrolls to show each new outcome. */
+  readonly scrolls: boolean;
   onRepeat(this: void, trial: Trial): void;
 }
 
 /** Lists a toy's goals, checks off those that the learner has met, and explains the current one. */
-export function ToyOutcomes({ outcomes, trials, current, onRepeat }: ToyOutcomesProps) {
+export function ToyOutcomes({ outcomes, trials, current, scrolls, onRepeat }: ToyOutcomesProps) {
   const found = outcomes.map((_, i) => trialMeeting(i, trials));
   const count = found.filter(Boolean).length;
   const shown = outcomes[current];
+  const card = useRef<HTMLElement>(null);
+  useEffect(() => {
+    if (scrolls && shown) card.current?.scrollIntoView({ block: "nearest" });
+  }, [scrolls, shown]);
   return (
-    <section className={styles.outcomes} aria-label="Goals">
+    <section ref={card} className={styles.outcomes} aria-label="Goals">
       <p className={styles.tally}>
         Goals: {count} of {outcomes.length}
         {count === outcomes.length && <StarBurst />}

@@ -16,6 +16,7 @@ test.each<[string, Size, Size]>([
   ["a phone's stage", [390, 360], [370, 330]],
   ["a phone's board", [370, 125], [360, 115]],
   ["a stage that would shrink the wide size's text", [680, 440], [370, 330]],
+  ["a short phone in landscape, where every size shrinks", [455, 300], [370, 330]],
   ["a short phone, where the strip would leave out the story", [360, 280], [370, 330]],
 ])("%s gets the size that suits it", (_, room, expected) => {
   const { size, scale } = fitSize(SIZES, room);

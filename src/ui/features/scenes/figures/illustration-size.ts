@@ -14,10 +14,11 @@ export function fitSize(sizes: readonly Size[], room: Size): { size: Size; scale
       return { size, scale, area: size[0] * size[1] * scale * scale };
     })
     .toSorted((a, b) => b.area - a.area);
-  const close = fits.filter(
-    ({ scale, area }) => scale >= 0.97 && area >= MIN_COVER * fits[0]!.area,
-  );
+  const close = fits.filter(({ area }) => area >= MIN_COVER * fits[0]!.area);
+  const legible = close.filter(({ scale }) => scale >= 0.97);
+  const lessShrunk = close.find(({ scale }) => scale > 1.2 * fits[0]!.scale);
   // The widest size has the most detail.
-  const { size, scale } = close.toSorted((a, b) => b.size[0] - a.size[0])[0] ?? fits[0]!;
+  const { size, scale } =
+    legible.toSorted((a, b) => b.size[0] - a.size[0])[0] ?? lessShrunk ?? fits[0]!;
   return { size, scale };
 }

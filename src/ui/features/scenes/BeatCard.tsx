@@ -1,0 +1,63 @@
+import { ChevronUp, Eye } from "lucide-react";
+import { useStore } from "zustand";
+import type { Beat, SceneLesson } from "../../../lessons/catalog/lesson-scenes.ts";
+import { usePage } from "../../components/lab-context.ts";
+import { countScenes } from "../../store/scene-positions.ts";
+import { BeatText } from "./EarlierText.tsx";
+import styles from "./Scenes.module.css";
+import { PuzzleStar } from "./Stars.tsx";
+import { useCaptionInPane } from "./use-caption-in-pane.ts";
+import { useLessonPlayer } from "./use-lesson-player.ts";
+
+/** The current step's text, in reading order: what to watch, what happened, and why. */
+export function BeatCard({ lesson, beat }: { readonly lesson: SceneLesson; readonly beat: Beat }) {
+  const player = useLessonPlayer();
+  const { scene, settled } = useStore(player.state);
+  const level = usePage((page) => page.level);
+  const hasCaption = useCaptionInPane();
+  const { number, total } = countScenes(lesson, scene);
+  const watch = (
+    <p className={styles.watch}>
+      <Eye aria-hidden="true" />
+      {beat.watch}
+    </p>
+  );
+  return (
+    <>
+      <p className={styles.where}>
+        Scene {number} of {total}
+        <EarlierButton />
+      </p>
+      <h2>{lesson.scenes[scene]!.title}</h2>
+      {hasCaption && (
+        <div className={styles.cue} data-playing={!settled}>
+          {watch}
+        </div>
+      )}
+      <div className={styles.meaning} aria-busy={!settled}>
+        {hasCaption && <p className={styles.caption}>{player.caption}</p>}
+        {/* The explanation continues the caption, so nothing comes between them. */}
+        <BeatText texts={beat.texts} level={level} />
+        {!hasCaption && watch}
+      </div>
+      {beat.isPuzzle && <PuzzleStar scene={scene} />}
+    </>
+  );
+}
+
+/** Scrolls the pane up to the earlier text, which nothing else shows is there. */
+function EarlierButton() {
+  return (
+    <button
+      type="button"
+      className={styles.reread}
+      onClick={({ currentTarget }) => {
+        const pane = currentTarget.closest("aside")!;
+        pane.scrollBy(0, -0.6 * pane.clientHeight);
+      }}
+    >
+      <ChevronUp aria-hidden="true" />
+      Earlier
+    </button>
+  );
+}
