@@ -210,3 +210,26 @@ test("dragging a file over the page shows which files are supported", async ({ p
   await drag("dragleave");
   await expect(over).toBeHidden();
 });
+
+for (const [name, text] of [
+  ["run.netsplit", SCRIPT],
+  ["main.js", "console.log(1);"],
+  ["design.mmd", "flowchart LR\n  users --> api"],
+  ["history.edn", "{:process 0 :type :invoke :f :read :value nil}"],
+] as const)
+  test(`a user who leaves while ${name} is being read stays away`, async ({ page }) => {
+    const lab = new Lab(page);
+    await lab.open("cap");
+    await page.evaluate(() => {
+      const read = Reflect.get(Blob.prototype, "text");
+      Blob.prototype.text = function () {
+        Blob.prototype.text = read;
+        location.hash = "#/glossary";
+        return read.call(this);
+      };
+    });
+    await lab.drop(name, text);
+    await expect(page.getByText("Canceled because you left the page.")).toBeVisible();
+    await expect(page).toHaveTitle(/^Glossary/);
+    expect(lab.consoleErrors).toEqual([]);
+  });

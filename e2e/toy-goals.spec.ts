@@ -52,3 +52,24 @@ test("a toy that plays by itself reports its outcome when it reaches its end", a
   await expect(goals).not.toContainText("How this run ends");
   await expect(goals).toContainText("How this run ends", { timeout: 40_000 });
 });
+
+for (const position of ["3.exercise", "final"])
+  test(`going to scene=${position} during a drag never brings back the toy's URL`, async ({
+    page,
+  }) => {
+    const experiment = page.getByRole("region", { name: "Experiment" });
+    await page.emulateMedia({ reducedMotion: "reduce" });
+    await page.goto("./#/load-balancing?scene=3.4");
+    await experiment.getByRole("slider").hover();
+    const { x, y } = (await experiment.getByRole("slider").boundingBox())!;
+    await page.mouse.down();
+
+    const visited = new Set<string>();
+    page.on("framenavigated", (frame) => visited.add(new URL(frame.url()).hash));
+    const hash = `#/load-balancing?scene=${position}`;
+    await page.evaluate((address) => void (location.hash = address), hash);
+    await page.mouse.move(x, y, { steps: 20 });
+    await page.mouse.up();
+    await expect(experiment).toBeHidden();
+    expect([...visited]).toEqual([hash]);
+  });

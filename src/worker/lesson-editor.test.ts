@@ -12,11 +12,18 @@ import { Host } from "./host.ts";
 import { playRun } from "./messages/played-run.ts";
 import { loadScenario, scenarioIds } from "./scenarios.ts";
 
-function problemsOf(source: LessonSource) {
+type PlayedRuns = Map<string, ReturnType<typeof playRun>>;
+
+function problemsOf(source: LessonSource, played: PlayedRuns = new Map()) {
   const host = new Host({ ids: scenarioIds, load: loadScenario }, () => () => false);
-  return findRunProblems(compileLesson(source), (script) =>
-    playRun((request) => host.answer(request), script),
-  );
+  return findRunProblems(compileLesson(source), (script) => {
+    if (!played.has(script))
+      played.set(
+        script,
+        playRun((request) => host.answer(request), script),
+      );
+    return played.get(script)!;
+  });
 }
 
 const fileOf = (id: string): string =>
@@ -63,4 +70,23 @@ test("a mistake in a run is reported at its line in the file, counting comments"
 test("a new lesson has no problems, also with a scene from a Sandbox design", async () => {
   const script = "scenario sandbox\nadd alice users\nadd api service\nwire alice api\nuntil 1s\n";
   expect(await problemsOf(addScene(SOURCE, { script, pace: 1 }).source)).toEqual([]);
+});
+
+const toyRuns: PlayedRuns = new Map();
+
+test.each([
+  ["frist-sent > 1", "there is no measurement “frist-sent”; did you mean “first-sent”?"],
+  ["first-sent > bottom.frist-sent", "did you mean “bottom.first-sent”?"],
+  ["botom.first-sent > 1 and nonsense > 1", "did you mean “bottom.first-sent”?"],
+  ["set.sped > 1", "did you mean “set.speed”?"],
+  ["violated.nonsense = 1", "there is no measurement “violated.nonsense”"],
+])("a toy's outcome that tests %s is one problem at its line", async (condition, message) => {
+  const source = sourceOf("load-balancing");
+  const lines = source.get(LESSON_FILE)!.split("\n");
+  const outcome = /^- \[ \] `(good|mixed|bad) [^`]+`/;
+  const second = lines.findIndex((text) => outcome.test(text)) + 1;
+  lines[second] = lines[second]!.replace(outcome, `- [ ] \`bad ${condition}\``);
+  expect(await problemsOf(new Map(source).set(LESSON_FILE, lines.join("\n")), toyRuns)).toEqual([
+    { file: LESSON_FILE, line: second + 1, what: expect.stringContaining(message) },
+  ]);
 });

@@ -1,6 +1,7 @@
 /** Finds the mistakes in a lesson that show only when its runs are simulated. */
 import { FIGURES, type Beat } from "../../sdk/teaching/scenes.ts";
 import { findStopTimes, splitIntoSegments, type StopEvent } from "../../sdk/teaching/stops.ts";
+import { unknownWord } from "../../sim/suggest.ts";
 import { formatDuration } from "../../sim/time.ts";
 import type { CompiledLesson } from "./custom.ts";
 import { LESSON_FILE, type LessonProblem } from "./error.ts";
@@ -16,6 +17,9 @@ export interface PlayedRun {
   /** The IDs of the metrics that draw a figure, and of the plots. */
   readonly figures: readonly string[];
   readonly invariants: readonly string[];
+  /** The IDs of the metric values. */
+  readonly metrics: readonly string[];
+  readonly parameters: readonly string[];
   /** The IDs of the parameters that have a range. */
   readonly sliders: readonly string[];
   readonly isDesign: boolean;
@@ -58,6 +62,7 @@ export async function findRunProblems(
         );
         return [
           ...entries.flatMap((entry) => unknownNames(entry, run)),
+          ...beats.flatMap(({ beat, entry }) => unknownMeasurements(beat, entry, played)),
           ...missedStop(beats, segment.opens, run),
         ];
       }),
@@ -106,6 +111,41 @@ function unknownNames({ directives }: OutlineEntry, run: PlayedRun): readonly Le
       default:
         return [];
     }
+  });
+}
+
+/** Lists the measurements that `measureToy` takes of a run, apart from the picture's facts. */
+function measurementsOf({ metrics, parameters, invariants }: PlayedRun): readonly string[] {
+  return [
+    ...metrics,
+    ...parameters.map((id) => `set.${id}`),
+    ...invariants.map((id) => `violated.${id}`),
+  ];
+}
+
+/** Reports the first unknown name in each of a toy's outcomes. A picture's facts vary with the sliders, so they pass. */
+function unknownMeasurements(
+  { run, outcomes }: Beat,
+  { outcomeLines }: OutlineEntry,
+  played: ReadonlyMap<string, PlayedRun>,
+): readonly LessonProblem[] {
+  if (!run || !outcomes) return [];
+  const top = played.get(run.script);
+  const bottom = run.beside && played.get(run.beside.script);
+  // A run that can't be played has already been reported.
+  if (!top || (run.beside && !bottom)) return [];
+  const known = [
+    ...measurementsOf(top),
+    ...(bottom ? measurementsOf(bottom).map((name) => `bottom.${name}`) : []),
+  ];
+  const fact = bottom ? /^(bottom\.)?picture\./ : /^picture\./;
+  return outcomes.flatMap(({ conditions }, i) => {
+    const unknown = conditions
+      .flatMap(([name, , other]) =>
+        other && typeof other === "object" ? [name, other.name] : name,
+      )
+      .find((name) => !known.includes(name) && !fact.test(name));
+    return unknown ? problem(outcomeLines[i]!, unknownWord("measurement", unknown, known)) : [];
   });
 }
 

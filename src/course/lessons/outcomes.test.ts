@@ -32,6 +32,9 @@ test.each([
   ["`bad queue = 1` `try 1` Why.", "write an outcome like"],
   ["`bad queue = 1` `try 1` _Go._", "write an outcome like"],
   ["`bad queue = 1` `try 1` _a b c d e f g h i_ Why.", "at most 8 words"],
+  [`\`bad queue = 1\` \`try 1\` _Go._${" a".repeat(33)}`, "at most 32 words"],
+  ["`try 1` _Go._ Why.", "write an outcome like"],
+  [`${CALM}\n\n  Another paragraph.`, "write an outcome like"],
 ])("%s is rejected at its line", (item, message) => {
   expect(() => parseOutcomes(itemsOf(CALM, item), 1)).toThrow(new RegExp(`line 2: .*${message}`));
 });
@@ -46,10 +49,26 @@ test("outcomes can follow a bulleted list, which stays in the text", () => {
 test("the child's version rewords every outcome and keeps its conditions", () => {
   const outcomes = parseOutcomes(itemsOf(CALM, CALM), 1);
   const item = "_Hurry._ Hooray!";
-  expect(rewordOutcomes(itemsOf(item, item), outcomes)[1]).toEqual({
+  expect(rewordOutcomes(itemsOf("_Wait._ Oh no!", item), outcomes)[1]).toEqual({
     ...outcomes[1],
     goal: "Hurry.",
     text: "<p>Hooray!</p>",
   });
   expect(() => rewordOutcomes(itemsOf(item), outcomes)).toThrow("needs 2 outcomes, but it has 1");
+});
+
+test.each([1, 5])("a toy can't have %i outcomes", (count) => {
+  const items = itemsOf(...Array.from({ length: count }, () => CALM));
+  expect(() => parseOutcomes(items, 1)).toThrow("2 to 4 outcomes");
+});
+
+test("a toy can have four outcomes of any tone, with goals of eight words", () => {
+  const tones = ["good", "mixed", "bad", "good"];
+  const lines = tones.map((tone) => `\`${tone} queue = 1\` \`try 1\` _a b c d e f g h_ Why.`);
+  expect(parseOutcomes(itemsOf(...lines), 1).map(({ tone }) => tone)).toEqual(tones);
+});
+
+test("a list of only outcomes leaves nothing behind in the text", () => {
+  const { children } = markdown.parse(`### Toy\n\nTry it.\n\n- [ ] ${CALM}`) as Node;
+  expect(splitOutcomes(splitSections(children!, 3)[0]!).rest.body.map(textOf)).toEqual(["Try it."]);
 });

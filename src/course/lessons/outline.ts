@@ -1,6 +1,7 @@
 /** Relates the lines of `lesson.md` to the scenes and parts that they compile to. */
 import { lineOf, splitSections, type Node, type Section } from "./markdown.ts";
 import { OPENING } from "./opening.ts";
+import { splitOutcomes } from "./outcomes.ts";
 import { NOT_SCENES } from "./parse.ts";
 import { EXERCISE_PREFIX } from "./text.ts";
 
@@ -13,6 +14,8 @@ export interface OutlineEntry {
   /** The index among the scene's beats and questions. An exercise has the last one's, because that offers it. */
   readonly part: number;
   readonly directives: Section["directives"];
+  /** For a toy, the line of each outcome. */
+  readonly outcomeLines: readonly number[];
 }
 
 /** The headings in the order of their lines. */
@@ -41,9 +44,11 @@ export function outlineOf(root: Node): Outline {
 
 function entry(
   type: OutlineEntry["type"],
-  { heading, directives }: Section,
+  section: Section,
   scene: number,
   part: number,
 ): OutlineEntry {
-  return { type, line: lineOf(heading), scene, part, directives };
+  const { heading, directives } = section;
+  const outcomeLines = splitOutcomes(section).items.map(lineOf);
+  return { type, line: lineOf(heading), scene, part, directives, outcomeLines };
 }

@@ -132,6 +132,12 @@ function outcomeOf(answer: Final): Omit<EffectParams["return"], "op"> {
   }
 }
 
+/** Returns what the client shows of its final answer: the value that it read, or why it was refused. */
+function shownValue(answer: Final): string | null {
+  if (answer.type === "Refused") return answer.reason;
+  return answer.type === "Hit" ? answer.value : null;
+}
+
 const { machine, action } = protocol<HashingMessage, typeof logEvents, Client>()({
   initialContext,
   durable: ["op", "change"],
@@ -194,10 +200,10 @@ const clearRejection = action((node) => node.assign({ refusal: null }));
 const finish = action((node, answer: Final) => {
   const { op, operation } = node.context;
   const result = outcomeOf(answer);
-  const value =
-    answer.type === "Refused" ? answer.reason : answer.type === "Hit" ? answer.value : null;
   node.return({ op, ...result });
-  node.assign({ last: { operation: operation!, outcome: result.outcome, value } });
+  node.assign({
+    last: { operation: operation!, outcome: result.outcome, value: shownValue(answer) },
+  });
 });
 
 const giveUp = action((node) => {

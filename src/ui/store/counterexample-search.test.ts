@@ -102,7 +102,7 @@ function fakeLab(cores: number) {
       branchScript: () => Promise.resolve("scenario cap\nseed 4\nat 1s heal\n"),
     },
     loader: {
-      watchNavigation: () => () => false,
+      beginOpen: () => ({ open: (what) => lab.loader.open(what), hasLeft: () => false }),
       open: (what) => {
         if (!("script" in what)) throw new Error(JSON.stringify(what));
         const from = what.from ? ` from ${what.from}` : "";

@@ -84,7 +84,7 @@ export interface SearchDependencies {
   readonly live: StoreApi<Run>;
   readonly searchers: { readonly cores: number; make(): WorkerLike };
   readonly queries: Pick<Queries, "record" | "branchScript">;
-  readonly loader: Pick<RunLoader, "open" | "watchNavigation">;
+  readonly loader: Pick<RunLoader, "open" | "beginOpen">;
   readonly playbackControls: Pick<
     PlaybackControls,
     "playing" | "play" | "pause" | "seek" | "visit"
@@ -225,16 +225,15 @@ export class CounterexampleSearch {
     const { found, own } = this.state.getState();
     if (!found) return;
     if (!this.showing) {
-      const hasLeft = this.lab.loader.watchNavigation();
+      const pending = this.lab.loader.beginOpen();
       // Save the current run so that the user can return to it. Don't save a counterexample from an earlier search.
       const kept = this.#showsAnyResult ? own : await this.#ownRun();
-      if (hasLeft()) return;
-      const rejection = await this.lab.loader.open({ script: found.script, from: "start" });
+      const rejection = await pending.open({ script: found.script, from: "start" });
       if (rejection) return this.lab.notifications.toast(formatRejection(rejection), "wrong");
       const { opened } = this.lab.page.getState();
       this.#shown = { opened, script: found.script, branchKey: this.#branchKey };
       this.state.setState({ own: kept });
-      if (hasLeft()) return;
+      if (pending.hasLeft()) return;
     }
     if (to) {
       this.lab.playbackControls.pause();

@@ -21,7 +21,7 @@ import {
 import type { Lab } from "./lab.ts";
 import { LinkError, unpack } from "./link.ts";
 import { nameFor, wiringFor } from "./new-component.ts";
-import { ABANDONED, errorText, withoutLine, type Rejection } from "./rejection.ts";
+import { errorText, withoutLine, type Rejection } from "./rejection.ts";
 import { linkToDesign, type Address } from "./routes.ts";
 import { isSameHome, savedDesign, saveDesign } from "./saved-designs.ts";
 import type { DesignHome, DesignPart, DesignSource, DropSpot } from "./slices/sandbox.ts";
@@ -131,7 +131,7 @@ function createDesigns(lab: Lab) {
     change: string,
   ): Promise<Rejection | null> {
     const { replacedRuns, manifest } = page.getState();
-    const hasLeft = lab.loader.watchNavigation();
+    const pending = lab.loader.beginOpen();
     const replaced = manifest?.design && {
       change,
       home: homeNow(),
@@ -143,9 +143,8 @@ function createDesigns(lab: Lab) {
               () => scriptOf(current()),
             ),
     };
-    if (hasLeft()) return ABANDONED;
     for (const step of scheduleIn(script)) scripted.add(keyOf(step));
-    const rejection = await lab.loader.open({ script, from: "start", home });
+    const rejection = await pending.open({ script, from: "start", home });
     if (rejection) return rejection;
     if (replaced) page.setState({ replacedRuns: [...replacedRuns, replaced] });
     return null;

@@ -162,8 +162,7 @@ export class ExercisePlayer {
     this.runs.forget();
     this.#starter.cancel();
     this.runs.closeSecond();
-    this.toy.cancel();
-    this.session.state.setState({ toy: null });
+    this.toy.close();
     lab.playbackControls.pause();
     lab.page.setState({ selected: null });
     const rejection = await lab.loader.open({ script: task.script, quiet: true });

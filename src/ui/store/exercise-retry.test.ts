@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { planRestart, planRetry } from "./exercise-retry.ts";
+import { movesAmong, planRestart, planRetry, type Move } from "./exercise-retry.ts";
 
 const after = (...lines: string[]) => ({
   began: 1,
@@ -45,4 +45,32 @@ test("after a failure, an untimed exercise keeps only the settings of a task wit
     "crash n1",
   ]);
   expect(planRestart("set w 2", earlier, { size: 1, hasFailed: true })).toEqual(["set w 2"]);
+});
+
+test.each(["latency n1-n2 5ms", "clock n1 +1s", "drift n1 5%"])("%s is a setting", (line) => {
+  expect(planRetry(line, after("crash n1"), true)?.at).toBe(1);
+});
+
+test.each([
+  "pause n1",
+  "cut n1-n2",
+  "stall n1>n2",
+  "partition n1 | n2",
+  "client c1 read x",
+  "lie g0>g1 order attack",
+])("%s can take a failed move's place", (line) => {
+  expect(planRetry(line, after("crash n1"), true)?.at).toBe(5);
+});
+
+const move = (at: number, text: string) => ({ at, text }) as Move;
+
+test("a line of the setup accounts for only one intervention, with the same time and text", () => {
+  const setup = move(2, "crash n1");
+  const earlier = [move(1, "crash n1"), move(2, "crash n2")];
+  expect(movesAmong([...earlier, setup, setup], [setup])).toEqual([...earlier, setup]);
+});
+
+test("dragging a slider counts as one move, with its last value", () => {
+  const all = [move(1, "set r 2"), move(2, "set r 3"), move(3, "set w 1")];
+  expect(movesAmong(all, [])).toEqual(all.slice(1));
 });

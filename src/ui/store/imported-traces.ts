@@ -4,7 +4,9 @@ import type { ImportedTrace } from "../../recordings/traces.ts";
 import type { Manifest } from "../../worker/messages/manifest.ts";
 import { FileError } from "./file-error.ts";
 import type { Lab } from "./lab.ts";
+import type { PendingOpen } from "./load-run.ts";
 import { formatRejection } from "./rejection.ts";
+import { throwIfLeft } from "./throw-if-left.ts";
 
 interface Import {
   /** What to call the files: a name, or a count. */
@@ -29,7 +31,11 @@ export const importedTraces = createStore<ImportedTracesState>(() => ({
 }));
 
 /** Opens files that together hold spans or a log with vector clocks. If they hold several traces, it asks which. @throws FileError */
-export async function openTraceFiles(lab: Lab, files: readonly File[]): Promise<void> {
+export async function openTraceFiles(
+  lab: Lab,
+  files: readonly File[],
+  pending: PendingOpen,
+): Promise<void> {
   const name = files.length === 1 ? files[0]!.name : `${files.length} files`;
   const { importTraces, MAX_TRACE_BYTES } = await import("../../recordings/traces.ts");
   const bytes = files.reduce((sum, { size }) => sum + size, 0);
@@ -40,6 +46,7 @@ export async function openTraceFiles(lab: Lab, files: readonly File[]): Promise<
   const texts = await Promise.all(
     files.map(async (file) => ({ name: file.name, text: await file.text() })),
   );
+  throwIfLeft(pending);
   const from = { name, traces: explaining(name, () => importTraces(texts)) };
   if (from.traces.length === 1) return showTrace(lab, from, from.traces[0]!);
   offerTraces(lab, from);

@@ -4,13 +4,7 @@ import type { Manifest } from "../../worker/messages/manifest.ts";
 import type { ChaosLevel } from "../../worker/messages/index.ts";
 import type { RunLoader } from "./load-run.ts";
 import type { Queries } from "./queries.ts";
-import {
-  ABANDONED,
-  formatRejection,
-  getRejection,
-  withoutLine,
-  type Rejection,
-} from "./rejection.ts";
+import { formatRejection, getRejection, withoutLine, type Rejection } from "./rejection.ts";
 import { freshScript, healAll } from "./scripts.ts";
 import type { Simulation } from "./simulation.ts";
 import type { ExplanationActions } from "./slices/explanations.ts";
@@ -30,7 +24,7 @@ export function createInterventions(
   { toast }: Pick<NotificationActions, "toast">,
   { openSearch }: Pick<ExplanationActions, "openSearch">,
   { link, record }: Pick<Queries, "link" | "record">,
-  { open, watchNavigation }: Pick<RunLoader, "open" | "watchNavigation">,
+  { open, beginOpen }: Pick<RunLoader, "open" | "beginOpen">,
 ) {
   /**
    * Replaces the current run with a new one. The old run keeps its interventions, and the browser's Back button returns
@@ -38,10 +32,9 @@ export function createInterventions(
    */
   const startNewRun = async (script: string, name: string): Promise<Rejection | null> => {
     const { replacedRuns } = page.getState();
-    const hasLeft = watchNavigation();
+    const pending = beginOpen();
     const [before, current] = await Promise.all([link().catch(() => undefined), record()]);
-    if (hasLeft()) return ABANDONED;
-    const rejection = await open({ script, before });
+    const rejection = await pending.open({ script, before });
     // The script was generated, so a line number would mean nothing to the user.
     if (rejection) return { why: withoutLine(rejection), line: 0 };
     page.setState({ replacedRuns: [...replacedRuns, { change: name, script: current.text }] });
@@ -181,10 +174,9 @@ export function createInterventions(
 
     /** Replaces the open recording with the simulation that reproduces it, starting from the beginning. */
     async openCounterpart(): Promise<void> {
-      const hasLeft = watchNavigation();
+      const pending = beginOpen();
       const [{ text }, before] = await Promise.all([record(), link()]);
-      if (hasLeft()) return;
-      succeeded(await open({ script: text, changes: { counterpart: true }, before }));
+      succeeded(await pending.open({ script: text, changes: { counterpart: true }, before }));
     },
 
     /** Searches for a counterexample with only this rule turned off, to show why the rule is needed. */

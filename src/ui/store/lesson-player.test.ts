@@ -60,12 +60,15 @@ const lesson: SceneLesson = {
       beat("And on.", 4 * S),
     ]),
     { ...scene("One run", [beat("Again with it.", 2 * S)]), turn },
-    scene("A toy", [
-      {
-        ...beat("Try it.", 2 * S, { script: OWN, opens: S }),
-        sliders: [{ parameter: "delay", runs: "both" }],
-      },
-    ]),
+    {
+      ...scene("A toy", [
+        {
+          ...beat("Try it.", 2 * S, { script: OWN, opens: S }),
+          sliders: [{ parameter: "delay", runs: "both" }],
+        },
+      ]),
+      turn,
+    },
   ],
   remember: "",
   exam: [],
@@ -253,6 +256,27 @@ test("a dragged slider simulates its first value immediately, and then only its 
   player.leave();
 });
 
+test.each(["a link", "its button"])(
+  "a slider that is still being dragged doesn't cancel an exercise that %s opens",
+  async (way) => {
+    await enter("3.1");
+    const player = getLessonPlayer(worker.lab);
+    const opening = way === "a link" ? player.goToExercise(2) : player.startTurn();
+    await Promise.all([opening, player.toy.setSlider("delay", "2s")]);
+    expect(player.link("class")).toBe("#/split-brain?scene=3.exercise");
+    player.leave();
+  },
+);
+
+test("leaving a toy in the middle of a simulation doesn't leave it busy", async () => {
+  await enter("3.1");
+  const player = getLessonPlayer(worker.lab);
+  const simulating = player.toy.setSlider("delay", "2s");
+  player.leave();
+  await simulating;
+  expect(player.toy.isSimulating).toBe(false);
+});
+
 test.each(["waits", "presses Next"])(
   "a slider that is moved during the Watch line takes effect if the learner %s",
   async (action) => {
@@ -308,6 +332,7 @@ test.each([
   expect(starsOf("split-brain", lesson, progress.list.getState())).toEqual([
     { what: "prediction", scene: 0, earned },
     { what: "turn", scene: 1, earned: false },
+    { what: "turn", scene: 2, earned: false },
   ]);
 });
 

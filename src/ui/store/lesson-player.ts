@@ -320,6 +320,8 @@ export class LessonPlayer {
     return this.lab.openings.track(async () => {
       const part = this.state.getState().lesson!.scenes[scene]!.parts.length - 1;
       const arrival = this.#moveTo({ scene, part }, "end");
+      // The last part can be a toy whose slider the learner is still dragging.
+      this.toy.close();
       const isCurrent = this.#session.watch();
       await Promise.all([arrival, this.exercise ?? this.#loadExercisePlayer()]);
       if (isCurrent()) await this.startTurn();
@@ -329,15 +331,16 @@ export class LessonPlayer {
   /** Starts the scene's exercise or role-play, or starts it over. */
   async startTurn(): Promise<void> {
     const { lesson, scene } = this.state.getState();
-    const rolePlay = lesson?.scenes[scene]?.rolePlay;
-    if (!rolePlay) return this.exercise?.start() ?? this.#startFirstExercise();
+    const { turn, rolePlay } = lesson?.scenes[scene] ?? {};
+    if (!turn && !rolePlay) return;
     const isCurrent = this.#session.interrupt();
+    this.toy.close();
+    if (!rolePlay) return this.exercise?.start() ?? this.#startFirstExercise();
     const load = () => import("./role-player.ts");
     const { RolePlayer } = await loadReporting(this.lab.page, "Couldn’t load the exercise.", load);
     this.role ??= new RolePlayer(this.#session, this.#beats, () =>
       this.#report("complete", { scene: this.state.getState().scene + 1, what: "exercise" }),
     );
-    this.toy.cancel();
     if (isCurrent()) await this.role.start(rolePlay);
   }
 
@@ -435,7 +438,8 @@ export class LessonPlayer {
     this.#runs.forget();
     this.lab.playbackControls.pause();
     if (this.state.getState().exercise) void this.lab.attempts.follow(null);
-    this.state.setState({ moving: false, exercise: null, role: null, challenge: null, toy: null });
+    this.toy.close();
+    this.state.setState({ moving: false, exercise: null, role: null, challenge: null });
   }
 
   /** Moves to a position. That counts as an opening until the playhead is in place, but not while the beat plays. */
@@ -463,7 +467,6 @@ export class LessonPlayer {
     const kept = moving && part === this.#session.part ? toy : null;
     const paused = this.lab.page.getState().reducedMotion;
     this.exercise?.cancelStart();
-    this.toy.cancel();
     if (toy ?? challenge) this.lab.playbackControls.pause();
     if (challenge) this.#runs.forget();
     this.lab.tools.setTool("point");
@@ -474,6 +477,7 @@ export class LessonPlayer {
       role: null,
       challenge: null,
       toy: isToy ? (kept ?? { values: {}, paused }) : null,
+      isToyBusy: false,
       moving: false,
       settled: false,
     });

@@ -17,7 +17,7 @@ import { COUNTERPART_COMPARISON } from "./comparison.ts";
 import { fitsLink, LinkError, pack, unpack } from "./link.ts";
 import type { Openings } from "./openings.ts";
 import { readPresentation } from "./presentation.ts";
-import { formatRejection, getRejection, withLine, type Rejection } from "./rejection.ts";
+import { ABANDONED, formatRejection, getRejection, withLine, type Rejection } from "./rejection.ts";
 import { freshScript } from "./scripts.ts";
 import type { Simulation } from "./simulation.ts";
 import type { AppearanceSlice } from "./slices/appearance.ts";
@@ -83,8 +83,16 @@ export interface RunLoader {
    * each step. Does nothing if the browser has already navigated elsewhere.
    */
   replaceAddress(hash: string): void;
-  /** Returns a function that says whether the user has navigated away since this call. Slow work must not bring them back. */
-  watchNavigation(this: void): () => boolean;
+  /** Call this before any slow work that ends by opening something, so that it can't bring back a user who has left. */
+  beginOpen(this: void): PendingOpen;
+}
+
+/** An intent to open something, which lapses when the user navigates away. */
+export interface PendingOpen {
+  /** Works like the loader's `open`, but returns `ABANDONED` and opens nothing if the user has already left. */
+  open(what: Openable): Promise<Rejection | null>;
+  /** Says whether the user has left. Check it before other visible effects, such as starting playback. */
+  hasLeft(): boolean;
 }
 
 /** The slices of the page's state that are read or updated when a link or a script is opened. */
@@ -555,7 +563,14 @@ export function createRunLoader({
       showAddress(hash, hash);
     },
 
-    watchNavigation,
+    beginOpen() {
+      const hasLeft = watchNavigation();
+      return {
+        hasLeft,
+        open: async (what) => (hasLeft() ? ABANDONED : openings.track(() => open(what))),
+      };
+    },
+
     open: (what) => openings.track(() => open(what)),
   };
 }

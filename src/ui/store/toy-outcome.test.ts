@@ -1,11 +1,12 @@
 import { expect, test } from "vitest";
 import type { Comparison, ToyOutcome } from "../../lessons/catalog/lesson-scenes.ts";
-import { findOutcome } from "./toy-outcome.ts";
+import type { Run } from "./run.ts";
+import { findOutcome, measureToy } from "./toy-outcome.ts";
 
 const measurements = {
   queue: 3,
   wait: null,
-  picture: { line: ["Ann", "Bob"], isOpen: false },
+  picture: { line: ["Ann", "Bob"], isOpen: false, next: undefined },
   bottom: { queue: 5 },
 };
 const when = (...conditions: Comparison[]): ToyOutcome => ({
@@ -35,11 +36,12 @@ test("a name can refer to a picture's facts and to the second run", () => {
   expect(holds("queue", "<", { name: "bottom.queue" })).toBe(true);
 });
 
-test.each(["wait", "wait.length", "picture.line.2", "picture.toString"])(
+test.each(["wait", "wait.length", "picture.line.2", "picture.next", "picture.toString"])(
   "%s is missing, so it's neither small nor large",
   (name) => {
     expect(holds(name, "=", null)).toBe(true);
     expect([holds(name, "<", 1), holds(name, ">=", 0)]).toEqual([false, false]);
+    expect(holds("queue", ">", { name })).toBe(false);
   },
 );
 
@@ -48,4 +50,20 @@ test("the outcome is the first one whose conditions all hold", () => {
   const any = when(["queue", ">", 0]);
   expect(findOutcome([long, any, any], measurements)).toBe(1);
   expect(findOutcome([long], measurements)).toBe(-1);
+});
+
+test("each run's metrics, parameters, invariants, and picture are measured", () => {
+  const runWith = (queue: number) =>
+    ({
+      metricValues: [{ id: "queue", value: queue }],
+      settings: { parameters: { speed: "25%" } },
+      verdicts: [{ id: "agreement", result: { verdict: "violated" } }],
+      figures: { shop: { type: "illustration", facts: { isOpen: true } } },
+    }) as unknown as Run;
+  const both = { set: { speed: 0.25 }, violated: { agreement: true }, picture: { isOpen: true } };
+  expect(measureToy("shop", runWith(3), runWith(5))).toEqual({
+    ...both,
+    queue: 3,
+    bottom: { ...both, queue: 5 },
+  });
 });

@@ -33,9 +33,9 @@ export class ToyPlayer {
     if (toy) void (Object.keys(toy.values).length > 0 ? this.#simulate() : this.#loop());
   }
 
-  /** Forgets a simulation in progress, after the session has been interrupted. */
-  cancel(): void {
-    this.session.state.setState({ isToyBusy: false });
+  /** Ends the toy after the session has been interrupted, so that its sliders can't interrupt what comes next. */
+  close(): void {
+    this.session.state.setState({ toy: null, isToyBusy: false });
   }
 
   /**

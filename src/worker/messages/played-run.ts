@@ -20,6 +20,8 @@ export async function playRun(
       ...(plots.type === "plots" ? plots.plots.map(({ id }) => id) : []),
     ],
     invariants: manifest.invariants.map(({ id }) => id),
+    metrics: frame.metricValues?.map(({ id }) => id) ?? [],
+    parameters: manifest.parameters.map(({ id }) => id),
     sliders: manifest.parameters.flatMap(({ id, range }) => (range ? id : [])),
     isDesign: manifest.design !== undefined,
   };

@@ -8,7 +8,9 @@ import {
 } from "../../../files/kinds.ts";
 import { FileError } from "../../store/file-error.ts";
 import type { Lab } from "../../store/lab.ts";
+import type { PendingOpen } from "../../store/load-run.ts";
 import { plainFile } from "../../store/plain-file.ts";
+import { throwIfLeft } from "../../store/throw-if-left.ts";
 import { OPENERS } from "./openers.ts";
 
 interface Identified {
@@ -30,15 +32,16 @@ const NEVER_HANDED_IN: ReadonlySet<FileKindId | null> = new Set([
 export async function openFiles(lab: Lab, files: readonly File[]): Promise<void> {
   // A toast about an earlier file would seem to be about these.
   lab.page.setState({ toast: null });
+  const pending = lab.loader.beginOpen();
   try {
     // The grader takes every file that comes with a submission, so that it can list the damaged ones.
     const { route } = lab.page.getState();
     if (route.type === "teach" && route.section === "grading" && !(await areForOtherViews(files)))
-      return await OPENERS.submission(lab, files);
+      return await OPENERS.submission(lab, files, pending);
     // A program's folder can hold thousands of other files, and the Workshop picks the ones that it needs.
     if (files.some(({ name }) => identifyFile(name, "").id === "program"))
-      return await OPENERS.program(lab, files);
-    await openIdentified(lab, await Promise.all(files.map(identify)));
+      return await OPENERS.program(lab, files, pending);
+    await openIdentified(lab, await Promise.all(files.map(identify)), pending);
   } catch (error) {
     const why = error instanceof FileError ? error.message : "Couldn’t read this file.";
     lab.notifications.toast(why, "wrong");
@@ -58,11 +61,17 @@ async function areForOtherViews(files: readonly File[]): Promise<boolean> {
   return true;
 }
 
-async function openIdentified(lab: Lab, all: readonly Identified[]): Promise<void> {
+async function openIdentified(
+  lab: Lab,
+  all: readonly Identified[],
+  pending: PendingOpen,
+): Promise<void> {
+  throwIfLeft(pending);
   if (all.some(({ kind }) => kind.id === "submission"))
     return OPENERS.submission(
       lab,
       all.map(({ file }) => file),
+      pending,
     );
   const first = all.find(({ kind }) => kind.id !== null) ?? all[0];
   if (!first) return;
@@ -71,7 +80,7 @@ async function openIdentified(lab: Lab, all: readonly Identified[]): Promise<voi
   if (kind.id === null) {
     if (kind.isNamed) throw new FileError(all.length > 1 ? `${file.name}: ${kind.why}` : kind.why);
     // The checker shows the text and points at the line that it can't read. Elsewhere, the error lists what opens.
-    return OPENERS[isOnChecker ? "history" : "script"](lab, [file]);
+    return OPENERS[isOnChecker ? "history" : "script"](lab, [file], pending);
   }
   const together = kind.combines ? all.filter((other) => other.kind === kind) : [first];
   // A recording also has a history, which is what someone on the checker page wants to see.
@@ -79,6 +88,7 @@ async function openIdentified(lab: Lab, all: readonly Identified[]): Promise<voi
   await OPENERS[id](
     lab,
     together.map((one) => one.file),
+    pending,
   );
   const skipped = all.filter((other) => !together.includes(other));
   if (skipped.length > 0) lab.notifications.toast(describeSkipped(skipped), "wrong");

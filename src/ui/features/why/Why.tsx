@@ -22,8 +22,8 @@ export function Why({ explanation: { causes, facts }, onShow, onDone }: WhyProps
   const [main, ...others] = causes;
   const watch = async ({ script }: DescribedCause): Promise<void> => {
     const from = Math.max(0, (facts[0]?.at ?? 0) - LEAD_IN);
-    const hasLeft = lab.loader.watchNavigation();
-    if ((await lab.loader.open({ script, from: "start" })) || hasLeft()) return;
+    const pending = lab.loader.beginOpen();
+    if ((await pending.open({ script, from: "start" })) || pending.hasLeft()) return;
     onDone?.();
     await lab.playbackControls.seek(from);
     lab.playbackControls.play();

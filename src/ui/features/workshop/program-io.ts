@@ -3,8 +3,10 @@ import type { Program } from "../../../worker/messages/program.ts";
 import { navigate } from "../../components/address.ts";
 import { FileError } from "../../store/file-error.ts";
 import type { Lab } from "../../store/lab.ts";
+import type { PendingOpen } from "../../store/load-run.ts";
 import { fitsLink, pack } from "../../store/link.ts";
 import { loadReporting } from "../../store/lost-files.ts";
+import { ABANDONED } from "../../store/rejection.ts";
 import { isWorkshop, linkToWorkshop } from "../../store/routes.ts";
 import { readProgram } from "../../store/workshop/program-files.ts";
 import { isSameProgram } from "../../store/workshop/saved-programs.ts";
@@ -13,9 +15,14 @@ import { save } from "../files/save.ts";
 import { shareRun, shareScript } from "../files/share.ts";
 
 /** Makes these files the user's program, and goes to the Workshop if it isn't open. A notice reports a bad file. */
-export async function openProgram(lab: Lab, files: readonly File[]): Promise<void> {
+export async function openProgram(
+  lab: Lab,
+  files: readonly File[],
+  pending: PendingOpen,
+): Promise<void> {
   try {
     const program = await readProgram(files);
+    if (pending.hasLeft()) return lab.notifications.toast(ABANDONED.why, "wrong");
     if (!isWorkshop(lab.page.getState().route)) {
       navigate(linkToWorkshop());
       await lab.loader.open({ address: linkToWorkshop() });
