@@ -49,6 +49,15 @@ export const lab: LabGuide = {
         student: "The collector’s alert is firing",
       },
     },
+    {
+      metric: "only-bug",
+      atLeast: 1,
+      outcome: "degraded",
+      headline: {
+        five: "One cook has a bad recipe",
+        student: "One service has a hidden bug",
+      },
+    },
   ],
   explanations: [
     {

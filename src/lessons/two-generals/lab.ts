@@ -18,13 +18,19 @@ export const lab: LabGuide = {
       metric: "lone-attack",
       atLeast: 1,
       outcome: "failing",
-      headline: { five: "Someone went to the seesaw alone", student: "One general attacked alone" },
+      headline: {
+        five: "Someone went to the seesaw alone",
+        student: "At the last dawn, one general attacked alone",
+      },
     },
     {
       metric: "no-attack",
       atLeast: 1,
       outcome: "degraded",
-      headline: { five: "Both friends stayed home", student: "Neither general attacked" },
+      headline: {
+        five: "Both friends stayed home",
+        student: "At the last dawn, neither general attacked",
+      },
     },
   ],
   explanations: [

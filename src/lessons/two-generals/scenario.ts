@@ -38,7 +38,10 @@ export const scenario = lesson({
   },
   rules,
   violations: {
-    "coordinated-attack": ["A general attacked alone", "Someone went to the seesaw alone!"],
+    "coordinated-attack": [
+      "A general attacked alone at least once",
+      "Someone went to the seesaw alone!",
+    ],
     "only-the-last": [
       "A lone attack, not due to the last message",
       "Someone went without waiting!",

@@ -251,6 +251,8 @@ const diners = {
 export interface Lengths {
   /** Each dish, and the chance that it and all the earlier ones are right. */
   readonly steps: readonly { readonly emblem: string; readonly chance: number }[];
+  /** The chance that one dish is right without a checker. */
+  readonly accuracy: number;
 }
 
 const MENU = menuOf(20);
@@ -274,6 +276,7 @@ const lengths = figureMetric("lengths", ({ settings }): Illustration<Lengths> =>
       emblem,
       chance: qualityProbabilities({ ...workOf(settings.parameters), steps: i + 1 }).right,
     })),
+    accuracy: workOf(settings.parameters).accuracy,
   },
 }));
 

@@ -155,7 +155,7 @@ const lineup = (id: string, title: string, isTotal: boolean) =>
     };
   });
 
-/** Returns a picture of a run's first `seconds`. */
+/** Returns a picture of a run's first `seconds`, which zooms out if the run goes on. */
 const trails = (id: string, title: string, seconds: number, topic: Topic) =>
   recorded(id, ({ stones, posts }, { nodes }) => {
     if (nodes.length !== PROCESSES) return null;
@@ -176,9 +176,9 @@ export const trailPictures = [
   trails("path", "Is there a path?", 1.5, { labels: "letters", tracesPath: true }),
   trails("relatives", "Click any stone", 1.5, { labels: "letters", isPickable: true }),
   trails("secret", "Who knows about the party?", 1.8, { labels: "secret" }),
-  trails("counting", COUNTS, 1.7, { labels: "stamps" }),
+  trails("counting", COUNTS, 1.3, { labels: "stamps" }),
   trails("long-count", COUNTS, 2.6, { labels: "stamps" }),
-  trails("counted-path", "Is there a path?", 1.7, { labels: "stamps", tracesPath: true }),
+  trails("counted-path", "Is there a path?", 1.3, { labels: "stamps", tracesPath: true }),
   trails("exam", EVENTS, 2, { labels: "letters" }),
   trails("longest", "The longest path", 2, { labels: "both", tracesPath: true }),
   trails("seven", "Can r get a 7?", 1.8, {

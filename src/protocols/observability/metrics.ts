@@ -144,10 +144,17 @@ export const incident = (fault: Fault | null) =>
       (id) => !isWatching || world.network.link(world.node(id).index, ops.index)!.cut,
     );
     const isFixed = fault !== null && world.settings.parameters["culprit"] === fault[0];
+    // A crash or a cut gets its own headline in the lab.
+    const isIntact = world.nodes.every(
+      ({ status, index }) =>
+        status === "up" && world.nodes.every((to) => !world.network.link(index, to.index)?.cut),
+    );
+    const hasOnlyBug = fault !== null && !isFixed && isIntact;
     return [
       metricValue("alerts", "alerts firing", Number(isWatching && ops.stateName === "alerting")),
       metricValue("unheard", "services that can’t report", unheard.length),
       metricValue("fixed", "bugs rolled back", Number(isFixed)),
+      metricValue("only-bug", "bugs in an otherwise healthy shop", Number(hasOnlyBug)),
       metricValue("front-down", "web servers down", Number(world.node(FRONT).status !== "up")),
     ];
   });

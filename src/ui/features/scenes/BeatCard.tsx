@@ -16,6 +16,8 @@ export function BeatCard({ lesson, beat }: { readonly lesson: SceneLesson; reado
   const level = usePage((page) => page.level);
   const hasCaption = useCaptionInPane();
   const { number, total } = countScenes(lesson, scene);
+  // Under a phone's stage, the Watch line shows only during motion. Without any, the learner hasn't read it yet.
+  const startsWithWatch = hasCaption || beat.moves.length === 0;
   const watch = (
     <p className={styles.watch}>
       <Eye aria-hidden="true" />
@@ -29,7 +31,7 @@ export function BeatCard({ lesson, beat }: { readonly lesson: SceneLesson; reado
         <EarlierButton />
       </p>
       <h2>{lesson.scenes[scene]!.title}</h2>
-      {hasCaption && (
+      {startsWithWatch && (
         <div className={styles.cue} data-playing={!settled}>
           {watch}
         </div>
@@ -38,7 +40,7 @@ export function BeatCard({ lesson, beat }: { readonly lesson: SceneLesson; reado
         {hasCaption && <p className={styles.caption}>{player.caption}</p>}
         {/* The explanation continues the caption, so nothing comes between them. */}
         <BeatText texts={beat.texts} level={level} />
-        {!hasCaption && watch}
+        {!startsWithWatch && watch}
       </div>
       {beat.isPuzzle && <PuzzleStar scene={scene} />}
     </>

@@ -10,7 +10,7 @@ interface EarlierTextProps extends Position {
   readonly level: Level;
 }
 
-/** Shows the captions and text of everything before a position, so that the learner can scroll back and reread it. */
+/** Shows the text of everything before a position, so that the learner can scroll back and reread it. */
 export const EarlierText = memo(function EarlierText({
   lesson,
   scene,
@@ -31,6 +31,7 @@ export const EarlierText = memo(function EarlierText({
       <Text html={lesson.opening.problem} />
       {beats.map(({ beat, key }) => (
         <div key={key}>
+          <p className={styles.said}>{beat.watch}</p>
           <p className={styles.said}>{beat.caption}</p>
           <BeatText texts={beat.texts} level={level} />
         </div>

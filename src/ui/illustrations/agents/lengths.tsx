@@ -15,10 +15,11 @@ import {
 
 const LABELED = new Set([1, 5, 10, 15, 20]);
 
-function Picture({ facts: { steps }, width, height }: PictureProps<Lengths>) {
+function Picture({ facts: { steps, accuracy }, width, height }: PictureProps<Lengths>) {
   const [font, pitch] = [width > 500 ? 20 : 13, (width - 40) / steps.length];
   const [floor, full] = [0.83 * height, 0.52 * height];
   const isLikely = steps.at(-1)!.chance > 0.5;
+  const isChecked = steps[0]!.chance > accuracy;
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
@@ -40,6 +41,15 @@ function Picture({ facts: { steps }, width, height }: PictureProps<Lengths>) {
             rx={3}
             style={{ fill: tint("good", LABELED.has(i + 1) ? 0.9 : 0.45) }}
           />
+          {isChecked && (
+            <rect
+              x={1 - pitch / 2}
+              y={-full * accuracy ** (i + 1)}
+              width={pitch - 2}
+              height={full * accuracy ** (i + 1)}
+              style={{ fill: SCENERY.stone }}
+            />
+          )}
           <Emblem name={emblem} y={0.65 * pitch} size={0.9 * pitch} />
           {LABELED.has(i + 1) && (
             <>
@@ -59,6 +69,25 @@ function Picture({ facts: { steps }, width, height }: PictureProps<Lengths>) {
           )}
         </At>
       ))}
+      {isChecked && (
+        <>
+          <Chip
+            x={width - 28}
+            y={floor - 0.75 * full}
+            anchor="end"
+            text="Saved by the checker"
+            hue="good"
+            size={font}
+          />
+          <Chip
+            x={width - 28}
+            y={floor - 0.18 * full}
+            anchor="end"
+            text={`Without it: ${Math.round(100 * accuracy ** steps.length)}%`}
+            size={font}
+          />
+        </>
+      )}
       <At x={0.9 * width} y={floor - full * steps.at(-1)!.chance - 0.19 * height}>
         <Person look={4} size={0.2 * height} mood={isLikely ? "happy" : "worried"} />
         <Bubble

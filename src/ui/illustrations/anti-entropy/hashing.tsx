@@ -6,12 +6,15 @@ import {
   Chip,
   EDGE,
   Explained,
+  Head,
   hueOf,
+  Panel,
   SCENERY,
   Text,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { LOOKS } from "./parts/Customer.tsx";
 
 /** The index of Fay's leaf. The next one has the same parent. */
 const LEAF = 2;
@@ -42,9 +45,33 @@ function Grinder({ hash, name, scale }: { hash: string; name: string; scale: num
   );
 }
 
+interface RowProps {
+  readonly name: string;
+  readonly city: string;
+  readonly look: number;
+  readonly size: number;
+}
+
+/** Draws a customer's address card. Fay's has her city's color. */
+function Row({ name, city, look, size }: RowProps) {
+  return (
+    <>
+      <Panel
+        x={-3.3 * size}
+        y={-1.55 * size}
+        width={6.6 * size}
+        height={3.1 * size}
+        hue={name === "Fay" ? hueOf(city) : undefined}
+      />
+      <Head look={look} mood="happy" x={-1.7 * size} size={2 * size} />
+      <Text x={1.4 * size} text={`${name}:\n${city}`} size={size} />
+    </>
+  );
+}
+
 function Picture({ facts: { rows, levels }, width, height }: PictureProps<Forest>) {
   const scale = width > 500 ? 1 : 0.7;
-  const [leaves, parent, table] = [0.66 * height, 0.22 * height, 0.9 * height];
+  const [leaves, parent, table] = [0.64 * height, 0.21 * height, 0.9 * height];
   return (
     <g>
       <rect width={width} height={height} rx={14} style={{ fill: SCENERY.wall }} />
@@ -54,16 +81,16 @@ function Picture({ facts: { rows, levels }, width, height }: PictureProps<Forest
           <g key={side}>
             {rows.slice(2 * (LEAF + side), 2 * (LEAF + side + 1)).map(({ name, cities }, i) => (
               <g key={name}>
-                <Chip
-                  x={x + (i - 0.5) * 120 * scale}
-                  y={table}
-                  text={`${name}:\n${cities[0]}`}
-                  hue={name === "Fay" ? hueOf(cities[0]) : "gray"}
-                  size={20 * scale}
-                  width={96 * scale}
-                />
+                <At x={x + ((i - 0.5) * width) / 4.2} y={table}>
+                  <Row
+                    name={name}
+                    city={cities[0]}
+                    look={LOOKS[2 * (LEAF + side) + i]!}
+                    size={width > 500 ? 22 : 13}
+                  />
+                </At>
                 <Arrow
-                  from={[x + (i - 0.5) * 120 * scale, table - 32 * scale]}
+                  from={[x + (i - 0.5) * 120 * scale, table - 35 * scale]}
                   to={[x + (i - 0.5) * 70 * scale, leaves + 46 * scale]}
                 />
               </g>

@@ -6,7 +6,6 @@ import {
   Bubble,
   Chip,
   Clickable,
-  EDGE,
   Emblem,
   Envelope,
   hueOf,
@@ -17,6 +16,7 @@ import {
   useEnvironment,
 } from "../kit/index.ts";
 import type { Drawing, PictureProps, Point, Traveler } from "../kit/index.ts";
+import { Building } from "./parts/Building.tsx";
 import { Caller, Entrance, Queue } from "./parts/Cast.tsx";
 import { Allowance, Verdicts, VERDICTS } from "./parts/Controls.tsx";
 import { Desk } from "./parts/Desk.tsx";
@@ -27,38 +27,6 @@ const NARROW = { caller: 32, person: 36, wall: 158, gate: 78, booth: 76, queue: 
 const MOST_REJECTED = 21;
 /** The options of the first question in final-challenge.md. */
 const LIMITERS = ["fixed window", "token bucket", "sliding log"];
-
-/** Draws the night outside, the lit lobby, and the wall with its marquee lights between them. */
-function Building({
-  width,
-  height,
-  wall,
-  half,
-}: Record<"width" | "height" | "wall" | "half", number>) {
-  return (
-    <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
-      <rect width={wall} height={height} rx={12} style={{ fill: SCENERY.night }} />
-
-      <rect x={wall - half} width={2 * half} height={height} style={{ fill: SCENERY.velvet }} />
-      {[7 - half, half - 7].map((dx) => (
-        <path
-          key={dx}
-          d={`M${wall + dx} 9 V${height - 6}`}
-          strokeWidth={7}
-          strokeDasharray="0 15"
-          strokeLinecap="round"
-          style={{ stroke: SCENERY.sun }}
-        />
-      ))}
-      <path
-        d={`M${wall - half} 0 v${height} m${2 * half} 0 V0`}
-        strokeWidth={2}
-        style={{ stroke: EDGE }}
-      />
-    </>
-  );
-}
 
 interface PathProps {
   readonly a: string;

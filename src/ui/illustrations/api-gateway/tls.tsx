@@ -9,17 +9,17 @@ import {
   Machine,
   Panel,
   Person,
-  SCENERY,
   Text,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { Building } from "./parts/Building.tsx";
 
 function Picture({ width, height }: PictureProps<null>) {
   return (
     <>
-      <rect width={width} height={height} rx={6} style={{ fill: SCENERY.wall }} />
-      <ExampleTag x={width - 6} y={16} anchor="end" size={13} />
+      <Building width={width} height={height} wall={width - 48} half={28} />
+      <ExampleTag x={width - 84} y={16} anchor="end" size={13} />
       {[false, true].map((isSafe, i) => (
         <At key={i} y={66 + 142 * i}>
           <Text
@@ -28,7 +28,6 @@ function Picture({ width, height }: PictureProps<null>) {
             anchor="start"
             text={isSafe ? "With TLS" : "Without TLS"}
             size={16}
-            hue={isSafe ? "good" : "bad"}
           />
           {isSafe && <Panel x={72} y={-19} width={width - 164} height={38} hue="good" />}
           <Person id="alice" x={40} y={6} size={70} mood={isSafe ? "happy" : "sad"} />

@@ -2,10 +2,11 @@
 import type { Example } from "../../../protocols/nakamoto/close-ups.ts";
 import {
   At,
+  Bubble,
   EDGE,
   Emblem,
   ExampleTag,
-  Panel,
+  Machine,
   Person,
   SCENERY,
   Text,
@@ -27,66 +28,126 @@ const DEPOSITS = [
   ["Mallory", 0],
 ] as const;
 
-function Stake() {
-  return DEPOSITS.map(([name, coins], i) => (
-    <At key={name} x={88 * (i - 1.5)}>
-      <Text y={-92} text={name} size={17} />
-      <Panel x={-38} y={-62} width={76} height={124} hue={coins > 0 ? "orange" : "gray"} />
-      <Emblem name="locked" y={-64} size={28} />
-      {Array.from({ length: coins }, (_, k) => (
-        <Emblem key={k} name="coin" x={34 * (k % 2) - 17} y={42 - 33 * (k >> 1)} size={36} />
-      ))}
-      {coins === 0 && <Person id="mallory" y={30} size={58} mood="sad" />}
-      <Text y={88} text={`wins ${10 * coins}%\nof blocks`} />
-    </At>
-  ));
+type Area = Record<"width" | "height", number>;
+
+function Street({ width, height }: Area) {
+  return (
+    <>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <rect
+        y={0.7 * height}
+        width={width}
+        height={0.3 * height}
+        rx={12}
+        style={{ fill: SCENERY.sand }}
+      />
+    </>
+  );
 }
 
-function Selfish() {
-  return [false, true].map((isOut, row) => (
-    <At key={row} y={124 * row - 56}>
-      <Panel x={-176} y={-56} width={352} height={116} />
-      <Text
-        x={-166}
-        anchor="start"
-        text={
-          isOut
-            ? "She publishes, and\nA’s work is wasted."
-            : "Mallory hides two\nblocks, so A mines\na doomed one."
-        }
-      />
-      <path d="M60 -24 L0 2 L60 30 H120" strokeWidth={2.5} style={{ fill: "none", stroke: EDGE }} />
-      <At y={2}>
-        <Cube size={34} hue="gray" text="1" />
-      </At>
-      <At x={60} y={-24}>
-        <Cube size={34} hue="blue" text="2" state={isOut ? "gone" : undefined} />
-      </At>
-      <Text
-        x={90}
-        y={-26}
-        anchor="start"
-        text={isOut ? "no reward" : "by A"}
-        hue={isOut ? "bad" : "blue"}
-      />
-      {[2, 3].map((height) => (
-        <At key={height} x={60 * (height - 1)} y={30}>
-          <Cube size={34} hue="lime" text={String(height)} state={isOut ? undefined : "open"} />
-          {isOut && <Emblem name="coin" x={22} y={15} size={22} />}
+function Stake({ width, height }: Area) {
+  return (
+    <>
+      <Street width={width} height={height} />
+      {DEPOSITS.map(([name, coins], i) => (
+        <At
+          key={name}
+          x={(width * (i + 0.5)) / DEPOSITS.length}
+          y={0.74 * height}
+          scale={width > 500 ? 1.55 : 1}
+        >
+          {coins > 0 ? (
+            <>
+              <Machine id={name} y={-75} width={78} height={150} hue="orange" />
+              <Emblem name="locked" y={-110} size={26} />
+            </>
+          ) : (
+            <>
+              <Person id="mallory" y={-40} size={80} mood="sad" />
+              <Bubble y={-86} text={"Can I\ndeposit\nnames?"} />
+            </>
+          )}
+          {Array.from({ length: coins }, (_, k) => (
+            <Emblem key={k} name="coin" x={34 * (k % 2) - 17} y={-20 - 31 * (k >> 1)} size={34} />
+          ))}
+          <Text y={34} text={`wins ${10 * coins}%\nof blocks`} />
         </At>
       ))}
+    </>
+  );
+}
+
+function Fork({ isPublished }: { readonly isPublished: boolean }) {
+  return (
+    <>
+      <path d="M0 -26 L-54 0 L0 26 H54" strokeWidth={2.5} style={{ fill: "none", stroke: EDGE }} />
+      <At x={-54}>
+        <Cube size={34} hue="gray" text="1" />
+      </At>
+      <At y={-26}>
+        <Cube size={34} hue="blue" text="2" state={isPublished ? "gone" : undefined} />
+      </At>
+      {!isPublished && <Emblem name="coin" x={20} y={-13} size={22} />}
+      {[2, 3].map((height, i) => (
+        <At key={height} x={54 * i} y={26}>
+          <Cube
+            size={34}
+            hue="lime"
+            text={String(height)}
+            state={isPublished ? undefined : "open"}
+          />
+          {isPublished && <Emblem name="coin" x={20} y={13} size={22} />}
+        </At>
+      ))}
+    </>
+  );
+}
+
+/** Draws the street twice: before and after Mallory publishes her blocks. */
+function Selfish({ width, height }: Area) {
+  const row = height / 2 - 4;
+  const [scale, size] = width > 500 ? [1.6, 19] : [1, 13];
+  return [false, true].map((isPublished, i) => (
+    <At key={i} y={i * (row + 8)}>
+      <Street width={width} height={row} />
+      <At x={0.14 * width} y={0.66 * row} scale={scale}>
+        <Machine id="A" width={54} height={60}>
+          <Emblem name="pick" size={28} />
+        </Machine>
+      </At>
+      <Bubble
+        x={0.14 * width}
+        y={0.4 * row}
+        text={isPublished ? "Hey, my\nreward!" : "I found\nblock 2!"}
+        hue={isPublished ? "bad" : undefined}
+        size={size}
+      />
+      <At x={0.49 * width} y={0.58 * row} scale={scale}>
+        <Fork isPublished={isPublished} />
+      </At>
+      <Person
+        id="mallory"
+        x={0.85 * width}
+        y={0.67 * row}
+        size={68 * scale}
+        mood={isPublished ? "happy" : "neutral"}
+      />
+      <Bubble
+        x={0.85 * width}
+        y={0.4 * row}
+        text={isPublished ? "Surprise!\nMine’s longer." : "Shh. I’m\nhiding two."}
+        size={size}
+      />
     </At>
   ));
 }
 
 function Picture({ facts, width, height }: PictureProps<Example>) {
+  const Topic = facts.topic === "stake" ? Stake : Selfish;
   return (
     <g>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <Topic width={width} height={height} />
       <ExampleTag x={width / 2} y={20} size={13} />
-      <At x={width / 2} y={0.51 * height} scale={width > 500 ? 1.65 : 1}>
-        {facts.topic === "stake" ? <Stake /> : <Selfish />}
-      </At>
     </g>
   );
 }

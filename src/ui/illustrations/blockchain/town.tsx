@@ -151,21 +151,22 @@ function Rig({
         >
           <Text
             y={below}
-            text={knockout ?? (status === "crashed" ? "offline" : `${share}%`)}
+            text={status === "crashed" && !isPlanning ? "offline" : `${share}%`}
             size={13}
           />
+          {knockout && <Text y={below + 16} text={knockout} hue="blue" size={13} />}
         </Explained>
       )}
     </g>
   );
 }
 
-/** In the final challenge, the rack is twice as tall, which leaves room to drag it. */
-const machinesFor = (percent: number): number => Math.round(percent / 5);
+/** One machine per 7% gives each of the final challenge's choices its own height. */
+const machinesFor = (percent: number): number => Math.max(1, Math.floor(percent / 7));
 
-/** Draws the customer's machines, one for each tenth of all hash power, standing on the origin. */
+/** Draws the customer's machines, standing on the origin. */
 function Rack({ share }: { readonly share: number }) {
-  const count = useEnvironment().isChallenge ? machinesFor(share) : Math.ceil(share / 10);
+  const count = machinesFor(share);
   return (
     <>
       <Emblem name="pick" y={-17 * count - 12} size={22 + 0.4 * share} />

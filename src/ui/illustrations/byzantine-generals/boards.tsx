@@ -39,6 +39,9 @@ function Picture({
   const reports = messages.filter(
     ({ fate, label }) => fate === "flying" && label.startsWith(about ? `${about} said` : "I heard"),
   );
+  const differs = columns.map(
+    (_, k) => new Set(rows.flatMap(({ votes }) => votes[k]?.plan ?? [])).size > 1,
+  );
   const side = (right + width) / 2;
   return (
     <g>
@@ -57,7 +60,7 @@ function Picture({
       ))}
       {columns.map(({ id, isTraitor }, k) => (
         <g key={id}>
-          {new Set(rows.flatMap(({ votes }) => votes[k]?.plan ?? [])).size > 1 && (
+          {differs[k] && (
             <Panel x={xOf(k) - cell / 2} y={12} width={cell} height={height - 24} hue="bad" />
           )}
           <Face id={id} hasHorns={isTraitor} x={xOf(k)} y={top - 26 - face / 2} size={face} />
@@ -74,13 +77,16 @@ function Picture({
       {rows.map(({ id, votes, obeys }, i) => {
         const { plan, count } = tallyOf(votes);
         const isCounted = about ? votes.every((vote) => vote.plan) : obeys !== null;
+        // The votes that matter are in the column that differs, or else in the majority.
+        const standsOut = (k: number) =>
+          differs.includes(true) ? differs[k] : !isCounted || votes[k]!.plan === plan;
         const mood = outcome !== "split" ? "neutral" : obeys === "attack" ? "sad" : "worried";
         return (
           <At key={id} y={top + pitch * (i + 0.5)}>
             <Officer
               id={id}
               hasHorns={false}
-              mood={mood}
+              mood={about && isCounted ? "happy" : mood}
               x={left - 0.9 * face}
               size={Math.min(0.9 * pitch, 1.6 * face)}
             />
@@ -97,7 +103,7 @@ function Picture({
                 key={vote.from}
                 x={xOf(k)}
                 plan={vote.plan}
-                size={0.72 * Math.min(cell, pitch)}
+                size={(standsOut(k) ? 0.76 : 0.42) * Math.min(cell, pitch)}
               />
             ))}
             {isCounted && isWide && (

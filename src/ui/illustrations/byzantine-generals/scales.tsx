@@ -68,8 +68,13 @@ function Picture({
       <At x={0.14 * width} y={0.12 * height} scale={scale}>
         <Officer id={commander.id} size={42} mood="neutral" hasHorns={commander.isTraitor} />
         <Crown y={-24} size={16} />
-        <Chip y={32} text={commander.id} size={13} />
       </At>
+      <Chip
+        x={0.14 * width}
+        y={0.12 * height + 21 * scale + 12}
+        text={commander.id}
+        hue={commander.isTraitor ? "bad" : "gray"}
+      />
       {others.map(({ id, votes, obeys }, i) => {
         const to: Point = [(width * (i + 0.5)) / others.length, (isWeighed ? 0.43 : 0.64) * height];
         const letter = messages.find((one) => one.from === liar.id && one.to === id);

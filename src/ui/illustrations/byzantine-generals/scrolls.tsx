@@ -1,21 +1,65 @@
 /** The first lieutenant’s signed orders, as scrolls with a seal from each general who handled them. */
 import type { Siege } from "../../../protocols/byzantine-generals/siege.ts";
-import { At, EDGE, Head, SCENERY, Text, type Drawing, type PictureProps } from "../kit/index.ts";
-import { HUES, Seal, Token as Order } from "./parts/Props.tsx";
+import {
+  At,
+  Bubble,
+  Chip,
+  Crown,
+  EDGE,
+  Head,
+  SCENERY,
+  Text,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+import { HUES, Officer, Seal, Token as Order } from "./parts/Props.tsx";
 
 function Picture({ facts: { commander, lieutenants }, width, height }: PictureProps<Siege>) {
-  const votes = lieutenants[0]!.votes.slice(0, 2);
+  const reader = lieutenants[0]!;
+  const votes = reader.votes.slice(0, 2);
+  const isWide = width > 500;
+  const hasProof =
+    new Set(votes.flatMap(({ plan, isForged }) => (plan && !isForged ? plan : []))).size > 1;
   return (
     <g>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wood }} />
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <rect
+        y={0.3 * height}
+        width={width}
+        height={0.7 * height}
+        rx={12}
+        style={{ fill: SCENERY.grass }}
+      />
+      {isWide && (
+        <At x={width / 2}>
+          <Officer
+            id={commander.id}
+            y={116}
+            size={90}
+            hasHorns={commander.isTraitor}
+            mood={hasProof ? "worried" : "neutral"}
+          />
+          <Crown y={66} size={32} />
+          <Chip y={176} text={commander.id} hue={commander.isTraitor ? "bad" : "gray"} />
+          <Officer
+            id={reader.id}
+            y={344}
+            size={124}
+            hasHorns={reader.isTraitor}
+            mood={hasProof ? "happy" : "neutral"}
+          />
+          <Chip y={422} text={reader.id} />
+          {hasProof && <Bubble y={276} text={"Your seal is\non both!"} size={20} />}
+        </At>
+      )}
       {votes.map(
         ({ from, plan, isForged = false }, i) =>
           plan && (
             <At
               key={from}
-              x={width * (0.26 + 0.48 * i)}
+              x={width * (isWide ? 0.2 + 0.6 * i : 0.26 + 0.48 * i)}
               y={0.53 * height}
-              scale={width > 500 ? 1.45 : 1}
+              scale={isWide ? 1.45 : 1}
             >
               <Text y={-140} text={`Round ${i + 1}`} size={16} />
               <g strokeWidth={1.5} style={{ fill: SCENERY.paper, stroke: EDGE }}>

@@ -4,32 +4,37 @@ import type { Gap } from "../../../protocols/caching/gap.ts";
 import {
   Arrow,
   At,
+  Bubble,
   Chip,
-  Emblem,
   ExampleTag,
   Panel,
+  Person,
   Text,
-  tint,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
 import { Cheer } from "../kit/Cheer.tsx";
 import { Thumb } from "../kit/Thumb.tsx";
 import { createDial } from "../kit/use-dial.ts";
-import { Dish, Hall, Slip } from "./parts/Props.tsx";
+import { Dish, Hall, Kitchen, Slip } from "./parts/Props.tsx";
 
 /** Time is counted in columns. Each lasts 10 ms and has ten reads. */
-const [EXPIRES, REFILL, COLUMNS, ROWS] = [10, 10, 25, 10];
+const [EXPIRES, REFILL, COLUMNS, READS] = [10, 10, 25, 10];
 const STOPS = Array.from({ length: REFILL + 1 }, (_, i) => i);
 
-function Reads({ empty, dx, dy }: Readonly<Record<"empty" | "dx" | "dy", number>>) {
-  return Array.from({ length: COLUMNS * ROWS }, (_, i) => {
-    const column = Math.floor(i / ROWS);
-    const [x, y] = [dx * (column + 0.5), dy * ((i % ROWS) + 0.5)];
-    return column >= EXPIRES && column < EXPIRES + empty ? (
-      <Slip key={i} x={x} y={y} size={1.05 * dy} />
-    ) : (
-      <circle key={i} cx={x} cy={y} r={0.2 * dy} style={{ fill: tint("good", 0.45) }} />
+/** Draws a student for each column of reads. */
+function Readers({ empty, dx }: Readonly<Record<"empty" | "dx", number>>) {
+  return Array.from({ length: COLUMNS }, (_, i) => {
+    const isMiss = i >= EXPIRES && i < EXPIRES + empty;
+    return (
+      <At key={i} x={dx * (i + 0.5)} y={dx * ((i % 2) - 0.5)}>
+        <Person
+          look={i}
+          size={1.7 * dx}
+          mood={isMiss ? "worried" : "happy"}
+          shirt={isMiss ? "purple" : "green"}
+        />
+      </At>
     );
   });
 }
@@ -85,29 +90,59 @@ function Picture({ facts: { isMovable }, width, height }: PictureProps<Gap>) {
           size={1.2 * size}
         />
       )}
-      <At x={24} y={0.405 * height}>
-        <Reads empty={empty} dx={dx} dy={0.04 * height} />
+      {empty > 0 && (
+        <>
+          <Panel
+            x={xOf(EXPIRES)}
+            y={0.405 * height}
+            width={dx * empty}
+            height={0.19 * height}
+            hue="purple"
+          />
+          <Arrow
+            from={[xOf(EXPIRES + empty / 2), 0.595 * height]}
+            to={[xOf(EXPIRES + empty / 2), 0.68 * height]}
+            hue="purple"
+            width={5}
+          />
+        </>
+      )}
+      <At x={24} y={0.5 * height}>
+        <Readers empty={empty} dx={dx} />
       </At>
-      <Arrow
-        from={[24, 0.845 * height]}
-        to={[width - 24, 0.845 * height]}
-        label="time, with r = 1,000 reads per second"
+      <Arrow from={[24, 0.635 * height]} to={[xOf(EXPIRES - 1), 0.635 * height]} label="time" />
+      <Kitchen
+        x={xOf(EXPIRES)}
+        y={0.685 * height}
+        width={dx * REFILL}
+        height={0.3 * height}
+        isDown={false}
+        mood={empty > 0 ? "worried" : "happy"}
+      >
+        {Array.from({ length: 1 + empty }, (_, i) => (
+          <Slip
+            key={i}
+            x={dx * (1.3 * (i % 4) - 3.7)}
+            y={height * (0.085 - 0.055 * Math.floor(i / 4))}
+            size={1.7 * size}
+          />
+        ))}
+      </Kitchen>
+      <Bubble
+        x={xOf(EXPIRES + REFILL)}
+        y={0.85 * height}
+        side="right"
+        text={empty > 0 ? "It’s STILL\nsoup!" : "Nice and\nquiet."}
+        size={size}
       />
       <Chip
-        x={width / 2}
-        y={0.94 * height}
-        text={
-          empty > 0
-            ? `1 refill + ${ROWS * empty} misses = ${1 + ROWS * empty} queries`
-            : "1 refill, and no one misses!"
-        }
+        x={0.19 * width}
+        y={0.84 * height}
+        text={`1 refill\n+ ${READS * empty} misses\n= ${1 + READS * empty} ${empty > 0 ? "queries" : "query"}`}
         hue={empty > 0 ? "purple" : "good"}
         look="solid"
-        size={size + 3}
+        size={size + 2}
       />
-      {empty === 0 && (
-        <Emblem name="partying-face" x={width / 2} y={0.6 * height} size={0.3 * height} />
-      )}
       {isMovable && <Thumb dial={dial} at={(column) => [xOf(column), track]} isBare />}
     </>
   );

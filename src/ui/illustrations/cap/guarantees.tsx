@@ -1,5 +1,17 @@
 /** The textbook's three circles, with what each overlap does during a partition. */
-import { At, Chip, color, Mark, Text, type Drawing, type PictureProps } from "../kit/index.ts";
+import {
+  Arrow,
+  At,
+  Bubble,
+  Chip,
+  color,
+  Mark,
+  Person,
+  Text,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+import { Thing } from "./parts/Things.tsx";
 
 /** Places are in radii from the middle of the figure. */
 const CIRCLES = [
@@ -27,9 +39,28 @@ const CIRCLES = [
 ] as const;
 
 const PAIRS = [
-  { name: "CP", price: "errors", x: -0.56, y: 0.26 },
-  { name: "AP", price: "stale reads", x: 0.56, y: 0.26 },
+  { name: "CP", price: "errors", victim: "c1", cry: "I got an error!", x: -0.56, y: 0.26 },
+  { name: "AP", price: "stale reads", victim: "c2", cry: "Where’s c1?", x: 0.56, y: 0.26 },
 ] as const;
+
+/** Draws the person who paid for a mode, in a bottom corner of the wide picture. */
+function Victim({ pair: { victim, cry, x } }: { readonly pair: (typeof PAIRS)[number] }) {
+  const side = Math.sign(x);
+  return (
+    <>
+      <Arrow from={[side * 150, 88]} to={[side * 208, 116]} hue="warning" width={3} />
+      <At x={side * 282} y={190}>
+        <Person id={victim} mood="sad" size={88} />
+        <Bubble y={-46} text={cry} hue="warning" size={17} />
+        {victim === "c2" ? (
+          <Thing value="Zoo" x={-66} y={16} size={56} />
+        ) : (
+          <Mark kind="alert" x={62} y={20} size={40} />
+        )}
+      </At>
+    </>
+  );
+}
 
 function Picture({ width, height }: PictureProps<null>) {
   const isWide = width > 500;
@@ -66,6 +97,7 @@ function Picture({ width, height }: PictureProps<null>) {
           <Chip y={large + 6} text={price} hue="warning" size={small} />
         </At>
       ))}
+      {isWide && PAIRS.map((pair) => <Victim key={pair.name} pair={pair} />)}
       <Chip y={-0.86 * ry} text="CA" look="gone" size={large} />
       <Text y={-0.64 * ry} text="not a choice" size={small} />
       <Mark kind="cross" y={-0.2 * ry} size={1.5 * large} />

@@ -4,9 +4,9 @@ import {
   At,
   EDGE,
   Person,
-  SCENERY,
   SURFACE,
   Text,
+  tint,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
@@ -67,11 +67,24 @@ function Picture({ facts: { overtaken }, width, height }: PictureProps<Races>) {
   const step = ((width - 2 * left) * rows) / READERS;
   const row = (height - 20) / rows;
   const happy = READERS - Math.round(READERS * overtaken);
+  const divide = left + (happy / rows) * step;
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
+      <rect width={width} height={height} style={{ fill: tint("good", 0.18) }} />
+      {overtaken > 0 && (
+        <rect
+          x={divide}
+          width={width - divide}
+          height={height}
+          style={{ fill: tint("bad", 0.22) }}
+        />
+      )}
       {[false, true].map((isSwapped) => (
-        <At key={String(isSwapped)} x={isSwapped ? width - left / 2 : left / 2}>
+        <At
+          key={String(isSwapped)}
+          x={isSwapped ? width - left / 2 : left / 2}
+          opacity={isSwapped && overtaken === 0 ? 0.45 : 1}
+        >
           <Chat
             isSwapped={isSwapped}
             share={isSwapped ? overtaken : 1 - overtaken}

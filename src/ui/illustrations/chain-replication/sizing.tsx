@@ -17,6 +17,7 @@ import { Cheer } from "../kit/Cheer.tsx";
 import { Thumb } from "../kit/Thumb.tsx";
 import { createDial } from "../kit/use-dial.ts";
 import { Plane } from "./parts/Hall.tsx";
+import { SmallBoard } from "./parts/SmallBoard.tsx";
 
 const LENGTHS = [1, 2, 3, 4, 5, 6];
 const CRASHES = 3;
@@ -39,18 +40,14 @@ function Row({ length, crashes, pitch }: RowProps) {
           <Text x={-pitch / 2} y={-half - 6} text={`${n}`} hue="purple" size={15} />
         </>
       )}
-      <Panel
-        x={-half}
-        y={-half}
-        width={2 * half}
-        height={2 * half}
-        hue={n > crashes ? "purple" : "gray"}
-      />
-      {n > crashes ? (
-        <Text text="43" hue="purple" size={1.1 * half} />
-      ) : (
-        <Emblem name="high-voltage" size={1.7 * half} />
-      )}
+      <At scale={Math.max(1, half / 18)}>
+        <SmallBoard
+          name={"ABCDEF".charAt(n - 1)}
+          hue={n === 1 ? "orange" : n === length ? "purple" : "blue"}
+          isDown={n <= crashes}
+        />
+      </At>
+      {n <= crashes && <Emblem name="high-voltage" x={half} y={-0.8 * half} size={1.1 * half} />}
     </At>
   ));
 }
@@ -81,9 +78,20 @@ function Picture({ width, height }: PictureProps<object>) {
       <ExampleTag x={width - 8} y={20} anchor="end" size={13} />
       <At x={left} y={top}>
         <Person id="c1" size={0.8 * pitch} mood={isQuick ? "happy" : "asleep"} />
+        {LENGTHS.slice(length).map((n) => (
+          <At key={n} x={n * pitch} opacity={0.4}>
+            <Panel
+              x={-0.3 * pitch}
+              y={-0.35 * pitch}
+              width={0.6 * pitch}
+              height={0.7 * pitch}
+              isDashed
+            />
+          </At>
+        ))}
         <Row length={length} crashes={0} pitch={pitch} />
         <Arrow
-          from={[length * pitch, 0.36 * pitch]}
+          from={[length * pitch, 0.42 * pitch]}
           to={[0, 0.46 * pitch]}
           bend={24}
           hue="purple"

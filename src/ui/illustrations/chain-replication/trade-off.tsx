@@ -5,12 +5,14 @@ import {
   Chip,
   ExampleTag,
   Panel,
+  Person,
   SCENERY,
   Text,
   type Drawing,
   type PictureProps,
   type Point,
 } from "../kit/index.ts";
+import { SmallBoard } from "./parts/SmallBoard.tsx";
 
 /** A primary's write takes a request, the copies, their acks, and a response. */
 const PRIMARY_DELAYS = 4;
@@ -23,7 +25,8 @@ interface DesignProps {
 
 /** Draws the servers around the origin. The first server's own messages are orange. */
 function Design({ ids, isChain, reach }: DesignProps) {
-  const radius = Math.max(11, 0.15 * reach);
+  const isWide = reach > 100;
+  const radius = isWide ? 22 : 11;
   const placeOf = (i: number): Point => {
     const angle = (2 * Math.PI * i) / (ids.length + (isChain ? 1 : -1));
     return i === 0 && !isChain ? [0, 0] : [reach * Math.sin(angle), -reach * Math.cos(angle)];
@@ -45,14 +48,20 @@ function Design({ ids, isChain, reach }: DesignProps) {
       })}
       {ids.map((id, i) => (
         <At key={id} x={placeOf(i)[0]} y={placeOf(i)[1]} scale={i === 0 ? 1.3 : 1}>
-          <Panel
-            x={-radius}
-            y={-radius}
-            width={2 * radius}
-            height={2 * radius}
-            hue={i === 0 ? "orange" : "blue"}
-          />
-          <Text text={id} size={Math.max(13, radius)} />
+          {isWide ? (
+            <SmallBoard name={id} hue={i === 0 ? "orange" : "blue"} />
+          ) : (
+            <>
+              <Panel
+                x={-radius}
+                y={-radius}
+                width={2 * radius}
+                height={2 * radius}
+                hue={i === 0 ? "orange" : "blue"}
+              />
+              <Text text={id} size={13} />
+            </>
+          )}
         </At>
       ))}
     </>
@@ -60,7 +69,7 @@ function Design({ ids, isChain, reach }: DesignProps) {
 }
 
 function Picture({ facts: ids, width, height }: PictureProps<readonly string[]>) {
-  const size = width > 500 ? 20 : 14;
+  const [size, shift] = width > 500 ? [20, 36] : [14, 0];
   return [false, true].map((isChain, i) => (
     <At key={i} x={width * (0.25 + 0.5 * i)}>
       <rect
@@ -75,13 +84,18 @@ function Picture({ facts: ids, width, height }: PictureProps<readonly string[]>)
       <At y={0.47 * height}>
         <Design ids={ids} isChain={isChain} reach={width > 500 ? 126 : 74} />
       </At>
+      {width > 500 && (
+        <Person id="c1" x={-126} y={0.88 * height} size={84} mood={isChain ? "asleep" : "happy"} />
+      )}
       <Chip
+        x={shift}
         y={0.84 * height}
         text={`${ids[0]} sends ${isChain ? "1 copy" : `${ids.length - 1} copies`}`}
         hue={isChain ? "good" : "orange"}
         size={size}
       />
       <Chip
+        x={shift}
         y={0.935 * height}
         text={`c1 waits ${isChain ? ids.length + 1 : PRIMARY_DELAYS} delays`}
         hue={isChain ? "orange" : "good"}

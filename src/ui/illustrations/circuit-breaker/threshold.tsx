@@ -19,14 +19,14 @@ import { useDial } from "../kit/use-dial.ts";
 /** An x is a failed attempt. */
 const DAYS = [
   {
-    title: "A flaky network: stay closed",
+    title: "Bad luck: should stay closed",
     attempts: "x.xx.x.x.x",
     shouldOpen: false,
     right: "Still selling!",
     wrong: "False alarm!",
   },
   {
-    title: "A real overload: open",
+    title: "Overload: should open",
     attempts: "xx.xxxx.xx",
     shouldOpen: true,
     right: "s1 can rest.",

@@ -2,6 +2,7 @@
 import type { Readings, Stamped } from "../../../protocols/hybrid-logical-clocks/readings.ts";
 import {
   At,
+  Bubble,
   Chip,
   color,
   EDGE,
@@ -9,6 +10,7 @@ import {
   Handle,
   hueOf,
   Mark,
+  Person,
   SCENERY,
   Text,
   useEnvironment,
@@ -171,6 +173,41 @@ function Targets(props: Props) {
   );
 }
 
+/** Draws a level line from the first write's flag, and the second write's author, who compares the two. */
+function Comparison(props: Props) {
+  const { size, floor, place } = layoutOf(props);
+  const [typo, fix] = props.facts.writes;
+  const isLevel = props.facts.topic === "plateau";
+  const victory = isLevel ? "Same time, but\nmy counter wins!" : "My fix looks newer,\nso it wins!";
+  return (
+    <>
+      {typo && fix && !isLevel && (
+        <path
+          d={`M${place(typo.at, typo.reading).join(" ")} H${place(fix.at, 0)[0]} V${place(0, fix.reading)[1]}`}
+          strokeWidth={2}
+          style={{ fill: "none", stroke: color(hueOf(typo.value)) }}
+        />
+      )}
+      <At x={0.81 * props.width} y={floor - 2.7 * size}>
+        <Person
+          id={isLevel ? "c2" : "c1"}
+          size={5.6 * size}
+          mood={fix ? (fix.isLost ? "sad" : "happy") : "neutral"}
+        />
+        {fix && (
+          <Bubble
+            x={-2.3 * size}
+            side="left"
+            text={fix.isLost ? "My fix looks older\nthan my typo!" : victory}
+            hue={fix.isLost ? "bad" : "good"}
+            size={size}
+          />
+        )}
+      </At>
+    </>
+  );
+}
+
 function Picture(props: Props) {
   const { facts, width, height, time } = props;
   const { across, size, left, floor, place } = layoutOf(props);
@@ -196,6 +233,7 @@ function Picture(props: Props) {
       />
       <path d={frozen.join(" ")} strokeWidth={11} style={{ stroke: color("cyan") }} />
       <Axes {...props} />
+      {facts.topic !== "freeze" && <Comparison {...props} />}
       <Emblem name="alarm-clock" x={x} y={y - 1.5 * size} size={3.2 * size} />
       {facts.writes.slice(0, 4).map((write, i) => {
         const [flagX, flagY] = place(write.at, write.reading);

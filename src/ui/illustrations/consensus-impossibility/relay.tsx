@@ -4,14 +4,18 @@ import {
   Arrow,
   At,
   Chip,
+  EDGE,
   ExampleTag,
   Explained,
-  Panel,
   Person,
+  SCENERY,
+  SURFACE,
   Text,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { Backdrop } from "./parts/Backdrop.tsx";
+import { EmptyBattery } from "./parts/Phone.tsx";
 import { hueFor, Token as Ballot } from "./parts/Places.tsx";
 
 const ROUNDS = [
@@ -19,55 +23,69 @@ const ROUNDS = [
   "Round 2: No one crashes, so the lists match.",
 ];
 
+function Inputs({ isDead, hasBoth }: Record<"isDead" | "hasBoth", boolean>) {
+  return (
+    <>
+      <rect
+        x={-28}
+        y={-48}
+        width={56}
+        height={96}
+        rx={10}
+        strokeWidth={4}
+        style={{ fill: isDead ? SCENERY.metal : SURFACE, stroke: EDGE }}
+      />
+      {isDead ? (
+        <EmptyBattery y={0} />
+      ) : (
+        <Explained as="List: the inputs that this hiker has seen">
+          <Ballot y={-21} value={1} size={36} />
+          <Ballot y={21} value={hasBoth ? 0 : undefined} size={36} />
+        </Explained>
+      )}
+    </>
+  );
+}
+
 function Picture({ facts: { ids }, width, height }: PictureProps<Cast>) {
-  const [person, size] = width > 500 ? [84, 19] : [54, 13];
-  const row = (height - 30) / 2;
-  const xOf = (i: number) => width * (0.17 + 0.33 * i);
+  const [scale, size] = width > 500 ? [1, 19] : [0.56, 13];
+  const row = (height - 24) / 2;
+  const xOf = (i: number) => width * (0.14 + 0.365 * i);
   return (
     <g>
       <ExampleTag x={width / 2} y={14} size={13} />
       {ROUNDS.map((text, round) => (
         <At key={text} y={30 + round * row}>
-          <Panel
-            x={2}
-            y={3}
-            width={width - 4}
-            height={row - 8}
-            hue={round === 0 ? "warning" : "good"}
-          />
-          <Text x={width / 2} y={0.14 * row} text={text} size={size} />
-          <At y={0.47 * row}>
+          <Backdrop width={width} height={row - 6} horizon={0.6 * row} />
+          <Text x={width / 2} y={0.11 * row} text={text} size={size} />
+          <At y={0.56 * row}>
             <Arrow
               from={[xOf(2 - round), 0]}
               to={[xOf(1 - round), 0]}
-              gap={0.55 * person}
+              gap={76 * scale}
               hue={hueFor(0)}
               width={4}
             />
-            <Ballot x={xOf(1.53 - round)} value={0} size={0.45 * person} />
-            {ids.map((id, i) => (
-              <At key={id} x={xOf(i)}>
-                <Person
-                  id={id}
-                  size={person}
-                  mood={i === 2 ? "asleep" : round === 0 ? "neutral" : "happy"}
-                />
-                <At y={0.84 * person}>
-                  {i === 2 ? (
-                    <Chip text="crashed" hue="bad" size={size} />
-                  ) : (
-                    <Explained as="List: the inputs that this hiker has seen">
-                      <Ballot x={-0.26 * person} value={1} size={0.45 * person} />
-                      <Ballot
-                        x={0.26 * person}
-                        value={i + round > 0 ? 0 : undefined}
-                        size={0.45 * person}
-                      />
-                    </Explained>
-                  )}
+            <Ballot x={xOf(1.5 - round)} y={-28 * scale} value={0} size={38 * scale} />
+            {ids.map((id, i) => {
+              const [isDead, hasBoth] = [i === 2, i + round > 0];
+              return (
+                <At key={id} x={xOf(i)}>
+                  <At scale={scale}>
+                    <Person
+                      id={id}
+                      x={-36}
+                      size={96}
+                      mood={isDead ? "asleep" : hasBoth ? "happy" : "worried"}
+                    />
+                    <At x={38}>
+                      <Inputs isDead={isDead} hasBoth={hasBoth} />
+                    </At>
+                  </At>
+                  <Chip x={-36 * scale} y={48 * scale + 14} text={id} />
                 </At>
-              </At>
-            ))}
+              );
+            })}
           </At>
         </At>
       ))}

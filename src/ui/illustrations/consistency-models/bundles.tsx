@@ -4,14 +4,14 @@ import {
   At,
   Chip,
   ExampleTag,
-  Head,
-  SCENERY,
+  Panel,
+  Person,
   Text,
-  tint,
   type Drawing,
+  type Mood,
   type PictureProps,
 } from "../kit/index.ts";
-import { Dish, Page } from "./parts/Props.tsx";
+import { Dish, Page, Park, Plan } from "./parts/Props.tsx";
 
 /** Who makes each write, and what it writes. */
 const WRITES = {
@@ -20,49 +20,87 @@ const WRITES = {
   Fri: { by: "c2", prop: <Page day="Fri" /> },
   Pie: { by: "c2", prop: <Dish food="Pie" /> },
 };
+type Write = keyof typeof WRITES;
+
+/** The writes in a group run together. */
 const ORDERS = [
   {
     title: "Only linearizable",
-    writes: ["Sun", "Fri", "Pie", "Cake"],
-    result: "Fri, Cake:\nno one’s plan",
+    groups: [["Sun"], ["Fri"], ["Pie"], ["Cake"]],
+    food: "Cake",
+    result: "No one’s plan",
     hue: "bad",
   },
   {
     title: "Serializable",
-    writes: ["Sun", "Cake", "Fri", "Pie"],
-    result: "Fri, Pie:\nc2’s plan",
+    groups: [
+      ["Sun", "Cake"],
+      ["Fri", "Pie"],
+    ],
+    food: "Pie",
+    result: "c2’s plan",
     hue: "good",
   },
 ] as const;
 
-function Picture({ width, height }: PictureProps<object>) {
-  const size = width > 500 ? 20 : 13;
-  const step = 0.162 * width;
+interface GroupProps {
+  readonly writes: readonly Write[];
+  readonly mood: Mood;
+  readonly step: number;
+  readonly size: number;
+}
+
+/** Draws a person who holds up a card with their writes. The origin is its left edge. */
+function Group({ writes, mood, step, size }: GroupProps) {
+  const width = writes.length * step;
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.paper }} />
-      <ExampleTag x={width - 8} y={18} anchor="end" size={13} />
+      <Person
+        id={WRITES[writes[0]!].by}
+        mood={mood}
+        x={width / 2}
+        y={-2 * size}
+        size={3.6 * size}
+      />
+      <Panel x={0.06 * step} y={-0.6 * size} width={width - 0.12 * step} height={4.6 * size} />
+      {writes.map((name, i) => (
+        <At key={name} x={step * (i + 0.5)} y={1.75 * size} scale={size / 13}>
+          {WRITES[name].prop}
+        </At>
+      ))}
+    </>
+  );
+}
 
-      {ORDERS.map(({ title, writes, result, hue }, row) => (
-        <At key={title} x={10} y={(0.3 + 0.47 * row) * height}>
-          <Text y={-4.8 * size} anchor="start" text={title} size={1.1 * size} />
-          {writes.map((name, i) => (
-            <At key={name} x={step * (i + 0.5)}>
-              <rect
-                x={-step / 2}
-                y={-3.7 * size}
-                width={step}
-                height={7.8 * size}
-                style={{ fill: tint(WRITES[name].by === "c1" ? "cyan" : "indigo", 0.25) }}
+function Picture({ width, height }: PictureProps<object>) {
+  const size = width > 500 ? 20 : 13;
+  const step = 0.152 * width;
+  return (
+    <>
+      <Park width={width} height={height} horizon={0.42 * height} />
+      <ExampleTag x={width - 8} y={30} anchor="end" size={13} />
+      {ORDERS.map(({ title, groups, food, result, hue }, row) => (
+        <At key={title} x={8} y={(0.3 + 0.48 * row) * height}>
+          <Text x={6} y={-4.8 * size} anchor="start" text={title} size={1.1 * size} />
+          {groups.map((writes, i) => (
+            <At key={i} x={step * i * writes.length}>
+              <Group
+                writes={writes}
+                mood={hue === "good" ? "happy" : "worried"}
+                step={step}
+                size={size}
               />
-              <Head id={WRITES[name].by} mood="happy" y={-2.1 * size} size={2.2 * size} />
-              <At y={1.6 * size} scale={size / 13}>
-                {WRITES[name].prop}
-              </At>
             </At>
           ))}
-          <Arrow from={[4 * step + 3, 0]} to={[4.3 * step, 0]} />
-          <Chip x={5.1 * step} text={result} hue={hue} size={size} />
+          <Arrow
+            from={[4 * step, 1.7 * size]}
+            to={[5.4 * step - 4.4 * size, 1.7 * size]}
+            width={size / 5}
+          />
+          <At x={5.4 * step} y={-0.5 * size} scale={size / 13}>
+            <Plan title="Result" day="Fri" food={food} />
+            <Chip y={54} text={result} hue={hue} look="solid" size={13} />
+          </At>
         </At>
       ))}
     </>

@@ -16,7 +16,6 @@ import {
   hueOf,
   Link,
   Person,
-  SCENERY,
   Speech,
   SURFACE,
   Text,
@@ -24,7 +23,6 @@ import {
   Token,
   useEnvironment,
   type Drawing,
-  type Hue,
   type PictureProps,
   type Point,
   type Traveler,
@@ -32,7 +30,7 @@ import {
 import { Basket, BASKETS, Held } from "./parts/Basket.tsx";
 import { placeClaim } from "./parts/claims.ts";
 import { Ledger } from "./parts/Ledger.tsx";
-import { MODEL_HUES, Van, Wall } from "./parts/Props.tsx";
+import { MODEL_HUES, Park, Van, Wall } from "./parts/Props.tsx";
 import { driversIn, reactionOf, turnoutOf } from "./parts/reaction.ts";
 import { Sign, SIGN } from "./parts/Sign.tsx";
 import { Balloons, Fork, Tables } from "./parts/Turnout.tsx";
@@ -57,8 +55,6 @@ const EXTRAS: Readonly<Record<string, readonly string[]>> = {
   c3: ["", "read\nthe food", "write\nPie"],
 };
 
-const FLAGS = ["orange", "purple", "cyan", "lime"] as const;
-
 /** Returns how far a link sags if messages take this many µs to cross it. A slower link is longer. */
 const sagOf = (delay: number) => (delay - 20_000) / 3_200;
 
@@ -71,40 +67,6 @@ function causesOf({ updates }: Party, label: string, known: readonly string[] = 
     .filter(({ origin, number, value }) => saw[origin] === number && !known.includes(value))
     .map(({ value }) => value)
     .join(", ");
-}
-
-/** Draws the sky, the lawn, and a string of flags, in the model’s color if there is one. */
-function Park({
-  width,
-  height,
-  horizon,
-  hue,
-}: Record<"width" | "height" | "horizon", number> & { hue: Hue | undefined }) {
-  return (
-    <>
-      <rect
-        width={width}
-        height={height}
-        rx={12}
-        style={{ fill: hue ? tint(hue, 0.14) : SCENERY.sky }}
-      />
-      <path
-        d={`M0 ${horizon} q${width / 4} -50 ${width / 2} -14 t${width / 2} -10 v60 H0 Z`}
-        style={{ fill: SCENERY.hill }}
-      />
-      <path
-        d={`M0 ${horizon} H${width} V${height - 12} q0 12 -12 12 H12 q-12 0 -12 -12 Z`}
-        style={{ fill: SCENERY.grass }}
-      />
-      {Array.from({ length: Math.floor(width / 30) }, (_, i) => (
-        <path
-          key={i}
-          d={`M${30 * i + 6} 0 h20 l-10 14 Z`}
-          style={{ fill: tint(hue ?? FLAGS[i % FLAGS.length]!, i % 2 ? 0.45 : 0.75) }}
-        />
-      ))}
-    </>
-  );
 }
 
 function Picture({ facts, width, height, messages, deciding }: PictureProps<Party>) {

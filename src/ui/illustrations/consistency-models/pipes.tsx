@@ -2,6 +2,8 @@
 import {
   Arrow,
   At,
+  Bubble,
+  EDGE,
   ExampleTag,
   Person,
   SCENERY,
@@ -9,57 +11,84 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
-import { Dish, Page } from "./parts/Props.tsx";
+import { Dish, Page, Park, Plan } from "./parts/Props.tsx";
 
 const PIPES = [
   {
     id: "c1",
-    y: 0.3,
-    rule: "Sat was first, so it arrives first",
+    y: 0.27,
+    rule: "Sun stays behind Sat",
     writes: [
-      { x: 0.47, place: "2nd", prop: <Page day="Sun" /> },
-      { x: 0.66, place: "1st", prop: <Page day="Sat" /> },
+      { x: 0.39, prop: <Page day="Sun" /> },
+      { x: 0.54, prop: <Page day="Sat" /> },
     ],
   },
   {
     id: "c2",
-    y: 0.7,
-    rule: "Cake can arrive at any point",
-    writes: [{ x: 0.66, place: "1st", prop: <Dish food="Cake" /> }],
+    y: 0.67,
+    rule: "Cake doesn’t wait for Sun",
+    writes: [{ x: 0.54, prop: <Dish food="Cake" /> }],
   },
 ];
+
+/** Draws a clear pipe with a metal collar at each end. */
+function Pipe({ from, to, radius }: Readonly<Record<"from" | "to" | "radius", number>>) {
+  return (
+    <g strokeWidth={2} style={{ stroke: EDGE, fill: SCENERY.metal }}>
+      <rect
+        x={from}
+        y={-radius}
+        width={to - from}
+        height={2 * radius}
+        style={{ fill: SCENERY.paper }}
+      />
+      {[from, to].map((x) => (
+        <rect
+          key={x}
+          x={x - radius / 6}
+          y={-1.15 * radius}
+          width={radius / 3}
+          height={2.3 * radius}
+          rx={4}
+        />
+      ))}
+    </g>
+  );
+}
 
 function Picture({ width, height }: PictureProps<object>) {
   const size = width > 500 ? 20 : 13;
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
-      <ExampleTag x={width - 8} y={18} anchor="end" size={13} />
-
+      <Park width={width} height={height} horizon={0.52 * height} />
+      <ExampleTag x={width - 8} y={32} anchor="end" size={13} />
       {PIPES.map(({ id, y, rule, writes }) => (
         <At key={id} y={y * height}>
-          <Person id={id} mood="happy" x={0.09 * width} size={5 * size} />
-          <rect
-            x={0.18 * width}
-            y={-2.6 * size}
-            width={0.58 * width}
-            height={5.2 * size}
-            rx={size}
-            strokeWidth={6}
-            style={{ fill: SCENERY.paper, stroke: SCENERY.metal }}
-          />
-          <Arrow from={[0.22 * width, 0]} to={[0.36 * width, 0]} width={4} />
-          <Arrow from={[0.77 * width, 0]} to={[0.83 * width, (0.5 - y) * 0.5 * height]} width={4} />
-          {writes.map(({ x, place, prop }) => (
+          <Person id={id} mood="happy" x={0.08 * width} size={5 * size} />
+          <Pipe from={0.18 * width} to={0.63 * width} radius={2.4 * size} />
+          <Arrow from={[0.215 * width, 0]} to={[0.305 * width, 0]} width={4} />
+          {width > 500 && (
+            <Arrow
+              from={[0.65 * width, 0]}
+              to={[0.71 * width, (0.33 - y) * 0.7 * height]}
+              width={4}
+            />
+          )}
+          {writes.map(({ x, prop }) => (
             <At key={x} x={x * width} scale={size / 13}>
-              <Text y={-47} text={place} size={13} />
               {prop}
             </At>
           ))}
-          <Text x={0.47 * width} y={3.8 * size} text={rule} size={size} />
+          <Text x={0.405 * width} y={3.6 * size} text={rule} size={size} />
         </At>
       ))}
-      <Person id="c3" mood="worried" x={0.9 * width} y={height / 2} size={5.5 * size} />
+      <At x={0.835 * width} y={0.34 * height} scale={size / 13}>
+        <Plan title="c3 sees" day="Sat" food="Cake" />
+      </At>
+      <At x={0.835 * width} y={0.85 * height}>
+        <Person id="c3" mood="worried" size={5.5 * size} />
+        <Bubble y={-2.9 * size} text="Cake on Sat?" hue="warning" size={size} />
+      </At>
     </>
   );
 }

@@ -2,26 +2,50 @@
 import { useState } from "react";
 import {
   At,
+  Bubble,
   Chip,
   color,
   ExampleTag,
   FAINT,
   SURFACE,
   Text,
+  tint,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
 import { Thumb } from "../kit/Thumb.tsx";
 import { createDial } from "../kit/use-dial.ts";
+import { Food } from "./parts/Food.tsx";
 import { Portrait } from "./parts/Portrait.tsx";
 import { Wall } from "./parts/Props.tsx";
 
 const CLUSTERS = [1, 3, 4, 9, 19, 49, 99];
 const KEYS = Array.from({ length: 100 }, (_, i) => i);
+const RECIPES = ["pizza", "mango", "grapes"];
+
+/** Draws a recipe that moves on a full plate, and one that stays as a quiet dot. */
+function Plate({
+  index,
+  size,
+  moves,
+}: Record<"index" | "size", number> & { readonly moves: boolean }) {
+  if (!moves) return <circle r={0.25 * size} style={{ fill: SURFACE, stroke: FAINT }} />;
+  return (
+    <>
+      <circle
+        r={0.45 * size}
+        strokeWidth={1.6}
+        style={{ fill: tint("orange", 0.3), stroke: color("orange") }}
+      />
+      <Food name={RECIPES[index % RECIPES.length]!} size={0.65 * size} />
+    </>
+  );
+}
 
 function Picture({ width, height }: PictureProps<null>) {
   const [servers, setServers] = useState(9);
-  const [font, pitch] = width > 500 ? [20, 25] : [13, 16];
+  const isWide = width > 500;
+  const [font, pitch] = isWide ? [20, 24] : [13, 16];
   const ways = [
     { name: "Hash mod N", shares: servers },
     { name: "Hash ring", shares: 1 },
@@ -32,20 +56,24 @@ function Picture({ width, height }: PictureProps<null>) {
       <ExampleTag x={width / 2} y={16} size={13} />
       {ways.map(({ name, shares }, side) => {
         const moved = (KEYS.length * shares) / (servers + 1);
+        const isSwamped = moved >= 50;
         return (
-          <At key={name} x={width * (0.26 + 0.48 * side)} y={0.16 * height}>
-            <At x={-4 * pitch}>
-              <Portrait server={1} size={2 * font} mood={moved > 50 ? "sad" : "happy"} />
+          <At key={name} x={width * (0.26 + 0.48 * side) + (isWide ? 48 : 0)} y={0.16 * height}>
+            <At x={(isWide ? -7.1 : -4) * pitch} y={isWide ? 9.6 * pitch : 0}>
+              <Portrait server={1} size={isWide ? 68 : 26} mood={isSwamped ? "sad" : "happy"} />
+              {isWide && (
+                <Bubble
+                  y={-84}
+                  text={isSwamped ? "Move all\nof those?" : "Is that\nall?"}
+                  size={16}
+                />
+              )}
             </At>
-            <Text x={pitch} text={name} size={1.2 * font} />
+            <Text x={isWide ? 0 : pitch} text={name} size={1.2 * font} />
             {KEYS.map((i) => (
-              <circle
-                key={i}
-                cx={pitch * ((i % 10) - 4.5)}
-                cy={pitch * (10.7 - Math.floor(i / 10))}
-                r={0.42 * pitch}
-                style={{ fill: i < moved ? color("orange") : SURFACE, stroke: FAINT }}
-              />
+              <At key={i} x={pitch * ((i % 10) - 4.5)} y={pitch * (10.7 - Math.floor(i / 10))}>
+                <Plate index={i} size={pitch} moves={i < moved} />
+              </At>
             ))}
             <Chip
               y={12.2 * pitch}

@@ -23,7 +23,7 @@ import {
 import { Agreement } from "./parts/Agreement.tsx";
 import { Busy } from "./parts/Busy.tsx";
 import { Buyers } from "./parts/Buyers.tsx";
-import { Contents, emblemOf, hueOfReplica, isSame } from "./parts/Contents.tsx";
+import { Contents, hueOfReplica, isSame, Theme } from "./parts/Contents.tsx";
 import { Operations, operationsIn } from "./parts/Operations.tsx";
 import { Board, HEADING, Room, Sheet } from "./parts/Props.tsx";
 import { Race } from "./parts/Race.tsx";
@@ -119,7 +119,7 @@ function Guest({ replica: { client, lost }, mood, remark, size, inward, isSpeaki
       {lost === null && !remark && isSpeaking && <Speech id={client} {...bubble} />}
       {lost !== null && (
         <At x={1.15 * inward * size}>
-          <Emblem name={emblemOf(lost)} y={-0.26 * size} size={0.5 * size} />
+          <Theme title={lost} y={-0.26 * size} size={0.5 * size} />
           <Emblem name="wastebasket" y={0.1 * size} size={0.66 * size} />
           <Chip y={0.5 * size + 7} text={`${lost} lost`} hue="bad" look="solid" size={text} />
         </At>

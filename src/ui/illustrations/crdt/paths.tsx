@@ -7,6 +7,7 @@ import {
   Emblem,
   Envelope,
   Panel,
+  Person,
   Text,
   tint,
   useEnvironment,
@@ -37,7 +38,8 @@ function State({ state, isWide }: StateProps) {
           <Text
             x={isWide ? -24 : 0}
             text={`${id}${sign}${state[i]}`}
-            hue={hueOfReplica(id)}
+            hue={state[i] ? hueOfReplica(id) : "gray"}
+            weight={state[i] ? 800 : 400}
             size={isWide ? 17 : 13}
           />
           {isWide &&
@@ -48,6 +50,22 @@ function State({ state, isWide }: StateProps) {
       ))}
     </>
   );
+}
+
+/** Draws the people whose likes are new in a state. */
+function Fans({ before, state, isWide }: StateProps & { readonly before: Point }) {
+  const fans = ["c1", "c2"].filter((_, i) => state[i] !== before[i]);
+  const size = isWide ? 62 : 38;
+  return fans.map((id, i) => (
+    <Person
+      key={id}
+      id={id}
+      mood="happy"
+      x={(i - (fans.length - 1) / 2) * size}
+      y={-size / 2 - 2}
+      size={size}
+    />
+  ));
 }
 
 function Picture({ facts, width, height, messages }: PictureProps<Paths>) {
@@ -123,9 +141,12 @@ function Picture({ facts, width, height, messages }: PictureProps<Paths>) {
                       hue={hue}
                       width={isWide ? 4 : 3}
                     />
+                    <At x={-step / 2 - 4}>
+                      <Fans before={states[k - 1]!} state={state} isWide={isWide} />
+                    </At>
                     <Text
                       x={-step / 2 - 2}
-                      y={-size - 2}
+                      y={size + 2}
                       text={state[own] === states[k - 1]![own] ? "merge" : "like"}
                       size={size}
                     />

@@ -4,21 +4,25 @@ import type { Tables } from "../../../protocols/event-sourcing/inside-store.ts";
 import {
   Arrow,
   At,
+  Bubble,
   Chip,
   color,
   Envelope,
   ExampleTag,
   Machine,
-  Panel,
   Person,
   SCENERY,
+  shade,
+  SURFACE,
   Text,
+  tint,
   useEnvironment,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { Facade } from "./parts/Facade.tsx";
 import { Truck } from "./parts/Mail.tsx";
-import { signed } from "./parts/money.ts";
+import { hueOfAmount, signed } from "./parts/money.ts";
 
 const labelOf = ({ version, amount }: Entry): string => `v${version}: ${signed(amount)}`;
 /** The height of the fourth event's row, and of the road. */
@@ -36,11 +40,57 @@ function Writer({ x }: { readonly x: number }) {
   );
 }
 
+/** Draws the store as an open ledger with two pages, from its top left corner. */
+function Book({ width }: { readonly width: number }) {
+  return (
+    <>
+      <rect width={width} height={220} rx={8} style={{ fill: shade("brown") }} />
+      <Text x={width / 2} y={15} text="store" size={16} fill={SURFACE} />
+      {[6, width / 2 + 2].map((x) => (
+        <rect
+          key={x}
+          x={x}
+          y={30}
+          width={width / 2 - 8}
+          height={184}
+          rx={3}
+          style={{ fill: SCENERY.paper }}
+        />
+      ))}
+      <path
+        d={`M${width / 2} 44 V210`}
+        strokeWidth={14}
+        strokeLinecap="butt"
+        strokeDasharray="3 19"
+        style={{ stroke: SCENERY.metal }}
+      />
+    </>
+  );
+}
+
+function Line({
+  entry: { version, amount },
+  half,
+}: {
+  readonly entry: Entry;
+  readonly half: number;
+}) {
+  const hue = hueOfAmount(amount);
+  return (
+    <>
+      <rect x={-half} y={-12} width={2 * half} height={24} rx={3} style={{ fill: tint(hue) }} />
+      <Text x={6 - half} anchor="start" text={`v${version}`} />
+      <Text x={half - 6} anchor="end" text={signed(amount)} hue={hue} size={17} weight={800} />
+    </>
+  );
+}
+
 function Picture({ facts: { log, outbox }, width, height, messages }: PictureProps<Tables>) {
   const { isForChild } = useEnvironment();
   const scale = height / 330;
   const [left, right] = [width > 500 ? 170 : 112, width / scale - 8];
   const [first, second] = [left + 0.26 * (right - left), left + 0.74 * (right - left)];
+  const [writer, half] = [width > 500 ? 72 : 44, 0.19 * (right - left)];
   const pending = outbox?.[0];
   const source = outbox ? second : first;
   const write = messages.find(({ from, fate }) => from === "app1" && fate === "flying");
@@ -55,19 +105,24 @@ function Picture({ facts: { log, outbox }, width, height, messages }: PicturePro
           rx={9}
           style={{ fill: SCENERY.stone }}
         />
-        <Writer x={44} />
-        <Arrow from={[82, ROW]} to={[left - 2, ROW]} hue="purple" width={3} />
-        {write && <Envelope x={88 + (left - 96) * write.progress} y={ROW} hue="purple" size={28} />}
-        <rect
-          x={left}
-          y={8}
-          width={right - left}
-          height={220}
-          rx={10}
-          strokeWidth={4}
-          style={{ fill: SCENERY.paper, stroke: color("brown") }}
-        />
-        <Text x={(left + right) / 2} y={26} text="store" size={17} weight={800} />
+        {width > 500 && !isForChild && (
+          <At x={writer} y={ROAD - 6} scale={0.88}>
+            <Facade />
+          </At>
+        )}
+        <Writer x={writer} />
+        <Arrow from={[writer + 38, ROW]} to={[left - 2, ROW]} hue="purple" width={3} />
+        {write && (
+          <Envelope
+            x={writer + 44 + (left - writer - 52) * write.progress}
+            y={ROW}
+            hue="purple"
+            size={28}
+          />
+        )}
+        <At x={left} y={8}>
+          <Book width={right - left} />
+        </At>
         <Text x={first} y={54} text={isForChild ? "Lines" : "Log"} size={15} />
         <Text
           x={second}
@@ -79,16 +134,21 @@ function Picture({ facts: { log, outbox }, width, height, messages }: PicturePro
         />
         {pending && (
           <>
-            <Panel x={left + 8} y={ROW - 20} width={right - left - 16} height={62} hue="good" />
-            <Chip
-              x={second}
-              y={ROW}
-              text={labelOf(pending)}
-              hue="purple"
-              look="solid"
-              size={16}
-              width={94}
+            <rect
+              x={left + 9}
+              y={ROW - 20}
+              width={right - left - 18}
+              height={61}
+              rx={8}
+              strokeWidth={3}
+              style={{ fill: SURFACE, stroke: color("good") }}
             />
+            <At x={second} y={ROW}>
+              <Line entry={pending} half={half} />
+            </At>
+            {!isForChild && (
+              <Text x={second} y={110} text={"To do:\npublish this ↓"} hue="gray" weight={500} />
+            )}
             <Text
               x={(left + right) / 2}
               y={ROW + 28}
@@ -99,20 +159,14 @@ function Picture({ facts: { log, outbox }, width, height, messages }: PicturePro
           </>
         )}
         {log.map((entry, i) => (
-          <Chip
-            key={entry.version}
-            x={first}
-            y={i === 3 ? ROW : 82 + 29 * i}
-            text={labelOf(entry)}
-            hue={i === 3 ? "purple" : "gray"}
-            look={i === 3 ? "solid" : "soft"}
-            size={i === 3 ? 16 : 13}
-            width={94}
-          />
+          <At key={entry.version} x={first} y={i === 3 ? ROW : 82 + 29 * i}>
+            <Line entry={entry} half={half} />
+          </At>
         ))}
         {!outbox && (
           <Chip
-            x={second}
+            x={first + half + 8}
+            anchor="start"
             y={ROW}
             text={"Relay’s\nbookmark"}
             hue="orange"
@@ -125,6 +179,8 @@ function Picture({ facts: { log, outbox }, width, height, messages }: PicturePro
         <Arrow from={[source, outbox ? 231 : ROW + 18]} to={[source, 262]} hue="purple" width={3} />
         <At x={source - 44} y={ROAD + 10}>
           <Truck />
+          {pending && <Bubble x={-6} y={-28} side="left" text={"I’ll take it\nfrom here!"} />}
+          {!outbox && <Bubble x={104} y={-28} side="right" text={"I can read\nit myself!"} />}
         </At>
       </At>
     </>

@@ -70,7 +70,8 @@ function Picture({ width, height }: PictureProps<null>) {
               key={i}
               x={xOf(2 + i)}
               text={name}
-              hue={name.startsWith("at most") ? "orange" : "blue"}
+              hue={name.startsWith("at most") ? "orange" : "gray"}
+              look={name.startsWith("at most") ? "solid" : "soft"}
               size={size}
               width={0.8 * column}
             />

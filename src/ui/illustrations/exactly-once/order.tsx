@@ -1,68 +1,71 @@
 /** A what-if: the bank crashes between its writes, with the coins first or with the ID first. */
-import { Arrow, At, Bubble, Chip, Emblem, Panel, Person, SCENERY, Text } from "../kit/index.ts";
+import type { Bank } from "../../../protocols/exactly-once/street.ts";
+import { At, Bubble, Chip, Person, SCENERY, Text } from "../kit/index.ts";
 import type { Drawing, PictureProps } from "../kit/index.ts";
+import { Building } from "./parts/Building.tsx";
 
-const [COINS, ID] = ["Move\ncoins", "Save\nID #1"];
+/** Returns the bank as Bob's retry finds it. */
+const bankWith = (moved: number, ids: Bank["ids"]): Bank => ({
+  id: "bank",
+  accounts: [
+    { owner: "bob", coins: 100 - moved, opening: 100, spent: moved },
+    { owner: "carol", coins: 100 + moved, opening: 100, spent: 0 },
+  ],
+  ids,
+  keepsIdsInMemory: false,
+  changes: null,
+  isAtomic: false,
+  missing: 0,
+});
+
 const CASES = [
   {
-    title: "Coins first",
-    writes: [COINS, ID],
+    title: "Coins first, then a crash",
+    bank: bankWith(10, []),
     finds: "#1? That’s new.",
     victim: "bob",
-    harm: "Bob pays twice",
+    says: "But I\npaid!",
+    harm: "The retry will pay again",
   },
   {
-    title: "ID first",
-    writes: [ID, COINS],
-    finds: "#1? Already done.",
+    title: "ID first, then a crash",
+    bank: bankWith(0, [{ client: "bob", id: 1, answer: "Done", durable: true }]),
+    finds: "#1? Already paid.",
     victim: "carol",
-    harm: "Carol gets nothing",
+    says: "I got\nzero!",
+    harm: "The retry will be skipped",
   },
-] as const;
+];
 
 function Picture({ width, height }: PictureProps<null>) {
   const isWide = width > 500;
-  const size = isWide ? 20 : 13;
-  const band = (height - 12) / CASES.length;
-  return (
-    <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
-      {CASES.map(({ title, writes, finds, victim, harm }, row) => (
-        <At key={title} y={12 + row * band}>
-          <Panel x={12} y={0} width={width - 24} height={band - 12} />
-          <Text x={24} y={size + 4} anchor="start" text={title} size={size + 2} weight={800} />
-          <At y={0.52 * band}>
-            <Chip x={0.12 * width} text={writes[0]} hue="good" look="solid" size={size} />
-            <Text x={0.12 * width} y={2.6 * size} text="saved" hue="good" size={size} />
-            <Emblem name="collision" x={0.23 * width} size={0.08 * width} />
-            <Chip x={0.34 * width} text={writes[1]} look="gone" size={size} />
-            <Text x={0.34 * width} y={2.6 * size} text="lost" hue="bad" size={size} />
-            <Bubble
-              x={0.64 * width}
-              y={-1.5 * size}
-              shift={-0.06 * width}
-              text={finds}
-              hue="indigo"
-              size={isWide ? 17 : 13}
-            />
-            <Emblem name="bank" x={0.64 * width} y={4} size={3.2 * size} />
-            <Arrow from={[0.43 * width, 0]} to={[0.58 * width, 0]} hue="blue" width={4} />
-            <Text x={0.5 * width} y={1.7 * size} text={"Bob\nretries"} hue="blue" size={size} />
-          </At>
-          <Person id={victim} x={0.83 * width} y={0.36 * band} size={0.5 * band} mood="sad" />
-          <Chip
-            x={0.83 * width}
-            y={0.76 * band}
-            text={harm}
-            hue="bad"
-            look="solid"
-            size={isWide ? 17 : 13}
-            max={0.24 * width}
-          />
-        </At>
-      ))}
-    </>
-  );
+  const [size, person, margin] = isWide ? [20, 124, 48] : [13, 62, 34];
+  const [half, ground, left] = [width / 2 - 3, height - margin, 0.95 * person];
+  return CASES.map(({ title, bank, finds, victim, says, harm }, i) => (
+    <At key={title} x={i * (half + 6)}>
+      <rect width={half} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <rect
+        y={ground - 12}
+        width={half}
+        height={margin + 12}
+        rx={12}
+        style={{ fill: SCENERY.grass }}
+      />
+      <Text x={half / 2} y={margin / 2} text={title} size={size + 1} weight={800} />
+      <At x={left} y={margin}>
+        <Building
+          bank={bank}
+          width={half - left - 6}
+          height={ground - margin}
+          isShut={false}
+          remark={isWide ? finds : undefined}
+        />
+      </At>
+      <Person id={victim} x={left / 2} y={ground - person / 2} size={person} mood="sad" />
+      <Bubble x={left / 2} y={ground - person - 6} text={says} size={size} />
+      <Chip x={half / 2} y={ground + margin / 2} text={harm} hue="bad" look="solid" size={size} />
+    </At>
+  ));
 }
 
 export default {

@@ -2,14 +2,14 @@
 import type { Hour } from "../../../protocols/failure-detection/forecast.ts";
 import {
   At,
-  Chip,
+  Bubble,
   Explained,
   SCENERY,
   Text,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
-import { Helicopter, Peak } from "./parts/Scenery.tsx";
+import { Climber, Helicopter, Peak } from "./parts/Scenery.tsx";
 
 const [MINUTES_PER_STACK, STACKS, MAX_HEIGHT] = [10, 6, 12];
 
@@ -18,26 +18,27 @@ const totalOf = (counts: readonly number[]): number =>
 
 function Picture({ facts: { perMinute }, width, height }: PictureProps<Hour>) {
   const size = width < 500 ? 13 : 18;
-  const [ground, column] = [height - 3.6 * size, (width - 36) / STACKS];
+  const [ground, column] = [height - 3.6 * size, (0.72 * width - 18) / STACKS];
   const stacks = Array.from({ length: STACKS }, (_, i) =>
     totalOf(perMinute.slice(i * MINUTES_PER_STACK, (i + 1) * MINUTES_PER_STACK)),
   );
   const cell = Math.min(
-    0.5 * column,
-    (ground - 4.5 * size) / Math.min(MAX_HEIGHT, Math.max(1, ...stacks)),
+    0.56 * column,
+    (ground - 1.5 * size) / Math.min(MAX_HEIGHT, Math.max(1, ...stacks)),
   );
   return (
     <>
       <Peak width={width} height={ground} isPale />
       <rect y={ground} width={width} height={height - ground} style={{ fill: SCENERY.paper }} />
-      <Chip
-        x={width / 2}
-        y={1.6 * size}
-        text={`${totalOf(perMinute)} false alarms in an hour`}
-        hue="bad"
-        look="solid"
-        size={size + 3}
-      />
+      <At x={0.86 * width} y={ground - 0.1 * width}>
+        <Climber id="n1" mood="sad" size={0.2 * width} />
+        <Bubble
+          y={-0.11 * width}
+          text={`${totalOf(perMinute)} false\nalarms in\none hour?!`}
+          hue="bad"
+          size={width < 500 ? 14 : 26}
+        />
+      </At>
       {stacks.map((count, i) =>
         Array.from({ length: Math.min(count, MAX_HEIGHT) }, (_, k) => (
           <At key={`${i} ${k}`} x={18 + (i + 0.5) * column} y={ground - 4 - (k + 0.5) * cell}>
@@ -56,7 +57,7 @@ function Picture({ facts: { perMinute }, width, height }: PictureProps<Hour>) {
           size={size}
         />
       ))}
-      <Text x={width / 2} y={height - size} text="minutes" size={size} hue="gray" />
+      <Text x={0.37 * width} y={height - size} text="minutes" size={size} hue="gray" />
     </>
   );
 }

@@ -1,6 +1,6 @@
 /** A puzzle in which the learner looks for the first snapshot that proves that all work has finished. */
 import { useState } from "react";
-import { Chip, Emblem, Text, type Drawing, type PictureProps } from "../kit/index.ts";
+import { Chip, Emblem, Person, Text, type Drawing, type PictureProps } from "../kit/index.ts";
 import { Cheer } from "../kit/Cheer.tsx";
 import { Thumb } from "../kit/Thumb.tsx";
 import { createDial } from "../kit/use-dial.ts";
@@ -34,7 +34,7 @@ function Picture({ width, height }: PictureProps<null>) {
   const [index, setIndex] = useState(0);
   const font = width > 500 ? 21 : 14;
   const moment = MOMENTS[index]!;
-  const xOf = (i: number) => width * (0.1 + (0.8 * i) / (MOMENTS.length - 1));
+  const xOf = (i: number) => width * (0.22 + (0.56 * i) / (MOMENTS.length - 1));
   return (
     <>
       <Pair moment={moment} width={width} height={height} />
@@ -49,6 +49,28 @@ function Picture({ width, height }: PictureProps<null>) {
         look="solid"
         size={font}
       />
+      {moment.words.map((word, i) => (
+        <Person
+          key={i}
+          look={i === 0 ? 2 : 6}
+          shirt="blue"
+          x={width * (0.085 + 0.83 * i)}
+          y={height - 2.7 * font}
+          size={4.8 * font}
+          mood={index >= FINISHED ? "happy" : word === BUSY ? "worried" : "asleep"}
+        />
+      ))}
+      {MOMENTS.map(
+        (_, i) =>
+          i !== index && (
+            <Text
+              key={i}
+              x={xOf(i)}
+              y={0.85 * height}
+              text={width > 500 ? hourOf(i) : String(i + 1)}
+            />
+          ),
+      )}
       <Emblem name="camera" x={xOf(index)} y={0.82 * height} size={2.6 * font} />
       <Thumb
         dial={createDial("Time of the snapshot", [...MOMENTS.keys()], [index, setIndex], hourOf)}

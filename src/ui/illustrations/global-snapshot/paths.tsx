@@ -91,6 +91,15 @@ function Picture({
           ))}
         </At>
       ))}
+      <Chip x={6} y={start[1] - rise - size} anchor="start" text="Start" look="solid" size={size} />
+      <Chip
+        x={width - 6}
+        y={end[1] - rise - size}
+        anchor="end"
+        text="End"
+        look="solid"
+        size={size}
+      />
       {recorded.map((balance, k) => (
         <At key={k} x={snapshot[0] + xOf(k)} y={snapshot[1]}>
           <Photo

@@ -17,6 +17,7 @@ import {
 } from "../kit/index.ts";
 import { Smiley } from "./parts/Face.tsx";
 import { FAN_OUT, FanOut } from "./parts/FanOut.tsx";
+import { Stadium } from "./parts/Stadium.tsx";
 
 const KNOWS = hueOf("Oslo");
 
@@ -157,7 +158,7 @@ function Chart({
             hue="orange"
             text={
               total > 20
-                ? `Stragglers: ln N ≈ ${Math.round(Math.log(total))}\nRounds here: ${informed.length - 1 - half}`
+                ? `Stragglers:\n${informed.length - 1 - half} of the rounds`
                 : "Stragglers:\na slow finish"
             }
           />
@@ -167,7 +168,6 @@ function Chart({
   );
 }
 
-const COLUMNS = 72;
 /** The height of the row of peers in the toy. */
 const PEERS = 46;
 
@@ -246,23 +246,11 @@ function Picture(props: PictureProps<Rounds>) {
       </>
     );
   if (!seats) return <Chart {...props} hasPhases={hasPhases} />;
-  const pitch = (width - 20) / COLUMNS;
-  const top = Math.min(0.4 * height, pitch * Math.ceil(seats.length / COLUMNS) + 24);
-  const dots = (knows: boolean): string =>
-    seats
-      .map((seat, i) =>
-        seat === knows
-          ? `M${10 + pitch * ((i % COLUMNS) + 0.5)} ${10 + pitch * (Math.floor(i / COLUMNS) + 0.5)}h0.01`
-          : "",
-      )
-      .join("");
+  const top = Math.min(0.42 * height, 0.26 * width);
   return (
     <>
       <rect width={width} height={height} rx={14} style={{ fill: SCENERY.paper }} />
-      <g strokeWidth={0.8 * pitch}>
-        <path d={dots(false)} style={{ stroke: tint("orange", 0.45) }} />
-        <path d={dots(true)} style={{ stroke: color(KNOWS) }} />
-      </g>
+      <Stadium seats={seats} hue={KNOWS} width={width} height={top} />
       <At y={top}>
         <Chart {...props} height={height - top} hasPhases={hasPhases} />
       </At>

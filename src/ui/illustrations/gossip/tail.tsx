@@ -10,6 +10,7 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { Stage } from "./parts/Venue.tsx";
 
 const [PILES, PER_ROW, MAX_PILE] = [5, 5, 65];
 
@@ -23,17 +24,24 @@ function Picture({ facts, width, height }: PictureProps<Rounds>) {
   const [head, size] = width > 500 ? [24, 20] : [13, 13];
   const pitch = (width - 16) / PILES;
   const floor = height - 4.2 * size;
+  const horizon = 0.42 * height;
   const row = (floor - 46) / (MAX_PILE / PER_ROW);
   return (
     <>
-      <rect width={width} height={height} rx={14} style={{ fill: SCENERY.paper }} />
+      <rect width={width} height={height} style={{ fill: SCENERY.dawn }} />
+      <rect y={horizon} width={width} height={floor - horizon} style={{ fill: SCENERY.grass }} />
+      <rect y={floor} width={width} height={height - floor} style={{ fill: SCENERY.paper }} />
+      <At x={0.6 * width} y={horizon + 4} scale={height / 420}>
+        <Stage hue="gray" isOpen={false} />
+      </At>
+      <Chip x={0.6 * width} y={1.4 * size} text="Wrong city" size={size} />
       {pilesOf(facts).map(({ round, count }, i, piles) => (
         <At key={round} x={8 + pitch * (i + 0.5)} y={floor}>
           {Array.from({ length: count }, (_, n) => (
             <Head
               key={n}
               look={3 * n}
-              mood="neutral"
+              mood={count === 1 ? "sad" : "neutral"}
               size={0.88 * head}
               x={head * ((n % PER_ROW) - (Math.min(count, PER_ROW) - 1) / 2)}
               y={-row * (Math.floor(n / PER_ROW) + 0.5)}
@@ -50,7 +58,7 @@ function Picture({ facts, width, height }: PictureProps<Rounds>) {
             <Chip
               x={-pitch / 2}
               y={2.9 * size}
-              text={`× ${Math.round((100 * count) / piles[i - 1]!.count)}%`}
+              text={`${Math.round((100 * count) / piles[i - 1]!.count)}%${width > 500 ? " left" : ""}`}
               hue="orange"
               points="right"
               size={size}
@@ -59,12 +67,6 @@ function Picture({ facts, width, height }: PictureProps<Rounds>) {
           {count === 1 && <Bubble y={-row - 2.2 * size} text="Hello?" size={size} />}
         </At>
       ))}
-      <Text
-        x={0.62 * width}
-        y={0.25 * height}
-        text={"Chance that a round misses you:\nabout 1/e, or 37%"}
-        size={1.15 * size}
-      />
     </>
   );
 }

@@ -29,38 +29,64 @@ function summaryOf({ schedules }: Nights): string {
   return wrong === 0 ? `${schedules.length} schedules` : `No doctor in ${wrong} of ${tested}`;
 }
 
+/** Draws the schedule in which the doctors alternate, enlarged and with its steps named. */
+function Enlargement({ width, size }: { readonly width: number; readonly size: number }) {
+  const pitch = (width - 6 * size) / 6;
+  return (
+    <>
+      <rect
+        x={7}
+        width={width - 14}
+        height={4.6 * size}
+        rx={8}
+        strokeWidth={3}
+        style={{ fill: SCENERY.paper, stroke: EDGE }}
+      />
+      {DOCTORS.map((id, side) => (
+        <At key={id} y={size * (1.3 + 2 * side)}>
+          <Head id={id} x={2.2 * size} mood="neutral" size={1.8 * size} />
+          <At x={4 * size + pitch * (side + 0.5)}>
+            <path
+              d={`M0 0 H${4 * pitch}`}
+              strokeWidth={size}
+              style={{ stroke: tint(HUES[side]!, 0.35) }}
+            />
+            {["read", "sign off", "commit"].map((text, i) => (
+              <Chip
+                key={text}
+                x={2 * i * pitch}
+                text={text}
+                hue={HUES[side]}
+                look="solid"
+                size={size}
+              />
+            ))}
+          </At>
+        </At>
+      ))}
+    </>
+  );
+}
+
 function Picture({ facts, width, height }: PictureProps<Nights>) {
   const { schedules } = facts;
-  const [top, size] = width < 500 ? [40, 13] : [56, 18];
+  const [top, size] = width < 500 ? [96, 13] : [130, 18];
   const [w, h] = [
     (width - 8) / COLUMNS,
     (height - top - 4) / Math.ceil(schedules.length / COLUMNS),
   ];
   const bead = (w - 14) / 8;
-  const isWide = width >= 500;
   const hasWrong = schedules.some(({ isWrong }) => isWrong);
   return (
     <>
       <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
-      {DOCTORS.map((id, side) => (
-        <At key={id} x={(1.6 + 6.2 * side) * size} y={top / 2}>
-          <Head id={id} mood="neutral" size={1.8 * size} />
-          <Text x={2.2 * size} text={id} size={size} hue={HUES[side]} />
-          <circle cx={4 * size} r={0.45 * size} style={{ fill: color(HUES[side]!) }} />
-        </At>
-      ))}
-      {isWide && (
-        <Text
-          x={250}
-          y={top / 2}
-          anchor="start"
-          text="Three dots: read, sign off, commit"
-          size={15}
-        />
-      )}
+      <Text x={12} y={1.15 * size} anchor="start" text="Last time, up close" size={size} />
+      <At y={2.3 * size}>
+        <Enlargement width={width} size={size} />
+      </At>
       <Chip
         x={width - 8}
-        y={top / 2}
+        y={1.15 * size}
         anchor="end"
         text={summaryOf(facts)}
         hue={hasWrong ? "bad" : "gray"}
@@ -69,6 +95,7 @@ function Picture({ facts, width, height }: PictureProps<Nights>) {
       />
       {schedules.map(({ steps, isWrong }, i) => {
         const hue = isWrong ? "bad" : "good";
+        const isEnlarged = steps.every((isAnn, k) => isAnn === (k % 2 === 0));
         // The steps are centered until the verdict needs room.
         const indent = isWrong === null ? 1.45 : 0.7;
         const points = steps.map(
@@ -80,14 +107,19 @@ function Picture({ facts, width, height }: PictureProps<Nights>) {
         const from = Math.max(...spans.map(([first]) => first[0]));
         const to = Math.min(...spans.map(([, last]) => last[0]));
         return (
-          <At key={i} x={4 + (i % COLUMNS) * w} y={top + Math.floor(i / COLUMNS) * h}>
+          <At
+            key={i}
+            opacity={isWrong === null && !isEnlarged ? 0.6 : 1}
+            x={4 + (i % COLUMNS) * w}
+            y={top + Math.floor(i / COLUMNS) * h}
+          >
             <rect
               x={3}
               y={3}
               width={w - 6}
               height={h - 6}
               rx={6}
-              strokeWidth={isWrong === false ? 4 : 0.6}
+              strokeWidth={isWrong === false || (isEnlarged && !isWrong) ? 4 : 0.6}
               style={
                 isWrong === null
                   ? { fill: SCENERY.paper, stroke: EDGE }

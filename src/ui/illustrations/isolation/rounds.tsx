@@ -6,6 +6,7 @@ import {
   Bubble,
   Chip,
   color,
+  EDGE,
   Emblem,
   ExampleTag,
   Panel,
@@ -22,6 +23,12 @@ import { Patient } from "./parts/Patient.tsx";
 import { HUES } from "./parts/Schedule.tsx";
 
 const ROOMS = ["X-ray", "Ward", "Gym"];
+/** Each room's equipment, standing on the origin: an X-ray screen, a bed, and a barbell. */
+const EQUIPMENT = [
+  "M-22 -56 h44 v44 h-44 Z M0 -12 V0 M-14 0 h28 M0 -50 v32 M-11 -41 q11 -8 22 0 M-14 -32 q14 -8 28 0 M-11 -23 q11 -8 22 0",
+  "M-38 0 V-38 M38 0 V-28 M-38 -22 h76 v12 h-76 Z M-34 -31 h20 v9 h-20 Z",
+  "M-42 -17 h6 M-20 -17 h40 M36 -17 h6 M-36 -28 h7 v22 h-7 Z M-29 -34 h9 V0 h-9 Z M20 -34 h9 V0 h-9 Z M29 -28 h7 v22 h-7 Z",
+];
 /** Each patient's old room and new room, and how many times Bob should count them. */
 const MOVES = [
   { name: "Kim", from: 1, to: 0, goal: 0 },
@@ -43,13 +50,27 @@ function remarkOn(seen: readonly (readonly number[])[]): string {
 
 /** Draws the patients that one read returned. */
 function Occupants({
+  room,
   patients,
   size,
 }: {
+  readonly room: number;
   readonly patients: readonly number[];
   readonly size: number;
 }) {
-  if (patients.length === 0) return <Text text="empty" hue="gray" weight={500} size={size} />;
+  if (patients.length === 0)
+    return (
+      <>
+        <At y={1.4 * size} scale={size / 17}>
+          <path
+            d={EQUIPMENT[room]}
+            strokeWidth={2.2}
+            style={{ fill: SCENERY.water, stroke: EDGE }}
+          />
+        </At>
+        <Text y={2.3 * size} text="no one here" weight={500} size={size} />
+      </>
+    );
   return patients.map((i, place) => (
     <At key={i} x={3.6 * size * (place - (patients.length - 1) / 2)}>
       <At scale={size / 16}>
@@ -92,9 +113,18 @@ function Picture({ width, height }: PictureProps<null>) {
       {ROOMS.map((name, room) => (
         <At key={name} x={xOf(room + 0.5)} y={0.26 * height}>
           <Panel x={5 - step / 2} y={0} width={step - 10} height={0.33 * height} hue={HUES[1]} />
+          <rect
+            x={7 - step / 2}
+            y={0.23 * height}
+            width={step - 14}
+            height={0.1 * height - 2}
+            rx={8}
+            style={{ fill: SCENERY.sand }}
+          />
           <Text y={size} text={`Read ${room + 1}: ${name}`} size={size} />
           <At y={0.18 * height}>
             <Occupants
+              room={room}
               patients={[...MOVES.keys()].filter((i) => seen[i]!.includes(room))}
               size={size}
             />

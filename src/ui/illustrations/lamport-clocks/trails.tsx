@@ -12,7 +12,6 @@ import {
   Emblem,
   Envelope,
   Explained,
-  SCENERY,
   shade,
   SHADOW,
   SURFACE,
@@ -24,44 +23,13 @@ import {
 } from "../kit/index.ts";
 import { Pressable } from "../kit/Button.tsx";
 import { Friend } from "./parts/Friend.tsx";
+import { Park } from "./parts/Park.tsx";
 import { hueFor } from "./parts/people.ts";
 import { relativesOf } from "./parts/relatives.ts";
 import { isOnTarget, remarkOn } from "./parts/remarks.ts";
 import { letterOf, Signpost, wordsOf } from "./parts/Signpost.tsx";
 import { AlarmClock, Counter, formatReading } from "./parts/Timepieces.tsx";
 import { layOutTrails, type TrailProps } from "./parts/trail-layout.ts";
-
-/** Draws the trails, which are pale where time hasn't reached yet. */
-function Park(props: TrailProps) {
-  const { width, height, time } = props;
-  const { people, ground, radius, xAt, yOf, isLarge } = layOutTrails(props);
-  const half = radius + 2;
-  // The trails begin after the counters, which would otherwise look like everyone's first event.
-  const start = isLarge ? 152 : 90;
-  const trailTo = (x: number) => `M${start} ${-half} H${x} l18 ${half} l-18 ${half} H${start} Z`;
-  return (
-    <>
-      <rect width={width} height={height} style={{ fill: SCENERY.grass }} />
-      <rect y={ground} width={width} height={height - ground} style={{ fill: SCENERY.paper }} />
-      <rect width={start} height={ground} style={{ fill: SCENERY.wall }} />
-      {people.map(({ id }) => (
-        <g key={id} transform={`translate(0 ${yOf(id)})`}>
-          <path d={trailTo(width - 24)} style={{ fill: SCENERY.sand, opacity: 0.45 }} />
-          <path
-            d={trailTo(Math.min(width - 24, xAt(time) + radius))}
-            style={{ fill: SCENERY.sand }}
-          />
-          <Emblem
-            name="deciduous-tree"
-            x={width - radius - 2}
-            y={-2.2 * radius}
-            size={2 * radius}
-          />
-        </g>
-      ))}
-    </>
-  );
-}
 
 /** Returns whether a receive's timestamp fails to exceed its send's. */
 const isTooLow = ({ send, stamp }: Stone, { stones }: Trails): boolean =>
@@ -232,11 +200,13 @@ function Message({ post, ...props }: TrailProps & { readonly post: Post }) {
   if (receive >= 0) {
     const [x, y] = along(from, pointOf(receive), 0.5);
     // The middle of a crossing arrow is on the middle trail, where a stone could cover its stamp.
-    const [stampX, stampY] = along(from, pointOf(receive), isCrossing ? 0.75 : 0.33);
+    const [stampX, stampY] = along(from, pointOf(receive), isCrossing ? 0.75 : 0.3);
     return (
       <>
         <Arrow from={from} to={pointOf(receive)} gap={radius + 2} hue={hue} width={3.5} />
-        {labels === "clocks" && <Chip x={x} y={y} text={wordsOf(post.send)} hue={hue} />}
+        {labels === "clocks" && (
+          <Chip x={x} y={y} text={wordsOf(post.send)} hue={hue} size={isLarge ? 22 : 14} />
+        )}
         {hasStamps && receive === stones.length - 1 && !props.facts.tracesPath && (
           <Chip
             x={stampX}
@@ -368,11 +338,16 @@ function SteppingStone({ index, focus, pick, ...props }: StoneProps) {
         {text !== undefined && (
           <Text
             text={isUnknown(index, props) ? "?" : String(text)}
-            size={isLarge ? 21 : 15}
+            size={radius + 2}
             fill={isConcurrent ? shade(hue) : SURFACE}
           />
         )}
       </Explained>
+      {labels === "clocks" && isSend && (
+        <At y={2} scale={radius / 36}>
+          <AlarmClock reading={reading} hue={hue} />
+        </At>
+      )}
       {remark && <Chip x={shift} y={side * (radius + 18)} text={remark} hue={hue} size={font} />}
       {note && (
         <Chip
@@ -380,7 +355,7 @@ function SteppingStone({ index, focus, pick, ...props }: StoneProps) {
           text={note}
           look={labels === "clocks" ? "solid" : "soft"}
           hue={hue}
-          size={font}
+          size={isLarge && labels === "clocks" ? 24 : font}
         />
       )}
     </g>
@@ -429,7 +404,8 @@ function Picture(props: TrailProps) {
       {people.map((person) => (
         <Walker key={person.id} {...person} {...props} />
       ))}
-      {facts.posts.map((post) => (
+      {/* Older messages go on top, so that no arrow covers the snail's stamp. */}
+      {facts.posts.toReversed().map((post) => (
         <Message key={post.id} post={post} {...props} />
       ))}
       {facts.stones.map((_, i) => (

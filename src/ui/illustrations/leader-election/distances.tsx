@@ -1,6 +1,7 @@
 /** Straightens each ID's trail into a bar, in front of the bar that it would have in the worst order. */
 import type { Track } from "../../../protocols/leader-election/pictures.ts";
 import {
+  Bubble,
   Chip,
   color,
   Crown,
@@ -19,6 +20,7 @@ function Picture({ facts, width, height }: PictureProps<Track>) {
   const [left, right, top, floor] = [18, width - 30, 44, height - 34];
   const [pitch, hop] = [(right - left) / members.length, (floor - top) / members.length];
   const size = width > 500 ? 21 : 14;
+  const oneHop = members.filter(({ id }) => trips[id]?.hops === 1).length;
   const barOf = (rank: number, hops: number) => ({
     x: left + (rank - 1) * pitch,
     y: floor - hops * hop,
@@ -27,13 +29,27 @@ function Picture({ facts, width, height }: PictureProps<Track>) {
   });
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.paper }} />
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <rect
+        y={floor}
+        width={width}
+        height={height - floor}
+        rx={12}
+        style={{ fill: SCENERY.grass }}
+      />
       {members.map(({ id, rank }) => (
         <g key={id}>
-          <rect {...barOf(rank, rank)} style={{ fill: tint("orange", 0.35) }} />
+          <rect {...barOf(rank, rank)} width={pitch + 0.5} style={{ fill: tint("orange", 0.35) }} />
           <rect {...barOf(rank, trips[id]?.hops ?? 0)} style={{ fill: color("good") }} />
         </g>
       ))}
+      <Bubble
+        x={0.39 * width}
+        y={floor - 4 * hop}
+        text={`${oneHop} IDs last\nonly one hop`}
+        hue="good"
+        size={size}
+      />
       <Crown x={right - pitch / 2} y={top - 16} size={34} />
       <Text x={right - 28} y={top - 14} anchor="end" text={`a full lap: ${members.length} hops`} />
       <Chip
@@ -54,7 +70,7 @@ function Picture({ facts, width, height }: PictureProps<Track>) {
         size={size}
       />
       <Text x={left} y={floor + 17} anchor="start" text="ID 1" />
-      <Text x={width / 2} y={floor + 17} text="one bar for each ID" hue="gray" />
+      <Text x={width / 2} y={floor + 17} text="one bar for each ID" />
       <Text x={right} y={floor + 17} anchor="end" text={`ID ${members.length}`} />
     </>
   );

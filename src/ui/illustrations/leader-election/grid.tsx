@@ -2,11 +2,13 @@
 import type { Grid, Member } from "../../../protocols/leader-election/pictures.ts";
 import {
   At,
+  Bubble,
   Clickable,
   Crown,
   Emblem,
   Envelope,
   Mark,
+  Person,
   SCENERY,
   SURFACE,
   Text,
@@ -14,6 +16,7 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { Glyph } from "./parts/Cables.tsx";
 import { mascotOf } from "./parts/members.ts";
 
 const WIDE = { left: 130, top: 58, column: 66, row: 63, icon: 26, size: 19 };
@@ -24,7 +27,11 @@ type Plan = typeof WIDE;
 
 function Icon({ type, size }: { type: string; size: number }) {
   if (type === "Election") return <Envelope size={1.2 * size} hue="purple" />;
-  return type === "OK" ? <Mark kind="check" size={size} /> : <Crown size={size} />;
+  return type === "OK" ? (
+    <Mark kind="check" size={size} />
+  ) : (
+    <Glyph text={type} hue="blue" size={0.56 * size} />
+  );
 }
 
 function Sender({
@@ -81,7 +88,7 @@ function Totals({ facts: { sent, goal }, isWide }: { facts: Grid; isWide: boolea
   return (
     <>
       {TYPES.map((type, i) => (
-        <At key={type} x={isWide ? 556 : [30, 150, 236][i]!} y={isWide ? 140 + 50 * i : 284}>
+        <At key={type} x={isWide ? 556 : [30, 150, 236][i]!} y={isWide ? 76 + 40 * i : 284}>
           <Icon type={type} size={isWide ? 24 : 17} />
           <Text
             x={20}
@@ -93,12 +100,43 @@ function Totals({ facts: { sent, goal }, isWide }: { facts: Grid; isWide: boolea
       ))}
       <Text
         x={isWide ? 622 : 185}
-        y={312}
+        y={isWide ? 216 : 312}
         text={total.join(isWide ? "\n" : " ")}
         hue={sent.length === goal ? "good" : undefined}
         size={isWide ? 26 : 18}
       />
     </>
+  );
+}
+
+const [PILE_WIDTH, MAX_PILE] = [5, 30];
+
+/** Draws Maya behind a pile that has one envelope for each message. */
+function MailPile({ facts: { sent, members } }: { facts: Grid }) {
+  const isBuried = sent.length > 4 * PILE_WIDTH;
+  const isPaid = members.some(({ state }) => state === "leader");
+  return (
+    <At x={622} y={428}>
+      <Person id="Maya" y={-52} size={124} mood={isPaid && !isBuried ? "happy" : "worried"} />
+      <Bubble
+        y={-122}
+        text={isBuried ? "All this for\none leader?" : isPaid ? "Rent paid!" : "Is my rent paid?"}
+        size={16}
+      />
+      {sent.slice(0, MAX_PILE).map((_, i) => {
+        const layer = Math.floor(i / PILE_WIDTH);
+        return (
+          <At
+            key={i}
+            x={((i % PILE_WIDTH) - 2) * (34 - 3 * layer)}
+            y={-8 * layer}
+            rotate={((i * 17) % 40) - 20}
+          >
+            <Envelope size={32} hue="gray" />
+          </At>
+        );
+      })}
+    </At>
   );
 }
 
@@ -129,6 +167,7 @@ function Picture({ facts, width, height }: PictureProps<Grid>) {
           </At>
         </g>
       ))}
+      {plan === WIDE && <MailPile facts={facts} />}
       <Totals facts={facts} isWide={plan === WIDE} />
     </>
   );

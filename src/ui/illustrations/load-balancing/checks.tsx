@@ -2,24 +2,40 @@
 import {
   Arrow,
   At,
+  Bubble,
   Chip,
   Emblem,
+  Panel,
   SCENERY,
   Text,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
 import { Server, Usher } from "./parts/Checkout.tsx";
+import { Customer } from "./parts/Customer.tsx";
 
 function Picture({ width, height }: PictureProps<null>) {
   const [size, text] = [0.15 * width, width > 500 ? 20 : 13];
-  const [top, low] = [0.26 * height, 0.72 * height];
+  const [top, low] = [0.2 * height, 0.66 * height];
   const xOf = (seconds: number) => width * (0.24 + 0.43 * (seconds - 1));
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      <rect width={0.19 * width} height={height} rx={12} style={{ fill: SCENERY.sand }} />
+      <Panel
+        x={xOf(1.22)}
+        y={low}
+        width={width - 8 - xOf(1.22)}
+        height={height - low - 10}
+        hue="bad"
+      />
+      <At x={xOf(2)} y={0.83 * height}>
+        <Customer name="Hana" size={size} mood="worried" />
+        <Bubble x={0.45 * size} y={-10} side="right" text={"I’m still\nwaiting!"} size={text} />
+      </At>
       <At x={0.1 * width} y={top}>
         <Usher size={size} />
+        <Text y={0.5 * size + text} text="Balancer" size={text} />
       </At>
       <At x={0.1 * width} y={low}>
         <Server id="s2" size={size} isHidden={false} isSwamped={false} />
@@ -46,12 +62,19 @@ function Picture({ width, height }: PictureProps<null>) {
             width={4}
             isDashed={at > 1}
           />
-          <Chip x={xOf(at + 0.03)} y={0.55 * height} text="Alive?" hue="blue" size={text} />
+          <Chip x={xOf(at + 0.03)} y={0.5 * height} text="Alive?" hue="blue" size={text} />
         </g>
       ))}
-      <Chip x={xOf(1.19)} y={0.4 * height} text="Yes!" hue="good" look="solid" size={text} />
+      <Chip x={xOf(1.19)} y={0.34 * height} text="Yes!" hue="good" look="solid" size={text} />
       <Emblem name="collision" x={xOf(1.22)} y={low} size={0.55 * size} />
-      <Text x={xOf(1.22)} y={low + 0.45 * size} text="crash" hue="bad" size={text} />
+      <Text
+        x={xOf(1.27)}
+        y={0.83 * height}
+        anchor="start"
+        text="s2 is down"
+        hue="bad"
+        size={text}
+      />
     </>
   );
 }

@@ -4,6 +4,7 @@ import {
   At,
   Bubble,
   Chip,
+  EDGE,
   Emblem,
   ExampleTag,
   Machine,
@@ -51,8 +52,8 @@ function Dns(props: Props) {
       <Hana {...props} says="Hellooo?" mood="sad" />
       <Arrow from={at(0.21, 0.48)} to={at(0.52, 0.27)} hue="bad" width={5} isLost />
       <Chip {...place(0.36, 0.38)} text={"Remembered:\nstore = s2"} size={text} />
-      <Emblem name="blue-book" {...place(0.33, 0.74)} size={size} />
-      <Text {...place(0.3, 0.92)} text="DNS now says: store = s3" size={text} />
+      <Emblem name="blue-book" {...place(0.28, 0.76)} size={size} />
+      <Text {...place(0.24, 0.92)} text="DNS now says: store = s3" size={text} />
       <Bubble {...place(0.7, 0.77)} side="right" text={"I’m right\nhere!"} size={text} />
     </>
   );
@@ -107,9 +108,24 @@ function Picture(props: Props) {
   return (
     <>
       <rect width={props.width} height={props.height} rx={12} style={{ fill: SCENERY.wall }} />
+      <rect
+        width={0.48 * props.width}
+        height={props.height}
+        rx={12}
+        style={{ fill: SCENERY.sand }}
+      />
       <ExampleTag x={8} y={20} anchor="start" size={13} />
       {["s2", "s3"].map((id, i) => (
         <At key={id} {...place(0.61, 0.21 + 0.56 * i)}>
+          <rect
+            x={-0.65 * size}
+            y={0.42 * size}
+            width={1.3 * size}
+            height={2.4 * text}
+            rx={6}
+            strokeWidth={2}
+            style={{ fill: SCENERY.wood, stroke: EDGE }}
+          />
           <Server id={id} size={size} isHidden={false} isSwamped={false} />
           <Text y={0.5 * size + text} text={id} size={1.2 * text} />
         </At>

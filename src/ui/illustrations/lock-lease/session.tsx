@@ -4,64 +4,81 @@ import {
   Bubble,
   Chip,
   ExampleTag,
-  Machine,
+  Mark,
   Person,
   SCENERY,
+  SURFACE,
   Text,
   Timer,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
-import { Padlock } from "./parts/Props.tsx";
+import { Stall } from "./parts/People.tsx";
+import { Padlock, Square } from "./parts/Props.tsx";
 
 const PANELS = [
   {
     id: "alice",
-    words: "Still here!",
+    words: "Still\nhere!",
     mood: "happy",
     left: 1,
     caption: "1. Alice renews\nher session.",
   },
   {
     id: "alice",
-    words: "…",
+    words: null,
     mood: "asleep",
     left: 0.3,
     caption: "2. She crashes.\nTime runs down.",
   },
-  { id: "bob", words: "It’s free!", mood: "happy", left: 0, caption: "3. Her record\nis deleted." },
+  { id: "bob", words: "My\nturn!", mood: "happy", left: 0, caption: "3. Her record\nis deleted." },
 ] as const;
 
 function Picture({ width, height }: PictureProps<null>) {
-  const [size, font] = width > 500 ? [104, 20] : [66, 13];
+  const [size, font] = width > 500 ? [112, 20] : [66, 13];
+  const [booth, curb] = [0.42 * height, 0.84 * height];
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.night }} />
-      <rect y={0.83 * height} width={width} height={height} style={{ fill: SCENERY.paper }} />
-      <ExampleTag x={8} y={18} anchor="start" size={13} />
-
+      <Square width={width} height={height} ground={0.2 * height} />
+      <rect y={curb} width={width} height={height - curb} style={{ fill: SCENERY.stone }} />
+      <path
+        d={`M${width / 3} 0 V${height} M${(2 * width) / 3} 0 V${height}`}
+        strokeWidth={5}
+        style={{ stroke: SURFACE }}
+      />
+      <ExampleTag x={width - 8} y={18} anchor="end" size={13} />
       {PANELS.map(({ id, words, mood, left, caption }, i) => (
         <At key={caption} x={(width * (2 * i + 1)) / 6}>
-          <Person id={id} y={0.36 * height} size={size} mood={mood} />
-          <Bubble y={0.35 * height - size / 2} text={words} size={font} />
-          <Machine id="ZooKeeper" y={0.655 * height} width={0.3 * width} height={0.31 * height}>
+          <At y={0.14 * height}>
+            <Stall width={0.27 * width} height={booth} />
             <Padlock
               x={-0.35 * size}
-              y={-font}
-              size={0.42 * size}
+              y={0.4 * booth}
+              size={0.48 * size}
               token={null}
               isOpen={left === 0}
             />
-            <Timer x={0.35 * size} y={-font} size={0.42 * size} left={left} />
+            <Timer x={0.35 * size} y={0.4 * booth} size={0.48 * size} left={left} />
             <Chip
-              y={1.7 * font}
+              y={0.71 * booth}
               text="Alice has it"
               hue="blue"
               look={left === 0 ? "gone" : "solid"}
               size={font}
             />
-          </Machine>
-          <Text y={0.915 * height} text={caption} size={font} />
+            <Text y={booth - 11} text="ZooKeeper" />
+          </At>
+          <At x={words ? -0.44 * size : 0} y={curb - size / 2}>
+            <At opacity={words ? 1 : 0.45}>
+              <Person id={id} size={size} mood={mood} />
+            </At>
+            {words ? (
+              <Bubble x={0.38 * size} y={-0.15 * size} side="right" text={words} size={font} />
+            ) : (
+              <Mark kind="cross" x={0.3 * size} y={-0.35 * size} size={0.3 * size} />
+            )}
+          </At>
+          <Text y={0.92 * height} text={caption} size={font} />
         </At>
       ))}
     </>

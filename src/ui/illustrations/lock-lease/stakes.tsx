@@ -12,12 +12,12 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { Ticket } from "./parts/Props.tsx";
 
 const JOBS = [
   {
     name: "Correctness",
     prop: "seat",
-    result: "ticket",
     words: "That’s my seat!",
     verdict: "Needs fencing",
     mood: "sad",
@@ -26,7 +26,6 @@ const JOBS = [
   {
     name: "Efficiency",
     prop: "printer",
-    result: "page-facing-up",
     words: "Oh well. A spare!",
     verdict: "A lease is enough",
     mood: "happy",
@@ -43,14 +42,18 @@ function Picture({ width, height }: PictureProps<null>) {
       <ExampleTag x={8} y={18} anchor="start" size={13} />
 
       <path d={`M${width / 2} 0 V${height}`} strokeWidth={6} style={{ stroke: SURFACE }} />
-      {JOBS.map(({ name, prop, result, words, verdict, mood, hue }, i) => (
+      {JOBS.map(({ name, prop, words, verdict, mood, hue }, i) => (
         <At key={name} x={width * (0.25 + 0.5 * i)} y={0.66 * height}>
           <Text y={-0.5 * height} text={name} size={1.4 * font} />
           <Emblem name={prop} y={-size / 2} size={size} />
           {["alice", "bob"].map((id, side) => (
             <At key={id} x={(side - 0.5) * 1.8 * size}>
               <Person id={id} y={-size / 2} size={size} mood={mood} />
-              <Emblem name={result} y={0.1 * size} size={0.6 * size} />
+              {prop === "seat" ? (
+                <Ticket y={0.1 * size} seat={6} isDouble size={0.6 * size} />
+              ) : (
+                <Emblem name="page-facing-up" y={0.1 * size} size={0.6 * size} />
+              )}
             </At>
           ))}
           <Bubble x={-0.7 * size} shift={0.55 * size} y={-size - 4} text={words} size={font} />

@@ -3,7 +3,6 @@ import {
   Arrow,
   At,
   Bubble,
-  Emblem,
   ExampleTag,
   Person,
   SCENERY,
@@ -11,6 +10,7 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { Bandstand, Door, Skyline } from "./parts/Backdrops.tsx";
 import { TornBox } from "./parts/Box.tsx";
 import { Robot, Website } from "./parts/Staff.tsx";
 
@@ -40,15 +40,32 @@ function Picture({ width, height }: PictureProps<null>) {
         <Robot face="crashed" />
       </At>
       <Text x={0.84 * width} y={row + 50 * scale} text="Worker: down" hue="bad" size={size} />
-      <Person id="Ann" look={0} x={0.18 * width} y={0.8 * height} size={0.34 * height} mood="sad" />
-      <Bubble
-        x={0.31 * width}
-        y={0.76 * height}
-        side="right"
-        text={"But the show\nis tonight!"}
-        size={size + 2}
+      <rect
+        x={0.6 * width}
+        y={floor}
+        width={0.4 * width}
+        height={height - floor}
+        rx={10}
+        style={{ fill: SCENERY.velvet }}
       />
-      <Emblem name="door" x={0.84 * width} y={0.8 * height} size={0.36 * height} />
+      <At x={6} y={height} scale={width / 600}>
+        <Skyline />
+      </At>
+      <At x={0.69 * width} y={height - 2} scale={width / 500}>
+        <Bandstand />
+      </At>
+      <At x={0.6 * width} y={floor}>
+        <Door width={0.15 * width} height={height - floor} />
+      </At>
+      <Person id="Ann" look={0} x={0.41 * width} y={0.85 * height} size={0.3 * height} mood="sad" />
+      <Bubble
+        x={0.32 * width}
+        y={0.72 * height}
+        shift={-14}
+        side="left"
+        text={"But the show\nis tonight!"}
+        size={size}
+      />
     </>
   );
 }

@@ -2,17 +2,19 @@
 import type { Pressure } from "../../../protocols/message-queue/pressure.ts";
 import {
   At,
+  Bubble,
   Chip,
+  color,
   EDGE,
-  Emblem,
+  FAINT,
   Handle,
-  Head,
+  Person,
   SCENERY,
   Text,
-  tint,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { Door } from "./parts/Backdrops.tsx";
 import { Robot } from "./parts/Staff.tsx";
 
 /** The largest limit that the toy offers. */
@@ -30,15 +32,47 @@ function goalOf({ isRush, rejections, longestWait }: Pressure) {
     : { goal: "Goal: reject no one", result: `Rejections: ${rejections}`, isMet: rejections === 0 };
 }
 
+function remarkOf(facts: Pressure): string {
+  if (goalOf(facts).isMet) return facts.isRush ? "Nice and\nquick!" : "Room for\nall of us!";
+  return facts.isRush ? "What a\nlong line!" : "But we came\ntogether!";
+}
+
+/** Draws a place in the queue, with or without a job. */
+function Slot({ size, isFull }: { readonly size: number; readonly isFull: boolean }) {
+  return (
+    <At scale={size / 46}>
+      <rect
+        x={-20}
+        y={-16}
+        width={40}
+        height={32}
+        rx={3}
+        strokeWidth={1.8}
+        strokeDasharray={isFull ? undefined : "4 4"}
+        style={isFull ? { fill: SCENERY.sand, stroke: EDGE } : { fill: "none", stroke: FAINT }}
+      />
+      {isFull && <rect x={-5} y={-16} width={10} height={11} style={{ fill: color("orange") }} />}
+    </At>
+  );
+}
+
 function Picture({ facts, width, height }: PictureProps<Pressure>) {
   const [left, size, zoom] = width > 500 ? [84, 18, 1] : [46, 13, 0.66];
   const slot = (width - left - 28) / SLOTS;
   const [belt, row] = [0.5 * height, 0.78 * height];
   const { goal, result, isMet } = goalOf(facts);
+  const street = belt + 6;
   const hue = isMet ? "good" : "warning";
   return (
     <>
-      <rect width={width} height={height} rx={10} style={{ fill: tint(hue) }} />
+      <rect width={width} height={height} rx={10} style={{ fill: SCENERY.wall }} />
+      <rect
+        y={street}
+        width={width}
+        height={height - street}
+        rx={10}
+        style={{ fill: SCENERY.night }}
+      />
       <At x={left / 2} y={belt} scale={zoom}>
         <Robot face="up" />
       </At>
@@ -53,13 +87,8 @@ function Picture({ facts, width, height }: PictureProps<Pressure>) {
         style={{ fill: SCENERY.sky, stroke: EDGE }}
       />
       {Array.from({ length: facts.capacity }, (_, i) => (
-        <At
-          key={i}
-          x={left + slot * (i + 0.5)}
-          y={belt / 2 + 16}
-          opacity={i < facts.length ? 1 : 0.12}
-        >
-          <Emblem name="package" size={slot} />
+        <At key={i} x={left + slot * (i + 0.5)} y={belt / 2 + 16}>
+          <Slot size={slot} isFull={i < facts.length} />
         </At>
       ))}
       <path
@@ -73,16 +102,9 @@ function Picture({ facts, width, height }: PictureProps<Pressure>) {
         at={(count) => [left + slot * count + 12, belt / 2 + 16]}
         isBare
       />
-      <Head
-        look={facts.isRush ? 1 : 0}
-        x={left / 2 + 2}
-        y={row}
-        size={62 * zoom}
-        mood={isMet ? "happy" : "sad"}
-      />
-      <Text x={left + 6} y={row - size} anchor="start" text={goal} size={size} />
+      <Text x={14} y={row - size} anchor="start" text={goal} size={size} />
       <Chip
-        x={left + 6}
+        x={14}
         y={row + size - 2}
         anchor="start"
         text={`${result}${isMet ? " ✓" : ""}`}
@@ -90,12 +112,19 @@ function Picture({ facts, width, height }: PictureProps<Pressure>) {
         look="solid"
         size={size + 2}
       />
-      <Emblem
-        name={isMet ? "party-popper" : facts.isRush ? "hourglass-not-done" : "stop-sign"}
-        x={width - 56 * zoom}
-        y={row}
-        size={68 * zoom}
+      <At x={width - 40 * zoom} y={street}>
+        <Door width={64 * zoom} height={height - street} />
+      </At>
+      <Person
+        look={facts.isRush ? 1 : 0}
+        x={width - 118 * zoom}
+        y={height - 40 * zoom}
+        size={80 * zoom}
+        mood={isMet ? "happy" : "sad"}
       />
+      {width > 500 && (
+        <Bubble x={width - 156} y={row - 4} side="left" text={remarkOf(facts)} size={size} />
+      )}
     </>
   );
 }

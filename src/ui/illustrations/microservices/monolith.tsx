@@ -3,6 +3,7 @@ import {
   Arrow,
   At,
   Emblem,
+  Envelope,
   Explained,
   Mark,
   Text,
@@ -20,16 +21,36 @@ const TRADE_OFFS = [
   ["One transaction", "Four separate databases", false],
 ] as const;
 
+/** Draws the Shop's calls across the gaps between buildings of this size. The origin is the Shop's corner. */
+function Calls({ width, height, gap }: Readonly<Record<"width" | "height" | "gap", number>>) {
+  const routes = [
+    [width, height / 2, gap, 0],
+    [width / 2, height, 0, gap],
+    [width, height, gap, gap],
+  ] as const;
+  return routes.map(([x, y, dx, dy], i) => (
+    <At key={i} x={x} y={y}>
+      <Arrow from={[0, 0]} to={[dx, dy]} hue="blue" width={3} />
+      {gap > 40 && (
+        <Explained as="Call: a message that crosses the network">
+          <Envelope x={0.42 * dx} y={0.42 * dy} size={30} />
+        </Explained>
+      )}
+    </At>
+  ));
+}
+
 function Picture({ width, height }: PictureProps<null>) {
   const { isForChild } = useEnvironment();
   const isWide = width > 500;
   const [size, label] = isWide ? [18, 16] : [13, 13];
-  const [top, tall] = [0.13 * height, (isForChild ? 0.8 : 0.52) * height];
-  const [one, four] = [16, (isWide ? 0.46 : 0.43) * width];
+  const [top, tall] = [0.13 * height, (isForChild ? 0.8 : isWide ? 0.56 : 0.52) * height];
+  const [one, four] = [16, (isWide ? 0.42 : 0.43) * width];
   const whole = { width: four - one - (isWide ? 64 : 28), height: tall };
   const lot = (width - four - 14) / 2;
-  const part = { width: lot - 12, height: tall / 2 - 9 };
-  const icon = isWide ? 50 : isForChild ? 42 : 28;
+  const gap = isWide ? 64 : 20;
+  const part = { width: lot - gap / 2 - 2, height: (tall - gap) / 2 };
+  const icon = isWide ? 44 : isForChild ? 42 : 28;
   return (
     <>
       <Floor width={width} height={height} />
@@ -58,7 +79,11 @@ function Picture({ width, height }: PictureProps<null>) {
         width={isWide ? 7 : 3}
       />
       {Object.entries(EMBLEMS).map(([id, emblem], i) => (
-        <At key={id} x={four + lot * (i % 2) + 4} y={top + Math.floor(i / 2) * (tall / 2 + 9)}>
+        <At
+          key={id}
+          x={four + (part.width + gap) * (i % 2) + 4}
+          y={top + Math.floor(i / 2) * (part.height + gap)}
+        >
           <Storefront {...part} hue={id === "shop" ? "orange" : hueAt(id)} />
           <Text
             x={part.width / 2}
@@ -77,10 +102,13 @@ function Picture({ width, height }: PictureProps<null>) {
           )}
         </At>
       ))}
+      <At x={four + 4} y={top}>
+        <Calls {...part} gap={gap} />
+      </At>
       {!isForChild &&
         TRADE_OFFS.map(([before, after, isGain], row) =>
           [before, after].map((text, i) => (
-            <At key={text} x={(i ? four : one) + 8} y={(0.715 + 0.073 * row) * height}>
+            <At key={text} x={(i ? four : one) + 8} y={(0.745 + 0.067 * row) * height}>
               <Mark kind={isGain === (i === 1) ? "check" : "cross"} size={1.15 * size} />
               <Text x={size} anchor="start" text={text} size={size} />
             </At>

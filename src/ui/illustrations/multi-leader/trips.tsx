@@ -1,4 +1,4 @@
-/** Every trip as a square, with the writes that are still spreading and the ones that collided. Beside it is the formula. */
+/** Every trip as a suitcase, with the writes that are still spreading and the ones that collided. Beside it is the formula. */
 import type { Trips } from "../../../protocols/multi-leader/metrics.ts";
 import {
   At,
@@ -16,6 +16,7 @@ import {
   tint,
   useEnvironment,
   type Drawing,
+  type Hue,
   type PictureProps,
 } from "../kit/index.ts";
 
@@ -62,6 +63,21 @@ function Skyline({ leaders }: { readonly leaders: number }) {
   ));
 }
 
+/** Draws a trip. Without a hue, it's idle and fades into the background. */
+function Suitcase({ size, hue }: { readonly size: number; readonly hue: Hue | undefined }) {
+  return (
+    <path
+      d="M-13 -11 h26 q3 0 3 3 v18 q0 3 -3 3 h-26 q-3 0 -3 -3 v-18 q0 -3 3 -3 M-10 -11 v24 M10 -11 v24 M-5 -11 v-5 M-5 -16 h10 M5 -16 v5"
+      transform={`scale(${size / 38})`}
+      strokeWidth={hue ? 2 : 1.3}
+      opacity={hue ? 1 : 0.45}
+      style={
+        hue ? { fill: tint(hue, 0.3), stroke: color(hue) } : { fill: SCENERY.sand, stroke: EDGE }
+      }
+    />
+  );
+}
+
 function Picture({ facts, width, height, time }: PictureProps<Trips>) {
   const { trips, leaders, load, delay, measured } = facts;
   const isWide = width > 500;
@@ -92,16 +108,14 @@ function Picture({ facts, width, height, time }: PictureProps<Trips>) {
             <Explained
               as={age < AFTERGLOW && "Recent conflict: this trip had one in the last 5 seconds"}
             >
-              <rect
-                x={1 - cell / 2}
-                y={1 - cell / 2}
-                width={cell - 2}
-                height={cell - 2}
-                rx={4}
-                style={
+              <Suitcase
+                size={cell}
+                hue={
                   age < AFTERGLOW
-                    ? { fill: tint("bad", 0.3), stroke: color("bad") }
-                    : { fill: SURFACE }
+                    ? "bad"
+                    : times.some((at) => time - at < delay)
+                      ? "blue"
+                      : undefined
                 }
               />
             </Explained>
@@ -132,7 +146,7 @@ function Picture({ facts, width, height, time }: PictureProps<Trips>) {
           </At>
         );
       })}
-      <Text x={left} y={height - 24} anchor="start" text="Each square is a trip" size={size} />
+      <Text x={left} y={height - 24} anchor="start" text="Each suitcase is a trip" size={size} />
       <Panel {...panel} />
       <Handle
         setting="set rows"

@@ -4,9 +4,9 @@ import {
   At,
   Chip,
   color,
-  Crown,
   EDGE,
   Explained,
+  Machine,
   Mark,
   Person,
   SCENERY,
@@ -17,6 +17,7 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { ServerFace } from "./parts/ServerFace.tsx";
 
 const STEPS = 8;
 
@@ -26,7 +27,7 @@ function Picture({ facts: { attempts, quorum }, width, height }: PictureProps<Du
   const lowest = 56 + 26 * quorum;
   const isWaiting = useEnvironment().nodeOf("c1")?.waitingSince !== undefined;
   const isStuck = attempts.length > 2 && isWaiting;
-  const rise = (floor - lowest - 50) / (STEPS - 1);
+  const rise = (floor - lowest - 78) / (STEPS - 1);
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
@@ -54,20 +55,27 @@ function Picture({ facts: { attempts, quorum }, width, height }: PictureProps<Du
               rx={5}
               strokeWidth={isChosen ? 4 : 1.5}
               style={{
-                fill: tint(isChosen ? "good" : hue, 0.22),
+                fill: tint(isChosen ? "good" : hue, isOutbid ? 0.1 : 0.3),
                 stroke: isChosen ? color("good") : EDGE,
               }}
             />
-            <Explained as="Proposer: the server that tried to lead with this ballot">
-              <Chip
-                y={top - 15}
-                text={isWide ? `${owner}: “Me!”` : owner}
+            {attempts.slice(i + 1).some((later) => later.owner === owner) ? (
+              <Text y={top - 12} text={owner} hue={hue} size={16} />
+            ) : (
+              <Machine
+                id={owner}
+                y={top - 29}
+                width={0.86 * span}
+                height={56}
                 hue={hue}
-                look="solid"
-                size={16}
-                width={32}
-              />
-            </Explained>
+                isLeader={isChosen}
+              >
+                <ServerFace
+                  state={isChosen ? "leader" : isOutbid ? "follower" : "candidate"}
+                  scale={Math.min(1, span / 74)}
+                />
+              </Machine>
+            )}
             <Text y={top + 16} text={isWide ? `ballot ${ballot}` : String(ballot)} size={16} />
             {Array.from({ length: quorum }, (_, k) => (
               <Explained
@@ -84,12 +92,7 @@ function Picture({ facts: { attempts, quorum }, width, height }: PictureProps<Du
                 />
               </Explained>
             ))}
-            {isChosen && (
-              <>
-                <Crown y={top - 38} size={26} />
-                <Mark kind="check" y={top + 40 + span / 3} size={0.7 * span} />
-              </>
-            )}
+            {isChosen && <Mark kind="check" y={top + 40 + span / 3} size={0.7 * span} />}
             {(isChosen || isOutbid) &&
               (isWide ? (
                 <Text

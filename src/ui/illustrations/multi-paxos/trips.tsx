@@ -1,89 +1,80 @@
-/** Two timelines with the same bookings. Each V is one round trip from the leader to its followers. */
+/** Two roads with the same bookings. Each truck is one round trip from the leader to its followers. */
 import type { Booking } from "../../../protocols/multi-paxos/airport.ts";
 import {
-  Arrow,
   At,
+  Bubble,
   Chip,
-  Crown,
-  Explained,
-  FAINT,
-  Head,
+  Person,
   SCENERY,
+  SURFACE,
   Text,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
 import { commandHue } from "./parts/hues.ts";
+import { CarryOn } from "./parts/Luggage.tsx";
+import { Chassis } from "./parts/Truck.tsx";
 
-/** The most round trips that a timeline holds. */
+/** The most round trips that a road holds. */
 const TRIPS = 4;
+
+/** Draws a phase 2 trip with a passenger's booking, or an empty phase 1 trip. */
+function Trip({ name }: { readonly name: string | null }) {
+  const hue = name === null ? "orange" : commandHue(name);
+  return (
+    <At x={-7}>
+      <Chassis hue={hue} heading={1} cab={14} />
+      <Text y={-18} text={name === null ? "phase 1" : "phase 2"} size={13} fill={SURFACE} />
+      {name === null ? (
+        <Bubble y={-38} text="May I?" hue={hue} size={13} />
+      ) : (
+        <>
+          <At x={-20} y={-35}>
+            <CarryOn hue={hue} />
+          </At>
+          <Person id={name} mood="happy" x={11} y={-49} size={42} />
+        </>
+      )}
+    </At>
+  );
+}
 
 function Picture({ facts, width, height }: PictureProps<readonly Booking[]>) {
   const isWide = width > 500;
-  const [left, panel] = [isWide ? 100 : 36, height / 2 - 4];
-  const span = (width - left - 24) / TRIPS;
-  const [leader, followers] = [0.36 * panel, panel - 32];
+  const [panel, span] = [height / 2 - 4, (width - 16) / TRIPS];
+  const road = panel - 30;
+  const xOf = (trip: number) => 8 + (trip + 0.5) * span;
   return ["Paxos", "Multi-Paxos"].map((protocol, row) => {
     const trips = facts.flatMap(({ name, isFirst }) =>
       row === 0 || isFirst ? [null, name] : [name],
     );
     return (
       <At key={protocol} y={row * (panel + 8)}>
-        <rect
-          width={width}
-          height={panel}
-          rx={12}
-          style={{ fill: row === 0 ? SCENERY.wall : SCENERY.sky }}
-        />
+        <rect width={width} height={panel} rx={12} style={{ fill: SCENERY.sky }} />
+        <rect y={road - 14} width={width} height={44} rx={12} style={{ fill: SCENERY.metal }} />
         <Text
           x={14}
-          y={20}
+          y={24}
           anchor="start"
           text={`${protocol}: ${trips.length} round trips`}
-          size={isWide ? 20 : 15}
+          size={isWide ? 22 : 15}
         />
-        <Crown x={left / 2} y={leader} size={26} />
-        {isWide && <Text x={left / 2} y={leader + 21} text="Leader" />}
-        {isWide && <Text x={left / 2} y={followers} text="Followers" />}
-        <path
-          d={`M${left} ${leader} H${width - 12} M${left} ${followers} H${width - 12}`}
-          strokeWidth={3}
-          style={{ stroke: FAINT }}
-        />
-        {trips.map((name, i) => {
-          const hue = name === null ? "gray" : commandHue(name);
-          return (
-            <At key={i} x={left + i * span}>
-              <Arrow from={[3, leader]} to={[span / 2, followers]} hue={hue} width={3.5} />
-              <Arrow from={[span / 2, followers]} to={[span - 3, leader]} hue={hue} width={3.5} />
-              <Text
-                x={span / 2}
-                y={followers + 16}
-                text={name === null ? "phase 1" : "phase 2"}
-                hue={hue}
-              />
-              {name !== null && (
-                <Explained as="Face: the leader learns that this booking is chosen">
-                  <Head
-                    id={name}
-                    mood="happy"
-                    x={span - 4}
-                    y={leader - 0.12 * panel}
-                    size={0.17 * panel}
-                  />
-                </Explained>
-              )}
+        {trips.map((name, i) => (
+          <At key={i} x={xOf(i)} y={road}>
+            <At scale={isWide ? 1.8 : 1}>
+              <Trip name={name} />
             </At>
-          );
-        })}
+            <Text y={17} text={`trip ${i + 1}`} />
+          </At>
+        ))}
         {trips.length < 2 * facts.length && (
           <Chip
-            x={left + (TRIPS - 0.45) * span}
-            y={(leader + followers) / 2}
+            x={xOf(TRIPS - 1)}
+            y={road - 0.27 * panel}
             text={"one trip\nsaved"}
             hue="good"
             look="solid"
-            size={isWide ? 18 : 13}
+            size={isWide ? 22 : 13}
           />
         )}
       </At>

@@ -1,19 +1,25 @@
 /** Compares the time series that two labels would make the collector store. */
 import {
   At,
+  Bubble,
   Chip,
   color,
   Emblem,
   ExampleTag,
   Head,
   Panel,
+  Person,
   SCENERY,
   Text,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { Hat } from "./parts/Hat.tsx";
 
-const [COLUMNS, SHEETS] = [4, 36];
+/** Each sheet's row and column in the heap that buries the collector. */
+const HEAP = [2, 3, 4, 5, 6].flatMap((count, row) =>
+  Array.from({ length: count }, (_, i) => [row, i - (count - 1) / 2] as const),
+);
 
 /** Draws one time series, with room for its label on the left. */
 function Series({ seed }: { readonly seed: number }) {
@@ -32,10 +38,10 @@ function Series({ seed }: { readonly seed: number }) {
 
 function Picture({ facts: emblems, width, height }: PictureProps<readonly string[]>) {
   const [size, scale] = width > 500 ? [20, 1.1] : [13, 0.65];
-  const [few, many] = [0.18 * width, 0.66 * width];
+  const [few, many] = [0.16 * width, 0.64 * width];
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.night }} />
       <ExampleTag x={width - 10} y={20} anchor="end" size={13} />
       <Text x={few} y={0.15 * height} text="Errors by service" size={size} />
       <Text x={many} y={0.15 * height} text="Errors by customer" size={size} />
@@ -45,11 +51,24 @@ function Picture({ facts: emblems, width, height }: PictureProps<readonly string
           <Emblem name={name} x={-27} />
         </At>
       ))}
-      {Array.from({ length: SHEETS }, (_, i) => (
+      <At x={many} y={0.4 * height} scale={1.5 * scale}>
+        <Person id="ops" look={7} shirt="indigo" mood="worried" size={84} />
+        <At y={-20}>
+          <Hat />
+        </At>
+      </At>
+      <Bubble
+        x={many + 52 * scale}
+        y={0.33 * height}
+        side="right"
+        text={"I have to\nkeep ALL\nof these?"}
+        size={size}
+      />
+      {HEAP.map(([row, column], i) => (
         <At
           key={i}
-          x={many + 0.13 * width * ((i % COLUMNS) - 1.5) + ((i * 7) % 15) - 7}
-          y={(0.78 - 0.062 * Math.floor(i / COLUMNS)) * height}
+          x={many + 0.1 * width * column}
+          y={(0.52 + 0.07 * row) * height}
           rotate={((i * 23) % 41) - 20}
           scale={scale}
         >

@@ -17,6 +17,7 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { Floor } from "./parts/Floor.tsx";
+import { Hat } from "./parts/Hat.tsx";
 import { Incoming } from "./parts/Incoming.tsx";
 import { Budget, Counts, Logs, Times } from "./parts/Metrics.tsx";
 import { Paper } from "./parts/Paper.tsx";
@@ -114,17 +115,6 @@ function Siren({ isOn }: { readonly isOn: boolean }) {
         />
       )}
     </g>
-  );
-}
-
-/** Draws a detective's hat on a head that has a radius of 21 and is centered on the origin. */
-function Hat() {
-  return (
-    <path
-      d="M-19 -13 L-15 -29 Q0 -24 15 -29 L19 -13 Z M-29 -11 Q0 -21 29 -11 Q0 -8 -29 -11 Z"
-      strokeWidth={2}
-      style={{ fill: SCENERY.wood, stroke: EDGE }}
-    />
   );
 }
 

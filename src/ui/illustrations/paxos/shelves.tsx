@@ -1,4 +1,4 @@
-/** One shelf for each ballot, with a place for every acceptor. A promise to a higher ballot bars the empty places below it. */
+/** One shelf for each ballot, with a place for every acceptor. A promise to a higher ballot walls off the empty places below it. */
 import type { Rounds } from "../../../protocols/paxos/factory.ts";
 import {
   Arrow,
@@ -8,6 +8,7 @@ import {
   EDGE,
   Explained,
   Head,
+  Mark,
   SCENERY,
   Text,
   tint,
@@ -15,22 +16,11 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { Bricks } from "./parts/Bricks.tsx";
 import { Sign } from "./parts/Cast.tsx";
 import { Fruit } from "./parts/Fruit.tsx";
 
 const [FEWEST_SHELVES, HEADER] = [2, 40];
-
-/** Draws bars across a place, from its bottom center. */
-function Bars({ width, height }: { readonly width: number; readonly height: number }) {
-  return [-2, -1, 0, 1, 2].map((i) => (
-    <path
-      key={i}
-      d={`M${(i * width) / 5} -2 v${-height}`}
-      strokeWidth={4}
-      style={{ stroke: color("gray") }}
-    />
-  ));
-}
 
 function Picture({
   facts: { proposers, acceptors, rounds },
@@ -81,7 +71,7 @@ function Picture({
         const verdict = isChosen
           ? `${value} is\nchosen`
           : possible < needed
-            ? "can never\nwin"
+            ? `${value ?? "it"} can’t\nget ${needed}\nvotes`
             : "still open";
         return (
           <At key={ballot} y={height - 20 - row * pitch}>
@@ -125,8 +115,8 @@ function Picture({
                   </>
                 ) : isBarred(id) ? (
                   <>
-                    <Explained as="Bars: this acceptor promised a higher ballot, so it rejects this one">
-                      <Bars width={0.8 * span} height={0.72 * pitch} />
+                    <Explained as="Wall: this acceptor promised a higher ballot, so it rejects this one">
+                      <Bricks width={0.8 * span} height={0.72 * pitch} />
                     </Explained>
                     <Chip
                       y={-0.38 * pitch}
@@ -174,8 +164,11 @@ function Picture({
                   size={0.22 * pitch}
                 />
               ))}
+            {isWide && (isChosen || possible < needed) && (
+              <Mark kind={isChosen ? "check" : "cross"} x={right + 18} y={-0.4 * pitch} size={28} />
+            )}
             <Text
-              x={(right + width) / 2 - 4}
+              x={(right + width) / 2 + (isWide ? 10 : -4)}
               y={-0.4 * pitch}
               text={verdict}
               hue={isChosen ? "good" : "gray"}

@@ -4,7 +4,6 @@ import {
   Arrow,
   At,
   Chip,
-  EDGE,
   Envelope,
   hueOf,
   Machine,
@@ -16,12 +15,11 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { Bricks } from "./parts/Bricks.tsx";
 import { Fruit } from "./parts/Fruit.tsx";
 
 /** The picture has room for this many ballots, one for each proposer. */
 const LEVELS = 2;
-const BRICKS =
-  "M-30 0 H30 V-96 H-30 Z M-30 -24 H30 M-30 -48 H30 M-30 -72 H30 M0 0 V-24 M-15 -24 V-48 M15 -24 V-48 M0 -48 V-72 M-15 -72 V-96 M15 -72 V-96";
 
 function Picture({ facts, width, height, messages }: PictureProps<Factory>) {
   const { isForChild } = useEnvironment();
@@ -40,13 +38,9 @@ function Picture({ facts, width, height, messages }: PictureProps<Factory>) {
         rx={12}
         style={{ fill: SCENERY.sand }}
       />
-      <path
-        d={BRICKS}
-        transform={`translate(${wall} ${floor}) scale(${scale} ${(floor - top) / 96})`}
-        vectorEffect="non-scaling-stroke"
-        strokeWidth={2}
-        style={{ fill: tint("orange", 0.5), stroke: EDGE }}
-      />
+      <At x={wall} y={floor}>
+        <Bricks width={60 * scale} height={floor - top} />
+      </At>
       {promised > 0 && (
         <Chip
           x={wall}

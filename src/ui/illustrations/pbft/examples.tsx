@@ -3,6 +3,7 @@ import type { Example } from "../../../protocols/pbft/banks.ts";
 import {
   Arrow,
   At,
+  Bubble,
   Chip,
   Emblem,
   Envelope,
@@ -54,42 +55,89 @@ function Headcount() {
   );
 }
 
-function Macs() {
-  return [false, true].map((isMac, row) => (
-    <At key={row} y={124 * row - 52}>
-      <Panel x={-176} y={-56} width={352} height={116} />
-      <Text
-        y={-40}
-        text={
-          isMac ? "MAC: fast, but only B can check it" : "Signature: slow, but anyone can check it"
-        }
+const PROOFS = [
+  {
+    title: "Signature: slow",
+    tool: "fountain-pen",
+    remarks: ["I signed it.", "It’s from A.", "It’s from A."],
+  },
+  {
+    title: "MAC: fast",
+    tool: "key",
+    remarks: ["I used our key.", "It’s from A.", "I can’t tell!"],
+  },
+] as const;
+
+/** Draws a street on which a letter passes from A to B to C. */
+function Forwarding({
+  proof: { title, tool, remarks },
+  width,
+  height,
+}: Record<"width" | "height", number> & { readonly proof: (typeof PROOFS)[number] }) {
+  const [scale, size] = width > 500 ? [1.6, 18] : [1, 13];
+  const [pitch, eaves] = [0.34 * width, height - 54 * scale];
+  return (
+    <>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <rect
+        y={0.72 * height}
+        width={width}
+        height={0.28 * height}
+        rx={12}
+        style={{ fill: SCENERY.grass }}
       />
-      {["A", "B", "C"].map((name, i) => (
-        <At key={name} x={132 * (i - 1)} y={6}>
-          <Building width={64} height={38} roof={28} hasHorns={false} />
-          <Text y={-10} text={name} size={13} />
-          {i < (isMac ? 2 : 1) && <Emblem name={isMac ? "key" : "fountain-pen"} y={19} size={28} />}
-          {i > 0 && (
-            <>
-              <Arrow from={[-96, 26]} to={[-36, 26]} />
-              <Envelope x={-68} y={8} size={28} />
-              <Mark kind={isMac && i === 2 ? "unknown" : "check"} x={28} y={-16} />
-            </>
-          )}
-        </At>
-      ))}
-    </At>
-  ));
+      <Text x={14} y={22} anchor="start" text={title} size={size + 3} />
+      {["A", "B", "C"].map((name, i) => {
+        const hasKey = tool === "key" && name !== "C";
+        const isSure = tool !== "key" || hasKey;
+        return (
+          <At key={name} x={width / 2 + pitch * (i - 1)} y={eaves}>
+            <At scale={scale}>
+              <Building width={64} height={38} roof={28} hasHorns={false} />
+              <Text y={-10} text={name} size={13} />
+              {i === 0 || hasKey ? (
+                <Emblem name={tool} y={19} size={28} />
+              ) : (
+                <Mark kind={isSure ? "check" : "unknown"} y={19} size={26} />
+              )}
+            </At>
+            <Bubble
+              y={-30 * scale}
+              text={remarks[i]!}
+              hue={i === 0 ? undefined : isSure ? "good" : "warning"}
+              size={size}
+            />
+            {i > 0 && (
+              <At x={-pitch / 2} scale={scale}>
+                <Arrow from={[-26, 30]} to={[26, 30]} />
+                <Envelope y={6} size={36} />
+              </At>
+            )}
+          </At>
+        );
+      })}
+    </>
+  );
 }
 
 function Picture({ facts, width, height }: PictureProps<Example>) {
   return (
     <g>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
-      <ExampleTag x={width / 2} y={20} size={13} />
-      <At x={width / 2} y={0.5 * height} scale={width > 500 ? 1.65 : 1}>
-        {facts.topic === "mac" ? <Macs /> : <Headcount />}
-      </At>
+      {facts.topic === "mac" ? (
+        PROOFS.map((proof, i) => (
+          <At key={proof.title} y={i * (height / 2 + 4)}>
+            <Forwarding proof={proof} width={width} height={height / 2 - 4} />
+          </At>
+        ))
+      ) : (
+        <>
+          <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+          <At x={width / 2} y={0.5 * height} scale={width > 500 ? 1.8 : 1}>
+            <Headcount />
+          </At>
+        </>
+      )}
+      <ExampleTag x={width - 10} y={20} anchor="end" size={13} />
     </g>
   );
 }

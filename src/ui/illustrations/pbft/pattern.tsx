@@ -1,10 +1,20 @@
 /** The textbook diagram of PBFT: a line for each node, and a colored band for each phase. */
 import type { Pattern } from "../../../protocols/pbft/banks.ts";
-import { Arrow, Chip, FAINT, Text, tint, type Drawing, type PictureProps } from "../kit/index.ts";
+import {
+  Arrow,
+  At,
+  Chip,
+  FAINT,
+  Person,
+  Text,
+  tint,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+import { Building } from "./parts/Building.tsx";
 import { kindOf } from "./parts/letters.ts";
 
 const HUES = ["gray", "orange", "blue", "green", "gray"] as const;
-const NAMES = 48;
 
 function Picture({ facts, width, height, messages }: PictureProps<Pattern>) {
   const { nodes } = facts;
@@ -19,14 +29,15 @@ function Picture({ facts, width, height, messages }: PictureProps<Pattern>) {
     return { name, hops: [...new Map(all.map((hop) => [hop.from + hop.to, hop])).values()] };
   });
   const isWide = width > 500;
-  const band = (width - NAMES) / phases.length;
+  const left = isWide ? 80 : 48;
+  const band = (width - left) / phases.length;
   const size = isWide ? 18 : 13;
   const rowOf = (id: string): number =>
-    60 + (nodes.indexOf(id) * (height - 124)) / (nodes.length - 1);
+    60 + (nodes.indexOf(id) * (height - 140)) / (nodes.length - 1);
   return (
     <g>
       {phases.map(({ name, hops }, i) => {
-        const [x, hue] = [NAMES + i * band, HUES[i]!];
+        const [x, hue] = [left + i * band, HUES[i]!];
         return (
           <g key={name}>
             <rect
@@ -78,14 +89,23 @@ function Picture({ facts, width, height, messages }: PictureProps<Pattern>) {
       {phases.map(({ name }, i) => (
         <Text
           key={name}
-          x={i === 0 ? NAMES / 2 + 2 : NAMES + i * band}
+          x={i === 0 ? left / 2 + 2 : left + i * band}
           y={height - 28}
           text={i === 0 ? `${phases.flatMap(({ hops }) => hops).length} =` : "+"}
           size={size + 2}
         />
       ))}
-      {nodes.map((id) => (
-        <Text key={id} x={NAMES / 2} y={rowOf(id)} text={id} size={isWide ? 16 : 13} />
+      {nodes.map((id, i) => (
+        <At key={id} x={left / 2} y={rowOf(id)} scale={isWide ? 1.4 : 1}>
+          {i === 0 ? (
+            <Person id={id} y={-8} size={44} />
+          ) : (
+            <At y={-8}>
+              <Building width={36} height={20} roof={14} hasHorns={false} />
+              <Text y={10} text={id} size={13} />
+            </At>
+          )}
+        </At>
       ))}
     </g>
   );

@@ -47,8 +47,9 @@ function Picture({ facts, width, height, time }: PictureProps<Stall>) {
     height: bar,
     rx: 4,
   });
+  const delay = stall === 0 ? "starts right away" : `stalls ${stall / MS} ms`;
   const labels = [
-    isForChild ? `${banks[0]!.id} dawdles` : `${banks[0]!.id} stalls ${stall / MS} ms`,
+    isForChild ? `${banks[0]!.id} dawdles` : `${banks[0]!.id} ${delay}`,
     isForChild ? "The others count" : `The backups wait ${Math.round(waited / MS)} ms`,
   ];
   return (
@@ -88,10 +89,10 @@ function Picture({ facts, width, height, time }: PictureProps<Stall>) {
         <>
           <rect {...box(stall, waited, rows[0])} style={{ fill: color("blue") }} />
           <Text
-            x={Math.min(xOf(stall), xOf(timeout) - 66)}
+            x={Math.min(xOf(stall), xOf(timeout) - (isLate ? 112 : 66))}
             y={rows[0] + bar / 2 + 11}
             anchor="start"
-            text={isForChild ? "checking" : "3 phases"}
+            text={isForChild ? "checking" : isLate ? "phases cut short" : "3 phases"}
             hue="blue"
             size={13}
           />

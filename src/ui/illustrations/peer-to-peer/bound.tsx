@@ -4,12 +4,13 @@ import type { Bound } from "../../../protocols/peer-to-peer/pictures.ts";
 import {
   At,
   color,
+  EDGE,
   Emblem,
   ExampleTag,
-  Panel,
   Person,
   SCENERY,
   Text,
+  tint,
   type Drawing,
   type Hue,
   type PictureProps,
@@ -45,6 +46,27 @@ function Blocks({ count, unit, hue }: BlocksProps) {
   );
 }
 
+function Monitor({
+  width,
+  height,
+  hue,
+}: Record<"width" | "height", number> & { readonly hue: Hue }) {
+  return (
+    <>
+      <path d={`M-8 ${height / 2} h16 l10 14 h-36 Z`} style={{ fill: EDGE }} />
+      <rect
+        x={-width / 2}
+        y={-height / 2}
+        width={width}
+        height={height}
+        rx={9}
+        strokeWidth={5}
+        style={{ fill: tint(hue, 0.12), stroke: EDGE }}
+      />
+    </>
+  );
+}
+
 function Picture({ facts: { isAdjustable }, width, height }: PictureProps<Bound>) {
   const [chosen, setChosen] = useState(1000);
   const peers = isAdjustable ? chosen : 30;
@@ -53,6 +75,7 @@ function Picture({ facts: { isAdjustable }, width, height }: PictureProps<Bound>
     (width - 48) / (SERVER_RATE + peers),
     peers.toLocaleString("en-US"),
   ];
+  const desk = (isAdjustable ? 0.84 : 0.88) * height;
   const ways = [
     { name: "Server alone", rate: SERVER_RATE, hue: "orange", mood: "asleep" },
     { name: "Swarm", rate: SERVER_RATE + peers, hue: "blue", mood: "happy" },
@@ -60,6 +83,8 @@ function Picture({ facts: { isAdjustable }, width, height }: PictureProps<Bound>
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <rect y={desk} width={width} height={height - desk} rx={12} style={{ fill: SCENERY.sand }} />
+      <rect y={desk} width={width} height={10} style={{ fill: SCENERY.wood, stroke: EDGE }} />
       <ExampleTag x={width - 8} y={16} anchor="end" size={13} />
       <At x={24} y={0.2 * height}>
         <Text y={-16 - font} anchor="start" text={`Work: ${count} copies`} size={font} />
@@ -78,29 +103,31 @@ function Picture({ facts: { isAdjustable }, width, height }: PictureProps<Bound>
         <Blocks count={SERVER_RATE} unit={unit} hue="orange" />
       </At>
       {ways.map(({ name, rate, hue, mood }, i) => (
-        <At key={name} x={width * (0.26 + 0.48 * i)} y={(isAdjustable ? 0.68 : 0.73) * height}>
-          <Panel
-            x={-0.23 * width}
-            y={-0.17 * height}
-            width={0.46 * width}
-            height={0.34 * height}
-            hue={hue}
-          />
-          <Text y={-0.12 * height} text={name} hue={hue} size={font} />
-          <At x={-0.15 * width}>
+        <At key={name} x={(i * width) / 2} y={desk}>
+          <At x={0.07 * width} y={-0.07 * width}>
             {peers / rate > 500 ? (
-              <Emblem name="skull" size={3 * font} />
+              <Emblem name="skull" size={0.11 * width} />
             ) : (
-              <Person id="Alice" size={3.6 * font} mood={mood} />
+              <Person id="Alice" size={0.14 * width} mood={mood} />
             )}
+            <Emblem
+              name={mood === "asleep" ? "zzz" : "video-game"}
+              y={(mood === "asleep" ? -0.1 : 0.05) * width}
+              size={0.06 * width}
+            />
           </At>
-          <Text x={0.06 * width} text={formatHours(peers / rate)} size={1.8 * font} />
-          <Text
-            y={0.12 * height}
-            text={`${count} ÷ ${rate.toLocaleString("en-US")}`}
-            size={font}
-            weight={500}
-          />
+          <At x={0.31 * width} y={-0.14 * height - 14}>
+            <Monitor width={0.34 * width} height={0.28 * height} hue={hue} />
+            <Text y={-0.095 * height} text={name} hue={hue} size={font} />
+            <Text y={-0.015 * height} text={formatHours(peers / rate)} size={1.8 * font} />
+            <Text
+              y={0.08 * height}
+              text={`${count} ÷ ${rate.toLocaleString("en-US")}`}
+              max={0.33 * width}
+              size={Math.min(font, 17)}
+              weight={500}
+            />
+          </At>
         </At>
       ))}
       {isAdjustable && (

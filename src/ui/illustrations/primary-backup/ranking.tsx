@@ -2,12 +2,15 @@
 import type { Albums } from "../../../lessons/primary-backup/illustrations.ts";
 import {
   At,
+  Bubble,
   Chip,
+  EDGE,
   Emblem,
   hueOf,
-  Panel,
+  Person,
   SCENERY,
   Text,
+  tint,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
@@ -18,16 +21,52 @@ const rivalsIn = ({ albums }: Albums) =>
     .filter(({ isPrimary }) => isPrimary)
     .map(({ id, photos }) => ({ id, photos, end: photos.at(-1)?.epoch ?? 1 }));
 
+/** Draws an open album around the origin. */
+function Pages({ isWinner }: { readonly isWinner: boolean }) {
+  return (
+    <g strokeWidth={1.5} style={{ stroke: EDGE }}>
+      <rect
+        x={-176}
+        y={-72}
+        width={352}
+        height={144}
+        rx={8}
+        style={{ fill: tint(isWinner ? "orange" : "gray", 0.4) }}
+      />
+      <rect x={-116} y={-68} width={288} height={136} rx={4} style={{ fill: SCENERY.paper }} />
+      {[-48, -16, 16, 48].map((y) => (
+        <path key={y} d={`M-122 ${y} q6 -6 12 0`} fill="none" />
+      ))}
+    </g>
+  );
+}
+
+/** Draws the person who uploaded to an album, to its left. */
+function Uploader({ id, isWinner }: { readonly id: string; readonly isWinner: boolean }) {
+  return (
+    <At x={-242} y={28}>
+      <Person id={id} size={76} mood={isWinner ? "happy" : "worried"} />
+      <Bubble y={-40} text={isWinner ? "My photo\nstays!" : "But n1 has\nmore photos!"} />
+    </At>
+  );
+}
+
 function Picture({ facts, width, height }: PictureProps<Albums>) {
   const rivals = rivalsIn(facts);
   const newest = Math.max(...rivals.map(({ end }) => end));
-  const scale = width > 500 ? 1.45 : 1;
+  const isWide = width > 500;
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
       {rivals.map(({ id, photos, end }, row) => (
-        <At key={id} x={width / 2} y={height * (0.255 + 0.49 * row)} scale={scale}>
-          <Panel x={-176} y={-70} width={352} height={140} hue={end === newest ? "good" : "gray"} />
+        <At
+          key={id}
+          x={width / 2 + (isWide ? 88 : 0)}
+          y={height * (0.255 + 0.49 * row)}
+          scale={isWide ? 1.45 : 1}
+        >
+          <Pages isWinner={end === newest} />
+          {isWide && <Uploader id={id === "n1" ? "c1" : "c2"} isWinner={end === newest} />}
           <Text x={-144} text={id} size={32} />
           {end === newest && <Emblem name="trophy" x={-144} y={-40} size={38} />}
           {photos.map(({ photo, epoch }, i) => (
@@ -43,7 +82,8 @@ function Picture({ facts, width, height }: PictureProps<Albums>) {
             </At>
           ))}
           <Text
-            y={55}
+            x={28}
+            y={54}
             text={`${photos.length} writes, ends in epoch ${end}: ${end === newest ? "wins" : "loses"}`}
             hue={end === newest ? "good" : "gray"}
             size={15}

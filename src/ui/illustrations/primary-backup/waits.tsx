@@ -25,6 +25,8 @@ const MODES: Readonly<Record<string, readonly [name: string, backups: number]>> 
 };
 /** The time that a timeline covers, in simulated µs. */
 const SPAN = 1_050_000;
+/** How long a client waits before dozing off. */
+const PATIENCE = 800_000;
 /** `title`, `bar`, and `shelf` are the distances of a write's words, timeline, and photos from its top. */
 const WIDE = { margin: 62, title: 20, bar: 48, shelf: 113, photo: 50, size: 18 };
 const NARROW = { margin: 38, title: 12, bar: 32, shelf: 71, photo: 34, size: 13 };
@@ -77,7 +79,7 @@ function Picture({ facts: writes, width, height, time }: PictureProps<readonly W
               x={margin / 2}
               y={bar - 8}
               size={0.62 * margin}
-              mood={saved === null ? "neutral" : "happy"}
+              mood={waited > PATIENCE ? "asleep" : saved === null ? "neutral" : "happy"}
             />
             <Text
               x={margin}

@@ -1,6 +1,7 @@
 /** A what-if: two ways to shorten the same log. */
 import {
   At,
+  Bubble,
   Emblem,
   ExampleTag,
   Panel,
@@ -10,11 +11,13 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { Letters } from "./parts/Letters.tsx";
+import { CustomerHead } from "./parts/Subscribers.tsx";
 
 const LOG = ["Ann", "Bob", "Ann", "Cam", "Cam", "Ann"];
+const BOB = LOG.indexOf("Bob");
 const DAYS = ["Mon", "Tue", "Wed", "Thu", "Fri", "Today"];
 const POLICIES = [
-  { title: "Retention: keep the last 3 days", keeps: (i: number) => i >= 3 },
+  { title: "Retention: keep 3 days", keeps: (i: number) => i >= 3 },
   {
     title: "Compaction: keep each key’s latest",
     keeps: (i: number) => LOG.lastIndexOf(LOG[i]!) === i,
@@ -22,32 +25,41 @@ const POLICIES = [
 ];
 
 function Picture({ width, height }: PictureProps<null>) {
-  const band = (height - 36) / 2;
-  const scale = width > 500 ? 1.45 : 1;
+  const scale = height / 330;
+  const span = width / scale;
+  const pitch = (span - 24) / LOG.length;
   return (
     <>
-      <rect width={width} height={height} rx={10} style={{ fill: SCENERY.sky }} />
-      <ExampleTag x={width - 10} y={18} anchor="end" size={13} />
       {POLICIES.map(({ title, keeps }, row) => (
-        <At key={title} y={36 + band * row}>
-          <Panel x={6} y={0} width={width - 12} height={band - 8} />
-          <Text x={width / 2} y={20 * scale} text={title} size={16 * scale} weight={800} />
+        <At key={title} y={167 * scale * row} scale={scale}>
+          <rect width={span} height={163} rx={8} style={{ fill: SCENERY.sky }} />
+          <rect y={104} width={span} height={59} rx={8} style={{ fill: SCENERY.grass }} />
+          <Text x={12} y={16} anchor="start" text={title} size={15} weight={800} />
+          <Panel x={6} y={32} width={span - 12} height={80} />
           {LOG.map((name, i) => (
-            <At
-              key={i}
-              x={12 + ((width - 24) * (i + 0.5)) / LOG.length}
-              y={0.52 * band}
-              scale={scale}
-            >
-              <At opacity={keeps(i) ? 1 : 0.3}>
-                <Letters names={[name]} pitch={width > 500 ? 72 : 56} />
-              </At>
-              {!keeps(i) && <Emblem name="wastebasket" y={-18} size={34} />}
-              <Text y={42} text={DAYS[i]!} size={13} hue="gray" />
+            <At key={i} x={12 + pitch * (i + 0.5)} y={80}>
+              <Text y={-37} text={DAYS[i]!} size={13} hue="gray" />
+              {keeps(i) ? (
+                <Letters names={[name]} pitch={pitch - 4} />
+              ) : (
+                <>
+                  <Emblem name="wastebasket" y={-8} size={32} />
+                  <Text y={19} text={name} hue="gray" isStruck />
+                </>
+              )}
             </At>
           ))}
+          <At x={12 + pitch * (BOB + 0.5)} y={139}>
+            <CustomerHead name="Bob" size={40} mood={keeps(BOB) ? "happy" : "sad"} />
+            <Bubble
+              x={28}
+              side="right"
+              text={keeps(BOB) ? "You remembered me!" : "What do you mean, “Bob who?”"}
+            />
+          </At>
         </At>
       ))}
+      <ExampleTag x={width - 4} y={16} anchor="end" size={13} />
     </>
   );
 }

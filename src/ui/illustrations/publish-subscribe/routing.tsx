@@ -14,6 +14,7 @@ import {
   SCENERY,
   SURFACE,
   Text,
+  tint,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
@@ -46,6 +47,30 @@ const isSolved = (filters: readonly number[]): boolean =>
   copiesOf(filters) === FEWEST && filters.every((_, link) => missedBy(filters, link) === 0);
 
 const yOf = (price: number): number => 152 - 32 * PRICES.indexOf(price);
+
+function Order({
+  price,
+  isSent,
+  isWaste,
+}: {
+  readonly price: number;
+  readonly isSent: boolean;
+  readonly isWaste: boolean;
+}) {
+  const hue = isWaste ? "warning" : isSent ? "blue" : "gray";
+  return (
+    <At y={yOf(price)}>
+      <path
+        d="M-26 -14 H26 V14 H-26 Z M-26 -14 L0 -6 L26 -14"
+        strokeWidth={isWaste ? 2.5 : 1.2}
+        strokeDasharray={isSent ? undefined : "3 3"}
+        style={{ fill: isSent ? tint(hue, isWaste ? 0.45 : 0.16) : "none", stroke: color(hue) }}
+      />
+      <Text y={4} text={`$${price}`} hue={isSent ? undefined : "gray"} isStruck={!isSent} />
+      {isWaste && <Text y={23} text="wasted" hue="warning" size={13} />}
+    </At>
+  );
+}
 
 function Subscriber({ index, missed }: { readonly index: number; readonly missed: number }) {
   const { name, least } = SUBSCRIBERS[index]!;
@@ -148,15 +173,11 @@ function Picture({ facts: hasFilters, width, height }: PictureProps<boolean>) {
               style={{ fill: SURFACE }}
             />
             {PRICES.map((price) => (
-              <Chip
+              <Order
                 key={price}
-                y={yOf(price)}
-                width={52}
-                text={`$${price}`}
-                size={14}
-                hue="blue"
-                look={crossing(filters, link).includes(price) ? "solid" : "gone"}
-                points="right"
+                price={price}
+                isSent={crossing(filters, link).includes(price)}
+                isWaste={!hasFilters && price === PRICES[0]}
               />
             ))}
             <At x={pitch / 2}>
@@ -171,6 +192,9 @@ function Picture({ facts: hasFilters, width, height }: PictureProps<boolean>) {
             )}
           </g>
         ))}
+        {!hasFilters && (
+          <Emblem name="wastebasket" x={left + 3 * pitch + 8} y={yOf(20)} size={50} />
+        )}
         {BROKERS.map((name, i) => (
           <At key={name} x={left + pitch * i} y={198}>
             <Panel x={-half} y={-17} width={2 * half} height={34} hue="orange" />

@@ -3,7 +3,9 @@ import { useState } from "react";
 import {
   Arrow,
   At,
+  Bubble,
   Chip,
+  Emblem,
   ExampleTag,
   hueOf,
   Panel,
@@ -17,7 +19,7 @@ import {
 import { Cheer } from "../kit/Cheer.tsx";
 import { Thumb } from "../kit/Thumb.tsx";
 import { createDial } from "../kit/use-dial.ts";
-import { Postcard } from "./parts/City.tsx";
+import { Landmark, Postcard } from "./parts/City.tsx";
 
 /** When each replica gets Oslo, as a fraction of the width. Only the order is to scale. */
 const REPLICAS = [
@@ -25,11 +27,11 @@ const REPLICAS = [
   { id: "n2", from: 0.44 },
   { id: "n3", from: 0.72 },
 ];
-/** When Bob gets his answer, by the number of repairs that he waits for. */
+/** When Bob gets his answer and where the city fits, by the number of repairs that he waits for. */
 const ANSWERS = [
-  { at: 0.18, text: "1 copy: the address goes backward", hue: "bad" },
-  { at: 0.47, text: "2 copies: every quorum finds Oslo!", hue: "good" },
-  { at: 0.75, text: "3 copies: safe, but needlessly slow", hue: "warning" },
+  { at: 0.18, cityAt: 0.6, text: "1 copy: the address goes backward", hue: "bad" },
+  { at: 0.47, cityAt: 0.82, text: "2 copies: every quorum finds Oslo!", hue: "good" },
+  { at: 0.75, cityAt: 0.42, text: "3 copies: safe, but needlessly slow", hue: "warning" },
 ] as const;
 /** How long after Bob's answer Carol reads. */
 const LAG = 0.15;
@@ -57,9 +59,26 @@ function Bar({ city, from, to, size }: BarProps) {
   );
 }
 
+/** Draws the city where Carol's parcel ends up, and whoever gets it. */
+function Delivery({ city }: { readonly city: string }) {
+  const isHome = city === "Oslo";
+  return (
+    <>
+      <Landmark city={city} y={8} size={96} />
+      <Emblem name="package" x={-54} y={22} size={46} />
+      {isHome ? (
+        <Person id="c1" mood="happy" x={62} y={14} size={58} />
+      ) : (
+        <Emblem name="smiling-cat-with-heart-eyes" x={62} y={18} size={52} />
+      )}
+      <Bubble x={62} y={-16} text={isHome ? "It’s here!" : "For me?"} />
+    </>
+  );
+}
+
 function Picture({ width, height }: PictureProps<null>) {
   const [repairs, setRepairs] = useState(0);
-  const { at, text, hue } = ANSWERS[repairs]!;
+  const { at, cityAt, text, hue } = ANSWERS[repairs]!;
   const size = width > 500 ? 19 : 13;
   const rowY = (i: number) => height * (0.18 + 0.14 * i);
   const [feet, city] = [0.65 * height, repairs > 0 ? "Oslo" : "Rome"];
@@ -67,6 +86,19 @@ function Picture({ width, height }: PictureProps<null>) {
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.paper }} />
+      <rect y={0.53 * height} width={width} height={0.3 * height} style={{ fill: SCENERY.sky }} />
+      <rect
+        y={0.73 * height}
+        width={width}
+        height={0.27 * height}
+        rx={12}
+        style={{ fill: SCENERY.grass }}
+      />
+      {width > 500 && (
+        <At key={repairs} x={cityAt * width} y={feet}>
+          <Delivery city={city} />
+        </At>
+      )}
       <ExampleTag x={10} y={20} anchor="start" size={13} />
       <Arrow from={[0.6 * width, 20]} to={[width - 14, 20]} label="time" />
       {REPLICAS.map(({ id, from }, i) => (

@@ -3,10 +3,13 @@ import type { Cluster, Server } from "../../../lessons/raft-election/pictures.ts
 import {
   Arrow,
   At,
+  Bubble,
   Chip,
+  Emblem,
   hueOf,
   Machine,
   Panel,
+  Person,
   SCENERY,
   Text,
   type Drawing,
@@ -20,23 +23,53 @@ const QUESTIONS = [
   { text: "2. Log length", field: "index" },
 ] as const;
 
+const LANDMARKS: Readonly<Record<string, string>> = {
+  Rome: "classical-building",
+  Oslo: "snow-capped-mountain",
+};
+const ENTRY = { width: 112, height: 36 };
+
+const yOfEntry = (row: number): number => 112 + (ENTRY.height + 4) * row;
+
+function Entry({ city, term }: Server["log"][number]) {
+  const landmark = city && LANDMARKS[city];
+  return (
+    <>
+      <Panel
+        x={-ENTRY.width / 2}
+        y={-ENTRY.height / 2}
+        {...ENTRY}
+        hue={city === null ? "gray" : hueOf(city)}
+      />
+      {landmark && <Emblem name={landmark} x={-32} size={30} />}
+      <Text x={landmark ? 16 : 0} text={`${city ?? "start"}\nterm ${term}`} size={13} />
+    </>
+  );
+}
+
+/** Draws the booking that the candidate lacks, and Alice's reaction. */
+function Missing({ city, x, y }: { city: string; x: number; y: number }) {
+  return (
+    <>
+      <Chip x={x} y={y} width={ENTRY.width} text={`no ${city}!`} hue="bad" look="open" size={18} />
+      <Person id="c1" y={180} size={70} mood="worried" />
+      <Bubble y={142} text={`Don’t lose\nmy ${city} show!`} size={14} />
+    </>
+  );
+}
+
 function Contender({ id, role, term, log, vote }: Server) {
   // A follower that voted for itself was a candidate earlier in this term.
   const status = role === "follower" && vote === id ? "ran and lost" : role;
   return (
     <>
-      <Machine id={id} y={66} width={96} height={74} isLeader={role === "leader"}>
+      <Machine id={id} y={56} width={112} height={64} isLeader={role === "leader"}>
         <Text text={`term ${term}\n${status}`} size={15} />
       </Machine>
       {log.slice(-3).map((entry, i) => (
-        <Chip
-          key={entry.index}
-          y={128 + 30 * i}
-          width={112}
-          text={`${entry.city ?? "start"}, term ${entry.term}`}
-          hue={entry.city === null ? "gray" : hueOf(entry.city)}
-          look={entry === log.at(-1) ? "solid" : "soft"}
-        />
+        <At key={entry.index} y={yOfEntry(i)}>
+          <Entry {...entry} />
+        </At>
       ))}
     </>
   );
@@ -46,6 +79,7 @@ function Picture({ facts: { servers }, width, height, messages }: PictureProps<C
   const [, candidate, voter] = servers;
   if (!candidate || !voter) return null;
   const [pair, reach] = [[candidate.id, voter.id], width > 500 ? 165 : 124];
+  const missed = voter.log.slice(0, 3)[candidate.log.length]?.city;
   const mail = messages.filter(
     ({ from, to, fate }) => fate !== "lost" && pair.includes(from) && pair.includes(to),
   );
@@ -55,7 +89,7 @@ function Picture({ facts: { servers }, width, height, messages }: PictureProps<C
       <g transform={`translate(${width / 2} 0) scale(${height / HEIGHT})`}>
         {[candidate, voter].map((server, i) => {
           const x = reach * (2 * i - 1);
-          const end = x - 54 * Math.sign(x);
+          const end = x - 62 * Math.sign(x);
           const sent = mail.filter(({ from }) => from === server.id);
           const message = sent.findLast(({ label }) => label === "vote for me?") ?? sent.at(-1);
           const hue = message?.label.startsWith("no") ? "bad" : "blue";
@@ -65,7 +99,7 @@ function Picture({ facts: { servers }, width, height, messages }: PictureProps<C
                 <Contender {...server} />
               </At>
               {message && (
-                <At y={50 + 42 * i}>
+                <At y={40 + 34 * i}>
                   <Text y={-15} text={message.label} hue={hue} size={15} />
                   <Arrow from={[end, 0]} to={[-end, 0]} progress={message.progress} hue={hue} />
                 </At>
@@ -73,10 +107,11 @@ function Picture({ facts: { servers }, width, height, messages }: PictureProps<C
             </g>
           );
         })}
+        {missed && <Missing city={missed} x={-reach} y={yOfEntry(candidate.log.length)} />}
         {QUESTIONS.map(({ text, field }, i) => {
           const [left = 0, right = 0] = [candidate, voter].map(({ log }) => log.at(-1)?.[field]);
           return (
-            <At key={field} y={240 + 56 * i}>
+            <At key={field} y={246 + 53 * i}>
               <Panel
                 x={-reach - 56}
                 y={-24}

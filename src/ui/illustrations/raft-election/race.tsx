@@ -24,6 +24,7 @@ import {
 } from "../kit/index.ts";
 import { roleOf } from "./parts/layout.ts";
 import { remarkOn } from "./parts/remark.ts";
+import { Results } from "./parts/Results.tsx";
 
 /** How long a runner's pair of steps takes, in simulated µs. */
 const STRIDE = 160_000;
@@ -132,7 +133,7 @@ function Picture({ facts, width, height, time, messages }: PictureProps<Race>) {
   const top = isFull ? (isWide ? 74 : 56) : 2;
   const track = (height - top - (isToScale ? RULER : 2)) / servers.length;
   const size = Math.min(isWide ? 54 : 36, track - 5);
-  const [start, end] = [size / 2 + 8, width - (isWide ? 250 : 116)];
+  const [start, end] = [size / 2 + 8, width - (isFull ? (isWide ? 250 : 116) : isWide ? 350 : 146)];
   const finishOf = (timer: number): number =>
     size + 8 + (end - size - 8) * Math.sqrt(Math.min(1, timer / FULL_TRACK));
   const finish = isToScale ? finishOf(longest) : end;
@@ -159,6 +160,17 @@ function Picture({ facts, width, height, time, messages }: PictureProps<Race>) {
         <At x={0.55 * top} y={top / 2}>
           <Person id="c1" size={top - 14} mood={remark?.mood} />
           {remark ? <Bubble {...bubble} text={remark.text} /> : <Speech id="c1" {...bubble} />}
+        </At>
+      )}
+      {!isFull && (
+        <At x={end + (isWide ? 128 : 90)} y={height / 2}>
+          <Results servers={servers} height={height - 6} size={isWide ? 18 : 13} />
+        </At>
+      )}
+      {!isFull && isWide && (
+        <At x={width - 78} y={height - 66}>
+          <Person id="c1" size={104} mood={remark?.mood} />
+          {remark && <Bubble y={-58} text={remark.text} size={16} />}
         </At>
       )}
       {isFull && !isToScale && (
@@ -270,15 +282,17 @@ function Picture({ facts, width, height, time, messages }: PictureProps<Race>) {
                 </Explained>
               </g>
             )}
-            <Chip
-              x={end + (isWide ? 104 : 76)}
-              y={isFull && !isWide ? -10 : 0}
-              text={`term ${term}`}
-              hue={isBehind ? "gray" : "ink"}
-              look={isBehind ? "soft" : "solid"}
-              size={isWide ? 15 : 13}
-            />
-            {(isWide || isFull) && (
+            {isFull && (
+              <Chip
+                x={end + (isWide ? 104 : 76)}
+                y={isWide ? 0 : -10}
+                text={`term ${term}`}
+                hue={isBehind ? "gray" : "ink"}
+                look={isBehind ? "soft" : "solid"}
+                size={isWide ? 15 : 13}
+              />
+            )}
+            {isFull && (
               <Text
                 x={end + (isWide ? 198 : 76)}
                 y={isWide ? 0 : 12}
@@ -315,7 +329,7 @@ export default {
   sizes: [
     [720, 450],
     [370, 330],
-    [720, 180],
+    [720, 200],
     [360, 170],
   ],
   describe: ({ facts, time }) =>

@@ -1,20 +1,37 @@
 /** Draws a majority of the old list and a majority of the new one. */
 import type { Groups } from "../../../protocols/raft/tour.ts";
-import { At, Chip, Crown, SCENERY, type Drawing, type PictureProps } from "../kit/index.ts";
+import {
+  At,
+  Chip,
+  Crown,
+  SCENERY,
+  type Drawing,
+  type Hue,
+  type PictureProps,
+} from "../kit/index.ts";
 import { describeGroups, Loops } from "../raft-replication/parts/Loops.tsx";
+import { Voter } from "./parts/Voter.tsx";
 
 /** The room for the outcome in a wide picture. */
 const ASIDE = 190;
 
 function Picture(props: PictureProps<Groups>) {
   const { facts, width, height } = props;
-  if (width < 500) return <Loops {...props} />;
   const [old, next] = facts.groups;
   const isSafe = old!.members.some((id) => next!.members.includes(id));
+  const drawServer = (id: string, hue: Hue, room: number) => (
+    <At y={-0.33 * room}>
+      <Voter id={id} hue={hue} size={0.66 * room} expression={isSafe ? "glad" : "angry"} isRaised />
+      {hue === "good" && (
+        <Chip y={0.66 * room + 13} text="in both" hue="good" look="solid" size={13} />
+      )}
+    </At>
+  );
+  if (width < 500) return <Loops {...props} drawServer={drawServer} />;
   return (
     <>
-      <rect width={width} height={height} rx={10} style={{ fill: SCENERY.paper }} />
-      <Loops {...props} width={width - ASIDE} />
+      <rect width={width} height={height} rx={10} style={{ fill: SCENERY.wall }} />
+      <Loops {...props} width={width - ASIDE} drawServer={drawServer} />
       <At x={width - ASIDE / 2} y={height / 2}>
         {(isSafe ? [0] : [-32, 32]).map((x) => (
           <Crown key={x} x={x} y={-28} size={54} />

@@ -14,14 +14,15 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
-import { hueOfList, List } from "./parts/List.tsx";
+import { hueOfList } from "./parts/List.tsx";
+import { Voter } from "./parts/Voter.tsx";
 
 /** The milestones, and their places as fractions of the width. */
 const MILESTONES = [
-  ["C_old,new\nappended", 0.14],
-  ["C_old,new\ncommitted", 0.39],
-  ["C_new\nappended", 0.61],
-  ["C_new\ncommitted", 0.86],
+  ["joint entry\nappended", 0.14],
+  ["joint entry\ncommitted", 0.39],
+  ["new list\nappended", 0.61],
+  ["new list\ncommitted", 0.86],
 ] as const;
 
 /** Where the leader is in each phase. It appends the new list as soon as it learns that the joint entry is committed. */
@@ -32,9 +33,43 @@ const [HEIGHT, AXIS] = [330, 268];
 
 /** The lists in 5-both-majorities.txt, and when each one can decide alone. */
 const REIGNS = [
-  { name: "C_old", voters: ["n1", "n2", "n3"], from: 0.02, to: MILESTONES[1][1] },
-  { name: "C_new", voters: ["n3", "n4", "n5"], from: MILESTONES[2][1], to: 0.98 },
+  {
+    name: "old list",
+    phases: ["old", "joint"],
+    voters: ["n1", "n2", "n3"],
+    from: 0.02,
+    to: MILESTONES[1][1],
+  },
+  {
+    name: "new list",
+    phases: ["switching", "done"],
+    voters: ["n3", "n4", "n5"],
+    from: MILESTONES[2][1],
+    to: 0.98,
+  },
 ] as const;
+
+interface CrewProps {
+  readonly voters: readonly string[];
+  readonly width: number;
+  readonly canDecide: boolean;
+}
+
+/** Draws a list's voters, who raise their hands while they can decide alone. */
+function Crew({ voters, width, canDecide }: CrewProps) {
+  const pitch = (width - 16) / voters.length;
+  return voters.map((id, i) => (
+    <At key={id} x={(i - 1) * pitch} y={-0.4 * pitch}>
+      <Voter
+        id={id}
+        hue={hueOfList(voters)}
+        size={0.8 * pitch}
+        expression={canDecide ? "glad" : "calm"}
+        isRaised={canDecide}
+      />
+    </At>
+  ));
+}
 
 function Picture({ facts: { phase }, width: fullWidth, height }: PictureProps<Phase>) {
   const scale = height / HEIGHT;
@@ -50,23 +85,25 @@ function Picture({ facts: { phase }, width: fullWidth, height }: PictureProps<Ph
         style={{ fill: tint("good", 0.25) }}
       />
       {[-17, 17].map((x) => (
-        <Emblem key={x} name="locked" x={width / 2 + x} y={104} size={38} />
+        <Emblem key={x} name="locked" x={width / 2 + x} y={120} size={38} />
       ))}
-      <Text x={width / 2} y={172} text={"both lists\nneeded"} size={16} />
-      {REIGNS.map(({ name, voters, from, to }) => (
+      <Text x={width / 2} y={188} text={"both lists\nneeded"} size={16} />
+      {REIGNS.map(({ name, phases, voters, from, to }) => (
         <g key={name}>
           <Panel
             x={from * width}
             y={24}
             width={(to - from) * width}
-            height={190}
+            height={200}
             hue={hueOfList(voters)}
           />
-          <At x={((from + to) / 2) * width} y={104}>
-            <Text y={-46} text={name} size={24} hue={hueOfList(voters)} />
-            <At scale={1.3}>
-              <List voters={voters} width={88} isCommitted />
-            </At>
+          <At x={((from + to) / 2) * width} y={120}>
+            <Text y={-62} text={name} size={24} hue={hueOfList(voters)} />
+            <Crew
+              voters={voters}
+              width={(to - from) * width}
+              canDecide={phases.some((one) => one === phase)}
+            />
             <Text y={68} text={"can decide\nalone"} size={16} />
           </At>
         </g>

@@ -3,9 +3,11 @@ import type { Margin } from "../../../lessons/raft-reads/illustrations.ts";
 import {
   Arrow,
   At,
+  Bubble,
   Chip,
   EDGE,
   Emblem,
+  Machine,
   SCENERY,
   SURFACE,
   Text,
@@ -17,6 +19,11 @@ import {
 
 const seconds = (micros: number) => `${Number((micros / 1e6).toFixed(1))} s`;
 const percent = (speed: number) => `${Math.round(100 * speed)}%`;
+
+const OWNERS = [
+  { row: 0, id: "n2", hue: "blue", says: "Time’s up.\nI can vote!" },
+  { row: 2, id: "n1", hue: "orange", says: "My lease must\nend by now.", isLeader: true },
+] as const;
 
 interface RulerProps {
   readonly title: string;
@@ -51,12 +58,31 @@ function Ruler({ title, emblem, speed, length, label, hue, unit, width, thicknes
         <rect width={end} height={thickness} rx={4} style={{ fill: tint(hue, 0.4) }} />
       </g>
       <Text x={end / 2} y={0.42 * thickness} text={label} size={thickness > 40 ? 20 : 14} />
-      {Array.from({ length: Math.floor(width / second) + 1 }, (_, i) => (
+      {Array.from({ length: Math.floor((width + 1) / second) + 1 }, (_, i) => (
         <At key={i} x={i * second} y={thickness}>
           <path d="M0 -9 v13" strokeWidth={2} style={{ stroke: EDGE }} />
           <Text y={14} text={String(i)} />
         </At>
       ))}
+    </>
+  );
+}
+
+interface OwnerProps {
+  readonly id: string;
+  readonly hue: Hue;
+  readonly says: string;
+  readonly isLeader?: boolean;
+}
+
+/** Draws the server that reads a clock, and what it concludes when its time is up. */
+function Owner({ says, ...machine }: OwnerProps) {
+  return (
+    <>
+      <Machine {...machine} width={66} height={72} isDown={false}>
+        <Emblem name="stopwatch" size={38} />
+      </Machine>
+      <Bubble x={-38} side="left" text={says} hue={machine.hue} size={16} />
     </>
   );
 }
@@ -67,16 +93,17 @@ function Picture({
   height,
 }: PictureProps<Margin>) {
   const left = 0.05 * width;
+  const isWide = width > 500;
+  const end = (isWide ? 0.66 : 0.69) * width;
   const ruler = {
-    width: 0.9 * width,
-    unit: (0.9 * width * 1e6) / (1.08 * promise),
+    width: end - left,
+    unit: ((end - left) * fastest * 1e6) / promise,
     thickness: 0.11 * height,
   };
-  const end = left + (ruler.unit * promise) / fastest / 1e6;
   const real = promise / fastest;
   const rows = [
     {
-      title: `follower’s clock: ${percent(fastest)}`,
+      title: `fast follower: ${percent(fastest)} speed`,
       emblem: "high-voltage",
       speed: fastest,
       length: promise,
@@ -92,7 +119,7 @@ function Picture({
       hue: "gray",
     },
     {
-      title: `leader’s clock: ${percent(slowest)}`,
+      title: `slow leader: ${percent(slowest)} speed`,
       emblem: "snail",
       speed: slowest,
       length: lease,
@@ -101,14 +128,14 @@ function Picture({
     },
   ] as const;
   const yOf = (row: number) => (0.14 + 0.31 * row) * height;
-  const size = width > 500 ? 19 : 13;
+  const size = isWide ? 19 : 13;
   return (
     <>
       <rect width={width} height={height} rx={10} style={{ fill: SCENERY.wall }} />
       <rect x={end} width={width - end} height={height} style={{ fill: tint("purple", 0.16) }} />
       <Text
         x={(end + width) / 2}
-        y={0.07 * height}
+        y={yOf(1) + ruler.thickness / 2}
         text={"a new leader\nis possible"}
         hue="purple"
         size={size}
@@ -116,6 +143,15 @@ function Picture({
       {rows.map((row, i) => (
         <At key={row.hue} x={left} y={yOf(i)}>
           <Ruler {...ruler} {...row} />
+        </At>
+      ))}
+      {OWNERS.map(({ row, ...owner }) => (
+        <At
+          key={row}
+          x={isWide ? width - 58 : (end + width) / 2}
+          y={yOf(row) + ruler.thickness / 2}
+        >
+          {isWide ? <Owner {...owner} /> : <Chip text={owner.says} hue={owner.hue} size={13} />}
         </At>
       ))}
       {[`÷ ${fastest.toFixed(1)}`, `× ${slowest.toFixed(1)}`].map((step, i) => (

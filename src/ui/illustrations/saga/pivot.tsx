@@ -122,6 +122,9 @@ function Picture(props: PictureProps<boolean>) {
             step={step}
             hue={step === worst?.stuck ? "warning" : isPuzzle && !worst ? "good" : undefined}
           />
+          {!isPuzzle && !step.canRefuse && (
+            <Chip y={-60} text="down" hue="bad" look="solid" size={13} />
+          )}
           {step === worst?.refused && (
             <Chip y={-60} text="refused" hue="bad" look="solid" size={13} />
           )}

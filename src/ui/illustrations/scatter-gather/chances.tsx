@@ -1,7 +1,6 @@
-/** The formula for slow searches, as crowds of 100 that lose a few more to each additional leaf. */
+/** The formula for slow searches, as three libraries of growing size. */
 import type { Chances } from "../../../protocols/scatter-gather/metrics.ts";
-import { At, Chip, Emblem, Text, type Drawing, type PictureProps } from "../kit/index.ts";
-import { Face } from "./parts/Face.tsx";
+import { At, Bubble, Panel, Person, Text, type Drawing, type PictureProps } from "../kit/index.ts";
 import { Room, SmallBookcase } from "./parts/props.tsx";
 
 const FAN_OUTS = [
@@ -18,38 +17,76 @@ function ruleOf(facts: Chances): string {
   const { risk, copies } = facts;
   const slow =
     copies === 1 ? `Chance of a slow leaf: ${risk}` : `Both copies are slow: ${risk} × ${risk}`;
-  return `${slow}\nChance of a fast shard: ${fastShare(facts)}`;
+  return `${slow}\nChance of a fast ${copies === 1 ? "leaf" : "shard"}: ${fastShare(facts)}`;
+}
+
+/** Draws a grid of bookcases around the origin, with any spare copies behind them. */
+function Leaves({ count, copies, side }: Readonly<Record<"count" | "copies" | "side", number>>) {
+  const columns = Math.ceil(Math.sqrt(count));
+  const rows = Math.ceil(count / columns);
+  const cell = side / Math.max(columns, 2);
+  return Array.from({ length: count }, (_, i) => (
+    <At
+      key={i}
+      x={cell * ((i % columns) - (columns - 1) / 2)}
+      y={cell * (Math.floor(i / columns) - (rows - 1) / 2)}
+    >
+      {copies > 1 && (
+        <At x={0.2 * cell} y={-0.12 * cell}>
+          <SmallBookcase size={0.75 * cell} hue="orange" />
+        </At>
+      )}
+      <SmallBookcase size={0.78 * cell} hue="blue" />
+    </At>
+  ));
 }
 
 function Picture({ facts, width, height }: PictureProps<Chances>) {
-  const size = width > 500 ? 21 : 14;
-  const cell = width / 36;
+  const [size, side] = width > 500 ? [20, 160] : [13, 104];
   const [one, many] = facts.copies === 1 ? ["leaf", "leaves"] : ["shard", "shards"];
   return (
     <>
       <Room width={width} height={height} />
-      {Array.from({ length: facts.copies }, (_, i) => (
-        <At key={i} x={0.26 * width - 3.6 * size * i} y={0.14 * height}>
-          <SmallBookcase size={3 * size} hue="bad" />
-          <Emblem name="zzz" x={size} y={-1.4 * size} size={1.8 * size} />
-        </At>
-      ))}
-      <Text x={0.36 * width} y={0.14 * height} anchor="start" text={ruleOf(facts)} size={size} />
+      <Text x={width / 2} y={0.08 * height} text={ruleOf(facts)} size={size} />
       {FAN_OUTS.map(([fanOut, power], column) => {
         const fast = percentFast(facts, fanOut);
+        const hue = fast < 50 ? "bad" : "good";
         return (
-          <At key={fanOut} x={(width * (column + 0.5)) / 3} y={0.34 * height}>
-            <Text y={-size} text={fanOut === 1 ? `1 ${one}` : `${fanOut} ${many}`} size={size} />
-            {Array.from({ length: 100 }, (_, i) => (
-              <At key={i} x={cell * ((i % 10) - 4.5)} y={cell * (Math.floor(i / 10) + 0.5)}>
-                <Face size={0.94 * cell} isSlow={i < 100 - fast} />
-              </At>
-            ))}
-            <Chip
-              y={10 * cell + 1.9 * size}
-              text={`${fastShare(facts)}${power}\n≈ ${fast}% fast`}
-              hue={fast < 50 ? "bad" : "good"}
+          <At key={fanOut} x={(width * (column + 0.5)) / 3}>
+            <Panel
+              x={5 - width / 6}
+              y={0.16 * height}
+              width={width / 3 - 10}
+              height={0.59 * height}
+            />
+            <Text
+              y={0.205 * height}
+              text={fanOut === 1 ? `1 ${one}` : `${fanOut} ${many}`}
               size={size}
+            />
+            <At y={0.425 * height}>
+              <Leaves count={fanOut} copies={facts.copies} side={side} />
+            </At>
+            <Text
+              y={0.675 * height}
+              text={`${fastShare(facts)}${power}\n≈ ${fast}% fast`}
+              hue={hue}
+              size={size}
+            />
+            <Person
+              id="c1"
+              x={-2.2 * size}
+              y={0.88 * height}
+              size={4.5 * size}
+              mood={fast < 50 ? "sad" : fast < 95 ? "neutral" : "happy"}
+            />
+            <Bubble
+              x={-0.3 * size}
+              y={0.85 * height}
+              side="right"
+              text={`${fast === 100 ? "<1" : 100 - fast}%\nslow`}
+              hue={hue}
+              size={size + 2}
             />
           </At>
         );

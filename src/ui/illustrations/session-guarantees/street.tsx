@@ -150,7 +150,7 @@ function Trail({
 }
 
 function OneVisit({ facts, width, height, time, messages, deciding }: PictureProps<Street>) {
-  const { nodeOf, isForChild, isPlanning } = useEnvironment();
+  const { nodeOf, isForChild, isPlanning, you } = useEnvironment();
   const layout = width > 500 ? WIDE : NARROW;
   const { boothY, scale, arc, personY, person, size } = layout;
   const { counters, writes, bystander } = facts;
@@ -218,10 +218,12 @@ function OneVisit({ facts, width, height, time, messages, deciding }: PicturePro
     written.value !== winner?.value &&
     (host?.seen[written.stamp.by] ?? 0) >= written.stamp.counter &&
     written.stamp;
-  const numbered = isSaved && !isForChild && !deciding && !lost ? latest?.stamp : null;
+  // The first server just counts up from its own first write, which needs no explanation.
+  const isNumberNews = isSaved && visit.server !== ids[0] && !isForChild && you === null;
+  const numbered = isNumberNews && !lost ? latest?.stamp : null;
   // Once a request is served, the check stays only if it made the server fetch something.
   const hasFetched = calls.some(({ to }) => to === host?.id);
-  const hasCheck = checked.length > 0 && !numbered && (!latest || hasFetched);
+  const hasCheck = checked.length > 0 && !(isSaved && !isForChild) && (!latest || hasFetched);
   const hasParty =
     checked.length > 0 && !hasCheck && latest?.f === "read" && written?.value === booked;
   const previous = facts.trail.at(latest ? -2 : -1);
@@ -260,6 +262,7 @@ function OneVisit({ facts, width, height, time, messages, deciding }: PicturePro
         style={{ fill: isPlanning ? SCENERY.sand : SCENERY.stone }}
       />
       {isWide &&
+        you === null &&
         Array.from(
           { length: ids.length - 1 },
           (_, i) =>
@@ -277,18 +280,24 @@ function OneVisit({ facts, width, height, time, messages, deciding }: PicturePro
       {counters.map((counter, i) => {
         const isHidden = deciding !== null && deciding !== counter.id;
         return (
-          <At key={counter.id} x={xOf(counter.id)} y={boothY} scale={scale}>
+          <At
+            key={counter.id}
+            x={xOf(counter.id)}
+            y={boothY}
+            scale={scale}
+            opacity={isHidden ? 0.45 : 1}
+          >
             <Booth
               counter={counter}
               isHidden={isHidden}
               clerk={CLERKS[i]!}
-              aside={isWide ? (i === 0 ? 80 : -80) : null}
+              aside={isWide && you === null ? (i === 0 ? 80 : -80) : null}
             >
-              {facts.tokens.length > 0 && (
+              {facts.tokens.length > 0 && !isHidden && (
                 <Explained as="Version vector: the newest write that this server has from each server">
                   <Vector
                     ids={ids}
-                    vector={isHidden ? null : counter.seen}
+                    vector={counter.seen}
                     hues={counter === host && !isSaved ? hues : gapsOf(counter)}
                   />
                 </Explained>
@@ -338,8 +347,8 @@ function OneVisit({ facts, width, height, time, messages, deciding }: PicturePro
         <>
           <Choices
             booth={[xOf(visit.server), boothY]}
-            bench={isWide ? [648, 372] : [58, 201]}
-            exit={isWide ? [230, 372] : [58, 260]}
+            bench={isWide ? [232, 362] : [58, 201]}
+            exit={isWide ? [80, 362] : [58, 260]}
             scale={scale}
           />
           {hasPrevious && previous?.server && (
@@ -448,9 +457,7 @@ function OneVisit({ facts, width, height, time, messages, deciding }: PicturePro
                   <Emblem name={ICONS[past]} x={71 * inward} size={19} />
                   <Text
                     x={84 * inward}
-                    text={
-                      isForChild ? "ticket" : isWide ? `${visit.client}’s ${past} vector` : past
-                    }
+                    text={isForChild ? "ticket" : isWide ? `${past} vector` : past}
                     anchor={isOnRight ? "end" : "start"}
                     size={13}
                   />
@@ -493,13 +500,7 @@ function OneVisit({ facts, width, height, time, messages, deciding }: PicturePro
           </At>
           <At y={height - CURB / 2}>
             {deciding ? (
-              <Text
-                x={10}
-                anchor="start"
-                text={`${visit.client}: you can’t see a client’s history`}
-                hue="gray"
-                size={size}
-              />
+              <Text x={xOf(visit.server)} text={visit.client} size={size} />
             ) : (
               <Trail facts={facts} client={visit.client} size={size} width={width} />
             )}

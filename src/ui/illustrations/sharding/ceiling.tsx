@@ -2,10 +2,12 @@
 import type { Ceiling } from "../../../protocols/sharding/crowds.ts";
 import {
   At,
+  Bubble,
   Chip,
   color,
   EDGE,
   Emblem,
+  Person,
   SCENERY,
   Text,
   type Drawing,
@@ -36,6 +38,14 @@ function Picture({ facts: { sizes, limit }, width, height }: PictureProps<Ceilin
         anchor="start"
         text={`The hot key’s limit: ${Math.round(limit)} machines`}
         hue="orange"
+        size={size}
+      />
+      <Person id="Alice" x={2.8 * size} y={top + 3.6 * size} size={4.6 * size} mood="sad" />
+      <Bubble
+        x={5 * size}
+        y={top + 3 * size}
+        side="right"
+        text={`We bought ${sizes.at(-1)!.shards.toLocaleString("en-US")}\nmachines for this?`}
         size={size}
       />
       {sizes.map(({ shards, worth }, i) => (

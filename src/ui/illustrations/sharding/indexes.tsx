@@ -4,9 +4,11 @@ import {
   Arrow,
   At,
   Bubble,
+  EDGE,
   Explained,
   Panel,
   Person,
+  SCENERY,
   Text,
   type Drawing,
   type PictureProps,
@@ -14,6 +16,8 @@ import {
 import { Booth, hueOfShard, Card, Room } from "./parts/Booth.tsx";
 
 const PANDA = "420";
+/** The opacity of the rows and lists that the request doesn't concern. */
+const QUIET = 0.62;
 
 /** Returns what the panda's move would change on a shard, if anything. */
 function changeAt(
@@ -34,12 +38,15 @@ function Picture({ facts, width, height }: PictureProps<Indexes>) {
   const [track, booth] = [width / 4, 0.56 * height];
   const [inner, step, size] = isWide ? [track - 40, 36, 17] : [track - 16, 24, 13];
   const asked = askedIn(facts);
+  const isSought = (key: string, city: string) =>
+    facts.destination ? key === PANDA : city === facts.city;
   return (
     <>
       <Room width={width} height={height} floor={booth - 4} />
       {facts.counters.map((counter, i) => {
         const { id, rows, list } = counter;
         const isAsked = asked.includes(counter);
+        const isListUsed = list && [facts.city, facts.destination].includes(list.city);
         return (
           <g key={id}>
             <Booth
@@ -51,26 +58,32 @@ function Picture({ facts, width, height }: PictureProps<Indexes>) {
               mood={isAsked ? "happy" : "asleep"}
             >
               {rows.slice(0, 2).map(({ key, city }, n) => (
-                <At key={key} y={step * (n + 0.7)}>
+                <At key={key} y={step * (n + 0.7)} opacity={isSought(key, city) ? 1 : QUIET}>
                   <Card
                     text={`${key} ${city}`}
                     width={inner}
                     height={step - 4}
-                    hue={
-                      (facts.destination ? key === PANDA : city === facts.city) ? "lime" : undefined
-                    }
+                    hue={isSought(key, city) ? "lime" : undefined}
                     size={size}
                   />
                 </At>
               ))}
               {list && (
-                <At y={(isWide ? 2.4 : 2.6) * step}>
+                <At y={(isWide ? 2.4 : 2.6) * step} opacity={isListUsed ? 1 : QUIET}>
                   <Panel
                     x={-inner / 2}
                     y={0}
                     width={inner}
                     height={isWide ? 66 : booth - 2.6 * step - 44}
-                    hue={[facts.city, facts.destination].includes(list.city) ? "lime" : "gray"}
+                    hue={isListUsed ? "orange" : "gray"}
+                  />
+                  <rect
+                    x={-size}
+                    y={-4}
+                    width={2 * size}
+                    height={8}
+                    rx={3}
+                    style={{ fill: SCENERY.metal, stroke: EDGE }}
                   />
                   <Explained as="Secondary index: the package numbers for one city">
                     <Text y={0.55 * step} text={`${list.city} list`} size={size} />

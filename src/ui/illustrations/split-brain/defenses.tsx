@@ -1,54 +1,111 @@
-/** The three defenses, each beside the thing that it stops. */
+/** The three defenses, each with a reminder of the scene that introduced it. */
 import {
-  Arrow,
   At,
+  Bubble,
+  color,
+  EDGE,
   Emblem,
+  Machine,
   Mark,
   SCENERY,
   Text,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { Epoch, StampedPhoto } from "./parts/Epoch.tsx";
+import { PICKET } from "./parts/Yard.tsx";
+
+function Vote() {
+  return (
+    <>
+      <Machine id="A" x={-82} y={8} width={50} />
+      <path
+        d="M-34 -34 V38"
+        strokeWidth={3}
+        strokeDasharray="6 6"
+        style={{ stroke: color("bad") }}
+      />
+      {["B", "C"].map((id, i) => (
+        <Machine key={id} id={id} x={16 + 66 * i} y={8} width={50} isLeader={id === "B"}>
+          <Emblem name="raised-hand" size={22} />
+        </Machine>
+      ))}
+    </>
+  );
+}
+
+function Unplugging() {
+  return (
+    <>
+      <Machine id="A" x={-82} y={8} width={50} isDown>
+        <Emblem name="zzz" size={22} />
+      </Machine>
+      <path d="M-4 12 C30 12 20 40 70 22" strokeWidth={3} style={{ fill: "none", stroke: EDGE }} />
+      <At x={-20} y={12} rotate={-90}>
+        <Emblem name="electric-plug" size={38} />
+      </At>
+      <Emblem name="robot" x={82} y={10} size={54} />
+      <Bubble x={54} y={-20} side="left" text="Sorry, A!" size={13} />
+    </>
+  );
+}
+
+function Fence() {
+  return (
+    <>
+      <Emblem name="ghost" x={-96} y={4} size={34} />
+      <At x={-54} y={6}>
+        <StampedPhoto photo="Wedding" epoch={1} size={44} />
+      </At>
+      <Mark kind="cross" x={-32} y={24} />
+      <g style={{ fill: SCENERY.wood, stroke: EDGE }}>
+        <rect x={-14} y={14} width={66} height={6} />
+        {[-2, 19, 40].map((x) => (
+          <path key={x} d={PICKET} transform={`translate(${x} 12) scale(1.1 1.7)`} />
+        ))}
+      </g>
+      <At x={19} y={6}>
+        <Epoch epoch={2} size={16} />
+      </At>
+      <At x={84} y={12}>
+        <StampedPhoto photo="Beach" epoch={2} size={44} />
+      </At>
+    </>
+  );
+}
 
 const DEFENSES = [
-  {
-    name: "A majority",
-    emblem: "ballot-box-with-ballot",
-    threat: "crown",
-    stops: "two winners in one epoch",
-  },
-  {
-    name: "STONITH",
-    emblem: "electric-plug",
-    threat: "framed-picture",
-    stops: "the old primary’s new writes",
-  },
-  {
-    name: "A fencing token",
-    emblem: "construction",
-    threat: "ghost",
-    stops: "even its writes in flight",
-  },
+  { name: "A majority", stops: "two winners in one epoch", Scene: Vote },
+  { name: "STONITH", stops: "the old primary’s new writes", Scene: Unplugging },
+  { name: "A fencing token", stops: "even its writes in flight", Scene: Fence },
 ];
 
 function Picture({ width, height }: PictureProps<object>) {
-  const [half, size] = [height / 6 - 4, width > 500 ? 20 : 14];
-  return DEFENSES.map(({ name, emblem, threat, stops }, i) => (
+  const half = height / 6 - 3;
+  const [size, scale] = width > 500 ? [20, 1.6] : [13, 1];
+  return DEFENSES.map(({ name, stops, Scene }, i) => (
     <At key={name} y={(height * (i + 0.5)) / 3}>
       <rect y={-half} width={width} height={2 * half} rx={12} style={{ fill: SCENERY.wall }} />
-      <Emblem name={emblem} x={0.2 * width} y={-size} size={1.2 * half} />
-      <Text x={0.2 * width} y={0.66 * half} text={name} size={size + 3} />
-      <Arrow
-        from={[0.2 * width, -size]}
-        to={[0.72 * width, -size]}
-        gap={0.8 * half}
-        width={4}
-        hue="good"
-        label="stops"
+      <rect
+        y={30 * scale}
+        width={width}
+        height={half - 30 * scale}
+        rx={10}
+        style={{ fill: SCENERY.grass }}
       />
-      <Emblem name={threat} x={0.72 * width} y={-size} size={1.2 * half} />
-      <Mark kind="cross" x={0.72 * width + 0.6 * half} size={1.6 * size} />
-      <Text x={0.72 * width} y={0.66 * half} text={stops} size={size} weight={500} />
+      <Text x={size} y={-2.1 * size} anchor="start" text={name} size={1.2 * size} />
+      <Text
+        x={size}
+        y={4}
+        anchor="start"
+        text={`stops ${stops}`}
+        max={0.32 * width}
+        size={size}
+        weight={500}
+      />
+      <At x={0.68 * width} scale={scale}>
+        <Scene />
+      </At>
     </At>
   ));
 }

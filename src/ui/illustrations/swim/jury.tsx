@@ -7,7 +7,6 @@ import {
   color,
   Explained,
   Head,
-  Mark,
   Panel,
   Person,
   SCENERY,
@@ -81,12 +80,27 @@ function Accused({ player }: { readonly player: Player }) {
   );
 }
 
+type Juror = ReturnType<typeof trialOf>["jurors"][number];
+
+/** Stacks the mats between `top` and `bottom`. An empty mat shrinks to its heading. */
+function layOutMats(jurors: readonly Juror[], top: number, bottom: number, heading: number) {
+  const occupied = MATS.filter((status) => jurors.some(({ entry }) => entry.status === status));
+  const room = (bottom - top - MATS.length * heading) / Math.max(1, occupied.length);
+  const mats = MATS.map((status, i) => ({
+    status,
+    y: top + i * heading + room * occupied.filter((one) => MATS.indexOf(one) < i).length,
+    isEmpty: !occupied.includes(status),
+  }));
+  return { mats, room };
+}
+
 function Picture({ facts, width, height, time }: PictureProps<Table>) {
   const { isForChild } = useEnvironment();
   const { accused, jurors } = trialOf(facts);
-  const [top, head, size, columns, zoom] = width > 500 ? [168, 44, 19, 3, 1.6] : [96, 25, 13, 2, 1];
-  const pitch = (width - 32) / MATS.length;
-  const row = (height - top - 22 - 2 * size) / Math.ceil(jurors.length / columns);
+  const [top, heading, size, zoom] = width > 500 ? [152, 36, 19, 1.55] : [96, 27, 13, 1];
+  const { mats, room } = layOutMats(jurors, top, height - 16, heading);
+  const pitch = (width - 52) / jurors.length;
+  const body = Math.min(1.1 * pitch, room - 18);
   const isNew = accused.rejoins > 0 && !isForChild;
   return (
     <>
@@ -94,44 +108,56 @@ function Picture({ facts, width, height, time }: PictureProps<Table>) {
       <At x={width / 2} y={top / 2 + 6} scale={zoom}>
         <Accused player={accused} />
       </At>
-      {MATS.map((status, i) => (
-        <At key={status} x={16 + i * pitch} y={top}>
-          <Panel x={3} y={0} width={pitch - 6} height={height - top - 20} hue={HUES[status]} />
+      {mats.map(({ status, y, isEmpty }) => (
+        <g key={status} transform={`translate(20 ${y})`}>
+          <g opacity={isEmpty ? 0.4 : 1}>
+            <Panel
+              x={0}
+              y={0}
+              width={width - 40}
+              height={heading - 4 + (isEmpty ? 0 : room)}
+              hue={HUES[status]}
+            />
+          </g>
           <Text
-            x={pitch / 2}
-            y={size}
+            x={12}
+            y={heading / 2 - 2}
+            anchor="start"
             size={size}
             hue={HUES[status]}
             text={`${isNew && status === "alive" ? "New " : ""}${accused.id} ${STATUS_NAMES[status]}`}
           />
-        </At>
+        </g>
       ))}
       {isNew && jurors.every(({ entry }) => entry.isNew) && (
-        <At x={16 + 2.5 * pitch} y={(top + height) / 2 - 14}>
-          <At opacity={0.55}>
-            <Head id={accused.id} size={2 * head} mood="asleep" />
-          </At>
-          <Mark kind="cross" x={0.7 * head} y={0.6 * head} size={0.8 * head} />
-          <Text y={head + 28} text={"Old identity:\nout for good"} size={size} hue="bad" />
+        <At x={0.4 * width} y={mats.at(-1)!.y + heading / 2 - 2}>
+          <Head id={accused.id} size={0.7 * heading} mood="asleep" />
+          <Text
+            x={1.2 * size}
+            anchor="start"
+            text="Old identity: out for good"
+            size={size}
+            hue="bad"
+          />
         </At>
       )}
       {jurors.map(({ id, entry: { status, due } }, i) => (
         <At
           key={id}
-          x={20 + MATS.indexOf(status) * pitch + (((i % columns) + 0.45) * (pitch - 12)) / columns}
-          y={top + 2 * size + head / 2 + Math.floor(i / columns) * row}
+          x={26 + (i + 0.5) * pitch}
+          y={mats[MATS.indexOf(status)]!.y + heading + room / 2 - 15}
         >
-          <Head id={id} size={head} mood={MOODS[status]} />
-          <Text y={head / 2 + 10} text={id} size={13} weight={500} />
+          <Person id={id} size={body} mood={MOODS[status]} />
+          <Text y={body / 2 + 9} text={id} size={13} />
           {due !== null && (
             <Explained
               as="Suspicion timeout: time left for the suspect to object"
               forChild="Stopwatch: time left for a quiet friend to speak up"
             >
               <Timer
-                x={0.65 * head}
-                y={0.15 * head}
-                size={0.6 * head}
+                x={0.35 * pitch}
+                y={0.2 * body}
+                size={0.36 * pitch}
                 left={(due - time) / facts.timeout}
               />
             </Explained>

@@ -7,14 +7,12 @@ import {
   color,
   Emblem,
   ExampleTag,
-  Mark,
-  Panel,
   Person,
   Text,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
-import { Good } from "../two-phase-commit/parts/Goods.tsx";
+import { Backdrop, PosedShop } from "../two-phase-commit/parts/Vignette.tsx";
 
 /** Each message's `reach` is a fraction of the picture's width. */
 const RUNNING = {
@@ -24,49 +22,68 @@ const RUNNING = {
   isRight: true,
 };
 const CRASHED = { title: "Crashed: silent", reach: null, verdict: "It crashed.", isRight: true };
-const SLOW = { title: "Running, but slow", reach: 0.72, verdict: "It crashed.", isRight: false };
+const SLOW = { title: "Running, but slow", reach: 0.68, verdict: "It crashed.", isRight: false };
 const casesOf = (isSynchronous: boolean) => [CRASHED, isSynchronous ? RUNNING : SLOW];
 
 function Picture({ facts, width, height }: PictureProps<boolean>) {
   const [band, zoom] = [(height - 34) / 2, width > 500 ? 1.45 : 1];
+  const isWide = width > 500;
+  const [ground, shopHeight] = isWide ? [band - 26, 114] : [band - 12, 94];
   return (
     <>
       <ExampleTag x={4} y={16} anchor="start" size={13} />
       {casesOf(facts).map(({ title, reach, verdict, isRight }, i) => (
         <At key={title} y={34 + band * i}>
-          <Panel x={2} y={0} width={width - 4} height={band - 8} hue={isRight ? "blue" : "bad"} />
+          <Backdrop width={width} height={band - 8} ground={ground} />
           <Text x={14} y={20 * zoom} anchor="start" text={title} size={15 * zoom} weight={800} />
-          <At y={0.62 * band}>
-            <Person
-              look={3}
-              x={0.12 * width}
-              size={84 * zoom}
-              mood={reach ? "neutral" : "asleep"}
-            />
-            {reach && (
-              <Arrow from={[0.22 * width, 16]} to={[reach * width, 16]} hue="purple" width={5} />
-            )}
-            <Emblem
-              name={reach ? (isRight ? "envelope" : "snail") : "collision"}
-              x={((reach ?? 0.3) - 0.04) * width}
-              y={-14 * zoom}
-              size={42 * zoom}
-            />
-            <Good index={0} x={0.85 * width} y={6} size={62 * zoom} />
-            <Bubble
-              x={0.85 * width}
-              y={-32 * zoom}
-              text={verdict}
-              hue={isRight ? "good" : "bad"}
-              size={14 * zoom}
-            />
-            <Mark
-              kind={isRight ? "check" : "cross"}
-              x={0.95 * width}
-              y={28 * zoom}
-              size={22 * zoom}
-            />
+          <At x={0.14 * width} y={ground - 12}>
+            <At y={-36 * zoom} rotate={reach ? 0 : 16}>
+              <Person
+                look={3}
+                size={66 * zoom}
+                mood={reach ? (isRight ? "happy" : "worried") : "asleep"}
+              />
+            </At>
+            <Chip text="Coordinator" hue={reach ? "brown" : "bad"} size={13 * zoom} />
           </At>
+          {!isRight && (
+            <Bubble
+              x={0.21 * width}
+              y={0.4 * band}
+              side="right"
+              text="I’m right here!"
+              size={13 * zoom}
+            />
+          )}
+          {reach && (
+            <Arrow
+              from={[0.28 * width, ground - 10]}
+              to={[reach * width, ground - 10]}
+              hue="purple"
+              width={5}
+            />
+          )}
+          <Emblem
+            name={reach ? (isRight ? "envelope" : "snail") : "collision"}
+            x={Math.min(0.53, (reach ?? 0.36) - 0.06) * width}
+            y={ground - 36 * zoom}
+            size={42 * zoom}
+          />
+          <PosedShop
+            index={0}
+            x={0.84 * width}
+            ground={ground}
+            width={106 * zoom}
+            height={shopHeight}
+            state={reach && isRight ? "committable" : "uncertain"}
+          />
+          <Bubble
+            x={0.84 * width}
+            y={ground - shopHeight - 5}
+            text={verdict}
+            hue={isRight ? "good" : "bad"}
+            size={13 * zoom}
+          />
         </At>
       ))}
       <path

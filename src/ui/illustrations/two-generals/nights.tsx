@@ -8,7 +8,6 @@ import {
   color,
   Emblem,
   Explained,
-  FAINT,
   Head,
   SCENERY,
   SURFACE,
@@ -18,6 +17,8 @@ import {
   type Hue,
   type PictureProps,
 } from "../kit/index.ts";
+import { Army } from "./parts/Armies.tsx";
+import { Captives } from "./parts/Messenger.tsx";
 
 const HUES: readonly Hue[] = ["cyan", "indigo"];
 /** The columns share the width, which is split at least this many ways. */
@@ -82,6 +83,8 @@ function Night({ night, column, isCompared, ...props }: NightProps) {
   const step = (column - 26) / (last + 1);
   const sent = night.night === null ? 0 : Math.min(last, received + 1) + 1;
   const flying = props.messages.find(({ fate }) => fate === "flying");
+  const horizon = tracks[0]! - reach;
+  const isRoomy = !isNarrow && isCompared;
   const title = night.night === null ? "No plan" : `Night ${night.night}`;
   return (
     <>
@@ -92,10 +95,14 @@ function Night({ night, column, isCompared, ...props }: NightProps) {
         height={props.height - 12}
         rx={10}
         style={{ fill: night.night === null ? tint("bad", 0.1) : SCENERY.night }}
-        opacity={night.night === null ? 1 : 0.4}
+        opacity={night.night === null ? 1 : 0.7}
+      />
+      <path
+        d={`M3 ${horizon} q${(column - 6) / 4} -18 ${(column - 6) / 2} 0 t${(column - 6) / 2} 0 V${props.height - 16} q0 10 -10 10 H13 q-10 0 -10 -10 Z`}
+        style={{ fill: SCENERY.grass }}
       />
       <Text x={column / 2} y={24} text={title} size={isNarrow ? 13 : 17} />
-      {!isNarrow && isCompared && (
+      {isRoomy && (
         <path
           d="M6 -15 A16 16 0 1 0 14 8 A13 13 0 0 1 6 -15"
           transform={`translate(${column / 2 - 43} 24) scale(0.5)`}
@@ -103,7 +110,12 @@ function Night({ night, column, isCompared, ...props }: NightProps) {
         />
       )}
       {tracks.map((y) => (
-        <path key={y} d={`M9 ${y} H${column - 9}`} strokeWidth={3} style={{ stroke: FAINT }} />
+        <path
+          key={y}
+          d={`M13 ${y} H${column - 13}`}
+          strokeWidth={14}
+          style={{ stroke: SCENERY.sand }}
+        />
       ))}
       {Array.from({ length: sent }, (_, number) => {
         const [from, to] = [tracks[number % 2]!, tracks[1 - (number % 2)]!];
@@ -118,10 +130,15 @@ function Night({ night, column, isCompared, ...props }: NightProps) {
               gap={7}
               hue={hue}
               progress={progress}
-              isLost={!hasArrived && isLost}
+              isLost={!hasArrived && isLost && !isRoomy}
               label={isNarrow || !isCompared || progress < 0.39 ? undefined : nameOf(number)}
               labelAt={0.39}
             />
+            {isRoomy && !hasArrived && isLost && (
+              <At x={x + 0.62 * step + 6} y={from + 0.76 * (to - from) + 20} scale={0.8}>
+                <Captives count={1} hue={hue} direction={1} isCaptured />
+              </At>
+            )}
             {hasArrived && (
               <Explained
                 as="Received: a message that reached this general"
@@ -160,10 +177,16 @@ function Night({ night, column, isCompared, ...props }: NightProps) {
           <Explained
             as={attacks[0] === true && "Forced attack: what a perfect protocol would have to do"}
           >
-            <Emblem
-              name={!isAttacking ? "tent" : attacks[0] ? "crossed-swords" : "skull"}
-              size={isNarrow ? 24 : 36}
-            />
+            {!isNarrow && isAttacking ? (
+              <At y={15} scale={0.66}>
+                <Army hue={HUES[side]!} hasFallen={!attacks[0]} />
+              </At>
+            ) : (
+              <Emblem
+                name={!isAttacking ? "tent" : attacks[0] ? "crossed-swords" : "skull"}
+                size={isNarrow ? 24 : 36}
+              />
+            )}
           </Explained>
           <Text
             y={isNarrow ? 20 : 28}
@@ -190,6 +213,9 @@ function Picture(props: PictureProps<Proof>) {
   const { isNarrow, left, latest, isCompared, xOf, tracks, reach } = placesOf(props);
   // An arrow carries this general's decision over to the night that looks the same.
   const forced = proven > 0 ? (nights[latest]?.sameFor ?? null) : null;
+  const newest = nights.at(-1);
+  // Only Alice's matching nights are marked before the proof, because a question asks about Bob's.
+  const isMatch = proven === 0 && newest?.sameFor === 0 && newest.isLost;
   const decisionOf = (side: number) => tracks[side]! + (side === 0 ? -reach : reach) - 8;
   return (
     <>
@@ -208,10 +234,20 @@ function Picture(props: PictureProps<Proof>) {
           <Night night={night} column={xOf(i + 1) - xOf(i)} isCompared={isCompared(i)} {...props} />
         </At>
       ))}
+      {!isNarrow && isMatch && (
+        <Chip
+          x={xOf(latest)}
+          y={tracks[0]! - 0.8 * reach}
+          text="same"
+          hue={HUES[0]}
+          look="solid"
+          size={21}
+        />
+      )}
       {!isNarrow && forced !== null && (
         <Arrow
-          from={[xOf(latest) - 52, decisionOf(forced)]}
-          to={[xOf(latest) + 52, decisionOf(forced)]}
+          from={[xOf(latest) - 40, decisionOf(forced)]}
+          to={[xOf(latest) + 40, decisionOf(forced)]}
           hue={HUES[forced]!}
           width={4}
         />

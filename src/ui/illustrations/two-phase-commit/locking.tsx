@@ -4,57 +4,82 @@ import {
   At,
   Bubble,
   ExampleTag,
-  Head,
+  EDGE,
+  Chip,
+  Person,
   SCENERY,
   Text,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
-import { Good, Padlock } from "./parts/Goods.tsx";
+import { Padlock } from "./parts/Goods.tsx";
+import { Backdrop } from "./parts/Vignette.tsx";
 
 /** The days that a three-day booking has locked, at five moments. */
 const LOCKS = [["Fri"], ["Fri", "Sat"], ["Fri", "Sat", "Sun"], ["Fri", "Sat"], ["Fri"]];
 
-function Picture({ width, height }: PictureProps<null>) {
-  const [scale, size] = width > 500 ? [1.5, 20] : [1.05, 14];
-  const floor = 0.76 * height;
+const CUSTOMERS = [
+  { id: "Alice", x: 0.095, mood: "happy", says: "Three\ndays,\nplease!" },
+  { id: "Bob", x: 0.905, mood: "neutral", says: "I’ll\nwait." },
+] as const;
+
+/** Draws the hall from the inside, with the origin at the left end of its floor. */
+function Hall({ width, height }: { readonly width: number; readonly height: number }) {
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
-      <rect
-        y={floor}
-        width={width}
-        height={height - floor}
-        rx={12}
-        style={{ fill: SCENERY.sand }}
-      />
+      <g strokeWidth={2.5} style={{ stroke: EDGE }}>
+        <rect y={-height} width={width} height={height} style={{ fill: SCENERY.wall }} />
+        <path
+          d={`M-6 ${-height} v-10 L${width / 2} ${-1.28 * height} L${width + 6} ${-height - 10} v10 Z`}
+          style={{ fill: SCENERY.sand }}
+        />
+      </g>
+      <Chip x={width / 2} y={-1.11 * height} text="p1" size={18} />
+    </>
+  );
+}
+
+function Picture({ width, height }: PictureProps<null>) {
+  const isWide = width > 500;
+  const [scale, size, person] = isWide ? [1.5, 18, 104] : [1, 13, 58];
+  const [floor, hall] = [0.8 * height, 0.62 * width];
+  return (
+    <>
+      <Backdrop width={width} height={height} ground={floor} />
       <ExampleTag x={width - 8} y={18} anchor="end" size={13} />
-      <Good index={0} x={0.12 * width} y={0.2 * height} size={66 * scale} />
-      <Head id="c2" x={0.9 * width} y={0.42 * height} size={46 * scale} mood="neutral" />
-      <Bubble x={0.88 * width} y={0.33 * height} text={"I’ll wait\nmy turn."} size={size} />
-      {LOCKS.flatMap((days, moment) =>
-        days.map((day, i) => (
-          <At
-            key={`${moment} ${day}`}
-            x={width * (0.2 + 0.15 * moment)}
-            y={floor - scale * (24 + 56 * i)}
-            scale={scale}
-          >
-            <Padlock day={day} />
-          </At>
-        )),
-      )}
-      {["1. Only lock", "2. Only unlock"].map((text, i) => (
-        <At key={text} x={width * (0.3 + 0.4 * i)} y={floor + 22}>
-          <Arrow
-            from={[-0.18 * width, 0]}
-            to={[0.18 * width, 0]}
-            hue={i ? "good" : "orange"}
-            width={5}
-          />
-          <Text y={1.8 * size} text={text} size={size + 3} weight={800} />
+      {CUSTOMERS.map(({ id, x, mood, says }) => (
+        <At key={id} x={x * width} y={floor}>
+          <Person id={id} y={-person / 2} size={person} mood={mood} />
+          <Bubble y={-person - 6} text={says} size={size} />
+          <Text y={size} text={id} size={size} />
         </At>
       ))}
+      <At x={(width - hall) / 2} y={floor}>
+        <Hall width={hall} height={172 * scale} />
+        {LOCKS.flatMap((days, moment) =>
+          days.map((day, i) => (
+            <At
+              key={`${moment} ${day}`}
+              x={hall * (0.12 + 0.19 * moment)}
+              y={-scale * (22 + 52 * i)}
+              scale={scale}
+            >
+              <Padlock day={day} />
+            </At>
+          )),
+        )}
+        {["1. Only lock", "2. Only unlock"].map((text, i) => (
+          <At key={text} x={hall * (0.25 + 0.5 * i)} y={20}>
+            <Arrow
+              from={[-0.23 * hall, 0]}
+              to={[0.23 * hall, 0]}
+              hue={i ? "good" : "orange"}
+              width={5}
+            />
+            <Text y={1.8 * size} text={text} size={size + 3} weight={800} />
+          </At>
+        ))}
+      </At>
     </>
   );
 }

@@ -1,46 +1,61 @@
-/** What a restarted node does, given the last record in its log. */
-import { Chip, Emblem } from "../kit/index.ts";
+/** What the bakery does after a restart, given the last record in its log. */
+import { At, Bubble, Chip, Text, type Drawing, type PictureProps } from "../kit/index.ts";
 import { hueOfWord } from "./parts/Goods.tsx";
-import { rulesDrawing } from "./parts/rules-drawing.tsx";
+import { Backdrop, PosedShop } from "./parts/Vignette.tsx";
 
-const disk = (...records: string[]) => (
-  <>
-    <Emblem name="floppy-disk" x={-50} size={52} />
-    {records.map((text, i) => (
-      <Chip
-        key={text}
-        x={28}
-        y={28 * (i - (records.length - 1) / 2)}
-        width={88}
-        text={text}
-        hue={hueOfWord(text)}
-        look="solid"
-        size={14}
-      />
-    ))}
-  </>
-);
-
-export default rulesDrawing([
+const CASES = [
   {
-    finds: "No promise yet",
-    example: disk("empty", "started"),
+    finds: "No promise",
+    record: "empty",
+    state: "aborted",
+    says: "Party?\nWhat party?",
     action: "Abort",
-    emblem: "unlocked",
-    hue: "blue",
   },
   {
-    finds: "A participant’s promise",
-    example: disk("voted yes"),
-    action: "Stay locked,\nand ask",
-    emblem: "locked",
-    hue: "orange",
+    finds: "A promise",
+    record: "voted yes",
+    state: "in doubt",
+    says: "I said yes…\nDo I bake?",
+    action: "Stay locked\nand ask",
   },
   {
     finds: "A decision",
-    example: disk("commit", "abort"),
-    action: "Resend it,\nor apply it",
-    emblem: "megaphone",
-    hue: "good",
+    record: "commit",
+    state: "committed",
+    says: "One cake,\ncoming up!",
+    action: "Apply it",
   },
-]);
+] as const;
+
+function Picture({ width, height }: PictureProps<null>) {
+  const [column, ground] = [(width - 12) / 3, 0.8 * height];
+  const [size, shopWidth, shopHeight] = width > 500 ? [21, 190, 200] : [14, 108, 136];
+  return CASES.map(({ finds, record, state, says, action }, i) => (
+    <At key={finds} x={i * (column + 6)}>
+      <Backdrop width={column} height={height} ground={ground} />
+      <At x={column / 2}>
+        <Text y={0.08 * height} text={finds} size={size + 3} weight={800} />
+        <Bubble y={ground - shopHeight - 8} text={says} size={size} />
+        <PosedShop
+          index={1}
+          x={0}
+          ground={ground}
+          width={shopWidth}
+          height={shopHeight}
+          state={state}
+          record={record}
+        />
+        <Chip y={0.9 * height} text={action} hue={hueOfWord(state)} size={size} width={shopWidth} />
+      </At>
+    </At>
+  ));
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: () => CASES.map(({ finds, action }) => `${finds}: ${action}.`).join(" "),
+  Picture,
+} satisfies Drawing<null>;

@@ -40,7 +40,7 @@ function placesOf({ facts, width, height, time }: Props) {
   const isLarge = width > 500;
   const hasBench = topic !== "quiz" && topic !== "answers";
   const bottom = hasBench ? height - (isLarge ? 164 : 122) : height;
-  const cell = isLarge ? 23 : 14;
+  const cell = isLarge ? (hasBench ? 23 : 30) : 14;
   const gap = 3 * cell + (isLarge ? 26 : 6);
   const [left, right] = isLarge ? [122, width - 50] : [84, width - 30];
   const span = Math.max(facts.until, time) - START;
@@ -166,8 +166,12 @@ function Event({ index, ...props }: Props & { readonly index: number }) {
   const hasCaptions = hasBench && topic !== "lamport";
   const moment = moments[index]!;
   const marked: readonly (Moment | undefined)[] =
-    { compare: pairOf(facts), past: [focusOf(facts)], lamport: trioOf(facts) }[topic as string] ??
-    [];
+    {
+      compare: pairOf(facts),
+      past: [focusOf(facts)],
+      lamport: trioOf(facts),
+      answers: moments.filter(({ vector }) => !hasNews(moments[0]!.vector, vector)),
+    }[topic as string] ?? [];
   const isAside =
     (topic === "compare" || topic === "lamport") &&
     you === null &&

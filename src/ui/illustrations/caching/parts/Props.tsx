@@ -31,7 +31,17 @@ interface Area {
   readonly height: number;
 }
 
-/** Draws a dish. Anything but spaghetti, pizza, fish, and tacos comes in a steaming bowl of its own color. */
+function Sushi() {
+  return [-14, 14].map((x) => (
+    <At key={x} x={x}>
+      <path d="M-13 -6 V12 a13 8 0 0 0 26 0 V-6" style={{ fill: color("green") }} />
+      <ellipse cy={-6} rx={13} ry={8} style={{ fill: WHITE }} />
+      <ellipse cy={-6} rx={5} ry={3} style={{ fill: color("orange") }} />
+    </At>
+  ));
+}
+
+/** Draws a dish. One that has no drawing of its own comes in a steaming bowl of its own color. */
 export function Dish({ dish, size, ...spot }: Spot & { dish: string; size: number }) {
   const bowl = dish === "soup" ? "orange" : hueOf(dish);
   return (
@@ -72,6 +82,8 @@ export function Dish({ dish, size, ...spot }: Spot & { dish: string; size: numbe
               style={{ stroke: color("orange") }}
             />
           </>
+        ) : dish === "sushi" ? (
+          <Sushi />
         ) : dish === "fish" ? (
           <>
             <ellipse cy={14} rx={30} ry={9} style={{ fill: WHITE }} />
@@ -91,9 +103,16 @@ export function Dish({ dish, size, ...spot }: Spot & { dish: string; size: numbe
           </>
         ) : (
           <>
-            <path d="M-11 -11 q-5 -5 0 -9 M0 -11 q-5 -6 0 -13 M11 -11 q-5 -5 0 -9" />
             <path d="M-27 -1 C-25 30 25 30 27 -1" style={{ fill: color(bowl) }} />
             <ellipse cy={-1} rx={27} ry={6} style={{ fill: tint(bowl, 0.4) }} />
+            {dish === "salad" ? (
+              <path
+                d="M-22 1 a8 8 0 0 1 5 -13 a9 9 0 0 1 17 -2 a9 9 0 0 1 17 2 a8 8 0 0 1 5 13 Q0 8 -22 1"
+                style={{ fill: SCENERY.grass }}
+              />
+            ) : (
+              <path d="M-11 -11 q-5 -5 0 -9 M0 -11 q-5 -6 0 -13 M11 -11 q-5 -5 0 -9" />
+            )}
           </>
         )}
       </g>

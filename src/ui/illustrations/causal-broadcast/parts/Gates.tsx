@@ -74,8 +74,9 @@ function Row({ check, own, xOf, isLarge }: RowProps) {
         const isShut = failing.includes(id);
         const seen = own[id] ?? 0;
         const isSender = id === sender;
-        const terms = isSender ? [count, isShut ? ">" : "=", seen, "+", 1] : [count, ">", seen];
-        const reason = `${isLarge && isShut ? "Fails rule" : "Rule"} ${isSender ? 1 : 2}:\n${terms.join(isLarge ? " " : "")}`;
+        const missing = count - seen - Number(isSender);
+        const gap = isLarge ? `${missing} missing` : `lacks ${missing}`;
+        const reason = `Rule ${isSender ? 1 : 2}:\n${isShut ? gap : "next up"}`;
         return (
           <At key={id} x={xOf(i)} opacity={count === 0 ? 0.35 : 1}>
             {state === "held" && isShut && (
@@ -179,7 +180,7 @@ export function Gates({ phone, checks, width, height }: GatesProps) {
         </At>
       ))}
       {checks.map((check, i) => (
-        <At key={check.text} y={header + (i + 0.42) * row}>
+        <At key={check.text} y={header + (checks.length === 1 ? 0.85 : i + 0.42) * row}>
           <Row check={check} own={own} xOf={xOf} isLarge={isLarge} />
         </At>
       ))}

@@ -55,6 +55,16 @@ function entryOf(value: Proposed | undefined, step: Hiker["step"]) {
       } as const);
 }
 
+export function EmptyBattery({ y }: { readonly y: number }) {
+  return (
+    <path
+      d={`M-18 ${y - 10} h33 v6 h4 v8 h-4 v6 h-33 Z m5 5 v10`}
+      strokeWidth={3}
+      style={{ fill: "none", stroke: color("bad") }}
+    />
+  );
+}
+
 /** Draws a hiker's phone, or a child's notepad, with what each sender has said in this step. */
 export function Phone({
   hiker: { id, step, round, value, heard },
@@ -103,15 +113,7 @@ export function Phone({
         style={{ fill: !isOn ? SCENERY.metal : isForChild ? SCENERY.paper : SURFACE, stroke: EDGE }}
       />
       {isOff &&
-        (isForChild ? (
-          <Emblem name="zzz" y={height / 2} />
-        ) : (
-          <path
-            d={`M-18 ${height / 2 - 10} h33 v6 h4 v8 h-4 v6 h-33 Z m5 5 v10`}
-            strokeWidth={3}
-            style={{ fill: "none", stroke: color("bad") }}
-          />
-        ))}
+        (isForChild ? <Emblem name="zzz" y={height / 2} /> : <EmptyBattery y={height / 2} />)}
       {isHidden && <Text y={height / 2} text={"You\ncan’t\nsee this"} size={13} />}
       {isOn && round > 0 && <Text y={14} text={`Round ${round}`} size={13} hue="gray" />}
       {isOn && <Text y={30} text={heading} size={13} />}

@@ -1,6 +1,6 @@
-/** The party's props: a calendar page, a dish, the van, and a wall. */
+/** The party's props: the park, a notice board, a calendar page, a dish, the van, and a wall. */
 import type { ReactNode } from "react";
-import { color, EDGE, hueOf, SCENERY, SURFACE, Text, tint, type Hue } from "../../kit/index.ts";
+import { At, color, EDGE, hueOf, SCENERY, SURFACE, Text, tint, type Hue } from "../../kit/index.ts";
 
 /** Each model's color, which its park and its place on the ladder share. */
 export const MODEL_HUES: Record<string, Hue> = {
@@ -9,6 +9,53 @@ export const MODEL_HUES: Record<string, Hue> = {
   Causal: "cyan",
   Eventual: "orange",
 };
+
+const FLAGS = ["orange", "purple", "cyan", "lime"] as const;
+
+/** Draws the sky, the lawn, and a string of flags, in the model’s color if there is one. */
+export function Park({
+  width,
+  height,
+  horizon,
+  hue,
+}: Record<"width" | "height" | "horizon", number> & { hue?: Hue | undefined }) {
+  return (
+    <>
+      <rect
+        width={width}
+        height={height}
+        rx={12}
+        style={{ fill: hue ? tint(hue, 0.14) : SCENERY.sky }}
+      />
+      <path
+        d={`M0 ${horizon} q${width / 4} -50 ${width / 2} -14 t${width / 2} -10 v60 H0 Z`}
+        style={{ fill: SCENERY.hill }}
+      />
+      <path
+        d={`M0 ${horizon} H${width} V${height - 12} q0 12 -12 12 H12 q-12 0 -12 -12 Z`}
+        style={{ fill: SCENERY.grass }}
+      />
+      {Array.from({ length: Math.floor(width / 30) }, (_, i) => (
+        <path
+          key={i}
+          d={`M${30 * i + 6} 0 h20 l-10 14 Z`}
+          style={{ fill: tint(hue ?? FLAGS[i % FLAGS.length]!, i % 2 ? 0.45 : 0.75) }}
+        />
+      ))}
+    </>
+  );
+}
+
+/** Draws an empty notice board around the origin. */
+export function Board() {
+  return (
+    <g strokeWidth={1.5} style={{ stroke: EDGE, fill: SCENERY.wood }}>
+      <path d="M-46 40 v24 h8 v-24 M38 40 v24 h8 v-24" />
+      <rect x={-56} y={-46} width={112} height={92} rx={7} />
+      <rect x={-51} y={-23} width={102} height={63} rx={3} style={{ fill: SCENERY.paper }} />
+    </g>
+  );
+}
 
 /** Draws a page of a tear-off calendar, 44 units wide. */
 export function Page({ day }: { readonly day: string }) {
@@ -25,7 +72,7 @@ export function Page({ day }: { readonly day: string }) {
   );
 }
 
-/** Draws a cake or a pie on a plate, above its name. */
+/** Draws a food above its name. Anything but a cake or a pie comes in a picnic basket. */
 export function Dish({
   food,
   hasName = true,
@@ -52,7 +99,7 @@ export function Dish({
             />
             <circle cy={-23} r={3} style={{ fill: SCENERY.sun }} />
           </>
-        ) : (
+        ) : food.startsWith("Pie") ? (
           <>
             <path
               d="M-19 -3 q19 -22 38 0 Z M-7 -10 l-2 4 M0 -11 v5 M7 -10 l2 4"
@@ -60,10 +107,35 @@ export function Dish({
             />
             <path d="M-20 -3 h40 l-5 10 h-30 Z" style={{ fill: tint(hueOf(food), 0.6) }} />
           </>
+        ) : (
+          <>
+            <path d="M-11 -10 a11 14 0 0 1 22 0" strokeWidth={2.5} fill="none" />
+            <path
+              d="M-18 -10 h36 l-4 17 h-28 Z M-16 -1 h32 M-8 -10 v17 M0 -10 v17 M8 -10 v17"
+              style={{ fill: SCENERY.wood }}
+            />
+            <path d="M-19 -12 h26 l-13 13 Z" style={{ fill: tint(hueOf(food), 0.7) }} />
+          </>
         )}
         <path d="M-21 8 h42" strokeWidth={2.5} />
       </g>
       {hasName && <Text y={19} text={food} size={13} />}
+    </>
+  );
+}
+
+/** Draws a notice board with a day and a food. */
+export function Plan({ title, day, food }: Readonly<Record<"title" | "day" | "food", string>>) {
+  return (
+    <>
+      <Board />
+      <Text y={-34} text={title} size={13} weight={800} />
+      <At x={-25} y={9}>
+        <Page day={day} />
+      </At>
+      <At x={25} y={8}>
+        <Dish food={food} />
+      </At>
     </>
   );
 }

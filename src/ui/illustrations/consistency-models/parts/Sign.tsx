@@ -1,17 +1,6 @@
 /** A replica, drawn as a notice board with its copy of the plan. */
-import {
-  At,
-  Chip,
-  Crown,
-  EDGE,
-  Explained,
-  Head,
-  Mark,
-  SCENERY,
-  Text,
-  useEnvironment,
-} from "../../kit/index.ts";
-import { Dish, Page } from "./Props.tsx";
+import { At, Chip, Crown, Explained, Head, Mark, Text, useEnvironment } from "../../kit/index.ts";
+import { Board, Dish, Page } from "./Props.tsx";
 
 export const SIGN = { width: 112, height: 92 };
 
@@ -38,11 +27,7 @@ export function Sign({ id, isHidden, isTight = false, hasWarning }: SignProps) {
   const hasClaims = Object.keys(CLAIMANTS).some(valueOf);
   return (
     <g opacity={node.status === "crashed" ? 0.5 : 1}>
-      <g strokeWidth={1.5} style={{ stroke: EDGE, fill: SCENERY.wood }}>
-        <path d="M-46 40 v24 h8 v-24 M38 40 v24 h8 v-24" />
-        <rect x={-56} y={-46} width={SIGN.width} height={SIGN.height} rx={7} />
-        <rect x={-51} y={-23} width={102} height={63} rx={3} style={{ fill: SCENERY.paper }} />
-      </g>
+      <Board />
       <Text
         y={-34}
         x={you === id && badge ? -5 : 0}

@@ -21,7 +21,6 @@ const EMBLEMS: Readonly<Record<string, string>> = {
   tea: "hot-beverage",
   egg: "egg",
   jam: "strawberry",
-  Disco: "drum",
   Picnic: "sandwich",
   Gala: "trophy",
   baked: "birthday-cake",
@@ -33,7 +32,36 @@ const EMBLEMS: Readonly<Record<string, string>> = {
   cart: "shopping-cart",
   chart: "bar-chart",
 };
-export const emblemOf = (name: string) => EMBLEMS[name] ?? "party-popper";
+const emblemOf = (name: string) => EMBLEMS[name] ?? "party-popper";
+
+/** Draws the picture for a party's title. Disco has no emblem, so it gets a mirror ball. */
+export function Theme({
+  title,
+  y,
+  size,
+}: {
+  readonly title: string;
+  readonly y: number;
+  readonly size: number;
+}) {
+  if (title !== "Disco") return <Emblem name={emblemOf(title)} y={y} size={size} />;
+  return (
+    <At y={y} scale={size / 40}>
+      <g style={{ stroke: EDGE, fill: tint("blue", 0.35) }}>
+        <circle r={16} />
+        <ellipse rx={9} ry={16} style={{ fill: tint("cyan", 0.2) }} />
+        <path d="M0 -21 V16 M-14 -8 h28 M-16 0 h32 M-14 8 h28" />
+        {["15 -19", "-16 3"].map((top) => (
+          <path
+            key={top}
+            d={`M${top} q1 6 6 7 q-5 1 -6 7 q-1 -6 -6 -7 q5 -1 6 -7`}
+            style={{ fill: SCENERY.sun }}
+          />
+        ))}
+      </g>
+    </At>
+  );
+}
 
 /** Returns the emblem of a word, unless the word is nonsense. */
 export const emblemOfWord = (word: string): string | undefined => EMBLEMS[word];
@@ -149,7 +177,7 @@ function Title({ copy, width, height, news }: ContentsProps) {
   return (
     <At y={height / 2}>
       <Glow item={item} news={news} width={width} height={height - 2} />
-      <Emblem name={emblemOf(item.text)} y={-0.25 * height} size={0.4 * height} />
+      <Theme title={item.text} y={-0.25 * height} size={0.4 * height} />
       <Text
         y={0.08 * height}
         text={item.text}

@@ -1,9 +1,20 @@
 /** The strip under the trails, which spells out what the picture is about. */
-import { At, Chip, Clickable, color, Mark, Text, useEnvironment } from "../../kit/index.ts";
+import {
+  At,
+  Chip,
+  Clickable,
+  color,
+  Envelope,
+  Mark,
+  shade,
+  SURFACE,
+  Text,
+  useEnvironment,
+} from "../../kit/index.ts";
 import { Face } from "./Friend.tsx";
 import { hueFor } from "./people.ts";
 import { relativesOf } from "./relatives.ts";
-import { formatReading } from "./Timepieces.tsx";
+import { Counter, formatReading } from "./Timepieces.tsx";
 import { layOutTrails, type TrailProps } from "./trail-layout.ts";
 
 /** Returns the letter of the event with this index. */
@@ -120,11 +131,37 @@ function Relatives({ facts, width, picked }: TrailProps & { readonly picked: num
   ));
 }
 
+/** Works out the latest event's timestamp from its owner's counter and the message that was sent at `send`. */
+function ReceiveRule({ facts: { stones }, send }: TrailProps & { readonly send: number }) {
+  const { node, previous, stamp } = stones.at(-1)!;
+  const [sent, hue] = [stones[send]!, hueFor(node)];
+  return (
+    <>
+      <Face id={node} x={-270} y={3} size={40} mood="happy" />
+      <Text x={-160} text="The larger of" size={23} />
+      <At x={-52} y={4} scale={0.9}>
+        <Counter text={String(previous === null ? 0 : stones[previous]!.stamp)} hue={hue} />
+      </At>
+      <Text text="and" size={23} />
+      <Envelope x={54} hue={hueFor(sent.node)} size={44} />
+      <Chip x={84} text={String(sent.stamp)} hue={hueFor(sent.node)} look="solid" size={21} />
+      <Text x={104} anchor="start" text=", plus 1, is" size={23} />
+      <circle cx={254} r={23} style={{ fill: shade(hue) }} />
+      <Text x={254} text={String(stamp)} size={26} fill={SURFACE} />
+    </>
+  );
+}
+
 export function Signpost({ picked, ...props }: TrailProps & { readonly picked: number | null }) {
   const { you, isForChild } = useEnvironment();
   if (props.facts.labels === "clocks") return <SortedByClock {...props} />;
   if (props.facts.labels === "secret") return <Links {...props} />;
   if (picked !== null) return <Relatives {...props} picked={picked} />;
+  const { labels, tracesPath, stones } = props.facts;
+  const send = stones.at(-1)?.send ?? null;
+  const teachesRule = labels === "stamps" && !tracesPath && you === null && !isForChild;
+  if (teachesRule && send !== null && props.width > 500)
+    return <ReceiveRule {...props} send={send} />;
   return (
     <Text
       max={props.width - 24}

@@ -12,6 +12,8 @@ export function remarkOn(stone: Stone, facts: Trails): string | null {
   if (stone !== stones.findLast(({ node }) => node === stone.node)) return null;
   if (labels === "clocks" && stone.node === people[0]!.id && stone.send !== null)
     return "“You read my mind!”";
+  const isLatecomer = stone.depth === 1 && stone === stones.at(-1) && posts.length > 1;
+  if (labels === "stamps" && !facts.tracesPath && isLatecomer) return "“Did I miss anything?”";
   if (labels !== "secret" || stone.node !== people.at(-1)!.id) return null;
   if (stone.knowsSecret) return "“I’ll act surprised.”";
   const isKept = posts.some(

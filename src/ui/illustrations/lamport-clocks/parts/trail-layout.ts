@@ -5,6 +5,10 @@ export type TrailProps = PictureProps<Trails>;
 
 /** When the trails begin, in simulated µs. */
 const START = 950_000;
+/** Trails that end by this time have room for large stones. */
+const SHORT = 1_500_000;
+/** The trails reach at least this far past the present. */
+const HEADROOM = 30_000;
 
 /** Returns where the trails and the stones go. Stones follow time, but they move apart so that they never overlap. */
 export function layOutTrails({ facts, width, height, time }: TrailProps) {
@@ -12,9 +16,9 @@ export function layOutTrails({ facts, width, height, time }: TrailProps) {
   const isLarge = width > 500;
   const people = labels === "clocks" ? facts.people.slice(0, 2) : facts.people;
   const ground = height - (isLarge ? 66 : 48);
-  const radius = isLarge ? 19 : 13;
+  const radius = isLarge ? (facts.until <= SHORT ? 24 : 19) : 13;
   const [left, right] = isLarge ? [160, width - 40] : [92, width - 22];
-  const span = Math.max(facts.until, time) - START;
+  const span = Math.max(facts.until, time + HEADROOM) - START;
   const xAt = (moment: number) => left + ((right - left) * Math.max(0, moment - START)) / span;
   const yOf = (id: string) =>
     (ground * (people.findIndex((person) => person.id === id) + 0.5)) / people.length;

@@ -38,7 +38,7 @@ function styleOf({ label }: Traveler): { text: string; hue: Hue } {
 }
 
 /** Each kind of message has one symbol, which the key under the cables names. */
-function Glyph({ text, hue, size }: ReturnType<typeof styleOf> & { readonly size: number }) {
+export function Glyph({ text, hue, size }: ReturnType<typeof styleOf> & { readonly size: number }) {
   if (text === "OK") return <Mark kind="check" size={1.5 * size} />;
   return text === "Election" ? (
     <Envelope hue={hue} size={1.9 * size} />

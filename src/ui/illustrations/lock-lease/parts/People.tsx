@@ -33,6 +33,41 @@ interface BoothProps extends Scene {
   readonly height: number;
 }
 
+/** Draws an empty booth from its top center. */
+export function Stall({
+  width,
+  height,
+  isDown = false,
+}: Pick<BoothProps, "width" | "height"> & { readonly isDown?: boolean }) {
+  const stripe = width / 6;
+  return (
+    <g strokeWidth={2} style={{ stroke: EDGE }}>
+      <rect
+        x={4 - width / 2}
+        width={width - 8}
+        height={height}
+        rx={4}
+        style={{ fill: isDown ? SCENERY.stone : SCENERY.paper }}
+      />
+      {Array.from({ length: 6 }, (_, i) => (
+        <path
+          key={i}
+          d={`M${i * stripe - width / 2} 0 h${stripe} v${0.08 * height} a${stripe / 2} 7 0 0 1 ${-stripe} 0 Z`}
+          style={{ fill: i % 2 === 0 && !isDown ? color("orange") : SCENERY.paper }}
+        />
+      ))}
+      <rect
+        x={-width / 2}
+        y={height - 22}
+        width={width}
+        height={22}
+        rx={3}
+        style={{ fill: SCENERY.wood }}
+      />
+    </g>
+  );
+}
+
 /** Draws the lock service as a booth with its lock, holder, and timer. The origin is its top center. */
 export function Booth({
   facts: { service, hasTokens, hasServiceRestarted, isLab },
@@ -47,7 +82,7 @@ export function Booth({
   const isTall = height > 150;
   // A learner who plays the service has to work out the next token.
   const hasNext = hasTokens && !isForChild && you !== "lock" && (isLab || holder === null);
-  const [stripe, prop, size] = [width / 6, isTall ? 46 : 30, isTall ? 15 : 13];
+  const [prop, size] = [isTall ? 46 : 30, isTall ? 15 : 13];
   return (
     <Server id="lock" x={-width / 2 - 4} y={-4} width={width + 8} height={height + 8}>
       {isForChild && (isTall || !isLab) && (
@@ -57,30 +92,7 @@ export function Booth({
           mood={isDown ? "asleep" : "happy"}
         />
       )}
-      <g strokeWidth={2} style={{ stroke: EDGE }}>
-        <rect
-          x={4 - width / 2}
-          width={width - 8}
-          height={height}
-          rx={4}
-          style={{ fill: isDown ? SCENERY.stone : SCENERY.paper }}
-        />
-        {Array.from({ length: 6 }, (_, i) => (
-          <path
-            key={i}
-            d={`M${i * stripe - width / 2} 0 h${stripe} v${0.08 * height} a${stripe / 2} 7 0 0 1 ${-stripe} 0 Z`}
-            style={{ fill: i % 2 === 0 && !isDown ? color("orange") : SCENERY.paper }}
-          />
-        ))}
-        <rect
-          x={-width / 2}
-          y={height - 22}
-          width={width}
-          height={22}
-          rx={3}
-          style={{ fill: SCENERY.wood }}
-        />
-      </g>
+      <Stall width={width} height={height} isDown={isDown} />
       <Text y={height - 11} text={you === "lock" ? "You" : "lock"} size={size} />
       {nodeOf("lock")?.status === "paused" && (
         <Chip y={8} text="frozen" hue="cyan" look="solid" size={13} />

@@ -1,5 +1,32 @@
-/** The scenery on each side of the theater's door. Both are 150 by 90 units, and stand on y = 0 to the right of x = 0. */
-import { color, EDGE, Emblem, SCENERY, tint } from "../../kit/index.ts";
+/** The theater's door and a backdrop for each side. Backdrops are 150 by 90 units, and stand on y = 0 to the right of x = 0. */
+import { color, EDGE, Emblem, SCENERY, tint, useEnvironment } from "../../kit/index.ts";
+
+/** Draws the entrance from its top center. */
+export function Door({ width, height }: { readonly width: number; readonly height: number }) {
+  const { isForChild } = useEnvironment();
+  return (
+    <>
+      <g strokeWidth={2} style={{ stroke: EDGE }}>
+        <rect
+          x={-width / 2}
+          y={1}
+          width={width}
+          height={height - 2}
+          style={{ fill: SCENERY.wood }}
+        />
+        <path
+          d={`M${6 - width / 2} ${height - 1} V${0.62 * height} a${width / 2 - 6} ${width / 3} 0 0 1 ${width - 12} 0 V${height - 1} Z`}
+          style={{ fill: SCENERY.sun }}
+        />
+      </g>
+      <Emblem
+        name={isForChild ? "fork-and-knife-with-plate" : "guitar"}
+        y={0.2 * height}
+        size={0.32 * height}
+      />
+    </>
+  );
+}
 
 /** Draws a city block at night. */
 export function Skyline() {

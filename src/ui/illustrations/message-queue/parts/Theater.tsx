@@ -4,7 +4,6 @@ import {
   At,
   Bubble,
   Chip,
-  EDGE,
   Emblem,
   Head,
   hueOf,
@@ -15,7 +14,7 @@ import {
   type Hue,
   type Mood,
 } from "../../kit/index.ts";
-import { Bandstand, Skyline } from "./Backdrops.tsx";
+import { Bandstand, Door, Skyline } from "./Backdrops.tsx";
 
 const STATES: Record<Fan["state"], { mood: Mood; text: string; hue: Hue }> = {
   waiting: { mood: "neutral", text: "waiting", hue: "gray" },
@@ -245,24 +244,7 @@ export function Theater({ facts, width, height, isUnseen }: TheaterProps) {
         <Bubble x={width - side + 168} y={0.45 * height} side="right" text={surprise} size={18} />
       )}
       <At x={width / 2}>
-        <g strokeWidth={2} style={{ stroke: EDGE }}>
-          <rect
-            x={-door / 2}
-            y={1}
-            width={door}
-            height={height - 2}
-            style={{ fill: SCENERY.wood }}
-          />
-          <path
-            d={`M${6 - door / 2} ${height - 1} V${0.62 * height} a${door / 2 - 6} ${door / 3} 0 0 1 ${door - 12} 0 V${height - 1} Z`}
-            style={{ fill: SCENERY.sun }}
-          />
-        </g>
-        <Emblem
-          name={isForChild ? "fork-and-knife-with-plate" : "guitar"}
-          y={0.2 * height}
-          size={0.32 * height}
-        />
+        <Door width={door} height={height} />
         {!isUnseen && admitted > 2 && (
           <Text y={0.78 * height} text={String(admitted)} size={0.38 * door} weight={800} />
         )}

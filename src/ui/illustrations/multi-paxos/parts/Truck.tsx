@@ -62,6 +62,26 @@ interface TruckProps {
   readonly isWide: boolean;
 }
 
+/** Draws an empty truck that stands on the origin. `cab` is the length of its cab. */
+export function Chassis({ hue, heading, cab }: { hue: Hue; heading: number; cab: number }) {
+  return (
+    <g transform={`scale(${heading} 1)`} strokeWidth={1.6} style={{ stroke: EDGE }}>
+      <path
+        d={`M32 -7 V-38 h${0.6 * cab} l${0.4 * cab} 16 V-7 Z`}
+        style={{ fill: tint(hue, 0.6) }}
+      />
+      <path
+        d={`M35 -23 V-34 h${0.6 * cab - 5} l${0.27 * cab} 11 Z`}
+        style={{ fill: SCENERY.sky }}
+      />
+      <rect x={-32} y={-27} width={64} height={20} rx={3} style={{ fill: shade(hue) }} />
+      {[-20, 20 + cab].map((x) => (
+        <circle key={x} cx={x} cy={-3} r={4.5} strokeWidth={3} style={{ fill: SURFACE }} />
+      ))}
+    </g>
+  );
+}
+
 /** Draws a message that stands on the origin. The notice of a result is only a sign, because no client waits for it. */
 export function Truck({ message, paint, heading, isWide }: TruckProps) {
   const { isForChild } = useEnvironment();
@@ -96,20 +116,7 @@ export function Truck({ message, paint, heading, isWide }: TruckProps) {
         <Cargo message={message} hue={hue} />
       </At>
       <Explained as="Truck: a message between servers, with its contents on top">
-        <g transform={`scale(${heading} 1)`} strokeWidth={1.6} style={{ stroke: EDGE }}>
-          <path
-            d={`M32 -7 V-38 h${0.6 * cab} l${0.4 * cab} 16 V-7 Z`}
-            style={{ fill: tint(hue, 0.6) }}
-          />
-          <path
-            d={`M35 -23 V-34 h${0.6 * cab - 5} l${0.27 * cab} 11 Z`}
-            style={{ fill: SCENERY.sky }}
-          />
-          <rect x={-32} y={-27} width={64} height={20} rx={3} style={{ fill: shade(hue) }} />
-          {[-20, 20 + cab].map((x) => (
-            <circle key={x} cx={x} cy={-3} r={4.5} strokeWidth={3} style={{ fill: SURFACE }} />
-          ))}
-        </g>
+        <Chassis hue={hue} heading={heading} cab={cab} />
       </Explained>
       <Text y={-18} text={isLost ? "lost" : verb} size={13} fill={SURFACE} />
     </At>

@@ -12,7 +12,7 @@ interface CityProps {
 const arches = (y: number, xs: readonly number[]): string =>
   xs.map((x) => `M${x} ${y} v-4 a2 2 0 0 1 4 0 v4 Z`).join(" ");
 
-/** Draws the Colosseum for Rome, mountains for Oslo, and a beach for any other city. */
+/** Draws the Colosseum for Rome, mountains for Oslo, a beach for Lima, and a house for any other address. */
 export function Landmark({ city, size, ...place }: CityProps) {
   const hue = hueOf(city);
   return (
@@ -35,10 +35,15 @@ export function Landmark({ city, size, ...place }: CityProps) {
               style={{ fill: SURFACE }}
             />
           </>
-        ) : (
+        ) : city === "Lima" ? (
           <>
             <path d="M-19 13 Q0 2 19 13 Z M-1 8 L2 -5" style={{ fill: SCENERY.sand }} />
             <path d="M-13 -6 Q5 -22 17 0 Z" />
+          </>
+        ) : (
+          <>
+            <path d="M-12 13 V-2 H12 V13 Z M-3 13 V4 H3 V13" style={{ fill: SURFACE }} />
+            <path d="M-17 -1 L0 -14 L17 -1 Z" />
           </>
         )}
       </g>

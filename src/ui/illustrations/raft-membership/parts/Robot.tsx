@@ -31,6 +31,50 @@ const FACES: Readonly<Record<Expression, string>> = {
   down: "M-18 17 l10 10 m0 -10 l-10 10 M8 17 l10 10 m0 -10 l-10 10 M-7 37 h14",
 };
 
+interface BodyProps {
+  readonly id: string;
+  readonly fill: string;
+  readonly expression: Expression;
+  readonly isRaised: boolean;
+}
+
+/** Draws a robot that is 84 units tall, without its name. */
+export function Body({ id, fill, expression, isRaised }: BodyProps) {
+  const { isForChild } = useEnvironment();
+  const isDown = expression === "down";
+  return (
+    <>
+      <ellipse cy={83} rx={42} ry={4} style={{ fill: SHADOW }} />
+      <g strokeWidth={2.4} style={{ fill, stroke: EDGE }}>
+        <path
+          d={`M-38 56 q-9 4 -8 16 M38 56 ${isRaised ? "q11 -2 8 -28" : "q9 4 8 16"}`}
+          strokeWidth={4}
+          fill="none"
+        />
+        <path d="M-26 76 v7 h17 v-7 M9 76 v7 h17 v-7" />
+        {isForChild ? (
+          <rect x={-38} y={46} width={76} height={31} rx={12} />
+        ) : (
+          <>
+            <rect x={-39} width={78} height={77} rx={15} />
+            <rect
+              x={-30}
+              y={8}
+              width={60}
+              height={38}
+              rx={10}
+              style={{ fill: isDown ? SCENERY.metal : SURFACE }}
+            />
+            <path d={FACES[expression]} strokeWidth={3.4} fill="none" />
+          </>
+        )}
+      </g>
+      {isForChild && <Head id={id} mood={isDown ? "asleep" : "happy"} y={25} size={52} />}
+      {isRaised && <Emblem name="raised-hand" x={46} y={15} size={32} />}
+    </>
+  );
+}
+
 interface RobotProps {
   readonly member: Member;
   readonly facts: Assembly;
@@ -51,7 +95,7 @@ export function Robot({ member, facts, size, isUnknown = false, hasTerm = false 
   const showsTerm = hasTerm && !isForChild && !isUnknown;
   const expression = expressionOf(member, facts);
   // A worried face would give away the count in a role-play.
-  const face = FACES[you === id && expression === "worried" ? "calm" : expression];
+  const face = you === id && expression === "worried" ? "calm" : expression;
   const name = you === id ? "You" : id;
   return (
     <>
@@ -63,33 +107,7 @@ export function Robot({ member, facts, size, isUnknown = false, hasTerm = false 
         height={size + 5}
       >
         <At scale={size / 84}>
-          <ellipse cy={83} rx={42} ry={4} style={{ fill: SHADOW }} />
-          <g strokeWidth={2.4} style={{ fill, stroke: EDGE }}>
-            <path
-              d={`M-38 56 q-9 4 -8 16 M38 56 ${isRaised ? "q11 -2 8 -28" : "q9 4 8 16"}`}
-              strokeWidth={4}
-              fill="none"
-            />
-            <path d="M-26 76 v7 h17 v-7 M9 76 v7 h17 v-7" />
-            {isForChild ? (
-              <rect x={-38} y={46} width={76} height={31} rx={12} />
-            ) : (
-              <>
-                <rect x={-39} width={78} height={77} rx={15} />
-                <rect
-                  x={-30}
-                  y={8}
-                  width={60}
-                  height={38}
-                  rx={10}
-                  style={{ fill: isDown ? SCENERY.metal : SURFACE }}
-                />
-                <path d={face} strokeWidth={3.4} fill="none" />
-              </>
-            )}
-          </g>
-          {isForChild && <Head id={id} mood={isDown ? "asleep" : "happy"} y={25} size={52} />}
-          {isRaised && <Emblem name="raised-hand" x={46} y={15} size={32} />}
+          <Body id={id} fill={fill} expression={face} isRaised={isRaised} />
           {isDown &&
             (isForChild ? (
               <Emblem name="zzz" x={34} y={4} size={30} />

@@ -1,16 +1,17 @@
 /** Two groups of servers, each with a loop around it. */
+import type { ReactNode } from "react";
 import type { Groups } from "../../../../protocols/raft/tour.ts";
-import { Chip, color, Emblem, Machine, Text, type PictureProps } from "../../kit/index.ts";
+import { At, Chip, color, type Hue, type PictureProps } from "../../kit/index.ts";
 
 const HUES = ["blue", "orange"] as const;
 
 interface LoopsProps extends PictureProps<Groups> {
-  /** Whether the servers appear as they are now, with their crashes, instead of as a show of hands. */
-  readonly isLive?: boolean;
+  /** Draws a server around the origin. Its hue is `good` if it's in both groups. */
+  readonly drawServer: (id: string, hue: Hue, room: number) => ReactNode;
 }
 
 /** Lines up the servers so that each group is contiguous, and marks those that are in both. */
-export function Loops({ facts: { servers, groups }, width, height, isLive }: LoopsProps) {
+export function Loops({ facts: { servers, groups }, width, height, drawServer }: LoopsProps) {
   const [inFirst, inSecond] = [0, 1].map((i) => (id: string) => groups[i]!.members.includes(id));
   const rank = (id: string) => (inFirst!(id) ? Number(inSecond!(id)) : inSecond!(id) ? 2 : 3);
   const order = servers.toSorted((a, b) => rank(a) - rank(b));
@@ -45,22 +46,9 @@ export function Loops({ facts: { servers, groups }, width, height, isLive }: Loo
         );
       })}
       {order.map((id, i) => (
-        <Machine
-          key={id}
-          id={id}
-          x={xOf(i)}
-          y={middle}
-          width={Math.min(66, pitch - 18)}
-          height={50}
-          {...(!isLive && { isDown: false })}
-          hue={(["blue", "good", "orange", "gray"] as const)[rank(id)]}
-        >
-          {rank(id) === 1 ? (
-            <Text text="both" hue="good" size={13} />
-          ) : (
-            !isLive && rank(id) < 3 && <Emblem name="raised-hand" size={22} />
-          )}
-        </Machine>
+        <At key={id} x={xOf(i)} y={middle}>
+          {drawServer(id, (["blue", "good", "orange", "gray"] as const)[rank(id)]!, pitch)}
+        </At>
       ))}
     </>
   );

@@ -217,8 +217,8 @@ export function Row(props: RowProps) {
     message?.label === "no match" &&
     train.nextIndex > first && { index: train.nextIndex - 1 };
   const framed = train.role !== "down" && !isUnknown && (checked || compared || rejected);
-  // Every run starts with the same entries, which fade once there are newer ones.
-  const hasNews = !isLab && !isForChild && !you && yard.trains.some((one) => endOf(one) > 2);
+  // Old entries fade once there are newer ones.
+  const hasNews = !isForChild && !you && yard.trains.some((one) => endOf(one) > 2);
   const isBehind =
     leader &&
     train !== leader &&
@@ -279,14 +279,18 @@ export function Row(props: RowProps) {
       {!isUnknown &&
         train.log
           .filter(({ index }) => index >= first)
-          .map((entry) => {
+          .map((entry, i, log) => {
             const { index, term, text } = entry;
             const rival = leader?.log.find((one) => one.index === index);
             // In a role-play, finding a conflict is the learner's job.
             const conflicts =
               !you && rival !== undefined && (rival.term !== term || rival.text !== text);
-            const isFaded =
-              hasNews && (index === 1 || text === "Rome") && index !== (framed && framed.index);
+            const next = log[i + 1];
+            // Every scene starts with the same entries. In the lab, the last car of each term shows that term.
+            const isOld = isLab
+              ? index < train.commitIndex && next?.term === term
+              : index === 1 || text === "Rome";
+            const isFaded = hasNews && isOld && !conflicts && index !== (framed && framed.index);
             const drawn = (
               <Explained
                 as={
@@ -294,7 +298,7 @@ export function Row(props: RowProps) {
                     ? "Conflict: the newest leader has a different entry here"
                     : index > train.commitIndex
                       ? "Dashed entry: this server doesn’t know if it’s final"
-                      : isFaded && "Faded entry: final, and from before this story"
+                      : isFaded && "Faded entry: old and final"
                 }
               >
                 <At opacity={isFaded ? 0.65 : 1}>
@@ -304,6 +308,7 @@ export function Row(props: RowProps) {
                     height={car}
                     isCommitted={index <= train.commitIndex}
                     conflicts={conflicts}
+                    isFlat={isFaded && (next !== undefined || yard.focus === "entries")}
                   />
                 </At>
               </Explained>

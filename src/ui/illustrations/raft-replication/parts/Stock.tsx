@@ -113,10 +113,19 @@ interface CarProps extends Box {
   readonly isCommitted: boolean;
   /** Whether the newest leader has a different entry at this index. */
   readonly conflicts: boolean;
+  /** Draws a low flatcar, without the term. */
+  readonly isFlat?: boolean;
 }
 
 /** Draws an entry in its term's color. It's dashed until the server knows that it's committed. */
-export function Car({ entry: { term, text }, isCommitted, conflicts, width, height }: CarProps) {
+export function Car({
+  entry: { term, text },
+  isCommitted,
+  conflicts,
+  isFlat,
+  width,
+  height,
+}: CarProps) {
   const { isForChild } = useEnvironment();
   const [right, low, hue] = [width / 2, height / 2, hueOf(term)];
   const ink = isCommitted ? SURFACE : "var(--ink)";
@@ -124,13 +133,13 @@ export function Car({ entry: { term, text }, isCommitted, conflicts, width, heig
   return (
     <>
       {!isForChild && (
-        <path d={`M${-right} ${low - 7} h-7`} strokeWidth={3} style={{ stroke: EDGE }} />
+        <path d={`M${-right} ${low - 2} h-7`} strokeWidth={3} style={{ stroke: EDGE }} />
       )}
       <rect
         x={-right}
-        y={-low}
+        y={isFlat ? low - 21 : -low}
         width={width}
-        height={height}
+        height={isFlat ? 21 : height}
         rx={5}
         strokeWidth={conflicts ? 3.5 : 2}
         strokeDasharray={isCommitted ? undefined : "5 4"}
@@ -142,10 +151,13 @@ export function Car({ entry: { term, text }, isCommitted, conflicts, width, heig
       {!isForChild && (
         <Wheels xs={[-0.33 * width, 0.33 * width]} y={low + 2} r={isWide ? 4.5 : 3.5} />
       )}
-      <At y={isForChild ? 0 : isWide ? -9 : -7.5}>
-        <Text text={text} size={isWide ? 16 : 13} fill={ink} />
-      </At>
-      {!isForChild && (
+      <Text
+        y={isFlat ? low - 11 : isForChild ? 0 : isWide ? -9 : -7.5}
+        text={text}
+        size={isWide && !isFlat ? 16 : 13}
+        fill={ink}
+      />
+      {!isForChild && !isFlat && (
         <Text y={7.5} text={`${isWide ? "term " : "t"}${term}`} size={13} weight={500} fill={ink} />
       )}
     </>

@@ -93,7 +93,13 @@ export function Booth({
         })
       ) : (
         <At x={cake || clerk !== undefined ? -26 : 0} y={5} opacity={isDown ? 0.6 : 1}>
-          <Explained as={day !== undefined && "Copy: the party’s day, and the write that set it"}>
+          <Explained
+            as={
+              you === null &&
+              day !== undefined &&
+              "Copy: the party’s day, and the write that set it"
+            }
+          >
             <Page value="?" {...day} />
           </Explained>
         </At>

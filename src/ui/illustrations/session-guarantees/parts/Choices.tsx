@@ -22,7 +22,7 @@ export function Choices({ booth, bench, exit, scale }: ChoicesProps) {
     const isWindow = AT_WINDOW.includes(label);
     const [x, y] = isWindow ? booth : label === WAIT ? bench : exit;
     return (
-      <At key={label} x={x} y={y} scale={isWindow ? scale : 1}>
+      <At key={label} x={x} y={y} scale={isWindow ? scale : Math.min(scale, 1.25)}>
         <Clickable
           subject={{ type: "choice", label }}
           {...(isWindow

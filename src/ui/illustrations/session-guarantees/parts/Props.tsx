@@ -97,8 +97,7 @@ export function Ticket({ isRead = false }: { readonly isRead?: boolean }) {
 
 interface VectorProps {
   readonly ids: readonly string[];
-  /** Null if the learner can't know it. */
-  readonly vector: Readonly<Record<string, number>> | null;
+  readonly vector: Readonly<Record<string, number>>;
   /** The colors of the entries that are being compared. */
   readonly hues: Readonly<Record<string, Hue>>;
 }
@@ -111,19 +110,16 @@ export function Vector({ ids, vector, hues }: VectorProps) {
   const cells = isForChild
     ? [
         {
-          text: `note ${Math.max(0, ...Object.values(vector ?? {}))}`,
+          text: `note ${Math.max(0, ...Object.values(vector))}`,
           hue: Object.values(hues)[0],
           isSet: true,
         },
       ]
     : ids.map((id) => ({
         // Three digits leave no room for the server's name.
-        text:
-          vector && !vector[id]
-            ? "–"
-            : `${(vector?.[id] ?? 0) > 99 ? "" : nameOf(id)}${vector ? (vector[id] ?? 0) : "?"}`,
+        text: vector[id] ? `${vector[id] > 99 ? "" : nameOf(id)}${vector[id]}` : "–",
         hue: hues[id],
-        isSet: Boolean(vector?.[id]),
+        isSet: Boolean(vector[id]),
       }));
   const step = VECTOR_WIDTH / cells.length;
   return cells.map(({ text, hue, isSet }, i) => (

@@ -25,7 +25,7 @@ interface YardProps {
   readonly isHidden: boolean;
 }
 
-const PICKET = "M-7 14 V-12 L0 -20 L7 -12 V14 Z";
+export const PICKET = "M-7 14 V-12 L0 -20 L7 -12 V14 Z";
 
 /** Draws a photo that didn't end up in the album, with the reason under or beside it. */
 function Reject({

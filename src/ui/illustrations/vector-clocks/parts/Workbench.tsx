@@ -3,13 +3,15 @@ import type { History, Moment } from "../../../../protocols/vector-clocks/histor
 import {
   Arrow,
   At,
+  Bubble,
   Chip,
   Panel,
+  Person,
   Text,
   useEnvironment,
   type PictureProps,
 } from "../../kit/index.ts";
-import { blockFor, hueFor, signOf, Stamp, Towers } from "./Vectors.tsx";
+import { blockFor, hasNews, hueFor, signOf, Stamp, Towers } from "./Vectors.tsx";
 
 /** The origin is the middle of the table's top. `room` is the height that a tower can have. */
 type Props = PictureProps<History> & { readonly cell: number; readonly room: number };
@@ -58,10 +60,11 @@ function mergeOf({ facts, deciding }: Props) {
   return { node, own, stamp: moments[send]!.vector, after: done?.vector ?? null };
 }
 
-/** Shows everyone's clock as it is now. */
+/** Shows everyone's clock as it is now. The one that changed last stands out. */
 function Clocks({ facts: { people, moments }, width, cell, room }: Props) {
   const zero = Object.fromEntries(people.map((id) => [id, 0]));
   const clocks = people.map((id) => moments.findLast(({ node }) => node === id)?.vector ?? zero);
+  const [isWide, latest] = [width > 500, moments.at(-1)?.node];
   return people.map((id, i) => (
     <At key={id} x={(i - 1) * 0.328 * width}>
       <Panel
@@ -69,15 +72,22 @@ function Clocks({ facts: { people, moments }, width, cell, room }: Props) {
         y={-room - 14}
         width={0.316 * width}
         height={room + 1.16 * cell + 41}
-        hue={hueFor(id)}
+        hue={id === latest ? hueFor(id) : "gray"}
       />
-      <Towers
-        vector={clocks[i]!}
-        label={`${id}’s clock`}
-        cell={cell}
-        block={blockFor(room - 12, ...clocks)}
-        hasHeads={width > 500}
-      />
+      {isWide && (
+        <At x={-62} scale={id === latest ? 1 : 0.7}>
+          <Person id={id} size={92} shirt={hueFor(id)} mood={id === latest ? "happy" : "neutral"} />
+        </At>
+      )}
+      <At x={isWide ? 42 : 0} y={isWide ? -5 : 0} scale={isWide ? 1.12 : 1}>
+        <Towers
+          vector={clocks[i]!}
+          label={`${id}’s clock`}
+          cell={cell}
+          block={blockFor(room - (isWide ? 24 : 12), ...clocks)}
+          hasHeads={isWide}
+        />
+      </At>
     </At>
   ));
 }
@@ -148,6 +158,30 @@ const RELATIONS = {
 
 const inequalityOf = (a: number, b: number) => `${a} ${a < b ? "<" : a > b ? ">" : "="} ${b}`;
 
+/** Draws an event's owner, who says whether they knew about the other event at the time. */
+function Witness({
+  x,
+  own,
+  other,
+}: {
+  readonly x: number;
+  readonly own: Moment;
+  readonly other: Moment;
+}) {
+  const isNews = hasNews(other.vector, own.vector);
+  return (
+    <At x={x} y={22}>
+      <Person
+        id={own.node}
+        size={76}
+        shirt={hueFor(own.node)}
+        mood={isNews ? "worried" : "happy"}
+      />
+      <Bubble y={-42} text={isNews ? "News\nto me!" : "I knew\nthat!"} size={17} />
+    </At>
+  );
+}
+
 /** Compares two events, one entry at a time. */
 function Compare({ facts, width, cell, room, deciding }: Props) {
   const [a, b] = pairOf(facts);
@@ -164,6 +198,12 @@ function Compare({ facts, width, cell, room, deciding }: Props) {
           {...sizes}
         />
       </At>
+      {sign && width > 500 && (
+        <>
+          <Witness x={-0.425 * width} own={a} other={b} />
+          <Witness x={0.425 * width} own={b} other={a} />
+        </>
+      )}
       {sign ? (
         <>
           {facts.people.map((id, i) => (
@@ -259,10 +299,13 @@ function Count({ facts, width, cell, room }: Props) {
           hasHeads={width > 500}
         />
       </At>
-      <Text
-        x={0.14 * width}
-        text={`${counts.join(" + ")} = ${counts.reduce((a, b) => a + b)} events\nin the shaded area`}
-        size={width > 500 ? 24 : 16}
+      <Person id={node} x={-0.05 * width} size={3.2 * cell} shirt={hueFor(node)} mood="happy" />
+      <Bubble
+        x={0.02 * width}
+        y={-14}
+        side="right"
+        text={`I know about\n${counts.join(" + ")} = ${counts.reduce((a, b) => a + b)} events.`}
+        size={width > 500 ? 24 : 14}
       />
     </>
   );

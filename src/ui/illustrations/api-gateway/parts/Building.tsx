@@ -1,0 +1,33 @@
+import { EDGE, SCENERY } from "../../kit/index.ts";
+
+/** Draws the night outside, the lit lobby, and the wall with its marquee lights between them. */
+export function Building({
+  width,
+  height,
+  wall,
+  half,
+}: Record<"width" | "height" | "wall" | "half", number>) {
+  return (
+    <>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      <rect width={wall} height={height} rx={12} style={{ fill: SCENERY.night }} />
+
+      <rect x={wall - half} width={2 * half} height={height} style={{ fill: SCENERY.velvet }} />
+      {[7 - half, half - 7].map((dx) => (
+        <path
+          key={dx}
+          d={`M${wall + dx} 9 V${height - 6}`}
+          strokeWidth={7}
+          strokeDasharray="0 15"
+          strokeLinecap="round"
+          style={{ stroke: SCENERY.sun }}
+        />
+      ))}
+      <path
+        d={`M${wall - half} 0 v${height} m${2 * half} 0 V0`}
+        strokeWidth={2}
+        style={{ stroke: EDGE }}
+      />
+    </>
+  );
+}

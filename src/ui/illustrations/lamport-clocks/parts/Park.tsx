@@ -1,0 +1,58 @@
+/** The park behind a space-time diagram: a lawn, and a trail on which each person's footprints reach up to the present. */
+import { color, Emblem, SCENERY } from "../../kit/index.ts";
+import { hueFor } from "./people.ts";
+import { layOutTrails, type TrailProps } from "./trail-layout.ts";
+
+const TUFTS = 6;
+
+function Trail({
+  id,
+  start,
+  ...props
+}: TrailProps & { readonly id: string; readonly start: number }) {
+  const { radius, xAt, yOf } = layOutTrails(props);
+  const [half, stride, end] = [radius + 5, 0.8 * radius, props.width - 24];
+  const now = Math.min(end, xAt(props.time));
+  const footprints = Array.from(
+    { length: Math.floor((now - start) / stride) },
+    (_, i) => `M${start + (i + 0.6) * stride} ${((i % 2) - 0.5) * 0.6 * stride} h${0.35 * stride}`,
+  );
+  const tufts = Array.from({ length: TUFTS }, (_, i) => {
+    const x = start + ((end - start) * (i + 0.35)) / TUFTS;
+    return `M${x} ${i % 2 === 0 ? -half - 9 : half + 20} l-4 -7 m8 7 v-10 m4 10 l4 -7`;
+  });
+  return (
+    <g transform={`translate(0 ${yOf(id)})`}>
+      <path d={tufts.join(" ")} strokeWidth={2.5} style={{ stroke: SCENERY.hill }} />
+      <path
+        d={`M${start} ${-half} H${end} l18 ${half} l-18 ${half} H${start}`}
+        strokeWidth={2.5}
+        style={{ fill: SCENERY.wall, stroke: SCENERY.wood }}
+      />
+      <path
+        d={footprints.join(" ")}
+        strokeWidth={0.3 * stride}
+        opacity={0.35}
+        style={{ stroke: color(hueFor(id)) }}
+      />
+      <Emblem name="deciduous-tree" x={end} y={-half - 0.6 * radius} size={1.6 * radius} />
+    </g>
+  );
+}
+
+export function Park(props: TrailProps) {
+  const { width, height } = props;
+  const { people, ground, isLarge } = layOutTrails(props);
+  // The trails begin after the counters, which would otherwise look like everyone's first event.
+  const start = isLarge ? 152 : 90;
+  return (
+    <>
+      <rect width={width} height={height} style={{ fill: SCENERY.grass }} />
+      <rect y={ground} width={width} height={height - ground} style={{ fill: SCENERY.paper }} />
+      <rect width={start} height={ground} style={{ fill: SCENERY.wall }} />
+      {people.map(({ id }) => (
+        <Trail key={id} id={id} start={start} {...props} />
+      ))}
+    </>
+  );
+}
