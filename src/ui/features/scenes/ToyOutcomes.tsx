@@ -41,7 +41,12 @@ export function ToyOutcomes({ outcomes, trials, current, scrolls, onRepeat }: To
               onClick={() => onRepeat(found[i]!)}
             >
               <span className={styles.box}>{found[i] && <Check aria-label="Done:" />}</span>
-              {goal}
+              <span>
+                {goal}
+                {i === current && !found[i] && (
+                  <small> Shown now. Do it yourself to check it off.</small>
+                )}
+              </span>
             </button>
           </li>
         ))}
