@@ -179,7 +179,7 @@ export const scenario = lesson({
     "no-stale-reads": ["A read was stale", "Someone heard the old lunch!"],
     "bounded-staleness": ["A read was stale by more than the TTL", "Old news stayed up too long!"],
     "one-load": ["Extra readers were sent to the database", "Too many kids asked the cook!"],
-    durable: ["An acknowledged write wasn’t durable", "The cook didn’t have the new lunch!"],
+    durable: ["An acknowledged write wasn’t on disk", "The cook didn’t have the new lunch!"],
   },
   counterexamples,
 });

@@ -98,7 +98,7 @@ export const scenario = lesson({
   rules,
   violations: {
     "goodput-returns": ["Goodput stayed low", "Too few pancakes!"],
-    "retries-bounded": ["Too many retries", "Too many notes!"],
+    "retries-bounded": ["Retries added over 10%", "Too many notes!"],
     "retries-spread": ["Retries went out in a herd", "The notes all came together!"],
   },
   monitors: [

@@ -6,8 +6,8 @@ import { scenario } from "./scenario.ts";
 test.each([
   ["2-request-lost", 2.9, "office", { sold: 0, customers: [{ open: 1 }] }],
   ["3-response-lost", 5, "office", { customers: [{ last: "answered", sold: 2 }] }],
-  ["6-one-retry", 603, "rush", { waiting: 181, canRetry: true }],
-  ["4-no-retry", 1, "office", { canRetry: false }],
+  ["6-one-retry", 603, "rush", { waiting: 181 }],
+  ["3-response-lost", 5, "lookup", { customers: [{ last: "answered", sold: 0 }] }],
   ["6-one-retry", 85, "burst", { waiting: 23, hidesTotal: true }],
   ["5-you-hold-back", 4, "office", { customers: [{ last: "gave up", ended: 3_000_000 }] }],
   ["5-you-hold-back", 4, "office", { outage: { kind: "paused", from: 1_200_000, to: 3_600_000 } }],

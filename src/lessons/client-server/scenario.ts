@@ -10,6 +10,8 @@ import {
 import {
   backoff,
   burst,
+  door,
+  lookup,
   lateSales,
   night,
   office,
@@ -103,6 +105,8 @@ export const scenario = lesson({
     office,
     rush,
     burst,
+    door,
+    lookup,
     timeSpent,
     responseTimes,
     night,

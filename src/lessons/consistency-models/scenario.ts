@@ -307,7 +307,7 @@ export const scenario = lesson({
     linearizable: ["A read was stale (not linearizable)", "Someone got an old answer!"],
     sequential: ["No single order fits (not sequential)", "Their stories don’t fit together!"],
     causal: ["A read missed a cause (not causal)", "The news came in the wrong order!"],
-    eventual: ["The copies didn’t converge in time", "The signs don’t match!"],
+    eventual: ["The copies still disagree", "The signs don’t match!"],
   },
   counterexamples,
   board: { figure: "order", side: "below" },

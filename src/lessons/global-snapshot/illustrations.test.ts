@@ -1,4 +1,3 @@
-import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { figureOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
@@ -49,20 +48,9 @@ test("the first snapshot’s diagram includes a payment from well before it", ()
   });
 });
 
-test("the final challenge’s planner shows the payments of its rounds", () => {
-  const text = readFileSync(new URL("final-challenge.md", import.meta.url), "utf8");
-  const payments = text.split("\n### ").flatMap((round) =>
-    [...round.matchAll(/([\d.]+)s (\w) note paid`\s.* (\w) note credited/g)].map(
-      ([, at, from, to]) => ({
-        day: round.split("\n")[0],
-        from,
-        to,
-        at: Math.round(Number(at) * 1e6),
-      }),
-    ),
-  );
-  const delay = 1_000 * Number(/latency all (\d+)ms/.exec(text)![1]);
-  expect(figureOf(play(scenario, "5-three-banks.txt", 1), "town-then-cut")).toMatchObject({
-    facts: { week: { payments, delay } },
+test("each channel has its own delay", () => {
+  const script = "set banks 2; set workload off; latency all 100ms; latency p>q 300ms";
+  expect(figureOf(play(scenario, script, 1), "town-then-cut")).toMatchObject({
+    facts: { banks: [{ inlets: [{ delay: 100_000 }] }, { inlets: [{ delay: 300_000 }] }] },
   });
 });

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { ALLOWED } from "../../protocols/isolation/charts.ts";
-import { ROSTER } from "../../protocols/isolation/jobs.ts";
+import { TESTS } from "../../protocols/isolation/jobs.ts";
 import { figureOf, metricValueOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
@@ -103,40 +103,35 @@ test.each([
   });
 });
 
-test("a job lasts from its first request to its last response, and a retry is a new job", () => {
-  const jobs = [
-    { by: "ann", task: "sign-off", from: 1_000_000, to: 1_600_000, isAborted: false },
-    { by: "bob", from: 1_120_000, to: 1_720_000, isAborted: true },
-    { by: "bob", to: null },
-  ];
-  expect(figureAt("8-pivot", 2, "shift")).toMatchObject({ facts: { jobs } });
-});
-
-test("a sign-off that finds no one else on call is shown as a stay", () => {
-  expect(figureAt("8-pivot", 2.5, "shift")).toMatchObject({
-    facts: { jobs: [{ task: "sign-off" }, { task: "sign-off" }, { by: "bob", task: "stay" }] },
+test.each([
+  ["1-lost-update", "lost update"],
+  ["5-first-committer", "safe retry"],
+])("the first test card reports on Bob’s first attempt in %s", (run, result) => {
+  expect(figureAt(run, 2.7, "audit")).toMatchObject({
+    facts: { tests: [{ result }, { result: null }, {}, {}] },
   });
 });
 
-test("the job that caused an anomaly names it", () => {
-  expect(figureAt("6-write-skew", 2, "shift")).toMatchObject({
-    facts: { jobs: [{ by: "ann" }, { by: "bob", anomaly: "write skew" }] },
+test("each test card names its own anomaly", () => {
+  const jobs = TESTS.map(
+    ({ at, ann, choices }) =>
+      `at ${at}s client ann ${ann}; at ${(at + 0.3).toFixed(1)}s client bob ${choices.at(-1)}`,
+  );
+  const script = ["set isolation read-committed; set workload off; latency all 100ms", ...jobs];
+  const results = ["non-repeatable read", "phantom", "non-repeatable read", "write skew"];
+  expect(figureOf(play(scenario, script.join("; "), 8), "audit")).toMatchObject({
+    facts: { tests: results.map((result) => ({ result })) },
   });
 });
 
-test("the planner has the same jobs as the final challenge’s scripts", () => {
+test("the test cards have the same jobs as the final challenge’s scripts", () => {
   const source = readFileSync(new URL("final-challenge.md", import.meta.url), "utf8");
-  const due = (job: string) =>
-    [...source.matchAll(/at (\S+)s client (\w+) ([\w-]+)/g)]
-      .filter(([line]) => line.includes(job))
-      .map(([, at, , task]) => ({ task, at: Number(at) }));
-  expect(due("ann")).toEqual(ROSTER.ann.flatMap(({ jobs }) => jobs));
-  expect(due("bob admit").map(({ at }) => at)).toEqual(ROSTER.admissions);
-  expect(due("bob icu-list").map(({ at }) => at)).toEqual(ROSTER.admissions.toReversed());
-  expect(due("bob sign-off").map(({ at }) => at)).toEqual(ROSTER.departures);
-  expect(figureAt("6-write-skew", 2, "shift")).toMatchObject({
-    facts: { showsLevel: true, week: { allows: ["write skew"] } },
-  });
+  expect(source.match(/at \S+ client ann [\w-]+/g)).toEqual(
+    TESTS.map(({ at, ann }) => `at ${at}s client ann ${ann}`),
+  );
+  expect(source.match(/(?<=client bob )[\w-]+(?=` `cost)/g)).toEqual(
+    TESTS.flatMap(({ choices }) => choices.slice(1)),
+  );
 });
 
 test("the tally doesn’t give away later scenes", () => {

@@ -32,7 +32,7 @@ import {
   plainWard,
   precedence,
   schedule,
-  shift,
+  audit,
   ward,
 } from "../../protocols/isolation/ward.ts";
 
@@ -107,7 +107,7 @@ export const scenario = lesson({
     labWard,
     precedence,
     locks,
-    shift,
+    audit,
     levels,
     nights,
     ...tallies,

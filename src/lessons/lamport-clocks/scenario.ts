@@ -16,6 +16,7 @@ import {
 import * as invariants from "../../protocols/lamport-clocks/invariants.ts";
 import { processNode } from "../../protocols/lamport-clocks/machine.ts";
 import {
+  blockedQueueAt,
   labBanks,
   piggyBanks,
   race,
@@ -108,7 +109,7 @@ export const scenario = lesson({
     "Dots are events, and arrows are messages": "Each arrow is a postcard",
     "Updates in order (dashed: not applied yet)": "Cards in order (dashed: still waiting)",
     "Updates in order": "Cards in order",
-    "Merge on receive": "Numbers jump",
+    "Take the larger number": "Numbers jump",
   },
   parameters,
   rules,
@@ -132,6 +133,7 @@ export const scenario = lesson({
     labBanks,
     targetBanks,
     sortedQueueAt("q"),
+    blockedQueueAt("q"),
     ...trailPictures,
     rig,
     tube,

@@ -11,7 +11,7 @@ import {
 export const rules: readonly Rule[] = [
   {
     id: MERGE_ON_RECEIVE,
-    label: "merge on receive",
+    label: "take the larger number",
     eli5: "When a card has a bigger number than yours, you jump past it. Otherwise, an answer could get a smaller number than its question.",
     expert:
       "A receiver moves its clock past the message’s timestamp (IR2). Without this rule, an effect can get a lower timestamp than its cause, and a lagging process can create updates that belong before ones that were already applied.",

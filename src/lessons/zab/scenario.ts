@@ -28,7 +28,7 @@ import {
   locks,
   majorities,
   showtime,
-  takeover,
+  takeovers,
 } from "../../protocols/zab/box-office.ts";
 import { clientConfig, clientNode } from "../../protocols/zab/client.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
@@ -187,7 +187,7 @@ export const scenario = lesson({
     leaders,
     boxOffice,
     latestSales,
-    takeover,
+    ...takeovers,
     majorities,
     showtime,
     ...locks,

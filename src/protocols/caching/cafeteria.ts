@@ -39,6 +39,8 @@ export interface Cafeteria {
   readonly refused: Refusal | null;
   /** Whether a crash emptied the cache, and nothing has been stored since. */
   readonly isWiped: boolean;
+  /** Whether the last copy expired, and nothing has been stored since. */
+  readonly isExpired: boolean;
   /** The number of queries that the database has received, if the picture should count them. */
   readonly queries?: number;
   readonly menu: string;
@@ -85,6 +87,7 @@ interface Notes {
   /** The sender and the lease of the last value that reached the cache. */
   readonly offered: Omit<Refusal, "dish">;
   readonly isWiped: boolean;
+  readonly isExpired: boolean;
   readonly queries: number;
   /** The web server whose write reached the cache last. */
   readonly writer: NodeId | null;
@@ -117,6 +120,7 @@ export const cafeteria = defineChecks<typeof logEvents, CachingMessage>().define
     refused: null,
     offered: { by: "", lease: null },
     isWiped: false,
+    isExpired: false,
     queries: 0,
     writer: null,
     latest: null,
@@ -150,16 +154,18 @@ export const cafeteria = defineChecks<typeof logEvents, CachingMessage>().define
           { to, dish: dishOn(world.node("db").disk), from: time, until: time + QUERY },
         ].slice(-SHOWN),
       }),
-      Put: (notes, _, { peer: writer }) => ({ ...notes, writer, isWiped: false }),
+      Put: (notes, _, { peer: writer }) => ({ ...notes, writer, isWiped: false, isExpired: false }),
       Set: (notes, { lease }, { peer: by }) => ({
         ...notes,
         refused: null,
         isWiped: false,
+        isExpired: false,
         offered: { by, lease: notes.held.find((one) => one.lease === lease)?.number ?? null },
         held: notes.held.filter((one) => one.lease !== lease),
       }),
     },
     log: {
+      expired: (notes) => ({ ...notes, isExpired: true }),
       deleted: (notes) => ({ ...notes, revoked: notes.issued }),
       refused: (notes, { value }) => ({
         ...notes,
@@ -248,6 +254,7 @@ export const cafeteria = defineChecks<typeof logEvents, CachingMessage>().define
             : "query",
         refused,
         isWiped: notes.isWiped,
+        isExpired: notes.isExpired,
         menu,
         answers,
         validFrom: hasLeases && cache ? revoked + 1 : null,

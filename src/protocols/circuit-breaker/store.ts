@@ -54,6 +54,8 @@ export interface Client {
   readonly breaker: string | null;
   /** Whether each attempt that the breaker remembers succeeded. */
   readonly outcomes: readonly boolean[];
+  /** When its unanswered attempts will time out. */
+  readonly timeouts: readonly Micros[];
   readonly budget: number | null;
 }
 
@@ -126,6 +128,7 @@ function factsOf(notes: Notes, world: World): Store {
         caller?.calls.some(({ attempt, phase }) => attempt > 1 || phase === "waiting") ?? false,
       breaker: caller && ruleOn(settings, BREAKER) ? node.stateName : null,
       outcomes: caller?.outcomes ?? [],
+      timeouts: node.timers.filter(({ id }) => id.startsWith("timeout.")).map(({ time }) => time),
       budget: caller && ruleOn(settings, RETRY_BUDGET) ? caller.budget : null,
     };
   });
@@ -266,11 +269,12 @@ export const loop: VisualMetric<Notes> = {
   }),
 };
 
-/** A close-up has room for one shopper. At an open breaker, that's one who is waiting instead of one who was served. */
-const withoutOldSuccess = (client: Client): Client =>
-  client.breaker === "open" && client.waiting > 0 && client.endings.at(-1)?.isOk
-    ? { ...client, endings: [] }
-    : client;
+/** A close-up has room for one shopper. It shows one who is waiting during a trial, or instead of a success at an open breaker. */
+function withoutOldEndings(client: Client): Client {
+  const { breaker, waiting, endings } = client;
+  const isOld = breaker === "halfOpen" || (breaker === "open" && endings.at(-1)?.isOk);
+  return isOld && waiting > 0 ? { ...client, endings: [] } : client;
+}
 
 /** Draws only the first client, which leaves room to compare two runs. */
 export const storefront: VisualMetric<Notes> = {
@@ -282,7 +286,7 @@ export const storefront: VisualMetric<Notes> = {
       type: "illustration",
       name: "circuit-breaker/store",
       title: "c1, one of three clients",
-      facts: { ...facts, clients: facts.clients.slice(0, 1).map(withoutOldSuccess) },
+      facts: { ...facts, clients: facts.clients.slice(0, 1).map(withoutOldEndings) },
     };
   },
 };

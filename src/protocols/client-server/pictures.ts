@@ -42,7 +42,8 @@ export interface Office {
   readonly customers: readonly Customer[];
   /** Null if the clients wait forever. */
   readonly timeout: Micros | null;
-  readonly canRetry: boolean;
+  /** Whether requests fetch a ticket that is already paid for, which is harmless to repeat. */
+  readonly isLookup: boolean;
   readonly outage: Outage | null;
   readonly serving: Order | null;
   /** The front of the queue, and the length of all of it. */
@@ -68,7 +69,7 @@ const orderOf = ({ from, attempt }: Pick<Job, "from" | "attempt">): Order => ({
 const serverIn = (world: World) => contextOf<QueueContext>(world.node("s1"));
 
 /** Creates the box office's metric. Unless `showsAll` is set, Bob and Carol appear only once they have ordered. */
-const officeMetric = (id: string, { showsAll = true, hidesTotal = false } = {}) =>
+const officeMetric = (id: string, { showsAll = true, hidesTotal = false, isLookup = false } = {}) =>
   following(
     id,
     ({ latest, sales, delivered, wasted, peak, outage }, world): Illustration<Office> => {
@@ -79,17 +80,25 @@ const officeMetric = (id: string, { showsAll = true, hidesTotal = false } = {}) 
         .map((node): Customer => {
           const { calls = [], last = null } = contextOf<Client>(node) ?? {};
           const { sent = 0, sold = 0, trips = [], ended = null } = latest[node.spec.id] ?? {};
-          return { id: node.spec.id, open: calls.length, last, sent, sold, trips, ended };
+          return {
+            id: node.spec.id,
+            open: calls.length,
+            last,
+            sent,
+            sold: isLookup ? 0 : sold,
+            trips,
+            ended,
+          };
         });
       const wait = queue.length * SERVICE;
       return {
         type: "illustration",
         name: "client-server/office",
-        title: "Tickets for tonight",
+        title: isLookup ? "Looking up paid tickets" : "Tickets for tonight",
         facts: {
           customers,
           timeout: settings.rules["timeout"] === false ? null : timeoutIn(settings.parameters),
-          canRetry: attemptsIn(settings) > 1,
+          isLookup,
           outage: outage ?? null,
           serving: served[0] ? orderOf(served[0]) : null,
           queue: queue.slice(0, MAX_SHOWN).map(orderOf),
@@ -108,6 +117,8 @@ const officeMetric = (id: string, { showsAll = true, hidesTotal = false } = {}) 
 
 export const office = officeMetric("office", { showsAll: false });
 export const rush = officeMetric("rush");
+export const lookup = officeMetric("lookup", { showsAll: false, isLookup: true });
+export const door = officeMetric("door", { isLookup: true });
 export const burst = officeMetric("burst", { hidesTotal: true });
 
 export const stubs = figureMetric("stubs", (): Illustration<null> => ({
@@ -203,6 +214,8 @@ export interface Night {
   readonly waiting: number;
   /** The queue length at which the average wait equals the timeout. */
   readonly limit: number;
+  /** The expected final queue length if every call retries. Runs with the same load share it as their scale. */
+  readonly worst: number;
 }
 
 export const night = defineChecks<typeof logEvents>().defineMetric<Night["seconds"]>({
@@ -226,6 +239,7 @@ export const night = defineChecks<typeof logEvents>().defineMetric<Night["second
       length: NIGHT,
       waiting: (seconds.at(-1) ?? [0, 0]).reduce((a, b) => a + b),
       limit: timeoutIn(settings.parameters) / SERVICE,
+      worst: (Math.max(0, 2 * loadIn(settings.parameters) - 1) * NIGHT * SECOND) / SERVICE,
     },
   }),
 });

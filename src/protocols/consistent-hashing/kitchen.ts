@@ -252,7 +252,6 @@ export const firstSteps = [
   kitchenOf("one-key", "Who has the pizza?", { only: [PIZZA] }),
 ];
 export const withSpares = [
-  kitchenOf("spares", "Who has which recipe?", { spares: ["s4", "s5", "s6"], countsMoves: true }),
   kitchenOf("three-spares", "Who has which recipe?", {
     spares: ["s4", "s5", "s6"],
     countsMoves: true,

@@ -1,5 +1,6 @@
 /** Collects the facts for the picture of the banks, their channels, and the audit. */
 import {
+  maxLatency,
   nodeSelectors,
   ruleOn,
   type Illustration,
@@ -14,6 +15,8 @@ import { BANK, CAPITAL, FIFO_CHANNELS, inChannels, RECORD_CHANNELS, type Bank } 
 /** A channel, as its receiver sees it. */
 export interface Inlet {
   readonly from: NodeId;
+  /** The longest that a message takes, in simulated µs. */
+  readonly delay: number;
   readonly state: "idle" | "recording" | "closed";
   /** The coins that were recorded in transit. */
   readonly coins: number;
@@ -29,19 +32,7 @@ export interface Branch {
   readonly inlets: readonly Inlet[];
 }
 
-/** The payments of the final challenge's rounds, and how long a message takes. A test compares them with its file. */
-const WEEK = {
-  delay: 500_000,
-  payments: [
-    { day: "Monday", from: "p", to: "q", at: 800_000 },
-    { day: "Wednesday", from: "r", to: "p", at: 1_100_000 },
-    { day: "Friday", from: "r", to: "p", at: 600_000 },
-    { day: "Friday", from: "p", to: "q", at: 1_300_000 },
-  ],
-} as const;
-
 export interface Town {
-  readonly week: typeof WEEK | null;
   readonly banks: readonly Branch[];
   /** The recorded balances, the coins recorded in transit, and their sum once the snapshot is complete. */
   readonly audit: {
@@ -69,7 +60,6 @@ function pictureOf(
   draw: () => Spacetime,
   world: World,
   use: Town["view"] | "lab",
-  week: Town["week"] = null,
 ): Illustration<Town> | null {
   if (world.nodes.length > MAX_BANKS) return null;
   const number = latestNumber(world);
@@ -87,6 +77,9 @@ function pictureOf(
         .filter((from) => from !== node.spec.id)
         .map((from) => ({
           from,
+          delay: maxLatency(
+            world.network.link(world.node(from).index, node.index)!.conditions.latency,
+          ),
           state: !watched ? "idle" : watched.awaited.includes(from) ? "recording" : "closed",
           coins: part?.coins[from] ?? 0,
           waiting:
@@ -118,7 +111,6 @@ function pictureOf(
       banks,
       audit,
       arrivals,
-      week,
       diagram: draw(),
       isLab: use === "lab",
       view: use === "lab" ? "town" : use,
@@ -143,6 +135,5 @@ export const townThenCut = diagramMetric("town-then-cut", (draw, world) =>
     draw,
     world,
     recordedTotal(world, latestNumber(world)).isComplete ? "close-up" : "town",
-    WEEK,
   ),
 );

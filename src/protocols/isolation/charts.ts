@@ -35,7 +35,7 @@ export const tallies = [3, 4].map((count) =>
   figureMetric(`tally-${count}`, (): Illustration<Levels> => ({
     type: "illustration",
     name: "isolation/tally",
-    title: "So far: what each level prevents",
+    title: "So far: can it happen at this level?",
     facts: { anomalies: ANOMALIES.slice(0, count), levels: LEVELS.slice(0, count) },
   })),
 );

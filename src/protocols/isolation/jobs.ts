@@ -1,12 +1,11 @@
-/** Tracks when each doctor's transactions begin and end, so that a picture can show which ones overlap. */
-import { nodeSelectors, type Micros, type NodeId, type World } from "#sdk";
+/** Tracks when each doctor's transactions begin and end, so that a picture can show how each test turned out. */
+import { nodeSelectors, SECOND, type Micros, type NodeId, type World } from "#sdk";
 import type { Doctor } from "./doctor.ts";
 
 /** One transaction, from the doctor's first request to the database's last response. A retry is a new job. */
 export interface Job {
   readonly by: NodeId;
   readonly number: number;
-  readonly task: string;
   readonly from: Micros;
   /** The end is null while the job is running. */
   readonly to: Micros | null;
@@ -15,13 +14,7 @@ export interface Job {
 }
 
 const clients = nodeSelectors<Doctor>("client");
-const MAX_JOBS = 10;
-
-/** Renames a doctor's latest sign-off, which found no one else on call. */
-export function withStay(jobs: readonly Job[], by: NodeId): readonly Job[] {
-  const latest = jobs.findLast((job) => job.by === by && job.task === "sign-off");
-  return jobs.map((job) => (job === latest ? { ...job, task: "stay" } : job));
-}
+const MAX_JOBS = 12;
 
 /** Ends the jobs that are no longer running, and adds the ones that just began. */
 export function followJobs(before: readonly Job[], world: World): readonly Job[] {
@@ -35,40 +28,39 @@ export function followJobs(before: readonly Job[], world: World): readonly Job[]
     jobs = jobs.map((job) => (job === open ? { ...job, ...end } : job));
     if (doctor)
       jobs = jobs
-        .concat({ by, number: doctor.number, task: doctor.task, from: world.time, to: null })
+        .concat({ by, number: doctor.number, from: world.time, to: null })
         .slice(-MAX_JOBS);
   }
   return jobs;
 }
 
-/** When the final challenge's jobs are due, in seconds. A run can't see its future, so a test compares this with the scripts. */
-export const ROSTER = {
-  /** How long a job takes without a retry. */
-  duration: 0.6,
-  ann: [
-    {
-      day: "Monday",
-      jobs: [
-        { task: "admit", at: 1 },
-        { task: "sign-off", at: 2.6 },
-      ],
-    },
-    {
-      day: "Tuesday",
-      jobs: [
-        { task: "icu-admit", at: 1.7 },
-        { task: "sign-off", at: 3 },
-      ],
-    },
-    {
-      day: "Wednesday",
-      jobs: [
-        { task: "admit", at: 1.7 },
-        { task: "sign-off", at: 3.6 },
-      ],
-    },
-  ],
-  /** The times that Bob can choose from. */
-  admissions: [1.3, 2],
-  departures: [2.7, 3.2, 3.7, 4.2, 4.7],
-};
+/** Ann's jobs in the final challenge, their times in seconds, and Bob's options. A test compares them with the scripts. */
+export const TESTS = [
+  { ann: "admit", at: 1, choices: [null, "admit", "count"] },
+  { ann: "icu-admit", at: 2.8, choices: [null, "icu-admit", "icu-list"] },
+  { ann: "icu-discharge", at: 4.6, choices: [null, "icu-list"] },
+  { ann: "sign-off", at: 6.4, choices: [null, "sign-off"] },
+];
+
+export interface Test {
+  readonly ann: string;
+  readonly choices: readonly (string | null)[];
+  /** What became of Bob's first attempt, or null if he hasn't made one. */
+  readonly result: string | null;
+  readonly isAnomaly: boolean;
+}
+
+function resultOf({ anomaly, to, isAborted }: Job): string {
+  if (anomaly) return anomaly;
+  if (to === null) return "running";
+  return isAborted ? "safe retry" : "safe";
+}
+
+export function testsOf(jobs: readonly Job[]): readonly Test[] {
+  return TESTS.map(({ ann, at, choices }) => {
+    const job = jobs.find(
+      ({ by, from }) => by === "bob" && from >= at * SECOND && from < (at + 1) * SECOND,
+    );
+    return { ann, choices, result: job ? resultOf(job) : null, isAnomaly: Boolean(job?.anomaly) };
+  });
+}

@@ -9,11 +9,10 @@ import {
   type NodeId,
   type World,
 } from "#sdk";
-import { ALLOWED } from "./charts.ts";
 import type { Database } from "./database.ts";
 import type { Doctor } from "./doctor.ts";
 import { followHistory, NO_HISTORY, type History } from "./history.ts";
-import { followJobs, ROSTER, withStay, type Job } from "./jobs.ts";
+import { followJobs, testsOf, type Job, type Test } from "./jobs.ts";
 import { locksOf, type RowLocks } from "./locks.ts";
 import { DOCTORS, hasDocuments, ICU, INITIAL, isAtLeast, isRepeatableRead } from "./settings.ts";
 import { misses, running, valuesOf, type Values } from "./store.ts";
@@ -63,10 +62,8 @@ export interface Ward {
   readonly showsAll?: true;
   /** The average network delay, if the picture shows it as the distance to the database. */
   readonly delay?: Micros;
-  /** The latest transactions, if the picture shows them on a time axis instead of the steps. */
-  readonly jobs?: readonly Job[];
-  /** The jobs that are due in the final challenge, and the anomalies that the level allows. */
-  readonly week?: typeof ROSTER & { readonly allows: readonly string[] };
+  /** The final challenge's tests, if the picture shows them instead of the steps. */
+  readonly tests?: readonly Test[];
   /** Whether a sign in the picture names the level. */
   readonly showsLevel?: true;
 }
@@ -103,6 +100,12 @@ function after(
     last?.outcome === "running" && last.number === number ? last : { ...FRESH, number };
   const attempts = { ...seen.attempts, [step.by]: { ...attempt, ...change(attempt) } };
   return { ...seen, attempts, steps: [...seen.steps, step].slice(-MAX_STEPS) };
+}
+
+/** Returns whether a doctor's running transaction found that they had already signed off. */
+function isAlreadyOff({ attempts }: Seen, id: NodeId): boolean {
+  const attempt = attempts[id];
+  return attempt?.outcome === "running" && attempt.reads.at(-1)?.[id] === "off";
 }
 
 const aborts =
@@ -226,12 +229,16 @@ const wardOf = (
             { by, kind: "read", text: describeRead(rows) },
             ({ reads }) => ({ reads: [...reads.slice(-1), rows] }),
           ),
-        stays: (seen, _, { node }) => ({ ...seen, jobs: withStay(seen.jobs, node) }),
         wrote: (seen, { by, writes }, _, world) =>
           after(
             { ...seen, table: tableOf(writes) },
             world,
-            { by, kind: "write", text: describeWrite(writes) },
+            {
+              by,
+              kind: "write",
+              text:
+                writes[by] === "off" && isAlreadyOff(seen, by) ? "stay off" : describeWrite(writes),
+            },
             () => ({ write: writes }),
           ),
         committed: (seen, { by, writes }, _, world) =>
@@ -306,10 +313,18 @@ export const schedule = wardOf("schedule", (seen, world) => ({
   facts: factsOf(seen, world, false),
 }));
 
-export const shift = wardOf("shift", (seen, world) => {
-  const week = { ...ROSTER, allows: ALLOWED[String(world.settings.parameters["isolation"])] ?? [] };
-  const facts: Ward = { ...factsOf(seen, world, false), jobs: seen.jobs, week, showsLevel: true };
-  return { type: "illustration", name: "isolation/ward", title: "The doctors’ shifts", facts };
+export const audit = wardOf("audit", (seen, world) => {
+  const facts: Ward = {
+    ...factsOf(seen, world, false),
+    tests: testsOf(seen.jobs),
+    showsLevel: true,
+  };
+  return {
+    type: "illustration",
+    name: "isolation/ward",
+    title: "Is it really serializable?",
+    facts,
+  };
 });
 
 export const locks = wardOf("locks", (seen, world) => ({

@@ -136,8 +136,8 @@ function pictureOf(
     const { applied = 0, log = [], clock = 0, queue = [] } = disk;
     const isWhole = applied === log.length;
     // A target applies once there's been an update for each process.
-    const expected =
-      (applied === PROCESSES ? target : undefined) ?? valueAfter(log.toSorted(compare));
+    const goal = applied === PROCESSES && target !== undefined ? target : valueAfter(log);
+    const expected = target === undefined ? valueAfter(log.toSorted(compare)) : goal;
     return {
       id: node.spec.id,
       isDown: node.status === "crashed",
@@ -171,6 +171,16 @@ export const sortedQueueAt = (id: NodeId) =>
   figureMetric("safe", (world) =>
     pictureOf(world, `When is it safe for ${id} to go on?`, { owner: id }),
   );
+
+/** Introduces the queue with only the first peer's bar. */
+export const blockedQueueAt = (id: NodeId) =>
+  figureMetric("blocked", (world): Illustration<Banks> | null => {
+    const picture = pictureOf(world, `When is it safe for ${id} to go on?`, { owner: id });
+    if (!picture?.facts.queue) return null;
+    const { queue } = picture.facts;
+    const peers = queue.peers.slice(0, 1);
+    return { ...picture, facts: { ...picture.facts, queue: { ...queue, peers } } };
+  });
 
 export const tube = figureMetric("tube", (world) => {
   const picture = pictureOf(world, "First in, first out");

@@ -269,6 +269,8 @@ export const latency = defineChecks<typeof logEvents>().defineMetric<Latency>({
 
 /** The most searches that are drawn as dots. */
 const MAX_READERS = 200;
+/** The searches beside the curve are limited to a number that every fan-out has time for. */
+const SAMPLE = 50;
 
 export interface Readers {
   /** How long each of the latest searches took. One that took longer than `stall` is slow. */
@@ -297,7 +299,7 @@ const picturing = (
 
 const readers = (id: string, hasCurve: boolean) =>
   picturing(id, (ended, settings): Illustration<Readers> => {
-    const all = ended.slice(-MAX_READERS);
+    const all = hasCurve ? ended.slice(0, SAMPLE) : ended.slice(-MAX_READERS);
     const { fanOut, slow: risk } = tuning(settings);
     return {
       type: "illustration",

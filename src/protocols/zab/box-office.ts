@@ -69,6 +69,8 @@ export interface BoxOffice {
   readonly phases?: readonly Phase[];
   /** Whether the picture compares the old majority with the new one. */
   readonly hasMajorities?: boolean;
+  /** Whether every booth says which epoch its history came from. */
+  readonly hasSources?: boolean;
 }
 
 interface Miss {
@@ -241,21 +243,23 @@ const PHASES = ["discovery", "synchronisation", "broadcast"];
 const RULES = [LATEST, SYNC, null];
 
 /** Adds how far the newest leader, or the server that is taking over, has gotten. */
-export const takeover: typeof boxOffice = {
+function takeoverOf(records: Records, world: World, hasSources: boolean): Illustration<BoxOffice> {
+  const picture = boxOfficeOf(records, world, 1, "A new leader’s three phases");
+  const leader = newestIn(picture.facts.booths, ["election", ...PHASES]);
+  // Asking for the epochs is part of discovery.
+  const at = leader?.state === "election" ? 0 : PHASES.indexOf(leader?.state ?? "");
+  const phases = RULES.map((rule, i): Phase => {
+    if (rule !== null && !ruleOn(world.settings, rule)) return "skipped";
+    return i < at ? "done" : i === at ? "now" : "next";
+  });
+  return { ...picture, facts: { ...picture.facts, phases, hasSources } };
+}
+
+export const takeovers = ["takeover", "histories"].map((id): typeof boxOffice => ({
   ...boxOffice,
-  id: "takeover",
-  figure(records, world): Illustration<BoxOffice> {
-    const picture = boxOfficeOf(records, world, 1, "A new leader’s three phases");
-    const leader = newestIn(picture.facts.booths, ["election", ...PHASES]);
-    // Asking for the epochs is part of discovery.
-    const at = leader?.state === "election" ? 0 : PHASES.indexOf(leader?.state ?? "");
-    const phases = RULES.map((rule, i): Phase => {
-      if (rule !== null && !ruleOn(world.settings, rule)) return "skipped";
-      return i < at ? "done" : i === at ? "now" : "next";
-    });
-    return { ...picture, facts: { ...picture.facts, phases } };
-  },
-};
+  id,
+  figure: (records, world) => takeoverOf(records, world, id === "histories"),
+}));
 
 export const majorities: typeof boxOffice = {
   ...boxOffice,

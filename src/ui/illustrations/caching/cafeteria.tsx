@@ -95,7 +95,13 @@ function Chalk({ facts, width, time, deciding }: Props) {
           {isWiped && <Burst y={-0.16 * box.dish} size={0.7 * box.dish} />}
           <Text
             y={isWiped ? 0.36 * box.dish : revoked ? -1.9 * size : 4}
-            text={isWiped ? "wiped by a crash" : "empty"}
+            text={
+              isWiped
+                ? "wiped by a crash"
+                : facts.isExpired && !isForChild
+                  ? "copy expired"
+                  : "empty"
+            }
             size={isWiped ? size : 1.4 * size}
           />
           {typeof revoked === "number" && (

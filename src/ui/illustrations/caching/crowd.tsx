@@ -21,7 +21,7 @@ import {
 import { Chalkboard, Dish, Flame, Hall, Kitchen, Slip, Ticket } from "./parts/Props.tsx";
 
 const MOODS = { hall: "happy", board: "neutral", kitchen: "worried" } as const;
-const SHIRTS = { board: "warning", kitchen: "purple" } as const;
+const SHIRTS = { board: "blue", kitchen: "purple" } as const;
 /** With more readers than this at the kitchen, it's drawn as swamped. */
 const SWAMPED = 20;
 
@@ -146,7 +146,7 @@ function Picture({
                 height={depth + 6}
                 rx={10}
                 strokeWidth={2}
-                style={{ fill: tint(SHIRTS[place], 0.3), stroke: color(SHIRTS[place]) }}
+                style={{ fill: tint(SHIRTS[place], 0.12), stroke: color(SHIRTS[place]) }}
               />
             </Explained>
           ),
@@ -189,7 +189,7 @@ function Picture({
           x={margin + box.width / 2}
           {...label}
           text={`${counts.board} waiting`}
-          hue="warning"
+          hue={SHIRTS.board}
         />
       )}
       <Chip

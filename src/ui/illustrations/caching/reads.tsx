@@ -5,6 +5,7 @@ import {
   At,
   Chip,
   color,
+  Machine,
   Panel,
   Text,
   type Drawing,
@@ -47,19 +48,33 @@ function Picture(props: PictureProps<Thousand>) {
   const isTall = height > 300;
   const box = {
     y: 8,
-    width: (width > 500 ? 0.41 : 0.44) * width,
+    width: (width > 500 ? 0.33 : 0.34) * width,
     height: isTall ? 0.58 * height : height - 42,
   };
   const perRow = isTall && queries <= 25 ? 5 : 10;
   const order = Math.min((0.6 * box.width) / perRow, (box.height - 42) / 4);
-  const level = 0.7 * box.height;
+  const level = 0.6 * box.height;
+  const server = width > 500 ? 76 : 48;
+  // The cache never talks to the database, so each miss goes back through a web server.
+  const legs = [
+    { text: "misses", from: box.width + 12, to: (width - server) / 2, hue: "blue" },
+    { text: "queries", from: (width + server) / 2, to: width - box.width - 12, hue: "purple" },
+  ] as const;
   const label = { y: box.height + 26, size: width > 500 ? 16 : 13, look: "solid" } as const;
   return (
     <>
       <Hall width={width} height={height} floor={box.height + 12} />
       <Chalkboard x={12} {...box} isDown={false}>
-        <Dish dish="soup" y={-0.04 * box.height} size={0.52 * box.height} />
-        <Text y={0.3 * box.height} text={`${hits} hits`} size={0.15 * box.height} />
+        <Dish
+          dish="soup"
+          y={-0.04 * box.height}
+          size={Math.min(0.52 * box.height, 0.7 * box.width)}
+        />
+        <Text
+          y={0.3 * box.height}
+          text={`${hits} hits`}
+          size={Math.min(0.15 * box.height, 0.18 * box.width)}
+        />
       </Chalkboard>
       <Kitchen
         x={width - 12 - box.width}
@@ -80,15 +95,17 @@ function Picture(props: PictureProps<Thousand>) {
           />
         ))}
       </Kitchen>
-      <Arrow
-        from={[box.width + 16, level]}
-        to={[width - box.width - 14, level]}
-        hue="purple"
-        width={width > 500 ? Math.min(10, 1 + queries / 2.5) : 3}
-      />
-      {width > 500 && (
-        <Text x={width / 2} y={level - 40} text={`${queries}\nmisses`} hue="purple" size={19} />
-      )}
+      <Machine id="Web" x={width / 2} y={level} width={server} height={server + 8} hue="green">
+        <Slip size={0.4 * server} />
+      </Machine>
+      {legs.map(({ text, from, to, hue }) => (
+        <At key={text} y={level}>
+          <Arrow from={[from + 2, 0]} to={[to - 2, 0]} hue={hue} width={width > 500 ? 5 : 3} />
+          {width > 500 && (
+            <Text x={(from + to) / 2} y={-34} text={`${queries}\n${text}`} hue={hue} size={16} />
+          )}
+        </At>
+      ))}
       <Chip
         x={6 + box.width / 2}
         {...label}

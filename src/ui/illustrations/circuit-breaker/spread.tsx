@@ -27,7 +27,7 @@ function Picture({ width, height }: PictureProps<null>) {
   const dial = useDial(
     "The longest wait",
     Array.from({ length: SLOTS }, (_, i) => i + 1),
-    2,
+    4,
     inSeconds,
   );
   const slots = ROLLS.map((roll) => Math.floor((roll * dial.value) / 100));
@@ -37,8 +37,8 @@ function Picture({ width, height }: PictureProps<null>) {
   const problem = extra > 0 ? "Still a herd!" : gone > 0 && `${gone} shoppers left!`;
   const [dx, dy, floor, size] = [
     (width - 40) / SLOTS,
-    0.095 * height,
-    height - 56,
+    0.09 * height,
+    height - 76,
     width > 500 ? 19 : 13,
   ];
   const xOf = (slot: number) => 20 + dx * slot;
@@ -73,7 +73,7 @@ function Picture({ width, height }: PictureProps<null>) {
         x={xOf(MAX_WAIT) - 4}
         y={floor - dy * WORKERS - 1.5 * size}
         anchor="end"
-        text={"Room for 4\nat a time"}
+        text={"Room for 4\nevery 0.2 s"}
         hue="good"
         size={size}
       />
@@ -84,6 +84,9 @@ function Picture({ width, height }: PictureProps<null>) {
         hue="bad"
         size={size}
       />
+      {[2, 4, 6, 8, 10].map((slot) => (
+        <Text key={slot} x={xOf(slot)} y={floor + 11} text={inSeconds(slot)} size={13} />
+      ))}
       {slots.map((slot, i) => (
         <At key={i} x={xOf(slot + 0.5)} y={yOf(levels[i]!)} opacity={slot < MAX_WAIT ? 1 : 0.55}>
           <Head
@@ -116,11 +119,11 @@ function Picture({ width, height }: PictureProps<null>) {
         size={size}
       />
       <path
-        d={`M20 ${floor + 14} H${xOf(dial.value)}`}
+        d={`M20 ${floor + 36} H${xOf(dial.value)}`}
         strokeWidth={8}
         style={{ stroke: color("blue") }}
       />
-      <Thumb dial={dial} at={(slot) => [xOf(slot), floor + 14]} />
+      <Thumb dial={dial} at={(slot) => [xOf(slot), floor + 36]} />
     </>
   );
 }

@@ -75,7 +75,7 @@ function Chart(props: PictureProps<Store>) {
 }
 
 function Picture(props: PictureProps<Store>) {
-  const { facts, width, time, messages, deciding } = props;
+  const { facts, width, time, messages } = props;
   const { clients, config, isBusy } = facts;
   const { isForChild, isLab, nodeOf, dialFor, you, isPlanning } = useEnvironment();
   const box = width > 500 ? WIDE : NARROW;
@@ -114,6 +114,11 @@ function Picture(props: PictureProps<Store>) {
   const moving = messages.filter(
     (one) => !held.includes(one) && !(hasTrash && one.fate === "arrived"),
   );
+  // A learner who plays the breaker can't see the server until it closes again, or after a wrong choice.
+  const isServerShown =
+    you === null ||
+    clients[0]!.breaker === null ||
+    (facts.trip.failures > 0 && clients[0]!.breaker === "closed");
   const piled = {
     ...facts,
     queued: facts.queued + held.length,
@@ -142,7 +147,7 @@ function Picture(props: PictureProps<Store>) {
         />
       )}
       <At x={dock + box.server / 2} y={(height + headroom) / 2}>
-        {deciding === null ? (
+        {isServerShown ? (
           <Warehouse facts={piled} width={box.server} height={tall} />
         ) : (
           <>
@@ -239,7 +244,7 @@ function Picture(props: PictureProps<Store>) {
             {budget !== null && (!breaker || isCloseUp) && (
               <At x={wire + 4 + box.coin / 2} y={breaker ? 40 + box.coin / 2 : -25}>
                 {Array.from({ length: config.saved }, (_, n) => (
-                  <At key={n} x={1.05 * box.coin * n} opacity={n + 1 <= budget ? 1 : 0.2}>
+                  <At key={n} x={1.05 * box.coin * n} opacity={n + 1 <= budget ? 1 : 0.35}>
                     <Explained
                       as="Retry budget: each coin pays for one retry"
                       forChild="Sticker: pays for one extra note"
@@ -248,10 +253,10 @@ function Picture(props: PictureProps<Store>) {
                     </Explained>
                   </At>
                 ))}
-                {budget < 1 && !breaker && (
+                {budget < 1 && (!breaker || hasDesk) && (
                   <Chip
                     x={-box.coin / 2}
-                    y={44}
+                    y={breaker ? box.coin / 2 + 13 : 44}
                     anchor="start"
                     text="can’t retry"
                     hue="warning"

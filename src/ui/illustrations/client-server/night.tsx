@@ -20,12 +20,12 @@ import { Awning, Street } from "./parts/props.tsx";
 const SCALE = 50;
 
 function Picture({ facts, width, height }: PictureProps<Night>) {
-  const { seconds, length, waiting, limit } = facts;
+  const { seconds, length, waiting, limit, worst } = facts;
   const isWide = width > 500;
   const booth = isWide ? 120 : 86;
   const [left, right, top, base] = [48, width - booth - 34, 22, height - 34];
   const totals = seconds.map(([first, retries]) => first + retries);
-  const most = SCALE * Math.ceil(Math.max(1, ...totals) / SCALE);
+  const most = SCALE * Math.ceil(Math.max(worst + SCALE, ...totals) / SCALE);
   const xOf = (second: number) => left + ((right - left) * second) / length;
   const yOf = (count: number) => base - ((base - top) * count) / most;
   const areaOf = (counts: readonly number[]) =>

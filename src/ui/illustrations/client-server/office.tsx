@@ -132,11 +132,12 @@ function moodOf({ open, last, sold, sent, ended }: Customer, time: number, facts
 }
 
 /** Returns what a lone customer says about her call. */
-function remarkOf({ open, last, sold }: Customer, mood: Mood): string | null {
+function remarkOf({ open, last, sold }: Customer, mood: Mood, isLookup: boolean): string | null {
   if (open > 0) return mood === "worried" ? "Hello?\nAnyone?" : null;
   if (last === "gave up") return "Did I pay\nor not?";
   if (sold > 1) return "I only\nwanted one!";
-  return last ? "I’m in!" : "One ticket,\nplease!";
+  if (last) return "I’m in!";
+  return isLookup ? "Where’s\nmy ticket?" : "One ticket,\nplease!";
 }
 
 function Picture(props: PictureProps<Office>) {
@@ -206,7 +207,12 @@ function Picture(props: PictureProps<Office>) {
           status === "up"
             ? moodOf(isBlind ? { ...customer, sold: 0 } : customer, time, facts)
             : "asleep";
-        const remark = isAlone && isWide && isTall && status === "up" && remarkOf(customer, mood);
+        const remark =
+          isAlone &&
+          isWide &&
+          isTall &&
+          status === "up" &&
+          remarkOf(customer, mood, facts.isLookup);
         const hasTimeline = isSolo && !isBlind && !isForChild && customer.trips.length > 0;
         // Once the ticket arrives, only the timeline keeps the lost messages.
         const isSettled = isSolo && customer.open === 0 && customer.last === "answered";
@@ -260,6 +266,7 @@ function Picture(props: PictureProps<Office>) {
               <Phone
                 customer={customer}
                 height={phone}
+                isLookup={facts.isLookup}
                 left={timeout === null ? null : 1 - (time - sent) / timeout}
               />
               {you === id && (
@@ -321,7 +328,7 @@ function Picture(props: PictureProps<Office>) {
       {isPlanning && (
         <>
           <At x={10} y={10}>
-            <TimeoutBar width={wicket[0] - 22} isWide={isWide} canRetry={facts.canRetry} />
+            <TimeoutBar width={wicket[0] - 22} isWide={isWide} />
           </At>
           <At x={size + 14} y={ground - 14}>
             <Crowd width={wicket[0] - size - 14} isWide={isWide} />
@@ -349,15 +356,15 @@ export default {
     [720, 190],
     [360, 170],
   ],
-  describe: ({ facts: { customers, waiting, sold }, deciding, plan }) =>
+  describe: ({ facts: { customers, waiting, sold, isLookup }, deciding, plan }) =>
     plan
-      ? "A bar sets the timeout, a button picks whether to retry, and a line of people sets the load at the premiere."
+      ? "A bar sets the timeout, a button picks what to retry, and a line of people sets the load at the premiere."
       : [
           ...customers.map(
             ({ id, open, last }) => `${id}: ${open > 0 ? "waiting" : (last ?? "no order yet")}.`,
           ),
           deciding === null || deciding === "s1"
-            ? `Requests waiting: ${waiting}. Tickets sold: ${sold}.`
+            ? `Requests waiting: ${waiting}. Tickets ${isLookup ? "found" : "sold"}: ${sold}.`
             : "",
         ].join(" "),
   Picture,

@@ -4,7 +4,7 @@ import type { Drawing, PictureProps } from "../kit/index.ts";
 import { Awning, Cards, Note, Ticket } from "./parts/props.tsx";
 
 const SIDES = [
-  { title: "App", code: 'buy("Jaws")', stub: "packs “Jaws”", fill: SCENERY.metal },
+  { title: "App", code: 'buy("Jaws")', stub: "packs the call", fill: SCENERY.metal },
   { title: "Server", code: "sells seat F7", stub: "unpacks it", fill: SCENERY.velvet },
 ];
 
@@ -59,7 +59,7 @@ function Picture({ width, height }: PictureProps<null>) {
       ))}
       <Arrow from={[left - 10, there]} to={[right + 10, there]} hue={hues[0]} width={5} />
       <Note x={width / 2} y={there} size={2.6 * size} isRetry={false} />
-      <Chip x={width / 2} y={there - 2 * size} text="“Jaws”" size={size} hue={hues[0]} />
+      <Chip x={width / 2} y={there - 2 * size} text="buy, “Jaws”" size={size} hue={hues[0]} />
       <Arrow from={[right + 10, back]} to={[left - 10, back]} hue={hues[1]} width={5} />
       <Ticket x={width / 2} y={back} size={2.8 * size} />
       <Chip x={width / 2} y={back + 2 * size} text="“F7”" size={size} hue={hues[1]} />
@@ -75,6 +75,6 @@ export default {
     [370, 330],
   ],
   describe: () =>
-    "The app calls its stub, which packs “Jaws” into a message. The server’s stub unpacks it, and seat F7 comes back the same way.",
+    "The app calls its stub, which packs the function’s name and “Jaws” into a message. The server’s stub unpacks it, and seat F7 comes back the same way.",
   Picture,
 } satisfies Drawing<null>;

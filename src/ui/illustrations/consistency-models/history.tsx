@@ -256,7 +256,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Requ
             <Explained
               as={
                 one.to === null
-                  ? "In progress: the response hasn’t reached the client yet"
+                  ? "In progress: the request or its response is still on the way"
                   : "Operation: lasts from its request to its response"
               }
             >

@@ -3,6 +3,7 @@ import {
   Arrow,
   At,
   Chip,
+  Emblem,
   Head,
   Mark,
   Panel,
@@ -17,6 +18,7 @@ import { Dish, MODEL_HUES, Page, Van } from "./parts/Props.tsx";
 const SURPRISES = {
   "no surprises": <Mark kind="check" size={34} />,
   "stale day": <Page day="Sat" />,
+  "endless lag": <Emblem name="snail" size={48} />,
   "two drivers": (
     <At scale={0.55}>
       <Van>
@@ -41,7 +43,7 @@ const SURPRISES = {
 /** Each model's place, as a fraction of the width and as a row. */
 const MODELS = [
   { name: "Linearizable", at: 0.5, row: 0, allows: ["no surprises"] },
-  { name: "Sequential", at: 0.25, row: 1, allows: ["stale day", "never agree"] },
+  { name: "Sequential", at: 0.25, row: 1, allows: ["stale day", "endless lag"] },
   { name: "Causal", at: 0.25, row: 2, allows: ["stale day", "two drivers", "never agree"] },
   { name: "Eventual", at: 0.75, row: 2, allows: ["stale day", "two drivers", "missing cause"] },
 ] as const;

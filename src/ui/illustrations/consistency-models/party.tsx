@@ -49,12 +49,6 @@ const LAYOUTS = {
 /** These updates leave out Sat, which every replica has, because “Sun after Sat” would read like a calendar. */
 const DAYS = new Set(["Thu", "Fri", "Sun"]);
 
-/** What Bob and Carol plan to do, for each option of the last two questions in final-challenge.md. */
-const EXTRAS: Readonly<Record<string, readonly string[]>> = {
-  c2: ["", "read\nthe food", "write\nFruit"],
-  c3: ["", "read\nthe food", "write\nPie"],
-};
-
 /** Returns how far a link sags if messages take this many µs to cross it. A slower link is longer. */
 const sagOf = (delay: number) => (delay - 20_000) / 3_200;
 
@@ -70,7 +64,7 @@ function causesOf({ updates }: Party, label: string, known: readonly string[] = 
 }
 
 function Picture({ facts, width, height, messages, deciding }: PictureProps<Party>) {
-  const { nodeOf, isForChild, isChallenge, isPlanning, plan, isCut, measure } = useEnvironment();
+  const { nodeOf, isForChild, isChallenge, isCut, measure } = useEnvironment();
   const { replicas, requests, delay, isLab, model = "", stamped = [], applied } = facts;
   const { inset, signY, scale, arc, guestY, guest, size } = {
     ...LAYOUTS[height as keyof typeof LAYOUTS],
@@ -392,7 +386,6 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
         const reaction = isKnown
           ? reactionOf(client, requests, nodeOf(client)?.annotation === "stale")
           : null;
-        const extra = isPlanning && EXTRAS[client]?.[plan?.[side + 1] ?? 0];
         const bubble = {
           450: { x: x + 34, y: guestY - 14, side: "right" },
           330: { x, y: guestY + 42, side: "below" },
@@ -449,15 +442,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
             {isLab && (
               <Speech {...bubble[height as 450]} id={client} size={Math.min(size, 15)} max={98} />
             )}
-            {extra && (
-              <Bubble
-                {...bubble[height as 450]}
-                {...(height === 450 && { x: x + 46, y: guestY + 12 })}
-                text={`I’ll ${extra}`}
-                size={Math.min(size, 15)}
-              />
-            )}
-            {reaction && !extra && (
+            {reaction && (
               <Bubble
                 {...bubble[height as 450]}
                 text={reaction.text}

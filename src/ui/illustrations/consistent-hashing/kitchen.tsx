@@ -25,7 +25,6 @@ import { Shelf } from "./parts/Shelf.tsx";
 import { counterDepth, Stations, stationX } from "./parts/Stations.tsx";
 import { polar, span, Table } from "./parts/Table.tsx";
 import { Tray, TRAY_ROW, trayWidth } from "./parts/Tray.tsx";
-import { Week } from "./parts/Week.tsx";
 
 type Props = PictureProps<Kitchen>;
 
@@ -67,7 +66,7 @@ const isHidden = (id: string, { servers }: Kitchen, deciding: string | null) =>
 
 /** Mod N: a chalkboard with the pizza's arithmetic, over the numbered stations. */
 function Numbered({ facts, width, height, messages }: Props) {
-  const { isForChild, isPlanning } = useEnvironment();
+  const { isForChild } = useEnvironment();
   const { hash, by, remainder } = facts.division!;
   const [top, plate, board, size] = width > 500 ? [178, 42, 66, 20] : [128, 23, 50, 13];
   const edge = top + counterDepth(plate);
@@ -123,7 +122,7 @@ function Numbered({ facts, width, height, messages }: Props) {
           </At>
         </>
       )}
-      {!isPlanning && <Cook id="c1" at={alice} size={3.2 * size} facts={facts} />}
+      <Cook id="c1" at={alice} size={3.2 * size} facts={facts} />
       {facts.servers.map(({ id }) => (
         <Link
           key={id}
@@ -144,7 +143,7 @@ function Numbered({ facts, width, height, messages }: Props) {
 function Round({ facts, width, messages, deciding }: Props) {
   const { center, radius, seats, shelves, shelvesEnd, cook, cooks, hats } =
     width > 500 ? WIDE : NARROW;
-  const { actionOn, dialFor, isForChild, isPlanning } = useEnvironment();
+  const { actionOn, dialFor, isForChild } = useEnvironment();
   const { servers } = facts;
   const stocked = servers.filter(
     ({ isMember, hasLeft, count }) => isMember || hasLeft || count > 0,
@@ -332,8 +331,7 @@ function Round({ facts, width, messages, deciding }: Props) {
       ) : (
         COOKS.map(
           (id, i) =>
-            !isAway(id) &&
-            !isPlanning && (
+            !isAway(id) && (
               <Cook
                 key={id}
                 id={id}
@@ -375,7 +373,6 @@ function Picture(props: Props) {
       ) : (
         <Scene {...props} />
       )}
-      <Week isWide={width > 500} />
     </>
   );
 }

@@ -2,7 +2,7 @@
 import { At, Chip, color, Envelope, Panel, SCENERY, Text, tint } from "../kit/index.ts";
 import type { Drawing, PictureProps } from "../kit/index.ts";
 
-const HEADINGS = ["The app", "Times\npaid", "Engineers\nsay", "Textbooks\nsay"];
+const HEADINGS = ["The app", "Times\npaid", "Engineers\nsay", "Some books\nsay"];
 const DESIGNS = [
   {
     app: "Sends once",
@@ -70,8 +70,8 @@ function Picture({ width, height }: PictureProps<null>) {
               key={i}
               x={xOf(2 + i)}
               text={name}
-              hue={name.startsWith("at most") ? "orange" : "gray"}
-              look={name.startsWith("at most") ? "solid" : "soft"}
+              hue={runs === "1" ? "good" : "gray"}
+              look={name.startsWith("effectively") ? "solid" : "soft"}
               size={size}
               width={0.8 * column}
             />

@@ -26,7 +26,7 @@ const momentsOf = (isAtomic: boolean) => [
     note: isAtomic ? "neither saved" : "offset not saved",
   },
   {
-    title: "Restart at\nthe offset",
+    title: "Restart, and\nredo the 20",
     total: isAtomic ? 30 : 50,
     note: isAtomic ? "20 added once" : "20 added twice",
   },

@@ -61,6 +61,10 @@ function isOvertaken({ request, result }: Attempt, all: readonly Attempt[]): boo
   return isLate && later.some((one) => one.result === "paid");
 }
 
+/** Whether the client sent another copy before this one's response arrived. */
+const isAnsweredLate = ({ op, sent, response }: Attempt, all: readonly Attempt[]): boolean =>
+  all.some((one) => one.op === op && one.sent > sent && one.sent < (response?.ended ?? Infinity));
+
 interface RowProps extends PictureProps<Street> {
   readonly customer: Customer;
   readonly band: number;
@@ -173,6 +177,7 @@ function Row({ customer, band, facts, width, time, messages, deciding }: RowProp
             <Trip
               {...{ attempt, left, right, zoom, messages, viewer }}
               isSlow={isSlow(attempt)}
+              isLate={!viewer && isAnsweredLate(attempt, customer.attempts)}
               hasRoom={width > 500 && pitch > 100}
               isGhost={width > 500 && !viewer && !isLab && isOvertaken(attempt, customer.attempts)}
             />

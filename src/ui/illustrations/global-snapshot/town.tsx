@@ -18,7 +18,6 @@ import { endsOf, layoutOf } from "./parts/layouts.ts";
 import { Diagram, Sum } from "./parts/Ledger.tsx";
 import { Contents, Pipe } from "./parts/Pipe.tsx";
 import { Place } from "./parts/Place.tsx";
-import { inPlannedOrder, Planner } from "./parts/Planner.tsx";
 
 type Props = PictureProps<Town>;
 
@@ -58,16 +57,34 @@ function Miscount({
   );
 }
 
+/** Labels each link with its delay, for the final challenge's plan. */
+function Delays(props: Props) {
+  const { banks } = props.facts;
+  const [size, gap] = props.width < 500 ? [13, 30] : [20, 60];
+  return Object.entries(layoutOf(props, false).routes).map(([pair, [start, end]]) => {
+    const [sender, receiver] = pair.split(" ").map((i) => banks[Number(i)]!);
+    const { delay } = receiver!.inlets.find(({ from }) => from === sender!.id)!;
+    const [x, y] = along(start, end, 0.5);
+    // The label is beside the link, because the link's icon is in its middle.
+    const outward = Math.sign(start[1] - end[1]);
+    return (
+      <Chip
+        key={pair}
+        x={x + outward * gap}
+        y={y + 0.9 * gap}
+        text={`${delay / 1e6} s`}
+        size={size}
+      />
+    );
+  });
+}
+
 function Picture(props: Props) {
   const { facts, width, height, time, messages, deciding } = props;
   const { isCut, isForChild, nodeOf, you, isPlanning } = useEnvironment();
-  if (isPlanning) return <Planner {...props} />;
   const isPaired = height < 250;
   if (isPaired && (!isForChild || facts.banks.length > 2)) return <Strip {...props} />;
-  if (facts.view !== "town" && !isForChild)
-    return (
-      <CloseUp key={facts.view} {...props} facts={facts.week ? inPlannedOrder(facts) : facts} />
-    );
+  if (facts.view !== "town" && !isForChild) return <CloseUp key={facts.view} {...props} />;
   const isNarrow = width < 500;
   const isRoomy = !isNarrow && !facts.isLab && facts.banks.length > 2;
   const layout = layoutOf(props, isForChild);
@@ -139,6 +156,7 @@ function Picture(props: Props) {
           </At>
         </g>
       ))}
+      {isPlanning && <Delays {...props} />}
       {own >= 0 && (
         <>
           <Place
@@ -238,21 +256,19 @@ export default {
     [370, 330],
     [360, 170],
   ],
-  describe: ({ facts: { banks, audit, week }, deciding, plan }) =>
-    plan && week
-      ? `One cut must work for all of these payments: ${week.payments.map(({ day, from, to, at }) => `${from} to ${to} on ${day} at ${at / 1e6} s`).join(", ")}.`
-      : [
-          ...banks
-            .filter(({ id }) => deciding === null || deciding === id)
-            .flatMap(({ id, balance, photo, inlets }) => [
-              `${id} has ${balance} coins${photo ? `, and its photo says ${photo.balance}` : ""}.`,
-              ...inlets
-                .filter(({ state }) => deciding === null && state !== "idle")
-                .map(({ from, state, coins }) => `From ${from}: ${state}, ${coins} coins.`),
-            ]),
-          ...(audit.total === null || deciding !== null
-            ? []
-            : [`The total is ${audit.total} of ${audit.money}.`]),
-        ].join(" "),
+  describe: ({ facts: { banks, audit }, deciding }) =>
+    [
+      ...banks
+        .filter(({ id }) => deciding === null || deciding === id)
+        .flatMap(({ id, balance, photo, inlets }) => [
+          `${id} has ${balance} coins${photo ? `, and its photo says ${photo.balance}` : ""}.`,
+          ...inlets
+            .filter(({ state }) => deciding === null && state !== "idle")
+            .map(({ from, state, coins }) => `From ${from}: ${state}, ${coins} coins.`),
+        ]),
+      ...(audit.total === null || deciding !== null
+        ? []
+        : [`The total is ${audit.total} of ${audit.money}.`]),
+    ].join(" "),
   Picture,
 } satisfies Drawing<Town>;

@@ -19,8 +19,8 @@ const COLUMNS: Readonly<Record<string, readonly [heading: string, emblem: string
   "dirty read": ["dirty\nread", "smiling-cat-with-heart-eyes"],
   "non-repeatable read": ["non-repeatable\nread", "thinking-face"],
   "lost update": ["lost\nupdate", "pot-of-food"],
-  "write skew": ["write\nskew", "house"],
   phantom: ["phantom", "ghost"],
+  "write skew": ["write\nskew", "house"],
 };
 
 /** How this database implements each level. */
@@ -105,7 +105,12 @@ function Picture({ facts, width, height }: PictureProps<Levels>) {
                       style={{ fill: tint("good", 0.2), stroke: color("good") }}
                     />
                   </At>
-                  <Text text="no" hue="good" size={size} weight={800} />
+                  <Text
+                    text={name === "Repeatable read" && anomaly === "write skew" ? "no*" : "no"}
+                    hue="good"
+                    size={size}
+                    weight={800}
+                  />
                 </>
               )}
             </At>

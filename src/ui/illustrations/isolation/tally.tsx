@@ -1,8 +1,8 @@
 /** The levels that the lesson has covered so far, and the anomalies that each one lets through. */
 import type { Levels } from "../../../protocols/isolation/charts.ts";
-import { At, Mark, Text, type Drawing, type PictureProps } from "../kit/index.ts";
+import { At, Chip, Text, type Drawing, type PictureProps } from "../kit/index.ts";
 
-const [LEFT, TOP] = [92, 36];
+const [LEFT, TOP] = [124, 40];
 
 function Picture({ facts: { anomalies, levels }, width, height }: PictureProps<Levels>) {
   const xOf = (i: number) => LEFT + ((width - LEFT - 4) * (i + 0.5)) / anomalies.length;
@@ -13,7 +13,7 @@ function Picture({ facts: { anomalies, levels }, width, height }: PictureProps<L
         <Text
           key={name}
           x={xOf(i)}
-          y={17}
+          y={20}
           text={name.replace("eatable", ".").replace(" ", "\n")}
           size={13}
           weight={500}
@@ -21,9 +21,16 @@ function Picture({ facts: { anomalies, levels }, width, height }: PictureProps<L
       ))}
       {levels.map(({ name, allows }, k) => (
         <At key={name} y={TOP + row * (k + 0.5)}>
-          <Text x={8} anchor="start" text={name.replace(" ", "\n")} size={13} />
+          <Text x={8} anchor="start" text={name} size={13} />
           {anomalies.map((anomaly, i) => (
-            <Mark key={anomaly} x={xOf(i)} kind={allows.includes(anomaly) ? "cross" : "check"} />
+            <Chip
+              key={anomaly}
+              x={xOf(i)}
+              width={40}
+              size={13}
+              text={allows.includes(anomaly) ? "yes" : "no"}
+              hue={allows.includes(anomaly) ? "bad" : "good"}
+            />
           ))}
         </At>
       ))}

@@ -25,11 +25,10 @@ import { Arrivals } from "./parts/Arrivals.tsx";
 import { Beds, isAbandoned, verdictOf } from "./parts/Beds.tsx";
 import { LevelChoices, LevelSign } from "./parts/LevelSign.tsx";
 import { Clipboard, rowsIn, Sticky, Whiteboard, wordsFor } from "./parts/Papers.tsx";
-import { describeWeek, Planner } from "./parts/Planner.tsx";
 import { knownTo, reactionOf } from "./parts/reactions.ts";
 import { Request, useIsRuling } from "./parts/Request.tsx";
 import { HUES, Schedule } from "./parts/Schedule.tsx";
-import { Timetable } from "./parts/Timetable.tsx";
+import { TestCards } from "./parts/TestCards.tsx";
 
 type Props = PictureProps<Ward>;
 
@@ -70,7 +69,7 @@ const LAYOUTS = {
   },
 } as const;
 
-const BOARD_UNDER_SIGN = [156, 54, 178] as const;
+const BOARD_UNDER_SIGN = [156, 61, 168] as const;
 
 /** A wide strip has the doctors in a room of this size, the beds to its right, and the schedule below. */
 const ROOM = { width: 400, height: 116 };
@@ -292,18 +291,17 @@ function Graph(props: Props) {
       {facts.doctors.map(({ id }, side) => {
         const lift = side === 0 ? -1 : 1;
         const { id: other, write } = facts.doctors[1 - side]!;
-        const exists = facts.precede!.includes(id);
+        if (!facts.precede!.includes(id)) return null;
         return (
-          <g key={id} opacity={exists ? 1 : 0.3}>
+          <g key={id}>
             <Arrow
               from={[ends[side]!, y + 14 * lift]}
               to={[ends[1 - side]!, y + 14 * lift]}
               bend={bend}
-              hue={exists ? HUES[side] : "gray"}
-              width={exists ? font / 3 : 2}
-              isDashed={!exists}
+              hue={HUES[side]}
+              width={font / 3}
             />
-            {exists && !isForChild && (
+            {!isForChild && (
               <Text
                 x={width / 2}
                 y={y + lift * (bend + 14 + 1.45 * font)}
@@ -316,22 +314,20 @@ function Graph(props: Props) {
                 hue={HUES[side]}
               />
             )}
-            {exists && (
-              <Chip
-                x={width / 2}
-                y={y + lift * (bend + 14)}
-                text={
-                  isForChild
-                    ? write
-                      ? `${id} needs ${other} to stay`
-                      : `${id} went first`
-                    : `${id} must go first`
-                }
-                hue={HUES[side]}
-                look="solid"
-                size={font}
-              />
-            )}
+            <Chip
+              x={width / 2}
+              y={y + lift * (bend + 14)}
+              text={
+                isForChild
+                  ? write
+                    ? `${id} needs ${other} to stay`
+                    : `${id} went first`
+                  : `${id} before ${other}`
+              }
+              hue={HUES[side]}
+              look="solid"
+              size={font}
+            />
           </g>
         );
       })}
@@ -421,10 +417,8 @@ function Picture(props: Props) {
   const middle = (left + width) / 2;
   const wall = facts.table === "ICU" ? tint("green", 0.16) : SCENERY.sky;
   const top = isStrip ? 0 : floor;
-  const { isForChild, isPlanning, isOffered } = useEnvironment();
+  const { isForChild, isOffered } = useEnvironment();
   const isRuling = useIsRuling();
-  if (facts.week && isPlanning && height >= 250)
-    return <Planner level={facts.level} week={facts.week} width={width} height={height} />;
   // The graph sits directly above the schedule that its arrows come from. A child's picture keeps the dog.
   if (facts.precede && height >= 250 && !isForChild)
     return (
@@ -459,14 +453,8 @@ function Picture(props: Props) {
           <At y={desk}>
             {props.deciding !== null && isOffered("Serializable") ? (
               <LevelChoices width={width} height={height - desk} />
-            ) : facts.jobs ? (
-              <Timetable
-                doctors={facts.doctors}
-                jobs={facts.jobs}
-                time={props.time}
-                width={width}
-                height={height - desk}
-              />
+            ) : facts.tests ? (
+              <TestCards tests={facts.tests} width={width} height={height - desk} />
             ) : (
               <Schedule facts={facts} width={width} height={height - desk} />
             )}
@@ -495,13 +483,15 @@ export default {
     [370, 330],
     [360, 170],
   ],
-  describe: ({ facts, plan }) =>
+  describe: ({ facts }) =>
     [
       ...(facts.showsLevel ? [`${facts.level}.`] : []),
-      ...(facts.week && plan ? [describeWeek(facts.week)] : []),
+      ...(facts.tests ?? []).flatMap(({ result }, i) =>
+        result ? `Test ${i + 1}: ${result}.` : [],
+      ),
       `The database says ${wordsFor(rowsIn(facts)).replace("\n", ", ")}.`,
       ...facts.steps.map(({ by, text }) => `${by}: ${text}.`),
-      ...(facts.precede ?? []).map((id) => `${id} must go first.`),
+      ...(facts.precede ?? []).map((id) => `${id} comes first.`),
       verdictOf(facts).text,
     ].join(" "),
   Picture,

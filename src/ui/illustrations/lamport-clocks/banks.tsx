@@ -25,9 +25,7 @@ import {
 import { Friend } from "./parts/Friend.tsx";
 import { Piggy, Receipt, Slip } from "./parts/Money.tsx";
 import { hueFor } from "./parts/people.ts";
-import { PlannedUpdate } from "./parts/PlannedUpdate.tsx";
 import { SortedQueue } from "./parts/SortedQueue.tsx";
-import { Counter } from "./parts/Timepieces.tsx";
 
 type Props = PictureProps<Banks>;
 
@@ -39,9 +37,6 @@ const LAYOUTS = {
 
 /** The role-play's choices that have a place in the picture: the learner's piggy bank, and their list. */
 const [APPLY, WAIT] = ["Double now", "Wait"];
-
-/** How often Quinn checks his balance, for each option in final-challenge.md. */
-const CHECKS = ["never", "3×", "once"];
 
 function placesOf({ width }: Props) {
   const isLarge = width > 500;
@@ -126,7 +121,7 @@ function thoughtOf({ entries, peers }: Queue): string {
 
 /** Draws a person with their piggy bank. In a role-play, the others' balances are hidden until the learner is done. */
 function Saver({ bank, ...props }: Props & { readonly bank: Bank }) {
-  const { you, isForChild, isChallenge, isPlanning, plan, isLab: isInLab } = useEnvironment();
+  const { you, isForChild, isChallenge, isLab: isInLab } = useEnvironment();
   const { people, size, counter, piggy, isLarge } = placesOf(props);
   const { id, error, isDown } = bank;
   const { queue, hasStamps, isLab } = props.facts;
@@ -134,6 +129,8 @@ function Saver({ bank, ...props }: Props & { readonly bank: Bank }) {
   const isDone = mine && mine.applied > 0 && mine.waiting === 0 && mine.error === 0;
   const isHidden = you !== null && you !== id && (props.deciding !== null || !isDone);
   const isWrong = (error !== 0 || bank.isOutOfOrder) && !isHidden;
+  // A crack means that the copies diverged, so missing the final challenge's target together doesn't count.
+  const isAgreed = isChallenge && props.facts.banks.every((one) => one.balance === bank.balance);
   const complaint =
     error === 0 ? "Out of order!" : `$${Math.abs(error)} ${error < 0 ? "short" : "too much"}!`;
   // A bubble has room only while no updates are flying overhead.
@@ -142,8 +139,7 @@ function Saver({ bank, ...props }: Props & { readonly bank: Bank }) {
     !isDown &&
     !isInLab &&
     (queue ? you === id : !props.facts.mail.some(({ operation }) => operation));
-  const checks = isPlanning && isLarge && plan && id === "q" ? ` checks: ${CHECKS[plan[1]!]}` : "";
-  const state = isDown ? (isForChild ? " (asleep)" : " (crashed)") : you === id ? " (you)" : checks;
+  const state = isDown ? (isForChild ? " (asleep)" : " (crashed)") : you === id ? " (you)" : "";
   return (
     <>
       <At y={people} opacity={isDown ? 0.5 : 1}>
@@ -158,21 +154,30 @@ function Saver({ bank, ...props }: Props & { readonly bank: Bank }) {
             id={id}
             size={size}
 
-            mood={isHidden ? "neutral" : moodOf(bank, props.facts)}
+            mood={isHidden || (isWrong && isAgreed) ? "neutral" : moodOf(bank, props.facts)}
           />
         </Clickable>
       </At>
       {hasBubble && (
-        <Bubble y={people - size / 2 - 2} text={complaint} hue="bad" size={isLarge ? 20 : 13} />
+        <Bubble
+          y={people - size / 2 - 2}
+          text={complaint}
+          hue={isAgreed ? "warning" : "bad"}
+          size={isLarge ? 20 : 13}
+        />
       )}
       {queue?.owner === id && you === null && !isDown && (
         <Bubble y={people - size / 2 - 2} text={thoughtOf(queue)} size={isLarge ? 17 : 13} />
       )}
       <At y={counter - 43 * piggy} opacity={isHidden || isDown ? 0.6 : 1}>
-        <Piggy text={isHidden ? "?" : bank.balance} scale={piggy} isCracked={isWrong} />
-        {(you === id || isChallenge) && (
+        <Piggy
+          text={isHidden ? "?" : bank.balance}
+          scale={piggy}
+          isCracked={isWrong && !isAgreed}
+        />
+        {you === id && (
           <Clickable
-            subject={{ type: "choice", label: isChallenge ? `piggy ${id}` : APPLY }}
+            subject={{ type: "choice", label: APPLY }}
             x={-70 * piggy}
             y={-44 * piggy}
             width={140 * piggy}
@@ -187,19 +192,11 @@ function Saver({ bank, ...props }: Props & { readonly bank: Bank }) {
         look="solid"
         size={isLarge ? 16 : 13}
       />
-      {queue && isLarge && !isForChild && !isHidden && !isDown && (
-        <At x={-72} y={people + size / 2 + 24} scale={0.72}>
-          <Counter text={String(bank.clock)} hue={hueFor(id)} />
-        </At>
-      )}
       {!queue && (
         <At y={counter + 16}>
           <Receipt bank={bank} hasStamps={hasStamps} isLab={isLab} isLarge={isLarge} />
         </At>
       )}
-      <At y={props.height - 13}>
-        <PlannedUpdate bank={bank} isLarge={isLarge} />
-      </At>
     </>
   );
 }
@@ -208,6 +205,7 @@ function Saver({ bank, ...props }: Props & { readonly bank: Bank }) {
 function Mail(props: Props) {
   const { banks, mail, queue } = props.facts;
   const { isLarge } = placesOf(props);
+  const { you } = useEnvironment();
   const indexOf = (id: string) => banks.findIndex((bank) => bank.id === id);
   const flying = props.messages.flatMap((message) => {
     const content = mail.find(({ id }) => id === message.id);
@@ -263,6 +261,14 @@ function Mail(props: Props) {
               style={{ fill: EDGE }}
             />
           </Token>
+        ) : queue && !operation && you === null ? (
+          <Chip
+            y={isLarge ? -5 : 2}
+            text={isLarge ? `ack ${ts}` : "ack"}
+            hue={hueFor(from)}
+            look="solid"
+            size={isLarge ? 17 : 13}
+          />
         ) : (
           <Envelope hue={hueFor(from)} />
         )}

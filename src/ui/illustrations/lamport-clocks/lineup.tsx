@@ -1,17 +1,18 @@
-/** A run's events wait in line at a bank, ordered by happened-before or else by timestamp and name. */
+/** A run's events line up as stones, ordered by happened-before or else by timestamp and name. */
 import type { Lineup } from "../../../protocols/lamport-clocks/trails.ts";
 import {
   Arrow,
   At,
   Bubble,
   Chip,
-  Emblem,
+  color,
   SCENERY,
   Text,
+  tint,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
-import { Friend } from "./parts/Friend.tsx";
+import { Face } from "./parts/Friend.tsx";
 import { hueFor } from "./parts/people.ts";
 
 function Picture({ facts: { stones, line, path, isTotal }, width, height }: PictureProps<Lineup>) {
@@ -23,7 +24,6 @@ function Picture({ facts: { stones, line, path, isTotal }, width, height }: Pict
       <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
       <rect y={0.35 * height} width={width} height={height} style={{ fill: SCENERY.grass }} />
       <rect y={row + size / 4} width={width} height={height} style={{ fill: SCENERY.sand }} />
-      <Emblem name="bank" x={0.8 * size} y={0.35 * height - 0.55 * size} size={1.3 * size} />
       {path.slice(1).map((to, i) => (
         <Arrow
           key={to}
@@ -45,32 +45,36 @@ function Picture({ facts: { stones, line, path, isTotal }, width, height }: Pict
         const place = line.indexOf(i);
         const isLoose = !path.includes(i);
         return (
-          <At key={i} x={place < 0 ? 0.46 * width : xOf(place)} y={place < 0 ? 0.23 * height : row}>
-            <Friend
-              id={node}
-              size={size}
-              mood={place < 0 ? "worried" : isLoose ? "happy" : "neutral"}
+          <At key={i} x={place < 0 ? 0.46 * width : xOf(place)} y={place < 0 ? 0.27 * height : row}>
+            <circle
+              r={0.38 * size}
+              strokeWidth={4}
+              style={{ fill: tint(hueFor(node), 0.2), stroke: color(hueFor(node)) }}
             />
-            <Chip
-              y={0.55 * size}
-              text={`${stamp}, ${node}`}
-              hue={hueFor(node)}
-              look="solid"
-              size={font}
-            />
+            <Text text={String(stamp)} size={2 * font} weight={800} hue={hueFor(node)} />
+            {isLoose && (
+              <Face
+                id={node}
+                y={-0.58 * size}
+                size={0.5 * size}
+                mood={isTotal ? "happy" : "worried"}
+              />
+            )}
+            <Chip y={0.55 * size} text={node} hue={hueFor(node)} look="solid" size={font} />
             {isLoose &&
               (isTotal ? (
                 <Bubble
-                  y={-0.6 * size}
+                  y={-0.9 * size}
                   shift={size}
                   text={"We both have a 1,\nand P comes before R."}
                   size={font}
                 />
               ) : (
                 <Bubble
-                  x={0.5 * size}
+                  x={0.4 * size}
+                  y={-0.5 * size}
                   side="right"
-                  text={"No arrows for me.\nWhere do I go?"}
+                  text={"Where does\nmy event go?"}
                   size={font}
                 />
               ))}

@@ -1,4 +1,4 @@
-/** A puzzle in which the learner picks two timestamps, and the friends sort themselves in front of the piggy banks. */
+/** A puzzle in which the learner picks two timestamps, and the friends sort themselves above one running balance. */
 import { useState } from "react";
 import type { Rig } from "../../../protocols/lamport-clocks/rig.ts";
 import {
@@ -19,7 +19,7 @@ import { Piggy } from "./parts/Money.tsx";
 import { hueFor } from "./parts/people.ts";
 
 function Picture({ facts: { stamps, target, outcomes }, width, height }: PictureProps<Rig>) {
-  const [chosen, setChosen] = useState({ p: 1, r: 1 });
+  const [chosen, setChosen] = useState({ p: 1, r: 3 });
   const { line } = outcomes.find(({ p, r }) => p === chosen.p && r === chosen.r)!;
   const [size, font] = width > 500 ? [96, 20] : [58, 13];
   const error = line.at(-1)!.balance - target;
@@ -45,7 +45,11 @@ function Picture({ facts: { stamps, target, outcomes }, width, height }: Picture
       />
       {line.map(({ balance }, i) => (
         <At key={i} x={xOf(i)} y={counter - 0.43 * size}>
-          <Piggy text={`$${balance}`} scale={size / 96} isCracked={false} />
+          {i === line.length - 1 ? (
+            <Piggy text={`$${balance}`} scale={size / 96} isCracked={false} />
+          ) : (
+            <Chip text={`$${balance}\nso far`} hue="gray" size={1.1 * font} />
+          )}
           {i > 0 && <Text x={-width / 6} text="→" size={1.6 * font} />}
         </At>
       ))}

@@ -92,7 +92,9 @@ function Picture(props: PictureProps<Assembly>) {
         <Chip
           x={width / 2 - (isWide ? 0 : 18)}
           y={lock}
-          text={isOpen ? `Both open:\n${isForChild ? "go!" : "commit!"}` : "Both locks\nmust open"}
+          text={
+            isOpen ? `Both open:\n${isForChild ? "go!" : "can commit"}` : "Both locks\nmust open"
+          }
           hue={isOpen ? "good" : "ink"}
           look="solid"
           size={isWide ? 20 : 13}

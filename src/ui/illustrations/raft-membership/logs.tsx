@@ -1,6 +1,6 @@
 /** Draws each server's log as a printout, with every entry spelled out. */
 import type { Assembly } from "../../../lessons/raft-membership/illustrations.ts";
-import { EDGE, SCENERY, type Drawing, type PictureProps } from "../kit/index.ts";
+import { EDGE, SCENERY, Text, type Drawing, type PictureProps } from "../kit/index.ts";
 import { Cluster } from "./parts/Cluster.tsx";
 import { describeAssembly } from "./parts/describe.ts";
 import { shortfallOf } from "./parts/reactions.ts";
@@ -13,8 +13,6 @@ function Picture(props: PictureProps<Assembly>) {
   const isWide = width > 500;
   const { members, logFrom } = facts;
   const [size, top, half, line] = isWide ? [76, 262, 48, 25] : [44, 170, 33, 22];
-  // A whole log needs one more line than the newest entries do.
-  const length = line * (logFrom === 1 ? 4.7 : 3.7);
   // A replaced leader's failed count is left out, along with its votes.
   const councils = facts.councils.filter(
     (one, _, all) =>
@@ -23,6 +21,9 @@ function Picture(props: PictureProps<Assembly>) {
   const currentCouncils = facts.councils.map((one) =>
     councils.includes(one) ? one : { ...one, backers: [] },
   );
+  const showsTerms = logFrom > 1 && councils.length === 1;
+  // A whole log needs one more line than the newest entries do, and so does the last entry's term.
+  const length = line * (logFrom === 1 || showsTerms ? 4.7 : 3.7);
   const tear = `l${half / 6} 4 l${half / 6} -4 `.repeat(6);
   return (
     <>
@@ -35,6 +36,16 @@ function Picture(props: PictureProps<Assembly>) {
           style={{ fill: SCENERY.paper, stroke: EDGE }}
         />
       ))}
+      {showsTerms &&
+        members.map(({ id, log }, i) => (
+          <Text
+            key={id}
+            x={((i + 0.5) * width) / members.length}
+            y={top + length - 0.45 * line}
+            text={`${isWide ? "last: " : ""}term ${log.at(-1)?.term ?? 0}`}
+            size={isWide ? 15 : 13}
+          />
+        ))}
       <Cluster
         {...props}
         facts={{ ...facts, councils: currentCouncils }}

@@ -25,12 +25,10 @@ const WIDE = { banner: 88, pivot: 250, stand: 66, rider: 90, bystander: 62, text
 const NARROW = { banner: 64, pivot: 176, stand: 44, rider: 54, bystander: 42, text: 13 };
 /** The plank's tilt when one side is heavier, in degrees. */
 const TILT = 7;
-/** The options of the first question in final-challenge.md. */
-const FIRST_STEPS = ["add n4", "add n5", "remove n2"];
 
 function Picture(props: PictureProps<Assembly>) {
   const { facts, width, height } = props;
-  const { isForChild, isPlanning, plan, dialFor } = useEnvironment();
+  const { isForChild, dialFor } = useEnvironment();
   if (destinationOf(facts)) return <Showtime {...props} />;
   const { banner, pivot, stand, rider, bystander, text } = width > 500 ? WIDE : NARROW;
   const [council] = facts.councils;
@@ -86,8 +84,7 @@ function Picture(props: PictureProps<Assembly>) {
       </At>
       {facts.members.map((member) => {
         const { size, ...place } = placeOf(member.id);
-        // A remark would cover the toy's handle.
-        const remark = setting ? null : remarkOf(member, facts);
+        const remark = remarkOf(member, facts);
         return (
           <At key={member.id} {...place}>
             <At y={-size}>
@@ -120,26 +117,20 @@ function Picture(props: PictureProps<Assembly>) {
           <Verdict council={council} facts={facts} y={2 * text} size={text + 2} />
         </At>
       )}
-      {isPlanning && (
-        <Chip
-          x={middle}
-          y={banner + 18}
-          text={`Step 1: ${FIRST_STEPS[plan?.[0] ?? 0]}`}
-          hue="blue"
-          size={text}
-        />
-      )}
       {setting && (
         <Chip
-          x={0.5 * width}
-          y={banner + 22}
+          x={0.4 * width}
+          y={pivot + 1.35 * stand}
           text={`${setting} ${isForChild ? "players" : "voters"}`}
           hue="blue"
           look="solid"
           size={text}
         />
       )}
-      <Handle setting="set voters" at={(count) => [width * (0.28 + 0.13 * count), banner + 22]} />
+      <Handle
+        setting="set voters"
+        at={(count) => [width * (0.2 + 0.12 * count), pivot + 1.35 * stand]}
+      />
     </>
   );
 }

@@ -75,7 +75,7 @@ function remarkOf({ hedged, waited, isAnswered, hits, waits, searched }: Library
 
 /** Draws a query as an envelope, and a response as three books with their scores. */
 function Parcel({
-  message: { to, label, value },
+  message: { from, to, label, value },
   isWide,
   hasRoom,
 }: {
@@ -95,7 +95,14 @@ function Parcel({
       <Envelope hue={hue} size={isWide ? 36 : 24} />
     );
   const hits = label.split(", ").map((score) => ({ shard: Number(value), score }));
-  return <Books hits={hits} isLarge={isWide} />;
+  return (
+    <>
+      <Books hits={hits} isLarge={isWide} />
+      {isWide && from !== `s${value}` && (
+        <Chip y={-31} text={`from spare ${value}`} hue={hue} size={13} />
+      )}
+    </>
+  );
 }
 
 interface LeavesProps extends PictureProps<Library> {
@@ -131,10 +138,10 @@ function FewLeaves({ facts, width, height, messages, desk }: LeavesProps) {
         one.fate === "flying" && isKnown(one) && (one.from === leaf.id || one.to === leaf.id),
     );
     const isSpareAsked = wasHedged(waits.at(i - 1), hedged);
-    const { original = null, answered, isCountedTwice } = waits[i] ?? {};
+    const { original = null, answered } = waits[i] ?? {};
     // Each path has room for one arrow, and a hedge takes it unless a double count is the subject.
     const hasResponded = waits.some((wait) => wait.isCountedTwice)
-      ? isCountedTwice
+      ? original !== null && !waits.at(i - 1)?.isCountedTwice
       : original !== null && original === answered && !isSpareAsked;
     const [tripX, tripY] = along(...ends, 0.72);
     // Books go on top of an envelope that they pass, and only the leading response shows its books.
@@ -455,8 +462,8 @@ function Picture(props: PictureProps<Library>) {
     ? { x: 96, y: 34, width: 148, height: 108 }
     : { x: 8, y: 6, width: 108, height: 84 };
   const board = isWide
-    ? { x: 420, y: 18, width: 286, height: 138 }
-    : { x: 204, y: 8, width: width - 212, height: floor - 20 };
+    ? { x: 412, y: 6, width: 302, height: isTall ? 152 : 176 }
+    : { x: 204, y: 4, width: width - 212, height: isTall ? floor - 6 : height - 8 };
   const desk: Point = [isWide ? 346 : 160, floor];
   const alice = isWide ? { x: 50, y: 92, size: 100 } : { x: 36, y: 120, size: 54 };
 

@@ -47,6 +47,7 @@ function Curve({
         <Text key={n} x={at(n)[0]} y={-10} text={String(n)} size={13} hue="gray" />
       ))}
       <Text x={10} y={10 - height} anchor="start" text="Chance of a slow search" hue="bad" />
+      <Text x={width + 10} y={-28} anchor="end" text="Fan-out (leaves)" size={13} hue="gray" />
       <polyline
         points={Array.from({ length: MAX_FAN_OUT + 1 }, (_, n) => at(n)).join(" ")}
         strokeWidth={4}
@@ -65,9 +66,10 @@ function Curve({
 
 function Picture({ facts, width, height }: PictureProps<Readers>) {
   const { times, stall, hasCurve, slow } = facts;
+  const columns = hasCurve ? COLUMNS / 2 : COLUMNS;
   const [cell, row] = [(width - 24) / COLUMNS, 0.078 * height];
   // The slow searches sit together, so that their fraction is easy to see.
-  const shown = (hasCurve ? times.slice(-5 * COLUMNS) : times).toSorted((a, b) => b - a);
+  const shown = times.toSorted((a, b) => b - a);
   return (
     <>
       <Room width={width} height={height} />
@@ -81,8 +83,8 @@ function Picture({ facts, width, height }: PictureProps<Readers>) {
       {shown.map((time, i) => (
         <At
           key={i}
-          x={12 + ((i % COLUMNS) + 0.5) * cell}
-          y={0.17 * height + (Math.floor(i / COLUMNS) + 0.5) * row}
+          x={width / 2 + ((i % columns) + 0.5 - columns / 2) * cell}
+          y={0.17 * height + (Math.floor(i / columns) + 0.5) * row}
         >
           <Explained
             as={

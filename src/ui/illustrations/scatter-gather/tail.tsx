@@ -74,12 +74,13 @@ function Picture({ facts, width, height }: PictureProps<Tail>) {
               hue={isSlow ? "bad" : "good"}
             />
             {!isTall && p === 50 && width > 500 && (
-              <At x={-125} y={tallOf(facts.percentiles[p - 1]) - 72}>
+              <At y={isSlow ? 52 : -76}>
+                {isSlow && <circle r={45} style={{ fill: SCENERY.wall }} />}
                 <Person look={p} size={72} mood={isSlow ? "sad" : "happy"} />
                 <Bubble
-                  x={-34}
+                  x={36}
                   y={-10}
-                  side="left"
+                  side="right"
                   text={isSlow ? "Wait, THIS\nis typical?" : "I’m typical."}
                   size={size}
                 />

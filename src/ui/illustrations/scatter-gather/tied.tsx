@@ -75,7 +75,7 @@ function Picture({ width, height }: PictureProps<null>) {
         x={leaf - 8}
         y={0.5 * height}
         side="left"
-        text={"I’ve got the cats.\nCancel yours!"}
+        text={"I’m starting.\nCancel yours!"}
         hue="blue"
         size={size}
       />

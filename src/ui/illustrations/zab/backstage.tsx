@@ -3,7 +3,6 @@ import type { Lock } from "../../../protocols/zab/box-office.ts";
 import {
   Arrow,
   At,
-  Bubble,
   Chip,
   color,
   EDGE,
@@ -17,17 +16,59 @@ import {
   useEnvironment,
   type Drawing,
   type PictureProps,
+  type Point,
 } from "../kit/index.ts";
 
 const FANS = ["c1", "c2"];
 
-function Picture({ facts: { tickets, step }, width, height, messages }: PictureProps<Lock>) {
+/** Draws ZooKeeper with its znodes inside, from the top center. */
+function Znodes({
+  tickets,
+  lowest,
+  width,
+}: {
+  readonly tickets: Lock["tickets"];
+  readonly lowest: number;
+  readonly width: number;
+}) {
   const { isForChild } = useEnvironment();
+  const size = width > 200 ? 19 : 14;
+  return (
+    <>
+      <rect
+        x={-width / 2}
+        width={width}
+        height={5 * size}
+        rx={10}
+        strokeWidth={2.5}
+        style={{ fill: SCENERY.paper, stroke: color("blue") }}
+      />
+      <Text y={size} text={isForChild ? "Tickets" : "ZooKeeper"} hue="blue" size={size} />
+      {tickets.map(({ seat, holder }) => (
+        <At key={seat} x={0.46 * width * (seat - 1.5)} y={2.7 * size}>
+          <Explained as={seat >= lowest && "Znode: a tiny file in ZooKeeper, numbered in order"}>
+            <Chip
+              text={`lock-${seat}`}
+              hue={seat === lowest ? "good" : "gray"}
+              look={seat < lowest ? "gone" : "solid"}
+              size={size}
+            />
+          </Explained>
+          <Text y={1.5 * size} text={holder} size={13} />
+        </At>
+      ))}
+    </>
+  );
+}
+
+function Picture({ facts: { tickets, step }, width, height, messages }: PictureProps<Lock>) {
   const lowest = step === "expired" ? 2 : 1;
-  const [floor, size] = [0.7 * height, 0.27 * height];
+  const [floor, size] = [0.83 * height, 0.27 * height];
+  const underZnodes = width > 500 ? 108 : 83;
+  const overBob: Point = [0.76 * width, floor - size];
   /** Where the holder of each number stands. Fans without a ticket wait at the far end. */
   const places = [0.22 * width, 0.76 * width];
-  const [door, lintel] = [0.17 * width, 0.2 * height];
+  const [door, lintel] = [0.17 * width, 0.3 * height];
   const rope = [0.48 * width, 0.58 * width] as const;
   return (
     <>
@@ -66,28 +107,23 @@ function Picture({ facts: { tickets, step }, width, height, messages }: PictureP
           <Emblem name={name} y={0.3 * size} size={0.45 * size} />
         </At>
       ))}
-      <Chip
-        x={0.795 * width}
-        y={24}
-        width={0.37 * width}
-        text={isForChild ? "Tickets" : "ZooKeeper"}
-        hue="blue"
-        size={18}
-      />
+      <At x={0.75 * width} y={10}>
+        <Znodes tickets={tickets} lowest={lowest} width={0.44 * width} />
+      </At>
       {FANS.map((id, i) => {
         const number = tickets.find(({ holder }) => holder === id)?.seat;
-        const [isInside, isGone] = [number === lowest, number === lowest - 1];
+        const [holdsLock, isGone] = [number === lowest, number === lowest - 1];
         const isWatching = step === "watch" && number === 2;
         const note = messages.find(
           ({ from, to, fate }) => fate === "flying" && (from === id || to === id),
         );
         return (
-          <At key={id} x={number ? places[isInside ? 0 : 1]! : (0.7 + 0.19 * i) * width} y={floor}>
+          <At key={id} x={number ? places[number - 1]! : (0.7 + 0.19 * i) * width} y={floor}>
             <Person
               id={id}
               y={-0.42 * size}
               size={size}
-              mood={isInside ? "happy" : isGone ? "sad" : isWatching ? "asleep" : "neutral"}
+              mood={holdsLock ? "happy" : isGone ? "sad" : isWatching ? "asleep" : "neutral"}
             />
             {note && !number && (
               <At
@@ -95,7 +131,8 @@ function Picture({ facts: { tickets, step }, width, height, messages }: PictureP
                 y={
                   -size -
                   6 -
-                  (floor - size - 60) * (note.from === id ? note.progress : 1 - note.progress)
+                  (floor - size - underZnodes - 24) *
+                    (note.from === id ? note.progress : 1 - note.progress)
                 }
               >
                 {note.from === id ? (
@@ -109,29 +146,14 @@ function Picture({ facts: { tickets, step }, width, height, messages }: PictureP
                 )}
               </At>
             )}
-            {(isWatching || isGone) && (
-              <Bubble
-                y={-size}
-                text={isGone ? "My phone died!" : "Wake me when\nlock-1 is gone."}
-                size={width > 500 ? 20 : 14}
-              />
-            )}
             <Text y={16} text={id} />
             {number && (
-              <Explained as="Znode: a tiny file in ZooKeeper, numbered in order">
-                <Chip
-                  y={44}
-                  text={`lock-${number}`}
-                  hue={isInside ? "good" : "gray"}
-                  look={isGone ? "gone" : "solid"}
-                  size={20}
-                />
-              </Explained>
-            )}
-            {number && (
               <Text
-                y={76}
-                text={isInside ? "holds the lock" : isGone ? "session timed out" : "next in line"}
+                y={38}
+                hue={holdsLock ? "good" : undefined}
+                text={
+                  holdsLock ? "holds the lock" : isGone ? "timed out, still inside" : "next in line"
+                }
               />
             )}
           </At>
@@ -150,14 +172,16 @@ function Picture({ facts: { tickets, step }, width, height, messages }: PictureP
           style={{ fill: SCENERY.sun, stroke: EDGE }}
         />
       ))}
-      {step !== "lock" && <ExampleTag x={0.795 * width} y={66} isStacked />}
-      {step !== "lock" && (
+      {step !== "lock" && <ExampleTag x={places[0]!} y={22} />}
+      {step === "watch" && (
+        <Arrow from={overBob} to={[0.65 * width, underZnodes]} hue="blue" label="watch lock-1" />
+      )}
+      {step === "expired" && (
         <Arrow
-          from={[places[1]!, floor + 44]}
-          to={[places[0]!, floor + 44]}
-          gap={40}
+          from={[0.65 * width, underZnodes]}
+          to={overBob}
           hue="blue"
-          label={step === "watch" ? "watch" : "wake up!"}
+          label="It’s gone. Wake up!"
         />
       )}
     </>

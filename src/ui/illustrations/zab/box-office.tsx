@@ -68,21 +68,21 @@ interface WireProps {
   readonly to: Point;
 }
 
-/** Draws a proposal or an acknowledgment in flight. It's always labeled, because two of them often share a wire. */
-function Capsule({
-  message,
-  sales,
-  wire,
-  isBrief,
-}: {
+interface CapsuleProps {
   readonly message: Traveler;
   /** The sender's sales, which have the zxid of its proposal. */
   readonly sales: readonly Sale[];
   readonly wire: WireProps;
   readonly isBrief: boolean;
-}) {
+}
+
+const saleIn = ({ label }: Traveler, sales: readonly Sale[]) =>
+  sales.find(({ seat, buyer }) => label === `seat ${seat} for ${buyer}`);
+
+/** Draws a proposal or an acknowledgment in flight. It's always labeled, because two of them often share a wire. */
+function Capsule({ message, sales, wire, isBrief }: CapsuleProps) {
   const { measure, isForChild, isCut } = useEnvironment();
-  const sale = sales.find(({ seat, buyer }) => message.label === `seat ${seat} for ${buyer}`);
+  const sale = saleIn(message, sales);
   const name = message.label.split(" ").at(-1)!;
   const text = isBrief || isForChild ? name : sale ? `${sale.zxid} ${name}` : message.label;
   const width = measure(text, 13) + 18;
@@ -109,6 +109,27 @@ function Capsule({
           size={13}
         />
       </Clickable>
+    </At>
+  );
+}
+
+/** Parks a delivered message at its receiver's end of the wire, so that it doesn't seem to be in flight. */
+function Delivered({ message, sales, wire, isBrief }: CapsuleProps) {
+  const sale = saleIn(message, sales);
+  const text = sale ? `${sale.zxid} ${sale.buyer}` : message.label;
+  const isRightward = message.to === wire.b;
+  const [x, y] = isRightward ? wire.to : wire.from;
+  const inset = isBrief ? 9 : 12;
+  return (
+    <At x={x} y={y}>
+      <Chip
+        x={isRightward ? -inset : inset}
+        anchor={isRightward ? "end" : "start"}
+        text={isBrief ? text : `got ${text}`}
+        hue="blue"
+        size={13}
+      />
+      <Arrow from={[0, 6]} to={[0, -18]} hue="blue" />
     </At>
   );
 }
@@ -188,6 +209,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const isCompared =
     booths.some(({ state }) => state === "discovery") &&
     (deciding !== null || shown.some(({ label }) => label.startsWith("my history")));
+  const salesOf = (id: string) => booths.find((one) => one.id === id)!.sales;
   const epochOf = (id: string) => booths.find((one) => one.id === id)?.promised ?? Infinity;
   /** Returns whether a proposal has just reached this server from a leader that it has promised to ignore. */
   const isIgnoring = (id: string) =>
@@ -269,7 +291,10 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
               width={booth[0]}
               height={booth[1]}
               isShuttered={isShuttered(one.id)}
-              isCompared={isCompared && !hasMajorities && !isShuttered(one.id)}
+              isCompared={
+                facts.hasSources ||
+                (isCompared && isUp(one.id) && !hasMajorities && !isShuttered(one.id))
+              }
             />
           </Clickable>
           {hasHall && !isLab && you === null && !booths.some(({ id }) => isInCharge(id)) && (
@@ -308,11 +333,12 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         const capsules = proposals.length === 0 && labelsAcks ? acks : proposals;
         const isBusy = capsules.length > 0;
         const hasLabel = hasRoom && !isBusy && !isForChild && !isTarget && !isCutEitherWay(a, b);
-        // A capsule would cover any message that's going its way, and a delivered one means nothing without its label.
+        // A capsule would cover any message that's going its way.
         const rest = own.filter((one) =>
-          one.fate === "flying" ? one.from !== capsules[0]?.from : hasLabel || isLab,
+          one.fate === "flying" ? one.from !== capsules[0]?.from : isLab,
         );
         const heading = capsules[0] ?? own.findLast(({ fate }) => fate === "flying");
+        const delivered = hasLabel && !heading && !isLab ? own.at(-1) : undefined;
         // A lost proposal leaves a cross in its tube while a later one is on the way.
         const losses = messages.filter(
           (one) =>
@@ -329,10 +355,18 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
               <Arrow {...(heading.from === a ? wire : { from: wire.to, to: wire.from })} />
             )}
             <Link {...wire} messages={rest} isBare hasLabel={hasLabel} />
+            {delivered && (
+              <Delivered
+                message={delivered}
+                sales={salesOf(delivered.from)}
+                wire={wire}
+                isBrief={!isWide}
+              />
+            )}
             {[...losses, ...capsules].map((one) => (
               <Capsule
                 key={one.id}
-                sales={booths.find(({ id }) => id === one.from)!.sales}
+                sales={salesOf(one.from)}
                 message={one}
                 wire={wire}
                 isBrief={!isWide}

@@ -4,7 +4,7 @@ import {
   At,
   Chip,
   ExampleTag,
-  Panel,
+  SCENERY,
   Text,
   type Drawing,
   type PictureProps,
@@ -32,7 +32,7 @@ const KINDS = [
 ] as const;
 
 function Picture({ width, height }: PictureProps<null>) {
-  const [hall, tall, size] = width > 500 ? [400, 124, 21] : [204, 84, 13];
+  const [hall, tall, size] = width > 500 ? [400, 124, 17] : [204, 84, 13];
   const row = (height - 30) / 2;
   const edge = width - hall - 10;
   return (
@@ -40,9 +40,15 @@ function Picture({ width, height }: PictureProps<null>) {
       <ExampleTag x={width / 2} y={13} />
       {KINDS.map(({ title, entry, seats, hue }, i) => (
         <At key={title} y={30 + (i + 0.5) * row}>
-          <Panel x={2} y={4 - row / 2} width={width - 4} height={row - 8} hue={hue} />
+          <rect
+            y={4 - row / 2}
+            width={width}
+            height={row - 8}
+            rx={12}
+            style={{ fill: SCENERY.wall }}
+          />
           <At x={0.45 * edge}>
-            <Text y={-2.6 * size} text={title} size={size + 5} />
+            <Text y={-2.6 * size} text={title} size={size + 3} hue={hue} />
             <Chip text={entry} hue="indigo" look="solid" size={size} width={0.76 * edge} />
             <Chip
               y={2.1 * size}

@@ -47,7 +47,7 @@ export function WebServer({
     : isLost
       ? `${dish} lost!`
       : isHurt || isOld
-        ? `stale ${dish}!`
+        ? `${dish === menu ? "still" : "stale"} ${dish}!`
         : `${verb}${dish ?? ""}`;
   const halted = isForChild ? "frozen" : "paused";
   const words = status === "paused" ? halted : doing === "idle" ? "" : news.trim();

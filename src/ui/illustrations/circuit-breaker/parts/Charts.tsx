@@ -217,9 +217,9 @@ export function Load({ facts, width, height, time }: Props) {
   );
 }
 
-const SLOTS = [1, 2, 3, 4, 5, 6, 7];
+const SLOTS = [1, 2, 3, 4];
 
-/** Stacks up the retries that arrive in each tenth of a second. */
+/** Stacks up the retries that arrive in each 0.2 s, which is how long a worker takes. */
 export function Herd({ facts: { herd, config, queued }, width, height }: Props) {
   const { isForChild } = useEnvironment();
   const base = height - 24;
@@ -255,7 +255,7 @@ export function Herd({ facts: { herd, config, queued }, width, height }: Props) 
         <Text x={width / 2} y={(line + base) / 2} text="None have arrived yet." size={15} />
       )}
       {SLOTS.map((slot) => {
-        const count = herd?.slots.filter((one) => one === slot).length ?? 0;
+        const count = herd?.slots.filter((one) => Math.ceil(one / 2) === slot).length ?? 0;
         return (
           <At key={slot} x={(width * (slot - 0.5)) / SLOTS.length} y={base}>
             {Array.from({ length: Math.min(9, count) }, (_, i) => (
@@ -269,16 +269,18 @@ export function Herd({ facts: { herd, config, queued }, width, height }: Props) 
             ))}
             {count > config.workers && (
               <Chip
-                x={(slot > 3 ? -1 : 1) * (size + 10)}
+                x={(slot > 2 ? -1 : 1) * (size + 10)}
                 y={-3.9 * pitch}
-                anchor={slot > 3 ? "end" : "start"}
+                anchor={slot > 2 ? "end" : "start"}
                 text={`${count - config.workers} ${width > 500 ? "have to " : ""}wait`}
                 hue="warning"
                 look="solid"
                 size={width > 500 ? 19 : 13}
               />
             )}
-            {!isForChild && <Text y={13} text={`0.${slot} s`} size={13} hue="gray" />}
+            {!isForChild && (
+              <Text y={13} text={`0.${2 * slot - 1}–0.${2 * slot} s`} size={13} hue="gray" />
+            )}
           </At>
         );
       })}

@@ -120,7 +120,7 @@ export function Warehouse({
         GOODS.map((name, i) => (
           <At
             key={name}
-            opacity={isBusy ? 0.35 : 1}
+            opacity={isBusy && queued > 0 ? 0.35 : 1}
             x={left + (across * ((i % 3) + 0.5)) / 3}
             y={floor - tall * (0.8 - 0.25 * Math.floor(i / 3))}
           >

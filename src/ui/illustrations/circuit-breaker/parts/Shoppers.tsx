@@ -19,6 +19,8 @@ const recentEndings = ({ endings, waiting }: Client, time: number) =>
 export function remarkOn({ clients, trip }: Store, time: number): string {
   const client = clients[0]!;
   const ending = recentEndings(client, time).at(-1);
+  if (!ending && client.breaker === "halfOpen") return "Is the store back yet?";
+  if (!ending && client.breaker === "open") return "I asked before it opened.";
   if (!ending) return client.isRetrying ? "Hello? Anyone there?" : "Is that guitar on sale?";
   if (ending.isOk)
     return trip.failures > 0 ? "Mine! Sorry, neighbors." : "Half price! I’ll take it!";

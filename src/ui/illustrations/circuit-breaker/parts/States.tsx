@@ -27,9 +27,12 @@ export const STATES = {
 const MOVES = ["Close", "Open", "Try another now"];
 
 /** Draws the attempts that the first client's breaker remembers, oldest first, and how close it is to opening. */
-export function Tally({ facts: { clients, config }, width, height }: PictureProps<Store>) {
+export function Tally({ facts: { clients, config }, width, height, time }: PictureProps<Store>) {
   const { isForChild, you } = useEnvironment();
-  const { outcomes } = clients[0]!;
+  const { outcomes: recorded, timeouts } = clients[0]!;
+  // The role-play has to stop just before the timeout that opens the breaker, so that failure is drawn early.
+  const isTimingOut = you !== null && timeouts.some((due) => due - time <= SECOND / 50);
+  const outcomes = isTimingOut ? [...recorded, false].slice(-config.window) : recorded;
   const failed = outcomes.filter((isOk) => !isOk).length;
   const [pitch, size] = width > 500 ? [52, 17] : [33, 13];
   const limit = config.threshold * config.window;
@@ -67,7 +70,7 @@ export function Tally({ facts: { clients, config }, width, height }: PictureProp
 export function States({ facts, width, height, time }: PictureProps<Store>) {
   const { clients, trip, config } = facts;
   const { breaker, outcomes } = clients[0]!;
-  const { isForChild, isLab, you } = useEnvironment();
+  const { isForChild, you } = useEnvironment();
   const isWide = width > 500;
   // The transitions are the role-play's answers, so they appear only once the learner has closed the breaker again.
   const hasArrows = you === null || breaker === "closed";
@@ -172,11 +175,6 @@ export function States({ facts, width, height, time }: PictureProps<Store>) {
             upper - 19,
             isForChild ? "rest" : `after ${config.sleepWindow / SECOND} s`,
           )}
-        </>
-      )}
-      {/* The lesson leaves out the trial's outcomes while the breaker is open. */}
-      {hasArrows && (isLab || breaker !== "open") && (
-        <>
           <Arrow from={[halfOpen - half, lower]} to={[open + half, lower]} gap={4} hue="bad" />
           {label((open + halfOpen) / 2, lower - 13, "trial fails")}
           <path

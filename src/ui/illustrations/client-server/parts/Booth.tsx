@@ -25,13 +25,13 @@ interface Props {
 /** Draws the booth below the origin. Its shutter is down if it has crashed, or if the learner can't see inside. */
 export function Booth({ facts, width, height, isHidden }: Props & { readonly isHidden: boolean }) {
   const { nodeOf, you, isForChild } = useEnvironment();
-  const { serving, sold, waiting, customers, load, delivered, wasted } = facts;
+  const { serving, sold, waiting, customers, load, delivered, wasted, isLookup } = facts;
   const status = nodeOf("s1")?.status ?? "up";
   const isTall = height > 200;
   const [left, sill] = [-width / 2, (isTall ? 0.6 : 0.7) * height];
   const clerk = Math.min(0.62 * width, sill - 48);
   const isShut = isHidden || status === "crashed";
-  const isTwice = customers.length === 1 && sold > 1;
+  const isTwice = !isLookup && customers.length === 1 && sold > 1;
   const bill = customers.length === 1 && load === 0 && !isForChild ? `: $${PRICE * sold}` : "";
   const notice = isHidden ? "?" : { up: null, paused: "Paused", crashed: "Down" }[status];
   const hasTally = isTall && load > 0;
@@ -146,7 +146,7 @@ export function Booth({ facts, width, height, isHidden }: Props & { readonly isH
             ))}
           <Chip
             y={height - (isTall ? 26 : 17)}
-            text={`${sold} sold${bill}`}
+            text={isLookup ? `${sold} found` : `${sold} sold${bill}`}
             size={width > 130 ? 17 : 13}
             hue={isTwice ? "bad" : "gray"}
             look={isTwice ? "solid" : "soft"}

@@ -19,16 +19,17 @@ interface PhoneProps {
   /** The fraction of the timeout that is left, or null if there is no timeout. */
   readonly left: number | null;
   readonly height: number;
+  readonly isLookup: boolean;
 }
 
 /** Draws what a customer's app shows. A child has a plain sign instead. */
-export function Phone({ customer: { open, last }, left, height }: PhoneProps) {
+export function Phone({ customer: { open, last }, left, height, isLookup }: PhoneProps) {
   const { isForChild } = useEnvironment();
   const width = 0.62 * height;
   const state = open > 0 ? "waiting" : (last ?? "idle");
   const hasFailed = last === "gave up";
   const words = {
-    idle: isForChild ? "Ride?" : "Buy",
+    idle: isForChild ? "Ride?" : isLookup ? "Look up" : "Buy",
     waiting: "Waiting…",
     answered: "1 ticket",
     "gave up": "Gave up",

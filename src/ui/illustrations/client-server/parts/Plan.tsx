@@ -4,7 +4,6 @@ import {
   Chip,
   Clickable,
   color,
-  Emblem,
   Handle,
   Panel,
   Person,
@@ -17,14 +16,19 @@ import { Note } from "./props.tsx";
 /** The load that one person in the crowd stands for. */
 const PERSON = 0.1;
 
+/** The options of the second question in final-challenge.md. */
+const RETRIED = ["nothing", "purchases", "lookups", "both"];
+
 interface Props {
   readonly width: number;
   readonly isWide: boolean;
 }
 
 /** Draws a call that gets no response, in a panel whose top left corner is the origin. */
-export function TimeoutBar({ width, isWide, canRetry }: Props & { readonly canRetry: boolean }) {
-  const dial = useEnvironment().dialFor("set timeout");
+export function TimeoutBar({ width, isWide }: Props) {
+  const { dialFor, plan } = useEnvironment();
+  const dial = dialFor("set timeout");
+  const retried = RETRIED[plan?.[1] ?? 0]!;
   if (!dial) return null;
   const [height, button, size] = isWide ? [116, 128, 18] : [84, 84, 13];
   const [start, end, y] = [3.2 * size, width - button - 26, 0.62 * height];
@@ -57,14 +61,10 @@ export function TimeoutBar({ width, isWide, canRetry }: Props & { readonly canRe
           width={button}
           height={height - 16}
         >
-          <At y={0.38 * height}>
-            {canRetry ? (
-              <Note size={3 * size} isRetry />
-            ) : (
-              <Emblem name="person-shrugging" size={3 * size} />
-            )}
+          <At y={0.29 * height} opacity={retried === "nothing" ? 0.3 : 1}>
+            <Note size={2.2 * size} isRetry />
           </At>
-          <Text y={0.77 * height} text={canRetry ? "retry once" : "give up"} size={size} />
+          <Text y={0.67 * height} text={`retry\n${retried}`} size={size} />
         </Clickable>
       </At>
     </>
@@ -93,7 +93,7 @@ export function Crowd({ width, isWide }: Props) {
       <Chip
         x={width / 2 - 8}
         y={18}
-        text={`Premiere: ${dial.format(dial.value)} load`}
+        text={`Admit ${dial.format(dial.value)} load`}
         size={isWide ? 17 : 13}
       />
     </>

@@ -89,7 +89,7 @@ export function Timeline({ customer, outage, messages, time, width, height }: Pr
               isLost={isLost}
             />
             {isTicket ? (
-              <Explained as="Response: the server sold a ticket and sent it back">
+              <Explained as="Response: the server did the work and sent a ticket back">
                 <Ticket x={xOf(left)} y={server + size} size={2 * size} />
               </Explained>
             ) : (

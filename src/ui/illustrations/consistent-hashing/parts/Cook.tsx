@@ -20,7 +20,7 @@ interface Remark {
 }
 
 /** Returns what Alice thinks of the kitchen while she has no request of her own. */
-function opinionOf(facts: Kitchen, isForChild: boolean): Remark | null {
+function opinionOf(facts: Kitchen, isForChild: boolean, isChallenge = false): Remark | null {
   const pizza = facts.keys.find(({ emblem }) => emblem === "pizza");
   if (facts.lost.length > 0) return { text: "Those were\nGrandma’s!", mood: "sad", hue: "bad" };
   // Only the ring's picture has shelves.
@@ -28,7 +28,8 @@ function opinionOf(facts: Kitchen, isForChild: boolean): Remark | null {
     return { text: "Did that shelf\njust crack?", mood: "worried", hue: "warning" };
   if (facts.movedTwice.length > 0)
     return { text: "Moved again?!", mood: "worried", hue: "warning" };
-  if (facts.hasTally) return { text: "Smooth moves!", mood: "happy", hue: "good" };
+  // In the final challenge, few moves can still leave the load too uneven.
+  if (facts.hasTally && !isChallenge) return { text: "Smooth moves!", mood: "happy", hue: "good" };
   if (!pizza?.moved) return null;
   if (isForChild && !facts.division)
     return pizza.open ? null : { text: "That was quick!", mood: "happy", hue: "good" };
@@ -68,11 +69,11 @@ export function Cook({
   isNameBeside = false,
   isQuiet = false,
 }: CookProps) {
-  const { nodeOf, isForChild } = useEnvironment();
+  const { nodeOf, isForChild, isChallenge } = useEnvironment();
   const isCooking = facts.cooks.includes(id) && !isQuiet;
   const remark = isCooking
     ? reportOf(nodeOf(id)?.view.caption ?? "", isForChild)
-    : opinionOf(facts, isForChild);
+    : opinionOf(facts, isForChild, isChallenge);
   // Under mod N, the misplaced pizza needs the room beside Alice.
   const speaks = isCooking || (id === "c1" && !isQuiet && !facts.division);
   const bubble = {

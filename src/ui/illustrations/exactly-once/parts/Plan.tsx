@@ -14,23 +14,17 @@ const LONGEST = 1_500_000;
 export function TimeoutBar({ facts: { timeout, customers }, width }: PlanProps) {
   const [left, size] = width > 500 ? [190, 17] : [140, 13];
   const xOf = (span: number): number => left + ((width - left - 24) * span) / LONGEST;
-  const { givesUp } = customers[0]!;
-  const hue = givesUp ? "gray" : "orange";
+  if (customers[0]!.givesUp) return <Text x={width / 2} text="No retries" size={size} />;
   return (
     <>
-      <Text
-        x={left - 8}
-        anchor="end"
-        text={givesUp ? "No retries" : `Retry after ${timeout / 1e6} s`}
-        size={size}
-      />
+      <Text x={left - 8} anchor="end" text={`Retry after ${timeout / 1e6} s`} size={size} />
       <rect
         x={left}
         y={-8}
         width={xOf(timeout) - left}
         height={16}
         rx={4}
-        style={{ fill: tint(hue, 0.4), stroke: color(hue) }}
+        style={{ fill: tint("orange", 0.4), stroke: color("orange") }}
       />
       <Handle setting="set resend" at={(span) => [xOf(span), 0]} />
     </>

@@ -182,6 +182,8 @@ interface TripProps {
   readonly isGhost?: boolean;
   /** Whether the request is taking far longer than usual. */
   readonly isSlow?: boolean;
+  /** Whether the client retried before the response arrived. */
+  readonly isLate?: boolean;
   /** Whether there is room for a note below the receipt. */
   readonly hasRoom?: boolean;
   /** The side that the learner plays, while they decide. */
@@ -198,6 +200,7 @@ export function Trip({
   viewer,
   isGhost,
   isSlow = false,
+  isLate,
   hasRoom,
 }: TripProps) {
   const { isForChild, isLab } = useEnvironment();
@@ -211,7 +214,8 @@ export function Trip({
   const name = nameOf(attempt);
   const spellsOut = end - left > 8 * size && !isForChild;
   const loss = spellsOut ? "response lost" : "reply lost";
-  const answer = response && (isLost(response) ? loss : response.answer);
+  const delay = end - left > 12 * size ? ", after the retry" : ", late";
+  const answer = response && (isLost(response) ? loss : response.answer + (isLate ? delay : ""));
   const tone = response?.answer === "Refused" ? "warning" : "green";
   const hasCrash =
     (attempt.precedesCrash || attempt.result === "crashed") && !isLab && viewer !== "client";

@@ -305,8 +305,6 @@ export function Diagram({ facts, width, height, time, only, hasMarkers }: Diagra
         const track = trackOf(event.node);
         // Markers come and go above and below a middle timeline, so its recording's label sits on the line.
         const isOnLine = hasMarkers && track > 0 && track < processes.length - 1;
-        // In the final challenge, every payment arrives from the timeline below.
-        const isFromBelow = facts.week !== null && event.mark?.startsWith("+");
         const labelX = labelXs.get(event);
         return (
           event.mark && (
@@ -326,12 +324,7 @@ export function Diagram({ facts, width, height, time, only, hasMarkers }: Diagra
                   hue="purple"
                 />
               ) : (
-                <Text
-                  x={labelX}
-                  y={y + (track > 0 && !isFromBelow ? 15 : -15)}
-                  text={event.mark}
-                  size={size}
-                />
+                <Text x={labelX} y={y + (track > 0 ? 15 : -15)} text={event.mark} size={size} />
               )}
             </g>
           )

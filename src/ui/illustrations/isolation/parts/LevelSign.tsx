@@ -4,7 +4,7 @@ import { At, Clickable, EDGE, Emblem, SCENERY, Text, useEnvironment } from "../.
 const SIGNS: Readonly<Record<string, readonly [emblem: string, rule: string]>> = {
   "Read uncommitted": ["eyes", "reads see unfinished writes"],
   "Read committed": ["floppy-disk", "reads see only committed writes"],
-  "Repeatable read": ["clipboard", "repeats reads, rechecks at commit"],
+  "Repeatable read": ["clipboard", "a row reads the same each time"],
   Snapshot: ["camera", "reads a photo, checks only writes"],
   Serializable: ["shield", "as if the doctors took turns"],
 };
@@ -15,7 +15,7 @@ export function LevelSign({ level }: { readonly level: string }) {
   const sign = SIGNS[level];
   if (!sign) return null;
   return (
-    <Clickable subject={{ type: "choice", label: "level" }} x={-153} y={-3} width={306} height={50}>
+    <>
       <rect
         x={-149}
         width={298}
@@ -33,7 +33,7 @@ export function LevelSign({ level }: { readonly level: string }) {
         weight={800}
       />
       {!isForChild && <Text x={20} y={33} text={sign[1]} size={14} weight={500} />}
-    </Clickable>
+    </>
   );
 }
 

@@ -111,14 +111,14 @@ export function SortedQueue({ queue: { owner, entries, peers }, width, height }:
         />
       )}
       {peers.map(({ id, ts }, i) => (
-        <At key={id} y={first + i * pitch}>
+        <At key={id} y={first + (i + 1 - peers.length / 2) * pitch}>
           <Text
             x={left / 2}
             text={isLarge ? `Latest from\n${id}` : id}
             size={13}
             hue={hueFor(id)}
           />
-          {stamps.slice(ts).map((stamp) => (
+          {stamps.slice(ts, next?.ts ?? 0).map((stamp) => (
             <rect
               key={stamp}
               x={edgeOf(stamp - 1) + 2}

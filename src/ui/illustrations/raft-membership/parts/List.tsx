@@ -7,6 +7,7 @@ const LIST_HUES: Readonly<Record<string, Hue>> = {
   "n1 n2 n3 n4": "cyan",
   "n1 n2 n3 n4 n5": "purple",
   "n1 n2 n4": "lime",
+  "n1 n3 n4": "indigo",
   "n1 n3 n4 n5": "indigo",
   "n3 n4 n5": "orange",
 };

@@ -114,7 +114,11 @@ export function Robot({ member, facts, size, isUnknown = false, hasTerm = false 
             ) : (
               !member.isRemoved && <Mark kind="cross" x={35} y={3} size={22} />
             ))}
-          {member.isRemoved && <Emblem name="luggage" x={46} y={66} size={38} />}
+          {member.isRemoved && (
+            <Explained as="Suitcase: a removed server" forChild="Suitcase: left the team">
+              <Emblem name="luggage" x={46} y={66} size={38} />
+            </Explained>
+          )}
         </At>
         <Text
           y={0.735 * size}

@@ -13,6 +13,8 @@ export const countOf = ({ backers, voters }: Council): string =>
 interface VerdictProps {
   readonly council: Council;
   readonly facts: Assembly;
+  /** The count that the verdict is about, if they share a plate. */
+  readonly prefix?: string;
   readonly x?: number;
   readonly y: number;
   readonly size: number;
@@ -21,14 +23,14 @@ interface VerdictProps {
 }
 
 /** Says whether a list has a majority. The lab also says if there's no leader, because nothing can commit then. */
-export function Verdict({ council, facts, isBare, ...place }: VerdictProps) {
+export function Verdict({ council, facts, isBare, prefix = "", ...place }: VerdictProps) {
   const isLeaderless =
     useEnvironment().isLab && facts.members.every(({ role }) => role !== "leader");
   const shortfall = shortfallOf(council);
   const problem = shortfall > 0 ? `needs ${shortfall} more` : isLeaderless ? "no leader" : null;
   const words = {
     ...place,
-    text: problem ?? "majority",
+    text: prefix + (problem ?? "majority"),
     hue: problem ? "warning" : "good",
   } as const;
   return isBare ? <Text {...words} /> : <Chip {...words} look={problem ? "open" : "solid"} />;
@@ -61,7 +63,7 @@ export function Tallies({ facts, width, top, bottom, isAsked = false }: TalliesP
     const middle = Math.min(Math.max((first + last) / 2, span / 2 + 4), width - span / 2 - 4);
     const hue = hueOfList(council.voters);
     const deed = isRoomy ? ` ${isForChild ? "say yes" : council.subject}` : "";
-    const words = `${titleOf(council)}: ${countOf(council)}${deed}`;
+    const words = `${titleOf(council)}: ${countOf(council)}${deed} · `;
     const fit = span < 500 ? Math.min(size, 15) : size;
     return (
       <At key={`${council.owner} ${council.age === "old"}`} y={top + i * room}>
@@ -90,17 +92,15 @@ export function Tallies({ facts, width, top, bottom, isAsked = false }: TalliesP
           </At>
         ))}
         {isCounted && !isAsked ? (
-          <>
-            <Text x={middle - 4 * fit} y={0.67 * room} text={words} size={fit} />
-            <Verdict
-              council={council}
-              facts={facts}
-              x={middle + (isRoomy ? 9.6 : 4.5) * fit}
-              y={0.67 * room}
-              size={Math.max(13, fit - 2)}
-              isBare={room < 46}
-            />
-          </>
+          <Verdict
+            council={council}
+            facts={facts}
+            prefix={words}
+            x={middle}
+            y={0.69 * room}
+            size={Math.max(13, fit - 2)}
+            isBare={room < 54}
+          />
         ) : (
           <Text
             x={middle}

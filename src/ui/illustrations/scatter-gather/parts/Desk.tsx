@@ -29,6 +29,13 @@ interface Props {
 /** The time that the board covers at first, in simulated µs. */
 const MIN_SPAN = 1_300_000;
 
+/** Returns round times from zero to the span, with at most this many steps between them. */
+function ticksUpTo(span: number, steps: number): number[] {
+  let step = 500_000;
+  while (Math.floor(span / step) > steps) step *= 2;
+  return Array.from({ length: Math.floor(span / step) + 1 }, (_, i) => i * step);
+}
+
 function Frame(size: Pick<Props, "width" | "height">) {
   return (
     <rect {...size} rx={6} strokeWidth={4} style={{ fill: SCENERY.paper, stroke: SCENERY.wood }} />
@@ -47,12 +54,13 @@ export function Board({
   const { dialFor, isForChild } = useEnvironment();
   const hasDelay = dialFor("set hedge-after") !== null;
   const top = hasDelay ? 32 : 5;
+  const axis = height - (isForChild ? 5 : 20);
   const now = ended ?? time;
   // A root that gave up on a shard keeps the same scale as the one beside it, which may still be waiting.
   const edge = isPaired && waits.some(({ answered }) => answered === null) ? time : now;
   const span = Math.max(MIN_SPAN, edge - (began ?? edge));
   const isRoomy = width > 250;
-  const [left, row] = [isRoomy ? 68 : 20, (height - top - 5) / waits.length];
+  const [left, row] = [isRoomy ? 68 : 20, (axis - top) / waits.length];
   const xAfter = (delay: number) => left + ((width - left - (isRoomy ? 80 : 62)) * delay) / span;
   const xOf = (at: number) => xAfter(Math.max(0, at - (began ?? at)));
   const mark = xAfter(hedgeDelay);
@@ -61,6 +69,20 @@ export function Board({
   return (
     <>
       <Frame width={width} height={height} />
+      {!isForChild &&
+        ticksUpTo(span, isRoomy ? 3 : 1).map((tick) => (
+          <g key={tick}>
+            <path d={`M${xAfter(tick)} ${top} V${axis}`} style={{ stroke: FAINT }} />
+            <Text
+              x={xAfter(tick)}
+              y={axis + 9}
+              text={tick === 0 ? "0" : seconds(tick)}
+              size={13}
+              weight={500}
+              hue="gray"
+            />
+          </g>
+        ))}
       {waits.map(({ shard, answered, isCountedTwice }, i) => {
         const isHedged = hedged !== null && (answered === null || answered > hedged);
         const end = xOf(answered ?? now);
@@ -154,7 +176,7 @@ export function Board({
       {hasDelay && (
         <>
           <path
-            d={`M${mark} 18 V${hedgeDelay < span ? height - 5 : top}`}
+            d={`M${mark} 18 V${hedgeDelay < span ? axis : top}`}
             strokeWidth={2.5}
             strokeDasharray="4 5"
             style={{ stroke: EDGE }}

@@ -47,7 +47,7 @@ const LEGEND = {
     as: "Applied sale: this server counts the seat as sold",
     forChild: "Solid block: glued in place",
   },
-  lost: { as: "Missed sale: its message never reached this server" },
+  lost: { as: "Empty shelf: this server never heard about the sale" },
   refused: { as: false },
 } as const;
 
@@ -58,25 +58,24 @@ interface Size {
 
 interface BlockProps extends Size {
   readonly sale: Sale;
-  /** Whether the learner's plan drops the sale's first message to this server. */
-  readonly wasDropped: boolean;
 }
 
 /** Draws one sale, centered. A sale that never made it into the history hangs askew. */
-function Block({ sale, wasDropped, width, height }: BlockProps) {
+function Block({ sale, width, height }: BlockProps) {
   const { isForChild, measure } = useEnvironment();
   const { state, zxid, buyer } = sale;
   const hue = hueOf(buyer === "c1" ? "3" : "4");
-  const isMissed = state === "lost" || state === "refused";
-  const hasHead = width > 110 && buyer !== null && !isMissed;
   const isRefused = state === "refused";
+  const hasHead = width > 110 && buyer !== null && !isRefused;
   const paint = isRefused
     ? { fill: tint("warning", 0.25), stroke: color("warning") }
-    : isMissed
-      ? { fill: "none", stroke: color("gray") }
-      : { fill: state === "applied" ? shade(hue) : tint(hue), stroke: shade(hue) };
-  const arrived = wasDropped ? "resent" : (buyer ?? "");
-  const word = state === "lost" && !isForChild ? "missed" : isMissed ? state : arrived;
+    : { fill: state === "applied" ? shade(hue) : tint(hue), stroke: shade(hue) };
+  const word = isRefused ? state : (buyer ?? "");
+  // A server knows nothing about a lost sale, so its shelf has no block.
+  if (state === "lost")
+    return (
+      <Text text={width > 110 ? "(never arrived)" : "(lost)"} size={13} weight={500} hue="bad" />
+    );
   // After a long run, a narrow block has no room for the zxid.
   const name = isForChild || measure(`${zxid} ${word}`, 13) > width - 2 ? word : `${zxid} ${word}`;
   return (
@@ -87,13 +86,13 @@ function Block({ sale, wasDropped, width, height }: BlockProps) {
         width={width}
         height={height}
         rx={5}
-        strokeWidth={isMissed ? 1.2 : 2}
-        strokeDasharray={state === "applied" || isRefused ? undefined : isMissed ? "1 4" : "6 4"}
+        strokeWidth={isRefused ? 1.2 : 2}
+        strokeDasharray={state === "applied" || isRefused ? undefined : "6 4"}
         style={paint}
       />
       {hasHead && <Head id={buyer} mood="neutral" x={19 - width / 2} size={0.68 * height} />}
-      {isMissed ? (
-        <Text text={name} size={width > 110 ? 16 : 13} hue={isRefused ? undefined : "bad"} />
+      {isRefused ? (
+        <Text text={name} size={width > 110 ? 16 : 13} />
       ) : (
         <Text
           x={hasHead ? 15 : 0}
@@ -148,7 +147,7 @@ interface BoothProps extends Size {
 
 /** Draws a booth with the origin at the top center. */
 export function Booth({ booth, first, seats, width, height, isShuttered, isCompared }: BoothProps) {
-  const { isForChild, you, nameOf, nodeOf, isLab, isPlanning, plan } = useEnvironment();
+  const { isForChild, you, nameOf, nodeOf, isLab, isPlanning } = useEnvironment();
   const { id, state, sales, gaps, last, skipped } = booth;
   const [isDown, leads] = [state === "down", state === "broadcast"];
   const isRising = ["election", "discovery", "synchronisation"].includes(state);
@@ -164,19 +163,18 @@ export function Booth({ booth, first, seats, width, height, isShuttered, isCompa
     height: pitch - 3,
   };
   const source = `${width > 150 ? "history " : ""}from epoch ${booth.synchronized}`;
-  const showsSource = isCompared && !isDown && !isForChild;
+  const showsSource = isCompared && !isForChild;
   const isCaughtUp = booth.hasCaughtUp && state === "following";
   const isBehind = state === "joining" && sales.some((sale) => sale.state === "refused");
   const role = isCaughtUp ? "caught up" : isBehind ? "missed a sale" : (STATUS[state] ?? state);
   const status = nodeOf(id)?.status === "paused" ? "paused" : showsSource ? source : role;
   // In the lab, a gap soon moves out of view, so the counter keeps count.
   const hasSkipped = isLab && skipped > 0 && !isDown;
-  // The bin borrows the top shelf while that shelf is empty.
+  // The bin stands beside a wide booth. In a narrow one, it borrows the top shelf while that shelf is empty.
+  const isBinOutside = width > 150;
   const hasBin =
     !isLab && booth.discarded.length > 0 && sales.every(({ seat }) => seat < first + seats - 1);
   const isLeftBehind = first > 1 && last < first;
-  // The first question in final-challenge.md drops seat 1 for no one, B, or C.
-  const missesFirst = Boolean(isPlanning) && id === [null, "n2", "n3"][plan?.[0] ?? 0];
   return (
     <>
       <rect
@@ -208,7 +206,7 @@ export function Booth({ booth, first, seats, width, height, isShuttered, isCompa
           </>
         ) : (
           <At opacity={isDown ? 0.7 : 1}>
-            {Array.from({ length: seats - Number(hasBin) }, (_, i) => (
+            {Array.from({ length: seats - Number(hasBin && !isBinOutside) }, (_, i) => (
               <Text
                 key={i}
                 x={left + gutter / 2}
@@ -238,18 +236,26 @@ export function Booth({ booth, first, seats, width, height, isShuttered, isCompa
               />
             )}
             {hasBin && (
-              <At x={blockX} y={levelOf(first + seats - 1)}>
+              <At
+                x={
+                  isBinOutside
+                    ? (id === "n3" ? -1 : 1) * (width / 2 + (booth.discarded.length > 1 ? 39 : 25))
+                    : blockX
+                }
+                y={isBinOutside ? height - 10 : levelOf(first + seats - 1)}
+              >
                 <Explained
                   as="Discarded sale: it wasn’t in the history that this server adopted"
                   forChild="Trash: a block that was taken off"
                 >
-                  <Emblem name="wastebasket" x={width > 150 ? -38 : -32} size={0.8 * pitch} />
+                  <Emblem name="wastebasket" x={isBinOutside ? 0 : -32} size={0.8 * pitch} />
                   <Chip
-                    x={-20}
-                    anchor="start"
+                    x={isBinOutside ? 0 : -20}
+                    y={isBinOutside ? -25 : 0}
+                    anchor={isBinOutside ? "middle" : "start"}
                     text={isForChild ? "block" : booth.discarded.slice(-2).join(" ")}
                     hue="warning"
-                    size={width > 150 ? 16 : 13}
+                    size={13}
                   />
                 </Explained>
               </At>
@@ -266,7 +272,7 @@ export function Booth({ booth, first, seats, width, height, isShuttered, isCompa
               .map((sale) => (
                 <At key={sale.seat} x={blockX} y={levelOf(sale.seat)}>
                   <Explained {...LEGEND[sale.state]}>
-                    <Block sale={sale} wasDropped={missesFirst && sale.seat === 1} {...block} />
+                    <Block sale={sale} {...block} />
                   </Explained>
                 </At>
               ))}
@@ -323,7 +329,13 @@ export function Booth({ booth, first, seats, width, height, isShuttered, isCompa
         />
       )}
       {leads && <Crown x={left + 16} y={-7} size={26} />}
-      {isDown && !isForChild && <Mark kind="cross" x={left + 10} y={floor + COUNTER / 2} />}
+      {isDown && !isForChild && (
+        <Mark
+          kind="cross"
+          x={left + (showsSource ? 2 : 10)}
+          y={showsSource && width < 150 ? AWNING : floor + COUNTER / 2}
+        />
+      )}
     </>
   );
 }

@@ -6,8 +6,8 @@ import {
   color,
   EDGE,
   Emblem,
-  Head,
   Mark,
+  Person,
   SCENERY,
   Text,
   tint,
@@ -57,12 +57,12 @@ function Chair({
         return seated.includes(id) && !isForChild ? (
           <Coat key={id} owner={id} x={x} />
         ) : (
-          <Head
+          <Person
             key={id}
             id={id}
             x={x}
-            y={-24}
-            size={isWrong ? 32 : 38}
+            y={-29}
+            size={isWrong ? 52 : 60}
             mood={isWrong ? "sad" : mood}
           />
         );
