@@ -2,7 +2,8 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import type { Worker } from "node:worker_threads";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { emptyScript } from "../sim/intervention.ts";
 import type { Explored, Found, SearchRequest } from "../search/request.ts";
 import { searchInPool } from "./search-pool.ts";
@@ -58,16 +59,25 @@ const found: Found = {
   events: 40,
 };
 
-/** Creates a worker module that sends `replies` and then runs the code in `then`. */
-function worker(replies: readonly unknown[], then: string): URL {
-  const file = join(folder, `${Math.abs(replies.length * 31 + then.length)}.mjs`);
+/** Creates a worker module that sends one reply, and then stays alive until it's told to crash. */
+function worker(reply: { readonly type: string; readonly [field: string]: unknown }): URL {
+  const file = join(mkdtempSync(join(folder, "worker-")), "worker.mjs");
   writeFileSync(
     file,
     `import { parentPort } from "node:worker_threads";
-     for (const reply of ${JSON.stringify(replies)}) parentPort.postMessage(reply);
-     setTimeout(() => { ${then} }, 50);`,
+     parentPort.postMessage(${JSON.stringify(reply)});
+     parentPort.on("message", (message) => {
+       if (message === "crash") throw new Error("out of memory");
+     });`,
   );
   return pathToFileURL(file);
+}
+
+/** Calls `act` for each of this test's workers, right after the pool has received its reply. */
+function afterReply(act: (thread: Worker) => void): void {
+  const listen = (thread: Worker) => void thread.once("message", () => act(thread));
+  process.on("worker", listen);
+  onTestFinished(() => void process.off("worker", listen));
 }
 
 const report = (best: Found | null) => ({
@@ -82,7 +92,8 @@ const never = new AbortController().signal;
 describe("the pool", () => {
   test("reports a crashed worker and keeps its statistics", async () => {
     const said: string[] = [];
-    const file = worker([report(null)], `throw new Error("out of memory")`);
+    const file = worker(report(null));
+    afterReply((thread) => thread.postMessage("crash"));
     const pooled = await searchInPool(file, [order, order], 60_000, never, (s) => said.push(s));
     expect(pooled.found).toBe(null);
     expect(pooled.explored).toMatchObject({ runs: 6, states: 40 });
@@ -92,19 +103,19 @@ describe("the pool", () => {
 
   test("keeps the statistics and a partly shrunk run when interrupted", async () => {
     const interrupt = new AbortController();
-    setTimeout(() => interrupt.abort(), 1_000);
-    const file = worker([report(found)], "setInterval(() => {}, 1000)");
+    const file = worker(report(found));
+    afterReply(() => interrupt.abort());
     const pooled = await searchInPool(file, [order], 60_000, interrupt.signal, () => {});
     expect(pooled).toMatchObject({ found, explored, interrupted: true });
   });
 
   test("stops at the first counterexample, and rejects an invalid request", async () => {
     const outcome = { type: "outcome", outcome: { found, explored } };
-    const finds = worker([outcome], "setInterval(() => {}, 1000); ");
+    const finds = worker(outcome);
     expect(await searchInPool(finds, [order, order], 60_000, never, () => {})).toMatchObject({
       found,
     });
-    const refuses = worker([{ type: "rejected", message: "no such invariant" }], "");
+    const refuses = worker({ type: "rejected", message: "no such invariant" });
     await expect(searchInPool(refuses, [order], 60_000, never, () => {})).rejects.toThrow(
       "no such invariant",
     );
