@@ -69,6 +69,13 @@ test("named timers hide the others", () => {
   expect(movesOn("n1", named)).toEqual(["Tell a friend: fire n1 gossip"]);
 });
 
+test("a tool doesn't allow a timer that happens to have its name", () => {
+  const node = { ...frames[0], timers: [{ label: "pause" }] } as unknown as NodeFrame;
+  const waiting = { ...run, nodes: new Map([["n1", node]]) };
+  const moves = movesFor({ type: "node", id: "n1" }, waiting, playing({ tools: ["pause"] }));
+  expect(moves.map(({ line }) => line)).toEqual(["pause n1"]);
+});
+
 test("a client offers its own requests", () => {
   const requests = ["c1", "c2"].map((client) => ({
     client,

@@ -121,9 +121,7 @@ function isAllowed(
   if (type === "send") return tools.includes("fire to");
   if (type !== "fire") return tools.some((tool) => line.startsWith(tool.split(" ")[0]!));
   if (timers.length > 0) return timers.some(({ timer }) => fires(action, timer));
-  return tools.some(
-    (tool) => tool === "fire" || tool === "fire to" || fires(action, tool.replace(/^fire /, "")),
-  );
+  return ["fire", "fire to", `fire ${line.split(" ")[2]}`].some((tool) => tools.includes(tool));
 }
 
 function fires({ type, line }: MenuAction, timer: string): boolean {
