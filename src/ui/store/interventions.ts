@@ -74,7 +74,7 @@ export function createInterventions(
   };
 
   const succeeded = (rejection: Rejection | null): boolean => {
-    if (rejection) toast(formatRejection(rejection), "wrong");
+    if (rejection) toast(formatRejection(rejection, page.getState().manifest?.nodes), "wrong");
     return rejection === null;
   };
 

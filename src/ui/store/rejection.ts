@@ -20,9 +20,17 @@ export function withLine({ why, line }: Rejection): string {
   return line > 0 ? `line ${line}: ${why}` : why;
 }
 
-/** Formats a rejection for the user who wrote the script. Omits the line number if it is 1. */
-export function formatRejection(rejection: Rejection): string {
-  return capitalized(rejection.line === 1 ? rejection.why : withLine(rejection));
+/**
+ * Formats a rejection for the user who wrote the script. Omits the line number if it is 1.
+ *
+ * @param nodes Their IDs aren't capitalized, so that the page can still replace them with display names.
+ */
+export function formatRejection(
+  rejection: Rejection,
+  nodes: readonly { readonly id: string }[] = [],
+): string {
+  const text = rejection.line === 1 ? rejection.why : withLine(rejection);
+  return nodes.some(({ id }) => text.startsWith(`${id} `)) ? text : capitalized(text);
 }
 
 /** Formats a rejection without its line number, for a script that the user didn't write. */
@@ -35,8 +43,9 @@ export function errorText(error: unknown): string {
   return capitalized(error instanceof Error ? error.message : String(error));
 }
 
+/** Capitalizes a sentence, unless it starts with a numbered ID such as `n2` or `m14`. */
 export function capitalized(text: string): string {
-  return text.charAt(0).toUpperCase() + text.slice(1);
+  return /^[a-z]+\d/.test(text) ? text : text.charAt(0).toUpperCase() + text.slice(1);
 }
 
 /** The result of an action if the user leaves the page before its run opens. */
