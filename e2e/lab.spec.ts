@@ -365,3 +365,23 @@ test("a setting that starts a new run doesn't start the suggestions over", async
   await lab.node("tm").click();
   await expect(suggestion).not.toContainText("Switch to 2PC");
 });
+
+test("a lab that continues a scene says so, and can start fresh", async ({ page }) => {
+  const lab = new Lab(page);
+  const note = page.getByRole("region", { name: "Continued run" });
+  const suggestion = page.getByRole("region", { name: "Try this" });
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto("./#/byzantine-generals?scene=1.3");
+  await expect(page.locator("#stage")).toContainText("Crushed!");
+  await lab.button("Lab").click();
+  await expect(note).toBeVisible();
+  // This scene has only three generals, so Carl isn't there to be clicked.
+  await expect(suggestion).toContainText("right-click the commander");
+
+  await lab.button("Start fresh").click();
+  await expect(note).toBeHidden();
+  await expect(suggestion).toContainText("Click Carl");
+  await page.getByRole("link", { name: "Lesson", exact: true }).click();
+  await expect(page).toHaveURL(/scene=1\.3/);
+  expect(lab.consoleErrors).toEqual([]);
+});

@@ -12,7 +12,7 @@ import { withoutEnd } from "./change-script.ts";
 import { rowsIn } from "./messages/activity.ts";
 import { nextRequest } from "./messages/click-request.ts";
 import { nameKey } from "./name-key.ts";
-import { nextSuggestion } from "./messages/suggestions.ts";
+import { namesMissingNode, nextSuggestion } from "./messages/suggestions.ts";
 import { loadScenario, scenarioIds } from "./scenarios.ts";
 import { LabSession } from "./testing/lab-session.ts";
 
@@ -78,6 +78,21 @@ test("one caveat covers several rules that are off", async () => {
   expect(session.situation().why).toMatch(/ With those rules off, this might not be true\.$/);
 });
 
+test.each([
+  ["byzantine-generals", 1, "Carl"],
+  ["publish-subscribe", 8, "broker"],
+])("entered from %s scene %i, the lab doesn't ask for %s", async (id, scene, name) => {
+  const lesson = await lessonFiles[`/src/lessons/${id}/lesson.md`]!();
+  const scenario = (await loadScenario(id))!;
+  const skipped: string[] = [];
+  for (const { script } of splitIntoSegments(lesson.scenes[scene - 1]!)) {
+    const { guide, manifest } = await LabSession.open(scenario, script);
+    for (const suggestion of guide.suggestions)
+      if (namesMissingNode(suggestion, manifest)) skipped.push(suggestion.text.student);
+  }
+  expect(skipped.join(" ")).toContain(name);
+});
+
 describe.each(labIds)("the %s lab", (id) => {
   const open = async (script?: string): Promise<LabSession> =>
     LabSession.open((await loadScenario(id))!, script);
@@ -123,6 +138,7 @@ describe.each(labIds)("the %s lab", (id) => {
       if (verb === "set" || verb === "rule") expect(valuesOf(name)).toContain(value);
     }
     expect(nextSuggestion(run, guide)).toBe(0);
+    expect(suggestions.filter((one) => namesMissingNode(one, manifest))).toEqual([]);
   });
 
   test("opens alive, and reports no outage while there is no fault", async () => {

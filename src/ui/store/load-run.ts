@@ -46,6 +46,8 @@ export type Openable =
   | { readonly address: string; readonly shows?: true }
   /** Opens a lesson from the start, with its default settings. */
   | { readonly lesson: string; readonly seed?: number }
+  /** Starts this lesson's lab over, with its default settings and client traffic. */
+  | { readonly freshLab: string }
   /** Restarts the current lesson with this seed and the current settings. */
   | { readonly seed: number }
   /** Switches from the guided lesson to its free-form lab, continuing the run that is on the screen. */
@@ -385,8 +387,9 @@ export function createRunLoader({
     const own = (staged && manifest?.scenario) ?? lesson!;
     const hash = linkToLab(own);
     const left = { type: "scenes", lesson: lesson!, at: readAddress(address ?? "").scene } as const;
+    const isInScene = staged !== null && Boolean(left.at) && left.at !== "start";
     // Past the opening card, the learner knows the scene's picture, so the run continues in a picture too.
-    if (staged?.shows && left.at && left.at !== "start") page.setState({ prefersPicture: true });
+    if (isInScene && staged.shows) page.setState({ prefersPicture: true });
     const generation = ++latest;
     address = asRouted(hash);
     page.setState({ ...labState(own), left, presenter: false, selected: null, tool: "point" });
@@ -397,7 +400,10 @@ export function createRunLoader({
       own,
       staged && reply.type === "recording" ? reply.text : undefined,
     );
-    if (address === asRouted(hash)) page.setState({ left, speed: defaultSpeed(), overTcp: false });
+    if (address === asRouted(hash)) {
+      const continued = isInScene && !rejection ? page.getState().opened : null;
+      page.setState({ left, continued, speed: defaultSpeed(), overTcp: false });
+    }
     return rejection;
   }
 
@@ -540,6 +546,7 @@ export function createRunLoader({
         ? openInWorkshop(what)
         : openScript(what);
     if ("lab" in what) return continueInLab();
+    if ("freshLab" in what) return openLab(what.freshLab);
     if ("lesson" in what) return openLesson(what.lesson, what.seed);
     const { lesson, manifest } = page.getState();
     if (lesson === null) return null;

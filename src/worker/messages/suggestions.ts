@@ -1,5 +1,22 @@
 import type { LabGuide, Suggestion } from "../../sdk/teaching/lab-guide.ts";
 import { actionsSoFar, type RunSnapshot } from "./activity.ts";
+import type { Manifest } from "./manifest.ts";
+
+/**
+ * Returns whether a suggestion names a node that isn't in the run. That happens after a setting has removed the node,
+ * or when the lab continues a scene that has a smaller cast.
+ */
+export function namesMissingNode(
+  { text }: Suggestion,
+  { nodes, names = {} }: Pick<Manifest, "nodes" | "names">,
+): boolean {
+  const present = new Set(nodes.map(({ id }) => names[id]));
+  const words = ` ${text.student} `.replaceAll(/[^\p{L}\d]+/gu, " ");
+  // Keys have display names too, but only the nodes' names are capitalized.
+  return Object.entries(names)
+    .filter(([, name]) => /^\p{Lu}/u.test(name) && !present.has(name))
+    .some(([id, name]) => words.includes(` ${name} `) || words.includes(` the ${id} `));
+}
 
 /**
  * Returns the index of the first suggestion, from `start` on, that the learner hasn't followed in this run. If there is

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from "react";
 import { textFor } from "../../../worker/messages/level.ts";
 import type { LabGuide } from "../../../worker/messages/manifest.ts";
-import { nextSuggestion } from "../../../worker/messages/suggestions.ts";
+import { namesMissingNode, nextSuggestion } from "../../../worker/messages/suggestions.ts";
 import { Caption } from "../caption/Caption.tsx";
 import { useLab, usePage, useRecording } from "../../components/lab-context.ts";
 import { Legend } from "../overlays/Legend.tsx";
@@ -10,6 +10,7 @@ import { LazyBoundary } from "../../components/LazyBoundary.tsx";
 import { ScrollRegion } from "../../components/ScrollRegion.tsx";
 import { About, OnRealSystem } from "../recording/lazy.ts";
 import { SandboxLink } from "../sandbox/examples/lazy.ts";
+import { ContinuedRun } from "./ContinuedRun.tsx";
 import { Guarantees } from "./Guarantees.tsx";
 import { GuideText } from "./GuideText.tsx";
 import { LevelSwitch } from "./LevelSwitch.tsx";
@@ -60,6 +61,7 @@ export function Explain({ legend = false, caption = true }: ExplainProps) {
         <ScrollRegion ref={scroller} label="Explanation" className={styles.body}>
           {guide && lesson !== null && (
             <>
+              <ContinuedRun lesson={lesson} />
               <section aria-label="This system">
                 <h2>This system</h2>
                 <GuideText text={textFor(level, guide.about)} />
@@ -106,8 +108,11 @@ function TryThis({ guide, lesson }: { readonly guide: LabGuide; readonly lesson:
       }),
     [lab, guide],
   );
-  const suggestion = usePage(({ shown, level }) => {
-    const next = guide.suggestions[nextSuggestion(shown, guide, reached)];
+  const suggestion = usePage(({ shown, level, manifest }) => {
+    const suggestions = guide.suggestions
+      .slice(reached)
+      .filter((one) => !manifest || !namesMissingNode(one, manifest));
+    const next = suggestions[nextSuggestion(shown, { suggestions })];
     return next && textFor(level, next.text);
   });
   const isChallenge = usePage((page) => page.attempt !== null);

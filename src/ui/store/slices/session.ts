@@ -12,6 +12,8 @@ export interface SessionSlice {
   readonly seed: number;
   /** A counter that goes up whenever a lesson or a run is opened. */
   readonly opened: number;
+  /** The value of `opened` for the last run that the lab took over from a scene, or null if there was none. */
+  readonly continued: number | null;
   /** The run as the panels see it: at most 200 ms old while it plays, and exact while it is paused. */
   readonly shown: Run;
   /** The progress of a long seek, or null if none is running. */
@@ -25,6 +27,7 @@ export function initialSession(): SessionSlice {
     manifest: null,
     seed: 1,
     opened: 0,
+    continued: null,
     shown: emptyRun(),
     progress: null,
   };
