@@ -29,6 +29,9 @@ test("a learner who acts too late can rewind and try again earlier @fast", async
   await page.evaluate(() => window.netsplit.do("cut n1-n2"));
   await lab.goTo(60);
   await expect(reader.caption).toContainText("Oslo still reached B.");
+  // “Try again” keeps its place, so that a quick click doesn't reveal the solution.
+  await expect(reader.button("Try again")).toBeEnabled();
+  await expect(reader.text.getByRole("button", { name: "Show solution" })).toBeVisible();
 
   await reader.button("Rewind").click();
   await expect.poll(async () => (await lab.state()).time).toBe(1_150_000);

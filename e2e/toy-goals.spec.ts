@@ -17,8 +17,8 @@ test("meeting all of a toy's goals earns a star, and a met goal can be replayed"
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto("./#/load-balancing?scene=3.4");
   await expect(goals).toContainText("How this run ends");
-  await expect(goals).toContainText("Goals: 0 of");
-  await expect(goals.getByText("Shown now.")).toHaveCount(1);
+  await expect(goals).toContainText("Goals: 1 of");
+  await expect(goals.getByText("This one is done for you.")).toHaveCount(1);
   await expect(page.getByRole("banner")).toContainText(/0\/\d+ stars/);
 
   await meetGoals(page, outcomes);

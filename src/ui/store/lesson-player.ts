@@ -439,6 +439,7 @@ export class LessonPlayer {
     this.lab.playbackControls.pause();
     if (this.state.getState().exercise) void this.lab.attempts.follow(null);
     this.toy.close();
+    this.lab.page.setState({ menu: null });
     this.state.setState({ moving: false, exercise: null, role: null, challenge: null });
   }
 

@@ -29,8 +29,6 @@ import type { Taps } from "./taps.ts";
 export interface ToyEnding {
   /** The ID of the figure on the stage, if there is one. */
   readonly figure: string | null;
-  /** Whether the sliders still have the values that the toy opened with, because the learner hasn't moved one. */
-  readonly isOpening: boolean;
   readonly top: Run;
   readonly bottom: Run | undefined;
 }

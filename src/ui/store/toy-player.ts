@@ -88,7 +88,7 @@ export class ToyPlayer {
   }
 
   /** Moves both runs to the toy's end, at `time` in simulated µs, and publishes them so that its outcome can be found. */
-  async #showEnding(time: number, { isOpening = false } = {}): Promise<void> {
+  async #showEnding(time: number): Promise<void> {
     const { lab, state } = this.session;
     const isCurrent = this.session.watch();
     const second = state.getState().second?.run;
@@ -96,12 +96,7 @@ export class ToyPlayer {
     const { toy } = state.getState();
     if (!isCurrent() || !toy) return;
     const figure = lab.page.getState().staged?.shows ?? null;
-    const ending = {
-      figure,
-      isOpening,
-      top: lab.live.getState(),
-      bottom: second?.live.getState(),
-    };
+    const ending = { figure, top: lab.live.getState(), bottom: second?.live.getState() };
     state.setState({ toy: { ...toy, ending } });
   }
 
@@ -127,8 +122,7 @@ export class ToyPlayer {
       isCurrent() && this.session.state.getState().toy?.paused === false;
     for (let rest = firstRest; isCurrent(); rest = TOY_REST) {
       if (lab.live.getState().time >= move.end) {
-        if (!this.session.state.getState().toy?.ending)
-          await this.#showEnding(move.end, { isOpening: true });
+        if (!this.session.state.getState().toy?.ending) await this.#showEnding(move.end);
         await wait(rest);
         if (isPlaying()) await lab.playbackControls.seek(part.run.opens);
       }

@@ -10,8 +10,6 @@ export interface Trial {
   readonly values: readonly string[];
   /** The index of the outcome, or -1 if none matched. */
   readonly outcome: number;
-  /** Whether the learner chose the values. Otherwise, the trial meets no goal. */
-  readonly isOwn: boolean;
 }
 
 /** Each toy's trials by its {@link toyKey}, with the latest one last. */
@@ -20,25 +18,23 @@ export const toyTrials = createStore<ReadonlyMap<string, readonly Trial[]>>(() =
 /** Identifies a toy in both of a lesson's tracks. */
 export const toyKey = (lesson: string | null, scene: number): string => `${lesson} ${scene}`;
 
-/** Returns the learner's latest trial that met the goal of the outcome with this index. */
+/** Returns the latest trial that met the goal of the outcome with this index. */
 export function trialMeeting(outcome: number, trials: readonly Trial[]): Trial | undefined {
-  return trials.findLast((trial) => trial.isOwn && trial.outcome === outcome);
+  return trials.findLast((trial) => trial.outcome === outcome);
 }
 
 /** Records how a toy ended. `scene` is its 0-based index in the lesson whose ID is `lesson`. */
 export function recordTrial(lesson: string, scene: number, beat: Beat, ending: ToyEnding): void {
-  const { figure, isOpening, top, bottom } = ending;
+  const { figure, top, bottom } = ending;
   const { sliders = [], outcomes } = beat;
   if (!outcomes) return;
   const values = sliders.map(
     ({ parameter, runs }) => (runs === "bottom" ? bottom! : top).settings.parameters[parameter]!,
   );
   const earlier = toyTrials.getState().get(toyKey(lesson, scene)) ?? [];
-  const same = earlier.find((trial) => trial.values.join() === values.join());
-  const isOwn = !isOpening || same?.isOwn === true;
   const trials = [
-    ...earlier.filter((trial) => trial !== same),
-    { values, isOwn, outcome: findOutcome(outcomes, measureToy(figure, top, bottom)) },
+    ...earlier.filter((trial) => trial.values.join() !== values.join()),
+    { values, outcome: findOutcome(outcomes, measureToy(figure, top, bottom)) },
   ];
   toyTrials.setState((all) => new Map(all).set(toyKey(lesson, scene), trials), true);
   if (outcomes.every((_, i) => trialMeeting(i, trials)))

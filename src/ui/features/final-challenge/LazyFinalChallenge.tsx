@@ -9,7 +9,7 @@ const FinalChallenge = lazy(() =>
 /** Loads the final challenge's card or controls when the learner starts it. */
 export function LazyFinalChallenge(props: FinalChallengeProps) {
   return (
-    <LazyBoundary>
+    <LazyBoundary fallback={props.part === "card" && <p>Loading…</p>}>
       <FinalChallenge {...props} />
     </LazyBoundary>
   );

@@ -1,13 +1,13 @@
-import { ChevronLeft, Lightbulb, Pause, Play, RotateCcw } from "lucide-react";
+import { ChevronLeft, Lightbulb, Pause, Play, Rewind, RotateCcw } from "lucide-react";
 import { useStore } from "zustand";
 import { useLab, usePhase, useRun } from "../../components/lab-context.ts";
 import { useTap } from "../../components/use-tap.ts";
-import { assignedTask } from "../../store/assigned-task.ts";
 import { Win } from "../wins/Win.tsx";
 import { ExerciseTimeline } from "./ExerciseTimeline.tsx";
 import styles from "./SceneCaption.module.css";
 import { Text } from "./Text.tsx";
 import { useAttemptEvents } from "./use-attempt-events.ts";
+import { useHasFailed } from "./use-has-failed.ts";
 import { useIsChildTrack, useLessonPlayer } from "./use-lesson-player.ts";
 
 /** If a solution’s moves all come within this many simulated µs of the start, their timing doesn’t matter. */
@@ -18,18 +18,10 @@ export function ExerciseControls() {
   const lab = useLab();
   const tap = useTap();
   const player = useLessonPlayer();
-  const { id, lesson, scene, exercise, startsItself } = useStore(player.state);
+  const { lesson, scene, exercise, startsItself } = useStore(player.state);
   const { status = null, isShown, began = 0 } = exercise ?? {};
-  const {
-    ends = Infinity,
-    hints,
-    forecast,
-    tools,
-    acts = 0,
-    isUntimed,
-  } = lesson?.scenes[scene]?.turn ?? {};
+  const { hints, forecast, tools, acts = 0, isUntimed } = lesson?.scenes[scene]?.turn ?? {};
   const child = useIsChildTrack();
-  const late = useRun(({ time }) => time > ends);
   // On a phone, the forecast is often out of view, so its next event takes the place of the prompt.
   const upcoming = useRun(({ time }) =>
     time > began && !status?.actions ? forecast?.find(({ at }) => at > time) : undefined,
@@ -37,9 +29,8 @@ export function ExerciseControls() {
   const attempt = useAttemptEvents();
   const isUntouched = attempt !== null && attempt.time <= began && attempt.moves.length === 0;
   const playing = usePhase() === "playing";
-  const isAssigned = useStore(assignedTask, (task) => task?.id === id && task.scene === scene + 1);
   const met = status?.met != null;
-  const failed = !met && (late || status?.rejected === true);
+  const failed = useHasFailed();
   const acted = failed && status !== null && status.actions > 0;
   const hint = failed && status?.hint != null ? hints?.[status.hint] : undefined;
   const message = (): string => {
@@ -79,17 +70,7 @@ export function ExerciseControls() {
           <ChevronLeft aria-hidden="true" />
           Back to lesson
         </button>
-        {failed ? (
-          !isAssigned && (
-            <button
-              type="button"
-              className={styles.again}
-              onClick={tap(() => player.exercise!.showSolution())}
-            >
-              Show solution
-            </button>
-          )
-        ) : (
+        {(acted || !failed) && (
           <button
             type="button"
             className={styles.again}
@@ -110,7 +91,7 @@ export function ExerciseControls() {
             className={styles.next}
             onClick={tap(() => player.exercise!.goBack())}
           >
-            <RotateCcw aria-hidden="true" />
+            {acted ? <Rewind aria-hidden="true" /> : <RotateCcw aria-hidden="true" />}
             {acted ? "Rewind" : "Try again"}
           </button>
         ) : (

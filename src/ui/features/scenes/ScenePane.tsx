@@ -133,10 +133,10 @@ function CurrentPart({ lesson, here, brief, notes }: CurrentPartProps) {
       {inTurn && <LazySceneLegend />}
       {state.exercise && <NodePeek acts={false} />}
       {inTurn && <Figures />}
-      {!brief && <LazyPictureLegend />}
       {!inTurn && !brief && hasTurn(lesson, scene) && player.atEndOfScene && (
         <LazyTurn part="card" />
       )}
+      {!brief && <LazyPictureLegend />}
       {level === "expert" && !brief && !isEmbedded && id !== null && !isCustomLesson(id) && (
         <p className={styles.reference}>
           <a href={linkToReference(id)}>Deep dive</a>

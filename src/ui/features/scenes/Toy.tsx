@@ -57,7 +57,8 @@ export function Toy({ beat, part }: ToyProps) {
         outcomes={outcomes}
         trials={trials}
         current={latest?.outcome ?? -1}
-        scrolls={canScroll && Object.keys(toy?.values ?? {}).length > 0}
+        isUntouched={Object.keys(toy?.values ?? {}).length === 0}
+        canScroll={canScroll}
         onRepeat={repeat}
       />
     )

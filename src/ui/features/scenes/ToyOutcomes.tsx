@@ -11,13 +11,17 @@ interface ToyOutcomesProps {
   readonly trials: readonly Trial[];
   /** The index of the outcome that the sliders' values produce, or -1 until that is known. */
   readonly current: number;
-  /** Whether the pane scrolls to show each new outcome. */
-  readonly scrolls: boolean;
+  /** Whether the sliders still have the values that the toy opened with. */
+  readonly isUntouched: boolean;
+  /** Whether the pane can scroll to show each outcome that the learner produces. */
+  readonly canScroll: boolean;
   onRepeat(this: void, trial: Trial): void;
 }
 
-/** Lists a toy's goals, checks off those that the learner has met, and explains the current one. */
-export function ToyOutcomes({ outcomes, trials, current, scrolls, onRepeat }: ToyOutcomesProps) {
+/** Lists a toy's goals, checks off those that a run has met, and explains the current one. */
+export function ToyOutcomes(props: ToyOutcomesProps) {
+  const { outcomes, trials, current, isUntouched, canScroll, onRepeat } = props;
+  const scrolls = canScroll && !isUntouched;
   const found = outcomes.map((_, i) => trialMeeting(i, trials));
   const count = found.filter(Boolean).length;
   const shown = outcomes[current];
@@ -37,14 +41,14 @@ export function ToyOutcomes({ outcomes, trials, current, scrolls, onRepeat }: To
             <button
               type="button"
               disabled={!found[i]}
-              aria-current={i === current && found[i] !== undefined}
+              aria-current={i === current}
               onClick={() => onRepeat(found[i]!)}
             >
               <span className={styles.box}>{found[i] && <Check aria-label="Done:" />}</span>
               <span>
                 {goal}
-                {i === current && !found[i] && (
-                  <small> Shown now. Do it yourself to check it off.</small>
+                {i === current && isUntouched && trials.length === 1 && (
+                  <small> This one is done for you.</small>
                 )}
               </span>
             </button>

@@ -82,6 +82,6 @@ export default {
     [360, 300],
   ],
   describe: () =>
-    "This is an example, not this run. A backend for frontend merges the responses from Tickets and Films, and sends the phone one response.",
+    "This is a made-up example. A backend for frontend merges the responses from Tickets and Films, and sends the phone one response.",
   Picture,
 } satisfies Drawing<null>;

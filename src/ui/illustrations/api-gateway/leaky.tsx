@@ -106,6 +106,6 @@ function Picture({ facts, width, height }: PictureProps<FirstRequests>) {
 export default {
   sizes: [[360, 225]],
   describe: ({ facts }) =>
-    `The token bucket passed ${forwardedAt(facts).length} of Alice’s first ${facts.arrivals.length} requests. The leaky bucket is an example, not this run. It would pass one every ${facts.interval} seconds.`,
+    `The token bucket passed ${forwardedAt(facts).length} of Alice’s first ${facts.arrivals.length} requests. The leaky bucket is a made-up example. It would pass one every ${facts.interval} seconds.`,
   Picture,
 } satisfies Drawing<FirstRequests>;

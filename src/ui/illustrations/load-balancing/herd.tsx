@@ -113,6 +113,6 @@ export default {
     [370, 330],
   ],
   describe: () =>
-    "This is an example, not this run. Three balancers see a stale count of 0 for s2. They all pick it, so its line is the longest.",
+    "This is a made-up example. Three balancers see a stale count of 0 for s2. They all pick it, so its line is the longest.",
   Picture,
 } satisfies Drawing<null>;

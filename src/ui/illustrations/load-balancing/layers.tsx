@@ -86,6 +86,6 @@ export default {
     [370, 330],
   ],
   describe: () =>
-    "This is an example, not this run. A layer 4 balancer sees only the address. A layer 7 balancer reads the request.",
+    "This is a made-up example. A layer 4 balancer sees only the address. A layer 7 balancer reads the request.",
   Picture,
 } satisfies Drawing<null>;

@@ -81,6 +81,6 @@ export default {
     [370, 330],
   ],
   describe: ({ facts }) =>
-    `This is an example, not this run. Each booking triggers the next: ${facts.services.join(", then ")}.${facts.isUndone ? " A refusal triggers cancellations in the opposite direction." : ""}`,
+    `This is a made-up example. Each booking triggers the next: ${facts.services.join(", then ")}.${facts.isUndone ? " A refusal triggers cancellations in the opposite direction." : ""}`,
   Picture,
 } satisfies Drawing<Choreography>;

@@ -97,6 +97,6 @@ export default {
     [370, 330],
   ],
   describe: () =>
-    "This is an example, not this run. With two-phase commit, all three services stay locked while o1 is down, so c2 can’t book.",
+    "This is a made-up example. With two-phase commit, all three services stay locked while o1 is down, so c2 can’t book.",
   Picture,
 } satisfies Drawing<readonly string[]>;

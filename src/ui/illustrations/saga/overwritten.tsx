@@ -128,7 +128,7 @@ export default {
     panelsOf(facts)
       .map(
         ({ title, guests, hue }) =>
-          `${hue === "bad" ? "The last panel is an example, not this run. " : ""}${title}: ${countIn(guests)}.`,
+          `${hue === "bad" ? "The last panel is a made-up example. " : ""}${title}: ${countIn(guests)}.`,
       )
       .join(" ") || "No one has booked a seat yet.",
   Picture,

@@ -77,6 +77,6 @@ export default {
     [370, 330],
   ],
   describe: () =>
-    "This is an example, not this run. While Alice’s seat is pending, Bob is told to try again. After her trip is compensated, he gets it.",
+    "This is a made-up example. While Alice’s seat is pending, Bob is told to try again. After her trip is compensated, he gets it.",
   Picture,
 } satisfies Drawing<null>;
