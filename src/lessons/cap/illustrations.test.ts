@@ -16,6 +16,15 @@ test("a request that never reaches a replica doesn't inherit the last one's majo
   expect(figureOf(play(scenario, script, 1.5), "majority")).toHaveProperty("facts.counts.c1", null);
 });
 
+test("a refused write leaves Alice at the zoo, but a refused read leaves her without a place", () => {
+  expect(figureOf(play(scenario, "3-same-script.txt", 2.8), "town")).toMatchObject({
+    facts: { places: { c1: "Zoo", c2: "Zoo" }, wasRefused: true },
+  });
+  expect(figureOf(play(scenario, "10-a-linearizable-read.txt", 3.6), "town")).not.toHaveProperty(
+    "facts.places.c1",
+  );
+});
+
 test("Park is erased after the partition heals, but Alice still goes there", () => {
   expect(figureOf(play(scenario, "6-after-the-heal.txt", 3), "town")).toMatchObject({
     facts: {

@@ -104,7 +104,7 @@ export const invariantInfo = {
   },
   addWins: {
     id: "add-wins",
-    title: "Add wins",
+    title: "Add wins in the cart",
     eli5: "Something stays on the list until someone who saw it there crosses it out.",
     source: "Shapiro et al. 2011, specification 15; Bieniusa et al. 2012",
   },

@@ -27,7 +27,7 @@ function placeOf(value: string): Card {
 }
 
 export interface Meeting {
-  /** The value that each client last read or wrote, unless a request has failed since. */
+  /** The value that each client last read or wrote, unless a failed request has put it in doubt. */
   readonly places: Readonly<Record<NodeId, string>>;
   /** How each client's latest request went. */
   readonly results: Readonly<Record<NodeId, Card>>;
@@ -60,7 +60,9 @@ export const meeting = defineMetric<Meeting>({
         const answered = clients.getContext(world.node(node))?.last?.answered === true;
         const stamp = answered ? "error" : "no answer";
         const wasRefused = state.wasRefused || answered;
-        const { [node]: _, ...places } = state.places;
+        const { [node]: _, ...others } = state.places;
+        // A write that definitely failed leaves the plan as it was.
+        const places = operation.f === "write" && outcome === "fail" ? state.places : others;
         return withResult({ ...state, places, wasRefused }, node, { severity: "bad", stamp });
       }
       const place = formatValue(operation.f === "read" ? value : operation.value);

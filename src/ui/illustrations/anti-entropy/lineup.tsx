@@ -3,6 +3,7 @@ import { useState } from "react";
 import {
   At,
   Chip,
+  color,
   ExampleTag,
   Panel,
   Person,
@@ -25,31 +26,37 @@ interface Search {
   readonly from: number;
   readonly cut: number;
   readonly to: number;
-  /** Whether each hash so far matched. */
-  readonly matches: readonly boolean[];
+  /** A's hash and B's, for each group so far. */
+  readonly pairs: readonly (readonly [string, string])[];
 }
 
-const START: Search = { from: 0, cut: 3, to: LOOKS.length, matches: [] };
+const START: Search = { from: 0, cut: 3, to: LOOKS.length, pairs: [] };
 
-function compare({ from, cut, to, matches }: Search): Search {
+/** Makes up a three-digit hash for a group of rows, which depends on whether one of them is wrong. */
+const hashOf = (from: number, to: number, isWrong: boolean): string =>
+  (0x100 + ((from * 911 + to * 2473 + (isWrong ? 1709 : 0)) % 0xf00)).toString(16);
+
+function compare({ from, cut, to, pairs }: Search): Search {
   // Even splits alternate between the two sides, which leads to Fay.
-  const isMatch = cut - from === to - cut ? matches.length % 2 === 1 : cut - from < to - cut;
+  const isMatch = cut - from === to - cut ? pairs.length % 2 === 1 : cut - from < to - cut;
   const first = isMatch ? cut : from;
-  return { from: first, cut: first + 1, to: isMatch ? to : cut, matches: [...matches, isMatch] };
+  const pair = [hashOf(from, cut, false), hashOf(from, cut, !isMatch)] as const;
+  return { from: first, cut: first + 1, to: isMatch ? to : cut, pairs: [...pairs, pair] };
 }
 
-function reportOn({ from, to, matches }: Search): { text: string; hue: Hue } {
+function reportOn({ from, to, pairs }: Search): { text: string; hue: Hue } {
   if (to - from === 1)
     return { text: "It’s Fay! Halving the suspects\nalways works: 16, 8, 4, 2, 1.", hue: "good" };
-  if (matches.length === BUDGET)
+  if (pairs.length === BUDGET)
     return {
       text: `Out of hashes, with ${to - from} suspects left.\nWhich split needs no luck?`,
       hue: "bad",
     };
+  const last = pairs.at(-1);
   const news =
-    matches.length === 0
+    last === undefined
       ? "Exactly one row differs at B."
-      : matches.at(-1)
+      : last[0] === last[1]
         ? "Same hash, so that group is fine."
         : "Different hash, so it’s in that group.";
   return { text: `${news}\n${to - from} suspects`, hue: "gray" };
@@ -57,8 +64,8 @@ function reportOn({ from, to, matches }: Search): { text: string; hue: Hue } {
 
 function Picture({ width, height }: PictureProps<null>) {
   const [search, setSearch] = useState(START);
-  const { from, cut, to, matches } = search;
-  const isOver = matches.length === BUDGET;
+  const { from, cut, to, pairs } = search;
+  const isOver = pairs.length === BUDGET;
   const [font, pitch] = [width > 500 ? 20 : 14, (width - 32) / LOOKS.length];
   const xOf = (row: number) => 16 + row * pitch;
   const action = isOver
@@ -71,12 +78,10 @@ function Picture({ width, height }: PictureProps<null>) {
       <ExampleTag x={width / 2} y={18} size={13} />
       <Chip x={width / 2} y={0.18 * height} size={font} {...reportOn(search)} />
       {!isOver && (
-        <Panel
-          x={xOf(from)}
-          y={0.3 * height}
-          width={(cut - from) * pitch}
-          height={0.33 * height}
-          hue="blue"
+        <path
+          d={`M${xOf(from)} ${0.63 * height} H${xOf(cut)}`}
+          strokeWidth={6}
+          style={{ stroke: color("blue") }}
         />
       )}
       {LOOKS.map((look, i) => {
@@ -85,10 +90,19 @@ function Picture({ width, height }: PictureProps<null>) {
           <At
             key={i}
             x={xOf(i + 0.5)}
-            y={height * (0.39 + 0.14 * (i % 2))}
+            y={height * (0.365 + 0.15 * (i % 2))}
             opacity={isSuspect ? 1 : 0.2}
             scale={isSuspect && to - from === 1 ? 1.8 : 1}
           >
+            {!isOver && i >= from && i < cut && (
+              <Panel
+                x={-0.8 * pitch}
+                y={-0.75 * pitch}
+                width={1.6 * pitch}
+                height={1.5 * pitch}
+                hue="blue"
+              />
+            )}
             <Person
               look={look}
               size={1.4 * pitch}
@@ -108,7 +122,7 @@ function Picture({ width, height }: PictureProps<null>) {
           )}
         />
       )}
-      <At x={width / 2} y={0.78 * height}>
+      <At x={width / 2} y={0.765 * height}>
         <Button
           label={action}
           width={260}
@@ -118,15 +132,18 @@ function Picture({ width, height }: PictureProps<null>) {
           <Text text={action} size={17} />
         </Button>
       </At>
-      {Array.from({ length: BUDGET }, (_, i) => (
+      {Array.from({ length: BUDGET }, (_, i) => pairs[i]).map((pair, i) => (
         <Chip
           key={i}
           x={width * (0.185 + 0.21 * i)}
-          y={0.93 * height}
+          y={0.915 * height}
           width={0.19 * width}
-          size={font}
-          {...(i < matches.length
-            ? ({ text: matches[i] ? "same" : "differs", hue: matches[i] ? "good" : "bad" } as const)
+          size={0.93 * font}
+          {...(pair
+            ? ({
+                text: `n1: ${pair[0]}\nn2: ${pair[1]}`,
+                hue: pair[0] === pair[1] ? "good" : "bad",
+              } as const)
             : ({ text: `hash ${i + 1}`, look: "open" } as const))}
         />
       ))}

@@ -177,9 +177,10 @@ function reactionTo(share: number, hashes: number) {
 }
 
 /** Draws the toy's two limits: a line on the trailer, and a gauge for the hashes. */
-function Limits({ facts: { hashes }, width, height }: PictureProps<Shipment>) {
+function Limits({ facts: { hashes, sent }, width, height }: PictureProps<Shipment>) {
   const [left, length, size] = [0.04 * width, 0.76 * MAX_SHARE * width, width > 500 ? 20 : 13];
-  const hue = hashes > MAX_HASHES ? "bad" : "good";
+  // The count isn't under the limit until it's final.
+  const hue = hashes > MAX_HASHES ? "bad" : sent ? "good" : "gray";
   return (
     <>
       <rect
@@ -201,7 +202,7 @@ function Limits({ facts: { hashes }, width, height }: PictureProps<Shipment>) {
         x={0.96 * width}
         y={0.93 * height}
         anchor="end"
-        text={`${count(hashes)} hashes (limit ${count(MAX_HASHES)})`}
+        text={`${count(hashes)} hashes ${sent ? `(limit ${count(MAX_HASHES)})` : "so far"}`}
         hue={hue}
         size={size}
       />
@@ -247,7 +248,7 @@ function Picture(props: PictureProps<Shipment>) {
         text={`Rows that differ: ${percent(facts.needed)}`}
       />
       <Chip
-        hue={!isToy || !sent ? "orange" : sent.rows / total < MAX_SHARE ? "good" : "bad"}
+        hue={!sent ? "gray" : !isToy ? "orange" : sent.rows / total < MAX_SHARE ? "good" : "bad"}
         x={0.54 * width}
         y={0.69 * height}
         size={1.7 * size}

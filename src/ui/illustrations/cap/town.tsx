@@ -15,7 +15,7 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { Network, placesIn } from "./parts/Network.tsx";
-import { ERROR, FRIENDS, isBroken, Stakes, storyOf } from "./parts/Stakes.tsx";
+import { ERROR, FRIENDS, isBroken, isErased, Stakes, storyOf } from "./parts/Stakes.tsx";
 
 const RULES = { CP: "ask a majority", AP: "answer alone", CA: "ask the primary" };
 
@@ -45,9 +45,11 @@ function Guarantee({
     : facts.mode.includes(letter) && !isAtRisk
       ? "check"
       : "unknown";
+  // Only a read can violate consistency, but the next one is now certain to.
+  const isDoomed = letter === "C" && isErased(facts);
   return (
     <>
-      <Mark kind={kind} size={1.35 * size} />
+      <Mark kind={isDoomed ? "alert" : kind} size={1.35 * size} />
       <Text
         x={size}
         anchor="start"
@@ -61,9 +63,9 @@ function Guarantee({
           x={size}
           y={size}
           anchor="start"
-          text={isAtRisk ? "at risk" : "no guarantee"}
+          text={isDoomed ? "a write is lost" : isAtRisk ? "at risk" : "no guarantee"}
           size={13}
-          hue="gray"
+          hue={isDoomed ? "bad" : "gray"}
         />
       )}
     </>

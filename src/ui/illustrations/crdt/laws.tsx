@@ -11,29 +11,43 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 
+/** Brackets mark the result of a merge. */
 const LAWS = [
-  { name: "Commutative: any order", formula: "A+B=B+A" },
-  { name: "Associative: any grouping", formula: "(A+B)+C=A+(B+C)" },
-  { name: "Idempotent: any number of times", formula: "A+A=A" },
+  { name: "Commutative: any order", formula: "A + B = [AB] = B + A" },
+  { name: "Associative: any grouping", formula: "( A + B ) + C = [ABC] = A + ( B + C )" },
+  { name: "Idempotent: any number of times", formula: "A + A = [A]" },
 ];
 const HUES: Readonly<Record<string, Hue>> = { A: "purple", B: "orange", C: "cyan" };
+/** The width of one replica's like on a card. */
+const PITCH = 18;
+
+/** Returns the replicas whose likes are on a card, or none for any other sign. */
+const ownersOf = (sign: string) => sign.split("").filter((letter) => letter in HUES);
 const widthOf = (signs: readonly string[]) =>
-  signs.reduce((sum, sign) => sum + (sign in HUES ? 34 : "()".includes(sign) ? 10 : 20), 0);
+  signs.reduce((sum, sign) => {
+    const count = ownersOf(sign).length;
+    return sum + (count > 0 ? PITCH * count + 13 : "()".includes(sign) ? 10 : 20);
+  }, 0);
 
 function Sign({ sign }: { readonly sign: string }) {
-  const hue = HUES[sign];
+  const owners = ownersOf(sign);
   if (sign === "+")
     return (
       <Explained as="Handshake: merge two copies">
         <Emblem name="handshake" size={19} />
       </Explained>
     );
-  if (!hue) return <Text text={sign} size={22} />;
+  if (owners.length === 0) return <Text text={sign} size={22} />;
+  const width = PITCH * owners.length + 10;
   return (
     <>
-      <Panel x={-15} y={-22} width={30} height={44} hue={hue} />
-      <Text y={-10} text={sign} size={16} hue={hue} />
-      <Emblem name="red-heart" y={10} size={17} />
+      <Panel x={-width / 2} y={-24} width={width} height={48} hue={HUES[sign] ?? "good"} />
+      {owners.map((owner, i) => (
+        <At key={owner} x={PITCH * (i - (owners.length - 1) / 2)}>
+          <Text y={-10} text={owner} size={17} hue={HUES[owner]} />
+          <Emblem name="red-heart" y={10} size={16} />
+        </At>
+      ))}
     </>
   );
 }
@@ -41,12 +55,12 @@ function Sign({ sign }: { readonly sign: string }) {
 function Picture({ width, height }: PictureProps<object>) {
   const row = height / 3;
   return LAWS.map(({ name, formula }, i) => {
-    const signs = formula.split("");
+    const signs = formula.split(" ");
     return (
       <At key={name} y={i * row}>
         <rect y={3} width={width} height={row - 6} rx={12} style={{ fill: SCENERY.wall }} />
         <Text x={width / 2} y={0.19 * row} text={name} size={0.15 * row} />
-        <At x={width / 2} y={0.62 * row} scale={width / 370}>
+        <At x={width / 2} y={0.62 * row} scale={width / 426}>
           {signs.map((sign, j) => (
             <At key={j} x={widthOf(signs.slice(0, j)) + (widthOf([sign]) - widthOf(signs)) / 2}>
               <Sign sign={sign} />

@@ -294,7 +294,8 @@ function Exchange({
             {player !== replica.client && (deciding ?? replica.id) === replica.id && (
               <Requests
                 replica={replica}
-                messages={messages}
+                // Among three replicas' operations, a response would look like one more message to drop.
+                messages={messages.filter(({ label }) => isPair || !isOpBased || label !== "done")}
                 head={[0, -0.6 * person]}
                 board={[boardX - left, boardY - top]}
                 size={isWide ? 32 : 24}

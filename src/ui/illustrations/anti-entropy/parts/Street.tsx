@@ -165,7 +165,7 @@ export function Street({ facts, width, ground, scale }: StreetProps) {
       )}
       {isWrong && shippedTo !== GARBLED && (
         <At x={elsewhere + 72 * scale} y={ground}>
-          <Person look={5} mood="happy" y={-32 * scale} size={64 * scale} />
+          <Person look={6} mood="happy" y={-32 * scale} size={64 * scale} />
           {scale === 1 && (
             <Bubble
               y={-70}

@@ -64,9 +64,7 @@ export function Letter({
     <Explained
       as={
         !isLost &&
-        (isQuestion
-          ? "Question: asks a replica for the value"
-          : "Reply: answers an earlier message")
+        (isQuestion ? "Question: asks a replica what it has" : "Reply: answers an earlier message")
       }
     >
       <Envelope hue={isQuestion ? "gray" : "good"} size={0.72 * size} />

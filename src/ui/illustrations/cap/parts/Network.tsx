@@ -15,7 +15,7 @@ import {
 import { Group } from "./Group.tsx";
 import { Mail } from "./Mail.tsx";
 import { Replica } from "./Replica.tsx";
-import { FRIENDS, isBroken, storyOf } from "./Stakes.tsx";
+import { FRIENDS, isBroken, isErased, storyOf } from "./Stakes.tsx";
 import { Crack } from "./Things.tsx";
 
 /** The replicas' places, as fractions of the area. They leave room for a crack on either side of the top one. */
@@ -95,14 +95,6 @@ export function Network({ facts, width, height, time, messages, deciding }: Netw
   /** Returns whether a crash or a partition has broken up a majority since its request finished. */
   const isPast = (heard: readonly string[]): boolean =>
     2 * heard.length > ids.length && heard.some((id) => isDown(id) || isCut(heard[0]!, id));
-  // Alice's write has been erased if her own replica has replaced it and no other has it.
-  const saved = facts.places["c1"];
-  const isErased =
-    facts.mode === "AP" &&
-    deciding === null &&
-    !facts.wasStale &&
-    isBroken(facts) &&
-    !copies.some(({ values }) => values.includes(saved!));
   const known = [deciding, ...counts.flatMap(({ heard }) => heard)];
   const shown = messages.filter(
     ({ from, to, fate, label, progress }) =>
@@ -232,11 +224,11 @@ export function Network({ facts, width, height, time, messages, deciding }: Netw
           )}
         </At>
       ))}
-      {isErased && (
+      {deciding === null && isErased(facts) && (
         <Chip
           x={at("n1")[0] + (isWide ? 0 : 16)}
           y={at("n1")[1] - (isWide ? 68 : 44)}
-          text={`${saved} erased${hasVersions && isWide ? `:\n${copies[0]!.by} beats n1` : ""}`}
+          text={`${facts.places["c1"]} erased${hasVersions && isWide ? `:\n${copies[0]!.by} wins the tie` : ""}`}
           hue="bad"
           look="solid"
           size={isWide ? 16 : 13}

@@ -47,6 +47,13 @@ export function isBroken(facts: Town): boolean {
   return storyOf(facts) !== "cart" || !facts.copies.some(({ values }) => values.includes(c1));
 }
 
+/** Returns whether AP mode has erased Alice's acknowledged write from every replica, with no stale read so far. */
+export const isErased = (facts: Town): boolean =>
+  facts.mode === "AP" &&
+  !facts.wasStale &&
+  isBroken(facts) &&
+  !facts.copies.some(({ values }) => values.includes(facts.places["c1"]!));
+
 /** Draws a place's grounds, standing on the origin. */
 function Grounds({ place }: { readonly place: string }) {
   const edge = { stroke: EDGE, strokeWidth: 1.5 };
@@ -88,7 +95,10 @@ function Meeting({ facts, width, height, deciding }: StakesProps) {
   const ground = height - 23;
   const { you, nodeOf, isForChild } = useEnvironment();
   const refused = FRIENDS.filter((id) => nodeOf(id)?.outcomes?.latest.text === "Refused");
-  const stops = you === facts.copies.at(-1)!.id || refused.length > 0 ? [...PLACES, ERROR] : PLACES;
+  // A refused write leaves its client at the old place, but a refused read names no place at all.
+  const stranded = refused.filter((id) => !(id in places));
+  const stops =
+    you === facts.copies.at(-1)!.id || stranded.length > 0 ? [...PLACES, ERROR] : PLACES;
   const scale = Math.min(width / stops.length / 187, (ground - 4) / 66);
   const xOf = (place: string): number => (width * (stops.indexOf(place) + 0.5)) / stops.length;
   const isTogether = places["c1"] === places["c2"];
@@ -131,15 +141,23 @@ function Meeting({ facts, width, height, deciding }: StakesProps) {
         />
       )}
       {FRIENDS.map((id, i) => {
-        const place = refused.includes(id) ? ERROR : (places[id] ?? "");
+        const place = stranded.includes(id) ? ERROR : (places[id] ?? "");
         if (deciding !== null || !stops.includes(place)) return null;
         return (
           <At
             key={id}
-            x={xOf(place) + (i === 0 && refused.at(-1) !== id ? -68 : 68) * scale}
+            x={xOf(place) + (i === 0 && stranded.at(-1) !== id ? -68 : 68) * scale}
             y={ground - 18 * scale}
           >
-            <Person id={id} size={56 * scale} mood={place === ERROR ? "sad" : mood} />
+            <Person id={id} size={56 * scale} mood={refused.includes(id) ? "sad" : mood} />
+            {refused.includes(id) && place !== ERROR && (
+              <Mark
+                kind="alert"
+                x={(i === 0 ? -26 : 26) * scale}
+                y={-22 * scale}
+                size={22 * scale}
+              />
+            )}
             {isStoodUp && width > 500 && (
               <Bubble
                 y={-26 * scale}
