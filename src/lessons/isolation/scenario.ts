@@ -93,7 +93,7 @@ export const scenario = lesson({
     "read-committed": ["Uncommitted data was used", "Someone trusted a pencil line!"],
     "repeatable-read": ["One transaction disturbed another", "The list got mixed up!"],
     "snapshot-isolation": ["Snapshot isolation was violated", "The list didn’t hold still!"],
-    serializable: ["No one-at-a-time order explains this", "That wasn’t like taking turns!"],
+    serializable: ["Taking turns couldn’t give this result", "That wasn’t like taking turns!"],
     "somebody-on-call": ["No one was left on call", "Waffles was left alone!"],
   },
   monitors,

@@ -7,7 +7,7 @@ afterEach(() => void vi.useRealTimers());
 function armed(...solution: readonly string[]) {
   const play = vi.fn<() => void>();
   const starter = new ExerciseStarter(play);
-  starter.arm({ solution }, 1_000_000);
+  starter.arm({ solution, pace: null }, 1_000_000);
   return { play, starter };
 }
 
@@ -36,4 +36,12 @@ test("a solution with several moves leaves time between them", () => {
   starter.cancel();
   vi.advanceTimersByTime(60_000);
   expect(play).not.toHaveBeenCalled();
+});
+
+test("a turn-based run answers the first move immediately", () => {
+  const { play, starter } = armed();
+  starter.arm({ solution: ["at 1s deliver m1", "at 1.001s deliver m2"], pace: 0.001 }, 1_000_000);
+  starter.moved();
+  vi.advanceTimersByTime(1);
+  expect(play).toHaveBeenCalledOnce();
 });

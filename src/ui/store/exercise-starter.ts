@@ -7,6 +7,10 @@ const READING_TIME = 4_000;
 const AFTER_MOVE = { single: 800, several: 4_000 };
 /** A solution whose first move is due within this many simulated µs leaves no time to act on a running system. */
 const REACTION_TIME = 500_000;
+/** At this pace, in simulated seconds per wall second, the run only takes turns with the learner, so it needs no pause. */
+const TURN_BASED_PACE = 0.001;
+
+type Task = Pick<Exercise, "solution" | "pace">;
 
 /**
  * Starts an exercise's run so that the learner never has to press Play. The run starts shortly after the learner's
@@ -19,16 +23,17 @@ export class ExerciseStarter {
   constructor(private readonly play: () => void) {}
 
   /** Prepares to start a run that is paused at `now`, in simulated µs. */
-  arm({ solution }: Pick<Exercise, "solution">, now: number): void {
-    this.waitForMove({ solution });
-    const times = solution.map((line) => parseScriptTime(line.split(" ")[1] ?? "") ?? 0);
+  arm(task: Task, now: number): void {
+    this.waitForMove(task);
+    const times = task.solution.map((line) => parseScriptTime(line.split(" ")[1] ?? "") ?? 0);
     if (Math.min(...times) - now > REACTION_TIME) this.#startIn(READING_TIME);
   }
 
   /** Prepares to start a paused run, but only after the learner's next move. */
-  waitForMove({ solution }: Pick<Exercise, "solution">): void {
+  waitForMove({ solution, pace }: Task): void {
     this.cancel();
-    this.#afterMove = solution.length > 1 ? AFTER_MOVE.several : AFTER_MOVE.single;
+    if (pace !== null && pace <= TURN_BASED_PACE) this.#afterMove = 0;
+    else this.#afterMove = solution.length > 1 ? AFTER_MOVE.several : AFTER_MOVE.single;
   }
 
   /** Reports that the learner made a move. */

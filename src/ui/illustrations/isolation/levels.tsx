@@ -2,6 +2,7 @@
 import type { Levels } from "../../../protocols/isolation/charts.ts";
 import {
   At,
+  Chip,
   color,
   EDGE,
   Emblem,
@@ -31,6 +32,10 @@ const METHODS: Readonly<Record<string, string>> = {
   Snapshot: "first committer wins",
   Serializable: "also checks for cycles",
 };
+
+/** The recheck catches write skew on the rows that a transaction read, but not on inserted ones. */
+const isPartial = (level: string, anomaly: string) =>
+  level === "Repeatable read" && anomaly === "write skew";
 
 function Picture({ facts, width, height }: PictureProps<Levels>) {
   const { levels } = facts;
@@ -87,7 +92,9 @@ function Picture({ facts, width, height }: PictureProps<Levels>) {
           )}
           {anomalies.map((anomaly, i) => (
             <At key={anomaly} x={xOf(i)}>
-              {allows.includes(anomaly) ? (
+              {isPartial(name, anomaly) ? (
+                <Chip text="some*" hue="warning" size={size} />
+              ) : allows.includes(anomaly) ? (
                 <>
                   <circle
                     r={0.36 * row}
@@ -105,12 +112,7 @@ function Picture({ facts, width, height }: PictureProps<Levels>) {
                       style={{ fill: tint("good", 0.2), stroke: color("good") }}
                     />
                   </At>
-                  <Text
-                    text={name === "Repeatable read" && anomaly === "write skew" ? "no*" : "no"}
-                    hue="good"
-                    size={size}
-                    weight={800}
-                  />
+                  <Text text="no" hue="good" size={size} weight={800} />
                 </>
               )}
             </At>
@@ -128,7 +130,11 @@ export default {
   ],
   describe: ({ facts }) =>
     facts.levels
-      .map(({ name, allows }) => `${name} allows ${allows.join(", ") || "no anomalies"}.`)
+      .map(({ name, allows }) => {
+        const partial = facts.anomalies.filter((one) => isPartial(name, one));
+        const all = [...allows, ...partial.map((one) => `some ${one}`)];
+        return `${name} allows ${all.join(", ") || "no anomalies"}.`;
+      })
       .join(" "),
   Picture,
 } satisfies Drawing<Levels>;

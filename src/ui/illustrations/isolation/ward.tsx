@@ -242,12 +242,14 @@ function Transaction({ side, ...props }: Props & { readonly side: number }) {
         hasLabel={facts.delay === undefined}
       />
       {isDirty && layout === LAYOUTS.wide && !facts.showsAll && (
-        <Arrow
-          from={[width - mirror(sticky[0] + 38), sticky[1] + 18]}
-          to={[mirror(clipboard[0] + 64), clipboard[1]]}
-          bend={side === 0 ? 7 : -7}
+        <Chip
+          x={mirror(sticky[0] - 4)}
+          y={clipboard[1]}
+          text={`from\n${other.id}’s\nnote`}
+          points={side === 0 ? "left" : "right"}
           hue="warning"
-          width={5}
+          look="solid"
+          size={15}
         />
       )}
       {props.height > ROOM.height && (
