@@ -21,6 +21,11 @@ test("a write stays in a Sent list until the ack comes back", () => {
   expect(airportAt("1-write.txt", 1.42).boards.map(({ sent }) => sent.length)).toEqual([1, 0, 0]);
 });
 
+test("a board is dirty until the new gate’s ack comes back", () => {
+  const { boards } = airportAt("1-write.txt", 1.42);
+  expect(boards.map(({ isDirty }) => isDirty)).toEqual([true, false, false]);
+});
+
 test("the lease ends while the master is still waiting", () => {
   const { lease, timeout } = airportAt("5-cut-off.txt", 3.6).boards[2]!;
   expect(lease!.left).toBeLessThanOrEqual(0);

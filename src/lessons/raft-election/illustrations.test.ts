@@ -36,6 +36,12 @@ test("a booking that only a minority stores doesn’t move the band", () => {
   expect(booked).not.toBe("Lima");
 });
 
+test("the old leader’s side goes back to Rome before Alice retries", () => {
+  const { servers } = hall("tour", "5-two-leaders", 5.69);
+  const cities = servers.slice(2, 4).map(({ log }) => log.flatMap(({ city }) => city ?? []));
+  expect(cities).toEqual([["Rome"], ["Rome"]]);
+});
+
 test("replies count as acknowledgments only while they bring news of a booking", () => {
   expect(hall("tour", "6-a-vote-is-forgotten", 5.36).acknowledgments).toHaveLength(3);
   expect(hall("tour", "1-heartbeats", 3.95).acknowledgments).toEqual([]);

@@ -27,7 +27,7 @@ export const lab: LabGuide = {
         expert:
           "Without randomization, only jitter in message delays separates the timers. Election Safety still holds, but liveness depends on one server getting about a message delay ahead.",
         student:
-          "Every server has the same election timeout, so followers that lose the leader become candidates at nearly the same time. That can cause one [split vote](term:split-vote) after another.",
+          "The timeouts aren’t random, so followers that lose the leader often become candidates at nearly the same time. That can cause one [split vote](term:split-vote) after another.",
       },
     },
     {

@@ -133,11 +133,11 @@ export const verdicts = {
     number: number,
   ) => ({
     eli5: `${first.id} ${childAction(first.plan)}, but ${other.id} ${childAction(other.plan)}. The team is split!`,
-    expert: `Order ${number} violates IC1: ${first.id} ${first.plan}s and ${other.id} ${other.plan}s, although both are loyal.`,
+    expert: `Order ${number} violates IC1 (agreement): ${first.id} ${first.plan}s and ${other.id} ${other.plan}s, although both are loyal.`,
   }),
   disobeyed: (plan: string, other: { id: string; plan: string }, number: number) => ({
     eli5: `The honest captain ${childAction(plan)}, but ${other.id} gets tricked and ${childAction(other.plan)}.`,
-    expert: `Order ${number} violates IC2: a loyal commander ordered “${plan},” but ${other.id}, who is also loyal, ${other.plan}s.`,
+    expert: `Order ${number} violates IC2 (validity): a loyal commander ordered “${plan},” but ${other.id}, who is also loyal, ${other.plan}s.`,
   }),
   tooManyTraitors: (
     eli5: string,

@@ -52,6 +52,8 @@ export interface Board {
   readonly committed: Version | null;
   /** The lab also lists the writes to other keys, with the key in place of a gate. */
   readonly sent: readonly Version[];
+  /** Whether a write of the gate has no ack yet. */
+  readonly isDirty: boolean;
   readonly lease: Countdown | null;
   /** How much longer the master will wait for this server's heartbeat. */
   readonly timeout: Countdown | null;
@@ -125,6 +127,7 @@ function boardOf(id: NodeId, world: World, isLab: boolean): Board {
       .filter(({ key }) => isLab || key === GATE)
       .slice(-MAX_SENT)
       .map(({ seq, key, value }) => ({ seq, gate: key === GATE ? formatValue(value) : key })),
+    isDirty: replica.sent.some(({ key }) => key === GATE),
     lease: isLeased ? countdownOf(node, server.lease, LEASE, world) : null,
     timeout: heard === undefined ? null : countdownOf(master, heard + SILENCE, SILENCE, world),
   };
@@ -207,7 +210,7 @@ const airportOf = (id: string, { isLab = false, hasVersions = false } = {}) =>
       return {
         type: "illustration",
         name: "chain-replication/airport",
-        title: isLab ? "Gates (baggage belts not shown)" : "Which gate is the flight at?",
+        title: isLab ? "Each board’s big number is the gate" : "Which gate is the flight at?",
         facts: {
           ...airportIn(world, isLab ? heard.slice(-1) : heard, isLab),
           gates,

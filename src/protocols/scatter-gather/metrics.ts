@@ -331,7 +331,7 @@ export const explanations = [
   figureMetric("chances", ({ settings }): Illustration<Chances> => ({
     type: "illustration",
     name: "scatter-gather/chances",
-    title: "What to expect from 100 searches",
+    title: "One search’s odds, at three fan-outs",
     facts: { risk: tuning(settings).slow, copies: settings.rules[HEDGE] ? 2 : 1 },
   })),
   figureMetric("shares", (): Illustration<null> => ({

@@ -160,7 +160,7 @@ export const parameters: readonly Parameter[] = [
   {
     id: "hedge-after",
     label: "Hedge delay",
-    help: "How long the root waits before it asks the second replica. A normal response takes 160 to 240 ms.",
+    help: "How long the root waits before it asks the second replica. A delay that’s shorter than a normal round trip hedges every query.",
     values: values("250 ms", "50 ms", "350 ms", "500 ms"),
     range: { min: "1ms", max: "3s" },
   },

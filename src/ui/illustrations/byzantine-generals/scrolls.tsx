@@ -6,13 +6,12 @@ import {
   Chip,
   Crown,
   EDGE,
-  Head,
   SCENERY,
   Text,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
-import { HUES, Officer, Seal, Token as Order } from "./parts/Props.tsx";
+import { HUES, Officer, Seal, SecondSeal, Token as Order } from "./parts/Props.tsx";
 
 function Picture({ facts: { commander, lieutenants }, width, height }: PictureProps<Siege>) {
   const reader = lieutenants[0]!;
@@ -88,8 +87,7 @@ function Picture({ facts: { commander, lieutenants }, width, height }: PicturePr
               />
               {from !== commander.id && (
                 <At x={-46} y={78}>
-                  <circle r={21} style={{ fill: SCENERY.sun, stroke: EDGE }} />
-                  <Head id={from} size={28} mood="neutral" />
+                  <SecondSeal id={from} size={42} />
                   <Text x={27} anchor="start" text={from} />
                 </At>
               )}

@@ -25,8 +25,18 @@ import {
 import { Decision } from "./parts/Decision.tsx";
 import { Heard } from "./parts/Heard.tsx";
 import { Marching } from "./parts/Marching.tsx";
-import { City, HUES, Officer, Seal, Token, Troops, VERDICTS, Village } from "./parts/Props.tsx";
-import { plannedReport } from "./parts/reports.ts";
+import {
+  City,
+  HUES,
+  Officer,
+  Seal,
+  SecondSeal,
+  Token,
+  Troops,
+  VERDICTS,
+  Village,
+} from "./parts/Props.tsx";
+import { plannedVotes } from "./parts/reports.ts";
 import { planIn, restOn, type Path } from "./parts/trips.ts";
 import { Votes } from "./parts/Votes.tsx";
 
@@ -56,7 +66,7 @@ type Layout = typeof WIDE;
 /** With more lieutenants than this, only the orders and the traitors' reports are drawn. */
 const FEW = 3;
 /** These are the options of the first question in final-challenge.md. */
-const RETREATERS = ["Adam", "Adam and Beth", "the men", "the women"];
+const RETREATERS = ["Adam", "Adam and Beth", "Adam, Carl, and Eli", "Beth, Dana, and Fay"];
 
 function Landscape({
   facts,
@@ -98,10 +108,12 @@ interface CourierProps extends Path {
   readonly message: Traveler;
   readonly layout: Layout;
   readonly hasLabel: boolean;
+  /** Whether a signed message also shows its sender's seal. */
+  readonly hasSecondSeal: boolean;
 }
 
 /** Draws a message as a token on an arrow. A signed one has a seal. */
-function Courier({ message, from, to, bend, gap, layout, hasLabel }: CourierProps) {
+function Courier({ message, from, to, bend, gap, layout, hasLabel, hasSecondSeal }: CourierProps) {
   const { id, label, fate, progress } = message;
   const plan = planIn(message);
   const size = 0.8 * layout.cell;
@@ -130,7 +142,15 @@ function Courier({ message, from, to, bend, gap, layout, hasLabel }: CourierProp
         >
           {fate === "lost" ? <Mark kind="cross" size={size} /> : <Token plan={plan} size={size} />}
           {/^(signed|forged)/.test(label) && (
-            <Seal isBroken={label.startsWith("forged")} x={0.72 * size} size={0.85 * size} />
+            <Seal
+              isBroken={label.startsWith("forged")}
+              x={0.72 * size}
+              y={hasSecondSeal ? -0.32 * size : 0}
+              size={(hasSecondSeal ? 0.72 : 0.85) * size}
+            />
+          )}
+          {hasSecondSeal && label.startsWith("signed") && (
+            <SecondSeal id={message.from} x={0.72 * size} y={0.36 * size} size={0.72 * size} />
           )}
           {hasLabel && (
             <Chip
@@ -212,7 +232,7 @@ function Links({ places }: { readonly places: ReadonlyMap<string, Point> }) {
 function Picture(picture: PictureProps<Siege>) {
   const { facts, width, height, deciding } = picture;
   const { commander, lieutenants, outcome } = facts;
-  const { isLab, isPlanning, nodeOf, plan: choices, you } = useEnvironment();
+  const { isForChild, isLab, isPlanning, nodeOf, plan: choices, you } = useEnvironment();
   const layout = width > 500 ? WIDE : NARROW;
   const { horizon, person, props } = layout;
   const count = lieutenants.length;
@@ -303,6 +323,28 @@ function Picture(picture: PictureProps<Siege>) {
           </At>
         );
       })}
+      {/* Troops can end up above another general, so those of a split army of three get a name. */}
+      {posts === 2 &&
+        outcome === "split" &&
+        viewer === null &&
+        !isForChild &&
+        (["retreat", "attack"] as const).map((plan, i) => {
+          const [owner, ...others] = generals.filter((one) => !one.isTraitor && one.obeys === plan);
+          return (
+            owner &&
+            others.length === 0 && (
+              <Chip
+                key={plan}
+                x={i === 0 ? 4 : width - 4}
+                y={horizon + 74 * props + 12}
+                anchor={i === 0 ? "start" : "end"}
+                text={`${owner.id}’s${props < 1 ? "" : " troops"}`}
+                hue={HUES[plan]}
+                size={13}
+              />
+            )
+          );
+        })}
       {verdict && (
         <Chip
           {...verdict}
@@ -346,7 +388,7 @@ function Picture(picture: PictureProps<Siege>) {
             {votes.length > 0 && isKnown(general) && (
               <At y={person / 2 + 20}>
                 <Votes
-                  votes={isPlanning && choices ? plannedReport(picture, choices, id) : votes}
+                  votes={isPlanning && choices ? plannedVotes(picture, choices, id) : votes}
                   room={2 * inset - (props < 1 ? 10 : 20)}
                   commander={commander.id}
                   largest={layout.cell}
@@ -392,6 +434,7 @@ function Picture(picture: PictureProps<Siege>) {
             {...{ message, from, to, bend, layout }}
             gap={isOverhead ? 0.12 * person : gapOf(bend, layout)}
             hasLabel={posts === 2 && (isOrder ? labelsOrders : props === 1)}
+            hasSecondSeal={!isOrder && posts === FEW}
           />
         );
       })}
@@ -409,9 +452,9 @@ function Picture(picture: PictureProps<Siege>) {
         {isPlanning && layout === WIDE && (
           <Chip
             x={0.6 * person}
-            y={-48}
+            y={-44}
             anchor="start"
-            text={`“Retreat” to ${RETREATERS[choices?.[0] ?? 0]}`}
+            text={`“Retreat” to\n${RETREATERS[choices?.[0] ?? 0]}`}
             hue={HUES.retreat}
             size={13}
           />

@@ -63,9 +63,6 @@ function Picture({
       {columns.map(({ about, versions, result }, i) => {
         const x = room * (i + 0.5);
         const bottom = top + step * versions.length + 4;
-        // A counted column without any dispute fades, so that the lies stand out.
-        const isUnanimous =
-          you === null && i > 0 && result !== null && versions.every(({ plan }) => plan === result);
         const hue = result ? HUES[result] : "gray";
         return (
           <g key={about}>
@@ -80,7 +77,7 @@ function Picture({
               style={{ fill: SCENERY.paper, stroke: EDGE }}
             />
             {versions.map(({ from, plan }, k) => (
-              <At key={from} x={x} y={top + step * (k + 0.5)} opacity={isUnanimous ? 0.4 : 1}>
+              <At key={from} x={x} y={top + step * (k + 0.5)}>
                 {exposed.includes(from) &&
                   !exposed.includes(about) &&
                   plan !== versions[0]!.plan && (

@@ -461,6 +461,26 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
               </Explained>
             )}
           </Display>
+          {/* In a small picture, this badge would cover the scissors on the master's links. */}
+          {isCraq && isLab && isLarge && !isForChild && !one.isDown && chain.includes(one.id) && (
+            <Explained
+              as={
+                one.isDirty
+                  ? "Dirty: holds a gate change that has no ack yet"
+                  : "Clean: holds only acknowledged gate changes"
+              }
+            >
+              <Chip
+                x={5 - board / 2}
+                y={-10}
+                anchor="start"
+                text={one.isDirty ? "dirty" : "clean"}
+                hue={one.isDirty ? "orange" : "good"}
+                look="solid"
+                size={16}
+              />
+            </Explained>
+          )}
         </At>
       ))}
       {boards.flatMap(({ id: a }, i) =>
@@ -686,7 +706,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         <Sign label="Refuse" />
       </At>
       <At x={bob[0]} y={bob[1]}>
-        {hasStaff && !isBobAway && <Text y={0.5 * person + 8} text="c2" size={13} />}
+        {hasStaff && <Text y={0.5 * person + 8} text="c2" size={13} />}
         {hasStaff && !isLab && deciding === null && inReach.length === 1 && (
           <Text
             x={92}
@@ -702,7 +722,14 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         {width > 500 && (isLarge || !last) && !isLab && nodeOf("c2")?.waitingSince && (
           <Bubble x={0.4 * person} y={14} side="right" text="Which gate?" size={13} />
         )}
-        {!isBobAway && (
+        {isBobAway ? (
+          <Explained as="Faded traveler: a server can’t see which gate he’s at">
+            <At opacity={0.4}>
+              <Person id="c2" size={person} mood="neutral" />
+            </At>
+            <Mark kind="unknown" x={0.36 * person} y={-0.36 * person} size={22} />
+          </Explained>
+        ) : (
           <Token
             choices={gates.map((gate) => `Say ${gate}`)}
             x={-0.36 * person}

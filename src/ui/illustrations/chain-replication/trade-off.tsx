@@ -4,6 +4,7 @@ import {
   At,
   Chip,
   ExampleTag,
+  Explained,
   Panel,
   Person,
   SCENERY,
@@ -23,16 +24,42 @@ interface DesignProps {
   readonly reach: number;
 }
 
-/** Draws the servers around the origin. The first server's own messages are orange. */
+/** Draws the client and the servers around the origin. The first server's own messages are orange. */
 function Design({ ids, isChain, reach }: DesignProps) {
   const isWide = reach > 100;
   const radius = isWide ? 22 : 11;
+  const client: Point = [0, -reach];
   const placeOf = (i: number): Point => {
-    const angle = (2 * Math.PI * i) / (ids.length + (isChain ? 1 : -1));
+    const shift = isChain ? 1 : 0;
+    const angle = (2 * Math.PI * (i + shift)) / (ids.length + shift);
     return i === 0 && !isChain ? [0, 0] : [reach * Math.sin(angle), -reach * Math.cos(angle)];
   };
+  const responder = isChain ? ids.length - 1 : 0;
+  const hueAt = (i: number) => (i === 0 ? "orange" : i === responder ? "purple" : "blue");
+  /** A primary's request and response run side by side. */
+  const offset = isChain ? 0 : 0.4 * radius;
   return (
     <>
+      <Person
+        id="c1"
+        y={-reach - 0.2 * radius}
+        size={2.6 * radius}
+        mood={isChain ? "asleep" : "happy"}
+      />
+      <At x={offset}>
+        <Arrow from={client} to={placeOf(0)} gap={1.2 * radius} hue="gray" width={radius / 9} />
+      </At>
+      <At x={-offset}>
+        <Explained as="Response: tells the client that the write is done">
+          <Arrow
+            from={placeOf(responder)}
+            to={client}
+            gap={(isChain ? 1 : 1.3) * radius}
+            hue="good"
+            width={radius / 5}
+          />
+        </Explained>
+      </At>
       {ids.slice(1).map((id, i) => {
         const sender = isChain ? i : 0;
         return (
@@ -47,9 +74,9 @@ function Design({ ids, isChain, reach }: DesignProps) {
         );
       })}
       {ids.map((id, i) => (
-        <At key={id} x={placeOf(i)[0]} y={placeOf(i)[1]} scale={i === 0 ? 1.3 : 1}>
+        <At key={id} x={placeOf(i)[0]} y={placeOf(i)[1]} scale={i === 0 && !isChain ? 1.3 : 1}>
           {isWide ? (
-            <SmallBoard name={id} hue={i === 0 ? "orange" : "blue"} />
+            <SmallBoard name={id} hue={hueAt(i)} />
           ) : (
             <>
               <Panel
@@ -57,7 +84,7 @@ function Design({ ids, isChain, reach }: DesignProps) {
                 y={-radius}
                 width={2 * radius}
                 height={2 * radius}
-                hue={i === 0 ? "orange" : "blue"}
+                hue={hueAt(i)}
               />
               <Text text={id} size={13} />
             </>
@@ -69,7 +96,7 @@ function Design({ ids, isChain, reach }: DesignProps) {
 }
 
 function Picture({ facts: ids, width, height }: PictureProps<readonly string[]>) {
-  const [size, shift] = width > 500 ? [20, 36] : [14, 0];
+  const size = width > 500 ? 20 : 14;
   return [false, true].map((isChain, i) => (
     <At key={i} x={width * (0.25 + 0.5 * i)}>
       <rect
@@ -81,22 +108,17 @@ function Picture({ facts: ids, width, height }: PictureProps<readonly string[]>)
       />
       {!isChain && <ExampleTag y={46} size={13} />}
       <Text y={20} text={isChain ? "Chain" : "Primary-backup"} size={size + 4} />
-      <At y={0.47 * height}>
+      <At y={0.485 * height}>
         <Design ids={ids} isChain={isChain} reach={width > 500 ? 126 : 74} />
       </At>
-      {width > 500 && (
-        <Person id="c1" x={-126} y={0.88 * height} size={84} mood={isChain ? "asleep" : "happy"} />
-      )}
       <Chip
-        x={shift}
-        y={0.84 * height}
+        y={0.855 * height}
         text={`${ids[0]} sends ${isChain ? "1 copy" : `${ids.length - 1} copies`}`}
         hue={isChain ? "good" : "orange"}
         size={size}
       />
       <Chip
-        x={shift}
-        y={0.935 * height}
+        y={0.945 * height}
         text={`c1 waits ${isChain ? ids.length + 1 : PRIMARY_DELAYS} delays`}
         hue={isChain ? "orange" : "good"}
         size={size}

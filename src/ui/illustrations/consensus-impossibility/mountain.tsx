@@ -98,6 +98,8 @@ function Landscape({
             <Chip
               text={`Fallback${isForChild ? "" : ":"}\n${fallback === "coin" ? "coin flip" : nameOf(fallback)}`}
               hue={fallback === "coin" ? "warning" : hueFor(fallback)}
+              x={props < 1 && fallback === 0 ? -7 : 0}
+              points={fallback === "coin" ? undefined : fallback === 1 ? "left" : "right"}
               size={props < 1 ? 13 : 16}
             />
           </Explained>

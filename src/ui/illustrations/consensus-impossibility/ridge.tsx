@@ -6,6 +6,8 @@ import {
   Chip,
   Clickable,
   color,
+  Envelope,
+  Explained,
   Person,
   SCENERY,
   Text,
@@ -161,6 +163,33 @@ function Race({ facts: { hikers, reachable }, width, height, messages }: Picture
   );
 }
 
+/** Draws the texts in flight. Those between the outer hikers arc over the middle one. */
+function Mail({ facts: { hikers }, width, height, messages }: PictureProps<Ridge>) {
+  const scale = scaleOf(width);
+  return messages.map((text) => {
+    const from = hikers.findIndex(({ id }) => id === text.from);
+    const to = hikers.findIndex(({ id }) => id === text.to);
+    if (text.fate !== "flying" || from < 0 || to < 0) return null;
+    const way = Math.sign(to - from);
+    const start = width * (0.15 + 0.35 * from) + 56 * scale * way;
+    const end = width * (0.15 + 0.35 * to) - 56 * scale * way;
+    const lift =
+      Math.abs(to - from) > 1
+        ? 30 + (29 + 9 * way) * Math.sin(Math.PI * text.progress)
+        : 14 * way - 12;
+    return (
+      <g
+        key={text.id}
+        transform={`translate(${start + (end - start) * text.progress} ${0.74 * height - lift * scale})`}
+      >
+        <Explained as="Envelope: a text on its way">
+          <Envelope hue={hueFor(valueOf(text))} size={30 * scale} />
+        </Explained>
+      </g>
+    );
+  });
+}
+
 function Picture(picture: PictureProps<Ridge>) {
   const { facts, width, height } = picture;
   const { you } = useEnvironment();
@@ -169,6 +198,7 @@ function Picture(picture: PictureProps<Ridge>) {
   return (
     <g>
       <Slopes {...picture} />
+      {you === null && <Mail {...picture} />}
       {facts.hikers.map(({ id, step, value, proposal, round }, i) => {
         const isProposing = step === "proposing" && you !== null;
         const said = isProposing ? proposal : value;

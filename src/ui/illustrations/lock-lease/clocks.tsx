@@ -65,12 +65,7 @@ function Picture(props: PictureProps<Clocks>) {
             <path d={arcTo(rate, radius)} style={{ stroke: color("blue") }} />
           </g>
           <Emblem name="snail" x={-radius - 14 - 0.8 * size} y={0.3 * radius} size={1.8 * size} />
-          <Emblem
-            name="dashing-away"
-            x={radius + 14 + 0.8 * size}
-            y={0.3 * radius}
-            size={1.8 * size}
-          />
+          <Emblem name="rocket" x={radius + 14 + 0.8 * size} y={0.3 * radius} size={1.8 * size} />
           {["slow", "fast"].map((word, side) => (
             <Text
               key={word}

@@ -248,7 +248,11 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const verdict = deciding === null && !isCrossed && !isOld && !isPending ? check : null;
   const isOversold =
     !isLab && new Set(facts.tickets.map(({ seat }) => seat)).size < facts.tickets.length;
-  const age = check && check.token < check.newest ? "too old" : "highest";
+  const age =
+    check &&
+    ["is too old", `equals ${check.newest}`, "is highest"][
+      1 + Math.sign(check.token - check.newest)
+    ];
   const isDuo = riders.length === 2 && booth !== null && !isLab;
   const isCramped = isDuo && !isLarge;
   // On a phone, the lower rider's wire to the booth passes the fence and crosses the upper rider's messages.
@@ -369,7 +373,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           text={
             isForChild
               ? `${verdict.isAccepted ? "Go ahead" : "Sorry"}, number ${verdict.token}!`
-              : `${verdict.client}’s ${verdict.token}${isLarge ? ` is ${age}:\n` : ": "}${verdict.isAccepted ? "accepted" : "rejected"}`
+              : `${verdict.client}’s ${verdict.token}${isLarge ? ` ${age}:\n` : ": "}${verdict.isAccepted ? "accepted" : "rejected"}`
           }
           hue={verdict.isAccepted ? (isOversold ? "bad" : "good") : "warning"}
           look="solid"

@@ -1,4 +1,4 @@
-/** Three panels show a lock's record that lasts only as long as its client renews her session. */
+/** Three panels show a lock's record that lasts only as long as its client renews her lease. */
 import {
   At,
   Bubble,
@@ -22,7 +22,7 @@ const PANELS = [
     words: "Still\nhere!",
     mood: "happy",
     left: 1,
-    caption: "1. Alice renews\nher session.",
+    caption: "1. Alice renews\nher lease.",
   },
   {
     id: "alice",

@@ -19,7 +19,9 @@ const COLUMNS = 20;
 const MAX_FAN_OUT = 100;
 
 const summaryOf = ({ times, slow, extra }: Readers): string =>
-  `${slow}% of ${times.length} searches are slow${extra === null ? "" : `\nExtra queries: ${extra}%`}`;
+  times.length === 0
+    ? "No search has finished yet"
+    : `${slow}% of ${times.length} searches are slow${extra === null ? "" : `\nExtra queries: ${extra}%`}`;
 
 /** Draws 1 − (1 − p)ⁿ from the origin, with a dot at this run's fan-out. */
 function Curve({
@@ -78,7 +80,7 @@ function Picture({ facts, width, height }: PictureProps<Readers>) {
         y={0.085 * height}
         text={summaryOf(facts)}
         size={width > 500 ? 21 : 15}
-        hue={slow > 10 ? "bad" : "good"}
+        hue={times.length === 0 ? "gray" : slow > 10 ? "bad" : "good"}
       />
       {shown.map((time, i) => (
         <At
@@ -90,7 +92,7 @@ function Picture({ facts, width, height }: PictureProps<Readers>) {
             as={
               time > stall
                 ? "Slow search: it had to wait for a straggler"
-                : "Fast search: every shard responded quickly"
+                : "Fast search: no straggler held it up"
             }
           >
             <Face size={0.88 * Math.min(cell, row)} isSlow={time > stall} />

@@ -6,7 +6,7 @@ import { Troops } from "./Props.tsx";
 const LABELS = {
   village: ["Retreat", "Retreat now"],
   city: ["Attack", "Attack with Beth"],
-  camp: ["Report the order", "Wait for Carl", "Ask for a new order"],
+  camp: ["Stay and report", "Wait for Carl", "Ask for a new order"],
 };
 
 interface MarchingProps {

@@ -138,6 +138,18 @@ export function Seal({ isBroken, size, ...place }: Placed & { readonly isBroken:
   );
 }
 
+/** Draws the seal that a lieutenant adds before forwarding an order. */
+export function SecondSeal({ id, size, ...place }: Placed & { readonly id: string }) {
+  return (
+    <Explained as="Second seal: the lieutenant who forwarded this order">
+      <At {...place} scale={size / 24}>
+        <circle r={12} style={{ fill: SCENERY.sun, stroke: EDGE }} />
+        <Head id={id} size={16} mood="neutral" />
+      </At>
+    </Explained>
+  );
+}
+
 /** Draws a general, with horns for a traitor. */
 export function Officer({
   id,

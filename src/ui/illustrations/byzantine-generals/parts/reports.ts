@@ -3,15 +3,17 @@ import type { General, Siege } from "../../../../protocols/byzantine-generals/si
 import type { PictureProps } from "../../kit/index.ts";
 import { planIn } from "./trips.ts";
 
-/** Returns the vote that the accomplice will send to a lieutenant under the learner's plan. */
-export function plannedReport(
+/** Returns the order and the accomplice's report that a lieutenant will get under the learner's plan. */
+export function plannedVotes(
   { facts: { commander, lieutenants }, messages }: PictureProps<Siege>,
   plan: readonly number[],
   id: string,
 ): General["votes"] {
   const accomplice = lieutenants.find(({ isTraitor }) => isTraitor);
-  const order = messages.find(({ from, to }) => from === commander.id && to === accomplice?.id);
-  if (!order) return [];
+  const [order, own] = [accomplice?.id, id].map((receiver) =>
+    messages.find(({ from, to }) => from === commander.id && to === receiver),
+  );
+  if (!order || !own) return [];
   const truth = planIn(order);
   // These match the third question in final-challenge.md: Reversed, Split, Scare Eli, and Lure Eli.
   const reports = [
@@ -20,5 +22,8 @@ export function plannedReport(
     id === "g5" ? "retreat" : truth,
     id === "g5" ? "attack" : truth,
   ] as const;
-  return [{ from: order.to, plan: reports[plan[2]!]! }];
+  return [
+    { from: commander.id, plan: planIn(own) },
+    { from: order.to, plan: reports[plan[2]!]! },
+  ];
 }

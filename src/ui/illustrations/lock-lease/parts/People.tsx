@@ -287,7 +287,7 @@ export function Passenger({ facts, rider, time, size, isHidden }: PassengerProps
           forChild={countdown.rate < 1 && "Snail: this timer is too slow"}
         >
           <Emblem
-            name={countdown.rate < 1 ? "snail" : "dashing-away"}
+            name={countdown.rate < 1 ? "snail" : "rocket"}
             x={-0.5 * size - 20}
             y={(size > 70 ? -0.64 : -0.54) * size}
             size={0.32 * size}

@@ -231,7 +231,7 @@ export function Logs({ layout: { xOf, floor, height, body, isWide }, known }: Fr
           <Explained
             as={
               clashes(log[i]!)
-                ? "Clash: different entries with the same position and term (t)"
+                ? "Clash: different entries with the same number and term (t)"
                 : city === null
                   ? "Start: the empty entry that a new leader adds"
                   : "Log entry: a booking, with the term (t) in which it was made"

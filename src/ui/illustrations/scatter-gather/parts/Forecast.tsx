@@ -6,6 +6,7 @@ import {
   EDGE,
   Emblem,
   Explained,
+  FAINT,
   Handle,
   SCENERY,
   Text,
@@ -16,6 +17,7 @@ import { seconds, shardHue } from "./props.tsx";
 
 /** The time that the full width stands for, in simulated µs. */
 const LENGTH = 2_000_000;
+const TICKS = [0, 500_000, 1_000_000, 1_500_000, LENGTH];
 
 interface ForecastProps {
   readonly facts: Library;
@@ -30,7 +32,8 @@ export function Forecast({
 }: ForecastProps) {
   const { nodeOf } = useEnvironment();
   const [left, size] = width > 500 ? [80, 16] : [62, 13];
-  const row = (height - 64) / leaves.length;
+  const axis = height - 50;
+  const row = (axis - 32) / leaves.length;
   const xOf = (time: number) => left + ((width - left - 22) * Math.min(time, LENGTH)) / LENGTH;
   const tripTo = (i: number): number => {
     const { id, roundTrip } = leaves[i % leaves.length]!;
@@ -51,12 +54,19 @@ export function Forecast({
         x={xOf(end)}
         y={32}
         width={width - 4 - xOf(end)}
-        height={height - 64}
+        height={axis - 32}
         style={{ fill: tint("bad", 0.12) }}
       />
       {width - xOf(end) > 6 * size && (
         <Text x={(xOf(end) + width) / 2} y={32 + row / 2} text="too late" hue="bad" size={size} />
       )}
+      <path d={`M${xOf(0)} ${axis} H${xOf(LENGTH)}`} style={{ stroke: EDGE }} />
+      {TICKS.map((time) => (
+        <g key={time}>
+          <path d={`M${xOf(time)} 32 V${axis + 3}`} style={{ stroke: FAINT }} />
+          <Text x={xOf(time)} y={axis + 10} text={`${time / 1e6} s`} size={13} hue="gray" />
+        </g>
+      ))}
       {leaves.map(({ id }, i) => {
         const bar = (from: number, trip: number) => ({
           x: xOf(from),
@@ -67,6 +77,7 @@ export function Forecast({
         });
         const isHedged = tripTo(i) > hedgeDelay;
         const arrival = Math.min(tripTo(i), hedgeDelay + tripTo(i + 1));
+        const isRescued = arrival < tripTo(i);
         return (
           <At key={id} y={32 + (i + 0.5) * row}>
             <Text x={9} anchor="start" text={`Shard ${i + 1}`} hue={shardHue(i + 1)} size={size} />
@@ -88,15 +99,20 @@ export function Forecast({
               </Explained>
             )}
             {arrival <= end && (
-              <Explained as="Cat: this shard’s first response arrives">
-                <Emblem name="cat-face" x={xOf(arrival)} size={0.8 * row} />
+              <Explained as="Cat: rides the bar that finishes first, if it beats the deadline">
+                <Emblem
+                  name="cat-face"
+                  x={xOf((arrival + (isRescued ? hedgeDelay : 0)) / 2)}
+                  y={(isRescued ? 0.2 : isHedged ? -0.2 : 0) * row}
+                  size={0.75 * row}
+                />
               </Explained>
             )}
           </At>
         );
       })}
       <path
-        d={`M${xOf(hedgeDelay)} 18 V${height - 32} M${xOf(end)} 32 V${height - 18}`}
+        d={`M${xOf(hedgeDelay)} 18 V${axis} M${xOf(end)} 32 V${axis}`}
         strokeWidth={2}
         strokeDasharray="4 4"
         style={{ stroke: EDGE }}
