@@ -351,8 +351,8 @@ export class ExercisePlayer {
   /** Pauses at a time within the attempt, in simulated µs. The run then waits for the learner's move. */
   async seek(time: number): Promise<void> {
     const { playbackControls, page } = this.session.lab;
-    const { exercise } = this.session.state.getState();
-    const task = this.playing?.exercise;
+    const { lesson, scene, exercise } = this.session.state.getState();
+    const task = lesson?.scenes[scene]?.turn;
     if (!exercise || !task) return;
     playbackControls.pause();
     const startsItself = !page.getState().reducedMotion;
