@@ -269,9 +269,9 @@ export function Herd({ facts: { herd, config, queued }, width, height }: Props) 
             ))}
             {count > config.workers && (
               <Chip
-                x={(slot > 2 ? -1 : 1) * (size + 10)}
+                x={(slot > 3 ? -1 : 1) * (size + 10)}
                 y={-3.9 * pitch}
-                anchor={slot > 2 ? "end" : "start"}
+                anchor={slot > 3 ? "end" : "start"}
                 text={`${count - config.workers} ${width > 500 ? "have to " : ""}wait`}
                 hue="warning"
                 look="solid"

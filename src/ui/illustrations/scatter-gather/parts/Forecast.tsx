@@ -63,7 +63,10 @@ export function Forecast({
       <path d={`M${xOf(0)} ${axis} H${xOf(LENGTH)}`} style={{ stroke: EDGE }} />
       {TICKS.map((time) => (
         <g key={time}>
-          <path d={`M${xOf(time)} 32 V${axis + 3}`} style={{ stroke: FAINT }} />
+          <path
+            d={`M${xOf(time)} ${time > end ? 32 + row : 32} V${axis + 3}`}
+            style={{ stroke: FAINT }}
+          />
           <Text x={xOf(time)} y={axis + 10} text={`${time / 1e6} s`} size={13} hue="gray" />
         </g>
       ))}
