@@ -25,6 +25,7 @@ export function lessonPage(
   const text = `<section class="opening">
 <p class="label">About ${plural(opening.minutes, "{n} minute", "{n} minutes")}</p>
 <h2>Before you start</h2>
+<p class="lead">${escapeHtml(opening.caption)}</p>
 ${opening.problem}
 <ul class="cast">${each(opening.cast, (entry) => `<li>${entry.text}</li>`)}</ul>
 ${opening.knowFirst}
