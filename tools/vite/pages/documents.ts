@@ -14,6 +14,8 @@ export interface Site {
   readonly shell: string;
   /** The CSS and the scripts that are inlined, and the SVG shapes that pictures use. */
   readonly styles: string;
+  /** The extra styles for a page that has a hero or cards. */
+  readonly overviewStyles: string;
   readonly startScript: string;
   readonly notFoundScript: string;
   readonly shapes: string;
@@ -25,6 +27,10 @@ const STATUS = `<div class="status" role="status" data-nosnippet><progress aria-
 /** Returns the path of a page's preview image, relative to the site's root. */
 export function previewPath({ address }: Page): string {
   return `previews/${pathOf(address).slice(0, -1) || "index"}.png`;
+}
+
+function stylesFor({ body }: Page, { styles, overviewStyles }: Site): string {
+  return /class="(hero|starts|cards)"/.test(body) ? styles + overviewStyles : styles;
 }
 
 /** Removes the custom properties that neither the stylesheet nor the markup reads. The app brings its own copy. */
@@ -57,7 +63,7 @@ export function pageDocument(page: Page, site: Site): string {
 ${each(Object.entries(properties), ([name, value]) => `<meta property="${name}" content="${escapeHtml(value)}">\n`)}<meta name="twitter:card" content="summary_large_image">
 <link rel="home" href="./">
 <meta name="netsplit-pages" content="${addresses.join(" ").trim()}">
-<style id="static-styles">${withoutUnusedTokens(site.styles, site.shapes + page.body)}</style>
+<style id="static-styles">${withoutUnusedTokens(stylesFor(page, site), site.shapes + page.body)}</style>
 <script data-address="${page.address}" data-path="${path}">${site.startScript}</script>`;
   const body = `<body><div id="static-page">
 <noscript><p>Turn on JavaScript to run the simulations. You can read this page without it.</p></noscript>
@@ -91,7 +97,7 @@ export function notFoundDocument(site: Site): string {
 <meta name="robots" content="noindex">
 <title>Page not found – Netsplit</title>
 <link rel="icon" href="data:,">
-<style>${site.styles}</style></head>
+<style>${site.styles}${site.overviewStyles}</style></head>
 <body><div id="static-page">${resolveLinks(body, addresses, escapeHtml(site.url))}</div>
 <script data-site="${escapeHtml(site.url)}">${site.notFoundScript}</script></body></html>
 `;

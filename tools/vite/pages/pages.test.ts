@@ -19,6 +19,7 @@ const site: Site = {
   shell: `<head><meta http-equiv="Content-Security-Policy" content="script-src 'self'"><title>Netsplit</title>
 <script type="module" src="./assets/app.js"></script><link rel="stylesheet" href="./assets/app.css"></head><body></body>`,
   styles: "",
+  overviewStyles: "",
   startScript: "start()",
   notFoundScript: "suggest()",
   shapes: sources.PICTURE_SHAPES,

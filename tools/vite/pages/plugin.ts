@@ -57,6 +57,7 @@ export function staticPages(siteUrl: string | undefined): Plugin {
           pages: listPages(sources, texts),
           shell: String(index.source),
           styles: compact(tokens + readFileSync(join(folder, "static-page.css"), "utf8")),
+          overviewStyles: compact(readFileSync(join(folder, "overview-page.css"), "utf8")),
           startScript: await standaloneScript(join(folder, "inline/start.ts")),
           notFoundScript: await standaloneScript(join(folder, "inline/not-found.ts")),
           shapes: sources.PICTURE_SHAPES.replaceAll(/<!--.*?-->|\n */g, ""),
