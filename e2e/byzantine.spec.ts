@@ -27,11 +27,10 @@ test("the learner forges two messages in an exercise, and the lab shows which me
   const send = page.getByRole("button", { name: "Apply" });
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto("./#/pbft?scene=3.exercise");
-  await choice("A tells B").press("ArrowDown");
-  await expect(choice("A tells B")).toHaveValue("swapped");
-  await choice("A tells C").selectOption("swapped");
-  await send.tap();
-  await expect(send).toBeDisabled();
+  await reader.button("Lie to B").press("Enter");
+  await expect(reader.button("Tell B the truth")).toBeVisible();
+  await reader.button("Lie to C").tap();
+  await expect(reader.button("Tell C the truth")).toBeVisible();
   await lab.goTo(1.45);
   await expect(reader.caption).toHaveText("Solved!");
 

@@ -116,7 +116,7 @@ export {
   workloadTraffic,
   type DataWorkload,
 } from "./clients/workload.ts";
-export { cityRequests, destinationAt, placeAt, withPlace } from "./clients/places.ts";
+export { cityRequests, destinationAt, nameAt, placeAt, withPlace } from "./clients/places.ts";
 export {
   retryStyle,
   queueDecorations,

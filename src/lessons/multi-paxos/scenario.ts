@@ -4,6 +4,7 @@ import {
   circleLayout,
   dataOperations,
   defineClient,
+  nameAt,
   nodeGroup,
   ifFound,
   isCrashExperimentOn,
@@ -59,12 +60,6 @@ import { lab } from "./lab.ts";
 /** The passengers whose names clients write by themselves. The scenes use Alice and Bob. */
 const PASSENGERS = "Ada Cy Dee Eli Fay Gus Hal Ida Jo Kai Lee Max Ned Pia Ray Sue".split(" ");
 
-/** Returns a different name for each index from 0 up. Once the list runs out, it repeats as `Ada2`, `Cy2`, and so on. */
-function passengerAt(index: number): string {
-  const round = Math.floor(index / PASSENGERS.length);
-  return `${PASSENGERS[index % PASSENGERS.length]}${round === 0 ? "" : round + 1}`;
-}
-
 const ATTEMPT = 2 * SECOND;
 
 const clients = nodeGroup(["c1", "c2"], {
@@ -74,7 +69,7 @@ const clients = nodeGroup(["c1", "c2"], {
     nextOperation({ op, id }, random) {
       const next = nextDataOperation({ type: "data", keys: SEATS, reads: 0.3 }, random, op + 1, id);
       return next.f === "write"
-        ? { ...next, value: passengerAt(2 * op + Number(id === "c2")) }
+        ? { ...next, value: nameAt(PASSENGERS, 2 * op + Number(id === "c2")) }
         : next;
     },
   }),

@@ -52,10 +52,10 @@ test("two quorums share an honest replica only if there are at least 3f + 1", ()
   expect(figure("overlap", "3-toy", 0.5)).toMatchObject({ facts: { shared: [] } });
 });
 
-test("a reused city has the same name on the truck as in the ledger", () => {
+test("a value keeps its whole name, so two different values never look alike", () => {
   const run = play(scenario, "set workload off; at 1s client c1 write x Bern2", 2);
   expect(figureOf(run, "banks-lab")).toMatchObject({
-    facts: { banks: [{ gold: "Bern", request: "Bern" }, {}, {}, {}] },
+    facts: { banks: [{ gold: "Bern2", request: "Bern2" }, {}, {}, {}] },
   });
 });
 

@@ -111,10 +111,10 @@ export const lab: LabGuide = {
   ],
   suggestions: [
     {
-      done: "crash r0",
+      done: "crash",
       text: {
-        five: "Click Owl, the caller, to start a nap. Who calls out the next line?",
-        student: "Click the primary, A, to crash it. Which replica takes over?",
+        five: "Click the caller, who wears the crown, to start a nap. Who calls out the next line?",
+        student: "Click the primary, which wears the crown, to crash it. Which replica takes over?",
       },
     },
     {

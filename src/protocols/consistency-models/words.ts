@@ -3,10 +3,13 @@ const FOODS = `Pie Taco Soup Kiwi Corn Plum Rice Tuna Pear Figs Nuts Lime Stew T
   Jam Ham Tea Cola Mint Oats Peas Buns Ribs Yams Dip Brie Feta Kale Okra Pita
   Naan Flan Tart Roll Wrap Crab Clam Cod Beet Leek Miso Udon Soda Chai Slaw Ziti`.split(/\s+/);
 
-/** Returns a different food for each index from 0 up. Once the list runs out, it repeats as `Pie2`, `Taco2`, and so on. */
+const SNACKS = "Pies Figs Nuts Eggs Buns Ribs Yams Dips Teas Subs Jams".split(" ");
+
+/** Returns a different food for each index from 0 up. Once the list runs out, it continues with `2 Pies`, `2 Figs`, and so on. */
 export function foodAt(index: number): string {
-  const round = Math.floor(index / FOODS.length);
-  return `${FOODS[index % FOODS.length]}${round === 0 ? "" : round + 1}`;
+  if (index < FOODS.length) return FOODS[index]!;
+  const n = index - FOODS.length;
+  return `${2 + Math.floor(n / SNACKS.length)} ${SNACKS[n % SNACKS.length]}`;
 }
 
 const MONTHS = "May Jun Jul Aug Sep Oct Nov Dec Jan Feb Mar Apr".split(" ");

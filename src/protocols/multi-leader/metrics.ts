@@ -124,8 +124,7 @@ const noteOn = (fault: string | null) => (fault === null ? {} : { note: formulaN
 function conflictCard({ latest }: Conflicts): Card {
   if (!latest) return { title: "No conflict yet", value: "?", state: "open" };
   const fields = latest.writes.map(({ tag, value }) => {
-    // A long run adds a number to each place, to keep the values distinct.
-    const text = formatValue(value).replace(/(?<=\D)\d+$/, "");
+    const text = formatValue(value);
     return { label: tag.by, text, epoch: valueColor(text) };
   });
   const title = `Trip ${latest.key.replace(/^\D+(?=\d)/, "")}`;

@@ -1,6 +1,7 @@
 /** Collects the facts for the pictures of the banks and of one request's messages. */
 import {
   figureMetric,
+  formatValue,
   nodeSelectors,
   ruleOn,
   type ClientContext,
@@ -12,7 +13,6 @@ import { digestOf, nameOf, type Vote } from "./messages.ts";
 import { matching, needed } from "./ordering.ts";
 import { replicas } from "./selectors.ts";
 import { isPrimary, PREPARE_QUORUM, primaryOf, type Replica } from "./state.ts";
-import { placeOf } from "./view.ts";
 
 export interface Tally {
   /** The replicas whose votes match, up to the number that is needed. */
@@ -55,6 +55,8 @@ export interface Banks {
   readonly between?: readonly NodeId[];
   /** If it's set, the picture features this phase's letters, and keeps them after they arrive. */
   readonly phase?: "pre-prepare" | "view-change";
+  /** Whether the learner writes the primary's pre-prepares. */
+  readonly isForging?: boolean;
 }
 
 export interface Roads extends Pick<Banks, "banks"> {
@@ -81,7 +83,7 @@ function progressOf(replica: Replica, isLab: boolean) {
   const prepares = tally("Prepare");
   return {
     isPrimary: isPrimary(replica),
-    request: slot ? placeOf(nameOf(slot.digest)) : null,
+    request: slot ? nameOf(slot.digest) : null,
     seq: slot?.prePrepare.seq ?? null,
     proposal: slot
       ? { by: primaryOf(replica, slot.prePrepare.view), view: slot.prePrepare.view }
@@ -93,7 +95,7 @@ function progressOf(replica: Replica, isLab: boolean) {
       certificate !== undefined &&
       certificate.view === slot?.prePrepare.view &&
       digestOf(certificate.request) === slot.digest,
-    executedInstead: done && done !== slot?.digest ? placeOf(nameOf(done)) : null,
+    executedInstead: done && done !== slot?.digest ? nameOf(done) : null,
   };
 }
 
@@ -111,7 +113,7 @@ const DOWN = {
 export function banksIn(
   world: World,
   isLab: boolean,
-  look: Pick<Banks, "detail" | "between" | "phase"> = { detail: "views" },
+  look: Pick<Banks, "detail" | "between" | "phase" | "isForging"> = { detail: "views" },
 ): Illustration<Banks> {
   const nodes = replicas.all(world).slice(0, SHOWN);
   const executed = nodes
@@ -129,7 +131,7 @@ export function banksIn(
       banks: nodes.map((node): Bank => {
         const replica = replicas.getContext(node);
         const { view = 0, service } = replicas.contextOrDisk(node);
-        const gold = service?.value ? placeOf(service.value) : null;
+        const gold = service?.value ? formatValue(service.value) : null;
         return {
           id: node.spec.id,
           isLiar: node.traitor !== null,
@@ -178,7 +180,9 @@ export const towns = [
   figureMetric("c-and-d", (world) =>
     banksIn(world, false, { detail: "views", between: ["r2", "r3"] }),
   ),
-  figureMetric("lies", (world) => banksIn(world, false, { detail: "votes", phase: "pre-prepare" })),
+  figureMetric("lies", (world) =>
+    banksIn(world, false, { detail: "votes", phase: "pre-prepare", isForging: true }),
+  ),
   figureMetric("proposals", (world) =>
     banksIn(world, false, { detail: "views", phase: "pre-prepare" }),
   ),

@@ -4,7 +4,6 @@ import { digestOf, nameOf, type Assignment } from "./messages.ts";
 import { replicas } from "./selectors.ts";
 import { isChanging, quorumOf } from "./state.ts";
 import { ownViewChange } from "./view-change.ts";
-import { placeOf } from "./view.ts";
 
 export interface Desk {
   readonly id: NodeId;
@@ -20,7 +19,7 @@ export interface Desk {
 
 function firstOf(all: readonly Assignment[]) {
   const first = all.find(({ seq }) => seq === 1);
-  return first ? { request: placeOf(nameOf(digestOf(first.request))), view: first.view } : null;
+  return first ? { request: nameOf(digestOf(first.request)), view: first.view } : null;
 }
 
 export const desk = figureMetric("desk", (world): Illustration<Desk> => {

@@ -112,7 +112,7 @@ const tracker = defineChecks().defineMetric<Forgery | null>({
       ? {}
       : isChecked
         ? { link: { sign: "≠" }, stamp: "never signed it" }
-        : { state: "idle", stamp: "not checked" };
+        : { state: "idle", stamp: "not required" };
     const cards: Card[] = [
       {
         title: `${claim.from}’s ${claim.kind}`,
@@ -128,7 +128,7 @@ const tracker = defineChecks().defineMetric<Forgery | null>({
         title: "Signatures",
         emblem: "fountain-pen",
         link: { sign: "+" },
-        tokens: claim.victims.map((text) => ({
+        tokens: (isChecked ? claim.victims : ["none"]).map((text) => ({
           text,
           ...(received && isChecked && { severity: "bad" }),
         })),

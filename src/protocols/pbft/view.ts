@@ -52,12 +52,7 @@ const stateStyles = {
   },
 } satisfies Record<string, StateStyle>;
 
-/** Returns a value as it's drawn. Busy clients reuse a city by adding a number to it, which the canvas leaves out. */
-export const placeOf = (value: unknown): string =>
-  formatValue(value).replace(/^([A-Z][a-z]+)\d+$/, "$1");
-const placeIn = (digest: string): string => placeOf(nameOf(digest));
-
-const numbered = ({ seq, request }: Assignment): string => `#${seq} ${placeIn(digestOf(request))}`;
+const numbered = ({ seq, request }: Assignment): string => `#${seq} ${nameOf(digestOf(request))}`;
 /** Lists only the first assignment, because a label has to fit between two nodes. */
 function listed(all: readonly Assignment[]): string {
   const [first, ...more] = all.toSorted((a, b) => a.seq - b.seq);
@@ -69,31 +64,31 @@ const messages: MessageStyles<PbftMessage> = {
     glyph: "diamond",
     tone: "client",
     label: ({ operation }) =>
-      operation.f === "read" ? "Where to?" : `Ship to ${placeOf(operation.value)}`,
+      operation.f === "read" ? "Where to?" : `Ship to ${formatValue(operation.value)}`,
   },
   PrePrepare: {
     glyph: "triangle",
     tone: "leader",
     label: (message) => `pre-prepare ${numbered(message)}`,
-    varies: ({ request }) => ({ value: placeIn(digestOf(request)) }),
+    varies: ({ request }) => ({ value: nameOf(digestOf(request)) }),
   },
   Prepare: {
     glyph: "ring",
     tone: "follower",
-    label: ({ seq, digest }) => `prepare #${seq} ${placeIn(digest)}`,
-    varies: ({ digest }) => ({ value: placeIn(digest) }),
+    label: ({ seq, digest }) => `prepare #${seq} ${nameOf(digest)}`,
+    varies: ({ digest }) => ({ value: nameOf(digest) }),
   },
   Commit: {
     glyph: "square",
     tone: "follower",
-    label: ({ seq, digest }) => `commit #${seq} ${placeIn(digest)}`,
-    varies: ({ digest }) => ({ value: placeIn(digest) }),
+    label: ({ seq, digest }) => `commit #${seq} ${nameOf(digest)}`,
+    varies: ({ digest }) => ({ value: nameOf(digest) }),
   },
   Reply: {
     glyph: "circle",
     tone: "client",
-    label: ({ result }) => placeOf(result),
-    varies: ({ result }) => (result === "ok" ? {} : { value: placeOf(result) }),
+    label: ({ result }) => formatValue(result),
+    varies: ({ result }) => (result === "ok" ? {} : { value: formatValue(result) }),
   },
   Checkpoint: {
     glyph: "bar",
@@ -114,8 +109,8 @@ const messages: MessageStyles<PbftMessage> = {
   State: {
     glyph: "square",
     tone: "leader",
-    label: ({ stable }) => `1–${stable.seq} ${placeOf(stable.service.value)}`,
-    varies: ({ stable }) => ({ value: placeOf(stable.service.value) }),
+    label: ({ stable }) => `1–${stable.seq} ${formatValue(stable.service.value)}`,
+    varies: ({ stable }) => ({ value: formatValue(stable.service.value) }),
   },
 };
 
@@ -125,7 +120,7 @@ function cellsOf({ stable, done, log }: Durable): Cell[] {
   const digests: Record<string, string> = { ...Object.fromEntries(accepted), ...done };
   const entries = Object.entries(digests).map(([seq, digest]) => ({
     text: seq,
-    value: placeIn(digest),
+    value: nameOf(digest),
     column: seq,
     settled: seq in done,
     title: `#${seq} ${digest}: ${seq in done ? "executed" : log[Number(seq)]!.phase}`,
@@ -143,7 +138,7 @@ const shownCells = (disk: Durable): Cell[] =>
 
 /** Draws a log entry, which is pending until it's executed. A checkpoint shows the value that it holds. */
 function rowOf({ text, value, settled, title }: Cell, { stable }: Durable): StoredRow {
-  const shown = value ?? placeOf(stable.service.value);
+  const shown = value ?? formatValue(stable.service.value);
   return {
     value: shown,
     text: `${value === undefined ? `1–${stable.seq}` : `#${text}`} ${shown}`,
@@ -156,13 +151,13 @@ function rowOf({ text, value, settled, title }: Cell, { stable }: Durable): Stor
 /** Returns the gold, labeled with its destination. For a child, it's a postcard of that place. */
 function goldOf({ service }: Durable): NonNullable<NodeView["photos"]> {
   if (service.value === null) return [];
-  const value = placeOf(service.value);
+  const value = formatValue(service.value);
   return [{ value, label: value, subject: "gold", childSubject: "landscape" }];
 }
 
 /** Labels a certificate. A long place leaves no room for the number. */
 function ticketOf(certified: Assignment): string {
-  const place = placeIn(digestOf(certified.request));
+  const place = nameOf(digestOf(certified.request));
   return place.length > 5 ? place : numbered(certified);
 }
 
@@ -219,8 +214,8 @@ function message(sent: Message): MessageView {
 
 /** Describes a client's request. While a read waits for matching replies, it lists the results so far. */
 function waitingText({ operation, results }: Client): string {
-  const heard = [...new Set(Object.values(results).map(placeOf))];
-  if (operation!.f !== "read") return `Ship to ${placeOf(operation!.value)} …`;
+  const heard = [...new Set(Object.values(results).map(formatValue))];
+  if (operation!.f !== "read") return `Ship to ${formatValue(operation!.value)} …`;
   return heard.length > 0 ? `${heard.join(" or ")}?` : "Where to?";
 }
 
@@ -253,12 +248,12 @@ export const renderers = {
   client: createRenderer<Client>({
     body: "user",
     room: {},
-    request: ({ f, value }) => (f === "read" ? "get city" : `pick ${placeOf(value)}`),
+    request: ({ f, value }) => (f === "read" ? "get city" : `pick ${formatValue(value)}`),
     answer({ operation, outcome, value }) {
       if (value === MADE_UP)
         return { service: "failed", text: `${MADE_UP} it is!`, note: "(fooled)" };
       const place = operation.f === "read" ? value : operation.value;
-      return outcome === "ok" && place !== null ? { text: `${placeOf(place)} it is!` } : {};
+      return outcome === "ok" && place !== null ? { text: `${formatValue(place)} it is!` } : {};
     },
     stateStyles: { idle: clientStyle, busy: clientStyle },
     logEvents: {},
@@ -267,7 +262,7 @@ export const renderers = {
     view(client, stateName) {
       const caption = stateName === "busy" ? waitingText(client) : describeLastOutcome(client);
       const replies = Object.entries(client.results).map(
-        ([id, result]) => `${id}: ${placeOf(result)}`,
+        ([id, result]) => `${id}: ${formatValue(result)}`,
       );
       return {
         ...(caption !== undefined && { caption }),

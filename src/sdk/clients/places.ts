@@ -9,15 +9,29 @@ const PLACES = `Park Zoo Lake Cafe Gym Pier Mall Farm Pool Rink Hill Barn Cave D
 /** The cities and countries among the places, apart from the first three, which the lessons' scripts use. */
 const DESTINATIONS = PLACES.slice(PLACES.indexOf("Bern"));
 
-function nameAt(names: readonly string[], index: number): string {
-  const round = Math.floor(index / names.length);
-  return `${names[index % names.length]}${round === 0 ? "" : round + 1}`;
+const INITIALS = "BCDFGHKLMNPRST";
+const MIDDLES = "al el ar or an en in ol".split(" ");
+const ENDINGS = "ton by den ley ver don low ham".split(" ");
+
+/**
+ * Returns a different name for each index from 0 up: first the given `names`, and then 896 that suit a town or a person,
+ * such as `Dalton` and `Kelby`. Those have at most six letters. After them, they repeat with a number.
+ */
+export function nameAt(names: readonly string[], index: number): string {
+  if (index < names.length) return names[index]!;
+  const n = index - names.length;
+  const digit = (place: number): number => Math.floor(n / place);
+  const [initial, round] = [n % 14, digit(14 * 8 * 8)];
+  // Each part also advances with the parts before it, so that consecutive names don't look alike.
+  const middle = MIDDLES[(initial + digit(14)) % 8];
+  const ending = ENDINGS[(3 * initial + 2 * digit(14) + digit(14 * 8)) % 8];
+  return `${INITIALS[initial]}${middle}${ending}${round === 0 ? "" : round + 1}`;
 }
 
-/** Returns a different place for each index from 0 up. Once the list runs out, it repeats as `Park2`, `Zoo2`, and so on. */
+/** Returns a different place for each index from 0 up. */
 export const placeAt = (index: number): string => nameAt(PLACES, index);
 
-/** Works like `placeAt`, but returns only places that you'd fly to, starting with `Bern`. */
+/** Works like `placeAt`, but returns only towns, cities, and countries, starting with `Bern`. */
 export const destinationAt = (index: number): string => nameAt(DESTINATIONS, index);
 
 /**

@@ -7,6 +7,7 @@ const CHOSEN = new Map(
   Object.entries({
     rome: 4,
     lima: 2,
+    atlantis: 6,
     wedding: 4,
     puppy: 2,
     kiwi: 7,

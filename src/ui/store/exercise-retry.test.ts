@@ -20,6 +20,14 @@ test("in a task of one move, the new move replaces all the others", () => {
   expect(planRetry("crash n3", after(), true)?.at).toBe(1);
 });
 
+test("an untimed exercise keeps the latest lie to each node, even after a failure", () => {
+  const earlier = ["lie a>b order swapped", "lie a>c order swapped"];
+  expect(planRestart("lie a>c order truth", earlier, { size: 2, hasFailed: true })).toEqual([
+    "lie a>b order swapped",
+    "lie a>c order truth",
+  ]);
+});
+
 test("a move that depends on the failed attempt starts nothing", () => {
   for (const line of ["restart n1", "heal", "drop 12"])
     expect(planRetry(line, after("crash n1"), true)).toBeNull();

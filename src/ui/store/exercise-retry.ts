@@ -6,6 +6,8 @@ export type Move = Interventions[number];
 
 /** Matches a move that changes a setting, up to its value. */
 const SETTING = /^(set|rule|latency|clock|drift) \S+/;
+/** Matches a setting or a lie, up to its value. Both last until they're changed. */
+const LASTING = /^(set|rule|latency|clock|drift|lie \S+) \S+/;
 /** Matches a move that doesn't depend on an earlier move, or on a message or a timer of the failed attempt. */
 const INDEPENDENT = /^(crash|pause|cut|stall|partition|client|lie) /;
 
@@ -47,7 +49,7 @@ export function planRetry(
 
 /**
  * Returns the lines that restart an untimed exercise with a new move. The earlier moves stay until the attempt fails,
- * or until there would be more than the solution has. After that, only settings stay, unless a task of one move failed.
+ * or until there would be more than the solution has. After that, only settings and lies stay, unless a task of one move failed.
  *
  * @param line The new move, as a script line without a time.
  * @param earlier The attempt's moves, in the same form.
@@ -61,11 +63,11 @@ export function planRestart(
   if (hasFailed && size === 1) return [line];
   const all = latestSettings([...earlier, line]);
   if (!hasFailed && all.length <= size) return all;
-  return [...all.slice(0, -1).filter((text) => SETTING.test(text)), line];
+  return [...all.slice(0, -1).filter((text) => LASTING.test(text)), line];
 }
 
 /** Removes each move whose setting a later move changes again. */
 function latestSettings(lines: readonly string[]): string[] {
-  const settings = lines.map((text) => SETTING.exec(text)?.[0]);
+  const settings = lines.map((text) => LASTING.exec(text)?.[0]);
   return lines.filter((_, i) => !settings[i] || settings.lastIndexOf(settings[i]) === i);
 }

@@ -12,7 +12,8 @@ import { handleValues, optionAfterClick } from "./plan-gestures.ts";
 function namesOf(subject: Subject): readonly string[] {
   if (subject.type === "link")
     return [`${subject.from}-${subject.to}`, `${subject.to}-${subject.from}`];
-  return subject.type === "message" ? [] : [subject.type === "node" ? subject.id : subject.label];
+  if (subject.type === "node") return [subject.id];
+  return subject.type === "choice" ? [subject.label] : [];
 }
 
 /** Marks a node that the chosen option acts on, because its effect may not show until the plan runs. */

@@ -13,7 +13,7 @@ import { Parameters } from "../controls/Parameters.tsx";
 import { ClientForm } from "../inspect/ClientForm.tsx";
 import { clickWord } from "./click-word.ts";
 import styles from "./Exercise.module.css";
-import { instructionsOf } from "./exercise-instructions.ts";
+import { instructionsOf, liesInPicture } from "./exercise-instructions.ts";
 
 const Dials = lazy(() => import("./Dials.tsx").then((file) => ({ default: file.Dials })));
 const LieForm = lazy(() =>
@@ -90,7 +90,7 @@ export function ExerciseTools({ playing }: { readonly playing: Playing }) {
       })}
       <ChildWords>
         {tools.some((tool) => tool.startsWith("client")) && <Requests playing={playing} />}
-        {tools.some((tool) => tool.split(" ")[0] === "lie") && (
+        {!liesInPicture(exercise) && tools.some((tool) => tool.split(" ")[0] === "lie") && (
           <div className={styles.controls}>
             <LazyBoundary>
               <LieForm only={named(tools, "lie").flatMap((words) => words.split(" "))} />

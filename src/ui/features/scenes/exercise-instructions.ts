@@ -10,6 +10,9 @@ export interface Instruction {
   readonly divides?: boolean;
 }
 
+/** Returns whether the learner lies by clicking the picture. With any other picture or the canvas, lies have a form. */
+export const liesInPicture = ({ shows }: Playing["exercise"]): boolean => shows === "lies";
+
 /** Each tool's type of action, its instruction, and the child's version of that. */
 const TOOLS: Readonly<Record<string, readonly [MenuAction["type"], string, string]>> = {
   cut: ["cut", "Click a link to cut it.", "Click a line to snip it."],
@@ -103,6 +106,8 @@ export function instructionsOf({ exercise, manifest, isChild }: Playing): readon
         type: "send",
         text: `${click} to ${label.charAt(0).toLowerCase()}${label.slice(1)}.`,
       }));
+    if (tool.split(" ")[0] === "lie" && liesInPicture(exercise))
+      return { type: "traitor", text: "Click an envelope to change what it says." };
     const trigger = manifest.chances.find(({ timer }) => tool === `fire ${timer}`);
     if (trigger && !isChild)
       return { type: "fire", text: `${click} to have it ${trigger.action}.` };

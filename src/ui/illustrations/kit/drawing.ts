@@ -48,7 +48,13 @@ export type Subject =
   | { readonly type: "node"; readonly id: string }
   | { readonly type: "link"; readonly from: string; readonly to: string }
   | { readonly type: "message"; readonly id: number }
-  | { readonly type: "choice"; readonly label: string };
+  | { readonly type: "choice"; readonly label: string }
+  | LieSubject;
+
+/** What one node tells another about a topic. A click switches between the truth and this false claim. */
+export interface LieSubject extends Readonly<Record<"from" | "to" | "topic" | "claim", string>> {
+  readonly type: "lie";
+}
 
 /** What the learner can do with a subject. `at` is where a menu may open, in the window. */
 interface Action {

@@ -9,10 +9,6 @@ import {
   Clickable,
   Crown,
   EDGE,
-  Envelope,
-  Explained,
-  Link,
-  Mark,
   Person,
   SCENERY,
   Speech,
@@ -27,9 +23,12 @@ import { Seabed, Snorkel } from "./parts/Atlantis.tsx";
 import { Branch } from "./parts/Branch.tsx";
 import { isCheckpoint } from "./parts/checkpoints.ts";
 import { FaintLetter } from "./parts/FaintLetter.tsx";
+import { clearOfBanks, Letter, linesOf } from "./parts/Letter.tsx";
 import { featured, hueOfLetter, inBackground, kindOf, seenBy } from "./parts/letters.ts";
 import { Phases } from "./parts/Phases.tsx";
+import { Proposals } from "./parts/Proposals.tsx";
 import { StallBar } from "./parts/StallBar.tsx";
+import { Wire } from "./parts/Wire.tsx";
 
 /** `bank` and `door` are distances from the sides. `roofs` and `doors` are heights. A client's letters end at its `porch`. */
 const WIDE = {
@@ -56,8 +55,6 @@ const LONG = { ...NARROW, doors: [108, 272] };
 const FEW = 4;
 /** The links across the square bend this far. */
 const DIAGONAL = 26;
-/** A label stays this far from the sides, clear of the banks. */
-const LABEL_INSET = 252;
 
 /** Each kind of letter stops this far along its arrow. Votes converge on one bank, so their labels need to stop sooner. */
 const STOPS: Record<string, number> = {
@@ -70,71 +67,9 @@ const STOPS: Record<string, number> = {
   ok: 0.65,
 };
 
-const clearOfBanks = (x: number, width: number): number =>
-  Math.max(LABEL_INSET, Math.min(width - LABEL_INSET, x));
-
-const linesOf = (label: string): string[] => label.split(/ (?=#|anything)/);
-
-function Letter({
-  message,
-  from,
-  to,
-  hasLabel,
-  isRefused,
-  fraction,
-  bend,
-  width,
-}: {
-  readonly width: number;
-  readonly message: Traveler;
-  readonly from: Point;
-  readonly to: Point;
-  readonly hasLabel: boolean;
-  readonly isRefused: boolean;
-  /** How far along its arrow the letter is. */
-  readonly fraction: number;
-  readonly bend: number;
-}) {
-  const { id, label, fate } = message;
-  const hue = hueOfLetter(message);
-  const [x, y] = along(from, to, fraction, bend);
-  const reach = hasLabel ? 46 : 17;
-  return (
-    <At x={hasLabel && fate !== "lost" ? clearOfBanks(x, width) : x} y={y}>
-      <Clickable subject={{ type: "message", id }} x={-reach} y={-18} width={2 * reach} height={36}>
-        {fate === "lost" ? (
-          <Mark kind="cross" />
-        ) : hasLabel ? (
-          <Chip
-            text={linesOf(label).join("\n")}
-            hue={hue}
-            look={isRefused ? "open" : "solid"}
-            size={13}
-          />
-        ) : (
-          <Envelope hue={hue} size={24} />
-        )}
-        {isRefused && (
-          <Explained
-            as="Rejected: this message doesn’t count"
-            forChild="Red X: this one doesn’t count"
-          >
-            <Mark
-              kind="cross"
-              x={hasLabel ? 32 : 13}
-              y={hasLabel ? (label.includes(" #") ? -28 : -20) : -9}
-              size={hasLabel ? 22 : 15}
-            />
-          </Explained>
-        )}
-      </Clickable>
-    </At>
-  );
-}
-
 function Picture(picture: PictureProps<Banks>) {
   const { facts, width, height, time } = picture;
-  const { banks, clients, isSplit, isLab, detail, between } = facts;
+  const { banks, clients, isSplit, isLab, detail, between, isForging } = facts;
   const {
     actionOn,
     dialFor,
@@ -190,7 +125,7 @@ function Picture(picture: PictureProps<Banks>) {
     banks.find(({ isPrimary }) => isAsking && isPrimary)?.id ??
     banks.at(wave.some((one) => ["view-change", "checkpoint"].includes(kindOf(one))) ? 1 : -1)?.id;
   // Once a big wave has arrived, the seals show it, so only one bank's letters remain. The lab also keeps the lost ones.
-  const letters = wave.filter(
+  const letters = (isForging ? [] : wave).filter(
     ({ fate, to }) =>
       wave.length <= FEW || fate === "flying" || (isLab && fate === "lost") || to === reader,
   );
@@ -305,6 +240,7 @@ function Picture(picture: PictureProps<Banks>) {
           <At key={bank.id} x={x} y={y}>
             <Branch
               {...{ bank, isWide, isSplit, time, detail }}
+              isBrief={you === null && !isLab && !isForChild && banks.some(({ view }) => view > 0)}
               isShut={viewer !== null && viewer !== bank.id}
             />
           </At>
@@ -313,7 +249,7 @@ function Picture(picture: PictureProps<Banks>) {
       {banks.flatMap(({ id: a }, i) =>
         banks.slice(i + 1).map(({ id: b }, k) => (
           // The diagonals curve, so that their middles can be clicked separately.
-          <Link
+          <Wire
             key={a + b}
             a={a}
             b={b}
@@ -322,7 +258,7 @@ function Picture(picture: PictureProps<Banks>) {
             bend={k === 1 ? DIAGONAL : 0}
             isBare={
               !isLab &&
-              letters.length + faint.length > 0 &&
+              (!!isForging || letters.length + faint.length > 0) &&
               !actionOn({ type: "link", from: a, to: b })
             }
           />
@@ -333,7 +269,7 @@ function Picture(picture: PictureProps<Banks>) {
           banks
             .filter(({ id }) => isCutEitherWay(a, id))
             .map(({ id: b }) => (
-              <Link key={a + b} a={a} b={b} from={doors.get(a)!} to={doors.get(b)!} />
+              <Wire key={a + b} a={a} b={b} from={doors.get(a)!} to={doors.get(b)!} />
             )),
         )}
       {banks.map(({ id }) => (
@@ -421,6 +357,7 @@ function Picture(picture: PictureProps<Banks>) {
             bend={bendOf(message.from, message.to)}
           />
         ))}
+      {isForging && <Proposals sent={wave} {...{ banks, doors, isWide }} />}
       {!isWide && (
         // On a phone, the letters pass under these words, and can still be tapped there.
         <g pointerEvents="none">

@@ -1,6 +1,6 @@
 /** Turns an exercise's moves into the actions of an illustration's clickable parts. It loads with the first exercise. */
 import { ACTION_ICONS } from "../../../components/action-icons.ts";
-import type { Environment, Subject } from "../../../illustrations/kit/drawing.ts";
+import type { Environment, LieSubject, Subject } from "../../../illustrations/kit/drawing.ts";
 import {
   describeMoves,
   isOffLimits,
@@ -19,11 +19,31 @@ interface Situation {
   readonly isSolved: boolean;
 }
 
-/** Returns what a click on a node, link, or message does, or null if the exercise has no move for it. */
-export function moveOn(
-  subject: Exclude<Subject, { type: "choice" }>,
+/** Returns the action that starts or stops a lie, or null if the exercise doesn't offer that lie or is already solved. */
+function toggleLie(
+  { from, to, topic, claim }: LieSubject,
   { lab, run, playing, isSolved }: Situation,
 ): ReturnType<Environment["actionOn"]> {
+  const isOffered = playing.exercise.tools.some((tool) => {
+    const [verb, ...only] = tool.split(" ");
+    return verb === "lie" && only.every((word) => word === from || word === topic);
+  });
+  if (!isOffered || isSolved) return null;
+  const isLying = run.nodes.get(from)?.lies?.some((lie) => lie.to === to && lie.topic === topic);
+  const line = `lie ${from}>${to} ${topic} ${isLying ? "truth" : claim}`;
+  return {
+    label: isLying ? `Tell ${to} the truth` : `Lie to ${to}`,
+    run: () => void lab.interventions.tryIntervene(line),
+  };
+}
+
+/** Returns what a click on a node, link, message, or lie does, or null if the exercise has no move for it. */
+export function moveOn(
+  subject: Exclude<Subject, { type: "choice" }>,
+  situation: Situation,
+): ReturnType<Environment["actionOn"]> {
+  if (subject.type === "lie") return toggleLie(subject, situation);
+  const { lab, run, playing, isSolved } = situation;
   const moves = movesFor(subject, run, playing);
   const [first] = moves;
   if (!first) return null;

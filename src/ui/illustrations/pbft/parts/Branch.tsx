@@ -36,6 +36,7 @@ function Seals({
   layout,
   primary,
   isTicket = false,
+  summary,
 }: {
   readonly name: string;
   readonly tally: Tally;
@@ -44,12 +45,15 @@ function Seals({
   /** The sender of the pre-prepare, whose seal comes first and has a crown. */
   readonly primary?: string | undefined;
   readonly isTicket?: boolean;
+  /** Replaces the name and the seals once the row is full. */
+  readonly summary: string | false;
 }) {
   const { isForChild, you } = useEnvironment();
   const { width, seal } = layout;
   // In a role-play, empty places would tell the learner how many votes to wait for.
   const places = you === null ? tally.needs : tally.voters.length;
   const votes = Array.from({ length: places }, (_, i) => tally.voters[i]);
+  const brief = tally.needs > 0 && tally.voters.length === tally.needs && summary;
   return (
     <g>
       {isTicket && (
@@ -61,14 +65,14 @@ function Seals({
         </Explained>
       )}
       <Text
-        x={-0.41 * width}
-        text={name}
-        anchor="start"
-        size={13}
+        x={brief ? 0 : -0.41 * width}
+        text={brief || name}
+        anchor={brief ? "middle" : "start"}
+        size={brief && layout === WIDE ? 15 : 13}
         hue={isTicket ? undefined : "gray"}
         isStruck={tally.needs === 0}
       />
-      {(primary ? [primary, ...votes] : votes).map((voter, i) => (
+      {(brief ? [] : primary ? [primary, ...votes] : votes).map((voter, i) => (
         <At key={i} x={0.42 * width - (2.5 - i) * (seal + 2)}>
           <Explained
             as={!!voter && "Seal: one bank’s vote for this request"}
@@ -96,13 +100,15 @@ interface BranchProps {
   readonly isWide: boolean;
   /** Whether the learner, who plays another bank, can't see inside. */
   readonly isShut: boolean;
+  /** Whether full rows of seals give way to words, which leaves room for the certificate's view. */
+  readonly isBrief: boolean;
   readonly isSplit: boolean;
   readonly time: number;
   readonly detail: Banks["detail"];
 }
 
 /** Draws a bank. The origin is the middle of its roof's lower edge. */
-export function Branch({ bank, isWide, isShut, isSplit, time, detail }: BranchProps) {
+export function Branch({ bank, isWide, isShut, isBrief, isSplit, time, detail }: BranchProps) {
   const { id, gold, request, proposal, hasCertificate } = bank;
   const { nodeOf, isForChild, isLab, you } = useEnvironment();
   const layout = isWide ? WIDE : NARROW;
@@ -204,12 +210,19 @@ export function Branch({ bank, isWide, isShut, isSplit, time, detail }: BranchPr
                   tally={bank.prepares}
                   primary={proposal?.by}
                   isTicket={hasCertificate}
+                  summary={isBrief && hasCertificate && `${ticket}: view ${proposal?.view}`}
                   {...{ hue, layout }}
                 />
               </At>
               {(isLab || hasCertificate || bank.commits.needs === 0) && (
                 <At y={seals + line}>
-                  <Seals name={`commit${number}`} tally={bank.commits} hue={hue} layout={layout} />
+                  <Seals
+                    name={`commit${number}`}
+                    summary={isBrief && `${bank.commits.needs} commits`}
+                    tally={bank.commits}
+                    hue={hue}
+                    layout={layout}
+                  />
                 </At>
               )}
             </g>

@@ -51,8 +51,11 @@ export function inBackground(picture: PictureProps<Banks>): readonly Traveler[] 
   const { facts } = picture;
   // A close-up needs only the proposals that start it.
   const isCloseUp = facts.between !== undefined && facts.clients.length < 2;
+  // The clients' requests would crowd the envelopes that the learner can click.
+  const isInTheWay = ({ from }: Traveler): boolean =>
+    !!facts.isForging && facts.clients.includes(from);
   const isCause = (one: Traveler): boolean =>
-    isCloseUp ? kindOf(one) === "pre-prepare" : kindOf(one) !== "ok";
+    isCloseUp ? kindOf(one) === "pre-prepare" : kindOf(one) !== "ok" && !isInTheWay(one);
   return onePerDirection(
     relevant(picture).filter(
       (one) => one.fate === "flying" && isCause(one) && !isInFocus(one, facts),

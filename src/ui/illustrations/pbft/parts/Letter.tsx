@@ -1,0 +1,84 @@
+/** A letter on its way across the town square. */
+import {
+  along,
+  At,
+  Chip,
+  Clickable,
+  Emblem,
+  Envelope,
+  Explained,
+  Mark,
+  useEnvironment,
+  type Point,
+  type Traveler,
+} from "../../kit/index.ts";
+import { hueOfLetter } from "./letters.ts";
+
+/** A label stays this far from the sides, clear of the banks. */
+const LABEL_INSET = 252;
+
+export const clearOfBanks = (x: number, width: number): number =>
+  Math.max(LABEL_INSET, Math.min(width - LABEL_INSET, x));
+
+export const linesOf = (label: string): string[] => label.split(/ (?=#|anything)/);
+
+export function Letter({
+  message,
+  from,
+  to,
+  hasLabel,
+  isRefused,
+  fraction,
+  bend,
+  width,
+}: {
+  readonly width: number;
+  readonly message: Traveler;
+  readonly from: Point;
+  readonly to: Point;
+  readonly hasLabel: boolean;
+  readonly isRefused: boolean;
+  /** How far along its arrow the letter is. */
+  readonly fraction: number;
+  readonly bend: number;
+}) {
+  const { id, label, fate } = message;
+  const hue = hueOfLetter(message);
+  const [x, y] = along(from, to, fraction, bend);
+  const isTarget = useEnvironment().actionOn({ type: "message", id }) !== null;
+  const reach = hasLabel ? 46 : 17;
+  return (
+    <At x={hasLabel && fate !== "lost" ? clearOfBanks(x, width) : x} y={y}>
+      <Clickable subject={{ type: "message", id }} x={-reach} y={-18} width={2 * reach} height={36}>
+        {fate === "lost" ? (
+          <Mark kind="cross" />
+        ) : hasLabel ? (
+          <Chip
+            text={linesOf(label).join("\n")}
+            hue={hue}
+            look={isRefused ? "open" : "solid"}
+            size={13}
+          />
+        ) : (
+          <Envelope hue={hue} size={24} />
+        )}
+        {label === "Atlantis" && (hasLabel || isTarget) && (
+          <Emblem name="lobster" y={hasLabel ? -26 : -17} size={hasLabel ? 32 : 22} />
+        )}
+        {isRefused && (
+          <Explained
+            as="Rejected: this message doesn’t count"
+            forChild="Red X: this one doesn’t count"
+          >
+            <Mark
+              kind="cross"
+              x={hasLabel ? 32 : 13}
+              y={hasLabel ? (label.includes(" #") ? -28 : -20) : -9}
+              size={hasLabel ? 22 : 15}
+            />
+          </Explained>
+        )}
+      </Clickable>
+    </At>
+  );
+}
