@@ -49,6 +49,11 @@ test("an action is described in a sentence instead of a script line", () => {
   expect(rowOf("intervention", { what: cut }).expert).toBe("The link between n1 and n2 is cut.");
 });
 
+test("a crash and a restart don't mention a disk, because a node might have none", () => {
+  expect(rowOf("crash", {}).expert).not.toContain("disk");
+  expect(rowOf("restart", { wiped: false }).expert).not.toContain("disk");
+});
+
 test("an operation on nodes isn't quoted, so that they get their display names", () => {
   const described = (operation: object) =>
     rowOf("return", { call: 1, operation, outcome: "ok", began: 3 }).eli5;

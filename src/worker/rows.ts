@@ -207,7 +207,7 @@ export class Rows {
       case "crash":
         return {
           ...plain("crash", `${node} fell asleep and forgot everything it didn’t write down.`),
-          expert: `${node} crashed. It lost its memory and timers but kept its disk.`,
+          expert: `${node} crashed. It lost its timers and everything that was only in memory.`,
           weight: "event",
         };
       case "restart":
@@ -220,7 +220,7 @@ export class Rows {
           ),
           expert: event.data.wiped
             ? `${node} restarted with an empty disk.`
-            : `${node} restarted from its disk.`,
+            : `${node} restarted with only its durable state.`,
           weight: "event",
         };
       case "pause":
@@ -248,12 +248,13 @@ export class Rows {
         };
       }
       case "return": {
-        const { op, outcome, began, data: { reason } = {} } = event.data;
+        const { op, operation, outcome, began, data: { reason } = {} } = event.data;
         return {
           ...this.describeReturn(event),
           op,
           outcome,
           began,
+          ...(operation.f === "read" && { isRead: true }),
           ...(typeof reason === "string" && { reason }),
         };
       }

@@ -1,6 +1,7 @@
 /** Tests the lab's explanation pane and metrics against runs of the CAP lesson whose outcomes are known. */
 import { beforeEach, expect, test } from "vitest";
 import { SECOND } from "../sim/time.ts";
+import { scenario as chainReplication } from "../lessons/chain-replication/scenario.ts";
 import { scenario as gateway } from "../lessons/api-gateway/scenario.ts";
 import { scenario } from "../lessons/cap/scenario.ts";
 import { scenario as boxOffice } from "../lessons/client-server/scenario.ts";
@@ -84,6 +85,16 @@ test("“still working” waits for a request that began after the fault", async
   // A request in CP mode takes two round trips of at least 160 ms each.
   expect(waited).toBeGreaterThan(0.32 * SECOND);
   expect(waited).toBeLessThan(2 * SECOND);
+});
+
+test("reads alone don’t count as “still working” while a fault blocks every write", async () => {
+  lab = await LabSession.open(chainReplication);
+  await lab.act("set workload off");
+  await lab.play(3 * SECOND);
+  await lab.act("cut n1-n2; client c2 read gate");
+  await lab.play(SECOND);
+  expect(lab.situation()).toMatchObject({ outcome: "neutral", headline: "Reads still work" });
+  expect(lab.situation().facts).toContain("No write sent in that time has succeeded yet.");
 });
 
 test.each(["crash n1", "crash n3", "cut n1-c1"])(

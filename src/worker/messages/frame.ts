@@ -325,6 +325,8 @@ export interface TraceRow {
   readonly outcome?: Outcome;
   /** For events that end a client request: its number at that client. */
   readonly op?: number;
+  /** For events that end a client request: whether it was a read. */
+  readonly isRead?: true;
   /** For requests whose outcome is `ok`: whether the answer was partial or useless to the user. */
   readonly service?: "degraded" | "failed";
   /** For events that end a client request: when the request began. */

@@ -62,6 +62,11 @@ const IMPERFECT = {
 };
 const USELESS = { eli5: "The answers are no good", expert: "Answering, but not correctly" };
 const DEGRADED = { eli5: "It works, but not as well", expert: "Working, but degraded" };
+const ONLY_READS = { eli5: "Questions still get answers", expert: "Reads still work" };
+const NO_WRITES = {
+  eli5: "We haven’t seen a new change work yet.",
+  expert: "No write sent in that time has succeeded yet.",
+};
 
 /** Describes the run at the playhead for a reader at this level. */
 export function describeSituation(
@@ -199,11 +204,15 @@ function effectOnRequests(
   if (succeeded.length === total) {
     const flaw = flawIn(succeeded, run, guide, scope, wording);
     if (flaw) return { ...flaw, facts: [count, ...flaw.facts] };
-    return {
-      outcome: "working",
-      ...(faults.length > 0 && { headline: "Still working" }),
-      facts: [count],
-    };
+    if (faults.length === 0) return { outcome: "working", facts: [count] };
+    // A fault can block every write while reads continue, so reads alone don't show that the system works.
+    if (hasWrites(guide) && succeeded.every(({ isRead }) => isRead))
+      return {
+        outcome: "neutral",
+        headline: ONLY_READS[wording],
+        facts: [count, NO_WRITES[wording]],
+      };
+    return { outcome: "working", headline: "Still working", facts: [count] };
   }
 
   const evidenceFrom = (isWanted: (client: string) => boolean): string => {
@@ -247,6 +256,11 @@ function effectOnRequests(
     facts: [count, evidenceFrom((client) => unserved.includes(client))],
   };
 }
+
+const hasWrites = ({ requests = {} }: LabGuide): boolean =>
+  Object.values(requests)
+    .flat()
+    .some((request) => request.startsWith("write "));
 
 function longestWait(run: RunSnapshot, guide: LabGuide, stuck: RequestActivity["stuck"]): string {
   const { client, began } = stuck.reduce((a, b) => (a.began <= b.began ? a : b));
