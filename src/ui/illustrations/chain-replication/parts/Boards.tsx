@@ -1,0 +1,76 @@
+/** This file draws the row of departure boards. */
+import { At, Chip, Explained, useEnvironment } from "../../kit/index.ts";
+import { Display, Stopwatch } from "./Display.tsx";
+import { MASTER, type SceneProps } from "./scene.ts";
+
+/** Draws each server as a departure board, with its lease and its status. */
+export function Boards({ scene }: SceneProps) {
+  const { isCut, isForChild } = useEnvironment();
+  const { deciding, boards, isCraq, isLab, directions, chain, row, hasStaff, isLarge } = scene;
+  const { board, xOf, elapsed, isLeaseEnding, isRoomy } = scene;
+  return boards.map((one, i) => (
+    <At key={one.id} x={xOf(one.id)} y={row.top}>
+      {!isLab && hasStaff && i > 0 && boards[i - 1]!.id > one.id && chain.at(-1) === one.id && (
+        <Chip
+          y={-14}
+          text={isLarge ? `${one.id} moved to the end` : "moved"}
+          hue="blue"
+          look="solid"
+          size={13}
+        />
+      )}
+      {isRoomy && !isForChild && deciding === null && !one.isDown && !chain.includes(one.id) && (
+        <Chip
+          x={isCut(MASTER, one.id) && i < boards.length - 1 ? 70 : 0}
+          y={-14}
+          text="not in the chain"
+          hue="warning"
+          look="solid"
+          size={13}
+        />
+      )}
+      <Display
+        board={one}
+        width={board}
+        height={row.height}
+        // The lab's version numbers are too long to fit.
+        isCraq={isCraq && !isLab}
+        isCrowded={boards.length > 3}
+        isHidden={deciding !== null && deciding !== one.id}
+        leaked={directions.find(({ from, isRight }) => from === one.id && !isRight)?.gate}
+      >
+        {one.lease && hasStaff && deciding === null && isLeaseEnding(one) && (
+          <Explained as="Lease: temporary permission to answer reads">
+            <Stopwatch
+              countdown={one.lease}
+              elapsed={elapsed}
+              label="lease"
+              over="no lease"
+              size={isLarge ? 26 : 16}
+            />
+          </Explained>
+        )}
+      </Display>
+      {/* In a small picture, this badge would cover the scissors on the master's links. */}
+      {isCraq && isLab && isLarge && !isForChild && !one.isDown && chain.includes(one.id) && (
+        <Explained
+          as={
+            one.isDirty
+              ? "Dirty: holds a gate change that has no ack yet"
+              : "Clean: holds only acknowledged gate changes"
+          }
+        >
+          <Chip
+            x={5 - board / 2}
+            y={-10}
+            anchor="start"
+            text={one.isDirty ? "dirty" : "clean"}
+            hue={one.isDirty ? "orange" : "good"}
+            look="solid"
+            size={16}
+          />
+        </Explained>
+      )}
+    </At>
+  ));
+}
