@@ -183,6 +183,7 @@ function sceneOf(lab: Lab, shown: CanvasSource, sceneFilter: SceneFilter): Scene
     ...(!playing && since !== null && { trails: trailsSince(run, since, decisive) }),
     busy: staged?.busy?.[shown.live === lab.live ? 0 : 1],
     showsAllLinks: staged?.exercise?.picksLinks,
+    isStep: page.route.type === "scenes" && staged?.exercise === undefined,
     isExercise: staged?.exercise !== undefined,
     deciding: decisive
       ? run.rows.all.findLast(({ id, node }) => id <= decisive && node)?.node

@@ -3,7 +3,8 @@ import { isInReach, type PacketFrame } from "../../worker/messages/frame.ts";
 import { cutTargetAt, sameCutTarget, type CutTarget } from "./cut-target.ts";
 import { cutOrHeal, partitionLine, linksToCut } from "./gesture-lines.ts";
 import type { Box, Point } from "./geometry.ts";
-import { createDragState, dragIntentAt, type DragState, type DragIntent } from "./message-drag.ts";
+import { lazyParts } from "./kit/lazy-parts.ts";
+import type { DragState, DragIntent } from "./message-drag.ts";
 import { progressAt } from "./messages.ts";
 import { scriptName } from "./link-paths.ts";
 import type { RenderFrame, Stroke } from "./renderer.ts";
@@ -185,9 +186,10 @@ export class Interactions {
     if (target?.type !== "message") return false;
     const packet = scene.packets.get(target.id);
     const path = packet && pathBetween(plan, packet.from, packet.to);
-    if (!packet || !path || !isInReach(packet)) return false;
+    const { dragging } = lazyParts;
+    if (!packet || !path || !isInReach(packet) || !dragging) return false;
     this.resume = this.host.handlers.hold();
-    this.dragState = createDragState(packet, path, at, scene.time, plan.layout);
+    this.dragState = dragging.createDragState(packet, path, at, scene.time, plan.layout);
     return true;
   }
 
@@ -272,7 +274,7 @@ export class Interactions {
     scene: Scene,
   ): DragIntent {
     const { time, packets, network } = scene;
-    return dragIntentAt(dragState, at, copy, {
+    return lazyParts.dragging!.dragIntentAt(dragState, at, copy, {
       time,
       layout: plan.layout,
       packets: packets.values(),

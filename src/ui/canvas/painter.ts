@@ -89,6 +89,8 @@ export class Painter {
     if (
       before?.manifest !== scene.manifest ||
       before.isHidden !== scene.isHidden ||
+      before.isStep !== scene.isStep ||
+      before.pointed?.type !== scene.pointed?.type ||
       before.faceOf !== scene.faceOf ||
       before.trails !== scene.trails ||
       before.outlines.length !== scene.outlines.length ||

@@ -45,14 +45,8 @@ import {
 } from "./highlight.ts";
 import { drawArrows } from "./arrows.ts";
 import { cutOrHeal } from "./gesture-lines.ts";
-import { DUPLICATE_RADIUS } from "./message-drag.ts";
-import {
-  cutPreviewPoint,
-  cutPreviewText,
-  drawCutPreview,
-  drawDragPreview,
-  type DragPreview,
-} from "./drag-preview.ts";
+import { cutPreviewPoint, cutPreviewText, drawCutPreview } from "./cut-preview.ts";
+import type { DragPreview } from "./drag-preview.ts";
 import { breakersOf, pathBetween, pathOfTarget, type Plan } from "./plan.ts";
 import { drawPulses, traceHalo, type Pulse } from "./rings.ts";
 import { hasMap, nameOf, type Scene, type Target } from "./scene.ts";
@@ -484,7 +478,8 @@ function drawDynamicLayer(
   });
   drawGhosts(ctx, palette, ghosts, size, layout);
   if (renderFrame.cutTarget) drawCutPreview(ctx, palette, layout.r, renderFrame.cutTarget);
-  if (renderFrame.dragPreview) drawDragPreview(ctx, palette, layout.r, renderFrame.dragPreview);
+  if (renderFrame.dragPreview)
+    lazyParts.dragging!.drawDragPreview(ctx, palette, layout.r, renderFrame.dragPreview);
   const rest = { ...renderFrame, marks: plain };
   const keys = new Pen(ctx, palette);
   if (scene.hashRing && layout.circle && carriers.size > 0) {
@@ -527,7 +522,7 @@ function movingBoxes(
     ...(cutTarget ? [square(cutPreviewPoint(cutTarget), Math.max(14, plan.layout.r * 0.5))] : []),
     ...(dragPreview
       ? [
-          square(dragPreview.dragState.duplicateTarget, DUPLICATE_RADIUS),
+          square(dragPreview.dragState.duplicateTarget, lazyParts.dragging!.DUPLICATE_RADIUS),
           square(dragPreview.intent.at, size * 2),
         ]
       : []),

@@ -75,6 +75,8 @@ export interface Scene {
   readonly selectsMessages?: boolean;
   /** Whether the faded links of a mesh are drawn in full, because the learner has to pick one. */
   readonly showsAllLinks?: boolean | undefined;
+  /** Whether this is a step of a lesson, as opposed to a lab or an exercise. */
+  readonly isStep?: boolean;
   /** Whether the learner is playing an exercise, where no step picks the messages that matter. */
   readonly isExercise?: boolean;
   /** In a solved exercise, the ID of the node at which the goal was met. */

@@ -31,6 +31,10 @@ const PARTS = {
     isUsed: ({ outlines }: Scene) => outlines.length > 0,
     load: () => import("../outlines.ts"),
   },
+  dragging: {
+    isUsed: ({ isStep, pointed }: Scene) => isStep === false || pointed?.type === "message",
+    load: () => import("../drag-preview.ts"),
+  },
   characters: {
     isUsed: ({ faceOf }: Scene) => faceOf !== undefined,
     load: () => import("./characters.ts"),
