@@ -80,7 +80,8 @@ async function read(
         // The run stays paused while the learner considers the question.
         expect((await reader.waitForBeat(caption)).time).toBe(before);
       }
-      await keyboard.press("Space");
+      // Space would start the scene's exercise.
+      await keyboard.press("ArrowRight");
     }
   }
   await expect(reader.text.getByRole("heading", { name: "Key takeaways" })).toBeVisible();

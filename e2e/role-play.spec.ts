@@ -32,11 +32,14 @@ test("a wrong choice shows its consequence, and the right ones earn a star", asy
   await expect(reader.button("Continue")).toBeVisible();
   await expect(page.locator("[data-illustration]")).toHaveAccessibleName(/holds back “Where\?”/);
 
-  for (const name of ["Continue", "Two", "Continue", "“Where?”"]) await choose(name);
+  for (const name of ["Continue", "Two", "Continue"]) await choose(name);
   await expect(page.getByRole("banner")).toContainText(/0\/\d+ stars/);
-  await choose("Continue");
-  await expect(reader.caption).toHaveText("Solved!");
+  await choose("“Where?”");
+  // The last right choice earns the star, so leaving before “Continue” loses nothing.
   await expect(page.getByRole("banner")).toContainText(/1\/\d+ stars/);
+  await expect(reader.button("Continue")).toBeVisible();
+  await page.keyboard.press("Enter");
+  await expect(reader.caption).toHaveText("Solved!");
   await choose("Next");
   await expect(reader.text.getByText("Scene 5 of")).toBeAttached();
   expect(lab.consoleErrors).toEqual([]);

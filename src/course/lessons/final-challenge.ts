@@ -16,7 +16,7 @@ import { SECOND, type Micros } from "../../sim/time.ts";
 import { LessonError } from "./error.ts";
 import {
   applyDirectives,
-  bindUnits,
+  bindSpaces,
   duration,
   lineOf,
   number,
@@ -182,7 +182,7 @@ function parseOption(item: Node, inherited: readonly string[]): PlanOption {
     },
   );
   checkLength("help", text, item);
-  return { label: bindUnits(textOf(label)), help: text, lines, cost, icon, subjects };
+  return { label: bindSpaces(textOf(label)), help: text, lines, cost, icon, subjects };
 }
 
 function parseRound(section: Section, shared: Shared): Round {
@@ -265,7 +265,7 @@ function splitItem(nodes: readonly Node[]) {
   const words = nodes.filter(({ type }) => type !== "inlineCode").map(textOf);
   return {
     directives: parseDirectives({ type: "paragraph", children: nodes }),
-    text: bindUnits(words.join("").trim()),
+    text: bindSpaces(words.join("").trim()),
   };
 }
 

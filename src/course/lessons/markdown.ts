@@ -82,12 +82,14 @@ function displayFormulas() {
 
 export function renderHtml(children: readonly Node[]): Html {
   const tree = html.runSync({ type: "root", children } as never);
-  return bindUnits(html.stringify(tree as never).trim());
+  return bindSpaces(html.stringify(tree as never).trim());
 }
 
-/** Puts a nonbreaking space between each number and its unit. */
-export function bindUnits(text: string): string {
-  return text.replaceAll(/(?<=\d) (?=%|m?s\b)/g, "\u00A0");
+/** Puts nonbreaking spaces between a number and its unit, and inside a short formula such as “2f + 1.” */
+export function bindSpaces(text: string): string {
+  return text
+    .replaceAll(/(?<=\d) (?=%|m?s\b)/g, "\u00A0")
+    .replaceAll(/(?<=\b\d?\w) ([+−]) (?=\d?\w\b)/g, "\u00A0$1\u00A0");
 }
 
 export function textOf(node: Node): string {

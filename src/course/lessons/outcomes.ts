@@ -4,7 +4,7 @@ import { numberOf } from "../../sim/parameter-range.ts";
 import { LessonError } from "./error.ts";
 import {
   applyDirectives,
-  bindUnits,
+  bindSpaces,
   lineOf,
   parseDirectives,
   renderParagraph,
@@ -93,7 +93,7 @@ function parseWords(item: Node): Pick<ToyOutcome, "goal" | "text"> {
         lineOf(item),
         `an outcome’s ${part} can have at most ${MAX_WORDS[part]} words`,
       );
-  return { goal: bindUnits(plain.goal), text: renderParagraph(explanation) };
+  return { goal: bindSpaces(plain.goal), text: renderParagraph(explanation) };
 }
 
 function parseComparison(text: string, line: number): Comparison {

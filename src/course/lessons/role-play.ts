@@ -3,7 +3,7 @@ import { fills, numbersIn } from "../../sdk/teaching/blanks.ts";
 import type { Choice, Decision, RolePlay, Setting } from "../../sdk/teaching/scenes.ts";
 import { LessonError } from "./error.ts";
 import {
-  bindUnits,
+  bindSpaces,
   hasLabel,
   lineOf,
   parseDirectives,
@@ -68,7 +68,7 @@ function parseDecision(section: Section, setting: Setting, runs: ReadRun): Decis
   const isTyped = section.directives.some(({ word }) => word === "typed");
   const typed = (): void => checkBlanks(choices, line);
   const lead = parseStep(section, line, setting.opens, runs, { typed });
-  return { ask: bindUnits(section.title), lead, choices, ...(isTyped && { isTyped }) };
+  return { ask: bindSpaces(section.title), lead, choices, ...(isTyped && { isTyped }) };
 }
 
 /** Checks that the right choice makes a form, and that no other choice has the same numbers. */

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import { parsePrompts } from "./text.ts";
+import { markdown, splitSections } from "./markdown.ts";
+import { parseBeatText, parsePrompts } from "./text.ts";
 
 test("a prompt must belong to one of the exercise's tools", () => {
   expect(parsePrompts("cut = Click a road.", 3, ["cut"])).toEqual([
@@ -7,5 +8,15 @@ test("a prompt must belong to one of the exercise's tools", () => {
   ]);
   expect(() => parsePrompts("crash = Click a truck.", 3, ["cut", "heal"])).toThrow(
     "no tool “crash”; it has cut, heal",
+  );
+});
+
+test("a caption never wraps inside a formula or a numbered name", () => {
+  const [section] = splitSections(
+    markdown.parse("### Mailer 1 needs 3f + 1 votes in term 2.\n\n**Watch:** Look.").children,
+    3,
+  );
+  expect(parseBeatText(section!).caption.replaceAll("\u00A0", "~")).toBe(
+    "Mailer~1 needs 3f~+~1 votes in term~2.",
   );
 });

@@ -3,7 +3,7 @@ import type { Answer, Beat, Exercise, Question } from "../../sdk/teaching/scenes
 import { LessonError } from "./error.ts";
 import {
   applyDirectives,
-  bindUnits,
+  bindSpaces,
   hasLabel,
   lineOf,
   renderHtml,
@@ -18,6 +18,9 @@ export const SOLVED_LABEL = "Solved:";
 const WATCH_LABEL = "Watch:";
 const EXPERT_LABEL = "Expert:";
 const MAX_WATCH_WORDS = { beat: 20, exercise: 30 };
+/** Matches the space inside a numbered name, such as “Mailer 1” or “ballot 2,” where a caption shouldn't wrap. */
+const BEFORE_NUMBER =
+  /(?<=\b(?:[A-Z][a-z]+|ballot|epoch|phase|round|slot|term|version|view)) (?=\d+\b)/g;
 
 /** Parses a beat's caption, Watch line, and explanation. @throws LessonError if the Watch line is missing or malformed. */
 export function parseBeatText({
@@ -35,7 +38,11 @@ export function parseBeatText({
   if (!first || !hasLabel(first, WATCH_LABEL))
     throw new LessonError(lineOf(heading), `this beat needs a **${WATCH_LABEL}** line`);
   const watch = parseWatch(first, MAX_WATCH_WORDS.beat);
-  return { caption: bindUnits(title), watch, texts: textsByLevel(rest) };
+  return {
+    caption: bindSpaces(title).replaceAll(BEFORE_NUMBER, "\u00A0"),
+    watch,
+    texts: textsByLevel(rest),
+  };
 }
 
 /** Splits an exercise's text into its optional Watch line and the rest. @throws LessonError if the line is too long. */
@@ -57,7 +64,7 @@ function parseWatch(paragraph: Node, limit: number): string {
       lineOf(paragraph),
       `a Watch line needs 1 to ${limit} words, but this one has ${words}`,
     );
-  return bindUnits(watch);
+  return bindSpaces(watch);
 }
 
 /** Parses a `timers` directive, such as `gossip = Tell a friend | retry = Try again`. @throws LessonError */

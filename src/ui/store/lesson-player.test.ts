@@ -203,6 +203,14 @@ test("an exercise that is still opening doesn't start after the learner has move
   expect(follow).not.toHaveBeenCalled();
 });
 
+test("leaving a scene closes the inspector", async () => {
+  await enter("1.1");
+  const { page } = worker.lab;
+  page.setState({ selected: { type: "node", id: "n1" } });
+  await getLessonPlayer(worker.lab).back();
+  expect(page.getState().selected).toBeNull();
+});
+
 test("a link to a beat opens that beat's run", async () => {
   await enter("1.2");
   expect(worker.position).toEqual([OTHER, 3]);

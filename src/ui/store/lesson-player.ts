@@ -57,6 +57,8 @@ export class LessonPlayer {
   readonly #finished = new Set<string>();
   /** The questions that were answered or revealed during this visit. Going back doesn't give a second first try. */
   readonly #answered = new Set<string>();
+  /** The scenes whose exercise was opened during this visit. */
+  readonly #attempted = new Set<string>();
   readonly #listeners = new Set<(type: keyof LessonEvents, value: unknown) => void>();
 
   constructor(private readonly lab: LessonPlayerDependencies) {
@@ -251,17 +253,16 @@ export class LessonPlayer {
   }
 
   /**
-   * Handles the Next button. If a step is playing, skips to its end. If a question is unanswered, reveals the answer.
+   * Handles the Next button. If a step is playing, skips to its end. If a question is open, reveals the answer.
    * Otherwise moves to the next step or question.
    */
   async next(): Promise<void> {
-    const { lesson, moving, answer, role, challenge, scene, part } = this.state.getState();
+    const { lesson, moving, exercise, role, challenge, scene, part } = this.state.getState();
     if (!lesson || !this.#source) return;
     if (challenge) return challenge.next();
     if (this.role?.isUnsolved) return this.role.next();
-    const here = this.#session.part;
     if (moving) return this.#moveTo({ scene, part }, "end");
-    if (here?.type === "question" && answer === null && !role) return this.reveal();
+    if (this.isAsking && !role && !exercise) return this.reveal();
     if (this.atEndOfScene) this.#finish(scene);
     return this.#step(1);
   }
@@ -270,6 +271,25 @@ export class LessonPlayer {
   get atEndOfScene(): boolean {
     const { lesson, scene, part } = this.state.getState();
     return part === lesson?.scenes[scene]?.parts.findLastIndex(({ skipped }) => !skipped);
+  }
+
+  /** Whether the current part is a question whose right answer hasn't been chosen or revealed. */
+  get isAsking(): boolean {
+    const here = this.#session.part;
+    const { answer } = this.state.getState();
+    return here?.type === "question" && !here.answers[answer?.option ?? -1]?.right;
+  }
+
+  /** Whether the learner has reached an exercise and hasn't opened it yet. A presentation passes over exercises. */
+  get isTurnNext(): boolean {
+    const { id, lesson, scene } = this.state.getState();
+    return (
+      this.atEndOfScene &&
+      hasTurn(lesson!, scene) &&
+      !this.isAsking &&
+      !this.#attempted.has(`${id} ${scene}`) &&
+      !this.lab.page.getState().presenter
+    );
   }
 
   async #step(by: 1 | -1): Promise<void> {
@@ -330,9 +350,10 @@ export class LessonPlayer {
 
   /** Starts the scene's exercise or role-play, or starts it over. */
   async startTurn(): Promise<void> {
-    const { lesson, scene } = this.state.getState();
+    const { id, lesson, scene } = this.state.getState();
     const { turn, rolePlay } = lesson?.scenes[scene] ?? {};
     if (!turn && !rolePlay) return;
+    this.#attempted.add(`${id} ${scene}`);
     const isCurrent = this.#session.interrupt();
     this.toy.close();
     if (!rolePlay) return this.exercise?.start() ?? this.#startFirstExercise();
@@ -471,6 +492,9 @@ export class LessonPlayer {
     if (toy ?? challenge) this.lab.playbackControls.pause();
     if (challenge) this.#runs.forget();
     this.lab.tools.setTool("point");
+    // The inspector would cover the next scene's picture.
+    if (exercise || position.scene !== this.state.getState().scene)
+      this.lab.page.setState({ selected: null });
     this.state.setState({
       ...position,
       answer: null,

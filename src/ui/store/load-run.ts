@@ -6,6 +6,7 @@ import {
   isWorkshop,
   linkTo,
   linkToDesign,
+  FINAL_CHALLENGE,
   linkToLab,
   SANDBOX,
   toRoute,
@@ -388,6 +389,8 @@ export function createRunLoader({
     const hash = linkToLab(own);
     const left = { type: "scenes", lesson: lesson!, at: readAddress(address ?? "").scene } as const;
     const isInScene = staged !== null && Boolean(left.at) && left.at !== "start";
+    // A round of the final challenge is full of faults that the lab's suggestions don't expect.
+    const continues = staged !== null && left.at !== FINAL_CHALLENGE;
     // Past the opening card, the learner knows the scene's picture, so the run continues in a picture too.
     if (isInScene && staged.shows) page.setState({ prefersPicture: true });
     const generation = ++latest;
@@ -398,10 +401,10 @@ export function createRunLoader({
     if (generation !== latest) return null;
     const rejection = await openLab(
       own,
-      staged && reply.type === "recording" ? reply.text : undefined,
+      continues && reply.type === "recording" ? reply.text : undefined,
     );
     if (address === asRouted(hash)) {
-      const continued = isInScene && !rejection ? page.getState().opened : null;
+      const continued = isInScene && continues && !rejection ? page.getState().opened : null;
       page.setState({ left, continued, speed: defaultSpeed(), overTcp: false });
     }
     return rejection;

@@ -27,10 +27,15 @@ export class RolePlayer {
 
   /** Makes a choice. It's ignored unless the question is open and the choice hasn't been tried. */
   async choose(choice: number): Promise<void> {
-    const { role, settled } = this.session.state.getState();
+    const { id, scene, role, settled } = this.session.state.getState();
     const chosen = role && this.#rolePlay.decisions[role.decision]?.choices[choice];
     if (!chosen || !settled || !this.isAsking || role.tried.at(-1)!.includes(choice)) return;
     const next = { ...role, choice, tried: role.tried.with(-1, [...role.tried.at(-1)!, choice]) };
+    // The last right choice earns the star, even if the learner leaves before its reply.
+    if (chosen.right && role.decision === this.#rolePlay.decisions.length - 1) {
+      progress.done({ lesson: id ?? "", what: "turn", id: String(scene + 1) });
+      this.onSolved();
+    }
     const detour = detourScene(this.#rolePlay, chosen);
     if (chosen.right) await this.#play(next, this.#scene, 2 * role.decision + 1, "play");
     else if (detour) await this.#play(next, detour, 0, "play");
@@ -73,7 +78,7 @@ export class RolePlayer {
 
   /** Skips the rest of the motion, returns from a wrong choice to its question, or moves on after the right one. */
   async next(): Promise<void> {
-    const { id, scene, role, moving, settled } = this.session.state.getState();
+    const { role, moving, settled } = this.session.state.getState();
     if (moving) return this.#skip();
     const { decisions } = this.#rolePlay;
     if (!role || role.choice === null || !settled || this.isAsking) return;
@@ -83,8 +88,6 @@ export class RolePlayer {
     if (following.decision < decisions.length)
       return this.#ask({ ...following, tried: [...role.tried, []] }, "play");
     this.session.state.setState({ role: following });
-    progress.done({ lesson: id ?? "", what: "turn", id: String(scene + 1) });
-    this.onSolved();
   }
 
   #ask(role: Role, how: Approach): Promise<void> {

@@ -32,6 +32,7 @@ export function listenToSceneKeys(lab: Lab, player: LessonPlayer): () => void {
         a: () => void player.again(),
         ...(!embed && { f: () => lab.page.setState({ presenter: true, selected: null }) }),
         ...(settled && { t: () => void player.startTurn() }),
+        ...(settled && player.isTurnNext && { " ": () => void player.startTurn() }),
         ...(trying && { " ": () => void player.exercise!.toggle() }),
       };
       const action = Object.hasOwn(actions, key) ? actions[key] : undefined;

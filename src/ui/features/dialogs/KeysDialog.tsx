@@ -73,7 +73,7 @@ const DESIGN_KEYS: Keys = [
 
 /** The shortcuts in the lesson player. */
 const SCENE_KEYS: Keys = [
-  ["Space  →", "Next"],
+  ["Space  →", "Next. At the end of a scene, Space starts its exercise."],
   ["←", "Back"],
   ["PgDn  PgUp", "Next or back, with a clicker"],
   ["A", "Replay slowly"],

@@ -45,7 +45,10 @@ export function ExerciseControls() {
       return isUntimed
         ? "Running. A new move restarts the run."
         : "Running. You can act at any time.";
-    if (status?.actions && !child) return "Make another move, or press Play.";
+    if (status?.actions && !child)
+      return startsItself
+        ? "Starting in a moment. You can make another move."
+        : "Make another move, or press Play.";
     if (child) return startsItself ? "Go ahead and try!" : "Try something, and then press Play.";
     if (acts <= began + SOON && tools?.every((tool) => /^(set|rule) /.test(tool)))
       return startsItself ? "Choose a setting to test." : "Choose a setting, and then press Play.";

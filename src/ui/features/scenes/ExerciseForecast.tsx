@@ -49,8 +49,10 @@ export function ExerciseForecast() {
     : moves.length > 0
       ? "Your attempt"
       : "If you do nothing";
+  // The forecast comes from a run without the learner's moves, so the rest of it may no longer be true.
+  const isInDoubt = moves.length > 0 && items.some(({ state }) => state === "upcoming");
   return (
-    <div className={styles.forecast}>
+    <div className={styles.forecast} data-in-doubt={isInDoubt}>
       <h3>{title}</h3>
       <ol aria-label={title}>
         {items.map(({ at, text, state, mark }, i) => (
@@ -70,6 +72,7 @@ export function ExerciseForecast() {
           </li>
         ))}
       </ol>
+      {isInDoubt && <p>Your move may change the numbered events.</p>}
       {forecast.some(({ state }) => state === "prevented") && (
         <p>Crossed-out events didn’t happen, or not at that time.</p>
       )}

@@ -62,6 +62,9 @@ export function RolePlayControls() {
         tabIndex={-1}
         role="group"
         aria-label="Choices"
+        onKeyDown={({ key, target }) => {
+          if (key === "Enter" && target === buttons.current) void player.next();
+        }}
         className={`${bar.steps} ${styles.choices}`}
       >
         {!decision ? (

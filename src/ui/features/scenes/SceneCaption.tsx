@@ -20,9 +20,7 @@ interface SceneCaptionProps {
 export function SceneCaption({ lecture }: SceneCaptionProps) {
   const tap = useTap();
   const player = useLessonPlayer();
-  const { lesson, scene, part, settled, answer, exercise, role, challenge, toy } = useStore(
-    player.state,
-  );
+  const { lesson, scene, part, settled, exercise, role, challenge, toy } = useStore(player.state);
   const loading = usePage((page) => page.staged === null);
   const isInPane = useCaptionInPane();
   const parts = lesson?.scenes[scene]?.parts;
@@ -30,7 +28,7 @@ export function SceneCaption({ lecture }: SceneCaptionProps) {
   if (challenge) return <LazyFinalChallenge player={challenge} part="controls" />;
   if (exercise ?? role) return <LazyTurn part="controls" />;
   const here = parts?.[part];
-  const awaitsAnswer = here?.type === "question" && answer === null;
+  const { isAsking, isTurnNext } = player;
   const finished = scene >= lesson.scenes.length;
   const watch = !settled && here?.type === "beat" ? here.watch : undefined;
   const offersExercise = player.atEndOfScene && hasTurn(lesson, scene);
@@ -39,7 +37,7 @@ export function SceneCaption({ lecture }: SceneCaptionProps) {
     <div className={styles.under}>
       {/* A question doesn't change the canvas or its caption, so announce it to screen readers here. */}
       <p className="hidden" role="status">
-        {awaitsAnswer ? `Question: ${here.ask}` : ""}
+        {here?.type === "question" && isAsking ? `Question: ${here.ask}` : ""}
       </p>
       {isInPane && here?.type === "beat" && here.sliders && <LazyToy beat={here} part="sliders" />}
       {/* Screen readers announce these lines even when the pane shows them. */}
@@ -90,7 +88,7 @@ export function SceneCaption({ lecture }: SceneCaptionProps) {
             aria-keyshortcuts="T"
             onClick={tap(() => player.startTurn())}
           >
-            Your turn <kbd aria-hidden="true">T</kbd>
+            Your turn <kbd aria-hidden="true">{isTurnNext ? "space" : "T"}</kbd>
           </button>
         )}
         {finished ? (
@@ -101,13 +99,14 @@ export function SceneCaption({ lecture }: SceneCaptionProps) {
           >
             Restart lesson
           </button>
-        ) : awaitsAnswer ? (
+        ) : isAsking ? (
           <button type="button" className={styles.back} onClick={next}>
             Show answer
           </button>
         ) : (
           <button type="button" className={styles.next} onClick={next}>
-            {scene < 0 ? "Start" : "Next"} <kbd aria-hidden="true">space</kbd>
+            {scene < 0 ? "Start" : "Next"}{" "}
+            <kbd aria-hidden="true">{isTurnNext ? "→" : "space"}</kbd>
           </button>
         )}
         {lecture !== null && (

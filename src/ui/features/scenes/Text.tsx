@@ -13,16 +13,13 @@ interface TermSlot {
   readonly label: Html;
 }
 
-/** The operator in a short formula such as “2f + 1,” which must stay on one line. */
-const OPERATOR = /(?<=\b\d?\w) ([+−]) (?=\w\b)/g;
-
 /** Shows HTML that the build made from a lesson's Markdown, with a `TermLink` for each glossary term. */
 export function Text({ html }: { readonly html: Html }) {
   const [slots, setSlots] = useState<readonly TermSlot[]>([]);
   const fill = useCallback(
     (root: HTMLElement | null): void => {
       if (!root) return;
-      root.innerHTML = html.replaceAll(OPERATOR, "\u00A0$1\u00A0");
+      root.innerHTML = html;
       setSlots([...root.querySelectorAll<HTMLElement>("[data-term]")].map(toSlot));
     },
     [html],

@@ -14,14 +14,16 @@ export interface TurnProps {
 
 /** Shows a part of the scene's exercise or role-play. Until that has started, the card is a preview. */
 export function Turn({ part }: TurnProps) {
-  const { lesson, scene, exercise, role } = useStore(useLessonPlayer().state);
+  const { lesson, scene, exercise, role, toy } = useStore(useLessonPlayer().state);
   const { turn, rolePlay } = lesson?.scenes[scene] ?? {};
   if (part === "controls") return role ? <RolePlayControls /> : <ExerciseControls />;
   if (turn && exercise) return <ExerciseCard exercise={turn} />;
   if (rolePlay && role) return <RolePlayCard rolePlay={rolePlay} role={role} />;
+  // A toy has goals of its own, and a second task beside them would compete.
+  if (toy) return null;
   return (
     <section className={styles.offer} aria-label="Your turn">
-      <h3 className={styles.where}>Your turn</h3>
+      <h3 className={styles.where}>Up next: your turn</h3>
       <Text html={(turn ?? rolePlay)?.task ?? ""} />
     </section>
   );

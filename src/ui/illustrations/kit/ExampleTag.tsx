@@ -8,5 +8,5 @@ interface ExampleTagProps extends Pick<ComponentProps<typeof Chip>, "x" | "y" | 
 
 /** Marks a picture, or a part of one, that shows something that the run doesn't simulate. */
 export function ExampleTag({ isStacked = false, ...place }: ExampleTagProps) {
-  return <Chip {...place} text={`Made-up${isStacked ? "\n" : " "}example`} />;
+  return <Chip {...place} text={`Not${isStacked ? "\n" : " "}simulated`} />;
 }
