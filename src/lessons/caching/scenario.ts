@@ -18,6 +18,7 @@ import { cafeteria, orders, route } from "../../protocols/caching/cafeteria.ts";
 import { waits } from "../../protocols/caching/close-ups.ts";
 import { evictGame, eviction, fullBoard } from "../../protocols/caching/eviction.ts";
 import { earlyRefresh, gap } from "../../protocols/caching/gap.ts";
+import { race } from "../../protocols/caching/race.ts";
 import { story } from "../../protocols/caching/story.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { database } from "../../protocols/caching/database.ts";
@@ -155,6 +156,7 @@ export const scenario = lesson({
     lostWrites,
     waits,
     story,
+    race,
     cafeteria,
     route,
     orders,

@@ -60,6 +60,8 @@ function Chalk({ facts, width, time, deciding }: Props) {
     deciding || isWiped
       ? null
       : facts.kiosks.find(({ lease }) => lease !== null && lease < (validFrom ?? 0))?.lease;
+  // The lesson names the TTL only after its first refill.
+  const isFilling = facts.route?.some(({ type }) => type === "Set");
   const waits = loader && time < loader.until;
   return (
     <>
@@ -85,7 +87,7 @@ function Chalk({ facts, width, time, deciding }: Props) {
             <Timer y={-size} size={2.2 * size} left={shareLeft(timer, time)} />
           </Explained>
           {!isForChild && box === WIDE && !isPlanning && (
-            <Text y={2.2 * size} size={14} text="TTL" />
+            <Text y={2.2 * size} size={14} text={isFilling ? "left" : "TTL"} />
           )}
           {!isForChild && <Text y={size} size={size} text={countdownOf(timer.due - time)} />}
         </At>
@@ -290,12 +292,7 @@ function Picture(props: Props) {
         >
           <Counter {...props} />
           {queries > 0 && (
-            <Slips
-              x={0.3 * box.width}
-              y={box.height / 2 - 16}
-              count={queries}
-              width={0.36 * box.width}
-            />
+            <Slips x={-box.width / 2} y={box.height / 2} count={queries} size={0.08 * box.width} />
           )}
         </Kitchen>
         {nodeOf("db")?.status === "paused" && <Emblem name="zzz" {...cornerOf(kitchen)} />}

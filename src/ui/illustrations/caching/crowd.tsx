@@ -192,14 +192,17 @@ function Picture({
           hue={SHIRTS.board}
         />
       )}
-      <Chip
-        x={width - margin}
-        anchor="end"
-        {...label}
-        text={`${queries} ${queries === 1 ? "query" : "queries"}${isTall ? " sent" : ""}`}
-        hue={queries > 1 ? "bad" : "good"}
-        look="solid"
-      />
+      {/* The toy shows each run's count next to its title. */}
+      {!hasRope && (
+        <Chip
+          x={width - margin}
+          anchor="end"
+          {...label}
+          text={`${queries} ${queries === 1 ? "query" : "queries"}${isTall ? " sent" : ""}`}
+          hue={queries > 1 ? "bad" : "good"}
+          look="solid"
+        />
+      )}
       {hasRope && (
         <>
           <path

@@ -50,7 +50,7 @@ function Costs({ facts: { asked, wrong }, width, height, time }: PictureProps<Li
       {isWon && (
         <At x={0.27 * width} y={0.22 * height}>
           <Emblem name="trophy" size={1.3 * size} />
-          <Chip y={size} text="Both goals met!" hue="good" size={label.size} />
+          <Chip y={size} text="Within both limits!" hue="good" size={label.size} />
         </At>
       )}
       {!isWon && wrong > 0 && rows < 3 && (

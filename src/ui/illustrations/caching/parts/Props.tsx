@@ -195,24 +195,19 @@ export function Flame({ size, ...spot }: Spot & { size: number }) {
   );
 }
 
-const MOST_SLIPS = 12;
+const MOST_SLIPS = 6;
 
-/** Draws an order slip for each query, and their number. */
-export function Slips({ count, width, ...spot }: Spot & { count: number; width: number }) {
+/** Draws the first few order slips and the query count. The origin is the kitchen's bottom left. */
+export function Slips({ count, size, ...spot }: Spot & { count: number; size: number }) {
   return (
     <At {...spot}>
       {Array.from({ length: Math.min(count, MOST_SLIPS) }, (_, i) => (
-        <Slip
-          key={i}
-          x={width * (0.42 - (i % 6) / 6)}
-          y={-width * (0.16 + 0.16 * Math.floor(i / 6))}
-          size={0.26 * width}
-        />
+        <Slip key={i} x={0.7 * size} y={-24 - size * (0.5 + 0.85 * i)} size={size} />
       ))}
       <Chip
-        x={width / 2}
-        y={6}
-        anchor="end"
+        x={3}
+        y={-10}
+        anchor="start"
         text={`${count} ${count === 1 ? "query" : "queries"}`}
         hue="purple"
         look="solid"
