@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import type { Illustration } from "#sdk";
 import type { Batch, Duel, Factory, Jars, Rounds } from "../../protocols/paxos/factory.ts";
+import type { Race } from "../../protocols/paxos/race.ts";
 import { figureOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
@@ -19,6 +20,16 @@ test("a value stays chosen even if no one knows it and it’s overwritten", () =
 test("the majority that chose fig shares an acceptor with the one that answered Bob", () => {
   const [first, second] = factsOf<Rounds>("overlap", "5-nobody-knows", 1.63).rounds;
   expect(first!.accepted.filter((id) => second!.promised.includes(id))).toEqual(["a2"]);
+});
+
+test("an acceptor that forgets lets a second value be chosen", () => {
+  expect(factsOf<Batch>("jars", "5-forgetful", 2.6)).toEqual({ label: "fig", jam: "kiwi" });
+});
+
+test("with slow disks, Bob’s prepare beats Alice’s accept to the acceptors", () => {
+  const [first, second] = factsOf<Race>("race", "8-toy-no-backoff", 2.15).attempts;
+  expect(first).toMatchObject({ id: "p1", accept: { isRejected: true }, end: { isChosen: false } });
+  expect(second!.prepare!.time).toBeLessThan(first!.accept!.time);
 });
 
 test("a duel uses up a dozen ballots on each side", () => {

@@ -14,8 +14,8 @@ export const lab: LabGuide = {
   start: ["fire p1 begin", "fire p1 again"],
   window: 8 * SECOND,
   metrics: [
-    { type: "count", events: ["round-begun"], label: "rounds started" },
-    { type: "count", events: ["round-completed"], label: "rounds completed" },
+    { type: "count", events: ["round-begun"], label: "ballots started" },
+    { type: "count", events: ["round-completed"], label: "ballots completed" },
   ],
   alarms: [
     {
@@ -24,7 +24,7 @@ export const lab: LabGuide = {
       outcome: "failing",
       headline: {
         five: "Too many cooks are asleep",
-        student: "No majority is left, so no round can complete",
+        student: "No majority is left, so no ballot can complete",
       },
     },
     {
@@ -33,7 +33,7 @@ export const lab: LabGuide = {
       outcome: "failing",
       headline: {
         five: "No kid can ask enough cooks",
-        student: "No proposer can complete a round",
+        student: "No proposer can complete a ballot",
       },
     },
     {
@@ -70,7 +70,7 @@ export const lab: LabGuide = {
       text: {
         five: "Now the kids ask for their own fruit no matter what’s on the cooks’ slates. Figs and kiwis can end up in the same pot!",
         student:
-          "Proposers ignore what the acceptors have already accepted and always propose their own value. A later round can then choose a second value.",
+          "Proposers ignore what the acceptors have already accepted and always propose their own value. A later ballot can then choose a second value.",
         expert:
           "Proposers ignore the proposals reported in phase 1, so P2c no longer holds. Quorums still intersect, but nothing carries a chosen value into higher ballots.",
       },
@@ -90,7 +90,7 @@ export const lab: LabGuide = {
       text: {
         five: "The cooks aren’t writing anything down, so a cook who takes a nap forgets everything.",
         student:
-          "Acceptors keep their state only in memory. One that restarts forgets what it accepted, so a later round can miss a chosen value.",
+          "Acceptors keep their state only in memory. One that restarts forgets what it accepted, so a later ballot can miss a chosen value.",
         expert:
           "Two majorities may share only one acceptor. If it restarts without its state, it can break its promise and omit its accepted proposal from the next one.",
       },
@@ -100,7 +100,7 @@ export const lab: LabGuide = {
       text: {
         five: "You need more than half of the cooks, so all you can do is try again. A fruit that already won is still on their slates.",
         student:
-          "Without a [majority](term:majority) of the acceptors, every round times out and starts over. A value that was already chosen stays chosen, because it’s on their disks.",
+          "Without a [majority](term:majority) of the acceptors, every ballot times out, and its proposer starts over. A value that was already chosen stays chosen, because it’s on their disks.",
         expert:
           "Neither phase can reach a quorum, so Paxos loses liveness but stays safe. Proposers retry with higher ballots until a majority recovers.",
       },
@@ -130,7 +130,7 @@ export const lab: LabGuide = {
       text: {
         five: "Anyone who’s awake can finish the job. They ask what’s on the slates, and go with the newest fruit they hear about.",
         student:
-          "Paxos doesn’t depend on any one proposer. Another proposer can start a round, and it adopts the value with the highest ballot number that the acceptors report.",
+          "Paxos doesn’t depend on any one proposer. Another proposer can start a ballot, and it adopts the value with the highest ballot number that the acceptors report.",
         expert:
           "A promise isn’t a lock, so there’s nothing to release. Any higher ballot preempts the crashed proposer’s round and completes a value that might be chosen.",
       },
@@ -140,7 +140,7 @@ export const lab: LabGuide = {
       text: {
         five: "Your notes have to reach more than half of the cooks. If they don’t, you try again with a higher number.",
         student:
-          "A proposer can finish a round only if it can reach a [majority](term:majority) of the acceptors. Otherwise it times out and retries with a higher ballot number.",
+          "A proposer can finish a ballot only if it can reach a [majority](term:majority) of the acceptors. Otherwise it times out and retries with a higher ballot number.",
         expert:
           "At most one side of a partition has a majority. A proposer on another side keeps raising its ballot, so it can preempt a round after the partition heals.",
       },
@@ -150,7 +150,7 @@ export const lab: LabGuide = {
       text: {
         five: "Grandma and Grandpa only listen. A fruit can win even if they don’t hear about it.",
         student:
-          "The kitchen and the store only listen, so no round depends on their links. Each one learns the value once a majority of the acceptors report it.",
+          "The kitchen and the store only listen, so no ballot depends on their links. Each one learns the value once a majority of the acceptors report it.",
         expert:
           "Learners belong to no quorum. Cutting their links can delay learning, but it can’t affect which value is chosen.",
       },
@@ -159,7 +159,7 @@ export const lab: LabGuide = {
       text: {
         five: "First you ask the cooks what’s on their slates. If they’ve written down a fruit, you ask for that one, even if it isn’t your favorite.",
         student:
-          "A proposer first collects [promises](term:promise) from a majority. If they report accepted values, it proposes the one with the highest ballot number. Learners only listen, so no round depends on them.",
+          "A proposer first collects [promises](term:promise) from a majority. If they report accepted values, it proposes the one with the highest ballot number. Learners only listen, so no ballot depends on them.",
         expert:
           "An uncontested round takes two round trips and two sequential disk writes at each acceptor. Once a value is chosen, every higher ballot proposes that value (P2c).",
       },
@@ -170,21 +170,22 @@ export const lab: LabGuide = {
       done: "crash",
       text: {
         five: "Click Owl to start a nap. Do the kids still get enough answers?",
-        student: "Click acceptor A to crash it. Do rounds still complete?",
+        student:
+          "Click acceptor A to crash it, and press R to start new ballots. Do they still succeed?",
       },
     },
     {
       done: "crash a2 then crash a3",
       text: {
         five: "Send Fox to bed too, and then Cat. How many cooks have to stay awake?",
-        student: "Crash B too, and then C. When do rounds stop completing?",
+        student: "Crash B and then C, and press R after each crash. When do ballots start to fail?",
       },
     },
     {
       done: "restart",
       text: {
         five: "Use “Heal all” and wait for the next note. Does the fruit change?",
-        student: "Use “Heal all” and wait for the next round. Does the chosen value change?",
+        student: "Use “Heal all” and wait for the next ballot. Does the chosen value change?",
       },
     },
     {
@@ -192,7 +193,7 @@ export const lab: LabGuide = {
       text: {
         five: "Turn off “go with the slates,” and wait. What ends up in the pot?",
         student:
-          "Turn off “adopt the highest accepted,” and watch the next few rounds. Is there still only one chosen value?",
+          "Turn off “adopt the highest accepted,” and press R a few times. Is there still only one chosen value?",
       },
     },
   ],

@@ -7,6 +7,7 @@ import { pictures } from "../../protocols/paxos/factory.ts";
 import { ballots } from "../../protocols/paxos/figure.ts";
 import { consensus, p2c } from "../../protocols/paxos/invariants.ts";
 import { acceptances, cost, decided, health } from "../../protocols/paxos/metrics.ts";
+import { race } from "../../protocols/paxos/race.ts";
 import { paxosLegend, paxosRenderers, valueRenderers } from "../../protocols/paxos/view.ts";
 import { ACCEPTOR } from "../../protocols/paxos/selectors.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
@@ -68,7 +69,7 @@ export const scenario = lesson({
     progress: ["A learner waited too long for a value", "The news took too long!"],
     p2c: ["A proposal was unsafe", "Another fruit might have won already!"],
   },
-  metrics: [acceptances, cost, decided, health, ballots, ...pictures],
+  metrics: [acceptances, cost, decided, health, ballots, race, ...pictures],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.1, duplication: 0.1, down: 2 },
   renderers: paxosRenderers,
   legend: paxosLegend,

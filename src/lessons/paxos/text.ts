@@ -47,16 +47,16 @@ export const rules: readonly Rule[] = [
 export const parameters: readonly Parameter[] = [
   {
     id: "start",
-    label: "Start rounds",
-    help: "Whether proposers start rounds on their own, or only when you fire their “begin” and “again” timers.",
+    label: "Start ballots",
+    help: "Whether proposers start ballots on their own, or only when you fire their “begin” and “again” timers.",
     atStart: true,
     values: [
       {
         value: "self",
         label: "Automatically",
-        help: "Each proposer starts after 0.4 to 1.2 s, and again 6 s after a successful round.",
+        help: "Each proposer starts after 0.4 to 1.2 s, and again 6 s after a successful ballot.",
       },
-      { value: "hand", label: "Manually", help: "Proposers only retry failed rounds." },
+      { value: "hand", label: "Manually", help: "Proposers only retry failed ballots." },
     ],
   },
   {
@@ -90,7 +90,7 @@ export const parameters: readonly Parameter[] = [
     id: "disks",
     range: { min: "1ms", max: "1s" },
     label: "Disk write time",
-    help: "How long an acceptor’s disk write takes. Slower writes make a round easier to preempt.",
+    help: "How long an acceptor’s disk write takes. Slower writes make a ballot easier to preempt.",
     atStart: true,
     values: [
       { value: "slow", label: "Slow (400 ms)" },
@@ -125,12 +125,12 @@ export const presetTexts = {
   "one-accepts": {
     label: "Only one acceptor accepts",
     key: "A",
-    help: "Starts a new run in which only a1 gets p1’s accept request, and then p1 crashes. You start the next round.",
+    help: "Starts a new run in which only a1 gets p1’s accept request, and then p1 crashes. You start the next ballot.",
   },
   "nobody-knows": {
     label: "Chosen, but nobody knows",
     key: "N",
-    help: "Starts a new run in which three of five acceptors accept p1’s value, their replies are lost, and p1 crashes. You start the next round.",
+    help: "Starts a new run in which three of five acceptors accept p1’s value, their replies are lost, and p1 crashes. You start the next ballot.",
   },
   "old-ticket": {
     label: "Broken promises",
@@ -145,7 +145,7 @@ export const presetTexts = {
   "ask-again": {
     label: "All propose now",
     key: "R",
-    help: "Every proposer that isn’t in a round starts one now.",
+    help: "Every proposer that isn’t already busy with a ballot starts one now.",
   },
   "majority-asleep": {
     label: "Crash a majority",

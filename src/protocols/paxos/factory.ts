@@ -3,12 +3,11 @@ import {
   defineChecks,
   majority,
   type Illustration,
-  type Micros,
   type NodeId,
   type NodeState,
   type World,
 } from "#sdk";
-import type { AcceptorConfig, AcceptorDisk } from "./acceptor-state.ts";
+import type { AcceptorDisk } from "./acceptor-state.ts";
 import type { Ballot, Proposal } from "./messages.ts";
 import { binding, type Vote } from "./proposer-state.ts";
 import { acceptors, learners, proposers } from "./selectors.ts";
@@ -70,11 +69,6 @@ export interface Factory {
   readonly hasSecrets: boolean;
   /** Whether this is the lab's picture, which has the learners in its top corners. */
   readonly isLab: boolean;
-}
-
-export interface Disks extends Pick<Factory, "acceptors" | "proposers"> {
-  /** How long a disk write takes. */
-  readonly write: Micros;
 }
 
 /** The acceptors that promised one ballot, and those that accepted its value. */
@@ -258,16 +252,6 @@ export const pictures = [
       chosen: isViolated || carol.state === "done" ? facts.chosen : null,
       batch: { label: made, jam: made },
       hasSecrets: !isViolated,
-    };
-  }),
-  picture("disks", (records, world): Illustration<Disks> => {
-    const facts = factoryIn(records, world);
-    const { write } = acceptors.all(world)[0]!.spec.config as AcceptorConfig;
-    return {
-      type: "illustration",
-      name: "paxos/disks",
-      title: "Every promise waits for the disk",
-      facts: { acceptors: facts.acceptors.slice(0, 3), proposers: facts.proposers, write },
     };
   }),
   picture("duel", (records, world): Illustration<Duel> => {

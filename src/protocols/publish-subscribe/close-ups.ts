@@ -24,7 +24,7 @@ export interface Attempt {
   readonly isRepeat: boolean;
 }
 
-/** Shows what a shared table of order IDs would do with the first few processed events. The protocol keeps no table. */
+/** Lists the first few processed events, which a puzzle about tables of order IDs delivers again. The protocol keeps no table. */
 export const savedIds = defineMetric<readonly (Entry & { readonly node: NodeId })[]>({
   id: "saved-ids",
   start: () => [],

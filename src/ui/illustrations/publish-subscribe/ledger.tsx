@@ -1,70 +1,230 @@
-/** A what-if: each mailer looks up an order in a shared table before it creates a coupon. */
+/** A puzzle: the learner delivers orders twice, to mailers with no table of IDs, with one each, and with a shared one. */
+import { useState } from "react";
 import type { Attempt } from "../../../protocols/publish-subscribe/close-ups.ts";
-import { Arrow, At, Chip, EDGE, FAINT, hueOf, SCENERY, Text } from "../kit/index.ts";
+import { Button } from "../kit/Button.tsx";
+import { Cheer } from "../kit/Cheer.tsx";
+import { Arrow, At, Chip, ExampleTag, hueOf, Panel, SCENERY, Text } from "../kit/index.ts";
 import type { Drawing, PictureProps } from "../kit/index.ts";
 import { Customer, Mailbox } from "./parts/Subscribers.tsx";
 
+/** `tables` has the table that each mailer checks. `start` is the label of the button that starts the level. */
+const LEVELS = [
+  { title: "No table of IDs", tables: [null, null], start: "Start over" },
+  { title: "Each mailer has its own table", tables: [0, 1], start: "Give each mailer a table" },
+  { title: "The mailers share one table", tables: [0, 0], start: "Share one table" },
+] as const;
+
+const SIDES = ["left", "right"];
+
+interface Delivery {
+  readonly mailer: number;
+  readonly order: number;
+  /** The table that the mailer checked. */
+  readonly table: number | null;
+  /** The mailer that had already saved the order's ID in that table, so that this delivery was skipped. */
+  readonly savedBy: number | null;
+}
+
+function deliver(past: readonly Delivery[], mailer: number, order: number, table: number | null) {
+  const saved = past.find((one) => table !== null && one.table === table && one.order === order);
+  return [...past, { mailer, order, table, savedBy: saved?.mailer ?? null }];
+}
+
+const couponsFor = (past: readonly Delivery[], order: number): number =>
+  past.filter((one) => one.order === order && one.savedBy === null).length;
+
+/** Says what the latest delivery did, and whether that ends the level. */
+function resultOf(past: readonly Delivery[], orders: readonly Attempt[]) {
+  const last = past.at(-1);
+  if (!last) return null;
+  const { mailer, order, table, savedBy } = last;
+  const [id, name] = [`c${mailer + 1}`, orders[order]?.key];
+  if (savedBy === mailer)
+    return {
+      text: `${id} skips it. Try the other mailer!`,
+      hue: "warning",
+      isOver: false,
+    } as const;
+  if (savedBy !== null)
+    return { text: `★ ${id} finds the ID and skips it!`, hue: "good", isOver: true } as const;
+  if (couponsFor(past, order) === 1)
+    return { text: `${id} sends ${name} a coupon.`, hue: "gray", isOver: false } as const;
+  const text =
+    table === null ? `${name} gets a second coupon!` : `Two coupons! The ID was new to ${id}.`;
+  return { text, hue: "bad", isOver: true } as const;
+}
+
+/** Draws a table, centered on the origin. */
+function Table({
+  ids,
+  hit,
+}: {
+  readonly ids: readonly Attempt[];
+  readonly hit: Attempt | undefined;
+}) {
+  return (
+    <>
+      <Panel x={-40} y={-38} width={80} height={76} hue={hit ? "good" : undefined} />
+      <Text y={-25} text="Saved IDs" size={13} />
+      {ids.map((one, i) => (
+        <Chip
+          key={i}
+          y={-3 + 25 * i}
+          text={`${one.offset}: ${one.key}`}
+          hue={hueOf(one.key)}
+          look={one === hit ? "solid" : "soft"}
+          size={13}
+        />
+      ))}
+    </>
+  );
+}
+
 function Picture({ facts, width, height }: PictureProps<readonly Attempt[]>) {
-  const isWide = width > 500;
-  const size = isWide ? 18 : 13;
-  const [left, right, top] = [0.36 * width, 0.68 * width, 0.15 * height];
-  const [row, middle] = [(height - top - 14) / 3, (left + right) / 2];
+  const [level, setLevel] = useState(0);
+  const [past, setPast] = useState<readonly Delivery[]>([]);
+  const orders = facts.filter(({ isRepeat }) => !isRepeat).slice(0, 2);
+  const { title, tables } = LEVELS[level]!;
+  const scale = height / 330;
+  const half = width / scale / 2;
+  const [last, result] = [past.at(-1), resultOf(past, orders)];
+  const isShared = tables[0] === 0 && tables[1] === 0;
+  const next = (level + 1) % LEVELS.length;
+  const outward = (i: number, distance: number) => (2 * i - 1) * distance;
+  const [column, mailbox] = [half / 2, half / 2 + 42];
+  const tableAt = (table: number) => (isShared ? 0 : outward(table, mailbox - 88));
   return (
     <>
       <rect width={width} height={height} rx={10} style={{ fill: SCENERY.sky }} />
       <rect
-        x={left}
-        y={10}
-        width={right - left}
-        height={height - 20}
-        rx={8}
-        strokeWidth={2}
-        style={{ fill: SCENERY.paper, stroke: EDGE }}
+        y={0.67 * height}
+        width={width}
+        height={0.33 * height}
+        rx={10}
+        style={{ fill: SCENERY.grass }}
       />
-      <Text x={middle} y={top / 2 + 5} text="Shared table" size={size + 2} weight={800} />
-      {facts.map(({ node, offset, key, isRepeat }, i) => (
-        <At key={i} y={top + row * (i + 0.5)}>
-          <path d={`M${left} ${-row / 2} H${right}`} strokeWidth={2} style={{ stroke: FAINT }} />
-          <At x={0.09 * width} y={0.2 * row} scale={row / 110}>
-            <Mailbox isOn />
-          </At>
-          <Text x={0.09 * width} y={0.33 * row} text={node} size={size} />
-          <Arrow from={[0.16 * width, 0]} to={[left - 3, 0]} hue={hueOf(key)} width={4} />
-          <Chip
-            x={0.25 * width}
-            y={-1.4 * size}
-            text={`${offset}: ${key}`}
-            hue={hueOf(key)}
-            size={size}
-          />
-          <Text
-            x={middle}
-            y={-0.2 * row}
-            text={isRepeat ? "Already saved" : "New, so save it"}
-            hue={isRepeat ? "warning" : "good"}
-            size={size}
-          />
-          <Chip
-            x={middle}
-            y={0.14 * row}
-            text={`${offset}: ${key}`}
-            hue={hueOf(key)}
-            look={isRepeat ? "open" : "solid"}
-            size={size + 2}
-          />
-          <At x={(right + width) / 2}>
-            {isRepeat ? (
-              <Text text={"No second\ncoupon"} size={size} />
-            ) : (
-              <Customer
-                order={{ key, coupons: 1, isSkipped: false, placed: 0, served: 0 }}
-                width={width - right}
-                now={null}
+      <ExampleTag x={4} y={21} anchor="start" size={13} isStacked />
+      <Cheer when={isShared && result?.isOver === true} />
+      <g transform={`scale(${scale}) translate(${half})`}>
+        <Text
+          x={width > 500 ? 0 : 38}
+          y={14}
+          text={`${level + 1} of 3: ${title}`}
+          size={15}
+          weight={800}
+        />
+        <Text
+          x={width > 500 ? 0 : 38}
+          y={33}
+          text="Try to get someone two coupons."
+          size={13}
+          weight={500}
+        />
+        {SIDES.map((side, mailer) => (
+          <g key={side}>
+            {!result?.isOver &&
+              orders.map(({ offset, key }, order) => (
+                <At key={order} x={outward(mailer, column) + outward(order, 42)} y={69}>
+                  <Button
+                    label={`Deliver ${key}’s order to the ${side} mailer`}
+                    width={78}
+                    height={42}
+                    onPress={() => setPast(deliver(past, mailer, order, tables[mailer] ?? null))}
+                  >
+                    <Text text={`Deliver\n${offset}: ${key}`} size={13} />
+                  </Button>
+                </At>
+              ))}
+            {!result?.isOver &&
+              orders.map((_, order) => (
+                <Arrow
+                  key={order}
+                  from={[outward(mailer, column) + outward(order, 42), 92]}
+                  to={[
+                    outward(mailer, order === mailer ? mailbox : mailbox - 22),
+                    order === mailer ? 115 : 122,
+                  ]}
+                  hue="blue"
+                  width={2}
+                />
+              ))}
+            <At x={outward(mailer, mailbox)} y={174} scale={0.9}>
+              <Mailbox isOn />
+            </At>
+            <Text x={outward(mailer, mailbox)} y={186} text={`c${mailer + 1}`} size={13} />
+            {tables[mailer] !== null && (
+              <Arrow
+                from={[outward(mailer, mailbox - 24), 156]}
+                to={[tableAt(mailer) + outward(mailer, 42), 156]}
+                hue={last?.mailer === mailer ? "ink" : "gray"}
+                width={2}
               />
             )}
+          </g>
+        ))}
+        {[...new Set<number | null>(tables)].map(
+          (table) =>
+            table !== null && (
+              <At key={table} x={tableAt(table)} y={158}>
+                <Table
+                  ids={orders.filter((_, order) =>
+                    past.some((one) => one.table === table && one.order === order),
+                  )}
+                  hit={
+                    last?.table === table && last.savedBy !== null ? orders[last.order] : undefined
+                  }
+                />
+              </At>
+            ),
+        )}
+        {last?.savedBy === null && (
+          <Arrow
+            from={[outward(last.mailer, mailbox), 197]}
+            to={[outward(last.order, column), 230]}
+            hue={result?.isOver ? "bad" : "good"}
+            width={3}
+          />
+        )}
+        {orders.map(({ key }, order) => (
+          <At key={order} x={outward(order, column)} y={260}>
+            <Customer
+              order={{
+                key,
+                coupons: couponsFor(past, order),
+                isSkipped: false,
+                placed: 0,
+                served: 0,
+              }}
+              width={half}
+              now={null}
+            />
           </At>
-        </At>
-      ))}
+        ))}
+        {result && (
+          <Chip
+            y={310}
+            text={result.text}
+            hue={result.hue}
+            look={result.isOver ? "solid" : "soft"}
+            size={14}
+          />
+        )}
+        {result?.isOver && (
+          <At y={74}>
+            <Button
+              label={LEVELS[next]!.start}
+              width={220}
+              height={42}
+              onPress={() => {
+                setLevel(next);
+                setPast([]);
+              }}
+            >
+              <Text text={LEVELS[next]!.start} size={15} />
+            </Button>
+          </At>
+        )}
+      </g>
     </>
   );
 }
@@ -74,11 +234,7 @@ export default {
     [720, 450],
     [370, 330],
   ],
-  describe: ({ facts }) =>
-    facts
-      .map(
-        ({ node, key, isRepeat }) => `${node} ${isRepeat ? "skips" : "creates"} ${key}’s coupon.`,
-      )
-      .join(" "),
+  describe: () =>
+    "Two mailers send coupons. Deliver the same order twice: first with no table of IDs, then with a table for each mailer, and then with one shared table.",
   Picture,
 } satisfies Drawing<readonly Attempt[]>;

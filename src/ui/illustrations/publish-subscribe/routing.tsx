@@ -23,9 +23,9 @@ import { createDial } from "../kit/use-dial.ts";
 
 const PRICES = [20, 50, 100, 200];
 const SUBSCRIBERS = [
-  { name: "Insurer", least: 200 },
-  { name: "Gift desk", least: 50 },
-  { name: "Auditor", least: 100 },
+  { name: "Insurer", least: 200, look: 7 },
+  { name: "Gift desk", least: 50, look: 4 },
+  { name: "Auditor", least: 100, look: 2 },
 ];
 /** The best filters let 3, 3, and 2 orders cross the links. */
 const FEWEST = 8;
@@ -73,11 +73,11 @@ function Order({
 }
 
 function Subscriber({ index, missed }: { readonly index: number; readonly missed: number }) {
-  const { name, least } = SUBSCRIBERS[index]!;
+  const { name, least, look } = SUBSCRIBERS[index]!;
   return (
     <>
       <Arrow from={[0, 212]} to={[0, 232]} hue={missed ? "bad" : "good"} />
-      <Head look={index + 3} y={256} size={44} mood={missed ? "sad" : "happy"} />
+      <Head look={look} y={256} size={44} mood={missed ? "sad" : "happy"} />
       {missed > 0 && <Mark kind="cross" x={24} y={240} />}
       <Text y={298} text={`${name}\nwants $${least}+`} size={13} hue={missed ? "bad" : undefined} />
     </>

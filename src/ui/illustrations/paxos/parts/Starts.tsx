@@ -6,6 +6,8 @@ import { At, Chip, Handle, hueOf, Text, useEnvironment } from "../../kit/index.t
  * final-challenge.md, where the starts range from 1 s to 1.9 s, and a phase is two 100 ms trips and a 200 ms disk write.
  */
 const [START, LENGTH, PHASE] = [1_000_000, 1_700_000, 400_000];
+/** The start time of each of the plan's options. */
+const STARTS = [1_000_000, 1_150_000, 1_300_000, 1_600_000, 1_900_000];
 const PROPOSERS = [
   { id: "p1", fruit: "fig" },
   { id: "p2", fruit: "kiwi" },
@@ -18,7 +20,7 @@ export function Starts({ width, height }: Record<"width" | "height", number>) {
   const scale = (width - left - 8) / LENGTH;
   const xOf = (time: number) => left + (time - START) * scale;
   return PROPOSERS.map(({ id, fruit }, i) => {
-    const start = dialFor(`fire ${id}`)?.value ?? START;
+    const start = STARTS[dialFor(`start ${id}`)?.value ?? 0]!;
     return (
       <At key={id} y={height * (0.27 + 0.46 * i)}>
         <Text
@@ -44,7 +46,7 @@ export function Starts({ width, height }: Record<"width" | "height", number>) {
             size={size}
           />
         ))}
-        <Handle setting={`fire ${id}`} at={(time) => [xOf(time) - 11, 0]} isBare />
+        <Handle setting={`start ${id}`} at={(option) => [xOf(STARTS[option]!) - 11, 0]} isBare />
       </At>
     );
   });
