@@ -377,7 +377,8 @@ const mergeable = figureMetric("mergeable", (): Illustration<object> => ({
 const examples = (
   [
     { id: "merge-rules", name: "crdt/rules", title: "n1’s count under three merge rules" },
-    { id: "laws", name: "crdt/laws", title: "The three laws of merging" },
+    { id: "grouping", name: "crdt/grouping", title: "Two ways to group the merges" },
+    { id: "merging", name: "crdt/merging", title: "Same copies, different answer?" },
     { id: "zombie", name: "crdt/zombie", title: "What if a remove just erased the item?" },
     { id: "positions", name: "crdt/positions", title: "Where does the s belong in c2’s copy?" },
   ] as const

@@ -165,7 +165,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Requ
           <Text x={left / 2} y={slotOf(0)[1]} text={"One\ncopy"} size={size} />
           {isBuilding && (
             <g transform={`translate(0 ${slotOf(0)[1]})`}>
-              <Builder {...{ writes, left, right, size }} />
+              <Builder requests={shown} {...{ left, right, size }} />
             </g>
           )}
           {deciding && !isBuilding && (

@@ -16,9 +16,9 @@ import {
 import { Dish, MODEL_HUES, Page, Van } from "./parts/Props.tsx";
 
 const SURPRISES = {
-  "no surprises": <Mark kind="check" size={34} />,
-  "stale day": <Page day="Sat" />,
-  "endless lag": <Emblem name="snail" size={48} />,
+  "like one copy": <Mark kind="check" size={34} />,
+  "stale for now": <Page day="Sat" />,
+  "stale forever": <Emblem name="snail" size={48} />,
   "two drivers": (
     <At scale={0.55}>
       <Van>
@@ -42,15 +42,15 @@ const SURPRISES = {
 
 /** Each model's place, as a fraction of the width and as a row. */
 const MODELS = [
-  { name: "Linearizable", at: 0.5, row: 0, allows: ["no surprises"] },
-  { name: "Sequential", at: 0.25, row: 1, allows: ["stale day", "endless lag"] },
-  { name: "Causal", at: 0.25, row: 2, allows: ["stale day", "two drivers", "never agree"] },
-  { name: "Eventual", at: 0.75, row: 2, allows: ["stale day", "two drivers", "missing cause"] },
+  { name: "Linearizable", at: 0.5, row: 0, allows: ["like one copy"] },
+  { name: "Sequential", at: 0.25, row: 1, allows: ["stale forever"] },
+  { name: "Causal", at: 0.25, row: 2, allows: ["stale forever", "two drivers", "never agree"] },
+  { name: "Eventual", at: 0.75, row: 2, allows: ["stale for now", "two drivers", "missing cause"] },
 ] as const;
 /** What has to wait in each row. A sequential database can make either its reads or its writes local. */
 const COSTS = [
   { text: "Reads and writes wait", x: 540, y: 44 },
-  { text: "Reads or writes wait", x: 376, y: 232 },
+  { text: "Only writes wait\nin our database", x: 340, y: 232 },
   { text: "No request waits", x: 360, y: 312 },
 ];
 const IMPLICATIONS = [
@@ -109,7 +109,7 @@ function Picture({ width, height }: PictureProps<object>) {
                   y={tall - (isWide ? 16 : 22)}
                   text={surprise}
                   size={isWide ? 14 : 13}
-                  max={step}
+                  max={model.allows.length > 1 ? step : across}
                 />
               </At>
             ))}

@@ -64,7 +64,7 @@ function causesOf({ updates }: Party, label: string, known: readonly string[] = 
 }
 
 function Picture({ facts, width, height, messages, deciding }: PictureProps<Party>) {
-  const { nodeOf, isForChild, isChallenge, isCut, measure } = useEnvironment();
+  const { nodeOf, isForChild, isChallenge, isPlanning, plan, isCut, measure } = useEnvironment();
   const { replicas, requests, delay, isLab, model = "", stamped = [], applied } = facts;
   const { inset, signY, scale, arc, guestY, guest, size } = {
     ...LAYOUTS[height as keyof typeof LAYOUTS],
@@ -171,7 +171,11 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
           messages={
             flying.length > 0 || isTwoWay || (isVan && !isCut(a, b))
               ? []
-              : ended.map((one) => ({ ...one, label: labelOf(one) }))
+              : // The causal database loses only the message, and keeps the write.
+                ended.map((one) => ({
+                  ...one,
+                  label: model === "Causal" ? "message" : labelOf(one),
+                }))
           }
           hasLabel={ended.at(-1)?.fate === "lost"}
         />
@@ -386,6 +390,14 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
         const reaction = isKnown
           ? reactionOf(client, requests, nodeOf(client)?.annotation === "stale")
           : null;
+        // These delays match the second question in final-challenge.md.
+        const speech =
+          isPlanning && plan && side >= 0
+            ? {
+                text: `Round 3:\n${20 + 100 * Math.abs(plan[1]! - 2 * side)} ms to n1`,
+                hue: "blue" as const,
+              }
+            : reaction;
         const bubble = {
           450: { x: x + 34, y: guestY - 14, side: "right" },
           330: { x, y: guestY + 42, side: "below" },
@@ -442,11 +454,11 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
             {isLab && (
               <Speech {...bubble[height as 450]} id={client} size={Math.min(size, 15)} max={98} />
             )}
-            {reaction && (
+            {speech && (
               <Bubble
                 {...bubble[height as 450]}
-                text={reaction.text}
-                hue={reaction.hue}
+                text={speech.text}
+                hue={speech.hue}
                 size={Math.min(size, 15)}
                 max={98}
               />

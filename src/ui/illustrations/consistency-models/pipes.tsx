@@ -4,6 +4,7 @@ import {
   At,
   Bubble,
   EDGE,
+  Emblem,
   ExampleTag,
   Person,
   SCENERY,
@@ -11,24 +12,12 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
-import { Dish, Page, Park, Plan } from "./parts/Props.tsx";
+import { Page, Park, Plan } from "./parts/Props.tsx";
 
+/** Sat and Cake have already reached the reader, so only Sun is still in a pipe. */
 const PIPES = [
-  {
-    id: "c1",
-    y: 0.27,
-    rule: "Sun stays behind Sat",
-    writes: [
-      { x: 0.39, prop: <Page day="Sun" /> },
-      { x: 0.54, prop: <Page day="Sat" /> },
-    ],
-  },
-  {
-    id: "c2",
-    y: 0.67,
-    rule: "Cake doesn’t wait for Sun",
-    writes: [{ x: 0.54, prop: <Dish food="Cake" /> }],
-  },
+  { id: "c1", y: 0.27, rule: "Sat arrived, but Sun is slow", inside: "Sun" },
+  { id: "c2", y: 0.67, rule: "Cake arrived without waiting", inside: null },
 ];
 
 /** Draws a clear pipe with a metal collar at each end. */
@@ -62,11 +51,11 @@ function Picture({ width, height }: PictureProps<object>) {
     <>
       <Park width={width} height={height} horizon={0.52 * height} />
       <ExampleTag x={width - 8} y={32} anchor="end" size={13} />
-      {PIPES.map(({ id, y, rule, writes }) => (
+      {PIPES.map(({ id, y, rule, inside }) => (
         <At key={id} y={y * height}>
           <Person id={id} mood="happy" x={0.08 * width} size={5 * size} />
           <Pipe from={0.18 * width} to={0.63 * width} radius={2.4 * size} />
-          <Arrow from={[0.215 * width, 0]} to={[0.305 * width, 0]} width={4} />
+          <Arrow from={[(inside ? 0.49 : 0.215) * width, 0]} to={[0.595 * width, 0]} width={4} />
           {width > 500 && (
             <Arrow
               from={[0.65 * width, 0]}
@@ -74,11 +63,12 @@ function Picture({ width, height }: PictureProps<object>) {
               width={4}
             />
           )}
-          {writes.map(({ x, prop }) => (
-            <At key={x} x={x * width} scale={size / 13}>
-              {prop}
+          {inside && (
+            <At x={0.405 * width} scale={size / 13}>
+              <Emblem name="snail" x={-48} y={4} size={36} />
+              <Page day={inside} />
             </At>
-          ))}
+          )}
           <Text x={0.405 * width} y={3.6 * size} text={rule} size={size} />
         </At>
       ))}

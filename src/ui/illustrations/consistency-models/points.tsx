@@ -1,5 +1,5 @@
-/** An example history in which the learner places the linearization points of two slow writes. */
-import { useState } from "react";
+/** Three example histories. The learner places the linearization points of two slow writes, or says that none work. */
+import { useEffect, useState } from "react";
 import {
   Arrow,
   At,
@@ -16,45 +16,104 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { Button } from "../kit/Button.tsx";
 import { Cheer } from "../kit/Cheer.tsx";
 import { Thumb } from "../kit/Thumb.tsx";
 import { createDial } from "../kit/use-dial.ts";
+import {
+  changesOf,
+  explainedBy,
+  explainsAll,
+  HISTORIES,
+  ordersOf,
+  type History,
+} from "./parts/histories.ts";
 import { Page } from "./parts/Props.tsx";
 
-/** Each write's possible points. No two operations share a moment. */
-const WRITES = [
-  { id: "c1", day: "Sun", stops: [1, 4, 7, 10, 13, 16], y: 0.17 },
-  { id: "c2", day: "Fri", stops: [5, 8, 11, 14, 17, 20, 23], y: 0.34 },
-];
-const READS = [
-  { at: 6, day: "Sat" },
-  { at: 12, day: "Fri" },
-  { at: 21, day: "Sun" },
-];
 const END = 25;
+/** How long the search shows each order, in wall ms. */
+const SEARCH_STEP = 450;
+
+/** Tracks the learner's points, and tries every order if the learner says that none works. */
+function useAttempt(history: History) {
+  const [placed, setPlaced] = useState(history.start);
+  const [isMistaken, setMistaken] = useState(false);
+  /** How many orders the search has ruled out, once it has started. */
+  const [failed, setFailed] = useState<number | null>(null);
+  const orders = ordersOf(history);
+  const working = orders.filter((order) => explainsAll(history, order)).length;
+  const isSearching = failed !== null && failed < orders.length;
+  useEffect(() => {
+    if (!isSearching) return undefined;
+    const timer = setInterval(() => setFailed((count) => count! + 1), SEARCH_STEP);
+    return () => clearInterval(timer);
+  }, [isSearching]);
+
+  const points = isSearching ? orders[failed]! : placed;
+  const explained = explainedBy(history, points);
+  const isExplained = explained.length === history.reads.length;
+  const isDecided = isExplained || (failed !== null && !isSearching);
+  function status(): string {
+    if (isSearching) return `Order ${failed + 1} of ${orders.length} fails…`;
+    if (isExplained) return `Linearizable!\n${history.moral}`;
+    if (isDecided) return `Right! All ${orders.length} orders fail.\n${history.moral}`;
+    if (isMistaken) return `No, ${working} of the ${orders.length} orders works.\nKeep looking!`;
+    return `${explained.length} of ${history.reads.length} reads match the copy`;
+  }
+  return {
+    points,
+    explained,
+    isExplained,
+    isDecided,
+    isSearching,
+    isMistaken,
+    status: status(),
+    place: (write: number, moment: number) => {
+      setPlaced((old) => old.with(write, moment));
+      setMistaken(false);
+    },
+    giveUp: () => (working > 0 ? setMistaken(true) : setFailed((count) => count ?? 0)),
+    restart: (next: History) => {
+      setPlaced(next.start);
+      setMistaken(false);
+      setFailed(null);
+    },
+  };
+}
 
 function Picture({ width, height }: PictureProps<object>) {
   const size = width > 500 ? 20 : 13;
-  const [points, setPoints] = useState([4, 17]);
+  const [level, setLevel] = useState(0);
+  const history = HISTORIES[level]!;
+  const attempt = useAttempt(history);
+  const { points, explained, isExplained, isDecided } = attempt;
   const xOf = (moment: number) => 3.8 * size + ((width - 4.4 * size) * moment) / END;
-  const changes = [
-    { at: 0, day: "Sat" },
-    ...WRITES.map(({ day }, i) => ({ day, at: points[i]! })),
-  ].toSorted((a, b) => a.at - b.at);
-  const fits = ({ at, day }: (typeof READS)[number]) =>
-    changes.findLast((change) => change.at < at)?.day === day;
-  const explained = READS.filter(fits).length;
-  const isWon = explained === READS.length;
-  const [copy, reads] = [0.53 * height, 0.77 * height];
+  const changes = changesOf(history, points);
+  const isWon = isDecided && level === HISTORIES.length - 1;
+  const action = isWon ? "Play again" : isDecided ? "Next history" : "Impossible!";
+  function goOn(): void {
+    const next = (level + 1) % HISTORIES.length;
+    setLevel(next);
+    attempt.restart(HISTORIES[next]!);
+  }
+  const [copy, reads] = [0.53 * height, 0.75 * height];
+  const rowOf = (write: number) => 0.17 * (write + 1) * height;
   return (
     <>
       <rect
         width={width}
         height={height}
         rx={12}
-        style={{ fill: isWon ? tint("good") : SCENERY.paper }}
+        style={{ fill: isExplained ? tint("good") : SCENERY.paper }}
       />
       <ExampleTag x={width - 8} y={18} anchor="end" size={13} />
+      <Text
+        x={12}
+        y={19}
+        anchor="start"
+        text={`History ${level + 1} of ${HISTORIES.length}`}
+        size={size}
+      />
 
       <Text x={1.9 * size} y={copy} text={"One\ncopy"} size={size} />
       {changes.map(({ at, day }, i) => {
@@ -76,28 +135,28 @@ function Picture({ width, height }: PictureProps<object>) {
       })}
       <Head
         id="c3"
-        mood={isWon ? "happy" : "worried"}
+        mood={isExplained ? "happy" : "worried"}
         x={1.9 * size}
         y={reads - size}
         size={2.4 * size}
       />
       <Text x={1.9 * size} y={reads + 1.4 * size} text="read" size={size} />
-      {READS.map((read) => (
+      {history.reads.map((read) => (
         <At key={read.at} x={xOf(read.at)} y={reads}>
           <Arrow
             from={[0, copy - reads + 1.3 * size]}
             to={[0, -2.2 * size]}
-            hue={fits(read) ? "good" : "bad"}
+            hue={explained.includes(read) ? "good" : "bad"}
             width={3}
           />
           <At scale={size / 13}>
             <Page day={read.day} />
-            <Mark kind={fits(read) ? "check" : "cross"} x={24} y={-20} />
+            <Mark kind={explained.includes(read) ? "check" : "cross"} x={24} y={-20} />
           </At>
         </At>
       ))}
-      {WRITES.map(({ id, day, stops, y }, i) => (
-        <At key={id} y={y * height}>
+      {history.writes.map(({ id, day, stops }, i) => (
+        <At key={id} y={rowOf(i)}>
           <Head id={id} mood="happy" x={1.9 * size} size={2.4 * size} />
           <Panel
             x={xOf(stops[0]! - 1)}
@@ -106,9 +165,14 @@ function Picture({ width, height }: PictureProps<object>) {
             height={2.8 * size}
             hue={hueOf(day)}
           />
-          <Text x={xOf(stops[3]!)} y={-0.3 * size} text={`${id} writes ${day}`} size={size} />
+          <Text
+            x={xOf((stops[0]! + stops.at(-1)!) / 2)}
+            y={-0.3 * size}
+            text={`${id} writes ${day}`}
+            size={size}
+          />
           <path
-            d={`M${xOf(points[i]!)} ${1.5 * size} V${copy - y * height + 1.2 * size}`}
+            d={`M${xOf(points[i]!)} ${1.5 * size} V${copy - rowOf(i) + 1.2 * size}`}
             strokeWidth={3}
             style={{ stroke: color(hueOf(day)) }}
           />
@@ -116,7 +180,7 @@ function Picture({ width, height }: PictureProps<object>) {
             dial={createDial(
               `When ${day} takes effect`,
               stops,
-              [points[i]!, (moment) => setPoints((old) => old.with(i, moment))],
+              [points[i]!, (moment) => attempt.place(i, moment)],
               (moment) => `${moment / 10} s`,
             )}
             at={(moment) => [xOf(moment), 1.5 * size]}
@@ -124,18 +188,26 @@ function Picture({ width, height }: PictureProps<object>) {
           />
         </At>
       ))}
-      <Chip
-        x={width / 2}
-        y={height - 1.4 * size}
-        text={
-          isWon
-            ? "This history is linearizable!"
-            : `${explained} of ${READS.length} reads match the copy`
-        }
-        hue={isWon ? "good" : "gray"}
-        look={isWon ? "solid" : "soft"}
-        size={size}
-      />
+      <g aria-live={attempt.isSearching ? "off" : "polite"}>
+        <Chip
+          x={(width - 7.6 * size) / 2}
+          y={height - 1.7 * size}
+          text={attempt.status}
+          hue={isDecided ? "good" : attempt.isMistaken ? "bad" : "gray"}
+          look={isDecided ? "solid" : "soft"}
+          size={Math.min(size, 18)}
+        />
+      </g>
+      <At x={width - 4.2 * size} y={height - 1.7 * size}>
+        <Button
+          label={action}
+          width={7.4 * size}
+          height={Math.max(34, 2.2 * size)}
+          onPress={isDecided ? goOn : attempt.giveUp}
+        >
+          <Text text={action} hue="blue" size={size} />
+        </Button>
+      </At>
       <Cheer when={isWon} />
     </>
   );
@@ -147,6 +219,12 @@ export default {
     [370, 330],
   ],
   describe: () =>
-    "An example: Alice writes Sun and Bob writes Fri, slowly. Carol reads Sat at 0.6 s, Fri at 1.2 s, and Sun at 2.1 s. Pick the moment when each write takes effect.",
+    [
+      "In three examples, Alice writes Sun and Bob writes Fri, slowly. Pick the moment when each write takes effect.",
+      ...HISTORIES.map(
+        ({ reads }, i) =>
+          `In history ${i + 1}, Carol reads ${reads.map(({ at, day }) => `${day} at ${at / 10} s`).join(", ")}.`,
+      ),
+    ].join(" "),
   Picture,
 } satisfies Drawing<object>;

@@ -384,8 +384,8 @@ function Exchange({
             ))}
           {merge && !isForChild && (isWide || isPair || news.length === 0) && (
             <Chip
-              y={sheet.height + (isPair ? 12 : 4) + (isWide ? 16 : 12)}
-              max={isPair ? (isWide ? 220 : 200) : width}
+              y={sheet.height + (isPair || isWide ? 12 : 4) + (isWide ? 16 : 12)}
+              max={isPair ? (isWide ? 220 : 200) : isWide ? sheet.width : width}
               text={
                 isPair
                   ? workOf(merge[0], opened.sent, merge[1], ids)

@@ -13,6 +13,7 @@ import {
 import { Cheer } from "../kit/Cheer.tsx";
 import { Thumb } from "../kit/Thumb.tsx";
 import { createDial } from "../kit/use-dial.ts";
+import { Grab } from "./parts/Grab.tsx";
 import { Room } from "./parts/Props.tsx";
 
 interface WordProps {
@@ -44,6 +45,9 @@ function Picture({ width, height }: PictureProps<object>) {
   const letters = "chat".split("").toSpliced(position - 1, 0, "s");
   const isRight = position === letters.length;
   const [upper, lower] = [0.25 * height, 0.66 * height];
+  // A drag keeps the listeners that it started with, so `position` is where the tile was grabbed.
+  const slide = (dx: number) =>
+    setPosition(Math.max(1, Math.min(letters.length, position + Math.round(dx / pitch))));
   const dial = createDial("Position of the s", [1, 2, 3, 4, 5], [position, setPosition]);
   return (
     <>
@@ -64,6 +68,15 @@ function Picture({ width, height }: PictureProps<object>) {
       <At x={left} y={lower}>
         <Person id="c2" x={-6} size={pitch} mood={isRight ? "happy" : "worried"} />
         <Word letters={letters} pitch={pitch} />
+        <Grab onMove={([dx]) => slide(dx)} onEnd={(offset) => slide(offset?.[0] ?? 0)}>
+          <rect
+            x={(position - 0.5) * pitch}
+            y={-pitch / 2}
+            width={pitch}
+            height={pitch}
+            fillOpacity={0}
+          />
+        </Grab>
       </At>
       <g aria-live="polite">
         <Chip

@@ -6,34 +6,50 @@ import { At, Chip, Clickable, hueOf, Text, useEnvironment } from "../../kit/inde
 export const choiceAfter = ({ value }: Request): string => `After ${value}`;
 
 interface BuilderProps {
-  readonly writes: readonly Request[];
+  readonly requests: readonly Request[];
   readonly left: number;
   readonly right: number;
   readonly size: number;
 }
 
-export function Builder({ writes, left, right, size }: BuilderProps) {
+/** The width of an open place, as a fraction of an operation's. */
+const OPENING = 0.55;
+
+export function Builder({ requests, left, right, size }: BuilderProps) {
   const { isOffered } = useEnvironment();
-  const pitch = (right - left) / writes.length;
-  return writes.map((write, i) => (
-    <At key={write.from} x={left + pitch * i}>
-      <Chip
-        x={0.28 * pitch}
-        text={`write\n${write.value}`}
-        hue={hueOf(write.value ?? "")}
-        look="solid"
-        size={size}
-      />
-      {isOffered(choiceAfter(write)) && (
+  // A finished read follows the write that it saw, which is its earliest possible place.
+  const cells = requests
+    .filter(({ f }) => f === "write")
+    .flatMap((write) => [
+      write,
+      ...requests.filter(
+        ({ f, to, value }) => f === "read" && to !== null && value === write.value,
+      ),
+      ...[choiceAfter(write)].filter(isOffered),
+    ]);
+  const widthOf = (some: typeof cells) =>
+    some.reduce((sum, cell) => sum + (typeof cell === "string" ? OPENING : 1), 0);
+  const pitch = (right - left + 14) / widthOf(cells);
+  const opening = 0.9 * OPENING * pitch;
+  return cells.map((cell, i) => (
+    <At key={i} x={left - 6 + pitch * (widthOf(cells.slice(0, i)) + widthOf([cell]) / 2)}>
+      {typeof cell === "string" ? (
         <Clickable
-          subject={{ type: "choice", label: choiceAfter(write) }}
-          x={0.6 * pitch}
+          subject={{ type: "choice", label: cell }}
+          x={-opening / 2}
           y={-1.6 * size}
-          width={0.36 * pitch}
+          width={opening}
           height={3.2 * size}
         >
-          <Text x={0.78 * pitch} text="?" hue="blue" size={size} />
+          <Text text="?" hue="blue" size={size} />
         </Clickable>
+      ) : (
+        <Chip
+          text={`${cell.f}\n${cell.value}`}
+          hue={hueOf(cell.value ?? "")}
+          look={cell.f === "write" ? "solid" : "soft"}
+          size={size}
+        />
       )}
     </At>
   ));

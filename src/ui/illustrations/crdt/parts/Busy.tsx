@@ -53,7 +53,7 @@ function Excerpt({ text, width, height }: { text: string; width: number; height:
 }
 
 export function Busy({ facts: { replicas }, width, height, messages }: PictureProps<BusyParty>) {
-  const { nodeOf } = useEnvironment();
+  const { nodeOf, isCutEitherWay } = useEnvironment();
   const isWide = width > 500;
   const { board, top, arc, y, person, shift } = isWide ? WIDE : NARROW;
   const ids = replicas.map(({ id }) => id);
@@ -84,6 +84,9 @@ export function Busy({ facts: { replicas }, width, height, messages }: PicturePr
       {replicas.map(({ id, client, copy, held }) => {
         const { outcomes, waitingSince } = nodeOf(client) ?? {};
         const answer = waitingSince ? undefined : outcomes?.latest;
+        const isStuck =
+          waitingSince !== undefined &&
+          (nodeOf(id)?.status === "crashed" || isCutEitherWay(client, id));
         // A text has no spaces at which a bubble could wrap it.
         const isTooLong = /\S{14}/.test(answer?.text ?? "");
         return (
@@ -129,7 +132,7 @@ export function Busy({ facts: { replicas }, width, height, messages }: PicturePr
                 width={person}
                 height={person}
               >
-                <Person id={client} size={person} />
+                <Person id={client} size={person} mood={isStuck ? "worried" : undefined} />
               </Clickable>
               <Text
                 {...(isWide ? { y: person / 2 + 12 } : { x: 39, y: 6 })}

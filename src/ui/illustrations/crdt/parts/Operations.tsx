@@ -1,5 +1,13 @@
 /** The latest operations between two replicas, oldest first, so that a lost message or a repeat stays visible. */
-import { Arrow, At, Chip, Mark, type Traveler } from "../../kit/index.ts";
+import {
+  Arrow,
+  At,
+  Chip,
+  Explained,
+  Mark,
+  useEnvironment,
+  type Traveler,
+} from "../../kit/index.ts";
 import { hueOfReplica } from "./Contents.tsx";
 
 const MAX_ROWS = 4;
@@ -19,15 +27,26 @@ interface OperationsProps {
 
 /** Draws one arrow per message. The origin is the top center. */
 export function Operations({ operations, width, row }: OperationsProps) {
+  const { isChallenge = false } = useEnvironment();
   return operations.map(({ id, from, fate, label }, i) => {
     const end = ((from === "n1" ? 1 : -1) * width) / 2;
     const isLost = fate === "lost";
     const hue = isLost ? "bad" : hueOfReplica(from);
+    // In the final challenge, only the cut stops a message.
+    const isBlocked = isLost && isChallenge;
     return (
       <At key={id} y={(i + 0.5) * row}>
         <Arrow from={[-end, 0]} to={[isLost ? 0.8 * end : end, 0]} hue={hue} isDashed={isLost} />
-        {isLost && <Mark kind="cross" x={0.8 * end} size={18} />}
-        <Chip text={label} hue={hue} size={width > 150 ? 16 : 13} />
+        {isLost && (
+          <Explained as={isBlocked && "Blocked: the link was cut, so this update had to wait"}>
+            <Mark kind="cross" x={(isBlocked ? 0.9 : 0.8) * end} size={18} />
+          </Explained>
+        )}
+        <Chip
+          text={isBlocked && width > 150 ? `Blocked: ${label}` : label}
+          hue={hue}
+          size={width > 150 && !isBlocked ? 16 : 13}
+        />
       </At>
     );
   });

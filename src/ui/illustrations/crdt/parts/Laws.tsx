@@ -1,15 +1,5 @@
 /** The three laws of a merge, with a colored card for each replica’s copy. */
-import {
-  At,
-  Emblem,
-  Explained,
-  Panel,
-  SCENERY,
-  Text,
-  type Drawing,
-  type Hue,
-  type PictureProps,
-} from "../kit/index.ts";
+import { At, Emblem, Explained, Panel, SCENERY, Text, type Hue } from "../../kit/index.ts";
 
 /** Brackets mark the result of a merge. */
 const LAWS = [
@@ -52,7 +42,7 @@ function Sign({ sign }: { readonly sign: string }) {
   );
 }
 
-function Picture({ width, height }: PictureProps<object>) {
+export function Laws({ width, height }: Readonly<Record<"width" | "height", number>>) {
   const row = height / 3;
   return LAWS.map(({ name, formula }, i) => {
     const signs = formula.split(" ");
@@ -60,7 +50,7 @@ function Picture({ width, height }: PictureProps<object>) {
       <At key={name} y={i * row}>
         <rect y={3} width={width} height={row - 6} rx={12} style={{ fill: SCENERY.wall }} />
         <Text x={width / 2} y={0.19 * row} text={name} size={0.15 * row} />
-        <At x={width / 2} y={0.62 * row} scale={width / 426}>
+        <At x={width / 2} y={0.62 * row} scale={Math.min(width / 426, row / 90)}>
           {signs.map((sign, j) => (
             <At key={j} x={widthOf(signs.slice(0, j)) + (widthOf([sign]) - widthOf(signs)) / 2}>
               <Sign sign={sign} />
@@ -71,12 +61,3 @@ function Picture({ width, height }: PictureProps<object>) {
     );
   });
 }
-
-export default {
-  sizes: [
-    [720, 450],
-    [370, 330],
-  ],
-  describe: () => LAWS.map(({ name }) => `${name}.`).join(" "),
-  Picture,
-} satisfies Drawing<object>;

@@ -1,0 +1,286 @@
+/** The learner merges two copies in any order, and tries to get a different answer under each of three rules. */
+import { useState } from "react";
+import type { Copy } from "../../../protocols/crdt/party.ts";
+import {
+  At,
+  Chip,
+  Emblem,
+  ExampleTag,
+  Panel,
+  Text,
+  useEnvironment,
+  type Drawing,
+  type Hue,
+  type PictureProps,
+  type Point,
+} from "../kit/index.ts";
+import { Button, Pressable } from "../kit/Button.tsx";
+import { Cheer } from "../kit/Cheer.tsx";
+import { Contents, hueOfReplica } from "./parts/Contents.tsx";
+import { Grab } from "./parts/Grab.tsx";
+import { Laws } from "./parts/Laws.tsx";
+import {
+  breaks,
+  COPIES,
+  hasBoth,
+  MAX_MERGES,
+  mergeAll,
+  ORDERS,
+  RULES,
+  WRITERS,
+  type Counter,
+  type Rule,
+  type Writer,
+} from "./parts/merge-rules.ts";
+import { Board, HEADING, Room, Sheet } from "./parts/Props.tsx";
+
+/** The layout is for a phone's height, and it's scaled up from there. */
+const HEIGHT = 330;
+const TOP = 62;
+const BOARD_HEIGHT = 138;
+const CARD = { width: 104, height: 78, pitch: 92 };
+
+const copyOf = (counter: Counter): Copy => ({
+  type: "g-counter",
+  value: String(counter[0] + counter[1]),
+  items: WRITERS.map((by, i) => ({ text: "like", by, count: counter[i]!, isGone: false })).filter(
+    ({ count }) => count > 0,
+  ),
+});
+
+interface ReceiverProps {
+  readonly id: string;
+  readonly rule: Rule;
+  readonly order: readonly Writer[];
+  readonly width: number;
+}
+
+/** Draws a replica above the copies that it has merged. The origin is its top center. */
+function Receiver({ id, rule, order, width }: ReceiverProps) {
+  return (
+    <>
+      <Board id={id} width={width} height={BOARD_HEIGHT}>
+        <Contents
+          copy={copyOf(mergeAll(rule, order))}
+          width={width - 16}
+          height={BOARD_HEIGHT - HEADING - 11}
+          ids={WRITERS}
+        />
+      </Board>
+      <Text
+        y={BOARD_HEIGHT + 14}
+        text={order.length > 0 ? "merge order:" : "drop copies here"}
+        size={13}
+      />
+      {order.map((writer, i) => (
+        <Chip
+          key={i}
+          x={24 * (i - (order.length - 1) / 2)}
+          y={BOARD_HEIGHT + 35}
+          text={writer}
+          hue={hueOfReplica(writer)}
+          look="solid"
+          size={13}
+        />
+      ))}
+    </>
+  );
+}
+
+interface CardProps {
+  readonly writer: Writer;
+  /** Returns whether the card is on the receiver after it has moved this far. */
+  readonly isOnTarget: (offset: Point) => boolean;
+  readonly onMerge: () => void;
+}
+
+/** Draws a copy that can be dragged or pressed. The origin is its top center. */
+function Card({ writer, isOnTarget, onMerge }: CardProps) {
+  const { nameOf } = useEnvironment();
+  const [offset, setOffset] = useState<Point>([0, 0]);
+  function drop(end: Point | null): void {
+    setOffset([0, 0]);
+    if (end && isOnTarget(end)) onMerge();
+  }
+  return (
+    <Pressable label={`Merge ${nameOf(writer)}’s copy`} onPress={onMerge}>
+      <Panel
+        x={-CARD.width / 2 - 4}
+        y={-7}
+        width={CARD.width + 8}
+        height={CARD.height + 11}
+        hue="blue"
+      />
+      <Grab onMove={setOffset} onEnd={drop}>
+        <g transform={`translate(${offset.join(" ")})`}>
+          <Sheet from={writer} heading={`${writer}’s copy`} width={CARD.width} height={CARD.height}>
+            {WRITERS.map((id, i) => (
+              <At key={id} y={14 + 24 * i}>
+                <Text
+                  x={-44}
+                  anchor="start"
+                  text={`${id} = ${COPIES[writer][i]}`}
+                  hue={hueOfReplica(id)}
+                  size={15}
+                />
+                {Array.from({ length: COPIES[writer][i]! }, (_, k) => (
+                  <Emblem key={k} name="red-heart" x={10 + 20 * k} size={20} />
+                ))}
+              </At>
+            ))}
+          </Sheet>
+        </g>
+      </Grab>
+    </Pressable>
+  );
+}
+
+function Action({
+  x,
+  label,
+  onPress,
+}: {
+  readonly x: number;
+  readonly label: string;
+  readonly onPress: () => void;
+}) {
+  return (
+    <At x={x} y={HEIGHT - 21}>
+      <Button label={label} width={120} height={32} onPress={onPress}>
+        <Text text={label} hue="blue" size={15} />
+      </Button>
+    </At>
+  );
+}
+
+/** Checks the merges so far. If the learner has given up, it tries every other way too. */
+function verdictOn(
+  rule: Rule,
+  order: readonly Writer[],
+  hasGivenUp: boolean,
+): { readonly text: string; readonly hue: Hue } {
+  if (breaks(rule, order)) return { text: `You broke it!\n${rule.moral}`, hue: "good" };
+  if (hasGivenUp) {
+    const count = ORDERS.filter((other) => breaks(rule, other)).length;
+    return count === 0
+      ? {
+          text: `Right! All ${ORDERS.length} ways give the same answer.\n${rule.moral}`,
+          hue: "good",
+        }
+      : { text: `No, ${count} of the ${ORDERS.length} ways break this rule.`, hue: "bad" };
+  }
+  if (order.length === MAX_MERGES)
+    return {
+      text: hasBoth(order)
+        ? "Still the same, and you’re out of merges."
+        : "n3 needs both copies. Start over.",
+      hue: "warning",
+    };
+  return hasBoth(order)
+    ? { text: "Same answer. What else could the network do?", hue: "warning" }
+    : { text: "Give n3 both copies, but get a different answer.", hue: "gray" };
+}
+
+function Picture({ width, height }: PictureProps<object>) {
+  const [level, setLevel] = useState(0);
+  const [order, setOrder] = useState<readonly Writer[]>([]);
+  const [hasGivenUp, setGivenUp] = useState(false);
+  const [showsLaws, setShowsLaws] = useState(false);
+  const rule = RULES[level]!;
+  const verdict = verdictOn(rule, order, hasGivenUp);
+  const isDecided = verdict.hue === "good";
+  const isWon = isDecided && level === RULES.length - 1;
+  const scale = height / HEIGHT;
+  const across = width / scale;
+  const board = Math.min(156, across / 3 - 5);
+  const xOf = (column: number) => (across * (column + 0.5)) / 3;
+
+  function start(next: number): void {
+    setLevel(next);
+    setOrder([]);
+    setGivenUp(false);
+    setShowsLaws(false);
+  }
+  function merge(writer: Writer): void {
+    if (isDecided || order.length === MAX_MERGES) return;
+    setOrder([...order, writer]);
+    setGivenUp(false);
+  }
+  const isOnTarget =
+    (top: number) =>
+    ([dx, dy]: Point) =>
+      Math.abs(xOf(0) + dx - xOf(1)) < 0.7 * board &&
+      Math.abs(top + CARD.height / 2 + dy - TOP - BOARD_HEIGHT / 2) < BOARD_HEIGHT;
+
+  return (
+    <>
+      {showsLaws ? (
+        <>
+          <Laws width={width} height={height - 42 * scale} />
+          <At scale={scale}>
+            <Action x={across / 2} label="Play again" onPress={() => start(0)} />
+          </At>
+        </>
+      ) : (
+        <>
+          <Room width={width} height={height} floor={0.75 * height} />
+          <ExampleTag x={width - 6} y={35 * scale} anchor="end" size={13} />
+          <At scale={scale}>
+            <Text
+              x={8}
+              y={35}
+              anchor="start"
+              text={`Rule ${level + 1} of ${RULES.length}: ${rule.name}`}
+              size={width > 500 ? 17 : 13}
+            />
+            <At x={xOf(1)} y={TOP - 4}>
+              <Receiver id="n3" rule={rule} order={order} width={board} />
+            </At>
+            <At x={xOf(2)} y={TOP - 4}>
+              <Receiver id="D" rule={rule} order={WRITERS} width={board} />
+            </At>
+            <g aria-live="polite">
+              <Chip
+                x={across / 2}
+                y={268}
+                {...verdict}
+                look={isDecided ? "solid" : "soft"}
+                size={13}
+              />
+            </g>
+            {WRITERS.map((writer, i) => (
+              <At key={writer} x={xOf(0)} y={TOP + i * CARD.pitch}>
+                <Card
+                  writer={writer}
+                  isOnTarget={isOnTarget(TOP + i * CARD.pitch)}
+                  onMerge={() => merge(writer)}
+                />
+              </At>
+            ))}
+            {isWon && <Action x={across / 2} label="See why" onPress={() => setShowsLaws(true)} />}
+            {isDecided && !isWon && (
+              <Action x={across / 2} label="Next rule" onPress={() => start(level + 1)} />
+            )}
+            {!isDecided && order.length > 0 && (
+              <Action x={across / 2 - 66} label="Start over" onPress={() => start(level)} />
+            )}
+            {!isDecided && hasBoth(order) && (
+              <Action x={across / 2 + 66} label="Impossible!" onPress={() => setGivenUp(true)} />
+            )}
+          </At>
+        </>
+      )}
+      <Cheer when={isWon} />
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: () =>
+    "An example: n1’s copy has 2 likes, and n2’s has 1. Replica D merged each one once, in that order. Merge both into n3, and try to get a different answer under each of three rules.",
+  Picture,
+} satisfies Drawing<object>;
