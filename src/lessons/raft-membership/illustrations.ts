@@ -2,6 +2,7 @@
 import {
   currentMetric,
   figureMetric,
+  fixedPicture,
   isJoint,
   lastIndex,
   majority,
@@ -328,10 +329,13 @@ export const illustrations = [
   assemblyMetric("marked", "council", { isCounted: false, marksBackers: true, order: WITHOUT_E }),
   assemblyMetric("catching-up", "logs", { isCounted: false, order: WITHOUT_E }),
   assemblyMetric("caught-up", "logs", { order: WITHOUT_E }),
+  assemblyMetric("foursome", "seesaw", { order: WITHOUT_E }),
   assemblyMetric("seesaw", "seesaw"),
   assemblyMetric("locks", "locks"),
   assemblyMetric("regrouped", "logs", { logFrom: 3 }),
   overlap,
   phases,
   fork,
+  fixedPicture("hasty", { name: "raft-membership/hasty", title: "Why catch up first?" }),
+  fixedPicture("heckler", { name: "raft-membership/heckler", title: "With no defense" }),
 ];

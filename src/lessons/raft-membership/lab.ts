@@ -26,9 +26,9 @@ export const lab: LabGuide = {
       down: "server",
       metric: { id: "leaderless", atLeast: 1 },
       text: {
-        five: "Picking a captain takes more than half of the names on the list. A team of two needs both friends awake!",
+        five: "Picking a captain takes more than half of the names on the list. Sleeping friends still count!",
         student:
-          "An election takes a [majority](term:majority) of the current voters, so a list of two can’t survive a crash. Without a leader, Sam can’t remove a crashed voter.",
+          "An election takes a [majority](term:majority) of the current voters, and crashed voters still count. Without a leader, Sam can’t remove a crashed voter.",
         expert: "Once a majority of the voters is lost, no leader can be elected to remove them.",
       },
     },
@@ -100,11 +100,11 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "restart then set method joint",
+      done: "restart then set method",
       text: {
-        five: "Use “Heal all” and pick “Both teams.” How many names can change in one step now?",
+        five: "Use “Heal all” and switch how the team changes. How many names can change in one step now?",
         student:
-          "Use “Heal all” and switch to joint consensus. How many servers can one change replace now?",
+          "Use “Heal all” and switch the change method. How many voters can one request change now?",
       },
     },
   ],

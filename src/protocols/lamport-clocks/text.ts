@@ -29,6 +29,9 @@ interface SentAgain {
 
 const list = (names: readonly string[]): string => names.join(", ");
 
+/** Writes an update's name, such as `3q`, as the pair that the lesson uses. */
+const pairOf = (name: string): string => name.replace(/^(\d+)(.+)$/, "($1, $2)");
+
 export const logEvents = {
   made: (node, { update, ts, origin }: Named & { readonly clock: number }) => ({
     label: `makes ${update}`,
@@ -75,8 +78,8 @@ export const logEvents = {
   }),
   "sent-again": (node, { to, updates, clock }: SentAgain) => ({
     label: "resends",
-    eli5: `${node} hasn’t heard back from ${list(to)} and mails ${list(updates)} again.`,
-    expert: `${node} resends ${list(updates)} to ${list(to)} at C = ${clock}. An update keeps its original timestamp.`,
+    eli5: `${node} hasn’t heard back from ${list(to)} and mails ${updates.length === 1 ? "the card" : "the cards"} again.`,
+    expert: `${node} resends ${list(updates.map(pairOf))} to ${list(to)} at C = ${clock}. An update keeps its original timestamp.`,
     source: "Lamport 1978 assumes that every message eventually arrives",
   }),
   woke: (node, { clock, applied }: { readonly clock: number; readonly applied: number }) => ({

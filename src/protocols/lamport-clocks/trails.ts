@@ -1,6 +1,7 @@
 /** Collects the facts for the space-time pictures: the events, the plain messages, and the paths that they form. */
 import {
   defineChecks,
+  fixedPicture,
   SECOND,
   type Illustration,
   type Micros,
@@ -44,6 +45,8 @@ interface History {
 interface Topic {
   readonly labels: "clocks" | "letters" | "secret" | "stamps" | "both";
   readonly tracesPath?: true;
+  /** Whether a student sees only the events, without the messages between them. */
+  readonly hidesArrows?: true;
   /** Whether the learner can pick an event to see its past and its future. */
   readonly isPickable?: true;
   /** An exercise asks for an event like this one. */
@@ -177,8 +180,10 @@ export const trailPictures = [
   trails("relatives", "Click any stone", 1.5, { labels: "letters", isPickable: true }),
   trails("secret", "Who knows about the party?", 1.8, { labels: "secret" }),
   trails("counting", COUNTS, 1.3, { labels: "stamps" }),
+  trails("numbers", COUNTS, 1.3, { labels: "stamps", hidesArrows: true }),
   trails("long-count", COUNTS, 2.6, { labels: "stamps" }),
   trails("counted-path", "Is there a path?", 1.3, { labels: "stamps", tracesPath: true }),
+  fixedPicture("sketch", { name: "lamport-clocks/sketch", title: "Give r a 2 and p a 4" }),
   trails("exam", EVENTS, 2, { labels: "letters" }),
   trails("longest", "The longest path", 2, { labels: "both", tracesPath: true }),
   trails("seven", "Can r get a 7?", 1.8, {

@@ -25,7 +25,7 @@ import {
 import { Friend } from "./parts/Friend.tsx";
 import { Piggy, Receipt, Slip } from "./parts/Money.tsx";
 import { hueFor } from "./parts/people.ts";
-import { SortedQueue } from "./parts/SortedQueue.tsx";
+import { MAX_HEARD, SortedQueue } from "./parts/SortedQueue.tsx";
 
 type Props = PictureProps<Banks>;
 
@@ -215,6 +215,8 @@ function Mail(props: Props) {
       (queue !== null &&
         message.progress > 0 &&
         (props.deciding === null || queue.entries.length > 1));
+    // A role-play leaves out the acks that are off its axis, because they don't affect any decision.
+    if (you !== null && content && !content.operation && content.ts > MAX_HEARD) return [];
     const matters = isShown && (!queue || message.to === queue.owner);
     return content && matters && message.fate === "flying" ? [{ ...message, ...content }] : [];
   });
@@ -264,10 +266,10 @@ function Mail(props: Props) {
         ) : queue && !operation && you === null ? (
           <Chip
             y={isLarge ? -5 : 2}
-            text={isLarge ? `ack ${ts}` : "ack"}
+            text={isLarge ? `next: ack ${ts}` : "next: ack"}
             hue={hueFor(from)}
-            look="solid"
-            size={isLarge ? 17 : 13}
+            look="open"
+            size={isLarge ? 15 : 13}
           />
         ) : (
           <Envelope hue={hueFor(from)} />

@@ -6,7 +6,10 @@ import {
   Bubble,
   Chip,
   color,
+  EDGE,
   SCENERY,
+  shade,
+  SURFACE,
   Text,
   tint,
   type Drawing,
@@ -44,14 +47,23 @@ function Picture({ facts: { stones, line, path, isTotal }, width, height }: Pict
       {stones.map(({ node, stamp }, i) => {
         const place = line.indexOf(i);
         const isLoose = !path.includes(i);
+        const hue = hueFor(node);
         return (
           <At key={i} x={place < 0 ? 0.46 * width : xOf(place)} y={place < 0 ? 0.27 * height : row}>
             <circle
               r={0.38 * size}
-              strokeWidth={4}
-              style={{ fill: tint(hueFor(node), 0.2), stroke: color(hueFor(node)) }}
+              strokeWidth={3}
+              style={{
+                fill: isLoose ? tint(hue) : shade(hue),
+                stroke: isLoose ? color(hue) : EDGE,
+              }}
             />
-            <Text text={String(stamp)} size={2 * font} weight={800} hue={hueFor(node)} />
+            <Text
+              text={String(stamp)}
+              size={2 * font}
+              weight={800}
+              fill={isLoose ? shade(hue) : SURFACE}
+            />
             {isLoose && (
               <Face
                 id={node}
@@ -60,7 +72,7 @@ function Picture({ facts: { stones, line, path, isTotal }, width, height }: Pict
                 mood={isTotal ? "happy" : "worried"}
               />
             )}
-            <Chip y={0.55 * size} text={node} hue={hueFor(node)} look="solid" size={font} />
+            <Chip y={0.55 * size} text={node} hue={hue} look="solid" size={font} />
             {isLoose &&
               (isTotal ? (
                 <Bubble

@@ -1,16 +1,13 @@
 /** A space-time diagram as a park: each person has a trail, events are stepping stones, and messages fly across. */
 import { useState } from "react";
-import type { Post, Stone, Trails } from "../../../protocols/lamport-clocks/trails.ts";
+import type { Stone, Trails } from "../../../protocols/lamport-clocks/trails.ts";
 import {
-  along,
-  Arrow,
   At,
   Chip,
   Clickable,
   color,
   EDGE,
   Emblem,
-  Envelope,
   Explained,
   shade,
   SHADOW,
@@ -19,15 +16,15 @@ import {
   tint,
   useEnvironment,
   type Drawing,
-  type Point,
 } from "../kit/index.ts";
 import { Pressable } from "../kit/Button.tsx";
 import { Friend } from "./parts/Friend.tsx";
+import { Message } from "./parts/Message.tsx";
 import { Park } from "./parts/Park.tsx";
 import { hueFor } from "./parts/people.ts";
 import { relativesOf } from "./parts/relatives.ts";
 import { isOnTarget, remarkOn } from "./parts/remarks.ts";
-import { letterOf, Signpost, wordsOf } from "./parts/Signpost.tsx";
+import { letterOf, Signpost } from "./parts/Signpost.tsx";
 import { AlarmClock, Counter, formatReading } from "./parts/Timepieces.tsx";
 import { layOutTrails, type TrailProps } from "./parts/trail-layout.ts";
 
@@ -109,144 +106,6 @@ function Walker({ id, offset, ...props }: TrailProps & Trails["people"][number])
   );
 }
 
-/** A message that crosses the middle trail takes a detour if it travels for longer than this, in simulated µs. */
-const SLOW = 300_000;
-
-/** Draws a slow message, which crosses the middle trail right away so that it stays clear of the stones there. */
-function Detour({ post, ...props }: TrailProps & { readonly post: Post }) {
-  const { stones, labels } = props.facts;
-  const { pointOf, xAt, yOf, radius, isLarge } = layOutTrails(props);
-  const sent = stones[post.send]!;
-  const receive = stones.findIndex(({ send }) => send === post.send);
-  const isFlying = receive < 0;
-  const [x, y] = pointOf(post.send);
-  const endX = isFlying ? Math.min(props.width - 40, xAt(post.arrives)) : pointOf(receive)[0];
-  const at = (t: number): Point => {
-    const [early, late] = [3 * t * (1 - t) ** 2, 3 * t ** 2 * (1 - t)];
-    return [
-      x + (endX - x) * (0.85 * late + t ** 3),
-      y + (yOf(post.to) - y) * (1.15 * early + 0.5 * late + t ** 3),
-    ];
-  };
-  const share = Math.min(1, Math.max(0, props.time - sent.time) / (post.arrives - sent.time));
-  // The snail stays between the trails until it's about to arrive.
-  const end = isFlying ? 0.84 * Math.sqrt(share) + 0.14 * share ** 12 : 0.87;
-  const [tipX, tipY] = at(isFlying ? end : 0.75);
-  const hue = hueFor(sent.node);
-  const size = isLarge ? 15 : 13;
-
-  return (
-    <>
-      <polyline
-        points={Array.from({ length: 31 }, (_, i) => at((end * i) / 30)).join(" ")}
-        strokeWidth={isFlying ? 2.5 : 3.5}
-        strokeDasharray={isFlying ? "5 6" : undefined}
-        style={{ fill: "none", stroke: color(hue) }}
-      />
-      {!isFlying && (
-        <Arrow
-          from={at(end)}
-          to={pointOf(receive)}
-          progress={1 - radius / Math.hypot(endX - at(end)[0], yOf(post.to) - at(end)[1])}
-          hue={hue}
-          width={3.5}
-        />
-      )}
-      {Math.abs(tipY - y) > 2 * radius && (
-        <At x={tipX} y={tipY}>
-          {isFlying && (
-            <Explained
-              as="Slow message: sent, but not received yet"
-              forChild="Snail: a very slow card"
-            >
-              <g transform="scale(-1 1)">
-                <Emblem name="snail" x={-0.4 * radius} size={2.8 * radius} />
-              </g>
-              {labels === "letters" && <Envelope hue={hue} size={1.4 * radius} />}
-            </Explained>
-          )}
-          {labels !== "letters" && (
-            <Chip
-              text={String(sent.stamp)}
-              hue={hue}
-              look={isFlying ? "solid" : "soft"}
-              size={size}
-            />
-          )}
-        </At>
-      )}
-    </>
-  );
-}
-
-/** Draws a message's arrow. While it's in flight, an envelope at the tip shows what it carries. */
-function Message({ post, ...props }: TrailProps & { readonly post: Post }) {
-  const { stones, labels, people } = props.facts;
-  const { pointOf, xAt, yOf, radius, isLarge } = layOutTrails(props);
-  const sent = stones[post.send]!;
-  const from = pointOf(post.send);
-  const receive = stones.findIndex(({ send }) => send === post.send);
-  const now = post.lostAt ?? props.time;
-  const share = Math.min(1, (now - sent.time) / Math.max(1, post.arrives - sent.time));
-  const hasStamps = labels === "stamps" || labels === "both";
-  const isCrossing = ![sent.node, post.to].includes(people[1]!.id);
-  if (isCrossing && post.lostAt === null && post.arrives - sent.time > SLOW)
-    return <Detour post={post} {...props} />;
-  // A lost message ends near its sender, so that it doesn't seem to reach someone else's trail.
-  const reach = post.lostAt === null ? share : 0.33;
-  const tip: Point = [Math.max(from[0] + 8, xAt(now)), from[1] + reach * (yOf(post.to) - from[1])];
-  const hue = labels === "secret" && !sent.knowsSecret ? "gray" : hueFor(sent.node);
-  const isSecret = labels === "secret" && sent.knowsSecret;
-  if (receive >= 0) {
-    const [x, y] = along(from, pointOf(receive), 0.5);
-    // The middle of a crossing arrow is on the middle trail, where a stone could cover its stamp.
-    const [stampX, stampY] = along(from, pointOf(receive), isCrossing ? 0.75 : 0.3);
-    return (
-      <>
-        <Arrow from={from} to={pointOf(receive)} gap={radius + 2} hue={hue} width={3.5} />
-        {labels === "clocks" && (
-          <Chip x={x} y={y} text={wordsOf(post.send)} hue={hue} size={isLarge ? 22 : 14} />
-        )}
-        {hasStamps && receive === stones.length - 1 && !props.facts.tracesPath && (
-          <Chip
-            x={stampX}
-            y={stampY}
-            text={String(sent.stamp)}
-            hue={hue}
-            size={isLarge ? 15 : 13}
-          />
-        )}
-      </>
-    );
-  }
-  const stamp = hasStamps ? String(sent.stamp) : undefined;
-  const caption = { clocks: wordsOf(post.send), letters: `to ${post.to}` }[labels as string];
-  const font = isLarge ? 15 : 13;
-  const isOut = Math.hypot(tip[0] - from[0], tip[1] - from[1]) > 1.6 * radius;
-  return (
-    <>
-      <Arrow from={from} to={tip} hue={hue} isDashed isLost={post.lostAt !== null} />
-      {post.lostAt === null && (
-        <At x={tip[0]} y={tip[1]}>
-          <Envelope hue={hue} size={isLarge ? 44 : 30} />
-          {isSecret && <Emblem name="birthday-cake" size={26} />}
-          {stamp && isOut && (
-            <Chip x={1.5 * radius} text={stamp} hue={hue} look="solid" size={font} />
-          )}
-          {caption && isOut && (
-            <Chip
-              y={Math.sign(tip[1] - from[1]) * (isLarge ? 30 : 23)}
-              text={caption}
-              hue={hue}
-              size={font}
-            />
-          )}
-        </At>
-      )}
-    </>
-  );
-}
-
 const EVENT = "Event: one step, such as sending or receiving a message";
 const STAMPED = "Timestamp: the number that an event got from its owner’s counter";
 /** The legend's entry for a stone, by what the stones are labeled with. */
@@ -305,9 +164,6 @@ function SteppingStone({ index, focus, pick, ...props }: StoneProps) {
           : isConcurrent && !isPickable && "concurrent";
   const drawing = (
     <g transform={`translate(${pointOf(index).join(" ")})`}>
-      {((isPickable && index === focus) || isWinner) && (
-        <circle r={1.5 * radius} style={{ fill: "var(--star)" }} />
-      )}
       {isLatest && !isWinner && <circle r={radius + 4} style={{ fill: SURFACE }} />}
       {isWinner && (
         <Emblem name="trophy" x={-2.8 * radius} y={-side * 2.2 * radius} size={3 * radius} />
@@ -376,7 +232,9 @@ function SteppingStone({ index, focus, pick, ...props }: StoneProps) {
 function Picture(props: TrailProps) {
   const { facts, width, height } = props;
   const { people, ground, radius, pointOf } = layOutTrails(props);
+  const { isForChild } = useEnvironment();
   const [chosen, setChosen] = useState(Infinity);
+  const posts = facts.hidesArrows && !isForChild ? [] : facts.posts;
   const latest = facts.stones.length - 1;
   // The comparison waits for the local event that it's about, unless the learner picks a stone first.
   const isReady = chosen <= latest || facts.stones[latest]?.send === null;
@@ -404,8 +262,17 @@ function Picture(props: TrailProps) {
       {people.map((person) => (
         <Walker key={person.id} {...person} {...props} />
       ))}
+      {/* A halo goes under the arrows, so that it doesn't hide their heads. */}
+      {facts.stones.map((stone, i) => {
+        const [x, y] = pointOf(i);
+        return (
+          (i === picked || isOnTarget(stone, facts)) && (
+            <circle key={i} cx={x} cy={y} r={1.5 * radius} style={{ fill: "var(--star)" }} />
+          )
+        );
+      })}
       {/* Older messages go on top, so that no arrow covers the snail's stamp. */}
-      {facts.posts.toReversed().map((post) => (
+      {posts.toReversed().map((post) => (
         <Message key={post.id} post={post} {...props} />
       ))}
       {facts.stones.map((_, i) => (

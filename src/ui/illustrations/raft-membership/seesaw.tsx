@@ -4,11 +4,9 @@ import {
   At,
   Bubble,
   Chip,
-  EDGE,
   Handle,
   SCENERY,
   Text,
-  tint,
   useEnvironment,
   type Drawing,
   type PictureProps,
@@ -16,6 +14,7 @@ import {
 import { Banner } from "../raft-replication/parts/Skyline.tsx";
 import { describeAssembly } from "./parts/describe.ts";
 import { withRegret } from "./parts/loss.ts";
+import { Plank, seatOf } from "./parts/Plank.tsx";
 import { remarkOf } from "./parts/reactions.ts";
 import { Robot } from "./parts/Robot.tsx";
 import { destinationOf, Showtime } from "./parts/Showtime.tsx";
@@ -23,8 +22,6 @@ import { countOf, Verdict } from "./parts/Tallies.tsx";
 
 const WIDE = { banner: 88, pivot: 250, stand: 66, rider: 90, bystander: 62, text: 19 };
 const NARROW = { banner: 64, pivot: 176, stand: 44, rider: 54, bystander: 42, text: 13 };
-/** The plank's tilt when one side is heavier, in degrees. */
-const TILT = 7;
 
 function Picture(props: PictureProps<Assembly>) {
   const { facts, width, height } = props;
@@ -35,52 +32,23 @@ function Picture(props: PictureProps<Assembly>) {
   const [voters, backers] = [council?.voters ?? [], council?.backers ?? []];
   const silent = voters.filter((id) => !backers.includes(id));
   const outsiders = facts.members.map(({ id }) => id).filter((id) => !voters.includes(id));
-  const tilt = TILT * Math.sign(silent.length - backers.length);
   const [middle, half, gap] = [width / 2, 0.46 * width, 1.25 * bystander];
+  const sides = { backers, silent, half };
   const setting = dialFor("set voters")?.value;
   const placeOf = (id: string) => {
     if (outsiders.includes(id)) {
       const x = width - 14 - (outsiders.length - outsiders.indexOf(id) - 0.5) * gap;
       return { x, y: height - 28, rotate: 0, size: bystander };
     }
-    const side = backers.includes(id) ? backers : silent;
-    const pitch = (0.92 * half) / Math.max(2.4, side.length);
-    const start = side === backers ? -half : half - side.length * pitch;
-    const offset = start + (side.indexOf(id) + 0.5) * pitch;
-    const y = pivot + offset * Math.tan((tilt * Math.PI) / 180);
-    return { x: middle + offset, y, rotate: tilt, size: Math.min(rider, 0.82 * pitch) };
+    const { x, y, rotate, pitch } = seatOf(id, sides);
+    return { x: middle + x, y: pivot + y, rotate, size: Math.min(rider, 0.82 * pitch) };
   };
   return (
     <>
       <rect width={width} height={height} rx={10} style={{ fill: SCENERY.grass }} />
       <Banner tour={withRegret(facts)} width={width} height={banner} isHidden={false} />
       <At x={middle} y={pivot}>
-        <ellipse cy={stand - 4} rx={half + 8} ry={0.36 * stand} style={{ fill: SCENERY.sand }} />
-        <path
-          d={`M0 6 L${0.6 * stand} ${stand} H${-0.6 * stand} Z`}
-          strokeWidth={2}
-          style={{ fill: SCENERY.metal, stroke: EDGE }}
-        />
-        <At rotate={tilt}>
-          {[-half, 0].map((x) => (
-            <g key={x}>
-              <rect
-                x={x}
-                width={half}
-                height={text + 10}
-                rx={5}
-                strokeWidth={2}
-                style={{ fill: x < 0 ? tint("good", 0.35) : SCENERY.wood, stroke: EDGE }}
-              />
-              <Text
-                x={x + half / 2}
-                y={text / 2 + 5}
-                text={x < 0 ? "yes" : "silent"}
-                size={text + 1}
-              />
-            </g>
-          ))}
-        </At>
+        <Plank {...sides} stand={stand} text={text} />
       </At>
       {facts.members.map((member) => {
         const { size, ...place } = placeOf(member.id);
@@ -119,9 +87,10 @@ function Picture(props: PictureProps<Assembly>) {
       )}
       {setting && (
         <Chip
-          x={0.4 * width}
+          x={0.56 * width - 24}
+          anchor="end"
           y={pivot + 1.35 * stand}
-          text={`${setting} ${isForChild ? "players" : "voters"}`}
+          text={`${isForChild ? "Players" : "Initial voters"}: ${setting}`}
           hue="blue"
           look="solid"
           size={text}

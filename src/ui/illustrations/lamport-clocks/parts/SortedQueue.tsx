@@ -18,7 +18,7 @@ import { hueFor } from "./people.ts";
 /** The axis has at least this many timestamps. */
 const STAMPS = 6;
 /** A peer's latest message extends the axis only this far. */
-const MAX_HEARD = 10;
+export const MAX_HEARD = 9;
 
 interface SortedQueueProps {
   readonly queue: Queue;

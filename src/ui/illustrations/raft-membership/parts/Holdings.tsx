@@ -2,6 +2,7 @@
 import type { Assembly, Member } from "../../../../lessons/raft-membership/illustrations.ts";
 import { At, Chip, Explained, hueOf, Text, useEnvironment } from "../../kit/index.ts";
 import { hueOfList, List } from "./List.tsx";
+import { isJoining } from "./reactions.ts";
 
 /** What a picture shows under a server's list: nothing, its latest booking, or its log from an index on. */
 export type Detail = "none" | "city" | { readonly logFrom: number };
@@ -55,7 +56,7 @@ export function Holdings({ member, facts, detail, isWide }: HoldingsProps) {
   const isSeated = facts.councils.some(({ voters }) => voters.includes(member.id));
   return (
     <>
-      {member.isLearner ? (
+      {isJoining(member, facts) ? (
         <Chip
           text={detail === "city" && !isLab ? "joining" : "learner"}
           hue="ink"

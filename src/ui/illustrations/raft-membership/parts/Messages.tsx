@@ -33,6 +33,13 @@ export function Messages({
   const lastOf = (id: string) => facts.members.find((member) => member.id === id)?.log.at(-1);
   const isCaughtUp = (from: string, to: string) =>
     lastOf(from)?.index === lastOf(to)?.index && lastOf(from)?.term === lastOf(to)?.term;
+  const wordsOf = (label: string): string => {
+    if (isJoint && label.includes("new list")) return label.replace("new list", "both lists");
+    if (isLab) return label;
+    // Only the scene that shows the newest entries explains no-ops.
+    if (label === "copy no-op" && facts.logFrom === 1) return "copy 1 entry";
+    return label === "would not vote" ? "no, we have a leader" : label;
+  };
   const known = messages
     .filter((one) => isLab || !isNoise(one, messages, facts))
     .filter(
@@ -82,12 +89,11 @@ export function Messages({
           // The arcs of a broadcast start together, so its messages need a head start to stay apart.
           const start = isReply(message) ? 0.15 : 0.3;
           const [x, y] = along(from, to, start + (0.85 - start) * message.progress, bend);
-          const label = isJoint ? message.label.replace("new list", "both lists") : message.label;
           return (
             <At key={message.id} x={x} y={y}>
               {message === named ? (
                 <Chip
-                  text={isWide && !isForChild ? label : wordFor(message)}
+                  text={isWide && !isForChild ? wordsOf(message.label) : wordFor(message)}
                   hue={hueOfMessage(message)}
                   look="solid"
                   size={13}

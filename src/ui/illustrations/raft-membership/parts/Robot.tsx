@@ -1,4 +1,4 @@
-/** A server is a robot in the color of its newest list, or an animal in the child's story. */
+/** A server is a robot in the color of each of its lists, or an animal in the child's story. */
 import type { Assembly, Member } from "../../../../lessons/raft-membership/illustrations.ts";
 import {
   At,
@@ -18,7 +18,7 @@ import {
   useEnvironment,
 } from "../../kit/index.ts";
 import { hueOfList } from "./List.tsx";
-import { expressionOf, isBacker, isPowerless, type Expression } from "./reactions.ts";
+import { expressionOf, isBacker, isJoining, isPowerless, type Expression } from "./reactions.ts";
 
 const EYES = "M-12 19 v5 M12 19 v5";
 const SMILE = "M-9 32 q9 10 18 0";
@@ -34,12 +34,14 @@ const FACES: Readonly<Record<Expression, string>> = {
 interface BodyProps {
   readonly id: string;
   readonly fill: string;
+  /** The color of the left half, if it differs. */
+  readonly leftFill?: string | undefined;
   readonly expression: Expression;
   readonly isRaised: boolean;
 }
 
 /** Draws a robot that is 84 units tall, without its name. */
-export function Body({ id, fill, expression, isRaised }: BodyProps) {
+export function Body({ id, fill, leftFill, expression, isRaised }: BodyProps) {
   const { isForChild } = useEnvironment();
   const isDown = expression === "down";
   return (
@@ -53,10 +55,24 @@ export function Body({ id, fill, expression, isRaised }: BodyProps) {
         />
         <path d="M-26 76 v7 h17 v-7 M9 76 v7 h17 v-7" />
         {isForChild ? (
-          <rect x={-38} y={46} width={76} height={31} rx={12} />
+          <>
+            <rect x={-38} y={46} width={76} height={31} rx={12} />
+            {leftFill && (
+              <path
+                d="M0 46 h-26 a12 12 0 0 0 -12 12 v7 a12 12 0 0 0 12 12 H0"
+                style={{ fill: leftFill }}
+              />
+            )}
+          </>
         ) : (
           <>
             <rect x={-39} width={78} height={77} rx={15} />
+            {leftFill && (
+              <path
+                d="M0 0 h-24 a15 15 0 0 0 -15 15 v47 a15 15 0 0 0 15 15 H0"
+                style={{ fill: leftFill }}
+              />
+            )}
             <rect
               x={-30}
               y={8}
@@ -89,8 +105,9 @@ export function Robot({ member, facts, size, isUnknown = false, hasTerm = false 
   const { isForChild, you, nodeOf } = useEnvironment();
   const { id, role, term, lists } = member;
   const isDown = role === "down";
-  const newest = lists.at(-1);
-  const fill = isDown || !newest ? SCENERY.stone : tint(hueOfList(newest), 0.45);
+  const [fill = SCENERY.stone, leftFill] = (isDown || isJoining(member, facts) ? [] : lists)
+    .map((list) => tint(hueOfList(list), 0.45))
+    .toReversed();
   const [isRaised, isFaded] = [isBacker(member, facts), isPowerless(member, facts)];
   const showsTerm = hasTerm && !isForChild && !isUnknown;
   const expression = expressionOf(member, facts);
@@ -107,7 +124,7 @@ export function Robot({ member, facts, size, isUnknown = false, hasTerm = false 
         height={size + 5}
       >
         <At scale={size / 84}>
-          <Body id={id} fill={fill} expression={face} isRaised={isRaised} />
+          <Body id={id} fill={fill} leftFill={leftFill} expression={face} isRaised={isRaised} />
           {isDown &&
             (isForChild ? (
               <Emblem name="zzz" x={34} y={4} size={30} />

@@ -25,6 +25,13 @@ export const isPowerless = (member: Member, facts: Assembly): boolean =>
 export const isBacker = ({ id }: Member, { councils, marksBackers }: Assembly): boolean =>
   marksBackers && councils.some(({ backers }) => backers.includes(id));
 
+/** Returns whether a server is catching up, or hasn't yet received the list that makes it a voter. */
+export const isJoining = ({ id, isLearner, lists }: Member, { councils }: Assembly): boolean =>
+  isLearner ||
+  (lists.length > 0 &&
+    !lists.flat().includes(id) &&
+    councils.some(({ voters }) => voters.includes(id)));
+
 export function expressionOf(member: Member, facts: Assembly): Expression {
   const { id, role, lists, isRemoved } = member;
   if (role === "down") return "down";

@@ -1,0 +1,269 @@
+/** A puzzle in which the learner draws a space-time diagram, and finds the same two timestamps with and without a path. */
+import { useState, type PointerEvent } from "react";
+import {
+  Arrow,
+  At,
+  Chip,
+  EDGE,
+  Envelope,
+  ExampleTag,
+  SCENERY,
+  shade,
+  SURFACE,
+  Text,
+  useEnvironment,
+  type Drawing,
+  type PictureProps,
+  type Point,
+} from "../kit/index.ts";
+import { Button, Pressable } from "../kit/Button.tsx";
+import { Cheer } from "../kit/Cheer.tsx";
+import { followDrag } from "../kit/follow-drag.ts";
+import styles from "../kit/kit.module.css";
+import { Friend } from "./parts/Friend.tsx";
+import { Park } from "./parts/Park.tsx";
+import { hueFor } from "./parts/people.ts";
+import { stonesOf, targetsIn, type Move, type SketchedStone } from "./parts/sketch-moves.ts";
+import { Counter } from "./parts/Timepieces.tsx";
+import { layOutTrails, type TrailProps } from "./parts/trail-layout.ts";
+
+const PEOPLE = ["p", "q", "r"];
+const MAX_MOVES = 4;
+const GOALS = { path: "Path from 2 to 4", concurrent: "No path" } as const;
+/** The park needs only its people, because the picture draws its own stones. */
+const EMPTY_PARK: TrailProps["facts"] = {
+  labels: "stamps",
+  people: PEOPLE.map((id) => ({ id, offset: 0 })),
+  stones: [],
+  posts: [],
+  path: [],
+  until: 2_000_000,
+};
+
+/** Says what the diagram shows, or else how its latest event got its timestamp. */
+function statusOf(stones: readonly SketchedStone[], left: number): string {
+  const { goal } = targetsIn(stones);
+  const last = stones.at(-1);
+  if (goal === "path") return "r’s 2 happened before p’s 4.";
+  if (goal === "concurrent") return "r’s 2 and p’s 4 are concurrent.";
+  if (!last) return "Drag from a + to another trail.";
+  if (left === 0) return "No moves left. Undo, and try another way.";
+  const own = stones[last.previous ?? -1]?.stamp ?? 0;
+  const base = last.send === null ? own : `max(${own}, ${stones[last.send]!.stamp})`;
+  return `${last.node}: ${base} + 1 = ${last.stamp}\nMoves left: ${left}`;
+}
+
+function Ring({ radius }: { readonly radius: number }) {
+  return (
+    <circle
+      r={radius}
+      strokeWidth={2}
+      strokeDasharray="4 4"
+      style={{ fill: SURFACE, stroke: "var(--act)" }}
+    />
+  );
+}
+
+function Picture(props: PictureProps<null>) {
+  const { width, height } = props;
+  const { nameOf } = useEnvironment();
+  const [moves, setMoves] = useState<readonly Move[]>([]);
+  const [found, setFound] = useState<readonly string[]>([]);
+  const [drag, setDrag] = useState<(Move & { readonly tip: Point }) | null>(null);
+  const header = width > 500 ? 48 : 42;
+  const park = { ...props, facts: EMPTY_PARK, height: height - header, time: 0 };
+  const { isLarge, ground, radius, left, yOf } = layOutTrails(park);
+  const [size, font, button] = isLarge ? [68, 19, 84] : [44, 13, 54];
+  const column = (width - left - (isLarge ? 30 : 10)) / MAX_MOVES;
+  const placeOf = (id: string, move: number, isReceive = false): Point => [
+    left + column * (move + (isReceive ? 0.72 : 0.24)),
+    yOf(id),
+  ];
+  const movesLeft = MAX_MOVES - moves.length;
+  // A drag over another trail already shows its stones and their numbers.
+  const stones = stonesOf(drag?.to ? [...moves, drag] : moves);
+  const points = stones.map(({ node, move, send }) => placeOf(node, move, send !== null));
+  const { low, high, path } = targetsIn(stones);
+  const last = moves.at(-1);
+
+  function play(next: readonly Move[]): void {
+    const { goal } = targetsIn(stonesOf(next));
+    setMoves(next);
+    if (goal !== null && !found.includes(goal)) setFound([...found, goal]);
+  }
+
+  function startDrag(event: PointerEvent<SVGGElement>, from: string): void {
+    if (event.button !== 0) return;
+    event.preventDefault();
+    event.stopPropagation();
+    const toPark = event.currentTarget.getScreenCTM()!.inverse();
+    let to: string | null = null;
+    followDrag(event, {
+      move(pointer) {
+        const { x, y } = pointer.matrixTransform(toPark);
+        to = PEOPLE.find((id) => id !== from && Math.abs(yOf(id) - y) < ground / 6) ?? null;
+        setDrag({ from, to, tip: [x, y] });
+      },
+      end(isDropped) {
+        setDrag(null);
+        if (isDropped && to !== null) play([...moves, { from, to }]);
+      },
+    });
+  }
+
+  return (
+    <>
+      <rect width={width} height={header} style={{ fill: SCENERY.paper }} />
+      <ExampleTag x={6} y={header / 2} anchor="start" size={13} isStacked={!isLarge} />
+      {Object.entries(GOALS).map(([goal, text], i) => (
+        <Chip
+          key={goal}
+          x={width * (i === 0 ? 0.5 : 0.85)}
+          y={header / 2}
+          text={found.includes(goal) ? `✓ ${text}` : text}
+          hue={found.includes(goal) ? "good" : "ink"}
+          look={found.includes(goal) ? "solid" : "open"}
+          size={font}
+        />
+      ))}
+      <At y={header}>
+        <Park {...park} />
+        {PEOPLE.map((id) => (
+          <At key={id} x={isLarge ? 46 : 28} y={yOf(id)}>
+            <Friend id={id} y={-10} size={size} mood={found.length > 0 ? "happy" : "neutral"} />
+            <Chip y={size / 2} text={id} hue={hueFor(id)} look="solid" size={13} />
+            <At x={isLarge ? 70 : 42} scale={isLarge ? 1 : 0.66}>
+              <Counter
+                text={String(stones.findLast(({ node }) => node === id)?.stamp ?? 0)}
+                hue={hueFor(id)}
+              />
+            </At>
+          </At>
+        ))}
+        <g style={{ fill: "var(--star)" }}>
+          <polyline
+            points={path.map((i) => points[i]!).join(" ")}
+            strokeWidth={1.3 * radius}
+            style={{ fill: "none", stroke: "var(--star)", opacity: 0.6 }}
+          />
+          {[low, high].map(
+            (i) =>
+              i >= 0 && <circle key={i} cx={points[i]![0]} cy={points[i]![1]} r={1.45 * radius} />,
+          )}
+        </g>
+        {movesLeft > 0 &&
+          PEOPLE.map((id) => {
+            const [x, y] = placeOf(id, moves.length);
+            return (
+              <g
+                key={id}
+                className={styles.draggable}
+                onPointerDown={(event) => startDrag(event, id)}
+              >
+                <Pressable
+                  label={`Add an event for ${nameOf(id)}`}
+                  onPress={() => play([...moves, { from: id, to: null }])}
+                >
+                  <rect
+                    x={x - radius - 2}
+                    y={y - ground / 8}
+                    width={width - x + radius}
+                    height={ground / 4}
+                    fill="transparent"
+                  />
+                  {!drag?.to && (
+                    <At x={x} y={y}>
+                      <Ring radius={radius} />
+                      <Text text="+" size={radius + 4} hue="blue" />
+                    </At>
+                  )}
+                </Pressable>
+              </g>
+            );
+          })}
+        {/* Without a drag, a message takes two steps: add its send event, and then pick a recipient. */}
+        {last?.to === null &&
+          PEOPLE.filter((id) => id !== last.from).map((to) => {
+            const [x, y] = placeOf(to, moves.length - 1, true);
+            return (
+              <Pressable
+                key={to}
+                label={`Send it to ${nameOf(to)}`}
+                onPress={() => play(moves.with(-1, { ...last, to }))}
+              >
+                <At x={x} y={y}>
+                  <Ring radius={radius} />
+                  <Envelope hue={hueFor(last.from)} size={1.2 * radius} />
+                </At>
+              </Pressable>
+            );
+          })}
+        {drag?.to === null && (
+          <Arrow
+            from={placeOf(drag.from, moves.length)}
+            to={drag.tip}
+            hue={hueFor(drag.from)}
+            width={3.5}
+            isDashed
+          />
+        )}
+        {stones.map(
+          ({ send }, i) =>
+            send !== null && (
+              <Arrow
+                key={i}
+                from={points[send]!}
+                to={points[i]!}
+                gap={radius + 2}
+                hue={hueFor(stones[send]!.node)}
+                width={3.5}
+              />
+            ),
+        )}
+        {stones.map(({ node, stamp }, i) => (
+          <g key={i} transform={`translate(${points[i]!.join(" ")})`}>
+            <circle
+              r={radius}
+              strokeWidth={2}
+              style={{ fill: shade(hueFor(node)), stroke: EDGE }}
+            />
+            <Text text={String(stamp)} size={radius + 2} fill={SURFACE} />
+          </g>
+        ))}
+        <At y={(ground + park.height) / 2}>
+          <Text
+            x={12}
+            anchor="start"
+            max={width - 2 * button - 36}
+            text={statusOf(stones, drag?.to ? movesLeft - 1 : movesLeft)}
+            size={font}
+          />
+          {moves.length > 0 &&
+            ["Undo", "Clear"].map((label, i) => (
+              <At key={label} x={width - (1.5 - i) * (button + 6) - 3}>
+                <Button
+                  label={label}
+                  width={button}
+                  height={36}
+                  onPress={() => play(i === 0 ? moves.slice(0, -1) : [])}
+                >
+                  <Text text={label} size={isLarge ? 17 : 14} />
+                </Button>
+              </At>
+            ))}
+        </At>
+      </At>
+      <Cheer when={found.length === Object.keys(GOALS).length} />
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: () =>
+    "In this example, you add events and messages to three empty trails. Give r a 2 and p a 4, once with a path between them and once without.",
+  Picture,
+} satisfies Drawing<null>;
