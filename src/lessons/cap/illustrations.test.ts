@@ -51,3 +51,12 @@ test("the town has the slow link, each client's wait, and the replica that took 
     },
   });
 });
+
+test("the final challenge's picture follows a read that is forwarded twice", () => {
+  const script =
+    "set workload off; set mode CA; set silence carry-on; at 900ms cut n1-n5; at 4s client c2 read x";
+  expect(figureOf(play(scenario, script, 5), "wires")).toHaveProperty("facts.route", [
+    ["n5", "n2"],
+    ["n2", "n1"],
+  ]);
+});

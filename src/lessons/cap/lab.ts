@@ -4,7 +4,7 @@ export const lab: LabGuide = {
   about: {
     five: "Mia and Ben want to meet. Each animal keeps the plan on a note, and the kids can ask about it or change it.",
     student:
-      "The [replicas](term:replica) each keep a copy of the same data, and two clients read and write it. During a partition, the database can stay consistent or stay available, but not both.",
+      "The [replicas](term:replica) each keep a copy of two values, x and y, that the clients read and write. During a partition, the database can stay consistent or stay available, but not both.",
     expert:
       "Each key is a replicated register. CP mode runs ABD with majority quorums, AP mode replicates asynchronously, and CA mode uses a primary that waits for every replica.",
   },

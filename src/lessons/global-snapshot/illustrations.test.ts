@@ -54,3 +54,16 @@ test("each channel has its own delay", () => {
     facts: { banks: [{ inlets: [{ delay: 100_000 }] }, { inlets: [{ delay: 300_000 }] }] },
   });
 });
+
+test("the restore puzzle starts from the last complete snapshot, not the unfinished one", () => {
+  expect(figureOf(play(scenario, "7-checkpoints.txt", 2.3), "restore")).toMatchObject({
+    facts: {
+      banks: [
+        { balance: 110, saved: 100 },
+        { balance: 100, saved: 90 },
+        { balance: 90, saved: 100 },
+      ],
+      payment: { sender: 2, receiver: 0, coins: 10 },
+    },
+  });
+});

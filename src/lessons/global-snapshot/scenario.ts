@@ -16,6 +16,7 @@ import { parameters, rules } from "../../protocols/global-snapshot/text.ts";
 import { presetTexts } from "./text.ts";
 import { lab } from "./lab.ts";
 import { latestSnapshot, progress, tally } from "../../protocols/global-snapshot/metrics.ts";
+import { restore } from "../../protocols/global-snapshot/restore.ts";
 import { history } from "../../protocols/global-snapshot/history.ts";
 import {
   closeUp,
@@ -80,6 +81,7 @@ export const scenario = lesson({
     labTown,
     townThenCut,
     history,
+    restore,
     ...examples,
   ],
   board: { figure: "cut", side: "below" },

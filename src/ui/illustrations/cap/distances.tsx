@@ -79,6 +79,8 @@ function Stretch({ facts, width, height, messages }: Props) {
   const delay = facts.roads[1]!.latency;
   const [right, ruler] = [endOf(delay), height - 16];
   const copies = facts.copies.slice(0, SPOTS.length);
+  const his = copies.at(-1)!;
+  const isLate = facts.results["c2"] === "stale" && his.values[0] !== facts.places["c2"];
   const at = (id: string): Point => {
     const spot = SPOTS[copies.findIndex((copy) => copy.id === id)];
     // An animal's head sticks out above its note.
@@ -141,6 +143,15 @@ function Stretch({ facts, width, height, messages }: Props) {
           </At>
         </At>
       ))}
+      {isLate && !isForChild && (
+        <Chip
+          x={right}
+          y={at(his.id)[1] - 42}
+          text={`${his.values[0]} was late`}
+          hue="bad"
+          size={13}
+        />
+      )}
       <Handle setting="set delay" at={(value) => [endOf(value), ruler]} isBare />
     </>
   );

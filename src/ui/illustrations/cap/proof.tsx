@@ -152,7 +152,7 @@ function Picture({ facts, width, height }: PictureProps<Proof>) {
   return (
     <>
       <Worlds facts={facts} answer={answer} width={width} height={height - CONTROL} />
-      <ExampleTag x={10} y={(height - CONTROL) / 2 - 4} anchor="start" size={13} />
+      <ExampleTag x={10} y={height - CONTROL - 13} anchor="start" size={13} />
       {stops.map((i) => (
         <Text
           key={i}

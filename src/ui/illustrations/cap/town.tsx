@@ -15,7 +15,7 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { Network, placesIn } from "./parts/Network.tsx";
-import { ERROR, FRIENDS, isBroken, isErased, Stakes, storyOf } from "./parts/Stakes.tsx";
+import { behindIn, ERROR, FRIENDS, isBroken, isErased, Stakes, storyOf } from "./parts/Stakes.tsx";
 
 const RULES = { CP: "ask a majority", AP: "answer alone", CA: "ask the primary" };
 
@@ -47,6 +47,8 @@ function Guarantee({
       : "unknown";
   // Only a read can violate consistency, but the next one is now certain to.
   const isDoomed = letter === "C" && isErased(facts);
+  const doubt = isDoomed ? "until next read" : isAtRisk ? "at risk" : "no guarantee";
+  const note = kind === "unknown" ? doubt : letter === "C" && behindIn(facts) && "no stale read";
   return (
     <>
       <Mark kind={isDoomed ? "alert" : kind} size={1.35 * size} />
@@ -58,12 +60,12 @@ function Guarantee({
         hue={isViolated ? "bad" : undefined}
         isStruck={isViolated}
       />
-      {kind === "unknown" && hasRoom && (
+      {note && hasRoom && (
         <Text
           x={size}
           y={size}
           anchor="start"
-          text={isDoomed ? "a write is lost" : isAtRisk ? "at risk" : "no guarantee"}
+          text={note}
           size={13}
           hue={isDoomed ? "bad" : "gray"}
         />
@@ -147,8 +149,25 @@ export function Friends({
   });
 }
 
-function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Town>) {
+export function Mode({ facts: { mode } }: { readonly facts: Town }) {
   const { isForChild } = useEnvironment();
+  return (
+    <>
+      <Chip
+        x={12}
+        y={26}
+        anchor="start"
+        text={isForChild ? mode : `${mode} mode`}
+        hue="ink"
+        look="solid"
+        size={19}
+      />
+      <Text x={13} y={55} anchor="start" text={isForChild ? "" : RULES[mode]} size={15} />
+    </>
+  );
+}
+
+function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Town>) {
   const isWide = width > 500;
   const hasNetwork = height > 250;
   const hasGuarantees =
@@ -167,20 +186,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           <Friends {...area} />
         </>
       )}
-      {hasNetwork && isWide && deciding === null && (
-        <>
-          <Chip
-            x={12}
-            y={26}
-            anchor="start"
-            text={isForChild ? facts.mode : `${facts.mode} mode`}
-            hue="ink"
-            look="solid"
-            size={19}
-          />
-          <Text x={13} y={55} anchor="start" text={isForChild ? "" : RULES[facts.mode]} size={15} />
-        </>
-      )}
+      {hasNetwork && isWide && deciding === null && <Mode facts={facts} />}
       {hasGuarantees &&
         (["C", "A"] as const).map((letter, i) => (
           <At

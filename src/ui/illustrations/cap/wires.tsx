@@ -1,7 +1,8 @@
 /** The final challenge's picture: Alice's replica, Bob's, and the three between them, with every link that can be cut. */
-import type { Town } from "../../../protocols/replicated-store/pictures.ts";
+import type { Wires } from "../../../protocols/replicated-store/pictures.ts";
 import {
   along,
+  Arrow,
   At,
   Chip,
   color,
@@ -33,7 +34,7 @@ const LINKS = [
 const WIDE = { side: 180, level: 194, pitch: 92, arch: 168, floor: 336 };
 const NARROW = { side: 46, level: 212, pitch: 78, arch: 146, floor: 330 };
 
-function Picture({ facts, width, height, messages }: PictureProps<Town>) {
+function Picture({ facts, width, height, messages }: PictureProps<Wires>) {
   const { isCutEitherWay } = useEnvironment();
   const isWide = width > 500;
   const { side, level, pitch, arch, floor } = isWide ? WIDE : NARROW;
@@ -103,6 +104,24 @@ function Picture({ facts, width, height, messages }: PictureProps<Town>) {
           </At>
         );
       })}
+      {facts.route.map(([from, to], i) => {
+        const isInside = MIDDLE.includes(from) && MIDDLE.includes(to);
+        // A hop between two of the middle replicas swings out to the left of their cable.
+        const aside = (one: string): Point => [at(one)[0] - (isInside ? 42 : 0), at(one)[1]];
+        const bend = isInside ? Math.sign(at(from)[1] - at(to)[1]) * 18 : bendOf(from, to);
+        return (
+          <Explained key={i} as="Route: where Bob’s read was passed along">
+            <Arrow
+              from={aside(from)}
+              to={aside(to)}
+              bend={bend}
+              gap={isInside ? 12 : isWide ? 54 : 44}
+              hue="orange"
+              width={5}
+            />
+          </Explained>
+        );
+      })}
       <Friends facts={facts} width={width} height={floor} deciding={null} />
       {isWide && (
         <>
@@ -131,4 +150,4 @@ export default {
   ],
   describe: (props) => town.describe(props),
   Picture,
-} satisfies Drawing<Town>;
+} satisfies Drawing<Wires>;

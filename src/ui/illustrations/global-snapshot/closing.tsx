@@ -76,7 +76,7 @@ function Picture({ width, height }: PictureProps<null>) {
         dial={createDial("Time of the snapshot", [...MOMENTS.keys()], [index, setIndex], hourOf)}
         at={(i) => [xOf(i), 0.93 * height]}
       />
-      <Text x={width - 10} y={20} anchor="end" text={`Snapshot at ${hourOf(index)}`} size={font} />
+      <Text x={width - 10} y={20} anchor="end" text={`The ${hourOf(index)} audit`} size={font} />
       <Cheer when={index === FINISHED} />
     </>
   );

@@ -4,6 +4,7 @@ import {
   along,
   At,
   Chip,
+  Emblem,
   Link,
   SCENERY,
   useEnvironment,
@@ -57,24 +58,28 @@ function Miscount({
   );
 }
 
-/** Labels each link with its delay, for the final challenge's plan. */
+/** Labels each link with its delay, and marks the faster one, which the plan's last question picks. */
 function Delays(props: Props) {
   const { banks } = props.facts;
+  const faster = useEnvironment().plan?.at(-1);
   const [size, gap] = props.width < 500 ? [13, 30] : [20, 60];
-  return Object.entries(layoutOf(props, false).routes).map(([pair, [start, end]]) => {
+  return Object.entries(layoutOf(props, false).routes).map(([pair, [start, end]], index) => {
     const [sender, receiver] = pair.split(" ").map((i) => banks[Number(i)]!);
     const { delay } = receiver!.inlets.find(({ from }) => from === sender!.id)!;
     const [x, y] = along(start, end, 0.5);
     // The label is beside the link, because the link's icon is in its middle.
     const outward = Math.sign(start[1] - end[1]);
     return (
-      <Chip
-        key={pair}
-        x={x + outward * gap}
-        y={y + 0.9 * gap}
-        text={`${delay / 1e6} s`}
-        size={size}
-      />
+      <g key={pair}>
+        {index === faster && <Emblem name="high-voltage" x={x} y={y} size={30} />}
+        <Chip
+          x={x + outward * gap}
+          y={y + 0.9 * gap}
+          text={`${delay / 1e6} s`}
+          size={size}
+          {...(index === faster && ({ hue: "blue", look: "solid" } as const))}
+        />
+      </g>
     );
   });
 }
@@ -109,7 +114,7 @@ function Picture(props: Props) {
       radius,
       // A crashed bank records nothing, and in a role-play, the learner decides what to record.
       inlet:
-        deciding !== null ||
+        (deciding !== null && id !== deciding) ||
         (id === viewer && facts.audit.caught === 0) ||
         (isDown(id) && inlet.state === "recording")
           ? { ...inlet, state: "idle" as const, waiting: [] }

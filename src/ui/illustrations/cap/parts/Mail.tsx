@@ -12,24 +12,19 @@ import {
   type Point,
   type Traveler,
 } from "../../kit/index.ts";
+import { firstCrossing, type Segment } from "./border.ts";
 import { Letter } from "./Letter.tsx";
 import { FRIENDS } from "./Stakes.tsx";
-
-/** Returns how far along a path the crack is, as a fraction. */
-function crossing([ax, ay]: Point, [bx, by]: Point, [[cx, cy], [dx, dy]]: readonly [Point, Point]) {
-  const cross = (x: number, y: number): number => x * (dy - cy) - y * (dx - cx);
-  return cross(cx - ax, cy - ay) / (cross(bx - ax, by - ay) || 1);
-}
 
 interface MailProps {
   readonly messages: readonly Traveler[];
   readonly deliveries: readonly { readonly from: string; readonly to: string; readonly hue: Hue }[];
   readonly at: (id: string) => Point;
-  readonly crack: readonly [Point, Point] | null;
+  readonly cracks: readonly Segment[];
   readonly isWide: boolean;
 }
 
-export function Mail({ messages, deliveries, at, crack, isWide }: MailProps) {
+export function Mail({ messages, deliveries, at, cracks, isWide }: MailProps) {
   const { isCut } = useEnvironment();
   const size = isWide ? 34 : 26;
   /** Returns the fraction of the way to `other` at which a path is `gap` units outside of a node. */
@@ -59,11 +54,13 @@ export function Mail({ messages, deliveries, at, crack, isWide }: MailProps) {
       {messages.map((message) => {
         const { from, to, fate, progress, value, label } = message;
         const [start, end] = [at(from), at(to)];
-        const isDoomed = crack !== null && isCut(from, to);
+        const isDoomed = cracks.length > 0 && isCut(from, to);
         // A message starts half hidden by its sender, so that it has room to move even between close neighbors.
         const first = exitOf(from, to, 0);
         const heading = Math.sign(end[0] - start[0]);
-        const last = isDoomed ? crossing(start, end, crack) : 1 - exitOf(to, from, size / 3);
+        const last = isDoomed
+          ? firstCrossing([start, end], cracks)
+          : 1 - exitOf(to, from, size / 3);
         const share = fate === "lost" ? 1 : Math.min(1, (isDoomed ? 2 : 1) * progress);
         const [x, y] = along(start, end, first + share * (last - first));
         return (

@@ -12,6 +12,7 @@ import {
   type Point,
   type Traveler,
 } from "../../kit/index.ts";
+import { borderBetween, type Segment } from "./border.ts";
 import { Group } from "./Group.tsx";
 import { Mail } from "./Mail.tsx";
 import { Replica } from "./Replica.tsx";
@@ -70,13 +71,27 @@ export function Network({ facts, width, height, time, messages, deciding }: Netw
   const at = placesIn(facts, width, height);
   const near = ids.filter((id) => id === ids[0] || !isCut(ids[0]!, id)).length;
   const lean = 2 * near < ids.length ? -1 : 1;
-  const crack = [
+  const crack: Segment = [
     [width * (0.5 + lean * (isWide ? 0.155 : 0.25)), isWide ? 4 : 0.25 * height],
     [width * (0.5 - lean * (isWide ? 0.01 : 0.03)), height - 14],
-  ] as const;
+  ];
   // A learner who plays Bob's replica can't tell a partition from a crash.
   const isInTheDark = deciding === ids.at(-1);
-  const isSplit = near < ids.length && !isInTheDark;
+  const everyone = [...ids, ...FRIENDS];
+  const isFar = (id: string): boolean => id !== ids[0] && isCut(ids[0]!, id);
+  const isSplit = everyone.some(isFar) && !isInTheDark;
+  // The lesson's own partitions are straight, but the learner can draw any other.
+  const isStraight =
+    Math.abs(2 * near - ids.length) === 1 &&
+    everyone.every((id, i) => isFar(id) === (i >= near && id !== "c1"));
+  const cracks = !isSplit
+    ? []
+    : isStraight
+      ? [crack]
+      : borderBetween(everyone.filter((id) => !isFar(id)).map(at), everyone.filter(isFar).map(at), [
+          width,
+          height,
+        ]);
   // A decision pauses just before the replies arrive, so they already count.
   const arriving = messages
     .filter(({ to, fate, progress }) => to === deciding && fate === "flying" && progress > 0.5)
@@ -181,7 +196,16 @@ export function Network({ facts, width, height, time, messages, deciding }: Netw
           style={{ stroke: FAINT }}
         />
       ))}
-      {isSplit && <Crack from={crack[0]} to={crack[1]} />}
+      {cracks.map(([from, to], i) => (
+        <Crack
+          key={i}
+          from={from}
+          to={to}
+          {...(!isStraight && {
+            zigzags: Math.ceil(Math.hypot(to[0] - from[0], to[1] - from[1]) / 26),
+          })}
+        />
+      ))}
       {facts.hasSlowLink && isWide && !isSplit && deciding === null && (
         <>
           <path
@@ -197,13 +221,7 @@ export function Network({ facts, width, height, time, messages, deciding }: Netw
           </Explained>
         </>
       )}
-      <Mail
-        messages={latest}
-        deliveries={deliveries}
-        at={at}
-        crack={isSplit ? crack : null}
-        isWide={isWide}
-      />
+      <Mail messages={latest} deliveries={deliveries} at={at} cracks={cracks} isWide={isWide} />
       {copies.map((copy) => (
         <At key={copy.id} x={at(copy.id)[0]} y={at(copy.id)[1]}>
           <Replica
@@ -234,7 +252,9 @@ export function Network({ facts, width, height, time, messages, deciding }: Netw
           size={isWide ? 16 : 13}
         />
       )}
-      {isSplit && <Chip x={width / 2} y={height - 16} text="partition" hue="bad" size={13} />}
+      {isSplit && isStraight && (
+        <Chip x={width / 2} y={height - 16} text="partition" hue="bad" size={13} />
+      )}
       {counts.map(({ heard, hue, phase, isRefused }) => {
         const hasMajority = deciding === null && 2 * heard.length > ids.length;
         const verdict = isPast(heard)

@@ -54,6 +54,13 @@ export const isErased = (facts: Town): boolean =>
   isBroken(facts) &&
   !facts.copies.some(({ values }) => values.includes(facts.places["c1"]!));
 
+/** Returns the client whose plan is out of date in CP mode, only because they haven't asked again. */
+export function behindIn(facts: Town): string | undefined {
+  if (facts.mode !== "CP" || !isBroken(facts)) return undefined;
+  const newest = facts.copies.toSorted((a, b) => b.version - a.version)[0]!;
+  return FRIENDS.find((id) => !newest.values.includes(facts.places[id]!));
+}
+
 /** Draws a place's grounds, standing on the origin. */
 function Grounds({ place }: { readonly place: string }) {
   const edge = { stroke: EDGE, strokeWidth: 1.5 };
@@ -156,6 +163,16 @@ function Meeting({ facts, width, height, deciding }: StakesProps) {
                 x={(i === 0 ? -26 : 26) * scale}
                 y={-22 * scale}
                 size={22 * scale}
+              />
+            )}
+            {id === behindIn(facts) && !refused.includes(id) && (
+              <Chip
+                x={(i === 0 ? -18 : 18) * scale}
+                y={-50 * scale}
+                anchor={i === 0 ? "start" : "end"}
+                text="hasn’t asked again"
+                hue="warning"
+                size={13}
               />
             )}
             {isStoodUp && width > 500 && (

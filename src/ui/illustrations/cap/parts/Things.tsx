@@ -58,7 +58,15 @@ export function Note({ value, size, ...place }: ThingProps) {
 const ZIGZAGS = 12;
 
 /** Draws a partition: a crack in the ground, or a brick wall for a child. */
-export function Crack({ from, to }: { readonly from: Point; readonly to: Point }) {
+export function Crack({
+  from,
+  to,
+  zigzags = ZIGZAGS,
+}: {
+  readonly from: Point;
+  readonly to: Point;
+  readonly zigzags?: number;
+}) {
   const line = `M${from.join(" ")} L${to.join(" ")}`;
   if (useEnvironment().isForChild)
     return (
@@ -74,9 +82,9 @@ export function Crack({ from, to }: { readonly from: Point; readonly to: Point }
       </g>
     );
   const edge = (side: number): Point[] =>
-    Array.from({ length: ZIGZAGS + 1 }, (_, i) => {
-      const [x, y] = along(from, to, i / ZIGZAGS);
-      return [x + (i % 2 === 0 ? -5 : 5) + side * (2 + 6 * Math.sin((Math.PI * i) / ZIGZAGS)), y];
+    Array.from({ length: zigzags + 1 }, (_, i) => {
+      const [x, y] = along(from, to, i / zigzags);
+      return [x + (i % 2 === 0 ? -5 : 5) + side * (2 + 6 * Math.sin((Math.PI * i) / zigzags)), y];
     });
   return (
     <polygon

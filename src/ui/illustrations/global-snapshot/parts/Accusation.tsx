@@ -10,6 +10,9 @@ const OUTCOMES = {
   high: { lines: ["Forger!", "What?!"], moods: ["worried", "sad"], hue: "bad" },
   caught: { lines: ["Gotcha!", "My hero!"], moods: ["happy", "happy"], hue: "good" },
   right: { lines: ["No theft!", "Phew!"], moods: ["happy", "happy"], hue: "good" },
+  impossible: { lines: ["Impossible!", "Time travel?"], moods: ["worried", "worried"], hue: "bad" },
+  possible: { lines: ["That works.", "Phew!"], moods: ["happy", "happy"], hue: "good" },
+  suspicious: { lines: ["Hmm…", "Oops."], moods: ["worried", "worried"], hue: "warning" },
 } as const;
 
 /** The teller goes to jail when at least this many coins are missing, so catching as many saves her. */
@@ -36,6 +39,8 @@ interface AccusationProps {
   readonly isLow?: boolean;
   /** An unfinished audit is stuck while a bank is down and nothing is on its way to the other banks. */
   readonly isStuck?: boolean;
+  /** Replaces their reaction to the total, where something else is at stake. */
+  readonly reaction?: keyof typeof OUTCOMES | undefined;
 }
 
 export function Accusation({
@@ -44,8 +49,9 @@ export function Accusation({
   reach,
   isLow = false,
   isStuck = false,
+  reaction,
 }: AccusationProps) {
-  const outcome = outcomeOf(audit, isStuck);
+  const outcome = reaction ? OUTCOMES[reaction] : outcomeOf(audit, isStuck);
   const isClose = reach < 60;
   return CAST.map(({ name, look, shirt, side }, i) => (
     <At key={name} x={x + side * reach} y={y}>

@@ -58,12 +58,14 @@ interface BankProps {
   readonly scale: number;
   /** The friend in the child's story has this mood. */
   readonly mood?: Mood;
+  /** Draws it as running, even if it has crashed in the run. */
+  readonly isRestored?: boolean;
 }
 
 /** Draws a bank with its current balance. In the child's story, it's a friend with a bag of marbles. */
-export function Bank({ id, balance, scale, mood }: BankProps) {
+export function Bank({ id, balance, scale, mood, isRestored = false }: BankProps) {
   const { isForChild, nodeOf, you } = useEnvironment();
-  const isDown = nodeOf(id)?.status === "crashed";
+  const isDown = !isRestored && nodeOf(id)?.status === "crashed";
   const stone = { fill: isDown ? SCENERY.metal : SCENERY.wall };
   return (
     <Clickable

@@ -1,7 +1,7 @@
 /** The diagram at full size. In two beats, the learner can move its cut. */
 import { useState } from "react";
 import type { Town } from "../../../../protocols/global-snapshot/town.ts";
-import { At, SCENERY, Text, type PictureProps } from "../../kit/index.ts";
+import { At, Chip, SCENERY, Text, type PictureProps } from "../../kit/index.ts";
 import { Cheer } from "../../kit/Cheer.tsx";
 import { Thumb } from "../../kit/Thumb.tsx";
 import { createDial } from "../../kit/use-dial.ts";
@@ -49,6 +49,29 @@ function withCut(facts: Town, moved: Readonly<Record<string, number>>): Town {
   };
 }
 
+/** Adds up the photos, but checks only the cut, because a consistent one can still miss coins. */
+function CutVerdict({ facts: { audit, diagram }, size }: { facts: Town; size: number }) {
+  const isBroken = diagram.messages.some(({ crosses }) => crosses === "backward");
+  const missed = audit.money - (audit.total ?? audit.money);
+  const note = missed > 0 ? `The other ${missed} coins are in transit.` : "Nothing is in transit.";
+  return (
+    <>
+      <Chip
+        y={-0.5 * size}
+        text={`${audit.balances.join(" + ")} = ${audit.total}`}
+        size={size}
+        hue="purple"
+      />
+      <Text
+        y={0.5 * size + 11}
+        text={isBroken ? "Coins arrive before they’re sent!" : note}
+        size={Math.max(13, 0.7 * size)}
+        hue={isBroken ? "bad" : "good"}
+      />
+    </>
+  );
+}
+
 export function CloseUp({ facts: actual, width, height, time }: PictureProps<Town>) {
   const [moved, setMoved] = useState<Readonly<Record<string, number>>>({});
   const isHeist = actual.view === "heist";
@@ -68,6 +91,7 @@ export function CloseUp({ facts: actual, width, height, time }: PictureProps<Tow
   const goal = isPerfectCrime
     ? "The perfect crime!"
     : `Goal: ${facts.audit.money}, but inconsistent`;
+  const isAboutCut = isMovable && !isHeist;
   const verdict = isBroken ? "✗ Inconsistent cut" : "✓ Consistent cut";
   return (
     <>
@@ -117,12 +141,22 @@ export function CloseUp({ facts: actual, width, height, time }: PictureProps<Tow
             ))}
       </At>
       {width >= 500 && (
-        <Accusation audit={facts.audit} at={[width / 2, bottom + 43]} reach={312} isLow />
+        <Accusation
+          audit={facts.audit}
+          at={[width / 2, bottom + 43]}
+          reach={312}
+          isLow
+          reaction={isAboutCut ? (isBroken ? "impossible" : "possible") : undefined}
+        />
       )}
       <At x={width / 2} y={bottom + 32 * zoom}>
-        <Sum facts={facts} size={18 * zoom} />
+        {isAboutCut ? (
+          <CutVerdict facts={facts} size={18 * zoom} />
+        ) : (
+          <Sum facts={facts} size={18 * zoom} />
+        )}
       </At>
-      <Cheer when={isHeist ? isPerfectCrime : isMovable && !isBroken} />
+      <Cheer when={isHeist ? isPerfectCrime : isAboutCut && !isBroken} />
     </>
   );
 }

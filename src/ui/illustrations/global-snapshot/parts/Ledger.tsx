@@ -195,17 +195,19 @@ export function Diagram({ facts, width, height, time, only, hasMarkers }: Diagra
               style={{ fill: "none", stroke: color("purple") }}
             />
           )}
-          {hasName && (
-            <Chip
-              x={cut[0]![0] - 6}
-              y={cut[0]![1] + 24}
-              anchor="end"
-              text="frontier ↗"
-              hue="purple"
-              look="solid"
-              size={13}
-            />
-          )}
+          {hasName &&
+            cut.map(([x, y], i) => (
+              <Chip
+                key={i}
+                x={x + (i === 0 ? -6 : 6)}
+                y={y + (i === 0 ? 24 : -24)}
+                anchor={i === 0 ? "end" : "start"}
+                text={i === 0 ? "frontier ↗" : "↙ frontier"}
+                hue="purple"
+                look="solid"
+                size={13}
+              />
+            ))}
           {hasName && !isNarrow && (
             <Text
               x={left}
@@ -243,8 +245,12 @@ export function Diagram({ facts, width, height, time, only, hasMarkers }: Diagra
             receipt === null
               ? (message.progress ?? (time - send.at) / Math.max(1, arrives - send.at))
               : 1;
-          const [x, y] = along(from, to, control ? 0.27 : processes.length > 2 ? 0.72 : 0.42);
-          const hasProp = hasLabels && height > 150 && progress > 0.4;
+          // A marker that is going down stays below the label of a payment that is going up.
+          const markerShare = from[1] < to[1] && messages.some(({ label }) => label) ? 0.75 : 0.27;
+          const coinShare = processes.length > 2 ? 0.72 : hasName ? 0.66 : 0.42;
+          const share = control ? markerShare : coinShare;
+          const [x, y] = along(from, to, share);
+          const hasProp = hasLabels && height > 150 && progress > Math.max(0.4, share);
           return (
             <g key={i} opacity={control && facts.view === "close-up" ? 0.45 : 1}>
               <Arrow

@@ -248,12 +248,14 @@ const PAIRED_FRIENDS: readonly Layout[] = [
   },
 ];
 
+export const layoutOfThree = (width: number): Layout => (width < 500 ? NARROW[1]! : ROOMY);
+
 export function layoutOf(
   { facts: { banks, isLab }, width, height }: PictureProps<Town>,
   isForChild: boolean,
 ): Layout {
   const isNarrow = width < 500;
-  if (banks.length > 2) return isNarrow ? NARROW[1]! : isLab ? WIDE[1]! : ROOMY;
+  if (banks.length > 2) return isLab && !isNarrow ? WIDE[1]! : layoutOfThree(width);
   if (isForChild) return (height < 250 ? PAIRED_FRIENDS : FRIENDS)[isNarrow ? 1 : 0]!;
   return (isNarrow ? NARROW : WIDE)[0]!;
 }
