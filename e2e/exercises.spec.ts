@@ -273,7 +273,7 @@ test("for a tool that takes an amount, a click selects the target and the amount
   expect(lab.consoleErrors).toEqual([]);
 });
 
-test("in a partition exercise, drawing a line on the canvas creates a partition", async ({
+test("in a partition exercise, drawing a line on the picture creates a partition", async ({
   page,
 }) => {
   const lab = new Lab(page);
@@ -284,12 +284,12 @@ test("in a partition exercise, drawing a line on the canvas creates a partition"
   );
   await lab.button("Your turn").click();
   await expect(lab.button("Pick nodes…")).toBeVisible();
-  const { x, y, width, height } = (await lab.canvas.boundingBox())!;
-  await page.mouse.move(x + width * 0.55, y + 8);
+  const { x, y, width, height } = (await lab.picture.boundingBox())!;
+  await page.mouse.move(x + width * 0.58, y + 8);
   await page.mouse.down();
-  await page.mouse.move(x + width * 0.55, y + height - 8, { steps: 8 });
+  await page.mouse.move(x + width * 0.58, y + height - 8, { steps: 8 });
   await page.mouse.up();
-  await expect(lab.node("n1")).toHaveAccessibleName(/of the partition/);
+  await expect(new Reader(page).text).toContainText("A partition separates A, B, C, and Alice");
 });
 
 test("T opens the exercise and focuses its tools, and Space plays it", async ({ page }) => {

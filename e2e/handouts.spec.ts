@@ -46,6 +46,6 @@ test("a handout shows each question's moment, and only the instructor's shows wh
   await waitForPictures(page, "Teaching notes");
   for (const caption of afterQuestions) await expect(page.locator("main")).toContainText(caption);
   await expect(picture(page, "2.3")).toContainText("stale");
-  await expect(picture(page, "3.4").locator("[data-canvas] > svg")).toHaveCount(2);
+  await expect(picture(page, "3.4").locator("[data-illustration]")).toHaveCount(2);
   await expect(picture(page, "3.4")).toContainText("Zoo (stale)");
 });

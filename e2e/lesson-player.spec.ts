@@ -161,7 +161,33 @@ test("“Show answer” explains the answer without crediting it to the learner"
   await expect(reader.text.locator("[data-right]")).toHaveCount(0);
 });
 
-test("two runs are stacked at the same scale, with measured results", async ({ page }) => {
+test("Space skips neither the answer to a missed question nor an exercise", async ({ page }) => {
+  const reader = await openStill(page, "?scene=1.2q");
+  await reader.button("Availability").click();
+  await expect(reader.button("Show answer")).toBeVisible();
+  await page.keyboard.press("Space");
+  await expect(reader.text.getByRole("status")).toContainText("Answer: Consistency");
+  await page.keyboard.press("Space");
+  await reader.waitForBeat(beat(cap, 1, 3).caption);
+  await page.keyboard.press("Space");
+  await expect(page).toHaveURL(/scene=1\.exercise$/);
+  await reader.button("Back to lesson").click();
+  await reader.waitForBeat(beat(cap, 1, 3).caption);
+  // The learner has seen the exercise now, so Space moves on.
+  await page.keyboard.press("Space");
+  await reader.waitForBeat(beat(cap, 2, 1).caption);
+});
+
+test("the lab doesn't inherit the faults of a final challenge", async ({ page }) => {
+  const reader = await openStill(page, "?scene=final");
+  await reader.button("Run my plan").click();
+  await expect(reader.button("Edit plan")).toBeVisible();
+  await page.getByRole("button", { name: "Lab", exact: true }).click();
+  await expect(new Lab(page).rightNow).toContainText("No faults right now");
+  await expect(reader.button("Start fresh")).toHaveCount(0);
+});
+
+test("two runs have measured results", async ({ page }) => {
   const reader = await openStill(page, "?scene=3.4");
   await reader.waitForBeat(beat(cap, 3, 4).caption);
   await expect(page.locator("[data-run=top] > *")).toHaveText([
@@ -174,7 +200,15 @@ test("two runs are stacked at the same scale, with measured results", async ({ p
     "Write: succeeded",
     "Read: Zoo (stale)",
   ]);
-  const nodes = page.locator("[data-node=n1]");
+});
+
+test("two runs are stacked at the same scale", async ({ page }) => {
+  const reader = new Reader(page);
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await visit(page, "#/secure-channel?scene=4.2");
+  await reader.waitForBeat(beat(scenesOf("secure-channel"), 4, 2).caption);
+  const nodes = page.locator("[data-node=c1]");
+  await expect(nodes).toHaveCount(2);
   const [top, bottom] = [(await nodes.first().boundingBox())!, (await nodes.last().boundingBox())!];
   expect(bottom.x).toBeCloseTo(top.x, 0);
   expect(bottom.width).toBeCloseTo(top.width, 0);

@@ -146,7 +146,7 @@ test("in landscape, the results of two runs stay clear of the nodes", async ({ p
   await expect(page.locator("[data-violation]")).toBeHidden();
 });
 
-for (const at of ["cap?scene=3.4", "scatter-gather?scene=1.4"])
+for (const at of ["sharded-transactions?scene=3.3", "scatter-gather?scene=1.4"])
   test(`the stage of ${at} grows to keep the nodes' rows`, async ({ page }) => {
     await page.setViewportSize({ width: 390, height: 844 });
     await page.emulateMedia({ reducedMotion: "reduce" });

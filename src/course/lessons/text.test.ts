@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { markdown, splitSections } from "./markdown.ts";
+import { markdown, splitSections, type Node } from "./markdown.ts";
 import { parseBeatText, parsePrompts } from "./text.ts";
 
 test("a prompt must belong to one of the exercise's tools", () => {
@@ -12,10 +12,8 @@ test("a prompt must belong to one of the exercise's tools", () => {
 });
 
 test("a caption never wraps inside a formula or a numbered name", () => {
-  const [section] = splitSections(
-    markdown.parse("### Mailer 1 needs 3f + 1 votes in term 2.\n\n**Watch:** Look.").children,
-    3,
-  );
+  const source = "### Mailer 1 needs 3f + 1 votes in term 2.\n\n**Watch:** Look.";
+  const [section] = splitSections((markdown.parse(source) as Node).children!, 3);
   expect(parseBeatText(section!).caption.replaceAll("\u00A0", "~")).toBe(
     "Mailer~1 needs 3f~+~1 votes in term~2.",
   );

@@ -137,14 +137,50 @@ const town: VisualMetric<readonly [Meeting, Counts]> = {
   }),
 };
 
-/** The final challenge's picture, which draws the town's links one by one. */
-const wires: typeof town = {
+/** Scene 6's exercise draws every link between the town's replicas. */
+const resends: typeof town = {
   ...town,
-  id: "wires",
+  id: "resends",
   figure: (state, world): Illustration<Town> => ({
     ...(town.figure!(state, world) as Illustration<Town>),
-    name: "cap/wires",
+    name: "cap/resends",
   }),
+};
+
+export interface Wires extends Town {
+  /** The hops by which replicas have forwarded the latest read. */
+  readonly route: readonly (readonly [from: NodeId, to: NodeId])[];
+}
+
+const route = defineMetric<Wires["route"]>({
+  id: "route",
+  start: () => [],
+  on: {
+    deliver: {
+      Read: () => [],
+      // A replica resends a forward until it gets a reply.
+      Forward: (hops, { f }, { peer, node }) =>
+        f === "read" && !hops.some(([from]) => from === peer)
+          ? [...hops, [peer, node] as const]
+          : hops,
+    },
+  },
+  read: () => [],
+});
+
+/** The final challenge's picture, which draws the town's links one by one. */
+const wires: VisualMetric<readonly [readonly [Meeting, Counts], Wires["route"]]> = {
+  id: "wires",
+  start: (world) => [town.start(world), route.start(world)],
+  observe(state, ...step) {
+    const next = [town.observe(state[0], ...step), route.observe(state[1], ...step)] as const;
+    return next.every((part, i) => part === state[i]) ? state : next;
+  },
+  read: () => [],
+  figure([state, hops], world): Illustration<Wires> {
+    const figure = town.figure!(state, world) as Illustration<Town>;
+    return { ...figure, name: "cap/wires", facts: { ...figure.facts, route: hops } };
+  },
 };
 
 export interface Distances extends Town {
@@ -228,4 +264,14 @@ const base = figureMetric("base", (): Illustration<null> => ({
   facts: null,
 }));
 
-export const pictures = [base, town, wires, distances, majorities, cluster, proof, guarantees];
+export const pictures = [
+  base,
+  town,
+  wires,
+  resends,
+  distances,
+  majorities,
+  cluster,
+  proof,
+  guarantees,
+];

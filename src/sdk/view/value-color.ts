@@ -8,6 +8,7 @@ const CHOSEN = new Map(
     rome: 4,
     lima: 2,
     atlantis: 6,
+    dan: 7,
     wedding: 4,
     puppy: 2,
     kiwi: 7,

@@ -54,6 +54,15 @@ test("a node offers only the exercise's tools, in a child's words for a child", 
   ]);
 });
 
+test("where the learner picks a recipient, no move leaves it out", () => {
+  const receivers = { gossip: ["n1", "n2", "nobody"] };
+  const exercise = { tools: ["fire to"], timers: [{ timer: "gossip", label: "Send a message" }] };
+  expect(movesOn("n1", playing(exercise, { manifest: { ...manifest, receivers } }))).toEqual([
+    "Send to n2: fire n1 gossip to n2",
+    "Add a local event: fire n1 gossip to nobody",
+  ]);
+});
+
 test("a click on a link cuts both directions without a menu", () => {
   const moves = movesFor({ type: "link", from: "n1", to: "n2" }, run, playing({ tools: ["cut"] }));
   expect(moves.map(({ line }) => line)).toEqual(["cut n1-n2"]);

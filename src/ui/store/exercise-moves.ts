@@ -120,8 +120,10 @@ function isAllowed(
   if (type === "stall" && target.type !== "link") return false;
   if (type === "send") return tools.includes("fire to");
   if (type !== "fire") return tools.some((tool) => line.startsWith(tool.split(" ")[0]!));
+  // The learner has to pick a recipient, so a send without one isn't a move.
+  if (tools.includes("fire to")) return false;
   if (timers.length > 0) return timers.some(({ timer }) => fires(action, timer));
-  return ["fire", "fire to", `fire ${line.split(" ")[2]}`].some((tool) => tools.includes(tool));
+  return ["fire", `fire ${line.split(" ")[2]}`].some((tool) => tools.includes(tool));
 }
 
 function fires({ type, line }: MenuAction, timer: string): boolean {

@@ -119,7 +119,7 @@ function nodeActions(id: string, run: Run, manifest: Manifest): readonly MenuAct
         .filter((to) => to !== id)
         .map((to): MenuAction => ({
           type: "send",
-          label: `Send to ${to}`,
+          label: to === "nobody" ? "Add a local event" : `Send to ${to}`,
           line: `fire ${id} ${label} to ${to}`,
         })),
     ),

@@ -57,6 +57,7 @@ export function RolePlayControls() {
           )}
         </div>
       </div>
+      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- The group has the focus after each step. */}
       <div
         ref={buttons}
         tabIndex={-1}

@@ -14,13 +14,14 @@ export interface TurnProps {
 
 /** Shows a part of the scene's exercise or role-play. Until that has started, the card is a preview. */
 export function Turn({ part }: TurnProps) {
-  const { lesson, scene, exercise, role, toy } = useStore(useLessonPlayer().state);
-  const { turn, rolePlay } = lesson?.scenes[scene] ?? {};
+  const { lesson, scene, part: step, exercise, role, toy } = useStore(useLessonPlayer().state);
+  const { turn, rolePlay, parts } = lesson?.scenes[scene] ?? {};
   if (part === "controls") return role ? <RolePlayControls /> : <ExerciseControls />;
   if (turn && exercise) return <ExerciseCard exercise={turn} />;
   if (rolePlay && role) return <RolePlayCard rolePlay={rolePlay} role={role} />;
-  // A toy has goals of its own, and a second task beside them would compete.
-  if (toy) return null;
+  const here = parts?.[step];
+  // A toy or a puzzle is already a task, and a second one beside it would compete.
+  if (toy || (here?.type === "beat" && here.isPuzzle)) return null;
   return (
     <section className={styles.offer} aria-label="Your turn">
       <h3 className={styles.where}>Up next: your turn</h3>
