@@ -65,8 +65,8 @@ const PARTS: readonly Part[] = [
   },
   {
     name: "chart",
-    lesson: "caching",
-    scene: "5.2",
+    lesson: "multi-leader",
+    scene: "8.4",
     shown: (page) => text(page).locator("figure svg").first(),
   },
 ];

@@ -13,7 +13,7 @@ export const lab: LabGuide = {
   // Sam’s first automatic change removes n1, so the lab would open with an outage if n1 led.
   start: ["fire n2 electionTimeout"],
   requests: { ...cityRequests, a1: ["add n4", "add n5", "remove n4", "remove n5"] },
-  validRejections: ["no own commit", "change under way"],
+  validRejections: ["no own commit", "change in progress"],
   window: 4 * SECOND,
   stuckAfter: 2 * SECOND,
   metrics: [

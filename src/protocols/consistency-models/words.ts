@@ -3,7 +3,7 @@ const FOODS = `Pie Taco Soup Kiwi Corn Plum Rice Tuna Pear Figs Nuts Lime Stew T
   Jam Ham Tea Cola Mint Oats Peas Buns Ribs Yams Dip Brie Feta Kale Okra Pita
   Naan Flan Tart Roll Wrap Crab Clam Cod Beet Leek Miso Udon Soda Chai Slaw Ziti`.split(/\s+/);
 
-const SNACKS = "Pies Figs Nuts Eggs Buns Ribs Yams Dips Teas Subs Jams".split(" ");
+const SNACKS = "Pies Figs Nuts Eggs Buns Ribs Dips Teas Subs".split(" ");
 
 /** Returns a different food for each index from 0 up. Once the list runs out, it continues with `2 Pies`, `2 Figs`, and so on. */
 export function foodAt(index: number): string {

@@ -103,7 +103,7 @@ function Picture({ width, height }: PictureProps<null>) {
       <Chip x={xOf(DELETE)} y={writer} text="delete" hue="blue" look="solid" size={size} />
       <Arrow from={[xOf(92), writer]} to={[xOf(END), writer]} label="time" labelAt={0.42} />
       <At y={0.875 * height}>
-        <Text x={margin - 8} anchor="end" text={"Later,\nw3"} size={size} />
+        <Chip x={margin - 4} anchor="end" text={"Later,\nw3"} size={size} />
         <Person x={xOf(8)} look={2} size={3.6 * size} mood={isStale ? "sad" : "happy"} />
         <At x={xOf(108)}>
           <Dish dish={dish} size={3.8 * size} />

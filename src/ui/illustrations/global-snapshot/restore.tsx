@@ -157,7 +157,7 @@ function Picture({ facts: { banks, payment, money }, width, height }: PicturePro
       <At x={places[dial.value]![0]} y={places[dial.value]![1]}>
         <Coin text={String(payment.coins)} radius={radius + 2} />
       </At>
-      <Thumb dial={dial} at={(i) => [places[i]![0] + 18, places[i]![1] - 13]} isBare />
+      <Thumb dial={dial} at={(i) => [places[i]![0] + 24, places[i]![1] - 15]} isBare />
       <Cheer when={hue === "good"} />
     </>
   );

@@ -164,7 +164,11 @@ function Seat({ fill }: { readonly fill: string }) {
 
 /** Draws a seating chart with names, for the lab's passengers, who have no faces. It's placed like a `Cabin`. */
 export function SeatList({ chart, width, height }: Size & Pick<Desk, "chart">) {
+  const { measure } = useEnvironment();
   const hasSeats = width > 100;
+  const left = hasSeats ? 33 : 4;
+  const fit = (text: string): string =>
+    text.length < 6 || measure(text, 13) <= width - left - 2 ? text : fit(`${text.slice(0, -2)}…`);
   return (
     <>
       <Panel x={0} y={-height / 2} width={width} height={height} />
@@ -178,9 +182,9 @@ export function SeatList({ chart, width, height }: Size & Pick<Desk, "chart">) {
               </At>
             )}
             <Text
-              x={hasSeats ? 33 : 4}
+              x={left}
               anchor="start"
-              text={`${seat} ${passenger ?? "–"}`}
+              text={fit(`${seat} ${passenger ?? "–"}`)}
               hue={hue}
               size={13}
             />
