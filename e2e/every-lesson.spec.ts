@@ -81,7 +81,7 @@ async function read(
         expect((await reader.waitForBeat(caption)).time).toBe(before);
       }
       // Space would start the scene's exercise.
-      await keyboard.press("ArrowRight");
+      await keyboard.press("PageDown");
     }
   }
   await expect(reader.text.getByRole("heading", { name: "Key takeaways" })).toBeVisible();

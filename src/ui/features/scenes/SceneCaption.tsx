@@ -105,8 +105,7 @@ export function SceneCaption({ lecture }: SceneCaptionProps) {
           </button>
         ) : (
           <button type="button" className={styles.next} onClick={next}>
-            {scene < 0 ? "Start" : "Next"}{" "}
-            <kbd aria-hidden="true">{isTurnNext ? "→" : "space"}</kbd>
+            {scene < 0 ? "Start" : "Next"} {!isTurnNext && <kbd aria-hidden="true">space</kbd>}
           </button>
         )}
         {lecture !== null && (
