@@ -52,7 +52,7 @@ async function read(
   const { keyboard } = reader.page;
   await reader.waitForBeat(lesson.opening.caption);
   await keyboard.press("Space");
-  for (const { parts, stage } of lesson.scenes) {
+  for (const { parts, stage, turn, rolePlay } of lesson.scenes) {
     let caption = "";
     let before = 0;
     for (const part of parts) {
@@ -81,7 +81,12 @@ async function read(
         expect((await reader.waitForBeat(caption)).time).toBe(before);
       }
       // Space would start the scene's exercise.
-      await keyboard.press("PageDown");
+      if ((turn ?? rolePlay) && part === parts.findLast(({ skipped }) => !skipped))
+        await reader.page
+          .locator("main button")
+          .getByText("Next", { exact: true })
+          .dispatchEvent("click");
+      else await keyboard.press("Space");
     }
   }
   await expect(reader.text.getByRole("heading", { name: "Key takeaways" })).toBeVisible();
