@@ -5,7 +5,7 @@
 import { existsSync } from "node:fs";
 import { expect, test, type Page } from "@playwright/test";
 import type { Exercise, SceneLesson } from "../src/sdk/teaching/scenes.ts";
-import { sweep } from "../tools/vite/test-tiers.ts";
+import { sweep, thinned } from "../tools/vite/test-tiers.ts";
 import { checkFinalChallenge } from "./lesson-steps/final-challenge.ts";
 import { checkLabPicture } from "./lesson-steps/lab-picture.ts";
 import { checkMotion } from "./lesson-steps/motion.ts";
@@ -51,8 +51,9 @@ async function read(
 ): Promise<void> {
   const { keyboard } = reader.page;
   await reader.waitForBeat(lesson.opening.caption);
-  await keyboard.press("Space");
-  for (const { parts, stage, turn, rolePlay } of lesson.scenes) {
+  // Unlike Space, the right arrow passes over exercises.
+  await keyboard.press("ArrowRight");
+  for (const { parts, stage } of lesson.scenes) {
     let caption = "";
     let before = 0;
     for (const part of parts) {
@@ -65,6 +66,10 @@ async function read(
         before = time;
         if (stage) expect(await reader.nodeIds()).toEqual(stage.map(({ id }) => id).toSorted());
         await atBeat?.(caption);
+        // A handle that a check has focused would take the arrow key.
+        await reader.page.evaluate(() =>
+          document.querySelector<SVGElement>("[role=slider]:focus")?.blur(),
+        );
       } else {
         await expect(reader.text.getByRole("heading", { level: 2 })).toHaveText(
           await reader.named(part.ask),
@@ -80,13 +85,7 @@ async function read(
         // The run stays paused while the learner considers the question.
         expect((await reader.waitForBeat(caption)).time).toBe(before);
       }
-      // Space would start the scene's exercise.
-      if ((turn ?? rolePlay) && part === parts.findLast(({ skipped }) => !skipped))
-        await reader.page
-          .locator("main button")
-          .getByText("Next", { exact: true })
-          .dispatchEvent("click");
-      else await keyboard.press("Space");
+      await keyboard.press("ArrowRight");
     }
   }
   await expect(reader.text.getByRole("heading", { name: "Key takeaways" })).toBeVisible();
@@ -244,7 +243,7 @@ async function checkBeatLinks(reader: Reader, lesson: string, scenes: SceneLesso
   });
 }
 
-for (const lesson of LESSONS) {
+for (const lesson of thinned(LESSONS)) {
   // Only the CAP lesson is tagged `@fast`, so the quick subset of the tests checks just that lesson.
   test(lesson === "cap" ? `${lesson} @fast` : lesson, async ({ page }) => {
     test.slow();

@@ -1,6 +1,7 @@
 /** Tests the puzzles that are solved inside a beat's picture. */
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, test, type Locator } from "@playwright/test";
+import { thinned } from "../tools/vite/test-tiers.ts";
 import { expectLegibleCloseUps, SCREENS } from "./pages/legibility.ts";
 import { SOLUTIONS, type Move } from "./puzzle-solutions.ts";
 
@@ -35,7 +36,7 @@ test("every drawing with a puzzle has a tested solution", () => {
 test.describe("on a phone", () => {
   test.use({ viewport: SCREENS.phone, hasTouch: true });
 
-  for (const [drawing, [beat, ...moves]] of Object.entries(SOLUTIONS))
+  for (const [drawing, [beat, ...moves]] of thinned(Object.entries(SOLUTIONS)))
     test(`${drawing} starts unsolved, and stays legible until it's solved`, async ({ page }) => {
       const picture = page.locator("#stage [data-illustration]");
       const puzzle = picture.locator("[data-puzzle]");

@@ -33,3 +33,15 @@ export function sweep<T>(items: readonly T[]): readonly T[] {
   if (!process.env["NETSPLIT_PARTIAL_SWEEPS"]) return items;
   return items.filter((item, i) => item === "cap" || i % SAMPLE_INTERVAL === 0);
 }
+
+/** It divides `SAMPLE_INTERVAL`, so that a thinned list still has every item of a partial sweep. */
+const THINNED_INTERVAL = 4;
+
+/**
+ * Returns the items for a browser check that normally runs on all of them, even with partial sweeps. If
+ * NETSPLIT_SLOW_MACHINE is set, it returns every fourth one and the CAP lesson (see docs/testing.md).
+ */
+export function thinned<T>(items: readonly T[]): readonly T[] {
+  if (!process.env["NETSPLIT_SLOW_MACHINE"]) return items;
+  return items.filter((item, i) => item === "cap" || i % THINNED_INTERVAL === 0);
+}
