@@ -152,7 +152,7 @@ export const logEvents = {
     n,
     { from, stays, ...write }: Write & { readonly from: NodeId; readonly stays: unknown },
   ) => ({
-    eli5: `${formatValue(write.value)} is old news, so ${n} keeps ${formatValue(stays)}.`,
+    eli5: `The note about ${formatValue(write.value)} is old news, so ${n} keeps ${formatValue(stays)}.`,
     expert: `${n} discards ${format(write)} from ${from}, because its timestamp isn’t higher than that of ${formatValue(stays)}.`,
     source: LAST_WINS,
     weight: "detail",
