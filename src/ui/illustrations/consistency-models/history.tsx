@@ -75,7 +75,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Requ
     messages.find(({ to, fate }) => you !== null && to === client && fate === "flying")?.label ??
     null;
   const shown = facts.requests.filter(isShown);
-  // Carol is in every history, so her lane is there before she sends anything.
+  // Carol is in every history, so her row is there before she sends anything.
   const active = new Set(shown.map(({ client }) => client));
   const clients = [...(active.size === 1 ? active.add("c3") : active)].toSorted();
   const writes = shown.filter(({ f }) => f === "write");

@@ -36,7 +36,7 @@ export function Grab({ onMove, onEnd, children }: GrabProps) {
   }
 
   return (
-    // oxlint-disable-next-line jsx-a11y/no-static-element-interactions, jsx-a11y/click-events-have-key-events
+    // oxlint-disable-next-line jsx-a11y/no-static-element-interactions, jsx-a11y/click-events-have-key-events -- The puzzle has its own keyboard controls for the same move.
     <g
       className={styles.draggable}
       onPointerDown={onPointerDown}
