@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, test, type Locator } from "@playwright/test";
 import { thinned } from "../tools/vite/test-tiers.ts";
+import { centerOf, dragWithMouse, swipe } from "./pages/drag.ts";
 import { expectLegibleCloseUps, SCREENS } from "./pages/legibility.ts";
 import { SOLUTIONS, type Move } from "./puzzle-solutions.ts";
 
@@ -71,4 +72,33 @@ test("a puzzle keeps the focus between moves, and keeps its solution after a res
   await page.setViewportSize(SCREENS.phone);
   await expect(picture).toHaveAttribute("viewBox", "0 0 370 330");
   await expect(picture).toContainText(/Found\s*in\s*3\s*hops/);
+});
+
+test.describe("a drag in a puzzle", () => {
+  test.use({ hasTouch: true, contextOptions: { reducedMotion: "reduce" } });
+
+  test("makes one move, and none if Escape cancels it", async ({ page }) => {
+    const picture = page.locator("#stage [data-illustration]");
+    await page.goto("./#/crdt?scene=3.5");
+    const copy = await centerOf(picture.getByRole("button", { name: "Merge A’s copy" }));
+    const replica = await centerOf(picture.getByText(/Replica\s*C/));
+    await dragWithMouse(page, copy, replica);
+    await page.keyboard.press("Escape");
+    await page.mouse.up();
+    await expect(picture).toContainText(/0\s*likes/);
+    await dragWithMouse(page, copy, replica);
+    await page.mouse.up();
+    await expect(picture).toContainText(/2\s*likes/);
+  });
+
+  test("works with a finger, and doesn't swallow the next tap", async ({ page }) => {
+    const picture = page.locator("#stage [data-illustration]");
+    const trail = (name: string) => picture.getByRole("button", { name: `event for ${name}` });
+    await page.goto("./#/lamport-clocks?scene=5.3");
+    await swipe(page, await centerOf(trail("Quinn")), await centerOf(trail("Rosa")));
+    await trail("Quinn").tap();
+    await expect(picture.getByRole("button", { name: "Send it to Paula" })).toBeVisible();
+    await picture.getByRole("button", { name: "Undo" }).tap();
+    await expect(picture).toContainText(/max/);
+  });
 });

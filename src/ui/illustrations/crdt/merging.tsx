@@ -16,8 +16,8 @@ import {
 } from "../kit/index.ts";
 import { Button, Pressable } from "../kit/Button.tsx";
 import { Cheer } from "../kit/Cheer.tsx";
+import { Grab } from "../kit/Grab.tsx";
 import { Contents, hueOfReplica } from "./parts/Contents.tsx";
-import { Grab } from "./parts/Grab.tsx";
 import { Laws } from "./parts/Laws.tsx";
 import {
   breaks,
@@ -111,7 +111,7 @@ function Card({ writer, isOnTarget, onMerge }: CardProps) {
         height={CARD.height + 11}
         hue="blue"
       />
-      <Grab onMove={setOffset} onEnd={drop}>
+      <Grab onMove={(drag) => setOffset(drag.offset)} onEnd={(drag) => drop(drag && drag.offset)}>
         <g transform={`translate(${offset.join(" ")})`}>
           <Sheet from={writer} heading={`${writer}’s copy`} width={CARD.width} height={CARD.height}>
             {WRITERS.map((id, i) => (

@@ -11,9 +11,9 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { Cheer } from "../kit/Cheer.tsx";
+import { Grab } from "../kit/Grab.tsx";
 import { Thumb } from "../kit/Thumb.tsx";
 import { createDial } from "../kit/use-dial.ts";
-import { Grab } from "./parts/Grab.tsx";
 import { Room } from "./parts/Props.tsx";
 
 interface WordProps {
@@ -68,7 +68,10 @@ function Picture({ width, height }: PictureProps<object>) {
       <At x={left} y={lower}>
         <Person id="c2" x={-6} size={pitch} mood={isRight ? "happy" : "worried"} />
         <Word letters={letters} pitch={pitch} />
-        <Grab onMove={([dx]) => slide(dx)} onEnd={(offset) => slide(offset?.[0] ?? 0)}>
+        <Grab
+          onMove={(drag) => slide(drag.offset[0])}
+          onEnd={(drag) => slide(drag?.offset[0] ?? 0)}
+        >
           <rect
             x={(position - 0.5) * pitch}
             y={-pitch / 2}

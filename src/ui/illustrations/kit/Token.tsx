@@ -1,8 +1,8 @@
 /** Something that the learner can carry to one of a role-play's choices. */
-import { useState, type PointerEvent, type ReactNode } from "react";
+import { useRef, useState, type ReactNode } from "react";
 import type { Point } from "./Arrow.tsx";
 import { useEnvironment } from "./drawing.ts";
-import { followDrag } from "./follow-drag.ts";
+import { Grab, type Drag } from "./Grab.tsx";
 import styles from "./kit.module.css";
 
 interface TokenProps {
@@ -18,7 +18,7 @@ interface TokenProps {
 
 /** Six dots, which are the usual sign for something that can be dragged. */
 const GRIP = [-4, 0, 4].map((y) => `M-2.5 ${y} h0.5 M2 ${y} h0.5`).join(" ");
-/** A drag that is shorter than this chooses nothing, in CSS pixels. */
+/** A drag that is shorter than this chooses nothing, in the drawing's units. */
 const MIN_DRAG = 16;
 /** A drop counts this far outside a choice's area, in CSS pixels. */
 const MARGIN = 10;
@@ -39,42 +39,32 @@ function choiceAt(picture: SVGSVGElement, { x, y }: DOMPoint): SVGElement | unde
 export function Token({ choices, children, ...area }: TokenProps) {
   const { isOffered } = useEnvironment();
   const [offset, setOffset] = useState<Point | null>(null);
+  const token = useRef<SVGGElement>(null);
+  const target = useRef<SVGElement>(undefined);
   if (!choices.some(isOffered)) return children;
 
-  function onPointerDown(event: PointerEvent<SVGGElement>): void {
-    if (event.button !== 0) return;
-    const picture = event.currentTarget.ownerSVGElement!;
-    const toPicture = event.currentTarget.getScreenCTM()!.inverse();
-    const pressed = new DOMPoint(event.clientX, event.clientY);
-    const start = pressed.matrixTransform(toPicture);
-    let target: SVGElement | undefined;
-    followDrag(event, {
-      move(pointer) {
-        const { x, y } = pointer.matrixTransform(toPicture);
-        setOffset([x - start.x, y - start.y]);
-        target?.removeAttribute("data-under-token");
-        const isFar = Math.hypot(pointer.x - pressed.x, pointer.y - pressed.y) >= MIN_DRAG;
-        target = isFar ? choiceAt(picture, pointer) : undefined;
-        target?.setAttribute("data-under-token", "");
-      },
-      end(isDropped) {
-        setOffset(null);
-        target?.removeAttribute("data-under-token");
-        if (isDropped) target?.dispatchEvent(new MouseEvent("click", { bubbles: true }));
-      },
-    });
+  /** Shows the token at a drag's position, or back in its place, and highlights the choice that is under it. */
+  function carry(drag: Drag | null): void {
+    setOffset(drag && drag.offset);
+    target.current?.removeAttribute("data-under-token");
+    const isFar = drag && Math.hypot(...drag.offset) >= MIN_DRAG;
+    target.current = isFar ? choiceAt(token.current!.ownerSVGElement!, drag.pointer) : undefined;
+    target.current?.setAttribute("data-under-token", "");
+  }
+
+  function drop(drag: Drag | null): void {
+    const chosen = drag && target.current;
+    carry(null);
+    chosen?.dispatchEvent(new MouseEvent("click", { bubbles: true }));
   }
 
   return (
-    // The choices are buttons of their own, so the keyboard doesn't need the token.
-    // oxlint-disable-next-line jsx-a11y/no-static-element-interactions, jsx-a11y/click-events-have-key-events
-    <g
-      data-token
-      className={styles.draggable}
-      onPointerDown={onPointerDown}
-      onClick={(event) => event.stopPropagation()}
-    >
+    <Grab onMove={carry} onEnd={drop}>
+      {/* oxlint-disable-next-line jsx-a11y/no-static-element-interactions, jsx-a11y/click-events-have-key-events -- The choices are buttons of their own, so the keyboard doesn't need the token. */}
       <g
+        ref={token}
+        data-token
+        onClick={(event) => event.stopPropagation()}
         className={offset ? styles.carried : styles.moves}
         style={{ transform: `translate(${offset?.[0] ?? 0}px, ${offset?.[1] ?? 0}px)` }}
       >
@@ -86,6 +76,6 @@ export function Token({ choices, children, ...area }: TokenProps) {
           <path d={GRIP} className={styles.arrows} />
         </g>
       </g>
-    </g>
+    </Grab>
   );
 }

@@ -1,5 +1,5 @@
 /** A puzzle in which the learner draws a space-time diagram, and finds the same two timestamps with and without a path. */
-import { useState, type PointerEvent } from "react";
+import { useState } from "react";
 import {
   Arrow,
   At,
@@ -18,8 +18,7 @@ import {
 } from "../kit/index.ts";
 import { Button, Pressable } from "../kit/Button.tsx";
 import { Cheer } from "../kit/Cheer.tsx";
-import { followDrag } from "../kit/follow-drag.ts";
-import styles from "../kit/kit.module.css";
+import { Grab } from "../kit/Grab.tsx";
 import { Friend } from "./parts/Friend.tsx";
 import { Park } from "./parts/Park.tsx";
 import { hueFor } from "./parts/people.ts";
@@ -92,23 +91,14 @@ function Picture(props: PictureProps<null>) {
     if (goal !== null && !found.includes(goal)) setFound([...found, goal]);
   }
 
-  function startDrag(event: PointerEvent<SVGGElement>, from: string): void {
-    if (event.button !== 0) return;
-    event.preventDefault();
-    event.stopPropagation();
-    const toPark = event.currentTarget.getScreenCTM()!.inverse();
-    let to: string | null = null;
-    followDrag(event, {
-      move(pointer) {
-        const { x, y } = pointer.matrixTransform(toPark);
-        to = PEOPLE.find((id) => id !== from && Math.abs(yOf(id) - y) < ground / 6) ?? null;
-        setDrag({ from, to, tip: [x, y] });
-      },
-      end(isDropped) {
-        setDrag(null);
-        if (isDropped && to !== null) play([...moves, { from, to }]);
-      },
-    });
+  /** Returns the person, other than `from`, whose trail is at a point. */
+  const trailAt = ([, y]: Point, from: string): string | null =>
+    PEOPLE.find((id) => id !== from && Math.abs(yOf(id) - y) < ground / 6) ?? null;
+
+  function drop(from: string, at: Point | undefined): void {
+    const to = at ? trailAt(at, from) : null;
+    setDrag(null);
+    if (to !== null) play([...moves, { from, to }]);
   }
 
   return (
@@ -155,10 +145,10 @@ function Picture(props: PictureProps<null>) {
           PEOPLE.map((id) => {
             const [x, y] = placeOf(id, moves.length);
             return (
-              <g
+              <Grab
                 key={id}
-                className={styles.draggable}
-                onPointerDown={(event) => startDrag(event, id)}
+                onMove={({ at }) => setDrag({ from: id, to: trailAt(at, id), tip: at })}
+                onEnd={(last) => drop(id, last?.at)}
               >
                 <Pressable
                   label={`Add an event for ${nameOf(id)}`}
@@ -178,7 +168,7 @@ function Picture(props: PictureProps<null>) {
                     </At>
                   )}
                 </Pressable>
-              </g>
+              </Grab>
             );
           })}
         {/* Without a drag, a message takes two steps: add its send event, and then pick a recipient. */}
