@@ -11,10 +11,18 @@ function servedNode(times: number, more: object = {}): NodeFrame {
 
 test("a user who has waited too long looks it, whatever the last answer was", () => {
   const waiting = servedNode(1, { waitingSince: [0], overdue: 1 });
-  expect(moodOf(servedNode(1, { waitingSince: [0] }), false)).toBe("happy");
   expect(moodOf(waiting, false)).toBe("worried");
   expect(speechOf(waiting)).toEqual({ text: "Still waiting…", severity: "warning" });
   expect(outcomeMarks(waiting)).toEqual(["served", "overdue"]);
+});
+
+test("a user stops smiling at the next request, but a crowd always has one open", () => {
+  const asking = servedNode(40, { waitingSince: [0] });
+  expect([moodOf(servedNode(40), false), moodOf(asking, false), moodOf(asking, true)]).toEqual([
+    "happy",
+    "waiting",
+    "happy",
+  ]);
 });
 
 test("the previous answer's annotation doesn't appear under a new question", () => {

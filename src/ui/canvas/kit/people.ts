@@ -7,11 +7,12 @@ import { LINE_HEIGHT } from "./anatomy.ts";
 import { BOB, LONG, LOOKS } from "./looks.ts";
 import type { CharacterPen, Pen } from "./pen.ts";
 
-export type Mood = "happy" | "neutral" | "worried" | "sad" | "asleep";
+export type Mood = "happy" | "neutral" | "waiting" | "worried" | "sad" | "asleep";
 
 const MOUTHS: Readonly<Record<Mood, string>> = {
   happy: "M-8 -13 L8 -13 Q7 -5 0 -5 Q-7 -5 -8 -13 Z",
   neutral: "M-5.5 -11.5 Q0 -7.5 5.5 -11.5",
+  waiting: "M-5 -10 L5 -10",
   worried: "M-8 -9 Q-5 -13 -3 -10 Q0 -7 3 -10 Q5 -13 8 -9",
   asleep: "M-3 -11 L3 -11",
   sad: "M-7 -8 Q0 -15 7 -8",
@@ -30,13 +31,17 @@ const MOODS = { plain: "neutral", good: "happy", warning: "worried", bad: "sad" 
 
 /**
  * Returns the mood after the latest outcomes. A crowd's mood follows more of them than one user's does. Someone who has
- * waited too long is worried, and so is a crowd in which a tenth have.
+ * waited too long is worried, and so is a crowd in which a tenth have. A user's smile about one answer ends with the
+ * next request, which may already be lost.
  */
-export function moodOf({ outcomes, status, view, overdue = 0 }: NodeFrame, crowd: boolean): Mood {
+export function moodOf(frame: NodeFrame, crowd: boolean): Mood {
+  const { outcomes, status, view, waitingSince, overdue = 0 } = frame;
   if (status === "crashed") return "asleep";
   const mood = outcomes ? moodAfter(outcomes, crowd) : MOODS[view.severity ?? "plain"];
   const tolerated = crowd ? (outcomes?.recent.length ?? 0) / 10 : 0;
-  return mood !== "sad" && overdue > tolerated ? "worried" : mood;
+  if (mood !== "sad" && overdue > tolerated) return "worried";
+  const isContent = mood === "neutral" || (mood === "happy" && outcomes);
+  return isContent && waitingSince && !crowd ? "waiting" : mood;
 }
 
 function moodAfter(outcomes: NonNullable<NodeFrame["outcomes"]>, crowd: boolean): Mood {
