@@ -154,7 +154,7 @@ function blockedBy(world: World, id: NodeId): string | null {
       !ruleOn(world.settings, STRICT_QUORUM) &&
       1 + standIns.length >= size &&
       members.some((home) => groupFault(world, [home, ...standIns, id], LIMITS) === null);
-    if (!hasSloppyQuorum) return `for the key ${key}, ${fault}`;
+    if (!hasSloppyQuorum) return `for key ${key}, ${fault}`;
   }
   return null;
 }

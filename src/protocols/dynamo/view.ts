@@ -108,6 +108,7 @@ const replicaRenderer: Omit<NodeRenderer, "room"> = {
 /** A client says what the address in x means for Alice's order. */
 const client: NodeRenderer = {
   ...clientRenderer(message, ({ f, key, value }) => {
+    if (key === "y") return f === "read" ? "Which job?" : `Saving job ${formatValue(value)}…`;
     if (key !== "x") return undefined;
     return f === "read" ? "Which city?" : `Saving ${formatValue(value)}…`;
   }),

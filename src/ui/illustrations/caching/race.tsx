@@ -38,7 +38,7 @@ interface BarProps extends Readonly<Record<"left" | "right" | "y" | "size", numb
   readonly hue: Hue;
 }
 
-/** Draws what a machine holds for a while, with its name if that fits. */
+/** Draws what a machine holds for a while, with its name if that fits. A stale value is always named. */
 function Bar({ left, right, y, size, text, hue }: BarProps) {
   return (
     <>
@@ -51,8 +51,12 @@ function Bar({ left, right, y, size, text, hue }: BarProps) {
         strokeWidth={2}
         style={{ fill: hue === "gray" ? SURFACE : tint(hue, 0.35), stroke: color(hue) }}
       />
-      {right - left > 0.62 * size * text.length && (
+      {right - left > 0.62 * size * text.length ? (
         <Text x={(left + right) / 2} y={y} text={text} size={size} />
+      ) : (
+        hue === "bad" && (
+          <Text x={right} y={y + 1.7 * size} anchor="end" text={text} size={size} hue={hue} />
+        )
       )}
     </>
   );

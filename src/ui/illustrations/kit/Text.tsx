@@ -20,6 +20,9 @@ interface Words extends Place {
   readonly max?: number;
 }
 
+/** A line can break at any space, unless that would leave an ellipsis by itself. */
+const BETWEEN_WORDS = / (?!…)/;
+
 /** Breaks text into lines, and returns them with their total size. */
 function useBlock({ text, size = SIZE, max = Infinity }: Words) {
   const measure = useEnvironment().measureAsWritten;
@@ -27,7 +30,7 @@ function useBlock({ text, size = SIZE, max = Infinity }: Words) {
   const lines = useContext(NamesContext)(text)
     .split("\n")
     .flatMap((paragraph) =>
-      paragraph.split(" ").reduce<string[]>((done, word) => {
+      paragraph.split(BETWEEN_WORDS).reduce<string[]>((done, word) => {
         const longer = `${done.at(-1)} ${word}`;
         return done.length > 0 && measure(longer, size) <= max
           ? done.with(-1, longer)
