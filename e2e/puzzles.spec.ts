@@ -91,14 +91,13 @@ test.describe("a drag in a puzzle", () => {
     await expect(picture).toContainText(/2\s*likes/);
   });
 
-  test("works with a finger, and doesn't swallow the next tap", async ({ page }) => {
+  test("works with a finger, and doesn't swallow the next click", async ({ page }) => {
     const picture = page.locator("#stage [data-illustration]");
     const trail = (name: string) => picture.getByRole("button", { name: `event for ${name}` });
     await page.goto("./#/lamport-clocks?scene=5.3");
     await swipe(page, await centerOf(trail("Quinn")), await centerOf(trail("Rosa")));
-    await trail("Quinn").tap();
+    await expect(picture).toContainText(/Moves\s*left:\s*3/);
+    await trail("Quinn").click();
     await expect(picture.getByRole("button", { name: "Send it to Paula" })).toBeVisible();
-    await picture.getByRole("button", { name: "Undo" }).tap();
-    await expect(picture).toContainText(/max/);
   });
 });

@@ -36,10 +36,12 @@ const isStaleAfter = (set: number): boolean => contentsAfter(set).at(-1)!.holds 
 interface BarProps extends Readonly<Record<"left" | "right" | "y" | "size", number>> {
   readonly text: string;
   readonly hue: Hue;
+  /** Puts the name under the bar if it doesn't fit inside. */
+  readonly isAlwaysNamed?: boolean;
 }
 
-/** Draws what a machine holds for a while, with its name if that fits. A stale value is always named. */
-function Bar({ left, right, y, size, text, hue }: BarProps) {
+/** Draws what a machine holds for a while, with its name if that fits. */
+function Bar({ left, right, y, size, text, hue, isAlwaysNamed }: BarProps) {
   return (
     <>
       <rect
@@ -54,7 +56,7 @@ function Bar({ left, right, y, size, text, hue }: BarProps) {
       {right - left > 0.62 * size * text.length ? (
         <Text x={(left + right) / 2} y={y} text={text} size={size} />
       ) : (
-        hue === "bad" && (
+        isAlwaysNamed && (
           <Text x={right} y={y + 1.7 * size} anchor="end" text={text} size={size} hue={hue} />
         )
       )}
@@ -88,7 +90,7 @@ function Picture({ width, height }: PictureProps<null>) {
       <Bar {...bar(0, set, reader)} text="holding soup" hue={hueOf("soup")} />
       <Dish dish="soup" x={xOf(set) + 2.2 * size} y={reader - 0.2 * size} size={2.4 * size} />
       {contentsAfter(set).map(({ from, to, holds }) => (
-        <Bar key={from} {...bar(from, to, cache)} {...LOOKS[holds]} />
+        <Bar key={from} {...bar(from, to, cache)} {...LOOKS[holds]} isAlwaysNamed={to === END} />
       ))}
       <Bar {...bar(0, WRITE, db)} text="soup" hue={hueOf("soup")} />
       <Bar {...bar(WRITE, END, db)} text="spaghetti" hue={hueOf("spaghetti")} />
