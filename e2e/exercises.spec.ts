@@ -226,7 +226,7 @@ test("a failed attempt that matches no hint gets a neutral message", async ({ pa
   const lab = new Lab(page);
   const reader = new Reader(page);
   await page.emulateMedia({ reducedMotion: "reduce" });
-  const link = editedLockLease(/^(\d\.) (`[^`]+` )+/gm, "$1 `if SCRIPT partition` ");
+  const link = editedLesson("lock-lease", /^(\d\.) (`[^`]+` )+/gm, "$1 `if SCRIPT partition` ");
   await page.goto(`./${link}?scene=3.2`);
   await reader.button("Your turn").click();
   await expect(reader.button("Play")).toBeVisible();
@@ -236,11 +236,12 @@ test("a failed attempt that matches no hint gets a neutral message", async ({ pa
 });
 
 /** Returns a link to a copy of the lock lesson that has its clock and latency exercises on the canvas. */
-const lockLeaseOnCanvas = () => editedLockLease(/`show (stopwatches|delays)`/g, "`show stage`");
+const lockLeaseOnCanvas = () =>
+  editedLesson("lock-lease", /`show (stopwatches|delays)`/g, "`show stage`");
 
-/** Returns a link to a copy of the lock lesson in which every match of a pattern is replaced. */
-function editedLockLease(pattern: RegExp, replacement: string): string {
-  const folder = "src/lessons/lock-lease";
+/** Returns a link to a copy of a lesson in which every match of a pattern is replaced. */
+function editedLesson(lesson: string, pattern: RegExp, replacement: string): string {
+  const folder = `src/lessons/${lesson}`;
   const paths = ["lesson.md", ...readdirSync(`${folder}/runs`).map((name) => `runs/${name}`)];
   const read = (path: string): string =>
     readFileSync(`${folder}/${path}`, "utf8").replaceAll(pattern, replacement);
@@ -345,6 +346,31 @@ test("one click sends a request, from a button or from the client itself", async
   }
 });
 
+test("sent requests are marked, and a learner who has made every move can skip to the result", async ({
+  page,
+}) => {
+  const lab = new Lab(page);
+  const reader = new Reader(page);
+  const skip = reader.button("Skip to the result");
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  // At this pace, the run can't reach its verdict by itself.
+  await page.goto(`./${editedLesson("quorum", /`pace [\d.]+`/g, "`pace 0.001`")}?scene=3.exercise`);
+  await reader.button("Read from A").click();
+  await expect(page.getByRole("button").filter({ has: page.locator("[data-sent]") })).toHaveText([
+    "Read from A",
+  ]);
+  await reader.button("Play").click();
+  await expect(reader.button("Pause")).toBeVisible();
+  await expect(skip).toBeHidden();
+  await lab.goTo(1.6);
+  await reader.button("Read from C").click();
+  await page.evaluate(() => window.netsplit.play());
+  await skip.click();
+  await expect(reader.caption).toHaveText("Solved!");
+  // The picture stops at the win, before Oslo reaches C.
+  await expect.poll(async () => (await lab.state()).time).toBeLessThan(2_300_000);
+});
+
 test("a link that the scene left out appears once an attempt uses it", async ({ page }) => {
   const lab = new Lab(page);
   await page.emulateMedia({ reducedMotion: "reduce" });
@@ -364,6 +390,14 @@ test("an exercise offers only its listed choices, and says when a level lacks it
   const tools = page.getByRole("group", { name: "Tools" });
   await open(scenes.findIndex(({ turn }) => turn?.choices));
   await expect(tools.getByRole("radio")).toHaveCount(6);
+  // A setting's help opens beside the controls, so that it can't cover the next one.
+  const first = tools.getByRole("radiogroup").first();
+  await first.hover();
+  const help = page.getByRole("tooltip");
+  const left = (await first.boundingBox())!.x;
+  await expect
+    .poll(() => help.evaluate((tip) => tip.getBoundingClientRect().right))
+    .toBeLessThan(left);
 
   await open(scenes.findIndex(({ turn }, i) => turn?.requests && !child!.scenes[i]!.turn));
   await expect(tools.getByRole("button", { name: "Read from A" })).toBeVisible();

@@ -19,7 +19,7 @@ export function Tooltip({ text, children }: TooltipProps) {
     const element = bubble.current;
     if (!shown || !element || !anchor.current) return;
     element.showPopover?.();
-    const stopPositioning = positionPopover(element, anchor.current);
+    const stopPositioning = positionPopover(element, anchor.current, true);
     const onKey = (event: KeyboardEvent): void => {
       if (event.key === "Escape") setShown(false);
     };

@@ -32,9 +32,14 @@ interface Point {
  * The popover needs `position: fixed` and `inset: auto`. Import this file only from code that loads lazily, because
  * Floating UI is too large for the initial bundle.
  *
+ * @param isBeside Opens it to the left of an element if there is room, so that it doesn't cover the next one in a list.
  * @returns a function that stops the updates.
  */
-export function positionPopover(popover: HTMLElement, anchor: Element | Point): () => void {
+export function positionPopover(
+  popover: HTMLElement,
+  anchor: Element | Point,
+  isBeside = false,
+): () => void {
   const { style } = popover;
   const reference: ReferenceElement =
     anchor instanceof Element
@@ -54,7 +59,12 @@ export function positionPopover(popover: HTMLElement, anchor: Element | Point): 
               style.maxHeight = `${Math.max(0, availableHeight, roomAbove)}px`;
             },
           }),
-          flip({ padding: MARGIN, crossAxis: false, flipAlignment: false }),
+          flip({
+            padding: MARGIN,
+            crossAxis: false,
+            flipAlignment: false,
+            ...(isBeside && { fallbackPlacements: ["bottom-start", "top-start"] }),
+          }),
           shift({ padding: MARGIN }),
         ]
       : [offset({ mainAxis: GAP, crossAxis: GAP }), shift({ padding: MARGIN, crossAxis: true })];
@@ -62,7 +72,7 @@ export function positionPopover(popover: HTMLElement, anchor: Element | Point): 
   const update = async (): Promise<void> => {
     const { x, y } = await computePosition(reference, popover, {
       strategy: "fixed",
-      placement: "bottom-start",
+      placement: isBeside ? "left-start" : "bottom-start",
       middleware,
     });
     Object.assign(style, { left: `${x}px`, top: `${y}px` });

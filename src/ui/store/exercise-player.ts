@@ -6,6 +6,7 @@ import {
   movesFor,
   type Playing,
 } from "./exercise-moves.ts";
+import { EXERCISE_PACE, paceAt } from "./exercise-pace.ts";
 import { movesAmong, planRestart, planRetry, type Move } from "./exercise-retry.ts";
 import { ExerciseStarter } from "./exercise-starter.ts";
 import type { LessonSession } from "./lesson-session.ts";
@@ -20,13 +21,6 @@ import type { ToyPlayer } from "./toy-player.ts";
 
 /** “Rewind” goes back to this many simulated µs before the learner's last action. It is about one message delay. */
 const REWIND_MARGIN = 100_000;
-
-/** An exercise's speed while the learner may need to act, in simulated seconds per wall second. */
-const EXERCISE_PACE = 0.25;
-/** An exercise's speed while the learner is only waiting for the outcome. */
-const WAITING_PACE = 1;
-/** How long playback stays slow after an action so that the learner can see its effect, in simulated µs. */
-const WATCH_DURATION = 1_000_000;
 
 /** The exercise tools whose controls are next to the lesson's text. The other tools work by clicking the canvas. */
 const OFF_CANVAS_TOOLS: ReadonlySet<string> = new Set(["client", "lie", "rule", "set"]);
@@ -85,7 +79,7 @@ export class ExercisePlayer {
     lab.attempts.onFollowed((status) => {
       const { exercise: own } = state.getState();
       if (status.type === "task" && status.actions > (own?.status?.actions ?? 0))
-        this.#starter.moved();
+        this.#starter.moved(status.actions);
       if (status.type === "task" && status.rejected) this.#starter.cancel();
       if (status.type === "task" && own) state.setState({ exercise: { ...own, status } });
       const { staged } = lab.page.getState();
@@ -270,13 +264,14 @@ export class ExercisePlayer {
     if (isLate) void playbackControls.seek(this.#end + 1);
   }
 
-  /** Sets an exercise's speed: slow while there is something to do or watch, and faster afterward. */
   #setPace(time: number): void {
     const { lesson, scene, exercise } = this.session.state.getState();
     const task = exercise && lesson?.scenes[scene]?.turn;
-    if (!task || task.pace !== null) return;
-    const busy = Math.max(task.acts, this.#lastIntervention ?? 0) + WATCH_DURATION;
-    const speed = time < busy ? EXERCISE_PACE : WAITING_PACE;
+    if (!task) return;
+    const { status, isShown } = exercise;
+    const awaitsVerdict =
+      !isShown && !status?.met && (status?.actions ?? 0) >= task.solution.length;
+    const speed = paceAt(task, { time, intervened: this.#lastIntervention ?? 0, awaitsVerdict });
     if (this.session.lab.page.getState().speed !== speed) this.session.lab.page.setState({ speed });
   }
 
@@ -359,6 +354,13 @@ export class ExercisePlayer {
     if (startsItself) this.#starter.waitForMove(task);
     this.session.state.setState({ startsItself });
     await playbackControls.seek(Math.max(exercise.began, Math.min(time, this.#end + 1)));
+  }
+
+  /** Jumps to the attempt's verdict. */
+  async skip(): Promise<void> {
+    await this.seek(Infinity);
+    // A win on the way can end the attempt earlier.
+    if (this.session.lab.live.getState().time > this.#end + 1) await this.seek(Infinity);
   }
 
   /** Restarts the exercise and plays its solution. */

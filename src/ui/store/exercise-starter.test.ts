@@ -15,7 +15,7 @@ test("a run that needs a move right away waits for it, and then starts", () => {
   const { play, starter } = armed("at 1s crash n1");
   vi.advanceTimersByTime(60_000);
   expect(play).not.toHaveBeenCalled();
-  starter.moved();
+  starter.moved(1);
   vi.advanceTimersByTime(1_000);
   expect(play).toHaveBeenCalledOnce();
 });
@@ -27,10 +27,10 @@ test("a run whose move comes later starts without one", () => {
 });
 
 test("a solution with several moves leaves time between them", () => {
-  const { play, starter } = armed("at 1s crash n1", "at 1s crash n2");
-  starter.moved();
+  const { play, starter } = armed("at 1s crash n1", "at 1s crash n2", "at 1.1s crash n3");
+  starter.moved(1);
   vi.advanceTimersByTime(3_000);
-  starter.moved();
+  starter.moved(2);
   vi.advanceTimersByTime(3_000);
   expect(play).not.toHaveBeenCalled();
   starter.cancel();
@@ -38,10 +38,20 @@ test("a solution with several moves leaves time between them", () => {
   expect(play).not.toHaveBeenCalled();
 });
 
+test.each([
+  ["the last move", "at 1s crash n2", 2],
+  ["a move that the next one has to wait for", "at 2s restart n1", 1],
+])("the run starts promptly after %s", (_, second, count) => {
+  const { play, starter } = armed("at 1s crash n1", second);
+  starter.moved(count);
+  vi.advanceTimersByTime(1_000);
+  expect(play).toHaveBeenCalledOnce();
+});
+
 test("a turn-based run answers the first move immediately", () => {
   const { play, starter } = armed();
   starter.arm({ solution: ["at 1s deliver m1", "at 1.001s deliver m2"], pace: 0.001 }, 1_000_000);
-  starter.moved();
+  starter.moved(1);
   vi.advanceTimersByTime(1);
   expect(play).toHaveBeenCalledOnce();
 });

@@ -1,23 +1,37 @@
 import type { Exercise } from "../../lessons/catalog/lesson-scenes.ts";
+import { EXERCISE_PACE, TURN_BASED_PACE } from "./exercise-pace.ts";
 import { parseScriptTime } from "./scripts.ts";
 
 /** The time to read the task before the run starts, in wall ms. */
 const READING_TIME = 4_000;
-/** The pause after a move, in wall ms. It's longer if the solution has several moves. */
+/** The pause after a move, in wall ms. It's longer if the solution has another move at about the same moment. */
 const AFTER_MOVE = { single: 800, several: 4_000 };
 /** A solution whose first move is due within this many simulated µs leaves no time to act on a running system. */
 const REACTION_TIME = 500_000;
-/** At this pace, in simulated seconds per wall second, the run only takes turns with the learner, so it needs no pause. */
-const TURN_BASED_PACE = 0.001;
+/** Two moves that are at most this far apart during playback must both be made before it starts, in wall ms. */
+const TOGETHER = 1_000;
 
 type Task = Pick<Exercise, "solution" | "pace">;
+
+/** Returns the times of a solution's moves, in simulated µs. */
+const timesOf = ({ solution }: Task): number[] =>
+  solution.map((line) => parseScriptTime(line.split(" ")[1] ?? "") ?? 0);
+
+/** Returns how long to wait for another move once the learner has made `count` of them, in wall ms. */
+function pauseAfter(task: Task, count: number): number {
+  const pace = task.pace ?? EXERCISE_PACE;
+  if (pace <= TURN_BASED_PACE) return 0;
+  const [made = 0, next = Infinity] = timesOf(task).slice(count - 1);
+  return (next - made) / 1_000 / pace <= TOGETHER ? AFTER_MOVE.several : AFTER_MOVE.single;
+}
 
 /**
  * Starts an exercise's run so that the learner never has to press Play. The run starts shortly after the learner's
  * move. If the right moment to act comes later in the run, it also starts once there has been time to read the task.
  */
 export class ExerciseStarter {
-  #afterMove: number | null = null;
+  /** The task whose run is waiting to start. */
+  #task: Task | null = null;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(private readonly play: () => void) {}
@@ -25,20 +39,18 @@ export class ExerciseStarter {
   /** Prepares to start a run that is paused at `now`, in simulated µs. */
   arm(task: Task, now: number): void {
     this.waitForMove(task);
-    const times = task.solution.map((line) => parseScriptTime(line.split(" ")[1] ?? "") ?? 0);
-    if (Math.min(...times) - now > REACTION_TIME) this.#startIn(READING_TIME);
+    if (Math.min(...timesOf(task)) - now > REACTION_TIME) this.#startIn(READING_TIME);
   }
 
   /** Prepares to start a paused run, but only after the learner's next move. */
-  waitForMove({ solution, pace }: Task): void {
+  waitForMove(task: Task): void {
     this.cancel();
-    if (pace !== null && pace <= TURN_BASED_PACE) this.#afterMove = 0;
-    else this.#afterMove = solution.length > 1 ? AFTER_MOVE.several : AFTER_MOVE.single;
+    this.#task = task;
   }
 
-  /** Reports that the learner made a move. */
-  moved(): void {
-    if (this.#afterMove !== null) this.#startIn(this.#afterMove);
+  /** Reports that the learner made a move, which brings the attempt's total to `count`. */
+  moved(count: number): void {
+    if (this.#task) this.#startIn(pauseAfter(this.#task, count));
   }
 
   /** Delays a pending start, because the learner is preparing another move. */
@@ -49,7 +61,7 @@ export class ExerciseStarter {
   cancel(): void {
     clearTimeout(this.#timer);
     this.#timer = undefined;
-    this.#afterMove = null;
+    this.#task = null;
   }
 
   #startIn(delay: number): void {

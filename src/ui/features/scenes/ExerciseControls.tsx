@@ -20,7 +20,8 @@ export function ExerciseControls() {
   const player = useLessonPlayer();
   const { lesson, scene, exercise, startsItself } = useStore(player.state);
   const { status = null, isShown, began = 0 } = exercise ?? {};
-  const { hints, forecast, tools, acts = 0, isUntimed } = lesson?.scenes[scene]?.turn ?? {};
+  const task = lesson?.scenes[scene]?.turn;
+  const { hints, forecast, tools, acts = 0, isUntimed } = task ?? {};
   const child = useIsChildTrack();
   // On a phone, the forecast is often out of view, so its next event takes the place of the prompt.
   const upcoming = useRun(({ time }) =>
@@ -33,6 +34,8 @@ export function ExerciseControls() {
   const failed = useHasFailed();
   const acted = failed && status !== null && status.actions > 0;
   const hint = failed && status?.hint != null ? hints?.[status.hint] : undefined;
+  const hasEveryMove = (status?.actions ?? 0) >= (task?.solution.length ?? Infinity);
+  const canSkip = playing && hasEveryMove && !met && !failed && !isShown;
   const message = (): string => {
     if (met) return "Solved!";
     if (acted) return "That didn’t work. Try again.";
@@ -41,6 +44,7 @@ export function ExerciseControls() {
     if (isShown) return "Here’s one solution. Watch what it changes.";
     if (upcoming) return `Coming up: ${upcoming.text}`;
     if (playing && child) return "Here we go!";
+    if (canSkip) return "Running.";
     if (playing)
       return isUntimed
         ? "Running. A new move restarts the run."
@@ -64,6 +68,15 @@ export function ExerciseControls() {
           {hint ? <Text html={hint.text} /> : message()}
           {status?.met && !isShown && <Win at={status.met.at} />}
         </div>
+        {canSkip && (
+          <button
+            type="button"
+            className={styles.skip}
+            onClick={tap(() => player.exercise!.skip())}
+          >
+            Skip to the result
+          </button>
+        )}
       </div>
       <div className={styles.time} data-done={met}>
         <ExerciseTimeline />

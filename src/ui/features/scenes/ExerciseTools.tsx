@@ -1,4 +1,4 @@
-import { Send } from "lucide-react";
+import { Check, Send } from "lucide-react";
 import { Fragment, useEffect, useRef } from "react";
 import { ACTION_ICONS } from "../../components/action-icons.ts";
 import { Button } from "../../components/Button.tsx";
@@ -14,6 +14,7 @@ import { ClientForm } from "../inspect/ClientForm.tsx";
 import { clickWord } from "./click-word.ts";
 import styles from "./Exercise.module.css";
 import { instructionsOf, liesInPicture } from "./exercise-instructions.ts";
+import { useAttemptEvents } from "./use-attempt-events.ts";
 
 const Dials = lazy(() => import("./Dials.tsx").then((file) => ({ default: file.Dials })));
 const LieForm = lazy(() =>
@@ -128,7 +129,7 @@ function Requests({ playing }: { readonly playing: Playing }) {
                     variant="act"
                     onClick={() => void lab.interventions.tryIntervene(line)}
                   >
-                    <Send aria-hidden="true" />
+                    <SentMark line={line} />
                     {label}
                   </Button>
                 ))}
@@ -159,6 +160,12 @@ function Requests({ playing }: { readonly playing: Playing }) {
       />
     </div>
   );
+}
+
+/** Shows whether the attempt includes a request, because a paused picture may not show it yet. */
+function SentMark({ line }: { readonly line: string }) {
+  const isSent = useAttemptEvents()?.moves.some(({ text }) => text === line);
+  return isSent ? <Check aria-hidden="true" data-sent /> : <Send aria-hidden="true" />;
 }
 
 /** Returns what follows a verb in each of the tools that start with it. */
