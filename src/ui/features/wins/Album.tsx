@@ -7,7 +7,10 @@ import styles from "./Album.module.css";
 import { findPhoto, photoKey } from "./photos.ts";
 import { Print } from "./Print.tsx";
 
-/** Shows a frame for each of the lesson's exercises, with a photo of the learner's own win. A click opens the exercise. */
+const plainText = (html: string): string =>
+  new DOMParser().parseFromString(html, "text/html").body.textContent;
+
+/** Shows a frame for each of the lesson's exercises, with its task or a photo of the learner's win. A click opens it. */
 export function Album() {
   const player = useLessonPlayer();
   const { id, lesson } = useStore(player.state);
@@ -17,6 +20,7 @@ export function Album() {
     <ul className={styles.album} aria-label="Exercises">
       {exercises.map(({ scene, earned }) => {
         const photo = earned ? findPhoto(photoKey(id, scene, isChild)) : undefined;
+        const { title, turn, rolePlay } = lesson?.scenes[scene] ?? {};
         return (
           <li key={scene}>
             <button
@@ -27,8 +31,9 @@ export function Album() {
               <span className={styles.frame} aria-hidden="true">
                 {photo && <Print photo={photo} />}
                 {earned ? <Star className={starStyles.star} data-earned="true" /> : <Play />}
+                {!earned && <span>{plainText((turn ?? rolePlay)?.task ?? "")}</span>}
               </span>
-              {lesson?.scenes[scene]?.title}
+              {title}
               <span className="hidden"> ({earned ? "solved" : "not solved yet"})</span>
             </button>
           </li>
