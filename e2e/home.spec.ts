@@ -207,6 +207,7 @@ test.describe("the home page", () => {
     ).toBeVisible();
     await visit(page, "#/nonsense/sheet");
     await expect(page.getByRole("alert")).toContainText("no lesson “nonsense”");
+    await expect(page.getByRole("button", { name: "Heal all" })).toBeHidden();
     await page.getByRole("link", { name: "All lessons", exact: true }).click();
     await expect(page.getByRole("heading", { name: "Lessons", exact: true })).toBeVisible();
     await visit(page, "#/glossary/nonsense");

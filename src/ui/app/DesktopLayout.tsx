@@ -6,6 +6,7 @@ import { NewVersion } from "../features/offline/NewVersion.tsx";
 import { Notice } from "../features/overlays/Notice.tsx";
 import { LazyBoundary } from "../components/LazyBoundary.tsx";
 import { Splitter } from "../components/Splitter.tsx";
+import { useIsLessonMissing } from "../features/overlays/use-is-lesson-missing.ts";
 import { PlaybackBar } from "../features/playback/PlaybackBar.tsx";
 import { showsToolColumn } from "../store/slices/panels.ts";
 import styles from "./Workspace.module.css";
@@ -31,6 +32,7 @@ export function DesktopLayout() {
   const projector = useMedia("(max-width: 1180px)");
   const small = useMedia("(max-width: 940px)");
   const moreTools = usePage((page) => page.moreTools);
+  const hasRun = !useIsLessonMissing();
   const hasColumn = usePage(showsToolColumn);
   const roomy = useRoomyCanvas();
   const [pane, setPane] = useState<number | null>(null);
@@ -59,30 +61,34 @@ export function DesktopLayout() {
             <Drawer />
           </LazyBoundary>
         )}
-        <div className={styles.playbackBar}>
-          <PlaybackBar detailed={moreTools}>
-            <LabActions redo={moreTools} />
-            <MoreToolsButton />
-          </PlaybackBar>
-        </div>
-      </main>
-      <aside className={styles.pane} style={{ width }} aria-label="Explanation pane">
-        {moreTools && (
-          <Splitter
-            name="Width of the explanation"
-            between="column"
-            size={width}
-            {...PANE}
-            onSize={setPane}
-          />
+        {hasRun && (
+          <div className={styles.playbackBar}>
+            <PlaybackBar detailed={moreTools}>
+              <LabActions redo={moreTools} />
+              <MoreToolsButton />
+            </PlaybackBar>
+          </div>
         )}
-        <div className={styles.paneBody}>
-          <HoldDock />
-          <LazyBoundary>
-            <Explain legend={!roomy} />
-          </LazyBoundary>
-        </div>
-      </aside>
+      </main>
+      {hasRun && (
+        <aside className={styles.pane} style={{ width }} aria-label="Explanation pane">
+          {moreTools && (
+            <Splitter
+              name="Width of the explanation"
+              between="column"
+              size={width}
+              {...PANE}
+              onSize={setPane}
+            />
+          )}
+          <div className={styles.paneBody}>
+            <HoldDock />
+            <LazyBoundary>
+              <Explain legend={!roomy} />
+            </LazyBoundary>
+          </div>
+        </aside>
+      )}
     </div>
   );
 }

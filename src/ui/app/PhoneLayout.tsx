@@ -10,6 +10,7 @@ import { panelsFor } from "../features/panel-list.ts";
 import { Dialog } from "../components/Dialog.tsx";
 import { LazyBoundary } from "../components/LazyBoundary.tsx";
 import { Tabs } from "../components/Tabs.tsx";
+import { useIsLessonMissing } from "../features/overlays/use-is-lesson-missing.ts";
 import { PlaybackBar } from "../features/playback/PlaybackBar.tsx";
 import { useViews } from "../features/view-list.ts";
 import type { Sheet } from "../store/slices/panels.ts";
@@ -31,6 +32,7 @@ export function PhoneLayout() {
   const lab = useLab();
   const sheet = usePage((page) => page.sheet);
   const moreTools = usePage((page) => page.moreTools);
+  const hasRun = !useIsLessonMissing();
   // Close any bottom sheet when the window switches to the phone layout, so that the canvas is visible.
   useEffect(() => lab.panels.showCanvas(), [lab]);
   // Scroll to the top when a comparison starts. The Compare button is so far down that the canvases would be out of
@@ -49,18 +51,20 @@ export function PhoneLayout() {
         <Canvases />
         <HoldBar />
         <ChallengeDock />
-        <div className={styles.playbackBar}>
-          <PlaybackBar detailed={false}>
-            <LabActions redo={false} />
-            <MoreToolsButton />
-          </PlaybackBar>
-        </div>
+        {hasRun && (
+          <div className={styles.playbackBar}>
+            <PlaybackBar detailed={false}>
+              <LabActions redo={false} />
+              <MoreToolsButton />
+            </PlaybackBar>
+          </div>
+        )}
         {moreTools && (
           <LazyBoundary>
             <PhoneTools />
           </LazyBoundary>
         )}
-        <Explain legend />
+        {hasRun && <Explain legend />}
       </main>
       {sheet !== null && <OpenSheet key={sheet} sheet={sheet} />}
     </>

@@ -2,9 +2,9 @@ import { useStore } from "zustand";
 import { useInPhase, useLab, usePage } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import { LoadError, LazyBoundary } from "../../components/LazyBoundary.tsx";
-import { SANDBOX, WORKSHOP } from "../../store/routes.ts";
 import { seconds } from "../times.ts";
 import styles from "./Overlays.module.css";
+import { useIsLessonMissing } from "./use-is-lesson-missing.ts";
 import { lazy } from "../../components/lazy.tsx";
 
 const LessonsList = lazy(() =>
@@ -18,9 +18,9 @@ export function Cover() {
   const why = useStore(lab.playback.store, (state) => state.why);
   const lesson = usePage((page) => page.lesson);
   const progress = usePage((page) => page.progress);
-  const card = usePage((page) => page.lessonMeta);
+  const isMissing = useIsLessonMissing();
   const drawn = usePage((page) => page.manifest !== null);
-  if (failed && card === null && lesson !== SANDBOX && lesson !== WORKSHOP) {
+  if (isMissing) {
     return (
       <div role="alert" data-solid="true" className={styles.cover}>
         <p>
