@@ -9,6 +9,12 @@ test("a receive points to its send", () => {
   });
 });
 
+test("a list in flight carries its items", () => {
+  expect(figureOf(play(scenario, "4-late-and-old.txt", 1.475), "three-clocks")).toMatchObject({
+    facts: { flights: [{ items: ["milk"] }, { items: ["milk"] }, { items: ["milk", "bread"] }] },
+  });
+});
+
 test("the overwritten bread is lost", () => {
   expect(figureOf(play(scenario, "1-overwritten.txt", 1.8), "store")).toMatchObject({
     facts: { hasVersions: false, roommates: [{ lost: ["bread"] }, {}, {}] },

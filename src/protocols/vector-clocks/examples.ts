@@ -1,5 +1,5 @@
 /** These pictures show examples that the run doesn't simulate. */
-import { figureMetric, type Illustration } from "#sdk";
+import { figureMetric, fixedPicture, type Illustration } from "#sdk";
 import type { Vector } from "./vector.ts";
 
 export interface Clue {
@@ -17,6 +17,7 @@ const CLUES: readonly Clue[] = [
 ];
 
 export const examples = [
+  fixedPicture("maximum", { name: "vector-clocks/maximum", title: "Build Quinn’s new clock" }),
   figureMetric("alibi", (): Illustration<readonly Clue[]> => ({
     type: "illustration",
     name: "vector-clocks/alibi",

@@ -18,6 +18,8 @@ export interface Flight {
   readonly send: number;
   readonly to: NodeId;
   readonly arrives: Micros;
+  /** The shopping list that the message carries, if any. */
+  readonly items?: readonly string[] | undefined;
 }
 
 interface Events {
@@ -31,15 +33,7 @@ export interface History extends Omit<Events, "delivered"> {
   readonly people: readonly NodeId[];
   readonly until: Micros;
   /** What the picture explains. A `quiz` shows letters in place of the vectors. */
-  readonly topic:
-    | "maximum"
-    | "clocks"
-    | "merge"
-    | "compare"
-    | "past"
-    | "lamport"
-    | "quiz"
-    | "answers";
+  readonly topic: "clocks" | "merge" | "compare" | "past" | "lamport" | "quiz" | "answers";
 }
 
 const [PEOPLE, MAX_MOMENTS] = [3, 20];
@@ -62,10 +56,11 @@ const history = (id: string, title: string, seconds: number, topic: History["top
     start: () => ({ moments: [], flights: [], delivered: 0 }),
     on: {
       send: {
-        Letter(events, { vector }, event) {
+        Letter(events, { vector, items }, event) {
           const send = events.moments.length;
           if (send >= MAX_MOMENTS) return events;
-          const flight = { id: event.message, send, to: event.peer, arrives: event.data.arrives };
+          const { arrives } = event.data;
+          const flight = { id: event.message, send, to: event.peer, arrives, items };
           return { ...add(events, event, vector, null), flights: [...events.flights, flight] };
         },
       },
@@ -84,8 +79,6 @@ const history = (id: string, title: string, seconds: number, topic: History["top
       if (nodes.length !== PEOPLE) return null;
       const people = nodes.map(({ spec }) => spec.id);
       const facts = { moments, flights, people, topic, until: seconds * SECOND };
-      if (topic === "maximum")
-        return { type: "illustration", name: "vector-clocks/maximum", title, facts };
       return { type: "illustration", name: "vector-clocks/history", title, facts };
     },
   });
@@ -96,7 +89,6 @@ const PAST = "A vector counts its causal history";
 
 export const historyPictures = [
   history("three-clocks", MERGE, 1.4, "clocks"),
-  history("maximum", "Pick the taller tower for each friend", 1.4, "maximum"),
   history("merge", MERGE, 1.4, "merge"),
   history("long-merge", MERGE, 3.25, "merge"),
   history("compare", COMPARE, 1.7, "compare"),

@@ -18,8 +18,9 @@ import { Thumb } from "../kit/Thumb.tsx";
 import { createDial } from "../kit/use-dial.ts";
 import { Skyline } from "./parts/Skyline.tsx";
 import { formatVector, signOf, Stamp } from "./parts/Vectors.tsx";
+import { flawIn } from "./parts/verdict.ts";
 
-const RELATIONS = { "<": "before", ">": "after", "=": "the same", "∥": "concurrent" };
+const RELATIONS = { "<": "before", ">": "after", "∥": "concurrent" };
 const HEIGHTS = [0, 1, 2, 3, 4];
 
 interface CardProps {
@@ -31,8 +32,8 @@ interface CardProps {
 }
 
 function Card({ clue, mine, width, height, font }: CardProps) {
-  const sign = signOf(mine, clue.vector);
-  const isMet = sign === clue.sign;
+  const flaw = flawIn(mine, clue);
+  const isMet = flaw === null;
   return (
     <>
       <Panel
@@ -49,7 +50,7 @@ function Card({ clue, mine, width, height, font }: CardProps) {
       </At>
       <Text
         y={0.33 * height}
-        text={`${isMet ? "✓ You’re" : "No, you’re"} ${RELATIONS[sign]}`}
+        text={flaw ?? `✓ You’re ${RELATIONS[clue.sign]}`}
         hue={isMet ? "good" : "bad"}
         size={font}
       />

@@ -9,6 +9,7 @@ import {
   EDGE,
   Envelope,
   Explained,
+  Panel,
   Person,
   SCENERY,
   shade,
@@ -21,6 +22,7 @@ import {
   type Point,
 } from "../kit/index.ts";
 import { Caption } from "./parts/Caption.tsx";
+import { Items } from "./parts/Groceries.tsx";
 import { formatVector, hasNews, hueFor, signOf, Stamp } from "./parts/Vectors.tsx";
 import { countersOf, focusOf, pairOf, trioOf, Workbench } from "./parts/Workbench.tsx";
 
@@ -147,7 +149,20 @@ function Message({ flight, ...props }: Props & { readonly flight: Flight }) {
   return (
     <>
       <Arrow from={from} to={tip} hue={hue} isDashed />
-      <Envelope x={tip[0]} y={tip[1]} hue={hue} size={1.5 * cell} />
+      {flight.items ? (
+        <At x={tip[0]} y={tip[1]}>
+          <Panel
+            x={-0.6 * cell * flight.items.length - 4}
+            y={-0.75 * cell}
+            width={1.2 * cell * flight.items.length + 8}
+            height={1.5 * cell}
+            hue={hue}
+          />
+          <Items items={flight.items} size={1.2 * cell} width={Infinity} />
+        </At>
+      ) : (
+        <Envelope x={tip[0]} y={tip[1]} hue={hue} size={1.5 * cell} />
+      )}
       {hasStamp && (
         <At x={tip[0] + 48} y={tip[1]}>
           <Stamp vector={sent.vector} cell={18} />

@@ -1,38 +1,106 @@
-/** A close-up of the element-wise maximum of a message's timestamp and its recipient's clock. */
-import type { History } from "../../../protocols/vector-clocks/history.ts";
-import { At, SCENERY, Text, type Drawing, type PictureProps } from "../kit/index.ts";
+/** A puzzle in which the learner builds a clock after a receive, and a friend whose entry is wrong complains. */
+import { useState } from "react";
+import type { Vector } from "../../../protocols/vector-clocks/vector.ts";
+import {
+  At,
+  Bubble,
+  ExampleTag,
+  Person,
+  SCENERY,
+  Text,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+import { Button } from "../kit/Button.tsx";
+import { Cheer } from "../kit/Cheer.tsx";
+import { Thumb } from "../kit/Thumb.tsx";
+import { createDial } from "../kit/use-dial.ts";
 import { Skyline } from "./parts/Skyline.tsx";
-import { formatVector } from "./parts/Vectors.tsx";
+import { formatVector, hueFor } from "./parts/Vectors.tsx";
+import { complaintAbout, type Delivery } from "./parts/verdict.ts";
 
-function columnsOf({ flights, moments }: History) {
-  const flight = flights.at(-1);
-  const own = moments.findLast(({ node }) => node === flight?.to)?.vector;
-  if (!flight || !own) return [];
-  const stamp = moments[flight.send]!.vector;
-  const larger = Object.fromEntries(
-    Object.entries(own).map(([id, count]) => [id, Math.max(count, stamp[id]!)]),
-  );
-  return [
-    { label: `${flight.to} has`, vector: own },
-    { label: "Message", vector: stamp },
-    { label: "Taller of each", vector: larger },
+/** No entry is zero, so adding the vectors gives a different answer than taking their maximum. */
+const DELIVERY: Delivery = {
+  receiver: "q",
+  own: { p: 1, q: 3, r: 2 },
+  stamp: { p: 4, q: 2, r: 1 },
+};
+const HEIGHTS = [0, 1, 2, 3, 4, 5];
+
+function Picture({ width, height }: PictureProps<null>) {
+  const { receiver, own, stamp } = DELIVERY;
+  const [answer, setAnswer] = useState<Vector>({ p: 0, q: 0, r: 0 });
+  const [isChecked, setChecked] = useState(false);
+  const [cell, font, person] = width > 500 ? [44, 20, 84] : [29, 13, 50];
+  const complaint = isChecked ? complaintAbout(answer, DELIVERY) : null;
+  const isSolved = isChecked && !complaint;
+  const speaker = complaint?.id ?? receiver;
+  const floor = 0.675 * height;
+  const columns = [
+    { label: `${receiver} before`, vector: own },
+    { label: "p’s message", vector: stamp },
+    { label: `${receiver} after`, vector: answer },
   ];
-}
-
-function Picture({ facts, width, height }: PictureProps<History>) {
-  const [cell, font] = width > 500 ? [62, 24] : [33, 15];
-  const floor = 0.6 * height;
+  const xOf = (column: number) => (width * (2 * column + 1)) / 6;
+  const dialOf = (id: string, i: number) =>
+    createDial(`Entry ${i + 1}`, HEIGHTS, [
+      answer[id]!,
+      (count) => {
+        setAnswer((before) => ({ ...before, [id]: count }));
+        setChecked(false);
+      },
+    ]);
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
+      <rect width={width} height={height} style={{ fill: isSolved ? SCENERY.dawn : SCENERY.sky }} />
       <rect y={floor} width={width} height={height - floor} style={{ fill: SCENERY.wood }} />
-      {columnsOf(facts).map(({ label, vector }, i) => (
-        <At key={i} x={(width * (2 * i + 1)) / 6} y={floor}>
-          <Skyline vector={vector} cell={cell} isHappy={i === 2} />
-          <Text y={2 * cell} text={label} size={font} />
-          {i > 0 && <Text x={-width / 6} y={-cell} text={i === 1 ? "vs." : "→"} size={font} />}
+      <At x={0.65 * person} y={0.6 * person}>
+        <Person
+          id={speaker}
+          size={person}
+          shirt={hueFor(speaker)}
+          mood={complaint ? "sad" : isSolved ? "happy" : "neutral"}
+        />
+        <Bubble
+          x={0.5 * person}
+          side="right"
+          max={0.48 * width}
+          text={
+            complaint?.text ?? (isSolved ? "Every event, exactly once!" : "What do I know now?")
+          }
+          hue={complaint ? "bad" : isSolved ? "good" : undefined}
+          size={font}
+        />
+      </At>
+      {columns.map(({ label, vector }, i) => (
+        <At key={label} x={xOf(i)} y={floor}>
+          <Skyline vector={vector} cell={cell} isHappy={i === 2 && isSolved} />
+          <Text y={1.16 * cell + 12 + 0.8 * font} text={label} size={font} />
+          {i > 0 && <Text x={-width / 6} y={-cell} text={i === 1 ? "and" : "→"} size={font} />}
         </At>
       ))}
+      <At x={xOf(2)} y={floor}>
+        {Object.keys(answer).map((id, i) => (
+          <Thumb
+            key={id}
+            dial={dialOf(id, i)}
+            at={(count) => [(i - 1) * cell, 4 - count * cell]}
+            isBare
+          />
+        ))}
+      </At>
+      <At x={xOf(2)} y={height - font - 4}>
+        <Button
+          label="Check"
+          width={3.2 * cell}
+          height={font + 16}
+          onPress={() => setChecked(true)}
+        >
+          <Text text="Check" hue="blue" size={font} />
+        </Button>
+      </At>
+      <ExampleTag x={8} y={height - 18} anchor="start" size={13} />
+      <Cheer when={isSolved} />
     </>
   );
 }
@@ -42,9 +110,7 @@ export default {
     [720, 450],
     [370, 330],
   ],
-  describe: ({ facts }) =>
-    columnsOf(facts)
-      .map(({ label, vector }) => `${label}: ${formatVector(vector)}.`)
-      .join(" ") || "There is nothing to merge yet.",
+  describe: () =>
+    `In this example, q’s clock is ${formatVector(DELIVERY.own)}, and p’s message carries ${formatVector(DELIVERY.stamp)}. Set the three entries of his clock after the receive.`,
   Picture,
-} satisfies Drawing<History>;
+} satisfies Drawing<null>;

@@ -39,13 +39,23 @@ export function Caption({ index, ...props }: PictureProps<History> & { readonly 
   const row = people.indexOf(node);
   const isAbove = row === 0 || (row === 1 && peer === people[2]);
   const y = (isAbove ? -1 : 1) * (isLarge ? 29 : 23);
+  const items = flights.find((one) => one.send === index)?.items;
+  // A list's label goes underneath and to the left, which keeps it clear of every arrow in the race.
+  if (items && isLarge)
+    return (
+      <Text
+        x={isAbove ? -4 : 0}
+        y={29}
+        anchor={isAbove ? "end" : "middle"}
+        text={`sends to ${peer}`}
+        size={14}
+      />
+    );
   const words = send === null && (you ? CAKE_TEXTS : TEXTS)[`${peer} ${formatVector(vector)}`];
   if (!isLarge && peer)
     return words && !you ? <Text y={y} text={words} hue={hueFor(node)} size={13} /> : null;
   if (words) return <Chip y={1.12 * y} text={words} hue={hueFor(node)} size={14} />;
   if (you) return null;
-  // In the race, Quinn's slow message to Paula passes through this spot.
-  if (props.facts.topic === "clocks" && row === 1 && isAbove) return null;
   if (peer) return <Text y={y} text={send === null ? `texts ${peer}` : "reads it"} size={14} />;
   const earlier = moments.filter(
     (one, i) => i < index && one.node === node && one.send === null && !recipientOf(i),
