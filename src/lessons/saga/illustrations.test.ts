@@ -47,6 +47,12 @@ test("fewer trips get past the last step than the first", () => {
   expect(stops.at(-1)!.booked).toBeLessThan(stops[0]!.booked);
 });
 
+test("the first step is sometimes refunded, but the last step never is", () => {
+  const { stops } = factsAt("4-toy", 60, "funnel") as Funnel;
+  expect(stops[0]!.refunded).toBeGreaterThan(0);
+  expect(stops.at(-1)!.refunded).toBe(0);
+});
+
 test.each([
   ["on", false],
   ["off", true],

@@ -1,5 +1,12 @@
 /** Collects the facts for the race to the hotel, and for the what-ifs about locks, lost updates, and choreography. */
-import { defineChecks, figureMetric, type Illustration, type Micros, type NodeId } from "#sdk";
+import {
+  defineChecks,
+  figureMetric,
+  fixedPicture,
+  type Illustration,
+  type Micros,
+  type NodeId,
+} from "#sdk";
 import { SERVICES, type logEvents } from "./text.ts";
 
 export interface Letter {
@@ -16,12 +23,6 @@ export interface Race {
   readonly letters: readonly Letter[];
   /** What the hotel did about them. */
   readonly deeds: readonly { readonly at: Micros; readonly text: string }[];
-}
-
-export interface Choreography {
-  /** Whether the refusal has already triggered the compensations. */
-  readonly isUndone: boolean;
-  readonly services: readonly NodeId[];
 }
 
 const HOTEL = "hotel";
@@ -67,14 +68,6 @@ export const race = defineChecks<typeof logEvents>().defineMetric<Race>({
   }),
 });
 
-const choreography = (id: string, isUndone: boolean) =>
-  figureMetric(id, (): Illustration<Choreography> => ({
-    type: "illustration",
-    name: "saga/choreography",
-    title: "What if each service told its neighbor?",
-    facts: { services: SERVICES.slice(0, 3), isUndone },
-  }));
-
 const pivot = (id: string, title: string, isPuzzle: boolean) =>
   figureMetric(id, (): Illustration<boolean> => ({
     type: "illustration",
@@ -84,8 +77,13 @@ const pivot = (id: string, title: string, isPuzzle: boolean) =>
   }));
 
 export const examples = [
-  choreography("choreography", false),
-  choreography("choreography-undone", true),
+  fixedPicture(
+    "choreography",
+    { name: "saga/choreography", title: "What if each service told its neighbor?" },
+    SERVICES.slice(0, 3),
+  ),
+  fixedPicture("wiring", { name: "saga/wiring", title: "Who needs to hear each event?" }),
+  fixedPicture("styles", { name: "saga/styles", title: "Two ways to run a saga" }),
   pivot("reorder", "What’s the worst that could happen?", true),
   pivot("recovery", "Which way after a failure?", false),
   figureMetric("acid", (): Illustration<null> => ({

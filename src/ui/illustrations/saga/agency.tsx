@@ -17,34 +17,19 @@ import {
 import { portOf } from "./parts/Bookings.tsx";
 import { DESK_HEIGHT, layoutOf, ROAD } from "./parts/layout.ts";
 import { Desk, Log, Receipt, Traveler } from "./parts/Office.tsx";
-import { isAllSet } from "./parts/remarks.ts";
 import { Land } from "./parts/Scenery.tsx";
 import { SLOWED, Snail } from "./parts/Snail.tsx";
 import { Legs, Service, Step } from "./parts/Stops.tsx";
 import { isBusy } from "./parts/traffic.ts";
-import { Sun } from "./parts/Vacation.tsx";
 
 function Backdrop(props: PictureProps<Agency>) {
-  const { facts, width, height, deciding } = props;
-  const { ground, deskTop, isFull, isNarrow, hasRoad } = layoutOf(props);
-  const { nodeOf } = useEnvironment();
+  const { width, height } = props;
+  const { ground, deskTop, isFull, hasRoad } = layoutOf(props);
   const floor = deskTop + DESK_HEIGHT;
-  const sunMargin = isNarrow ? 52 : 128;
-  const sunnySide = facts.agents.findIndex(
-    (agent) => isAllSet(agent, facts) && nodeOf(agent.client)?.waitingSince === undefined,
-  );
   return (
     <>
       <Land width={width} height={height} ground={ground} />
       {isFull && <rect width={width} height={floor + 4} style={{ fill: SCENERY.wall }} />}
-      {isFull && deciding === null && sunnySide >= 0 && (
-        <Sun
-          key={sunnySide}
-          x={sunnySide === 0 ? sunMargin : width - sunMargin}
-          y={floor + (isNarrow ? 32 : 50)}
-          scale={isNarrow ? 0.55 : 1.05}
-        />
-      )}
       {hasRoad && (
         <rect
           y={height - ROAD - 4}

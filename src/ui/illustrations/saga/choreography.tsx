@@ -1,9 +1,9 @@
-/** A saga with no orchestrator: bookings pass forward between the services, and a refusal passes back. */
-import type { Choreography } from "../../../protocols/saga/diagrams.ts";
+/** A saga with no orchestrator: bookings pass forward between the services. */
 import {
   Arrow,
   At,
   Bubble,
+  Chip,
   ExampleTag,
   Person,
   Text,
@@ -13,12 +13,12 @@ import {
 import { Booking } from "./parts/Bookings.tsx";
 import { Land, Sign } from "./parts/Scenery.tsx";
 
-function Picture({ facts: { services, isUndone }, width, height }: PictureProps<Choreography>) {
+function Picture({ facts: services, width, height }: PictureProps<readonly string[]>) {
   const column = width / services.length;
-  const scale = Math.min(1.1, column / 175);
-  const [ground, last] = [0.7 * height, services.length - 1];
-  const [above, below, bend] = [ground - 105 * scale, ground + 34, 0.1 * height];
-  const size = width > 500 ? 16 : 13;
+  const scale = Math.min(1.3, column / 175);
+  const [ground, last] = [0.86 * height, services.length - 1];
+  const [above, bend] = [ground - 105 * scale, 0.11 * height];
+  const size = width > 500 ? 20 : 13;
   const xOf = (i: number) => (i + 0.5) * column;
   const senderOf = (i: number) => (width > 500 ? `${services[i]} ` : "");
   return (
@@ -29,22 +29,18 @@ function Picture({ facts: { services, isUndone }, width, height }: PictureProps<
         x={0.17 * width}
         y={0.16 * height}
         side="right"
-        text={isUndone ? "Who do I ask about my trip?" : "Two down, one to go!"}
+        text="No agent? Good luck!"
         size={size}
       />
       {services.map((id, i) => (
         <At key={id} x={xOf(i)} y={ground}>
           <Booking
             index={i}
-            guests={isUndone || i === last ? [] : ["c1"]}
+            guests={i === last ? [] : ["c1"]}
             scale={scale}
             isSoldOut={i === last}
           />
-          <Text
-            y={15}
-            text={isUndone && i < last && width > 500 ? `${id}: refunded` : id}
-            size={16}
-          />
+          <Text y={15} text={id} size={16} />
           {i === last && <Sign y={-22 * scale} text="sold out" hue="bad" size={size} />}
         </At>
       ))}
@@ -55,22 +51,18 @@ function Picture({ facts: { services, isUndone }, width, height }: PictureProps<
             to={[xOf(i + 1) - 10, above]}
             bend={bend}
             hue="good"
-            width={5}
-            label={`${i + 1}. ${senderOf(i)}booked`}
+            width={6}
           />
-          {isUndone && (
-            <Arrow
-              from={[xOf(i + 1) - 10, below]}
-              to={[xOf(i) + 10, below]}
-              bend={bend}
-              hue="blue"
-              width={5}
-              label={`${2 * last - i}. ${senderOf(i + 1)}${i + 1 === last ? "refused" : "canceled"}`}
-            />
-          )}
+          <Chip
+            x={xOf(i + 0.5)}
+            y={above - bend}
+            text={`${i + 1}. ${senderOf(i)}booked`}
+            hue="good"
+            size={size}
+          />
         </g>
       ))}
-      <ExampleTag x={width / 2} y={size + 6} size={size} />
+      <ExampleTag x={width - 8} y={16} anchor="end" size={13} />
     </>
   );
 }
@@ -81,6 +73,6 @@ export default {
     [370, 330],
   ],
   describe: ({ facts }) =>
-    `This is a made-up example. Each booking triggers the next: ${facts.services.join(", then ")}.${facts.isUndone ? " A refusal triggers cancellations in the opposite direction." : ""}`,
+    `This is a made-up example. Each booking triggers the next: ${facts.join(", then ")}.`,
   Picture,
-} satisfies Drawing<Choreography>;
+} satisfies Drawing<readonly string[]>;

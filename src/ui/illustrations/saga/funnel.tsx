@@ -9,11 +9,12 @@ const [MAX_RATE, MAX_FACES] = [40, 70];
 
 function totalsOf({ stops, ruinedFraction }: Funnel) {
   const booked = stops.at(-1)?.booked ?? 0;
+  const refunds = stops.reduce((sum, { refunded }) => sum + refunded, 0);
   const ruined = stops.reduce((sum, { refused }) => sum + refused, 0);
   const ended = booked + ruined;
   return {
     booked,
-    summary: `${ruined} of ${ended} trips ruined`,
+    summary: `${ruined} of ${ended} trips ruined, ${refunds} ${refunds === 1 ? "refund" : "refunds"}`,
     isHalf: ended > 50 && ruinedFraction >= 0.44 && ruinedFraction <= 0.56,
   };
 }
@@ -52,7 +53,7 @@ function Crowd({ count, columns, size, emblem }: CrowdProps) {
 function Picture({ facts, width, height }: PictureProps<Funnel>) {
   const [size, face] = width > 500 ? [18, 23] : [13, 12.5];
   const column = width / (facts.stops.length + 2);
-  const ground = 0.74 * height;
+  const ground = (width > 500 ? 0.72 : 0.68) * height;
   const { booked, summary, isHalf } = totalsOf(facts);
   const xOf = (rate: number): number => 24 + ((width - 48) * rate) / MAX_RATE;
   return (
@@ -61,15 +62,24 @@ function Picture({ facts, width, height }: PictureProps<Funnel>) {
       <Chip
         x={width / 2}
         y={22}
-        text={isHalf ? `★ ${summary}: about half!` : summary}
+        text={isHalf ? `★ ${summary}` : summary}
         hue={isHalf ? "good" : "ink"}
         look="solid"
         size={size + 2}
       />
-      {facts.stops.map(({ id, refused }, i) => (
+      {facts.stops.map(({ id, refused, refunded }, i) => (
         <At key={id} x={column * (i + 0.55)} y={ground}>
           <Booking index={i} guests={[]} scale={column / 185} />
           <Text y={13} text={id} size={size} />
+          {refunded > 0 && (
+            <Chip
+              y={size + 21}
+              text={width > 500 ? `${refunded} undone` : `↩ ${refunded}`}
+              hue="blue"
+              look="solid"
+              size={width > 500 ? 15 : 13}
+            />
+          )}
           <At y={-0.6 * column}>
             <Crowd count={refused} columns={4} size={face} emblem="pouting-face" />
           </At>

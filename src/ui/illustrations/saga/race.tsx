@@ -84,13 +84,19 @@ function Message({ letter, ...props }: PictureProps<Race> & { readonly letter: L
       )}
       {type === "Book" && !isLost && share > 0.5 && (
         <At
-          x={(xOf(sent) + xOf(ended ?? props.time)) / 2 - 34}
-          y={from + (share * (to - from)) / 2 + 22}
+          x={(xOf(sent) + xOf(ended ?? props.time)) / 2 - 14}
+          y={from + (share * (to - from)) / 2 + (isNarrow ? 12 : 16)}
         >
           <g transform="scale(-1 1)">
             <Emblem name="snail" size={isNarrow ? 28 : 44} />
           </g>
-          <Text y={isNarrow ? 24 : 34} text="very slow" hue={hue} size={isNarrow ? 13 : 18} />
+          <Text
+            x={-20}
+            y={isNarrow ? 24 : 34}
+            text="very slow"
+            hue={hue}
+            size={isNarrow ? 13 : 18}
+          />
         </At>
       )}
       {type === "Cancel" && (

@@ -5,7 +5,6 @@ import {
   At,
   Bubble,
   Chip,
-  color,
   Explained,
   Mark,
   Text,
@@ -97,6 +96,9 @@ export function Service({ index, ...props }: Props) {
             hue={sign === "paused" ? "warning" : "bad"}
             size={isNarrow ? 13 : 16}
           />
+        )}
+        {id === PIVOT && !isNarrow && !lab && (
+          <Sign y={-62 * scale} text="no refunds" hue="purple" size={14} />
         )}
         {note && isNarrow && !sign && <Sign y={-14 * scale} text={note} hue="good" size={13} />}
         {note && !isNarrow && (
@@ -239,24 +241,16 @@ export function Legs({ index, ...props }: Props) {
   });
 }
 
-/** Draws the point of no return, with a sign where the other steps have their compensations. */
+/** Labels the pivot, in the place where the other steps have their compensations. */
 function Pivot(props: PictureProps<Agency>) {
-  const { column, scale, isNarrow } = layoutOf(props);
+  const { isNarrow } = layoutOf(props);
   return (
-    <>
-      <path
-        d={`M${-column / 2} ${0.7 * ROAD} V${-ROAD - 120 * scale}`}
-        strokeWidth={4}
-        strokeDasharray="9 7"
-        style={{ stroke: color("purple") }}
-      />
-      <Chip
-        y={ROAD / 2 + 1}
-        text={isNarrow ? "Pivot" : "Pivot: no refunds"}
-        hue="purple"
-        look="solid"
-        size={13}
-      />
-    </>
+    <Chip
+      y={ROAD / 2 + 1}
+      text={isNarrow ? "Pivot" : "Pivot: no undo"}
+      hue="purple"
+      look="solid"
+      size={13}
+    />
   );
 }

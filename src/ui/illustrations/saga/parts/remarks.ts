@@ -18,7 +18,7 @@ export function contestRemarkOf(
   side: number,
   isWaiting: boolean,
 ): Remark | null {
-  if (isWaiting) return { text: "One seat!", hue: "ink", mood: "neutral" };
+  if (isWaiting) return { text: "Book me!", hue: "ink", mood: "neutral" };
   if (!isCalledOff) return null;
   return side === 0
     ? { text: "Refunded.", hue: "blue", mood: "neutral" }
