@@ -150,6 +150,12 @@ export const SOLUTIONS: Readonly<Record<string, readonly [beat: string, ...moves
   ],
   "raft-reads/overlap": ["1.3", ["When Bob reads", "during"]],
   "saga/pivot": ["4.2", ["Hotel", "T1"], ["Visa", "T2"], ["Cruise", "T3"]],
+  "saga/wiring": [
+    "8.2",
+    ["Who hears “Car refused”", "Hotel"],
+    ["Who hears “Hotel canceled”", "Flight"],
+    ["Who hears “Flight canceled”", "Alice"],
+  ],
   "scatter-gather/shares": ["2.3", ["Divider 1", "12"]],
   "session-guarantees/counter": [
     "3.4",
@@ -160,4 +166,5 @@ export const SOLUTIONS: Readonly<Record<string, readonly [beat: string, ...moves
   "split-brain/splits": ["6.5", ["Servers on the left", "1"], ["Quorum", "4"]],
   "swim/seesaw": ["4.5", ["Status", "suspected"], ["Incarnation", "#1"]],
   "vector-clocks/alibi": ["3.4", ["Entry 1", "3"], ["Entry 3", "0"], ["Entry 2", "3"]],
+  "vector-clocks/maximum": ["2.6", ["Entry 1", "4"], ["Entry 2", "4"], ["Entry 3", "2"], "Check"],
 };
