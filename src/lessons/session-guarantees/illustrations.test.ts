@@ -6,7 +6,7 @@ const streetAt = (name: string, seconds: number) =>
   figureOf(play(scenario, `${name}.txt`, seconds), "street");
 
 test("a server that lacks the token's write is behind", () => {
-  expect(streetAt("7-price", 1.8)).toMatchObject({
+  expect(streetAt("8-price", 1.8)).toMatchObject({
     facts: {
       tokens: [{ past: "write", vector: { n1: 2 } }, { past: "read" }],
       counters: [{}, { seen: { n1: 1 }, isBehind: true }, {}],
@@ -15,7 +15,7 @@ test("a server that lacks the token's write is behind", () => {
 });
 
 test("Bob stands by once Alice is the visitor", () => {
-  expect(streetAt("7-challenge", 4)).toMatchObject({
+  expect(streetAt("8-challenge", 4)).toMatchObject({
     facts: { visit: { client: "c1" }, bystander: { client: "c2", value: "Fri" } },
   });
 });

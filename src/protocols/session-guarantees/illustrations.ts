@@ -232,10 +232,10 @@ export const diagrams = [
     title: "Does B have the writes that each client needs?",
     facts: {},
   })),
-  figureMetric("prefix", (): Illustration<object> => ({
+  figureMetric("desk", (): Illustration<object> => ({
     type: "illustration",
-    name: "session-guarantees/prefix",
-    title: "The writes that each server has seen",
+    name: "session-guarantees/desk",
+    title: "The help desk",
     facts: {},
   })),
   figureMetric("chain", (): Illustration<object> => ({

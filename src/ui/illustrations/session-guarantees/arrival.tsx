@@ -14,7 +14,7 @@ import {
 } from "../kit/index.ts";
 import { daysOf, Hall } from "./parts/Hall.tsx";
 import { Partygoer } from "./parts/Partygoer.tsx";
-import { Page } from "./parts/Props.tsx";
+import { GROUND, Page } from "./parts/Props.tsx";
 
 /** `pages` are the places of the two reads, and `page` and `hall` are scales. */
 const WIDE = { panel: 250, pages: [70, 196], page: 1.5, x: 450, hall: 1, person: 64, size: 16 };
@@ -47,7 +47,7 @@ function Picture({ facts, width, height }: PictureProps<Street>) {
         width={width}
         height={height - ground + 10}
         rx={12}
-        style={{ fill: SCENERY.sand }}
+        style={{ fill: GROUND }}
       />
       <Panel x={6} y={10} width={panel} height={height - 20} />
       {visitor && <Text x={6 + panel / 2} y={30} text={`What ${visitor} saw`} size={size} />}

@@ -5,7 +5,6 @@ import {
   Chip,
   Emblem,
   ExampleTag,
-  Panel,
   Person,
   SCENERY,
   Text,
@@ -15,7 +14,8 @@ import {
 import { Cheer } from "../kit/Cheer.tsx";
 import { Thumb } from "../kit/Thumb.tsx";
 import { createDial } from "../kit/use-dial.ts";
-import { Ticket, Vector } from "./parts/Props.tsx";
+import { Booth } from "./parts/Booth.tsx";
+import { GROUND, Ticket, Vector } from "./parts/Props.tsx";
 
 type Entries = Readonly<Record<string, number>>;
 
@@ -68,8 +68,8 @@ function Client({
 function Picture({ width, height }: PictureProps<object>) {
   const size = width > 500 ? 20 : 13;
   const [seen, setSeen] = useState(START);
-  const step = 0.14 * width;
-  const xOf = (number: number) => 0.23 * width + step * number;
+  const step = 0.116 * width;
+  const xOf = (number: number) => 0.385 * width + step * number;
   const fetched = SERVERS.reduce((sum, id) => sum + seen[id]! - START[id]!, 0);
   const served = CLIENTS.filter(({ token }) => covers(seen, token)).length;
   const isWon = served >= GOAL && fetched <= MAX_FETCHED;
@@ -80,18 +80,30 @@ function Picture({ width, height }: PictureProps<object>) {
         width={width}
         height={height}
         rx={12}
-        style={{ fill: isWon ? SCENERY.grass : SCENERY.sand }}
+        style={{ fill: isWon ? SCENERY.grass : GROUND }}
       />
 
-      <Panel x={4} y={4} width={width - 8} height={0.5 * height} />
-      <ExampleTag x={width - 10} y={30} anchor="end" size={13} isStacked />
-      <At x={width / 2} y={0.1 * height} scale={size / 12}>
-        <Text x={-58} anchor="end" text="n2 has" size={15} />
-        <Vector ids={SERVERS} vector={seen} hues={{}} />
+      <rect width={width} height={0.5 * height} rx={12} style={{ fill: SCENERY.sky }} />
+      <ExampleTag x={width - 8} y={18} anchor="end" size={13} />
+      <At x={0.175 * width} y={0.29 * height} scale={size / 13}>
+        <Booth
+          counter={{ id: "n2", seen, copies: {}, isBehind: served < GOAL }}
+          isHidden={false}
+          clerk={5}
+          hasCalendar={false}
+        >
+          <Vector ids={SERVERS} vector={seen} hues={{}} />
+        </Booth>
       </At>
       {PEERS.map(({ id, name }, row) => (
-        <At key={id} y={(0.26 + 0.16 * row) * height}>
-          <Text x={0.1 * width} text={`From ${name}`} size={size} />
+        <At key={id} y={(0.215 + 0.205 * row) * height}>
+          <Text
+            x={xOf(0) + 4}
+            y={-1.7 * size}
+            anchor="start"
+            text={`Fetch from ${name}`}
+            size={size}
+          />
           {NUMBERS.slice(1).map((number) => (
             <Chip
               key={number}
@@ -100,7 +112,7 @@ function Picture({ width, height }: PictureProps<object>) {
               width={step - 8}
               hue={number > START[id]! ? "blue" : "gray"}
               look={number <= seen[id]! ? "solid" : "open"}
-              size={1.15 * size}
+              size={size}
             />
           ))}
           <Thumb

@@ -5,12 +5,11 @@ import {
   Emblem,
   Mark,
   Panel,
-  SCENERY,
   Text,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
-import { Cake, ICONS, Page } from "./parts/Props.tsx";
+import { Cake, GROUND, ICONS, Page } from "./parts/Props.tsx";
 
 /** The guarantees, row by row. Each problem is a first step, and a second one that goes wrong. */
 const CELLS = [
@@ -48,7 +47,7 @@ function Picture({ width, height }: PictureProps<object>) {
   const [across, down] = [(width - left) / 2, (height - top) / 2];
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sand }} />
+      <rect width={width} height={height} rx={12} style={{ fill: GROUND }} />
       {["Check before a read", "Check before a write"].map((text, i) => (
         <Text key={text} x={left + across * (i + 0.5)} y={top / 2} text={text} size={size} />
       ))}
@@ -66,7 +65,7 @@ function Picture({ width, height }: PictureProps<object>) {
         >
           <Panel x={3 - across / 2} y={3 - down / 2} width={across - 6} height={down - 6} />
           <Text y={-0.38 * down} text={name} hue="blue" size={size} weight={800} />
-          <At y={-0.04 * down} scale={scale}>
+          <At y={(isWide ? -0.04 : -0.09) * down} scale={scale}>
             <At x={result ? (isWide ? -62 : -50) : -42}>
               <Page value={before} />
               <Text y={34} text={i < 2 ? "wrote" : "saw"} size={13} />
@@ -87,8 +86,8 @@ function Picture({ width, height }: PictureProps<object>) {
             </At>
           </At>
           <Text
-            y={0.39 * down}
-            text={isWide ? `Prevents “${story}”` : story}
+            y={(isWide ? 0.39 : 0.36) * down}
+            text={`Prevents${isWide ? " " : "\n"}“${story}”`}
             size={isWide ? 17 : 13}
           />
         </At>

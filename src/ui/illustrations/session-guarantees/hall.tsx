@@ -19,7 +19,7 @@ import {
 } from "../kit/index.ts";
 import { daysOf, Hall } from "./parts/Hall.tsx";
 import { Guests, Partygoer } from "./parts/Partygoer.tsx";
-import { Page } from "./parts/Props.tsx";
+import { GROUND, Page } from "./parts/Props.tsx";
 
 function Picture({ facts, width, height, messages }: PictureProps<Street>) {
   const { today, booked, isAgreed } = daysOf(facts);
@@ -30,9 +30,11 @@ function Picture({ facts, width, height, messages }: PictureProps<Street>) {
   const isLockedOut = !booking && !isOpen;
   const isWide = width > 500;
   const [scale, size] = isWide ? [1.5, 18] : [1, 13];
-  const [x, ground] = isWide ? [270, 320] : [width / 2, 256];
+  const [x, ground] = isWide ? [isLockedOut ? width / 2 : 270, 320] : [width / 2, 256];
   const visitor = facts.visit?.client;
-  const ids = facts.counters.map(({ id }) => id);
+  // A guest who is locked out comes days later, when the servers have long since synced.
+  const calendars = isLockedOut ? [] : facts.counters;
+  const ids = calendars.map(({ id }) => id);
   /** Returns the point beside a server's calendar where its messages start and end. */
   const portOf = (id: string): Point =>
     isWide ? [698, 88 + 80 * ids.indexOf(id)] : [170 + 74 * ids.indexOf(id), 90];
@@ -52,7 +54,7 @@ function Picture({ facts, width, height, messages }: PictureProps<Street>) {
         width={width}
         height={height - ground + 16}
         rx={12}
-        style={{ fill: SCENERY.sand }}
+        style={{ fill: GROUND }}
       />
       <At x={x} y={ground} scale={scale}>
         <Hall isOpen={isOpen} />
@@ -61,15 +63,15 @@ function Picture({ facts, width, height, messages }: PictureProps<Street>) {
       </At>
       {!booking && (
         <Chip
-          x={isWide ? x : 62}
+          x={isWide || isLockedOut ? x : 62}
           y={isWide ? 44 : 48}
-          text={`Today is${isWide ? " " : "\n"}${today}`}
+          text={`Today is${isWide || isLockedOut ? " " : "\n"}${today}`}
           hue={hueOf(today)}
           size={size + 6}
         />
       )}
-      {isWide && <Panel x={522} y={40} width={174} height={252} />}
-      {facts.counters.map(({ id, copies: { day } }, i) => (
+      {isWide && !isLockedOut && <Panel x={522} y={40} width={174} height={252} />}
+      {calendars.map(({ id, copies: { day } }, i) => (
         <At
           key={id}
           x={isWide ? 646 : 170 + 74 * i}

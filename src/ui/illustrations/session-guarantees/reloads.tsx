@@ -14,6 +14,7 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { GROUND } from "./parts/Props.tsx";
 import { Booth, BOOTH } from "./parts/Booth.tsx";
 
 const CROWD = 20;
@@ -39,7 +40,7 @@ function Picture({ facts: { servers, reads, missed }, width, height }: PicturePr
         width={width}
         height={height - ground + 12}
         rx={12}
-        style={{ fill: SCENERY.sand }}
+        style={{ fill: GROUND }}
       />
       {Array.from({ length: (lots ?? n) - n }, (_, i) => (
         <rect

@@ -34,7 +34,7 @@ import { Exchange } from "./parts/Exchange.tsx";
 import { daysOf, Hall } from "./parts/Hall.tsx";
 import { Guests } from "./parts/Partygoer.tsx";
 import { AttemptTimer } from "./parts/AttemptTimer.tsx";
-import { ICONS, Ticket, useWriteName, Vector } from "./parts/Props.tsx";
+import { GROUND, ICONS, Ticket, useWriteName, Vector } from "./parts/Props.tsx";
 import { Slip } from "./parts/Slip.tsx";
 import { Switches } from "./parts/Switches.tsx";
 
@@ -219,11 +219,16 @@ function OneVisit({ facts, width, height, time, messages, deciding }: PicturePro
     (host?.seen[written.stamp.by] ?? 0) >= written.stamp.counter &&
     written.stamp;
   // The first server just counts up from its own first write, which needs no explanation.
-  const isNumberNews = isSaved && visit.server !== ids[0] && !isForChild && you === null;
+  // A cake's number doesn't matter, because no other order competes with it.
+  const isNumberNews =
+    isSaved && visit.key === "day" && visit.server !== ids[0] && !isForChild && you === null;
   const numbered = isNumberNews && !lost ? latest?.stamp : null;
   // Once a request is served, the check stays only if it made the server fetch something.
   const hasFetched = calls.some(({ to }) => to === host?.id);
-  const hasCheck = checked.length > 0 && !(isSaved && !isForChild) && (!latest || hasFetched);
+  const hasCheck =
+    checked.length > 0 &&
+    !(isSaved && !isForChild && visit.key === "day") &&
+    (!latest || hasFetched);
   const hasParty =
     checked.length > 0 && !hasCheck && latest?.f === "read" && written?.value === booked;
   const previous = facts.trail.at(latest ? -2 : -1);
@@ -247,6 +252,21 @@ function OneVisit({ facts, width, height, time, messages, deciding }: PicturePro
   const besidePreviousX = distance < 0 ? width - 90 : width / 2 + 30 * inward;
   // The child’s story keeps the other client in the picture, unless the party already shows them.
   const hasBystander = isForChild && !(isWide && hasParty) && tokens.length > 0;
+  // If the visitor's token allows a stale read, the writer objects from the far end of the street.
+  const objector =
+    !isForChild &&
+    visit &&
+    latest?.f === "read" &&
+    today !== booked &&
+    !facts.harm &&
+    !hasCheck &&
+    tokens.length > 0 &&
+    bystander?.f === "write" &&
+    bystander.value === booked &&
+    bystander.server === ids[0] &&
+    visit.server === ids[2]
+      ? bystander
+      : null;
 
   return (
     <>
@@ -255,18 +275,18 @@ function OneVisit({ facts, width, height, time, messages, deciding }: PicturePro
         y={ground - 12}
         width={width}
         height={height - ground - CURB + 12}
-        style={{ fill: SCENERY.sand }}
+        style={{ fill: GROUND }}
       />
       <path
         d={`M0 ${height - CURB} H${width} V${height - 12} q0 12 -12 12 H12 q-12 0 -12 -12 Z`}
-        style={{ fill: isPlanning ? SCENERY.sand : SCENERY.stone }}
+        style={{ fill: isPlanning ? GROUND : SCENERY.stone }}
       />
       {isWide &&
         you === null &&
         Array.from(
           { length: ids.length - 1 },
           (_, i) =>
-            // A clerk who makes room for a cake takes the tree’s place.
+            // A cake takes the tree’s place.
             (ids.length === 2 || !counters[i + 1]!.copies["cake"]) && (
               <Emblem
                 key={i}
@@ -291,7 +311,7 @@ function OneVisit({ facts, width, height, time, messages, deciding }: PicturePro
               counter={counter}
               isHidden={isHidden}
               clerk={CLERKS[i]!}
-              aside={isWide && you === null ? (i === 0 ? 80 : -80) : null}
+              aside={isWide && you === null ? (i === 0 ? 78 : -78) : null}
             >
               {facts.tokens.length > 0 && !isHidden && (
                 <Explained as="Version vector: the newest write that this server has from each server">
@@ -399,6 +419,17 @@ function OneVisit({ facts, width, height, time, messages, deciding }: PicturePro
             >
               <Person id={bystander.client} size={0.85 * person} mood="neutral" />
               <Chip y={0.5 * person} text={bystander.client} size={13} />
+            </At>
+          )}
+          {objector && (
+            <At x={xOf(ids[0]!)} y={personY}>
+              <Person id={objector.client} size={person} mood="worried" />
+              <Bubble
+                y={-0.55 * person}
+                text={`But I booked\n${objector.value}!`}
+                hue="warning"
+                size={size}
+              />
             </At>
           )}
           <At key={visit.client} x={xOf(visit.server)}>

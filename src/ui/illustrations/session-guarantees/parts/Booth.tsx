@@ -28,11 +28,13 @@ interface BoothProps {
   readonly isHidden: boolean;
   /** Lists all three keys, which are too many for a picture each. */
   readonly hasList?: boolean;
+  /** Whether the window has a calendar. Without one, the clerk stands in the middle. */
+  readonly hasCalendar?: boolean;
   /** Narrows the walls to this fraction, for a crowded street. */
   readonly squeeze?: number;
   /** The look of the clerk, who shares the window with the calendar. */
   readonly clerk?: number;
-  /** Where the clerk stands while a cake is in the window, or null if the street has no room. */
+  /** Where a table for the cake goes. If the street has no room, the cake takes the clerk’s place. */
   readonly aside?: number | null;
   /** The version vector. */
   readonly children: ReactNode;
@@ -42,6 +44,7 @@ export function Booth({
   counter: { id, copies, isBehind },
   isHidden,
   hasList,
+  hasCalendar = true,
   squeeze = 1,
   clerk,
   aside = null,
@@ -51,7 +54,7 @@ export function Booth({
   const isDown = nodeOf(id)?.status === "crashed";
   const { day, cake } = isHidden ? {} : (copies as Partial<Counter["copies"]>);
   const name = you === id ? `${id} (you)` : id;
-  const clerkX = cake ? aside : 26;
+  const hasClerk = clerk !== undefined && !(cake && aside === null);
   const problem = isDown ? "Crashed" : isBehind ? "Behind" : null;
   return (
     <Clickable subject={{ type: "node", id }} x={-60} y={BOOTH.top - 4} width={120} height={130}>
@@ -84,28 +87,28 @@ export function Booth({
       ) : (
         <Text y={-53} text={name} size={15} weight={800} />
       )}
-      {hasList ? (
-        KEYS.map((key, i) => {
-          const value = copies[key]?.value;
-          if (value === undefined) return null;
-          const hue = isDown ? "gray" : hueOf(value);
-          return <Text key={key} y={18 * i - 17} text={`${key}: ${value}`} hue={hue} size={13} />;
-        })
-      ) : (
-        <At x={cake || clerk !== undefined ? -26 : 0} y={5} opacity={isDown ? 0.6 : 1}>
-          <Explained
-            as={
-              you === null &&
-              day !== undefined &&
-              "Copy: the party’s day, and the write that set it"
-            }
-          >
-            <Page value="?" {...day} />
-          </Explained>
-        </At>
-      )}
-      {clerk !== undefined && clerkX !== null && (
-        <At x={clerkX} y={cake ? 34 : 9}>
+      {hasList
+        ? KEYS.map((key, i) => {
+            const value = copies[key]?.value;
+            if (value === undefined) return null;
+            const hue = isDown ? "gray" : hueOf(value);
+            return <Text key={key} y={18 * i - 17} text={`${key}: ${value}`} hue={hue} size={13} />;
+          })
+        : hasCalendar && (
+            <At x={cake || clerk !== undefined ? -26 : 0} y={5} opacity={isDown ? 0.6 : 1}>
+              <Explained
+                as={
+                  you === null &&
+                  day !== undefined &&
+                  "Copy: the party’s day, and the write that set it"
+                }
+              >
+                <Page value="?" {...day} />
+              </Explained>
+            </At>
+          )}
+      {hasClerk && (
+        <At x={hasCalendar ? 26 : 0} y={9}>
           <Person
             look={clerk}
             size={46}
@@ -115,7 +118,15 @@ export function Booth({
         </At>
       )}
       {cake && !hasList && (
-        <At x={26} y={5} opacity={isDown ? 0.6 : 1}>
+        <At x={aside ?? 26} y={aside === null ? 5 : 8} opacity={isDown ? 0.6 : 1}>
+          {aside !== null && (
+            <path
+              d="M-22 24 h44 v6 l-44 18 Z"
+              transform={`scale(${Math.sign(aside)} 1)`}
+              strokeWidth={1.3}
+              style={{ fill: SCENERY.wood, stroke: EDGE }}
+            />
+          )}
           <Explained as="Cake order: its delivery day, and the write that set it">
             <Cake {...cake} />
           </Explained>

@@ -14,7 +14,7 @@ import {
   type PictureProps,
 } from "../../kit/index.ts";
 import { Booth, BOOTH } from "./Booth.tsx";
-import { Ticket, Vector } from "./Props.tsx";
+import { GROUND, Ticket, Vector } from "./Props.tsx";
 
 /** `shift` is how far a client stands from the middle of its column. */
 const WIDE = {
@@ -54,7 +54,7 @@ export function Busy({ facts, width, height, messages }: PictureProps<BusyStreet
         width={width}
         height={height - ground + 12}
         rx={12}
-        style={{ fill: SCENERY.sand }}
+        style={{ fill: GROUND }}
       />
       {ids.flatMap((a, i) =>
         ids.slice(i + 1).map((b, gap) => {

@@ -33,17 +33,18 @@ export function TokenCheck({
     const name = nameWrite(by, number);
     return write ? `${write.key === "day" ? write.value : write.key} ${name}` : name;
   };
+  // A token names a write, but doesn't hold its value.
   const rows = [
-    [`${id} has`, seen[by] ?? 0],
-    [`${isForChild ? "Ticket" : "Token"} needs`, needed],
+    [`${id} has`, labelOf(seen[by] ?? 0)],
+    [`${isForChild ? "Ticket" : "Token"} needs`, nameWrite(by, needed)],
   ] as const;
   return (
     <>
       <Panel {...CARD} hue={hue} />
-      {rows.map(([text, number], i) => (
+      {rows.map(([text, write], i) => (
         <At key={text} y={32 * i - 32}>
           <Text x={-95} anchor="start" text={text} size={17} />
-          <Chip x={57} width={78} text={labelOf(number)} hue={hue} look="solid" size={17} />
+          <Chip x={57} width={78} text={write} hue={hue} look="solid" size={17} />
         </At>
       ))}
       <Text

@@ -27,6 +27,9 @@ export function useWriteName(): (by: string | undefined, number: number) => stri
     `${isForChild || by === undefined || number > 99 ? "#" : nameOf(by)}${number}`;
 }
 
+/** The color of the ground, which is a lawn in the dark theme because dark sand looks like mud. */
+export const GROUND = `light-dark(${SCENERY.sand}, ${SCENERY.hill})`;
+
 /** The emblems of the write vector and the read vector. */
 export const ICONS = { write: "fountain-pen", read: "eyes" };
 
@@ -117,13 +120,13 @@ export function Vector({ ids, vector, hues }: VectorProps) {
       ]
     : ids.map((id) => ({
         // Three digits leave no room for the server's name.
-        text: vector[id] ? `${vector[id] > 99 ? "" : nameOf(id)}${vector[id]}` : "–",
+        text: `${(vector[id] ?? 0) > 99 ? "" : nameOf(id)}${vector[id] ?? 0}`,
         hue: hues[id],
         isSet: Boolean(vector[id]),
       }));
   const step = VECTOR_WIDTH / cells.length;
   return cells.map(({ text, hue, isSet }, i) => (
-    <At key={i} x={step * (i + 0.5) - VECTOR_WIDTH / 2} opacity={text === "–" && !hue ? 0.4 : 1}>
+    <At key={i} x={step * (i + 0.5) - VECTOR_WIDTH / 2} opacity={isSet || hue ? 1 : 0.6}>
       <rect
         x={1.5 - step / 2}
         y={-9.5}
