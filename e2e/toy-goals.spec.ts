@@ -15,7 +15,7 @@ test("meeting all of a toy's goals earns a star, and a met goal can be replayed"
   const lab = new Lab(page);
   const goals = page.getByRole("region", { name: "Goals" });
   await page.emulateMedia({ reducedMotion: "reduce" });
-  await page.goto("./#/load-balancing?scene=3.4");
+  await page.goto("./#/load-balancing?scene=3.3");
   await expect(goals).toContainText("How this run ends");
   await expect(goals).toContainText("Goals: 1 of");
   await expect(goals.getByText("This one is done for you.")).toHaveCount(1);
@@ -45,7 +45,7 @@ test("meeting all of a toy's goals earns a star, and a met goal can be replayed"
 test("a toy that plays by itself reports its outcome when it reaches its end", async ({ page }) => {
   const goals = page.getByRole("region", { name: "Goals" });
   const reader = new Reader(page);
-  await page.goto("./#/load-balancing?scene=3.3");
+  await page.goto("./#/load-balancing?scene=3.2");
   await reader.button("Next").waitFor();
   await page.evaluate(() => window.netsplit.ready);
   await reader.button("Next").click();
@@ -60,7 +60,7 @@ for (const position of ["3.exercise", "final"])
   }) => {
     const experiment = page.getByRole("region", { name: "Experiment" });
     await page.emulateMedia({ reducedMotion: "reduce" });
-    await page.goto("./#/load-balancing?scene=3.4");
+    await page.goto("./#/load-balancing?scene=3.3");
     await experiment.getByRole("slider").hover();
     const { x, y } = (await experiment.getByRole("slider").boundingBox())!;
     await page.mouse.down();

@@ -144,9 +144,8 @@ export const examples = [
     title: "What if there were three balancers?",
   }),
   fixedPicture("layers", { name: "load-balancing/layers", title: "What can a balancer see?" }),
-  fixedPicture("turns", { name: "load-balancing/turns", title: "Four rounds" }),
   fixedPicture("picks", { name: "load-balancing/picks", title: "25 more customers" }),
   fixedPicture("checks", { name: "load-balancing/checks", title: "Health checks" }),
-  fixedPicture("sticky", { name: "load-balancing/visit", title: "Hana’s cart" }, false),
-  fixedPicture("dns", { name: "load-balancing/visit", title: "No balancer" }, true),
+  fixedPicture("sticky", { name: "load-balancing/visit", title: "Hana’s cart" }),
+  fixedPicture("standby", { name: "load-balancing/standby", title: "A spare balancer" }),
 ];

@@ -21,7 +21,7 @@ function Picture({ width, height }: PictureProps<null>) {
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
-      <rect width={0.19 * width} height={height} rx={12} style={{ fill: SCENERY.sand }} />
+      <rect width={0.19 * width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
       <Panel
         x={xOf(1.22)}
         y={low}
@@ -62,7 +62,13 @@ function Picture({ width, height }: PictureProps<null>) {
             width={4}
             isDashed={at > 1}
           />
-          <Chip x={xOf(at + 0.03)} y={0.5 * height} text="Alive?" hue="blue" size={text} />
+          <Chip
+            x={xOf(at > 1 ? at + 0.04 : at - 0.04)}
+            y={0.5 * height}
+            text="Alive?"
+            hue="blue"
+            size={text}
+          />
         </g>
       ))}
       <Chip x={xOf(1.19)} y={0.34 * height} text="Yes!" hue="good" look="solid" size={text} />

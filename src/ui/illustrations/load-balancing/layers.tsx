@@ -5,6 +5,7 @@ import {
   Chip,
   ExampleTag,
   EDGE,
+  Emblem,
   FAINT,
   SCENERY,
   Text,
@@ -25,7 +26,7 @@ const KINDS = [
   },
   {
     name: "Layer 7",
-    says: "Hana wants\na product page.",
+    says: "Her cookie says s2.\nRight this way!",
     trait: "Slower, but can resend",
     path: `${BOX} l-10 -16 M46 -20 l10 -16`,
   },
@@ -47,14 +48,19 @@ function Picture({ width, height }: PictureProps<null>) {
             rx={8}
             style={{ fill: i ? SCENERY.sky : SCENERY.paper, stroke: FAINT }}
           />
-          <Text y={0.11 * height} text={name} size={18 * scale} />
+          <Text y={0.16 * height} text={name} size={18 * scale} />
           <At y={0.68 * height} scale={scale}>
             <At x={-54} y={-14}>
               <Usher size={76} mood={i ? "happy" : "neutral"} />
-              <Bubble y={-52} shift={34} text={says} size={13} />
+              <Bubble y={-52} shift={40} text={says} size={13} />
             </At>
             <At x={28}>
-              {i === 1 && <Customer name="Hana" y={-40} size={56} mood="happy" />}
+              {i === 1 && (
+                <>
+                  <Customer name="Hana" x={-10} y={-40} size={56} mood="happy" />
+                  <Emblem name="cookie" x={28} y={-31} size={30} />
+                </>
+              )}
               <path
                 d={path}
                 strokeWidth={1.8}
@@ -75,7 +81,7 @@ function Picture({ width, height }: PictureProps<null>) {
           </At>
         </At>
       ))}
-      <ExampleTag x={width / 2} y={0.19 * height} size={width > 500 ? 17 : 13} />
+      <ExampleTag x={12} y={22} anchor="start" size={13} />
     </>
   );
 }

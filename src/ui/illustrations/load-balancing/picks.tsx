@@ -1,5 +1,14 @@
 /** A rush of 25 customers is routed with stale counts. The learner decides how many servers are compared for each. */
-import { At, Chip, Person, type Drawing, type PictureProps } from "../kit/index.ts";
+import {
+  At,
+  Chip,
+  EDGE,
+  Person,
+  SURFACE,
+  Text,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
 import { Cheer } from "../kit/Cheer.tsx";
 import { ServerRows } from "./parts/ServerRows.tsx";
 import { useNamedDial } from "../kit/use-dial.ts";
@@ -22,18 +31,25 @@ function Picture({ width, height }: PictureProps<null>) {
   const text = width > 500 ? 19 : 13;
   const contentsOf = (row: number, size: number) => {
     const [length, front] = [lines[row]!, width - 2.3 * size];
-    const step = (front - 1.2 * size) / Math.max(13, length);
+    const step = (front - 2.3 * size - 14) / Math.max(13, length);
     return (
       <>
+        <circle
+          cx={14 + 0.4 * size}
+          r={0.4 * size}
+          strokeWidth={2}
+          style={{ fill: SURFACE, stroke: EDGE }}
+        />
+        <Text x={14 + 0.4 * size} text={String(COUNTS[row])} size={text} />
         <Chip
-          x={16}
-          anchor="start"
+          x={front - (length - 1) * step - 0.45 * size}
+          anchor="end"
           text={String(length)}
           hue={length > LIMIT ? "bad" : "gray"}
           size={text}
         />
         {Array.from({ length }, (_, i) => (
-          <At key={i} x={front - i * step} opacity={i < COUNTS[row]! ? 0.4 : 1}>
+          <At key={i} x={front - i * step}>
             <Person look={i + 3 * row} size={size} mood={i < LIMIT ? "happy" : "sad"} />
           </At>
         ))}
@@ -51,10 +67,16 @@ function Picture({ width, height }: PictureProps<null>) {
         hues={lines.map((length) => (length > LIMIT ? "bad" : calm))}
         contentsOf={contentsOf}
       />
-      <Chip
-        x={8}
+      <Text
+        x={10}
         y={22}
         anchor="start"
+        text={width > 500 ? "Stale count" : "Stale\ncount"}
+        size={text}
+      />
+      <Chip
+        x={(width > 500 ? 0.5 : 0.42) * width}
+        y={22}
         text={isWon ? "Here, two works best!" : `Longest line: ${longest} (limit ${LIMIT})`}
         hue={calm ?? "bad"}
         look="solid"

@@ -26,7 +26,7 @@ function Picture({ facts: { counters }, width, height }: PictureProps<Store>) {
         width={width}
         height={height}
         rx={12}
-        style={{ fill: isSwamped ? tint("bad") : SCENERY.wall }}
+        style={{ fill: isSwamped ? tint("bad") : SCENERY.sky }}
       />
       <Chip
         x={10}

@@ -30,6 +30,7 @@ import {
 } from "../kit/index.ts";
 import { Checkout, checkoutLayout, LONG_LINE, Usher } from "./parts/Checkout.tsx";
 import { Walker } from "./parts/Customer.tsx";
+import { Awning, Floor, Rope } from "./parts/Shopfront.tsx";
 
 const ALGORITHMS: Readonly<Record<string, string>> = {
   "round-robin": "Round robin",
@@ -44,6 +45,7 @@ const LEVERS = [
   ["weight", "s1: "],
   ["load", ""],
 ] as const;
+const ORDINALS = ["1st", "2nd", "3rd", "4th", "5th"];
 /** What every payment costs, in dollars. */
 const PRICE = 20;
 
@@ -148,7 +150,7 @@ function Message({
           name={name}
           size={size}
           mood={complaint ? "sad" : kind === "For" ? "happy" : "neutral"}
-          isServed={kind === "For" && fate !== "lost"}
+          isServed={kind === "For" && !complaint}
         />
       ) : kind === "Alive" ? (
         <Explained as="Alive: a server’s reply to a health check">
@@ -159,7 +161,7 @@ function Message({
           <Mark kind="unknown" size={0.55 * size} />
         </Explained>
       )}
-      {(fate === "lost" || kind === "Refused") && (
+      {(fate === "lost" || kind === "Refused" || (name && isRepeat)) && (
         <Mark kind="cross" x={0.6 * size} y={-0.4 * size} />
       )}
       {name && isNamed && (
@@ -175,7 +177,7 @@ function Message({
 }
 
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Store>) {
-  const { you, nodeOf, isLab, isForChild, dialFor } = useEnvironment();
+  const { you, nodeOf, isLab, isForChild, isChallenge, dialFor } = useEnvironment();
   const { counters, picked, compared, algorithm, charges, load } = facts;
   const [isWide, isTall] = [width > 500, height > 250];
   const [checkoutsX, usher] = isWide ? [216, isTall ? 92 : 56] : [122, isTall ? 56 : 40];
@@ -206,6 +208,8 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const rope = (front - 24) / 4;
   const post = 0.32 * checkoutsX;
   const hub: Point = [post + 0.55 * usher, 0.56 * height];
+  // The final challenge puts a sticker in the corner of the balancer's area, which must clear his face.
+  const headroom = isChallenge ? 24 : 4;
   const door = { y: (isTall ? 0.2 : 0.27) * height, half: 0.5 * usher };
   const signOf = (i: number): Point => [checkoutsX - (isWide ? 14 : 8), yOf(i)];
   /** Returns a message's place: between the door and the balancer, or on the way from there down a checkout. */
@@ -269,14 +273,14 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   // An old pick would look like the next one, or contradict the counts that have changed since.
   const keepsArrow = load ? !isTall : atDoor?.to !== "lb";
   const isWalking = (name: string) => shown.some(({ label }) => label.endsWith(name));
+  /** Returns how many customers stand in a line, including those whose requests were lost. */
+  const lengthOf = ({ id, length, open }: Counter) =>
+    deciding || isDown(id) ? open.length : length;
+  const hasTurns = algorithm === "round-robin" && isTall && !load && !facts.hasChecks && !deciding;
   const free = counters.find(({ length }) => length === 0);
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
-      <path
-        d={`M${checkoutsX - 30} 0 H12 q-12 0 -12 12 V${height - 12} q0 12 12 12 H${checkoutsX - 30} Z`}
-        style={{ fill: `light-dark(${SCENERY.sand}, ${SCENERY.night})` }}
-      />
+      <Floor width={width} height={height} />
       <Clickable
         subject={{ type: "node", id: "c1" }}
         x={post - door.half - 6}
@@ -285,10 +289,13 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         height={door.y}
       >
         <path
-          d={`M${post - door.half} ${door.y} V${10 + door.half} a${door.half} ${door.half} 0 0 1 ${usher} 0 V${door.y} Z`}
-          strokeWidth={3}
-          style={{ fill: SCENERY.sky, stroke: EDGE }}
+          d={`M${post - door.half} ${door.y} V10 h${usher} V${door.y} Z`}
+          strokeWidth={2.5}
+          style={{ fill: SCENERY.dawn, stroke: EDGE }}
         />
+        <At x={post} y={7}>
+          <Awning width={usher + 12} />
+        </At>
         {[-1, 1, 0].map((i) => (
           <Person
             key={i}
@@ -297,7 +304,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             x={post + 0.26 * i * usher}
             y={door.y - (i ? 0.34 : 0.26) * usher}
             size={0.5 * usher}
-            mood="neutral"
+            mood={isDown("lb") ? "sad" : "neutral"}
           />
         ))}
         {isDown("c1") && <Mark kind="cross" x={post} y={30} size={26} />}
@@ -325,13 +332,11 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
               stroke: FAINT,
             }}
           />
-          {/* A rope on posts marks the line. */}
-          <path
-            d={`M${checkoutsX + 24} ${yOf(i) - 0.22 * size}${` v${0.4 * size} m-5 0 h10 m-5 ${-0.4 * size} q${rope / 2} ${0.4 * size} ${rope} 0`.repeat(4)} v${0.4 * size} m-5 0 h10`}
-            strokeWidth={size / 20}
-            opacity={isTall ? 0.5 : 0}
-            style={{ fill: "none", stroke: `light-dark(${SCENERY.wood}, ${SCENERY.sun})` }}
-          />
+          {isTall && (
+            <At x={checkoutsX + 24} y={yOf(i) - 0.22 * size}>
+              <Rope span={rope} size={size} reach={front - 24 - 46 * lengthOf(counter)} />
+            </At>
+          )}
           {i === picked &&
           !deciding &&
           (keepsArrow || isExpecting(counter.id)) &&
@@ -359,9 +364,10 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
               isPayment={!!charges}
               {...checkout}
               time={time}
-              isBusy={load > 0}
+              isBusy={load > 0 && (isLab || !isDown("lb"))}
               isHidden={deciding !== null}
               charge={charges?.includes(counter.id) ? `$${PRICE}` : null}
+              isOvercharge={charges?.[1] === counter.id}
               hasSign={!isLab && countOf(counter, i) !== null}
             />
             {free &&
@@ -386,9 +392,9 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
       <Clickable
         subject={{ type: "node", id: "lb" }}
         x={post - usher / 2}
-        y={hub[1] - usher / 2 - 4}
+        y={hub[1] - usher / 2 - headroom}
         width={usher}
-        height={usher + 8}
+        height={usher + 4 + headroom}
       >
         <At x={post} y={hub[1]}>
           <Usher
@@ -445,7 +451,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         .map((message) => {
           const [x, y] = placeOf(message);
           // A customer's label would pass under the signs on the way to the checkouts.
-          const isAtSigns = isLab && x > checkoutsX - 76 && x < checkoutsX + 46;
+          const isAtSigns = (isLab || hasTurns) && x > checkoutsX - 76 && x < checkoutsX + 46;
           const isNamed =
             isQuiet && !isAtSigns && (!load || (isSampled(picked) && !isOutside(message)));
           const half = isNamed ? 46 : 25;
@@ -492,9 +498,29 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
               size={Math.max(24, 0.55 * size)}
             />
           )}
+          {hasTurns && !isLab && (
+            <Explained as="Turn order: the solid sign had the latest turn">
+              <Chip
+                text={ORDINALS[i]!}
+                hue="blue"
+                look={i === picked ? "solid" : "soft"}
+                size={isWide ? 16 : 13}
+              />
+            </Explained>
+          )}
           {isSampled(i) && <Emblem name="eyes" x={0.6 * size} size={0.6 * size} />}
         </At>
       ))}
+      {isDown("lb") && isTall && !isLab && (
+        <Bubble
+          x={post + door.half + 4}
+          y={0.6 * door.y}
+          side="right"
+          text={"Anyone\nthere?"}
+          hue="bad"
+          size={isWide ? 15 : 13}
+        />
+      )}
       {lever && (
         <>
           <Text

@@ -1,4 +1,4 @@
-/** Examples of one customer who is tied to a server, by a sticky session or by DNS. */
+/** An example of a customer who is tied to a server by a sticky session. */
 import {
   Arrow,
   At,
@@ -22,8 +22,7 @@ import { Server, Usher } from "./parts/Checkout.tsx";
 import { Customer } from "./parts/Customer.tsx";
 import { useNamedDial } from "../kit/use-dial.ts";
 
-/** The fact is whether DNS picks the server, instead of a balancer. */
-type Props = PictureProps<boolean>;
+type Props = PictureProps<null>;
 
 /** What Hana says after the crash if her cart was kept in B, in the database, or in C. */
 const REACTIONS = ["Where’s\nmy cart?!", "Any server\nwill do!", "What if C\ncrashes?"];
@@ -42,20 +41,6 @@ function Hana({ says, mood, ...props }: Props & { readonly says: string; readonl
       <Customer name="Hana" size={1.1 * size} mood={mood} />
       <Bubble y={-0.6 * size} text={says} size={text} hue={mood === "sad" ? "bad" : undefined} />
     </At>
-  );
-}
-
-function Dns(props: Props) {
-  const { at, place, size, text } = layoutOf(props);
-  return (
-    <>
-      <Hana {...props} says="Hellooo?" mood="sad" />
-      <Arrow from={at(0.21, 0.48)} to={at(0.52, 0.27)} hue="bad" width={5} isLost />
-      <Chip {...place(0.36, 0.38)} text={"Remembered:\nstore = s2"} size={text} />
-      <Emblem name="blue-book" {...place(0.28, 0.76)} size={size} />
-      <Text {...place(0.24, 0.92)} text="DNS now says: store = s3" size={text} />
-      <Bubble {...place(0.7, 0.77)} side="right" text={"I’m right\nhere!"} size={text} />
-    </>
   );
 }
 
@@ -80,7 +65,12 @@ function Sticky(props: Props) {
       <At {...place(0.36, 0.52)}>
         <Usher size={size} />
       </At>
-      <Arrow from={at(0.43, 0.52)} to={at(0.53, isDown ? 0.7 : 0.32)} hue="blue" width={5} />
+      <Arrow
+        from={at(0.43, isDown ? 0.52 : 0.44)}
+        to={at(0.52, isDown ? 0.7 : 0.24)}
+        hue="blue"
+        width={5}
+      />
       {isDown && (
         <Machine
           id="Database"
@@ -89,6 +79,15 @@ function Sticky(props: Props) {
           width={1.25 * size}
           height={size + 20}
           hue={isShared ? "good" : "gray"}
+        />
+      )}
+      {isShared && (
+        <Chip
+          {...place(0.85, 0.82)}
+          text={"Stateless\nservers"}
+          hue="good"
+          look="solid"
+          size={text}
         />
       )}
       {isShared && <Arrow from={at(0.77, 0.58)} to={at(0.68, 0.68)} hue="good" width={5} />}
@@ -112,7 +111,7 @@ function Picture(props: Props) {
         width={0.48 * props.width}
         height={props.height}
         rx={12}
-        style={{ fill: SCENERY.sand }}
+        style={{ fill: SCENERY.sky }}
       />
       <ExampleTag x={8} y={20} anchor="start" size={13} />
       {["s2", "s3"].map((id, i) => (
@@ -130,7 +129,7 @@ function Picture(props: Props) {
           <Text y={0.5 * size + text} text={id} size={1.2 * text} />
         </At>
       ))}
-      {props.facts ? <Dns {...props} /> : <Sticky {...props} />}
+      <Sticky {...props} />
     </>
   );
 }
@@ -140,9 +139,7 @@ export default {
     [720, 450],
     [370, 330],
   ],
-  describe: ({ facts }) =>
-    facts
-      ? "In this example, DNS points to s3, but Hana keeps trying s2, which crashed."
-      : "In this example, a cookie ties Hana to s2, whose memory is where her cart starts out.",
+  describe: () =>
+    "In this example, a cookie ties Hana to s2, whose memory is where her cart starts out.",
   Picture,
-} satisfies Drawing<boolean>;
+} satisfies Drawing<null>;

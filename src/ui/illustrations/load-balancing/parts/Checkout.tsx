@@ -131,6 +131,8 @@ interface CheckoutProps {
   readonly isPayment: boolean;
   /** What this server has charged for the latest payment. */
   readonly charge: string | null;
+  /** Whether another server had already charged for it. */
+  readonly isOvercharge: boolean;
 }
 
 /** Returns the sizes of a checkout's parts, and the position of the front of its line. */
@@ -153,6 +155,7 @@ export function Checkout({
   isBusy,
   isPayment,
   charge,
+  isOvercharge,
 }: CheckoutProps) {
   const { nodeOf, isForChild, isChallenge } = useEnvironment();
   const { id, speed, open } = counter;
@@ -186,15 +189,25 @@ export function Checkout({
           : "happy";
   return (
     <g>
-      <rect
-        x={deskX}
-        y={0.24 * size}
-        width={desk + 4}
-        height={0.24 * size}
-        rx={3}
-        strokeWidth={1.6}
-        style={{ fill: SCENERY.wood, stroke: EDGE }}
-      />
+      {/* The counter is a conveyor belt on a cabinet. */}
+      <g strokeWidth={1.6} style={{ stroke: EDGE }}>
+        <rect
+          x={deskX + 3}
+          y={0.3 * size}
+          width={desk + 4}
+          height={0.18 * size}
+          style={{ fill: tint("purple", 0.45) }}
+        />
+        <rect
+          x={deskX}
+          y={0.24 * size}
+          width={desk + 8}
+          height={0.12 * size}
+          rx={0.06 * size}
+          style={{ fill: SCENERY.metal }}
+        />
+        <path d={`M${deskX + 6} ${0.3 * size} h${desk - 6}`} strokeDasharray="0.5 8" />
+      </g>
       {charge && isForChild && (
         <Emblem name="pizza" x={deskX + desk / 2} y={-0.15 * size} size={0.8 * size} />
       )}
@@ -203,7 +216,7 @@ export function Checkout({
           x={deskX + desk / 2}
           y={-5}
           text={charge}
-          hue="warning"
+          hue={isOvercharge ? "bad" : "good"}
           look="solid"
           size={width > 350 ? 22 : 13}
         />

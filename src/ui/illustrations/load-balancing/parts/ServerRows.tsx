@@ -19,7 +19,7 @@ export function ServerRows({ width, height, dial, hues, contentsOf }: ServerRows
   const xOf = (stop: number) => width * (0.48 + (0.44 * stop) / (dial.stops.length - 1));
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
       <ExampleTag x={width - 8} y={22} anchor="end" size={13} />
       {hues.map((hue, i) => (
         <At key={i} y={44 + row * (i + 0.5)}>
