@@ -39,6 +39,7 @@ import { cutOff, isolateAll, pausePrimary, primaryIn, serversIn } from "./preset
 import {
   album,
   defenses,
+  games,
   labAlbum,
   reigns,
   splits,
@@ -120,6 +121,7 @@ function clusterOf({ servers }: Choices) {
       availability("client", layout),
       failovers,
       voters,
+      ...games,
       album,
       labAlbum,
       reigns,

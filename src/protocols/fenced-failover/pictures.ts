@@ -2,6 +2,7 @@
 import {
   defineChecks,
   figureMetric,
+  fixedPicture,
   formatValue,
   meanDelay,
   nodeSelectors,
@@ -261,6 +262,12 @@ export const splits = figureMetric("splits", (): Illustration<object> => ({
   title: "How many votes should a crown take?",
   facts: {},
 }));
+
+/** Two more examples that the learner plays in the picture. */
+export const games = [
+  fixedPicture("gate", { name: "split-brain/gate", title: "You’re the disk" }),
+  fixedPicture("lease", { name: "split-brain/lease", title: "Is a lease enough?" }),
+];
 
 /** A fixed summary. */
 export const defenses = figureMetric("defenses", (): Illustration<object> => ({

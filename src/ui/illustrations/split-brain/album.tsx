@@ -24,8 +24,9 @@ import {
 } from "../kit/index.ts";
 import { Client } from "../primary-backup/parts/People.tsx";
 import { StampedPhoto } from "./parts/Epoch.tsx";
+import { fenceLine, Lawn } from "./parts/Lawn.tsx";
 import { Server } from "./parts/Server.tsx";
-import { Yard } from "./parts/Yard.tsx";
+import { TurnedAway } from "./parts/TurnedAway.tsx";
 
 type Places = Readonly<Record<string, Point>>;
 
@@ -35,7 +36,7 @@ const WIDE: Places = {
   n1: [160, 196],
   n2: [560, 196],
   n3: [360, 66],
-  disk: [360, 298],
+  disk: [360, fenceLine(720)],
 };
 const NARROW: Places = {
   c1: [26, 70],
@@ -43,7 +44,7 @@ const NARROW: Places = {
   n1: [78, 154],
   n2: [292, 154],
   n3: [185, 48],
-  disk: [185, 226],
+  disk: [185, fenceLine(370)],
 };
 /** This matches the bicycle's delay in final-challenge.md, in simulated µs. The only longer one is the snail's. */
 const SLOW = 500_000;
@@ -199,7 +200,6 @@ function Network({
       (you === null || [one.from, one.to].includes(you) || one.from === "disk"),
   );
   const flying = seen.filter(({ fate }) => fate === "flying");
-  // A rejection is old news once its photo has been saved.
   const latest = spoken
     .slice(-1)
     // A refusal is old news once its candidate has won or given up.
@@ -212,7 +212,11 @@ function Network({
       ({ id, from, to }) =>
         to !== "disk" || !seen.some((one) => one.id > id && one.from === from && cargoOf(one)),
     )
-    .filter(({ from, fate }) => from !== "disk" || fate === "flying" || Boolean(rejected));
+    // In a scene, the photo at the fence shows a rejection. Elsewhere, it's old news once the photo has been saved.
+    .filter(
+      ({ from, fate }) =>
+        from !== "disk" || ((isLab || you !== null) && (fate === "flying" || Boolean(rejected))),
+    );
   // A client's last reply stays in the picture, to show which server it came from.
   const replies = isLab
     ? []
@@ -230,7 +234,8 @@ function Network({
     isLab || you !== null
       ? []
       : SERVERS.flatMap((id) =>
-          [...latest, ...photos].some(({ from, to }) => [from, to].includes(id))
+          [...latest, ...photos].some(({ from, to }) => [from, to].includes(id)) ||
+          seen.some(({ to, label }) => to === id && label.startsWith("rejected"))
             ? []
             : (seen.findLast((one) => one.from === id && one.fate === "arrived" && cargoOf(one)) ??
               []),
@@ -411,7 +416,6 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const { isForChild, you } = useEnvironment();
   const isWide = width > 500;
   const places = isWide ? WIDE : NARROW;
-  const fence = places["disk"]![1];
   const moodOf = (id: string) => (facts.erased?.client === id ? "sad" : undefined);
   const traffic = facts.isLab ? messages : withPendingWrites(messages);
   const { isLab } = facts;
@@ -444,19 +448,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   );
   return (
     <>
-      <rect
-        width={width}
-        height={height}
-        rx={12}
-        style={{ fill: isForChild ? SCENERY.sky : SCENERY.wall }}
-      />
-      <path
-        d={`M0 ${fence + 6} H${width} V${height - 12} q0 12 -12 12 H12 q-12 0 -12 -12 Z`}
-        style={{ fill: isForChild ? SCENERY.water : SCENERY.grass }}
-      />
-      <At y={fence}>
-        <Yard facts={facts} width={width} size={isWide ? 74 : 44} isHidden={deciding !== null} />
-      </At>
+      <Lawn {...{ facts, width, height }} isHidden={deciding !== null} />
       {keepers.map((keeper) => (
         <At key={keeper.id} x={places[keeper.id]![0]} y={places[keeper.id]![1]}>
           <LabNode id={keeper.id} x={-body.width / 2} y={-body.height / 2} {...body}>
@@ -469,6 +461,13 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
               isHidden={deciding !== null && deciding !== keeper.id}
             />
           </LabNode>
+          {hasPhones && !isForChild && deciding === null && keeper.role === "down" && (
+            <Explained as="Pulled plug: this server has no power">
+              <At x={-84} y={22} rotate={90}>
+                <Emblem name="electric-plug" size={44} />
+              </At>
+            </Explained>
+          )}
         </At>
       ))}
       {isLab && network}
@@ -522,6 +521,9 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           </At>
         ))}
       {!isLab && network}
+      {!isLab && you === null && facts.rejected && facts.fence !== null && (
+        <TurnedAway write={facts.rejected} fence={facts.fence} width={width} />
+      )}
     </>
   );
 }

@@ -65,9 +65,9 @@ function Picture({
   const { id: client, isHappy, text } = reactionTo({ periods, fault }, time);
   const waits: { name: string; hue: Hue; from: number; to: number }[] = [];
   if (heard) waits.push({ name: "timeout", hue: "blue", from: heard, to: heard + timeout });
-  // An election's bar grows until someone wins or the fault is over.
-  const until = won ?? (fired && !fault?.to ? time : null);
-  const election = heard && until ? { from: heard + timeout, to: until } : null;
+  // An election's bar includes its random wait, and grows until someone wins or the fault is over.
+  const until = won ?? fault?.to ?? time;
+  const election = heard && until > heard + timeout ? { from: heard + timeout, to: until } : null;
   if (election) waits.push({ name: "election", hue: "purple", ...election });
   return (
     <>
@@ -78,7 +78,7 @@ function Picture({
             id={client}
             y={0.33 * height}
             size={isWide ? 104 : 64}
-            mood={isHappy ? "happy" : "sad"}
+            mood={!isHappy ? "sad" : periods.at(-1)?.primaries.length === 0 ? "worried" : "happy"}
           />
           <Chip
             y={0.72 * height}
@@ -182,7 +182,7 @@ function Picture({
         <Text
           x={Math.min(width - 60, xOf((election.from + election.to) / 2))}
           y={foot + 10}
-          text="election"
+          text={!isWide ? "election" : fired ? "random wait + vote" : "random wait"}
           hue="purple"
           size={isWide ? 15 : 13}
         />
@@ -197,9 +197,7 @@ function Picture({
           hue="gray"
         />
       ))}
-      {heard && (
-        <Handle setting="set silence" at={(wait) => [xOf(heard + wait), waitY + 4]} isBare />
-      )}
+      {heard && <Handle setting="set silence" at={(wait) => [xOf(heard + wait), waitY]} isBare />}
     </>
   );
 }

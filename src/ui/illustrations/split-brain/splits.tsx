@@ -26,7 +26,7 @@ function verdictOf(quorum: number, crowns: number): { text: string; hue: Hue } {
   if (crowns === 2) return { text: "Split brain! Both sides have a quorum.", hue: "bad" };
   if (quorum < MAJORITY) return { text: "One crown, but try moving the partition.", hue: "gray" };
   return quorum === MAJORITY
-    ? { text: `That’s it! Two crowns would take ${2 * quorum} votes.`, hue: "good" }
+    ? { text: `That’s it! Only one side can have ${quorum} of ${COUNT}.`, hue: "good" }
     : { text: `Safe, but losing ${COUNT - quorum + 1} blocks every election.`, hue: "warning" };
 }
 

@@ -17,7 +17,7 @@ import {
 import { StampedPhoto } from "./Epoch.tsx";
 
 interface YardProps {
-  readonly facts: Album;
+  readonly facts: Pick<Album, "blocks" | "first" | "fence" | "rejected" | "erased" | "isLab">;
   readonly width: number;
   /** The size of a photo in the album. */
   readonly size: number;
@@ -74,12 +74,14 @@ export function Yard({
   size,
   isHidden,
 }: YardProps) {
-  const { isForChild, nodeOf } = useEnvironment();
+  const { isForChild, nodeOf, you } = useEnvironment();
   const status = isLab ? nodeOf("disk")?.status : "up";
   const isDown = status === "crashed";
   // The child's story has no numbers until someone checks them.
   const hasEpochs = !isForChild || fence !== null;
   const isWide = width > 500;
+  // A scene shows a rejected photo with `TurnedAway`. Elsewhere, the links need that space.
+  const isScene = !isLab && you === null;
   const font = isWide ? 16 : 13;
   const pitch = size + (isWide ? 28 : 18);
   const [half, top] = [1.5 * pitch + 4, isWide ? 26 : 20];
@@ -192,12 +194,9 @@ export function Yard({
         )}
         {isDown && <Mark kind="cross" x={-half - 4} y={top} size={isWide ? 28 : 20} />}
       </LabNode>
-      {rejected && !isHidden && (
+      {rejected && !isScene && !isHidden && (
         <At x={(isWide ? 50 : 19) - width / 2} y={isWide ? -74 : -33} rotate={isWide ? -6 : 0}>
           <Reject snapshot={rejected} size={isWide ? 62 : 32} isBeside={!isWide} />
-          {isWide && !isForChild && fence !== null && rejected.epoch < fence && (
-            <Text y={112} text={`e${rejected.epoch} < e${fence}`} size={20} />
-          )}
         </At>
       )}
       {erased && !isHidden && (

@@ -1,0 +1,32 @@
+import type { ComponentProps } from "react";
+import { At, SCENERY, useEnvironment } from "../../kit/index.ts";
+import { Yard } from "./Yard.tsx";
+
+type LawnProps = Omit<ComponentProps<typeof Yard>, "size"> & { readonly height: number };
+
+/** Returns the height at which the fence crosses a picture. */
+export const fenceLine = (width: number) => (width > 500 ? 298 : 226);
+
+/** Draws a picture's background, with the disk on the ground below the fence's line. */
+export function Lawn({ height, ...yard }: LawnProps) {
+  const { isForChild } = useEnvironment();
+  const { width } = yard;
+  const fence = fenceLine(width);
+  return (
+    <>
+      <rect
+        width={width}
+        height={height}
+        rx={12}
+        style={{ fill: isForChild ? SCENERY.sky : SCENERY.wall }}
+      />
+      <path
+        d={`M0 ${fence + 6} H${width} V${height - 12} q0 12 -12 12 H12 q-12 0 -12 -12 Z`}
+        style={{ fill: isForChild ? SCENERY.water : SCENERY.grass }}
+      />
+      <At y={fence}>
+        <Yard {...yard} size={width > 500 ? 74 : 44} />
+      </At>
+    </>
+  );
+}
