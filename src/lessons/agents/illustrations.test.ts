@@ -20,9 +20,6 @@ test.each([
   ["4-agent-crash", 4.5, "disks", "heard", "failed"],
   ["4-manager-crash", 3.6, "disks", "contract", { job: 1, agent: "b1", number: "1" }],
   ["4-manager-crash", 4.05, "disks", "heard", null],
-  ["5-race", 3.55, "blackboard", "saves.1.erased", ["a1"]],
-  ["5-race", 3.55, "versions", "saves.1.isRejected", true],
-  ["5-race", 3.55, "versions", "saves.2.authors", ["a1", "b1"]],
   ["5-two-ends", 3.55, "race", "reported", ["canceled", "completed"]],
   ["6-one-mistake", 4, "menu", "dishes.12.result", "wrong"],
 ])("%s at %d s: the picture “%s” has the right %s", (run, time, id, path, value) => {

@@ -8,7 +8,6 @@ import { lab } from "./lab.ts";
 import { MANAGER, managerNode, SKILL } from "../../protocols/agents/manager.ts";
 import type { AgentCard } from "../../protocols/agents/messages.ts";
 import { examples, pictures } from "../../protocols/agents/restaurant.ts";
-import { blackboards } from "../../protocols/agents/blackboard.ts";
 import { steps } from "../../protocols/agents/close-ups.ts";
 import { finalStates, flaws, stranded, tally } from "../../protocols/agents/metrics.ts";
 import { doneOnce, oneFinalState } from "../../protocols/agents/invariants.ts";
@@ -58,7 +57,7 @@ export const scenario = lesson({
   lab,
   rules,
   monitors: [doneOnce, oneFinalState, jobsEnd],
-  metrics: [tally, steps, flaws, finalStates, stranded, ...pictures, ...examples, ...blackboards],
+  metrics: [tally, steps, flaws, finalStates, stranded, ...pictures, ...examples],
   operations: ["delegate", "cancel"].map((f) => ({ f, label: f, arguments: [] })),
   timers: ["nextJob", "deadline", "timeout", ...Object.keys(DELAYS)],
   recovery: 10 * SECOND,

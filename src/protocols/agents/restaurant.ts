@@ -264,7 +264,16 @@ export const examples = [
     { name: "agents/checkpoints", title: "How often should Bolt save?" },
     MENU,
   ),
-  fixedPicture("votes", { name: "agents/votes", title: "Does the cake have nuts?" }),
+  fixedPicture(
+    "blackboard",
+    { name: "agents/blackboard", title: "What if two agents share one menu?" },
+    [12, 9].map(dishAt),
+  ),
+  fixedPicture(
+    "votes",
+    { name: "agents/votes", title: "Which dishes does each agent get right?" },
+    [15, 9, 6, 13, 18].map(dishAt),
+  ),
 ];
 
 const lengths = figureMetric("lengths", ({ settings }): Illustration<Lengths> => ({

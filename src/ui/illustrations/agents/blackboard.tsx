@@ -1,109 +1,177 @@
-/** Draws a shared menu from top to bottom: as both agents read it, and then after each save. */
-import type { Blackboard, Save } from "../../../protocols/agents/blackboard.ts";
-import { Arrow, At, Chip, Emblem, SCENERY, Text } from "../kit/index.ts";
-import type { Drawing, PictureProps } from "../kit/index.ts";
+/** A game in which the learner orders two agents' edits of one menu, first without a version check and then with one. */
+import { useState } from "react";
+import type { Dish } from "../../../protocols/agents/menu.ts";
+import { Button } from "../kit/Button.tsx";
+import { Cheer } from "../kit/Cheer.tsx";
+import { Arrow, At, Chip, EDGE, Emblem, ExampleTag, SCENERY, Text } from "../kit/index.ts";
+import type { Drawing, Hue, PictureProps } from "../kit/index.ts";
 import { AGENT_HUES, Robot } from "./parts/Agent.tsx";
+import { copy, save, START, type Desk, type Sheet } from "./parts/editing.ts";
 
-function captionOf(save: Save | null, checksVersions: boolean): string {
-  if (!save) return "Both copy\nthe menu";
-  if (!checksVersions) return `${save.agent} saves\nits whole copy`;
-  if (save.isRejected) return `${save.agent} edited v${save.basedOn}:\nrejected`;
-  return save.basedOn > 1
-    ? `${save.agent} redoes it\non v${save.basedOn}: saved`
-    : `${save.agent} edited v${save.basedOn}:\nsaved`;
+/** Each agent translates the dish at its own index. */
+const AGENTS = [
+  { id: "a1", name: "Ace" },
+  { id: "b1", name: "Bolt" },
+];
+/** The second round starts just before the conflict, with both agents holding a copy of the first version. */
+const CHECKED = AGENTS.reduce<Desk>((desk, { id }) => copy(desk, id), {
+  ...START,
+  checksVersions: true,
+});
+
+function verdictOf({ board, checksVersions, erased, rejected }: Desk): { text: string; hue: Hue } {
+  const isComplete = board.authors.length === AGENTS.length;
+  if (erased) return { text: `Lost update! A stale copy erased ${erased}’s work.`, hue: "bad" };
+  if (rejected)
+    return {
+      text: `Rejected! ${rejected}’s copy was older than v${board.version}.`,
+      hue: "warning",
+    };
+  if (checksVersions)
+    return isComplete
+      ? { text: "The version check saved both translations.", hue: "good" }
+      : { text: "Round 2: Get both dishes translated.", hue: "ink" };
+  return isComplete
+    ? { text: "Taking turns is safe. What if they overlap?", hue: "warning" }
+    : { text: "Round 1: Make one agent erase the other’s work.", hue: "ink" };
 }
 
-function Picture({
-  facts: { dishes, saves, checksVersions },
-  width,
-  height,
-}: PictureProps<Blackboard>) {
-  const size = width > 500 ? 19 : 13;
-  const row = (height - 12) / (saves.length + 1);
-  const [start, left] = [0.19 * width, 0.48 * width];
+interface PageProps {
+  readonly sheet: Sheet;
+  readonly dishes: readonly Dish[];
+  readonly title: string;
+  readonly font: number;
+  readonly erased?: string | undefined;
+  readonly isShared?: boolean;
+}
+
+/** Draws a menu, centered on the origin. */
+function Page({ sheet, dishes, title, font, erased, isShared }: PageProps) {
+  const [right, low] = [6.2 * font, 3 * font];
+  return (
+    <>
+      <rect
+        x={-right}
+        y={-low}
+        width={2 * right}
+        height={2 * low}
+        rx={6}
+        strokeWidth={isShared ? 7 : 1.5}
+        style={{ fill: SCENERY.paper, stroke: isShared ? SCENERY.wood : EDGE }}
+      />
+      <Text y={-1.9 * font} text={title} hue="gray" size={font} />
+      {dishes.map(({ emblem, spanish, right: english }, i) => {
+        const { id } = AGENTS[i]!;
+        return (
+          <At key={id} x={2.2 * font - right} y={(1.9 * i - 0.1) * font}>
+            <Emblem name={emblem} x={-font} size={1.5 * font} />
+            {sheet.authors.includes(id) ? (
+              <Chip anchor="start" text={english} hue={AGENT_HUES[id]} size={font} />
+            ) : (
+              <Text
+                x={4}
+                anchor="start"
+                text={spanish}
+                hue={erased === id ? "bad" : undefined}
+                size={font}
+                weight={erased === id ? 680 : 500}
+              />
+            )}
+          </At>
+        );
+      })}
+    </>
+  );
+}
+
+function Picture({ facts: dishes, width, height }: PictureProps<readonly Dish[]>) {
+  const [desk, setDesk] = useState(START);
+  const { board, copies, checksVersions, erased, rejected } = desk;
+  const isComplete = board.authors.length === AGENTS.length;
+  const isWide = width > 500;
+  const [font, boardY, deskY] = isWide ? [18, 130, 308] : [13, 84, 226];
+  const numbered = (title: string, { version }: Sheet) =>
+    checksVersions ? `${title}: v${version}` : title;
+  const moves = erased
+    ? [{ label: "Check versions", next: CHECKED, x: 0.5 }]
+    : isComplete
+      ? [{ label: "Start over", next: START, x: 0.5 }]
+      : AGENTS.map(({ id, name }, i) => ({
+          label: `${name} ${copies[id] ? "saves" : "copies"}`,
+          next: copies[id] ? save(desk, id) : copy(desk, id),
+          x: 0.25 + 0.5 * i,
+        }));
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
-      {[null, ...saves].map((save, i) => (
-        <At key={i} y={6 + row * (i + 0.5)}>
-          {(save ? [save] : dishes).map(({ agent }, k, all) => (
+      <g aria-live="polite">
+        <Chip x={width / 2} y={1.4 * font} {...verdictOf(desk)} look="solid" size={font + 1} />
+      </g>
+      <ExampleTag x={width - 6} y={4.4 * font} anchor="end" size={13} isStacked />
+      <At x={width / 2} y={boardY}>
+        <Page
+          {...{ dishes, erased }}
+          sheet={board}
+          title={numbered("Shared menu", board)}
+          font={isWide ? 22 : 13}
+          isShared
+        />
+      </At>
+      {AGENTS.map(({ id }, i) => {
+        const [x, side] = [width * (0.25 + 0.5 * i), 2 * i - 1];
+        const sheet = copies[id];
+        const face =
+          erased === id
+            ? "glum"
+            : rejected === id
+              ? "puzzled"
+              : sheet
+                ? "busy"
+                : board.authors.includes(id)
+                  ? "proud"
+                  : "idle";
+        return (
+          <g key={id}>
             <At
-              key={agent}
-              x={width * (0.1 + 0.085 * (k - (all.length - 1) / 2))}
-              scale={width / (save ? 620 : 820)}
+              x={width / 2 + side * 0.39 * width}
+              y={deskY - (isWide ? 116 : 76)}
+              scale={isWide ? 1.25 : 0.72}
             >
-              <Robot
-                hue={AGENT_HUES[agent]!}
-                face={save ? (save.isRejected ? "puzzled" : "proud") : "idle"}
-              />
+              <Robot hue={AGENT_HUES[id]!} face={face} />
             </At>
-          ))}
-          <Text
-            x={(start + left) / 2 - 4}
-            y={-0.8 * size}
-            text={captionOf(save, checksVersions)}
-            size={size}
-          />
-          <Arrow
-            from={[save ? start : left - 12, 1.2 * size]}
-            to={[save ? left - 12 : start, 1.2 * size]}
-            hue={save ? AGENT_HUES[save.agent]! : "gray"}
-            width={4}
-            isLost={save?.isRejected === true}
-          />
-          <rect
-            x={left}
-            y={-0.42 * row}
-            width={width - left - 8}
-            height={0.84 * row}
-            rx={6}
-            strokeWidth={5}
-            style={{ fill: SCENERY.paper, stroke: SCENERY.wood }}
-          />
-          {dishes.map(({ agent, emblem, spanish, right }, k) => (
-            <At key={agent} y={0.36 * row * (k - 0.5)}>
-              <Emblem name={emblem} x={left + 1.3 * size} size={1.6 * size} />
-              {save?.authors.includes(agent) ? (
-                <Chip
-                  x={left + 2.4 * size}
-                  anchor="start"
-                  text={right}
-                  hue={AGENT_HUES[agent]}
-                  size={size}
-                />
+            {(sheet || rejected === id) && (
+              <Arrow
+                from={[x - side * 2 * font, deskY - 3.3 * font]}
+                to={[width / 2 + side * 3 * font, boardY + 4.2 * font]}
+                hue={AGENT_HUES[id]}
+                width={4}
+                isDashed
+                isLost={rejected === id}
+              />
+            )}
+            <At x={x} y={deskY}>
+              {sheet ? (
+                <Page {...{ sheet, dishes, font }} title={numbered(`${id}’s copy`, sheet)} />
               ) : (
-                <Text
-                  x={left + 2.4 * size}
-                  anchor="start"
-                  text={spanish}
-                  hue={save?.erased.includes(agent) ? "bad" : undefined}
-                  size={size}
-                  weight={500}
-                />
+                <Chip text={`\n${id} has no copy\n`} look="open" width={12.4 * font} size={font} />
               )}
             </At>
-          ))}
-          {save && save.erased.length > 0 && (
-            <Chip
-              x={(left + width) / 2}
-              y={-0.42 * row}
-              text={`${save.erased.join(", ")}’s work is lost`}
-              hue="bad"
-              look="solid"
-              size={size}
-            />
-          )}
-          {checksVersions && (
-            <Chip
-              x={width - 8 - 1.4 * size}
-              text={`v${save?.version ?? 1}`}
-              hue="ink"
-              look="solid"
-              size={size}
-            />
-          )}
+          </g>
+        );
+      })}
+      {moves.map(({ label, next, x }, i) => (
+        <At key={i} x={x * width} y={height - (isWide ? 42 : 30)}>
+          <Button
+            label={label}
+            width={11 * font}
+            height={isWide ? 52 : 44}
+            onPress={() => setDesk(next)}
+          >
+            <Text text={label} size={font + 2} />
+          </Button>
         </At>
       ))}
+      <Cheer when={checksVersions && isComplete} />
     </>
   );
 }
@@ -113,12 +181,7 @@ export default {
     [720, 450],
     [370, 330],
   ],
-  describe: ({ facts }) =>
-    facts.saves
-      .map(
-        ({ agent, isRejected, authors }) =>
-          `${agent}’s save is ${isRejected ? "rejected" : "accepted"}, and the menu has the work of ${authors.join(" and ")}.`,
-      )
-      .join(" "),
+  describe: () =>
+    "An example. Ace and Bolt each copy a shared menu, translate one dish, and save the whole copy.",
   Picture,
-} satisfies Drawing<Blackboard>;
+} satisfies Drawing<readonly Dish[]>;

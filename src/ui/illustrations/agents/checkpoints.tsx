@@ -1,4 +1,4 @@
-/** A game of spacing checkpoints. A save and a dish take a second each, and the crash comes just before the last save. */
+/** A game of spacing checkpoints. A save and a dish take a second each, and the crash comes on the last dish. */
 import { useState } from "react";
 import {
   At,
@@ -24,7 +24,7 @@ const INTERVALS = [1, 2, 4, 5, 10, 20];
 const [PER_ROW, BUDGET] = [10, 10];
 
 function remarkOn(saves: number, redone: number): string {
-  if (saves + redone <= BUDGET) return "Crash? What crash?";
+  if (saves + redone <= BUDGET) return `Only ${redone} dishes to redo!`;
   return saves > redone ? "I spend all day saving!" : `I have to redo ${redone} dishes!`;
 }
 
@@ -35,7 +35,7 @@ function Picture({ facts: dishes, width, height }: PictureProps<readonly string[
     (width - 40) / PER_ROW,
     (width - 32) / (dishes.length + 1),
   ];
-  const saves = dishes.length / interval;
+  const saves = dishes.length / interval - 1;
   const isWon = saves + interval <= BUDGET;
   return (
     <>
@@ -63,14 +63,14 @@ function Picture({ facts: dishes, width, height }: PictureProps<readonly string[
             style={{ fill: i < dishes.length - interval ? SURFACE : tint("bad", 0.45) }}
           />
           <Emblem name={name} size={0.58 * pitch} />
-          {(i + 1) % interval === 0 && (
+          {(i + 1) % interval === 0 && i < dishes.length - 1 && (
             <Explained as="Checkpoint: Bolt saves its progress here">
               <Emblem name="floppy-disk" x={0.42 * pitch} y={0.33 * pitch} size={0.48 * pitch} />
             </Explained>
           )}
           {i === dishes.length - 1 && (
             <Explained as="Crash: the red dishes weren’t saved yet">
-              <Emblem name="collision" x={0.4 * pitch} y={-0.25 * pitch} size={0.7 * pitch} />
+              <Emblem name="collision" x={0.4 * pitch} y={0.25 * pitch} size={0.7 * pitch} />
             </Explained>
           )}
         </At>
@@ -118,6 +118,6 @@ export default {
     [370, 330],
   ],
   describe: () =>
-    "An example with 20 dishes. Saving every 4 or 5 dishes costs 9 extra seconds. Saving more or less often costs more.",
+    "An example with 20 dishes. Saving every 4 or 5 dishes costs 8 extra seconds. Saving more or less often costs more.",
   Picture,
 } satisfies Drawing<readonly string[]>;

@@ -9,7 +9,6 @@ import {
   Explained,
   FAINT,
   Link,
-  Mark,
   Person,
   SCENERY,
   shareLeft,
@@ -66,7 +65,9 @@ function Front({ facts, width, height, time, deciding }: Props) {
   const y = height / 2 - (height < 180 && width > 120 ? 24 : 12);
   return (
     <>
-      <Bistro width={width} height={height} />
+      <At opacity={isDown ? 0.35 : 1}>
+        <Bistro width={width} height={height} />
+      </At>
       <Person
         id="c1"
         x={width / 2}
@@ -77,13 +78,22 @@ function Front({ facts, width, height, time, deciding }: Props) {
       {reaction && deciding === null && height >= 180 && (
         <Bubble
           x={width / 2}
-          y={y - size / 2 - (timer ? 13 : 2)}
+          y={y - size / 2 - (timer ? 19 : 2)}
           text={width > 120 ? reaction.long : reaction.short}
           hue={reaction.mood === "neutral" ? undefined : "warning"}
           size={width > 120 ? 15 : 13}
         />
       )}
-      {isDown && <Mark kind="cross" x={width - 18} y={y - size / 2} />}
+      {isDown && (
+        <Chip
+          x={width / 2}
+          y={y + size / 2 + 35}
+          text="crashed"
+          hue="bad"
+          look="solid"
+          size={width > 120 ? 16 : 13}
+        />
+      )}
       {isLab && repeats > 0 && (
         <Chip
           x={width / 2}

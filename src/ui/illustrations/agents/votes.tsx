@@ -1,71 +1,106 @@
-/** An example of two teams that vote on the cake's translation. */
-import {
-  At,
-  Bubble,
-  Chip,
-  ExampleTag,
-  Person,
-  SCENERY,
-  Text,
-  type Drawing,
-  type PictureProps,
-} from "../kit/index.ts";
+/** A game of hiring three translators whose majority vote gets every dish right. */
+import { useState } from "react";
+import type { Dish } from "../../../protocols/agents/menu.ts";
+import { Pressable } from "../kit/Button.tsx";
+import { Cheer } from "../kit/Cheer.tsx";
+import { At, Bubble, Chip, Emblem, ExampleTag, Mark, Panel } from "../kit/index.ts";
+import { Person, SCENERY, Text, type Drawing, type PictureProps } from "../kit/index.ts";
 import { Robot } from "./parts/Agent.tsx";
+import { isOutvoted, TEAM_SIZE, TRANSLATORS, type Translator } from "./parts/teams.ts";
 
-const TEAMS = [
-  {
-    name: "Three copies of Bolt",
-    hues: ["orange", "orange", "orange"],
-    result: "Wrong,\n3 to 0",
-    isRight: false,
-  },
-  {
-    name: "Three unrelated agents",
-    hues: ["orange", "purple", "cyan"],
-    result: "Right,\n2 to 1",
-    isRight: true,
-  },
-] as const;
-
-function Picture({ width, height }: PictureProps<null>) {
-  const font = width > 500 ? 20 : 13;
+function Picture({ facts: dishes, width, height }: PictureProps<readonly Dish[]>) {
+  const [team, setTeam] = useState<readonly Translator[]>([]);
+  const isFull = team.length === TEAM_SIZE;
+  const blunder = isFull ? dishes.find(({ emblem }) => isOutvoted(team, emblem)) : undefined;
+  const isWon = isFull && !blunder;
+  const isWide = width > 500;
+  const [font, top, row] = isWide ? [19, 58, 52] : [13, 40, 40];
+  const xOf = (dish: number) => width * (0.4 + 0.095 * dish);
+  const foot = top + row * TRANSLATORS.length;
+  const remark = blunder
+    ? `“${blunder.wrong}”?! That mistake won 2 to 1.`
+    : isWon
+      ? "Perfect! Every mistake got outvoted."
+      : `I’m hungry. Hire ${TEAM_SIZE - team.length}${team.length > 0 ? " more" : " agents"}!`;
+  // A fourth hire replaces the first.
+  const toggle = (one: Translator) =>
+    setTeam(
+      team.includes(one) ? team.filter((other) => other !== one) : [...team, one].slice(-TEAM_SIZE),
+    );
   return (
     <>
-      {TEAMS.map(({ name, hues, result, isRight }, row) => (
-        <At key={name} y={(row * height) / 2}>
-          <rect width={width} height={height / 2 - 6} rx={12} style={{ fill: SCENERY.sky }} />
-          <Text x={14} y={22} anchor="start" text={name} size={font} />
-          {hues.map((hue, i) => (
-            <At key={i} x={width * (0.13 + 0.23 * i)} y={0.36 * height}>
-              <At scale={height / 370}>
-                <Robot hue={hue} face="proud" />
-              </At>
-              <Bubble
-                y={-0.125 * height}
-                text={hue === "orange" ? "Nut-free!" : "With nuts!"}
-                hue={hue === "orange" ? "bad" : "good"}
-                size={font}
-              />
-            </At>
-          ))}
-          <Chip
-            x={0.86 * width}
-            y={0.19 * height}
-            text={result}
-            hue={isRight ? "good" : "bad"}
-            look="solid"
-            size={font}
-          />
-          <Person
-            look={4}
-            x={0.86 * width}
-            y={0.38 * height}
-            size={0.19 * height}
-            mood={isRight ? "happy" : "sad"}
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <ExampleTag x={8} y={top / 2} anchor="start" size={13} />
+      {dishes.map(({ emblem }, i) => (
+        <At key={emblem} x={xOf(i)}>
+          <Emblem name={emblem} y={top / 2} size={0.7 * top} />
+          <Mark
+            y={foot + 0.38 * row}
+            kind={!isFull ? "unknown" : isOutvoted(team, emblem) ? "cross" : "check"}
+            size={0.66 * row}
           />
         </At>
       ))}
-      <ExampleTag x={width - 6} y={18} anchor="end" size={13} />
+      {TRANSLATORS.map((one, k) => {
+        const isHired = team.includes(one);
+        return (
+          <At key={one.name} y={top + row * (k + 0.5)}>
+            <Pressable
+              label={`${isHired ? "Dismiss" : "Hire"} ${one.name}`}
+              onPress={() => toggle(one)}
+            >
+              <Panel
+                x={6}
+                y={2 - row / 2}
+                width={width - 12}
+                height={row - 4}
+                hue={isHired ? "blue" : undefined}
+                isDashed={!isHired}
+              />
+              <At x={8 + row / 2} y={1} scale={row / 100}>
+                <Robot hue={one.hue} face={isHired ? "proud" : "idle"} />
+              </At>
+              <Text x={10 + row} anchor="start" text={one.name} size={font} />
+              {dishes.map(({ emblem }, i) => (
+                <At key={emblem} x={xOf(i)} opacity={isFull && !isHired ? 0.3 : 1}>
+                  <Mark
+                    kind={one.blindSpots.includes(emblem) ? "cross" : "check"}
+                    size={0.5 * row}
+                  />
+                </At>
+              ))}
+              <Chip
+                x={0.9 * width}
+                text={isHired ? "Hired" : "Hire"}
+                hue="blue"
+                look={isHired ? "solid" : "soft"}
+                width={0.12 * width}
+                size={font}
+              />
+            </Pressable>
+          </At>
+        );
+      })}
+      <Text x={14} y={foot + 0.38 * row} anchor="start" text="Majority vote" size={font} />
+      <Person
+        look={4}
+        x={0.08 * width}
+        y={height - (isWide ? 46 : 30)}
+        size={isWide ? 84 : 52}
+        mood={blunder ? "sad" : isWon ? "happy" : "neutral"}
+      />
+      <g aria-live="polite">
+        <Bubble
+          x={0.15 * width}
+          y={height - (isWide ? 46 : 30)}
+          side="right"
+          text={remark}
+          hue={blunder ? "bad" : isWon ? "good" : undefined}
+          max={0.75 * width}
+          size={font + 1}
+        />
+      </g>
+      <Cheer when={isWon} />
     </>
   );
 }
@@ -75,7 +110,13 @@ export default {
     [720, 450],
     [370, 330],
   ],
-  describe: () =>
-    "An example. Three copies of Bolt all call the cake nut-free. In a mixed team, two other agents outvote Bolt.",
+  describe: ({ facts }) =>
+    `An example. ${TRANSLATORS.map(
+      ({ name, blindSpots }) =>
+        `${name} mistranslates: ${facts
+          .filter(({ emblem }) => blindSpots.includes(emblem))
+          .map(({ right }) => right)
+          .join(", ")}.`,
+    ).join(" ")}`,
   Picture,
-} satisfies Drawing<null>;
+} satisfies Drawing<readonly Dish[]>;

@@ -214,7 +214,16 @@ function Goods({ charges }: Pick<Restaurant, "charges">) {
   return (
     <>
       {charges.length === 0 && (
-        <Emblem name="fork-and-knife-with-plate" x={260} y={62} size={104} />
+        <>
+          <Panel x={220} y={14} width={80} height={96} isDashed />
+          <Text
+            x={260}
+            y={62}
+            text={`No ${isForChild ? "cake" : "menu"}\nyet`}
+            hue="gray"
+            size={15}
+          />
+        </>
       )}
       {charges.slice(0, 2).map((_, i) => (
         <At key={i} x={charges.length > 1 ? 84 * i + 220 : 260} y={62} rotate={8 * i - 4}>

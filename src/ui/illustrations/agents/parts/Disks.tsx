@@ -1,9 +1,10 @@
 import type { Restaurant } from "../../../../protocols/agents/restaurant.ts";
-import { At, EDGE, SCENERY, Text, type PictureProps } from "../../kit/index.ts";
+import { At, Chip, EDGE, SCENERY, Text, type PictureProps } from "../../kit/index.ts";
 
 /** Draws what survives a crash: the manager's disk below her, and a lone agent's disk below it. */
 export function Disks({
-  facts: { contract, contractors },
+  facts: { contract, contractors, heard },
+  messages,
   width,
   height,
 }: PictureProps<Restaurant>) {
@@ -11,6 +12,8 @@ export function Disks({
   const ticket = tickets.at(-1);
   const [radius, size] = width > 500 ? [125, 20] : [82, 14];
   const lid = 0.15 * height;
+  // A manager that polls without having heard anything can only know the contractor from her disk.
+  const isRecalled = heard === null && messages.some(({ label }) => label.startsWith("how’s"));
   const disks = [
     {
       owner: "c1",
@@ -32,7 +35,11 @@ export function Disks({
         <ellipse rx={radius} ry={lid} style={{ fill: SCENERY.stone }} />
       </g>
       <Text text={`${owner}’s disk`} size={size} weight={800} />
-      <Text y={0.46 * height} text={text ?? "empty"} size={size} weight={500} />
+      {isRecalled && owner === "c1" && text ? (
+        <Chip y={0.46 * height} text={text} hue="blue" look="solid" size={size} />
+      ) : (
+        <Text y={0.46 * height} text={text ?? "empty"} size={size} weight={500} />
+      )}
     </At>
   ));
 }
