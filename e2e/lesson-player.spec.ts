@@ -219,7 +219,7 @@ test("two runs are stacked at the same scale", async ({ page }) => {
 
 test("a result isn't green in a run that has violated a guarantee", async ({ page }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
-  await page.goto("./#/multi-leader?scene=4.4");
+  await page.goto("./#/multi-leader?scene=4.5");
   await expect(page.locator("[data-violation]")).toBeVisible();
   await expect(page.locator("[data-run=top] > span")).toHaveAttribute("data-tone", "plain");
   await expect(page.locator("[data-run=bottom] > span")).toHaveAttribute("data-tone", "good");

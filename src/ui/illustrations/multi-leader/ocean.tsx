@@ -1,6 +1,7 @@
 /** Two coasts, each with a leader and a traveler, and the writes that cross the ocean. A third leader is on an island. */
 import type { Ocean } from "../../../protocols/multi-leader/illustrations.ts";
 import {
+  along,
   Arrow,
   At,
   Bubble,
@@ -53,6 +54,12 @@ const NARROW = {
   tracks: [-26, 52],
 } as const;
 
+/** Where a postcard from the west coast to the island starts and ends, in the wide picture. */
+const ISLAND_ROUTE: readonly [Point, Point] = [
+  [240, 170],
+  [262, 246],
+];
+
 /** A link with a longer delay than this, in simulated µs, gets a snail in the final challenge. */
 const SLOW = 1e6;
 
@@ -87,11 +94,12 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
     .map((one) => ({ ...one, value: one.value ?? /^write (\w+)$/.exec(one.label)?.[1] }));
   const flying = news.filter(({ fate, from }) => fate === "flying" && from !== deciding);
   const unlanded = news.filter(({ fate }) => fate !== "arrived");
-  // The island's cables have no room for postcards, so a write in flight has its vector in its label, except on a phone.
-  const stamped = news.map((one) => {
-    const card = isWide && one.fate === "flying" ? cardOf(one.label, one.from) : undefined;
-    return card ? { ...one, label: `${one.label} (${card.vector.join(", ")})` } : one;
-  });
+  // On a wide picture, a write on its way to the island is a postcard instead of a label.
+  const islandMail = isWide ? news.filter(({ fate }) => fate !== "flying") : news;
+  // On a phone, the island's comparison covers its cables, so it waits until they can't be clicked.
+  const hasIslandVerdict =
+    (sites[2]?.got.length ?? 0) > 1 &&
+    (isWide || actionOn({ type: "link", from: "n1", to: "n3" }) === null);
   const isCrossing = flying.some(({ from, to }) => from[0] === to[0]);
   const knowledge =
     isWide && you === null && !isCrossing && !isForChild && !hasIsland ? knowledgeOf(facts) : null;
@@ -235,7 +243,8 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
                   width / 2 - (isWide ? 56 : 36) * props,
                   islandY - (isWide ? 65 : 72) * props,
                 ])}
-                messages={stamped}
+                messages={islandMail}
+                hasLabel={isWide || !hasIslandVerdict}
               />
             )}
             {usesFar && (
@@ -258,7 +267,7 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
               mood={hasNutsBack ? (side ? "neutral" : "sad") : moodOf(client, flight)}
             />
             <Chip x={x} y={y + tall / 2 + 8} text={client} size={size} />
-            {isKnown && !hasIsland && (isWide || !isPlanning) && (
+            {isKnown && (isWide || (!isPlanning && !hasIsland)) && (
               <Remark id={client} {...{ rule, flight, disagrees, size }} {...bubble} />
             )}
             {rule === "merge" && own && (
@@ -266,7 +275,7 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
                 <Edit site={own} />
               </At>
             )}
-            {flight && isKnown && !hasIsland && (
+            {flight && isKnown && (
               <At x={ticketX} y={ticketY} scale={props}>
                 <Ticket flight={flight} />
               </At>
@@ -334,8 +343,20 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
           <Verdict site={featured} rule={rule} isRoomy={isWide} />
         </At>
       )}
-      {hasIsland && isWide && (
-        <At x={width / 2} y={cableY + 72} scale={1.2}>
+      {isWide &&
+        flying.map(({ id, from, to, label, progress }) => {
+          const card = to === "n3" ? cardOf(label, from) : undefined;
+          const [x, y] = mirror(from === "n1" ? 0 : 1, along(...ISLAND_ROUTE, progress));
+          return (
+            card && (
+              <At key={id} x={x} y={y} scale={1.1}>
+                <Card card={card} rule={rule} />
+              </At>
+            )
+          );
+        })}
+      {hasIslandVerdict && (
+        <At x={width / 2} y={cableY + (isWide ? 72 : 62)} scale={isWide ? 1.2 : 1}>
           <Verdict site={sites[2]!} rule={rule} />
         </At>
       )}

@@ -1,4 +1,5 @@
-/** Three ways to connect four leaders. The learner moves a storm, and sees how far West’s write gets. */
+/** A game in three rounds, one for each topology. The learner crashes a leader to keep West’s write from the others. */
+import { useState } from "react";
 import {
   Arrow,
   At,
@@ -6,167 +7,147 @@ import {
   color,
   Emblem,
   ExampleTag,
-  Panel,
+  Person,
   SCENERY,
   Text,
   type Drawing,
   type PictureProps,
   type Point,
 } from "../kit/index.ts";
+import { Button, Pressable } from "../kit/Button.tsx";
 import { Cheer } from "../kit/Cheer.tsx";
-import { Thumb } from "../kit/Thumb.tsx";
+import { EMBLEMS } from "./parts/Card.tsx";
 import { Island } from "./parts/Island.tsx";
-import { useNamedDial } from "../kit/use-dial.ts";
+import { blocksAll, canBlock, LEADERS, relay, TOPOLOGIES } from "./parts/relay.ts";
 
-const LEADERS = [
-  { name: "West", hue: "indigo", x: 0.13, y: 0.52 },
-  { name: "North", hue: "purple", x: 0.8, y: 0.29 },
-  { name: "East", hue: "orange", x: 0.53, y: 0.52 },
-  { name: "South", hue: "cyan", x: 0.8, y: 0.78 },
-] as const;
-
-/** West's write follows the `route`, in order. The `spare` links carry only the other leaders' writes. */
-const TOPOLOGIES = [
-  {
-    name: "Ring",
-    route: [
-      [0, 1],
-      [1, 2],
-      [2, 3],
-    ],
-    spare: [[3, 0]],
-  },
-  {
-    name: "Star",
-    route: [
-      [0, 2],
-      [2, 1],
-      [2, 3],
-    ],
-    spare: [],
-  },
-  {
-    name: "All-to-all",
-    route: [
-      [0, 1],
-      [0, 2],
-      [0, 3],
-    ],
-    spare: [
-      [1, 2],
-      [2, 3],
-      [1, 3],
-    ],
-  },
-] as const;
-
-/** A ring has no center, so its leaders move to these places. */
-const RING = [
-  { x: 0.13, y: 0.52 },
-  { x: 0.47, y: 0.3 },
-  { x: 0.8, y: 0.52 },
-  { x: 0.47, y: 0.76 },
+const HUES = ["indigo", "purple", "orange", "cyan"] as const;
+/** Each leader's place, as fractions of the picture's size. A star has its hub in the middle. */
+const DIAMOND: readonly Point[] = [
+  [0.14, 0.47],
+  [0.5, 0.2],
+  [0.82, 0.47],
+  [0.5, 0.7],
 ];
+const STAR: readonly Point[] = [DIAMOND[0]!, [0.82, 0.24], [0.47, 0.47], [0.82, 0.68]];
 
-function verdictOf(stranded: readonly string[], links: number): string {
-  return stranded.length > 0
-    ? `${stranded.join(" and ")} can’t get Oslo!`
-    : `${links} links: every live leader gets Oslo`;
+/** A move is the leader to crash, or a claim that no crash works. */
+type Move = number | "impossible" | null;
+
+function verdictOf(move: Move, isWon: boolean, stranded: readonly number[]): string {
+  if (move === null) return "Crash one leader to keep Oslo from the rest.";
+  if (move === "impossible")
+    return isWon ? "Right! West has its own link to everyone." : "It can! Who relays West’s write?";
+  if (isWon) return `Blocked! Everything went through ${LEADERS[move]}.`;
+  const lucky = LEADERS.filter((_, i) => i > 0 && i !== move && !stranded.includes(i));
+  return `Oslo still reaches ${lucky.join(" and ")}.`;
 }
 
 function Picture({ width, height }: PictureProps<object>) {
-  const shape = useNamedDial(
-    "Topology",
-    TOPOLOGIES.map(({ name }) => name),
-    0,
-  );
-  const storm = useNamedDial("Storm", ["At sea", ...LEADERS.slice(1).map(({ name }) => name)], 0);
-  const { name: topology, route, spare } = TOPOLOGIES[shape.value]!;
-  const scale = width > 500 ? 1.45 : 1;
-  const places = shape.value === 0 ? RING : LEADERS;
-  const placeOf = (i: number): Point => [places[i]!.x * width, places[i]!.y * height];
-  const stormAt = (i: number): Point =>
-    i === 0 ? [0.1 * width, 0.33 * height] : [placeOf(i)[0] + 48 * scale, placeOf(i)[1] + 10];
-  const shapeAt = (i: number): Point => [width * (0.2 + 0.3 * i), 36 * scale];
-  const reached = new Set([0]);
-  for (const [from, to] of route) if (reached.has(from) && to !== storm.value) reached.add(to);
-  const stranded = LEADERS.filter((_, i) => !reached.has(i) && i !== storm.value).map(
-    ({ name }) => name,
-  );
-  const [stormX, stormY] = stormAt(storm.value);
+  const [round, setRound] = useState(0);
+  const [move, setMove] = useState<Move>(null);
+  const topology = TOPOLOGIES[round]!;
+  const crashed = typeof move === "number" ? move : null;
+  const { used, stranded } = relay(topology, crashed);
+  const isWon =
+    move === "impossible" ? !canBlock(topology) : move !== null && blocksAll(topology, move);
+  const isSolved = isWon && round === TOPOLOGIES.length - 1;
+  const [scale, size] = width > 500 ? [1.5, 18] : [1, 13];
+  const places = topology.name === "Star" ? STAR : DIAMOND;
+  const placeOf = (i: number): Point => [places[i]![0] * width, places[i]![1] * height];
+  const action = isWon ? "Next round" : "Can’t be done";
+  function advance(): void {
+    if (isWon) setRound(round + 1);
+    setMove(isWon ? null : "impossible");
+  }
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.water }} />
-      <Panel x={0.06 * width} y={3} width={0.88 * width} height={48 * scale} />
-      {TOPOLOGIES.map(({ name }, i) => (
-        <Text
-          key={name}
-          x={shapeAt(i)[0]}
-          y={14 * scale}
-          text={name}
-          size={14 * scale}
-          hue={i === shape.value ? "blue" : "gray"}
-        />
-      ))}
-      {spare.map((link) =>
-        places === RING ? (
+      <Text x={14} y={size + 2} anchor="start" text={`Round ${round + 1} of 3`} size={size} />
+      <Text
+        x={14}
+        y={2.7 * size}
+        anchor="start"
+        text={topology.name}
+        size={1.55 * size}
+        weight={800}
+      />
+      <ExampleTag x={width - 8} y={17} anchor="end" size={13} />
+      {topology.links.map((link) => {
+        const [from, to] = link;
+        const isTwoWay = topology.links.some(([a, b]) => a === to && b === from);
+        const isUsed = used.includes(link);
+        return isTwoWay && !isUsed ? (
+          from < to && (
+            <polyline
+              key={link.join()}
+              points={link.map(placeOf).join(" ")}
+              strokeWidth={2}
+              style={{ stroke: color("gray") }}
+            />
+          )
+        ) : (
           <Arrow
             key={link.join()}
-            from={placeOf(link[0])}
-            to={placeOf(link[1])}
-            gap={44 * scale}
-            width={2}
+            from={placeOf(from)}
+            to={placeOf(to)}
+            gap={46 * scale}
+            width={isUsed ? 4 * scale : 2}
+            hue={isUsed ? "green" : "gray"}
           />
-        ) : (
-          <polyline
-            key={link.join()}
-            points={link.map(placeOf).join(" ")}
-            strokeWidth={2}
-            style={{ stroke: color("gray") }}
-          />
-        ),
-      )}
-      {route.map(([from, to]) => (
-        <Arrow
-          key={to}
-          from={placeOf(from)}
-          to={placeOf(to)}
-          gap={38 * scale}
-          width={reached.has(to) ? 5 : 2}
-          hue={reached.has(to) ? "green" : "gray"}
-          isLost={to === storm.value}
-          progress={to === storm.value ? 0.8 : 1}
-        />
-      ))}
-      {LEADERS.map(({ name, hue }, i) => {
-        const isDown = i > 0 && i === storm.value;
+        );
+      })}
+      {LEADERS.map((name, i) => {
+        const [isDown, isStranded] = [i === crashed, stranded.includes(i)];
+        const island = (
+          <>
+            <Island name={name} hue={isDown ? "gray" : HUES[i]!} />
+            {isDown || isStranded ? (
+              <Text y={9} size={isDown ? 15 : 26} text={isDown ? "down" : "?"} hue="bad" />
+            ) : (
+              <Emblem name={EMBLEMS["Oslo"]!} y={9} size={30} />
+            )}
+          </>
+        );
         return (
           <At key={name} x={placeOf(i)[0]} y={placeOf(i)[1]} scale={scale}>
-            <Island name={name} hue={isDown ? "gray" : hue} />
-            <Text
-              y={9}
-              size={16}
-              text={reached.has(i) ? "Oslo" : isDown ? "down" : "?"}
-              hue={reached.has(i) ? "green" : "bad"}
+            {i === 0 || isWon ? (
+              island
+            ) : (
+              <Pressable label={`Crash ${name}`} onPress={() => setMove(i)}>
+                {island}
+                <circle cx={33} cy={-28} r={11} style={{ fill: color("blue") }} />
+                <Emblem name="high-voltage" x={33} y={-28} size={16} />
+              </Pressable>
+            )}
+            <Person
+              {...(i === 0 ? { id: "c1" } : { look: i + 1 })}
+              x={i === 0 ? -26 : 26}
+              y={38}
+              size={30}
+              mood={isDown ? "sad" : isStranded ? "worried" : "happy"}
             />
+            {isDown && <Emblem name="cloud-with-lightning" x={-42} y={-32} size={42} />}
           </At>
         );
       })}
-      <Emblem name="cloud-with-lightning" x={stormX} y={stormY - 22 * scale} size={44 * scale} />
-      <ExampleTag x={10} y={0.79 * height} anchor="start" size={13} isStacked />
+      {!isSolved && (
+        <At x={12 + 4.2 * size} y={0.78 * height}>
+          <Button label={action} onPress={advance} width={8.4 * size} height={2.6 * size}>
+            <Text text={action} size={size} hue="blue" />
+          </Button>
+        </At>
+      )}
       <g aria-live="polite">
         <Chip
           x={width / 2}
-          y={height - 16 * scale}
-          text={verdictOf(stranded, route.length + spare.length)}
-          hue={stranded.length > 0 ? "bad" : "good"}
+          y={height - 1.5 * size}
+          text={verdictOf(move, isWon, stranded)}
+          hue={move === null ? "ink" : isWon ? "good" : "warning"}
           look="solid"
-          size={13 * scale}
+          size={size}
         />
       </g>
-      <Cheer when={topology === "All-to-all" && storm.value > 0} />
-      <Thumb dial={shape} at={shapeAt} />
-      <Thumb dial={storm} at={stormAt} isBare />
+      <Cheer when={isSolved} />
     </>
   );
 }
@@ -177,6 +158,6 @@ export default {
     [370, 330],
   ],
   describe: () =>
-    "Four leaders need four links in a ring, three in a star, and six for all-to-all. A crash blocks the rest of a ring, and a crashed hub blocks a whole star.",
+    "West sends Oslo to three other leaders. In the ring, it goes to South, then East, then North. In the star, East is the hub. In all-to-all, every pair has a link.",
   Picture,
 } satisfies Drawing<object>;

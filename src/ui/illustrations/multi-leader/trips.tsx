@@ -70,9 +70,9 @@ function Suitcase({ size, hue }: { readonly size: number; readonly hue: Hue | un
       d="M-13 -11 h26 q3 0 3 3 v18 q0 3 -3 3 h-26 q-3 0 -3 -3 v-18 q0 -3 3 -3 M-10 -11 v24 M10 -11 v24 M-5 -11 v-5 M-5 -16 h10 M5 -16 v5"
       transform={`scale(${size / 38})`}
       strokeWidth={hue ? 2 : 1.3}
-      opacity={hue ? 1 : 0.45}
+      opacity={hue ? 1 : 0.6}
       style={
-        hue ? { fill: tint(hue, 0.3), stroke: color(hue) } : { fill: SCENERY.sand, stroke: EDGE }
+        hue ? { fill: tint(hue, 0.45), stroke: color(hue) } : { fill: SCENERY.wood, stroke: EDGE }
       }
     />
   );
@@ -96,7 +96,7 @@ function Picture({ facts, width, height, time }: PictureProps<Trips>) {
   const step = (panel.height - skyline) / 5.4;
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.water }} />
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
       {trips.map(({ writes: times, clash }, i) => {
         const age = clash === null ? Infinity : time - clash;
         return (

@@ -1,14 +1,15 @@
 /** Where the two tickets lead. */
 import type { Ocean } from "../../../protocols/multi-leader/illustrations.ts";
 import { At, SCENERY, type Drawing, type PictureProps } from "../kit/index.ts";
-import { Photos } from "./parts/Photos.tsx";
+import { meetingPlace, Photos, Reunion } from "./parts/Photos.tsx";
 
 function Picture({ facts, width, height }: PictureProps<Ocean>) {
+  const place = meetingPlace(facts);
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wood }} />
       <At x={width / 2} y={height / 2} scale={width / 280}>
-        <Photos flights={facts.flights} />
+        {place ? <Reunion place={place} /> : <Photos flights={facts.flights} />}
       </At>
     </>
   );
@@ -20,8 +21,10 @@ export default {
     [370, 330],
   ],
   describe: ({ facts }) =>
-    Object.entries(facts.flights)
-      .map(([id, { value }]) => `${id} is alone in ${value}.`)
-      .join(" "),
+    meetingPlace(facts)
+      ? `c1 and c2 are together in ${meetingPlace(facts)}.`
+      : Object.entries(facts.flights)
+          .map(([id, { value }]) => `${id} is alone in ${value}.`)
+          .join(" "),
   Picture,
 } satisfies Drawing<Ocean>;

@@ -29,9 +29,9 @@ export const EMBLEMS: Readonly<Record<string, string>> = {
 
 export const formatTime = (micros: number): string => `${(micros / 1e6).toFixed(1)} s`;
 
-/** Formats a timestamp. A child sees a time of day, with an hour for each second. */
+/** Formats a timestamp, with hundredths of a second if it has any. A child sees a time of day, with an hour for each second. */
 export function formatStamp(micros: number, isForChild: boolean): string {
-  if (!isForChild) return formatTime(micros);
+  if (!isForChild) return `${(micros / 1e6).toFixed(2).replace(/0$/, "")} s`;
   const minutes = Math.max(0, Math.round((60 * micros) / 1e6));
   return `${Math.floor(minutes / 60) % 12 || 12}:${String(minutes % 60).padStart(2, "0")}`;
 }
@@ -177,7 +177,11 @@ export function Card({ card, rule, isLab }: CardProps) {
         {!isLab && rule === "vectors" && <Counters vector={card.vector} />}
         {rule === "timestamps" && (
           <Explained as="Timestamp: the clock’s time when a leader accepted this write">
-            <Text text={formatStamp(card.at, isForChild && !isLab)} size={13} hue={hue} />
+            <Text
+              text={isLab ? formatTime(card.at) : formatStamp(card.at, isForChild)}
+              size={13}
+              hue={hue}
+            />
           </Explained>
         )}
       </At>

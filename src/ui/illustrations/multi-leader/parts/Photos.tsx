@@ -1,6 +1,39 @@
 import type { Ocean } from "../../../../protocols/multi-leader/illustrations.ts";
-import { At, Emblem, hueOf, Panel, Person, Text, tint, useEnvironment } from "../../kit/index.ts";
+import {
+  At,
+  Emblem,
+  hueOf,
+  Panel,
+  Person,
+  SCENERY,
+  Text,
+  tint,
+  useEnvironment,
+} from "../../kit/index.ts";
 import { EMBLEMS } from "./Card.tsx";
+
+/** Returns the place that both leaders hold, if every traveler either picked it or could be told to rebook. */
+export function meetingPlace({ flights, sites }: Ocean): string | undefined {
+  const places = new Set(sites.flatMap(({ row }) => row.map(({ value }) => value)));
+  const isKnown = Object.values(flights).every(({ fate }) => fate !== "lost");
+  return isKnown && places.size === 1 ? [...places][0] : undefined;
+}
+
+/** Draws one photo of both travelers, 220 by 156 units around the origin. */
+export function Reunion({ place }: { readonly place: string }) {
+  return (
+    <At rotate={-2}>
+      <Panel x={-110} y={-78} width={220} height={156} />
+      <rect x={-103} y={-71} width={206} height={104} rx={4} style={{ fill: SCENERY.sky }} />
+      <rect x={-103} y={13} width={206} height={20} rx={4} style={{ fill: SCENERY.grass }} />
+      <Emblem name="sun" x={-82} y={-52} size={28} />
+      <Emblem name={EMBLEMS[place] ?? "world-map"} x={54} y={-22} size={88} />
+      <Person id="c1" x={-58} y={3} size={60} mood="happy" />
+      <Person id="c2" x={-8} y={3} size={60} mood="happy" />
+      <Text y={55} text={`Later, in ${place}:\n“Same city! Same photo!”`} size={14} />
+    </At>
+  );
+}
 
 /** Draws a vacation photo of where each traveler's ticket leads, 250 by 150 units around the origin. */
 export function Photos({ flights }: Pick<Ocean, "flights">) {

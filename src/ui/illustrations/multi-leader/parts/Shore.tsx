@@ -166,6 +166,11 @@ const STAMPS = {
   lost: { text: "wasted", hue: "bad" },
 } as const;
 
+const MEANINGS: Partial<Record<Flight["fate"], `${string}: ${string}`>> = {
+  replaced: "Replaced: the leader knew about this write, so the app can warn its owner",
+  lost: "Lost: this write was dropped, and no one will warn its owner",
+};
+
 /** Draws a plane ticket, or a child's suitcase, 76 units wide. */
 export function Ticket({ flight: { value, fate } }: { readonly flight: Flight }) {
   const { isForChild } = useEnvironment();
@@ -185,7 +190,11 @@ export function Ticket({ flight: { value, fate } }: { readonly flight: Flight })
         size={13}
         isStruck={fate === "lost"}
       />
-      {stamp && <Chip y={29} {...stamp} look="solid" size={13} />}
+      {stamp && (
+        <Explained as={MEANINGS[fate] ?? false}>
+          <Chip y={29} {...stamp} look="solid" size={13} />
+        </Explained>
+      )}
     </>
   );
 }

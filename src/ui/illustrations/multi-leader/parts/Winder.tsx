@@ -3,6 +3,13 @@ import { Chip, Handle, Panel, Text, useEnvironment } from "../../kit/index.ts";
 
 const OFFSETS = [-1000, -500, -200, -50, 0, 50, 200, 500, 1000].map((ms) => 1000 * ms);
 
+/** The options for each leader's clock in final-challenge.md, in seconds. */
+const PLANNED: Readonly<Record<string, readonly number[]>> = { n1: [-1, 0, 1], n2: [0, 1, 3] };
+
+/** Returns an offset's place on a dial from -1 to 1. The square root spreads out the small offsets. */
+const placeOf = (offset: number, most: number) =>
+  Math.sign(offset) * Math.sqrt(Math.abs(offset) / most);
+
 const describeSkew = (seconds: number) =>
   seconds === 0
     ? "Clock: correct"
@@ -33,13 +40,11 @@ export function Winder({ id, isWide }: { readonly id: string; readonly isWide: b
     <>
       <Panel x={-reach - 16} y={-32} width={2 * reach + 32} height={48} />
       <Text y={-21} text={describeSkew(dial ? dial.value / 1e6 : skew)} size={isWide ? 15 : 13} />
-      {/* Each clock has three options in final-challenge.md, numbered from 0. */}
-      <Handle setting={`skew ${id}`} at={(stop) => [reach * (stop - 1), 1]} />
+      <Handle setting={`skew ${id}`} at={(stop) => [reach * placeOf(PLANNED[id]![stop]!, 3), 1]} />
       <Handle
         setting={setting}
         stops={OFFSETS}
-        // The square root spreads out the small offsets.
-        at={(offset) => [reach * Math.sign(offset) * Math.sqrt(Math.abs(offset) / 1e6), 0]}
+        at={(offset) => [reach * placeOf(offset, 1e6), 0]}
       />
     </>
   );

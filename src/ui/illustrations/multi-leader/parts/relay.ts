@@ -1,0 +1,42 @@
+/** Three ways to connect four leaders, and how far the first leader's write gets when another one crashes. */
+
+type Edge = readonly [from: number, to: number];
+
+export interface Topology {
+  readonly name: string;
+  /** The one-way links. A two-way link is listed in both directions. */
+  readonly links: readonly Edge[];
+}
+
+export const LEADERS = ["West", "North", "East", "South"] as const;
+const ALL = [0, 1, 2, 3];
+const PAIRS = ALL.flatMap((a) => ALL.filter((b) => b !== a).map((b): Edge => [a, b]));
+const HUB = 2;
+
+export const TOPOLOGIES: readonly Topology[] = [
+  { name: "Ring", links: ALL.map((i) => [i, (i + 3) % 4]) },
+  { name: "Star", links: PAIRS.filter((pair) => pair.includes(HUB)) },
+  { name: "All-to-all", links: PAIRS },
+];
+
+/** Returns the links that deliver the write, and the running leaders that never get it. */
+export function relay({ links }: Topology, crashed: number | null) {
+  const reached = [0];
+  const used: Edge[] = [];
+  // The loop also visits the leaders that it appends.
+  for (const leader of reached)
+    for (const link of links) {
+      const [from, to] = link;
+      if (from !== leader || to === crashed || reached.includes(to)) continue;
+      reached.push(to);
+      used.push(link);
+    }
+  return { used, stranded: ALL.filter((i) => i !== crashed && !reached.includes(i)) };
+}
+
+/** Returns whether a crash keeps the write from both of the other leaders. */
+export const blocksAll = (topology: Topology, crashed: number): boolean =>
+  relay(topology, crashed).stranded.length === LEADERS.length - 2;
+
+export const canBlock = (topology: Topology): boolean =>
+  ALL.slice(1).some((leader) => blocksAll(topology, leader));
