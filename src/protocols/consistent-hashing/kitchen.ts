@@ -257,6 +257,7 @@ export const withSpares = [
     countsMoves: true,
     since: 3_900_000,
   }),
+  kitchenOf("retirees", "Who has which recipe?", { spares: ["s1", "s2", "s3", "s4"] }),
   kitchenOf("spare-e", "Who has which recipe?", { spares: ["s4", "s5"], countsMoves: true }),
   kitchenOf("spare-f", "Who has which recipe?", { spares: ["s4", "s6"] }),
 ];
@@ -274,8 +275,12 @@ export const closeUps = [
     name: "consistent-hashing/growth",
     title: "One more server, on average",
   }),
+  fixedPicture("copies", {
+    name: "consistent-hashing/copies",
+    title: "Where should the three copies go?",
+  }),
   fixedPicture("fingers", {
     name: "consistent-hashing/fingers",
-    title: "A ring with a server at every position",
+    title: "32 servers, and each knows only five",
   }),
 ];

@@ -19,7 +19,7 @@ const HASHES = Array.from({ length: 12 }, (_, i) => i);
 const BEFORE = 3;
 
 function Picture({ width, height }: PictureProps<null>) {
-  const [servers, setServers] = useState(BEFORE + 1);
+  const [servers, setServers] = useState(BEFORE);
   const font = width > 500 ? 20 : 13;
   const xOf = (remainder: number) => width * (0.14 + 0.24 * remainder);
   return (

@@ -86,7 +86,13 @@ function Picture({ facts, width, height, messages }: PictureProps<Kitchen>) {
         to={[0.85 * width, belt + 2 * plate]}
         messages={messages}
       />
-      <Person id={CLIENT} x={0.42 * width} y={0.8 * height} size={0.22 * height} />
+      <Person
+        id={CLIENT}
+        x={0.42 * width}
+        y={0.8 * height}
+        size={0.22 * height}
+        mood={transfer ? "worried" : undefined}
+      />
       <Text x={0.42 * width} y={0.95 * height} text={CLIENT} size={font} />
       <Speech id={CLIENT} x={0.34 * width} y={0.78 * height} side="left" size={font} />
     </>

@@ -20,7 +20,8 @@ import {
 import { Board } from "./parts/Board.tsx";
 import { Cook } from "./parts/Cook.tsx";
 import { Hats, VIRTUAL } from "./parts/Hats.tsx";
-import { hueIn, Plate, Wall } from "./parts/Props.tsx";
+import { Portrait } from "./parts/Portrait.tsx";
+import { hueIn, moodOf, Plate, Wall } from "./parts/Props.tsx";
 import { Shelf } from "./parts/Shelf.tsx";
 import { counterDepth, Stations, stationX } from "./parts/Stations.tsx";
 import { polar, span, Table } from "./parts/Table.tsx";
@@ -64,7 +65,7 @@ const cookOn = ({ from, to }: Traveler) => COOKS.find((id) => id === from || id 
 const isHidden = (id: string, { servers }: Kitchen, deciding: string | null) =>
   id !== deciding && servers.some((one) => one.id === deciding);
 
-/** Mod N: a chalkboard with the pizza's arithmetic, over the numbered stations. */
+/** Mod N: a menu board with the pizza's arithmetic, over the numbered stations. */
 function Numbered({ facts, width, height, messages }: Props) {
   const { isForChild } = useEnvironment();
   const { hash, by, remainder } = facts.division!;
@@ -83,7 +84,7 @@ function Numbered({ facts, width, height, messages }: Props) {
         height={board}
         rx={6}
         strokeWidth={5}
-        style={{ fill: SCENERY.hill, stroke: SCENERY.wood }}
+        style={{ fill: SCENERY.paper, stroke: SCENERY.wood }}
       />
       <Emblem name="pizza" x={0.15 * width} y={10 + board / 2} size={0.65 * board} />
       <Text
@@ -264,6 +265,12 @@ function Round({ facts, width, messages, deciding }: Props) {
             height={step}
             isHidden={isHidden(server.id, facts, deciding)}
           />
+          {width > 500 && server.seats.length !== 1 && (
+            // A chef with many seats stands beside the shelf instead.
+            <At x={-23} y={step - 28} opacity={server.isMember ? 1 : 0.4}>
+              <Portrait server={server.epoch} size={32} mood={moodOf(server, facts)} />
+            </At>
+          )}
         </At>
       ))}
       {transfers.map((transfer) => {

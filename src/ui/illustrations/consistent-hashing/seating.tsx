@@ -73,7 +73,7 @@ function Load({
 function Picture({ width, height }: PictureProps<null>) {
   const { isForChild } = useEnvironment();
   const [seats, setSeats] = useState([2.5, 6.5, 10.5]);
-  const [cx, radius, head, font] = width > 500 ? [270, 150, 42, 20] : [142, 100, 25, 13];
+  const [cx, radius, head, font] = width > 500 ? [270, 142, 42, 20] : [142, 100, 25, 13];
   const placeOf = (position: number, r = radius): Point => [
     cx + r * Math.sin((2 * Math.PI * position) / SLOTS),
     height / 2 + 12 - r * Math.cos((2 * Math.PI * position) / SLOTS),
@@ -126,7 +126,7 @@ function Picture({ width, height }: PictureProps<null>) {
         size={font}
       />
       {seats.map((seat, chef) => {
-        const [x, y] = placeOf(seat, radius + 0.6 * head + 12);
+        const [x, y] = placeOf(seat, radius + 0.6 * head + (width > 500 ? 24 : 14));
         const { length } = loads[chef]!;
         const stops = SEATS.filter((one) => one === seat || !seats.includes(one));
         return (
@@ -137,6 +137,15 @@ function Picture({ width, height }: PictureProps<null>) {
                 size={head}
                 mood={length > FAIR ? "worried" : length < FAIR ? "neutral" : "happy"}
               />
+              {!isForChild && (
+                <Chip
+                  y={-0.72 * head}
+                  text={`s${chef + 1}`}
+                  hue={hueOf(chef + 1)}
+                  look="solid"
+                  size={13}
+                />
+              )}
             </At>
             <At x={width > 500 ? 610 : 326} y={height * (0.1 + 0.3 * chef)}>
               <Load server={chef + 1} foods={loads[chef]!} font={font} />

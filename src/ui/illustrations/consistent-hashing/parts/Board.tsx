@@ -1,4 +1,4 @@
-/** A chalkboard that works out where each server, and then each key, goes on the ring, or lists the pizza's copies. */
+/** A menu board that works out where each server, and then each key, goes on the ring, or lists the pizza's copies. */
 import type { Kitchen } from "../../../../protocols/consistent-hashing/kitchen.ts";
 import { At, Chip, hueOf, SCENERY, Text, useEnvironment } from "../../kit/index.ts";
 
@@ -38,7 +38,7 @@ export function Board({
         height={height}
         rx={6}
         strokeWidth={5}
-        style={{ fill: SCENERY.hill, stroke: SCENERY.wood }}
+        style={{ fill: SCENERY.paper, stroke: SCENERY.wood }}
       />
       <Text
         x={width / 2}

@@ -29,7 +29,8 @@ function opinionOf(facts: Kitchen, isForChild: boolean, isChallenge = false): Re
   if (facts.movedTwice.length > 0)
     return { text: "Moved again?!", mood: "worried", hue: "warning" };
   // In the final challenge, few moves can still leave the load too uneven.
-  if (facts.hasTally && !isChallenge) return { text: "Smooth moves!", mood: "happy", hue: "good" };
+  if (facts.hasTally && !isChallenge && facts.servers.every(({ isMember }) => isMember))
+    return { text: "Smooth moves!", mood: "happy", hue: "good" };
   if (!pizza?.moved) return null;
   if (isForChild && !facts.division)
     return pizza.open ? null : { text: "That was quick!", mood: "happy", hue: "good" };

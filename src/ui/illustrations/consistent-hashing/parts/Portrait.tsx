@@ -1,9 +1,9 @@
-/** A chef in an example, who doesn't depend on the run. */
+/** A chef's face and hat, without a name tag. */
 import { Head, hueOf, useEnvironment, type Mood } from "../../kit/index.ts";
 import { Hat, lookOf } from "./Props.tsx";
 
 interface PortraitProps {
-  /** The server's number, from 1 to 4. */
+  /** The server's number, starting at 1. */
   readonly server: number;
   readonly size: number;
   readonly mood: Mood;

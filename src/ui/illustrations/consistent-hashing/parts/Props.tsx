@@ -37,9 +37,26 @@ export const hueIn = ({ servers }: Stock, id: string): Hue => {
 /** Returns a chef's look. The first two looks are Alice's and Bob's. */
 export const lookOf = (epoch: number) => [3, 4, 5, 6, 2, 7, 2, 3][epoch - 1] ?? 2;
 
-/** Draws the kitchen's wall. */
+const TILE = 45;
+
+/** Draws the kitchen's tiled wall. */
 export function Wall({ width, height }: { readonly width: number; readonly height: number }) {
-  return <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />;
+  const seams = (length: number) =>
+    Array.from({ length: Math.ceil(length / TILE) - 1 }, (_, i) => TILE * (i + 1));
+  return (
+    <>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      <path
+        d={[
+          ...seams(width).map((x) => `M${x} 0 V${height}`),
+          ...seams(height).map((y) => `M0 ${y} H${width}`),
+        ].join(" ")}
+        strokeWidth={2}
+        opacity={0.7}
+        style={{ stroke: SCENERY.paper }}
+      />
+    </>
+  );
 }
 
 /** Draws a recipe on a plate, or on a child's book, whose rim has its server's color. The rim is dashed while no one serves it. */
@@ -120,7 +137,7 @@ export function Hat({ hue, size }: { readonly hue: Hue; readonly size: number })
 }
 
 /** Returns the mood of a chef who is awake. No one grins at a full shelf or at bad news. */
-function moodOf(server: Server, facts: Stock) {
+export function moodOf(server: Server, facts: Stock) {
   const isWaiting = facts.keys.some(({ node, open }) => open && node === server.id);
   const isFull = facts.keys[0]?.emblem && server.count === CAPACITY;
   const isReshuffled = facts.keys.filter(({ moved }) => moved).length > 0.7 * facts.keys.length;

@@ -29,6 +29,8 @@ export function Shelf({ server, facts, width, height, isHidden }: ShelfProps) {
   const isDown = nodeOf(server.id)?.status === "crashed";
   const hue = isDown ? "gray" : hueOf(server.epoch);
   const isGone = server.hasLeft && server.count === 0;
+  // A bar can't show that its keys were already sent, so counting them would count them twice.
+  const isLeaving = server.hasLeft && !isGone && !facts.keys[0]?.emblem;
   const arrivals = facts.keys.filter(({ moved, node }) => moved && node === server.id);
   const gained = arrivals.filter(({ open }) => !open).length;
   const isWide = width > 150;
@@ -64,12 +66,12 @@ export function Shelf({ server, facts, width, height, isHidden }: ShelfProps) {
         y={labelY}
         anchor="start"
         text={
-          isGone
-            ? `${server.id} left`
+          isGone || isLeaving
+            ? `${server.id} ${isGone ? "left" : "leaves"}`
             : `${server.id}${isWide ? " has" : ":"} ${isHidden ? "?" : server.count}`
         }
         hue={hue}
-        look={isGone ? "open" : "solid"}
+        look={isGone || isLeaving ? "open" : "solid"}
         size={13}
       />
       {!isHidden && isWide && (isDown || isOver || (hasSlots && server.count === CAPACITY)) && (
@@ -127,14 +129,13 @@ export function Shelf({ server, facts, width, height, isHidden }: ShelfProps) {
             </At>
           </Explained>
         ))}
-      {!facts.keys[0]?.emblem && server.count > 0 && (
+      {!facts.keys[0]?.emblem && server.count > 0 && !isLeaving && (
         <>
           <rect
             y={board - 20}
             width={lengthOf(server.count)}
             height={19}
             rx={3}
-            opacity={server.hasLeft ? 0.4 : 1}
             style={{ fill: color(hue) }}
           />
           <path
