@@ -4,8 +4,9 @@ import { fixedPicture } from "#sdk";
 export const examples = [
   fixedPicture("backpressure", {
     name: "microservices/backpressure",
-    title: "Who deals with the extra order?",
+    title: "Who deals with the extra orders?",
   }),
+  fixedPicture("breaker", { name: "microservices/breaker", title: "Is Recommendations back yet?" }),
   fixedPicture("mesh", { name: "microservices/mesh", title: "A little bus for every service" }),
   fixedPicture("spares", { name: "microservices/spares", title: "Where do two spares help most?" }),
 ];

@@ -161,7 +161,7 @@ export const parameters: readonly Parameter[] = [
   {
     id: "threads",
     label: "Threads",
-    help: "How many requests the shop can handle at the same time. “Unlimited” models nonblocking calls.",
+    help: "How many requests the shop can handle at the same time.",
     values: [
       { value: "8", label: "8" },
       { value: "16", label: "16" },

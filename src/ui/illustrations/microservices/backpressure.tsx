@@ -1,82 +1,108 @@
-/** Two answers to overload: reject the extra request, or make the sender hold it. */
+/** Two answers to overload: the extra customers are turned away at the receiver, or they pile up at the sender. */
 import {
   Arrow,
   At,
   Bubble,
-  Chip,
   ExampleTag,
+  Head,
+  Mark,
   Panel,
-  Person,
   Text,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { Thumb } from "../kit/Thumb.tsx";
+import { useDial } from "../kit/use-dial.ts";
 import { Building } from "./parts/Building.tsx";
 import { Floor } from "./parts/props.tsx";
 
-const WAYS = [
-  {
-    name: "Load shedding",
-    says: "Rejected!",
-    sent: 11,
-    extra: "1 is turned away",
-    hue: "bad",
-    mood: "sad",
-    x: 0.66,
-  },
-  {
-    name: "Backpressure",
-    says: "Slow down!",
-    sent: 10,
-    extra: "1 waits here",
-    hue: "warning",
-    mood: "neutral",
-    x: 0.28,
-  },
-] as const;
+/** Payments handles this many orders per second. */
+const CAPACITY = 10;
+const RATES = Array.from({ length: 11 }, (_, i) => CAPACITY + i);
 
 function Picture({ width, height }: PictureProps<null>) {
-  const [size, text] = width > 500 ? [64, 19] : [38, 13];
-  const building = { y: 0, width: 0.19 * width, height: 0.28 * height, text };
+  const dial = useDial("Orders per second", RATES, 14);
+  const extra = dial.value - CAPACITY;
+  const isWide = width > 500;
+  const text = isWide ? 19 : 13;
+  const row = (height - 52) / 2;
+  const building = { y: 0.6 * row, width: 0.19 * width, height: 0.62 * row, text };
+  const [left, right] = [0.235 * width, 0.765 * width];
+  const seat = (right - left) / CAPACITY;
+  const track = { x: 0.35 * width, length: (isWide ? 0.42 : 0.3) * width, y: height - 25 };
   return (
     <>
       <Floor width={width} height={height} />
-      <Panel x={4} y={height / 2} width={width - 8} height={height / 2 - 4} hue="blue" />
-      <ExampleTag x={width - 10} y={18} anchor="end" size={13} />
-      {WAYS.map(({ name, says, sent, extra, hue, mood, x }, row) => (
-        <At key={name} y={height * (0.29 + 0.5 * row)}>
-          <Text x={14} y={-0.225 * height} anchor="start" text={name} size={1.3 * text} />
-          <Building id="shop" x={0.125 * width} {...building} />
-          <Building id="pay" x={0.875 * width} {...building} />
-          <Bubble
-            x={0.77 * width}
-            y={-0.13 * height}
-            side="left"
-            text={says}
-            hue={hue}
-            size={text}
-          />
-          <Arrow from={[0.23 * width, -6]} to={[0.77 * width, -6]} hue="blue" width={6} />
-          <Chip
-            x={width / 2}
-            y={-6}
-            text={`${sent} per second`}
-            hue="blue"
-            look="solid"
-            size={text}
-          />
-          <At x={x * width} y={0.11 * height}>
-            <Person look={2} size={size} mood={mood} />
+      {[false, true].map((isHeld, i) => {
+        const hue = isHeld ? "warning" : "bad";
+        const xOf = (j: number) => (isHeld ? left + (j + 0.5) * seat : right - (j + 0.5) * seat);
+        return (
+          <At key={i} y={4 + i * row}>
+            <Panel x={4} y={0} width={width - 8} height={row - 4} />
             <Text
-              x={(row - 0.5) * size}
-              anchor={row > 0 ? "start" : "end"}
-              text={extra}
-              hue={hue}
-              size={text}
+              x={14}
+              y={0.13 * row}
+              anchor="start"
+              text={isHeld ? "Backpressure" : "Load shedding"}
+              size={1.2 * text}
+            />
+            <Building id="shop" x={0.125 * width} {...building} />
+            <Building id="pay" x={0.875 * width} {...building} />
+            {extra > 0 && (
+              <Bubble
+                x={right}
+                y={0.16 * row}
+                side="left"
+                text={isHeld ? "Slow down!" : "Rejected!"}
+                hue={hue}
+                size={text}
+              />
+            )}
+            {RATES.slice(1).map((rate, j) => (
+              <Head
+                key={rate}
+                x={left + (j + 0.5) * seat}
+                y={0.39 * row}
+                look={j}
+                size={0.72 * seat}
+                mood="happy"
+              />
+            ))}
+            <Arrow from={[left, 0.52 * row]} to={[right, 0.52 * row]} hue="blue" width={4} />
+            {Array.from({ length: extra }, (_, j) => (
+              <At key={j} x={xOf(j)} y={0.68 * row}>
+                <Head look={j + 3} size={0.72 * seat} mood={isHeld ? "asleep" : "sad"} />
+                <Mark
+                  kind={isHeld ? "waiting" : "cross"}
+                  x={0.25 * seat}
+                  y={0.35 * seat}
+                  size={0.46 * seat}
+                />
+              </At>
+            ))}
+            <Text
+              x={isHeld ? left : right}
+              y={0.88 * row}
+              anchor={isHeld ? "start" : "end"}
+              text={`${extra} ${isHeld ? "more waiting" : "turned away"} each second`}
+              hue={extra > 0 ? hue : "good"}
+              size={isWide ? 17 : 13}
             />
           </At>
-        </At>
-      ))}
+        );
+      })}
+      <Text
+        x={14}
+        y={track.y}
+        anchor="start"
+        text={`${dial.value} ${isWide ? "orders " : ""}per second`}
+        size={text}
+      />
+      <Thumb
+        dial={dial}
+        at={(rate) => [track.x + ((rate - CAPACITY) / CAPACITY) * track.length, track.y]}
+      />
+      <ExampleTag x={width - 8} y={track.y} anchor="end" size={13} />
     </>
   );
 }
@@ -87,6 +113,6 @@ export default {
     [370, 330],
   ],
   describe: () =>
-    "In this example, load shedding turns away 1 order in 11. With backpressure, that order waits at the sender.",
+    `In this example, ${CAPACITY} orders per second get through. Load shedding turns the rest away. With backpressure, they wait at the sender.`,
   Picture,
 } satisfies Drawing<null>;

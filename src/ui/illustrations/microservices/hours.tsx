@@ -35,7 +35,9 @@ function Picture({ facts, width, height }: PictureProps<Uptime>) {
         style={{ fill: tint("good", 0.7) }}
       />
       <rect x={end - 5} y={road - 3} width={10} height={28} style={{ fill: color("bad") }} />
-      <Emblem name="bus" x={0.32 * width} y={road - 0.44 * icon} size={icon} />
+      <g transform={`translate(${0.32 * width} ${road - 0.44 * icon}) scale(-1 1)`}>
+        <Emblem name="bus" size={icon} />
+      </g>
       <At x={end} y={road - 0.3 * icon} rotate={180}>
         <Emblem name="bus" size={icon} />
       </At>
@@ -55,20 +57,13 @@ function Picture({ facts, width, height }: PictureProps<Uptime>) {
         size={font}
       />
       <Panel x={20} y={0.7 * height} width={width - 40} height={0.26 * height} />
-      <At x={0.53 * width} y={0.83 * height}>
-        <Text x={-3.8 * font} anchor="end" text="Availability =" size={1.3 * font} />
-        <Text y={-1.1 * font} text={String(up)} hue="good" size={1.3 * font} />
-        <path d={`M${-3 * font} 0 H${3 * font}`} strokeWidth={2} style={{ stroke: EDGE }} />
-        <Text y={1.1 * font} anchor="end" text={String(up)} hue="good" size={1.3 * font} />
-        <Text
-          x={6}
-          y={1.1 * font}
-          anchor="start"
-          text={`+ ${HOURS - up}`}
-          hue="bad"
-          size={1.3 * font}
-        />
-        <Text x={3.8 * font} anchor="start" text={`= ${(100 * up) / HOURS}%`} size={1.3 * font} />
+      <At x={0.54 * width} y={0.83 * height}>
+        <Text x={-4.8 * font} anchor="end" text="Availability =" size={1.2 * font} />
+        <Text y={-font} text="MTBF" hue="good" size={1.2 * font} />
+        <path d={`M${-4.2 * font} 0 H${4.2 * font}`} strokeWidth={2} style={{ stroke: EDGE }} />
+        <Text x={-0.7 * font} y={font} anchor="end" text="MTBF" hue="good" size={1.2 * font} />
+        <Text x={-0.4 * font} y={font} anchor="start" text="+ MTTR" hue="bad" size={1.2 * font} />
+        <Text x={4.8 * font} anchor="start" text={`= ${(100 * up) / HOURS}%`} size={1.2 * font} />
       </At>
     </>
   );

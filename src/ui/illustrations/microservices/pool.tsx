@@ -84,7 +84,7 @@ function Picture({ facts, width, height, time }: PictureProps<Store>) {
       </At>
       {latestVisits(recent, cards).map((visit, i) => (
         <At key={i} x={6 + ((i + 0.5) * (width - 12)) / cards} y={0.84 * height}>
-          <Outcome visit={visit} isRoomy={isWide} />
+          <Outcome visit={visit} isRoomy={isWide} isNewest={visit === recent.at(-1)} />
         </At>
       ))}
     </>

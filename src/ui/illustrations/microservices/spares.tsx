@@ -45,12 +45,15 @@ interface LotProps {
 /** Draws a service next to the place for its spare. */
 function Lot({ service, hasSpare, size, text }: LotProps) {
   const { id, up } = service;
+  const odds = `${Number((100 - up).toFixed(2))}%`;
+  const rate = hasSpare ? `${odds} × ${odds} down` : `${up}% up`;
+  const shortRate = `${up}%${hasSpare && id !== "recs" ? " each" : ""}`;
   const area = { width: 1.6 * size, height: size };
   return (
     <>
       <Text
         y={-0.5 * size - text - 3}
-        text={`${id}: ${up}%${hasSpare && (size > 50 || id !== "recs") ? " each" : ""}`}
+        text={`${id}: ${size > 50 ? rate : shortRate}`}
         size={text}
       />
       {[true, hasSpare].map((isBuilt, i) => (

@@ -69,8 +69,8 @@ export function Clerk({
         as={
           thread !== null &&
           (thread.service === "recs"
-            ? "Page view: a thread that’s handling one"
-            : "Order: a thread that’s handling one")
+            ? "Purple clerk: a thread that’s busy with a page view"
+            : "Blue clerk: a thread that’s busy with an order")
         }
         forChild={
           thread !== null &&

@@ -6,6 +6,7 @@ import {
   Chip,
   EDGE,
   Emblem,
+  Explained,
   Head,
   Panel,
   Person,
@@ -49,16 +50,23 @@ export const latestVisits = (recent: readonly Visit[], count: number): Visit[] =
 interface OutcomeProps {
   readonly visit: Visit;
   readonly isRoomy: boolean;
+  readonly isNewest: boolean;
 }
 
 /** Draws a card with what a customer asked for and what they got. */
-export function Outcome({ visit: { serial, isOrder, result }, isRoomy }: OutcomeProps) {
+export function Outcome({ visit: { serial, isOrder, result }, isRoomy, isNewest }: OutcomeProps) {
   const { isForChild } = useEnvironment();
   const { word, hue, mood } = RESULTS[result];
   const [width, height, x] = isRoomy ? [114, 44, 19] : [62, 34, 0];
+  const card = { x: -width / 2, y: -height / 2, width, height };
   return (
     <>
-      <Panel x={-width / 2} y={-height / 2} width={width} height={height} hue={hue} />
+      <Panel {...card} hue={hue} />
+      {isNewest && (
+        <Explained as="Thick frame: the newest customer">
+          <rect {...card} rx={10} strokeWidth={4} style={{ fill: "none", stroke: EDGE }} />
+        </Explained>
+      )}
       {isRoomy && <Head x={-35} look={serial} size={28} mood={mood} />}
       <Text
         x={x}
@@ -149,7 +157,7 @@ export function Customers(props: Props) {
       <Text y={26} text={`Latest\n${isForChild ? "kids" : "customers"}`} size={size} />
       {latestVisits(recent, isScored ? 4 : 5).map((visit, i) => (
         <At key={i} y={(0.19 + 0.125 * i) * height}>
-          <Outcome visit={visit} isRoomy={isRoomy} />
+          <Outcome visit={visit} isRoomy={isRoomy} isNewest={visit === recent.at(-1)} />
         </At>
       ))}
       {isScored && (

@@ -43,7 +43,7 @@ export function Stall({ stall, callers, lateCharges, width, height, isHidden, is
   const [y, step] = [0.68 * height, width / 8];
   // The calls that reach a paused service haven't joined its queue yet.
   const length = isHidden ? 0 : Math.max(stall.length, status === "paused" ? callers : 0);
-  const line = Array.from({ length: Math.min(length, 8) }, (_, i) => abandoned[i]);
+  const line = Array.from({ length: Math.min(length, isRoomy ? 8 : 4) }, (_, i) => abandoned[i]);
   // The envelopes of a long queue overlap.
   const span = step * Math.min(line.length, isRoomy ? 5 : 4);
   const pitch = (span - step) / Math.max(1, line.length - 1);
@@ -83,7 +83,13 @@ export function Stall({ stall, callers, lateCharges, width, height, isHidden, is
       )}
       {line.map((isGone, i) => (
         <At key={i} x={width - step / 2 - i * pitch} y={height + 0.6 * step + 2}>
-          <Explained as={isGone === true && "Gray call: it timed out, but it’s still queued"}>
+          <Explained
+            as={
+              isGone
+                ? "Gray call: it timed out, but it’s still queued"
+                : Boolean(notice) && "Envelope: a call that’s waiting at this service"
+            }
+          >
             <Envelope hue={isGone ? "gray" : hueAt(id)} size={0.88 * step} />
           </Explained>
         </At>
