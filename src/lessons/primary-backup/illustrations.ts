@@ -2,6 +2,7 @@
 import {
   defineChecks,
   figureMetric,
+  fixedPicture,
   formatValue,
   meanDelay,
   nodeSelectors,
@@ -458,6 +459,7 @@ const handoff = figureMetric("handoff", (): Illustration<object> => ({
 export const illustrations = [
   ranking,
   handoff,
+  fixedPicture("readers", { name: "primary-backup/readers", title: "Who can read from a backup?" }),
   albums,
   roads,
   mixedModes,

@@ -151,7 +151,7 @@ const presets = definePresets(presetTexts, {
 
 export const scenario = lesson({
   id: "primary-backup",
-  emblems: { server: "framed-picture", operator: "hammer-and-wrench" },
+  emblems: { server: "framed-picture", operator: "robot" },
   version: 3,
   ...clusterOf({ servers: "3" }),
   variant: clusterOf,

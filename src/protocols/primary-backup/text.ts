@@ -77,13 +77,13 @@ export const logEvents = {
     n,
     { clients, by, waits }: Answered & { readonly by: NodeId; readonly waits: number },
   ) => ({
-    eli5: `${by} copied the photo, so ${n} can answer ${clients.join(", ")}.`,
-    expert: `${by} acknowledges the update. Enough backups have it now, so ${n} replies to ${clients.join(", ")}.`,
+    eli5: `${by} copied the photo, so ${n} can answer ${clients.join(" and ")}.`,
+    expert: `${by} acknowledges the update. Enough backups have it now, so ${n} replies to ${clients.join(" and ")}.`,
     source: waits === 1 ? "MySQL manual, semisynchronous replication" : GRAY,
   }),
   "answers-alone": (n, { clients }: Answered) => ({
-    eli5: `${n} is tired of waiting for the helpers and answers ${clients.join(", ")} anyway.`,
-    expert: `${n} stops waiting for its backups and replies to ${clients.join(", ")}. It’s asynchronous until they catch up.`,
+    eli5: `${n} is tired of waiting for the helpers and answers ${clients.join(" and ")} anyway.`,
+    expert: `${n} stops waiting for its backups and replies to ${clients.join(" and ")}. It’s asynchronous until they catch up.`,
     source: "MySQL manual, rpl_semi_sync_source_timeout",
     weight: "turn",
   }),

@@ -16,6 +16,7 @@ import {
   type PictureProps,
   type Traveler,
 } from "../kit/index.ts";
+import { Bin } from "./parts/Bin.tsx";
 import { Book, coverOf } from "./parts/Book.tsx";
 import { Client, Operator } from "./parts/People.tsx";
 import { Photo } from "./parts/Photo.tsx";
@@ -133,6 +134,10 @@ function Read({ photo, isStale, width, size }: ReadProps) {
   );
 }
 
+/** Returns the first slot in which the first two albums have different photos, or -1. */
+const clashIn = ([first, second]: Albums["albums"]): number =>
+  first!.photos.findIndex(({ photo }, i) => (second?.photos[i]?.photo ?? photo) !== photo);
+
 const promotedIn = (plan: readonly number[] | undefined): string =>
   plan?.[PLANNED.length] ? "newest log" : "first to reply";
 
@@ -154,6 +159,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   // The epoch at the end of a log matters only to an operator who compares logs that disagree about it.
   const isTied = new Set(albums.map(({ photos }) => photos.at(-1)?.epoch)).size === 1;
   const right = left + book.width + 2;
+  const clash = isTall && !isLab && !isChallenge && you === null ? clashIn(albums) : -1;
   const size = width > 500 && isTall ? 46 : isLab ? 24 : 30;
   // The plain picture comes before the lesson explains seals and epochs.
   const isPlain = epochs === "none" && step === null;
@@ -211,6 +217,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             {...(isChallenge && { minSlots: PLANNED.length + 1 })}
             epochs={epochs === "photos" && (isTied || you === null) ? "servers" : epochs}
             lost={isLab ? undefined : facts.lost}
+            clash={i < 2 ? clash : -1}
             cover={isOpen ? null : coverOf(album, messages)}
           />
         </At>
@@ -259,6 +266,22 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           <Operator size={phone} time={time} />
         </At>
       )}
+      {isOpen &&
+        isTall &&
+        !isLab &&
+        facts.lost.length > 0 &&
+        albums.map(
+          (album, i) =>
+            album.erased > 0 && (
+              <At
+                key={album.id}
+                x={width > 500 ? right + (i === 1 ? 46 : 66) : right + 20}
+                y={row(i) - 8}
+              >
+                <Bin photos={facts.lost.slice(0, 2)} size={width > 500 ? 70 : 28} />
+              </At>
+            ),
+        )}
       {albums.flatMap((a, i) =>
         albums
           .slice(i + 1)

@@ -18,7 +18,7 @@ import {
   useEnvironment,
   type Traveler,
 } from "../../kit/index.ts";
-import { ErasedPhoto, Photo } from "./Photo.tsx";
+import { Photo } from "./Photo.tsx";
 
 /** The width of the spine, as a fraction of the album's. */
 const SPINE = 0.22;
@@ -46,7 +46,7 @@ interface BookProps {
   readonly clash?: number;
   /** The words on the cover, if the album is closed because the learner can't see inside it. */
   readonly cover: string | null;
-  /** The acknowledged photos that are lost. An album that erased them shows them crossed out. */
+  /** The acknowledged photos that are lost. If there are none, erasing was harmless. */
   readonly lost?: readonly string[] | undefined;
   /** Whether there's room for a status label under the album. */
   readonly hasStatus?: boolean;
@@ -99,7 +99,6 @@ export function Book({
 }: BookProps) {
   const { isForChild, nodeOf } = useEnvironment();
   const { id, epoch, photos } = album;
-  const erased = album.erased > 0 ? (lost ?? []) : [];
   const isOpen = cover === null;
   const isDown = album.isDown && isOpen;
   const [top, spine] = [-height / 2, SPINE * width];
@@ -203,8 +202,6 @@ export function Book({
           <At key={i} x={xOf(i)} opacity={isDown ? 0.55 : 1}>
             {photos[i] ? (
               <Photo photo={photos[i].photo} size={size} />
-            ) : erased[i - photos.length] ? (
-              <ErasedPhoto photo={erased[i - photos.length]!} size={size} />
             ) : (
               <rect
                 x={-size / 2}
@@ -227,7 +224,7 @@ export function Book({
                   strokeWidth={4}
                   style={{ fill: "none", stroke: color("warning") }}
                 />
-                {width > 200 && !isForChild && (
+                {width > 200 && !isForChild && !isDown && (
                   <Explained as="Diverged logs: two albums have different photos in this position">
                     <Chip y={top - 8} text={`slot ${i + 1} differs`} hue="warning" look="solid" />
                   </Explained>

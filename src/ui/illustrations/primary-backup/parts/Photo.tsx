@@ -100,15 +100,15 @@ export function Photo({ photo, size, ...place }: PhotoProps) {
 
 /** Draws a faded photo that is crossed out. */
 export function ErasedPhoto({ photo, size, ...place }: PhotoProps) {
-  const arm = 0.3 * size;
+  const arm = 0.24 * size;
   return (
     <At {...place}>
-      <At opacity={0.6}>
+      <At opacity={0.85}>
         <Photo photo={photo} size={size} />
       </At>
       <path
         d={`M${-arm} ${-1.3 * arm} l${2 * arm} ${2 * arm} m0 ${-2 * arm} l${-2 * arm} ${2 * arm}`}
-        strokeWidth={4}
+        strokeWidth={size / 16}
         style={{ stroke: color("bad") }}
       />
     </At>

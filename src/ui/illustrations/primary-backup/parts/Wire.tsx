@@ -10,17 +10,21 @@ const SHORTER: readonly (readonly [RegExp, string])[] = [
   [/^done$/, "Saved"],
   [/^get cover$/, "cover?"],
   [/^get back cover$/, "back?"],
-  [/^(?:sealed, )?has (\d+).*/, "has $1"],
+  [/^has \d+.*/, "got it"],
   [/^Seal, epoch \d+/, "seal"],
   [/^refused.*/, "no!"],
   [/.*: (\w+) is primary/, "$1 leads"],
   [/.*full log|^Update, .*/, "log"],
   [/^not the leader$/, "not me"],
 ];
-const shorten = (message: Traveler): Traveler => ({
+/** A report to the operator names its sender, because it can pass another server's album on the way. */
+const shorten = (message: Traveler, isRoomy: boolean): Traveler => ({
   ...message,
   value: message.label.endsWith("full log") ? undefined : message.value,
-  label: SHORTER.reduce((label, [long, short]) => label.replace(long, short), message.label),
+  label: SHORTER.reduce(
+    (label, [long, short]) => label.replace(long, short),
+    message.label.replace(/^sealed, has (\d+).*/, `${message.from}${isRoomy ? " has" : ":"} $1`),
+  ),
 });
 
 interface WireProps {
@@ -56,7 +60,7 @@ export function Wire({ messages, size, hasLabel = true, hasCrown = false, ...lin
     <>
       <Link
         {...link}
-        messages={words.map(shorten)}
+        messages={words.map((one) => shorten(one, size > 40))}
         hasLabel={hasLabel && !isForChild && last !== undefined && !photoIn(last)}
       />
       {pictured.map((one) => {
