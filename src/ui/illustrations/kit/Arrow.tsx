@@ -62,7 +62,9 @@ export function Arrow(props: ArrowProps) {
         style={{ fill: "none", stroke: color(hue) }}
       />
       {props.isLost ? (
-        <Mark x={tip[0]} y={tip[1]} kind="cross" size={16} />
+        <g transform={`translate(${tip.join(" ")})`}>
+          <Mark kind="cross" size={16} />
+        </g>
       ) : (
         <path
           d={`M0 0 L${-head} ${-0.5 * head} L${-head} ${0.5 * head} Z`}

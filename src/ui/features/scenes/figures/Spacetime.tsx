@@ -100,12 +100,15 @@ export function Spacetime({ figure }: { readonly figure: Diagram }) {
                   strokeDashoffset={1 - part}
                 />
               )}
-              <path
-                d={lost ? "M-.3-.3L.3.3M-.3.3L.3-.3" : "M.1 0L-.75-.36L-.75.36Z"}
-                style={{
-                  transform: `translate(${head.x}px, ${head.y}px) rotate(${angle}deg) scale(${em})`,
-                }}
-              />
+              {/* The head glides only along its line, so it stays attached when the diagram scrolls. */}
+              <g transform={`translate(${start.x} ${start.y}) rotate(${angle})`}>
+                <path
+                  d={lost ? "M-.3-.3L.3.3M-.3.3L.3-.3" : "M.1 0L-.75-.36L-.75.36Z"}
+                  style={{
+                    transform: `translateX(${part * Math.hypot(dx, dy)}px) rotate(${lost ? -angle : 0}deg) scale(${em})`,
+                  }}
+                />
+              </g>
             </g>
           );
         })}
