@@ -391,7 +391,7 @@ test("an exercise offers only its listed choices, and says when a level lacks it
   await open(scenes.findIndex(({ turn }) => turn?.choices));
   await expect(tools.getByRole("radio")).toHaveCount(6);
   // A setting's help opens beside the controls, so that it can't cover the next one.
-  const first = tools.getByRole("radiogroup").first();
+  const first = tools.getByRole("radio").first();
   await first.hover();
   const help = page.getByRole("tooltip");
   const left = (await first.boundingBox())!.x;

@@ -84,6 +84,13 @@ test("a token makes the choice that it's dropped on, and otherwise goes back", a
   await expect(reader.button("Continue")).toBeVisible();
 });
 
+test("a vector of single digits can be typed without pressing Tab", async ({ page }) => {
+  await page.goto("./#/vector-clocks?scene=6.exercise");
+  await expect(page.getByRole("textbox").first()).toBeFocused();
+  await page.keyboard.type("012");
+  await expect(page.getByRole("textbox", { name: "Number 3 of 3" })).toHaveValue("2");
+});
+
 test("a typed answer plays out as the choice that has its numbers", async ({ page }) => {
   const reader = new Reader(page);
   const choices = page.getByRole("group", { name: "Choices" });

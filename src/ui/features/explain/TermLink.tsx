@@ -97,7 +97,8 @@ export function TermLink({ id, children }: { readonly id: string; readonly child
     // oxlint-disable-next-line jsx-a11y/no-static-element-interactions
     <span
       className={styles.around}
-      onPointerEnter={(event) => event.pointerType === "mouse" && soon(true, OPEN_DELAY)}
+      // Text that appears under a resting mouse gets an enter event, but no move event.
+      onPointerMove={(event) => event.pointerType === "mouse" && soon(true, OPEN_DELAY)}
       onPointerLeave={(event) => {
         if (event.pointerType === "mouse" && leaves(document.activeElement))
           soon(false, CLOSE_DELAY);

@@ -1,6 +1,6 @@
 import { Fragment, useEffect, useRef, useState } from "react";
 import type { Decision } from "../../../lessons/catalog/lesson-scenes.ts";
-import { fills, textAround } from "../../../worker/messages/blanks.ts";
+import { fills, numbersIn, textAround } from "../../../worker/messages/blanks.ts";
 import styles from "./RolePlay.module.css";
 import bar from "./SceneCaption.module.css";
 import { useLessonPlayer } from "./use-lesson-player.ts";
@@ -17,6 +17,9 @@ export function Blanks({ choices, tried }: BlanksProps) {
   const around = textAround(choices.find(({ right }) => right)!.text);
   const [entries, setEntries] = useState(() => around.slice(1).map(() => ""));
   const [isWrong, setWrong] = useState(false);
+  const takesDigits = choices.every(({ text }) =>
+    numbersIn(text).every(({ length }) => length === 1),
+  );
   const form = useRef<HTMLFormElement>(null);
   useEffect(() => {
     // On a phone, the keyboard would cover the picture before the learner has seen it.
@@ -56,6 +59,11 @@ export function Blanks({ choices, tried }: BlanksProps) {
               value={entry}
               style={{ width: `${Math.max(2, entry.length) + 1.5}ch` }}
               onChange={({ target }) => {
+                const next = form.current!.querySelectorAll("input")[i + 1];
+                if (takesDigits && /^\d$/.test(target.value)) {
+                  next?.focus();
+                  next?.select();
+                }
                 setEntries(entries.with(i, target.value));
                 setWrong(false);
                 player.role!.dismissReply();
