@@ -126,7 +126,10 @@ function Picture({ width, height }: PictureProps<null>) {
         size={font}
       />
       {seats.map((seat, chef) => {
-        const [x, y] = placeOf(seat, radius + 0.6 * head + (width > 500 ? 24 : 14));
+        const distance = radius + 0.6 * head + (width > 500 ? 24 : 14);
+        const [x, y] = placeOf(seat, distance);
+        // The name is next to the chef along the ring, where no handle can cover it.
+        const [nameX, nameY] = placeOf(seat + 0.45, distance);
         const { length } = loads[chef]!;
         const stops = SEATS.filter((one) => one === seat || !seats.includes(one));
         return (
@@ -139,7 +142,8 @@ function Picture({ width, height }: PictureProps<null>) {
               />
               {!isForChild && (
                 <Chip
-                  y={-0.72 * head}
+                  x={nameX - x}
+                  y={nameY - y}
                   text={`s${chef + 1}`}
                   hue={hueOf(chef + 1)}
                   look="solid"

@@ -37,26 +37,9 @@ export const hueIn = ({ servers }: Stock, id: string): Hue => {
 /** Returns a chef's look. The first two looks are Alice's and Bob's. */
 export const lookOf = (epoch: number) => [3, 4, 5, 6, 2, 7, 2, 3][epoch - 1] ?? 2;
 
-const TILE = 45;
-
-/** Draws the kitchen's tiled wall. */
+/** Draws the kitchen's wall. */
 export function Wall({ width, height }: { readonly width: number; readonly height: number }) {
-  const seams = (length: number) =>
-    Array.from({ length: Math.ceil(length / TILE) - 1 }, (_, i) => TILE * (i + 1));
-  return (
-    <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
-      <path
-        d={[
-          ...seams(width).map((x) => `M${x} 0 V${height}`),
-          ...seams(height).map((y) => `M0 ${y} H${width}`),
-        ].join(" ")}
-        strokeWidth={2}
-        opacity={0.7}
-        style={{ stroke: SCENERY.paper }}
-      />
-    </>
-  );
+  return <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />;
 }
 
 /** Draws a recipe on a plate, or on a child's book, whose rim has its server's color. The rim is dashed while no one serves it. */

@@ -98,7 +98,7 @@ export function Service({ index, ...props }: Props) {
           />
         )}
         {id === PIVOT && !isNarrow && !lab && (
-          <Sign y={-62 * scale} text="no refunds" hue="purple" size={14} />
+          <Chip y={-60 * scale} text="no refunds" hue="purple" size={14} />
         )}
         {note && isNarrow && !sign && <Sign y={-14 * scale} text={note} hue="good" size={13} />}
         {note && !isNarrow && (
