@@ -346,7 +346,7 @@ test("one click sends a request, from a button or from the client itself", async
   }
 });
 
-test("sent requests are marked, and a learner who has made every move can skip to the result", async ({
+test("sent requests are marked, and a learner who has made a move can skip to the result", async ({
   page,
 }) => {
   const lab = new Lab(page);
@@ -355,13 +355,13 @@ test("sent requests are marked, and a learner who has made every move can skip t
   await page.emulateMedia({ reducedMotion: "reduce" });
   // At this pace, the run can't reach its verdict by itself.
   await page.goto(`./${editedLesson("quorum", /`pace [\d.]+`/g, "`pace 0.001`")}?scene=3.exercise`);
+  await reader.button("Play").click();
+  await expect(reader.button("Pause")).toBeVisible();
+  await expect(skip).toBeHidden();
   await reader.button("Read from A").click();
   await expect(page.getByRole("button").filter({ has: page.locator("[data-sent]") })).toHaveText([
     "Read from A",
   ]);
-  await reader.button("Play").click();
-  await expect(reader.button("Pause")).toBeVisible();
-  await expect(skip).toBeHidden();
   await lab.goTo(1.6);
   await reader.button("Read from C").click();
   await page.evaluate(() => window.netsplit.play());

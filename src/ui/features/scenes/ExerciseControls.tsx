@@ -35,7 +35,7 @@ export function ExerciseControls() {
   const acted = failed && status !== null && status.actions > 0;
   const hint = failed && status?.hint != null ? hints?.[status.hint] : undefined;
   const hasEveryMove = (status?.actions ?? 0) >= (task?.solution.length ?? Infinity);
-  const canSkip = playing && hasEveryMove && !met && !failed && !isShown;
+  const canSkip = playing && (status?.actions ?? 0) > 0 && !met && !failed && !isShown;
   const message = (): string => {
     if (met) return "Solved!";
     if (acted) return "That didn’t work. Try again.";
@@ -44,7 +44,7 @@ export function ExerciseControls() {
     if (isShown) return "Here’s one solution. Watch what it changes.";
     if (upcoming) return `Coming up: ${upcoming.text}`;
     if (playing && child) return "Here we go!";
-    if (canSkip) return "Running.";
+    if (playing && hasEveryMove) return "Running.";
     if (playing)
       return isUntimed
         ? "Running. A new move restarts the run."
