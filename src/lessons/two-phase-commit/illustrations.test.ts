@@ -42,6 +42,13 @@ test.each([
   },
 );
 
+test.each([
+  ["6-wait", "Booking the party"],
+  ["6-time-out", "Broken rule: shops give up after a timeout"],
+])("in %s, the street’s title is “%s”", (run, title) => {
+  expect(figureOf(play(scenario, `${run}.txt`, 1), "street")).toMatchObject({ title });
+});
+
 test("each lock is held until the coordinator is back", () => {
   const lock = { kind: "lock", from: 1_200_000, to: 2_950_000 };
   expect(factsAt("5-no-record", 3.3, "lock-times")).toMatchObject({

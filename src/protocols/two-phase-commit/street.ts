@@ -2,6 +2,7 @@
 import {
   defineChecks,
   figureMetric,
+  fixedPicture,
   nodeSelectors,
   ruleOn,
   type Illustration,
@@ -79,7 +80,7 @@ export interface Street {
 /** The street has room for the hall, the bakery, and the band. */
 const SHOPS = 3;
 const STATES = { began: "free", yes: "prepared", commit: "committed", abort: "aborted" } as const;
-const RECORDS = { began: "started", yes: "voted yes", commit: "commit", abort: "abort" };
+const RECORDS = { began: "no promise", yes: "voted yes", commit: "commit", abort: "abort" };
 
 const logOf = <Entry>({ disk }: NodeState) => (disk["log"] as readonly Entry[] | undefined) ?? [];
 
@@ -164,20 +165,28 @@ export function withCrashes(id: string, draw: (world: World) => Illustration<Str
   });
 }
 
-const streetMetric = (id: string, title: string, marksView: boolean) =>
+/** The street's title for each rule that a run can break. */
+const BROKEN_RULES = {
+  unanimity: "Broken rule: a missing yes is ignored",
+  "log-before-vote": "Broken rule: shops don’t log their votes",
+  "log-before-decide": "Broken rule: the decision isn’t logged first",
+  "wait-when-prepared": "Broken rule: shops give up after a timeout",
+};
+
+const titleOf = ({ settings }: World): string =>
+  Object.entries(BROKEN_RULES).find(([rule]) => !ruleOn(settings, rule))?.[1] ??
+  "Booking the party";
+
+const streetMetric = (id: string, marksView: boolean) =>
   withCrashes(id, (world) => ({
     type: "illustration",
     name: "two-phase-commit/street",
-    title,
+    title: marksView ? "The participants see only what’s in the frame" : titleOf(world),
     facts: { ...streetOf(world), marksView, isCareless: !ruleOn(world.settings, "unanimity") },
   }));
 
-export const street = streetMetric("street", "Booking the party", false);
-export const twoWorlds = streetMetric(
-  "worlds",
-  "The participants see only what’s in the frame",
-  true,
-);
+export const street = streetMetric("street", false);
+export const twoWorlds = streetMetric("worlds", true);
 
 /** Returns the lab's picture without its name, or null if the street has no room for every participant. */
 export function labPictureOf(
@@ -193,22 +202,20 @@ export const labStreet = figureMetric("lab-street", (world): Illustration<Street
   return picture && { ...picture, name: "two-phase-commit/street" };
 });
 
-const replicas = (id: string, hasCrashed: boolean) =>
-  figureMetric(id, (): Illustration<boolean> => ({
-    type: "illustration",
-    name: "two-phase-commit/replicas",
-    title: "What if three machines had the log?",
-    facts: hasCrashed,
-  }));
-
 /** These pictures don't depend on the run. */
 export const examples = [
-  replicas("replicas", false),
-  replicas("takeover", true),
+  fixedPicture("copies", {
+    name: "two-phase-commit/copies",
+    title: "An example: one log on three machines",
+  }),
+  fixedPicture("takeover", {
+    name: "two-phase-commit/replicas",
+    title: "An example: a standby takes over",
+  }),
   figureMetric("locking", (): Illustration<null> => ({
     type: "illustration",
     name: "two-phase-commit/locking",
-    title: "Inside the hall: booking a whole weekend",
+    title: "The locks that Alice holds, at five moments",
     facts: null,
   })),
   figureMetric("recovery", (): Illustration<null> => ({

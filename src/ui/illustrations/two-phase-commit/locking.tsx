@@ -9,6 +9,7 @@ import {
   Person,
   SCENERY,
   Text,
+  tint,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
@@ -17,6 +18,9 @@ import { Backdrop } from "./parts/Vignette.tsx";
 
 /** The days that a three-day booking has locked, at five moments. */
 const LOCKS = [["Fri"], ["Fri", "Sat"], ["Fri", "Sat", "Sun"], ["Fri", "Sat"], ["Fri"]];
+
+/** The change that leads to each moment. */
+const CHANGES = ["+ Fri", "+ Sat", "+ Sun", "− Sun", "− Sat"];
 
 const CUSTOMERS = [
   { id: "Alice", x: 0.095, mood: "happy", says: "Three\ndays,\nplease!" },
@@ -55,7 +59,20 @@ function Picture({ width, height }: PictureProps<null>) {
         </At>
       ))}
       <At x={(width - hall) / 2} y={floor}>
-        <Hall width={hall} height={172 * scale} />
+        <Hall width={hall} height={180 * scale} />
+        {LOCKS.map((days, moment) => (
+          <At key={moment} x={hall * (0.12 + 0.19 * moment)}>
+            <rect
+              x={-0.088 * hall}
+              y={-scale * (52 * days.length + 20)}
+              width={0.176 * hall}
+              height={scale * (52 * days.length + 18)}
+              rx={6}
+              style={{ fill: tint(moment < 3 ? "orange" : "good", 0.2) }}
+            />
+            <Text y={-scale * (52 * days.length + 10)} text={CHANGES[moment]!} size={size} />
+          </At>
+        ))}
         {LOCKS.flatMap((days, moment) =>
           days.map((day, i) => (
             <At

@@ -9,7 +9,7 @@ const CASES = [
     record: "empty",
     state: "aborted",
     says: "Party?\nWhat party?",
-    action: "Abort",
+    action: "Safe to\nabort",
   },
   {
     finds: "A promise",

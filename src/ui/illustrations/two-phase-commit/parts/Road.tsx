@@ -27,6 +27,22 @@ export function Road(props: PictureProps<Street>) {
   if (shops.some(({ isMissing }) => isMissing) || shops.every(({ state }) => state === "committed"))
     return <Guests {...props} isAside={hasWires || (isSplit && isNarrow)} />;
   if (hasWires || isSplit) return null;
+  const refuser = shops.findIndex(({ id }) =>
+    props.messages.some(
+      ({ from, label, fate }) => from === id && label === "no" && fate === "flying",
+    ),
+  );
+  if (refuser >= 0 && !props.facts.hasPreCommit)
+    return (
+      <Bubble
+        x={columns[refuser]!}
+        y={top + shopHeight + 6}
+        side="below"
+        text="No, sorry!"
+        hue="warning"
+        size={isNarrow ? 14 : 22}
+      />
+    );
   if (!isDown) return !isForChild && !isCareless && log.length > 0 && <PhaseSigns {...props} />;
   const isAsking = props.messages.some(
     ({ label, fate }) => label === "decision?" && fate === "flying",

@@ -36,10 +36,18 @@ interface PosedShopProps extends Size {
   readonly ground: number;
   readonly state: Shop["state"];
   readonly record?: string;
+  readonly isMissing?: boolean;
 }
 
 /** Draws a shop in a given state, whatever its node is doing in the run. */
-export function PosedShop({ x, ground, state, record, ...props }: PosedShopProps) {
+export function PosedShop({
+  x,
+  ground,
+  state,
+  record,
+  isMissing = false,
+  ...props
+}: PosedShopProps) {
   const isLocked = state !== "committed" && state !== "aborted";
   const shop: Shop = {
     id: NAMES[props.index]!,
@@ -49,7 +57,7 @@ export function PosedShop({ x, ground, state, record, ...props }: PosedShopProps
     locks: Number(isLocked),
     record: record ?? null,
     isDown: false,
-    isMissing: false,
+    isMissing,
   };
   return (
     <At x={x} y={ground - props.height}>

@@ -1,0 +1,162 @@
+/** A puzzle: the learner chooses how many machines must log the decision, and then faces the worst crash. */
+import { useState } from "react";
+import {
+  At,
+  Bubble,
+  Chip,
+  color,
+  ExampleTag,
+  Person,
+  Text,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+import { Button } from "../kit/Button.tsx";
+import { Cheer } from "../kit/Cheer.tsx";
+import { Thumb } from "../kit/Thumb.tsx";
+import { createDial } from "../kit/use-dial.ts";
+import { DESK_HEIGHT, layoutOf } from "./parts/layout.ts";
+import { Replica, replicaDeskOf } from "./parts/Replica.tsx";
+import { Backdrop, PosedShop } from "./parts/Vignette.tsx";
+import { worstCrash } from "./parts/worst-crash.ts";
+
+const RECORDS = {
+  prepared: "voted yes",
+  "in doubt": "voted yes",
+  committed: "commit",
+  aborted: "abort",
+};
+
+const ENDINGS = {
+  split: {
+    story:
+      "The coordinator tells the hall and crashes.\nThe standbys find no “commit,” so they abort.",
+    hue: "bad",
+    shops: ["committed", "aborted", "aborted"],
+    says: "No cake,\nno band?!",
+    mood: "sad",
+  },
+  blocked: {
+    story:
+      "Standby 2 crashes before it logs “commit.”\nThe coordinator is stuck waiting for a third copy.",
+    hue: "warning",
+    shops: ["in doubt", "in doubt", "in doubt"],
+    says: "Hello? Is my\nparty on?",
+    mood: "worried",
+  },
+  committed: {
+    story:
+      "Whichever machine crashes, a copy survives,\nand two machines are left to finish the job.",
+    hue: "good",
+    shops: ["committed", "committed", "committed"],
+    says: "Crash?\nWhat crash?",
+    mood: "happy",
+  },
+} as const;
+
+function Picture({ width, height }: PictureProps<null>) {
+  const [copies, setCopies] = useState(1);
+  const [isTested, setTested] = useState(false);
+  const layout = layoutOf(width, height);
+  const { columns, top, shopWidth, shopHeight, isNarrow } = layout;
+  const { level, deskWidth } = replicaDeskOf(layout);
+  const crash = isTested ? worstCrash(copies) : null;
+  const ending = crash && ENDINGS[crash.ending];
+  const [pad, font, person] = isNarrow ? [3, 13, 40] : [14, 18, 54];
+  const ground = top + shopHeight + (isNarrow ? 6 : 0);
+  const [left, road] = [columns[0]! - deskWidth / 2 - pad, (ground + height) / 2];
+  const edgeOf = (count: number) => columns[count - 1]! + deskWidth / 2 + pad;
+  const choose = (count: number) => {
+    setCopies(count);
+    setTested(false);
+  };
+  const leader = crash?.victim === 0 ? 1 : 0;
+  const recordOf = (machine: number) => {
+    if (machine < copies && !(crash?.isEarly && crash.victim === machine)) return "commit";
+    return crash?.ending === "split" ? "abort" : "started";
+  };
+  return (
+    <>
+      <Backdrop width={width} height={height} ground={ground} />
+      <rect
+        x={left}
+        y={4}
+        width={edgeOf(copies) - left}
+        height={level + DESK_HEIGHT + 2}
+        rx={12}
+        strokeWidth={2.5}
+        fillOpacity={0.13}
+        style={{ fill: color("good"), stroke: color("good") }}
+      />
+      {columns.map((x, i) => {
+        const state = ending?.shops[i] ?? "prepared";
+        return (
+          <g key={x}>
+            <Replica
+              index={i}
+              layout={layout}
+              record={recordOf(i)}
+              isDown={crash?.victim === i}
+              isLeader={i === leader}
+            />
+            <PosedShop
+              index={i}
+              x={x}
+              ground={ground}
+              width={shopWidth}
+              height={shopHeight}
+              state={state}
+              record={RECORDS[state]}
+              isMissing={state === "aborted"}
+            />
+          </g>
+        );
+      })}
+      <Chip
+        x={width / 2}
+        y={level + DESK_HEIGHT + (isNarrow ? 27 : 39)}
+        text={
+          ending?.story ??
+          `Wait until ${copies} of 3 logs ${copies === 1 ? "says" : "say"} “commit,”\nand then tell the shops.`
+        }
+        hue={ending?.hue ?? "gray"}
+        size={font}
+      />
+      <Person id="Alice" x={0.7 * person} y={road} size={person} mood={ending?.mood ?? "neutral"} />
+      <Bubble
+        x={1.2 * person}
+        y={road}
+        side="right"
+        text={ending?.says ?? "Fingers\ncrossed!"}
+        size={isNarrow ? 13 : 15}
+      />
+      {!isNarrow && <ExampleTag x={width - 10} y={road} anchor="end" size={13} />}
+      <At x={isNarrow ? width - 104 : width / 2} y={road}>
+        <Button
+          label={isTested ? "Try again" : "Try the worst crash"}
+          width={12 * font}
+          height={2.4 * font + 4}
+          onPress={() => setTested(!isTested)}
+        >
+          <Text text={isTested ? "Try again" : "Try the worst crash"} size={font + 1} />
+        </Button>
+      </At>
+      <Thumb
+        at={(count) => [Math.min(edgeOf(count), width - 16), isNarrow ? 19 : 34]}
+        dial={createDial("Copies to wait for", [1, 2, 3], [copies, choose])}
+        isBare
+      />
+      <Cheer when={crash?.ending === "committed"} />
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: () =>
+    "A coordinator and two standbys each have a log. Choose how many must log “commit” before the shops hear it.",
+  Picture,
+} satisfies Drawing<null>;
