@@ -39,6 +39,12 @@ export const SOLUTIONS: Readonly<Record<string, readonly [beat: string, ...moves
     "Send",
     "Send",
   ],
+  "blockchain/difficulty": [
+    "3.3",
+    ["Difficulty", "4×"],
+    "Start a gold rush",
+    ["Difficulty", "16×"],
+  ],
   "blockchain/forge": [
     "2.5",
     ["Block 1’s nonce", "hash 0713"],
@@ -55,8 +61,11 @@ export const SOLUTIONS: Readonly<Record<string, readonly [beat: string, ...moves
   "caching/race": ["3.5", ["When the set arrives", "65 ms"]],
   "causal-broadcast/shuffle": ["4.4", ["Tacos?", "#1"], ["Or sushi?", "#2"], ["Hungry!", "#3"]],
   "chain-replication/sizing": ["6.3", ["Replicas", "n = 4"]],
+  "circuit-breaker/bulkhead": ["6.3", ["The bulkhead", "4 workers"]],
+  "circuit-breaker/layers": ["2.3", "Web retries", "Search retries"],
   "circuit-breaker/spread": ["8.2", ["The longest wait", "1.4 s"]],
   "circuit-breaker/threshold": ["9.2", ["The threshold", "7 of 10"]],
+  "client-server/jitter": ["7.3", ["Jitter", "4 s"]],
   "client-server/ledger": [
     "4.3",
     "Sell a new ticket",
@@ -135,10 +144,13 @@ export const SOLUTIONS: Readonly<Record<string, readonly [beat: string, ...moves
     "Send it to Paula",
     "Add an event for Paula",
   ],
+  "leader-election/quorum": ["8.4", ["Votes per payment", "4"]],
+  "leader-election/seating": ["5.2", "Swap P1", "Swap P5", "Swap P2", "Swap P4"],
   "load-balancing/picks": ["4.3", ["Servers compared", "2"]],
   "load-balancing/standby": ["10.2", ["Who has IP 1", "Standby"]],
   "load-balancing/visit": ["9.2", ["Where the cart is kept", "Shared"]],
   "lock-lease/checks": ["4.5", ["Where Alice freezes", "after step 5"]],
+  "message-queue/order": ["2.4", "Move Ann’s send job", "Move Ben’s fix job", "Move Cal’s fix job"],
   "microservices/breaker": [
     "2.3",
     "Skip the call",
@@ -162,7 +174,16 @@ export const SOLUTIONS: Readonly<Record<string, readonly [beat: string, ...moves
   "multi-leader/transform": ["6.4", ["Line to delete", "line 2"]],
   "observability/pager": ["5.4", ["Alert threshold", "8×"]],
   "observability/parallel": ["3.3", ["Cart’s speedup", "−55 ms"]],
+  "multi-paxos/trips": [
+    "2.4",
+    "Run phase 2",
+    "Run phase 2",
+    "Run phase 1",
+    "Run phase 2",
+    "Run phase 2",
+  ],
   "peer-to-peer/flood": ["8.2", ["Hop limit", "3"]],
+  "peer-to-peer/hashes": ["5.1", "Keep", "Discard", "Keep", "Discard", "Discard", "Keep"],
   "peer-to-peer/shortcuts": ["9.4", "Hop to peer 32", "Hop to peer 48", "Hop to peer 51"],
   "primary-backup/handoff": ["7.3", ["What A ships", "“sunglasses”"]],
   "primary-backup/readers": [
@@ -197,6 +218,7 @@ export const SOLUTIONS: Readonly<Record<string, readonly [beat: string, ...moves
     "Fire C’s timer",
     "Fire C’s timer",
   ],
+  "raft-reads/margin": ["7.4", ["Lease", "1.6 s"]],
   "raft-reads/overlap": ["1.3", ["When Bob reads", "during"]],
   "saga/pivot": ["4.2", ["Hotel", "T1"], ["Visa", "T2"], ["Cruise", "T3"]],
   "saga/wiring": [
@@ -226,6 +248,7 @@ export const SOLUTIONS: Readonly<Record<string, readonly [beat: string, ...moves
   "split-brain/lease": ["9.3", ["Start of the freeze", "2 s"], ["Length of the freeze", "4 s"]],
   "split-brain/splits": ["6.4", ["Servers on the left", "1"], ["Quorum", "4"]],
   "swim/seesaw": ["4.5", ["Status", "suspected"], ["Incarnation", "#1"]],
+  "two-phase-commit/copies": ["7.1", ["Copies to wait for", "2"], "Try the worst crash"],
   "vector-clocks/alibi": ["3.4", ["Entry 1", "3"], ["Entry 3", "0"], ["Entry 2", "3"]],
   "vector-clocks/maximum": ["2.6", ["Entry 1", "4"], ["Entry 2", "4"], ["Entry 3", "2"], "Check"],
 };

@@ -39,6 +39,18 @@ test("the crowd's upload rate has the unit of its story", () => {
   expect(factsAt<Crowd>("5-toy-swarm", 0, "crowd").rateUnit).toBe("chunks per second");
 });
 
+test.each([
+  [1.5, "After 1 second"],
+  [2.5, "After 2 seconds"],
+])("at %s s, the crowd’s title is “%s”", (seconds, title) => {
+  expect(figureOf(play(scenario, "5-toy-swarm.txt", seconds), "crowd")).toMatchObject({ title });
+});
+
+test("the crowd knows whether its peers play tit for tat", () => {
+  expect(factsAt<Crowd>("7-free-riders", 1, "crowd").isTitForTat).toBe(true);
+  expect(factsAt<Crowd>("7-no-tit-for-tat", 1, "crowd").isTitForTat).toBe(false);
+});
+
 test("free riders add no uplink", () => {
   const { members } = factsAt<Crowd>("7-free-riders", 1, "crowd");
   expect(members.filter(({ canUpload }) => canUpload)).toHaveLength(23);

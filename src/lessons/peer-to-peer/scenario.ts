@@ -13,7 +13,7 @@ import {
   waits,
 } from "../../protocols/peer-to-peer/metrics.ts";
 import { eachChunkOnce, reciprocation } from "../../protocols/peer-to-peer/invariants.ts";
-import { arena, bounds, crowd, rooms } from "../../protocols/peer-to-peer/pictures.ts";
+import { arena, crowd, examples, rooms } from "../../protocols/peer-to-peer/pictures.ts";
 import { swarmOf } from "../../protocols/peer-to-peer/swarm.ts";
 import { legend, renderers } from "../../protocols/peer-to-peer/view.ts";
 
@@ -57,7 +57,7 @@ export const scenario = lesson({
   monitors: [eachChunkOnce, reciprocation],
   violations: {
     "each-chunk-once": [
-      "The server repeated a chunk too soon",
+      "The server wasted uploads on repeats",
       "The teacher copied a page again too soon!",
     ],
     reciprocation: ["Sharers aren’t paid back", "A kid who shared got skipped!"],
@@ -69,7 +69,7 @@ export const scenario = lesson({
     uploads,
     ...rooms,
     arena,
-    ...bounds,
+    ...examples,
     tracker,
     flood,
     crowd,

@@ -2,9 +2,10 @@
 import {
   contextOf,
   defineChecks,
-  figureMetric,
+  fixedPicture,
   nodeSelectors,
   numberOf,
+  ruleOn,
   SECOND,
   type Illustration,
   type Micros,
@@ -14,7 +15,7 @@ import {
 } from "#sdk";
 import { chunksIn, countOf, every } from "./bitfield.ts";
 import type { Choice } from "./choices.ts";
-import { PEER, SERVER, type NodeConfig, type Piece, type SwarmNode } from "./state.ts";
+import { PEER, SERVER, TIT_FOR_TAT, type NodeConfig, type Piece, type SwarmNode } from "./state.ts";
 import { FEW_CHUNKS } from "./swarm.ts";
 import type { logEvents } from "./text.ts";
 
@@ -168,6 +169,7 @@ export interface Crowd {
   readonly progress: { readonly sharers: number; readonly riders: number };
   /** The server's upload rate, as a multiple of a peer's. */
   readonly serverRate: number;
+  readonly isTitForTat: boolean;
   readonly rateUnit: "copies per hour" | "chunks per second" | "chunk per second";
 }
 
@@ -201,20 +203,21 @@ export const crowd = defineMetric<Micros>({
       riders: progressOf(members.filter((member) => member.isRider)),
     };
     const isDone = members.every(({ share }) => share === 1);
-    const time = isDone ? last : world.time;
-    const unit = chunksOf(world) > FEW_CHUNKS ? "minutes" : "seconds";
+    const elapsed = Math.floor((isDone ? last : world.time) / SECOND);
+    const unit = chunksOf(world) > FEW_CHUNKS ? "minute" : "second";
     const serverRate = numberOf(uplink);
     const isSingular = serverRate === 1 && !members.some(({ canUpload }) => canUpload);
     const perSecond = isSingular ? "chunk per second" : "chunks per second";
     return {
       type: "illustration",
       name: "peer-to-peer/crowd",
-      title: `${isDone ? "Done in" : "After"} ${Math.floor(time / SECOND)} ${unit}`,
+      title: `${isDone ? "Done in" : "After"} ${elapsed} ${unit}${elapsed === 1 ? "" : "s"}`,
       facts: {
         members,
         progress,
         serverRate,
-        rateUnit: unit === "minutes" ? "copies per hour" : perSecond,
+        isTitForTat: ruleOn(world.settings, TIT_FOR_TAT),
+        rateUnit: unit === "minute" ? "copies per hour" : perSecond,
       },
     };
   },
@@ -230,16 +233,13 @@ export const arena: typeof crowd = {
   },
 };
 
-export interface Bound {
-  /** Whether the learner can change the number of players. */
-  readonly isAdjustable: boolean;
-}
-
-export const bounds = ["bound", "million"].map((id) =>
-  figureMetric(id, (): Illustration<Bound> => ({
-    type: "illustration",
+export const examples = [
+  fixedPicture("million", {
     name: "peer-to-peer/bound",
     title: "Shortest wait = work ÷ upload rate",
-    facts: { isAdjustable: id === "million" },
-  })),
-);
+  }),
+  fixedPicture("hashes", {
+    name: "peer-to-peer/hashes",
+    title: "An example: is that really the update?",
+  }),
+];

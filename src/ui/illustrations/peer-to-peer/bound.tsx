@@ -1,6 +1,5 @@
 /** The shortest possible wait, as the copies that are needed divided by the copies that can be sent per hour. */
 import { useState } from "react";
-import type { Bound } from "../../../protocols/peer-to-peer/pictures.ts";
 import {
   At,
   color,
@@ -67,15 +66,14 @@ function Monitor({
   );
 }
 
-function Picture({ facts: { isAdjustable }, width, height }: PictureProps<Bound>) {
-  const [chosen, setChosen] = useState(1000);
-  const peers = isAdjustable ? chosen : 30;
+function Picture({ width, height }: PictureProps<null>) {
+  const [peers, setPeers] = useState(30);
   const [font, unit, count] = [
     width > 500 ? 20 : 13,
     (width - 48) / (SERVER_RATE + peers),
     peers.toLocaleString("en-US"),
   ];
-  const desk = (isAdjustable ? 0.84 : 0.88) * height;
+  const desk = 0.84 * height;
   const ways = [
     { name: "Server alone", rate: SERVER_RATE, hue: "orange", mood: "asleep" },
     { name: "Swarm", rate: SERVER_RATE + peers, hue: "blue", mood: "happy" },
@@ -130,14 +128,12 @@ function Picture({ facts: { isAdjustable }, width, height }: PictureProps<Bound>
           </At>
         </At>
       ))}
-      {isAdjustable && (
-        <Thumb
-          at={(value) => [width * (0.08 + 0.14 * CROWDS.indexOf(value)), 0.93 * height]}
-          dial={createDial("Players", CROWDS, [chosen, setChosen], (value) =>
-            value.toLocaleString("en-US"),
-          )}
-        />
-      )}
+      <Thumb
+        at={(value) => [width * (0.08 + 0.14 * CROWDS.indexOf(value)), 0.93 * height]}
+        dial={createDial("Players", CROWDS, [peers, setPeers], (value) =>
+          value.toLocaleString("en-US"),
+        )}
+      />
     </>
   );
 }
@@ -147,9 +143,7 @@ export default {
     [720, 450],
     [370, 330],
   ],
-  describe: ({ facts }) =>
-    facts.isAdjustable
-      ? "A million players need 11 years with the server alone, and just under an hour in a swarm."
-      : "Thirty copies take 3 hours at 10 per hour, and 45 minutes at 40 per hour.",
+  describe: () =>
+    "A million players need 11 years with the server alone, and just under an hour in a swarm.",
   Picture,
-} satisfies Drawing<Bound>;
+} satisfies Drawing<null>;

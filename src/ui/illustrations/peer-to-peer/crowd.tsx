@@ -25,6 +25,8 @@ import { Rack } from "./parts/Station.tsx";
 const FEW_PEERS = 10;
 /** A peer is sad if it trails the leader by more than this fraction of the file. */
 const FAR_BEHIND = 0.4;
+/** Until the leader has this fraction of the file, the sky has room for a sign. */
+const EARLY = 0.2;
 
 const averagesOf = ({ members, progress }: Crowd): string =>
   members.some(({ isRider }) => isRider)
@@ -41,7 +43,9 @@ function Spokespeople({ crowd, width }: { readonly crowd: Crowd; readonly width:
     ? ["You’re\nwelcome.", "Finally!"]
     : isBehind
       ? ["Sharing\npays off!", "Hey, wait\nfor us!"]
-      : ["We do all\nthe work!", "Why would\nwe share?"];
+      : crowd.isTitForTat
+        ? ["Sharers\ngo first!", "You’re\nbluffing."]
+        : ["We do all\nthe work!", "Why would\nwe share?"];
   return (
     <>
       <Person
@@ -49,7 +53,7 @@ function Spokespeople({ crowd, width }: { readonly crowd: Crowd; readonly width:
         x={0.8 * size}
         size={size}
         shirt="blue"
-        mood={isBehind || isDone ? "happy" : "sad"}
+        mood={isBehind || isDone ? "happy" : crowd.isTitForTat ? "neutral" : "sad"}
       />
       <Bubble x={1.25 * size} side="right" text={sharer} hue="blue" size={font} />
       <Person
@@ -71,7 +75,7 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
   const left = isWide ? 100 : 56;
   // While the learner can add peers, the row keeps a place for each one, and room for the handle.
   const places = dialFor("set peers")?.stops.at(-1);
-  const right = width - (isWide ? 44 : 24);
+  const right = width - (isWide ? 52 : 27);
   const pitch = places ? (right - left - 24) / places : (right - left - 4) / members.length;
   const riders = members.filter(({ isRider }) => isRider).length;
   const fence = left + (members.length - riders) * pitch;
@@ -79,7 +83,7 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
   // A story with free riders is about who gets ahead, so only their toy keeps the pipes.
   const hasPipes = riders === 0 || !isTall || dialFor("set riders") !== null;
   const [goal, floor] = [
-    head + (isTall ? 38 : 22),
+    head + (isTall ? 38 : 27),
     (hasPipes ? (isTall ? 0.66 : 0.63) : 0.72) * height,
   ];
   const pipe = floor + (isTall ? 16 : 8);
@@ -92,8 +96,8 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
   /** The server's pipe is the lowest, and each peer's lies on top of the ones before it. */
   const bed = pipe + unit * members.length;
   /** The riser takes all the uplinks back up to the players. Its width is proportional to their total rate. */
-  const bore = Math.min(unit, (isWide ? 22 : 11) / capacity) * (serverRate + helpers);
-  const [riser, spout] = [width - 6 - bore / 2, floor - bore / 2 - 8];
+  const bore = Math.max(3, Math.min(unit, (isWide ? 22 : 11) / capacity) * (serverRate + helpers));
+  const [riser, spout] = [width - (isWide ? 12 : 7) - bore / 2, floor - bore / 2 - 8];
   const flow = color(helpers > 0 ? "blue" : "orange");
   const rates = height - (isTall ? 20 : 14);
   return (
@@ -282,6 +286,26 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
             size={size}
           />
         </At>
+      )}
+      {!hasPipes && facts.isTitForTat && best < EARLY && (
+        <At x={(left + right) / 2} y={goal + 0.3 * (floor - goal)}>
+          <Emblem name="handshake" y={-1.2 * size} size={4 * size} />
+          <Text
+            y={2.6 * size}
+            text={"New rule: you upload to me,\nand I’ll upload to you."}
+            size={size + 3}
+          />
+        </At>
+      )}
+      {places !== undefined && members.length < places - 2 && (
+        <Text
+          x={left + members.length * pitch + 36}
+          y={floor - head - 14}
+          anchor="start"
+          text={isForChild ? "Add kids" : "Add peers"}
+          hue="blue"
+          size={13}
+        />
       )}
       <Handle
         setting="set peers"

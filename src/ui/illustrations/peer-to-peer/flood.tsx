@@ -110,7 +110,7 @@ function Picture({ facts: { rings, holder }, width, height }: PictureProps<Flood
       <Chip
         x={cx}
         y={height - 54}
-        text={`${verdict} Peers bothered: ${asked.join(" + ")}`}
+        text={`${verdict} ${isWide ? "Peers bothered" : "Asked"}: ${asked.join(" + ")}${ttl > 1 ? ` = ${asked.reduce((sum, count) => sum + count)}` : ""}`}
         hue={ttl === DISTANCE ? "good" : "warning"}
         size={isWide ? 17 : 13}
       />

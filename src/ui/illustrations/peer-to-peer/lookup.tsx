@@ -5,37 +5,28 @@ import {
   At,
   Chip,
   color,
-  Emblem,
   FAINT,
   Head,
   Panel,
-  SCENERY,
   SURFACE,
   Text,
   tint,
   type Drawing,
   type PictureProps,
-  type Point,
 } from "../kit/index.ts";
+import { Asker, FileMarker, Peer, ringOf, Track } from "./parts/Ring.tsx";
 
 function Picture({ facts, width, height }: PictureProps<Lookup>) {
   const { size, peers, key, owner, route, fingers, holders } = facts;
   const isWide = width > 500;
-  const [cx, cy, radius, disc] = isWide ? [284, 225, 170, 23] : [132, 180, 116, 14];
-  const placeOf = (number: number, r = radius): Point => {
-    const angle = (2 * Math.PI * number) / size;
-    return [cx + r * Math.sin(angle), cy - r * Math.cos(angle)];
-  };
+  const ring = ringOf(size, width, height);
+  const { cx, cy, radius, disc, placeOf, column } = ring;
   const isDone = route.includes(owner);
   const before = peers[peers.indexOf(owner) - 1]!;
-  const [keyX, keyY] = placeOf(key, radius + (isWide ? 96 : 0));
-  const [dotX, dotY] = placeOf(key);
-  const photo: Point = isWide ? [keyX, keyY] : [32, 40];
-  const [column, row, font] = isWide ? [width - 104, 44, 17] : [width - 52, 34, 13];
+  const [row, font] = isWide ? [44, 17] : [34, 13];
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
-      <circle cx={cx} cy={cy} r={radius} strokeWidth={8} style={{ fill: SURFACE, stroke: FAINT }} />
+      <Track ring={ring} />
       <path
         d={`M${placeOf(before).join(" ")} A${radius} ${radius} 0 0 1 ${placeOf(owner).join(" ")}`}
         strokeWidth={10}
@@ -66,51 +57,21 @@ function Picture({ facts, width, height }: PictureProps<Lookup>) {
           width={isWide ? 4 : 3}
         />
       ))}
-      <polyline
-        points={[photo, [dotX, dotY]].join(" ")}
-        strokeWidth={2}
-        style={{ stroke: color("good") }}
-      />
-      <circle cx={dotX} cy={dotY} r={5} style={{ fill: color("good") }} />
-      <At x={photo[0]} y={photo[1]}>
-        <Emblem name="video-game" size={isWide ? 48 : 32} />
-        <Chip y={isWide ? -34 : -24} text={`file ${key}`} hue="good" size={font} />
-      </At>
-      {peers.map((peer) => {
-        const [x, y] = placeOf(peer);
-        const hue = peer === owner ? "good" : route.includes(peer) ? "orange" : "gray";
-        return (
-          <At key={peer} x={x} y={y}>
-            <circle
-              r={disc}
-              strokeWidth={2.5}
-              style={{ fill: tint(hue, 0.3), stroke: color(hue) }}
-            />
-            {isWide && hue !== "gray" && (
-              <Head
-                look={peer === route[0] ? 0 : 3 + (peers.indexOf(peer) % 5)}
-                size={1.5 * disc}
-                mood={isDone ? "happy" : "neutral"}
-              />
-            )}
-            <Text
-              x={isWide && hue !== "gray" ? (38 * (x - cx)) / radius : 0}
-              y={isWide && hue !== "gray" ? (36 * (y - cy)) / radius : 0}
-              text={String(peer)}
-              size={font}
-              hue={isWide ? hue : undefined}
-            />
-            {isWide && peer === route[0] && (
-              <Chip x={66} y={-26} text="Alice" hue="orange" look="solid" />
-            )}
-          </At>
-        );
-      })}
+      <FileMarker ring={ring} number={key} />
+      {peers.map((peer) => (
+        <Peer
+          key={peer}
+          ring={ring}
+          number={peer}
+          hue={peer === owner ? "good" : route.includes(peer) ? "orange" : "gray"}
+        />
+      ))}
+      <Asker ring={ring} number={route[0]!} name="Alice" />
       {isDone && (
         <Chip
-          x={cx + (isWide ? -0.16 : -0.12) * radius}
-          y={cy + (isWide ? -0.66 : -0.64) * radius}
-          text={`${owner}: “Ask ${holders.join("\nor ")}.”`}
+          x={cx + (isWide ? -0.16 : -0.1) * radius}
+          y={cy + (isWide ? -0.66 : -0.6) * radius}
+          text={`“Ask ${holders.join("\nor ")}.”`}
           hue="good"
           size={font}
         />
@@ -120,7 +81,7 @@ function Picture({ facts, width, height }: PictureProps<Lookup>) {
           <Text y={-0.4 * row} text={`Distance\nleft to ${key}`} size={font} />
           {route.map((peer, i) => {
             const distance = peer === owner ? 0 : key - peer;
-            const length = isWide ? 170 : 84;
+            const length = isWide ? 170 : 82;
             return (
               <At key={peer} x={-length / 2} y={(1.45 * i + 0.9) * row}>
                 <Text

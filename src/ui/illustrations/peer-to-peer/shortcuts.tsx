@@ -1,38 +1,14 @@
 /** One peer's finger table on the ring. In the game, the learner routes a lookup by clicking shortcuts. */
 import { useState } from "react";
 import type { Shortcuts } from "../../../protocols/peer-to-peer/searches.ts";
-import {
-  Arrow,
-  At,
-  Chip,
-  color,
-  Emblem,
-  FAINT,
-  Head,
-  SCENERY,
-  shade,
-  SURFACE,
-  Text,
-  type Drawing,
-  type Hue,
-  type PictureProps,
-  type Point,
-} from "../kit/index.ts";
+import { Arrow, At, Chip, Text, type Drawing, type Hue, type PictureProps } from "../kit/index.ts";
 import { Cheer } from "../kit/Cheer.tsx";
 import { Pressable } from "../kit/Button.tsx";
+import { Asker, FileMarker, Peer, ringOf, Track } from "./parts/Ring.tsx";
 
 type Props = PictureProps<Shortcuts>;
 
 const MAX_HOPS = 3;
-
-function ringOf({ facts, width, height }: Props) {
-  const [cx, radius, disc, font] = width > 500 ? [245, 180, 25, 20] : [142, 106, 15, 13];
-  const placeOf = (number: number, r = radius): Point => {
-    const angle = (2 * Math.PI * number) / facts.size;
-    return [cx + r * Math.sin(angle), height / 2 - r * Math.cos(angle)];
-  };
-  return { cx, radius, disc, font, placeOf, column: (cx + radius + disc + width) / 2 };
-}
 
 function reportOn({ size, goal }: Shortcuts, route: readonly number[]): { text: string; hue: Hue } {
   const hops = route.length - 1;
@@ -41,7 +17,7 @@ function reportOn({ size, goal }: Shortcuts, route: readonly number[]): { text: 
     .map((peer) => (goal!.owner - peer + size) % size);
   if (left === 0)
     return hops <= MAX_HOPS
-      ? { text: `Found in ${hops} hops!`, hue: "good" }
+      ? { text: `Found in ${hops} hops! Peer ${goal!.owner} lists file ${goal!.key}.`, hue: "good" }
       : { text: `Found, but in ${hops} hops.`, hue: "warning" };
   if (left > before) return { text: "Too far! Now you have to go around.", hue: "bad" };
   return { text: `Find file ${goal!.key} in ${MAX_HOPS} hops. Used: ${hops}`, hue: "gray" };
@@ -70,21 +46,15 @@ function FingerTable({
 function Ring(props: Props) {
   const { facts, width, height } = props;
   const { start, tables, goal } = facts;
-  const { cx, radius, disc, font, placeOf, column } = ringOf(props);
+  const ring = ringOf(facts.size, width, height);
+  const { radius, disc, font, placeOf, column } = ring;
   const [route, setRoute] = useState([start]);
   const here = route.at(-1)!;
   const exits = here === goal?.owner ? [] : [...new Set(tables[here])];
-  const [x, y] = placeOf(goal?.key ?? 0, radius + 1.3 * disc);
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
-      <circle
-        cx={cx}
-        cy={height / 2}
-        r={radius}
-        strokeWidth={8}
-        style={{ fill: SURFACE, stroke: FAINT }}
-      />
+      <Track ring={ring} />
+      {goal && <FileMarker ring={ring} number={goal.key} />}
       {route.slice(1).map((peer, i) => (
         <Arrow
           key={i}
@@ -111,12 +81,7 @@ function Ring(props: Props) {
         .map(Number)
         .map((peer) => {
           const hue = peer === here ? "orange" : exits.includes(peer) ? "blue" : "gray";
-          const face = (
-            <g key={peer} transform={`translate(${placeOf(peer).join(" ")})`}>
-              <circle r={disc} style={{ fill: hue === "gray" ? SCENERY.stone : shade(hue) }} />
-              <Text text={`${peer}`} size={font} fill={hue === "gray" ? color("ink") : SURFACE} />
-            </g>
-          );
+          const face = <Peer key={peer} ring={ring} number={peer} hue={hue} />;
           return goal && hue === "blue" ? (
             <Pressable
               key={peer}
@@ -129,13 +94,7 @@ function Ring(props: Props) {
             face
           );
         })}
-      <At
-        x={placeOf(here, radius + 1.7 * disc)[0]}
-        y={Math.max(disc, Math.min(height - disc, placeOf(here, radius + 1.7 * disc)[1]))}
-      >
-        <Head id={goal ? "Dave" : "Alice"} size={1.4 * disc} mood="happy" />
-      </At>
-      {goal && <Emblem name="video-game" x={x} y={y} size={1.8 * disc} />}
+      <Asker ring={ring} number={start} name={goal ? "Dave" : "Alice"} />
       <At x={column} y={height / 2}>
         {goal ? (
           <Chip size={font} max={6.5 * font} {...reportOn(facts, route)} />
@@ -144,7 +103,7 @@ function Ring(props: Props) {
         )}
         {route.length > 1 && (
           <Pressable label="Start over" onPress={() => setRoute([start])}>
-            <Chip y={6 * font} text="Start over" hue="blue" look="solid" size={font + 2} />
+            <Chip y={6 * font} text="Start over" hue="blue" look="solid" size={font} />
           </Pressable>
         )}
       </At>

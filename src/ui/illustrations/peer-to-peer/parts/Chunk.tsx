@@ -41,7 +41,7 @@ export function Chunk({ number, x = 0, y = 0, size, look = "held" }: ChunkProps)
       as={
         look === "held"
           ? "Chunk: one numbered piece of the file"
-          : look === "lost" && "Unavailable chunk: no running computer has it"
+          : look === "lost" && "Lost chunk: no running computer has it"
       }
       forChild={look === "lost" && "Missing page: no one here has it"}
     >

@@ -18,7 +18,7 @@ function lineOf({ desks, size }: Room, desk: Desk, isForChild: boolean): string 
   if (desk.isRider) return waiting.length > 0 ? "Works for me!" : "Nice teamwork!";
   if (waiting.length > 0 || desk !== players[0]) return undefined;
   if (isForChild) return "Story time!";
-  return desks[0]!.isDown ? "What crash?" : "Game on!";
+  return desks[0]!.isDown ? "Server who?" : "Game on!";
 }
 
 export function Reactions({ room, layout }: { readonly room: Room; readonly layout: Layout }) {
