@@ -12,6 +12,7 @@ test.each([
   ["5-you-hold-back", 4, "office", { customers: [{ last: "gave up", ended: 3_000_000 }] }],
   ["5-you-hold-back", 4, "office", { outage: { kind: "paused", from: 1_200_000, to: 3_600_000 } }],
   ["5-you-retry", 4, "office", { outage: { kind: "down", from: 500_000, to: 2_500_000 } }],
+  ["7-toy-retry", 120, "night", { limit: 8, sale: 0.5 }],
   ["7-patient", 603, "rush", { wasted: 0 }],
   ["6-one-retry", 603, "loop", { requests: 2, load: 60 }],
 ])("%s at %d s: the picture “%s” has the right facts", (run, time, id, facts) => {

@@ -2,6 +2,6 @@
 import { fixedPicture } from "#sdk";
 
 export const examples = [
-  fixedPicture("contract", { name: "client-server/contract", title: "Where do stubs come from?" }),
+  fixedPicture("jitter", { name: "client-server/jitter", title: "Eight retries, one box office" }),
   fixedPicture("ledger", { name: "client-server/ledger", title: "You’re the box office" }),
 ];

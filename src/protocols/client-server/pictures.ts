@@ -214,8 +214,8 @@ export interface Night {
   readonly waiting: number;
   /** The queue length at which the average wait equals the timeout. */
   readonly limit: number;
-  /** The expected final queue length if every call retries. Runs with the same load share it as their scale. */
-  readonly worst: number;
+  /** The average time that a request spends at the head of the queue, in seconds. */
+  readonly sale: number;
 }
 
 export const night = defineChecks<typeof logEvents>().defineMetric<Night["seconds"]>({
@@ -239,7 +239,7 @@ export const night = defineChecks<typeof logEvents>().defineMetric<Night["second
       length: NIGHT,
       waiting: (seconds.at(-1) ?? [0, 0]).reduce((a, b) => a + b),
       limit: timeoutIn(settings.parameters) / SERVICE,
-      worst: (Math.max(0, 2 * loadIn(settings.parameters) - 1) * NIGHT * SECOND) / SERVICE,
+      sale: SERVICE / SECOND,
     },
   }),
 });

@@ -2,6 +2,7 @@
 import type { Night } from "../../../protocols/client-server/pictures.ts";
 import {
   At,
+  Bubble,
   Chip,
   color,
   EDGE,
@@ -16,18 +17,18 @@ import {
 import type { Drawing, PictureProps } from "../kit/index.ts";
 import { Awning, Street } from "./parts/props.tsx";
 
-/** The chart has room for this many requests, or for a multiple of it. */
-const SCALE = 50;
+/** The chart has room for this many requests, or a multiple of it. A longer queue is cut off, so the limit stays readable. */
+const SCALE = 40;
 
 function Picture({ facts, width, height }: PictureProps<Night>) {
-  const { seconds, length, waiting, limit, worst } = facts;
+  const { seconds, length, waiting, limit, sale } = facts;
   const isWide = width > 500;
   const booth = isWide ? 120 : 86;
-  const [left, right, top, base] = [48, width - booth - 34, 22, height - 34];
+  const [left, right, top, base] = [48, width - booth - (isWide ? 150 : 34), 22, height - 34];
   const totals = seconds.map(([first, retries]) => first + retries);
-  const most = SCALE * Math.ceil(Math.max(worst + SCALE, ...totals) / SCALE);
+  const most = SCALE * Math.ceil((1.5 * limit) / SCALE);
   const xOf = (second: number) => left + ((right - left) * second) / length;
-  const yOf = (count: number) => base - ((base - top) * count) / most;
+  const yOf = (count: number) => base - (base - top) * Math.min(1, count / most);
   const areaOf = (counts: readonly number[]) =>
     `M${left} ${base} ${counts.map((count, i) => `L${xOf(i)} ${yOf(count)}`).join(" ")} V${base} Z`;
   const isSwamped = waiting > limit;
@@ -36,13 +37,21 @@ function Picture({ facts, width, height }: PictureProps<Night>) {
     <>
       <Street width={width} height={height} />
       <Panel x={10} y={8} width={right + 2} height={height - 16} />
+      <rect
+        x={left}
+        y={top}
+        width={right - left}
+        height={yOf(limit) - top}
+        style={{ fill: tint("bad", 0.08) }}
+      />
       {Object.entries(layers).map(([name, counts]) => (
         <Explained
           key={name}
           as={
-            name === "retry"
+            seconds.length > 10 &&
+            (name === "retry"
               ? "Top layer: retries in the queue"
-              : "Bottom layer: first requests in the queue"
+              : "Bottom layer: first requests in the queue")
           }
         >
           <path
@@ -52,34 +61,44 @@ function Picture({ facts, width, height }: PictureProps<Night>) {
           />
         </Explained>
       ))}
-      {limit <= most && (
-        <path
-          d={`M${left} ${yOf(limit)} H${right}`}
-          strokeWidth={2}
-          strokeDasharray="6 5"
-          style={{ stroke: color("bad") }}
-        />
-      )}
+      <path
+        d={`M${left} ${yOf(limit)} H${right}`}
+        strokeWidth={2}
+        strokeDasharray="6 5"
+        style={{ stroke: color("bad") }}
+      />
       <path
         d={`M${left} ${top} V${base} H${right}`}
         strokeWidth={2}
         style={{ fill: "none", stroke: EDGE }}
       />
-      {limit <= most && (
-        <Chip
-          x={right}
-          y={Math.max(top, yOf(limit) - 13)}
+      <Chip x={left + 6} y={top + 14} anchor="start" text="calls time out" hue="bad" size={13} />
+      {[0, most].map((count) => (
+        <Text
+          key={count}
+          x={left - 6}
+          y={yOf(count)}
           anchor="end"
-          text="↑ calls time out"
-          hue="bad"
+          text={count > 0 ? `${count}+` : "0"}
           size={13}
         />
-      )}
-      {[0, most].map((count) => (
-        <Text key={count} x={left - 6} y={yOf(count)} anchor="end" text={`${count}`} size={13} />
       ))}
       <Text x={left} y={base + 14} anchor="start" text="doors open" size={13} hue="gray" />
       <Text x={right} y={base + 14} anchor="end" text={`${length} s`} size={13} hue="gray" />
+      {isWide && (
+        <At x={right + 76} y={height - 58}>
+          <Person id="c1" size={88} mood={isSwamped ? "sad" : "happy"} />
+          <Bubble
+            y={-50}
+            text={
+              isSwamped
+                ? `${Math.ceil(waiting * sale)} s in line?\nI’ll time out!`
+                : "This line\nis fine!"
+            }
+            hue={isSwamped ? "bad" : "good"}
+          />
+        </At>
+      )}
       <At x={width - booth / 2 - 12} y={14}>
         <rect
           x={-booth / 2}

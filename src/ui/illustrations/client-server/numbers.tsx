@@ -30,7 +30,7 @@ function Picture({ facts: sold, width, height, messages }: PictureProps<number>)
               x={18}
               y={14}
               anchor="start"
-              text={remembers ? "Stateful: remembers orders" : "Stateless: forgets orders"}
+              text={remembers ? "With order numbers" : "Without order numbers"}
               size={size + 2}
             />
             <Person

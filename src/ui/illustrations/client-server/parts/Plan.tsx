@@ -17,7 +17,7 @@ import { Note } from "./props.tsx";
 const PERSON = 0.1;
 
 /** The options of the second question in final-challenge.md. */
-const RETRIED = ["nothing", "purchases", "lookups", "both"];
+const RETRIED = ["nothing", "purchases", "lookups", "everything"];
 
 interface Props {
   readonly width: number;
@@ -93,7 +93,7 @@ export function Crowd({ width, isWide }: Props) {
       <Chip
         x={width / 2 - 8}
         y={18}
-        text={`Admit ${dial.format(dial.value)} load`}
+        text={`Crowd: ${dial.format(dial.value)} load`}
         size={isWide ? 17 : 13}
       />
     </>

@@ -120,7 +120,7 @@ export function Ticket({ size, ...place }: PropPlace) {
       <path
         d="M-20 -12 H20 V-4 a4 4 0 0 0 0 8 V12 H-20 V4 a4 4 0 0 0 0 -8 Z"
         strokeWidth={1.8}
-        style={{ fill: SCENERY.sun, stroke: EDGE }}
+        style={{ fill: `light-dark(${SCENERY.sun}, ${color("warning")})`, stroke: EDGE }}
       />
       <path d="M10 -10 V10" strokeWidth={1.4} strokeDasharray="2 3" style={{ stroke: EDGE }} />
       <path
