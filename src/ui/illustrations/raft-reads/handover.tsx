@@ -3,9 +3,10 @@ import type { Airport, Handover } from "../../../lessons/raft-reads/illustration
 import {
   Arrow,
   At,
-  Chip,
   color,
   Emblem,
+  FAINT,
+  Mark,
   Handle,
   SCENERY,
   Text,
@@ -15,16 +16,18 @@ import {
   type Hue,
   type PictureProps,
 } from "../kit/index.ts";
-import { Bandmate, describeTour } from "../raft-replication/parts/Skyline.tsx";
+import { Bandmate, describeTour, Skyline } from "../raft-replication/parts/Skyline.tsx";
 
 type Facts = Airport & Handover;
 
 /** The picture's height before scaling, and the times at the ends of its timeline, in simulated µs. */
 const [HEIGHT, START, END] = [330, 1e6, 6e6];
-/** When each client sends its request in 9-toy.txt, and when it needs a server to answer. */
+/** The top of the timeline, and the middle of each of its rows. */
+const [GROUND, SERVING, VOTING, AXIS] = [146, 214, 264, 298];
+/** When each client sends its request in 9-toy.txt, and its deadline. A leader elected after Bob’s deadline can’t answer before he gives up. */
 const REQUESTS = [
-  { sent: 2.1e6, due: 2.13e6, text: "asks n1" },
-  { sent: 3.4e6, due: 4.1e6, text: "can wait until here" },
+  { sent: 2.1e6, due: 2.13e6, text: "needs n1’s lease" },
+  { sent: 3.4e6, due: 3.85e6, text: "needs a new leader" },
 ];
 
 interface BarProps {
@@ -42,9 +45,9 @@ function Bar({ from, to, y, hue, text }: BarProps) {
     <>
       <rect
         x={from}
-        y={y - 22}
+        y={y - 20}
         width={Math.max(0, to - from)}
-        height={44}
+        height={40}
         rx={6}
         strokeWidth={1.5}
         style={{ fill: tint(hue, 0.35), stroke: color(hue) }}
@@ -54,12 +57,8 @@ function Bar({ from, to, y, hue, text }: BarProps) {
   );
 }
 
-function Picture({
-  facts: { lease, promise, successor, clients },
-  width: fullWidth,
-  height,
-  time,
-}: PictureProps<Facts>) {
+function Picture({ facts, width: fullWidth, height, time }: PictureProps<Facts>) {
+  const { lease, promise, successor, clients } = facts;
   const { isForChild } = useEnvironment();
   if (!lease || !promise) return null;
   const scale = height / HEIGHT;
@@ -76,42 +75,72 @@ function Picture({
         rx={8}
         style={{ fill: isWon ? tint("good") : SCENERY.wall }}
       />
+      <Skyline tour={facts} width={width} height={GROUND} from={0} isHidden />
+      {clients.map(
+        ({ id, state }, i) =>
+          state === "served" &&
+          time > REQUESTS[i]!.sent && (
+            <Emblem
+              key={id}
+              name={isForChild ? "minibus" : "airplane-departure"}
+              x={xOf(REQUESTS[i]!.due) + 58}
+              y={104}
+              size={42}
+            />
+          ),
+      )}
       {clients.map((client, i) => {
         const { sent, due, text } = REQUESTS[i]!;
+        const shown = time < sent ? ({ ...client, says: null, state: "idle" } as const) : client;
         return (
           <At key={client.id} x={xOf(due)}>
-            <Bandmate
-              client={time < sent ? { ...client, says: null, state: "idle" } : client}
-              x={0}
-              y={84}
-              size={64}
-              side="above"
+            <Bandmate client={shown} x={0} y={96} size={84} side="above" />
+            <Text
+              y={GROUND + 15}
+              text={isForChild ? ["calls n1", "needs a captain"][i]! : text}
+              size={13}
             />
-            <Text y={134} text={text} />
-            <Arrow from={[0, 145]} to={[0, 168]} hue="ink" />
+            <Arrow from={[0, GROUND + 25]} to={[0, SERVING - 22]} hue="ink" />
+            {(shown.state === "served" || shown.state === "failed") && (
+              <Mark
+                kind={shown.state === "served" ? "check" : "cross"}
+                x={18}
+                y={GROUND + 35}
+                size={18}
+              />
+            )}
           </At>
         );
       })}
-      {isWon && <Emblem name="party-popper" x={width - 50} y={76} size={64} />}
+      {isWon && <Emblem name="party-popper" x={width - 44} y={SERVING + 46} size={48} />}
+      <rect
+        x={xOf(START)}
+        y={SERVING - 20}
+        width={xOf(END) - xOf(START)}
+        height={40}
+        rx={6}
+        strokeDasharray="4 4"
+        style={{ fill: "none", stroke: FAINT }}
+      />
       <Bar
         from={xOf(origin)}
         to={xOf(lease.ends)}
-        y={192}
+        y={SERVING}
         hue="orange"
         text={isForChild ? "n1\nanswers" : "n1’s\nlease"}
       />
       <Bar
         from={xOf(lease.ends)}
-        to={xOf(successor?.elected ?? time)}
-        y={192}
+        to={xOf(successor?.elected ?? Math.max(time, promise.ends))}
+        y={SERVING}
         hue="gray"
-        text="outage"
+        text={isForChild ? "no one\nanswers" : "outage"}
       />
       {successor && (
         <Bar
           from={xOf(successor.elected)}
-          to={xOf(time)}
-          y={192}
+          to={xOf(END)}
+          y={SERVING}
           hue="green"
           text={`${successor.id}\nleads`}
         />
@@ -119,16 +148,17 @@ function Picture({
       <Bar
         from={xOf(origin)}
         to={xOf(promise.ends)}
-        y={248}
+        y={VOTING}
         hue="blue"
         text={isForChild ? "promise" : `promise\n${(promise.length / 1e6).toFixed(1)} s`}
       />
-      <Arrow from={[xOf(START), 288]} to={[xOf(time) + 6, 288]} />
-      <Chip x={10} y={310} anchor="start" text="n1 is cut off" size={13} />
-      <Text x={width - 12} y={308} anchor="end" text="time" hue="gray" />
+      <Arrow from={[xOf(START), AXIS]} to={[xOf(END), AXIS]} />
+      <circle cx={xOf(time)} cy={AXIS} r={6} style={{ fill: color("ink") }} />
+      <Text x={10} y={AXIS + 18} anchor="start" text="n1 is cut off" hue="bad" size={13} />
+      <Text x={width - 12} y={AXIS + 18} anchor="end" text="time" hue="gray" size={13} />
       <Handle
         setting="set election-timeout"
-        at={(timeout) => [xOf(origin + timeout) + 8, 248]}
+        at={(timeout) => [xOf(origin + timeout) + 8, VOTING]}
         isBare
       />
     </g>

@@ -10,6 +10,7 @@ import {
   FAINT,
   Head,
   Machine,
+  Mark,
   SCENERY,
   SURFACE,
   Text,
@@ -49,6 +50,13 @@ const OUTCOMES = {
   failed: "warning",
   waiting: "gray",
   idle: "gray",
+} as const;
+const MARKS = {
+  served: "check",
+  misled: "cross",
+  failed: "alert",
+  waiting: "waiting",
+  idle: "waiting",
 } as const;
 const SECOND = 1e6;
 
@@ -258,13 +266,9 @@ function Picture({ facts, width, height, time }: PictureProps<Leases>) {
                 return null;
               return (
                 <At key={at} x={xOf(at)}>
-                  <circle
-                    r={7}
-                    strokeWidth={2}
-                    style={{ fill: color(OUTCOMES[state]), stroke: SURFACE }}
-                  />
+                  <Mark kind={MARKS[state]} size={18} />
                   {measure(says, 13) + 28 < room && (
-                    <Chip x={-10} anchor="end" text={says} hue={OUTCOMES[state]} size={13} />
+                    <Chip x={-12} anchor="end" text={says} hue={OUTCOMES[state]} size={13} />
                   )}
                 </At>
               );

@@ -1,13 +1,14 @@
-/** Draws the fastest and the slowest clock as rulers on either side of real time, to show how long a lease can be. */
+/** A puzzle in which the learner fits the slowest clock's lease inside the fastest clock's promise. */
 import type { Margin } from "../../../lessons/raft-reads/illustrations.ts";
 import {
-  Arrow,
   At,
   Bubble,
   Chip,
   EDGE,
   Emblem,
+  ExampleTag,
   Machine,
+  Person,
   SCENERY,
   SURFACE,
   Text,
@@ -16,33 +17,40 @@ import {
   type Hue,
   type PictureProps,
 } from "../kit/index.ts";
+import { Cheer } from "../kit/Cheer.tsx";
+import { Thumb } from "../kit/Thumb.tsx";
+import { useDial } from "../kit/use-dial.ts";
+import { fitOf, STEP } from "./parts/lease-fit.ts";
 
 const seconds = (micros: number) => `${Number((micros / 1e6).toFixed(1))} s`;
 const percent = (speed: number) => `${Math.round(100 * speed)}%`;
 
-const OWNERS = [
-  { row: 0, id: "n2", hue: "blue", says: "Time’s up.\nI can vote!" },
-  { row: 2, id: "n1", hue: "orange", says: "My lease must\nend by now.", isLeader: true },
-] as const;
+const STOPS = Array.from({ length: 21 }, (_, i) => 1e6 + i * STEP);
+const REACTIONS = {
+  unsafe: { mood: "sad", hue: "bad", says: "Rome could\nbe stale!" },
+  short: { mood: "worried", hue: "warning", says: "Safe, but it\nends early." },
+  best: { mood: "happy", hue: "good", says: "Safe, with no\ntime wasted!" },
+} as const;
 
 interface RulerProps {
   readonly title: string;
   readonly emblem: string;
-  readonly speed: number;
   /** The bar's length on this clock, and its label. */
   readonly length: number;
   readonly label: string;
   readonly hue: Hue;
-  /** The width of one real second, and of the whole ruler. */
-  readonly unit: number;
+  /** The width of one of this clock's seconds, and of the whole ruler. */
+  readonly second: number;
   readonly width: number;
+  /** Where a new leader becomes possible. The bar is red from there on. */
+  readonly limit: number;
   readonly thickness: number;
 }
 
 /** Draws a clock's own seconds, which are farther apart the slower it runs. */
-function Ruler({ title, emblem, speed, length, label, hue, unit, width, thickness }: RulerProps) {
-  const second = unit / speed;
-  const end = Math.min(width, (second * length) / 1e6);
+function Ruler({ title, emblem, length, label, hue, second, width, limit, thickness }: RulerProps) {
+  const end = (second * length) / 1e6;
+  const isWide = thickness > 40;
   return (
     <>
       <Emblem name={emblem} x={0.4 * thickness} y={-0.42 * thickness} size={0.75 * thickness} />
@@ -51,13 +59,34 @@ function Ruler({ title, emblem, speed, length, label, hue, unit, width, thicknes
         y={-0.36 * thickness}
         anchor="start"
         text={title}
-        size={thickness > 40 ? 17 : 13}
+        size={isWide ? 17 : 13}
       />
       <g strokeWidth={2} style={{ stroke: EDGE }}>
         <rect width={width} height={thickness} rx={4} style={{ fill: SURFACE }} />
         <rect width={end} height={thickness} rx={4} style={{ fill: tint(hue, 0.4) }} />
+        {end > limit + 1 && (
+          <rect
+            x={limit}
+            width={end - limit}
+            height={thickness}
+            style={{ fill: tint("bad", 0.45) }}
+          />
+        )}
       </g>
-      <Text x={end / 2} y={0.42 * thickness} text={label} size={thickness > 40 ? 20 : 14} />
+      <Text
+        x={Math.min(end, limit) / 2 - 6}
+        y={0.42 * thickness}
+        text={label}
+        size={isWide ? 20 : 14}
+      />
+      {end - limit > 2.4 * thickness && (
+        <Text
+          x={(limit + end) / 2 - 6}
+          y={0.42 * thickness}
+          text="unsafe"
+          size={isWide ? 20 : 14}
+        />
+      )}
       {Array.from({ length: Math.floor((width + 1) / second) + 1 }, (_, i) => (
         <At key={i} x={i * second} y={thickness}>
           <path d="M0 -9 v13" strokeWidth={2} style={{ stroke: EDGE }} />
@@ -68,44 +97,26 @@ function Ruler({ title, emblem, speed, length, label, hue, unit, width, thicknes
   );
 }
 
-interface OwnerProps {
-  readonly id: string;
-  readonly hue: Hue;
-  readonly says: string;
-  readonly isLeader?: boolean;
-}
-
-/** Draws the server that reads a clock, and what it concludes when its time is up. */
-function Owner({ says, ...machine }: OwnerProps) {
-  return (
-    <>
-      <Machine {...machine} width={66} height={72} isDown={false}>
-        <Emblem name="stopwatch" size={38} />
-      </Machine>
-      <Bubble x={-38} side="left" text={says} hue={machine.hue} size={16} />
-    </>
-  );
-}
-
 function Picture({
   facts: { promise, lease, slowest, fastest },
   width,
   height,
 }: PictureProps<Margin>) {
-  const left = 0.05 * width;
+  const dial = useDial("Lease", STOPS, STOPS.at(-1)!, seconds);
+  const fit = fitOf(dial.value, lease);
+  const { mood, ...reaction } = REACTIONS[fit];
   const isWide = width > 500;
-  const end = (isWide ? 0.66 : 0.69) * width;
-  const ruler = {
-    width: end - left,
-    unit: ((end - left) * fastest * 1e6) / promise,
-    thickness: 0.11 * height,
-  };
+  const [left, full, thickness] = [0.04 * width, 0.9 * width, 0.11 * height];
+  /** The width of one real second. */
+  const unit = (full * slowest * 1e6) / STOPS.at(-1)!;
   const real = promise / fastest;
+  const limit = (unit * real) / 1e6;
   const rows = [
     {
-      title: `fast follower: ${percent(fastest)} speed`,
+      title: `n2’s clock: ${percent(fastest)} speed`,
       emblem: "high-voltage",
-      speed: fastest,
+      second: unit / fastest,
+      width: limit,
       length: promise,
       label: `promise: ${seconds(promise)}`,
       hue: "blue",
@@ -113,61 +124,81 @@ function Picture({
     {
       title: "real time",
       emblem: "stopwatch",
-      speed: 1,
+      second: unit,
+      width: limit,
       length: real,
-      label: `really lasts ${seconds(real)}`,
+      label: `${promise / 1e6} ÷ ${fastest.toFixed(1)} = ${seconds(real)}`,
       hue: "gray",
     },
     {
-      title: `slow leader: ${percent(slowest)} speed`,
+      title: `n1’s clock: ${percent(slowest)} speed`,
       emblem: "snail",
-      speed: slowest,
-      length: lease,
-      label: `lease: ${seconds(lease)}`,
+      second: unit / slowest,
+      width: full,
+      length: dial.value,
+      label: `lease: ${seconds(dial.value)}`,
       hue: "orange",
     },
   ] as const;
-  const yOf = (row: number) => (0.14 + 0.31 * row) * height;
-  const size = isWide ? 19 : 13;
+  const yOf = (row: number) => (0.13 + 0.3 * row) * height;
+  const [end, size, person] = [left + limit, isWide ? 18 : 13, isWide ? 112 : 58];
   return (
     <>
       <rect width={width} height={height} rx={10} style={{ fill: SCENERY.wall }} />
       <rect x={end} width={width - end} height={height} style={{ fill: tint("purple", 0.16) }} />
+      <Cheer when={fit === "best"} />
       <Text
         x={(end + width) / 2}
-        y={yOf(1) + ruler.thickness / 2}
-        text={"a new leader\nis possible"}
+        y={0.06 * height}
+        text="a new leader can win"
         hue="purple"
         size={size}
       />
       {rows.map((row, i) => (
         <At key={row.hue} x={left} y={yOf(i)}>
-          <Ruler {...ruler} {...row} />
+          <Ruler {...row} limit={limit} thickness={thickness} />
         </At>
       ))}
-      {OWNERS.map(({ row, ...owner }) => (
-        <At
-          key={row}
-          x={isWide ? width - 58 : (end + width) / 2}
-          y={yOf(row) + ruler.thickness / 2}
-        >
-          {isWide ? <Owner {...owner} /> : <Chip text={owner.says} hue={owner.hue} size={13} />}
-        </At>
-      ))}
-      {[`÷ ${fastest.toFixed(1)}`, `× ${slowest.toFixed(1)}`].map((step, i) => (
-        <At key={step} x={end} y={yOf(i + 1)}>
-          <Arrow from={[0, 25 - 0.2 * height]} to={[0, -3]} hue="ink" width={size / 5} />
-          <Chip
-            x={14}
-            y={-0.07 * height}
-            anchor="start"
-            text={step}
-            hue="ink"
-            look="solid"
+      <At x={width - 0.6 * person} y={yOf(0) + 0.7 * thickness}>
+        <Machine id="n2" width={isWide ? 72 : 44} height={isWide ? 76 : 54} isDown={false}>
+          <Emblem name="ballot-box-with-ballot" size={isWide ? 40 : 22} />
+        </Machine>
+        <Bubble
+          x={-0.42 * person}
+          side="left"
+          text={"Time’s up.\nI can vote!"}
+          hue="blue"
+          size={size}
+        />
+      </At>
+      <At x={width - 0.6 * person} y={0.52 * height}>
+        <g aria-live="polite">
+          <Person id="c1" mood={mood} size={person} />
+          <Chip y={0.48 * person} text="c1" size={13} />
+          <Bubble
+            x={-0.38 * person}
+            side="left"
+            text={reaction.says}
+            hue={reaction.hue}
             size={size}
           />
-        </At>
-      ))}
+        </g>
+      </At>
+      {fit === "best" && (
+        <Text
+          x={end + (full - limit) / 2}
+          y={yOf(2) + 0.42 * thickness}
+          text={`${(real / 1e6).toFixed(1)} × ${slowest.toFixed(1)} = ${seconds(lease)}`}
+          hue="good"
+          size={size}
+        />
+      )}
+      <ExampleTag x={width - 8} y={height - 14} anchor="end" size={13} />
+      <Thumb
+        dial={dial}
+        at={(length) => [left + (unit * length) / slowest / 1e6, yOf(2) + thickness / 2]}
+        isBare
+      />
     </>
   );
 }
@@ -177,7 +208,7 @@ export default {
     [720, 450],
     [370, 330],
   ],
-  describe: ({ facts: { promise, lease, slowest, fastest } }) =>
-    `On the fastest clock, a promise ends after ${seconds(promise / fastest)}. On the slowest, a lease of ${seconds(lease)} ends after ${seconds(lease / slowest)}.`,
+  describe: ({ facts: { promise, slowest, fastest } }) =>
+    `On the fastest clock, a promise ends after ${seconds(promise / fastest)} of real time. You set the lease, on a clock that runs at ${percent(slowest)} speed.`,
   Picture,
 } satisfies Drawing<Margin>;
