@@ -63,12 +63,6 @@ function Picture({ width, height }: PictureProps<null>) {
       <Arrow from={[right + 10, back]} to={[left - 10, back]} hue={hues[1]} width={5} />
       <Ticket x={width / 2} y={back} size={2.8 * size} />
       <Chip x={width / 2} y={back + 2 * size} text="“F7”" size={size} hue={hues[1]} />
-      <Chip
-        x={width / 2}
-        y={top + 1.2 * size}
-        text={"IDL: buy(film)\nreturns a seat"}
-        size={size}
-      />
       <Arrow from={[left, code + tall / 2]} to={[right, code + tall / 2]} isDashed />
       <Text x={width / 2} y={code} text={"How it looks\nto the app"} size={size} />
     </>
