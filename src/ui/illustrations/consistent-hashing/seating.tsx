@@ -129,7 +129,7 @@ function Picture({ width, height }: PictureProps<null>) {
         const distance = radius + 0.6 * head + (width > 500 ? 24 : 14);
         const [x, y] = placeOf(seat, distance);
         // The name is next to the chef along the ring, where no handle can cover it.
-        const [nameX, nameY] = placeOf(seat + 0.45, distance);
+        const [nameX, nameY] = placeOf(seat + 0.56, distance);
         const { length } = loads[chef]!;
         const stops = SEATS.filter((one) => one === seat || !seats.includes(one));
         return (
