@@ -27,6 +27,13 @@ test("the queue’s chart follows a long run, and an old restart doesn’t repla
   });
 });
 
+test.each([
+  ["8-without-them", { served: 101, failed: 1 }],
+  ["8-lazy-retry-budget", { served: 75, failed: 30 }],
+])("the totals of %s count every client’s requests", (run, facts) => {
+  expect(figureOf(play(scenario, `${run}.txt`, 20), "totals")).toMatchObject({ facts });
+});
+
 test("the storefront shows one client, but the whole queue", () => {
   expect(figureOf(play(scenario, "3-the-storm.txt", 18), "storefront")).toMatchObject({
     facts: { clients: [{ id: "c1" }], queued: 187 },

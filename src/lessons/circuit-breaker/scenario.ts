@@ -20,6 +20,7 @@ import {
   storefront,
   worstCase,
 } from "../../protocols/circuit-breaker/store.ts";
+import { totals } from "../../protocols/circuit-breaker/totals.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { faultPresets } from "./presets.ts";
 import { parameters, rules } from "./text.ts";
@@ -98,7 +99,7 @@ export const scenario = lesson({
   rules,
   violations: {
     "goodput-returns": ["Goodput stayed low", "Too few pancakes!"],
-    "retries-bounded": ["Retries added over 10%", "Too many notes!"],
+    "retries-bounded": ["Too many retries", "Too many notes!"],
     "retries-spread": ["Retries went out in a herd", "The notes all came together!"],
   },
   monitors: [
@@ -107,7 +108,17 @@ export const scenario = lesson({
     invariants.retriesSpread,
     usersServed(callerConfig),
   ],
-  metrics: [loadAndGoodput, store, storefront, herd, loop, worstCase, bulkhead, ...examples],
+  metrics: [
+    loadAndGoodput,
+    store,
+    storefront,
+    herd,
+    loop,
+    worstCase,
+    bulkhead,
+    totals,
+    ...examples,
+  ],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0, duplication: 0 },
   timers: callingTimers,
   operations: [{ f: "request", label: "request", arguments: [] }],

@@ -1,10 +1,12 @@
-/** This what-if draws a client as a ship that stuck requests flood, without and with a bulkhead. */
+/** A client is a ship that stuck requests flood. The learner places a bulkhead that suits both a good day and a bad one. */
+import { Cheer } from "../kit/Cheer.tsx";
 import {
   At,
   Bubble,
   color,
   EDGE,
   Emblem,
+  ExampleTag,
   Mark,
   Person,
   SCENERY,
@@ -12,26 +14,45 @@ import {
   tint,
 } from "../kit/index.ts";
 import type { Drawing, PictureProps } from "../kit/index.ts";
+import { Thumb } from "../kit/Thumb.tsx";
+import { useDial } from "../kit/use-dial.ts";
+import { BROWSING, CHECKING_OUT, turnedAway, WORKERS } from "./parts/compartments.ts";
 
-const [WORKERS, PITCH] = [6, 62];
-const SHIPS = [
+const PITCH = 62;
+const DAYS = [
   {
-    text: "No bulkhead: all six are stuck on s1",
-    remark: "I can’t even\ncheck out!",
-    stuck: WORKERS,
+    title: `Normal day: ${BROWSING} are browsing`,
+    isFrozen: false,
+    right: "Room for\nall of us!",
+    wrong: "Why can’t\nI browse?",
   },
-  { text: "Bulkhead: only two can wait on s1", remark: "Checkout\nstill works!", stuck: 2 },
+  {
+    title: `s1 freezes: ${CHECKING_OUT} want to pay`,
+    isFrozen: true,
+    right: "Checkout\nstill works!",
+    wrong: "I can’t even\ncheck out!",
+  },
 ];
 const HULL = "M-215 -40 H240 Q225 20 186 36 H-190 Q-215 20 -215 -40 Z";
 
-/** Draws a hull around the origin, with water around its stuck workers. */
-function Ship({ stuck }: { stuck: number }) {
-  const isSinking = stuck === WORKERS;
-  const wall = PITCH * (stuck - WORKERS / 2);
+const wallAt = (limit: number): number => PITCH * (limit - WORKERS / 2);
+
+/** Draws a hull around the origin. The workers to the left of the wall are the ones that may call the server. */
+function Ship({ limit, isFrozen }: { readonly limit: number; readonly isFrozen: boolean }) {
+  const isSinking = isFrozen && limit === WORKERS;
+  const wall = wallAt(limit);
   const water = { fill: tint("blue", 0.55) };
+  const isServing = (i: number) =>
+    isFrozen ? i >= limit && i < limit + CHECKING_OUT : i < Math.min(limit, BROWSING);
   return (
-    <At y={isSinking ? 8 : -8} rotate={isSinking ? -6 : 0}>
-      <Person x={190} y={-78} look={3} size={80} mood={isSinking ? "sad" : "happy"} />
+    <At y={isSinking ? 4 : -8} rotate={isSinking ? -5 : 0}>
+      <Person
+        x={190}
+        y={-78}
+        look={isFrozen ? 3 : 6}
+        size={80}
+        mood={turnedAway(limit, isFrozen) > 0 ? "sad" : "happy"}
+      />
       <path
         d="M-70 -40 v-34 h130 l20 34 Z"
         strokeWidth={3}
@@ -39,17 +60,16 @@ function Ship({ stuck }: { stuck: number }) {
       />
       <Text y={-57} text="c1" size={24} />
       <path d={HULL} style={isSinking ? water : { fill: SCENERY.wood }} />
-      {!isSinking && (
-        <>
-          <path d={`M-215 -40 H${wall} V36 H-190 Q-215 20 -215 -40 Z`} style={water} />
-          <path d={`M${wall} -37 V33`} strokeWidth={9} style={{ stroke: EDGE }} />
-        </>
+      {isFrozen && !isSinking && (
+        <path d={`M-215 -40 H${wall} V36 H-190 Q-215 20 -215 -40 Z`} style={water} />
       )}
+      <path d={`M${wall} -37 V33`} strokeWidth={9} style={{ stroke: EDGE }} />
       <path d={HULL} strokeWidth={3} style={{ fill: "none", stroke: EDGE }} />
       {Array.from({ length: WORKERS }, (_, i) => (
         <At key={i} x={PITCH * (i + 0.5 - WORKERS / 2)} y={-2}>
           <Emblem name="gear" size={52} />
-          <Mark kind={i < stuck ? "waiting" : "check"} size={26} />
+          {isFrozen && i < limit && <Mark kind="waiting" size={26} />}
+          {isServing(i) && <Emblem name={isFrozen ? "credit-card" : "guitar"} size={46} />}
         </At>
       ))}
     </At>
@@ -57,37 +77,60 @@ function Ship({ stuck }: { stuck: number }) {
 }
 
 function Picture({ width, height }: PictureProps<null>) {
-  const [scale, size, x] = width > 500 ? [1.1, 19, 280] : [0.58, 13, 134];
-  const tall = height / 2;
-  const level = 0.72 * tall;
+  const [scale, size, x] = width > 500 ? [1, 19, 290] : [0.58, 13, 134];
+  const dial = useDial(
+    "The bulkhead",
+    [1, 2, 3, 4, 5, 6],
+    WORKERS,
+    (count) => `${count} ${count === 1 ? "worker" : "workers"}`,
+  );
+  const tall = (height - 56) / 2;
+  const level = 0.8 * tall;
   const waves = ` q${width / 24} 12 ${width / 12} 0`.repeat(12);
-  return SHIPS.map(({ text, remark, stuck }, row) => (
-    <At key={text} y={tall * row}>
-      <rect width={width} height={tall} style={{ fill: SCENERY.sky }} />
-      <path
-        d={`M0 ${level - (stuck === WORKERS ? 30 : -4) * scale}${waves} V${tall} H0 Z`}
-        style={{ fill: color("blue"), opacity: 0.45 }}
-      />
+  return (
+    <>
+      <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
+      {DAYS.map(({ title, isFrozen, right, wrong }, row) => {
+        const isRight = turnedAway(dial.value, isFrozen) === 0;
+        return (
+          <At key={title} y={tall * row}>
+            <path
+              d={`M0 ${level}${waves} V${tall + 56 * row} H0 Z`}
+              style={{ fill: color("blue"), opacity: 0.3 }}
+            />
+            <Text
+              x={14}
+              y={20}
+              anchor="start"
+              text={title}
+              size={size + 1}
+              hue={isRight ? "good" : "bad"}
+            />
+            <At x={x} y={level - 4} scale={scale}>
+              <Ship limit={dial.value} isFrozen={isFrozen} />
+            </At>
+            <Bubble
+              x={x + 224 * scale}
+              y={level - 4 - 94 * scale}
+              side="right"
+              text={isRight ? right : wrong}
+              size={size}
+            />
+          </At>
+        );
+      })}
       <Text
         x={14}
-        y={22}
+        y={height - 14}
         anchor="start"
-        text={text}
-        size={size + 1}
-        hue={stuck === WORKERS ? "bad" : "good"}
-      />
-      <At x={x} y={level - 8} scale={scale}>
-        <Ship stuck={stuck} />
-      </At>
-      <Bubble
-        x={x + 224 * scale}
-        y={level - 8 - 94 * scale}
-        side="right"
-        text={remark}
+        text={`${dial.value} of ${WORKERS} workers may call s1`}
         size={size}
       />
-    </At>
-  ));
+      <ExampleTag x={width - 6} y={height - 15} anchor="end" size={13} />
+      <Thumb dial={dial} at={(limit) => [x + scale * wallAt(limit), height - 46]} />
+      <Cheer when={DAYS.every(({ isFrozen }) => turnedAway(dial.value, isFrozen) === 0)} />
+    </>
+  );
 }
 
 export default {
@@ -95,6 +138,7 @@ export default {
     [720, 450],
     [370, 330],
   ],
-  describe: () => SHIPS.map(({ text }) => `${text}.`).join(" "),
+  describe: () =>
+    `A wall divides the ${WORKERS} workers of c1. ${DAYS.map(({ title }) => `${title}.`).join(" ")}`,
   Picture,
 } satisfies Drawing<null>;

@@ -49,7 +49,7 @@ function Worker({ job }: { job: Store["workers"][number] }) {
     <>
       <circle r={23} style={{ fill: job === null ? paint : tint(hueFor(job), 0.5) }} />
       <At opacity={job === null ? 0.4 : 1}>
-        <Emblem name="cooking" size={35} />
+        <Emblem name="pancakes" size={35} />
       </At>
     </>
   ) : (
