@@ -23,7 +23,7 @@ import {
   producerNode,
   type ProducerConfig,
 } from "../../protocols/message-queue/producer.ts";
-import { directCall, pressure } from "../../protocols/message-queue/pressure.ts";
+import { directCall, jobOrder, pressure } from "../../protocols/message-queue/pressure.ts";
 import { jobsAccepted } from "../../protocols/message-queue/progress.ts";
 import type { BrokerConfig } from "../../protocols/message-queue/state.ts";
 import { queueRenderers } from "../../protocols/message-queue/view.ts";
@@ -149,6 +149,7 @@ export const scenario = lesson({
     door,
     pressure,
     directCall,
+    jobOrder,
   ],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.3, duplication: 0.3, down: 2 },
   operations: [{ f: "send", label: "send", arguments: ["key"] }],

@@ -64,7 +64,7 @@ export const parameters: readonly Parameter[] = [
   },
   {
     id: "capacity",
-    label: "Queue capacity",
+    label: "Queue limit",
     help: "How many jobs the queue can hold, including those in flight. The broker has enough memory for 14.",
     values: [
       { value: "8", label: "8 jobs" },

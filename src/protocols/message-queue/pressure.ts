@@ -1,5 +1,5 @@
 /** Collects the facts for the pictures of why a queue exists, and of what its limit costs. */
-import { defineChecks, figureMetric, type Illustration, type Micros } from "#sdk";
+import { defineChecks, figureMetric, fixedPicture, type Illustration, type Micros } from "#sdk";
 import { queueOf } from "./selectors.ts";
 import { capacityOf } from "./state.ts";
 import type { logEvents } from "./text.ts";
@@ -55,6 +55,11 @@ export const pressure = defineMetric<History>({
       isRush: world.settings.parameters["workload"] === "rush",
     },
   }),
+});
+
+export const jobOrder = fixedPicture("job-order", {
+  name: "message-queue/order",
+  title: "Fix the address, then send the ticket",
 });
 
 export const directCall = figureMetric("direct-call", (): Illustration<null> => ({

@@ -32,7 +32,12 @@ function goalOf({ isRush, rejections, longestWait }: Pressure) {
     : { goal: "Goal: reject no one", result: `Rejections: ${rejections}`, isMet: rejections === 0 };
 }
 
+/** There is no verdict until the first job finishes, unless the burst has already had a rejection. */
+const isPending = ({ isRush, longestWait, rejections }: Pressure): boolean =>
+  longestWait === 0 && (isRush || rejections === 0);
+
 function remarkOf(facts: Pressure): string {
+  if (isPending(facts)) return "How long\nis the wait?";
   if (goalOf(facts).isMet) return facts.isRush ? "Nice and\nquick!" : "Room for\nall of us!";
   return facts.isRush ? "What a\nlong line!" : "But we came\ntogether!";
 }
@@ -62,7 +67,8 @@ function Picture({ facts, width, height }: PictureProps<Pressure>) {
   const [belt, row] = [0.5 * height, 0.78 * height];
   const { goal, result, isMet } = goalOf(facts);
   const street = belt + 6;
-  const hue = isMet ? "good" : "warning";
+  const isEarly = isPending(facts);
+  const hue = isEarly ? "gray" : isMet ? "good" : "warning";
   return (
     <>
       <rect width={width} height={height} rx={10} style={{ fill: SCENERY.wall }} />
@@ -103,11 +109,13 @@ function Picture({ facts, width, height }: PictureProps<Pressure>) {
         isBare
       />
       <Text x={14} y={row - size} anchor="start" text={goal} size={size} />
+      {/* A new key keeps the wider chip from gliding in from outside the picture. */}
       <Chip
+        key={hue}
         x={14}
         y={row + size - 2}
         anchor="start"
-        text={`${result}${isMet ? " ✓" : ""}`}
+        text={isEarly ? "No tickets yet" : `${result}${isMet ? " ✓" : ""}`}
         hue={hue}
         look="solid"
         size={size + 2}
@@ -120,7 +128,7 @@ function Picture({ facts, width, height }: PictureProps<Pressure>) {
         x={width - 118 * zoom}
         y={height - 40 * zoom}
         size={80 * zoom}
-        mood={isMet ? "happy" : "sad"}
+        mood={isEarly ? "neutral" : isMet ? "happy" : "sad"}
       />
       {width > 500 && (
         <Bubble x={width - 156} y={row - 4} side="left" text={remarkOf(facts)} size={size} />

@@ -272,6 +272,7 @@ function Picture(props: PictureProps<Mailroom>) {
                 time={time}
                 isWide={isWide}
                 isUnseen={isSecret}
+                isStranded={facts.isOutOfMemory}
               />
             </At>
             <Chute

@@ -69,3 +69,17 @@ export function Bandstand() {
     </>
   );
 }
+
+/** Draws a dining table, for the child's story. It's only 100 units wide. */
+export function Table() {
+  return (
+    <>
+      <path
+        d="M4 -34 H96 v8 H56 V-5 h16 V0 H28 v-5 h16 V-26 H4 Z"
+        strokeWidth={1.6}
+        style={{ fill: SCENERY.wood, stroke: EDGE }}
+      />
+      <Emblem name="glass-of-milk" x={50} y={-54} size={42} />
+    </>
+  );
+}

@@ -9,6 +9,7 @@ import {
   Emblem,
   Explained,
   FAINT,
+  Mark,
   SCENERY,
   Text,
   Timer,
@@ -145,6 +146,7 @@ export function Belt({ facts, width, height, time, isDeciding, isDelivering = fa
     latest?.state === "lost" ||
     facts.desks.some(({ job }) => job?.name === latest?.name);
   const deleted = isEmpty && wasHandedOut ? latest?.name : undefined;
+  const isDone = facts.waitsForAck && latest?.state === "inside";
   const hasProblem = isDown || queue.length > capacity;
   const fault = isOutOfMemory ? "Out of memory" : "Crashed";
   return (
@@ -212,8 +214,17 @@ export function Belt({ facts, width, height, time, isDeciding, isDelivering = fa
       <Text x={length} y={top + 9} text={fullness} size={13} anchor="end" />
       {deleted && (
         <At x={8 + slot / 2} y={top - 2 - tall / 2}>
-          <TornBox name={deleted} width={box} />
-          <Text y={-tall / 2 - 13} text={isForChild ? "gone" : "deleted"} size={isWide ? 16 : 13} />
+          {isDone ? (
+            <Mark kind="check" size={0.9 * tall} />
+          ) : (
+            <TornBox name={deleted} width={box} />
+          )}
+          <Text
+            y={-tall / 2 - 13}
+            text={isForChild ? (isDone ? "done" : "gone") : "deleted"}
+            size={isWide ? 16 : 13}
+            hue={isDone ? "good" : undefined}
+          />
         </At>
       )}
       {dead && (

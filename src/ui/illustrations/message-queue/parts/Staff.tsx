@@ -65,6 +65,8 @@ interface WorkerProps {
   readonly isWide: boolean;
   /** Whether the learner plays the broker, which can't see the workers. */
   readonly isUnseen: boolean;
+  /** Whether the broker has stopped handing out jobs. */
+  readonly isStranded: boolean;
 }
 
 /** Draws a worker whose desk is centered on x = 0 and stands on y = 0. */
@@ -74,6 +76,7 @@ export function Worker({
   isWide,
   isUnseen,
   hasTimer,
+  isStranded,
 }: WorkerProps) {
   const { nodeOf, isForChild, isLab } = useEnvironment();
   const node = nodeOf(id);
@@ -115,7 +118,7 @@ export function Worker({
                 shirt="gray"
                 y={-28}
                 size={62}
-                mood={status === "up" ? "happy" : "asleep"}
+                mood={status !== "up" ? "asleep" : isStranded ? "worried" : "happy"}
               />
               <path
                 d="M-13 -52 v-7 a8 8 0 0 1 3 -14 a11 8 0 0 1 20 0 a8 8 0 0 1 3 14 v7 Z"
@@ -124,7 +127,7 @@ export function Worker({
               />
             </>
           ) : (
-            <Robot face={status === "up" && work === "stuck" ? "stuck" : status} />
+            <Robot face={status === "up" && (work === "stuck" || isStranded) ? "stuck" : status} />
           )}
           {isDown && <Emblem name="collision" x={32} y={-56} size={30} />}
         </At>

@@ -9,12 +9,13 @@ import {
   hueOf,
   Person,
   SCENERY,
+  SURFACE,
   Text,
   useEnvironment,
   type Hue,
   type Mood,
 } from "../../kit/index.ts";
-import { Bandstand, Door, Skyline } from "./Backdrops.tsx";
+import { Bandstand, Door, Skyline, Table } from "./Backdrops.tsx";
 
 const STATES: Record<Fan["state"], { mood: Mood; text: string; hue: Hue }> = {
   waiting: { mood: "neutral", text: "waiting", hue: "gray" },
@@ -107,10 +108,21 @@ function Guest({
       </>
     );
   const size = Math.min(80, height - 8);
-  const x = 0.375 * size - 0.5 * Math.min(room, 150) + 4;
-  const text = Math.min(room, 150) / 2 - 38;
+  const card = Math.min(room, 156);
+  const x = 0.375 * size - card / 2 + 6;
+  const text = card / 2 - 42;
   return (
     <>
+      {/* The card ties the name to its fan, who might have a neighbor just as close. */}
+      <rect
+        x={2 - card / 2}
+        y={-size - 2}
+        width={card - 4}
+        height={size + 2}
+        rx={8}
+        opacity={0.4}
+        style={{ fill: SURFACE }}
+      />
       <Person {...who} x={x} y={-size / 2} size={size} />
       {Array.from({ length: Math.min(3, tickets) }, (_, i) => (
         <Emblem
@@ -237,6 +249,11 @@ export function Theater({ facts, width, height, isUnseen }: TheaterProps) {
       {hasScenery && !isPacked && !surprise && (isUnseen || inside.length < 2) && (
         <At x={width - 6 - 150 * zoom} y={height - 1} scale={zoom}>
           <Bandstand />
+        </At>
+      )}
+      {isForChild && width > 500 && !isLab && audience.length < 2 && (
+        <At x={width - 6 - 100 * zoom} y={height - 1} scale={zoom}>
+          <Table />
         </At>
       )}
       {plea && <Bubble x={side - 166} y={0.45 * height} side="left" text={plea} size={18} />}
