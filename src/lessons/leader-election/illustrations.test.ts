@@ -22,6 +22,11 @@ test("a node’s setback is an OK with no announcement, or a lost crown", () => 
   expect(factsAt<Towers>("3-it-comes-back", 4.35, "towers").setbacks).toEqual({ n5: "deposed" });
 });
 
+test("only a message on a slow link is marked as slow", () => {
+  expect(factsAt<Towers>("1-the-bully", 2.05, "towers").slow).toEqual([]);
+  expect(factsAt<Towers>("8-slow", 2.55, "towers").slow).not.toEqual([]);
+});
+
 test("descending IDs travel one to six hops, and only the highest comes back", () => {
   expect(factsAt<Track>("5-worst-order", 2, "track")).toMatchObject({
     messages: 21,

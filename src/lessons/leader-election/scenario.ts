@@ -21,6 +21,7 @@ import {
   towers,
   track,
 } from "../../protocols/leader-election/pictures.ts";
+import { examples } from "../../protocols/leader-election/examples.ts";
 import { cost, leaders } from "../../protocols/leader-election/metrics.ts";
 import {
   noSplitBrain,
@@ -112,7 +113,7 @@ export const scenario = lesson({
     "one-leader": ["The nodes didn’t agree on one leader", "The friends didn’t pick one captain!"],
     "no-split-brain": ["Multiple leaders (safety violated)", "Too many captains!"],
   },
-  metrics: [cost, leaders, ...towers, track, distances, eitherAlgorithm],
+  metrics: [cost, leaders, ...towers, track, distances, eitherAlgorithm, ...examples],
   presets,
   faults: { ...DEFAULT_FAULTS, down: 2 },
   renderers: { [ELECTOR]: renderer },

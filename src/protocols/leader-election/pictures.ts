@@ -1,5 +1,12 @@
 /** Collects the facts for the pictures of the bullies' towers and of the ring. */
-import { defineChecks, nodeSelectors, type Illustration, type NodeId, type World } from "#sdk";
+import {
+  defineChecks,
+  nodeSelectors,
+  SECOND,
+  type Illustration,
+  type NodeId,
+  type World,
+} from "#sdk";
 import { isRing } from "./invariants.ts";
 import type { ElectionMessage } from "./messages.ts";
 import { counting } from "./metrics.ts";
@@ -38,6 +45,8 @@ export interface Towers {
   readonly focus: "rent" | "cost" | "votes";
   readonly members: readonly Member[];
   readonly rent: number;
+  /** The IDs of the messages in flight whose trip takes over half a second. */
+  readonly slow: readonly number[];
   /** The latest election's messages: in all, the `OK`s, and each node's `Election`s. */
   readonly messages: number;
   readonly replies: number;
@@ -58,11 +67,23 @@ function towersOf(
   setbacks: Towers["setbacks"] = {},
 ): Illustration<Towers> | null {
   if (isRing(world) || world.nodes.length > MAX_TOWERS) return null;
+  const slow = [...world.packets.values()]
+    .filter(({ sent, arrives }) => arrives - sent > SECOND / 2)
+    .map(({ id }) => id);
   return {
     type: "illustration",
     name: "leader-election/towers",
     title,
-    facts: { focus, members: membersOf(world), rent: RENT, messages, replies, carried, setbacks },
+    facts: {
+      focus,
+      members: membersOf(world),
+      rent: RENT,
+      slow,
+      messages,
+      replies,
+      carried,
+      setbacks,
+    },
   };
 }
 

@@ -20,7 +20,9 @@ function Picture({ facts, width, height }: PictureProps<Track>) {
   const [left, right, top, floor] = [18, width - 30, 44, height - 34];
   const [pitch, hop] = [(right - left) / members.length, (floor - top) / members.length];
   const size = width > 500 ? 21 : 14;
-  const oneHop = members.filter(({ id }) => trips[id]?.hops === 1).length;
+  const oneHop = members.filter(({ id }) => trips[id]?.hops === 1);
+  const distance = (rank: number) => Math.abs(rank - 0.3 * members.length);
+  const example = oneHop.toSorted((a, b) => distance(a.rank) - distance(b.rank))[0] ?? members[0]!;
   const barOf = (rank: number, hops: number) => ({
     x: left + (rank - 1) * pitch,
     y: floor - hops * hop,
@@ -44,9 +46,9 @@ function Picture({ facts, width, height }: PictureProps<Track>) {
         </g>
       ))}
       <Bubble
-        x={0.39 * width}
-        y={floor - 4 * hop}
-        text={`${oneHop} IDs last\nonly one hop`}
+        x={left + (example.rank - 0.6) * pitch}
+        y={floor - 2 * hop}
+        text={`${oneHop.length} IDs last\nonly one hop`}
         hue="good"
         size={size}
       />
@@ -56,7 +58,7 @@ function Picture({ facts, width, height }: PictureProps<Track>) {
         x={left}
         y={76}
         anchor="start"
-        text={`Worst order: ${worstOf(facts)} hops`}
+        text={`Worst order: ${worstOf(facts)} messages`}
         hue="orange"
         size={size}
       />
@@ -64,7 +66,7 @@ function Picture({ facts, width, height }: PictureProps<Track>) {
         x={left}
         y={76 + 2.2 * size}
         anchor="start"
-        text={`This order: ${messages} hops`}
+        text={`This order: ${messages} messages`}
         hue="good"
         look="solid"
         size={size}

@@ -81,6 +81,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           split={split}
           ids={ids}
           messages={seen}
+          slow={facts.slow}
           xOf={xOf}
           floor={floor + 7}
           depth={height - floor - 28}

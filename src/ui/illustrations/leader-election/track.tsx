@@ -19,6 +19,7 @@ import {
   type PictureProps,
   type Point,
 } from "../kit/index.ts";
+import { Mail } from "./parts/Mail.tsx";
 import { describeMembers, hueOfRank, leadersOf, rankIn, viewerOf } from "./parts/members.ts";
 import { MOVE_LABELS, Moves } from "./parts/Moves.tsx";
 import { Bars, Hops, Rules } from "./parts/Notice.tsx";
@@ -65,8 +66,9 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Trac
   const left = plan.cx - plan.rx;
   const radiusOf = (seats: number) => plan.rx * Math.min(1, 0.35 + (0.65 * seats) / FULL_RING);
   const rx = isTall ? plan.rx : radiusOf(count);
+  const isToy = dialFor("set nodes") !== null;
   // Only a ring that the learner can stretch needs room on its right.
-  const cx = dialFor("set nodes") ? left + rx : plan.cx;
+  const cx = isToy ? left + rx : plan.cx;
   const isCrowd = count > FEW_SEATS;
   const seat = isCrowd ? plan.seat / 7 : plan.seat;
   const orbits = isCrowd ? 0.7 * ry : plan.orbits;
@@ -85,7 +87,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Trac
   const insetOf = (rank: number) =>
     (isCrowd ? 1.25 * seat : plan.gap) + (count - rank + 0.5) * orbit;
   const viewer = viewerOf(members, you, deciding);
-  const hasBins = isTall && !isCrowd && viewer === null;
+  const hasBins = (isTall || isWide) && !isCrowd && viewer === null;
   const flying = messages.filter(
     ({ fate, from, to }) =>
       fate === "flying" &&
@@ -193,7 +195,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Trac
               name="wastebasket"
               x={x}
               y={y}
-              size={0.7 * seat + 0.8 * (inner - outer)}
+              size={Math.max(17, 0.7 * seat) + (isTall ? 0.8 : 0.4) * (inner - outer)}
             />
           );
         })}
@@ -255,15 +257,21 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Trac
       {hasVerdict && (
         <Text x={cx} y={cy} text={verdictOf(compared, isForChild)} size={font + (isWide ? 3 : 0)} />
       )}
-      <At x={isWide ? 12 : 2} y={isWide ? (isTall ? 16 : 4) : -4}>
-        <Stakes
-          leaders={leadersOf(members)}
-          rent={rent}
-          isBrief={!isWide}
-          isStuck={isStuck}
-          isHidden={deciding !== null}
-        />
-      </At>
+      {isToy && isWide ? (
+        <At x={104} y={140}>
+          <Mail count={facts.messages} size={116} />
+        </At>
+      ) : (
+        <At x={isWide ? 12 : 2} y={isWide ? (isTall ? 16 : 4) : isTall ? 2 : -4}>
+          <Stakes
+            leaders={leadersOf(members)}
+            rent={rent}
+            isBrief={!isWide}
+            isStuck={isStuck}
+            isHidden={deciding !== null}
+          />
+        </At>
+      )}
       {viewer === null && !isForChild && (
         <>
           <Text
@@ -271,7 +279,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Trac
             y={isWide ? (isTall ? 208 : 174) : 18}
             anchor={isWide ? "middle" : "end"}
             text={total}
-            size={isWide ? font + 3 : 13}
+            size={isWide ? (isToy ? 22 : font + 3) : 13}
           />
           {isWide && isTall && you === null && (
             <At x={12} y={252}>

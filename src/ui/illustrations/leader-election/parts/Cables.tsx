@@ -6,6 +6,7 @@ import {
   Bubble,
   Chip,
   color,
+  Emblem,
   Envelope,
   Explained,
   FAINT,
@@ -24,6 +25,8 @@ import { hueOfRank, rankIn } from "./members.ts";
 interface CablesProps {
   readonly ids: readonly string[];
   readonly messages: readonly Traveler[];
+  /** The IDs of the messages that get a snail. */
+  readonly slow: readonly number[];
   readonly xOf: (index: number) => number;
   readonly floor: number;
   readonly depth: number;
@@ -65,7 +68,7 @@ const toWall = (progress: number): number => Math.min(1, 2 * progress);
 const FEW = 6;
 
 /** Draws a cable between every two towers, with its messages. */
-export function Cables({ ids, messages, xOf, floor, depth, size, split }: CablesProps) {
+export function Cables({ ids, messages, slow, xOf, floor, depth, size, split }: CablesProps) {
   const { actionOn, isCutEitherWay, isForChild, isLab, isPlanning } = useEnvironment();
   const cableOf = (a: string, b: string) => {
     const [i, j] = [ids.indexOf(a), ids.indexOf(b)];
@@ -107,7 +110,9 @@ export function Cables({ ids, messages, xOf, floor, depth, size, split }: Cables
       ? { from: whole.from, to: stop, bend: -Math.sign(beyond) * 1.6 * size * level }
       : whole;
     const { text, hue } = styleOf(message);
-    const end = message.fate === "lost" && !isBlocked ? 0.85 : 1;
+    // On a cut cable, a lost message ends before the scissors.
+    const lostAt = isCutEitherWay(message.from, message.to) ? 0.15 : 0.85;
+    const end = message.fate === "lost" && !isBlocked ? lostAt : 1;
     // A message starts just under the floor, and it rests just under its receiver once it has arrived.
     const margin = isBlocked ? 0.12 : Math.min(0.2, size / Math.abs(4 * cable.bend));
     const share =
@@ -171,7 +176,8 @@ export function Cables({ ids, messages, xOf, floor, depth, size, split }: Cables
         ))}
       <g pointerEvents="none">
         {flying
-          .filter(({ label }) => label === "alive")
+          // A slow heartbeat would hide behind a message that shares its cable.
+          .filter(({ id, label }) => label === "alive" && !(news.length > 0 && slow.includes(id)))
           .map(({ id, from, to, progress }) => {
             const cable = cableOf(from, to);
             const wall = wallOn(cable);
@@ -216,7 +222,14 @@ export function Cables({ ids, messages, xOf, floor, depth, size, split }: Cables
                   )}
               </>
             ) : (
-              <Glyph text={text} hue={hue} size={size} />
+              <>
+                {slow.includes(id) && (
+                  <Explained as="Slow message: the network is delaying it">
+                    <Emblem name="snail" x={-2.4 * size} y={-0.3 * size} size={2.4 * size} />
+                  </Explained>
+                )}
+                <Glyph text={text} hue={hue} size={size} />
+              </>
             )}
           </At>
         ))}
@@ -261,8 +274,9 @@ export function Cables({ ids, messages, xOf, floor, depth, size, split }: Cables
           const isNamed =
             isWide &&
             !isLab &&
-            !isPlanning &&
-            pairs.every((pair) => !isCutEitherWay(pair.a, pair.b)) &&
+            (isPlanning
+              ? isOffered(a, b)
+              : pairs.every((pair) => !isCutEitherWay(pair.a, pair.b))) &&
             actionOn({ type: "link", from: a, to: b });
           return (
             isNamed && (
