@@ -6,6 +6,10 @@ export const examples = [
     name: "causal-broadcast/sequencer",
     title: "One order for everyone",
   }),
+  fixedPicture("packaging", {
+    name: "causal-broadcast/packaging",
+    title: "How big does a timestamp get?",
+  }),
   fixedPicture("shuffle", {
     name: "causal-broadcast/shuffle",
     title: "Shuffle your copy of the chat",

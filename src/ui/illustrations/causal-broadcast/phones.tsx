@@ -357,6 +357,15 @@ function Picture(all: Props) {
                   : moodAmong(facts.phones, phone)
               }
             />
+            {checks && phone !== last && (
+              <Chip
+                y={-12}
+                text={phone.status === "up" ? phone.id : phone.status}
+                hue={phone.status === "up" ? hueFor(phone.id) : "gray"}
+                look="solid"
+                size={13}
+              />
+            )}
             {(!checks || phone === last) && (
               <Handset
                 phone={phone}

@@ -1,11 +1,12 @@
-/** One server numbers two concurrent messages, so every phone shows them in the same order. */
+/** The learner numbers two concurrent messages, and every phone shows them in that order. */
+import { useState } from "react";
+import type { Line } from "../../../protocols/causal-broadcast/phones.ts";
 import {
   Arrow,
   At,
   Chip,
   Emblem,
   ExampleTag,
-  Machine,
   Panel,
   Person,
   SCENERY,
@@ -13,49 +14,106 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { Button } from "../kit/Button.tsx";
+import { Handset } from "./parts/Handset.tsx";
 import { hueFor } from "./parts/Messages.tsx";
 
-const CHAT = [
-  { sender: "cat", text: "#1 Noodles?" },
-  { sender: "bob", text: "#2 Pizza?" },
-];
+const IDEAS = [
+  { sender: "bob", text: "Pizza?", dinner: "pizza", emblem: "pizza", vector: { bob: 1 } },
+  {
+    sender: "cat",
+    text: "Noodles?",
+    dinner: "noodles",
+    emblem: "steaming-bowl",
+    vector: { cat: 1 },
+  },
+] as const satisfies readonly (Line & Record<"dinner" | "emblem", string>)[];
+
+type Idea = (typeof IDEAS)[number];
 
 function Picture({ width, height }: PictureProps<null>) {
-  const [size, font] = width > 500 ? [92, 20] : [56, 13];
+  const [order, setOrder] = useState<readonly Idea[]>([]);
+  const isWide = width > 500;
+  const [size, font, top, phone] = isWide ? [72, 19, 238, 184] : [44, 13, 178, 114];
+  const desk = { width: isWide ? 420 : 250, height: isWide ? 116 : 92 };
+  const middle = isWide ? width / 2 : width - desk.width / 2 - 6;
+  const isDone = order.length === IDEAS.length;
+  const dinner = isDone ? order.at(-1)!.dinner : "undecided";
+  const prompt = [
+    "You’re the sequencer. Which is #1?",
+    "Now hand out #2.",
+    "All three agree! Try the other order.",
+  ];
+  const number = (idea: Idea) =>
+    setOrder(isDone || order.includes(idea) ? [idea] : [...order, idea]);
   return (
     <>
       <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
-      <rect y={0.72 * height} width={width} height={height} style={{ fill: SCENERY.wood }} />
-      <ExampleTag x={8} y={18} anchor="start" size={13} />
-
-      <Machine id="Sequencer" x={width / 2} y={0.22 * height} width={9 * font} height={size}>
-        <Text text="Take a number!" size={font} />
-      </Machine>
+      <rect y={0.78 * height} width={width} height={0.22 * height} style={{ fill: SCENERY.wood }} />
+      <ExampleTag x={8} y={isWide ? 18 : 28} anchor="start" size={13} isStacked={!isWide} />
+      <At x={middle} y={8}>
+        <Panel x={-desk.width / 2} y={0} {...desk} />
+        <Text y={0.2 * desk.height} text={prompt[order.length]!} size={font} />
+        {IDEAS.map((idea, i) => (
+          <At key={idea.text} x={(i - 0.5) * 0.48 * desk.width} y={0.66 * desk.height}>
+            <Button
+              label={`Number “${idea.text}”`}
+              onPress={() => number(idea)}
+              width={0.45 * desk.width}
+              height={0.5 * desk.height}
+            >
+              {order.includes(idea) ? (
+                <Chip
+                  x={-0.145 * desk.width}
+                  text={`#${order.indexOf(idea) + 1}`}
+                  hue={hueFor(idea.sender)}
+                  look="solid"
+                  size={font + 2}
+                />
+              ) : (
+                <Emblem name={idea.emblem} x={-0.145 * desk.width} size={2 * font} />
+              )}
+              <Text x={0.07 * desk.width} text={`${idea.sender}:\n${idea.text}`} size={font} />
+            </Button>
+          </At>
+        ))}
+      </At>
       {["ann", "bob", "cat"].map((id, i) => {
         const x = (width * (2 * i + 1)) / 6;
+        const from = isWide ? middle + (i - 1) * 150 : middle + (i - 1.4) * 70;
         return (
           <g key={id}>
             <Arrow
-              from={[width / 2 + (i - 1) * size, 0.34 * height]}
-              to={[x, 0.46 * height]}
-              hue="blue"
-              width={4}
+              from={[from, desk.height + 13]}
+              to={[x, top - size - 5]}
+              hue={order.length > 0 ? "blue" : "gray"}
+              width={3}
             />
-            <At x={x} y={0.68 * height}>
-              <Person id={id} y={-size / 2} size={size} shirt={hueFor(id)} mood="happy" />
-              <Emblem name="pizza" x={0.65 * size} y={-0.35 * size} size={0.65 * size} />
-              <Panel x={-0.145 * width} y={0} width={0.29 * width} height={0.3 * height} />
-              <Text y={0.05 * height} text={id} size={font} />
-              {CHAT.map(({ sender, text }, row) => (
-                <Chip
-                  key={text}
-                  y={(0.14 + 0.09 * row) * height}
-                  text={text}
-                  hue={hueFor(sender)}
-                  size={font}
-                  width={0.25 * width}
-                />
-              ))}
+            <At x={x} y={top}>
+              <Person
+                id={id}
+                y={-size / 2}
+                size={size}
+                shirt={hueFor(id)}
+                mood={isDone ? "happy" : "neutral"}
+              />
+              <Handset
+                phone={{
+                  id,
+                  status: "up",
+                  vector: null,
+                  chat: order.map((idea) => ({ ...idea, isEarly: false })),
+                  held: [],
+                  queued: 0,
+                  lost: [],
+                  ticket: null,
+                  dinner,
+                }}
+                hasStamps={false}
+                hasTray={false}
+                width={phone}
+                height={height - top - 6}
+              />
             </At>
           </g>
         );
@@ -70,6 +128,6 @@ export default {
     [370, 330],
   ],
   describe: () =>
-    "In this example, a sequencer numbers “Noodles?” 1 and “Pizza?” 2, so everyone picks pizza.",
+    "In this example, you number “Pizza?” and “Noodles?” Every phone shows them in your order, so everyone picks the same dinner.",
   Picture,
 } satisfies Drawing<null>;

@@ -18,46 +18,15 @@ import { Cheer } from "../kit/Cheer.tsx";
 import { Thumb } from "../kit/Thumb.tsx";
 import { createDial } from "../kit/use-dial.ts";
 import { Balloon, hueFor, Stamp } from "./parts/Messages.tsx";
-
-/** Everyone else has the messages in this order. */
-const CHAT: readonly Line[] = [
-  { sender: "cat", text: "Hungry!", vector: { ann: 0, bob: 0, cat: 1 } },
-  { sender: "ann", text: "Tacos?", vector: { ann: 1, bob: 0, cat: 0 } },
-  { sender: "ann", text: "Or sushi?", vector: { ann: 2, bob: 0, cat: 0 } },
-  { sender: "bob", text: "Both!", vector: { ann: 2, bob: 1, cat: 1 } },
-];
-
-const isCause = (a: Line, b: Line): boolean => a.vector[a.sender]! <= b.vector[a.sender]!;
-
-/** Each order says when message `a` has to precede message `b`. */
-const ORDERS = [
-  {
-    name: "FIFO",
-    rule: "Each sender’s\norder is kept.",
-    precedes: (a: Line, b: Line) => a.sender === b.sender && isCause(a, b),
-  },
-  { name: "Causal", rule: "Every cause\ncomes first.", precedes: isCause },
-  {
-    name: "Total",
-    rule: "It matches\nthe other phones.",
-    precedes: (a: Line, b: Line) => CHAT.indexOf(a) < CHAT.indexOf(b),
-  },
-];
-
-function check(chat: readonly Line[]) {
-  return ORDERS.map(({ name, rule, precedes }) => {
-    const early = chat.find((line, i) => chat.slice(i + 1).some((later) => precedes(later, line)));
-    const complaint =
-      name === "Total" ? "It differs from\nthe other phones." : `“${early?.text}”\nis too early.`;
-    return { name, holds: !early, text: early ? complaint : rule };
-  });
-}
+import { CHAT, check, GOALS, meetsGoal } from "./parts/orders.ts";
 
 function Picture({ width, height }: PictureProps<null>) {
   const [chat, setChat] = useState(CHAT.toReversed());
+  const [goal, setGoal] = useState(0);
+  if (goal === 0 && meetsGoal(chat, goal)) setGoal(1);
   const font = width > 500 ? 20 : 13;
   const verdicts = check(chat);
-  const isSolved = verdicts[1]!.holds && !verdicts[2]!.holds;
+  const isSolved = goal === 1 && meetsGoal(chat, goal);
   const yOf = (place: number) => height * (0.245 + 0.17 * place);
   const move = (line: Line, place: number) =>
     setChat((before) => before.filter((one) => one !== line).toSpliced(place, 0, line));
@@ -71,8 +40,8 @@ function Picture({ width, height }: PictureProps<null>) {
         x={width - 8}
         y={font + 5}
         anchor="end"
-        text={isSolved ? "Different, yet causal!" : "Goal: causal, but not total"}
-        hue={isSolved ? "good" : "warning"}
+        text={isSolved ? "Different, yet causal!" : `Goal ${goal + 1} of 2: ${GOALS[goal]}`}
+        hue={isSolved ? "good" : goal === 0 ? "warning" : "blue"}
         look="solid"
         size={font}
       />
@@ -136,11 +105,22 @@ function Picture({ width, height }: PictureProps<null>) {
         </At>
       ))}
       <Text
-        x={width / 2}
+        x={8}
         y={0.945 * height}
-        text={`Other phones: ${CHAT.map(({ text }) => text).join(" ")}`}
-        size={font}
+        anchor="start"
+        text={width > 500 ? "Other phones" : "Others"}
+        size={Math.min(17, font)}
       />
+      {CHAT.map(({ sender, text }, i) => (
+        <Chip
+          key={text}
+          x={width * (width > 500 ? 0.28 + 0.2 * i : 0.26 + 0.208 * i)}
+          y={0.945 * height}
+          text={width > 500 ? `${i + 1}. ${text}` : text}
+          hue={hueFor(sender)}
+          size={Math.min(18, font)}
+        />
+      ))}
       <Cheer when={isSolved} />
     </>
   );

@@ -16,11 +16,11 @@ export function Draft({ id, width }: DraftProps) {
   const dial = useEnvironment().dialFor(setting);
   if (!dial) return null;
   const { stops, value, format } = dial;
-  const half = 0.37 * width;
+  const half = 0.33 * width;
   return (
     <>
       <Chip
-        y={-44}
+        y={-46}
         text={`“${DRAFTS[id]}”\nat ${format(value)}`}
         hue={hueFor(id)}
         look="open"

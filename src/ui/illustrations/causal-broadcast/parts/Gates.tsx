@@ -2,6 +2,7 @@
 import type { Check, Line, Phone } from "../../../../protocols/causal-broadcast/phones.ts";
 import {
   At,
+  Chip,
   color,
   EDGE,
   Explained,
@@ -63,6 +64,7 @@ function Row({ check, own, xOf, isLarge }: RowProps) {
         />
         <Text text={`${sender}:\n${text}`} size={size} />
       </At>
+      {isLarge && <Text x={label} y={-32} text="timestamp of" size={13} weight={500} />}
       <Text
         x={label}
         y={isLarge ? 35 : 29}
@@ -74,16 +76,16 @@ function Row({ check, own, xOf, isLarge }: RowProps) {
         const isShut = failing.includes(id);
         const seen = own[id] ?? 0;
         const isSender = id === sender;
-        const missing = count - seen - Number(isSender);
-        const gap = isLarge ? `${missing} missing` : `lacks ${missing}`;
-        const reason = `Rule ${isSender ? 1 : 2}:\n${isShut ? gap : "next up"}`;
+        const allowed = seen + Number(isSender);
+        const test = `${isSender ? "=" : "≤"} ${allowed}`;
+        const reason = `Rule ${isSender ? 1 : 2}:\n${isLarge ? `must be ${isSender ? allowed : test}` : `${count} ${test}?`}`;
         return (
           <At key={id} x={xOf(i)} opacity={count === 0 ? 0.35 : 1}>
             {state === "held" && isShut && (
               <Panel
                 hue="warning"
                 {...(isLarge
-                  ? { x: -48, y: -32, width: 96, height: 84 }
+                  ? { x: -51, y: -32, width: 102, height: 84 }
                   : { x: -26, y: -22, width: 52, height: 63 })}
               />
             )}
@@ -179,8 +181,18 @@ export function Gates({ phone, checks, width, height }: GatesProps) {
           />
         </At>
       ))}
+      <path d={`M6 ${header} H${width - 6}`} strokeWidth={2} style={{ stroke: EDGE }} />
+      {checks.length === 0 && (
+        <Chip
+          x={xOf(1)}
+          y={header + row}
+          text={"No timestamp\nto check yet"}
+          look="open"
+          size={isLarge ? 17 : 13}
+        />
+      )}
       {checks.map((check, i) => (
-        <At key={check.text} y={header + (checks.length === 1 ? 0.85 : i + 0.42) * row}>
+        <At key={check.text} y={header + (checks.length === 1 ? 0.85 : i + 0.45) * row}>
           <Row check={check} own={own} xOf={xOf} isLarge={isLarge} />
         </At>
       ))}

@@ -167,7 +167,10 @@ export function Handset(props: HandsetProps) {
   const hasVector = hasStamps && !isForChild && !isHidden && vector !== null;
   const top = (isLarge ? 32 : 24) + (hasVector ? row - 2 : 0);
   // A full chat has tighter rows, so that it ends above the tray.
-  const chatRow = Math.min(row, (height - tray - 10 - top) / chat.length);
+  const chatRow = Math.min(
+    row,
+    (height - (hasTray || isLarge ? tray + 10 : tray) - top) / chat.length,
+  );
   const cell = isLarge ? 25 : 18;
   const stampWidth = 3 * entryWidth(vector ?? { [id]: 0 }, cell);
   const hasLabel = stampWidth < 0.62 * width;
@@ -319,7 +322,7 @@ export function Handset(props: HandsetProps) {
           </At>
         )
       )}
-      <At y={height + 2}>
+      <At y={height + (isLarge ? -22 : 2)}>
         <Draft id={id} width={width} />
       </At>
     </>
