@@ -2,6 +2,7 @@
 import {
   defineChecks,
   figureMetric,
+  fixedPicture,
   SECOND,
   valueColor,
   type Illustration,
@@ -169,10 +170,9 @@ const example = (topic: Example["topic"], title: string) =>
 export const examples = [
   example("stake", "Who has locked up the most coins?"),
   example("selfish", "Why hide a block?"),
-  figureMetric("forge", (): Illustration<null> => ({
-    type: "illustration",
-    name: "blockchain/forge",
-    title: "Mine it yourself",
-    facts: null,
-  })),
+  fixedPicture("forge", { name: "blockchain/forge", title: "Mine it yourself" }),
+  fixedPicture("difficulty", {
+    name: "blockchain/difficulty",
+    title: "How hard should mining be?",
+  }),
 ];

@@ -65,7 +65,7 @@ function Picture({ facts: { rows }, width, height }: PictureProps<Risks>) {
                 <path
                   d={bikesOf(Math.round(percent), 100)}
                   strokeWidth={1.1}
-                  style={{ stroke: tint("gray", 0.55) }}
+                  style={{ stroke: tint("gray", 0.8) }}
                 />
               </g>
               <Chip

@@ -8,6 +8,7 @@ import {
   Chip,
   Clickable,
   EDGE,
+  FAINT,
   Emblem,
   Explained,
   Handle,
@@ -370,16 +371,29 @@ interface CablesProps {
 
 /** Draws the network as cables that hang under the nodes. */
 function Cables({ links, xs, y, sag }: CablesProps) {
+  const { isCutEitherWay } = useEnvironment();
   const ids = [...xs.keys()];
+  const cables = links.map(([a, b]) => {
+    const steps = ids.indexOf(b) - ids.indexOf(a);
+    const bend = -Math.sign(steps) * (Math.abs(steps) > 1 ? sag : 10);
+    return { a, b, from: [xs.get(a)!, y] as const, to: [xs.get(b)!, y] as const, bend };
+  });
   return (
     <g>
-      {links.map(([a, b]) => {
-        const steps = ids.indexOf(b) - ids.indexOf(a);
-        const bend = -Math.sign(steps) * (Math.abs(steps) > 1 ? sag : 10);
-        return (
-          <Link key={a + b} a={a} b={b} from={[xs.get(a)!, y]} to={[xs.get(b)!, y]} bend={bend} />
-        );
-      })}
+      {/* The lines come first, so that no cable crosses another one's scissors. */}
+      {cables
+        .filter(({ a, b }) => !isCutEitherWay(a, b))
+        .map(({ a, b, from, to, bend }) => (
+          <polyline
+            key={a + b}
+            points={Array.from({ length: 17 }, (_, i) => along(from, to, i / 16, bend)).join(" ")}
+            strokeWidth={2}
+            style={{ fill: "none", stroke: FAINT }}
+          />
+        ))}
+      {cables.map((cable) => (
+        <Link key={cable.a + cable.b} {...cable} isBare />
+      ))}
       {[...xs].map(([id, x]) => (
         <circle key={id} cx={x} cy={y} r={3} style={{ fill: EDGE }} />
       ))}

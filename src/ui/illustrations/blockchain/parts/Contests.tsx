@@ -178,15 +178,15 @@ export function Day({
   const length = width - 48;
   const passed = Math.max(0, Math.min(1, (time - dawn) / (dusk - dawn)));
   return (
-    <At x={24} y={30}>
+    <At x={24} y={35}>
       <path d={`M0 0 H${length} M${length / 2} -5 v10`} strokeWidth={3} style={{ stroke: EDGE }} />
       {["morning", "noon", "afternoon"].map((text, i) => (
-        <Text key={text} x={(length * (i + 1)) / 4} y={-18} text={text} size={13} />
+        <Text key={text} x={(length * (i + 1)) / 4} y={-24} text={text} size={13} />
       ))}
       <circle
         cx={passed * length}
-        r={14}
-        strokeWidth={5}
+        r={12.6}
+        strokeWidth={4}
         strokeDasharray="2.5 6.3"
         strokeLinecap="butt"
         style={{ fill: "none", stroke: color("warning") }}
