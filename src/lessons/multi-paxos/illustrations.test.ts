@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Illustration } from "#sdk";
-import type { Airport, Booking, Duel, Tarmac } from "../../protocols/multi-paxos/airport.ts";
+import type { Airport, Duel, Tarmac } from "../../protocols/multi-paxos/airport.ts";
 import { figureOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
@@ -38,11 +38,9 @@ test("only the leader waits to resend the gap", () => {
   ]);
 });
 
-test("the second booking skips phase 1", () => {
-  expect(factsOf<Booking[]>("trips", "2-one-phase-1", 2.3).map(({ isFirst }) => isFirst)).toEqual([
-    true,
-    false,
-  ]);
+test("the second booking uses the first one’s ballot", () => {
+  const [leader] = factsOf<Tarmac>("ballots", "2-one-phase-1", 2.3).desks;
+  expect(leader!.bags.slice(0, 2)).toMatchObject([{ ballot: 1 }, { ballot: 1 }]);
 });
 
 test("only the last ballot of a duel gets a quorum", () => {

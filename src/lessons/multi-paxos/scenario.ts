@@ -171,6 +171,7 @@ export const scenario = lesson({
     "Phase 1": "Asking first",
     ballot: "turn",
     "no leader": "no one leads",
+    "No leader": "No one leads",
     chosen: "for good",
     blocked: "waiting",
     accepted: "written",

@@ -2,6 +2,7 @@
 import {
   defineChecks,
   figureMetric,
+  fixedPicture,
   formatValue,
   ruleOn,
   type Illustration,
@@ -217,22 +218,9 @@ export const latestSlots = figureMetric("latest-slots", (world) =>
     : { ...airportIn(world, true), title: "The latest slots in each log" },
 );
 
-export interface Booking {
-  readonly name: string;
-  /** Whether it's the first command of its ballot, which had to wait for phase 1. */
-  readonly isFirst: boolean;
-}
-
-/** Lists the leader's first two commands, to compare their round trips with those of plain Paxos. */
-export const trips = figureMetric("trips", (world): Illustration<readonly Booking[]> => {
-  const leader = airportIn(world, false).facts.desks.find(({ role }) => role === "leader");
-  const bags = leader?.bags.slice(0, 2).filter((bag) => bag !== null) ?? [];
-  return {
-    type: "illustration",
-    name: "multi-paxos/trips",
-    title: "Round trips between the leader and its followers",
-    facts: bags.map(({ name, ballot }, i) => ({ name, isFirst: ballot !== bags[i - 1]?.ballot })),
-  };
+export const trips = fixedPicture("trips", {
+  name: "multi-paxos/trips",
+  title: "Six round trips until takeoff",
 });
 
 export interface Attempt {

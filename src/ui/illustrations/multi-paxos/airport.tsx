@@ -290,9 +290,13 @@ function Picture(props: PictureProps<Airport>) {
       {facts.verdicts.slice(skipped, skipped + slots).map((truth, i) => {
         const verdict = viewer === null ? truth : null;
         const hue = verdict ? VERDICT_HUES[verdict] : "gray";
-        const known = desks.map(({ bags }) => bags[skipped + i]).find((bag) => bag?.isKnown);
+        const entries = desks.flatMap(({ bags }) => bags[skipped + i] ?? []);
+        // Once a value is chosen, every later ballot carries it, even if no server knows that yet.
+        const [latest] = entries.toSorted(
+          (a, b) => Number(b.isKnown) - Number(a.isKnown) || b.ballot - a.ballot,
+        );
         const winner =
-          verdict === "chosen" && known && span > 105 && !isForChild ? `${known.name} ` : "";
+          verdict === "chosen" && latest && span > 105 && !isForChild ? `${latest.name} ` : "";
         return (
           <At key={i} x={left + (i + 0.5) * span}>
             <rect

@@ -45,6 +45,10 @@ function Bands({ facts: { desks, members, quorums }, width, height }: PicturePro
     const starts = columns.filter((i) => !columns.includes(i - 1));
     const ends = columns.filter((i) => !columns.includes(i + 1));
     const middle = starts.length > 0 ? (starts[0]! + ends[0]! + 1) / 2 : 0;
+    const needed = quorums[phase - 1]!;
+    const isShort = ids.length < needed;
+    // A band of one column is too narrow for both numbers.
+    const count = isShort && ends[0]! > starts[0]! ? `has ${ids.length}, ` : "";
     return (
       <g key={phase}>
         {starts.map((start, k) => (
@@ -56,6 +60,7 @@ function Bands({ facts: { desks, members, quorums }, width, height }: PicturePro
             height={0.62 * height}
             rx={14}
             strokeWidth={3}
+            strokeDasharray={isShort ? "8 8" : undefined}
             fillOpacity={0.14}
             style={{ fill: color(hue), stroke: color(hue) }}
           />
@@ -64,12 +69,33 @@ function Bands({ facts: { desks, members, quorums }, width, height }: PicturePro
           <Text
             x={span * middle}
             y={label * height}
-            text={`Phase ${phase}\nneeds ${quorums[phase - 1]}`}
+            text={`Phase ${phase}\n${count}needs ${needed}`}
             hue={hue}
             size={width > 500 ? 18 : 13}
           />
         )}
       </g>
+    );
+  });
+}
+
+/** Names the passenger who is missing from each rival leader's seating chart. */
+function Missing({ facts: { desks }, width, height }: PictureProps<Airport>) {
+  const leaders = desks.filter(({ role }) => role === "leader");
+  return leaders.slice(0, 2).map(({ id, chart }, i) => {
+    const name = PASSENGERS.find((one) => chart.every(({ passenger }) => passenger !== one));
+    return (
+      name && (
+        <Chip
+          key={id}
+          x={(i === 0 ? 0.2 : 0.7) * width}
+          y={(i === 0 ? 0.927 : 0.29) * height}
+          text={`${id}’s chart has\nno seat for ${name}!`}
+          hue="bad"
+          look="solid"
+          size={width > 500 ? 18 : 13}
+        />
+      )
     );
   });
 }
@@ -106,11 +132,13 @@ function Picture(picture: PictureProps<Airport>) {
   const { facts, width, height, time, deciding } = picture;
   const { you, isCutEitherWay } = useEnvironment();
   const span = width / facts.desks.length;
+  const isDisputed = you === null && facts.verdicts[0] === "two values";
   const scale = width > 500 ? 1.45 : 1;
   return (
     <g>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
       {you === null && <Bands {...picture} />}
+      {isDisputed && <Missing {...picture} />}
       {facts.desks.map((desk, i) => {
         const {
           id,
@@ -148,7 +176,13 @@ function Picture(picture: PictureProps<Airport>) {
         );
       })}
       {deciding === null ? (
-        <Terminal width={width} height={width > 500 ? 92 : 58} facts={facts} time={time} />
+        <Terminal
+          width={width}
+          height={width > 500 ? 92 : 58}
+          facts={facts}
+          time={time}
+          isDisputed={isDisputed}
+        />
       ) : (
         <Counter {...picture} />
       )}

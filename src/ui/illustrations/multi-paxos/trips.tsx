@@ -1,85 +1,154 @@
-/** Two roads with the same bookings. Each truck is one round trip from the leader to its followers. */
-import type { Booking } from "../../../protocols/multi-paxos/airport.ts";
+/** The learner sends the leader's round trips, one truck each, to book every passenger before takeoff. */
+import { useState } from "react";
+import { Button } from "../kit/Button.tsx";
+import { Cheer } from "../kit/Cheer.tsx";
 import {
   At,
   Bubble,
   Chip,
+  ExampleTag,
+  Machine,
   Person,
   SCENERY,
   SURFACE,
   Text,
   type Drawing,
+  type Hue,
   type PictureProps,
 } from "../kit/index.ts";
+import { isOver, isWon, newsOf, PASSENGERS, send, START, TRIPS } from "./parts/boarding.ts";
 import { commandHue } from "./parts/hues.ts";
 import { CarryOn } from "./parts/Luggage.tsx";
+import { ServerFace } from "./parts/ServerFace.tsx";
+import { Plane } from "./parts/Terminal.tsx";
 import { Chassis } from "./parts/Truck.tsx";
 
-/** The most round trips that a road holds. */
-const TRIPS = 4;
+/** The number of trucks on each of the two roads. */
+const PER_ROAD = TRIPS / 2;
+
+/** The shirt colors of the passengers who appear only here. */
+const HUES: Readonly<Record<string, Hue>> = { Eve: "purple", Cy: "green" };
 
 /** Draws a phase 2 trip with a passenger's booking, or an empty phase 1 trip. */
-function Trip({ name }: { readonly name: string | null }) {
-  const hue = name === null ? "orange" : commandHue(name);
+function Trip({ name, isLost }: { readonly name: string | null; readonly isLost: boolean }) {
+  const hue = name === null ? "orange" : (HUES[name] ?? commandHue(name));
   return (
     <At x={-7}>
       <Chassis hue={hue} heading={1} cab={14} />
       <Text y={-18} text={name === null ? "phase 1" : "phase 2"} size={13} fill={SURFACE} />
       {name === null ? (
-        <Bubble y={-38} text="May I?" hue={hue} size={13} />
+        <Bubble y={-30} text="May I?" hue={hue} size={13} />
       ) : (
         <>
           <At x={-20} y={-35}>
             <CarryOn hue={hue} />
           </At>
-          <Person id={name} mood="happy" x={11} y={-49} size={42} />
+          <Person id={name} mood={isLost ? "sad" : "happy"} x={11} y={-45} size={34} />
         </>
       )}
     </At>
   );
 }
 
-function Picture({ facts, width, height }: PictureProps<readonly Booking[]>) {
+function Picture({ width, height }: PictureProps<null>) {
+  const [boarding, setBoarding] = useState(START);
+  const { trips, seated, leader, hasPromises, bumped } = boarding;
   const isWide = width > 500;
-  const [panel, span] = [height / 2 - 4, (width - 16) / TRIPS];
-  const road = panel - 30;
-  const xOf = (trip: number) => 8 + (trip + 0.5) * span;
-  return ["Paxos", "Multi-Paxos"].map((protocol, row) => {
-    const trips = facts.flatMap(({ name, isFirst }) =>
-      row === 0 || isFirst ? [null, name] : [name],
-    );
-    return (
-      <At key={protocol} y={row * (panel + 8)}>
-        <rect width={width} height={panel} rx={12} style={{ fill: SCENERY.sky }} />
-        <rect y={road - 14} width={width} height={44} rx={12} style={{ fill: SCENERY.metal }} />
-        <Text
-          x={14}
-          y={24}
-          anchor="start"
-          text={`${protocol}: ${trips.length} round trips`}
-          size={isWide ? 22 : 15}
-        />
-        {trips.map((name, i) => (
-          <At key={i} x={xOf(i)} y={road}>
-            <At scale={isWide ? 1.8 : 1}>
-              <Trip name={name} />
+  const [size, sky, pitch, top] = isWide ? [18, 116, 98, 178] : [13, 76, 76, 118];
+  const isLost = isOver(boarding) && !isWon(boarding);
+  const desk = (top + 2 * pitch + height) / 2;
+  const face = isWide ? 74 : 40;
+  return (
+    <g>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      <rect width={width} height={sky} rx={12} style={{ fill: SCENERY.sky }} />
+      {PASSENGERS.map(
+        (name, i) =>
+          !seated.includes(name) && (
+            <At key={name} x={8 + (i + 0.5) * (face + 6)} y={sky / 2 - 8}>
+              <Person id={name} size={face} mood={isLost ? "sad" : "neutral"} />
+              <Text y={face / 2 + 10} text={name} size={13} />
             </At>
-            <Text y={17} text={`trip ${i + 1}`} />
-          </At>
-        ))}
-        {trips.length < 2 * facts.length && (
-          <Chip
-            x={xOf(TRIPS - 1)}
-            y={road - 0.27 * panel}
-            text={"one trip\nsaved"}
-            hue="good"
-            look="solid"
-            size={isWide ? 22 : 13}
-          />
-        )}
+          ),
+      )}
+      <At x={0.74 * width} y={0.58 * sky} scale={isWide ? 1.15 : 0.66}>
+        <Plane
+          isFlying={trips.length === TRIPS}
+          aboard={seated.map((id, i) => ({ id, x: 46 - 33 * i }))}
+        />
       </At>
-    );
-  });
+      <ExampleTag x={width - 6} y={14} anchor="end" size={13} />
+      <Text
+        x={width / 2}
+        y={(sky + top) / 2 + 2}
+        text={newsOf(boarding)}
+        size={size}
+        hue={isLost ? "bad" : isWon(boarding) ? "good" : hasPromises ? "ink" : "purple"}
+      />
+      {[1, 2].map((row) => (
+        <rect
+          key={row}
+          y={top + row * pitch - 22}
+          width={width}
+          height={20}
+          style={{ fill: SCENERY.metal }}
+        />
+      ))}
+      {Array.from({ length: TRIPS }, (_, i) => (
+        <At
+          key={i}
+          x={(width * ((i % PER_ROAD) + 0.5)) / PER_ROAD}
+          y={top + pitch * (Math.floor(i / PER_ROAD) + 1) - 8}
+          scale={isWide ? 1.35 : 1}
+        >
+          {i < trips.length ? (
+            <Trip name={trips[i] ?? null} isLost={bumped !== null && trips[i] === bumped} />
+          ) : (
+            <Chip
+              y={-30}
+              text={i === TRIPS - 1 ? "last trip" : `trip ${i + 1}`}
+              look="open"
+              size={13}
+            />
+          )}
+        </At>
+      ))}
+      <At x={isWide ? 70 : 34} y={desk + 3}>
+        <Machine id={leader} width={isWide ? 84 : 52} height={isWide ? 54 : 46}>
+          <ServerFace state={hasPromises ? "leader" : "candidate"} scale={isWide ? 1 : 0.7} />
+        </Machine>
+      </At>
+      {isOver(boarding) ? (
+        <At x={0.58 * width} y={desk + 3}>
+          <Button
+            label="Start over"
+            width={0.37 * width}
+            height={46}
+            onPress={() => setBoarding(START)}
+          >
+            <Text text="Start over" size={size} />
+          </Button>
+        </At>
+      ) : (
+        ([1, 2] as const).map((phase) => (
+          <At key={phase} x={width * (0.4 * phase - 0.015)} y={desk + 3}>
+            <Button
+              label={`Run phase ${phase}`}
+              width={0.37 * width}
+              height={46}
+              onPress={() => setBoarding(send(boarding, phase))}
+            >
+              <Text
+                text={phase === 1 ? "Phase 1: ask" : `Phase 2: book ${PASSENGERS[seated.length]}`}
+                size={size}
+              />
+            </Button>
+          </At>
+        ))
+      )}
+      <Cheer when={isWon(boarding)} />
+    </g>
+  );
 }
 
 export default {
@@ -87,7 +156,7 @@ export default {
     [720, 450],
     [370, 330],
   ],
-  describe: ({ facts }) =>
-    `Paxos takes ${2 * facts.length} round trips, and Multi-Paxos takes ${facts.length + facts.filter(({ isFirst }) => isFirst).length}.`,
+  describe: () =>
+    "Four passengers need seats, and the plane leaves after six round trips. Each trip runs phase 1 or phase 2.",
   Picture,
-} satisfies Drawing<readonly Booking[]>;
+} satisfies Drawing<null>;

@@ -32,7 +32,9 @@ export function StatusBoard({
   const { status, hue } = phase1Of(facts, !isWide || isForChild);
   // A phone has little room, and the crown already shows that phase 1 is done.
   if (!isWide)
-    return status === "done" ? null : <Text y={19} text={`Phase 1:\n${status}`} size={13} />;
+    return status === "done" ? null : (
+      <Text y={19} text={status === "no leader" ? "No leader" : `Phase 1:\n${status}`} size={13} />
+    );
   const conflict = facts.verdicts.indexOf("two values");
   const latest = conflict < 0 ? facts.verdicts.findLastIndex(Boolean) : conflict;
   const verdict = facts.verdicts[latest];
@@ -54,7 +56,7 @@ export function StatusBoard({
       {!(hasTakenOver && status.startsWith("done")) && (
         <Chip
           y={22}
-          text={`Phase 1: ${status}`}
+          text={status === "no leader" ? "No leader" : `Phase 1: ${status}`}
           hue={hue}
           look={facts.promises === null ? "open" : "solid"}
           width={200}

@@ -21,15 +21,12 @@ const LONG_WAIT = 420_000;
 export const CLIENTS = ["c1", "c2"];
 
 /** Draws the plane, with the clients who have seats at its windows. */
-function Plane({
+export function Plane({
   isFlying,
   aboard,
-  inFront,
 }: {
   readonly isFlying: boolean;
-  readonly aboard: readonly string[];
-  /** The client who gets the front window, which is seat 12F. */
-  readonly inFront: string;
+  readonly aboard: readonly { readonly id: string; readonly x: number }[];
 }) {
   return (
     <At rotate={isFlying ? -9 : 0}>
@@ -53,8 +50,8 @@ function Plane({
         ))}
         <path d="M70 -6 h11 l7 7 h-18 Z" strokeWidth={1} style={{ fill: SCENERY.water }} />
       </g>
-      {aboard.map((id) => (
-        <Head key={id} id={id} mood="happy" x={id === inFront ? 38 : -42} y={-6} size={30} />
+      {aboard.map(({ id, x }) => (
+        <Head key={id} id={id} mood="happy" x={x} y={-6} size={30} />
       ))}
     </At>
   );
@@ -65,9 +62,17 @@ interface TerminalProps {
   readonly height: number;
   readonly facts: Airport;
   readonly time: number;
+  /** Whether the servers disagree about who has a seat, which keeps the plane on the ground. */
+  readonly isDisputed?: boolean;
 }
 
-export function Terminal({ width, height, time, facts: { desks, isLab } }: TerminalProps) {
+export function Terminal({
+  width,
+  height,
+  time,
+  isDisputed = false,
+  facts: { desks, isLab },
+}: TerminalProps) {
   const { isForChild, nodeOf } = useEnvironment();
   // A crash takes no one off the plane, so the chart of a crashed server counts until another one catches up.
   const [newest] = desks.toSorted(
@@ -78,8 +83,12 @@ export function Terminal({ width, height, time, facts: { desks, isLab } }: Termi
   );
   const isSeated = (id: string) =>
     newest?.chart.some(({ passenger }) => passenger === (id === "c1" ? "Alice" : "Bob"));
-  const aboard = CLIENTS.filter((id) => !isLab && isSeated(id) && nodeOf(id)?.outcomes);
+  const aboard = CLIENTS.filter(
+    (id) => !isLab && !isDisputed && isSeated(id) && nodeOf(id)?.outcomes,
+  );
   const inFront = newest?.chart[0]?.passenger === "Bob" ? "c2" : "c1";
+  // The front window is seat 12F.
+  const windows = aboard.map((id) => ({ id, x: id === inFront ? 38 : -42 }));
   const isBumped = (id: string) =>
     !isLab && id === "c1" && desks.some(({ chart }) => chart[0]?.passenger === "Bob");
   const isOutdated = (id: string) =>
@@ -89,8 +98,12 @@ export function Terminal({ width, height, time, facts: { desks, isLab } }: Termi
   const needsCheckIn = isBumped("c1") || desks.some(({ role }) => role === "down");
   const answer = nodeOf("c1")?.outcomes?.latest;
   const isFlying =
-    aboard.includes("c2") && !!answer && (!needsCheckIn || answer.note !== "confirmed");
+    !isDisputed &&
+    aboard.includes("c2") &&
+    !!answer &&
+    (!needsCheckIn || answer.note !== "confirmed");
   const moodOf = (id: string) => {
+    if (isDisputed) return "worried";
     const since = nodeOf(id)?.waitingSince?.[0];
     if (since !== undefined) return time - since > LONG_WAIT ? "worried" : "neutral";
     if (isOutdated(id)) return "neutral";
@@ -109,7 +122,7 @@ export function Terminal({ width, height, time, facts: { desks, isLab } }: Termi
               <Emblem key={name} name={name} x={70 * (i - 1)} size={62} />
             ))
           ) : (
-            <Plane isFlying={isFlying} aboard={aboard} inFront={inFront} />
+            <Plane isFlying={isFlying} aboard={windows} />
           )}
         </At>
       )}
@@ -118,7 +131,7 @@ export function Terminal({ width, height, time, facts: { desks, isLab } }: Termi
           {isForChild ? (
             <Emblem name="balloon" size={150} />
           ) : (
-            <Plane isFlying={isFlying} aboard={aboard} inFront={inFront} />
+            <Plane isFlying={isFlying} aboard={windows} />
           )}
         </At>
       )}
