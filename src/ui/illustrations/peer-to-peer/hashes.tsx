@@ -78,7 +78,7 @@ function Screen({ game: { state, kept }, piece }: { readonly game: Game; readonl
 function HashList({ width, font }: { readonly width: number; readonly font: number }) {
   return (
     <>
-      <Panel x={-0.38 * width} width={0.76 * width} height={4.7 * font} hue="orange" />
+      <Panel x={-0.38 * width} y={0} width={0.76 * width} height={4.7 * font} hue="orange" />
       <Text y={font} text="The publisher’s list of hashes" size={font} />
       {NEEDED.map((chunk, i) => (
         <At key={chunk} x={0.24 * width * (i - 1)} y={3 * font}>
