@@ -5,6 +5,7 @@ import { usePage, useRun } from "../../components/lab-context.ts";
 import type { LessonPlayerState } from "../../store/lesson-session.ts";
 import { flaggedVerdicts } from "../overlays/highlighted.ts";
 import { withWrongAnswers, wrongAnswersIn } from "../overlays/wrong-answers.ts";
+import { useAnimatedRun } from "./figures/use-animated-run.ts";
 import { measure } from "./results.ts";
 import { useIsChildTrack } from "./use-lesson-player.ts";
 
@@ -20,7 +21,7 @@ export function RunResults({ sources, second, which }: RunResultsProps) {
   const top = useRun((run) => run);
   const bottom = useStore(second.run.shown);
   const flags = usePage((page) => page.staged?.flags);
-  const run = which === "top" ? top : bottom;
+  const run = useAnimatedRun(which === "top" ? top : bottom, which);
   // A request can succeed while the system breaks a guarantee. Green would then contradict the red flag beside it.
   const flagged = flaggedVerdicts(run, flags).length > 0;
   const nodes = withWrongAnswers(run.nodes, wrongAnswersIn(run, flags ?? []));

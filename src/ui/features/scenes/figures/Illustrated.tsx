@@ -54,7 +54,7 @@ export async function preloadDrawings(lesson: string): Promise<void> {
 
 /** Shows an illustration with its title. It suspends until the drawing has loaded, and throws if there is none. */
 export function Illustrated({ id, ...props }: IllustratedProps): ReactNode {
-  const run = useAnimatedRun(props.run);
+  const run = useAnimatedRun(props.run, use(WhichRun));
   const figure = run.figures[id];
   if (figure?.type !== "illustration") return null;
   return (

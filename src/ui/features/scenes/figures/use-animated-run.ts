@@ -1,10 +1,9 @@
-import { use, useEffect, useRef, useState } from "react";
+import { useEffect, useRef, useState } from "react";
 import { flushSync } from "react-dom";
 import { useStore } from "zustand";
 import { useLab } from "../../../components/lab-context.ts";
 import type { Run } from "../../../store/run.ts";
 import { useLessonPlayer } from "../use-lesson-player.ts";
-import { WhichRun } from "./which-run.ts";
 
 /** A picture rests for this many times as long as it took to render, which leaves time for painting and input. */
 const REST_FACTOR = 3;
@@ -12,13 +11,13 @@ const REST_FACTOR = 3;
 const SLOW_REST_FACTOR = 6;
 
 /**
- * Returns the state of a run that a picture should draw. The page takes a `snapshot` only a few times per second, so
+ * Returns the state of a run that a picture or its result chips should show. The page takes a `snapshot` only a few times per second, so
  * during playback this returns the frames in between too, as many as the device has time for.
  */
-export function useAnimatedRun(snapshot: Run): Run {
+export function useAnimatedRun(snapshot: Run, which: "top" | "bottom"): Run {
   const lab = useLab();
   const second = useStore(useLessonPlayer().state, (state) => state.second?.run.live);
-  const live = use(WhichRun) === "bottom" ? second : lab.live;
+  const live = which === "bottom" ? second : lab.live;
   const [latest, setLatest] = useState<{ readonly after: Run; readonly run: Run } | null>(null);
   const restsUntil = useRef(0);
   useEffect(() => {
