@@ -16,6 +16,7 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { Mustache } from "./parts/Mustache.tsx";
 
 const SECOND = 1_000_000;
 /** The length of the time axis, in seconds. */
@@ -25,6 +26,8 @@ const LEFT = 70;
 const DEADLINE = 18 * SECOND;
 /** When the exercise's two countdowns start. Its list of events in lesson.md checks these times. */
 const STARTS = [2.775 * SECOND, 4.003 * SECOND];
+/** A shorter bar has its label beside it. */
+const LABEL_ROOM = 60;
 const SETTING = "set multiplier";
 
 const seconds = (micros: number): string => `${+(micros / SECOND).toFixed(1)} s`;
@@ -46,6 +49,8 @@ function Track({ outage, time, width, row, xOf }: TrackProps) {
   const mood = kind === "crashed" ? "asleep" : isMistake ? "sad" : verdict ? "happy" : "worried";
   // The mark moves up to make room for the handle, and on a phone, for the child's longer label.
   const markY = !dialFor(SETTING) ? 0 : isForChild && width < 500 ? -1.55 * row : -row;
+  const size = Math.min(76, 1.7 * row);
+  const silence = Math.max(4, xOf(to ?? time) - xOf(from));
   const result = !verdict
     ? ""
     : isMistake
@@ -59,12 +64,17 @@ function Track({ outage, time, width, row, xOf }: TrackProps) {
         : "“I’m alive!”";
   return (
     <g>
-      <Person id={member} x={LEFT / 2} y={-8} size={Math.min(66, 1.6 * row)} mood={mood} />
+      <Person id={member} x={LEFT / 2} y={-8} size={size} mood={mood} />
+      {isMistake && to !== null && !isForChild && (
+        <At x={LEFT / 2} y={-8}>
+          <Mustache y={-0.1 * size} scale={size / 70} />
+        </At>
+      )}
       <Text x={LEFT / 2} y={Math.min(38, 0.8 * row) + 4} text={member} />
       <rect
         x={xOf(from)}
         y={-1.35 * row}
-        width={Math.max(4, xOf(to ?? time) - xOf(from))}
+        width={silence}
         height={0.7 * row}
         rx={6}
         style={{ fill: kind === "paused" ? SCENERY.water : SCENERY.metal }}
@@ -82,7 +92,7 @@ function Track({ outage, time, width, row, xOf }: TrackProps) {
         />
       )}
       <Text
-        x={xOf(from) + 8}
+        x={xOf(from) + 8 + (kind === "paused" && silence < LABEL_ROOM ? silence : 0)}
         y={-row}
         anchor="start"
         text={kind === "paused" ? "frozen" : "crashed"}
@@ -156,9 +166,9 @@ function Picture({ facts, time, width, height }: PictureProps<Outages>) {
   return (
     <g>
       <rect width={width} height={height} rx={14} style={{ fill: SCENERY.night }} />
-      {outages.map(({ member }, i) => (
+      {(isTall ? [0, 1] : [0]).map((i) => (
         <rect
-          key={member}
+          key={i}
           x={3}
           y={track * i + 6}
           width={width - 6}

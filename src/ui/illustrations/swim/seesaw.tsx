@@ -38,7 +38,7 @@ function reactionTo(
   if (status === "alive") return { id: "n6", text: "I already knew that.", hue: "ink" };
   return {
     id: "n6",
-    text: "You did it! The numbers tie, and “suspected” wins a tie.",
+    text: "Yes! “Suspected” wins a tie, or a crash could stay hidden.",
     hue: "good",
   };
 }

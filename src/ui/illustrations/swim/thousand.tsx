@@ -1,5 +1,5 @@
-/** An example of news that doubles its reach in each period, until 1,000 players know it. */
-import { useState } from "react";
+/** A puzzle in which the learner bets on how many periods news needs to reach 1,000 players. */
+import { useEffect, useState } from "react";
 import {
   At,
   Chip,
@@ -11,12 +11,15 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { Button } from "../kit/Button.tsx";
+import { Cheer } from "../kit/Cheer.tsx";
 import { Thumb } from "../kit/Thumb.tsx";
 import { createDial } from "../kit/use-dial.ts";
 import { Room } from "./parts/Room.tsx";
+import { BETS, ENOUGH, knowersAfter, PLAYERS } from "./parts/spread.ts";
 
-const PLAYERS = 1000;
-const PERIODS = Array.from({ length: 11 }, (_, i) => i);
+/** How long each period stays on the screen, in wall ms. */
+const FRAME = 170;
 const GOLDEN_ANGLE = Math.PI * (3 - Math.sqrt(5));
 /** The crowd stands in a sunflower spiral with a radius of 100, around Amy. */
 const DOTS = Array.from({ length: PLAYERS - 1 }, (_, i) => {
@@ -39,35 +42,76 @@ function Crowd({ knowers }: { readonly knowers: number }) {
   );
 }
 
+function verdictOn(bet: number): string {
+  if (bet < ENOUGH)
+    return `Too few! ${PLAYERS - knowersAfter(bet).together} players still trust Finn.`;
+  return bet > ENOUGH
+    ? "Everyone knew long before that. Bet lower!"
+    : "Yes! Ten doublings pass 1,000.";
+}
+
 function Picture({ width, height }: PictureProps<unknown>) {
-  const [period, setPeriod] = useState(6);
-  const [size, scale] = width > 500 ? [20, 1.32] : [13, 0.78];
+  const [bet, setBet] = useState(100);
+  const [period, setPeriod] = useState(0);
+  const isSpreading = period > 0 && period < bet;
+  useEffect(() => {
+    if (!isSpreading) return undefined;
+    // Once everyone in the second crowd knows, the remaining periods pass in one step.
+    const timer = setTimeout(() => setPeriod(period < ENOUGH ? period + 1 : bet), FRAME);
+    return () => clearTimeout(timer);
+  }, [isSpreading, period, bet]);
+  const changeBet = (value: number) => {
+    setBet(value);
+    setPeriod(0);
+  };
+  const [size, scale] = width > 500 ? [20, 1.15] : [13, 0.66];
+  const { alone, together } = knowersAfter(period);
   const crowds = [
-    { title: "Only Amy tells", knowers: 1 + period },
-    { title: "Everyone passes it on", knowers: Math.min(PLAYERS, 2 ** period) },
+    { title: "Only Amy tells", knowers: alone },
+    { title: "Everyone passes it on", knowers: together },
   ];
+  const isWon = period === bet && bet === ENOUGH;
   return (
     <>
       <Room width={width} height={height} />
       <ExampleTag x={width / 2} y={28} size={13} />
+      <Cheer when={isWon} />
       {crowds.map(({ title, knowers }, i) => (
-        <At key={title} x={width * (0.27 + 0.46 * i)} y={0.48 * height}>
-          <Text y={-100 * scale - 20} text={title} size={size} />
+        <At key={title} x={width * (0.27 + 0.46 * i)} y={0.425 * height}>
+          <Text y={-100 * scale - 18} text={title} size={size} />
           <At scale={scale}>
             <Crowd knowers={knowers} />
           </At>
           <Chip
-            y={100 * scale + 22}
+            y={100 * scale + size + 2}
             size={size}
             hue={knowers === PLAYERS ? "good" : "warning"}
             text={knowers === PLAYERS ? "All 1,000 know!" : `${knowers} of 1,000`}
           />
         </At>
       ))}
-      <Text x={30} y={height - 36} anchor="start" text={`Period ${period}`} size={size} />
+      <At x={width / 2} y={height - 72}>
+        {period === 0 && (
+          <Button
+            label="Spread the news"
+            width={11 * size}
+            height={36}
+            onPress={() => setPeriod(1)}
+          >
+            <Text text="Spread the news" size={size} />
+          </Button>
+        )}
+        {isSpreading && <Text text={`Period ${period}`} size={size} />}
+        <g aria-live="polite">
+          {period === bet && (
+            <Chip text={verdictOn(bet)} hue={isWon ? "good" : "bad"} look="solid" size={size} />
+          )}
+        </g>
+      </At>
+      <Text x={24} y={height - 32} anchor="start" text={`Bet: ${bet} periods`} size={size} />
       <Thumb
-        at={(value) => [width * (0.32 + 0.056 * value), height - 36]}
-        dial={createDial("Period", PERIODS, [period, setPeriod])}
+        at={(value) => [width * (0.43 + 0.058 * BETS.indexOf(value)), height - 32]}
+        dial={createDial("Periods", BETS, [bet, changeBet])}
       />
     </>
   );
@@ -79,6 +123,6 @@ export default {
     [370, 330],
   ],
   describe: () =>
-    "An example with 1,000 players. After ten periods, 11 know if only Amy tells, and all know if their number doubles each period.",
+    "An example with 1,000 players. In one crowd, only Amy tells one player per period. In the other, everyone who knows does.",
   Picture,
 } satisfies Drawing<unknown>;

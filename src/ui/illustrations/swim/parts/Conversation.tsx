@@ -16,8 +16,8 @@ export function Conversation({ facts: { hops, players }, messages, width }: Pict
         x={-reach}
         y={y}
         side="below"
-        shift={isWide ? 145 : 82}
-        text={`Psst, ${ping.to}! No one can reach ${suspect}.`}
+        shift={isWide ? 120 : 68}
+        text={`Psst, ${ping.to}! I can’t reach ${suspect}.`}
         hue={HUES.suspect}
         size={size}
       />
@@ -39,7 +39,7 @@ export function Conversation({ facts: { hops, players }, messages, width }: Pict
         x={-190}
         y={-62}
         side="right"
-        text={`${question} By the way,\n${news.replace(/(\w+) suspected.*/, "no one can reach $1")}.`}
+        text={`${question} By the way,\n${news.replace(/(\w+) suspected.*/, "I can’t reach $1")}.`}
         hue={HUES.ping}
         size={size}
       />

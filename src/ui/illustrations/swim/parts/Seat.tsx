@@ -120,7 +120,7 @@ interface SeatProps {
   readonly timeout: number;
 }
 
-/** Draws the faces of the members that the list has news about. If there are several, a row of dots shows the whole list. */
+/** Draws the faces of the members that the list has news about. In the lab, a row of dots shows the whole list. */
 function Screen(props: SeatProps) {
   const { player, isNarrow, time, timeout } = props;
   const { isForChild, isLab, isChallenge } = useEnvironment();
@@ -129,8 +129,10 @@ function Screen(props: SeatProps) {
   const pitch = (width - 10) / Math.max(6, player.list.length);
   // A story is about one player, whose face is enough, so the screen has room to spell out the status.
   const headline = headlineOf(props, isForChild, !isForChild && !isLab && !isChallenge);
-  const hasDots = isLab || (headline?.about.length ?? 0) > 1;
-  const middle = (isNarrow ? 25 : 35) - (hasDots ? 0 : 5);
+  const isAboutSeveral = (headline?.about.length ?? 0) > 1 && headline?.isNew !== true;
+  // Several faces would be too small to recognize, so a story lists their names instead.
+  const hasNames = isAboutSeveral && !isLab;
+  const middle = (isNarrow ? 25 : 35) - (isLab ? 0 : 5);
   const due = Math.min(...player.list.map((listing) => listing.due ?? Infinity));
   const face = Math.min(
     isNarrow ? 21 : 34,
@@ -161,7 +163,7 @@ function Screen(props: SeatProps) {
       )}
       {!isBlank && (
         <g>
-          {hasDots && (
+          {isLab && (
             <Explained
               as="Membership list: one dot per player, from A to Z, green if believed alive"
               forChild="List: one dot for each friend, and green means awake"
@@ -179,6 +181,17 @@ function Screen(props: SeatProps) {
           )}
           {headline?.about.map((member, i, { length }) => {
             const isOut = headline.hue === "bad" || (headline.isNew === true && i === 0);
+            if (hasNames)
+              return (
+                <Text
+                  key={i}
+                  x={isNarrow ? 31 * (i % 2) - (due < Infinity ? 25 : 16) : 42 * (i % 2) - 21}
+                  y={(isNarrow ? 15 : 20) * (Math.floor(i / 2) + (length > 2 ? 0.9 : 1.4))}
+                  text={member}
+                  size={isNarrow ? 13 : 16}
+                  isStruck={isOut}
+                />
+              );
             const isNew =
               member === player.id
                 ? player.rejoins > 0
