@@ -13,6 +13,8 @@ import {
   Envelope,
   FAINT,
   hueOf,
+  Panel,
+  Person,
   SCENERY,
   Text,
 } from "../kit/index.ts";
@@ -54,49 +56,56 @@ function Picture({ facts, width, height }: PictureProps<FirstRequests>) {
   const end = Math.max(TICKS.length, ...released);
   const step = Math.floor(end / (TICKS.length - 1));
   const xOf = (seconds: number): number => 104 + (seconds / end) * (width - 132);
+  const longestWait = Math.round((released.at(-1) ?? 0) - (facts.arrivals.at(-1)?.at ?? 0));
   const rows = [
-    { text: "This run’s token bucket: a burst", times: forwarded, isLeaky: false },
-    { text: "Leaky bucket: a steady drip", times: released, isLeaky: true },
+    {
+      text: "Token bucket: a burst",
+      price: `${rejected} rejected with a 429`,
+      times: forwarded,
+      isLeaky: false,
+    },
+    {
+      text: "Leaky bucket: a steady drip",
+      price: `The last one waits ${longestWait} s`,
+      times: released,
+      isLeaky: true,
+    },
   ];
   return (
     <>
       <rect width={width} height={height} rx={6} style={{ fill: SCENERY.wall }} />
-      <At y={height / 2 + 12}>
-        <rect
-          x={4}
-          width={width - 8}
-          height={height / 2 - 16}
-          rx={6}
-          strokeDasharray="4 3"
-          style={{ fill: SCENERY.paper, stroke: EDGE }}
-        />
-        <ExampleTag x={90} y={2} anchor="start" size={13} />
-      </At>
-      {rows.map(({ text, times, isLeaky }) => (
-        <At key={text} y={height / 2 + (isLeaky ? 82 : -24)}>
-          <At x={42} y={-24}>
+      {rows.map(({ text, price, times, isLeaky }, row) => (
+        <At key={text} y={(row * height) / 2}>
+          <Panel x={4} y={4} width={width - 8} height={height / 2 - 8} />
+          <Text x={14} y={22} anchor="start" text={text} size={15} />
+          {isLeaky && <ExampleTag x={width - 10} y={22} anchor="end" size={13} />}
+          <At x={46} y={90} scale={1.2}>
             <Bucket isLeaky={isLeaky} />
           </At>
-          <Text x={90} y={isLeaky ? -42 : -74} anchor="start" text={text} size={14} />
-          <path d={`M90 0 H${width - 12}`} strokeWidth={2} style={{ stroke: FAINT }} />
+          <path d={`M90 116 H${width - 12}`} strokeWidth={2} style={{ stroke: FAINT }} />
           {TICKS.map((i) => (
-            <Text key={i} x={xOf(i * step)} y={12} text={`${i * step} s`} hue="gray" size={13} />
+            <Text key={i} x={xOf(i * step)} y={130} text={`${i * step} s`} hue="gray" size={13} />
           ))}
           {times.map((at, i) => (
-            <At key={i} x={xOf(at)} y={isLeaky ? -12 : -12 - 19 * i}>
-              <Envelope size={24} hue={hueOf("alice")} />
+            <At key={i} x={xOf(at)} y={isLeaky ? 103 : 103 - 22 * i}>
+              <Envelope size={28} hue={hueOf("alice")} />
             </At>
           ))}
-          {!isLeaky && rejected > 0 && (
-            <Chip
-              x={134}
-              y={-48}
-              anchor="start"
-              text={`${rejected} rejected with a 429`}
-              hue="bad"
-              size={13}
-            />
-          )}
+          <Person
+            id="alice"
+            x={width - 36}
+            y={62}
+            size={48}
+            mood={isLeaky ? "asleep" : "worried"}
+          />
+          <Chip
+            x={width - 66}
+            y={62}
+            anchor="end"
+            text={price}
+            hue={isLeaky ? "warning" : "bad"}
+            size={13}
+          />
         </At>
       ))}
     </>
@@ -104,7 +113,10 @@ function Picture({ facts, width, height }: PictureProps<FirstRequests>) {
 }
 
 export default {
-  sizes: [[360, 225]],
+  sizes: [
+    [480, 300],
+    [360, 300],
+  ],
   describe: ({ facts }) =>
     `The token bucket passed ${forwardedAt(facts).length} of Alice’s first ${facts.arrivals.length} requests. The leaky bucket is a made-up example. It would pass one every ${facts.interval} seconds.`,
   Picture,

@@ -26,7 +26,7 @@ function Picture({ width, height }: PictureProps<null>) {
     <>
       <rect width={width} height={height} rx={6} style={{ fill: SCENERY.wall }} />
       <ExampleTag x={width - 6} y={16} anchor="end" size={13} />
-      {["Authentication\nWho are you?", "Authorization\nIs it yours?"].map((text, i) => (
+      {["Authentication\nat Gateway", "Authorization\nat Tickets"].map((text, i) => (
         <At key={text} x={xOf(i)}>
           <Text y={52} text={text} />
           <rect

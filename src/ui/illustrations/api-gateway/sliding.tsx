@@ -23,18 +23,22 @@ import { createDial } from "../kit/use-dial.ts";
 const LOG = [22, 37, 52];
 const WINDOW = 60;
 const STOPS = Array.from({ length: 9 }, (_, i) => WINDOW + 5 * i);
+/** The first stop at which the oldest request has left the window. */
+const EARLIEST = STOPS.find((at) => at >= LOG[0]! + WINDOW);
 
 function Picture({ width, height }: PictureProps<null>) {
   const [now, setNow] = useState(WINDOW);
   const count = LOG.filter((at) => at > now - WINDOW).length;
   const isFull = count === LOG.length;
-  const hue = isFull ? "warning" : "good";
+  const hue = now === EARLIEST ? "good" : "warning";
+  const welcome =
+    now === EARLIEST ? "There’s room. I’m in!" : "I’m in, but I waited\nlonger than I had to.";
   const xOf = (at: number) => 14 + ((width - 60) * at) / 100;
   const dial = createDial("The current time", STOPS, [now, setNow], (at) => `${at} s`);
   return (
     <>
       <rect width={width} height={height} rx={6} style={{ fill: SCENERY.wall }} />
-      <Cheer when={!isFull} />
+      <Cheer when={now === EARLIEST} />
       <ExampleTag x={width - 6} y={16} anchor="end" size={13} />
       <Panel x={xOf(now - WINDOW)} y={134} width={xOf(WINDOW) - xOf(0)} height={106} hue={hue} />
       <Text
@@ -52,14 +56,8 @@ function Picture({ width, height }: PictureProps<null>) {
       ))}
       <Arrow from={[10, 252]} to={[width - 8, 252]} />
       <At x={xOf(now)}>
-        <Person id="alice" y={94} size={74} mood={isFull ? "worried" : "happy"} />
-        <Bubble
-          x={-34}
-          y={84}
-          side="left"
-          text={isFull ? "429. And now?" : "There’s room. I’m in!"}
-          hue={hue}
-        />
+        <Person id="alice" y={94} size={74} mood={now === EARLIEST ? "happy" : "worried"} />
+        <Bubble x={-34} y={84} side="left" text={isFull ? "429. And now?" : welcome} hue={hue} />
         <Text y={280} text={`Now: ${now} s`} />
       </At>
       <Thumb dial={dial} at={(at) => [xOf(at), 252]} isBare />

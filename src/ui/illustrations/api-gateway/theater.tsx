@@ -20,10 +20,13 @@ import { Building } from "./parts/Building.tsx";
 import { Caller, Entrance, Queue } from "./parts/Cast.tsx";
 import { Allowance, Verdicts, VERDICTS } from "./parts/Controls.tsx";
 import { Desk } from "./parts/Desk.tsx";
+import { Gauge } from "./parts/Gauge.tsx";
 import { Marquee } from "./parts/Marquee.tsx";
 
 const WIDE = { caller: 56, person: 58, wall: 300, gate: 112, booth: 100, queue: 200, desk: 140 };
 const NARROW = { caller: 32, person: 36, wall: 158, gate: 78, booth: 76, queue: 84, desk: 104 };
+/** The limiters are compared from this time on, in simulated µs, just before the first minute ends. */
+const REMATCH = 59e6;
 const MOST_REJECTED = 21;
 /** The options of the first question in final-challenge.md. */
 const LIMITERS = ["fixed window", "token bucket", "sliding log"];
@@ -62,12 +65,13 @@ function Path({ messages, ...link }: PathProps) {
 }
 
 /** Returns what Eve or the bot has to say about how the attack is going. */
-function remarkOn({ booths, visits, throttled }: Theater): string | null {
+function remarkOn({ booths, gates, limit, visits, throttled }: Theater): string | null {
   const { waiting } = booths[1]!;
   if (visits["eve"]?.status === "200") return "That worked?";
   if (visits["alice"]?.status === "504") return "Not sorry!";
   if (waiting > 100) return "All mine!";
-  return throttled > 90 && waiting < 2 ? "Foiled!" : null;
+  if (throttled <= 90 || waiting >= 2) return null;
+  return gates[0]!.forwarded > 1.1 * limit ? "Drip, drip…" : "Foiled!";
 }
 
 /** Returns a service's emblem. The new version sparkles until its failures reveal a bug. */
@@ -263,6 +267,9 @@ function Picture(props: PictureProps<Theater>) {
         </At>
       ))}
       <At x={lobby + 10}>
+        {!hasDesk && !facts.isLab && !isChallenge && props.time > REMATCH && (
+          <Gauge facts={facts} time={props.time} length={box === WIDE ? 200 : 116} />
+        )}
         <Allowance facts={facts} length={isChallenge ? counter - lobby - 26 : width - lobby - 26} />
       </At>
       {pending && (

@@ -116,9 +116,6 @@ export function Entrance({ gate, width, height, isHidden, isUndecided }: Entranc
         strokeWidth={2}
         style={{ fill: gate.isShut || isUndecided ? SCENERY.stone : SCENERY.sun, stroke: EDGE }}
       />
-      {isForChild && height > 110 && (
-        <Person id={gate.id} mood={isUp ? "happy" : "asleep"} y={low - 24} size={46} />
-      )}
       {isUndecided ? (
         <Mark kind="unknown" y={(top + low) / 2} size={0.3 * width} />
       ) : (

@@ -41,6 +41,7 @@ export function Allowance({ facts: { limit, gates }, length }: { facts: Theater;
 }
 
 export const VERDICTS = ["Forward it", "Return 401", "Return 429"];
+const MEANINGS = ["", "\nbad key", "\ntoo many"];
 
 interface VerdictsProps {
   /** The request's sender, and its place at the gateway's door. */
@@ -54,7 +55,7 @@ interface VerdictsProps {
 /** Draws a request that waits for the learner's verdict, and the places where it can go. */
 export function Verdicts({ sender, door, places, isWide }: VerdictsProps) {
   const { actionOn } = useEnvironment();
-  const [half, size] = isWide ? [56, 16] : [33, 13];
+  const [half, size] = isWide ? [56, 14] : [33, 13];
   return (
     <>
       {VERDICTS.map((label, i) => {
@@ -63,7 +64,7 @@ export function Verdicts({ sender, door, places, isWide }: VerdictsProps) {
           actionOn(subject) && (
             <At key={label} x={places[i]![0]} y={places[i]![1]}>
               <Clickable subject={subject} x={-half} y={-23} width={2 * half} height={46}>
-                <Chip text={isWide ? label : label.replace(" ", "\n")} size={size} />
+                <Chip text={isWide ? label + MEANINGS[i]! : label.replace(" ", "\n")} size={size} />
               </Clickable>
             </At>
           )

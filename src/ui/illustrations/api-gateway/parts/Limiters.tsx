@@ -192,7 +192,7 @@ export function Windows({ facts, width, height, time, deciding }: Props) {
   const total = flood.reduce((sum, { count }) => sum + count, 0);
   const isDetailed = width > 500 && !isForChild;
   const windowAt = (t: number): string =>
-    `Window ${t / 60 + 1}${isDetailed && isZoomed ? `: ${t} to ${t + 60} s` : ""}`;
+    `${isDetailed && isZoomed ? `${t === 0 ? "End" : "Start"} of window` : "Window"} ${t / 60 + 1}`;
   const logTitle = isForChild ? "Questions" : start < 0 ? "Log so far" : "Last 60 s";
   const title = isFixed ? windowAt(start) : logTitle;
   return (
