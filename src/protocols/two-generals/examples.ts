@@ -7,4 +7,5 @@ export const examples = [
     title: "Swords attack, and tents stay in camp",
   }),
   fixedPicture("model", { name: "two-generals/model", title: "What the generals assume" }),
+  fixedPicture("tcp", { name: "two-generals/tcp", title: "TCP’s three-way handshake" }),
 ];

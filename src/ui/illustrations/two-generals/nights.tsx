@@ -17,7 +17,7 @@ import {
   type Hue,
   type PictureProps,
 } from "../kit/index.ts";
-import { Army } from "./parts/Armies.tsx";
+import { Army, Tent } from "./parts/Armies.tsx";
 import { Captives } from "./parts/Messenger.tsx";
 
 const HUES: readonly Hue[] = ["cyan", "indigo"];
@@ -181,11 +181,12 @@ function Night({ night, column, isCompared, ...props }: NightProps) {
               <At y={15} scale={0.66}>
                 <Army hue={HUES[side]!} hasFallen={!attacks[0]} />
               </At>
+            ) : isAttacking ? (
+              <Emblem name={attacks[0] ? "crossed-swords" : "skull"} size={24} />
             ) : (
-              <Emblem
-                name={!isAttacking ? "tent" : attacks[0] ? "crossed-swords" : "skull"}
-                size={isNarrow ? 24 : 36}
-              />
+              <At y={isNarrow ? 10 : 16} scale={isNarrow ? 0.5 : 0.9}>
+                <Tent hue={HUES[side]!} />
+              </At>
             )}
           </Explained>
           <Text
@@ -214,8 +215,8 @@ function Picture(props: PictureProps<Proof>) {
   // An arrow carries this general's decision over to the night that looks the same.
   const forced = proven > 0 ? (nights[latest]?.sameFor ?? null) : null;
   const newest = nights.at(-1);
-  // Only Alice's matching nights are marked before the proof, because a question asks about Bob's.
-  const isMatch = proven === 0 && newest?.sameFor === 0 && newest.isLost;
+  // Before the proof, a badge joins the inboxes of the general who can't tell the last two nights apart.
+  const matching = proven === 0 && newest?.isLost ? newest.sameFor : null;
   const decisionOf = (side: number) => tracks[side]! + (side === 0 ? -reach : reach) - 8;
   return (
     <>
@@ -234,12 +235,12 @@ function Picture(props: PictureProps<Proof>) {
           <Night night={night} column={xOf(i + 1) - xOf(i)} isCompared={isCompared(i)} {...props} />
         </At>
       ))}
-      {!isNarrow && isMatch && (
+      {!isNarrow && matching !== null && (
         <Chip
           x={xOf(latest)}
-          y={tracks[0]! - 0.8 * reach}
+          y={tracks[matching]! + (matching === 0 ? -0.8 : 0.8) * reach}
           text="same"
-          hue={HUES[0]}
+          hue={HUES[matching]}
           look="solid"
           size={21}
         />

@@ -122,15 +122,16 @@ function Camp({ side, ...props }: PictureProps<Valley> & { readonly side: number
           </g>
         </At>
       )}
-      {attackers && (
-        <Chip
-          x={front}
-          y={field + 20}
-          text={result}
-          hue={isAlone ? "bad" : attacks ? "good" : "gray"}
-          look={attacks ? "solid" : "soft"}
-        />
-      )}
+      {/* The label travels with its army. */}
+      <At x={front} y={field + 20}>
+        {attackers && (
+          <Chip
+            text={result}
+            hue={isAlone ? "bad" : attacks ? "good" : "gray"}
+            look={attacks ? "solid" : "soft"}
+          />
+        )}
+      </At>
     </>
   );
 }
@@ -148,6 +149,7 @@ function General({ side, ...props }: PictureProps<Valley> & { readonly side: num
   if (isAway) return null;
   const { attackers } = props.facts;
   const isDefeat = attackers?.length === 1 && !isDown;
+  const isVictory = attackers?.length === 2 && !isDown;
   const dismay = attackers?.includes(id) ? "sad" : "worried";
   const canRemark =
     props.width > 500 && props.deciding === null && !isForChild && !isLab && !isDown;
@@ -165,7 +167,7 @@ function General({ side, ...props }: PictureProps<Valley> & { readonly side: num
             id={id}
             size={size}
             shirt={isDown ? "gray" : undefined}
-            mood={isHidden ? "neutral" : isDefeat ? dismay : undefined}
+            mood={isHidden ? "neutral" : isDefeat ? dismay : isVictory ? "happy" : undefined}
           />
         </At>
         {isDown && <Mark kind="cross" x={0.4 * size} y={-0.4 * size} size={0.36 * size} />}
