@@ -34,18 +34,18 @@ const notebookOf = (id: string, title: string, isMerged: boolean) =>
     },
   }));
 
-/** A climber who gets no answer from a peer, and the helper who tries for her. */
+/** A climber who gets no answer from a peer, and the helpers who try for her. */
 export interface Detour {
   readonly asker: NodeId;
-  readonly helper: NodeId;
+  readonly helpers: readonly [NodeId, NodeId];
   readonly peer: NodeId;
 }
 
 export const detour = figureMetric("detour", (): Illustration<Detour> => ({
   type: "illustration",
   name: "failure-detection/detour",
-  title: "What if Amy got a second opinion?",
-  facts: { asker: "n1", helper: "n3", peer: "n2" },
+  title: "Purple pings go out, and green acks come back",
+  facts: { asker: "n1", helpers: ["n3", "n4"], peer: "n2" },
 }));
 
 export interface WorstCase {

@@ -18,6 +18,7 @@ import {
 } from "../kit/index.ts";
 import { Thumb } from "../kit/Thumb.tsx";
 import { createDial } from "../kit/use-dial.ts";
+import { phiOf, rarityOf } from "./parts/rarity.ts";
 import { Climber, Heart, Helicopter, seconds } from "./parts/Scenery.tsx";
 
 /** The longest gap on the axis, and the width of one pile of bricks, in µs. */
@@ -59,15 +60,6 @@ function Rhythm({ gaps, silence, width, size }: RhythmProps) {
 /** The silences that the learner can try, in µs. */
 const SILENCES = Array.from({ length: 25 }, (_, i) => (10 + i) * BIN);
 
-/** Says how rare a gap is that's `z` deviations above the mean. The tail is Börjesson and Sundberg's approximation. */
-function rarityOf(z: number): string {
-  const density = Math.exp(-0.5 * z * z) / Math.sqrt(2 * Math.PI);
-  const oneIn = (0.661 * z + 0.339 * Math.sqrt(z * z + 5.51)) / density;
-  if (oneIn > 1e6) return "Under 1 gap in a million: φ > 6";
-  const rounded = Math.round(Number(oneIn.toPrecision(2))).toLocaleString("en-US");
-  return `1 gap in ${rounded}: φ = ${(Math.floor(10 * Math.log10(oneIn)) / 10).toFixed(1)}`;
-}
-
 interface RowProps {
   readonly onProbe: (silence: number) => void;
   readonly peer: Gaps["peers"][number];
@@ -88,7 +80,8 @@ function Row({
   const [left, size, figure] = isNarrow ? [56, 13, 42] : [116, 16, 80];
   const ground = height - 2 * size;
   const xOf = (gap: number) => left + (width - left - 10) * Math.min(1, gap / LONGEST);
-  const peak = (ground - 22) * Math.min(1, Math.sqrt(BIN / deviation));
+  const ceiling = ground - (timeout === null ? 22 : 2.6 * size);
+  const peak = ceiling * Math.min(1, Math.sqrt(BIN / deviation));
   const curveFrom = (start: number) =>
     Array.from({ length: SAMPLES + 1 }, (_, i) => {
       const gap = start + (i * (LONGEST - start)) / SAMPLES;
@@ -97,7 +90,7 @@ function Row({
   const bins = gaps.map((gap) => Math.round(gap / BIN));
   const below = bins.map((bin, i) => bins.slice(0, i).filter((other) => other === bin).length);
   const brick = xOf(BIN) - left;
-  const rise = Math.min(0.85 * brick, (ground - 44) / Math.max(1, ...below));
+  const rise = Math.min(0.85 * brick, (ceiling - 22) / Math.max(1, ...below));
   const alarm = timeout === null ? width : xOf(timeout);
   const isTall = height > 300;
   const isProbed = levels.length > 0;
@@ -201,7 +194,11 @@ function Row({
           <Chip
             x={Math.max(9 * size, Math.min(xOf(mark), width - 9 * size))}
             y={1.4 * size}
-            text={isProbed ? rarityOf((mark - mean) / deviation) : `timeout ${seconds(mark)}`}
+            text={
+              isProbed
+                ? rarityOf((mark - mean) / deviation)
+                : `timeout ${seconds(mark)}: φ = ${Math.round(phiOf((mark - mean) / deviation))}`
+            }
             hue="orange"
             look={isAlarmed ? "solid" : "soft"}
             size={1.1 * size}

@@ -220,7 +220,7 @@ function Rescue(props: Props) {
       />
       <Heartbeat {...props} sent={0} delay={MAX_DELAY} />
       <Emblem name="collision" x={xOf(0)} y={bo - 1.8 * font} size={2.6 * font} />
-      <At x={xOf(wait)} y={bo + 1.6 * font}>
+      <At x={xOf(wait) - font} y={bo + 1.6 * font}>
         <Helicopter size={props.width / 7.5} />
       </At>
     </>
