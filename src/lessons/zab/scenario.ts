@@ -25,7 +25,9 @@ import {
 import {
   boxOffice,
   latestSales,
+  fiveBooths,
   locks,
+  watches,
   majorities,
   showtime,
   takeovers,
@@ -191,6 +193,8 @@ export const scenario = lesson({
     majorities,
     showtime,
     ...locks,
+    fiveBooths,
+    watches,
     ...examples,
   ],
   dashboard: ["epochs", "drill"],

@@ -1,6 +1,7 @@
 /** Collects the facts for the pictures of the box office, of a new leader's three phases, and of a lock. */
 import {
   defineChecks,
+  fixedPicture,
   ruleOn,
   type Illustration,
   type NodeId,
@@ -222,12 +223,12 @@ export const showtime: typeof boxOffice = {
 
 export interface Lock {
   readonly tickets: readonly Ticket[];
-  /** Only the tickets are simulated. The watch and the expired session are examples. */
-  readonly step: "lock" | "watch" | "expired";
+  /** Only the tickets are simulated. The expired session is an example. */
+  readonly step: "lock" | "expired";
 }
 
 /** Treats the first two tickets as the znodes of a lock. */
-export const locks = (["lock", "watch", "expired"] as const).map((step): typeof boxOffice => ({
+export const locks = (["lock", "expired"] as const).map((step): typeof boxOffice => ({
   ...boxOffice,
   id: step,
   figure: ({ tickets }): Illustration<Lock> => ({
@@ -237,6 +238,16 @@ export const locks = (["lock", "watch", "expired"] as const).map((step): typeof 
     facts: { step, tickets: tickets.filter(({ seat }) => seat <= 2) },
   }),
 }));
+
+export const fiveBooths = fixedPicture("five-booths", {
+  name: "zab/five-booths",
+  title: "How many histories are enough?",
+});
+
+export const watches = fixedPicture("watches", {
+  name: "zab/watches",
+  title: "Who should watch which znode?",
+});
 
 const PHASES = ["discovery", "synchronisation", "broadcast"];
 /** The rule that each phase exists to keep. */

@@ -46,7 +46,7 @@ function Znodes({
       <Text y={size} text={isForChild ? "Tickets" : "ZooKeeper"} hue="blue" size={size} />
       {tickets.map(({ seat, holder }) => (
         <At key={seat} x={0.46 * width * (seat - 1.5)} y={2.7 * size}>
-          <Explained as={seat >= lowest && "Znode: a tiny file in ZooKeeper, numbered in order"}>
+          <Explained as={seat >= lowest && "Znode: a tiny file in ZooKeeper"}>
             <Chip
               text={`lock-${seat}`}
               hue={seat === lowest ? "good" : "gray"}
@@ -113,7 +113,6 @@ function Picture({ facts: { tickets, step }, width, height, messages }: PictureP
       {FANS.map((id, i) => {
         const number = tickets.find(({ holder }) => holder === id)?.seat;
         const [holdsLock, isGone] = [number === lowest, number === lowest - 1];
-        const isWatching = step === "watch" && number === 2;
         const note = messages.find(
           ({ from, to, fate }) => fate === "flying" && (from === id || to === id),
         );
@@ -123,7 +122,7 @@ function Picture({ facts: { tickets, step }, width, height, messages }: PictureP
               id={id}
               y={-0.42 * size}
               size={size}
-              mood={holdsLock ? "happy" : isGone ? "sad" : isWatching ? "asleep" : "neutral"}
+              mood={holdsLock ? "happy" : isGone ? "sad" : "neutral"}
             />
             {note && !number && (
               <At
@@ -173,9 +172,6 @@ function Picture({ facts: { tickets, step }, width, height, messages }: PictureP
         />
       ))}
       {step !== "lock" && <ExampleTag x={places[0]!} y={22} />}
-      {step === "watch" && (
-        <Arrow from={overBob} to={[0.65 * width, underZnodes]} hue="blue" label="watch lock-1" />
-      )}
       {step === "expired" && (
         <Arrow
           from={[0.65 * width, underZnodes]}
@@ -188,11 +184,6 @@ function Picture({ facts: { tickets, step }, width, height, messages }: PictureP
   );
 }
 
-const EXAMPLES = {
-  watch: "An example: c1 holds the lock with lock-1, and c2 watches that znode.",
-  expired: "An example: lock-1 is deleted, so c2 holds the lock.",
-};
-
 export default {
   sizes: [
     [720, 450],
@@ -200,7 +191,7 @@ export default {
   ],
   describe: ({ facts }) =>
     facts.step !== "lock"
-      ? EXAMPLES[facts.step]
+      ? "An example: lock-1 is deleted, so c2 holds the lock."
       : facts.tickets.map(({ holder, seat }) => `${holder} has lock-${seat}.`).join(" ") ||
         "No one has a ticket yet.",
   Picture,
