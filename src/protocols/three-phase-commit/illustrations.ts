@@ -1,6 +1,7 @@
 /** Collects the facts for the street, the state diagram, the party, and the sequence diagram. */
 import {
   figureMetric,
+  fixedPicture,
   MILLISECOND,
   nodeSelectors,
   type Illustration,
@@ -167,6 +168,10 @@ const silence = (id: string, isSynchronous: boolean) =>
 export const closeUps = [
   silence("fail-stop", true),
   silence("too-slow", false),
+  fixedPicture("hasty-abort", {
+    name: "three-phase-commit/hasty-abort",
+    title: "What if the bakery aborts right away?",
+  }),
   figureMetric("termination", (): Illustration<null> => ({
     type: "illustration",
     name: "three-phase-commit/termination",

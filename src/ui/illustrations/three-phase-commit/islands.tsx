@@ -65,7 +65,7 @@ function Picture({ facts: { shops }, width, height, messages }: PictureProps<Sta
           <Chip
             y={0.7 * height}
             text={record ?? "empty"}
-            hue={hueOfWord(state)}
+            hue={state === "abortable" ? "blue" : hueOfWord(state)}
             look="solid"
             size={size}
           />

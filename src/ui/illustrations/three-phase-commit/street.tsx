@@ -26,10 +26,16 @@ function messagesOf({ facts, messages, width }: PictureProps<Street>): readonly 
     .filter(
       ({ from, label }) => !decider || from === decider.id || !["commit", "abort"].includes(label),
     )
+    // The last acknowledgments would cover the backup’s notes.
+    .filter(({ label }) => !decider || label !== "ack")
     // An old vote would look like a reply to the pre-commit.
     .filter(({ label }) => label !== "yes" || !facts.log.includes("pre-commit"))
     // A phone has room for one label, which belongs on the pre-commit that arrives.
-    .filter(({ fate, label }) => width > 500 || fate !== "lost" || label !== "pre-commit");
+    .filter(({ fate, label }) => width > 500 || fate !== "lost" || label !== "pre-commit")
+    // A booking can abort even though every shop said yes.
+    .map((one) =>
+      one.to === "c1" && one.label === "refused" ? { ...one, label: "canceled" } : one,
+    );
   // The coordinator's side of a split decision stays visible only if it has the last message.
   return facts.shops.some(({ isMissing, isBackup }) => isMissing || isBackup)
     ? kept.toSorted((a, b) => Number(isConfirmation(a)) - Number(isConfirmation(b)))
