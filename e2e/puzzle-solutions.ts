@@ -255,7 +255,22 @@ export const SOLUTIONS: Readonly<Record<string, readonly [beat: string, ...moves
   "split-brain/splits": ["6.4", ["Servers on the left", "1"], ["Quorum", "4"]],
   "swim/seesaw": ["4.5", ["Status", "suspected"], ["Incarnation", "#1"]],
   "two-generals/tcp": ["8.1", "Capture ack 2", "Capture ack 2 again"],
+  "three-phase-commit/hasty-abort": [
+    "7.3",
+    "Drop “abort”",
+    "Crash the bakery",
+    "Heal the partition",
+  ],
   "two-phase-commit/copies": ["7.1", ["Copies to wait for", "2"], "Try the worst crash"],
   "vector-clocks/alibi": ["3.4", ["Entry 1", "3"], ["Entry 3", "0"], ["Entry 2", "3"]],
   "vector-clocks/maximum": ["2.6", ["Entry 1", "4"], ["Entry 2", "4"], ["Entry 3", "2"], "Check"],
+  "zab/five-booths": ["4.7", "Add C", "Add D", "Take over"],
+  "zab/watches": [
+    "8.2",
+    ["Carol’s watch", "lock-2"],
+    ["Dave’s watch", "lock-3"],
+    "Alice leaves",
+    "Bob leaves",
+    "Carol leaves",
+  ],
 };
