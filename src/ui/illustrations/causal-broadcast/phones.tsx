@@ -357,7 +357,8 @@ function Picture(all: Props) {
                   : moodAmong(facts.phones, phone)
               }
             />
-            {checks && phone !== last && (
+            {/* On a phone, a passing message would cover this name. */}
+            {checks && phone !== last && all.width > 500 && (
               <Chip
                 y={-12}
                 text={phone.status === "up" ? phone.id : phone.status}

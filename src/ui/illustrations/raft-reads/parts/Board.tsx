@@ -37,12 +37,14 @@ interface BoardProps {
   readonly isPlain?: boolean;
 }
 
-/** Draws the end of a log as a row of tickets, each in its term's color. */
+/** Draws the end of a log as a row of tickets, each in its term's color. Long names leave room for fewer. */
 function Tickets({ desk: { log, commitIndex, check }, width }: Pick<BoardProps, "desk" | "width">) {
   const { isForChild } = useEnvironment();
   const isWide = width > 150;
-  const shown = log.slice(isWide ? -3 : -2);
-  const pitch = (width - 6) / (isWide ? 3 : 2);
+  const most = isWide ? 3 : 2;
+  const count = log.slice(-most).some(({ text }) => text.length > 5) ? most - 1 : most;
+  const shown = log.slice(-count);
+  const pitch = (width - 6) / count;
   return shown.map(({ index, term, text }, i) => {
     return (
       <At key={index} x={3 - width / 2 + (i + 0.5) * pitch}>
