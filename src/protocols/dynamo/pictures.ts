@@ -182,7 +182,7 @@ const plainStore: typeof store = {
 const writeBack = figureMetric("write-back", (): Illustration<null> => ({
   type: "illustration",
   name: "quorum/write-back",
-  title: "Drag c2 to the earliest safe moment",
+  title: "When is it safe to answer c2?",
   facts: null,
 }));
 

@@ -282,8 +282,9 @@ function Picture({ facts: all, width, height, messages, ...step }: PictureProps<
   const layout = layOut(facts, width, height, you !== null);
   const { street, top, tall, rows, isWide, right } = layout;
   const known = facts.rounds.filter(({ coordinator }) => (deciding ?? coordinator) === coordinator);
-  // The requests in the middle are the first to go.
-  const rounds = known.length > rows ? known.toSpliced(1, known.length - rows) : known;
+  // The requests in the middle are the first to go, unless they're reads that disagree about a partial write.
+  const firstToGo = !layout.isLab && known[0]?.stage === "failed" ? 0 : 1;
+  const rounds = known.length > rows ? known.toSpliced(firstToGo, known.length - rows) : known;
   // The lab compares the last successful write with the latest read that has its quorum.
   const lastRead = rounds.findLastIndex(({ isWrite, stage }) => !isWrite && stage === "done");
   const compared = layout.isLab

@@ -1,13 +1,15 @@
-/** A timeline of two reads. The learner chooses how many repairs the first one waits for. */
+/** The learner repairs replicas before answering Bob, and then Carol reads the stalest quorum that is left. */
 import { useState } from "react";
 import {
-  Arrow,
   At,
   Bubble,
   Chip,
+  color,
   Emblem,
   ExampleTag,
+  Head,
   hueOf,
+  Machine,
   Panel,
   Person,
   SCENERY,
@@ -16,142 +18,185 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { Button, Pressable } from "../kit/Button.tsx";
 import { Cheer } from "../kit/Cheer.tsx";
-import { Thumb } from "../kit/Thumb.tsx";
-import { createDial } from "../kit/use-dial.ts";
 import { Landmark, Postcard } from "./parts/City.tsx";
+import { readAfter, SHOPS } from "./parts/repairs.ts";
 
-/** When each replica gets Oslo, as a fraction of the width. Only the order is to scale. */
-const REPLICAS = [
-  { id: "n1", from: 0.09 },
-  { id: "n2", from: 0.44 },
-  { id: "n3", from: 0.72 },
-];
-/** When Bob gets his answer and where the city fits, by the number of repairs that he waits for. */
-const ANSWERS = [
-  { at: 0.18, cityAt: 0.6, text: "1 copy: the address goes backward", hue: "bad" },
-  { at: 0.47, cityAt: 0.82, text: "2 copies: every quorum finds Oslo!", hue: "good" },
-  { at: 0.75, cityAt: 0.42, text: "3 copies: safe, but needlessly slow", hue: "warning" },
-] as const;
-/** How long after Bob's answer Carol reads. */
-const LAG = 0.15;
+const VERDICTS = {
+  stale: { text: "Too soon! A whole read quorum has Rome.", hue: "bad" },
+  safe: { text: "Just right! Every read quorum finds Oslo.", hue: "good" },
+  slow: { text: "Safe, but Bob waited longer than he had to.", hue: "warning" },
+} as const;
 
-interface BarProps {
-  readonly city: string;
-  readonly from: number;
-  readonly to: number;
+interface RoadProps {
+  /** Where Carol's parcel went, if she has read the address. */
+  readonly sentTo: string | null;
+  readonly width: number;
   readonly size: number;
 }
 
-function Bar({ city, from, to, size }: BarProps) {
+/** Draws the two cities on the ground, which is at the origin. */
+function Road({ sentTo, width, size }: RoadProps) {
+  const xOf = (city: string | null) =>
+    width * (city === null ? 0.08 : city === "Rome" ? 0.33 : 0.75);
   return (
     <>
-      <rect
-        x={from}
-        y={-1.2 * size}
-        width={to - from}
-        height={2.4 * size}
-        rx={8}
-        style={{ fill: tint(hueOf(city), 0.3) }}
-      />
-      <Text x={from + 6} anchor="start" text={city} size={size} hue={hueOf(city)} />
-    </>
-  );
-}
-
-/** Draws the city where Carol's parcel ends up, and whoever gets it. */
-function Delivery({ city }: { readonly city: string }) {
-  const isHome = city === "Oslo";
-  return (
-    <>
-      <Landmark city={city} y={8} size={96} />
-      <Emblem name="package" x={-54} y={22} size={46} />
-      {isHome ? (
-        <Person id="c1" mood="happy" x={62} y={14} size={58} />
-      ) : (
-        <Emblem name="smiling-cat-with-heart-eyes" x={62} y={18} size={52} />
+      <rect y={-size} width={width} height={size + 22} rx={12} style={{ fill: SCENERY.sky }} />
+      <rect width={width} height={22} rx={8} style={{ fill: SCENERY.grass }} />
+      {["Rome", "Oslo"].map((city) => (
+        <At key={city} x={xOf(city)}>
+          <Landmark city={city} y={-0.33 * size} size={size} />
+          <Chip y={10} text={city} hue={hueOf(city)} look="solid" size={13} />
+        </At>
+      ))}
+      {sentTo === "Rome" && (
+        <At x={xOf("Rome") + 0.78 * size} y={-0.24 * size}>
+          <Emblem name="smiling-cat-with-heart-eyes" size={0.58 * size} />
+          {width > 500 && <Bubble x={24} y={-10} side="right" text="For me?" />}
+        </At>
       )}
-      <Bubble x={62} y={-16} text={isHome ? "It’s here!" : "For me?"} />
+      <Person
+        id="c1"
+        x={xOf("Oslo") + 0.8 * size}
+        y={-0.3 * size}
+        size={0.68 * size}
+        mood={sentTo === null ? "neutral" : sentTo === "Oslo" ? "happy" : "sad"}
+      />
+      <At x={xOf(sentTo) - (sentTo === null ? 0 : 0.75 * size)} y={-0.2 * size}>
+        <Emblem name="package" size={0.55 * size} />
+      </At>
     </>
   );
 }
 
 function Picture({ width, height }: PictureProps<null>) {
-  const [repairs, setRepairs] = useState(0);
-  const { at, cityAt, text, hue } = ANSWERS[repairs]!;
-  const size = width > 500 ? 19 : 13;
-  const rowY = (i: number) => height * (0.18 + 0.14 * i);
-  const [feet, city] = [0.65 * height, repairs > 0 ? "Oslo" : "Rome"];
-  const dial = createDial("Bob’s wait", [0, 1, 2], [repairs, setRepairs], (n) => `${n + 1} of 3`);
+  const [round, setRound] = useState(0);
+  const [fresh, setFresh] = useState<readonly number[]>([0]);
+  const [isAnswered, setAnswered] = useState(false);
+  const shop = SHOPS[round]!;
+  const reading = isAnswered ? readAfter(shop, fresh) : null;
+  const isSafe = reading?.verdict === "safe";
+  const isWon = isSafe && round === SHOPS.length - 1;
+  const sentTo = reading && (reading.verdict === "stale" ? "Rome" : "Oslo");
+  const isWide = width > 500;
+  const [size, person, tall] = isWide ? [17, 62, 120] : [13, 40, 88];
+  const [peopleY, replicaY, trayY, noteY] = isWide ? [74, 186, 272, 322] : [58, 132, 196, 240];
+  const left = isWide ? 96 : 30;
+  const step = (width - left - (isWide ? left : 4)) / shop.n;
+  const body = Math.min(120, step - 8);
+  const xOf = (i: number) => left + (i + 0.5) * step;
+  const cityAt = (i: number) => (fresh.includes(i) ? "Oslo" : "Rome");
+  const action = reading ? (isSafe ? "Next round" : "Retry round") : "Answer Bob";
+
+  function proceed(): void {
+    setAnswered(!isAnswered);
+    if (isAnswered) setFresh([0]);
+    if (isSafe) setRound(round + 1);
+  }
+
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.paper }} />
-      <rect y={0.53 * height} width={width} height={0.3 * height} style={{ fill: SCENERY.sky }} />
-      <rect
-        y={0.73 * height}
-        width={width}
-        height={0.27 * height}
-        rx={12}
-        style={{ fill: SCENERY.grass }}
+      <ExampleTag x={width - 10} y={18} anchor="end" size={13} />
+      <Text
+        x={12}
+        y={18}
+        anchor="start"
+        text={`Round ${round + 1} of ${SHOPS.length}: N = ${shop.n}, R = ${shop.r}`}
+        size={size + 1}
       />
-      {width > 500 && (
-        <At key={repairs} x={cityAt * width} y={feet}>
-          <Delivery city={city} />
+      <At x={0.7 * person} y={peopleY}>
+        <Person
+          id="c2"
+          size={person}
+          mood={reading ? (reading.verdict === "slow" ? "asleep" : "happy") : "neutral"}
+        />
+        <Bubble
+          x={0.45 * person}
+          side="right"
+          text={reading ? "Oslo!" : isWide ? "Which city?" : "Where?"}
+          size={size}
+        />
+      </At>
+      <At x={width - 0.7 * person} y={peopleY}>
+        <Person id="c3" size={person} mood={sentTo === "Rome" ? "sad" : "happy"} />
+        <Bubble
+          x={-0.45 * person}
+          side="left"
+          text={sentTo ? `${sentTo}!` : "I’m next."}
+          hue={sentTo ? hueOf(sentTo) : undefined}
+          size={size}
+        />
+      </At>
+      {!isWon && (
+        <At x={width / 2} y={peopleY}>
+          <Button label={action} width={7.4 * size} height={2.8 * size} onPress={proceed}>
+            <Text text={action} size={size} />
+          </Button>
         </At>
       )}
-      <ExampleTag x={10} y={20} anchor="start" size={13} />
-      <Arrow from={[0.6 * width, 20]} to={[width - 14, 20]} label="time" />
-      {REPLICAS.map(({ id, from }, i) => (
-        <At key={id} y={rowY(i)}>
-          <Text x={0.045 * width} text={id} size={size + 4} />
-          {i > 0 && <Bar city="Rome" from={0.09 * width} to={from * width} size={size} />}
-          <Bar city="Oslo" from={from * width} to={width - 10} size={size} />
+      {Array.from({ length: shop.n }, (_, i) => (
+        <At key={i} x={xOf(i)} y={replicaY}>
+          <Machine id={`n${i + 1}`} width={body} height={tall} isDown={false}>
+            <Postcard city={cityAt(i)} y={-0.12 * tall} size={0.52 * tall} />
+            <Text y={0.22 * tall} text={cityAt(i)} hue={hueOf(cityAt(i))} size={size} />
+          </Machine>
+          {!reading && !fresh.includes(i) && (
+            <Pressable label={`Repair ${"ABCDE"[i]}`} onPress={() => setFresh([...fresh, i])}>
+              <rect x={-body / 2} y={-tall / 2} width={body} height={tall} fill="transparent" />
+              <At y={trayY - replicaY}>
+                <Panel x={-body / 2} y={-size - 1} width={body} height={2 * size + 2} hue="blue" />
+                <Text text="Repair" size={size} />
+              </At>
+            </Pressable>
+          )}
         </At>
       ))}
-      {REPLICAS.slice(1).map(({ id, from }, i) => (
-        <g key={id}>
-          <Text x={from * width} y={rowY(0)} text="repair" size={size} weight={500} />
-          <Arrow
-            from={[from * width, rowY(0) + 0.7 * size]}
-            to={[from * width, rowY(i + 1) - size]}
-            hue="green"
-            width={3}
+      {reading && (
+        <At y={trayY}>
+          <Head id="c3" x={18} size={1.6 * size} mood="neutral" />
+          {isWide && <Text x={38} anchor="start" text={`R = ${shop.r}`} hue="blue" size={15} />}
+          <path
+            d={`M${left} 0 H${left + shop.n * step}`}
+            strokeWidth={2}
+            strokeDasharray="1 6"
+            style={{ stroke: color("blue") }}
           />
-        </g>
+        </At>
+      )}
+      {reading?.quorum.map((i) => (
+        <At key={i} x={xOf(i)} y={trayY}>
+          <rect
+            x={-step / 2}
+            y={-size - 1}
+            width={step}
+            height={2 * size + 2}
+            rx={9}
+            strokeWidth={2.2}
+            style={{ fill: tint("blue", 0.45), stroke: color("blue") }}
+          />
+          <Chip
+            text={cityAt(i)}
+            hue={hueOf(cityAt(i))}
+            look={cityAt(i) === sentTo ? "solid" : "gone"}
+            size={13}
+          />
+        </At>
       ))}
-      <At x={(at + LAG) * width}>
-        <Panel
-          x={-1.7 * size}
-          y={0.25 * height}
-          width={3.4 * size}
-          height={0.29 * height}
-          hue="blue"
-        />
-        {[1, 2].map((i) => (
-          <Postcard key={i} y={rowY(i)} size={2.7 * size} city={i <= repairs ? "Oslo" : "Rome"} />
-        ))}
-        <Person id="c3" y={feet} size={4 * size} mood={repairs > 0 ? "happy" : "sad"} />
-        <Chip
-          y={feet + 2.6 * size}
-          text={width > 500 ? `c3: ${city}` : city}
-          hue={hueOf(city)}
-          size={14}
-        />
-      </At>
-      <At x={at * width} y={feet}>
-        <Person id="c2" size={4 * size} mood={repairs === 2 ? "asleep" : "happy"} />
-        <Chip
-          y={2.6 * size}
-          text={width > 500 ? "c2: Oslo" : "Oslo"}
-          hue={hueOf("Oslo")}
-          size={14}
-        />
-      </At>
       <g aria-live="polite">
-        <Chip x={width / 2} y={0.94 * height} text={text} hue={hue} look="solid" size={size + 1} />
+        <At x={width / 2} y={noteY}>
+          {reading ? (
+            <Chip {...VERDICTS[reading.verdict]} look="solid" size={size} />
+          ) : (
+            <Text text={`Carol could read any ${shop.r} of these replicas.`} size={size} />
+          )}
+        </At>
       </g>
-      <Cheer when={hue === "good"} />
-      <Thumb dial={dial} at={(n) => [ANSWERS[n]!.at * width, 0.84 * height]} />
+      <At y={height - 22}>
+        <Road sentTo={sentTo} width={width} size={isWide ? 74 : 46} />
+      </At>
+      <Cheer when={isWon} />
     </>
   );
 }
@@ -162,6 +207,6 @@ export default {
     [370, 330],
   ],
   describe: () =>
-    "Only n1 has Oslo. Its repairs reach n2 and then n3. Carol reads those two right after Bob gets his answer.",
+    "An example: only n1 has Oslo. Repair as few replicas as you can, and then answer Bob. Carol reads any R replicas right after that.",
   Picture,
 } satisfies Drawing<null>;

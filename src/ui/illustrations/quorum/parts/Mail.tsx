@@ -224,7 +224,10 @@ export function Mail({
           .map(([a, b]) => <Link key={a + b} a={a} b={b} {...routeOf(a, b, layout)} />)}
       {!isTight &&
         mail.map(({ message: { id, value, fate }, route }) => (
-          <Explained key={id} as={fate === "flying" && "Dashed arrow: still in flight"}>
+          <Explained
+            key={id}
+            as={fate === "flying" && !("isLost" in route) && "Dashed arrow: still in flight"}
+          >
             <Arrow
               {...route}
               hue={value === undefined ? "gray" : hueOf(value)}

@@ -66,7 +66,7 @@ export function compare(
       : { shared, verdict: { text: "One\nwinner", hue: "good" } };
   if (write.stage !== "done" || last.stage !== "done") return { shared };
   return !last.isWrite && last.city === write.city
-    ? { shared, verdict: { text: "Fresh\nanyway", forChild: "Caught\nup!", hue: "gray" } }
+    ? { shared, verdict: { text: "Caught\nup", hue: "gray" } }
     : { shared, verdict: { text: "No\noverlap", forChild: "No one\nin both", hue: "bad" } };
 }
 
@@ -162,7 +162,7 @@ function Tray({ round, layout, isPast }: TrayProps) {
           key={first}
           as={
             stage !== "done"
-              ? "Dashed bar: the responses that came in"
+              ? "Dashed bar: too few responses for a quorum"
               : isWrite
                 ? "Write quorum: the first W replicas to acknowledge"
                 : "Read quorum: the first R responses"
