@@ -289,11 +289,11 @@ export const pictures = [
     title: "Good orders over 30 days",
     facts: null,
   })),
-  figureMetric("labels", (): Illustration<readonly string[]> => ({
+  figureMetric("labels", (): Illustration<null> => ({
     type: "illustration",
     name: "observability/labels",
-    title: "What the collector has to store",
-    facts: services.map(({ emblem }) => emblem),
+    title: "Which orders does the bug hit?",
+    facts: null,
   })),
   figureMetric("pager", (): Illustration<null> => ({
     type: "illustration",

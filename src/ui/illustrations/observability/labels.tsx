@@ -1,12 +1,12 @@
-/** Compares the time series that two labels would make the collector store. */
+/** The learner splits an error metric by labels to find a bug, without burying the collector in time series. */
+import { useState } from "react";
 import {
   At,
-  Bubble,
   Chip,
   color,
-  Emblem,
   ExampleTag,
   Head,
+  Mark,
   Panel,
   Person,
   SCENERY,
@@ -14,70 +14,144 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { Button } from "../kit/Button.tsx";
+import { Cheer } from "../kit/Cheer.tsx";
 import { Hat } from "./parts/Hat.tsx";
+import { cardinalityOf, LABELS, MAX_SERIES, seriesOf, verdictOn } from "./parts/series.ts";
+
+const VERDICTS = {
+  unsplit: { text: "Errors are up, but for whom?", hue: "gray" },
+  useless: { text: "They all spike, so that’s no clue.", hue: "warning" },
+  closer: { text: "Closer! Can you narrow it down?", hue: "warning" },
+  found: { text: "Found it: phones in Asia!", hue: "good" },
+  buried: { text: "I have to keep ALL of these?", hue: "bad" },
+} as const;
 
 /** Each sheet's row and column in the heap that buries the collector. */
 const HEAP = [2, 3, 4, 5, 6].flatMap((count, row) =>
   Array.from({ length: count }, (_, i) => [row, i - (count - 1) / 2] as const),
 );
 
-/** Draws one time series, with room for its label on the left. */
-function Series({ seed }: { readonly seed: number }) {
-  const points = [0, 1, 2, 3, 4].map((i) => `${11 * i - 4},${((seed + 3 * i) ** 2 % 19) - 9}`);
+interface Size {
+  readonly width: number;
+  readonly height: number;
+}
+
+/** Draws a time series that rises from the origin, which is at its bottom center. */
+function Line({ hasSpike, width, height }: Size & { readonly hasSpike: boolean }) {
+  const levels = [0, 0.12, 0, 0.1, ...(hasSpike ? [1, 0.85, 1] : [0, 0.12, 0.05])];
   return (
-    <>
-      <Panel x={-48} y={-22} width={96} height={44} />
-      <polyline
-        points={points.join(" ")}
-        strokeWidth={2.5}
-        style={{ fill: "none", stroke: color("blue") }}
-      />
-    </>
+    <polyline
+      points={levels.map((level, i) => `${(i / 6 - 0.5) * width},${-level * height}`).join(" ")}
+      strokeWidth={3}
+      style={{ fill: "none", stroke: color(hasSpike ? "bad" : "blue") }}
+    />
   );
 }
 
-function Picture({ facts: emblems, width, height }: PictureProps<readonly string[]>) {
-  const [size, scale] = width > 500 ? [20, 1.1] : [13, 0.65];
-  const [few, many] = [0.16 * width, 0.64 * width];
+function Charts({ series, width, height }: Size & { series: ReturnType<typeof seriesOf> }) {
+  const columns = Math.min(series.length, series.length === 4 ? 2 : 3);
+  const [wide, tall] = [width / columns, height / Math.ceil(series.length / columns)];
+  const size = width > 500 ? 16 : 13;
+  return series.map(({ names, hasSpike }, i) => (
+    <At key={names.join()} x={((i % columns) + 0.5) * wide} y={Math.floor(i / columns) * tall}>
+      <Panel
+        x={2 - wide / 2}
+        width={wide - 4}
+        height={tall - 4}
+        hue={hasSpike ? "bad" : undefined}
+      />
+      <Text y={size - 1} text={names.join(", ") || "All errors"} size={size} />
+      <At y={tall - 10}>
+        <Line hasSpike={hasSpike} width={0.8 * wide} height={tall - 2 * size - 10} />
+      </At>
+    </At>
+  ));
+}
+
+function Heap({ hasFaces, width, height }: Size & { readonly hasFaces: boolean }) {
+  const scale = height / 270;
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.night }} />
-      <ExampleTag x={width - 10} y={20} anchor="end" size={13} />
-      <Text x={few} y={0.15 * height} text="Errors by service" size={size} />
-      <Text x={many} y={0.15 * height} text="Errors by customer" size={size} />
-      {emblems.map((name, i) => (
-        <At key={name} x={few} y={(0.28 + 0.125 * i) * height} scale={scale}>
-          <Series seed={i} />
-          <Emblem name={name} x={-27} />
-        </At>
-      ))}
-      <At x={many} y={0.4 * height} scale={1.5 * scale}>
+      <At x={width / 2} y={0.3 * height} scale={1.4 * scale}>
         <Person id="ops" look={7} shirt="indigo" mood="worried" size={84} />
         <At y={-20}>
           <Hat />
         </At>
       </At>
-      <Bubble
-        x={many + 52 * scale}
-        y={0.33 * height}
-        side="right"
-        text={"I have to\nkeep ALL\nof these?"}
-        size={size}
-      />
       {HEAP.map(([row, column], i) => (
         <At
           key={i}
-          x={many + 0.1 * width * column}
-          y={(0.52 + 0.07 * row) * height}
+          x={width / 2 + 80 * scale * column}
+          y={(0.52 + 0.085 * row) * height}
           rotate={((i * 23) % 41) - 20}
           scale={scale}
         >
-          <Series seed={i} />
-          <Head look={i} x={-27} />
+          <Panel x={-48} y={-22} width={96} height={44} />
+          <At x={hasFaces ? 16 : 0} y={10}>
+            <Line hasSpike={i % 7 === 3} width={hasFaces ? 46 : 76} height={22} />
+          </At>
+          {hasFaces && <Head look={i} x={-27} />}
         </At>
       ))}
-      <Chip x={few} y={0.93 * height} text={`${emblems.length} series`} hue="good" size={size} />
-      <Chip x={many} y={0.93 * height} text="1,000,000 series" hue="bad" size={size} />
+    </>
+  );
+}
+
+function Picture({ width, height }: PictureProps<null>) {
+  const [chosen, setChosen] = useState<readonly string[]>([]);
+  const labels = LABELS.filter(({ name }) => chosen.includes(name));
+  const verdict = verdictOn(labels);
+  const [size, top, foot] = width > 500 ? [18, 46, 128] : [13, 36, 92];
+  const board = { width: width - 16, height: height - top - foot };
+  const step = board.width / LABELS.length;
+  const toggle = (name: string) =>
+    setChosen(chosen.includes(name) ? chosen.filter((one) => one !== name) : [...chosen, name]);
+  return (
+    <>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.night }} />
+      <ExampleTag x={width - 10} y={top / 2} anchor="end" size={13} />
+      <Chip
+        x={10}
+        y={top / 2}
+        anchor="start"
+        text={`${cardinalityOf(labels).toLocaleString("en-US")} series (max ${MAX_SERIES})`}
+        hue={verdict === "buried" ? "bad" : "good"}
+        size={size}
+      />
+      <At x={8} y={top}>
+        {verdict === "buried" ? (
+          <Heap {...board} hasFaces={chosen.includes("Customer")} />
+        ) : (
+          <Charts {...board} series={seriesOf(labels)} />
+        )}
+      </At>
+      <g aria-live="polite">
+        <Chip
+          {...VERDICTS[verdict]}
+          x={width / 2}
+          y={height - foot + 1.2 * size}
+          look="solid"
+          size={size}
+        />
+      </g>
+      {LABELS.map(({ name, count }, i) => (
+        <At key={name} x={8 + (i + 0.5) * step} y={height - 2.3 * size}>
+          <Button
+            label={`${chosen.includes(name) ? "Remove" : "Add"} the ${name} label`}
+            width={step - 6}
+            height={3.4 * size}
+            onPress={() => toggle(name)}
+          >
+            <Text y={-0.6 * size} text={name} size={size} />
+            <Text y={0.7 * size} text={`× ${count.toLocaleString("en-US")}`} size={size} />
+            {chosen.includes(name) && (
+              <Mark kind="check" x={step / 2 - size} y={-1.7 * size} size={1.3 * size} />
+            )}
+          </Button>
+        </At>
+      ))}
+      <Cheer when={verdict === "found"} />
     </>
   );
 }
@@ -87,7 +161,7 @@ export default {
     [720, 450],
     [370, 330],
   ],
-  describe: ({ facts }) =>
-    `An example: counting errors by service takes ${facts.length} time series, and counting them by customer takes a million.`,
+  describe: () =>
+    `An example: a bug hits only some orders. Split the error metric by labels to find out which, using at most ${MAX_SERIES} time series.`,
   Picture,
-} satisfies Drawing<readonly string[]>;
+} satisfies Drawing<null>;
