@@ -196,7 +196,7 @@ export const scenario = lesson({
     branch("pile", "How far behind is the projection?", {
       tellers: 1,
       showsQueue: true,
-      closeUp: "queue",
+      closeUp: "shop",
     }),
     branch("outbox", "Does the projection match the log?", {
       tellers: 1,

@@ -79,7 +79,7 @@ export interface Branch {
   /** Whether the picture names the command side and the read side. */
   readonly showsSides: boolean;
   /** A close-up leaves out the command side, and shows this part next to the projection. */
-  readonly closeUp: "relay" | "disk" | "queue" | null;
+  readonly closeUp: "relay" | "disk" | "queue" | "shop" | null;
   readonly dispute: Dispute | null;
   readonly isLab: boolean;
 }

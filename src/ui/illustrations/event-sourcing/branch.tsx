@@ -19,6 +19,7 @@ import { Facade } from "./parts/Facade.tsx";
 import { Fold, Ledger } from "./parts/Ledger.tsx";
 import { Belt, Board, Garage, Tray, Truck } from "./parts/Mail.tsx";
 import { money, signed } from "./parts/money.ts";
+import { Sides } from "./parts/Sides.tsx";
 
 /** The ledger's left edge and bottom, the counter's bottom, and where the parts below it begin and end. */
 const WIDE = { ledger: 492, page: 238, floor: 278, lower: 336, board: 196, belt: 330, relay: 650 };
@@ -121,8 +122,12 @@ function Publishing({ facts, pipeline, width, height, time, messages, deciding }
       />
 
       {hasRelay && isWide && (
-        <At x={ledger + 1.5} y={page - 3}>
-          <Garage width={114} height={lower - page - 7} isDown={isDown} />
+        <At x={ledger + 1.5} y={outbox ? floor : page - 3}>
+          <Garage
+            width={outbox ? 114 : width - ledger - 9}
+            height={lower - (outbox ? floor + 10 : page + 7)}
+            isDown={isDown}
+          />
         </At>
       )}
       {outbox && (
@@ -339,9 +344,9 @@ function Restarts({ facts: { crashed, store, tellers, pipeline }, width }: Pictu
 /** Names the answer to the fourth question in final-challenge.md. */
 function SlowLink({ y }: { readonly y: number }) {
   const { isPlanning, plan } = useEnvironment();
-  if (!isPlanning) return null;
-  const choice = ["neither", "App 1’s", "App 2’s"][plan?.[3] ?? 0]!;
-  return <Chip x={380} y={y} text={`Slow queue link: ${choice}`} hue="blue" size={15} />;
+  const choice = plan?.[3];
+  if (!isPlanning || !choice) return null;
+  return <Chip x={380} y={y} text={`App ${choice} publishes slowly`} hue="blue" size={15} />;
 }
 
 function Picture(all: PictureProps<Branch>) {
@@ -439,18 +444,7 @@ function Picture(all: PictureProps<Branch>) {
       )}
       {pipeline && deciding === null && <Restarts {...props} />}
       {width > 500 && <SlowLink y={floor + 14} />}
-      {facts.showsSides &&
-        ["Command side", "Read side"].map((text, i) => (
-          <Chip
-            key={text}
-            x={width > 500 ? 390 : 186}
-            y={floor + 2 + (2 * i - 1) * (width > 500 ? 20 : 13)}
-            text={`${text} ${i ? "↓" : "↑"}`}
-            hue={i ? "brown" : "blue"}
-            look="solid"
-            size={width > 500 ? 17 : 13}
-          />
-        ))}
+      {facts.showsSides && <Sides width={width} floor={floor} />}
       {event && (
         <Decision
           event={event}

@@ -14,12 +14,18 @@ import {
 } from "../../kit/index.ts";
 import { Countdown } from "./Countdown.tsx";
 import { Belt, Board, Tray, Truck } from "./Mail.tsx";
+import { Stall } from "./Stall.tsx";
 
 type Props = PictureProps<Branch> & { readonly pipeline: Pipeline };
 
 /** These heights are measured from the top of the queue. */
 const [TOP, MIDDLE, BOTTOM] = [-156, -106, -56];
 const BOARD_WIDTH = 156;
+/** What the client says about the lowest balances that a replay passes through. */
+const SHOCKS: Readonly<Record<string, string>> = {
+  "Balance: 0": "Zero?! Where’s\nmy money?",
+  "Balance: 20": "Only 20?! I’ve\nbeen robbed!",
+};
 
 function Relay({
   facts: { store, lostAcks },
@@ -38,6 +44,17 @@ function Relay({
       <At x={width - 194} y={TOP + 4}>
         <Tray events={outbox ?? []} width={186} height={36} />
       </At>
+      {isResent && !isForChild && (
+        <Chip
+          x={width - 10}
+          y={TOP - 16}
+          anchor="end"
+          text="1st ack was lost"
+          hue="bad"
+          look="solid"
+          size={15}
+        />
+      )}
       <At x={width - 196} y={-4}>
         <Truck />
         {!isResent && <Countdown id={store} label="resend" time={time} x={38} y={-62} size={34} />}
@@ -73,14 +90,15 @@ function Reader({
   board,
 }: Props & { readonly board: number }) {
   const { client } = facts.tellers[0]!;
-  const isBroke = useEnvironment().nodeOf(client)?.outcomes?.latest?.text === "Balance: 0";
+  const seen = useEnvironment().nodeOf(client)?.outcomes?.latest?.text;
+  const shock = SHOCKS[seen ?? ""];
   const bubble = { x: 60, y: MIDDLE - 26, size: 15 };
   return (
     <>
       <Person id={client} x={60} y={MIDDLE + 28} size={104} />
       <Chip x={60} y={MIDDLE + 80} text={client} hue="ink" look="solid" size={13} />
-      {isBroke ? (
-        <Bubble {...bubble} text={"Zero?! Where’s\nmy money?"} size={13} hue="warning" />
+      {shock ? (
+        <Bubble {...bubble} text={shock} size={13} hue="warning" />
       ) : (
         <Speech {...bubble} id={client} />
       )}
@@ -130,9 +148,12 @@ export function CloseUp(all: Props) {
   const scale = all.width > 500 ? 1.5 : 1;
   const width = all.width / scale;
   const props = { ...all, width };
-  const board = facts.closeUp === "relay" ? 0.2 * (width - 330) : (width - 100) / 2;
+  const { isForChild } = useEnvironment();
+  const hasStall = facts.closeUp === "shop" && scale > 1 && !isForChild;
+  const board =
+    facts.closeUp === "relay" ? 0.2 * (width - 330) : (width - 100) / 2 - (hasStall ? 36 : 0);
   // A long backlog comes with a longer balance.
-  const boardWidth = BOARD_WIDTH + (facts.closeUp === "queue" ? 50 : 0);
+  const boardWidth = BOARD_WIDTH + (facts.closeUp === "queue" || facts.closeUp === "shop" ? 50 : 0);
   const [center, right] = [board + boardWidth / 2, board + boardWidth];
   return (
     <At y={all.height - 102 * scale} scale={scale}>
@@ -164,6 +185,11 @@ export function CloseUp(all: Props) {
           <Reader {...props} board={board} />
           <At x={(right + width) / 2} y={MIDDLE}>
             {facts.closeUp === "disk" && <Disk {...props} size={52 * scale} />}
+            {hasStall && (
+              <At y={76}>
+                <Stall width={92} />
+              </At>
+            )}
           </At>
         </>
       )}

@@ -1,0 +1,18 @@
+import { Chip, color } from "../../kit/index.ts";
+
+/** Draws the border between the command side and the read side. It stops at the relay, which crosses it. */
+export function Sides({ width, floor }: { readonly width: number; readonly floor: number }) {
+  const [end, x, gap, size] = width > 500 ? [490, 290, 21, 19] : [300, 186, 14, 13];
+  return (
+    <>
+      <path
+        d={`M4 ${floor + 2} H${end}`}
+        strokeWidth={4}
+        strokeDasharray="12 9"
+        style={{ stroke: color("ink") }}
+      />
+      <Chip x={x} y={floor + 2 - gap} text="Command side ↑" hue="blue" look="solid" size={size} />
+      <Chip x={x} y={floor + 2 + gap} text="Read side ↓" hue="brown" look="solid" size={size} />
+    </>
+  );
+}
