@@ -74,7 +74,15 @@ function Scrap({ leader, follower, grid }: Pair) {
   );
 }
 
-function Log({ train, grid }: { train: Train; grid: Grid }) {
+function Log({
+  train,
+  grid,
+  conflict,
+}: {
+  train: Train;
+  grid: Grid;
+  conflict?: number | undefined;
+}) {
   return (
     <>
       <Track width={grid.width - 4} height={CAR} />
@@ -89,8 +97,9 @@ function Log({ train, grid }: { train: Train; grid: Grid }) {
             width={grid.pitch - 4}
             height={CAR}
             isCommitted={entry.index <= train.commitIndex}
-            conflicts={false}
+            conflicts={entry.index === conflict}
           />
+          {entry.index === conflict && <Text y={50} text="differs" hue="bad" />}
         </At>
       ))}
     </>
@@ -256,6 +265,13 @@ function Picture({ facts, width: fullWidth, height, messages }: PictureProps<Yar
   const pitch = (width - engine - 18) / Math.max(isChecking ? 5 : 7, endOf(leader));
   const grid = { width, engine, pitch, xOf: (index: number) => engine + 9 + (index - 0.5) * pitch };
   const pair = { leader, follower, grid };
+  // A conflict is marked only once the leader has backed up to it.
+  const conflict = follower.log.find(
+    ({ index, term }) =>
+      isChecking &&
+      index === follower.nextIndex &&
+      leader.log.some((own) => own.index === index && own.term !== term),
+  );
   const message = messages.findLast(
     ({ from, to, fate, label }) =>
       fate === "flying" &&
@@ -277,7 +293,7 @@ function Picture({ facts, width: fullWidth, height, messages }: PictureProps<Yar
         <Log train={leader} grid={grid} />
       </At>
       <At y={BOTTOM}>
-        <Log train={follower} grid={grid} />
+        <Log train={follower} grid={grid} conflict={conflict?.index} />
       </At>
       {message && <Delivery key={message.id} {...pair} message={message} isChecking={isChecking} />}
       {leader.baseIndex > 0 && <Scrap {...pair} />}
