@@ -4,7 +4,7 @@ export const lab: LabGuide = {
   about: {
     five: "Each animal has a sign that says where to meet. They write the time on every note, and the latest time wins. But clocks can be wrong!",
     student:
-      "The replicas store one value, and the write with the highest timestamp wins. [Clock skew](term:clock-skew) can make an older write look newer.",
+      "The replicas store one value, and the write with the highest timestamp wins (the tags round it off). [Clock skew](term:clock-skew) can make an older write look newer.",
     expert:
       "The replicas hold a last-write-wins register and replicate asynchronously. Timestamps come from wall clocks or hybrid logical clocks, and you control the [clock skew](term:clock-skew).",
   },
@@ -101,21 +101,6 @@ export const lab: LabGuide = {
   ],
   suggestions: [
     {
-      done: "partition",
-      text: {
-        five: "Draw a line around Owl and Mia. Do all the signs still say the same thing?",
-        student:
-          "Draw a line that separates Alice and replica A from the rest. Do the replicas still agree?",
-      },
-    },
-    {
-      done: "heal",
-      text: {
-        five: "Use “Heal all.” Which note stays on the signs?",
-        student: "Use “Heal all.” Which side’s write survives?",
-      },
-    },
-    {
       done: "clock",
       text: {
         five: "Open “More tools” and pick “One clock ahead” under Faults. Watch the other animals’ times jump.",
@@ -129,6 +114,21 @@ export const lab: LabGuide = {
         five: "Turn off “count up from notes” while Owl’s clock is fast. Whose notes disappear?",
         student:
           "Turn off the hybrid clock while A’s clock is ahead, and watch newer writes lose to older ones.",
+      },
+    },
+    {
+      done: "partition",
+      text: {
+        five: "Draw a line around Owl and Mia. Do all the signs still say the same thing?",
+        student:
+          "Draw a line that separates Alice and replica A from the rest. Do the replicas still agree?",
+      },
+    },
+    {
+      done: "heal",
+      text: {
+        five: "Use “Heal all.” Which note stays on the signs?",
+        student: "Use “Heal all.” Which side’s write survives?",
       },
     },
   ],

@@ -1,4 +1,5 @@
-/** This picture shows a reply that carries a replica's time, and the estimate from adding half of the round trip. */
+/** This picture shows a reply that carries a replica's time, and the estimate from adding half of the round trip. The learner can then make the two directions unequal. */
+import { useState } from "react";
 import type { RoundTrip } from "../../../protocols/hybrid-logical-clocks/round-trip.ts";
 import {
   Arrow,
@@ -7,6 +8,7 @@ import {
   Chip,
   color,
   Emblem,
+  ExampleTag,
   FAINT,
   SCENERY,
   Text,
@@ -15,21 +17,30 @@ import {
   type Hue,
   type PictureProps,
 } from "../kit/index.ts";
+import { Cheer } from "../kit/Cheer.tsx";
+import { Thumb } from "../kit/Thumb.tsx";
+import { createDial } from "../kit/use-dial.ts";
+import { estimate, TENTH } from "./parts/estimate.ts";
 import { readingOf, readout } from "./parts/Shop.tsx";
 
 type Props = PictureProps<RoundTrip>;
 
 const halfOf = ({ sent, received }: RoundTrip): number =>
-  sent === null || received === null ? 0 : (received - sent) / 2;
+  sent === null || received === null ? 0 : Math.round((received - sent) / 2 / TENTH) * TENTH;
+
+const verdictOf = (error: number): string =>
+  error === 0
+    ? "guess: exact"
+    : `guess: ${readout(Math.abs(error))} ${error < 0 ? "slow" : "fast"}`;
 
 /** Draws the estimate as a sum, with each term in its color from the diagram. */
-function Sum({ facts, width, answered }: Props & { readonly answered: number }) {
+function Sum({ facts, width, answer, guess, error }: Props & ReturnType<typeof estimate>) {
   const isWide = width > 500;
   const half = halfOf(facts);
   const terms: readonly { value: number; note: string; hue: Hue; sign?: string }[] = [
-    { value: answered, note: "the reply", hue: "purple", sign: "+" },
+    { value: answer, note: "the reply", hue: "purple", sign: "+" },
     { value: half, note: "half the trip", hue: "orange", sign: "=" },
-    { value: answered + half, note: `now, ± ${readout(half)}`, hue: "good" },
+    { value: guess, note: verdictOf(error), hue: error === 0 ? "good" : "bad" },
   ];
   return terms.map(({ value, note, hue, sign }, i) => (
     <At key={hue} x={width * (0.2 + 0.3 * i)}>
@@ -46,9 +57,16 @@ function Picture(props: Props) {
   const { nodeOf } = useEnvironment();
   const isWide = width > 500;
   const [size, icon] = isWide ? [18, 76] : [13, 46];
-  const [upper, lower, board] = [0.18 * height, 0.56 * height, 0.76 * height];
-  const [left, right] = [0.26 * width, 0.92 * width];
-  const middle = (left + right) / 2;
+  const [upper, lower, board] = [0.22 * height, 0.56 * height, 0.76 * height];
+  const [left, right] = [0.36 * width, 0.85 * width];
+  const [chosen, setChosen] = useState<number | null>(null);
+  const half = halfOf(facts);
+  // There is no trip to divide until the reply arrives, or if A’s clock was set back meanwhile.
+  const outward = half > 0 ? (chosen ?? half) : half;
+  const result = estimate((answered ?? 0) - half, 2 * half, outward);
+  const xOf = (delay: number) => left + ((right - left) * delay) / (2 * half);
+  const middle = half > 0 ? xOf(outward) : (left + right) / 2;
+  const delays = Array.from({ length: (2 * half) / TENTH + 1 }, (_, i) => i * TENTH);
   const progressOf = (from: string, to: string) =>
     messages.find((one) => one.from === from && one.to === to)?.progress ?? 0;
   const out = answered === null ? progressOf("n1", "n2") : 1;
@@ -56,15 +74,6 @@ function Picture(props: Props) {
   const parties = [
     { id: "n2", hue: "ink", y: upper },
     { id: "n1", hue: "orange", y: lower },
-  ] as const;
-  const spans = [
-    { from: middle, y: lower, hue: "orange", text: `half: ${readout(halfOf(facts))}` },
-    {
-      from: left,
-      y: 0.68 * height,
-      hue: "blue",
-      text: `round trip: ${readout(2 * halfOf(facts))}`,
-    },
   ] as const;
   return (
     <>
@@ -87,14 +96,23 @@ function Picture(props: Props) {
       ))}
       {out > 0 && (
         <>
-          <Arrow from={[left, lower]} to={[middle, upper]} progress={out} hue="blue" width={4} />
-          <Chip
-            x={(left + middle) / 2}
-            y={(upper + lower) / 2}
-            text="New price"
+          <Arrow
+            from={[left, lower]}
+            to={[middle, upper]}
+            progress={out}
+            gap={12}
             hue="blue"
-            size={size}
+            width={4}
           />
+          {received !== null && (
+            <Chip
+              x={(left + middle) / 2}
+              y={(upper + lower) / 2}
+              text={readout(outward)}
+              hue="blue"
+              size={size}
+            />
+          )}
         </>
       )}
       {answered !== null && (
@@ -108,8 +126,8 @@ function Picture(props: Props) {
           />
           <Bubble
             x={middle}
-            y={upper - 6}
-            text={`Got it at ${readout(answered)}.`}
+            y={upper - 16}
+            text={`It’s ${readout(result.answer)}.`}
             hue="purple"
             size={size + 3}
           />
@@ -123,27 +141,37 @@ function Picture(props: Props) {
           size={size + 4}
         />
       )}
-      {answered !== null && received !== null && (
+      {half > 0 && (
         <>
-          <path
-            d={`M${middle} ${upper + 12} V${lower}`}
-            strokeWidth={2}
-            strokeDasharray="3 7"
-            style={{ stroke: color("gray") }}
+          <Chip
+            x={(middle + right) / 2}
+            y={(upper + lower) / 2}
+            text={readout(2 * half - outward)}
+            hue="purple"
+            size={size}
           />
-          {spans.map(({ from, y, hue, text }) => (
-            <At key={hue} y={y}>
-              <path
-                d={`M${from} -7 v14 m0 -7 H${right} m0 -7 v14`}
-                strokeWidth={4}
-                style={{ fill: "none", stroke: color(hue) }}
-              />
-              <Chip x={(from + right) / 2} text={text} hue={hue} size={size} />
-            </At>
-          ))}
-          <At y={0.85 * height}>
-            <Sum {...props} answered={answered} />
+          <At y={0.63 * height}>
+            <path
+              d={`M${left} -7 v14 m0 -7 H${right} m0 -7 v14`}
+              strokeWidth={4}
+              style={{ fill: "none", stroke: color("orange") }}
+            />
+            <Chip
+              x={(left + right) / 2}
+              text={`round trip: ${readout(2 * half)}`}
+              hue="orange"
+              size={size}
+            />
           </At>
+          {outward !== half && <ExampleTag x={width - 6} y={board - 14} anchor="end" size={13} />}
+          <At y={0.85 * height}>
+            <Sum {...props} {...result} />
+          </At>
+          <Thumb
+            dial={createDial("The request’s delay", delays, [outward, setChosen], readout)}
+            at={(delay) => [xOf(delay), upper]}
+          />
+          <Cheer when={result.error === -half} />
         </>
       )}
     </>

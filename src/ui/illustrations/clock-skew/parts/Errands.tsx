@@ -1,5 +1,14 @@
 /** Bob's plan in the final challenge: where he checks the price, and where he saves the new one. */
-import { Arrow, Chip, color, Handle, hueOf, SURFACE, useEnvironment } from "../../kit/index.ts";
+import {
+  Arrow,
+  Chip,
+  color,
+  Handle,
+  hueOf,
+  SURFACE,
+  Text,
+  useEnvironment,
+} from "../../kit/index.ts";
 
 /** The shops that Bob checks, for each option in final-challenge.md: nowhere, at B, at C, and at both. */
 const CHECKED: readonly (readonly number[])[] = [[], [0], [1], [0, 1]];
@@ -45,6 +54,20 @@ export function Errands({ xs, ground, curb, width }: ErrandsProps) {
           style={{ fill: SURFACE, stroke: color("blue") }}
         />
       ))}
+      {spots.map(
+        (spot, i) =>
+          i !== chosen &&
+          width > 500 && (
+            <Text
+              key={spot}
+              x={spot}
+              y={y + 27}
+              text={["at B", "at C", "later"][i]!}
+              size={14}
+              hue="blue"
+            />
+          ),
+      )}
       <Arrow
         from={[width * (chosen === 0 ? 0.46 : 0.54), y]}
         to={[x, y]}
