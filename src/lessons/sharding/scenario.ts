@@ -15,7 +15,6 @@ import {
 } from "#sdk";
 import { clientConfig, clientNode, keys } from "../../protocols/sharding/client.ts";
 import {
-  batches,
   ceiling,
   crowd,
   hall,
@@ -24,6 +23,7 @@ import {
   modulo,
   partitions,
   scan,
+  shardKey,
 } from "../../protocols/sharding/crowds.ts";
 import {
   depot,
@@ -161,7 +161,7 @@ export const scenario = lesson({
     localIndexes,
     globalIndex,
     indexWrite,
-    batches,
+    shardKey,
   ],
   dashboard: ["capacity", "map"],
   operations: [...dataOperations, { f: "move", label: "move", arguments: ["key", "value"] }],

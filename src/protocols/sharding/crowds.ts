@@ -164,7 +164,7 @@ function hallIn(loads: Loads, world: World): Illustration<Hall> {
   return {
     type: "illustration",
     name: "sharding/hall",
-    title: "Who has the longest line?",
+    title: "Which shard is the busiest?",
     facts: {
       shards: ids.map((one) => ({
         id: one,
@@ -216,11 +216,8 @@ export const scan = sortingOf(
 );
 
 export interface Joining {
-  /** What the numbered boxes stand for. */
-  readonly unit: "keys" | "partitions";
   /** The index of each box's shard, before and after a shard is added. */
   readonly boxes: readonly { readonly before: number; readonly after: number }[];
-  readonly captions: readonly [before: string, after: string];
 }
 
 /** Twenty boxes are one full cycle for four and five shards. */
@@ -232,25 +229,16 @@ export const modulo = figureMetric("modulo", (): Illustration<Joining> => ({
   name: "sharding/joining",
   title: "What if the remainder picked the shard?",
   facts: {
-    unit: "keys",
     boxes: BOXES.map((key) => ({ before: key % 4, after: key % 5 })),
-    captions: ["key mod 4", "key mod 5"],
   },
 }));
 
-/** Shows a fifth shard taking one of twenty fixed partitions from each of the others. */
-export const partitions = figureMetric("partitions", (): Illustration<Joining> => ({
+/** Lets the learner move some of twenty fixed partitions to a fifth shard. */
+export const partitions = figureMetric("partitions", (): Illustration<null> => ({
   type: "illustration",
-  name: "sharding/joining",
-  title: "What if the directory assigned 20 fixed partitions?",
-  facts: {
-    unit: "partitions",
-    boxes: BOXES.map((i) => ({
-      before: Math.floor(i / 5),
-      after: i % 5 === 4 ? 4 : Math.floor(i / 5),
-    })),
-    captions: ["Five partitions each", "Four each"],
-  },
+  name: "sharding/partitions",
+  title: "Which partitions should the new shard take?",
+  facts: null,
 }));
 
 export interface Ceiling {
@@ -273,9 +261,9 @@ export const ceiling = figureMetric("ceiling", (world): Illustration<Ceiling> =>
   };
 });
 
-export const batches = figureMetric("batches", (): Illustration<null> => ({
+export const shardKey = figureMetric("shard-key", (): Illustration<null> => ({
   type: "illustration",
-  name: "sharding/batches",
-  title: "The 24 newest packages, colored by shard",
+  name: "sharding/shard-key",
+  title: "Where do the 12 newest packages go?",
   facts: null,
 }));

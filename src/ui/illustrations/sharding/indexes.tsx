@@ -33,7 +33,22 @@ function changeAt(
 const askedIn = (facts: Indexes) =>
   facts.counters.filter((counter) => counter.list?.city === facts.city || changeAt(counter, facts));
 
-function Picture({ facts, width, height }: PictureProps<Indexes>) {
+/** Returns the shards as they are once the panda's move, if there is one, has been written. */
+function afterMove({ counters, city, destination }: Indexes): Indexes["counters"] {
+  if (destination === null) return counters;
+  const keysOf = (list: { readonly city: string; readonly keys: readonly string[] }) =>
+    list.city === destination
+      ? [...list.keys, PANDA]
+      : list.keys.filter((key) => list.city !== city || key !== PANDA);
+  return counters.map(({ rows, list, ...counter }) => ({
+    ...counter,
+    rows: rows.map((row) => (row.key === PANDA ? { ...row, city: destination } : row)),
+    list: list && { ...list, keys: keysOf(list) },
+  }));
+}
+
+function Picture({ facts: before, width, height }: PictureProps<Indexes>) {
+  const facts = { ...before, counters: afterMove(before) };
   const isWide = width > 500;
   const [track, booth] = [width / 4, 0.56 * height];
   const [inner, step, size] = isWide ? [track - 40, 36, 17] : [track - 16, 24, 13];
@@ -112,7 +127,7 @@ function Picture({ facts, width, height }: PictureProps<Indexes>) {
         );
       })}
       <Person
-        look={6}
+        id="c1"
         mood={asked.length > 1 ? "worried" : "happy"}
         x={width / 2}
         y={0.9 * height}

@@ -1,57 +1,23 @@
-/** The same keys or partitions, before and after a shard is added. */
+/** The same keys, before and after a shard is added. */
 import type { Joining } from "../../../protocols/sharding/crowds.ts";
 import {
   At,
   Chip,
   color,
-  EDGE,
   Explained,
   SURFACE,
   Text,
-  tint,
   type Drawing,
-  type Hue,
   type PictureProps,
 } from "../kit/index.ts";
 import { Booth, hueOfShard, Card, Room } from "./parts/Booth.tsx";
 
 const SHARDS = 4;
 
-const summary = ({ boxes, unit }: Joining) =>
-  `${boxes.filter(({ before, after }) => before !== after).length} of ${boxes.length} ${unit} move`;
-
-interface CrateProps {
-  readonly width: number;
-  readonly height: number;
-  readonly hue: Hue;
-}
-
-/** Draws a partition as a crate with many cards sticking out of it, centered on the origin. */
-function Crate({ width, height, hue }: CrateProps) {
-  const rim = -0.2 * height;
-  return (
-    <>
-      {[-1, 0, 1].map((i) => (
-        <At key={i} x={0.27 * width * i} y={rim} rotate={10 * i}>
-          <Card width={0.32 * width} height={0.52 * height} />
-        </At>
-      ))}
-      <path
-        d={`M${-width / 2} ${rim} h${width} l-3 ${0.7 * height} h${6 - width} Z`}
-        strokeWidth={1.8}
-        style={{ fill: tint(hue, 0.45), stroke: EDGE }}
-      />
-      <path
-        d={`M${2 - width / 2} ${rim + 2} h${width - 4}`}
-        strokeWidth={2}
-        style={{ stroke: color(hue) }}
-      />
-    </>
-  );
-}
+const summary = ({ boxes }: Joining) =>
+  `${boxes.filter(({ before, after }) => before !== after).length} of ${boxes.length} keys move`;
 
 function Picture({ facts, width, height }: PictureProps<Joining>) {
-  const { captions } = facts;
   const boxes = facts.boxes.map((box, key) => ({ ...box, key }));
   const isWide = width > 500;
   const [track, half] = [width / (SHARDS + 1), height / 2];
@@ -64,9 +30,7 @@ function Picture({ facts, width, height }: PictureProps<Joining>) {
         y={17}
         size={isWide ? 18 : 14}
         text={
-          row === 0
-            ? `Before: ${captions[0].toLowerCase()}`
-            : `After: ${captions[1].toLowerCase()} (${summary(facts)})`
+          row === 0 ? `Before: key mod ${count}` : `After: key mod ${count} (${summary(facts)})`
         }
       />
       {row === 0 && (
@@ -88,7 +52,7 @@ function Picture({ facts, width, height }: PictureProps<Joining>) {
           width={track - 6}
           height={half - 42}
         >
-          {facts.unit === "keys" && isWide && <Text y={13} text={`remainder ${i}`} />}
+          {isWide && <Text y={13} text={`remainder ${i}`} />}
           {boxes
             .filter(({ before, after }) => (row === 0 ? before : after) === i)
             .map(({ key, before }, n) => (
@@ -97,23 +61,13 @@ function Picture({ facts, width, height }: PictureProps<Joining>) {
                 x={((n % 2) - 0.5) * (box + 2)}
                 y={half - 80 - (tall + 2) * (Math.floor(n / 2) + 0.5)}
               >
-                <Explained
-                  as={
-                    facts.unit !== "keys" && "Partition: a fixed group of keys that move together"
-                  }
-                >
-                  {facts.unit === "keys" ? (
-                    <Card
-                      text={String(key)}
-                      width={box}
-                      height={tall}
-                      size={isWide ? 18 : 13}
-                      hue={hueOfShard(`s${before + 1}`)}
-                    />
-                  ) : (
-                    <Crate width={box} height={tall} hue={hueOfShard(`s${before + 1}`)} />
-                  )}
-                </Explained>
+                <Card
+                  text={String(key)}
+                  width={box}
+                  height={tall}
+                  size={isWide ? 18 : 13}
+                  hue={hueOfShard(`s${before + 1}`)}
+                />
                 {row === 1 && before !== i && (
                   <Explained as="Moved: its color shows the shard that it came from">
                     <At x={0.35 * box} y={-0.36 * tall} scale={isWide ? 1 : 0.65}>
