@@ -67,7 +67,7 @@ at 1.8s crash n1`;
   expect(isOver).toBe(false);
 });
 
-test("only k = 4 fills the house within the toy's budget of 110 copies", () => {
+test("only k = 4 fills the house within the toy's budget of 110 pushes", () => {
   const winners = [1, 2, 3, 4, 5, 6].filter((k) => {
     const run = play(scenario, `seed 104; set members 20; set k ${k}; rule anti-entropy off`, 9);
     const { fans, cost } = (figureOf(run, "bill") as Illustration<Venues>).facts;

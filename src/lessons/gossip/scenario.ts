@@ -1,5 +1,5 @@
 /** A fully connected cluster of up to 1,000 nodes that spread an update by gossip. */
-import { lesson, SECOND, DEFAULT_FAULTS, numberOf } from "#sdk";
+import { fixedPicture, lesson, SECOND, DEFAULT_FAULTS, numberOf } from "#sdk";
 import { illustrations } from "../../protocols/epidemic/crowd.ts";
 import { groups, infections } from "../../protocols/epidemic/figure.ts";
 import { everyoneHears, nothingForgotten } from "../../protocols/epidemic/invariants.ts";
@@ -38,6 +38,11 @@ const variantFor = (count: number) => ({
   ...(count <= FANS.length && SMALL_CLUSTER),
 });
 
+const showtime = fixedPicture("showtime", {
+  name: "gossip/showtime",
+  title: "How many rounds until everyone knows?",
+});
+
 export const scenario = lesson({
   id: "gossip",
   childNames: childWords,
@@ -51,7 +56,7 @@ export const scenario = lesson({
     "everyone-hears": ["Some nodes missed the update", "Someone missed the news!"],
     "nothing-forgotten": ["Every copy of an update was lost", "Everyone forgot the news!"],
   },
-  metrics: [spreading, groups, infections, ...illustrations],
+  metrics: [spreading, groups, infections, showtime, ...illustrations],
   faults: { ...DEFAULT_FAULTS, loss: 0.5, duplication: 0.3, drift: 0, down: 5 },
   renderers: { [MEMBER]: memberRenderer },
   legend: epidemicLegend,

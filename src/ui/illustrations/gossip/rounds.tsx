@@ -222,10 +222,10 @@ function Picture(props: PictureProps<Rounds>) {
           <Chart {...props} height={height - PEERS} hasPhases={false} />
         </At>
         {dialFor(FAN_OUT) ? (
-          <At x={isWide ? 200 : 24} y={PEERS - 13}>
+          <At x={isWide ? 200 : 16} y={PEERS - 13}>
             <FanOut
-              pitch={isWide ? 52 : 34}
-              size={isWide ? 24 : 20}
+              pitch={isWide ? 52 : 40}
+              size={isWide ? 24 : 18}
               alsoAsks={race.mode === "push-pull"}
             />
           </At>

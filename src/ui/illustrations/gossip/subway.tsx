@@ -165,7 +165,7 @@ function Picture(props: Props) {
         <Chip x={width / 2} y={0.5 * height} text="No signal" hue="bad" look="solid" size={font} />
       )}
       {latest?.result === "asked" && (
-        <Chip x={width / 2} y={0.5 * height} text="Any news?" hue="orange" size={font} />
+        <Bubble x={portOf(RIDERS[0]!, props)[0]} y={0.63 * height} text="Any news?" size={font} />
       )}
       {facts.fans.map((fan) => (
         <At

@@ -26,7 +26,7 @@ import { School, Snowman, Stage } from "./parts/Venue.tsx";
 /** In a tall picture, a group of at most this many has its names shown. */
 const MAX_NAMED = 3;
 
-/** The most copies that the toy may send. */
+/** The most pushes that the toy may send. */
 const BUDGET = 110;
 
 /** Groups the fans by their update, oldest first. The first group has none. */
@@ -61,7 +61,7 @@ function Cost({ facts: { cost, fans, isOver }, width, height }: PictureProps<Ven
       <Text
         x={22}
         anchor="start"
-        text={isWide ? `${isForChild ? "Tries:" : "Stop at k ="} ${cost.k}` : `${cost.k}`}
+        text={isWide ? `${isForChild ? "Tries:" : "Stop after k ="} ${cost.k}` : `${cost.k}`}
         size={17}
       />
       {dial && (
@@ -78,7 +78,7 @@ function Cost({ facts: { cost, fans, isOver }, width, height }: PictureProps<Ven
         text={
           isForChild
             ? `${cost.sent} call${plural}`
-            : `${verdict} ${cost.sent} of ${BUDGET}${isWide ? " copies" : ""}`
+            : `${verdict} ${cost.sent} of ${BUDGET}${isWide ? " pushes" : ""}`
         }
         hue={isWon ? "good" : cost.sent > BUDGET ? "bad" : "orange"}
         size={isWide ? 20 : 14}
@@ -134,7 +134,7 @@ function Picture(props: PictureProps<Venues>) {
       />
       <path
         d={`M0 ${horizon - 8} H${width} V${height - 14} q0 14 -14 14 H14 q-14 0 -14 -14 Z`}
-        style={{ fill: isForChild ? SCENERY.stone : SCENERY.grass }}
+        style={{ fill: isForChild ? SURFACE : SCENERY.grass }}
       />
       {groups.map(({ news, isOpen, members }, g) => {
         const hue = news ? hueOf(news.city) : "gray";

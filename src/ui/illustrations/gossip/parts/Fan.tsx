@@ -7,7 +7,6 @@ import {
   color,
   EDGE,
   Emblem,
-  Explained,
   hueOf,
   Mark,
   Person,
@@ -86,9 +85,7 @@ export function FanWithPhone({ fan, audience, size, isHidden = false }: FanProps
         )}
       </At>
       {state === "removed" && !isForChild && (
-        <Explained as="Bored: a removed fan">
-          <Emblem name="zzz" x={0.47 * size} y={-0.25 * size} size={0.4 * size} />
-        </Explained>
+        <Emblem name="zzz" x={0.47 * size} y={-0.25 * size} size={0.4 * size} />
       )}
       {isHidden && <Mark kind="unknown" x={0.47 * size} y={0.2 * size} size={0.42 * size} />}
       {state === "down" && <Mark kind="cross" x={0.45 * size} y={0.1 * size} />}
