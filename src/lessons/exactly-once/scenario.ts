@@ -124,6 +124,8 @@ export const scenario = lesson({
     bank: "Owl",
     ID: "Note",
     "Did the payment go through?": "Did the coins move?",
+    "Retries with IDs": "Notes with numbers",
+    "Retries without IDs": "Notes without numbers",
     "All in one write": "One stamp",
     "Two writes": "One at a time",
     "Three writes": "One at a time",

@@ -206,6 +206,13 @@ function bankAfter(
   };
 }
 
+/** Names the design in use, once the clients retry. */
+function titleOf({ customers, bank, isLab }: Street): string {
+  if (isLab) return "Did the payment go through? (latest tries)";
+  if (customers.some(({ givesUp }) => givesUp)) return "Did the payment go through?";
+  return bank.ids ? "Retries with IDs" : "Retries without IDs";
+}
+
 const { defineMetric } = defineChecks();
 
 /** Creates a picture of these clients and the bank. With `isTimeline`, it draws the first client's attempts to scale. */
@@ -225,18 +232,21 @@ export const street = (
       retapped: retappedAfter(retapped, cast, world),
     }),
     read: () => [],
-    figure: (history, world): Illustration<Street> => ({
-      type: "illustration",
-      name: isTimeline ? "exactly-once/patience" : "exactly-once/street",
-      title: `Did the payment go through?${isLab ? " (latest tries)" : ""}`,
-      facts: {
+    figure(history, world): Illustration<Street> {
+      const facts = {
         customers: cast.map((client) => customerOf(client, history, isLab, world)),
         isLab,
         outage: history.outage,
         timeout: numberOf(world.settings.parameters["resend"]),
         bank: bankAfter(history, showsWrites, isLab, world),
-      },
-    }),
+      };
+      return {
+        type: "illustration",
+        name: isTimeline ? "exactly-once/patience" : "exactly-once/street",
+        title: isTimeline ? "How long should Bob wait?" : titleOf(facts),
+        facts,
+      };
+    },
   });
 
 /** The copies of one client's payment, and how many of them the bank paid. */
@@ -282,7 +292,7 @@ const stream = (id: string, isAtomic: boolean) =>
   figureMetric(id, (): Illustration<boolean> => ({
     type: "illustration",
     name: "exactly-once/stream",
-    title: `Adding 10 + 20 with ${isAtomic ? "a transaction" : "separate writes"}`,
+    title: `Adding up payments with ${isAtomic ? "a transaction" : "separate writes"}`,
     facts: isAtomic,
   }));
 

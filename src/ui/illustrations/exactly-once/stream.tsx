@@ -1,6 +1,8 @@
-/** A what-if: a stream processor adds up two payments, and crashes while it saves the second. */
+/** A puzzle: the learner steps a stream processor through three payments, and chooses when it crashes. */
+import { useState } from "react";
 import {
   At,
+  Bubble,
   Chip,
   color,
   EDGE,
@@ -8,101 +10,155 @@ import {
   ExampleTag,
   Explained,
   Panel,
+  Person,
   SCENERY,
   Text,
   tint,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { Button } from "../kit/Button.tsx";
+import { Cheer } from "../kit/Cheer.tsx";
+import { crash, isFinished, NEW_ADDER, PAYMENTS, step, TARGET, TRUE_TOTAL } from "./parts/adder.ts";
+import type { Adder } from "./parts/adder.ts";
 
-const PAYMENTS = [10, 20];
-
-/** Returns the comic's three panels, with or without a transaction. */
-const momentsOf = (isAtomic: boolean) => [
-  { title: "Add the 10", total: 10, note: "both saved" },
-  {
-    title: "Add the 20,\nand crash",
-    total: isAtomic ? 10 : 30,
-    note: isAtomic ? "neither saved" : "offset not saved",
-  },
-  {
-    title: "Restart, and\nredo the 20",
-    total: isAtomic ? 30 : 50,
-    note: isAtomic ? "20 added once" : "20 added twice",
-  },
-];
+const WIDE = { font: 20, cell: 112, figure: 96, button: 54 };
+const NARROW = { font: 13, cell: 66, figure: 62, button: 44 };
 
 /** Draws the list of payments, with a flag after the ones that are done. */
-function List({ done, cell }: { readonly done: number; readonly cell: number }) {
+function List({ adder, cell, font }: { adder: Adder; cell: number; font: number }) {
   return (
     <>
-      {PAYMENTS.map((amount, i) => (
-        <At key={amount} x={cell * (i - 0.5)}>
-          <circle
-            r={0.38 * cell}
-            strokeWidth={2}
-            style={{ fill: i < done ? tint("gray") : SCENERY.sun, stroke: EDGE }}
-          />
-          <Text text={String(amount)} size={0.36 * cell} weight={800} />
-        </At>
-      ))}
-      <Explained as="Offset: the saved place in the list, just before the next payment">
-        <At x={cell * (done - 1)}>
-          <path
-            d={`M0 ${0.32 * cell} V${-0.5 * cell}`}
-            strokeWidth={4}
-            style={{ stroke: color("indigo") }}
-          />
-          <Chip
-            x={4}
-            y={-0.38 * cell - 13}
-            anchor="end"
-            text="offset"
-            hue="indigo"
-            look="solid"
-            size={13}
-          />
-        </At>
-      </Explained>
+      {PAYMENTS.map((amount, i) => {
+        const count = adder.counts[i]!;
+        return (
+          <At key={amount} x={cell * (i + 0.5)}>
+            <circle
+              r={0.34 * cell}
+              strokeWidth={2}
+              style={{
+                fill: count === 0 ? SCENERY.sun : tint(count > 1 ? "bad" : "good"),
+                stroke: EDGE,
+              }}
+            />
+            <Text text={String(amount)} size={0.3 * cell} weight={800} />
+            {count > 0 && (
+              <Chip
+                y={0.34 * cell + font + 2}
+                text={`${count}×`}
+                hue={count > 1 ? "bad" : "good"}
+                look={count > 1 ? "solid" : "soft"}
+                size={font}
+              />
+            )}
+          </At>
+        );
+      })}
+      <At x={cell * adder.offset}>
+        <path
+          d={`M0 ${0.34 * cell} V${-0.34 * cell - 8}`}
+          strokeWidth={4}
+          style={{ stroke: color("indigo") }}
+        />
+        <Explained as="Offset: the saved place in the list, just before the next payment">
+          <Chip y={-0.34 * cell - font - 2} text="offset" hue="indigo" look="solid" size={font} />
+        </Explained>
+      </At>
     </>
   );
 }
 
-function Picture({ facts: isAtomic, width, height }: PictureProps<boolean>) {
-  const [size, cell] = width < 500 ? [13, 50] : [22, 84];
-  const column = (width - 8) / 3;
-  const verdict = isAtomic ? "good" : "bad";
+function robotSays(adder: Adder, isAtomic: boolean): string {
+  const amount = PAYMENTS[adder.offset];
+  if (isFinished(adder)) return "All done!";
+  if (adder.hasJustCrashed) return `Where was I? The\noffset says ${amount} is next.`;
+  if (!adder.isHalfway) return `The ${amount} is next.`;
+  return isAtomic
+    ? `I added the ${amount}, but\nnothing is saved yet.`
+    : `I saved the total,\nbut not the offset.`;
+}
+
+function carolSays(adder: Adder, isAtomic: boolean): string {
+  if (!isFinished(adder)) return `I earned ${TRUE_TOTAL}.`;
+  if (adder.total === TRUE_TOTAL)
+    return isAtomic ? "Exactly right!" : "Exactly right.\nCrash it harder!";
+  return adder.total === TARGET
+    ? `I owe tax\non ${TARGET}?!`
+    : `Wrong, but\nnot ${TARGET}. Try again!`;
+}
+
+function nextStepOf({ offset, isHalfway }: Adder, isAtomic: boolean): string {
+  if (!isHalfway) return `Add the ${PAYMENTS[offset]}`;
+  return isAtomic ? "Save both" : "Save offset";
+}
+
+function Game({ facts: isAtomic, width, height }: PictureProps<boolean>) {
+  const [adder, setAdder] = useState(NEW_ADDER);
+  const { font, cell, figure, button } = width > 500 ? WIDE : NARROW;
+  const isDone = isFinished(adder);
+  const isWrong = adder.counts.some((count) => count > 1);
+  const [floor, middle] = [0.42 * height, 0.63 * height];
+  const size = { width: 0.3 * width, height: button };
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
-      <ExampleTag x={width - 10} y={18} anchor="end" size={13} />
-      {momentsOf(isAtomic).map(({ title, total, note }, i) => (
-        <At key={title} x={4 + column * (i + 0.5)}>
-          <Panel
-            x={3 - column / 2}
-            y={38}
-            width={column - 6}
-            height={height - 48}
-            hue={i === 2 ? verdict : undefined}
-          />
-          <Text y={0.19 * height} text={title} size={size} />
-          <Emblem name={i === 1 ? "collision" : "robot"} y={0.36 * height} size={cell} />
-          <At y={0.62 * height}>
-            <List done={i === 2 ? 2 : 1} cell={cell} />
-          </At>
-          <Chip
-            y={0.79 * height}
-            text={`Total: ${total}`}
-            hue={i === 2 ? verdict : "indigo"}
-            look={i === 2 ? "solid" : "soft"}
-            size={size + 4}
-          />
-          <Text y={0.9 * height} text={note} hue={i === 0 ? "gray" : verdict} size={size} />
+      <ExampleTag x={0.52 * width} y={floor - 16} anchor="middle" size={13} />
+      <Cheer when={!isAtomic && isDone && adder.total === TARGET} />
+      <At x={0.24 * width} y={floor - figure / 2 - 4}>
+        <Emblem name="robot" size={figure} />
+        {adder.hasJustCrashed && <Emblem name="collision" x={-0.8 * figure} size={0.8 * figure} />}
+        <Bubble y={-figure / 2 - 4} text={robotSays(adder, isAtomic)} size={font} />
+      </At>
+      <At x={0.8 * width} y={floor - figure / 2 - 4}>
+        <Person id="carol" size={figure} mood={isWrong ? "sad" : "happy"} />
+        <Bubble y={-figure / 2 - 4} text={carolSays(adder, isAtomic)} size={font} />
+      </At>
+      <Panel x={8} y={floor} width={width - 16} height={0.4 * height} />
+      <At x={0.1 * width} y={middle - 4}>
+        <List adder={adder} cell={cell} font={font} />
+      </At>
+      <g aria-live="polite">
+        <Text x={0.82 * width} y={middle - 2.4 * font} text="Total on disk" size={font} />
+        <Text
+          x={0.82 * width}
+          y={middle + 0.5 * font}
+          text={String(adder.total)}
+          hue={isWrong ? "bad" : "good"}
+          size={3.2 * font}
+          weight={800}
+        />
+      </g>
+      <At y={0.91 * height}>
+        {!isDone && (
+          <>
+            <At x={0.18 * width}>
+              <Button
+                label={nextStepOf(adder, isAtomic)}
+                {...size}
+                onPress={() => setAdder(step(adder, isAtomic))}
+              >
+                <Text text={nextStepOf(adder, isAtomic)} size={font + 2} />
+              </Button>
+            </At>
+            <At x={0.5 * width}>
+              <Button label="Crash it" {...size} onPress={() => setAdder(crash(adder))}>
+                <Text text="Crash it" size={font + 2} />
+              </Button>
+            </At>
+          </>
+        )}
+        <At x={0.82 * width}>
+          <Button label="Start over" {...size} onPress={() => setAdder(NEW_ADDER)}>
+            <Text text="Start over" size={font + 2} />
+          </Button>
         </At>
-      ))}
+      </At>
     </>
   );
 }
+
+/** Gives each design a game of its own. */
+const Picture = (props: PictureProps<boolean>) => <Game key={String(props.facts)} {...props} />;
 
 export default {
   sizes: [
@@ -110,8 +166,6 @@ export default {
     [370, 330],
   ],
   describe: ({ facts }) =>
-    momentsOf(facts)
-      .map(({ title, total, note }) => `${title}: ${note}, total ${total}.`)
-      .join(" "),
+    `A program adds up payments of ${PAYMENTS.join(", ")}. It saves its total and its offset ${facts ? "together" : "separately"}. Buttons run its next step or crash it.`,
   Picture,
 } satisfies Drawing<boolean>;

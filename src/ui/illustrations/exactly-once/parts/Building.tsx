@@ -7,6 +7,7 @@ import {
   Clickable,
   color,
   EDGE,
+  Emblem,
   Explained,
   Head,
   Mark,
@@ -218,8 +219,8 @@ function Writes({ bank: { changes, isAtomic, ids, keepsIdsInMemory }, width, hei
           />
           <Mark
             kind={CHANGES[state].mark}
-            x={height > 100 ? boxWidth / 2 : boxWidth - 7}
-            y={height - 5}
+            x={height > 100 || width <= 180 ? boxWidth / 2 : boxWidth - 7}
+            y={width > 180 ? height - 5 : height + 4}
             size={width > 180 ? 20 : 14}
           />
         </At>
@@ -301,6 +302,9 @@ export function Building({
           size={roof > 60 ? 22 : 15}
           weight={800}
         />
+      )}
+      {status === "crashed" && !isShut && !isForChild && (
+        <Emblem name="collision" x={0.8 * width} y={0.55 * roof} size={roof} />
       )}
       {isShut ? (
         <Mark kind="unknown" x={width / 2} y={height / 2} size={64} />

@@ -1,0 +1,23 @@
+/** Tests what crashes do to the stream processor's total. */
+import { expect, test } from "vitest";
+import { crash, isFinished, NEW_ADDER, step, TARGET, TRUE_TOTAL } from "./adder.ts";
+
+/** Plays the moves, in which “s” is a step and “x” is a crash. */
+const play = (moves: string, isAtomic: boolean) =>
+  moves
+    .split("")
+    .reduce((adder, move) => (move === "x" ? crash(adder) : step(adder, isAtomic)), NEW_ADDER);
+
+test("a crash between two separate writes counts a payment twice", () => {
+  const adder = play("sxsssxssss", false);
+  expect(adder).toMatchObject({ total: TARGET, counts: [2, 2, 1] });
+  expect(isFinished(adder)).toBe(true);
+});
+
+test("a crash between payments is harmless", () => {
+  expect(play("xssxssxss", false).total).toBe(TRUE_TOTAL);
+});
+
+test("with a transaction, the same crashes count each payment once", () => {
+  expect(play("sxsssxssss", true)).toMatchObject({ total: TRUE_TOTAL, counts: [1, 1, 1] });
+});
