@@ -57,6 +57,7 @@ function Charts({ series, width, height }: Size & { series: ReturnType<typeof se
     <At key={names.join()} x={((i % columns) + 0.5) * wide} y={Math.floor(i / columns) * tall}>
       <Panel
         x={2 - wide / 2}
+        y={0}
         width={wide - 4}
         height={tall - 4}
         hue={hasSpike ? "bad" : undefined}

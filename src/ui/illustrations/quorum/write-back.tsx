@@ -144,7 +144,7 @@ function Picture({ width, height }: PictureProps<null>) {
           </Machine>
           {!reading && !fresh.includes(i) && (
             <Pressable label={`Repair ${"ABCDE"[i]}`} onPress={() => setFresh([...fresh, i])}>
-              <rect x={-body / 2} y={-tall / 2} width={body} height={tall} fill="transparent" />
+              <rect x={-body / 2} y={-tall / 2} width={body} height={tall} fillOpacity={0} />
               <At y={trayY - replicaY}>
                 <Panel x={-body / 2} y={-size - 1} width={body} height={2 * size + 2} hue="blue" />
                 <Text text="Repair" size={size} />

@@ -126,10 +126,12 @@ export function Car({
   width,
   height,
 }: CarProps) {
-  const { isForChild } = useEnvironment();
+  const { isForChild, measure } = useEnvironment();
   const [right, low, hue] = [width / 2, height / 2, hueOf(term)];
   const ink = isCommitted ? SURFACE : "var(--ink)";
   const isWide = width > 50;
+  // Only the lab has names that are too long for a car.
+  const fits = (size: number) => text.length < 6 || measure(text, size) <= width;
   return (
     <>
       {!isForChild && (
@@ -153,8 +155,8 @@ export function Car({
       )}
       <Text
         y={isFlat ? low - 11 : isForChild ? 0 : isWide ? -9 : -7.5}
-        text={text}
-        size={isWide && !isFlat ? 16 : 13}
+        text={fits(13) ? text : `${text.slice(0, 4)}…`}
+        size={isWide && !isFlat && fits(16) ? 16 : 13}
         fill={ink}
       />
       {!isForChild && !isFlat && (
