@@ -60,11 +60,13 @@ export function Blanks({ choices, tried }: BlanksProps) {
               style={{ width: `${Math.max(2, entry.length) + 1.5}ch` }}
               onChange={({ target }) => {
                 const next = form.current!.querySelectorAll("input")[i + 1];
-                if (takesDigits && /^\d$/.test(target.value)) {
+                // The commas and spaces that people type between digits don't belong in a blank.
+                const value = takesDigits ? target.value.replaceAll(/\D/g, "") : target.value;
+                if (takesDigits && value.length === 1) {
                   next?.focus();
                   next?.select();
                 }
-                setEntries(entries.with(i, target.value));
+                setEntries(entries.with(i, value));
                 setWrong(false);
                 player.role!.dismissReply();
               }}
