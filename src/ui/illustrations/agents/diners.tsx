@@ -35,7 +35,7 @@ const SEATINGS = [
   { hue: "bad", mood: "sad", mark: "cross", meaning: "Wrong: printed with at least one mistake" },
   {
     hue: "gray",
-    mood: "neutral",
+    mood: "waiting",
     mark: null,
     meaning: "Failed: the agent gave up, so nothing was printed",
   },

@@ -51,10 +51,9 @@ const STATES = {
   skipped: OPEN,
   missed: OPEN,
   "timed-out": {
-    name: "Half-open",
-    angle: 12,
+    ...OPEN,
     hue: "warning",
-    news: "The test call timed out, so the breaker reopens.",
+    news: "The half-open test timed out, so it opens again.",
   },
   served: {
     name: "Closed",
