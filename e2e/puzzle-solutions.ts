@@ -298,7 +298,7 @@ export const SOLUTIONS: Readonly<Record<string, readonly [beat: string, ...moves
     "Crash the bakery",
     "Heal the partition",
   ],
-  "two-generals/tcp": ["8.1", "Capture ack 2", "Capture ack 2 again"],
+  "two-generals/tcp": ["5.3", "Capture ack 2", "Capture ack 2 again"],
   "swim/thousand": ["3.5", ["Periods", "10"], "Spread the news"],
   "two-phase-commit/copies": ["7.1", ["Copies to wait for", "2"], "Try the worst crash"],
   "vector-clocks/alibi": ["3.4", ["Entry 1", "3"], ["Entry 3", "0"], ["Entry 2", "3"]],
