@@ -32,7 +32,7 @@ const PARTS: readonly Part[] = [
   },
   {
     name: "exercise",
-    scene: "2.2",
+    scene: "3.5",
     shown: (page) => page.getByRole("region", { name: "Your turn" }),
   },
   {
