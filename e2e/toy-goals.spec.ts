@@ -46,8 +46,10 @@ test("a toy that plays by itself reports its outcome when it reaches its end", a
   const goals = page.getByRole("region", { name: "Goals" });
   const reader = new Reader(page);
   await page.goto("./#/load-balancing?scene=3.2");
-  await reader.button("Next").waitFor();
-  await page.evaluate(() => window.netsplit.ready);
+  // While the beat is playing, Next only skips to its end.
+  await reader.waitForBeat(
+    "The balancer switches to least connections. A’s count is the highest, so A gets nothing new.",
+  );
   await reader.button("Next").click();
   await expect(goals).toContainText("Goals: 0 of");
   await expect(goals).not.toContainText("How this run ends");
