@@ -227,6 +227,12 @@ function Exchange({
         .replace(/^n\d:\d+: insert story (\w+).*/, "type $1"),
     }));
   const operations = isOpBased && isPair ? operationsIn(shown) : [];
+  // With three replicas, an operation between the top two is labeled where the sign would go.
+  const isGapUsed =
+    operations.length > 0 ||
+    (isOpBased &&
+      !isPair &&
+      shown.some(({ from, to }) => [from, to].every((id) => ids.slice(0, 2).includes(id))));
   const inside = { width: board.width - 16, height: board.height - HEADING - 11, ids };
   const edge = (i: number, dx: number, dy: number): Point => [
     tops[i]![0] + dx * board.width,
@@ -344,7 +350,7 @@ function Exchange({
           width={width - 2 * board.width - (isWide ? 40 : 12)}
           row={inside.height / 4}
         />
-        {hasSign && !opened && !race && operations.length === 0 && deciding === null && (
+        {hasSign && !opened && !race && !isGapUsed && deciding === null && (
           <Agreement
             isMatch={isMatch}
             isWelcome={isMatch && !isOversold && !isGarbled(replicas)}
