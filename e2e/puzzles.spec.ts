@@ -77,7 +77,7 @@ test("a puzzle keeps the focus between moves, and keeps its solution after a res
 test.describe("a drag in a puzzle", () => {
   test.use({ hasTouch: true, contextOptions: { reducedMotion: "reduce" } });
 
-  test("makes one move, and none if Escape cancels it", async ({ page }) => {
+  test("makes its move, unless Escape cancels it", async ({ page }) => {
     const picture = page.locator("#stage [data-illustration]");
     await page.goto("./#/crdt?scene=3.5");
     const copy = await centerOf(picture.getByRole("button", { name: "Merge A’s copy" }));

@@ -263,7 +263,7 @@ export const splits = figureMetric("splits", (): Illustration<object> => ({
   facts: {},
 }));
 
-/** Two more examples that the learner plays in the picture. */
+/** The puzzles about fencing and leases, which the learner plays in their pictures. */
 export const games = [
   fixedPicture("gate", { name: "split-brain/gate", title: "You’re the disk" }),
   fixedPicture("lease", { name: "split-brain/lease", title: "Is a lease enough?" }),
