@@ -41,11 +41,14 @@ for (const file of ["canvas", "lesson", "scenario"])
       isBack ? route.continue() : route.abort(),
     );
     await page.goto("./#/quorum?scene=2.1");
-    await expect(page.getByRole("alert")).toContainText(/couldn’t (load|be loaded)/i);
+    // Every part of the page that needs the file shows its own error, and they appear one after another.
+    const errors = page.getByRole("alert").filter({ hasText: /couldn’t (load|be loaded)/i });
+    await expect(errors.first()).toBeVisible();
     // The file stays lost until the reload, as if a release had replaced it.
     isReplaced = true;
-    await lab.button("Try again").click();
+    await errors.first().getByRole("button", { name: "Try again" }).click();
     await expect(lab.node("c2")).toBeAttached();
+    await expect(errors).toHaveCount(0);
   });
 
 test("a day-long run shows its progress, can be stopped, and doesn't block opening another lesson", async ({
