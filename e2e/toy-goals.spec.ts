@@ -42,6 +42,34 @@ test("meeting all of a toy's goals earns a star, and a met goal can be replayed"
   expect(lab.consoleErrors).toEqual([]);
 });
 
+test("dragging past a goal explains it, but only letting go meets it", async ({ page }) => {
+  const goals = page.getByRole("region", { name: "Goals" });
+  const slider = page.getByRole("region", { name: "Experiment" }).getByRole("slider");
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto("./#/load-balancing?scene=3.3");
+  await expect(goals).toContainText("Goals: 1 of");
+  const { x, y, width, height } = (await slider.boundingBox())!;
+  const current = goals.locator("[aria-current=true]");
+  const first = (await current.textContent())!;
+
+  await slider.hover();
+  await page.mouse.down();
+  // One end of the slider has an outcome other than the first.
+  let end = 0;
+  await expect(async () => {
+    await page.mouse.move(x + width * (end++ % 2), y + height / 2);
+    await expect(current).toHaveCount(1);
+    await expect(current).not.toContainText(first.replace(/ This one.*/, ""), { timeout: 5_000 });
+  }).toPass();
+  await expect(page.getByRole("region", { name: "Experiment" })).toHaveAttribute(
+    "aria-busy",
+    "false",
+  );
+  await expect(goals).toContainText("Goals: 1 of");
+  await page.mouse.up();
+  await expect(goals).toContainText("Goals: 2 of");
+});
+
 test("a toy that plays by itself reports its outcome when it reaches its end", async ({ page }) => {
   const goals = page.getByRole("region", { name: "Goals" });
   const reader = new Reader(page);

@@ -23,19 +23,20 @@ export function trialMeeting(outcome: number, trials: readonly Trial[]): Trial |
   return trials.findLast((trial) => trial.outcome === outcome);
 }
 
-/** Records how a toy ended. `scene` is its 0-based index in the lesson whose ID is `lesson`. */
-export function recordTrial(lesson: string, scene: number, beat: Beat, ending: ToyEnding): void {
+/** Returns the values with which a toy's runs ended, and the outcome that they produced. */
+export function trialOf({ sliders = [], outcomes = [] }: Beat, ending: ToyEnding): Trial {
   const { figure, top, bottom } = ending;
-  const { sliders = [], outcomes } = beat;
-  if (!outcomes) return;
   const values = sliders.map(
     ({ parameter, runs }) => (runs === "bottom" ? bottom! : top).settings.parameters[parameter]!,
   );
+  return { values, outcome: findOutcome(outcomes, measureToy(figure, top, bottom)) };
+}
+
+/** Records a trial of a toy. `scene` is its 0-based index in the lesson whose ID is `lesson`. */
+export function recordTrial(lesson: string, scene: number, { outcomes }: Beat, trial: Trial): void {
+  if (!outcomes) return;
   const earlier = toyTrials.getState().get(toyKey(lesson, scene)) ?? [];
-  const trials = [
-    ...earlier.filter((trial) => trial.values.join() !== values.join()),
-    { values, outcome: findOutcome(outcomes, measureToy(figure, top, bottom)) },
-  ];
+  const trials = [...earlier.filter(({ values }) => values.join() !== trial.values.join()), trial];
   toyTrials.setState((all) => new Map(all).set(toyKey(lesson, scene), trials), true);
   if (outcomes.every((_, i) => trialMeeting(i, trials)))
     progress.done({ lesson, what: "experiment", id: String(scene + 1) });

@@ -1,14 +1,15 @@
-import { useLayoutEffect } from "react";
+import { useLayoutEffect, useMemo } from "react";
 import { useStore } from "zustand";
 import type { Beat, Slider, ToyOutcome } from "../../../lessons/catalog/lesson-scenes.ts";
 import { sliderScale } from "../../../worker/messages/parameter-range.ts";
 import { usePage, useRun } from "../../components/lab-context.ts";
-import { recordTrial, toyKey, toyTrials, type Trial } from "../../store/toy-trials.ts";
+import { recordTrial, toyKey, toyTrials, trialOf, type Trial } from "../../store/toy-trials.ts";
 import { unitText } from "../overlays/Metrics.tsx";
 import { sliderText } from "./slider-text.ts";
 import styles from "./Toy.module.css";
 import { ToyOutcomes } from "./ToyOutcomes.tsx";
 import { useCaptionInPane } from "./use-caption-in-pane.ts";
+import { useIsPointerDown } from "./use-is-pointer-down.ts";
 import { useIsChildTrack, useLessonPlayer } from "./use-lesson-player.ts";
 
 export interface ToyProps {
@@ -27,11 +28,14 @@ export function Toy({ beat, part }: ToyProps) {
   const player = useLessonPlayer();
   const { id, scene, toy, isToyBusy } = useStore(player.state);
   const ending = toy?.ending;
+  const latest = useMemo(() => ending && trialOf(beat, ending), [beat, ending]);
+  // Only a value that the learner stops on counts. Otherwise, one sweep of a slider would meet every goal.
+  const isChanging = useIsPointerDown() || isToyBusy;
   useLayoutEffect(() => {
-    if (part === "sliders" && id !== null && ending) recordTrial(id, scene, beat, ending);
-  }, [part, id, scene, beat, ending]);
+    if (part === "sliders" && id !== null && latest && !isChanging)
+      recordTrial(id, scene, beat, latest);
+  }, [part, id, scene, beat, latest, isChanging]);
   const trials = useStore(toyTrials).get(toyKey(id, scene)) ?? [];
-  const latest = ending && trials.at(-1);
   const repeat = ({ values }: Trial): void => {
     for (const [i, { parameter }] of sliders.entries())
       void player.toy.setSlider(parameter, values[i]!);
