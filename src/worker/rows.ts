@@ -245,6 +245,7 @@ export class Rows {
               : `${node} asked for “${operationText}.”`,
           ),
           expert: `${node} sent ${describeRequest(operationText)}`,
+          operation: event.data.operation.f,
         };
       }
       case "return": {

@@ -321,6 +321,8 @@ export interface TraceRow {
   readonly of?: MessageId;
   /** For state changes: the paths of the old and new states. `from` is empty when the node boots. */
   readonly stateName?: { readonly from: string; readonly to: string };
+  /** For events that start a client request: its operation, such as `read`. */
+  readonly operation?: string;
   /** For events that end a client request: whether it succeeded, failed, or has an unknown outcome. */
   readonly outcome?: Outcome;
   /** For events that end a client request: its number at that client. */

@@ -25,6 +25,21 @@ test("a count includes only matching requests between the scene's start and the 
   expect(countAt(4)).toEqual({ text: "1 of 2 orders failed", tone: "bad" });
 });
 
+test("a count isn't green while a matching request is overdue", () => {
+  const countWith = (operation: string, overdue: number) => {
+    const run = {
+      ...runAt(2, ["order ok"]),
+      nodes: new Map([["c1", { waitingSince: [5], overdue }]]),
+    };
+    run.rows.replace(2, [{ id: 2, time: 5, type: "call", node: "c1", operation } as TraceRow]);
+    const source = { label: "orders", type: "count", of: "order" } as const;
+    return measure(source, run as unknown as Run, 0, "student");
+  };
+  expect(countWith("order", 1)).toEqual({ text: "1 of 2 orders stuck", tone: "plain" });
+  expect(countWith("order", 0)).toMatchObject({ tone: "good" });
+  expect(countWith("browse", 1)).toMatchObject({ tone: "good" });
+});
+
 test("a rare failure is reported, but not in red", () => {
   const run = runAt(100, ["order fail", ...Array<string>(99).fill("order ok")]);
   expect(measure({ label: "orders", type: "count", of: "order" }, run, 0, "student")).toEqual({

@@ -42,6 +42,7 @@ export function measure(
     return count(
       label,
       finished.filter((row) => row.label.startsWith(of)),
+      run.rows.all.filter((row) => row.time >= opens && isStuck(row, of, run)).length,
     );
   const node = run.nodes.get(of);
   const last = finished.findLast((row) => row.node === of);
@@ -65,10 +66,20 @@ export function measure(
   return { text: `${label}: ${value}${note ? ` (${note})` : ""}`, tone: "bad" };
 }
 
-function count(noun: string, requests: readonly TraceRow[]): Result | null {
+/** Returns whether a row starts a request that is overdue at the playhead, and whose operation starts with `of`. */
+function isStuck({ operation, node, time }: TraceRow, of: string, run: Run): boolean {
+  if (!operation?.startsWith(of)) return false;
+  const { waitingSince = [], overdue = 0 } = run.nodes.get(node!) ?? {};
+  return waitingSince.slice(0, overdue).includes(time);
+}
+
+function count(noun: string, requests: readonly TraceRow[], stuck: number): Result | null {
   const { length } = requests;
-  if (length === 0) return null;
   const failed = requests.filter(({ outcome }) => outcome !== "ok").length;
+  // A perfect record would hide the requests that are getting no answer at all.
+  if (failed === 0 && stuck > 0)
+    return { text: `${stuck} of ${length + stuck} ${noun} stuck`, tone: "plain" };
+  if (length === 0) return null;
   if (failed === 0) return { text: `${length} of ${length} ${noun} succeeded`, tone: "good" };
   const tone = failed / length < RARE ? "plain" : "bad";
   return { text: `${failed} of ${length} ${noun} failed`, tone };
