@@ -16,6 +16,9 @@ test("a learner improves a plan, and keeps the medal after a reload", async ({ p
   await reader.button("Take the final challenge").click();
   await expect(page).toHaveURL(/scene=final/);
   await expect(reader.text).toContainText("Average wait (lower is better)");
+  await expect(rounds.getByRole("listitem").filter({ hasText: "holiday" })).toContainText(
+    "B is nearest",
+  );
 
   // The rounds play in motion, and stop at the first failure.
   await choose(page, "quorum", ["1", "5"]);

@@ -56,7 +56,8 @@ function RoundCard({ player, index }: Props & { readonly index: number }) {
         </button>
         <Checks player={player} round={index} />
       </div>
-      {isCurrent && !isWon && <p>{watch}</p>}
+      {/* A plan has to suit every round, so the learner sees what each one brings while making it. */}
+      {(phase === "planning" || (isCurrent && !isWon)) && <p>{watch}</p>}
     </li>
   );
 }
