@@ -126,6 +126,24 @@ test("the opening card lights up its cast in the picture", async ({ page }) => {
 test.describe("without the service worker", () => {
   test.use({ serviceWorkers: "block" });
 
+  test("a lesson's picture doesn't stay on the stage while another lesson loads", async ({
+    page,
+  }) => {
+    const picture = page.locator("#stage [data-illustration]");
+    let release = (): void => undefined;
+    const held = new Promise<void>((resolve) => (release = resolve));
+    await page.route("**/assets/scenario-caching-*.js", (route) =>
+      held.then(() => route.continue()),
+    );
+    await page.goto("./#/quorum?scene=1.1");
+    await expect(picture).toBeVisible();
+    await page.evaluate(() => void (location.hash = "#/caching?scene=1.1"));
+    await expect(page.getByRole("heading", { level: 1 })).toContainText("Caching");
+    await expect(picture).toHaveCount(0);
+    release();
+    await expect(picture).toBeVisible();
+  });
+
   test("a lost emblem is hidden, and comes back by itself", async ({ page }) => {
     await page.route("**/emblems/*", (route) => route.abort());
     await page.goto("./#/raft-replication");

@@ -15,13 +15,17 @@ interface Shown {
  */
 export function useHeldPicture(run: Run): Shown | null {
   const view = usePage((page) => page.staged);
-  const scenario = usePage((page) => page.manifest?.scenario);
-  const [last, setLast] = useState<(Shown & { readonly scenario: unknown }) | null>(null);
+  // The route names the next lesson before its manifest arrives.
+  const lesson = usePage(({ route, manifest }) =>
+    route.type === "scenes" ? route.lesson : manifest?.scenario,
+  );
+  const [last, setLast] = useState<(Shown & { readonly lesson: unknown }) | null>(null);
   if (view) {
-    if (last?.view !== view || last.run !== run) setLast({ view, run, scenario });
+    if (last?.view !== view) setLast({ view, run, lesson });
+    else if (last.run !== run) setLast({ ...last, run });
     return { view, run };
   }
-  if (!last || last.scenario !== scenario) return null;
+  if (!last || last.lesson !== lesson) return null;
   if (last.run.figures[last.view.shows ?? ""]?.type !== "illustration") return null;
   // The lab changes its lists of events in place, so they already belong to the next run.
   return { view: last.view, run: { ...last.run, rows: new Rows() } };
