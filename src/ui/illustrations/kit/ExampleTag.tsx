@@ -1,4 +1,5 @@
 import type { ComponentProps } from "react";
+import { Explained } from "./Explained.tsx";
 import { Chip } from "./Text.tsx";
 
 interface ExampleTagProps extends Pick<ComponentProps<typeof Chip>, "x" | "y" | "size" | "anchor"> {
@@ -8,5 +9,9 @@ interface ExampleTagProps extends Pick<ComponentProps<typeof Chip>, "x" | "y" | 
 
 /** Marks a picture, or a part of one, that shows something that the run doesn't simulate. */
 export function ExampleTag({ isStacked = false, ...place }: ExampleTagProps) {
-  return <Chip {...place} text={`Not${isStacked ? "\n" : " "}simulated`} />;
+  return (
+    <Explained as="A worked example: no servers are running behind it">
+      <Chip {...place} text={`Not${isStacked ? "\n" : " "}simulated`} />
+    </Explained>
+  );
 }
