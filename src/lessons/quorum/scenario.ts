@@ -196,7 +196,7 @@ export const scenario = lesson({
     c2: "Bob",
     c3: "Carol",
     x: "city",
-    y: "job",
+    y: "office",
     ...serverNames("A B C D E F G H I"),
   },
   childNames: {

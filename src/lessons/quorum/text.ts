@@ -99,7 +99,7 @@ export const parameters: readonly Parameter[] = [
   {
     id: "keys",
     label: "Keys",
-    help: "How many addresses the database holds: only Alice’s city, or her job’s address too.",
+    help: "How many addresses the database holds: only Alice’s city, or her office’s too.",
     values: ["2", "1"].map((value) => ({ value, label: value })),
     range: integerRange(1, 2),
     atStart: true,

@@ -108,13 +108,13 @@ const replicaRenderer: Omit<NodeRenderer, "room"> = {
 /** A client says what the address in x means for Alice's order. */
 const client: NodeRenderer = {
   ...clientRenderer(message, ({ f, key, value }) => {
-    if (key === "y") return f === "read" ? "Which job?" : `Saving job ${formatValue(value)}…`;
+    if (key === "y") return f === "read" ? "Which office?" : `Saving office ${formatValue(value)}…`;
     if (key !== "x") return undefined;
     return f === "read" ? "Which city?" : `Saving ${formatValue(value)}…`;
   }),
   request({ f, key, value }) {
     if (key !== "x" && key !== "y") return undefined;
-    const field = key === "x" ? "city" : "job";
+    const field = key === "x" ? "city" : "office";
     return f === "read" ? `look up the ${field}` : `save ${field} ${formatValue(value)}`;
   },
   answer({ operation, outcome, value }) {
