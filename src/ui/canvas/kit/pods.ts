@@ -41,7 +41,8 @@ function drawPod(pen: Pen, box: Box, { text, ink, state }: Pod): void {
     });
   pen.sign(box, `${text}: ${state}`);
   if (state === "stopping") return;
-  const corner = { x: box.x + box.width - 4, y: box.y + 1 };
+  // On a small pod, the mark sits higher so that it clears the text.
+  const corner = { x: box.x + box.width - 4, y: box.y + (box.height > 30 ? 1 : -2) };
   pen.at(hasText ? corner : centerOf(box), box.height > 30 ? 1 : 0.72, () => {
     const { surface, good, broken, warning, ink3 } = palette;
     const fill = { waiting: ink3, starting: warning, ready: good, failing: broken }[state];
