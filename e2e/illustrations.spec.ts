@@ -135,7 +135,7 @@ test.describe("without the service worker", () => {
     await page.route("**/assets/scenario-caching-*.js", (route) =>
       held.then(() => route.continue()),
     );
-    await page.goto("./#/quorum?scene=1.1");
+    await page.goto("./#/microservices?scene=1.1");
     await expect(picture).toBeVisible();
     await page.evaluate(() => void (location.hash = "#/caching?scene=1.1"));
     await expect(page.getByRole("heading", { level: 1 })).toContainText("Caching");

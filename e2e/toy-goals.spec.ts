@@ -49,18 +49,12 @@ test("dragging past a goal explains it, but only letting go meets it", async ({ 
   await page.goto("./#/load-balancing?scene=3.3");
   await expect(goals).toContainText("Goals: 1 of");
   const { x, y, width, height } = (await slider.boundingBox())!;
-  const current = goals.locator("[aria-current=true]");
-  const first = (await current.textContent())!;
 
   await slider.hover();
   await page.mouse.down();
-  // One end of the slider has an outcome other than the first.
-  let end = 0;
-  await expect(async () => {
-    await page.mouse.move(x + width * (end++ % 2), y + height / 2);
-    await expect(current).toHaveCount(1);
-    await expect(current).not.toContainText(first.replace(/ This one.*/, ""), { timeout: 5_000 });
-  }).toPass();
+  await expect(goals.locator("[aria-current=true]")).toHaveText(outcomes[1]!.goal);
+  await page.mouse.move(x + width, y + height / 2);
+  await expect(goals.locator("[aria-current=true]")).toHaveText(outcomes[2]!.goal);
   await expect(page.getByRole("region", { name: "Experiment" })).toHaveAttribute(
     "aria-busy",
     "false",
