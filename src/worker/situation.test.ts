@@ -171,10 +171,13 @@ test("a client that is down isn’t reported as unserved", async () => {
 
 test("a withdrawal that is refused for lack of money isn’t an outage", async () => {
   lab = await LabSession.open(bank);
+  const facts: string[] = [];
   for (let second = 0; second < 30; second++) {
     await lab.play(SECOND);
     expect([100, null]).toContain(lab.metrics[0]!.value);
+    facts.push(...lab.situation().facts);
   }
+  expect(facts.join(" ")).toMatch(/doesn’t count \d that the system was right to refuse/);
   expect(lab.run.rows.notable.map(({ reason }) => reason)).toContain("not enough money");
 });
 

@@ -46,6 +46,8 @@ export interface RequestActivity {
   readonly failed: readonly TraceRow[];
   /** Unanswered requests that, by the end of the period, had waited too long or had lost their message. */
   readonly stuck: readonly OpenRequest[];
+  /** How many requests were rightly refused, such as an overdraft. They are in none of the other groups. */
+  readonly refused: number;
 }
 
 /** Returns the event log entries in a time range, leaving out any that come after the playhead. */
@@ -104,6 +106,10 @@ export function requestsIn(
     succeeded: finished.filter(isSuccess),
     failed: finished.filter((row) => !isSuccess(row) && !attackers.includes(row.node!)),
     stuck: open.filter((request) => isStuck(request) && !attackers.includes(request.client)),
+    refused: rows.filter(
+      ({ type, time, reason = "" }) =>
+        type === "return" && time <= period.to && validRejections.includes(reason),
+    ).length,
   };
 }
 

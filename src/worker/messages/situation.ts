@@ -183,7 +183,7 @@ function effectOnRequests(
   faults: readonly ActiveFault[],
   wording: Wording,
 ): Effect | null {
-  const { failed, stuck, ...requests } = requestsIn(run, scope, guide);
+  const { failed, stuck, refused, ...requests } = requestsIn(run, scope, guide);
   // A request that began before the user's last change doesn't prove that the system still works.
   const succeeded = requests.succeeded.filter(
     ({ began }) => !scope.followsChange || began! >= scope.from,
@@ -200,7 +200,11 @@ function effectOnRequests(
     earlier > 0
       ? `, ${succeeded.length > 0 ? "plus" : "apart from"} ${earlier} that began earlier`
       : "";
-  const count = `${scope.intro}, ${tally} ${verb}${aside}.`;
+  const refusals =
+    refused > 0
+      ? ` That doesn’t count ${refused} that the system was right to ${wording === "eli5" ? "say no to" : "refuse"}.`
+      : "";
+  const count = `${scope.intro}, ${tally} ${verb}${aside}.${refusals}`;
   if (succeeded.length === total) {
     const flaw = flawIn(succeeded, run, guide, scope, wording);
     if (flaw) return { ...flaw, facts: [count, ...flaw.facts] };
@@ -273,7 +277,7 @@ function longestWait(run: RunSnapshot, guide: LabGuide, stuck: RequestActivity["
 /** Returns the running clients that have failed or stuck requests and not a single success. */
 function unservedClients(
   run: RunSnapshot,
-  { succeeded, failed, stuck }: RequestActivity,
+  { succeeded, failed, stuck }: Omit<RequestActivity, "refused">,
 ): readonly string[] {
   const served = new Set(succeeded.map(({ node }) => node));
   const clients = new Set([
