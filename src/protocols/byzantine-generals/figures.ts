@@ -56,6 +56,9 @@ export function without(names: readonly NodeId[], name: NodeId): readonly NodeId
 }
 
 /** Returns a function that draws a vote: as a word if the table has room for that, and otherwise as a letter. */
-function cellsFor(columns: number): (plan: Plan | null) => TableCell | null {
-  return (plan) => plan && { text: columns > 3 ? plans[plan].letter : plan, epoch: colorOf(plan) };
+function cellsFor(columns: number): (plan: Plan | null) => TableCell {
+  return (plan) =>
+    plan
+      ? { text: columns > 3 ? plans[plan].letter : plan, epoch: colorOf(plan) }
+      : { text: "?", state: "open" };
 }

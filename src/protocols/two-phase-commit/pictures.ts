@@ -18,12 +18,13 @@ function withPicture<V extends Pick<NodeView, "rows">>(view: V, id = ""): V {
   const [row] = view.rows ?? [];
   if (!row) return view;
   const { value, text = value, title = "" } = row;
-  const isCanceled = value === INKS.commit && title.includes("cancel");
+  // A committed cancellation must not look like an abort.
+  const isRefund = value === INKS.commit && title.includes("cancel");
   const photo: Photo = {
     value,
-    label: isCanceled ? "canceled" : (SHORT_LABELS[text] ?? text),
+    label: isRefund ? "refunded" : (SHORT_LABELS[text] ?? text),
     pending: value !== INKS.commit && value !== INKS.abort,
-    subject: value === INKS.abort || isCanceled ? "cross" : (SUBJECTS[id] ?? "balloons"),
+    subject: value === INKS.abort ? "cross" : (SUBJECTS[id] ?? "balloons"),
   };
   return {
     ...(photo.pending && text in SHORT_LABELS && { caption: text }),

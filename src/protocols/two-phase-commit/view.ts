@@ -368,7 +368,7 @@ export function bookingClientRenderer(renderMessage: NodeRenderer["message"]): N
     answer({ operation: { f, key = "" }, outcome, value, data }) {
       const day = withDayNames(key);
       if (outcome === "ok") {
-        const text = f === "read" ? `${String(value)} left` : f === "book" ? "Booked" : "Canceled";
+        const text = f === "read" ? `${String(value)} left` : f === "book" ? "Booked" : "Refunded";
         return { text, note: day };
       }
       const isLocked = String(data?.["reason"]).startsWith("locked");
