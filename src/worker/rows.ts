@@ -488,9 +488,9 @@ function leadOf(title: string, verdict: CheckResult["verdict"], guaranteed: bool
   return guaranteed ? `Guarantee violated: ${title}.` : `Violated, but not guaranteed: ${title}.`;
 }
 
-/** Formats a failure reason in parentheses. */
+/** Formats a failure reason in parentheses. A plain timeout gets none, because its sentence already says so. */
 function describeReason({ reason }: Readonly<Record<string, unknown>>): string {
-  if (typeof reason !== "string") return "";
+  if (typeof reason !== "string" || reason === "nobody answered in time") return "";
   // An error message from a real system may already end with a period.
   return ` (${reason.replace(/\.$/, "")})`;
 }

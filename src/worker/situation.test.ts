@@ -1,6 +1,7 @@
 /** Tests the lab's explanation pane and metrics against runs of the CAP lesson whose outcomes are known. */
 import { beforeEach, expect, test } from "vitest";
 import { SECOND } from "../sim/time.ts";
+import { scenario as agents } from "../lessons/agents/scenario.ts";
 import { scenario as chainReplication } from "../lessons/chain-replication/scenario.ts";
 import { scenario as gateway } from "../lessons/api-gateway/scenario.ts";
 import { scenario } from "../lessons/cap/scenario.ts";
@@ -11,7 +12,7 @@ import { scenario as shop } from "../lessons/microservices/scenario.ts";
 import { scenario as saga } from "../lessons/saga/scenario.ts";
 import type { FaultExplanation } from "../sdk/teaching/lab-guide.ts";
 import { findExplanation } from "./messages/find-explanation.ts";
-import { nextSuggestion } from "./messages/suggestions.ts";
+import { needsHealing, nextSuggestion } from "./messages/suggestions.ts";
 import { LabSession } from "./testing/lab-session.ts";
 
 const SPLIT = "partition n1 n2 c1 | n3 n4 n5 c2";
@@ -249,6 +250,25 @@ test("a suggestion stays until all of its steps are done, in order", async () =>
   expect(nextSuggestion(lab.run, { suggestions })).toBe(0);
   await lab.act("crash n2");
   expect(nextSuggestion(lab.run, { suggestions })).toBe(1);
+});
+
+test("the first suggestion asks for a repair if the learner broke something else", async () => {
+  lab = await LabSession.open(gateway);
+  const asks = () => needsHealing(lab.guide.suggestions[0]!, lab.run, lab.guide);
+  expect(asks()).toBe(false);
+  await lab.act("crash Gateway");
+  expect(asks()).toBe(true);
+  await lab.act("restart Gateway; crash Tickets");
+  expect(asks()).toBe(false);
+});
+
+test("a request to several nodes isn’t stuck because one copy was lost", async () => {
+  lab = await LabSession.open(agents);
+  await lab.play(5 * SECOND);
+  await lab.act("crash Ace");
+  await lab.play(3.3 * SECOND);
+  expect(lab.run.nodes.get("c1")!.waitingSince).toHaveLength(1);
+  expect(lab.situation().headline).not.toContain("stuck");
 });
 
 test("a child reads a rule’s name and a failed request in the story’s words", async () => {

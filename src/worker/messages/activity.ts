@@ -141,8 +141,8 @@ function withWrongAnswers(
 }
 
 /**
- * Finds the lost or stalled messages in a time range whose senders are still waiting for a response. Each is returned
- * as its sender and send time, such as `c1 4000000`.
+ * Finds the lost or stalled requests in a time range whose senders are still waiting for a response. Each is returned
+ * as its sender and send time, such as `c1 4000000`. A request that went to several nodes is lost only if every copy is.
  */
 function lostRequests(
   run: RunSnapshot,
@@ -154,10 +154,18 @@ function lostRequests(
   const losses = (clients.size === 0 ? [] : rowsIn(run, "all", period)).filter(
     ({ type, node }) => (type === "drop" || type === "stalled") && clients.has(node!),
   );
+  const lostSends = new Set(losses.map(({ cause }) => cause));
   return new Set(
-    losses.map(
-      ({ node, cause }) => `${node} ${all[firstWhere(all, ({ id }) => id >= cause)]?.time}`,
-    ),
+    losses.flatMap(({ node, cause }) => {
+      const sentAt = all[firstWhere(all, ({ id }) => id >= cause)]?.time ?? 0;
+      const copies = all
+        .slice(
+          firstWhere(all, ({ time }) => time >= sentAt),
+          firstWhere(all, ({ time }) => time > sentAt),
+        )
+        .filter((row) => row.type === "send" && row.node === node);
+      return copies.every(({ id }) => lostSends.has(id)) ? `${node} ${sentAt}` : [];
+    }),
   );
 }
 

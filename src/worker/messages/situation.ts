@@ -323,7 +323,7 @@ function effectOnMessages(run: RunSnapshot, guide: LabGuide, scope: Scope): Effe
       ...(lost > 0 ? [plural(lost, "{n} message was lost", "{n} messages were lost")] : []),
       ...(stalled > 0 ? [plural(stalled, "{n} message got stuck", "{n} messages got stuck")] : []),
     ];
-    const count = `${scope.intro}, ${listNames([...problems, `${delivered} arrived`])}.`;
+    const count = `${scope.intro}, ${listNames([...problems, `${delivered || "none"} arrived`])}.`;
     return { outcome: "degraded", facts: [count, ...noRequest] };
   }
   const justChanged = scope.followsChange && scope.to - scope.from < QUIET_AFTER;
@@ -333,5 +333,5 @@ function effectOnMessages(run: RunSnapshot, guide: LabGuide, scope: Scope): Effe
     return { outcome: justChanged ? "waiting" : "neutral", facts: [count, ...noRequest] };
   }
   if (justChanged || run.time < QUIET_AFTER) return { outcome: "waiting", facts: [] };
-  return { outcome: "idle", facts: [`${scope.intro}, no messages have been exchanged.`] };
+  return { outcome: "idle", facts: [`${scope.intro}, no messages have arrived.`] };
 }

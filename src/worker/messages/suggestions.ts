@@ -1,4 +1,5 @@
 import type { LabGuide, Suggestion } from "../../sdk/teaching/lab-guide.ts";
+import { activeFaults } from "./active-faults.ts";
 import { actionsSoFar, type RunSnapshot } from "./activity.ts";
 import type { Manifest } from "./manifest.ts";
 
@@ -16,6 +17,19 @@ export function namesMissingNode(
   return Object.entries(names)
     .filter(([, name]) => /^\p{Lu}/u.test(name) && !present.has(name))
     .some(([id, name]) => words.includes(` ${name} `) || words.includes(` the ${id} `));
+}
+
+/**
+ * Returns whether the learner has to heal the system before following a suggestion. A lab's first suggestion assumes a
+ * healthy system, but the learner may have broken something else first.
+ */
+export function needsHealing(suggestion: Suggestion, run: RunSnapshot, guide: LabGuide): boolean {
+  if (suggestion !== guide.suggestions[0]) return false;
+  const firstStep = { ...suggestion, done: suggestion.done.split(" then ")[0]! };
+  return (
+    nextSuggestion(run, { suggestions: [firstStep] }) === 0 &&
+    activeFaults(run, guide, "expert").some(({ type }) => type !== "other")
+  );
 }
 
 /**

@@ -1,7 +1,11 @@
 import { useEffect, useRef, useState } from "react";
 import { textFor } from "../../../worker/messages/level.ts";
 import type { LabGuide } from "../../../worker/messages/manifest.ts";
-import { namesMissingNode, nextSuggestion } from "../../../worker/messages/suggestions.ts";
+import {
+  namesMissingNode,
+  needsHealing,
+  nextSuggestion,
+} from "../../../worker/messages/suggestions.ts";
 import { Caption } from "../caption/Caption.tsx";
 import { useLab, usePage, useRecording } from "../../components/lab-context.ts";
 import { Legend } from "../overlays/Legend.tsx";
@@ -113,7 +117,9 @@ function TryThis({ guide, lesson }: { readonly guide: LabGuide; readonly lesson:
       .slice(reached)
       .filter((one) => !manifest || !namesMissingNode(one, manifest));
     const next = suggestions[nextSuggestion(shown, { suggestions })];
-    return next && textFor(level, next.text);
+    if (!next) return null;
+    const preface = needsHealing(next, shown, guide) ? "Use “Heal all” first. " : "";
+    return preface + textFor(level, next.text);
   });
   const isChallenge = usePage((page) => page.attempt !== null);
   if (isChallenge) return null;
