@@ -144,6 +144,12 @@ test.describe("without the service worker", () => {
     await expect(picture).toBeVisible();
   });
 
+  test("a picture that is slow to arrive says that it's loading", async ({ page }) => {
+    await page.route("**/assets/illustration-kit-*.js", () => undefined);
+    await page.goto("./#/microservices?scene=1.1", { waitUntil: "commit" });
+    await expect(page.locator("#stage").getByText("Loading…")).toBeVisible();
+  });
+
   test("a lost emblem is hidden, and comes back by itself", async ({ page }) => {
     await page.route("**/emblems/*", (route) => route.abort());
     await page.goto("./#/raft-replication");

@@ -1,4 +1,5 @@
 import { LazyBoundary } from "../components/LazyBoundary.tsx";
+import { LoadingPicture } from "../features/scenes/figures/LoadingPicture.tsx";
 import { GestureHint } from "../features/lab/GestureHint.tsx";
 import { MainSetting } from "../features/lab/MainSetting.tsx";
 import { MetricCards } from "../features/lab/MetricCards.tsx";
@@ -148,7 +149,7 @@ export function CanvasBox({ legend = true }: { readonly legend?: boolean }) {
           )}
         </div>
         {showsPicture && (
-          <LazyBoundary>
+          <LazyBoundary fallback={<LoadingPicture />}>
             <LabPicture />
           </LazyBoundary>
         )}

@@ -1,5 +1,6 @@
 import { lazy } from "../../../components/lazy.tsx";
 import { LazyBoundary } from "../../../components/LazyBoundary.tsx";
+import { LoadingPicture } from "./LoadingPicture.tsx";
 import type { NamedFigureProps } from "./NamedFigure.tsx";
 
 const NamedFigure = lazy(() =>
@@ -18,14 +19,10 @@ export async function preloadFigures(lesson: string): Promise<void> {
 
 /** Shows a figure once the code that draws figures has loaded. */
 export function LazyFigure(props: NamedFigureProps) {
-  const figure = props.run.figures[props.name];
+  const isPicture = props.run.figures[props.name]?.type === "illustration";
   return (
-    <LazyBoundary fallback={<div hidden data-loading-figure />}>
-      {figure?.type === "illustration" ? (
-        <Illustrated id={props.name} run={props.run} />
-      ) : (
-        <NamedFigure {...props} />
-      )}
+    <LazyBoundary fallback={isPicture ? <LoadingPicture /> : <div hidden data-loading-figure />}>
+      {isPicture ? <Illustrated id={props.name} run={props.run} /> : <NamedFigure {...props} />}
     </LazyBoundary>
   );
 }
