@@ -4,10 +4,12 @@ import { ExerciseStarter } from "./exercise-starter.ts";
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
+const TEXT = { title: "Crash one.", watch: null };
+
 function armed(...solution: readonly string[]) {
   const play = vi.fn<() => void>();
   const starter = new ExerciseStarter(play);
-  starter.arm({ solution, pace: null }, 1_000_000);
+  starter.arm({ ...TEXT, solution, pace: null }, 1_000_000);
   return { play, starter };
 }
 
@@ -24,6 +26,19 @@ test("a run whose move comes later starts without one", () => {
   const { play } = armed("at 3s crash n1");
   vi.advanceTimersByTime(5_000);
   expect(play).toHaveBeenCalledOnce();
+});
+
+test("a long task gets more time for reading, but only the first time", () => {
+  const { play, starter } = armed();
+  const task = { ...TEXT, watch: "word ".repeat(30), solution: ["at 3s crash n1"], pace: null };
+  starter.arm(task, 0);
+  vi.advanceTimersByTime(11_000);
+  expect(play).not.toHaveBeenCalled();
+  vi.advanceTimersByTime(2_000);
+  expect(play).toHaveBeenCalledOnce();
+  starter.arm(task, 0);
+  vi.advanceTimersByTime(4_000);
+  expect(play).toHaveBeenCalledTimes(2);
 });
 
 test("a solution with several moves leaves time between them", () => {
@@ -50,7 +65,10 @@ test.each([
 
 test("a turn-based run answers the first move immediately", () => {
   const { play, starter } = armed();
-  starter.arm({ solution: ["at 1s deliver m1", "at 1.001s deliver m2"], pace: 0.001 }, 1_000_000);
+  starter.arm(
+    { ...TEXT, solution: ["at 1s deliver m1", "at 1.001s deliver m2"], pace: 0.001 },
+    1_000_000,
+  );
   starter.moved(1);
   vi.advanceTimersByTime(1);
   expect(play).toHaveBeenCalledOnce();

@@ -2,8 +2,10 @@ import type { Exercise } from "../../lessons/catalog/lesson-scenes.ts";
 import { EXERCISE_PACE, TURN_BASED_PACE } from "./exercise-pace.ts";
 import { parseScriptTime } from "./scripts.ts";
 
-/** The time to read the task before the run starts, in wall ms. */
-const READING_TIME = 4_000;
+/** The time to get ready before the run starts, in wall ms. */
+const READY_TIME = 4_000;
+/** The extra time to read each word of a new task, in wall ms. It allows for 240 words per minute. */
+const WORD_TIME = 250;
 /** The pause after a move, in wall ms. It's longer if the solution has another move at about the same moment. */
 const AFTER_MOVE = { single: 800, several: 4_000 };
 /** A solution whose first move is due within this many simulated µs leaves no time to act on a running system. */
@@ -11,7 +13,7 @@ const REACTION_TIME = 500_000;
 /** Two moves that are at most this far apart during playback must both be made before it starts, in wall ms. */
 const TOGETHER = 1_000;
 
-type Task = Pick<Exercise, "solution" | "pace">;
+type Task = Pick<Exercise, "solution" | "pace" | "title" | "watch">;
 
 /** Returns the times of a solution's moves, in simulated µs. */
 const timesOf = ({ solution }: Task): number[] =>
@@ -33,13 +35,18 @@ export class ExerciseStarter {
   /** The task whose run is waiting to start. */
   #task: Task | null = null;
   #timer: ReturnType<typeof setTimeout> | undefined;
+  /** The latest task that was opened. Another attempt at it needs no time for reading. */
+  #read: Task | null = null;
 
   constructor(private readonly play: () => void) {}
 
   /** Prepares to start a run that is paused at `now`, in simulated µs. */
   arm(task: Task, now: number): void {
     this.waitForMove(task);
-    if (Math.min(...timesOf(task)) - now > REACTION_TIME) this.#startIn(READING_TIME);
+    const words = task === this.#read ? 0 : `${task.title} ${task.watch ?? ""}`.split(" ").length;
+    this.#read = task;
+    if (Math.min(...timesOf(task)) - now > REACTION_TIME)
+      this.#startIn(READY_TIME + words * WORD_TIME);
   }
 
   /** Prepares to start a paused run, but only after the learner's next move. */
