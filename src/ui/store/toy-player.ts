@@ -6,6 +6,8 @@ import type { SceneRuns } from "./scene-runs.ts";
 
 /** How long a toy shows its result before it starts over, in wall ms. */
 const TOY_REST = 3_000;
+/** The same after a slider has changed, which leaves time to read the outcome next to the picture that shows it. */
+const OUTCOME_REST = 8_000;
 /** The least time between two simulations of a toy while its slider is dragged, in wall ms. */
 const SLIDER_INTERVAL = 120;
 
@@ -84,7 +86,7 @@ export class ToyPlayer {
       if (!isCurrent()) return;
     }
     this.session.state.setState({ isToyBusy: false });
-    void this.#loop();
+    void this.#loop(OUTCOME_REST);
   }
 
   /** Moves both runs to the toy's end, at `time` in simulated µs, and publishes them so that its outcome can be found. */

@@ -87,7 +87,7 @@ function ChallengeOffer() {
     <button type="button" className={styles.challenge} onClick={() => void player.startChallenge()}>
       <Medal rank={best || 3} />
       <span>
-        <b>Take the final challenge</b>{" "}
+        <b>{best === 0 ? "Take" : "Replay"} the final challenge</b>{" "}
         {best === 0 ? "Make a plan, test it, and go for gold." : `Your best medal: ${MEDALS[best]}`}
       </span>
     </button>
