@@ -1,5 +1,8 @@
 /** Tests the facts behind the pictures at the lesson's decisive moments. */
+import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import type { Illustration } from "#sdk";
+import type { Night } from "../../protocols/client-server/pictures.ts";
 import { figureOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
@@ -47,4 +50,20 @@ test("a request’s work starts when it leaves the queue, before its sale is don
   expect(figure).toHaveProperty("facts.1.started");
   expect(figure).not.toHaveProperty("facts.1.finished");
   expect(figure).not.toHaveProperty("facts.2.started");
+});
+
+test.each([
+  [40, false],
+  [60, true],
+  [70, true],
+  [81, true],
+  [100, true],
+])("with retries and a load of %d%%, the toy ends swamped: %s", (load, isSwamped) => {
+  const script = readFileSync(new URL("runs/7-toy-retry.txt", import.meta.url), "utf8")
+    .split("\n")
+    .filter((line) => /^(seed|set|at) /.test(line))
+    .join("; ")
+    .replace("60%", `${load}%`);
+  const { facts } = figureOf(play(scenario, script, 120), "night") as Illustration<Night>;
+  expect(facts.waiting > facts.limit).toBe(isSwamped);
 });

@@ -16,36 +16,28 @@ import {
 } from "../kit/index.ts";
 import { Cheer } from "../kit/Cheer.tsx";
 import { Button } from "../kit/Button.tsx";
-import { Awning, Street, Ticket } from "./parts/props.tsx";
+import {
+  answer,
+  BLACKOUT,
+  hasForgotten,
+  ORDERS,
+  rewind,
+  START,
+  type Game,
+} from "./parts/orders.ts";
+import { Awning, PRICE, Street, Ticket } from "./parts/props.tsx";
 
-const ORDERS = [
-  { id: "c2", number: 42, says: "One ticket, please!" },
-  { id: "c1", number: 41, says: "One ticket, please!" },
-  { id: "c3", number: 43, says: "This is my second try!" },
-  { id: "c1", number: 44, says: "One ticket, please!" },
-  { id: "c2", number: 42, says: "Hello? One ticket!" },
-];
-
-interface Game {
-  readonly turn: number;
-  /** The order that each sold seat belongs to. */
-  readonly sold: readonly number[];
-  readonly mistake: "twice" | "taken" | null;
-}
-
-const START: Game = { turn: 0, sold: [41], mistake: null };
 const COMPLAINTS = { twice: "You charged me twice!", taken: "That seat belongs to another order!" };
 
-/** Answers the current order with an earlier order's ticket, or with a new one if `resent` is null. */
-function answer(game: Game, resent: number | null): Game {
-  const { number } = ORDERS[game.turn]!;
-  if (resent === null && game.sold.includes(number)) return { ...game, mistake: "twice" };
-  if (resent !== null && resent !== number) return { ...game, mistake: "taken" };
-  return {
-    turn: game.turn + 1,
-    sold: resent === null ? [...game.sold, number] : game.sold,
-    mistake: null,
-  };
+/** Says what has just happened at the booth. */
+function newsOf(game: Game): string {
+  const { turn, sold, resent } = game;
+  if (turn === 0) return "";
+  if (turn === BLACKOUT)
+    return hasForgotten(game) ? "Blackout! List lost." : "Blackout! List saved.";
+  return resent === null
+    ? `Order ${sold.at(-1)} paid $${PRICE}.`
+    : `Order ${resent}: a free resend.`;
 }
 
 function Customer({
@@ -91,14 +83,27 @@ function Customer({
 function Picture({ width, height }: PictureProps<null>) {
   const [game, setGame] = useState(START);
   const [booth, text] = [0.48 * width, width > 500 ? 20 : 13];
-  const button = { width: booth - 20, height: 0.11 * height };
+  const button = { width: booth - 20, height: 0.105 * height };
   const isOver = game.turn === ORDERS.length;
-  const action = isOver ? "Play again" : "Sell a new ticket";
+  const isLost = hasForgotten(game);
+  const { action, next } = isOver
+    ? { action: "Play again", next: START }
+    : isLost && game.mistake
+      ? { action: "Go back one order", next: rewind(game) }
+      : { action: "Sell a new ticket", next: answer(game, null) };
   return (
     <>
       <Street width={width} height={height} />
       <Cheer when={isOver} />
       <ExampleTag x={8} y={18} anchor="start" size={13} />
+      {game.turn >= BLACKOUT - 1 && !isOver && (
+        <Emblem
+          name={game.turn === BLACKOUT ? "high-voltage" : "cloud-with-lightning"}
+          x={0.41 * width}
+          y={0.1 * height}
+          size={3.4 * text}
+        />
+      )}
       <At x={0.24 * width} y={0.56 * height}>
         <Customer game={game} size={0.27 * width} text={text} />
       </At>
@@ -124,33 +129,64 @@ function Picture({ width, height }: PictureProps<null>) {
         <At y={10}>
           <Awning width={booth + 10} drop={18} />
         </At>
-        <Text y={0.18 * height} text="Orders you’ve filled" size={text} />
-        {game.sold.map((number, i) => {
-          const label = `Order ${number}: ${isOver ? "seat" : "resend"} F${7 + i}`;
+        <At y={0.185 * height}>
+          {game.turn < BLACKOUT && !game.isOnDisk ? (
+            <>
+              <Text x={10 - booth / 2} anchor="start" text="In memory" size={text} />
+              <At x={0.225 * booth}>
+                <Button
+                  label="Use the disk"
+                  width={0.48 * booth}
+                  height={0.085 * height}
+                  onPress={() => setGame({ ...game, isOnDisk: true })}
+                >
+                  <Text text="Use the disk" size={Math.max(13, 0.9 * text)} hue="blue" />
+                </Button>
+              </At>
+            </>
+          ) : (
+            <Text text={isLost ? "Your memory is empty" : "Your list, on disk"} size={text} />
+          )}
+        </At>
+        {isLost && <Emblem name="person-shrugging" y={0.47 * height} size={0.32 * height} />}
+        {(isLost ? [] : game.sold).map((number, i) => {
+          const label = `Order ${number}: seat F${7 + i}`;
           const entry = (
             <>
-              <Ticket x={-0.36 * booth} size={0.13 * booth} />
-              <Text x={0.07 * booth} text={label} size={text} />
+              <Text
+                x={20 - booth / 2}
+                anchor="start"
+                text={`${width > 500 ? "Order " : ""}${number}: seat F${7 + i}`}
+                size={text}
+              />
+              {isOver ? (
+                <Ticket x={0.36 * booth} size={0.13 * booth} />
+              ) : (
+                <Text x={booth / 2 - 20} anchor="end" text="Resend" size={text} hue="blue" />
+              )}
             </>
           );
           return (
-            <At key={number} y={height * (0.29 + 0.13 * i)}>
+            <At key={number} y={height * (0.3 + 0.12 * i)}>
               {isOver ? (
                 entry
               ) : (
-                <Button label={label} {...button} onPress={() => setGame(answer(game, number))}>
+                <Button
+                  label={`${label}, resend`}
+                  {...button}
+                  onPress={() => setGame(answer(game, number))}
+                >
                   {entry}
                 </Button>
               )}
             </At>
           );
         })}
-        <At y={0.88 * height}>
-          <Button
-            label={action}
-            {...button}
-            onPress={() => setGame(isOver ? START : answer(game, null))}
-          >
+        <g aria-live="polite">
+          <Text y={0.775 * height} text={newsOf(game)} size={text} />
+        </g>
+        <At y={0.89 * height}>
+          <Button label={action} {...button} onPress={() => setGame(next)}>
             <Text text={action} size={1.2 * text} hue="blue" />
           </Button>
         </At>
@@ -165,6 +201,6 @@ export default {
     [370, 330],
   ],
   describe: () =>
-    "In this example, five numbered requests arrive in turn. You can sell a new ticket or resend an old one.",
+    "In this example, five numbered requests arrive in turn. You can sell a new ticket or resend an old one, and keep your list in memory or on disk.",
   Picture,
 } satisfies Drawing<null>;

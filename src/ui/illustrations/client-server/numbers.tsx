@@ -5,6 +5,7 @@ import {
   Chip,
   EDGE,
   Emblem,
+  Mark,
   Person,
   SCENERY,
   Text,
@@ -67,6 +68,17 @@ function Picture({ facts: sold, width, height, messages }: PictureProps<number>)
                 rx={4}
                 strokeWidth={1.5}
                 style={{ fill: SCENERY.paper, stroke: EDGE }}
+              />
+            </At>
+            <At y={0.565 * row}>
+              <Ticket x={0.5 * width} size={0.05 * width} />
+              <Mark kind="cross" x={0.53 * width} y={-4} size={size} />
+              <Text
+                x={0.465 * width}
+                anchor="end"
+                text={width > 500 ? "response lost" : "lost"}
+                size={Math.max(13, size - 2)}
+                hue="bad"
               />
             </At>
             {["request", "retry"].map((name, k) => {

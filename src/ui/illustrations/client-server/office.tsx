@@ -39,6 +39,8 @@ interface FlightProps {
   readonly isNamed: boolean;
   /** Whether the shark catches the message if it falls. */
   readonly hasShark: boolean;
+  /** Whether the picture has too little room for a label below the shark. */
+  readonly isLow: boolean;
   /** The farthest right that its label's text can reach. */
   readonly limit: number;
 }
@@ -51,6 +53,7 @@ function Flight({
   size,
   isNamed,
   hasShark,
+  isLow,
   limit,
 }: FlightProps) {
   const { measure, isForChild } = useEnvironment();
@@ -62,8 +65,14 @@ function Flight({
   const name = isForChild && isRetry ? "note 2" : label;
   const text = isLost ? (size > 40 ? `${name} lost` : "lost") : name;
   const isEaten = hasShark && isLost && !isRetry;
+  const drop = isRetry ? -0.45 : !isLost ? 0 : isEaten && isLow ? -0.3 : 0.7;
+  const [labelX, labelY] = !isEaten
+    ? [0, (isLost && !isRetry ? 1 : -1) * (0.6 * size + 13)]
+    : isLow
+      ? [-1.9 * size, 1.4 * size]
+      : [0, 2.5 * size + 15];
   return (
-    <At x={x} y={y + (isRetry ? -0.45 : isLost ? 0.7 : 0) * size}>
+    <At x={x} y={y + drop * size}>
       {isEaten && (
         <At scale={size / 56}>
           <Shark />
@@ -83,8 +92,8 @@ function Flight({
       {isLost && <Mark kind="cross" x={size / 2} y={-size / 4} size={22} />}
       {isNamed && (
         <Chip
-          x={Math.min(0, limit - x - measure(text, 14) / 2)}
-          y={isEaten ? 2.5 * size + 15 : (isLost && !isRetry ? 1 : -1) * (0.6 * size + 13)}
+          x={Math.min(labelX, limit - x - measure(text, 14) / 2)}
+          y={labelY}
           points={isLost ? undefined : isTicket ? "left" : "right"}
           text={text}
           hue={isLost ? "bad" : "gray"}
@@ -162,7 +171,8 @@ function Picture(props: PictureProps<Office>) {
   const pile = { width: isWide ? 124 : 70, height: hasLoad ? 0.74 * height : ground - 4 };
   const hasPile = !isAlone || facts.waiting > 0;
   const isSolo = isAlone && isTall && !hasLoad;
-  const hasShark = isSolo && !hasPile && !isForChild && facts.outage === null;
+  const hasShark =
+    (isSolo || (isAlone && !isTall && isWide)) && !hasPile && !isForChild && facts.outage === null;
   const isSwamped = hasLoad && isWide && facts.waiting > SWAMPED;
   const row = (ground - 4) / customers.length;
   /** The height of each customer and each phone. */
@@ -299,6 +309,7 @@ function Picture(props: PictureProps<Office>) {
                   isAlone && (message.fate === "lost" || (message === own.at(-1) && !hasComplaint))
                 }
                 hasShark={hasShark && message === own[0]}
+                isLow={!isTall}
                 limit={to[0] - 12}
               />
             ))}

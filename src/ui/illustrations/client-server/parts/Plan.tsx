@@ -91,8 +91,8 @@ export function Crowd({ width, isWide }: Props) {
       ))}
       <Handle setting="set load" at={(load) => [xOf(load) + size / 2, -size / 2]} isBare />
       <Chip
-        x={width / 2 - 8}
         y={18}
+        anchor="start"
         text={`Crowd: ${dial.format(dial.value)} load`}
         size={isWide ? 17 : 13}
       />
