@@ -21,8 +21,10 @@ import { history } from "../../protocols/global-snapshot/history.ts";
 import {
   closeUp,
   heist,
+  instant,
   labTown,
   movableCut,
+  steps,
   town,
   townThenCut,
 } from "../../protocols/global-snapshot/town.ts";
@@ -78,6 +80,8 @@ export const scenario = lesson({
     closeUp,
     movableCut,
     heist,
+    instant,
+    steps,
     labTown,
     townThenCut,
     history,

@@ -46,8 +46,13 @@ export interface Town {
   readonly arrivals: readonly number[];
   /** Whether this is the lab's picture, which is too busy to label every event. */
   readonly isLab: boolean;
-  /** In a close-up, the diagram fills the picture. The learner can move the cut of a movable one or a heist. */
-  readonly view: "town" | "close-up" | "movable" | "heist";
+  /**
+   * In a close-up, the diagram fills the picture. The learner can move the cut of a movable one or a heist, or pick an
+   * instant at which to read the balances.
+   */
+  readonly view: "town" | "close-up" | "movable" | "heist" | "instant";
+  /** Whether the town has a sign that lists the algorithm's steps. */
+  readonly hasSteps: boolean;
   readonly isFifo: boolean;
   /** The total of the previous snapshot, if it's complete and the latest one isn't. */
   readonly checkpoint: number | null;
@@ -59,7 +64,7 @@ const selectors = nodeSelectors<Bank>(BANK);
 function pictureOf(
   draw: () => Spacetime,
   world: World,
-  use: Town["view"] | "lab",
+  use: Town["view"] | "lab" | "steps",
 ): Illustration<Town> | null {
   if (world.nodes.length > MAX_BANKS) return null;
   const number = latestNumber(world);
@@ -113,7 +118,8 @@ function pictureOf(
       arrivals,
       diagram: draw(),
       isLab: use === "lab",
-      view: use === "lab" ? "town" : use,
+      view: use === "lab" || use === "steps" ? "town" : use,
+      hasSteps: use === "steps",
       isFifo: ruleOn(world.settings, FIFO_CHANNELS),
       checkpoint: previous?.isComplete ? previous.sum : null,
     },
@@ -128,6 +134,8 @@ export const closeUp = diagramMetric("close-up", (draw, world) =>
 export const movableCut = diagramMetric("movable-cut", (draw, world) =>
   pictureOf(draw, world, "movable"),
 );
+export const steps = diagramMetric("steps", (draw, world) => pictureOf(draw, world, "steps"));
+export const instant = diagramMetric("instant", (draw, world) => pictureOf(draw, world, "instant"));
 export const heist = diagramMetric("heist", (draw, world) => pictureOf(draw, world, "heist"));
 /** The final challenge shows the banks during the audit, and then the cut that they made. */
 export const townThenCut = diagramMetric("town-then-cut", (draw, world) =>

@@ -1,83 +1,91 @@
-/** A puzzle in which the learner looks for the first snapshot that proves that all work has finished. */
+/** A game in which the learner decides, one snapshot at a time, whether all work has finished. */
 import { useState } from "react";
-import { Chip, Emblem, Person, Text, type Drawing, type PictureProps } from "../kit/index.ts";
+import { At, Chip, Emblem, Person, Text, type Drawing, type PictureProps } from "../kit/index.ts";
+import { Button } from "../kit/Button.tsx";
 import { Cheer } from "../kit/Cheer.tsx";
-import { Thumb } from "../kit/Thumb.tsx";
-import { createDial } from "../kit/use-dial.ts";
-import { Pair, type Moment } from "./parts/Pair.tsx";
+import { AUDITS, endingOf, type Ending } from "./parts/closing-time.ts";
+import { Pair } from "./parts/Pair.tsx";
 
-const [BUSY, IDLE] = ["Working!", "Idle. Zzz…"];
-const BUSY_BANK = "A bank is still working.";
-const NOT_YET = "Both are idle, but that coin will wake one up!";
-const MOMENTS: readonly (Moment & { readonly verdict: string })[] = [
-  { words: [BUSY, IDLE], balances: [100, 100], verdict: BUSY_BANK },
-  { words: [IDLE, IDLE], balances: [90, 100], payer: 0, verdict: NOT_YET },
-  { words: [IDLE, BUSY], balances: [90, 110], verdict: BUSY_BANK },
-  { words: [IDLE, IDLE], balances: [90, 100], payer: 1, verdict: NOT_YET },
-  { words: [BUSY, IDLE], balances: [100, 100], verdict: BUSY_BANK },
-  {
-    words: [IDLE, IDLE],
-    balances: [100, 100],
-    verdict: "Idle banks and empty pipes. Closing time!",
-  },
-  {
-    words: [IDLE, IDLE],
-    balances: [100, 100],
-    verdict: "Still finished, but you’re paying overtime.",
-  },
-];
-const FINISHED = 5;
+const VERDICTS: Readonly<Record<Ending, string>> = {
+  working: "Too soon! A bank is still working.",
+  "in transit": "Too soon! That coin brings more work.",
+  overtime: "Nothing can wake them. You owe overtime!",
+  closed: "Idle banks and empty pipes. Closing time!",
+};
 
-const hourOf = (index: number): string => `${index + 1} p.m.`;
+interface Game {
+  readonly index: number;
+  readonly ending: Ending | null;
+}
+
+const START: Game = { index: 0, ending: null };
 
 function Picture({ width, height }: PictureProps<null>) {
-  const [index, setIndex] = useState(0);
+  const [{ index, ending }, setGame] = useState(START);
   const font = width > 500 ? 21 : 14;
-  const moment = MOMENTS[index]!;
-  const xOf = (i: number) => width * (0.22 + (0.56 * i) / (MOMENTS.length - 1));
+  const audit = AUDITS[index]!;
+  const isClosed = ending === "closed";
+  const decide = (goesHome: boolean): Game => {
+    const result = endingOf(audit, goesHome);
+    return { index: result === null ? index + 1 : index, ending: result };
+  };
+  const actions = ending
+    ? [{ label: isClosed ? "Play again" : "Try again", next: START }]
+    : [
+        { label: "Stay open", next: decide(false) },
+        { label: "Go home", next: decide(true) },
+      ];
+  const wordOf = (i: number) => {
+    if (ending === "in transit" && audit.payer !== i) return "Anyone here?";
+    return audit.isBusy[i] ? "Working!" : "Idle. Zzz…";
+  };
+  const moodOf = (i: number) => {
+    if (ending) return isClosed ? "happy" : "sad";
+    return audit.isBusy[i] ? "worried" : "asleep";
+  };
   return (
     <>
-      <Pair moment={moment} width={width} height={height} />
-      {index === FINISHED && (
-        <Emblem name="party-popper" x={width / 2} y={0.21 * height} size={4 * font} />
-      )}
-      <Chip
+      <Pair moment={{ ...audit, words: [wordOf(0), wordOf(1)] }} width={width} height={height} />
+      <Emblem
+        name={isClosed ? "party-popper" : "camera"}
         x={width / 2}
-        y={0.71 * height}
-        text={moment.verdict}
-        hue={index === FINISHED ? "good" : "warning"}
-        look="solid"
-        size={font}
+        y={0.21 * height}
+        size={3.6 * font}
       />
-      {moment.words.map((word, i) => (
+      <g aria-live="polite">
+        <Chip
+          x={width / 2}
+          y={0.71 * height}
+          text={ending ? VERDICTS[ending] : `The ${index + 1} p.m. snapshot. Is the work done?`}
+          hue={ending ? (isClosed ? "good" : "bad") : "purple"}
+          look={ending ? "solid" : "soft"}
+          size={font}
+        />
+      </g>
+      {[2, 6].map((look, i) => (
         <Person
-          key={i}
-          look={i === 0 ? 2 : 6}
+          key={look}
+          look={look}
           shirt="blue"
           x={width * (0.085 + 0.83 * i)}
           y={height - 2.7 * font}
           size={4.8 * font}
-          mood={index >= FINISHED ? "happy" : word === BUSY ? "worried" : "asleep"}
+          mood={moodOf(i)}
         />
       ))}
-      {MOMENTS.map(
-        (_, i) =>
-          i !== index && (
-            <Text
-              key={i}
-              x={xOf(i)}
-              y={0.85 * height}
-              text={width > 500 ? hourOf(i) : String(i + 1)}
-            />
-          ),
-      )}
-      <Emblem name="camera" x={xOf(index)} y={0.82 * height} size={2.6 * font} />
-      <Thumb
-        dial={createDial("Time of the snapshot", [...MOMENTS.keys()], [index, setIndex], hourOf)}
-        at={(i) => [xOf(i), 0.93 * height]}
-      />
-      <Text x={width - 10} y={20} anchor="end" text={`The ${hourOf(index)} audit`} size={font} />
-      <Cheer when={index === FINISHED} />
+      {actions.map(({ label, next }, i) => (
+        <At key={label} x={width * (0.5 + 0.31 * (i - (actions.length - 1) / 2))} y={0.88 * height}>
+          <Button
+            label={label}
+            width={0.28 * width}
+            height={0.14 * height}
+            onPress={() => setGame(next)}
+          >
+            <Text text={label} size={1.15 * font} hue="blue" />
+          </Button>
+        </At>
+      ))}
+      <Cheer when={isClosed} />
     </>
   );
 }
@@ -88,6 +96,6 @@ export default {
     [370, 330],
   ],
   describe: () =>
-    "In this example, two banks pass work back and forth. They have finished only when both are idle and both channels are empty.",
+    "In this example, two banks pass work back and forth. After each snapshot, you can stay open or send the tellers home.",
   Picture,
 } satisfies Drawing<null>;

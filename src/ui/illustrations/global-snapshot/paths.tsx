@@ -18,7 +18,7 @@ function Picture({
 }: PictureProps<Paths>) {
   const isNarrow = width < 500;
   const [scale, step, size] = isNarrow ? [0.44, 58, 13] : [0.68, 94, 17];
-  const margin = step + 4;
+  const margin = step + (isNarrow ? 4 : 12);
   const last = Math.max(1, states.length - 1);
   const placeOf = (i: number): Point => [
     margin + (i * (width - 2 * margin)) / last,
@@ -96,7 +96,7 @@ function Picture({
         x={width - 6}
         y={end[1] - rise - size}
         anchor="end"
-        text="End"
+        text={isNarrow ? "Later" : "Both paid"}
         look="solid"
         size={size}
       />

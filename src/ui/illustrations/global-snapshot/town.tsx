@@ -15,12 +15,16 @@ import {
 import { Accusation } from "./parts/Accusation.tsx";
 import { Bank, Photo } from "./parts/Bank.tsx";
 import { CloseUp } from "./parts/CloseUp.tsx";
+import { Instant } from "./parts/Instant.tsx";
 import { endsOf, layoutOf } from "./parts/layouts.ts";
 import { Diagram, Sum } from "./parts/Ledger.tsx";
 import { Contents, Pipe } from "./parts/Pipe.tsx";
 import { Place } from "./parts/Place.tsx";
 
 type Props = PictureProps<Town>;
+
+const STEPS = "1. Take a photo\n2. Send markers\n3. Record pipes";
+const CHILD_STEPS = "1. Count\n2. Roll notes\n3. Watch pipes";
 
 /** Draws one of two runs, which has room only for the diagram and the sum. */
 function Strip({ facts, width, height, time }: Props) {
@@ -89,6 +93,7 @@ function Picture(props: Props) {
   const { isCut, isForChild, nodeOf, you, isPlanning } = useEnvironment();
   const isPaired = height < 250;
   if (isPaired && (!isForChild || facts.banks.length > 2)) return <Strip {...props} />;
+  if (facts.view === "instant") return <Instant {...props} />;
   if (facts.view !== "town" && !isForChild) return <CloseUp key={facts.view} {...props} />;
   const isNarrow = width < 500;
   const isRoomy = !isNarrow && !facts.isLab && facts.banks.length > 2;
@@ -114,8 +119,8 @@ function Picture(props: Props) {
       radius,
       // A crashed bank records nothing, and in a role-play, the learner decides what to record.
       inlet:
-        (deciding !== null && id !== deciding) ||
-        (id === viewer && facts.audit.caught === 0) ||
+        isHidden(id) ||
+        (id === viewer && facts.audit.caught === 0 && inlet.state === "recording") ||
         (isDown(id) && inlet.state === "recording")
           ? { ...inlet, state: "idle" as const, waiting: [] }
           : inlet,
@@ -126,7 +131,7 @@ function Picture(props: Props) {
           from === inlet.from &&
           to === id &&
           !label.startsWith("ack") &&
-          (deciding === null || to === deciding),
+          (viewer === null || to === viewer || from === viewer),
       ),
     })),
   );
@@ -161,6 +166,15 @@ function Picture(props: Props) {
           </At>
         </g>
       ))}
+      {facts.hasSteps && (
+        <Chip
+          x={isNarrow ? 296 : width / 2}
+          y={isNarrow ? 228 : 186}
+          text={isForChild ? CHILD_STEPS : STEPS}
+          hue="purple"
+          size={isNarrow ? 13 : 20}
+        />
+      )}
       {isPlanning && <Delays {...props} />}
       {own >= 0 && (
         <>

@@ -66,6 +66,7 @@ interface BankProps {
 export function Bank({ id, balance, scale, mood, isRestored = false }: BankProps) {
   const { isForChild, nodeOf, you } = useEnvironment();
   const isDown = !isRestored && nodeOf(id)?.status === "crashed";
+  const known = isDown ? null : balance;
   const stone = { fill: isDown ? SCENERY.metal : SCENERY.wall };
   return (
     <Clickable
@@ -102,15 +103,15 @@ export function Bank({ id, balance, scale, mood, isRestored = false }: BankProps
             <path d="M-56 -26 h15 v76 h-15 Z M41 -26 h15 v76 h-15 Z M-64 48 h128 v10 h-128 Z" />
           </g>
         )}
-        {balance !== null && (
+        {known !== null && (
           <At y={47}>
-            <Stacks amount={balance} />
+            <Stacks amount={known} />
           </At>
         )}
       </At>
       <Text
         y={(isForChild ? 6 : -4) * scale}
-        text={String(balance ?? "?")}
+        text={String(known ?? "?")}
         size={30 * scale}
         weight={800}
       />

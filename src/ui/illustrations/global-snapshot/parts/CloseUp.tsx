@@ -6,6 +6,7 @@ import { Cheer } from "../../kit/Cheer.tsx";
 import { Thumb } from "../../kit/Thumb.tsx";
 import { createDial } from "../../kit/use-dial.ts";
 import { Accusation } from "./Accusation.tsx";
+import { balanceBefore } from "./balance-before.ts";
 import { Diagram, scaleOf, Sum } from "./Ledger.tsx";
 
 /** The time between two places of a cut, in simulated µs. */
@@ -18,13 +19,7 @@ function withCut(facts: Town, moved: Readonly<Record<string, number>>): Town {
   const cutAt = (id: string) =>
     moved[id] ?? diagram.events.find(({ node, cut }) => cut && node === id)?.at ?? Infinity;
   const isInside = ({ node, at }: { node: string; at: number }) => at < cutAt(node);
-  const balanceOf = (id: string) =>
-    diagram.events
-      .filter((event) => event.node === id && !event.cut && isInside(event))
-      .reduce(
-        (sum, { mark = "" }) => sum + (Number(mark.replace("−", "-")) || 0),
-        audit.money / banks.length,
-      );
+  const balanceOf = (id: string) => balanceBefore(facts, id, cutAt(id));
   const events = diagram.events.map((event) =>
     event.cut
       ? { ...event, at: cutAt(event.node), mark: `records ${balanceOf(event.node)}` }
@@ -89,7 +84,7 @@ export function CloseUp({ facts: actual, width, height, time }: PictureProps<Tow
   );
   const isPerfectCrime = isHeist && isBroken && facts.audit.total === facts.audit.money;
   const goal = isPerfectCrime
-    ? "The perfect crime!"
+    ? "Two errors cancel out!"
     : `Goal: ${facts.audit.money}, but inconsistent`;
   const isAboutCut = isMovable && !isHeist;
   const verdict = isBroken ? "✗ Inconsistent cut" : "✓ Consistent cut";
@@ -156,7 +151,7 @@ export function CloseUp({ facts: actual, width, height, time }: PictureProps<Tow
           <Sum facts={facts} size={18 * zoom} />
         )}
       </At>
-      <Cheer when={isHeist ? isPerfectCrime : isAboutCut && !isBroken} />
+      {isMovable && <Cheer when={isHeist ? isPerfectCrime : !isBroken} />}
     </>
   );
 }

@@ -73,7 +73,7 @@ interface DiagramProps {
   readonly width: number;
   readonly height: number;
   readonly time: number;
-  /** Draws only this bank's own events. */
+  /** Draws only this bank's own events and messages, without the cut. */
   readonly only: string | null;
   readonly hasMarkers: boolean;
 }
@@ -157,11 +157,17 @@ export function Diagram({ facts, width, height, time, only, hasMarkers }: Diagra
   const isKey = (receipt: number | null) =>
     hasLabels && facts.view === "town" && (receipt === null || events[receipt]!.cut === true);
   // The arrows that cross the cut go on top.
+  const visible: typeof messages =
+    only === null
+      ? messages
+      : messages
+          .filter(({ from, to }) => from === only || to === only)
+          .map(({ crosses: _, ...message }) => message);
   const layered = [
-    ...messages.filter(
+    ...visible.filter(
       ({ crosses, control, receipt }) => !crosses && (hasMarkers || !control || isKey(receipt)),
     ),
-    ...messages.filter(({ crosses }) => crosses),
+    ...visible.filter(({ crosses }) => crosses),
   ];
   const shown = events.filter(
     ({ node, mark }) => (only === null || only === node) && (facts.isLab || mark !== "waits"),
@@ -235,48 +241,45 @@ export function Diagram({ facts, width, height, time, only, hasMarkers }: Diagra
           />
         </g>
       ))}
-      {only === null &&
-        layered.map(({ sending, receipt, arrives, control, crosses, ...message }, i) => {
-          const send = events[sending]!;
-          const from = pointOf(send);
-          const to: Point =
-            receipt === null ? [xOf(arrives), yOf(message.to)] : pointOf(events[receipt]!);
-          const progress =
-            receipt === null
-              ? (message.progress ?? (time - send.at) / Math.max(1, arrives - send.at))
-              : 1;
-          // A marker that is going down stays below the label of a payment that is going up.
-          const markerShare = from[1] < to[1] && messages.some(({ label }) => label) ? 0.75 : 0.27;
-          const coinShare = processes.length > 2 ? 0.72 : hasName ? 0.66 : 0.42;
-          const share = control ? markerShare : coinShare;
-          const [x, y] = along(from, to, share);
-          const hasProp = hasLabels && height > 150 && progress > Math.max(0.4, share);
-          return (
-            <g key={i} opacity={control && facts.view === "close-up" ? 0.45 : 1}>
-              <Arrow
-                from={from}
-                to={to}
-                gap={5}
-                progress={progress}
-                hue={control ? "purple" : crosses === "backward" ? "bad" : "warning"}
-                width={control ? 1.6 : crosses ? 4.5 : 2.8}
-                isDashed={control === true}
-                isLost={receipt === null && (message.progress ?? 1) < 1}
-              />
-              {hasProp && (
-                <At x={x} y={y}>
-                  {control
-                    ? processes.length === 2 && <Marker radius={9} />
-                    : crosses &&
-                      receipt !== null &&
-                      facts.view !== "town" && (
-                        <Coin text={send.mark?.slice(1) ?? ""} radius={12} />
-                      )}
-                </At>
-              )}
-            </g>
-          );
-        })}
+      {layered.map(({ sending, receipt, arrives, control, crosses, ...message }, i) => {
+        const send = events[sending]!;
+        const from = pointOf(send);
+        const to: Point =
+          receipt === null ? [xOf(arrives), yOf(message.to)] : pointOf(events[receipt]!);
+        const progress =
+          receipt === null
+            ? (message.progress ?? (time - send.at) / Math.max(1, arrives - send.at))
+            : 1;
+        // A marker that is going down stays below the label of a payment that is going up.
+        const markerShare = from[1] < to[1] && messages.some(({ label }) => label) ? 0.75 : 0.27;
+        const coinShare = processes.length > 2 ? 0.72 : hasName ? 0.66 : 0.42;
+        const share = control ? markerShare : coinShare;
+        const [x, y] = along(from, to, share);
+        const hasProp = hasLabels && height > 150 && progress > Math.max(0.4, share);
+        return (
+          <g key={i} opacity={control && facts.view === "close-up" ? 0.45 : 1}>
+            <Arrow
+              from={from}
+              to={to}
+              gap={5}
+              progress={progress}
+              hue={control ? "purple" : crosses === "backward" ? "bad" : "warning"}
+              width={control ? 1.6 : crosses ? 4.5 : 2.8}
+              isDashed={control === true}
+              isLost={receipt === null && (message.progress ?? 1) < 1}
+            />
+            {hasProp && (
+              <At x={x} y={y}>
+                {control
+                  ? processes.length === 2 && <Marker radius={9} />
+                  : crosses &&
+                    receipt !== null &&
+                    facts.view !== "town" && <Coin text={send.mark?.slice(1) ?? ""} radius={12} />}
+              </At>
+            )}
+          </g>
+        );
+      })}
       {only === null &&
         hasLabels &&
         messages.map(({ sending, receipt, arrives, to, crosses, label }, i) => {

@@ -180,7 +180,7 @@ export function Contents(props: ContentsProps) {
     items
       .slice(i + 1)
       .some(({ position }) => Math.abs(position - items[i]!.position) * length < radius + 9);
-  const brief = `${coins}${isDone ? " ✓" : "…"}`;
+  const brief = `+${coins}${isDone ? " ✓" : ""}`;
   const word = isDone ? "recorded" : "recording";
   const full = `${word}: ${coins}`;
   const size = isBrief ? 13 : 14;

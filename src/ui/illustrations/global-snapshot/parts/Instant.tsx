@@ -1,0 +1,84 @@
+/** A vertical line that the learner drags along the diagram, to compare the real balances with the photos. */
+import { useState } from "react";
+import type { Town } from "../../../../protocols/global-snapshot/town.ts";
+import { At, Chip, color, SCENERY, Text, type PictureProps } from "../../kit/index.ts";
+import { Thumb } from "../../kit/Thumb.tsx";
+import { createDial } from "../../kit/use-dial.ts";
+import { balanceBefore } from "./balance-before.ts";
+import { Photo } from "./Bank.tsx";
+import { Diagram, scaleOf } from "./Ledger.tsx";
+
+/** The time between two places of the line, in simulated µs. */
+const STEP = 50_000;
+
+export function Instant({ facts, width, height, time }: PictureProps<Town>) {
+  const { diagram, banks, audit } = facts;
+  const [index, setIndex] = useState(0);
+  const [zoom, band] = width < 500 ? [1, 104] : [1.4, 136];
+  const size = { width: width / zoom, height: (height - band) / zoom };
+  const { xOf, yOf } = scaleOf(diagram, size.width, size.height);
+  const momentOf = (i: number) => diagram.from + (i + 2.5) * STEP;
+  const balances = banks.map(({ id }) => balanceBefore(facts, id, momentOf(index)));
+  const matching = banks.filter(({ photo }, i) => photo?.balance === balances[i]);
+  const verdict =
+    matching.length === 0 ? "Neither photo matches" : `Only ${matching[0]!.id} matches`;
+  const [x, top, bottom] = [xOf(momentOf(index)), yOf(banks[0]!.id), yOf(banks[1]!.id)];
+  // The line would pass through the payments' labels and coins.
+  const messages = diagram.messages.map(({ crosses: _, ...rest }) => ({ ...rest, label: "" }));
+  const isDone = audit.total !== null;
+  return (
+    <>
+      <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
+      <At scale={zoom}>
+        <Diagram
+          facts={{ ...facts, diagram: { ...diagram, messages } }}
+          {...size}
+          time={time}
+          only={null}
+          hasMarkers={false}
+        />
+        {isDone && (
+          <>
+            <path d={`M${x} ${top} V${bottom}`} strokeWidth={4} style={{ stroke: color("blue") }} />
+            {[top + 26, bottom - 26].map((y, i) => (
+              <Chip key={i} x={x} y={y} text={`has ${balances[i]}`} hue="blue" look="solid" />
+            ))}
+            <Thumb
+              dial={createDial(
+                "The instant",
+                Array.from({ length: 19 }, (_, i) => i),
+                [index, setIndex],
+                (i) => `${(momentOf(i) / 1e6).toFixed(2)} s`,
+              )}
+              at={(i) => [xOf(momentOf(i)), (top + bottom) / 2]}
+            />
+          </>
+        )}
+      </At>
+      {banks.map((bank, i) => (
+        <At key={bank.id} x={width * (0.12 + 0.76 * i)} y={height - 0.58 * band}>
+          <Photo photo={bank.photo} scale={0.8 * zoom} isHidden={false} />
+          <Text y={0.44 * band} text={bank.id} size={13 * zoom} />
+        </At>
+      ))}
+      {isDone && (
+        <At x={width / 2} y={height - band / 2}>
+          <g aria-live="polite">
+            <Chip
+              y={-16 * zoom}
+              text={`Really: ${balances.join(" and ")}`}
+              hue="blue"
+              look="solid"
+              size={17 * zoom}
+            />
+            <Text
+              y={16 * zoom}
+              text={matching.length === banks.length ? "Both photos match" : verdict}
+              size={15 * zoom}
+            />
+          </g>
+        </At>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,24 @@
+/** The snapshots of one afternoon, and what comes of sending the tellers home after each. */
+export interface Audit {
+  readonly isBusy: readonly [boolean, boolean];
+  readonly balances: readonly [number, number];
+  /** The index of the bank whose payment is in transit. */
+  readonly payer?: number;
+}
+
+export const AUDITS: readonly Audit[] = [
+  { isBusy: [true, false], balances: [100, 100] },
+  { isBusy: [false, false], balances: [90, 100], payer: 0 },
+  { isBusy: [false, true], balances: [90, 110] },
+  { isBusy: [false, false], balances: [90, 100], payer: 1 },
+  { isBusy: [false, false], balances: [100, 100] },
+];
+
+export type Ending = "working" | "in transit" | "overtime" | "closed";
+
+/** Returns how the game ends after this decision, or null if it goes on to the next snapshot. */
+export function endingOf({ isBusy, payer }: Audit, goesHome: boolean): Ending | null {
+  if (isBusy.includes(true)) return goesHome ? "working" : null;
+  if (payer !== undefined) return goesHome ? "in transit" : null;
+  return goesHome ? "closed" : "overtime";
+}
