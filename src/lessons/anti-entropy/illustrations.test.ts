@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Illustration } from "#sdk";
-import type { Shop } from "../../protocols/anti-entropy/shop.ts";
+import type { Branches, Shop } from "../../protocols/anti-entropy/shop.ts";
 import type { Shipment, Trees } from "../../protocols/anti-entropy/trees.ts";
 import { figureOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
@@ -33,6 +33,15 @@ test("after a long outage, the first repair comes after the purge", () => {
   expect(repairs[0]).toBeGreaterThan(deleted + grace);
 });
 
+test("a repair refills a wiped replica with every row but Fay's", () => {
+  expect(shopAt("6-wiped.txt", 13.45).others).toEqual([15, 0]);
+  expect(shopAt("6-wiped.txt", 14.6)).toMatchObject({
+    others: [15, 15],
+    refilled: 15,
+    copies: [null, null],
+  });
+});
+
 test("the search compares seven hashes and sends one leaf", () => {
   expect(treesAt("1-missed.txt", 3.46)).toMatchObject({ checks: { length: 7 }, sent: [2] });
 });
@@ -57,6 +66,9 @@ test("the lab's picture shows a third replica that misses a write, until a repai
   const branches = ["Oslo", "Oslo", "Rome"].map((value) => ({ fay: { value } }));
   expect(factsAt(2)).toMatchObject({ branches, differing: 1 });
   expect(factsAt(10)).toMatchObject({ differing: 0 });
+  const rootsAt = (seconds: number) =>
+    new Set((factsAt(seconds) as Branches).branches.map(({ root }) => root));
+  expect([rootsAt(2).size, rootsAt(10).size]).toEqual([2, 1]);
 });
 
 test("the deleted address gets a delivery only without a tombstone", () => {

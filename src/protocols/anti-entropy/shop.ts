@@ -12,7 +12,7 @@ import {
 } from "#sdk";
 import { replicas, rowsAt } from "./invariants.ts";
 import type { ReplicaMessage } from "./machine.ts";
-import { shortHash } from "./merkle.ts";
+import { hashAt, shortHash } from "./merkle.ts";
 import { CHECKSUM, GRACE, isIntact, rowOf, type Row, type Rows } from "./rows.ts";
 import { LETTERS, shapeOf, SMALL } from "./table.ts";
 import type { logEvents } from "./text.ts";
@@ -49,11 +49,15 @@ interface Story {
   /** When n2 last crashed, and when it came back. */
   readonly outage: readonly [from: Micros, until: Micros | null] | null;
   readonly race: Race | null;
+  /** How many of the other customers' rows n2 has stored since the run began. */
+  readonly refilled: number;
 }
 
 export interface Shop extends Story {
   /** Fay's row at n1 and at n2, or null where there is none. */
   readonly copies: readonly (Copy | null)[];
+  /** How many of the other customers' rows n1 and n2 have. */
+  readonly others: readonly number[];
   /** Whether the picture shows the grace period in place of the street. */
   readonly isTimed: boolean;
 }
@@ -100,6 +104,7 @@ const shopMetric = (id: string, extra?: "grace" | "checksums" | "delivery") =>
       receiver: null,
       outage: null,
       race: null,
+      refilled: 0,
       before: copiesIn(world),
     }),
     on: {
@@ -120,6 +125,7 @@ const shopMetric = (id: string, extra?: "grace" | "checksums" | "delivery") =>
         rotted: reopen,
         purged: reopen,
         stored(state, row, { node, time }, { settings }) {
+          if (row.key !== "f" && node === "n2") return { ...state, refilled: state.refilled + 1 };
           if (row.key !== "f" || !PAIR.includes(node)) return state;
           const { race, before } = state;
           return {
@@ -151,7 +157,7 @@ const shopMetric = (id: string, extra?: "grace" | "checksums" | "delivery") =>
     },
     read: () => [],
     figure(
-      { wanted, shippedTo, cargo, reason, receiver, outage, race },
+      { wanted, shippedTo, cargo, reason, receiver, outage, race, refilled },
       world,
     ): Illustration<Shop> {
       const copies = copiesIn(world)
@@ -172,7 +178,11 @@ const shopMetric = (id: string, extra?: "grace" | "checksums" | "delivery") =>
           receiver,
           outage,
           race,
+          refilled,
           copies,
+          others: PAIR.map(
+            (node) => LETTERS.filter((key) => key !== "f" && rowsAt(world, node)[key]).length,
+          ),
           isTimed: extra === "grace",
         },
       };
@@ -185,6 +195,8 @@ export interface Branches {
     readonly id: NodeId;
     readonly fay: Copy | null;
     readonly max: Copy | null;
+    /** The root hash of the replica's Merkle tree. */
+    readonly root: string;
   }[];
   /** How many rows the table has, and how many of them aren't the same on every replica's disk. */
   readonly total: number;
@@ -213,7 +225,12 @@ const branches = figureMetric("branches", (world): Illustration<Branches> | null
     name: "anti-entropy/branches",
     title: "Where do Fay and Max live?",
     facts: {
-      branches: ids.map((id) => ({ id, fay: copyAt(id, "f"), max: copyAt(id, "m") })),
+      branches: ids.map((id) => ({
+        id,
+        fay: copyAt(id, "f"),
+        max: copyAt(id, "m"),
+        root: shortHash(hashAt(rowsAt(world, id), shapeOf(settings), 0, 0)),
+      })),
       total: LETTERS.length,
       differing: LETTERS.filter(differs).length,
     },

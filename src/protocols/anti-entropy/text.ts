@@ -175,7 +175,7 @@ export const parameters: readonly Parameter[] = [
   },
   {
     id: "table",
-    label: "Table layout",
+    label: "Table and leaf size",
     help: "Either 16 rows, or nine million rows of which n2 missed one in a thousand.",
     values: [
       { value: "small", label: "16 rows" },

@@ -118,6 +118,17 @@ const hashing = figureMetric("hashing", (world): Illustration<Forest> | null =>
     : null,
 );
 
+export interface Outage {
+  readonly names: readonly string[];
+}
+
+const outage = figureMetric("outage", (): Illustration<Outage> => ({
+  type: "illustration",
+  name: "anti-entropy/outage",
+  title: "Whose updates get lost?",
+  facts: { names: CUSTOMERS },
+}));
+
 /** How many of the large table's leaves are drawn. */
 const SAMPLE = 30;
 
@@ -170,5 +181,6 @@ export const trees = [
   treesMetric("asked", "compared", "What n1 and n2 have compared"),
   treesMetric("my-tree", "mine", "Your tree, and what n2 has sent"),
   hashing,
+  outage,
   shipment,
 ];

@@ -4,6 +4,7 @@ import {
   At,
   Chip,
   Clickable,
+  Explained,
   hueOf,
   Link,
   Machine,
@@ -47,7 +48,7 @@ const verdictOf = ({ differing }: Branches): string =>
 const addressIn = (copy: Copy | null): string => (copy ? (copy.value ?? "deleted") : "no row");
 
 function Picture({ facts, width, height, messages }: PictureProps<Branches>) {
-  const { isCutEitherWay, nodeOf } = useEnvironment();
+  const { isCutEitherWay, isForChild, nodeOf } = useEnvironment();
   const isWide = width > 500;
   const { box, first, third, client, person } = isWide ? WIDE : NARROW;
   const [right, low] = [box[0] / 2, box[1] / 2];
@@ -116,10 +117,17 @@ function Picture({ facts, width, height, messages }: PictureProps<Branches>) {
         size={13}
         hue="gray"
       />
-      {facts.branches.map(({ id, fay, max }) => {
+      {facts.branches.map(({ id, fay, max, root }) => {
         const [x, y] = id === "n3" ? [width / 2, third] : mirror(first, id);
         return (
           <Machine key={id} id={id} x={x} y={y} width={box[0]} height={box[1]}>
+            {isWide && !isForChild && (
+              <At x={8 - right} y={-low}>
+                <Explained as="Root hash: a fingerprint of all of this replica’s rows">
+                  <Text anchor="start" text={`root ${root}`} size={13} weight={500} />
+                </Explained>
+              </At>
+            )}
             <At y={-9}>
               <Record
                 copy={fay}

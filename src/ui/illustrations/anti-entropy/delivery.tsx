@@ -16,9 +16,11 @@ import { Record } from "./parts/Record.tsx";
 import { House } from "./parts/Street.tsx";
 
 const REPLICAS = ["n1", "n2"];
+/** The number of customers besides Fay. */
+const OTHERS = 15;
 
 function Picture({
-  facts: { copies, shippedTo, receiver, cargo },
+  facts: { copies, others, refilled, shippedTo, receiver, cargo },
   width,
   height,
   messages,
@@ -30,10 +32,16 @@ function Picture({
   const middle = (street + width) / 2;
   const hasRow = copies.some((copy) => copy?.value);
   const reach = (receiver === "n1" ? -1 : 1) * (gap / 2 - 4);
+  const hasCopied = receiver !== null || refilled > 0;
   const hue = hasRow ? "bad" : "good";
+  const isRefilling = others[1]! < OTHERS;
   const copying = messages
-    .filter(({ fate, label }) => fate === "flying" && label.includes("Fay"))
-    .map((one) => ({ ...one, label: cargo?.value ?? "delete", value: cargo?.value ?? "gone" }));
+    .filter(({ fate, label }) => fate === "flying" && (isRefilling || label.includes("Fay")))
+    .map((one) =>
+      isRefilling
+        ? one
+        : { ...one, label: cargo?.value ?? "delete", value: cargo?.value ?? "gone" },
+    );
   // A phone's gap is so narrow that the link starts and ends behind the replicas.
   const half = gap / 2 + (isWide ? 0 : 20);
   return (
@@ -41,7 +49,7 @@ function Picture({
       <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
       <rect y={ground} width={width} height={36} style={{ fill: SCENERY.grass }} />
       <rect width={street} height={height} style={{ fill: SCENERY.wall }} />
-      {receiver === null && (
+      {!hasCopied && (
         <Link
           a="n1"
           b="n2"
@@ -56,23 +64,39 @@ function Picture({
           key={id}
           id={id}
           x={margin + box / 2 + i * (box + gap)}
-          y={height / 2 + 4}
+          y={height / 2}
           width={box}
-          height={height - 26}
+          height={height - 12}
         >
-          <Record
-            copy={copies[i] ?? null}
-            isHidden={false}
-            isZombie={id === receiver}
-            width={box - (isWide ? 32 : 10)}
-            height={height - 72}
+          <At y={-9}>
+            <Record
+              copy={copies[i] ?? null}
+              isHidden={false}
+              isZombie={id === receiver}
+              width={box - (isWide ? 32 : 10)}
+              height={height - 88}
+            />
+          </At>
+          <Chip
+            y={height / 2 - 39}
+            text={others[i] === 0 ? "Empty disk" : `${others[i]} other rows`}
+            hue={others[i] === OTHERS ? "good" : "warning"}
+            look={others[i] === OTHERS ? "soft" : "solid"}
+            size={13}
           />
         </Machine>
       ))}
-      {receiver !== null && (
+      {hasCopied && (
         <At x={street / 2} y={height / 2 + 16}>
           <Arrow from={[-reach, 0]} to={[reach, 0]} hue={hue} width={5} />
-          {isWide && <Text y={-34} text={"Old row\ncopied"} hue={hue} size={17} />}
+          {isWide && (
+            <Text
+              y={-34}
+              text={`${receiver ? "Old row" : `${refilled} rows`}\ncopied`}
+              hue={hue}
+              size={17}
+            />
+          )}
         </At>
       )}
       {isWide && shippedTo !== null && (
@@ -85,9 +109,9 @@ function Picture({
         x={middle - (isWide && shippedTo !== null ? 52 : 0)}
         y={ground - (isWide ? 48 : 50)}
         size={isWide ? 96 : 64}
-        mood={shippedTo !== null ? "sad" : hasRow ? "worried" : "happy"}
+        mood={shippedTo !== null ? "sad" : hasRow || isRefilling ? "worried" : "happy"}
       />
-      {(shippedTo !== null || !hasRow) && (
+      {(shippedTo !== null || !(hasRow || isRefilling)) && (
         <Chip
           x={middle}
           y={ground + (isWide ? 17 : 6)}

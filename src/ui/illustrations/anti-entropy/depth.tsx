@@ -50,7 +50,8 @@ function Tree({ levels }: { readonly levels: number }) {
 }
 
 function Picture({ width, height }: PictureProps<null>) {
-  const [levels, setLevels] = useState(10);
+  const [levels, setLevels] = useState(LEVELS[0]!);
+  const leaves = (2 ** levels).toLocaleString("en-US");
   const font = width > 500 ? 20 : 13;
   const scale = (width / 225) * (0.6 + 0.02 * levels);
   return (
@@ -60,16 +61,19 @@ function Picture({ width, height }: PictureProps<null>) {
       <At x={0.32 * width} y={0.84 * height - 102 * scale} scale={scale}>
         <Tree levels={levels} />
       </At>
-      <At x={0.78 * width} y={0.25 * height}>
-        <Text text={`${(2 ** levels).toLocaleString("en-US")}\nleaves`} size={1.7 * font} />
+      <At x={0.79 * width} y={0.19 * height}>
+        <Text text={`${leaves}\nleaves`} size={1.5 * font} />
+        <Text y={0.165 * height} text="Checking every leaf" size={font} weight={500} />
+        <Chip y={0.245 * height} text={`${leaves} hashes`} hue="warning" size={font} />
+        <Text y={0.38 * height} text="Following the tree" size={font} weight={500} />
         <Chip
-          y={0.25 * height}
+          y={0.475 * height}
           text={`${1 + 2 * levels} hashes`}
-          hue="blue"
+          hue="good"
           look="solid"
-          size={1.7 * font}
+          size={1.6 * font}
         />
-        <Text y={0.36 * height} text={`1 root + 2 × ${levels} levels`} size={font} weight={500} />
+        <Text y={0.575 * height} text={`1 root + 2 × ${levels} levels`} size={font} weight={500} />
       </At>
       <Thumb
         at={(value) => [width * (0.1 + (0.8 * (value - 3)) / 17), 0.92 * height]}

@@ -66,8 +66,8 @@ function Picture({ width, height }: PictureProps<null>) {
   const [search, setSearch] = useState(START);
   const { from, cut, to, pairs } = search;
   const isOver = pairs.length === BUDGET;
-  const [font, pitch] = [width > 500 ? 20 : 14, (width - 32) / LOOKS.length];
-  const xOf = (row: number) => 16 + row * pitch;
+  const [font, pitch] = [width > 500 ? 20 : 14, (width - 48) / LOOKS.length];
+  const xOf = (row: number) => 24 + row * pitch;
   const action = isOver
     ? "Play again"
     : `Compare a hash of ${cut - from} row${cut - from > 1 ? "s" : ""}`;
@@ -84,6 +84,15 @@ function Picture({ width, height }: PictureProps<null>) {
           style={{ stroke: color("blue") }}
         />
       )}
+      {!isOver && (
+        <Panel
+          x={xOf(from) - 0.06 * pitch}
+          y={0.275 * height}
+          width={(cut - from + 0.08) * pitch}
+          height={0.325 * height}
+          hue="blue"
+        />
+      )}
       {LOOKS.map((look, i) => {
         const isSuspect = i >= from && i < to;
         return (
@@ -91,21 +100,12 @@ function Picture({ width, height }: PictureProps<null>) {
             key={i}
             x={xOf(i + 0.5)}
             y={height * (0.365 + 0.15 * (i % 2))}
-            opacity={isSuspect ? 1 : 0.2}
+            opacity={isSuspect ? 1 : to - from === 1 && Math.abs(i - from) === 1 ? 0 : 0.2}
             scale={isSuspect && to - from === 1 ? 1.8 : 1}
           >
-            {!isOver && i >= from && i < cut && (
-              <Panel
-                x={-0.8 * pitch}
-                y={-0.75 * pitch}
-                width={1.6 * pitch}
-                height={1.5 * pitch}
-                hue="blue"
-              />
-            )}
             <Person
               look={look}
-              size={1.4 * pitch}
+              size={1.25 * pitch}
               mood={isSuspect && to - from > 1 ? "neutral" : "happy"}
             />
           </At>

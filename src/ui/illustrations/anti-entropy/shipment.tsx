@@ -26,6 +26,8 @@ const MAX_DOTS = 9;
 /** The toy's limits on the fraction of the table that is sent, and on the hashes. */
 const [MAX_SHARE, MAX_HASHES] = [0.25, 55_000];
 
+const PER_SHEET = 11_000;
+
 const count = (n: number): string => n.toLocaleString("en-US");
 const percent = (share: number): string => `${(100 * share).toFixed(1)}%`;
 
@@ -124,18 +126,6 @@ function Truck({ facts, width, height }: PictureProps<Shipment>) {
         width={length * share}
         style={{ fill: tint("orange", 0.55), stroke: "none" }}
       />
-      {Array.from({ length: 100 }, (_, i) => (
-        <rect
-          key={i}
-          x={left + (length * (i % 20)) / 20}
-          y={top + (trailer.height * Math.floor(i / 20)) / 5}
-          width={length / 20}
-          height={trailer.height / 5}
-          strokeWidth={1}
-          opacity={(i % 20) / 20 < share ? 0.35 : 0.08}
-          style={{ fill: "none" }}
-        />
-      ))}
       <rect {...trailer} width={length} style={{ fill: "none" }} />
       {facts.sent && (
         <rect
@@ -176,21 +166,32 @@ function reactionTo(share: number, hashes: number) {
     : (["sad", "All this for a few rows?"] as const);
 }
 
-/** Draws the toy's two limits: a line on the trailer, and a gauge for the hashes. */
+/** Draws the toy's two limits: a line on the trailer, and a row of papers for the hashes. */
 function Limits({ facts: { hashes, sent }, width, height }: PictureProps<Shipment>) {
   const [left, length, size] = [0.04 * width, 0.76 * MAX_SHARE * width, width > 500 ? 20 : 13];
+  const sheet = (length * PER_SHEET) / MAX_HASHES;
   // The count isn't under the limit until it's final.
   const hue = hashes > MAX_HASHES ? "bad" : sent ? "good" : "gray";
   return (
     <>
-      <rect
-        x={left}
-        y={0.9 * height}
-        width={(length * hashes) / MAX_HASHES}
-        height={0.06 * height}
-        rx={4}
-        style={{ fill: color(hue) }}
-      />
+      <Explained as={hashes > 0 && `Paperwork: each sheet is ${count(PER_SHEET)} hashes`}>
+        {Array.from({ length: Math.ceil(hashes / PER_SHEET) }, (_, i) => (
+          <At key={i} x={left + sheet * i} y={0.895 * height}>
+            <path
+              d={`M0 0 h${sheet - 6} l4 4 V${0.075 * height} H0 Z`}
+              strokeWidth={1.5}
+              style={{
+                fill: SCENERY.paper,
+                stroke: i * PER_SHEET < MAX_HASHES ? EDGE : color("bad"),
+              }}
+            />
+            <path
+              d={[0.025, 0.04, 0.055].map((y) => `M3 ${y * height} H${sheet - 5}`).join(" ")}
+              style={{ stroke: color("gray") }}
+            />
+          </At>
+        ))}
+      </Explained>
       <path
         d={`M${left + length} ${0.59 * height} V${0.78 * height} M${left + length} ${0.875 * height} V${0.985 * height}`}
         strokeWidth={3}
