@@ -108,7 +108,7 @@ export const lab: LabGuide = {
       text: {
         five: "The clerk checks your ticket and calls for any notes that it lists. You always find your own notes, but a friend’s newest note might not be there yet.",
         student:
-          "A token covers only what its own client wrote or saw. Carol can still miss Alice’s newest write, and that stale read violates none of the four guarantees.",
+          "A token covers only what its own client wrote or saw. A client can still miss someone else’s newest write, and that stale read violates none of the four guarantees.",
         expert:
           "A server runs a request only once its [version vector](term:version-vector) covers the session’s. That orders each session’s operations, but it doesn’t prevent stale reads across sessions.",
       },

@@ -18,10 +18,12 @@ import { Cheer } from "../kit/Cheer.tsx";
 import {
   COMPLAINTS,
   GUARANTEES,
+  isRight,
   MAX_MISTAKES,
+  NONE,
   objectionTo,
-  prevents,
-  type Guarantee,
+  reasonFor,
+  type Answer,
 } from "./parts/complaints.ts";
 import { Phone } from "./parts/Phone.tsx";
 import { GROUND } from "./parts/Props.tsx";
@@ -33,7 +35,7 @@ const DESK_Y = 246;
 interface Shift {
   readonly level: number;
   readonly mistakes: number;
-  readonly pick: Guarantee | null;
+  readonly pick: Answer | null;
 }
 
 const START: Shift = { level: 0, mistakes: 0, pick: null };
@@ -41,22 +43,24 @@ const START: Shift = { level: 0, mistakes: 0, pick: null };
 function Picture({ width, height }: PictureProps<object>) {
   const [{ level, mistakes, pick }, setShift] = useState(START);
   const complaint = COMPLAINTS[level]!;
-  const isFixed = pick !== null && prevents(pick, complaint);
+  const isFixed = pick !== null && isRight(pick, complaint);
   const isWon = isFixed && level === COMPLAINTS.length - 1;
   const isLost = mistakes === MAX_MISTAKES;
   const scale = height / HEIGHT;
   const across = width / scale;
-  const verdict = isFixed ? "good" : "bad";
-  const screens = [...complaint.story, isFixed ? complaint.fixed : complaint.broken];
+  const ending = isFixed ? complaint.fixed : undefined;
+  const verdict = ending ? "good" : "bad";
+  const screens = [...complaint.story, ending ?? complaint.broken];
+  const button = Math.min(174, (across - 84) / 2);
   const pitch = Math.min(150, across / 3);
   const remark = pick && !isFixed ? objectionTo(pick, complaint) : complaint.says;
   const action = isWon ? "Play again" : isLost ? "Start over" : "Next customer";
 
-  function choose(guarantee: Guarantee): void {
+  function choose(answer: Answer): void {
     // A second press of the same button isn't a second mistake.
-    if (guarantee === pick) return;
-    const cost = prevents(guarantee, complaint) ? 0 : 1;
-    setShift({ level, mistakes: mistakes + cost, pick: guarantee });
+    if (answer === pick) return;
+    const cost = isRight(answer, complaint) ? 0 : 1;
+    setShift({ level, mistakes: mistakes + cost, pick: answer });
   }
   const moveOn = () =>
     setShift(isWon || isLost ? START : { level: level + 1, mistakes, pick: null });
@@ -83,7 +87,11 @@ function Picture({ width, height }: PictureProps<object>) {
           </At>
         ))}
         <At x={across / 2 - 142} y={DESK_Y - 33}>
-          <Person id={complaint.client} size={68} mood={isFixed ? "happy" : "sad"} />
+          <Person
+            id={complaint.client}
+            size={68}
+            mood={ending ? "happy" : isFixed ? "neutral" : "sad"}
+          />
           {pick && !isFixed ? (
             <Chip x={42} y={-3} anchor="start" text={remark} hue="warning" size={15} max={250} />
           ) : (
@@ -92,7 +100,7 @@ function Picture({ width, height }: PictureProps<object>) {
               y={-3}
               side="right"
               text={isFixed ? complaint.thanks : remark}
-              hue={verdict}
+              hue={isFixed && !ending ? "gray" : verdict}
               size={18}
             />
           )}
@@ -102,11 +110,7 @@ function Picture({ width, height }: PictureProps<object>) {
             <Text
               x={across / 2}
               y={DESK_Y + 20}
-              text={
-                isFixed
-                  ? `${pick.name}: a ${pick.second} waits for past ${pick.first}s.`
-                  : "Two mistakes! Your shift is over."
-              }
+              text={isFixed ? reasonFor(pick) : "Two mistakes! Your shift is over."}
               size={14}
             />
           )}
@@ -118,22 +122,20 @@ function Picture({ width, height }: PictureProps<object>) {
             </Button>
           </At>
         ) : (
-          GUARANTEES.map((guarantee, i) => (
-            <At
-              key={guarantee.name}
-              x={across / 2 + (i % 2 ? 91 : -91)}
-              y={DESK_Y + (i < 2 ? 23 : 62)}
-            >
-              <Button
-                label={guarantee.name}
-                width={174}
-                height={34}
-                onPress={() => choose(guarantee)}
-              >
-                <Text text={guarantee.name} hue="blue" size={15} isStruck={guarantee === pick} />
+          <At x={across / 2 - 35} y={DESK_Y + 42}>
+            {GUARANTEES.map((one, i) => (
+              <At key={one.name} x={(button + 5) * ((i % 2) - 0.5)} y={i < 2 ? -19.5 : 19.5}>
+                <Button label={one.name} width={button} height={34} onPress={() => choose(one)}>
+                  <Text text={one.name} hue="blue" size={14} isStruck={one === pick} />
+                </Button>
+              </At>
+            ))}
+            <At x={button + 40}>
+              <Button label={NONE.name} width={65} height={73} onPress={() => choose(NONE)}>
+                <Text text={"None of\nthem"} hue="blue" size={14} isStruck={pick === NONE} />
               </Button>
             </At>
-          ))
+          </At>
         )}
       </At>
       <ExampleTag x={6} y={16} anchor="start" size={13} />
@@ -148,6 +150,6 @@ export default {
     [370, 330],
   ],
   describe: () =>
-    "An example with four complaints, in this order: a score goes backward, an older alarm setting wins, a new photo is missing, and a reply appears without its question. Pick the guarantee that prevents each one.",
+    "An example with five complaints, in this order: a score goes backward, an older alarm setting wins, a new photo is missing, Alice’s first read misses Bob’s post, and a reply appears without its question. Pick the guarantee that prevents each one, if any.",
   Picture,
 } satisfies Drawing<object>;

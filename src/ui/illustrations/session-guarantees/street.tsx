@@ -220,9 +220,11 @@ function OneVisit({ facts, width, height, time, messages, deciding }: PicturePro
     written.stamp;
   // The first server just counts up from its own first write, which needs no explanation.
   // A cake's number doesn't matter, because no other order competes with it.
+  // Without tokens, no other card needs the place, so this one stays while the writer does.
+  const isAtOwnWrite = isSaved || (tokens.length === 0 && written?.server === visit?.server);
   const isNumberNews =
-    isSaved && visit.key === "day" && visit.server !== ids[0] && !isForChild && you === null;
-  const numbered = isNumberNews && !lost ? latest?.stamp : null;
+    isAtOwnWrite && visit?.key === "day" && visit.server !== ids[0] && !isForChild && you === null;
+  const numbered = isNumberNews && !lost ? written?.stamp : null;
   // Once a request is served, the check stays only if it made the server fetch something.
   const hasFetched = calls.some(({ to }) => to === host?.id);
   const hasCheck =
@@ -283,20 +285,15 @@ function OneVisit({ facts, width, height, time, messages, deciding }: PicturePro
       />
       {isWide &&
         you === null &&
-        Array.from(
-          { length: ids.length - 1 },
-          (_, i) =>
-            // A cake takes the tree’s place.
-            (ids.length === 2 || !counters[i + 1]!.copies["cake"]) && (
-              <Emblem
-                key={i}
-                name="deciduous-tree"
-                x={(width * (i + 1)) / ids.length}
-                y={ground - 40}
-                size={66}
-              />
-            ),
-        )}
+        Array.from({ length: ids.length - 1 }, (_, i) => (
+          <Emblem
+            key={i}
+            name="deciduous-tree"
+            x={(width * (i + 1)) / ids.length}
+            y={ground - 40}
+            size={66}
+          />
+        ))}
       {counters.map((counter, i) => {
         const isHidden = deciding !== null && deciding !== counter.id;
         return (
@@ -307,12 +304,7 @@ function OneVisit({ facts, width, height, time, messages, deciding }: PicturePro
             scale={scale}
             opacity={isHidden ? 0.45 : 1}
           >
-            <Booth
-              counter={counter}
-              isHidden={isHidden}
-              clerk={CLERKS[i]!}
-              aside={isWide && you === null ? (i === 0 ? 78 : -78) : null}
-            >
+            <Booth counter={counter} isHidden={isHidden} clerk={CLERKS[i]!}>
               {facts.tokens.length > 0 && !isHidden && (
                 <Explained as="Version vector: the newest write that this server has from each server">
                   <Vector

@@ -6,7 +6,6 @@ import {
   Clickable,
   EDGE,
   Explained,
-  hueOf,
   Person,
   SCENERY,
   shade,
@@ -15,7 +14,7 @@ import {
   tint,
   useEnvironment,
 } from "../../kit/index.ts";
-import { Cake, Page } from "./Props.tsx";
+import { Cake, NarrowPage, Page } from "./Props.tsx";
 
 /** How far the booth reaches above and below its origin, and where its vector is. */
 export const BOOTH = { top: -64, bottom: 58, vectorY: 45 };
@@ -26,16 +25,14 @@ const KEYS = ["day", "cake", "band"];
 interface BoothProps {
   readonly counter: Counter;
   readonly isHidden: boolean;
-  /** Lists all three keys, which are too many for a picture each. */
+  /** Shows a narrow calendar for each of the three keys. */
   readonly hasList?: boolean;
   /** Whether the window has a calendar. Without one, the clerk stands in the middle. */
   readonly hasCalendar?: boolean;
   /** Narrows the walls to this fraction, for a crowded street. */
   readonly squeeze?: number;
-  /** The look of the clerk, who shares the window with the calendar. */
+  /** The look of the clerk, who shares the window with the calendar until a cake needs the room. */
   readonly clerk?: number;
-  /** Where a table for the cake goes. If the street has no room, the cake takes the clerk’s place. */
-  readonly aside?: number | null;
   /** The version vector. */
   readonly children: ReactNode;
 }
@@ -47,14 +44,13 @@ export function Booth({
   hasCalendar = true,
   squeeze = 1,
   clerk,
-  aside = null,
   children,
 }: BoothProps) {
   const { nodeOf, you } = useEnvironment();
   const isDown = nodeOf(id)?.status === "crashed";
   const { day, cake } = isHidden ? {} : (copies as Partial<Counter["copies"]>);
   const name = you === id ? `${id} (you)` : id;
-  const hasClerk = clerk !== undefined && !(cake && aside === null);
+  const hasClerk = clerk !== undefined && !cake;
   const problem = isDown ? "Crashed" : isBehind ? "Behind" : null;
   return (
     <Clickable subject={{ type: "node", id }} x={-60} y={BOOTH.top - 4} width={120} height={130}>
@@ -88,12 +84,11 @@ export function Booth({
         <Text y={-53} text={name} size={15} weight={800} />
       )}
       {hasList
-        ? KEYS.map((key, i) => {
-            const value = copies[key]?.value;
-            if (value === undefined) return null;
-            const hue = isDown ? "gray" : hueOf(value);
-            return <Text key={key} y={18 * i - 17} text={`${key}: ${value}`} hue={hue} size={13} />;
-          })
+        ? KEYS.map((key, i) => (
+            <At key={key} x={35.5 * (i - 1)} y={3} opacity={isDown ? 0.6 : 1}>
+              <NarrowPage name={key} value={copies[key]?.value} />
+            </At>
+          ))
         : hasCalendar && (
             <At x={cake || clerk !== undefined ? -26 : 0} y={5} opacity={isDown ? 0.6 : 1}>
               <Explained
@@ -118,15 +113,7 @@ export function Booth({
         </At>
       )}
       {cake && !hasList && (
-        <At x={aside ?? 26} y={aside === null ? 5 : 8} opacity={isDown ? 0.6 : 1}>
-          {aside !== null && (
-            <path
-              d="M-22 24 h44 v6 l-44 18 Z"
-              transform={`scale(${Math.sign(aside)} 1)`}
-              strokeWidth={1.3}
-              style={{ fill: SCENERY.wood, stroke: EDGE }}
-            />
-          )}
+        <At x={26} y={5} opacity={isDown ? 0.6 : 1}>
           <Explained as="Cake order: its delivery day, and the write that set it">
             <Cake {...cake} />
           </Explained>

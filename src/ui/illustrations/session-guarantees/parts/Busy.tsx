@@ -4,6 +4,7 @@ import {
   At,
   Chip,
   Clickable,
+  Explained,
   Link,
   Person,
   SCENERY,
@@ -110,8 +111,10 @@ export function Busy({ facts, width, height, messages }: PictureProps<BusyStreet
           </At>
           {Object.keys(token).length > 0 && (
             <At x={shift / 2.5} y={tokenY} scale={isWide ? 1.25 : 1}>
-              <Ticket />
-              <Vector ids={ids} vector={token} hues={huesOf(lacks[i]!)} />
+              <Explained as="Token: the client’s read and write vectors, combined">
+                <Ticket />
+                <Vector ids={ids} vector={token} hues={huesOf(lacks[i]!)} />
+              </Explained>
               {isWide && (
                 <Text x={63} text={isForChild ? "ticket" : "token"} anchor="start" size={13} />
               )}

@@ -1,12 +1,14 @@
-/** The places where the learner's server can send a visitor: its window, a bench to wait on, or the exit. */
+/** The places where the learner's server can send a visitor: its window, a bench to wait on, the exit, or an old calendar. */
 import { At, Chip, Clickable, EDGE, SCENERY, useEnvironment, type Point } from "../../kit/index.ts";
 
-const AT_WINDOW = ["Answer now", "Accept it now"];
-const [WAIT, REJECT] = ["Catch up first", "Reject it"];
-export const CHOICES = [...AT_WINDOW, WAIT, REJECT];
+const AT_WINDOW = ["Answer now", "Accept it now", "Say Sat"];
+const ON_BENCH = ["Catch up first", "Wait for A"];
+const [REJECT, REPEAT] = ["Reject it", "Say Fri again"];
+export const CHOICES = [...AT_WINDOW, ...ON_BENCH, REJECT, REPEAT];
 
 const BENCH = "M-36 -24 h72 v9 h-72 Z M-40 -10 h80 v7 h-80 Z M-32 -3 v9 h5 v-9 M27 -3 v9 h5 v-9";
 const DOOR = "M-12 6 v-30 h24 v30 Z M5 -9 h2";
+const CALENDAR = "M-15 6 v-28 h30 v28 Z M-15 -14 h30 M-8 -25 v6 M8 -25 v6";
 
 interface ChoicesProps {
   readonly booth: Point;
@@ -20,7 +22,8 @@ export function Choices({ booth, bench, exit, scale }: ChoicesProps) {
   const { actionOn } = useEnvironment();
   return CHOICES.filter((label) => actionOn({ type: "choice", label })).map((label) => {
     const isWindow = AT_WINDOW.includes(label);
-    const [x, y] = isWindow ? booth : label === WAIT ? bench : exit;
+    const isBench = ON_BENCH.includes(label);
+    const [x, y] = isWindow ? booth : isBench ? bench : exit;
     return (
       <At key={label} x={x} y={y} scale={isWindow ? scale : Math.min(scale, 1.25)}>
         <Clickable
@@ -31,7 +34,7 @@ export function Choices({ booth, bench, exit, scale }: ChoicesProps) {
         >
           {!isWindow && (
             <path
-              d={label === WAIT ? BENCH : DOOR}
+              d={isBench ? BENCH : label === REJECT ? DOOR : CALENDAR}
               strokeWidth={1.3}
               style={{ fill: SCENERY.wood, stroke: EDGE }}
             />

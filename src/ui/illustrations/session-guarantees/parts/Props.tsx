@@ -52,6 +52,21 @@ export function Page({ value, number, by }: Dated) {
   );
 }
 
+/** Draws a calendar page that is 34 units wide, with its key at the top. */
+export function NarrowPage({ name, value }: { name: string; value: string | undefined }) {
+  const hue = value === undefined ? "gray" : hueOf(value);
+  return (
+    <>
+      <g style={{ stroke: EDGE }}>
+        <rect x={-17} y={-28} width={34} height={55} rx={3} style={{ fill: tint(hue, 0.14) }} />
+        <path d="M-17 -10 V-25 q0 -3 3 -3 H14 q3 0 3 3 V-10 Z" style={{ fill: shade(hue) }} />
+      </g>
+      <Text y={-19} text={name} size={13} weight={500} fill={SURFACE} />
+      <Text y={9} text={value?.replace(" ", "\n") ?? "–"} size={13} weight={800} />
+    </>
+  );
+}
+
 /** Draws a cake with its delivery day on its side. */
 export function Cake({ value, number, by }: Dated) {
   const nameWrite = useWriteName();

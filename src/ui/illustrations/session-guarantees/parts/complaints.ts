@@ -12,6 +12,11 @@ export interface Guarantee extends Pair {
   readonly name: string;
 }
 
+/** The answer for a complaint that no session guarantee prevents. */
+export const NONE = { name: "None of them" } as const;
+
+export type Answer = Guarantee | typeof NONE;
+
 export interface Screen {
   readonly caption: string;
   readonly emblem: string;
@@ -20,12 +25,14 @@ export interface Screen {
 
 export interface Complaint extends Pair {
   readonly client: string;
+  /** Who made the first request, if it wasn't the client. */
+  readonly author?: string;
   readonly says: string;
   readonly thanks: string;
   readonly story: readonly [Screen, Screen];
-  /** How the story ends without the right guarantee, and with it. */
+  /** How the story ends without the right guarantee, and with it if there is one. */
   readonly broken: Screen;
-  readonly fixed: Screen;
+  readonly fixed?: Screen;
 }
 
 export const GUARANTEES: readonly Guarantee[] = [
@@ -57,10 +64,10 @@ export const COMPLAINTS: readonly Complaint[] = [
     thanks: "I made it to the exam!",
     story: [
       { caption: "She sets", emblem: "alarm-clock", text: "11:00" },
-      { caption: "She resets", emblem: "alarm-clock", text: "7:00" },
+      { caption: "Then she sets", emblem: "alarm-clock", text: "7:00" },
     ],
-    broken: { caption: "It rings at", emblem: "sleeping-face", text: "11:00" },
-    fixed: { caption: "It rings at", emblem: "sun", text: "7:00" },
+    broken: { caption: "All servers keep", emblem: "sleeping-face", text: "11:00" },
+    fixed: { caption: "All servers keep", emblem: "sun", text: "7:00" },
   },
   {
     client: "c3",
@@ -74,6 +81,19 @@ export const COMPLAINTS: readonly Complaint[] = [
     ],
     broken: { caption: "She sees", emblem: "frog", text: "Old photo" },
     fixed: { caption: "She sees", emblem: "cat-face", text: "New photo" },
+  },
+  {
+    client: "c1",
+    author: "c2",
+    first: "write",
+    second: "read",
+    says: "I’m at the wrong gate!",
+    thanks: "Fine. I’ll start running.",
+    story: [
+      { caption: "c2 posts", emblem: "airplane-departure", text: "Gate 9" },
+      { caption: "c1 checks", emblem: "hourglass-not-done", text: "Loading" },
+    ],
+    broken: { caption: "She sees", emblem: "luggage", text: "Gate 2" },
   },
   {
     client: "c2",
@@ -92,13 +112,21 @@ export const COMPLAINTS: readonly Complaint[] = [
 
 export const MAX_MISTAKES = 2;
 
-export const prevents = (guarantee: Pair, complaint: Pair): boolean =>
-  guarantee.first === complaint.first && guarantee.second === complaint.second;
+export const isRight = (answer: Answer, { author, first, second }: Complaint): boolean =>
+  "first" in answer ? !author && answer.first === first && answer.second === second : !!author;
 
-/** Says why a guarantee doesn't cover a complaint. */
-export function objectionTo(guarantee: Pair, { client, first, second }: Complaint): string {
+/** Says why the right answer is right. */
+export const reasonFor = (answer: Answer): string =>
+  "first" in answer
+    ? `${answer.name}: a ${answer.second} waits for past ${answer.first}s.`
+    : "Her token knows nothing about someone else’s write.";
+
+/** Says why an answer doesn't fit a complaint. */
+export function objectionTo(answer: Answer, { client, author, first, second }: Complaint): string {
+  if (!("first" in answer)) return `${client} made both requests, so a token can link them.`;
+  if (author) return "That links two requests from one client. Who made these?";
   const past = { read: "saw", write: "wrote" };
-  return guarantee.second === second
-    ? `That checks what ${client} ${past[guarantee.first]}, not what ${client} ${past[first]}.`
-    : `That makes a ${guarantee.second} wait, but ${client}’s second request is a ${second}.`;
+  return answer.second === second
+    ? `That checks what ${client} ${past[answer.first]}, not what ${client} ${past[first]}.`
+    : `That makes a ${answer.second} wait, but ${client}’s second request is a ${second}.`;
 }
